@@ -131,6 +131,16 @@ static void refuse(struct node *n, const struct intake_item *item, enum status s
 	door_submitted(n, item->facts.id, NULL, st);
 }
 
+/* One ballot of a card waits.  One that came late holds no place: its kiosk may never list it. */
+static bool has_rival(struct node *n, uint32_t voter)
+{
+	const struct pool_entry *e = pool_find_voter(n->pool, voter);
+	struct tx tx;
+
+	return e != NULL && (tx_decode(&tx, e->wire, e->wire_len) != ST_OK ||
+	                     branch_try(n->branch, &tx, &e->verdict) != ST_PHASE);
+}
+
 /*
  * May it wait here, by what the pool holds and the chain says?  What stands in a block that is not
  * final yet is kept besides, when it is to be promised: that block may be dropped.
@@ -138,7 +148,7 @@ static void refuse(struct node *n, const struct intake_item *item, enum status s
 static enum status judge(struct node *n, const struct facts *f, uint32_t voter,
                          const struct verdict *v, bool held)
 {
-	if (pool_find_voter(n->pool, voter) != NULL)
+	if (has_rival(n, voter))
 		return held ? ST_AGAIN : ST_VOTED;
 	return held ? ST_OK : branch_try(n->branch, &f->tx, v);
 }

@@ -30,6 +30,8 @@ MUTANTS = [
     ("nodes-drop-what-comes-late", [(
         "tally-server/node/admit.c",
         "		return phase < PHASE_ENDED;", "		return phase < PHASE_CLOSED;")]),
+    ("what-came-late-holds-the-place-of-its-card", [(
+        "tally-server/node/admit.c", "&e->verdict) != ST_PHASE);", "&e->verdict) != ST_AGAIN);")]),
 ]
 
 if __name__ == "__main__":

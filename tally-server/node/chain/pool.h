@@ -71,7 +71,7 @@ MUST_USE enum status pool_add(struct pool *p, struct pool_entry **out, const str
                               uint32_t source_max);
 void pool_remove(struct pool *p, struct pool_entry *e);
 struct pool_entry *pool_find(const struct pool *p, const uint8_t id[static TX_ID_BYTES]);
-/* A ballot of this voter; POOL_NOBODY has none. */
+/* The newest ballot of this voter; POOL_NOBODY has none. */
 struct pool_entry *pool_find_voter(const struct pool *p, uint32_t voter);
 struct pool_entry *pool_find_tracker(const struct pool *p, const uint8_t tracker[static 32]);
 /* Oldest first; pool_next may be called before e is removed. */

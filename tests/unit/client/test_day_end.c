@@ -335,9 +335,10 @@ static void second_kiosk(void)
 		(void)snprintf(b[1].folder[i], sizeof(b[1].folder[i]), "%s-second", b[0].folder[i]);
 }
 
-static void begin(unsigned long number)
+static void begin(void)
 {
 	static const uint16_t numbers[KIOSKS] = { BOOTHS_KIOSK, BOOTHS_KIOSK + 1 };
+	static unsigned long days;   /* so far: each has folders of its own */
 	char name[32];
 
 	memset(story, 0, sizeof(story));
@@ -345,7 +346,7 @@ static void begin(unsigned long number)
 	safe_len = voters = 0;
 	memset(told_no, 0, sizeof(told_no));
 	late_min = 0;
-	(void)snprintf(name, sizeof(name), "day%lu", number);
+	(void)snprintf(name, sizeof(name), "day%lu", days++);
 	booths_revote = prng_below(&r, 3) == 0 ? "last" : "never";
 	booths_make_with(&b[0], name, prng_below(&r, 2) == 0 ?
 	                 "\"closes\":29000100,\"finish_minutes\":0," :
@@ -396,11 +397,11 @@ static void last_hour(void)
 	}
 }
 
-static void a_day(unsigned long number)
+static void a_day(void)
 {
 	bool was_cut_short;
 
-	begin(number);
+	begin();
 	go_through(OPEN, STEPS);
 	last_hour();
 	while (b[0].town.minutes < CLOSES) {
@@ -432,16 +433,26 @@ static void whatever_a_day_brings_each_safe_vote_counts(void **state)
 
 	prng_seed(&r, "the end of a day");
 	for (unsigned long i = 0; i < worlds; i++) {
-		a_day(i);
+		a_day();
 		ballots += safe_len;
 	}
 	assert_true(ballots >= worlds);
+}
+
+/* Its second ballot is promised and comes late; the first one's kiosk closes first. */
+static void a_card_at_two_kiosks_that_were_cut_off_keeps_neither_open(void **state)
+{
+	r.state = 15291955156759847033u;
+	a_day();
+	assert_non_null(strstr(story, ": c0c1v0a1|b1p0w0j0h0h1"));
+	assert_int_equal(safe_len, 2);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(whatever_a_day_brings_each_safe_vote_counts),
+		cmocka_unit_test(a_card_at_two_kiosks_that_were_cut_off_keeps_neither_open),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

@@ -701,6 +701,46 @@ static void what_no_kiosk_lists_waits_until_the_end(void **state)
 	node_with_kiosk_free(n);
 }
 
+/* What the kiosk hears when the ballot has been checked. */
+static enum status answer_to(struct node *n, const struct town_tx *t)
+{
+	submit(n, 0, LINK_KIOSK_REQUEST, t);
+	check_all(n);
+	admit_flush(n);
+	return answered;
+}
+
+/* A card was used at two kiosks that were cut off; one of them may never close. */
+static void what_no_kiosk_lists_keeps_no_listed_ballot_of_its_card_out(void **state)
+{
+	static const uint32_t BLANK[] = { 0, 0, 1 };
+	struct town_tx unlisted, other[3];
+	struct node *n = node_without_quorum(&unlisted);
+	uint8_t trackers[2][32], id[32];
+	struct facts f[3];
+
+	for (size_t i = 0; i < 3; i++) {
+		other[i] = town_ballot(town, 0, 0, BLANK, 3);
+		assert_int_equal(facts_of(&f[i], town->m, other[i].wire, other[i].len), ST_OK);
+	}
+	memcpy(trackers[memcmp(f[0].tracker, f[1].tracker, 32) > 0], f[0].tracker, 32);
+	memcpy(trackers[memcmp(f[0].tracker, f[1].tracker, 32) < 0], f[1].tracker, 32);
+	(void)put(n, acts_late_closing(town, (const uint8_t (*)[32])trackers, 2));
+	assert_int_equal(propose(n, id), 1);
+	conclude(n, id);
+	assert_int_equal(answer_to(n, &other[2]), ST_PHASE);
+	assert_int_equal(answer_to(n, &other[0]), ST_OK);
+	assert_int_equal(promises, 2);
+	assert_int_equal(answer_to(n, &other[1]), ST_VOTED);   /* one that can enter is enough */
+	assert_int_equal(propose(n, id), 1);
+	conclude(n, id);
+	assert_true(branch_is_final(n->branch, f[0].tracker, f[0].id));
+	for (size_t i = 0; i < 3; i++)
+		town_tx_free(&other[i]);
+	town_tx_free(&unlisted);
+	node_with_kiosk_free(n);
+}
+
 /* Ten minutes protect who promises just before `end`: a slow clock must not use them up. */
 static void a_promise_is_never_dated_before_the_chain(void **state)
 {
@@ -767,6 +807,7 @@ int main(void)
 		cmocka_unit_test(what_came_twice_is_checked_anew_after_the_close),
 		cmocka_unit_test(what_was_promised_waits_for_the_list_of_its_kiosk),
 		cmocka_unit_test(what_no_kiosk_lists_waits_until_the_end),
+		cmocka_unit_test(what_no_kiosk_lists_keeps_no_listed_ballot_of_its_card_out),
 		cmocka_unit_test(a_promise_is_never_dated_before_the_chain),
 		cmocka_unit_test(after_the_close_kiosks_bring_what_they_held),
 	};
