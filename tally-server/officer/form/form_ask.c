@@ -134,6 +134,23 @@ static void part_free(struct plan_contest *c, unsigned int count)
 	c->spares = (uint16_t)(count - c->options);
 }
 
+/* Voters must be able to vote if nobody else comes (formats-files.md 2.14). */
+static enum status fill_free(struct form *f, struct plan_contest *c, const struct list *names)
+{
+	while (c->options < (c->is_ranked ? 2 : 1)) {
+		const char *name = ask_text(f, false, WORDS("Too few have a name. Who stands in one of the "
+		                                            "free places?"));
+
+		if (name == NULL)
+			return ST_DENIED;
+		if (is_free(name) || is_named(names, c->options, name))
+			continue;
+		c->option[c->options++].name.in[0] = name;
+		c->spares--;
+	}
+	return ST_OK;
+}
+
 static enum status ask_contest(struct form *f, struct plan_contest *c)
 {
 	const struct list names = { .text = &c->option[0].name.in[0], .size = sizeof(c->option[0]),
@@ -144,9 +161,10 @@ static enum status ask_contest(struct form *f, struct plan_contest *c)
 	enum status st = ask_list(f, &count, &names);
 
 	part_free(c, count);
-	if (st == ST_OK && ((st = ask_order(c, count)) != ST_OK || c->is_ranked))
+	if (st != ST_OK || (st = ask_order(c, count)) != ST_OK ||
+	    (st = fill_free(f, c, &names)) != ST_OK || c->is_ranked)
 		return st;
-	if (st == ST_OK && count > 2)
+	if (count > 2)
 		st = talk_choose(&max, count - 1, "How many of them may each voter choose? If it is one, "
 		                 "press Enter");
 	c->max = max == 0 ? 1 : max;

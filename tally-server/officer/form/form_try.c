@@ -6,6 +6,7 @@
 
 #include "common/define/definition.h"
 #include "common/define/names.h"
+#include "common/text/text.h"
 #include "common/wire/keyfile.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
@@ -75,7 +76,29 @@ static enum status make_card(void *ctx, const char *name, uint8_t *out, size_t c
 	return st;
 }
 
-enum status form_try_text(const char *definition, size_t len, struct fault *fault)
+/* Whoever answered questions or filled in a form never saw "contests[0]".  p: NULL for who did. */
+static void say_why(struct fault *fault, enum status st, const struct refusal *why,
+                    const struct plan *p)
+{
+	enum { TITLE_BYTES = 80 };   /* so that the reason has room */
+	char place[TITLE_BYTES + REFUSAL_PATH_BYTES + 8], contest[32];
+
+	(void)snprintf(place, sizeof(place), "%s", why->path);
+	for (unsigned int i = 0; p != NULL && i < p->contests; i++) {
+		size_t len = (size_t)snprintf(contest, sizeof(contest), "contests[%u].", i);
+		const char *title = p->contest[i].title.in[0];
+
+		if (strncmp(why->path, contest, len) == 0)
+			(void)snprintf(place, sizeof(place), "\"%.*s\", %s",
+			               (int)text_fit(title, strlen(title), TITLE_BYTES), title,
+			               why->path + len);
+	}
+	(void)fault_set(fault, st, "such an election is not possible: %s%s%s", place,
+	                place[0] == '\0' ? "" : ": ", why->reason);
+}
+
+static enum status try_text(const char *definition, size_t len, const struct plan *p,
+                            struct fault *fault)
 {
 	struct stand_in s = { .key = mem_secret_alloc(sizeof(*s.key)) };
 	const struct card_source cards = { .read = make_card, .ctx = &s };
@@ -88,11 +111,14 @@ enum status form_try_text(const char *definition, size_t len, struct fault *faul
 		st = names_check(&why, definition, len);
 	manifest_free(m);
 	mem_secret_free(s.key);
-	if (st == ST_OK)
-		return ST_OK;
-	(void)fault_set(fault, st, "such an election is not possible: %s%s%s", why.path,
-	                why.path[0] == '\0' ? "" : ": ", why.reason);
+	if (st != ST_OK)
+		say_why(fault, st, &why, p);
 	return st;
+}
+
+enum status form_try_text(const char *definition, size_t len, struct fault *fault)
+{
+	return try_text(definition, len, NULL, fault);
 }
 
 enum status form_try(const struct form *f, struct fault *fault)
@@ -103,7 +129,7 @@ enum status form_try(const struct form *f, struct fault *fault)
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "not enough memory");
-	st = form_try_text(text, len, fault);
+	st = try_text(text, len, &f->plan, fault);
 	free(text);
 	return st;
 }

@@ -3,7 +3,8 @@
  */
 #include "common/base/file.h"
 #include "common/table/zip.h"
-#include "tally-server/officer/form/form.h"
+#include "crypto/mem.h"
+#include "tally-server/officer/form/form_ask.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 
@@ -171,6 +172,20 @@ static void names_can_be_equal_and_come_later(void **state)
 	form_free(f);
 }
 
+static void what_the_rules_forbid_is_told_by_its_question(void **state)
+{
+	struct fault fault = { 0 };
+
+	read_form("", ROW(CELL("Chair") CELL("Ann")) NAME("Ben")
+	          ROW(CELL("Board") CELL("Cy") NONE CELL("in order")) NAME("free place")
+	          NAME("free place"));
+	f->trustees = 3;
+	form_complete(f);
+	assert_int_equal(form_try(f, &fault), ST_DEFINITION);
+	assert_non_null(strstr(fault.what, "not possible: \"Board\", options: too few have a name"));
+	form_free(f);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -181,7 +196,10 @@ int main(void)
 		cmocka_unit_test(what_no_voter_could_tell_apart_is_refused),
 		cmocka_unit_test(names_can_be_put_in_order),
 		cmocka_unit_test(names_can_be_equal_and_come_later),
+		cmocka_unit_test(what_the_rules_forbid_is_told_by_its_question),
 	};
 
+	if (crypto_init() != ST_OK)
+		return 1;
 	return cmocka_run_group_tests(tests, NULL, scratch_end);
 }
