@@ -1,10 +1,10 @@
 /*
  * test_day_end.c: small worlds of a polling day, at random: two kiosks and four nodes, votes,
  * tests, cut lines, nodes that do not hear each other, restarts, the close, the lists that trustees
- * sign, and an end that does not wait for them.  However it went, each kiosk closes, and whoever
- * was told that their vote is safe has one on the chain: the last, where that one counts.  What is
- * missing, since trustees did not wait or the card was used elsewhere, is named by its kiosk.
- * Where they waited, no honest node is convicted.
+ * sign, kiosks that go away with their list, and an end that does not wait.  However it went, each
+ * kiosk closes, and whoever was told that their vote is safe has one on the chain: the last, where
+ * that one counts.  What is missing, since trustees did not wait, its kiosk went away or the card
+ * was used elsewhere, is named by its kiosk.  Where they waited, no honest node is convicted.
  *
  * WORLDS=500 looks at so many (tests/e2e/full_day_end).
  */
@@ -48,6 +48,7 @@ static char story[256];          /* what repeats it, and what happened */
 static struct promised safe[2 * BOOTHS_VOTERS];
 static uint32_t safe_len, voters;
 static uint32_t told_no[KIOSKS];  /* voters who heard that the nodes do not take their ballot */
+static bool went_away[KIOSKS];    /* with its list written, until the end */
 static uint64_t late_min;         /* by which the clocks were put forward */
 
 /* --- time and voters -------------------------------------------------------------------------- */
@@ -222,7 +223,7 @@ static bool is_cut_short(void)
 	return true;
 }
 
-/* Trustees sign what a kiosk lists. */
+/* Trustees sign what a kiosk lists.  If it goes away, nodes alone bring what they have promised. */
 static void sign(const struct closing *c, unsigned int k)
 {
 	uint64_t until = b[0].now + AN_END_MS;
@@ -232,8 +233,15 @@ static void sign(const struct closing *c, unsigned int k)
 
 	assert_int_equal(closing_paper(c, &paper, &len), ST_OK);
 	assert_int_equal(proposal_decode(&p, paper, len), ST_OK);
+	went_away[k] = prng_below(&r, 3) == 0;
+	if (went_away[k])
+		tell('c', k);
 	hamlet_submit(nodes, acts_sign(&b[0].town, &p, SIGNERS));
 	free(paper);
+	if (went_away[k]) {
+		run(A_MINUTE_MS);
+		return;
+	}
 	while (!chainview_has_closing(chainlink_view(booth_link(b[k].booth)), b[k].number))
 		run_until(until, "the signed list is never read");
 }
@@ -247,8 +255,11 @@ static void closes(unsigned int k)
 	assert_int_equal(closing_new(&c, b[k].booth, b[k].key), ST_OK);
 	while (state != CLOSING_DONE && state != CLOSING_LATE) {
 		run_until(until, "it does not close");
-		if ((state = closing_step(c, b[0].now)) == CLOSING_PAPER)
-			sign(c, k);
+		if ((state = closing_step(c, b[0].now)) != CLOSING_PAPER)
+			continue;
+		sign(c, k);
+		if (went_away[k])
+			break;
 	}
 	closing_free(c);
 }
@@ -309,7 +320,8 @@ static void all_is_true(bool was_cut_short)
 		uint32_t named = booth_lost(b[k].booth);
 
 		if (missing[k] > named || named > absent[k] + told_no[k] ||
-		    (missing[k] > 0 && !was_cut_short && b[0].town.m->revote == REVOTE_NEVER))
+		    (missing[k] > 0 && !was_cut_short && !went_away[k] &&
+		     b[0].town.m->revote == REVOTE_NEVER))
 			fail_msg("%s: kiosk %u: of %u ballots that are not there %u were to count; it names %u",
 			         story, k, absent[k], missing[k], named);
 		if (!was_cut_short)   /* then nodes could not keep each word (formats-evidence.md 2.5) */
@@ -345,6 +357,7 @@ static void begin(void)
 	(void)snprintf(story, sizeof(story), "SEED=%" PRIu64 " WORLDS=1: ", r.state);
 	safe_len = voters = 0;
 	memset(told_no, 0, sizeof(told_no));
+	memset(went_away, 0, sizeof(went_away));
 	late_min = 0;
 	(void)snprintf(name, sizeof(name), "day%lu", days++);
 	booths_revote = prng_below(&r, 3) == 0 ? "last" : "never";
@@ -420,6 +433,11 @@ static void a_day(void)
 		closes(k);
 	if (!was_cut_short)
 		officials_end();
+	for (unsigned int k = 0; k < KIOSKS; k++)
+		if (went_away[k]) {
+			tell('b', k);
+			closes(k);
+		}
 	run(A_MINUTE_MS);
 	all_is_true(was_cut_short);
 	end();
