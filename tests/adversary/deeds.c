@@ -473,7 +473,8 @@ void deed_turn(uint64_t now_ms)
 		lie(somebody());
 		if (chance(20))
 			forge_chunk(somebody());
-		if (chance(20))
+		/* Who has seen one hears nothing more of it: so seldom, but surely before all is over. */
+		if (chance(20) || branch_phase(adversary.node->branch) >= PHASE_CLOSED)
 			forge_certificate(somebody());
 	}
 }
