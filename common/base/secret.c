@@ -74,15 +74,19 @@ static size_t next_word(const struct passphrase *p, size_t *at)
 /* How many words of a line this list knows, by their first four letters, too. */
 static unsigned int count_known(const struct passphrase *typed, const char *const *list)
 {
+	char plain[WORDLIST_WORD_MAX + 1];
 	unsigned int count = 0;
 	size_t at = 0, len;
 
 	for (; (len = next_word(typed, &at)) > 0; at += len) {
-		size_t begin = len > 4 && wordlist_find(list, typed->text + at, len) == WORDLIST_NONE ? 4 :
-		               len;
+		size_t letters = 0;
 
-		count += wordlist_find(list, typed->text + at, begin) != WORDLIST_NONE;
+		/* A letter with an accent has several bytes. */
+		for (size_t bytes = 1; bytes <= len && letters < 4; bytes++)
+			letters = wordlist_plain(plain, typed->text + at, bytes);
+		count += wordlist_find(list, plain, letters) != WORDLIST_NONE;
 	}
+	mem_wipe(plain, sizeof(plain));
 	return count;
 }
 

@@ -151,6 +151,22 @@ static void words_of_every_language_open_what_they_closed(void **state)
 	assert_false(secret_is_word(line("ecole maison"), 2, ""));
 }
 
+/* Four of them begin as English words do; and the first four bytes of the other are "pie". */
+static void an_accent_makes_no_word_one_of_another_language(void **state)
+{
+	static const char *const ways[] = {
+		"automne pièce victoire causer million", "auto pièc vict caus mill",
+	};
+	struct secret_line found;
+	struct passphrase out;
+
+	for (size_t i = 0; i < sizeof(ways) / sizeof(ways[0]); i++) {
+		assert_true(secret_read(&out, &found, line(ways[i])));
+		assert_int_equal(out.len, strlen("automne piece victoire causer million"));
+		assert_memory_equal(out.text, "automne piece victoire causer million", out.len);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -162,6 +178,7 @@ int main(void)
 		cmocka_unit_test(numbers_stand_for_known_words),
 		cmocka_unit_test(made_words_are_read_back),
 		cmocka_unit_test(words_of_every_language_open_what_they_closed),
+		cmocka_unit_test(an_accent_makes_no_word_one_of_another_language),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
