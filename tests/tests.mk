@@ -137,7 +137,7 @@ $(BUILD)/tests/unit/client/test_voice: TEST_AR := -Wl,--wrap=sibling_start,--wra
 $(BUILD)/tests/unit/client/test_follow_once: TEST_AR := -Wl,--wrap=clock_mono_ms \
 	$(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 # Its clock moves when the node waits.
-$(BUILD)/tests/unit/server/test_catch_up: TEST_AR := -Wl,--wrap=clock_mono_ms \
+$(BUILD)/tests/unit/server/test_catch_up: TEST_AR := -Wl,--wrap=clock_mono_ms,--wrap=work_start \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 
 $(call test_bin,$(TEST_CRYPTO)): $(LIBTEST) $(LIBCRYPTO)

@@ -50,12 +50,20 @@ static size_t queued;
 static uint8_t *lent;                 /* to whoever called link_poll */
 static uint64_t now_ms = 1000;
 static unsigned int polls;
-static unsigned int jobs;             /* that the worker did while the loop waited for it */
+static unsigned int jobs;             /* that the worker was given */
 
 uint64_t __wrap_clock_mono_ms(void);
 uint64_t __wrap_clock_mono_ms(void)
 {
 	return now_ms;
+}
+
+void __real_work_start(struct work *w);
+void __wrap_work_start(struct work *w);
+void __wrap_work_start(struct work *w)
+{
+	jobs++;
+	__real_work_start(w);
 }
 
 /* --- the peers -------------------------------------------------------------------------------- */
@@ -211,7 +219,6 @@ enum status link_poll(struct link *l, struct link_event *ev, int timeout_ms)
 	}
 	if (work_is_busy(node->work)) {
 		work_wait(node->work);
-		jobs++;
 		*ev = (struct link_event){ .kind = LINK_READABLE, .fd = work_fd(node->work) };
 		return ST_OK;
 	}
