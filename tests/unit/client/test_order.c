@@ -71,7 +71,7 @@ static void who_stands_first_follows_from_card_and_opening(void **state)
 	rotate();
 	booths_up(&b);
 	memcpy(open_block, election_tip(election()), sizeof(open_block));
-	for (uint32_t voter = 0; voter < BOOTHS_VOTERS && seen != 7; voter += 2) {
+	for (uint32_t voter = 0; voter < BOOTHS_VOTERS; voter += 2) {
 		enter(voter);
 		seen |= 1u << booths_session(&b)->first[PRECINCT_MAYOR];
 		booths_command(&b, CMD_STOP);
