@@ -196,7 +196,8 @@ struct merkle_source store_recent_source(struct store *s);
 MUST_USE enum status store_integrity(struct store *s);
 /*
  * Read every block from from on, and compare all there is: ids, links, bodies, leaves, subtrees,
- * certificates' places.  ST_HASH, ST_PARENT, ST_FORMAT: *height is where.  Signatures and the
+ * certificates' places.  ST_HASH, ST_PARENT, ST_FORMAT: *height is where.  Call store_integrity
+ * before it: no hash misses a certificate that a damaged page or index hides.  Signatures and the
  * rules of the election are the audit's.
  */
 MUST_USE enum status store_check(struct store *s, uint64_t *height, uint64_t from);

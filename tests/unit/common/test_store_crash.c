@@ -271,13 +271,15 @@ static void digest_store(struct store *s, uint8_t out[static 32])
 	hash256_final(&sum, out);
 }
 
-/* Open, check, and if all is said to be well, read everything. */
+/* Open, check as a node does when it starts, and if all is said to be well, read everything. */
 static enum status read_everything(const char *path, uint8_t digest[static 32])
 {
 	struct store *s = NULL;
 	uint64_t height;
 	enum status st = store_open(&s, path, STORE_READ, NULL);
 
+	if (st == ST_OK)
+		st = store_integrity(s);
 	if (st == ST_OK)
 		st = store_check(s, &height, 0);
 	if (st == ST_OK)
@@ -332,6 +334,34 @@ static void a_flipped_bit_anywhere_is_found_or_changes_nothing(void **state)
 	assert_true(found > 10);
 }
 
+/* A page says how many rows it has.  No hash misses a certificate; SQLite's own check does. */
+static void a_flipped_bit_that_hides_a_row_is_found(void **state)
+{
+	enum { PAGE = 4096, ROWS_AT = 4 };
+	const char *path = scratch_path("whole3.db"), *bad = scratch_path("flipped3.db");
+	struct store *s = chainlet_store(path, STORE_WRITE);
+	uint8_t want[32], have[32];
+	size_t found = 0, pages;
+	struct chainlet c;
+	struct stat info;
+
+	chainlet_init(&c, &random_bytes);
+	chainlet_fill(s, &c, 12, 10);
+	store_close(s);
+	assert_int_equal(read_everything(path, want), ST_OK);
+	assert_int_equal(stat(path, &info), 0);
+	pages = (size_t)info.st_size / PAGE;
+	for (size_t page = 1; page < pages; page++)
+		for (unsigned int bit = 0; bit < 3; bit++) {
+			copy_file(bad, path, page * PAGE + ROWS_AT, (uint8_t)(1u << bit));
+			if (read_everything(bad, have) != ST_OK)
+				found++;
+			else
+				assert_memory_equal(have, want, 32);
+		}
+	assert_true(found > pages);
+}
+
 static void a_flipped_bit_of_a_body_is_found_when_it_is_read(void **state)
 {
 	const char *path = scratch_path("whole2.db"), *bad = scratch_path("flipped2.db");
@@ -379,6 +409,7 @@ int main(void)
 		cmocka_unit_test(a_writer_killed_at_any_moment_leaves_a_chain),
 		cmocka_unit_test(a_full_disk_puts_nothing_and_later_goes_on),
 		cmocka_unit_test(a_flipped_bit_anywhere_is_found_or_changes_nothing),
+		cmocka_unit_test(a_flipped_bit_that_hides_a_row_is_found),
 		cmocka_unit_test(a_flipped_bit_of_a_body_is_found_when_it_is_read),
 	};
 	return cmocka_run_group_tests(tests, begin, scratch_end);
