@@ -9,6 +9,7 @@
  */
 #include "common/define/definition.h"
 
+#include "common/base/fault.h"
 #include "common/base/file.h"
 #include "common/define/jnode.h"
 #include "common/text/moment.h"
@@ -337,10 +338,11 @@ static enum status read_card(json_t **out, const struct jnode *at, const struct 
 		return jnode_refuse(at, ST_DEFINITION,
 		                    "this must be the name of a card's file, relative to this one");
 	if ((st = cards->read(cards->ctx, name, bytes, sizeof(bytes), &len)) != ST_OK)
-		return jnode_refuse(at, st, "the card \"%s\" cannot be read: %s", name, status_text(st));
+		return jnode_refuse(at, st, "the card \"%s\" cannot be read: %s", name, fault_reason(st));
 	if ((st = card_read(&checked, &inner, bytes, len)) != ST_OK)
 		return jnode_refuse(at, st, "the card \"%s\" is refused%s%s: %s", name,
-		                    inner.path[0] == '\0' ? "" : " at ", inner.path, inner.reason);
+		                    inner.path[0] == '\0' ? "" : fault_word(" at "), inner.path,
+		                    inner.reason);
 	if (needs_engine_keys &&
 	    (st = add_engine_keys(bytes, &len, &checked, name, at, cards)) != ST_OK)
 		return st;
@@ -451,7 +453,7 @@ static enum status find_key(char by[static REFUSAL_PATH_BYTES], const struct jno
 		if (node.json == NULL)
 			continue;
 		node.why = &found;
-		(void)jnode_refuse(&node, ST_OK, "it is here");   /* for its path */
+		(void)jnode_refuse(&node, ST_OK, "%s", *keys);   /* for its path */
 		memcpy(by, found.path, REFUSAL_PATH_BYTES);
 		return ST_OK;
 	}

@@ -1,11 +1,12 @@
 /*
  * jnode.c: strict reading of a JSON tree (formats-files.md §1).
  *
- * Invariant: a refusal is printable ASCII whatever the tree holds (N21), and the first refusal is
- * the one that is told: a reader stops at it.
+ * Invariant: a refusal holds nothing that a terminal obeys, whatever the tree holds (N21), and the
+ * first refusal is the one that is told: a reader stops at it.
  */
 #include "common/define/jnode.h"
 
+#include "common/base/fault.h"
 #include "common/base/limits.h"
 #include "common/text/hex.h"
 #include "common/text/nearest.h"
@@ -45,7 +46,7 @@ enum status jnode_refuse(const struct jnode *at, enum status st, const char *for
 		return st;
 	show_path(why->path, sizeof(why->path), at);
 	va_start(args, format);
-	(void)vsnprintf(why->reason, sizeof(why->reason), format, args);
+	(void)vsnprintf(why->reason, sizeof(why->reason), fault_word(format), args);
 	va_end(args);
 	text_mask(why->reason);
 	why->line = 0;
@@ -64,7 +65,7 @@ enum status jnode_parse(struct jnode *root, struct refusal *why, const void *byt
 	if (root->json == NULL) {
 		st = jnode_refuse(root, ST_FORMAT, "this is not JSON: %s%s", error.text,
 		                  json_error_code(&error) == json_error_invalid_utf8 ?
-		                  "; save it as text in UTF-8" : "");
+		                  fault_word("; save it as text in UTF-8") : "");
 		if (why != NULL && error.line > 0)
 			why->line = (unsigned int)error.line;
 		return st;
@@ -155,13 +156,11 @@ enum status jnode_uint(const struct jnode *at, uint32_t *out, uint32_t min, uint
 		return jnode_refuse(at, ST_FORMAT, "this must be a whole number");
 	value = json_integer_value(at->json);
 	if (value < (json_int_t)min)
-		return jnode_refuse(at, ST_DEFINITION,
-		                    "%" JSON_INTEGER_FORMAT " is too small; at least %u is needed", value,
-		                    min);
+		return jnode_refuse(at, ST_DEFINITION, "%lld is too small; at least %u is needed",
+		                    (long long)value, min);
 	if (value > (json_int_t)max)
-		return jnode_refuse(at, ST_LIMIT,
-		                    "%" JSON_INTEGER_FORMAT " is too large; at most %u is allowed", value,
-		                    max);
+		return jnode_refuse(at, ST_LIMIT, "%lld is too large; at most %u is allowed",
+		                    (long long)value, max);
 	*out = (uint32_t)value;
 	return ST_OK;
 }
@@ -200,7 +199,7 @@ enum status jnode_text(const struct jnode *at, const char **out)
 		return st;
 	flaw = text_flaw(*out, json_string_length(at->json), NULL);
 	if (flaw != TEXT_FINE)
-		return jnode_refuse(at, ST_DEFINITION, "this text %s", text_flaw_phrase(flaw));
+		return jnode_refuse(at, ST_DEFINITION, "this text %s", fault_word(text_flaw_phrase(flaw)));
 	return ST_OK;
 }
 

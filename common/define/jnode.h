@@ -37,7 +37,7 @@ enum {
 MUST_USE enum status jnode_parse(struct jnode *root, struct refusal *why, const void *bytes,
                                  size_t len);
 
-/* Always returns st.  What is not printable ASCII is shown as "?". */
+/* Always returns st.  In the language of faults; what a terminal would obey is shown as "?". */
 enum status jnode_refuse(const struct jnode *at, enum status st, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 

@@ -8,6 +8,8 @@
  */
 #include "common/define/manifest_load.h"
 
+#include "common/base/fault.h"
+
 #include <string.h>
 
 _Static_assert((uint64_t)LIMIT_OPTIONS * LIMIT_EACH_MAX * 3 < UINT64_C(1) << 32,
@@ -414,7 +416,8 @@ static enum status load_layout(struct manifest_box *box, struct manifest_style *
 		fill_rule(&rules[i], &box->m.contests[contests[i].contest], contests[i].contest);
 	st = ballotlayout_compile(layout, &fault, index, rules, s->contests_len);
 	if (st != ST_OK)
-		return jnode_refuse(at, st, "no ballot can be made of this style: %s", fault.why);
+		return jnode_refuse(at, st, "no ballot can be made of this style: %s",
+		                    fault_word(fault.why));
 	fill_places(&box->m, contests, layout);
 	s->layout = layout;
 	s->ciphertexts_len = (uint16_t)layout->ciphertexts_len;

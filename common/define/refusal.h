@@ -16,7 +16,7 @@ enum { REFUSAL_PATH_BYTES = 160, REFUSAL_REASON_BYTES = 320 };
 
 struct refusal {
 	char path[REFUSAL_PATH_BYTES];       /* "contests[2].max"; "" is the whole file */
-	char reason[REFUSAL_REASON_BYTES];   /* one sentence in English */
+	char reason[REFUSAL_REASON_BYTES];   /* one sentence, in the language of faults */
 	unsigned int line;                   /* 1, 2, ...; 0 when there is no line to show */
 };
 

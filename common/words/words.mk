@@ -8,7 +8,7 @@ WORDS_POT := $(BUILD)/words.pot
 
 # What goes wrong where officials, voters' helpers and observers are spoken to.  What a running node
 # says stays in English.
-WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/desk common/office common/table \
+WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk common/office common/table \
 	tally-server/officer tally-server/officer/* tally-server/trustee voter-client/kiosk \
 	voter-client/observer voter-client/observer/belenios voter-client/observer/sighting))) \
 	$(addprefix common/,base/cli.c base/fault.c base/file.c base/guise.c base/later.c audit/audit.c \
@@ -46,7 +46,7 @@ $(WORDS_POT): | $(BUILD)/.has-build
 	$(Q)xgettext --output=$@ --join-existing --from-code=UTF-8 --language=C --add-location=file \
 		--width=100 --keyword --keyword=FAULT_TEXT --keyword=fault_word --keyword=fault_set:3 \
 		--keyword=fault_why:2 --keyword=fault_next:2 --keyword=findings_note:2 --keyword=findings_mistake:4 \
-		--keyword=mistake:3 --keyword=form_mistake:2 --keyword=misuse:2 \
+		--keyword=mistake:3 --keyword=form_mistake:2 --keyword=misuse:2 --keyword=jnode_refuse:3 \
 		--keyword=cli_say --keyword=below --keyword=ask_yes $(WORDS_FAULTS)
 	$(Q)sed -i '/^"POT-Creation-Date/d' $@
 

@@ -66,20 +66,20 @@ static enum status rule_check(struct ballotlayout_fault *fault, size_t i,
 	uint64_t max = lowered_max(r);
 
 	if (r->options == 0)
-		return refuse(fault, ST_RANGE, i, "There is no option to choose.");
+		return refuse(fault, ST_RANGE, i, WORDS("There is no option to choose."));
 	if (r->options > BALLOTLAYOUT_CIPHERTEXTS_MAX)
-		return refuse(fault, ST_LIMIT, i, "There are too many options.");
+		return refuse(fault, ST_LIMIT, i, WORDS("There are too many options."));
 	if (r->each_max == 0)
-		return refuse(fault, ST_RANGE, i, "No option may receive anything.");
+		return refuse(fault, ST_RANGE, i, WORDS("No option may receive anything."));
 	if (max == 0)
-		return refuse(fault, ST_RANGE, i, "The sum may be nothing but 0.");
+		return refuse(fault, ST_RANGE, i, WORDS("The sum may be nothing but 0."));
 	if (r->min > max)
-		return refuse(fault, ST_RANGE, i, "The smallest sum is above the greatest.");
+		return refuse(fault, ST_RANGE, i, WORDS("The smallest sum is above the greatest."));
 	if (is_compared(r) && r->each_max >= r->options)
-		return refuse(fault, ST_RANGE, i, "There are more places than can be told apart.");
+		return refuse(fault, ST_RANGE, i, WORDS("There are more places than can be told apart."));
 	/* Below 2^32 nothing wraps modulo the group order and every factor is invertible. */
 	if (all + 2 * max > UINT32_MAX)
-		return refuse(fault, ST_LIMIT, i, "The numbers are too large.");
+		return refuse(fault, ST_LIMIT, i, WORDS("The numbers are too large."));
 	return ST_OK;
 }
 
@@ -109,9 +109,9 @@ enum status ballotlayout_check(struct ballotlayout_fault *fault,
 	size_t bits = 0;
 
 	if (rules_len == 0)
-		return refuse(fault, ST_RANGE, rules_len, "There is nothing to decide.");
+		return refuse(fault, ST_RANGE, rules_len, WORDS("There is nothing to decide."));
 	if (rules_len > BALLOTLAYOUT_RULES_MAX)
-		return refuse(fault, ST_LIMIT, rules_len, "There are too many groups.");
+		return refuse(fault, ST_LIMIT, rules_len, WORDS("There are too many groups."));
 	for (size_t i = 0; i < rules_len; i++) {
 		enum status st = rule_check(fault, i, &rules[i]);
 
@@ -120,9 +120,9 @@ enum status ballotlayout_check(struct ballotlayout_fault *fault,
 		ciphertexts += numbers_of(&rules[i]) + (rules[i].blank != 0 ? 1u : 0u);
 		bits += bits_of(&rules[i]);
 		if (ciphertexts > BALLOTLAYOUT_CIPHERTEXTS_MAX)
-			return refuse(fault, ST_LIMIT, i, "There are too many numbers in all.");
+			return refuse(fault, ST_LIMIT, i, WORDS("There are too many numbers in all."));
 		if (bits > BALLOTLAYOUT_BITS_MAX)
-			return refuse(fault, ST_LIMIT, i, "There are too many bits in all.");
+			return refuse(fault, ST_LIMIT, i, WORDS("There are too many bits in all."));
 	}
 	return ST_OK;
 }

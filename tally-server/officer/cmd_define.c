@@ -102,7 +102,7 @@ enum status define_compile(struct manifest **out, const uint8_t *text, size_t le
 		tell_format(*out, by);
 		return ST_OK;
 	}
-	where = why.path[0] != '\0' ? why.path : "the definition as a whole";
+	where = why.path[0] != '\0' ? why.path : fault_word("the definition as a whole");
 	if (why.line > 0)
 		(void)fault_set(fault, st, "%s:%u: %s: %s", called, why.line, where, why.reason);
 	else

@@ -143,10 +143,13 @@ static enum status fill_free(struct form *f, struct plan_contest *c, const struc
 
 		if (name == NULL)
 			return ST_DENIED;
-		if (is_free(name) || is_named(names, c->options, name))
-			continue;
-		c->option[c->options++].name.in[0] = name;
-		c->spares--;
+		if (is_free(name)) {
+			talk_say(TALK_WAIT, "A name is needed here: voters must be able to vote even if "
+			                    "nobody else comes.");
+		} else if (!is_named(names, c->options, name)) {
+			c->option[c->options++].name.in[0] = name;
+			c->spares--;
+		}
 	}
 	return ST_OK;
 }

@@ -4,6 +4,7 @@
 #include "tally-server/officer/import/ballotdef.h"
 
 #include "common/base/alloc.h"
+#include "common/base/fault.h"
 #include "common/define/jnode.h"
 #include "common/text/plain.h"
 #include "common/text/text.h"
@@ -83,7 +84,7 @@ static enum status read_words(char out[static LIMIT_TEXT_BYTES + 1], const struc
 	len -= len > 0 && out[len - 1] == ' ';
 	out[len] = '\0';
 	if (st == ST_OK && (flaw = text_flaw(out, len, NULL)) != TEXT_FINE)
-		return jnode_refuse(at, ST_FORMAT, "this text %s", text_flaw_phrase(flaw));
+		return jnode_refuse(at, ST_FORMAT, "this text %s", fault_word(text_flaw_phrase(flaw)));
 	return st == ST_OK && len == 0 ? jnode_refuse(at, ST_FORMAT, "this text is empty") : st;
 }
 

@@ -59,7 +59,7 @@ static enum status convert(char **out, size_t *len, struct template_facts *facts
 	free(text);
 	if (st == ST_OK)
 		return ST_OK;
-	where = why.path[0] != '\0' ? why.path : "the template as a whole";
+	where = why.path[0] != '\0' ? why.path : fault_word("the template as a whole");
 	if (why.line > 0)
 		(void)fault_set(fault, st, "%s:%u: %s: %s", opt.belenios, why.line, where, why.reason);
 	else
