@@ -22,6 +22,7 @@ BUILD = os.environ.get("BUILD", "build")
 PROGRAM = os.path.join(BUILD, "cheap", "voter-client")
 CATALOGUES = os.path.join(BUILD, "share", "kalpis", "C", "LC_MESSAGES")
 REST_S = 0.85       # on a new screen a key counts when all keys have rested
+WAV_HEAD_BYTES = 44
 KEYS = {"press Enter": "\r", "press the down arrow": "\x1b[B", "press the up arrow": "\x1b[A",
         "press the right arrow": "\x1b[C", "press the switch that chooses": "\r",
         "press the switch that moves": "\x1b[B"}
@@ -135,8 +136,9 @@ class Ear(Voter):
 
     def listen(self, seconds=2):
         """Until so much of the last sentences was played into the file."""
-        until = time.monotonic() + 60
-        while os.path.getsize(f"{self.heard}.wav") < seconds * 2 * 22050:
+        until, sound = time.monotonic() + 60, f"{self.heard}.wav"
+        wanted = WAV_HEAD_BYTES + seconds * 2 * 22050
+        while not os.path.exists(sound) or os.path.getsize(sound) < wanted:
             if time.monotonic() > until:
                 raise SystemExit("nothing was played")
             self.look()
@@ -186,6 +188,8 @@ class Ear(Voter):
         self.wait("Check your ballot.")
         self.wait(name)
         self.obey("To lock your ballot, %s.")
+        self.wait("To cast your ballot, %s.")
+        os.remove(f"{self.heard}.wav")      # a new voice says the rest, and begins the file anew
         self.obey("To cast your ballot, %s.")
         self.wait("You have voted")
         self.listen()
