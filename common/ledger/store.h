@@ -197,7 +197,7 @@ MUST_USE enum status store_integrity(struct store *s);
 /*
  * Read every block from from on, and compare all there is: ids, links, bodies, leaves, subtrees,
  * certificates' places.  ST_HASH, ST_PARENT, ST_FORMAT: *height is where.  Call store_integrity
- * before it: no hash misses a certificate that a damaged page or index hides.  Signatures and the
+ * first: only that notices a certificate which a damaged page or index hides.  Signatures and the
  * rules of the election are the audit's.
  */
 MUST_USE enum status store_check(struct store *s, uint64_t *height, uint64_t from);

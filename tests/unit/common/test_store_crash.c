@@ -304,60 +304,64 @@ static void copy_file(const char *to, const char *from, size_t flip, uint8_t mas
 	free(bytes);
 }
 
+/* A store of twelve blocks, and all that there is to know from it.  Returns its size. */
+static size_t make_whole(const char *path, uint8_t digest[static 32])
+{
+	struct store *s = chainlet_store(path, STORE_WRITE);
+	struct chainlet c;
+	struct stat info;
+
+	chainlet_init(&c, &random_bytes);
+	chainlet_fill(s, &c, 12, 10);
+	store_close(s);
+	assert_int_equal(read_everything(path, digest), ST_OK);
+	assert_int_equal(stat(path, &info), 0);
+	return (size_t)info.st_size;
+}
+
+/* Damage that is not found must have changed nothing. */
+static bool is_found(const char *bad, const uint8_t want[static 32])
+{
+	uint8_t have[32];
+
+	if (read_everything(bad, have) != ST_OK)
+		return true;
+	assert_memory_equal(have, want, 32);
+	return false;
+}
+
 enum { FLIPS = 200 };
 
 /* SQLite does not notice a flipped bit in a blob; a check of the store does. */
 static void a_flipped_bit_anywhere_is_found_or_changes_nothing(void **state)
 {
 	const char *path = scratch_path("whole.db"), *bad = scratch_path("flipped.db");
-	struct store *s = chainlet_store(path, STORE_WRITE);
-	uint8_t want[32], have[32];
+	uint8_t want[32];
+	size_t size = make_whole(path, want);
 	unsigned int found = 0;
-	struct chainlet c;
-	struct stat info;
 
-	chainlet_init(&c, &random_bytes);
-	chainlet_fill(s, &c, 12, 10);
-	store_close(s);
-	assert_int_equal(read_everything(path, want), ST_OK);
-	assert_int_equal(stat(path, &info), 0);
 	for (int i = 0; i < FLIPS; i++) {
-		size_t at = prng_below(&random_bytes, (size_t)info.st_size);
+		size_t at = prng_below(&random_bytes, size);
 
 		copy_file(bad, path, at, (uint8_t)(1u << prng_below(&random_bytes, 8)));
-		if (read_everything(bad, have) != ST_OK)
-			found++;
-		else
-			assert_memory_equal(have, want, 32);
+		found += is_found(bad, want);
 	}
 	print_message("%u of %d flipped bits found; the others changed nothing\n", found, FLIPS);
 	assert_true(found > 10);
 }
 
-/* A page says how many rows it has.  No hash misses a certificate; SQLite's own check does. */
+/* A page says how many rows it has.  Only SQLite's own check notices a hidden certificate. */
 static void a_flipped_bit_that_hides_a_row_is_found(void **state)
 {
 	enum { PAGE = 4096, ROWS_AT = 4 };
 	const char *path = scratch_path("whole3.db"), *bad = scratch_path("flipped3.db");
-	struct store *s = chainlet_store(path, STORE_WRITE);
-	uint8_t want[32], have[32];
-	size_t found = 0, pages;
-	struct chainlet c;
-	struct stat info;
+	uint8_t want[32];
+	size_t found = 0, pages = make_whole(path, want) / PAGE;
 
-	chainlet_init(&c, &random_bytes);
-	chainlet_fill(s, &c, 12, 10);
-	store_close(s);
-	assert_int_equal(read_everything(path, want), ST_OK);
-	assert_int_equal(stat(path, &info), 0);
-	pages = (size_t)info.st_size / PAGE;
 	for (size_t page = 1; page < pages; page++)
 		for (unsigned int bit = 0; bit < 3; bit++) {
 			copy_file(bad, path, page * PAGE + ROWS_AT, (uint8_t)(1u << bit));
-			if (read_everything(bad, have) != ST_OK)
-				found++;
-			else
-				assert_memory_equal(have, want, 32);
+			found += is_found(bad, want);
 		}
 	assert_true(found > pages);
 }
@@ -365,15 +369,11 @@ static void a_flipped_bit_that_hides_a_row_is_found(void **state)
 static void a_flipped_bit_of_a_body_is_found_when_it_is_read(void **state)
 {
 	const char *path = scratch_path("whole2.db"), *bad = scratch_path("flipped2.db");
-	struct store *s = chainlet_store(path, STORE_WRITE);
 	uint8_t *body, *file, digest[32];
+	size_t len, size = make_whole(path, digest);
 	struct block_header h;
-	size_t len, size;
-	struct chainlet c;
+	struct store *s;
 
-	chainlet_init(&c, &random_bytes);
-	chainlet_fill(s, &c, 12, 10);
-	store_close(s);
 	assert_int_equal(file_read(path, &file, &size, 1 << 24), ST_OK);
 	for (uint64_t height = 0; height < 12; height++) {
 		const uint8_t *at;
