@@ -105,7 +105,7 @@ $(eval $(call program,voter-client,voter-client/kiosk/main.c $(filter-out voter-
 $(eval $(call program,voter-observer,voter-client/observer/main.c $(filter-out voter-client/observer/main.c,$(wildcard $(addprefix voter-client/observer/,*.c belenios/*.c sighting/*.c site/*.c))),$(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(PAPER_LIBS)))
 $(eval $(call program,voter-follow,voter-client/observer/follow/main.c $(filter-out voter-client/observer/follow/main.c,$(wildcard $(addprefix voter-client/observer/,follow/*.c sighting/*.c site/*.c))),$(ONLINE_AR),$(ONLINE_LIBS)))
 # What shows the public page: a process of its own, so that voter-observer stays off the network.
-$(eval $(call program,voter-page,$(addprefix voter-client/observer/serve/,main.c server.c static_file.c),$(OFFLINE_AR),-lmicrohttpd $(SIGNER_LIBS)))
+$(eval $(call program,voter-page,$(addprefix voter-client/observer/serve/,main.c listener.c server.c static_file.c),$(OFFLINE_AR),-lmicrohttpd $(SIGNER_LIBS)))
 include voter-client/gateway/gateway.mk
 # The kiosk's voice: a process of its own, so that no key stands beside the libraries of sound.
 VOICE_LIBS := -lespeak-ng -lasound -lsndfile -lsonic

@@ -74,6 +74,7 @@ STAIRCASE = {
     "voter-client/kiosk/booth/": ALL_COMMON + ["voter-client/kiosk/", "-voter-client/kiosk/full/",
                                                "-voter-client/kiosk/plain/"],
     "voter-client/gateway/": ALL_COMMON + ["voter-client/gateway/", "voter-client/kiosk/",
+                                           "voter-client/observer/serve/listener.h",
                                            "voter-client/observer/serve/static_file.h"],
     "voter-client/observer/": OFF_NET + ["voter-client/observer/"],
     "voter-client/observer/serve/": OFF_NET + ["voter-client/observer/serve/"],

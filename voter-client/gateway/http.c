@@ -4,14 +4,13 @@
 #include "voter-client/gateway/http.h"
 
 #include "common/base/alloc.h"
-#include "common/base/file.h"
 #include "common/text/number.h"
 #include "voter-client/gateway/api.h"
 #include "voter-client/gateway/intake.h"
 #include "voter-client/gateway/vote_page.h"
+#include "voter-client/observer/serve/listener.h"
 #include "voter-client/observer/serve/static_file.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <microhttpd.h>
 #include <netdb.h>
@@ -456,20 +455,20 @@ static enum status listen_on(struct http *h, const struct addrinfo *where)
 {
 	unsigned int flags = MHD_USE_EPOLL | MHD_ALLOW_SUSPEND_RESUME |
 	                     (where->ai_family == AF_INET6 ? MHD_USE_IPv6 : 0);
+	int listener;
+	enum status st = listener_open(&listener, where->ai_addr, where->ai_addrlen);
 
-	errno = 0;
+	if (st != ST_OK)
+		return st;
 	h->daemon = MHD_start_daemon(flags, 0, NULL, NULL, on_request, h,
-		MHD_OPTION_SOCK_ADDR, where->ai_addr,
+		MHD_OPTION_LISTEN_SOCKET, listener,
 		MHD_OPTION_NOTIFY_CONNECTION, on_connection, h,
 		MHD_OPTION_NOTIFY_COMPLETED, on_completed, h,
 		MHD_OPTION_CONNECTION_LIMIT, (unsigned int)(h->listed_max + CLOSING_MAX),
 		MHD_OPTION_CONNECTION_TIMEOUT, (unsigned int)(HTTP_REQUEST_MS / 1000),
 		MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)POOL_BYTES,
-		MHD_OPTION_LISTEN_BACKLOG_SIZE, 4096u,
 		MHD_OPTION_END);
-	if (h->daemon != NULL)
-		return ST_OK;
-	return errno == EADDRINUSE ? ST_EXISTS : file_status(errno);
+	return h->daemon != NULL ? ST_OK : ST_NO_MEMORY;
 }
 
 enum status http_start(struct http **out, const char *address, uint16_t port)

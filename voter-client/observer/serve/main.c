@@ -16,18 +16,27 @@
 static const char *folder;
 static uint64_t port;
 
-static int refuse(enum status st)
+static int refuse_port(enum status st)
 {
 	struct fault fault = { 0 };
 
 	if (st == ST_EXISTS) {
 		(void)fault_set(&fault, st, "port %u is in use", (unsigned int)port);
 		fault_why(&fault, "Another program is listening on it.");
-		fault_next(&fault, "Choose another port, or leave the option out to use a free one.");
 	} else {
-		(void)fault_set(&fault, st, "%s cannot be shown: %s", folder, fault_reason(st));
-		fault_next(&fault, "Give the folder that voter-observer publish wrote.");
+		(void)fault_set(&fault, st, "port %u cannot be used: %s", (unsigned int)port,
+		                fault_reason(st));
 	}
+	fault_next(&fault, "Choose another port, or leave the option out to use a free one.");
+	return cli_fault(&fault);
+}
+
+static int refuse_folder(enum status st)
+{
+	struct fault fault = { 0 };
+
+	(void)fault_set(&fault, st, "%s cannot be shown: %s", folder, fault_reason(st));
+	fault_next(&fault, "Give the folder that voter-observer publish wrote.");
 	return cli_fault(&fault);
 }
 
@@ -37,7 +46,7 @@ static int run_show(void)
 	struct server *s;
 	sigset_t ends;
 	enum status st;
-	int which;
+	int which, listener;
 
 	/* Blocked before the server's thread starts: they are waited for below. */
 	(void)sigemptyset(&ends);
@@ -46,11 +55,13 @@ static int run_show(void)
 	(void)sigaddset(&ends, SIGHUP);
 	if (sigprocmask(SIG_BLOCK, &ends, NULL) != 0 || signal(SIGPIPE, SIG_IGN) == SIG_ERR)
 		return CLI_OS;
+	if ((st = server_listen(&listener, (uint16_t)port)) != ST_OK)
+		return refuse_port(st);
 	st = sandbox_folders(none, files);
 	if (st == ST_OK || st == ST_NOT_FOUND)   /* an old kernel: the server's own checks remain */
-		st = server_start(&s, folder, (uint16_t)port);
+		st = server_start(&s, folder, listener);
 	if (st != ST_OK)
-		return refuse(st);
+		return refuse_folder(st);
 	printf(fault_word("Open http://127.0.0.1:%u/ in a browser on this computer. To stop, press "
 	                  "Ctrl-C.\n"),
 	       server_port(s));

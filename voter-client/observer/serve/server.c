@@ -5,6 +5,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
+#include "voter-client/observer/serve/listener.h"
 #include "voter-client/observer/serve/static_file.h"
 
 #include <arpa/inet.h>
@@ -67,10 +68,16 @@ static enum MHD_Result answer(void *ctx, struct MHD_Connection *c, const char *u
 
 /* --- beginning and end ----------------------------------------------------------------------- */
 
-enum status server_start(struct server **out, const char *folder, uint16_t port)
+enum status server_listen(int *listener, uint16_t port)
 {
 	const struct sockaddr_in here = { .sin_family = AF_INET, .sin_port = htons(port),
 	                                  .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
+
+	return listener_open(listener, (const struct sockaddr *)&here, sizeof(here));
+}
+
+enum status server_start(struct server **out, const char *folder, int listener)
+{
 	struct server *s = alloc_zero(1, sizeof(*s));
 	enum status st = ST_OK;
 
@@ -81,14 +88,13 @@ enum status server_start(struct server **out, const char *folder, uint16_t port)
 	if (s->folder < 0)
 		st = errno == ENOTDIR ? ST_FORMAT : file_status(errno);
 	if (st == ST_OK) {
-		errno = 0;
-		s->daemon = MHD_start_daemon(MHD_USE_AUTO_INTERNAL_THREAD, port, NULL, NULL, answer, s,
-		                             MHD_OPTION_SOCK_ADDR, &here,
+		s->daemon = MHD_start_daemon(MHD_USE_AUTO_INTERNAL_THREAD, 0, NULL, NULL, answer, s,
+		                             MHD_OPTION_LISTEN_SOCKET, listener,
 		                             MHD_OPTION_CONNECTION_LIMIT, (unsigned int)CONNECTIONS_MAX,
 		                             MHD_OPTION_CONNECTION_TIMEOUT, (unsigned int)IDLE_S,
 		                             MHD_OPTION_END);
 		if (s->daemon == NULL)
-			st = errno == EADDRINUSE ? ST_EXISTS : file_status(errno);
+			st = ST_NO_MEMORY;
 	}
 	if (st != ST_OK) {
 		server_stop(s);

@@ -13,9 +13,10 @@
 
 struct server;
 
-/* port: 0 takes any that is free.  ST_NOT_FOUND, ST_FORMAT: no folder; ST_EXISTS: the port is
- * taken. */
-MUST_USE enum status server_start(struct server **out, const char *folder, uint16_t port);
+/* Port 0 selects a free port.  The errors are those of listener_open. */
+MUST_USE enum status server_listen(int *listener, uint16_t port);
+/* On success the server owns the listener.  ST_NOT_FOUND, ST_FORMAT: no folder. */
+MUST_USE enum status server_start(struct server **out, const char *folder, int listener);
 uint16_t server_port(const struct server *s);
 void server_stop(struct server *s);
 
