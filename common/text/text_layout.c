@@ -85,6 +85,13 @@ static size_t before_spaces(const char *text, size_t end)
 	return end;
 }
 
+/* libunistring 1.0 keeps a digit with the slash before it, and later versions do so only inside
+ * numbers.  Always keeping them together gives the same screens with either. */
+static bool is_digit_after_slash(const char *text, size_t at)
+{
+	return text[at - 1] == '/' && text[at] >= '0' && text[at] <= '9';
+}
+
 /* The last place at or before end where Unicode lets a line break; 0 when there is none. */
 static size_t break_before(const char *text, size_t len, size_t end)
 {
@@ -94,7 +101,8 @@ static size_t break_before(const char *text, size_t len, size_t end)
 	if (end >= look || !text_is_utf8(text, look))
 		return 0;
 	u8_possible_linebreaks((const uint8_t *)text, look, "UTF-8", breaks);
-	while (end > 0 && breaks[end] != UC_BREAK_POSSIBLE && breaks[end] != UC_BREAK_MANDATORY)
+	while (end > 0 && breaks[end] != UC_BREAK_MANDATORY &&
+	       (breaks[end] != UC_BREAK_POSSIBLE || is_digit_after_slash(text, end)))
 		end--;
 	return end;
 }

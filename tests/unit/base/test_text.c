@@ -170,6 +170,7 @@ static void lines_break_where_a_reader_expects_it(void **state)
 	assert_string_equal(wrapped("hello world", 10), "hello|world|");
 	assert_string_equal(wrapped("hello world", 11), "hello world|");
 	assert_string_equal(wrapped("one two three", 8), "one two|three|");
+	assert_string_equal(wrapped("in room/12", 8), "in|room/12|");
 	assert_string_equal(wrapped("one   two", 4), "one|two|");
 	assert_string_equal(wrapped("well-known fact", 12), "well-known|fact|");
 	assert_string_equal(wrapped("well-known", 6), "well-|known|");
