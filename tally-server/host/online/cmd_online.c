@@ -93,6 +93,9 @@ static enum status set_up(struct online *o, const char *const *words, struct fau
 		return st;
 	if (words[0] != NULL && strcmp(words[0], "restore") == 0)
 		return restore(o, words[1], fault);
+	if (words[0] != NULL && strcmp(words[0], "status") != 0 && strcmp(words[0], "password") != 0 &&
+	    (st = order_check_name(words[0], fault)) != ST_OK)
+		return st;
 	if (words[0] != NULL || (host_opt.config == NULL ? !o->is_asking : !host_opt.yes)) {
 		(void)fault_set(fault, ST_USAGE, "no election has been set up");
 		fault_next(fault, "Run kalpis online in a terminal, or give --config FILE and --yes.");

@@ -218,6 +218,8 @@ MUST_USE enum status backup_erase(const struct online *o, struct fault *fault);
 MUST_USE enum status backup_restore(const char *path, const char *recovery_key,
                                     struct fault *fault);
 
+/* ST_USAGE if order_give does not know this command. */
+MUST_USE enum status order_check_name(const char *name, struct fault *fault);
 /* words: the command and its arguments, ending with NULL.  Missing ones are asked for. */
 MUST_USE enum status order_give(struct online *o, const char *const *words, struct fault *fault);
 

@@ -234,19 +234,31 @@ static const struct order ORDERS[] = {
 	{ "delete", { NULL, NULL }, delete },
 };
 
+static const struct order *find_order(const char *name)
+{
+	for (size_t i = 0; i < sizeof(ORDERS) / sizeof(ORDERS[0]); i++)
+		if (strcmp(ORDERS[i].name, name) == 0)
+			return &ORDERS[i];
+	return NULL;
+}
+
+enum status order_check_name(const char *name, struct fault *fault)
+{
+	if (find_order(name) != NULL)
+		return ST_OK;
+	return fault_set(fault, ST_USAGE, "\"%s\" is not one of the commands", name);
+}
+
 enum status order_give(struct online *o, const char *const *words, struct fault *fault)
 {
 	const bool has_arguments = words[1] != NULL;
-	const struct order *order = NULL;
+	const struct order *order = find_order(words[0]);
 	char argument[2][TALK_LINE] = { "", "" };
 	enum status st;
 	int lock;
 
-	for (size_t i = 0; i < sizeof(ORDERS) / sizeof(ORDERS[0]); i++)
-		if (strcmp(ORDERS[i].name, words[0]) == 0)
-			order = &ORDERS[i];
 	if (order == NULL)
-		return fault_set(fault, ST_USAGE, "\"%s\" is not one of the commands", words[0]);
+		return order_check_name(words[0], fault);
 	for (unsigned int i = 0; i < 2 && (i == 0 || argument[0][0] != '\0'); i++)
 		if (has_arguments && words[i + 1] != NULL)
 			(void)snprintf(argument[i], TALK_LINE, "%s", words[i + 1]);
