@@ -90,6 +90,8 @@ static int print_result(const struct election *e)
 	for (uint16_t c = 0; c < r->contests_len; c++)
 		print_contest(&r->contests[c]);
 	result_free(r);
+	if (election_phase(e) == PHASE_CANCELLED)
+		puts("The election was cancelled, so it has no result.");
 	puts("YES: every check held.");
 	return CLI_YES;
 }
