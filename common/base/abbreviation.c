@@ -12,8 +12,11 @@ static const struct {
 	const char *command, *options;
 } RELEASED[] = {
 	{ "kalpis start", "help home stick window" },
+	{ "kalpis-host meeting", "address agenda help home listen plain rehearse" },
+	{ "kalpis-host online", "config help home json rehearse yes" },
 	{ "tally-officer change-card",
-	  "archive card envelope fingerprint help issued key old out passphrase-file reason reserve" },
+	  "archive card envelope fingerprint help issued key old out passphrase-file reason reserve | "
+	  "style" },
 	{ "tally-officer check", "help" },
 	{ "tally-officer check-in", "help manifest" },
 	{ "tally-officer check-voters",
@@ -37,6 +40,9 @@ static const struct {
 	  "belenios help language officer out registrar suite threshold | administrator "
 	  "ballot-definition credential-authority" },
 	{ "tally-officer keygen", "help key name out passphrase-file role" },
+	{ "tally-officer mail",
+	  "card cards code-apart encoding envelope from help journal manifest number-column "
+	  "per-minute remind same-addresses sample sendmail sheet voters" },
 	{ "tally-officer new", "form help out" },
 	{ "tally-officer notice",
 	  "archive contest fingerprint help key kind option out passphrase-file" },
@@ -49,7 +55,7 @@ static const struct {
 	  "addresses cards codes encoding help letter manifest number-column sheet voters" },
 	{ "tally-officer propose",
 	  "archive combine fingerprint help out | closes key minutes passphrase-file reason "
-	  "successor" },
+	  "successor | trustees" },
 	{ "tally-officer report",
 	  "about archive category evidence fingerprint help key kiosk out passphrase-file role text "
 	  "transaction | attach" },
@@ -89,6 +95,9 @@ static const struct {
 	{ "voter-follow watch",
 	  "archive dir fingerprint help interval json manifest node once timeout until-end | "
 	  "publish" },
+	{ "voter-gateway keygen", "help out passphrase-file" },
+	{ "voter-gateway page", "help out" },
+	{ "voter-gateway serve", "config help" },
 	{ "voter-observer attach", "help out" },
 	{ "voter-observer card", "code help" },
 	{ "voter-observer compare", "fingerprint help" },
