@@ -12,25 +12,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct found {
-	uint8_t *tx;
-	size_t len;
-};
+typedef enum status visit_fn(void *ctx, const uint8_t *item, size_t len);
 
-static enum status keep(struct found *f, const uint8_t *item, size_t len)
-{
-	free(f->tx);
-	f->len = len;
-	f->tx = alloc_zero(1, len);
-	if (f->tx == NULL)
-		return ST_NO_MEMORY;
-	memcpy(f->tx, item, len);
-	return ST_OK;
-}
-
-/* A message of a trustee begins with who speaks. */
-static enum status look(struct found *f, const struct archive_record *r, enum tx_type type,
-                        unsigned int by)
+static enum status visit_block(const struct archive_record *r, visit_fn *visit, void *ctx)
 {
 	struct reader body;
 	const uint8_t *item;
@@ -39,78 +23,100 @@ static enum status look(struct found *f, const struct archive_record *r, enum tx
 
 	reader_init(&body, r->body, r->body_len);
 	while (st == ST_OK && block_item_next(&body, &item, &len) == ST_OK)
-		if (item[0] == type && (by == 0 || (len > 1 && item[1] == by)))
-			st = keep(f, item, len);
+		st = visit(ctx, item, len);
 	return st;
 }
 
-enum status office_again(uint8_t **out, size_t *len, const char *archive, enum tx_type type,
-                         unsigned int by, struct fault *fault)
+/* Visits every transaction after block 0, in order.  An archive that is cut short is no error. */
+static enum status visit_archive(const char *archive, visit_fn *visit, void *ctx,
+                                 struct fault *fault)
 {
 	struct archive_reader in = { .buf = NULL };
 	struct archive_record r;
-	struct found f = { .tx = NULL };
 	FILE *file;
 	enum status st = office_open(&file, archive,
 	                             "Export the archive from a node: tally-server export", fault);
 
-	*out = NULL;
-	*len = 0;
 	if (st != ST_OK)
 		return st;
 	st = archive_read_begin(&in, file);
 	while (st == ST_OK && (st = archive_read_next(&in, &r)) == ST_OK && r.kind == ARCHIVE_BLOCK)
 		if (r.header.height > 0)
-			st = look(&f, &r, type, by);
+			st = visit_block(&r, visit, ctx);
 	archive_read_end(&in);
 	(void)fclose(file);
-	if (st == ST_OK || st == ST_NOT_FOUND || st == ST_INCOMPLETE)
-		st = f.tx == NULL ? ST_NOT_FOUND : ST_OK;
-	if (st != ST_OK) {
-		free(f.tx);
-		return st;
-	}
-	*out = f.tx;
-	*len = f.len;
+	return st == ST_NOT_FOUND || st == ST_INCOMPLETE ? ST_OK : st;
+}
+
+struct search {
+	enum tx_type type;
+	unsigned int by;
+	uint8_t *tx;
+	size_t len;
+};
+
+/* A trustee's message begins with the trustee's number. */
+static enum status keep_match(void *ctx, const uint8_t *item, size_t len)
+{
+	struct search *s = ctx;
+
+	if (item[0] != s->type || (s->by != 0 && (len < 2 || item[1] != s->by)))
+		return ST_OK;
+	free(s->tx);
+	s->len = len;
+	s->tx = alloc_zero(1, len);
+	if (s->tx == NULL)
+		return ST_NO_MEMORY;
+	memcpy(s->tx, item, len);
 	return ST_OK;
 }
 
-/* Changes stand on the chain in the order in which they were made. */
-static enum status follow(uint64_t *print, const struct manifest *m, const struct archive_record *r)
+enum status office_again(uint8_t **out, size_t *len, const char *archive, enum tx_type type,
+                         unsigned int by, struct fault *fault)
 {
-	size_t len = group_element_len(m->suite), item_len;
+	struct search s = { .type = type, .by = by };
+	enum status st = visit_archive(archive, keep_match, &s, fault);
+
+	*out = NULL;
+	*len = 0;
+	if (st != ST_OK || s.tx == NULL) {
+		free(s.tx);
+		return st != ST_OK ? st : ST_NOT_FOUND;
+	}
+	*out = s.tx;
+	*len = s.len;
+	return ST_OK;
+}
+
+struct current_card {
+	const struct manifest *manifest;
+	uint64_t print;
+};
+
+/* Card changes are on the chain in the order in which they were made. */
+static enum status follow_change(void *ctx, const uint8_t *item, size_t len)
+{
+	struct current_card *card = ctx;
+	const struct manifest *m = card->manifest;
+	size_t key_len = group_element_len(m->suite);
 	struct amend_card c;
-	struct reader body;
-	const uint8_t *item;
 	struct tx tx;
 
-	reader_init(&body, r->body, r->body_len);
-	while (block_item_next(&body, &item, &item_len) == ST_OK)
-		if (item[0] == TX_CARD_CHANGE && tx_decode(&tx, item, item_len) == ST_OK &&
-		    amend_card_decode(&c, &tx) == ST_OK &&
-		    credential_fingerprint(m->election_id, c.old_key, len) == *print)
-			*print = credential_fingerprint(m->election_id, c.new_key, len);
+	if (item[0] == TX_CARD_CHANGE && tx_decode(&tx, item, len) == ST_OK &&
+	    amend_card_decode(&c, &tx) == ST_OK &&
+	    credential_fingerprint(m->election_id, c.old_key, key_len) == card->print)
+		card->print = credential_fingerprint(m->election_id, c.new_key, key_len);
 	return ST_OK;
 }
 
 enum status office_card_now(uint64_t *print, const struct manifest *m, const char *archive,
                             struct fault *fault)
 {
-	struct archive_reader in = { .buf = NULL };
-	struct archive_record r;
-	FILE *file;
-	enum status st = office_open(&file, archive,
-	                             "Export the archive from a node: tally-server export", fault);
+	struct current_card card = { m, *print };
+	enum status st = visit_archive(archive, follow_change, &card, fault);
 
-	if (st != ST_OK)
-		return st;
-	st = archive_read_begin(&in, file);
-	while (st == ST_OK && (st = archive_read_next(&in, &r)) == ST_OK && r.kind == ARCHIVE_BLOCK)
-		if (r.header.height > 0)
-			st = follow(print, m, &r);
-	archive_read_end(&in);
-	(void)fclose(file);
-	return st == ST_NOT_FOUND || st == ST_INCOMPLETE ? ST_OK : st;
+	*print = card.print;
+	return st;
 }
 
 enum status office_result_again(uint8_t **out, size_t *len, const struct election *e,

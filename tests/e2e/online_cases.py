@@ -97,8 +97,11 @@ class Server:
             self.process.terminate()
             self.process.wait(60)
 
+    def connect(self):
+        return http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
+
     def request(self, path, body=None):
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
+        connection = self.connect()
         try:
             connection.request("GET" if body is None else "POST", path, body)
             answer = connection.getresponse()

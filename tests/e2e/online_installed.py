@@ -62,16 +62,8 @@ class Installed(story.Site):
     def online(self, *words, **how):
         return self.run("kalpis", "online", *words, **how)
 
-    def request(self, path, body=None):
+    def connect(self):
         if self.trust is None:
             self.trust = ssl.create_default_context(
                 cafile=self.debian.path(f"{AUTHORITY}/root.crt"))
-        connection = http.client.HTTPSConnection(NAME, timeout=60, context=self.trust)
-        try:
-            connection.request("GET" if body is None else "POST", path, body)
-            answer = connection.getresponse()
-            return answer.status, answer.read()
-        except (OSError, http.client.HTTPException):
-            return 0, b""
-        finally:
-            connection.close()
+        return http.client.HTTPSConnection(NAME, timeout=60, context=self.trust)
