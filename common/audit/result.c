@@ -241,7 +241,7 @@ static void apply_decisions(struct result_contest *c)
 			continue;
 		if (d.option == AMEND_WHOLE)
 			c->is_annulled |= d.kind == DECISION_ANNULLED;
-		else if (d.kind == DECISION_LOT && !result_has_rules(c))
+		else if (d.kind == DECISION_LOT && !result_rules_apply_lots(c))
 			apply_lot(c, d.option, &filled);
 		else if (d.kind == DECISION_DECLINED)
 			remove_option(c, d.option, RESULT_DECLINED);
@@ -273,6 +273,7 @@ static enum status make_contest(struct result *r, uint16_t index)
 	if (result_has_rules(c) && c->has_outcome && c->outcome.kind == OUTCOME_DECIDED)
 		result_settle_rules(c);
 	apply_decisions(c);
+	result_vacate_lists(c);
 	return ST_OK;
 }
 

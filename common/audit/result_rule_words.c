@@ -123,8 +123,7 @@ const char *result_facts(char out[static RESULT_TEXT], const struct result_conte
 	char amount[RULE_WORDS_TEXT];
 
 	out[0] = '\0';
-	if (manifest_has_closed_lists(c->contest) && seats > 0 &&
-	    c->option[option].status != RESULT_ANNULLED)
+	if (manifest_has_closed_lists(c->contest) && seats > 0)
 		append(out, "", words_count(l.tag, "%u seat", "%u seats", seats), seats);
 	if (c->contest->lists != NULL)
 		append(out, "", "%s", list_name(c, rule->apportion.list_of[option], l).text);

@@ -15,6 +15,11 @@ bool result_has_rules(const struct result_contest *c)
 
 /* --- lots ------------------------------------------------------------------------------------ */
 
+bool result_rules_apply_lots(const struct result_contest *c)
+{
+	return result_has_rules(c) && c->ways < 2;
+}
+
 /* Runs the allocation again, with the drawn options ahead of their equals.  drawn: the number of
  * each option's lot, from 1; 0: it has none. */
 static void allocate_again(struct result_contest *c, const uint8_t *drawn)
@@ -96,7 +101,8 @@ void result_settle_rules(struct result_contest *c)
 	uint8_t drawn[LIMIT_OPTIONS] = { 0 }, lots = 0;
 	struct election_notice d;
 
-	for (size_t i = 0; election_decision_at(c->result->election, i, 0, &d); i++) {
+	for (size_t i = 0; result_rules_apply_lots(c) &&
+	     election_decision_at(c->result->election, i, 0, &d); i++) {
 		if (d.contest != c->index || d.kind != DECISION_LOT || d.option == AMEND_WHOLE ||
 		    c->settled.reason[d.option] != REASON_TIED)
 			continue;
@@ -109,6 +115,34 @@ void result_settle_rules(struct result_contest *c)
 	for (uint16_t i = 0; i < c->contest->options_len; i++)
 		if (!c->is_passed_over[i])
 			c->option[i] = status_of(c, i, drawn[i] > 0);
+}
+
+/* --- lists that a decision removed ----------------------------------------------------------- */
+
+/* RESULT_ANNULLED, RESULT_DECLINED, or RESULT_UNDECIDED if no decision removed the list. */
+static enum result_status removal_of(const struct result_contest *c, uint16_t list)
+{
+	const enum result_status status = c->option[list].status;
+
+	if (c->is_annulled)
+		return RESULT_ANNULLED;
+	return manifest_has_closed_lists(c->contest) &&
+	       (status == RESULT_ANNULLED || status == RESULT_DECLINED) ? status : RESULT_UNDECIDED;
+}
+
+void result_vacate_lists(struct result_contest *c)
+{
+	for (uint16_t i = 0; i < c->contest->outcome.apportion.lists_len; i++)
+		if (removal_of(c, i) != RESULT_UNDECIDED)
+			c->settled.list[i].seats = c->settled.list[i].vacant = 0;
+}
+
+const char *result_list_reason(const struct result_contest *c, uint16_t list)
+{
+	const enum result_status removal = removal_of(c, list);
+
+	return removal != RESULT_UNDECIDED ? result_status_name(removal) :
+	       outcome_reason_name(c->settled.list[list].reason);
 }
 
 /* --- queries --------------------------------------------------------------------------------- */

@@ -13,8 +13,14 @@
 
 /* Does one of these rules decide the contest? */
 bool result_has_rules(const struct result_contest *c);
+/* Do the rules also apply the lots?  Not with two counts: there a lot just elects its option. */
+bool result_rules_apply_lots(const struct result_contest *c);
 /* For result.c: applies the contest's lots to c->settled, and sets every option's status by it. */
 void result_settle_rules(struct result_contest *c);
+/* For result.c, after all decisions: a list that is annulled or declined loses its seats. */
+void result_vacate_lists(struct result_contest *c);
+/* For tables: "annulled", "declined", or the reason that the allocation gave the list. */
+const char *result_list_reason(const struct result_contest *c, uint16_t list);
 /* The party lists, most votes first.  Returns how many; 0 if there is no outcome. */
 uint16_t result_lists(const struct result_contest *c, uint16_t out[static LIMIT_OPTIONS]);
 /* The votes of all lists. */

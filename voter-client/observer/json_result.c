@@ -162,7 +162,7 @@ static json_t *party_lists(const struct result_contest *c)
 
 		append(lists, json_pack("{s:s, s:o, s:o, s:o, s:s}", "list", result_list(c, i).id, "votes",
 		                        number(x->votes), "seats", number(x->seats), "vacant",
-		                        number(x->vacant), "reason", outcome_reason_name(x->reason)));
+		                        number(x->vacant), "reason", result_list_reason(c, i)));
 	}
 	return lists;
 }

@@ -251,7 +251,7 @@ static void put_lists(struct table *t, const struct result_contest *c)
 		put_row(t, &row);
 		put_row(t, &(struct row){ .contest = c, .id = row.id, .name = row.name, .by = "list seats",
 		                          .has_count = true, .count = x->seats,
-		                          .reason = outcome_reason_name(x->reason) });
+		                          .reason = result_list_reason(c, i) });
 	}
 }
 

@@ -72,3 +72,12 @@ export function settle(counted: Counted, contest: number, decisions: readonly No
   if (isAnnulled) status = status.map((s, i) => (isWithdrawn[i] ? s : "annulled"));
   return { status, byLot, isAnnulled };
 }
+
+/** A list that is annulled or declined loses its seats.  Closed lists are the options themselves. */
+export function vacateLists(outcome: Outcome, areClosed: boolean, after: Settled): Outcome {
+  const isRemoved = (i: number): boolean =>
+    after.isAnnulled ||
+    (areClosed && (after.status[i] === "annulled" || after.status[i] === "declined"));
+  const lists = outcome.lists.map((l, i) => (isRemoved(i) ? { ...l, seats: 0, vacant: 0 } : l));
+  return { ...outcome, lists };
+}

@@ -78,9 +78,8 @@ export function rulesLabel(r: Result, option: number): string | undefined {
 export function factsOf(r: Result, option: number): string {
   const { rules } = r;
   if (rules === null) return "";
-  const hasSeats = hasClosedLists(rules) && r.status[option] !== "annulled";
   return joined(
-    hasSeats ? seatsText(r.settled?.lists[option]?.seats) : "",
+    hasClosedLists(rules) ? seatsText(r.settled?.lists[option]?.seats) : "",
     rules.listNames[rules.lists.findIndex((list) => list.options.includes(option))] ?? "",
     rules.budget ? amount(rules, rules.budget.costs[option] ?? 0) : "",
     ...rules.categoryNames

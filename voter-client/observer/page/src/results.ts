@@ -1,7 +1,7 @@
 /** The model of the result, as plain data: what common/audit/result.c computes in the programs. */
 import { isolate } from "./bidi.ts";
 import type { Contest } from "./contests.ts";
-import { lotsOf, settle } from "./decisions.ts";
+import { lotsOf, settle, vacateLists } from "./decisions.ts";
 import type { Settled } from "./decisions.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Names } from "./members.ts";
@@ -244,8 +244,11 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
   const seats = c.outcome?.seats ?? c.seats;
   const shown = counts.map((count) => byOption(count, rounds, compared));
   const rules = rulesOf(c, language);
-  const lots = lotsOf(contest, state.decisions);
+  const hasBoth = c.count === "both"; // then a lot just elects its option, in settle()
+  const lots = hasBoth ? [] : lotsOf(contest, state.decisions);
   const byRules = rules && outcome && drawLots(rules, outcome, shown[0]?.votes ?? [], lots);
+  const counted = { outcome, isWithdrawn, named, seats, byRules: hasBoth ? null : byRules };
+  const decisions = settle(counted, contest, state.decisions);
   return {
     title: nameIn(language, c.title),
     options: c.options.map((o, i) => {
@@ -257,7 +260,7 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
     max: c.max,
     eachMax: c.eachMax,
     hasBlank: c.blank,
-    hasBoth: c.count === "both",
+    hasBoth,
     isByWeight: c.count !== "heads",
     hasUnequalVoters: state.voters.some((v) => v.weight !== 1),
     weightName: c.weightName === null ? null : nameIn(language, c.weightName),
@@ -270,12 +273,12 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
     rule: c.outcome,
     outcome,
     rules,
-    settled: byRules?.settled ?? null,
+    settled: byRules && vacateLists(byRules.settled, c.apportion?.lists === null, decisions),
     invalidRankings: invalidOf(c, state, contest),
     rounds,
     seats: c.seats,
     compared,
-    ...settle({ outcome, isWithdrawn, named, seats, byRules }, contest, state.decisions),
+    ...decisions,
   };
 }
 
