@@ -154,7 +154,7 @@ struct outbox_count outbox_count(void)
 	return count;
 }
 
-/* This file exists while the organiser knows that mail to the address is refused. */
+/* This file exists while mail to the address is refused, once that has been noted. */
 static const char *refusal_mark(const char *to)
 {
 	uint8_t digest[HASH256_BYTES];
@@ -165,8 +165,19 @@ static const char *refusal_mark(const char *to)
 	return host_name("queued/refusal-%s", id);
 }
 
+/* All refused messages share one timer.  A newly refused one must not inherit the long wait that an
+ * invalid address has built up. */
+static void retry_soon(struct online *o)
+{
+	const uint64_t soon = clock_unix_min() + RETRY_FIRST_MIN;
+
+	o->retry_wait = 0;
+	if (o->retry_at > soon)
+		o->retry_at = soon;
+}
+
 /* If the list is full, the recipient is noted after a later attempt. */
-static enum status note_refusal(const struct online *o, const char *to, struct fault *fault)
+static enum status note_refusal(struct online *o, const char *to, struct fault *fault)
 {
 	char list[REFUSALS_BYTES], number[TALK_LINE] = "", reason[FAULT_TEXT_BYTES];
 	struct members m;
@@ -175,8 +186,11 @@ static enum status note_refusal(const struct online *o, const char *to, struct f
 
 	memcpy(reason, fault->why, sizeof(reason));
 	if ((st = store_put(fault, "last-refusal", "%s", reason)) != ST_OK ||
-	    strcmp(to, o->answer[ANSWER_ORGANISER]) == 0 || file_is_there(refusal_mark(to)))
+	    file_is_there(refusal_mark(to)))
 		return st;
+	retry_soon(o);
+	if (strcmp(to, o->answer[ANSWER_ORGANISER]) == 0)
+		return store_mark(fault, refusal_mark(to));
 	if (members_load(&m, NULL) == ST_OK && (i = members_find(&m, to)) < m.count &&
 	    m.at[i].label[0] != '\0')
 		(void)snprintf(number, sizeof(number), words_in(o->language, "Member %s, "), m.at[i].label);
@@ -210,8 +224,7 @@ static enum status report_refusals(const struct online *o, struct fault *fault)
 }
 
 /* ST_AGAIN: it was refused. */
-static enum status send_file(const struct online *o, const char *path, bool is_code,
-                             struct fault *fault)
+static enum status send_file(struct online *o, const char *path, bool is_code, struct fault *fault)
 {
 	char text[2 * ONLINE_TEXT], *rest = text;
 	struct print_card card = { .number = 0 };
