@@ -201,6 +201,35 @@ static enum status ask_password(char line[static TALK_LINE], const char *questio
 	return st == ST_FORMAT ? ST_OK : st;
 }
 
+static enum status store_password(struct online *o, const char *password, struct fault *fault)
+{
+	enum status st = answer_give(o, ANSWER_MAIL_PASSWORD, password, fault);
+
+	if (st == ST_OK)
+		st = outbox_configure(o, fault);
+	return st == ST_OK ? store_mark(fault, "ordered") : st;
+}
+
+/* If the mail server refuses the new password, the old one stays. */
+static enum status change_password(struct online *o, const char *password, struct fault *fault)
+{
+	char old[sizeof(o->answer[ANSWER_MAIL_PASSWORD])];
+	enum status st;
+
+	memcpy(old, o->answer[ANSWER_MAIL_PASSWORD], sizeof(old));
+	if ((st = store_password(o, password, fault)) == ST_OK)
+		st = outbox_test(o, talk_word("The new password works."), fault);
+	if (st == ST_OK) {
+		talk_say(TALK_OK, "The new password works.");
+	} else {
+		const enum status restored = store_password(o, old, fault);
+
+		st = restored == ST_OK ? st : restored;
+	}
+	mem_wipe(old, sizeof(old));
+	return st;
+}
+
 enum status setup_password(struct online *o, struct fault *fault)
 {
 	char line[TALK_LINE] = "";
@@ -214,11 +243,7 @@ enum status setup_password(struct online *o, struct fault *fault)
 		return talk_interrupted(fault);
 	line[strcspn(line, "\r\n")] = '\0';
 	if ((st = store_lock(&lock, fault)) == ST_OK) {
-		if ((st = answer_give(o, ANSWER_MAIL_PASSWORD, line, fault)) == ST_OK &&
-		    (st = outbox_configure(o, fault)) == ST_OK &&
-		    (st = store_mark(fault, "ordered")) == ST_OK &&
-		    (st = outbox_test(o, talk_word("The new password works."), fault)) == ST_OK)
-			talk_say(TALK_OK, "The new password works.");
+		st = change_password(o, line, fault);
 		file_unlock(lock);
 	}
 	mem_wipe(line, sizeof(line));
