@@ -76,7 +76,8 @@ static const char *line_at(const char *text, unsigned int number)
 	return text;
 }
 
-/* The first fault of a file is the one that is told.  Sets why to the line itself. */
+/* The first fault of a file is the one that is told.  Sets why to the line itself, unless it may
+ * hold a secret. */
 __attribute__((format(printf, 3, 4)))
 static void refuse(struct source *s, unsigned int line, const char *format, ...)
 {
@@ -91,7 +92,9 @@ static void refuse(struct source *s, unsigned int line, const char *format, ...)
 	va_end(args);
 	s->st = fault_set(s->fault, ST_CONFIG, "%s:%u: %s", s->path, line, what);
 	s->st_line = line;
-	fault_why(s->fault, "line %u is: %.*s", line, (int)line_len(text), text);
+	if (memmem(text, line_len(text), "password", 8) == NULL &&
+	    memmem(text, line_len(text), "recovery_key", 12) == NULL)
+		fault_why(s->fault, "line %u is: %.*s", line, (int)line_len(text), text);
 }
 
 /* --- values ----------------------------------------------------------------------------------- */

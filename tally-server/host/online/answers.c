@@ -279,7 +279,8 @@ static enum status check_backup(struct online *o, enum answer which, struct faul
 
 	if (strcmp(place, "none") == 0)
 		return ST_OK;
-	if (place[0] == '-' || (place[0] != '/' && strchr(place, ':') == NULL))
+	/* rsync takes a name for a local path if a slash comes before the first colon. */
+	if (place[0] == '-' || (place[0] != '/' && place[strcspn(place, ":/")] != ':'))
 		return fault_set(fault, ST_FORMAT, "give a folder like backup@other.example.org:kalpis, "
 		                 "or the word none");
 	return backup_test(o, fault);
