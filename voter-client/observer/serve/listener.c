@@ -1,5 +1,5 @@
 /*
- * listener.c: see listener.h.
+ * listener.c: creates, binds and listens on a TCP socket.
  */
 #include "voter-client/observer/serve/listener.h"
 

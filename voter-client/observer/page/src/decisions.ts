@@ -73,7 +73,7 @@ export function settle(counted: Counted, contest: number, decisions: readonly No
   return { status, byLot, isAnnulled };
 }
 
-/** A list that is annulled or declined loses its seats.  Closed lists are the options themselves. */
+/** A list that is annulled or declined loses its seats.  A closed list is itself an option. */
 export function vacateLists(outcome: Outcome, areClosed: boolean, after: Settled): Outcome {
   const isRemoved = (i: number): boolean =>
     after.isAnnulled ||
