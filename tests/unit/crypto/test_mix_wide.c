@@ -23,7 +23,7 @@ static void begin(uint8_t width)
 	f.s.width = 1;
 	mixforge_inputs(&f, 0, numbers, MIXFORGE_MAX);
 	f.s.width = width;
-	f.s.len = MIXFORGE_MAX / width;
+	f.s.len = (size_t)MIXFORGE_MAX / width;
 }
 
 static enum status verify(void)
