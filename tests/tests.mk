@@ -245,7 +245,7 @@ test-full:   ## the long tests; ONLY="crash demo" or WITHOUT="bare packages" sel
 	$(Q).ci/deps.sh install build test page remote try deb emulate full
 	$(Q)$(GET_BELENIOS_2)
 	$(Q)+$(SUBMAKE) all test-build $(PAGE_BUILT) $(BUILD)/belenios-tool-3
-	$(Q)BUILD=$(BUILD) SHOW_OUTPUT=1 tests/run $(FULL_CHOSEN)
+	$(Q)env -u ONLY -u MAKEFLAGS BUILD=$(BUILD) SHOW_OUTPUT=1 tests/run $(FULL_CHOSEN)
 
 .PHONY: ceremony-mutants
 ceremony-mutants: $(BUILD)/tests/unit/common/test_ceremonies   ## take rules away from the key ceremony: its stories must show each
