@@ -448,7 +448,7 @@ static void make_cards(struct council *c, struct abci_request *genesis)
 static void make_node(struct council *c, size_t i)
 {
 	struct council_node *n = &c->node[i];
-	char name[16];
+	char name[24];
 
 	n->council = c;
 	n->replica = &c->sim.replica[i];

@@ -358,8 +358,11 @@ static void second_kiosk(void)
 	keyfile_generate(b[1].key, KEYFILE_KIOSK, NULL);
 	sign_from_seed(&secret, b[0].town.kiosk_key, b[1].key->sign_seed);
 	town_block_one(&b[0].town, town_device(&b[0].town, b[1].number));
-	for (size_t i = 0; i < 3; i++)
-		(void)snprintf(b[1].folder[i], sizeof(b[1].folder[i]), "%s-second", b[0].folder[i]);
+	for (size_t i = 0; i < 3; i++) {
+		const size_t len = strlen(b[1].folder[i]);
+
+		(void)snprintf(b[1].folder[i] + len, sizeof(b[1].folder[i]) - len, "-second");
+	}
 }
 
 static void begin(void)
