@@ -273,10 +273,12 @@ static void the_roll_is_corrected_by_both_officials(void **state)
 	struct proposal p, then;
 	struct writer w;
 	static uint8_t later[1 << 12];
+	uint8_t struck[sizeof(fresh.key_bytes)];
 
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 4, 4);
 	roll_at(election_roll(t->e), 0, &first);
-	change.struck = first.key;
+	memcpy(struck, first.key, group_element_len(t->m->suite));   /* a correction frees that roll */
+	change.struck = first.key = struck;
 	town_credential(t, &fresh);
 	writer_init(&w, entry, sizeof(entry));
 	roll_entry_write(&w, t->m->suite,

@@ -221,9 +221,12 @@ static void coefficients_are_wiped(void **state)
 	struct plain p;
 	struct group_terms terms;
 	const uint8_t *coeffs, *rows;
+	const size_t bytes = batch_bytes(group_ristretto255(), 1, &ROOM);
 	size_t each;
 
 	plain_new(&p, group_ristretto255(), &ROOM);
+	memset(p.mem, 0, bytes);   /* so that only what the batch wrote can be left */
+	batch_init(&p.batch, p.g, &p.base, 1, &ROOM, p.mem, bytes);
 	add_item(&p, 0);
 	add_item(&p, 0);
 	batch_reset(&p.batch);   /* what reached further than now is erased too */
