@@ -11,6 +11,7 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/rng.h"
+#include "tally-server/host/online/members.h"
 
 #include <stdlib.h>
 #include <string.h>

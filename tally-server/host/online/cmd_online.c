@@ -6,6 +6,8 @@
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
 #include "crypto/mem.h"
+#include "tally-server/host/online/orders.h"
+#include "tally-server/host/online/rehearse.h"
 
 #include <stdlib.h>
 #include <string.h>

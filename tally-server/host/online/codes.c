@@ -5,10 +5,11 @@
  * folder changes/reserve-N only when it is served, so a restored server never issues a code that
  * somebody else got after the backup.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/codes.h"
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
+#include "tally-server/host/online/members.h"
 #include "tally-server/officer/cards/card_files.h"
 
 #include <stdlib.h>

@@ -10,6 +10,7 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tally-server/host/online/members.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <fcntl.h>

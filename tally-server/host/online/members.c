@@ -4,7 +4,7 @@
  * The file `members` has one line for each: address, ballot style, weight and register number,
  * separated by tabs.  A member's card carries only the number of that line.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/members.h"
 
 #include "common/base/alloc.h"
 #include "common/words/words.h"

@@ -2,12 +2,13 @@
  * notices.c: what the service tells trustees, members and the organiser, and what it does after the
  * count: see online.h.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/notices.h"
 
 #include "common/audit/result.h"
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/words/words.h"
+#include "tally-server/host/online/members.h"
 
 #include <stdlib.h>
 #include <string.h>

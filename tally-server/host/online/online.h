@@ -16,6 +16,7 @@
 #include "common/office/due.h"
 #include "tally-server/host/conduct.h"
 #include "tally-server/host/host.h"
+#include "tally-server/host/online/outbox.h"
 #include "tally-server/officer/form/form.h"
 #include "tally-server/officer/mail/message.h"
 
@@ -60,8 +61,7 @@ struct online {
 	bool needs_backup;
 	uint64_t next_backup_ms;
 	struct fault backup_fault;           /* of the last attempt */
-	uint64_t next_mail_ms;
-	uint64_t retry_at, retry_wait;       /* of mail that was refused, in minutes */
+	struct outbox outbox;
 	struct fault problem;
 	uint64_t problem_since;              /* 0: there is none */
 };
@@ -119,29 +119,6 @@ MUST_USE enum status setup_password(struct online *o, struct fault *fault);
 /* Writes the definition.  From then on the service conducts the election. */
 MUST_USE enum status setup_start(struct online *o, struct fault *fault);
 
-/* --- members.c -------------------------------------------------------------------------------- */
-
-/* The texts borrow from the list. */
-struct member {
-	const char *address, *style, *weight, *label;
-};
-
-struct members {
-	char *text;
-	struct member *at;
-	size_t count;
-};
-
-MUST_USE enum status members_import(struct online *o, const char *path, struct fault *fault);
-/* There is room for one more member.  Call members_free afterwards, also after a failure. */
-MUST_USE enum status members_load(struct members *out, struct fault *fault);
-MUST_USE enum status members_save(const struct members *m, struct fault *fault);
-/* By address or register number.  m->count: nobody. */
-size_t members_find(const struct members *m, const char *who);
-void members_free(struct members *m);
-/* How many can be added to a list of this size. */
-uint32_t members_vacant(size_t count);
-
 /* --- web.c: the gateway and Caddy ------------------------------------------------------------- */
 
 MUST_USE enum status web_configure(struct online *o, struct fault *fault);
@@ -153,21 +130,11 @@ MUST_USE enum status web_install(struct online *o, struct fault *fault);
 typedef enum status online_step(struct online *o, struct fault *fault);
 online_step step_keys, step_invite, step_define, step_genesis, step_nodes, step_read_chain,
 	step_enrol, step_page;                                       /* prepare.c */
-online_step step_cards, step_papers, step_propose, step_carry;   /* papers.c */
-online_step step_codes, step_changes;                            /* codes.c */
-online_step step_summon, step_remind, step_result, step_restored, step_delete;   /* notices.c */
 online_step step_status;                                         /* status.c */
 online_step step_backup;                                         /* backup.c */
 online_step step_disk;                                           /* service.c */
-online_step step_send;                                           /* outbox.c */
 
 bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsigned int trustee);
-/* When a change that was requested at `asked` is made.  Changes are batched, so that the chain does
- * not show whose request changed which card. */
-uint64_t change_due(uint64_t asked, uint64_t closes);
-/* The first unused number of a request. */
-unsigned int change_next(void);
-MUST_USE enum status delete_personal_data(struct online *o, struct fault *fault);
 
 /* --- service.c -------------------------------------------------------------------------------- */
 
@@ -176,7 +143,6 @@ MUST_USE enum status delete_personal_data(struct online *o, struct fault *fault)
 MUST_USE enum status service_run(struct online *o, online_step *between, struct fault *fault);
 /* Also forgets the chain. */
 void service_stop_nodes(struct online *o);
-MUST_USE enum status rehearse(struct online *o, struct fault *fault);
 
 /* --- status.c --------------------------------------------------------------------------------- */
 
@@ -189,25 +155,7 @@ uint64_t online_closes(const struct online *o);
 void put_html_text(FILE *f, const char *text);
 void put_html_head(FILE *f, const char *language, const char *title);
 
-/* --- outbox.c --------------------------------------------------------------------------------- */
-
-/* Writes the program `sendmail`, and the settings of msmtp. */
-MUST_USE enum status outbox_configure(const struct online *o, struct fault *fault);
-/* Sends at once, to test the settings. */
-MUST_USE enum status outbox_test(const struct online *o, const char *text, struct fault *fault);
-/* Queues a message, once for each key. */
-MUST_USE enum status outbox_notice(const char *key, const char *to, const char *text,
-                                   struct fault *fault);
-MUST_USE enum status outbox_to_members(const char *key, const char *text, struct fault *fault);
-/* Replaces a code that is still waiting for this member, who counts from 1. */
-MUST_USE enum status outbox_code(size_t member, const char *to, const struct print_card *card,
-                                 struct fault *fault);
-struct outbox_count {
-	size_t fresh, refused;
-};
-struct outbox_count outbox_count(void);
-
-/* --- backup.c, orders.c ----------------------------------------------------------------------- */
+/* --- backup.c --------------------------------------------------------------------------------- */
 
 /* Creates the SSH key if there is none. */
 MUST_USE enum status backup_public_key(char out[static ONLINE_TEXT], struct fault *fault);
@@ -217,10 +165,5 @@ MUST_USE enum status backup_test(const struct online *o, struct fault *fault);
 MUST_USE enum status backup_erase(const struct online *o, struct fault *fault);
 MUST_USE enum status backup_restore(const char *path, const char *recovery_key,
                                     struct fault *fault);
-
-/* ST_USAGE if order_give does not know this command. */
-MUST_USE enum status order_check_name(const char *name, struct fault *fault);
-/* words: the command and its arguments, ending with NULL.  Missing ones are asked for. */
-MUST_USE enum status order_give(struct online *o, const char *const *words, struct fault *fault);
 
 #endif

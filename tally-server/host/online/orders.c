@@ -1,11 +1,13 @@
 /*
  * orders.c: the organiser's commands during an election.  They leave files for the service.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/orders.h"
 
 #include "common/base/clock.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/online/codes.h"
+#include "tally-server/host/online/members.h"
 
 #include <stdlib.h>
 #include <string.h>

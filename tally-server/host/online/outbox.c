@@ -14,6 +14,7 @@
 #include "common/words/words.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
+#include "tally-server/host/online/members.h"
 #include "tally-server/officer/mail/sendmail.h"
 
 #include <fcntl.h>
@@ -171,9 +172,9 @@ static void retry_soon(struct online *o)
 {
 	const uint64_t soon = clock_unix_min() + RETRY_FIRST_MIN;
 
-	o->retry_wait = 0;
-	if (o->retry_at > soon)
-		o->retry_at = soon;
+	o->outbox.retry_wait = 0;
+	if (o->outbox.retry_at > soon)
+		o->outbox.retry_at = soon;
 }
 
 /* If the list is full, the recipient is noted after a later attempt. */
@@ -267,18 +268,18 @@ static void retry_later_ones(struct online *o, const struct file_names *names)
 		const char *suffix = strstr(names->name[i], LATER);
 
 		has_any = has_any || suffix != NULL;
-		if (suffix == NULL || clock_unix_min() < o->retry_at)
+		if (suffix == NULL || clock_unix_min() < o->outbox.retry_at)
 			continue;
 		(void)snprintf(from, sizeof(from), "outbox/%s", names->name[i]);
 		(void)snprintf(to, sizeof(to), "%.*s", (int)(strlen(from) - strlen(suffix)), from);
 		(void)rename(from, to);
 	}
 	if (names->count == 0)
-		o->retry_wait = 0;
-	if (has_any && clock_unix_min() >= o->retry_at) {
-		o->retry_wait = o->retry_wait == 0 ? RETRY_FIRST_MIN :
-		                2 * o->retry_wait > RETRY_MAX_MIN ? RETRY_MAX_MIN : 2 * o->retry_wait;
-		o->retry_at = clock_unix_min() + o->retry_wait;
+		o->outbox.retry_wait = 0;
+	if (has_any && clock_unix_min() >= o->outbox.retry_at) {
+		o->outbox.retry_wait = o->outbox.retry_wait == 0 ? RETRY_FIRST_MIN :
+		                2 * o->outbox.retry_wait > RETRY_MAX_MIN ? RETRY_MAX_MIN : 2 * o->outbox.retry_wait;
+		o->outbox.retry_at = clock_unix_min() + o->outbox.retry_wait;
 	}
 }
 
@@ -293,9 +294,9 @@ enum status step_send(struct online *o, struct fault *fault)
 	if (file_list(&names, "outbox", ONLINE_FILES_MAX) != ST_OK)
 		return ST_OK;
 	retry_later_ones(o, &names);
-	if (o->next_mail_ms + SEND_MS < begun)
-		o->next_mail_ms = begun - SEND_MS;
-	for (size_t i = 0; st == ST_OK && i < names.count && o->next_mail_ms <= clock_mono_ms() &&
+	if (o->outbox.next_mail_ms + SEND_MS < begun)
+		o->outbox.next_mail_ms = begun - SEND_MS;
+	for (size_t i = 0; st == ST_OK && i < names.count && o->outbox.next_mail_ms <= clock_mono_ms() &&
 	     clock_mono_ms() < begun + SEND_MS; i++) {
 		const bool is_code = strncmp(names.name[i], "code-", 5) == 0;
 		const bool calls_to_vote = is_code || strncmp(names.name[i], "member-remind-", 14) == 0;
@@ -308,7 +309,7 @@ enum status step_send(struct online *o, struct fault *fault)
 		if (!calls_to_vote || online_phase(o) == ONLINE_OPEN)
 			st = send_file(o, path, is_code, fault);
 		crash_point("online-mailed");
-		o->next_mail_ms += 60000 / (per_minute > 0 ? per_minute : 1);
+		o->outbox.next_mail_ms += 60000 / (per_minute > 0 ? per_minute : 1);
 		o->needs_backup = true;
 		if (st == ST_OK)
 			(void)unlink(path);

@@ -1,7 +1,7 @@
 /*
  * papers.c: takes the trustees' uploads, and makes the proposals that are due: see online.h.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/papers.h"
 
 #include "common/base/clock.h"
 #include "common/words/words.h"

@@ -7,6 +7,7 @@
 #include "common/base/sibling.h"
 #include "common/office/office.h"
 #include "common/words/words.h"
+#include "tally-server/host/online/members.h"
 
 #include <stdlib.h>
 #include <string.h>

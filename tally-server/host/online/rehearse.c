@@ -4,7 +4,7 @@
  * The user is the first trustee and the first member.  The others act through tally-trustee and a
  * kiosk.  With --yes they also play the user's part.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/rehearse.h"
 
 #include "common/text/hex.h"
 #include "common/words/words.h"

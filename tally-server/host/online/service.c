@@ -6,6 +6,9 @@
 #include "common/base/clock.h"
 #include "common/base/sibling.h"
 #include "common/words/words.h"
+#include "tally-server/host/online/codes.h"
+#include "tally-server/host/online/notices.h"
+#include "tally-server/host/online/papers.h"
 
 #include <signal.h>
 #include <string.h>
@@ -63,7 +66,7 @@ static enum status step_ordered(struct online *o, struct fault *fault)
 	(void)fault;
 	if (unlink("ordered") == 0) {
 		o->needs_backup = true;
-		o->retry_at = 0;
+		o->outbox.retry_at = 0;
 	}
 	return ST_OK;
 }
