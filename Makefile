@@ -127,7 +127,7 @@ $(eval $(call program,tally-officer,tally-server/officer/main.c $(filter-out tal
 HOST_SRC := $(filter-out %/main.c,$(wildcard tally-server/host/*.c tally-server/host/*/*.c))
 LIBOFFICER := $(BUILD)/lib/libkofficer.a
 $(LIBOFFICER): $(call obj,$(filter-out %/main.c,$(wildcard tally-server/officer/*.c tally-server/officer/*/*.c)))
-$(eval $(call program,kalpis-host,tally-server/host/main.c $(HOST_SRC),$(LIBOFFICER) $(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(PAPER_LIBS) -ledit))
+$(eval $(call program,kalpis-host,tally-server/host/main.c $(HOST_SRC),$(LIBOFFICER) $(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(PAPER_LIBS) -ledit -lcurl))
 # The entry point: it only starts the other programs.
 START := tally-server/start
 $(eval $(call program,kalpis,$(START)/main.c $(START)/commands.c,$(OFFLINE_AR),$(OFFLINE_LIBS)))

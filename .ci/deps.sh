@@ -26,6 +26,7 @@ packages() {
 	build libfribidi-dev     Arabic and Hebrew names on the kiosk's screen
 	build libncurses-dev     the kiosk's screen
 	build libedit-dev        line editing at meetings
+	build libcurl4-openssl-dev SMTP for the mail of online elections
 	build libunistring-dev   names in every script: width, where lines break
 	build libsqlite3-dev     the block store
 	build libjansson-dev     election definitions and reports in JSON
