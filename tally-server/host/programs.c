@@ -88,6 +88,7 @@ static bool ends_children;
 void host_end_children_with_parent(void)
 {
 	ends_children = true;
+	program_end_with_parent(SIGTERM);
 }
 
 static bool redirect(int from, int to)

@@ -7,8 +7,8 @@
 #ifndef KALPIS_HOST_PROGRAMS_H
 #define KALPIS_HOST_PROGRAMS_H
 
-#include "common/base/fault.h"
-#include "common/base/passphrase.h"
+#include "tally-server/host/layout.h"
+#include "tally-server/host/program.h"
 
 #include <sys/types.h>
 

@@ -100,13 +100,6 @@ void store_empty(const char *folder)
 	(void)nftw(folder, remove_entry, OPEN_FOLDERS_MAX, FTW_DEPTH | FTW_PHYS);
 }
 
-enum status draft_open(struct draft *d, struct fault *fault)
-{
-	*d = (struct draft){ .f = NULL };
-	d->f = open_memstream(&d->text, &d->len);
-	return d->f != NULL ? ST_OK : fault_set(fault, ST_NO_MEMORY, "not enough memory");
-}
-
 enum status draft_close(struct draft *d, const char *name, enum file_access access,
                         struct fault *fault)
 {
@@ -115,16 +108,4 @@ enum status draft_close(struct draft *d, const char *name, enum file_access acce
 
 	free(d->text);
 	return st;
-}
-
-void put_json_text(FILE *f, const char *text)
-{
-	if (text == NULL) {
-		(void)fputs("null", f);
-		return;
-	}
-	(void)fputc('"', f);
-	for (const unsigned char *p = (const unsigned char *)text; *p != '\0'; p++)
-		(void)fprintf(f, *p < ' ' || *p == '"' || *p == '\\' ? "\\u%04x" : "%c", *p);
-	(void)fputc('"', f);
 }

@@ -6,10 +6,7 @@
 #ifndef KALPIS_HOST_STORE_H
 #define KALPIS_HOST_STORE_H
 
-#include "common/base/fault.h"
-#include "common/base/file.h"
-
-#include <stdio.h>
+#include "tally-server/host/layout.h"
 
 enum { STORE_TEXT = 4096 };
 
@@ -30,15 +27,7 @@ MUST_USE enum status store_publish(struct fault *fault, const char *to, const ch
 /* Removes everything in a folder. */
 void store_empty(const char *folder);
 
-/* A text in memory.  Closing it writes and frees it. */
-struct draft {
-	FILE *f;
-	char *text;
-	size_t len;
-};
-MUST_USE enum status draft_open(struct draft *d, struct fault *fault);
 MUST_USE enum status draft_close(struct draft *d, const char *name, enum file_access access,
                                  struct fault *fault);
-void put_json_text(FILE *f, const char *text);
 
 #endif

@@ -43,6 +43,7 @@ enum online_phase {
 };
 
 struct online {
+	struct election_dir dir;
 	char from[LIMIT_PATH_BYTES];         /* where the command was typed */
 	bool is_system;                      /* the installed service, with Caddy and systemd */
 	bool is_asking;                      /* somebody answers at the terminal */

@@ -57,6 +57,9 @@ enum status store_enter(struct online *o, const char *home, struct fault *fault)
 		if (st != ST_OK && st != ST_EXISTS)
 			return store_refuse(fault, st, home);
 	}
+	if ((st = dir_open(&o->dir.home, ".", fault)) != ST_OK)
+		return st;
+	layout_online(&o->dir, &o->dir.home);
 	return chdir("private") == 0 ? ST_OK : store_refuse(fault, file_status(errno), home);
 }
 

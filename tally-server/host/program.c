@@ -1,0 +1,183 @@
+/*
+ * program.c: forks and executes children in a given folder, and reads their errors from the log.
+ */
+#include "tally-server/host/program.h"
+
+#include "common/base/crash.h"
+#include "common/base/sibling.h"
+#include "tally-server/host/layout.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { ARGUMENTS_MAX = 64, SECRET_FD = 3, NOT_STARTED = 127 };
+
+static int orphan_signal;   /* 0: children outlive this process */
+
+void program_end_with_parent(int signal_number)
+{
+	orphan_signal = signal_number;
+}
+
+/* --- children --------------------------------------------------------------------------------- */
+
+static bool redirect(int from, int to)
+{
+	return from >= 0 && (from == to ? fcntl(to, F_SETFD, 0) : dup2(from, to)) >= 0;
+}
+
+static bool find_program(char out[static LIMIT_PATH_BYTES], const char *name)
+{
+	if (name[0] == '/')
+		(void)snprintf(out, LIMIT_PATH_BYTES, "%s", name);
+	else if (sibling_path(out, name) != ST_OK)
+		return false;
+	return access(out, X_OK) == 0;
+}
+
+/* With NULL for input or log, the child keeps this process's.  secret is a descriptor, or -1. */
+static pid_t spawn(const struct dir *dir, const char *const argv[], const char *input,
+                   const char *log, int secret)
+{
+	char path[LIMIT_PATH_BYTES];
+	const pid_t parent = getpid(), pid = find_program(path, argv[0]) ? fork() : -1;
+
+	if (pid != 0)
+		return pid < 0 ? 0 : pid;
+	if ((orphan_signal == 0 ||
+	     (prctl(PR_SET_PDEATHSIG, orphan_signal) == 0 && getppid() == parent)) &&
+	    chdir(dir->path) == 0 &&
+	    (input == NULL || redirect(open(input, O_RDONLY | O_CLOEXEC), 0)) &&
+	    (log == NULL || (redirect(open(log, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600), 1) &&
+	                     redirect(1, 2))) &&
+	    (secret < 0 || redirect(secret, SECRET_FD)))
+		(void)execv(path, (char *const *)(uintptr_t)argv);
+	_exit(NOT_STARTED);
+}
+
+static int await_exit(pid_t pid)
+{
+	pid_t ended = -1;
+	int how = 0;
+
+	while (pid > 0 && (ended = waitpid(pid, &how, 0)) < 0 && errno == EINTR)
+		continue;
+	return ended == pid && WIFEXITED(how) ? WEXITSTATUS(how) : -1;
+}
+
+/* The read end of a pipe that holds the passphrase, which always fits into the pipe's buffer. */
+static int secret_pipe(const struct passphrase *p)
+{
+	int end[2];
+
+	if (pipe2(end, O_CLOEXEC) != 0)
+		return -1;
+	if (write(end[1], p->text, p->len) != (ssize_t)p->len) {
+		(void)close(end[0]);
+		end[0] = -1;
+	}
+	(void)close(end[1]);
+	return end[0];
+}
+
+static int run_with_secret(const struct dir *dir, const struct passphrase *secret,
+                           const char *const argv[])
+{
+	const char *all[ARGUMENTS_MAX + 3] = { argv[0] };
+	const int fd = secret_pipe(secret);
+	size_t count = 1;
+	int code = -1;
+
+	for (; count < ARGUMENTS_MAX && argv[count] != NULL; count++)
+		all[count] = argv[count];
+	all[count] = "--passphrase-file";
+	all[count + 1] = "/dev/fd/3";
+	if (fd >= 0 && argv[count] == NULL)
+		code = await_exit(spawn(dir, all, "/dev/null", LAYOUT_LOG, fd));
+	if (fd >= 0)
+		(void)close(fd);
+	return code;
+}
+
+enum status program_run(const struct dir *dir, const struct passphrase *secret,
+                        const char *const argv[], struct fault *fault)
+{
+	struct stat log;
+	const long from = stat(dir_path(dir, LAYOUT_LOG).text, &log) == 0 ? (long)log.st_size : 0;
+	const int code = secret != NULL ? run_with_secret(dir, secret, argv) :
+	                 program_show(dir, "/dev/null", argv);
+
+	crash_point("host-ran");
+	if (code == 0)
+		return ST_OK;
+	(void)fault_set(fault, ST_IO, "%s %s did not work", argv[0], argv[1] != NULL ? argv[1] : "");
+	return program_explain(dir, LAYOUT_LOG, argv[0], from, fault);
+}
+
+int program_show(const struct dir *dir, const char *input, const char *const argv[])
+{
+	return await_exit(spawn(dir, argv, input, input == NULL ? NULL : LAYOUT_LOG, -1));
+}
+
+int program_capture(const struct dir *dir, const char *output, const char *const argv[])
+{
+	(void)dir_remove(dir, output);
+	return await_exit(program_start(dir, output, argv));
+}
+
+pid_t program_start(const struct dir *dir, const char *log, const char *const argv[])
+{
+	return spawn(dir, argv, "/dev/null", log, -1);
+}
+
+/* --- error messages --------------------------------------------------------------------------- */
+
+/* If the line begins with this prefix, copies the rest without the newline. */
+static bool take_line(char out[static FAULT_TEXT_BYTES], const char *line, const char *prefix)
+{
+	const size_t len = strlen(prefix);
+
+	if (strncmp(line, prefix, len) != 0)
+		return false;
+	(void)snprintf(out, FAULT_TEXT_BYTES, "%.*s", (int)strcspn(line + len, "\n"), line + len);
+	return true;
+}
+
+/* Parses the program's last error, in the form that fault_format writes. */
+static void read_error(struct fault *out, const char *log, const char *program, long from)
+{
+	FILE *f = fopen(log, "re");
+	char line[2 * FAULT_TEXT_BYTES], prefix[64];
+
+	(void)snprintf(prefix, sizeof(prefix), "%s: ", program);
+	out->what[0] = out->why[0] = '\0';
+	if (f == NULL)
+		return;
+	if (fseek(f, from, SEEK_SET) == 0)
+		while (fgets(line, sizeof(line), f) != NULL)
+			if (!take_line(out->what, line, prefix))
+				(void)take_line(out->why, line, fault_word("  why:  "));
+	(void)fclose(f);
+}
+
+/* The child has this process's language, so its message is shown as it is. */
+enum status program_explain(const struct dir *dir, const char *log, const char *program, long from,
+                            struct fault *fault)
+{
+	const enum status st = fault->st;
+	struct fault error;
+
+	read_error(&error, dir_path(dir, log).text, program, from);
+	if (error.what[0] != '\0')
+		(void)fault_set(fault, st, "%s", error.what);
+	if (error.why[0] != '\0')
+		fault_why(fault, "%s", error.why);
+	fault_next(fault, "Try again: no vote has been lost. The details are at the end of the file %s",
+	           dir_path(dir, log).text);
+	return st;
+}

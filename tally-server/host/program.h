@@ -1,0 +1,40 @@
+/*
+ * program.h: runs other programs as children, without a shell.
+ *
+ * A name without "/" is a Kalpis program in the folder of this one.  Each child runs in the folder
+ * `dir`, and the names of its input and log are relative to that folder.
+ */
+#ifndef KALPIS_HOST_PROGRAM_H
+#define KALPIS_HOST_PROGRAM_H
+
+#include "common/base/passphrase.h"
+#include "tally-server/host/dir.h"
+
+#include <sys/types.h>
+
+/* An argument vector.  A NULL among the arguments ends it early. */
+#define ARGV(...) ((const char *const[]){ __VA_ARGS__, NULL })
+
+/*
+ * Runs a program to its end, and appends its output to LAYOUT_LOG.  secret, unless NULL, is the
+ * passphrase of its key, and is passed through a pipe.  ST_IO unless it exits with 0; fault then
+ * has the program's message.
+ */
+MUST_USE enum status program_run(const struct dir *dir, const struct passphrase *secret,
+                                 const char *const argv[], struct fault *fault);
+/* Runs a program on the terminal if input is NULL; otherwise with that file as its input, and its
+ * output in LAYOUT_LOG.  Returns the exit code, or -1 if there is none. */
+int program_show(const struct dir *dir, const char *input, const char *const argv[]);
+/* Runs a program, and replaces the file `output` with what it prints.  Returns as program_show. */
+int program_capture(const struct dir *dir, const char *output, const char *const argv[]);
+/* Starts a program in the background.  Returns its process id, or 0 if it cannot be started. */
+pid_t program_start(const struct dir *dir, const char *log, const char *const argv[]);
+/* Replaces the fault's message with the last error that the program wrote to this log after offset
+ * `from`, if there is one.  Returns the fault's status. */
+enum status program_explain(const struct dir *dir, const char *log, const char *program, long from,
+                            struct fault *fault);
+
+/* Children started from now on get this signal when this process ends, even if it is killed. */
+void program_end_with_parent(int signal_number);
+
+#endif
