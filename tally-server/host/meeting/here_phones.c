@@ -4,13 +4,16 @@
  * The gateway is restarted on the same port for each round.  Before the first round it serves a
  * placeholder election that never opens, so that the address can be tested and cards scanned.
  */
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/here_phones.h"
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
 #include "common/desk/talk.h"
+#include "common/text/hex.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
+#include "tally-server/host/layout.h"
+#include "tally-server/host/meeting/here.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -19,11 +22,80 @@
 #include <unistd.h>
 
 enum { DEFAULT_PORT = 8440, START_LOOKS = 300, LOOK_MS = 50, FETCHES = 3, FETCH_PAUSE_MS = 500 };
+enum { GOODBYE_S = 5 };   /* phones ask every three seconds */
+
+/* In the meeting's folder.  The gateway serves its file `meeting`. */
+#define PHONES_FOLDER "phones"
 
 static unsigned int port_of(const struct here *h)
 {
 	return meeting_opt.port != 0 ? (unsigned int)meeting_opt.port :
 	       h->gateway_port != 0 ? h->gateway_port : DEFAULT_PORT;
+}
+
+/* --- the published state --------------------------------------------------------------------- */
+
+static bool hash_file(uint8_t out[static HASH256_BYTES], const struct dir *d, const char *name)
+{
+	uint8_t *bytes = NULL;
+	size_t len;
+	const bool is_read = dir_read(d, name, &bytes, &len, LIMIT_MANIFEST_BYTES) == ST_OK;
+
+	if (is_read)
+		hash256(out, bytes, len);
+	free(bytes);
+	return is_read;
+}
+
+/* The fingerprints of the cancelled rounds, as the items of a JSON array. */
+static void put_cancelled(FILE *f, const struct here *h, const struct dir *home)
+{
+	const char *comma = "";
+
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++) {
+		char name[64], digits[2 * HASH256_BYTES + 1];
+		uint8_t fingerprint[HASH256_BYTES];
+
+		if (e->kind != EVENT_CANCELLED)
+			continue;
+		(void)snprintf(name, sizeof(name), "round-%u/" LAYOUT_MANIFEST, (unsigned int)e->n[0]);
+		if (!hash_file(fingerprint, home, name))
+			continue;
+		hex_encode(digits, fingerprint, sizeof(fingerprint));
+		(void)fprintf(f, "%s\"%s\"", comma, digits);
+		comma = ", ";
+	}
+}
+
+static enum status publish(const struct here *h, const char *state, struct fault *fault)
+{
+	struct draft draft;
+	struct dir home;
+	enum status st;
+
+	if (h->origin[0] == '\0')
+		return ST_OK;
+	if ((st = dir_open(&home, h->evening, fault)) != ST_OK ||
+	    (st = dir_make(&home, fault, PHONES_FOLDER, FILE_PRIVATE)) != ST_OK ||
+	    (st = draft_open(&draft, fault)) != ST_OK)
+		return st;
+	(void)fprintf(draft.f, "{\"state\": \"%s\", \"cancelled\": [", state);
+	put_cancelled(draft.f, h, &home);
+	(void)fputs("]}\n", draft.f);
+	return draft_save(&draft, &home, PHONES_FOLDER "/meeting", FILE_PRIVATE, fault);
+}
+
+enum status here_tell_members(const struct here *h, struct fault *fault)
+{
+	return publish(h, h->is_open ? "voting" : "waiting", fault);
+}
+
+void here_dismiss_members(const struct here *h)
+{
+	struct fault ignored;   /* phones then report that the meeting does not answer */
+
+	if (h->gateway > 0 && publish(h, "ended", &ignored) == ST_OK)
+		(void)sleep(GOODBYE_S);
 }
 
 /* --- the gateway ----------------------------------------------------------------------------- */
@@ -55,11 +127,13 @@ static enum status start_gateway(struct here *h, struct fault *fault)
 		return ST_OK;
 	here_stop_gateway(h);
 	if ((st = host_fingerprint_text(print, fault)) != ST_OK ||
-	    (st = here_publish_for_phones(h, fault)) != ST_OK)
+	    (st = here_publish_for_phones(h, fault)) != ST_OK ||
+	    (st = here_tell_members(h, fault)) != ST_OK)
 		return st;
 	(void)snprintf(text, sizeof(text), "[gateway]\nnumber = %d\nmanifest = manifest.json\n"
 	               "fingerprint = %s\nkey = gateway/gateway.key\npassphrase_file = pass\n"
-	               "data = gateway/data\n[http]\nport = %u\n%s", HERE_GATEWAY, print, port_of(h),
+	               "data = gateway/data\n[http]\nport = %u\nstatus = ../" PHONES_FOLDER "\n%s",
+	               HERE_GATEWAY, print, port_of(h),
 	               h->has_phone_trustees ? "[trustees]\npublic = ../public\ninbox = ../inbox\n" :
 	                                       "");
 	if (file_write("gateway.ini", text, strlen(text), FILE_REPLACE, FILE_PRIVATE) != ST_OK)
