@@ -1,7 +1,8 @@
 /*
  * conf.c: see conf.h.  The one file that includes inih.
  *
- * Invariant: inih sees only lines that passed check_lines; so it never cuts, joins or skips one.
+ * Invariant: inih sees only lines that passed check_lines; so it never joins or skips one.  It sees
+ * no value, because it would cut one at 199 bytes, and at " ;" even inside quotation marks.
  */
 #include "common/base/conf.h"
 
@@ -20,14 +21,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-_Static_assert((CONF_LINE_BYTES) < (INI_MAX_LINE) - 2, "inih takes our longest line whole");
-
 /* One file while it is read. */
 struct source {
 	struct conf *conf;
 	const char *path;
 	const char *text;            /* NUL-terminated */
 	const char *next;            /* what inih has not seen */
+	const char *value;           /* behind the "=" of the line that it saw last */
 	unsigned int line;           /* of what it saw last: 1, 2, ... */
 	bool seen[CONF_KEYS_MAX];
 	struct fault *fault;
@@ -76,6 +76,13 @@ static const char *line_at(const char *text, unsigned int number)
 	return text;
 }
 
+static bool line_has(const char *line, const char *word)
+{
+	const char *at = strcasestr(line, word);
+
+	return at != NULL && at < line + line_len(line);
+}
+
 /* The first fault of a file is the one that is told.  Sets why to the line itself, unless it may
  * hold a secret. */
 __attribute__((format(printf, 3, 4)))
@@ -92,8 +99,7 @@ static void refuse(struct source *s, unsigned int line, const char *format, ...)
 	va_end(args);
 	s->st = fault_set(s->fault, ST_CONFIG, "%s:%u: %s", s->path, line, what);
 	s->st_line = line;
-	if (memmem(text, line_len(text), "password", 8) == NULL &&
-	    memmem(text, line_len(text), "recovery_key", 12) == NULL)
+	if (!line_has(text, "password") && !line_has(text, "recovery_key"))
 		fault_why(s->fault, "line %u is: %.*s", line, (int)line_len(text), text);
 }
 
@@ -108,6 +114,7 @@ static const char *value_flaw(const struct conf_key *key, const char *value, uin
 	*number = 0;
 	switch (key->kind) {
 	case CONF_TEXT:
+	case CONF_FREE_TEXT:
 		if (len >= key->min && len <= key->max)
 			return NULL;
 		snprintf(phrase, sizeof(phrase), "must have %llu to %llu bytes",
@@ -238,13 +245,28 @@ static bool needs_shell(const struct conf_key *key, const char *path, const char
 	return !is_there;
 }
 
-static void take_value(struct source *s, size_t at, const char *raw)
+/* The value as inih reads it: without " ;" and what follows, and without spaces around it. */
+static void read_literally(char out[static CONF_LINE_BYTES + 1], const char *text)
 {
-	char value[CONF_LINE_BYTES + 1];
+	size_t start = strspn(text, " \t"), end = start;
+
+	for (size_t i = start; strchr("\r\n", text[i]) == NULL; i++) {
+		if (text[i] == ';' && i > 0 && strchr(" \t", text[i - 1]) != NULL)
+			break;
+		if (strchr(" \t", text[i]) == NULL)
+			end = i + 1;
+	}
+	(void)snprintf(out, CONF_LINE_BYTES + 1, "%.*s", (int)(end - start), text + start);
+}
+
+static void take_value(struct source *s, size_t at)
+{
+	char raw[CONF_LINE_BYTES + 1], value[CONF_LINE_BYTES + 1];
 	const char *flaw;
 
-	(void)snprintf(value, sizeof(value), "%s", raw);
-	flaw = conf_clean(value, s->conf->keys[at].kind);
+	read_literally(raw, s->value);
+	(void)snprintf(value, sizeof(value), "%.*s", (int)strcspn(s->value, "\r\n"), s->value);
+	flaw = conf_clean(value, &s->conf->value[at].may_be_cut, s->conf->keys[at].kind);
 	if (flaw != NULL) {
 		refuse(s, s->line, "\"%s\" %s", s->conf->keys[at].name, flaw);
 	} else if (is_old_name(&s->conf->keys[at], s->path, raw, value)) {
@@ -264,12 +286,13 @@ static int on_value(void *user, const char *section, const char *name, const cha
 {
 	struct source *s = user;
 
+	(void)value;
 	if (s->st != ST_OK)
 		return 1;
 	for (size_t i = 0; i < key_count(s->conf); i++) {
 		if (strcasecmp(s->conf->keys[i].section, section) == 0 &&
 		    strcasecmp(s->conf->keys[i].name, name) == 0) {
-			take_value(s, i, value);
+			take_value(s, i);
 			return 1;
 		}
 	}
@@ -280,18 +303,18 @@ static int on_value(void *user, const char *section, const char *name, const cha
 	return 1;
 }
 
-/* inih's reader, like fgets: one line with its line feed. */
+/* inih's reader, like fgets: one line up to its value, and a line feed. */
 static char *next_line(char *out, int size, void *user)
 {
 	struct source *s = user;
-	size_t len = line_len(s->next);
+	size_t len = line_len(s->next), shown = strcspn(s->next, "=:\n");
 
 	if (*s->next == '\0')
 		return NULL;
-	assert(len + 2 <= (size_t)size);
-	memcpy(out, s->next, len);
-	out[len] = '\n';
-	out[len + 1] = '\0';
+	shown += shown < len;
+	s->value = s->next + shown;
+	(void)snprintf(out, (size_t)size, "%.*s\n", (int)shown < size - 2 ? (int)shown : size - 2,
+	               s->next);
 	s->next += len + (s->next[len] == '\n');
 	s->line++;
 	return out;
@@ -492,6 +515,15 @@ enum status conf_parse(struct conf *c, const char *path, const void *bytes, size
 	return st == ST_OK ? complete(c, path, fault) : st;
 }
 
+void conf_warn(const struct conf *c)
+{
+	for (size_t i = 0; i < key_count(c); i++)
+		if (c->value[i].may_be_cut)
+			(void)fprintf(stderr, fault_word("%s: the end of this line, from # or ; on, is read as "
+			              "a comment. If it belongs to \"%s\", put the value in quotation marks.\n"),
+			              c->value[i].origin, c->keys[i].name);
+}
+
 /* --- asking ----------------------------------------------------------------------------------- */
 
 static const struct conf_value *find(const struct conf *c, const char *section, const char *name)
@@ -510,7 +542,8 @@ static const struct conf_value *value_of(const struct conf *c, const char *secti
 
 	assert(value != NULL);
 	assert(value->text != NULL);
-	assert(c->keys[value - c->value].kind == kind);
+	assert(c->keys[value - c->value].kind == kind ||
+	       (c->keys[value - c->value].kind == CONF_FREE_TEXT && kind == CONF_TEXT));
 	return value;
 }
 

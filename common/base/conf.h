@@ -20,7 +20,7 @@
 
 enum {
 	CONF_KEYS_MAX = 64,
-	CONF_LINE_BYTES = 190,        /* longest line; inih would cut beyond 199 */
+	CONF_LINE_BYTES = 16 << 10,   /* longest line */
 	CONF_FILE_BYTES = 64 << 10,
 	CONF_FILES_MAX = 32,          /* drop-ins */
 	CONF_ORIGIN_BYTES = 256
@@ -29,7 +29,8 @@ enum {
 enum conf_kind {
 	CONF_TEXT,     /* one line of text, min..max bytes */
 	CONF_PATH,     /* a file's name; relative to the folder of the file that names it */
-	CONF_NUMBER    /* plain decimal, min..max */
+	CONF_NUMBER,   /* plain decimal, min..max */
+	CONF_FREE_TEXT /* as CONF_TEXT, for titles, names and passwords, which may contain " #" */
 };
 
 struct conf_key {
@@ -45,6 +46,7 @@ struct conf_value {
 	char *text;                       /* owned */
 	uint64_t number;                  /* of CONF_NUMBER */
 	char origin[CONF_ORIGIN_BYTES];   /* "node.ini:12", or "default" */
+	bool may_be_cut;                  /* unquoted CONF_FREE_TEXT, followed by a comment */
 };
 
 struct conf {
@@ -63,6 +65,9 @@ MUST_USE enum status conf_load(struct conf *c, const char *path, struct fault *f
 MUST_USE enum status conf_parse(struct conf *c, const char *path, const void *bytes, size_t len,
                                 struct fault *fault);
 void conf_free(struct conf *c);
+/* Warns on standard error of each free text whose end was taken for a comment.  Whoever has
+ * CONF_FREE_TEXT keys calls it after loading.  No value is shown. */
+void conf_warn(const struct conf *c);
 
 /* The section and key must be in the table, with that kind (anything else is our own bug). */
 const char *conf_text(const struct conf *c, const char *section, const char *name);

@@ -66,21 +66,43 @@ static const char *unquote(char *value)
 	return NULL;
 }
 
-const char *conf_clean(char *value, enum conf_kind kind)
+/* NULL: the value has no comment.  "#" at its very beginning is part of the value. */
+static char *find_comment(char *value)
 {
-	trim(value);
-	if (value[0] == '"' || value[0] == '\'')
+	const char *first = value + blanks_before(value);
+
+	for (char *p = value; *p != '\0'; p++)
+		if (p > value && is_blank(p[-1]) && (*p == ';' || (*p == '#' && p != first)))
+			return p;
+	return NULL;
+}
+
+/* As in "data #old" and "Draft #2". */
+static bool is_ambiguous(const char *comment, enum conf_kind kind)
+{
+	if (comment[0] != '#' || comment[1] == '\0' || is_blank(comment[1]))
+		return false;
+	return kind == CONF_PATH || (kind == CONF_FREE_TEXT && comment[1] >= '0' && comment[1] <= '9');
+}
+
+const char *conf_clean(char *value, bool *may_be_cut, enum conf_kind kind)
+{
+	const char *first = value + blanks_before(value);
+	char *comment = find_comment(value);
+
+	*may_be_cut = false;
+	if (*first == '"' || *first == '\'') {
+		trim(value);
 		return unquote(value);
-	if (has_typeset_mark(value))
+	}
+	if (has_typeset_mark(first))
 		return "stands in quotation marks of a text program; use plain ones, or none";
-	for (char *p = value; *p != '\0'; p++) {
-		if ((*p != '#' && *p != ';') || p == value || !is_blank(p[-1]))
-			continue;
-		if (kind == CONF_PATH && p[1] != '\0' && !is_blank(p[1]))
-			return "could have a remark behind it; put the name in quotation marks, or the "
-			       "remark on a line of its own";
-		*p = '\0';
-		break;
+	if (comment != NULL && is_ambiguous(comment, kind))
+		return "contains a # that could begin a comment; put the value in quotation marks, or the "
+		       "comment on a line of its own";
+	if (comment != NULL) {
+		*comment = '\0';
+		*may_be_cut = kind == CONF_FREE_TEXT;
 	}
 	trim(value);
 	return NULL;

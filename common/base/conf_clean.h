@@ -1,15 +1,17 @@
 /*
- * conf_clean.h: a value of a configuration file without the quotation marks around it and the
- * remark behind it, as people write them (common.md, "configuration files").
+ * conf_clean.h: strips the quotation marks and the trailing comment from a value in a
+ * configuration file (common.md, "configuration files").
  *
- * Invariant: what could be either a remark or a part of a file's name is refused.
+ * Invariant: an apparent comment that is as likely to be part of a file name or of a free text is
+ * refused, and any other comment after an unquoted free text is reported.
  */
 #ifndef KALPIS_BASE_CONF_CLEAN_H
 #define KALPIS_BASE_CONF_CLEAN_H
 
 #include "common/base/conf.h"
 
-/* In place.  Returns what is wrong, as a phrase, or NULL. */
-const char *conf_clean(char *value, enum conf_kind kind);
+/* value is everything after the "=", and is changed in place.  Returns the error, as a phrase that
+ * follows the key's name, or NULL. */
+const char *conf_clean(char *value, bool *may_be_cut, enum conf_kind kind);
 
 #endif

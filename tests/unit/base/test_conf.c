@@ -12,6 +12,7 @@ static const struct conf_key KEYS[] = {
 	{ "network", "listen", CONF_TEXT, NULL, 1, 20, "Where the node listens." },
 	{ "network", "peers", CONF_NUMBER, "4", 1, 13, "How many peers." },
 	{ "store", "folder", CONF_PATH, "data", 1, 0, "Where blocks are kept." },
+	{ "ballot", "title", CONF_FREE_TEXT, "", 0, CONF_LINE_BYTES, "Any text." },
 	{ NULL, NULL, CONF_TEXT, NULL, 0, 0, NULL },
 };
 
@@ -118,6 +119,38 @@ static void what_may_be_a_name_or_a_remark_is_refused(void **state)
 	}
 }
 
+static enum status parse_title(const char *written)
+{
+	static char text[CONF_LINE_BYTES + 64];
+
+	(void)snprintf(text, sizeof(text), "[network]\nlisten = a #1\n[ballot]\ntitle = %s\n", written);
+	return parse(text);
+}
+
+static void title_is(const char *written, const char *wanted, bool is_reported)
+{
+	assert_int_equal(parse_title(written), ST_OK);
+	assert_string_equal(conf_text(&conf, "ballot", "title"), wanted);
+	assert_int_equal(conf.value[3].may_be_cut, is_reported);
+}
+
+static void free_text_is_never_cut_silently(void **state)
+{
+	char longest[CONF_LINE_BYTES] = "";
+
+	title_is("\"Draft #2 ; or #3\" ; both", "Draft #2 ; or #3", false);
+	title_is("C#; D", "C#; D", false);
+	title_is("#1 choice", "#1 choice", false);
+	title_is("Board # this year", "Board", true);
+	title_is("Board #annual", "Board", true);
+	title_is("Board ;2027", "Board", true);
+	title_is("; none", "", true);
+	assert_int_equal(parse_title("Draft #2 | Draft #3"), ST_CONFIG);
+	assert_non_null(strstr(fault.what, "put the value in quotation marks"));
+	memset(longest, 'x', CONF_LINE_BYTES - strlen("title = "));
+	title_is(longest, longest, false);
+}
+
 /* A release that took marks and remarks for a part of the name left its data there. */
 static void data_under_a_name_to_the_letter_are_not_left_behind(void **state)
 {
@@ -182,7 +215,8 @@ static void a_line_stops_at_its_limit(void **state)
 
 	memset(text + start, '#', CONF_LINE_BYTES + 1);
 	assert_int_equal(parse(text), ST_CONFIG);
-	assert_string_equal(fault.what, "etc/node.ini:3: the line is too long: the limit is 190 bytes");
+	assert_string_equal(fault.what,
+	                    "etc/node.ini:3: the line is too long: the limit is 16384 bytes");
 	text[start + CONF_LINE_BYTES] = '\0';
 	assert_int_equal(parse(text), ST_OK);
 }
@@ -269,6 +303,7 @@ int main(void)
 		cmocka_unit_test(lines_may_end_in_a_carriage_return_and_keys_have_capitals),
 		cmocka_unit_test(quotation_marks_and_remarks_are_no_part_of_a_value),
 		cmocka_unit_test(what_may_be_a_name_or_a_remark_is_refused),
+		cmocka_unit_test(free_text_is_never_cut_silently),
 		cmocka_unit_test(data_under_a_name_to_the_letter_are_not_left_behind),
 		cmocka_unit_test(the_mark_of_an_editor_does_not_count),
 		cmocka_unit_test(a_value_out_of_its_range_is_refused),
