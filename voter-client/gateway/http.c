@@ -4,6 +4,7 @@
 #include "voter-client/gateway/http.h"
 
 #include "common/base/alloc.h"
+#include "common/base/file.h"
 #include "common/text/number.h"
 #include "voter-client/gateway/api.h"
 #include "voter-client/gateway/intake.h"
@@ -24,11 +25,16 @@
 enum {
 	CLOSING_MAX = 128,         /* connections that were shut down, and still have a descriptor */
 	OTHER_DESCRIPTORS = 128,
-	POOL_BYTES = 12 << 10      /* the library's memory per connection: request and reply headers */
+	LOCATION_BYTES = 512,
+	RESULT_DIGITS_MAX = 20,
+	/* The library's memory per connection: the request's headers, a parsed copy of its cookies,
+	 * and the reply's headers. */
+	POOL_BYTES = 4 * HTTP_HEADER_BYTES
 };
 
 static const char DATA_POLICY[] = "default-src 'none'; frame-ancestors 'none'";
 static const char DATA_TYPE[] = "application/octet-stream";
+static const char STATUS[] = "/status", RESULT[] = "/result";
 
 struct peer {
 	TAILQ_ENTRY(peer) link;
@@ -224,9 +230,19 @@ static enum MHD_Result redirect(struct peer *c, const char *location)
 	               (struct header){ "Location", location });
 }
 
-/* The folder is opened for each request, because publishing may replace it. */
+/* A browser would offer to save a refusal of the API's media type. */
+static enum MHD_Result send_missing_page(struct peer *c)
+{
+	const char *text = status_name(ST_NOT_FOUND);
+
+	return respond(c, MHD_HTTP_NOT_FOUND, constant_response(text, strlen(text)), "text/plain",
+	               DATA_POLICY, (struct header){ 0 });
+}
+
+/* The folder is opened for each request, because publishing may replace it.  Pages of any origin
+ * may read a shared file. */
 static enum MHD_Result send_file(struct peer *c, const char *folder, const char *name,
-                                 bool is_for_trustees)
+                                 bool is_shared)
 {
 	int dir = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	struct MHD_Response *response;
@@ -236,23 +252,64 @@ static enum MHD_Result send_file(struct peer *c, const char *folder, const char 
 	if (dir >= 0)
 		(void)close(dir);
 	if (!is_found)
-		return send_reply(c, api_refusal(ST_NOT_FOUND));
+		return is_shared ? send_reply(c, api_refusal(ST_NOT_FOUND)) : send_missing_page(c);
 	if ((response = MHD_create_response_from_fd64(file.size, file.fd)) == NULL)
 		(void)close(file.fd);
 	c->is_downloading = true;
-	if (is_for_trustees)
+	if (is_shared)
 		return respond(c, MHD_HTTP_OK, response, file.type, "frame-ancestors 'none'",
 		               (struct header){ "Access-Control-Allow-Origin", "*" });
 	return respond(c, MHD_HTTP_OK, response, file.type, file.policy, (struct header){ 0 });
 }
 
+/* The first prefix_len bytes of path name the folder. */
+static enum MHD_Result send_from_folder(struct peer *c, const char *folder, const char *path,
+                                        size_t prefix_len)
+{
+	char location[LOCATION_BYTES];
+
+	if (path[prefix_len] == '/')
+		return send_file(c, folder, path + prefix_len, false);
+	(void)snprintf(location, sizeof(location), "%.*s/", (int)prefix_len, path);
+	return redirect(c, path[prefix_len] == '\0' ? location : "/");
+}
+
+/* The result of an earlier election is in a folder beside the current one, whose name has a suffix
+ * "-NUMBER", and is served as /result-NUMBER/. */
+static enum MHD_Result send_result(const struct http_site *site, struct peer *c, const char *path)
+{
+	const char *suffix = path + strlen(RESULT);
+	const size_t digits = suffix[0] == '-' ? strspn(suffix + 1, "0123456789") : 0;
+	const size_t len = digits > 0 && digits <= RESULT_DIGITS_MAX ? 1 + digits : 0;
+	char folder[LIMIT_PATH_BYTES];
+
+	(void)snprintf(folder, sizeof(folder), "%s%.*s", site->result_folder, (int)len, suffix);
+	if (site->status_folder[0] != '\0' && strcmp(suffix + len, "/") == 0 && !file_is_folder(folder))
+		return redirect(c, "/status/");
+	return send_from_folder(c, folder, path, strlen(RESULT) + len);
+}
+
+static bool has_prefix(const char *text, const char *prefix)
+{
+	return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+/* Some mail programs percent-encode the "#" of a link, so that its fragment arrives in the path. */
+static bool has_fragment(const char *path)
+{
+	for (const char *p = path; *p != '\0'; p++)
+		if (*p <= ' ' || *p > '~')
+			return false;
+	return (has_prefix(path, "/#") || has_prefix(path, "/trustee.html#")) &&
+	       strlen(path) < LOCATION_BYTES;
+}
+
 static enum MHD_Result send_document(const struct http_site *site, struct peer *c,
                                      const char *path)
 {
-	const char *const folders[][2] = {
-		{ "/status/", site->status_folder }, { "/result/", site->result_folder },
-	};
-
+	/* A meeting publishes its state in the status folder (remote.md 1.4). */
+	if (strcmp(path, "/meeting") == 0)
+		return send_file(c, site->status_folder, path, true);
 	if (inbox_is_public(&site->inbox, path))
 		return send_file(c, site->inbox.public_folder, path, true);
 	if (strcmp(path, "/") == 0 && site->gateway == NULL)
@@ -261,18 +318,11 @@ static enum MHD_Result send_document(const struct http_site *site, struct peer *
 	if (strcmp(path, "/") == 0)
 		return respond(c, MHD_HTTP_OK, constant_response(vote_page, vote_page_len()),
 		               "text/html; charset=utf-8", site->policy, (struct header){ 0 });
-	for (size_t i = 0; i < sizeof(folders) / sizeof(folders[0]); i++) {
-		const char *prefix = folders[i][0], *folder = folders[i][1];
-		size_t len = strlen(prefix) - 1;
-
-		if (folder[0] == '\0' || strncmp(path, prefix, len) != 0)
-			continue;
-		if (path[len] == '/')
-			return send_file(c, folder, path + len, false);
-		if (path[len] == '\0')
-			return redirect(c, prefix);
-	}
-	return redirect(c, "/");
+	if (site->status_folder[0] != '\0' && has_prefix(path, STATUS))
+		return send_from_folder(c, site->status_folder, path, strlen(STATUS));
+	if (site->result_folder[0] != '\0' && has_prefix(path, RESULT))
+		return send_result(site, c, path);
+	return redirect(c, has_fragment(path) ? path : "/");
 }
 
 /* --- requests -------------------------------------------------------------------------------- */
