@@ -19,6 +19,7 @@
 #include <unistd.h>
 
 enum { ORIGIN_BYTES_MAX = 64, NUMBER_MAX = 65535, NAME_BYTES_MAX = 100, CODE_TRIES = 3 };
+enum { MAILS_MAX = 1000000 };
 
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789.-"
 static const char LOOPBACK[] = "http://127.0.0.1:";
@@ -36,6 +37,18 @@ static enum status check_number(struct online *o, enum answer which, struct faul
 	if (number_decode(&number, text, strlen(text), NUMBER_MAX) == ST_OK && number > 0)
 		return ST_OK;
 	return fault_set(fault, ST_FORMAT, "\"%s\" is not a number from 1 to %u", text, NUMBER_MAX);
+}
+
+/* "" means no limit. */
+static enum status check_limit(struct online *o, enum answer which, struct fault *fault)
+{
+	const char *text = o->answer[which];
+	uint64_t number;
+
+	if (text[0] == '\0' ||
+	    (number_decode(&number, text, strlen(text), MAILS_MAX) == ST_OK && number > 0))
+		return ST_OK;
+	return fault_set(fault, ST_FORMAT, "\"%s\" is not a number from 1 to %u", text, MAILS_MAX);
 }
 
 /* "smtp.example.org" or "smtp.example.org:465". */
@@ -298,6 +311,10 @@ const struct question QUESTIONS[ANSWERS] = {
 	[ANSWER_MAIL_USER] = { "mail_user", "", WORDS("User name at the mail server"), NULL },
 	[ANSWER_MAIL_PASSWORD] = { "mail_password", "", WORDS("Password at the mail server"), NULL },
 	[ANSWER_PER_MINUTE] = { "mails_per_minute", "60", NULL, check_number },
+	[ANSWER_PER_HOUR] = { "mails_per_hour", "", WORDS("Most mails in an hour (Enter: no limit)"),
+	                      check_limit },
+	[ANSWER_PER_DAY] = { "mails_per_day", "", WORDS("Most mails in a day (Enter: no limit)"),
+	                     check_limit },
 	[ANSWER_ORGANISER] = { "organiser", NULL, WORDS("Your own email address"), check_organiser },
 	[ANSWER_MEMBERS] = { "members", NULL, WORDS("Which file lists the members?"), check_members },
 	[ANSWER_MINIMUM] = { "minimum", "10", WORDS("Fewest votes for a result (Enter: 10)"),

@@ -161,11 +161,22 @@ static enum status pack(const struct online *o, struct fault *fault)
 	return st;
 }
 
+/* Earlier releases wrote no opening-backed-up, so the times are compared as well. */
+bool backup_holds_codes(const struct online *o)
+{
+	const struct dir *work = &o->dir.work;
+
+	return has_destination(o) && dir_has(work, "opened") && !dir_has(work, "opening-backed-up") &&
+	       dir_number(work, "backed-up") <= dir_number(work, "opened");
+}
+
 enum status step_backup(struct online *o, struct fault *fault)
 {
 	enum status st;
 
-	if (!has_destination(o) || !o->needs_backup)
+	if (backup_holds_codes(o) && o->backup_fault.st == ST_OK)
+		o->next_backup_ms = 0;
+	if (!has_destination(o) || !(o->needs_backup || backup_holds_codes(o)))
 		return ST_OK;
 	if (clock_mono_ms() < o->next_backup_ms) {
 		*fault = o->backup_fault;
@@ -178,6 +189,8 @@ enum status step_backup(struct online *o, struct fault *fault)
 	(void)unlink(PACKED);
 	if (st == ST_OK && (st = transfer(o, BACKUP, true, fault)) == ST_OK)
 		st = store_mark(fault, "backed-up");
+	if (st == ST_OK && dir_has(&o->dir.work, "opened"))
+		st = dir_mark(&o->dir.work, fault, "opening-backed-up");
 	o->next_backup_ms = clock_mono_ms() + BACKUP_EVERY_MS;
 	o->needs_backup = st != ST_OK;
 	o->backup_fault = st == ST_OK ? (struct fault){ 0 } : *fault;

@@ -30,7 +30,7 @@ enum { ONLINE_TEXT = STORE_TEXT, ONLINE_FILES_MAX = 1 << 20 };
 /* In the order in which they are asked. */
 enum answer {
 	ANSWER_PORT, ANSWER_ADDRESS, ANSWER_FROM, ANSWER_SENDMAIL, ANSWER_MAIL_SERVER, ANSWER_MAIL_USER,
-	ANSWER_MAIL_PASSWORD, ANSWER_PER_MINUTE, ANSWER_ORGANISER,
+	ANSWER_MAIL_PASSWORD, ANSWER_PER_MINUTE, ANSWER_PER_HOUR, ANSWER_PER_DAY, ANSWER_ORGANISER,
 	ANSWER_MEMBERS, ANSWER_MINIMUM, ANSWER_ZONE, ANSWER_OPENS, ANSWER_CLOSES,
 	ANSWER_TRUSTEE_1, ANSWER_TRUSTEE_2, ANSWER_TRUSTEE_3, ANSWER_PAGE,
 	ANSWER_RECOVERY_KEY, ANSWER_BACKUP_PORT, ANSWER_BACKUP,
@@ -162,6 +162,9 @@ void put_html_head(FILE *f, const char *language, const char *title);
 MUST_USE enum status backup_public_key(char out[static ONLINE_TEXT], struct fault *fault);
 /* Writes a file to the destination and reads it back. */
 MUST_USE enum status backup_test(const struct online *o, struct fault *fault);
+/* True from the opening until a backup records it.  No code may be sent meanwhile, or a restored
+ * server would not know that members could vote. */
+bool backup_holds_codes(const struct online *o);
 /* Replaces the backup by an empty file. */
 MUST_USE enum status backup_erase(const struct online *o, struct fault *fault);
 MUST_USE enum status backup_restore(const char *path, const char *recovery_key,
