@@ -170,6 +170,7 @@ static enum status finish(struct here *h, bool *is_over, struct fault *fault)
 	if (st != ST_OK && !*is_over)
 		return talk_interrupted(fault);
 	if (st == ST_OK && *is_over) {
+		here_dismiss_members(h);
 		here_dismiss_phones(h);
 		here_end(h);
 	}
@@ -306,6 +307,7 @@ static enum status start(struct here *h, const char *home, bool goes_on, struct 
 		here_sweep(h);
 	else
 		st = begin(h, home, fault);
+	here_locate(&h->dir, h, h->round);
 	if (st == ST_OK && (st = prepare(h, fault)) == ST_OK && h->is_open) {
 		talk_say(TALK_PLAIN, "Please wait a moment.");
 		(void)fflush(stdout);

@@ -26,6 +26,7 @@
 #include "tally-server/host/host.h"
 #include "tally-server/host/nodes.h"
 #include "crypto/seal.h"
+#include "tally-server/host/meeting/here_phones.h"
 #include "tally-server/host/meeting/here_rules.h"
 
 #include <stdbool.h>
@@ -128,6 +129,7 @@ struct here_figures {
 struct here {
 	char from[LIMIT_PATH_BYTES];                 /* where the command was typed */
 	char evening[LIMIT_PATH_BYTES];              /* the folder of this evening alone */
+	struct election_dir dir;                     /* of the current round or placeholder */
 	char title[HERE_NAME];
 	char trustee[HERE_TRUSTEES][HERE_NAME];
 	char sealed[HERE_TRUSTEES][HERE_SEALED];     /* key of the evening, under their words; hex */
@@ -195,6 +197,8 @@ bool here_find(struct here *h, const char *home);
 void here_end(const struct here *h);
 /* Copies of codes that programs have left in this folder go. */
 void here_forget_codes(void);
+/* The folders of a round; with 0, of the meeting itself. */
+void here_locate(struct election_dir *out, const struct here *h, unsigned int round);
 /* The folder of this round is the one that programs work in. */
 MUST_USE enum status here_enter(const struct here *h, unsigned int round, struct fault *fault);
 

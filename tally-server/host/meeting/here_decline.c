@@ -111,6 +111,7 @@ static enum status publish(struct here *h, const struct here_question *q, unsign
 	(void)fflush(stdout);
 	h->is_committed = true;
 	h->round = q->round;
+	here_locate(&h->dir, h, h->round);
 	if ((st = here_restart(h, fault)) == ST_OK)
 		st = here_decide(h, "declined", (unsigned int)(q - h->question), who, text, fault);
 	host_stop(h->server);

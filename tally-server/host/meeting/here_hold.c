@@ -215,8 +215,10 @@ static enum status ask_count(enum here_wish *wish, bool can_stop, struct fault *
 enum status here_go_on(struct here *h, struct fault *fault)
 {
 	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = false });
-	enum status st = here_revive_gateway(h, fault);
+	enum status st;
 
+	here_locate(&h->dir, h, h->round);
+	st = here_revive_gateway(h, fault);
 	st = st == ST_OK ? ST_AGAIN : st;
 	while (st == ST_AGAIN) {
 		enum here_wish wish = HERE_COUNT;

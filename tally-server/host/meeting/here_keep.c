@@ -101,8 +101,8 @@ enum status here_save(const struct here *h, struct fault *fault)
 	if (st == ST_OK)
 		st = file_write(path, text, strlen(text), FILE_REPLACE, FILE_PRIVATE);
 	free(text);
-	return st == ST_OK ? ST_OK : fault_set(fault, ST_IO, "the folder %s cannot be written",
-	                                       h->evening);
+	return st == ST_OK ? here_tell_members(h, fault) :
+	       fault_set(fault, ST_IO, "the folder %s cannot be written", h->evening);
 }
 
 /* --- reading --------------------------------------------------------------------------------- */
@@ -422,13 +422,23 @@ bool here_find(struct here *h, const char *home)
 
 /* --- folders --------------------------------------------------------------------------------- */
 
+void here_locate(struct election_dir *out, const struct here *h, unsigned int round)
+{
+	struct dir home;
+	char name[32] = ".";
+
+	memcpy(home.path, h->evening, sizeof(home.path));
+	if (!h->is_single && round > 0)
+		(void)snprintf(name, sizeof(name), "round-%u", round);
+	layout_meeting(out, &home, name);
+}
+
 enum status here_enter(const struct here *h, unsigned int round, struct fault *fault)
 {
-	char path[LIMIT_PATH_BYTES];
-	enum status st = file_join(path, sizeof(path), h->evening, h->is_single || round == 0 ? "." :
-	                           host_name("round-%u", round));
+	struct election_dir dir;
 
-	return st == ST_OK && chdir(path) == 0 ? ST_OK :
+	here_locate(&dir, h, round);
+	return chdir(dir.work.path) == 0 ? ST_OK :
 	       fault_set(fault, ST_IO, "the folder %s cannot be read", h->evening);
 }
 
