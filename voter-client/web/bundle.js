@@ -7,6 +7,11 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build, transform } from "esbuild";
 
+/** The catalogue key of browserAdvice in src/browser.ts.  It is shown if the script does not run. */
+const BROWSER_ADVICE =
+  "This browser may be too old, or its settings may block this page. " +
+  "Use Safari 16, Chrome 103, Firefox 102 or a later version, or try another device.";
+
 /** Bundles `folder`/src/`entry`. */
 export async function bundle(folder, entry, options) {
   const { outputFiles } = await build({
@@ -58,9 +63,11 @@ export async function page({ folder, title, licences, english, styles, binaries,
     `default-src 'none'; script-src ${hash(script)} 'wasm-unsafe-eval'; ` +
     `style-src ${hash(style)}; worker-src blob:; connect-src https: http:; base-uri 'none'; ` +
     "form-action 'none'";
-  const noscript = [["en", english], ...translations.map(([l, c]) => [l, c.texts[english]?.[0]])]
-    .filter(([, text]) => text)
-    .map(([language, text]) => `<p lang="${language}">${text}</p>`);
+  const inEveryLanguage = (source) =>
+    [["en", source], ...translations.map(([l, c]) => [l, c.texts[source]?.[0]])]
+      .filter(([, text]) => text)
+      .map(([language, text]) => `<p lang="${language}">${text}</p>`)
+      .join("");
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -76,8 +83,9 @@ export async function page({ folder, title, licences, english, styles, binaries,
 <style>${style}</style>
 </head>
 <body>
-<noscript>${noscript.join("")}</noscript>
+<noscript>${inEveryLanguage(english)}</noscript>
 <script>${script}</script>
+<div id="unsupported">${inEveryLanguage(BROWSER_ADVICE)}</div>
 </body>
 </html>
 `;

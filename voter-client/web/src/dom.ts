@@ -41,6 +41,14 @@ export const fact = (label: string, value: string): HTMLElement =>
     el("strong", { translate: "no" }, value),
   );
 
+/** A hash in hexadecimal that people compare: groups of four digits, in four columns. */
+export const digitGrid = (digits: string): HTMLElement =>
+  el(
+    "p",
+    { id: "digits", class: "digits", translate: "no" },
+    ...(digits.match(/.{4}/g) ?? []).map((group) => el("span", {}, `${group} `)),
+  );
+
 export function button(
   id: string,
   style: "go" | "plain" | "word",

@@ -60,16 +60,21 @@ function format(text: string, args: readonly Argument[]): string {
   });
 }
 
+/** The translation of an English text, with its placeholders. A plural takes the form for `n`. */
+export function template(one: string, many?: string, n = 1): string {
+  const catalogue = CATALOGUES[language.page];
+  const form = many === undefined ? 0 : Number(catalogue?.plurals[n < 100 ? n : 100 + (n % 100)]);
+  return catalogue?.texts[one]?.[form] ?? (n === 1 ? one : (many ?? one));
+}
+
 /** Translates an English text, and fills in %s and %u. */
 export function say(text: string, ...args: Argument[]): string {
-  return format(CATALOGUES[language.page]?.texts[text]?.[0] ?? text, args);
+  return format(template(text), args);
 }
 
 /** The same in the plural form for `n`, which is also the first argument. */
 export function count(one: string, many: string, n: number, ...args: Argument[]): string {
-  const catalogue = CATALOGUES[language.page];
-  const form = Number(catalogue?.plurals[n < 100 ? n : 100 + (n % 100)]);
-  return format(catalogue?.texts[one]?.[form] ?? (n === 1 ? one : many), [n, ...args]);
+  return format(template(one, many, n), [n, ...args]);
 }
 
 /** The device's own regional formats, if they are of the page's language. */
