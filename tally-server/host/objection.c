@@ -1,0 +1,88 @@
+/*
+ * objection.c: stores each trustee's latest objection: see objection.h.
+ *
+ * The file objection-N holds the upload, and objection-N.request the request that it answers.
+ */
+#include "tally-server/host/objection.h"
+
+#include "common/text/text.h"
+
+#include <string.h>
+
+enum { NAME_BYTES = 32, PAPER_BYTES = LIMIT_TEXT_BYTES + 64 };
+
+static const char PREFIX[] = "kalpis-objection ";
+static const char *const KIND_NAMES[OBJECTION_KINDS] = {
+	[OBJECTION_BALLOT] = "ballot", [OBJECTION_PROPOSAL] = "proposal", [OBJECTION_COUNT] = "count",
+	[OBJECTION_LOST_KEY] = "lost-key",
+};
+
+static const char *name_of(char out[static NAME_BYTES], unsigned int trustee, const char *suffix)
+{
+	(void)snprintf(out, NAME_BYTES, "objection-%u%s", trustee + 1, suffix);
+	return out;
+}
+
+bool objection_is_paper(const uint8_t *bytes, size_t len)
+{
+	return len >= strlen(PREFIX) && memcmp(bytes, PREFIX, strlen(PREFIX)) == 0;
+}
+
+enum status objection_take(const struct election_dir *dir, unsigned int trustee,
+                           const uint8_t *bytes, size_t len, struct fault *fault)
+{
+	char name[NAME_BYTES];
+
+	objection_drop(dir, trustee);
+	return dir_write(&dir->work, fault, name_of(name, trustee, ""), bytes,
+	                 len < PAPER_BYTES ? len : PAPER_BYTES - 1, FILE_PRIVATE);
+}
+
+bool objection_find(struct objection *out, const struct election_dir *dir, unsigned int trustee)
+{
+	char name[NAME_BYTES], paper[PAPER_BYTES + 1], *reason = paper + strlen(PREFIX);
+	const char *kind;
+
+	if (!dir_get(&dir->work, paper, sizeof(paper), name_of(name, trustee, "")) ||
+	    !objection_is_paper((const uint8_t *)paper, strlen(paper)))
+		return false;
+	kind = strsep(&reason, "\n");
+	*out = (struct objection){ .kind = OBJECTION_BALLOT };
+	if (reason != NULL)
+		memcpy(out->reason, reason, text_fit(reason, strlen(reason), LIMIT_TEXT_BYTES));
+	text_mask(out->reason);
+	while (out->kind < OBJECTION_KINDS && strcmp(kind, KIND_NAMES[out->kind]) != 0)
+		out->kind++;
+	return out->kind < OBJECTION_KINDS;
+}
+
+void objection_drop(const struct election_dir *dir, unsigned int trustee)
+{
+	char name[NAME_BYTES];
+
+	(void)dir_remove(&dir->work, name_of(name, trustee, ".request"));
+	(void)dir_remove(&dir->work, name_of(name, trustee, ""));
+}
+
+enum status objection_follow(const struct election_dir *dir, unsigned int trustee,
+                             const char *request, struct fault *fault)
+{
+	char name[NAME_BYTES], answered[DIR_TEXT];
+	struct objection objection;
+
+	if (!objection_find(&objection, dir, trustee) || objection.kind == OBJECTION_LOST_KEY)
+		return ST_OK;
+	if (!dir_get(&dir->work, answered, sizeof(answered), name_of(name, trustee, ".request")))
+		return dir_put(&dir->work, fault, name, "%s", request);
+	if (strcmp(answered, request) != 0)
+		objection_drop(dir, trustee);
+	return ST_OK;
+}
+
+void objection_put_json(FILE *f, const struct election_dir *dir, unsigned int trustee)
+{
+	struct objection objection;
+
+	if (objection_find(&objection, dir, trustee))
+		(void)fprintf(f, ", \"objection\": \"%s\"", KIND_NAMES[objection.kind]);
+}

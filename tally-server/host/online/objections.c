@@ -1,0 +1,89 @@
+/*
+ * objections.c: the organiser's mail and status text about an objection: see objections.h.
+ */
+#include "tally-server/host/online/objections.h"
+
+#include "common/words/words.h"
+#include "tally-server/host/objection.h"
+
+#include <string.h>
+
+static const char *subject_of(enum objection_kind kind)
+{
+	static const char *const TEXTS[OBJECTION_KINDS] = {
+		[OBJECTION_BALLOT] = WORDS("%s (%s) does not agree to the ballot and its rules."),
+		[OBJECTION_PROPOSAL] = WORDS("%s (%s) does not agree to the step that the trustees were "
+		                             "asked to approve."),
+		[OBJECTION_COUNT] = WORDS("%s (%s) does not agree to count the votes."),
+		[OBJECTION_LOST_KEY] = WORDS("%s (%s) has lost their key file or their five words."),
+	};
+
+	return TEXTS[kind];
+}
+
+static const char *advice_on(const struct online *o, enum objection_kind kind)
+{
+	if (kind == OBJECTION_BALLOT)
+		return WORDS("All three trustees must agree. Please get in touch. To correct the ballot, "
+		             "run: kalpis online change");
+	if (kind != OBJECTION_LOST_KEY)
+		return WORDS("Please get in touch. Any two trustees are enough for this step.");
+	if (online_phase(o) < ONLINE_OPEN)
+		return WORDS("A key cannot be replaced. Run kalpis online cancel, then kalpis online "
+		             "delete, and set the election up again.");
+	return WORDS("The other two trustees can still count the votes. Ask them to keep their keys "
+	             "safe: if one more is lost, there can be no result.");
+}
+
+bool objections_describe(char out[static ONLINE_TEXT], const struct online *o, unsigned int trustee)
+{
+	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES], what[ONLINE_TEXT / 2];
+	char reason[ONLINE_TEXT / 4] = "";
+	struct objection objection;
+
+	if (!objection_find(&objection, &o->dir, trustee) || !answer_trustee(o, trustee, name, address))
+		return false;
+	(void)snprintf(what, sizeof(what), words_in(o->language, subject_of(objection.kind)), name,
+	               address);
+	if (objection.reason[0] != '\0')
+		(void)snprintf(reason, sizeof(reason), words_in(o->language, "Their reason: \"%s\""),
+		               objection.reason);
+	(void)snprintf(out, ONLINE_TEXT, "%s\n%s%s%s", what, reason, reason[0] == '\0' ? "" : "\n",
+	               words_in(o->language, advice_on(o, objection.kind)));
+	return true;
+}
+
+/* A trustee causes at most one mail for each request and kind of objection. */
+static enum status tell_organiser(const struct online *o, unsigned int trustee, const char *request,
+                                  struct fault *fault)
+{
+	char key[128], text[ONLINE_TEXT];
+	struct objection objection;
+
+	if (!objection_find(&objection, &o->dir, trustee) || !objections_describe(text, o, trustee))
+		return ST_OK;
+	if (objection.kind == OBJECTION_LOST_KEY)
+		(void)snprintf(key, sizeof(key), "lost-key-%u", trustee + 1);
+	else
+		(void)snprintf(key, sizeof(key), "objection-%u-%d-%s", trustee + 1, (int)objection.kind,
+		               request);
+	return outbox_notice(key, o->answer[ANSWER_ORGANISER], text, fault);
+}
+
+enum status step_objections(struct online *o, struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	if (o->chain.election == NULL && dir_has(&o->dir.work, LAYOUT_GENESIS))
+		return ST_OK;   /* the tasks are not known until the nodes answer */
+	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++) {
+		char request[64];
+
+		(void)snprintf(request, sizeof(request), "%s-%.16s-%llu",
+		               conduct_task_name(online_task(o, i)), o->fingerprint,
+		               (unsigned long long)dir_number(&o->dir.work, "proposed"));
+		if ((st = objection_follow(&o->dir, i, request, fault)) == ST_OK)
+			st = tell_organiser(o, i, request, fault);
+	}
+	return st;
+}

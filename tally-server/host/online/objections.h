@@ -1,0 +1,18 @@
+/*
+ * objections.h: tells the organiser that a trustee does not agree, or has lost their key.
+ */
+#ifndef KALPIS_HOST_ONLINE_OBJECTIONS_H
+#define KALPIS_HOST_ONLINE_OBJECTIONS_H
+
+#include "tally-server/host/online/online.h"
+
+/* Mails each objection, and drops those whose request is over.  It must run after the uploads were
+ * taken and before the state is published, which tells the trustee that the organiser knows. */
+online_step step_objections;
+
+/* What the trustee, who counts from 0, objects to, and what the organiser can do.  False if there
+ * is no objection. */
+bool objections_describe(char out[static ONLINE_TEXT], const struct online *o,
+                         unsigned int trustee);
+
+#endif
