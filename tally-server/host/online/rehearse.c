@@ -6,16 +6,20 @@
  */
 #include "tally-server/host/online/rehearse.h"
 
+#include "common/office/office.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
 
+#include <errno.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
+#include <termios.h>
 #include <unistd.h>
 
-enum { OTHER_VOTERS = 24, MAILS_MAX = 4096, MAIL_BYTES = 16 << 10 };
+enum { OTHER_VOTERS = 24, MAILS_MAX = 4096, MAIL_BYTES = 16 << 10, FIRST_MAIL = 100000 };
 
 static const char YOU[] = "you@example.org";
 static const char SENDMAIL[] = "#!/bin/sh\n"
@@ -38,20 +42,56 @@ static void decode_quoted_printable(char *text)
 	*out = '\0';
 }
 
-/* The body of the message, if it is for this recipient; otherwise NULL. */
-static char *read_mail(char text[static MAIL_BYTES], const char *name, const char *to)
+/* Splits the message into its header, in text, and its decoded body.  NULL if it is for somebody
+ * else. */
+static char *read_mail(char text[static MAIL_BYTES], const struct online *o, const char *name,
+                       const char *to)
 {
-	char *body = store_get(text, MAIL_BYTES, host_name("../mail/%s", name)) &&
-	             strstr(text, host_name("\nTo: %s\n", to)) != NULL ? strstr(text, "\n\n") : NULL;
+	char line[MAIL_ADDRESS_BYTES + 8], *body;
 
-	if (body != NULL)
-		decode_quoted_printable(body += 2);
-	return body;
+	(void)snprintf(line, sizeof(line), "\nTo: %s\n", to);
+	if (!dir_get(&o->dir.home, text, MAIL_BYTES, host_name("mail/%s", name)) ||
+	    strstr(text, line) == NULL || (body = strstr(text, "\n\n")) == NULL)
+		return NULL;
+	body[1] = '\0';
+	decode_quoted_printable(body + 2);
+	return body + 2;
 }
 
-static void put_mail(FILE *f, char *body)
+/* The subject may be folded, and consist of encoded words (RFC 2047). */
+static void put_subject(FILE *f, char *header)
 {
-	(void)fputs("<section><p>", f);
+	static const char FIELD[] = "\nSubject: ", ENCODED[] = "=?utf-8?q?";
+	char *rest = strstr(header, FIELD), *word;
+
+	if (rest == NULL)
+		return;
+	rest += strlen(FIELD);
+	for (char *end = rest; (end = strchr(end, '\n')) != NULL; end++)
+		*end = end[1] == ' ' ? ' ' : '\0';
+	(void)fputs("<h2>", f);
+	while ((word = strsep(&rest, " ")) != NULL) {
+		const bool is_encoded = strncasecmp(word, ENCODED, strlen(ENCODED)) == 0;
+
+		if (is_encoded) {
+			word += strlen(ENCODED);
+			word[strcspn(word, "?")] = '\0';
+			for (char *space = word; (space = strchr(space, '_')) != NULL;)
+				*space = ' ';
+			decode_quoted_printable(word);
+		}
+		put_html_text(f, word);
+		if (!is_encoded && word[0] != '\0')
+			(void)fputc(' ', f);
+	}
+	(void)fputs("</h2>", f);
+}
+
+static void put_mail(FILE *f, char *header, char *body)
+{
+	(void)fputs("<section>", f);
+	put_subject(f, header);
+	(void)fputs("<p>", f);
 	for (char *line; (line = strsep(&body, "\n")) != NULL; (void)fputc('\n', f)) {
 		if (strncmp(line, "http://", 7) != 0) {
 			put_html_text(f, line);
@@ -66,6 +106,7 @@ static void put_mail(FILE *f, char *body)
 	(void)fputs("</section>\n", f);
 }
 
+/* The page does not reload by itself, because that would undo a selection that is being copied. */
 static enum status write_mailbox(const struct online *o, const struct file_names *mails,
                                  struct fault *fault)
 {
@@ -76,13 +117,60 @@ static enum status write_mailbox(const struct online *o, const struct file_names
 	if (st != ST_OK)
 		return st;
 	put_html_head(d.f, o->language, talk_word("Your mailbox"));
-	(void)fprintf(d.f, "<meta http-equiv=\"refresh\" content=\"5\">\n<p>%s\n", talk_word(
+	(void)fprintf(d.f, "<p>%s\n<p><a class=\"go\" href=\"mail.html\">%s</a>\n", talk_word(
 	              "In this rehearsal you are a trustee and a voter. New mail appears at the top. "
-	              "Keep the trustee's page open in its own tab."));
+	              "Keep the trustee's page open in its own tab."), talk_word("Check for new mail"));
 	for (size_t i = mails->count; i > 0; i--)
-		if ((body = read_mail(text, mails->name[i - 1], YOU)) != NULL)
-			put_mail(d.f, body);
-	return draft_close(&d, "../status/mail.html", FILE_PUBLIC, fault);
+		if ((body = read_mail(text, o, mails->name[i - 1], YOU)) != NULL)
+			put_mail(d.f, text, body);
+	return draft_save(&d, &o->dir.status, "mail.html", FILE_PUBLIC, fault);
+}
+
+/* The other trustees' lines (trustee-page.md 3.1), which real trustees send by themselves.  topic
+ * is "election" or "totals". */
+static enum status send_lines(const struct online *o, size_t mail_count, const char *topic,
+                              const uint8_t digest[static 32], struct fault *fault)
+{
+	char digits[OFFICE_FINGERPRINT_TEXT], name[TALK_LINE], address[MAIL_ADDRESS_BYTES], sent[32];
+	const bool is_totals = strcmp(topic, "totals") == 0;
+	struct draft d;
+	enum status st;
+
+	(void)snprintf(sent, sizeof(sent), "lines-%s", topic);
+	if (dir_has(&o->dir.work, sent))
+		return ST_OK;
+	if ((st = draft_open(&d, fault)) != ST_OK)
+		return st;
+	office_fingerprint_format(digits, digest);
+	(void)fprintf(d.f, "From: trustees@example.org\nTo: %s\nSubject: %s\n\n%s\n\n", YOU,
+	              is_totals ? talk_word("From the other trustees: our lines for the count") :
+	                          talk_word("From the other trustees: our lines for the election"),
+	              is_totals ? talk_word("Paste these lines on your trustee's page, together with "
+	                                    "your own line.") :
+	                          talk_word("Paste these lines on your trustee's page when it asks for "
+	                                    "them."));
+	for (unsigned int i = 1; i < ONLINE_TRUSTEES && answer_trustee(o, i, name, address); i++)
+		(void)fprintf(d.f, "%s: kalpis-%s-%u %s\n", name, topic, i + 1, digits);
+	st = draft_save(&d, &o->dir.home, host_name("mail/%zu-%s.eml", FIRST_MAIL + mail_count, topic),
+	                FILE_PRIVATE, fault);
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, sent) : st;
+}
+
+static enum status send_due_lines(const struct online *o, size_t mail_count, struct fault *fault)
+{
+	const struct election_params *params;
+	uint8_t fingerprint[32];
+	enum status st;
+
+	if (hex_decode_typed(fingerprint, sizeof(fingerprint), o->fingerprint,
+	                     strlen(o->fingerprint)) != ST_OK)
+		return ST_OK;   /* there is no manifest yet */
+	if (online_phase(o) != ONLINE_COUNTING)
+		return send_lines(o, mail_count, "election", fingerprint, fault);
+	params = election_params(o->chain.election);
+	st = send_lines(o, mail_count, "totals", params->opened, fault);
+	params_unref(params);
+	return st;
 }
 
 /* --- trustees --------------------------------------------------------------------------------- */
@@ -139,42 +227,43 @@ static enum status admit_kiosk(const struct online *o, struct fault *fault)
 {
 	enum status st;
 
-	if ((st = host_run(fault, NULL, "voter-client", "keygen", "--out", "kiosk", "--passphrase-file",
-	                   "pass", NULL)) != ST_OK ||
+	if ((st = program_run(&o->dir.work, NULL, ARGV("voter-client", "keygen", "--out", "kiosk",
+	                      "--passphrase-file", LAYOUT_PASSPHRASE), fault)) != ST_OK ||
 	    (st = host_run(fault, NULL, "tally-officer", "device", "--key", "officer.key",
 	                   "--passphrase-file", "pass", "--archive", "election.kalpis", "--fingerprint",
 	                   o->fingerprint, "--kiosk", "0", "--keys", "kiosk/kiosk.pub", "--label",
 	                   talk_word("Rehearsal"), "--out", "kiosk.tx", NULL)) != ST_OK ||
 	    (st = host_submit(fault, "kiosk.tx")) != ST_OK)
 		return st;
-	return store_put(fault, "kiosk.ini", "[kiosk]\nnumber = 0\nmanifest = manifest.json\n"
-	                 "fingerprint = %s\nkey = kiosk/kiosk.key\npassphrase_file = pass\n"
-	                 "spool = spool\nreceipts = receipts\nslips = slips\ncard = none\n",
-	                 o->fingerprint);
+	return dir_put(&o->dir.work, fault, "kiosk.ini",
+	               "[kiosk]\nnumber = 0\nmanifest = manifest.json\nfingerprint = %s\n"
+	               "key = kiosk/kiosk.key\npassphrase_file = pass\nspool = spool\n"
+	               "receipts = receipts\nslips = slips\ncard = none\n", o->fingerprint);
 }
 
 /* The next made-up member votes, if the code has arrived. */
-static enum status play_voter(const struct file_names *mails, struct fault *fault)
+static enum status play_voter(const struct online *o, const struct file_names *mails,
+                              struct fault *fault)
 {
-	const unsigned int number = (unsigned int)store_number("played") + 1;
+	const unsigned int number = (unsigned int)dir_number(&o->dir.work, "played") + 1;
 	char text[MAIL_BYTES], to[64];
 	enum status st;
 
 	(void)snprintf(to, sizeof(to), "member%u@example.org", number);
 	for (size_t i = 0; i < mails->count; i++) {
-		const char *body = read_mail(text, mails->name[i], to);
+		const char *body = read_mail(text, o, mails->name[i], to);
 		const char *code = body == NULL ? NULL : strstr(body, "/#");
 
 		if (code == NULL)
 			continue;
 		code += 2;
-		if ((st = store_put(fault, "keys", "%.*s\n%u\nnext\nlock\ncast\n",
-		                    (int)strcspn(code, "."), code, number % 4 % 3 + 1)) != ST_OK)
+		if ((st = dir_put(&o->dir.work, fault, "keys", "%.*s\n%u\nnext\nlock\ncast\n",
+		                  (int)strcspn(code, "."), code, number % 4 % 3 + 1)) != ST_OK)
 			return st;
-		if (host_show("keys", "voter-client", "serve", "--config", "kiosk.ini", "--once", "--plain",
-		              NULL) != 0)
+		if (program_show(&o->dir.work, "keys", ARGV("voter-client", "serve", "--config",
+		                                            "kiosk.ini", "--once", "--plain")) != 0)
 			return fault_set(fault, ST_IO, "a made-up member could not vote");
-		return store_put(fault, "played", "%u", number);
+		return dir_put(&o->dir.work, fault, "played", "%u", number);
 	}
 	return ST_OK;
 }
@@ -189,8 +278,14 @@ static bool has_pressed_enter(void)
 	return host_opt.yes || (poll(&input, 1, 0) == 1 && read(STDIN_FILENO, line, sizeof(line)) >= 0);
 }
 
-static void announce(const struct online *o, enum online_phase phase)
+/* Once for each phase.  An earlier Enter must not close the polls, or end the rehearsal. */
+static enum status announce(const struct online *o, enum online_phase phase, struct fault *fault)
 {
+	const char *said = host_name("announced-%d", (int)phase);
+
+	if (dir_has(&o->dir.work, said))
+		return ST_OK;
+	(void)tcflush(STDIN_FILENO, TCIFLUSH);
 	if (phase == ONLINE_KEYS)
 		talk_say(TALK_NEXT, "You are a trustee and a voter. Open your mailbox and follow the "
 		         "invitation: %s/status/mail.html", o->answer[ANSWER_ADDRESS]);
@@ -203,36 +298,37 @@ static void announce(const struct online *o, enum online_phase phase)
 		talk_say(TALK_OK, "The result is at %s/result/. Press Enter to end the rehearsal.",
 		         o->answer[ANSWER_ADDRESS]);
 	(void)fflush(stdout);
+	return dir_mark(&o->dir.work, fault, said);
 }
 
 static enum status play_phase(struct online *o, enum online_phase phase,
                               const struct file_names *mails, struct fault *fault)
 {
 	if (phase >= ONLINE_FINAL)
-		return file_is_there("over") && has_pressed_enter() ? ST_AGAIN : ST_OK;
-	if (phase == ONLINE_ENROLMENT && !file_is_there("kiosk.ini"))
+		return dir_has(&o->dir.work, "over") && has_pressed_enter() ? ST_AGAIN : ST_OK;
+	if (phase == ONLINE_ENROLMENT && !dir_has(&o->dir.work, "kiosk.ini"))
 		return admit_kiosk(o, fault);
-	if (phase == ONLINE_OPEN && store_number("played") < OTHER_VOTERS)
-		return play_voter(mails, fault);
-	if (phase == ONLINE_OPEN && !file_is_there("close-now") && has_pressed_enter())
-		return store_mark(fault, "close-now");
+	if (phase == ONLINE_OPEN && dir_number(&o->dir.work, "played") < OTHER_VOTERS)
+		return play_voter(o, mails, fault);
+	if (phase == ONLINE_OPEN && !dir_has(&o->dir.work, "close-now") && has_pressed_enter())
+		return dir_mark(&o->dir.work, fault, "close-now");
 	if (phase == ONLINE_CLOSED && election_is_owing(o->chain.election, 0))
-		return host_run(fault, NULL, "voter-client", "close", "--config", "kiosk.ini", NULL);
+		return program_run(&o->dir.work, NULL, ARGV("voter-client", "close", "--config",
+		                                            "kiosk.ini"), fault);
 	return ST_OK;
 }
 
 static enum status play(struct online *o, struct fault *fault)
 {
 	const enum online_phase phase = online_phase(o);
-	const char *said = host_name("announced-%d", (int)phase);
 	struct file_names mails;
-	enum status st = ST_OK;
+	enum status st;
 
-	if (!file_is_there(said) && (st = store_mark(fault, said)) == ST_OK)
-		announce(o, phase);
-	if (st != ST_OK || (st = file_list(&mails, "../mail", MAILS_MAX)) != ST_OK)
+	if ((st = dir_list(&o->dir.home, "mail", &mails, MAILS_MAX)) != ST_OK)
 		return st;
-	if ((st = write_mailbox(o, &mails, fault)) == ST_OK)
+	if ((st = write_mailbox(o, &mails, fault)) == ST_OK &&
+	    (st = announce(o, phase, fault)) == ST_OK &&
+	    (st = send_due_lines(o, mails.count, fault)) == ST_OK)
 		st = play_phase(o, phase, &mails, fault);
 	file_names_free(&mails);
 	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++)
@@ -240,7 +336,7 @@ static enum status play(struct online *o, struct fault *fault)
 	return st;
 }
 
-static enum status invent_members(struct fault *fault)
+static enum status invent_members(const struct online *o, struct fault *fault)
 {
 	struct draft d;
 	enum status st = draft_open(&d, fault);
@@ -250,8 +346,8 @@ static enum status invent_members(struct fault *fault)
 	(void)fprintf(d.f, "%s\t%s\t1\t\n", YOU, "all");
 	for (unsigned int i = 1; i <= OTHER_VOTERS; i++)
 		(void)fprintf(d.f, "member%u@example.org\t%s\t1\t%u\n", i, "all", i);
-	st = draft_close(&d, "members", FILE_PRIVATE, fault);
-	return st == ST_OK ? store_put(fault, "listed", "%u", OTHER_VOTERS + 1) : st;
+	st = draft_save(&d, &o->dir.work, "members", FILE_PRIVATE, fault);
+	return st == ST_OK ? dir_put(&o->dir.work, fault, "listed", "%u", OTHER_VOTERS + 1) : st;
 }
 
 static enum status invent(struct online *o, unsigned int port, struct fault *fault)
@@ -265,16 +361,19 @@ static enum status invent(struct online *o, unsigned int port, struct fault *fau
 		[ANSWER_TRUSTEE_2] = "Jun Sato <jun@example.org>",
 		[ANSWER_TRUSTEE_3] = "Lea Winter <lea@example.org>",
 	};
-	enum status st = invent_members(fault);
+	enum status st = invent_members(o, fault);
 
 	for (enum answer a = 0; st == ST_OK && a < ANSWERS; a++)
 		if (values[a] != NULL)
-			st = store_put(fault, host_name("answers/%s", QUESTIONS[a].key), "%s", values[a]);
+			st = dir_put(&o->dir.work, fault, host_name("answers/%s", QUESTIONS[a].key), "%s",
+			             values[a]);
 	answers_load(o);
-	if (st != ST_OK || (st = store_put(fault, "sendmail", "%s", SENDMAIL)) != ST_OK)
+	if (st != ST_OK || (st = dir_put(&o->dir.work, fault, "sendmail", "%s", SENDMAIL)) != ST_OK)
 		return st;
-	if (chmod("sendmail", 0700) != 0 || file_make_folder("../mail", FILE_PRIVATE) != ST_OK)
-		return fault_set(fault, ST_IO, "the disk is full");
+	if (chmod(dir_path(&o->dir.work, "sendmail").text, 0700) != 0)
+		return dir_refuse(&o->dir.work, fault, file_status(errno), "sendmail");
+	if ((st = dir_make(&o->dir.home, fault, "mail", FILE_PRIVATE)) != ST_OK)
+		return st;
 	st = setup_ballot(o, talk_word("Rehearsal"), talk_word("Who shall chair the club?"),
 	                  "Nora Bell|Ivan Costa|Amy Stone", 1, fault);
 	return st == ST_OK ? setup_start(o, fault) : st;
@@ -285,7 +384,7 @@ enum status rehearse(struct online *o, struct fault *fault)
 	unsigned int port[HOST_NODES];
 	enum status st;
 
-	if (file_is_there("started") || answer_is_saved(ANSWER_ADDRESS))
+	if (dir_has(&o->dir.work, "started") || answer_is_saved(ANSWER_ADDRESS))
 		return fault_set(fault, ST_EXISTS, "this folder already has an election");
 	host_choose_ports(port);
 	/* The last port of a block is never a node's, whichever blocks the nodes get. */
