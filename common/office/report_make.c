@@ -374,8 +374,6 @@ static enum status write_words(struct report_made *r, const struct tx *tx, const
 	st = st == ST_OK ? office_write(path, bytes, len, fault) :
 	     fault_set(fault, st, "the file for the text cannot be created: %s", fault_reason(st));
 	free(bytes);
-	if (st == ST_OK)
-		printf("words=%s\n", path);
 	return st;
 }
 

@@ -167,7 +167,7 @@ static enum status sign(struct correcting *c, struct fault *fault)
 	enum status st;
 
 	if (c->ask == NULL)
-		return official_open(&c->by, m, true, fault);
+		return official_open(&c->by, m, GIVEN_KEY, true, fault);
 	st = c->ask->agree(c->ask->ctx, &c->what, fault);
 	return st == ST_OK ? official_take(&c->by, m, c->ask->key, true, fault) : st;
 }

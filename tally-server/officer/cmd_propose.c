@@ -37,20 +37,6 @@ void close_election(struct audit *a, const struct election_params *p)
 	audit_free(a);
 }
 
-enum status write_proposal(const struct proposal *p, struct fault *fault)
-{
-	uint8_t *bytes = malloc(PROPOSAL_BYTES_MAX);
-	size_t len;
-	enum status st = ST_NO_MEMORY;
-
-	if (bytes != NULL)
-		st = proposal_encode(p, bytes, PROPOSAL_BYTES_MAX, &len);
-	st = st == ST_OK ? office_write(opt.out, bytes, len, fault) :
-	     fault_set(fault, st, "the proposal cannot be made: %s", fault_reason(st));
-	free(bytes);
-	return st;
-}
-
 /* --- a proposal ------------------------------------------------------------------------------ */
 
 enum tx_type step_of(const char *name)
@@ -61,6 +47,49 @@ enum tx_type step_of(const char *name)
 		    strcmp(tx_type_name((enum tx_type)t), name) == 0)
 			return (enum tx_type)t;
 	return TX_GENESIS;
+}
+
+static enum status ask_reason(char reason[static MINUTES_REASON_MAX], struct fault *fault)
+{
+	FILE *tty = fopen("/dev/tty", "r+e");
+
+	reason[0] = '\0';
+	if (tty == NULL) {
+		(void)fault_set(fault, ST_DENIED, "a check is marked RED, and no reason for continuing was "
+		                "given");
+		fault_why(fault, "Votes or the result could be lost, so the reason must be recorded.");
+		fault_next(fault, "Fix the problem, or give your reason for the minutes: --reason "
+		           "\"...\"");
+		return ST_DENIED;
+	}
+	(void)fprintf(tty, "A check is marked RED.  To continue, type your reason for the minutes.  To "
+	              "stop, press Enter: ");
+	(void)fflush(tty);
+	if (fgets(reason, MINUTES_REASON_MAX, tty) != NULL)
+		reason[strcspn(reason, "\n")] = '\0';
+	(void)fclose(tty);
+	if (reason[0] != '\0')
+		return ST_OK;
+	(void)fault_set(fault, ST_DENIED, "you gave no reason for continuing");
+	fault_why(fault, "Nothing was written.");
+	return ST_DENIED;
+}
+
+/* A red line needs a reason, from --reason or the terminal, before the proposal is written. */
+static enum status record_reason(const struct ready *r, const struct manifest *m, enum tx_type step,
+                                 struct fault *fault)
+{
+	char typed[MINUTES_REASON_MAX];
+	const char *reason = opt.reason == NULL ? typed : opt.reason;
+	enum status st;
+
+	if (r->red == 0)
+		return ST_OK;
+	if ((opt.reason == NULL && (st = ask_reason(typed, fault)) != ST_OK) ||
+	    (st = minutes_append(opt.minutes, r, m, step, reason, fault)) != ST_OK)
+		return st;
+	printf("minutes=%s\n", opt.minutes);
+	return ST_OK;
 }
 
 /* Is everything ready for it?  In format 1 the officer is told, and may go on. */
@@ -78,7 +107,7 @@ static enum status look(const struct audit *a, enum tx_type step, struct fault *
 			printf("First close the kiosks if you can reach them: voter-client close.\n"
 			       "Then propose this step again.\n");
 		if (!manifest_is_first(a->manifest))
-			st = minutes_go_on(&r, a->manifest, step, fault);
+			st = record_reason(&r, a->manifest, step, fault);
 	}
 	ready_free(&r);
 	return st;
@@ -113,30 +142,22 @@ static enum status propose_mixers(struct proposal *p, uint8_t *tx, const struct 
 		fault_next(fault, "Give --trustees together with --combine instead.");
 		return ST_USAGE;
 	}
-	if ((st = act_propose_mixers(a->election, members, tx, LIMIT_TX_BYTES, &p->tx_len)) == ST_OK)
-		return ST_OK;
-	return fault_set(fault, ST_USAGE, "--trustees must name exactly %u trustees, none of whom is "
-	                 "excluded", a->manifest->threshold);
+	return proposal_name_mixers(p, tx, a->election, members, fault);
 }
 
 /* A step whose content the chain fixes. */
 static enum status propose_step(struct proposal *p, uint8_t *tx, enum tx_type type,
                                 const struct audit *a, struct fault *fault)
 {
-	enum status st = act_propose(a->election, type, tx, LIMIT_TX_BYTES, &p->tx_len);
+	enum status st = proposal_for_step(p, tx, a->election, type, fault);
 
 	if (st == ST_PHASE && type == TX_RESULT)
 		st = propose_again(p, tx, a, fault);
 	if (st != ST_OK) {
-		(void)fault_set(fault, st, "\"%s\" is not possible at this stage: %s", tx_type_name(type),
-		                fault_reason(st));
-		fault_why(fault, "The election's current phase is \"%s\".",
-		          election_phase_name(election_phase(a->election)));
+		(void)proposal_refuse_step(a->election, type, st, fault);
 		fault_next(fault, "tally-trustee inspect %s shows what is missing.", opt.archive);
 		return st;
 	}
-	p->tx = tx;
-	memcpy(p->election_id, a->manifest->election_id, sizeof(p->election_id));
 	if (act_is_automatic(a->manifest, p))
 		cli_say("This election closes automatically: the nodes submit this step when it is due, "
 		        "and nobody has to approve it.");
@@ -167,24 +188,10 @@ static enum status propose(const struct audit *a, uint8_t *tx, struct fault *fau
 		st = propose_step(&p, tx, type, a, fault);
 	if (st == ST_OK && (type == TX_EXTEND || type == TX_CANCEL || type == TX_MIXERS))
 		st = show_proposal(a->election, &p);
-	return st != ST_OK ? st : write_proposal(&p, fault);
+	return st != ST_OK ? st : proposal_save(&p, opt.out, fault);
 }
 
 /* --- put together ---------------------------------------------------------------------------- */
-
-static enum status read_approval(struct approval *out, const char *path, struct fault *fault)
-{
-	uint8_t *bytes;
-	size_t len;
-	enum status st = office_read(&bytes, &len, path, APPROVAL_BYTES, fault);
-
-	if (st != ST_OK)
-		return st;
-	if ((st = approval_decode(out, bytes, len)) != ST_OK)
-		(void)fault_set(fault, st, "%s is not an approval file", path);
-	free(bytes);
-	return st;
-}
 
 static bool has_signed(const struct proposal *p, unsigned int official, unsigned int deputy)
 {
@@ -213,34 +220,10 @@ static enum status sign_missing(struct proposal *p, const struct election_params
 	}
 	if ((st = show_proposal(a->election, p)) != ST_OK)
 		return fault_set(fault, st, "%s cannot be shown: %s", opt.combine, fault_reason(st));
-	if ((st = official_open(&o, params->manifest, registrar, fault)) == ST_OK)
+	if ((st = official_open(&o, params->manifest, GIVEN_KEY, registrar, fault)) == ST_OK)
 		official_sign(&o, params, p);
 	official_forget(&o);
 	return st;
-}
-
-/* Who of the trustees is missing: "2 of 3 have signed; not yet: Press, Guild". */
-static void name_missing(struct fault *fault, const struct election_params *params,
-                         const struct approval *approvals, size_t len)
-{
-	const struct manifest *m = params->manifest;
-	char names[FAULT_TEXT_BYTES] = "";
-	trustee_set seen = 0;
-	size_t at = 0, count = 0;
-
-	for (size_t i = 0; i < len; i++) {
-		if (approvals[i].signer > LIMIT_TRUSTEES)
-			continue;
-		seen |= (trustee_set)(1u << (approvals[i].signer - 1));
-		count++;
-	}
-	for (unsigned int i = 1; i <= m->trustees_len && at < sizeof(names); i++)
-		if (!trustee_in(seen, i) && !trustee_in(params->excluded, i))
-			at += (size_t)snprintf(names + at, sizeof(names) - at, "%s%s", at == 0 ? "" : ", ",
-			                       m->trustees[i - 1].name);
-	(void)fault_set(fault, ST_THRESHOLD, "%zu of %u trustees have signed", count,
-	                m->threshold);
-	fault_next(fault, "Get the approvals of %zu more: %s", m->threshold - count, names);
 }
 
 static trustee_set signers_of(const struct approval *approvals, size_t len)
@@ -281,42 +264,20 @@ static enum status check_signers(const struct manifest *m, const struct proposal
 	                 trustee_list_format(names, m, wanted & (trustee_set)~signers));
 }
 
-static enum status combine_all(const struct election_params *params, struct audit *a,
-                               struct proposal *p, uint8_t *out, size_t *len, struct fault *fault)
-{
-	struct approval approvals[LIMIT_TRUSTEES];
-	size_t bad = 0;
-	enum status st;
-
-	for (size_t i = 0; i < opt.files.count; i++)
-		if ((st = read_approval(&approvals[i], opt.files.word[i], fault)) != ST_OK)
-			return st;
-	st = check_signers(params->manifest, p, signers_of(approvals, opt.files.count), fault);
-	if (st != ST_OK || (st = sign_missing(p, params, a, fault)) != ST_OK)
-		return st;
-	st = act_combine(params, p, approvals, opt.files.count, out, LIMIT_TX_BYTES, len, &bad);
-	if (st == ST_THRESHOLD)
-		name_missing(fault, params, approvals, opt.files.count);
-	else if (st != ST_OK)
-		(void)fault_set(fault, st, "%s: %s", bad < opt.files.count ? opt.files.word[bad] :
-		                opt.combine, fault_reason(st));
-	return st;
-}
-
-static enum status combine(const struct election_params *params, struct audit *a, uint8_t *out,
+static enum status combine(const struct election_params *params, struct audit *a,
                            struct fault *fault)
 {
+	struct approvals approvals;
 	struct proposal p;
 	uint8_t *file;
-	size_t len;
-	enum status st = office_read(&file, &len, opt.combine, PROPOSAL_BYTES_MAX, fault);
+	enum status st;
 
-	if (st != ST_OK)
-		return st;
-	if ((st = proposal_decode(&p, file, len)) != ST_OK)
-		(void)fault_set(fault, st, "%s is not a proposal file", opt.combine);
-	else if ((st = combine_all(params, a, &p, out, &len, fault)) == ST_OK)
-		st = office_write(opt.out, out, len, fault);
+	if ((st = proposal_load(&p, &file, opt.combine, fault)) == ST_OK &&
+	    (st = approvals_read(&approvals, opt.files.word, opt.files.count, fault)) == ST_OK &&
+	    (st = check_signers(params->manifest, &p, signers_of(approvals.at, approvals.count),
+	                        fault)) == ST_OK &&
+	    (st = sign_missing(&p, params, a, fault)) == ST_OK)
+		st = proposal_finish(a->election, &p, opt.combine, &approvals, opt.out, fault);
 	free(file);
 	return st;
 }
@@ -338,7 +299,7 @@ int run_propose(void)
 	if (st == ST_OK && tx == NULL)
 		st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
 	if (st == ST_OK)
-		st = opt.combine == NULL ? propose(&a, tx, &fault) : combine(params, &a, tx, &fault);
+		st = opt.combine == NULL ? propose(&a, tx, &fault) : combine(params, &a, &fault);
 	close_election(&a, params);
 	free(tx);
 	if (st != ST_OK)

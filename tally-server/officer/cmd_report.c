@@ -53,6 +53,8 @@ static enum status report(struct audit *a, struct fault *fault)
 		report_show(&made, a);
 		st = report_finish(&made, &secret, a, opt.out, fault);
 	}
+	if (st == ST_OK && made.has_words)
+		printf("words=%s.words\n", opt.out);
 	sign_secret_wipe(&secret);
 	report_free(&made);
 	return st;

@@ -1,47 +1,18 @@
 /*
- * minutes.c: asks for the reason, and adds an entry with date and name to the file.
- *
- * Invariant: who goes on over something red has left a reason, before the proposal is written.
+ * minutes.c: checks the reason, and appends an entry to the file.
  */
 #include "tally-server/officer/minutes.h"
 
-#include "tally-server/officer/officer.h"
-
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "common/office/office.h"
 #include "common/text/text.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { MINUTES_BYTES_MAX = 16 << 20, REASON_MAX = 1000 };
-
-static enum status ask(char reason[static REASON_MAX], struct fault *fault)
-{
-	FILE *tty = fopen("/dev/tty", "r+e");
-
-	reason[0] = '\0';
-	if (tty == NULL) {
-		(void)fault_set(fault, ST_DENIED, "a check is marked RED, and no reason for continuing was "
-		                "given");
-		fault_why(fault, "Votes or the result could be lost, so the reason must be recorded.");
-		fault_next(fault, "Fix the problem, or give your reason for the minutes: --reason "
-		           "\"...\"");
-		return ST_DENIED;
-	}
-	(void)fprintf(tty, "A check is marked RED.  To continue, type your reason for the minutes.  To "
-	              "stop, press Enter: ");
-	(void)fflush(tty);
-	if (fgets(reason, REASON_MAX, tty) != NULL)
-		reason[strcspn(reason, "\n")] = '\0';
-	(void)fclose(tty);
-	if (reason[0] != '\0')
-		return ST_OK;
-	(void)fault_set(fault, ST_DENIED, "you gave no reason for continuing");
-	fault_why(fault, "Nothing was written.");
-	return ST_DENIED;
-}
+enum { MINUTES_BYTES_MAX = 16 << 20 };
 
 static enum status check_reason(const char *reason, struct fault *fault)
 {
@@ -50,8 +21,9 @@ static enum status check_reason(const char *reason, struct fault *fault)
 
 	if (len == 0)
 		return fault_set(fault, ST_USAGE, "the reason is empty");
-	if (len >= REASON_MAX)
-		return fault_set(fault, ST_LIMIT, "the reason is longer than %d bytes", REASON_MAX - 1);
+	if (len >= MINUTES_REASON_MAX)
+		return fault_set(fault, ST_LIMIT, "the reason is longer than %d bytes",
+		                 MINUTES_REASON_MAX - 1);
 	return flaw == TEXT_FINE || flaw == TEXT_NOT_NFC ? ST_OK :
 	       fault_set(fault, ST_FORMAT, "the reason %s, at byte %zu",
 	                 fault_word(text_flaw_phrase(flaw)), at + 1);
@@ -72,11 +44,10 @@ static void write_entry(FILE *f, const struct ready *r, const struct manifest *m
 	(void)fprintf(f, "  reason    %s\n\n", reason);
 }
 
-/* The old minutes and the entry, in one stroke: a power cut leaves one or the other. */
-static enum status append(const struct ready *r, const struct manifest *m, enum tx_type step,
-                          const char *reason)
+/* Replaces the file atomically, so a power cut leaves the old or the new minutes. */
+static enum status append(const char *path, const struct ready *r, const struct manifest *m,
+                          enum tx_type step, const char *reason)
 {
-	const char *path = opt.minutes;
 	uint8_t *old = NULL;
 	char *text = NULL;
 	size_t old_len = 0, len = 0;
@@ -97,21 +68,12 @@ static enum status append(const struct ready *r, const struct manifest *m, enum 
 	return st;
 }
 
-enum status minutes_go_on(const struct ready *r, const struct manifest *m, enum tx_type step,
-                          struct fault *fault)
+enum status minutes_append(const char *path, const struct ready *r, const struct manifest *m,
+                           enum tx_type step, const char *reason, struct fault *fault)
 {
-	char typed[REASON_MAX];
-	const char *reason = opt.reason == NULL ? typed : opt.reason;
-	enum status st;
+	enum status st = check_reason(reason, fault);
 
-	if (r->red == 0)
-		return ST_OK;
-	if ((opt.reason == NULL && (st = ask(typed, fault)) != ST_OK) ||
-	    (st = check_reason(reason, fault)) != ST_OK)
-		return st;
-	if ((st = append(r, m, step, reason)) != ST_OK)
-		return fault_set(fault, st, "the minutes %s cannot be written: %s", opt.minutes,
-		                 fault_reason(st));
-	printf("minutes=%s\n", opt.minutes);
-	return ST_OK;
+	if (st == ST_OK && (st = append(path, r, m, step, reason)) != ST_OK)
+		(void)fault_set(fault, st, "the minutes %s cannot be written: %s", path, fault_reason(st));
+	return st;
 }

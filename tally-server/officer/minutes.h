@@ -1,6 +1,6 @@
 /*
- * minutes.h: why the officer went on although something was red, in a file that is kept with the
- * papers of the election.
+ * minutes.h: a file that records why the officer proposed a step although its checklist had a red
+ * line.
  */
 #ifndef KALPIS_OFFICER_MINUTES_H
 #define KALPIS_OFFICER_MINUTES_H
@@ -9,12 +9,11 @@
 #include "common/define/manifest.h"
 #include "common/office/ready.h"
 
-/*
- * The reason from --reason or, without it, typed on the terminal; then an entry at the end of
- * --minutes: when, which election and step, what was red, why.  Nothing when nothing is red.
- * ST_DENIED when no reason is given.
- */
-MUST_USE enum status minutes_go_on(const struct ready *r, const struct manifest *m,
-                                   enum tx_type step, struct fault *fault);
+enum { MINUTES_REASON_MAX = 1000 };
+
+/* Appends the time, the election, the step, the red lines of the checklist and the reason. */
+MUST_USE enum status minutes_append(const char *path, const struct ready *r,
+                                    const struct manifest *m, enum tx_type step,
+                                    const char *reason, struct fault *fault);
 
 #endif

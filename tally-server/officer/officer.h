@@ -10,13 +10,19 @@
 #define KALPIS_OFFICER_OFFICER_H
 
 #include "common/base/cli.h"
+#include "common/define/definition.h"
+#include "common/desk/workflow.h"
 #include "common/office/act.h"
 #include "common/office/draft.h"
 #include "common/office/office.h"
-#include "common/define/definition.h"
-#include "common/desk/workflow.h"
 #include "common/office/report_make.h"
 #include "common/wire/pubfile.h"
+#include "tally-server/officer/official.h"
+#include "tally-server/officer/operations/card_change.h"
+#include "tally-server/officer/operations/define.h"
+#include "tally-server/officer/operations/device.h"
+#include "tally-server/officer/operations/enrol.h"
+#include "tally-server/officer/operations/proposal.h"
 #include "tally-server/officer/register/voters.h"
 
 enum { OFFICER_FILES_MAX = 64 };
@@ -72,6 +78,7 @@ struct officer_options {
 	struct cli_list files;
 };
 extern struct officer_options opt;
+#define GIVEN_KEY (&(const struct key_source){ opt.key, opt.passphrase_file })
 
 /* The manifest of --manifest; the caller frees *out with manifest_free. */
 MUST_USE enum status open_manifest(struct manifest **out, struct fault *fault);
@@ -87,18 +94,10 @@ enum tx_type step_of(const char *name);
 /* The list of --voters, and what was understood, printed. */
 MUST_USE enum status read_register(struct voters *v, const struct manifest *m,
                                    struct fault *fault);
-/* Into --out. */
-MUST_USE enum status write_proposal(const struct proposal *p, struct fault *fault);
 
 /* --- what the one command shares with the others --------------------------------------------- */
 
-/* Cards and roll of these voters, into --out. */
-struct voters;
-MUST_USE enum status enrol_with(const struct audit *a, const struct election_params *params,
-                                const struct voters *voters, const struct keyfile *k,
-                                struct fault *fault);
-
-/* The same for a correction of the roll: whoever signs it is asked before anything is made. */
+/* A correction of the roll: whoever signs it is asked before anything is made. */
 struct correction;
 struct correct_ask {
 	enum status (*agree)(void *ctx, const struct correction *what, struct fault *fault);
@@ -110,27 +109,7 @@ MUST_USE enum status correct_with(const struct audit *a, const struct election_p
                                   struct fault *fault);
 /* Another card for a lost one, as --envelope, --issued, --reserve and --card say. */
 MUST_USE enum status change_card(struct proposal *p, uint8_t *tx, size_t cap, const struct audit *a,
-                                 const struct election_params *params, struct fault *fault);
-
-/* A kiosk that is to be admitted. */
-struct device {
-	uint16_t number;
-	struct pubfile keys;
-	const char *label;
-};
-enum { DEVICE_BYTES = 1024 };
-MUST_USE enum status device_make(const struct election_params *params, const struct keyfile *k,
-                                 const struct device *d, uint8_t tx[static DEVICE_BYTES],
-                                 size_t *len, struct fault *fault);
-
-/* An official's card. */
-MUST_USE enum status official_card(enum card_role role, const char *name, const struct keyfile *k,
-                                   uint8_t out[static CARD_BYTES_MAX], size_t *len,
-                                   struct fault *fault);
-/* A definition, checked and compiled; called is its name in messages. */
-MUST_USE enum status define_compile(struct manifest **out, const uint8_t *text, size_t len,
-                                    const struct card_source *cards, const char *called,
-                                    struct fault *fault);
+                                 struct fault *fault);
 
 /* readable.c: what voters could not read at a kiosk: languages and letters. */
 void print_readable(const struct manifest *m);

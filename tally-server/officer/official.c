@@ -1,11 +1,12 @@
 /*
- * official.c: opens the key, and looks it up among officer, registrar and their deputies.
+ * official.c: creates and opens officials' keys, and looks them up in the manifest.
  */
 #include "tally-server/officer/official.h"
 
-#include "tally-server/officer/officer.h"
+#include "common/base/crash.h"
 
 #include <assert.h>
+#include <string.h>
 
 static const char *who(bool is_registrar)
 {
@@ -23,26 +24,28 @@ enum status official_take(struct official *o, const struct manifest *m, const st
 	is_theirs = is_registrar ? o->signer == ACT_REGISTRAR || o->signer == ACT_REGISTRAR_DEPUTY :
 	            o->signer == ACT_OFFICER || o->signer == ACT_OFFICER_DEPUTY;
 	return is_theirs ? ST_OK :
-	       fault_set(fault, ST_ROLE, "%s is not the key of this election's %s or of a deputy",
-	                 opt.key, who(is_registrar));
+	       fault_set(fault, ST_ROLE, "this is not the key of this election's %s or of a deputy",
+	                 who(is_registrar));
 }
 
-enum status official_open(struct official *o, const struct manifest *m, bool is_registrar,
-                          struct fault *fault)
+enum status official_open(struct official *o, const struct manifest *m,
+                          const struct key_source *key, bool is_registrar, struct fault *fault)
 {
 	struct keyfile *k;
 	enum status st;
 
 	*o = (struct official){ .signer = 0 };
-	if (opt.key == NULL) {
+	if (key->path == NULL) {
 		(void)fault_set(fault, ST_USAGE, "the %s has not signed", who(is_registrar));
 		fault_next(fault, "Give the key file with --key.");
 		return ST_USAGE;
 	}
-	if ((st = office_key(&k, opt.key, is_registrar ? KEYFILE_REGISTRAR : KEYFILE_OFFICER,
-	                     opt.passphrase_file, fault)) != ST_OK)
+	if ((st = office_key(&k, key->path, is_registrar ? KEYFILE_REGISTRAR : KEYFILE_OFFICER,
+	                     key->passphrase_file, fault)) != ST_OK)
 		return st;
-	st = official_take(o, m, k, is_registrar, fault);
+	if ((st = official_take(o, m, k, is_registrar, fault)) != ST_OK)
+		(void)fault_set(fault, st, "%s is not the key of this election's %s or of a deputy",
+		                key->path, who(is_registrar));
 	office_forget(k);
 	return st;
 }
@@ -58,4 +61,45 @@ void official_sign(const struct official *o, const struct election_params *param
 {
 	assert(p->by_len < ACT_OFFICIALS);
 	act_approve(params, p, o->signer, &o->secret, &p->by[p->by_len++]);
+}
+
+enum status official_card(enum card_role role, const char *name, const struct keyfile *k,
+                          uint8_t out[static CARD_BYTES_MAX], size_t *len, struct fault *fault)
+{
+	struct card draft = { .role = role };
+	struct refusal why = { "", "", 0 };
+	struct sign_secret secret;
+	enum status st;
+
+	if (strlen(name) >= sizeof(draft.name))
+		return fault_set(fault, ST_LIMIT, "the name is too long");
+	memcpy(draft.name, name, strlen(name) + 1);
+	sign_from_seed(&secret, draft.sign_key, k->sign_seed);
+	st = card_make(out, CARD_BYTES_MAX, len, &why, &draft, &secret, NULL);
+	sign_secret_wipe(&secret);
+	if (st != ST_OK) {
+		(void)fault_set(fault, st, "the card cannot be made: %s: %s", why.path, why.reason);
+		fault_why(fault, "The contents of a card are public.");
+		fault_next(fault, "Correct it and run the command again. The key that was just made will "
+		           "be reused.");
+	}
+	return st;
+}
+
+enum status official_keygen(enum card_role role, const char *name, const struct key_source *key,
+                            const char *card, struct fault *fault)
+{
+	uint8_t bytes[CARD_BYTES_MAX];
+	struct keyfile *k;
+	size_t len = 0;
+	enum status st = office_new_pair(&k, key->path, card,
+	                                 role == CARD_OFFICER ? KEYFILE_OFFICER : KEYFILE_REGISTRAR,
+	                                 key->passphrase_file, fault);
+
+	if (st != ST_OK)
+		return st;
+	crash_point("keygen-key");
+	st = official_card(role, name, k, bytes, &len, fault);
+	office_forget(k);
+	return st == ST_OK ? office_write(card, bytes, len, fault) : st;
 }

@@ -4,17 +4,24 @@
 #ifndef KALPIS_OFFICER_OFFICIAL_H
 #define KALPIS_OFFICER_OFFICIAL_H
 
+#include "common/define/card.h"
 #include "common/office/act.h"
 #include "common/office/office.h"
+
+struct key_source {
+	const char *path;
+	const char *passphrase_file;  /* NULL: ask at the terminal */
+};
 
 struct official {
 	unsigned int signer;          /* enum act_signer */
 	struct sign_secret secret;
 };
 
-/* Open --key.  is_registrar: registrar or deputy, else officer or deputy.  ST_ROLE when the
+/* Opens a key.  is_registrar: registrar or deputy, else officer or deputy.  ST_ROLE when the
  * manifest names another.  Wipe by official_forget, also on failure. */
-MUST_USE enum status official_open(struct official *o, const struct manifest *m, bool is_registrar,
+MUST_USE enum status official_open(struct official *o, const struct manifest *m,
+                                   const struct key_source *key, bool is_registrar,
                                    struct fault *fault);
 /* The same with a key that is open already. */
 MUST_USE enum status official_take(struct official *o, const struct manifest *m,
@@ -24,5 +31,14 @@ void official_forget(struct official *o);
 /* Sign a judged proposal, in the proposal. */
 void official_sign(const struct official *o, const struct election_params *params,
                    struct proposal *p);
+
+/* An official's public-key file. */
+MUST_USE enum status official_card(enum card_role role, const char *name, const struct keyfile *k,
+                                   uint8_t out[static CARD_BYTES_MAX], size_t *len,
+                                   struct fault *fault);
+/* Creates the key, and writes its public-key file to `card`.  A key without that file is reused. */
+MUST_USE enum status official_keygen(enum card_role role, const char *name,
+                                     const struct key_source *key, const char *card,
+                                     struct fault *fault);
 
 #endif

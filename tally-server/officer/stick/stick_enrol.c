@@ -302,11 +302,12 @@ enum status stick_enrol(struct keyring *s, struct fault *fault)
 	talk_gap();
 	talk_say(TALK_PLAIN, "You are about to make one voting card for each of these people.");
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK) {
-		opt.out = out;
-		opt.voters = path;
-		opt.reserves = reserve_of(d->manifest, v.count);
-		opt.is_one_file = true;   /* a printer gets them as a PDF */
-		st = enrol_with(&d->audit, d->params, &v, s->key, fault);
+		const struct enrol_request request = {
+			.out = out, .list_name = path, .reserves = reserve_of(d->manifest, v.count),
+			.is_one_file = true, .shows_progress = true,
+		};
+
+		st = enrol_make(NULL, d->audit.election, &request, &v, s->key, fault);
 	}
 	voters_free(&v);
 	if (st != ST_OK || (st = take_roll(d, out, fault)) != ST_OK ||

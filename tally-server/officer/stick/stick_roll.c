@@ -206,7 +206,7 @@ static enum status find_card(const struct desk *d, struct proposal *p,
 	opt.reserve = reserve;
 	for (unsigned int i = stick_folders(d); i > 0; i--)
 		if ((st = name_file(issued, d, i, FOLDER_ISSUED)) != ST_OK ||
-		    ((st = change_card(p, tx, CARD_BYTES, &d->audit, d->params, fault)) != ST_ROLL &&
+		    ((st = change_card(p, tx, CARD_BYTES, &d->audit, fault)) != ST_ROLL &&
 		     st != ST_NOT_FOUND))
 			break;
 	return st;

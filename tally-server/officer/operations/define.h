@@ -1,0 +1,31 @@
+/*
+ * define.h: from a definition to the manifest, and from its signatures to the genesis block.
+ *
+ * Like all of operations/, these functions read no command-line options and print nothing.
+ */
+#ifndef KALPIS_OFFICER_OPERATIONS_DEFINE_H
+#define KALPIS_OFFICER_OPERATIONS_DEFINE_H
+
+#include "common/base/fault.h"
+#include "common/define/definition.h"
+
+/*
+ * Checks and compiles a definition; `called` is its name in messages.  The caller frees *out with
+ * manifest_free.  If the definition names no format, `by` receives the key that decided it, or
+ * "format" if the default applied; otherwise "".
+ */
+MUST_USE enum status define_compile(struct manifest **out, char by[static REFUSAL_PATH_BYTES],
+                                    const uint8_t *text, size_t len,
+                                    const struct card_source *cards, const char *called,
+                                    struct fault *fault);
+/* The same for a file.  The public-key files that it names are read from its folder. */
+MUST_USE enum status define_read(struct manifest **out, char by[static REFUSAL_PATH_BYTES],
+                                 const char *path, struct fault *fault);
+/* Loads a compiled manifest.  *out is NULL on failure. */
+MUST_USE enum status define_read_manifest(struct manifest **out, const char *path,
+                                          struct fault *fault);
+/* Writes an archive with the genesis block.  signatures: one file per trustee, in any order. */
+MUST_USE enum status define_genesis(const struct manifest *m, const char *const *signatures,
+                                    size_t count, const char *out, struct fault *fault);
+
+#endif

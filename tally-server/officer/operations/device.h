@@ -1,0 +1,27 @@
+/*
+ * device.h: the officer admits a kiosk or a gateway.
+ */
+#ifndef KALPIS_OFFICER_OPERATIONS_DEVICE_H
+#define KALPIS_OFFICER_OPERATIONS_DEVICE_H
+
+#include "common/wire/pubfile.h"
+#include "tally-server/officer/official.h"
+
+/* A kiosk that is to be admitted. */
+struct device {
+	uint16_t number;
+	struct pubfile keys;
+	const char *label;
+};
+enum { DEVICE_BYTES = 1024 };
+/* The signed transaction. */
+MUST_USE enum status device_make(const struct election_params *params, const struct keyfile *k,
+                                 const struct device *d, uint8_t tx[static DEVICE_BYTES],
+                                 size_t *len, struct fault *fault);
+/* Checks that the chain would accept the device, and writes the transaction to `out`.  keys is the
+ * device's public-key file. */
+MUST_USE enum status device_admit(const struct election *e, uint16_t number, const char *keys,
+                                  const char *label, const struct key_source *officer,
+                                  const char *out, struct fault *fault);
+
+#endif
