@@ -77,12 +77,13 @@ packages() {
 	try   webkit2gtk-driver  the voting page in WebKit (full_vote_page)
 	online systemd           runs the service and the gateway
 	online caddy             TLS in front of the gateway
-	online msmtp             hands mail to the organiser's mail server
 	online rsync             copies backups
 	online openssh-client    to another server
 	online curl              tests that the address leads to this server
-	online ca-certificates   lets msmtp and curl check certificates
+	online ca-certificates   lets curl and libcurl check certificates
 	online tzdata            the organiser's time zone
+	test  rsync              copies the backup of a stored online election
+	test  python3-aiosmtpd   mail servers on loopback
 	test  tzdata             times that daylight saving skips (test_online)
 	remote rsync             copies the backups of full_online
 	remote openssh-server    which receives them on loopback
