@@ -13,7 +13,7 @@ struct host_options {
 	const char *home;    /* NULL: the user's data folder */
 	bool rehearse;
 	bool plain;
-	bool yes, json;
+	bool yes, json, now;
 	const char *config;
 	const char *words[4];   /* of `online`: a command and its arguments, then NULL */
 };

@@ -39,7 +39,10 @@ static const struct cli_option ONLINE[] = {
 	  "ask nothing, and accept that the server's operator must be trusted", 0, 0, false },
 	{ "rehearse", 'e', CLI_FLAG, &host_opt.rehearse, NULL,
 	  "run a practice election on this computer, with made-up people", 0, 0, false },
-	{ "json", 'j', CLI_FLAG, &host_opt.json, NULL, "with status: print JSON", 0, 0, false },
+	{ "json", 'j', CLI_FLAG, &host_opt.json, NULL, "with status or members: print JSON", 0, 0,
+	  false },
+	{ "now", 0, CLI_FLAG, &host_opt.now, NULL,
+	  "with resend, replace or remove: change the code at once", 0, 0, false },
 	{ "home", 'H', CLI_TEXT, &host_opt.home, "FOLDER",
 	  "keep the election in this folder, and leave systemd and Caddy alone", 0, 0, false },
 	{ NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
@@ -58,8 +61,9 @@ static const struct cli_command COMMANDS[] = {
 	  NULL, run_meeting },
 	{ "online", "hold an election on the internet, from this server",
 	  "Without an action it sets up an election, or shows its state and a menu.  The actions are "
-	  "status, add ADDRESS, resend MEMBER [ADDRESS], remind, extend TIME, cancel REASON, delete, "
-	  "password, restore FILE and serve.", ONLINE, ONLINE_WORDS, run_online },
+	  "status, members [STATE], add ADDRESS, resend MEMBER [ADDRESS], replace FILE, remove MEMBER, "
+	  "letters FILE [MEMBER], invite TRUSTEE [ADDRESS], remind, extend TIME, cancel REASON, "
+	  "delete, mail [KEY VALUE], password, restore FILE and serve.", ONLINE, ONLINE_WORDS, run_online },
 	{ NULL, NULL, NULL, NULL, NULL, NULL }
 };
 

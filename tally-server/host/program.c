@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 enum { ARGUMENTS_MAX = 64, SECRET_FD = 3, NOT_STARTED = 127 };
+enum { POLL_US = 50000, POLLS_PER_TICK = 20 };
 
 static int orphan_signal;   /* 0: children outlive this process */
 
@@ -122,6 +123,22 @@ enum status program_run(const struct dir *dir, const struct passphrase *secret,
 int program_show(const struct dir *dir, const char *input, const char *const argv[])
 {
 	return await_exit(spawn(dir, argv, input, input == NULL ? NULL : LAYOUT_LOG, -1));
+}
+
+int program_show_while(const struct dir *dir, const char *const argv[], void (*tick)(void *ctx),
+                       void *ctx)
+{
+	const pid_t pid = spawn(dir, argv, NULL, NULL, -1);
+	siginfo_t ended = { .si_pid = 0 };
+
+	for (unsigned int i = 1; pid > 0; i++) {
+		if (waitid(P_PID, (id_t)pid, &ended, WEXITED | WNOHANG | WNOWAIT) != 0 || ended.si_pid != 0)
+			break;
+		(void)usleep(POLL_US);
+		if (i % POLLS_PER_TICK == 0)
+			tick(ctx);
+	}
+	return await_exit(pid);
 }
 
 int program_capture(const struct dir *dir, const char *output, const char *const argv[])

@@ -25,6 +25,9 @@ MUST_USE enum status program_run(const struct dir *dir, const struct passphrase 
 /* Runs a program on the terminal if input is NULL; otherwise with that file as its input, and its
  * output in LAYOUT_LOG.  Returns the exit code, or -1 if there is none. */
 int program_show(const struct dir *dir, const char *input, const char *const argv[]);
+/* Runs a program on the terminal, and calls tick about once a second until it has ended. */
+int program_show_while(const struct dir *dir, const char *const argv[], void (*tick)(void *ctx),
+                       void *ctx);
 /* Runs a program, and replaces the file `output` with what it prints.  Returns as program_show. */
 int program_capture(const struct dir *dir, const char *output, const char *const argv[]);
 /* Starts a program in the background.  Returns its process id, or 0 if it cannot be started. */
