@@ -87,17 +87,6 @@ $(BUILD)/tests/unit/client/test_font: TEST_AR := -Wl,--wrap=ioctl -Wl,--wrap=acc
 	-Wl,--wrap=posix_spawn $(LIBTEST) $(LIBCLIENT) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 # It computes contrasts.
 $(BUILD)/tests/unit/client/test_palette: ALL_LIBS += -lm
-# It plays the programs that an evening calls, and the people at its terminal.
-CLUB := $(call obj,$(wildcard tests/unit/server/club/*.c))
-CLUB_WRAPPED := host_run host_show here_swap here_await_laptops host_serve host_stop here_revive \
-	host_status host_is_whole \
-	office_archive audit_free result_new result_free print_cards \
-	print_sign_in \
-	print_take_home pdf_make fgets \
-	passphrase_ask_echo passphrase_show talk_is_there usleep file_write fsync rng_bytes
-$(BUILD)/tests/unit/server/test_here: $(CLUB)
-$(BUILD)/tests/unit/server/test_here: TEST_AR := $(CLUB_WRAPPED:%=-Wl,--wrap=%) $(CLUB) $(LIBTEST) \
-	$(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 # What the door answers comes to the test.
 $(BUILD)/tests/unit/server/test_admit: TEST_AR := -Wl,--wrap=link_reply,--wrap=link_broadcast \
 	-Wl,--wrap=remote_promise,--wrap=engine_certificate \
@@ -140,6 +129,9 @@ $(BUILD)/tests/unit/client/test_follow_once: TEST_AR := -Wl,--wrap=clock_mono_ms
 $(BUILD)/tests/unit/server/test_catch_up: TEST_AR := -Wl,--wrap=clock_mono_ms,--wrap=work_start \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 
+# Further link rules are kept beside the tests that need them.
+include $(wildcard tests/unit/*/*.mk tests/unit/*/*/*.mk)
+
 $(call test_bin,$(TEST_CRYPTO)): $(LIBTEST) $(LIBCRYPTO)
 $(call test_bin,$(TEST_COMMON)): $(LIBTEST) $(LIBPAPER) $(LIBCOMMON) $(LIBCRYPTO)
 $(call test_bin,$(TEST_NET)):    $(LIBTEST) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
@@ -166,8 +158,8 @@ $(E2E_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(LIBTEST) $(LIBSERVER) $(
 	$(if $(V),,@echo "  link  $@")
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $< $(LIBTEST) $(LIBSERVER) $(ONLINE_AR) $(ONLINE_LIBS) -lcmocka
 
-# A clock that is wrong, or a sound card that is gone, for one process (LD_PRELOAD).
-LATE := $(BUILD)/tests/e2e/late.so $(BUILD)/tests/e2e/unplugged.so $(BUILD)/tests/e2e/shifted.so
+# Libraries for LD_PRELOAD: they change a process's clock, ports or sound card.
+LATE := $(patsubst tests/e2e/late/%.c,$(BUILD)/tests/e2e/%.so,$(wildcard tests/e2e/late/*.c))
 $(LATE): $(BUILD)/tests/e2e/%.so: tests/e2e/late/%.c
 	@mkdir -p $(@D)
 	$(if $(V),,@echo "  link  $@")
