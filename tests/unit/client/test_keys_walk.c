@@ -1,6 +1,6 @@
 /*
  * test_keys_walk.c: whatever keys come, held or hurried, on any screen of the elections of the
- * tests: no choice is made on a screen that had not been still, none is taken back unasked, and
+ * tests: no choice is made before a pause or a focus key, none is taken back unasked, and
  * every end says what is true on the chain (kiosk.md: K5).  The same of two keys that are pressed
  * in turn, without reading: then nothing is locked that was not shown, nothing cast that was not
  * locked, and from wherever that leads a voter still casts the ballot that they want.
@@ -32,7 +32,7 @@ struct watch {
 	enum session_over over;
 	uint16_t place;
 	uint64_t last_ms;         /* the last key, or the last change of screen */
-	bool was_still;           /* since the screen changed there were 750 ms without a key */
+	bool was_still;           /* since the screen changed: a pause of 750 ms, or a focus key */
 };
 
 static struct watch w;
@@ -228,6 +228,8 @@ static void one_key(uint64_t wait, struct press key)
 	sitter_press(&p, 0, key.kind, key.c);
 	check_choices(&was);
 	see_screen();
+	if (key.kind == PRESS_UP || key.kind == PRESS_DOWN || (key.kind == PRESS_CHAR && key.c == '1'))
+		w.was_still = true;
 	check_focus();
 	listen(false);
 	keys++;
@@ -288,6 +290,15 @@ static void make_elections(void)
 	elections[elections_len++] = precinct_ranked_manifest("stv");
 	elections[elections_len++] = precinct_ranked_manifest(
 		"schulze\",\"equal\":true,\"order\":\"fixed");
+}
+
+/* With this seed, the voter goes back to a contest in which the focused item is not drawn. */
+static void the_focus_stays_on_the_screen(void **state)
+{
+	r.state = 4663993727511864163u;
+	for (size_t i = 0; keys < KEYS_SHORT; i++)
+		one_voter(elections[i % elections_len]);
+	keys = made = ends[0] = ends[1] = 0;
 }
 
 static void no_keys_at_all_choose_for_anybody(void **state)
@@ -471,6 +482,7 @@ static int teardown(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_focus_stays_on_the_screen),
 		cmocka_unit_test(no_keys_at_all_choose_for_anybody),
 		cmocka_unit_test(a_steady_rhythm_loses_nothing),
 	};

@@ -622,13 +622,44 @@ static void keys_that_rested_choose_and_those_before_do_not(void **state)
 {
 	begin(80, 24);
 	sitter_enter(&p);
-	sitter_press(&p, TICK_MS, PRESS_DOWN, 0);
+	sitter_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = 0 });
 	sitter_press(&p, PACE_REST_MS - 1, PRESS_ENTER, 0);
 	sitter_press(&p, PACE_REST_MS - 1, PRESS_CHAR, '2');
 	sitter_press(&p, PACE_REST_MS - 1, PRESS_CHAR, ' ');
 	assert_int_equal(choices(), 0);
 	sitter_press(&p, PACE_DELAY_MS, PRESS_ENTER, 0);
 	assert_int_equal(votes_of(p.s, 0, 0), 1);
+}
+
+static void a_voter_who_moves_the_focus_can_select_without_a_pause(void **state)
+{
+	static const struct press keys[][2] = {
+		{ { .kind = PRESS_DOWN }, { .kind = PRESS_ENTER } },
+		{ { .kind = PRESS_CHAR, .c = '1' }, { .kind = PRESS_CHAR, .c = '2' } },
+	};
+
+	for (size_t i = 0; i < 2; i++) {
+		begin(80, 24);
+		sitter_enter(&p);
+		sitter_press(&p, 300, keys[i][0].kind, keys[i][0].c);
+		sitter_press(&p, 300, keys[i][1].kind, keys[i][1].c);
+		sitter_wait(&p, SITTER_REST_MS);
+		assert_int_equal(votes_of(p.s, PRECINCT_MAYOR, 0), 1);
+	}
+}
+
+/* The same menu index means another item there, perhaps one that is not drawn. */
+static void another_contest_does_not_inherit_the_focus(void **state)
+{
+	for (uint32_t item = 0; item < 12; item++) {
+		begin(80, 24);
+		sitter_enter(&p);
+		sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+		sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+		sitter_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = item });
+		sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_BACK });
+		assert_int_equal(sitter_focus(&p).command, CMD_NEXT);
+	}
 }
 
 /* Once keys have rested, moving and choosing are as quick as the voter. */
@@ -747,6 +778,8 @@ int main(void)
 		cmocka_unit_test(a_held_plus_gives_one_point),
 		cmocka_unit_test(keys_that_rested_choose_and_those_before_do_not),
 		cmocka_unit_test(on_a_screen_that_was_seen_keys_are_quick),
+		cmocka_unit_test(a_voter_who_moves_the_focus_can_select_without_a_pause),
+		cmocka_unit_test(another_contest_does_not_inherit_the_focus),
 		cmocka_unit_test(a_held_switch_is_no_scanner),
 		cmocka_unit_test(a_key_that_was_read_late_has_not_rested),
 		cmocka_unit_test(a_code_is_taken_at_any_speed),

@@ -63,6 +63,12 @@ static enum pace_verdict takes_turn(struct pace *p, const struct press *key, uin
 	return PACE_LATER;
 }
 
+static bool moves_focus(const struct press *key, const struct session *s)
+{
+	return key->kind == PRESS_UP || key->kind == PRESS_DOWN ||
+	       (key->kind == PRESS_CHAR && key->c == '1' && s->set.scan == 0);
+}
+
 void pace_quiet(struct pace *p, uint64_t now_ms)
 {
 	p->quiet_ms = now_ms;
@@ -88,6 +94,9 @@ enum pace_verdict pace_takes(struct pace *p, const struct press *key,
 	if (press_is_turn(key, s))
 		return takes_turn(p, key, now_ms);
 	p->turn.kind = PRESS_OTHER;
+	/* A keyboard repeats only the latest key, so no selection key is held from the last screen. */
+	if (moves_focus(key, s))
+		p->is_new = false;
 	if (!is_select)
 		return PACE_YES;
 	if (p->is_new || (is_again && rested_ms < again_ms(s)))

@@ -6,8 +6,8 @@
  * where the same key chooses again soon, it waits a moment: if the stream goes on, nobody pressed
  * it.
  *
- * Invariant: on a new screen nothing is chosen before all keys have rested for PACE_REST_MS; a held
- * key chooses once, and turns one page; a code is taken at any speed.
+ * Invariant: on a new screen nothing is selected until the voter has moved the focus or paused for
+ * PACE_REST_MS; a held key selects once, or turns one page; a code is accepted at any speed.
  */
 #ifndef KALPIS_FULL_PACE_H
 #define KALPIS_FULL_PACE_H
@@ -36,7 +36,7 @@ struct pace {
 	uint16_t place;
 	bool from_review;
 	bool in_order;
-	bool is_new;                /* keys have not rested since it is shown */
+	bool is_new;                /* no pause and no focus key since it appeared */
 	bool was_select;            /* the last key was one that chooses */
 	struct press turn;          /* the last key, if it turns pages; else PRESS_OTHER */
 	uint64_t turn_ms;           /* when it came */

@@ -591,7 +591,8 @@ unsigned int session_step(struct session *s, const struct session_event *ev)
 {
 	enum session_at at = s->at;
 	enum session_over over = s->over;
-	uint16_t focus = session_focus(s);
+	uint16_t focus = session_focus(s), place = s->place;
+	bool in_order = s->in_order, is_same_screen;
 	unsigned int effects;
 	struct menu before;
 
@@ -599,7 +600,8 @@ unsigned int session_step(struct session *s, const struct session_event *ev)
 		s->now_ms = ev->now_ms;
 	session_menu(s, &before);
 	effects = step(s, ev);
-	if (s->at == at && s->over == over && session_focus(s) == focus && before.len > 0)
+	is_same_screen = s->at == at && s->over == over && s->place == place && s->in_order == in_order;
+	if (is_same_screen && session_focus(s) == focus && before.len > 0)
 		session_keep_focus(s, &before.item[focus]);
 	return effects;
 }
