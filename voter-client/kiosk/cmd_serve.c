@@ -129,7 +129,7 @@ static enum status serve(const struct kiosk *k, const struct port *port, enum ru
 	                          .face = &face, .memory = { k->memory, kiosk_opt.once ?
 	                          KIOSK_MEMORY_ONCE : KIOSK_MEMORY_LEAST } };
 	struct run_options o = { .once = kiosk_opt.once, .day = kiosk_opt.day, .stop = &kiosk_stop,
-	                          .patience_ms = kiosk_opt.patience_s * 1000 };
+	                          .patience_ms = kiosk_opt.patience_s * 1000, .next = kiosk_opt.next };
 	struct peripherals aids = { .events = NULL };
 	struct booth *b = NULL;
 	struct voice *voice;
@@ -184,6 +184,8 @@ static int serve_voters(void)
 	switch (end) {
 	case RUN_STOPPED:
 		break;
+	case RUN_SERVED:
+		return CLI_TEMPORARY;
 	case RUN_CLOSED:
 		return closed;
 	case RUN_LEFT:

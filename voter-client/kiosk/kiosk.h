@@ -18,6 +18,7 @@ struct kiosk_options {
 	const char *facts;
 	bool plain;
 	bool once;
+	bool next;
 	uint64_t patience_s;
 	bool speaks;             /* to a poll worker, and to no program */
 	bool day;                /* serve until the polls close, then close */

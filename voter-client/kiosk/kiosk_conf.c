@@ -31,6 +31,8 @@ const struct conf_key kiosk_keys[] = {
 	{ "kiosk", "slips", CONF_PATH, NULL, 1, LIMIT_PATH_BYTES, "a folder for slips" },
 	{ "kiosk", "card", CONF_TEXT, "fingerprint", 4, 11,
 	  "what stands on voting cards besides the code, to compare: fingerprint, or none" },
+	{ "kiosk", "meeting", CONF_NUMBER, "0", 0, 1,
+	  "1 at a meeting: the screens then speak of the chair instead of poll workers" },
 	{ "kiosk", "language", CONF_TEXT, "", 0, LIMIT_LANGUAGE_BYTES,
 	  "in which each voter begins; the election's first when left out" },
 	{ "kiosk", "idle_s", CONF_NUMBER, "180", 120, 300,
@@ -173,6 +175,7 @@ enum status kiosk_read(struct kiosk *k, const char *path, struct fault *fault)
 	};
 	if ((st = choose_card(k, fault)) != ST_OK)
 		return st;
+	k->session.is_meeting = conf_number(&k->conf, "kiosk", "meeting") == 1;
 	k->session.prints_nothing = k->printer.device[0] == '\0';
 	k->session.page = k->page;
 	if ((st = choose_voice(k, fault)) != ST_OK)

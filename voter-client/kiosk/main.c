@@ -24,6 +24,8 @@ static const struct cli_option SERVE[] = {
 	{ "once", '1', CLI_FLAG, &kiosk_opt.once, NULL, "stop after one voter", 0, 0, false },
 	{ "patience", 0, CLI_NUMBER, &kiosk_opt.patience_s, "SECONDS",
 	  "with --once: stop if nobody starts to vote within this time", 1, 86400, false },
+	{ "next", 0, CLI_FLAG, &kiosk_opt.next, NULL,
+	  "with --once: exit with 75 after a voter's visit, whether or not they voted", 0, 0, false },
 	{ "day", 'd', CLI_FLAG, &kiosk_opt.day, NULL,
 	  "when the polls close, run close and then stop", 0, 0, false },
 	OPT_END

@@ -21,6 +21,7 @@ struct run {
 	bool is_watched;         /* the face's descriptor is in the poll set */
 	bool is_over;            /* no person will ever act again */
 	bool had_voter;
+	bool has_shown_end;      /* of a visit; unlike had_voter, also if type-ahead left it at once */
 	uint64_t open_ms;        /* when the kiosk was last not closed */
 	uint64_t acted_ms;       /* when somebody last pressed a key */
 };
@@ -33,6 +34,7 @@ static void show(struct run *r)
 	if (booth_changes(r->b) == r->shown || is_last)
 		return;
 	r->shown = booth_changes(r->b);
+	r->has_shown_end = r->has_shown_end || booth_session(r->b)->at == AT_END;
 	r->face->show(r->face->ctx, booth_session(r->b));
 }
 
@@ -201,7 +203,7 @@ enum run_end run_kiosk(struct booth *b, const struct face *face, const struct po
 	}
 	end = !is_between_voters(&r) ? RUN_LEFT :
 	      (o->day || (o->once && !r.had_voter)) && is_closed(booth_session(b)) ? RUN_CLOSED :
-	      RUN_STOPPED;
+	      o->once && o->next && r.has_shown_end && *o->stop == 0 ? RUN_SERVED : RUN_STOPPED;
 	if (r.is_watched)
 		port->unwatch(port->ctx, face->fd);
 	last_try(&r);

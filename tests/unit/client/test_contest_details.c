@@ -34,6 +34,12 @@ static const char PANACHAGE[] =
 	NAMED("ada", "Ada Lovelace") "}," NAMED("alan", "Alan Turing") "},"
 	NAMED("emmy", "Emmy Noether") "}]";
 
+static const char CAPPED[] =
+	EN("title", "Board") ",\"type\":\"choose\",\"max\":2,\"seats\":2,\"categories\":["
+	NAMED("acme", "Acme Ltd") ",\"max\":1,\"options\":[\"ada\",\"alan\"]}],\"options\":["
+	NAMED("ada", "Ada Lovelace") "}," NAMED("alan", "Alan Turing") "},"
+	NAMED("emmy", "Emmy Noether") "}]";
+
 static struct sitter p;
 static struct manifest *m;
 
@@ -109,6 +115,18 @@ static void a_contest_without_descriptions_offers_none(void **state)
 	manifest_free(m);
 }
 
+static void a_cap_and_the_category_of_each_candidate_are_shown(void **state)
+{
+	begin(CAPPED, 80, 24);
+	assert_int_equal(screen()->lines_len, 1);
+	assert_string_equal(screen()->line[0].text,
+	                    "At most 1 from the category \"Acme Ltd\" can win.");
+	assert_string_equal(screen()->item[1].detail, "Acme Ltd");
+	assert_null(screen()->item[2].detail);
+	compare("capped", 80, 24);
+	manifest_free(m);
+}
+
 static void the_budget_screens_are_as_approved(void **state)
 {
 	static const uint16_t SIZES[][2] = { { 80, 24 }, { 40, 12 } };
@@ -141,6 +159,8 @@ static void forty_candidates_are_all_ranked(void **state)
 	assert_int_equal(value[7], 5 + 41 * (4 + 41 * (3 + 41 * 2)));
 	assert_true(ranking_decode(&r, value, 40, 39) && r.len == 39 && r.option[38] == 1);
 	compare("ranked-all", 80, 24);
+	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	assert_string_equal(screen()->status, "The one that is left over comes last.");
 	go(CMD_NEXT);
 	compare("ranked-all-order", 80, 24);
 	go(CMD_NEXT);
@@ -164,6 +184,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(costs_are_always_shown_and_descriptions_on_request),
 		cmocka_unit_test(a_contest_without_descriptions_offers_none),
+		cmocka_unit_test(a_cap_and_the_category_of_each_candidate_are_shown),
 		cmocka_unit_test(the_budget_screens_are_as_approved),
 		cmocka_unit_test(forty_candidates_are_all_ranked),
 	};

@@ -290,6 +290,58 @@ static void whoever_waits_reads_for_what(void **state)
 	}
 }
 
+/* --- at a meeting ---------------------------------------------------------------------------- */
+
+static void assert_fits_a_meeting(const char *text)
+{
+	static const char *const untrue[] = { "oll worker", "slip", "poster", "election office",
+	                                      "Nobody can see how" };
+
+	for (size_t i = 0; text != NULL && i < sizeof(untrue) / sizeof(untrue[0]); i++)
+		if (strstr(text, untrue[i]) != NULL)
+			fail_msg("a meeting's kiosk says: %s", text);
+}
+
+static void check_meeting_screen(void)
+{
+	session_screen(p.s, screen);
+	assert_fits_a_meeting(screen->title);
+	assert_fits_a_meeting(screen->ask);
+	assert_fits_a_meeting(screen->ask_brief);
+	assert_fits_a_meeting(screen->status);
+	for (uint16_t i = 0; i < screen->lines_len; i++)
+		assert_fits_a_meeting(screen->line[i].text);
+	for (uint16_t i = 0; i < screen->items_len; i++)
+		assert_fits_a_meeting(screen->item[i].text);
+}
+
+/* Screens that need a printer, a card's fingerprint or a second ballot do not occur there. */
+static void a_meeting_has_no_poll_worker_and_promises_no_secrecy(void **state)
+{
+	static const enum session_over overs[] = { OVER_STILL, OVER_CALL, OVER_CALLED, OVER_HELP };
+	static const enum session_notice notices[] = { NOTICE_UNKNOWN, NOTICE_OVER };
+
+	lock();
+	p.s->c.is_meeting = p.s->c.prints_nothing = true;
+	for (size_t i = 0; i < sizeof(overs) / sizeof(overs[0]); i++) {
+		p.s->over = overs[i];
+		check_meeting_screen();
+	}
+	p.s->over = OVER_NONE;
+	for (size_t i = 0; i < sizeof(notices) / sizeof(notices[0]); i++) {
+		p.s->notice = notices[i];
+		check_meeting_screen();
+	}
+	command(CMD_CAST);
+	for (p.s->end = END_VOTED; p.s->end < END_COUNT; p.s->end++)
+		if (p.s->end != END_NOT_MINE)
+			check_meeting_screen();
+	p.s->at = AT_OUT;
+	for (p.s->service = 0; p.s->service < SERVICE_COUNT; p.s->service++)
+		if (p.s->service != SERVICE_NO_PAPER && p.s->service != SERVICE_NO_PRINTER)
+			check_meeting_screen();
+}
+
 static int setup(void **state)
 {
 	if (crypto_init() != ST_OK)
@@ -320,6 +372,7 @@ int main(void)
 		cmocka_unit_test(each_page_of_a_test_names_its_contest),
 		cmocka_unit_test(whoever_waits_reads_for_what),
 		cmocka_unit_test(help_leads_back_to_the_same_place),
+		cmocka_unit_test(a_meeting_has_no_poll_worker_and_promises_no_secrecy),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);

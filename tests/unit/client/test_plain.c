@@ -295,12 +295,14 @@ static struct booths b;
 
 /* Where facts went that are not printed; -1: they are. */
 static int facts = -1;
+/* The option --next. */
+static bool reports_visits;
 
 /* The kiosk with a script as its input; what it printed, the caller frees. */
 static char *run_script(const char *script, enum run_end *end, bool once)
 {
 	static const volatile sig_atomic_t never;
-	const struct run_options o = { .once = once, .stop = &never };
+	const struct run_options o = { .once = once, .next = reports_visits, .stop = &never };
 	char path[2][600];
 	struct fault fault = { 0 };
 	struct face face;
@@ -509,6 +511,26 @@ static void who_has_voted_may_keep_that_vote(void **state)
 	booths_free(&b);
 }
 
+/* A meeting reopens the kiosk after a visit, but not after the chair has left it. */
+static void a_visit_with_a_used_card_is_reported_as_a_visit(void **state)
+{
+	enum run_end end;
+	char *text;
+
+	booths_make(&b, "visits", "never", 3);
+	reports_visits = true;
+	free(run_script(script_of(1, "yes\n1\nnext\nlock\ncast\n"), &end, true));
+	assert_int_equal(end, RUN_SERVED);
+	text = run_script(script_of(1, ""), &end, true);
+	assert_says(text, "This card has already been used.");
+	assert_int_equal(end, RUN_SERVED);
+	free(text);
+	free(run_script("", &end, true));
+	assert_int_equal(end, RUN_STOPPED);
+	reports_visits = false;
+	booths_free(&b);
+}
+
 static void several_voters_come_one_after_the_other(void **state)
 {
 	char script[10000];
@@ -654,6 +676,7 @@ int main(void)
 		cmocka_unit_test(a_program_of_the_first_release_reads_what_it_read),
 		cmocka_unit_test(a_programs_first_line_is_whole_and_the_next_ones_add),
 		cmocka_unit_test(who_has_voted_may_keep_that_vote),
+		cmocka_unit_test(a_visit_with_a_used_card_is_reported_as_a_visit),
 		cmocka_unit_test(several_voters_come_one_after_the_other),
 		cmocka_unit_test(input_that_ends_in_the_middle_casts_nothing),
 		cmocka_unit_test(a_line_without_an_end_and_one_without_measure),

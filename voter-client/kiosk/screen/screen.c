@@ -344,6 +344,8 @@ void session_screen(const struct session *s, struct screen *out)
 	if (session_is_typing(s))
 		write_field(s, out);
 	write_items(s, out);
+	if (s->c.is_meeting)
+		words_meeting(out);
 	out->is_heard = s->set.speaks;
 	out->is_waiting = session_is_waiting(s);
 }

@@ -18,9 +18,11 @@
 enum {
 	SCREEN_LINES_MAX = 16 + 4 * LIMIT_STYLE_CONTESTS,
 	/* Every name of every option of a style may be on one screen twice; those of the contest at
-	 * hand more often, with their costs, lists, categories and descriptions. */
+	 * hand more often, with their costs, lists, categories and descriptions.  Each
+	 * category also has up to two sentences. */
 	SCREEN_TEXT_BYTES = (2 * LIMIT_BALLOT_CIPHERTEXTS + 5 * LIMIT_STYLE_CONTESTS +
 	                     12 * LIMIT_OPTIONS) * (LIMIT_TEXT_BYTES + 32) +
+	                    (2 * OUTCOME_CATEGORIES_MAX + 8) * (LIMIT_TEXT_BYTES + 160) +
 	                    LIMIT_NOTICES * (LIMIT_REPORT_TEXT + 64)
 };
 

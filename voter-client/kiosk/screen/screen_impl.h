@@ -45,6 +45,8 @@ void words_end(const struct session *s, struct screen *out);
 void words_wait(const struct session *s, struct screen *out);
 void words_over(const struct session *s, struct screen *out);
 
+/* Replaces the sentences of a finished screen that are true only of a polling station. */
+void words_meeting(struct screen *out);
 /* The session's message, if it has one, as the status. */
 void words_notice(const struct session *s, struct screen *out);
 /* What stands below an option of the contest at hand: notices, its cost, list and categories, and

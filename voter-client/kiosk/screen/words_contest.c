@@ -254,6 +254,21 @@ static void say_details(const struct session *s, struct screen *out)
 	out->ask = both(out, out->ask, text);
 }
 
+/* Caps and reserved seats can decide whether a vote for a candidate has any effect. */
+static void say_categories(const struct session *s, struct screen *out)
+{
+	const struct manifest_contest *c = votes_contest(s, s->place);
+	char sentence[RULE_SENTENCE_TEXT];
+	const char *l = screen_language(s), *text = NULL;
+
+	if (c->outcome.categories_len == 0 || s->in_order)
+		return;
+	for (unsigned int i = 0; rule_sentence(sentence, c, i, s->set.language, l); i++)
+		text = add_line(out, text, sentence);
+	if (text != NULL)
+		screen_say(out, LINE_PLAIN, text);
+}
+
 void words_contest(const struct session *s, struct screen *out)
 {
 	const struct manifest_contest *c = votes_contest(s, s->place);
@@ -268,6 +283,7 @@ void words_contest(const struct session *s, struct screen *out)
 	}
 	say_officials(s, out);
 	say_details(s, out);
+	say_categories(s, out);
 	say_so_far(s, out);
 	status(s, out);
 }

@@ -104,6 +104,10 @@ static struct message full(const struct session *s, struct screen *out)
 	unsigned int n = s->notice_number;
 	const char *brief = screen_print(out, words_in(l, "You chose %u. Remove one first."), n);
 
+	/* A ballot has one rank fewer than options, because the last place is implied. */
+	if (votes_in_order(votes_contest(s, s->place)) &&
+	    n + 1 == manifest_named(votes_contest(s, s->place)))
+		return (struct message){ words_in(l, "The one that is left over comes last."), NULL };
 	if (name == NULL)
 		return (struct message){ brief, NULL };
 	return (struct message){

@@ -86,6 +86,7 @@ struct session_config {
 	bool has_start;                    /* AT_START comes first; else AT_CREDENTIAL */
 	bool may_leave;                    /* between voters CMD_STOP gives the window back (run.h) */
 	bool has_no_print;                 /* cards have a code and no fingerprint: no AT_BALLOT */
+	bool is_meeting;                   /* there is a chair, and no poll worker */
 	uint16_t kiosk;                    /* number, as registered */
 	uint32_t idle_ms;
 	uint32_t warn_ms;

@@ -42,6 +42,9 @@ const char *spoken_purpose(const struct session *s, enum session_command command
 	const char *l = s->c.manifest->languages[s->set.language], *text = PURPOSE[command];
 
 	switch ((int)command) {
+	case CMD_CALL:
+		text = s->c.is_meeting ? WORDS("To ask for help, %s.") : text;
+		break;
 	case CMD_REVIEW:
 	case CMD_NEXT:
 		if (session_leads_to_order(s))
