@@ -7,7 +7,10 @@
 #include "tally-server/host/online/members.h"
 
 #include "common/base/alloc.h"
+#include "common/text/fold.h"
+#include "common/text/number.h"
 #include "common/words/words.h"
+#include "tally-server/host/online/online.h"
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/officer/register/voters.h"
 
@@ -144,7 +147,9 @@ enum status members_load(struct members *out, struct fault *fault)
 		m->address = strsep(&line, "\t");
 		m->style = strsep(&line, "\t");
 		m->weight = strsep(&line, "\t");
-		if ((m->label = line) == NULL)
+		m->label = strsep(&line, "\t");
+		m->name = line == NULL ? "" : line;
+		if (m->label == NULL)
 			st = ST_FORMAT;
 	}
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the list of members cannot be read");
@@ -158,18 +163,76 @@ enum status members_save(const struct members *m, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	for (const struct member *at = m->at; at < m->at + m->count; at++)
-		(void)fprintf(d.f, "%s\t%s\t%s\t%s\n", at->address, at->style, at->weight, at->label);
+		(void)fprintf(d.f, "%s\t%s\t%s\t%s\t%s\n", at->address, at->style, at->weight, at->label,
+		              at->name == NULL ? "" : at->name);
 	return draft_close(&d, "members", FILE_PRIVATE, fault);
+}
+
+static bool has_key(const struct member *m, const char *who)
+{
+	return who[0] != '\0' && (strcasecmp(m->address, who) == 0 || strcmp(m->label, who) == 0);
+}
+
+static bool has_name(const struct member *m, const char *who)
+{
+	return who[0] != '\0' && m->name != NULL && fold_is_same(m->name, who);
 }
 
 size_t members_find(const struct members *m, const char *who)
 {
 	size_t i = 0;
 
-	while (i < m->count && strcasecmp(m->at[i].address, who) != 0 &&
-	       (who[0] == '\0' || strcmp(m->at[i].label, who) != 0))
+	while (i < m->count && !has_key(&m->at[i], who))
 		i++;
 	return i;
+}
+
+const char *members_describe(char out[static MEMBERS_DESCRIPTION_BYTES], const struct member *who)
+{
+	const char *const parts[][3] = {
+		{ "", who->name, "" }, { "[", who->label, "]" }, { "<", who->address, ">" }
+	};
+	size_t len = 0;
+
+	out[0] = '\0';
+	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
+		if (parts[i][1] != NULL && parts[i][1][0] != '\0' && len < MEMBERS_DESCRIPTION_BYTES)
+			len += (size_t)snprintf(out + len, MEMBERS_DESCRIPTION_BYTES - len, "%s%s%s%s",
+			                        len > 0 ? " " : "", parts[i][0], parts[i][1], parts[i][2]);
+	return out;
+}
+
+/* Addresses and member numbers take precedence over line numbers and names. */
+enum status members_identify(size_t *index, const struct members *m, const char *who,
+                             struct fault *fault)
+{
+	const bool is_key = members_find(m, who) < m->count;
+	char choices[FAULT_TEXT_BYTES] = "", text[MEMBERS_DESCRIPTION_BYTES];
+	size_t matches = 0, len = 0;
+	uint64_t line;
+
+	if (!is_key && who[0] == '#' &&
+	    number_decode(&line, who + 1, strlen(who + 1), m->count) == ST_OK && line > 0) {
+		*index = (size_t)line - 1;
+		return ST_OK;
+	}
+	for (size_t i = 0; i < m->count; i++) {
+		if (!(is_key ? has_key : has_name)(&m->at[i], who))
+			continue;
+		*index = i;
+		if (len < sizeof(choices))
+			len += (size_t)snprintf(choices + len, sizeof(choices) - len, "%s\"#%zu\" = %s",
+			                        matches > 0 ? "; " : "", i + 1,
+			                        members_describe(text, &m->at[i]));
+		matches++;
+	}
+	if (matches == 0)
+		return fault_set(fault, ST_NOT_FOUND, "no member has the number or address %s", who);
+	if (matches == 1)
+		return ST_OK;
+	(void)fault_set(fault, ST_DUPLICATE, "\"%s\" matches more than one member", who);
+	fault_next(fault, "Name one of them like this: %s", choices);
+	return ST_DUPLICATE;
 }
 
 void members_free(struct members *m)

@@ -1,14 +1,24 @@
 /*
- * members.h: the member list of an online election.
+ * members.h: the stored list of an online election's members.
+ *
+ * The file `members` has one line per member: address, ballot style, weight, member number and
+ * name, separated by tabs.  Files of earlier releases have no names.  A member's card carries only
+ * the number of that line, so lines are never removed or reordered.
  */
 #ifndef KALPIS_HOST_ONLINE_MEMBERS_H
 #define KALPIS_HOST_ONLINE_MEMBERS_H
 
-#include "tally-server/host/online/online.h"
+#include "common/base/fault.h"
 
-/* The texts borrow from the list. */
+#include <stdbool.h>
+#include <stdint.h>
+
+/* The texts borrow from the list.  members_load sets none of them to NULL. */
 struct member {
-	const char *address, *style, *weight, *label;
+	const char *address;   /* "": the member gets a printed letter.  Members may share one. */
+	const char *style, *weight;
+	const char *label;     /* the member number in the organiser's list, or "" */
+	const char *name;      /* "" if unknown; members_save also accepts NULL */
 };
 
 struct members {
@@ -17,14 +27,28 @@ struct members {
 	size_t count;
 };
 
+enum { MEMBERS_DESCRIPTION_BYTES = 768 };
+
+struct online;
 MUST_USE enum status members_import(struct online *o, const char *path, struct fault *fault);
+
 /* There is room for one more member.  Call members_free afterwards, also after a failure. */
 MUST_USE enum status members_load(struct members *out, struct fault *fault);
 MUST_USE enum status members_save(const struct members *m, struct fault *fault);
-/* By address or register number.  m->count: nobody. */
-size_t members_find(const struct members *m, const char *who);
 void members_free(struct members *m);
-/* How many can be added to a list of this size. */
+
+/* The index of the first member with this address or member number; m->count if there is none. */
+size_t members_find(const struct members *m, const char *who);
+/*
+ * The one member whom the organiser means by an address, a member number, a name, or "#7" for line
+ * 7.  ST_NOT_FOUND; ST_DUPLICATE if several fit, and the fault then says how to name each.
+ */
+MUST_USE enum status members_identify(size_t *index, const struct members *m, const char *who,
+                                      struct fault *fault);
+/* "Dino Eck [4] <dino@example.org>", without the parts that are unknown.  Returns out. */
+const char *members_describe(char out[static MEMBERS_DESCRIPTION_BYTES], const struct member *who);
+
+/* How many late voters can be added to a list of this size. */
 uint32_t members_vacant(size_t count);
 
 #endif
