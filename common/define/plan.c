@@ -187,6 +187,17 @@ static json_t *remote_of(const struct plan *p)
 	return json_pack("{s:o, s:o}", "gateways", gateways, "help", text_of(p, &p->remote.help));
 }
 
+static json_t *card_changes_of(const struct plan *p)
+{
+	json_t *out = json_object();
+
+	if (p->late_voters > 0)
+		(void)json_object_set_new(out, "added", json_integer(p->late_voters));
+	if (p->lost_codes > 0)
+		(void)json_object_set_new(out, "lost", json_integer(p->lost_codes));
+	return out;
+}
+
 static void put_rules(json_t *out, const struct plan *p)
 {
 	if (p->administrator != NULL) {
@@ -200,9 +211,8 @@ static void put_rules(json_t *out, const struct plan *p)
 		(void)json_object_set_new(out, "closes", json_string(p->closes));
 	if (p->closes_automatically)
 		(void)json_object_set_new(out, "closing", json_string("automatic"));
-	if (p->late_voters > 0)
-		(void)json_object_set_new(out, "card_changes",
-		                          json_pack("{s:I}", "added", (json_int_t)p->late_voters));
+	if (p->late_voters > 0 || p->lost_codes > 0)
+		(void)json_object_set_new(out, "card_changes", card_changes_of(p));
 	if (p->publish_min > 0)
 		(void)json_object_set_new(out, "publish_min", json_integer(p->publish_min));
 	if (p->has_finish)

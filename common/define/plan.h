@@ -38,6 +38,11 @@ struct plan_subsets {
 /* The rules of docs/spec/outcomes.md.  0: the rule is not used, or has its usual value. */
 struct plan_rules {
 	uint32_t seats, ranks, min_votes;
+	bool has_needed;                       /* a majority was named, even if it is NEEDED_MOST */
+	enum outcome_needed needed;
+	enum outcome_base needed_of;
+	uint32_t quorum;                       /* ballots */
+	bool is_tie_by_lot;
 	uint32_t each_max;                     /* above 1, a voter can give one name several votes */
 	struct plan_subsets categories;
 	uint32_t budget;
@@ -103,6 +108,7 @@ struct plan {
 	bool rehearsal, has_weights, may_change;
 	bool closes_automatically;
 	uint32_t late_voters;                  /* vacant places */
+	uint32_t lost_codes;                   /* how many can be replaced; 0: the default */
 	struct manifest_remote remote;
 };
 

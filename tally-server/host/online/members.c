@@ -129,11 +129,11 @@ enum status members_import(struct online *o, const char *path, struct fault *fau
 	return st;
 }
 
-enum status members_load(struct members *out, struct fault *fault)
+enum status members_read(struct members *out, const struct election_dir *dir, struct fault *fault)
 {
 	uint8_t *bytes;
 	size_t len, lines = 0;
-	enum status st = file_read("members", &bytes, &len, LIST_BYTES_MAX);
+	enum status st = dir_read(&dir->work, "members", &bytes, &len, LIST_BYTES_MAX);
 
 	*out = (struct members){ .text = (char *)bytes };
 	for (size_t i = 0; st == ST_OK && i < len; i++)
@@ -155,7 +155,8 @@ enum status members_load(struct members *out, struct fault *fault)
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the list of members cannot be read");
 }
 
-enum status members_save(const struct members *m, struct fault *fault)
+enum status members_write(const struct members *m, const struct election_dir *dir,
+                          struct fault *fault)
 {
 	struct draft d;
 	enum status st = draft_open(&d, fault);
@@ -165,7 +166,19 @@ enum status members_save(const struct members *m, struct fault *fault)
 	for (const struct member *at = m->at; at < m->at + m->count; at++)
 		(void)fprintf(d.f, "%s\t%s\t%s\t%s\t%s\n", at->address, at->style, at->weight, at->label,
 		              at->name == NULL ? "" : at->name);
-	return draft_close(&d, "members", FILE_PRIVATE, fault);
+	return draft_save(&d, &dir->work, "members", FILE_PRIVATE, fault);
+}
+
+static const struct election_dir HERE = { .work.path = "." };
+
+enum status members_load(struct members *out, struct fault *fault)
+{
+	return members_read(out, &HERE, fault);
+}
+
+enum status members_save(const struct members *m, struct fault *fault)
+{
+	return members_write(m, &HERE, fault);
 }
 
 static bool has_key(const struct member *m, const char *who)

@@ -8,17 +8,17 @@
 #ifndef KALPIS_HOST_ONLINE_MEMBERS_H
 #define KALPIS_HOST_ONLINE_MEMBERS_H
 
-#include "common/base/fault.h"
+#include "tally-server/host/layout.h"
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* The texts borrow from the list.  members_load sets none of them to NULL. */
+/* The texts borrow from the list.  members_read sets none of them to NULL. */
 struct member {
 	const char *address;   /* "": the member gets a printed letter.  Members may share one. */
 	const char *style, *weight;
 	const char *label;     /* the member number in the organiser's list, or "" */
-	const char *name;      /* "" if unknown; members_save also accepts NULL */
+	const char *name;      /* "" if unknown; members_write also accepts NULL */
 };
 
 struct members {
@@ -33,6 +33,11 @@ struct online;
 MUST_USE enum status members_import(struct online *o, const char *path, struct fault *fault);
 
 /* There is room for one more member.  Call members_free afterwards, also after a failure. */
+MUST_USE enum status members_read(struct members *out, const struct election_dir *dir,
+                                  struct fault *fault);
+MUST_USE enum status members_write(const struct members *m, const struct election_dir *dir,
+                                   struct fault *fault);
+/* The same in the current directory. */
 MUST_USE enum status members_load(struct members *out, struct fault *fault);
 MUST_USE enum status members_save(const struct members *m, struct fault *fault);
 void members_free(struct members *m);

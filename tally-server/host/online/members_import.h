@@ -8,6 +8,7 @@
 #define KALPIS_HOST_MEMBERS_IMPORT_H
 
 #include "common/base/conf.h"
+#include "tally-server/host/layout.h"
 #include "tally-server/officer/form/form.h"
 
 /* The keys of [members].  The table has no terminating entry. */
@@ -28,9 +29,9 @@ struct members_source {
  * `members`, `listed` and `listed-summary`; on failure they are unchanged.  ST_DENIED: the
  * organiser interrupted a question.
  */
-MUST_USE enum status members_import_list(const struct form *form,
+MUST_USE enum status members_import_list(const struct election_dir *dir, const struct form *form,
                                          const struct members_source *source, struct fault *fault);
 /* Prints the totals and the address column of the last import, for the review before the start. */
-void members_import_show(void);
+void members_import_show(const struct election_dir *dir);
 
 #endif
