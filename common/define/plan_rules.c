@@ -86,11 +86,17 @@ static void put_outcome(json_t *contest, const struct plan *p, const struct plan
 {
 	const struct plan_rules *r = &c->rules;
 	const bool has_own_seats = r->method != METHOD_NONE || r->budget > 0;
-	const bool has_limits = r->categories.len > 0 || r->min_votes > 0;
+	const bool has_limits = r->categories.len > 0 || r->min_votes > 0 || r->has_needed ||
+	                        r->quorum > 0;
 
 	put_number(contest, "seats", r->seats > 0 || has_own_seats || !has_limits ? r->seats : c->max);
 	if (!c->is_ranked && (r->seats > 0 || has_own_seats || has_limits))
-		put(contest, "needed", json_string(RULE_NEEDED[NEEDED_MOST]));
+		put(contest, "needed", json_string(RULE_NEEDED[r->needed]));
+	if (r->needed != NEEDED_MOST)
+		put(contest, "needed_of", json_string(RULE_NEEDED_OF[r->needed_of]));
+	if (r->is_tie_by_lot)
+		put(contest, "tie", json_string("lot"));
+	put_number(contest, "quorum", r->quorum);
 	put_number(contest, "min_votes", r->min_votes);
 	put_subsets(contest, "categories", "category", p, c, &r->categories);
 	if (r->method != METHOD_NONE)

@@ -15,10 +15,13 @@
 int run_form(void)
 {
 	struct fault fault = { 0 };
+	char typed[CLI_TYPED_BYTES];
 	uint8_t *bytes;
 	size_t len;
 	enum status st;
 
+	if (opt.out == NULL)
+		opt.out = "election.xlsx";
 	(void)words_start();   /* without it, the form is in English */
 	st = form_empty(&bytes, &len, words_spoken_here());
 
@@ -30,8 +33,9 @@ int run_form(void)
 	if (st != ST_OK)
 		return cli_fault(&fault);
 	printf("form=%s\n", opt.out);
-	cli_say("Next: fill it in with Excel or LibreOffice, then run: tally-officer new --form %s",
-	        opt.out);
+	cli_say("Next: fill it in with Excel or LibreOffice. For an online election, enter its file "
+	        "name when kalpis online asks what the election is called. Otherwise run: "
+	        "tally-officer new --form %s --out election.json", cli_typed(typed, opt.out));
 	return cli_done(CLI_YES);
 }
 

@@ -93,8 +93,11 @@ static const struct cli_option STICK[] = {
 static const struct cli_option DEFINE[] = { OPT_OUT("the manifest"), OPT_END };
 static const struct cli_option NONE[] = { OPT_END };
 
-static const struct cli_option FORM[] = { OPT_OUT("where to write the empty form, such as "
-                                                  "election.xlsx"), OPT_END };
+static const struct cli_option FORM[] = {
+	{ "out", 'o', CLI_TEXT, &opt.out, "FILE", "where to write the empty form (election.xlsx)", 0, 0,
+	  false },
+	OPT_END
+};
 
 static const struct cli_option NEW[] = {
 	{ "form", 'F', CLI_TEXT, &opt.form, "FILE", "the completed form", 0, 0, false },

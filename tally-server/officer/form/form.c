@@ -286,6 +286,10 @@ static void add_person(struct form_reading *r, const char *part, const struct fo
 	char folded[FOLD_BYTES];
 
 	read_part(folded, part);
+	if ((strcmp(folded, "officer") == 0 && f->officer.name[0] != '\0') ||
+	    (strcmp(folded, "registrar") == 0 && f->registrar.name[0] != '\0'))
+		findings_note(&f->found, "\"%s\" appears more than once; the last row applies: %s", part,
+		              who->name);
 	if (strcmp(folded, "officer") == 0)
 		f->officer = *who;
 	else if (strcmp(folded, "registrar") == 0)
@@ -351,7 +355,7 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	if (r.t == NULL || ballot == NULL) {
 		(void)fault_set(fault, ST_FORMAT, "%s is not an election form", path);
 		fault_why(fault, "It does not have the sheets \"Election\" and \"Ballot\".");
-		fault_next(fault, "To get an empty form, run: tally-officer form --out election.xlsx");
+		fault_next(fault, "To get an empty form, run: kalpis form");
 		return ST_FORMAT;
 	}
 	read_election(&r);
@@ -369,23 +373,38 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	return ST_OK;
 }
 
-enum status form_read(struct form *f, const char *path, struct fault *fault)
+enum status form_read_bytes(struct form *f, const char *path, const void *bytes, size_t len,
+                            struct fault *fault)
 {
 	struct book *b = alloc_zero(1, sizeof(*b));
-	uint8_t *bytes;
-	size_t len;
 	enum status st;
 
 	if (b == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	if ((st = office_read(&bytes, &len, path, BOOK_FILE_BYTES, fault)) == ST_OK) {
-		if ((st = book_read(b, path, bytes, len, NULL, fault)) == ST_OK)
-			st = read_sheets(f, b, path, fault);
-		free(bytes);
-	}
+	if ((st = book_read(b, path, bytes, len, NULL, fault)) == ST_OK)
+		st = read_sheets(f, b, path, fault);
 	book_free(b);
 	free(b);
 	return st;
+}
+
+enum status form_read(struct form *f, const char *path, struct fault *fault)
+{
+	uint8_t *bytes;
+	size_t len;
+	enum status st = office_read(&bytes, &len, path, BOOK_FILE_BYTES, fault);
+
+	if (st != ST_OK)
+		return st;
+	st = form_read_bytes(f, path, bytes, len, fault);
+	free(bytes);
+	return st;
+}
+
+enum status form_check(const struct form *f, const char *path, struct fault *fault)
+{
+	findings_print(&f->found, path);
+	return findings_judge(&f->found, path, fault);
 }
 
 void form_complete(struct form *f)

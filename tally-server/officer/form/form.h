@@ -53,6 +53,11 @@ struct form {
 struct form *form_new(void);
 /* ST_FORMAT: it is no form; mistakes are in f->found, and are no failure here. */
 MUST_USE enum status form_read(struct form *f, const char *path, struct fault *fault);
+/* The same for a file's contents; path is only for messages. */
+MUST_USE enum status form_read_bytes(struct form *f, const char *path, const void *bytes,
+                                     size_t len, struct fault *fault);
+/* Prints the notes or the errors of a form that was read.  ST_FORMAT if it has errors. */
+MUST_USE enum status form_check(const struct form *f, const char *path, struct fault *fault);
 /* "trustee-1.card", ..., "registrar.card", "officer.card"; ids, and what is usual. */
 void form_complete(struct form *f);
 void form_free(struct form *f);

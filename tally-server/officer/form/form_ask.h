@@ -27,6 +27,18 @@ MUST_USE enum status form_ask_again(struct form *f, enum form_part part, uint16_
  * from the file f->file unless that is "". */
 MUST_USE enum status form_confirm(struct form *f, bool *is_right);
 
+/*
+ * Sets one rule of a contest.  key is "majority", "majority_of" (after "majority"), "quorum",
+ * "seats", "min_votes" or "tie".  An empty value changes nothing.  ST_FORMAT; form_try checks
+ * whether the rules are valid together.
+ */
+MUST_USE enum status form_set_rule(struct form *f, uint16_t contest, const char *key,
+                                   const char *value, struct fault *fault);
+/* Asks for those rules of one contest, after form_complete.  ST_DENIED: interrupted. */
+MUST_USE enum status form_ask_rules(struct form *f);
+/* Prints all rules of a contest, after form_complete. */
+void form_say_rules(const struct form *f, uint16_t contest);
+
 /* "5", "4.5" or "4,50 %" in tenths.  False: it is something else, or out of bounds. */
 bool form_tenths(uint32_t *out, const char *text, uint32_t min, uint32_t max);
 

@@ -10,7 +10,6 @@
 #include "common/desk/saved_answers.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"
-#include "common/words/words.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -169,7 +168,7 @@ static bool say_all(struct lines *l, const struct form *f)
 	return is_ahead;
 }
 
-/* Do the rules allow it?  If so, those for lists, categories and budgets are put into words. */
+/* Prints the rules of each contest that has any.  False: they are not valid. */
 static bool say_rules(const struct form *f, struct fault *fault)
 {
 	struct manifest *m = NULL;
@@ -177,9 +176,14 @@ static bool say_rules(const struct form *f, struct fault *fault)
 	const char *tag = words_spoken_here();
 	char text[RULE_SENTENCE_TEXT];
 
-	for (uint16_t c = 0; is_sound && c < m->contests_len; c++)
-		for (unsigned int i = 0; rule_sentence(text, &m->contests[c], i, 0, tag); i++)
-			talk_say(TALK_LIST, "%s: %s", m->contests[c].title.in[0], text);
+	for (uint16_t i = 0; is_sound && i < m->contests_len; i++) {
+		const struct manifest_contest *c = &m->contests[i];
+
+		if (!manifest_is_ranked(c) && rule_words_signed(text, c, tag)[0] != '\0')
+			talk_say(TALK_LIST, "%s: %s", c->title.in[0], text);
+		for (unsigned int k = 0; rule_sentence(text, c, k, 0, tag); k++)
+			talk_say(TALK_LIST, "%s: %s", c->title.in[0], text);
+	}
 	manifest_free(m);
 	return is_sound;
 }

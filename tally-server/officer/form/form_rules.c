@@ -217,6 +217,7 @@ static const char *read_question_rule(const struct form_reading *r, const char *
 		{ "ranks", "ranks", &rules->ranks, 1, PLAN_RANKED_MAX - 1, false },
 		{ "votes for one name", "each_max", &rules->each_max, 1, 100, false },
 		{ "votes needed to win", "min_votes", &rules->min_votes, 1, LIMIT_VOTERS, false },
+		{ "quorum", "quorum", &rules->quorum, 1, LIMIT_VOTERS, false },
 		{ "budget", "budget", &rules->budget, 1, OUTCOME_AMOUNT_MAX, false },
 		{ "threshold in percent", "apportion.threshold", &rules->threshold, 0,
 		  OUTCOME_THRESHOLD_MAX, true },
@@ -244,21 +245,54 @@ static const char *read_question_rule(const struct form_reading *r, const char *
 	return "budget.overrun";
 }
 
+/* A rule whose value is a word.  Returns the key that it becomes; NULL: there is no such rule. */
+static const char *read_word_rule(const struct form_reading *r, const char *word,
+                                  const struct plan_contest *c)
+{
+	static const struct {
+		const char *word, *rule, *key;
+	} RULES[] = {
+		{ "majority needed", "majority", "needed" }, { "majority of", "majority_of", "needed_of" },
+		{ "a tie is settled by", "tie", "tie" },
+	};
+	struct fault fault;
+
+	for (size_t i = 0; i < sizeof(RULES) / sizeof(RULES[0]); i++) {
+		if (strcmp(word, RULES[i].word) != 0)
+			continue;
+		if (form_set_rule(r->f, (uint16_t)(c - r->f->plan.contest), RULES[i].rule, form_seen(r),
+		                  &fault) != ST_OK)
+			form_mistake(r, "%s", fault.what);
+		return RULES[i].key;
+	}
+	return NULL;
+}
+
+/* A row without a category applies to every category that has no such row of its own. */
 static void read_bound(const struct form_reading *r, struct plan_contest *c, const char *name,
                        bool is_max)
 {
-	struct plan_subset *s = find_subset(&c->rules.categories, name);
+	const struct plan_subsets *all = &c->rules.categories;
+	const struct plan_subset *named = find_subset(all, name);
+	uint32_t bound;
 
-	if (s == NULL) {
+	if (named == NULL && (name[0] != '\0' || all->len == 0)) {
 		form_mistake(r, "no name in this question has \"%s\" in the column \"Category\" of the "
 		             "sheet \"Ballot\"", name);
 		return;
 	}
-	s->has_max |= is_max;
-	*(is_max ? &s->max : &s->min) = read_number(r, is_max ? 0 : 1, LIMIT_OPTIONS);
+	bound = read_number(r, is_max ? 0 : 1, LIMIT_OPTIONS);
 	remember(r, c, "categories");
-	remember(r, c, "categories[%td]", s - c->rules.categories.at);
-	remember(r, c, "categories[%td].%s", s - c->rules.categories.at, is_max ? "max" : "min");
+	for (unsigned int i = 0; i < all->len; i++) {
+		struct plan_subset *s = &all->at[i];
+
+		if (named != NULL ? s != named : is_max ? s->has_max : s->min > 0)
+			continue;
+		s->has_max |= is_max;
+		*(is_max ? &s->max : &s->min) = bound;
+		remember(r, c, "categories[%u]", i);
+		remember(r, c, "categories[%u].%s", i, is_max ? "max" : "min");
+	}
 }
 
 /* With panachage the list is in the column "List"; otherwise it is a name on the ballot. */
@@ -312,7 +346,8 @@ static void read_rule(struct form_reading *r, const struct columns *at)
 		read_bound(r, c, subset, strcmp(word, "at most") == 0);
 	} else if (strcmp(word, "size of list") == 0) {
 		read_size(r, c, subset);
-	} else if ((key = read_question_rule(r, word, &c->rules)) != NULL) {
+	} else if ((key = read_question_rule(r, word, &c->rules)) != NULL ||
+	           (key = read_word_rule(r, word, c)) != NULL) {
 		remember(r, c, "%s", key);
 	} else if (!read_details(r, word, &c->details)) {
 		r->column = at->rule;
@@ -349,6 +384,8 @@ static void check_complete(struct form *f, const struct plan_contest *c)
 		                                      "rule \"Currency\""));
 	if (c->is_ranked && r->each_max > 1)
 		refuse_key(f, c, "each_max", FAULT_TEXT("this rule cannot be used for a ranked question"));
+	if (c->is_ranked && r->quorum > 0)
+		refuse_key(f, c, "quorum", FAULT_TEXT("this rule cannot be used for a ranked question"));
 	if (!c->is_ranked && r->ranks > 0)
 		refuse_key(f, c, "ranks", FAULT_TEXT("this rule is only for ranked questions"));
 	for (unsigned int i = 0; i < r->categories.len; i++) {
@@ -361,6 +398,7 @@ static void check_complete(struct form *f, const struct plan_contest *c)
 
 void form_read_rules(struct form_reading *r)
 {
+	char word[FOLD_BYTES];
 	size_t heading;
 
 	if (form_has_heading(r->t, "rule", &heading)) {
@@ -370,9 +408,14 @@ void form_read_rules(struct form_reading *r)
 			form_column_of(r->t, heading, "category or list"),
 		};
 
-		for (r->row = heading + 1; r->row < r->t->rows; r->row++)
-			if (table_text(r->t, r->row, at.value)[0] != '\0')
-				read_rule(r, &at);
+		/* "Majority of" depends on the majority, so it is read last. */
+		for (unsigned int pass = 0; pass < 2; pass++)
+			for (r->row = heading + 1; r->row < r->t->rows; r->row++) {
+				form_word(word, table_text(r->t, r->row, at.rule));
+				if (table_text(r->t, r->row, at.value)[0] != '\0' &&
+				    (strcmp(word, "majority of") == 0) == (pass == 1))
+					read_rule(r, &at);
+			}
 	}
 	for (uint16_t i = 0; i < r->f->plan.contests; i++)
 		check_complete(r->f, &r->f->plan.contest[i]);
