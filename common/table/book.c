@@ -181,15 +181,15 @@ static enum status read_text(struct book *out, const char *path, const void *byt
 
 	if (st == ST_NOT_FOUND) {
 		(void)fault_set(fault, st, "there is no encoding \"%s\"", encoding);
-		fault_next(fault, "Use, for example, --encoding windows-1250.");
+		fault_next(fault, "Give a name such as windows-1250.");
 		return st;
 	}
 	if (st == ST_FORMAT) {
 		(void)fault_set(fault, st, encoding == NULL ? "%s:%u: this is not plain text in UTF-8" :
 		                FAULT_TEXT("%s:%u: this is not plain text in the encoding that you gave"),
 		                path, plain_flaw_line(bytes, len));
-		fault_next(fault, "Save it as UTF-8 text, or give its encoding, for example: --encoding "
-		           "windows-1251");
+		fault_next(fault, "Save it as UTF-8 text.");
+		out->needs_encoding = true;
 		return st;
 	}
 	if (st != ST_OK)

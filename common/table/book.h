@@ -25,6 +25,7 @@ struct book {
 	size_t sheets;
 	struct table_usage usage;
 	struct encoding encoding;       /* of a text file */
+	bool needs_encoding;            /* after a failure: naming the right encoding would help */
 };
 
 /*

@@ -8,6 +8,29 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+static void print_row(const char *style, const char *district, size_t voters, uint64_t weight)
+{
+	printf("  %-24s %-24s %9zu %12llu\n", style, district, voters, (unsigned long long)weight);
+}
+
+static void print_summary(const struct voters *v, const struct manifest *m, const char *path)
+{
+	size_t heads[LIMIT_STYLES] = { 0 };
+	uint64_t weight[LIMIT_STYLES] = { 0 }, all = 0;
+
+	for (size_t i = 0; i < v->count; i++) {
+		heads[v->list[i].style]++;
+		weight[v->list[i].style] += v->list[i].weight;
+		all += v->list[i].weight;
+	}
+	cli_say("Summary of %s:", path);
+	cli_say("  ballot style             district                    voters       weight");
+	for (uint16_t i = 0; i < m->styles_len; i++)
+		print_row(m->styles[i].id, m->units[m->styles[i].unit].name.in[0], heads[i], weight[i]);
+	print_row("all", "", v->count, all);
+	findings_print(&v->found, path);
+}
+
 enum status read_register(struct voters *v, const struct manifest *m, struct fault *fault)
 {
 	enum status st;
@@ -17,7 +40,7 @@ enum status read_register(struct voters *v, const struct manifest *m, struct fau
 	st = voters_read(v, m, opt.voters, &opt.register_is, fault);
 
 	if (st == ST_OK && !opt.same_notes)
-		st = voters_check_notes(v, opt.voters, fault);
+		st = voters_check_notes(v, opt.voters, &opt.register_is, fault);
 	if (st != ST_OK) {
 		findings_print(&v->found, opt.voters);
 		return st;
@@ -25,7 +48,7 @@ enum status read_register(struct voters *v, const struct manifest *m, struct fau
 	if (v->heading > 0)
 		cli_say("note: the start of %s, up to line %u, was treated as a heading", opt.voters,
 		        v->heading);
-	voters_print(v, m, opt.voters);
+	print_summary(v, m, opt.voters);
 	return fflush(stdout) == 0 ? ST_OK : fault_set(fault, ST_IO, "the output cannot be written");
 }
 

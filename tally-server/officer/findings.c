@@ -25,8 +25,11 @@ void findings_note(struct findings *f, const char *format, ...)
 {
 	va_list args;
 
-	if (f->notes == FINDINGS_KEPT)
+	if (f->notes == FINDINGS_NOTES) {
+		(void)snprintf(f->note[f->notes - 1], FINDING_BYTES, "%s",
+		               fault_word("there are more notes than can be shown"));
 		return;
+	}
 	va_start(args, format);
 	put(f->note[f->notes++], format, args);
 	va_end(args);
@@ -60,9 +63,8 @@ enum status findings_judge(const struct findings *f, const char *path, struct fa
 	else
 		fault_why(fault, "Entries that cannot be read would be missing or wrong, so nothing was "
 		          "created.");
-	if (f->has_doubts)
-		fault_next(fault, "Correct the list. If none of the unusual rows is a voter, use "
-		           "--leave-out unlike");
+	if (f->advice[0] != '\0')
+		fault_next(fault, "%s", f->advice);
 	else
 		fault_next(fault, f->mistakes > 1 ? "Correct them, and try again." :
 		           FAULT_TEXT("Correct the line, and try again."));

@@ -10,7 +10,7 @@
 #include "common/base/fault.h"
 #include "common/table/table.h"
 
-enum { FINDINGS_KEPT = 20, FINDING_BYTES = 400 };
+enum { FINDINGS_KEPT = 20, FINDINGS_NOTES = 80, FINDING_BYTES = 400 };
 
 struct finding {
 	uint32_t row;                       /* as people see it */
@@ -19,12 +19,12 @@ struct finding {
 };
 
 struct findings {
-	char note[FINDINGS_KEPT][FINDING_BYTES];
-	size_t notes;                       /* at most FINDINGS_KEPT */
+	char note[FINDINGS_NOTES][FINDING_BYTES];
+	size_t notes;                       /* at most FINDINGS_NOTES */
 	size_t left_out;                    /* rows that were taken for no voters */
 	struct finding mistake[FINDINGS_KEPT];
 	size_t mistakes;                    /* of all; the first are kept */
-	bool has_doubts;                    /* some are questions, which options answer */
+	char advice[FINDING_BYTES];         /* what to do about them; "": correct them */
 };
 
 __attribute__((format(printf, 2, 3)))

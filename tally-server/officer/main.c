@@ -32,6 +32,9 @@ struct officer_options opt = {
 #define OPT_COLUMN(which, what) \
 	{ which "-column", 0, CLI_TEXT, &opt.register_is.columns.named[what], "COLUMN", \
 	  "the heading or letter of the column with the " which ", or \"none\"", 0, 0, false }
+#define OPT_HEADING_ROW \
+	{ "heading-row", 0, CLI_TEXT, &opt.register_is.columns.heading, "ROW", \
+	  "the number of the row with the headings, or \"none\"", 0, 0, false }
 #define OPT_REGISTER \
 	{ "sheet", 0, CLI_TEXT, &opt.register_is.sheet, "NAME", "the sheet to read, if the file is a " \
 	  "spreadsheet", \
@@ -40,6 +43,7 @@ struct officer_options opt = {
 	  "the encoding of a text file that is not UTF-8, such as windows-1250", 0, 0, false }, \
 	OPT_COLUMN("district", COLUMN_DISTRICT), OPT_COLUMN("style", COLUMN_STYLE), \
 	OPT_COLUMN("weight", COLUMN_WEIGHT), OPT_COLUMN("number", COLUMN_NUMBER), \
+	OPT_HEADING_ROW, \
 	{ "leave-out", 0, CLI_LIST, &opt.register_is.leave_out, "WHO", \
 	  "rows that are not voters, by number (5 or 5-9) or by value (Status=resigned)", \
 	  0, 0, false }, \
@@ -287,7 +291,7 @@ static const struct cli_option PRINT_SHOP[] = {
 	  0, 0, false },
 	{ "encoding", 0, CLI_TEXT, &opt.register_is.encoding, "NAME",
 	  "the encoding of a text file that is not UTF-8, such as windows-1250", 0, 0, false },
-	OPT_COLUMN("number", COLUMN_NUMBER), OPT_END
+	OPT_COLUMN("number", COLUMN_NUMBER), OPT_HEADING_ROW, OPT_END
 };
 
 static const struct cli_option MAIL[] = {
@@ -326,7 +330,7 @@ static const struct cli_option MAIL[] = {
 	  0, 0, false },
 	{ "encoding", 0, CLI_TEXT, &opt.register_is.encoding, "NAME",
 	  "the encoding of a text file that is not UTF-8, such as windows-1250", 0, 0, false },
-	OPT_COLUMN("number", COLUMN_NUMBER), OPT_END
+	OPT_COLUMN("number", COLUMN_NUMBER), OPT_HEADING_ROW, OPT_END
 };
 
 static const struct cli_operand EMAIL_COLUMN[] = {

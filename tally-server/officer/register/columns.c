@@ -4,6 +4,7 @@
 #include "tally-server/officer/register/columns.h"
 
 #include "common/text/fold.h"
+#include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/heading.h"
 
 #include <stdio.h>
@@ -24,7 +25,7 @@ const char *columns_word(enum column c)
 {
 	static const char *const NAMES[COLUMN_COUNT] = {
 		FAULT_TEXT("district"), FAULT_TEXT("style"), FAULT_TEXT("weight"), FAULT_TEXT("number"),
-		FAULT_TEXT("name")
+		FAULT_TEXT("name"), FAULT_TEXT("email address")
 	};
 
 	return NAMES[c];
@@ -57,6 +58,24 @@ void columns_look(struct columns_values *out, const struct table *t, size_t firs
 		qsort(seen, out->filled, sizeof(*seen), compare_texts);
 	for (unsigned int i = 0; i < out->filled; i++)
 		out->distinct += i == 0 || strcmp(seen[i - 1], seen[i]) != 0;
+}
+
+unsigned int columns_width(const struct table *t)
+{
+	unsigned int width = 0;
+
+	for (size_t row = 0; row < t->rows; row++)
+		width = t->row[row].count > width ? t->row[row].count : width;
+	return width;
+}
+
+/* Exports have many columns that nobody filled in. */
+static bool is_unused(const struct table *t, size_t first, uint32_t column)
+{
+	for (size_t row = first; row < t->rows; row++)
+		if (table_text(t, row, column)[0] != '\0')
+			return false;
+	return first < t->rows;
 }
 
 /* How many of a hundred filled cells name a district or ballot style of the election. */
@@ -114,7 +133,8 @@ static void choose_number(struct columns *out, const struct table *t, const stru
 
 	for (unsigned int rank = RANK_OWN; rank > 0; rank--)
 		for (unsigned int i = 0; i < w->count; i++) {
-			if (w->is[i] != HEADING_NUMBER || w->rank[i] != rank || is_of_house(out, t, w, i))
+			if (w->is[i] != HEADING_NUMBER || w->rank[i] != rank || is_of_house(out, t, w, i) ||
+			    is_unused(t, out->first, i))
 				continue;
 			if (holds_numbers(t, out->first, i, rank)) {
 				out->at[COLUMN_NUMBER] = i;
@@ -136,7 +156,7 @@ static void choose_names(struct columns *out, const struct table *t, const struc
 	for (unsigned int i = 0; i < w->count && out->names == 0; i++) {
 		struct columns_values v;
 
-		if (w->is[i] != HEADING_UNKNOWN)
+		if (w->is[i] != HEADING_UNKNOWN || emails_are_in(t, out->first, i))
 			continue;
 		columns_look(&v, t, out->first, i);
 		if (v.filled > 2 && 4 * v.filled >= 3 * v.rows && v.digits == 0 &&
@@ -212,25 +232,89 @@ static void choose_weight(struct columns *out, const struct table *t, const stru
 
 /* --- headings -------------------------------------------------------------------------------- */
 
-/* How many kinds of columns this row names. */
-static unsigned int read_words(struct words *w, const struct table *t, size_t row)
+/* Is this a different record, and not the same heading on another page? */
+static bool is_other_record(const struct table *t, size_t row, size_t other)
 {
-	bool seen[COLUMN_COUNT] = { false };
-	unsigned int found = 0, filled = 0;
+	for (unsigned int i = 0; i < t->row[row].count; i++) {
+		const char *text = table_text(t, other, i);
 
+		if (text[0] != '\0' && strcmp(text, table_text(t, row, i)) != 0 &&
+		    (i == 0 || strpbrk(text, "0123456789") == NULL))
+			return true;
+	}
+	return false;
+}
+
+/* A word that other records have in the same column is a value, such as the role "member". */
+static bool is_value(const struct table *t, size_t row, unsigned int column)
+{
+	for (size_t i = 0; i < t->rows && i < SAMPLE; i++)
+		if (strcmp(table_text(t, i, column), table_text(t, row, column)) == 0 &&
+		    is_other_record(t, row, i))
+			return true;
+	return false;
+}
+
+/* "Email list" may be a title, so it counts only directly above an address. */
+static bool heads_emails(const struct table *t, size_t row, unsigned int column)
+{
+	const enum heading_email is = heading_email(table_text(t, row, column));
+
+	return is >= HEADING_EMAIL_SOME && row + 1 < t->rows &&
+	       (is == HEADING_EMAIL_PLAIN ? emails_are_in(t, row + 1, column) :
+	        strchr(table_text(t, row + 1, column), '@') != NULL);
+}
+
+static void read_words(struct words *w, const struct table *t, size_t row)
+{
 	*w = (struct words){ .count = t->row[row].count };
-	for (unsigned int i = 0; i < w->count; i++) {
+	for (unsigned int i = 0; i < w->count; i++)
 		w->is[i] = heading_read(&w->rank[i], table_text(t, row, i));
-		filled += table_text(t, row, i)[0] != '\0';
-		if ((unsigned int)w->is[i] >= COLUMN_COUNT || seen[w->is[i]] ||
-		    (w->is[i] == HEADING_WEIGHT && w->rank[i] == RANK_HINT))
-			continue;
-		seen[w->is[i]] = true;
-		found++;
+}
+
+/* How many kinds of columns this row names; 0: it is no heading. */
+static unsigned int weigh_heading(const struct table *t, size_t row)
+{
+	bool seen[COLUMN_COUNT] = { false }, has_own_word = false;
+	unsigned int found = 0;
+	struct words w;
+
+	read_words(&w, t, row);
+	for (unsigned int i = 0; i < w.count; i++) {
+		enum column is = (enum column)w.is[i];
+
+		if (emails_is_address(table_text(t, row, i)))
+			return 0;
+		if (w.is[i] > HEADING_NAME || (w.is[i] == HEADING_WEIGHT && w.rank[i] == RANK_HINT)) {
+			if (!heads_emails(t, row, i))
+				continue;
+			is = COLUMN_EMAIL;
+		}
+		has_own_word = has_own_word || !is_value(t, row, i);
+		found += !seen[is];
+		seen[is] = true;
 	}
 	/* One word may be somebody's name: "Ward" within a list of names. */
-	return row > 0 && found == 1 && !seen[COLUMN_NAME] && !seen[COLUMN_NUMBER] &&
-	       (filled == 1 || t->row[row - 1].count >= w->count) ? 0 : found;
+	if (row > 0 && found == 1 && !seen[COLUMN_NAME] && !seen[COLUMN_NUMBER] &&
+	    !seen[COLUMN_EMAIL] && (table_filled(t, row) == 1 || t->row[row - 1].count >= w.count))
+		return 0;
+	return has_own_word ? found : 0;
+}
+
+static size_t guess_heading(const struct table *t)
+{
+	size_t heading = SIZE_MAX;
+	unsigned int best = 0;
+
+	for (size_t row = 0; row < t->rows && row < COLUMNS_LOOK_ROWS; row++) {
+		const unsigned int found = weigh_heading(t, row);
+
+		if (found > best) {
+			best = found;
+			heading = row;
+		}
+	}
+	return heading;
 }
 
 static void find_first(struct columns *out, const struct table *t)
@@ -247,11 +331,27 @@ static void choose(struct columns *out, const struct table *t, const struct word
 	for (unsigned int i = w->count; i > 0; i--)
 		if (w->is[i - 1] == HEADING_DISTRICT || w->is[i - 1] == HEADING_STYLE)
 			out->at[w->is[i - 1]] = i - 1;
+	out->at[COLUMN_EMAIL] = emails_column(t, out);
 	choose_names(out, t, w);
 	choose_number(out, t, w);
 	choose_weight(out, t, w);
 	if (d != NULL && d->m->styles_len > 1)
 		choose_district(out, t, w, d);
+}
+
+bool columns_find_by_emails(struct columns *out, const struct table *t)
+{
+	struct words w = { .count = columns_width(t) };
+	bool has_emails = false;
+
+	for (unsigned int i = 0; i < w.count; i++) {
+		w.is[i] = HEADING_UNKNOWN;
+		has_emails = has_emails || emails_are_in(t, 0, i);
+	}
+	out->at[COLUMN_EMAIL] = emails_column(t, out);
+	if (has_emails && out->names == 0)
+		choose_names(out, t, &w);
+	return has_emails;
 }
 
 /* --- named by the registrar ------------------------------------------------------------------ */
@@ -283,29 +383,26 @@ static uint32_t by_heading(const struct table *t, size_t row, const char *name)
 	return COLUMNS_NONE;
 }
 
-static bool has_column(const struct table *t, uint32_t at)
-{
-	for (size_t row = 0; row < t->rows; row++)
-		if (at < t->row[row].count)
-			return true;
-	return false;
-}
-
 uint32_t columns_named(const struct table *t, size_t heading, const char *name)
 {
 	uint32_t at = heading == SIZE_MAX ? COLUMNS_NONE : by_heading(t, heading, name);
 
 	if (at == COLUMNS_NONE)
 		at = by_letter(name);
-	return has_column(t, at) ? at : COLUMNS_NONE;
+	return at < columns_width(t) ? at : COLUMNS_NONE;
 }
 
-/* The row above which a column was named so; SIZE_MAX. */
+/* The row that has a heading which the registrar named; SIZE_MAX.  A column's letter is not looked
+ * for, because a voter's row may contain "B" or "F". */
 static size_t find_named(const struct table *t, const struct columns_wish *wish)
 {
+	const unsigned int width = columns_width(t);
+
 	for (size_t row = 0; row < t->rows && row < COLUMNS_LOOK_ROWS; row++)
 		for (unsigned int c = 0; c < COLUMN_COUNT; c++)
-			if (wish->named[c] != NULL && by_heading(t, row, wish->named[c]) != COLUMNS_NONE)
+			if (wish->named[c] != NULL && by_letter(wish->named[c]) >= width &&
+			    strcasecmp(wish->named[c], "none") != 0 &&
+			    by_heading(t, row, wish->named[c]) != COLUMNS_NONE)
 				return row;
 	return SIZE_MAX;
 }
@@ -351,41 +448,62 @@ static enum status obey(struct columns *out, const struct table *t, const struct
 		    (c == COLUMN_NUMBER && take_parts(out, t, name)))
 			continue;
 		(void)fault_set(fault, ST_USAGE, "there is no column \"%s\"", name);
-		fault_next(fault, "Give the column's heading or its letter: --%s-column C",
-		           columns_word((enum column)c));
+		fault_next(fault, "Give the column's heading or its letter.");
 		return ST_USAGE;
 	}
+	if (wish->named[COLUMN_NAME] != NULL) {
+		out->name[0] = out->at[COLUMN_NAME];
+		out->names = out->name[0] != COLUMNS_NONE;
+	}
 	return ST_OK;
+}
+
+static enum status take_heading(struct columns *out, const struct table *t, const char *number,
+                                struct fault *fault)
+{
+	char text[TABLE_PLACE_BYTES];
+
+	for (size_t row = 0; row < t->rows; row++) {
+		(void)snprintf(text, sizeof(text), "%u", t->row[row].number);
+		if (strcmp(text, number) == 0) {
+			out->heading = row;
+			return ST_OK;
+		}
+	}
+	if (strcasecmp(number, "none") == 0)
+		return ST_OK;
+	(void)fault_set(fault, ST_USAGE, "row %s cannot be the heading", number);
+	fault_next(fault, "Give the number of a row that is not empty, or the word none.");
+	return ST_USAGE;
 }
 
 enum status columns_find(struct columns *out, const struct table *t,
                          const struct columns_wish *wish, const struct districts *d,
                          struct fault *fault)
 {
-	unsigned int best = 0;
-	size_t named = find_named(t, wish);
 	bool has_wish = false;
 	struct words w;
+	enum status st;
 
-	*out = (struct columns){ .heading = named, .rival = COLUMNS_NONE };
+	*out = (struct columns){ .heading = SIZE_MAX, .rival = COLUMNS_NONE };
 	for (unsigned int c = 0; c < COLUMN_COUNT; c++) {
 		out->at[c] = COLUMNS_NONE;
 		has_wish = has_wish || wish->named[c] != NULL;
 	}
-	for (size_t row = 0; named == SIZE_MAX && row < t->rows && row < COLUMNS_LOOK_ROWS; row++) {
-		unsigned int found = read_words(&w, t, row);
-
-		if (found > best) {
-			best = found;
-			out->heading = row;
-		}
+	if (wish->heading != NULL) {
+		if ((st = take_heading(out, t, wish->heading, fault)) != ST_OK)
+			return st;
+	} else if ((out->heading = find_named(t, wish)) == SIZE_MAX) {
+		out->heading = guess_heading(t);
 	}
 	find_first(out, t);
 	if (out->heading != SIZE_MAX) {
-		(void)read_words(&w, t, out->heading);
+		read_words(&w, t, out->heading);
 		choose(out, t, &w, d);
 	} else if (!has_wish) {
 		return ST_NOT_FOUND;
+	} else {
+		(void)columns_find_by_emails(out, t);   /* the wish may name all that is needed */
 	}
 	return obey(out, t, wish, fault);
 }

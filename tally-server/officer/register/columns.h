@@ -17,7 +17,8 @@ enum column {
 	COLUMN_STYLE,
 	COLUMN_WEIGHT,
 	COLUMN_NUMBER,     /* by which the registrar knows who it is */
-	COLUMN_NAME,       /* which goes nowhere */
+	COLUMN_NAME,       /* never printed on a card */
+	COLUMN_EMAIL,
 	COLUMN_COUNT
 };
 
@@ -28,6 +29,9 @@ enum { COLUMNS_PARTS = 4, COLUMNS_LOOK_ROWS = 40 };   /* so far down a heading m
  * number may have several columns: "Prefix+Number". */
 struct columns_wish {
 	const char *named[COLUMN_COUNT];
+	const char *heading;               /* the number of the heading's row, or "none" */
+	bool is_chosen[COLUMN_COUNT];      /* by an answer, which overrides `named` */
+	uint32_t chosen[COLUMN_COUNT];     /* from 0, or COLUMNS_NONE */
 };
 
 struct columns {
@@ -42,10 +46,14 @@ struct columns {
 };
 
 /* d: NULL: nobody asks for districts.  ST_NOT_FOUND: no row looks like a heading, and nothing is
- * wished.  ST_USAGE: a column that was named is not there. */
+ * wished.  ST_USAGE: a column or row that was named is not there. */
 MUST_USE enum status columns_find(struct columns *out, const struct table *t,
                                   const struct columns_wish *wish, const struct districts *d,
                                   struct fault *fault);
+/* Finds the addresses and names of a table that has no heading.  False: it has no addresses. */
+bool columns_find_by_emails(struct columns *out, const struct table *t);
+/* The number of cells in the widest row. */
+unsigned int columns_width(const struct table *t);
 /* The column that is called so in this row, or has this letter; COLUMNS_NONE. */
 uint32_t columns_named(const struct table *t, size_t heading, const char *name);
 /* What stands above a column; its letter where nothing does. */

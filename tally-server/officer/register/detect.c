@@ -1,12 +1,12 @@
 /*
- * detect.c: chooses the sheet, the heading row and the columns, and asks when in doubt.
+ * detect.c: chooses the sheet, the heading row and the columns, and reports what is ambiguous.
  */
 #include "tally-server/officer/register/detect.h"
 
 #include "common/base/alloc.h"
 #include "common/base/limits.h"
 #include "common/text/fold.h"
-#include "tally-server/officer/register/ambiguity.h"
+#include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/numbers.h"
 
@@ -19,7 +19,6 @@ struct choosing {
 	const char *path;
 	struct voters_wish wish;
 	const struct districts *d;
-	bool for_post;
 	struct findings *found;
 	struct fault *fault;
 	struct columns columns[BOOK_SHEETS_MAX];
@@ -42,6 +41,7 @@ static unsigned int worth_of(const struct choosing *c, const struct columns *col
 	                    columns->at[COLUMN_STYLE] != COLUMNS_NONE;
 
 	return 1U + (columns->at[COLUMN_NUMBER] != COLUMNS_NONE ? 4U : 0) +
+	       (c->wish.needs_emails && columns->at[COLUMN_EMAIL] != COLUMNS_NONE ? 8U : 0) +
 	       (columns->names > 0 ? 2U : 0) + (c->d->m->styles_len > 1 && has_district ? 3U : 0) +
 	       (c->d->m->weights_reveal && columns->at[COLUMN_WEIGHT] != COLUMNS_NONE ? 1U : 0);
 }
@@ -109,25 +109,20 @@ static enum status share_people(bool *out, const struct choosing *c, size_t one,
 	return ST_OK;
 }
 
-/* ST_AGAIN: somebody chose, and the wish says which. */
 static enum status ask_sheet(struct choosing *c, size_t one, size_t other)
 {
-	const char *const names[] = { c->s->book->sheet[one].name, c->s->book->sheet[other].name };
-	unsigned int chosen;
-	enum status st;
+	const char **names = c->s->rival_sheet;
 
-	if (!c->wish.may_ask) {
-		(void)fault_set(c->fault, ST_STYLE, "%s has two lists of people, on the sheets \"%s\" and "
-		                "\"%s\"", c->path, names[0], names[1]);
-		fault_why(c->fault, "It is not clear which one is the list of voters.");
-		fault_next(c->fault, "Choose one with --sheet NAME");
-		return ST_STYLE;
-	}
-	if ((st = ambiguity_choose(&chosen, names, 2, "Which sheet is the list of voters? Type its "
-	                           "number")) != ST_OK)
-		return fault_set(c->fault, st, "no sheet was chosen");
-	c->wish.sheet = names[chosen];
-	return ST_AGAIN;
+	names[0] = c->s->book->sheet[one].name;
+	names[1] = c->s->book->sheet[other].name;
+	if (c->wish.may_ask)
+		return ST_AGAIN;
+	(void)fault_set(c->fault, ST_STYLE, "%s has two lists of people, on the sheets \"%s\" and "
+	                "\"%s\"", c->path, names[0], names[1]);
+	fault_why(c->fault, "It is not clear which one is the list of voters.");
+	fault_next(c->fault, "Delete one of the sheets.");
+	wish_advise(c->fault, &c->wish, "sheet", "NAME");
+	return ST_STYLE;
 }
 
 static void empty(struct table *t)
@@ -150,11 +145,7 @@ static enum status add_sheet(struct choosing *c, size_t chosen, size_t other)
 	if (c->columns[chosen].heading == SIZE_MAX || c->columns[other].heading == SIZE_MAX ||
 	    !match_headings(column, t, c->columns[chosen].heading, &sheet[other],
 	                    c->columns[other].heading)) {
-		if (c->worth[other] >= c->worth[chosen])
-			return ask_sheet(c, chosen, other);
-		findings_note(c->found, "only the sheet \"%s\" was read, not \"%s\"; use --sheet to choose "
-		              "another", t->name, sheet[other].name);
-		return ST_OK;
+		return c->worth[other] >= c->worth[chosen] ? ask_sheet(c, chosen, other) : ST_OK;
 	}
 	if ((st = share_people(&is_same, c, chosen, other)) != ST_OK)
 		return st;
@@ -175,7 +166,7 @@ static enum status check_silent(const struct choosing *c, size_t chosen, size_t 
 	const struct columns *columns = &c->columns[chosen];
 	struct columns_values one, two;
 	uint32_t at = columns->at[COLUMN_NUMBER] != COLUMNS_NONE ? columns->at[COLUMN_NUMBER] :
-	              columns->at[COLUMN_NAME];
+	              columns->at[columns->names > 0 ? COLUMN_NAME : COLUMN_EMAIL];
 
 	if (at == COLUMNS_NONE || c->wish.sheet != NULL || !is_wanted(&sheet[other], &c->wish) ||
 	    columns->first >= sheet[chosen].rows || sheet[other].row[0].count < 2)
@@ -189,8 +180,8 @@ static enum status check_silent(const struct choosing *c, size_t chosen, size_t 
 	(void)fault_set(c->fault, ST_STYLE, "%s: the sheet \"%s\" has no headings, and may be a "
 	                "continuation of \"%s\"", c->path, sheet[other].name, sheet[chosen].name);
 	fault_why(c->fault, "The people on it would not be able to vote.");
-	fault_next(c->fault, "Add the same headings to it. If it is a different list, use --sheet "
-	           "\"%s\"", sheet[chosen].name);
+	fault_next(c->fault, "Add the same headings to it, or delete it if it is a different list.");
+	wish_advise(c->fault, &c->wish, "sheet", sheet[chosen].name);
 	return ST_STYLE;
 }
 
@@ -220,6 +211,25 @@ static enum status choose_sheet(struct choosing *c)
 			st = c->worth[i] > 0 ? add_sheet(c, chosen, i) : check_silent(c, chosen, i);
 	c->s->columns = c->columns[chosen];
 	return st;
+}
+
+/* Sheets that were joined to the list are empty by now. */
+static void note_other_sheets(const struct choosing *c)
+{
+	const struct book *b = c->s->book;
+	char setting[WISH_TEXT_BYTES];
+
+	for (size_t i = 0; c->wish.sheet == NULL && i < b->sheets; i++) {
+		if (&b->sheet[i] == c->s->t || b->sheet[i].rows == 0)
+			continue;
+		if (c->wish.source == WISH_DIALOGUE)
+			findings_note(c->found, "only the sheet \"%s\" was read, not \"%s\"", c->s->t->name,
+			              b->sheet[i].name);
+		else
+			findings_note(c->found, "only the sheet \"%s\" was read, not \"%s\"; to read that "
+			              "one, use %s", c->s->t->name, b->sheet[i].name,
+			              wish_setting(setting, &c->wish, "sheet", b->sheet[i].name));
+	}
 }
 
 /* --- without a heading ----------------------------------------------------------------------- */
@@ -255,13 +265,15 @@ static bool is_of_belenios(struct columns *c, const struct manifest *m, const st
 	for (size_t i = 0; i < t->rows; i++) {
 		const char *address = table_text(t, i, 0), *at = strchr(address, '@');
 
-		if (at == NULL || at == address || strchr(address, ' ') != NULL || t->row[i].count > 3)
+		if (at == NULL || at == address || strchr(address, ' ') != NULL || t->row[i].count > 3 ||
+		    (t->row[i].count == 3 && strpbrk(table_text(t, i, 2), "0123456789") == NULL))
 			return false;
 	}
 	if (t->rows == 0 || m->styles_len != 1)
 		return false;
 	forget_columns(c);
 	c->at[COLUMN_NUMBER] = 0;
+	c->at[COLUMN_EMAIL] = emails_column(t, c);
 	for (size_t i = 0; i < t->rows; i++)
 		if (t->row[i].count == 3)
 			c->at[COLUMN_WEIGHT] = 2;
@@ -364,12 +376,17 @@ static enum status take_names(struct choosing *c, struct table *t, bool are_whol
  * whatever words, unless it is a voter, who has a district that there is, or else a number with a
  * digit in it.
  */
-static void find_heading(struct columns *c, const struct table *t, const struct districts *d)
+static void find_heading(const struct choosing *of)
 {
+	const struct table *t = of->s->t;
+	const struct districts *d = of->d;
+	struct columns *c = &of->s->columns;
 	uint32_t district = c->at[COLUMN_DISTRICT], at;
 	unsigned int widest = 0;
 	uint16_t style;
 
+	if (c->heading != SIZE_MAX || of->wish.columns.heading != NULL)
+		return;
 	if (district == COLUMNS_NONE)
 		district = c->at[COLUMN_STYLE];
 	at = district == COLUMNS_NONE ? c->at[COLUMN_NUMBER] : district;
@@ -382,6 +399,7 @@ static void find_heading(struct columns *c, const struct table *t, const struct 
 
 		if (text[0] == '\0' || (t->row[i].count == 1 && widest > 1))
 			continue;
+		is_voter = is_voter || emails_is_address(table_text(t, i, c->at[COLUMN_EMAIL]));
 		c->heading = is_voter ? i - 1 : i;   /* SIZE_MAX: there is none */
 		c->first = c->heading + 1;
 		return;
@@ -400,23 +418,54 @@ static enum status refuse(const struct choosing *c)
 	}
 	(void)fault_set(c->fault, ST_STYLE, "the columns of %s could not be identified", c->path);
 	fault_why(c->fault, "It is not clear who votes in which district.");
-	fault_next(c->fault, "Give the columns headings (number, district, weight), or specify their "
-	           "letters: --number-column A --district-column C");
+	fault_next(c->fault, "Give the columns headings (number, district, weight).");
+	wish_advise(c->fault, &c->wish, "number-column", "A");
+	return ST_STYLE;
+}
+
+static enum status refuse_emails(const struct choosing *c)
+{
+	const struct columns *of = &c->s->columns;
+	const unsigned int width = columns_width(c->s->t);
+	char all[FAULT_TEXT_BYTES] = "", title[TABLE_PLACE_BYTES];
+	size_t len = 0;
+
+	for (uint32_t i = 0; i < width && len < sizeof(all); i++) {
+		if (!emails_are_in(c->s->t, of->first, i))
+			continue;
+		columns_title(title, c->s->t, of, i);
+		len += (size_t)snprintf(all + len, sizeof(all) - len, "%s\"%s\"", len > 0 ? ", " : "",
+		                        title);
+	}
+	if (len == 0) {
+		(void)fault_set(c->fault, ST_FORMAT, "%s has no column with email addresses", c->path);
+		fault_why(c->fault, "Voting codes are sent by email.");
+		fault_next(c->fault, "Add a column \"Email\" with one address in each row.");
+		return ST_FORMAT;
+	}
+	(void)fault_set(c->fault, ST_STYLE, "it is not clear which column of %s has the members' own "
+	                "email addresses: %s", c->path, all);
+	fault_why(c->fault, "Whoever gets a member's code can vote in that member's place.");
+	fault_next(c->fault, "Give only that column the heading \"Email\".");
+	wish_advise(c->fault, &c->wish, "email-column", "HEADING");
 	return ST_STYLE;
 }
 
 static enum status refuse_column(const struct choosing *c, enum column column)
 {
 	const struct manifest *m = c->d->m;
-	char title[TABLE_PLACE_BYTES], rival[TABLE_PLACE_BYTES];
+	char title[TABLE_PLACE_BYTES], rival[TABLE_PLACE_BYTES], setting[WISH_TEXT_BYTES];
 
 	if (column == COLUMN_WEIGHT) {
 		(void)fault_set(c->fault, ST_STYLE, "%s has no column for the weight of each vote",
 		                c->path);
 		fault_why(c->fault, "Votes in this election are weighted, and every voter would get the "
 		          "weight 1.");
-		fault_next(c->fault, "Give that column the heading \"Weight\", or specify its letter: "
-		           "--weight-column C.  If all votes weigh the same, use --weight-column none");
+		fault_next(c->fault, "Give that column the heading \"Weight\".");
+		wish_advise(c->fault, &c->wish, "weight-column", "C");
+		if (c->wish.source != WISH_DIALOGUE)
+			fault_why(c->fault, "Votes in this election are weighted. To give every voter the "
+			          "weight 1, use %s", wish_setting(setting, &c->wish, "weight-column", "none"));
 		return ST_STYLE;
 	}
 	if (c->s->columns.rival != COLUMNS_NONE) {
@@ -425,15 +474,16 @@ static enum status refuse_column(const struct choosing *c, enum column column)
 		(void)fault_set(c->fault, ST_STYLE, "%s has different districts in the columns \"%s\" and "
 		                "\"%s\"", c->path, title, rival);
 		fault_why(c->fault, "It is not clear who votes in which district.");
-		fault_next(c->fault, "Choose one: --district-column \"%s\"", title);
+		fault_next(c->fault, "Delete one of the columns.");
+		wish_advise(c->fault, &c->wish, "district-column", title);
 		return ST_STYLE;
 	}
 	(void)fault_set(c->fault, ST_STYLE, "%s has no column for each voter's district", c->path);
 	fault_why(c->fault, "This election has %u districts, such as \"%s\", each with its own "
 	          "ballot.",
 	          m->units_len, m->units[m->styles[0].unit].name.in[0]);
-	fault_next(c->fault, "Give that column the heading \"District\", or specify its letter: "
-	           "--district-column C");
+	fault_next(c->fault, "Give that column the heading \"District\".");
+	wish_advise(c->fault, &c->wish, "district-column", "C");
 	return ST_STYLE;
 }
 
@@ -441,7 +491,7 @@ static bool is_said(const struct choosing *c, enum column column)
 {
 	bool may_be_none = column == COLUMN_WEIGHT || column == COLUMN_NUMBER;
 
-	return c->s->columns.at[column] != COLUMNS_NONE ||
+	return c->s->columns.at[column] != COLUMNS_NONE || c->wish.columns.is_chosen[column] ||
 	       (may_be_none && c->wish.columns.named[column] != NULL);
 }
 
@@ -461,76 +511,68 @@ static bool is_by_sheet(const struct choosing *c)
 	return t->rows > 0;
 }
 
-static enum status ask_columns(struct choosing *c, const bool needs[static COLUMN_COUNT])
+/* Applies the organiser's answers. */
+static void take_chosen(struct choosing *c)
 {
-	static const char NUMBER[] = FAULT_TEXT("Which column has your number for each voter? If there "
-	                                        "is none, press Enter");
-	static const char WEIGHT[] = FAULT_TEXT("Which column has the weight of each vote? If there is "
-	                                        "none, press Enter");
-	static const char *const QUESTIONS[COLUMN_COUNT] = {
-		[COLUMN_NAME] = FAULT_TEXT("Which column has the names?"),
-		[COLUMN_NUMBER] = NUMBER,
-		[COLUMN_DISTRICT] = FAULT_TEXT("Which column has the district?"),
-		[COLUMN_WEIGHT] = WEIGHT
-	};
-	static const enum column ORDER[] = {
-		COLUMN_NAME, COLUMN_NUMBER, COLUMN_DISTRICT, COLUMN_WEIGHT
-	};
+	const struct columns_wish *wish = &c->wish.columns;
 	struct columns *of = &c->s->columns;
-	size_t row = of->heading != SIZE_MAX ? of->heading : 0;
-	enum status st = ST_OK;
+	bool has_chosen = false;
 
-	while (row + 1 < c->s->t->rows && c->s->t->row[row].count < 2)   /* a title */
-		row++;
-	ambiguity_show_columns(c->s->t, row);
-	for (size_t i = 0; st == ST_OK && i < sizeof(ORDER) / sizeof(ORDER[0]); i++)
-		if (needs[ORDER[i]])
-			st = ambiguity_column(&of->at[ORDER[i]], c->s->t, row, QUESTIONS[ORDER[i]]);
-	if (needs[COLUMN_NAME] && of->at[COLUMN_NAME] != COLUMNS_NONE)
-		of->name[of->names++] = of->at[COLUMN_NAME];
-	if (st != ST_OK)
-		return fault_set(c->fault, st, "the columns were not identified");
-	if (of->heading == SIZE_MAX)
-		find_heading(of, c->s->t, c->d);
-	return ST_OK;
+	for (unsigned int i = 0; i < COLUMN_COUNT; i++) {
+		of->at[i] = wish->is_chosen[i] ? wish->chosen[i] : of->at[i];
+		has_chosen = has_chosen || wish->is_chosen[i];
+	}
+	if (wish->is_chosen[COLUMN_DISTRICT])
+		of->rival = COLUMNS_NONE;
+	if (wish->is_chosen[COLUMN_NUMBER])
+		of->parts = 0;
+	if (wish->is_chosen[COLUMN_NAME]) {
+		of->name[0] = of->at[COLUMN_NAME];
+		of->names = of->name[0] != COLUMNS_NONE;
+	}
+	if (has_chosen)
+		find_heading(c);
 }
 
-/* What the election needs, and no column says, is asked for or refused: nothing is taken for
- * usual. */
+/* Each column that the election needs must be identified: none gets a default. */
 static enum status complete(struct choosing *c)
 {
 	const struct manifest *m = c->d->m;
-	struct columns *of = &c->s->columns;
-	bool has_rival = of->rival != COLUMNS_NONE, is_asked = false, needs[COLUMN_COUNT] = {
-		[COLUMN_DISTRICT] = m->styles_len > 1 && (has_rival || (!is_said(c, COLUMN_DISTRICT) &&
-		                                                        !is_said(c, COLUMN_STYLE))),
-		[COLUMN_WEIGHT] = m->weights_reveal && !c->wish.has_names && !is_said(c, COLUMN_WEIGHT),
-		[COLUMN_NUMBER] = !c->wish.has_names && !is_said(c, COLUMN_NUMBER) &&
-		                  has_columns(c->s->t),
-		[COLUMN_NAME] = c->wish.has_names && of->names == 0 && !is_said(c, COLUMN_NUMBER)
-	};
-	enum status st;
+	const struct voters_wish *wish = &c->wish;
+	const struct columns *of = &c->s->columns;
+	const bool has_emails = of->at[COLUMN_EMAIL] != COLUMNS_NONE;
+	bool *needs = c->s->needs, is_asked = false;
 
-	if (c->for_post || c->s->is_belenios)
-		return ST_OK;
-	if (needs[COLUMN_DISTRICT] && !has_rival && is_by_sheet(c)) {
+	needs[COLUMN_EMAIL] = wish->needs_emails && !is_said(c, COLUMN_EMAIL);
+	if (needs[COLUMN_EMAIL] && refuse_emails(c) == ST_FORMAT)
+		return ST_FORMAT;
+	if (!c->s->is_belenios) {
+		needs[COLUMN_DISTRICT] = m->styles_len > 1 && (of->rival != COLUMNS_NONE ||
+		                         (!is_said(c, COLUMN_DISTRICT) && !is_said(c, COLUMN_STYLE)));
+		needs[COLUMN_WEIGHT] = m->weights_reveal && (!wish->has_names || wish->needs_emails) &&
+		                       !is_said(c, COLUMN_WEIGHT);
+		needs[COLUMN_NUMBER] = !wish->has_names && !is_said(c, COLUMN_NUMBER) &&
+		                       has_columns(c->s->t);
+		needs[COLUMN_NAME] = wish->has_names && !wish->needs_emails && !has_emails &&
+		                     !is_said(c, COLUMN_NAME) && !is_said(c, COLUMN_NUMBER);
+	}
+	if (needs[COLUMN_DISTRICT] && of->rival == COLUMNS_NONE && is_by_sheet(c)) {
 		c->s->by_sheet = true;
 		needs[COLUMN_DISTRICT] = false;
 	}
 	for (unsigned int i = 0; i < COLUMN_COUNT; i++)
 		is_asked = is_asked || needs[i];
-	if (c->wish.may_ask && is_asked) {
-		if (has_rival)
-			of->at[COLUMN_DISTRICT] = of->rival = COLUMNS_NONE;
-		if ((st = ask_columns(c, needs)) != ST_OK)
-			return st;
-		needs[COLUMN_WEIGHT] = false;
-		needs[COLUMN_DISTRICT] = needs[COLUMN_DISTRICT] && of->at[COLUMN_DISTRICT] == COLUMNS_NONE;
-	}
-	if (of->at[COLUMN_NUMBER] == COLUMNS_NONE && of->names == 0 && of->heading == SIZE_MAX)
+	if (wish->may_ask && is_asked)
+		return ST_AGAIN;
+	if (wish->needs_emails && !has_emails)
+		return refuse_emails(c);
+	if (of->at[COLUMN_NUMBER] == COLUMNS_NONE && of->names == 0 && !has_emails &&
+	    of->heading == SIZE_MAX)
 		return refuse(c);
-	return needs[COLUMN_DISTRICT] ? refuse_column(c, COLUMN_DISTRICT) :
-	       needs[COLUMN_WEIGHT] ? refuse_column(c, COLUMN_WEIGHT) : ST_OK;
+	if (needs[COLUMN_DISTRICT] || (wish->columns.is_chosen[COLUMN_DISTRICT] && m->styles_len > 1 &&
+	                               of->at[COLUMN_DISTRICT] == COLUMNS_NONE))
+		return refuse_column(c, COLUMN_DISTRICT);
+	return needs[COLUMN_WEIGHT] ? refuse_column(c, COLUMN_WEIGHT) : ST_OK;
 }
 
 /* --- together -------------------------------------------------------------------------------- */
@@ -550,6 +592,11 @@ static enum status read_silent(struct choosing *c)
 	s->t = t;
 	if (is_text && is_of_belenios(&s->columns, c->d->m, t)) {
 		s->is_belenios = true;
+		return ST_OK;
+	}
+	if (c->wish.needs_emails) {
+		forget_columns(&s->columns);
+		(void)columns_find_by_emails(&s->columns, t);   /* complete() says if there are none */
 		return ST_OK;
 	}
 	if (!is_text && is_bare(&s->columns, c->d, t))
@@ -578,16 +625,17 @@ enum status detect_make(struct detect *out, struct book *b, const char *path,
 	*out = (struct detect){ .book = b };
 	if (c == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	*c = (struct choosing){ .s = out, .path = path, .wish = *wish, .d = d, .for_post = for_post,
-	                        .found = found, .fault = fault };
-	while ((st = choose_sheet(c)) == ST_AGAIN)
-		;
-	if (st == ST_NOT_FOUND)
+	*c = (struct choosing){ .s = out, .path = path, .wish = *wish, .d = d, .found = found,
+	                        .fault = fault };
+	if ((st = choose_sheet(c)) == ST_NOT_FOUND)
 		st = read_silent(c);
-	else if (st == ST_OK && out->columns.heading == SIZE_MAX)
-		find_heading(&out->columns, out->t, d);
-	if (st == ST_OK)
+	else if (st == ST_OK)
+		find_heading(c);
+	if (st == ST_OK && !for_post) {
+		note_other_sheets(c);
+		take_chosen(c);
 		st = complete(c);
+	}
 	if (st == ST_OK)
 		st = numbers_make(out->t, &out->columns, wish->may_repeat, found);
 	if (st == ST_LIMIT || st == ST_NO_MEMORY)

@@ -51,6 +51,7 @@ static const char *const WORDS[] = {
 	[HEADING_NAME] =
 		"|name|names|full name|voter|voter name|surname|last name|first name|family name"
 		"|given name|member|members|forename|forenames|other names|elector name|member name"
+		"|firstname|lastname|fullname"
 		"|nachname|vorname|familienname|vor und nachname|wahler|mitglied|vornamen|zuname"
 		"|nom|prenom|nom et prenom|nom prenom|nom de famille|electeur|membre|prenoms|adherent"
 		"|nombre|apellido|apellidos|nombre y apellidos|apellidos y nombre|elector|socio"
@@ -251,6 +252,61 @@ bool heading_is_bare(const char *text)
 	return is_in("|no|nr|num|number|numero|nummer|numer|n°|n|", folded);
 }
 
+/* --- email addresses and status --------------------------------------------------------------- */
+
+/* How many of the words in a folded text are in the list. */
+static unsigned int count_words(const char *list, const char *folded)
+{
+	char word[FOLD_BYTES];
+	unsigned int count = 0;
+	size_t len;
+
+	for (; *folded != '\0'; folded += len + (folded[len] == ' ')) {
+		(void)snprintf(word, sizeof(word), "%.*s", (int)(len = strcspn(folded, " ")), folded);
+		count += list == NULL || is_in(list, word);
+	}
+	return count;
+}
+
+enum heading_email heading_email(const char *text)
+{
+	static const char EMAIL[] =
+		"|email|emails|mail|emailaddress|emailadresse|mailadresse|emailadres|mailadres|courriel|mel"
+		"|correo|correio|epost|epostadress|postadress|elettronica|electronique|";
+	static const char FILLERS[] =
+		"|e|address|addresses|id|value|1|your|member|s|primary|main|adresse|ihre|deine|de|d|votre"
+		"|direccion|electronico|adres|indirizzo|posta|endereco|eletronico|";
+	static const char *const FOREIGN[] = {
+		"emergency", "parent", "guardian", "mother", "father", "spouse", "partner", "of kin",
+		"carer", "manager", "assistant", "sponsor", "referr", "proxy", "created by", "added by",
+		"notfall", "eltern", "mutter", "vater", "erziehungsber", "betreuer", "urgence", "conjoint",
+		"tuteur", "emergencia", "padre", "madre", "conyuge", "tutor", "noodcontact", "ouder",
+		"emergenza", "genitor", "rodzic", "anhorig", NULL
+	};
+	char folded[FOLD_BYTES];
+	unsigned int emails;
+
+	fold(folded, text);   /* unlike fold_words, it keeps "(emergency)" */
+	if (has_stem(FOREIGN, folded))
+		return HEADING_EMAIL_FOREIGN;
+	fold_words(folded, text);
+	emails = strcmp(folded, "e post") == 0 ? 1 : count_words(EMAIL, folded);
+	if (emails == 0 || strchr(text, '@') != NULL)
+		return HEADING_EMAIL_NONE;
+	return emails + count_words(FILLERS, folded) == count_words(NULL, folded) &&
+	       strpbrk(text, "([") == NULL ? HEADING_EMAIL_PLAIN : HEADING_EMAIL_SOME;
+}
+
+bool heading_is_status(const char *text)
+{
+	static const char *const STEMS[] = { "status", "statut", "estado", "standing", NULL };
+	char folded[FOLD_BYTES];
+
+	fold_words(folded, text);
+	return has_stem(STEMS, folded) ||
+	       is_in("|membership|membership state|mitgliedschaft|adhesion|situacion|stato|", folded);
+}
+
 /* --- a second row ---------------------------------------------------------------------------- */
 
 /* "Ward" and "Ort" are names of people, too. */
@@ -356,6 +412,21 @@ bool heading_is_gone(const char *text)
 	char folded[FOLD_BYTES];
 
 	fold_words(folded, text);
+	return begins_gone(folded);
+}
+
+bool heading_is_ended(const char *text)
+{
+	static const char *const STEMS[] = {
+		"expir", "cancel", "ended", "banned", "removed", "abgelaufen", "storniert", "beendet",
+		"annule", "resilie", "caducad", "vencid", "verlopen", "scadut", NULL
+	};
+	char folded[FOLD_BYTES];
+
+	fold_words(folded, text);
+	for (const char *const *stem = STEMS; *stem != NULL; stem++)
+		if (strncmp(folded, *stem, strlen(*stem)) == 0)
+			return strncmp(folded, "expiring", 8) != 0 && strncmp(folded, "expires", 7) != 0;
 	return begins_gone(folded);
 }
 

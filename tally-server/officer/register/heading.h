@@ -33,6 +33,16 @@ enum {
 enum heading heading_read(unsigned int *rank, const char *text);
 /* The column under "Born" or "Geburtsdatum" in this row, which may be SIZE_MAX; else UINT32_MAX. */
 uint32_t heading_birth_date(const struct table *t, size_t row);
+/* What a heading says about the email addresses below it. */
+enum heading_email {
+	HEADING_EMAIL_NONE,
+	HEADING_EMAIL_FOREIGN,   /* "Emergency contact", "Parent's email": not the voter's own */
+	HEADING_EMAIL_SOME,      /* "Work email", "E-mail 2" */
+	HEADING_EMAIL_PLAIN      /* "Email", "E-Mail-Adresse" */
+};
+enum heading_email heading_email(const char *text);
+/* "Status", "Membership status", "Mitgliedschaft". */
+bool heading_is_status(const char *text);
 /* "No.", and nothing of what. */
 bool heading_is_bare(const char *text);
 /*
@@ -43,6 +53,8 @@ bool heading_is_second(const struct table *t, size_t row);
 
 /* A cell says that somebody has no vote: "resigned", "verstorben 2026". */
 bool heading_is_gone(const char *text);
+/* "Expired", "Cancelled": the same, but only in a status column. */
+bool heading_is_ended(const char *text);
 /* The same of the people below: "Former members", "Guests:". */
 bool heading_is_of_others(const char *text);
 

@@ -1,16 +1,14 @@
 /*
- * outliers.c: finds rows that differ from most, groups them by the difference, and asks about each
- * group.
+ * outliers.c: finds rows that differ from most, groups them by the difference, and makes a
+ * question of each group.
  */
 #include "tally-server/officer/register/outliers.h"
 
 #include "common/base/alloc.h"
-#include "common/desk/talk.h"
 #include "common/text/fold.h"
-#include "common/words/words.h"
 #include "tally-server/officer/form/form.h"
 #include "tally-server/officer/register/remarks.h"
-#include "tally-server/officer/register/ambiguity.h"
+#include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/numbers.h"
 
@@ -18,13 +16,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { GROUPS = 60, SHOWN = 12, TITLE = 3, PEOPLE_LEAST = 3, MANY = 20, KNOWN = 1024 };
+enum { GROUPS = VOTERS_QUESTIONS_MAX, TITLE = 3, PEOPLE_LEAST = 3, MANY = 20, KNOWN = 1024 };
 
 /* Rows that one answer decides. */
 struct group {
 	enum {
 		UNLIKE,        /* the others */
 		BELOW,         /* a heading such as "Former members" */
+		ABOVE,         /* the heading, but like a voter's row */
 		AHEAD,         /* a number, and nobody's name */
 		SAYS,          /* a column says so */
 		STRUCK
@@ -38,8 +37,8 @@ struct odd {
 	const struct table *t;
 	const struct columns *c;
 	const struct voters_wish *wish;
-	struct findings *found;
-	uint8_t *row;                   /* of the caller */
+	struct voters *v;
+	uint8_t *row;                   /* v's fates */
 	bool is_wide;                   /* rows have several cells */
 	uint8_t *of;                    /* which group each row is in, from 1; 0: none */
 	struct group group[GROUPS];
@@ -50,7 +49,7 @@ static void put_in(struct odd *o, size_t row, const struct group *g)
 {
 	unsigned int i = 0;
 
-	if (o->row[row] == OUTLIERS_ASIDE || o->of[row] != 0)
+	if (fates_is_aside(o->row[row]) || o->of[row] != 0)
 		return;
 	while (i < o->groups && (o->group[i].why != g->why || o->group[i].column != g->column ||
 	                         (g->value != NULL && !fold_is_same(o->group[i].value, g->value))))
@@ -87,7 +86,7 @@ static struct shape shape_of(const struct odd *o, size_t row, uint32_t column)
 /* Where most rows have several cells, one that has a single one says nothing of the others. */
 static bool is_counted(const struct odd *o, size_t row)
 {
-	return o->row[row] == OUTLIERS_VOTER && (!o->is_wide || table_filled(o->t, row) > 1);
+	return o->row[row] == FATE_VOTER && (!o->is_wide || table_filled(o->t, row) > 1);
 }
 
 static struct shape look(const struct odd *o, uint32_t column)
@@ -136,6 +135,34 @@ static bool is_unlike(const struct odd *o, const struct shape *all, size_t row, 
 	       (one.wordy > 0 && are_most(others.filled - others.wordy, others.filled));
 }
 
+static const char *cell(const struct odd *o, size_t row, enum column column)
+{
+	return table_text(o->t, row, o->c->at[column]);
+}
+
+static bool has_email(const struct odd *o, size_t row)
+{
+	return emails_is_address(cell(o, row, COLUMN_EMAIL));
+}
+
+/*
+ * Is this a member with empty cells?  An address is enough to tell, unless cards need a number.  So
+ * is a full name if addresses are needed, because emails.h then asks about the row.
+ */
+static bool is_incomplete(const struct odd *o, size_t row, const struct shape *number,
+                          const struct shape *name)
+{
+	const char *own = cell(o, row, COLUMN_NAME);
+
+	if ((own[0] != '\0' && is_unlike(o, name, row, true)) ||
+	    (cell(o, row, COLUMN_NUMBER)[0] != '\0' && is_unlike(o, number, row, false)))
+		return false;
+	if (has_email(o, row))
+		return o->wish->needs_emails || number->column == COLUMNS_NONE;
+	return o->wish->needs_emails && strchr(own, ' ') != NULL && !heading_is_of_others(own) &&
+	       o->c->heading != SIZE_MAX;
+}
+
 /*
  * "Printed 1.12.2026 by Ida;Page 1 of 1", "B", "Former members": neither number nor name are like
  * those of the others.
@@ -144,6 +171,7 @@ static void find_unlike(struct odd *o)
 {
 	static const struct group GROUP = { .why = UNLIKE };
 	struct shape number = look(o, o->c->at[COLUMN_NUMBER]), name = look(o, o->c->at[COLUMN_NAME]);
+	bool is_leading = o->wish->needs_emails && o->c->heading == SIZE_MAX;
 
 	for (size_t i = o->c->first; i < o->t->rows; i++) {
 		bool is_lone = o->is_wide && table_filled(o->t, i) == 1;
@@ -152,8 +180,46 @@ static void find_unlike(struct odd *o)
 		              is_unlike(o, &number, i, false) &&
 		              (is_lone || has_odd_name || table_filled(o->t, i) == 1);
 
-		if (is_odd || o->row[i] == OUTLIERS_DOUBTFUL)
+		/* Without a known heading, the rows before the first address may be one. */
+		is_leading = is_leading && !has_email(o, i);
+		if ((is_odd && !is_incomplete(o, i, &number, &name)) || is_leading ||
+		    o->row[i] == FATE_UNDECIDED)
 			put_in(o, i, &GROUP);
+	}
+}
+
+/* Do two rows have text, digits and nothing in the same columns? */
+static bool is_alike(const struct table *t, size_t row, size_t other)
+{
+	for (unsigned int i = 0; i < t->row[row].count; i++) {
+		const char *one = table_text(t, row, i), *two = table_text(t, other, i);
+
+		if ((one[0] == '\0') != (two[0] == '\0') || has_digit(one) != has_digit(two))
+			return false;
+	}
+	return t->row[row].count == t->row[other].count && table_filled(t, row) > 1;
+}
+
+/*
+ * Voters above the heading: the list was sorted with its heading, or the heading was guessed
+ * wrongly.  A single row that only has a voter's shape is more likely a title.
+ */
+static void find_above(struct odd *o)
+{
+	static const struct group GROUP = { .why = ABOVE };
+	const size_t first = o->c->first, above = o->c->heading == SIZE_MAX ? 0 : o->c->heading;
+	size_t alike = 0;
+
+	for (size_t i = 0; first < o->t->rows && i < above; i++)
+		alike += is_alike(o->t, i, first);
+	for (size_t i = 0; o->wish->columns.heading == NULL && i < above; i++) {
+		const char *name = cell(o, i, COLUMN_NAME);
+
+		if ((has_email(o, i) && (name[0] == '\0' || name[strlen(name) - 1] != ':')) ||
+		    (alike > 1 && is_alike(o->t, i, first))) {
+			o->row[i] = FATE_UNDECIDED;
+			put_in(o, i, &GROUP);
+		}
 	}
 }
 
@@ -167,7 +233,7 @@ static void find_title(struct odd *o)
 	const struct table_row *row = o->t->row;
 	size_t rows = o->t->rows, lines = 0, whole = 0;
 
-	if (o->c->heading != SIZE_MAX || o->c->names != 1)
+	if (o->c->heading != SIZE_MAX || o->c->names != 1 || o->c->at[COLUMN_EMAIL] != COLUMNS_NONE)
 		return;
 	for (size_t i = 1; i < rows; i++) {
 		whole += strchr(table_text(o->t, i, 0), ' ') != NULL;
@@ -185,6 +251,8 @@ static bool is_somebody(const struct odd *o, size_t row)
 {
 	uint32_t name = o->c->at[COLUMN_NAME], district = o->c->at[COLUMN_DISTRICT];
 
+	if (has_email(o, row))
+		return true;
 	return name == COLUMNS_NONE ? table_filled(o->t, row) > 1 :
 	       table_text(o->t, row, name)[0] != '\0' || table_text(o->t, row, district)[0] != '\0';
 }
@@ -195,13 +263,13 @@ static void find_ahead(struct odd *o)
 	static const struct group GROUP = { .why = AHEAD };
 	size_t last = o->t->rows, first;
 
-	while (last > o->c->first && o->row[last - 1] == OUTLIERS_ASIDE)
+	while (last > o->c->first && fates_is_aside(o->row[last - 1]))
 		last--;
 	for (first = last; first > o->c->first && !is_somebody(o, first - 1); first--)
 		if (!has_digit(table_text(o->t, first - 1, o->c->at[COLUMN_NUMBER])))
 			return;
 	for (size_t i = o->c->first; i < first; i++)
-		if (o->row[i] == OUTLIERS_VOTER && !is_somebody(o, i))
+		if (o->row[i] == FATE_VOTER && !is_somebody(o, i))
 			return;
 	for (size_t i = first; first >= o->c->first + PEOPLE_LEAST && i < last; i++)
 		put_in(o, i, &GROUP);
@@ -260,12 +328,12 @@ struct known {
 	bool is_gone;
 };
 
-static bool is_gone(struct known known[static KNOWN], const char *text)
+static bool is_gone(struct known known[static KNOWN], const char *text, bool is_status)
 {
 	struct known *k = &known[numbers_hash(0, text) % KNOWN];
 
 	if (k->text == NULL || strcmp(k->text, text) != 0)
-		*k = (struct known){ text, heading_is_gone(text) };
+		*k = (struct known){ text, is_status ? heading_is_ended(text) : heading_is_gone(text) };
 	return k->is_gone;
 }
 
@@ -273,16 +341,17 @@ static bool is_gone(struct known known[static KNOWN], const char *text)
 static void find_gone(struct odd *o, uint32_t column)
 {
 	struct known known[KNOWN] = { { .text = NULL } };
+	const bool is_status = heading_is_status(table_text(o->t, o->c->heading, column));
 	struct columns_values v;
 
 	columns_look(&v, o->t, o->c->first, column);
-	if (v.rows > MANY && 2 * v.filled > v.rows && 2 * v.distinct > v.filled)
+	if (!is_status && v.rows > MANY && 2 * v.filled > v.rows && 2 * v.distinct > v.filled)
 		return;   /* names, addresses */
 	for (size_t i = o->c->first; i < o->t->rows; i++) {
 		const struct group group = { .why = SAYS, .column = column,
 		                             .value = table_text(o->t, i, column) };
 
-		if (group.value[0] != '\0' && is_gone(known, group.value))
+		if (group.value[0] != '\0' && is_gone(known, group.value, is_status))
 			put_in(o, i, &group);
 	}
 }
@@ -296,7 +365,8 @@ static void find_said(struct odd *o)
 		enum heading is = heading_read(&rank, table_text(o->t, heading, i));
 		const struct group group = { .why = SAYS, .column = i };
 
-		if (i == o->c->at[COLUMN_NUMBER] || i == o->c->at[COLUMN_DISTRICT])
+		if (i == o->c->at[COLUMN_NUMBER] || i == o->c->at[COLUMN_DISTRICT] ||
+		    i == o->c->at[COLUMN_EMAIL])
 			continue;
 		if (is == HEADING_ENTITLED)
 			find_not_entitled(o, i);
@@ -326,7 +396,7 @@ static void find_struck(struct odd *o)
 /* --- decided by an option -------------------------------------------------------------------- */
 
 /* "5", "5-9", "South!5", or several between commas. */
-static bool is_row(const struct table *t, size_t row, const char *word)
+static bool is_row(const struct table *t, size_t row, const char *word, bool has_ranges)
 {
 	char place[TABLE_PLACE_BYTES];
 
@@ -339,7 +409,7 @@ static bool is_row(const struct table *t, size_t row, const char *word)
 
 		if (*end == '-')
 			to = strtoul(end + 1, &end, 10);
-		if (t->row[row].number >= from && t->row[row].number <= to)
+		if (t->row[row].number >= from && t->row[row].number <= to && (has_ranges || from == to))
 			return true;
 		word = end + (*end == ',');
 	}
@@ -371,55 +441,57 @@ static struct word read_word(const struct odd *o, const char *text)
 	return w;
 }
 
-/* "struck" and "unlike" are all of their kind. */
+/*
+ * "struck" and "unlike" mean all rows of their kind.  A single number means that row, whatever it
+ * is.  A range after --keep or --leave-out means only the doubtful rows in it.
+ */
 static bool is_meant(const struct odd *o, const struct word *w, size_t row)
 {
 	const struct group *g = o->of[row] == 0 ? NULL : &o->group[o->of[row] - 1];
-	const char *cell = w->column == COLUMNS_NONE ? "" : table_text(o->t, row, w->column);
+	const char *text = table_text(o->t, row, w->column);
+	const bool is_aside = fates_is_aside(o->row[row]);
 
 	if (w->column != COLUMNS_NONE)
-		return w->value == NULL ? cell[0] != '\0' : fold_is_same(cell, w->value);
-	return g != NULL && ((g->why == STRUCK && strcmp(w->text, "struck") == 0) ||
-	                     (g->why <= AHEAD && strcmp(w->text, "unlike") == 0) ||
-	                     is_row(o->t, row, w->text));
+		return !is_aside && (w->value == NULL ? text[0] != '\0' : fold_is_same(text, w->value));
+	if (g != NULL && ((g->why == STRUCK && strcmp(w->text, "struck") == 0) ||
+	                  (g->why <= AHEAD && strcmp(w->text, "unlike") == 0)))
+		return true;
+	return o->row[row] != FATE_HEADING &&
+	       is_row(o->t, row, w->text, g != NULL || (o->wish->source == WISH_KEYS && !is_aside));
 }
 
-static void leave_out(struct odd *o, size_t row)
+/* A row that is already decided stays so.  A mistyped key would give codes to former members. */
+static void obey(struct odd *o, uint8_t *decided, const struct cli_list *words, enum wish_row what)
 {
-	char text[REMARKS_BYTES], place[TABLE_PLACE_BYTES];
+	char setting[WISH_TEXT_BYTES];
 
-	o->row[row] = OUTLIERS_LEFT_OUT;
-	if (o->wish->may_ask)
-		return;   /* it was on the screen */
-	remarks_text(text, o->t, row);
-	table_row_place(place, o->t, row);
-	findings_note(o->found, "row %s was left out as requested: %s", place, text);
-}
-
-static void obey(struct odd *o, const struct cli_list *words, bool are_voters)
-{
 	for (size_t i = 0; i < words->count; i++) {
 		const struct word w = read_word(o, words->word[i]);
+		size_t meant = 0;
 
-		for (size_t row = o->c->first; row < o->t->rows; row++) {
-			if (o->row[row] == OUTLIERS_ASIDE || o->row[row] >= OUTLIERS_KEPT ||
-			    !is_meant(o, &w, row))
+		for (size_t row = 0; row < o->t->rows; row++) {
+			if (!is_meant(o, &w, row))
 				continue;
-			o->row[row] = OUTLIERS_KEPT;
-			if (!are_voters)
-				leave_out(o, row);
-			o->of[row] = 0;
+			meant++;
+			decided[row] = decided[row] == WISH_UNSAID ? (uint8_t)what : decided[row];
 		}
+		(void)wish_setting(setting, o->wish, what == WISH_KEEP ? "keep" : "leave-out", w.text);
+		if (meant == 0 && o->wish->source == WISH_KEYS && w.column == COLUMNS_NONE &&
+		    w.value != NULL)
+			findings_mistake(&o->v->found, 1, NULL, "%s names no column of this list", setting);
+		else if (meant == 0)
+			findings_note(&o->v->found, "%s applies to no row", setting);
 	}
 }
 
-/* --- asked ----------------------------------------------------------------------------------- */
+/* --- undecided ------------------------------------------------------------------------------- */
 
 static void describe(char out[static FINDING_BYTES], const struct odd *o, const struct group *g)
 {
 	static const char *const WHY[] = {
 		[UNLIKE] = FAULT_TEXT("different from the other rows"),
 		[BELOW] = FAULT_TEXT("under a separate heading"),
+		[ABOVE] = FAULT_TEXT("above the heading"),
 		[AHEAD] = FAULT_TEXT("a number without a name"),
 		[STRUCK] = FAULT_TEXT("crossed out")
 	};
@@ -434,7 +506,7 @@ static void describe(char out[static FINDING_BYTES], const struct odd *o, const 
 	               g->value != NULL ? g->value : table_text(o->t, g->first, g->column));
 }
 
-/* The words behind --keep and --leave-out. */
+/* The value for --keep and --leave-out that selects this row or its group. */
 static void name_group(char out[static FINDING_BYTES], const struct odd *o, const struct group *g,
                        size_t row)
 {
@@ -445,102 +517,105 @@ static void name_group(char out[static FINDING_BYTES], const struct odd *o, cons
 		return;
 	}
 	columns_title(title, o->t, o->c, g->column);
-	(void)snprintf(out, FINDING_BYTES, "\"%s%s%.60s\"", title, g->value == NULL ? "" : "=",
+	(void)snprintf(out, FINDING_BYTES, "%s%s%.60s", title, g->value == NULL ? "" : "=",
 	               g->value == NULL ? "" : g->value);
 }
 
-/* In a script: each row, or the first of a group, is a mistake that says what to type. */
+/* Each row, or the first row with a status, is an error that says how to decide. */
 static void refuse(struct odd *o, unsigned int group)
 {
 	const struct group *g = &o->group[group];
 	char why[FINDING_BYTES], name[FINDING_BYTES], text[REMARKS_BYTES];
+	char keep[WISH_TEXT_BYTES], leave_out[WISH_TEXT_BYTES];
+	struct findings *found = &o->v->found;
 
 	describe(why, o, g);
+	if (g->why == UNLIKE && o->wish->source != WISH_DIALOGUE)
+		(void)snprintf(found->advice, sizeof(found->advice), fault_word("Correct the list. If none "
+		               "of the unusual rows is a voter, use %s"),
+		               wish_setting(leave_out, o->wish, "leave-out", "unlike"));
 	for (size_t i = g->first; i < o->t->rows; i++) {
-		if (o->of[i] != group + 1)
+		if (o->of[i] != group + 1 || (g->why == SAYS && i > g->first))
 			continue;
-		o->row[i] = OUTLIERS_LEFT_OUT;
-		if (g->why == SAYS && i > g->first)
-			continue;   /* one for all */
-		o->found->has_doubts = o->found->has_doubts || g->why == UNLIKE;
 		name_group(name, o, g, i);
 		remarks_text(text, o->t, i);
 		if (g->why == SAYS && g->rows > 1)
 			(void)snprintf(text, sizeof(text), fault_word("%zu rows"), g->rows);
-		if (o->wish->may_ask)
-			findings_mistake(o->found, o->t->row[i].number, NULL, "%s: %s", text, why);
+		if (o->wish->may_ask || o->wish->source == WISH_DIALOGUE)
+			findings_mistake(found, o->t->row[i].number, NULL, "%s: %s", text, why);
 		else
-			findings_mistake(o->found, o->t->row[i].number, NULL, "%s: %s. If this is a voter, use "
-			                 "--keep %s; if not, use --leave-out %s", text, why, name, name);
+			findings_mistake(found, o->t->row[i].number, NULL, "%s: %s. If this is a voter, use "
+			                 "%s; if not, use %s", text, why,
+			                 wish_setting(keep, o->wish, "keep", name),
+			                 wish_setting(leave_out, o->wish, "leave-out", name));
 	}
 }
 
-static enum status ask(struct odd *o, unsigned int group)
+static void ask(struct odd *o, unsigned int group)
 {
-	const struct group *g = &o->group[group];
-	const char *const answers[] = {
-		talk_word("They are voters and get a card"), talk_word("They are not voters"),
-		talk_word("Only some of them are voters: I will correct the list")
-	};
-	char why[FINDING_BYTES], text[REMARKS_BYTES], place[TABLE_PLACE_BYTES];
-	unsigned int shown = 0, chosen;
-	enum status st;
+	struct voters_question *q = voters_new_question(o->v, VOTERS_ROWS);
 
-	describe(why, o, g);
-	talk_say(TALK_WAIT,
-	         words_count(words_here(),
-	                     "%zu row may not be a voter (%s). Please decide:",
-	                     "%zu rows may not be voters (%s). Please decide:", g->rows), g->rows, why);
-	for (size_t i = g->first; i < o->t->rows && shown < SHOWN; i++)
-		if (o->of[i] == group + 1) {
-			table_row_place(place, o->t, i);
-			remarks_text(text, o->t, i);
-			talk_say(TALK_LIST, "row %s  %s", place, text);
-			shown++;
-		}
-	st = ambiguity_choose(&chosen, answers, 3, "Type the number of the correct answer");
-	if (st == ST_OK && chosen == 2)
-		refuse(o, group);
-	for (size_t i = g->first; st == ST_OK && chosen == 1 && i < o->t->rows; i++)
+	describe(q->reason, o, &o->group[group]);
+	for (size_t i = o->group[group].first; i < o->t->rows; i++)
 		if (o->of[i] == group + 1)
-			leave_out(o, i);
-	return st;
+			voters_ask_about(o->v, i, q);
 }
 
-enum status outliers_decide(uint8_t *row, const struct table *t, const struct columns *c,
-                            const struct voters_wish *wish, struct findings *found)
+static void find_all(struct odd *o)
 {
-	struct odd o = { .t = t, .c = c, .wish = wish, .found = found, .row = row,
-	                 .of = alloc_zero(t->rows + 1, 1) };
-	enum status st = o.of == NULL ? ST_NO_MEMORY : ST_OK;
+	for (size_t i = o->c->first, wide = 0; i < o->t->rows && !o->is_wide; i++) {
+		wide += o->row[i] == FATE_VOTER && table_filled(o->t, i) > 1;
+		o->is_wide = wide > 1;
+	}
+	find_above(o);
+	find_title(o);
+	find_unlike(o);
+	find_below(o);
+	if (o->c->at[COLUMN_NUMBER] != COLUMNS_NONE)
+		find_ahead(o);
+	find_said(o);
+	find_struck(o);
+}
 
-	for (size_t i = c->first, wide = 0; i < t->rows && !o.is_wide; i++) {
-		wide += row[i] == OUTLIERS_VOTER && table_filled(t, i) > 1;
-		o.is_wide = wide > 1;
+/* Sets the fates, and leaves only the undecided rows in their groups. */
+static void apply(struct odd *o, const uint8_t *decided)
+{
+	for (size_t i = o->t->rows; i-- > 0;) {
+		if (decided[i] == WISH_KEEP || decided[i] == WISH_LEAVE_OUT) {
+			o->row[i] = decided[i] == WISH_KEEP ? FATE_VOTER : FATE_EXCLUDED;
+			o->of[i] = 0;
+		} else if (o->of[i] != 0) {
+			o->row[i] = FATE_UNDECIDED;
+			o->group[o->of[i] - 1].rows++;
+			o->group[o->of[i] - 1].first = i;
+		}
 	}
-	if (st == ST_OK) {
-		find_title(&o);
-		find_unlike(&o);
-		find_below(&o);
-		if (c->at[COLUMN_NUMBER] != COLUMNS_NONE)
-			find_ahead(&o);
-		find_said(&o);
-		find_struck(&o);
-		obey(&o, &wish->keep, true);
-		obey(&o, &wish->leave_out, false);
-	}
-	for (unsigned int i = 0; st == ST_OK && i < o.groups; i++) {
-		o.group[i].rows = 0;
-		for (size_t k = t->rows; k > 0; k--)
-			if (o.of[k - 1] == i + 1) {
-				o.group[i].rows++;
-				o.group[i].first = k - 1;
-			}
-		if (o.group[i].rows > 0 && wish->may_ask)
-			st = ask(&o, i);
-		else if (o.group[i].rows > 0)
+}
+
+enum status outliers_decide(struct voters *v, const struct voters_wish *wish, bool is_uniform)
+{
+	struct odd o = { .t = v->table, .c = &v->columns, .wish = wish, .v = v, .row = v->fate,
+	                 .of = alloc_zero(v->rows + 1, 2) };
+	uint8_t *decided;
+
+	if (o.of == NULL)
+		return ST_NO_MEMORY;
+	decided = o.of + v->rows + 1;
+	if (!is_uniform)
+		find_all(&o);
+	if (wish->row != NULL && wish->rows == v->rows)
+		memcpy(decided, wish->row, v->rows);
+	obey(&o, decided, &wish->keep, WISH_KEEP);
+	obey(&o, decided, &wish->leave_out, WISH_LEAVE_OUT);
+	apply(&o, decided);
+	for (unsigned int i = 0; i < o.groups; i++) {
+		if (o.group[i].rows == 0)
+			continue;
+		if (wish->may_ask && decided[o.group[i].first] != WISH_CORRECT)
+			ask(&o, i);
+		else
 			refuse(&o, i);
 	}
 	free(o.of);
-	return st;
+	return ST_OK;
 }

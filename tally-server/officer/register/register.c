@@ -4,18 +4,18 @@
 #include "tally-server/officer/register/register.h"
 
 #include "common/base/alloc.h"
-#include "common/desk/talk.h"
 #include "common/table/book.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"
 #include "tally-server/officer/register/remarks.h"
 #include "tally-server/officer/register/districts.h"
-#include "tally-server/officer/register/ambiguity.h"
+#include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/namesakes.h"
 #include "tally-server/officer/register/numbers.h"
 #include "tally-server/officer/register/outliers.h"
 #include "tally-server/officer/register/quantity.h"
 #include "tally-server/officer/register/detect.h"
+#include "tally-server/officer/register/values.h"
 #include "tally-server/officer/register/voters_line.h"
 
 #include <stdarg.h>
@@ -25,7 +25,6 @@
 
 enum { DOUBT_LEAST = 3 };        /* so many numbers say what a number looks like */
 enum { SPREADSHEET_DIGITS = 15 };
-enum { LEFT_OUT_KEPT = FINDINGS_KEPT / 2 };   /* other notes have room, too */
 
 struct reading {
 	struct voters *out;
@@ -35,10 +34,9 @@ struct reading {
 	struct columns columns;      /* the same */
 	struct districts districts;
 	struct quantity_marks marks;
-	uint8_t *kind;               /* of each row: enum outliers_row */
 	size_t row;                  /* the one that is read */
 	size_t hidden, merged;
-	size_t silent;               /* rows that say something, and nothing of a voter */
+	size_t unnumbered;
 };
 
 /* --- one cell -------------------------------------------------------------------------------- */
@@ -131,7 +129,8 @@ static bool read_weight(struct reading *r, struct voter *v)
 	if (is_flawed(r, COLUMN_WEIGHT))
 		return false;
 	if (text[0] == '\0') {
-		if (!r->districts.m->weights_reveal || r->wish->has_names || r->sense.is_belenios)
+		if (!r->districts.m->weights_reveal || r->sense.is_belenios ||
+		    (r->wish->has_names && !r->wish->needs_emails))
 			return true;
 		mistake(r, COLUMN_WEIGHT, "the weight is missing");
 		return false;
@@ -181,6 +180,10 @@ static bool read_number(struct reading *r, struct voter *v)
 		return true;
 	if (is_flawed(r, COLUMN_NUMBER))
 		return false;
+	if (text[0] == '\0' && r->wish->needs_emails) {
+		r->unnumbered++;
+		return true;
+	}
 	if (text[0] == '\0') {
 		mistake(r, COLUMN_NUMBER, "the number is missing, so the card could not be matched to its "
 		        "voter");
@@ -277,23 +280,22 @@ static bool is_heading(const struct reading *r)
 	return heading != SIZE_MAX && (is_same(r, heading) || is_same(r, r->columns.first - 1));
 }
 
-/* A row that is taken for no voter is shown, if there are not too many. */
-__attribute__((format(printf, 2, 0)))
-static void leave_out(struct reading *r, const char *format)
+/* Rows that continue the heading hold units, explanations, or the lower half of a merged cell. */
+static void note_heading(struct reading *r)
 {
 	char text[REMARKS_BYTES], place[TABLE_PLACE_BYTES];
 
-	remarks_text(text, r->t, r->row);
-	table_row_place(place, r->t, r->row);
-	if (r->out->found.left_out++ < LEFT_OUT_KEPT)
-		findings_note(&r->out->found, format, place, text);
-}
-
-/* Below the heading: units, explanations, what stands under a merged cell. */
-static void skip_second(struct reading *r)
-{
-	for (r->row = r->columns.heading + 1; r->row < r->columns.first; r->row++)
-		leave_out(r, FAULT_TEXT("row %s continues the heading and was left out: %s"));
+	for (size_t row = r->columns.heading; row < r->columns.first; row++) {
+		remarks_text(text, r->t, row);
+		table_row_place(place, r->t, row);
+		if (row > r->columns.heading) {
+			findings_note(&r->out->found, "row %s continues the heading and was left out: %s",
+			              place, text);
+			r->out->found.left_out++;
+		} else {
+			findings_note(&r->out->found, "row %s is the heading: %s", place, text);
+		}
+	}
 }
 
 /*
@@ -321,8 +323,13 @@ static bool is_doubtful(const struct reading *r)
 /* Nothing in any column that says something of a voter. */
 static bool is_empty(const struct reading *r)
 {
+	const char *email = text_of(r, COLUMN_EMAIL);
+
+	/* Cards do not depend on addresses, so a remark in that column is nobody. */
+	if (r->wish->needs_emails ? email[0] != '\0' : strchr(email, '@') != NULL)
+		return false;
 	for (unsigned int c = 0; c < COLUMN_COUNT; c++)
-		if (text_of(r, (enum column)c)[0] != '\0')
+		if (c != COLUMN_EMAIL && text_of(r, (enum column)c)[0] != '\0')
 			return false;
 	for (unsigned int i = 0; i < r->columns.names; i++)
 		if (table_text(r->t, r->row, r->columns.name[i])[0] != '\0')
@@ -330,27 +337,24 @@ static bool is_empty(const struct reading *r)
 	return true;
 }
 
-/* What a row is, as far as it says it itself. */
-static enum outliers_row kind_of(struct reading *r)
+/* The fate that a row's own text implies. */
+static enum fate fate_of(const struct reading *r)
 {
+	const bool has_email = emails_is_address(text_of(r, COLUMN_EMAIL));
+
+	if (r->row < r->columns.first)
+		return r->row < r->columns.heading ? FATE_TITLE : FATE_HEADING;
 	if (is_heading(r) || strncmp(table_text(r->t, r->row, 0), "sep=", 4) == 0)   /* joined files */
-		return OUTLIERS_ASIDE;
-	if (r->t->row[r->row].count == 1 && remarks_is_comment(table_text(r->t, r->row, 0))) {
-		leave_out(r, FAULT_TEXT("row %s is a comment and was left out: %s"));
-		return OUTLIERS_ASIDE;
-	}
-	if (is_sum_or_person(r) || is_doubtful(r))
-		return OUTLIERS_DOUBTFUL;
-	if (is_row_of_sums(r)) {
-		leave_out(r, FAULT_TEXT("row %s contains totals and was left out: %s"));
-		return OUTLIERS_ASIDE;
-	}
+		return FATE_HEADING;
+	if (r->t->row[r->row].count == 1 && remarks_is_comment(table_text(r->t, r->row, 0)))
+		return FATE_COMMENT;
+	if (!r->sense.is_belenios && (is_sum_or_person(r) || is_doubtful(r)))
+		return FATE_UNDECIDED;
+	if (is_row_of_sums(r))
+		return has_email && !r->sense.is_belenios ? FATE_UNDECIDED : FATE_TOTALS;
 	if (!is_empty(r))
-		return OUTLIERS_VOTER;
-	if (table_filled(r->t, r->row) > 1)
-		return OUTLIERS_DOUBTFUL;
-	leave_out(r, FAULT_TEXT("row %s is empty in the relevant columns and was left out: %s"));
-	return OUTLIERS_ASIDE;
+		return FATE_VOTER;
+	return table_filled(r->t, r->row) > 1 ? FATE_UNDECIDED : FATE_NO_PERSON;
 }
 
 static enum status read_row(struct reading *r, struct fault *fault)
@@ -362,7 +366,10 @@ static enum status read_row(struct reading *r, struct fault *fault)
 	is_good = read_style(r, &v);
 	is_good = read_weight(r, &v) && is_good;
 	is_good = read_number(r, &v) && is_good;
-	return is_good ? voters_add(r->out, &v, fault) : ST_OK;
+	if (is_good)
+		return voters_add(r->out, &v, fault);
+	r->out->fate[r->row] = FATE_ERROR;
+	return ST_OK;
 }
 
 /* "No;Name;;No;Name": a long list that was put side by side to fit a page.  Half of the voters
@@ -402,9 +409,10 @@ static enum status look_for_twins(struct reading *r)
 
 	if (people == NULL)
 		return ST_NO_MEMORY;
-	for (size_t i = r->columns.first; i < r->t->rows; i++) {
-		if (r->kind[i] != OUTLIERS_VOTER ||
-		    table_text(r->t, i, r->columns.at[COLUMN_NAME])[0] == '\0')
+	for (size_t i = 0; i < r->t->rows; i++) {
+		if (r->out->fate[i] != FATE_VOTER ||
+		    (table_text(r->t, i, r->columns.at[COLUMN_NAME])[0] == '\0' &&
+		     !(r->wish->needs_emails && r->wish->shared_address == WISH_KEEP)))
 			continue;
 		people[len].at = i;
 		for (unsigned int k = 0; k < r->t->row[i].count; k++) {
@@ -421,6 +429,7 @@ static enum status look_for_twins(struct reading *r)
 		table_row_place(place, r->t, people[i - 1].at);
 		mistake(r, COLUMN_COUNT, "this row is a duplicate of row %s.  If these are two people, add "
 		        "something that tells them apart", place);
+		r->out->fate[r->row] = FATE_ERROR;
 	}
 	free(people);
 	return ST_OK;
@@ -438,22 +447,16 @@ static void look_at_weights(struct reading *r)
 
 /*
  * In an election without weights a judo club's column "Weight" says something else.  Shares may
- * have been forgotten in the definition: only people know.
+ * have been forgotten in the definition: only the organiser knows.
  */
 static enum status drop_weights(struct reading *r)
 {
 	uint32_t weight = r->columns.at[COLUMN_WEIGHT];
-	const char *const answers[] = {
-		fault_word("Everybody has one vote: ignore this column"),
-		fault_word("Votes should be weighted: stop without making cards")
-	};
 	char title[TABLE_PLACE_BYTES];
-	unsigned int chosen = 0;
 	bool says_more = false;
-	enum status st = ST_OK;
 
 	if (weight == COLUMNS_NONE || r->districts.m->weights_reveal || r->sense.is_belenios ||
-	    r->wish->columns.named[COLUMN_WEIGHT] != NULL)
+	    r->wish->columns.named[COLUMN_WEIGHT] != NULL || r->wish->columns.is_chosen[COLUMN_WEIGHT])
 		return ST_OK;
 	for (size_t i = r->columns.first; i < r->t->rows; i++) {
 		const char *text = table_text(r->t, i, weight);
@@ -464,12 +467,9 @@ static enum status drop_weights(struct reading *r)
 	if (!says_more || (!r->wish->has_names && !r->wish->may_ask))
 		return ST_OK;   /* whoever looks at the weights refuses them */
 	if (!r->wish->has_names) {
-		talk_say(TALK_WAIT, "In this election every vote counts once. What does the column \"%s\" "
-		         "mean?", title);
-		st = ambiguity_choose(&chosen, answers, 2, "Type the number of the correct answer");
+		voters_new_question(r->out, VOTERS_WEIGHTS)->column = COLUMN_WEIGHT;
+		return ST_AGAIN;
 	}
-	if (st != ST_OK || chosen != 0)
-		return st;
 	findings_note(&r->out->found, "every vote counts once, so the column \"%s\" was ignored",
 	              title);
 	r->columns.at[COLUMN_WEIGHT] = COLUMNS_NONE;
@@ -504,38 +504,48 @@ static void say_columns(struct reading *r)
 		enum column column;
 		const char *text;
 	} SAID[] = {
+		{ COLUMN_EMAIL, FAULT_TEXT("voting codes go to the addresses in the column \"%s\"") },
 		{ COLUMN_NUMBER, FAULT_TEXT("the cards show the numbers from the column \"%s\"") },
 		{ COLUMN_DISTRICT, FAULT_TEXT("the districts were read from the column \"%s\"") },
 		{ COLUMN_WEIGHT, FAULT_TEXT("the weights were read from the column \"%s\"") },
 	};
 	const struct encoding *encoding = &r->sense.book->encoding;
 	struct findings *found = &r->out->found;
-	char title[TABLE_PLACE_BYTES];
+	char title[TABLE_PLACE_BYTES], setting[WISH_TEXT_BYTES];
 
 	if (encoding->is_guess)
 		findings_note(found, "the file's character encoding is unknown, so it was read as "
-		              "Windows-1252.  Does \"%s\" look right?  If not, save it as a spreadsheet, "
-		              "or use --encoding", encoding->sample);
-	if (r->sense.is_belenios)
+		              "Windows-1252.  Does \"%s\" look right?  If not, save it as a spreadsheet",
+		              encoding->sample);
+	if (encoding->is_guess && r->wish->source != WISH_DIALOGUE)
+		findings_note(found, "to read it in another encoding, use for example %s",
+		              wish_setting(setting, r->wish, "encoding", "windows-1250"));
+	if (r->sense.is_belenios && !r->wish->needs_emails) {
 		findings_note(found, "this is a Belenios voter list; the cards show logins and addresses, "
 		              "which identify people");
-	if (r->sense.is_belenios || r->wish->has_names)
 		return;
-	if (r->columns.at[COLUMN_NUMBER] == COLUMNS_NONE)
+	}
+	if (r->columns.at[COLUMN_NUMBER] == COLUMNS_NONE && !r->wish->has_names)
 		findings_note(found, "no column has a number for each voter, so the cards show no voter "
 		              "numbers");
 	for (size_t i = 0; i < sizeof(SAID) / sizeof(SAID[0]); i++) {
-		uint32_t at = r->columns.at[SAID[i].column];
+		const enum column column = SAID[i].column;
 
-		if (at == COLUMNS_NONE)
+		if (r->columns.at[column] == COLUMNS_NONE || (column == COLUMN_NUMBER && r->wish->has_names) ||
+		    (column == COLUMN_EMAIL && !r->wish->needs_emails))
 			continue;
-		columns_title(title, r->t, &r->columns, at);
+		columns_title(title, r->t, &r->columns, r->columns.at[column]);
 		findings_note(found, SAID[i].text, title);
 	}
 }
 
 static void say_rows(struct reading *r)
 {
+	if (r->unnumbered > 0)
+		findings_note(&r->out->found,
+		              words_count(words_here(), "%zu voter has no member number",
+		                          "%zu voters have no member number", r->unnumbered),
+		              r->unnumbered);
 	if (r->hidden > 0)
 		findings_note(&r->out->found,
 		              words_count(words_here(),
@@ -551,37 +561,92 @@ static void say_rows(struct reading *r)
 		              r->merged);
 }
 
-static enum status read_sheet(struct reading *r, struct fault *fault)
+/* Gives each row its fate.  ST_AGAIN: there are questions.  ST_NO_MEMORY. */
+static enum status decide_rows(struct reading *r)
 {
+	struct voters *v = r->out;
 	enum status st;
 
-	r->t = r->out->table = r->sense.t;
-	r->columns = r->sense.columns;
-	r->out->heading = r->columns.heading == SIZE_MAX ? 0 : r->t->row[r->columns.heading].number;
-	r->kind = alloc_zero(r->t->rows + 1, 1);
-	if (r->kind == NULL)
-		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	skip_second(r);
+	v->fate = alloc_zero(r->t->rows + 1, 1);
+	v->question_of = alloc_zero(r->t->rows + 1, 1);
+	if (v->fate == NULL || v->question_of == NULL)
+		return ST_NO_MEMORY;
+	v->rows = r->t->rows;
+	for (r->row = 0; r->row < v->rows; r->row++)
+		v->fate[r->row] = (uint8_t)fate_of(r);
+	if ((st = outliers_decide(v, r->wish, r->sense.is_belenios)) == ST_OK && v->questions == 0 &&
+	    r->columns.at[COLUMN_NUMBER] == COLUMNS_NONE)
+		st = look_for_twins(r);
+	if (st == ST_OK && v->questions == 0)
+		st = emails_check(v, r->wish);
+	return st == ST_OK && v->questions > 0 ? ST_AGAIN : st;
+}
+
+static enum status read_sheet(struct reading *r, struct fault *fault)
+{
+	struct voters *v = r->out;
+	enum status st;
+
+	v->heading = r->columns.heading == SIZE_MAX ? 0 : r->t->row[r->columns.heading].number;
+	note_heading(r);
 	look_beside(r);
 	drop_districts(r);
 	if ((st = drop_weights(r)) != ST_OK)
-		return fault_set(fault, st, "the question about this column was not answered");
+		return st;
+	v->columns = r->columns;
 	say_columns(r);
 	look_at_weights(r);
-	for (r->row = r->columns.first; r->row < r->t->rows; r->row++)
-		r->kind[r->row] = (uint8_t)kind_of(r);
-	if ((!r->sense.is_belenios &&
-	     (st = outliers_decide(r->kind, r->t, &r->columns, r->wish, &r->out->found)) != ST_OK) ||
-	    (r->columns.at[COLUMN_NUMBER] == COLUMNS_NONE && (st = look_for_twins(r)) != ST_OK))
-		return fault_set(fault, st, st == ST_NO_MEMORY ? "not enough memory" :
-		                 FAULT_TEXT("you did not decide which rows are voters"));
-	for (r->row = r->columns.first; st == ST_OK && r->row < r->t->rows; r->row++)
-		if (r->kind[r->row] != OUTLIERS_ASIDE && r->kind[r->row] != OUTLIERS_LEFT_OUT)
+	if ((st = decide_rows(r)) != ST_OK)
+		return st == ST_AGAIN ? st : fault_set(fault, st, "not enough memory");
+	for (r->row = 0; st == ST_OK && r->row < v->rows; r->row++) {
+		v->found.left_out += v->fate[r->row] >= FATE_COMMENT && v->fate[r->row] <= FATE_NO_PERSON;
+		if (v->fate[r->row] == FATE_VOTER)
 			st = read_row(r, fault);
-	r->out->columns = r->columns;
+	}
 	say_rows(r);
-	if (st == ST_OK && r->out->found.mistakes == 0 && (st = namesakes_note(r->out)) != ST_OK)
+	values_note(v, r->wish);
+	if (st == ST_OK && v->found.mistakes == 0 && (st = namesakes_note(v)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
+	fates_note(v);
+	return st;
+}
+
+/* The order is that of the released dialogue, which scripts rely on. */
+static void ask_for_columns(struct voters *v, const struct detect *sense)
+{
+	static const enum column ORDER[] = {
+		COLUMN_NAME, COLUMN_NUMBER, COLUMN_DISTRICT, COLUMN_WEIGHT, COLUMN_EMAIL
+	};
+
+	if (sense->rival_sheet[0] != NULL) {
+		memcpy(voters_new_question(v, VOTERS_SHEET)->sheet, sense->rival_sheet,
+		       sizeof(sense->rival_sheet));
+		return;
+	}
+	for (size_t i = 0; i < sizeof(ORDER) / sizeof(ORDER[0]); i++)
+		if (sense->needs[ORDER[i]])
+			voters_new_question(v, VOTERS_COLUMN)->column = ORDER[i];
+}
+
+static enum status read_book(struct reading *r, const char *path, const void *bytes, size_t len,
+                             struct fault *fault)
+{
+	struct voters *v = r->out;
+	enum status st = book_read(v->book, path, bytes, len, r->wish->encoding, fault);
+
+	if (st != ST_OK) {
+		if (v->book->needs_encoding)
+			wish_advise(fault, r->wish, "encoding", "windows-1251");
+		return st;
+	}
+	st = detect_make(&r->sense, v->book, path, r->wish, &r->districts, false, &v->found, fault);
+	if (st != ST_OK && st != ST_AGAIN)
+		return st;
+	r->t = v->table = r->sense.t;
+	r->columns = v->columns = r->sense.columns;
+	if (st == ST_OK)
+		return read_sheet(r, fault);
+	ask_for_columns(v, &r->sense);
 	return st;
 }
 
@@ -590,16 +655,14 @@ enum status register_read(struct voters *out, const struct manifest *m, const ch
                           struct fault *fault)
 {
 	struct reading r = { .out = out, .wish = wish };
-	struct book *b = out->book = alloc_zero(1, sizeof(*b));
 	enum status st;
 
-	if (b == NULL || districts_make(&r.districts, m) != ST_OK)
+	out->book = alloc_zero(1, sizeof(*out->book));
+	out->question = alloc_zero(VOTERS_QUESTIONS_MAX, sizeof(*out->question));
+	if (out->book == NULL || out->question == NULL || districts_make(&r.districts, m) != ST_OK)
 		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	else if ((st = book_read(b, path, bytes, len, wish->encoding, fault)) == ST_OK &&
-	         (st = detect_make(&r.sense, b, path, wish, &r.districts, false, &out->found, fault)) ==
-	         ST_OK)
-		st = read_sheet(&r, fault);
-	free(r.kind);
+	else
+		st = read_book(&r, path, bytes, len, fault);
 	districts_free(&r.districts);
 	return st;
 }

@@ -4,7 +4,6 @@
 #include "tally-server/officer/register/voters.h"
 
 #include "common/base/alloc.h"
-#include "common/base/cli.h"
 #include "common/base/filetype.h"
 #include "common/define/credential.h"
 #include "common/office/office.h"
@@ -16,6 +15,7 @@
 #include "tally-server/officer/register/register.h"
 #include "tally-server/officer/register/voters_line.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -94,8 +94,7 @@ static enum status read_text(struct voters *out, const char *path, const uint8_t
 		if (looks != NULL)
 			fault_next(fault, "%s", fault_word(looks->next));
 		else
-			fault_next(fault, "Save it as UTF-8 text, or give its encoding, for example: "
-			           "--encoding windows-1250");
+			fault_next(fault, "Save it as UTF-8 text.");
 	}
 	return st;
 }
@@ -120,6 +119,19 @@ enum status voters_add(struct voters *v, const struct voter *voter, struct fault
 	return ST_OK;
 }
 
+struct voters_question *voters_new_question(struct voters *v, enum voters_topic topic)
+{
+	assert(v->questions < VOTERS_QUESTIONS_MAX);
+	v->question[v->questions].topic = topic;
+	return &v->question[v->questions++];
+}
+
+void voters_ask_about(struct voters *v, size_t row, struct voters_question *q)
+{
+	q->rows += v->question_of[row] == 0;
+	v->question_of[row] = (uint8_t)(q - v->question + 1);
+}
+
 /* Ends the line at its end, as any system writes it; returns the next. */
 static char *cut_line(char *line)
 {
@@ -133,38 +145,45 @@ static char *cut_line(char *line)
 	return end + 1;
 }
 
-typedef enum status (*voters_parse)(struct voter *out, const struct manifest *m, char *line);
+typedef enum status (*line_parser)(struct voter *out, const struct manifest *m, char *line);
 
-static enum status take_lines(struct voters *v, const struct manifest *m, voters_parse parse_line,
+static enum status take_lines(struct voters *v, const struct manifest *m, line_parser parse_line,
                               struct fault *fault)
 {
 	char *line = v->text, *next;
+	size_t lines = 1;
 	enum status st;
 
-	for (unsigned int number = 1; *line != '\0'; line = next, number++) {
-		struct voter voter = { .line = number };
+	for (const char *at = line; *at != '\0'; at++)
+		lines += *at == '\n' || *at == '\r';
+	if ((v->fate = alloc_zero(lines, 1)) == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	for (; *line != '\0'; line = next) {
+		uint8_t *fate = &v->fate[v->rows++];
+		struct voter voter = { .line = (unsigned int)v->rows };
 		const bool is_joined = strncmp(line, "\xef\xbb\xbf", 3) == 0;   /* another file begins */
 
 		next = cut_line(line);
 		line += is_joined ? 3 : 0;
-		if (line[0] == '\0' || line[0] == '#' || strncmp(line, "sep=", 4) == 0)   /* Excel's */
-			continue;
-		st = parse_line(&voter, m, line);
-		if (st == ST_UNVERIFIED && v->count == 0)
-			v->heading = number;
-		if (st == ST_NOT_FOUND || (st == ST_UNVERIFIED && (v->count == 0 || is_joined)))
-			continue;
-		if (st != ST_OK)
-			findings_mistake(&v->found, number, NULL, "%s",
-			                 fault_word(flaw_of_line(st)));
-		else if ((st = voters_add(v, &voter, fault)) != ST_OK)
+		if (line[0] == '#' || strncmp(line, "sep=", 4) == 0) {   /* Excel writes the latter */
+			*fate = line[0] == '#' ? FATE_COMMENT : FATE_HEADING;
+		} else if (line[0] == '\0' || (st = parse_line(&voter, m, line)) == ST_NOT_FOUND) {
+			*fate = FATE_EMPTY;
+		} else if (st == ST_UNVERIFIED && (v->count == 0 || is_joined)) {
+			*fate = FATE_HEADING;
+			v->heading = v->count == 0 ? voter.line : v->heading;
+		} else if (st != ST_OK) {
+			*fate = FATE_ERROR;
+			findings_mistake(&v->found, voter.line, NULL, "%s", fault_word(flaw_of_line(st)));
+		} else if ((st = voters_add(v, &voter, fault)) != ST_OK) {
 			return st;
+		}
 	}
 	return ST_OK;
 }
 
 static enum status read_lines(struct voters *out, const struct manifest *m, const char *path,
-                              const uint8_t *bytes, size_t len, voters_parse parse_line,
+                              const uint8_t *bytes, size_t len, line_parser parse_line,
                               struct fault *fault)
 {
 	enum status st = read_text(out, path, bytes, len, fault);
@@ -181,8 +200,11 @@ static enum status judge(const struct voters *v, const char *path, struct fault 
 		return st;
 	(void)fault_set(fault, ST_FORMAT, "%s contains no voters", path);
 	fault_why(fault, "Nobody could vote.");
-	fault_next(fault, "Give each column a heading (number, name, district), or write one line per "
-	           "voter: STYLE WEIGHT NOTE.");
+	if (v->table != NULL)
+		fault_next(fault, "Put one voter in each row, below a row of headings.");
+	else
+		fault_next(fault, "Give each column a heading (number, name, district), or write one line "
+		           "per voter: STYLE WEIGHT NOTE.");
 	return ST_FORMAT;
 }
 
@@ -265,10 +287,10 @@ static void scale(struct voters *v, const struct manifest *m)
  * election has none, and where no line has a note: nobody would know whose card it is.
  */
 static enum status check_weights(const struct voters *v, const struct manifest *m, const char *path,
-                                 struct fault *fault)
+                                 const struct voters_wish *wish, struct fault *fault)
 {
 	const struct voter *odd = NULL;
-	bool has_notes = v->table != NULL && v->columns.names > 0;
+	bool has_notes = v->table != NULL && (v->columns.names > 0 || wish->needs_emails);
 
 	for (size_t i = 0; i < v->count; i++) {
 		has_notes = has_notes || v->list[i].note[0] != '\0';
@@ -282,11 +304,13 @@ static enum status check_weights(const struct voters *v, const struct manifest *
 	                FAULT_TEXT("%s:%u: the weight is %u, but in this election every vote has the "
 	                           "weight 1"), path, odd->line, odd->weight);
 	fault_why(fault, "Such a ballot would count %u times.", odd->weight);
-	if (v->table == NULL)
+	if (v->table == NULL) {
 		fault_next(fault, "If this is a voter number, put the weight in front of it: STYLE 1 %u",
 		           odd->weight);
-	else
-		fault_next(fault, "If the column does not contain weights, use --weight-column none");
+	} else {
+		fault_next(fault, "If the column does not contain weights, delete it.");
+		wish_advise(fault, wish, "weight-column", "none");
+	}
 	return ST_FORMAT;
 }
 
@@ -300,9 +324,13 @@ static enum status read_plain_lines(struct voters *out, const struct manifest *m
 	size_t text_len;
 	enum status st;
 
-	if (wish == NULL || wish->encoding == NULL ||
-	    encoding_read(&text, &text_len, &found, bytes, len, wish->encoding) != ST_OK)
-		return read_lines(out, m, path, bytes, len, parse, fault);
+	if (wish->encoding == NULL ||
+	    encoding_read(&text, &text_len, &found, bytes, len, wish->encoding) != ST_OK) {
+		st = read_lines(out, m, path, bytes, len, parse, fault);
+		if (st == ST_FORMAT && filetype_of(bytes, len) == NULL)
+			wish_advise(fault, wish, "encoding", "windows-1250");
+		return st;
+	}
 	st = read_lines(out, m, path, (const uint8_t *)text, text_len, parse, fault);
 	free(text);
 	return st;
@@ -322,13 +350,12 @@ static enum status read_any(struct voters *out, const struct manifest *m, const 
                             const struct voters_wish *wish, const uint8_t *bytes, size_t len,
                             struct fault *fault)
 {
-	static const struct voters_wish NOTHING;
-	bool has_wish = wish != NULL && (wish->sheet != NULL || wish->encoding != NULL);
-	enum status st = register_read(out, m, path, wish == NULL ? &NOTHING : wish, bytes, len, fault);
+	bool has_wish = wish->sheet != NULL || wish->encoding != NULL || wish->needs_emails;
+	enum status st = register_read(out, m, path, wish, bytes, len, fault);
 	const struct fault of_table = *fault;
 	enum status of_lines;
 
-	for (unsigned int c = 0; wish != NULL && c < COLUMN_COUNT; c++)
+	for (unsigned int c = 0; c < COLUMN_COUNT; c++)
 		has_wish = has_wish || wish->columns.named[c] != NULL;
 	if (st != ST_NOT_FOUND &&
 	    (st != ST_FORMAT || has_wish || (len > 0 && filetype_of(bytes, len) != NULL)))
@@ -342,39 +369,22 @@ static enum status read_any(struct voters *out, const struct manifest *m, const 
 	return st;
 }
 
-enum status voters_read(struct voters *out, const struct manifest *m, const char *path,
-                        const struct voters_wish *wish, struct fault *fault)
+enum status voters_parse(struct voters *out, const struct manifest *m, const char *path,
+                         const void *bytes, size_t len, const struct voters_wish *wish,
+                         struct fault *fault)
 {
-	uint8_t *bytes;
-	size_t len;
 	enum status st;
 
 	*out = (struct voters){ 0 };
-	if ((st = office_read(&bytes, &len, path, BOOK_FILE_BYTES, fault)) != ST_OK)
-		return st;
-	st = read_any(out, m, path, wish, bytes, len, fault);
-	free(bytes);
-	if (st != ST_OK)
+	if ((st = read_any(out, m, path, wish, bytes, len, fault)) != ST_OK)
 		return st;
 	scale(out, m);
+	if (out->table == NULL)
+		fates_note(out);
 	if ((st = judge(out, path, fault)) == ST_OK &&
-	    (st = check_weights(out, m, path, fault)) == ST_OK)
+	    (st = check_weights(out, m, path, wish, fault)) == ST_OK)
 		note_apart(out, m);
 	return st;
-}
-
-enum status voters_read_members(struct voters *out, const char *path, struct fault *fault)
-{
-	/* Nobody begins a line with these. */
-	static const struct manifest_unit unit = { .id = "=", .name = { { "=" } },
-	                                           .parent = MANIFEST_NONE };
-	static const struct manifest_style style = { .id = "=" };
-	static const struct voters_wish WISH = { .may_ask = true, .has_names = true };
-	const struct manifest m = { .format = MANIFEST_FORMAT_2, .languages = { "en" },
-	                            .languages_len = 1, .units = &unit, .units_len = 1,
-	                            .styles = &style, .styles_len = 1, .weights_reveal = true };
-
-	return voters_read(out, &m, path, &WISH, fault);
 }
 
 void voters_name(char out[static VOTERS_NAME_BYTES], const struct voters *v, const struct voter *of)
@@ -385,8 +395,9 @@ void voters_name(char out[static VOTERS_NAME_BYTES], const struct voters *v, con
 	for (unsigned int i = 0; v->table != NULL && i < v->columns.names; i++) {
 		const char *name = table_text(v->table, of->row, v->columns.name[i]);
 
-		if (name[0] != '\0' && len < VOTERS_NAME_BYTES)
-			len += (size_t)snprintf(out + len, VOTERS_NAME_BYTES - len, "%s%s", len > 0 ? " " : "",
+		if (name[0] != '\0' && len + 2 < VOTERS_NAME_BYTES)
+			len += (size_t)snprintf(out + len, VOTERS_NAME_BYTES - len, "%s%.*s", len > 0 ? " " : "",
+			                        (int)text_fit(name, strlen(name), VOTERS_NAME_BYTES - len - 2),
 			                        name);
 	}
 }
@@ -402,7 +413,8 @@ static void name_row(char out[static TABLE_PLACE_BYTES], const struct voters *v,
 		(void)snprintf(out, TABLE_PLACE_BYTES, "%u", v->list[at].line);
 }
 
-enum status voters_check_notes(struct voters *v, const char *path, struct fault *fault)
+enum status voters_check_notes(struct voters *v, const char *path, const struct voters_wish *wish,
+                               struct fault *fault)
 {
 	struct numbers_key *noted = alloc_zero(v->count + 1, sizeof(*noted));
 	char one[TABLE_PLACE_BYTES], other[TABLE_PLACE_BYTES], folded[FOLD_BYTES];
@@ -434,7 +446,9 @@ enum status voters_check_notes(struct voters *v, const char *path, struct fault 
 	if (twice == 0)
 		return ST_OK;
 	fault_why(fault, "A person who is listed twice would get two cards and could vote twice.");
-	if (v->table == NULL)
+	if (wish->source != WISH_OPTIONS)
+		fault_next(fault, "Remove one of them, or give each voter a different number.");
+	else if (v->table == NULL)
 		fault_next(fault, "Remove one of them. To make a card for each line anyway, use "
 		           "--same-notes.");
 	else
@@ -442,31 +456,6 @@ enum status voters_check_notes(struct voters *v, const char *path, struct fault 
 		           "name both: --number-column \"District+No.\". To make a card for each line "
 		           "anyway, use --same-notes");
 	return ST_DUPLICATE;
-}
-
-/* --- what was understood --------------------------------------------------------------------- */
-
-static void print_row(const char *style, const char *district, size_t voters, uint64_t weight)
-{
-	printf("  %-24s %-24s %9zu %12llu\n", style, district, voters, (unsigned long long)weight);
-}
-
-void voters_print(const struct voters *v, const struct manifest *m, const char *path)
-{
-	size_t heads[LIMIT_STYLES] = { 0 };
-	uint64_t weight[LIMIT_STYLES] = { 0 }, all = 0;
-
-	for (size_t i = 0; i < v->count; i++) {
-		heads[v->list[i].style]++;
-		weight[v->list[i].style] += v->list[i].weight;
-		all += v->list[i].weight;
-	}
-	cli_say("Summary of %s:", path);
-	cli_say("  ballot style             district                    voters       weight");
-	for (uint16_t i = 0; i < m->styles_len; i++)
-		print_row(m->styles[i].id, m->units[m->styles[i].unit].name.in[0], heads[i], weight[i]);
-	print_row("all", "", v->count, all);
-	findings_print(&v->found, path);
 }
 
 enum status voters_read_issued(struct voters *out, const struct manifest *m, const char *path,
@@ -491,5 +480,8 @@ void voters_free(struct voters *v)
 	free(v->book);
 	free(v->text);
 	free(v->list);
+	free(v->fate);
+	free(v->question);
+	free(v->question_of);
 	*v = (struct voters){ 0 };
 }

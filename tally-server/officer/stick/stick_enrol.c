@@ -78,7 +78,7 @@ static enum status ask_left_out(const struct findings *f)
 enum status stick_ask_list(struct voters *v, const struct manifest *m, char path[static TALK_LINE],
                            struct fault *fault)
 {
-	static const struct voters_wish WISH = { .may_ask = true };
+	static const struct voters_wish WISH = { .source = WISH_DIALOGUE, .may_ask = true };
 	enum status st;
 
 	for (;;) {
@@ -96,7 +96,7 @@ enum status stick_ask_list(struct voters *v, const struct manifest *m, char path
 			voters_free(v);
 			return fault_set(fault, st, "no cards were made");
 		}
-		if (st != ST_OK || voters_check_notes(v, path, fault) != ST_OK)
+		if (st != ST_OK || voters_check_notes(v, path, &WISH, fault) != ST_OK)
 			findings_say(&v->found, fault);
 		else if ((st = ask_left_out(&v->found)) != ST_AGAIN)
 			return st == ST_OK ? ST_OK : fault_set(fault, st, "no cards were made");

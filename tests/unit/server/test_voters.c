@@ -11,6 +11,7 @@
 #include <string.h>
 
 static struct town *t;
+static const struct voters_wish NO_WISH;
 static struct manifest weighted;   /* that of t, but weights are accepted */
 
 static enum status read_list(struct voters *v, const struct manifest *m, const void *text,
@@ -174,11 +175,11 @@ static void two_lines_of_one_note_are_named(void **state)
 	struct voters v;
 
 	assert_int_equal(read_list(&v, t->m, TWICE, strlen(TWICE), &fault), ST_OK);
-	assert_int_equal(voters_check_notes(&v, "list", &fault), ST_DUPLICATE);
+	assert_int_equal(voters_check_notes(&v, "list", &NO_WISH, &fault), ST_DUPLICATE);
 	assert_string_equal(fault.what, "list: lines 1 and 3 have the same note: A-1");
 	voters_free(&v);
 	assert_int_equal(read_list(&v, t->m, ONCE, strlen(ONCE), &fault), ST_OK);
-	assert_int_equal(voters_check_notes(&v, "list", &fault), ST_OK);
+	assert_int_equal(voters_check_notes(&v, "list", &NO_WISH, &fault), ST_OK);
 	voters_free(&v);
 }
 

@@ -1,0 +1,248 @@
+/*
+ * emails.c: chooses the column of email addresses, and checks each voter's address.
+ */
+#include "tally-server/officer/register/emails.h"
+
+#include "common/base/alloc.h"
+#include "common/words/words.h"
+#include "tally-server/officer/register/heading.h"
+#include "tally-server/officer/register/numbers.h"
+#include "tally-server/officer/register/remarks.h"
+#include "tally-server/officer/register/voters.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+enum { NOTES_MAX = 5 };   /* of each kind */
+
+bool emails_is_address(const char *text)
+{
+	char address[MAIL_ADDRESS_BYTES];
+
+	return strchr(text, '@') != NULL && mail_address(address, text);
+}
+
+bool emails_get(char out[static MAIL_ADDRESS_BYTES], const struct voters *v, size_t row)
+{
+	if (mail_address(out, table_text(v->table, row, v->columns.at[COLUMN_EMAIL])))
+		return true;
+	out[0] = '\0';
+	return false;
+}
+
+/* --- the column ------------------------------------------------------------------------------ */
+
+bool emails_are_in(const struct table *t, size_t first, uint32_t column)
+{
+	for (size_t row = first; row < t->rows; row++)
+		if (emails_is_address(table_text(t, row, column)))
+			return true;
+	return false;
+}
+
+static bool is_copy(const struct table *t, size_t first, uint32_t column, uint32_t of)
+{
+	for (size_t row = first; row < t->rows; row++)
+		if (strcasecmp(table_text(t, row, column), table_text(t, row, of)) != 0)
+			return false;
+	return true;
+}
+
+/* A column of remarks may contain an address here and there. */
+static bool is_mostly_addresses(const struct table *t, size_t first, uint32_t column)
+{
+	size_t filled = 0, addresses = 0;
+
+	for (size_t row = first; row < t->rows; row++) {
+		filled += table_text(t, row, column)[0] != '\0';
+		addresses += strchr(table_text(t, row, column), '@') != NULL;
+	}
+	return 2 * addresses >= filled;
+}
+
+/*
+ * A column that is headed plainly "Email" wins, even if it is empty and another one is full.
+ * Without one, there must be exactly one column of addresses that is not marked as somebody else's.
+ */
+uint32_t emails_column(const struct table *t, const struct columns *c)
+{
+	uint32_t plain = COLUMNS_NONE, other = COLUMNS_NONE;
+	unsigned int plains = 0, others = 0;
+	const unsigned int width = columns_width(t);
+
+	for (uint32_t i = 0; i < width; i++) {
+		const enum heading_email is = c->heading == SIZE_MAX ? HEADING_EMAIL_NONE :
+		                              heading_email(table_text(t, c->heading, i));
+
+		if (is == HEADING_EMAIL_PLAIN) {
+			plains += plain == COLUMNS_NONE || !is_copy(t, c->first, i, plain);
+			plain = plain == COLUMNS_NONE ? i : plain;
+		} else if (is != HEADING_EMAIL_FOREIGN && emails_are_in(t, c->first, i) &&
+		           (is == HEADING_EMAIL_SOME || is_mostly_addresses(t, c->first, i))) {
+			others += other == COLUMNS_NONE || !is_copy(t, c->first, i, other);
+			other = other == COLUMNS_NONE ? i : other;
+		}
+	}
+	if (plains > 0)
+		return plains == 1 && emails_are_in(t, c->first, plain) ? plain : COLUMNS_NONE;
+	return others == 1 ? other : COLUMNS_NONE;
+}
+
+/* --- each voter's address -------------------------------------------------------------------- */
+
+/* "b.example.org" is a mistyped address, whereas "none", "-" and "by post" say that there is
+ * none. */
+static bool is_meant_as_address(const char *text)
+{
+	const char *dot = strrchr(text, '.');
+
+	return strchr(text, '@') != NULL ||
+	       (strchr(text, ' ') == NULL && dot != NULL && dot > text && strlen(dot) > 2);
+}
+
+static void check_damaged(struct voters *v, const struct voters_wish *wish)
+{
+	const uint32_t column = v->columns.at[COLUMN_EMAIL];
+	char address[MAIL_ADDRESS_BYTES], place[TABLE_PLACE_BYTES];
+	size_t damaged = 0, cleaned = 0;
+
+	for (size_t row = 0; row < v->rows; row++) {
+		const char *text = table_text(v->table, row, column);
+
+		if (v->fate[row] != FATE_VOTER || !is_meant_as_address(text))
+			continue;
+		if (emails_get(address, v, row) && !table_is_struck(v->table, row, column) &&
+		    !table_is_partly_struck(v->table, row, column)) {
+			cleaned += strcmp(address, text) != 0 && strchr(text, '<') == NULL;
+			continue;
+		}
+		table_place(place, v->table, row, column);
+		if (wish->needs_emails) {
+			findings_mistake(&v->found, v->table->row[row].number, place, address[0] == '\0' ?
+			                 "\"%s\" is not an email address" :
+			                 FAULT_TEXT("\"%s\" is crossed out.  Delete it, or remove the line "
+			                            "through it"), text);
+			v->fate[row] = FATE_ERROR;
+		} else if (address[0] == '\0' && damaged++ < NOTES_MAX) {
+			findings_note(&v->found, "%s: no mail can be sent to \"%s\"", place, text);
+		}
+	}
+	if (damaged > NOTES_MAX)
+		findings_note(&v->found, "in all, %zu email addresses are not valid", damaged);
+	if (wish->needs_emails && cleaned > 0)
+		findings_note(&v->found, words_count(words_here(),
+		              "stray characters, such as quotation marks, were removed from %zu address",
+		              "stray characters, such as quotation marks, were removed from %zu addresses",
+		              cleaned), cleaned);
+}
+
+/* Records that the organiser has not decided about a row, as a question if one can be asked. */
+static bool ask(struct voters *v, size_t row, enum voters_topic topic, bool may_ask)
+{
+	v->fate[row] = FATE_UNDECIDED;
+	if (may_ask)
+		voters_ask_about(v, row, v->questions > 0 && v->question[v->questions - 1].topic == topic ?
+		                 &v->question[v->questions - 1] : voters_new_question(v, topic));
+	return may_ask;
+}
+
+static void check_missing(struct voters *v, const struct voters_wish *wish, bool may_ask)
+{
+	char address[MAIL_ADDRESS_BYTES], text[REMARKS_BYTES], place[TABLE_PLACE_BYTES];
+	char letter[WISH_TEXT_BYTES], leave_out[WISH_TEXT_BYTES];
+
+	(void)wish_setting(letter, wish, "without-address", "letter");
+	(void)wish_setting(leave_out, wish, "without-address", "leave-out");
+	for (size_t row = 0; row < v->rows; row++) {
+		if (v->fate[row] != FATE_VOTER || emails_get(address, v, row))
+			continue;
+		remarks_text(text, v->table, row);
+		table_row_place(place, v->table, row);
+		if (wish->without_address == WISH_LEAVE_OUT) {
+			v->fate[row] = FATE_EXCLUDED;
+		} else if (wish->without_address == WISH_KEEP) {
+			if (v->letters++ < NOTES_MAX)
+				findings_note(&v->found, "row %s has no email address and gets a printed letter: "
+				              "%s", place, text);
+		} else if (ask(v, row, VOTERS_NO_ADDRESS, may_ask && wish->without_address == WISH_UNSAID)) {
+			continue;
+		} else if (wish->source == WISH_DIALOGUE) {
+			findings_mistake(&v->found, v->table->row[row].number, NULL, "%s: no email address",
+			                 text);
+		} else {
+			findings_mistake(&v->found, v->table->row[row].number, NULL, "%s: no email address. To "
+			                 "print a letter, use %s; if this is not a voter, use %s", text, letter,
+			                 leave_out);
+		}
+	}
+	if (v->letters > NOTES_MAX)
+		findings_note(&v->found, "in all, %zu members get a printed letter", v->letters);
+}
+
+static void report_shared(struct voters *v, const struct voters_wish *wish, size_t first,
+                          size_t row, bool may_ask)
+{
+	char address[MAIL_ADDRESS_BYTES], one[TABLE_PLACE_BYTES], other[TABLE_PLACE_BYTES];
+	char setting[WISH_TEXT_BYTES];
+	const uint32_t number = v->table->row[row].number;
+
+	(void)emails_get(address, v, first);
+	table_row_place(one, v->table, first);
+	table_row_place(other, v->table, row);
+	if (!wish->needs_emails || wish->shared_address == WISH_KEEP) {
+		if (v->shared++ < NOTES_MAX)
+			findings_note(&v->found, "rows %s and %s have the same email address, %s; if they are "
+			              "one person, that person can vote twice", one, other, address);
+	} else if (ask(v, row, VOTERS_SHARED_ADDRESS, may_ask && wish->shared_address == WISH_UNSAID)) {
+		(void)ask(v, first, VOTERS_SHARED_ADDRESS, true);
+	} else if (wish->source == WISH_DIALOGUE) {
+		findings_mistake(&v->found, number, NULL, "%s is also the address in row %s", address, one);
+	} else {
+		findings_mistake(&v->found, number, NULL, "%s is also the address in row %s. If these are "
+		                 "two people, use %s", address, one,
+		                 wish_setting(setting, wish, "shared-address", "allow"));
+	}
+}
+
+static enum status check_shared(struct voters *v, const struct voters_wish *wish, bool may_ask)
+{
+	struct numbers_key *keys = alloc_zero(v->rows + 1, sizeof(*keys));
+	char address[MAIL_ADDRESS_BYTES];
+	size_t len = 0;
+
+	if (keys == NULL)
+		return ST_NO_MEMORY;
+	for (size_t row = 0; row < v->rows; row++) {
+		if (v->fate[row] != FATE_VOTER || !emails_get(address, v, row))
+			continue;
+		for (char *at = address; *at != '\0'; at++)
+			*at = (char)tolower((unsigned char)*at);
+		keys[len++] = (struct numbers_key){ numbers_hash(0, address), row };
+	}
+	qsort(keys, len, sizeof(*keys), numbers_compare_keys);
+	for (size_t i = 1, first = 0; i < len; i++)
+		if (keys[i].hash == keys[first].hash)
+			report_shared(v, wish, keys[first].at, keys[i].at, may_ask);
+		else
+			first = i;
+	free(keys);
+	if (v->shared > NOTES_MAX)
+		findings_note(&v->found, "in all, %zu rows repeat an email address", v->shared);
+	return ST_OK;
+}
+
+/* Nobody is asked about a list that must be corrected anyway. */
+enum status emails_check(struct voters *v, const struct voters_wish *wish)
+{
+	bool may_ask;
+
+	if (v->columns.at[COLUMN_EMAIL] == COLUMNS_NONE)
+		return ST_OK;
+	check_damaged(v, wish);
+	may_ask = wish->may_ask && v->found.mistakes == 0;
+	if (wish->needs_emails)
+		check_missing(v, wish, may_ask);
+	return check_shared(v, wish, may_ask);
+}

@@ -1,0 +1,32 @@
+/*
+ * emails.h: the email addresses in a list of voters: which column has them, and which are missing,
+ * damaged or shared.
+ *
+ * Invariant: an address is taken only from the one column that the notes name.
+ */
+#ifndef KALPIS_OFFICER_EMAILS_H
+#define KALPIS_OFFICER_EMAILS_H
+
+#include "tally-server/officer/mail/message.h"
+#include "tally-server/officer/register/columns.h"
+
+struct voters;
+struct voters_wish;
+
+/* Is this cell one valid address? */
+bool emails_is_address(const char *text);
+/* The column with the voters' own addresses; COLUMNS_NONE if there is none, or if only the
+ * organiser can tell. */
+uint32_t emails_column(const struct table *t, const struct columns *c);
+/* Does the column contain an address, from row `first` on? */
+bool emails_are_in(const struct table *t, size_t first, uint32_t column);
+/* The row's address without stray characters.  False, and "", if it has no valid one. */
+bool emails_get(char out[static MAIL_ADDRESS_BYTES], const struct voters *v, size_t row);
+
+/*
+ * Checks the addresses of the rows that are voters so far, and may change their fates.  With
+ * wish->needs_emails a problem is an error or a question; otherwise it is a note.  ST_NO_MEMORY.
+ */
+MUST_USE enum status emails_check(struct voters *v, const struct voters_wish *wish);
+
+#endif

@@ -1,0 +1,29 @@
+/*
+ * values.h: the different values in one column of a list, with their counts.  No list of words can
+ * tell every status of a former member, so the organiser is shown the values and decides.
+ */
+#ifndef KALPIS_OFFICER_VALUES_H
+#define KALPIS_OFFICER_VALUES_H
+
+#include "tally-server/officer/register/voters.h"
+
+enum { VALUES_MAX = 24 };
+
+struct values {
+	struct {
+		const char *text;   /* borrowed from the table; "" for empty cells */
+		size_t voters, others;
+	} of[VALUES_MAX];       /* in order of appearance */
+	unsigned int count;
+	size_t rest;            /* rows whose value did not fit */
+};
+
+/* Of all rows that are not set aside.  Case and accents are ignored. */
+void values_count(struct values *out, const struct voters *v, uint32_t column);
+/* The value with its count: "Expired" (3, left out: 2).  Returns out. */
+const char *values_text(char out[static FINDING_BYTES], const struct values *all,
+                        unsigned int index);
+/* Adds a note for each status column, and for other columns that sort people into a few groups. */
+void values_note(struct voters *v, const struct voters_wish *wish);
+
+#endif

@@ -1,0 +1,470 @@
+/*
+ * voters_ask.c: puts the questions of voters_parse to the organiser at the terminal, and offers a
+ * menu that changes how a list is read.  Each answer goes into the wish, and the list is parsed
+ * again.
+ */
+#include "tally-server/officer/register/voters.h"
+
+#include "common/base/alloc.h"
+#include "common/desk/talk.h"
+#include "common/office/office.h"
+#include "common/table/book.h"
+#include "common/text/fold.h"
+#include "common/words/words.h"
+#include "tally-server/officer/register/emails.h"
+#include "tally-server/officer/register/remarks.h"
+#include "tally-server/officer/register/values.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { ROWS_SHOWN = 12 };
+
+struct dialogue {
+	struct voters *v;
+	struct voters_wish wish;        /* points to the members below */
+	char sheet[TABLE_NAME_BYTES];
+	char heading[TABLE_PLACE_BYTES];
+	uint8_t *row;                   /* owned */
+};
+
+/* Returns the answer's index.  Enter alone is not accepted. */
+static enum status choose(unsigned int *out, const char *const *answers, unsigned int count,
+                          const char *question)
+{
+	enum status st;
+
+	for (unsigned int i = 0; i < count; i++)
+		talk_say(TALK_LIST, "%u  %s", i + 1, answers[i]);
+	do
+		st = talk_choose(out, count, question);
+	while (st == ST_OK && *out == 0);
+	*out -= *out > 0;
+	return st;
+}
+
+static enum status choose_answer(unsigned int *out, const char *const *answers, unsigned int count)
+{
+	return choose(out, answers, count, "Type the number of the correct answer");
+}
+
+static enum status decide_row(struct dialogue *d, size_t row, enum wish_row what)
+{
+	if (d->row == NULL && (d->row = alloc_zero(d->v->rows + 1, 1)) == NULL)
+		return ST_NO_MEMORY;
+	d->wish.row = d->row;
+	d->wish.rows = d->v->rows;
+	d->row[row] = (uint8_t)what;
+	return ST_OK;
+}
+
+/* Decisions about rows do not carry over to another reading of the table. */
+static void forget_rows(struct dialogue *d)
+{
+	free(d->row);
+	d->wish.row = d->row = NULL;
+}
+
+static void say_row(const struct voters *v, size_t row)
+{
+	char text[REMARKS_BYTES], place[TABLE_PLACE_BYTES];
+
+	table_row_place(place, v->table, row);
+	remarks_text(text, v->table, row);
+	talk_say(TALK_LIST, "row %s  %s", place, text);
+}
+
+/* --- columns --------------------------------------------------------------------------------- */
+
+/* Lists the columns by their headings, or by the first row that is not a title. */
+static void show_columns(const struct voters *v)
+{
+	const struct table *t = v->table;
+	const unsigned int width = columns_width(t);
+	size_t row = v->columns.heading != SIZE_MAX ? v->columns.heading : 0;
+
+	while (v->columns.heading == SIZE_MAX && row + 1 < t->rows && t->row[row].count < 2 && width > 1)
+		row++;
+	for (unsigned int i = 0; i < width; i++) {
+		size_t below = row + 1;
+
+		while (below < t->rows && table_text(t, below, i)[0] == '\0')
+			below++;
+		if (below < t->rows)
+			talk_say(TALK_LIST, "%u  %s  (%s)", i + 1, table_text(t, row, i),
+			         table_text(t, below, i));
+		else if (t->rows == row + 1 && table_text(t, row, i)[0] != '\0')
+			talk_say(TALK_LIST, "%u  %s", i + 1, table_text(t, row, i));
+	}
+}
+
+static enum status ask_column(struct dialogue *d, enum column column)
+{
+	static const char NUMBER[] = FAULT_TEXT("Which column has your number for each voter? If there "
+	                                        "is none, press Enter");
+	static const char WEIGHT[] = FAULT_TEXT("Which column has the weight of each vote? If there is "
+	                                        "none, press Enter");
+	static const char *const QUESTIONS[COLUMN_COUNT] = {
+		[COLUMN_NAME] = FAULT_TEXT("Which column has the names?"),
+		[COLUMN_NUMBER] = NUMBER,
+		[COLUMN_DISTRICT] = FAULT_TEXT("Which column has the district?"),
+		[COLUMN_WEIGHT] = WEIGHT,
+		[COLUMN_EMAIL] = FAULT_TEXT("Which column has the members' own email addresses?")
+	};
+	unsigned int chosen;
+	enum status st;
+
+	while ((st = talk_choose(&chosen, columns_width(d->v->table), QUESTIONS[column])) == ST_OK &&
+	       column == COLUMN_EMAIL && (chosen == 0 || !emails_are_in(d->v->table, 0, chosen - 1)))
+		talk_say(TALK_PLAIN, "Choose a column that contains email addresses.");
+	d->wish.columns.is_chosen[column] = true;
+	d->wish.columns.chosen[column] = st != ST_OK || chosen == 0 ? COLUMNS_NONE : chosen - 1;
+	return st;
+}
+
+static enum status ask_weights(struct dialogue *d)
+{
+	const char *const answers[] = {
+		fault_word("Everybody has one vote: ignore this column"),
+		fault_word("Votes should be weighted: stop without making cards")
+	};
+	const uint32_t column = d->v->columns.at[COLUMN_WEIGHT];
+	char title[TABLE_PLACE_BYTES];
+	unsigned int chosen;
+	enum status st;
+
+	columns_title(title, d->v->table, &d->v->columns, column);
+	talk_say(TALK_WAIT, "In this election every vote counts once. What does the column \"%s\" "
+	         "mean?", title);
+	st = choose_answer(&chosen, answers, 2);
+	d->wish.columns.is_chosen[COLUMN_WEIGHT] = true;
+	d->wish.columns.chosen[COLUMN_WEIGHT] = chosen == 0 ? COLUMNS_NONE : column;
+	return st;
+}
+
+static enum status ask_sheet(struct dialogue *d, const struct voters_question *q)
+{
+	unsigned int chosen;
+	enum status st = choose(&chosen, q->sheet, 2, "Which sheet is the list of voters? Type its "
+	                        "number");
+
+	if (st == ST_OK) {
+		(void)snprintf(d->sheet, sizeof(d->sheet), "%s", q->sheet[chosen]);
+		d->wish.sheet = d->sheet;
+	}
+	return st;
+}
+
+/* --- rows ------------------------------------------------------------------------------------ */
+
+static bool is_asked_about(const struct voters *v, const struct voters_question *q, size_t row)
+{
+	return v->question_of[row] == q - v->question + 1;
+}
+
+static void show_rows(const struct voters *v, const struct voters_question *q)
+{
+	size_t shown = 0;
+
+	for (size_t row = 0; row < v->rows && shown < ROWS_SHOWN; row++)
+		if (is_asked_about(v, q, row)) {
+			say_row(v, row);
+			shown++;
+		}
+	if (q->rows > shown)
+		talk_say(TALK_LIST, "and %zu more", q->rows - shown);
+}
+
+/* In the order in which the answers are offered. */
+static const enum wish_row DECISIONS[] = { WISH_KEEP, WISH_LEAVE_OUT, WISH_CORRECT };
+
+static enum status ask_rows(struct dialogue *d, const struct voters_question *q)
+{
+	const char *const answers[] = {
+		d->wish.needs_emails ? talk_word("They are voters and get a code") :
+		talk_word("They are voters and get a card"), talk_word("They are not voters"),
+		talk_word("Only some of them are voters: I will correct the list")
+	};
+	unsigned int chosen;
+	enum status st;
+
+	talk_say(TALK_WAIT, words_count(words_here(), "%zu row may not be a voter (%s). Please decide:",
+	                                "%zu rows may not be voters (%s). Please decide:", q->rows),
+	         q->rows, q->reason);
+	show_rows(d->v, q);
+	st = choose_answer(&chosen, answers, 3);
+	for (size_t row = 0; st == ST_OK && row < d->v->rows; row++)
+		if (is_asked_about(d->v, q, row))
+			st = decide_row(d, row, DECISIONS[chosen]);
+	return st;
+}
+
+static enum status ask_no_address(struct dialogue *d, const struct voters_question *q)
+{
+	const char *const answers[] = {
+		talk_word("They are voters: I will print letters with their codes"),
+		talk_word("They are not voters"), talk_word("I will correct the list")
+	};
+	unsigned int chosen;
+	enum status st;
+
+	talk_say(TALK_WAIT, words_count(words_here(), "%zu row has no email address. Please decide:",
+	                                "%zu rows have no email address. Please decide:", q->rows),
+	         q->rows);
+	show_rows(d->v, q);
+	if ((st = choose_answer(&chosen, answers, 3)) == ST_OK)
+		d->wish.without_address = DECISIONS[chosen];
+	return st;
+}
+
+static enum status ask_shared_address(struct dialogue *d, const struct voters_question *q)
+{
+	const char *const answers[] = {
+		talk_word("They are different people: send each one's code to that address"),
+		talk_word("I will correct the list")
+	};
+	unsigned int chosen;
+	enum status st;
+
+	talk_say(TALK_WAIT, "%zu rows share an email address with another row. Whoever reads that "
+	         "mailbox could vote for all of them. Please decide:", q->rows);
+	show_rows(d->v, q);
+	if ((st = choose_answer(&chosen, answers, 2)) == ST_OK)
+		d->wish.shared_address = chosen == 0 ? WISH_KEEP : WISH_CORRECT;
+	return st;
+}
+
+static enum status ask(struct dialogue *d, const struct voters_question *q)
+{
+	switch (q->topic) {
+	case VOTERS_SHEET:
+		return ask_sheet(d, q);
+	case VOTERS_COLUMN:
+		if (q == d->v->question) {
+			talk_say(TALK_PLAIN, "The meaning of these columns is not clear:");
+			show_columns(d->v);
+		}
+		return ask_column(d, q->column);
+	case VOTERS_WEIGHTS:
+		return ask_weights(d);
+	case VOTERS_ROWS:
+		return ask_rows(d, q);
+	case VOTERS_NO_ADDRESS:
+		return ask_no_address(d, q);
+	case VOTERS_SHARED_ADDRESS:
+		return ask_shared_address(d, q);
+	}
+	return ST_OK;
+}
+
+/* --- the review ------------------------------------------------------------------------------ */
+
+/* The consent to missing and shared addresses concerned the rows that were shown then. */
+static void forget_addresses(struct dialogue *d)
+{
+	d->wish.without_address = d->wish.shared_address = WISH_UNSAID;
+}
+
+static enum status change_column(struct dialogue *d)
+{
+	static const enum column COLUMNS[] = {
+		COLUMN_EMAIL, COLUMN_NAME, COLUMN_NUMBER, COLUMN_DISTRICT, COLUMN_WEIGHT
+	};
+	enum { COUNT = sizeof(COLUMNS) / sizeof(COLUMNS[0]) };
+	char title[TABLE_PLACE_BYTES];
+	unsigned int chosen;
+	enum status st;
+
+	for (unsigned int i = 0; i < COUNT; i++) {
+		const uint32_t at = d->v->columns.at[COLUMNS[i]];
+
+		(void)snprintf(title, sizeof(title), "-");
+		if (at != COLUMNS_NONE)
+			columns_title(title, d->v->table, &d->v->columns, at);
+		talk_say(TALK_LIST, "%u  %s: %s", i + 1, talk_word(columns_word(COLUMNS[i])), title);
+	}
+	if ((st = talk_choose(&chosen, COUNT, "Which one do you want to change?")) != ST_OK ||
+	    chosen == 0)
+		return st;
+	if (COLUMNS[chosen - 1] == COLUMN_EMAIL)
+		forget_addresses(d);
+	show_columns(d->v);
+	return ask_column(d, COLUMNS[chosen - 1]);
+}
+
+static enum status change_by_value(struct dialogue *d)
+{
+	const struct voters *v = d->v;
+	char text[FINDING_BYTES];
+	unsigned int column, chosen;
+	struct values all;
+	bool is_kept;
+	enum status st;
+
+	show_columns(v);
+	if ((st = talk_choose(&column, columns_width(v->table), "Which column?")) != ST_OK ||
+	    column-- == 0)
+		return st;
+	values_count(&all, v, column);
+	for (unsigned int i = 0; i < all.count; i++)
+		talk_say(TALK_LIST, "%u  %s", i + 1, values_text(text, &all, i));
+	if (all.rest > 0)
+		talk_say(TALK_LIST, "and %zu more", all.rest);
+	st = talk_choose(&chosen, all.count, "Type a value's number to leave those members out, or to "
+	                 "put them back");
+	if (st != ST_OK || chosen-- == 0)
+		return st;
+	if ((is_kept = all.of[chosen].voters == 0))
+		forget_addresses(d);
+	for (size_t row = 0; st == ST_OK && row < v->rows; row++)
+		if (!fates_is_aside(v->fate[row]) &&
+		    fold_is_same(table_text(v->table, row, column), all.of[chosen].text))
+			st = decide_row(d, row, is_kept ? WISH_KEEP : WISH_LEAVE_OUT);
+	return st;
+}
+
+/* *row is SIZE_MAX if only Enter was pressed. */
+static enum status ask_row_number(size_t *row, const struct voters *v, const char *question)
+{
+	char line[TALK_LINE], place[TABLE_PLACE_BYTES];
+	enum status st;
+
+	while ((st = talk_ask(line, "%s", question)) == ST_OK && line[0] != '\0') {
+		for (*row = 0; *row < v->rows; (*row)++) {
+			table_row_place(place, v->table, *row);
+			if (fold_is_same(place, line))
+				return ST_OK;
+		}
+		talk_say(TALK_PLAIN, "That row is empty or does not exist. The last row is:");
+		say_row(v, v->rows - 1);
+	}
+	*row = SIZE_MAX;
+	return st;
+}
+
+static enum status change_row(struct dialogue *d)
+{
+	size_t row;
+	enum status st = ask_row_number(&row, d->v, talk_word("Type a row's number to leave it out, or "
+	                                                      "to make it a voter"));
+
+	if (row == SIZE_MAX)
+		return st;
+	say_row(d->v, row);
+	if (d->v->fate[row] == FATE_VOTER || d->v->fate[row] == FATE_ERROR)
+		return decide_row(d, row, WISH_LEAVE_OUT);
+	forget_addresses(d);
+	return decide_row(d, row, WISH_KEEP);
+}
+
+static enum status change_heading(struct dialogue *d)
+{
+	size_t row;
+	enum status st = ask_row_number(&row, d->v, talk_word("Which row has the headings? If there is "
+	                                                      "none, press Enter"));
+
+	if (row == SIZE_MAX)
+		(void)snprintf(d->heading, sizeof(d->heading), "none");
+	else
+		(void)snprintf(d->heading, sizeof(d->heading), "%u", d->v->table->row[row].number);
+	d->wish.columns.heading = d->heading;
+	forget_rows(d);
+	forget_addresses(d);
+	return st;
+}
+
+/* ST_AGAIN: something was changed.  ST_OK: the organiser has finished. */
+static enum status review(struct dialogue *d, const char *path, const struct fault *refusal)
+{
+	static const struct {
+		const char *text;
+		enum status (*change)(struct dialogue *d);
+	} MENU[] = {
+		{ WORDS("Use another column"), change_column },
+		{ WORDS("Leave out or put back members by their status or another column"),
+		  change_by_value },
+		{ WORDS("Leave out or put back one row"), change_row },
+		{ WORDS("Use another row as the heading"), change_heading },
+	};
+	enum { COUNT = sizeof(MENU) / sizeof(MENU[0]) };
+	unsigned int chosen;
+	enum status st;
+
+	talk_gap();
+	findings_print(&d->v->found, path);
+	if (refusal != NULL)
+		talk_fault(refusal);
+	for (unsigned int i = 0; i < COUNT; i++)
+		talk_say(TALK_LIST, "%u  %s", i + 1, talk_word(MENU[i].text));
+	st = talk_choose(&chosen, COUNT, "To change how the list is read, type a number. To finish, "
+	                 "press Enter");
+	if (st != ST_OK || chosen == 0)
+		return st;
+	return (st = MENU[chosen - 1].change(d)) == ST_OK ? ST_AGAIN : st;
+}
+
+/* --- reading --------------------------------------------------------------------------------- */
+
+static enum status ask_all(struct dialogue *d)
+{
+	enum status st = ST_OK;
+
+	for (unsigned int i = 0; st == ST_OK && i < d->v->questions; i++)
+		st = ask(d, &d->v->question[i]);
+	return st == ST_OK ? ST_AGAIN : st;
+}
+
+enum status voters_ask(struct voters *out, const struct manifest *m, const char *path,
+                       const void *bytes, size_t len, const struct voters_wish *wish,
+                       bool is_review, struct fault *fault)
+{
+	struct dialogue d = { .v = out, .wish = *wish };
+	enum status st, asked;
+
+	do {
+		asked = ST_OK;
+		if ((st = voters_parse(out, m, path, bytes, len, &d.wish, fault)) == ST_AGAIN)
+			asked = ask_all(&d);
+		else if (is_review && out->table != NULL && out->rows > 0)
+			asked = review(&d, path, st == ST_OK ? NULL : fault);
+		if (asked != ST_OK)
+			voters_free(out);
+	} while (asked == ST_AGAIN);
+	free(d.row);
+	if (asked == ST_OK)
+		return st;
+	return fault_set(fault, asked, asked == ST_NO_MEMORY ? "not enough memory" :
+	                 FAULT_TEXT("you did not decide which rows are voters"));
+}
+
+enum status voters_read(struct voters *out, const struct manifest *m, const char *path,
+                        const struct voters_wish *wish, struct fault *fault)
+{
+	static const struct voters_wish NOTHING;
+	uint8_t *bytes;
+	size_t len;
+	enum status st;
+
+	*out = (struct voters){ 0 };
+	if ((st = office_read(&bytes, &len, path, BOOK_FILE_BYTES, fault)) != ST_OK)
+		return st;
+	st = voters_ask(out, m, path, bytes, len, wish == NULL ? &NOTHING : wish, false, fault);
+	free(bytes);
+	return st;
+}
+
+enum status voters_read_members(struct voters *out, const char *path, struct fault *fault)
+{
+	/* No line of a real list begins with this style's id. */
+	static const struct manifest_unit unit = { .id = "=", .name = { { "=" } },
+	                                           .parent = MANIFEST_NONE };
+	static const struct manifest_style style = { .id = "=" };
+	static const struct voters_wish WISH = { .source = WISH_DIALOGUE, .may_ask = true,
+	                                         .has_names = true };
+	const struct manifest m = { .format = MANIFEST_FORMAT_2, .languages = { "en" },
+	                            .languages_len = 1, .units = &unit, .units_len = 1,
+	                            .styles = &style, .styles_len = 1, .weights_reveal = true };
+
+	return voters_read(out, &m, path, &WISH, fault);
+}

@@ -1,0 +1,44 @@
+/*
+ * wish.h: what the organiser has said about a list of voters, by options, by keys of online.ini or
+ * by answering questions.  All zero means that nothing was said.
+ */
+#ifndef KALPIS_OFFICER_WISH_H
+#define KALPIS_OFFICER_WISH_H
+
+#include "common/base/cli.h"
+#include "tally-server/officer/register/columns.h"
+
+/* Where the organiser can give settings.  Advice names only settings that exist there. */
+enum wish_source { WISH_OPTIONS, WISH_KEYS, WISH_DIALOGUE };
+
+enum wish_row { WISH_UNSAID, WISH_KEEP, WISH_LEAVE_OUT, WISH_CORRECT };
+
+struct voters_wish {
+	const char *sheet;
+	const char *encoding;
+	struct columns_wish columns;
+	struct cli_list keep, leave_out;   /* rows, ranges, "Status=resigned", "struck", "unlike" */
+	const uint8_t *row;                /* an enum wish_row for each table row; overrides those */
+	size_t rows;
+	enum wish_row without_address;     /* WISH_KEEP: such members get a printed letter */
+	enum wish_row shared_address;      /* WISH_KEEP: each member gets a code at that address */
+	enum wish_source source;
+	bool may_repeat;                   /* two voters may have one number */
+	bool may_ask;                      /* doubts become questions instead of errors */
+	bool has_names;                    /* a club's list: names can take the place of numbers */
+	bool needs_emails;                 /* codes will be mailed to the voters */
+};
+
+enum { WISH_TEXT_BYTES = 256 };
+
+/*
+ * A setting as the organiser would type it: `--leave-out "A b"` or `leave_out = A b`.  name is the
+ * option's, without dashes in front.  Returns out.
+ */
+const char *wish_setting(char out[static WISH_TEXT_BYTES], const struct voters_wish *wish,
+                         const char *name, const char *value);
+/* Appends "Or use SETTING" to the fault's advice, unless the wish comes from a dialogue. */
+void wish_advise(struct fault *fault, const struct voters_wish *wish, const char *name,
+                 const char *value);
+
+#endif
