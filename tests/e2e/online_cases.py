@@ -73,8 +73,11 @@ class Server:
         expect(p.returncode in ok, True, f"{program} {words}: {p.returncode} {p.stderr}")
         return p
 
+    def home_option(self):
+        return ["--home", self.home]
+
     def online(self, *words, **how):
-        return self.run("kalpis-host", "online", "--home", self.home, *words, **how)
+        return self.run("kalpis-host", "online", *self.home_option(), *words, **how)
 
     def set_up(self, ok=(0,), **changes):
         lines = "".join(f"{k} = {v}\n" for k, v in {**self.settings, **changes}.items())

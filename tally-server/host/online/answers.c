@@ -1,25 +1,27 @@
 /*
  * answers.c: the organiser's settings, and the check of each: see online.h.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/setup.h"
 
 #include "common/base/clock.h"
+#include "common/table/book.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/text/moment.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tally-server/host/online/members_import.h"
 #include "tally-server/host/online/members.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <unistd.h>
 
 enum { ORIGIN_BYTES_MAX = 64, NUMBER_MAX = 65535, NAME_BYTES_MAX = 100, CODE_TRIES = 3 };
-enum { MAILS_MAX = 1000000 };
+enum { MAILS_MAX = 1000000, ZONE_BYTES_MAX = 1 << 20 };
 
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789.-"
 static const char LOOPBACK[] = "http://127.0.0.1:";
@@ -75,7 +77,6 @@ static enum status check_address(struct online *o, enum answer which, struct fau
 	char *origin = o->answer[which], host[TALK_LINE];
 	const char *scheme = online_is_rehearsal(o) ? "http://" : "https://";
 	size_t len;
-	enum status st;
 
 	make_lower_case(origin);
 	(void)snprintf(host, sizeof(host), "%s",
@@ -88,9 +89,15 @@ static enum status check_address(struct online *o, enum answer which, struct fau
 		return ST_FORMAT;
 	}
 	(void)snprintf(origin, TALK_LINE, "%s%.*s", scheme, (int)len, host);
-	if ((st = web_configure(o, fault)) == ST_OK && o->is_system)
-		st = web_install(o, fault);
-	return st;
+	return ST_OK;
+}
+
+static enum status apply_address(struct online *o, enum answer which, struct fault *fault)
+{
+	const enum status st = web_configure(o, fault);
+
+	(void)which;
+	return st == ST_OK && o->is_system ? web_install(o, fault) : st;
 }
 
 static enum status check_email(struct online *o, enum answer which, struct fault *fault)
@@ -133,26 +140,46 @@ static enum status confirm_mail(const struct online *o, struct fault *fault)
 	return fault_set(fault, ST_AGAIN, "that is not the number in the mail");
 }
 
-static enum status check_organiser(struct online *o, enum answer which, struct fault *fault)
+/* Any of the mail settings may be the wrong one. */
+static enum status apply_organiser(struct online *o, enum answer which, struct fault *fault)
 {
-	enum status st = check_email(o, which, fault);
+	const enum status st = confirm_mail(o, fault);
 
-	if (st == ST_OK && (st = confirm_mail(o, fault)) != ST_OK && st != ST_DENIED)
-		for (enum answer a = ANSWER_FROM; a < ANSWER_ORGANISER; a++)
-			answer_forget(a);
+	(void)which;
+	for (enum answer a = ANSWER_FROM; st != ST_OK && st != ST_DENIED && a <= ANSWER_MAIL_PASSWORD;
+	     a++)
+		if (QUESTIONS[a].text != NULL)
+			answer_reopen(o, a);
 	return st;
 }
 
-static enum status check_members(struct online *o, enum answer which, struct fault *fault)
+static enum status import_members(struct online *o, const void *source, struct fault *fault)
 {
-	return members_import(o, o->answer[which], fault);
+	return members_import_list(&o->dir, o->form, source, fault);
+}
+
+static enum status apply_members(struct online *o, enum answer which, struct fault *fault)
+{
+	const struct path path = dir_path(&o->from, o->answer[which]);
+	struct members_source source = { .name = path.text, .settings = o->settings,
+	                                 .is_asking = o->is_asking, .is_review = o->reviews_members };
+	uint8_t *bytes;
+	enum status st = home_read_input(&bytes, &source.len, path.text, BOOK_FILE_BYTES, fault);
+
+	if (st != ST_OK)
+		return st;
+	source.bytes = bytes;
+	st = setup_with_ballot(o, import_members, &source, fault);
+	o->reviews_members = false;
+	free(bytes);
+	return st;
 }
 
 static enum status check_minimum(struct online *o, enum answer which, struct fault *fault)
 {
 	enum status st = check_number(o, which, fault);
 
-	if (st == ST_OK && strtoull(o->answer[which], NULL, 10) > store_number("listed"))
+	if (st == ST_OK && strtoull(o->answer[which], NULL, 10) > dir_number(&o->dir.work, "listed"))
 		return fault_set(fault, ST_FORMAT, "the minimum is larger than the number of members");
 	return st;
 }
@@ -163,20 +190,73 @@ static void use_zone(const char *zone)
 	clock_find_zone();
 }
 
+/* The folder also holds tables that are not zones, and under right/ zones that count leap
+ * seconds. */
+static bool is_zone(const char *zone)
+{
+	static const struct dir ZONES = { "/usr/share/zoneinfo" };
+	uint8_t *bytes = NULL;
+	size_t len;
+	const bool is_found = zone[0] != '/' && strchr(zone, '.') == NULL &&
+	                      strncmp(zone, "right/", 6) != 0 &&
+	                      dir_read(&ZONES, zone, &bytes, &len, ZONE_BYTES_MAX) == ST_OK &&
+	                      strncmp((const char *)bytes, "TZif", 4) == 0;
+
+	free(bytes);
+	return is_found || strcmp(zone, "UTC") == 0;
+}
+
+/* These zones have no daylight saving time, but most people who name them mean one that has. */
+static const char *zone_meant(const char *zone)
+{
+	return strcmp(zone, "EST") == 0 ? "America/New_York" :
+	       strcmp(zone, "MST") == 0 ? "America/Denver" :
+	       strcmp(zone, "GMT") == 0 || strcmp(zone, "Greenwich") == 0 ? "Europe/London" : NULL;
+}
+
+static enum status refuse_fixed_zone(const char *zone, struct fault *fault)
+{
+	(void)fault_set(fault, ST_FORMAT, "%s has no daylight saving time, so voting could close an "
+	                "hour late", zone);
+	fault_next(fault, "Give the zone of your city, such as %s.", zone_meant(zone));
+	return ST_FORMAT;
+}
+
+/* A file may name such a zone for a time at which it makes no difference. */
+static enum status check_daylight_saving(const struct online *o, uint32_t minutes,
+                                         struct fault *fault)
+{
+	const char *zone = o->answer[ANSWER_ZONE];
+	int ahead;
+
+	if (zone_meant(zone) == NULL)
+		return ST_OK;
+	use_zone(zone_meant(zone));
+	ahead = clock_ahead_here(minutes);
+	use_zone(zone);
+	return ahead == clock_ahead_here(minutes) ? ST_OK : refuse_fixed_zone(zone, fault);
+}
+
 static enum status check_zone(struct online *o, enum answer which, struct fault *fault)
 {
 	const char *zone = o->answer[which];
-	char path[LIMIT_PATH_BYTES];
 
-	if (strcmp(zone, "UTC") != 0 &&
-	    (strchr(zone, '.') != NULL ||
-	     file_join(path, sizeof(path), "/usr/share/zoneinfo", zone) != ST_OK ||
-	     !file_is_there(path) || file_is_folder(path))) {
+	if (!is_zone(zone)) {
 		(void)fault_set(fault, ST_FORMAT, "\"%s\" is not a time zone", zone);
 		fault_next(fault, "Give a name such as Europe/Berlin or America/New_York.");
 		return ST_FORMAT;
 	}
+	return o->is_asking && zone_meant(zone) != NULL ? refuse_fixed_zone(zone, fault) : ST_OK;
+}
+
+static enum status apply_zone(struct online *o, enum answer which, struct fault *fault)
+{
+	const char *zone = o->answer[which];
+
+	(void)fault;
 	use_zone(zone);
+	if (strncmp(zone, "Etc/GMT", 7) == 0 && clock_ahead_here(0) != 0)   /* its sign is inverted */
+		talk_say(TALK_WAIT, "Note that %s means UTC%+d.", zone, clock_ahead_here(0) / HOUR_MIN);
 	return ST_OK;
 }
 
@@ -217,12 +297,15 @@ uint32_t answer_time(const struct online *o, enum answer which)
 
 static enum status check_time(struct online *o, enum answer which, struct fault *fault)
 {
-	uint32_t minutes;
+	uint32_t minutes, explicit;
 	enum status st;
 
 	if (which == ANSWER_OPENS && o->answer[which][0] == '\0')
 		return ST_OK;
 	if ((st = answer_moment(&minutes, o->answer[which], fault)) != ST_OK)
+		return st;
+	if (moment_read(&explicit, o->answer[which]) != ST_OK &&
+	    (st = check_daylight_saving(o, minutes, fault)) != ST_OK)
 		return st;
 	if (minutes <= clock_unix_min())
 		return fault_set(fault, ST_FORMAT, "%s is in the past", o->answer[which]);
@@ -253,18 +336,11 @@ static enum status check_trustee(struct online *o, enum answer which, struct fau
 		return fault_set(fault, ST_FORMAT, "give a name and an address, like Ruth Okafor "
 		                 "<ruth@example.org>");
 	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++)
-		if (i != trustee && answer_is_saved(ANSWER_TRUSTEE_1 + i) &&
+		if (i != trustee && o->is_saved[ANSWER_TRUSTEE_1 + i] &&
 		    answer_trustee(o, i, name[1], address[1]) &&
 		    (fold_is_same(name[0], name[1]) || strcasecmp(address[0], address[1]) == 0))
 			return fault_set(fault, ST_DUPLICATE, "each trustee needs a name and an address of "
 			                 "their own");
-	for (uint16_t i = 0; i < o->form->plan.contests; i++)
-		for (uint16_t k = 0; k < o->form->plan.contest[i].options; k++) {
-			const char *candidate = o->form->plan.contest[i].option[k].name.in[0];
-
-			if (candidate != NULL && fold_is_same(candidate, name[0]))
-				talk_say(TALK_WAIT, "%s is a candidate and should not also be a trustee.", name[0]);
-		}
 	return ST_OK;
 }
 
@@ -279,97 +355,236 @@ static enum status check_page(struct online *o, enum answer which, struct fault 
 
 static enum status check_recovery_key(struct online *o, enum answer which, struct fault *fault)
 {
-	uint8_t key[32];
+	uint8_t key[BACKUP_RECOVERY_KEY_BYTES];
+	const enum status st = hex_decode_typed(key, sizeof(key), o->answer[which],
+	                                        strlen(o->answer[which]));
 
-	if (hex_decode_typed(key, sizeof(key), o->answer[which], strlen(o->answer[which])) != ST_OK)
-		return fault_set(fault, ST_FORMAT, "a recovery key has 64 hexadecimal digits");
-	hex_encode(o->answer[which], key, sizeof(key));
-	return ST_OK;
+	mem_wipe(key, sizeof(key));
+	return st == ST_OK ? ST_OK :
+	       fault_set(fault, ST_FORMAT, "a recovery key has 64 hexadecimal digits");
+}
+
+static enum status apply_recovery_key(struct online *o, enum answer which, struct fault *fault)
+{
+	(void)which;
+	return backup_take_recovery_key(o, fault);
 }
 
 static enum status check_backup(struct online *o, enum answer which, struct fault *fault)
 {
 	const char *place = o->answer[which];
 
+	/* rsync takes a name for a local path if a slash comes before the first colon. */
+	if (strcmp(place, "none") == 0 || place[0] == '/' ||
+	    (place[0] != '-' && place[strcspn(place, ":/")] == ':'))
+		return ST_OK;
+	return fault_set(fault, ST_FORMAT, "give a folder like backup@other.example.org:kalpis, or the "
+	                 "word none");
+}
+
+/* By PrivateTmp, ProtectHome and ProtectSystem in kalpis-online.service. */
+static bool is_hidden_from_service(const char *folder)
+{
+	static const char *const HIDDEN[] = {
+		"/home", "/root", "/run/user", "/tmp", "/var/tmp", "/usr", "/boot", "/efi", "/etc"
+	};
+	struct dir real;
+
+	if (dir_open(&real, folder, NULL) == ST_OK)
+		folder = real.path;
+	for (size_t i = 0; i < sizeof(HIDDEN) / sizeof(HIDDEN[0]); i++)
+		if (strncmp(folder, HIDDEN[i], strlen(HIDDEN[i])) == 0 &&
+		    strchr("/", folder[strlen(HIDDEN[i])]) != NULL)
+			return true;
+	return false;
+}
+
+static enum status apply_backup(struct online *o, enum answer which, struct fault *fault)
+{
+	const char *place = o->answer[which];
+
 	if (strcmp(place, "none") == 0)
 		return ST_OK;
-	/* rsync takes a name for a local path if a slash comes before the first colon. */
-	if (place[0] == '-' || (place[0] != '/' && place[strcspn(place, ":/")] != ':'))
-		return fault_set(fault, ST_FORMAT, "give a folder like backup@other.example.org:kalpis, "
-		                 "or the word none");
-	return backup_test(o, fault);
+	if (!o->is_system || place[0] != '/' || !is_hidden_from_service(place))
+		return backup_test(o, fault);
+	(void)fault_set(fault, ST_FORMAT, "the service is not allowed to write to %s", place);
+	fault_next(fault, "Give a folder on another server, or one under /mnt or /srv.");
+	return ST_FORMAT;
+}
+
+static enum status check_yes_or_no(struct online *o, enum answer which, struct fault *fault)
+{
+	make_lower_case(o->answer[which]);
+	if (strcmp(o->answer[which], "yes") == 0 || strcmp(o->answer[which], "no") == 0)
+		return ST_OK;
+	return fault_set(fault, ST_FORMAT, "\"%s\" is neither yes nor no", o->answer[which]);
 }
 
 const struct question QUESTIONS[ANSWERS] = {
-	[ANSWER_PORT] = { "port", "8440", NULL, check_number },
+	[ANSWER_PORT] = { "port", "8440", .check = check_number },
 	[ANSWER_ADDRESS] = { "address", NULL, WORDS("At which address will people vote?"),
-	                     check_address },
-	[ANSWER_FROM] = { "from", NULL, WORDS("From which address is mail sent?"), check_email },
-	[ANSWER_SENDMAIL] = { "sendmail", "/usr/sbin/sendmail", NULL, NULL },
-	[ANSWER_MAIL_SERVER] = { "mail_server", "", WORDS("Mail server (Enter: this computer's own)"),
-	                         check_mail_server },
-	[ANSWER_MAIL_USER] = { "mail_user", "", WORDS("User name at the mail server"), NULL },
-	[ANSWER_MAIL_PASSWORD] = { "mail_password", "", WORDS("Password at the mail server"), NULL },
-	[ANSWER_PER_MINUTE] = { "mails_per_minute", "60", NULL, check_number },
-	[ANSWER_PER_HOUR] = { "mails_per_hour", "", WORDS("Most mails in an hour (Enter: no limit)"),
-	                      check_limit },
-	[ANSWER_PER_DAY] = { "mails_per_day", "", WORDS("Most mails in a day (Enter: no limit)"),
-	                     check_limit },
-	[ANSWER_ORGANISER] = { "organiser", NULL, WORDS("Your own email address"), check_organiser },
-	[ANSWER_MEMBERS] = { "members", NULL, WORDS("Which file lists the members?"), check_members },
-	[ANSWER_MINIMUM] = { "minimum", "10", WORDS("Fewest votes for a result (Enter: 10)"),
-	                     check_minimum },
-	[ANSWER_ZONE] = { "zone", "UTC", WORDS("Time zone (Enter: UTC)"), check_zone },
-	[ANSWER_OPENS] = { "opens", "", WORDS("Voting opens (Enter: when the trustees are ready)"),
-	                   check_time },
-	[ANSWER_CLOSES] = { "closes", NULL, WORDS("Voting closes"), check_time },
-	[ANSWER_TRUSTEE_1] = { "trustee1", NULL, WORDS("First trustee"), check_trustee },
-	[ANSWER_TRUSTEE_2] = { "trustee2", NULL, WORDS("Second trustee"), check_trustee },
-	[ANSWER_TRUSTEE_3] = { "trustee3", NULL, WORDS("Third trustee"), check_trustee },
-	[ANSWER_PAGE] = { "trustee_page", "", WORDS("Address of the trustees' page (Enter: this "
-	                                            "server)"), check_page },
-	[ANSWER_RECOVERY_KEY] = { "recovery_key", NULL, WORDS("Paste the recovery key from where you "
-	                                                      "keep it"), check_recovery_key },
-	[ANSWER_BACKUP_PORT] = { "backup_port", "22", NULL, check_number },
-	[ANSWER_BACKUP] = { "backup", NULL, WORDS("Where do backups go?"), check_backup },
+	                     .check = check_address, .apply = apply_address },
+	[ANSWER_FROM] = { "from", NULL, WORDS("From which address is mail sent?"),
+	                  .check = check_email },
+	[ANSWER_SENDMAIL] = { "sendmail", .usual = "/usr/sbin/sendmail" },
+	[ANSWER_MAIL_SERVER] = { "mail_server", "", WORDS("Mail server"), WORDS("this computer's own"),
+	                         .check = check_mail_server },
+	[ANSWER_MAIL_USER] = { "mail_user", "", .text = WORDS("User name at the mail server") },
+	[ANSWER_MAIL_PASSWORD] = { "mail_password", "", .text = WORDS("Password at the mail server") },
+	[ANSWER_PER_MINUTE] = { "mails_per_minute", "60", .check = check_number },
+	[ANSWER_PER_HOUR] = { "mails_per_hour", "", WORDS("Most mails in an hour"), WORDS("no limit"),
+	                      .check = check_limit },
+	[ANSWER_PER_DAY] = { "mails_per_day", "", WORDS("Most mails in a day"), WORDS("no limit"),
+	                     .check = check_limit },
+	[ANSWER_ORGANISER] = { "organiser", NULL, WORDS("Your own email address"), .check = check_email,
+	                       .apply = apply_organiser },
+	[ANSWER_MEMBERS] = { "members", NULL, WORDS("Which file lists the members?"),
+	                     .apply = apply_members },
+	[ANSWER_MINIMUM] = { "minimum", "10", WORDS("Fewest votes for a result"),
+	                     .check = check_minimum },
+	[ANSWER_ZONE] = { "zone", "UTC", WORDS("Time zone"), .check = check_zone, .apply = apply_zone },
+	[ANSWER_OPENS] = { "opens", "", WORDS("Voting opens"), WORDS("when the trustees are ready"),
+	                   .check = check_time },
+	[ANSWER_CLOSES] = { "closes", NULL, WORDS("Voting closes"), .check = check_time },
+	[ANSWER_TRUSTEE_1] = { "trustee1", NULL, WORDS("First trustee"), .check = check_trustee },
+	[ANSWER_TRUSTEE_2] = { "trustee2", NULL, WORDS("Second trustee"), .check = check_trustee },
+	[ANSWER_TRUSTEE_3] = { "trustee3", NULL, WORDS("Third trustee"), .check = check_trustee },
+	[ANSWER_PAGE] = { "trustee_page", "", WORDS("Address of the trustees' page"),
+	                  WORDS("this server"), .check = check_page },
+	[ANSWER_RECOVERY_KEY] = { "recovery_key", NULL,
+	                          WORDS("Paste the recovery key from where you keep it"),
+	                          .check = check_recovery_key, .apply = apply_recovery_key },
+	[ANSWER_BACKUP_PORT] = { "backup_port", "22", WORDS("SSH port of the backup server"),
+	                         .check = check_number },
+	[ANSWER_BACKUP] = { "backup", NULL, WORDS("Where do backups go?"), .check = check_backup,
+	                    .apply = apply_backup },
+	[ANSWER_BACKUP_PASSWORD] = { "backup_mail_password", "yes", .check = check_yes_or_no },
 };
 
-static const char *file_of(enum answer which)
+/* --- saved answers ---------------------------------------------------------------------------- */
+
+static struct path file_of(const struct online *o, enum answer which, bool is_default)
 {
-	return host_name("answers/%s", QUESTIONS[which].key);
+	char name[64];
+
+	(void)snprintf(name, sizeof(name), "answers/%s%s", QUESTIONS[which].key,
+	               is_default ? ".default" : "");
+	return dir_path(&o->dir.work, name);
+}
+
+static bool is_printable(const char *text)
+{
+	const enum text_flaw flaw = text_flaw(text, strlen(text), NULL);
+
+	return flaw == TEXT_FINE || flaw == TEXT_NOT_NFC;
+}
+
+/* The other checks depend on the time, or have become stricter since an election was stored. */
+static bool is_safe(struct online *o, enum answer which)
+{
+	const bool needs_check = which == ANSWER_PORT || which == ANSWER_ADDRESS ||
+	                         which == ANSWER_MAIL_SERVER || which == ANSWER_PAGE ||
+	                         which == ANSWER_BACKUP_PORT || which == ANSWER_BACKUP;
+
+	return is_printable(o->answer[which]) &&
+	       (which != ANSWER_ZONE || (o->answer[which][0] != '/' &&
+	                                 strpbrk(o->answer[which], ".:") == NULL)) &&
+	       (!needs_check || QUESTIONS[which].check(o, which, NULL) == ST_OK);
+}
+
+static void load_answer(struct online *o, enum answer which)
+{
+	const struct dir *work = &o->dir.work;
+	char *text = o->answer[which];
+	size_t len;
+
+	o->is_saved[which] = dir_get(work, text, TALK_LINE, file_of(o, which, false).text);
+	if (!o->is_saved[which] && !dir_get(work, text, TALK_LINE, file_of(o, which, true).text))
+		return;
+	if ((len = strlen(text)) > 0 && text[len - 1] == '\n')   /* added by an editor */
+		text[len - 1] = '\0';
+	if (is_safe(o, which))
+		return;
+	if (o->is_saved[which])
+		o->damaged = QUESTIONS[which].key;
+	o->is_saved[which] = false;
+	text[0] = '\0';
 }
 
 void answers_load(struct online *o)
 {
+	static const char TAG_CHARACTERS[] = HOST_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+	char *language = o->language;
+
+	o->damaged = NULL;
 	for (enum answer a = 0; a < ANSWERS; a++)
-		(void)store_get(o->answer[a], TALK_LINE, file_of(a));
-	(void)store_get(o->title, sizeof(o->title), "title");
-	if (!store_get(o->language, sizeof(o->language), "language"))
-		(void)snprintf(o->language, sizeof(o->language), "%s", words_spoken_here());
+		load_answer(o, a);
+	(void)dir_get(&o->dir.work, o->title, sizeof(o->title), "title");
+	text_mask(o->title);
+	if (!dir_get(&o->dir.work, language, sizeof(o->language), "language") ||
+	    language[strspn(language, TAG_CHARACTERS)] != '\0')
+		(void)snprintf(language, sizeof(o->language), "%s", words_spoken_here());
 	use_zone(o->answer[ANSWER_ZONE]);
 }
 
-bool answer_is_saved(enum answer which)
+enum status step_answers(struct online *o, struct fault *fault)
 {
-	return file_is_there(file_of(which));
+	if (o->damaged == NULL)
+		return ST_OK;
+	(void)fault_set(fault, ST_CONFIG, "the saved setting \"%s\" is not valid", o->damaged);
+	fault_next(fault, "Correct the file %s/answers/%s.", o->dir.work.path, o->damaged);
+	return ST_CONFIG;
 }
 
-void answer_forget(enum answer which)
+enum status answer_save(struct online *o, enum answer which, struct fault *fault)
 {
-	(void)unlink(file_of(which));
+	const struct dir *work = &o->dir.work;
+	const enum status st = dir_put(work, fault, file_of(o, which, false).text, "%s",
+	                               o->answer[which]);
+
+	if (st != ST_OK)
+		return st;
+	(void)dir_remove(work, file_of(o, which, true).text);
+	o->is_saved[which] = true;
+	return ST_OK;
+}
+
+/* A default that cannot be written only has to be typed again after an interruption. */
+void answer_reopen(struct online *o, enum answer which)
+{
+	const struct dir *work = &o->dir.work;
+	const enum status st = dir_put(work, NULL, file_of(o, which, true).text, "%s", o->answer[which]);
+
+	(void)st;
+	(void)dir_remove(work, file_of(o, which, false).text);
+	o->is_saved[which] = false;
+}
+
+void answer_forget(struct online *o, enum answer which)
+{
+	(void)dir_remove(&o->dir.work, file_of(o, which, false).text);
+	(void)dir_remove(&o->dir.work, file_of(o, which, true).text);
+	mem_wipe(o->answer[which], TALK_LINE);
+	o->is_saved[which] = false;
 }
 
 enum status answer_give(struct online *o, enum answer which, const char *value, struct fault *fault)
 {
 	const struct question *q = &QUESTIONS[which];
-	enum text_flaw flaw = text_flaw(value, strlen(value), NULL);
-	enum status st;
+	char earlier[TALK_LINE];
+	enum status st = ST_OK;
 
-	if (flaw != TEXT_FINE && flaw != TEXT_NOT_NFC)
+	if (!is_printable(value))
 		return fault_set(fault, ST_FORMAT, "the answer contains a control character");
-	(void)snprintf(o->answer[which], TALK_LINE, "%s",
-	               value[0] == '\0' && q->usual != NULL ? q->usual : value);
+	if (strlen(value) >= TALK_LINE)
+		return fault_set(fault, ST_LIMIT, "the answer is too long");
+	memcpy(earlier, o->answer[which], TALK_LINE);
+	value = value[0] == '\0' && q->usual != NULL ? q->usual : value;
+	memmove(o->answer[which], value, strlen(value) + 1);
 	if (q->check != NULL && (st = q->check(o, which, fault)) != ST_OK)
-		return st;
-	return store_put(fault, file_of(which), "%s", o->answer[which]);
+		memcpy(o->answer[which], earlier, TALK_LINE);
+	else if (q->apply != NULL && (st = q->apply(o, which, fault)) != ST_OK)
+		answer_reopen(o, which);
+	mem_wipe(earlier, sizeof(earlier));
+	return st == ST_OK ? answer_save(o, which, fault) : st;
 }

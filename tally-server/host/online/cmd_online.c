@@ -1,31 +1,36 @@
 /*
  * cmd_online.c: the command line of `kalpis online`.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/setup.h"
 
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
+#include "common/text/text.h"
 #include "crypto/mem.h"
 #include "tally-server/host/online/orders.h"
 #include "tally-server/host/online/rehearse.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 static const char SYSTEM_HOME[] = "/var/lib/kalpis-online";
 
-static const char *from_start(char out[static LIMIT_PATH_BYTES], const struct online *o,
-                              const char *path)
+enum { STATUS_BYTES_MAX = 1 << 20 };
+
+static bool is_action(const char *const *words, const char *name)
 {
-	return path[0] != '/' && file_join(out, LIMIT_PATH_BYTES, o->from, path) == ST_OK ? out : path;
+	return words[0] != NULL && strcmp(words[0], name) == 0;
 }
 
-static bool is_service_running(void)
+/* --- the state -------------------------------------------------------------------------------- */
+
+static bool is_service_running(const struct online *o)
 {
 	int lock;
 
-	if (file_lock(&lock, "../service.lock") != ST_OK)
+	if (file_lock(&lock, dir_path(&o->dir.home, "service.lock").text) != ST_OK)
 		return true;
 	file_unlock(lock);
 	return false;
@@ -33,78 +38,62 @@ static bool is_service_running(void)
 
 static void warn_if_stopped(const struct online *o)
 {
-	if (!is_service_running())
+	if (!is_service_running(o))
 		talk_say(TALK_STOP, "The service is not running. Start it with: %s", o->is_system ?
 		         "systemctl start kalpis-online" : "kalpis online --home FOLDER serve");
 }
 
+/* The service wrote the file, and must not be able to control the organiser's terminal. */
 static enum status show_status(const struct online *o, struct fault *fault)
 {
-	char text[2 * ONLINE_TEXT];
-	bool is_there = store_get(text, sizeof(text), host_opt.json ? "status.json" : "status.txt");
+	uint8_t *text;
+	size_t len;
+	const bool is_there = dir_read(&o->dir.work, host_opt.json ? "status.json" : "status.txt",
+	                               &text, &len, STATUS_BYTES_MAX) == ST_OK;
 
-	(void)fputs(text, stdout);
+	for (char *rest = (char *)text, *line; (line = strsep(&rest, "\n")) != NULL;) {
+		text_mask(line);
+		printf("%s%s", line, rest != NULL ? "\n" : "");
+	}
+	free(text);
 	if (!host_opt.json)
 		warn_if_stopped(o);
-	if (is_there && is_service_running())
+	if (is_there && is_service_running(o))
 		return ST_OK;
 	return fault_set(fault, ST_AGAIN, "the service has not reported the current state");
 }
 
-static enum status show_menu(struct online *o, struct fault *fault)
-{
-	char line[TALK_LINE];
-	enum status st = show_status(o, fault);
+/* --- the setup -------------------------------------------------------------------------------- */
 
-	if (!o->is_asking)
-		return st;
-	if (talk_ask(line, "Type one of these commands, or press Enter: %s", file_is_there("over") ?
-	             "delete" : "add, resend, remind, extend, cancel") != ST_OK || line[0] == '\0')
-		return ST_OK;
-	return order_give(o, (const char *[]){ line, NULL }, fault);
+static bool can_set_up(const struct online *o)
+{
+	return host_opt.config == NULL ? o->is_asking : host_opt.yes;
 }
 
-static enum status restore(struct online *o, const char *file, struct fault *fault)
+static enum status refuse_without_input(const struct online *o, struct fault *fault)
 {
-	char path[LIMIT_PATH_BYTES], key[TALK_LINE] = "";
+	if (dir_has(&o->dir.work, "started"))
+		(void)fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
+	else
+		(void)fault_set(fault, ST_USAGE, "no election has been set up");
+	fault_next(fault, "Run kalpis online in a terminal, or give --config FILE and --yes.");
+	return ST_USAGE;
+}
+
+static enum status set_up(struct online *o, struct fault *fault)
+{
 	enum status st;
 
-	if (file == NULL)
-		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
-	if (o->is_asking ? talk_ask(key, "Paste the recovery key from where you keep it") != ST_OK :
-	                   fgets(key, sizeof(key), stdin) == NULL)
-		return talk_interrupted(fault);
-	key[strcspn(key, "\r\n")] = '\0';
-	st = backup_restore(from_start(path, o, file), key, fault);
-	mem_wipe(key, sizeof(key));
-	answers_load(o);
-	if (st == ST_OK && (st = web_configure(o, fault)) == ST_OK && o->is_system)
-		st = web_install(o, fault);
-	if (st == ST_OK && (st = store_mark(fault, "started")) == ST_OK)
-		talk_say(TALK_OK, "The election is restored. Never start the old server again.");
-	return st;
-}
-
-static enum status set_up(struct online *o, const char *const *words, struct fault *fault)
-{
-	char path[LIMIT_PATH_BYTES];
-	enum status st = step_disk(o, fault);
-
-	(void)unlink("deleting");   /* if the last deletion was interrupted at its very end */
-	if (st != ST_OK)
-		return st;
-	if (words[0] != NULL && strcmp(words[0], "restore") == 0)
-		return restore(o, words[1], fault);
-	if (words[0] != NULL && strcmp(words[0], "status") != 0 && strcmp(words[0], "password") != 0 &&
-	    (st = order_check_name(words[0], fault)) != ST_OK)
-		return st;
-	if (words[0] != NULL || (host_opt.config == NULL ? !o->is_asking : !host_opt.yes)) {
-		(void)fault_set(fault, ST_USAGE, "no election has been set up");
-		fault_next(fault, "Run kalpis online in a terminal, or give --config FILE and --yes.");
-		return ST_USAGE;
+	if (dir_has(&o->dir.work, "restored")) {
+		(void)fault_set(fault, ST_EXISTS, "the restore of an election was not finished");
+		fault_next(fault, "Run kalpis online restore again, or kalpis online delete.");
+		return ST_EXISTS;
 	}
+	if ((st = step_disk(o, fault)) != ST_OK ||
+	    (st = dir_mark(&o->dir.work, fault, SETUP_TOUCHED)) != ST_OK)
+		return st;
 	st = host_opt.config == NULL ? setup_ask(o, fault) :
-	     setup_read(o, from_start(path, o, host_opt.config), fault);
+	     setup_read(o, dir_path(&o->from, host_opt.config).text, fault);
 	if (st == ST_OK) {
 		talk_say(TALK_OK, "The trustees are being invited. You will get a mail when you are "
 		         "needed.");
@@ -113,29 +102,112 @@ static enum status set_up(struct online *o, const char *const *words, struct fau
 	return st;
 }
 
-static enum status run_command(struct online *o, const char *const *words, struct fault *fault)
+static enum status restore(struct online *o, const char *file, struct fault *fault)
 {
 	enum status st;
-	int lock;
 
-	if (host_opt.rehearse)
-		return rehearse(o, fault);
-	if (words[0] != NULL && strcmp(words[0], "serve") == 0)
-		return service_run(o, NULL, fault);
-	if (!file_is_there("started")) {
-		if ((st = store_lock(&lock, fault)) == ST_OK) {
-			st = set_up(o, words, fault);
-			file_unlock(lock);
-		}
+	if (file == NULL)
+		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
+	if ((st = step_disk(o, fault)) == ST_OK &&
+	    (st = setup_restore(o, dir_path(&o->from, file).text, fault)) == ST_OK)
+		talk_say(TALK_OK, "The election is restored. Never start the old server again.");
+	return st;
+}
+
+/* The caller holds the lock. */
+static enum status run_setup_action(struct online *o, const char *const *words, struct fault *fault)
+{
+	enum status st;
+
+	answers_load(o);
+	if (dir_has(&o->dir.work, "started")) {
+		if (!is_action(words, "change"))
+			return fault_set(fault, ST_EXISTS, "this folder already has an election");
+		if (!can_set_up(o))
+			return refuse_without_input(o, fault);
+		return (st = setup_reopen(o, fault)) == ST_OK ? set_up(o, fault) : st;
+	}
+	(void)dir_remove(&o->dir.work, "deleting");   /* left by a deletion that was interrupted */
+	if (is_action(words, "restore"))
+		return restore(o, words[1], fault);
+	if ((is_action(words, "delete") || is_action(words, "cancel")) && setup_is_unfinished(o)) {
+		if ((st = setup_discard(o, fault)) == ST_OK)
+			talk_say(TALK_OK, "The unfinished setup was deleted, with its member list and mail "
+			         "password.");
 		return st;
 	}
-	if (host_opt.config != NULL || (words[0] != NULL && strcmp(words[0], "restore") == 0))
-		return fault_set(fault, ST_EXISTS, "this folder already has an election");
-	if (words[0] == NULL)
-		return show_menu(o, fault);
-	if (strcmp(words[0], "password") == 0)
+	if (words[0] == NULL || is_action(words, "change"))
+		return can_set_up(o) ? set_up(o, fault) : refuse_without_input(o, fault);
+	if (!is_action(words, "status") && !is_action(words, "password") &&
+	    (st = order_check_name(words[0], fault)) != ST_OK)
+		return st;
+	return refuse_without_input(o, fault);
+}
+
+static enum status ask_missing_password(struct online *o, struct fault *fault)
+{
+	enum status st;
+
+	if (o->answer[ANSWER_MAIL_USER][0] == '\0' || o->is_saved[ANSWER_MAIL_PASSWORD])
+		return ST_OK;
+	talk_say(TALK_WAIT, "The backup does not contain the mail password. No mail can be sent "
+	         "without it.");
+	if ((st = setup_password(o, fault)) != ST_OK)
+		fault_next(fault, "Run: kalpis online password");
+	return st;
+}
+
+static enum status run_setup(struct online *o, const char *const *words, struct fault *fault)
+{
+	int lock;
+	enum status st = home_lock(&o->dir, &lock, fault);
+
+	if (st != ST_OK)
+		return st;
+	st = run_setup_action(o, words, fault);
+	file_unlock(lock);
+	home_drop_root();
+	return st == ST_OK && is_action(words, "restore") ? ask_missing_password(o, fault) : st;
+}
+
+/* --- commands --------------------------------------------------------------------------------- */
+
+static enum status run_action(struct online *o, const char *const *words, struct fault *fault)
+{
+	if (is_action(words, "change") || is_action(words, "restore") || host_opt.config != NULL ||
+	    !dir_has(&o->dir.work, "started"))
+		return run_setup(o, words, fault);
+	if (!is_action(words, "replace") && !is_action(words, "letters"))   /* these name a file */
+		home_drop_root();
+	if (is_action(words, "password"))
 		return setup_password(o, fault);
-	return strcmp(words[0], "status") == 0 ? show_status(o, fault) : order_give(o, words, fault);
+	return words[0] == NULL || is_action(words, "status") ? show_status(o, fault) :
+	       order_give(o, words, fault);
+}
+
+static enum status show_menu(struct online *o, struct fault *fault)
+{
+	const bool may_change = !dir_has(&o->dir.work, "opened");
+	char line[TALK_LINE];
+
+	(void)show_status(o, fault);   /* it has said if the service is not running */
+	if (talk_ask(line, "Type one of these commands, or press Enter: %s%s",
+	             may_change ? "change, " : "", dir_has(&o->dir.work, "over") ? "delete" :
+	             "add, resend, remind, extend, cancel") != ST_OK || line[0] == '\0')
+		return ST_OK;
+	return run_action(o, ARGV(line), fault);
+}
+
+static enum status run_command(struct online *o, const char *const *words, struct fault *fault)
+{
+	if (host_opt.rehearse || is_action(words, "serve")) {
+		home_drop_root();
+		return host_opt.rehearse ? rehearse(o, fault) : service_run(o, NULL, fault);
+	}
+	if (words[0] == NULL && host_opt.config == NULL && o->is_asking &&
+	    dir_has(&o->dir.work, "started"))
+		return show_menu(o, fault);
+	return run_action(o, words, fault);
 }
 
 static enum status run_in_home(struct online *o, struct fault *fault)
@@ -146,19 +218,22 @@ static enum status run_in_home(struct online *o, struct fault *fault)
 	enum status st;
 
 	if (home == NULL)
-		return fault_set(fault, ST_IO, "the disk is full");
+		return fault_set(fault, ST_IO, "%s cannot be written: %s", "/tmp", strerror(errno));
 	if (o->is_system && access(home, W_OK) != 0) {
 		(void)fault_set(fault, ST_DENIED, "the folder %s cannot be written", home);
 		fault_next(fault, "Install the service with make install-online, and use sudo. To try it "
 		           "without that, run: kalpis online --rehearse");
 		return ST_DENIED;
 	}
-	if ((st = store_enter(o, home, fault)) == ST_OK) {
-		answers_load(o);
-		st = run_command(o, host_opt.words, fault);
-	}
-	if (is_scratch && st == ST_OK) {
-		store_empty(scratch);
+	if (dir_open(&o->from, ".", NULL) != ST_OK)   /* then only absolute names work */
+		o->from.path[0] = '\0';
+	if ((st = home_open(&o->dir, home, fault)) != ST_OK)
+		return st;
+	if (chdir(o->dir.work.path) != 0)
+		return dir_refuse(&o->dir.work, fault, file_status(errno), ".");
+	answers_load(o);
+	if ((st = run_command(o, host_opt.words, fault)) == ST_OK && is_scratch) {
+		dir_empty(&o->dir.home, ".");
 		(void)rmdir(scratch);
 	}
 	return st;

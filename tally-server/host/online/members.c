@@ -4,11 +4,8 @@
 #include "tally-server/host/online/members.h"
 
 #include "common/base/alloc.h"
-#include "common/office/office.h"
-#include "common/table/book.h"
 #include "common/text/fold.h"
 #include "common/text/number.h"
-#include "tally-server/host/online/members_import.h"
 #include "tally-server/host/online/online.h"
 
 #include <stdlib.h>
@@ -21,26 +18,6 @@ uint32_t members_vacant(size_t count)
 {
 	return count / 10 < VACANT_MIN ? VACANT_MIN :
 	       count / 10 > VACANT_MAX ? VACANT_MAX : (uint32_t)(count / 10);
-}
-
-enum status members_import(struct online *o, const char *path, struct fault *fault)
-{
-	char whole[LIMIT_PATH_BYTES];
-	uint8_t *bytes;
-	size_t len;
-	enum status st;
-
-	if (path[0] != '/' && file_join(whole, sizeof(whole), o->from, path) == ST_OK)
-		path = whole;
-	store_as_root(true);
-	st = office_read(&bytes, &len, path, BOOK_FILE_BYTES, fault);
-	store_as_root(false);
-	if (st != ST_OK)
-		return st;
-	st = members_import_list(&o->dir, o->form, &(struct members_source){
-		.name = path, .bytes = bytes, .len = len, .is_asking = o->is_asking }, fault);
-	free(bytes);
-	return st;
 }
 
 enum status members_read(struct members *out, const struct election_dir *dir, struct fault *fault)

@@ -32,9 +32,6 @@ struct members {
 
 enum { MEMBERS_DESCRIPTION_BYTES = 768 };
 
-struct online;
-MUST_USE enum status members_import(struct online *o, const char *path, struct fault *fault);
-
 /* There is room for one more member.  Call members_free afterwards, also after a failure. */
 MUST_USE enum status members_read(struct members *out, const struct election_dir *dir,
                                   struct fault *fault);

@@ -1,11 +1,11 @@
 /*
  * online.h: `kalpis online`, an election that one server conducts by itself (docs/spec/online.md).
  *
- * Everything runs in the folder `private` of the home folder.  The service keeps no state in
- * memory that matters: each step looks at the files, the chain and the clock, does what is due,
- * and may be repeated.  The organiser's commands only leave files for it.
+ * The service keeps no state in memory that matters: each step looks at the files, the chain and
+ * the clock, does what is due, and may be repeated.  The organiser's commands only leave files for
+ * it.
  *
- * Invariant: whoever changes `private` holds the lock of store_lock.
+ * Invariant: whoever changes the work folder holds the lock of home_lock.
  */
 #ifndef KALPIS_HOST_ONLINE_H
 #define KALPIS_HOST_ONLINE_H
@@ -16,7 +16,10 @@
 #include "common/office/due.h"
 #include "tally-server/host/conduct.h"
 #include "tally-server/host/host.h"
+#include "tally-server/host/online/backup.h"
+#include "tally-server/host/online/home.h"
 #include "tally-server/host/online/outbox.h"
+#include "tally-server/host/program.h"
 #include "tally-server/officer/form/form.h"
 #include "tally-server/officer/mail/message.h"
 
@@ -33,7 +36,7 @@ enum answer {
 	ANSWER_MAIL_PASSWORD, ANSWER_PER_MINUTE, ANSWER_PER_HOUR, ANSWER_PER_DAY, ANSWER_ORGANISER,
 	ANSWER_MEMBERS, ANSWER_MINIMUM, ANSWER_ZONE, ANSWER_OPENS, ANSWER_CLOSES,
 	ANSWER_TRUSTEE_1, ANSWER_TRUSTEE_2, ANSWER_TRUSTEE_3, ANSWER_PAGE,
-	ANSWER_RECOVERY_KEY, ANSWER_BACKUP_PORT, ANSWER_BACKUP,
+	ANSWER_RECOVERY_KEY, ANSWER_BACKUP_PORT, ANSWER_BACKUP, ANSWER_BACKUP_PASSWORD,
 	ANSWERS
 };
 
@@ -42,15 +45,24 @@ enum online_phase {
 	ONLINE_CLOSED, ONLINE_COUNTING, ONLINE_FINAL, ONLINE_CANCELLED, ONLINE_FAILED
 };
 
+struct conf;
+
 struct online {
 	struct election_dir dir;
-	char from[LIMIT_PATH_BYTES];         /* where the command was typed */
+	struct dir from;                     /* where the command was typed */
 	bool is_system;                      /* the installed service, with Caddy and systemd */
 	bool is_asking;                      /* somebody answers at the terminal */
 	char answer[ANSWERS][TALK_LINE];
+	bool is_saved[ANSWERS];              /* otherwise the answer is only a default, or "" */
+	const char *damaged;                 /* the key of a saved answer that is invalid, or NULL */
 	char title[TALK_LINE];
 	char language[16];
-	struct form *form;                   /* only during the setup */
+
+	/* Only during the setup. */
+	struct form *form;
+	bool has_ballot;
+	bool reviews_members;                /* the next import asks how the list is to be read */
+	const struct conf *settings;         /* online.ini, or NULL */
 
 	pid_t node[HOST_NODES], gateway;     /* 0: not running */
 	struct audit chain;                  /* chain.election is NULL until there is one */
@@ -67,39 +79,49 @@ struct online {
 	uint64_t problem_since;              /* 0: there is none */
 };
 
-/* --- store.c: the home folder ----------------------------------------------------------------- */
-
-/* Creates the folders and enters `private`.  Root becomes the home folder's owner. */
-MUST_USE enum status store_enter(struct online *o, const char *home, struct fault *fault);
-/* For root's own files and for system settings: switches back to root, and away again. */
-void store_as_root(bool is_root);
-/* Waits while the service or a command holds it.  Release it with file_unlock. */
+/* These work on the current directory; use home.h. */
 MUST_USE enum status store_lock(int *lock, struct fault *fault);
+bool answer_is_saved(enum answer which);
 
 /* --- tools.c: system programs ----------------------------------------------------------------- */
 
 /* Starts a program, which is killed when this process ends.  0: it could not be started. */
 pid_t tool_start(const char *log, const char *const argv[]);
 void tool_stop(pid_t *pid);
-/* Runs one to its end.  The fault has the beginning of its output. */
-MUST_USE enum status tool_run(struct fault *fault, const char *const argv[]);
+/* Runs a program from the PATH to its end, in this folder and without a terminal.  ST_IO: it
+ * failed, and the fault has the beginning of its output. */
+MUST_USE enum status tool_run(const struct dir *dir, struct fault *fault, const char *const argv[]);
+/* The same; output receives as much of its output as fits. */
+MUST_USE enum status tool_capture(const struct dir *dir, char *output, size_t size,
+                                  struct fault *fault, const char *const argv[]);
 
-/* --- answers.c, dialogue.c: the setup --------------------------------------------------------- */
+/* --- answers.c: the organiser's settings ------------------------------------------------------ */
+
+typedef enum status answer_check(struct online *o, enum answer which, struct fault *fault);
 
 struct question {
 	const char *key;
 	const char *usual;                   /* NULL: an answer is required */
 	const char *text;                    /* NULL: only a configuration file sets it */
-	enum status (*check)(struct online *o, enum answer which, struct fault *fault);
+	const char *enter;                   /* what the usual answer means, if it is "" */
+	answer_check *check;                 /* may normalise o->answer, and has no other effect */
+	answer_check *apply;                 /* then tests a connection, or imports a file */
 };
 extern const struct question QUESTIONS[ANSWERS];
 
+/* The service's user can write the saved answers, so any that reaches a configuration file, a
+ * command line or the terminal is checked again.  An invalid one is not loaded, and sets
+ * o->damaged.  Also sets the time zone of this process. */
 void answers_load(struct online *o);
-bool answer_is_saved(enum answer which);
-void answer_forget(enum answer which);
-/* Checks it, which may test a connection, and saves it. */
+/* Checks, applies and saves an answer.  One that is valid but cannot be applied becomes the
+ * default; otherwise a failure leaves o->answer as it was. */
 MUST_USE enum status answer_give(struct online *o, enum answer which, const char *value,
                                  struct fault *fault);
+/* Saves o->answer[which] as it is. */
+MUST_USE enum status answer_save(struct online *o, enum answer which, struct fault *fault);
+/* Turns an answer into the default of its question, which will be asked again. */
+void answer_reopen(struct online *o, enum answer which);
+void answer_forget(struct online *o, enum answer which);
 /* A time in the zone of this process.  Refuses one that daylight saving skips or repeats. */
 MUST_USE enum status answer_moment(uint32_t *minutes, const char *text, struct fault *fault);
 /* 0: there is no such time. */
@@ -110,13 +132,11 @@ bool answer_trustee(const struct online *o, unsigned int trustee, char name[stat
 /* An election on this computer's loopback address can only be a rehearsal. */
 bool online_is_rehearsal(const struct online *o);
 
-MUST_USE enum status setup_ask(struct online *o, struct fault *fault);
-MUST_USE enum status setup_read(struct online *o, const char *config, struct fault *fault);
-/* A ballot with one question; the names are separated by "|". */
+/* --- setup_ballot.c, setup.c: see also setup.h ------------------------------------------------ */
+
+/* Makes and saves a ballot with one question; the names are separated by "|". */
 MUST_USE enum status setup_ballot(struct online *o, const char *title, const char *question,
                                   const char *names, uint32_t seats, struct fault *fault);
-/* Replaces the mail password during an election, and tests it. */
-MUST_USE enum status setup_password(struct online *o, struct fault *fault);
 /* Writes the definition.  From then on the service conducts the election. */
 MUST_USE enum status setup_start(struct online *o, struct fault *fault);
 
@@ -132,7 +152,7 @@ typedef enum status online_step(struct online *o, struct fault *fault);
 online_step step_keys, step_invite, step_define, step_genesis, step_nodes, step_read_chain,
 	step_enrol, step_page;                                       /* prepare.c */
 online_step step_status;                                         /* status.c */
-online_step step_backup;                                         /* backup.c */
+online_step step_answers;                                        /* answers.c */
 online_step step_disk;                                           /* service.c */
 
 bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsigned int trustee);
@@ -155,19 +175,5 @@ bool online_has_lapsed(const struct online *o);
 uint64_t online_closes(const struct online *o);
 void put_html_text(FILE *f, const char *text);
 void put_html_head(FILE *f, const char *language, const char *title);
-
-/* --- backup.c --------------------------------------------------------------------------------- */
-
-/* Creates the SSH key if there is none. */
-MUST_USE enum status backup_public_key(char out[static ONLINE_TEXT], struct fault *fault);
-/* Writes a file to the destination and reads it back. */
-MUST_USE enum status backup_test(const struct online *o, struct fault *fault);
-/* True from the opening until a backup records it.  No code may be sent meanwhile, or a restored
- * server would not know that members could vote. */
-bool backup_holds_codes(const struct online *o);
-/* Replaces the backup by an empty file. */
-MUST_USE enum status backup_erase(const struct online *o, struct fault *fault);
-MUST_USE enum status backup_restore(const char *path, const char *recovery_key,
-                                    struct fault *fault);
 
 #endif

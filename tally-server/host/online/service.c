@@ -8,16 +8,19 @@
 #include "common/words/words.h"
 #include "tally-server/host/online/codes.h"
 #include "tally-server/host/online/notices.h"
+#include "tally-server/host/online/objections.h"
 #include "tally-server/host/online/papers.h"
+#include "tally-server/host/online/setup.h"
 
 #include <signal.h>
 #include <string.h>
 #include <sys/statvfs.h>
+#include <sys/timex.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 enum { PAUSE_US = 1000000, REHEARSAL_PAUSE_US = 150000, TELL_AFTER_MIN = 10 };
-enum { FREE_BYTES_MIN = 200 << 20 };
+enum { FREE_BYTES_MIN = 200 << 20, CLOCK_WAIT_MS = 180000 };
 
 static volatile sig_atomic_t must_stop;
 
@@ -39,21 +42,21 @@ static enum status step_gateway(struct online *o, struct fault *fault)
 	if (st != ST_OK || o->is_system || o->gateway > 0)
 		return st;
 	if (sibling_path(program, "voter-gateway") == ST_OK)
-		o->gateway = tool_start("../gateway.log", (const char *[]){ program, "--config",
-		                                                            "../gateway/gateway.ini",
-		                                                            NULL });
+		o->gateway = tool_start(dir_path(&o->dir.home, "gateway.log").text,
+		                        ARGV(program, "--config",
+		                             dir_path(&o->dir.gateway, "gateway.ini").text));
 	if (!has_ended)
 		return ST_OK;
 	(void)fault_set(fault, ST_IO, "the gateway stopped, and is being started again");
-	return host_explain(fault, "../gateway.log", "voter-gateway", 0);
+	return program_explain(&o->dir.home, "gateway.log", "voter-gateway", 0, fault);
 }
 
 enum status step_disk(struct online *o, struct fault *fault)
 {
 	struct statvfs disk;
 
-	(void)o;
-	if (statvfs(".", &disk) != 0 || (uint64_t)disk.f_bavail * disk.f_frsize >= FREE_BYTES_MIN)
+	if (statvfs(o->dir.work.path, &disk) != 0 ||
+	    (uint64_t)disk.f_bavail * disk.f_frsize >= FREE_BYTES_MIN)
 		return ST_OK;
 	(void)fault_set(fault, ST_IO, "the server's disk is almost full");
 	fault_next(fault, "Free at least 200 MB, but delete none of the election's files.");
@@ -64,7 +67,7 @@ enum status step_disk(struct online *o, struct fault *fault)
 static enum status step_ordered(struct online *o, struct fault *fault)
 {
 	(void)fault;
-	if (unlink("ordered") == 0) {
+	if (dir_remove(&o->dir.work, "ordered")) {
 		o->needs_backup = true;
 		o->outbox.retry_at = 0;
 	}
@@ -93,10 +96,10 @@ static enum status step_problem(struct online *o, struct fault *fault)
 static void take_steps(struct online *o)
 {
 	static online_step *const STEPS[] = {
-		step_disk, step_ordered, step_page, step_keys, step_invite, step_cards, step_define,
+		step_disk, step_answers, step_ordered, step_page, step_keys, step_invite, step_cards, step_define,
 		step_genesis, step_nodes, step_read_chain, step_papers, step_enrol, step_carry,
 		step_propose, step_gateway, step_codes, step_restored, step_changes, step_remind,
-		step_result, step_summon, step_problem, step_status, step_backup, step_send, step_delete
+		step_result, step_objections, step_summon, step_problem, step_status, step_backup, step_send, step_delete
 	};
 	struct fault first = { 0 };
 
@@ -126,18 +129,39 @@ void service_stop_nodes(struct online *o)
 	o->fingerprint[0] = o->height[0] = '\0';
 }
 
+/* A wrong clock could open or close the polls, which cannot be undone.  The wait is limited to the
+ * first minutes after a boot, because some servers never synchronise their clock. */
+static bool must_wait_for_clock(const struct online *o)
+{
+	struct timex state = { .modes = 0 };
+
+	return o->is_system && clock_mono_ms() < CLOCK_WAIT_MS && adjtimex(&state) == TIME_ERROR;
+}
+
+/* Before the start, the dialogue may hold the lock for hours, so the service does not wait. */
 static void tick(struct online *o)
 {
+	const struct dir *work = &o->dir.work;
 	struct fault fault = { 0 };
+	enum status st = ST_OK;
 	int lock;
 
-	if (!file_is_there("started") || store_lock(&lock, &fault) != ST_OK)
+	if (must_wait_for_clock(o) ||
+	    (dir_has(work, "started") ? home_lock(&o->dir, &lock, &fault) :
+	                                file_lock(&lock, dir_path(&o->dir.home, "step.lock").text)) !=
+	    ST_OK)
 		return;
 	answers_load(o);
-	if (file_is_there("deleting") && delete_personal_data(o, &fault) != ST_OK)
-		(void)fprintf(stderr, "kalpis-host: %s\n", fault.what);
-	else if (file_is_there("started"))
+	if (dir_remove(work, "reopened"))
+		service_stop_nodes(o);
+	if (!dir_has(work, "started"))
+		st = setup_expire(o, &fault);
+	else if (dir_has(work, "deleting"))
+		st = delete_personal_data(o, &fault);
+	else
 		take_steps(o);
+	if (st != ST_OK)
+		(void)fprintf(stderr, "kalpis-host: %s\n", fault.what);
 	file_unlock(lock);
 }
 
@@ -145,7 +169,7 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 {
 	const struct sigaction action = { .sa_handler = on_signal, .sa_flags = SA_RESTART };
 	int lock;
-	enum status st = file_lock(&lock, "../service.lock");
+	enum status st = file_lock(&lock, dir_path(&o->dir.home, "service.lock").text);
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "the service is already running");

@@ -5,7 +5,10 @@
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
+#include "tally-server/host/objection.h"
+#include "tally-server/host/online/objections.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static const struct {
@@ -29,7 +32,7 @@ enum online_phase online_phase(const struct online *o)
 {
 	const struct election *e = o->chain.election;
 
-	if (file_is_there("abandoned"))
+	if (dir_has(&o->dir.work, "abandoned"))
 		return ONLINE_CANCELLED;
 	if (e == NULL)
 		return o->fingerprint[0] == '\0' ? ONLINE_KEYS : ONLINE_SIGNING;
@@ -42,7 +45,7 @@ enum online_phase online_phase(const struct online *o)
 	case PHASE_ENROL:
 		if (trustee_count(election_left(e)) < ONLINE_TRUSTEES)
 			break;   /* two trustees would have no spare key */
-		return file_is_there("proposal.tx") ? ONLINE_READY : ONLINE_ENROLMENT;
+		return dir_has(&o->dir.work, "proposal.tx") ? ONLINE_READY : ONLINE_ENROLMENT;
 	case PHASE_OPEN:
 		return ONLINE_OPEN;
 	case PHASE_CLOSED:
@@ -61,7 +64,7 @@ enum online_phase online_phase(const struct online *o)
 
 bool online_has_lapsed(const struct online *o)
 {
-	return !file_is_there("opened") && online_phase(o) < ONLINE_FINAL && online_closes(o) != 0 &&
+	return !dir_has(&o->dir.work, "opened") && online_phase(o) < ONLINE_FINAL && online_closes(o) != 0 &&
 	       clock_unix_min() >= online_closes(o);
 }
 
@@ -117,7 +120,8 @@ static struct turnout turnout_of(const struct online *o)
 	struct state_summary s;
 
 	if (o->chain.election == NULL || election_roll(o->chain.election) == NULL)
-		return (struct turnout){ store_number("listed"), store_number("vacant"), 0 };
+		return (struct turnout){ dir_number(&o->dir.work, "listed"),
+		                         dir_number(&o->dir.work, "vacant"), 0 };
 	election_summary(o->chain.election, &s);
 	return (struct turnout){ s.voters, s.roll_count - s.voters, s.live };
 }
@@ -136,13 +140,15 @@ static void put_state(FILE *f, const struct online *o)
 	              "\"vacant\": %llu, \"ballots\": %llu, \"threshold\": %d, \"proposal\": ",
 	              e == NULL ? 0ULL : election_height(e), 60ULL * answer_time(o, ANSWER_OPENS),
 	              60ULL * online_closes(o), t.voters, t.vacant, t.ballots, ONLINE_THRESHOLD);
-	put_json_text(f, file_is_there("../public/proposal") ? proposal_pending() : NULL);
+	put_json_text(f, dir_has(&o->dir.public, "proposal") ? proposal_pending() : NULL);
 	(void)fputs(", \"trustees\": [", f);
 	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++) {
 		(void)answer_trustee(o, i, name, address);
 		(void)fputs(i == 0 ? "{\"name\": " : ", {\"name\": ", f);
 		put_json_text(f, name);
-		(void)fprintf(f, ", \"task\": \"%s\"}", conduct_task_name(online_task(o, i)));
+		(void)fprintf(f, ", \"task\": \"%s\"", conduct_task_name(online_task(o, i)));
+		objection_put_json(f, &o->dir, i);
+		(void)fputc('}', f);
 	}
 	(void)fputs("]", f);
 }
@@ -159,7 +165,7 @@ static void put_private_json(FILE *f, const struct online *o)
 
 	put_state(f, o);
 	(void)fprintf(f, ", \"backup\": %llu, \"mails_waiting\": %zu, \"mails_refused\": %zu, "
-	              "\"problem\": ", 60ULL * store_number("backed-up"), mails.fresh + mails.refused,
+	              "\"problem\": ", 60ULL * dir_number(&o->dir.work, "backed-up"), mails.fresh + mails.refused,
 	              mails.refused);
 	put_json_text(f, o->problem_since == 0 ? NULL : o->problem.what);
 	(void)fputs("}\n", f);
@@ -203,11 +209,14 @@ static void put_plain_text(FILE *f, const char *text)
 static void put_private_text(FILE *f, const struct online *o)
 {
 	const struct outbox_count mails = outbox_count();
-	char reason[FAULT_TEXT_BYTES];
+	char reason[FAULT_TEXT_BYTES], text[ONLINE_TEXT];
 
 	(void)fprintf(f, "%s\n%s\n", o->title, words_in(o->language, PHASES[online_phase(o)].text));
 	put_summary(f, o, put_plain_text);
-	put_time(f, words_in(o->language, "Last backup:"), store_number("backed-up"));
+	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++)
+		if (objections_describe(text, o, i))
+			(void)fprintf(f, "%s\n", text);
+	put_time(f, words_in(o->language, "Last backup:"), dir_number(&o->dir.work, "backed-up"));
 	if (mails.fresh > 0)
 		(void)fprintf(f, "%s %zu\n", words_in(o->language, "Mails waiting:"), mails.fresh);
 	if (mails.refused > 0 && store_get(reason, sizeof(reason), "last-refusal"))
@@ -216,6 +225,41 @@ static void put_private_text(FILE *f, const struct online *o)
 		              mails.refused, reason);
 	if (o->problem_since != 0)
 		(void)fprintf(f, "STOP  %s\n%s\n", o->problem.what, o->problem.next);
+}
+
+static bool has_result(const struct online *o)
+{
+	return dir_has(&o->dir.work, "over") && dir_has(&o->dir.result, ".");
+}
+
+/* The folder result-TIME is listed if result-TIME.title exists.  The newest comes first. */
+static void put_earlier_results(FILE *f, const struct online *o)
+{
+	const struct dir *home = &o->dir.home;
+	char folder[32], title[TALK_LINE], *end;
+	struct file_names names;
+	bool is_first = true;
+
+	if (dir_list(home, ".", &names, ONLINE_FILES_MAX) != ST_OK)
+		return;
+	for (size_t i = names.count; i-- > 0;) {
+		if (strncmp(names.name[i], "result-", 7) != 0)
+			continue;
+		(void)snprintf(folder, sizeof(folder), "result-%llu",
+		               strtoull(names.name[i] + 7, &end, 10));
+		if (strcmp(end, ".title") != 0 || !dir_has(home, folder))
+			continue;
+		if (is_first)
+			(void)fprintf(f, "<section><h2>%s</h2>\n", words_in(o->language, "Earlier results"));
+		is_first = false;
+		(void)dir_get(home, title, sizeof(title), names.name[i]);
+		(void)fprintf(f, "<p><a href=\"/%s/\">", folder);
+		put_html_text(f, title[0] != '\0' ? title : words_in(o->language, "An earlier election"));
+		(void)fputs("</a>", f);
+	}
+	if (!is_first)
+		(void)fputs("</section>\n", f);
+	file_names_free(&names);
 }
 
 static void put_page(FILE *f, const struct online *o)
@@ -228,9 +272,10 @@ static void put_page(FILE *f, const struct online *o)
 	if (online_phase(o) == ONLINE_OPEN)
 		(void)fprintf(f, "<p><a class=\"go\" href=\"/\">%s</a>\n",
 		              words_in(language, "Go to the voting page"));
-	if (file_is_there("over") && file_is_folder("../result"))
+	if (has_result(o))
 		(void)fprintf(f, "<p><a class=\"go\" href=\"/result/\">%s</a>\n",
 		              words_in(language, "See and check the result"));
+	put_earlier_results(f, o);
 	(void)fprintf(f, "<footer><p>%s\n", words_in(language, "Whoever controls this server could "
 	              "vote for absent members, or serve a page that reads votes. Anybody can check "
 	              "the published count."));
@@ -247,22 +292,26 @@ static void put_page(FILE *f, const struct online *o)
 
 enum status step_status(struct online *o, struct fault *fault)
 {
-	static const struct {
-		const char *path;
+	const struct {
+		const struct dir *dir;
+		const char *name;
 		void (*put)(FILE *f, const struct online *o);
-	} OUTPUTS[] = {
-		{ "../public/state", put_public_json }, { "../status/index.html", put_page },
-		{ "status.json", put_private_json }, { "status.txt", put_private_text },
+	} outputs[] = {
+		{ &o->dir.public, "state", put_public_json }, { &o->dir.status, "index.html", put_page },
+		{ &o->dir.work, "status.json", put_private_json },
+		{ &o->dir.work, "status.txt", put_private_text },
 	};
 	enum status st = ST_OK;
 	struct draft d;
 
-	if (o->chain.election == NULL && file_is_there("election.kalpis"))
+	if (o->chain.election == NULL && dir_has(&o->dir.work, LAYOUT_ARCHIVE))
 		return ST_OK;   /* after a restart, the old state stays until the nodes answer */
-	for (size_t i = 0; st == ST_OK && i < sizeof(OUTPUTS) / sizeof(OUTPUTS[0]); i++)
+	for (size_t i = 0; st == ST_OK && i < sizeof(outputs) / sizeof(outputs[0]); i++)
 		if ((st = draft_open(&d, fault)) == ST_OK) {
-			OUTPUTS[i].put(d.f, o);
-			st = draft_close(&d, OUTPUTS[i].path, FILE_PUBLIC, fault);
+			outputs[i].put(d.f, o);
+			st = draft_save(&d, outputs[i].dir, outputs[i].name, FILE_PUBLIC, fault);
 		}
+	if (st == ST_OK && has_result(o))   /* it must outlive the deletion of the work folder */
+		st = dir_put(&o->dir.home, fault, "result.title", "%s", o->title);
 	return st;
 }

@@ -13,13 +13,15 @@
 
 enum { NOT_STARTED = 127 };
 
-static pid_t start(int output, const char *const argv[])
+/* In a session of its own, the child cannot open this process's terminal. */
+static pid_t start(const char *folder, int output, const char *const argv[])
 {
 	const pid_t parent = getpid(), pid = output < 0 ? -1 : fork();
 
 	if (pid != 0)
 		return pid > 0 ? pid : 0;
 	if (prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent &&
+	    (folder == NULL || (chdir(folder) == 0 && setsid() >= 0)) &&
 	    dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), 0) == 0 && dup2(output, 1) == 1 &&
 	    dup2(output, 2) == 2)
 		(void)execvp(argv[0], (char *const *)(uintptr_t)argv);
@@ -29,7 +31,7 @@ static pid_t start(int output, const char *const argv[])
 pid_t tool_start(const char *log, const char *const argv[])
 {
 	int output = open(log, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
-	pid_t pid = start(output, argv);
+	pid_t pid = start(NULL, output, argv);
 
 	if (output >= 0)
 		(void)close(output);
@@ -43,25 +45,44 @@ void tool_stop(pid_t *pid)
 	*pid = 0;
 }
 
-enum status tool_run(struct fault *fault, const char *const argv[])
+enum status tool_capture(const struct dir *dir, char *output, size_t size, struct fault *fault,
+                         const char *const argv[])
 {
-	char said[FAULT_TEXT_BYTES];
-	int output = memfd_create("output", MFD_CLOEXEC), how = -1;
-	pid_t pid = start(output, argv);
+	char beginning[FAULT_TEXT_BYTES];
+	int file = memfd_create("output", MFD_CLOEXEC), how = -1;
+	const pid_t pid = start(dir->path, file, argv);
 	ssize_t len;
 
 	if (pid > 0)
 		(void)waitpid(pid, &how, 0);
-	len = output < 0 ? 0 : pread(output, said, sizeof(said) - 1, 0);
-	if (output >= 0)
-		(void)close(output);
+	len = file < 0 ? 0 : pread(file, output, size - 1, 0);
+	output[len > 0 ? len : 0] = '\0';
+	if (file >= 0)
+		(void)close(file);
 	if (how == 0)
 		return ST_OK;
 	if (WIFEXITED(how) && WEXITSTATUS(how) == NOT_STARTED && len <= 0)
 		return fault_set(fault, ST_NOT_FOUND, "the program %s is missing on this computer",
 		                 argv[0]);
-	said[len > 0 ? len : 0] = '\0';
-	for (char *p = said; (p = strpbrk(p, "\r\n")) != NULL;)
+	(void)snprintf(beginning, sizeof(beginning), "%s", output);
+	for (char *p = beginning; (p = strpbrk(p, "\r\n")) != NULL;)
 		*p = ' ';
-	return fault_set(fault, ST_IO, "%s failed: %s", argv[0], said);
+	return fault_set(fault, ST_IO, "%s failed: %s", argv[0], beginning);
+}
+
+enum status tool_run(const struct dir *dir, struct fault *fault, const char *const argv[])
+{
+	char output[FAULT_TEXT_BYTES];
+
+	return tool_capture(dir, output, sizeof(output), fault, argv);
+}
+
+enum status store_lock(int *lock, struct fault *fault)
+{
+	return home_lock(&(struct election_dir){ .home = { ".." } }, lock, fault);
+}
+
+bool answer_is_saved(enum answer which)
+{
+	return file_is_there(host_name("answers/%s", QUESTIONS[which].key));
 }

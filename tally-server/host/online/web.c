@@ -1,27 +1,13 @@
 /*
- * web.c: the settings of the gateway and of Caddy: see online.h.
+ * web.c: configures the gateway, and installs the site: see online.h.
  */
 #include "tally-server/host/online/online.h"
 
 #include "common/text/hex.h"
 #include "crypto/rng.h"
+#include "tally-server/host/online/caddy.h"
 
-#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
-
-#define CADDY_SITE "/etc/caddy/kalpis-online.caddy"
-static const char CADDYFILE[] = "/etc/caddy/Caddyfile", IMPORT[] = "import " CADDY_SITE "\n";
-
-/* The gateway's own limits.  The two loggers would record a voter's IP address when a request
- * fails.  Through the admin API any local user could reconfigure Caddy and read its keys. */
-static const char CADDY_OPTIONS[] =
-	"{\n\tadmin off\n"
-	"\tservers {\n\t\ttimeouts {\n\t\t\tread_header 15s\n\t\t\tread_body 6m\n"
-	"\t\t\tidle 60s\n\t\t}\n\t\tmax_header_size 8KiB\n\t}\n"
-	"\tlog {\n\t\texclude http.log.error http.handlers.reverse_proxy\n\t}\n}\n\n";
-
-enum { CADDYFILE_BYTES_MAX = 1 << 20 };
 
 static bool is_admitted(const struct online *o)
 {
@@ -34,18 +20,21 @@ static bool is_admitted(const struct online *o)
 /* The gateway reloads when gateway.ini changes, so that file is written last. */
 enum status web_configure(struct online *o, struct fault *fault)
 {
+	const struct dir *work = &o->dir.work, *gateway = &o->dir.gateway;
 	const bool has_election = is_admitted(o);
 	struct draft d;
 	enum status st = ST_OK;
 
-	if (!has_election && file_is_there("enrolled") && file_is_there("../gateway/gateway.ini"))
+	if (o->answer[ANSWER_PORT][0] == '\0')
+		return step_answers(o, fault);
+	if (!has_election && dir_has(work, "enrolled") && dir_has(gateway, "gateway.ini"))
 		return ST_OK;   /* the chain has not been read since the start */
 	if (!has_election)
-		(void)unlink("../gateway/manifest.json");
-	else if ((st = store_publish(fault, "../gateway/gateway.key",
-	                             "gateway/gateway.key")) == ST_OK &&
-	         (st = store_publish(fault, "../gateway/passphrase", "gateway-pass")) == ST_OK)
-		st = store_publish(fault, "../gateway/manifest.json", "manifest.json");
+		(void)dir_remove(gateway, LAYOUT_MANIFEST);
+	else if ((st = dir_publish(gateway, fault, "gateway.key", work,
+	                           "gateway/gateway.key")) == ST_OK &&
+	         (st = dir_publish(gateway, fault, "passphrase", work, "gateway-pass")) == ST_OK)
+		st = dir_publish(gateway, fault, LAYOUT_MANIFEST, work, LAYOUT_MANIFEST);
 	if (st != ST_OK || (st = draft_open(&d, fault)) != ST_OK)
 		return st;
 	(void)fprintf(d.f, "[gateway]\nnumber = %u\nmanifest = manifest.json\nfingerprint = ",
@@ -58,71 +47,41 @@ enum status web_configure(struct online *o, struct fault *fault)
 	              "result = ../result\n[trustees]\npublic = ../public\ninbox = ../inbox\n",
 	              o->is_system ? "/var/lib/kalpis-online-gateway/data" : "../gateway-data",
 	              o->answer[ANSWER_PORT]);
-	return draft_close(&d, "../gateway/gateway.ini", FILE_PUBLIC, fault);
-}
-
-/* Caddy allows one block of global options, at the very beginning. */
-static enum status write_caddy(const struct online *o, const char *old, struct fault *fault)
-{
-	const bool has_options = old[0] == '{' || strstr(old, "\n{") != NULL;
-	struct draft d;
-	enum status st = draft_open(&d, fault);
-
-	if (st != ST_OK)
-		return st;
-	if (has_options)
-		talk_say(TALK_WAIT, "Your Caddyfile has global options of its own. Add those of "
-		         "docs/run/Caddyfile, or Caddy may log voters' IP addresses.");
-	(void)fprintf(d.f, "# Written by kalpis online.\n%s%s {\n"
-	              "\theader Strict-Transport-Security \"max-age=31536000\"\n\tencode gzip\n"
-	              "\treverse_proxy 127.0.0.1:%s {\n\t\theader_up -X-Forwarded-For\n"
-	              "\t\ttransport http {\n\t\t\tkeepalive 10s\n\t\t}\n\t}\n}\n",
-	              has_options ? "" : CADDY_OPTIONS, o->answer[ANSWER_ADDRESS],
-	              o->answer[ANSWER_PORT]);
-	if ((st = draft_close(&d, CADDY_SITE, FILE_PUBLIC, fault)) != ST_OK ||
-	    strstr(old, IMPORT) != NULL || (st = draft_open(&d, fault)) != ST_OK)
-		return st;
-	(void)fprintf(d.f, "%s\n%s", has_options ? old : IMPORT, has_options ? IMPORT : old);
-	return draft_close(&d, CADDYFILE, FILE_PUBLIC, fault);
+	return draft_save(&d, gateway, "gateway.ini", FILE_PUBLIC, fault);
 }
 
 static enum status start_services(const struct online *o, struct fault *fault)
 {
-	uint8_t *old;
-	size_t len;
-	enum status st = file_read(CADDYFILE, &old, &len, CADDYFILE_BYTES_MAX);
+	static const struct dir ROOT = { "/" };
+	enum status st = caddy_configure(o->answer[ANSWER_ADDRESS], o->answer[ANSWER_PORT], fault);
 
-	if (st != ST_OK)
-		return fault_set(fault, st, "the program %s is missing on this computer", "caddy");
-	st = write_caddy(o, (const char *)old, fault);
-	free(old);
 	if (st == ST_OK)
-		st = tool_run(fault, (const char *[]){ "systemctl", "enable", "--now", "kalpis-online",
-		                                       "kalpis-online-gateway", "caddy", NULL });
-	return st != ST_OK ? st :
-	       tool_run(fault, (const char *[]){ "systemctl", "restart", "caddy", NULL });
+		st = tool_run(&ROOT, fault, ARGV("systemctl", "enable", "--now", "kalpis-online",
+		                                 "kalpis-online-gateway", "caddy"));
+	return st != ST_OK ? st : tool_run(&ROOT, fault, ARGV("systemctl", "restart", "caddy"));
 }
 
 /* Fetches a file with a random name, so that no other server can pass for this one. */
 static enum status probe(const struct online *o, struct fault *fault)
 {
-	char name[17], path[64], url[ONLINE_TEXT], got[sizeof(name)];
+	const struct dir *work = &o->dir.work;
+	char name[17], url[ONLINE_TEXT], got[sizeof(name)];
 	uint8_t random[8];
 	enum status st;
 
 	rng_bytes(random, sizeof(random));
 	hex_encode(name, random, sizeof(random));
-	(void)snprintf(path, sizeof(path), "../status/%s", name);
 	(void)snprintf(url, sizeof(url), "%s/status/%s", o->answer[ANSWER_ADDRESS], name);
-	if ((st = store_write(fault, path, name, strlen(name), FILE_PUBLIC)) != ST_OK)
+	if ((st = dir_write(&o->dir.status, fault, name, name, strlen(name), FILE_PUBLIC)) != ST_OK)
 		return st;
 	talk_say(TALK_WAIT, "Testing HTTPS. This can take a minute.");
-	st = tool_run(fault, (const char *[]){ "curl", "-fsS", "--max-time", "10", "--retry", "12",
-	                                       "--retry-delay", "4", "--retry-max-time", "60",
-	                                       "--retry-all-errors", "-o", "probe", url, NULL });
-	(void)unlink(path);
-	if (st == ST_OK && (!store_get(got, sizeof(got), "probe") || strcmp(got, name) != 0))
+	st = tool_run(work, fault, ARGV("curl", "-fsS", "--max-time", "10", "--retry", "12",
+	                                "--retry-delay", "4", "--retry-max-time", "60",
+	                                "--retry-all-errors", "-o", "probe", url));
+	(void)dir_remove(&o->dir.status, name);
+	if (st == ST_OK && (!dir_get(work, got, sizeof(got), "probe") || strcmp(got, name) != 0))
 		st = fault_set(fault, ST_CONFIG, "another server answers at this address");
+	(void)dir_remove(work, "probe");
 	if (st == ST_OK)
 		talk_say(TALK_OK, "HTTPS works.");
 	else
@@ -134,8 +93,8 @@ enum status web_install(struct online *o, struct fault *fault)
 {
 	enum status st;
 
-	store_as_root(true);
+	home_as_root(true);
 	st = start_services(o, fault);
-	store_as_root(false);
+	home_as_root(false);
 	return st == ST_OK ? probe(o, fault) : st;
 }

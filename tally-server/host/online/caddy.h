@@ -1,0 +1,14 @@
+/*
+ * caddy.h: adds the election's site to the Caddyfile of this machine.
+ *
+ * Invariant: Caddy's files change only after Caddy has accepted the new configuration.
+ */
+#ifndef KALPIS_HOST_ONLINE_CADDY_H
+#define KALPIS_HOST_ONLINE_CADDY_H
+
+#include "common/base/fault.h"
+
+/* Needs root.  origin and port are written as they are, so the caller must have checked them. */
+MUST_USE enum status caddy_configure(const char *origin, const char *port, struct fault *fault);
+
+#endif
