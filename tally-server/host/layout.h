@@ -27,8 +27,38 @@ struct election_dir {
 #define LAYOUT_ARCHIVE    "election.kalpis"   /* the last export of the chain */
 #define LAYOUT_PASSPHRASE "pass"              /* opens the keys of nodes and officials */
 #define LAYOUT_VOTERS     "voters.txt"
+#define LAYOUT_CODES      "codes"             /* codes that the voters already have */
 #define LAYOUT_ROLL       "roll"              /* a folder: the voting cards and the roll */
 #define LAYOUT_LOG        "log"               /* the output of child programs */
+#define LAYOUT_MINUTES    "minutes.txt"       /* steps taken although a check failed */
+#define LAYOUT_KEYS_MADE  "keys-made"         /* marks that nodes and officials have their keys */
+
+#define LAYOUT_OFFICER_KEY    "officer.key"
+#define LAYOUT_OFFICER_CARD   "officer.card"
+#define LAYOUT_REGISTRAR_KEY  "registrar.key"
+#define LAYOUT_REGISTRAR_CARD "registrar.card"
+
+#define LAYOUT_PROPOSAL    "proposal"         /* also in `public` */
+#define LAYOUT_PROPOSED    "proposed"         /* when it was made */
+#define LAYOUT_PROPOSAL_TX "proposal.tx"      /* combined with its approvals */
+
+/* Files in `work` that exist once for each trustee, or for each trustee's node. */
+enum layout_file {
+	TRUSTEE_TOKEN, TRUSTEE_CARD, TRUSTEE_SIGNATURE, TRUSTEE_APPROVAL,
+	TRUSTEE_KEY, TRUSTEE_ANSWER,   /* only if the key is on this machine */
+	NODE_FOLDER, NODE_PUBLIC_KEYS, NODE_SETTINGS, NODE_ADDRESS, NODE_LOG, NODE_PID
+};
+struct layout_name {
+	char text[48];
+};
+/* index counts from 0.  The text is valid until the end of the full expression. */
+struct layout_name layout_name(enum layout_file file, unsigned int index);
+
+/* The election's fingerprint: the SHA-256 of LAYOUT_MANIFEST. */
+MUST_USE enum status layout_fingerprint(uint8_t out[static 32], const struct dir *work,
+                                        struct fault *fault);
+MUST_USE enum status layout_fingerprint_hex(char out[static 65], const struct dir *work,
+                                            struct fault *fault);
 
 void layout_online(struct election_dir *out, const struct dir *home);
 /* round is the subfolder's name, or "." for the meeting's folder itself. */

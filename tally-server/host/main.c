@@ -61,9 +61,10 @@ static const struct cli_command COMMANDS[] = {
 	  NULL, run_meeting },
 	{ "online", "hold an election on the internet, from this server",
 	  "Without an action it sets up an election, or shows its state and a menu.  The actions are "
-	  "status, members [STATE], add ADDRESS, resend MEMBER [ADDRESS], replace FILE, remove MEMBER, "
-	  "letters FILE [MEMBER], invite TRUSTEE [ADDRESS], remind, extend TIME, cancel REASON, "
-	  "delete, mail [KEY VALUE], password, restore FILE and serve.", ONLINE, ONLINE_WORDS, run_online },
+	  "status, change, members [STATE], add ADDRESS, resend MEMBER [ADDRESS], replace FILE, "
+	  "remove MEMBER, letters FILE [MEMBER], invite TRUSTEE [ADDRESS], remind, extend TIME, "
+	  "cancel REASON, delete, mail [KEY VALUE], password, restore FILE and serve.", ONLINE,
+	  ONLINE_WORDS, run_online },
 	{ NULL, NULL, NULL, NULL, NULL, NULL }
 };
 

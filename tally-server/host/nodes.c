@@ -1,23 +1,30 @@
 /*
- * nodes.c: finds free ports, writes settings, and calls tally-server to export and submit.
+ * nodes.c: finds free ports, and runs tally-server to start, query and feed the nodes.
  */
 #include "tally-server/host/nodes.h"
 
+#include "common/base/cli.h"
 #include "common/base/clock.h"
-#include "common/base/file.h"
-#include "common/text/hex.h"
-#include "crypto/hash.h"
+#include "common/base/crash.h"
 #include "crypto/rng.h"
+#include "tally-server/host/program.h"
 
 #include <arpa/inet.h>
+#include <assert.h>
 #include <netinet/in.h>
-#include <stdio.h>
-#include <stdlib.h>
+#include <signal.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
-enum { PORT_FROM = 10240, PORT_BLOCKS = 700, PORT_STEP = 32, PORT_TRIES = 20, LOOK_MS = 100 };
+/* The blocks of NODE_PORTS ports end below Linux's ephemeral ports. */
+enum { PORT_FROM = 10240, PORT_BLOCKS = 702, PORT_TRIES = 20 };
+enum { STOP_MS = 10000, POLL_US = 20000, OUTPUT_BYTES = 4096 };
+
+#define FIRST_NODE "--config", layout_name(NODE_SETTINGS, 0).text
+
+/* --- ports and settings ----------------------------------------------------------------------- */
 
 static bool are_free(unsigned int from, unsigned int count)
 {
@@ -37,86 +44,128 @@ static bool are_free(unsigned int from, unsigned int count)
 	return is_free;
 }
 
-void host_choose_ports(unsigned int port[static HOST_NODES])
+unsigned int nodes_choose_ports(unsigned int count, unsigned int avoided)
 {
-	unsigned int from = PORT_FROM;
+	unsigned int from, tries = 0;
 	uint16_t random;
 
-	for (int i = 0; i < PORT_TRIES; i++) {
+	do {
 		rng_bytes(&random, sizeof(random));
-		from = PORT_FROM + (unsigned int)random % PORT_BLOCKS * PORT_STEP;
-		if (are_free(from, HOST_NODES * PORT_STEP))
-			break;
-	}
-	for (unsigned int i = 0; i < HOST_NODES; i++)
-		port[i] = from + i * PORT_STEP;
+		from = PORT_FROM + (unsigned int)random % (PORT_BLOCKS - count + 1) * NODE_PORTS;
+	} while ((avoided >= from && avoided < from + count * NODE_PORTS) ||
+	         (++tries < PORT_TRIES && !are_free(from, count * NODE_PORTS)));
+	return from;
 }
 
-enum status host_configure_node(unsigned int index, const char *address, struct fault *fault)
+enum status nodes_create(const struct dir *work, unsigned int index, const char *host,
+                         unsigned int port, struct fault *fault)
 {
-	char text[512];
-	int len = snprintf(text, sizeof(text),
-	                   "[node]\nkey = server-%u/node.key\npassphrase_file = pass\n"
-	                   "genesis = genesis.kalpis\ndata = server-%u/data\n"
-	                   "[net]\nbind = %s\n", index, index, address);
-	enum status st = file_write(host_name("server-%u.ini", index), text, (size_t)len, FILE_SAME,
-	                            FILE_PUBLIC);
+	const struct layout_name folder = layout_name(NODE_FOLDER, index);
+	enum status st = ST_OK;
 
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the disk is full");
-}
-
-enum status host_fingerprint(uint8_t out[static 32], struct fault *fault)
-{
-	uint8_t *bytes;
-	size_t len;
-	enum status st = file_read("manifest.json", &bytes, &len, LIMIT_MANIFEST_BYTES);
-
-	if (st != ST_OK)
-		return fault_set(fault, st, "the ballot cannot be read");
-	hash256(out, bytes, len);
-	free(bytes);
-	return ST_OK;
-}
-
-enum status host_fingerprint_text(char out[static 65], struct fault *fault)
-{
-	uint8_t hash[32];
-	enum status st = host_fingerprint(hash, fault);
-
+	if (!dir_has(work, layout_name(NODE_PUBLIC_KEYS, index).text))
+		st = program_run(work, NULL, ARGV("tally-server", "keygen", "--out", folder.text,
+		                                  "--passphrase-file", LAYOUT_PASSPHRASE), fault);
 	if (st == ST_OK)
-		hex_encode(out, hash, sizeof(hash));
-	return st;
+		st = dir_put(work, fault, layout_name(NODE_SETTINGS, index).text,
+		             "[node]\nkey = %s/node.key\npassphrase_file = " LAYOUT_PASSPHRASE "\n"
+		             "genesis = " LAYOUT_GENESIS "\ndata = %s/data\n[net]\nbind = %s\n",
+		             folder.text, folder.text, host);
+	if (st != ST_OK)
+		return st;
+	return dir_put(work, fault, layout_name(NODE_ADDRESS, index).text, "%s:%u", host, port);
 }
 
-enum status host_await_phase(const char *phase, uint64_t most_ms, struct fault *fault)
+/* --- processes -------------------------------------------------------------------------------- */
+
+enum status nodes_start(const struct dir *work, pid_t *pid, unsigned int index, struct fault *fault)
+{
+	*pid = program_start(work, layout_name(NODE_LOG, index).text,
+	                     ARGV("tally-server", "run", "--config",
+	                          layout_name(NODE_SETTINGS, index).text));
+	if (*pid == 0)
+		return fault_set(fault, ST_IO, "a server cannot be started");
+	return dir_put(work, fault, layout_name(NODE_PID, index).text, "%ld\n", (long)*pid);
+}
+
+void nodes_stop(pid_t *pid, unsigned int count)
 {
 	uint64_t begun = clock_mono_ms();
-	char now[64];
+	unsigned int left = 0;
 
-	do {
-		host_status("phase", now);
-		if (strcmp(now, phase) == 0)
-			return ST_OK;
-		(void)usleep(LOOK_MS * 1000);
-	} while (clock_mono_ms() - begun < most_ms);
-	(void)fault_set(fault, ST_TIMEOUT, "the servers of this laptop do not go on");
-	return host_explain(fault, "server-0.log", "tally-server", 0);
+	for (unsigned int i = 0; i < count; i++)
+		if (pid[i] > 0 && kill(pid[i], SIGTERM) == 0)
+			left++;
+	while (left > 0 && clock_mono_ms() - begun < STOP_MS) {
+		for (unsigned int i = 0; i < count; i++)
+			if (pid[i] > 0 && waitpid(pid[i], NULL, WNOHANG) != 0) {
+				pid[i] = 0;
+				left--;
+			}
+		if (left > 0)
+			(void)usleep(POLL_US);
+	}
 }
 
-enum status host_export(struct fault *fault)
+enum status nodes_explain(const struct dir *work, unsigned int index, struct fault *fault)
 {
-	return host_run(fault, NULL, "tally-server", "export", "--config",
-	                "server-0.ini", "--replace", "--out",
-	                "election.kalpis", NULL);
+	return program_explain(work, layout_name(NODE_LOG, index).text, "tally-server", 0, fault);
 }
 
-enum status host_submit_all(struct fault *fault, const char *a, const char *b, const char *c)
+/* --- the chain -------------------------------------------------------------------------------- */
+
+void nodes_status(const struct dir *work, const char *key, char out[static NODES_VALUE])
 {
-	return host_run(fault, NULL, "tally-server", "submit", "--config",
-	                "server-0.ini", "--wait", "60", a, b, c, NULL);
+	const size_t len = strlen(key);
+	char text[OUTPUT_BYTES], *rest = text;
+
+	out[0] = '\0';
+	if (program_capture(work, "status", ARGV("tally-server", "status", FIRST_NODE)) != 0 ||
+	    !dir_get(work, text, sizeof(text), "status"))
+		return;
+	for (const char *line; (line = strsep(&rest, "\n")) != NULL && out[0] == '\0';)
+		if (strncmp(line, key, len) == 0 && line[len] == '=')
+			(void)snprintf(out, NODES_VALUE, "%.*s", NODES_VALUE - 1, line + len + 1);
 }
 
-enum status host_submit(struct fault *fault, const char *tx)
+enum status nodes_export(const struct dir *work, struct fault *fault)
 {
-	return host_submit_all(fault, tx, NULL, NULL);
+	return program_run(work, NULL, ARGV("tally-server", "export", FIRST_NODE, "--replace", "--out",
+	                                    LAYOUT_ARCHIVE), fault);
+}
+
+enum status nodes_submit_all(const struct dir *work, const char *const *txs, size_t count,
+                             struct fault *fault)
+{
+	enum { FIXED = 6 };
+	const struct layout_name settings = layout_name(NODE_SETTINGS, 0);
+	const char *argv[FIXED + LIMIT_TRUSTEES + 1] = {
+		"tally-server", "submit", "--config", settings.text, "--wait", "60"
+	};
+
+	assert(count <= LIMIT_TRUSTEES);
+	for (size_t i = 0; i < count; i++)
+		argv[FIXED + i] = txs[i];
+	return program_run(work, NULL, argv, fault);
+}
+
+enum status nodes_submit(const struct dir *work, const char *tx, struct fault *fault)
+{
+	return nodes_submit_all(work, &tx, 1, fault);
+}
+
+enum status nodes_offer(const struct dir *work, const char *tx, struct fault *fault)
+{
+	const int code = program_capture(work, "offered", ARGV("tally-server", "submit", FIRST_NODE,
+	                                                       "--wait", "30", tx));
+	char output[OUTPUT_BYTES], busy[NODES_VALUE];
+
+	crash_point("host-offered");
+	if (code == CLI_YES)
+		return ST_OK;
+	(void)dir_get(work, output, sizeof(output), "offered");
+	(void)snprintf(busy, sizeof(busy), " why=%s ", status_name(ST_AGAIN));
+	if (code == CLI_DATA || (code == CLI_NO && output[0] != '\0' && strstr(output, busy) == NULL))
+		return ST_DENIED;
+	return fault_set(fault, ST_AGAIN, "the nodes do not answer");
 }

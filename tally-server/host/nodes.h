@@ -1,33 +1,41 @@
 /*
- * nodes.h: the bulletin board of an election on one machine: ports, settings, export and submit.
+ * nodes.h: the nodes of an election on one machine, each a tally-server process.
  *
- * Everything happens in the current directory, which holds manifest.json, genesis.kalpis, the
- * machine key `pass`, and a folder server-N for each node.
+ * `work` is the election's working folder (layout.h).  Queries and submissions go to the first node.
  */
 #ifndef KALPIS_HOST_NODES_H
 #define KALPIS_HOST_NODES_H
 
-#include "tally-server/host/programs.h"
+#include "tally-server/host/layout.h"
 
-#include <stdint.h>
+#include <sys/types.h>
 
-/* The first port of each node.  They are chosen at random, because another election may run. */
-void host_choose_ports(unsigned int port[static HOST_NODES]);
-/* Writes server-N.ini. */
-MUST_USE enum status host_configure_node(unsigned int index, const char *address,
-                                         struct fault *fault);
-/* phase is as `tally-server status` prints it.  ST_TIMEOUT. */
-MUST_USE enum status host_await_phase(const char *phase, uint64_t most_ms, struct fault *fault);
+enum { NODE_PORTS = 32, NODES_VALUE = 64, NODES_ADDRESS = 320 };
 
-/* The SHA-256 of manifest.json. */
-MUST_USE enum status host_fingerprint(uint8_t out[static 32], struct fault *fault);
-MUST_USE enum status host_fingerprint_text(char out[static 65], struct fault *fault);
+/* The first of count * NODE_PORTS free ports, none of which is `avoided`.  They are chosen at
+ * random, because the stopped nodes of another election may need theirs again. */
+unsigned int nodes_choose_ports(unsigned int count, unsigned int avoided);
+/* Writes a node's key unless it has one, its settings and its address. */
+MUST_USE enum status nodes_create(const struct dir *work, unsigned int index, const char *host,
+                                  unsigned int port, struct fault *fault);
 
-/* Writes the chain to election.kalpis. */
-MUST_USE enum status host_export(struct fault *fault);
-/* Submits transaction files and waits until they are final.  b and c may be NULL. */
-MUST_USE enum status host_submit(struct fault *fault, const char *tx);
-MUST_USE enum status host_submit_all(struct fault *fault, const char *a, const char *b,
-                                     const char *c);
+MUST_USE enum status nodes_start(const struct dir *work, pid_t *pid, unsigned int index,
+                                 struct fault *fault);
+/* Ends the processes, waits for them, and sets their ids to 0.  An id of 0 is skipped. */
+void nodes_stop(pid_t *pid, unsigned int count);
+/* Replaces the fault's message with the node's last error, if it logged one. */
+enum status nodes_explain(const struct dir *work, unsigned int index, struct fault *fault);
+
+/* A value of `tally-server status`, such as "phase".  "" if the node does not answer. */
+void nodes_status(const struct dir *work, const char *key, char out[static NODES_VALUE]);
+/* Writes the chain to LAYOUT_ARCHIVE. */
+MUST_USE enum status nodes_export(const struct dir *work, struct fault *fault);
+/* Submit transaction files, at most LIMIT_TRUSTEES, and wait until they are final. */
+MUST_USE enum status nodes_submit(const struct dir *work, const char *tx, struct fault *fault);
+MUST_USE enum status nodes_submit_all(const struct dir *work, const char *const *txs, size_t count,
+                                      struct fault *fault);
+/* Submits a transaction that may be invalid.  ST_DENIED: it will never be accepted.  ST_AGAIN: the
+ * node is busy or silent, so offer it again. */
+MUST_USE enum status nodes_offer(const struct dir *work, const char *tx, struct fault *fault);
 
 #endif

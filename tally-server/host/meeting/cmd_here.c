@@ -346,6 +346,7 @@ static enum status hold(struct here *h, struct fault *fault)
 int run_meeting(void)
 {
 	struct here *h = alloc_zero(1, sizeof(*h));
+	struct conductor conductor = { .trustees = 0 };
 	struct fault fault = { 0 };
 	enum status st = ST_OK;
 
@@ -371,6 +372,7 @@ int run_meeting(void)
 		(void)fault_set(&fault, ST_NO_MEMORY, "no memory that can be kept out of swap");
 		return cli_fault(&fault);
 	}
+	h->conductor = &conductor;
 	h->words = h->key + HERE_TRUSTEES;
 	h->is_rehearsal = host_opt.rehearse;
 	if (getcwd(h->from, sizeof(h->from)) == NULL)
@@ -378,7 +380,7 @@ int run_meeting(void)
 	st = hold(h, &fault);
 	here_stop_gateway(h);
 	here_forget_undo();
-	host_stop(h->server);
+	conductor_stop(h->conductor);
 	mem_secret_free(h->key);
 	free(h);
 	if (st == ST_OK)

@@ -24,7 +24,8 @@
 #include "common/desk/network.h"
 #include "common/desk/talk.h"
 #include "tally-server/host/host.h"
-#include "tally-server/host/nodes.h"
+#include "tally-server/host/conductor.h"
+#include "tally-server/host/programs.h"
 #include "crypto/seal.h"
 #include "tally-server/host/meeting/here_phones.h"
 #include "tally-server/host/meeting/here_rules.h"
@@ -159,8 +160,7 @@ struct here {
 	bool is_single;                              /* an evening of an earlier release: no folders */
 	struct passphrase *key;                      /* guarded: of the evening, one a trustee */
 	struct passphrase *words;                    /* guarded: of who has typed them */
-	pid_t server[HERE_TRUSTEES];                 /* 0: does not run */
-	unsigned int port[HERE_TRUSTEES];
+	struct conductor *conductor;                 /* of that round */
 	int lock;                                    /* of the window that holds the evening */
 	bool is_rehearsal;                           /* made-up people, who vote by themselves */
 };
@@ -316,10 +316,9 @@ MUST_USE enum status here_use_phones(struct here *h, const char *address, struct
 MUST_USE enum status here_serve_placeholder(struct here *h, struct fault *fault);
 /* Enters a new folder, and defines an election that never opens.  Its trustees are the real ones,
  * on their phones, or made-up ones. */
-MUST_USE enum status here_define_placeholder(const struct here *h, bool is_real,
-                                             struct fault *fault);
+MUST_USE enum status here_define_placeholder(struct here *h, bool is_real, struct fault *fault);
 /* These two work on the current folder's round, and do nothing in a meeting without phones. */
-MUST_USE enum status here_admit_gateway(struct here *h, const char *print, struct fault *fault);
+MUST_USE enum status here_admit_gateway(struct here *h, struct fault *fault);
 MUST_USE enum status here_revive_gateway(struct here *h, struct fault *fault);
 void here_stop_gateway(struct here *h);
 
@@ -333,14 +332,20 @@ MUST_USE enum status here_use_phone_trustees(struct here *h, const char *page, s
 bool here_has_own_page(const struct here *h);
 /* Unless they are registered already.  The chair may decide for keys on this computer instead. */
 MUST_USE enum status here_register_phones(struct here *h, bool is_anew, struct fault *fault);
-/* Makes the round's nodes at this host, and waits for a card from each phone. */
-MUST_USE enum status here_collect_cards(const struct here *h, const char *host,
-                                        struct fault *fault);
-/* Until no trustee has a task in the current folder's round.  proposal, unless NULL, is the
- * manifest to sign, or a proposal to approve and submit.  ST_AGAIN: the chair stopped waiting. */
-MUST_USE enum status here_await_phones(const struct here *h, const char *proposal,
+/* These do nothing if the keys are on this computer.  The first gives a new round the trustees'
+ * tokens, and shows the QR codes unless the phones are registered. */
+MUST_USE enum status here_invite_phones(const struct here *h, struct fault *fault);
+struct phone_wait {
+	uint64_t begun_ms;
+	trustee_set awaited, named, objectors;
+	bool has_advised;
+};
+/* Publishes the trustees' tasks, and waits a moment if there is one.  Call it after each step of
+ * the conductor.  ST_AGAIN: the chair stopped waiting. */
+MUST_USE enum status here_await_phones(const struct here *h, struct phone_wait *w,
                                        struct fault *fault);
-/* These three do nothing if the keys are on this computer. */
+/* Withdraws all tasks. */
+void here_release_phones(const struct here *h);
 MUST_USE enum status here_publish_for_phones(const struct here *h, struct fault *fault);
 void here_show_phones_the_ballots(const struct here *h, unsigned long ballots);
 void here_dismiss_phones(const struct here *h);
@@ -383,7 +388,8 @@ MUST_USE enum status here_card_command(struct here *h, enum here_command command
                                        struct fault *fault);
 /* While people vote: the roll has this code in the place of the other.  ST_DUPLICATE: with that
  * one somebody has voted. */
-MUST_USE enum status here_swap(const char *old, const char *code, struct fault *fault);
+MUST_USE enum status here_swap(const struct here *h, const char *old, const char *code,
+                               struct fault *fault);
 
 /* --- the agenda (here_agenda.c) -------------------------------------------------------------- */
 
@@ -445,6 +451,8 @@ MUST_USE enum status here_revive(struct here *h, struct fault *fault);
 /* Keys, ballot, servers, key ceremony, roll: the polls are open for all questions that are
  * ready. */
 MUST_USE enum status here_open(struct here *h, struct fault *fault);
+/* Stops the previous round's nodes, and sets up the conductor for the round in h->dir. */
+void here_attach(struct here *h);
 /* Only the keys and the manifest, in the current folder. */
 MUST_USE enum status here_define(struct here *h, struct fault *fault);
 /* The definition of the questions that are open; with `only`, of that question alone. */

@@ -244,7 +244,7 @@ static enum status give_reserve(struct here *h, unsigned int at, struct fault *f
 
 		codes = grown;
 		if (h->is_open && at < h->members && !h->member[at].is_apart && !h->member[at].is_blocked)
-			st = here_swap(codes + (size_t)at * LINE, code, fault);
+			st = here_swap(h, codes + (size_t)at * LINE, code, fault);
 		memcpy(codes + (size_t)at * LINE, code, LINE);
 		len = len > whole ? len : whole;
 		if (st == ST_OK && (st = file_join(path, sizeof(path), h->evening, "codes")) == ST_OK &&
@@ -388,7 +388,7 @@ static enum status unblock(const struct here *h, unsigned int card, struct fault
 	    read_codes(h, BLOCKED, &blocked, &blocked_len) != ST_OK || blocked_len < at + LINE)
 		st = fault_set(fault, ST_IO, "the codes of the cards cannot be read");
 	else
-		st = here_swap(blocked + at, own + at, fault);
+		st = here_swap(h, blocked + at, own + at, fault);
 	free_codes(own, len);
 	free_codes(blocked, blocked_len);
 	return st;

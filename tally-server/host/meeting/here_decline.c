@@ -114,7 +114,7 @@ static enum status publish(struct here *h, const struct here_question *q, unsign
 	here_locate(&h->dir, h, h->round);
 	if ((st = here_restart(h, fault)) == ST_OK)
 		st = here_decide(h, "declined", (unsigned int)(q - h->question), who, text, fault);
-	host_stop(h->server);
+	conductor_stop(h->conductor);
 	h->round = last;
 	if (st != ST_OK)
 		talk_fault(fault);   /* the minutes still record it */

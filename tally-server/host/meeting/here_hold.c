@@ -237,7 +237,7 @@ enum status here_go_on(struct here *h, struct fault *fault)
 		if (st == ST_OK)
 			st = finish(h, wish, is_over(phase), fault);
 	}
-	host_stop(h->server);
+	conductor_stop(h->conductor);
 	(void)here_set_prompt(before);
 	return st;
 }

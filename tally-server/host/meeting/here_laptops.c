@@ -10,6 +10,7 @@
 #include "common/desk/answer.h"
 #include "common/office/office.h"
 #include "common/text/number.h"
+#include "tally-server/host/officials.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>
@@ -91,7 +92,7 @@ static enum status write_settings(const char *folder, unsigned int number, const
 }
 
 /* A key that its own file opens, so that it starts alone. */
-static enum status make_key(const char *folder, unsigned int number, const char *print,
+static enum status make_key(const struct here *h, const char *folder, unsigned int number,
                             struct fault *fault)
 {
 	char pass[LIMIT_PATH_BYTES], machine[LIMIT_PATH_BYTES], pub[LIMIT_PATH_BYTES];
@@ -106,14 +107,10 @@ static enum status make_key(const char *folder, unsigned int number, const char 
 	    (st = file_write(pass, p.text, p.len, FILE_NEW, FILE_PRIVATE)) != ST_OK)
 		return fault_set(fault, st, "the folder %s cannot be written", folder);
 	if ((st = host_run(fault, NULL, "voter-client", "keygen", "--out", machine,
-	                   "--passphrase-file", pass, NULL)) != ST_OK ||
-	    (st = host_run(fault, NULL, "tally-officer", "device", "--key", "officer.key",
-	                   "--passphrase-file", "pass", "--archive", "election.kalpis", "--fingerprint",
-	                   print, "--kiosk", host_name("%u", number), "--keys", pub, "--label",
-	                   host_name("%s %u", talk_word("Laptop"), number + 1), "--out", tx,
-	                   NULL)) != ST_OK)
+	                   "--passphrase-file", pass, NULL)) != ST_OK)
 		return st;
-	return host_submit(fault, tx);
+	return officials_admit(h->conductor, (uint16_t)number, pub,
+	                       host_name("%s %u", talk_word("Laptop"), number + 1), tx, fault);
 }
 
 enum status here_make_laptops(struct here *h, const char *print, struct fault *fault)
@@ -126,7 +123,7 @@ enum status here_make_laptops(struct here *h, const char *print, struct fault *f
 		st = here_folder(h, folder, host_name("%s %u, %s %u", talk_word("Vote"), h->round,
 		                                      talk_word("machine"), i), fault);
 		if (st == ST_OK && (st = write_settings(folder, i, print, fault)) == ST_OK &&
-		    (st = make_key(folder, i, print, fault)) == ST_OK)
+		    (st = make_key(h, folder, i, fault)) == ST_OK)
 			printf("%s\n", folder);
 	}
 	if (st == ST_OK && h->laptops > 0) {

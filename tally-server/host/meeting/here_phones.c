@@ -14,6 +14,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/layout.h"
 #include "tally-server/host/meeting/here.h"
+#include "tally-server/host/officials.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -168,38 +169,36 @@ static enum status make_key(struct fault *fault)
 	return fault->st;
 }
 
-enum status here_admit_gateway(struct here *h, const char *print, struct fault *fault)
+enum status here_admit_gateway(struct here *h, struct fault *fault)
 {
 	enum status st;
 
 	if (h->origin[0] == '\0')
 		return ST_OK;
 	if ((st = make_key(fault)) != ST_OK ||
-	    (st = host_run(fault, NULL, "tally-officer", "device", "--key", "officer.key",
-	                   "--passphrase-file", "pass", "--archive", "election.kalpis", "--fingerprint",
-	                   print, "--kiosk", host_name("%d", HERE_GATEWAY), "--keys",
-	                   "gateway/gateway.pub", "--label", h->origin, "--out", "gateway.tx",
-	                   NULL)) != ST_OK || (st = host_submit(fault, "gateway.tx")) != ST_OK)
+	    (st = officials_admit(h->conductor, HERE_GATEWAY, "gateway/gateway.pub", h->origin,
+	                          "gateway.tx", fault)) != ST_OK)
 		return st;
 	return start_gateway(h, fault);
 }
 
 /* --- before the first round ------------------------------------------------------------------ */
 
-static enum status enter_new_folder(const struct here *h, struct fault *fault)
+static enum status enter_new_folder(struct here *h, struct fault *fault)
 {
-	char path[LIMIT_PATH_BYTES];
 	enum status st = ST_EXISTS;
 
-	for (unsigned int i = 1; i <= HERE_ROUNDS && st == ST_EXISTS; i++)
-		if ((st = file_join(path, sizeof(path), h->evening, host_name("waiting-%u", i))) == ST_OK)
-			st = file_make_folder(path, FILE_PRIVATE);
-	if (st != ST_OK || chdir(path) != 0)
+	here_locate(&h->dir, h, 0);
+	for (unsigned int i = 1; i <= HERE_ROUNDS && st == ST_EXISTS; i++) {
+		layout_meeting(&h->dir, &h->dir.home, host_name("waiting-%u", i));
+		st = file_make_folder(h->dir.work.path, FILE_PRIVATE);
+	}
+	if (st != ST_OK || chdir(h->dir.work.path) != 0)
 		return fault_set(fault, ST_IO, "the folder %s cannot be written", h->evening);
 	return ST_OK;
 }
 
-enum status here_define_placeholder(const struct here *h, bool is_real, struct fault *fault)
+enum status here_define_placeholder(struct here *h, bool is_real, struct fault *fault)
 {
 	struct here *empty;
 	enum status st = enter_new_folder(h, fault);
@@ -212,6 +211,8 @@ enum status here_define_placeholder(const struct here *h, bool is_real, struct f
 		free(empty);
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	}
+	empty->dir = h->dir;
+	empty->conductor = h->conductor;
 	memcpy(empty->title, h->title, sizeof(h->title));
 	memcpy(empty->origin, h->origin, sizeof(h->origin));
 	memcpy(empty->evening, h->evening, sizeof(h->evening));
@@ -228,6 +229,7 @@ enum status here_define_placeholder(const struct here *h, bool is_real, struct f
 		.text = "No question yet", .name = { "Yes", "No" }, .names = 2, .seats = 1,
 		.state = HERE_OPEN };
 	st = here_define(empty, fault);
+	here_attach(h);   /* the conductor must not keep pointers into `empty` */
 	mem_secret_free(empty->key);
 	free(empty);
 	return st;

@@ -3,11 +3,9 @@
  */
 #include "tally-server/host/meeting/here.h"
 
-#include "common/base/file.h"
 #include "common/define/credential.h"
-#include "common/office/office.h"
-#include "common/text/hex.h"
 #include "crypto/mem.h"
+#include "tally-server/host/officials.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -51,49 +49,34 @@ static enum status look(char old[static CREDENTIAL_FINGERPRINT_TEXT], const stru
 	return st;
 }
 
-/* The registrar's program makes the reserve card known, and both officials sign. */
-static enum status change(const char *old, const char *code, const char *print,
+static enum status change(const struct here *h, const char *old, const char *code,
                           struct fault *fault)
 {
-	const char *archive = "election.kalpis", *pass = "pass", *out = host_name("spare-%.14s", old);
-	const char *reserve = host_name("%s/reserve.txt", out), *tx = host_name("%s.tx", out);
-	const char *proposal = host_name("%s.proposal", out);
-	char line[CREDENTIAL_CODE_TEXT + 1];
-	enum status st;
+	char out[32], reserve[64], tx[64];
+	const struct card_change change = {
+		.reason = CARD_LOST, .old_card = old, .reserve = reserve, .card = 1,
+	};
+	enum status st = dir_put(&h->dir.work, fault, LAYOUT_CODES, "%.*s\n", CREDENTIAL_CODE_TEXT - 1,
+	                         code);
 
-	(void)snprintf(line, sizeof(line), "%.*s\n", CREDENTIAL_CODE_TEXT - 1, code);
-	st = file_write("codes", line, strlen(line), FILE_REPLACE, FILE_PRIVATE);
-	mem_wipe(line, sizeof(line));
-	if (st != ST_OK)
-		return fault_set(fault, st, "the disk is full");
-	st = host_run(fault, NULL, "tally-officer", "enrol", "--reserve", "1", "--codes", "codes",
-	              "--key", "registrar.key", "--passphrase-file", pass, "--archive", archive,
-	              "--fingerprint", print, "--out", out, NULL);
-	if (st == ST_OK)
-		st = host_run(fault, NULL, "tally-officer", "change-card", "--old", old, "--reserve",
-		              reserve, "--card", "1", "--key", "registrar.key", "--passphrase-file", pass,
-		              "--archive", archive, "--fingerprint", print, "--out", proposal, NULL);
+	(void)snprintf(out, sizeof(out), "spare-%.14s", old);
+	(void)snprintf(reserve, sizeof(reserve), "%s/reserve.txt", out);
+	(void)snprintf(tx, sizeof(tx), "%s.tx", out);
+	if (st == ST_OK && (st = officials_reserve(h->conductor, 1, LAYOUT_CODES, out, fault)) == ST_OK)
+		st = officials_change_card(h->conductor, change, tx, fault);
 	here_forget_codes();
-	if (st == ST_OK)
-		st = host_run(fault, NULL, "tally-officer", "propose", "--combine", proposal, "--key",
-		              "officer.key", "--passphrase-file", pass, "--archive", archive,
-		              "--fingerprint", print, "--out", tx, NULL);
-	return st == ST_OK ? host_submit(fault, tx) : st;
+	return st == ST_OK ? nodes_submit(&h->dir.work, tx, fault) : st;
 }
 
-enum status here_swap(const char *old, const char *code, struct fault *fault)
+enum status here_swap(const struct here *h, const char *old, const char *code, struct fault *fault)
 {
-	char old_print[CREDENTIAL_FINGERPRINT_TEXT] = "", digits[65];
-	uint8_t print[32];
-	struct audit a;
-	enum status st = host_fingerprint(print, fault);
+	char old_print[CREDENTIAL_FINGERPRINT_TEXT] = "";
+	enum status st = conductor_refresh(h->conductor, fault);
 
-	if (st != ST_OK || (st = host_export(fault)) != ST_OK)
+	if (st != ST_OK)
 		return st;
-	if ((st = office_archive(&a, "election.kalpis", print, fault)) == ST_OK &&
-	    (st = look(old_print, &a, old, code)) != ST_OK && st != ST_EXISTS)
-		(void)fault_set(fault, st, "this card cannot be replaced now: %s", fault_reason(st));
-	audit_free(&a);
-	hex_encode(digits, print, sizeof(print));
-	return st == ST_OK ? change(old_print, code, digits, fault) : st == ST_EXISTS ? ST_OK : st;
+	if ((st = look(old_print, &h->conductor->chain, old, code)) == ST_OK)
+		return change(h, old_print, code, fault);
+	return st == ST_EXISTS ? ST_OK :
+	       fault_set(fault, st, "this card cannot be replaced now: %s", fault_reason(st));
 }

@@ -2,58 +2,45 @@
  * here_trustees.c: trustees who keep their keys on their own phones (docs/spec/online.md §7).
  *
  * The meeting's folder holds their tokens, the cards that they registered with, and the gateway's
- * folders `public` and `inbox`.  Each round is conducted in its own folder, with conduct.h.
+ * folders `public` and `inbox`.  Each round is conducted in its own folder, with conductor.h.
  *
- * Invariant: outside here_await_phones no trustee has a task.
+ * Invariant: no trustee has a task after here_release_phones.
  */
 #include "tally-server/host/meeting/here.h"
 
 #include "common/base/clock.h"
 #include "common/desk/answer.h"
 #include "common/office/due.h"
-#include "common/office/office.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
-#include "tally-server/host/conduct.h"
+#include "tally-server/host/invitations.h"
+#include "tally-server/host/objection.h"
+#include "tally-server/host/proposals.h"
 
 #include <poll.h>
 #include <string.h>
 #include <unistd.h>
 
-enum { LOOK_MS = 40, NAME_AFTER_MS = 3000, ADVISE_AFTER_MS = 10000, GOODBYE_MS = 1500 };
+enum { LOOK_MS = 100, NAME_AFTER_MS = 3000, ADVISE_AFTER_MS = 10000, GOODBYE_MS = 1500 };
 
 /* What the phones are told. */
 struct board {
 	const char *phase;
-	struct audit chain;                  /* chain.election is NULL until there is one */
-	char fingerprint[65];
+	bool has_chain;                      /* phones are to follow the round's chain */
 	enum task task[HERE_TRUSTEES];
 };
 
 /* Until all three have compared their keys, the current folder holds a placeholder election. */
-static bool is_registered(void)
+static bool is_registered(const struct here *h)
 {
-	return file_is_there(host_name("../trustee-%d.card", HERE_TRUSTEES));
+	return dir_has(&h->dir.home, layout_name(TRUSTEE_CARD, HERE_TRUSTEES - 1).text);
 }
 
 /* --- the gateway's files --------------------------------------------------------------------- */
 
-static enum status read_chain(struct board *b, struct fault *fault)
-{
-	uint8_t print[32];
-	enum status st;
-
-	audit_free(&b->chain);
-	if ((st = host_export(fault)) != ST_OK || (st = host_fingerprint(print, fault)) != ST_OK ||
-	    (st = host_fingerprint_text(b->fingerprint, fault)) != ST_OK ||
-	    (st = office_archive(&b->chain, "election.kalpis", print, fault)) != ST_OK)
-		return st;
-	return store_publish(fault, "../public/chain", "election.kalpis");
-}
-
 static enum status publish_state(const struct here *h, const struct board *b, struct fault *fault)
 {
-	const struct election *e = b->chain.election;
+	const struct election *e = b->has_chain ? h->conductor->chain.election : NULL;
 	struct draft d;
 	enum status st = draft_open(&d, fault);
 
@@ -61,16 +48,18 @@ static enum status publish_state(const struct here *h, const struct board *b, st
 		return st;
 	(void)fprintf(d.f, "{\"phase\": \"%s\", \"height\": %llu, \"fingerprint\": ", b->phase,
 	              e == NULL ? 0ULL : election_height(e));
-	put_json_text(d.f, e == NULL ? NULL : b->fingerprint);
+	put_json_text(d.f, e == NULL ? NULL : h->conductor->fingerprint);
 	(void)fputs(", \"proposal\": ", d.f);
-	put_json_text(d.f, proposal_pending());
+	put_json_text(d.f, e == NULL ? NULL : proposal_pending(h->conductor));
 	for (unsigned int i = 0; i < HERE_TRUSTEES; i++) {
 		(void)fputs(i == 0 ? ", \"trustees\": [{\"name\": " : ", {\"name\": ", d.f);
 		put_json_text(d.f, h->trustee[i]);
-		(void)fprintf(d.f, ", \"task\": \"%s\"}", conduct_task_name(b->task[i]));
+		(void)fprintf(d.f, ", \"task\": \"%s\"", conductor_task_name(b->task[i]));
+		objection_put_json(d.f, &h->dir, i);
+		(void)fputc('}', d.f);
 	}
 	(void)fputs("]}\n", d.f);
-	return draft_close(&d, "../public/state", FILE_PUBLIC, fault);
+	return draft_save(&d, &h->dir.public, "state", FILE_PUBLIC, fault);
 }
 
 enum status here_publish_for_phones(const struct here *h, struct fault *fault)
@@ -80,30 +69,29 @@ enum status here_publish_for_phones(const struct here *h, struct fault *fault)
 
 	if (!h->has_phone_trustees)
 		return ST_OK;
-	if (((st = file_make_folder("../public", FILE_PRIVATE)) != ST_OK && st != ST_EXISTS) ||
-	    ((st = file_make_folder("../inbox", FILE_PRIVATE)) != ST_OK && st != ST_EXISTS))
-		return store_refuse(fault, st, h->evening);
-	if ((st = conduct_publish_page(fault)) != ST_OK ||
-	    (st = store_publish(fault, "../public/manifest", "manifest.json")) != ST_OK)
+	if ((st = dir_make(&h->dir.public, fault, ".", FILE_PRIVATE)) != ST_OK ||
+	    (st = dir_make(&h->dir.inbox, fault, ".", FILE_PRIVATE)) != ST_OK ||
+	    (st = invitations_publish_page(&h->dir, fault)) != ST_OK ||
+	    (st = dir_publish(&h->dir.public, fault, "manifest", &h->dir.work, LAYOUT_MANIFEST)) !=
+	    ST_OK)
 		return st;
 	return publish_state(h, &idle, fault);
 }
 
-/* An archive may lack the newest ballots that a node has reported, so this is tried again. */
+/* An export may lack the newest ballots that a node has reported, so the caller tries again. */
 void here_show_phones_the_ballots(const struct here *h, unsigned long ballots)
 {
-	static unsigned int round;
-	static struct state_summary shown;
-	struct board b = { .phase = "meeting" };
+	const struct board b = { .phase = "meeting", .has_chain = true };
+	struct state_summary shown = { .live = 0 };
 	struct fault ignored;   /* the count publishes the chain again */
 
-	if (!h->has_phone_trustees || (round == h->round && shown.live == ballots))
+	if (!h->has_phone_trustees)
 		return;
-	if (read_chain(&b, &ignored) == ST_OK && publish_state(h, &b, &ignored) == ST_OK) {
-		election_summary(b.chain.election, &shown);
-		round = h->round;
-	}
-	audit_free(&b.chain);
+	if (h->conductor->chain.election != NULL)
+		election_summary(h->conductor->chain.election, &shown);
+	if ((h->conductor->chain.election != NULL && shown.live == ballots) ||
+	    conductor_refresh(h->conductor, &ignored) == ST_OK)
+		(void)publish_state(h, &b, &ignored);
 }
 
 void here_dismiss_phones(const struct here *h)
@@ -111,7 +99,7 @@ void here_dismiss_phones(const struct here *h)
 	const struct board over = { .phase = "final", .task = { TASK_DONE, TASK_DONE, TASK_DONE } };
 	struct fault ignored;
 
-	if (h->has_phone_trustees && is_registered() && publish_state(h, &over, &ignored) == ST_OK)
+	if (h->has_phone_trustees && is_registered(h) && publish_state(h, &over, &ignored) == ST_OK)
 		(void)usleep(GOODBYE_MS * 1000);   /* the gateway stops next */
 }
 
@@ -119,10 +107,10 @@ void here_dismiss_phones(const struct here *h)
 
 static enum status show_invitation(const struct here *h, unsigned int i)
 {
-	char link[STORE_TEXT], line[TALK_LINE];
+	char link[DIR_TEXT], line[TALK_LINE];
 	enum status st;
 
-	if (!conduct_link(link, h->trustee_page, h->origin, i))
+	if (!invitation_url(link, &h->dir.home, h->trustee_page, h->origin, i))
 		return ST_OK;
 	talk_clear();
 	printf("%s\n", link);   /* first, so that in a small window the QR code stays whole */
@@ -133,10 +121,10 @@ static enum status show_invitation(const struct here *h, unsigned int i)
 }
 
 /* Those who have a task.  Both mixers are asked at once, so that they can compare. */
-static trustee_set assign_tasks(struct board *b)
+static trustee_set assign_tasks(struct board *b, const struct conductor *c)
 {
-	const struct election *e = b->chain.election;
-	const bool has_proposal = file_is_there("proposal");
+	const struct election *e = c->chain.election;
+	const bool has_proposal = dir_has(&c->dir.work, LAYOUT_PROPOSAL);
 	trustee_set awaited = 0;
 	struct due due = { .by = 0 };
 
@@ -144,22 +132,12 @@ static trustee_set assign_tasks(struct board *b)
 		due_of(&due, e);
 	for (unsigned int i = 0; i < HERE_TRUSTEES; i++) {
 		b->task[i] = due.act == DUE_MIX && !has_proposal && trustee_in(due.by, i + 1) ?
-		             TASK_DECRYPT : conduct_task(e, i);
-		if (has_proposal && (b->task[i] != TASK_APPROVE || proposal_is_approved()))
+		             TASK_DECRYPT : conductor_task(c, i);
+		if (has_proposal && (b->task[i] != TASK_APPROVE || proposal_is_approved(c)))
 			b->task[i] = TASK_WAIT;
 		awaited |= (trustee_set)((b->task[i] != TASK_WAIT) << i);
 	}
 	return awaited;
-}
-
-static enum status take_uploads(const struct here *h, struct board *b, struct fault *fault)
-{
-	bool has_card = false, has_grown = false;
-	enum status st = conduct_take_papers(&has_grown, b->chain.election, fault);
-
-	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++)
-		st = conduct_take_card(&has_card, i, h->trustee[i], fault);
-	return st == ST_OK && has_grown ? read_chain(b, fault) : st;
 }
 
 static void name_awaited(const struct here *h, trustee_set awaited)
@@ -172,6 +150,23 @@ static void name_awaited(const struct here *h, trustee_set awaited)
 			len += (size_t)snprintf(names + len, sizeof(names) - len, "%s%s", len > 0 ? ", " : "",
 			                        h->trustee[i]);
 	talk_say(TALK_WAIT, "%s %s", talk_word("Waiting for:"), names);
+}
+
+/* Names each trustee who objects, unless `named` has them.  Returns all who object. */
+static trustee_set name_objectors(const struct here *h, trustee_set named)
+{
+	struct objection objection;
+	trustee_set objectors = 0;
+
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++) {
+		if (!objection_find(&objection, &h->dir, i))
+			continue;
+		objectors |= trustee_bit(i + 1);
+		if (!trustee_in(named, i + 1))
+			talk_say(TALK_WAIT, "%s does not agree. Ask why. Any two trustees are enough.",
+			         h->trustee[i]);
+	}
+	return objectors;
 }
 
 /* ST_AGAIN: the chair stops waiting. */
@@ -197,86 +192,81 @@ static enum status ask_chair(const struct here *h, struct fault *fault)
 	return which == 2 ? ST_AGAIN : ST_OK;
 }
 
-/* A step that needs nobody's hand is over before anything is said. */
-static enum status wait_for_tasks(const struct here *h, struct board *b, struct fault *fault)
+static struct board current_board(const struct here *h)
+{
+	return (struct board){ .phase = is_registered(h) ? "meeting" : "keys", .has_chain = true };
+}
+
+/* Most tasks need no tap and are done within NAME_AFTER_MS, so the chair hears nothing of them. */
+enum status here_await_phones(const struct here *h, struct phone_wait *w, struct fault *fault)
 {
 	struct pollfd keyboard = { .fd = STDIN_FILENO, .events = POLLIN };
-	uint64_t begun = clock_mono_ms();
-	trustee_set awaited, named = 0;
-	bool has_advised = false;
+	struct board b = current_board(h);
+	uint64_t waited;
 	enum status st;
 
-	while ((st = take_uploads(h, b, fault)) == ST_OK && (awaited = assign_tasks(b)) != 0 &&
-	       (st = publish_state(h, b, fault)) == ST_OK) {
-		const uint64_t waited = clock_mono_ms() - begun;
-
-		if (awaited != named && waited >= NAME_AFTER_MS)
-			name_awaited(h, named = awaited);
-		if (!has_advised && waited >= ADVISE_AFTER_MS)
-			talk_say(TALK_PLAIN, "If a phone does not go on, press Enter for help.");
-		has_advised = waited >= ADVISE_AFTER_MS;
-		(void)fflush(stdout);
-		if (poll(&keyboard, named != 0, LOOK_MS) <= 0)
-			continue;
-		if ((st = ask_chair(h, fault)) != ST_OK)
-			break;
-		begun = clock_mono_ms();
-		named = 0;
-	}
+	if (!h->has_phone_trustees)
+		return ST_OK;
+	if ((w->awaited = assign_tasks(&b, h->conductor)) == 0 || h->conductor->has_advanced)
+		w->begun_ms = w->named == 0 ? clock_mono_ms() : w->begun_ms;
+	if ((st = publish_state(h, &b, fault)) != ST_OK || w->awaited == 0)
+		return st;
+	waited = clock_mono_ms() - w->begun_ms;
+	w->objectors = name_objectors(h, w->objectors);
+	if (w->awaited != w->named && waited >= NAME_AFTER_MS)
+		name_awaited(h, w->named = w->awaited);
+	if (!w->has_advised && waited >= ADVISE_AFTER_MS)
+		talk_say(TALK_PLAIN, "If a phone does not go on, press Enter for help.");
+	w->has_advised = waited >= ADVISE_AFTER_MS;
+	(void)fflush(stdout);
+	if (poll(&keyboard, w->named != 0, LOOK_MS) <= 0)
+		return ST_OK;
+	st = ask_chair(h, fault);
+	w->begun_ms = clock_mono_ms();
+	w->named = 0;
 	return st;
 }
 
-enum status here_await_phones(const struct here *h, const char *proposal, struct fault *fault)
+void here_release_phones(const struct here *h)
 {
-	struct board b = { .phase = is_registered() ? "meeting" : "keys" };
-	const bool has_chain = file_is_there("genesis.kalpis");
-	struct fault ignored;
-	enum status st = store_mark(fault, "keys-made");   /* here_forget_codes removes it */
+	const struct board idle = current_board(h);
+	struct fault ignored;   /* the next wait publishes the state again */
 
-	proposal_drop();
-	if (st == ST_OK && has_chain)
-		st = read_chain(&b, fault);
-	if (st == ST_OK && proposal != NULL &&
-	    (st = store_publish(fault, "../public/proposal", proposal)) == ST_OK && has_chain)
-		st = store_publish(fault, "proposal", proposal);
-	if (st == ST_OK && (st = wait_for_tasks(h, &b, fault)) == ST_OK && file_is_there("proposal") &&
-	    (st = proposal_combine(b.fingerprint, fault)) == ST_OK &&
-	    (st = host_submit(fault, "proposal.tx")) == ST_OK)
-		st = read_chain(&b, fault);
-	proposal_drop();
-	memset(b.task, 0, sizeof(b.task));
-	(void)publish_state(h, &b, &ignored);
-	audit_free(&b.chain);
-	return st;
+	if (!h->has_phone_trustees)
+		return;
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		objection_drop(&h->dir, i);
+	(void)publish_state(h, &idle, &ignored);
 }
 
 /* --- invitations ----------------------------------------------------------------------------- */
 
-enum status here_collect_cards(const struct here *h, const char *host, struct fault *fault)
+enum status here_invite_phones(const struct here *h, struct fault *fault)
 {
 	const struct board asking = { .phase = "keys", .task = { TASK_CARD, TASK_CARD, TASK_CARD } };
 	char token[64];
-	enum status st = store_mark(fault, "keys-made");
+	enum status st = ST_OK;
 
-	store_empty("../inbox");
+	if (!h->has_phone_trustees)
+		return ST_OK;
+	dir_empty(&h->dir.inbox, ".");
 	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++) {
-		const struct invitation to = { h->trustee[i], h->title, "", words_spoken_here(),
-		                               "meeting" };
+		const struct layout_name name = layout_name(TRUSTEE_TOKEN, i);
 
-		if (!store_get(token, sizeof(token), host_name("../token-%u", i)))
+		if (!dir_get(&h->dir.home, token, sizeof(token), name.text))
 			return fault_set(fault, ST_IO, "the folder %s cannot be read", h->evening);
-		if ((st = store_put(fault, host_name("token-%u", i), "%s", token)) == ST_OK &&
-		    (st = conduct_make_node(i, host, h->port[i], fault)) == ST_OK)
-			st = conduct_invite(i, &to, fault);
+		st = dir_put(&h->dir.work, fault, name.text, "%s", token);
 	}
-	if (st == ST_OK && !is_registered() && (st = publish_state(h, &asking, fault)) == ST_OK) {
+	/* The first step publishes the invitations to which the QR codes lead. */
+	if (st == ST_OK && !is_registered(h) && (st = conductor_step(h->conductor, fault)) == ST_OK &&
+	    (st = publish_state(h, &asking, fault)) == ST_OK) {
 		for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
 			if (show_invitation(h, i) != ST_OK)
 				return here_went_back() == BACK_NOT ? talk_interrupted(fault) : ST_AGAIN;
 		talk_say(TALK_PLAIN, "The trustees now follow the steps on their phones. At the end they "
 		         "hold the phones side by side, and compare a number.");
 	}
-	return st == ST_OK ? here_await_phones(h, NULL, fault) : st;
+	return st;
 }
 
 bool here_has_own_page(const struct here *h)
@@ -313,8 +303,7 @@ static enum status invite(struct here *h, struct fault *fault)
 	enum status st = here_ask_trustees(h, fault);
 
 	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++)
-		if (!file_is_there(host_name("../token-%u", i)))
-			st = conduct_make_token(host_name("../token-%u", i), fault);
+		st = invitation_make_token(&h->dir.home, i, fault);
 	if (st != ST_OK || (st = here_serve_placeholder(h, fault)) != ST_OK ||
 	    (st = here_define_placeholder(h, true, fault)) != ST_OK)
 		return st;
@@ -327,9 +316,9 @@ static enum status invite(struct here *h, struct fault *fault)
 		here_note(h, "Their page came from %s. The voters' page came from the meeting's computer.",
 		          h->trustee_page);
 	st = here_save(h, fault);
-	for (unsigned int i = 1; i <= HERE_TRUSTEES && st == ST_OK; i++)
-		st = store_publish(fault, host_name("../trustee-%u.card", i),
-		                   host_name("trustee-%u.card", i));
+	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++)
+		st = dir_publish(&h->dir.home, fault, layout_name(TRUSTEE_CARD, i).text, &h->dir.work,
+		                 layout_name(TRUSTEE_CARD, i).text);
 	if (st == ST_OK)
 		talk_say(TALK_OK, "The trustees' phones are ready.");
 	return st;
@@ -347,12 +336,12 @@ static enum status forget_trustees(struct here *h, struct fault *fault)
 		return talk_interrupted(fault);
 	h->is_committed = true;
 	for (unsigned int i = HERE_TRUSTEES; i-- > 0;) {
-		(void)unlink(host_name("../trustee-%u.card", i + 1));
-		(void)unlink(host_name("../token-%u", i));
+		(void)dir_remove(&h->dir.home, layout_name(TRUSTEE_CARD, i).text);
+		(void)dir_remove(&h->dir.home, layout_name(TRUSTEE_TOKEN, i).text);
 		h->trustee[i][0] = '\0';
 		h->since[i] = h->round;
 	}
-	store_empty("../public");
+	dir_empty(&h->dir.public, ".");
 	if (uses_computer) {
 		h->has_phone_trustees = false;
 		here_note(h, "From here on, the trustees' keys were kept on the meeting's computer.");
@@ -367,7 +356,7 @@ enum status here_register_phones(struct here *h, bool is_anew, struct fault *fau
 	enum status st = is_anew ? forget_trustees(h, fault) : ST_OK;
 
 	(void)here_set_prompt((struct here_prompt){ .may_go_back = false });
-	while (st == ST_OK && h->has_phone_trustees && !is_registered())
+	while (st == ST_OK && h->has_phone_trustees && !is_registered(h))
 		if ((st = invite(h, fault)) == ST_AGAIN)
 			st = forget_trustees(h, fault);
 	if (st == ST_OK && !h->has_phone_trustees && (st = here_ask_trustees(h, fault)) == ST_OK)

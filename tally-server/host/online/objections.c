@@ -80,7 +80,7 @@ enum status step_objections(struct online *o, struct fault *fault)
 		char request[64];
 
 		(void)snprintf(request, sizeof(request), "%s-%.16s-%llu",
-		               conduct_task_name(online_task(o, i)), o->fingerprint,
+		               conductor_task_name(online_task(o, i)), o->fingerprint,
 		               (unsigned long long)dir_number(&o->dir.work, "proposed"));
 		if ((st = objection_follow(&o->dir, i, request, fault)) == ST_OK)
 			st = tell_organiser(o, i, request, fault);

@@ -14,12 +14,15 @@
 #include "common/base/file.h"
 #include "common/desk/talk.h"
 #include "common/office/due.h"
-#include "tally-server/host/conduct.h"
+#include "tally-server/host/conductor.h"
 #include "tally-server/host/host.h"
+#include "tally-server/host/officials.h"
 #include "tally-server/host/online/backup.h"
 #include "tally-server/host/online/home.h"
 #include "tally-server/host/online/outbox.h"
-#include "tally-server/host/program.h"
+#include "tally-server/host/programs.h"
+#include "tally-server/host/proposals.h"
+#include "tally-server/host/store.h"
 #include "tally-server/officer/form/form.h"
 #include "tally-server/officer/mail/message.h"
 
@@ -64,11 +67,18 @@ struct online {
 	bool reviews_members;                /* the next import asks how the list is to be read */
 	const struct conf *settings;         /* online.ini, or NULL */
 
-	pid_t node[HOST_NODES], gateway;     /* 0: not running */
-	struct audit chain;                  /* chain.election is NULL until there is one */
-	char fingerprint[65];                /* "" until there is a manifest */
-	char height[64];                     /* at the last export; "" forces the next one */
-	uint64_t grown_ms, exported_ms;
+	pid_t gateway;                       /* 0: not running */
+	union {
+		struct conductor conductor;
+		struct {                         /* its first members */
+			struct audit chain;
+			char fingerprint[FINGERPRINT_HEX], height[HEIGHT_TEXT];
+			pid_t node[LIMIT_TRUSTEES];
+		};
+	};
+
+	/* Unless NULL: admits a kiosk together with the gateway. */
+	enum status (*admit_kiosk)(struct online *o, struct fault *fault);
 
 	bool has_page;                       /* this process has published trustee.html */
 	bool needs_backup;
@@ -149,8 +159,8 @@ MUST_USE enum status web_install(struct online *o, struct fault *fault);
 /* --- the service's steps ---------------------------------------------------------------------- */
 
 typedef enum status online_step(struct online *o, struct fault *fault);
-online_step step_keys, step_invite, step_define, step_genesis, step_nodes, step_read_chain,
-	step_enrol, step_page;                                       /* prepare.c */
+online_step step_conduct, step_page;                             /* prepare.c */
+#define step_read_chain(o, fault) conductor_refresh(&(o)->conductor, fault)
 online_step step_status;                                         /* status.c */
 online_step step_answers;                                        /* answers.c */
 online_step step_disk;                                           /* service.c */

@@ -1,11 +1,11 @@
 /*
- * papers.h: the trustees' uploads, and the proposals that they approve.
+ * papers.h: decides what the online service proposes to the trustees (online.md 6.1).
  */
 #ifndef KALPIS_HOST_ONLINE_PAPERS_H
 #define KALPIS_HOST_ONLINE_PAPERS_H
 
 #include "tally-server/host/online/online.h"
 
-online_step step_cards, step_papers, step_propose, step_carry;
+online_step step_propose;
 
 #endif

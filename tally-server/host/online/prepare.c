@@ -1,74 +1,24 @@
 /*
- * prepare.c: the service's steps from its own keys to the roll: see online.h.
+ * prepare.c: sets up the conductor for an online election, and gives it the members and the
+ * gateway.
  */
 #include "tally-server/host/online/online.h"
 
-#include "common/base/clock.h"
-#include "common/base/sibling.h"
-#include "common/office/office.h"
 #include "common/words/words.h"
+#include "tally-server/host/invitations.h"
 #include "tally-server/host/online/members.h"
 
 #include <stdlib.h>
-#include <string.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
-/* While people vote, the chain is verified at most this often.  Nodes cosign a block shortly
- * after it is final, so the archive is exported again for a while. */
-enum { VOTING_EXPORT_MS = 30000, COSIGN_WAIT_MS = 20000, COSIGN_EXPORT_MS = 2000 };
+enum { VOTING_EXPORT_MS = 30000 };
 
-/* --- keys and invitations --------------------------------------------------------------------- */
-
-static enum status make_official(const char *role, const struct online *o, struct fault *fault)
-{
-	if (file_is_there(host_name("%s.card", role)))
-		return ST_OK;
-	return host_run(fault, NULL, "tally-officer", "keygen", "--role", role, "--name",
-	                strcmp(role, "officer") == 0 ? words_in(o->language, "Organiser") :
-	                words_in(o->language, "Election server"), "--key", host_name("%s.key", role),
-	                "--out", host_name("%s.card", role), "--passphrase-file", "pass", NULL);
-}
-
-enum status step_keys(struct online *o, struct fault *fault)
-{
-	const unsigned long gateway = strtoul(o->answer[ANSWER_PORT], NULL, 10);
-	unsigned int port[HOST_NODES];
-	enum status st = ST_OK;
-
-	if (file_is_there("keys-made"))
-		return ST_OK;
-	do   /* the gateway's port may still look free */
-		host_choose_ports(port);
-	while (gateway >= port[0] && gateway < port[HOST_NODES - 1] + (port[1] - port[0]));
-	for (unsigned int i = 0; st == ST_OK && i < HOST_NODES; i++)
-		if ((st = conduct_make_node(i, "127.0.0.1", port[i], fault)) == ST_OK)
-			st = conduct_make_token(host_name("token-%u", i), fault);
-	if (st == ST_OK && !file_is_there("gateway/gateway.pub"))
-		st = host_run(fault, NULL, "voter-gateway", "keygen", "--out", "gateway",
-		              "--passphrase-file", "gateway-pass", NULL);
-	if (st != ST_OK || (st = make_official("officer", o, fault)) != ST_OK ||
-	    (st = make_official("registrar", o, fault)) != ST_OK)
-		return st;
-	return store_mark(fault, "keys-made");
-}
+#define GATEWAY_KEYS "gateway/gateway.pub"
 
 bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsigned int trustee)
 {
-	return conduct_link(out, o->answer[ANSWER_PAGE], o->answer[ANSWER_ADDRESS], trustee);
-}
-
-enum status step_invite(struct online *o, struct fault *fault)
-{
-	char name[TALK_LINE], email[MAIL_ADDRESS_BYTES];
-	const struct invitation to = { name, o->title, o->answer[ANSWER_ORGANISER], o->language,
-	                               "online" };
-	enum status st = ST_OK;
-
-	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++)
-		if (answer_trustee(o, i, name, email))
-			st = conduct_invite(i, &to, fault);
-	return st;
+	return dir_has(&o->dir.work, LAYOUT_KEYS_MADE) &&
+	       invitation_url(out, &o->dir.work, o->answer[ANSWER_PAGE], o->answer[ANSWER_ADDRESS],
+	                      trustee);
 }
 
 /* Once after each start, because an upgrade may have brought a new page. */
@@ -76,162 +26,92 @@ enum status step_page(struct online *o, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	if (!o->has_page || !file_is_there("../public/trustee.html"))
-		st = conduct_publish_page(fault);
+	if (!o->has_page || !dir_has(&o->dir.public, "trustee.html"))
+		st = invitations_publish_page(&o->dir, fault);
 	o->has_page = st == ST_OK;
 	return st;
 }
 
-/* --- manifest and chain ----------------------------------------------------------------------- */
+/* --- the conductor's hooks -------------------------------------------------------------------- */
 
-enum status step_define(struct online *o, struct fault *fault)
+/* Each card's note is the member's position in the list. */
+static enum status list_voters(void *ctx, struct fault *fault)
 {
-	enum status st = ST_OK;
-
-	if (o->fingerprint[0] != '\0' || !conduct_all_sent("card"))
-		return ST_OK;
-	if (!file_is_there("manifest.json"))
-		st = host_run(fault, NULL, "tally-officer", "define", "--out", "manifest.json",
-		              "definition.json", NULL);
-	if (st == ST_OK && (st = store_publish(fault, "../public/manifest", "manifest.json")) == ST_OK)
-		st = host_fingerprint_text(o->fingerprint, fault);
-	return st;
-}
-
-enum status step_genesis(struct online *o, struct fault *fault)
-{
-	(void)o;
-	return conduct_genesis(fault);
-}
-
-enum status step_nodes(struct online *o, struct fault *fault)
-{
-	char program[LIMIT_PATH_BYTES];
-	enum status st = ST_OK;
-
-	for (unsigned int i = 0; i < HOST_NODES && file_is_there("genesis.kalpis"); i++) {
-		const char *log = host_name("server-%u.log", i);
-
-		if (o->node[i] > 0 && waitpid(o->node[i], NULL, WNOHANG) == 0)
-			continue;
-		if (o->node[i] > 0) {
-			(void)fault_set(fault, ST_IO, "node %u stopped, and is being started again", i + 1);
-			st = host_explain(fault, log, "tally-server", 0);
-		}
-		o->node[i] = sibling_path(program, "tally-server") != ST_OK ? 0 :
-		             tool_start(log, (const char *[]){ program, "run", "--config",
-		                                               host_name("server-%u.ini", i), NULL });
-	}
-	return st;
-}
-
-static bool is_export_due(struct online *o, const char *height)
-{
-	const uint64_t now = clock_mono_ms();
-	char phase[64];
-
-	if (strcmp(height, o->height) == 0)
-		return online_phase(o) > ONLINE_CLOSED && now >= o->exported_ms + COSIGN_EXPORT_MS &&
-		       o->exported_ms < o->grown_ms + COSIGN_WAIT_MS;
-	o->grown_ms = now;
-	if (o->height[0] == '\0' || online_phase(o) != ONLINE_OPEN || online_is_rehearsal(o) ||
-	    now >= o->exported_ms + VOTING_EXPORT_MS)
-		return true;
-	host_status("phase", phase);
-	return strcmp(phase, "open") != 0;
-}
-
-enum status step_read_chain(struct online *o, struct fault *fault)
-{
-	const enum online_phase before = online_phase(o);
-	uint8_t fingerprint[32];
-	char height[64];
-	struct audit read;
-	enum status st;
-
-	if (!file_is_there("genesis.kalpis"))
-		return ST_OK;
-	host_status("height", height);
-	if (height[0] == '\0')
-		return fault_set(fault, ST_AGAIN, "the nodes do not answer");
-	if (!is_export_due(o, height))
-		return ST_OK;
-	if ((st = host_export(fault)) != ST_OK || (st = host_fingerprint(fingerprint, fault)) != ST_OK)
-		return st;
-	if ((st = office_archive(&read, "election.kalpis", fingerprint, fault)) != ST_OK ||
-	    (st = store_publish(fault, "../public/chain", "election.kalpis")) != ST_OK) {
-		audit_free(&read);
-		return st;
-	}
-	audit_free(&o->chain);
-	o->chain = read;
-	memcpy(o->height, height, sizeof(height));
-	o->exported_ms = clock_mono_ms();
-	o->needs_backup = true;
-	if (online_phase(o) != before)
-		o->next_backup_ms = 0;
-	(void)unlink("result-current");
-	return ST_OK;
-}
-
-/* --- the roll --------------------------------------------------------------------------------- */
-
-static enum status list_voters(struct fault *fault)
-{
+	const struct online *o = ctx;
 	struct members m;
 	struct draft d;
-	enum status st = members_load(&m, fault);
+	enum status st;
 
-	if (st == ST_OK && (st = store_put(fault, "enrolled", "%zu", m.count)) == ST_OK &&
+	if (dir_has(&o->dir.work, LAYOUT_VOTERS))
+		return ST_OK;
+	if ((st = members_load(&m, fault)) == ST_OK &&
+	    (st = dir_put(&o->dir.work, fault, "enrolled", "%zu", m.count)) == ST_OK &&
 	    (st = draft_open(&d, fault)) == ST_OK) {
 		for (size_t i = 0; i < m.count; i++)
 			(void)fprintf(d.f, "%s %s %zu\n", m.at[i].style, m.at[i].weight, i + 1);
-		st = draft_close(&d, "voters.txt", FILE_PRIVATE, fault);
+		st = draft_save(&d, &o->dir.work, LAYOUT_VOTERS, FILE_PRIVATE, fault);
 	}
 	members_free(&m);
 	return st;
 }
 
-static enum status make_cards(const struct online *o, struct fault *fault)
+static enum status admit_devices(void *ctx, struct fault *fault)
 {
-	enum status st = ST_OK;
+	struct online *o = ctx;
+	const enum status st = officials_admit(&o->conductor, ONLINE_GATEWAY, GATEWAY_KEYS,
+	                                       o->answer[ANSWER_ADDRESS], "gateway.tx", fault);
 
-	if (!file_is_there("voters.txt"))
-		st = list_voters(fault);
-	if (st == ST_OK && !file_is_there("roll"))
-		st = host_run(fault, NULL, "tally-officer", "enrol", "--key", "registrar.key",
-		              "--passphrase-file", "pass", "--archive", "election.kalpis", "--fingerprint",
-		              o->fingerprint, "--voters", "voters.txt", "--out", "roll", NULL);
-	return st;
+	return st == ST_OK && o->admit_kiosk != NULL ? o->admit_kiosk(o, fault) : st;
 }
 
-static enum status admit_gateway(const struct online *o, struct fault *fault)
+static void note_change(void *ctx, enum conductor_change what)
 {
-	enum status st = ST_OK;
+	struct online *o = ctx;
 
-	if (!file_is_there("gateway.tx"))
-		st = host_run(fault, NULL, "tally-officer", "device", "--key", "officer.key",
-		              "--passphrase-file", "pass", "--archive", "election.kalpis", "--fingerprint",
-		              o->fingerprint, "--kiosk", host_name("%u", ONLINE_GATEWAY), "--keys",
-		              "gateway/gateway.pub", "--label", o->answer[ANSWER_ADDRESS], "--out",
-		              "gateway.tx", NULL);
-	return st == ST_OK ? host_submit(fault, "gateway.tx") : st;
+	o->needs_backup = true;
+	if (what == CHANGED_PHASE)
+		o->next_backup_ms = 0;
+	if (what != CHANGED_UPLOADS)
+		(void)dir_remove(&o->dir.work, "result-current");
 }
 
-enum status step_enrol(struct online *o, struct fault *fault)
+/* --- the step --------------------------------------------------------------------------------- */
+
+static void configure(struct online *o)
 {
-	const struct election *e = o->chain.election;
-	struct params_device device;
+	static const struct conductor_hooks HOOKS = { list_voters, admit_devices, note_change };
+	const enum online_phase phase = online_phase(o);
+	struct conductor *c = &o->conductor;
+	char email[MAIL_ADDRESS_BYTES];
+
+	c->dir = o->dir;
+	c->trustees = ONLINE_TRUSTEES;
+	c->threshold = ONLINE_THRESHOLD;
+	for (unsigned int i = 0; i < c->trustees; i++)
+		(void)answer_trustee(o, i, c->trustee[i].name, email);
+	c->hooks = &HOOKS;
+	c->ctx = o;
+	c->node_host = "127.0.0.1";
+	c->avoided_port = (unsigned int)strtoul(o->answer[ANSWER_PORT], NULL, 10);
+	c->officer = words_in(o->language, "Organiser");
+	c->registrar = words_in(o->language, "Election server");
+	c->minutes_reason = "An online election on one server";
+	c->manifest_name = "manifest";
+	c->invitation.kind = "online";
+	c->invitation.title = o->title;
+	c->invitation.organiser = o->answer[ANSWER_ORGANISER];
+	c->invitation.language = o->language;
+	c->voting_export_ms = online_is_rehearsal(o) ? 0 : VOTING_EXPORT_MS;
+	c->is_held = phase == ONLINE_CANCELLED || phase == ONLINE_FAILED || online_has_lapsed(o);
+}
+
+enum status step_conduct(struct online *o, struct fault *fault)
+{
 	enum status st = ST_OK;
 
-	if (online_phase(o) != ONLINE_ENROLMENT ||
-	    trustee_count(election_confirmed(e)) < ONLINE_TRUSTEES)
-		return ST_OK;
-	if (election_roll(e) == NULL && (st = make_cards(o, fault)) == ST_OK)
-		for (unsigned int i = 0; st == ST_OK && file_is_there(host_name("roll/roll-%04u.tx", i));
-		     i++)
-			st = host_submit(fault, host_name("roll/roll-%04u.tx", i));
-	if (st == ST_OK && election_device(e, ONLINE_GATEWAY, &device) != ST_OK)
-		st = admit_gateway(o, fault);
-	return st == ST_OK ? step_read_chain(o, fault) : st;
+	configure(o);
+	if (!dir_has(&o->dir.work, LAYOUT_KEYS_MADE) && !dir_has(&o->dir.work, GATEWAY_KEYS))
+		st = program_run(&o->dir.work, NULL, ARGV("voter-gateway", "keygen", "--out", "gateway",
+		                                          "--passphrase-file", "gateway-pass"), fault);
+	return st == ST_OK ? conductor_step(&o->conductor, fault) : st;
 }

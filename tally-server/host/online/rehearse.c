@@ -175,65 +175,29 @@ static enum status send_due_lines(const struct online *o, size_t mail_count, str
 
 /* --- trustees --------------------------------------------------------------------------------- */
 
-static enum status make_card(const struct online *o, unsigned int i, const char *key,
-                             struct fault *fault)
+/* The user is the first trustee, and the second one leaves the count to the user. */
+static void cast_trustees(struct online *o)
 {
-	char name[TALK_LINE], email[MAIL_ADDRESS_BYTES], address[32];
-	enum status st = ST_OK;
+	struct conductor_trustee *trustee = o->conductor.trustee;
 
-	(void)answer_trustee(o, i, name, email);
-	(void)store_get(address, sizeof(address), host_name("address-%u", i));
-	if (!file_is_there(key))
-		st = host_run(fault, NULL, "tally-trustee", "keygen", "--key", key, "--passphrase-file",
-		              "pass", NULL);
-	return st != ST_OK ? st :
-	       host_run(fault, NULL, "tally-trustee", "card", "--key", key, "--passphrase-file", "pass",
-	                "--node", host_name("server-%u/node.pub", i), "--name", name, "--address",
-	                address, "--out", "answer", NULL);
-}
-
-/* The second trustee leaves the count to the user. */
-static enum status play_trustee(const struct online *o, unsigned int i, struct fault *fault)
-{
-	const enum task task = online_task(o, i);
-	char id[65], path[128], key[32];
-	enum status st = ST_OK;
-
-	if (task == TASK_WAIT || task == TASK_DONE || !invitation_id(id, i) ||
-	    (!host_opt.yes && (i == 0 || (i == 1 && task == TASK_DECRYPT))))
-		return ST_OK;
-	(void)snprintf(key, sizeof(key), "played-%u.key", i + 1);
-	(void)snprintf(path, sizeof(path), "../inbox/%s.%s", id,
-	               task == TASK_CARD ? "card" : "00000001");
-	if (file_is_there(path))
-		return ST_OK;
-	if (task == TASK_CARD)
-		st = make_card(o, i, key, fault);
-	else if (host_show("/dev/null", "tally-trustee", task == TASK_SIGN ? "sign-genesis" :
-	                   task == TASK_CEREMONY ? "ceremony" :
-	                   task == TASK_APPROVE ? "approve" : "decrypt", "--yes", "--key", key,
-	                   "--passphrase-file", "pass", "--out", "answer",
-	                   task == TASK_SIGN ? "--manifest=manifest.json" : "--archive=election.kalpis",
-	                   task == TASK_APPROVE ? "proposal" : NULL, NULL) != 0)
-		return ST_OK;   /* too early, as before the nodes have cosigned the end */
-	if (st == ST_OK)
-		(void)rename("answer", path);
-	return st;
+	for (unsigned int i = host_opt.yes ? 0 : 1; i < ONLINE_TRUSTEES; i++)
+		(void)snprintf(trustee[i].key, sizeof(trustee[i].key), "played-%u.key", i + 1);
+	trustee[1].is_paused = !host_opt.yes && online_phase(o) >= ONLINE_CLOSED &&
+	                       proposal_pending(&o->conductor) == NULL;
 }
 
 /* --- voters ----------------------------------------------------------------------------------- */
 
-static enum status admit_kiosk(const struct online *o, struct fault *fault)
+static enum status admit_kiosk(struct online *o, struct fault *fault)
 {
 	enum status st;
 
+	if (dir_has(&o->dir.work, "kiosk.ini"))
+		return ST_OK;
 	if ((st = program_run(&o->dir.work, NULL, ARGV("voter-client", "keygen", "--out", "kiosk",
 	                      "--passphrase-file", LAYOUT_PASSPHRASE), fault)) != ST_OK ||
-	    (st = host_run(fault, NULL, "tally-officer", "device", "--key", "officer.key",
-	                   "--passphrase-file", "pass", "--archive", "election.kalpis", "--fingerprint",
-	                   o->fingerprint, "--kiosk", "0", "--keys", "kiosk/kiosk.pub", "--label",
-	                   talk_word("Rehearsal"), "--out", "kiosk.tx", NULL)) != ST_OK ||
-	    (st = host_submit(fault, "kiosk.tx")) != ST_OK)
+	    (st = officials_admit(&o->conductor, 0, "kiosk/kiosk.pub", talk_word("Rehearsal"),
+	                          "kiosk.tx", fault)) != ST_OK)
 		return st;
 	return dir_put(&o->dir.work, fault, "kiosk.ini",
 	               "[kiosk]\nnumber = 0\nmanifest = manifest.json\nfingerprint = %s\n"
@@ -306,8 +270,6 @@ static enum status play_phase(struct online *o, enum online_phase phase,
 {
 	if (phase >= ONLINE_FINAL)
 		return dir_has(&o->dir.work, "over") && has_pressed_enter() ? ST_AGAIN : ST_OK;
-	if (phase == ONLINE_ENROLMENT && !dir_has(&o->dir.work, "kiosk.ini"))
-		return admit_kiosk(o, fault);
 	if (phase == ONLINE_OPEN && dir_number(&o->dir.work, "played") < OTHER_VOTERS)
 		return play_voter(o, mails, fault);
 	if (phase == ONLINE_OPEN && !dir_has(&o->dir.work, "close-now") && has_pressed_enter())
@@ -331,8 +293,7 @@ static enum status play(struct online *o, struct fault *fault)
 	    (st = send_due_lines(o, mails.count, fault)) == ST_OK)
 		st = play_phase(o, phase, &mails, fault);
 	file_names_free(&mails);
-	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++)
-		st = play_trustee(o, i, fault);
+	cast_trustees(o);
 	return st;
 }
 
@@ -381,14 +342,13 @@ static enum status invent(struct online *o, unsigned int port, struct fault *fau
 
 enum status rehearse(struct online *o, struct fault *fault)
 {
-	unsigned int port[HOST_NODES];
 	enum status st;
 
 	if (dir_has(&o->dir.work, "started") || answer_is_saved(ANSWER_ADDRESS))
 		return fault_set(fault, ST_EXISTS, "this folder already has an election");
-	host_choose_ports(port);
+	o->admit_kiosk = admit_kiosk;
 	/* The last port of a block is never a node's, whichever blocks the nodes get. */
-	if ((st = invent(o, port[1] - 1, fault)) == ST_OK)
+	if ((st = invent(o, nodes_choose_ports(1, 0) + NODE_PORTS - 1, fault)) == ST_OK)
 		st = service_run(o, play, fault);
 	return st == ST_AGAIN ? ST_OK : st;
 }

@@ -96,8 +96,7 @@ static enum status step_problem(struct online *o, struct fault *fault)
 static void take_steps(struct online *o)
 {
 	static online_step *const STEPS[] = {
-		step_disk, step_answers, step_ordered, step_page, step_keys, step_invite, step_cards, step_define,
-		step_genesis, step_nodes, step_read_chain, step_papers, step_enrol, step_carry,
+		step_disk, step_answers, step_ordered, step_page, step_conduct,
 		step_propose, step_gateway, step_codes, step_restored, step_changes, step_remind,
 		step_result, step_objections, step_summon, step_problem, step_status, step_backup, step_send, step_delete
 	};
@@ -123,10 +122,7 @@ static void take_steps(struct online *o)
 
 void service_stop_nodes(struct online *o)
 {
-	host_stop(o->node);
-	audit_free(&o->chain);
-	memset(&o->chain, 0, sizeof(o->chain));
-	o->fingerprint[0] = o->height[0] = '\0';
+	conductor_stop(&o->conductor);
 }
 
 /* A wrong clock could open or close the polls, which cannot be undone.  The wait is limited to the
@@ -175,6 +171,7 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 		return fault_set(fault, st, "the service is already running");
 	(void)sigaction(SIGTERM, &action, NULL);
 	(void)sigaction(SIGINT, &action, NULL);
+	program_end_with_parent(SIGKILL);   /* a backup may have paused the nodes */
 	o->needs_backup = true;
 	while (st == ST_OK && must_stop == 0) {
 		tick(o);

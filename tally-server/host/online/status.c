@@ -72,7 +72,7 @@ enum task online_task(const struct online *o, unsigned int trustee)
 {
 	if (online_phase(o) >= ONLINE_FINAL)
 		return TASK_DONE;
-	return online_has_lapsed(o) ? TASK_WAIT : conduct_task(o->chain.election, trustee);
+	return online_has_lapsed(o) ? TASK_WAIT : conductor_task(&o->conductor, trustee);
 }
 
 uint64_t online_closes(const struct online *o)
@@ -140,13 +140,13 @@ static void put_state(FILE *f, const struct online *o)
 	              "\"vacant\": %llu, \"ballots\": %llu, \"threshold\": %d, \"proposal\": ",
 	              e == NULL ? 0ULL : election_height(e), 60ULL * answer_time(o, ANSWER_OPENS),
 	              60ULL * online_closes(o), t.voters, t.vacant, t.ballots, ONLINE_THRESHOLD);
-	put_json_text(f, dir_has(&o->dir.public, "proposal") ? proposal_pending() : NULL);
+	put_json_text(f, proposal_pending(&o->conductor));
 	(void)fputs(", \"trustees\": [", f);
 	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++) {
 		(void)answer_trustee(o, i, name, address);
 		(void)fputs(i == 0 ? "{\"name\": " : ", {\"name\": ", f);
 		put_json_text(f, name);
-		(void)fprintf(f, ", \"task\": \"%s\"", conduct_task_name(online_task(o, i)));
+		(void)fprintf(f, ", \"task\": \"%s\"", conductor_task_name(online_task(o, i)));
 		objection_put_json(f, &o->dir, i);
 		(void)fputc('}', f);
 	}

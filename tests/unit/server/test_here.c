@@ -24,7 +24,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { EVENINGS = 10, LIVES = 10, EXPORTS = 14, LIVES_CALM = 12, TEXT_MAX = 1 << 24, LAST = 2500 };
+enum { EVENINGS = 10, LIVES = 10, LIVES_CALM = 12, TEXT_MAX = 1 << 24, LAST = 2500 };
 enum { LONG_WALK = 500 };
 
 #define PLAIN_START(members) "agreed|Spring|" members "||Lea Winter|Paul Novak|Amy Stone|||||||"
@@ -146,7 +146,7 @@ static void at_any_step_of_the_count_the_power_may_fail(void **state)
 		make_place();
 		club.is_calm = club.begins = true;
 		club.cut_at = STEPS[i];
-		club.cut_nth = strcmp(STEPS[i], "export") == 0 ? EXPORTS : 1;
+		club.cut_nth = 1;
 		assert_int_equal(live(i + 1), CLUB_KILLED);
 		club.cut_at = NULL;
 		club.begins = false;

@@ -1,7 +1,8 @@
 # test_here replaces the programs that a meeting starts, and the people at its terminal.
 CLUB := $(call obj,$(wildcard tests/unit/server/club/*.c))
-CLUB_WRAPPED := host_run host_show here_swap here_await_laptops host_serve host_stop here_revive \
-	host_status host_is_whole \
+CLUB_WRAPPED := conductor_step conductor_refresh conductor_is_in conductor_start_nodes \
+	conductor_stop proposal_request officials_admit nodes_status program_run program_show \
+	program_show_while here_swap here_await_laptops host_is_whole \
 	office_archive audit_free result_new result_free print_cards \
 	print_sign_in \
 	print_take_home pdf_make fgets \

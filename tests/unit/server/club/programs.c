@@ -1,5 +1,5 @@
 /*
- * programs.c: stand-ins for the programs of an evening: see club.h.
+ * programs.c: stand-ins for the conductor, the programs and the count of a meeting (club.h).
  */
 #include "tests/unit/server/club/club.h"
 
@@ -9,27 +9,21 @@
 #include "common/define/roll.h"
 #include "common/rules/tally.h"
 #include "tally-server/host/meeting/here.h"
+#include "tally-server/host/officials.h"
+#include "tally-server/host/proposals.h"
 #include "tally-server/officer/papers/papers.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
-enum { WORDS = 48, CONTESTS = 64, SLOTS = 32 };
+enum { CONTESTS = 64, SLOTS = 32 };
 
 static const char *const PHASES[CLUB_PHASES] = {
 	"ceremony: commit", "enrolment", "open", "closed", "ended", "final", "cancelled"
 };
 static bool serves;          /* the servers run, in this life of the program */
-
-/* A command line. */
-struct call {
-	const char *program, *word[WORDS];
-	size_t count;
-	const struct passphrase *secret;
-};
 
 /* --- the chain ------------------------------------------------------------------------------- */
 
@@ -50,104 +44,65 @@ bool club_chain_read(struct club_chain *out, const char *folder)
 	return true;
 }
 
-static void keep(const struct club_chain *c)
+static void put(const struct dir *dir, const char *name, const char *text)
+{
+	FILE *f = fopen(dir_path(dir, name).text, "we");
+
+	if (f == NULL || fputs(text, f) < 0 || fclose(f) != 0)
+		club_wrong("a file cannot be written", name);
+}
+
+static void keep(const struct dir *work, const struct club_chain *c)
 {
 	char text[80];
-	int len = snprintf(text, sizeof(text), "%u %u %u %u %u\n", c->phase, c->ballots, c->shares,
-	                   c->cards, c->is_kiosk_closed);
-	FILE *f = fopen("chain.new", "we");
 
-	if (f == NULL || fwrite(text, 1, (size_t)len, f) != (size_t)len || fclose(f) != 0 ||
-	    rename("chain.new", "chain") != 0)
+	(void)snprintf(text, sizeof(text), "%u %u %u %u %u\n", c->phase, c->ballots, c->shares,
+	               c->cards, c->is_kiosk_closed);
+	put(work, "chain.new", text);
+	if (rename(dir_path(work, "chain.new").text, dir_path(work, "chain").text) != 0)
 		club_wrong("the chain cannot be kept", "");
 }
 
-static struct club_chain chain(void)
+static struct club_chain chain(const struct dir *work)
 {
 	struct club_chain c = { .phase = CLUB_KEYS };
 
-	(void)club_chain_read(&c, ".");
+	(void)club_chain_read(&c, work->path);
 	return c;
 }
 
-/* --- a program ------------------------------------------------------------------------------- */
-
-static bool has(const struct call *c, const char *word)
+/* The window may be closed just before or just after a transaction becomes final. */
+static void submit(const struct dir *work, const struct club_chain *next, const char *tx)
 {
-	for (size_t i = 0; i < c->count; i++)
-		if (strcmp(c->word[i], word) == 0)
-			return true;
-	return false;
+	club_moment("submit");
+	if (!serves)
+		club_wrong("no server runs", tx);
+	keep(work, next);
+	club_moment(tx);
 }
 
-/* What stands behind this option; NULL: it is not there. */
-static const char *behind(const struct call *c, const char *option)
+/* --- the conductor ---------------------------------------------------------------------------- */
+
+/* The stand-in for a key file holds its passphrase. */
+static void use_key(const struct conductor *c, unsigned int trustee)
 {
-	for (size_t i = 0; i + 1 < c->count; i++)
-		if (strcmp(c->word[i], option) == 0)
-			return c->word[i + 1];
-	return NULL;
+	const struct conductor_trustee *t = &c->trustee[trustee];
+	char kept[LIMIT_PASSPHRASE_BYTES + 1], mine[LIMIT_PASSPHRASE_BYTES + 1];
+
+	(void)snprintf(mine, sizeof(mine), "%.*s", (int)t->passphrase->len, t->passphrase->text);
+	if (!dir_get(&c->dir.work, kept, sizeof(kept), t->key))
+		put(&c->dir.work, t->key, mine);
+	else if (strcmp(kept, mine) != 0)
+		club_wrong("a key does not open", t->key);
 }
 
-static bool ends(const char *text, const char *end)
-{
-	size_t len = strlen(text), end_len = strlen(end);
-
-	return len >= end_len && strcmp(text + len - end_len, end) == 0;
-}
-
-static void put(const char *path, const char *text)
-{
-	FILE *f = fopen(path, "we");
-
-	if (f == NULL || fputs(text, f) < 0 || fclose(f) != 0)
-		club_wrong("a program cannot write", path);
-}
-
-/* What a program makes is never put in the place of something else. */
-static bool write_out(const struct call *c)
-{
-	const char *out = behind(c, "--out");
-
-	if (out == NULL)
-		return true;
-	if (file_is_there(out) && !has(c, "--replace")) {
-		club_wrong("there is a file of that name", out);
-		return false;
-	}
-	put(out, c->program);
-	return true;
-}
-
-/* A trustee's key opens with what closed it. */
-static bool has_key(const struct call *c)
-{
-	const char *key = behind(c, "--key");
-	char kept[LIMIT_PASSPHRASE_BYTES + 1] = "", mine[LIMIT_PASSPHRASE_BYTES + 1] = "";
-	size_t len;
-
-	if (key == NULL || c->secret == NULL)
-		return true;
-	(void)snprintf(mine, sizeof(mine), "%.*s", (int)c->secret->len, c->secret->text);
-	if (strcmp(c->word[0], "keygen") == 0) {
-		put(key, mine);
-		return true;
-	}
-	if (file_read_into(key, kept, &len, sizeof(kept) - 1) == ST_OK && strcmp(kept, mine) == 0)
-		return true;
-	club_wrong("a key does not open", key);
-	return false;
-}
-
-/* --- the cards ------------------------------------------------------------------------------- */
-
-static unsigned int count_lines(const char *path)
+static unsigned int count_lines(const struct dir *dir, const char *name)
 {
 	uint8_t *text;
 	size_t len;
 	unsigned int count = 0;
 
-	if (path == NULL || file_read(path, &text, &len, 1 << 20) != ST_OK)
+	if (dir_read(dir, name, &text, &len, 1 << 20) != ST_OK)
 		return 0;
 	for (size_t i = 0; i < len; i++)
 		count += text[i] == '\n';
@@ -155,243 +110,284 @@ static unsigned int count_lines(const char *path)
 	return count;
 }
 
-/* It leaves cards with their codes beside the roll. */
-static bool enrol(const struct call *c)
+/* Like the registrar, it leaves cards with their codes beside the roll. */
+static unsigned int enrol(const struct dir *work)
 {
-	const char *out = behind(c, "--out"), *voters = behind(c, "--voters");
-	unsigned int codes = count_lines(behind(c, "--codes")), people = count_lines(voters);
+	const unsigned int codes = count_lines(work, LAYOUT_CODES);
 	uint8_t *text = NULL;
 	size_t len;
 
-	if (codes == 0 || (voters != NULL && codes != people)) {
-		club_wrong("there are more codes than cards, or fewer", voters == NULL ? "" : voters);
-		return false;
+	if (codes == 0 || codes != count_lines(work, LAYOUT_VOTERS))
+		club_wrong("there are more codes than cards, or fewer", "");
+	if (mkdir(dir_path(work, LAYOUT_ROLL).text, 0700) != 0 ||
+	    mkdir(dir_path(work, LAYOUT_ROLL "/cards").text, 0700) != 0 ||
+	    dir_read(work, LAYOUT_CODES, &text, &len, 1 << 20) != ST_OK) {
+		club_wrong("cards cannot be made in", work->path);
+		return 0;
 	}
-	if (file_is_there(out) || mkdir(out, 0700) != 0 ||
-	    mkdir(host_name("%s/cards", out), 0700) != 0 ||
-	    file_read(behind(c, "--codes"), &text, &len, 1 << 20) != ST_OK) {
-		club_wrong("cards cannot be made in", out);
-		return false;
-	}
-	put(host_name("%s/cards/0001.card", out), (const char *)text);
-	put(host_name("%s/issued.txt", out), "whose card is which\n");
-	put(host_name("%s/roll-0000.tx", out), "roll");
-	put(host_name("%s/reserve.txt", out), "1 card\n");
+	put(work, LAYOUT_ROLL "/cards/0001.card", (const char *)text);
+	put(work, LAYOUT_ROLL "/issued.txt", "whose card is which\n");
 	free(text);
-	return true;
+	club_moment("enrol");
+	return codes;
 }
 
-/* --- the chain takes papers ------------------------------------------------------------------ */
-
-static bool step(struct club_chain *c, enum club_phase from, enum club_phase to)
+static enum status open_polls(struct conductor *c, struct fault *fault)
 {
-	if (c->phase != from)
-		return false;
-	c->phase = to;
-	return true;
-}
+	const struct dir *work = &c->dir.work;
+	struct club_chain now = { .phase = CLUB_ENROL };
+	enum status st;
 
-static bool take(struct club_chain *c, const char *paper)
-{
-	if (ends(paper, ".complain"))
-		return c->phase == CLUB_ENROL || step(c, CLUB_KEYS, CLUB_ENROL);
-	if (ends(paper, "roll-0000.tx")) {
-		c->cards = count_lines("voters.txt");
-		return c->phase == CLUB_ENROL;
+	for (unsigned int i = 0; i < c->trustees; i++) {
+		club_moment("keygen");
+		use_key(c, i);
 	}
-	if (ends(paper, "open.tx"))
-		return c->cards > 0 && step(c, CLUB_ENROL, CLUB_OPEN);
-	if (ends(paper, "close.tx"))
-		return step(c, CLUB_OPEN, CLUB_CLOSED);
-	if (ends(paper, "end.tx"))
-		return c->is_kiosk_closed && step(c, CLUB_CLOSED, CLUB_ENDED);
-	if (ends(paper, "cancel.tx"))
-		return step(c, c->phase < CLUB_FINAL ? c->phase : CLUB_PHASES, CLUB_CANCELLED);
-	if (strncmp(paper, "share.", 6) == 0) {
-		c->shares |= 1u << (unsigned int)(paper[6] - '0');
-		if (c->phase == CLUB_ENDED && (c->shares & (c->shares - 1)) != 0)
-			c->phase = CLUB_FINAL;
-		return c->phase >= CLUB_ENDED;
-	}
-	return true;
-}
-
-static bool submit(const struct call *c)
-{
-	if (!serves || c->count < 6) {
-		club_wrong(serves ? "nothing is submitted" : "no server runs", "");
-		return false;
-	}
-	for (size_t i = 5; i < c->count; i++) {      /* submit --config FILE --wait SECONDS */
-		struct club_chain now = chain();
-
-		if (!file_is_there(c->word[i]) || !take(&now, c->word[i])) {
-			club_wrong("the chain refuses", c->word[i]);
-			return false;
-		}
-		keep(&now);
-		club_moment(c->word[i]);
-	}
-	return true;
-}
-
-/* Would the real program propose this step now? */
-static bool propose(const struct call *c)
-{
-	static const struct {
-		const char *name;
-		enum club_phase from, to;
-	} STEPS[] = {
-		{ "open", CLUB_ENROL, CLUB_ENROL }, { "close", CLUB_OPEN, CLUB_OPEN },
-		{ "end", CLUB_CLOSED, CLUB_CLOSED }, { "cancel", CLUB_KEYS, CLUB_ENDED },
-	};
-	enum club_phase now = chain().phase;
-
-	for (size_t i = 0; i < sizeof(STEPS) / sizeof(STEPS[0]); i++)
-		if (strcmp(c->word[1], STEPS[i].name) == 0 && (now < STEPS[i].from || now > STEPS[i].to)) {
-			club_wrong("it is not the time for this step", STEPS[i].name);
-			return false;
-		}
-	return write_out(c);
-}
-
-/* --- all of them ----------------------------------------------------------------------------- */
-
-static bool run(const struct call *c)
-{
-	const char *what = c->word[0];
-
-	if (!has_key(c))
-		return false;
-	if (strcmp(what, "submit") == 0)
-		return submit(c);
-	if (strcmp(what, "enrol") == 0)
-		return enrol(c);
-	if (strcmp(what, "propose") == 0)
-		return propose(c);
-	if (strcmp(what, "export") == 0 && !serves) {
-		club_wrong("no server runs", what);
-		return false;
-	}
-	if (strcmp(what, "decrypt") == 0 && chain().phase != CLUB_ENDED) {
-		club_wrong("nothing is to be opened now", PHASES[chain().phase]);
-		return false;
-	}
-	if (strcmp(c->program, "tally-server") == 0 && strcmp(what, "keygen") == 0)
-		return mkdir(behind(c, "--out"), 0700) == 0;
-	if (strcmp(c->program, "voter-client") == 0 && strcmp(what, "close") == 0) {
-		struct club_chain now = chain();
-
-		now.is_kiosk_closed = true;
-		keep(&now);
-		return now.phase == CLUB_CLOSED;
-	}
-	return write_out(c);
-}
-
-static void collect(struct call *c, va_list words)
-{
-	const char *word;
-
-	while ((word = va_arg(words, const char *)) != NULL && c->count < WORDS)
-		c->word[c->count++] = word;
-}
-
-enum status __wrap_host_run(struct fault *fault, const struct passphrase *secret,
-                            const char *program, ...);
-enum status __wrap_host_run(struct fault *fault, const struct passphrase *secret,
-                            const char *program, ...)
-{
-	struct call c = { .program = program, .secret = secret };
-	va_list words;
-	bool is_done;
-
-	va_start(words, program);
-	collect(&c, words);
-	va_end(words);
-	club_moment(c.word[0]);
-	is_done = run(&c);
-	club_moment(c.word[0]);
-	return is_done ? ST_OK : fault_set(fault, ST_IO, "%s did not work", program);
-}
-
-/* Somebody votes, or goes back; the observer makes papers. */
-int __wrap_host_show(const char *input, const char *program, ...);
-int __wrap_host_show(const char *input, const char *program, ...)
-{
-	struct call c = { .program = program };
-	struct club_chain now = chain();
-	va_list words;
-
-	(void)input;
-	va_start(words, program);
-	collect(&c, words);
-	va_end(words);
-	if (c.count == 0)
-		return 2;
-	club_moment(c.word[0]);
-	if (strcmp(c.word[0], "publish") == 0)
-		return mkdir(c.word[c.count - 1], 0755) == 0 ? 0 : 73;
-	if (strcmp(c.word[0], "serve") != 0)
-		return write_out(&c) ? 0 : 73;
-	if (!serves || now.phase != CLUB_OPEN)
-		club_wrong("somebody would vote, and the polls are not open", PHASES[now.phase]);
-	if (now.ballots < now.cards &&
-	    (club.script != NULL ? now.ballots < club.voters : prng_below(&club.r, 4) != 0)) {
-		now.ballots++;
-		keep(&now);
-		club_moment("vote");
-	}
-	return 0;
-}
-
-enum status __wrap_host_serve(pid_t *server, unsigned int index, struct fault *fault);
-enum status __wrap_host_serve(pid_t *server, unsigned int index, struct fault *fault)
-{
-	(void)server, (void)fault;
-	if (!file_is_there(host_name("server-%u.ini", index)))
-		club_wrong("a server has no settings", "");
+	put(work, LAYOUT_MANIFEST, "manifest");
+	put(work, LAYOUT_GENESIS, "genesis");
+	if (c->is_placeholder)
+		return ST_OK;
 	serves = true;
-	if (!file_is_there("chain"))
-		keep(&(struct club_chain){ .phase = CLUB_KEYS });
+	submit(work, &now, "ceremony");
+	if ((st = c->hooks->list_voters(c->ctx, fault)) != ST_OK)
+		return st;
+	now.cards = enrol(work);
+	submit(work, &now, "roll.tx");
+	if ((st = c->hooks->admit_devices(c->ctx, fault)) != ST_OK)
+		return st;
+	now.phase = CLUB_OPEN;
+	submit(work, &now, "open.tx");
 	return ST_OK;
 }
 
-void __wrap_host_stop(pid_t *server);
-void __wrap_host_stop(pid_t *server)
+/* The trustees who act: the first of those who are not paused, as many as the threshold. */
+static unsigned int find_willing(const struct conductor *c)
 {
-	(void)server;
+	unsigned int willing = 0, count = 0;
+
+	for (unsigned int i = 0; i < c->trustees && count < c->threshold; i++)
+		if (!c->trustee[i].is_paused) {
+			use_key(c, i);
+			willing |= 1U << i;
+			count++;
+		}
+	if (count < c->threshold)
+		club_wrong("too few trustees have agreed", "");
+	return willing;
+}
+
+static void carry(const struct conductor *c, const char *step)
+{
+	struct club_chain now = chain(&c->dir.work);
+	const enum club_phase before = now.phase;
+	char tx[64];
+
+	(void)find_willing(c);
+	if (strcmp(step, "close") == 0 && before == CLUB_OPEN)
+		now.phase = CLUB_CLOSED;
+	else if (strcmp(step, "end") == 0 && before == CLUB_CLOSED && now.is_kiosk_closed)
+		now.phase = CLUB_ENDED;
+	else if (strcmp(step, "cancel") == 0 && before < CLUB_FINAL)
+		now.phase = CLUB_CANCELLED;
+	else if (strcmp(step, "decision") != 0 || before != CLUB_FINAL)
+		club_wrong("it is not the time for this step", step);
+	(void)snprintf(tx, sizeof(tx), "%s.tx", step);
+	submit(&c->dir.work, &now, tx);
+	(void)dir_remove(&c->dir.work, LAYOUT_PROPOSAL);
+}
+
+static void decrypt(const struct conductor *c)
+{
+	const unsigned int willing = find_willing(c);
+	struct club_chain now = chain(&c->dir.work);
+	char tx[32];
+
+	for (unsigned int i = 0; i < c->trustees && now.phase == CLUB_ENDED; i++) {
+		if ((willing & ~now.shares & 1U << i) == 0)
+			continue;
+		club_moment("decrypt");
+		now.phase = now.shares != 0 ? CLUB_FINAL : CLUB_ENDED;
+		now.shares |= 1U << i;
+		(void)snprintf(tx, sizeof(tx), "share.%u", i);
+		submit(&c->dir.work, &now, tx);
+	}
+}
+
+enum status __wrap_conductor_refresh(struct conductor *c, struct fault *fault);
+enum status __wrap_conductor_refresh(struct conductor *c, struct fault *fault)
+{
+	(void)fault;
+	if (!serves)
+		club_wrong("no server runs", "export");
+	if (chain(&c->dir.work).phase == CLUB_FINAL)
+		club_moment("export");
+	put(&c->dir.work, LAYOUT_ARCHIVE, "archive");
+	return ST_OK;
+}
+
+enum status __wrap_conductor_step(struct conductor *c, struct fault *fault);
+enum status __wrap_conductor_step(struct conductor *c, struct fault *fault)
+{
+	char step[32];
+
+	c->has_advanced = true;
+	if (!dir_has(&c->dir.work, LAYOUT_GENESIS))
+		return open_polls(c, fault);
+	if (dir_get(&c->dir.work, step, sizeof(step), LAYOUT_PROPOSAL))
+		carry(c, step);
+	else if (chain(&c->dir.work).phase == CLUB_ENDED)
+		decrypt(c);
+	else if (chain(&c->dir.work).phase != CLUB_FINAL)
+		club_wrong("nothing is due", PHASES[chain(&c->dir.work).phase]);
+	return __wrap_conductor_refresh(c, fault);
+}
+
+bool __wrap_conductor_is_in(const struct conductor *c, enum election_phase phase);
+bool __wrap_conductor_is_in(const struct conductor *c, enum election_phase phase)
+{
+	const enum club_phase now = chain(&c->dir.work).phase;
+
+	return (phase == PHASE_OPEN && now == CLUB_OPEN) || (phase == PHASE_FINAL && now == CLUB_FINAL);
+}
+
+enum status __wrap_conductor_start_nodes(struct conductor *c, struct fault *fault);
+enum status __wrap_conductor_start_nodes(struct conductor *c, struct fault *fault)
+{
+	(void)fault;
+	if (!dir_has(&c->dir.work, LAYOUT_GENESIS))
+		club_wrong("a server has no genesis block", c->dir.work.path);
+	serves = true;
+	return ST_OK;
+}
+
+void __wrap_conductor_stop(struct conductor *c);
+void __wrap_conductor_stop(struct conductor *c)
+{
+	(void)c;
 	serves = false;
 }
 
-enum status __wrap_here_revive(struct here *h, struct fault *fault);
-enum status __wrap_here_revive(struct here *h, struct fault *fault)
+enum status __wrap_proposal_request(struct conductor *c, const struct proposal_request *r,
+                                    struct fault *fault);
+enum status __wrap_proposal_request(struct conductor *c, const struct proposal_request *r,
+                                    struct fault *fault)
 {
-	(void)h, (void)fault;
+	(void)fault;
+	put(&c->dir.work, LAYOUT_PROPOSAL, tx_type_name(r->type));
+	club_moment("propose");
 	return ST_OK;
 }
 
-void __wrap_host_status(const char *key, char out[static 64]);
-void __wrap_host_status(const char *key, char out[static 64])
+enum status __wrap_officials_admit(const struct conductor *c, uint16_t number, const char *keys,
+                                   const char *label, const char *tx, struct fault *fault);
+enum status __wrap_officials_admit(const struct conductor *c, uint16_t number, const char *keys,
+                                   const char *label, const char *tx, struct fault *fault)
 {
-	const struct club_chain now = chain();
+	const struct club_chain now = chain(&c->dir.work);
+
+	(void)number, (void)keys, (void)label, (void)fault;
+	submit(&c->dir.work, &now, tx);
+	return ST_OK;
+}
+
+void __wrap_nodes_status(const struct dir *work, const char *key, char out[static NODES_VALUE]);
+void __wrap_nodes_status(const struct dir *work, const char *key, char out[static NODES_VALUE])
+{
+	const struct club_chain now = chain(work);
 
 	out[0] = '\0';
 	if (!serves)
 		return;
 	if (strcmp(key, "phase") == 0)
-		(void)snprintf(out, 64, "%s", PHASES[now.phase]);
+		(void)snprintf(out, NODES_VALUE, "%s", PHASES[now.phase]);
 	else
-		(void)snprintf(out, 64, "%u", now.ballots);
+		(void)snprintf(out, NODES_VALUE, "%u", now.ballots);
+}
+
+/* --- programs --------------------------------------------------------------------------------- */
+
+/* Like the real programs, it never replaces a file. */
+static bool write_out(const struct dir *dir, const char *const argv[])
+{
+	for (size_t i = 1; argv[i] != NULL; i++) {
+		if (strcmp(argv[i - 1], "--out") != 0)
+			continue;
+		if (dir_has(dir, argv[i])) {
+			club_wrong("there is a file of that name", argv[i]);
+			return false;
+		}
+		put(dir, argv[i], argv[0]);
+	}
+	return true;
+}
+
+enum status __wrap_program_run(const struct dir *dir, const struct passphrase *secret,
+                               const char *const argv[], struct fault *fault);
+enum status __wrap_program_run(const struct dir *dir, const struct passphrase *secret,
+                               const char *const argv[], struct fault *fault)
+{
+	struct club_chain now = chain(dir);
+	bool is_done;
+
+	(void)secret;
+	club_moment(argv[1]);
+	if (strcmp(argv[1], "close") == 0) {
+		now.is_kiosk_closed = true;
+		keep(dir, &now);
+		is_done = now.phase == CLUB_CLOSED;
+	} else {
+		is_done = write_out(dir, argv);
+	}
+	club_moment(argv[1]);
+	return is_done ? ST_OK : fault_set(fault, ST_IO, "%s did not work", argv[0]);
+}
+
+/* Somebody votes or walks away, or the observer writes its files. */
+int __wrap_program_show(const struct dir *dir, const char *input, const char *const argv[]);
+int __wrap_program_show(const struct dir *dir, const char *input, const char *const argv[])
+{
+	struct club_chain now = chain(dir);
+	size_t archive = 1;
+
+	(void)input;
+	club_moment(argv[1]);
+	if (strcmp(argv[1], "publish") == 0) {
+		while (strcmp(argv[archive], LAYOUT_ARCHIVE) != 0)
+			archive++;
+		return mkdir(dir_path(dir, argv[archive + 1]).text, 0755) == 0 ? 0 : 73;
+	}
+	if (strcmp(argv[1], "serve") != 0)
+		return write_out(dir, argv) ? 0 : 73;
+	if (!serves || now.phase != CLUB_OPEN)
+		club_wrong("somebody would vote, and the polls are not open", PHASES[now.phase]);
+	if (now.ballots < now.cards &&
+	    (club.script != NULL ? now.ballots < club.voters : prng_below(&club.r, 4) != 0)) {
+		now.ballots++;
+		keep(dir, &now);
+		club_moment("vote");
+	}
+	return 0;
+}
+
+int __wrap_program_show_while(const struct dir *dir, const char *const argv[],
+                              void (*tick)(void *ctx), void *ctx);
+int __wrap_program_show_while(const struct dir *dir, const char *const argv[],
+                              void (*tick)(void *ctx), void *ctx)
+{
+	tick(ctx);
+	return __wrap_program_show(dir, NULL, argv);
 }
 
 /* The chain knows who has voted. */
-enum status __wrap_here_swap(const char *old, const char *code, struct fault *fault);
-enum status __wrap_here_swap(const char *old, const char *code, struct fault *fault)
+enum status __wrap_here_swap(const struct here *h, const char *old, const char *code,
+                             struct fault *fault);
+enum status __wrap_here_swap(const struct here *h, const char *old, const char *code,
+                             struct fault *fault)
 {
+	const enum club_phase phase = chain(&h->dir.work).phase;
+
 	(void)fault;
-	if (!serves || chain().phase != CLUB_OPEN || strncmp(old, code, 4) == 0)
-		club_wrong("a card cannot be replaced now", PHASES[chain().phase]);
+	if (!serves || phase != CLUB_OPEN || strncmp(old, code, 4) == 0)
+		club_wrong("a card cannot be replaced now", PHASES[phase]);
 	club_moment("swap");
 	return prng_below(&club.r, 3) == 0 ? ST_DUPLICATE : ST_OK;
 }
@@ -486,14 +482,19 @@ enum status __wrap_office_archive(struct audit *a, const char *path, const uint8
 enum status __wrap_office_archive(struct audit *a, const char *path, const uint8_t *fingerprint,
                                   struct fault *fault)
 {
-	const struct club_chain now = chain();
+	struct club_chain now;
+	struct dir work = { "." };
 	uint8_t *text = NULL;
 	size_t len;
 
 	(void)fingerprint, (void)fault;
+	if (strrchr(path, '/') != NULL)
+		(void)snprintf(work.path, sizeof(work.path), "%.*s", (int)(strrchr(path, '/') - path),
+		               path);
+	now = chain(&work);
 	*a = (struct audit){ .verdict = AUDIT_GOOD };
 	if (now.phase != CLUB_FINAL || !file_is_there(path) ||
-	    file_read("definition.json", &text, &len, 1 << 20) != ST_OK || text == NULL) {
+	    dir_read(&work, LAYOUT_DEFINITION, &text, &len, 1 << 20) != ST_OK || text == NULL) {
 		club_wrong("there is no result to show", PHASES[now.phase]);
 		return ST_INCOMPLETE;
 	}

@@ -1,0 +1,105 @@
+/*
+ * conductor.h: takes one election on this machine from its keys to its result
+ * (docs/spec/online.md).  Online elections, rehearsals and each round of a meeting use it.
+ *
+ * conductor_step looks at the folder and the chain, and does what is due.  All lasting state is in
+ * the folder, so a step can be repeated, also after a crash.  The caller writes LAYOUT_DEFINITION
+ * and LAYOUT_PASSPHRASE first.  It decides how trustees are reached and how codes are delivered,
+ * and it requests every proposal other than `open` (proposals.h).
+ *
+ * Nodes and trustees are separate processes.  Nothing here prints or depends on the current
+ * directory.  Trustees are indexed from 0; file names and sets of trustees count them from 1.
+ */
+#ifndef KALPIS_HOST_CONDUCTOR_H
+#define KALPIS_HOST_CONDUCTOR_H
+
+#include "common/audit/audit.h"
+#include "common/base/passphrase.h"
+#include "tally-server/host/layout.h"
+
+#include <sys/types.h>
+
+enum { FINGERPRINT_HEX = 65, HEIGHT_TEXT = 64, TRUSTEE_KEY_NAME = 32 };
+enum { TRUSTEE_NAME_BYTES = LIMIT_TEXT_BYTES + 64 };
+
+/* What a trustee can do now (online.md 4.3). */
+enum task { TASK_WAIT, TASK_CARD, TASK_SIGN, TASK_CEREMONY, TASK_APPROVE, TASK_DECRYPT, TASK_DONE };
+
+struct conductor_trustee {
+	char name[TRUSTEE_NAME_BYTES];
+	/* The key file in the working folder, if this machine acts for the trustee.  "": the trustee
+	 * acts through the gateway. */
+	char key[TRUSTEE_KEY_NAME];
+	const struct passphrase *passphrase;   /* of that key; NULL: LAYOUT_PASSPHRASE */
+	bool is_paused;                        /* this machine must not use the key now */
+};
+
+enum conductor_change {
+	CHANGED_UPLOADS,   /* a trustee's card, signature or approval was stored */
+	CHANGED_CHAIN,
+	CHANGED_PHASE      /* the chain too */
+};
+
+/* Each function must tolerate being called again after a failure or a crash. */
+struct conductor_hooks {
+	/* Writes LAYOUT_VOTERS, and LAYOUT_CODES if the voters already have their codes.  Otherwise the
+	 * new codes are in LAYOUT_ROLL afterwards, and the caller delivers them. */
+	enum status (*list_voters)(void *ctx, struct fault *fault);
+	/* Admits the kiosks and gateways, with officials_admit. */
+	enum status (*admit_devices)(void *ctx, struct fault *fault);
+	/* Optional. */
+	void (*changed)(void *ctx, enum conductor_change what);
+};
+
+struct conductor {
+	/* State.  Callers may read it. */
+	struct audit chain;                   /* verified; chain.election is NULL until there is one */
+	char fingerprint[FINGERPRINT_HEX];    /* "" until there is a manifest */
+	char height[HEIGHT_TEXT];             /* at the last export; "" forces the next one */
+	pid_t node[LIMIT_TRUSTEES];           /* 0: not running */
+	uint64_t grown_ms, exported_ms;
+	bool has_devices;                     /* admit_devices has succeeded */
+	bool has_advanced;                    /* the last step changed something */
+
+	/* Settings.  The caller fills them in, and may change them between steps. */
+	struct election_dir dir;
+	unsigned int trustees, threshold;
+	struct conductor_trustee trustee[LIMIT_TRUSTEES];
+	const struct conductor_hooks *hooks;
+	void *ctx;
+	const char *node_host;                /* the address at which the nodes listen */
+	unsigned int avoided_port;            /* a port that the nodes must not take; 0: none */
+	const char *officer, *registrar;      /* the names in their public-key files */
+	const char *minutes_reason;           /* recorded if a step's checklist has a red line */
+	/* The file in dir.public from which trustees fetch the manifest.  NULL: no trustee uses the
+	 * gateway, and nothing is published. */
+	const char *manifest_name;
+	struct {
+		const char *kind, *title, *organiser, *language;
+	} invitation;                         /* online.md 3.3 */
+	uint64_t voting_export_ms;            /* while people vote, verify the chain at most so often */
+	bool is_placeholder;                  /* stop after the genesis block */
+	bool is_held;                         /* submit no proposal */
+};
+
+/*
+ * A part that fails does not hold up the others, because each checks what it needs; the first fault
+ * is returned.  ST_AGAIN: the nodes are starting or busy.
+ */
+MUST_USE enum status conductor_step(struct conductor *c, struct fault *fault);
+/* Starts the nodes that are not running.  ST_AGAIN: one of them had stopped by itself. */
+MUST_USE enum status conductor_start_nodes(struct conductor *c, struct fault *fault);
+/* Exports and verifies the chain now. */
+MUST_USE enum status conductor_refresh(struct conductor *c, struct fault *fault);
+/* Stops the nodes and frees the state.  The settings stay. */
+void conductor_stop(struct conductor *c);
+
+/* False while there is no chain. */
+bool conductor_is_in(const struct conductor *c, enum election_phase phase);
+enum task conductor_task(const struct conductor *c, unsigned int trustee);
+/* As in online.md 4.3. */
+const char *conductor_task_name(enum task task);
+/* For the conductor's own modules: sets has_advanced, and calls the hook. */
+void conductor_note_change(struct conductor *c, enum conductor_change what);
+
+#endif

@@ -1,0 +1,24 @@
+/*
+ * invitations.h: invites the trustees who use trustee.html (docs/spec/online.md §2, §3.3).
+ */
+#ifndef KALPIS_HOST_INVITATIONS_H
+#define KALPIS_HOST_INVITATIONS_H
+
+#include "tally-server/host/conductor.h"
+
+enum { INVITATION_ID = 65 };
+
+/* Writes the trustee's token into this folder, unless it has one. */
+MUST_USE enum status invitation_make_token(const struct dir *dir, unsigned int trustee,
+                                           struct fault *fault);
+/* The hash of the token (online.md 5.1).  False: there is no token yet. */
+bool invitation_id(char out[static INVITATION_ID], const struct dir *dir, unsigned int trustee);
+/* page is "" if the gateway serves it.  False: there is no token yet. */
+bool invitation_url(char out[static DIR_TEXT], const struct dir *dir, const char *page,
+                    const char *origin, unsigned int trustee);
+
+MUST_USE enum status invitations_publish_page(const struct election_dir *dir, struct fault *fault);
+/* Part of conductor_step: writes what the gateway answers to /invitation. */
+MUST_USE enum status invitations_publish(struct conductor *c, struct fault *fault);
+
+#endif

@@ -1,0 +1,142 @@
+/*
+ * local_trustees.c: runs tally-trustee for the keys on this machine, and submits what it writes.
+ */
+#include "tally-server/host/local_trustees.h"
+
+#include "common/office/due.h"
+#include "tally-server/host/nodes.h"
+#include "tally-server/host/program.h"
+#include "tally-server/host/proposals.h"
+
+/* Runs a command of tally-trustee with this trustee's key.  `more` has at most six arguments. */
+static enum status run_as(const struct conductor *c, unsigned int trustee, const char *command,
+                          const char *const more[], struct fault *fault)
+{
+	const struct conductor_trustee *t = &c->trustee[trustee];
+	const char *argv[16] = { "tally-trustee", command, "--key", t->key };
+	size_t count = 4;
+
+	if (t->passphrase == NULL)
+		argv[count++] = "--passphrase-file=" LAYOUT_PASSPHRASE;
+	for (size_t i = 0; more[i] != NULL; i++)
+		argv[count++] = more[i];
+	return program_run(&c->dir.work, t->passphrase, argv, fault);
+}
+
+static enum status make_card(const struct conductor *c, unsigned int trustee, struct fault *fault)
+{
+	const struct dir *work = &c->dir.work;
+	char address[NODES_ADDRESS], name[TRUSTEE_NAME_BYTES + 8];
+	enum status st = ST_OK;
+
+	if (!dir_has(work, LAYOUT_KEYS_MADE))
+		return ST_OK;
+	(void)dir_get(work, address, sizeof(address), layout_name(NODE_ADDRESS, trustee).text);
+	(void)snprintf(name, sizeof(name), "--name=%s", c->trustee[trustee].name);
+	if (!dir_has(work, c->trustee[trustee].key))
+		st = run_as(c, trustee, "keygen", ARGV(NULL), fault);
+	if (st != ST_OK)
+		return st;
+	return run_as(c, trustee, "card", ARGV(name, "--address", address, "--node",
+	                                       layout_name(NODE_PUBLIC_KEYS, trustee).text, "--out",
+	                                       layout_name(TRUSTEE_CARD, trustee).text), fault);
+}
+
+/* One run can write several transactions: NAME, then NAME.2 and so on for the mix steps. */
+static struct layout_name answer_name(unsigned int trustee, unsigned int number)
+{
+	struct layout_name name = layout_name(TRUSTEE_ANSWER, trustee);
+
+	if (number > 1)
+		(void)snprintf(name.text, sizeof(name.text), "%.32s.%u",
+		               layout_name(TRUSTEE_ANSWER, trustee).text, number);
+	return name;
+}
+
+static enum status write_answer(const struct conductor *c, unsigned int trustee,
+                                const char *command, struct fault *fault)
+{
+	for (unsigned int i = 1; dir_remove(&c->dir.work, answer_name(trustee, i).text); i++)
+		continue;
+	return run_as(c, trustee, command, ARGV("--yes", "--archive", LAYOUT_ARCHIVE, "--out",
+	                                        answer_name(trustee, 1).text), fault);
+}
+
+static enum status act(const struct conductor *c, unsigned int trustee, enum task task,
+                       struct fault *fault)
+{
+	switch (task) {
+	case TASK_CARD:
+		return make_card(c, trustee, fault);
+	case TASK_SIGN:
+		return run_as(c, trustee, "sign-genesis",
+		              ARGV("--yes", "--manifest", LAYOUT_MANIFEST, "--out",
+		                   layout_name(TRUSTEE_SIGNATURE, trustee).text), fault);
+	case TASK_APPROVE:
+		return run_as(c, trustee, "approve",
+		              ARGV("--yes", "--archive", LAYOUT_ARCHIVE, "--out",
+		                   layout_name(TRUSTEE_APPROVAL, trustee).text, LAYOUT_PROPOSAL), fault);
+	case TASK_CEREMONY:
+		return write_answer(c, trustee, "ceremony", fault);
+	case TASK_DECRYPT:
+		return write_answer(c, trustee, "decrypt", fault);
+	case TASK_WAIT:
+	case TASK_DONE:
+		break;
+	}
+	return ST_OK;
+}
+
+/* The first transactions are submitted together, because each submission waits for finality. */
+static enum status submit_answers(struct conductor *c, const unsigned int *trustees, size_t count,
+                                  struct fault *fault)
+{
+	struct layout_name first[LIMIT_TRUSTEES];
+	const char *names[LIMIT_TRUSTEES];
+	enum status st;
+
+	for (size_t i = 0; i < count; i++) {
+		first[i] = answer_name(trustees[i], 1);
+		names[i] = first[i].text;
+	}
+	st = nodes_submit_all(&c->dir.work, names, count, fault);
+	for (size_t i = 0; i < count; i++)
+		for (unsigned int k = 2;
+		     st == ST_OK && dir_has(&c->dir.work, answer_name(trustees[i], k).text); k++)
+			st = nodes_submit(&c->dir.work, answer_name(trustees[i], k).text, fault);
+	return st == ST_OK ? conductor_refresh(c, fault) : st;
+}
+
+static bool is_needed(const struct conductor *c, enum task task, size_t answers)
+{
+	struct due due;
+
+	if (task == TASK_APPROVE)
+		return !proposal_is_approved(c);
+	if (task != TASK_DECRYPT)
+		return task != TASK_WAIT;
+	due_of(&due, c->chain.election);
+	/* A pending proposal may cancel the count, or name other mixers. */
+	return answers < due.need && !dir_has(&c->dir.work, LAYOUT_PROPOSAL);
+}
+
+enum status local_trustees_act(struct conductor *c, struct fault *fault)
+{
+	unsigned int answered[LIMIT_TRUSTEES];
+	size_t count = 0;
+
+	for (unsigned int i = 0; i < c->trustees; i++) {
+		const bool may_act = c->trustee[i].key[0] != '\0' && !c->trustee[i].is_paused;
+		const enum task task = may_act ? conductor_task(c, i) : TASK_WAIT;
+		enum status st;
+
+		if (!is_needed(c, task, count))
+			continue;
+		if ((st = act(c, i, task, fault)) != ST_OK)
+			return st;
+		if (task == TASK_CEREMONY || task == TASK_DECRYPT)
+			answered[count++] = i;
+		conductor_note_change(c, CHANGED_UPLOADS);
+	}
+	return count == 0 ? ST_OK : submit_answers(c, answered, count, fault);
+}

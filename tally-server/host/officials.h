@@ -1,0 +1,39 @@
+/*
+ * officials.h: what the conductor does as election officer and registrar, with the operations of
+ * tally-server/officer/.  Their keys are in the working folder.
+ *
+ * File names are relative to that folder.  Functions that need the chain use c->chain as it is.
+ */
+#ifndef KALPIS_HOST_OFFICIALS_H
+#define KALPIS_HOST_OFFICIALS_H
+
+#include "common/office/report_make.h"
+#include "tally-server/host/conductor.h"
+#include "tally-server/officer/operations/card_change.h"
+
+/* Parts of conductor_step. */
+MUST_USE enum status officials_make_keys(const struct conductor *c, struct fault *fault);
+MUST_USE enum status officials_define(const struct conductor *c, struct fault *fault);
+MUST_USE enum status officials_genesis(const struct conductor *c, struct fault *fault);
+/* Makes LAYOUT_ROLL unless it exists, and submits the roll. */
+MUST_USE enum status officials_enrol(const struct conductor *c, struct fault *fault);
+/* Adds the officials' signatures that this proposal needs. */
+MUST_USE enum status officials_sign(const struct conductor *c, struct proposal *p,
+                                    struct fault *fault);
+
+/* Admits a kiosk or a gateway, unless the chain has it.  keys is its public-key file.  The
+ * transaction is kept as `tx`, and reused if that file exists. */
+MUST_USE enum status officials_admit(const struct conductor *c, uint16_t number, const char *keys,
+                                     const char *label, const char *tx, struct fault *fault);
+/* Makes reserve cards in the new folder `out`.  codes, unless NULL, is a file with their codes. */
+MUST_USE enum status officials_reserve(const struct conductor *c, unsigned int count,
+                                       const char *codes, const char *out, struct fault *fault);
+/* Writes the signed transaction of a card change, and does not submit it.  change.archive is
+ * ignored. */
+MUST_USE enum status officials_change_card(const struct conductor *c, struct card_change change,
+                                           const char *tx, struct fault *fault);
+/* Writes the officer's report as `tx`, and its text as TX.words.  It does not submit it. */
+MUST_USE enum status officials_report(struct conductor *c, const struct report_wish *wish,
+                                      const char *tx, struct fault *fault);
+
+#endif

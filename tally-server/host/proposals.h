@@ -1,0 +1,42 @@
+/*
+ * proposals.h: the one proposal at a time that awaits the trustees' approval (online.md 4.4).
+ *
+ * conductor_step collects the approvals, and submits the proposal once it has enough.  A proposal
+ * that the chain no longer accepts stays until the caller drops or replaces it.
+ */
+#ifndef KALPIS_HOST_PROPOSALS_H
+#define KALPIS_HOST_PROPOSALS_H
+
+#include "common/office/draft.h"
+#include "tally-server/host/conductor.h"
+
+struct proposal_request {
+	enum tx_type type;
+	struct draft_wish wish;   /* of extend, cancel, notice and decision, without its texts */
+	const char *text;         /* of the last three; it is used for every language */
+	trustee_set mixers;       /* of `mixers`; 0: those whom the rules suggest */
+};
+
+/* Drafts a proposal on c->chain, and makes it the pending one.  The officer signs it if needed. */
+MUST_USE enum status proposal_request(struct conductor *c, const struct proposal_request *r,
+                                      struct fault *fault);
+/* Makes an encoded proposal the pending one.  The caller has judged it. */
+MUST_USE enum status proposal_adopt(struct conductor *c, const uint8_t *bytes, size_t len,
+                                    struct fault *fault);
+void proposal_drop(const struct conductor *c);
+
+/* p borrows from *bytes, which the caller frees in any case.  False: there is none. */
+bool proposal_read(const struct conductor *c, struct proposal *p, uint8_t **bytes);
+/* The name of the pending proposal's type; NULL: there is none. */
+const char *proposal_pending(const struct conductor *c);
+/* Is this trustee's approval still wanted? */
+bool proposal_awaits(const struct conductor *c, unsigned int trustee);
+bool proposal_is_approved(const struct conductor *c);
+/* Stores an approval of the pending proposal, and ignores any other. */
+MUST_USE enum status proposal_take_approval(struct conductor *c, const struct approval *a,
+                                            const uint8_t paper[static APPROVAL_BYTES],
+                                            struct fault *fault);
+/* Part of conductor_step: publishes the proposal, and submits it once it is approved and due. */
+MUST_USE enum status proposal_carry(struct conductor *c, struct fault *fault);
+
+#endif
