@@ -1,7 +1,7 @@
 /*
  * nodes.h: the nodes of an election on one machine, each a tally-server process.
  *
- * `work` is the election's working folder (layout.h).  Queries and submissions go to the first node.
+ * `work` is the election's working folder (layout.h).  Queries and submissions go to node 0.
  */
 #ifndef KALPIS_HOST_NODES_H
 #define KALPIS_HOST_NODES_H

@@ -97,7 +97,7 @@ static enum status make_roll(const struct conductor *c, struct fault *fault)
 	struct voters voters = { 0 };
 	enum status st = voters_read(&voters, c->chain.manifest, list.text, NULL, fault);
 
-	if (st == ST_OK && (st = voters_check_notes(&voters, list.text, fault)) == ST_OK)
+	if (st == ST_OK && (st = voters_check_notes(&voters, list.text, NULL, fault)) == ST_OK)
 		st = make_cards(c, &r, &voters, fault);
 	voters_free(&voters);
 	return st;

@@ -108,11 +108,11 @@ void here_stop_gateway(struct here *h)
 	h->gateway = 0;
 }
 
-static bool is_listening(void)
+static bool is_listening(const struct dir *work)
 {
 	uint8_t *log = NULL;
 	size_t len;
-	const bool has_port = file_read("gateway.log", &log, &len, 1 << 20) == ST_OK &&
+	const bool has_port = dir_read(work, "gateway.log", &log, &len, 1 << 20) == ST_OK &&
 	                      strstr((char *)log, "port=") != NULL;
 
 	free(log);
@@ -127,7 +127,7 @@ static enum status start_gateway(struct here *h, struct fault *fault)
 	if (h->origin[0] == '\0')
 		return ST_OK;
 	here_stop_gateway(h);
-	if ((st = host_fingerprint_text(print, fault)) != ST_OK ||
+	if ((st = layout_fingerprint_hex(print, &h->dir.work, fault)) != ST_OK ||
 	    (st = here_publish_for_phones(h, fault)) != ST_OK ||
 	    (st = here_tell_members(h, fault)) != ST_OK)
 		return st;
@@ -137,19 +137,20 @@ static enum status start_gateway(struct here *h, struct fault *fault)
 	               HERE_GATEWAY, print, port_of(h),
 	               h->has_phone_trustees ? "[trustees]\npublic = ../public\ninbox = ../inbox\n" :
 	                                       "");
-	if (file_write("gateway.ini", text, strlen(text), FILE_REPLACE, FILE_PRIVATE) != ST_OK)
-		return fault_set(fault, ST_IO, "the disk is full");
-	(void)unlink("gateway.log");
-	h->gateway = host_start("gateway.log", "voter-gateway", "--config", "gateway.ini", NULL);
+	if ((st = dir_put(&h->dir.work, fault, "gateway.ini", "%s", text)) != ST_OK)
+		return st;
+	(void)dir_remove(&h->dir.work, "gateway.log");
+	h->gateway = program_start(&h->dir.work, "gateway.log",
+	                           ARGV("voter-gateway", "--config", "gateway.ini"));
 	for (unsigned int i = 0; i < START_LOOKS && h->gateway > 0; i++) {
-		if (is_listening())
+		if (is_listening(&h->dir.work))
 			return ST_OK;
 		if (waitpid(h->gateway, NULL, WNOHANG) != 0)
 			h->gateway = 0;
 		(void)usleep(LOOK_MS * 1000);
 	}
 	(void)fault_set(fault, ST_IO, "the server for phones does not start");
-	return host_explain(fault, "gateway.log", "voter-gateway", 0);
+	return program_explain(&h->dir.work, "gateway.log", "voter-gateway", 0, fault);
 }
 
 enum status here_revive_gateway(struct here *h, struct fault *fault)
@@ -160,10 +161,11 @@ enum status here_revive_gateway(struct here *h, struct fault *fault)
 	return start_gateway(h, fault);
 }
 
-static enum status make_key(struct fault *fault)
+static enum status make_key(const struct here *h, struct fault *fault)
 {
-	if (host_run(fault, NULL, "voter-gateway", "keygen", "--out", "gateway", "--passphrase-file",
-	             "pass", NULL) == ST_OK)
+	if (program_run(&h->dir.work, NULL, ARGV("voter-gateway", "keygen", "--out", "gateway",
+	                                         "--passphrase-file", LAYOUT_PASSPHRASE),
+	                fault) == ST_OK)
 		return ST_OK;
 	fault_why(fault, "Voting on phones needs the package kalpis-gateway.");
 	return fault->st;
@@ -175,7 +177,7 @@ enum status here_admit_gateway(struct here *h, struct fault *fault)
 
 	if (h->origin[0] == '\0')
 		return ST_OK;
-	if ((st = make_key(fault)) != ST_OK ||
+	if ((st = make_key(h, fault)) != ST_OK ||
 	    (st = officials_admit(h->conductor, HERE_GATEWAY, "gateway/gateway.pub", h->origin,
 	                          "gateway.tx", fault)) != ST_OK)
 		return st;
@@ -240,7 +242,7 @@ enum status here_serve_placeholder(struct here *h, struct fault *fault)
 	enum status st;
 
 	if ((st = here_define_placeholder(h, false, fault)) != ST_OK ||
-	    (st = make_key(fault)) != ST_OK)
+	    (st = make_key(h, fault)) != ST_OK)
 		return st;
 	return start_gateway(h, fault);
 }
@@ -249,22 +251,20 @@ enum status here_serve_placeholder(struct here *h, struct fault *fault)
 static enum status test_address(const struct here *h, struct fault *fault)
 {
 	char url[sizeof(h->origin) + 16];
-	uint8_t own[32], got[32] = { 0 }, *bytes = NULL;
-	size_t len;
+	uint8_t own[32], got[32];
 	enum status st = ST_IO;
 
 	(void)snprintf(url, sizeof(url), "%s/manifest", h->origin);
 	for (unsigned int i = 0; i < FETCHES && st != ST_OK; i++) {
 		(void)usleep(i * FETCH_PAUSE_MS * 1000);
 		fault->why[0] = '\0';
-		st = host_run(fault, NULL, "/usr/bin/curl", "--disable", "--silent", "--show-error",
-		              "--fail", "--max-time", "8", "--max-filesize", "1000000", "--output",
-		              "fetched.json", url, NULL);
+		st = program_run(&h->dir.work, NULL,
+		                 ARGV("/usr/bin/curl", "--disable", "--silent", "--show-error", "--fail",
+		                      "--max-time", "8", "--max-filesize", "1000000", "--output",
+		                      "fetched.json", url), fault);
 	}
-	if (st == ST_OK && file_read("fetched.json", &bytes, &len, LIMIT_MANIFEST_BYTES) == ST_OK)
-		hash256(got, bytes, len);
-	free(bytes);
-	if (host_fingerprint(own, fault) == ST_OK && memcmp(own, got, sizeof(own)) == 0)
+	if (st == ST_OK && hash_file(got, &h->dir.work, "fetched.json") &&
+	    hash_file(own, &h->dir.work, LAYOUT_MANIFEST) && memcmp(own, got, sizeof(own)) == 0)
 		return ST_OK;
 	(void)fault_set(fault, ST_CONFIG, "%s does not lead to this computer", h->origin);
 	if (st == ST_OK)

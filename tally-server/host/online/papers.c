@@ -58,7 +58,8 @@ static uint8_t *read_late_list(size_t *len, const struct online *o)
 
 	if (online_phase(o) == ONLINE_CLOSED &&
 	    (clock_unix_min() - election_time(e) + HOUR_MIN) / LATE_LIST_TURN_MIN % 2 == 0)
-		bytes = uploads_read(len, &o->dir, host_name("closing-%u.proposal", ONLINE_GATEWAY));
+		bytes = uploads_read(len, &o->dir,
+		                     host_name("closing-%u.proposal", ONLINE_GATEWAY));
 	if (bytes != NULL && proposal_decode(&p, bytes, *len) == ST_OK &&
 	    p.tx[0] == TX_KIOSK_CLOSING && act_judge(e, &p) == ST_OK)
 		return bytes;

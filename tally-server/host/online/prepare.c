@@ -44,7 +44,7 @@ static enum status list_voters(void *ctx, struct fault *fault)
 
 	if (dir_has(&o->dir.work, LAYOUT_VOTERS))
 		return ST_OK;
-	if ((st = members_load(&m, fault)) == ST_OK &&
+	if ((st = members_read(&m, &o->dir, fault)) == ST_OK &&
 	    (st = dir_put(&o->dir.work, fault, "enrolled", "%zu", m.count)) == ST_OK &&
 	    (st = draft_open(&d, fault)) == ST_OK) {
 		for (size_t i = 0; i < m.count; i++)

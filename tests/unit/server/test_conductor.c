@@ -52,7 +52,8 @@ static enum status admit_kiosk(void *ctx, struct fault *fault)
 
 	if (!dir_has(work, "kiosk/kiosk.pub"))
 		succeed(program_run(work, NULL, ARGV("voter-client", "keygen", "--out", "kiosk",
-		                                     "--passphrase-file", LAYOUT_PASSPHRASE), fault), fault);
+		                                     "--passphrase-file", LAYOUT_PASSPHRASE), fault),
+		        fault);
 	succeed(dir_put(work, fault, "kiosk.ini", "[kiosk]\nnumber = 0\nmanifest = manifest.json\n"
 	                "fingerprint = %s\nkey = kiosk/kiosk.key\npassphrase_file = pass\n"
 	                "spool = spool\nreceipts = receipts\nslips = slips\ncard = none\n",
@@ -196,7 +197,8 @@ static void one_process_conducts_two_elections(void **state)
 	reach(ELECTIONS, PHASE_CLOSED);
 	for (size_t i = 0; i < ELECTIONS; i++)
 		succeed(program_run(&conductors[i].dir.work, NULL,
-		                    ARGV("voter-client", "close", "--config", "kiosk.ini"), &fault), &fault);
+		                    ARGV("voter-client", "close", "--config", "kiosk.ini"), &fault),
+		        &fault);
 	request(TX_END);
 	reach(ELECTIONS, PHASE_FINAL);
 	assert_counts(small, 4, 1);
