@@ -94,10 +94,11 @@ static enum status make_roll(const struct conductor *c, struct fault *fault)
 		.out = out.text, .list_name = list.text,
 		.codes = file_is_there(codes.text) ? codes.text : NULL,
 	};
+	const struct voters_wish wish = { .sheet = NULL };
 	struct voters voters = { 0 };
-	enum status st = voters_read(&voters, c->chain.manifest, list.text, NULL, fault);
+	enum status st = voters_read(&voters, c->chain.manifest, list.text, &wish, fault);
 
-	if (st == ST_OK && (st = voters_check_notes(&voters, list.text, NULL, fault)) == ST_OK)
+	if (st == ST_OK && (st = voters_check_notes(&voters, list.text, &wish, fault)) == ST_OK)
 		st = make_cards(c, &r, &voters, fault);
 	voters_free(&voters);
 	return st;

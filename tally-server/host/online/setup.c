@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "crypto/mem.h"
+#include "tally-server/host/invitations.h"
 #include "tally-server/host/objection.h"
 
 #include <errno.h>
@@ -82,15 +83,16 @@ static enum status replace_trustee(const struct online *o, unsigned int i, struc
 
 	(void)snprintf(name, sizeof(name), "invited-%u", i + 1);
 	if (dir_get(work, invited, sizeof(invited), name) &&
-	    strcmp(invited, o->answer[ANSWER_TRUSTEE_1 + i]) != 0 && invitation_id(id, i)) {
+	    strcmp(invited, o->answer[ANSWER_TRUSTEE_1 + i]) != 0 && invitation_id(id, work, i)) {
 		(void)snprintf(file, sizeof(file), "invitation-%s", id);
 		(void)dir_remove(&o->dir.public, file);
 		(void)snprintf(file, sizeof(file), "%s.card", id);
 		(void)dir_remove(&o->dir.inbox, file);
-		(void)snprintf(file, sizeof(file), "trustee-%u.card", i + 1);
-		(void)dir_remove(work, file);
-		(void)snprintf(file, sizeof(file), "token-%u", i);
-		st = conduct_make_token(dir_path(work, file).text, fault);
+		(void)dir_remove(work, layout_name(TRUSTEE_CARD, i).text);
+		(void)dir_remove(work, layout_name(TRUSTEE_TOKEN, i).text);
+	}
+	if (dir_has(work, name)) {
+		st = invitation_make_token(work, i, fault);
 	}
 	if (st == ST_OK)
 		(void)dir_remove(work, name);
