@@ -136,9 +136,14 @@ static const char *value_flaw(const struct conf_key *key, const char *value, uin
 static char *resolve(const struct conf_key *key, const char *path, const char *value)
 {
 	const char *slash = strrchr(path, '/');
-	char out[PATH_MAX];
+	char out[PATH_MAX], *composed;
+	size_t composed_len;
 	int len;
 
+	/* macOS writes accents apart from their letters.  A file's name must stay as it is. */
+	if (key->kind == CONF_FREE_TEXT)
+		return plain_copy(&composed, &composed_len, value, strlen(value), PLAIN_COMPOSED) == ST_OK ?
+		       composed : NULL;
 	if (key->kind != CONF_PATH || value[0] == '/' || value[0] == '\0' || slash == NULL)
 		return strdup(value);
 	len = snprintf(out, sizeof(out), "%.*s/%s", (int)(slash - path), path, value);
@@ -338,7 +343,7 @@ static const char *line_flaw(const char *line, size_t len)
 		if (i < len && line[i] != '\t')
 			continue;
 		flaw = text_flaw(line + start, i - start, NULL);
-		if (flaw != TEXT_FINE)
+		if (flaw != TEXT_FINE && flaw != TEXT_NOT_NFC)
 			return text_flaw_phrase(flaw);
 		start = i + 1;
 	}

@@ -4,8 +4,6 @@
 #include "tally-server/host/online/setup.h"
 
 #include "common/base/alloc.h"
-#include "common/text/plain.h"
-#include "crypto/mem.h"
 #include "tally-server/host/online/members_import.h"
 #include "tally-server/officer/form/form_ask.h"
 
@@ -26,7 +24,8 @@ static const struct conf_key BALLOT_KEYS[] = {
 	{ "ballot", "min_votes", CONF_TEXT, "", 0, RULE_BYTES, "the fewest votes for a winner" },
 	{ "ballot", "tie", CONF_TEXT, "", 0, RULE_BYTES, "how a tie is settled" },
 };
-enum { FIRST_RULE = 5, BALLOT_KEYS_LEN = sizeof(BALLOT_KEYS) / sizeof(BALLOT_KEYS[0]) };
+enum { FIRST_TEXT = 1, TEXTS = 3, FIRST_RULE = 5 };
+enum { BALLOT_KEYS_LEN = sizeof(BALLOT_KEYS) / sizeof(BALLOT_KEYS[0]) };
 
 struct settings {
 	struct conf_key keys[ANSWERS + BALLOT_KEYS_LEN + MEMBERS_IMPORT_KEYS + 1];
@@ -75,6 +74,13 @@ static enum status read_typed_ballot(struct online *o, const struct conf *c, str
 	const char *names = conf_text(c, "ballot", "candidates");
 	enum status st;
 
+	for (size_t i = FIRST_TEXT; i < FIRST_TEXT + TEXTS; i++)
+		if (conf_text(c, "ballot", BALLOT_KEYS[i].name)[0] == '\0') {
+			(void)fault_set(fault, ST_FORMAT, "[ballot] has no value for \"%s\"",
+			                BALLOT_KEYS[i].name);
+			fault_why(fault, "A ballot needs either a form, or a title, a question and candidates.");
+			return ST_FORMAT;
+		}
 	if (strchr(names, '|') == NULL && strpbrk(names, ",;") != NULL) {
 		(void)fault_set(fault, ST_FORMAT, "\"%s\" would be a single candidate", names);
 		fault_next(fault, "Separate the names with |, like Ada | Ben. If it really is one name, "
@@ -99,7 +105,7 @@ static enum status read_ballot(struct online *o, const struct conf *c, struct fa
 	setup_forget_ballot(o);
 	if (form[0] == '\0')
 		return read_typed_ballot(o, c, fault);
-	for (size_t i = 1; i < BALLOT_KEYS_LEN; i++) {
+	for (size_t i = FIRST_TEXT; i < BALLOT_KEYS_LEN; i++) {
 		const char *origin = conf_origin(c, "ballot", BALLOT_KEYS[i].name);
 
 		if (strcmp(origin, "default") != 0)

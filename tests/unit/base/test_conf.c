@@ -139,6 +139,7 @@ static void free_text_is_never_cut_silently(void **state)
 	char longest[CONF_LINE_BYTES] = "";
 
 	title_is("\"Draft #2 ; or #3\" ; both", "Draft #2 ; or #3", false);
+	title_is("Le\u0301a", "L\u00e9a", false);
 	title_is("C#; D", "C#; D", false);
 	title_is("#1 choice", "#1 choice", false);
 	title_is("Board # this year", "Board", true);
