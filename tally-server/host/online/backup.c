@@ -293,14 +293,14 @@ static enum status pack(const struct online *o, struct fault *fault)
 	siginfo_t stopped;
 
 	for (unsigned int i = 0; i < HOST_NODES; i++)
-		if (o->node[i] > 0 && kill(o->node[i], SIGSTOP) == 0)
-			(void)waitid(P_PID, (id_t)o->node[i], &stopped, WSTOPPED | WEXITED | WNOWAIT);
+		if (o->conductor.node[i] > 0 && kill(o->conductor.node[i], SIGSTOP) == 0)
+			(void)waitid(P_PID, (id_t)o->conductor.node[i], &stopped, WSTOPPED | WEXITED | WNOWAIT);
 	if (st == ST_OK && (st = dir_put(&o->dir.work, fault, BACKUP_TAR, "%s", "")) == ST_OK)
 		st = run_tar(o, fault);
 	crash_point("online-packed");
 	for (unsigned int i = 0; i < HOST_NODES; i++)
-		if (o->node[i] > 0)
-			(void)kill(o->node[i], SIGCONT);
+		if (o->conductor.node[i] > 0)
+			(void)kill(o->conductor.node[i], SIGCONT);
 	return st;
 }
 

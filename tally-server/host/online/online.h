@@ -95,9 +95,6 @@ bool answer_is_saved(enum answer which);
 
 /* --- tools.c: system programs ----------------------------------------------------------------- */
 
-/* Starts a program, which is killed when this process ends.  0: it could not be started. */
-pid_t tool_start(const char *log, const char *const argv[]);
-void tool_stop(pid_t *pid);
 /* Runs a program from the PATH to its end, in this folder and without a terminal.  ST_IO: it
  * failed, and the fault has the beginning of its output. */
 MUST_USE enum status tool_run(const struct dir *dir, struct fault *fault, const char *const argv[]);

@@ -52,7 +52,7 @@ static enum status propose_wish(struct online *o, struct fault *fault)
  * the list.  NULL: there is none to propose. */
 static uint8_t *read_late_list(size_t *len, const struct online *o)
 {
-	struct election *e = o->chain.election;
+	struct election *e = o->conductor.chain.election;
 	uint8_t *bytes = NULL;
 	struct proposal p;
 
@@ -70,7 +70,7 @@ static uint8_t *read_late_list(size_t *len, const struct online *o)
 /* TX_GENESIS: none. */
 static enum tx_type due_proposal(const struct online *o)
 {
-	const struct election *e = o->chain.election;
+	const struct election *e = o->conductor.chain.election;
 	const uint64_t now = clock_unix_min();
 	struct due due;
 
@@ -90,7 +90,7 @@ static enum status drop_if_stale(const struct online *o, bool has_late_list, str
 	const bool is_read = proposal_read(&o->conductor, &p, &bytes);
 	const enum tx_type type = is_read ? (enum tx_type)p.tx[0] : TX_GENESIS;
 	const bool is_wish = type == TX_EXTEND || type == TX_CANCEL;
-	bool is_good = is_read && act_judge(o->chain.election, &p) == ST_OK;
+	bool is_good = is_read && act_judge(o->conductor.chain.election, &p) == ST_OK;
 	enum status st = ST_OK;
 
 	free(bytes);
@@ -116,7 +116,7 @@ enum status step_propose(struct online *o, struct fault *fault)
 	size_t len = 0;
 	enum status st;
 
-	if (o->chain.election == NULL || (is_over && !dir_has(work, LAYOUT_PROPOSAL)))
+	if (o->conductor.chain.election == NULL || (is_over && !dir_has(work, LAYOUT_PROPOSAL)))
 		return ST_OK;
 	if (!is_over && (st = propose_wish(o, fault)) != ST_OK)
 		return st;

@@ -4,7 +4,6 @@
 #include "tally-server/host/online/online.h"
 
 #include "common/base/clock.h"
-#include "common/base/sibling.h"
 #include "common/words/words.h"
 #include "tally-server/host/online/codes.h"
 #include "tally-server/host/online/notices.h"
@@ -33,7 +32,6 @@ static void on_signal(int number)
 /* The installed service leaves the gateway to a unit of its own, which runs as another user. */
 static enum status step_gateway(struct online *o, struct fault *fault)
 {
-	char program[LIMIT_PATH_BYTES];
 	const bool has_ended = o->gateway > 0 && waitpid(o->gateway, NULL, WNOHANG) != 0;
 	enum status st = web_configure(o, fault);
 
@@ -41,10 +39,8 @@ static enum status step_gateway(struct online *o, struct fault *fault)
 		o->gateway = 0;
 	if (st != ST_OK || o->is_system || o->gateway > 0)
 		return st;
-	if (sibling_path(program, "voter-gateway") == ST_OK)
-		o->gateway = tool_start(dir_path(&o->dir.home, "gateway.log").text,
-		                        ARGV(program, "--config",
-		                             dir_path(&o->dir.gateway, "gateway.ini").text));
+	o->gateway = program_start(&o->dir.home, "gateway.log",
+	                           ARGV("voter-gateway", "--config", "gateway/gateway.ini"));
 	if (!has_ended)
 		return ST_OK;
 	(void)fault_set(fault, ST_IO, "the gateway stopped, and is being started again");
@@ -96,9 +92,9 @@ static enum status step_problem(struct online *o, struct fault *fault)
 static void take_steps(struct online *o)
 {
 	static online_step *const STEPS[] = {
-		step_disk, step_answers, step_ordered, step_page, step_conduct,
-		step_propose, step_gateway, step_codes, step_restored, step_changes, step_remind,
-		step_result, step_objections, step_summon, step_problem, step_status, step_backup, step_send, step_delete
+		step_disk, step_answers, step_ordered, step_page, step_conduct, step_propose, step_gateway,
+		step_codes, step_restored, step_changes, step_remind, step_result, step_objections,
+		step_summon, step_problem, step_status, step_backup, step_send, step_delete
 	};
 	struct fault first = { 0 };
 
@@ -179,7 +175,8 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 			st = between(o, fault);
 		(void)usleep(online_is_rehearsal(o) ? REHEARSAL_PAUSE_US : PAUSE_US);
 	}
-	tool_stop(&o->gateway);
+	if (o->gateway > 0 && kill(o->gateway, SIGTERM) == 0)
+		(void)waitpid(o->gateway, NULL, 0);
 	service_stop_nodes(o);
 	file_unlock(lock);
 	return st;

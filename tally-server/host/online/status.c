@@ -30,12 +30,12 @@ static const struct {
 
 enum online_phase online_phase(const struct online *o)
 {
-	const struct election *e = o->chain.election;
+	const struct election *e = o->conductor.chain.election;
 
 	if (dir_has(&o->dir.work, "abandoned"))
 		return ONLINE_CANCELLED;
 	if (e == NULL)
-		return o->fingerprint[0] == '\0' ? ONLINE_KEYS : ONLINE_SIGNING;
+		return o->conductor.fingerprint[0] == '\0' ? ONLINE_KEYS : ONLINE_SIGNING;
 	switch (election_phase(e)) {
 	case PHASE_COMMIT:
 	case PHASE_DEAL:
@@ -79,9 +79,9 @@ uint64_t online_closes(const struct online *o)
 {
 	struct election_day day;
 
-	if (o->chain.election == NULL)
+	if (o->conductor.chain.election == NULL)
 		return answer_time(o, ANSWER_CLOSES);
-	election_day(o->chain.election, &day);
+	election_day(o->conductor.chain.election, &day);
 	return day.closes;
 }
 
@@ -119,23 +119,23 @@ static struct turnout turnout_of(const struct online *o)
 {
 	struct state_summary s;
 
-	if (o->chain.election == NULL || election_roll(o->chain.election) == NULL)
+	if (o->conductor.chain.election == NULL || election_roll(o->conductor.chain.election) == NULL)
 		return (struct turnout){ dir_number(&o->dir.work, "listed"),
 		                         dir_number(&o->dir.work, "vacant"), 0 };
-	election_summary(o->chain.election, &s);
+	election_summary(o->conductor.chain.election, &s);
 	return (struct turnout){ s.voters, s.roll_count - s.voters, s.live };
 }
 
 static void put_state(FILE *f, const struct online *o)
 {
-	const struct election *e = o->chain.election;
+	const struct election *e = o->conductor.chain.election;
 	const struct turnout t = turnout_of(o);
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 
 	(void)fputs("{\"title\": ", f);
 	put_json_text(f, o->title);
 	(void)fprintf(f, ", \"phase\": \"%s\", \"fingerprint\": ", PHASES[online_phase(o)].name);
-	put_json_text(f, o->fingerprint[0] == '\0' ? NULL : o->fingerprint);
+	put_json_text(f, o->conductor.fingerprint[0] == '\0' ? NULL : o->conductor.fingerprint);
 	(void)fprintf(f, ", \"height\": %llu, \"opens\": %llu, \"closes\": %llu, \"voters\": %llu, "
 	              "\"vacant\": %llu, \"ballots\": %llu, \"threshold\": %d, \"proposal\": ",
 	              e == NULL ? 0ULL : election_height(e), 60ULL * answer_time(o, ANSWER_OPENS),
@@ -283,10 +283,10 @@ static void put_page(FILE *f, const struct online *o)
 		(void)fprintf(f, "<p>%s\n", words_in(language, "If this server hosts the trustees' page, "
 		              "its operator could replace the page and steal their keys. It is safer if "
 		              "somebody else hosts it."));
-	if (o->fingerprint[0] != '\0')
+	if (o->conductor.fingerprint[0] != '\0')
 		(void)fprintf(f, "<p>%s\n", words_in(language, "Fingerprint"));
-	for (size_t i = 0; o->fingerprint[i] != '\0'; i += 4)
-		(void)fprintf(f, "<code>%.4s</code> ", o->fingerprint + i);
+	for (size_t i = 0; o->conductor.fingerprint[i] != '\0'; i += 4)
+		(void)fprintf(f, "<code>%.4s</code> ", o->conductor.fingerprint + i);
 	(void)fputs("</footer></html>\n", f);
 }
 
@@ -304,7 +304,7 @@ enum status step_status(struct online *o, struct fault *fault)
 	enum status st = ST_OK;
 	struct draft d;
 
-	if (o->chain.election == NULL && dir_has(&o->dir.work, LAYOUT_ARCHIVE))
+	if (o->conductor.chain.election == NULL && dir_has(&o->dir.work, LAYOUT_ARCHIVE))
 		return ST_OK;   /* after a restart, the old state stays until the nodes answer */
 	for (size_t i = 0; st == ST_OK && i < sizeof(outputs) / sizeof(outputs[0]); i++)
 		if ((st = draft_open(&d, fault)) == ST_OK) {

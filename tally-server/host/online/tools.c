@@ -1,5 +1,5 @@
 /*
- * tools.c: starts long-running children and system programs, without a shell: see online.h.
+ * tools.c: runs system programs without a shell: see online.h.
  */
 #include "tally-server/host/online/online.h"
 
@@ -21,28 +21,11 @@ static pid_t start(const char *folder, int output, const char *const argv[])
 	if (pid != 0)
 		return pid > 0 ? pid : 0;
 	if (prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent &&
-	    (folder == NULL || (chdir(folder) == 0 && setsid() >= 0)) &&
+	    chdir(folder) == 0 && setsid() >= 0 &&
 	    dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), 0) == 0 && dup2(output, 1) == 1 &&
 	    dup2(output, 2) == 2)
 		(void)execvp(argv[0], (char *const *)(uintptr_t)argv);
 	_exit(NOT_STARTED);
-}
-
-pid_t tool_start(const char *log, const char *const argv[])
-{
-	int output = open(log, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
-	pid_t pid = start(NULL, output, argv);
-
-	if (output >= 0)
-		(void)close(output);
-	return pid;
-}
-
-void tool_stop(pid_t *pid)
-{
-	if (*pid > 0 && kill(*pid, SIGTERM) == 0)
-		(void)waitpid(*pid, NULL, 0);
-	*pid = 0;
 }
 
 enum status tool_capture(const struct dir *dir, char *output, size_t size, struct fault *fault,

@@ -13,8 +13,8 @@ static bool is_admitted(const struct online *o)
 {
 	struct params_device device;
 
-	return o->chain.election != NULL &&
-	       election_device(o->chain.election, ONLINE_GATEWAY, &device) == ST_OK;
+	return o->conductor.chain.election != NULL &&
+	       election_device(o->conductor.chain.election, ONLINE_GATEWAY, &device) == ST_OK;
 }
 
 /* The gateway reloads when gateway.ini changes, so that file is written last. */
@@ -40,7 +40,7 @@ enum status web_configure(struct online *o, struct fault *fault)
 	(void)fprintf(d.f, "[gateway]\nnumber = %u\nmanifest = manifest.json\nfingerprint = ",
 	              ONLINE_GATEWAY);
 	if (has_election)
-		(void)fputs(o->fingerprint, d.f);
+		(void)fputs(o->conductor.fingerprint, d.f);
 	else
 		(void)fprintf(d.f, "%064d", 0);
 	(void)fprintf(d.f, "\ndata = %s\n[http]\nport = %s\nstatus = ../status\n"
