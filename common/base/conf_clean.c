@@ -1,5 +1,5 @@
 /*
- * conf_clean.c: finds where a value really begins and ends.
+ * conf_clean.c: trims and unquotes a value, and finds its trailing comment.
  */
 #include "common/base/conf_clean.h"
 
@@ -10,7 +10,7 @@ static bool is_blank(char c)
 	return c == ' ' || c == '\t';
 }
 
-/* Blanks, and those that do not break a line, as text from web pages has them. */
+/* The number of leading bytes that are spaces, tabs or no-break spaces (pasted from web pages). */
 static size_t blanks_before(const char *text)
 {
 	size_t at = 0, step;
@@ -33,14 +33,14 @@ static void trim(char *value)
 	value[len] = '\0';
 }
 
-/* Nothing, or a remark. */
+/* Is the text empty or a comment, apart from leading spaces? */
 static bool is_rest(const char *text)
 {
 	text += strspn(text, " \t");
 	return *text == '\0' || *text == '#' || *text == ';';
 }
 
-/* Marks that text programs put in the place of plain ones. */
+/* Does the value begin with a typographic quotation mark, as word processors insert them? */
 static bool has_typeset_mark(const char *value)
 {
 	static const char *const MARKS[] = {

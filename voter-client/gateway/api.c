@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-enum { KEY_BYTES = 32 };   /* a credential, a tracker, or the name of an opening */
+enum { KEY_BYTES = 32 };   /* a credential, a tracker, or the id of a ballot opening */
 
 enum polls { POLLS_OPEN, POLLS_NOT_YET, POLLS_CLOSED, POLLS_CANCELLED, POLLS_UNAVAILABLE };
 enum card_state { CARD_UNUSED, CARD_WAITING, CARD_VOTED };
@@ -207,7 +207,7 @@ struct api_reply api_answer(struct gateway *g, enum api_endpoint endpoint, const
 
 	if (needs_key && len != KEY_BYTES)
 		return api_refusal(ST_FORMAT);
-	/* While it replays the chain, a gateway would call a used card unused. */
+	/* While it replays the chain, the gateway would report a used voting card as unused. */
 	if (needs_chain && (gateway_election(g) == NULL || g->state == GATEWAY_STARTING))
 		return api_refusal(ST_AGAIN);
 	switch (endpoint) {

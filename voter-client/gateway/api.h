@@ -1,6 +1,6 @@
 /*
- * api.h: the data endpoints of a gateway, from request body to status code and answer
- * (remote.md §2 to §4).  http.h carries them over HTTP.
+ * api.h: the gateway's data endpoints, each of which maps a request body to a status code and a
+ * response body (remote.md §2 to §4).  http.h serves them over HTTP.
  */
 #ifndef KALPIS_GATEWAY_API_H
 #define KALPIS_GATEWAY_API_H
@@ -31,7 +31,7 @@ size_t api_body_max(const struct manifest *m, enum api_endpoint endpoint);
 
 struct api_reply api_answer(struct gateway *g, enum api_endpoint endpoint, const uint8_t *body,
                             size_t len);
-/* For a caller that gathers ballots and calls intake_ballots itself: the reply to one result. */
+/* The reply for one ballot's result, for a caller that batches ballots with intake_ballots. */
 struct api_reply api_ballot_reply(enum status result);
 struct api_reply api_refusal(enum status reason);
 

@@ -1,5 +1,5 @@
 /*
- * blob.c: allocation and reference counting of shared answers.
+ * blob.c: allocation and reference counting of shared responses.
  */
 #include "voter-client/gateway/blob.h"
 

@@ -1,6 +1,6 @@
 /*
- * blob.h: reference-counted bytes, so that many connections can send one large answer without
- * copying it.  One thread only.
+ * blob.h: reference-counted bytes, so that many connections can send one large response without
+ * copying it.  Not thread-safe.
  */
 #ifndef KALPIS_GATEWAY_BLOB_H
 #define KALPIS_GATEWAY_BLOB_H

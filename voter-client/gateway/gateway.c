@@ -1,6 +1,6 @@
 /*
- * gateway.c: starts the booth, feeds each block to the receipts and the open proof, and tracks
- * whether voting is possible.
+ * gateway.c: starts the kiosk back end (booth.h), passes each block to receipts.h and open_proof.h,
+ * and tracks whether voting is possible.
  */
 #include "voter-client/gateway/gateway.h"
 
@@ -44,7 +44,8 @@ static void on_head(void *ctx, const struct certified_head *head)
 	g->heads[0] = *head;
 }
 
-/* The view applies blocks only up to one of the last two heads, or up to its parent. */
+/* Passes on a certified head that is the tip or its child.  The chain view applies blocks only up
+ * to one of the last two heads or its parent, so no older head is needed. */
 static void match_heads(struct gateway *g, const struct block_header *tip)
 {
 	uint8_t tip_id[BLOCK_ID_BYTES], id[BLOCK_ID_BYTES];

@@ -1,7 +1,7 @@
 /*
- * gateway.h: a gateway's state for one election: its copy of the chain, its waiting ballots, and
- * the data that browsers ask for (remote.md).  It opens no socket: api.h answers requests from it,
- * and the nodes are behind a port.
+ * gateway.h: a gateway's state for one election: its copy of the chain, its pending ballots, and
+ * the data that browsers request (remote.md).  It opens no socket: api.h answers requests from this
+ * state, and the nodes are reached through a struct port.
  */
 #ifndef KALPIS_GATEWAY_GATEWAY_H
 #define KALPIS_GATEWAY_GATEWAY_H
@@ -14,13 +14,13 @@
 
 /* Everything is borrowed for the life of the gateway. */
 struct gateway_config {
-	const struct manifest *manifest;     /* has `remote` */
+	const struct manifest *manifest;     /* allows remote voting */
 	const struct keyfile *key;
-	uint16_t number;                     /* of its `device` transaction */
-	const char *folder;                  /* for the spool and the closing report; it exists */
-	const char *inbox;                   /* also gets a report that trustees must sign; or NULL */
+	uint16_t number;                     /* the device number in its `device` transaction */
+	const char *folder;                  /* existing; for the spool and the close-of-poll report */
+	const char *inbox;                   /* also receives a report for trustees to sign; or NULL */
 	const struct port *port;
-	uint64_t (*minute)(void);            /* since 1970; NULL: the system's clock */
+	uint64_t (*minute)(void);            /* minutes since 1970; NULL: the system's clock */
 };
 
 enum gateway_state {
@@ -47,7 +47,7 @@ struct gateway {
 	uint64_t next_second_ms;
 
 	struct blob *manifest;
-	struct receipts *receipts;           /* both are NULL if memory ran out */
+	struct receipts *receipts;           /* this and open_proof are NULL if memory ran out */
 	struct open_proof *open_proof;
 	struct certified_head heads[2];      /* the newest that the nodes sent, and the one before */
 	struct openings openings;
@@ -55,10 +55,10 @@ struct gateway {
 	struct checker *checker;
 	struct false_proofs **false_proofs;  /* by roll index; NULL until there is one */
 	size_t false_proofs_len;
-	uint64_t refused;                    /* ballots, since the start */
+	uint64_t refused;                    /* ballots rejected since the start */
 
 	struct closing *closing;             /* NULL until the polls close */
-	uint32_t closing_pending;            /* ballots that were waiting when it was begun */
+	uint32_t closing_pending;            /* ballots that were pending when `closing` was created */
 	enum closing_state closing_state;
 };
 
@@ -69,7 +69,7 @@ void gateway_free(struct gateway *g);
 /* Call it every 25 ms or so, and at once while gateway_has_work. */
 void gateway_tick(struct gateway *g, uint64_t now_ms);
 bool gateway_has_work(const struct gateway *g);
-/* The election as far as it is final; NULL until the first certified block was read. */
+/* The state after the last final block; NULL until the first certified block has been read. */
 const struct election *gateway_election(const struct gateway *g);
 
 #endif

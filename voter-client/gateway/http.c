@@ -47,23 +47,23 @@ struct peer {
 	enum inbox_endpoint upload;
 	uint8_t *body;
 	size_t body_len;           /* received */
-	size_t body_size;          /* announced */
+	size_t body_size;          /* from Content-Length */
 	size_t renewed_len;        /* body_len when its deadline last started again */
 	bool has_result;
-	enum status result;        /* of its ballot */
+	enum status result;        /* of verifying its ballot */
 };
 
 struct http {
 	struct MHD_Daemon *daemon;
 	const struct http_site *site;
 	uint64_t now_ms;
-	TAILQ_HEAD(, peer) peers;   /* by since_ms */
+	TAILQ_HEAD(, peer) peers;   /* oldest since_ms first */
 	size_t listed;
 	size_t listed_max;
 	size_t body_bytes;
-	struct peer *ballots[HTTP_CONNECTIONS_MAX + CLOSING_MAX];   /* suspended */
+	struct peer *ballots[HTTP_CONNECTIONS_MAX + CLOSING_MAX];   /* suspended connections */
 	size_t ballots_len;
-	bool has_resumed;               /* their answers are still to be sent */
+	bool has_resumed;               /* resumed connections still have a reply to send */
 	struct http_figures figures;
 };
 
@@ -78,7 +78,7 @@ static void unlist(struct http *h, struct peer *c)
 	h->listed--;
 }
 
-/* Its deadline starts again. */
+/* Moves the connection to the end of the list, and restarts its deadline. */
 static void list_last(struct http *h, struct peer *c)
 {
 	unlist(h, c);
@@ -461,7 +461,7 @@ static void take_ballots(struct http *h, struct peer **peers, size_t len)
 	}
 }
 
-/* No connection stays suspended between two calls. */
+/* Every connection that is suspended for a ballot is resumed before this returns. */
 void http_run(struct http *h, const struct http_site *site, uint64_t now_ms)
 {
 	h->site = site;

@@ -15,7 +15,7 @@
 enum {
 	HTTP_CONNECTIONS_MAX = 2000,
 	HTTP_REQUEST_MS = 15000,
-	HTTP_PROGRESS_BYTES = 48 << 10,  /* of a trustee's upload, to get that time again */
+	HTTP_PROGRESS_BYTES = 48 << 10,  /* so much of a trustee's upload restarts that deadline */
 	HTTP_HEADER_BYTES = 8 << 10,
 	HTTP_BODIES_BYTES = 32 << 20     /* of all requests together */
 };
@@ -23,7 +23,7 @@ enum {
 /* What is served.  Borrowed until it is replaced. */
 struct http_site {
 	struct gateway *gateway;         /* NULL: there is no election yet */
-	const char *policy;              /* of the voting page */
+	const char *policy;              /* the voting page's Content-Security-Policy */
 	const char *status_folder;       /* for /status/; "": none */
 	const char *result_folder;       /* for /result/; "": none */
 	struct inbox inbox;
@@ -37,7 +37,8 @@ struct http_figures {
 
 struct http;
 
-/* address is numeric, IPv4 or IPv6; port 0 is any free one.  ST_FORMAT; ST_EXISTS: it is taken. */
+/* address is numeric, IPv4 or IPv6; port 0 is any free one.  ST_FORMAT: the address is invalid.
+ * ST_EXISTS: the port is in use. */
 MUST_USE enum status http_start(struct http **out, const char *address, uint16_t port);
 void http_stop(struct http *h);
 uint16_t http_port(const struct http *h);

@@ -1,5 +1,5 @@
 /*
- * inbox.c: looks up the token, numbers the papers, and stores each upload atomically.
+ * inbox.c: looks up the token, numbers the uploads, and stores each one atomically.
  */
 #include "voter-client/gateway/inbox.h"
 

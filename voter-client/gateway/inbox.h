@@ -3,8 +3,8 @@
  *
  * The gateway does not interpret uploads.  It stores them for the service, which checks them.
  *
- * Invariant: nothing is stored without a valid token, and each token has at most one card and
- * INBOX_WAITING_MAX papers on the disk.
+ * Invariant: nothing is stored without a valid token, and each token has at most one public-key
+ * file ("card") and INBOX_WAITING_MAX signed files ("papers") on disk.
  */
 #ifndef KALPIS_GATEWAY_INBOX_H
 #define KALPIS_GATEWAY_INBOX_H

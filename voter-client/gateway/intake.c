@@ -1,5 +1,5 @@
 /*
- * intake.c: checks each ballot in order of cost, then verifies and stores the batch.
+ * intake.c: checks each ballot, cheapest checks first, then verifies and stores the batch.
  */
 #include "voter-client/gateway/intake.h"
 
@@ -9,9 +9,9 @@
 #include <assert.h>
 #include <string.h>
 
-/* Invalid ballots that one card has signed.  A repeated one costs no second verification. */
+/* The invalid ballots that one credential has signed, so that none is verified twice. */
 struct false_proofs {
-	uint8_t credential[32];              /* a replacement card starts again */
+	uint8_t credential[32];              /* the list is reset when a card is replaced */
 	size_t len;
 	uint8_t tracker[INTAKE_FALSE_PROOFS_MAX][32];
 	enum status reason[INTAKE_FALSE_PROOFS_MAX];
@@ -96,7 +96,7 @@ static enum status check_state(const struct gateway *g)
 	return ST_AGAIN;
 }
 
-/* ST_EXISTS: this very ballot was accepted before. */
+/* ST_EXISTS: the same ballot was already accepted. */
 static enum status check_card(const struct gateway *g, uint32_t voter, const struct ballot *b)
 {
 	struct ballot_record live;
@@ -114,7 +114,8 @@ static enum status check_card(const struct gateway *g, uint32_t voter, const str
 	return earlier_refusal(g, voter, b);
 }
 
-/* Verified by itself, so that a stranger can neither spoil a batch nor use up a card's quota. */
+/* The signature is verified outside the batch, so that somebody without a credential can neither
+ * make a batch fail nor use up a voter's quota of invalid ballots. */
 static enum status check_signature(const struct election_params *p, const struct ballot *b)
 {
 	const struct group *suite = p->manifest->suite;

@@ -1,8 +1,8 @@
 /*
  * intake.h: verifies the ballots that browsers send, and stores the valid ones (remote.md 3.5).
  *
- * Ballots that arrive together share one batch verification and one sync.  Cheap checks come first,
- * and only a card holder can make the gateway verify a proof.
+ * Ballots that arrive together share one batch verification and one fsync.  Cheap checks come
+ * first, and only the holder of a credential can make the gateway verify a proof.
  *
  * Invariant: only a ballot that the rules would accept now reaches the spool.
  */

@@ -1,5 +1,5 @@
 /*
- * node_port.c: spreads the requests for a node over its connections, in turn.
+ * node_port.c: distributes the requests for a node over its connections, round robin.
  */
 #include "voter-client/gateway/node_port.h"
 

@@ -1,5 +1,6 @@
 /*
- * open_proof.c: keeps `open`, the headers up to a certificate and the notices, and encodes them.
+ * open_proof.c: stores and encodes the `open` transaction, the block headers from there to the
+ * first quorum certificate, and the notices.
  */
 #include "voter-client/gateway/open_proof.h"
 
@@ -10,7 +11,7 @@
 
 enum {
 	HEADERS_MAX = 2048,
-	NOTICES_BYTES_MAX = 3 << 20,   /* with all else, less than the 4 MiB that a browser accepts */
+	NOTICES_BYTES_MAX = 3 << 20,   /* keeps the proof below the voting page's limit of 4 MiB */
 	FIXED_BYTES_MAX = 4096         /* lengths, counts and the certificate */
 };
 
@@ -21,7 +22,7 @@ struct buffers {
 };
 
 struct open_proof {
-	struct blob *open;                 /* the transaction; NULL before it */
+	struct blob *open;                 /* the `open` transaction; NULL until it is seen */
 	bool is_open;
 	struct state_preimage state;       /* after its block */
 	struct writer headers;
@@ -31,7 +32,7 @@ struct open_proof {
 	struct writer notices;
 	uint16_t notices_count;
 	uint16_t notices_before;
-	struct blob *encoded;              /* NULL: out of date */
+	struct blob *encoded;              /* cached; NULL: it must be encoded again */
 	struct buffers *buffers;
 };
 

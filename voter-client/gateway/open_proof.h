@@ -14,10 +14,10 @@ struct open_proof;
 MUST_USE enum status open_proof_new(struct open_proof **out);
 void open_proof_free(struct open_proof *p);
 
-/* For each block: its transactions in order, then its header.  e is the state after the block. */
+/* Add each block's transactions in order, then its header.  e is the state after the block. */
 void open_proof_add_tx(struct open_proof *p, const struct election *e, const struct tx *tx);
 void open_proof_add_header(struct open_proof *p, const struct block_header *h);
-/* A certified head that is the last block added, or its child. */
+/* Supplies the certificate.  head must be the last block that was added, or its child. */
 void open_proof_certify(struct open_proof *p, const struct certified_head *head);
 
 /*

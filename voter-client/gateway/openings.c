@@ -12,7 +12,7 @@
 enum { NAME_BYTES = 32, SIGNATURE_BYTES = 64, BYTES_PER_CIPHERTEXT = 32 + 4 };
 
 struct kept_opening {
-	uint8_t key[HASH256_BYTES];   /* of the name, so that a lookup's time reveals no name */
+	uint8_t key[HASH256_BYTES];   /* hash of the name, so that lookup timing leaks no name */
 	uint32_t voter;
 	uint64_t until_ms;
 	struct blob *bytes;

@@ -17,7 +17,7 @@ enum {
 
 struct entry {
 	uint32_t wire_len;
-	uint8_t witness[WITNESS_BYTES];      /* of a ballot; otherwise unset */
+	uint8_t witness[WITNESS_BYTES];      /* set only for a ballot */
 };
 
 struct receipts {

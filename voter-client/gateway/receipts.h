@@ -15,13 +15,14 @@
 
 struct receipts;
 
-/* The log after block 0.  m is borrowed.  ST_NO_MEMORY. */
+/* Starts with the genesis transaction as the only leaf.   m is borrowed.  ST_NO_MEMORY. */
 MUST_USE enum status receipts_new(struct receipts **out, const struct manifest *m);
 void receipts_free(struct receipts *r);
 
-/* The next transaction of the chain.  After a failure only receipts_free is allowed. */
+/* Appends the chain's next transaction.  After a failure only receipts_free is allowed. */
 MUST_USE enum status receipts_append(struct receipts *r, const struct tx *tx);
-/* A certified head of this chain.  It is ignored unless its log is the one appended so far. */
+/* Later receipts refer to this head of the chain.  It is ignored unless its log size equals the
+ * number of leaves so far. */
 void receipts_certify(struct receipts *r, const struct certified_head *head);
 /* The encoded receipt.  ST_AGAIN: no certified head covers the ballot yet; ST_NO_MEMORY. */
 MUST_USE enum status receipts_make(struct receipts *r, struct blob **out,

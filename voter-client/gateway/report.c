@@ -1,5 +1,5 @@
 /*
- * report.c: drives the booth's closing, and writes and logs its outcome.
+ * report.c: advances the close-of-poll report (closing.h), and writes and logs the outcome.
  */
 #include "voter-client/gateway/report.h"
 
@@ -43,7 +43,7 @@ void report_step(struct gateway *g)
 	if (report_is_done(g) || g->closing_state == CLOSING_LATE)
 		return;
 	if (g->closing == NULL || pending != g->closing_pending) {
-		/* What was signed for the trustees lists ballots that no longer wait. */
+		/* Start again: an earlier report may list ballots that are no longer pending. */
 		closing_free(g->closing);
 		if (closing_new(&g->closing, g->booth, g->c.key) != ST_OK)
 			return;

@@ -35,8 +35,8 @@ struct server {
 	const char *config;
 	struct http *http;
 	struct instance *instance;           /* NULL: there is no election yet */
-	struct gateway_settings *settings;   /* the latest; the instance's own until a reload */
-	struct timespec config_time;         /* of its last change */
+	struct gateway_settings *settings;   /* the latest; same as the instance's until a reload */
+	struct timespec config_time;         /* the configuration file's modification time */
 	uint64_t retry_ms;                   /* when a failed reload is repeated; 0: none failed */
 	uint64_t metrics_ms;
 	enum status metrics_status;
@@ -85,7 +85,7 @@ static enum status load_settings(struct gateway_settings **out, const char *path
 	return st;
 }
 
-/* Leaves the settings to the caller. */
+/* Does not free in->settings. */
 static void free_instance(struct instance *in)
 {
 	if (in == NULL)

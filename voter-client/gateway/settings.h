@@ -1,8 +1,8 @@
 /*
  * settings.h: gateway.ini, and the manifest and key that it names (voter-gateway(1)).
  *
- * Invariant: after settings_load the manifest has the configured fingerprint, and has `remote`.
- * Only a gateway with an inbox may have no manifest yet; manifest and key are then NULL.
+ * Invariant: after loading, the manifest has the configured fingerprint and allows remote voting.
+ * Only a gateway that serves trustees may have no manifest yet; manifest and key are then NULL.
  */
 #ifndef KALPIS_GATEWAY_SETTINGS_H
 #define KALPIS_GATEWAY_SETTINGS_H
@@ -19,7 +19,7 @@ struct gateway_settings {
 	char folder[LIMIT_PATH_BYTES];       /* of this election, inside `data`; it exists */
 	const char *address;                 /* these borrow from conf */
 	uint16_t port;
-	const char *status_folder;           /* "": none, as for the next four */
+	const char *status_folder;           /* "": none; likewise the next three */
 	const char *result_folder;
 	const char *metrics;
 	const char *public_folder;

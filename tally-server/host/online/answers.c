@@ -382,7 +382,8 @@ static enum status check_backup(struct online *o, enum answer which, struct faul
 	                 "word none");
 }
 
-/* By PrivateTmp, ProtectHome and ProtectSystem in kalpis-online.service. */
+/* PrivateTmp, ProtectHome and ProtectSystem in kalpis-online.service hide these folders, or make
+ * them read-only. */
 static bool is_hidden_from_service(const char *folder)
 {
 	static const char *const HIDDEN[] = {

@@ -52,7 +52,7 @@ struct conf;
 
 struct online {
 	struct election_dir dir;
-	struct dir from;                     /* where the command was typed */
+	struct dir from;                     /* the directory in which the command was run */
 	bool is_system;                      /* the installed service, with Caddy and systemd */
 	bool is_asking;                      /* somebody answers at the terminal */
 	char answer[ANSWERS][TALK_LINE];
@@ -86,7 +86,7 @@ struct online {
 	struct fault backup_fault;           /* of the last attempt */
 	struct outbox outbox;
 	struct fault problem;
-	uint64_t problem_since;              /* 0: there is none */
+	uint64_t problem_since;              /* in minutes since 1970; 0: there is no problem */
 };
 
 /* These work on the current directory; use home.h. */
@@ -108,7 +108,7 @@ typedef enum status answer_check(struct online *o, enum answer which, struct fau
 
 struct question {
 	const char *key;
-	const char *usual;                   /* NULL: an answer is required */
+	const char *usual;                   /* the default; NULL: an answer is required */
 	const char *text;                    /* NULL: only a configuration file sets it */
 	const char *enter;                   /* what the usual answer means, if it is "" */
 	answer_check *check;                 /* may normalise o->answer, and has no other effect */
@@ -129,9 +129,9 @@ MUST_USE enum status answer_save(struct online *o, enum answer which, struct fau
 /* Turns an answer into the default of its question, which will be asked again. */
 void answer_reopen(struct online *o, enum answer which);
 void answer_forget(struct online *o, enum answer which);
-/* A time in the zone of this process.  Refuses one that daylight saving skips or repeats. */
+/* Parses a time in the zone of this process.  Refuses one that daylight saving skips or repeats. */
 MUST_USE enum status answer_moment(uint32_t *minutes, const char *text, struct fault *fault);
-/* 0: there is no such time. */
+/* The opening or closing time in minutes since 1970; 0: it is empty or invalid. */
 uint32_t answer_time(const struct online *o, enum answer which);
 /* The two parts of "Ruth Okafor <ruth@example.org>".  trustee counts from 0. */
 bool answer_trustee(const struct online *o, unsigned int trustee, char name[static TALK_LINE],
@@ -166,10 +166,10 @@ bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsig
 
 /* --- service.c -------------------------------------------------------------------------------- */
 
-/* Until SIGTERM or SIGINT.  between, unless NULL, is called after each round, and ends the loop
- * with anything but ST_OK. */
+/* Runs until SIGTERM or SIGINT.  between, unless NULL, is called after each round, and ends the
+ * loop with anything but ST_OK. */
 MUST_USE enum status service_run(struct online *o, online_step *between, struct fault *fault);
-/* Also forgets the chain. */
+/* Also frees the verified chain that is in memory. */
 void service_stop_nodes(struct online *o);
 
 /* --- status.c --------------------------------------------------------------------------------- */
@@ -178,7 +178,7 @@ enum online_phase online_phase(const struct online *o);
 enum task online_task(const struct online *o, unsigned int trustee);
 /* The closing time has passed, but no code was sent. */
 bool online_has_lapsed(const struct online *o);
-/* In minutes; 0: there is no such time. */
+/* The closing time with any extension, in minutes since 1970; 0: there is none. */
 uint64_t online_closes(const struct online *o);
 void put_html_text(FILE *f, const char *text);
 void put_html_head(FILE *f, const char *language, const char *title);

@@ -25,7 +25,8 @@ static enum status tell_lapse(const struct online *o, const char *step, struct f
 	                     o->answer[ANSWER_ORGANISER], text, fault);
 }
 
-/* The file `wish` has the organiser's step and, on a second line, the time or the reason. */
+/* The file `wish` holds the organiser's request: "extend" or "cancel", and on a second line the new
+ * closing time or the reason. */
 static enum status propose_wish(struct online *o, struct fault *fault)
 {
 	char wish[ONLINE_TEXT], *value = wish;
@@ -67,7 +68,7 @@ static uint8_t *read_late_list(size_t *len, const struct online *o)
 	return NULL;
 }
 
-/* TX_GENESIS: none. */
+/* The transaction to propose now, or TX_GENESIS if there is none. */
 static enum tx_type due_proposal(const struct online *o)
 {
 	const struct election *e = o->conductor.chain.election;

@@ -21,7 +21,7 @@ bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsig
 	                      trustee);
 }
 
-/* Once after each start, because an upgrade may have brought a new page. */
+/* Publishes trustee.html again after each start, because an upgrade may have changed it. */
 enum status step_page(struct online *o, struct fault *fault)
 {
 	enum status st = ST_OK;

@@ -59,7 +59,7 @@ enum status step_disk(struct online *o, struct fault *fault)
 	return ST_IO;
 }
 
-/* A command of the organiser has changed something. */
+/* The organiser's commands create the file `ordered` when they change something. */
 static enum status step_ordered(struct online *o, struct fault *fault)
 {
 	(void)fault;
@@ -70,7 +70,8 @@ static enum status step_ordered(struct online *o, struct fault *fault)
 	return ST_OK;
 }
 
-/* Most problems pass by themselves, as when nodes are starting. */
+/* Mails the organiser only if a problem lasts, because most are transient, such as nodes that are
+ * still starting. */
 static enum status step_problem(struct online *o, struct fault *fault)
 {
 	const unsigned long long now = clock_unix_min(), since = o->problem_since;

@@ -44,7 +44,7 @@ enum online_phase online_phase(const struct online *o)
 		return ONLINE_CEREMONY;
 	case PHASE_ENROL:
 		if (trustee_count(election_left(e)) < ONLINE_TRUSTEES)
-			break;   /* two trustees would have no spare key */
+			break;   /* with two trustees left, one lost key would prevent the count */
 		return dir_has(&o->dir.work, "proposal.tx") ? ONLINE_READY : ONLINE_ENROLMENT;
 	case PHASE_OPEN:
 		return ONLINE_OPEN;

@@ -28,7 +28,7 @@ enum status web_configure(struct online *o, struct fault *fault)
 	if (o->answer[ANSWER_PORT][0] == '\0')
 		return step_answers(o, fault);
 	if (!has_election && dir_has(work, "enrolled") && dir_has(gateway, "gateway.ini"))
-		return ST_OK;   /* the chain has not been read since the start */
+		return ST_OK;   /* keep the settings until the chain has been read after a restart */
 	if (!has_election)
 		(void)dir_remove(gateway, LAYOUT_MANIFEST);
 	else if ((st = dir_publish(gateway, fault, "gateway.key", work,
