@@ -128,6 +128,8 @@ HOST_SRC := $(filter-out %/main.c,$(wildcard tally-server/host/*.c tally-server/
 LIBOFFICER := $(BUILD)/lib/libkofficer.a
 $(LIBOFFICER): $(call obj,$(filter-out %/main.c,$(wildcard tally-server/officer/*.c tally-server/officer/*/*.c)))
 $(eval $(call program,kalpis-host,tally-server/host/main.c $(HOST_SRC),$(LIBOFFICER) $(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(PAPER_LIBS) -ledit -lcurl))
+# The server: its supervisor, HTTP front, sign-in and partners.
+include $(wildcard $(addprefix tally-server/,supervisor/*.mk console/*.mk signin/*.mk partner/*.mk))
 # The entry point: it only starts the other programs.
 START := tally-server/start
 $(eval $(call program,kalpis,$(START)/main.c $(START)/commands.c,$(OFFLINE_AR),$(OFFLINE_LIBS)))
@@ -153,6 +155,7 @@ include voter-client/core/core.mk
 include voter-client/observer/page/page.mk
 include voter-client/web/web.mk
 include tally-server/trustee/web/web.mk
+include $(wildcard tally-server/console/web/*.mk)
 include tests/tests.mk
 include tests/web/web.mk
 include tests/sim/sim.mk
