@@ -52,12 +52,16 @@ def offered(programs):
     return found
 
 
-def tell(checks):
+def tell(checks, independent=False):
     """
     Make each check, (sentence, function), print whether it holds, and return the exit code.  A
-    check returns a list of what is wrong, or raises.
+    check returns a list of what is wrong, or raises.  If CASE names one of them (tests/run), it is
+    the last one that is made, or the only one if they are independent of each other.
     """
-    failed = 0
+    failed, names = 0, [sentence for sentence, _ in checks]
+    if os.environ.get("CASE") in names:
+        chosen = names.index(os.environ["CASE"])
+        checks = checks[chosen if independent else 0:chosen + 1]
     for sentence, check in checks:
         try:
             faults = check() or []
