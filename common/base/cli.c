@@ -24,6 +24,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { OPTION_NAME_BYTES = 32 };
@@ -571,6 +572,13 @@ static bool is_file(const char *word)
 	return word[0] != '-' && (strpbrk(word, "./") != NULL || access(word, F_OK) == 0);
 }
 
+bool cli_is_regular_file(const char *word)
+{
+	struct stat file;
+
+	return stat(word, &file) == 0 && S_ISREG(file.st_mode);
+}
+
 int cli_main(const struct cli_program *program, int argc, char **argv)
 {
 	const char *first = argc > 1 ? argv[1] : NULL;
@@ -581,6 +589,9 @@ int cli_main(const struct cli_program *program, int argc, char **argv)
 	program_name = program->name;
 	if (!settle_arithmetic())
 		return CLI_MISUSE;
+	if (c != NULL && c != otherwise && program->for_files != NULL && argc == 2 &&
+	    cli_is_regular_file(first))
+		return start_command(program, find_command(program, program->for_files), 1, argv + 1);
 	if (c != NULL)
 		return start_command(program, c, argc - 2, argv + 2);
 	if (first != NULL && strcmp(first, "help") == 0 && argc == 3 &&

@@ -77,9 +77,31 @@ int commands_help(void)
 	return cli_done(CLI_YES);
 }
 
-bool commands_is_forwarded(const char *name)
+/* Scripts for 0.3.0 may type these without arguments, so no file can take their place.  A new
+ * command does not belong here: until it exists, its name alone means a file. */
+static bool is_released_without_arguments(const char *name)
 {
-	return find_forwarded(name) != NULL;
+	static const char *const NAMES[] = { "meeting", "online", "officer", "trustee" };
+
+	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++)
+		if (strcmp(NAMES[i], name) == 0)
+			return true;
+	return false;
+}
+
+/* Is this `kalpis FILE` or `kalpis FILE --window`, with a file that exists? */
+static bool names_a_file(int argc, char *const *argv)
+{
+	const bool has_window = argc == 3 &&
+	                        (strcmp(argv[2], "--window") == 0 || strcmp(argv[2], "-w") == 0);
+
+	return (has_window || (argc == 2 && !is_released_without_arguments(argv[1]))) &&
+	       cli_is_regular_file(argv[1]);
+}
+
+bool commands_is_forwarded(int argc, char *const *argv)
+{
+	return argc > 1 && find_forwarded(argv[1]) != NULL && !names_a_file(argc, argv);
 }
 
 int commands_forward(char **argv)

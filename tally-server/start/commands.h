@@ -8,8 +8,12 @@
 
 /* Print all subcommands, grouped by who uses them. Returns the exit code. */
 int commands_help(void);
-/* Is this a subcommand that another program carries out? */
-bool commands_is_forwarded(const char *name);
+/*
+ * Does this command line name a subcommand that another program carries out? A subcommand's name
+ * without arguments means the file of that name if there is one, so that adding a subcommand never
+ * changes what `kalpis FILE` does.
+ */
+bool commands_is_forwarded(int argc, char *const *argv);
 /*
  * Replace this process by the program behind the forwarded subcommand argv[1], with the remaining
  * arguments. Returns an exit code only if that program is not installed.

@@ -214,7 +214,7 @@ int main(int argc, char **argv)
 	if (argc == 2 && (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0 ||
 	                  strcmp(argv[1], "help") == 0))
 		return commands_help();
-	if (argc > 1 && commands_is_forwarded(argv[1]))
+	if (commands_is_forwarded(argc, argv))
 		return commands_forward(argv);
 	if (sandbox_start() != ST_OK || crypto_init() != ST_OK)
 		return CLI_OS;
