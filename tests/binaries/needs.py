@@ -31,11 +31,16 @@ OWNED = re.compile(r"^(?:/usr)?/s?bin/([^/\n]+)$|^/usr/include/(?:\w+-linux-gnu/
 
 
 @functools.lru_cache(None)
-def owners():
-    """{program, <header.h> or -llibrary: package}, of what is installed here."""
-    found = {}
-    for path in glob.glob("/var/lib/dpkg/info/*.list"):
+def owners(lists="/var/lib/dpkg/info"):
+    """
+    {program, <header.h> or -llibrary: package}, of the packages that .ci/deps.sh can bring.  Others
+    are ignored: any word of a script might be the name of a program in one of them.
+    """
+    found, ours = {}, brought(listed(["all"]))
+    for path in sorted(glob.glob(f"{lists}/*.list")):
         package = os.path.basename(path)[:-5].split(":")[0]
+        if package not in ours:
+            continue
         with open(path, encoding="utf-8") as f:
             for program, header, library in OWNED.findall(f.read()):
                 found[program or header and f"<{header}>" or f"-l{library}"] = package
@@ -88,6 +93,7 @@ def listed(groups):
 def of_shell(text):
     """The words that stand where a command begins."""
     text = re.sub(r"\\\n", " ", text)
+    text = re.sub(r"(?ms)(\b(?:python3|node)\b[^\n]*<<-?'?(\w+)[^\n]*).*?^\s*\2$", r"\1", text)
     text = re.sub(r"(?:^|(?<=\s))#.*", "", text)
     text = re.sub(r"'[^']*'|\becho \"[^\"$]*\"", "''", text)
     begins = r"(?:^|[;|&(`{]|\$\(|\b(?:then|do|else|if|while|until|exec|env|timeout \S+|!)\s)\s*"
@@ -196,9 +202,10 @@ def target(name):
     return groups | installs(rest), starts
 
 
-def missing(name, without=()):
+def missing(name, without=(), **where):
     """What a target starts though nothing brings it, on a Debian with git and make."""
     groups, starts = target(name)
     there = brought(set(listed(sorted(groups))) - set(without))
-    return sorted(f"{word} of the package {owners()[word]}, for {by}" for word, by in starts.items()
-                  if owners().get(word) and owners()[word] not in there)
+    owner = owners(**where)
+    return sorted(f"{word} of the package {owner[word]}, for {by}" for word, by in starts.items()
+                  if owner.get(word) and owner[word] not in there)
