@@ -183,23 +183,40 @@ $(ADVERSARY): $(ADVERSARY_OBJ) $(LIBTEST) $(LIBSERVER) $(ONLINE_AR)
 	$(if $(V),,@echo "  link  $@")
 	$(Q)$(CC) $(LDFLAGS_ALL) $(ADVERSARY_WRAPPED:%=-Wl,--wrap=%) -o $@ $^ $(ONLINE_LIBS)
 
-$(TESTS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o | $(WORDS_MO)
+CASE_FILTER := $(BUILD)/obj/tests/unit/lib/case_filter.o
+$(TESTS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(CASE_FILTER) | $(WORDS_MO)
 	@mkdir -p $(@D)
 	$(if $(V),,@echo "  link  $@")
-	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $< $(TEST_AR) $(ALL_LIBS) -lcmocka
+	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $< $(CASE_FILTER) $(TEST_AR) $(ALL_LIBS) -lcmocka
 
 .PHONY: test test-build test-full test-unit asan asan-election
-test-build: $(TESTS) $(REPLAYS) $(E2E_AIDS) $(LATE) $(CHEAP) $(ADVERSARY) $(CORE)
+SCRIPT_AIDS := $(E2E_AIDS) $(LATE) $(CHEAP) $(ADVERSARY) $(CORE)
+test-build: $(TESTS) $(REPLAYS) $(SCRIPT_AIDS)
 
 test-unit: test-build   ## build and run the unit tests and the replay of the fuzzers' seeds
 	$(Q)BUILD=$(BUILD) tests/run $(TESTS) $(REPLAYS)
 
-test:   ## install what is missing, build everything, run every test
+# $(call chosen,PROGRAMS,PREFIX): those that ONLY names, or all.  A name may lack its prefix, and
+# may begin with folders: here, test_here and e2e/test_here.
+chosen = $(if $(ONLY),$(foreach n,$(ONLY),$(or $(filter $(n) %/$(n) %/$(2)$(n),$(1)), \
+         $(error no test is named $(n); see the files $(2)* in the folders of tests/))),$(1))
+# $(call needed_by,PROGRAMS): what they need built.  A script gets everything except the unit tests
+# that it does not name.
+needed_by = $(if $(ONLY),$(filter $(BUILD)/%,$(1)) $(call needed_by_scripts, \
+            $(filter-out $(BUILD)/%,$(1))),all test-build $(PAGE_BUILT))
+needed_by_scripts = $(if $(strip $(1)),all $(SCRIPT_AIDS) $(PAGE_BUILT) $(filter $(addprefix %/, \
+                    $(shell grep -ohE '(test|fuzz)_[a-z0-9_]+' $(1))),$(TESTS) $(REPLAYS)))
+# Tests use ONLY for themselves, and some of them start make.
+RUN_TESTS := env -u ONLY -u MAKEFLAGS BUILD=$(BUILD) tests/run
+
+QUICK_CHOSEN = $(call chosen,$(LONGEST) $(TEST_SCRIPTS) $(filter-out $(LONGEST),$(TESTS)) \
+               $(REPLAYS),test_)
+
+test:   ## build and run the tests; ONLY="online here" selects programs, and CASE=NAME one case
 	$(Q).ci/deps.sh install build test
 	$(Q)$(GET_BELENIOS_2)
-	$(Q)+$(SUBMAKE) all test-build $(PAGE_BUILT)
-	$(Q)BUILD=$(BUILD) tests/run $(LONGEST) $(TEST_SCRIPTS) $(filter-out $(LONGEST),$(TESTS)) \
-		$(REPLAYS)
+	$(Q)+$(SUBMAKE) $(call needed_by,$(QUICK_CHOSEN))
+	$(Q)$(RUN_TESTS) $(QUICK_CHOSEN)
 
 # $(call unpacked_belenios,FOLDER): write a script that starts the belenios-tool unpacked there.
 define unpacked_belenios
@@ -226,18 +243,16 @@ $(BUILD)/belenios-tool-3: .ci/unpack.sh
 		libunistring5 libdecaf0 libgmp10 libsodium23
 	$(call unpacked_belenios,$(DEBIAN_13))
 
-FULL_CHOSEN = $(filter-out $(addprefix %/full_,$(WITHOUT)), \
-              $(if $(ONLY),$(foreach n,$(ONLY),$(or $(filter %/full_$(n),$(TEST_FULL)), \
-              $(error there is no test named full_$(n)))),$(TEST_FULL)))
+FULL_CHOSEN = $(filter-out $(addprefix %/full_,$(WITHOUT)),$(call chosen,$(TEST_FULL),full_))
 
 test-full: export BELENIOS_TOOL_3 ?= $(abspath $(BUILD))/belenios-tool-3
 test-full: export OTHER_LIBS ?= $(DEBIAN_13_LIBS)
 test-full: export TEST_TIMEOUT ?= 14400
-test-full:   ## the long tests; ONLY="crash demo" or WITHOUT="bare packages" selects among them
+test-full:   ## the long tests, with new seeds; ONLY="crash demo" or WITHOUT="bare packages" selects among them
 	$(Q).ci/deps.sh install build test page remote try deb emulate full
 	$(Q)$(GET_BELENIOS_2)
 	$(Q)+$(SUBMAKE) all test-build $(PAGE_BUILT) $(BUILD)/belenios-tool-3
-	$(Q)env -u ONLY -u MAKEFLAGS BUILD=$(BUILD) SHOW_OUTPUT=1 tests/run $(FULL_CHOSEN)
+	$(Q)SEED=$${SEED:-new} SHOW_OUTPUT=1 $(RUN_TESTS) $(FULL_CHOSEN)
 
 .PHONY: ceremony-mutants
 ceremony-mutants: $(BUILD)/tests/unit/common/test_ceremonies   ## take rules away from the key ceremony: its stories must show each
