@@ -172,8 +172,9 @@ static enum status list_recipients(struct mailing *x, struct fault *fault)
 static enum status deliver(struct mailing *x, struct recipient *r, enum mail_kind kind,
                            struct fault *fault)
 {
-	struct mail_message message = { .m = x->m, .kind = kind, .from = x->from, .to = r->address,
-	                                .card = r->card, .is_code_apart = mail_opt.is_code_apart };
+	struct mail_message message = { .m = x->m, .kind = kind, .from = mail_opt.from,
+	                                .to = r->address, .card = r->card,
+	                                .is_code_apart = mail_opt.is_code_apart };
 	struct mail_entry entry = { .kind = r->card == NULL ? KIND_SAMPLE : x->kind, .key = r->key,
 	                            .number = r->card == NULL ? "" : r->card->note };
 	enum status st;
@@ -305,7 +306,7 @@ static int report(const struct mailing *x)
 
 static enum status check_options(struct mailing *x, struct fault *fault)
 {
-	if (!mail_address(x->from, mail_opt.from))
+	if (!mail_any_address(x->from, mail_opt.from))
 		return fault_set(fault, ST_USAGE, "--from must be one email address");
 	if ((mail_opt.reminder > 0) == (opt.cards != NULL))
 		return fault_set(fault, ST_USAGE, "give either --cards, to send codes, or --remind");

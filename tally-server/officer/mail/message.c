@@ -3,22 +3,27 @@
  */
 #include "tally-server/officer/mail/message.h"
 
+#include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
+#include "common/text/unicode.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/officer/cards/link.h"
+#include "tally-server/officer/mail/punycode.h"
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <time.h>
 
 enum {
 	LINE_BYTES = 2 * LIMIT_TEXT_BYTES + 512,
+	CELL_BYTES = LIMIT_TEXT_BYTES + 64,
 	BODY_COLUMNS = 72,         /* of an encoded line, before a soft break */
 	SUBJECT_COLUMNS = 42       /* of the text in an encoded word, before one more character */
 };
@@ -40,26 +45,79 @@ static bool is_address(const char *text)
 	       at[1] != '.' && text[strlen(text) - 1] != '.' && strstr(text, "..") == NULL;
 }
 
-bool mail_address(char out[static MAIL_ADDRESS_BYTES], const char *cell)
+/* Direction marks, zero-width characters and soft hyphens, which come along with copied text. */
+static bool is_invisible(uint32_t code)
 {
-	size_t len = strlen(cell);
-	const char *open = strchr(cell, '<');
+	return code == 0xad || (code >= 0x200b && code <= 0x200f) || (code >= 0x202a && code <= 0x202e) ||
+	       code == 0x2060 || (code >= 0x2066 && code <= 0x2069) || code == 0xfeff;
+}
+
+/* No-break spaces become spaces, and typographic quotes plain ones. */
+static bool copy_visible(char out[static CELL_BYTES], const char *cell)
+{
+	size_t len = strlen(cell), used = 0;
+	uint32_t code;
+
+	if (len >= CELL_BYTES)
+		return false;
+	for (size_t step; len > 0; cell += step, len -= step) {
+		if ((step = unicode_next(&code, cell, len)) == 0)
+			return false;
+		if (!is_invisible(code))
+			used += unicode_put(out + used, code == 0xa0 ? ' ' :
+			                    code == 0x2018 || code == 0x2019 ? '\'' :
+			                    code >= 0x201c && code <= 0x201e ? '"' : code);
+	}
+	out[used] = '\0';
+	return text_flaw(out, used, NULL) == TEXT_FINE;
+}
+
+/* Removes what mail programs and spreadsheets put around an address. */
+static char *trim(char *text)
+{
+	size_t len = strlen(text);
+
+	while (len > 0 && strchr(" ,;'\"", text[len - 1]) != NULL)
+		text[--len] = '\0';
+	return text + strspn(text, " '\"");
+}
+
+bool mail_any_address(char out[static MAIL_ADDRESS_BYTES], const char *cell)
+{
+	char visible[CELL_BYTES], ascii[MAIL_ADDRESS_BYTES], *text, *open;
 
 	out[0] = '\0';
-	if (text_flaw(cell, len, NULL) != TEXT_FINE)
+	if (!copy_visible(visible, cell))
 		return false;
-	if (open != NULL && cell[len - 1] == '>' && memchr(cell, '@', (size_t)(open - cell)) == NULL) {
-		len = strlen(open) - 2;
-		cell = open + 1;
-	} else if (strncasecmp(cell, "mailto:", 7) == 0) {
-		len -= 7;
-		cell += 7;
+	open = strchr(text = trim(visible), '<');
+	if (open != NULL && text[strlen(text) - 1] == '>' &&
+	    memchr(text, '@', (size_t)(open - text)) == NULL) {
+		text[strlen(text) - 1] = '\0';
+		text = trim(open + 1);
+	} else if (strncasecmp(text, "mailto:", 7) == 0) {
+		text = trim(text + 7);
 	}
-	if (len >= MAIL_ADDRESS_BYTES)
+	if (strlen(text) >= MAIL_ADDRESS_BYTES)
 		return false;
-	memcpy(out, cell, len);
-	out[len] = '\0';
-	return is_address(out);
+	memcpy(out, text, strlen(text) + 1);
+	return text_flaw(out, strlen(out), NULL) == TEXT_FINE && is_address(out) &&
+	       punycode_address(ascii, sizeof(ascii), out);
+}
+
+bool mail_address(char out[static MAIL_ADDRESS_BYTES], const char *cell)
+{
+	return mail_any_address(out, cell) && strchr(strchr(out, '@'), '.') != NULL &&
+	       strchr(strchr(out, '@'), '\'') == NULL;
+}
+
+/* The address of a cell as it is sent, or "" if there is none. */
+static void wire_address(char out[static MAIL_ADDRESS_BYTES], const char *cell)
+{
+	char address[MAIL_ADDRESS_BYTES];
+
+	out[0] = '\0';
+	if (mail_any_address(address, cell))
+		(void)punycode_address(out, MAIL_ADDRESS_BYTES, address);   /* it was tried above */
 }
 
 /* --- encodings ------------------------------------------------------------------------------- */
@@ -83,17 +141,11 @@ static size_t put_byte(struct writer *w, unsigned char c, bool is_literal)
 	return 3;
 }
 
-/* One line of the body, as quoted-printable (RFC 2045 6.7). */
-__attribute__((format(printf, 2, 3)))
-static void line(struct writer *w, const char *format, ...)
+/* RFC 2045 6.7. */
+static void put_quoted_printable(struct writer *w, const char *text)
 {
-	char text[LINE_BYTES];
 	size_t column = 0;
-	va_list args;
 
-	va_start(args, format);
-	(void)vsnprintf(text, sizeof(text), format, args);
-	va_end(args);
 	for (const char *p = text; *p != '\0'; p++) {
 		unsigned char c = (unsigned char)*p;
 
@@ -104,17 +156,34 @@ static void line(struct writer *w, const char *format, ...)
 		column += put_byte(w, c, (c > ' ' && c <= '~' && c != '=' && (c != '.' || column > 0)) ||
 		                         (c == ' ' && p[1] != '\0'));
 	}
-	put(w, "\n");
+}
+
+struct body {
+	struct writer *w;
+	void (*encode)(struct writer *w, const char *text);
+};
+
+__attribute__((format(printf, 2, 3)))
+static void line(const struct body *b, const char *format, ...)
+{
+	char text[LINE_BYTES];
+	va_list args;
+
+	va_start(args, format);
+	(void)vsnprintf(text, sizeof(text), format, args);
+	va_end(args);
+	b->encode(b->w, text);
+	put(b->w, "\n");
 	mem_wipe(text, sizeof(text));
 }
 
-/* As encoded words (RFC 2047), each of whole characters. */
-static void put_subject(struct writer *w, const char *text)
+/* RFC 2047.  Each encoded word holds whole characters. */
+static void put_encoded_words(struct writer *w, const char *text, size_t len)
 {
 	size_t column = 0;
 
-	put(w, "Subject: =?UTF-8?Q?");
-	for (const char *p = text; *p != '\0'; p++) {
+	put(w, "=?UTF-8?Q?");
+	for (const char *p = text; p < text + len; p++) {
 		unsigned char c = (unsigned char)*p;
 
 		if (column >= SUBJECT_COLUMNS && (c & 0xc0) != 0x80) {
@@ -125,6 +194,26 @@ static void put_subject(struct writer *w, const char *text)
 		                   (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'));
 	}
 	put(w, "?=\n");
+}
+
+/* cell is "Chess Club <vote@example.org>", or has no display name. */
+static void put_from(struct writer *w, const char *cell, const char *address)
+{
+	size_t len = strchr(cell, '<') == NULL ? 0 : strcspn(cell, "<");
+
+	while (len > 0 && cell[len - 1] == ' ')
+		len--;
+	if (len >= 2 && cell[0] == '"' && cell[len - 1] == '"') {
+		cell++;
+		len -= 2;
+	}
+	put(w, "From: ");
+	if (len > 0) {
+		put_encoded_words(w, cell, len);
+		put(w, " <");
+	}
+	put(w, address);
+	put(w, len > 0 ? ">\n" : "\n");
 }
 
 /* --- the message ----------------------------------------------------------------------------- */
@@ -144,6 +233,7 @@ static void put_headers(struct writer *w, const struct mail_message *message)
 {
 	const time_t now = (time_t)message->unix_s;
 	char text[LINE_BYTES], date[64] = "", id[33];
+	char from[MAIL_ADDRESS_BYTES], to[MAIL_ADDRESS_BYTES];
 	uint8_t random[16];
 	struct tm utc;
 
@@ -151,41 +241,49 @@ static void put_headers(struct writer *w, const struct mail_message *message)
 		(void)strftime(date, sizeof(date), "%a, %d %b %Y %H:%M:%S +0000", &utc);
 	rng_bytes(random, sizeof(random));
 	hex_encode(id, random, sizeof(random));
-	(void)snprintf(text, sizeof(text), "From: %s\nTo: %s\nDate: %s\nMessage-ID: <%s%s>\n",
-	               message->from, message->to, date, id, strchr(message->from, '@'));
+	wire_address(from, message->from);
+	wire_address(to, message->to);
+	put_from(w, message->from, from);
+	(void)snprintf(text, sizeof(text), "To: %s\nDate: %s\nMessage-ID: <%s%s>\nSubject: ", to, date,
+	               id, from + strcspn(from, "@"));
 	put(w, text);
-	if (message->kind != MAIL_NOTICE)
+	if (message->kind == MAIL_NOTICE)
+		(void)snprintf(text, sizeof(text), "%.*s", (int)text_fit(message->subject,
+		               strlen(message->subject), sizeof(text) - 1), message->subject);
+	else
 		make_subject(text, message);
-	put_subject(w, message->kind == MAIL_NOTICE ? message->subject : text);
+	put_encoded_words(w, text, strlen(text));
 	put(w, "Auto-Submitted: auto-generated\nMIME-Version: 1.0\n"
 	    "Content-Type: text/plain; charset=utf-8\nContent-Transfer-Encoding: quoted-printable\n\n");
 }
 
-static void put_hours(struct writer *w, const struct mail_message *message, const char *tag)
+static void put_hours(const struct body *b, const struct mail_message *message, const char *tag)
 {
 	const struct manifest *m = message->m;
 	char when[CLOCK_TEXT_BYTES];
 
 	if (m->day.opens != 0) {
 		clock_format_here(when, m->day.opens);
-		line(w, words_in(tag, "Voting opens: %s"), when);
+		line(b, words_in(tag, "Voting opens: %s"), when);
 	}
 	if (m->day.closes != 0) {
 		clock_format_here(when, message->closes != 0 ? message->closes : m->day.closes);
-		line(w, words_in(tag, "Voting closes: %s"), when);
+		line(b, words_in(tag, "Voting closes: %s"), when);
 	}
 }
 
-static void put_link(struct writer *w, const struct manifest *m, uint16_t gateway, const char *code)
+static void put_link(const struct body *b, const struct manifest *m, uint16_t gateway,
+                     const char *code)
 {
 	char link[CARD_LINK_BYTES];
 
 	card_link(link, m, gateway, code);
-	line(w, "%s", link);
+	line(b, "%s", link);
 	mem_wipe(link, sizeof(link));
 }
 
-static void put_instructions(struct writer *w, const struct mail_message *message, const char *tag)
+static void put_instructions(const struct body *b, const struct mail_message *message,
+                             const char *tag)
 {
 	static const struct print_card SAMPLE = { .code = "XXXX-XXXX-XXXX-XXXX-XXXX-XXXX",
 	                                          .print = "XXXX-XXXX-XXXX" };
@@ -194,59 +292,107 @@ static void put_instructions(struct writer *w, const struct mail_message *messag
 	bool is_reminder = message->kind == MAIL_REMINDER;
 	const char *code = is_reminder || message->is_code_apart ? "" : card->code;
 
-	line(w, "%s", is_reminder ?
+	line(b, "%s", is_reminder ?
 	     words_in(tag, "To vote, open this link and type the code from your earlier message:") :
 	     message->is_code_apart ? words_in(tag, "To vote, open this link and type your code:") :
 	     words_in(tag, "To vote, open this link:"));
-	put_link(w, m, 0, code);
-	put(w, "\n");
+	put_link(b, m, 0, code);
+	put(b->w, "\n");
 	if (!is_reminder) {
-		line(w, words_in(tag, "Your voting code: %s"), card->code);
-		line(w, words_in(tag, "Your card's fingerprint: %s"), card->print);
-		put(w, "\n");
+		line(b, words_in(tag, "Your voting code: %s"), card->code);
+		line(b, message->is_online ? words_in(tag, "Your code's fingerprint: %s") :
+		     words_in(tag, "Your card's fingerprint: %s"), card->print);
+		put(b->w, "\n");
 	}
 	if (m->remote.gateways_len > 1) {
-		line(w, "%s", words_in(tag, "If that page does not load, or to check your vote on another "
+		line(b, "%s", words_in(tag, "If that page does not load, or to check your vote on another "
 		                       "device, use another address:"));
 		for (uint16_t i = 1; i < m->remote.gateways_len; i++)
-			put_link(w, m, i, code);
-		put(w, "\n");
+			put_link(b, m, i, code);
+		put(b->w, "\n");
 	}
 }
 
-static void put_language(struct writer *w, const struct mail_message *message, uint16_t language)
+static void put_language(const struct body *b, const struct mail_message *message,
+                         uint16_t language)
 {
 	const struct manifest *m = message->m;
 	const char *tag = m->languages[language];
 
-	line(w, "%s", words_in(tag, message->kind == MAIL_REMINDER ? REMINDER : DO_NOT_FORWARD));
-	put(w, "\n");
+	line(b, "%s", words_in(tag, message->kind == MAIL_REMINDER ? REMINDER : DO_NOT_FORWARD));
+	put(b->w, "\n");
 	if (m->rehearsal)
-		line(w, "%s", words_in(tag, "REHEARSAL: this is not an election."));
-	line(w, "%s", m->title.in[language]);
-	put_hours(w, message, tag);
-	put(w, "\n");
-	put_instructions(w, message, tag);
-	line(w, "%s", words_in(tag, "Vote in private. You can vote only once, and you cannot change "
+		line(b, "%s", words_in(tag, "REHEARSAL: this is not an election."));
+	line(b, "%s", m->title.in[language]);
+	put_hours(b, message, tag);
+	if (message->holder != NULL && message->holder[0] != '\0')
+		line(b, words_in(tag, "This code is for %s."), message->holder);
+	if (message->is_replacement)
+		line(b, "%s", words_in(tag, "This is a new code. Your earlier code no longer works."));
+	put(b->w, "\n");
+	put_instructions(b, message, tag);
+	line(b, "%s", words_in(tag, "Vote in private. You can vote only once, and you cannot change "
 	                       "your vote afterwards."));
-	line(w, words_in(tag, "Help: %s"), m->remote.help.in[language]);
+	line(b, words_in(tag, "Help: %s"), m->remote.help.in[language]);
 }
 
-void mail_message_write(struct writer *w, const struct mail_message *message)
+static void put_body(const struct body *b, const struct mail_message *message)
 {
-	put_headers(w, message);
 	if (message->kind == MAIL_NOTICE) {
 		for (const char *p = message->text; *p != '\0'; p += *p == '\n') {
 			size_t len = strcspn(p, "\n");
 
-			line(w, "%.*s", (int)len, p);
+			line(b, "%.*s", (int)len, p);
 			p += len;
 		}
 		return;
 	}
 	for (uint16_t i = 0; i < message->m->languages_len; i++) {
 		if (i > 0)
-			put(w, "\n----------------------------------------\n\n");
-		put_language(w, message, i);
+			put(b->w, "\n----------------------------------------\n\n");
+		put_language(b, message, i);
 	}
+}
+
+void mail_message_write(struct writer *w, const struct mail_message *message)
+{
+	put_headers(w, message);
+	put_body(&(struct body){ w, put_quoted_printable }, message);
+}
+
+void mail_message_preview(struct writer *w, const struct mail_message *message)
+{
+	char subject[LINE_BYTES];
+
+	make_subject(subject, message);
+	put(w, subject);
+	put(w, "\n\n");
+	put_body(&(struct body){ w, put }, message);
+}
+
+enum status mail_envelope_new(struct mail_envelope **out, const struct mail_message *message,
+                              struct fault *fault)
+{
+	struct mail_envelope *e = *out = alloc_zero(1, sizeof(*e));
+	struct writer w;
+
+	if (e == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	wire_address(e->from, message->from);
+	wire_address(e->to, message->to);
+	if (e->from[0] == '\0' || e->to[0] == '\0')
+		return fault_set(fault, ST_FORMAT, "\"%s\" is not an email address",
+		                 e->from[0] == '\0' ? message->from : message->to);
+	writer_init(&w, e->bytes, sizeof(e->bytes));
+	mail_message_write(&w, message);
+	if (writer_end(&w, &e->len) != ST_OK)
+		return fault_set(fault, ST_LIMIT, "the message is too long");
+	return ST_OK;
+}
+
+void mail_envelope_free(struct mail_envelope *e)
+{
+	if (e != NULL)
+		mem_wipe(e, sizeof(*e));
+	free(e);
 }

@@ -5,12 +5,10 @@
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "crypto/mem.h"
 
 #include <errno.h>
 #include <signal.h>
 #include <spawn.h>
-#include <stdlib.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <sysexits.h>
@@ -18,31 +16,9 @@
 
 enum { TIMEOUT_MS = 120000, POLL_US = 2000 };
 
-/* The message is whole before the program starts, so a crash here cannot send half of one. */
-static enum status stage(int *fd, const struct mail_message *message)
+static enum status start(pid_t *pid, const char *program, const struct mail_envelope *e, int fd)
 {
-	uint8_t *bytes = malloc(MAIL_MESSAGE_BYTES);
-	struct writer w;
-	size_t len = 0;
-	enum status st;
-
-	if (bytes == NULL)
-		return ST_NO_MEMORY;
-	writer_init(&w, bytes, MAIL_MESSAGE_BYTES);
-	mail_message_write(&w, message);
-	if ((st = writer_end(&w, &len)) == ST_OK &&
-	    ((*fd = memfd_create("mail", MFD_CLOEXEC)) < 0 ||
-	     pwrite(*fd, bytes, len, 0) != (ssize_t)len))
-		st = ST_IO;
-	mem_wipe(bytes, w.pos);
-	free(bytes);
-	return st;
-}
-
-static enum status start(pid_t *pid, const char *program, const struct mail_message *message,
-                         int fd)
-{
-	const char *const argv[] = { program, "-i", "-f", message->from, "--", message->to, NULL };
+	const char *const argv[] = { program, "-i", "-f", e->from, "--", e->to, NULL };
 	posix_spawn_file_actions_t actions;
 	int error = posix_spawn_file_actions_init(&actions);
 
@@ -55,7 +31,7 @@ static enum status start(pid_t *pid, const char *program, const struct mail_mess
 	return error == 0 ? ST_OK : file_status(error);
 }
 
-static enum mail_outcome await(pid_t pid)
+static int await(pid_t pid)
 {
 	uint64_t until_ms = clock_mono_ms() + TIMEOUT_MS;
 	int status = 0;
@@ -65,26 +41,40 @@ static enum mail_outcome await(pid_t pid)
 		(void)usleep(POLL_US);
 	if (ended == 0 && kill(pid, SIGKILL) == 0)
 		(void)waitpid(pid, NULL, 0);
-	if (ended != pid || !WIFEXITED(status) || WEXITSTATUS(status) == EX_TEMPFAIL)
-		return MAIL_DEFERRED;
-	return WEXITSTATUS(status) == 0 ? MAIL_SENT : MAIL_FAILED;
+	return ended == pid && WIFEXITED(status) ? WEXITSTATUS(status) : SENDMAIL_NO_EXIT;
 }
 
-enum status sendmail_send(enum mail_outcome *out, const char *program,
-                          const struct mail_message *message, struct fault *fault)
+/* The whole message is in a file before the program starts, so a crash cannot send half of it. */
+enum status sendmail_run(int *exit_code, const char *program, const struct mail_envelope *e,
+                         struct fault *fault)
 {
-	int fd = -1;
+	const int fd = memfd_create("mail", MFD_CLOEXEC);
 	pid_t pid = 0;
-	enum status st;
+	enum status st = ST_IO;
 
 	(void)signal(SIGCHLD, SIG_DFL);   /* if it was inherited as ignored, there is no exit code */
-	if ((st = stage(&fd, message)) == ST_OK && (st = start(&pid, program, message, fd)) == ST_OK)
-		*out = await(pid);
+	if (fd >= 0 && pwrite(fd, e->bytes, e->len, 0) == (ssize_t)e->len &&
+	    (st = start(&pid, program, e, fd)) == ST_OK)
+		*exit_code = await(pid);
 	if (fd >= 0)
 		(void)close(fd);
 	if (st == ST_OK)
 		return ST_OK;
 	(void)fault_set(fault, st, "%s cannot be started: %s", program, fault_reason(st));
 	fault_next(fault, "Install a mail program such as msmtp-mta, or name yours with --sendmail.");
+	return st;
+}
+
+enum status sendmail_send(enum mail_outcome *out, const char *program,
+                          const struct mail_message *message, struct fault *fault)
+{
+	struct mail_envelope *e;
+	int code = SENDMAIL_NO_EXIT;
+	enum status st = mail_envelope_new(&e, message, fault);
+
+	if (st == ST_OK && (st = sendmail_run(&code, program, e, fault)) == ST_OK)
+		*out = code == 0 ? MAIL_SENT :
+		       code == SENDMAIL_NO_EXIT || code == EX_TEMPFAIL ? MAIL_DEFERRED : MAIL_FAILED;
+	mail_envelope_free(e);
 	return st;
 }

@@ -7,11 +7,13 @@
 #include "tally-server/officer/mail/journal.h"
 #include "tally-server/officer/mail/message.h"
 
-/*
- * Runs `PROGRAM -i -f FROM -- TO`, whose output goes to standard error.  Exit code 0 is MAIL_SENT;
- * 75, a signal, or two minutes without an exit MAIL_DEFERRED; any other code MAIL_FAILED.  An error
- * means that the program could not be started.
- */
+enum { SENDMAIL_NO_EXIT = -1 };   /* a signal ended it, or it was killed after two minutes */
+
+/* Runs `PROGRAM -i -f FROM -- TO`, whose output goes to standard error.  An error means that the
+ * program could not be started. */
+MUST_USE enum status sendmail_run(int *exit_code, const char *program,
+                                  const struct mail_envelope *e, struct fault *fault);
+/* The same.  Exit code 0 is MAIL_SENT, 75 or none MAIL_DEFERRED, and any other MAIL_FAILED. */
 MUST_USE enum status sendmail_send(enum mail_outcome *out, const char *program,
                                    const struct mail_message *message, struct fault *fault);
 
