@@ -1,6 +1,5 @@
 /*
- * notices.c: what the service tells trustees, members and the organiser, and what it does after the
- * count: see online.h.
+ * notices.c: invitations, reminders and the result, and the deletion of personal data.
  */
 #include "tally-server/host/online/notices.h"
 
@@ -8,23 +7,26 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/words/words.h"
-#include "tally-server/host/online/members.h"
+#include "tally-server/host/objection.h"
+#include "tally-server/host/online/delivery.h"
+#include "tally-server/host/program.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 /* A trustee whose page is open acts within this time, and gets no mail. */
 enum { SUMMON_AFTER_MIN = 10, TELL_ORGANISER_DAYS = 3 };
 enum { REMIND_FROM_MIN = 2 * DAY_MIN };   /* shorter elections get no reminder by themselves */
 enum { KEEP_MIN = ONLINE_KEEP_DAYS * DAY_MIN, NOTICE_MIN = ONLINE_NOTICE_DAYS * DAY_MIN };
 
-static enum status invite(const struct online *o, unsigned int i, const char *to,
-                          struct fault *fault)
-{
-	char link[ONLINE_TEXT], text[2 * ONLINE_TEXT];
+/* --- trustees --------------------------------------------------------------------------------- */
 
-	if (!invitation_link(link, o, i))
+enum status notices_invite(const struct online *o, unsigned int trustee, const char *key,
+                           struct fault *fault)
+{
+	char link[ONLINE_TEXT], text[2 * ONLINE_TEXT], name[TALK_LINE], to[MAIL_ADDRESS_BYTES];
+
+	if (!answer_trustee(o, trustee, name, to) || !invitation_link(link, o, trustee))
 		return ST_OK;
 	(void)snprintf(text, sizeof(text), words_in(o->language, "%s asks you to be one of three "
 	               "trustees of this election. Any two of you can count the votes. Please begin "
@@ -34,14 +36,14 @@ static enum status invite(const struct online *o, unsigned int i, const char *to
 	               "from the Kalpis project, not from the organiser. Open that file, and paste the "
 	               "link into it instead of clicking the link."),
 	               o->answer[ANSWER_ORGANISER], link);
-	return outbox_notice(host_name("invitation-%u", i + 1), to, text, fault);
+	return queue_notice(&o->dir, key, to, text, fault);
 }
 
 /* `open` needs one signature besides that of the last trustee to confirm.  The last dealer has
  * saved a visit by confirming at once, and is therefore asked first. */
 static bool is_spared(const struct online *o, unsigned int i, uint64_t since)
 {
-	const unsigned int dealer = (unsigned int)store_number("last-dealer");
+	const unsigned int dealer = (unsigned int)dir_number(&o->dir.work, "last-dealer");
 	const uint64_t now = clock_unix_min(), opens = answer_time(o, ANSWER_OPENS);
 
 	return online_phase(o) == ONLINE_ENROLMENT && dealer != 0 && dealer != i + 1 &&
@@ -55,18 +57,38 @@ static enum status note_last_dealer(const struct online *o, unsigned int i, stru
 
 	if (online_phase(o) != ONLINE_CEREMONY)
 		return ST_OK;
-	due_of(&due, o->chain.election);
-	return due.act == DUE_DEAL && due.need == 1 ? store_put(fault, "last-dealer", "%u", i + 1) :
-	                                              ST_OK;
+	due_of(&due, o->conductor.chain.election);
+	return due.act != DUE_DEAL || due.need != 1 ? ST_OK :
+	       dir_put(&o->dir.work, fault, "last-dealer", "%u", i + 1);
 }
 
 static const char *advice_on_silence(const struct online *o)
 {
-	if (!file_is_there("opened"))
+	if (!dir_has(&o->dir.work, "opened"))
 		return words_in(o->language, "Voting cannot open before all three trustees are ready. To "
 		                "replace a trustee, run kalpis online cancel, then kalpis online delete, "
 		                "and set the election up again.");
 	return words_in(o->language, "Any two trustees are enough.");
+}
+
+/* What is asked of a trustee, so that the mail can be judged without opening the page. */
+static void describe_turn(char out[static ONLINE_TEXT], const struct online *o, enum task task)
+{
+	const char *step = task == TASK_APPROVE ? proposal_pending(&o->conductor) : NULL, *l = o->language;
+	char reason[TALK_LINE], request[2 * TALK_LINE] = "";
+
+	if (step != NULL && strcmp(step, "cancel") == 0 &&
+	    dir_get(&o->dir.work, reason, sizeof(reason), "cancel-reason"))
+		(void)snprintf(request, sizeof(request), words_in(l, "The organiser asks you to cancel the "
+		               "election. The reason given is: %s"), reason);
+	else if (step != NULL && strcmp(step, "extend") == 0)
+		(void)snprintf(request, sizeof(request), "%s",
+		               words_in(l, "The organiser asks you to extend the voting period."));
+	else if (task == TASK_DECRYPT)
+		(void)snprintf(request, sizeof(request), "%s", words_in(l, "Voting has closed."));
+	(void)snprintf(out, ONLINE_TEXT, "%s%s%s", request, request[0] == '\0' ? "" : "\n\n",
+	               words_in(l, "It is your turn as a trustee. Open the page from your invitation. "
+	                        "Never send anybody your key file or your words."));
 }
 
 static enum status summon(const struct online *o, unsigned int i, struct fault *fault)
@@ -75,68 +97,109 @@ static enum status summon(const struct online *o, unsigned int i, struct fault *
 	const uint64_t opens = answer_time(o, ANSWER_OPENS);
 	char name[TALK_LINE], to[MAIL_ADDRESS_BYTES], file[32], text[ONLINE_TEXT];
 	unsigned long long since, days;
+	struct objection objection;
 	enum status st;
 
 	(void)answer_trustee(o, i, name, to);
 	(void)snprintf(file, sizeof(file), "awaited-%u", i + 1);
 	if (task == TASK_WAIT || task == TASK_DONE) {
-		(void)unlink(file);
+		(void)dir_remove(&o->dir.work, file);
 		return ST_OK;
 	}
-	if ((st = invite(o, i, to, fault)) != ST_OK || (st = note_last_dealer(o, i, fault)) != ST_OK ||
-	    !file_is_there(file))
-		return st == ST_OK ? store_mark(fault, file) : st;
-	since = store_number(file);
+	if ((st = notices_invite(o, i, host_name("invitation-%u", i + 1), fault)) != ST_OK ||
+	    (st = note_last_dealer(o, i, fault)) != ST_OK || !dir_has(&o->dir.work, file))
+		return st == ST_OK ? dir_mark(&o->dir.work, fault, file) : st;
+	since = dir_number(&o->dir.work, file);
 	if (clock_unix_min() < since + (task == TASK_CARD ? DAY_MIN : SUMMON_AFTER_MIN) ||
 	    is_spared(o, i, since))
 		return ST_OK;
 	days = (clock_unix_min() - since) / DAY_MIN;
-	st = outbox_notice(host_name("turn-%u-%llu-%llu", i + 1, since, days), to,
-	                   words_in(o->language, "It is your turn as a trustee. Open the page from "
-	                            "your invitation. Never send anybody your key file or your words."),
-	                   fault);
-	if (st != ST_OK || (days < TELL_ORGANISER_DAYS &&
-	                    (file_is_there("opened") || opens == 0 || clock_unix_min() < opens)))
+	describe_turn(text, o, task);
+	if (!objection_find(&objection, &o->dir, i))
+		st = queue_notice(&o->dir, host_name("turn-%u-%llu-%llu", i + 1, since, days), to, text,
+		                  fault);
+	if (st != ST_OK || (days < TELL_ORGANISER_DAYS && (dir_has(&o->dir.work, "opened") ||
+	                                                   opens == 0 || clock_unix_min() < opens)))
 		return st;
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election is waiting for %s (%s). "
 	               "Please get in touch. %s"), name, to, advice_on_silence(o));
-	return outbox_notice(host_name("late-%u-%llu-%llu", i + 1, since, days / TELL_ORGANISER_DAYS),
-	                     o->answer[ANSWER_ORGANISER], text, fault);
+	return outbox_tell_organiser(o, host_name("late-%u-%llu-%llu", i + 1, since,
+	                                          days / TELL_ORGANISER_DAYS), text, fault);
 }
 
 enum status step_summon(struct online *o, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	if (o->chain.election == NULL && file_is_there("genesis.kalpis"))
+	if (o->conductor.chain.election == NULL && dir_has(&o->dir.work, LAYOUT_GENESIS))
 		return ST_OK;   /* the tasks are not known until the nodes answer */
 	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++)
 		st = summon(o, i, fault);
 	return st;
 }
 
+/* --- members ---------------------------------------------------------------------------------- */
+
+enum status notices_tell_members(const struct online *o, const char *key, const char *text,
+                                 struct fault *fault)
+{
+	struct delivery d;
+	enum status st;
+
+	if (queue_key_time(&o->dir, key) != 0)
+		return ST_OK;
+	st = delivery_read(&d, &o->dir, fault);
+	for (size_t i = 0; st == ST_OK && i < d.members.count; i++)
+		if (d.members.at[i].address[0] != '\0' && d.state[i] != DELIVERY_REMOVED)
+			st = queue_for_member(&o->dir, key, i + 1, d.members.at[i].address, text, fault);
+	delivery_free(&d);
+	return st == ST_OK ? queue_key_mark(&o->dir, key, fault) : st;
+}
+
+static enum status announce_extension(const struct online *o, struct fault *fault)
+{
+	const unsigned long long closes = online_closes(o);
+	char when[CLOCK_TEXT_BYTES], text[ONLINE_TEXT], key[64];
+
+	if (closes == o->conductor.chain.manifest->day.closes)
+		return ST_OK;
+	clock_format_here(when, closes);
+	(void)snprintf(key, sizeof(key), "extended-%llu", closes);
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The voting period was extended. "
+	               "Voting now closes on %s. Your voting code stays the same, and a vote that you "
+	               "have already cast still counts."), when);
+	return notices_tell_members(o, key, text, fault);
+}
+
 enum status step_remind(struct online *o, struct fault *fault)
 {
-	const uint64_t now = clock_unix_min(), opened = store_number("opened");
-	const uint64_t closes = online_closes(o), asked = store_number("remind");
+	const uint64_t now = clock_unix_min(), opened = dir_number(&o->dir.work, "opened");
+	const uint64_t closes = online_closes(o), asked = dir_number(&o->dir.work, "remind");
 	char when[CLOCK_TEXT_BYTES], text[ONLINE_TEXT], key[64];
+	enum status st;
 
 	if (online_phase(o) != ONLINE_OPEN || opened == 0 || closes <= now)
 		return ST_OK;
-	if (asked != 0 && !file_is_there(host_name("queued/remind-%llu", (unsigned long long)asked)))
-		(void)snprintf(key, sizeof(key), "remind-%llu", (unsigned long long)asked);
-	else if (closes - opened < REMIND_FROM_MIN || now < opened + (closes - opened) / 2)
-		return ST_OK;
-	else if (closes - now > DAY_MIN)
-		(void)snprintf(key, sizeof(key), "remind-half-time");
-	else
-		(void)snprintf(key, sizeof(key), "remind-last-day-%llu", (unsigned long long)closes);
+	if ((st = announce_extension(o, fault)) != ST_OK)
+		return st;
+	(void)snprintf(key, sizeof(key), "remind-%llu", (unsigned long long)asked);
+	if (asked == 0 || queue_key_time(&o->dir, key) != 0) {
+		if (closes - opened < REMIND_FROM_MIN || now < opened + (closes - opened) / 2)
+			return ST_OK;
+		if (closes - now > DAY_MIN)
+			(void)snprintf(key, sizeof(key), "remind-half-time");
+		else
+			(void)snprintf(key, sizeof(key), "remind-last-day-%llu", (unsigned long long)closes);
+	}
 	clock_format_here(when, closes);
 	(void)snprintf(text, sizeof(text), words_in(o->language, "Voting closes on %s. If you have not "
 	               "voted yet, use the link in the mail with your voting code. This reminder goes "
-	               "to all members."), when);
-	return outbox_to_members(key, text, fault);
+	               "to all members.\n\nIf you cannot find that mail, look in your spam folder, or "
+	               "ask %s for a new code."), when, o->answer[ANSWER_ORGANISER]);
+	return notices_tell_members(o, key, text, fault);
 }
+
+/* --- the result ------------------------------------------------------------------------------- */
 
 static enum status publish_result(const struct online *o, char link[static ONLINE_TEXT],
                                   struct fault *fault)
@@ -145,111 +208,112 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
 	enum status st;
 
 	(void)snprintf(link, ONLINE_TEXT, "%s/result/", o->answer[ANSWER_ADDRESS]);
-	if (file_is_there("result-current"))
+	if (dir_has(&o->dir.work, "result-current"))
 		return ST_OK;
-	st = host_run(fault, NULL, "voter-observer", "publish", "--replace", "--fingerprint",
-	              o->fingerprint, "election.kalpis", "../result", "--one-operator",
-	              page[0] == '\0' ? NULL : "--trustee-page", page, NULL);
-	return st == ST_OK ? store_mark(fault, "result-current") : st;
+	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace",
+	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o), o->dir.result.path,
+	                 "--one-operator", page[0] == '\0' ? NULL : "--trustee-page", page), fault);
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, "result-current") : st;
 }
 
-/* What the organiser has to do about the result; "": nothing. */
-static const char *advice_on_result(const struct online *o)
+static void append(char *text, size_t size, const char *paragraph)
+{
+	const size_t len = strlen(text);
+
+	(void)snprintf(text + len, size - len, "\n\n%s", paragraph);
+}
+
+/* Appends what the organiser has to do about the result. */
+static void advise_on_result(char *text, size_t size, const struct online *o)
 {
 	uint16_t tied[LIMIT_OPTIONS];
-	const char *advice = "";
+	bool is_withheld = false, is_tied = false;
+	struct delivery d;
 	struct result *r;
 
-	if (online_phase(o) != ONLINE_FINAL || result_new(&r, o->chain.election, false) != ST_OK)
-		return advice;
-	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
-		if (c->state == RESULT_WITHHELD)
-			advice = words_in(o->language, "Too few members voted, so a result is withheld to keep "
-			                  "their votes secret.");
-		else if (result_with_status(c, RESULT_TIED, tied) > 0)
-			advice = words_in(o->language, "There is a tie. Settle it as your bylaws say, and tell "
-			                  "the members.");
+	if (online_phase(o) != ONLINE_FINAL || result_new(&r, o->conductor.chain.election, false) != ST_OK)
+		return;
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
+		is_withheld = is_withheld || c->state == RESULT_WITHHELD;
+		is_tied = is_tied ||
+		          (c->state != RESULT_WITHHELD && result_with_status(c, RESULT_TIED, tied) > 0);
+	}
 	result_free(r);
-	return advice;
+	if (is_withheld)
+		append(text, size, words_in(o->language, "Too few members voted, so a result is withheld "
+		                            "to keep their votes secret."));
+	if (is_tied)
+		append(text, size, words_in(o->language, "There is a tie. Settle it as your bylaws say, "
+		                            "and tell the members."));
+	if (delivery_read(&d, &o->dir, NULL) == ST_OK &&
+	    d.total[DELIVERY_WAITING] + d.total[DELIVERY_REFUSED] > 0)
+		append(text, size, words_in(o->language, "Some members never got a code. To list them, "
+		                            "run: kalpis online members unsent"));
+	delivery_free(&d);
 }
 
 /* Except those who get the same text as members. */
-static enum status tell_trustees(const struct online *o, const char *text, struct fault *fault)
+static enum status tell_trustees(const struct online *o, const char *key, const char *text,
+                                 struct fault *fault)
 {
 	char name[TALK_LINE], to[MAIL_ADDRESS_BYTES];
 	struct members m;
-	enum status st = members_load(&m, fault);
+	enum status st = members_read(&m, &o->dir, fault);
 
 	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++)
 		if (answer_trustee(o, i, name, to) &&
-		    (!file_is_there("opened") || members_find(&m, to) == m.count))
-			st = outbox_notice(host_name("over-%u", i + 1), to, text, fault);
+		    (!dir_has(&o->dir.work, "opened") || members_find(&m, to) == m.count))
+			st = queue_notice(&o->dir, host_name("%s-%u", key, i + 1), to, text, fault);
 	members_free(&m);
 	return st;
+}
+
+static void describe_end(char *text, size_t size, const struct online *o, const char *link)
+{
+	char reason[TALK_LINE], sentence[2 * TALK_LINE];
+
+	if (online_phase(o) == ONLINE_FINAL) {
+		(void)snprintf(text, size, words_in(o->language, "The votes have been counted. You can see "
+		               "and check the result here:\n\n%s"), link);
+		return;
+	}
+	(void)snprintf(text, size, "%s",
+	               words_in(o->language, "This election was cancelled. No votes will be counted."));
+	if (online_phase(o) == ONLINE_CANCELLED &&
+	    dir_get(&o->dir.work, reason, sizeof(reason), "cancel-reason")) {
+		(void)snprintf(sentence, sizeof(sentence),
+		               words_in(o->language, "The organiser's reason is: %s"), reason);
+		append(text, size, sentence);
+	}
+	append(text, size, link);
 }
 
 /* A cancellation that trustees signed is published like a result, so that it can be verified. */
 enum status step_result(struct online *o, struct fault *fault)
 {
 	const enum online_phase phase = online_phase(o);
+	const char *key = phase == ONLINE_FINAL ? "over" : "cancelled-official";
 	char link[ONLINE_TEXT] = "", text[2 * ONLINE_TEXT];
 	enum status st = ST_OK;
 
 	if (phase < ONLINE_FINAL)
 		return ST_OK;
-	if (phase != ONLINE_FAILED && !file_is_there("abandoned"))
+	if (phase != ONLINE_FAILED && !dir_has(&o->dir.work, "abandoned"))
 		st = publish_result(o, link, fault);
-	if (st != ST_OK || file_is_there("over"))
+	if (st != ST_OK || dir_has(&o->dir.work, "over"))
 		return st;
-	if (phase == ONLINE_FINAL)
-		(void)snprintf(text, sizeof(text), words_in(o->language, "The votes have been counted. You "
-		               "can see and check the result here:\n\n%s"), link);
-	else
-		(void)snprintf(text, sizeof(text), "%s\n\n%s", words_in(o->language, "This election was "
-		               "cancelled. No votes will be counted."), link);
-	if (file_is_there("opened"))
-		st = outbox_to_members("result", text, fault);
+	describe_end(text, sizeof(text), o, link);
+	if (dir_has(&o->dir.work, "opened"))
+		st = notices_tell_members(o, phase == ONLINE_FINAL ? "result" : "cancelled", text, fault);
 	if (st == ST_OK)
-		st = tell_trustees(o, text, fault);
-	(void)snprintf(text + strlen(text), sizeof(text) - strlen(text), "\n\n%s", advice_on_result(o));
+		st = tell_trustees(o, key, text, fault);
+	advise_on_result(text, sizeof(text), o);
 	if (st == ST_OK)
-		st = outbox_notice("over", o->answer[ANSWER_ORGANISER], text, fault);
-	return st == ST_OK ? store_mark(fault, "over") : st;
+		st = outbox_tell_organiser(o, key, text, fault);
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, "over") : st;
 }
 
-/* `restored` has the time of the backup, in minutes. */
-enum status step_restored(struct online *o, struct fault *fault)
-{
-	const unsigned long long made = store_number("restored");
-	char when[CLOCK_TEXT_BYTES], text[ONLINE_TEXT], key[64];
-	enum status st = ST_OK;
-
-	if (made == 0 || (o->chain.election == NULL && file_is_there("genesis.kalpis")))
-		return ST_OK;
-	clock_format_here(when, made);
-	(void)snprintf(key, sizeof(key), "restored-%llu", made);
-	(void)snprintf(text, sizeof(text), words_in(o->language, "The election server was restored "
-	               "from a backup made on %s. Votes cast after that time may be lost. Open your "
-	               "voting link again: it shows whether your vote is recorded."), when);
-	if (file_is_there("opened") && online_phase(o) < ONLINE_FINAL) {
-		if (!file_is_there(host_name("%s.tx", key)))
-			st = host_run(fault, NULL, "tally-officer", "report", "--key", "officer.key",
-			              "--passphrase-file", "pass", "--archive", "election.kalpis",
-			              "--fingerprint", o->fingerprint, "--category", "equipment", "--text",
-			              text, "--out", host_name("%s.tx", key), NULL);
-		if (st == ST_OK && (st = outbox_to_members(key, text, fault)) == ST_OK)
-			st = host_submit(fault, host_name("%s.tx", key));
-	}
-	(void)snprintf(text + strlen(text), sizeof(text) - strlen(text), "\n\n%s",
-	               words_in(o->language, "Repeat the commands that you gave after that time."));
-	if (st == ST_OK)
-		st = outbox_notice(host_name("own-%s", key), o->answer[ANSWER_ORGANISER], text, fault);
-	/* If the polls are due to open, members may have voted on the lost server. */
-	if (st == ST_OK && (file_is_there("opened") || online_phase(o) < ONLINE_READY ||
-	                    clock_unix_min() < answer_time(o, ANSWER_OPENS)))
-		(void)unlink("restored");
-	return st;
-}
+/* --- deletion --------------------------------------------------------------------------------- */
 
 /* A backup server that is gone must not keep the data on this one. */
 static enum status erase_backup(const struct online *o, struct fault *fault)
@@ -257,58 +321,68 @@ static enum status erase_backup(const struct online *o, struct fault *fault)
 	char text[ONLINE_TEXT];
 	struct fault failure;
 
-	if (backup_erase(o, &failure) == ST_OK || file_is_there("queued/backup-stays"))
-		return store_mark(fault, "deleting");
+	if (backup_erase(o, &failure) == ST_OK || queue_key_time(&o->dir, "backup-stays") != 0)
+		return dir_mark(&o->dir.work, fault, "deleting");
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The backup could not be deleted. "
 	               "Please delete the file kalpis-backup in %s yourself, or destroy the recovery "
 	               "key."), o->answer[ANSWER_BACKUP]);
-	return outbox_notice("backup-stays", o->answer[ANSWER_ORGANISER], text, fault);
+	return outbox_tell_organiser(o, "backup-stays", text, fault);
 }
 
 /* `started` goes last, so that an interrupted deletion is completed. */
 enum status delete_personal_data(struct online *o, struct fault *fault)
 {
 	struct file_names names;
-	enum status st = file_is_there("deleting") ? ST_OK : erase_backup(o, fault);
+	enum status st = dir_has(&o->dir.work, "deleting") ? ST_OK : erase_backup(o, fault);
 
-	if (st != ST_OK || !file_is_there("deleting"))
+	if (st != ST_OK || !dir_has(&o->dir.work, "deleting"))
 		return st;
 	service_stop_nodes(o);
-	store_empty("../inbox");
-	store_empty("../public");
-	(void)unlink("enrolled");
+	outbox_stop(o);
+	dir_empty(&o->dir.inbox, ".");
+	dir_empty(&o->dir.public, ".");
+	(void)dir_remove(&o->dir.work, "enrolled");
 	if (o->answer[ANSWER_PORT][0] != '\0' && (st = web_configure(o, fault)) != ST_OK)
 		return st;
-	(void)unlink("../gateway/gateway.key");
-	(void)unlink("../gateway/passphrase");
-	if ((st = file_list(&names, ".", ONLINE_FILES_MAX)) != ST_OK)
+	(void)dir_remove(&o->dir.gateway, "gateway.key");
+	(void)dir_remove(&o->dir.gateway, "passphrase");
+	if ((st = dir_list(&o->dir.work, ".", &names, ONLINE_FILES_MAX)) != ST_OK)
 		return fault_set(fault, st, "the list of members cannot be read");
 	for (size_t i = 0; i < names.count; i++)
 		if (strcmp(names.name[i], "started") != 0 && strcmp(names.name[i], "deleting") != 0) {
-			store_empty(names.name[i]);
-			(void)remove(names.name[i]);
+			dir_empty(&o->dir.work, names.name[i]);
+			(void)remove(dir_path(&o->dir.work, names.name[i]).text);
 			crash_point("online-deleted");
 		}
 	file_names_free(&names);
-	(void)unlink("started");
-	(void)unlink("deleting");
+	(void)dir_remove(&o->dir.work, "started");
+	(void)dir_remove(&o->dir.work, "deleting");
 	return ST_OK;
+}
+
+/* The last mails get a day, as long as the mail server takes them. */
+static bool waits_for_mail(const struct online *o, uint64_t due)
+{
+	return clock_unix_min() < due + DAY_MIN && outbox_count_in(&o->dir).fresh > 0;
 }
 
 enum status step_delete(struct online *o, struct fault *fault)
 {
-	const uint64_t over = store_number("over"), due = over + KEEP_MIN;
-	const uint64_t announced = store_number("queued/deletion"), now = clock_unix_min();
+	const uint64_t over = dir_number(&o->dir.work, "over"), now = clock_unix_min();
+	const uint64_t announced = queue_key_time(&o->dir, "deletion");
+	const uint64_t ordered = dir_number(&o->dir.work, "delete-now");
+	const uint64_t kept = over + KEEP_MIN;
+	const uint64_t due = ordered != 0 ? ordered :
+	                     announced + NOTICE_MIN > kept ? announced + NOTICE_MIN : kept;
 
-	if (over == 0 || outbox_count().fresh > 0)
+	if (over == 0)
 		return ST_OK;
-	if (file_is_there("delete-now") ||
-	    (announced != 0 && now >= due && now >= announced + NOTICE_MIN))
-		return delete_personal_data(o, fault);
-	if (now + NOTICE_MIN < due)
+	if (ordered != 0 || (announced != 0 && now >= due))
+		return waits_for_mail(o, due) ? ST_OK : delete_personal_data(o, fault);
+	if (now + NOTICE_MIN < kept)
 		return ST_OK;
-	return outbox_notice("deletion", o->answer[ANSWER_ORGANISER], words_in(o->language, "In one "
-	                     "week the list of members, the server's keys and the backup will be "
-	                     "deleted. The result stays online. Delete your own copies of the list, "
-	                     "too."), fault);
+	return outbox_tell_organiser(o, "deletion", words_in(o->language, "In one week the list of "
+	                             "members, the server's keys and the backup will be deleted. The "
+	                             "result stays online. Delete your own copies of the list, too."),
+	                             fault);
 }

@@ -1,323 +1,486 @@
 /*
- * outbox.c: the mail queue: see online.h.
+ * outbox.c: chooses the next message, hands it to the sender, and records the result.
  *
- * A waiting message is a file in `outbox`: the recipient, then a code and its card's fingerprint,
- * or a text.  It is deleted once sendmail has accepted it, so a crash repeats at most one message.
- * A refused message gets the suffix ".later", and is tried again at growing intervals.  The
- * file `refusals` collects the recipients for one mail to the organiser.
+ * A result may arrive in a later round of the service, after a command has changed the queue.  It
+ * is therefore applied to the message's file only if that file is unchanged.
  */
 #include "tally-server/host/online/online.h"
 
 #include "common/base/clock.h"
 #include "common/base/crash.h"
-#include "common/text/hex.h"
 #include "common/words/words.h"
-#include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "tally-server/host/online/members.h"
-#include "tally-server/officer/mail/sendmail.h"
+#include "tally-server/host/online/subject.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
-enum { SEND_MS = 2000, RETRY_FIRST_MIN = 5, RETRY_MAX_MIN = 6 * HOUR_MIN, NAME_BYTES = 128 };
+enum { START_WITHIN_MS = 1500, ROUND_MS = 2000, TEST_POLL_MS = 1000 };
+enum { RETRY_FIRST_MIN = 5, RETRY_MAX_MIN = 6 * HOUR_MIN, REJECTIONS_MAX = 3 };
+enum { REPORT_BYTES = QUEUE_TEXT_BYTES / 2 };
 
-enum { REASON_BYTES = 200, REFUSALS_BYTES = ONLINE_TEXT };
+/* --- one message ------------------------------------------------------------------------------ */
 
-static const char LATER[] = ".later";
-
-enum status outbox_configure(const struct online *o, struct fault *fault)
+static enum status give(struct sender *sender, const struct online *o, const char *name,
+                        struct mail_message *message, struct fault *fault)
 {
-	const char *server = o->answer[ANSWER_MAIL_SERVER], *colon = strchr(server, ':');
-	const char *port = colon == NULL ? "587" : colon + 1;
-	const int len = (int)strcspn(server, ":");
-	const bool is_local = strncmp(server, "127.0.0.1:", 10) == 0;
+	const struct sender_settings settings = {
+		.account = { .server = o->answer[ANSWER_MAIL_SERVER], .user = o->answer[ANSWER_MAIL_USER],
+		             .password = o->answer[ANSWER_MAIL_PASSWORD],
+		             .origin = o->answer[ANSWER_ADDRESS] },
+		.sendmail = o->answer[ANSWER_SENDMAIL], .dir = &o->dir.work
+	};
+	char subject[SUBJECT_BYTES];
+	struct mail_envelope *e;
 	enum status st;
 
-	if (server[0] == '\0')
-		return ST_OK;
-	if ((st = store_put(fault, "msmtprc", "account default\nhost %.*s\nport %s\ntimeout 30\n"
-	                    "tls %s\ntls_starttls %s\nauth %s\nuser \"%s\"\npassword \"%s\"\n", len,
-	                    server, port, is_local ? "off" : "on",
-	                    strcmp(port, "465") == 0 ? "off" : "on",
-	                    o->answer[ANSWER_MAIL_USER][0] == '\0' ? "off" : is_local ? "plain" : "on",
-	                    o->answer[ANSWER_MAIL_USER], o->answer[ANSWER_MAIL_PASSWORD])) != ST_OK ||
-	    (st = store_put(fault, "sendmail", "#!/bin/sh\nexec msmtp -C msmtprc \"$@\"\n")) != ST_OK)
-		return st;
-	return chmod("sendmail", 0700) == 0 ? ST_OK : fault_set(fault, ST_IO, "the disk is full");
-}
-
-/* What the program prints names the recipient, so it must stay out of the system's journal. */
-static enum status run_sendmail(enum mail_outcome *outcome, char said[static REASON_BYTES],
-                                const char *program, const struct mail_message *message,
-                                struct fault *fault)
-{
-	const int output = memfd_create("sendmail", MFD_CLOEXEC);
-	const int own = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
-	ssize_t len = 0;
-	enum status st;
-
-	if (output < 0 || own < 0 || dup2(output, STDERR_FILENO) < 0) {
-		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	} else {
-		st = sendmail_send(outcome, program, message, fault);
-		(void)dup2(own, STDERR_FILENO);
-		len = pread(output, said, REASON_BYTES - 1, 0);
-	}
-	said[len > 0 ? len : 0] = '\0';
-	for (char *p = said; *p != '\0'; p++)
-		if (*p < ' ' || *p > '~')
-			*p = ' ';
-	if (output >= 0)
-		(void)close(output);
-	if (own >= 0)
-		(void)close(own);
+	subject_of(subject, o, name);
+	message->subject = subject;
+	message->from = o->answer[ANSWER_FROM];
+	message->unix_s = clock_unix_s();
+	if ((st = mail_envelope_new(&e, message, fault)) == ST_OK)
+		st = sender_give(sender, &settings, e, fault);
+	message->subject = NULL;
+	mail_envelope_free(e);
 	return st;
 }
 
-static enum status send_now(const struct online *o, struct mail_message *message,
-                            struct fault *fault)
+static enum status give_to_organiser(struct sender *sender, const struct online *o,
+                                     const char *name, const char *text, struct fault *fault)
 {
-	const bool has_server = o->answer[ANSWER_MAIL_SERVER][0] != '\0';
-	enum mail_outcome outcome = MAIL_FAILED;
-	char said[REASON_BYTES];
-	enum status st;
-
-	message->from = o->answer[ANSWER_FROM];
-	message->subject = o->title[0] != '\0' ? o->title : "Kalpis";
-	message->unix_s = clock_unix_s();
-	st = run_sendmail(&outcome, said, has_server ? "./sendmail" : o->answer[ANSWER_SENDMAIL],
-	                  message, fault);
-	if (st != ST_OK || outcome == MAIL_SENT)
-		return st;
-	(void)fault_set(fault, ST_AGAIN, "the mail server did not accept a message to %s", message->to);
-	fault_why(fault, "%s", said);
-	fault_next(fault, "Check this address, and the mail server's name, user and password.");
-	return ST_AGAIN;
+	return give(sender, o, name, &(struct mail_message){
+		.kind = MAIL_NOTICE, .to = o->answer[ANSWER_ORGANISER], .text = text }, fault);
 }
 
 enum status outbox_test(const struct online *o, const char *text, struct fault *fault)
 {
-	return send_now(o, &(struct mail_message){ .kind = MAIL_NOTICE, .text = text,
-	                                           .to = o->answer[ANSWER_ORGANISER] }, fault);
-}
+	struct sender sender = { .pid = 0 };
+	struct smtp_result result;
+	const enum status st = give_to_organiser(&sender, o, "a-test", text, fault);
 
-/* Names sort by urgency: officials, then codes, then notices to all members. */
-enum status outbox_notice(const char *key, const char *to, const char *text, struct fault *fault)
-{
-	enum status st;
-
-	if (file_is_there(host_name("queued/%s", key)))
-		return ST_OK;
-	st = store_put(fault, host_name("outbox/a-%s", key), "%s\n%s", to, text);
-	return st == ST_OK ? store_mark(fault, host_name("queued/%s", key)) : st;
-}
-
-enum status outbox_code(size_t member, const char *to, const struct print_card *card,
-                        struct fault *fault)
-{
-	(void)unlink(host_name("outbox/code-%zu%s", member, LATER));
-	return store_put(fault, host_name("outbox/code-%zu", member), "%s\n%s\n%s", to, card->code,
-	                 card->print);
-}
-
-enum status outbox_to_members(const char *key, const char *text, struct fault *fault)
-{
-	struct members m;
-	enum status st;
-
-	if (file_is_there(host_name("queued/%s", key)))
-		return ST_OK;
-	st = members_load(&m, fault);
-	for (size_t i = 0; st == ST_OK && i < m.count; i++)
-		st = store_put(fault, host_name("outbox/member-%s-%zu", key, i + 1), "%s\n%s",
-		               m.at[i].address, text);
-	members_free(&m);
-	return st == ST_OK ? store_mark(fault, host_name("queued/%s", key)) : st;
-}
-
-struct outbox_count outbox_count(void)
-{
-	struct outbox_count count = { 0 };
-	struct file_names names;
-
-	if (file_list(&names, "outbox", ONLINE_FILES_MAX) != ST_OK)
-		return count;
-	for (size_t i = 0; i < names.count; i++) {
-		count.fresh += strchr(names.name[i], '.') == NULL;
-		count.refused += strstr(names.name[i], LATER) != NULL;
-	}
-	file_names_free(&names);
-	return count;
-}
-
-/* This file exists while mail to the address is refused, once that has been noted. */
-static const char *refusal_mark(const char *to)
-{
-	uint8_t digest[HASH256_BYTES];
-	char id[33];
-
-	hash256(digest, to, strlen(to));
-	hex_encode(id, digest, 16);
-	return host_name("queued/refusal-%s", id);
-}
-
-/* All refused messages share one timer.  A newly refused one must not inherit the long wait that an
- * invalid address has built up. */
-static void retry_soon(struct online *o)
-{
-	const uint64_t soon = clock_unix_min() + RETRY_FIRST_MIN;
-
-	o->outbox.retry_wait = 0;
-	if (o->outbox.retry_at > soon)
-		o->outbox.retry_at = soon;
-}
-
-/* If the list is full, the recipient is noted after a later attempt. */
-static enum status note_refusal(struct online *o, const char *to, struct fault *fault)
-{
-	char list[REFUSALS_BYTES], number[TALK_LINE] = "", reason[FAULT_TEXT_BYTES];
-	struct members m;
-	size_t len, i;
-	enum status st;
-
-	memcpy(reason, fault->why, sizeof(reason));
-	if ((st = store_put(fault, "last-refusal", "%s", reason)) != ST_OK ||
-	    file_is_there(refusal_mark(to)))
+	if (st != ST_OK)
 		return st;
-	retry_soon(o);
-	if (strcmp(to, o->answer[ANSWER_ORGANISER]) == 0)
-		return store_mark(fault, refusal_mark(to));
-	if (members_load(&m, NULL) == ST_OK && (i = members_find(&m, to)) < m.count &&
-	    m.at[i].label[0] != '\0')
-		(void)snprintf(number, sizeof(number), words_in(o->language, "Member %s, "), m.at[i].label);
-	members_free(&m);
-	(void)store_get(list, sizeof(list), "refusals");
-	len = strlen(list);
-	if ((size_t)snprintf(list + len, sizeof(list) - len, "%s%s\n    %s\n", number, to, reason) >=
-	    sizeof(list) - len)
+	while (!sender_take(&sender, &result, TEST_POLL_MS))
+		continue;
+	sender_stop(&sender);
+	if (result.verdict == SMTP_ACCEPTED)
 		return ST_OK;
-	st = store_put(fault, "refusals", "%s", list);
-	return st == ST_OK ? store_mark(fault, refusal_mark(to)) : st;
+	(void)fault_set(fault, ST_AGAIN, "the mail server did not accept a message to %s",
+	                o->answer[ANSWER_ORGANISER]);
+	fault_why(fault, "%s", result.reason);
+	fault_next(fault, "Check this address, and the mail server's name, user and password. Google "
+	           "needs an app password, and Microsoft 365 may not allow a password at all.");
+	return ST_AGAIN;
 }
 
-/* At most one such mail waits, so an outage of the mail server causes no flood. */
-static enum status report_refusals(const struct online *o, struct fault *fault)
+enum status outbox_alarm(struct online *o, const char *text, struct fault *fault)
 {
-	char list[REFUSALS_BYTES];
-	enum status st;
-
-	if (!store_get(list, sizeof(list), "refusals") || outbox_count().fresh > 0 ||
-	    file_is_there(host_name("outbox/a-refusals%s", LATER)))
-		return ST_OK;
-	st = store_put(fault, "outbox/a-refusals", "%s\n%s\n\n%s", o->answer[ANSWER_ORGANISER],
-	               words_in(o->language, "The mail server refused messages to the addresses below. "
-	                        "They will be tried again. If a member's address is wrong, run: kalpis "
-	                        "online resend NUMBER NEW-ADDRESS. If a trustee's address is wrong, "
-	                        "cancel the election and set it up again."), list);
-	if (st == ST_OK)
-		(void)unlink("refusals");
-	return st;
+	outbox_stop(o);
+	return give_to_organiser(&o->outbox.sender, o, "a-problem-", text, fault);
 }
 
-/* ST_AGAIN: it was refused. */
-static enum status send_file(struct online *o, const char *path, bool is_code, struct fault *fault)
+void outbox_stop(struct online *o)
 {
-	char text[2 * ONLINE_TEXT], *rest = text;
-	struct print_card card = { .number = 0 };
-	struct mail_message message = { .kind = is_code ? MAIL_CARD : MAIL_NOTICE,
-	                                .m = o->chain.manifest, .card = &card,
-	                                .closes = online_closes(o) };
+	sender_stop(&o->outbox.sender);
+	o->outbox.entry.name[0] = '\0';
+}
+
+enum status outbox_tell_organiser(const struct online *o, const char *key, const char *text,
+                                  struct fault *fault)
+{
+	return queue_notice(&o->dir, key, o->answer[ANSWER_ORGANISER], text, fault);
+}
+
+/* --- results ---------------------------------------------------------------------------------- */
+
+/* The old address of a member is told as a precaution, and is often invalid. */
+static bool is_optional(const struct queue_entry *e)
+{
+	return strncmp(e->name, "a-moved-", 8) == 0;
+}
+
+static enum status postpone(const struct online *o, struct queue_entry *e,
+                            const struct smtp_result *result, bool is_paused, struct fault *fault)
+{
+	uint64_t wait = RETRY_FIRST_MIN;
+	struct queue_failure failure;
+	bool is_final;
+
+	queue_failure_get(&failure, &o->dir, e->name);
+	for (unsigned int i = 0; i < failure.tries && wait < RETRY_MAX_MIN; i++)
+		wait *= 2;
+	failure.tries++;
+	failure.retry_at = clock_unix_min() + (wait < RETRY_MAX_MIN ? wait : RETRY_MAX_MIN);
+	memcpy(failure.reason, result->reason, sizeof(failure.reason));
+	is_final = result->verdict == SMTP_BAD_ADDRESS ||
+	           ((result->verdict == SMTP_REJECTED || is_optional(e)) && !is_paused &&
+	            failure.tries >= REJECTIONS_MAX);
+	if (!is_final || !is_optional(e))
+		return queue_failure_put(&o->dir, e, is_final ? QUEUE_REFUSED : QUEUE_LATER, &failure,
+		                         fault);
+	queue_remove(&o->dir, e);
+	return ST_OK;
+}
+
+static bool is_unchanged(const struct online *o)
+{
+	struct queue_message message;
+	const bool is_same = queue_read(&message, &o->dir, &o->outbox.entry) &&
+	                     mem_is_equal(message.hash, o->outbox.hash, sizeof(message.hash));
+
+	mem_wipe(&message, sizeof(message));
+	return is_same;
+}
+
+/* A message that has failed before says nothing new about the account, unless it is the probe. */
+static void count_result(struct throttle *t, const struct queue_entry *e, enum smtp_verdict verdict)
+{
+	if (verdict == SMTP_UNAVAILABLE && t->sent[0] > 0)
+		t->sent[0]--;
+	if (verdict == SMTP_ACCEPTED || verdict == SMTP_BAD_ADDRESS)
+		t->failures = 0;
+	else if (verdict == SMTP_UNAVAILABLE || e->stage == QUEUE_FRESH || throttle_is_paused(t))
+		throttle_fail(t);
+}
+
+static enum status record(struct online *o, struct throttle *t, const struct smtp_result *result,
+                          struct fault *fault)
+{
+	struct queue_entry *e = &o->outbox.entry;
+	const bool was_paused = throttle_is_paused(t), is_accepted = result->verdict == SMTP_ACCEPTED;
 	enum status st = ST_OK;
 
-	(void)store_get(text, sizeof(text), path);
-	message.to = strsep(&rest, "\n");
-	if (is_code && rest != NULL)
-		(void)snprintf(card.code, sizeof(card.code), "%s", strsep(&rest, "\n"));
-	if (is_code && rest != NULL)
-		(void)snprintf(card.print, sizeof(card.print), "%s", rest);
-	if ((message.text = rest) != NULL)
-		st = send_now(o, &message, fault);
-	if (st == ST_OK)
-		(void)unlink(refusal_mark(message.to));
-	else if (st == ST_AGAIN && note_refusal(o, message.to, fault) != ST_OK)
-		st = ST_IO;
-	mem_wipe(&card, sizeof(card));
-	mem_wipe(text, sizeof(text));
+	crash_point("online-mailed");
+	count_result(t, e, result->verdict);
+	o->needs_backup = o->needs_backup || result->verdict != SMTP_UNAVAILABLE;
+	if (!is_accepted)
+		st = dir_put(&o->dir.work, fault, "last-refusal", "%s", result->reason);
+	if (st != ST_OK || !is_unchanged(o))
+		return st;
+	if (is_accepted)
+		queue_remove(&o->dir, e);
+	if (e->kind == QUEUE_CODE &&
+	    (is_accepted || (o->outbox.was_unseen && !result->may_have_arrived)))
+		st = queue_code_set_unseen(&o->dir, e->member, true, fault);
+	if (st != ST_OK || is_accepted || result->verdict == SMTP_UNAVAILABLE)
+		return st;
+	return postpone(o, e, result, was_paused, fault);
+}
+
+/* --- sending ---------------------------------------------------------------------------------- */
+
+struct throttle_limits outbox_limits(const struct online *o)
+{
+	return (struct throttle_limits){ .per_minute = strtoull(o->answer[ANSWER_PER_MINUTE], NULL, 10),
+	                                 .per_hour = strtoull(o->answer[ANSWER_PER_HOUR], NULL, 10),
+	                                 .per_day = strtoull(o->answer[ANSWER_PER_DAY], NULL, 10) };
+}
+
+/* The attempt is on the disk before it begins, so that a crash cannot hide it. */
+static enum status begin(struct online *o, struct throttle *t, const struct queue_entry *e,
+                         const struct queue_message *m, struct fault *fault)
+{
+	struct mail_message message = {
+		.kind = e->kind == QUEUE_CODE ? MAIL_CARD : MAIL_NOTICE, .m = o->conductor.chain.manifest,
+		.to = m->to, .text = m->text, .card = &m->code.card, .holder = m->code.holder,
+		.is_replacement = m->code.is_replacement, .is_online = true, .closes = online_closes(o)
+	};
+	struct smtp_result failure = { .verdict = SMTP_UNAVAILABLE };
+	struct fault cause;
+	enum status st;
+
+	o->outbox.entry = *e;
+	memcpy(o->outbox.hash, m->hash, sizeof(m->hash));
+	o->outbox.was_unseen = e->kind == QUEUE_CODE && queue_code_is_unseen(&o->dir, e->member);
+	t->sent[0]++;
+	if ((st = throttle_save(t, &o->dir.work, fault)) != ST_OK ||
+	    (e->kind == QUEUE_CODE &&
+	     (st = queue_code_set_unseen(&o->dir, e->member, false, fault)) != ST_OK) ||
+	    give(&o->outbox.sender, o, e->name, &message, &cause) == ST_OK)
+		return st;
+	if (cause.st == ST_FORMAT || cause.st == ST_LIMIT)
+		failure.verdict = SMTP_BAD_ADDRESS;
+	memcpy(failure.reason, cause.what, sizeof(failure.reason));
+	return record(o, t, &failure, fault);
+}
+
+static enum status finish(struct online *o, struct throttle *t, uint64_t until_ms,
+                          struct fault *fault)
+{
+	const uint64_t now_ms = clock_mono_ms();
+	struct smtp_result result;
+
+	if (!o->outbox.sender.is_busy ||
+	    !sender_take(&o->outbox.sender, &result, until_ms > now_ms ? until_ms - now_ms : 0) ||
+	    o->outbox.entry.name[0] == '\0')
+		return ST_OK;
+	return record(o, t, &result, fault);
+}
+
+static bool calls_to_vote(const struct queue_entry *e)
+{
+	return e->kind == QUEUE_CODE || strncmp(e->name, "member-remind-", 14) == 0 ||
+	       strncmp(e->name, "member-extended-", 16) == 0;
+}
+
+/* Codes wait for a backup that records the opening, but a broken backup must not stop the election:
+ * they wait for an hour, or a tenth of the voting period if that is shorter. */
+static bool may_call_to_vote(const struct online *o)
+{
+	const uint64_t opened = dir_number(&o->dir.work, "opened"), closes = online_closes(o);
+	const uint64_t tenth = closes > opened ? (closes - opened) / 10 : HOUR_MIN;
+
+	return online_phase(o) == ONLINE_OPEN && opened != 0 &&
+	       (!backup_holds_codes(o) ||
+	        clock_unix_min() >= opened + (tenth < HOUR_MIN ? tenth : HOUR_MIN));
+}
+
+/* Urgent kinds come first, and fresh messages first within a kind.  A probe should test the account
+ * and not a doubtful address, so during a pause all fresh messages come first. */
+static unsigned int rank(const struct queue_entry *e, bool is_paused)
+{
+	const unsigned int has_failed = e->stage != QUEUE_FRESH, kind = e->kind;
+
+	return is_paused ? has_failed * QUEUE_KINDS + kind : kind * 2 + has_failed;
+}
+
+static bool is_due(const struct online *o, const struct queue_entry *e, uint64_t now)
+{
+	struct queue_failure failure;
+
+	if (e->stage != QUEUE_LATER)
+		return e->stage == QUEUE_FRESH;
+	queue_failure_get(&failure, &o->dir, e->name);
+	return now >= failure.retry_at || failure.retry_at > now + RETRY_MAX_MIN;
+}
+
+static enum status send_entry(struct online *o, struct throttle *t, const struct queue_entry *e,
+                              uint64_t until_ms, struct fault *fault)
+{
+	const uint64_t per_minute = outbox_limits(o).per_minute;
+	struct queue_message message;
+	enum status st = ST_OK;
+
+	if (queue_read(&message, &o->dir, e)) {
+		o->outbox.next_mail_ms += 60000 / (per_minute > 0 ? per_minute : 1);
+		st = begin(o, t, e, &message, fault);
+	}
+	mem_wipe(&message, sizeof(message));
+	return st == ST_OK ? finish(o, t, until_ms, fault) : st;
+}
+
+static enum status send_due(struct online *o, struct throttle *t, const struct queue *q,
+                            struct fault *fault)
+{
+	const struct throttle_limits limits = outbox_limits(o);
+	const uint64_t begun_ms = clock_mono_ms();
+	const bool is_paused = throttle_is_paused(t), may_call = may_call_to_vote(o);
+	enum status st = ST_OK;
+
+	if (o->outbox.next_mail_ms + ROUND_MS < begun_ms)
+		o->outbox.next_mail_ms = begun_ms - ROUND_MS;
+	for (unsigned int turn = 0; turn < 2 * QUEUE_KINDS; turn++)
+		for (size_t i = 0; i < q->count; i++) {
+			const struct queue_entry *e = &q->at[i];
+
+			if (rank(e, is_paused) != turn || (calls_to_vote(e) && !may_call))
+				continue;
+			throttle_advance(t, clock_unix_min());
+			if (st != ST_OK || o->outbox.sender.is_busy ||
+			    o->outbox.next_mail_ms > clock_mono_ms() ||
+			    clock_mono_ms() >= begun_ms + START_WITHIN_MS)
+				return st;
+			if (!throttle_allows(t, &limits, e->kind != QUEUE_OFFICIAL))
+				break;
+			if (is_due(o, e, t->now))
+				st = send_entry(o, t, e, begun_ms + ROUND_MS, fault);
+		}
 	return st;
 }
 
-static void postpone(const char *path)
-{
-	char later[NAME_BYTES + sizeof(LATER)];
+/* --- reports ---------------------------------------------------------------------------------- */
 
-	(void)snprintf(later, sizeof(later), "%s%s", path, LATER);
-	(void)rename(path, later);
+static bool is_unreported(struct queue_failure *failure, const struct online *o,
+                          const struct queue_entry *e)
+{
+	if (e->stage == QUEUE_FRESH || is_optional(e))
+		return false;
+	queue_failure_get(failure, &o->dir, e->name);
+	return failure->tries > 0 && !failure->is_reported;
 }
 
-static void retry_later_ones(struct online *o, const struct file_names *names)
+/* Appends a recipient and the reason.  False: there is no room, so it is left to the next report. */
+static bool list_refusal(char list[static REPORT_BYTES], const struct online *o,
+                         const struct members *m, const struct queue_entry *e, const char *reason)
 {
-	char from[NAME_BYTES], to[NAME_BYTES];
-	bool has_any = false;
+	const size_t len = strlen(list);
+	char who[MEMBERS_DESCRIPTION_BYTES] = "";
+	struct queue_message message;
 
-	for (size_t i = 0; i < names->count; i++) {
-		const char *suffix = strstr(names->name[i], LATER);
+	if (len + sizeof(who) + FAULT_TEXT_BYTES + 8 > REPORT_BYTES)
+		return false;
+	if (e->member >= 1 && e->member <= m->count)
+		(void)members_describe(who, &m->at[e->member - 1]);
+	else if (queue_read(&message, &o->dir, e) &&
+	         strcmp(message.to, o->answer[ANSWER_ORGANISER]) != 0)
+		(void)snprintf(who, sizeof(who), "%s", message.to);
+	mem_wipe(&message, sizeof(message));
+	if (who[0] != '\0')
+		(void)snprintf(list + len, REPORT_BYTES - len, "%s\n    %s\n", who, reason);
+	return true;
+}
 
-		has_any = has_any || suffix != NULL;
-		if (suffix == NULL || clock_unix_min() < o->outbox.retry_at)
-			continue;
-		(void)snprintf(from, sizeof(from), "outbox/%s", names->name[i]);
-		(void)snprintf(to, sizeof(to), "%.*s", (int)(strlen(from) - strlen(suffix)), from);
-		(void)rename(from, to);
+static enum status queue_report(const struct online *o, const char *list, struct fault *fault)
+{
+	char text[REPORT_BYTES + ONLINE_TEXT], key[64];
+	unsigned long long number = clock_unix_s();
+	enum status st;
+
+	do
+		(void)snprintf(key, sizeof(key), "refusals-%llu", number++);
+	while (queue_key_time(&o->dir, key) != 0);
+	(void)snprintf(text, sizeof(text), "%s\n\n%s", words_in(o->language, "The mail server refused "
+	               "messages to the addresses below. They will be tried again, unless the server "
+	               "said that this is pointless. If a member's address is wrong, run: kalpis "
+	               "online resend MEMBER NEW-ADDRESS. To see who is still without a code, run: "
+	               "kalpis online members refused"), list);
+	st = outbox_tell_organiser(o, key, text, fault);
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, "refusals-reported") : st;
+}
+
+/* Earlier releases collected the recipients in the file `refusals`. */
+static enum status write_report(const struct online *o, struct queue *q, struct fault *fault)
+{
+	char list[REPORT_BYTES];
+	struct queue_failure failure;
+	struct members m;
+	size_t listed = 0;
+	enum status st = members_read(&m, &o->dir, fault);
+
+	(void)dir_get(&o->dir.work, list, sizeof(list), "refusals");
+	while (st == ST_OK && listed < q->count && (!is_unreported(&failure, o, &q->at[listed]) ||
+	       list_refusal(list, o, &m, &q->at[listed], failure.reason)))
+		listed++;
+	members_free(&m);
+	if (st == ST_OK && list[0] != '\0' && (st = queue_report(o, list, fault)) == ST_OK)
+		(void)dir_remove(&o->dir.work, "refusals");
+	for (size_t i = 0; st == ST_OK && i < listed; i++)
+		if (is_unreported(&failure, o, &q->at[i])) {
+			failure.is_reported = true;
+			st = queue_failure_put(&o->dir, &q->at[i], q->at[i].stage, &failure, fault);
+		}
+	return st;
+}
+
+/* One report covers a whole mailing.  If the mailing takes long, there is one every six hours. */
+static enum status report_refusals(const struct online *o, struct queue *q, struct fault *fault)
+{
+	const uint64_t reported = dir_number(&o->dir.work, "refusals-reported");
+	const uint64_t since = reported != 0 ? reported : dir_number(&o->dir.work, "opened");
+	const bool is_overdue = since != 0 && clock_unix_min() >= since + RETRY_MAX_MIN;
+	struct queue_failure failure;
+	bool has_news = dir_has(&o->dir.work, "refusals");
+
+	for (size_t i = 0; i < q->count; i++) {
+		const struct queue_entry *e = &q->at[i];
+
+		if ((e->stage == QUEUE_FRESH && !is_overdue) ||
+		    (e->stage != QUEUE_REFUSED && strncmp(e->name, "a-refusals", 10) == 0))
+			return ST_OK;
+		has_news = has_news || is_unreported(&failure, o, e);
 	}
-	if (names->count == 0)
-		o->outbox.retry_wait = 0;
-	if (has_any && clock_unix_min() >= o->outbox.retry_at) {
-		o->outbox.retry_wait = o->outbox.retry_wait == 0 ? RETRY_FIRST_MIN :
-		                2 * o->outbox.retry_wait > RETRY_MAX_MIN ? RETRY_MAX_MIN : 2 * o->outbox.retry_wait;
-		o->outbox.retry_at = clock_unix_min() + o->outbox.retry_wait;
-	}
+	return has_news ? write_report(o, q, fault) : ST_OK;
+}
+
+static enum status report_pause(const struct online *o, struct fault *fault)
+{
+	char reason[FAULT_TEXT_BYTES];
+
+	(void)dir_get(&o->dir.work, reason, sizeof(reason), "last-refusal");
+	(void)fault_set(fault, ST_AGAIN, "sending mail is paused: %s", reason);
+	fault_next(fault, "One message is tried from time to time, and sending resumes when it is "
+	           "accepted. To correct the account or its limits, run: kalpis online mail");
+	return ST_AGAIN;
+}
+
+/* --- the step --------------------------------------------------------------------------------- */
+
+/* Drops reminders once voting is over.  codes.c deals with the codes.  Returns how many messages
+ * may still be sent. */
+static size_t drop_outdated(const struct online *o, const struct queue *q)
+{
+	const bool is_over = online_phase(o) > ONLINE_OPEN;
+	size_t left = 0;
+
+	for (size_t i = 0; i < q->count; i++)
+		if (is_over && q->at[i].kind == QUEUE_MEMBER && calls_to_vote(&q->at[i]))
+			queue_remove(&o->dir, &q->at[i]);
+		else
+			left += q->at[i].stage != QUEUE_REFUSED;
+	return left;
 }
 
 enum status step_send(struct online *o, struct fault *fault)
 {
-	const uint64_t begun = clock_mono_ms();
-	const uint64_t per_minute = strtoull(o->answer[ANSWER_PER_MINUTE], NULL, 10);
-	struct file_names names;
-	char path[NAME_BYTES];
-	enum status st = ST_OK;
+	const bool is_idle = !o->outbox.sender.is_busy;
+	struct queue q = { .at = NULL };
+	struct throttle t;
+	enum status st;
 
-	if (file_list(&names, "outbox", ONLINE_FILES_MAX) != ST_OK)
-		return ST_OK;
-	retry_later_ones(o, &names);
-	if (o->outbox.next_mail_ms + SEND_MS < begun)
-		o->outbox.next_mail_ms = begun - SEND_MS;
-	for (size_t i = 0; st == ST_OK && i < names.count && o->outbox.next_mail_ms <= clock_mono_ms() &&
-	     clock_mono_ms() < begun + SEND_MS; i++) {
-		const bool is_code = strncmp(names.name[i], "code-", 5) == 0;
-		const bool calls_to_vote = is_code || strncmp(names.name[i], "member-remind-", 14) == 0;
+	throttle_load(&t, &o->dir.work, clock_unix_min());
+	if ((st = finish(o, &t, 0, fault)) != ST_OK || (st = queue_list(&q, &o->dir, fault)) != ST_OK ||
+	    (q.count == 0 && is_idle && t.failures == 0))
+		goto out;
+	if (drop_outdated(o, &q) == 0)
+		t.failures = 0;
+	if (!throttle_is_paused(&t) && !o->outbox.sender.is_busy)
+		st = report_refusals(o, &q, fault);
+	if (st == ST_OK && (st = send_due(o, &t, &q, fault)) == ST_OK)
+		st = throttle_save(&t, &o->dir.work, fault);
+out:
+	queue_free(&q);
+	return st == ST_OK && throttle_is_paused(&t) ? report_pause(o, fault) : st;
+}
 
-		(void)snprintf(path, sizeof(path), "outbox/%s", names.name[i]);
-		if (strchr(path, '.') != NULL ||
-		    (calls_to_vote && (online_phase(o) < ONLINE_OPEN ||
-		                       (online_phase(o) == ONLINE_OPEN && !file_is_there("opened")))))
-			continue;
-		if (!calls_to_vote || online_phase(o) == ONLINE_OPEN)
-			st = send_file(o, path, is_code, fault);
-		crash_point("online-mailed");
-		o->outbox.next_mail_ms += 60000 / (per_minute > 0 ? per_minute : 1);
-		o->needs_backup = true;
-		if (st == ST_OK)
-			(void)unlink(path);
-		if (st == ST_AGAIN) {
-			postpone(path);
-			st = ST_OK;
-		}
-	}
-	file_names_free(&names);
-	return st == ST_OK ? report_refusals(o, fault) : st;
+enum status outbox_resume(const struct online *o, struct fault *fault)
+{
+	struct throttle t;
+	enum status st;
+
+	throttle_load(&t, &o->dir.work, clock_unix_min());
+	t.failures = 0;
+	st = throttle_save(&t, &o->dir.work, fault);
+	return st == ST_OK ? queue_retry_all(&o->dir, fault) : st;
+}
+
+struct outbox_count outbox_count_in(const struct election_dir *dir)
+{
+	struct outbox_count count = { 0 };
+	struct throttle t;
+	struct queue q;
+
+	throttle_load(&t, &dir->work, clock_unix_min());
+	if (queue_list(&q, dir, NULL) == ST_OK && !throttle_is_paused(&t))
+		for (size_t i = 0; i < q.count; i++)
+			count.fresh += q.at[i].stage == QUEUE_FRESH;
+	count.refused = q.count - count.fresh;
+	queue_free(&q);
+	return count;
+}
+
+struct outbox_count outbox_count(void)
+{
+	return outbox_count_in(&(struct election_dir){ .work.path = "." });
+}
+
+enum status outbox_notice(const char *key, const char *to, const char *text, struct fault *fault)
+{
+	return queue_notice(&(struct election_dir){ .work.path = "." }, key, to, text, fault);
+}
+
+enum status outbox_configure(const struct online *o, struct fault *fault)
+{
+	(void)o, (void)fault;
+	return ST_OK;
 }

@@ -1,35 +1,55 @@
 /*
- * outbox.h: the mail queue of an online election.
+ * outbox.h: sends the queued mail of an online election.
+ *
+ * A message leaves the queue once the mail server has accepted it, so a crash repeats at most one.
+ * A message that fails is tried again at growing intervals, unless the error is permanent, and the
+ * organiser is told.  Several failures in a row pause the whole queue (throttle.h).
  */
 #ifndef KALPIS_HOST_ONLINE_OUTBOX_H
 #define KALPIS_HOST_ONLINE_OUTBOX_H
 
-#include "common/base/fault.h"
-#include "tally-server/officer/mail/message.h"
+#include "tally-server/host/online/queue.h"
+#include "tally-server/host/online/sender.h"
+#include "tally-server/host/online/throttle.h"
 
 struct online;
 
-/* When the running service may send next. */
+/* What the running service keeps in memory.  All zeros at first. */
 struct outbox {
+	struct sender sender;
+	struct queue_entry entry;    /* the message in progress; its name is "" for an alarm */
+	uint8_t hash[32];            /* of its file */
+	bool was_unseen;             /* it is a code that had certainly reached nobody before */
 	uint64_t next_mail_ms;
-	uint64_t retry_at, retry_wait;       /* of mail that was refused, in minutes */
+	uint64_t retry_at;
 };
 
+/* Sends for about two seconds at most.  While the queue is paused, it returns a fault. */
 MUST_USE enum status step_send(struct online *o, struct fault *fault);
-/* Writes the program `sendmail`, and the settings of msmtp. */
-MUST_USE enum status outbox_configure(const struct online *o, struct fault *fault);
-/* Sends at once, to test the settings. */
+void outbox_stop(struct online *o);
+
+/* Queues a message, once for each key.  subject.c lists the prefixes of keys. */
+MUST_USE enum status outbox_tell_organiser(const struct online *o, const char *key,
+                                           const char *text, struct fault *fault);
+/* Mails the organiser without writing to the disk, and without waiting for the result. */
+MUST_USE enum status outbox_alarm(struct online *o, const char *text, struct fault *fault);
+/* Mails the organiser with the settings in o->answer, and waits for the result. */
 MUST_USE enum status outbox_test(const struct online *o, const char *text, struct fault *fault);
-/* Queues a message, once for each key. */
-MUST_USE enum status outbox_notice(const char *key, const char *to, const char *text,
-                                   struct fault *fault);
-MUST_USE enum status outbox_to_members(const char *key, const char *text, struct fault *fault);
-/* Replaces a code that is still waiting for this member, who counts from 1. */
-MUST_USE enum status outbox_code(size_t member, const char *to, const struct print_card *card,
-                                 struct fault *fault);
+/* Ends a pause and tries every failed message again, after the settings have changed. */
+MUST_USE enum status outbox_resume(const struct online *o, struct fault *fault);
+
+struct throttle_limits outbox_limits(const struct online *o);
+
+/* While the queue is paused, every message counts as refused. */
 struct outbox_count {
 	size_t fresh, refused;
 };
+struct outbox_count outbox_count_in(const struct election_dir *dir);
+
+/* The same in the current directory. */
 struct outbox_count outbox_count(void);
+MUST_USE enum status outbox_notice(const char *key, const char *to, const char *text,
+                                   struct fault *fault);
+MUST_USE enum status outbox_configure(const struct online *o, struct fault *fault);
 
 #endif

@@ -1,0 +1,163 @@
+/*
+ * delivery.c: derives the members' states from two folder listings.
+ *
+ * A mark is the file `changes/STATE-N`.  Each source below overrides the ones before it.
+ */
+#include "tally-server/host/online/delivery.h"
+
+#include "common/base/alloc.h"
+#include "tally-server/host/online/queue.h"
+#include "tally-server/host/programs.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { FILES_MAX = 1 << 22 };
+
+static const char *const NAMES[DELIVERY_STATES] = {
+	[DELIVERY_WAITING] = "waiting", [DELIVERY_SENT] = "sent", [DELIVERY_REFUSED] = "refused",
+	[DELIVERY_PRINTED] = "printed", [DELIVERY_REPLACED] = "replaced",
+	[DELIVERY_REMOVED] = "removed",
+};
+
+const char *delivery_state_name(enum delivery_state state)
+{
+	return NAMES[state];
+}
+
+bool delivery_is_unsent(enum delivery_state state)
+{
+	return state == DELIVERY_WAITING || state == DELIVERY_REFUSED;
+}
+
+static const char *mark_of(enum delivery_state state, size_t member)
+{
+	return host_name("changes/%s-%zu", NAMES[state], member);
+}
+
+enum status delivery_mark(const struct election_dir *dir, size_t member, enum delivery_state state,
+                          struct fault *fault)
+{
+	if (state == DELIVERY_SENT || state == DELIVERY_REPLACED)
+		(void)dir_remove(&dir->work, mark_of(DELIVERY_PRINTED, member));
+	return state == DELIVERY_SENT ? ST_OK : dir_mark(&dir->work, fault, mark_of(state, member));
+}
+
+bool delivery_is_removed(const struct election_dir *dir, size_t member)
+{
+	return dir_has(&dir->work, mark_of(DELIVERY_REMOVED, member));
+}
+
+/* The member of a file named "KIND-N"; 0 for any other file, or if N is not on the list. */
+static size_t member_of(const struct delivery *d, const char *file, const char *kind)
+{
+	const size_t len = strlen(kind);
+	size_t member;
+	char *end;
+
+	if (strncmp(file, kind, len) != 0 || file[len] != '-')
+		return 0;
+	member = strtoul(file + len + 1, &end, 10);
+	return *end == '\0' && member <= d->members.count ? member : 0;
+}
+
+/* Returns the number of such files. */
+static size_t apply_files(struct delivery *d, const struct file_names *files, const char *kind,
+                          enum delivery_state state)
+{
+	size_t member, count = 0;
+
+	for (size_t i = 0; i < files->count; i++)
+		if ((member = member_of(d, files->name[i], kind)) != 0) {
+			d->state[member - 1] = state;
+			count++;
+		}
+	return count;
+}
+
+/* A late voter has a code once there is a card.  For anybody else a new card is a replacement. */
+static void apply_cards(struct delivery *d, const struct election_dir *dir,
+                        const struct file_names *files)
+{
+	const size_t enrolled = dir_has(&dir->work, "opened") ? dir_number(&dir->work, "enrolled") : 0;
+	size_t member;
+
+	for (size_t i = 0; i < d->members.count; i++)
+		d->state[i] = i < enrolled ? DELIVERY_SENT : DELIVERY_WAITING;
+	for (size_t i = 0; i < files->count; i++)
+		if ((member = member_of(d, files->name[i], "card-of")) != 0)
+			d->state[member - 1] = member <= enrolled ? DELIVERY_REPLACED : DELIVERY_SENT;
+}
+
+static void apply_pending(struct delivery *d, const struct queue *q)
+{
+	for (size_t i = 0; i < q->count; i++) {
+		const struct queue_entry *e = &q->at[i];
+
+		if (e->kind == QUEUE_CODE && e->member >= 1 && e->member <= d->members.count)
+			d->state[e->member - 1] = e->stage == QUEUE_FRESH ? DELIVERY_WAITING : DELIVERY_REFUSED;
+	}
+	for (const struct change *c = d->changes.at; c < d->changes.at + d->changes.count; c++)
+		if (!c->is_removal && c->member >= 1 && c->member <= d->members.count)
+			d->state[c->member - 1] = DELIVERY_WAITING;
+}
+
+static void derive(struct delivery *d, const struct election_dir *dir,
+                   const struct file_names *files, const struct queue *q)
+{
+	static const enum delivery_state MARKED[] = { DELIVERY_REPLACED, DELIVERY_PRINTED,
+	                                              DELIVERY_WAITING, DELIVERY_REFUSED };
+
+	apply_cards(d, dir, files);
+	for (size_t i = 0; i < sizeof(MARKED) / sizeof(MARKED[0]); i++)
+		(void)apply_files(d, files, NAMES[MARKED[i]], MARKED[i]);
+	d->letters = apply_files(d, files, "letter", DELIVERY_WAITING);
+	apply_pending(d, q);
+	(void)apply_files(d, files, NAMES[DELIVERY_REMOVED], DELIVERY_REMOVED);
+	for (size_t i = 0; i < d->members.count; i++)
+		d->total[d->state[i]]++;
+}
+
+enum status delivery_read(struct delivery *out, const struct election_dir *dir, struct fault *fault)
+{
+	struct file_names files;
+	struct queue q = { .at = NULL };
+	enum status st;
+
+	*out = (struct delivery){ .state = NULL };
+	if ((st = members_read(&out->members, dir, fault)) != ST_OK ||
+	    (st = changes_read(&out->changes, dir, fault)) != ST_OK)
+		return st;
+	if ((out->state = alloc_zero(out->members.count + 1, sizeof(*out->state))) == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if ((st = dir_list(&dir->work, "changes", &files, FILES_MAX)) != ST_OK)
+		return fault_set(fault, st, "%s cannot be read: %s", "changes", fault_reason(st));
+	if ((st = queue_list(&q, dir, fault)) == ST_OK)
+		derive(out, dir, &files, &q);
+	queue_free(&q);
+	file_names_free(&files);
+	return st;
+}
+
+void delivery_free(struct delivery *d)
+{
+	members_free(&d->members);
+	changes_free(&d->changes);
+	free(d->state);
+	*d = (struct delivery){ .state = NULL };
+}
+
+enum status delivery_reset(const struct election_dir *dir, struct fault *fault)
+{
+	const char *kept = NAMES[DELIVERY_REMOVED];
+	struct file_names files;
+	const enum status st = dir_list(&dir->work, "changes", &files, FILES_MAX);
+
+	if (st != ST_OK)
+		return fault_set(fault, st, "%s cannot be read: %s", "changes", fault_reason(st));
+	for (size_t i = 0; i < files.count; i++)
+		if (strncmp(files.name[i], kept, strlen(kept)) != 0)
+			(void)dir_remove(&dir->work, host_name("changes/%s", files.name[i]));
+	file_names_free(&files);
+	return ST_OK;
+}

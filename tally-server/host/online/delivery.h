@@ -1,0 +1,53 @@
+/*
+ * delivery.h: what has become of each member's voting code.
+ *
+ * Every member is in exactly one state, so the totals add up to the length of the list.  The state
+ * is derived from the queue, the requests and a few marks; nothing here prints.  Members count from
+ * 1, except as an index into an array.
+ */
+#ifndef KALPIS_HOST_ONLINE_DELIVERY_H
+#define KALPIS_HOST_ONLINE_DELIVERY_H
+
+#include "tally-server/host/online/changes.h"
+#include "tally-server/host/online/members.h"
+
+enum delivery_state {
+	DELIVERY_WAITING,    /* for the opening, the mail queue, a letter or a new code */
+	DELIVERY_SENT,       /* the mail server accepted the first code */
+	DELIVERY_REFUSED,    /* the last attempt to mail the code failed */
+	DELIVERY_PRINTED,    /* the code is in a letter */
+	DELIVERY_REPLACED,   /* the mail server accepted a new code, and the first is invalid */
+	DELIVERY_REMOVED,    /* the member has no valid code, and gets none */
+	DELIVERY_STATES
+};
+
+struct delivery {
+	struct members members;
+	struct changes changes;
+	enum delivery_state *state;          /* one for each member */
+	size_t total[DELIVERY_STATES];
+	size_t letters;                      /* how many of the waiting have a letter to be printed */
+};
+
+/* Call delivery_free afterwards, also after a failure. */
+MUST_USE enum status delivery_read(struct delivery *out, const struct election_dir *dir,
+                                   struct fault *fault);
+void delivery_free(struct delivery *d);
+
+/* "waiting", "sent" and so on, as commands and JSON spell them. */
+const char *delivery_state_name(enum delivery_state state);
+/* Waiting or refused. */
+bool delivery_is_unsent(enum delivery_state state);
+
+/*
+ * Records a state that the queue cannot show: removed, printed, replaced, and after the close
+ * waiting or refused.  DELIVERY_SENT and DELIVERY_REPLACED are for a code that was just queued, and
+ * take effect once it has left the queue.
+ */
+MUST_USE enum status delivery_mark(const struct election_dir *dir, size_t member,
+                                   enum delivery_state state, struct fault *fault);
+bool delivery_is_removed(const struct election_dir *dir, size_t member);
+/* Before voting has opened: drops all requests, and keeps who was removed. */
+MUST_USE enum status delivery_reset(const struct election_dir *dir, struct fault *fault);
+
+#endif

@@ -1,0 +1,54 @@
+/*
+ * reissue.h: the organiser's changes to single members: adding, sending a code again, removing.
+ *
+ * These functions decide, and leave files for the service.  They print nothing, so that a terminal
+ * and a browser can both use them.  An index counts from 0.
+ */
+#ifndef KALPIS_HOST_ONLINE_REISSUE_H
+#define KALPIS_HOST_ONLINE_REISSUE_H
+
+#include "tally-server/host/online/delivery.h"
+#include "tally-server/host/online/online.h"
+
+struct reissue {
+	const struct online *o;
+	struct audit chain;          /* chain.election is NULL until voting has opened */
+	struct delivery delivery;
+	bool *has_voted;             /* one for each member, as of the last export of the chain */
+	uint32_t left;               /* how many more codes may be replaced */
+	uint64_t closes;             /* in minutes since 1970; 0: never */
+};
+
+enum reissue_way {
+	REISSUE_AT_OPENING,   /* no code has been issued yet */
+	REISSUE_UNSEEN,       /* the code had reached nobody, so it is redirected or destroyed */
+	REISSUE_FIRST_CARD,   /* a late voter gets a vacant place with the next batch */
+	REISSUE_NEW_CARD      /* the card is changed; until then the old code works */
+};
+
+struct reissue_outcome {
+	enum reissue_way way;
+	uint64_t due;         /* of the batch, in minutes since 1970 */
+};
+
+/* Verifies the last export of the chain, which may be slow, so call it without the election's lock.
+ * Call reissue_close afterwards, also after a failure. */
+MUST_USE enum status reissue_open(struct reissue *r, const struct online *o, struct fault *fault);
+/* Reads the members and their states.  Call it with the lock, before any of the changes below. */
+MUST_USE enum status reissue_refresh(struct reissue *r, struct fault *fault);
+void reissue_close(struct reissue *r);
+
+/* The new member has the lowest weight among those with the same ballot as the member `like`, who
+ * may be "" if all ballots are the same. */
+MUST_USE enum status reissue_add(struct reissue *r, struct reissue_outcome *out, const char *address,
+                                 const char *like, struct fault *fault);
+/* Whether reissue_resend would use up one of the replacements that are left. */
+bool reissue_needs_change(const struct reissue *r, size_t index);
+/* address is "" to keep it; if it changes, the old one is told.  ST_VOTED, ST_QUOTA. */
+MUST_USE enum status reissue_resend(struct reissue *r, struct reissue_outcome *out, size_t index,
+                                    const char *address, bool is_urgent, struct fault *fault);
+/* ST_VOTED, ST_QUOTA. */
+MUST_USE enum status reissue_remove(struct reissue *r, struct reissue_outcome *out, size_t index,
+                                    bool is_urgent, struct fault *fault);
+
+#endif

@@ -1,0 +1,121 @@
+/*
+ * throttle.c: sliding windows over counts per minute.
+ *
+ * The file holds numbers: the time, the failures, the time of the next probe, and then an age in
+ * minutes and a count for each minute in which mail was sent.
+ */
+#include "tally-server/host/online/throttle.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { HOUR_WINDOW = 61, RESERVE_MAX = 10, FILE_BYTES = 20 * THROTTLE_MINUTES };
+enum { FAILURES_TO_PAUSE = 3, PAUSE_FIRST_MIN = 5, PAUSE_MAX_MIN = 60 };
+
+static const char NAME[] = "mail-throttle";
+
+void throttle_load(struct throttle *t, const struct dir *dir, uint64_t now)
+{
+	char text[FILE_BYTES], *at = text;
+
+	*t = (struct throttle){ .now = 0 };
+	(void)dir_get(dir, text, sizeof(text), NAME);
+	t->now = strtoull(at, &at, 10);
+	t->failures = strtoull(at, &at, 10);
+	t->probe_at = strtoull(at, &at, 10);
+	for (size_t i = 0; i < THROTTLE_MINUTES; i++) {
+		const uint64_t age = strtoull(at, &at, 10), count = strtoull(at, &at, 10);
+
+		if (count == 0 || age >= THROTTLE_MINUTES)
+			break;
+		t->sent[age] = (uint32_t)count;
+	}
+	throttle_advance(t, now);
+}
+
+enum status throttle_save(const struct throttle *t, const struct dir *dir, struct fault *fault)
+{
+	struct draft d;
+	enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	(void)fprintf(d.f, "%llu %llu %llu\n", (unsigned long long)t->now,
+	              (unsigned long long)t->failures, (unsigned long long)t->probe_at);
+	for (size_t age = 0; age < THROTTLE_MINUTES; age++)
+		if (t->sent[age] > 0)
+			(void)fprintf(d.f, "%zu %u\n", age, t->sent[age]);
+	return draft_save(&d, dir, NAME, FILE_PRIVATE, fault);
+}
+
+/* If the clock was set back, the counts keep their ages and a pause ends at once. */
+void throttle_advance(struct throttle *t, uint64_t now)
+{
+	const size_t passed = now <= t->now ? 0 :
+	                      now - t->now < THROTTLE_MINUTES ? now - t->now : THROTTLE_MINUTES;
+
+	memmove(t->sent + passed, t->sent, (THROTTLE_MINUTES - passed) * sizeof(t->sent[0]));
+	memset(t->sent, 0, passed * sizeof(t->sent[0]));
+	t->now = now;
+	if (t->probe_at > now + PAUSE_MAX_MIN)
+		t->probe_at = now;
+}
+
+static uint64_t members_share(uint64_t limit)
+{
+	return limit - (limit / 10 < RESERVE_MAX ? limit / 10 : RESERVE_MAX);
+}
+
+static bool has_room(const struct throttle *t, size_t window, uint64_t limit, bool is_for_members)
+{
+	uint64_t sent = 0;
+
+	for (size_t age = 0; age < window; age++)
+		sent += t->sent[age];
+	return limit == 0 || sent < (is_for_members ? members_share(limit) : limit);
+}
+
+bool throttle_allows(const struct throttle *t, const struct throttle_limits *limits,
+                     bool is_for_members)
+{
+	return (!throttle_is_paused(t) || t->now >= t->probe_at) &&
+	       has_room(t, HOUR_WINDOW, limits->per_hour, is_for_members) &&
+	       has_room(t, THROTTLE_MINUTES, limits->per_day, is_for_members);
+}
+
+void throttle_fail(struct throttle *t)
+{
+	uint64_t wait = PAUSE_FIRST_MIN;
+
+	t->failures++;
+	for (uint64_t i = FAILURES_TO_PAUSE; i < t->failures && wait < PAUSE_MAX_MIN; i++)
+		wait *= 2;
+	t->probe_at = t->now + (wait < PAUSE_MAX_MIN ? wait : PAUSE_MAX_MIN);
+}
+
+bool throttle_is_paused(const struct throttle *t)
+{
+	return t->failures >= FAILURES_TO_PAUSE;
+}
+
+/* Each limit lets a full batch through per window, and the rest goes at the next shorter limit's
+ * pace.  A shorter limit may be the stricter one, so the largest of the estimates counts. */
+uint64_t throttle_estimate(const struct throttle_limits *limits, uint64_t count)
+{
+	const uint64_t batch[] = { members_share(limits->per_day), members_share(limits->per_hour),
+	                           limits->per_minute };
+	const uint64_t window[] = { THROTTLE_MINUTES, HOUR_WINDOW, 1 };
+	uint64_t longest = 0;
+
+	for (size_t first = 0; first < 3 && count > 0; first++) {
+		uint64_t minutes = 1, before_last = count - 1;
+
+		for (size_t i = first; i < 3; i++)
+			if (batch[i] > 0) {
+				minutes += before_last / batch[i] * window[i];
+				before_last %= batch[i];
+			}
+		longest = minutes > longest ? minutes : longest;
+	}
+	return longest;
+}
