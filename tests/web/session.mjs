@@ -2,13 +2,13 @@
  * session.mjs PLAN VOTES: the voting page's logic against real gateways, without a browser.
  *
  * PLAN has links of unused cards with one contest, and the port behind each origin.  The option of
- * each ballot that must count is written to VOTES.  Time is simulated: it stands still while a
- * request is under way, and otherwise jumps to the next timer.
+ * each ballot that must count is written to VOTES.  Time is simulated (clock.mjs).
  */
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
-import { setImmediate, setTimeout } from "node:timers/promises";
+import { setTimeout } from "node:timers/promises";
 import { below, CODE, module, page, run } from "./cases.mjs";
+import { Clock } from "./clock.mjs";
 
 const plan = JSON.parse(readFileSync(process.argv[2]));
 const [A, B] = Object.keys(plan.ports);
@@ -45,29 +45,23 @@ async function settled(tracker) {
 }
 
 /** One browser tab.  `network` may answer a request in the gateway's place; null is silence. */
-class Device {
-  time = Date.now();
-  timers = [];
-  busy = 0;
+class Device extends Clock {
   requests = [];
   shown = [];
 
   constructor(link, network = () => undefined, wrapProver = (prover) => prover) {
+    super();
     this.network = network;
     this.host = {
       now: () => this.time,
-      sleep: (ms) => new Promise((wake) => this.timers.push({ at: this.time + ms, wake })),
+      sleep: (ms) => this.sleep(ms),
+      showNotice: () => undefined,
       fetch: (url, init) => this.fetch(url, init),
       startProver: async () =>
         wrapProver((this.prover = await this.during(page.Prover.start(module)))),
       show: ({ name }) => this.shown.push(name),
     };
     this.session = new page.Session(this.host, page.readLink(link));
-  }
-
-  during(promise) {
-    this.busy++;
-    return promise.finally(() => this.busy--);
   }
 
   async fetch(url, { body, signal }) {
@@ -97,22 +91,6 @@ class Device {
     await this.pass(limit, () => this.screen.name === name);
     assert.equal(this.screen.name, name, this.shown.join(", "));
     return this.screen;
-  }
-
-  async pass(ms, isDone = () => false) {
-    const end = this.time + ms;
-    for (;;) {
-      for (let i = 0; i < 3; i++) await setImmediate();
-      if (isDone()) return;
-      if (this.busy > 0) {
-        await setTimeout(2);
-        continue;
-      }
-      this.timers.sort((a, b) => a.at - b.at);
-      this.time = Math.min(end, this.timers[0]?.at ?? end);
-      if (this.time === end) return;
-      this.timers.shift().wake();
-    }
   }
 
   async open(name) {

@@ -10,3 +10,4 @@ export { Question } from "./question.ts";
 export { ballotNumber, verifyReceipt } from "./receipt.ts";
 export { readSelections, selectionsOf } from "./selections.ts";
 export { Session } from "./session.ts";
+export { Tab } from "./tab.ts";

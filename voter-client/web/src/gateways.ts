@@ -12,6 +12,7 @@ export interface Host {
 /** The largest answer that each endpoint may give, in bytes. */
 const ANSWER_MAX = {
   manifest: 1 << 20,
+  meeting: 1 << 17,
   phase: 41,
   open: 4 << 20,
   voter: 35,

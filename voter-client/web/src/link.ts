@@ -1,5 +1,6 @@
 /** The link on a voting card or in an email: docs/spec/remote.md §1. */
 import { bytesOf } from "verifier/base32.ts";
+import { unwrapLink } from "./unwrap.ts";
 
 export interface Link {
   /** The gateway to ask first. */
@@ -30,9 +31,13 @@ export function readFragment(origin: string, fragment: string): Link | null {
   return { origin, code, fingerprint: bytesOf(letters), isMeeting };
 }
 
+/** The code in a text field, into which the whole link may have been pasted. */
+export const readCode = (typed: string): string =>
+  /[#%/]/.test(typed) ? (readLink(typed)?.code ?? "") : typed;
+
 /** A pasted link, or a typed address such as "vote.example.org". */
 export function readLink(pasted: string): Link | null {
-  const [, scheme = "https://", host, fragment = ""] = ADDRESS.exec(pasted.trim()) ?? [];
+  const [, scheme = "https://", host, fragment = ""] = ADDRESS.exec(unwrapLink(pasted)) ?? [];
   if (host === undefined || !/[.:]/.test(host)) return null;
   return readFragment((scheme + host).toLowerCase(), fragment);
 }

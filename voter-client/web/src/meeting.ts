@@ -1,8 +1,16 @@
-/** Follows the rounds of a meeting with cards that were scanned once: docs/spec/remote.md 1.4. */
-import { same } from "verifier/bytes.ts";
+/**
+ * Follows the rounds of a meeting with cards that were entered once: docs/spec/remote.md 1.4.
+ *
+ * The page asks for the meeting's state every few seconds, and `update` derives the screen from the
+ * latest answer alone. It never relies on having seen a change, because a phone may be asleep,
+ * offline or reloaded at any time. A card is finished with a round only when it has a receipt.
+ */
+import { hex } from "verifier/bytes.ts";
 import type { Names } from "verifier/members.ts";
-import { Gateways, Refusal } from "./gateways.ts";
+import { Gateways, isRefusal } from "./gateways.ts";
 import { plainCode } from "./link.ts";
+import { askMeetingState } from "./meeting_state.ts";
+import type { MeetingState } from "./meeting_state.ts";
 import type { Receipt } from "./receipt.ts";
 import type { Screen } from "./screen.ts";
 import { Session } from "./session.ts";
@@ -11,34 +19,53 @@ import type { SessionHost } from "./session.ts";
 export interface MeetingHost extends SessionHost {
   /** Keeps the cards' codes for this tab. An empty list removes them. */
   keep(codes: readonly string[]): void;
+  /** Updates the line that shows `Meeting.notice`, and leaves the screen and the focus alone. */
+  showNotice(): void;
 }
 
 /** What became of one card in one round. */
 export interface Turn {
-  readonly title: Names | null;
-  /** From 0: the member's own card, then proxies. */
-  readonly card: number;
-  readonly outcome: Receipt | "no vote" | "not sent" | "unconfirmed";
+  /** The round's fingerprint, in hexadecimal. */
+  readonly round: string;
+  readonly code: string;
+  questions: readonly Names[];
+  /** The card's public key in this round, once it is known. */
+  credential: Uint8Array | null;
+  /** null until the gateway has said whether the card can vote. */
+  outcome: Receipt | "no vote" | "not sent" | "unconfirmed" | null;
 }
 
-const POLL_MS = 3000;
-/** After so many requests in a row without any answer, the voter is told. */
+export const POLL_MS = 3000;
+/** The voter is told after this many requests in a row without an answer. */
 const OFFLINE_POLLS = 3;
 const PHASE_BYTES = 41;
-const UNSENT: readonly Screen["name"][] = ["loading", "ready", "question", "review"];
+/** Values of Polls and CardState: docs/spec/remote.md 3.1 and 3.4. */
+const [OPEN, UNAVAILABLE, CARD_UNUSED] = [0, 4, 0];
+/** Screens that stay when their round closes: a receipt may still come, or a check is running. */
+const OUTLASTING: readonly Screen["name"][] = [
+  "sending",
+  "unconfirmed",
+  "pending",
+  "check code",
+  "checked",
+  "check failed",
+  "not mine",
+];
 
 export class Meeting {
-  session: Session | null = null;
   screen: Screen = { name: "loading" };
-  /** The latest first. It is lost on a reload. */
-  readonly turns: Turn[] = [];
+  /** Turns that have ended, the latest first. They are lost on a reload. */
+  turns: readonly Turn[] = [];
+  private current: { readonly turn: Turn; readonly session: Session } | null = null;
   private readonly gateways: Gateways;
-  /** The election_id of the latest round that was open, and how many cards have had their turn. */
-  private round: Uint8Array | null = null;
-  private done = 0;
+  /** The election_id that the gateway named last, and whether that round is open. */
+  private round: Uint8Array = new Uint8Array(32);
   private isOpen = false;
-  private outcome: Turn["outcome"] = "not sent";
-  private silences = 0;
+  private cancelled: MeetingState["cancelled"] = [];
+  /** The numbers of the latest request, and of the latest one that was answered. */
+  private asked = 0;
+  private answered = 0;
+  private waitingContents = "";
   private isStopped = false;
 
   constructor(
@@ -49,8 +76,37 @@ export class Meeting {
     this.gateways = new Gateways(host, origin);
   }
 
-  get isOffline(): boolean {
-    return this.silences >= OFFLINE_POLLS;
+  get session(): Session | null {
+    return this.current?.session ?? null;
+  }
+
+  /** What the voter must know, whichever screen is shown. */
+  get notice(): "offline" | "vote open" | null {
+    if (this.isStopped) return null;
+    if (this.asked - this.answered > OFFLINE_POLLS) return "offline";
+    return this.isAskingForCard && this.isOpen && this.cardsToVote.length > 0 ? "vote open" : null;
+  }
+
+  /** Whether a round is open for which one of the cards is not on the roll. */
+  get hasCardWithoutVote(): boolean {
+    return this.isOpen && this.codes.some((code) => this.turnOf(code)?.outcome === "no vote");
+  }
+
+  wasCancelled({ round }: Turn): boolean {
+    return this.cancelled.includes(round);
+  }
+
+  private get isAskingForCard(): boolean {
+    return this.screen.name === "add card" || this.screen.name === "second card";
+  }
+
+  private turnOf(code: string): Turn | undefined {
+    return this.turns.find((turn) => turn.code === code && turn.round === hex(this.round));
+  }
+
+  /** The cards that have not had their turn in the present round. */
+  private get cardsToVote(): string[] {
+    return this.codes.filter((c) => c !== this.current?.turn.code && this.turnOf(c) === undefined);
   }
 
   show(screen: Screen): void {
@@ -59,109 +115,164 @@ export class Meeting {
     this.host.show(screen);
   }
 
-  /** `scanned` is the code in the link, or "". */
+  /** Runs until the meeting ends or the page is left. `scanned` is the code in the link, or "". */
   async run(scanned: string): Promise<void> {
     if (this.codes.length === 0 && scanned === "") this.show({ name: "add card", mistyped: null });
     else if (this.codes.length === 0) await this.add(scanned);
     else if (scanned === "" || this.codes.includes(plainCode(scanned))) this.resume();
     else this.show({ name: "second card", code: scanned });
     while (!this.isStopped) {
-      await this.poll();
+      // Not awaited, so that a request which is lost does not delay the next one.
+      void this.poll();
       await this.host.sleep(POLL_MS);
     }
   }
 
-  /** Adds a card, or with `isOnly` replaces all. Its turn comes in the present round, too. */
+  /** The phone is back from sleep, in which the requests that were under way may have been lost. */
+  wake(): void {
+    if (this.isStopped) return;
+    if (this.screen.name === "loading" && this.current?.turn.outcome === null) this.endTurn();
+    void this.poll();
+  }
+
+  /** Adds a card, or with `isOnly` replaces all. It can vote in a round that is already open. */
   async add(typed: string, isOnly = false): Promise<void> {
     const prover = await this.host.startProver().catch(() => null);
     const key = await prover?.card(new Uint8Array(32), typed);
     await prover?.wipe();
     if (this.isStopped) return;
-    if (key === undefined) this.show({ name: "unsupported" });
-    else if ("wrongAt" in key) this.show({ name: "add card", mistyped: key });
+    if (key === undefined) {
+      this.show({ name: "unsupported" });
+      this.isStopped = true;
+    } else if ("wrongAt" in key) this.show({ name: "add card", mistyped: key });
     else {
       this.codes = [...new Set([...(isOnly ? [] : this.codes), plainCode(typed)])];
+      this.turns = this.turns.filter(({ code }) => this.codes.includes(code));
       this.host.keep(this.codes);
       this.resume();
     }
   }
 
   private async poll(): Promise<void> {
-    const wasOffline = this.isOffline;
-    const phase = await this.gateways.ask(this.origin, "phase").catch((error: unknown) => error);
-    if (this.isStopped) return;
-    // Between rounds the proxy may answer in the gateway's place.
-    this.silences = phase instanceof Uint8Array || phase instanceof Refusal ? 0 : this.silences + 1;
-    if (phase instanceof Uint8Array && phase.length === PHASE_BYTES) this.follow(phase);
-    if (wasOffline !== this.isOffline && this.screen.name === "waiting") this.show(this.screen);
+    const { gateways, origin } = this;
+    const number = ++this.asked;
+    this.host.showNotice();
+    const said = await askMeetingState(gateways, origin);
+    const meeting = typeof said === "string" ? null : said;
+    const needsPhase = meeting === null || meeting.state === "voting";
+    const phase = needsPhase ? await gateways.ask(origin, "phase").catch(() => null) : null;
+    if (this.isStopped || number < this.answered) return;
+    if (needsPhase && phase?.length !== PHASE_BYTES) return;
+    this.answered = number;
+    this.cancelled = meeting?.cancelled ?? this.cancelled;
+    if (meeting?.state === "ended") this.end("ended");
+    else this.update(phase);
+    if (this.isOpen) for (const code of this.codes) void this.lookUp(code);
+    this.host.showNotice();
   }
 
-  private follow(phase: Uint8Array): void {
-    const [id, polls] = [phase.slice(0, 32), phase[32]];
-    const isNew = this.round === null || !same(id, this.round);
-    const { name } = this.screen;
-    const isBroken = name === "unreachable" || name === "wrong election";
-    if (polls === 0) {
-      this.isOpen = true;
-      if (isNew) {
-        this.endTurn();
-        [this.round, this.done] = [id, 0];
-      }
-      // A question about a card is answered first, since it decides who votes.
-      if (name === "second card" || name === "add card" || this.codes.length === 0) return;
-      if (this.session === null && (isNew || this.done < this.codes.length)) this.resume();
-      else if (isBroken) void this.session?.retry();
-    } else if (isNew || polls === 2 || polls === 3) {
-      this.isOpen = false;
-      // A ballot that was sent is followed up until the next round opens.
-      if (this.session === null || !(isBroken || UNSENT.includes(name))) return;
-      this.endTurn();
-      this.resume();
+  /** `phase` is null if the meeting says that no round is open. */
+  private update(phase: Uint8Array | null): void {
+    const isSameRound = phase === null || hex(phase.subarray(0, 32)) === hex(this.round);
+    this.round = phase?.slice(0, 32) ?? this.round;
+    // A gateway that has lost contact with the nodes does not know whether the round has closed.
+    if (!isSameRound || phase?.[32] !== UNAVAILABLE) this.isOpen = phase?.[32] === OPEN;
+    const { current, screen } = this;
+    if (current !== null) {
+      const mayStay = this.isOpen || OUTLASTING.includes(screen.name);
+      if (!isSameRound || !mayStay || this.wasCancelled(current.turn)) this.endTurn();
+      else if (["unreachable", "wrong election"].includes(screen.name) && phase?.[32] === OPEN)
+        void current.session.retry();
     }
+    if (!this.isAskingForCard) this.resume();
+  }
+
+  /**
+   * Follows changes to a card that has no receipt. The chair may have admitted or replaced it, or
+   * it may have voted on another device.
+   */
+  private async lookUp(code: string): Promise<void> {
+    const turn = this.current?.turn.code === code ? this.current.turn : this.turnOf(code);
+    if (turn === undefined || turn.credential === null || typeof turn.outcome !== "string") return;
+    const entry = await this.gateways
+      .ask(this.origin, "voter", turn.credential)
+      .catch((error: unknown) => error);
+    const isOnRoll = entry instanceof Uint8Array;
+    if (this.isStopped) return;
+    if (turn === this.current?.turn) {
+      const isOutdated = isOnRoll ? entry[2] !== CARD_UNUSED : isRefusal(entry, "roll");
+      if (turn.outcome !== "not sent" || !isOutdated) return;
+      // The turn starts again, and finds out what has happened.
+      turn.outcome = null;
+      this.endTurn();
+    } else if (isOnRoll && turn === this.turnOf(code))
+      this.turns = this.turns.filter((other) => other !== turn);
+    else return;
+    if (this.current === null && !this.isAskingForCard) this.resume();
+    // These screens say how many cards are left.
+    else if (["voted", "used", "earlier"].includes(this.screen.name)) this.show(this.screen);
   }
 
   private endTurn(): void {
-    const { session } = this;
-    if (session === null) return;
-    const title = session.polls?.m.title ?? null;
-    this.turns.unshift({ title, card: this.done++, outcome: this.outcome });
-    this.session = null;
+    if (this.current === null) return;
+    const { turn, session } = this.current;
+    if (turn.outcome !== null) this.turns = [turn, ...this.turns];
+    this.current = null;
     session.finish();
   }
 
-  /** Gives the next card its turn, or waits. */
+  /** Gives the next card its turn, or waits. Does nothing during a turn. */
   resume(): void {
-    const code = this.codes[this.done];
-    if (this.session !== null) return;
-    if (code === undefined || !this.isOpen) {
+    const [code] = this.cardsToVote;
+    if (this.current !== null) return;
+    if (code !== undefined && this.isOpen) this.startTurn(code);
+    else this.showWaiting();
+  }
+
+  /** Redraws only on a change, since drawing moves the focus and interrupts a screen reader. */
+  private showWaiting(): void {
+    const { codes, turns, cancelled, hasCardWithoutVote } = this;
+    const contents = [codes.length, turns.length, cancelled.length, hasCardWithoutVote].join();
+    if (this.screen.name !== "waiting" || contents !== this.waitingContents)
       this.show({ name: "waiting" });
-      return;
-    }
+    this.waitingContents = contents;
+  }
+
+  private startTurn(code: string): void {
+    const round = hex(this.round);
+    const turn: Turn = { round, code, questions: [], credential: null, outcome: null };
     const show = (screen: Screen): void => {
-      if (session === this.session) this.onScreen(session, screen);
+      if (session === this.session) this.onScreen(turn, session, screen);
     };
     const link = { origin: this.origin, code, fingerprint: this.round, isMeeting: true };
     const session: Session = new Session({ ...this.host, show }, link);
-    session.turn = { card: this.done, cards: this.codes.length };
-    this.session = session;
-    this.outcome = "not sent";
+    session.turn = {
+      card: this.codes.indexOf(code),
+      cards: this.codes.length,
+      left: () => this.cardsToVote.length,
+    };
+    this.current = { turn, session };
     void session.load();
   }
 
-  /** Skips the screens before the first question, and notes what becomes of the ballot. */
-  private onScreen(session: Session, screen: Screen): void {
+  /** Skips the screens before the first question, and records what becomes of the ballot. */
+  private onScreen(turn: Turn, session: Session, screen: Screen): void {
     const { name } = screen;
-    if ("receipt" in screen) this.outcome = screen.receipt;
-    else if (name === "sending" || name === "pending") this.outcome = "unconfirmed";
-    else if (name === "unknown card") this.outcome = "no vote";
-    else if (name === "closed" || name === "cancelled") {
-      this.isOpen = false;
-      this.outcome = session.voter?.mayHaveVoted === true ? "unconfirmed" : "not sent";
-    }
+    const isOver = name === "closed" || name === "cancelled" || name === "early";
+    turn.questions = session.polls?.m.contests.map((contest) => contest.title) ?? [];
+    turn.credential = session.credential;
+    if ("receipt" in screen) turn.outcome = screen.receipt;
+    else if (name === "sending" || name === "pending") turn.outcome = "unconfirmed";
+    else if (name === "unknown card") turn.outcome = "no vote";
+    else if (name === "ready") turn.outcome ??= "not sent";
+    // A session that finds the round closed does not send the ballot.
+    else if (isOver && this.screen.name === "sending") turn.outcome = "not sent";
+    if (isOver) this.isOpen = false;
+
     if (name === "welcome" && !screen.needsCode) void session.start();
     else if (name === "ready" && this.screen.name === "loading")
       session.go({ name: "question", index: 0, isFromReview: false });
-    else if (["finished", "unknown card", "closed", "cancelled"].includes(name)) {
+    else if (isOver || name === "finished" || name === "unknown card") {
       this.endTurn();
       this.resume();
     } else this.show(screen);
@@ -174,11 +285,19 @@ export class Meeting {
     this.isStopped = true;
   }
 
+  /** Removes the cards, and the record of their votes. */
   forget(): void {
     this.endTurn();
-    this.codes = [];
+    this.turns = this.codes = [];
+    this.end("forgotten");
+  }
+
+  private end(name: "ended" | "forgotten"): void {
+    this.endTurn();
+    this.isOpen = false;
     this.host.keep([]);
-    this.show({ name: "finished" });
+    this.show({ name });
     this.isStopped = true;
+    this.host.showNotice();
   }
 }

@@ -1,16 +1,12 @@
-/** The voting page: connects a Session or a Meeting to the browser. */
+/** The voting page: connects a Tab to the browser. */
 import { keep, recall } from "./card_store.ts";
 import { el, named } from "./dom.ts";
 import { languageMenu } from "./language_menu.ts";
-import { readFragment, readLink } from "./link.ts";
-import type { Link } from "./link.ts";
-import { Meeting } from "./meeting.ts";
 import { MINUTE_MS } from "./polls.ts";
 import type { Screen } from "./screen.ts";
-import { Session } from "./session.ts";
-import type { SessionHost } from "./session.ts";
+import { Tab } from "./tab.ts";
 import { viewOf } from "./view.ts";
-import { ofMeeting } from "./view_meeting.ts";
+import { meetingNotice, ofMeeting } from "./view_meeting.ts";
 import { language, say, textOf, timeOf } from "./words.ts";
 import { startWorker } from "./worker_client.ts";
 
@@ -23,14 +19,22 @@ const UNSAFE_TO_LEAVE: readonly Screen["name"][] = [...FILLING, "sending", "unco
 const header = el("header");
 const warning = el("p", { id: "closing", role: "alert" });
 const main = el("main");
-let session: Session | null = null;
-let meeting: Meeting | null = null;
+const tab = new Tab({
+  fetch: (url, init) => fetch(url, init),
+  now: () => Date.now(),
+  sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+  startProver: startWorker,
+  show,
+  showNotice,
+  keep,
+  recall,
+});
 let screen: Screen = { name: "loading" };
 let shownAt = 0;
 
 function steps(): HTMLElement[] {
   if (!FILLING.includes(screen.name)) return [];
-  const last = session?.voter?.questions.length ?? 0;
+  const last = tab.session?.voter?.questions.length ?? 0;
   const at = screen.name === "question" ? screen.index : last;
   const bars = Array.from({ length: last + 1 }, (_, i) => el("i", i <= at ? { class: "on" } : {}));
   return [el("div", { class: "steps", "aria-hidden": "true" }, ...bars)];
@@ -38,32 +42,36 @@ function steps(): HTMLElement[] {
 
 /** With proxy cards: whose ballot this is. */
 function whoseTurn(): HTMLElement[] {
-  const turn = session?.turn ?? null;
+  const turn = tab.session?.turn ?? null;
   if (turn === null || turn.cards === 1) return [];
   return [el("p", { id: "turn", role: "status" }, say("Card %u of %u", turn.card + 1, turn.cards))];
 }
 
-function warnOfClosing(): void {
-  const polls = session?.polls ?? null;
+function closingNotice(): string {
+  const polls = tab.session?.polls ?? null;
   const isVoting = screen.name === "ready" || FILLING.includes(screen.name);
-  const text =
-    polls !== null && isVoting && polls.msLeft <= WARNING_MS
-      ? say("Voting closes at %s. Cast your vote now.", timeOf(polls.closes * MINUTE_MS))
-      : "";
+  return polls !== null && isVoting && polls.msLeft <= WARNING_MS
+    ? say("Voting closes at %s. Cast your vote now.", timeOf(polls.closes * MINUTE_MS))
+    : "";
+}
+
+function showNotice(): void {
+  const text = (tab.meeting && meetingNotice(tab.meeting)) ?? closingNotice();
   if (warning.textContent !== text) warning.textContent = text;
 }
 
 const typedField = (): HTMLInputElement | null => main.querySelector("#typed");
 
 function draw(keepsTyped: boolean): void {
+  const { session, meeting } = tab;
   const m = session?.polls?.m;
   const typed = keepsTyped ? (typedField()?.value ?? "") : "";
   // Between the rounds of a meeting, earlier titles keep their language.
   language.ballot = m?.languages ?? (meeting === null ? [] : language.ballot);
   document.documentElement.lang = language.page;
-  document.title = m === undefined ? say("Online voting") : textOf(m.title);
-  const title =
-    m === undefined || screen.name === "welcome" ? say("Online voting") : named(m.title);
+  const occasion = meeting === null ? say("Online voting") : say("Voting at the meeting");
+  document.title = m === undefined ? occasion : textOf(m.title);
+  const title = m === undefined || screen.name === "welcome" ? occasion : named(m.title);
   const menu = languageMenu(() => draw(true));
   header.replaceChildren(
     el("div", { class: "top" }, el("p", {}, title), menu),
@@ -72,8 +80,7 @@ function draw(keepsTyped: boolean): void {
     warning,
   );
   const { body, foot = [] } =
-    (meeting && ofMeeting(meeting, screen)) ??
-    viewOf(session, screen, (pasted) => begin(readLink(pasted), true));
+    (meeting && ofMeeting(meeting, screen)) ?? viewOf(session, screen, (text) => tab.paste(text));
   main.dataset["screen"] = screen.name;
   main.replaceChildren(
     el("div", { class: "body" }, ...body),
@@ -81,13 +88,12 @@ function draw(keepsTyped: boolean): void {
   );
   const input = typedField();
   if (input !== null) input.value = typed;
-  warnOfClosing();
+  showNotice();
 }
 
 function show(next: Screen): void {
   const keepsTyped = next.name === screen.name;
   screen = next;
-  if (meeting !== null) session = meeting.session;
   draw(keepsTyped);
   shownAt = performance.now();
   scrollTo(0, 0);
@@ -95,57 +101,29 @@ function show(next: Screen): void {
   if (!main.contains(document.activeElement)) main.querySelector("h1")?.focus();
 }
 
-const host: SessionHost = {
-  fetch: (url, init) => fetch(url, init),
-  now: () => Date.now(),
-  sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
-  startProver: startWorker,
-  show,
-};
-
-function join(origin: string, scanned: string): void {
-  const kept = recall();
-  const meetingHost = { ...host, keep: (codes: readonly string[]) => keep({ origin, codes }) };
-  meeting = new Meeting(meetingHost, origin, kept?.origin === origin ? kept.codes : []);
-  void meeting.run(scanned);
-}
-
-function begin(link: Link | null, isPasted: boolean): void {
-  if (link === null) show(isPasted ? { name: "link", isWrong: true } : { name: "damaged link" });
-  else if (link.isMeeting) join(link.origin, link.code);
-  else {
-    keep(null);
-    session = new Session(host, link);
-    void session.load();
-  }
-}
-
-function leave(): void {
-  if (meeting === null) session?.finish();
-  else meeting.stop();
-}
-
 /** Takes the code out of the address at once. A new fragment starts afresh. */
 function restart(): void {
   const fragment = location.hash.slice(1);
-  const kept = fragment === "" ? recall() : null;
   history.replaceState(null, "", location.href.replace(/#.*/s, ""));
-  leave();
-  session = meeting = null;
   if (top !== self) show({ name: "framed" });
-  else if (kept !== null) join(kept.origin, "");
-  else if (location.protocol.startsWith("http"))
-    begin(readFragment(location.origin, fragment), false);
-  else show({ name: "link", isWrong: false });
+  else tab.open(location.protocol.startsWith("http") ? location.origin : null, fragment);
 }
 
 // A browser's "Save page" may have kept a screen.
 for (const old of document.querySelectorAll("header, main")) old.remove();
-document.body.append(header, main);
+document.body.prepend(header, main);
 addEventListener("hashchange", restart);
-addEventListener("pagehide", leave);
+let wasInMeeting = false;
+addEventListener("pagehide", () => {
+  wasInMeeting = tab.meeting !== null;
+  tab.leave();
+});
 addEventListener("pageshow", ({ persisted }) => {
-  if (persisted && meeting !== null) restart();
+  if (persisted && wasInMeeting) restart();
+});
+addEventListener("online", () => tab.meeting?.wake());
+document.addEventListener("visibilitychange", () => {
+  if (!document.hidden) tab.meeting?.wake();
 });
 addEventListener("beforeunload", (event) => {
   if (UNSAFE_TO_LEAVE.includes(screen.name)) event.preventDefault();
@@ -162,5 +140,5 @@ main.addEventListener(
 main.addEventListener("keydown", (event) => {
   if (event.repeat && event.key === "Enter") event.preventDefault();
 });
-setInterval(warnOfClosing, 5000);
+setInterval(showNotice, 5000);
 restart();

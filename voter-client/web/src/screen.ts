@@ -19,9 +19,10 @@ export type Message =
 
 export type Screen =
   | { readonly name: Message }
-  /** A meeting between rounds; `code` was scanned while the tab held another card. */
-  | { readonly name: "waiting" }
+  /** A meeting between rounds, after its end, and after "Forget my card". */
+  | { readonly name: "waiting" | "ended" | "forgotten" }
   | { readonly name: "add card"; readonly mistyped: Mistyped | null }
+  /** `code` was scanned while the tab held another card. */
   | { readonly name: "second card"; readonly code: string }
   /** A saved copy of the page asks for the link. */
   | { readonly name: "link"; readonly isWrong: boolean }

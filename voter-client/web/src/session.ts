@@ -29,9 +29,10 @@ export class Session {
   screen: Screen = { name: "loading" };
   polls: Polls | null = null;
   voter: Voter | null = null;
-  readonly hasFingerprint: boolean;
-  /** In a meeting: which of the tab's cards this is, from 0. */
-  turn: { readonly card: number; readonly cards: number } | null = null;
+  /** In a meeting: which of the tab's cards this is, from 0, and how many have yet to vote. */
+  turn: { readonly card: number; readonly cards: number; left(): number } | null = null;
+  /** The card's public key in this election, once the code was accepted. */
+  credential: Uint8Array | null = null;
   /** Repeats the step that found no gateway. */
   retry: () => Promise<void> = () => this.load();
   private link: Link;
@@ -47,7 +48,6 @@ export class Session {
     link: Link,
   ) {
     this.link = link;
-    this.hasFingerprint = link.fingerprint !== null;
   }
 
   /** Shows a screen that needs no request, and ends the step that is under way. */
@@ -81,14 +81,15 @@ export class Session {
   load(): Promise<void> {
     return this.step(async (show) => {
       show({ name: "loading" });
+      const loading = Promise.resolve(this.polls ?? Polls.load(this.host, this.link));
       const starting = this.prover ?? this.host.startProver().catch(() => null);
-      try {
-        this.polls ??= await Polls.load(this.host, this.link);
-      } finally {
-        this.prover = await starting;
-        if (this.isFinished) this.wipe();
-      }
+      const [loaded] = await Promise.allSettled([loading]);
+      this.prover = await starting;
+      if (loaded.status === "fulfilled") this.polls = loaded.value;
+      if (this.isFinished) this.wipe();
+      // This comes first: in an old browser, the request can fail through no fault of the server.
       if (this.prover === null) return void show({ name: "unsupported" });
+      this.polls = await loading;
       let status = await this.polls.status();
       if (status === "unavailable") throw new Failures([]);
       while (status === "early" || status === "unavailable") {
@@ -115,6 +116,7 @@ export class Session {
         show({ name: "welcome", needsCode: true, mistyped: isAsked ? credential : null });
         return;
       }
+      this.credential = credential;
       show({ name: "loading" });
       const voter = new Voter(polls, await polls.opened(), prover, credential);
       const standing = await voter.standing();

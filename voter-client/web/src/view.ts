@@ -1,4 +1,5 @@
 /** What each state of the page shows. */
+import { browserAdvice } from "./browser.ts";
 import { band, button, el, field, heading, icon, p } from "./dom.ts";
 import type { View } from "./dom.ts";
 import { MINUTE_MS } from "./polls.ts";
@@ -26,20 +27,16 @@ function problems(
   s: Session | null,
 ): Record<Exclude<Message, "loading" | "sending" | "finished">, Problem> {
   return {
-    unsupported: [
-      "no",
-      say("This browser cannot encrypt your vote"),
-      say("Allow this site in the browser's security settings, or use another device."),
-    ],
+    unsupported: ["no", say("This browser cannot encrypt your vote"), browserAdvice()],
     framed: [
       "no",
       say("This page is shown inside another website"),
-      say("That is not safe. Scan your card or open your link again."),
+      say("That is not safe. Open your voting link again."),
     ],
     "damaged link": [
       "no",
       say("This link is incomplete"),
-      say("Scan your card again, or copy the whole link from your email."),
+      say("Open your voting link again, and make sure that no part of it is cut off."),
     ],
     unreachable: [
       "wait",
@@ -49,20 +46,20 @@ function problems(
     ],
     "wrong election": [
       "no",
-      say("This is not the election on your card"),
-      say("Your choices were not sent. Try again, or tell the election officer."),
+      say("This is not the election in your link"),
+      say("Your choices were not sent. Try again, or tell the organiser."),
       "retry",
     ],
     "unknown card": [
       "no",
-      say("The server does not know this card"),
-      say("It may be for another election, or it may have been replaced by a new card."),
+      say("The server does not know this code"),
+      say("It may be for another election, or it may have been replaced by a new code."),
       "retry",
     ],
     early: [
       "wait",
       say("Voting has not opened yet"),
-      early(s) + " " + say("You can leave this page open, or open your card again later."),
+      early(s) + " " + say("You can leave this page open, or come back later."),
     ],
     cancelled: [
       "no",
@@ -72,7 +69,7 @@ function problems(
     failed: [
       "no",
       say("Something went wrong in this browser"),
-      say("Open your card again to see whether it has voted, or use another device."),
+      say("Reload this page to see whether you have voted, or use another device."),
     ],
   };
 }
@@ -92,11 +89,11 @@ function message(s: Session | null, name: Message): View {
 }
 
 function closed(s: Session, card: "unchecked" | "unused" | "not sent"): View {
-  const look = button("start", "plain", say("Has my card voted?"), () => s.start());
+  const look = button("start", "plain", say("Was my vote recorded?"), () => s.start());
   return {
     body: [
       band("wait", say("Voting has closed")),
-      card === "unused" ? p(say("The server has no ballot from this card.")) : null,
+      card === "unused" ? p(say("The server has no ballot for this code.")) : null,
       card === "not sent" ? p(say("Your choices were not sent.")) : null,
       after.help(s),
     ],
@@ -106,7 +103,7 @@ function closed(s: Session, card: "unchecked" | "unused" | "not sent"): View {
 
 function link(isWrong: boolean, open: (pasted: string) => void): View {
   const error = isWrong ? say("This link is incomplete") : null;
-  const pasted = field(say("Paste the link from your card or email."), error, open);
+  const pasted = field(say("Paste your voting link."), error, open);
   return {
     body: [heading(say("Vote with a saved copy of this page")), pasted.element],
     foot: [button("open", "go", say("Next"), pasted.submit)],

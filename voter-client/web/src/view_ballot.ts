@@ -3,10 +3,10 @@ import { lettersOf } from "verifier/base32.ts";
 import { hex } from "verifier/bytes.ts";
 import type { Manifest } from "verifier/manifest.ts";
 import type { Names } from "verifier/members.ts";
-import { button, card, el, fact, field, heading, named, note, p } from "./dom.ts";
+import { button, card, digitGrid, el, fact, field, heading, named, note, p } from "./dom.ts";
 import type { Child, View } from "./dom.ts";
 import { maths, NoticeKind } from "./election.ts";
-import { readLink } from "./link.ts";
+import { readCode } from "./link.ts";
 import { MINUTE_MS } from "./polls.ts";
 import type { Polls } from "./polls.ts";
 import type { Mistyped } from "./prover.ts";
@@ -25,26 +25,41 @@ export function mistake(mistyped: Mistyped | null, length: number): string | nul
     : say("This code is not correct. It has %u letters and digits. Check each one.", length);
 }
 
-function identity(s: Session, m: Manifest): Child[] {
-  const digits = hex(m.id).replace(/.{8}\B/g, "$& ");
-  const fingerprint = el("p", { class: "digits", translate: "no" }, digits);
-  if (!s.hasFingerprint) {
-    const advice = say("Compare this fingerprint with the one that your election published.");
-    return [card("", say("Is this your election?"), p(advice), fingerprint)];
-  }
-  const verified = note(
-    s.turn === null
-      ? say("The election has the fingerprint that is in your link:")
-      : say("Compare this fingerprint with the one that the chair shows."),
+/**
+ * Whoever sends the link also chooses the fingerprint in it, so only a comparison with the
+ * trustees' own announcement identifies the election. The sender could also search for two
+ * manifests whose fingerprints partly agree, so all 256 bits are shown.
+ */
+const identity = (m: Manifest): Child =>
+  card(
+    "",
+    say("Is this your election?"),
+    p(say("Compare every group of this fingerprint with the one that the trustees announced.")),
+    digitGrid(hex(m.id)),
+    p(say("If it differs, do not vote, and tell a trustee.")),
+    note(
+      say(
+        "Use a fingerprint that came from a trustee, not from the sender of your link. " +
+          "A dishonest server could also change this page. Only a copy of the page from " +
+          "somebody you trust protects against that.",
+      ),
+    ),
   );
-  return [
-    el("details", {}, el("summary", {}, say("Which election is this?")), verified, fingerprint),
-  ];
-}
+
+const meetingTrust = (m: Manifest): Child[] => [
+  note(say("You must trust whoever set up the meeting's computer, since this page comes from it.")),
+  el(
+    "details",
+    {},
+    el("summary", {}, say("Which election is this?")),
+    note(say("Compare this fingerprint with the one that the chair shows.")),
+    digitGrid(hex(m.id)),
+  ),
+];
 
 export function plainHttp(origin: string): Child {
   if (!/^http:\/\/(?!(localhost|127\.0\.0\.1)(:|$))/.test(origin)) return null;
-  const risk = say("Someone on this network could see or change your vote, or use your card.");
+  const risk = say("Someone on this network could see or change your vote, or use your code.");
   return card("warn", say("This connection is not protected"), p(risk));
 }
 
@@ -66,10 +81,8 @@ export function welcome(
   needsCode: boolean,
   mistyped: Mistyped | null,
 ): View {
-  // The whole link may be pasted in place of the code.
-  const code = field(say("Type the code on your card."), mistake(mistyped, 24), (typed) =>
-    s.start(typed.includes("#") ? (readLink(typed)?.code ?? "") : typed),
-  );
+  const label = say("Type your voting code, or open your voting link again.");
+  const code = field(label, mistake(mistyped, 24), (typed) => s.start(readCode(typed)));
   return {
     body: [
       heading(named(polls.m.title)),
@@ -81,7 +94,7 @@ export function welcome(
         say("Vote in private"),
         p(say("Your choices are encrypted on this device before they are sent.")),
       ),
-      ...identity(s, polls.m),
+      identity(polls.m),
     ],
     foot: [button("start", "go", say("Start"), needsCode ? code.submit : () => s.start())],
   };
@@ -99,9 +112,9 @@ export function ready(s: Session, { m }: Polls, voter: Voter): View {
   return {
     body: [
       heading(say("Your ballot is ready")),
-      voter.mayHaveVoted ? firstCounts() : p(say("This card has not voted yet.")),
+      voter.mayHaveVoted ? firstCounts() : p(say("This code has not been used yet.")),
       card("", count("%u question", "%u questions", titles.length), el("ol", {}, ...titles)),
-      fact(say("Fingerprint of your card"), inGroups(lettersOf(digest).slice(0, 12), 4)),
+      fact(say("Fingerprint of your code"), inGroups(lettersOf(digest).slice(0, 12), 4)),
     ],
     foot: [button("next", "go", say("Next"), () => ask(s, 0))],
   };
@@ -195,7 +208,7 @@ export function review(s: Session, polls: Polls, { questions, mayHaveVoted }: Vo
       p(say("Check your choices, then cast your vote. You cannot change your vote afterwards.")),
       summary(questions, (index) => ask(s, index, true)),
       // A meeting has no start screen.
-      ...(s.turn === null ? [] : [...warnings(polls), ...identity(s, polls.m)]),
+      ...(s.turn === null ? [] : [...warnings(polls), ...meetingTrust(polls.m)]),
     ],
     foot: [
       button("cast", "go", say("Cast my vote"), cast),

@@ -1,7 +1,7 @@
 /** The screens of a meeting between its rounds. */
 import { button, card, el, field, heading, named, note, p } from "./dom.ts";
 import type { View } from "./dom.ts";
-import { readLink } from "./link.ts";
+import { readCode } from "./link.ts";
 import type { Meeting, Turn } from "./meeting.ts";
 import type { Mistyped } from "./prover.ts";
 import { ballotNumber } from "./receipt.ts";
@@ -10,39 +10,64 @@ import { mistake, plainHttp } from "./view_ballot.ts";
 import { save } from "./view_receipt.ts";
 import { count, say } from "./words.ts";
 
-function outcomeText({ outcome }: Turn): string {
+export function meetingNotice({ notice }: Meeting): string | null {
+  if (notice === "vote open") return say("A vote is open. It appears when you leave this screen.");
+  if (notice === null) return null;
+  return say(
+    "The meeting's computer does not answer, so this page may be out of date. " +
+      "Check your internet connection, or ask whether the meeting has ended.",
+  );
+}
+
+function outcomeText(meeting: Meeting, turn: Turn): string {
+  const { outcome } = turn;
+  if (meeting.wasCancelled(turn)) return say("This vote was stopped, and nothing was counted.");
   if (outcome === "no vote") return say("This card has no vote on this question.");
-  if (outcome === "not sent") return say("Your choices were not sent.");
+  if (outcome === "not sent") return say("No ballot was sent from this page.");
   if (outcome === "unconfirmed") return say("Your vote is not confirmed");
   return say("This card has voted");
 }
 
-function history({ turns, codes }: Meeting): HTMLElement {
+function history(meeting: Meeting): HTMLElement {
+  const { turns, codes } = meeting;
   const items = turns.map((turn, i) => {
-    const { title, outcome } = turn;
+    const { outcome } = turn;
+    const receipt = typeof outcome === "string" || meeting.wasCancelled(turn) ? null : outcome;
     const text = el(
       "div",
       {},
-      el("strong", {}, title && named(title)),
-      codes.length > 1 ? note(say("Card %u of %u", turn.card + 1, codes.length)) : null,
-      note(outcomeText(turn)),
-      typeof outcome === "string" ? null : note(ballotNumber(outcome.tracker)),
+      ...turn.questions.map((title) => el("strong", {}, named(title))),
+      codes.length > 1
+        ? note(say("Card %u of %u", codes.indexOf(turn.code) + 1, codes.length))
+        : null,
+      note(outcomeText(meeting, turn)),
+      receipt && note(ballotNumber(receipt.tracker)),
     );
-    const receipt = typeof outcome === "string" ? null : save(outcome);
-    if (receipt !== null) Object.assign(receipt, { id: `save-${i}`, className: "word" });
-    return el("div", { class: "item" }, text, receipt);
+    const saving = receipt && Object.assign(save(receipt), { id: `save-${i}`, className: "word" });
+    return el("div", { class: "item" }, text, saving);
   });
   return el("div", {}, ...items);
 }
 
+const noVote = (): HTMLElement =>
+  card(
+    "warn",
+    say("A card cannot take part in the open vote"),
+    p(
+      say(
+        "If you have just arrived, ask the chair to mark you as present. " +
+          "If your card was replaced, scan the new one.",
+      ),
+    ),
+  );
+
 function waiting(meeting: Meeting): View {
-  const advice = say("Check that you are connected to the internet, then try again.");
   const held = meeting.codes.length;
   return {
     body: [
       heading(say("Waiting for the next vote")),
       p(say("It appears here by itself. You need not scan your card again.")),
-      meeting.isOffline ? card("warn", say("The voting server does not answer"), p(advice)) : null,
+      meeting.hasCardWithoutVote ? noVote() : null,
       plainHttp(meeting.origin),
       history(meeting),
       note(count("This tab holds %u card.", "This tab holds %u cards.", held)),
@@ -61,10 +86,10 @@ function waiting(meeting: Meeting): View {
 function addCard(meeting: Meeting, mistyped: Mistyped | null): View {
   const isFirst = meeting.codes.length === 0;
   const code = field(say("Type the code on the card."), mistake(mistyped, 24), (typed) =>
-    meeting.add(typed.includes("#") ? (readLink(typed)?.code ?? "") : typed),
+    meeting.add(readCode(typed)),
   );
   return {
-    body: [heading(isFirst ? say("Online voting") : say("Add a proxy card")), code.element],
+    body: [heading(isFirst ? say("Your voting card") : say("Add a proxy card")), code.element],
     foot: [
       button("next", "go", say("Next"), code.submit),
       isFirst ? null : button("back", "plain", say("Back"), () => meeting.resume()),
@@ -85,8 +110,36 @@ function secondCard(meeting: Meeting, code: string): View {
   };
 }
 
+const ended = (meeting: Meeting): View => ({
+  body: [
+    heading(say("The meeting has ended")),
+    p(say("There are no more votes, and the cards no longer work. You can close this page.")),
+    history(meeting),
+  ],
+});
+
+/** No page can delete an address from the browser's list of visited pages. */
+const forgotten = (): View => ({
+  body: [
+    heading(say("You can close this page")),
+    p(say("This page has forgotten your code and your choices.")),
+    card(
+      "warn",
+      say("If other people use this phone"),
+      p(
+        say(
+          "Delete this site from the browser's history. If you scanned a card, the history may " +
+            "hold its code, which works until the meeting ends.",
+        ),
+      ),
+    ),
+  ],
+});
+
 export function ofMeeting(meeting: Meeting, screen: Screen): View | null {
   if (screen.name === "add card") return addCard(meeting, screen.mistyped);
   if (screen.name === "second card") return secondCard(meeting, screen.code);
+  if (screen.name === "ended") return ended(meeting);
+  if (screen.name === "forgotten") return forgotten();
   return screen.name === "waiting" ? waiting(meeting) : null;
 }

@@ -4,7 +4,16 @@ import type { Names } from "verifier/members.ts";
 import { el, heading, named, note, p, quoted, roundButton, setDimmed } from "./dom.ts";
 import { WHOLE_CONTEST } from "./election.ts";
 import type { Question } from "./question.ts";
-import { amount, details, noticesOf, progress, rule, tooFew } from "./view_rules.ts";
+import {
+  amount,
+  categoryRules,
+  details,
+  lastPlace,
+  noticesOf,
+  progress,
+  rule,
+  tooFew,
+} from "./view_rules.ts";
 import { count, say, textOf } from "./words.ts";
 
 /** Above this many points for one option, the number can also be typed. */
@@ -37,14 +46,17 @@ class QuestionView {
     return textOf(this.q.names[option] as Names);
   }
 
-  /** The name with its cost and notices. */
+  /** The name with its categories, cost and notices. */
   private label(option: number): HTMLElement {
-    const { budget, options } = this.q.contest;
+    const { budget, categories, options } = this.q.contest;
     const cost = budget === null ? "" : amount(options[option]?.cost ?? 0, budget.unit);
     return el(
       "span",
       { class: "name" },
       quoted(this.nameOf(option)),
+      ...categories
+        .filter((category) => category.options.includes(option))
+        .map(({ name }) => el("span", { class: "note" }, " ", named(name))),
       cost === "" ? null : el("span", { class: "note" }, " ", cost),
       ...noticesOf(this.q, option),
     );
@@ -124,7 +136,7 @@ class QuestionView {
   private rank(ranking: number[], option: number, focus: string): void {
     const { q } = this;
     if (!q.rank(ranking)) {
-      this.update("", say("You can choose at most %u. Remove one first.", q.max));
+      this.update("", lastPlace(q) || say("You can choose at most %u. Remove one first.", q.max));
       return;
     }
     const name = this.nameOf(option);
@@ -217,6 +229,7 @@ class QuestionView {
       c.budget === null
         ? null
         : p(say("The budget is %s.", amount(c.budget.amount, c.budget.unit))),
+      ...categoryRules(q).map((sentence) => p(sentence)),
       el("p", { id: "rule" }, rule(q)),
       this.list,
       c.blank ? el("div", { class: "option apart" }, blank) : null,

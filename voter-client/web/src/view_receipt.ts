@@ -8,7 +8,7 @@ import { ballotNumber, inGroups } from "./receipt.ts";
 import type { Receipt } from "./receipt.ts";
 import type { Session } from "./session.ts";
 import { firstCounts, mistake, summary } from "./view_ballot.ts";
-import { say, timeOf } from "./words.ts";
+import { count, say, timeOf } from "./words.ts";
 
 /** Whom to contact, from the signed manifest. */
 export const help = ({ polls }: Session): Child =>
@@ -25,10 +25,23 @@ export function save({ bytes, tracker }: Receipt): HTMLElement {
   });
 }
 
-const hasNextCard = ({ turn }: Session): boolean => turn !== null && turn.card + 1 < turn.cards;
+const cardsLeft = ({ turn }: Session): number => turn?.left() ?? 0;
 
-const finish = (s: Session, style: "go" | "plain" | "word" = "go"): HTMLElement =>
-  button("finish", style, hasNextCard(s) ? say("Next card") : say("Finish"), () => s.finish());
+/** A meeting has many votes, so a confirmation names its questions and the cards still to vote. */
+function inMeeting(s: Session): Child[] {
+  if (s.turn === null || s.polls === null) return [];
+  const left = cardsLeft(s);
+  const titles = s.polls.m.contests.map(({ title }) => p(el("strong", {}, named(title))));
+  const reminder = count("%u more card has yet to vote", "%u more cards have yet to vote", left);
+  return [...titles, left === 0 ? null : card("warn", reminder, finish(s))];
+}
+
+const finish = (s: Session, style: "go" | "plain" = "go"): HTMLElement =>
+  button("finish", style, cardsLeft(s) > 0 ? say("Next card") : say("Finish"), () => s.finish());
+
+/** For screens with `inMeeting`, which has the button while cards are left. */
+const finishIfLast = (s: Session, style: "go" | "plain" = "go"): Child =>
+  cardsLeft(s) > 0 ? null : finish(s, style);
 
 export function unconfirmed(s: Session, tracker: Uint8Array): View {
   return {
@@ -50,7 +63,7 @@ export function refused(s: Session, tracker: Uint8Array): View {
   return {
     body: [
       band("no", say("Your vote is not confirmed")),
-      p(say("It may still count. Open your card again later.")),
+      p(say("It may still count. Come back to this page later to find out.")),
       number(tracker),
       help(s),
     ],
@@ -62,7 +75,7 @@ export function otherQuestions(s: Session, tracker: Uint8Array, style: number): 
   return {
     body: [
       band("no", say("Your vote is not confirmed")),
-      p(say("One of the servers says that you were shown the wrong questions.")),
+      p(say("A server says that you were shown the wrong questions.")),
       firstCounts(),
       number(tracker),
       help(s),
@@ -80,7 +93,7 @@ export function pending(s: Session, tracker: Uint8Array): View {
       band("wait", say("Not confirmed yet"), say("Keep this page open.")),
       p(
         say(
-          "The server says that this card has sent a ballot, but there is no receipt for it yet.",
+          "The server says that a ballot was sent with this code, but there is no receipt yet.",
         ),
       ),
       s.isOpen ? firstCounts() : null,
@@ -91,12 +104,19 @@ export function pending(s: Session, tracker: Uint8Array): View {
   };
 }
 
-export function voted(s: Session, { m }: Polls, receipt: Receipt, canCheck: boolean): View {
-  const signed = say(
-    "%u of %u servers signed for your ballot.",
-    receipt.signers,
-    m.trustees.length,
-  );
+/** Nodes with the same host are one machine, whose signatures are not independent of each other. */
+function whoSigned({ m }: Polls, receipt: Receipt): string {
+  return new Set(m.trustees.map(({ host }) => host)).size < m.trustees.length
+    ? say("Your ballot is recorded, and this device has checked its receipt.")
+    : say("%u of %u servers signed for your ballot.", receipt.signers, m.trustees.length);
+}
+
+export function voted(s: Session, polls: Polls, receipt: Receipt, canCheck: boolean): View {
+  const { turn } = s;
+  const title =
+    turn === null || turn.cards === 1
+      ? say("You have voted")
+      : say("Card %u of %u has voted", turn.card + 1, turn.cards);
   const check = card(
     "",
     say("Want to make sure?"),
@@ -105,7 +125,8 @@ export function voted(s: Session, { m }: Polls, receipt: Receipt, canCheck: bool
   );
   return {
     body: [
-      band("yes", say("You have voted"), signed),
+      band("yes", title, whoSigned(polls, receipt)),
+      ...inMeeting(s),
       number(receipt.tracker),
       note(
         say(
@@ -113,27 +134,28 @@ export function voted(s: Session, { m }: Polls, receipt: Receipt, canCheck: bool
             "It does not show how you voted.",
         ),
       ),
-      s.turn === null || hasNextCard(s) ? null : p(say("The next vote appears here by itself.")),
+      turn === null || cardsLeft(s) > 0 ? null : p(say("The next vote appears here by itself.")),
       canCheck ? check : null,
     ],
-    foot: [finish(s), save(receipt)],
+    foot: [finishIfLast(s), save(receipt)],
   };
 }
 
 export function earlier(s: Session, receipt: Receipt): View {
   return {
     body: [
-      band("wait", say("An earlier ballot of this card counts")),
+      band("wait", say("An earlier ballot with this code counts")),
+      ...inMeeting(s),
       p(
         say(
           "The choices that you just made were not counted. " +
-            "If you did not send the earlier ballot, tell the election officer.",
+            "If you did not send the earlier ballot, tell the organiser.",
         ),
       ),
       number(receipt.tracker),
       help(s),
     ],
-    foot: [finish(s), save(receipt)],
+    foot: [finishIfLast(s), save(receipt)],
   };
 }
 
@@ -142,14 +164,14 @@ export function checkCode(s: Session, receipt: Receipt, code: string | null, unt
     el(
       "ol",
       {},
-      el("li", {}, say("On the other device, scan your card or open your email.")),
+      el("li", {}, say("On the other device, open this page with the same voting code.")),
       el("li", {}, say("Type this check code there by %s.", timeOf(until))),
     ),
     el("p", { class: "code", id: "code", translate: "no" }, inGroups(shown, 6)),
     card(
       "warn",
       say("Do not share this code"),
-      p(say("Together with your card, it shows how you voted.")),
+      p(say("Together with your voting code, it shows how you voted.")),
     ),
   ];
   const failure = [
@@ -177,7 +199,8 @@ export function used(s: Session, receipt: Receipt, mistyped: Mistyped | null): V
   const code = field(say("Check code"), mistake(mistyped, 18), (typed) => s.check(receipt, typed));
   return {
     body: [
-      heading(say("This card has voted")),
+      heading(s.turn === null ? say("This code has been used") : say("This card has voted")),
+      ...inMeeting(s),
       number(receipt.tracker),
       p(
         say(
@@ -189,7 +212,7 @@ export function used(s: Session, receipt: Receipt, mistyped: Mistyped | null): V
     ],
     foot: [
       button("check", "go", say("Show my vote"), code.submit),
-      el("div", { class: "pair even" }, save(receipt), finish(s, "plain")),
+      el("div", { class: "pair even" }, save(receipt), finishIfLast(s, "plain")),
       button("not-mine", "word", say("I did not vote"), () => s.go({ name: "not mine", receipt })),
     ],
   };
@@ -204,10 +227,8 @@ const backToCard = (s: Session, receipt: Receipt, label: string): HTMLElement =>
 export function notMine(s: Session, receipt: Receipt): View {
   return {
     body: [
-      band("no", say("Someone else may have used your card")),
-      p(
-        say("Tell the election officer now, and give this ballot number. Keep your card or email."),
-      ),
+      band("no", say("Someone else may have used your code")),
+      p(say("Tell the organiser now, and give this ballot number. Keep your voting code.")),
       number(receipt.tracker),
       help(s),
     ],
@@ -219,7 +240,7 @@ export function checked(s: Session, questions: readonly Question[], receipt: Rec
   return {
     body: [
       heading(say("This is what your ballot says")),
-      p(say("It is the ballot that the servers signed for. Is this how you voted?")),
+      p(say("This is the ballot that was recorded. Is this how you voted?")),
       summary(questions),
       number(receipt.tracker),
     ],
@@ -238,7 +259,7 @@ export function checkFailed(s: Session, receipt: Receipt): View {
       band("no", say("Your ballot may not say what you chose")),
       p(
         say(
-          "Try a new check code, then tell the election officer. " +
+          "Try a new check code, then tell the organiser. " +
             "A check code works for only ten minutes.",
         ),
       ),

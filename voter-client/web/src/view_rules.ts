@@ -7,6 +7,31 @@ import { NoticeKind } from "./election.ts";
 import type { Question } from "./question.ts";
 import { count, language, say, textOf } from "./words.ts";
 
+/** A full ranking omits one option, whose last place is implied. "" for shorter rankings. */
+export const lastPlace = (q: Question): string =>
+  q.max === q.names.length - 1 ? say("The one that is left over comes last.") : "";
+
+/** The contest's caps and reserved seats, in the words of rule_sentences.c. */
+export function categoryRules({ contest }: Question): string[] {
+  return contest.categories.flatMap(({ name, min, max }) => {
+    const isolated = `\u2068${textOf(name)}\u2069`;
+    const reserved = count(
+      '%u seat is reserved for the category "%s".',
+      '%u seats are reserved for the category "%s".',
+      min,
+      isolated,
+    );
+    const cap = (): string =>
+      count(
+        'At most %u from the category "%s" can win.',
+        'At most %u from the category "%s" can win.',
+        max,
+        isolated,
+      );
+    return [...(min > 0 ? [reserved] : []), ...(max < Infinity ? [cap()] : [])];
+  });
+}
+
 export function rule(q: Question): string {
   const { contest: c, max, eachMax } = q;
   if (c.mayBeEqual)
@@ -18,7 +43,10 @@ export function rule(q: Question): string {
     return say("Give %u to %u points in total, and at most %u to each.", c.min, max, eachMax);
   if (q.kind === "points")
     return say("Give up to %u points in total, and at most %u to each.", max, eachMax);
-  if (q.kind === "order") return say("Add up to %u to your ranking, your favourite first.", max);
+  if (q.kind === "order") {
+    const task = say("Add up to %u to your ranking, your favourite first.", max);
+    return `${task} ${lastPlace(q)}`.trim();
+  }
   if (c.min === max || max === 1) return say("Choose %u.", max);
   return c.min > 0 ? say("Choose %u to %u.", c.min, max) : say("Choose up to %u.", max);
 }

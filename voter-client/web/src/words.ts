@@ -61,7 +61,7 @@ function format(text: string, args: readonly Argument[]): string {
 }
 
 /** The translation of an English text, with its placeholders. A plural takes the form for `n`. */
-export function template(one: string, many?: string, n = 1): string {
+function template(one: string, many?: string, n = 1): string {
   const catalogue = CATALOGUES[language.page];
   const form = many === undefined ? 0 : Number(catalogue?.plurals[n < 100 ? n : 100 + (n % 100)]);
   return catalogue?.texts[one]?.[form] ?? (n === 1 ? one : (many ?? one));

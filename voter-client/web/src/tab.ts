@@ -1,0 +1,98 @@
+/** One browser tab, without a DOM: decides whether an address leads to an election or a meeting. */
+import type { Kept } from "./card_store.ts";
+import { Gateways } from "./gateways.ts";
+import { readFragment, readLink } from "./link.ts";
+import type { Link } from "./link.ts";
+import { Meeting, POLL_MS } from "./meeting.ts";
+import type { MeetingHost } from "./meeting.ts";
+import { askMeetingState } from "./meeting_state.ts";
+import { Session } from "./session.ts";
+
+export interface TabHost extends Omit<MeetingHost, "keep"> {
+  /** Storage that survives a reload of this tab. */
+  keep(kept: Kept | null): void;
+  recall(): Kept | null;
+}
+
+export class Tab {
+  meeting: Meeting | null = null;
+  /** The session of an election that is not a meeting. */
+  private election: Session | null = null;
+
+  constructor(private readonly host: TabHost) {}
+
+  get session(): Session | null {
+    return this.meeting?.session ?? this.election;
+  }
+
+  /** Starts afresh at an address. `origin` is null in a saved copy of the page. */
+  open(origin: string | null, fragment: string): void {
+    const kept = fragment === "" ? this.host.recall() : null;
+    this.leave();
+    if (kept !== null) this.join(kept.origin, "");
+    else if (origin === null) this.host.show({ name: "link", isWrong: false });
+    else {
+      const link = readFragment(origin, fragment);
+      if (link === null) this.host.show({ name: "damaged link" });
+      else this.follow(link);
+    }
+  }
+
+  /** Follows a link that was pasted into a saved copy of the page. */
+  paste(text: string): void {
+    const link = readLink(text);
+    if (link === null) this.host.show({ name: "link", isWrong: true });
+    else this.follow(link);
+  }
+
+  /** Wipes the secrets in memory. The cards of a meeting stay in storage, for a reload. */
+  leave(): void {
+    this.election?.finish();
+    this.meeting?.stop();
+    this.election = this.meeting = null;
+  }
+
+  private follow(link: Link): void {
+    if (link.isMeeting) {
+      this.join(link.origin, link.code);
+      return;
+    }
+    this.host.keep(null);
+    this.election = new Session(this.host, link);
+    if (link.fingerprint === null) void this.discover(this.election, link);
+    else void this.election.load();
+  }
+
+  /**
+   * A typed address may belong to a meeting. If the gateway gives no clear answer, the election is
+   * loaded all the same, and the question is repeated until a card is in use.
+   */
+  private async discover(session: Session, { origin, code }: Link): Promise<void> {
+    const { host } = this;
+    const gateways = new Gateways(host, origin);
+    const isCurrent = (): boolean => session === this.election && session.voter === null;
+    host.show({ name: "loading" });
+    for (let tries = 0; isCurrent(); tries++) {
+      const asking = askMeetingState(gateways, origin).then((state) => {
+        if (typeof state === "string" || !isCurrent()) return state;
+        this.leave();
+        this.join(origin, code);
+        return state;
+      });
+      const pause = host.sleep(POLL_MS);
+      const state = await Promise.race([asking, pause]);
+      if (tries === 0 && isCurrent()) void session.load();
+      if (state === "none") return;
+      await pause;
+    }
+  }
+
+  private join(origin: string, scanned: string): void {
+    const { host } = this;
+    const kept = host.recall();
+    const keep = (held: readonly string[]): void => host.keep({ origin, codes: held });
+    const codes = kept?.origin === origin ? kept.codes : [];
+    this.meeting = new Meeting({ ...host, keep }, origin, codes);
+    void this.meeting.run(scanned);
+  }
+}
