@@ -53,7 +53,9 @@ def contests():
     return [
         chair,
         contest("board", "Who shall join the board?", "choose",
-                "Ada Okafor, Ben Castillo, Emmy Brandt, Henri Vidal", min=1, max=2, blank=True),
+                "Ada Okafor, Ben Castillo, Emmy Brandt, Henri Vidal", min=1, max=2, blank=True,
+                needed="most", seats=2, categories=[
+                    {"id": "staff", "name": {"en": "Staff"}, "max": 1, "options": ["o0", "o1"]}]),
         contest("budget", "What shall the budget favour?", "score",
                 "New boats, Youth training, Boathouse roof", each_max=5, max=8),
         contest("trip", "Where shall the summer trip go?", "ranked",
