@@ -17,7 +17,7 @@ from phone_meeting import HERE, PhoneMeeting
 
 LIMIT_MS = 10_000
 PHONES, VOTES_MIN = 5, 3
-# Phone i starts with card i.  The next two cards are proxies, and the last three are always present.
+# Phone i starts with card i.  The next two are proxies, and the last three are always present.
 PROXIES, REGULARS = [PHONES, PHONES + 1], [PHONES + 2, PHONES + 3, PHONES + 4]
 BALLOT, CONFIRMATION = ("question", "review"), ("voted", "used")
 
@@ -31,8 +31,9 @@ class Phone:
         """Every answer is checked for false confirmations."""
         self.shown = self.walk.ask(self.name, *action)
         for kind, title, card in self.shown["confirmations"]:
-            self.expect((self.walk.round, card) in (self.cast if kind == "voted" else self.walk.cast)
-                        and self.walk.is_asked(title), f"confirms a vote of {card} on {title}")
+            cast = self.cast if kind == "voted" else self.walk.cast
+            self.expect((self.walk.round, card) in cast and self.walk.is_asked(title),
+                        f"confirms a vote of {card} on {title}")
         return self.shown["screen"]
 
     def expect(self, holds, complaint):
@@ -214,7 +215,7 @@ class Walk:
         elif step == "cast":
             phone.vote()
         elif step in ("choose", "finish", "add a card"):
-            phone.do("press", {"choose": "next", "finish": "finish", "add a card": "add-card"}[step])
+            phone.do("press", {"choose": "next", "add a card": "add-card"}.get(step, step))
         else:
             self.interrupt(phone, step)
         if step.endswith("proxy") and proxy not in phone.cards:
@@ -248,6 +249,7 @@ class Walk:
             self.check()
 
     def run(self, steps, may_restart):
+        """Every third vote is cancelled."""
         for card in self.rng.sample(range(PHONES), 2):
             self.change_attendance(card)
         for number in range(self.rounds):

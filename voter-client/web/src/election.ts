@@ -30,7 +30,7 @@ export interface Opened {
   readonly notices: readonly Notice[];
 }
 
-const POLLS = ["open", "early", "closed", "cancelled", "unavailable"] as const;
+export const POLLS = ["open", "early", "closed", "cancelled", "unavailable"] as const;
 
 /** A gateway's unsigned status. Times are minutes since 1970; `closes` is 0 if there is none. */
 export interface Phase {

@@ -5,12 +5,12 @@
  * latest answer alone. It never relies on having seen a change, because a phone may be asleep,
  * offline or reloaded at any time. A card is finished with a round only when it has a receipt.
  */
-import { hex } from "verifier/bytes.ts";
+import { hex, same } from "verifier/bytes.ts";
 import type { Names } from "verifier/members.ts";
 import { Gateways, isRefusal } from "./gateways.ts";
 import { plainCode } from "./link.ts";
-import { askMeetingState } from "./meeting_state.ts";
-import type { MeetingState } from "./meeting_state.ts";
+import { askSnapshot } from "./meeting_state.ts";
+import type { MeetingState, Snapshot } from "./meeting_state.ts";
 import type { Receipt } from "./receipt.ts";
 import type { Screen } from "./screen.ts";
 import { Session } from "./session.ts";
@@ -38,9 +38,8 @@ export interface Turn {
 export const POLL_MS = 3000;
 /** The voter is told after this many requests in a row without an answer. */
 const OFFLINE_POLLS = 3;
-const PHASE_BYTES = 41;
-/** Values of Polls and CardState: docs/spec/remote.md 3.1 and 3.4. */
-const [OPEN, UNAVAILABLE, CARD_UNUSED] = [0, 4, 0];
+/** A value of CardState: docs/spec/remote.md 3.4. */
+const CARD_UNUSED = 0;
 /** Screens that stay when their round closes: a receipt may still come, or a check is running. */
 const OUTLASTING: readonly Screen["name"][] = [
   "sending",
@@ -154,34 +153,28 @@ export class Meeting {
   }
 
   private async poll(): Promise<void> {
-    const { gateways, origin } = this;
     const number = ++this.asked;
     this.host.showNotice();
-    const said = await askMeetingState(gateways, origin);
-    const meeting = typeof said === "string" ? null : said;
-    const needsPhase = meeting === null || meeting.state === "voting";
-    const phase = needsPhase ? await gateways.ask(origin, "phase").catch(() => null) : null;
-    if (this.isStopped || number < this.answered) return;
-    if (needsPhase && phase?.length !== PHASE_BYTES) return;
+    const snapshot = await askSnapshot(this.gateways, this.origin);
+    if (snapshot === null || this.isStopped || number < this.answered) return;
     this.answered = number;
-    this.cancelled = meeting?.cancelled ?? this.cancelled;
-    if (meeting?.state === "ended") this.end("ended");
-    else this.update(phase);
+    this.cancelled = snapshot.meeting?.cancelled ?? this.cancelled;
+    if (snapshot.meeting?.state === "ended") this.end("ended");
+    else this.update(snapshot);
     if (this.isOpen) for (const code of this.codes) void this.lookUp(code);
     this.host.showNotice();
   }
 
-  /** `phase` is null if the meeting says that no round is open. */
-  private update(phase: Uint8Array | null): void {
-    const isSameRound = phase === null || hex(phase.subarray(0, 32)) === hex(this.round);
-    this.round = phase?.slice(0, 32) ?? this.round;
+  private update({ round }: Snapshot): void {
+    const isSameRound = round === null || same(round.id, this.round);
+    this.round = round?.id ?? this.round;
     // A gateway that has lost contact with the nodes does not know whether the round has closed.
-    if (!isSameRound || phase?.[32] !== UNAVAILABLE) this.isOpen = phase?.[32] === OPEN;
+    if (!isSameRound || round?.polls !== "unavailable") this.isOpen = round?.polls === "open";
     const { current, screen } = this;
     if (current !== null) {
       const mayStay = this.isOpen || OUTLASTING.includes(screen.name);
       if (!isSameRound || !mayStay || this.wasCancelled(current.turn)) this.endTurn();
-      else if (["unreachable", "wrong election"].includes(screen.name) && phase?.[32] === OPEN)
+      else if (["unreachable", "wrong election"].includes(screen.name) && round?.polls === "open")
         void current.session.retry();
     }
     if (!this.isAskingForCard) this.resume();

@@ -1,4 +1,6 @@
 /** What the computer of a meeting publishes at /meeting: docs/spec/remote.md 1.4. */
+import { POLLS } from "./election.ts";
+import type { Phase } from "./election.ts";
 import { Refusal } from "./gateways.ts";
 import type { Gateways } from "./gateways.ts";
 
@@ -8,6 +10,14 @@ export interface MeetingState {
   readonly cancelled: readonly unknown[];
 }
 
+export interface Snapshot {
+  /** null if the gateway does not publish it. */
+  readonly meeting: MeetingState | null;
+  /** The gateway's present election; null if the meeting says that no round is open. */
+  readonly round: { readonly id: Uint8Array; readonly polls: Phase["polls"] } | null;
+}
+
+const PHASE_BYTES = 41;
 const STATES = ["waiting", "voting", "ended"] as const;
 
 /** "none" if the gateway says that it serves no meeting; "unknown" without a usable answer. */
@@ -24,4 +34,15 @@ export async function askMeetingState(
   } catch (error) {
     return error instanceof Refusal && error.reason === "not-found" ? "none" : "unknown";
   }
+}
+
+/** null if the gateway does not answer. */
+export async function askSnapshot(gateways: Gateways, origin: string): Promise<Snapshot | null> {
+  const said = await askMeetingState(gateways, origin);
+  const meeting = typeof said === "string" ? null : said;
+  if (meeting !== null && meeting.state !== "voting") return { meeting, round: null };
+  const phase = await gateways.ask(origin, "phase").catch(() => null);
+  if (phase?.length !== PHASE_BYTES) return null;
+  const polls = POLLS.find((_, value) => value === phase[32]) ?? "unavailable";
+  return { meeting, round: { id: phase.slice(0, 32), polls } };
 }
