@@ -1,5 +1,5 @@
 /*
- * terms.c: a row for each rule that people should mean.  What only machines go by has none.
+ * terms.c: one row for each rule that concerns people.  Technical settings have no row.
  */
 #include "common/define/terms.h"
 
@@ -77,15 +77,23 @@ static void say_people(struct terms *t, const struct manifest *m)
 	say(t, words_in(l, "Voters’ list"), words_in(l, "kept by %s"), m->registrar->name);
 	say(t, words_in(l, "Election officer"), "%s", m->officer->name);
 	if (m->day.card_changes[CARD_LOST - 1] > 0)
-		say(t, words_in(l, "Lost cards"), words_in(l, "the registrar and the election officer can "
-		                                           "replace up to %u while the polls are open"),
-		                                           m->day.card_changes[CARD_LOST - 1]);
+		say(t, manifest_is_remote(m) ? words_in(l, "Lost voting codes") : words_in(l, "Lost cards"),
+		    words_in(l, "the registrar and the election officer can replace up to %u while the "
+		             "polls are open"), m->day.card_changes[CARD_LOST - 1]);
 	if (m->day.card_changes[CARD_PROXY_GIVEN - 1] > 0)
 		say(t, words_in(l, "Proxies"), words_in(l, "at most %u"),
 		    m->day.card_changes[CARD_PROXY_GIVEN - 1]);
 	if (manifest_vacant_count(m) > 0)
 		say(t, words_in(l, "Late voters"), words_in(l, "the registrar and the election officer "
 		    "can add up to %u while people vote"), manifest_vacant_count(m));
+}
+
+uint32_t terms_smallest_group(const struct manifest *m)
+{
+	for (uint16_t i = 0; i < m->contests_len; i++)
+		if (m->contests[i].publish_small)
+			return 1;
+	return m->publish_min;
 }
 
 static void say_record(struct terms *t, const struct manifest *m)
@@ -98,7 +106,7 @@ static void say_record(struct terms *t, const struct manifest *m)
 
 	say(t, words_in(l, "Counting"), words_in(l, "needs %u of the %u trustees"), m->threshold,
 	    m->trustees_len);
-	say(t, words_in(l, "Small groups"), m->publish_min > 1 ?
+	say(t, words_in(l, "Small groups"), terms_smallest_group(m) > 1 ?
 	    words_in(l, "no separate result is published for fewer than %u ballots") :
 	    words_in(l, "results are published even for a single ballot"), m->publish_min);
 	if (m->day.archive_days > 0)

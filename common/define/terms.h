@@ -1,6 +1,6 @@
 /*
- * terms.h: the rules of an election in words, as all read them before they sign: at the desk, on
- * the sample ballot, and from single commands.
+ * terms.h: the election-wide rules as a table of labels and texts.  Officials and trustees read it
+ * before they sign, and it is printed on the sample ballot.
  */
 #ifndef KALPIS_DEFINE_TERMS_H
 #define KALPIS_DEFINE_TERMS_H
@@ -14,7 +14,10 @@ struct term {
 	char text[TERM_TEXT];        /* "votes once" */
 };
 
-/* How many there are. */
+/* The fewest ballots whose result the manifest allows to be decrypted, in any contest. */
+uint32_t terms_smallest_group(const struct manifest *m);
+
+/* Returns the number of rows. */
 size_t terms_make(struct term out[static TERMS_MAX], const struct manifest *m,
                   const char *language);
 

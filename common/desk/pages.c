@@ -5,9 +5,9 @@
 
 #include "common/audit/result_rules.h"
 #include "common/base/alloc.h"
-#include "common/define/rule_words.h"
-#include "common/define/terms.h"
+#include "common/desk/answer.h"
 #include "common/desk/talk.h"
+#include "common/office/consent.h"
 #include "common/office/ready.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
@@ -21,37 +21,53 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { NAME_COLUMNS = 36, TRIES = 2 };
+enum { NAME_COLUMNS = 36, TERM_COLUMNS = 17, TRIES = 2 };
 
 /* --- the ballot ------------------------------------------------------------------------------ */
 
-/* As much room for each name of a rule as the longest takes. */
-static void show_terms(const struct manifest *m)
+static void show_consent(enum consent_kind kind, const char *label, const char *text)
 {
-	struct term term[TERMS_MAX];
-	size_t terms = terms_make(term, m, words_spoken_here()), most = 0;
-	char line[2 * TERM_TEXT];
+	const size_t width = text_width(label, strlen(label));
 
-	for (size_t i = 0; i < terms; i++) {
-		size_t wide = text_width(term[i].what, strlen(term[i].what));
+	switch (kind) {
+	case CONSENT_TERM:
+		talk_say(TALK_LIST, "%s%*s  %s", label,
+		         width < TERM_COLUMNS ? (int)(TERM_COLUMNS - width) : 0, "", text);
+		break;
+	case CONSENT_CONTEST:
+		talk_say(TALK_LIST, "%s  [%s]", label, text);
+		break;
+	case CONSENT_NOTE:
+		talk_say(TALK_LIST, "  %s", text);
+		break;
+	case CONSENT_OPTION:
+		talk_say(TALK_LIST, "    %s", text);
+		break;
+	case CONSENT_OPTION_NOTE:
+		talk_say(TALK_LIST, "      [%s]", text);
+		break;
+	case CONSENT_GROUP:
+		talk_say(TALK_LIST, "%s: %s", label, text);
+		break;
+	case CONSENT_WARNING:
+		talk_say(TALK_WAIT, "%s", text);
+		break;
+	}
+}
 
-		most = wide > most ? wide : most;
-	}
-	for (size_t i = 0; i < terms; i++) {
-		(void)snprintf(line, sizeof(line), "%s%*s  %s", term[i].what,
-		               (int)(most - text_width(term[i].what, strlen(term[i].what))), "",
-		               term[i].text);
-		talk_say(TALK_LIST, "%s", line);
-	}
+static struct consent consent_of(const struct manifest *m, uint16_t names)
+{
+	return (struct consent){ show_consent, m, words_spoken_here(), names };
 }
 
 static void show_rules(const struct manifest *m)
 {
+	const struct consent consent = consent_of(m, 0);
 	char address[ADDRESS_TEXT_MAX + 1];
 
 	talk_say(TALK_PLAIN, "Page 1: the rules");
 	talk_say(TALK_LIST, "%s", m->title.in[0]);
-	show_terms(m);
+	consent_terms(&consent);
 	talk_say(TALK_LIST, "%s", talk_word("The trustees and their servers"));
 	for (unsigned int i = 0; i < m->trustees_len; i++) {
 		address_format(address, &m->trustees[i].address);
@@ -61,93 +77,21 @@ static void show_rules(const struct manifest *m)
 		talk_say(TALK_WAIT, "This is a REHEARSAL. The votes do not count.");
 }
 
-/* Who votes on it, where not everybody does. */
-static void show_voters(const struct manifest *m, unsigned int contest, unsigned int language)
-{
-	unsigned int carrying = 0;
-
-	for (unsigned int s = 0; s < m->styles_len; s++)
-		carrying += manifest_style_contest(m, (uint16_t)s, (uint16_t)contest) != NULL;
-	for (unsigned int s = 0; s < m->styles_len && carrying < m->styles_len; s++)
-		if (manifest_style_contest(m, (uint16_t)s, (uint16_t)contest) != NULL)
-			talk_say(TALK_LIST, "  only for voters in: %s (%s)",
-			         m->units[m->styles[s].unit].name.in[language], m->styles[s].id);
-}
-
-static void show_way(const struct manifest_contest *c)
-{
-	static const char *const way[] = {
-		[COUNT_HEADS] = WORDS("each vote counts once"),
-		[COUNT_WEIGHT] = WORDS("votes are weighted"),
-		[COUNT_BOTH] = WORDS("counted twice: one vote per voter, and weighted"),
-	};
-
-	talk_say(TALK_LIST, "  %s", talk_word(way[c->count]));
-}
-
-static void show_details(const char *indent, const struct manifest_details *d,
-                         unsigned int language)
-{
-	if (d->description.in[0] != NULL)
-		talk_say(TALK_LIST, "%s%s", indent, d->description.in[language]);
-	if (d->link != NULL)
-		talk_say(TALK_LIST, "%s%s", indent, d->link);
-}
-
-static void show_contest(const struct manifest *m, unsigned int contest, unsigned int language)
-{
-	const struct manifest_contest *c = &m->contests[contest];
-	const char *tag = words_spoken_here();
-	char rule[RULE_SENTENCE_TEXT];
-
-	switch (c->type) {
-	case CONTEST_CHOOSE:
-		if (c->min == c->max)
-			talk_say(TALK_LIST, "%s  [choose %u]", c->title.in[language], c->max);
-		else
-			talk_say(TALK_LIST, "%s  [choose %u to %u]", c->title.in[language], c->min, c->max);
-		break;
-	case CONTEST_SCORE:
-		talk_say(TALK_LIST, "%s  [up to %u points for each, %u to %u in all]",
-		         c->title.in[language], c->each_max, c->min, c->max);
-		break;
-	case CONTEST_RANKED:
-		talk_say(TALK_LIST, "%s  [rank up to %u; %u to be elected]", c->title.in[language],
-		         c->max, c->outcome.seats);
-		break;
-	}
-	if (m->weights_reveal)
-		show_way(c);
-	if (rule_words_signed(rule, c, tag)[0] != '\0')
-		talk_say(TALK_LIST, "  %s", rule);
-	for (unsigned int i = 0; rule_sentence(rule, c, i, (uint16_t)language, tag); i++)
-		talk_say(TALK_LIST, "  %s", rule);
-	show_details("  ", &c->details, language);
-	show_voters(m, contest, language);
-	for (uint16_t i = 0; i < c->options_len; i++) {
-		talk_say(TALK_LIST, "    %s", c->options[i].name.in[language]);
-		if (rule_option(rule, c, i, (uint16_t)language, tag)[0] != '\0')
-			talk_say(TALK_LIST, "      [%s]", rule);
-		show_details("      ", &c->options[i].details, language);
-	}
-	if (c->blank)
-		talk_say(TALK_LIST, "    [or a blank vote]");
-}
-
 enum status pages_ballot(const struct manifest *m)
 {
 	char line[TALK_LINE];
 	enum status st = ST_OK;
 
 	show_rules(m);
-	for (unsigned int l = 0; l < m->languages_len && st == ST_OK; l++) {
-		if ((st = talk_ask(line, "For page %u, press Enter", l + 2)) != ST_OK)
+	for (uint16_t l = 0; l < m->languages_len && st == ST_OK; l++) {
+		const struct consent consent = consent_of(m, l);
+
+		if ((st = talk_ask(line, "For page %u, press Enter", l + 2U)) != ST_OK)
 			break;
 		talk_gap();
-		talk_say(TALK_PLAIN, "Page %u: what voters read in %s: %s", l + 2,
+		talk_say(TALK_PLAIN, "Page %u: what voters read in %s: %s", l + 2U,
 		         words_name(m->languages[l]), m->title.in[l]);
-		for (unsigned int c = 0; c < m->contests_len; c++)
-			show_contest(m, c, l);
+		consent_ballot(&consent);
 	}
 	return st == ST_OK ? talk_ask(line, "To go on, press Enter") : st;
 }
@@ -254,20 +198,21 @@ enum status pages_ready(const struct desk *d, enum tx_type step, bool *is_red)
 	return st;
 }
 
-void pages_sums(const struct election *e)
+/* Scripts of earlier releases answer with Enter whatever says "To go on, press Enter".  The secret
+ * words are still to come, so Enter alone signs nothing. */
+enum status pages_groups(const struct manifest *m, const struct tally *t)
 {
-	const struct manifest *m = election_manifest(e);
-	const struct tally *t = election_tally(e);
+	const struct consent consent = consent_of(m, 0);
+	bool refuses = false;
+	enum status st = ST_OK;
 
-	for (size_t i = 0; i < t->groups_len; i++)
-		if (!t->groups[i].withheld)
-			talk_say(TALK_LIST,
-			         words_count(words_here(),
-			                     "%s, %s: %u vote",
-			                     "%s, %s: %u votes",
-			                     t->groups[i].ballots),
-			         m->contests[t->groups[i].contest].title.in[0],
-			         m->units[t->groups[i].unit].name.in[0], t->groups[i].ballots);
+	if (consent_is_small(consent_groups(&consent, t)) && talk_is_there())
+		st = answer_word(&refuses, "Do you accept that votes may be revealed? To go on, press "
+		                 "Enter. If you do not accept it, type [no]");
+	if (st != ST_OK || !refuses)
+		return st;
+	talk_say(TALK_OK, "You have not agreed. Nothing was signed.");
+	return ST_AGAIN;
 }
 
 void pages_weights(const struct manifest *m, uint64_t now, uint64_t then)

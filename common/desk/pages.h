@@ -22,8 +22,9 @@ MUST_USE enum status pages_motion(const struct election *e, const struct proposa
 /* What the votes of all voters weigh together before and after a correction; nothing where all
  * weigh the same. */
 void pages_weights(const struct manifest *m, uint64_t now, uint64_t then);
-/* What is about to be opened. */
-void pages_sums(const struct election *e);
+/* The groups of ballots that will be decrypted, or with t NULL those that may be (consent.h).  A
+ * person at a terminal is asked about a small one.  ST_AGAIN: they refuse; ST_DENIED: no answer. */
+MUST_USE enum status pages_groups(const struct manifest *m, const struct tally *t);
 /* The counts that trustees sign, in an election of format 1. */
 MUST_USE enum status pages_counts(const struct election *e, const struct proposal *p);
 /* What this laptop has counted; nothing before there is a result. */

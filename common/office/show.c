@@ -45,18 +45,13 @@ static void below(const char *format, ...)
 	}
 }
 
-void show_others(const struct manifest *m, const struct manifest_text *text)
+void show_text(const char *label, const struct manifest *m, const struct manifest_text *text)
 {
 	char other[LABEL_BYTES];
 
+	cli_words(label, "%s", text->in[0]);
 	for (unsigned int i = 1; i < m->languages_len; i++)
 		cli_words(language_label(other, m->languages[i]), "%s", text->in[i]);
-}
-
-void show_text(const char *label, const struct manifest *m, const struct manifest_text *text)
-{
-	cli_words(label, "%s", text->in[0]);
-	show_others(m, text);
 }
 
 /* --- steps of the day ------------------------------------------------------------------------ */

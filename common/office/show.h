@@ -8,8 +8,6 @@
 #include "common/ledger/amend.h"
 #include "common/office/act.h"
 
-/* A text in each language but the first, on lines of their own. */
-void show_others(const struct manifest *m, const struct manifest_text *text);
 /* A text in the first language behind label, then in each other one. */
 void show_text(const char *label, const struct manifest *m, const struct manifest_text *text);
 

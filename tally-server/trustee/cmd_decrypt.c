@@ -267,23 +267,21 @@ static void print_late_voters(const struct election *e)
 		        late.given, late.voted);
 }
 
-static void print_sums(const struct visit *s)
+/* Returns the size of the smallest group. */
+static uint32_t print_sums(const struct visit *s)
 {
 	const struct manifest *m = s->audit.manifest;
+	const struct consent consent = print_consent(m, 0);
 	const struct tally *t = election_tally(s->audit.election);
 	char digest[OFFICE_FINGERPRINT_TEXT];
+	uint32_t smallest;
 
 	if (t->lists_len > 0)
 		cli_say("You are about to help decrypt the following, and nothing else:");
 	else
 		cli_say("You are about to help decrypt these %zu encrypted totals, and nothing else:",
 		        t->opened_len - (t->has_lot ? 1 : 0));
-	for (size_t i = 0; i < t->groups_len; i++)
-		cli_words("  ", fault_word("%s, %s: %u ballots%s"),
-		          m->contests[t->groups[i].contest].title.in[0],
-		          m->units[t->groups[i].unit].name.in[0], t->groups[i].ballots,
-		          t->groups[i].withheld ?
-		          fault_word(" (too few: never decrypted)") : "");
+	smallest = consent_groups(&consent, t);
 	for (size_t i = 0; i < t->lists_len; i++)
 		if (t->lists[i].list == 0)
 			cli_words("  ", fault_word("%s: individual votes, which are shuffled first so that "
@@ -298,6 +296,7 @@ static void print_sums(const struct visit *s)
 		        "share", s->params->belenios->fingerprint);
 	print_late_voters(s->audit.election);
 	print_comparison(s);
+	return smallest;
 }
 
 /* Trustees mix one after the other, and each opens the sums in the same visit. */
@@ -481,8 +480,8 @@ int run_decrypt(void)
 
 		print_election(&s.audit);
 		if ((st = share_due(&s, &fault)) == ST_OK &&
-		    (st = share_explain(decrypt_policy_check(&view), &view, &fault)) == ST_OK) {
-			print_sums(&s);
+		    (st = share_explain(decrypt_policy_check(&view), &view, &fault)) == ST_OK &&
+		    (st = ask_small_group(print_sums(&s), &fault)) == ST_OK) {
 			out.params = s.params;
 			st = decrypt(&s, &out, &fault);
 		}

@@ -5,7 +5,6 @@
 
 #include "common/base/crash.h"
 #include "common/base/file.h"
-#include "common/define/rule_words.h"
 #include "common/define/terms.h"
 #include "common/office/show.h"
 #include "common/rules/genesis.h"
@@ -226,63 +225,9 @@ int run_card(void)
 
 /* --- sign-genesis ---------------------------------------------------------------------------- */
 
-enum { RULE_TEXT = 96 };
-
-static void write_rule(char out[static RULE_TEXT], const struct manifest_contest *c)
-{
-	switch (c->type) {
-	case CONTEST_CHOOSE:
-		if (c->min == c->max)
-			(void)snprintf(out, RULE_TEXT, fault_word("choose %u of %u"), c->max, c->options_len);
-		else
-			(void)snprintf(out, RULE_TEXT, fault_word("choose %u to %u of %u"), c->min, c->max,
-			               c->options_len);
-		break;
-	case CONTEST_SCORE:
-		(void)snprintf(out, RULE_TEXT, fault_word("up to %u points for each, %u to %u in total"),
-		               c->each_max, c->min, c->max);
-		break;
-	case CONTEST_RANKED:
-		(void)snprintf(out, RULE_TEXT, fault_word("rank up to %u of %u; %u to be elected"),
-		               c->max, c->options_len, c->outcome.seats);
-		break;
-	}
-}
-
-static void print_details(const char *indent, const struct manifest *m,
-                          const struct manifest_details *d)
-{
-	if (d->description.in[0] != NULL)
-		show_text(indent, m, &d->description);
-	if (d->link != NULL)
-		cli_words(indent, "%s", d->link);
-}
-
-static void print_contest(const struct manifest *m, const struct manifest_contest *c)
-{
-	char rule[RULE_TEXT] = "", elected[RULE_SENTENCE_TEXT];
-
-	write_rule(rule, c);
-	cli_words(fault_word("contest      "), "%s: %s%s", c->title.in[0], rule,
-	          c->blank ? fault_word(", or blank") : "");
-	if (rule_words_signed(elected, c, words_spoken_here())[0] != '\0')
-		cli_words("             ", "%s", elected);
-	for (unsigned int i = 0; rule_sentence(elected, c, i, 0, words_spoken_here()); i++)
-		cli_words("             ", "%s", elected);
-	show_others(m, &c->title);
-	print_details("             ", m, &c->details);
-	for (uint16_t i = 0; i < c->options_len; i++) {
-		show_text("             - ", m, &c->options[i].name);
-		if (rule_option(elected, c, i, 0, words_spoken_here())[0] != '\0')
-			cli_words("               ", "%s", elected);
-		print_details("               ", m, &c->options[i].details);
-	}
-}
-
 static void print_rules(const struct manifest *m)
 {
-	struct term term[TERMS_MAX];
-	size_t terms = terms_make(term, m, words_spoken_here());
+	const struct consent consent = print_consent(m, 0);
 
 	cli_words(fault_word("registrar    "), "%s", m->registrar->name);
 	cli_words(fault_word("officer      "), "%s", m->officer->name);
@@ -295,10 +240,9 @@ static void print_rules(const struct manifest *m)
 	cli_say(m->revote == REVOTE_LAST ? FAULT_TEXT("voters       may vote again; their last ballot "
 	                                              "counts") :
 	        FAULT_TEXT("voters       may vote only once"));
-	cli_say("published    only totals of %u or more ballots", m->publish_min);
-	for (size_t i = 0; i < terms; i++)
-		cli_words(i == 0 ? fault_word("rules        ") : "             ", "%s: %s", term[i].what,
-		          term[i].text);
+	if (terms_smallest_group(m) > 1)
+		cli_say("published    only totals of %u or more ballots", terms_smallest_group(m));
+	consent_terms(&consent);
 }
 
 static void print_manifest(const struct manifest *m)
@@ -316,8 +260,13 @@ static void print_manifest(const struct manifest *m)
 	for (unsigned int i = 0; i < m->trustees_len; i++)
 		cli_words("             ", "%u %s", i + 1, m->trustees[i].name);
 	print_rules(m);
-	for (unsigned int i = 0; i < m->contests_len; i++)
-		print_contest(m, &m->contests[i]);
+	for (uint16_t i = 0; i < m->languages_len; i++) {
+		const struct consent consent = print_consent(m, i);
+
+		if (m->languages_len > 1)
+			cli_say("language     %s", m->languages[i]);
+		consent_ballot(&consent);
+	}
 	for (size_t i = 0; i < count; i++)
 		cli_say("note         %s", fault_word(manifest_warning_text(warnings[i])));
 }
@@ -364,6 +313,8 @@ enum status manifest_sign(const struct manifest *m, const struct keyfile *k,
 
 static enum status sign_manifest(const struct manifest *m, struct fault *fault)
 {
+	const struct consent consent = print_consent(m, 0);
+	const uint32_t smallest = consent_groups(&consent, NULL);
 	uint8_t said[32], sig[SIGN_BYTES];
 	struct keyfile *k = NULL;
 	enum status st;
@@ -379,6 +330,7 @@ static enum status sign_manifest(const struct manifest *m, struct fault *fault)
 		return st;
 	if ((st = bind_ask(m->election_id, fault)) == ST_OK &&
 	    (st = ask_yes("Is this the election you agreed to?", fault)) == ST_OK &&
+	    (st = ask_small_group(smallest, fault)) == ST_OK &&
 	    (st = manifest_sign(m, k, sig, fault)) == ST_OK)
 		st = office_write(opt.out, sig, sizeof(sig), fault);
 	office_forget(k);
@@ -395,6 +347,8 @@ int run_sign_genesis(void)
 		print_manifest(m);
 		st = sign_manifest(m, &fault);
 	}
+	if (st == ST_OK && manifest_is_remote(m))
+		cli_words("", "%s", fault_word(ANNOUNCE_FINGERPRINT));
 	manifest_free(m);
 	if (st != ST_OK)
 		return cli_fault(&fault);

@@ -37,6 +37,8 @@ MUST_USE enum status stick_approve(const struct keyring *s, const struct proposa
                                    struct fault *fault);
 /* Whether this laptop may decrypt and mix now (decrypt_policy.h), with the reason if not. */
 MUST_USE enum status stick_may_decrypt(const struct desk *d, struct fault *fault);
+/* A fingerprint or digest: all 64 digits, in two lines. */
+void stick_say_digits(const uint8_t hash[static 32]);
 /* The digest of the sums, all 64 digits; nothing if there is none. */
 void stick_say_digest(const struct desk *d);
 /* A trustee has stalled the mixing: wait, or start a new turn (stick_remix.c). */

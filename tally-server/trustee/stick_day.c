@@ -250,12 +250,12 @@ enum status stick_without(struct keyring *s, struct fault *fault)
 /* --- the count ------------------------------------------------------------------------------- */
 
 /* All digits: whoever forks the chain can find two tallies whose short forms are the same. */
-static void say_digits(const struct desk *d)
+void stick_say_digits(const uint8_t hash[static 32])
 {
 	enum { LINE = 39 };   /* half of them */
 	char digits[OFFICE_FINGERPRINT_TEXT];
 
-	office_fingerprint_format(digits, d->params->opened);
+	office_fingerprint_format(digits, hash);
 	digits[LINE] = '\0';
 	talk_say(TALK_LIST, "    %s", digits);
 	talk_say(TALK_LIST, "    %s", digits + LINE + 1);
@@ -267,7 +267,7 @@ void stick_say_digest(const struct desk *d)
 		return;
 	talk_say(TALK_PLAIN, "Another trustee may ask you for the check digits of the votes. Read out "
 	         "every digit. If that trustee's digits differ, tell every trustee to stop.");
-	say_digits(d);
+	stick_say_digits(d->params->opened);
 }
 
 /* On a fork, a trustee who is told to compare needs the digits of those who are not. */
@@ -287,7 +287,7 @@ static void say_comparison(const struct desk *d)
 	talk_say(TALK_WAIT, "Before you go on, compare all these check digits with the other trustees. "
 	         "%u trustees, you included, must have the same. If anybody's differ, stop.",
 	         decrypt_policy_confirmers(view.election));
-	say_digits(d);
+	stick_say_digits(d->params->opened);
 }
 
 enum status stick_may_decrypt(const struct desk *d, struct fault *fault)
@@ -371,9 +371,9 @@ enum status stick_share(struct keyring *s, struct fault *fault)
 		         "laptop first shuffles the encrypted votes, so that no vote can be traced to a "
 		         "voter.");
 	else
-		talk_say(TALK_PLAIN, "You are about to help decrypt these totals. Individual votes are "
-		         "never decrypted.");
-	pages_sums(d->audit.election);
+		talk_say(TALK_PLAIN, "You are about to help decrypt these totals.");
+	if ((st = pages_groups(d->manifest, election_tally(d->audit.election))) != ST_OK)
+		return st == ST_AGAIN ? st : fault_set(fault, st, "nothing was signed");
 	talk_say(TALK_PLAIN, "This cannot be undone.");
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
 		return st;

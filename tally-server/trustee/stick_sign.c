@@ -166,7 +166,8 @@ static enum status look(const struct desk *d, struct fault *fault)
 	talk_say(TALK_PLAIN, "Check the times and names now. Once all trustees have signed, a wrong "
 	         "opening time or rule can only be fixed by cancelling the election.");
 	talk_gap();
-	if ((st = pages_ballot(d->manifest)) == ST_OK)
+	if ((st = pages_ballot(d->manifest)) == ST_OK &&
+	    (st = pages_groups(d->manifest, NULL)) == ST_OK)
 		st = pages_poster(d->manifest);
 	if (st == ST_OK || st == ST_AGAIN)
 		return st;
@@ -197,6 +198,10 @@ enum status stick_sign(struct keyring *s, struct fault *fault)
 	    (st = desk_add(d, USB_FILE_SIGNATURE, sig, sizeof(sig), fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "You have signed.");
+	if (manifest_is_remote(d->manifest)) {
+		talk_say(TALK_PLAIN, "%s", fault_word(ANNOUNCE_FINGERPRINT));
+		stick_say_digits(d->manifest->election_id);
+	}
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
 		missing += stick_find(&d->stick, USB_FILE_SIGNATURE, DESK_TRUSTEE, i) == NULL;
 	stick_say_missing(d, d->people.trustees, missing);

@@ -13,6 +13,7 @@
 #include "common/base/cli.h"
 #include "common/desk/workflow.h"
 #include "common/office/act.h"
+#include "common/office/consent.h"
 #include "common/office/decrypt_policy.h"
 #include "common/office/office.h"
 #include "common/office/report_make.h"
@@ -56,6 +57,12 @@ MUST_USE enum status visit_find_self(struct visit *s, struct fault *fault);
 
 /* "yes" typed on the terminal, or --yes.  ST_DENIED. */
 MUST_USE enum status ask_yes(const char *question, struct fault *fault);
+/* Prints the lines of consent.h, with the manifest's texts in its language number `names`. */
+struct consent print_consent(const struct manifest *m, uint16_t names);
+/* Asks about a group that consent_groups found, if it is small.  --yes accepts it.  ST_DENIED. */
+MUST_USE enum status ask_small_group(uint32_t ballots, struct fault *fault);
+/* For fault_word: what a trustee of a remote election must tell the voters. */
+extern const char ANNOUNCE_FINGERPRINT[];
 /* Print election, phase and head: what is looked at. */
 void print_election(const struct audit *a);
 

@@ -3,6 +3,7 @@
  */
 #include "tally-server/trustee/trustee.h"
 
+#include "common/words/words.h"
 #include "crypto/ceremony/dkg.h"
 #include "crypto/mem.h"
 
@@ -130,6 +131,47 @@ enum status ask_yes(const char *question, struct fault *fault)
 	fault_why(fault, "Nothing was signed.");
 	fault_next(fault, "When you are sure, run the same command again and type yes.");
 	return ST_DENIED;
+}
+
+const char ANNOUNCE_FINGERPRINT[] = FAULT_TEXT("Send the election's fingerprint to the voters "
+	"yourself, not through the organiser. They compare it with the one on their voting page.");
+
+enum status ask_small_group(uint32_t ballots, struct fault *fault)
+{
+	return consent_is_small(ballots) ? ask_yes("Do you accept that votes may be revealed?", fault) :
+	       ST_OK;
+}
+
+static void print_line(enum consent_kind kind, const char *label, const char *text)
+{
+	switch (kind) {
+	case CONSENT_TERM:
+		cli_words(fault_word("rules        "), "%s: %s", label, text);
+		break;
+	case CONSENT_CONTEST:
+		cli_words(fault_word("contest      "), "%s: %s", label, text);
+		break;
+	case CONSENT_NOTE:
+		cli_words("             ", "%s", text);
+		break;
+	case CONSENT_OPTION:
+		cli_words("             - ", "%s", text);
+		break;
+	case CONSENT_OPTION_NOTE:
+		cli_words("               ", "%s", text);
+		break;
+	case CONSENT_GROUP:
+		cli_words("  ", "%s: %s", label, text);
+		break;
+	case CONSENT_WARNING:
+		cli_words(fault_word("WARNING      "), "%s", text);
+		break;
+	}
+}
+
+struct consent print_consent(const struct manifest *m, uint16_t names)
+{
+	return (struct consent){ print_line, m, words_spoken_here(), names };
 }
 
 /* Why trustees who have done it all are asked again. */

@@ -94,7 +94,7 @@ static void who_signs_the_ballot_reads_how_votes_are_counted(void **state)
 	assert_int_equal(pages_ballot(t->m), ST_OK);
 	hear();
 	assert_non_null(strstr(said, "some votes count more than others"));
-	assert_non_null(strstr(said, "Mayor [choose 1] votes are weighted"));
+	assert_non_null(strstr(said, "Mayor [choose 1 of 2, or blank] votes are weighted"));
 	acts_town_free(t);
 }
 
@@ -140,7 +140,7 @@ static void where_all_votes_weigh_the_same_nobody_reads_of_weights(void **state)
 	listen();
 	assert_int_equal(pages_ballot(t->m), ST_OK);
 	hear();
-	assert_non_null(strstr(said, "Mayor [choose 1]"));
+	assert_non_null(strstr(said, "Mayor [choose 1 of 2, or blank]"));
 	assert_null(strstr(said, "eigh"));
 	show_heavier(t, 1);
 	assert_non_null(strstr(said, "number of voters changes from 8 to 8."));

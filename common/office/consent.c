@@ -1,0 +1,268 @@
+/*
+ * consent.c: the lines that a trustee reads: see consent.h.
+ */
+#include "common/office/consent.h"
+
+#include "common/define/rule_words.h"
+#include "common/define/terms.h"
+#include "common/text/bidi.h"
+#include "common/words/words.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+__attribute__((format(printf, 4, 5)))
+static void put(const struct consent *c, enum consent_kind kind, const char *label,
+                const char *format, ...)
+{
+	char text[RULE_SENTENCE_TEXT];
+	va_list args;
+
+	va_start(args, format);
+	(void)vsnprintf(text, sizeof(text), format, args);
+	va_end(args);
+	if (text[0] != '\0')
+		c->put(kind, label, text);
+}
+
+static struct bidi_text unit_name(const struct consent *c, uint16_t unit)
+{
+	return bidi_isolate(c->m->units[unit].name.in[c->names]);
+}
+
+/* --- the whole election ---------------------------------------------------------------------- */
+
+static void put_officials(const struct consent *c)
+{
+	const struct manifest_day *day = &c->m->day;
+	const char *l = c->language;
+
+	if (day->officer_deputy != NULL)
+		put(c, CONSENT_TERM, words_in(l, "Deputy election officer"), "%s",
+		    day->officer_deputy->name);
+	if (day->registrar_deputy != NULL)
+		put(c, CONSENT_TERM, words_in(l, "Deputy registrar"), "%s", day->registrar_deputy->name);
+	if (day->card_changes[CARD_PROXY_WITHDRAWN - 1] > 0)
+		put(c, CONSENT_TERM, words_in(l, "Withdrawn proxies"), words_in(l, "at most %u"),
+		    day->card_changes[CARD_PROXY_WITHDRAWN - 1]);
+}
+
+/* With one unit and one style there is nothing to tell apart. */
+static void put_districts(const struct consent *c)
+{
+	const struct manifest *m = c->m;
+	const char *l = c->language, *label = words_in(l, "District");
+
+	for (uint16_t u = 0; m->units_len > 1 && u < m->units_len; u++)
+		if (m->units[u].parent == MANIFEST_NONE)
+			put(c, CONSENT_TERM, label, "%s", unit_name(c, u).text);
+		else
+			put(c, CONSENT_TERM, label, words_in(l, "%s, counted separately, or with %s if it has "
+			    "too few ballots"), unit_name(c, u).text, unit_name(c, m->units[u].parent).text);
+	for (uint16_t s = 0; m->units_len + m->styles_len > 2 && s < m->styles_len; s++)
+		put(c, CONSENT_TERM, words_in(l, "Ballot style"), words_in(l, "\"%s\", for voters in %s"),
+		    m->styles[s].id, unit_name(c, m->styles[s].unit).text);
+}
+
+void consent_terms(const struct consent *c)
+{
+	const char *l = c->language;
+	struct term term[TERMS_MAX];
+	const size_t terms = terms_make(term, c->m, l);
+
+	for (size_t i = 0; i < terms; i++)
+		c->put(CONSENT_TERM, term[i].what, term[i].text);
+	put_officials(c);
+	put(c, CONSENT_TERM, words_in(l, "Test ballots"),
+	    words_in(l, "voters can check up to %u on each voting machine or website"),
+	    c->m->tests_per_kiosk);
+	put_districts(c);
+}
+
+/* --- the ballot ------------------------------------------------------------------------------ */
+
+static void put_heading(const struct consent *c, const struct manifest_contest *contest)
+{
+	const char *l = c->language;
+	char how[RULE_WORDS_TEXT] = "";
+
+	switch (contest->type) {
+	case CONTEST_CHOOSE:
+		if (contest->min == contest->max)
+			(void)snprintf(how, sizeof(how), words_in(l, "choose %u of %u"), contest->max,
+			               contest->options_len);
+		else
+			(void)snprintf(how, sizeof(how), words_in(l, "choose %u to %u of %u"), contest->min,
+			               contest->max, contest->options_len);
+		break;
+	case CONTEST_SCORE:
+		(void)snprintf(how, sizeof(how), words_in(l, "up to %u points for each, %u to %u in total"),
+		               contest->each_max, contest->min, contest->max);
+		break;
+	case CONTEST_RANKED:
+		(void)snprintf(how, sizeof(how), words_in(l, "rank up to %u of %u; %u to be elected"),
+		               contest->max, contest->options_len, contest->outcome.seats);
+		break;
+	}
+	put(c, CONSENT_CONTEST, contest->title.in[c->names], "%s%s", how,
+	    contest->blank ? words_in(l, ", or blank") : "");
+}
+
+static void put_weights(const struct consent *c, const struct manifest_contest *contest)
+{
+	static const char *const WAYS[] = {
+		[COUNT_HEADS] = WORDS("each vote counts once"),
+		[COUNT_WEIGHT] = WORDS("votes are weighted"),
+		[COUNT_BOTH] = WORDS("counted twice: one vote per voter, and weighted"),
+	};
+	const char *l = c->language;
+
+	put(c, CONSENT_NOTE, "", "%s", words_in(l, WAYS[contest->count]));
+	if (contest->weight_name.in[0] != NULL)
+		put(c, CONSENT_NOTE, "", words_in(l, "Weights are measured in: %s"),
+		    contest->weight_name.in[c->names]);
+	if (contest->weight_decimals > 0)
+		put(c, CONSENT_NOTE, "", words_count(l, "Weights have %u decimal place.",
+		                                     "Weights have %u decimal places.",
+		                                     contest->weight_decimals), contest->weight_decimals);
+}
+
+/* Who votes on it, unless everybody does. */
+static void put_voters(const struct consent *c, uint16_t contest)
+{
+	const struct manifest *m = c->m;
+	unsigned int carrying = 0;
+
+	for (uint16_t s = 0; s < m->styles_len; s++)
+		carrying += manifest_style_contest(m, s, contest) != NULL;
+	for (uint16_t s = 0; s < m->styles_len && carrying < m->styles_len; s++)
+		if (manifest_style_contest(m, s, contest) != NULL)
+			put(c, CONSENT_NOTE, "", words_in(c->language, "Only for voters in %s (%s)"),
+			    unit_name(c, m->styles[s].unit).text, m->styles[s].id);
+}
+
+/* The prefixes keep the organiser's texts from passing for rules. */
+static void put_details(const struct consent *c, enum consent_kind kind,
+                        const struct manifest_details *details)
+{
+	if (details->description.in[0] != NULL)
+		put(c, kind, "", words_in(c->language, "Description: %s"),
+		    details->description.in[c->names]);
+	if (details->link != NULL)
+		put(c, kind, "", words_in(c->language, "Link: %s"), details->link);
+}
+
+static void put_option(const struct consent *c, const struct manifest_contest *contest, uint16_t i)
+{
+	const struct manifest_option *option = &contest->options[i];
+	char rules[RULE_SENTENCE_TEXT];
+
+	c->put(CONSENT_OPTION, "", option->name.in[c->names]);
+	if (option->is_spare)
+		put(c, CONSENT_OPTION_NOTE, "", "%s", words_in(c->language, "A placeholder: officials can "
+		    "enter a name here before voting begins."));
+	put(c, CONSENT_OPTION_NOTE, "", "%s", rule_option(rules, contest, i, c->names, c->language));
+	/* rule_option leaves out the categories that do not fit into its text. */
+	for (uint16_t k = 0; k < contest->outcome.categories_len; k++) {
+		const struct bidi_text name = bidi_isolate(contest->categories[k].name.in[c->names]);
+
+		if (contest->outcome.categories[k].has[i] &&
+		    strlen(rules) + strlen(name.text) + sizeof(", ") > sizeof(rules))
+			put(c, CONSENT_OPTION_NOTE, "", "%s", name.text);
+	}
+	put_details(c, CONSENT_OPTION_NOTE, &option->details);
+}
+
+static void put_contest(const struct consent *c, uint16_t index)
+{
+	const struct manifest_contest *contest = &c->m->contests[index];
+	char rule[RULE_SENTENCE_TEXT];
+
+	put_heading(c, contest);
+	if (c->m->weights_reveal)
+		put_weights(c, contest);
+	put(c, CONSENT_NOTE, "", "%s", rule_words_signed(rule, contest, c->language));
+	for (unsigned int i = 0; rule_sentence(rule, contest, i, c->names, c->language); i++)
+		put(c, CONSENT_NOTE, "", "%s", rule);
+	if (contest->publish_small)
+		put(c, CONSENT_NOTE, "", "%s", words_in(c->language, "This result is published even if "
+		    "only one person votes."));
+	put_details(c, CONSENT_NOTE, &contest->details);
+	put_voters(c, index);
+	for (uint16_t i = 0; i < contest->options_len; i++)
+		put_option(c, contest, i);
+}
+
+void consent_ballot(const struct consent *c)
+{
+	const struct manifest *m = c->m;
+
+	for (uint16_t i = 0; i < m->contests_len; i++)
+		put_contest(c, i);
+	if (m->languages_len == 1)
+		return;   /* consent_terms has the other texts, but in one language only */
+	for (uint16_t u = 0; m->units_len > 1 && u < m->units_len; u++)
+		put(c, CONSENT_TERM, words_in(c->language, "District"), "%s", unit_name(c, u).text);
+	if (manifest_is_remote(m))
+		put(c, CONSENT_TERM, words_in(c->language, "Help for voters"), "%s",
+		    m->remote.help.in[c->names]);
+}
+
+/* --- groups of ballots ----------------------------------------------------------------------- */
+
+static uint32_t allowed_groups(const struct consent *c)
+{
+	const uint32_t fewest = terms_smallest_group(c->m);
+
+	if (fewest == 1)
+		put(c, CONSENT_WARNING, "", "%s", words_in(c->language, "These rules allow a single ballot "
+		    "to be decrypted by itself. Everybody could then see how that person voted."));
+	else if (consent_is_small(fewest))
+		put(c, CONSENT_WARNING, "", words_in(c->language, "These rules allow a result for as few "
+		    "as %u ballots. In so small a group, the result can reveal how each person voted."),
+		    fewest);
+	return fewest;
+}
+
+static void put_group(const struct consent *c, const struct tally_group *g)
+{
+	const char *l = c->language;
+	char label[2 * sizeof(struct bidi_text) + 2], ballots[RULE_WORDS_TEXT];
+
+	(void)snprintf(label, sizeof(label), "%s, %s",
+	               bidi_isolate(c->m->contests[g->contest].title.in[c->names]).text,
+	               unit_name(c, g->unit).text);
+	(void)snprintf(ballots, sizeof(ballots), words_count(l, "%u ballot", "%u ballots", g->ballots),
+	               g->ballots);
+	put(c, CONSENT_GROUP, label, "%s%s", ballots,
+	    g->called_off ? words_in(l, " (called off: never decrypted)") :
+	    g->withheld ? words_in(l, " (too few: never decrypted)") : "");
+}
+
+static uint32_t actual_groups(const struct consent *c, const struct tally *t)
+{
+	uint32_t fewest = 0, single = 0;
+
+	for (const struct tally_group *g = t->groups; g < t->groups + t->groups_len; g++) {
+		put_group(c, g);
+		if (g->withheld || g->ballots == 0)
+			continue;
+		fewest = fewest == 0 || g->ballots < fewest ? g->ballots : fewest;
+		single += g->ballots == 1;
+	}
+	if (single > 0)
+		put(c, CONSENT_WARNING, "", words_count(c->language,
+		    "%u result comes from a single ballot. Everybody will see how that person voted.",
+		    "%u results each come from a single ballot. Everybody will see how those people voted.",
+		    single), single);
+	else if (consent_is_small(fewest))
+		put(c, CONSENT_WARNING, "", words_in(c->language, "One result comes from only %u ballots. "
+		    "In so small a group, the result can reveal how each person voted."), fewest);
+	return fewest;
+}
+
+uint32_t consent_groups(const struct consent *c, const struct tally *t)
+{
+	return t == NULL ? allowed_groups(c) : actual_groups(c, t);
+}
