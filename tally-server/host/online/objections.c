@@ -67,20 +67,20 @@ static enum status tell_organiser(const struct online *o, unsigned int trustee, 
 	else
 		(void)snprintf(key, sizeof(key), "objection-%u-%d-%s", trustee + 1, (int)objection.kind,
 		               request);
-	return outbox_notice(key, o->answer[ANSWER_ORGANISER], text, fault);
+	return outbox_tell_organiser(o, key, text, fault);
 }
 
 enum status step_objections(struct online *o, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	if (o->chain.election == NULL && dir_has(&o->dir.work, LAYOUT_GENESIS))
+	if (o->conductor.chain.election == NULL && dir_has(&o->dir.work, LAYOUT_GENESIS))
 		return ST_OK;   /* the tasks are not known until the nodes answer */
 	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++) {
 		char request[64];
 
 		(void)snprintf(request, sizeof(request), "%s-%.16s-%llu",
-		               conductor_task_name(online_task(o, i)), o->fingerprint,
+		               conductor_task_name(online_task(o, i)), o->conductor.fingerprint,
 		               (unsigned long long)dir_number(&o->dir.work, "proposed"));
 		if ((st = objection_follow(&o->dir, i, request, fault)) == ST_OK)
 			st = tell_organiser(o, i, request, fault);

@@ -162,12 +162,12 @@ static enum status send_due_lines(const struct online *o, size_t mail_count, str
 	uint8_t fingerprint[32];
 	enum status st;
 
-	if (hex_decode_typed(fingerprint, sizeof(fingerprint), o->fingerprint,
-	                     strlen(o->fingerprint)) != ST_OK)
+	if (hex_decode_typed(fingerprint, sizeof(fingerprint), o->conductor.fingerprint,
+	                     strlen(o->conductor.fingerprint)) != ST_OK)
 		return ST_OK;   /* there is no manifest yet */
 	if (online_phase(o) != ONLINE_COUNTING)
 		return send_lines(o, mail_count, "election", fingerprint, fault);
-	params = election_params(o->chain.election);
+	params = election_params(o->conductor.chain.election);
 	st = send_lines(o, mail_count, "totals", params->opened, fault);
 	params_unref(params);
 	return st;
@@ -200,9 +200,10 @@ static enum status admit_kiosk(struct online *o, struct fault *fault)
 	                          "kiosk.tx", fault)) != ST_OK)
 		return st;
 	return dir_put(&o->dir.work, fault, "kiosk.ini",
-	               "[kiosk]\nnumber = 0\nmanifest = manifest.json\nfingerprint = %s\n"
+	               "[kiosk]\nnumber = 0\nmanifest = " LAYOUT_MANIFEST "\nfingerprint = %s\n"
 	               "key = kiosk/kiosk.key\npassphrase_file = pass\nspool = spool\n"
-	               "receipts = receipts\nslips = slips\ncard = none\n", o->fingerprint);
+	               "receipts = receipts\nslips = slips\ncard = none\n",
+	               o->conductor.fingerprint);
 }
 
 /* The next made-up member votes, if the code has arrived. */
@@ -274,7 +275,7 @@ static enum status play_phase(struct online *o, enum online_phase phase,
 		return play_voter(o, mails, fault);
 	if (phase == ONLINE_OPEN && !dir_has(&o->dir.work, "close-now") && has_pressed_enter())
 		return dir_mark(&o->dir.work, fault, "close-now");
-	if (phase == ONLINE_CLOSED && election_is_owing(o->chain.election, 0))
+	if (phase == ONLINE_CLOSED && election_is_owing(o->conductor.chain.election, 0))
 		return program_run(&o->dir.work, NULL, ARGV("voter-client", "close", "--config",
 		                                            "kiosk.ini"), fault);
 	return ST_OK;
@@ -344,7 +345,7 @@ enum status rehearse(struct online *o, struct fault *fault)
 {
 	enum status st;
 
-	if (dir_has(&o->dir.work, "started") || answer_is_saved(ANSWER_ADDRESS))
+	if (dir_has(&o->dir.work, "started") || o->is_saved[ANSWER_ADDRESS])
 		return fault_set(fault, ST_EXISTS, "this folder already has an election");
 	o->admit_kiosk = admit_kiosk;
 	/* The last port of a block is never a node's, whichever blocks the nodes get. */
