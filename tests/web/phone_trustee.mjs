@@ -10,7 +10,7 @@ function show(screen) {
   if (screen.name === "busy" || screen.name === "round") return;
   console.log(screen.name === "stop" ? `${screen.stop.reason} ${screen.stop.detail}` : screen.name);
   if (screen.name === "stop") console.error(screen.stop);
-  words = screen.words ?? words;
+  words = screen.key?.words ?? words;
   screen.answer?.(screen.name === "type words" ? words : true);
 }
 

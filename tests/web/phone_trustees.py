@@ -1,5 +1,6 @@
 """phone_trustees.py: a meeting's trustee at trustee.html, in Chromium."""
 import base64
+import tempfile
 
 from trustee_browsers import ChromiumTrustee
 
@@ -39,6 +40,7 @@ class TrusteePhone(ChromiumTrustee):
         self.look("join")
         self.activate("new", "words")
         self.words = " ".join(self.text("#words").split())
+        self.save_key(tempfile.mkdtemp(dir=self.folder))
         self.look("words")
         self.activate("next", "type words")
         self.look("type-words")
@@ -47,6 +49,13 @@ class TrusteePhone(ChromiumTrustee):
     def scan_again(self):
         self.load(self.link, "type words")
         self.enter("typed", self.words)
+
+    def recover_key(self):
+        """After the browser has dropped all that the page had stored."""
+        self.clear_storage("/".join(self.link.split("/")[:3]))
+        self.load(self.link, "key file")
+        self.look("key-file")
+        self.unlock()
 
     def shows(self, text):
         self.wait(f"document.querySelector('main').innerText.includes({text!r})")

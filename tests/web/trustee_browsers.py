@@ -26,19 +26,22 @@ class Trustee:
             with open(os.path.join(folder, f"{self.name}-{name}.png"), "wb") as f:
                 f.write(self.whole_picture())
 
-    def make_key(self, link, folder):
+    def save_key(self, folder):
         self.save_downloads(folder)
-        self.load(link)
-        self.look("welcome")
-        self.activate("new", "key")
-        self.words = " ".join(self.text("#words").split())
         self.activate("save")
-        self.look("key")
         end = time.monotonic() + PATIENCE
         while not (saved := [f for f in glob.glob(f"{folder}/*.key") if os.path.getsize(f) > 0]):
             assert time.monotonic() < end, "the key file was not saved"
             time.sleep(0.05)
         self.key_file = saved[0]
+
+    def make_key(self, link, folder):
+        self.load(link)
+        self.look("welcome")
+        self.activate("new", "key")
+        self.words = " ".join(self.text("#words").split())
+        self.save_key(folder)
+        self.look("key")
         self.activate("next", "unlock")
 
     def unlock(self, words=None):

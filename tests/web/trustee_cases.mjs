@@ -49,6 +49,28 @@ await run({
     assert.equal(outcome(line(1), line(2), line(3, OTHER)), "different");
     assert.equal(outcome(line(1, OTHER), line(1), line(2)), "different");
   },
+  lines_about_a_replaced_ballot_are_skipped() {
+    const after = (...lines) => page.compare(lines.join("\n"), "totals", DIGITS, [1], [OTHER]);
+    assert.equal(after(line(1, OTHER), line(1)).outcome, "same");
+    assert.equal(after(line(1, OTHER)).outcome, "missing");
+  },
+  a_link_that_a_mail_service_rewrote_is_read() {
+    const link = { server: "https://my-vote.example.org", token: TOKEN };
+    const own = `${link.server}/trustee.html#token=${TOKEN}`;
+    const hosted = `https://club.example.net/t.html#token=${TOKEN}&server=${link.server}`;
+    const wrap = (inner) => `https://safe.example.com/?url=${encodeURIComponent(inner)}&data=05%7C`;
+    for (const rewritten of [
+      wrap(own),
+      wrap(wrap(hosted)),
+      `<${own}>`,
+      own.replace("#", "%23"),
+      `https://safe.example.com/url?q=${link.server}/trustee.html&sa=D#token=${TOKEN}`,
+      `https://safe.example.com/v3/__${own.replace("#", "*")}__;Iw!!abc$`,
+      "https://safe.example.com/v2/url?u=https-3A__my-2Dvote.example.org_trustee.html" +
+        `-23token-3D${TOKEN}&d=x`,
+    ])
+      assert.deepEqual(page.readLink(rewritten), link, rewritten);
+  },
   a_line_that_is_missing_or_cut_off_is_not_agreement() {
     assert.equal(outcome(line(1), line(1)), "missing");
     assert.equal(outcome(line(1), line(2).replace("totals", "election")), "missing");

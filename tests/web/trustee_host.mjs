@@ -19,6 +19,7 @@ export function hostOf(changes) {
     sleep: () => setTimeout(50),
     now: () => Date.now(),
     language: () => "en",
+    catalogues: {},
     store: {
       get: async (name) => stored.get(name) ?? null,
       setOnce: async (name, value) => stored.get(name) ?? stored.set(name, value).get(name),

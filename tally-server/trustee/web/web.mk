@@ -11,7 +11,11 @@ $(TRUSTEE_TOOLS): | $(PAGE_TOOLS)
 lint: | $(TRUSTEE_TOOLS)
 
 # --- the module: kalpis-verify's files, and tally-trustee's ------------------------------------
+# These have the sentences that the module gives to the page.
+MODULE_WORDS := $(patsubst %,common/%.c, \
+                office/consent define/rule_sentences define/rule_words define/terms words/digits)
 MODULE_SRC := $(sort $(filter-out %/main.c,$(CORE_SRC)) $(wildcard $(TRUSTEE_WEB)/module/*.c) \
+              $(MODULE_WORDS) common/text/bidi.c \
               $(patsubst %,tally-server/trustee/%.c, \
               binding cmd_approve cmd_ceremony cmd_decrypt cmd_keys layers visit) \
               $(patsubst %,common/%.c, \
@@ -24,9 +28,9 @@ MODULE_SRC := $(sort $(filter-out %/main.c,$(CORE_SRC)) $(wildcard $(TRUSTEE_WEB
               group/dlog mix/mix_draw mix/mix_prove proof/nonce rng_scalar seal \
               seal_cost seal_floor))
 MODULE_EXPORTS := $(addprefix module_,explain make_key unlock card read_manifest sign read_chain \
-                  follow_chain ceremony try_key judge approve may_decrypt decrypt)
-# The page supplies the first six.  The others are never reached, and it supplies a trap for each.
-MODULE_IMPORTS := $(addprefix page_,size read write random minutes progress) \
+                  follow_chain describe ceremony try_key judge approve may_decrypt decrypt)
+# The page supplies the first seven.  The others are never reached, and it supplies a trap for each.
+MODULE_IMPORTS := $(addprefix page_,size read write random minutes progress translate) \
                   belenios_cert_make belenios_proof_encode dkg_signatures_make office_result_again \
                   passphrase_ask_echo x25519_keygen
 
@@ -107,10 +111,12 @@ TRUSTEE_VERIFIER := $(BUILD)/page/whole.wasm
 # What the tests use.
 TRUSTEE_BUILT := $(TRUSTEE_OUT)/core.mjs $(TRUSTEE_OUT)/trustee.html $(TRUSTEE_VERIFIER)
 
-$(TRUSTEE_OUT)/words.pot: $(TRUSTEE_TS) $(WEB)/src/language_menu.ts $(WEB)/src/view_rules.ts \
-                          | $(BUILD)/.has-build
+$(TRUSTEE_OUT)/words.pot: $(TRUSTEE_TS) $(WEB)/src/language_menu.ts $(WEB)/src/browser.ts \
+                          $(MODULE_WORDS) | $(BUILD)/.has-build
 	@mkdir -p $(@D)
-	$(Q)xgettext --output=$@ $(WORDS_SCRIPT) $^
+	$(Q)xgettext --output=$@ $(WORDS_SCRIPT) $(filter %.ts,$^)
+	$(Q)xgettext --output=$@ --join-existing --language=C --from-code=UTF-8 --keyword \
+		--keyword=WORDS --keyword=words_in:2 --keyword=words_count:2,3 $(MODULE_WORDS)
 
 $(TRUSTEE_PO): $(TRUSTEE_OUT)/%.po: $(BUILD)/$(WORDS_IN)/%.mo $(TRUSTEE_OUT)/words.pot
 	$(Q)$(PAGE_CATALOGUE)

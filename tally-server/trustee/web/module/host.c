@@ -14,6 +14,7 @@
 #include "common/base/file.h"
 #include "common/base/progress.h"
 #include "common/desk/keyring.h"
+#include "common/words/words.h"
 #include "crypto/ceremony/dkg_impl.h"
 #include "crypto/ceremony/threshold.h"
 #include "crypto/mem.h"
@@ -33,7 +34,7 @@ void page_secret_free(void *p);
 int page_mlock(void *p, size_t len);
 FILE *page_fopen(const char *path, const char *mode);
 
-enum { ARCHIVE_BYTES_MAX = 1 << 30, SECRET_ALIGN = 64 };
+enum { ARCHIVE_BYTES_MAX = 1 << 30, TRANSLATION_BYTES_MAX = 4096, SECRET_ALIGN = 64 };
 
 /* --- files ----------------------------------------------------------------------------------- */
 
@@ -128,10 +129,42 @@ uint64_t clock_unix_min(void)
 	return page_minutes();
 }
 
+/* The page knows the time zone, and replaces this (module.h). */
 void clock_format_here(char out[static CLOCK_TEXT_BYTES], uint64_t unix_min)
 {
-	(void)unix_min;
-	(void)snprintf(out, CLOCK_TEXT_BYTES, "the closing time");
+	(void)snprintf(out, CLOCK_TEXT_BYTES, "\001%llu\001", (unsigned long long)unix_min);
+}
+
+/* The page chooses the language.  Each translation is kept once, for the life of the module. */
+const char *words_count(const char *language, const char *one, const char *many, unsigned long n)
+{
+	static struct kept {
+		struct kept *next;
+		uint8_t *text;
+	} *all;
+	struct kept *k;
+	uint8_t *text;
+	size_t len;
+
+	(void)language;
+	page_translate(one, many, n);
+	if (file_read("translation", &text, &len, TRANSLATION_BYTES_MAX) != ST_OK)
+		__builtin_trap();
+	for (k = all; k != NULL; k = k->next)
+		if (strcmp((const char *)k->text, (const char *)text) == 0) {
+			free(text);
+			return (const char *)k->text;
+		}
+	if ((k = malloc(sizeof(*k))) == NULL)
+		__builtin_trap();
+	*k = (struct kept){ all, text };
+	all = k;
+	return (const char *)text;
+}
+
+const char *words_in(const char *language, const char *text)
+{
+	return words_count(language, text, NULL, 1);
 }
 
 void crash_point(const char *name)

@@ -5,6 +5,7 @@
 
 #include "common/base/file.h"
 #include "common/base/secret.h"
+#include "common/define/rule_words.h"
 #include "common/ledger/amend.h"
 #include "common/rules/mixing.h"
 #include "common/text/hex.h"
@@ -129,10 +130,16 @@ static void forget_visit(void)
 	visit = (struct visit){ .key = &key };
 }
 
+static void drop_line(enum consent_kind kind, const char *label, const char *text)
+{
+	(void)kind, (void)label, (void)text;
+}
+
 /* The JSON of Facts in src/module.ts. */
 static void write_facts(void)
 {
 	const struct election *e = visit.audit.election;
+	const struct consent silent = { drop_line, visit.audit.manifest, "en", 0 };
 	char json[512], fingerprint[65], end[65], digest[65];
 	struct election_late_voters late;
 	struct state_summary now;
@@ -147,9 +154,10 @@ static void write_facts(void)
 	(void)snprintf(json, sizeof(json),
 	               "{\"trustee\":%u,\"phase\":%d,\"fingerprint\":\"%s\",\"end\":\"%s\","
 	               "\"digest\":\"%s\",\"voters\":%u,\"vacant\":%u,\"late\":%u,\"ballots\":%u,"
-	               "\"closes\":%u,\"hasConfirmed\":%s}",
+	               "\"closes\":%u,\"smallestGroup\":%u,\"hasConfirmed\":%s}",
 	               visit.index, (int)now.phase, fingerprint, end, digest, now.voters,
 	               late.places - late.given, late.given, now.live, day.closes,
+	               consent_groups(&silent, NULL),
 	               trustee_in(election_confirmed(e), visit.index) ? "true" : "false");
 	write_text("facts", json);
 }
@@ -247,6 +255,40 @@ enum status module_follow_chain(void)
 	params_unref(visit.params);
 	visit.params = NULL;
 	return st == ST_OK ? begin_visit() : st;
+}
+
+static void send_line(char kind, const char *label, const char *text)
+{
+	char line[2 * RULE_SENTENCE_TEXT + 4];
+
+	(void)snprintf(line, sizeof(line), "%c%s\t%s", kind, label, text);
+	send_paper(line, strlen(line));
+}
+
+static void send_consent(enum consent_kind kind, const char *label, const char *text)
+{
+	send_line((char)('0' + kind), label, text);
+}
+
+enum status module_describe(void)
+{
+	const struct manifest *m = visit.audit.manifest;
+	char language[16];
+	struct consent c = { send_consent, m, language, 0 };
+	enum status st = visit.params == NULL ? ST_PHASE :
+	                 read_text("language", language, sizeof(language));
+
+	if (st != ST_OK)
+		return st;
+	if (manifest_find_language(m, language) != MANIFEST_NONE)
+		c.names = manifest_find_language(m, language);
+	consent_terms(&c);
+	(void)consent_groups(&c, election_tally(visit.audit.election));
+	for (c.names = 0; c.names < m->languages_len; c.names++) {
+		send_line('L', m->languages[c.names], m->title.in[c.names]);
+		consent_ballot(&c);
+	}
+	return ST_OK;
 }
 
 /* --- ceremony and approvals ------------------------------------------------------------------ */

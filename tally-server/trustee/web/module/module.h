@@ -24,6 +24,8 @@ void page_random(void *out, size_t len);
 /* The browser's clock, in minutes since 1970. */
 uint32_t page_minutes(void);
 void page_progress(size_t done, size_t of);
+/* Writes the translation into the file "translation".  many is NULL for a text without plural. */
+void page_translate(const char *one, const char *many, unsigned long n);
 
 /* --- called by the page ---------------------------------------------------------------------- */
 
@@ -43,6 +45,13 @@ enum status module_sign(void);
 enum status module_read_chain(void);
 /* "archive" -> "facts".  Applies the blocks that follow the last chain, without certificates. */
 enum status module_follow_chain(void);
+
+/*
+ * "language" -> the lines of consent.h for that manifest or chain, as papers.  Each is the kind's
+ * digit, the label, a tab and the text.  The kind L begins the ballot in one language of the
+ * manifest, and has its tag and the title.  A time is its minutes between two characters U+0001.
+ */
+enum status module_describe(void);
 
 /* The rest act on that chain. */
 enum status module_ceremony(void);

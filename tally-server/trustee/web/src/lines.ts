@@ -23,12 +23,14 @@ const normalise = (pasted: string): string =>
 /**
  * Every line about `subject` must have `digits`, and each trustee in `required` must have one.
  * A line that is cut off could hide a difference, unless that trustee also has a whole one.
+ * Lines with digits in `replaced` are about an earlier version of the ballot, and are skipped.
  */
 export function compare(
   pasted: string,
   subject: Subject,
   digits: string,
   required: readonly number[],
+  replaced: readonly string[] = [],
 ): Comparison {
   const thread = normalise(pasted);
   const whole = new Set<number>();
@@ -36,8 +38,9 @@ export function compare(
   for (const tag of thread.matchAll(new RegExp(`kalpis-${subject}-(\\d+)`, "g"))) {
     const at = tag.index + tag[0].length;
     const found = DIGITS.exec(thread.slice(at, at + 1000))?.[0].replace(/[\s>]/g, "");
-    if (found !== undefined && found !== digits) return { outcome: "different" };
-    (found === undefined ? cut : whole).add(Number(tag[1]));
+    if (found === undefined) cut.add(Number(tag[1]));
+    else if (found === digits) whole.add(Number(tag[1]));
+    else if (!replaced.includes(found)) return { outcome: "different" };
   }
   if ([...cut].some((trustee) => !whole.has(trustee))) return { outcome: "damaged" };
   const missing = required.filter((trustee) => !whole.has(trustee));

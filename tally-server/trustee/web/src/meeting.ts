@@ -1,19 +1,17 @@
 /** A trustee's phone at a meeting, where one key serves every round: trustee-page.md §5. */
 import { frames, hex, text, u8 } from "verifier/bytes.ts";
 import { readManifest } from "verifier/manifest.ts";
-import type { Manifest } from "verifier/manifest.ts";
 import { Phase } from "verifier/state.ts";
 import { maths } from "vote/election.ts";
+import { hasSmallGroup } from "./consent.ts";
 import { MeetingKey } from "./meeting_key.ts";
 import { Refusal } from "./module.ts";
-import type { AsyncModule, Proposal } from "./module.ts";
+import type { AsyncModule, NewKey, Proposal } from "./module.ts";
 import { Stop } from "./screen.ts";
-import type { Election, Screen, UnlockProblem } from "./screen.ts";
+import type { Asks, Election, SavedKey, Screen, UnlockProblem } from "./screen.ts";
 import { Server } from "./server.ts";
 import type { Invitation, State } from "./server.ts";
 import { stopOf } from "./session.ts";
-
-type Asks<T> = { readonly answer: (value: T) => void };
 
 /** The three trustees of a meeting, and the digest of their keys. */
 export interface Group {
@@ -23,13 +21,19 @@ export interface Group {
 
 export type MeetingScreen =
   | ({ readonly name: "join" } & Asks<null>)
-  | ({ readonly name: "words"; readonly words: string } & Asks<null>)
+  | ({ readonly name: "words"; readonly key: NewKey } & Asks<null>)
   | ({
       readonly name: "type words";
       readonly isNew: boolean;
       readonly problem: UnlockProblem | null;
       readonly typed: string;
     } & Asks<string | null>)
+  /** The browser no longer has the key. */
+  | ({
+      readonly name: "key file";
+      readonly problem: UnlockProblem | null;
+      readonly typed: string;
+    } & Asks<SavedKey>)
   | ({ readonly name: "same trustees"; readonly group: Group } & Asks<boolean>)
   | ({ readonly name: "same totals"; readonly election: Election } & Asks<boolean>)
   | ({
@@ -37,8 +41,15 @@ export type MeetingScreen =
       readonly election: Election;
       readonly proposal: Proposal;
     } & Asks<boolean>)
-  /** `group` is shown until the others have compared too. */
-  | { readonly name: "round"; readonly election: Election | null; readonly group: Group | null }
+  | {
+      readonly name: "round";
+      readonly election: Election | null;
+      readonly group: Group | null;
+      /** The others may still be comparing `group`. */
+      readonly isComparing: boolean;
+      /** The chair has been told that this trustee does not agree. */
+      readonly hasObjected: boolean;
+    }
   | { readonly name: "meeting over" };
 
 interface MeetingState extends State {
@@ -60,9 +71,9 @@ const PROMPTED = ["cancel", "decision"];
 class Outdated extends Error {}
 
 /** Stops unless the manifest has the rules of a meeting. */
-function groupOf(m: Manifest): Group {
+function groupOf({ m, facts }: Election): Group {
   if (m.trustees.length !== TRUSTEES || m.threshold !== THRESHOLD) throw new Stop("other trustees");
-  if (m.publishMin < FEWEST_BALLOTS) throw new Stop("unsafe rules");
+  if (facts.smallestGroup < FEWEST_BALLOTS) throw new Stop("unsafe rules");
   const keys = m.trustees.flatMap((t) => [text(t.name), t.signing, t.encryption]);
   const digest = maths.sha256(frames([text("kalpis meeting trustees"), u8(m.threshold), ...keys]));
   return { names: m.trustees.map(({ name }) => name), digits: hex(digest) };
@@ -142,10 +153,16 @@ export class Meeting extends MeetingKey {
 
   private showRound(state: MeetingState): void {
     const election = state.fingerprint === null ? null : this.election;
-    const group = state.phase === "keys" ? this.group : null;
-    const old = this.shown;
-    if (old?.name !== "round" || old.election !== election || old.group !== group)
-      this.host.show((this.shown = { name: "round", election, group }));
+    const round = {
+      name: "round",
+      election,
+      group: this.group,
+      isComparing: state.phase === "keys",
+      hasObjected: this.objectionIn(state) !== undefined,
+    } as const;
+    const old: Record<string, unknown> = { ...this.shown };
+    if (Object.entries(round).some(([key, value]) => old[key] !== value))
+      this.host.show((this.shown = round));
   }
 
   private async serve(module: AsyncModule): Promise<void> {
@@ -201,12 +218,9 @@ export class Meeting extends MeetingKey {
 
   // --- what the key is used for ---
 
-  private async sign(module: AsyncModule, state: MeetingState): Promise<void> {
-    const bytes = await this.server.get("/proposal");
-    if (bytes === null) return;
-    this.election = null;
-    await module.readManifest(bytes);
-    const [place, group] = [`trustees ${this.publicKey}`, groupOf(readManifest(maths, bytes))];
+  /** Asks once, and again if the browser has lost its markers. */
+  private async checkTrustees(election: Election, state: MeetingState): Promise<void> {
+    const [place, group] = [`trustees ${this.publicKey}`, groupOf(election)];
     if ((await this.host.store.get(place)) === null) {
       const screen = (answer: (isSame: boolean) => void): Screen => ({
         name: "same trustees",
@@ -214,27 +228,38 @@ export class Meeting extends MeetingKey {
         answer,
       });
       if (!(await this.askWhileDue(state, screen))) throw new Stop("other trustees");
+      await this.storeKey();
     }
     if ((await this.host.store.setOnce(place, group.digits)) !== group.digits)
       throw new Stop("other trustees");
-    this.group = group;
+    this.group ??= group;
+  }
+
+  private async sign(module: AsyncModule, state: MeetingState): Promise<void> {
+    const bytes = await this.server.get("/proposal");
+    if (bytes === null) return;
+    this.election = null;
+    const facts = await module.readManifest(bytes);
+    await this.checkTrustees({ m: readManifest(maths, bytes), facts }, state);
     await this.send(await module.sign());
   }
 
   private async verify(
     module: AsyncModule,
     archive: Uint8Array,
-    { fingerprint }: MeetingState,
+    state: MeetingState,
   ): Promise<Election> {
-    const known = this.election?.facts.fingerprint === fingerprint ? this.election.m : null;
+    const known = this.election?.facts.fingerprint === state.fingerprint ? this.election : null;
     this.election = null;
     const facts = await (known === null
-      ? module.readChain(archive, fingerprint)
+      ? module.readChain(archive, state.fingerprint)
       : module.followChain(archive));
-    const m = known ?? readManifest(maths, await module.manifest());
-    if ((await this.host.store.get(`trustees ${this.publicKey}`)) !== groupOf(m).digits)
-      throw new Stop("other trustees");
-    return (this.election = { m, facts });
+    const election =
+      known === null
+        ? await this.described(module, { m: readManifest(maths, await module.manifest()), facts })
+        : { ...known, facts };
+    await this.checkTrustees(election, state);
+    return (this.election = election);
   }
 
   private async approve(
@@ -255,7 +280,7 @@ export class Meeting extends MeetingKey {
           answer,
         })));
       this.answers.set(hex(bytes), isApproved);
-      if (!isApproved) return;
+      if (!isApproved) return this.server.object("proposal");
     } else if (!UNPROMPTED.includes(proposal.kind)) {
       throw new Stop("invalid", `this page does not approve ${proposal.kind}`);
     }
@@ -277,12 +302,16 @@ export class Meeting extends MeetingKey {
       const second = await this.host.secondOpinion(archive);
       if (hex(second.manifest.id) !== fingerprint || `${second.end} ${second.digest}` !== marker)
         throw new Stop("invalid", "the two verifiers disagree");
-      const screen = (answer: (isSame: boolean) => void): Screen => ({
-        name: "same totals",
-        election: { ...election, weightRatio: second.weightRatio },
-        answer,
-      });
-      if (!(await this.askWhileDue(state, screen))) throw new Stop("different totals");
+      const { weightRatio } = second;
+      const shown = await this.described(module, { ...election, weightRatio });
+      const ask = (name: "small group" | "same totals"): Promise<boolean> =>
+        this.askWhileDue(state, (answer) => ({ name, election: shown, answer }));
+      if (hasSmallGroup(shown.description ?? {})) {
+        const isAccepted = this.answers.get(place) ?? (await ask("small group"));
+        this.answers.set(place, isAccepted);
+        if (!isAccepted) return this.server.object("count");
+      }
+      if (!(await ask("same totals"))) throw new Stop("different totals");
     }
     if ((await store.setOnce(place, marker)) !== marker) throw new Stop("second decryption");
     this.showRound(state);

@@ -2,59 +2,88 @@
 import { hex, unhex } from "verifier/bytes.ts";
 import type { AsyncModule } from "./module.ts";
 import { Stop } from "./screen.ts";
-import type { UnlockProblem, Work } from "./screen.ts";
+import type { SavedKey, UnlockProblem, Work } from "./screen.ts";
 import type { Invitation } from "./server.ts";
 import { Unlocking } from "./unlocking.ts";
 
 export class MeetingKey extends Unlocking {
-  private isUnlocked = false;
+  /** The encrypted key, once it is unlocked. */
+  private file: Uint8Array | null = null;
 
   /** Once the key is unlocked, the page works in the background. */
   protected override busy(work: Work, done: number | null = null): void {
-    if (!this.isUnlocked) super.busy(work, done);
+    if (this.file === null) super.busy(work, done);
+  }
+
+  private get place(): string {
+    return `key ${this.link.server} ${this.link.token}`;
+  }
+
+  protected async storeKey(): Promise<void> {
+    const file = hex(this.file ?? new Uint8Array());
+    if ((await this.host.store.setOnce(this.place, file)) !== file)
+      throw new Stop("other key here");
   }
 
   private async newKey(name: string): Promise<Uint8Array> {
     this.busy("making");
-    const { file, words } = await (await this.restart()).makeKey(name, this.host.language());
+    const key = await (await this.restart()).makeKey(name, this.host.language());
     this.module?.stop();
-    await this.ask<null>((answer) => ({ name: "words", words, answer }));
-    return file;
+    await this.ask<null>((answer) => ({ name: "words", key, answer }));
+    return key.file;
   }
 
-  /** The encrypted key is stored once its owner has typed the words correctly. */
-  protected async unlockStoredKey({ name }: Invitation): Promise<AsyncModule> {
-    const place = `key ${this.link.server} ${this.link.token}`;
-    const stored = await this.host.store.get(place);
-    const isNew = stored === null;
-    if (isNew) {
-      const state = await this.server.state();
-      if (state.phase !== "keys" || this.taskIn(state) !== "card") throw new Stop("no key here");
-      await this.ask<null>((answer) => ({ name: "join", answer }));
-    }
-    let file = stored === null ? await this.newKey(name) : unhex(stored);
+  /** `askForKey` is called again after each failure. */
+  private async unlockWith(
+    askForKey: (problem: UnlockProblem | null, typed: string) => Promise<SavedKey>,
+  ): Promise<AsyncModule> {
     let [problem, typed]: [UnlockProblem | null, string] = [null, ""];
     for (;;) {
-      const words = await this.ask<string | null>((answer) => ({
-        name: "type words",
-        isNew,
-        problem,
-        typed,
-        answer,
-      }));
-      [problem, typed] = [null, words ?? ""];
-      if (words === null) {
-        file = await this.newKey(name);
-        continue;
-      }
+      const key: SavedKey = await askForKey(problem, typed);
       this.busy("unlocking");
       const module = await this.restart();
-      problem = await this.open(module, { file, words }, false);
+      [problem, typed] = [await this.open(module, key, false), key.words];
       if (problem !== null) continue;
-      if ((await this.host.store.setOnce(place, hex(file))) !== hex(file))
-        throw new Stop("no key here");
-      this.isUnlocked = true;
+      this.file = key.file;
       return module;
     }
+  }
+
+  /** Returns null if the trustee wants a new key. */
+  private askForWords(
+    isNew: boolean,
+    problem: UnlockProblem | null,
+    typed: string,
+  ): Promise<string | null> {
+    return this.ask((answer) => ({ name: "type words", isNew, problem, typed, answer }));
+  }
+
+  /** The key is stored once its owner has typed the words correctly. */
+  private async join(name: string): Promise<AsyncModule> {
+    await this.ask<null>((answer) => ({ name: "join", answer }));
+    let file = await this.newKey(name);
+    const module = await this.unlockWith(async (problem, typed) => {
+      let words = await this.askForWords(true, problem, typed);
+      for (; words === null; words = await this.askForWords(true, null, ""))
+        file = await this.newKey(name);
+      return { file, words };
+    });
+    await this.storeKey();
+    return module;
+  }
+
+  /** A key from a file is stored later, when a manifest has shown that it is the right one. */
+  protected async unlockStoredKey({ name }: Invitation): Promise<AsyncModule> {
+    const stored = await this.host.store.get(this.place);
+    if (stored !== null)
+      return this.unlockWith(async (problem, typed) => ({
+        file: unhex(stored),
+        words: (await this.askForWords(false, problem, typed)) ?? "",
+      }));
+    const state = await this.server.state();
+    if (state.phase === "keys" && this.taskIn(state) === "card") return this.join(name);
+    return this.unlockWith((problem, typed) =>
+      this.ask((answer) => ({ name: "key file", problem, typed, answer })),
+    );
   }
 }

@@ -1,5 +1,7 @@
 /** The WebAssembly module, which is tally-trustee's C: see module/module.h. It holds the key. */
 import { hex, text, unhex } from "verifier/bytes.ts";
+import { readLine } from "./consent.ts";
+import type { Catalogue, Description } from "./consent.ts";
 
 /** What the module found in a manifest or chain that it accepted. Hashes are in hexadecimal. */
 export interface Facts {
@@ -17,6 +19,8 @@ export interface Facts {
   readonly ballots: number;
   /** Minutes since 1970. */
   readonly closes: number;
+  /** The fewest ballots that the manifest allows to be decrypted together. */
+  readonly smallestGroup: number;
   /** Whether this trustee's confirmation of the election key is on the chain. */
   readonly hasConfirmed: boolean;
 }
@@ -57,6 +61,7 @@ const BAD_DESCRIPTOR = 8;
 export class Module {
   private readonly files = new Map<string, Uint8Array>();
   private papers: Uint8Array[] = [];
+  private catalogue: Catalogue | undefined;
   private exports: WebAssembly.Exports = {};
 
   static async start(code: WebAssembly.Module, environment: Environment): Promise<Module> {
@@ -99,6 +104,11 @@ export class Module {
       fd_prestat_get: () => BAD_DESCRIPTOR,
       page_minutes: () => Math.floor(environment.now() / 60_000),
       page_progress: (done: number, of: number) => environment.progress(done / Math.max(of, 1)),
+      page_translate: (one: number, many: number, n: number) => {
+        const form = many === 0 ? 0 : this.catalogue?.plurals[n < 100 ? n : 100 + (n % 100)];
+        const translated = this.catalogue?.texts[nameAt(one)]?.[Number(form)];
+        this.files.set("translation", text(translated ?? nameAt(n === 1 ? one : many)));
+      },
     };
   }
 
@@ -181,6 +191,15 @@ export class Module {
   /** Of the last chain. */
   manifest(): Uint8Array {
     return this.file("manifest");
+  }
+
+  /** Of the last manifest or chain, in English and in the languages of `catalogues`. */
+  describe(catalogues: Readonly<Record<string, Catalogue | undefined>>): Description {
+    const inLanguage = (language: string) => {
+      this.catalogue = catalogues[language];
+      return [language, this.call("describe", { language }).map(readLine)] as const;
+    };
+    return Object.fromEntries(["en", ...Object.keys(catalogues)].map(inLanguage));
   }
 
   ceremony(): Uint8Array[] {

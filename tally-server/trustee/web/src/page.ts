@@ -2,6 +2,7 @@
 import { el } from "vote/dom.ts";
 import { languageMenu } from "vote/language_menu.ts";
 import { language, say } from "vote/words.ts";
+import type { Catalogue } from "./consent.ts";
 import { Meeting } from "./meeting.ts";
 import { Stop } from "./screen.ts";
 import type { Screen } from "./screen.ts";
@@ -12,6 +13,9 @@ import { openStore } from "./store.ts";
 import type { Host } from "./unlocking.ts";
 import { viewOf } from "./view.ts";
 import { secondOpinion, startModule } from "./worker_client.ts";
+
+/** From build.js, by language. */
+declare const CATALOGUES: Readonly<Record<string, Catalogue | undefined>>;
 
 const header = el("header");
 const main = el("main");
@@ -36,6 +40,8 @@ function draw(): void {
 function updateInPlace(next: Screen): boolean {
   if (next.name === "waiting" && screen.name === "waiting")
     return next.election === screen.election && next.awaited.join() === screen.awaited.join();
+  if (next.name === "objected" && screen.name === "objected")
+    return next.isDelivered === screen.isDelivered;
   if (next.name !== "busy" || screen.name !== "busy" || next.work !== screen.work) return false;
   const bar = main.querySelector("progress");
   if (bar !== null && next.done !== null) bar.value = next.done;
@@ -76,17 +82,29 @@ function stayAwake(): void {
   request();
 }
 
+/** An old browser must not look like a server that does not answer. */
+async function checkBrowser(): Promise<void> {
+  try {
+    AbortSignal.timeout(0);
+    (await startModule(() => undefined)).stop();
+  } catch (error) {
+    throw new Stop("unsupported", String(error));
+  }
+}
+
 async function start(): Promise<void> {
   if (top !== self) throw new Stop("framed");
+  await checkBrowser();
   const link = await askForLink();
-  const store = typeof WebAssembly === "object" ? await openStore().catch(() => null) : null;
-  if (store === null) throw new Stop("unsupported");
+  const store = await openStore().catch(() => null);
+  if (store === null) throw new Stop("no storage");
   const host: Host = {
     fetch: (url, init) => fetch(url, init),
     now: () => Date.now(),
     sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
     language: () => language.page,
     store,
+    catalogues: CATALOGUES,
     startModule,
     secondOpinion,
     show,

@@ -1,8 +1,10 @@
 /** The states of the trustee's page. Those with `answer` wait for the trustee. */
 import type { Manifest } from "verifier/manifest.ts";
+import type { Description } from "./consent.ts";
 import type { Comparison } from "./lines.ts";
 import type { MeetingScreen } from "./meeting.ts";
 import type { Facts, NewKey, Proposal } from "./module.ts";
+import type { Objection } from "./server.ts";
 
 /** A manifest, and perhaps a chain, that both verifiers accepted. */
 export interface Election {
@@ -10,16 +12,19 @@ export interface Election {
   readonly facts: Facts;
   /** As in Opinion. Only a chain has a roll. */
   readonly weightRatio?: number;
+  /** Present where a screen shows it. */
+  readonly description?: Description;
 }
 
 /** Why the page will not go on. */
 export type Reason =
   | "unsupported"
+  | "no storage"
   | "framed"
   | "unknown link"
   | "card taken"
   | "not your key"
-  | "no key here"
+  | "other key here"
   | "other trustees"
   | "unsafe rules"
   | "other election"
@@ -48,7 +53,7 @@ export interface SavedKey {
   readonly words: string;
 }
 
-type Asks<T> = { readonly answer: (value: T) => void };
+export type Asks<T> = { readonly answer: (value: T) => void };
 interface Compares {
   readonly election: Election;
   readonly line: string;
@@ -70,11 +75,26 @@ export type Screen =
       readonly problem: UnlockProblem | null;
       /** The words of the failed attempt, to be corrected. */
       readonly typed: string;
-    } & Asks<SavedKey | "new" | "files">)
+    } & Asks<SavedKey | "new" | "files" | "lost">)
   /** For a trustee who uses tally-trustee. `statuses` are those of the last upload. */
   | ({ readonly name: "files"; readonly statuses: readonly number[] } & Asks<Uint8Array[]>)
-  | ({ readonly name: "ballot"; readonly election: Election; readonly line: string } & Asks<null>)
-  | ({ readonly name: "compare" | "count" } & Compares & Asks<string>)
+  | ({
+      readonly name: "ballot";
+      readonly election: Election;
+      readonly line: string;
+      /** This key has signed another version. */
+      readonly isChanged: boolean;
+    } & Asks<boolean>)
+  | ({ readonly name: "small group"; readonly election: Election } & Asks<boolean>)
+  /** The pasted conversation. Before a count, null is an objection. */
+  | ({ readonly name: "compare" | "count" } & Compares & Asks<string | null>)
+  /** The reason for an objection, or null to go back. */
+  | ({
+      readonly name: "object";
+      readonly kind: Objection;
+      readonly hasOpened: boolean;
+    } & Asks<string | null>)
+  | ({ readonly name: "objected"; readonly isDelivered: boolean } & Asks<null>)
   | ({
       readonly name: "approve";
       readonly election: Election;

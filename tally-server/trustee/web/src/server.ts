@@ -1,5 +1,6 @@
 /** The invitation link, and the gateway's endpoints for trustees: docs/spec/online.md §2 to §4. */
 import { concat, text } from "verifier/bytes.ts";
+import { unwrapLink } from "vote/unwrap.ts";
 
 export interface Link {
   readonly server: string;
@@ -16,19 +17,27 @@ export interface Invitation {
   readonly kind?: "online" | "meeting";
 }
 
+export type Objection = "ballot" | "proposal" | "count" | "lost-key";
+
 /** A hint: nothing is signed or decrypted on its word. */
 export interface State {
   readonly phase: string;
   readonly height: number;
+  readonly fingerprint?: string | null;
   readonly proposal: string | null;
-  readonly trustees: readonly { readonly name: string; readonly task: string }[];
+  readonly trustees: readonly {
+    readonly name: string;
+    readonly task: string;
+    /** Present once the organiser or the chair has been told of it. */
+    readonly objection?: Objection;
+  }[];
 }
 
 const ORIGIN = /^https?:\/\/[a-z0-9.-]+(:\d{1,5})?$/;
 
 /** Returns null if the link is incomplete. */
 export function readLink(link: string): Link | null {
-  const [page = "", fragment] = link.trim().split("#");
+  const [page = "", fragment] = unwrapLink(link).split("#");
   const fields = new URLSearchParams(fragment?.replace(/\.$/, ""));
   const token = fields.get("token") ?? "";
   const server = fields.get("server") ?? /^https?:\/\/[^/]*/.exec(page)?.[0] ?? "";
@@ -86,6 +95,11 @@ export class Server {
   /** Returns the HTTP status. */
   async upload(path: "/card" | "/paper", file: Uint8Array): Promise<number> {
     return (await this.post(path, file))[0];
+  }
+
+  /** "none" withdraws an objection. The format is in tally-server/host/objection.h. */
+  async object(kind: Objection | "none", reason = ""): Promise<void> {
+    await this.upload("/paper", text(`kalpis-objection ${kind}\n${reason}`));
   }
 
   /** Returns null if the server does not know the token. */

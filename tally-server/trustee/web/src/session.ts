@@ -4,16 +4,16 @@ import { readManifest } from "verifier/manifest.ts";
 import type { Manifest } from "verifier/manifest.ts";
 import { Phase } from "verifier/state.ts";
 import { maths } from "vote/election.ts";
+import { hasSmallGroup } from "./consent.ts";
 import { compare, lineOf } from "./lines.ts";
 import type { Comparison, Subject } from "./lines.ts";
 import { Refusal } from "./module.ts";
 import type { AsyncModule } from "./module.ts";
 import { Stop } from "./screen.ts";
 import type { Election, Reason, Screen } from "./screen.ts";
-import type { Invitation, State } from "./server.ts";
-import { Unlocking } from "./unlocking.ts";
+import type { Invitation, Objection, State } from "./server.ts";
+import { POLL_MS, Unlocking } from "./unlocking.ts";
 
-const POLL_MS = 2000;
 /** If a task is still ours after this time, the service has lost or refused our paper. */
 const REPEAT_MS = 60_000;
 const CONFIRMATION_STEP = 3;
@@ -25,6 +25,13 @@ const REASONS: Record<string, Reason | undefined> = {
   once: "second decryption",
   "no-memory": "failed",
 };
+
+/** The trustee does not agree. Nothing was signed. */
+class Declined extends Error {
+  constructor(readonly kind: Objection) {
+    super(kind);
+  }
+}
 
 export function stopOf(error: unknown): Stop {
   if (error instanceof Stop) return error;
@@ -49,8 +56,8 @@ export class Session extends Unlocking {
   private hasCompared = false;
   /** The server takes only the same bytes again. */
   private card: Uint8Array[] | null = null;
-  /** The trustee's answer to each proposal. */
-  private readonly answers = new Map<string, boolean>();
+  /** The proposals that the trustee has agreed to. */
+  private readonly approved = new Set<string>();
 
   /** Ends on the screen "done" or "stop", and has then forgotten the key. */
   async run(): Promise<void> {
@@ -106,9 +113,10 @@ export class Session extends Unlocking {
     const name = isElection ? "compare" : "count";
     const digits = isElection ? election.facts.fingerprint : election.facts.digest;
     const line = lineAbout(subject, election);
+    const replaced = isElection ? await this.signedElections() : [];
     let problem: Comparison | null = null;
     while (problem?.outcome !== "same") {
-      const screen = (answer: (pasted: string) => void): Screen => ({
+      const screen = (answer: (pasted: string | null) => void): Screen => ({
         name,
         election,
         line,
@@ -116,7 +124,8 @@ export class Session extends Unlocking {
         answer,
       });
       const pasted = await this.ask(screen);
-      problem = compare(pasted, subject, digits, required);
+      if (pasted === null) throw new Declined("count");
+      problem = compare(pasted, subject, digits, required, replaced);
       if (problem.outcome === "different")
         throw new Stop(isElection ? "different election" : "different totals");
     }
@@ -142,10 +151,21 @@ export class Session extends Unlocking {
         this.host.show({ name: "done", election: await this.verifyChain(module) });
         return;
       }
-      const step = [task, state.phase, state.proposal, task === "ceremony" && state.height].join();
+      const height = task === "ceremony" && state.height;
+      const step = [task, state.phase, state.fingerprint, state.proposal, height].join();
       if (step !== last.step || (task !== "wait" && this.host.now() - last.at > REPEAT_MS)) {
-        await this.perform(module, invitation, state);
+        try {
+          await this.perform(module, invitation, state);
+        } catch (error) {
+          if (!(error instanceof Declined)) throw error;
+          await this.object(error.kind);
+          last = { step: "", at: 0 };
+          continue;
+        }
         last = { step, at: this.host.now() };
+        // Only a key that is part of the election gets this far.
+        if (this.election !== null && this.objectionIn(state) === "lost-key")
+          await this.server.object("none");
       }
       this.showWaiting(state);
       await this.host.sleep(POLL_MS);
@@ -193,18 +213,33 @@ export class Session extends Unlocking {
     await this.send(this.card, "/card");
   }
 
+  private async confirmSmallGroup(election: Election, kind: Objection): Promise<void> {
+    if (!hasSmallGroup(election.description ?? {})) return;
+    if (!(await this.ask<boolean>((answer) => ({ name: "small group", election, answer }))))
+      throw new Declined(kind);
+  }
+
+  /** Until this key has seen a chain, the organiser may replace the manifest. */
   private async sign(module: AsyncModule): Promise<void> {
+    const { store } = this.host;
     const bytes = await this.server.get("/manifest");
     if (bytes === null) return;
     const facts = await module.readManifest(bytes);
-    const election = { m: readManifest(maths, bytes), facts };
+    const election = await this.described(module, { m: readManifest(maths, bytes), facts });
     checkRules(election.m);
     this.election = election;
-    if ((await this.boundElection()) === null) {
-      const line = lineAbout("election", election);
-      await this.ask<null>((answer) => ({ name: "ballot", election, line, answer }));
+    if ((await this.boundElection()) !== facts.fingerprint) {
+      if ((await store.get(`election ${this.publicKey}`)) !== null)
+        throw new Stop("other election");
+      const versions = (await this.signedElections()).length;
+      const shown = { election, line: lineAbout("election", election), isChanged: versions > 0 };
+      if (!(await this.ask<boolean>((answer) => ({ name: "ballot", ...shown, answer }))))
+        throw new Declined("ballot");
+      await this.confirmSmallGroup(election, "ballot");
+      const place = `signed ${this.publicKey} ${versions}`;
+      if ((await store.setOnce(place, facts.fingerprint)) !== facts.fingerprint)
+        throw new Stop("other election");
     }
-    await this.bind(election);
     await this.send(await module.sign());
   }
 
@@ -222,10 +257,11 @@ export class Session extends Unlocking {
     if (!PROPOSALS.includes(proposal.kind))
       throw new Stop("invalid", `this page does not approve ${proposal.kind}`);
     const isApproved =
-      this.answers.get(hex(bytes)) ??
+      this.approved.has(hex(bytes)) ||
       (await this.ask<boolean>((answer) => ({ name: "approve", election, proposal, answer })));
-    this.answers.set(hex(bytes), isApproved);
-    if (isApproved) await this.send(await module.approve(bytes));
+    if (!isApproved) throw new Declined("proposal");
+    this.approved.add(hex(bytes));
+    await this.send(await module.approve(bytes));
   }
 
   /** The marker is on disk before a share exists. It also records that the trustee agreed. */
@@ -234,7 +270,11 @@ export class Session extends Unlocking {
     const { fingerprint, end, digest, trustee } = election.facts;
     const [name, marker] = [`decrypted ${this.publicKey} ${fingerprint}`, `${end} ${digest}`];
     await module.mayDecrypt();
-    if ((await store.get(name)) === null) await this.compare("totals", election, [trustee]);
+    if ((await store.get(name)) === null) {
+      const described = await this.described(module, election);
+      await this.confirmSmallGroup(described, "count");
+      await this.compare("totals", described, [trustee]);
+    }
     if ((await store.setOnce(name, marker)) !== marker) throw new Stop("second decryption");
     this.busy("decrypting");
     await this.send(await module.decrypt());

@@ -1,14 +1,17 @@
 /** The first part of a visit: the trustee makes a key, or unlocks one. */
 import { same, text } from "verifier/bytes.ts";
+import type { Catalogue } from "./consent.ts";
 import type { AsyncModule } from "./module.ts";
-import type { KeyChoice, SavedKey, Screen, UnlockProblem, Work } from "./screen.ts";
+import type { Election, KeyChoice, SavedKey, Screen, UnlockProblem, Work } from "./screen.ts";
 import type { Opinion } from "./second_opinion.ts";
 import { Server } from "./server.ts";
-import type { Invitation, Link, Network, State } from "./server.ts";
+import type { Invitation, Link, Network, Objection, State } from "./server.ts";
 import type { Store } from "./store.ts";
 
 export interface Host extends Network {
   readonly store: Store;
+  /** The translations, by language. */
+  readonly catalogues: Readonly<Record<string, Catalogue | undefined>>;
   now(): number;
   /** Of new secret words. */
   language(): string;
@@ -17,6 +20,8 @@ export interface Host extends Network {
   show(screen: Screen): void;
 }
 
+export const POLL_MS = 2000;
+const BEFORE_VOTING = ["keys", "signing", "ceremony", "enrolment", "ready"];
 const KEY_FILE_MAGIC = text("KALPSEAL");
 
 const isKeyFile = (file: Uint8Array): boolean =>
@@ -60,6 +65,37 @@ export class Unlocking {
     return state.trustees[(this.invitation?.trustee ?? 0) - 1]?.task ?? "wait";
   }
 
+  protected objectionIn(state: State): Objection | undefined {
+    return state.trustees[(this.invitation?.trustee ?? 0) - 1]?.objection;
+  }
+
+  /** Ends when the trustee goes back, or when the server no longer asks what they objected to. */
+  protected async object(kind: Objection): Promise<void> {
+    const hasOpened = !BEFORE_VOTING.includes((await this.server.state()).phase);
+    const reason = await this.ask<string | null>((answer) => ({
+      name: "object",
+      kind,
+      hasOpened,
+      answer,
+    }));
+    if (reason === null) return;
+    await this.server.object(kind, reason);
+    let answer = (_: null): void => undefined;
+    const back = new Promise<null>((resolve) => (answer = resolve));
+    for (let wasDelivered = false; ; ) {
+      const isDelivered = this.objectionIn(await this.server.state()) === kind;
+      if (wasDelivered && !isDelivered) return;
+      wasDelivered = isDelivered;
+      this.host.show({ name: "objected", isDelivered, answer });
+      if ((await Promise.race([back, this.host.sleep(POLL_MS)])) === null) return;
+    }
+  }
+
+  /** `election` must be the one that the module read last. */
+  protected async described(module: AsyncModule, election: Election): Promise<Election> {
+    return { ...election, description: await module.describe(this.host.catalogues) };
+  }
+
   /** Discards the previous module, with all of its memory. */
   protected async restart(): Promise<AsyncModule> {
     this.module?.stop();
@@ -67,8 +103,20 @@ export class Unlocking {
     return this.module;
   }
 
-  protected boundElection(): Promise<string | null> {
-    return this.host.store.get(`election ${this.publicKey}`);
+  /** The fingerprints that this key has signed, oldest first. */
+  protected async signedElections(): Promise<string[]> {
+    const all: string[] = [];
+    for (;;) {
+      const next = await this.host.store.get(`signed ${this.publicKey} ${all.length}`);
+      if (next === null) return all;
+      all.push(next);
+    }
+  }
+
+  /** The election whose chain this key has seen, or else the one that it signed last. */
+  protected async boundElection(): Promise<string | null> {
+    const bound = await this.host.store.get(`election ${this.publicKey}`);
+    return bound ?? (await this.signedElections()).pop() ?? null;
   }
 
   private async makeKey(name: string): Promise<void> {
@@ -82,13 +130,14 @@ export class Unlocking {
   /** A new key is usable only from the saved file, so that file is known to work. */
   protected async unlock({ name }: Invitation): Promise<AsyncModule> {
     const mayMakeKey = this.taskIn(await this.server.state()) === "card";
-    let choice: KeyChoice | SavedKey = mayMakeKey
+    let choice: KeyChoice | SavedKey | "lost" = mayMakeKey
       ? await this.ask<KeyChoice>((answer) => ({ name: "welcome", answer }))
       : "existing";
     for (;;) {
       let problem: UnlockProblem | null = null;
       if (choice === "new") await this.makeKey(name);
       else if (choice === "files") await this.carryFiles();
+      else if (choice === "lost") await this.object("lost-key");
       else if (choice !== "existing") {
         this.busy("unlocking");
         const module = await this.restart();
@@ -96,7 +145,7 @@ export class Unlocking {
         if (problem === null) return module;
       }
       const typed: string = typeof choice === "string" ? "" : choice.words;
-      choice = await this.ask<SavedKey | "new" | "files">((answer) => ({
+      choice = await this.ask<SavedKey | "new" | "files" | "lost">((answer) => ({
         name: "unlock",
         mayMakeKey,
         problem,

@@ -1,12 +1,14 @@
 /** Chooses the view of a screen, and has the views that only tell the trustee something. */
 import { Phase } from "verifier/state.ts";
+import { browserAdvice } from "vote/browser.ts";
 import { band, button, el, field, heading, note, p } from "vote/dom.ts";
 import type { View } from "vote/dom.ts";
 import { say } from "vote/words.ts";
 import type { Election, Reason, Screen, Stop, Work } from "./screen.ts";
 import type { Unlocking } from "./unlocking.ts";
+import { momentOf, objectedView, objectView, smallGroupView } from "./view_consent.ts";
 import { approveView, ballotView, compareView, countView } from "./view_election.ts";
-import { lineCard, listOf, momentOf } from "./view_election.ts";
+import { announcementCard, lineCard, listOf } from "./view_election.ts";
 import { filesView, keyView, unlockView, welcomeView } from "./view_key.ts";
 import { meetingView } from "./view_meeting.ts";
 
@@ -28,9 +30,10 @@ function busyView(work: Work, done: number | null): View {
 function explain(reason: Reason, callOthers: string): [string, string] {
   const stop = (what: string): [string, string] => [say("Stop"), `${what} ${callOthers}`];
   const texts: Record<Reason, [string, string]> = {
-    unsupported: [
+    unsupported: [say("This page does not work in this browser"), browserAdvice()],
+    "no storage": [
       say("This browser cannot hold your key"),
-      say("Allow this site to store data, or use a current Edge, Chrome or Firefox."),
+      say("Allow this site to store data, and do not use a private tab."),
     ],
     framed: [
       say("This page is shown inside another website"),
@@ -48,14 +51,19 @@ function explain(reason: Reason, callOthers: string): [string, string] {
       say("This key is not part of the election"),
       say("Try again with the right key file. If this is the right one, tell the other trustees."),
     ],
-    "no key here": [
-      say("This browser does not have your key"),
-      say("Open the link in the browser in which you made it. If you cannot, tell the chair."),
+    "other key here": [
+      say("This browser already has another key for this invitation"),
+      say("Close other tabs and try again. You will need your five words."),
     ],
     "other trustees": stop(say("These are not the trustees and rules that you agreed to.")),
     "unsafe rules": stop(say("The rules of this election do not protect the votes.")),
     "other election": stop(say("This is not the election that you agreed to.")),
-    "different election": stop(say("The trustees were shown different elections.")),
+    "different election": stop(
+      say(
+        "The trustees were shown different elections. If the organiser has changed the ballot, " +
+          "reload this page and paste only the lines that were sent since then. Otherwise:",
+      ),
+    ),
     "different totals": stop(say("The trustees were shown different ballots.")),
     "second decryption": stop(
       say("You have already decrypted different ballots. A second count could reveal a vote."),
@@ -85,12 +93,14 @@ function explainAtMeeting(reason: Reason): [string, string] {
   return [title, say("Close other tabs and try again. You will need your five words.")];
 }
 
+const RETRIED: Reason[] = ["card taken", "not your key", "other key here", "early end", "failed"];
+
 function stopView({ reason, detail }: Stop, isMeeting: boolean): View {
   const [title, advice] = isMeeting
     ? explainAtMeeting(reason)
     : explain(reason, say("Do not go on. Call the other trustees today."));
-  const mayRetry = ["card taken", "not your key", "early end", "failed"].includes(reason);
-  const technical = el("p", { class: "digits", lang: "en" }, detail);
+  const mayRetry = RETRIED.includes(reason);
+  const technical = el("p", { class: "line", lang: "en" }, detail);
   return {
     body: [
       band("no", title),
@@ -113,7 +123,8 @@ function waitingView({ awaited, election, line }: Screen & { name: "waiting" }):
   let hours = closes > 0 ? say("Voting closes on %s.", momentOf(closes)) : undefined;
   if (opens * 60_000 > Date.now()) hours = say("Voting opens on %s.", momentOf(opens));
   const keep = p(say("Keep your key file and your five words safe. You need them for the count."));
-  return { body: [band("yes", say("Your key works"), hours), keep, later, card] };
+  const works = band("yes", say("Your key works"), hours);
+  return { body: [works, keep, later, announcementCard(election), card] };
 }
 
 function doneView(election: Election | null, server: string): View {
@@ -168,6 +179,12 @@ export function viewOf(screen: Screen, session: Unlocking | null): View {
       return filesView(screen, invitation, server);
     case "ballot":
       return ballotView(screen);
+    case "small group":
+      return smallGroupView(screen);
+    case "object":
+      return objectView(screen);
+    case "objected":
+      return objectedView(screen, invitation?.organiser ?? "");
     case "compare":
       return compareView(screen);
     case "count":

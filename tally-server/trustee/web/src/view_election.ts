@@ -1,70 +1,78 @@
 /** The screens on which the trustee agrees to something. All that they show has been verified. */
-import type { Contest } from "verifier/contests.ts";
-import { button, card, el, fact, heading, named, note, p, quoted } from "vote/dom.ts";
+import { button, card, digitGrid, el, fact, heading, named, note, p, quoted } from "vote/dom.ts";
 import type { Child, View } from "vote/dom.ts";
-import { Question } from "vote/question.ts";
-import { details, rule } from "vote/view_rules.ts";
-import { count, dateOf, language, say, timeOf } from "vote/words.ts";
+import { count, language, say, textOf } from "vote/words.ts";
 import type { Comparison } from "./lines.ts";
 import type { Proposal } from "./module.ts";
 import type { Election, Screen } from "./screen.ts";
+import { agreeing, ballots, groups, groupWarnings, momentOf, terms } from "./view_consent.ts";
 
 type Compares = Screen & { name: "compare" | "count" };
 
 export const listOf = (names: readonly string[]): string =>
   new Intl.ListFormat(language.page).format(names);
 
-/** In the device's time zone. */
-export const momentOf = (minutes: number): string =>
-  `${dateOf(minutes * 60_000)}, ${timeOf(minutes * 60_000)}`;
+/** Without a clipboard, as on plain HTTP, `shown` is at least selected. */
+function copyButton(id: string, label: string, shown: HTMLElement, copied: string): HTMLElement {
+  const copy = button(id, "plain", label, async () => {
+    getSelection()?.selectAllChildren(shown);
+    await navigator.clipboard.writeText(copied);
+    copy.textContent = say("Copied");
+  });
+  return copy;
+}
 
 export function lineCard(title: string, line: string, ...more: Child[]): HTMLElement {
   const shown = el("p", { id: "line", class: "line", translate: "no" }, line);
-  // Without a clipboard, as on plain HTTP, the line is at least selected.
-  const copy = button("copy", "plain", say("Copy this line"), async () => {
-    getSelection()?.selectAllChildren(shown);
-    await navigator.clipboard.writeText(line);
-    copy.textContent = say("Copied");
-  });
-  return card("", title, ...more, shown, copy);
+  return card("", title, ...more, shown, copyButton("copy", say("Copy this line"), shown, line));
 }
 
-const ownChannel = (): HTMLElement =>
-  p(say("Use a group chat or an email thread of your own. Do not send it through the organiser."));
-
-function contestCard(c: Contest): HTMLElement {
-  const names = c.options.map((option) => option.name);
-  const seats = c.outcome?.seats ?? c.seats;
-  return el(
-    "div",
-    { class: "card" },
-    el("h2", {}, named(c.title)),
-    ...details(c),
-    note(rule(new Question(c, names))),
-    el("ul", {}, ...names.map((name) => el("li", {}, named(name)))),
-    seats > 1 ? note(count("%u is elected.", "%u are elected.", seats)) : null,
+/** The organiser writes the voters' links, so only a trustee can tell them the true fingerprint. */
+export function announcementCard({ m, facts }: Election): HTMLElement {
+  const request = say(
+    "Before you vote in “%s”, check that the voting page shows this election fingerprint:",
+    textOf(m.title),
+  );
+  const grid = digitGrid(facts.fingerprint);
+  const shown = el("blockquote", { id: "announcement" }, p(request), grid);
+  return card(
+    "",
+    say("Tell the voters this fingerprint"),
+    p(say("Use a newsletter, a group chat or a notice of your own, not the organiser.")),
+    shown,
+    copyButton("announce", say("Copy this message"), shown, `${request}\n${grid.textContent}`),
   );
 }
 
-export function ballotView({ election: { m }, line, answer }: Screen & { name: "ballot" }): View {
-  const trustees = listOf(m.trustees.map(({ name }) => name));
+/** Only `kalpis online --rehearse` has no closing time. */
+function ownChannel({ m }: Election): HTMLElement {
+  const real = say(
+    "Use a group chat or an email thread of your own. Do not send it through the organiser.",
+  );
+  const rehearsed = say(
+    "In this rehearsal you need not send it. The other trustees' lines are in your mailbox.",
+  );
+  return p(m.day.closesAutomatically ? real : rehearsed);
+}
+
+export function ballotView(screen: Screen & { name: "ballot" }): View {
+  const { election, line, isChanged, answer } = screen;
+  const { m } = election;
+  const changed = say("The ballot has changed since you agreed. Read it, and send the new line.");
+  const notice = (text: string): HTMLElement => el("p", { class: "notice" }, text);
   return {
     body: [
       heading(say("Is this the right ballot?")),
       p(el("strong", {}, named(m.title))),
-      m.isRehearsal ? el("p", { class: "notice" }, say("This is a rehearsal.")) : null,
-      ...m.contests.map(contestCard),
-      m.day.opens > 0 ? fact(say("Voting opens"), momentOf(m.day.opens)) : null,
-      m.day.closes > 0 ? fact(say("Voting closes"), momentOf(m.day.closes)) : null,
-      m.remote === null ? null : fact(say("Voting address"), m.remote.gateways.join(", ")),
-      fact(say("Trustees"), trustees),
-      fact(say("Trustees needed for the count"), `${m.threshold}`),
-      fact(say("Places for late voters"), `${m.vacantKeys.size}`),
-      fact(say("Fewest ballots for a result"), `${m.publishMin}`),
-      lineCard(say("Send this line to the other trustees"), line, ownChannel()),
-      note(say("If anything is wrong, close this page and tell the organiser.")),
+      m.isRehearsal ? notice(say("This is a rehearsal.")) : null,
+      isChanged ? notice(changed) : null,
+      ...groupWarnings(election),
+      ...ballots(election),
+      fact(say("Trustees"), listOf(m.trustees.map(({ name }) => name))),
+      ...terms(election),
+      lineCard(say("Send this line to the other trustees"), line, ownChannel(election)),
     ],
-    foot: [button("agree", "go", say("I agree"), () => answer(null))],
+    foot: agreeing(say("I agree"), answer),
   };
 }
 
@@ -96,11 +104,12 @@ function pasteField(label: string, { name, problem, election }: Compares): HTMLE
 }
 
 export function compareView(screen: Compares): View {
+  const { election } = screen;
   return {
     body: [
       heading(say("Compare with the other trustees")),
       p(say("This shows whether you were all given the same election.")),
-      lineCard(say("Your line for the other trustees"), screen.line, ownChannel()),
+      lineCard(say("Your line for the other trustees"), screen.line, ownChannel(election)),
       pasteField(say("Paste the lines that the others sent you"), screen),
     ],
     foot: [button("compare", "go", say("Compare"), () => screen.answer(pasted.compare.value))],
@@ -118,7 +127,8 @@ export function weightNotice({ weightRatio = 1 }: Election): Child {
 }
 
 export function countView(screen: Compares): View {
-  const { ballots, voters, late } = screen.election.facts;
+  const { election } = screen;
+  const { ballots: valid, voters, late } = election.facts;
   const lateVoters = count(
     "%u late voter was added. You may ask the organiser who.",
     "%u late voters were added. You may ask the organiser who.",
@@ -126,16 +136,19 @@ export function countView(screen: Compares): View {
   );
   return {
     body: [
-      heading(count("The %u ballot is valid", "All %u ballots are valid", ballots)),
+      heading(count("The %u ballot is valid", "All %u ballots are valid", valid)),
       fact(say("Voters"), voters.toLocaleString(language.page)),
       late > 0 ? el("p", { class: "notice" }, lateVoters) : null,
-      weightNotice(screen.election),
-      lineCard(say("1. Send this line to the other trustees"), screen.line, ownChannel()),
+      weightNotice(election),
+      ...groups(election),
+      ...groupWarnings(election),
+      lineCard(say("1. Send this line to the other trustees"), screen.line, ownChannel(election)),
       pasteField(say("2. Then paste the whole conversation, with your own line"), screen),
       note(say("You do not need to wait for a reply.")),
     ],
     foot: [
       button("decrypt", "go", say("Count the votes"), () => screen.answer(pasted.count.value)),
+      button("decline", "plain", say("I do not agree"), () => screen.answer(null)),
     ],
   };
 }
@@ -182,11 +195,5 @@ function proposalBody({ kind, detail }: Proposal, election: Election): Child[] {
 }
 
 export function approveView({ proposal, election, answer }: Screen & { name: "approve" }): View {
-  return {
-    body: proposalBody(proposal, election),
-    foot: [
-      button("agree", "go", say("I agree"), () => answer(true)),
-      button("decline", "plain", say("I do not agree"), () => answer(false)),
-    ],
-  };
+  return { body: proposalBody(proposal, election), foot: agreeing(say("I agree"), answer) };
 }

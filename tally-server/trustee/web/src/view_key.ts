@@ -1,9 +1,10 @@
 /** The screens before the key is unlocked. */
 import { text } from "verifier/bytes.ts";
 import { button, card, el, fact, field, heading, note, p } from "vote/dom.ts";
-import type { View } from "vote/dom.ts";
+import type { Child, View } from "vote/dom.ts";
 import { say } from "vote/words.ts";
-import type { Screen, UnlockProblem } from "./screen.ts";
+import type { NewKey } from "./module.ts";
+import type { SavedKey, Screen, UnlockProblem } from "./screen.ts";
 import type { Invitation } from "./server.ts";
 
 /** More than any key file or paper. */
@@ -60,12 +61,16 @@ export function welcomeView(
 }
 
 export function keyView(
-  { key, answer }: Screen & { name: "key" },
+  { key, answer }: { key: NewKey; answer: (value: null) => void },
   invitation: Invitation | null,
 ): View {
   const { title = "", name = "" } = invitation ?? {};
   const fileName = `${`${title} ${name}`.replace(/[^\p{L}\p{N}]+/gu, "-").slice(0, 80)}.key`;
   const words = key.words.split(" ").map((word) => el("li", {}, word));
+  const advice =
+    invitation?.kind === "meeting"
+      ? say("You need it only if this browser forgets your key.")
+      : say("Then copy it to a second place, such as a USB drive.");
   const problem = alert();
   let isSaved = false;
   const saveFile = (): void => {
@@ -89,8 +94,8 @@ export function keyView(
       card(
         "",
         say("2. Save your key file"),
-        p(say("Then copy it to a second place, such as a USB drive.")),
-        el("p", { class: "digits", translate: "no" }, fileName),
+        p(advice),
+        el("p", { class: "line", translate: "no" }, fileName),
         button("save", "plain", say("Save key file"), saveFile),
       ),
       problem,
@@ -123,8 +128,12 @@ export function wordsField(
 /** Kept across redraws, so that a mistyped word does not mean choosing the file again. */
 const keyInput = el("input", { type: "file", id: "file" });
 
-export function unlockView(screen: Screen & { name: "unlock" }): View {
-  const { mayMakeKey, problem, typed, answer } = screen;
+/** The fields for a key file and its words, and the button that submits them. */
+export function savedKeyForm(
+  problem: UnlockProblem | null,
+  typed: string,
+  answer: (key: SavedKey) => void,
+): { fields: Child[]; unlock: HTMLElement } {
   const missing = alert();
   const submit = async (words: string): Promise<void> => {
     const chosen = keyInput.files?.[0];
@@ -134,20 +143,32 @@ export function unlockView(screen: Screen & { name: "unlock" }): View {
   };
   const words = wordsField(problem, typed, submit);
   return {
-    body: [
-      heading(say("Unlock your key")),
-      mayMakeKey ? p(say("This checks that your saved file and your words work.")) : null,
+    fields: [
       fileField(say("Choose your key file"), keyInput),
       missing,
       words.element,
       note(say("The file and the words stay on this device.")),
     ],
-    foot: [
-      button("unlock", "go", say("Unlock"), words.submit),
-      mayMakeKey
-        ? button("new", "word", say("Start again with a new key"), () => answer("new"))
-        : commandLine(answer),
+    unlock: button("unlock", "go", say("Unlock"), words.submit),
+  };
+}
+
+export function unlockView(screen: Screen & { name: "unlock" }): View {
+  const { mayMakeKey, problem, typed, answer } = screen;
+  const { fields, unlock } = savedKeyForm(problem, typed, answer);
+  return {
+    body: [
+      heading(say("Unlock your key")),
+      mayMakeKey ? p(say("This checks that your saved file and your words work.")) : null,
+      ...fields,
     ],
+    foot: mayMakeKey
+      ? [unlock, button("new", "word", say("Start again with a new key"), () => answer("new"))]
+      : [
+          unlock,
+          button("lost", "word", say("I lost my key"), () => answer("lost")),
+          commandLine(answer),
+        ],
   };
 }
 

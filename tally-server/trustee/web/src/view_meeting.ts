@@ -1,31 +1,33 @@
 /** The screens of a trustee's phone at a meeting. */
 import { Phase } from "verifier/state.ts";
-import { band, button, card, el, fact, heading, named, note, p, quoted } from "vote/dom.ts";
+import { band, button, card, digitGrid, el, fact, heading, named, note, p } from "vote/dom.ts";
+import { quoted } from "vote/dom.ts";
 import type { Child, View } from "vote/dom.ts";
 import { count, say } from "vote/words.ts";
 import type { Group, MeetingScreen } from "./meeting.ts";
 import type { Election } from "./screen.ts";
 import type { Invitation } from "./server.ts";
+import { agreeing, ballots, groups, groupWarnings, terms } from "./view_consent.ts";
 import { listOf, weightNotice } from "./view_election.ts";
-import { wordsField } from "./view_key.ts";
+import { keyView, savedKeyForm, wordsField } from "./view_key.ts";
 
 type Of<Name> = MeetingScreen & { name: Name };
-
-/** Four rows of four groups, so that two phones can be compared row by row. */
-const grid = (digits: string): HTMLElement =>
-  el(
-    "p",
-    { id: "digits", class: "grid", translate: "no" },
-    ...(digits.match(/.{4}/g) ?? []).map((group) => el("span", {}, `${group} `)),
-  );
 
 const questions = ({ m }: Election): HTMLElement =>
   el("ul", {}, ...m.contests.map(({ title }) => el("li", {}, named(title))));
 
-const groupCard = ({ names, digits }: Group): HTMLElement => card("", listOf(names), grid(digits));
+const folded = (title: string, ...children: Child[]): HTMLElement =>
+  el("details", {}, el("summary", {}, title), ...children);
+
+/** The phone signs each round without asking, so its owner can read what it has signed. */
+const rules = (election: Election): HTMLElement =>
+  folded(say("The ballot and its rules"), ...ballots(election), ...terms(election));
+
+const groupCard = ({ names, digits }: Group): HTMLElement =>
+  card("", listOf(names), digitGrid(digits));
 
 const digestCard = (digest: string): HTMLElement =>
-  card("", say("Compare every row with another trustee's phone"), grid(digest));
+  card("", say("Compare every row with another trustee's phone"), digitGrid(digest));
 
 const comparing = (label: string, answer: (isSame: boolean) => void): Child[] => [
   button("same", "go", label, () => answer(true)),
@@ -44,20 +46,21 @@ function joinView({ answer }: Of<"join">, invitation: Invitation | null, server:
       fact(say("Trustee"), invitation?.name ?? ""),
       p(trust),
       note(say("You need a pen and paper. Do not use a private tab.")),
+      note(say("If a scanner app opened this page, first open it in your usual browser.")),
     ],
     foot: [button("new", "go", say("Make my key"), () => answer(null))],
   };
 }
 
-function wordsView({ words, answer }: Of<"words">): View {
-  const items = words.split(" ").map((word) => el("li", {}, word));
+function keyFileView({ problem, typed, answer }: Of<"key file">): View {
+  const { fields, unlock } = savedKeyForm(problem, typed, answer);
   return {
     body: [
-      heading(say("Write these five words on paper")),
-      el("ol", { id: "words", class: "secret", translate: "no" }, ...items),
-      p(say("Show them to nobody. You need them whenever this page is opened again.")),
+      heading(say("This browser does not have your key")),
+      p(say("Choose the key file that you saved. If you cannot find it, tell the chair.")),
+      ...fields,
     ],
-    foot: [button("next", "go", say("I have written them down"), () => answer(null))],
+    foot: [unlock],
   };
 }
 
@@ -81,20 +84,23 @@ function sameTrusteesView({ group, answer }: Of<"same trustees">): View {
       note(
         say("From then on, this phone opens each vote by itself, but only with these trustees."),
       ),
+      note(say("It never decrypts fewer than three ballots, and warns you of fewer than five.")),
     ],
     foot: comparing(say("All three are the same"), answer),
   };
 }
 
 function sameTotalsView({ election, answer }: Of<"same totals">): View {
-  const { ballots, digest } = election.facts;
+  const { ballots: valid, digest } = election.facts;
   return {
     body: [
-      heading(count("The %u ballot is valid", "All %u ballots are valid", ballots)),
-      questions(election),
+      heading(count("The %u ballot is valid", "All %u ballots are valid", valid)),
       p(say("Count only if the chair has announced this number of ballots.")),
+      ...groups(election),
+      ...groupWarnings(election),
       weightNotice(election),
       digestCard(digest),
+      rules(election),
     ],
     foot: comparing(say("They are the same: count"), answer),
   };
@@ -109,13 +115,7 @@ function decideView({ election, proposal: { kind, detail }, answer }: Of<"decide
           p(say("No votes will be counted. This cannot be undone.")),
         ]
       : [heading(say("Is this what happened?")), decisionCard(election, detail)];
-  return {
-    body,
-    foot: [
-      button("agree", "go", say("I agree"), () => answer(true)),
-      button("decline", "plain", say("I do not agree"), () => answer(false)),
-    ],
-  };
+  return { body, foot: agreeing(say("I agree"), answer) };
 }
 
 /** `detail` is the decision's kind, contest and option, then its text: see module.h. */
@@ -143,25 +143,30 @@ function roundTitle(election: Election | null): string {
   return phase === Phase.final ? say("The votes have been counted.") : say("No result");
 }
 
-function roundView({ election, group }: Of<"round">): View {
-  const { phase = 0, ballots = 0, digest = "", fingerprint = "" } = election?.facts ?? {};
+function roundView({ election, group, isComparing, hasObjected }: Of<"round">): View {
+  const { phase = 0, ballots: valid = 0, digest = "", fingerprint = "" } = election?.facts ?? {};
   const checked = count(
     "This phone has checked %u ballot.",
     "This phone has checked %u ballots.",
-    ballots,
+    valid,
   );
   const isCounting = phase === Phase.ended;
   return {
     body: [
       band("yes", roundTitle(election), phase >= Phase.open ? checked : undefined),
       election === null ? null : questions(election),
-      group === null ? null : groupCard(group),
+      hasObjected
+        ? el("p", { class: "notice" }, say("The chair has been told that you do not agree."))
+        : null,
+      group !== null && isComparing ? groupCard(group) : null,
       isCounting ? digestCard(digest) : null,
       phase === Phase.open ? p(say("Cast your own vote in another tab, then come back.")) : null,
       p(say("Keep this page in front, with the screen on.")),
       election === null || isCounting
         ? null
-        : el("details", {}, el("summary", {}, say("Fingerprint of this vote")), grid(fingerprint)),
+        : folded(say("Fingerprint of this vote"), digitGrid(fingerprint)),
+      election === null ? null : rules(election),
+      group === null || isComparing ? null : folded(say("Trustees"), groupCard(group)),
     ],
   };
 }
@@ -175,7 +180,9 @@ export function meetingView(
     case "join":
       return joinView(screen, invitation, server);
     case "words":
-      return wordsView(screen);
+      return keyView(screen, invitation);
+    case "key file":
+      return keyFileView(screen);
     case "type words":
       return typeWordsView(screen);
     case "same trustees":
@@ -190,7 +197,7 @@ export function meetingView(
       return {
         body: [
           band("yes", say("The meeting is over")),
-          p(say("Destroy the paper with your five words.")),
+          p(say("Destroy the paper with your five words, and delete your key file.")),
           note(say("Thank you for being a trustee.")),
         ],
       };

@@ -49,6 +49,7 @@ export async function startModule(progress: (done: number) => void): Promise<Asy
     readChain: call("readChain"),
     followChain: call("followChain"),
     manifest: call("manifest"),
+    describe: call("describe"),
     ceremony: call("ceremony"),
     tryKey: call("tryKey"),
     judge: call("judge"),

@@ -1,0 +1,167 @@
+/** Lays out the module's description of an election, and has the screens for not agreeing. */
+import { band, button, el, field, heading, p } from "vote/dom.ts";
+import type { Child, View } from "vote/dom.ts";
+import { language, say } from "vote/words.ts";
+import type { Line } from "./consent.ts";
+import type { Election, Screen } from "./screen.ts";
+
+/** In the device's time zone, which is named, because the organiser may be in another one. */
+export function momentOf(minutes: number): string {
+  const locale = navigator.languages.find((tag) => tag.split("-")[0] === language.page);
+  return new Date(minutes * 60_000).toLocaleString(locale ?? language.page, {
+    day: "numeric",
+    month: "long",
+    year: "numeric",
+    hour: "numeric",
+    minute: "2-digit",
+    timeZoneName: "long",
+  });
+}
+
+/** The module puts each time between two of these. */
+const TIME_MARK = "\u0001";
+
+const withTimes = (text: string): string =>
+  text
+    .split(TIME_MARK)
+    .map((part, i) => (i % 2 === 0 ? part : momentOf(Number(part))))
+    .join("");
+
+/** The lines about the whole election, then those of the ballot in each language. */
+function sectionsOf({ description }: Election): Line[][] {
+  const sections: Line[][] = [[]];
+  for (const line of description?.[language.page] ?? []) {
+    if (line.kind === "language") sections.push([]);
+    sections[sections.length - 1]?.push(line);
+  }
+  return sections;
+}
+
+const generalLines = (election: Election, kind: Line["kind"]): Line[] =>
+  sectionsOf(election)[0]?.filter((line) => line.kind === kind) ?? [];
+
+const untranslated = (text: string): HTMLElement => el("bdi", { translate: "no" }, text);
+
+const row = ({ label, text }: Line): HTMLElement =>
+  el("div", {}, el("dt", {}, untranslated(label)), el("dd", {}, untranslated(withTimes(text))));
+
+/** A manifest may have a tag that the browser refuses. */
+function nameOf(tag: string): string {
+  try {
+    return new Intl.DisplayNames([language.page], { type: "language" }).of(tag) ?? tag;
+  } catch {
+    return tag;
+  }
+}
+
+function ballotIn([first, ...lines]: Line[], isOnlyLanguage: boolean): HTMLElement {
+  const { label: tag = "en", text: title = "" } = first ?? {};
+  const section = el("section", { class: "ballot" });
+  if (!isOnlyLanguage) section.append(el("h2", {}, `${nameOf(tag)}: `, untranslated(title)));
+  let [options, option]: HTMLElement[] = [];
+  for (const line of lines) {
+    const text = untranslated(line.text);
+    if (line.kind === "contest") {
+      options = el("ul");
+      section.append(el("div", { class: "card" }, el("h2", {}, untranslated(line.label)), options));
+    }
+    if (line.kind === "contest" || line.kind === "note")
+      options?.before(el("p", { class: "rule" }, text));
+    else if (line.kind === "option") options?.append((option = el("li", {}, text)));
+    else if (line.kind === "option note") option?.append(el("p", { class: "note" }, text));
+    else section.append(el("dl", {}, row(line)));
+  }
+  return section;
+}
+
+/** In every language, because voters may be shown any of them. */
+export function ballots(election: Election): HTMLElement[] {
+  const [, ...all] = sectionsOf(election);
+  return all.map((lines) => ballotIn(lines, all.length === 1));
+}
+
+export const terms = (election: Election): Child[] => [
+  el("h2", {}, say("The rules of this election")),
+  el("dl", {}, ...generalLines(election, "term").map(row)),
+];
+
+export const groupWarnings = (election: Election): HTMLElement[] =>
+  generalLines(election, "warning").map(({ text }) => el("p", { class: "notice" }, text));
+
+/** What a count decrypts. Empty until voting has ended. */
+export function groups(election: Election): Child[] {
+  const rows = generalLines(election, "group").map(row);
+  if (rows.length === 0) return [];
+  return [el("h2", {}, say("What will be decrypted")), el("dl", { id: "groups" }, ...rows)];
+}
+
+export const agreeing = (label: string, answer: (agrees: boolean) => void): Child[] => [
+  button("agree", "go", label, () => answer(true)),
+  button("decline", "plain", say("I do not agree"), () => answer(false)),
+];
+
+/** The buttons are not those of the screen before, so that a double click cannot accept. */
+export function smallGroupView({ election, answer }: Screen & { name: "small group" }): View {
+  return {
+    body: [
+      band("no", say("Votes may be revealed")),
+      ...groupWarnings(election),
+      p(say("Accept only if the voters know this, and the rules of your organisation allow it.")),
+      button("accept", "plain", say("I accept that votes may be revealed"), () => answer(true)),
+      ...groups(election),
+    ],
+    foot: [button("decline", "go", say("I do not agree"), () => answer(false))],
+  };
+}
+
+/** What the server keeps of a reason is 512 bytes. */
+const REASON_CHARACTERS = 170;
+
+function lostKeyBody(hasOpened: boolean): Child[] {
+  return [
+    heading(say("I lost my key")),
+    p(say("First look in your downloads, and on your USB drive, for a file that ends in .key.")),
+    p(say("You need both the words and the file. Nobody can replace them. Never send them.")),
+    p(
+      hasOpened
+        ? say("The other two trustees can still count the votes, if both have their keys.")
+        : say("Voting has not opened yet, so the organiser should set the election up again."),
+    ),
+  ];
+}
+
+export function objectView({ kind, hasOpened, answer }: Screen & { name: "object" }): View {
+  const reason = field(say("What is wrong? You may leave this empty."), null, answer);
+  const input = reason.element.querySelector("input") as HTMLInputElement;
+  input.setAttribute("autocapitalize", "sentences");
+  input.maxLength = REASON_CHARACTERS;
+  return {
+    body:
+      kind === "lost-key"
+        ? lostKeyBody(hasOpened)
+        : [heading(say("I do not agree")), p(say("Nothing was signed.")), reason.element],
+    foot: [
+      button("send", "go", say("Tell the organiser"), reason.submit),
+      button("back", "word", say("Back"), () => answer(null)),
+    ],
+  };
+}
+
+export function objectedView(
+  { isDelivered, answer }: Screen & { name: "objected" },
+  organiser: string,
+): View {
+  const body = isDelivered
+    ? [
+        band("yes", say("The organiser has been told")),
+        p(say("The server is sending your message to %s.", organiser)),
+      ]
+    : [
+        band("wait", say("Sending your message")),
+        p(say("If this screen stays, write to the organiser yourself: %s", organiser)),
+      ];
+  return {
+    body: [...body, p(say("Please tell the other trustees too."))],
+    foot: [button("back", "plain", say("Back"), () => answer(null))],
+  };
+}

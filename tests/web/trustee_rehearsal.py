@@ -1,0 +1,45 @@
+"""trustee_rehearsal.py: `kalpis online --rehearse` at a terminal, as its user sees it."""
+import contextlib
+import os
+import pty
+import re
+import subprocess
+import threading
+import time
+
+from trustee_stage import BUILD, PATIENCE
+
+
+class Rehearsal:
+    def __init__(self, folder, program, *options):
+        self.folder, self.printed = folder, b""
+        self.keyboard, terminal = pty.openpty()
+        self.process = subprocess.Popen(
+            [os.path.join(BUILD, program), "online", "--rehearse", *options], stdin=terminal,
+            stdout=terminal, stderr=terminal, env={**os.environ, "LC_ALL": "C.UTF-8"})
+        os.close(terminal)
+        threading.Thread(target=self.read, daemon=True).start()
+
+    def read(self):
+        with contextlib.suppress(OSError):   # the program has ended
+            while more := os.read(self.keyboard, 4096):
+                self.printed += more
+
+    def stop(self):
+        self.process.terminate()
+        self.process.wait(PATIENCE)
+
+    def wait_for(self, what, find):
+        end = time.monotonic() + PATIENCE
+        while time.monotonic() < end and self.process.poll() is None:
+            if found := find():
+                return found
+            time.sleep(0.2)
+        raise AssertionError(f"no {what}; the terminal shows:\n{self.printed.decode()}")
+
+    def says(self, pattern):
+        return self.wait_for(pattern, lambda: re.search(
+            pattern, " ".join(self.printed.decode(errors="replace").split())))
+
+    def press_enter(self):
+        os.write(self.keyboard, b"\n")

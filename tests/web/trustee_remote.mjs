@@ -1,0 +1,25 @@
+/*
+ * trustee_remote.mjs LINK: the trustee's page in Node.js.  It prints the name of each screen that
+ * asks, and reads the answer as a line of JSON.  "saved key" stands for the key that it made.
+ */
+import { createInterface } from "node:readline";
+import { hostOf, page } from "./trustee_host.mjs";
+
+const PATIENCE_MS = 240_000;
+let key, asking;
+
+function show(screen) {
+  key = screen.key ?? key;
+  if (screen.name === "stop") console.log(`stop: ${screen.stop.reason} ${screen.stop.detail}`);
+  if (screen.answer === undefined || screen.isDelivered === false) return;
+  if (screen.answer === asking?.answer) return;
+  asking = screen;
+  console.log(screen.isDelivered ? "delivered" : screen.name);
+}
+
+createInterface({ input: process.stdin }).on("line", (line) => {
+  const answer = JSON.parse(line);
+  asking.answer(answer === "saved key" ? key : answer);
+});
+setTimeout(() => process.exit(1), PATIENCE_MS);
+await new page.Session(hostOf({ show }), page.readLink(process.argv[2])).run();
