@@ -104,9 +104,10 @@ static enum status check_email(struct online *o, enum answer which, struct fault
 {
 	char address[MAIL_ADDRESS_BYTES];
 
-	if (!mail_address(address, o->answer[which]))
+	if (!mail_any_address(address, o->answer[which]))
 		return fault_set(fault, ST_FORMAT, "\"%s\" is not an email address", o->answer[which]);
-	memcpy(o->answer[which], address, sizeof(address));
+	if (which != ANSWER_FROM)   /* the sender keeps its display name */
+		memcpy(o->answer[which], address, sizeof(address));
 	return ST_OK;
 }
 
@@ -128,8 +129,7 @@ static enum status confirm_mail(const struct online *o, struct fault *fault)
 	(void)snprintf(number, sizeof(number), "%06u", random % 1000000);
 	(void)snprintf(text, sizeof(text), talk_word("Kalpis can send mail. Your test number is %s."),
 	               number);
-	if ((st = outbox_configure(o, fault)) != ST_OK || (st = outbox_test(o, text, fault)) != ST_OK ||
-	    !o->is_asking)
+	if ((st = outbox_test(o, text, fault)) != ST_OK || !o->is_asking)
 		return st;
 	for (int i = 0; i < CODE_TRIES; i++) {
 		if (talk_ask(typed, "Type the number that was just mailed to you") != ST_OK)
@@ -172,7 +172,12 @@ static enum status apply_members(struct online *o, enum answer which, struct fau
 	st = setup_with_ballot(o, import_members, &source, fault);
 	o->reviews_members = false;
 	free(bytes);
-	return st;
+	if (st != ST_OK || !dir_has(&o->dir.work, "language"))   /* the first start writes it */
+		return st;
+	dir_empty(&o->dir.work, "changes");   /* they refer to positions in the old list */
+	talk_say(TALK_WAIT, "This list replaces the old one. Repeat any add, remove or resend command "
+	         "that it does not reflect.");
+	return ST_OK;
 }
 
 static enum status check_minimum(struct online *o, enum answer which, struct fault *fault)
@@ -323,7 +328,7 @@ bool answer_trustee(const struct online *o, unsigned int trustee, char name[stat
 	while (len > 0 && text[len - 1] == ' ')
 		len--;
 	(void)snprintf(name, TALK_LINE, "%.*s", (int)len, text);
-	return mail_address(address, text) && strchr(text, '<') != NULL && len > 0 &&
+	return mail_any_address(address, text) && strchr(text, '<') != NULL && len > 0 &&
 	       len <= NAME_BYTES_MAX;
 }
 
@@ -332,7 +337,8 @@ static enum status check_trustee(struct online *o, enum answer which, struct fau
 	char name[2][TALK_LINE], address[2][MAIL_ADDRESS_BYTES];
 	const unsigned int trustee = which - ANSWER_TRUSTEE_1;
 
-	if (!answer_trustee(o, trustee, name[0], address[0]))
+	if (!answer_trustee(o, trustee, name[0], address[0]) ||
+	    (o->is_asking && !mail_address(address[0], o->answer[which])))
 		return fault_set(fault, ST_FORMAT, "give a name and an address, like Ruth Okafor "
 		                 "<ruth@example.org>");
 	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++)

@@ -274,7 +274,8 @@ enum status backup_erase(const struct online *o, struct fault *fault)
 
 /* --- backup and restore ----------------------------------------------------------------------- */
 
-/* Leaves out what a restored server does not need. */
+/* Leaves out what a restored server does not need.  msmtprc is an earlier release's copy of the
+ * mail password. */
 static enum status run_tar(const struct online *o, struct fault *fault)
 {
 	const bool keeps_password = o->answer[ANSWER_MAIL_USER][0] != '\0' &&
@@ -283,8 +284,8 @@ static enum status run_tar(const struct online *o, struct fault *fault)
 	return tool_run(&o->dir.work, fault,
 	                ARGV("tar", "-cf", BACKUP_TAR, "--exclude", BACKUP_TAR, "--exclude", BACKUP,
 	                     "--exclude=./started", "--exclude=./log", "--exclude=./server-?.log",
-	                     keeps_password ? "--" : "--exclude=./answers/mail_password",
-	                     keeps_password ? "." : "--exclude=./msmtprc", keeps_password ? NULL : "."));
+	                     "--exclude=./msmtprc",
+	                     keeps_password ? "--" : "--exclude=./answers/mail_password", "."));
 }
 
 static enum status pack(const struct online *o, struct fault *fault)

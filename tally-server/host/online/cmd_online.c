@@ -7,6 +7,7 @@
 #include "common/base/cli.h"
 #include "common/text/text.h"
 #include "crypto/mem.h"
+#include "tally-server/host/online/mail.h"
 #include "tally-server/host/online/orders.h"
 #include "tally-server/host/online/rehearse.h"
 
@@ -138,8 +139,7 @@ static enum status run_setup_action(struct online *o, const char *const *words, 
 	}
 	if (words[0] == NULL || is_action(words, "change"))
 		return can_set_up(o) ? set_up(o, fault) : refuse_without_input(o, fault);
-	if (!is_action(words, "status") && !is_action(words, "password") &&
-	    (st = order_check_name(words[0], fault)) != ST_OK)
+	if (!is_action(words, "status") && (st = order_check_name(words[0], fault)) != ST_OK)
 		return st;
 	return refuse_without_input(o, fault);
 }
@@ -152,7 +152,7 @@ static enum status ask_missing_password(struct online *o, struct fault *fault)
 		return ST_OK;
 	talk_say(TALK_WAIT, "The backup does not contain the mail password. No mail can be sent "
 	         "without it.");
-	if ((st = setup_password(o, fault)) != ST_OK)
+	if ((st = mail_settings_password(o, fault)) != ST_OK)
 		fault_next(fault, "Run: kalpis online password");
 	return st;
 }
@@ -179,8 +179,6 @@ static enum status run_action(struct online *o, const char *const *words, struct
 		return run_setup(o, words, fault);
 	if (!is_action(words, "replace") && !is_action(words, "letters"))   /* these name a file */
 		home_drop_root();
-	if (is_action(words, "password"))
-		return setup_password(o, fault);
 	return words[0] == NULL || is_action(words, "status") ? show_status(o, fault) :
 	       order_give(o, words, fault);
 }
@@ -192,8 +190,8 @@ static enum status show_menu(struct online *o, struct fault *fault)
 
 	(void)show_status(o, fault);   /* it has said if the service is not running */
 	if (talk_ask(line, "Type one of these commands, or press Enter: %s%s",
-	             may_change ? "change, " : "", dir_has(&o->dir.work, "over") ? "delete" :
-	             "add, resend, remind, extend, cancel") != ST_OK || line[0] == '\0')
+	             may_change ? "change, " : "", order_names(dir_has(&o->dir.work, "over"))) !=
+	    ST_OK || line[0] == '\0')
 		return ST_OK;
 	return run_action(o, ARGV(line), fault);
 }
@@ -229,8 +227,6 @@ static enum status run_in_home(struct online *o, struct fault *fault)
 		o->from.path[0] = '\0';
 	if ((st = home_open(&o->dir, home, fault)) != ST_OK)
 		return st;
-	if (chdir(o->dir.work.path) != 0)
-		return dir_refuse(&o->dir.work, fault, file_status(errno), ".");
 	answers_load(o);
 	if ((st = run_command(o, host_opt.words, fault)) == ST_OK && is_scratch) {
 		dir_empty(&o->dir.home, ".");

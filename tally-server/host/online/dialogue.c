@@ -8,6 +8,7 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tally-server/host/online/mail.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <string.h>
@@ -104,7 +105,7 @@ static enum status ask_ballot(struct online *o, struct fault *fault)
 
 /* --- one question ----------------------------------------------------------------------------- */
 
-static enum status ask_password(char line[static TALK_LINE], const char *question)
+enum status answer_ask_hidden(char line[static TALK_LINE], const char *question)
 {
 	char prompt[2 * TALK_LINE + 8];
 	struct passphrase typed;
@@ -115,55 +116,6 @@ static enum status ask_password(char line[static TALK_LINE], const char *questio
 	(void)snprintf(line, TALK_LINE, "%.*s", st == ST_OK ? (int)typed.len : 0, typed.text);
 	mem_wipe(&typed, sizeof(typed));
 	return st == ST_FORMAT ? ST_OK : st;
-}
-
-static enum status store_password(struct online *o, const char *password, struct fault *fault)
-{
-	enum status st = answer_give(o, ANSWER_MAIL_PASSWORD, password, fault);
-
-	if (st == ST_OK)
-		st = outbox_configure(o, fault);
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, "ordered") : st;
-}
-
-/* If the mail server refuses the new password, the old one stays. */
-static enum status change_password(struct online *o, const char *password, struct fault *fault)
-{
-	char old[sizeof(o->answer[ANSWER_MAIL_PASSWORD])];
-	enum status st;
-
-	memcpy(old, o->answer[ANSWER_MAIL_PASSWORD], sizeof(old));
-	if ((st = store_password(o, password, fault)) == ST_OK)
-		st = outbox_test(o, talk_word("The new password works."), fault);
-	if (st == ST_OK) {
-		talk_say(TALK_OK, "The new password works.");
-	} else {
-		const enum status restored = store_password(o, old, fault);
-
-		st = restored == ST_OK ? st : restored;
-	}
-	mem_wipe(old, sizeof(old));
-	return st;
-}
-
-enum status setup_password(struct online *o, struct fault *fault)
-{
-	char line[TALK_LINE] = "";
-	enum status st;
-	int lock;
-
-	if (o->answer[ANSWER_MAIL_USER][0] == '\0')
-		return fault_set(fault, ST_USAGE, "this election sends mail without a password");
-	if (o->is_asking ? ask_password(line, talk_word(QUESTIONS[ANSWER_MAIL_PASSWORD].text)) != ST_OK
-	                 : fgets(line, sizeof(line), stdin) == NULL)
-		return talk_interrupted(fault);
-	line[strcspn(line, "\r\n")] = '\0';
-	if ((st = home_lock(&o->dir, &lock, fault)) == ST_OK) {
-		st = change_password(o, line, fault);
-		file_unlock(lock);
-	}
-	mem_wipe(line, sizeof(line));
-	return st;
 }
 
 static enum status ask_recovery_key(char line[static TALK_LINE], const char *question)
@@ -191,6 +143,7 @@ static void introduce(const struct online *o, enum answer which)
 {
 	char key[ONLINE_TEXT];
 
+	mail_settings_introduce(o, which);
 	if (which == ANSWER_TRUSTEE_1)
 		talk_say(TALK_PLAIN, "Name three trustees who are not candidates, each like Ruth Okafor "
 		         "<ruth@example.org>. Any two of them can count the votes.");
@@ -222,7 +175,7 @@ static enum status read_answer(char line[static TALK_LINE], enum answer which, c
 		               meaning);
 	if (may_clear)
 		talk_say(TALK_PLAIN, "To remove your earlier answer, type -");
-	st = is_secret ? ask_password(line, prompt) :
+	st = is_secret ? answer_ask_hidden(line, prompt) :
 	     which == ANSWER_RECOVERY_KEY ? ask_recovery_key(line, prompt) :
 	     talk_ask(line, "%s", prompt);
 	if (line[0] == '\0')

@@ -22,7 +22,6 @@
 #include "tally-server/host/online/outbox.h"
 #include "tally-server/host/programs.h"
 #include "tally-server/host/proposals.h"
-#include "tally-server/host/store.h"
 #include "tally-server/officer/form/form.h"
 #include "tally-server/officer/mail/message.h"
 
@@ -30,8 +29,8 @@
 
 enum { ONLINE_TRUSTEES = HOST_NODES, ONLINE_THRESHOLD = HOST_THRESHOLD, ONLINE_GATEWAY = 1 };
 enum { HOUR_MIN = 60, DAY_MIN = 24 * HOUR_MIN };
-enum { ONLINE_LOST_CODES = 100, ONLINE_KEEP_DAYS = 30, ONLINE_NOTICE_DAYS = 7 };
-enum { ONLINE_TEXT = STORE_TEXT, ONLINE_FILES_MAX = 1 << 20 };
+enum { ONLINE_KEEP_DAYS = 30, ONLINE_NOTICE_DAYS = 7 };
+enum { ONLINE_TEXT = DIR_TEXT, ONLINE_FILES_MAX = 1 << 20 };
 
 /* In the order in which they are asked. */
 enum answer {
@@ -68,14 +67,7 @@ struct online {
 	const struct conf *settings;         /* online.ini, or NULL */
 
 	pid_t gateway;                       /* 0: not running */
-	union {
-		struct conductor conductor;
-		struct {                         /* its first members */
-			struct audit chain;
-			char fingerprint[FINGERPRINT_HEX], height[HEIGHT_TEXT];
-			pid_t node[LIMIT_TRUSTEES];
-		};
-	};
+	struct conductor conductor;
 
 	/* Unless NULL: admits a kiosk together with the gateway. */
 	enum status (*admit_kiosk)(struct online *o, struct fault *fault);
@@ -88,10 +80,6 @@ struct online {
 	struct fault problem;
 	uint64_t problem_since;              /* in minutes since 1970; 0: there is no problem */
 };
-
-/* These work on the current directory; use home.h. */
-MUST_USE enum status store_lock(int *lock, struct fault *fault);
-bool answer_is_saved(enum answer which);
 
 /* --- tools.c: system programs ----------------------------------------------------------------- */
 
@@ -129,6 +117,8 @@ MUST_USE enum status answer_save(struct online *o, enum answer which, struct fau
 /* Turns an answer into the default of its question, which will be asked again. */
 void answer_reopen(struct online *o, enum answer which);
 void answer_forget(struct online *o, enum answer which);
+/* Asks for a password without showing it (dialogue.c).  "": only Enter was pressed. */
+MUST_USE enum status answer_ask_hidden(char line[static TALK_LINE], const char *question);
 /* Parses a time in the zone of this process.  Refuses one that daylight saving skips or repeats. */
 MUST_USE enum status answer_moment(uint32_t *minutes, const char *text, struct fault *fault);
 /* The opening or closing time in minutes since 1970; 0: it is empty or invalid. */
@@ -157,7 +147,6 @@ MUST_USE enum status web_install(struct online *o, struct fault *fault);
 
 typedef enum status online_step(struct online *o, struct fault *fault);
 online_step step_conduct, step_page;                             /* prepare.c */
-#define step_read_chain(o, fault) conductor_refresh(&(o)->conductor, fault)
 online_step step_status;                                         /* status.c */
 online_step step_answers;                                        /* answers.c */
 online_step step_disk;                                           /* service.c */

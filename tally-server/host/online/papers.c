@@ -15,14 +15,13 @@ enum { LATE_LIST_TURN_MIN = 7 * DAY_MIN };
 
 static enum status tell_lapse(const struct online *o, const char *step, struct fault *fault)
 {
+	const unsigned long long proposed = dir_number(&o->dir.work, LAYOUT_PROPOSED);
 	char text[ONLINE_TEXT];
 
 	(void)snprintf(text, sizeof(text), words_in(o->language, "Your request \"%s\" was not carried "
 	               "out, because two trustees did not approve it in time. While voting is open, "
 	               "you can make it again."), step);
-	return outbox_notice(host_name("lapsed-%llu",
-	                               (unsigned long long)dir_number(&o->dir.work, LAYOUT_PROPOSED)),
-	                     o->answer[ANSWER_ORGANISER], text, fault);
+	return outbox_tell_organiser(o, host_name("lapsed-%llu", proposed), text, fault);
 }
 
 /* The file `wish` holds the organiser's request: "extend" or "cancel", and on a second line the new

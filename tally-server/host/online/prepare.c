@@ -6,7 +6,7 @@
 
 #include "common/words/words.h"
 #include "tally-server/host/invitations.h"
-#include "tally-server/host/online/members.h"
+#include "tally-server/host/online/delivery.h"
 
 #include <stdlib.h>
 
@@ -48,7 +48,8 @@ static enum status list_voters(void *ctx, struct fault *fault)
 	    (st = dir_put(&o->dir.work, fault, "enrolled", "%zu", m.count)) == ST_OK &&
 	    (st = draft_open(&d, fault)) == ST_OK) {
 		for (size_t i = 0; i < m.count; i++)
-			(void)fprintf(d.f, "%s %s %zu\n", m.at[i].style, m.at[i].weight, i + 1);
+			if (!delivery_is_removed(&o->dir, i + 1))
+				(void)fprintf(d.f, "%s %s %zu\n", m.at[i].style, m.at[i].weight, i + 1);
 		st = draft_save(&d, &o->dir.work, LAYOUT_VOTERS, FILE_PRIVATE, fault);
 	}
 	members_free(&m);

@@ -9,6 +9,7 @@
 #include "common/desk/answer.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/online/mail.h"
 #include "tally-server/host/online/members_import.h"
 #include "tally-server/officer/form/form_ask.h"
 
@@ -99,12 +100,15 @@ static enum status show_all(struct online *o, const void *argument, struct fault
 
 	(void)argument;
 	talk_gap();
+	if (st == ST_OK)
+		st = mail_preview(o, m, fault);
 	manifest_free(m);
 	talk_gap();
 	talk_say(TALK_PLAIN, "Please check the election:");
 	show_ballot(o);
 	for (unsigned int i = 0; i < LINES_LEN; i++)
 		show_line(o, i);
+	mail_settings_estimate(o);
 	return st;
 }
 

@@ -63,10 +63,8 @@ enum status step_disk(struct online *o, struct fault *fault)
 static enum status step_ordered(struct online *o, struct fault *fault)
 {
 	(void)fault;
-	if (dir_remove(&o->dir.work, "ordered")) {
+	if (dir_remove(&o->dir.work, "ordered"))
 		o->needs_backup = true;
-		o->outbox.retry_at = 0;
-	}
 	return ST_OK;
 }
 
@@ -81,11 +79,11 @@ static enum status step_problem(struct online *o, struct fault *fault)
 		return ST_OK;
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election server needs you: %s\n"
 	               "%s\n\nOn the server, run: kalpis online"), o->problem.what, o->problem.next);
-	if (outbox_notice(host_name("problem-%llu-%llu", since, (now - since) / DAY_MIN),
-	                  o->answer[ANSWER_ORGANISER], text, fault) == ST_OK)
+	if (outbox_tell_organiser(o, host_name("problem-%llu-%llu", since, (now - since) / DAY_MIN),
+	                          text, fault) == ST_OK)
 		return ST_OK;
-	o->problem_since = now + DAY_MIN;   /* the disk is full: send it directly, once a day */
-	return outbox_test(o, text, fault);
+	o->problem_since = now + DAY_MIN;   /* it cannot be queued: send it directly, once a day */
+	return outbox_alarm(o, text, fault);
 }
 
 /* A step that fails does not hold up the others: each checks what it needs.  The backup comes
@@ -145,8 +143,10 @@ static void tick(struct online *o)
 	    ST_OK)
 		return;
 	answers_load(o);
-	if (dir_remove(work, "reopened"))
+	if (dir_remove(work, "reopened")) {
 		service_stop_nodes(o);
+		outbox_stop(o);
+	}
 	if (!dir_has(work, "started"))
 		st = setup_expire(o, &fault);
 	else if (dir_has(work, "deleting"))
@@ -179,6 +179,7 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 	if (o->gateway > 0 && kill(o->gateway, SIGTERM) == 0)
 		(void)waitpid(o->gateway, NULL, 0);
 	service_stop_nodes(o);
+	outbox_stop(o);
 	file_unlock(lock);
 	return st;
 }

@@ -4,6 +4,7 @@
 #include "tally-server/host/online/setup.h"
 
 #include "common/base/alloc.h"
+#include "tally-server/host/online/mail.h"
 #include "tally-server/host/online/members_import.h"
 #include "tally-server/officer/form/form_ask.h"
 
@@ -131,7 +132,10 @@ static enum status apply(struct online *o, const struct conf *c, struct fault *f
 		                                             conf_text(c, "online", key), fault);
 		st = blame(c, "online", key, st, fault);
 	}
-	return st == ST_OK ? setup_warn(o, fault) : st;
+	if (st != ST_OK)
+		return st;
+	mail_settings_estimate(o);
+	return setup_warn(o, fault);
 }
 
 /* Nothing of a refused file stays, unless trustees already have keys for this setup. */

@@ -7,6 +7,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/invitations.h"
 #include "tally-server/host/objection.h"
+#include "tally-server/host/online/delivery.h"
 
 #include <errno.h>
 #include <fnmatch.h>
@@ -177,8 +178,9 @@ enum status setup_reopen(struct online *o, struct fault *fault)
 		st = keeps_keys ? withdraw_manifest(o, fault) :
 		     clear(o, ARGV("started", "reopened", "agreed", "answers", "ballot*", "members",
 		                   "listed*", "language", "ssh-key*", "known-hosts", "backup-key.pub",
-		                   "msmtprc", "sendmail"), fault);
-	if (st != ST_OK || (st = web_configure(o, fault)) != ST_OK)
+		                   "mail-throttle", "changes"), fault);
+	if (st != ST_OK || (st = delivery_reset(&o->dir, fault)) != ST_OK ||
+	    (st = web_configure(o, fault)) != ST_OK)
 		return st;
 	(void)dir_remove(&o->dir.status, "index.html");
 	(void)dir_remove(work, "started");

@@ -18,8 +18,6 @@ MUST_USE enum status setup_ask(struct online *o, struct fault *fault);
 MUST_USE enum status setup_ask_missing(struct online *o, struct fault *fault);
 /* Asks until the organiser types exactly this word. */
 MUST_USE enum status setup_ask_word(const char *question, const char *word, struct fault *fault);
-/* Replaces the mail password during an election, and tests it. */
-MUST_USE enum status setup_password(struct online *o, struct fault *fault);
 /* Reads online.ini, and starts the election. */
 MUST_USE enum status setup_read(struct online *o, const char *path, struct fault *fault);
 

@@ -6,7 +6,9 @@
 #include "common/base/clock.h"
 #include "common/words/words.h"
 #include "tally-server/host/objection.h"
+#include "tally-server/host/online/mail.h"
 #include "tally-server/host/online/objections.h"
+#include "tally-server/host/online/restores.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -161,12 +163,14 @@ static void put_public_json(FILE *f, const struct online *o)
 
 static void put_private_json(FILE *f, const struct online *o)
 {
-	const struct outbox_count mails = outbox_count();
+	const struct outbox_count mails = outbox_count_in(&o->dir);
 
 	put_state(f, o);
-	(void)fprintf(f, ", \"backup\": %llu, \"mails_waiting\": %zu, \"mails_refused\": %zu, "
-	              "\"problem\": ", 60ULL * dir_number(&o->dir.work, "backed-up"), mails.fresh + mails.refused,
+	(void)fprintf(f, ", \"backup\": %llu, \"mails_waiting\": %zu, \"mails_refused\": %zu",
+	              60ULL * dir_number(&o->dir.work, "backed-up"), mails.fresh + mails.refused,
 	              mails.refused);
+	mail_status_json(f, o);
+	(void)fputs(", \"problem\": ", f);
 	put_json_text(f, o->problem_since == 0 ? NULL : o->problem.what);
 	(void)fputs("}\n", f);
 }
@@ -208,21 +212,16 @@ static void put_plain_text(FILE *f, const char *text)
 
 static void put_private_text(FILE *f, const struct online *o)
 {
-	const struct outbox_count mails = outbox_count();
-	char reason[FAULT_TEXT_BYTES], text[ONLINE_TEXT];
+	char text[ONLINE_TEXT];
 
 	(void)fprintf(f, "%s\n%s\n", o->title, words_in(o->language, PHASES[online_phase(o)].text));
 	put_summary(f, o, put_plain_text);
+	restores_describe(f, o);
 	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++)
 		if (objections_describe(text, o, i))
 			(void)fprintf(f, "%s\n", text);
 	put_time(f, words_in(o->language, "Last backup:"), dir_number(&o->dir.work, "backed-up"));
-	if (mails.fresh > 0)
-		(void)fprintf(f, "%s %zu\n", words_in(o->language, "Mails waiting:"), mails.fresh);
-	if (mails.refused > 0 && store_get(reason, sizeof(reason), "last-refusal"))
-		(void)fprintf(f, words_in(o->language, "Mails refused: %zu. The last reason was: %s\nIf "
-		              "the mail password has changed, run: kalpis online password\n"),
-		              mails.refused, reason);
+	mail_status_text(f, o);
 	if (o->problem_since != 0)
 		(void)fprintf(f, "STOP  %s\n%s\n", o->problem.what, o->problem.next);
 }
@@ -262,6 +261,18 @@ static void put_earlier_results(FILE *f, const struct online *o)
 	file_names_free(&names);
 }
 
+/* Only totals, so that everybody can see whether members were left without a code. */
+static void put_codes(FILE *f, const struct online *o)
+{
+	struct delivery d;
+
+	if (!dir_has(&o->dir.work, "opened"))
+		return;
+	if (delivery_read(&d, &o->dir, NULL) == ST_OK)
+		mail_status_totals(f, &d, o->language);
+	delivery_free(&d);
+}
+
 static void put_page(FILE *f, const struct online *o)
 {
 	const char *language = o->language;
@@ -269,6 +280,9 @@ static void put_page(FILE *f, const struct online *o)
 	put_html_head(f, language, o->title);
 	(void)fprintf(f, "<h2>%s</h2>\n<p>", words_in(language, PHASES[online_phase(o)].text));
 	put_summary(f, o, put_html_text);
+	put_codes(f, o);
+	(void)fputs("<p>", f);
+	restores_describe(f, o);
 	if (online_phase(o) == ONLINE_OPEN)
 		(void)fprintf(f, "<p><a class=\"go\" href=\"/\">%s</a>\n",
 		              words_in(language, "Go to the voting page"));

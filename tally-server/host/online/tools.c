@@ -59,13 +59,3 @@ enum status tool_run(const struct dir *dir, struct fault *fault, const char *con
 
 	return tool_capture(dir, output, sizeof(output), fault, argv);
 }
-
-enum status store_lock(int *lock, struct fault *fault)
-{
-	return home_lock(&(struct election_dir){ .home = { ".." } }, lock, fault);
-}
-
-bool answer_is_saved(enum answer which)
-{
-	return file_is_there(host_name("answers/%s", QUESTIONS[which].key));
-}
