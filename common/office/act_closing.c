@@ -1,6 +1,6 @@
 /*
- * act_closing.c: the closing of a kiosk whose ballots came too late for nodes to take them alone:
- * t trustees sign it too (protocol.md 7.10): see act.h.
+ * act_closing.c: checks a proposal to accept a kiosk's close-of-poll report that arrived too late.
+ * Such a report also needs the signatures of t trustees (protocol.md 7.10).  See act.h.
  */
 #include "common/office/act.h"
 
@@ -9,7 +9,7 @@
 
 #include <stdlib.h>
 
-/* Does the kiosk stand behind it, and has it not closed yet? */
+/* The report must be signed by the admitted kiosk, which must not have closed already. */
 static enum status judge(const struct election *e, const struct tx_closing *c)
 {
 	const struct election_params *p = election_params(e);

@@ -1,5 +1,5 @@
 /*
- * decrypt_policy.c: the quorums that rule out two tallies, and the decisions that rest on them.
+ * decrypt_policy.c: computes the quorums that rule out two different tallies, and applies them.
  */
 #include "common/office/decrypt_policy.h"
 
@@ -7,7 +7,7 @@
 
 enum { CLOCK_SLACK_MINUTES = 1 };   /* a block's time may be this far ahead (consensus.md R3) */
 
-/* Two sets of this size have more than `dishonest` members in common. */
+/* The smallest quorum size at which any two quorums share more than `dishonest` members. */
 static unsigned int overlapping(unsigned int all, unsigned int dishonest)
 {
 	return (all + dishonest) / 2 + 1;
@@ -18,7 +18,7 @@ unsigned int decrypt_policy_cosigners(const struct election *e)
 	const struct manifest *m = election_manifest(e);
 	const unsigned int excluded = m->trustees_len - trustee_count(election_left(e));
 
-	/* The nodes of excluded trustees still sign, and may do so twice. */
+	/* The nodes of excluded trustees still cosign, and may cosign both sides of a fork. */
 	return overlapping(m->trustees_len, m->threshold - 1u + excluded);
 }
 

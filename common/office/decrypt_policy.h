@@ -14,13 +14,14 @@
 struct decrypt_view {
 	const struct election *election;
 	unsigned int cosigners;     /* nodes that have cosigned the log up to `end` */
-	bool is_spare_key;          /* restored from the spare, so without a record of what it did */
+	bool is_spare_key;          /* restored from backup, without a record of past decryptions */
 	uint64_t minutes;           /* this computer's clock */
 };
 
-/* Gamma: if so many nodes cosign an end, no other end can have as many.  It may exceed n. */
+/* The cosigning quorum, Gamma: if this many nodes cosign one `end` block, no other can get as many.
+ * It may exceed the number of nodes. */
 unsigned int decrypt_policy_cosigners(const struct election *e);
-/* How many trustees, the asking one included, must see the same digest to the same effect. */
+/* The number of trustees, including this one, whose matching digests also rule out a fork. */
 unsigned int decrypt_policy_confirmers(const struct election *e);
 /* Must this trustee compare the digest of the sums with the others before going on? */
 bool decrypt_policy_must_compare(const struct decrypt_view *v);
@@ -29,7 +30,8 @@ bool decrypt_policy_must_compare(const struct decrypt_view *v);
  * ST_EARLY: the election closed automatically, but by this clock voting is not over.
  */
 MUST_USE enum status decrypt_policy_check(const struct decrypt_view *v);
-/* May it approve this step?  Not `mixers`, if it could not mix afterwards. */
+/* May this trustee approve the step?  `mixers` is refused if the trustee could not mix
+ * afterwards. */
 MUST_USE enum status decrypt_policy_approve(const struct decrypt_view *v, enum tx_type step);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * draft.c: one function for each kind, from the words of the officer to the body.
+ * draft.c: builds each kind of proposal from the officer's arguments: see draft.h.
  */
 #include "common/office/draft.h"
 
@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-/* --- words ----------------------------------------------------------------------------------- */
+/* --- arguments -------------------------------------------------------------------------------- */
 
 static const char *const NOTICES[] = { "correction", "withdrawal", "called-off", "named", NULL };
 static const char *const DECISIONS[] = { "lot", "declined", "annulled", "other", NULL };
@@ -38,7 +38,7 @@ static enum status find_kind(uint8_t *out, enum tx_type type, const char *name, 
 	                 "correction, withdrawal, called-off or named");
 }
 
-/* What stands behind "TAG=": NULL when there is none, or more than one. */
+/* The text after "LANGUAGE=".  NULL if no argument, or more than one, has that prefix. */
 static const char *text_in(const struct draft_wish *wish, const char *language)
 {
 	size_t len = strlen(language);
@@ -89,7 +89,7 @@ static enum status read_texts(struct amend_texts *out, const struct draft_wish *
 	return ST_USAGE;
 }
 
-/* --- acts ------------------------------------------------------------------------------------ */
+/* --- extensions, notices and cancellation ----------------------------------------------------- */
 
 static enum status draft_extend(struct writer *w, const struct draft_wish *wish,
                                 const struct election_params *p, struct fault *fault)
@@ -124,7 +124,7 @@ static enum status find_place(struct amend_notice *n, const struct draft_wish *w
 	return ST_OK;
 }
 
-/* The next free place gets the name. */
+/* Chooses the contest's first placeholder candidate that has no name yet. */
 static enum status find_free(struct amend_notice *n, const struct election *e, struct fault *fault)
 {
 	const struct manifest_contest *c = n->contest == AMEND_WHOLE ? NULL :
@@ -262,9 +262,9 @@ enum status draft_card(struct proposal *p, uint8_t *tx, size_t cap, struct elect
 	return st;
 }
 
-/* --- judged ---------------------------------------------------------------------------------- */
+/* --- validation ------------------------------------------------------------------------------- */
 
-/* Why the chain would not take it. */
+/* Explains why the nodes would reject the proposal.  Returns st. */
 static enum status refuse(struct fault *fault, const struct election *e, enum tx_type type,
                           enum status st)
 {

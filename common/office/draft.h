@@ -1,9 +1,8 @@
 /*
- * draft.h: acts of format 2 whose content people choose, up to the body that is signed: corrections
- * of the roll, other cards, a later closing time, notices, decisions, cancellation (protocol.md
- * §7).
+ * draft.h: builds the unsigned transactions whose content officials choose: roll corrections, card
+ * replacements, extensions, notices, decisions and cancellation (protocol.md §7).
  *
- * Invariant: what is drafted would be valid if everybody who must sign it did so now.
+ * Invariant: a drafted transaction would be valid if all required signers signed it now.
  */
 #ifndef KALPIS_OFFICE_DRAFT_H
 #define KALPIS_OFFICE_DRAFT_H
@@ -11,7 +10,7 @@
 #include "common/base/fault.h"
 #include "common/office/act.h"
 
-/* As given; NULL where it is not. */
+/* The officer's arguments, as typed; NULL if one was not given. */
 struct draft_wish {
 	const char *kind;            /* "withdrawal"; of a decision "lot" */
 	const char *contest;         /* ids, as the manifest has them */
@@ -27,7 +26,7 @@ MUST_USE enum status draft_make(struct proposal *p, uint8_t *tx, size_t cap, enu
                                 const struct draft_wish *wish, struct election *e,
                                 struct fault *fault);
 
-/* Keys that are struck and entries that are added, one behind the other; both ascend. */
+/* The credentials to remove and the roll entries to add, each concatenated in ascending order. */
 struct draft_change {
 	const uint8_t *struck;
 	size_t struck_count;
@@ -36,18 +35,20 @@ struct draft_change {
 };
 
 /*
- * A correction of `roll`.  *next is the roll that follows it, the caller's to roll_free: a further
- * correction may be drafted on it before this one is on the chain.  So the chain is not asked.
+ * Drafts a correction of `roll`.  *next is the corrected roll, which the caller frees with
+ * roll_free.  The draft is not checked against the chain, so that a further correction can be
+ * drafted on *next before this one is final.
  */
 MUST_USE enum status draft_roll(struct proposal *p, uint8_t *tx, size_t cap, struct roll **next,
                                 const struct roll *roll, const struct draft_change *change,
                                 struct fault *fault);
-/* Another card for the place on the roll that `old_key` has. */
+/* Drafts the replacement of the voting card whose credential is old_key. */
 MUST_USE enum status draft_card(struct proposal *p, uint8_t *tx, size_t cap, struct election *e,
                                 const uint8_t *old_key, const uint8_t *new_key,
                                 enum card_reason reason, struct fault *fault);
 
-/* "correction", "withdrawal", ...; of a decision "lot", ...  Static; "?" for another number. */
+/* The name of a notice's or decision's kind, such as "withdrawal" or "lot"; "?" if it is
+ * unknown. */
 const char *draft_kind_name(enum tx_type type, unsigned int kind);
 
 #endif

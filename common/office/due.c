@@ -1,5 +1,5 @@
 /*
- * due.c: asks the state for its phase, and then who has not acted in it.
+ * due.c: derives the next step from the phase, and from who has already acted: see due.h.
  */
 #include "common/office/due.h"
 
@@ -39,7 +39,7 @@ enum tx_type due_step(enum due_act act)
 	return TX_GENESIS;
 }
 
-/* Each of those who are left must act in a step of the ceremony. */
+/* A step of the key ceremony needs every trustee who is not excluded. */
 static void await_all(struct due *out, enum due_act act, const struct election *e,
                       const struct state_summary *now)
 {
@@ -62,7 +62,7 @@ static void await_enrolment(struct due *out, const struct election *e,
 		out->need = 0;
 }
 
-/* Those whose layer is not on the chain. */
+/* The mixers of this turn whose mix step is not on the chain yet. */
 static trustee_set find_mixers(const struct election *e)
 {
 	const struct election_params *p = election_params(e);
@@ -74,7 +74,7 @@ static trustee_set find_mixers(const struct election *e)
 	return left;
 }
 
-/* Some groups are opened, or none is large enough. */
+/* After `end`: mixing, then decryption shares if anything is to be decrypted, then the result. */
 static void await_shares(struct due *out, const struct election *e, const struct manifest *m,
                          const struct state_summary *now)
 {
@@ -96,7 +96,8 @@ static void await_shares(struct due *out, const struct election *e, const struct
 	}
 }
 
-/* format-4.md §5: trustees are needed only to give up on a device that owes ballots. */
+/* With automatic closing, trustees are needed only to end voting while a device still has ballots
+ * to deliver (format-4.md §5). */
 static void await_step(struct due *out, enum due_act act, uint64_t not_before,
                        const struct election *e)
 {

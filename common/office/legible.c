@@ -1,5 +1,5 @@
 /*
- * legible.c: goes through every text of the manifest, and keeps the first letter that is missing.
+ * legible.c: checks the manifest's titles and names, and records the first missing character.
  */
 #include "common/office/legible.h"
 
@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* What is looked for, and what was found. */
+/* The arguments of legible_check. */
 struct search {
 	struct legible_gap *gap;
 	const struct manifest *m;
@@ -48,7 +48,7 @@ bool legible_check(struct legible_gap *gap, const struct manifest *m,
 
 bool legible_on_console(void *ctx, const char *text, uint32_t *code)
 {
-	/* Letters and signs of the font Uni2-Terminus: see font_console.c of the kiosk. */
+	/* The code points in the font Uni2-Terminus: see the kiosk's font_console.c. */
 	static const uint16_t range[][2] = {
 		{ 0x20, 0x7e }, { 0xa0, 0x113 }, { 0x116, 0x127 }, { 0x12a, 0x12b }, { 0x12e, 0x131 },
 		{ 0x134, 0x137 }, { 0x139, 0x13e }, { 0x141, 0x148 }, { 0x14c, 0x14d }, { 0x150, 0x165 },
@@ -68,7 +68,7 @@ bool legible_on_console(void *ctx, const char *text, uint32_t *code)
 			i++;
 		if (i == sizeof(range) / sizeof(range[0]))
 			return false;
-		if (step == 0)      /* a manifest has none */
+		if (step == 0)      /* invalid UTF-8, which a manifest cannot contain */
 			return true;
 	}
 	return true;

@@ -1,9 +1,10 @@
 /*
- * office_passphrase.c: passphrases of keys, with messages for people: see office.h.
+ * office_passphrase.c: asks for the passphrase of a key file, or reads it from a file: see
+ * office.h.
  *
- * Invariant: no new key is sealed with a weak passphrase that somebody typed, nor with one that was
- * neither copied from the screen nor typed twice.  A file may hold a weak one: scripts of the first
- * release go on working, and are told.
+ * Invariant: a typed passphrase protects a new key only if it is the suggested one, or is strong
+ * and was typed twice.  A weak passphrase in a file gets only a warning, because scripts written
+ * for the first release use such files.
  */
 #include "common/office/office.h"
 
@@ -50,7 +51,7 @@ enum status office_passphrase(struct passphrase **out, const char *file, struct 
 	return refuse_none(fault, st, file);
 }
 
-/* --- of a new key ---------------------------------------------------------------------------- */
+/* --- new keys --------------------------------------------------------------------------------- */
 
 static enum status refuse_weak(struct fault *fault, const char *flaw, const char *file)
 {
@@ -88,7 +89,7 @@ static enum status from_file(struct passphrase *out, const char *file, struct fa
 
 /* --- on the terminal ------------------------------------------------------------------------- */
 
-/* What was on paper by now must not stay on the screen.  Plain terminals keep it. */
+/* Erases the suggested passphrase from the screen.  A dumb terminal cannot do that. */
 static void hide(unsigned int lines)
 {
 	const char *term = getenv("TERM");
@@ -111,7 +112,7 @@ static bool is_made(const struct passphrase *typed, const struct passphrase *mad
 	return same;
 }
 
-/* Somebody's own: typed once more, since nobody has it on paper. */
+/* A passphrase that the user chose is typed twice, because it may not be written down. */
 static enum status take_own(struct passphrase *out, const struct passphrase *typed,
                             struct passphrase *again)
 {
@@ -123,7 +124,7 @@ static enum status take_own(struct passphrase *out, const struct passphrase *typ
 	return st == ST_OK && !passphrase_form(out, typed, PASSPHRASE_CLEAN) ? ST_FORMAT : st;
 }
 
-/* What is here while it is asked for; in guarded memory. */
+/* The secrets of the dialogue, in locked memory. */
 struct asking {
 	struct passphrase made;
 	struct passphrase typed;

@@ -13,16 +13,16 @@ struct voter {
 	uint16_t style;
 };
 
-/* Who shares one weight, by group. */
+/* Counters for one contest, while the voters are visited in order of weight. */
 struct sharing {
 	const struct tally *t;
 	const struct manifest *m;
 	uint16_t contest;
 	uint32_t enough;
-	/* By the unit that publishes them. */
-	uint32_t voters[LIMIT_UNITS];    /* of the present weight */
-	uint32_t weights[LIMIT_UNITS];   /* how many there are */
-	uint32_t few[LIMIT_UNITS];       /* whose weight too few have */
+	/* Indexed by the unit under which a group's result is published. */
+	uint32_t voters[LIMIT_UNITS];    /* voters with the current weight */
+	uint32_t weights[LIMIT_UNITS];   /* distinct weights so far */
+	uint32_t few[LIMIT_UNITS];       /* voters whose weight is rare */
 };
 
 static int by_weight(const void *a, const void *b)
@@ -47,7 +47,7 @@ static uint32_t list_voters(struct voter *out, const struct roll *roll, const st
 	return len;
 }
 
-/* The unit that publishes what a unit votes on the contest; MANIFEST_NONE: nobody does. */
+/* The unit under which this unit's votes are published; MANIFEST_NONE if they are not. */
 static uint16_t published_in(const struct sharing *s, uint16_t unit)
 {
 	for (size_t i = 0; i < s->t->members_len; i++) {
@@ -60,7 +60,7 @@ static uint16_t published_in(const struct sharing *s, uint16_t unit)
 	return MANIFEST_NONE;
 }
 
-/* All of one weight have been listed. */
+/* Called after the last voter with each weight. */
 static void end_weight(struct sharing *s)
 {
 	for (uint16_t u = 0; u < s->m->units_len; u++) {
@@ -87,7 +87,7 @@ static uint32_t count_contest(struct sharing *s, const struct voter *voters, uin
 			end_weight(s);
 	}
 	for (uint16_t u = 0; u < s->m->units_len; u++)
-		few += s->weights[u] > 1 ? s->few[u] : 0;   /* one weight alone is as if there were none */
+		few += s->weights[u] > 1 ? s->few[u] : 0;   /* equal weights reveal nothing */
 	return few;
 }
 

@@ -1,5 +1,5 @@
 /*
- * ready.c: one function for each question, and each adds its lines: red, note or in order.
+ * ready.c: the checks of the checklist.  Each function adds its own lines: see ready.h.
  */
 #include "common/office/ready.h"
 
@@ -28,7 +28,7 @@ static void say(struct ready *r, enum ready_colour colour, const char *format, .
 	va_end(args);
 }
 
-/* The last line once more, for who has never seen an id. */
+/* Gives the last line its version in everyday words, without ids. */
 __attribute__((format(printf, 2, 3)))
 static void in_words(struct ready *r, const char *format, ...)
 {
@@ -43,12 +43,12 @@ static void in_words(struct ready *r, const char *format, ...)
 
 /* --- the roll -------------------------------------------------------------------------------- */
 
-/* Ballots that there are, or can be, by style. */
+/* The number of ballots of each style: those cast, or before voting those possible. */
 struct expected {
 	const struct manifest *m;
 	const struct roll *roll;
 	uint32_t by_style[LIMIT_STYLES];
-	const struct election *cast;     /* that holds them; NULL: everybody may still vote */
+	const struct election *cast;     /* has the ballots; NULL: count everybody on the roll */
 };
 
 static void say_styles(struct ready *r, const struct expected *x)
@@ -162,7 +162,7 @@ static void say_joined(struct ready *r, const struct expected *x, const struct t
 	         m->units[t->groups[first->group].unit].name.in[0]);
 }
 
-/* Before anybody has voted a weight wants twice as many: an ordinary turnout leaves half. */
+/* Before voting, twice publish_min voters must share a weight, since only about half may vote. */
 static enum status say_few(struct ready *r, const struct expected *x, const struct tally *t)
 {
 	const uint32_t enough = x->m->publish_min * (x->cast == NULL ? 2 : 1);
@@ -186,7 +186,7 @@ static enum status say_few(struct ready *r, const struct expected *x, const stru
 	return st;
 }
 
-/* The groups are those that the rules would form of these ballots. */
+/* Forms the groups that the tally would have with these ballots, and reports on them. */
 static void say_contests(struct ready *r, const struct expected *x, uint64_t called_off)
 {
 	struct tally_cells cells;
@@ -214,7 +214,7 @@ static void say_contests(struct ready *r, const struct expected *x, uint64_t cal
 	tally_cells_free(&cells);
 }
 
-/* Bribed voters who give 1, 2, 4, ... points to a hopeless option stand in the published sum. */
+/* If bribed voters give 1, 2, 4, ... points to an unpopular option, its total shows who obeyed. */
 static void say_points(struct ready *r, const struct manifest *m)
 {
 	for (uint16_t i = 0; i < m->contests_len; i++) {
@@ -233,7 +233,8 @@ static void say_points(struct ready *r, const struct manifest *m)
 	}
 }
 
-/* If one in a hundred puts some name before another, ten of so many do, and nobody stands out. */
+/* With this many voters, even a preference held by 1 % is shared by ten, which hides each of
+ * them. */
 enum { COMPARED_ENOUGH = 1000 };
 
 static void say_compared(struct ready *r, const struct manifest_contest *c, uint32_t voters)
@@ -270,7 +271,7 @@ static void say_long_rankings(struct ready *r, const struct manifest_contest *c)
 	         "for it in the result.", c->title.in[0]);
 }
 
-/* An order that nobody else is likely to choose can be a mark that was paid for. */
+/* A vote buyer can demand a rare ranking, and then look for it in the result. */
 static void say_orders(struct ready *r, const struct expected *x)
 {
 	for (uint16_t i = 0; i < x->m->contests_len; i++) {
@@ -296,7 +297,7 @@ static void say_orders(struct ready *r, const struct expected *x)
 	}
 }
 
-/* When the polls are open nobody else can stand. */
+/* Placeholder candidates can be named only before the polls open. */
 static void say_free(struct ready *r, const struct election *e)
 {
 	const struct manifest *m = election_manifest(e);
@@ -382,7 +383,7 @@ static void say_late_voters(struct ready *r, const struct election *e)
 
 /* --- trustees and kiosks --------------------------------------------------------------------- */
 
-/* Their names, or NULL; the caller frees them. */
+/* The trustees' names, separated by commas; NULL without memory.  The caller frees the text. */
 static char *list_names(struct ready *r, const struct manifest *m, trustee_set set)
 {
 	size_t len = 1, at = 0;
@@ -433,7 +434,7 @@ static void say_some(struct ready *r, const struct manifest *m, trustee_set sure
 	free(names);
 }
 
-/* They have not said whether their part of the key opens. */
+/* These trustees have not confirmed that their secret share is valid. */
 static void say_unheard(struct ready *r, const struct election *e, trustee_set unheard)
 {
 	char *names = list_names(r, election_manifest(e), unheard);
@@ -530,7 +531,7 @@ static void say_admitted(struct ready *r, const struct election *e)
 	                     "%u voting machines are ready.", count), count);
 }
 
-/* protocol.md 7.13: what `end` would leave behind. */
+/* Reports the ballots that `end` would lose (protocol.md 7.13). */
 static void say_owing(struct ready *r, const struct election *e)
 {
 	struct params_device device;
@@ -573,9 +574,10 @@ static void say_owing(struct ready *r, const struct election *e)
 	                     closed), closed);
 }
 
-/* --- tests of machines ----------------------------------------------------------------------- */
+/* --- ballot audits ---------------------------------------------------------------------------- */
 
-/* Of so many ballots, for a lead of so many points: half as many would have to be changed. */
+/* The audits needed to confirm a lead of `points` percentage points.  Reversing such a lead takes
+ * changes to points / 2 percent of the ballots. */
 static unsigned long long tests_for(uint32_t ballots, unsigned int points)
 {
 	return odds_tests(ballots, ((uint64_t)ballots * points + 199) / 200);
@@ -633,9 +635,9 @@ static void say_tests_made(struct ready *r, const struct election *e)
 	                     "close: a single untested machine could hide fraud.", untested), untested);
 }
 
-/* --- the list -------------------------------------------------------------------------------- */
+/* --- the checklist ---------------------------------------------------------------------------- */
 
-/* Nodes refuse the step before this minute. */
+/* Notes the time before which the step cannot take effect, if that is still to come. */
 static void say_early(struct ready *r, const struct election *e, enum tx_type step)
 {
 	const struct manifest_day *d = &election_manifest(e)->day;
@@ -657,7 +659,7 @@ static void say_early(struct ready *r, const struct election *e, enum tx_type st
 		in_words(r, "It is too early: this step cannot take effect before %s.", text);
 }
 
-/* Kiosks begin with nobody after closing time. */
+/* Kiosks let no voter start after the closing time. */
 static void say_hours(struct ready *r, const struct election *e, uint64_t closes)
 {
 	char text[CLOCK_TEXT_BYTES];

@@ -1,8 +1,8 @@
 /*
- * reissue.h: writes out again a transaction that is already on the chain.
+ * reissue.h: copies a transaction that is already on the chain out of an archive.
  *
- * Scripts of earlier releases go on taking steps that elections of later formats do not have.  They
- * get the transaction that made their step needless: whoever submits it hears that it is final.
+ * Scripts written for earlier releases take steps that newer formats no longer have.  Such a step
+ * outputs the transaction that made it unnecessary, and submitting that reports it as final.
  */
 #ifndef KALPIS_OFFICE_REISSUE_H
 #define KALPIS_OFFICE_REISSUE_H
@@ -12,22 +12,22 @@
 #include "common/rules/election.h"
 
 /*
- * The newest transaction of this type in an archive that was checked; the caller frees *out.  by:
- * the number of the trustee who speaks in it, or 0 where none does.  ST_NOT_FOUND.
+ * The newest transaction of this type in a verified archive; the caller frees *out.  `by` is the
+ * number of the trustee who sent it, or 0 for any sender.  ST_NOT_FOUND if there is none.
  */
 MUST_USE enum status office_again(uint8_t **out, size_t *len, const char *archive,
                                   enum tx_type type, unsigned int by, struct fault *fault);
 
 /*
- * *print: the fingerprint of a voting card; becomes that of the card that has its place now,
- * however often it was replaced.  Unchanged when it never was.
+ * Follows the replacements of a voting card: *print is its fingerprint, and becomes that of the
+ * voter's current card.  It is unchanged if the card was never replaced.
  */
 MUST_USE enum status office_card_now(uint64_t *print, const struct manifest *m, const char *archive,
                                      struct fault *fault);
 
 /*
- * The result, where nobody approves it because nodes bring it by themselves (protocol.md 8.6).
- * ST_PHASE: it is not there, or this election wants approvals.
+ * The result transaction, in formats in which nodes submit it without approval (protocol.md 8.6).
+ * ST_PHASE if there is no result yet, or if trustees must approve it.
  */
 MUST_USE enum status office_result_again(uint8_t **out, size_t *len, const struct election *e,
                                          const char *archive, struct fault *fault);

@@ -1,6 +1,5 @@
 /*
- * report_words.c: the file with the words, whose hash alone is on the chain, and how it joins an
- * archive.
+ * report_words.c: encodes a report's text file, and merges such files into an archive.
  */
 #include "common/office/report_words.h"
 
@@ -63,20 +62,20 @@ enum status report_words_decode(struct report_words *out, const void *bytes, siz
 	return text_len == 0 ? ST_FORMAT : ST_OK;
 }
 
-/* --- behind the chain ------------------------------------------------------------------------ */
+/* --- merging into an archive ------------------------------------------------------------------ */
 
-/* Papers on their way into a file: texts ascend by report, attachments by hash. */
+/* The state of a merge.  An archive has texts sorted by report id, then attachments by hash. */
 struct attaching {
 	struct archive_writer out;
-	struct report_words *papers;         /* by report */
+	struct report_words *papers;         /* sorted by report id */
 	size_t count;
-	bool *is_named;                      /* by a report on the chain */
+	bool *is_named;                      /* for each: does a report on the chain match? */
 	struct attachment {
 		uint8_t hash[32];
 		size_t paper;
-	} *attachments;                      /* by hash */
+	} *attachments;                      /* sorted by hash */
 	size_t attachments_len;
-	size_t text_at, attachment_at;       /* the next of each */
+	size_t text_at, attachment_at;       /* the next ones to write */
 };
 
 static int compare_papers(const void *a, const void *b)
@@ -111,7 +110,7 @@ static enum status prepare(struct attaching *at, struct report_words *papers, si
 	return ST_OK;
 }
 
-/* Does this report name them, by every hash? */
+/* Do the report's hashes match this text and attachment? */
 static bool names(const struct amend_report *r, const struct report_words *w)
 {
 	uint8_t text[32], attachment[32] = { 0 };
@@ -139,7 +138,7 @@ static void look_at_block(struct attaching *at, const struct archive_record *blo
 		    amend_report_decode(&report, &tx) != ST_OK)
 			continue;
 		tx_plain_id(id, &tx);
-		for (size_t i = 0; i < at->count; i++) {   /* a paper may be there twice */
+		for (size_t i = 0; i < at->count; i++) {   /* a file may be given twice */
 			const struct report_words *w = &at->papers[i];
 
 			if (memcmp(w->report, id, sizeof(id)) == 0 && names(&report, w) &&
@@ -149,7 +148,8 @@ static void look_at_block(struct attaching *at, const struct archive_record *blo
 	}
 }
 
-/* Texts that come before this one; NULL: all that are left.  One that is there is left out. */
+/* Writes the new texts whose report id is below `before`, or all remaining ones if it is NULL.
+ * Duplicates are skipped. */
 static void put_texts(struct attaching *at, const uint8_t *before)
 {
 	for (; at->text_at < at->count; at->text_at++) {
@@ -177,7 +177,7 @@ static void put_attachments(struct attaching *at, const uint8_t *before)
 	}
 }
 
-/* One record of the old file, with what comes before it. */
+/* Copies one record of the old archive, after the new records that must precede it. */
 static enum status copy(struct attaching *at, const struct archive_record *r)
 {
 	uint8_t hash[32];
@@ -211,7 +211,7 @@ enum status report_attach(FILE *in, FILE *out, struct report_words *papers, size
 	while ((st = archive_read_next(&reader, &record)) == ST_OK)
 		if ((st = copy(&at, &record)) != ST_OK)
 			goto out;
-	if (st != ST_NOT_FOUND)   /* its sound end */
+	if (st != ST_NOT_FOUND)   /* the regular end of the archive */
 		goto out;
 	put_texts(&at, NULL);
 	put_attachments(&at, NULL);

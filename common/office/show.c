@@ -1,5 +1,5 @@
 /*
- * show.c: one function for each kind of transaction that several sign.
+ * show.c: one function for each kind of transaction that needs several signatures.
  */
 #include "common/office/show.h"
 
@@ -29,7 +29,7 @@ static const char *language_label(char out[static LABEL_BYTES], const char *lang
 	return out;
 }
 
-/* A text of ours below the labels, in the language in which faults are told. */
+/* Prints a translated text, indented to the column after the labels. */
 __attribute__((format(printf, 1, 2)))
 static void below(const char *format, ...)
 {
@@ -54,7 +54,7 @@ void show_text(const char *label, const struct manifest *m, const struct manifes
 		cli_words(language_label(other, m->languages[i]), "%s", text->in[i]);
 }
 
-/* --- steps of the day ------------------------------------------------------------------------ */
+/* --- phase changes ---------------------------------------------------------------------------- */
 
 static enum status show_result(const struct election *e, const struct tx *tx)
 {
@@ -116,7 +116,7 @@ static void show_step(const struct election *e, enum tx_type type)
 		below("no further ballots will be counted; ballots so far: %u", now.live);
 }
 
-/* Who stalls, who did so before, and who would mix next (format-4.md 2.3). */
+/* Names the mixer who is late, earlier ones who were, and the next mixers (format-4.md 2.3). */
 static enum status show_mixers(const struct election *e, const struct tx *tx)
 {
 	const struct election_params *p = election_params(e);
@@ -154,7 +154,7 @@ static enum status show_closing(const struct manifest *m, const struct tx *tx)
 	return st;
 }
 
-/* --- words of officials ---------------------------------------------------------------------- */
+/* --- notices, decisions, cancellation and extension ------------------------------------------- */
 
 static void show_words(const struct manifest *m, const struct amend_texts *t)
 {
@@ -305,7 +305,7 @@ static enum status show_roll(const struct election *e, const struct tx *tx)
 	return ST_OK;
 }
 
-/* --- all ------------------------------------------------------------------------------------- */
+/* --- any proposal ----------------------------------------------------------------------------- */
 
 static enum status show(const struct election *e, const struct tx *tx)
 {
@@ -350,7 +350,7 @@ static enum status show(const struct election *e, const struct tx *tx)
 	case TX_MIX:
 		break;
 	}
-	return ST_FORMAT;   /* nothing that several sign */
+	return ST_FORMAT;   /* this type is never proposed */
 }
 
 enum status show_proposal(const struct election *e, const struct proposal *p)

@@ -1,6 +1,6 @@
 /*
- * show.h: what somebody is about to sign, in words, on standard output: what voters will read as
- * they will read it, in every language of the election.
+ * show.h: prints a proposal for those who are about to sign it.  Texts for voters are printed in
+ * every language of the election.
  */
 #ifndef KALPIS_OFFICE_SHOW_H
 #define KALPIS_OFFICE_SHOW_H
@@ -8,18 +8,19 @@
 #include "common/ledger/amend.h"
 #include "common/office/act.h"
 
-/* A text in the first language behind label, then in each other one. */
+/* Prints the text in the first language after the label, then in each other language. */
 void show_text(const char *label, const struct manifest *m, const struct manifest_text *text);
 
-/* How many voters of each ballot style a change of the roll strikes and adds. */
+/* The number of voters of each ballot style that a roll change removes and adds. */
 struct roll_counts {
 	uint32_t struck[LIMIT_STYLES], added[LIMIT_STYLES];
 };
-/* ST_ROLL: it strikes somebody who is not on the roll. */
+/* ST_ROLL if the change removes somebody who is not on the roll. */
 MUST_USE enum status count_roll_change(struct roll_counts *out, const struct election *e,
                                        const struct amend_roll *c);
 
-/* All that a judged proposal says.  ST_NO_MEMORY: it could not be shown, so nobody may sign it. */
+/* Prints everything in a proposal that act_judge has accepted.  After a failure it has not been
+ * shown, and must not be signed. */
 MUST_USE enum status show_proposal(const struct election *e, const struct proposal *p);
 
 #endif

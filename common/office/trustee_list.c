@@ -21,7 +21,7 @@ const char *trustee_list_format(char out[static TRUSTEE_LIST_TEXT], const struct
 	return out;
 }
 
-/* The trustee with this name, or the only one whose name begins so; else 0. */
+/* The trustee with this name, or the only one whose name has this prefix; otherwise 0. */
 static unsigned int find_by_name(const struct manifest *m, const char *item, size_t len)
 {
 	unsigned int found = 0, matches = 0;

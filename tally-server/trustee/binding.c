@@ -1,10 +1,10 @@
 /*
- * binding.c: which election a key serves: KEY.election (formats.md §9).
+ * binding.c: the file KEY.election, which binds a key to one election (formats.md §9).
  *
- * Its first line is the fingerprint.  The second, which may be missing, says whether the election
- * runs or is over, as far as this trustee has seen its chain.
+ * Its first line is the fingerprint.  The optional second line says whether the election is running
+ * or over, according to the archives that this trustee has seen.
  *
- * Invariant: a key that serves an election which runs is bound to no other.
+ * Invariant: a key that is bound to a running election cannot be bound to another.
  */
 #include "tally-server/trustee/trustee.h"
 
@@ -134,8 +134,8 @@ enum status bound_election(uint8_t out[static 32], struct fault *fault)
 }
 
 /*
- * What is over stays so, whatever older copy of the chain is looked at later.  A key on a medium
- * that cannot be written is as good: sign-genesis then asks, and refuses none.
+ * An election stays marked as over, even if an older archive is read later.  A failure to write is
+ * ignored: sign-genesis then asks before it reuses the key, instead of refusing.
  */
 void bind_phase(const struct audit *a)
 {

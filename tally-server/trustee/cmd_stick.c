@@ -1,6 +1,6 @@
 /*
- * cmd_stick.c: one command for a trustee: what is due is found out, done after one question, and
- * written back: see stick.h.
+ * cmd_stick.c: the trustee's guided workflow.  It finds the step that is due, asks for consent, and
+ * writes the result to the USB drive: see stick.h.
  */
 #include "tally-server/trustee/stick.h"
 
@@ -51,7 +51,7 @@ static void say_nothing_due(const struct desk *d)
 		stick_say_digest(d);
 }
 
-/* A card needs the server's keys: until they are there, the key alone is made. */
+/* The public-key file includes the server's keys, so it must wait until they are on the drive. */
 static bool can_act(const struct desk *d)
 {
 	return desk_awaits_step(d, &d->me) &&
@@ -59,7 +59,7 @@ static bool can_act(const struct desk *d)
 	        stick_find(&d->stick, USB_FILE_SERVER, DESK_SERVER, d->me.number) != NULL);
 }
 
-/* Others have seen a key of this trustee. */
+/* Has this trustee already published a key? */
 static bool had_key(const struct desk *d)
 {
 	return d->manifest != NULL ||
@@ -79,7 +79,7 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		                  keyring_new_key(s, d->people.is.suite, fault);
 	if (st == ST_OK && d->has_chain)
 		st = stick_motions(s, &was_due, &is_all, fault);
-	/* What one act makes possible is done at once. */
+	/* One step may make the next one possible, so continue while files are being added. */
 	for (size_t before = SIZE_MAX;
 	     st == ST_OK && !is_all && can_act(d) && before != d->stick.count;) {
 		was_due = true;
@@ -91,7 +91,7 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		         "when it has.");
 	} else if (st == ST_OK && !was_due) {
 		say_nothing_due(d);
-		/* Who is silent is known when the chain has what the others did. */
+		/* Missing trustees are known only once the chain has all transactions from the drive. */
 		if (d->has_chain && d->due.act <= DUE_CONFIRM && !desk_has_papers(d))
 			st = stick_without(s, fault);
 		else if (d->has_chain && d->due.act == DUE_MIX)
@@ -115,7 +115,7 @@ int run_stick(void)
 
 		if (st == ST_OK && (st = keyring_who(&s, roles, &fault)) == ST_OK) {
 			opt.key = s.path;
-			opt.yes = true;   /* the five words are the yes */
+			opt.yes = true;   /* typing the secret words is the confirmation */
 			st = serve(&s, &fault);
 		}
 		code = keyring_end(&s, st, &fault);

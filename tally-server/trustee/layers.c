@@ -1,10 +1,10 @@
 /*
- * layers.c: a trustee's layers of mixing, one for each list (docs/spec/ranked.md 6.4).
+ * layers.c: makes a trustee's mix steps, one for each list of ballots (docs/spec/ranked.md 6.4).
  *
- * The lists are those of the chain, and every earlier layer was checked with it.  Each run makes
- * different layers, any one of which will do.
+ * The input lists and all earlier mix steps come from the verified chain.  A mix step is
+ * randomised, so each run gives a different one, and any of them may be submitted.
  *
- * Invariant: no layer is made of ballots other than those that KEY.opening names.
+ * Invariant: only the ballots of the tally recorded in KEY.opening are mixed.
  */
 #include "tally-server/trustee/trustee.h"
 
@@ -17,9 +17,9 @@
 
 struct maker {
 	const struct visit *v;
-	struct scalar *x;            /* the trustee's part of the key */
-	struct dlog dlog;            /* for the numbers of a last layer, which are found by trying */
-	struct dlog_slot *slots;     /* NULL before the last */
+	struct scalar *x;            /* the trustee's secret share */
+	struct dlog dlog;            /* the last mixer decodes the plaintexts with this table */
+	struct dlog_slot *slots;     /* NULL unless this is the last mixer */
 };
 
 /* One table serves all lists. */
@@ -55,7 +55,7 @@ static void count_step(void *ctx)
 	progress_step(&steps->line, ++steps->done);
 }
 
-/* Into a place for the layer, checked before it is given out. */
+/* Writes the mix step for one list into `layer`, and verifies it. */
 static enum status make_layer(const struct maker *m, size_t list, uint8_t *layer)
 {
 	struct mix_statement s;

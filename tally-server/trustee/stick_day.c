@@ -1,6 +1,6 @@
 /*
- * stick_day.c: what a trustee does on the chain: the ceremony, the steps of the day, the count: see
- * stick.h.
+ * stick_day.c: the guided workflow once there is a chain: the key ceremony, approvals of phase
+ * changes, and decryption.  See stick.h.
  */
 #include "tally-server/trustee/stick.h"
 
@@ -14,8 +14,8 @@
 
 enum { ADVANCE_BYTES = 256 };
 
-/* The desk's chain and this trustee's key, as the other commands have them.  Borrowed; the caller
- * wipes the secret. */
+/* Fills a visit, as the single commands use it, from the workflow's chain and key.  The visit
+ * borrows both; the caller wipes v->secret. */
 static enum status visit_of(const struct keyring *s, struct visit *v, struct fault *fault)
 {
 	const struct desk *d = s->desk;
@@ -25,7 +25,7 @@ static enum status visit_of(const struct keyring *s, struct visit *v, struct fau
 
 	*v = (struct visit){ .key = s->key, .audit = d->audit, .params = d->params };
 	if (spare_is_used(s->path) && bound_election(bound, &none) != ST_OK) {
-		/* A new laptop does not know which election its owner signed: the poster does. */
+		/* A restored key has no record of its election, so the trustee checks the poster. */
 		if ((st = pages_poster(d->manifest)) != ST_OK ||
 		    (st = bind_election(d->manifest->election_id, fault)) != ST_OK)
 			return fault_set(fault, st == ST_AGAIN ? ST_DENIED : st,
@@ -100,9 +100,9 @@ enum status stick_ceremony(struct keyring *s, struct fault *fault)
 	return found.key_opens && !spare_is_used(s->path) ? spare_test(s, fault) : ST_OK;
 }
 
-/* --- the steps of the day -------------------------------------------------------------------- */
+/* --- phase changes ---------------------------------------------------------------------------- */
 
-/* A proposal that others have agreed to already, or a new one. */
+/* Reuses the proposal that other trustees have approved, or makes a new one. */
 static enum status propose(const struct desk *d, enum tx_type type, struct proposal *p, uint8_t *tx)
 {
 	struct desk_approval a;
@@ -120,7 +120,7 @@ static enum status propose(const struct desk *d, enum tx_type type, struct propo
 	return act_propose(d->audit.election, type, tx, LIMIT_TX_BYTES, &p->tx_len);
 }
 
-/* Whoever lets the polls open can open the sums. */
+/* Before approving `open`, the key is tested, so that every approver can decrypt later. */
 enum status stick_approve(const struct keyring *s, const struct proposal *p, struct fault *fault)
 {
 	size_t cap = p->tx_len + APPROVAL_BYTES + 16, len;
@@ -196,7 +196,7 @@ enum status stick_agree(struct keyring *s, enum tx_type type, struct fault *faul
 	return st;
 }
 
-/* --- without the silent ----------------------------------------------------------------------- */
+/* --- going on without missing trustees -------------------------------------------------------- */
 
 static void say_silent(const struct desk *d)
 {
@@ -249,7 +249,7 @@ enum status stick_without(struct keyring *s, struct fault *fault)
 
 /* --- the count ------------------------------------------------------------------------------- */
 
-/* All digits: whoever forks the chain can find two tallies whose short forms are the same. */
+/* All digits are shown, because an attacker who forks the chain could make a short form collide. */
 void stick_say_digits(const uint8_t hash[static 32])
 {
 	enum { LINE = 39 };   /* half of them */
@@ -304,7 +304,7 @@ static enum status put_layer(void *ctx, const uint8_t *tx, size_t len, size_t i,
 	return desk_add(ctx, USB_FILE_TX, tx, len, fault);
 }
 
-/* Behind the layers that wait on the stick, which are checked first. */
+/* Mixes after the mix steps that are still on the drive, which are verified and applied first. */
 static enum status mix(struct desk *d, const struct visit *v, struct fault *fault)
 {
 	struct visit mine;
@@ -326,7 +326,7 @@ static enum status mix(struct desk *d, const struct visit *v, struct fault *faul
 	return st;
 }
 
-/* What is opened: once, and for ever these alone. */
+/* Makes the decryption share and the mix steps.  The key is then tied to this tally. */
 static enum status open_all(struct desk *d, const struct visit *v, struct fault *fault)
 {
 	uint8_t *tx = NULL;

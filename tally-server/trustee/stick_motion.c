@@ -1,6 +1,6 @@
 /*
- * stick_motion.c: what officials bring forward besides the steps of the day, and a trustee approves
- * or does not: see stick.h.
+ * stick_motion.c: asks a trustee about the officials' proposals other than phase changes, such as
+ * an extension or a notice: see stick.h.
  */
 #include "tally-server/trustee/stick.h"
 
@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-/* ST_AGAIN: not agreed to. */
+/* ST_AGAIN if the trustee does not agree. */
 static enum status decide(struct keyring *s, const struct proposal *p, struct fault *fault)
 {
 	const struct desk *d = s->desk;
@@ -17,7 +17,7 @@ static enum status decide(struct keyring *s, const struct proposal *p, struct fa
 	talk_gap();
 	if (p->by_len > 0)
 		talk_say(TALK_PLAIN, "The election officer asks you to agree to this:");
-	else   /* nobody signs these but trustees */
+	else   /* only trustees sign this kind of proposal */
 		talk_say(TALK_WAIT, "You are asked to agree to the following, but the request is not "
 		         "signed. Call the election officer to check that it is genuine:");
 	if ((st = pages_motion(d->audit.election, p)) != ST_OK)
@@ -41,14 +41,14 @@ enum status stick_motions(struct keyring *s, bool *was_due, bool *is_all, struct
 	if (!motion_for(&p, d, &d->me))
 		return ST_OK;
 	*was_due = true;
-	/* Who refuses one is asked for the next. */
+	/* After a refusal, the remaining proposals are still offered. */
 	while ((st == ST_OK || st == ST_AGAIN) && motion_next(&p, d, &d->me, &at))
 		st = decide(s, &p, fault);
 	if (st != ST_OK && st != ST_AGAIN)
 		return st;
 	if (d->due.act != DUE_CLOSE || !desk_awaits_step(d, &d->me))
 		return ST_OK;
-	/* People vote: this visit was for something else. */
+	/* The polls are open, and the trustee came for a proposal, so closing is not assumed. */
 	talk_gap();
 	st = answer_word(&closes, "The polls are still open. If they are to close now, type [close]. "
 	                 "Otherwise press Enter");

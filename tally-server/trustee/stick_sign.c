@@ -1,5 +1,6 @@
 /*
- * stick_sign.c: a trustee's card, and the ballot that a trustee signs: see stick.h.
+ * stick_sign.c: the guided workflow before there is a chain: the trustee's public-key file, and the
+ * signature on the manifest.  See stick.h.
  */
 #include "tally-server/trustee/stick.h"
 
@@ -10,9 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- the card -------------------------------------------------------------------------------- */
+/* --- the public-key file ---------------------------------------------------------------------- */
 
-/* A line with the address, then the server's public keys. */
+/* The server's file has a line with its address, followed by its public keys. */
 static enum status read_server(const struct usb_file *docket, struct pubfile *node,
                                char address[static ADDRESS_TEXT_MAX + 1])
 {
@@ -70,7 +71,7 @@ enum status stick_card(struct keyring *s, struct fault *fault)
 
 /* --- signing --------------------------------------------------------------------------------- */
 
-/* The first step of the ceremony is the same for all who sign, so it needs no visit of its own. */
+/* The key ceremony's commitment needs only the manifest, so it is made along with the signature. */
 static enum status commit(struct keyring *s, struct fault *fault)
 {
 	struct ceremony_findings found;
@@ -95,7 +96,7 @@ static enum status commit(struct keyring *s, struct fault *fault)
 	return st;
 }
 
-/* All signatures, in the order of the trustees.  ST_AGAIN: others are due. */
+/* Collects and checks all signatures, in the trustees' order.  ST_AGAIN: some are missing. */
 static enum status collect(const struct desk *d, uint8_t (*sigs)[TX_SIG_BYTES], struct fault *fault)
 {
 	unsigned int trustee;
@@ -119,7 +120,7 @@ static enum status collect(const struct desk *d, uint8_t (*sigs)[TX_SIG_BYTES], 
 	return st;
 }
 
-/* Whoever signs last puts all signatures together: the chain begins. */
+/* Creates block 0 once all trustees have signed. */
 static enum status constitute(struct desk *d, struct fault *fault)
 {
 	uint8_t sigs[LIMIT_TRUSTEES][TX_SIG_BYTES];
@@ -138,7 +139,7 @@ static enum status constitute(struct desk *d, struct fault *fault)
 	       fault_set(fault, st, "the election record cannot be started: %s", fault_reason(st));
 }
 
-/* This trustee signed another ballot before: somebody has changed it. */
+/* Warns and asks if this trustee has already signed a different manifest. */
 static enum status check_changed(const struct desk *d, struct fault *fault)
 {
 	struct fault none = { 0 };
