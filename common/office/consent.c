@@ -74,9 +74,9 @@ void consent_terms(const struct consent *c)
 	for (size_t i = 0; i < terms; i++)
 		c->put(CONSENT_TERM, term[i].what, term[i].text);
 	put_officials(c);
-	put(c, CONSENT_TERM, words_in(l, "Test ballots"),
-	    words_in(l, "voters can check up to %u on each voting machine or website"),
-	    c->m->tests_per_kiosk);
+	if (!manifest_is_remote(c->m))   /* gateways make no ballot audits */
+		put(c, CONSENT_TERM, words_in(l, "Test ballots"),
+		    words_in(l, "voters can check up to %u on each voting machine"), c->m->tests_per_kiosk);
 	put_districts(c);
 }
 
