@@ -6,7 +6,6 @@
 #include "common/base/alloc.h"
 #include "common/text/fold.h"
 #include "common/text/number.h"
-#include "tally-server/host/online/online.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -63,18 +62,6 @@ enum status members_write(const struct members *m, const struct election_dir *di
 	for (const struct member *at = m->at; at < m->at + m->count; at++)
 		members_put(d.f, at);
 	return draft_save(&d, &dir->work, "members", FILE_PRIVATE, fault);
-}
-
-static const struct election_dir HERE = { .work.path = "." };
-
-enum status members_load(struct members *out, struct fault *fault)
-{
-	return members_read(out, &HERE, fault);
-}
-
-enum status members_save(const struct members *m, struct fault *fault)
-{
-	return members_write(m, &HERE, fault);
 }
 
 static bool has_key(const struct member *m, const char *who)

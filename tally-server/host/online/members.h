@@ -13,9 +13,6 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* orders.c initialises a member without a name. */
-#pragma GCC diagnostic ignored "-Wmissing-field-initializers"
-
 /* The texts borrow from the list.  members_read sets none of them to NULL. */
 struct member {
 	const char *address;   /* "": the member gets a printed letter.  Members may share one. */
@@ -39,9 +36,6 @@ MUST_USE enum status members_write(const struct members *m, const struct electio
                                    struct fault *fault);
 /* Writes one line of the file. */
 void members_put(FILE *f, const struct member *who);
-/* The same in the current directory. */
-MUST_USE enum status members_load(struct members *out, struct fault *fault);
-MUST_USE enum status members_save(const struct members *m, struct fault *fault);
 void members_free(struct members *m);
 
 /* The index of the first member with this address or member number; m->count if there is none. */

@@ -138,7 +138,7 @@ static enum status store_members(const struct dir *dir, const struct voters *v,
 	return draft_save(&d, dir, "members", FILE_PRIVATE, fault);
 }
 
-/* The notes name members, so the file is private and is deleted with the list. */
+/* The notes name members, so the file is private. */
 static enum status store_summary(const struct dir *dir, const struct findings *found,
                                  struct fault *fault)
 {

@@ -1,6 +1,6 @@
 /*
  * form_majority.c: the rules that decide who wins a question: majority, quorum, seats and ties.
- * The sheet "Rules", online.ini and the terminal all set them through form_set_rule.
+ * The sheet "Rules", online.ini and the terminal use the same words for their values.
  */
 #include "tally-server/officer/form/form_ask.h"
 

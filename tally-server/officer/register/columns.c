@@ -156,7 +156,8 @@ static void choose_names(struct columns *out, const struct table *t, const struc
 	for (unsigned int i = 0; i < w->count && out->names == 0; i++) {
 		struct columns_values v;
 
-		if (w->is[i] != HEADING_UNKNOWN || emails_are_in(t, out->first, i))
+		if (w->is[i] != HEADING_UNKNOWN || emails_are_in(t, out->first, i) ||
+		    (out->heading != SIZE_MAX && heading_is_status(table_text(t, out->heading, i))))
 			continue;
 		columns_look(&v, t, out->first, i);
 		if (v.filled > 2 && 4 * v.filled >= 3 * v.rows && v.digits == 0 &&

@@ -543,6 +543,8 @@ static enum status complete(struct choosing *c)
 	const bool has_emails = of->at[COLUMN_EMAIL] != COLUMNS_NONE;
 	bool *needs = c->s->needs, is_asked = false;
 
+	if (wish->needs_emails && of->first == c->s->t->rows)
+		return ST_OK;   /* there are no voters, which the caller reports */
 	needs[COLUMN_EMAIL] = wish->needs_emails && !is_said(c, COLUMN_EMAIL);
 	if (needs[COLUMN_EMAIL] && refuse_emails(c) == ST_FORMAT)
 		return ST_FORMAT;

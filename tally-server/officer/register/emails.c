@@ -166,7 +166,7 @@ static void check_missing(struct voters *v, const struct voters_wish *wish, bool
 			if (v->letters++ < NOTES_MAX)
 				findings_note(&v->found, "row %s has no email address and gets a printed letter: "
 				              "%s", place, text);
-		} else if (ask(v, row, VOTERS_NO_ADDRESS, may_ask && wish->without_address == WISH_UNSAID)) {
+		} else if (ask(v, row, VOTERS_NO_ADDRESS, may_ask)) {
 			continue;
 		} else if (wish->source == WISH_DIALOGUE) {
 			findings_mistake(&v->found, v->table->row[row].number, NULL, "%s: no email address",
@@ -243,6 +243,6 @@ enum status emails_check(struct voters *v, const struct voters_wish *wish)
 	check_damaged(v, wish);
 	may_ask = wish->may_ask && v->found.mistakes == 0;
 	if (wish->needs_emails)
-		check_missing(v, wish, may_ask);
+		check_missing(v, wish, may_ask && wish->without_address == WISH_UNSAID);
 	return check_shared(v, wish, may_ask);
 }

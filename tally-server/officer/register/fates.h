@@ -24,7 +24,7 @@ enum fate {
 	FATE_COUNT
 };
 
-/* Was the row set aside by the program, without a decision of the organiser? */
+/* Is the row a heading, empty, or left out without a decision of the organiser? */
 bool fates_is_aside(enum fate fate);
 
 struct voters;

@@ -254,7 +254,7 @@ bool heading_is_bare(const char *text)
 
 /* --- email addresses and status --------------------------------------------------------------- */
 
-/* How many of the words in a folded text are in the list. */
+/* How many of the words in a folded text are in the list; all of them if it is NULL. */
 static unsigned int count_words(const char *list, const char *folded)
 {
 	char word[FOLD_BYTES];

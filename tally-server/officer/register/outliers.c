@@ -147,7 +147,7 @@ static bool has_email(const struct odd *o, size_t row)
 
 /*
  * Is this a member with empty cells?  An address is enough to tell, unless cards need a number.  So
- * is a full name if addresses are needed, because emails.h then asks about the row.
+ * is a full name in a list that has only names and addresses: emails.h then asks about the row.
  */
 static bool is_incomplete(const struct odd *o, size_t row, const struct shape *number,
                           const struct shape *name)
@@ -160,7 +160,17 @@ static bool is_incomplete(const struct odd *o, size_t row, const struct shape *n
 	if (has_email(o, row))
 		return o->wish->needs_emails || number->column == COLUMNS_NONE;
 	return o->wish->needs_emails && strchr(own, ' ') != NULL && !heading_is_of_others(own) &&
-	       o->c->heading != SIZE_MAX;
+	       o->c->heading != SIZE_MAX && table_filled(o->t, o->c->heading) == 2;
+}
+
+/* No letter can be addressed to a row that has neither address, name nor number. */
+static bool is_anonymous(const struct odd *o, size_t row)
+{
+	for (unsigned int i = 0; i < o->c->names; i++)
+		if (table_text(o->t, row, o->c->name[i])[0] != '\0')
+			return false;
+	return o->wish->needs_emails && strchr(cell(o, row, COLUMN_EMAIL), '@') == NULL &&
+	       cell(o, row, COLUMN_NUMBER)[0] == '\0';
 }
 
 /*
@@ -183,7 +193,7 @@ static void find_unlike(struct odd *o)
 		/* Without a known heading, the rows before the first address may be one. */
 		is_leading = is_leading && !has_email(o, i);
 		if ((is_odd && !is_incomplete(o, i, &number, &name)) || is_leading ||
-		    o->row[i] == FATE_UNDECIDED)
+		    is_anonymous(o, i) || o->row[i] == FATE_UNDECIDED)
 			put_in(o, i, &GROUP);
 	}
 }

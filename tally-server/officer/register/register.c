@@ -343,7 +343,7 @@ static enum fate fate_of(const struct reading *r)
 	const bool has_email = emails_is_address(text_of(r, COLUMN_EMAIL));
 
 	if (r->row < r->columns.first)
-		return r->row < r->columns.heading ? FATE_TITLE : FATE_HEADING;
+		return r->row < r->columns.heading && !is_heading(r) ? FATE_TITLE : FATE_HEADING;
 	if (is_heading(r) || strncmp(table_text(r->t, r->row, 0), "sep=", 4) == 0)   /* joined files */
 		return FATE_HEADING;
 	if (r->t->row[r->row].count == 1 && remarks_is_comment(table_text(r->t, r->row, 0)))
@@ -505,6 +505,7 @@ static void say_columns(struct reading *r)
 		const char *text;
 	} SAID[] = {
 		{ COLUMN_EMAIL, FAULT_TEXT("voting codes go to the addresses in the column \"%s\"") },
+		{ COLUMN_NAME, FAULT_TEXT("the names were read from the column \"%s\"") },
 		{ COLUMN_NUMBER, FAULT_TEXT("the cards show the numbers from the column \"%s\"") },
 		{ COLUMN_DISTRICT, FAULT_TEXT("the districts were read from the column \"%s\"") },
 		{ COLUMN_WEIGHT, FAULT_TEXT("the weights were read from the column \"%s\"") },
@@ -531,8 +532,10 @@ static void say_columns(struct reading *r)
 	for (size_t i = 0; i < sizeof(SAID) / sizeof(SAID[0]); i++) {
 		const enum column column = SAID[i].column;
 
-		if (r->columns.at[column] == COLUMNS_NONE || (column == COLUMN_NUMBER && r->wish->has_names) ||
-		    (column == COLUMN_EMAIL && !r->wish->needs_emails))
+		if (r->columns.at[column] == COLUMNS_NONE ||
+		    (column == COLUMN_NUMBER && r->wish->has_names) ||
+		    (column == COLUMN_NAME && r->columns.names > 1) ||   /* these were not guessed */
+		    ((column == COLUMN_EMAIL || column == COLUMN_NAME) && !r->wish->needs_emails))
 			continue;
 		columns_title(title, r->t, &r->columns, r->columns.at[column]);
 		findings_note(found, SAID[i].text, title);

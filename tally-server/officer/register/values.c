@@ -60,10 +60,11 @@ const char *values_text(char out[static FINDING_BYTES], const struct values *all
 	return out;
 }
 
+/* The column of names does not count, because it may have been guessed. */
 static bool is_used(const struct columns *c, uint32_t column)
 {
 	for (unsigned int i = 0; i < COLUMN_COUNT; i++)
-		if (c->at[i] == column)
+		if (i != COLUMN_NAME && c->at[i] == column)
 			return true;
 	return false;
 }

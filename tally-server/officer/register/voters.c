@@ -396,7 +396,8 @@ void voters_name(char out[static VOTERS_NAME_BYTES], const struct voters *v, con
 		const char *name = table_text(v->table, of->row, v->columns.name[i]);
 
 		if (name[0] != '\0' && len + 2 < VOTERS_NAME_BYTES)
-			len += (size_t)snprintf(out + len, VOTERS_NAME_BYTES - len, "%s%.*s", len > 0 ? " " : "",
+			len += (size_t)snprintf(out + len, VOTERS_NAME_BYTES - len, "%s%.*s",
+			                        len > 0 ? " " : "",
 			                        (int)text_fit(name, strlen(name), VOTERS_NAME_BYTES - len - 2),
 			                        name);
 	}

@@ -84,7 +84,8 @@ static void show_columns(const struct voters *v)
 	const unsigned int width = columns_width(t);
 	size_t row = v->columns.heading != SIZE_MAX ? v->columns.heading : 0;
 
-	while (v->columns.heading == SIZE_MAX && row + 1 < t->rows && t->row[row].count < 2 && width > 1)
+	while (v->columns.heading == SIZE_MAX && row + 1 < t->rows && width > 1 &&
+	       t->row[row].count < 2)
 		row++;
 	for (unsigned int i = 0; i < width; i++) {
 		size_t below = row + 1;

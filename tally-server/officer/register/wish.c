@@ -15,7 +15,8 @@ const char *wish_setting(char out[static WISH_TEXT_BYTES], const struct voters_w
 		(void)snprintf(out, WISH_TEXT_BYTES, "--%s %.200s", name, cli_typed(typed, value));
 		return out;
 	}
-	(void)snprintf(out, WISH_TEXT_BYTES, "[members] %s = %.200s", name, value);
+	(void)snprintf(out, WISH_TEXT_BYTES, fault_word("%s = %.160s (in the section [members])"), name,
+	               value);
 	for (char *at = out; *at != '='; at++)
 		*at = *at == '-' ? '_' : *at;
 	return out;

@@ -32,8 +32,8 @@ struct voters_wish {
 enum { WISH_TEXT_BYTES = 256 };
 
 /*
- * A setting as the organiser would type it: `--leave-out "A b"` or `leave_out = A b`.  name is the
- * option's, without dashes in front.  Returns out.
+ * A setting as the organiser would type it: `--leave-out "A b"`, or `leave_out = A b` and its
+ * section.  name is the option's, without dashes in front.  Returns out.
  */
 const char *wish_setting(char out[static WISH_TEXT_BYTES], const struct voters_wish *wish,
                          const char *name, const char *value);

@@ -23,6 +23,8 @@ static const char PROJECTS[] = BALLOT "Projects|2|Park|60,000|||Swings|https://e
                                "||Lane|55 000\n";
 static const char LISTS[] = BALLOT "Council|1|Red\n||Green\n";
 static const char CANDIDATES[] = BALLOT "Council|3|Ada||Red\n||Alan||Green\n||Emmy||red\n";
+static const char MOTION[] = BALLOT "Amend?|1|Yes\n||No\n";
+static const char RANKED[] = BALLOT "Chair|in order|Ada\n||Alan\n||Emmy\n";
 
 static struct form *f;
 static struct manifest *m;
@@ -107,6 +109,33 @@ static void categories_are_capped_and_reserved(void **state)
 	                 "1 seat is reserved for the category \"Students\".\n");
 }
 
+static void one_row_caps_every_category(void **state)
+{
+	assert_sentences(accepted(BOARD, RULES "At most|0|Staff\nAt most|1\nAt most|2|Students\n"),
+	                 "At most 1 from the category \"Acme, Inc.\" can win.\n"
+	                 "At most 0 from the category \"Staff\" can win.\n"
+	                 "At most 2 from the category \"Students\" can win.\n");
+}
+
+static void a_motion_has_a_majority_a_quorum_and_a_tie_rule(void **state)
+{
+	const struct manifest_contest *c = accepted(
+		MOTION, RULES "Majority of|all members\nMajority needed|Two-thirds\nQuorum|40\n"
+		"A tie is settled by|drawing lots\n");
+
+	assert_true(c->has_outcome && c->is_tie_by_lot);
+	assert_int_equal(c->outcome.needed, NEEDED_TWO_THIRDS);
+	assert_int_equal(c->outcome.base, BASE_ROLL);
+	assert_int_equal(c->outcome.quorum, 40);
+	assert_int_equal(m->format, MANIFEST_FORMAT_3);
+	c = accepted(MOTION, RULES "Majority needed|3/4\n");
+	assert_true(c->outcome.needed == NEEDED_THREE_QUARTERS && c->outcome.base == BASE_VOTES);
+	assert_int_equal(accepted(MOTION, RULES "Majority needed|zwei Drittel\n")->outcome.needed,
+	                 NEEDED_TWO_THIRDS);
+	c = accepted(MOTION, RULES "Quorum|9\n");
+	assert_true(c->outcome.needed == NEEDED_MOST && c->outcome.quorum == 9);
+}
+
 static void projects_have_costs_and_descriptions(void **state)
 {
 	const struct manifest_contest *c = accepted(
@@ -172,6 +201,11 @@ static void a_refusal_names_the_cell_and_the_reason(void **state)
 		{ LISTS, RULES "Seats|1||Senate\n", "D2", "write the question" },
 		{ LISTS, RULES "Quota|1\n", "A2", "no such rule" },
 		{ LISTS, RULES "Link|www.example.org\n", "B2", "https://" },
+		{ MOTION, RULES "Majority needed|50 %\n", "B2", "\"more than half\"" },
+		{ MOTION, RULES "Majority of|all members\n", "B2", "first name the majority" },
+		{ MOTION, RULES "At most|1\n", "B2", "\"Category\"" },
+		{ RANKED, RULES "Majority needed|two thirds\n", "B2", "ranked question" },
+		{ RANKED, RULES "Quorum|9\n", "B2", "ranked question" },
 		{ CANDIDATES, RULES, "E4", "\"Method for lists\"" },
 		{ BOARD, RULES "At most|1|Acme, Inc.\nAt most|1|Staff\n", "F5", "\"At least\"" },
 		{ BOARD, RULES "At most|1|Acne\n", "B2", "\"Acne\"" },
@@ -192,6 +226,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(categories_are_capped_and_reserved),
+		cmocka_unit_test(one_row_caps_every_category),
+		cmocka_unit_test(a_motion_has_a_majority_a_quorum_and_a_tie_rule),
 		cmocka_unit_test(projects_have_costs_and_descriptions),
 		cmocka_unit_test(seats_are_shared_among_lists),
 		cmocka_unit_test(all_names_are_ranked_unless_the_form_says_fewer),

@@ -509,6 +509,79 @@ static void who_may_have_no_vote_is_decided_by_an_option(void **state)
 	}
 }
 
+static void a_repeated_word_is_no_heading(void **state)
+{
+	const struct voters_wish club = { .has_names = true };
+	const struct voters_wish by_letter = { .columns.named[COLUMN_NUMBER] = "B" };
+	struct manifest one = *t->m;
+
+	one.styles_len = 1;
+	assert_int_equal(read_wished(&one, "Lee;owner\nRay;member\nKim;member\nFox;member\n", &club),
+	                 ST_OK);
+	assert_int_equal(v.count, 4);
+	voters_free(&v);
+	assert_int_equal(read_wished(&one, "Name;Key;Block\nLee;1;A\nRay;2;B\nKim;3;C\n", &by_letter),
+	                 ST_OK);
+	assert_int_equal(v.count, 3);
+	is_voter(0, 0, 1, "1");
+	voters_free(&v);
+}
+
+static void email_addresses_count_in_a_register_too(void **state)
+{
+	struct manifest one = *t->m;
+
+	one.styles_len = 1;
+	assert_int_equal(read_text(&one, "Name;Email\nAnn Lee;a@example.org\n;b@example.org\n"
+	                           "Anne Lee;A@example.org\nDi Fox;d@@example.org\n"), ST_OK);
+	assert_int_equal(v.found.mistakes, 0);
+	assert_int_equal(v.count, 4);
+	says("rows 2 and 4 have the same email address");
+	says("B5: no mail can be sent to");
+	voters_free(&v);
+}
+
+static void the_fate_of_any_row_can_be_changed(void **state)
+{
+	static const char LIST[] = "Club\nNo;Name;Status\n1;Lee;paid\n\n2;Ray;dormant\nTotal;2\n";
+	struct voters_wish wish = { .sheet = NULL };
+	struct manifest one = *t->m;
+	size_t count[FATE_COUNT];
+
+	one.styles_len = 1;
+	assert_int_equal(read_wished(&one, LIST, &wish), ST_OK);
+	assert_memory_equal(v.fate, ((const uint8_t[]){ FATE_TITLE, FATE_HEADING, FATE_VOTER,
+	                                                FATE_VOTER, FATE_TOTALS }), 5);
+	fates_count(count, &v);
+	assert_int_equal(count[FATE_EMPTY], 1);
+	says("the column \"Status\" contains \"paid\" (1), \"dormant\" (1)");
+	voters_free(&v);
+	wish.leave_out = (struct cli_list){ .word = (const char *[]){ "5" }, .count = 1 };
+	wish.keep = (struct cli_list){ .word = (const char *[]){ "6" }, .count = 1 };
+	assert_int_equal(read_wished(&one, LIST, &wish), ST_OK);
+	assert_memory_equal(v.fate + 3, ((const uint8_t[]){ FATE_EXCLUDED, FATE_VOTER }), 2);
+	voters_free(&v);
+}
+
+static void a_doubt_is_returned_as_a_question(void **state)
+{
+	static const char LIST[] = "No;Name;Status\n1;Lee;Current\n2;Ray;Expired\n";
+	struct voters_wish wish = { .may_ask = true };
+	struct manifest one = *t->m;
+
+	one.styles_len = 1;
+	assert_int_equal(read_wished(&one, LIST, &wish), ST_AGAIN);
+	assert_int_equal(v.questions, 1);
+	assert_int_equal(v.question[0].topic, VOTERS_ROWS);
+	assert_memory_equal(v.question_of, ((const uint8_t[]){ 0, 0, 1 }), 3);
+	voters_free(&v);
+	wish.row = (const uint8_t[]){ WISH_UNSAID, WISH_UNSAID, WISH_LEAVE_OUT };
+	wish.rows = 3;
+	assert_int_equal(read_wished(&one, LIST, &wish), ST_OK);
+	assert_int_equal(v.count, 1);
+	voters_free(&v);
+}
+
 static void a_heading_alone_has_no_voters(void **state)
 {
 	assert_int_equal(read_text(t->m, "No;Name;District\n"), ST_OK);
@@ -703,6 +776,10 @@ int main(void)
 		cmocka_unit_test(columns_are_judged_by_what_they_hold),
 		cmocka_unit_test(what_the_election_needs_is_never_taken_for_usual),
 		cmocka_unit_test(who_may_have_no_vote_is_decided_by_an_option),
+		cmocka_unit_test(a_repeated_word_is_no_heading),
+		cmocka_unit_test(email_addresses_count_in_a_register_too),
+		cmocka_unit_test(the_fate_of_any_row_can_be_changed),
+		cmocka_unit_test(a_doubt_is_returned_as_a_question),
 		cmocka_unit_test(a_heading_alone_has_no_voters),
 		cmocka_unit_test(no_voter_is_taken_for_a_heading),
 		cmocka_unit_test(where_only_the_registrar_knows_the_registrar_is_asked),
