@@ -1,5 +1,6 @@
 /*
- * cmd_keygen.c: keygen: the kiosk's keys, and their public halves for the officer.
+ * cmd_keygen.c: the command `keygen`, which creates the kiosk's keys and a public-key file for the
+ * officer.
  */
 #include "voter-client/kiosk/kiosk.h"
 

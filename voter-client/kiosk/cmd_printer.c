@@ -1,8 +1,8 @@
 /*
- * cmd_printer.c: one command that finds the machine's printer, tries it and remembers it: for
- * somebody who knows which cable goes where, and nothing of devices.
+ * cmd_printer.c: the command `printer`, which finds a printer, tests it and saves it in the
+ * configuration.  The user need not know device names.
  *
- * Invariant: a printer is written down only after it has printed.
+ * Invariant: a printer is saved only after it has printed a test slip.
  */
 #include "voter-client/kiosk/kiosk.h"
 
@@ -27,7 +27,7 @@ static bool begins(const char *text, const char *with)
 	return strncmp(text, with, strlen(with)) == 0;
 }
 
-/* --- what there is --------------------------------------------------------------------------- */
+/* --- describing what was found ---------------------------------------------------------------- */
 
 static void describe(char out[static TALK_LINE], const char *device)
 {
@@ -42,7 +42,7 @@ static void describe(char out[static TALK_LINE], const char *device)
 		(void)snprintf(out, TALK_LINE, talk_word("receipt printer on a serial port: %s"), device);
 }
 
-/* The group that may use a device, and who sits here. */
+/* Tells the user how to join the group that may use the device. */
 static void say_denied(const char *device)
 {
 	struct stat file;
@@ -79,7 +79,8 @@ static void say_none(const struct discover *s)
 
 /* --- choosing -------------------------------------------------------------------------------- */
 
-/* One of those with a network cable: most receipt printers, or any that speaks IPP. */
+/* Asks for the address of a network printer, and tries raw TCP (most receipt printers), then
+ * IPP. */
 static enum status ask_network(const struct printer_config *c,
                                char device[static DISCOVER_DEVICE_BYTES])
 {
@@ -132,7 +133,7 @@ static enum status choose(struct printer_config *c, char device[static DISCOVER_
 	return ST_OK;
 }
 
-/* --- trying ---------------------------------------------------------------------------------- */
+/* --- the test slip ---------------------------------------------------------------------------- */
 
 static void write_slip(struct sheet *s)
 {
@@ -161,7 +162,7 @@ static void say_trouble(enum printer_paper paper)
 	talk_say(TALK_STOP, "%s", talk_word(trouble[paper]));
 }
 
-/* Until a slip is out, or somebody gives up. */
+/* Retries until the slip is printed, the user gives up, or TRIES attempts have failed. */
 static enum status print_slip(const struct printer_config *c, struct fault *fault)
 {
 	static struct sheet slip;
@@ -187,7 +188,8 @@ static enum status print_slip(const struct printer_config *c, struct fault *faul
 	return st;
 }
 
-/* Rolls of 58 mm have room for fewer dots.  Pages of CUPS are as large as they say. */
+/* Prints a test slip, and switches to the width of a 58 mm roll if the user says that it is cut
+ * off.  CUPS and IPP printers report their own page size. */
 static enum status fit(struct printer_config *c, struct fault *fault)
 {
 	bool is_cut = false;

@@ -1,5 +1,5 @@
 /*
- * cmd_staff.c: pin and events: for those who look after a kiosk.
+ * cmd_staff.c: the commands `pin` and `events`, for those who maintain a kiosk.
  */
 #include "voter-client/kiosk/kiosk.h"
 
@@ -16,7 +16,7 @@
 
 /* --- the event log ---------------------------------------------------------------------------- */
 
-/* The key stays closed: nothing here is secret. */
+/* The log holds no secret, so the kiosk's key is not decrypted. */
 static enum status export_events(const struct conf *conf, struct fault *fault)
 {
 	const char *path = conf_path(conf, "kiosk", "events");

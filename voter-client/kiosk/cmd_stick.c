@@ -1,6 +1,6 @@
 /*
- * cmd_stick.c: one command for a poll worker: the machine is set up with the stick that travels; on
- * the day it is started, and closed.
+ * cmd_stick.c: the guided workflow for poll workers: it sets the kiosk up from the election's USB
+ * drive, and on election day starts and closes it.
  */
 #include "voter-client/kiosk/kiosk.h"
 
@@ -49,7 +49,8 @@ static enum status write_files(const struct desk *d, struct fault *fault)
 	                                       d->home);
 }
 
-/* Which machine of its place is this?  One that broke keeps its number. */
+/* Finds this machine's number: the one for which it has a key, or else the next unused number of
+ * its location.  A machine that was replaced keeps its number. */
 static enum status find_number(struct keyring *s, struct fault *fault)
 {
 	struct desk *d = s->desk;
@@ -76,7 +77,8 @@ static bool is_new(const struct keyring *s)
 	       (!keyring_has_key(s) || desk_awaits(s->desk, &s->desk->me));
 }
 
-/* A machine that was used before keeps its printer, unless that is gone: then nobody could vote. */
+/* Reuses the printer of an earlier election, unless it is offline: a missing printer would put the
+ * kiosk out of service. */
 static void say_printer(const struct desk *d)
 {
 	char path[LIMIT_PATH_BYTES], home[LIMIT_PATH_BYTES], device[LIMIT_PATH_BYTES];
@@ -94,7 +96,8 @@ static void say_printer(const struct desk *d)
 		         "same command again.");
 }
 
-/* Its own five words go into an envelope, for the morning of the election. */
+/* Creates or opens the machine's key, writes its configuration, and puts its public keys on the USB
+ * drive.  The key's five words are kept in an envelope until election day. */
 static enum status set_up(struct keyring *s, struct fault *fault)
 {
 	struct pubfile pub;
@@ -123,7 +126,7 @@ static enum status set_up(struct keyring *s, struct fault *fault)
 	return st;
 }
 
-enum { START = 1, PRINTER = 2 };   /* what somebody wants once it is set up */
+enum { START = 1, PRINTER = 2 };   /* answers to the menu of ask_day */
 
 static enum status ask_day(const struct desk *d, unsigned int *what)
 {

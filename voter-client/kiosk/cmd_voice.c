@@ -1,5 +1,6 @@
 /*
- * cmd_voice.c: voice: can this kiosk be heard?  Weeks before the day, and in the morning.
+ * cmd_voice.c: the command `voice`, which tests the kiosk's audio and lists texts that have no
+ * recording.
  */
 #include "voter-client/kiosk/kiosk.h"
 

@@ -44,7 +44,7 @@ enum status peripherals_open(struct peripherals *a, const struct kiosk *k, struc
 			return st;
 		c->printer = &a->printer;
 	}
-	/* Who types lines has a shell as well. */
+	/* Line mode has no staff screen, since its user has a shell anyway. */
 	return k->staff_pin[0] == '\0' || c->face->keys == NULL ? ST_OK : open_staff(a, k, c, fault);
 }
 

@@ -1,8 +1,8 @@
 /*
- * peripherals.h: a running kiosk's optional parts: printer, event log and staff screen. Each is
+ * peripherals.h: a running kiosk's optional parts: printer, event log and staff screen.  Each is
  * opened if kiosk.ini names it.
  *
- * Invariant: peripherals_close ends whatever peripherals_open began, also after a failure.
+ * Invariant: peripherals_close releases whatever peripherals_open acquired, also after a failure.
  */
 #ifndef KALPIS_KIOSK_PERIPHERALS_H
 #define KALPIS_KIOSK_PERIPHERALS_H
@@ -17,10 +17,10 @@ struct peripherals {
 	struct events *events;       /* NULL: none */
 	struct pin *pin;             /* NULL: there is no staff screen */
 	struct staff *staff;
-	struct legible_gap gap;      /* letters that the screen has not */
+	struct legible_gap gap;      /* characters that the screen cannot display */
 };
 
-/* And tell the booth of them.  c->face is open. */
+/* Opens the parts and enters them in c.  c->face must already be open. */
 MUST_USE enum status peripherals_open(struct peripherals *a, const struct kiosk *k,
                                       struct booth_config *c, struct fault *fault);
 void peripherals_close(struct peripherals *a);

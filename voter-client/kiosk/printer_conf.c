@@ -1,6 +1,6 @@
 /*
- * printer_conf.c: looks for settings where commands leave them, and writes the printer into a file
- * beside them.
+ * printer_conf.c: finds the kiosk's configuration files, and saves the printer in a drop-in file
+ * beside each.
  */
 #include "voter-client/kiosk/printer_conf.h"
 
@@ -13,7 +13,7 @@
 
 static const char SERVICE[] = "/var/lib/kiosk/kiosk.ini", HERE[] = "kiosk.ini";
 
-/* --- which ----------------------------------------------------------------------------------- */
+/* --- finding configuration files -------------------------------------------------------------- */
 
 static void add(struct printer_confs *out, const char *path)
 {
@@ -21,7 +21,7 @@ static void add(struct printer_confs *out, const char *path)
 		(void)snprintf(out->path[out->len++], LIMIT_PATH_BYTES, "%s", path);
 }
 
-/* One machine may have been set up for several elections. */
+/* Adds the files that the command `stick` has written, one for each election. */
 static void add_sticks(struct printer_confs *out, const char *home)
 {
 	char pattern[LIMIT_PATH_BYTES];
@@ -98,7 +98,7 @@ enum status printer_conf_write(const char *path, const struct printer_config *c,
 	return st;
 }
 
-/* --- another election ------------------------------------------------------------------------ */
+/* --- reusing a printer ------------------------------------------------------------------------ */
 
 static bool read_printer(struct printer_config *out, char device[static LIMIT_PATH_BYTES],
                          const char *path)

@@ -1,8 +1,8 @@
 /*
- * printer_conf.h: which settings belong to this voting machine, and the printer that they name.
+ * printer_conf.h: this machine's kiosk configuration files, and the printer that they name.
  *
- * The printer stands in a file of its own beside the settings, kiosk.d/printer.ini, which is read
- * after them: nobody's own lines are touched.
+ * The printer is saved in a drop-in file, kiosk.d/printer.ini, which is read after kiosk.ini, so
+ * that the user's own file is never edited.
  */
 #ifndef KALPIS_KIOSK_PRINTER_CONF_H
 #define KALPIS_KIOSK_PRINTER_CONF_H
@@ -22,17 +22,20 @@ struct printer_confs {
 };
 
 /*
- * named, or when it is NULL every one that this machine has: kiosk.ini here, that of the service,
- * and those that `stick` made in the folder home.  ST_NOT_FOUND.
+ * Finds the file `named` or, if that is NULL, all of these: kiosk.ini in the current folder, the
+ * service's kiosk.ini, and the files that `stick` wrote under `home`.  ST_NOT_FOUND if there is
+ * none.
  */
 MUST_USE enum status printer_confs_find(struct printer_confs *out, const char *named,
                                         const char *home, struct fault *fault);
-/* From now on these settings name this printer.  ST_CONFLICT: another file beside them does. */
+/* Saves the printer for the configuration file `path`.  ST_CONFLICT if another drop-in file
+ * overrides it. */
 MUST_USE enum status printer_conf_write(const char *path, const struct printer_config *c,
                                         struct fault *fault);
 /*
- * The printer that these settings name or, where they name none, the one that this machine has in
- * another election.  home: as for printer_confs_find; device: for out to point at.  False: none.
+ * Finds the printer that `path` names or, failing that, one from another configuration on this
+ * machine.  `home` is as for printer_confs_find, and out->device points into `device`.  Returns
+ * false if there is none.
  */
 bool printer_conf_known(struct printer_config *out, char device[static LIMIT_PATH_BYTES],
                         const char *path, const char *home);

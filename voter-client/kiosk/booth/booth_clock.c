@@ -1,17 +1,17 @@
 /*
- * booth_clock.c: what time it is, when this machine's clock is wrong: see booth_impl.h.
+ * booth_clock.c: corrects a wrong system clock with the time that the nodes sign (booth_impl.h).
  *
- * The polls end by the clock, even for a kiosk that is cut off.  A clock that was set to another
- * country's time would send voters away for hours, or lock ballots that nobody takes.
+ * Voting ends by the clock, even at a kiosk that is offline.  A clock set to the wrong time zone
+ * would turn voters away for hours, or lock ballots that no node accepts.
  *
- * Invariant: the machine's own clock is believed until a quorum of nodes has signed another time.
+ * Invariant: the system clock is trusted until a quorum of nodes has signed a different time.
  */
 #include "voter-client/kiosk/booth/booth_impl.h"
 
 enum {
-	AHEAD_MIN = 15,         /* honest nodes sign a block that is dated ten minutes late */
-	BEHIND_MIN = 5,         /* or one minute early */
-	STEP_MS = 120000        /* somebody set the clock, or the machine slept */
+	AHEAD_MIN = 15,         /* honest nodes accept a block dated ten minutes in the past */
+	BEHIND_MIN = 5,         /* or one minute in the future */
+	STEP_MS = 120000        /* a larger jump means that the clock was set, or the machine slept */
 };
 
 void booth_watch_clock(struct booth *b)
@@ -22,7 +22,7 @@ void booth_watch_clock(struct booth *b)
 	if (step > -STEP_MS && step < STEP_MS)
 		return;
 	b->clock_since = since;
-	chainlink_forget_minute(b->link);   /* what was reckoned from it may be wrong now */
+	chainlink_forget_minute(b->link);   /* it was derived from the old clock */
 }
 
 int64_t booth_clock_ahead(const struct booth *b)

@@ -1,21 +1,24 @@
 /*
- * booth_closing_time.c: the polls close while somebody votes: see booth_impl.h (protocol.md 7.13).
+ * booth_closing_time.c: handles the close of the polls during a voter's visit (booth_impl.h,
+ * protocol.md 7.13).
  *
- * Nodes take a ballot until the end of the time that the definition grants after `close`.  While a
- * voter is there no block is applied, so the nodes are asked.  Whoever cannot make it any more
- * hears that before the lock.  What was locked in time is kept, for the closing.
+ * Nodes accept ballots until the manifest's grace period after `close` has passed.  No block is
+ * applied while a voter is present, so the kiosk asks the nodes for the phase instead.  A voter who
+ * has run out of time is told before the ballot is locked.  A ballot that was locked in time is
+ * kept for the close-of-poll report.
  *
- * Invariant: nobody is sent away while an honest node may still take the ballot.
+ * Invariant: no voter is turned away while an honest node may still accept the ballot.
  */
 #include "voter-client/kiosk/booth/booth_impl.h"
 
-/* protocol.md 7.13: do the hours alone say until when ballots are taken, whenever `close` comes? */
+/* True if the deadline follows from the scheduled closing time, regardless of when `close` is
+ * recorded (protocol.md 7.13). */
 static bool has_hours(const struct booth *b, const struct election_day *day)
 {
 	return manifest_keeps_hours(b->m) && day->closes != 0;
 }
 
-/* The first minute in which a ballot may come too late.  UINT64_MAX: none is in sight. */
+/* The first minute in which a ballot may be too late, or UINT64_MAX if there is no deadline. */
 static uint64_t end_of(const struct booth *b, const struct election_day *day)
 {
 	uint64_t closes = b->closed_min != 0 && !has_hours(b, day) ? b->closed_min : day->closes;
@@ -43,13 +46,13 @@ void booth_watch_end(struct booth *b)
 		return;
 	}
 	election_day(e, &day);
-	/* No node closes before the time; its clock may be a minute ahead. */
+	/* No node closes early, but its clock may be a minute ahead of ours. */
 	chainlink_heed_phase(b->link, now + 1 >= day.closes || election_time(e) >= day.closes);
 	if (b->closed_min == 0 && chainlink_is_at(b->link, PHASE_CLOSED))
 		b->closed_min = now;
 	ev.closes = day.closes;
 	end = end_of(b, &day);
-	end = end <= now ? 0 : end - now;   /* from here on minutes */
+	end = end <= now ? 0 : end - now;   /* now the minutes that are left */
 	ev.number = end < SESSION_NO_END ? (uint32_t)end : SESSION_NO_END;
 	ev.value = chainlink_is_at(b->link, PHASE_ENDED) ||
 	           ((b->closed_min != 0 || has_hours(b, &day)) && end == 0);

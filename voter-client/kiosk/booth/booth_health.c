@@ -1,7 +1,7 @@
 /*
- * booth_health.c: how the kiosk stands, and whether it can lock a ballot: see booth.h.
+ * booth_health.c: reports the kiosk's status, and tests whether it can lock a ballot (booth.h).
  *
- * Invariant: a trial leaves nothing behind: no record, no slip, no number that was used.
+ * Invariant: the self-test writes no record, prints no slip and uses no sequence number.
  */
 #include "voter-client/kiosk/booth/booth_impl.h"
 
@@ -45,9 +45,9 @@ void booth_health(const struct booth *b, struct booth_health *out)
 	read_chain(b, out);
 }
 
-/* --- a trial ---------------------------------------------------------------------------------- */
+/* --- the self-test ---------------------------------------------------------------------------- */
 
-/* Secret memory, like that of a voter. */
+/* Kept in locked memory, as a real voter's data is. */
 struct trial {
 	struct session session;
 	struct credential credential, slip;
@@ -66,7 +66,7 @@ static uint16_t largest_style(const struct manifest *m)
 	return best;
 }
 
-/* As few choices as the ballot allows, from the top. */
+/* Makes the fewest choices that each contest allows, starting with the first option. */
 static void fill(struct session *s)
 {
 	for (uint16_t p = 0; p < votes_places(s); p++)

@@ -1,8 +1,8 @@
 /*
- * booth_precompute.c: the ballot is begun while its voter reads: see booth_impl.h
- * (protocol-ballotproof.md 7.4).
+ * booth_precompute.c: precomputes the ballot's proof while the voter is choosing (booth_impl.h,
+ * protocol-ballotproof.md 7.4).
  *
- * Invariant: there is at most one such ballot, it is for the voter who is there, and it is wiped
+ * Invariant: at most one ballot is being prepared.  It belongs to the present voter, and is wiped
  * when they leave.
  */
 #include "voter-client/kiosk/booth/booth_impl.h"
@@ -12,7 +12,7 @@
 
 #include <assert.h>
 
-/* Of each beat: a voter who presses a key meanwhile waits a few milliseconds at most. */
+/* STEPS is the work per tick, which delays a key press by a few milliseconds at most. */
 enum { STEPS = 8, NAME_BYTES = 64 };
 
 static bool is_choosing(const struct session *s)
@@ -21,7 +21,8 @@ static bool is_choosing(const struct session *s)
 	       s->at == AT_REVIEW;
 }
 
-/* What no other preparation of this kiosk is called, not even after its disk was set back. */
+/* Writes a name that is unique to this preparation, even if the disk is restored to an older state.
+ * Returns its length. */
 static size_t write_name(struct booth *b, uint8_t out[static NAME_BYTES])
 {
 	uint8_t before[32];

@@ -1,11 +1,11 @@
 /*
- * booth_print.c: slips on paper, where the kiosk has a printer: see booth_impl.h.
+ * booth_print.c: the print queue for slips, at a kiosk that has a printer (booth_impl.h).
  *
- * The file of a slip is written first, whatever the printer does.  A paper that did not come out
- * whole is printed again, and says so.
+ * A slip is always saved as a file first.  A slip that fails to print completely is printed again,
+ * marked as a copy.
  *
- * Invariant: where there is a printer, EV_LOCKED is answered only after the upper half is out;
- * until then the ballot is void if anything fails.
+ * Invariant: with a printer, EV_LOCKED is sent only after the upper half of the slip has been
+ * printed.  Any failure before that voids the ballot.
  */
 #include "voter-client/kiosk/booth/booth_impl.h"
 
@@ -39,7 +39,7 @@ bool booth_is_printing(const struct booth *b)
 
 /* --- the queue -------------------------------------------------------------------------------- */
 
-/* How the slip stands of whoever is there. */
+/* The state of the present voter's slip. */
 static enum session_slip slip_now(const struct booth *b)
 {
 	for (size_t i = 0; i < b->prints.len; i++) {
@@ -51,7 +51,8 @@ static enum session_slip slip_now(const struct booth *b)
 	return b->prints.has_failed ? SLIP_STUCK : SLIP_OUT;
 }
 
-/* At once: no screen may say that they can go. */
+/* Updates the session immediately, so that no screen lets the voter leave before the slip is
+ * printed. */
 static void tell_slip(struct booth *b)
 {
 	enum session_slip slip = slip_now(b);
@@ -69,7 +70,7 @@ static void add(struct booth *b, enum print_kind kind, const struct slip *slip)
 	struct print_job *job = &b->prints.job[b->prints.len];
 
 	if (!has_printer(b) || b->prints.len == BOOTH_PRINTS_MAX)
-		return;   /* the slip's file is there */
+		return;   /* the slip is still saved as a file */
 	*job = (struct print_job){ .kind = kind, .copy = 1, .language = b->session->set.language };
 	if (slip != NULL)
 		job->slip = *slip;
@@ -113,7 +114,7 @@ void booth_print_remember(struct booth *b, const struct spool_record *r)
 	           fate, 0);
 }
 
-/* Does a lower half wait, or come out just now? */
+/* True if the lower half of a slip is queued or being printed. */
 static bool has_end(const struct booth *b)
 {
 	for (size_t i = 0; i < b->prints.len; i++)
@@ -127,7 +128,7 @@ bool booth_reprint(struct booth *b)
 	struct print_job *job = &b->prints.job[b->prints.len];
 
 	if (has_end(b))
-		return true;   /* one at a time: a voter may wait for a slip */
+		return true;   /* queue only one, since a voter may be waiting for a slip */
 	if (!has_printer(b) || b->prints.last.copy == 0 || b->prints.len == BOOTH_PRINTS_MAX)
 		return false;
 	b->prints.last.copy++;
@@ -157,7 +158,7 @@ void booth_print_report(struct booth *b, const struct sheet *s)
 		add(b, PRINT_REPORT, NULL);
 }
 
-/* --- at work ---------------------------------------------------------------------------------- */
+/* --- printing --------------------------------------------------------------------------------- */
 
 static void begin(struct booth *b)
 {
@@ -195,7 +196,8 @@ static void drop_done(struct booth *b)
 	drop_first(b);
 }
 
-/* Its voter has left.  What hangs in the printer goes before the next one's comes. */
+/* Abandons the slip of a voter who has left, and cuts the paper so that the next voter's slip does
+ * not contain part of it. */
 static void give_up_end(struct booth *b)
 {
 	drop_done(b);
@@ -220,7 +222,7 @@ static void finish(struct booth *b)
 		booth_locked(b);
 }
 
-/* Of a ballot that is not locked yet nothing is left. */
+/* The upper half could not be printed: removes the ballot's print jobs, and voids it. */
 static void give_up_lock(struct booth *b)
 {
 	size_t len = 0;
@@ -233,7 +235,8 @@ static void give_up_lock(struct booth *b)
 	booth_step(b, &(struct session_event){ .kind = EV_UNPRINTED });
 }
 
-/* Another slip comes again when it can; but voters wait behind it, so not for ever. */
+/* A failed upper half voids the ballot.  Other jobs are retried, but only a few times, because
+ * later jobs wait behind them. */
 static void fail(struct booth *b)
 {
 	struct print_job *job = &b->prints.job[0];
@@ -290,6 +293,6 @@ void booth_print_tick(struct booth *b)
 	else if (now == PRINTER_IDLE && b->prints.len > 0 && can_print(b))
 		begin(b);
 	else if (now == PRINTER_IDLE && b->session->at == AT_LOCKING)
-		give_up_lock(b);   /* it never began */
+		give_up_lock(b);   /* the printer never started the job */
 	tell_slip(b);
 }

@@ -1,5 +1,5 @@
 /*
- * events.c: one line for each event, in a file that is only ever added to.
+ * events.c: an append-only log with one line for each event.
  */
 #include "voter-client/kiosk/booth/events.h"
 
@@ -24,7 +24,7 @@ struct events {
 	int fd;
 	uint64_t (*minute)(void);
 	uint64_t next;                   /* sequence number */
-	uint64_t hour;                   /* in which the visits were counted */
+	uint64_t hour;                   /* the hour for which visits are being counted */
 	uint32_t visits[VISIT_KINDS];
 };
 
@@ -72,8 +72,8 @@ static void write_line(struct events *e, enum event_id id, enum event_role role,
 	               is_success ? "success" : "failure", ROLES[role], KINDS[id].text,
 	               detail[0] == '\0' ? "" : " ", DETAIL_BYTES, detail);
 	assert(len > 0 && len < LINE_BYTES);
-	/* One write is one line.  What a full disk took of it goes, or the next line would be lost with
-	 * it; what a power cut leaves is swept away by the next start. */
+	/* Each line is one write.  A partial write is truncated, or it would corrupt the next line.  A
+	 * partial line after a power cut is removed at the next start. */
 	if (fstat(e->fd, &before) != 0)
 		return;
 	if (write(e->fd, line, (size_t)len) == len && fdatasync(e->fd) == 0)
@@ -110,7 +110,7 @@ void events_tick(struct events *e)
 		return;
 	e->hour = hour;
 	if (count_visits(e) < EVENTS_CROWD)
-		return;   /* with those of the next hour */
+		return;   /* they are added to those of the next hour */
 	for (size_t i = 0; i < VISIT_KINDS; i++)
 		len += (size_t)snprintf(detail + len, sizeof(detail) - len, "%s%s=%u", i == 0 ? "" : " ",
 		                        VISITS[i], e->visits[i]);
@@ -128,7 +128,7 @@ void events_visit(struct events *e, enum event_visit visit)
 
 static const char HEAD[] = "{\"@type\":\"EventLogging.Event\",\"Sequence\":\"";
 
-/* The number that a line has; 0: it is none of ours. */
+/* The sequence number of a line, or 0 if it is not an event. */
 static uint64_t sequence_of(const char *line, size_t len)
 {
 	const char *end;
@@ -142,7 +142,7 @@ static uint64_t sequence_of(const char *line, size_t len)
 	                                                                                          0;
 }
 
-/* Whole lines, the last sequence number among them, and how many bytes they are. */
+/* Returns the length of the complete lines, and sets *last to their highest sequence number. */
 static size_t read_lines(const char *text, size_t len, uint64_t *last)
 {
 	size_t at = 0;
@@ -158,7 +158,8 @@ static size_t read_lines(const char *text, size_t len, uint64_t *last)
 	return at;
 }
 
-/* Nothing is cut off a file that was named by mistake.  A power cut may leave zeros. */
+/* Prevents truncating an unrelated file that was named by mistake.  After a power cut, a log may
+ * consist of zeros. */
 static bool is_log(const char *text, size_t len)
 {
 	return len == 0 || text[0] == '\0' ||

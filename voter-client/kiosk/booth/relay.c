@@ -12,7 +12,7 @@
 
 enum {
 	FLIGHT_MAX = 24,        /* leaves jobs for the booth, and requests for fetching blocks */
-	PATIENCE_S = 5,         /* until a ballot is left to the booth */
+	PATIENCE_S = 5,         /* after this, the booth takes over a ballot */
 	BUSY_SYNC_MS = 25,      /* between requests for blocks while voters wait for receipts */
 	IDLE_SYNC_MS = 500
 };
@@ -27,8 +27,8 @@ struct relay {
 	struct booth *b;
 	struct waiting waiting[LIMIT_WAITING];
 	size_t waiting_len;
-	uint32_t indexed;                    /* records that were looked at for `waiting` */
-	uint32_t submitted;                  /* records that were looked at for submission */
+	uint32_t indexed;                    /* spool records already scanned for `waiting` */
+	uint32_t submitted;                  /* spool records already scanned for submission */
 	uint32_t flight[FLIGHT_MAX];         /* sequence numbers; 0: free */
 	uint32_t stored[PATIENCE_S];         /* the spool's size 1, 2, ... seconds ago */
 	uint64_t next_second_ms;
@@ -94,8 +94,8 @@ static bool release(struct relay *r, uint32_t sequence)
 	return !chainlink_is_sending(b->link, tracker) || sequence <= b->overdue;
 }
 
-/* Ballots that the nodes keep refusing must not hold every job.  The search is slow, and so it is
- * not repeated in the second in which it failed. */
+/* Frees a submission job, so that ballots which the nodes keep refusing cannot occupy all of them.
+ * The search is slow, so after a failure it is not repeated in the same second. */
 static bool evict_overdue(struct relay *r)
 {
 	r->may_evict = r->may_evict && booth_make_room(r->b);
@@ -178,7 +178,7 @@ static void record_arrivals(struct relay *r)
 		booth_break(b, "spool", st);
 }
 
-/* Ballots that arrived, and those that the booth has made void. */
+/* Removes the ballots that are on the chain, and those that the booth has voided. */
 static void forget_settled(struct relay *r)
 {
 	size_t kept = 0;

@@ -1,12 +1,13 @@
 /*
  * relay.h: stores and submits ballots that were made elsewhere, for a gateway (remote.md 3.5).
  *
- * A kiosk has one ballot in flight; a gateway has thousands.  So the relay writes them to the spool
- * in groups, and moves on as soon as f + 1 nodes have promised one.  A ballot that is not on the
- * chain a few seconds later is left to the booth, which resubmits it, keeps promises as evidence
- * and lists it in the closing, as it does at a kiosk.
+ * A kiosk submits one ballot at a time, whereas a gateway may have thousands.  The relay therefore
+ * writes them to the spool in batches, and proceeds to the next ballot once f + 1 nodes have
+ * promised to include one.  A ballot that is not on the chain a few seconds later is handed to the
+ * booth.  As at a kiosk, the booth resubmits it, keeps the promises as evidence, and lists it in
+ * the close-of-poll report.
  *
- * Invariant: a ballot is submitted only after it is on the disk.
+ * Invariant: a ballot is submitted only after it is on disk.
  */
 #ifndef KALPIS_BOOTH_RELAY_H
 #define KALPIS_BOOTH_RELAY_H
@@ -17,7 +18,8 @@ enum { RELAY_GROUP_MAX = 256 };
 
 struct relay;
 
-/* b is borrowed, has is_gateway set, and has not been ticked yet.  ST_NO_MEMORY. */
+/* b is borrowed, must have is_gateway set, and must not have been ticked.  Fails only with
+ * ST_NO_MEMORY. */
 MUST_USE enum status relay_new(struct relay **out, struct booth *b,
                                const struct chainview_observer *observer);
 void relay_free(struct relay *r);
@@ -37,7 +39,7 @@ MUST_USE enum status relay_store(struct relay *r, const struct spool_update *bal
 bool relay_has_tracker(const struct relay *r, const uint8_t tracker[static 32]);
 /* The tracker of this credential's waiting ballot, or NULL.  Valid until the next call. */
 const uint8_t *relay_find_credential(const struct relay *r, const uint8_t credential[static 32]);
-/* Minutes since 1970: by this machine's clock, or by the nodes' if that one is wrong. */
+/* Minutes since 1970, by the system clock, or by the nodes' time if that clock is wrong. */
 uint64_t relay_minute(const struct relay *r);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * slip_paper.c: lines with a look in front, and codes in place of what files have for machines.
+ * slip_paper.c: lays out a slip as styled lines (sheet.h), with QR codes for the machine-readable
+ * data.
  */
 #include "voter-client/kiosk/booth/slip_paper.h"
 
@@ -15,7 +16,7 @@ static const char *language_of(const struct slip_print *p)
 	return p->m->languages[p->language];
 }
 
-/* A text of ours, in the slip's language. */
+/* Translates a text into the slip's language. */
 static const char *say(const struct slip_print *p, const char *text)
 {
 	return words_in(language_of(p), text);

@@ -1,11 +1,12 @@
 /*
- * slip_paper.h: the slip that a voter takes home, as it is printed, in the voter's language
- * (formats-kiosk.md §2).
+ * slip_paper.h: the printed slip that a voter takes home, in the voter's language (formats-kiosk.md
+ * §2).
  *
- * What machines read is in a QR code.  The same rules hold as for the text (slip_text.h): no
- * choice, no name, no time.
+ * Machine-readable data is in a QR code.  Like the slip's file (slip_text.h), it contains no
+ * choice, name or time.
  *
- * Invariant: the upper half never says how it ended; the lower half names the same ballot.
+ * Invariant: the upper half never shows the ballot's final status, and the lower half names the
+ * same ballot.
  */
 #ifndef KALPIS_BOOTH_SLIP_PAPER_H
 #define KALPIS_BOOTH_SLIP_PAPER_H
@@ -17,15 +18,15 @@ struct slip_print {
 	const struct manifest *m;
 	const struct sign_secret *kiosk;
 	const char *page;          /* the address of the election's public page; "": none */
-	uint16_t language;         /* index into the manifest's */
-	unsigned int copy;         /* 1: it is printed for the first time */
+	uint16_t language;         /* index into the manifest's languages */
+	unsigned int copy;         /* 1 for the original, more for reprints */
 };
 
 /* The upper half. */
 void slip_paper_top(struct sheet *out, const struct slip *slip, const struct slip_print *p);
 /* The lower half; slip->half is SLIP_WAITING or SLIP_DECIDED. */
 void slip_paper_end(struct sheet *out, const struct slip *slip, const struct slip_print *p);
-/* The secret code, on a paper of its own.  out is secret. */
+/* The secret code for voting again, on a separate slip.  out is secret. */
 void slip_paper_secret(struct sheet *out, const uint8_t tracker[static 32],
                        const struct credential_code *code, const struct slip_print *p);
 

@@ -1,5 +1,5 @@
 /*
- * bidi.c: fribidi puts one line into the order of the screen.
+ * bidi.c: reorders one line of text for display, with FriBidi.
  */
 #include "voter-client/kiosk/full/bidi.h"
 
@@ -8,9 +8,10 @@
 
 #include <fribidi/fribidi.h>
 
-enum { FIRST_FROM_THE_RIGHT = 0x590 };      /* Hebrew; no such letter comes before */
+enum { FIRST_FROM_THE_RIGHT = 0x590 };      /* Hebrew, the first right-to-left block */
 
-/* Returns how many codes; 0 when there is nothing to do. */
+/* Returns the number of code points, or 0 if the line needs no reordering, is not valid UTF-8, or
+ * is too long. */
 static FriBidiStrIndex decode(FriBidiChar out[static BIDI_CODES], const char *text, size_t len)
 {
 	FriBidiStrIndex n = 0;

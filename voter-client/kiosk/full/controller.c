@@ -6,10 +6,10 @@
 #include "crypto/mem.h"
 
 enum {
-	SCANNER_MS = 40,      /* between two letters of a scanner, at most */
-	SCANNER_GOES_ON_MS = 250,   /* and on a busy machine */
-	SAME_MAX = 4,         /* equal letters that a code may begin with */
-	ROUNDS = 3            /* of the moving focus in a row of letters */
+	SCANNER_MS = 40,      /* longest gap between a barcode scanner's characters */
+	SCANNER_GOES_ON_MS = 250,   /* the same once a scan has begun, allowing for load */
+	SAME_MAX = 4,         /* identical characters at the start of a code, at most */
+	ROUNDS = 3            /* passes of single-switch scanning over a row of letters */
 };
 
 void controller_init(struct controller *h)
@@ -44,7 +44,8 @@ void controller_resize(struct controller *h, const struct session *s, uint16_t c
 	draw(h, s);
 }
 
-/* Time moves the focus of those who have one switch, and so does a menu that loses what had it. */
+/* Records when the focus moves without a key press: by single-switch scanning, or because the
+ * focused item has left the menu. */
 static void watch_focus(struct controller *h, const struct session *s, bool is_other,
                         uint64_t now_ms)
 {
@@ -106,7 +107,8 @@ static uint16_t first_in_row(const struct controller *h)
 	return i;
 }
 
-/* With one switch the first press on drawn letters chooses their row, the second the letter. */
+/* With a single switch, the first press on the on-screen keyboard selects a row, and the second a
+ * letter. */
 static bool chooses_row(struct controller *h, const struct session *s, const struct press *key,
                         struct session_event *event)
 {
@@ -119,7 +121,8 @@ static bool chooses_row(struct controller *h, const struct session *s, const str
 	return !was_in_row;
 }
 
-/* It was meant for what had the focus a moment ago.  A finger says itself what it is meant for. */
+/* True for a selection key just after the focus moved by itself, which was probably meant for the
+ * previous item.  A touch is exempt, because it has a position. */
 static bool is_for_another(const struct controller *h, const struct session *s,
                            const struct press *key)
 {
@@ -127,7 +130,7 @@ static bool is_for_another(const struct controller *h, const struct session *s,
 	       !press_is_of_code(key, &h->fingers, s) && h->pressed_ms < h->moved_ms + PACE_MOVED_MS;
 }
 
-/* A key that counts. */
+/* Acts on a key that pace.h has accepted. */
 static enum controller_wish mean(struct controller *h, const struct session *s,
                                  const struct press *key,
                                  uint64_t now_ms, struct session_event *event)
@@ -148,7 +151,8 @@ static enum controller_wish mean(struct controller *h, const struct session *s,
 	return wish == PRESS_NOTHING ? CONTROLLER_NOTHING : CONTROLLER_EVENT;
 }
 
-/* First what the switches did to the code is taken back. */
+/* Produces the next event that replays the buffered characters as part of a code.  First it erases
+ * whatever they had entered while they were treated as switches. */
 static bool types_run(struct controller *h, const struct session *s, struct session_event *event)
 {
 	if (h->typed >= h->run_len)
@@ -162,9 +166,9 @@ static bool types_run(struct controller *h, const struct session *s, struct sess
 }
 
 /*
- * Scanners type a code faster than any finger.  A code may begin with "1" and "2", which are
- * switches to those who have them: the first other letter tells, and then they are typed, too.
- * Returns whether the key waits for them.
+ * Detects a barcode scanner, which types faster than any person.  A code may begin with "1" or "2",
+ * which are also the switch keys, so these are buffered until another character follows quickly.
+ * Returns true if `key` must wait until the buffer has been replayed.
  */
 static bool is_told_by(struct controller *h, const struct session *s, const struct press *key,
                        uint64_t now_ms)
@@ -199,7 +203,7 @@ static enum controller_wish take(struct controller *h, const struct session *s,
 	               now_ms - h->pace.since_ms < PACE_TURN_MS;
 
 	if (h->pace.is_waiting && !is_held && !press_is_select(key, &h->fingers, s)) {
-		h->next = *key;              /* the one that waited comes first */
+		h->next = *key;              /* the deferred key is handled first */
 		h->has_next = true;
 		h->pace.is_waiting = h->pace.is_stream = false;
 		return mean(h, s, &waited, now_ms, event);
@@ -210,7 +214,8 @@ static enum controller_wish take(struct controller *h, const struct session *s,
 	return mean(h, s, key, now_ms, event);
 }
 
-/* Letter by letter in a row that was chosen; after some rounds without a press back to the rows. */
+/* Single-switch scanning on the on-screen keyboard: the next letter within a selected row, and
+ * otherwise the next row.  After ROUNDS passes without a press, it returns to scanning rows. */
 static uint16_t next_letter(struct controller *h, const struct session *s)
 {
 	const struct draw_target *t = h->at.target;
@@ -228,14 +233,14 @@ static uint16_t next_letter(struct controller *h, const struct session *s)
 	return (uint16_t)((i + 1) % h->at.targets_len);
 }
 
-/* What waited to be told from a scanner's letter. */
+/* Handles a character that was delayed in case it began a barcode scan. */
 static enum controller_wish take_held(struct controller *h, const struct session *s,
                                       uint64_t now_ms, struct session_event *event)
 {
 	const struct press key = { .kind = PRESS_CHAR, .c = h->run[h->run_len - 1] };
 
 	h->holds = false;
-	if (h->pace.quiet_ms > h->held_ms)   /* keys had rested until it came, and no longer */
+	if (h->pace.quiet_ms > h->held_ms)   /* the delay does not count as a pause */
 		h->pace.quiet_ms = h->held_ms;
 	return take(h, s, &key, now_ms, event);
 }
@@ -245,14 +250,15 @@ static bool is_at_start(const struct session *s)
 	return s->at == AT_START && s->over == OVER_NONE;
 }
 
-/* Where letters are keys no scan may choose, but on the last screen: the next voter is there. */
+/* True if characters are commands here, so that a barcode scan must not be taken for key presses.
+ * The last screen is exempt, because the next voter may already be scanning a card. */
 static bool has_keys(const struct session *s)
 {
 	return !session_is_typing(s) && s->at != AT_END;
 }
 
-/* At the first screen the code's own screen comes, and all its letters.  Elsewhere nobody asked for
- * a code: a card or a slip lies before the scanner. */
+/* On the start screen, a barcode scan opens the code screen and is typed into it.  Elsewhere it is
+ * ignored: a card or a slip is just lying in front of the scanner. */
 static enum controller_wish begin_scan(struct controller *h, const struct session *s,
                                        const struct press *key,
                                        uint64_t now_ms, struct session_event *event)
@@ -272,7 +278,7 @@ static enum controller_wish begin_scan(struct controller *h, const struct sessio
 	return CONTROLLER_EVENT;
 }
 
-/* Nor are the other letters of that scan keys, nor the Enter behind them. */
+/* True for the remaining characters of an ignored scan, and for the Enter that ends it. */
 static bool is_of_stray_scan(struct controller *h, const struct session *s, const struct press *key,
                              uint64_t now_ms)
 {
@@ -285,8 +291,11 @@ static bool is_of_stray_scan(struct controller *h, const struct session *s, cons
 	return h->fingers.is_scanner;
 }
 
-/* A card can be scanned where letters are keys: two different ones in so short a time are a code.
- * The same one again is a code's, too, until there are more than codes have. */
+/*
+ * Handles a character on a screen where characters are commands.  It is delayed, because two
+ * different characters within SCANNER_MS are a barcode scan.  A repeated character may also begin a
+ * code, up to SAME_MAX times; beyond that it is a held key.
+ */
 static enum controller_wish press_letter(struct controller *h, const struct session *s,
                                          const struct press *key, uint64_t now_ms,
                                          struct session_event *event)
@@ -341,11 +350,11 @@ enum controller_wish controller_press(struct controller *h, const struct session
 	return take(h, s, key, now_ms, event);
 }
 
-/* One switch: the focus goes round by itself, and the switch chooses. */
+/* Single-switch scanning: advances the focus at the chosen interval. */
 static bool scans(struct controller *h, const struct session *s, uint64_t now_ms,
                   struct session_event *event)
 {
-	/* A key that waits whether it is held was pressed on this thing, and not on the next. */
+	/* A deferred key belongs to the item that has the focus now, so the focus must stay. */
 	if (h->pace.is_waiting || h->holds)
 		h->scan_ms = now_ms;
 	if (s->set.scan == 0 || session_is_waiting(s) ||
@@ -393,6 +402,6 @@ void controller_forget(struct controller *h)
 	h->run_len = h->typed = 0;
 	h->holds = false;
 	h->pace.is_waiting = false;
-	/* Keys do nothing till the next show. */
+	/* Keys are ignored until the next controller_show. */
 	h->at = (struct draw_place){ .is_too_small = true };
 }

@@ -2,8 +2,8 @@
  * controller.h: the full-screen interface without a terminal: what to draw and how to react to each
  * key, on an injected clock.
  *
- * Invariant: what is shown is always the session as it is.  Time alone moves nothing but the focus
- * of those who have one switch, and seconds that run out.
+ * Invariant: the screen always shows the session's present state.  Without input, only countdowns
+ * and the focus of single-switch scanning change.
  */
 #ifndef KALPIS_FULL_CONTROLLER_H
 #define KALPIS_FULL_CONTROLLER_H
@@ -12,35 +12,35 @@
 
 enum { CONTROLLER_RUN = 8 };
 
-/* Secret memory. */
+/* Must be in locked memory. */
 struct controller {
 	struct pace pace;
 	struct press_hand fingers;
 	uint16_t columns, rows;      /* of the terminal */
-	uint16_t reading;            /* page of a text that is read first */
-	bool listens;                /* and hears it: the last page is shown at once */
-	uint32_t seconds_left;       /* as they were drawn */
-	uint64_t scan_ms;            /* when the focus last went on by itself */
-	struct menu_item focus;      /* as it was drawn last */
-	bool has_pressed;            /* since then: whatever moves the focus is the person's own act */
-	uint64_t moved_ms;           /* when it last moved without a key, on the same screen */
-	uint64_t pressed_ms;         /* when the key that is looked at came */
-	uint8_t in_row;              /* rounds that it still goes letter by letter; 0: by rows */
-	uint64_t letter_ms;          /* when the last letter came */
-	bool holds;                  /* the last letter of the run waits: it may be a scanner's */
+	uint16_t reading;            /* current page of a text that precedes the choices */
+	bool listens;                /* audio is on, so that text's pages are skipped */
+	uint32_t seconds_left;       /* as last drawn */
+	uint64_t scan_ms;            /* start of the single-switch scanning interval */
+	struct menu_item focus;      /* as last drawn */
+	bool has_pressed;            /* a key was pressed since the last drawing */
+	uint64_t moved_ms;           /* when the focus last moved without a key */
+	uint64_t pressed_ms;         /* when the key being handled arrived */
+	uint8_t in_row;              /* passes left within the selected row; 0: scanning rows */
+	uint64_t letter_ms;          /* when the last character arrived */
+	bool holds;                  /* the run's last character is delayed: it may be a scan */
 	uint64_t held_ms;            /* when that run began */
-	uint8_t run_len;             /* letters of a fast run that were taken for keys */
+	uint8_t run_len;             /* a run is a quick series of characters */
 	char run[CONTROLLER_RUN];
-	uint8_t typed;               /* how many of them are typed by now, once the run told */
-	size_t typed_before;         /* letters of the code when the run began */
-	bool has_next;               /* a key that came while another one waited */
+	uint8_t typed;               /* characters of the run that were replayed as a code */
+	size_t typed_before;         /* length of the typed code when the run began */
+	bool has_next;               /* a key arrived while another one was deferred */
 	struct press next;
 	struct draw_place at;
 	struct screen screen;
 	struct grid grid;
 };
 
-/* What follows from a key, or from its absence. */
+/* The result of a key press, or of time passing. */
 enum controller_wish {
 	CONTROLLER_NOTHING,
 	CONTROLLER_EVENT,                  /* *event is for the session */
@@ -50,16 +50,17 @@ enum controller_wish {
 void controller_init(struct controller *h);
 void controller_resize(struct controller *h, const struct session *s, uint16_t columns,
                        uint16_t rows);
-/* Draw the session.  Returns whether it is another screen: keys that came before it are void. */
+/* Draws the session.  Returns true if keys that are still unread must be discarded, because the
+ * screen has changed. */
 bool controller_show(struct controller *h, const struct session *s, uint64_t now_ms);
-/* A key came.  Call controller_wait until it says CONTROLLER_NOTHING before the next one. */
+/* Handles a key.  Before the next one, call controller_wait until it returns CONTROLLER_NOTHING. */
 enum controller_wish controller_press(struct controller *h, const struct session *s,
                                       const struct press *key,
                                       uint64_t now_ms, struct session_event *event);
-/* No key came until now. */
+/* Handles deferred keys and timers. */
 enum controller_wish controller_wait(struct controller *h, const struct session *s, uint64_t now_ms,
                                      struct session_event *event);
-/* The voter has left: nothing is remembered. */
+/* Wipes everything about the voter who has left. */
 void controller_forget(struct controller *h);
 
 #endif

@@ -1,10 +1,10 @@
 /*
- * draw_doc.c: the text of a screen, on as many pages as it takes: see draw_impl.h.
+ * draw_doc.c: splits a screen's text into pages, and draws one of them (draw_impl.h).
  *
- * What belongs together stays on one page.  What is longer than a page goes on under its own title,
- * so that no page leaves open which contest it speaks of.
+ * Related lines stay on one page.  A group that is longer than a page repeats its title on the
+ * next, so that every page names its contest.
  *
- * Invariant: pages depend on the texts and the size alone.
+ * Invariant: the page breaks depend only on the texts and the screen size.
  */
 #include "voter-client/kiosk/full/draw_impl.h"
 
@@ -14,7 +14,7 @@
 
 enum { VALUE_COLUMN = 17, VALUE_COLUMN_SMALL = 13 };
 
-/* Where the next row goes, on which page; only the wanted page is drawn. */
+/* The layout cursor.  All pages are laid out, but only the wanted one is drawn. */
 struct walk {
 	struct drawing *d;
 	uint16_t rows;            /* of a page */
@@ -22,8 +22,8 @@ struct walk {
 	uint16_t page;
 	uint16_t row;             /* on the page */
 	uint16_t used;            /* rows of the wanted page */
-	const char *title;        /* said again at the top of a page that goes on; or NULL */
-	bool is_airy;             /* one page has room for a free row between all facts */
+	const char *title;        /* repeated at the top of a continuation page; or NULL */
+	bool is_airy;             /* there is room for a blank row between facts */
 };
 
 static void put(struct walk *w, uint16_t column, enum grid_attr attr, const char *text, size_t len)
@@ -43,7 +43,7 @@ static void turn(struct walk *w)
 	w->row++;
 }
 
-/* The row is finished. */
+/* Advances to the next row. */
 static void end_row(struct walk *w)
 {
 	w->row++;
@@ -108,7 +108,8 @@ static enum grid_attr attr_of(enum line_role role)
 	return GRID_NORMAL;
 }
 
-/* Letter by letter, for those who copy it by hand: "3 W M K  P 6 H N". */
+/* Draws a ballot number.  If the voter has to copy it by hand, it is spaced out: "3 W M K  P 6 H
+ * N". */
 static void number(struct walk *w, const char *text)
 {
 	char apart[2 * BALLOT_TRACKER_TEXT] = "";
@@ -144,7 +145,7 @@ static void fact(struct walk *w, const struct screen_line *line)
 	w->title = before;
 }
 
-/* Rows of what stays together from line i on: a contest with its facts, or one line. */
+/* The height of the group that starts at line i: a contest with its facts, or a single line. */
 static uint16_t group_rows(const struct walk *w, uint16_t i)
 {
 	const struct screen *s = w->d->s;
@@ -157,7 +158,8 @@ static uint16_t group_rows(const struct walk *w, uint16_t i)
 	return rows;
 }
 
-/* Air before a paragraph, where there is room for it.  Facts of one contest stay together. */
+/* Leaves a blank row before a paragraph if there is room, but not between the facts of a
+ * contest. */
 static void part(struct walk *w, const struct screen_line *before, const struct screen_line *line)
 {
 	bool is_list = line->role == LINE_FACT &&
@@ -195,7 +197,8 @@ static void all_lines(struct walk *w)
 	w->title = NULL;
 }
 
-/* Names that no page of the list has room for are read in full beforehand. */
+/* An item that is too tall for any page of the list is shown in full on a page before the list.
+ * Returns whether there is one. */
 static bool tall_items(struct walk *w, uint16_t tallest)
 {
 	const struct screen *s = w->d->s;
@@ -234,9 +237,10 @@ uint16_t draw_doc(struct drawing *d, uint16_t page, const struct doc *doc, uint1
 	if (doc->has_title)
 		flow(&w, 0, GRID_STRONG, d->s->title);
 	all_lines(&w);
-	/* What was read for its length does not stand above the list, too. */
+	/* A long title or item gets pages of its own, and is not repeated above the list. */
 	ends = tall_items(&w, doc->tallest) || doc->has_title || doc->ends;
 	*used = w.used;
-	/* Without a text there is nothing to read: a list that is too long has pages of its own. */
+	/* The list starts a new page only if there is text before it.  A long list has its own
+	 * paging. */
 	return (uint16_t)(w.page + 1 + (ends || (w.row > 0 && w.row + doc->tail > w.rows)));
 }

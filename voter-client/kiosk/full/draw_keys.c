@@ -1,8 +1,8 @@
 /*
- * draw_keys.c: codes, letter by letter, and letters that can be pressed: see draw_impl.h.
+ * draw_keys.c: draws the code entry field and the on-screen keyboard (draw_impl.h).
  *
- * Invariant: each place of a code is seen, also those that are still empty; the cursor stands where
- * the next letter goes.
+ * Invariant: every position of the code is shown, even while it is empty, and the cursor is where
+ * the next character goes.
  */
 #include "voter-client/kiosk/full/draw_impl.h"
 
@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { CELLS = 12 };   /* in a row: each letter has one, and what takes one away two */
+enum { CELLS = 12 };   /* per row; a letter takes one cell, and Delete takes two */
 
 static uint16_t letter_rows(const struct screen *s)
 {
@@ -25,7 +25,7 @@ static uint16_t letter_rows(const struct screen *s)
 	return (uint16_t)((n + CELLS - 1) / CELLS);
 }
 
-/* How far below the code its letters begin: on a small screen close by, where there are many. */
+/* The distance in rows from the field to the keyboard, which is less on a small screen. */
 static uint16_t letters_below(const struct drawing *d)
 {
 	if (d->l.gap != 0)
@@ -45,7 +45,7 @@ uint16_t draw_keypad_rows(const struct screen *s)
 
 /* --- the code -------------------------------------------------------------------------------- */
 
-/* "K 7 M 2   9 Q X R", or on a small screen "K7M2-9QXR". */
+/* The column of a character: "K 7 M 2  9 Q X R", or on a small screen "K7M2-9QXR". */
 static uint16_t column_of(const struct drawing *d, uint16_t place)
 {
 	uint16_t groups = place / d->s->field_group;
@@ -68,7 +68,7 @@ static void draw_place(struct drawing *d, uint16_t row, uint16_t place, enum gri
 	mem_wipe(text, sizeof(text));
 }
 
-/* Letters beyond the last place are seen, too, as far as there is room. */
+/* The number of positions to draw, which includes surplus characters as far as they fit. */
 static uint16_t places(const struct drawing *d)
 {
 	uint16_t typed = (uint16_t)strlen(d->s->field), all = d->s->field_len;
@@ -115,9 +115,9 @@ static void draw_code(struct drawing *d, uint16_t row)
 		d->at->column = column_of(d, caret < places(d) ? caret : places(d));
 }
 
-/* --- letters --------------------------------------------------------------------------------- */
+/* --- the on-screen keyboard ------------------------------------------------------------------- */
 
-/* How letters stand: so many in a row, so wide, with rows between them. */
+/* The keyboard's grid: keys per row, columns per key, and the distance between rows. */
 struct raster { uint16_t per_row, columns, step; };
 
 static struct raster raster_of(const struct drawing *d, uint16_t top)
@@ -162,7 +162,7 @@ static void draw_letter(struct drawing *d, uint16_t item, uint16_t row, uint16_t
 	d->edge = span;
 }
 
-/* Returns the row behind them. */
+/* Returns the first row below the keyboard. */
 static uint16_t draw_letters(struct drawing *d, uint16_t top)
 {
 	struct raster r = raster_of(d, top);

@@ -1,8 +1,9 @@
 /*
- * draw_list.c: all that can be chosen in the body, on as many pages as it takes: see draw_impl.h.
+ * draw_list.c: draws the selectable items of a screen's body, on several pages if necessary
+ * (draw_impl.h).
  *
- * Invariant: the page of an item depends on texts and size alone; below a list of several pages
- * stand "before", "more" and "find", each always in its own place.
+ * Invariant: an item's page depends only on the texts and the screen size.  The buttons Previous,
+ * More and Find are below the list, each at a fixed position.
  */
 #include "voter-client/kiosk/full/draw_impl.h"
 
@@ -12,7 +13,7 @@
 
 enum { BESIDE_MAX = 28, BESIDE_AIR = 4, PAGE_BUTTONS = 3 };
 
-/* The items of the body are the first ones of a screen. */
+/* The body's items come first in a screen.  Returns their number. */
 static uint16_t body_len(const struct screen *s)
 {
 	uint16_t n = 0;
@@ -22,7 +23,7 @@ static uint16_t body_len(const struct screen *s)
 	return n;
 }
 
-/* What belongs to a name stands in one column. */
+/* The column in which the items' details are aligned. */
 static uint16_t beside(const struct drawing *d)
 {
 	uint16_t most = 0, column = d->l.text;
@@ -69,7 +70,7 @@ uint16_t draw_list_tallest(const struct drawing *d)
 
 struct pages {
 	uint16_t len;
-	uint16_t first[MENU_MAX + 1];   /* item of each page, and the end */
+	uint16_t first[MENU_MAX + 1];   /* first item of each page, then the end */
 };
 
 static uint16_t page_rows(const struct drawing *d, uint16_t item, uint16_t at)
@@ -105,7 +106,7 @@ static uint16_t page_of(const struct pages *p, uint16_t item)
 	return page;
 }
 
-/* --- below them ------------------------------------------------------------------------------ */
+/* --- the page buttons ------------------------------------------------------------------------- */
 
 static struct span third(const struct drawing *d, uint16_t k)
 {
@@ -144,8 +145,8 @@ static void page_button(struct drawing *d, uint16_t item, const struct pages *p,
 	            draw_target(d, t));
 }
 
-/* "Names 6 to 10 of 40", at the end of the row that says what is asked.  Where that has no room,
- * the row of the keys gets the page count. */
+/* Draws "Names 6 to 10 of 40" at the end of the instruction's row.  If it does not fit, the row of
+ * key hints shows the page count instead. */
 static void say_where(struct drawing *d, const struct pages *p, uint16_t page)
 {
 	uint16_t all = p->first[p->len];
@@ -166,7 +167,7 @@ static void say_where(struct drawing *d, const struct pages *p, uint16_t page)
 	hints_range(text, d->s, &range);
 	width = text_width(text, strlen(text));
 	column = (uint16_t)(d->l.right - width - 2);
-	/* Where what is asked is long, the title's row may have room. */
+	/* If the instruction is long, the title's row may still have room. */
 	if (!draw_is_free(d, row, (uint16_t)(column - 1)))
 		row = d->l.title;
 	if (!draw_is_free(d, row, (uint16_t)(column - 1)))
@@ -187,21 +188,21 @@ bool draw_goes_through(const struct drawing *d)
 
 /* --- drawing --------------------------------------------------------------------------------- */
 
-/* What to do stands near the way on; what to choose, below the question. */
+/* Commands are drawn at the bottom, near the Next button; choices are drawn below the question. */
 static bool is_at_foot(const struct drawing *d)
 {
 	return d->s->item[0].kind == MENU_COMMAND && d->s->over != OVER_HELP &&
 	       !(d->s->at == AT_START && d->s->over == OVER_NONE);
 }
 
-/* Between items that take so many of the rows that are free.  Large letters need air, too, where
- * there is room. */
+/* The number of blank rows between items.  The small layout has none, unless there is room for
+ * one. */
 static uint16_t air_of(const struct drawing *d, uint16_t items, uint32_t rows, uint32_t room)
 {
 	return d->l.gap == 0 && rows + items - 1u <= room ? 1 : d->l.gap;
 }
 
-/* None with more rows than `most`: what is longer was read beforehand. */
+/* Cuts each item to `most` rows.  A taller one has been shown in full on an earlier page. */
 static void draw_items(struct drawing *d, uint16_t first, uint16_t last, bool is_tall,
                        uint16_t most, uint16_t air)
 {

@@ -1,8 +1,8 @@
 /*
- * draw_part.c: blocks, frames, buttons and signs: see draw_impl.h.
+ * draw_part.c: drawing primitives: highlights, frames, buttons and large symbols (draw_impl.h).
  *
- * Invariant: only the focus is a filled block, and it is marked by > and < besides; a frame or
- * brackets mean: press me.
+ * Invariant: only the focused item is a filled block, and it is also marked with arrows on both
+ * sides.  A frame or brackets mark a button.
  */
 #include "voter-client/kiosk/full/draw_impl.h"
 
@@ -38,7 +38,8 @@ bool draw_target(struct drawing *d, struct draw_target t)
 	enum session_command command = d->s->items_len == 0 ? CMD_NONE : d->s->item[t.item].command;
 	bool has_focus = t.item == d->s->focus && t.on_minus == d->s->on_minus;
 
-	/* While a text is read, whatever has the focus behind it waits on the way on. */
+	/* While a text is being paged through, the button that continues it takes the focus of any
+	 * hidden item. */
 	if (t.reads_on)
 		has_focus = d->s->items_len == 0 || (d->s->item[d->s->focus].place != PLACE_BACK &&
 		                                     d->s->item[d->s->focus].place != PLACE_HELP);
@@ -143,7 +144,7 @@ void draw_button(struct drawing *d, uint16_t row, struct span span, const char *
 	               text);
 }
 
-/* --- a sign seen from afar ------------------------------------------------------------------- */
+/* --- large symbols, visible from a distance --------------------------------------------------- */
 
 enum { SIGN_ROWS = 8, SIGN_COLUMNS = 20, SIGN_AIR = 4 };
 

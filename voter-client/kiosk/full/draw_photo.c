@@ -1,16 +1,16 @@
 /*
- * draw_photo.c: a QR code of half rows, beside the texts: see draw_impl.h.
+ * draw_photo.c: draws a QR code beside the text, with two modules per character cell (draw_impl.h).
  *
- * Invariant: it is read whole or not drawn; the page of the election is in it where there is room,
- * and else the number of the ballot alone.
+ * Invariant: the code is drawn completely or not at all.  It contains the address of the election's
+ * page if there is room, and otherwise only the ballot number.
  */
 #include "voter-client/kiosk/full/draw_impl.h"
 
 #include "common/paper/qr.h"
 
-enum { QUIET = 2, AIR = 2 };   /* the ground around it is light, too, or ends there */
+enum { QUIET = 2, AIR = 2 };   /* the QR code's quiet zone, and its distance from the text */
 
-/* From above the title to the message, or to what can be pressed. */
+/* The rows available, from just above the title down to the status line or the first item. */
 static uint16_t free_rows(struct drawing *d)
 {
 	uint16_t top = (uint16_t)(d->l.title - 1), list = draw_list_rows(d);

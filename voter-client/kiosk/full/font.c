@@ -1,9 +1,9 @@
 /*
- * font.c: prints a letter, and looks how far the cursor moved.
+ * font.c: probes the terminal by printing a character and asking for the cursor's position.
  *
- * What a terminal can do is asked of the terminal, since TERM names it wrongly as often as not: a
- * letter of two bytes moves the cursor by one column where it is understood, and by two where not.
- * Who does not answer at all is believed to be as the environment says.
+ * TERM is often wrong, so the terminal itself is asked.  A two-byte UTF-8 character advances the
+ * cursor by one column if the terminal understands UTF-8, and by two if not.  If the terminal does
+ * not answer, the locale variables decide.
  */
 #include "voter-client/kiosk/full/font.h"
 
@@ -18,21 +18,21 @@
 
 enum { ANSWER_MS = 300, ANSWER_BYTES = 512, SIZE_MAX_POINTS = 999 };
 
-static const char ASK_FONT[] = "\033]50;?\007";                /* xterm: which font have you? */
-static const char ASK_LETTER[] = "\r\303\251\033[6n";      /* an accented e: where are you now? */
+static const char ASK_FONT[] = "\033]50;?\007";                /* xterm: report the font */
+static const char ASK_LETTER[] = "\r\303\251\033[6n";      /* "é", then report the cursor */
 
 static enum { OTHER, XTERM, CONSOLE } way;
-/* Of xterm: "DejaVu Sans Mono:pixelsize=", 24 and what follows. */
+/* xterm's font name, split around its size: "DejaVu Sans Mono:pixelsize=", 24, and the rest. */
 static char name[ANSWER_BYTES], after[ANSWER_BYTES];
 static unsigned long usual;
 
 static void say(const char *text)
 {
 	if (write(STDOUT_FILENO, text, strlen(text)) < 0)
-		return;   /* the terminal is gone: who reads its keys will notice */
+		return;   /* the terminal is gone, which the input loop will notice */
 }
 
-/* The column in "ESC [ row ; column R"; 0: it is not there yet. */
+/* The column in the reply "ESC [ row ; column R", or 0 if the reply is incomplete. */
 static unsigned long column_in(const char *answer)
 {
 	const char *at = strrchr(answer, '[');
@@ -45,7 +45,7 @@ static unsigned long column_in(const char *answer)
 	return *end == 'R' ? column : 0;
 }
 
-/* 0: no answer. */
+/* Reads the terminal's replies.  Returns the cursor's column, or 0 after a time-out. */
 static unsigned long hear(char answer[static ANSWER_BYTES])
 {
 	struct pollfd pfd = { .fd = STDIN_FILENO, .events = POLLIN };
@@ -66,7 +66,7 @@ static unsigned long hear(char answer[static ANSWER_BYTES])
 	return column;
 }
 
-/* A service has no locale, and a console of today knows Unicode. */
+/* Without any locale variable, as in a service, UTF-8 is assumed. */
 static bool environment_has_unicode(void)
 {
 	static const char *const key[] = { "LC_ALL", "LC_CTYPE", "LANG" };
@@ -80,7 +80,7 @@ static bool environment_has_unicode(void)
 	return true;
 }
 
-/* Take the name of the font out of "ESC ] 50 ; name BEL".  False: it does not say how large. */
+/* Parses the font name in "ESC ] 50 ; name BEL".  Returns false if it contains no size. */
 static bool read_name(const char *answer)
 {
 	static const char begin[] = "\033]50;", size[] = "size=";
@@ -116,7 +116,7 @@ bool font_start(void)
 		way = XTERM;
 	else if (font_console_start())
 		way = CONSOLE;
-	/* What a machine boots with is too small to vote in. */
+	/* The console's default font is too small for voting. */
 	if (way == CONSOLE)
 		font_console_set_size(FONT_USUAL);
 	return column == 0 ? environment_has_unicode() : column == 2;
@@ -129,7 +129,8 @@ bool font_has_sizes(void)
 
 void font_set_size(uint8_t size)
 {
-	/* In hundredths of the usual size: as voting guidelines space their four. */
+	/* Percentages of the usual size, spaced like the four text sizes of the voting system
+	 * guidelines. */
 	static const unsigned int share[FONT_SIZES] = { 75, 100, 133, 177 };
 	char text[3 * ANSWER_BYTES];
 
@@ -152,11 +153,11 @@ void font_stop(void)
 	way = OTHER;
 }
 
-/* --- letters --------------------------------------------------------------------------------- */
+/* --- character coverage ----------------------------------------------------------------------- */
 
 uint32_t font_instead(uint32_t code)
 {
-	/* Signs of the focus that Debian's fonts for the console lack. */
+	/* Substitutes for the focus markers that Debian's console fonts lack. */
 	static const uint32_t like[][2] = { { 0x25ba, 0x25b6 }, { 0x25c4, 0x25c0 },
 	                                    { 0x2580, 0x2501 }, { 0x2584, 0x2501 } };
 

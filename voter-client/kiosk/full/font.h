@@ -1,11 +1,11 @@
 /*
- * font.h: the letters of the terminal: which there are, and how large.
+ * font.h: the terminal's font: which characters it has, and its size.
  *
- * An xterm changes their size by a control sequence, if its allowFontOps is on and the name of its
- * font says how large it is ("-fa 'DejaVu Sans Mono:pixelsize=24'"); the bare console by setfont.
- * Other terminals cannot, and are not asked to.
+ * An xterm changes its size through a control sequence, provided that allowFontOps is on and the
+ * font's name includes a size ("-fa 'DejaVu Sans Mono:pixelsize=24'").  The Linux console changes
+ * it through setfont.  Other terminals keep their size.
  *
- * Invariant: after font_stop the terminal has the letters that font_start found.
+ * Invariant: font_stop restores the font that font_start found.
  */
 #ifndef KALPIS_FULL_FONT_H
 #define KALPIS_FULL_FONT_H
@@ -15,33 +15,33 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-enum { FONT_SIZES = 4, FONT_USUAL = 1 };      /* from small to largest */
+enum { FONT_SIZES = 4, FONT_USUAL = 1 };      /* sizes count from 0, the smallest */
 
-/* Ask the terminal.  It is in raw mode, and what was typed before is lost.  Returns whether it
- * knows more letters than those of ASCII. */
+/* Probes the terminal, which must be in raw mode.  Pending input is discarded.  Returns whether the
+ * terminal understands UTF-8. */
 bool font_start(void);
 bool font_has_sizes(void);
-/* The window has other rows and columns then. */
+/* This changes the number of rows and columns. */
 void font_set_size(uint8_t size);
 void font_stop(void);
 
-/*
- * The character that stands for this one: itself where the terminal has it, another sign of the
- * kind where a console lacks those that screens are drawn with, and 0 where only ASCII is left.
- */
+/* The character to draw for `code`: itself, or on a console that lacks it a similar symbol.
+ * Returns 0 if the caller must fall back to ASCII. */
 uint32_t font_instead(uint32_t code);
-/* Is there a letter for it?  True also where nobody can tell: in a window of another machine. */
+/* Whether the character can be displayed.  Also true if that cannot be determined, as in a remote
+ * terminal. */
 bool font_has(uint32_t code);
 
-/* The bare console (font_console.c).  False: this terminal is none. */
+/* The Linux console (font_console.c).  Returns false if the terminal is not one. */
 bool font_console_start(void);
 bool font_console_has_sizes(void);
 void font_console_set_size(uint8_t size);
 void font_console_stop(void);
-/* Whether the font that it has now knows a character. */
+/* Whether the console's current font has the character. */
 bool font_console_has(uint32_t code);
 
-/* A window on this machine's desktop (font_desktop.c): whether any font has a character. */
+/* For a terminal on the local desktop (font_desktop.c): whether any installed font has the
+ * character. */
 bool font_desktop_has(uint32_t code);
 
 #endif

@@ -1,8 +1,6 @@
 /*
- * font_console.c: the bare console of Linux: see font.h.
- *
- * setfont, of Debian's kbd, loads a font; the kernel gives back the one that was there, and says
- * which characters it has.
+ * font_console.c: fonts on the Linux console (font.h).  setfont, from the package kbd, loads a
+ * font.  The kernel's ioctls save and restore the original font, and list a font's characters.
  */
 #include "voter-client/kiosk/full/font.h"
 
@@ -17,7 +15,7 @@
 
 enum {
 	GLYPHS = 512,
-	SIDE = 32,                     /* dots: the largest letter before Linux 6.3 */
+	SIDE = 32,                     /* pixels: the largest glyph before Linux 6.3 */
 	GLYPH_BYTES = SIDE * SIDE / 8,
 	PAIRS = 8 * GLYPHS,            /* several characters may share a glyph */
 	CODES = 0x10000,
@@ -25,14 +23,14 @@ enum {
 };
 
 static const char SETFONT[] = "/usr/bin/setfont";
-/* Cells of 12, 14 and 16 columns of dots: 4.2, 5.0 and 5.5 mm for a capital on 24 inches. */
+/* Cells 12, 14 and 16 pixels wide give capitals of 4.2, 5.0 and 5.5 mm on a 24-inch screen. */
 static const char *const FONT[FONT_SIZES] = { "24x12", "28x14", "32x16", "32x16" };
 
 static unsigned char glyphs[GLYPHS * GLYPH_BYTES];
-static struct console_font_op found;      /* the font that was there, and its characters */
+static struct console_font_op found;      /* the original font; `map` has its characters */
 static struct unipair pairs[PAIRS];
 static struct unimapdesc map;
-static unsigned char known[CODES / 8];    /* of the font that is there now */
+static unsigned char known[CODES / 8];    /* bitmap of the current font's characters */
 static bool has_sizes;
 
 static void name_of(char out[static NAME_BYTES], uint8_t size)
@@ -92,10 +90,10 @@ void font_console_set_size(uint8_t size)
 	if (!has_sizes)
 		return;
 	name_of(name, size);
-	/* A font that cannot be loaded leaves the one that is there. */
+	/* If the font cannot be loaded, the current one stays. */
 	if (posix_spawn(&child, SETFONT, NULL, NULL, argv, environ) == 0)
 		while (waitpid(child, NULL, 0) < 0 && errno == EINTR)
-			;                       /* the new size is a signal, and more of the font comes */
+			;                       /* the resize raises SIGWINCH before setfont has finished */
 	(void)read_map(&its, now);
 }
 

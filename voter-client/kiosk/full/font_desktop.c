@@ -1,6 +1,6 @@
 /*
- * font_desktop.c: see font.h.  Terminals of a desktop take a letter that their own font lacks from
- * any other that fontconfig knows.
+ * font_desktop.c: character coverage on a desktop (font.h).  Desktop terminals take a missing
+ * character from any other font that fontconfig knows.
  */
 #include "voter-client/kiosk/full/font.h"
 

@@ -1,5 +1,6 @@
 /*
- * letters.c: puts each text into the order of the screen, and asks the font for its letters.
+ * letters.c: converts each text of the manifest to visual order, and looks its characters up in the
+ * font.
  */
 #include "voter-client/kiosk/full/letters.h"
 
@@ -9,7 +10,7 @@
 
 #include <string.h>
 
-/* As it is written to the screen: joined letters of Arabic are characters of their own. */
+/* Checks the text as it is drawn, because joined Arabic letters have code points of their own. */
 static bool shows(void *ctx, const char *text, uint32_t *code)
 {
 	char line[4 * BIDI_CODES];

@@ -1,6 +1,6 @@
 /*
- * letters.h: can this kiosk's screen show every name of the election?  For the list before the
- * polls open.
+ * letters.h: checks that the kiosk's screen can display every name in the election, for the
+ * readiness report.
  */
 #ifndef KALPIS_FULL_LETTERS_H
 #define KALPIS_FULL_LETTERS_H
@@ -8,8 +8,8 @@
 #include "common/base/fault.h"
 #include "common/office/legible.h"
 
-/* While the full screen is there (tty_start).  ST_NOT_FOUND: *gap is what is missing, and fault
- * says it, and what to do. */
+/* Call it after tty_start.  ST_NOT_FOUND if a character is missing: *gap then describes it, and
+ * fault says what to do. */
 MUST_USE enum status letters_check(struct legible_gap *gap, const struct manifest *m,
                                    struct fault *fault);
 

@@ -1,5 +1,5 @@
 /*
- * pace.c: a held key that chooses counts once; one that turns pages goes on, but not too fast.
+ * pace.c: tells a held key from repeated presses by their timing (pace.h).
  */
 #include "voter-client/kiosk/full/pace.h"
 
@@ -31,7 +31,7 @@ bool pace_show(struct pace *p, const struct session *s, uint64_t now_ms)
 	return true;
 }
 
-/* How long a key that chooses must rest before it may choose again. */
+/* The pause that is needed between two selections in a row. */
 static uint64_t again_ms(const struct session *s)
 {
 	bool gives_points = s->at == AT_CONTEST && s->over == OVER_NONE &&
@@ -42,8 +42,9 @@ static uint64_t again_ms(const struct session *s)
 }
 
 /*
- * Contests that are turned over by a held key were not seen by anybody.  A finger may press again
- * at any speed; only a keyboard waits before the second time and then goes on fast.
+ * Handles a key that turns pages, which must not skip contests while it is held.  A person may
+ * repeat it at any steady speed.  Auto-repeat is recognised by a long first gap followed by very
+ * short ones.
  */
 static enum pace_verdict takes_turn(struct pace *p, const struct press *key, uint64_t now_ms)
 {
@@ -82,7 +83,7 @@ enum pace_verdict pace_takes(struct pace *p, const struct press *key,
 	uint64_t rested_ms = p->quiet_ms > p->since_ms ? p->quiet_ms - p->since_ms : 0;
 	bool is_select = press_is_select(key, hand, s), is_again = is_select && p->was_select;
 
-	if (key->kind == PRESS_TOUCH)   /* it chooses nothing, and its release counts */
+	if (key->kind == PRESS_TOUCH)   /* a touch selects only on release */
 		return PACE_YES;
 	p->since_ms = now_ms;
 	p->was_select = is_select && key->kind != PRESS_RELEASE;

@@ -1,13 +1,14 @@
 /*
  * palette.c: a colour table for each contrast setting and terminal type.
  *
- * A contrast is eight colours, each with its use.  Terminals differ in how they name them.
+ * Each setting has eight colours, one for each use.  Their numbers depend on the terminal.
  */
 #include "voter-client/kiosk/full/palette.h"
 
 #include <assert.h>
 
-/* What the eight colours are for.  PAPER and TEXT are where black and white are in all palettes. */
+/* The uses of the eight colours.  TEXT and PAPER (the background) have the numbers of black and
+ * white in the standard palette. */
 enum use { TEXT, WARN, LINE, SOFT, FOCUS, CHOSEN, STRIP, PAPER, USES };
 
 _Static_assert((int)USES == (int)PALETTE_OWN_COLOURS, "a palette holds every use");
@@ -16,7 +17,8 @@ static const uint8_t COLOUR[PALETTE_CONTRAST_COUNT][PALETTE_OWN][USES] = {
 	[PALETTE_DARK_ON_LIGHT] = {
 		[PALETTE_256] = { [TEXT] = 16, [WARN] = 88, [LINE] = 242, [SOFT] = 237, [FOCUS] = 18,
 		                  [CHOSEN] = 189, [STRIP] = 254, [PAPER] = 231 },
-		/* Red and blue are too pale on white, and a light grey may be anything. */
+		/* Red and blue have too little contrast on white, and light grey varies between
+		 * terminals. */
 		[PALETTE_16] = { [CHOSEN] = 15, [STRIP] = 15, [PAPER] = 15 },
 		[PALETTE_8] = { [CHOSEN] = 7, [STRIP] = 7, [PAPER] = 7 },
 	},
@@ -40,7 +42,8 @@ static const uint8_t COLOUR[PALETTE_CONTRAST_COUNT][PALETTE_OWN][USES] = {
 	},
 };
 
-/* Text on the focus: the paper's colour, or black where the focus is lighter than that is dark. */
+/* The colour of focused text: that of the background, or pure black where this gives more
+ * contrast. */
 static uint8_t ink_on_focus(enum palette_contrast contrast, enum palette_depth depth)
 {
 	if (depth == PALETTE_OWN)
@@ -61,7 +64,7 @@ struct palette palette_of(enum palette_contrast contrast, enum palette_depth dep
 		[GRID_STRIP] = { TEXT, STRIP, false }, [GRID_STRIP_HERE] = { TEXT, STRIP, true },
 		[GRID_SIGN] = { TEXT, PAPER, false }, [GRID_CODE] = { TEXT, PAPER, false },
 	};
-	/* Of the first eight colours terminals show another one when it is bold: grey for black. */
+	/* With few colours, terminals draw bold text in another colour, such as grey for black. */
 	struct palette out = { .is_bold = role[attr].is_bold && depth == PALETTE_256 };
 
 	bool is_turned = attr == GRID_CODE &&

@@ -1,10 +1,10 @@
 /*
  * palette.h: the kiosk's colours: four contrast settings, for terminals with 256, 16 and 8 colours.
  *
- * Everything that informs has a contrast of 10 to 1 and more; black and white are nothing but that
- * (kiosk.md: K2).  test_palette computes it.
+ * Everything that carries information has a contrast ratio of at least 10:1, and two settings use
+ * only black and white (kiosk.md: K2).  test_palette computes the ratios.
  *
- * Invariant: only the focus is a block; no meaning hangs on a colour alone.
+ * Invariant: only the focused item is a filled block, and no meaning depends on colour alone.
  */
 #ifndef KALPIS_FULL_PALETTE_H
 #define KALPIS_FULL_PALETTE_H
@@ -13,7 +13,7 @@
 
 #include <stdbool.h>
 
-/* In the order in which a voter goes through them. */
+/* In the order in which the voter cycles through them. */
 enum palette_contrast {
 	PALETTE_DARK_ON_LIGHT,
 	PALETTE_LIGHT_ON_DARK,
@@ -22,12 +22,12 @@ enum palette_contrast {
 	PALETTE_CONTRAST_COUNT
 };
 
-/* What the terminal can do. */
+/* The terminal's colour support. */
 enum palette_depth {
 	PALETTE_256,       /* xterm's colours */
-	PALETTE_16,        /* the usual sixteen; nobody knows their exact shades */
+	PALETTE_16,        /* the standard sixteen, whose exact shades vary */
 	PALETTE_8,
-	PALETTE_OWN,       /* eight that we mix ourselves: palette_mix */
+	PALETTE_OWN,       /* eight redefinable colours: see palette_mix */
 	PALETTE_DEPTH_COUNT
 };
 

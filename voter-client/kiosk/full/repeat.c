@@ -1,5 +1,5 @@
 /*
- * repeat.c: an ioctl of the console sets the rate, and puts the old one back.
+ * repeat.c: sets and restores the console's auto-repeat rate with the KDKBDREP ioctl.
  */
 #include "voter-client/kiosk/full/repeat.h"
 
@@ -17,7 +17,7 @@ void repeat_start(void)
 {
 	struct kbd_repeat wanted = { .delay = DELAY_MS, .period = PERIOD_MS };
 
-	/* Zeros change nothing; the answer is what is there. */
+	/* With zeros, the ioctl only reports the current values. */
 	before = (struct kbd_repeat){ 0, 0 };
 	is_ours = ioctl(STDIN_FILENO, KDKBDREP, &before) == 0 &&
 	          ioctl(STDIN_FILENO, KDKBDREP, &wanted) == 0;

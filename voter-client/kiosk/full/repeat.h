@@ -1,15 +1,15 @@
 /*
- * repeat.h: how a keyboard of the bare console repeats a key that is held.
+ * repeat.h: sets the keyboard's auto-repeat rate on the Linux console.
  *
- * A held key is known by its repeats (pace.h): they must come soon, and soon after each other.
- * Only the console can be told so, and only by a process with CAP_SYS_TTY_CONFIG.
+ * pace.h recognises a held key by its repeats, so they must start soon and follow quickly.  The
+ * rate can be set only on the console, and only with CAP_SYS_TTY_CONFIG.
  */
 #ifndef KALPIS_FULL_REPEAT_H
 #define KALPIS_FULL_REPEAT_H
 
-/* Where nobody may, or there is no console, the keyboard stays as it is. */
+/* Does nothing without the capability, or on another terminal. */
 void repeat_start(void);
-/* Give it back as it was. */
+/* Restores the previous rate. */
 void repeat_stop(void);
 
 #endif

@@ -1,7 +1,8 @@
 /*
- * plain_compat.c: lines that programs have looked for since the first release: see plain.h.
+ * plain_compat.c: the fixed lines that scripts have matched since the first release (plain.h).
  *
- * They are for programs alone, so they stay as they are: in English, whatever the screens say.
+ * They are only for scripts, so they stay in English and do not change when the screens are
+ * reworded.
  */
 #include "voter-client/kiosk/plain/plain.h"
 
@@ -76,7 +77,7 @@ static void put_line(const struct plain_out *out, const char *before, const char
 	out->put(out->ctx, "\n", 1);
 }
 
-/* The first choice first. */
+/* Prints a ranking, starting with the first choice. */
 static void put_order(const struct plain_out *out, const struct session *s, const char *before,
                       const struct manifest_contest *c, const uint32_t *value)
 {
@@ -93,7 +94,7 @@ static void put_order(const struct plain_out *out, const struct session *s, cons
 	mem_wipe(at, sizeof(at));
 }
 
-/* Names with ends of lines between. */
+/* Prints the chosen names, one per line. */
 static void put_choices(const struct plain_out *out, const struct session *s, const char *before,
                         uint16_t place, const uint32_t *value)
 {

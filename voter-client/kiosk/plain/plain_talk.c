@@ -1,7 +1,7 @@
 /*
- * plain_talk.c: what the kiosk says in lines: see plain.h.
+ * plain_talk.c: the output of line mode (plain.h).
  *
- * The words are those of the screen; how something is done is said as what to type.
+ * It uses the screen's texts, and replaces each button with the word to type.
  */
 #include "voter-client/kiosk/plain/plain.h"
 
@@ -16,7 +16,7 @@
 
 enum {
 	SENTENCE_BYTES = 2 * LIMIT_TEXT_BYTES + 512,
-	FOUND_MAX = 9          /* names that are said at once */
+	FOUND_MAX = 9          /* the most search results that are listed */
 };
 
 struct talk {
@@ -24,7 +24,7 @@ struct talk {
 	const struct session *s;
 	const struct screen *screen;
 	const char *language;
-	bool has_begun;          /* the line has a sentence */
+	bool has_begun;          /* the current line is not empty */
 };
 
 static struct talk talk_of(const struct plain_out *out, const struct session *s,
@@ -48,7 +48,7 @@ static void end_line(struct talk *t)
 	t->has_begun = false;
 }
 
-/* Has it a stop at its end? */
+/* Whether the text ends with punctuation. */
 static bool ends(const char *text)
 {
 	size_t len = strlen(text);
@@ -56,7 +56,8 @@ static bool ends(const char *text)
 	return len > 0 && strchr(".?!:", text[len - 1]) != NULL;
 }
 
-/* Behind those that the line has.  Each ends with a stop: that is where a voice takes breath. */
+/* Appends a sentence to the current line.  It gets a full stop if it has none, so that a screen
+ * reader pauses. */
 static void say(struct talk *t, const char *text)
 {
 	size_t len;
@@ -88,7 +89,7 @@ static void print(struct talk *t, const char *format, ...)
 	mem_wipe(text, sizeof(text));
 }
 
-/* What stands before something else: "Mayor:". */
+/* Appends a label, such as "Mayor:". */
 static void label(struct talk *t, const char *text)
 {
 	print(t, "%s%s", text, ends(text) ? "" : ":");
@@ -100,7 +101,7 @@ static void way(struct talk *t, enum session_command command)
 	const char *purpose = spoken_purpose(t->s, command), *word = plain_word(t->language, command);
 	char type[64];
 
-	/* "yes" means there that this is the voter's ballot. */
+	/* On this screen, "yes" already confirms that the ballot is the voter's. */
 	if (command == CMD_LEAVE && t->s->at == AT_BALLOT && t->s->over == OVER_NONE)
 		word = plain_word(t->language, CMD_STOP);
 	if (purpose == NULL || word == NULL)
@@ -109,7 +110,7 @@ static void way(struct talk *t, enum session_command command)
 	print(t, purpose, type);
 }
 
-/* The way on first. */
+/* Says how to give each command, starting with the one that continues. */
 static void ways(struct talk *t)
 {
 	for (int is_rest = 0; is_rest <= 1; is_rest++)
@@ -202,7 +203,7 @@ void plain_found(const struct plain_out *out, const struct session *s, const cha
 	end_line(&t);
 }
 
-/* --- what is asked --------------------------------------------------------------------------- */
+/* --- prompts ---------------------------------------------------------------------------------- */
 
 static void lines(struct talk *t)
 {
@@ -258,7 +259,7 @@ static void ask_review(struct talk *t)
 	end_line(t);
 }
 
-/* Languages that are not spoken now, each in its own words. */
+/* Offers the other languages, each in that language. */
 static void ask_language(struct talk *t)
 {
 	const struct manifest *m = t->s->c.manifest;
@@ -337,7 +338,7 @@ static void ask_any(struct talk *t)
 static void ask_base(struct talk *t, uint16_t first)
 {
 	switch (t->s->at) {
-	case AT_LOOKUP:       /* it takes no time that anybody would notice */
+	case AT_LOOKUP:       /* too brief to announce */
 	case AT_OLD_CHECK:
 		break;
 	case AT_CREDENTIAL:
@@ -380,7 +381,7 @@ void plain_ask(const struct plain_out *out, const struct session *s, const struc
 		ask_any(&t);
 }
 
-/* --- one line back --------------------------------------------------------------------------- */
+/* --- replies to input ------------------------------------------------------------------------- */
 
 static void say_change(struct talk *t, const struct manifest_option *option, uint32_t was,
                        uint32_t is)
@@ -419,7 +420,7 @@ static void say_left(struct talk *t)
 	way(t, s->from_review ? CMD_REVIEW : CMD_NEXT);
 }
 
-/* Whoever has no choice left is told how to take one back. */
+/* Explains a refusal.  If no choices are left, it also says how to remove one. */
 static void say_refusal(struct talk *t)
 {
 	const struct session *s = t->s;
@@ -458,7 +459,7 @@ void plain_answer(const struct plain_out *out, const struct session *s,
 		for (uint16_t i = 0; i < c->options_len; i++) {
 			uint32_t was = votes_of(before, s->place, i), is = votes_of(s, s->place, i);
 
-			if (was != is && !manifest_is_ranked(c))   /* the whole order follows */
+			if (was != is && !manifest_is_ranked(c))   /* a ranking is read out whole instead */
 				say_change(&t, &c->options[i], was, is);
 			has_changed = has_changed || was != is;
 		}
@@ -466,7 +467,7 @@ void plain_answer(const struct plain_out *out, const struct session *s,
 			say_left(&t);
 		else
 			say(&t, words_in(t.language, "Nothing has changed."));
-	} else {   /* silence would be taken for a yes */
+	} else {   /* silence would suggest success */
 		say(&t, words_in(t.language, "That is not possible here."));
 	}
 	end_line(&t);
@@ -487,7 +488,7 @@ void plain_spell(const struct plain_out *out, const struct session *s, struct sc
 	end_line(&t);
 }
 
-/* --- words that are typed -------------------------------------------------------------------- */
+/* --- command words ---------------------------------------------------------------------------- */
 
 const char *plain_word(const char *language, enum session_command command)
 {

@@ -13,7 +13,7 @@
 
 enum { SEARCH_MS = 60000, TEXT_BYTES = DISCOVER_MAX * (DISCOVER_DEVICE_BYTES + 32) };
 
-/* "found", how, speed, device. */
+/* Parses a line with four fields: "found", the status, the speed and the device. */
 static void take_line(struct discover *out, char *line)
 {
 	static const struct { const char *word; enum discover_how how; } silent[] = {
@@ -43,7 +43,7 @@ static void take_line(struct discover *out, char *line)
 	out->len++;
 }
 
-/* All that it says, until it ends. */
+/* Reads the program's output until it ends or the search times out. */
 static void hear(struct discover *out, int fd)
 {
 	uint64_t until = clock_mono_ms() + SEARCH_MS;

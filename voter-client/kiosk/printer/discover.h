@@ -1,7 +1,7 @@
 /*
  * discover.h: the printers that voter-printer finds on this machine.
  *
- * Invariant: those that answer come first, in the order in which they were found.
+ * Invariant: printers that answer come first, in the order in which they were found.
  */
 #ifndef KALPIS_PRINTER_DISCOVER_H
 #define KALPIS_PRINTER_DISCOVER_H
@@ -24,12 +24,12 @@ struct discover_found {
 
 struct discover {
 	size_t len;
-	size_t answer;                    /* so many of them */
+	size_t answer;                    /* how many of them answer */
 	struct discover_found found[DISCOVER_MAX];
 };
 
-/* devices: the folder of device files; NULL: the usual one.  ST_NOT_FOUND: voter-printer is not
- * there. */
+/* `devices` is the folder of device files, or NULL for /dev.  ST_NOT_FOUND if voter-printer is not
+ * installed. */
 MUST_USE enum status discover_printers(struct discover *out, const char *devices);
 
 #endif

@@ -7,7 +7,7 @@
 
 #include <time.h>
 
-/* So long a printer may take to say how it is. */
+/* How long to wait for the printer's status. */
 enum { PAPER_MS = 10000 };
 
 static void pause_and_tick(const struct printer *p)
@@ -16,7 +16,7 @@ static void pause_and_tick(const struct printer *p)
 	p->tick(p->ctx, clock_mono_ms());
 }
 
-/* Until it can print, or has said why not and time is up. */
+/* Waits up to PAPER_MS for the printer's first status or, if is_patient, until it can print. */
 static enum printer_paper await(const struct printer *p, bool is_patient)
 {
 	uint64_t until = clock_mono_ms() + PAPER_MS;

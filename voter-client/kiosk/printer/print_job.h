@@ -6,10 +6,10 @@
 
 #include "voter-client/kiosk/printer/printer.h"
 
-/* How is its paper?  PRINTER_OFFLINE: it does not answer. */
+/* The printer's status.  PRINTER_OFFLINE if it does not answer. */
 enum printer_paper print_job_look(const struct printer_config *c);
-/* ST_OK: the paper is out.  ST_IO: it is not, and fault says nothing; else the program is not
- * there. */
+/* ST_IO if printing failed; fault is then not set.  Any other error means that voter-printer could
+ * not be started. */
 MUST_USE enum status print_job_print(const struct printer_config *c, const struct sheet *s,
                                      struct fault *fault);
 

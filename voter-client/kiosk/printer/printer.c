@@ -1,5 +1,5 @@
 /*
- * printer.c: one line a paper goes to voter-printer, and its answers say how it is getting on.
+ * printer.c: sends print jobs to a voter-printer child process, and parses its replies.
  */
 #include "voter-client/kiosk/printer/printer.h"
 
@@ -19,14 +19,14 @@ static const char *const PAPERS[] = {
 	[PRINTER_OPEN] = "open", [PRINTER_JAM] = "jam", [PRINTER_OFFLINE] = "offline",
 };
 
-/* Secret memory: under "last" a slip has a secret code. */
+/* Kept in locked memory, because a slip holds a secret code if voters may vote again. */
 struct remote {
 	struct printer_config c;
 	struct sibling program;
 	uint64_t now_ms, retry_ms, job_ms;
 	enum printer_paper paper;
 	enum printer_job job;
-	unsigned int id;             /* of the paper under way */
+	unsigned int id;             /* of the current job */
 	size_t have, sent, out_len;
 	char in[ANSWER_BYTES];
 	char out[SHEET_BYTES + 32];
@@ -63,7 +63,7 @@ static void drop(struct remote *r)
 	r->out_len = r->sent = 0;
 }
 
-/* --- talking ---------------------------------------------------------------------------------- */
+/* --- the protocol ----------------------------------------------------------------------------- */
 
 static void take_answer(struct remote *r, const char *line)
 {
@@ -82,7 +82,7 @@ static void take_answer(struct remote *r, const char *line)
 	}
 }
 
-/* False: the program is gone. */
+/* Reads and handles replies.  Returns false if the child has ended or sent an overlong line. */
 static bool hear(struct remote *r)
 {
 	ssize_t n = read(r->program.fd, r->in + r->have, sizeof(r->in) - r->have);
@@ -159,7 +159,7 @@ static void print(void *ctx, const struct sheet *s, bool is_whole)
 	r->sent = 0;
 	r->job = PRINTER_BUSY;
 	r->job_ms = r->now_ms + JOB_MS;
-	(void)tell(r);   /* the rest, and what is wrong, at the next tick */
+	(void)tell(r);   /* the next tick sends the rest, and handles errors */
 }
 
 static enum printer_job job(void *ctx)

@@ -1,11 +1,12 @@
 /*
- * printer.h: the kiosk's printer, as the booth sees it.  One paper is under way at a time.
+ * printer.h: the booth's interface to the printer.
  *
- * Behind it is voter-printer, a process of its own; in tests anything.
+ * It handles one job at a time.  The implementation is a voter-printer child process, or a mock in
+ * tests.
  *
- * Invariant: nothing here waits for paper; PRINTER_DONE means that the printer said that it is out.
- * What CUPS drives at a USB port or at port 9100 says so too early: no text for voters relies on
- * it.
+ * Invariant: no function blocks, and PRINTER_DONE means that the printer reported the job as
+ * printed.  Printers that CUPS drives over USB or port 9100 report this too early, so no text for
+ * voters relies on it.
  */
 #ifndef KALPIS_PRINTER_PRINTER_H
 #define KALPIS_PRINTER_PRINTER_H
@@ -17,12 +18,12 @@
 
 enum printer_paper {
 	PRINTER_GOOD,
-	PRINTER_LOW,        /* near its end; it prints */
+	PRINTER_LOW,        /* the paper is running out, but it still prints */
 	PRINTER_EMPTY,
 	PRINTER_OPEN,
 	PRINTER_JAM,
 	PRINTER_OFFLINE,
-	PRINTER_STARTING,   /* it has said nothing yet */
+	PRINTER_STARTING,   /* no status received yet */
 	PRINTER_PAPERS
 };
 
@@ -30,23 +31,24 @@ enum printer_job { PRINTER_IDLE, PRINTER_BUSY, PRINTER_DONE, PRINTER_FAILED };
 
 struct printer {
 	void *ctx;
-	/* Hear what it says.  Call it often. */
+	/* Processes input and output.  Call it often. */
 	void (*tick)(void *ctx, uint64_t now_ms);
 	enum printer_paper (*paper)(void *ctx);
-	/* Begin a paper.  is_whole: cut behind it; else more of the same slip follows. */
+	/* Starts a job.  If is_whole, the paper is cut afterwards; otherwise more of the same slip
+	 * follows. */
 	void (*print)(void *ctx, const struct sheet *s, bool is_whole);
-	/* What became of it; DONE and FAILED are told once. */
+	/* The job's state.  PRINTER_DONE and PRINTER_FAILED are returned only once. */
 	enum printer_job (*job)(void *ctx);
 	void (*free)(void *ctx);
 };
 
 struct printer_config {
-	const char *device;          /* as voter-printer(1) has it; borrowed */
+	const char *device;          /* as described in voter-printer(1); borrowed */
 	unsigned int width;
 	unsigned int speed;
 };
 
-/* voter-printer, started again when it ends. */
+/* Starts voter-printer, which is restarted whenever it ends. */
 MUST_USE enum status printer_start(struct printer *out, const struct printer_config *c,
                                    struct fault *fault);
 /* Can it take a slip now? */

@@ -1,5 +1,5 @@
 /*
- * sheet.c: a word for the look, a tab and the text.
+ * sheet.c: appends one line for each item: its style, a tab and its text.
  */
 #include "voter-client/kiosk/printer/sheet.h"
 

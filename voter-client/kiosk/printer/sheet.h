@@ -1,8 +1,7 @@
 /*
- * sheet.h: a paper that is to be printed, as the printer's program wants to hear of it
- * (voter-printer(1)).
+ * sheet.h: a document to print, in the request format of voter-printer(1).
  *
- * Invariant: no text can be taken for a request.
+ * Invariant: control characters in a text are replaced, so a text cannot inject a request.
  */
 #ifndef KALPIS_PRINTER_SHEET_H
 #define KALPIS_PRINTER_SHEET_H
@@ -14,11 +13,12 @@ enum { SHEET_BYTES = 12288 };
 
 struct sheet {
 	size_t len;
-	bool is_full;                /* something did not fit: it is not to be printed */
+	bool is_full;                /* an item did not fit, so it must not be printed */
 	char text[SHEET_BYTES];
 };
 
-/* kind: "title", "head", "text", "small", "number", "code", "line"; "language" for what follows. */
+/* kind is "title", "head", "text", "small", "number", "code" or "line"; or "language", which sets
+ * the language of the items that follow. */
 __attribute__((format(printf, 3, 4)))
 void sheet_add(struct sheet *s, const char *kind, const char *format, ...);
 

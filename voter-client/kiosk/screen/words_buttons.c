@@ -1,8 +1,9 @@
 /*
- * words_buttons.c: what stands on each button: see screen.h.
+ * words_buttons.c: the labels of the buttons (screen.h).
  *
- * A text, a short one for small screens, and where it is not plain what the button does, a line
- * that says so.  That line is shown at every size, so a long one needs a short form, too.
+ * A button has a label, perhaps a short label for small screens, and a line of explanation if its
+ * effect is not obvious.  The explanation is shown at every size, so a long one needs a short form
+ * too.
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
@@ -29,7 +30,7 @@ static const char *level(struct screen *out, unsigned int now, unsigned int coun
 	return screen_print(out, "%u / %u", now + 1, count);
 }
 
-/* How the setting stands now; NULL: the command is none. */
+/* The current value of a setting, or NULL if the command is not a setting. */
 static const char *setting(const struct session *s, struct screen *out, enum session_command c)
 {
 	const struct session_settings *set = &s->set;
@@ -117,7 +118,7 @@ static const struct button BUTTON[CMD_COUNT] = {
 	[CMD_LOUDER] = { .text = WORDS("Louder voice") },
 };
 
-/* --- buttons that say something else in some places ------------------------------------------- */
+/* --- labels that depend on the context -------------------------------------------------------- */
 
 static const struct button
 	VOTE_AGAIN = { .text = WORDS("Yes, cast a new ballot"), .brief = WORDS("Yes, vote again") },
@@ -187,8 +188,8 @@ static void next(const struct session *s, struct screen *out, struct screen_item
 	                          &votes_contest(s, (uint16_t)(s->place + 1))->title));
 }
 
-/* Whoever only pressed keys until here reads what they are about to do.  While a contest lacks
- * something nothing is locked: the button leads there. */
+/* The Lock button warns of empty contests, in case the voter skipped them without reading.  While a
+ * contest is incomplete, the button leads to that contest instead. */
 static void lock(const struct session *s, struct screen *out, struct screen_item *item)
 {
 	unsigned int empty = words_empty(s);

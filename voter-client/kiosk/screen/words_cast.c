@@ -1,8 +1,8 @@
 /*
- * words_cast.c: the locked ballot, the test of the machine, and how it all ends.
+ * words_cast.c: the screens for the locked ballot, the ballot audit and the end of a visit.
  *
- * Invariant: "You have voted" is said only to whom it is true of: a ballot of theirs is on the
- * chain, this one or an earlier one.
+ * Invariant: "You have voted" is shown only if a ballot of this voter is on the chain, whether this
+ * one or an earlier one.
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
@@ -13,7 +13,7 @@
 
 /* --- the locked ballot ----------------------------------------------------------------------- */
 
-/* Whoever voted before has voted, whatever becomes of this one. */
+/* A voter with an earlier ballot must not be told that they have not voted. */
 const char *words_not_yet(const struct session *s)
 {
 	return s->has_live ? words_in(screen_language(s), "Your new ballot is not cast yet.") :
@@ -42,7 +42,8 @@ void words_uncast(const struct session *s, struct screen *out)
 	}
 }
 
-/* Who has no slip takes a photograph: it opens the page of the election at this ballot. */
+/* Shows the ballot number.  Without a printed slip it adds a QR code to photograph, which links to
+ * the ballot on the election's page if one is configured. */
 static void say_number(const struct session *s, struct screen *out, const char *number)
 {
 	screen_say(out, LINE_NUMBER, number);
@@ -86,7 +87,7 @@ void words_wait(const struct session *s, struct screen *out)
 	out->ask = words_in(l, "Please wait.");
 }
 
-/* Nobody is sent away without it. */
+/* Sets the status line from the state of the slip, so that the voter does not leave without it. */
 static void say_slip(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
@@ -101,13 +102,13 @@ static void say_slip(const struct session *s, struct screen *out)
 		              words_in(l, "Your slip has not been printed yet. Call a poll worker.");
 		out->status_brief = words_in(l, "No slip yet: call a poll worker.");
 	} else if (s->at == AT_END && s->end == END_VOTED && !s->c.prints_nothing) {
-		/* Some printers call a slip printed as soon as they have its data. */
+		/* Some printers report success as soon as they have received the data. */
 		out->status = words_in(l, "Take your slip. Then you can go. No slip? Call a poll worker.");
 		out->status_brief = words_in(l, "Take your slip. Then you can go.");
 	}
 }
 
-/* --- a test ---------------------------------------------------------------------------------- */
+/* --- the ballot audit ------------------------------------------------------------------------- */
 
 static const char *or_nothing(const char *l, const char *choices)
 {
@@ -127,7 +128,8 @@ static void say_difference(const struct session *s, struct screen *out, uint16_t
 	            or_nothing(l, screen_choices(out, s, place, votes_opened(s, place))));
 }
 
-/* Beside contests that differ each of the others has its own title, too. */
+/* Lists the audited ballot's choices.  If some contests differ, the others are listed only on
+ * request. */
 static void say_opened(const struct session *s, struct screen *out, bool has_differences)
 {
 	const char *l = screen_language(s);
@@ -281,7 +283,7 @@ static const struct ending ENDING[END_COUNT] = {
 		WORDS("Please call a poll worker.") },
 };
 
-/* What stands in place of a text that speaks of a paper slip. */
+/* Replaces the texts that mention a slip, at a kiosk without a printer. */
 static const char *const WITHOUT_SLIP[END_COUNT] = {
 	[END_VOTED] = WORDS("Write the number down, or photograph it. After the count, you can use it "
 	                    "to check that your ballot was included."),
@@ -297,7 +299,7 @@ static const char *const WITHOUT_SLIP[END_COUNT] = {
 	[END_UNSURE] = WORDS("Write the number down and tell a poll worker now."),
 };
 
-/* A ballot of this card was on the chain before, and nothing took its place. */
+/* For a card whose earlier ballot is on the chain and was not replaced. */
 static const struct ending EARLIER = {
 	SIGN_VOTED, WORDS("Your earlier vote counts"),
 	WORDS("You did not cast a new ballot today. Nothing has changed."),
@@ -319,7 +321,7 @@ static void say_numbers(const struct session *s, struct screen *out)
 
 	if (number[0] != '\0' && out->sign != SIGN_NOT_VOTED)
 		say_number(s, out, number);
-	/* The record of Belenios has another number for it. */
+	/* Belenios identifies the ballot by its own tracker. */
 	if (s->smart[0] != '\0' && (s->end == END_VOTED || s->end == END_RECORDED)) {
 		screen_say(out, LINE_PLAIN, words_in(screen_language(s),
 		                                     "Its Belenios tracking number"));
@@ -327,7 +329,7 @@ static void say_numbers(const struct session *s, struct screen *out)
 	}
 }
 
-/* Until when the card can be used again, if the election says so. */
+/* Tells someone who has not voted when the polls close, if a time is set. */
 static void say_closing(const struct session *s, struct screen *out)
 {
 	char text[CLOCK_TEXT_BYTES];

@@ -1,5 +1,5 @@
 /*
- * words_contest.c: the contests, and the look back at all of them.
+ * words_contest.c: the screens of the contests, and the review of all choices.
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
@@ -9,7 +9,7 @@
 
 #include <stddef.h>
 
-/* --- what is asked --------------------------------------------------------------------------- */
+/* --- instructions ----------------------------------------------------------------------------- */
 
 static const char *rule(const struct session *s, const struct manifest_contest *c,
                         struct screen *out)
@@ -47,9 +47,9 @@ static const char *rule(const struct session *s, const struct manifest_contest *
 	return "";
 }
 
-/* --- how it stands --------------------------------------------------------------------------- */
+/* --- the status line -------------------------------------------------------------------------- */
 
-/* Two whole sentences. */
+/* Joins two sentences. */
 static const char *both(struct screen *out, const char *one, const char *two)
 {
 	return screen_print(out, "%s %s", one, two);
@@ -71,7 +71,8 @@ static void points_status(const struct session *s, struct screen *out, uint32_t 
 	out->status = both(out, gave, out->status_brief);
 }
 
-/* The order that follows from the points; that any are left says nothing here. */
+/* For a ranking with ties: shows the order that the points give.  Unused points do not matter
+ * there. */
 static void equals_status(const struct session *s, struct screen *out, uint32_t total)
 {
 	const char *l = screen_language(s);
@@ -156,7 +157,7 @@ static void say_so_far(const struct session *s, struct screen *out)
 			.value = so_far(s, out, p) };
 }
 
-/* --- what officials say ---------------------------------------------------------------------- */
+/* --- official notices ------------------------------------------------------------------------- */
 
 static const char *notice_kind(const char *l, uint8_t kind)
 {
@@ -167,7 +168,7 @@ static const char *notice_kind(const char *l, uint8_t kind)
 		return words_in(l, "Withdrawn");
 	case NOTICE_CALLED_OFF:
 		return words_in(l, "This contest is cancelled and will NOT count");
-	case NOTICE_NAMED:   /* the name stands on the ballot */
+	case NOTICE_NAMED:   /* a late name is simply shown as an option */
 		break;
 	}
 	return words_in(l, "Notice");
@@ -176,7 +177,8 @@ static const char *notice_kind(const char *l, uint8_t kind)
 static const char *words_official(const struct session *s, struct screen *out, uint16_t option)
 {
 	uint16_t contest = s->c.manifest->styles[s->style].contests[s->place].contest;
-	/* A plain line that begins with "! " is a refusal (kiosk-plain.md). */
+	/* A contest's notice starts a line, and in line mode a leading "! " means a refusal
+	 * (kiosk-plain.md). */
 	const char *mark = option == AMEND_WHOLE ? "" : "! ", *text = NULL;
 
 	for (size_t i = 0; i < s->notices_len; i++) {
@@ -193,7 +195,7 @@ static const char *words_official(const struct session *s, struct screen *out, u
 	return text;
 }
 
-/* Above the names: who votes must see it first. */
+/* Notices about the whole contest go above the options, so that the voter sees them first. */
 static void say_officials(const struct session *s, struct screen *out)
 {
 	const char *text = words_official(s, out, AMEND_WHOLE);
@@ -207,7 +209,8 @@ static void say_officials(const struct session *s, struct screen *out)
 
 /* --- costs, lists and descriptions ----------------------------------------------------------- */
 
-/* Adds a line to `text`, which is the screen's last one, or NULL. */
+/* Appends a line to `text`, which must be NULL or the text that was last written to the screen's
+ * buffer. */
 static const char *add_line(struct screen *out, const char *text, const char *line)
 {
 	if (line == NULL || line[0] == '\0')
@@ -218,7 +221,7 @@ static const char *add_line(struct screen *out, const char *text, const char *li
 	return text;
 }
 
-/* A link is shown as text: a kiosk opens none. */
+/* A link is shown as text, because a kiosk cannot open it. */
 static const char *add_details(const struct session *s, struct screen *out, const char *text,
                                const struct manifest_details *d)
 {
@@ -237,7 +240,7 @@ const char *words_option(const struct session *s, struct screen *out, uint16_t o
 	return add_details(s, out, add_line(out, notices, facts), &c->options[option].details);
 }
 
-/* The budget belongs to the question, because costs mean nothing without it. */
+/* Adds the contest's description, and its budget, without which the options' costs mean nothing. */
 static void say_details(const struct session *s, struct screen *out)
 {
 	const struct manifest_contest *c = votes_contest(s, s->place);
@@ -288,7 +291,7 @@ void words_contest(const struct session *s, struct screen *out)
 	status(s, out);
 }
 
-/* --- the look back --------------------------------------------------------------------------- */
+/* --- the review ------------------------------------------------------------------------------- */
 
 static const char *more_possible(const struct session *s, struct screen *out, uint16_t place)
 {

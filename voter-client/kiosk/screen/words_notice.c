@@ -1,7 +1,8 @@
 /*
- * words_notice.c: messages: what was not possible, and what to do instead.
+ * words_notice.c: the messages that explain why an action was refused.
  *
- * Invariant: each says what stands in the way; a small screen has the part that helps.
+ * Invariant: each message names the obstacle, and its short form for small screens keeps the most
+ * useful part.
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
@@ -11,12 +12,12 @@
 
 struct message {
 	const char *text;
-	const char *brief;     /* NULL: text is short */
+	const char *brief;     /* NULL if text is short enough */
 };
 
 /* --- codes ----------------------------------------------------------------------------------- */
 
-/* The letter that U is mistaken for; what else no code has is no letter. */
+/* Explains a character that never occurs in codes.  A U is probably a misread V. */
 static struct message code_strange(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
@@ -77,7 +78,7 @@ static struct message unknown(const struct session *s)
 {
 	const char *l = screen_language(s);
 
-	if (session_is_belenios(s))   /* what its check character misses: belenios.md */
+	if (session_is_belenios(s))   /* typos that its checksum misses (belenios.md) */
 		return (struct message){
 			words_in(l, "Unknown code. Did you mix up 1 and v, 2 and w, 3 and x, 4 and y, 5 and "
 			            "z?"),
@@ -89,7 +90,7 @@ static struct message unknown(const struct session *s)
 
 /* --- contests -------------------------------------------------------------------------------- */
 
-/* The name that the focus is on: what could not be chosen. */
+/* The name of the focused option, which is the one that was refused; or NULL. */
 static const char *name_at_focus(const struct session *s)
 {
 	const struct manifest_contest *c = votes_contest(s, s->place);
@@ -161,9 +162,9 @@ static struct message each_full(const struct session *s, struct screen *out)
 		                              "%s can have only %u points.", n), name, n), brief };
 }
 
-/* --- each one -------------------------------------------------------------------------------- */
+/* --- choosing the message --------------------------------------------------------------------- */
 
-/* Those that name nothing. */
+/* Messages without parameters. */
 static const struct message FIXED[NOTICE_COUNT] = {
 	[NOTICE_OVER] = {
 		WORDS("This card is no longer valid. Please ask a poll worker."),

@@ -1,12 +1,12 @@
 /*
- * words_over.c: screens in front of the voter's own, and messages.
+ * words_over.c: the overlays that cover the voter's current screen, such as help and confirmations.
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
 #include "common/text/unicode.h"
 #include "voter-client/kiosk/session/votes.h"
 
-/* --- time runs ------------------------------------------------------------------------------- */
+/* --- time-outs and calls for help ------------------------------------------------------------- */
 
 static void still(const struct session *s, struct screen *out)
 {
@@ -68,7 +68,7 @@ static void called(const struct session *s, struct screen *out)
 	out->is_calm = true;
 }
 
-/* --- questions ------------------------------------------------------------------------------- */
+/* --- confirmations ---------------------------------------------------------------------------- */
 
 static void stop(const struct session *s, struct screen *out)
 {
@@ -88,7 +88,8 @@ static void before_test(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 
-	/* Lines are never shortened: on a small screen they are read before the buttons appear. */
+	/* Body lines are never truncated: on a small screen they are paged before the buttons
+	 * appear. */
 	out->title = words_in(l, "Make this ballot public?");
 	screen_say(out, LINE_STRONG, session_is_belenios(s) ?
 	           words_in(l, "Everyone will be able to see the choices on this ballot, and that it "
@@ -107,7 +108,7 @@ static void help(const struct session *s, struct screen *out)
 	out->is_calm = true;
 }
 
-/* --- by letter ------------------------------------------------------------------------------- */
+/* --- search by letter ------------------------------------------------------------------------- */
 
 /* "K: Eva Kowalska, Jun Kim." */
 static const char *names_with(const struct session *s, struct screen *out)

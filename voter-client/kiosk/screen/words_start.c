@@ -1,5 +1,6 @@
 /*
- * words_start.c: before the first contest: out of service, languages, the code, the ballot.
+ * words_start.c: the screens before the first contest: out of service, language, code entry and "Is
+ * this your ballot?".
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
@@ -69,7 +70,7 @@ void words_out(const struct session *s, struct screen *out)
 
 /* --- the first screen ------------------------------------------------------------------------ */
 
-/* The same question in each language of the election: nobody need read the others. */
+/* Repeats the prompt in each of the election's languages, so that every voter can read it. */
 static const char *in_all_languages(const struct session *s, struct screen *out)
 {
 	const char *text = screen_print(out, "%s", "");

@@ -1,5 +1,5 @@
 /*
- * menu.h: what can be focused on a screen, in the order of the keys.
+ * menu.h: the items of a screen that can have the focus, in navigation order.
  */
 #ifndef KALPIS_SESSION_MENU_H
 #define KALPIS_SESSION_MENU_H
@@ -12,27 +12,27 @@
 enum { MENU_MAX = LIMIT_OPTIONS + 8 };
 
 /*
- * One thing that can be focused.  The order is that of the keys, round and round: what can be
- * chosen, the next page, the way on, the previous page, the search, the way back, help, and the
- * question itself.  So the first button after a list always leads forward.
+ * The focus cycles through the items in this order: the choices, the next page, the button that
+ * continues, the previous page, the search, the Back button, help, and the question itself.  The
+ * first button after a list therefore always leads forward.
  */
 enum menu_kind {
 	MENU_OPTION,
 	MENU_BLANK,
 	MENU_COMMAND,
 	MENU_CONTEST,
-	MENU_FIELD,       /* what is typed */
-	MENU_KEY,         /* a letter of the drawn keypad */
+	MENU_FIELD,       /* the code entry field */
+	MENU_KEY,         /* a key of the on-screen keyboard */
 	MENU_LANGUAGE,
-	MENU_NAME,        /* an option that was found by its letter: choosing it only leads there */
-	MENU_ASK          /* the question: on it the keys that choose do nothing */
+	MENU_NAME,        /* a search result; selecting it moves the focus to that option */
+	MENU_ASK          /* the question; selecting it only shows a hint */
 };
 
-/* Where it stands on every screen. */
+/* An item's position, which is the same on every screen. */
 enum menu_place {
 	PLACE_BODY,
-	PLACE_PAGES,      /* below a long list: before, more, find */
-	PLACE_NEXT,       /* the way on */
+	PLACE_PAGES,      /* below a long list: Previous, More, Find */
+	PLACE_NEXT,       /* the button that continues */
 	PLACE_BACK,
 	PLACE_HELP,
 	PLACE_ASK
@@ -41,7 +41,8 @@ enum menu_place {
 struct menu_item {
 	enum menu_kind kind;
 	enum menu_place place;
-	/* OPTION, NAME: which; CONTEST: place in the style; KEY: the character; LANGUAGE: which. */
+	/* OPTION, NAME: the option; CONTEST: its index in the style; KEY: the character; LANGUAGE: its
+	 * index. */
 	uint32_t slot;
 	enum session_command command;     /* COMMAND, FIELD */
 };

@@ -1,7 +1,8 @@
 /*
- * session_acts.c: what the person does: see session.h.
+ * session_acts.c: handles the voter's input events (session.h).
  *
- * Invariant: an act changes what its words say, or nothing; then a message says why.
+ * Invariant: an action either does what its label says, or changes nothing and shows a message that
+ * explains why.
  */
 #include "voter-client/kiosk/session/session_impl.h"
 
@@ -18,8 +19,9 @@ static void focus_on_next(struct session *s)
 }
 
 /*
- * The focus stays where the voter looks: whoever goes on with the same keys would press what they
- * never saw.  Only where it moves by itself it need not go past all other names once more.
+ * Called when a contest is complete.  The focus normally stays, or a voter who repeats the same
+ * keys would press a button without seeing it.  With single-switch scanning it jumps to Next, to
+ * spare the wait for all remaining names.
  */
 static void filled(struct session *s)
 {
@@ -93,7 +95,7 @@ static unsigned int answer(struct session *s, const struct session_event *ev)
 	return session_say(s, n, number);
 }
 
-/* Acts on a contest by number, without the focus. */
+/* Handles events that name an option by number, regardless of the focus. */
 static unsigned int mark(struct session *s, const struct session_event *ev)
 {
 	if (s->over != OVER_NONE)
@@ -167,7 +169,7 @@ static unsigned int select_item(struct session *s)
 	case MENU_NAME:
 		session_go_to_name(s, item->slot);
 		return 0;
-	case MENU_ASK:   /* who goes on pressing Enter must not wonder why nothing happens */
+	case MENU_ASK:   /* explain why Enter does nothing here */
 		return session_say(s, NOTICE_QUESTION, 0);
 	}
 	return 0;
@@ -182,8 +184,8 @@ static void turn_page(struct session *s, uint32_t top)
 	if (top >= m.len)
 		return;
 	session_set_focus(s, top, false);
-	/* On a name a stray Enter would choose it.  Whoever looks through the check stays on the way
-	 * on: the same key leads to its end. */
+	/* The focus must not land on a name, which a stray Enter would select.  In the review it stays
+	 * on the button that continues, so that one key pages to the end. */
 	if (m.item[top].kind == MENU_OPTION)
 		session_set_focus(s, session_find_place(&m, PLACE_ASK), false);
 	else if (m.item[top].kind == MENU_CONTEST && m.item[before].place == PLACE_NEXT)
@@ -203,7 +205,7 @@ static void at_desk(struct session *s, const struct session_event *ev)
 		const struct menu_item *item = &m.item[session_focus(s)];
 
 		if (item->kind != MENU_KEY && item->command != CMD_ERASE)
-			s->repeats++;   /* only the staff screen knows what is new */
+			s->repeats++;   /* speak it again: its contents may have changed */
 		goes_on = staff->act(staff->ctx, ev, item);
 	} else if (ev->kind == EV_TYPE || ev->kind == EV_ERASE || ev->kind == EV_LINE) {
 		goes_on = staff->act(staff->ctx, ev, NULL);
@@ -213,15 +215,15 @@ static void at_desk(struct session *s, const struct session_event *ev)
 		return;
 	}
 	session_menu(s, &m);
-	if (was_typing != staff->is_typing(staff->ctx))   /* another screen */
+	if (was_typing != staff->is_typing(staff->ctx))   /* the screen has changed */
 		session_cover(s, OVER_STAFF);
 	else if (ev->kind == EV_TYPE || s->over_focus >= m.len)
 		s->over_focus = 0;
 }
 
-/* --- one act --------------------------------------------------------------------------------- */
+/* --- dispatch --------------------------------------------------------------------------------- */
 
-/* On a keyboard the drawn letters are not needed: the focus is on what is typed. */
+/* A character from a real keyboard moves the focus from the on-screen keyboard to the field. */
 static void type(struct session *s, uint32_t c)
 {
 	if (s->over == OVER_FIND)
@@ -232,7 +234,7 @@ static void type(struct session *s, uint32_t c)
 	session_set_focus(s, 0, false);
 }
 
-/* These mean the same on the poll worker's own screen. */
+/* Navigation events, which also work on the staff screen. */
 static bool is_move(enum session_event_kind kind)
 {
 	return kind == EV_FOCUS_NEXT || kind == EV_FOCUS_BEFORE || kind == EV_FOCUS ||
@@ -288,7 +290,7 @@ static unsigned int act(struct session *s, const struct session_event *ev)
 		return 0;
 	case EV_STRANGE:
 		return s->over == OVER_NONE ? session_say(s, NOTICE_NOT_UNDERSTOOD, 0) : 0;
-	case EV_TICK:   /* those of the clock and of the shell do not come here */
+	case EV_TICK:   /* events from the clock and the booth are handled in session.c */
 	case EV_SCAN:
 	case EV_SERVICE:
 	case EV_LEFT:
@@ -316,12 +318,13 @@ unsigned int session_act(struct session *s, const struct session_event *ev)
 {
 	if (session_is_waiting(s))
 		return 0;
-	/* Whoever presses keys before a ballot that was left alone need not be its voter. */
+	/* Keys pressed at an abandoned ballot do not reset its time-out, since they may not be the
+	 * voter's. */
 	if (s->over != OVER_CALL && s->over != OVER_PROOF)
 		s->touched_ms = s->now_ms;
 	s->notice = NOTICE_NONE;
 	s->deed = DEED_NONE;
-	/* A voice that was paused says what comes next. */
+	/* Any other action resumes paused speech. */
 	if (ev->kind != EV_COMMAND || ev->number != CMD_PAUSE)
 		s->set.is_paused = false;
 	if (s->over != OVER_STAFF || is_move(ev->kind))

@@ -1,9 +1,9 @@
 /*
- * session_code.c: codes, letter by letter: see session.h.
+ * session_code.c: editing and checking a typed code (session.h).
  *
- * Hyphens and spaces are not kept.  A mistake is looked for while the letters stand there, and the
- * next letter that is typed takes the place of the wrong one; Backspace deletes it.  After a
- * deletion letters are inserted until the code is complete again.
+ * Hyphens and spaces are dropped.  A wrong code stays in the field: the next character replaces the
+ * wrong one, and Backspace deletes it.  After a deletion, characters are inserted until the code is
+ * complete again.
  *
  * Invariant: caret <= typed_len <= SESSION_TYPED_MAX.
  */
@@ -62,7 +62,7 @@ void session_forget_typed(struct session *s)
 	s->wrong_at = 0;
 }
 
-/* Small letters are capitals, and O, I and L are the digits they look like, but in Belenios. */
+/* Maps lower case to upper case, O to 0, and I and L to 1.  Belenios codes are left unchanged. */
 char session_normal_char(const struct session *s, char c)
 {
 	if (asks_belenios(s))
@@ -74,7 +74,7 @@ char session_normal_char(const struct session *s, char c)
 	return c == 'I' || c == 'L' ? '1' : c;
 }
 
-/* The last ones: whoever scans the card over what they typed means its code. */
+/* Keeps the most recent raw keys, so that a scanned code is found even after other input. */
 static void keep_key(struct session *s, uint32_t c)
 {
 	if (s->keys_len == sizeof(s->keys))
@@ -97,7 +97,7 @@ void session_type_char(struct session *s, uint32_t c)
 	if (s->caret > s->typed_len)
 		s->typed_len = s->caret;
 	s->typed[s->typed_len] = '\0';
-	/* A letter was put right: the next one goes on at the end. */
+	/* After a correction, the caret returns to the end. */
 	if (s->wrong_at != 0)
 		s->caret = s->typed_len;
 	s->wrong_at = 0;
@@ -118,7 +118,7 @@ void session_erase_char(struct session *s)
 	s->wrong_at = 0;
 }
 
-/* The first character that no code has, from 1; 0: none. */
+/* The position, from 1, of the first character outside the alphabet; 0 if there is none. */
 static size_t strange_at(const struct session *s)
 {
 	for (size_t i = 0; i < s->typed_len; i++)
@@ -138,7 +138,7 @@ static bool refuse(struct session *s, enum session_notice notice, size_t at, siz
 	return false;
 }
 
-/* Codes of slips are always ours. */
+/* The secret code on a slip has the Kalpis format even in a Belenios election. */
 enum status session_parse_code(struct session *s, const char *text, size_t len, size_t *wrong_at)
 {
 	*wrong_at = 0;
@@ -167,7 +167,8 @@ bool session_read_code(struct session *s)
 	return true;
 }
 
-/* Whoever scans the card again, or types all of its code, ends with the same letters. */
+/* Only the last characters are compared, so scanning the card or typing the whole code also
+ * works. */
 bool session_read_proof(struct session *s)
 {
 	bool is_same = (session_try_layouts(s) || s->typed_len >= SESSION_PROOF_CHARS) &&

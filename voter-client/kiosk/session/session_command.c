@@ -1,16 +1,16 @@
 /*
- * session_command.c: what the buttons do: see session.h.
+ * session_command.c: carries out the commands of the buttons (session.h).
  *
- * Invariant: a command that is not offered does nothing; then a message says so.
+ * Invariant: a command that is not offered on the current screen has no effect.
  */
 #include "voter-client/kiosk/session/session_impl.h"
 
 #include "voter-client/kiosk/session/votes.h"
 
-/* What a command does where it is offered.  Returns enum session_effect. */
+/* A command's handler.  Returns a mask of enum session_effect. */
 typedef unsigned int obey(struct session *s);
 
-/* --- the code, and whose ballot it is --------------------------------------------------------- */
+/* --- code entry and "Is this your ballot?" ---------------------------------------------------- */
 
 static unsigned int start(struct session *s)
 {
@@ -29,7 +29,7 @@ static unsigned int submit(struct session *s)
 	if (s->over != OVER_PROOF)
 		return session_submit_code(s);
 	if (session_read_proof(s)) {
-		s->touched_ms = s->now_ms;   /* they are back */
+		s->touched_ms = s->now_ms;   /* the voter is back */
 		session_cover(s, OVER_NONE);
 	} else {
 		session_set_focus(s, 0, false);
@@ -90,7 +90,7 @@ static unsigned int find(struct session *s)
 	return 0;
 }
 
-/* The list changes its length, so the voter begins at the question again. */
+/* The list changes its length, so the focus returns to the question. */
 static unsigned int toggle_details(struct session *s)
 {
 	struct menu m;
@@ -142,7 +142,8 @@ static unsigned int open_it(struct session *s)
 	return EFFECT_TEST;
 }
 
-/* A tested ballot is published, and one of Belenios also names its credential. */
+/* Asks for confirmation, because an audited ballot is published.  Belenios always asks, since its
+ * ballots also name their credential. */
 static unsigned int test(struct session *s)
 {
 	if (!s->c.can.confirms_test && !session_is_belenios(s))
@@ -174,8 +175,8 @@ static unsigned int ask_stop(struct session *s)
 		session_cover(s, OVER_STOP);
 		return 0;
 	}
-	/* Back to the first screen, to change a setting: whoever listens goes on listening.  For the
-	 * next voter all is as it was once nobody has pressed a key for a while. */
+	/* Returns to the start screen, but keeps the settings, so that audio continues.  They are reset
+	 * for the next voter after a period without input. */
 	if (s->typed_len == 0 && s->c.has_start) {
 		const struct session_settings set = s->set;
 
@@ -206,7 +207,7 @@ static unsigned int vote_now(struct session *s)
 	return 0;
 }
 
-/* --- other screens in front of this one ------------------------------------------------------- */
+/* --- overlays --------------------------------------------------------------------------------- */
 
 static unsigned int help(struct session *s)
 {
@@ -252,9 +253,10 @@ static unsigned int prove(struct session *s)
 	return 0;
 }
 
-/* --- one command ----------------------------------------------------------------------------- */
+/* --- dispatch --------------------------------------------------------------------------------- */
 
-/* NULL: nothing.  A message was read, or the face turns a page. */
+/* Commands without a handler do nothing here: they acknowledge a message, or the front end turns a
+ * page. */
 static obey *const OBEY[CMD_COUNT] = {
 	[CMD_START] = start,
 	[CMD_ERASE] = erase,

@@ -1,6 +1,8 @@
 /*
- * session_event.h: what a session is told by the person, the clock and the shell, and what the
- * shell is to do about it.
+ * session_event.h: the inputs and outputs of the session's state machine.
+ *
+ * Events come from the voter, the clock and the booth, which is the code that does all I/O. Effects
+ * are requests to the booth.
  */
 #ifndef KALPIS_SESSION_EVENT_H
 #define KALPIS_SESSION_EVENT_H
@@ -22,32 +24,32 @@ enum session_command {
 	CMD_LOCK,
 	CMD_CAST,
 	CMD_TEST,        /* may ask for confirmation first: OVER_TEST */
-	CMD_OPEN,        /* yes, test all the same */
-	CMD_AGAIN,       /* after a test: vote now */
+	CMD_OPEN,        /* confirms the audit */
+	CMD_AGAIN,       /* after an audit: vote now */
 	CMD_STOP,        /* asks whether to stop without voting */
-	CMD_STAY,        /* no, go on, or back */
+	CMD_STAY,        /* no, continue voting */
 	CMD_LEAVE,       /* yes, stop */
 	CMD_STILL,       /* yes, still voting */
-	CMD_OK,          /* the notice was read */
-	CMD_DONE,        /* the last screen was read */
-	CMD_START,       /* go on in this language */
-	CMD_CHANGE,      /* the locked ballot becomes void, the choices stay */
-	CMD_VOTE_NOW,    /* from the last screen: begin anew, in the same language */
-	CMD_ALL,         /* a test: all contests, and not only those that differ */
-	CMD_CALL,        /* a poll worker, please */
-	CMD_STAFF,       /* I am a poll worker */
-	CMD_STAFF_ACT,        /* on the poll worker's own screen; the item's slot says what */
-	CMD_MINE,        /* the ballot that was left alone is mine */
-	CMD_BEFORE,      /* pages of a long list: the face turns them (EV_PAGE) */
+	CMD_OK,          /* acknowledges a message */
+	CMD_DONE,        /* leaves the last screen */
+	CMD_START,       /* starts in the chosen language */
+	CMD_CHANGE,      /* voids the locked ballot, and keeps the choices */
+	CMD_VOTE_NOW,    /* from the last screen: start again, in the same language */
+	CMD_ALL,         /* in an audit: also show the contests that match */
+	CMD_CALL,        /* calls a poll worker */
+	CMD_STAFF,       /* opens the staff screen */
+	CMD_STAFF_ACT,   /* on the staff screen; the item's slot names the action */
+	CMD_MINE,        /* claims an abandoned ballot */
+	CMD_BEFORE,      /* page buttons; the front end turns them into EV_PAGE */
 	CMD_MORE,
 	CMD_FIND,        /* by letter */
 	CMD_GO,          /* to the names with this letter */
-	CMD_ERASE,       /* the drawn keypad's */
-	/* Help and settings, from everywhere. */
+	CMD_ERASE,       /* Delete on the on-screen keyboard */
+	/* Help and settings, which are available on every screen. */
 	CMD_HELP,
-	CMD_CLOSE,       /* back to where it was opened */
+	CMD_CLOSE,       /* closes an overlay */
 	CMD_LANGUAGE,    /* the next one */
-	CMD_SIZE,        /* the next one; after the last the first */
+	CMD_SIZE,        /* the next one, cyclically */
 	CMD_COLOURS,
 	CMD_SCAN,
 	CMD_VOICE,       /* on or off */
@@ -57,7 +59,7 @@ enum session_command {
 	CMD_QUIETER,
 	CMD_LOUDER,
 	CMD_MUTE,
-	CMD_PAUSE,       /* the voice, or go on */
+	CMD_PAUSE,       /* pauses or resumes speech */
 	CMD_REPEAT,      /* say it again */
 	CMD_SPELL,       /* say it letter by letter */
 	CMD_DETAILS,     /* show the descriptions of contests and options, or hide them */
@@ -65,86 +67,88 @@ enum session_command {
 };
 
 enum session_event_kind {
-	/* the person */
+	/* from the voter */
 	EV_FOCUS_NEXT = 0,
 	EV_FOCUS_BEFORE,
-	EV_FOCUS,          /* number: item of the menu; value: 1 for the minus of an option */
+	EV_FOCUS,          /* number: menu index; value: 1 for an option's minus button */
 	EV_PAGE,           /* number: the item at the top of another page of a long list */
-	EV_SELECT,         /* the focused item */
+	EV_SELECT,         /* activates the focused item */
 	EV_TYPE,           /* number: a character, while a code is asked for */
 	EV_ERASE,
 	EV_LINE,           /* text: a whole code */
-	EV_COMMAND,        /* number: enum session_command, if it can be done here */
-	EV_OPTION,         /* number: an option: choose it, or take it away */
-	EV_POINTS,         /* number: an option; value: its points from now on */
-	EV_ANSWER,         /* values: one for each slot of the contest at hand */
-	EV_EDIT,           /* number: place of a contest, at the review */
-	EV_CARET,          /* number: where in the code the next letter goes */
-	EV_STRANGE,        /* something that means nothing here */
-	/* the clock */
+	EV_COMMAND,        /* number: an enum session_command */
+	EV_OPTION,         /* number: an option to select or deselect */
+	EV_POINTS,         /* number: an option; value: its new points */
+	EV_ANSWER,         /* values: one for each slot of the current contest */
+	EV_EDIT,           /* in the review; number: the contest to change */
+	EV_CARET,          /* number: the caret's new position in the code */
+	EV_STRANGE,        /* input that was not understood */
+	/* from the clock */
 	EV_TICK,
-	EV_SCAN,           /* one switch: as EV_FOCUS, but nobody did anything */
-	/* the shell */
+	EV_SCAN,           /* single-switch scanning: as EV_FOCUS, but not voter activity */
+	/* from the booth */
 	EV_SERVICE,        /* number: enum session_service */
-	EV_LEFT,           /* number: minutes until nodes may refuse a ballot, or SESSION_NO_END; value:
-	                    * they do now (1); closes */
+	/* number: minutes until nodes may refuse ballots, or SESSION_NO_END; value: 1 if they already
+	 * do; closes: the closing time. */
+	EV_LEFT,
 	EV_PAPER,          /* value: slips can be printed (1) or not (0) */
 	EV_SLIP,           /* number: enum session_slip */
-	EV_UNPRINTED,      /* the upper half of the slip: the ballot is void, the choices stay */
-	EV_DISMISS,        /* the voter has left, or the machine stops: a locked ballot becomes void;
-	                    * what was cast is sent later */
-	EV_FOUND,          /* found */
-	EV_UNKNOWN,        /* value: 1 if it was a card of this election once */
+	EV_UNPRINTED,      /* the slip's upper half failed: the ballot is void, the choices stay */
+	/* The voter has left or the kiosk is stopping.  A locked ballot is voided, and a cast one is
+	 * sent later. */
+	EV_DISMISS,
+	EV_FOUND,          /* found: the card's entry */
+	EV_UNKNOWN,        /* value: 1 if the card was once valid in this election */
 	EV_OLD_GOOD,
 	EV_OLD_BAD,
-	EV_LOCKED,         /* tracker */
-	EV_SIGNED,         /* smart: it is kept and on its way */
+	EV_LOCKED,         /* tracker: that of the locked ballot */
+	EV_SIGNED,         /* the ballot is stored and being sent; smart: see below */
 	EV_CAST,
-	EV_REJECTED,       /* value: only because the polls have closed meanwhile (1) */
-	EV_OPENED,         /* values: what the signed opening says; number: tests that are left */
-	EV_FAILED,         /* value: perhaps the ballot is cast (1) */
+	EV_REJECTED,       /* value: 1 if only because the polls have closed */
+	EV_OPENED,         /* values: the audited selections; number: audits left */
+	EV_FAILED,         /* value: 1 if the ballot may have been cast */
 	EV_COUNT
 };
 
-/* What chain and spool say of a credential. */
+/* What the chain and the spool record about a credential. */
 struct session_found {
 	uint16_t style;
 	uint64_t fingerprint;
 	const uint8_t *live_tracker;      /* of its live ballot, or NULL */
-	const uint8_t *waiting_tracker;   /* of one that was cast here and is not published, or NULL */
-	uint16_t first[LIMIT_STYLE_CONTESTS];   /* which option begins each contest of the style */
-	bool is_refused;                  /* that one, by the nodes, as things stand */
+	const uint8_t *waiting_tracker;   /* of an unpublished ballot cast here, or NULL */
+	uint16_t first[LIMIT_STYLE_CONTESTS];   /* each contest's first option, for rotation */
+	bool is_refused;                  /* the nodes currently refuse that waiting ballot */
 	const struct election_notice *notices;   /* borrowed until the voter has left */
 	size_t notices_len;
-	bool may_miss_notices;            /* the chain has more than programs keep */
+	bool may_miss_notices;            /* the chain has more notices than are kept */
 };
 
 struct session_event {
 	enum session_event_kind kind;
-	uint64_t now_ms;                     /* a clock that never goes back */
+	uint64_t now_ms;                     /* monotonic */
 	uint32_t number;
 	uint32_t value;
-	uint32_t closes;                     /* of the polls, in minutes since 1970; 0: as before */
+	uint32_t closes;                     /* closing time, in minutes since 1970; 0: unchanged */
 	const char *text;                    /* borrowed */
 	size_t text_len;
 	const uint32_t *values;              /* borrowed */
 	size_t values_len;
 	const uint8_t *tracker;              /* 32 bytes, borrowed */
-	const char *smart;                   /* Belenios's tracker of it, borrowed; or NULL */
+	const char *smart;                   /* the ballot's Belenios tracker, borrowed; or NULL */
 	const struct session_found *found;   /* borrowed */
 };
 
-/* What the shell is to do, in this order when several are asked for. */
+/* Requests to the booth.  If several are set, they are carried out in this order. */
 enum session_effect {
-	EFFECT_LOOKUP = 1 << 0,   /* whose is session->code? */
-	EFFECT_OLD = 1 << 1,      /* is session->code the secret of the live ballot's slip? */
+	EFFECT_LOOKUP = 1 << 0,   /* look session->code up on the roll */
+	EFFECT_OLD = 1 << 1,      /* check session->code against the live ballot's slip */
 	EFFECT_LOCK = 1 << 2,     /* encrypt and prove session_selections; write the top half */
-	EFFECT_CAST = 1 << 3,     /* sign, keep, submit; answer when a receipt was verified */
-	EFFECT_TEST = 1 << 4,     /* open, sign, keep */
-	EFFECT_VOID = 1 << 5,     /* the locked ballot ends as void */
-	EFFECT_LATE = 1 << 6,     /* no receipt yet: write so on the slip and go on trying */
-	EFFECT_FORGET = 1 << 7,   /* the voter is gone: wipe what was kept for them */
-	EFFECT_CALL = 1 << 8      /* a poll worker is called: a lamp, a sound; nothing answers */
+	EFFECT_CAST = 1 << 3,     /* sign, store, submit; reply once a receipt is verified */
+	EFFECT_TEST = 1 << 4,     /* open the ballot for an audit, sign and store */
+	EFFECT_VOID = 1 << 5,     /* void the locked ballot */
+	EFFECT_LATE = 1 << 6,     /* no receipt yet: say so on the slip, and keep trying */
+	EFFECT_FORGET = 1 << 7,   /* the voter has left: wipe their data */
+	EFFECT_CALL = 1 << 8      /* signal for a poll worker; there is no reply */
 };
 
 #endif

@@ -1,8 +1,8 @@
 /*
- * session_find.c: a long list by its letters: see session.h.
+ * session_find.c: searches a long list of options by initial letter (session.h).
  *
- * Families and given names stand in other places in other countries, so every word of a name
- * counts.
+ * The order of family and given names varies between countries, so every word of a name is
+ * searched.
  */
 #include "voter-client/kiosk/session/session_impl.h"
 
@@ -11,14 +11,14 @@
 
 #include <string.h>
 
-enum { FIND_LEAST = 12 };   /* options: fewer are seen at a glance */
+enum { FIND_LEAST = 12 };   /* shorter lists need no search */
 
 static const char *name_of(const struct session *s, uint16_t option)
 {
 	return votes_contest(s, s->place)->options[option].name.in[s->set.language];
 }
 
-/* The next word from *at on, and its length; NULL: none. */
+/* Returns the next word at *at, sets its length and advances *at.  NULL at the end. */
 static const char *next_word(const char **at, size_t *len)
 {
 	const char *word = *at + strspn(*at, " -");
@@ -39,7 +39,7 @@ bool session_has_letter(const struct session *s, uint16_t option, uint32_t lette
 	return false;
 }
 
-/* In order, each once.  False: there is no more room. */
+/* Inserts a letter into a sorted set.  Returns false if the set is full. */
 static bool add(uint32_t *out, size_t *len, uint32_t letter)
 {
 	size_t i = 0;
@@ -74,9 +74,9 @@ size_t session_letters(const struct session *s, uint32_t out[static SESSION_LETT
 	return letters;
 }
 
-/* --- going there ----------------------------------------------------------------------------- */
+/* --- jumping to a result ---------------------------------------------------------------------- */
 
-/* The list has the options first. */
+/* Options come first in the menu, so an option's position is its menu index. */
 void session_go_to_name(struct session *s, uint32_t option)
 {
 	session_cover(s, OVER_NONE);

@@ -1,8 +1,8 @@
 /*
- * session_impl.h: what the files of the session share.
+ * session_impl.h: the session's internal interfaces.
  *
- * Invariant: whoever changes `at` or `over` does it through these functions, so that the focus is
- * always on the menu that follows.
+ * Invariant: `at` and `over` are changed only through these functions, so that the focus is always
+ * valid in the new screen's menu.
  */
 #ifndef KALPIS_SESSION_SESSION_IMPL_H
 #define KALPIS_SESSION_SESSION_IMPL_H
@@ -11,56 +11,58 @@
 
 /* --- session.c -------------------------------------------------------------------------------- */
 
-/* Another screen, with the focus where it begins. */
+/* Switches to a screen, and sets its initial focus. */
 void session_enter(struct session *s, enum session_at at);
-/* A screen over it; OVER_NONE: back. */
+/* Opens an overlay, or with OVER_NONE closes it. */
 void session_cover(struct session *s, enum session_over over);
-/* Back from the poll worker's screen: a ballot that was left alone is still its voter's only. */
+/* Closes the staff screen.  An abandoned locked ballot stays protected until its voter claims
+ * it. */
 void session_leave_desk(struct session *s);
-/* A message.  Returns 0, the effect of it. */
+/* Shows a message.  Returns 0, so that a handler can return it as its effects. */
 unsigned int session_say(struct session *s, enum session_notice notice, uint32_t number);
-/* Ready for the next voter, or out of service when the kiosk is. */
+/* Resets for the next voter, or shows that the kiosk is out of service. */
 void session_begin_anew(struct session *s);
-/* The last screen.  Returns EFFECT_FORGET. */
+/* Shows the last screen.  Returns EFFECT_FORGET. */
 unsigned int session_finish(struct session *s, enum session_end end);
-/* The same voter once more: in their language, and with the code asked for again. */
+/* Starts again for the same voter: keeps their language, and asks for the code. */
 void session_vote_now(struct session *s);
 void session_show_contest(struct session *s, uint16_t place);
-/* The last page of a ranked contest. */
+/* Shows the page on which the voter reviews a ranking. */
 void session_show_order(struct session *s);
 void session_show_review(struct session *s);
 bool session_has_seen_all(const struct session *s);
 void session_forget_choices(struct session *s);
 void session_forget_code(struct session *s);
-/* Of a ballot that was locked. */
+/* Forgets the tracker of the ballot that was locked. */
 void session_forget_number(struct session *s);
 unsigned int session_submit_code(struct session *s);
 unsigned int session_type_line(struct session *s, const char *text, size_t len);
-/* May the voter leave without a vote here? */
+/* Whether the voter may leave from this screen without voting. */
 bool session_may_stop(const struct session *s);
 
 /* --- session_acts.c --------------------------------------------------------------------------- */
 
-/* An act of the person.  Returns enum session_effect. */
+/* Handles an event from the voter.  Returns a mask of enum session_effect. */
 unsigned int session_act(struct session *s, const struct session_event *ev);
 
 /* --- session_command.c ------------------------------------------------------------------------ */
 
-/* number: enum session_command, or anything.  Returns enum session_effect. */
+/* Carries out a command; `number` need not be a valid one.  Returns a mask of enum
+ * session_effect. */
 unsigned int session_obey(struct session *s, uint32_t number);
 
 /* --- session_find.c --------------------------------------------------------------------------- */
 
-/* On the long list. */
+/* Closes the search, and puts the focus on an option. */
 void session_go_to_name(struct session *s, uint32_t option);
-/* To the one name with s->letter, or to all that have it. */
+/* Goes to the only name with the initial s->letter, or lists the names if there are several. */
 void session_go_to_letter(struct session *s);
-/* The same with a letter that is typed, if a name has it. */
+/* The same for a typed letter.  Does nothing if no name has it. */
 void session_look_for_letter(struct session *s, uint32_t c);
 
 /* --- session_menu.c --------------------------------------------------------------------------- */
 
-/* The item where the focus begins. */
+/* The menu index of a screen's initial focus. */
 uint16_t session_first_focus(const struct session *s);
 /* The first item with this command; the menu's length when there is none. */
 uint16_t session_find_command(const struct menu *m, enum session_command command);
@@ -68,36 +70,37 @@ uint16_t session_find_command(const struct menu *m, enum session_command command
 uint16_t session_find_place(const struct menu *m, enum menu_place place);
 void session_set_focus(struct session *s, uint32_t item, bool on_minus);
 void session_move_focus(struct session *s, bool forward);
-/* The menu may have changed around the item that had the focus. */
+/* Keeps the focus on `item` after the menu has changed.  If it is gone, the initial focus
+ * applies. */
 void session_keep_focus(struct session *s, const struct menu_item *item);
 
-/* --- session_code.c: what is typed ------------------------------------------------------------ */
+/* --- session_code.c: code entry --------------------------------------------------------------- */
 
 void session_forget_typed(struct session *s);
 void session_type_char(struct session *s, uint32_t c);
-/* The characters of a whole code, also where its last ones are enough. */
+/* The length of a whole code, even on the screen that asks only for its last characters. */
 size_t session_whole_len(const struct session *s);
 void session_erase_char(struct session *s);
-/* As the code has it: a capital, or the digit that a letter looks like. */
+/* A character's canonical form: upper case, with digits for the letters that resemble them. */
 char session_normal_char(const struct session *s, char c);
-/* Is this a code, such as is asked for?  Then it is in s->code or s->belenios_code.  wrong_at:
- * where it is wrong, from 1, if one letter can be told to be; else 0. */
+/* Parses a code of the expected kind into s->code or s->belenios_code.  On failure *wrong_at is the
+ * position of the wrong character, from 1, or 0 if it cannot be located. */
 MUST_USE enum status session_parse_code(struct session *s, const char *text, size_t len,
                                         size_t *wrong_at);
-/* The typed code, looked at.  False: a message says what is wrong with it. */
+/* Checks the typed code.  If it is invalid, shows a message and returns false. */
 bool session_read_code(struct session *s);
-/* The last letters of the card's code, after a call for a poll worker. */
+/* Checks the last characters of the card's code, with which a voter claims an abandoned ballot. */
 bool session_read_proof(struct session *s);
 
 /* --- session_layout.c ------------------------------------------------------------------------ */
 
-/* Are the last keys a whole code, as this machine or a scanner with another layout means them?
- * Then it stands there as typed. */
+/* Tries to decode the latest keys as a whole code under each pair of keyboard layouts.  On success,
+ * the code replaces the typed text. */
 bool session_try_layouts(struct session *s);
 
 /* --- session_set.c ---------------------------------------------------------------------------- */
 
-/* A setting, changed.  False: the command is none. */
+/* Changes a setting.  Returns false if the command is not an available setting. */
 bool session_change_setting(struct session *s, enum session_command command);
 
 #endif

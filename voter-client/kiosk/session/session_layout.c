@@ -1,8 +1,10 @@
 /*
- * session_layout.c: the code of a card that was scanned, among all keys that came.
+ * session_layout.c: recovers a scanned code when the scanner and the kiosk use different keyboard
+ * layouts.
  *
- * Whatever was typed before, a scan ends with a whole code.  A scanner presses keys, and this
- * machine says which letters those are.  Where both disagree Y comes for Z, or "&" for 1.
+ * A barcode scanner sends key presses, which the kiosk maps to characters.  If their layouts
+ * differ, Z may arrive as Y, or 1 as "&".  Only the latest keys are used, so earlier input does not
+ * matter.
  */
 #include "voter-client/kiosk/session/session_impl.h"
 
@@ -12,7 +14,7 @@
 
 enum { KEYS = 41, LAYOUTS = 3 };
 
-/* The same keys from left to right, row by row, alone and with the shift key; in Latin-1. */
+/* US, German and French layouts in Latin-1: the same physical keys, without and with Shift. */
 static const char LAYOUT[LAYOUTS][2][KEYS + 1] = {
 	{ "1234567890-qwertyuiopasdfghjkl;zxcvbnm,./",
 	  "!@#$%^&*()_QWERTYUIOPASDFGHJKL:ZXCVBNM<>?" },
@@ -22,7 +24,7 @@ static const char LAYOUT[LAYOUTS][2][KEYS + 1] = {
 	  "1234567890\xb0" "AZERTYUIOPQSDFGHJKLMWXCVBN?./\xa7" },
 };
 
-/* Keys beyond ASCII come as two bytes of UTF-8. */
+/* Returns the next key in Latin-1.  A key outside ASCII arrives as two bytes of UTF-8. */
 static char next_key(const struct session *s, size_t *i)
 {
 	unsigned char c = (unsigned char)s->keys[(*i)++];
@@ -32,7 +34,7 @@ static char next_key(const struct session *s, size_t *i)
 	return (char)c;
 }
 
-/* What the scanner meant by a key that this machine took for c. */
+/* The character that the scanner sent, given that the kiosk received c. */
 static char meant(char c, size_t machine, size_t scanner)
 {
 	for (size_t shift = 0; shift < 2; shift++) {

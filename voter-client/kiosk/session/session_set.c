@@ -1,11 +1,11 @@
 /*
- * session_set.c: what a voter can change at any time: see session.h.
+ * session_set.c: the settings that a voter can change at any time (session.h).
  *
- * Invariant: no setting touches a choice, a focus or what was typed.
+ * Invariant: no setting changes a choice, the focus or typed text.
  */
 #include "voter-client/kiosk/session/session_impl.h"
 
-/* What a command changes. */
+/* A setting's handler. */
 typedef void change(struct session *s);
 
 static void turn(uint8_t *setting, unsigned int count)
@@ -25,7 +25,7 @@ static void lower(uint8_t *setting)
 		--*setting;
 }
 
-/* --- what is seen ----------------------------------------------------------------------------- */
+/* --- display ---------------------------------------------------------------------------------- */
 
 static void next_language(struct session *s)
 {
@@ -49,12 +49,12 @@ static void next_scan(struct session *s)
 	turn(&s->set.scan, SETTING_SCANS);
 }
 
-/* --- what is heard ---------------------------------------------------------------------------- */
+/* --- audio ------------------------------------------------------------------------------------ */
 
 static void speak(struct session *s)
 {
 	s->set.speaks = !s->set.speaks;
-	s->set.is_hidden = s->set.is_hidden && s->set.speaks;   /* never neither seen nor heard */
+	s->set.is_hidden = s->set.is_hidden && s->set.speaks;   /* no audio, no blank screen */
 }
 
 static void hide(struct session *s)
@@ -82,7 +82,7 @@ static void louder(struct session *s)
 	raise(&s->set.volume, SETTING_VOLUMES);
 }
 
-/* The same key begins the voice. */
+/* Toggles muting.  If audio is off, the same key turns it on. */
 static void mute(struct session *s)
 {
 	s->set.is_muted = s->set.speaks && !s->set.is_muted;
@@ -105,7 +105,7 @@ static void spell(struct session *s)
 	s->spells++;
 }
 
-/* --- one setting ------------------------------------------------------------------------------ */
+/* --- dispatch --------------------------------------------------------------------------------- */
 
 static change *const SEEN[CMD_COUNT] = {
 	[CMD_LANGUAGE] = next_language,

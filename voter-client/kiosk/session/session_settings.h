@@ -1,6 +1,6 @@
 /*
- * session_settings.h: what a voter can change at any time about screen and voice, and what a kiosk
- * is able to do.  None of it touches a choice.
+ * session_settings.h: the display and audio settings that a voter can change at any time, and the
+ * kiosk's capabilities.  No setting affects a choice.
  */
 #ifndef KALPIS_SESSION_SETTINGS_H
 #define KALPIS_SESSION_SETTINGS_H
@@ -13,7 +13,7 @@ enum session_size { SIZE_SMALL, SIZE_MIDDLE, SIZE_LARGE, SIZE_LARGEST, SIZE_COUN
 enum session_colours {
 	COLOURS_DARK_ON_LIGHT,
 	COLOURS_LIGHT_ON_DARK,
-	COLOURS_BLACK_ON_WHITE,    /* nothing but these two */
+	COLOURS_BLACK_ON_WHITE,    /* without any other colour */
 	COLOURS_WHITE_ON_BLACK,
 	COLOURS_COUNT
 };
@@ -21,31 +21,30 @@ enum session_colours {
 enum {
 	SETTING_SPEEDS = 7,        /* speed: 0 slowest, 3 usual, 6 fastest */
 	SETTING_VOLUMES = 7,       /* volume: 0 quiet, 3 usual, 6 loud */
-	SETTING_SCANS = 6          /* scan: 0 off, else seconds from one thing to the next */
+	SETTING_SCANS = 6          /* scan: 0 off, else seconds per item */
 };
 
-/* What a voter can change at any time.  It never touches a choice. */
+/* The voter's current settings. */
 struct session_settings {
-	uint16_t language;         /* index into the manifest's */
+	uint16_t language;         /* index into the manifest's languages */
 	uint8_t size;              /* enum session_size */
 	uint8_t colours;           /* enum session_colours */
-	uint8_t scan;              /* one switch: the focus moves by itself */
+	uint8_t scan;              /* interval of single-switch scanning */
 	bool speaks;               /* every screen is read aloud */
 	bool is_muted;
-	bool is_paused;            /* the voice, until the same key again */
-	bool is_hidden;            /* nothing is on the screen: it is only spoken */
+	bool is_paused;            /* speech is paused */
+	bool is_hidden;            /* the screen is blank, for privacy with audio */
 	uint8_t speed;
 	uint8_t volume;
 };
 
-/* What this kiosk's screen and machine are able to do: settings that would do nothing are not
- * offered. */
+/* The kiosk's capabilities.  Settings that it does not support are not offered. */
 struct session_abilities {
 	bool sizes;
 	bool colours;
 	bool voice;
-	bool order;                /* a page of its own for the order of a ranked contest */
-	bool confirms_test;        /* a screen that asks before a test makes the ballot public */
+	bool order;                /* a separate page for reviewing a ranking */
+	bool confirms_test;        /* a confirmation before an audit publishes the ballot */
 };
 
 #endif

@@ -65,7 +65,7 @@ bool checks_is_good(const struct check *c)
 	return c->colour == READY_GOOD;
 }
 
-/* --- each ------------------------------------------------------------------------------------- */
+/* --- the checks ------------------------------------------------------------------------------- */
 
 static void look_at_paper(struct report *r)
 {

@@ -1,8 +1,8 @@
 /*
- * checks.h: the readiness report of a kiosk: what a poll worker should know before the first voter
- * comes, on the screen and on paper.
+ * checks.h: the kiosk's readiness report, which a poll worker reads or prints before the first
+ * voter comes.
  *
- * Invariant: what was not looked at is never called good.
+ * Invariant: nothing is reported as good unless it was checked.
  */
 #ifndef KALPIS_STAFF_CHECKS_H
 #define KALPIS_STAFF_CHECKS_H
@@ -13,7 +13,7 @@
 enum check_id {
 	CHECK_PAPER,
 	CHECK_CLOCK,
-	CHECK_LINE,             /* to the nodes */
+	CHECK_LINE,             /* the connection to the nodes */
 	CHECK_REGISTRATION,
 	CHECK_LOCK,             /* how long locking a ballot takes */
 	CHECK_DISK,
@@ -27,7 +27,7 @@ enum { CHECK_TEXT = 96 };
 
 struct check {
 	enum ready_colour colour;
-	char text[CHECK_TEXT];          /* in the language that was asked for */
+	char text[CHECK_TEXT];          /* in the configured language */
 };
 
 struct checks {
@@ -39,17 +39,17 @@ struct checks {
 struct checks_config {
 	struct booth *booth;
 	const char *language;
-	const char *folder;              /* on the disk that fills */
-	const struct face *face;         /* its keys, and whether it speaks */
+	const char *folder;              /* its disk is checked for free space */
+	const struct face *face;         /* for the checks of keys and sound */
 	uint16_t columns, rows;          /* of the screen */
-	const char *lacks;               /* a letter of a name that the screen has not; or NULL */
+	const char *lacks;               /* a character of a name that cannot be displayed; or NULL */
 };
 
 /* The name of a check, in a language. */
 const char *checks_name(const char *language, enum check_id id);
-/* Look at everything.  Takes as long as locking a ballot. */
+/* Runs all checks.  This takes as long as locking a ballot. */
 void checks_make(struct checks *out, const struct checks_config *c);
-/* The same once more, but for that: as often as one likes. */
+/* Repeats all checks except the slow one of locking a ballot. */
 void checks_renew(struct checks *out, const struct checks_config *c);
 bool checks_is_good(const struct check *c);
 

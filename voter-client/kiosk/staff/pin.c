@@ -1,5 +1,6 @@
 /*
- * pin.c: the PIN opens a small sealed file, and each wrong one makes the next wait longer.
+ * pin.c: a PIN is right if it decrypts a small file.  Each wrong attempt doubles the delay before
+ * the next.
  */
 #include "voter-client/kiosk/staff/pin.h"
 
@@ -17,7 +18,7 @@
 #include <unistd.h>
 
 static const char PURPOSE[] = "staff-pin";
-/* What lies inside: that it opens is all that matters. */
+/* The file's plaintext.  Only successful decryption matters. */
 static const char INSIDE[] = "kalpis-staff-1";
 
 enum { FILE_BYTES = sizeof(INSIDE) + SEAL_OVERHEAD_BYTES, TRIES_MAX = 30, TRIES_TEXT = 8 };
@@ -25,13 +26,14 @@ enum { FILE_BYTES = sizeof(INSIDE) + SEAL_OVERHEAD_BYTES, TRIES_MAX = 30, TRIES_
 struct pin {
 	uint8_t sealed[FILE_BYTES];
 	char tries_path[LIMIT_PATH_BYTES];
-	unsigned int tries;             /* wrong ones since the last right one */
+	unsigned int tries;             /* wrong attempts since the last success */
 	uint64_t wait_until_ms;
 };
 
-/* --- what is typed ---------------------------------------------------------------------------- */
+/* --- normalising input ------------------------------------------------------------------------ */
 
-/* As it is sealed; returns its length, or 0 when it is too long. */
+/* Removes spaces and hyphens, and converts to upper case.  Returns the length, or 0 if the PIN is
+ * too long. */
 static size_t clean(char out[static PIN_CHARS_MAX], const char *text, size_t len)
 {
 	size_t n = 0;
@@ -78,7 +80,7 @@ enum status pin_write(const char *path, const char *text, size_t len, struct fau
 	if (st != ST_OK)
 		return fault_set(fault, st, "%s cannot be written: %s", path, status_text(st));
 	if (snprintf(tries, sizeof(tries), "%s.tries", path) < (int)sizeof(tries))
-		(void)unlink(tries);   /* those were of another PIN */
+		(void)unlink(tries);   /* reset the count of the old PIN */
 	return ST_OK;
 }
 
@@ -100,7 +102,7 @@ static void write_tries(const struct pin *p)
 
 	if (p->tries == 0)
 		(void)unlink(p->tries_path);
-	else   /* where it cannot be written the delay grows all the same, until the next start */
+	else   /* if this fails, the delay still grows until the next start */
 		(void)!file_write(p->tries_path, text, (size_t)len, FILE_REPLACE, FILE_PRIVATE);
 }
 
@@ -131,7 +133,7 @@ enum status pin_open(struct pin **out, const char *path, uint64_t now_ms, struct
 		return st;
 	}
 	read_tries(p);
-	/* A machine that was switched off has forgotten when the last try was. */
+	/* The time of the last attempt is not stored, so a restart begins the delay again. */
 	p->wait_until_ms = now_ms + delay_ms(p);
 	*out = p;
 	return ST_OK;
@@ -158,7 +160,8 @@ enum pin_answer pin_try(struct pin *p, uint64_t now_ms, const char *text, size_t
 
 	if (now_ms < p->wait_until_ms)
 		return PIN_WAIT;
-	/* First the count: who switches the machine off while it thinks has used up a try. */
+	/* Count the attempt first, so that switching the machine off during the check does not undo
+	 * it. */
 	p->tries += p->tries < TRIES_MAX;
 	write_tries(p);
 	n = clean(c, text, len);

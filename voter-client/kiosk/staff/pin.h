@@ -1,12 +1,11 @@
 /*
- * pin.h: what opens the staff screen: a PIN that poll workers know, or a card with a longer code
- * that a scanner reads.
+ * pin.h: the secret that opens the staff screen: a PIN, or a longer code on a card that is scanned.
  *
- * The file holds nothing but what a sealed file does (crypto/seal.h): each try costs a second and
- * much memory.  After every wrong one the next is refused for twice as long, up to a quarter of an
- * hour, also when the machine was switched off in between.
+ * The PIN file is a sealed file (crypto/seal.h), so each attempt costs about a second and much
+ * memory.  Each wrong attempt doubles the delay before the next, up to 15 minutes, and a restart
+ * does not reset it.
  *
- * Invariant: neither a PIN nor what was typed is ever in a log, or left in memory.
+ * Invariant: neither the PIN nor an attempt is ever logged, or left in memory.
  */
 #ifndef KALPIS_STAFF_PIN_H
 #define KALPIS_STAFF_PIN_H
@@ -23,9 +22,9 @@ enum pin_answer { PIN_GOOD, PIN_WRONG, PIN_WAIT };
 
 struct pin;
 
-/* Why nobody should use this one; NULL: it will do.  Static. */
+/* Why the PIN is too weak, as a static text; NULL if it is acceptable. */
 const char *pin_flaw(const char *text, size_t len);
-/* A new file, in place of an older one. */
+/* Writes the PIN file, replacing any existing one. */
 MUST_USE enum status pin_write(const char *path, const char *text, size_t len,
                                struct fault *fault);
 
@@ -33,9 +32,10 @@ MUST_USE enum status pin_open(struct pin **out, const char *path, uint64_t now_m
                               struct fault *fault);
 void pin_close(struct pin *p);
 
-/* Spaces and hyphens do not matter, nor do small letters.  PIN_WAIT: nothing was looked at. */
+/* Ignores spaces, hyphens and case.  PIN_WAIT if the delay has not passed; the PIN is then not
+ * checked. */
 enum pin_answer pin_try(struct pin *p, uint64_t now_ms, const char *text, size_t len);
-/* Seconds until the next try; 0: now. */
+/* Seconds until the next attempt is allowed. */
 uint32_t pin_wait_s(const struct pin *p, uint64_t now_ms);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * staff.c: what a poll worker does: see staff.h.
+ * staff.c: the state and the actions of the staff screen (staff.h).
  */
 #include "voter-client/kiosk/staff/staff_impl.h"
 
@@ -10,9 +10,9 @@
 
 enum { LOOK_MS = 1000 };
 
-/* --- where one is ----------------------------------------------------------------------------- */
+/* --- state ------------------------------------------------------------------------------------ */
 
-/* Is there a ballot that was locked and not decided? */
+/* Whether a locked ballot is waiting to be cast or audited. */
 static bool has_ballot(const struct staff *d)
 {
 	return booth_session(d->booth)->at == AT_DECIDE;
@@ -48,7 +48,7 @@ static void look(struct staff *d)
 	events_add(d->c.events, EVENT_READY, ROLE_POLL_WORKER, d->checks.red == 0, NULL);
 }
 
-/* Whoever tries keys or fills in paper sees it. */
+/* Refreshes the report every second, so that it reacts when keys are tried or paper is refilled. */
 static void look_again(struct staff *d)
 {
 	const struct checks_config c = config_of(d);
@@ -70,7 +70,7 @@ static bool leave(struct staff *d)
 	return false;
 }
 
-/* --- what can be focused ---------------------------------------------------------------------- */
+/* --- menus ------------------------------------------------------------------------------------ */
 
 static void add(struct menu *m, struct menu_item item)
 {
@@ -174,7 +174,7 @@ static bool act_at_pin(struct staff *d, const struct session_event *ev,
 	return true;
 }
 
-/* --- what is done ----------------------------------------------------------------------------- */
+/* --- actions ---------------------------------------------------------------------------------- */
 
 static void pause_or_resume(struct staff *d)
 {
@@ -203,7 +203,7 @@ static void begin_list(struct staff *d)
 		d->message = SAYS_PRINTING;
 }
 
-/* A long list is several papers, one after the other. */
+/* A long closing list is printed as several consecutive jobs. */
 static void go_on_printing(struct staff *d)
 {
 	const struct session *s = booth_session(d->booth);
@@ -242,7 +242,7 @@ static bool obey(struct staff *d, enum staff_act act)
 		close_kiosk(d);
 		return true;
 	case STAFF_VOID:
-		d->wants_void = true;   /* when the session has come back to the ballot */
+		d->wants_void = true;   /* done in staff_tick, once this screen has closed */
 		return leave(d);
 	}
 	return true;
@@ -259,7 +259,7 @@ static bool act(void *ctx, const struct session_event *ev, const struct menu_ite
 	return item->command == CMD_STAFF_ACT ? obey(d, (enum staff_act)item->slot) : leave(d);
 }
 
-/* --- life ------------------------------------------------------------------------------------- */
+/* --- setup and the periodic tick -------------------------------------------------------------- */
 
 enum status staff_new(struct staff **out, const struct staff_config *c)
 {
@@ -293,7 +293,8 @@ void staff_serve(struct staff *d, struct booth *b)
 	d->booth = b;
 }
 
-/* The list hangs beside the poster.  Without its file the command `close` writes it once more. */
+/* Saves the closing list, which is displayed beside the poster.  If that fails, the command `close`
+ * writes it again. */
 static void finish_closing(struct staff *d)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -326,7 +327,7 @@ void staff_tick(struct staff *d, uint64_t now_ms)
 
 	d->now_ms = now_ms;
 	if (!is_open && (d->at != STAFF_PIN || d->typed_len > 0))
-		(void)leave(d);   /* nobody did anything for long */
+		(void)leave(d);   /* the session closed the screen after a time-out */
 	if (is_open && wait != pin_wait_s(d->c.pin, now_ms))
 		booth_refresh(d->booth);
 	go_on_closing(d);

@@ -1,11 +1,11 @@
 /*
- * staff.h: the poll worker's own screens, which lie over the voter's (session.h: struct
- * session_staff): first a PIN or a card, then how the machine is and what can be done.
+ * staff.h: the staff screen, an overlay for poll workers (session.h: struct session_staff).  It
+ * asks for a PIN or a card, and then shows the readiness report and the available actions.
  *
- * A ballot that was locked and left alone can be made void here, and nothing else: only its voter
- * casts it.
+ * An abandoned locked ballot can only be voided here.  Only its voter can cast it.
  *
- * Invariant: whoever comes back types the PIN again; nothing here shows a choice or a code.
+ * Invariant: the PIN is needed each time the screen is opened, and it never shows a choice or a
+ * code.
  */
 #ifndef KALPIS_STAFF_STAFF_H
 #define KALPIS_STAFF_STAFF_H
@@ -19,21 +19,21 @@ struct staff;
 struct staff_config {
 	struct pin *pin;
 	struct events *events;
-	const struct keyfile *key;        /* the kiosk's, to sign its closing */
-	const char *folder;               /* on the disk that fills */
+	const struct keyfile *key;        /* the kiosk's, to sign its close-of-poll report */
+	const char *folder;               /* its disk is checked for free space */
 	const char *receipts;             /* where the closing list goes */
-	const struct face *face;          /* its keys and abilities */
+	const struct face *face;          /* for the checks of keys and sound */
 	void (*size)(uint16_t *columns, uint16_t *rows);   /* of the screen */
-	const char *lacks;                /* a letter of a name that the screen has not; or NULL */
+	const char *lacks;                /* a character of a name that cannot be displayed; or NULL */
 };
 
 MUST_USE enum status staff_new(struct staff **out, const struct staff_config *c);
 void staff_free(struct staff *d);
-/* For the session; lives as long as the staff screen. */
+/* The callbacks for session_config.staff.  They are valid until staff_free. */
 const struct session_staff *staff_door(const struct staff *d);
-/* The booth is there: from now on the staff screen can be opened. */
+/* Attaches the booth.  The staff screen must not be opened before this. */
 void staff_serve(struct staff *d, struct booth *b);
-/* Carry out what was asked for.  Call it after booth_tick. */
+/* Advances closing, printing and other requested actions.  Call it after booth_tick. */
 void staff_tick(struct staff *d, uint64_t now_ms);
 
 #endif

@@ -9,36 +9,36 @@
 
 enum staff_at { STAFF_PIN, STAFF_LEFT, STAFF_REPORT };
 
-/* What can be done there: the slot of a CMD_STAFF_ACT. */
+/* The staff screen's actions.  The value is the slot of a CMD_STAFF_ACT item. */
 enum staff_act { STAFF_PAUSE, STAFF_PRINT, STAFF_REPRINT, STAFF_LIST, STAFF_CLOSE, STAFF_VOID };
 
 enum staff_message { SAYS_NOTHING, SAYS_WRONG, SAYS_PRINTING, SAYS_NO_SLIP };
 
-/* Secret memory: a PIN is typed here. */
+/* Kept in locked memory, because it holds the typed PIN. */
 struct staff {
 	struct staff_config c;
 	struct session_staff door;
 	struct booth *booth;
 	enum staff_at at;
 	uint64_t now_ms;
-	uint64_t look_ms;                 /* when to look again */
+	uint64_t look_ms;                 /* when to refresh the report */
 	char typed[PIN_CHARS_MAX + 1];
 	size_t typed_len;
 	enum staff_message message;
 	bool wants_void;
 	struct checks checks;
-	struct closing *closing;          /* once it was asked for */
+	struct closing *closing;          /* NULL until closing was requested */
 	enum closing_state closing_state;
-	char *list;                       /* owned; what became of each ballot, while it is printed */
+	char *list;                       /* owned; the closing list, while it is being printed */
 	size_t list_at;
 	struct sheet sheet;
 };
 
 /* staff_screen.c */
 void staff_screen(void *ctx, struct screen *out);
-/* The report, to be printed. */
+/* Lays out the readiness report for printing. */
 void staff_sheet(const struct staff *d, struct sheet *out, const char *language);
-/* The next piece of the closing list.  False: there is none. */
+/* Lays out the next part of the closing list.  Returns false at its end. */
 bool staff_next_list(struct staff *d, struct sheet *out, const char *language);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * staff_screen.c: what a poll worker sees, and the report on paper: see staff.h.
+ * staff_screen.c: the texts of the staff screen, and its printed reports (staff.h).
  */
 #include "voter-client/kiosk/staff/staff_impl.h"
 
@@ -100,7 +100,7 @@ static void left_screen(struct screen *out)
 	out->status = words_in(l, "This ballot is not cast.");
 }
 
-/* What is not good stands first, each in a row of its own; what is good needs one. */
+/* Lists each failed check on a line of its own, and then all passed checks on one line. */
 static void say_checks(const struct staff *d, struct screen *out)
 {
 	const char *l = out->language, *good = NULL;
@@ -217,7 +217,7 @@ void staff_screen(void *ctx, struct screen *out)
 	write_items(d, out);
 }
 
-/* --- paper ------------------------------------------------------------------------------------ */
+/* --- printed reports -------------------------------------------------------------------------- */
 
 void staff_sheet(const struct staff *d, struct sheet *out, const char *language)
 {
@@ -245,7 +245,8 @@ void staff_sheet(const struct staff *d, struct sheet *out, const char *language)
 	sheet_add(out, "line", "%s", "");
 }
 
-/* "NUMBER FATE" a line: so many on a paper that one can handle. */
+/* The closing list has a line "NUMBER STATUS" for each ballot.  This many fit on a manageable
+ * slip. */
 enum { LIST_LINES = 100 };
 
 bool staff_next_list(struct staff *d, struct sheet *out, const char *language)

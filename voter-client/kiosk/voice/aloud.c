@@ -1,5 +1,5 @@
 /*
- * aloud.c: goes through the text once, and writes out what voices misread.
+ * aloud.c: rewrites, in one pass, the parts of a text that speech synthesis would misread.
  */
 #include "voter-client/kiosk/voice/aloud.h"
 
@@ -36,9 +36,10 @@ bool aloud_is_letter(char c)
 	return isalnum((unsigned char)c) || (unsigned char)c >= 0x80;
 }
 
-/* --- what is said in another way: each returns how much of text it was ------------------------ */
+/* --- replacements: each returns the number of bytes that it consumed -------------------------- */
 
-/* "3WMK-P6HN-79GN-T5TM": nobody tells D from T, or knows where one letter ends. */
+/* Spells out a ballot number such as "3WMK-P6HN-79GN-T5TM", since letters like D and T sound
+ * alike. */
 static size_t put_number(struct aloud *a, const char *text, size_t left)
 {
 	const size_t len = BALLOT_TRACKER_TEXT - 1;

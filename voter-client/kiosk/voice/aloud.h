@@ -1,7 +1,8 @@
 /*
- * aloud.h: a text for the eye, as one reads it aloud.
+ * aloud.h: prepares a screen text for speech synthesis.
  *
- * A voice makes no pause before "(2 left)", reads "79GN" as seventy-nine, and "2/3" as two three.
+ * A synthesiser makes no pause before "(2 left)", reads "79GN" as seventy-nine, and "2/3" as two
+ * three.
  */
 #ifndef KALPIS_VOICE_ALOUD_H
 #define KALPIS_VOICE_ALOUD_H
@@ -10,12 +11,12 @@
 #include <stddef.h>
 
 /*
- * The first len bytes of text.  The number of a ballot is spelt, a bracket is a pause, and the
- * short forms that the language's catalogue names are words.  What has no room in out ends early.
+ * Converts the first len bytes of text.  Ballot numbers are spelt out, brackets become pauses, and
+ * the abbreviations in the language's catalogue are expanded.  The result is truncated to fit out.
  */
 void aloud(char *out, size_t out_size, const char *language, const char *text, size_t len);
 
-/* Of a word: a letter of any script, or a digit. */
+/* Whether the byte can be part of a word: an ASCII letter or digit, or any non-ASCII byte. */
 bool aloud_is_letter(char c);
 
 #endif

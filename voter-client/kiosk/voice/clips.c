@@ -1,5 +1,5 @@
 /*
- * clips.c: finds the recording that says most of what comes next.
+ * clips.c: finds the longest recording that matches the start of a text.
  */
 #include "voter-client/kiosk/voice/clips.h"
 
@@ -71,7 +71,7 @@ struct beginning {
 	const char *text;
 	size_t len;
 	uint16_t language;
-	const char *whole;       /* what begins so; NULL: nothing */
+	const char *whole;       /* a manifest text with this prefix; or NULL */
 	bool is_shared;
 };
 
@@ -86,8 +86,12 @@ static void compare(void *ctx, const struct manifest_text *text)
 	b->whole = other;
 }
 
-/* How much of text was recorded under its first len bytes.  Two questions may differ in their last
- * words alone: then nobody knows which one it was.  Behind a question may stand what was chosen. */
+/*
+ * For a recording whose file name is a truncated text, returns how many bytes of `text` it covers.
+ * If the prefix belongs to one manifest text, that is its length, since a choice may follow it.  If
+ * it belongs to several, it is ambiguous, and the result is 0.  If to none, it covers all of
+ * `text`.
+ */
 static size_t said_by_beginning(const struct clips *c, uint16_t language, const char *text,
                                 size_t len)
 {
@@ -100,9 +104,9 @@ static size_t said_by_beginning(const struct clips *c, uint16_t language, const 
 	return b.is_shared || strncmp(b.whole, text, len) != 0 ? 0 : len;
 }
 
-/* --- looking --------------------------------------------------------------------------------- */
+/* --- matching --------------------------------------------------------------------------------- */
 
-/* How much of text, from its beginning, this file says; 0: it says something else. */
+/* How many bytes at the start of text this file covers; 0 if it does not match. */
 static size_t said_by(const struct clips *c, uint16_t language, const char *file, const char *text)
 {
 	size_t len = strlen(file), i = 0;
@@ -114,13 +118,14 @@ static size_t said_by(const struct clips *c, uint16_t language, const char *file
 		i++;
 	if (i < len)
 		return 0;
-	/* Of a long text the name has the beginning, up to the end of a character. */
+	/* The name of a long text's file is truncated at a character boundary. */
 	if (len > CLIPS_NAME_BYTES - 4)
 		return said_by_beginning(c, language, text, len);
 	return aloud_is_letter(text[i]) ? 0 : i;
 }
 
-/* The longest recording of what text begins with. */
+/* Finds the longest recording that matches the start of text, and returns the length that it
+ * covers. */
 static size_t best(const struct clips *c, uint16_t language, const char *text, const char **file)
 {
 	const struct file_names *names = &c->names[language];
@@ -147,7 +152,7 @@ struct clips_piece clips_next(const struct clips *c, uint16_t language, const ch
 		return (struct clips_piece){ .text = text, .len = strlen(text) };
 	if ((len = best(c, language, text, &file)) > 0)
 		return (struct clips_piece){ .text = text, .len = len, .file = file };
-	/* Up to the next word that somebody recorded. */
+	/* The piece to synthesise ends at the next word that has a recording. */
 	do
 		piece.len++;
 	while (text[piece.len] != '\0' &&

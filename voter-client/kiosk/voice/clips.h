@@ -1,11 +1,11 @@
 /*
- * clips.h: recordings that people made of what the kiosk says.
+ * clips.h: human recordings, which are played in place of synthesised speech.
  *
- * FOLDER/LANGUAGE/TEXT.wav is somebody saying TEXT: "fr/Ada Lovelace.wav".  A "/" in a text is "-"
- * in its file's name, and of a long text the first CLIPS_NAME_BYTES count.  Where two texts of the
- * election begin so a voice reads both.
+ * FOLDER/LANGUAGE/TEXT.wav is a recording of TEXT, for example "fr/Ada Lovelace.wav".  In the file
+ * name, "/" is written as "-", and a long text is cut to CLIPS_NAME_BYTES. If that makes two of the
+ * election's texts identical, both are synthesised.
  *
- * Invariant: every part of a sentence is either played or said, in its order.
+ * Invariant: every part of a sentence is either played or synthesised, in order.
  */
 #ifndef KALPIS_VOICE_CLIPS_H
 #define KALPIS_VOICE_CLIPS_H
@@ -29,16 +29,14 @@ struct clips_piece {
 	size_t len;
 	const char *file;
 };
-/* The first piece of text, which is not empty.  Call again behind it. */
+/* Returns the first piece of a non-empty text.  Call it again with the rest. */
 struct clips_piece clips_next(const struct clips *c, uint16_t language, const char *text);
 
 MUST_USE enum status clips_path(const struct clips *c, uint16_t language, const char *file,
                                 char *out, size_t out_size);
 
-/*
- * The names and titles of the election that nobody recorded, in each of its languages.  tell may be
- * NULL.  Returns how many.
- */
+/* Calls `tell`, unless it is NULL, for each name and title that has no recording, in each of the
+ * election's languages.  Returns their number. */
 size_t clips_missing(const struct clips *c,
                      void (*tell)(void *ctx, const char *language, const char *text), void *ctx);
 

@@ -7,7 +7,8 @@
 
 #include <string.h>
 
-/* "No" is Spanish as well as English: answers are words, and no names. */
+/* A contest with two options probably has answers, not names.  "No" is the same in English and
+ * Spanish, but must be read in the voter's language. */
 static bool has_names(const struct manifest_contest *c)
 {
 	return manifest_named(c) > 2;
@@ -21,7 +22,8 @@ static bool is_own(const struct manifest *m, const struct manifest_text *name)
 	return true;
 }
 
-/* The longest name that text begins with, and the stops behind it; 0: none. */
+/* The length of the longest proper name at the start of text, with the punctuation after it; 0 if
+ * there is none. */
 static size_t name_at(const struct manifest *m, const char *text, size_t len)
 {
 	size_t most = 0;

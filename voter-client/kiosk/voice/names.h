@@ -1,18 +1,16 @@
 /*
- * names.h: whose voice reads a name: kiosk.md, "By ear".
+ * names.h: chooses the voice that reads a name (kiosk.md, "By ear").
  *
- * What has one name in every language of the election is somebody's own name, and people here know
- * it as the election's first language says it.
+ * An option that is spelt the same in all of the election's languages is taken for a proper name.
+ * It is read by the voice of the first language, which gives the locally known pronunciation.
  */
 #ifndef KALPIS_VOICE_NAMES_H
 #define KALPIS_VOICE_NAMES_H
 
 #include "common/define/manifest.h"
 
-/*
- * How many bytes of text, which is not empty, one voice reads, and which: that of language, or for
- * such names that of the first.
- */
+/* Returns the length of the first run of a non-empty text that one voice reads. *voice is
+ * `language`, or for proper names the election's first language. */
 size_t names_run(const char **voice, const struct manifest *m, const char *language,
                  const char *text, size_t len);
 

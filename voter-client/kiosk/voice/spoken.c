@@ -1,5 +1,5 @@
 /*
- * spoken.c: what is said after each act: see spoken.h.
+ * spoken.c: the audio feedback after each action (spoken.h).
  */
 #include "voter-client/kiosk/voice/spoken_impl.h"
 
@@ -10,11 +10,11 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { LAST_CALL_S = 25 };    /* said once more, when so many seconds are left */
+enum { LAST_CALL_S = 25 };    /* when the time-out warning is repeated */
 
 /* --- sentences ------------------------------------------------------------------------------- */
 
-/* One line, without the mark that it has for the eye. */
+/* Speaks one line, without the "! " that marks a warning on the screen. */
 static void one_line(struct spoken *t, const char *text, size_t len)
 {
 	char line[SPOKEN_TEXT];
@@ -74,7 +74,7 @@ static void points(struct spoken *t, const struct screen_item *item)
 		             item->text, item->points);
 }
 
-/* In the voter's order. */
+/* Speaks an option on the page that reviews a ranking. */
 static void place(struct spoken *t, const struct screen_item *item)
 {
 	const char *l = t->language;
@@ -108,7 +108,7 @@ static void option(struct spoken *t, const struct screen_item *item)
 	spoken_text(t, item->detail);
 }
 
-/* "4 / 7" is for eyes. */
+/* Speaks an item's detail.  A level such as "4 / 7" is put into words. */
 static void detail(struct spoken *t, const struct screen_item *item)
 {
 	const struct session_settings *set = &t->s->set;
@@ -139,7 +139,7 @@ static void command(struct spoken *t, const struct screen_item *item)
 		spoken_help(t);
 }
 
-/* The names with the letter that the focus is on. */
+/* Speaks the names that have the focused letter. */
 static void found(struct spoken *t)
 {
 	if (t->screen->lines_len > 0)
@@ -205,7 +205,7 @@ void spoken_focus(struct spoken *t)
 
 /* --- what changed ---------------------------------------------------------------------------- */
 
-/* The last act did something to a contest. */
+/* Announces how the last action changed the contest. */
 static void deed(struct spoken *t)
 {
 	const struct session *s = t->s;
@@ -216,7 +216,7 @@ static void deed(struct spoken *t)
 
 	switch (s->deed) {
 	case DEED_NONE:
-	case DEED_MOVED:   /* the focus went with it, and says where it is */
+	case DEED_MOVED:   /* the focus moved too, which announces the new rank */
 		return;
 	case DEED_CHOSEN:
 		if (votes_in_order(c))
@@ -244,7 +244,7 @@ static void deed(struct spoken *t)
 		             left);
 }
 
-/* Nothing more can be chosen, and the focus is still on the name: how to go on. */
+/* When a contest has just been completed, says how to continue. */
 static void way_on(struct spoken *t, const struct session *before)
 {
 	const struct session *s = t->s;
@@ -255,7 +255,7 @@ static void way_on(struct spoken *t, const struct session *before)
 		spoken_onwards(t);
 }
 
-/* A contest was left blank, or is not any more. */
+/* Announces that "leave blank" was selected or deselected. */
 static void blank(struct spoken *t, const struct session *before)
 {
 	const struct session *s = t->s;
@@ -328,7 +328,7 @@ static bool is_same_screen(const struct session *a, const struct session *b)
 	       a->set.speaks == b->set.speaks && a->shows_details == b->shows_details;
 }
 
-/* Time runs, and nobody did anything. */
+/* Repeats the time-out warning when LAST_CALL_S seconds are left. */
 static void last_call(struct spoken *t, const struct session *before)
 {
 	uint32_t now = session_seconds_left(t->s), then = session_seconds_left(before);
@@ -346,7 +346,8 @@ static bool has_moved(const struct session *now, const struct session *before)
 	return session_focus(now) != session_focus(before) || now->on_minus != before->on_minus;
 }
 
-/* Two acts may fall into one moment of the clock. */
+/* Whether the voter did anything.  Comparing touched_ms is not enough, since two actions can have
+ * the same timestamp. */
 static bool has_acted(const struct session *now, const struct session *before)
 {
 	return now->touched_ms != before->touched_ms || has_moved(now, before) ||
@@ -355,7 +356,7 @@ static bool has_acted(const struct session *now, const struct session *before)
 	       memcmp(now->value, before->value, sizeof(now->value)) != 0;
 }
 
-/* Of keys and places the screen speaks as eyes see them. */
+/* Speaks a message.  Hints that rely on seeing the screen are replaced by spoken instructions. */
 static void message(struct spoken *t)
 {
 	const struct session *s = t->s;

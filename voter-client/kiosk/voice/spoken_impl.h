@@ -1,5 +1,5 @@
 /*
- * spoken_impl.h: what the files that speak share.
+ * spoken_impl.h: the internal interfaces of the audio prompts.
  */
 #ifndef KALPIS_VOICE_SPOKEN_IMPL_H
 #define KALPIS_VOICE_SPOKEN_IMPL_H
@@ -15,45 +15,46 @@ struct spoken {
 	const struct screen *screen;
 	const char *language;
 	enum spoken_hands hands;
-	bool is_new;                 /* the screen: nothing of it was said */
-	char text[SPOKEN_TEXT];      /* the sentence at hand */
+	bool is_new;                 /* the whole screen is being spoken */
+	char text[SPOKEN_TEXT];      /* buffer for the current sentence */
 };
 
-/* A sentence in the session's language; NULL and "" say nothing. */
+/* Speaks a text in the session's language, line by line.  NULL and "" are ignored. */
 void spoken_text(struct spoken *t, const char *text);
-/* One that is put together. */
+/* The same with printf formatting. */
 __attribute__((format(printf, 2, 3)))
 void spoken_print(struct spoken *t, const char *format, ...);
 
-/* What stands before something else: "Mayor:". */
+/* Speaks a label, such as "Mayor:". */
 void spoken_label(struct spoken *t, const char *text);
 
-/* What chooses: "press Enter". */
+/* How to select with the voter's input device, such as "press Enter". */
 const char *spoken_enter(const struct spoken *t);
 /* The keys that lead from the focus to an item: "press the up arrow". */
 void spoken_key(struct spoken *t, char *out, size_t out_size, uint16_t item);
-/* How to do what an item is for. */
+/* Says how to reach or use a command's item. */
 void spoken_way(struct spoken *t, uint16_t item);
-/* The same for the way on, and then for whatever else can be chosen with a key or two. */
+/* The same for the focused item, and then for the screen's other main commands, the nearest
+ * first. */
 void spoken_ways(struct spoken *t);
-/* The item of a command, or items_len. */
+/* The index of a command's item, or items_len if there is none. */
 uint16_t spoken_find(const struct spoken *t, enum session_command command);
 
-/* A language, in its own voice, and the keys that choose it. */
+/* Speaks a language's name in that language, with the keys that select it. */
 void spoken_language(struct spoken *t, uint16_t item);
-/* Of a code: the letter that the next one takes the place of, or what is missing. */
+/* Speaks the character at the caret of a code, or else the caret's position or how to submit. */
 void spoken_caret(struct spoken *t);
-/* What the focus is on. */
+/* Speaks the focused item. */
 void spoken_focus(struct spoken *t);
-/* The whole screen. */
+/* Speaks the whole screen. */
 void spoken_screen(struct spoken *t);
-/* The key for a slower voice, a poll worker and all else. */
+/* Names the key for help and settings. */
 void spoken_help(struct spoken *t);
-/* How many names there are, and the keys that lead to the first. */
+/* Says how many options there are, and how to reach the first. */
 void spoken_offer(struct spoken *t);
-/* How to go on from the contest at hand. */
+/* Says how to continue from the current contest. */
 void spoken_onwards(struct spoken *t);
-/* Letter by letter: the number, name or code at hand. */
+/* Spells out the current number, name or code. */
 void spoken_spell(struct spoken *t);
 
 #endif

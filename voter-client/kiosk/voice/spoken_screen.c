@@ -1,8 +1,7 @@
 /*
- * spoken_screen.c: whole screens, in an order in which one can vote.
+ * spoken_screen.c: speaks whole screens.
  *
- * The words are those of the screen.  What only eyes can use (where to look, numbers on paper) is
- * left out, and what is asked comes before what else there is.
+ * It uses the screen's texts, but omits what is purely visual, and puts the question first.
  */
 #include "voter-client/kiosk/voice/spoken_impl.h"
 
@@ -10,7 +9,7 @@
 
 #include <stddef.h>
 
-/* Where no slip has it, whoever listens writes it down as well. */
+/* Without a printed slip the voter must note the ballot number, so this says how to hear it. */
 static void say_number(struct spoken *t)
 {
 	if (t->s->c.prints_nothing && t->hands == HANDS_KEYS && !session_is_waiting(t->s))
@@ -34,14 +33,14 @@ static void lines(struct spoken *t)
 			spoken_label(t, line->text);
 			spoken_text(t, line->value);
 			break;
-		case LINE_NUMBER:   /* spelt when asked for */
+		case LINE_NUMBER:   /* spelt out on request */
 			say_number(t);
 			break;
 		}
 	}
 }
 
-/* --- screens with an order of their own ------------------------------------------------------ */
+/* --- screens with their own spoken order ------------------------------------------------------ */
 
 /* The languages are the first items. */
 void spoken_language(struct spoken *t, uint16_t item)
@@ -91,14 +90,14 @@ static void ballot(struct spoken *t)
 	spoken_print(t, words_count(t->language, "District %s, %u contest.",
 	                            "District %s, %u contests.", places),
 	             m->units[style->unit].name.in[t->s->set.language], places);
-	/* The number of the old ballot can be compared later, by who has its slip. */
+	/* The earlier ballot's number is omitted here.  It can be compared with the slip later. */
 	if (t->s->has_live)
 		spoken_text(t, words_in(t->language, "You have already voted. A new ballot will replace "
 		                                     "that vote. You need your earlier slip."));
 	spoken_ways(t);
 }
 
-/* The focus is on the way on, or just before it: the names lie behind. */
+/* Says how to get back to the options from the buttons after them. */
 static void say_change(struct spoken *t)
 {
 	char key[2 * SPOKEN_LETTER_BYTES];
@@ -111,7 +110,8 @@ static void say_change(struct spoken *t)
 	spoken_print(t, words_in(t->language, "To change it, %s."), key);
 }
 
-/* With two there is a question, with more there are names, with points there are things. */
+/* Says how to reach the options, which are called answers if there are two at most, and otherwise
+ * names.  A contest with points uses neutral wording. */
 void spoken_offer(struct spoken *t)
 {
 	const struct manifest_contest *c = votes_contest(t->s, t->s->place);
@@ -146,7 +146,8 @@ void spoken_onwards(struct spoken *t)
 		spoken_way(t, next);
 }
 
-/* What else can be done from the question, or from a button that leads nowhere in the ballot. */
+/* Lists the actions available from the question: the options, search, descriptions, and
+ * continuing. */
 static void say_onwards(struct spoken *t)
 {
 	spoken_offer(t);
@@ -217,14 +218,15 @@ static void decide(struct spoken *t)
 		spoken_text(t, words_in(t->language, "Take your paper slip."));
 }
 
-/* "Press any key" is all that matters. */
+/* The time-out warning, reduced to its essential instruction. */
 static void still(struct spoken *t)
 {
 	spoken_text(t, t->screen->title);
 	spoken_text(t, words_in(t->language, "Press any key."));
 }
 
-/* Whoever hears this has headphones on, and so is the voter. */
+/* The abandoned-ballot screen.  Whoever wears the headphones is presumably the voter, and is told
+ * how to continue. */
 static void call(struct spoken *t)
 {
 	spoken_text(t, words_in(t->language, "Your ballot is not cast."));
@@ -242,7 +244,7 @@ static void find(struct spoken *t)
 	                                     "surname."));
 }
 
-/* On the drawn letters; whoever has a keyboard types. */
+/* Explains the on-screen keyboard to switch users. */
 static void letters(struct spoken *t)
 {
 	if (t->hands == HANDS_SWITCHES)
@@ -254,7 +256,7 @@ static void letters(struct spoken *t)
 		spoken_caret(t);
 }
 
-/* Whoever hears need not look for the settings one by one: each has a key. */
+/* Lists the shortcut key of each setting, which is quicker than navigating the menu by ear. */
 static void help(struct spoken *t)
 {
 	static const struct { const char *purpose, *key; } keys[] = {

@@ -1,5 +1,5 @@
 /*
- * spoken_spell.c: letter by letter, with the words that people spell with on the telephone.
+ * spoken_spell.c: spells out codes, numbers and names in the language's spelling alphabet.
  */
 #include "voter-client/kiosk/voice/spoken_impl.h"
 
@@ -49,7 +49,7 @@ static void spell(struct spoken *t, const char *text)
 	}
 }
 
-/* Capitals mean nothing in a name, and its words stand apart. */
+/* Spells a name without distinguishing case, and announces the spaces between its words. */
 static void spell_name(struct spoken *t, const char *text)
 {
 	char letter[SPOKEN_LETTER_BYTES], capital;
@@ -67,7 +67,8 @@ static void spell_name(struct spoken *t, const char *text)
 	}
 }
 
-/* A name is what the focus is on; elsewhere it is a number that stands on a paper. */
+/* Spells the typed code, else the focused item unless it is a command, else the card's fingerprint
+ * or the ballot number. */
 void spoken_spell(struct spoken *t)
 {
 	const struct session *s = t->s;

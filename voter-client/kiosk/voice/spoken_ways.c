@@ -1,5 +1,6 @@
 /*
- * spoken_ways.c: how things are done, deed first: "To cast your ballot, press Enter."
+ * spoken_ways.c: spoken instructions, with the action before its key: "To cast your ballot, press
+ * Enter."
  */
 #include "voter-client/kiosk/voice/spoken_impl.h"
 
@@ -7,7 +8,7 @@
 
 #include <stdio.h>
 
-/* --- what a command is for ------------------------------------------------------------------- */
+/* --- the instruction for each command --------------------------------------------------------- */
 
 /* %s: "press Enter", "press the up arrow 2 times", "type cast". */
 static const char *const PURPOSE[CMD_COUNT] = {
@@ -64,7 +65,7 @@ const char *spoken_purpose(const struct session *s, enum session_command command
 		text = s->over == OVER_STOP ? WORDS("To stop without voting, %s.") :
 		                              WORDS("To keep your earlier vote, %s.");
 		break;
-	case CMD_BEFORE:   /* pages of names, or of something else */
+	case CMD_BEFORE:   /* the wording depends on what the pages list */
 		text = s->over == OVER_HELP ? WORDS("For the previous settings, %s.") :
 		       s->over == OVER_NONE && s->at == AT_REVIEW ? WORDS("For the previous contests, "
 		           "%s.") :
@@ -82,7 +83,7 @@ const char *spoken_purpose(const struct session *s, enum session_command command
 		if (s->has_voted_before)
 			text = WORDS("To cast a new ballot, %s.");
 		break;
-	default:   /* every other command has one purpose */
+	default:   /* the others do not depend on the screen */
 		break;
 	}
 	return text == NULL ? NULL : words_in(l, text);
@@ -127,7 +128,7 @@ static const char *down(const struct spoken *t, unsigned int steps)
 {
 	if (steps == 1)
 		return next(t);
-	/* How many there are on the way depends on the size of the page. */
+	/* The number of steps depends on the page size, so switch users are not given one. */
 	if (t->hands == HANDS_SWITCHES)
 		return words_in(t->language, "press the move switch until you hear it");
 	if (t->hands == HANDS_ONE_SWITCH)
@@ -136,8 +137,8 @@ static const char *down(const struct spoken *t, unsigned int steps)
 	                   steps);
 }
 
-/* How often an arrow is pressed from one item to another.  Buttons that turn pages stand only below
- * lists that have some. */
+/* The number of arrow presses from one item to another.  Page buttons are not counted, because they
+ * are drawn only below lists with several pages. */
 static unsigned int steps(const struct screen *screen, unsigned int from, unsigned int to, bool up)
 {
 	unsigned int len = screen->items_len, count = 0;
@@ -162,7 +163,8 @@ void spoken_key(struct spoken *t, char *out, size_t out_size, uint16_t item)
 {
 	unsigned int forward = steps(t->screen, t->screen->focus, item, false);
 	unsigned int back = steps(t->screen, t->screen->focus, item, true);
-	/* A switch moves one way, and down a list is the way that is thought of first. */
+	/* Switches move only forward.  In the list of languages, a later item is always reached
+	 * downwards. */
 	bool is_forward = back > forward || t->hands != HANDS_KEYS ||
 	                  (t->screen->item[item].kind == MENU_LANGUAGE && item > t->screen->focus);
 
@@ -200,12 +202,12 @@ void spoken_ways(struct spoken *t)
 
 	if (screen->items_len == 0)
 		return;
-	/* What the poll workers' screen offers has names, and no purposes. */
+	/* An item without an instruction, as on the staff screen, is announced by its label. */
 	if (spoken_purpose(t->s, screen->item[screen->focus].command) == NULL)
 		spoken_focus(t);
 	else
 		spoken_way(t, screen->focus);
-	/* The nearest first: that is the order in which they are met. */
+	/* The nearest items first, in the order in which the voter would reach them. */
 	for (unsigned int away = 1; away < screen->items_len; away++)
 		for (uint16_t i = 0; i < screen->items_len; i++)
 			if (screen->item[i].kind == MENU_COMMAND && distance(t, i) == away &&

@@ -1,7 +1,7 @@
 /*
- * voice.c: cuts what is said into pieces, and hands over the next when the last was heard.
+ * voice.c: adds speech to a front end, by sending the audio prompts to a voter-voice child process.
  *
- * voter-voice is told one request a line and answers in lines (main.c there has them).
+ * speaker/main.c describes the line protocol.
  */
 #include "voter-client/kiosk/voice/voice.h"
 
@@ -25,45 +25,45 @@
 #include <unistd.h>
 
 enum {
-	FIRST_WORD_MS = 5000,       /* a machine that starts is slow */
+	FIRST_WORD_MS = 5000,       /* time-out of the first reply, allowing for a slow boot */
 	ANSWER_MS = 100,
 	CALL_VOLUME = 140,          /* percent */
 	TRIAL_MS = 20000,
 	ANSWER_BYTES = 256,
 	REQUEST_BYTES = 8192,
 	SAID_BYTES = REQUEST_BYTES - 64,
-	OUT_BYTES = 1 << 18,        /* more than the voice itself keeps */
+	OUT_BYTES = 1 << 18,        /* more than voter-voice can queue */
 	STUCK_MS = 5000
 };
 
 static const char PROGRAM[] = "voter-voice";
 
-/* Secret memory: it has the session as it was. */
+/* Kept in locked memory, because it holds a copy of the session. */
 struct voice {
 	struct voice_config c;
 	struct clips *clips;
-	int written;              /* -1: nowhere */
+	int written;              /* the transcript file; -1: none */
 	struct sibling speaker;
 	bool has_card;
-	bool is_quiet;            /* all that was asked for is said */
-	bool speaks[LIMIT_LANGUAGES];   /* each language of the election */
-	size_t languages;         /* of which it has said so */
+	bool is_quiet;            /* the child has finished all requests */
+	bool speaks[LIMIT_LANGUAGES];   /* whether each election language has a voice */
+	size_t languages;         /* how many of those the child has reported */
 	bool has_jack;            /* the machine can tell whether headphones are plugged in */
 	bool is_plugged;
-	bool was_plugged;         /* as the session knows it */
-	bool has_begun;           /* this time something was said */
+	bool was_plugged;         /* as last reported to the session */
+	bool has_begun;           /* the current prompt has already interrupted the last */
 	bool has_before;
-	bool was_heard;           /* and what it says was spoken */
-	struct session_settings told;   /* speed, volume and pause, as voter-voice knows them */
+	bool was_heard;           /* `before` was spoken */
+	struct session_settings told;   /* speed, volume and pause, as last sent to the child */
 	struct session before;
-	struct face face;         /* what is seen */
+	struct face face;         /* the visual front end that this one wraps */
 	size_t have;
 	char in[ANSWER_BYTES];
 	char said[SAID_BYTES];
 	char request[REQUEST_BYTES];
-	size_t out_len;           /* what waits until the process reads it */
+	size_t out_len;           /* requests that the child has not read yet */
 	char out[OUT_BYTES];
-	uint64_t read_ms;         /* when it last took something */
+	uint64_t read_ms;         /* when the child last accepted data */
 	struct screen screen;
 };
 
@@ -86,7 +86,7 @@ static enum status begin_process(struct voice *v)
 	return sibling_start(&v->speaker, argv);
 }
 
-/* --- hearing it ------------------------------------------------------------------------------ */
+/* --- replies ---------------------------------------------------------------------------------- */
 
 static void take_answer(struct voice *v, const char *line)
 {
@@ -102,7 +102,7 @@ static void take_answer(struct voice *v, const char *line)
 	}
 }
 
-/* What it said meanwhile.  False: it is gone. */
+/* Handles the child's pending replies.  Returns false if it has ended. */
 static bool listen_to(struct voice *v, int wait_ms)
 {
 	struct pollfd pfd = { .fd = v->speaker.fd, .events = POLLIN };
@@ -124,15 +124,15 @@ static bool listen_to(struct voice *v, int wait_ms)
 			memmove(v->in, end + 1, v->have);
 		}
 		if (v->have == sizeof(v->in))
-			v->have = 0;   /* no answer is so long */
+			v->have = 0;   /* longer than any valid reply */
 	}
 	return v->speaker.pid != 0;
 }
 
-/* --- telling it ------------------------------------------------------------------------------ */
+/* --- requests --------------------------------------------------------------------------------- */
 
-/* As much as the process takes now: a long ballot is more than a socket holds.  One that takes
- * nothing for long is replaced: nobody waits for it. */
+/* Sends as much as the socket accepts without blocking, since a long ballot exceeds its buffer.  A
+ * child that accepts nothing for STUCK_MS is ended, and restarted later. */
 static void hand_over(struct voice *v)
 {
 	uint64_t now = clock_mono_ms();
@@ -176,8 +176,8 @@ static void ask(struct voice *v, const char *format, ...)
 		tell(v, (size_t)len);
 }
 
-/* What waits to be said is not wanted any more.  A request that is half handed over has to be
- * whole, and settings hold for what follows. */
+/* Interrupts speech, and drops the sentences that are not sent yet.  The first request is kept,
+ * because it may be partly sent, and so are settings. */
 static void hush(struct voice *v)
 {
 	size_t keep = 0, at = 0, len;
@@ -202,7 +202,7 @@ static void say_piece(struct voice *v, const char *language, const struct clips_
 	size_t run = piece->len;
 
 	for (size_t at = 0; at < piece->len; at += run) {
-		if (v->speaks[0])   /* else nobody would say the names */
+		if (v->speaks[0])   /* only if the first language has a voice */
 			run = names_run(&voice, v->c.manifest, language, piece->text + at, piece->len - at);
 		aloud(v->said, sizeof(v->said), voice, piece->text + at, run);
 		ask(v, "say\t%s\t%s\n", voice, v->said);
@@ -222,10 +222,10 @@ static void play_piece(struct voice *v, const char *language, const struct clips
 		ask(v, "play\t%s\t%.*s\t%s\n", language, (int)piece->len, piece->text, path);
 }
 
-/* Where a long text can be cut: behind a comma or a space. */
+/* The length at which to split a long text: after a space, if possible. */
 static size_t cut(const char *text, size_t len)
 {
-	size_t most = SAID_BYTES / 2, at = most;   /* aloud it is longer */
+	size_t most = SAID_BYTES / 2, at = most;   /* aloud() expands the text */
 
 	if (len <= most)
 		return len;
@@ -237,7 +237,7 @@ static size_t cut(const char *text, size_t len)
 static void write_down(const struct voice *v, const char *language, const char *text)
 {
 	if (v->written >= 0)
-		(void)dprintf(v->written, "%s\t%s\n", language, text);   /* for tests alone */
+		(void)dprintf(v->written, "%s\t%s\n", language, text);   /* only tests use this */
 }
 
 static void on_sentence(void *ctx, const char *language, const char *text)
@@ -273,9 +273,10 @@ static void tell_settings(struct voice *v, const struct session_settings *set)
 	v->told = *set;
 }
 
-/* --- calling for somebody -------------------------------------------------------------------- */
+/* --- calling for help ------------------------------------------------------------------------- */
 
-/* A locked ballot was left alone, or a voter wants help: whoever is in the room hears it. */
+/* Sounds a chime and a loud request when a locked ballot is abandoned, or the voter asks for
+ * help. */
 static void call(struct voice *v, const struct session *s)
 {
 	const char *l = v->c.manifest->languages[s->c.first.language];
@@ -292,7 +293,7 @@ static void call(struct voice *v, const struct session *s)
 	on_sentence(v, l, words_in(l, "Please come to this voting machine."));
 }
 
-/* --- a face that speaks ---------------------------------------------------------------------- */
+/* --- the front end with speech ---------------------------------------------------------------- */
 
 static enum spoken_hands hands_of(const struct voice *v, const struct session *s)
 {
@@ -301,13 +302,14 @@ static enum spoken_hands hands_of(const struct voice *v, const struct session *s
 	return v->face.has_switches != NULL && *v->face.has_switches ? HANDS_SWITCHES : HANDS_KEYS;
 }
 
-/* Does nobody else hear it?  A machine that cannot tell is trusted to have headphones alone. */
+/* Whether only the voter can hear.  A machine without jack detection is assumed to have only
+ * headphones. */
 static bool is_private(const struct voice *v)
 {
 	return !v->has_jack || v->is_plugged;
 }
 
-/* Whoever begins the voice with a key, and no headphones. */
+/* Asks for headphones if the voter has turned speech on without them. */
 static void ask_for_headphones(struct voice *v, const struct session *s)
 {
 	const char *l = v->c.manifest->languages[s->set.language];
@@ -320,7 +322,8 @@ static void ask_for_headphones(struct voice *v, const struct session *s)
 	on_sentence(v, l, words_in(l, "Please plug in headphones."));
 }
 
-/* Whoever muted it by mistake would take the kiosk for dead. */
+/* Stops speaking, and says so.  Otherwise a voter who muted it by mistake would think that the
+ * kiosk has failed. */
 static void fall_silent(struct voice *v, const struct session *s)
 {
 	const char *l = v->c.manifest->languages[s->set.language];
@@ -370,8 +373,8 @@ static void voice_show(void *ctx, const struct session *s)
 	speak(v, s);
 }
 
-/* Headphones that are plugged in begin it, and end it when they are pulled: nobody else shall
- * hear. */
+/* Plugging headphones in turns speech on, and unplugging them turns it off, so that nobody else
+ * hears the choices.  Returns true if *event must be passed to the session. */
 static bool turns(struct voice *v, const struct session *s, struct session_event *event)
 {
 	bool has_changed;
@@ -385,8 +388,8 @@ static bool turns(struct voice *v, const struct session *s, struct session_event
 	if (has_changed && s->set.speaks != v->is_plugged)
 		return true;
 	if (has_changed)
-		speak(v, s);   /* it was begun with a key, and waited for them */
-	/* Never neither seen nor heard. */
+		speak(v, s);   /* speech was already on, and waiting for headphones */
+	/* Without headphones, the screen must not stay blank. */
 	event->number = CMD_HIDE;
 	return s->set.is_hidden && !is_private(v);
 }
@@ -405,7 +408,7 @@ static void voice_tell(void *ctx, const char *key, const char *value)
 	v->face.tell(v->face.ctx, key, value);
 }
 
-/* What was said is in the memory of the process that said it. */
+/* Restarts the child, because its memory holds the voter's choices. */
 static void voice_forget(void *ctx)
 {
 	struct voice *v = ctx;
@@ -416,7 +419,7 @@ static void voice_forget(void *ctx)
 	v->has_before = false;
 	v->was_heard = false;
 	end_process(v);
-	(void)begin_process(v);   /* else the next thing to say begins it */
+	(void)begin_process(v);   /* on failure, the next prompt tries again */
 }
 
 static void voice_end(void *ctx)
@@ -439,11 +442,11 @@ void voice_join(struct voice *v, struct face *face)
 	face->end = voice_end;
 }
 
-/* --- beginning and end ----------------------------------------------------------------------- */
+/* --- starting and stopping -------------------------------------------------------------------- */
 
 static enum status open_files(struct voice *v, struct fault *fault)
 {
-	/* Without recordings everything is read by a voice. */
+	/* Without recordings, everything is synthesised. */
 	if (v->c.recordings != NULL &&
 	    clips_open(&v->clips, v->c.recordings, v->c.manifest) == ST_NO_MEMORY)
 		return ST_NO_MEMORY;
@@ -453,7 +456,8 @@ static enum status open_files(struct voice *v, struct fault *fault)
 	return v->written >= 0 ? ST_OK : fault_set(fault, ST_IO, "%s cannot be written", v->c.written);
 }
 
-/* Whether there is a card comes first, and then an answer for each language. */
+/* Starts the child and waits for its first replies: whether there is a sound card, and whether each
+ * language has a voice. */
 static enum status first_word(struct voice *v, struct fault *fault)
 {
 	uint64_t until = clock_mono_ms() + FIRST_WORD_MS;
@@ -512,7 +516,7 @@ void voice_try(struct voice *v, const char *language, const char *text)
 	uint64_t until = clock_mono_ms() + TRIAL_MS;
 
 	v->is_quiet = false;
-	v->has_begun = true;   /* behind what is being said */
+	v->has_begun = true;   /* do not interrupt the current sentence */
 	on_sentence(v, language, text);
 	while (!v->is_quiet && clock_mono_ms() < until && listen_to(v, ANSWER_MS))
 		hand_over(v);

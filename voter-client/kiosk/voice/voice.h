@@ -1,8 +1,8 @@
 /*
- * voice.h: the kiosk speaks: what is said goes to voter-voice, a process of its own.
+ * voice.h: the kiosk's speech output, through voter-voice, which is a separate process.
  *
- * Invariant: nothing here waits for a sound.  A new act of the person ends the sentence before, and
- * when a voter has left, the process that spoke to them ends.
+ * Invariant: serving a voter never waits for audio.  Each new action interrupts the current
+ * sentence, and the process is replaced after each voter.
  */
 #ifndef KALPIS_VOICE_VOICE_H
 #define KALPIS_VOICE_VOICE_H
@@ -13,30 +13,28 @@
 /* All borrowed. */
 struct voice_config {
 	const struct manifest *manifest;
-	const char *card;          /* where sound goes, as ALSA names it */
+	const char *card;          /* the ALSA output device */
 	const char *recordings;    /* a folder (clips.h); NULL: none */
-	const char *written;       /* a file to which all that is said is written; NULL: none */
+	const char *written;       /* a file for a transcript of all speech; NULL: none */
 };
 
 struct voice;
 
-/*
- * ST_NOT_FOUND: this machine has no sound card, or cannot speak.  That is no failure for those who
- * see; fault says what it is.
- */
+/* ST_NOT_FOUND if there is no sound card or voter-voice cannot be started; fault says which.  The
+ * kiosk can still serve sighted voters. */
 MUST_USE enum status voice_start(struct voice **out, const struct voice_config *c,
                                  struct fault *fault);
 void voice_free(struct voice *v);
 
-/* What it lacks in this election. */
+/* The voices and recordings that are missing for this election. */
 struct face_sound voice_lacks(const struct voice *v);
-/* Each name that nobody recorded.  Nothing where there are no recordings at all. */
+/* Calls `name` for each text without a recording.  Does nothing if no recordings are configured. */
 void voice_unrecorded(const struct voice *v,
                       void (*name)(void *ctx, const char *language, const char *text), void *ctx);
-/* Say something to whoever tries the machine, and wait until it was heard. */
+/* Speaks a test sentence, and waits until it has been played. */
 void voice_try(struct voice *v, const char *language, const char *text);
 
-/* From now on face speaks as well.  v and what face was live as long as face. */
+/* Wraps face so that it also speaks.  v and the original front end must outlive it. */
 void voice_join(struct voice *v, struct face *face);
 
 #endif

@@ -6,7 +6,7 @@ import type { Gateways } from "./gateways.ts";
 import { verifyReceipt } from "./receipt.ts";
 import type { Receipt } from "./receipt.ts";
 
-/** The gateway's word. `tracker` is null if the card has no ballot. */
+/** A gateway's unauthenticated answer. `tracker` is null if the card has no ballot. */
 export interface Entry {
   readonly style: number;
   readonly tracker: Uint8Array | null;

@@ -21,7 +21,7 @@ export const NoticeKind = { correction: 1, withdrawal: 2, calledOff: 3, name: 4 
 /** The option number of a notice about a whole contest. */
 export const WHOLE_CONTEST = 65535;
 
-/** What the opening of the polls fixed. */
+/** The verified facts about the opening of the polls. */
 export interface Opened {
   /** The election public key. */
   readonly y: Uint8Array;
@@ -70,7 +70,7 @@ export function verifyFinal(m: Manifest, head: Header, r: Reader): number {
   return nodes.length;
 }
 
-/** The key that t trustees signed: protocol.md 7.6. */
+/** Verifies that t trustees signed `open`, and returns its public key: protocol.md 7.6. */
 function verifyKey(m: Manifest, open: Uint8Array): Uint8Array {
   demand(open[0] === Kind.open, "the transaction is not open");
   const r = new Reader(open.subarray(1));
@@ -108,7 +108,7 @@ function verifyState(header: Header, r: Reader): Uint8Array {
   return fields.opaque(4, 32, 32);
 }
 
-/** protocol.md 7.16. */
+/** Verifies a notice's number and signatures: protocol.md 7.16. */
 function verifyNotice(m: Manifest, tx: Uint8Array, number: number): Notice {
   demand(tx[0] === Kind.notice, "the transaction is not a notice");
   const r = new Reader(tx.subarray(1));

@@ -109,7 +109,7 @@ function restart(): void {
   else tab.open(location.protocol.startsWith("http") ? location.origin : null, fragment);
 }
 
-// A browser's "Save page" may have kept a screen.
+// A copy from the browser's "Save page" may contain the screen that was shown at the time.
 for (const old of document.querySelectorAll("header, main")) old.remove();
 document.body.prepend(header, main);
 addEventListener("hashchange", restart);

@@ -26,7 +26,7 @@ const CHECK_CHARS = 18;
 /** The bytes of an opening for each ciphertext. */
 export const OPENING_BYTES = 36;
 
-/** An array of uint32_t, as WebAssembly stores it. */
+/** Encodes numbers as a little-endian array of uint32_t, for WebAssembly. */
 const words = (list: readonly number[]): Uint8Array => concat(...list.map((n) => u32(n).reverse()));
 
 function demandOk(status: number): void {

@@ -1,4 +1,4 @@
-/** Between a voter's answers and the numbers that a ballot encrypts: ranked.md §5. */
+/** Converts between a voter's answers and the numbers that a ballot encrypts: ranked.md §5. */
 import { decodeRanking, encodeRanking } from "verifier/ranked.ts";
 import type { Question } from "./question.ts";
 
@@ -15,7 +15,7 @@ export function selectionsOf(q: Question): number[] {
     const ranking = q.ranking;
     return c.orders.map((order) => Number(isSame(order, ranking)));
   }
-  // For each two options, whether the first is preferred. Those without a rank come last.
+  // For each pair of options, whether the first is preferred. Unranked options come last.
   const worth = (o: number): number => (c.mayBeEqual || q.of(o) === 0 ? q.of(o) : 1000 - q.of(o));
   const pairs = c.orders.slice(1);
   return [blank, ...pairs.map(([i = 0, j = 0]) => Number(blank === 0 && worth(i) > worth(j)))];

@@ -33,11 +33,11 @@ export class Session {
   turn: { readonly card: number; readonly cards: number; left(): number } | null = null;
   /** The card's public key in this election, once the code was accepted. */
   credential: Uint8Array | null = null;
-  /** Repeats the step that found no gateway. */
+  /** Repeats the step that failed. */
   retry: () => Promise<void> = () => this.load();
   private link: Link;
   private prover: AsyncProver | null = null;
-  /** The ballot, for as long as the prover can open it. */
+  /** The ballot that was cast, while the prover still holds its randomness. */
   private sent: Sent | null = null;
   private isClosed = false;
   private isFinished = false;
@@ -127,7 +127,7 @@ export class Session {
     });
   }
 
-  /** Shows where the card stands, and asks again while its ballot has no receipt. */
+  /** Shows whether the card has voted, and keeps asking while its ballot has no receipt. */
   private async follow(voter: Voter, first: Standing, show: Show, isOver: () => boolean) {
     let standing = first;
     for (let tries = 0; standing.tracker !== null && standing.receipt === null; tries++) {
@@ -217,7 +217,7 @@ export class Session {
     );
   }
 
-  /** One gateway or another lied about the card's style. Only one of the ballots can be valid. */
+  /** Starts a new ballot after gateways disagreed on the card's style. Only one can be valid. */
   answerAgain(style: number): Promise<void> {
     const { voter } = this;
     if (voter === null) return Promise.resolve();
@@ -235,7 +235,7 @@ export class Session {
     this.go({ name: "voted", receipt, canCheck: this.sent !== null });
   }
 
-  /** On the first device: only this sends an opening, which with both codes proves the vote. */
+  /** On the first device: sends the encrypted opening. With both codes, it reveals the vote. */
   offerCheck(receipt: Receipt): Promise<void> {
     const { voter, sent } = this;
     if (voter === null || sent === null) return Promise.resolve();
@@ -246,7 +246,7 @@ export class Session {
     });
   }
 
-  /** On the second device. */
+  /** On the second device: fetches the opening, and shows the choices in the ballot. */
   check(receipt: Receipt, typed: string): Promise<void> {
     const { voter } = this;
     if (voter === null) return Promise.resolve();

@@ -27,7 +27,7 @@ class QuestionView {
 
   constructor(private readonly q: Question) {}
 
-  /** `message` says what just happened; `problem` says why nothing did. */
+  /** `message` confirms the last action; `problem` explains why it was refused. */
   update(message = "", problem = ""): void {
     for (const update of this.updates) update();
     const isLevel = this.q.contest.mayBeEqual && this.q.state !== "full" && this.q.total > 0;

@@ -54,7 +54,7 @@ export class Voter {
     return { style, tracker, receipt: await found.catch(() => null) };
   }
 
-  /** Makes the questions of a style, and lets the prover work ahead. */
+  /** Builds the questions of a ballot style, and starts the prover's precomputation. */
   async prepare(index: number): Promise<void> {
     if (index === this.style) return;
     const { m } = this.polls;

@@ -34,12 +34,12 @@ class Language {
     return this.chosen ?? match(this.offered, navigator.languages) ?? this.ballot[0] ?? "en";
   }
 
-  /** Of the page's own sentences. */
+  /** The language of the page's own texts. */
   get page(): string {
     return match(SPOKEN, [this.current, ...navigator.languages]) ?? "en";
   }
 
-  /** Of titles and names. */
+  /** The language of the manifest's titles and names. */
   get names(): string {
     return match(this.ballot, [this.current, ...navigator.languages]) ?? this.ballot[0] ?? "en";
   }
@@ -80,7 +80,7 @@ export function count(one: string, many: string, n: number, ...args: Argument[])
 /** The device's own regional formats, if they are of the page's language. */
 const locale = (): string => match(navigator.languages, [language.page]) ?? language.page;
 
-/** In the device's time zone. */
+/** A time of day, in the device's time zone. */
 export const timeOf = (ms: number): string =>
   new Date(ms)
     .toLocaleTimeString(locale(), { hour: "numeric", minute: "2-digit" })
@@ -89,5 +89,5 @@ export const timeOf = (ms: number): string =>
 export const dateOf = (ms: number): string =>
   new Date(ms).toLocaleDateString(locale(), { day: "numeric", month: "long", year: "numeric" });
 
-/** Marks the one text that build.js puts into the HTML, so that it gets translated. */
+/** Marks the <noscript> text of build.js for translation. */
 export const withoutScripts = (): string => say("This page needs JavaScript to encrypt your vote.");

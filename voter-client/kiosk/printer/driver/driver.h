@@ -1,10 +1,10 @@
 /*
- * driver.h: what the files of voter-printer share.
+ * driver.h: the internal interfaces of voter-printer.
  *
- * A *strip* is a paper as the kiosk describes it, item by item.  It becomes dots for a receipt
- * printer, or a page for CUPS.
+ * A strip is a slip as the kiosk describes it: a list of items.  It is rendered as a bitmap for a
+ * receipt printer, or as a PDF for CUPS.
  *
- * Invariant: print answers ST_OK only when the printer said that the paper is out.
+ * Invariant: `print` returns ST_OK only after the printer has reported that the slip is printed.
  */
 #ifndef KALPIS_PRINTER_DRIVER_H
 #define KALPIS_PRINTER_DRIVER_H
@@ -23,13 +23,13 @@ enum {
 	DRIVER_ROWS_MAX = 12000        /* 1.5 metres */
 };
 
-/* What the printer says of itself.  Only the first two print. */
+/* The printer's status.  It can print only in the first two. */
 enum driver_paper {
 	PAPER_GOOD,
-	PAPER_LOW,          /* near its end */
+	PAPER_LOW,          /* the paper is running out */
 	PAPER_EMPTY,
-	PAPER_OPEN,         /* the cover is */
-	PAPER_JAM,          /* a cutter, or paper that is stuck */
+	PAPER_OPEN,         /* the cover is open */
+	PAPER_JAM,          /* the cutter or the paper is stuck */
 	PAPER_OFFLINE,      /* no answer */
 	PAPER_COUNT
 };
@@ -37,13 +37,13 @@ enum driver_paper {
 /* --- strip.c ---------------------------------------------------------------------------------- */
 
 enum strip_kind {
-	STRIP_TITLE,        /* large, in the middle */
+	STRIP_TITLE,        /* large and centred */
 	STRIP_HEAD,         /* large */
 	STRIP_TEXT,
 	STRIP_SMALL,
-	STRIP_NUMBER,       /* as wide as the paper: what people compare */
+	STRIP_NUMBER,       /* full width, for numbers that people compare */
 	STRIP_CODE,         /* a QR code */
-	STRIP_LINE,         /* from edge to edge */
+	STRIP_LINE,         /* a horizontal rule */
 	STRIP_KINDS
 };
 
@@ -58,18 +58,19 @@ struct strip {
 	struct strip_item item[DRIVER_ITEMS_MAX];
 };
 
-/* Dark is 1, first dot first, as receipt printers have it. */
+/* A bitmap in the format of receipt printers: 1 is black, and the leftmost dot comes first. */
 struct dots {
 	uint8_t *bits;      /* owned */
 	size_t stride;      /* bytes of a row */
 	size_t rows;
 };
 
-/* The kind called "title", "text", ...; STRIP_KINDS: none. */
+/* The kind with this name, such as "title" or "text"; STRIP_KINDS if there is none. */
 enum strip_kind strip_kind_of(const char *name);
 MUST_USE enum status strip_dots(struct dots *out, const struct strip *s, unsigned int width);
 void strip_dots_free(struct dots *d);
-/* A PDF for a page of this size in points; a long strip goes on over several.  Caller frees. */
+/* Renders a PDF with pages of this size in points.  A long strip takes several.  The caller frees
+ * *out. */
 MUST_USE enum status strip_pdf(uint8_t **out, size_t *len, const struct strip *s, double width,
                                double height);
 
@@ -78,7 +79,7 @@ MUST_USE enum status strip_pdf(uint8_t **out, size_t *len, const struct strip *s
 struct driver_printer {
 	void *ctx;
 	enum driver_paper (*paper)(void *ctx);
-	/* is_whole: cut behind it.  Else more of the same slip follows. */
+	/* If is_whole, the paper is cut afterwards.  Otherwise more of the same slip follows. */
 	enum status (*print)(void *ctx, const struct strip *s, bool is_whole);
 	void (*free)(void *ctx);
 };
@@ -91,12 +92,13 @@ struct driver_config {
 
 /* receipt.c: ESC/POS. */
 MUST_USE enum status receipt_open(struct driver_printer *out, const struct driver_config *c);
-/* Is there one?  ST_TIMEOUT: nothing answers, or not as they do; else as line_open. */
+/* Probes for a receipt printer.  ST_TIMEOUT if there is no valid ESC/POS reply; other errors are
+ * those of line_open. */
 MUST_USE enum status receipt_answers(const struct driver_config *c);
 /* queue.c: cups:NAME, or an address ipp://... */
 MUST_USE enum status queue_open(struct driver_printer *out, const char *device);
 
-/* --- find.c: what there is -------------------------------------------------------------------- */
+/* --- find.c: discovery ------------------------------------------------------------------------ */
 
 struct find_found {
 	const char *device;
@@ -106,21 +108,22 @@ struct find_found {
 };
 typedef void find_fn(void *ctx, const struct find_found *found);
 
-/* devices: "/dev".  First receipt printers at a port of this machine, then its queues of CUPS. */
+/* Calls `tell` for each receipt printer on a local port, and then for each CUPS queue.  `devices`
+ * is normally "/dev". */
 void find_printers(const char *devices, find_fn *tell, void *ctx);
-/* queue.c: those that CUPS has. */
+/* queue.c: calls `tell` for each CUPS queue. */
 void queue_find(find_fn *tell, void *ctx);
 
-/* --- line.c: bytes to a device, and back ------------------------------------------------------ */
+/* --- line.c: the connection to a device ------------------------------------------------------- */
 
 struct line;
 
-/* ST_NOT_FOUND: no such device; ST_DENIED: not for this user; ST_AGAIN: another program has it. */
+/* ST_NOT_FOUND: no such device; ST_DENIED: no permission; ST_AGAIN: in use by another program. */
 MUST_USE enum status line_open(struct line **out, const struct driver_config *c);
 void line_close(struct line *p);
-/* How many of len bytes went out before nothing moved for wait_ms. */
+/* Returns the number of bytes written, which is less than len if the device stalls for wait_ms. */
 size_t line_write(struct line *p, const uint8_t *bytes, size_t len, int wait_ms);
-/* One byte; -1 when none came, or the device is gone. */
+/* Returns one byte, or -1 after a time-out or if the device is gone. */
 int line_read(struct line *p, int wait_ms);
 
 #endif

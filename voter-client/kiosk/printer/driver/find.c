@@ -1,8 +1,8 @@
 /*
- * find.c: what printers this machine has: see driver.h.
+ * find.c: finds this machine's printers (driver.h).
  *
- * Receipt printers are known by their answer.  Ports where nothing answers are told as well, so
- * that somebody can see what is plugged in and silent.
+ * A receipt printer is recognised by its reply to a status request.  USB printers that do not reply
+ * are reported too, so that the user can see what is plugged in.
  */
 #include "voter-client/kiosk/printer/driver/driver.h"
 
@@ -18,10 +18,10 @@ struct search {
 	void *ctx;
 };
 
-/* The usual one first. */
+/* The most common speed is tried first. */
 static const unsigned int SPEEDS[] = { USUAL_SPEED, 38400, 19200, 9600 };
 
-/* The system itself may speak on a serial port. */
+/* A serial port may be the system console, which must not be probed. */
 static bool is_console(const char *path)
 {
 	const char *name = strrchr(path, '/') + 1;
@@ -69,7 +69,7 @@ static void try_port(const struct search *s, const char *path, bool is_serial)
 		if (found.why != ST_TIMEOUT)
 			break;
 	}
-	/* A computer has names for serial ports that it does not have. */
+	/* Device files exist even for absent serial ports, so silent ones are not reported. */
 	if (found.why == ST_OK || !is_serial || found.why == ST_AGAIN)
 		s->tell(s->ctx, &found);
 }

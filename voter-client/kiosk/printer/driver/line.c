@@ -29,13 +29,13 @@ static const struct { unsigned int baud; speed_t speed; } SPEEDS[] = {
 	{ 9600, B9600 }, { 19200, B19200 }, { 38400, B38400 }, { 57600, B57600 }, { 115200, B115200 },
 };
 
-/* A serial line hands on every byte as it is, and waits when the printer's buffer is full. */
+/* Sets a serial line to raw mode, with hardware flow control. */
 static void make_raw(int fd, unsigned int baud)
 {
 	struct termios t;
 
 	if (tcgetattr(fd, &t) != 0)
-		return;   /* a USB printer is no terminal */
+		return;   /* a USB printer is not a terminal */
 	cfmakeraw(&t);
 	t.c_cflag |= CLOCAL | CREAD | CRTSCTS;
 	for (size_t i = 0; i < sizeof(SPEEDS) / sizeof(SPEEDS[0]); i++)
@@ -79,7 +79,7 @@ static int dial(const char *where)
 	for (const struct addrinfo *a = found; a != NULL && fd < 0; a = a->ai_next) {
 		fd = socket(a->ai_family, a->ai_socktype | SOCK_NONBLOCK | SOCK_CLOEXEC, a->ai_protocol);
 		if (fd >= 0) {
-			(void)connect(fd, a->ai_addr, a->ai_addrlen);   /* what came of it is asked below */
+			(void)connect(fd, a->ai_addr, a->ai_addrlen);   /* wait_connected has the result */
 			fd = wait_connected(fd);
 		}
 	}
@@ -115,12 +115,12 @@ void line_close(struct line *p)
 {
 	if (p == NULL)
 		return;
-	(void)tcflush(p->fd, TCIOFLUSH);   /* else a port without a printer holds the program up */
+	(void)tcflush(p->fd, TCIOFLUSH);   /* or close() blocks if no printer is attached */
 	close(p->fd);
 	free(p);
 }
 
-/* --- bytes ------------------------------------------------------------------------------------ */
+/* --- reading and writing ---------------------------------------------------------------------- */
 
 size_t line_write(struct line *p, const uint8_t *bytes, size_t len, int wait_ms)
 {
@@ -139,7 +139,7 @@ size_t line_write(struct line *p, const uint8_t *bytes, size_t len, int wait_ms)
 	return done;
 }
 
-/* A USB printer that has nothing to say may call itself readable all the same. */
+/* A USB printer may poll as readable without having any data. */
 int line_read(struct line *p, int wait_ms)
 {
 	uint64_t now_ms = clock_mono_ms(), until = now_ms + (uint64_t)wait_ms;

@@ -1,21 +1,21 @@
 /*
  * main.c: voter-printer, which prints for the kiosk.
  *
- * A process of its own: the libraries that set type and speak to printers have no place beside a
- * kiosk's keys, and a printer that hangs holds nobody up.
+ * It is a separate process, so that the text rendering and printing libraries have no access to the
+ * kiosk's keys, and so that a printer that hangs does not block the kiosk.
  *
- * It reads one request a line on standard input, words with tabs between them:
+ * It reads one request per line on standard input, with tabs between the fields:
  *
- *	language TAG             of the texts that follow
- *	title|head|text|small|number|code TEXT, line
- *	                         one item more of the paper at hand
- *	print ID                 print it, and cut
- *	half ID                  print it; more of the same slip follows
+ *	language TAG             sets the language of the texts that follow
+ *	title|head|text|small|number|code TEXT, or line
+ *	                         adds an item to the current document
+ *	print ID                 prints the document, and cuts the paper
+ *	half ID                  prints it without cutting; more of the same slip follows
  *
- * and answers "paper good" whenever that changes, "done ID" and "failed ID".
+ * It answers "done ID" or "failed ID", and writes "paper STATUS" whenever the status changes.
  *
- * `find` says what printers there are, a line each, words with tabs between them: "found", how its
- * paper is (or "silent", "denied", "busy"), the speed of a serial line, and the device.
+ * `find` lists the printers, one per line, with these tab-separated fields: "found", the status (or
+ * "silent", "denied" or "busy"), the speed of a serial line, and the device.
  */
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
@@ -46,10 +46,10 @@ static const char *const PAPERS[PAPER_COUNT] = {
 
 struct driver {
 	struct driver_printer printer;
-	enum driver_paper told;            /* PAPER_COUNT: nothing yet */
+	enum driver_paper told;            /* last status reported; PAPER_COUNT: none yet */
 	char language[16];
 	struct strip strip;
-	bool is_broken;                    /* the paper at hand has an item too many, or too long */
+	bool is_broken;                    /* the strip has too many items, or one is too long */
 	size_t have;
 	char in[REQUEST_BYTES];
 };
@@ -94,7 +94,7 @@ static void print(struct driver *d, const char *id, bool is_whole)
 	mem_wipe(&d->strip, sizeof(d->strip));   /* it may hold a secret code */
 	d->is_broken = false;
 	if (st != ST_OK)
-		look(d);   /* why, before that it failed */
+		look(d);   /* report the cause before the failure */
 	answer(st == ST_OK ? "done" : "failed", id);
 }
 
@@ -130,7 +130,7 @@ static void obey_all(struct driver *d)
 	}
 	if (d->have == sizeof(d->in)) {
 		d->have = 0;
-		d->is_broken = true;   /* no request is so long */
+		d->is_broken = true;   /* longer than any valid request */
 	}
 }
 

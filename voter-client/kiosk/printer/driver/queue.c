@@ -1,12 +1,13 @@
 /*
- * queue.c: a printer of CUPS, or any that speaks IPP itself: see driver.h.
+ * queue.c: prints through CUPS, or directly to an IPP printer (driver.h).
  *
- * CUPS learns how a printer is only while it prints: what it says of an idle one is old.  So after
- * a job that failed an empty page is sent, and when that is out there is paper again.
+ * CUPS learns a printer's status only while printing, so its status of an idle printer is stale.
+ * After a failed job, a blank page is therefore sent as a probe.  When that has printed, the
+ * printer is known to work again.
  *
- * Invariants: a paper is out when the printer says that its job is completed, or has forgotten the
- * job and reports no trouble, and not before; no job outlives its slip, and CUPS keeps nothing
- * of it.
+ * Invariants: a slip counts as printed only when its job is completed, or when the printer has
+ * forgotten the job and reports no error.  No job stays queued after its slip, and CUPS keeps no
+ * copy.
  */
 #include "voter-client/kiosk/printer/driver/driver.h"
 
@@ -23,14 +24,14 @@
 
 enum {
 	CONNECT_MS = 3000,
-	REACH_MS = 10000,         /* so long CUPS may look for its printer */
+	REACH_MS = 10000,         /* how long CUPS may try to reach the printer */
 	JOB_MS = 60000,
 	LOOK_US = 250000,
 	HOST_MAX = 256,
 	URI_MAX = 512
 };
 
-/* A4 in hundredths of a millimetre: where the printer names no paper of its own. */
+/* A4 in hundredths of a millimetre, used if the printer reports no default paper size. */
 enum { A4_WIDTH = 21000, A4_HEIGHT = 29700 };
 
 static const char PDF[] = "application/pdf", LOCAL[] = "cups:";
@@ -44,13 +45,13 @@ struct queue {
 	int width, height;        /* of its paper, in hundredths of a millimetre */
 	ipp_status_t refusal;     /* of the last request; IPP_STATUS_OK: none, or no answer */
 	bool is_cups;
-	bool is_swept;            /* nothing of an earlier run waits there */
-	enum driver_paper stopped_by;   /* what the last job failed for; PAPER_GOOD: nothing */
-	enum driver_paper warned_of;    /* the worst reason of the last look, warnings included */
-	int probe;                /* the job of the empty page; 0: none */
+	bool is_swept;            /* jobs of earlier runs have been removed */
+	enum driver_paper stopped_by;   /* why the last job failed; PAPER_GOOD if it did not */
+	enum driver_paper warned_of;    /* worst reason in the last status, including warnings */
+	int probe;                /* the job id of the blank probe page; 0: none */
 };
 
-/* --- asking ----------------------------------------------------------------------------------- */
+/* --- IPP requests ----------------------------------------------------------------------------- */
 
 static http_t *dial(const struct queue *q)
 {
@@ -66,7 +67,7 @@ static ipp_t *request_of(const struct queue *q, ipp_op_t op)
 	return request;
 }
 
-/* NULL: no answer, or a refusal. */
+/* Sends and frees the request.  Returns NULL if there is no answer, or an error status. */
 static ipp_t *ask(struct queue *q, ipp_t *request)
 {
 	http_t *http = dial(q);
@@ -84,7 +85,7 @@ static ipp_t *ask(struct queue *q, ipp_t *request)
 	return answer;
 }
 
-/* --- its paper -------------------------------------------------------------------------------- */
+/* --- printer status --------------------------------------------------------------------------- */
 
 static const struct { const char *reason; enum driver_paper paper; } REASONS[] = {
 	{ "cover-open", PAPER_OPEN }, { "door-open", PAPER_OPEN }, { "interlock-open", PAPER_OPEN },
@@ -105,7 +106,7 @@ static enum driver_paper paper_of(const char *reason)
 	return PAPER_GOOD;
 }
 
-/* RFC 8011, 5.4.12: with these endings the printer goes on printing, from another tray perhaps. */
+/* RFC 8011, 5.4.12: with these suffixes the printer keeps printing, perhaps from another tray. */
 static bool is_warning(const char *reason)
 {
 	const char *ending = strrchr(reason, '-');
@@ -113,7 +114,8 @@ static bool is_warning(const char *reason)
 	return ending != NULL && (strcmp(ending, "-warning") == 0 || strcmp(ending, "-report") == 0);
 }
 
-/* Every queue of CUPS does; a printer that is asked itself may know pictures alone. */
+/* Every CUPS queue accepts PDF, but a printer that is addressed directly may accept only raster
+ * formats. */
 static bool takes_pdf(ipp_t *answer)
 {
 	ipp_attribute_t *formats = ippFindAttribute(answer, "document-format-supported",
@@ -122,7 +124,7 @@ static bool takes_pdf(ipp_t *answer)
 	return formats == NULL || ippContainsString(formats, PDF) != 0;
 }
 
-/* CUPS knows how an idle printer was when it last printed. */
+/* True if the status is stale: for an idle printer, CUPS reports the status at its last job. */
 static bool is_old(const struct queue *q, ipp_t *answer)
 {
 	return q->is_cups &&
@@ -163,7 +165,7 @@ static void read_size(struct queue *q, ipp_t *answer)
 	q->height = size == NULL ? A4_HEIGHT : size->length;
 }
 
-/* What it says; PAPER_OFFLINE also where it says nothing. */
+/* Queries the printer's status.  PAPER_OFFLINE if it does not answer. */
 static enum driver_paper look(struct queue *q)
 {
 	static const char *const wanted[] = { "printer-state", "printer-state-reasons",
@@ -186,7 +188,7 @@ static enum driver_paper look(struct queue *q)
 
 /* --- printing --------------------------------------------------------------------------------- */
 
-/* The number of the new job; 0: refused. */
+/* Returns the new job's id, or 0 if it was refused. */
 static int send_job(const struct queue *q, const uint8_t *pdf, size_t len)
 {
 	ipp_t *request = request_of(q, IPP_OP_PRINT_JOB), *answer = NULL;
@@ -225,8 +227,8 @@ static ipp_jstate_t job_state(struct queue *q, int job)
 	return state;
 }
 
-/* A job that came out later, by itself, would be a slip that nobody expects; and of one that is out
- * CUPS would keep the text for a day. */
+/* Cancels and purges a job.  An unfinished one might print later, unexpectedly; and CUPS would keep
+ * a finished one's contents for a day. */
 static void forget(struct queue *q, int job)
 {
 	ipp_t *request = request_of(q, IPP_OP_CANCEL_JOB);
@@ -236,7 +238,7 @@ static void forget(struct queue *q, int job)
 	ippDelete(ask(q, request));
 }
 
-/* The same for all that a power cut left there. */
+/* Purges the jobs that an earlier run left behind, as after a power cut. */
 static void sweep(struct queue *q)
 {
 	ipp_t *request = request_of(q, IPP_OP_GET_JOBS), *answer;
@@ -254,14 +256,15 @@ static void sweep(struct queue *q)
 	q->is_swept = true;
 }
 
-/* Until it is out, or something stops it.  A warning explains a job that does not come out. */
+/* Waits until the job ends or the printer reports an error.  If the job times out, a warning is
+ * returned as the likely cause. */
 static enum driver_paper wait_for(struct queue *q, int job, bool *is_out)
 {
 	const uint64_t begun = clock_mono_ms();
 	enum driver_paper paper = PAPER_GOOD;
 
 	for (;;) {
-		const ipp_jstate_t state = job_state(q, job);   /* the last sheet may have been ours */
+		const ipp_jstate_t state = job_state(q, job);   /* it may have used the last sheet */
 		const enum driver_paper cause = paper > PAPER_LOW ? paper : q->warned_of;
 		const uint64_t waited = clock_mono_ms() - begun;
 
@@ -290,7 +293,7 @@ static int send_strip(const struct queue *q, const struct strip *s)
 	return job;
 }
 
-/* The empty page tells: while it waits, what CUPS says is of now. */
+/* Sends a blank page, or checks on it.  While it is queued, the status from CUPS is current. */
 static enum driver_paper probe(struct queue *q, enum driver_paper paper)
 {
 	struct strip *nothing;
@@ -303,7 +306,7 @@ static enum driver_paper probe(struct queue *q, enum driver_paper paper)
 		return q->stopped_by;
 	}
 	state = job_state(q, q->probe);
-	if (state < IPP_JSTATE_CANCELED)   /* it may look for its printer */
+	if (state < IPP_JSTATE_CANCELED)   /* CUPS may still be connecting to the printer */
 		return paper > PAPER_LOW && paper != PAPER_OFFLINE ? paper : q->stopped_by;
 	forget(q, q->probe);
 	q->probe = 0;
@@ -340,13 +343,13 @@ static enum status print(void *ctx, const struct strip *s, bool is_whole)
 
 /* --- opening ---------------------------------------------------------------------------------- */
 
-/* Where this machine's CUPS is: at its socket, if nobody says otherwise. */
+/* The host of the CUPS server: localhost if it is configured as a Unix socket. */
 static const char *server(void)
 {
 	return cupsServer()[0] == '/' ? "localhost" : cupsServer();
 }
 
-/* Nobody sits here to be asked for a password: without this libcups asks at the terminal. */
+/* Without this callback, libcups would prompt for a password on the terminal. */
 static const char *no_password(const char *prompt, http_t *http, const char *method,
                                const char *resource, void *ctx)
 {

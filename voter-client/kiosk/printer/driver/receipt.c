@@ -1,11 +1,11 @@
 /*
- * receipt.c: a receipt printer that speaks ESC/POS: see driver.h.
+ * receipt.c: drives an ESC/POS receipt printer (driver.h).
  *
- * Everything is printed as dots, so every script looks as on the screen, on every model.  Between
- * bands of dots the printer is asked in real time whether it still prints.
+ * Everything is sent as a bitmap, so every script prints alike on every model.  The bitmap is sent
+ * in bands, and a real-time status request after each one detects a printer that has stopped.
  *
- * Invariant: no band of dots is left half sent: what a stopped printer still expects is made up
- * for with white before anything else is said.
+ * Invariant: no band is left incomplete.  If the printer stops within one, the missing bytes are
+ * sent as white before any other command.
  */
 #include "voter-client/kiosk/printer/driver/driver.h"
 
@@ -17,15 +17,15 @@
 
 enum {
 	BAND_ROWS = 48,
-	FEED_ROWS = 130,          /* from the head to the edge at which paper is torn */
+	FEED_ROWS = 130,          /* from the print head to the tear-off edge */
 	ANSWER_MS = 1000,
-	STUCK_MS = 4000,          /* nothing was taken for so long */
+	STUCK_MS = 4000,          /* a printer that accepts no data for this long is stuck */
 	FINISH_MS = 20000,        /* from the last byte until the paper is out */
 	RETRY_MS = 2000,
-	PROBE_MS = 500            /* until a port is called silent */
+	PROBE_MS = 500            /* time-out when probing a port */
 };
 
-/* Real-time requests: DLE EOT n; the answer has fixed bits, by which it is known. */
+/* Real-time status requests: DLE EOT n.  A reply is recognised by its fixed bits. */
 enum { ASK_PRINTER = 1, ASK_STOP = 2, ASK_ERROR = 3, ASK_PAPER = 4 };
 enum { FIXED_MASK = 0x93, FIXED = 0x12 };
 
@@ -51,13 +51,13 @@ static bool is_there(struct receipt *r)
 	return r->line != NULL;
 }
 
-/* --- what it says ----------------------------------------------------------------------------- */
+/* --- status ----------------------------------------------------------------------------------- */
 
-/* The byte that answers; -1: nothing did. */
+/* Returns the status byte, or -1 if there is no reply. */
 static int ask(struct receipt *r, uint8_t what)
 {
 	const uint8_t request[] = { 0x10, 0x04, what };
-	/* On a slow line the question stands behind a whole band. */
+	/* On a slow serial line, a whole band may be queued before the request. */
 	int wait_ms = (int)(ANSWER_MS + BAND_ROWS * r->c.width / 8 * 10 * 1000 / r->c.speed);
 	uint64_t until = clock_mono_ms() + (uint64_t)wait_ms;
 	int byte = 0;
@@ -85,8 +85,8 @@ static bool pay(struct receipt *r)
 	return true;
 }
 
-/* A fault that somebody has mended: the printer goes on when it is told to, with nothing of the
- * old paper. */
+/* Tells the printer to clear its buffers and resume, which it does once the fault has been
+ * fixed. */
 static void recover(struct receipt *r)
 {
 	static const uint8_t clear[] = { 0x10, 0x05, 0x02 };   /* DLE ENQ 2 */
@@ -123,13 +123,14 @@ static enum driver_paper paper_now(void *ctx)
 		return PAPER_OFFLINE;
 	paper = read_paper(r);
 	if (paper == PAPER_OFFLINE)
-		hang_up(r);   /* it may have been plugged out and in */
+		hang_up(r);   /* reopen it, as it may have been reconnected */
 	return paper;
 }
 
 /* --- printing --------------------------------------------------------------------------------- */
 
-/* Inside of dots these bytes would be obeyed at once (DLE EOT, ENQ, DC4): one dot more. */
+/* The printer executes DLE EOT, DLE ENQ and DLE DC4 even inside a bitmap.  Setting one more dot
+ * breaks up such a sequence. */
 static void defuse(uint8_t *bytes, size_t len)
 {
 	for (size_t i = 0; i + 1 < len; i++)
@@ -143,7 +144,7 @@ static enum status send(struct receipt *r, const uint8_t *bytes, size_t len)
 	return line_write(r->line, bytes, len, STUCK_MS) == len ? ST_OK : ST_IO;
 }
 
-/* GS v 0: rows of dots. */
+/* GS v 0 prints a raster image. */
 static enum status send_band(struct receipt *r, uint8_t *bits, size_t stride, size_t rows)
 {
 	const uint8_t head[] = { 0x1d, 0x76, 0x30, 0, (uint8_t)stride, 0, (uint8_t)rows, 0 };
@@ -171,7 +172,8 @@ static enum status send_rows(struct receipt *r, const struct dots *d)
 	return ST_OK;
 }
 
-/* GS r 1 is answered in its turn: when all before it is on paper. */
+/* Waits for the end of printing.  GS r 1 is not a real-time request, so it is answered only when
+ * everything before it has been printed. */
 static enum status finish(struct receipt *r)
 {
 	static const uint8_t ask_in_turn[] = { 0x1d, 0x72, 0x01 };

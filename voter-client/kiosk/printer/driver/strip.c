@@ -1,7 +1,7 @@
 /*
- * strip.c: a strip of paper as dots, or as pages: see driver.h.
+ * strip.c: renders a strip as a bitmap or as a PDF (driver.h).
  *
- * Everything is measured in dots of a receipt printer, 8 to a millimetre; a page is scaled.
+ * All sizes are in receipt-printer dots, 8 per millimetre.  PDF pages are scaled to match.
  */
 #include "voter-client/kiosk/printer/driver/driver.h"
 
@@ -15,16 +15,16 @@
 #include <pango/pangocairo.h>
 
 enum {
-	EDGE = 8,                 /* white on both sides */
+	EDGE = 8,                 /* left and right margin */
 	GAP = 10,                 /* under each item */
-	MODULE_MIN = 3,           /* dots of a module: 0.4 mm, which telephones still read */
+	MODULE_MIN = 3,           /* dots per QR module: 0.4 mm, which phones can still read */
 	MODULE_MAX = 6,
-	DARK = 128                /* of 255: from here on a dot is printed */
+	DARK = 128                /* pixels at least this dark (of 255) are printed */
 };
 
 static const double DOTS_TO_POINTS = 72 / 203.2;
 
-/* Sizes in dots: capitals of the small type are 2.1 mm high, 10 points. */
+/* Font sizes are in dots.  The smallest is 10 points, with capitals 2.1 mm high. */
 static const struct {
 	const char *name;
 	const char *font;
@@ -51,7 +51,7 @@ enum strip_kind strip_kind_of(const char *name)
 
 /* --- one item --------------------------------------------------------------------------------- */
 
-/* All of these draw at y and return how high they are; a NULL cr only measures. */
+/* Each draw function draws at y and returns the height.  If cr is NULL, it only measures. */
 static double draw_text(cairo_t *cr, PangoContext *pango, const struct strip_item *item, double y,
                         double width)
 {
@@ -60,7 +60,7 @@ static double draw_text(cairo_t *cr, PangoContext *pango, const struct strip_ite
 	double size = KINDS[item->kind].size;
 	int high;
 
-	if (size <= 0)   /* as large as fits; the type is 0.602 as wide as high */
+	if (size <= 0)   /* fill the width; a character is 0.602 em wide */
 		size = width / (0.61 * (double)strlen(item->text));
 	pango_font_description_set_absolute_size(font, size * PANGO_SCALE);
 	pango_layout_set_font_description(layout, font);
@@ -135,7 +135,7 @@ static double draw_item(cairo_t *cr, PangoContext *pango, const struct strip_ite
 	return high + GAP;
 }
 
-/* --- dots ------------------------------------------------------------------------------------- */
+/* --- bitmaps ---------------------------------------------------------------------------------- */
 
 static double height_of(PangoContext *pango, const struct strip *s, double width)
 {
@@ -146,7 +146,7 @@ static double height_of(PangoContext *pango, const struct strip *s, double width
 	return y;
 }
 
-/* Ink, 0 to 255, becomes dots. */
+/* Converts 8-bit coverage to one bit per dot. */
 static void press(struct dots *d, const uint8_t *ink, size_t ink_stride, unsigned int width)
 {
 	for (size_t row = 0; row < d->rows; row++)
@@ -201,7 +201,7 @@ void strip_dots_free(struct dots *d)
 	d->bits = NULL;
 }
 
-/* --- pages ------------------------------------------------------------------------------------ */
+/* --- PDF -------------------------------------------------------------------------------------- */
 
 struct sink {
 	uint8_t *bytes;
@@ -226,7 +226,7 @@ static cairo_status_t keep(void *ctx, const unsigned char *data, unsigned int le
 	return CAIRO_STATUS_SUCCESS;
 }
 
-/* A column of receipt paper at the top left of the page, away from its edges. */
+/* Draws the strip at the top left of the page, no wider than receipt paper, with a margin. */
 static void draw_pages(cairo_t *cr, PangoContext *pango, const struct strip *s, double width,
                        double height)
 {

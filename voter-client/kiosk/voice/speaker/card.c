@@ -1,5 +1,5 @@
 /*
- * card.c: sound on ALSA: see speaker.h.
+ * card.c: audio output through ALSA (speaker.h).
  */
 #include "voter-client/kiosk/voice/speaker/speaker.h"
 
@@ -9,7 +9,7 @@
 
 #include <stdlib.h>
 
-/* Short enough that a new key is heard to stop the old sentence. */
+/* Short enough that a key press audibly interrupts the current sentence. */
 enum { CARD_LATENCY_US = 150000 };
 
 struct card {
@@ -17,7 +17,7 @@ struct card {
 	bool is_dead;
 };
 
-/* A kiosk's screen is no place for the library's complaints. */
+/* Suppresses ALSA's error messages, which would appear on the kiosk's screen. */
 static void be_quiet(const char *file, int line, const char *function, int e, const char *format,
                      ...)
 {
@@ -74,7 +74,7 @@ void card_drop(struct card *c)
 
 void card_finish(struct card *c)
 {
-	(void)snd_pcm_drain(c->pcm);   /* what cannot be heard is lost: the card is gone */
+	(void)snd_pcm_drain(c->pcm);   /* if this fails, the card is gone anyway */
 	if (snd_pcm_prepare(c->pcm) != 0)
 		c->is_dead = true;
 }

@@ -1,7 +1,7 @@
 /*
- * chime.c: two tones that make a poll worker look up: see speaker.h.
+ * chime.c: the two-tone chime that calls a poll worker (speaker.h).
  *
- * Each is a swinging string: the next sample follows from the two before, a little softer.
+ * Each tone is a damped sine wave, computed from its previous two samples by a linear recurrence.
  */
 #include "voter-client/kiosk/voice/speaker/speaker.h"
 

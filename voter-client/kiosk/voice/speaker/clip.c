@@ -1,6 +1,6 @@
 /*
- * clip.c: recordings, in any form that libsndfile reads, at the listener's speed and volume: see
- * speaker.h.
+ * clip.c: plays a recording in any format that libsndfile reads, at the voter's speed and volume
+ * (speaker.h).
  */
 #include "voter-client/kiosk/voice/speaker/speaker.h"
 
@@ -11,7 +11,8 @@
 
 enum { CLIP_CHUNK = 1024, CLIP_SECONDS_MAX = 120, CLIP_CHANNELS_MAX = 8, CLIP_RATE_MAX = 192000 };
 
-/* Of the loudest that a file can hold: nobody speaks so softly.  The microphone was off. */
+/* A recording whose peak is below this fraction of full scale counts as silent: the microphone was
+ * off. */
 static const double SILENCE = 0.005;
 
 static bool is_sound(SNDFILE *file, const SF_INFO *info)
@@ -25,8 +26,8 @@ static bool is_sound(SNDFILE *file, const SF_INFO *info)
 	       loudest >= SILENCE;
 }
 
-/* Whoever records with two microphones is heard from both.  Samples are between -1 and 1, whatever
- * the file has; a recording in floating point may go beyond. */
+/* Mixes all channels down to mono.  libsndfile scales samples to the range -1 to 1, but
+ * floating-point files can exceed it, so they are clipped. */
 static void mix(int16_t *out, const float *in, size_t frames, int channels)
 {
 	for (size_t i = 0; i < frames; i++) {
@@ -40,7 +41,7 @@ static void mix(int16_t *out, const float *in, size_t frames, int channels)
 	}
 }
 
-/* What the stretcher has ready.  False: the listener has heard enough. */
+/* Plays the samples that Sonic has ready.  Returns false if playback was stopped. */
 static bool pass_on(sonicStream stretch, const struct speaker_ear *ear)
 {
 	int16_t samples[CLIP_CHUNK];
@@ -65,7 +66,7 @@ static void play(SNDFILE *file, const SF_INFO *info, sonicStream stretch,
 			return;
 	}
 	if (sonicFlushStream(stretch) != 0)
-		(void)pass_on(stretch, ear);   /* the last of it */
+		(void)pass_on(stretch, ear);   /* the remaining samples */
 }
 
 enum status clip_play(const struct speaker_ear *ear, const struct speaker_tone *tone,
@@ -87,8 +88,8 @@ enum status clip_play(const struct speaker_ear *ear, const struct speaker_tone *
 		(void)sf_close(file);
 		return ST_NO_MEMORY;
 	}
-	/* Played faster, at the rate of the file: that makes it one of our rate, and as high as it
-	 * was. */
+	/* Changing the playback rate by this factor resamples the file to SPEAKER_RATE, and keeps its
+	 * pitch. */
 	rate = (float)info.samplerate / SPEAKER_RATE;
 	sonicSetRate(stretch, rate);
 	sonicSetSpeed(stretch, (float)tone->speed / 100);

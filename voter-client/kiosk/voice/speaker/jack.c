@@ -1,8 +1,7 @@
 /*
- * jack.c: are headphones plugged in?  See speaker.h.
+ * jack.c: detects whether headphones are plugged in (speaker.h).
  *
- * Sound cards that can tell have a switch among their controls that is called "Headphone Jack", or
- * much like it.
+ * A sound card with jack detection has an ALSA control with a name such as "Headphone Jack".
  */
 #include "voter-client/kiosk/voice/speaker/speaker.h"
 
@@ -16,7 +15,7 @@
 
 struct jack {
 	snd_ctl_t *control;
-	snd_ctl_elem_value_t *value;    /* names the switch */
+	snd_ctl_elem_value_t *value;    /* identifies that control */
 	int fd;
 };
 
@@ -86,7 +85,7 @@ int jack_fd(struct jack *j)
 	return j->fd;
 }
 
-/* Reads away what happened: only how it stands matters. */
+/* Discards the pending events, and reads the current state. */
 bool jack_is_in(struct jack *j)
 {
 	snd_ctl_event_t *event;

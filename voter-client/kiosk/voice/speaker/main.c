@@ -1,20 +1,21 @@
 /*
  * main.c: voter-voice, which speaks for the kiosk.
  *
- * A process of its own: the libraries of sound are many and large, and what they link has no place
- * beside a kiosk's keys.  It ends when the voter is gone, and its memory with it.
+ * It is a separate process, so that the many audio libraries have no access to the kiosk's keys.
+ * It is ended after each voter, which discards everything that it has spoken.
  *
- * It reads one request a line on standard input, words with tabs between them:
+ * It reads one request per line on standard input, with tabs between the fields:
  *
- *	say LANGUAGE TEXT              behind what is still to be said
- *	play LANGUAGE TEXT FILE        the recording of that text; the text where it cannot be played
- *	chime                          two tones, to make somebody look
- *	stop                           be silent, and forget what was still to be said
- *	pause, go
- *	speed PERCENT, volume PERCENT  from the next sentence on
- *	speaks LANGUAGE                is there a voice?
+ *	say LANGUAGE TEXT              queues a text for speech synthesis
+ *	play LANGUAGE TEXT FILE        queues a recording; TEXT is synthesised if it cannot be played
+ *	chime                          queues the chime that calls a poll worker
+ *	stop                           stops speaking, and empties the queue
+ *	pause, go                      pauses and resumes
+ *	speed PERCENT, volume PERCENT  apply from the next sentence on
+ *	speaks LANGUAGE                asks whether the language has a voice
  *
- * and answers "card yes", "jack in", "speaks fr yes", "quiet".
+ * It writes lines such as "card yes", "jack in", "speaks fr yes", "mute fr" (a text could not be
+ * spoken) and "quiet" (the queue is empty).
  */
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
@@ -32,7 +33,7 @@
 
 enum {
 	REQUEST_BYTES = 16384,
-	/* Each name of a ballot is said in some pieces, by voices of more than one language. */
+	/* Each name on a ballot may take several requests, because different voices read its parts. */
 	QUEUE_MAX = 8 * LIMIT_BALLOT_CIPHERTEXTS,
 	WORDS_MAX = 4, JACK_BYTES = 64
 };
@@ -43,7 +44,7 @@ static struct {
 } opt = { .card = "default" };
 
 struct sentence {
-	char *language;      /* owned, with the others in one piece */
+	char *language;      /* owned; text and file are in the same allocation */
 	const char *text;    /* "": the chime */
 	const char *file;    /* NULL: no recording */
 };
@@ -54,8 +55,8 @@ struct speaker {
 	struct speaker_tone tone;
 	bool has_voices;
 	bool is_paused;
-	bool is_stopped;     /* what is being said is not wanted any more */
-	bool is_over;        /* no request will come */
+	bool is_stopped;     /* the current sentence is to be abandoned */
+	bool is_over;        /* standard input has ended */
 	size_t have;
 	char in[REQUEST_BYTES];
 	size_t queue_len, queue_at;
@@ -70,7 +71,7 @@ static void answer(const char *what, const char *language, const char *how)
 		exit(CLI_IO);   /* the kiosk is gone */
 }
 
-/* --- what is still to be said ---------------------------------------------------------------- */
+/* --- the queue -------------------------------------------------------------------------------- */
 
 static void empty_queue(struct speaker *s)
 {
@@ -170,7 +171,7 @@ static void obey_all(struct speaker *s)
 		memmove(s->in, end + 1, s->have);
 	}
 	if (s->have == sizeof(s->in))
-		s->have = 0;   /* no request is so long */
+		s->have = 0;   /* longer than any valid request */
 }
 
 static void say_jack(struct speaker *s)
@@ -178,7 +179,8 @@ static void say_jack(struct speaker *s)
 	answer("jack", "", jack_is_in(s->jack) ? "in" : "out");
 }
 
-/* The card was unplugged, and the headphones with it: it would answer at once for ever. */
+/* The sound card was unplugged, and the headphones with it.  Its descriptor must be closed, or poll
+ * would return at once for ever. */
 static void lose_jack(struct speaker *s)
 {
 	jack_free(s->jack);
@@ -186,7 +188,7 @@ static void lose_jack(struct speaker *s)
 	answer("jack", "", "out");
 }
 
-/* Take the requests that are there; wait for one when wait is set. */
+/* Handles the pending requests and jack events.  If `wait` is set, it blocks until there is one. */
 static void listen(struct speaker *s, bool wait)
 {
 	struct pollfd pfd[] = {
@@ -264,7 +266,8 @@ static void speak(struct speaker *s)
 	}
 }
 
-/* The socket of "plughw:1,0" is on the card "hw:1".  Files have none. */
+/* The control device for jack detection: "hw:1" for the output "plughw:1,0", and none for a
+ * file. */
 static const char *find_jack(char out[static JACK_BYTES])
 {
 	const char *card = strstr(opt.card, "hw:");

@@ -1,7 +1,7 @@
 /*
- * script.c: a name in another script is read by a voice that can read it: see speaker.h.
+ * script.c: chooses a voice that can read the script in which a name is written (speaker.h).
  *
- * An English voice spells an Arabic name letter by letter, which nobody understands.
+ * An English voice would spell out an Arabic name letter by letter.
  */
 #include "voter-client/kiosk/voice/speaker/speaker.h"
 
@@ -12,7 +12,8 @@
 struct script {
 	uint32_t first;
 	uint32_t last;
-	/* The language whose voice reads it, and behind it those that are written in it, too. */
+	/* The languages that use this script.  The first one's voice reads it within other
+	 * languages. */
 	const char *languages;
 };
 
@@ -44,7 +45,7 @@ static bool is_written_in(const struct script *s, const char *language)
 	return false;
 }
 
-/* The script that the voice of this language does not read; NULL: it reads this character. */
+/* The character's script if this language's voice cannot read it; otherwise NULL. */
 static const struct script *foreign(uint32_t code, const char *language)
 {
 	for (size_t i = 0; i < sizeof(SCRIPTS) / sizeof(SCRIPTS[0]); i++)
@@ -53,7 +54,7 @@ static const struct script *foreign(uint32_t code, const char *language)
 	return NULL;
 }
 
-/* Spaces and stops belong to what stands before them. */
+/* Spaces, digits and punctuation stay with the preceding run. */
 static bool is_neutral(uint32_t code)
 {
 	return code < 0x41;

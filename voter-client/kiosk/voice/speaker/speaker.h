@@ -1,10 +1,9 @@
 /*
- * speaker.h: what the files of voter-voice share: who makes sound, and where it goes.
+ * speaker.h: the internal interfaces of voter-voice: sources of sound, and its output.
  *
- * Samples are of one channel, 16 bits, SPEAKER_RATE a second.  Volume and speed are percentages of
- * the usual ones.
+ * Samples are 16-bit mono at SPEAKER_RATE Hz.  Volume and speed are percentages of the defaults.
  *
- * Invariant: sound that is not wanted any more ends within one chunk.
+ * Invariant: playback that is stopped ends within one chunk.
  */
 #ifndef KALPIS_SPEAKER_SPEAKER_H
 #define KALPIS_SPEAKER_SPEAKER_H
@@ -20,7 +19,7 @@ enum {
 	SPEAKER_CHUNK_MS = 50
 };
 
-/* Where samples go.  False: no more of them are wanted. */
+/* A consumer of samples.  `hear` returns false to stop the source. */
 struct speaker_ear {
 	bool (*hear)(void *ctx, const int16_t *samples, size_t count);
 	void *ctx;
@@ -31,13 +30,13 @@ struct speaker_tone {
 	unsigned int volume;
 };
 
-/* --- speech.c: a voice that reads text ------------------------------------------------------- */
+/* --- speech.c: speech synthesis --------------------------------------------------------------- */
 
 /* ST_NOT_FOUND: there are no voices on this machine. */
 MUST_USE enum status speech_start(void);
 /* Is there a voice for this language ("fr", "de-CH")? */
 bool speech_speaks(const char *language);
-/* ST_NOT_FOUND: not in this language. */
+/* ST_NOT_FOUND if there is no voice for the language. */
 MUST_USE enum status speech_say(const struct speaker_ear *ear, const struct speaker_tone *tone,
                                 const char *language, const char *text);
 void speech_end(void);
@@ -45,42 +44,43 @@ void speech_end(void);
 /* --- script.c --------------------------------------------------------------------------------- */
 
 enum { SCRIPT_VOICE_BYTES = 16 };
-/* How many bytes of text, from its beginning, one voice reads, and which: that of language, or of
- * another one for a name in another script. */
+/* Returns the length of the first run of text that one voice reads.  `voice` is set to `language`,
+ * or for a foreign script to a language that uses that script. */
 size_t script_run(char voice[static SCRIPT_VOICE_BYTES], const char *language, const char *text);
 
 /* --- clip.c: recordings ---------------------------------------------------------------------- */
 
-/* ST_NOT_FOUND; ST_FORMAT: not a recording, longer than CLIP_SECONDS_MAX, or silent. */
+/* ST_NOT_FOUND if the file cannot be opened as audio.  ST_FORMAT if it is silent, longer than
+ * CLIP_SECONDS_MAX, or has an unusable rate or number of channels. */
 MUST_USE enum status clip_play(const struct speaker_ear *ear, const struct speaker_tone *tone,
                                const char *path);
 
 /* --- chime.c ---------------------------------------------------------------------------------- */
 
-/* Two tones, a second in all. */
+/* Plays two tones of half a second each. */
 void chime_ring(const struct speaker_ear *ear);
 
 /* --- card.c: the sound card ------------------------------------------------------------------ */
 
 struct card;
 
-/* device: as ALSA names it.  ST_NOT_FOUND: there is none that can be used. */
+/* `device` is an ALSA device name.  ST_NOT_FOUND if it cannot be used. */
 MUST_USE enum status card_open(struct card **out, const char *device);
 /* False: the card is gone. */
 bool card_play(struct card *c, const int16_t *samples, size_t count);
-/* Be silent at once. */
+/* Stops at once, and discards the buffered samples. */
 void card_drop(struct card *c);
-/* Let what was played be heard to its end. */
+/* Waits until the buffered samples have been played. */
 void card_finish(struct card *c);
 void card_free(struct card *c);
 
-/* --- jack.c: the socket of the headphones ---------------------------------------------------- */
+/* --- jack.c: headphone detection -------------------------------------------------------------- */
 
 struct jack;
 
 /* ST_NOT_FOUND: the machine cannot tell whether headphones are plugged in. */
 MUST_USE enum status jack_open(struct jack **out, const char *device);
-/* Readable when something changed; then jack_is_in says what. */
+/* The descriptor becomes readable after a change.  Then call jack_is_in. */
 int jack_fd(struct jack *j);
 bool jack_is_in(struct jack *j);
 void jack_free(struct jack *j);

@@ -1,5 +1,5 @@
 /*
- * speech.c: the one file that knows espeak-ng: see speaker.h.
+ * speech.c: speech synthesis with espeak-ng, which no other file uses directly (speaker.h).
  */
 #include "voter-client/kiosk/voice/speaker/speaker.h"
 
@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Of espeak's words a minute; at its own 175 listeners mistake one word for another. */
+/* Words per minute.  espeak-ng's default of 175 is too fast to be understood reliably. */
 enum { USUAL_RATE = 150 };
 
-/* The library hands its samples to a function without a context. */
+/* Global, because the library's callback has no context argument. */
 static const struct speaker_ear *listener;
 
 static int on_samples(short *samples, int count, espeak_EVENT *events)
@@ -33,8 +33,7 @@ enum status speech_start(void)
 	return ST_OK;
 }
 
-/* A voice has a list of languages: each begins with a byte for its priority, and an empty one ends
- * it. */
+/* voice->languages is a list of strings, each preceded by a priority byte.  A zero byte ends it. */
 static bool has_language(const espeak_VOICE *voice, const char *language)
 {
 	const char *at = voice == NULL || voice->languages == NULL ? "" : voice->languages;
@@ -50,7 +49,7 @@ static bool choose(const char *language)
 {
 	espeak_VOICE wanted = { .languages = language };
 
-	/* It takes some voice for a language that it does not know. */
+	/* For an unknown language, espeak-ng selects some other voice, so the result is checked. */
 	return espeak_SetVoiceByProperties(&wanted) == EE_OK &&
 	       has_language(espeak_GetCurrentVoice(), language);
 }
@@ -68,7 +67,7 @@ static int words_a_minute(unsigned int speed)
 	       rate > espeakRATE_MAXIMUM ? espeakRATE_MAXIMUM : rate;
 }
 
-/* One voice, up to len.  A pause follows the end of the text. */
+/* Speaks len bytes with one voice, and pauses afterwards if they end the text. */
 static enum status say_run(const char *voice, const struct speaker_tone *tone, const char *text,
                            size_t len)
 {
@@ -98,7 +97,7 @@ enum status speech_say(const struct speaker_ear *ear, const struct speaker_tone 
 	for (; *text != '\0' && st == ST_OK; text += len) {
 		len = script_run(voice, language, text);
 		st = say_run(voice, tone, text, len);
-		/* Without a voice for that script the usual one spells it. */
+		/* Without a voice for that script, the language's own voice spells it out. */
 		if (st == ST_NOT_FOUND && strcmp(voice, language) != 0)
 			st = say_run(language, tone, text, len);
 	}
