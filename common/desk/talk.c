@@ -148,8 +148,8 @@ enum status talk_interrupted(struct fault *fault)
 	return ST_DENIED;
 }
 
-/* What happened is told by programs as a clause, here as a sentence. */
-void talk_fault(const struct fault *fault)
+/* A fault's text is a clause, and is shown as a sentence. */
+void talk_fault_to(void (*say)(enum talk_sign sign, const char *text), const struct fault *fault)
 {
 	char what[FAULT_TEXT_BYTES + 1];
 	size_t len = strlen(fault->what);
@@ -159,11 +159,21 @@ void talk_fault(const struct fault *fault)
 	/* The name of a file stays as it is. */
 	if (what[0] >= 'a' && what[0] <= 'z' && strcspn(what, "./_") >= strcspn(what, " "))
 		what[0] = (char)(what[0] - 'a' + 'A');
-	talk_say(TALK_STOP, "%s", what);
+	say(TALK_STOP, what);
 	if (fault->why[0] != '\0')
-		talk_say(TALK_PLAIN, "%s", fault->why);
+		say(TALK_PLAIN, fault->why);
 	if (fault->next[0] != '\0')
-		talk_say(TALK_PLAIN, "%s", fault->next);
+		say(TALK_PLAIN, fault->next);
+}
+
+static void say_text(enum talk_sign sign, const char *text)
+{
+	talk_say(sign, "%s", text);
+}
+
+void talk_fault(const struct fault *fault)
+{
+	talk_fault_to(say_text, fault);
 }
 
 /* --- asking ---------------------------------------------------------------------------------- */

@@ -51,6 +51,8 @@ void talk_clear(void);
 enum status talk_interrupted(struct fault *fault);
 /* A refusal, as STOP and what to do. */
 void talk_fault(const struct fault *fault);
+/* The same, sentence by sentence, through another output. */
+void talk_fault_to(void (*say)(enum talk_sign sign, const char *text), const struct fault *fault);
 
 /*
  * Ask, and read a line without the blanks at its ends; "" when only Enter was pressed.  ST_DENIED:

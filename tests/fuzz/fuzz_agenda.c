@@ -48,6 +48,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	if (!has_started)
 		must(crypto_init() == ST_OK && atexit(scratch_remove) == 0);
 	has_started = true;
+	chair_use(&HERE_TERMINAL);
 	(void)snprintf(meeting, sizeof(meeting), "title Club\ntrustee Lea\ntrustee Paul\ntrustee Amy\n"
 	               "member %d 0 Ada\nmember 1 0 Ben\n", 1 + data[0] % 2);
 	must(here_read(&h, meeting));

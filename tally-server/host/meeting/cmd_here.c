@@ -12,7 +12,7 @@
 #include "common/base/file.h"
 #include "common/desk/answer.h"
 #include "common/desk/usb_mount.h"
-#include "common/words/words.h"
+#include "common/text/number.h"
 #include "crypto/mem.h"
 
 #include <stdio.h>
@@ -53,6 +53,23 @@ static enum status ask_title(struct here *h, struct fault *fault)
 	return st == ST_OK ? ST_OK : talk_interrupted(fault);
 }
 
+/* ST_DENIED: somebody objects. */
+static enum status warn(const struct here *h, struct fault *fault)
+{
+	bool is_agreed;
+	enum status st;
+
+	here_show_warning(h);
+	here_yes_means("agreed", "");
+	st = answer_word(&is_agreed, "If somebody objects, press Enter. If all agree, type [agreed]");
+	here_yes_means(NULL, NULL);
+	if (st == ST_OK && is_agreed)
+		return ST_OK;
+	(void)fault_set(fault, ST_DENIED, "the meeting was not started");
+	fault_next(fault, "To avoid trusting one person, use several computers: run kalpis officer.");
+	return ST_DENIED;
+}
+
 static enum status begin(struct here *h, const char *home, struct fault *fault)
 {
 	enum status st = ST_OK;
@@ -67,7 +84,7 @@ static enum status begin(struct here *h, const char *home, struct fault *fault)
 			(void)snprintf(h->origin, sizeof(h->origin), "%s", meeting_opt.phones);
 		h->has_phone_trustees = meeting_opt.phone_trustees;
 		(void)snprintf(h->trustee_page, sizeof(h->trustee_page), "%s", meeting_opt.trustee_page);
-		if ((host_opt.plain && (st = here_warn(h, fault)) != ST_OK) ||
+		if ((host_opt.plain && (st = warn(h, fault)) != ST_OK) ||
 		    (st = ask_title(h, fault)) != ST_OK)
 			return st;
 		h->origin[0] = '\0';
@@ -151,32 +168,6 @@ static enum status ask_again(struct here *h, const char *home, bool *goes_on, st
 
 /* --- the desk -------------------------------------------------------------------------------- */
 
-static enum status finish(struct here *h, bool *is_over, struct fault *fault)
-{
-	enum status st = here_publish(h, fault);
-
-	h->is_committed = true;
-	if (st == ST_OK && here_ready(h) > 0)
-		talk_say(TALK_WAIT, words_count(words_here(), "%u question has not been voted on.",
-		                                "%u questions have not been voted on.", here_ready(h)),
-		         here_ready(h));
-	if (st != ST_OK || h->is_rehearsal)
-		*is_over = true;
-	else if (!host_opt.plain)
-		st = here_confirm(is_over, talk_word("End the meeting and delete the codes of all cards?"));
-	else
-		st = answer_word(is_over, "To continue the meeting, press Enter. If it is over, type "
-		                          "[over], and the cards will stop working");
-	if (st != ST_OK && !*is_over)
-		return talk_interrupted(fault);
-	if (st == ST_OK && *is_over) {
-		here_dismiss_members(h);
-		here_dismiss_phones(h);
-		here_end(h);
-	}
-	return st;
-}
-
 static enum status ask_command(enum here_command *out, char rest[static TALK_LINE],
                                const struct here *h)
 {
@@ -209,6 +200,47 @@ static enum status ask_command(enum here_command *out, char rest[static TALK_LIN
 	return st;
 }
 
+static enum status ask_laptops(struct here *h, struct fault *fault)
+{
+	char line[TALK_LINE], found[NETWORK_ADDRESS];
+	uint64_t count = 0;
+	enum status st;
+
+	do
+		st = talk_ask(line, "On how many further laptops will members vote? They must be on the "
+		                    "same network as this one. For none, press Enter");
+	while (st == ST_OK && line[0] != '\0' &&
+	       number_decode(&count, line, strlen(line), HERE_LAPTOPS) != ST_OK);
+	if (st == ST_OK && count == 0)
+		return here_set_laptops(h, 0, "", fault);
+	network_own(found);
+	while (st == ST_OK) {
+		st = found[0] == '\0' ?
+		     talk_ask(line, "What is the address of this laptop in the room's network?") :
+		     talk_ask(line, "What is the address of this laptop in the room's network? If it is "
+		              "%s, press Enter", found);
+		if (st == ST_OK && (st = here_set_laptops(h, (unsigned int)count,
+		                                          line[0] == '\0' ? found : line, fault)) != ST_AGAIN)
+			return st;
+		st = st == ST_AGAIN ? ST_OK : st;
+	}
+	return talk_interrupted(fault);
+}
+
+/* The commands `accepted` and `declined`. */
+static enum status answer_election(struct here *h, enum here_command command, const char *rest,
+                                   struct fault *fault)
+{
+	struct here_question *q = here_find_question(h, rest);
+
+	if (q == NULL || here_holders(q) == 0) {
+		talk_say(TALK_PLAIN, "Add the number of a question in which somebody was elected.");
+		return ST_OK;
+	}
+	return command == COMMAND_ACCEPTED ? here_accept(h, q, here_holders(q), fault) :
+	       here_ask_who_declines(h, q, fault);
+}
+
 static enum status add_question(struct here *h, struct fault *fault)
 {
 	bool votes_now = false;
@@ -223,7 +255,7 @@ static enum status dispatch(struct here *h, enum here_command command, const cha
                             bool *is_over, struct fault *fault)
 {
 	if (command == COMMAND_FINISH)
-		return finish(h, is_over, fault);
+		return here_finish(h, is_over, fault);
 	if (here_record_is_full(h)) {
 		talk_say(TALK_WAIT, "The record of this meeting is full. Type finish, then start another "
 		         "meeting.");
@@ -238,17 +270,15 @@ static enum status dispatch(struct here *h, enum here_command command, const cha
 	if (command == COMMAND_NEW)
 		return add_question(h, fault);
 	if (command == COMMAND_AGENDA)
-		return here_read_agenda(h, rest, fault);
+		return here_load_agenda(h, rest, fault);
 	if (command == COMMAND_CHANGE || command == COMMAND_DROP)
 		return here_alter(h, command == COMMAND_CHANGE ? HERE_CHANGE : HERE_DROP, rest, fault);
-	if (command == COMMAND_ACCEPTED)
-		return here_accept(h, rest, fault);
-	if (command == COMMAND_DECLINED)
-		return here_decline(h, rest, fault);
+	if (command == COMMAND_ACCEPTED || command == COMMAND_DECLINED)
+		return answer_election(h, command, rest, fault);
 	if (command == COMMAND_THREE)
 		return here_substitute(h, fault);
 	if (command == COMMAND_LAPTOPS)
-		return here_ask_laptops(h, fault);
+		return ask_laptops(h, fault);
 	return here_card_command(h, command, rest, fault);
 }
 
@@ -337,9 +367,9 @@ static enum status hold(struct here *h, struct fault *fault)
 	if ((st = start(h, home, goes_on, fault)) != ST_OK)
 		return st;
 	if (h->is_rehearsal)
-		return (st = here_hold_vote(h, "", fault)) == ST_OK ? finish(h, &is_over, fault) : st;
+		return (st = here_hold_vote(h, "", fault)) != ST_OK ? st : here_finish(h, &is_over, fault);
 	while (st == ST_OK && !is_over)   /* one of an earlier release had one question */
-		st = h->is_single ? finish(h, &is_over, fault) : at_desk(h, &is_over, fault);
+		st = h->is_single ? here_finish(h, &is_over, fault) : at_desk(h, &is_over, fault);
 	return st;
 }
 
@@ -364,6 +394,7 @@ int run_meeting(void)
 	}
 	talk_begin();
 	here_start_input();
+	chair_use(&HERE_TERMINAL);
 	host_end_children_with_parent();
 	if (h != NULL)
 		h->key = mem_secret_alloc((size_t)2 * HERE_TRUSTEES * sizeof(*h->key));

@@ -27,6 +27,8 @@
 #include "tally-server/host/conductor.h"
 #include "tally-server/host/programs.h"
 #include "crypto/seal.h"
+#include "common/paper/qr.h"
+#include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/here_phones.h"
 #include "tally-server/host/meeting/here_rules.h"
 
@@ -38,7 +40,7 @@
 enum { HERE_TRUSTEES = HOST_NODES, HERE_THRESHOLD = 2 };
 enum { HERE_SAID = 2000, HERE_SUBJECT = 81 };   /* names all who are elected to a large board */
 enum { HERE_VOTES_MIN = 3 };     /* the totals of fewer would show who voted how */
-enum { HERE_QUESTIONS = 60, HERE_MEMBERS = 2000, HERE_RESERVES = 5 };
+enum { HERE_QUESTIONS = 60, HERE_MEMBERS = 2000, HERE_RESERVES = 5, HERE_LAPTOPS = 8 };
 #define HERE_CARDS "cards.pdf"
 #define HERE_PROJECTOR "projector.html"
 enum { HERE_EVENTS = 16384, HERE_GATEWAY = 1000 };   /* the gateway's device number */
@@ -257,9 +259,6 @@ struct here_question *here_derive(struct here *h, const struct here_question *fr
                                   bool is_runoff);
 /* A simple majority gives way to most votes in a run-off.  Every other rule stays. */
 bool here_has_plurality_runoff(const struct here_question *q);
-/* Shows the run-off, if one is due, and adds it if the chair agrees. */
-MUST_USE enum status here_offer_runoff(struct here *h, const struct here_question *q,
-                                       const struct outcome *o, bool *wants_lot);
 
 /* --- what the chair types (here_input.c, here_commands.c) ------------------------------------ */
 
@@ -352,8 +351,6 @@ void here_dismiss_phones(const struct here *h);
 
 /* --- who takes part (here_ask.c, here_members.c, here_cards.c) ------------------------------- */
 
-/* What one laptop cannot protect against.  ST_DENIED: somebody objects. */
-MUST_USE enum status here_warn(const struct here *h, struct fault *fault);
 void here_show_warning(const struct here *h);
 /* A name that can be read and printed.  may_end: only Enter will do, too. */
 MUST_USE enum status here_ask_name(char *out, size_t size, bool may_end, const char *question);
@@ -464,10 +461,6 @@ MUST_USE enum status here_count(struct here *h, const bool by[static HERE_TRUSTE
  * kind: "lot", "declined". */
 MUST_USE enum status here_decide(const struct here *h, const char *kind, unsigned int question,
                                  unsigned int name, const char *text, struct fault *fault);
-/* Somebody who was elected declines (here_decline.c): who is next by the votes takes the seat, or
- * there is another vote.  number: of the question, as it was typed. */
-MUST_USE enum status here_decline(struct here *h, const char *number, struct fault *fault);
-MUST_USE enum status here_accept(struct here *h, const char *number, struct fault *fault);
 /* Asks those who got a seat since this event.  --plain asks nothing. */
 MUST_USE enum status here_ask_acceptance(struct here *h, unsigned int since, struct fault *fault);
 /* Nothing is counted: the questions are ready again. */
@@ -478,23 +471,16 @@ MUST_USE enum status here_cancel(struct here *h, const bool by[static HERE_TRUST
 
 /* From the desk to its result.  on: "4 5 without 7"; "": on all questions that are ready. */
 MUST_USE enum status here_hold_vote(struct here *h, const char *on, struct fault *fault);
-/* The one question of "4 without 7".  NULL: the chair has been told why there is none. */
-struct here_question *here_choose_for_hands(struct here *h, const char *on);
 /* Nobody is excluded, and exactly the absent members' cards are blocked. */
 void here_reset_roll(struct here *h);
-/* Asks how many cards nobody holds. */
-MUST_USE enum status here_ask_attendance(struct here *h, struct fault *fault);
 /* One that runs, wherever it was interrupted. */
 MUST_USE enum status here_go_on(struct here *h, struct fault *fault);
-/* Member after member, until somebody ends it. */
-MUST_USE enum status here_vote(struct here *h, enum here_wish *wish, struct fault *fault);
 /* Made-up people, who need no questions, and vote by themselves. */
 void here_invent(struct here *h);
 MUST_USE enum status here_vote_by_itself(struct here *h, struct fault *fault);
 
 /* --- further laptops (here_laptops.c) -------------------------------------------------------- */
 
-MUST_USE enum status here_ask_laptops(struct here *h, struct fault *fault);
 /* Each is let into the round, and has its folder among the papers. */
 MUST_USE enum status here_make_laptops(struct here *h, const char *print, struct fault *fault);
 /* After the close: their votes are all here, or somebody has decided to count without. */
@@ -538,7 +524,145 @@ MUST_USE enum status here_folder(struct here *h, char out[static LIMIT_PATH_BYTE
                                  const char *name, struct fault *fault);
 /* The list on which everybody signs. */
 MUST_USE enum status here_sign_in(struct here *h, struct fault *fault);
-/* Everything that members take home, into a folder of its own there. */
-MUST_USE enum status here_publish(struct here *h, struct fault *fault);
+
+/* --- operations on complete values ----------------------------------------------------------- */
+
+enum { HERE_MAJORITIES = 4, HERE_BASES = 4, HERE_COUNTS = 3 };
+/* Untranslated, by enum outcome_base and by enum here_count_by. */
+extern const char *const HERE_BASE_WORDS[HERE_BASES], *const HERE_COUNT_WORDS[HERE_COUNTS];
+/* With lists or a budget, q->seats is how many names a member may choose. */
+bool here_counts_choices(const struct here_question *q);
+/* A question's number on the agenda, from 1. */
+unsigned int here_number(const struct here *h, const struct here_question *q);
+/* NULL: the text is not the number of a question. */
+struct here_question *here_find_question(struct here *h, const char *number);
+/* False: the agenda is full, and the chair has been told. */
+bool here_has_room(const struct here *h);
+/* Can the question be voted on?  If not, the chair has been told why. */
+bool here_check_question(const struct here *h, const struct here_question *q);
+/* Appends a copy of the draft.  ST_AGAIN: it was refused, and the chair has been told why. */
+MUST_USE enum status here_add_question(struct here *h, const struct here_question *draft,
+                                       struct fault *fault);
+/* In both, q is a waiting question.  A refused change is explained, and is no failure. */
+MUST_USE enum status here_change_question(struct here *h, struct here_question *q,
+                                          const struct here_question *changed, struct fault *fault);
+MUST_USE enum status here_drop_question(struct here *h, struct here_question *q,
+                                        struct fault *fault);
+/* Can the question's rules be met together?  If not, the chair has been told why. */
+bool here_check_rules(const struct here *h, const struct here_question *q);
+/* The command `agenda`.  typed: a file name, as it was typed or dragged into the window. */
+MUST_USE enum status here_load_agenda(struct here *h, const char *typed, struct fault *fault);
+
+/* Replaces the members with those in a file.  On failure the chair has been told why. */
+MUST_USE enum status here_read_members(struct here *h, const char *path);
+/* Adds "Member 1", "Member 2" and so on, for a meeting without a list. */
+void here_number_members(struct here *h, unsigned int count);
+/* Only before the cards are made, because the following members get new numbers. */
+void here_remove_member(struct here *h, unsigned int card);
+/* Gives every member one vote. */
+void here_ignore_shares(struct here *h);
+/* Scales the number to the decimals of the member list.  False: the chair has been told why not. */
+bool here_parse_shares(uint32_t *shares, const struct here *h, const char *text);
+
+/* Writes the file with the members' cards, followed by the reserve cards. */
+MUST_USE enum status here_print_cards(struct here *h, struct fault *fault);
+/* Replaces a lost card with a reserve card, if the chair confirms it. */
+MUST_USE enum status here_replace_card(struct here *h, unsigned int card, struct fault *fault);
+/* Gives a new member a reserve card, which is valid from the next vote on. */
+MUST_USE enum status here_admit_member(struct here *h, const char *name, uint32_t shares,
+                                       struct fault *fault);
+/* Blocks these cards from the next vote on, or unblocks them at once. */
+MUST_USE enum status here_set_absent(struct here *h, const bool is_named[static HERE_MEMBERS],
+                                     bool is_absent, struct fault *fault);
+/* An empty name ends the proxy. */
+MUST_USE enum status here_set_proxy(struct here *h, unsigned int card, const char *name,
+                                    struct fault *fault);
+/* Records how many valid cards have not been handed out. */
+MUST_USE enum status here_set_uncollected(struct here *h, unsigned int count, struct fault *fault);
+
+/* Generates a trustee's key, and seals it with h->words[trustee].  The caller saves the meeting. */
+MUST_USE enum status here_seal_key(struct here *h, unsigned int trustee, struct fault *fault);
+/* Unseals it.  ST_SEAL: these are not the trustee's words. */
+MUST_USE enum status here_open_key(struct here *h, unsigned int trustee,
+                                   const struct passphrase *words);
+
+/* False: the question needs a secret ballot, and the chair has been told why. */
+bool here_allows_hands(const struct here_question *q);
+/* Records or corrects a show of hands, if the figures are possible and the chair confirms them. */
+MUST_USE enum status here_enter_hands(struct here *h, struct here_question *q,
+                                      const struct here_figures *figures, struct fault *fault);
+
+/* The questions of a vote, and the members who are barred from it. */
+struct here_selection {
+	bool question[HERE_QUESTIONS];
+	bool excluded[HERE_MEMBERS];
+};
+/* Prepares the next vote.  False: it cannot be held, and the chair has been told why. */
+bool here_select(struct here *h, const struct here_selection *s, bool is_by_hand);
+/* How many cards are valid in the selected vote. */
+unsigned int here_count_unblocked(const struct here *h);
+/* Does the outcome of a selected question depend on attendance that may be out of date? */
+bool here_needs_attendance(const struct here *h);
+/* Opens a secret ballot on the selection.  All keys must be unlocked.  ST_AGAIN: it did not open,
+ * and the meeting continues. */
+MUST_USE enum status here_begin_vote(struct here *h, struct fault *fault);
+/* How many ballots the open vote has; 0 if the node does not answer. */
+unsigned long here_ballots(const struct here *h);
+/* "12 of 20 have voted.", and how that compares with the highest quorum. */
+void here_describe_turnout(char out[static HERE_TEXT], const struct here *h, unsigned long count);
+/* Shows the turnout and the open questions on the projector. */
+void here_post_turnout(const struct here *h, unsigned long count);
+/* Describes the present turnout, and posts it if it has changed.  Call it about once a second. */
+void here_follow_turnout(char out[static HERE_TEXT], const struct here *h);
+/* Are there more ballots than cards in use?  If so, the chair has been warned. */
+bool here_has_too_many(const struct here *h, unsigned long count);
+/* ST_AGAIN: the vote must stay open, or the chair prefers that. */
+MUST_USE enum status here_may_close(const struct here *h, struct fault *fault);
+/* The phase of the current round's chain. */
+enum here_stage {
+	STAGE_OPEN, STAGE_CLOSED, STAGE_ENDED, STAGE_COUNTED, STAGE_CANCELLED, STAGE_UNKNOWN
+};
+enum here_stage here_stage(const struct here *h);
+/* For a vote that was interrupted between its close and its count. */
+MUST_USE enum status here_ask_count(enum here_wish *wish, const struct here *h,
+                                    enum here_stage stage, struct fault *fault);
+/* Counts the vote and announces its results, or cancels it.  by: the trustees who agreed. */
+MUST_USE enum status here_end_vote(struct here *h, enum here_wish wish,
+                                   const bool by[static HERE_TRUSTEES], struct fault *fault);
+
+/* address: this laptop's IPv4 address.  ST_AGAIN: it is invalid, or there are too many laptops. */
+MUST_USE enum status here_set_laptops(struct here *h, unsigned int count, const char *address,
+                                      struct fault *fault);
+/* Writes the minutes and the folder that members take home.  Then, if the chair confirms it, ends
+ * the meeting and sets *is_over. */
+MUST_USE enum status here_finish(struct here *h, bool *is_over, struct fault *fault);
+
+/* Choices for chair_ask.  In a set of names, bit i stands for name i of the question. */
+struct chair_choices here_offer_names(const struct here_question *q, uint32_t names);
+/* Shows the run-off, if one is due, and adds it if the chair agrees. */
+MUST_USE enum status here_offer_runoff(struct here *h, const struct here_question *q,
+                                       const struct outcome *o, bool *wants_lot,
+                                       struct fault *fault);
+/* Those who hold a seat through this question.  In a set of names, bit i stands for name i. */
+uint32_t here_holders(const struct here_question *q);
+void here_join_names(char out[static HERE_SAID], const struct here_question *q, uint32_t names);
+/* Records that these holders accept. */
+MUST_USE enum status here_accept(struct here *h, const struct here_question *q, uint32_t names,
+                                 struct fault *fault);
+/* Records that a holder declines, and asks the chair how the seat is to be filled. */
+MUST_USE enum status here_decline(struct here *h, struct here_question *q, unsigned int who,
+                                  struct fault *fault);
+MUST_USE enum status here_ask_who_declines(struct here *h, struct here_question *q,
+                                           struct fault *fault);
+
+/* This file in the meeting's folder holds the round's fingerprint on a line, then the pages. */
+#define HERE_POSTED "projector"
+enum { HERE_NEW_PAGE = '\f', HERE_FULL_BAR = 1000 };
+/* Splits a line of a page in place.  False: it is text, not a bar. */
+bool here_read_bar(char *line, const char **name, unsigned int *permille, const char **figure);
+/* Its side is 0 if the text cannot be encoded. */
+struct qr here_make_qr(const char *text);
+
+extern const struct chair_view HERE_TERMINAL;
 
 #endif

@@ -4,9 +4,7 @@
  */
 #include "tally-server/host/meeting/here.h"
 
-#include "common/base/file.h"
 #include "common/define/rule_words.h"
-#include "common/desk/answer.h"
 #include "common/text/fold.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
@@ -14,16 +12,13 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { RULES = 4, BASES = 4, WAYS = 3, LINES = 8 };
-enum { ORDER_ASKED_MAX = 5 };   /* with more names, an order is among the further rules */
-
-static const char *const OF[BASES] = {
-	[BASE_VOTES] = WORDS("of the votes cast"), [BASE_BALLOTS] = WORDS("of all ballots, blank ones "
-	                                                                  "too"),
+const char *const HERE_BASE_WORDS[HERE_BASES] = {
+	[BASE_VOTES] = WORDS("of the votes cast"),
+	[BASE_BALLOTS] = WORDS("of all ballots, blank ones too"),
 	[BASE_CARDS] = WORDS("of those present"), [BASE_ROLL] = WORDS("of all members"),
 };
 
-static const char *const BY[WAYS] = {
+const char *const HERE_COUNT_WORDS[HERE_COUNTS] = {
 	[HERE_HEADS] = WORDS("by heads"), [HERE_SHARES] = WORDS("by shares"),
 	[HERE_BOTH] = WORDS("by heads and by shares: both must agree"),
 };
@@ -39,7 +34,7 @@ const char *here_rule(const struct here_question *q)
 	if (q->needed == NEEDED_MOST)
 		return talk_word(RULE_NEEDED_WORDS[NEEDED_MOST]);
 	(void)snprintf(text, sizeof(text), "%s %s", talk_word(RULE_NEEDED_WORDS[q->needed]),
-	               talk_word(OF[q->base]));
+	               talk_word(HERE_BASE_WORDS[q->base]));
 	return text;
 }
 
@@ -64,7 +59,7 @@ static bool is_named(const struct here_question *q, const char *name)
 {
 	for (unsigned int i = 0; i < q->names; i++)
 		if (fold_is_same(q->name[i], name)) {
-			talk_say(TALK_WAIT, "%s is listed twice.", name);
+			chair_say(TALK_WAIT, "%s is listed twice.", name);
 			return true;
 		}
 	return false;
@@ -77,13 +72,13 @@ bool here_add_name(struct here_question *q, const char *name)
 	if (len == 0)
 		return true;
 	if (text_flaw(name, len, NULL) != TEXT_FINE) {
-		talk_say(TALK_WAIT, "Name %u contains a character that cannot be shown. Type it again "
-		         "instead of pasting it.", q->names + 1);
+		chair_say(TALK_WAIT, "Name %u contains a character that cannot be shown. Type it again "
+		          "instead of pasting it.", q->names + 1);
 		return false;
 	}
 	if (q->names == HERE_OPTIONS || len >= HERE_NAME) {
-		talk_say(TALK_WAIT, "A question can have at most %d names, each of at most %d characters.",
-		         HERE_OPTIONS, HERE_NAME - 1);
+		chair_say(TALK_WAIT, "A question can have at most %d names, each of at most %d characters.",
+		          HERE_OPTIONS, HERE_NAME - 1);
 		return false;
 	}
 	if (is_named(q, name))
@@ -91,23 +86,6 @@ bool here_add_name(struct here_question *q, const char *name)
 	here_check_font(name);
 	memcpy(q->name[q->names++], name, len + 1);
 	return true;
-}
-
-/* Adds the names in a line, all or none. */
-static bool read_names(struct here_question *q, char *line, char mark)
-{
-	const unsigned int before = q->names;
-
-	for (char *name = here_piece(&line, mark); name != NULL; name = here_piece(&line, mark)) {
-		name += strspn(name, " ");
-		for (size_t len = strlen(name); len > 0 && name[len - 1] == ' '; len--)
-			name[len - 1] = '\0';
-		if (!here_add_name(q, name)) {
-			q->names = before;
-			return false;
-		}
-	}
-	return q->names > before;
 }
 
 /* The only candidate goes into the question, where there is room. */
@@ -153,181 +131,15 @@ void here_detect_motion(struct here_question *q)
 	if (q->is_motion || (q->names > 1 && (yes != 1 || no != 1 || 2 + blank != q->names)))
 		return;
 	if (q->names == 1)
-		talk_say(TALK_PLAIN, "With only one candidate, members vote yes or no on %s.", q->name[0]);
+		chair_say(TALK_PLAIN, "With only one candidate, members vote yes or no on %s.", q->name[0]);
 	else if (q->names > 1)
 		q->seats = 1;
 	here_make_motion(q);
 }
 
-/* One name to a line.  A comma belongs to the name, except in "Yes, No, Abstain". */
-static enum status ask_name_lines(struct here_question *q)
-{
-	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = true,
-	                                                                        .takes_lines = true });
-	char line[TALK_LINE], first[TALK_LINE];
-	enum status st;
-
-	for (;;) {
-		st = q->names == 0 ?
-		     talk_ask(line, "For a vote of yes or no, press Enter. Otherwise type the first name") :
-		     talk_ask(line, "Name %u, or Enter if there are no more", q->names + 1);
-		if (st != ST_OK && q->names > 0 && here_went_back() != BACK_NOT) {
-			talk_say(TALK_PLAIN, "%s was removed.", q->name[--q->names]);
-			continue;
-		}
-		if (st != ST_OK || line[0] == '\0')
-			break;
-		(void)snprintf(first, sizeof(first), "%.*s", (int)strcspn(line, ","), line);
-		(void)read_names(q, line, here_is_yes(first) || here_is_no(first) ? ',' : ';');
-	}
-	(void)here_set_prompt(before);
-	return st;
-}
-
-static enum status ask_name_list(struct here_question *q)
-{
-	char line[TALK_LINE];
-	enum status st;
-
-	do
-		st = talk_ask(line, "Who or what can be chosen? Names with commas between them, or with "
-		              "semicolons if a name has a comma. For yes or no press only Enter");
-	while (st == ST_OK && line[0] != '\0' &&
-	       !read_names(q, line, strchr(line, ';') != NULL ? ';' : ','));
-	return st;
-}
-
-static enum status ask_names(struct here_question *q)
-{
-	enum status st;
-
-	q->names = 0;
-	q->is_motion = q->is_ranked = false;
-	q->candidate[0] = '\0';
-	if ((st = host_opt.plain ? ask_name_list(q) : ask_name_lines(q)) != ST_OK)
-		return st;
-	q->seats = 1;
-	q->needed = NEEDED_HALF;
-	q->base = BASE_VOTES;
-	q->rules = (struct here_rules){ .details[0] = q->rules.details[0] };   /* of the old names */
-	if (q->names < 2 || !host_opt.plain)   /* --plain first asks what it has always asked */
-		here_detect_motion(q);
-	if (q->is_motion || !host_opt.plain)
-		return ST_OK;
-	if (q->names > ORDER_ASKED_MAX)
-		talk_say(TALK_PLAIN, "Members choose names. To let them put the names in order, change "
-		         "line 8 afterwards.");
-	return answer_order(&q->is_ranked, q->names, ORDER_ASKED_MAX);
-}
-
-/* With lists or a budget, a member's choices are not the seats. */
-static bool counts_choices(const struct here_question *q)
+bool here_counts_choices(const struct here_question *q)
 {
 	return q->rules.method != METHOD_NONE || q->rules.budget > 0;
-}
-
-static enum status ask_seats(struct here_question *q)
-{
-	const unsigned int most = q->names - q->is_ranked;   /* of an order somebody is out */
-	char line[TALK_LINE];
-	unsigned long seats;
-	enum status st;
-
-	if (q->is_motion)
-		return ST_OK;
-	for (;;) {
-		st = counts_choices(q) ?
-		     talk_ask(line, "How many of them may a member choose? For one press Enter") :
-		     talk_ask(line, "How many of them are to be elected? For one press Enter");
-		if (st != ST_OK)
-			return st;
-		if (line[0] == '\0' || (talk_number(&seats, line, "") && seats > 0 && seats <= most))
-			break;
-		talk_say(TALK_PLAIN, "There are %u names: type a number from 1 to %u.", q->names, most);
-	}
-	q->seats = line[0] == '\0' ? 1 : (unsigned int)seats;
-	here_detect_motion(q);
-	q->needed = q->seats > 1 || counts_choices(q) ? NEEDED_MOST : NEEDED_HALF;
-	return ST_OK;
-}
-
-static enum status choose(unsigned int *out, const char *const *names, unsigned int count,
-                          const char *question)
-{
-	unsigned int which;
-	enum status st;
-
-	for (unsigned int i = 0; i < count; i++)
-		talk_say(TALK_LIST, "%u %s", i + 1, talk_word(names[i]));
-	if ((st = talk_choose(&which, count, question)) == ST_OK && which > 0)
-		*out = which - 1;
-	return st;
-}
-
-static enum status ask_rule(struct here_question *q)
-{
-	unsigned int needed = q->needed, base = q->base;
-	enum status st = choose(&needed, RULE_NEEDED_WORDS, RULES,
-	                        WORDS("Which majority is needed?"));
-
-	if (st == ST_OK && needed != NEEDED_MOST)
-		st = choose(&base, OF, BASES, WORDS("What is this majority calculated from?"));
-	q->needed = (enum outcome_needed)needed;
-	q->base = needed == NEEDED_MOST ? BASE_VOTES : (enum outcome_base)base;
-	return st;
-}
-
-static enum status ask_quorum(struct here_question *q)
-{
-	char line[TALK_LINE];
-	unsigned long quorum = 0;
-	enum status st;
-
-	do
-		st = talk_ask(line, "How many members must take part for the vote to be valid? For no "
-		                    "quorum, press Enter");
-	while (st == ST_OK && line[0] != '\0' && (!talk_number(&quorum, line, "") ||
-	                                          quorum > HERE_MEMBERS));
-	q->quorum = (unsigned int)quorum;
-	return st;
-}
-
-static enum status ask_tie(struct here_question *q)
-{
-	static const char *const TIE[] = { WORDS("a run-off"), WORDS("drawing lots") };
-	unsigned int is_lot = q->is_lot;
-	enum status st = q->is_motion ? ST_OK :
-	                 choose(&is_lot, TIE, 2, WORDS("What decides between people who are tied for "
-	                                               "the last seat?"));
-
-	q->is_lot = is_lot != 0;
-	return st;
-}
-
-static enum status ask_way(const struct here *h, struct here_question *q)
-{
-	unsigned int by = q->by;
-	enum status st = here_has_shares(h) ? choose(&by, BY, WAYS, WORDS("How are the votes "
-	                                                                  "counted?")) : ST_OK;
-
-	q->by = (enum here_count_by)by;
-	return st;
-}
-
-/* Which shares lie on the table nobody has counted. */
-static void settle(struct here_question *q)
-{
-	if (q->is_ranked) {
-		q->by = HERE_HEADS;
-		q->quorum = 0;
-	}
-	if (q->needed == NEEDED_MOST)
-		q->base = BASE_VOTES;
-	if (q->by == HERE_HEADS || q->base != BASE_CARDS)
-		return;
-	talk_say(TALK_WAIT, "The shares of those present are not known, so the majority is "
-	                    "calculated from all ballots instead.");
-	q->base = BASE_BALLOTS;
 }
 
 /* --- a question ------------------------------------------------------------------------------ */
@@ -342,200 +154,109 @@ static const char *tie_rule(const struct here_question *q)
 
 void here_show_question(const struct here *h, const struct here_question *q)
 {
-	talk_gap();
-	talk_say(TALK_LIST, "1 %s: %s", talk_word("Question"), q->text);
+	chair_gap();
+	chair_say(TALK_LIST, "1 %s: %s", talk_word("Question"), q->text);
 	if (q->is_motion)
-		talk_say(TALK_LIST, "2 %s: %s", talk_word("Answers"), talk_word("yes, no, or a blank "
-		                                                                "vote"));
+		chair_say(TALK_LIST, "2 %s: %s", talk_word("Answers"), talk_word("yes, no, or a blank "
+		                                                                 "vote"));
 	else
-		talk_say(TALK_LIST, "2 %s:", talk_word("Names"));
+		chair_say(TALK_LIST, "2 %s:", talk_word("Names"));
 	for (unsigned int i = 0; !q->is_motion && i < q->names; i++)
-		talk_say(TALK_LIST, "    %s%s", q->name[i], here_is_trustee(h, q->name[i]) ?
-		         talk_word(" (is also a trustee!)") : "");
+		chair_say(TALK_LIST, "    %s%s", q->name[i], here_is_trustee(h, q->name[i]) ?
+		          talk_word(" (is also a trustee!)") : "");
 	if (!q->is_motion)
-		talk_say(TALK_LIST, "3 %s: %u", counts_choices(q) ? talk_word("Choices per member") :
-		         talk_word("Seats"), q->seats);
-	talk_say(TALK_LIST, "4 %s: %s", talk_word("Needed"), here_rule(q));
+		chair_say(TALK_LIST, "3 %s: %u", here_counts_choices(q) ?
+		          talk_word("Choices per member") : talk_word("Seats"), q->seats);
+	chair_say(TALK_LIST, "4 %s: %s", talk_word("Needed"), here_rule(q));
 	if (q->is_ranked)
 		return;
 	if (q->quorum == 0)
-		talk_say(TALK_LIST, "5 %s: %s", talk_word("Quorum"), talk_word("not required"));
+		chair_say(TALK_LIST, "5 %s: %s", talk_word("Quorum"), talk_word("not required"));
 	else
-		talk_say(TALK_LIST, "5 %s: %u", talk_word("Quorum"), q->quorum);
+		chair_say(TALK_LIST, "5 %s: %u", talk_word("Quorum"), q->quorum);
 	if (!q->is_motion)
-		talk_say(TALK_LIST, "6 %s: %s", talk_word("In case of a tie"), tie_rule(q));
+		chair_say(TALK_LIST, "6 %s: %s", talk_word("In case of a tie"), tie_rule(q));
 	if (here_has_shares(h))
-		talk_say(TALK_LIST, "7 %s: %s", talk_word("Counted"), talk_word(BY[q->by]));
-}
-
-static enum status ask_line(const struct here *h, struct here_question *q, unsigned int line)
-{
-	enum status st;
-
-	if (line == LINES)
-		return here_ask_rules(q);
-	if (q->is_ranked && line > 4)   /* the rounds leave nothing else to say */
-		return ST_OK;
-	switch (line) {
-	case 1:
-		return here_ask_name(q->text, sizeof(q->text), false, WORDS("What do you vote on?"));
-	case 2:
-		return (st = ask_names(q)) == ST_OK ? ask_seats(q) : st;
-	case 3:
-		return ask_seats(q);
-	case 4:
-		return q->is_ranked ? answer_order(&q->is_ranked, q->names, HERE_OPTIONS) :
-		                       ask_rule(q);
-	case 5:
-		return ask_quorum(q);
-	case 6:
-		return ask_tie(q);
-	default:
-		return ask_way(h, q);
-	}
-}
-
-/* *line: the one to change; 0: all is right. */
-static enum status ask_change(unsigned int *line, bool *votes_now)
-{
-	const bool may_vote = votes_now != NULL && !host_opt.plain;
-	char typed[TALK_LINE];
-	unsigned long number = 0;
-	enum status st;
-
-	for (;;) {
-		st = may_vote ? talk_ask(typed, "To vote on this now, type vote. To keep it for later, "
-		                         "press Enter. To change a line, type its number") :
-		     talk_ask(typed, "If all is right, press Enter. To change a line, type its number");
-		*line = 0;
-		if (st != ST_OK || typed[0] == '\0' || here_is_yes(typed))
-			return st;
-		if (may_vote && (*votes_now = here_is_command(typed, COMMAND_VOTE)))
-			return ST_OK;
-		if (talk_number(&number, typed, "") && number >= 1 && number <= LINES)
-			break;
-		talk_say(TALK_PLAIN, "Please type a number from 1 to %u, or just press Enter.",
-		         (unsigned int)LINES);
-	}
-	*line = (unsigned int)number;
-	return ST_OK;
-}
-
-/* Going back from a line leaves that line as it was. */
-static enum status confirm(struct here *h, struct here_question *q, bool *votes_now)
-{
-	static struct here_question before;
-	unsigned int line = 0;
-	bool is_sound;
-	enum status st;
-
-	do {
-		here_show_question(h, q);
-		talk_say(TALK_LIST, "8 %s%s", talk_word("More rules"),
-		         here_rules_are_set(&q->rules) ? ":" : "");
-		is_sound = here_show_rules(h, q);
-		if (!is_sound)
-			talk_say(TALK_WAIT, "Change a line, or remove the rules in line 8.");
-		before = *q;
-		st = ask_change(&line, is_sound ? votes_now : NULL);
-		if (st == ST_OK && line > 0 && (st = ask_line(h, q, line)) != ST_OK &&
-		    here_went_back() != BACK_NOT) {
-			*q = before;
-			st = ST_OK;
-		}
-		settle(q);
-	} while (st == ST_OK && (line > 0 || !is_sound));
-	return st;
-}
-
-static bool is_agenda_file(const struct here *h, const char *typed)
-{
-	char path[TALK_LINE];
-
-	(void)snprintf(path, sizeof(path), "%s", typed);
-	answer_file(path, h->from);
-	return !host_opt.plain && strchr(typed, '.') != NULL && file_is_there(path) &&
-	       !file_is_folder(path);
-}
-
-/* Each step can go back to the one before it.  ST_AGAIN: no question was typed. */
-static enum status ask_question(struct here *h, struct here_question *q, bool *votes_now)
-{
-	enum { TEXT, NAMES, SEATS, CONFIRM, DONE } step = TEXT;
-	enum status st = ST_OK;
-
-	while (st == ST_OK && step != DONE) {
-		if (step == TEXT)
-			st = here_ask_name(q->text, sizeof(q->text), true, host_opt.plain ?
-			                   WORDS("What do you vote on?") :
-			                   WORDS("Type the question, or drag an agenda file into this window"));
-		else
-			st = step == NAMES ? ask_names(q) : step == SEATS ? ask_seats(q) :
-			     confirm(h, q, votes_now);
-		if (st == ST_OK && step == TEXT && (q->text[0] == '\0' || is_agenda_file(h, q->text)))
-			return ST_AGAIN;
-		if (st == ST_OK) {
-			step++;
-		} else if (step != TEXT && here_went_back() != BACK_NOT) {
-			step = step == CONFIRM && q->is_motion ? TEXT : step - 1;
-			st = ST_OK;
-		}
-	}
-	return st;
-}
-
-enum status here_new(struct here *h, bool *votes_now, struct fault *fault)
-{
-	struct here_question *q = &h->question[h->questions];
-	enum status st;
-
-	if (h->questions == HERE_QUESTIONS) {
-		talk_say(TALK_WAIT, "A meeting can have at most %d questions.", HERE_QUESTIONS);
-		return ST_OK;
-	}
-	*q = (struct here_question){ .state = HERE_READY };
-	h->questions++;
-	if ((st = ask_question(h, q, votes_now)) == ST_OK) {
-		here_join_office(h, q);
-		if (here_fits_office(h, q))
-			return here_save(h, fault);
-		talk_say(TALK_PLAIN, "The agenda was not changed.");
-	}
-	h->questions--;
-	if (votes_now != NULL)
-		*votes_now = false;
-	if (st == ST_AGAIN)
-		return q->text[0] == '\0' ? ST_OK : here_read_agenda(h, q->text, fault);
-	return st == ST_OK ? ST_OK : talk_interrupted(fault);
-}
-
-enum status here_alter(struct here *h, enum here_change how, const char *number,
-                       struct fault *fault)
-{
-	static struct here_question before;
-	struct here_question *q;
-	uint64_t at;
-
-	if (number_decode(&at, number, strlen(number), h->questions) != ST_OK || at == 0 ||
-	    h->question[at - 1].state != HERE_READY) {
-		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
-		return ST_OK;
-	}
-	q = &h->question[at - 1];
-	before = *q;
-	if (how == HERE_DROP) {
-		q->state = HERE_DROPPED;
-		talk_say(TALK_OK, "Question %u was taken off the agenda.", (unsigned int)at);
-	} else if (confirm(h, q, NULL) != ST_OK) {
-		return talk_interrupted(fault);
-	} else if (!here_fits_office(h, q)) {
-		*q = before;
-		talk_say(TALK_PLAIN, "The agenda was not changed.");
-	}
-	return here_save(h, fault);
+		chair_say(TALK_LIST, "7 %s: %s", talk_word("Counted"), talk_word(HERE_COUNT_WORDS[q->by]));
 }
 
 /* --- all of them ----------------------------------------------------------------------------- */
+
+struct here_question *here_find_question(struct here *h, const char *number)
+{
+	uint64_t at;
+
+	return number_decode(&at, number, strlen(number), h->questions) == ST_OK && at > 0 ?
+	       &h->question[at - 1] : NULL;
+}
+
+bool here_has_room(const struct here *h)
+{
+	if (h->questions == HERE_QUESTIONS)
+		chair_say(TALK_WAIT, "A meeting can have at most %d questions.", HERE_QUESTIONS);
+	return h->questions < HERE_QUESTIONS;
+}
+
+bool here_check_question(const struct here *h, const struct here_question *q)
+{
+	if (q->text[0] == '\0' || text_check(q->text, strlen(q->text), HERE_TEXT - 1) != ST_OK)
+		chair_say(TALK_WAIT, "Please type ordinary text of at most %zu characters.",
+		          (size_t)HERE_TEXT - 1);
+	else if (q->names < 2 || q->seats == 0 ||
+	         q->seats + q->is_ranked > (q->is_motion ? 1 : q->names))
+		chair_say(TALK_WAIT, "\"%s\" has too few names for its number of seats.", q->text);
+	else if ((q->by != HERE_HEADS && (!here_has_shares(h) || q->base == BASE_CARDS)) ||
+	         (q->is_ranked && (q->quorum > 0 || q->by != HERE_HEADS)) ||
+	         (q->needed == NEEDED_MOST && q->base != BASE_VOTES))
+		chair_say(TALK_WAIT, "The settings of \"%s\" cannot be used together or with this list of "
+		          "members.", q->text);
+	else
+		return here_check_rules(h, q);
+	return false;
+}
+
+enum status here_add_question(struct here *h, const struct here_question *draft,
+                              struct fault *fault)
+{
+	struct here_question *q = &h->question[h->questions];
+
+	if (!here_has_room(h) || !here_check_question(h, draft))
+		return ST_AGAIN;
+	*q = *draft;
+	h->questions++;
+	here_join_office(h, q);
+	if (here_fits_office(h, q))
+		return here_save(h, fault);
+	h->questions--;
+	chair_say(TALK_PLAIN, "The agenda was not changed.");
+	return ST_AGAIN;
+}
+
+enum status here_change_question(struct here *h, struct here_question *q,
+                                 const struct here_question *changed, struct fault *fault)
+{
+	static struct here_question before;
+
+	before = *q;
+	*q = *changed;
+	if (here_check_question(h, q) && here_fits_office(h, q))
+		return here_save(h, fault);
+	*q = before;
+	chair_say(TALK_PLAIN, "The agenda was not changed.");
+	return ST_OK;
+}
+
+enum status here_drop_question(struct here *h, struct here_question *q, struct fault *fault)
+{
+	q->state = HERE_DROPPED;
+	chair_say(TALK_OK, "Question %u was taken off the agenda.", here_number(h, q));
+	return here_save(h, fault);
+}
+
+unsigned int here_number(const struct here *h, const struct here_question *q)
+{
+	return (unsigned int)(q - h->question) + 1;
+}
 
 unsigned int here_ready(const struct here *h)
 {
@@ -548,14 +269,14 @@ unsigned int here_ready(const struct here *h)
 
 void here_list(const struct here *h)
 {
-	talk_gap();
-	talk_say(TALK_PLAIN, "%s: %u of %u cards are in use.", h->title, here_out(h), h->members);
+	chair_gap();
+	chair_say(TALK_PLAIN, "%s: %u of %u cards are in use.", h->title, here_out(h), h->members);
 	for (unsigned int i = 0; i < h->questions; i++) {
 		const struct here_question *q = &h->question[i];
 
 		if (q->state == HERE_DROPPED)
 			continue;
-		talk_say(TALK_LIST, "%u %s", i + 1, q->text);
-		talk_say(TALK_LIST, "    %s", q->said[0] != '\0' ? q->said : talk_word("not voted on yet"));
+		chair_say(TALK_LIST, "%u %s", i + 1, q->text);
+		chair_say(TALK_LIST, "    %s", q->said[0] != '\0' ? q->said : talk_word("not voted on yet"));
 	}
 }

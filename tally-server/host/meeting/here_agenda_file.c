@@ -6,7 +6,6 @@
 #include "tally-server/host/meeting/here.h"
 
 #include "common/base/file.h"
-#include "common/desk/answer.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "common/text/unicode.h"
@@ -78,32 +77,23 @@ static enum status read_setting(struct here_question *q, bool *has_rule, const c
 static bool complete(const struct here *h, struct here_question *q, bool has_rule)
 {
 	here_detect_motion(q);
-	if (q->seats == 0 || q->seats + q->is_ranked > (q->is_motion ? 1 : q->names)) {
-		talk_say(TALK_WAIT, "\"%s\" has too few names for its number of seats.", q->text);
-		return false;
-	}
-	if ((q->by != HERE_HEADS && !here_has_shares(h)) ||
-	    (q->is_ranked && (has_rule || q->quorum > 0 || q->by != HERE_HEADS)) ||
-	    (q->by != HERE_HEADS && q->base == BASE_CARDS) ||
-	    (q->base != BASE_VOTES && (has_rule ? q->needed == NEEDED_MOST : q->seats > 1))) {
-		talk_say(TALK_WAIT, "The settings of \"%s\" cannot be used together or with this list of "
-		         "members.", q->text);
+	if (q->is_ranked && has_rule) {
+		chair_say(TALK_WAIT, "The settings of \"%s\" cannot be used together or with this list of "
+		          "members.", q->text);
 		return false;
 	}
 	if (!has_rule)
 		q->needed = q->seats > 1 ? NEEDED_MOST : NEEDED_HALF;
-	return true;
+	return here_check_question(h, q);
 }
 
 static bool add_question(struct here *h, const char *line)
 {
-	if (h->questions == HERE_QUESTIONS) {
-		talk_say(TALK_WAIT, "A meeting can have at most %d questions.", HERE_QUESTIONS);
+	if (!here_has_room(h))
 		return false;
-	}
 	if (text_check(line, strlen(line), HERE_TEXT - 1) != ST_OK) {
-		talk_say(TALK_WAIT, "Save the agenda as plain text (UTF-8), with at most %d characters in "
-		         "a line.", HERE_TEXT - 1);
+		chair_say(TALK_WAIT, "Save the agenda as plain text (UTF-8), with at most %d characters in "
+		          "a line.", HERE_TEXT - 1);
 		return false;
 	}
 	h->question[h->questions] = (struct here_question){ .seats = 1 };
@@ -130,7 +120,7 @@ static unsigned int read_lines(struct here *h, char *text)
 				return number;
 		} else if (q != NULL && (st = read_setting(q, &has_rule, line)) != ST_NOT_FOUND) {
 			if (st != ST_OK) {
-				talk_say(TALK_WAIT, "This value is not known. \"man kalpis-host\" lists them all.");
+				chair_say(TALK_WAIT, "This value is not known. \"man kalpis-host\" lists them all.");
 				return number;
 			}
 		} else {
@@ -145,21 +135,19 @@ static unsigned int read_lines(struct here *h, char *text)
 	return q == NULL || complete(h, q, has_rule) ? 0 : number;
 }
 
-enum status here_read_agenda(struct here *h, const char *typed, struct fault *fault)
+enum status here_read_agenda(struct here *h, const char *path, struct fault *fault)
 {
 	const unsigned int before = h->questions;
-	char path[TALK_LINE], *text = NULL;
+	char *text = NULL;
 	uint8_t *bytes = NULL;
 	unsigned int refused;
 	size_t len;
 
-	(void)snprintf(path, sizeof(path), "%s", typed);
-	answer_file(path, h->from);
 	if (file_read(path, &bytes, &len, FILE_BYTES) != ST_OK || memchr(bytes, 0, len) != NULL ||
 	    !text_is_utf8((char *)bytes, len) || (text = malloc(3 * len + 1)) == NULL) {
 		free(bytes);
-		talk_say(TALK_WAIT, "The agenda \"%s\" cannot be read. It must be a plain text file "
-		         "(UTF-8).", path);
+		chair_say(TALK_WAIT, "The agenda \"%s\" cannot be read. It must be a plain text file "
+		          "(UTF-8).", path);
 		return ST_OK;
 	}
 	text[unicode_compose(text, (char *)bytes, len)] = '\0';
@@ -168,7 +156,7 @@ enum status here_read_agenda(struct here *h, const char *typed, struct fault *fa
 	free(text);
 	if (refused > 0) {
 		h->questions = before;
-		talk_say(TALK_PLAIN, "No question was added. Correct the agenda near line %u.", refused);
+		chair_say(TALK_PLAIN, "No question was added. Correct the agenda near line %u.", refused);
 		return ST_OK;
 	}
 	for (unsigned int i = before; i < h->questions; i++) {

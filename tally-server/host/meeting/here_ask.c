@@ -3,65 +3,35 @@
  */
 #include "tally-server/host/meeting/here.h"
 
-#include "common/desk/answer.h"
 #include "common/text/fold.h"
-#include "common/text/text.h"
+#include "common/text/hex.h"
+#include "common/wire/keyfile.h"
+#include "crypto/mem.h"
 
 #include <string.h>
 
+#define PURPOSE "key-of-the-evening"
+
 void here_show_warning(const struct here *h)
 {
-	talk_say(TALK_PLAIN, "This meeting votes with one computer. Please read this aloud:");
-	talk_gap();
-	talk_say(TALK_LIST, "\"Whoever set up this computer could see or change our votes, and could "
-	                    "vote with unused cards. We must trust that person. Once a vote is "
-	                    "counted, nobody can change the result unnoticed. This would not be safe "
-	                    "enough for a public election.\"");
+	chair_say(TALK_PLAIN, "This meeting votes with one computer. Please read this aloud:");
+	chair_gap();
+	chair_say(TALK_LIST, "\"Whoever set up this computer could see or change our votes, and could "
+	                     "vote with unused cards. We must trust that person. Once a vote is "
+	                     "counted, nobody can change the result unnoticed. This would not be safe "
+	                     "enough for a public election.\"");
 	if (h->origin[0] != '\0')
-		talk_say(TALK_LIST, "\"We must also trust whoever runs %s. Keep your card covered: anybody "
-		         "who photographs it can vote with it for the whole meeting.\"", h->origin);
+		chair_say(TALK_LIST, "\"We must also trust whoever runs %s. Keep your card covered: anybody "
+		          "who photographs it can vote with it for the whole meeting.\"", h->origin);
 	if (h->has_phone_trustees && here_has_own_page(h))
-		talk_say(TALK_LIST, "\"Three trustees keep the keys on their own phones, so the files on "
-		         "this computer reveal no vote. But their page comes from this computer, so "
-		         "whoever set it up could change the page to get the keys.\"");
+		chair_say(TALK_LIST, "\"Three trustees keep the keys on their own phones, so the files on "
+		          "this computer reveal no vote. But their page comes from this computer, so "
+		          "whoever set it up could change the page to get the keys.\"");
 	else if (h->has_phone_trustees)
-		talk_say(TALK_LIST, "\"Three trustees keep the keys on their own phones, with a page from "
-		         "%s. If somebody else controls that address, this computer cannot decrypt our "
-		         "votes. It still provides the page on which we vote.\"", h->trustee_page);
-	talk_gap();
-}
-
-enum status here_warn(const struct here *h, struct fault *fault)
-{
-	bool is_agreed;
-	enum status st;
-
-	here_show_warning(h);
-	here_yes_means("agreed", "");
-	st = answer_word(&is_agreed, "If somebody objects, press Enter. If all agree, type [agreed]");
-	here_yes_means(NULL, NULL);
-	if (st == ST_OK && is_agreed)
-		return ST_OK;
-	(void)fault_set(fault, ST_DENIED, "the meeting was not started");
-	fault_next(fault, "To avoid trusting one person, use several computers: run kalpis officer.");
-	return ST_DENIED;
-}
-
-enum status here_ask_name(char *out, size_t size, bool may_end, const char *question)
-{
-	char line[TALK_LINE];
-	enum status st;
-
-	for (;;) {
-		if ((st = talk_ask(line, "%s", talk_word(question))) != ST_OK)
-			return st;
-		if ((line[0] != '\0' || may_end) && text_check(line, strlen(line), size - 1) == ST_OK) {
-			memcpy(out, line, strlen(line) + 1);
-			here_check_font(line);
-			return ST_OK;
-		}
-		talk_say(TALK_PLAIN, "Please type ordinary text of at most %zu characters.", size - 1);
-	}
+		chair_say(TALK_LIST, "\"Three trustees keep the keys on their own phones, with a page from "
+		          "%s. If somebody else controls that address, this computer cannot decrypt our "
+		          "votes. It still provides the page on which we vote.\"", h->trustee_page);
+	chair_gap();
 }
 
 bool here_is_trustee(const struct here *h, const char *name)
@@ -72,35 +42,49 @@ bool here_is_trustee(const struct here *h, const char *name)
 	return false;
 }
 
-enum status here_ask_trustee(struct here *h, unsigned int i, const char *question)
+enum status here_seal_key(struct here *h, unsigned int trustee, struct fault *fault)
 {
-	char name[HERE_NAME];
+	const struct passphrase *words = &h->words[trustee];
+	struct passphrase *key = &h->key[trustee];
+	uint8_t sealed[HERE_SEALED / 2];
 	enum status st;
 
-	while ((st = here_ask_name(name, sizeof(name), false, question)) == ST_OK &&
-	       here_is_trustee(h, name))
-		talk_say(TALK_WAIT, "You have named %s already.", name);
+	passphrase_make_key(key);
+	if ((st = seal_close(sealed, key->text, key->len, PURPOSE, words->text, words->len)) != ST_OK)
+		return fault_set(fault, st, "there is too little memory for a key");
+	hex_encode(h->sealed[trustee], sealed, seal_len(key->len));
+	return ST_OK;
+}
+
+/* Evenings of earlier releases have no such key: the words opened the trustee's file itself. */
+static enum status try_words(struct here *h, unsigned int trustee, const struct passphrase *words)
+{
+	struct keyfile *k = mem_secret_alloc(sizeof(*k));
+	enum status st = k == NULL ? ST_NO_MEMORY :
+	                 keyfile_load(k, host_name("trustee-%u.key", trustee), KEYFILE_TRUSTEE, words);
+
 	if (st == ST_OK)
-		memcpy(h->trustee[i], name, sizeof(name));
+		h->key[trustee] = *words;
+	mem_secret_free(k);
 	return st;
 }
 
-enum status here_ask_trustees(struct here *h, struct fault *fault)
+enum status here_open_key(struct here *h, unsigned int trustee, const struct passphrase *words)
 {
-	static const char *const number[] = {
-		WORDS("First of the three trustees"), WORDS("Second"), WORDS("Third")
-	};
-	enum status st = ST_OK;
+	struct passphrase *key = &h->key[trustee];
+	const char *text = h->sealed[trustee];
+	size_t len = strlen(text) / 2;
+	uint8_t sealed[HERE_SEALED / 2];
+	enum status st;
 
-	if (h->is_rehearsal || h->trustee[HERE_TRUSTEES - 1][0] != '\0')
-		return ST_OK;
-	talk_say(TALK_PLAIN, "Three members act as trustees. Any two of them can count the votes. "
-	         "They should not be candidates.");
-	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++) {
-		if (h->trustee[i][0] != '\0')
-			continue;
-		if ((st = here_ask_trustee(h, i, number[i])) == ST_OK && here_save(h, fault) != ST_OK)
-			return fault->st;
-	}
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the meeting was not started");
+	if (h->is_single)
+		return try_words(h, trustee, words);
+	if (len > sizeof(sealed) || hex_decode(sealed, len, text, 2 * len) != ST_OK)
+		return ST_SEAL;
+	st = seal_open(key->text, &key->len, sealed, len, PURPOSE, words->text, words->len);
+	if (st == ST_OK)
+		h->words[trustee] = *words;
+	else
+		key->len = 0;
+	return st;
 }

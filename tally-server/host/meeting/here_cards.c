@@ -11,12 +11,9 @@
 #include "common/base/alloc.h"
 #include "common/base/file.h"
 #include "common/define/credential.h"
-#include "common/desk/answer.h"
-#include "common/text/number.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tally-server/officer/viewer.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -110,12 +107,11 @@ static enum status write_paper(struct here *h, const struct print_card *cards, u
 	mem_wipe(bytes, len);
 	free(bytes);
 	if (st == ST_OK && !h->is_rehearsal)
-		viewer_show("The voting cards are made.", path);
+		chair_view()->show_cards(path);
 	return st;
 }
 
-/* Those of members, then those in reserve. */
-static enum status print(struct here *h, struct fault *fault)
+enum status here_print_cards(struct here *h, struct fault *fault)
 {
 	static const char *const files[] = { "codes", "reserve-codes" };
 	const unsigned int reserves = count_reserves(h);
@@ -157,14 +153,14 @@ enum status here_make_cards(struct here *h, struct fault *fault)
 	if ((st = draw(h, "codes", NULL, 0, h->members)) != ST_OK ||
 	    (st = draw(h, "reserve-codes", NULL, 0, HERE_RESERVES)) != ST_OK)
 		return fault_set(fault, st, "the disk is full");
-	if ((st = print(h, fault)) != ST_OK || (st = here_sign_in(h, fault)) != ST_OK)
+	if ((st = here_print_cards(h, fault)) != ST_OK || (st = here_sign_in(h, fault)) != ST_OK)
 		return st;
 	h->has_cards = true;
 	if (!h->is_rehearsal)
-		talk_say(TALK_PLAIN, "Print the cards and cut them apart. Card 1 is for the first member "
-		         "on your list. Members keep their card for all votes, and you keep the %d reserve "
-		         "cards. The same folder has a sign-in sheet, and projector.html for the "
-		         "projector.", HERE_RESERVES);
+		chair_say(TALK_PLAIN, "Print the cards and cut them apart. Card 1 is for the first member "
+		          "on your list. Members keep their card for all votes, and you keep the %d reserve "
+		          "cards. The same folder has a sign-in sheet, and projector.html for the "
+		          "projector.", HERE_RESERVES);
 	here_post_outcomes(h, NULL);
 	return here_save(h, fault);
 }
@@ -172,23 +168,19 @@ enum status here_make_cards(struct here *h, struct fault *fault)
 /* That release deleted cards.pdf when the chair typed "begin", so its presence marks the step. */
 enum status here_resume_cards(const struct here *h, struct fault *fault)
 {
+	const struct chair_choices only_yes = { .allowed = 1 << CHAIR_YES };
 	char path[LIMIT_PATH_BYTES];
-	bool begins = false;
-	enum status st = ST_OK;
+	unsigned int answer;
+	enum status st;
 
 	if (!h->is_single || file_join(path, sizeof(path), h->evening, HERE_CARDS) != ST_OK ||
 	    !file_is_there(path))
 		return ST_OK;
-	viewer_show("The voting cards are made.", path);
-	talk_say(TALK_PLAIN, "Cut the cards apart. Give one to each member, and tick off the name on "
-	                     "your list.");
-	while (st == ST_OK && !begins)
-		st = answer_word(&begins, "When all have a card, type [begin]");
-	if (st != ST_OK) {
-		(void)fault_set(fault, st, "the vote did not begin");
-		fault_next(fault, "Run the same command again to continue. No vote is lost.");
+	chair_view()->show_cards(path);
+	chair_say(TALK_PLAIN, "Cut the cards apart. Give one to each member, and tick off the name on "
+	                      "your list.");
+	if ((st = chair_ask(&answer, ASK_CARDS_OUT, &only_yes, fault)) != ST_OK)
 		return st;
-	}
 	here_forget_codes();
 	(void)unlink(path);   /* here_end tries again */
 	return ST_OK;
@@ -258,23 +250,6 @@ static enum status give_reserve(struct here *h, unsigned int at, struct fault *f
 	return st;
 }
 
-/* Of a card that belongs to somebody.  0: there is none. */
-static unsigned int find_card(const struct here *h, const char *typed, char *rest)
-{
-	const size_t len = strcspn(typed, " ");
-	const char *name = typed + len + strspn(typed + len, " ");
-	uint64_t at;
-
-	if (number_decode(&at, typed, len, h->members) != ST_OK || at == 0) {
-		talk_say(TALK_PLAIN, "Add the number of a card, from 1 to %u.", h->members);
-		return 0;
-	}
-	if (rest != NULL)
-		(void)snprintf(rest, HERE_NAME, "%.*s", (int)text_fit(name, strlen(name), HERE_NAME - 1),
-		               name);
-	return (unsigned int)at;
-}
-
 /* --- what can happen to them ----------------------------------------------------------------- */
 
 /* Behind those that were there. */
@@ -289,9 +264,9 @@ static enum status make_reserves(struct here *h, unsigned int count, struct faul
 	if (st != ST_OK) {
 		(void)fault_set(fault, st, "the folder %s cannot be written", h->evening);
 	} else {
-		talk_say(TALK_PLAIN, "The reserve cards ran out, so %d more were added at the end of the "
-		                     "file. Print only those: all other cards stay valid.", HERE_RESERVES);
-		if ((st = print(h, fault)) != ST_OK)   /* what is on no paper is no card */
+		chair_say(TALK_PLAIN, "The reserve cards ran out, so %d more were added at the end of the "
+		                      "file. Print only those: all other cards stay valid.", HERE_RESERVES);
+		if ((st = here_print_cards(h, fault)) != ST_OK)   /* unprinted codes must not be used */
 			(void)draw(h, "reserve-codes", codes, count, count);
 	}
 	free_codes(codes, len);
@@ -305,7 +280,7 @@ static enum status take_reserve(struct here *h, struct fault *fault)
 	enum status st = ST_OK;
 
 	if (h->reserves + HERE_RESERVES > HERE_MEMBERS) {
-		talk_say(TALK_WAIT, "There is no reserve card left.");
+		chair_say(TALK_WAIT, "There is no reserve card left.");
 		return ST_AGAIN;
 	}
 	if (h->reserves >= count && (st = make_reserves(h, count, fault)) != ST_OK)
@@ -315,64 +290,59 @@ static enum status take_reserve(struct here *h, struct fault *fault)
 	return here_save(h, fault);
 }
 
-static enum status replace(struct here *h, const char *typed, struct fault *fault)
+enum status here_replace_card(struct here *h, unsigned int card, struct fault *fault)
 {
-	unsigned int at = find_card(h, typed, NULL);
-	char question[HERE_TEXT];
-	bool is_sure = true;
-	enum status st;
+	const unsigned int at = card + 1;
+	const struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO, .number = at,
+	                                       .subject = h->member[card].label };
+	unsigned int answer;
+	enum status st = chair_ask(&answer, ASK_REPLACE_CARD, &choices, fault);
 
-	if (at == 0)
-		return ST_OK;
-	(void)snprintf(question, sizeof(question), talk_word("Card %u belongs to %s. Cancel it and "
-	               "hand out a reserve card?"), at, h->member[at - 1].label);
-	if (!host_opt.plain && here_confirm(&is_sure, question) != ST_OK)
-		return talk_interrupted(fault);
-	if (!is_sure)
-		return ST_OK;
+	if (st != ST_OK || answer == CHAIR_NO)
+		return st;
 	if ((st = take_reserve(h, fault)) != ST_OK)
 		return st == ST_AGAIN ? ST_OK : st;
-	st = give_reserve(h, at - 1, fault);
+	st = give_reserve(h, card, fault);
 	if (st == ST_DUPLICATE) {
-		talk_say(TALK_WAIT, "Card %u has voted in this vote already. If its owner has not, "
-		         "somebody else knows the code: cancel the vote with stop, then type lost %u "
-		         "again.", at, at);
+		chair_say(TALK_WAIT, "Card %u has voted in this vote already. If its owner has not, "
+		          "somebody else knows the code: cancel the vote with stop, then type lost %u "
+		          "again.", at, at);
 		h->reserves--;
 		return here_save(h, fault);
 	}
 	if (st != ST_OK)
 		return st;
 	here_note(h, "Reserve card %u took the place of card %u.", h->reserves, at);
-	talk_say(TALK_OK, "Reserve card %u takes the place of card %u, of %s. The old card no "
-	                  "longer works.", h->reserves, at, h->member[at - 1].label);
+	chair_say(TALK_OK, "Reserve card %u takes the place of card %u, of %s. The old card no "
+	                   "longer works.", h->reserves, at, h->member[card].label);
 	return here_save(h, fault);
 }
 
-/* The roll of a vote that runs stays as it is. */
-static enum status add_member(struct here *h, const char *typed, struct fault *fault)
+static void copy_name(char out[static HERE_NAME], const char *name)
 {
-	char name[HERE_LABEL];
-	uint32_t shares;
+	(void)snprintf(out, HERE_NAME, "%.*s", (int)text_fit(name, strlen(name), HERE_NAME - 1), name);
+	text_mask(out);
+}
+
+enum status here_admit_member(struct here *h, const char *typed, uint32_t shares,
+                              struct fault *fault)
+{
+	char name[HERE_NAME];
 	enum status st;
 
-	(void)snprintf(name, sizeof(name), "%.*s", (int)text_fit(typed, strlen(typed), HERE_NAME - 1),
-	               typed);
-	text_mask(name);
-	if (name[0] == '\0' && here_ask_name(name, HERE_NAME, true, WORDS("What is the name of the new "
-	                                                                  "member?")) != ST_OK)
-		return fault_set(fault, ST_DENIED, "the meeting is not finished");
+	copy_name(name, typed);
+	if (h->members == HERE_MEMBERS)
+		chair_say(TALK_WAIT, "A meeting can have at most %d members.", HERE_MEMBERS);
 	if (name[0] == '\0' || h->members == HERE_MEMBERS)
 		return ST_OK;
-	if (here_ask_shares(h, name, &shares) != ST_OK)
-		return fault_set(fault, ST_DENIED, "the meeting is not finished");
 	if ((st = take_reserve(h, fault)) != ST_OK)
 		return st == ST_AGAIN ? ST_OK : st;
 	if ((st = give_reserve(h, h->members, fault)) != ST_OK || !here_add_member(h, name, shares))
 		return st;
 	h->member[h->members - 1].is_apart = h->is_open;
 	here_note(h, "%s became a member, and got reserve card %u.", name, h->reserves);
-	talk_say(TALK_OK, "Reserve card %u is for %s, number %u, from the next vote on.", h->reserves,
-	         name, h->members);
+	chair_say(TALK_OK, "Reserve card %u is for %s, number %u, from the next vote on.", h->reserves,
+	          name, h->members);
 	return here_save(h, fault);
 }
 
@@ -413,122 +383,45 @@ static enum status mark_absent(struct here *h, unsigned int card, bool is_absent
 	return ST_OK;
 }
 
-/* "7 10-12".  False: it is something else. */
-static bool read_cards(bool is_named[static HERE_MEMBERS], const struct here *h, const char *text)
+enum status here_set_absent(struct here *h, const bool is_named[static HERE_MEMBERS],
+                            bool is_absent, struct fault *fault)
 {
-	bool has_one = false;
-
-	while (*(text += strspn(text, ", ")) != '\0') {
-		const size_t len = strcspn(text, ", "), first = strcspn(text, ", -");
-		const size_t second = first < len ? first + 1 : 0;
-		uint64_t from, to;
-
-		if (number_decode(&from, text, first, h->members) != ST_OK || from == 0 ||
-		    number_decode(&to, text + second, len - second, h->members) != ST_OK || to < from)
-			return false;
-		while (from <= to)
-			has_one = is_named[from++ - 1] = true;
-		text += len;
-	}
-	return has_one;
-}
-
-static enum status set_absent(struct here *h, const char *typed, bool is_absent,
-                              struct fault *fault)
-{
-	bool is_named[HERE_MEMBERS] = { false };
 	enum status st = ST_OK;
 
-	if (!read_cards(is_named, h, typed)) {
-		talk_say(TALK_PLAIN, "Add the number of a card, from 1 to %u.", h->members);
-		return ST_OK;
-	}
 	h->has_attendance = true;
 	for (unsigned int i = 0; i < h->members && st == ST_OK; i++)
 		if (is_named[i] && (st = mark_absent(h, i, is_absent, fault)) == ST_OK)
-			talk_say(TALK_LIST, "%u %s: %s", i + 1, h->member[i].label,
-			         is_absent ? talk_word("absent") : talk_word("present"));
+			chair_say(TALK_LIST, "%u %s: %s", i + 1, h->member[i].label,
+			          is_absent ? talk_word("absent") : talk_word("present"));
 	if (is_absent && h->is_open)
-		talk_say(TALK_PLAIN, "Their cards are blocked from the next vote on.");
+		chair_say(TALK_PLAIN, "Their cards are blocked from the next vote on.");
 	return st == ST_OK ? here_save(h, fault) : st;
 }
 
-static enum status name_proxy(struct here *h, const char *typed, struct fault *fault)
+enum status here_set_proxy(struct here *h, unsigned int card, const char *name, struct fault *fault)
 {
-	char name[HERE_NAME] = "";
-	unsigned int at = find_card(h, typed, name);
-	struct here_member *m = &h->member[at == 0 ? 0 : at - 1];
+	struct here_member *m = &h->member[card];
 	enum status st;
 
-	if (at == 0)
-		return ST_OK;
-	if (name[0] == '\0' && here_ask_name(name, sizeof(name), true, WORDS("Who votes for them? To "
-	                                     "end a proxy, just press Enter")) != ST_OK)
-		return fault_set(fault, ST_DENIED, "the meeting is not finished");
 	if (name[0] != '\0' && m->by[0] == '\0' && !m->is_absent && h->table > 0)
-		talk_say(TALK_PLAIN, "The card now counts as handed out. If it already was, type table %u.",
-		         h->table--);
-	if (name[0] != '\0' && (st = mark_absent(h, at - 1, false, fault)) != ST_OK)
+		chair_say(TALK_PLAIN, "The card now counts as handed out. If it already was, type table %u.",
+		          h->table--);
+	if (name[0] != '\0' && (st = mark_absent(h, card, false, fault)) != ST_OK)
 		return st;
-	memcpy(m->by, name, sizeof(name));
-	text_mask(m->by);
+	copy_name(m->by, name);
 	here_check_font(m->by);
-	here_record_proxy(h, at - 1);
+	here_record_proxy(h, card);
 	if (name[0] != '\0')
-		talk_say(TALK_OK, "%s also gets card %u, and votes once with each card. Keep the signed "
-		                  "authorisation from %s.", m->by, at, m->label);
+		chair_say(TALK_OK, "%s also gets card %u, and votes once with each card. Keep the signed "
+		                   "authorisation from %s.", m->by, card + 1, m->label);
 	else
-		talk_say(TALK_OK, "%s has card %u.", m->label, at);
+		chair_say(TALK_OK, "%s has card %u.", m->label, card + 1);
 	return here_save(h, fault);
 }
 
-static enum status count_table(struct here *h, const char *typed, struct fault *fault)
+enum status here_set_uncollected(struct here *h, unsigned int count, struct fault *fault)
 {
-	uint64_t count;
-
-	if (number_decode(&count, typed, strlen(typed), h->members) != ST_OK) {
-		talk_say(TALK_PLAIN, "Add the number of cards that have not been handed out.");
-		return ST_OK;
-	}
-	h->table = (unsigned int)count;
+	h->table = count < h->members ? count : h->members;
 	h->has_attendance = true;
-	talk_say(TALK_OK, "%s: %u of %u cards are in use.", h->title, here_out(h), h->members);
 	return here_save(h, fault);
-}
-
-enum status here_card_command(struct here *h, enum here_command command, const char *rest,
-                              struct fault *fault)
-{
-	if (command == COMMAND_ABSENT || command == COMMAND_PRESENT)
-		return set_absent(h, rest, command == COMMAND_ABSENT, fault);
-	if (command == COMMAND_LOST)
-		return replace(h, rest, fault);
-	if (command == COMMAND_MEMBER)
-		return add_member(h, rest, fault);
-	if (command == COMMAND_PROXY)
-		return name_proxy(h, rest, fault);
-	if (command == COMMAND_TABLE)
-		return count_table(h, rest, fault);
-	if (command == COMMAND_PRINT)
-		return print(h, fault);
-	if (command == COMMAND_CARDS && host_opt.plain)
-		return here_change_cards(h, fault);
-	if (command == COMMAND_CARDS)
-		here_list_members(h);
-	return ST_OK;
-}
-
-enum status here_change_cards(struct here *h, struct fault *fault)
-{
-	static const enum here_command MENU[] = { COMMAND_NONE, COMMAND_LOST, COMMAND_MEMBER,
-	                                          COMMAND_PROXY, COMMAND_TABLE, COMMAND_PRINT };
-	unsigned int which;
-	char rest[TALK_LINE];
-	enum status st = answer_menu(&which, rest, "A card is lost: type [lost] and its number. To add "
-	                             "a member: [member] NAME. To record a proxy: [proxy], the number "
-	                             "of the card, and who holds it. To correct how many cards have "
-	                             "not been handed out: [table] and that number. To make the file "
-	                             "with the cards again: [print]. Otherwise press Enter");
-
-	return st == ST_OK ? here_card_command(h, MENU[which], rest, fault) : talk_interrupted(fault);
 }

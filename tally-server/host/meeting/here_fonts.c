@@ -3,7 +3,6 @@
  */
 #include "tally-server/host/meeting/here.h"
 
-#include "common/desk/talk.h"
 #include "common/paper/pdf.h"
 #include "common/text/text.h"
 
@@ -56,7 +55,7 @@ void here_make_printable(char *text)
 void here_check_font(const char *text)
 {
 	if (!has_font(text, strlen(text)))
-		talk_say(TALK_WAIT, "This computer has no font for part of \"%s\", so printed documents "
-		         "will show a question mark there. Spell it differently, or install the font (for "
-		         "example fonts-noto-cjk).", text);
+		chair_say(TALK_WAIT, "This computer has no font for part of \"%s\", so printed documents "
+		          "will show a question mark there. Spell it differently, or install the font (for "
+		          "example fonts-noto-cjk).", text);
 }

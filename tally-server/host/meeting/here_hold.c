@@ -4,11 +4,11 @@
  */
 #include "tally-server/host/meeting/here.h"
 
-#include "common/desk/answer.h"
-#include "common/text/fold.h"
-#include "common/text/number.h"
+#include "common/text/bidi.h"
+#include "common/words/words.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* --- on what, and without whom --------------------------------------------------------------- */
@@ -21,81 +21,33 @@ void here_reset_roll(struct here *h)
 	}
 }
 
-static bool choose_one(struct here *h, const char *number, bool is_card, bool may_correct)
+bool here_select(struct here *h, const struct here_selection *s, bool is_by_hand)
 {
-	uint64_t at;
-
-	if (number_decode(&at, number, strlen(number), is_card ? h->members : h->questions) != ST_OK ||
-	    at == 0 || (!is_card && h->question[at - 1].state != HERE_READY &&
-	                !(may_correct && here_may_correct(h, &h->question[at - 1])))) {
-		if (is_card)
-			talk_say(TALK_PLAIN, "There is no card \"%s\".", number);
-		else
-			talk_say(TALK_PLAIN, "No question with the number \"%s\" is waiting for a "
-			         "vote.", number);
-		return false;
-	}
-	if (is_card)
-		h->member[at - 1].is_apart = true;
-	else
-		h->question[at - 1].is_chosen = true;
-	return true;
-}
-
-/* "4 5 without 7": two questions, and card 7 does not vote on them.  "": all that are ready. */
-static bool choose(struct here *h, const char *on, bool is_by_hand)
-{
-	char line[TALK_LINE], *text = line;
-	bool is_card = false, has_question = false;
-
-	(void)snprintf(line, sizeof(line), "%s", on);
-	for (unsigned int i = 0; i < h->questions; i++)
-		h->question[i].is_chosen = false;
 	here_reset_roll(h);
-	for (char *piece = here_piece(&text, ' '); piece != NULL; piece = here_piece(&text, ' ')) {
-		piece[strcspn(piece, ",;.")] = '\0';
-		if (piece[0] == '\0')
-			continue;
-		/* Translators: "vote 4 without 7": card 7 does not vote on question 4. */
-		if (fold_is_same(piece, "without") || fold_is_same(piece, talk_word("without"))) {
-			is_card = true;
-			continue;
-		}
-		if (!choose_one(h, piece, is_card, is_by_hand))
-			return false;
-		has_question = has_question || !is_card;
-	}
-	for (unsigned int i = 0; i < h->questions && !has_question && !is_by_hand; i++)
-		h->question[i].is_chosen = h->question[i].state == HERE_READY;
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
+	for (unsigned int i = 0; i < h->questions; i++) {
+		struct here_question *q = &h->question[i];
+
+		q->is_chosen = s->question[i];
 		if (q->is_chosen && q->state == HERE_READY && !here_fits_office(h, q))
 			return false;
-	for (unsigned int i = 0; i < h->members; i++)
-		if (h->member[i].is_apart)
-			talk_say(TALK_PLAIN, "Card %u does not vote this time: %s.", i + 1, h->member[i].label);
-	return true;
-}
-
-struct here_question *here_choose_for_hands(struct here *h, const char *on)
-{
-	unsigned int count = 0, last = 0;
-
-	if (!choose(h, on, true))
-		return NULL;
-	for (unsigned int i = 0; i < h->questions; i++)
-		if (h->question[i].is_chosen) {
-			count++;
-			last = i;
+		if (q->is_chosen && q->state != HERE_READY && !(is_by_hand && here_may_correct(h, q))) {
+			chair_say(TALK_PLAIN, "No question with the number \"%s\" is waiting for a vote.",
+			          host_name("%u", i + 1));
+			return false;
 		}
-	if (count == 1)
-		return &h->question[last];
-	talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
-	return NULL;
+	}
+	for (unsigned int i = 0; i < h->members; i++)
+		if ((h->member[i].is_apart = s->excluded[i]))
+			chair_say(TALK_PLAIN, "Card %u does not vote this time: %s.", i + 1, h->member[i].label);
+	if (is_by_hand || here_count_unblocked(h) >= HERE_VOTES_MIN)
+		return true;
+	chair_say(TALK_WAIT, "At least %d members must vote.", HERE_VOTES_MIN);
+	return false;
 }
 
 /* --- who is there ---------------------------------------------------------------------------- */
 
-static unsigned int count_unblocked(const struct here *h)
+unsigned int here_count_unblocked(const struct here *h)
 {
 	unsigned int count = 0;
 
@@ -104,170 +56,198 @@ static unsigned int count_unblocked(const struct here *h)
 	return count;
 }
 
-enum status here_ask_attendance(struct here *h, struct fault *fault)
-{
-	const unsigned int all = count_unblocked(h);
-	const unsigned int most = all < HERE_VOTES_MIN ? 0 : all - HERE_VOTES_MIN;
-	uint64_t left = h->table < most ? h->table : most;
-	char line[TALK_LINE];
-	enum status st;
-
-	h->table = (unsigned int)left;
-	for (;;) {
-		if ((st = talk_ask(line, "How many of the %u cards still lie on the table and have not "
-		                         "been handed out? If it is %u, press "
-		                         "Enter", all, h->table)) != ST_OK)
-			return fault_set(fault, st, "the vote did not begin");
-		if (line[0] == '\0' || here_is_yes(line) ||
-		    number_decode(&left, line, strlen(line), most) == ST_OK)
-			break;
-		talk_say(TALK_PLAIN, "Type a number. At least %d members must vote.", HERE_VOTES_MIN);
-	}
-	h->table = (unsigned int)left;
-	h->has_attendance = true;
-	return here_save(h, fault);
-}
-
-/* The shorter dialogue asks only where the answer can change an outcome. */
-static bool needs_attendance(const struct here *h)
+bool here_needs_attendance(const struct here *h)
 {
 	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
 		if (q->is_chosen && (q->base == BASE_CARDS || (q->quorum > 0 && !h->has_attendance)))
 			return true;
-	return host_opt.plain;
+	return false;
 }
 
 /* ST_AGAIN: too few are here, and nobody votes. */
 static enum status check_quorum(struct here *h, struct fault *fault)
 {
-	bool is_anyway = true;
-	enum status st = ST_OK;
+	bool has_quorum = true;
+	enum status st;
 
 	for (unsigned int i = 0; i < h->questions; i++) {
 		const struct here_question *q = &h->question[i];
 
 		if (!q->is_chosen || q->quorum <= here_out(h))
 			continue;
-		talk_say(TALK_WAIT, "No quorum: question %u needs %u ballots, but only %u cards are in "
-		         "use.", i + 1, q->quorum, here_out(h));
-		is_anyway = false;
+		chair_say(TALK_WAIT, "No quorum: question %u needs %u ballots, but only %u cards are in "
+		          "use.", i + 1, q->quorum, here_out(h));
+		has_quorum = false;
 	}
-	if (is_anyway)
+	if (has_quorum)
 		return ST_OK;
-	st = answer_word(&is_anyway, "To wait for more members, press Enter. To vote all the same, "
-	                             "type [anyway]");
-	if (st != ST_OK)
-		return fault_set(fault, st, "the vote did not begin");
-	if (!is_anyway)
-		return ST_AGAIN;
+	if ((st = chair_confirm(ASK_NO_QUORUM, fault)) != ST_OK)
+		return st;
 	here_note(h, "A vote began without a quorum: only %u cards were in use.", here_out(h));
 	return ST_OK;
 }
 
-/* --- the end of it --------------------------------------------------------------------------- */
-
-/* Nobody decides anything more: it was counted, or thrown away, before the laptop went off. */
-static bool is_over(const char *phase)
+enum status here_begin_vote(struct here *h, struct fault *fault)
 {
-	return strcmp(phase, "final") == 0 || strcmp(phase, "cancelled") == 0;
-}
-
-static enum status finish(struct here *h, enum here_wish wish, bool is_agreed, struct fault *fault)
-{
-	bool by[HERE_TRUSTEES] = { false };
-	enum status st = is_agreed ? ST_OK : here_agree(h, by, wish, fault);
+	enum status st = check_quorum(h, fault);
 
 	if (st != ST_OK)
 		return st;
+	h->is_committed = true;
+	chair_say(TALK_PLAIN, "Preparing the vote. This takes a few seconds.");
+	if ((st = here_open(h, fault)) != ST_AGAIN || !h->has_phone_trustees)
+		return st;
+	chair_say(TALK_WAIT, "The vote did not begin, because it needs the phones of all three "
+	          "trustees. To try again, type vote. If a phone is lost, type three.");
+	return (st = here_serve_placeholder(h, fault)) == ST_OK ? ST_AGAIN : st;
+}
+
+/* --- turnout --------------------------------------------------------------------------------- */
+
+unsigned long here_ballots(const struct here *h)
+{
+	char ballots[64];
+
+	(void)h;
+	host_status("ballots", ballots);
+	return strtoul(ballots, NULL, 10);
+}
+
+void here_describe_turnout(char out[static HERE_TEXT], const struct here *h, unsigned long count)
+{
+	unsigned int quorum = 0;
+	size_t len;
+
+	for (unsigned int i = 0; i < h->questions; i++)
+		if (h->question[i].state == HERE_OPEN && h->question[i].quorum > quorum)
+			quorum = h->question[i].quorum;
+	if (h->is_single)   /* nobody counted the cards */
+		(void)snprintf(out, HERE_TEXT, words_count(words_here(), "%lu member has voted.",
+		                                           "%lu members have voted.", count), count);
+	else
+		(void)snprintf(out, HERE_TEXT, talk_word("%lu of %u have voted."), count, here_out(h));
+	len = strlen(out);
+	if (quorum > 0) {
+		out[len++] = ' ';
+		(void)snprintf(out + len, HERE_TEXT - len, count >= quorum ?
+		               talk_word("Quorum of %u reached.") : talk_word("Quorum of %u not reached."),
+		               quorum);
+	}
+}
+
+static void put_question(FILE *f, const struct here_question *q)
+{
+	(void)fprintf(f, "\n\n%s", q->text);
+	for (unsigned int i = 0; i < q->names && !q->is_motion; i++)
+		(void)fprintf(f, "%s%s", i == 0 ? "\n" : " · ", bidi_isolate(q->name[i]).text);
+}
+
+void here_post_turnout(const struct here *h, unsigned long count)
+{
+	char turnout[HERE_TEXT], *text = NULL;
+	size_t len = 0;
+	FILE *f = h->is_single ? NULL : open_memstream(&text, &len);
+
+	if (f == NULL)
+		return;
+	here_show_phones_the_ballots(h, count);
+	here_describe_turnout(turnout, h, count);
+	(void)fputs(turnout, f);
+	if (h->origin[0] != '\0')   /* or members would scan the fingerprint beside this text */
+		(void)fprintf(f, "\n%s", talk_word("To vote on your phone, scan your own card."));
+	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->state == HERE_OPEN)
+			put_question(f, q);
+	if (fclose(f) == 0)
+		here_post(h, text);
+	free(text);
+}
+
+void here_follow_turnout(char out[static HERE_TEXT], const struct here *h)
+{
+	static unsigned long posted;
+	const unsigned long count = here_ballots(h);
+
+	here_describe_turnout(out, h, count);
+	if (count != posted)
+		here_post_turnout(h, posted = count);
+	else
+		here_show_phones_the_ballots(h, count);
+}
+
+bool here_has_too_many(const struct here *h, unsigned long count)
+{
+	if (count <= here_out(h) || h->is_single)
+		return false;
+	chair_say(TALK_STOP, "There are more votes than the %u cards that were handed out. If members "
+	          "arrived late, correct the number of cards on the table. Otherwise somebody has voted "
+	          "with a card that is not theirs: cancel the vote with stop.", here_out(h));
+	return true;
+}
+
+/* --- closing --------------------------------------------------------------------------------- */
+
+enum status here_may_close(const struct here *h, struct fault *fault)
+{
+	const unsigned long count = here_ballots(h);
+	char turnout[HERE_TEXT];
+
+	if (count < HERE_VOTES_MIN) {
+		chair_say(TALK_WAIT, "With fewer than %d votes there is no result, because it would show "
+		          "how people voted. Wait for more members, or cancel the vote with stop.",
+		          HERE_VOTES_MIN);
+		return ST_AGAIN;
+	}
+	if (here_has_too_many(h, count))
+		return ST_AGAIN;
+	if (count == here_out(h))
+		return ST_OK;
+	here_describe_turnout(turnout, h, count);
+	chair_say(TALK_WAIT, "%s", turnout);
+	return chair_confirm(ASK_CLOSE_EARLY, fault);
+}
+
+enum here_stage here_stage(const struct here *h)
+{
+	static const char *const PHASES[] = {
+		[STAGE_OPEN] = "open", [STAGE_CLOSED] = "closed", [STAGE_ENDED] = "ended",
+		[STAGE_COUNTED] = "final", [STAGE_CANCELLED] = "cancelled",
+	};
+	enum here_stage stage = STAGE_OPEN;
+	char phase[64];
+
+	(void)h;
+	host_status("phase", phase);
+	while (stage < STAGE_UNKNOWN && strcmp(phase, PHASES[stage]) != 0)
+		stage++;
+	return stage;
+}
+
+/* Once the list of ballots is final, the chain cannot cancel the vote.  With trustees on phones the
+ * chair may still have to give it up. */
+enum status here_ask_count(enum here_wish *wish, const struct here *h, enum here_stage stage,
+                           struct fault *fault)
+{
+	const bool may_cancel = stage == STAGE_CLOSED || h->has_phone_trustees;
+	const struct chair_choices choices = { .allowed = may_cancel ? CHAIR_YES_OR_NO :
+	                                                               1 << CHAIR_YES };
+	unsigned int answer;
+	const enum status st = chair_ask(&answer, ASK_COUNT, &choices, fault);
+
+	*wish = st == ST_OK && answer == CHAIR_NO ? HERE_CANCEL : HERE_COUNT;
+	return st;
+}
+
+enum status here_end_vote(struct here *h, enum here_wish wish, const bool by[static HERE_TRUSTEES],
+                          struct fault *fault)
+{
+	enum status st;
+
 	if (wish == HERE_CANCEL) {
 		if ((st = here_cancel(h, by, fault)) == ST_OK)
-			talk_say(TALK_OK, "The vote was cancelled. Its questions are back on the agenda.");
+			chair_say(TALK_OK, "The vote was cancelled. Its questions are back on the agenda.");
 		return st;
 	}
-	talk_say(TALK_PLAIN, "The votes are being counted and checked.");
-	(void)fflush(stdout);
+	chair_say(TALK_PLAIN, "The votes are being counted and checked.");
 	return (st = here_count(h, by, fault)) == ST_OK ? here_tell(h, fault) : st;
-}
-
-/* The laptop went off between the end of the voting and the count, or nobody agreed to it.  Once
- * the list of ballots stands, nothing is thrown away. */
-static enum status ask_count(enum here_wish *wish, bool can_stop, struct fault *fault)
-{
-	char line[TALK_LINE];
-	bool is_cancel = false;
-	enum status st;
-
-	here_yes_means("", NULL);
-	if (can_stop)
-		st = answer_word(&is_cancel, "The voting has ended. To count, press Enter. To cancel this "
-		                             "vote, type [stop]");
-	else
-		st = talk_ask(line, "The voting has ended. To count, press Enter");
-	here_yes_means(NULL, NULL);
-	*wish = is_cancel ? HERE_CANCEL : HERE_COUNT;
-	if (st == ST_OK)
-		return ST_OK;
-	(void)fault_set(fault, st, "nothing is counted yet");
-	fault_next(fault, "Run the same command again to continue. No vote is lost.");
-	return st;
-}
-
-enum status here_go_on(struct here *h, struct fault *fault)
-{
-	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = false });
-	enum status st;
-
-	here_locate(&h->dir, h, h->round);
-	st = here_revive_gateway(h, fault);
-	st = st == ST_OK ? ST_AGAIN : st;
-	while (st == ST_AGAIN) {
-		enum here_wish wish = HERE_COUNT;
-		char phase[64];
-
-		host_status("phase", phase);
-		st = ST_OK;
-		if (h->is_rehearsal)
-			st = here_vote_by_itself(h, fault);
-		else if (strcmp(phase, "open") == 0)
-			st = here_vote(h, &wish, fault);
-		else if (strcmp(phase, "closed") == 0 || strcmp(phase, "ended") == 0)
-			st = ask_count(&wish, phase[0] == 'c' || h->has_phone_trustees, fault);
-		else if (strcmp(phase, "cancelled") == 0)
-			wish = HERE_CANCEL;
-		if (st == ST_OK)
-			st = finish(h, wish, is_over(phase), fault);
-	}
-	conductor_stop(h->conductor);
-	(void)here_set_prompt(before);
-	return st;
-}
-
-enum status here_hold_vote(struct here *h, const char *on, struct fault *fault)
-{
-	enum status st;
-
-	if (here_ready(h) == 0) {
-		talk_say(TALK_WAIT, "No question is waiting for a vote. To add one, type new.");
-		return ST_OK;
-	}
-	if (!choose(h, on, false))
-		return ST_OK;
-	if (count_unblocked(h) < HERE_VOTES_MIN) {
-		talk_say(TALK_WAIT, "At least %d members must vote.", HERE_VOTES_MIN);
-		return ST_OK;
-	}
-	if ((st = here_need_all(h, fault)) != ST_OK)
-		return st == ST_AGAIN ? ST_OK : st;
-	if (!h->is_rehearsal && needs_attendance(h) && (st = here_ask_attendance(h, fault)) != ST_OK)
-		return st;
-	if ((st = check_quorum(h, fault)) != ST_OK)
-		return st == ST_AGAIN ? ST_OK : st;
-	h->is_committed = true;
-	talk_say(TALK_PLAIN, "Preparing the vote. This takes a few seconds.");
-	(void)fflush(stdout);
-	if ((st = here_open(h, fault)) != ST_AGAIN || !h->has_phone_trustees)
-		return st == ST_OK ? here_go_on(h, fault) : st;
-	talk_say(TALK_WAIT, "The vote did not begin, because it needs the phones of all three "
-	         "trustees. To try again, type vote. If a phone is lost, type three.");
-	return here_serve_placeholder(h, fault);
 }

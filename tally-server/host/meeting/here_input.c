@@ -114,6 +114,23 @@ static enum status interpret(char line[static TALK_LINE])
 	return ST_DENIED;
 }
 
+enum status here_ask_name(char *out, size_t size, bool may_end, const char *question)
+{
+	char line[TALK_LINE];
+	enum status st;
+
+	for (;;) {
+		if ((st = talk_ask(line, "%s", talk_word(question))) != ST_OK)
+			return st;
+		if ((line[0] != '\0' || may_end) && text_check(line, strlen(line), size - 1) == ST_OK) {
+			memcpy(out, line, strlen(line) + 1);
+			here_check_font(line);
+			return ST_OK;
+		}
+		talk_say(TALK_PLAIN, "Please type ordinary text of at most %zu characters.", size - 1);
+	}
+}
+
 enum status here_confirm(bool *is_yes, const char *question)
 {
 	char line[TALK_LINE];
@@ -153,7 +170,7 @@ static void refresh(void)
 /* Keeps the status in the prompt up to date while nobody types. */
 static int read_character(EditLine *unused, wchar_t *out)
 {
-	struct pollfd in = { .fd = STDIN_FILENO, .events = POLLIN };
+	struct pollfd in = { .fd = chair_view()->descriptor, .events = POLLIN };
 	mbstate_t state = { 0 };
 	size_t len;
 	char byte;
@@ -163,7 +180,7 @@ static int read_character(EditLine *unused, wchar_t *out)
 		while (poll(&in, 1, REFRESH_MS) <= 0)
 			if (context.status != NULL)
 				refresh();
-		if (read(STDIN_FILENO, &byte, 1) != 1)
+		if (read(in.fd, &byte, 1) != 1)
 			return 0;
 		if ((len = mbrtowc(out, &byte, 1, &state)) == (size_t)-1)
 			state = (mbstate_t){ 0 };

@@ -5,7 +5,6 @@
 #include "tally-server/host/meeting/here.h"
 
 #include "common/base/file.h"
-#include "common/desk/talk.h"
 #include "common/text/number.h"
 
 #include <stdio.h>
@@ -18,7 +17,7 @@
 #define NOTE "not-over"
 /* In the place of all that it knew. */
 #define OVER "over\n"
-enum { KEPT_MAX = 1 << 24, EVENINGS_MAX = 4096, DECIMALS = 18, LAPTOPS = 8 };
+enum { KEPT_MAX = 1 << 24, EVENINGS_MAX = 4096, DECIMALS = 18 };
 
 char *here_piece(char **at, char mark)
 {
@@ -236,7 +235,7 @@ static bool read_record(struct here *h, const char *text)
 static bool read_line(struct here *h, unsigned int *trustees, const char *word, const char *text)
 {
 	static const unsigned int cards[] = { HERE_MEMBERS, HERE_MEMBERS, DECIMALS, 1 };
-	static const unsigned int laptops = LAPTOPS;
+	static const unsigned int laptops = HERE_LAPTOPS;
 	static const unsigned int round[] = { HERE_ROUNDS, 1 };
 	unsigned int n[4];
 
@@ -398,8 +397,8 @@ static bool is_going_on(struct here *h)
 	if (is_over)
 		here_end(h);
 	else
-		talk_say(TALK_WAIT, "An unfinished meeting cannot be read, and was left unchanged: %s",
-		         h->evening);
+		chair_say(TALK_WAIT, "An unfinished meeting cannot be read, and was left unchanged: %s",
+		          h->evening);
 	return false;
 }
 
@@ -500,4 +499,14 @@ void here_end(const struct here *h)
 	}
 	drop(h->evening, secret, sizeof(secret) / sizeof(secret[0]));
 	(void)unlink(path);
+}
+
+enum status here_claim(struct here *h)
+{
+	char path[LIMIT_PATH_BYTES];
+	enum status st = file_join(path, sizeof(path), h->evening, "lock");
+
+	if (h->lock > 0)
+		return ST_OK;
+	return st == ST_OK ? file_lock(&h->lock, path) : st;
 }

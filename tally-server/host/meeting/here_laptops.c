@@ -7,9 +7,7 @@
 #include "tally-server/host/meeting/here.h"
 
 #include "common/base/file.h"
-#include "common/desk/answer.h"
 #include "common/office/office.h"
-#include "common/text/number.h"
 #include "tally-server/host/officials.h"
 
 #include <arpa/inet.h>
@@ -18,55 +16,19 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { MOST = 8, LOOKS = 60, LOOK_MS = 400 };
+enum { LOOKS = 60, LOOK_MS = 400 };
 
-/* --- asking ---------------------------------------------------------------------------------- */
-
-static bool is_address(const char *text)
+enum status here_set_laptops(struct here *h, unsigned int count, const char *address,
+                             struct fault *fault)
 {
 	struct in_addr ignored;
 
-	return inet_pton(AF_INET, text, &ignored) == 1;
-}
-
-static enum status ask_address(struct here *h, struct fault *fault)
-{
-	char line[TALK_LINE], found[NETWORK_ADDRESS];
-	enum status st;
-
-	network_own(found);
-	do {
-		st = found[0] == '\0' ?
-		     talk_ask(line, "What is the address of this laptop in the room's network?") :
-		     talk_ask(line, "What is the address of this laptop in the room's network? If it is "
-		              "%s, press Enter", found);
-		if (line[0] == '\0')
-			(void)snprintf(line, sizeof(line), "%s", found);
-	} while (st == ST_OK && !is_address(line));
-	if (st != ST_OK)
-		return fault_set(fault, st, "the meeting is not finished");
-	(void)snprintf(h->address, sizeof(h->address), "%.*s", NETWORK_ADDRESS - 1, line);
+	if (count > HERE_LAPTOPS || (count > 0 && inet_pton(AF_INET, address, &ignored) != 1))
+		return ST_AGAIN;
+	h->laptops = count;
+	(void)snprintf(h->address, sizeof(h->address), "%.*s", NETWORK_ADDRESS - 1, address);
 	return here_save(h, fault);
 }
-
-enum status here_ask_laptops(struct here *h, struct fault *fault)
-{
-	char line[TALK_LINE];
-	uint64_t count = 0;
-	enum status st;
-
-	do
-		st = talk_ask(line, "On how many further laptops will members vote? They must be on the "
-		                    "same network as this one. For none, press Enter");
-	while (st == ST_OK && line[0] != '\0' &&
-	       number_decode(&count, line, strlen(line), MOST) != ST_OK);
-	if (st != ST_OK)
-		return fault_set(fault, st, "the meeting is not finished");
-	h->laptops = (unsigned int)count;
-	return count > 0 ? ask_address(h, fault) : here_save(h, fault);
-}
-
-/* --- a vote ---------------------------------------------------------------------------------- */
 
 static enum status write_settings(const char *folder, unsigned int number, const char *print,
                                   struct fault *fault)
@@ -124,12 +86,12 @@ enum status here_make_laptops(struct here *h, const char *print, struct fault *f
 		                                      talk_word("machine"), i), fault);
 		if (st == ST_OK && (st = write_settings(folder, i, print, fault)) == ST_OK &&
 		    (st = make_key(h, folder, i, fault)) == ST_OK)
-			printf("%s\n", folder);
+			chair_view()->show_verbatim(folder);
 	}
 	if (st == ST_OK && h->laptops > 0) {
-		talk_say(TALK_PLAIN, "Copy each of these folders to a further laptop with a USB drive, "
-		                     "open a terminal in it, and type:");
-		printf("voter-client serve --day --config machine.ini\n");
+		chair_say(TALK_PLAIN, "Copy each of these folders to a further laptop with a USB drive, "
+		                      "open a terminal in it, and type:");
+		chair_view()->show_verbatim("voter-client serve --day --config machine.ini");
 	}
 	return st;
 }
@@ -152,11 +114,12 @@ static unsigned int find_late(const struct here *h, const uint8_t print[static 3
 
 enum status here_await_laptops(const struct here *h, struct fault *fault)
 {
-	bool is_without = false;
 	uint8_t print[32];
 	enum status st = host_fingerprint(print, fault);
 
-	while (st == ST_OK && !is_without) {
+	if (st != ST_OK)
+		return st;
+	do {
 		unsigned int late = 1;
 
 		for (unsigned int i = 0; i < LOOKS && late > 0; i++) {
@@ -167,12 +130,10 @@ enum status here_await_laptops(const struct here *h, struct fault *fault)
 		if (late == 0)
 			return ST_OK;
 		if (late == HERE_GATEWAY)
-			talk_say(TALK_WAIT, "The server for phones has not handed in its votes yet.");
+			chair_say(TALK_WAIT, "The server for phones has not handed in its votes yet.");
 		else
-			talk_say(TALK_WAIT, "Laptop %u has not handed in its votes. Is it switched on and "
-			         "connected?", late + 1);
-		st = answer_word(&is_without, "To wait for it, press Enter. To count without it, type "
-		                              "[without]: votes that it still holds are lost");
-	}
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "nothing is counted yet");
+			chair_say(TALK_WAIT, "Laptop %u has not handed in its votes. Is it switched on and "
+			          "connected?", late + 1);
+	} while ((st = chair_confirm(ASK_WITHOUT_DEVICE, fault)) == ST_AGAIN);
+	return st;
 }

@@ -6,18 +6,11 @@
 #include "tally-server/officer/officer.h"
 #include "tally-server/officer/register/voters_line.h"
 
-#include "common/base/file.h"
-#include "common/desk/answer.h"
-#include "common/text/number.h"
 #include "common/text/text.h"
-#include "common/words/digits.h"
-#include "common/words/words.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-enum { MEMBERS_MIN = 3, PAGE = 45, LABEL_MIN = 12 };
 
 bool here_add_member(struct here *h, const char *label, unsigned int weight)
 {
@@ -32,28 +25,6 @@ bool here_add_member(struct here *h, const char *label, unsigned int weight)
 	here_check_font(m->label);
 	h->members++;
 	return true;
-}
-
-enum status here_ask_shares(const struct here *h, const char *name, uint32_t *shares)
-{
-	char line[TALK_LINE];
-	unsigned int decimals;
-	enum status st = ST_OK;
-
-	*shares = 1;
-	if (!here_has_shares(h))
-		return ST_OK;
-	for (;;) {
-		if ((st = talk_ask(line, "How many shares does %s have?", name)) != ST_OK)
-			return st;
-		if (voters_line_number(shares, &decimals, line) == ST_OK && decimals <= h->decimals) {
-			for (; decimals < h->decimals && *shares <= LIMIT_WEIGHT; decimals++)
-				*shares *= 10;
-			if (*shares <= LIMIT_WEIGHT)
-				return ST_OK;
-		}
-		talk_say(TALK_PLAIN, "Type the number in the same form as in the list of members.");
-	}
 }
 
 /* --- reading --------------------------------------------------------------------------------- */
@@ -77,8 +48,7 @@ static enum status take_voters(struct here *h, const struct voters *v)
 	return ST_OK;
 }
 
-/* What is wrong with the list is told while it is still early in the evening. */
-static enum status read_list(struct here *h, const char *path)
+enum status here_read_members(struct here *h, const char *path)
 {
 	struct fault fault = { 0 };
 	struct voters v;
@@ -88,233 +58,57 @@ static enum status read_list(struct here *h, const char *path)
 	if (st == ST_OK)
 		st = take_voters(h, &v);
 	if (st == ST_OK && v.found.notes > 0)
-		talk_say(TALK_PLAIN, "Please check these notes on the list:");
+		chair_say(TALK_PLAIN, "Please check these notes on the list:");
 	for (size_t i = 0; st == ST_OK && i < v.found.notes; i++)
-		talk_say(TALK_LIST, "%s", v.found.note[i]);
+		chair_say(TALK_LIST, "%s", v.found.note[i]);
 	if (st == ST_LIMIT)
-		talk_say(TALK_WAIT, "A meeting can have at most %d members.",
-		         HERE_MEMBERS);
+		chair_say(TALK_WAIT, "A meeting can have at most %d members.",
+		          HERE_MEMBERS);
 	else if (st != ST_OK)
 		findings_say(&v.found, &fault);
-	if (st == ST_OK && h->members < MEMBERS_MIN) {
-		talk_say(TALK_WAIT, "This list has fewer than %d members.", MEMBERS_MIN);
+	if (st == ST_OK && h->members < HERE_VOTES_MIN) {
+		chair_say(TALK_WAIT, "This list has fewer than %d members.", HERE_VOTES_MIN);
 		st = ST_RANGE;
 	}
 	voters_free(&v);
 	return st;
 }
 
-static enum status ask_shares(struct here *h)
-{
-	bool is_one = false;
-	enum status st;
+/* --- the list -------------------------------------------------------------------------------- */
 
-	if (!here_has_shares(h))
-		return ST_OK;
-	talk_say(TALK_PLAIN, "By this list some members have more votes than others. Each question can "
-	                     "be counted by heads, by shares, or both. Where shares count, the result "
-	                     "can show how somebody with many of them voted.");
-	here_yes_means("", NULL);
-	st = answer_word(&is_one, "To use the shares, press Enter. If everybody has one vote, type "
-	                          "[one]");
-	here_yes_means(NULL, NULL);
-	if (is_one)
-		h->decimals = 0;
-	for (unsigned int i = 0; is_one && i < h->members; i++)
-		h->member[i].weight = 1;
-	return st;
+void here_number_members(struct here *h, unsigned int count)
+{
+	for (unsigned int i = 1; i <= count; i++)
+		(void)here_add_member(h, host_name("%s %u", talk_word("Member"), i), 1);
 }
 
-/* "12": there is no list.  0: this is no number, or not a club's. */
-static unsigned int members_in(const char *line)
+void here_remove_member(struct here *h, unsigned int card)
 {
-	uint64_t count;
-
-	return number_decode(&count, line, strlen(line), HERE_MEMBERS) == ST_OK &&
-	       count >= MEMBERS_MIN ? (unsigned int)count : 0;
-}
-
-static enum status ask_list(struct here *h)
-{
-	char line[TALK_LINE], path[LIMIT_PATH_BYTES];
-	enum status st;
-
-	for (;;) {
-		unsigned int count;
-
-		if ((st = talk_ask(line, "Which file is the list of members? Drag it into this window. If "
-		                   "you have no list, type the number of members")) != ST_OK)
-			return st;
-		count = members_in(line);
-		for (unsigned int i = 1; i <= count; i++)
-			(void)here_add_member(h, host_name("%s %u", talk_word("Member"), i), 1);
-		if (count > 0)
-			return ST_OK;
-		answer_file(line, h->from);
-		if (line[0] != '\0' && file_is_folder(line))
-			talk_say(TALK_PLAIN, "This is a folder: name the file in it.");
-		else if (line[0] == '\0' || realpath(line, path) == NULL)
-			talk_say(TALK_PLAIN, "This file was not found.");
-		else if (read_list(h, path) == ST_OK)
-			return ask_shares(h);
-		h->members = 0;
-	}
-}
-
-/* --- showing --------------------------------------------------------------------------------- */
-
-enum { LABEL_BYTES = HERE_LABEL + DIGITS_TEXT + HERE_NAME + 64 };
-
-/* The name, the shares where some have more, and who holds the card. */
-static const char *describe(char out[static LABEL_BYTES], const struct here *h, bool has_shares,
-                            const struct here_member *m)
-{
-	char shares[DIGITS_TEXT + 4] = "", figure[DIGITS_TEXT];
-
-	if (has_shares)
-		(void)snprintf(shares, sizeof(shares), " (%s)",
-		               digits_text(figure, words_spoken_here(), m->weight, h->decimals));
-	(void)snprintf(out, LABEL_BYTES, "%s%s%s%s", m->label, shares,
-	               m->is_absent ? ": " : m->by[0] != '\0' ? " → " : "",
-	               m->is_absent ? talk_word("absent") : m->by);
-	return out;
-}
-
-/* In as many columns as the longest name allows, to be read downwards. */
-static void show_page(const struct here *h, unsigned int from, unsigned int most)
-{
-	const unsigned int count = h->members - from < most ? h->members - from : most;
-	const size_t screen = here_columns() - 1;
-	const bool has_shares = here_has_shares(h);
-	char label[LABEL_BYTES];
-	size_t wide = LABEL_MIN, columns, rows;
-
-	for (unsigned int i = from; i < from + count; i++) {
-		const char *text = describe(label, h, has_shares, &h->member[i]);
-
-		wide = text_width(text, strlen(text)) > wide ? text_width(text, strlen(text)) : wide;
-	}
-	wide = wide + 6 > screen ? screen - 6 : wide;
-	columns = screen / (wide + 6);
-	rows = (count + columns - 1) / columns;
-	for (size_t row = 0; row < rows; row++) {
-		for (size_t at = from + row; at < from + count; at += rows) {
-			printf("%5zu ", at + 1);
-			here_put_label(stdout, describe(label, h, has_shares, &h->member[at]), wide);
-		}
-		putchar('\n');
-	}
-}
-
-void here_list_members(const struct here *h)
-{
-	show_page(h, 0, h->members);
-}
-
-static void strike(struct here *h, const char *number)
-{
-	uint64_t at;
-
-	if (number_decode(&at, number, strlen(number), h->members) != ST_OK || at == 0) {
-		talk_say(TALK_PLAIN, "Add the number that is shown in front of the name.");
-		return;
-	}
-	talk_say(TALK_OK, "%s gets no card.", h->member[at - 1].label);
-	memmove(&h->member[at - 1], &h->member[at], (h->members - at) * sizeof(h->member[0]));
+	chair_say(TALK_OK, "%s gets no card.", h->member[card].label);
 	h->members--;
+	memmove(&h->member[card], &h->member[card + 1], (h->members - card) * sizeof(h->member[0]));
 }
 
-static enum status add(struct here *h, const char *name)
+void here_ignore_shares(struct here *h)
 {
-	uint32_t shares = 1;
-	enum status st = name[0] == '\0' ? ST_OK : here_ask_shares(h, name, &shares);
-
-	if (st == ST_OK && !here_add_member(h, name, shares))
-		talk_say(TALK_PLAIN, "Add the name, for example: add Kim Lee");
-	return st;
+	h->decimals = 0;
+	for (unsigned int i = 0; i < h->members; i++)
+		h->member[i].weight = 1;
 }
 
-/* Each change is kept at once. */
-static enum status confirm(struct here *h, struct fault *fault)
+bool here_parse_shares(uint32_t *shares, const struct here *h, const char *text)
 {
-	enum status st = here_save(h, fault);
+	unsigned int decimals;
 
-	for (unsigned int from = 0; st == ST_OK;) {
-		unsigned int which;
-		char rest[TALK_LINE];
-
-		talk_gap();
-		talk_say(TALK_PLAIN, "Each of these %u gets a voting card:", h->members);
-		show_page(h, from, PAGE);
-		here_yes_means("", NULL);
-		from += PAGE;
-		if (from < h->members)
-			st = answer_menu(&which, rest, "Next page: press Enter. To take somebody out: [out] 7. "
-			                               "To add somebody: [add] and the name");
-		else
-			st = answer_menu(&which, rest, "If all are right, press Enter. To take somebody out: "
-			                 "[out] 7. To add somebody: [add] and the name");
-		here_yes_means(NULL, NULL);
-		if (st != ST_OK || (which == 0 && from >= h->members))
-			break;
-		if (which == 1)
-			strike(h, rest);
-		else if (which == 2)
-			st = add(h, rest);
-		from = which == 0 ? from : 0;
-		if (st == ST_OK)
-			st = here_save(h, fault);
+	if (voters_line_number(shares, &decimals, text) == ST_OK && decimals <= h->decimals) {
+		for (; decimals < h->decimals && *shares <= LIMIT_WEIGHT; decimals++)
+			*shares *= 10;
+		if (*shares <= LIMIT_WEIGHT)
+			return true;
 	}
-	return st;
-}
-
-typedef enum status setting(struct here *h, const char *address, struct fault *fault);
-
-static bool try_setting(struct here *h, setting *set, const char *address)
-{
-	struct fault fault = { 0 };
-
-	if (set(h, address, &fault) == ST_OK)
-		return true;
-	talk_fault(&fault);
+	chair_say(TALK_PLAIN, "Type the number in the same form as in the list of members.");
 	return false;
 }
-
-/* The shorter dialogue settles members, phones and consent at one prompt. */
-static enum status review(struct here *h, struct fault *fault)
-{
-	enum { NOTHING, AGREED, OUT, ADD, PHONES, TRUSTEES };
-	unsigned int which = OUT;
-	char rest[TALK_LINE];
-	enum status st = ST_OK;
-
-	while (which != AGREED && st == ST_OK && (st = here_save(h, fault)) == ST_OK) {
-		if (which == OUT || which == ADD) {
-			talk_gap();
-			talk_say(TALK_PLAIN, "Each of these %u gets a voting card:", h->members);
-			here_list_members(h);
-			talk_gap();
-		}
-		if (which != NOTHING)
-			here_show_warning(h);
-		here_yes_means("yes", NULL);
-		st = answer_menu(&which, rest, "If the list is right and all agree, type [yes]. To remove "
-		                 "a member: [out] 7. To add one: [add] NAME. To vote on phones too: "
-		                 "[phones] ADDRESS. After that, to keep the trustees' keys on their "
-		                 "phones: [trustees]. If somebody objects, stop with Ctrl-C");
-		here_yes_means(NULL, NULL);
-		if (which == OUT)
-			strike(h, rest);
-		else if (which == ADD)
-			st = add(h, rest);
-		else if ((which == PHONES && !try_setting(h, here_use_phones, rest)) ||
-		         (which == TRUSTEES && !try_setting(h, here_use_phone_trustees, rest)))
-			which = NOTHING;
-	}
-	return st;
-}
-
-/* --- the list -------------------------------------------------------------------------------- */
 
 bool here_has_shares(const struct here *h)
 {
@@ -340,28 +134,4 @@ unsigned int here_out(const struct here *h)
 	for (unsigned int i = 0; i < h->members; i++)
 		all += !h->member[i].is_apart && !h->member[i].is_blocked;
 	return h->table > all ? 0 : all - h->table;
-}
-
-enum status here_ask_members(struct here *h, struct fault *fault)
-{
-	enum status st = ST_OK;
-
-	if (h->is_rehearsal)
-		return ST_OK;
-	do {
-		if (h->members < MEMBERS_MIN) {
-			h->members = h->decimals = 0;
-			if ((st = ask_list(h)) != ST_OK)
-				break;
-		}
-		st = host_opt.plain ? confirm(h, fault) : review(h, fault);
-		if (st == ST_OK && h->members < MEMBERS_MIN)
-			talk_say(TALK_WAIT, "This list has fewer than %d members.", MEMBERS_MIN);
-		if (st != ST_OK && here_went_back() != BACK_NOT) {
-			h->members = 0;
-			st = ST_OK;
-		}
-	} while (st == ST_OK && h->members < MEMBERS_MIN);
-	return st == ST_OK || fault->what[0] != '\0' ? st :
-	       fault_set(fault, st, "the meeting was not started");
 }

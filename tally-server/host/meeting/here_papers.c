@@ -9,7 +9,6 @@
 #include "common/base/clock.h"
 #include "common/base/cli.h"
 #include "common/base/file.h"
-#include "common/desk/talk.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
@@ -169,7 +168,7 @@ static enum status publish(const struct here *h, const char *folder, unsigned in
 	if (file_join(sheet, sizeof(sheet), folder, host_name("vote-%u.pdf", round)) != ST_OK ||
 	    host_show("/dev/null", "voter-observer", "sheet", "--fingerprint", text, "--out", sheet,
 	              "election.kalpis", NULL) != 0)
-		talk_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
+		chair_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
 	if (!h->is_rehearsal)
 		copy_to_start_folder(h);
 	st = copy_archive(folder, host_name("vote-%u.kalpis", round));
@@ -207,7 +206,7 @@ static enum status write_minutes(struct here *h, struct fault *fault)
 		return fault_set(fault, st, "the folder %s cannot be written", h->papers);
 	if (here_minutes_pdf(&pdf, &len, h, day, fault) != ST_OK ||
 	    here_paper(h, path, minutes_name(number, "pdf"), pdf, len, fault) != ST_OK)
-		talk_fault(fault);
+		chair_report(fault);
 	free(pdf);
 	return ST_OK;
 }
@@ -323,18 +322,21 @@ static enum status write_prints(const char *folder, uint8_t (*print)[32], unsign
 
 static void say_folder(const char *folder)
 {
-	char typed[CLI_TYPED_BYTES];
+	char typed[CLI_TYPED_BYTES], command[2 * CLI_TYPED_BYTES + 80];
 
-	talk_say(TALK_OK, "This folder is for all members. It has the results and every secret "
-	                  "ballot, without the names of voters. The minutes to sign are next to it.");
-	printf("%s\n", folder);
-	talk_say(TALK_PLAIN, "Anybody can open index.html there and check the votes in the browser. "
-	                     "With Kalpis, one command checks them all:");
-	printf("voter-observer verify %s/vote-*.kalpis", cli_typed(typed, folder));
-	printf(" --fingerprints %s/" PRINTS "\n", typed);
+	chair_say(TALK_OK, "This folder is for all members. It has the results and every secret "
+	                   "ballot, without the names of voters. The minutes to sign are next to it.");
+	chair_view()->show_verbatim(folder);
+	chair_say(TALK_PLAIN, "Anybody can open index.html there and check the votes in the browser. "
+	                      "With Kalpis, one command checks them all:");
+	(void)cli_typed(typed, folder);
+	(void)snprintf(command, sizeof(command), "voter-observer verify %s/vote-*.kalpis "
+	               "--fingerprints %s/" PRINTS, typed, typed);
+	chair_view()->show_verbatim(command);
 }
 
-enum status here_publish(struct here *h, struct fault *fault)
+/* Writes the minutes, and the folder that members take home. */
+static enum status publish_all(struct here *h, struct fault *fault)
 {
 	uint8_t print[HERE_QUESTIONS][32];
 	unsigned int round[HERE_QUESTIONS], count = 0;
@@ -351,14 +353,34 @@ enum status here_publish(struct here *h, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	if (write_take_home(h, folder, print, round, count, fault) != ST_OK)
-		talk_fault(fault);
+		chair_report(fault);
 	if (write_prints(folder, print, count) != ST_OK || write_front_page(h, folder) != ST_OK)
 		return fault_set(fault, ST_IO, "the disk is full");
 	if (count > 0) {
 		say_folder(folder);
 	} else {
-		talk_say(TALK_OK, "The minutes to sign are in this folder:");
-		printf("%s\n", h->papers);
+		chair_say(TALK_OK, "The minutes to sign are in this folder:");
+		chair_view()->show_verbatim(h->papers);
 	}
+	return ST_OK;
+}
+
+enum status here_finish(struct here *h, bool *is_over, struct fault *fault)
+{
+	enum status st = publish_all(h, fault);
+
+	h->is_committed = true;
+	if (st != ST_OK)
+		return st;
+	if (here_ready(h) > 0)
+		chair_say(TALK_WAIT, words_count(words_here(), "%u question has not been voted on.",
+		                                 "%u questions have not been voted on.", here_ready(h)),
+		          here_ready(h));
+	if (!h->is_rehearsal && (st = chair_confirm(ASK_END_MEETING, fault)) != ST_OK)
+		return st == ST_AGAIN ? ST_OK : st;
+	*is_over = true;
+	here_dismiss_members(h);
+	here_dismiss_phones(h);
+	here_end(h);
 	return ST_OK;
 }

@@ -5,7 +5,6 @@
 
 #include "common/base/file.h"
 #include "common/define/credential.h"
-#include "common/desk/talk.h"
 #include "crypto/mem.h"
 
 #include <stdio.h>
@@ -19,8 +18,7 @@ void here_invent(struct here *h)
 	static const char *const names[] = { "Lea Winter", "Paul Novak", "Amy Stone" };
 	struct here_question *who = &h->question[0], *fee = &h->question[1];
 
-	for (unsigned int i = 1; i <= MADE_UP; i++)
-		(void)here_add_member(h, host_name("%s %u", talk_word("Member"), i), 1);
+	here_number_members(h, MADE_UP);
 	(void)snprintf(h->title, HERE_NAME, "%s", talk_word("Rehearsal"));
 	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
 		(void)snprintf(h->trustee[i], HERE_NAME, "%s", names[i]);
@@ -68,8 +66,7 @@ enum status here_vote_by_itself(struct here *h, struct fault *fault)
 		    host_show("keys", "voter-client", "serve", "--config", "machine.ini", "--once",
 		              "--plain", NULL) != 0)
 			st = ST_IO;
-		talk_say(TALK_OK, "Member %u has voted.", i + 1);
-		(void)fflush(stdout);
+		chair_say(TALK_OK, "Member %u has voted.", i + 1);
 	}
 	(void)unlink("keys");
 	mem_wipe(codes, len);

@@ -4,7 +4,6 @@
 #include "tally-server/host/meeting/here.h"
 
 #include "common/audit/result_rules.h"
-#include "common/desk/answer.h"
 #include "common/desk/pages.h"
 #include "common/office/office.h"
 #include "common/text/text.h"
@@ -211,25 +210,31 @@ static void say(struct here_question *q, const struct counted *c, bool is_by_han
 	               HERE_SAID - 40, text);
 }
 
-enum audience { CHAIR, ROOM };
+/* Here and below, a chart goes to the projector's text, or to the chair if room is NULL. */
+static void put_caption(FILE *room, const char *text)
+{
+	if (room != NULL)
+		(void)fprintf(room, "  %s\n", text);
+	else
+		chair_say(TALK_LIST, "%s", text);
+}
 
-/* As wide as the largest count, so that the room sees who is ahead. */
-static void put_bar(FILE *f, enum audience b, const char *name, const struct here_figures *w,
-                    uint64_t votes, bool is_elected)
+/* The largest count gets the full width. */
+static void put_bar(FILE *room, const char *name, const struct here_figures *w, uint64_t votes,
+                    bool is_elected)
 {
 	const unsigned int permille = w->largest == 0 ? 0 : (unsigned int)(votes * 1000 / w->largest);
 	char text[HERE_NAME];
 
 	(void)snprintf(text, sizeof(text), "%s%s%s", figure(w, votes), is_elected ? "  " : "",
 	               is_elected ? talk_word("elected") : "");
-	if (b == ROOM)
-		(void)fprintf(f, "\t%s\t%u %s\n", name, permille, text);
+	if (room != NULL)
+		(void)fprintf(room, "\t%s\t%u %s\n", name, permille, text);
 	else
-		here_put_bar(f, here_columns() - 1, name, permille, text);
+		chair_view()->show_bar(name, permille, text);
 }
 
-static void put_bars(FILE *f, enum audience b, const struct here_question *q,
-                     const struct counted *c)
+static void put_bars(FILE *room, const struct here_question *q, const struct counted *c)
 {
 	for (unsigned int i = 0; i < c->ways; i++) {
 		struct here_figures w = c->way[i];
@@ -238,25 +243,25 @@ static void put_bars(FILE *f, enum audience b, const struct here_question *q,
 		for (unsigned int k = 0; k < q->names; k++)
 			w.largest = w.votes[k] > w.largest ? w.votes[k] : w.largest;
 		if (c->ways > 1)
-			(void)fprintf(f, "  %s\n", name_way(&w));
+			put_caption(room, name_way(&w));
 		for (unsigned int k = 0; k < q->names; k++)
-			put_bar(f, b, q->name[k], &w, w.votes[k], !q->is_motion && c->outcome.is_elected[k]);
-		put_bar(f, b, talk_word("Blank"), &w, w.blank, false);
+			put_bar(room, q->name[k], &w, w.votes[k], !q->is_motion && c->outcome.is_elected[k]);
+		put_bar(room, talk_word("Blank"), &w, w.blank, false);
 	}
 }
 
 static void show(const struct here_question *q, const struct counted *c)
 {
-	talk_gap();
-	talk_say(TALK_PLAIN, "%s (%s)", q->text, here_rule(q));
-	put_bars(stdout, CHAIR, q, c);
-	talk_say(TALK_OK, "%s", q->said);
+	chair_gap();
+	chair_say(TALK_PLAIN, "%s (%s)", q->text, here_rule(q));
+	put_bars(NULL, q, c);
+	chair_say(TALK_OK, "%s", q->said);
 }
 
 static void put_page(FILE *room, const struct here_question *q, const struct counted *c)
 {
 	(void)fprintf(room, "%s\n(%s)\n\n", q->text, here_rule(q));
-	put_bars(room, ROOM, q, c);
+	put_bars(room, q, c);
 	(void)fprintf(room, "\n%s\f", q->said);
 }
 
@@ -278,22 +283,20 @@ static void post_page(const struct here *h, const struct here_question *q, const
 /* --- an order -------------------------------------------------------------------------------- */
 
 /* Of one round: who still has votes, and what came of it. */
-static void put_round(FILE *f, enum audience b, const struct here_question *q,
-                      const struct rounds *r, unsigned int stage)
+static void put_round(FILE *room, const struct here_question *q, const struct rounds *r,
+                      unsigned int stage)
 {
 	struct here_figures w = { .decimals = r->decimals, .largest = rounds_exhausted(r, stage) };
 
 	for (unsigned int i = 0; i < q->names; i++)
 		w.largest = rounds_votes(r, stage, i) > w.largest ? rounds_votes(r, stage, i) : w.largest;
-	(void)fprintf(f, "  ");
-	(void)fprintf(f, talk_word("Round %u"), stage + 1);
-	(void)fputc('\n', f);
+	put_caption(room, host_name(talk_word("Round %u"), stage + 1));
 	for (unsigned int i = 0; i < q->names; i++)
 		if (!rounds_is_over(r, stage + 1, i))
-			put_bar(f, b, q->name[i], &w, rounds_votes(r, stage, i),
+			put_bar(room, q->name[i], &w, rounds_votes(r, stage, i),
 			        r->count.elected_in[i] > 0 && r->count.elected_in[i] <= stage + 1);
 	if (rounds_exhausted(r, stage) > 0)
-		put_bar(f, b, talk_word("Exhausted"), &w, rounds_exhausted(r, stage), false);
+		put_bar(room, talk_word("Exhausted"), &w, rounds_exhausted(r, stage), false);
 }
 
 /* Each round has a page in the room. */
@@ -303,17 +306,17 @@ static void show_rounds(const struct here_question *q, const struct result_conte
 	const struct rounds *r = &c->rounds;
 	char text[RESULT_TEXT];
 
-	talk_gap();
-	talk_say(TALK_PLAIN, "%s (%s)", q->text, here_rule(q));
+	chair_gap();
+	chair_say(TALK_PLAIN, "%s (%s)", q->text, here_rule(q));
 	for (unsigned int s = 0; s < r->count.stages_len; s++) {
-		put_round(stdout, CHAIR, q, r, s);
+		put_round(NULL, q, r, s);
 		if (result_round(text, c, s, l)[0] != '\0')
-			talk_say(TALK_LIST, "%s", text);
+			chair_say(TALK_LIST, "%s", text);
 		(void)fprintf(room, "%s\n(%s)\n\n", q->text, here_rule(q));
-		put_round(room, ROOM, q, r, s);
+		put_round(room, q, r, s);
 		(void)fprintf(room, "\n%s\f", text);
 	}
-	talk_say(TALK_OK, "%s", q->said);
+	chair_say(TALK_OK, "%s", q->said);
 }
 
 /* The rounds elect by themselves: nothing is left for a run-off or a lot in the room. */
@@ -342,7 +345,7 @@ static enum status conclude_order(struct here *h, struct here_question *q,
 /* ctx: the room's text. */
 static void show_line(void *ctx, const char *text)
 {
-	talk_say(TALK_LIST, "%s", text);
+	chair_say(TALK_LIST, "%s", text);
 	(void)fprintf(ctx, "%s\n", text);
 }
 
@@ -361,8 +364,8 @@ static void show_by_rules(const struct here_question *q, const struct result_con
 	uint16_t order[LIMIT_OPTIONS], len = c->contest->lists == NULL ? 0 : result_lists(c, order);
 	char text[RESULT_TEXT];
 
-	talk_gap();
-	talk_say(TALK_PLAIN, "%s (%s)", q->text, here_rule(q));
+	chair_gap();
+	chair_say(TALK_PLAIN, "%s (%s)", q->text, here_rule(q));
 	(void)fprintf(room, "%s\n(%s)\n\n", q->text, here_rule(q));
 	for (uint16_t i = 0; i < len; i++)
 		show_votes(room, c, result_labelled_list(text, c, order[i], l),
@@ -374,29 +377,42 @@ static void show_by_rules(const struct here_question *q, const struct result_con
 			           result_votes(c, way, order[i]));
 	}
 	result_explain(&(struct result_lines){ show_line, room }, c, l);
-	talk_say(TALK_OK, "%s", q->said);
+	chair_say(TALK_OK, "%s", q->said);
 	(void)fprintf(room, "\n%s\f", q->said);
 }
 
-/* Publishes who was drawn.  A lot can lead to another tie, so only one is drawn at a time. */
-static enum status draw_one(const struct here *h, const struct here_question *q,
-                            const struct result_contest *c, struct fault *fault)
+static enum status ask_drawn(unsigned int *drawn, const struct here_question *q, uint32_t tied,
+                             struct fault *fault)
 {
-	unsigned int which = 0;
-	enum status st = ST_OK;
+	const struct chair_choices choices = here_offer_names(q, tied);
+	enum status st;
 
-	talk_gap();
-	talk_say(TALK_PLAIN, "%s These candidates are tied. Draw lots in front of the "
-	         "members.", q->text);
+	chair_gap();
+	chair_say(TALK_PLAIN, "%s These candidates are tied. Draw lots in front of the members.",
+	          q->text);
+	if ((st = chair_ask(drawn, ASK_DRAWN, &choices, fault)) == ST_OK)
+		*drawn -= CHAIR_NAME;
+	return st;
+}
+
+static uint32_t tied_in_contest(const struct here_question *q, const struct result_contest *c)
+{
+	uint32_t tied = 0;
+
 	for (unsigned int i = 0; i < q->names; i++)
-		if (c->option[i].status == RESULT_TIED)
-			talk_say(TALK_LIST, "%u %s", i + 1, q->name[i]);
-	while (st == ST_OK && (which == 0 || c->option[which - 1].status != RESULT_TIED))
-		st = talk_choose(&which, q->names, WORDS("Who was drawn? Type the number"));
-	if (st != ST_OK)
-		return fault_set(fault, st, "the lot is not drawn yet");
-	st = here_decide(h, "lot", (unsigned int)(q - h->question), which - 1, q->name[which - 1],
-	                 fault);
+		tied |= (uint32_t)(c->option[i].status == RESULT_TIED) << i;
+	return tied;
+}
+
+/* Publishes who was drawn.  A lot can lead to another tie, so only one is drawn at a time. */
+static enum status draw_one(const struct here *h, const struct here_question *q, uint32_t tied,
+                            struct fault *fault)
+{
+	unsigned int drawn;
+	enum status st = ask_drawn(&drawn, q, tied, fault);
+
+	if (st == ST_OK)
+		st = here_decide(h, "lot", (unsigned int)(q - h->question), drawn, q->name[drawn], fault);
 	return st == ST_OK ? ST_AGAIN : st;
 }
 
@@ -406,49 +422,48 @@ static enum status conclude_by_rules(struct here *h, struct here_question *q,
                                      struct fault *fault)
 {
 	char text[RESULT_TEXT];
-	uint16_t tied[LIMIT_OPTIONS];
-	const bool has_tie = result_with_status(c, RESULT_TIED, tied) > 0;
+	const uint32_t tied = tied_in_contest(q, c);
 
-	if (has_tie && q->is_lot && !h->is_rehearsal)
-		return draw_one(h, q, c, fault);
+	if (tied != 0 && q->is_lot && !h->is_rehearsal)
+		return draw_one(h, q, tied, fault);
 	(void)result_headline(text, c, (struct result_locale){ 0, words_spoken_here() });
 	(void)snprintf(q->said, HERE_SAID, "%.*s", (int)text_fit(text, strlen(text), HERE_SAID / 2),
 	               text);
 	show_by_rules(q, c, room);
-	if (has_tie)
-		talk_say(TALK_WAIT, "For another vote among those who are tied, type new.");
+	if (tied != 0)
+		chair_say(TALK_WAIT, "For another vote among those who are tied, type new.");
 	return record_contest(h, q, c, fault);
 }
 
 /* --- a lot ----------------------------------------------------------------------------------- */
 
-/* Who is level for the last seat draws one, where the ballot said so. */
+static uint32_t tied_in_outcome(const struct here_question *q, const struct outcome *o)
+{
+	uint32_t tied = 0;
+
+	for (unsigned int i = 0; i < q->names && !q->is_motion; i++)
+		tied |= (uint32_t)o->is_tied[i] << i;
+	return tied;
+}
+
+/* Fills the open seats by lot among those who are tied. */
 static enum status draw_lot(const struct here *h, const struct here_question *q, struct counted *c,
                             struct fault *fault)
 {
 	struct outcome *o = &c->outcome;
-	enum status st = ST_OK;
 
-	if (o->tied == 0 || q->is_motion || h->is_rehearsal)
-		return ST_OK;
-	talk_gap();
-	talk_say(TALK_PLAIN, "%s These candidates are tied. Draw lots in front of the "
-	         "members.", q->text);
-	for (unsigned int i = 0; i < q->names; i++)
-		if (o->is_tied[i])
-			talk_say(TALK_LIST, "%u %s", i + 1, q->name[i]);
-	while (o->elected < q->seats && o->tied > 0 && st == ST_OK) {
-		unsigned int which;
+	while (o->elected < q->seats && tied_in_outcome(q, o) != 0 && !h->is_rehearsal) {
+		unsigned int drawn;
+		const enum status st = ask_drawn(&drawn, q, tied_in_outcome(q, o), fault);
 
-		st = talk_choose(&which, q->names, WORDS("Who was drawn? Type the number"));
-		if (st != ST_OK || which == 0 || !o->is_tied[which - 1])
-			continue;
-		o->is_tied[which - 1] = false;
-		o->is_elected[which - 1] = c->is_drawn[which - 1] = true;
+		if (st != ST_OK)
+			return st;
+		o->is_tied[drawn] = false;
+		o->is_elected[drawn] = c->is_drawn[drawn] = true;
 		o->elected++;
 		o->tied--;
 	}
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the lot is not drawn yet");
+	return ST_OK;
 }
 
 /* All who check the vote at home read it, too. */
@@ -461,7 +476,7 @@ static void publish_lot(const struct here *h, const struct here_question *q,
 		if (c->is_drawn[i] &&
 		    here_decide(h, "lot", (unsigned int)(q - h->question), i, q->name[i],
 		                &fault) != ST_OK)
-			talk_fault(&fault);   /* it stands in the minutes */
+			chair_report(&fault);   /* it stands in the minutes */
 }
 
 /* --- the round ------------------------------------------------------------------------------- */
@@ -479,8 +494,8 @@ static enum status conclude(struct here *h, struct here_question *q, struct coun
 	show(q, c);
 	post_page(h, q, c);
 	note_seats(q, c);
-	if (here_offer_runoff(h, q, &c->outcome, &wants_lot) != ST_OK)
-		return talk_interrupted(fault);
+	if ((st = here_offer_runoff(h, q, &c->outcome, &wants_lot, fault)) != ST_OK)
+		return st;
 	if (wants_lot) {
 		if ((st = draw_lot(h, q, c, fault)) != ST_OK)
 			return st;
@@ -572,11 +587,11 @@ static enum status tell_archive(struct here *h, struct fault *fault)
 		} else {
 			st = tell_room(h, a.election, fault);
 		}
-		talk_gap();
+		chair_gap();
 		if (st != ST_AGAIN && a.verdict == AUDIT_GOOD)
-			talk_say(TALK_OK, "The count was verified: everything is right.");
+			chair_say(TALK_OK, "The count was verified: everything is right.");
 		else if (st != ST_AGAIN)
-			talk_say(TALK_STOP, "The count could not be fully verified. Tell the members.");
+			chair_say(TALK_STOP, "The count could not be fully verified. Tell the members.");
 	}
 	audit_free(&a);
 	return st;

@@ -4,8 +4,12 @@
  */
 #include "tally-server/host/meeting/here.h"
 
+#include "common/base/alloc.h"
+#include "common/define/rule_words.h"
 #include "common/words/words.h"
+#include "tally-server/officer/form/form_ask.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 bool here_rules_decide(const struct here_rules *r)
@@ -181,4 +185,76 @@ bool here_rules_read(struct here_rules *r, const char *word, const char *text)
 		return copy(r->details[n[0]].description, HERE_TEXT, text);
 	return strcmp(word, "link") == 0 && here_read_numbers(n, &details, 1, &text) &&
 	       copy(r->details[n[0]].link, MANIFEST_LINK_BYTES + 1, text);
+}
+
+/* --- validation ------------------------------------------------------------------------------ */
+
+/* Compiles a manifest with this question alone, which need not be on the agenda.  NULL: the rules
+ * are refused, and the chair has been told why. */
+static struct manifest *compile(const struct here *h, const struct here_question *q)
+{
+	struct here *alone = alloc_zero(1, sizeof(*alone));
+	struct fault fault = { 0 };
+	struct manifest *m = NULL;
+	char *text = NULL;
+	size_t len = 0;
+	FILE *f = alone == NULL ? NULL : open_memstream(&text, &len);
+	enum status st = ST_OK;
+
+	if (f != NULL) {
+		memcpy(alone->title, h->title, sizeof(h->title));
+		memcpy(alone->member, h->member, h->members * sizeof(h->member[0]));
+		alone->members = h->members;
+		alone->decimals = h->decimals;
+		alone->question[alone->questions++] = *q;
+		here_write_definition(f, alone, alone->question);
+	}
+	if (f == NULL || fclose(f) != 0)
+		st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
+	if (st == ST_OK)
+		st = form_compile_text(&m, text, len, &fault);
+	free(text);
+	free(alone);
+	if (st != ST_OK)
+		chair_report(&fault);
+	return m;
+}
+
+bool here_check_rules(const struct here *h, const struct here_question *q)
+{
+	struct manifest *m = NULL;
+	const bool is_valid = !here_rules_are_set(&q->rules) || (m = compile(h, q)) != NULL;
+
+	manifest_free(m);
+	return is_valid;
+}
+
+static void show_details(const char *name, const char *facts, const struct here_details *d)
+{
+	if (facts[0] != '\0' || d->description[0] != '\0' || d->link[0] != '\0')
+		chair_say(TALK_LIST, "    %s: %s%s%s%s%s", name, facts,
+		          facts[0] != '\0' && d->description[0] != '\0' ? ". " : "", d->description,
+		          d->link[0] != '\0' ? " " : "", d->link);
+}
+
+bool here_show_rules(const struct here *h, const struct here_question *q)
+{
+	const char *tag = words_spoken_here();
+	char text[RULE_SENTENCE_TEXT];
+	struct manifest *m;
+
+	if (!here_rules_are_set(&q->rules))
+		return true;
+	if ((m = compile(h, q)) == NULL)
+		return false;
+	if (manifest_has_closed_lists(&m->contests[0]) || m->contests[0].lists != NULL)
+		chair_say(TALK_LIST, "    %s", rule_words(text, &m->contests[0], tag));
+	for (unsigned int i = 0; rule_sentence(text, &m->contests[0], i, 0, tag); i++)
+		chair_say(TALK_LIST, "    %s", text);
+	show_details(talk_word("Question"), "", &q->rules.details[0]);
+	for (uint16_t i = 0; i < q->names; i++)
+		show_details(q->name[i], rule_option(text, &m->contests[0], i, 0, tag),
+		             &q->rules.details[1 + i]);
+	manifest_free(m);
+	return true;
 }

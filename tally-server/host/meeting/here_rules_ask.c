@@ -4,10 +4,8 @@
  */
 #include "tally-server/host/meeting/here.h"
 
-#include "common/define/rule_words.h"
 #include "common/desk/answer.h"
 #include "common/text/number.h"
-#include "common/words/words.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <stdlib.h>
@@ -234,60 +232,6 @@ static enum status ask_choice(struct here_question *q, enum choice choice)
 		break;
 	}
 	return ST_OK;
-}
-
-/* --- what the manifest makes of them --------------------------------------------------------- */
-
-/* NULL: the rules are refused, and the chair has been told why. */
-static struct manifest *compile(const struct here *h, const struct here_question *q)
-{
-	struct fault fault = { 0 };
-	struct manifest *m = NULL;
-	char *text = NULL;
-	size_t len = 0;
-	FILE *f = open_memstream(&text, &len);
-	enum status st = ST_OK;
-
-	if (f != NULL)
-		here_write_definition(f, h, q);
-	if (f == NULL || fclose(f) != 0)
-		st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
-	if (st == ST_OK)
-		st = form_compile_text(&m, text, len, &fault);
-	free(text);
-	if (st != ST_OK)
-		talk_fault(&fault);
-	return m;
-}
-
-static void show_details(const char *name, const char *facts, const struct here_details *d)
-{
-	if (facts[0] != '\0' || d->description[0] != '\0' || d->link[0] != '\0')
-		talk_say(TALK_LIST, "    %s: %s%s%s%s%s", name, facts,
-		         facts[0] != '\0' && d->description[0] != '\0' ? ". " : "", d->description,
-		         d->link[0] != '\0' ? " " : "", d->link);
-}
-
-bool here_show_rules(const struct here *h, const struct here_question *q)
-{
-	const char *tag = words_spoken_here();
-	char text[RULE_SENTENCE_TEXT];
-	struct manifest *m;
-
-	if (!here_rules_are_set(&q->rules))
-		return true;
-	if ((m = compile(h, q)) == NULL)
-		return false;
-	if (manifest_has_closed_lists(&m->contests[0]) || m->contests[0].lists != NULL)
-		talk_say(TALK_LIST, "    %s", rule_words(text, &m->contests[0], tag));
-	for (unsigned int i = 0; rule_sentence(text, &m->contests[0], i, 0, tag); i++)
-		talk_say(TALK_LIST, "    %s", text);
-	show_details(talk_word("Question"), "", &q->rules.details[0]);
-	for (uint16_t i = 0; i < q->names; i++)
-		show_details(q->name[i], rule_option(text, &m->contests[0], i, 0, tag),
-		             &q->rules.details[1 + i]);
-	manifest_free(m);
-	return true;
 }
 
 enum status here_ask_rules(struct here_question *q)

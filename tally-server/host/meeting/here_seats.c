@@ -8,9 +8,9 @@
  */
 #include "tally-server/host/meeting/here.h"
 
-#include "common/desk/answer.h"
 #include "common/text/fold.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* --- offices --------------------------------------------------------------------------------- */
@@ -29,6 +29,16 @@ bool here_elects(const struct here_question *q)
 const char *here_person(const struct here_question *q, unsigned int name)
 {
 	return !q->is_motion ? q->name[name] : name == 0 ? q->candidate : "";
+}
+
+struct chair_choices here_offer_names(const struct here_question *q, uint32_t names)
+{
+	struct chair_choices choices = { .allowed = names << CHAIR_NAME };
+
+	static_assert((int)HERE_OPTIONS <= (int)CHAIR_NAMES, "every name can be offered");
+	for (unsigned int i = 0; i < q->names; i++)
+		choices.name[i] = here_person(q, i);
+	return choices;
 }
 
 /* How many of the office's candidates are in this state.  name: only this person, unless NULL. */
@@ -77,7 +87,7 @@ void here_drop_waiting(struct here *h, const struct here_question *q)
 	if (waiting == 0)
 		return;
 	h->question[waiting - 1].state = HERE_DROPPED;
-	talk_say(TALK_PLAIN, "Question %u was taken off the agenda.", waiting);
+	chair_say(TALK_PLAIN, "Question %u was taken off the agenda.", waiting);
 }
 
 bool here_fits_office(const struct here *h, const struct here_question *q)
@@ -89,13 +99,13 @@ bool here_fits_office(const struct here *h, const struct here_question *q)
 		return true;
 	for (unsigned int i = 0; i < q->names; i++)
 		if (count_seats(h, office, HERE_ELECTED, here_person(q, i)) > 0) {
-			talk_say(TALK_WAIT, "%s already holds one of these seats.", here_person(q, i));
+			chair_say(TALK_WAIT, "%s already holds one of these seats.", here_person(q, i));
 			return false;
 		}
 	if (other > 0)
-		talk_say(TALK_WAIT, "Question %u fills the same seats. Drop one of the two.", other);
+		chair_say(TALK_WAIT, "Question %u fills the same seats. Drop one of the two.", other);
 	else if (here_rules_seats(&q->rules, q->seats, q->names) > open)
-		talk_say(TALK_WAIT, "This question has more seats than are open (%u).", open);
+		chair_say(TALK_WAIT, "This question has more seats than are open (%u).", open);
 	else
 		return true;
 	return false;
@@ -201,28 +211,24 @@ static struct here_question *derive_runoff(struct here *h, const struct here_que
 }
 
 enum status here_offer_runoff(struct here *h, const struct here_question *q,
-                              const struct outcome *o, bool *wants_lot)
+                              const struct outcome *o, bool *wants_lot, struct fault *fault)
 {
-	enum { ACCEPT, REJECT, LOT };
+	struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO };
 	const struct here_question *next;
-	char rest[TALK_LINE];
-	unsigned int which;
+	unsigned int answer;
 	enum status st;
 
 	*wants_lot = false;
 	if (q->is_motion || o->elected >= q->seats || o->kind == OUTCOME_NO_QUORUM ||
 	    h->is_rehearsal || (next = derive_runoff(h, q, o)) == NULL)
 		return ST_OK;
-	talk_say(TALK_PLAIN, "Not every seat is filled. This run-off would decide:");
+	chair_say(TALK_PLAIN, "Not every seat is filled. This run-off would decide:");
 	here_show_question(h, next);
-	here_yes_means("", "no");
 	if (q->is_runoff && o->tied > next->seats)
-		st = answer_menu(&which, rest, "To put it on the agenda, press Enter. If not, type [no]. "
-		                 "To draw lots instead, type [lot]");
-	else
-		st = answer_menu(&which, rest, "To put it on the agenda, press Enter. If not, type [no]");
-	here_yes_means(NULL, NULL);
-	h->questions += st == ST_OK && which == ACCEPT;
-	*wants_lot = st == ST_OK && which == LOT;
-	return st;
+		choices.allowed |= 1 << CHAIR_LOT;
+	if ((st = chair_ask(&answer, ASK_RUNOFF, &choices, fault)) != ST_OK)
+		return st;
+	h->questions += answer == CHAIR_YES;
+	*wants_lot = answer == CHAIR_LOT;
+	return ST_OK;
 }

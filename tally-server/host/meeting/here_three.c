@@ -6,70 +6,46 @@
 
 #include "common/base/secret.h"
 #include "common/desk/answer.h"
-#include "common/text/hex.h"
-#include "common/wire/keyfile.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
-#include "crypto/seal.h"
 
 #include <string.h>
 
-#define PURPOSE "key-of-the-evening"
 enum { TRIES = 3 };
 
-/* --- keys ------------------------------------------------------------------------------------ */
-
-/* A key of the evening, sealed for whoever types these words.  It is saved with the name. */
-static enum status keep(struct here *h, unsigned int trustee, struct fault *fault)
+enum status here_ask_trustee(struct here *h, unsigned int i, const char *question)
 {
-	const struct passphrase *words = &h->words[trustee];
-	struct passphrase *key = &h->key[trustee];
-	uint8_t sealed[HERE_SEALED / 2];
+	char name[HERE_NAME];
 	enum status st;
 
-	passphrase_make_key(key);
-	if ((st = seal_close(sealed, key->text, key->len, PURPOSE, words->text, words->len)) != ST_OK)
-		return fault_set(fault, st, "there is too little memory for a key");
-	hex_encode(h->sealed[trustee], sealed, seal_len(key->len));
-	return ST_OK;
-}
-
-/* Evenings of earlier releases have no such key: the words opened the trustee's file itself. */
-static enum status try_words(struct here *h, unsigned int trustee, const struct passphrase *words)
-{
-	struct keyfile *k = mem_secret_alloc(sizeof(*k));
-	enum status st = k == NULL ? ST_NO_MEMORY :
-	                 keyfile_load(k, host_name("trustee-%u.key", trustee), KEYFILE_TRUSTEE, words);
-
+	while ((st = here_ask_name(name, sizeof(name), false, question)) == ST_OK &&
+	       here_is_trustee(h, name))
+		talk_say(TALK_WAIT, "You have named %s already.", name);
 	if (st == ST_OK)
-		h->key[trustee] = *words;
-	mem_secret_free(k);
+		memcpy(h->trustee[i], name, sizeof(name));
 	return st;
 }
 
-/* That key again.  ST_SEAL: these are not the trustee's words. */
-static enum status recall(struct here *h, unsigned int trustee, const struct passphrase *words)
+enum status here_ask_trustees(struct here *h, struct fault *fault)
 {
-	struct passphrase *key = &h->key[trustee];
-	const char *text = h->sealed[trustee];
-	size_t len = strlen(text) / 2;
-	uint8_t sealed[HERE_SEALED / 2];
-	enum status st;
+	static const char *const number[] = {
+		WORDS("First of the three trustees"), WORDS("Second"), WORDS("Third")
+	};
+	enum status st = ST_OK;
 
-	if (h->is_single)
-		return try_words(h, trustee, words);
-	if (len > sizeof(sealed) || hex_decode(sealed, len, text, 2 * len) != ST_OK)
-		return ST_SEAL;
-	st = seal_open(key->text, &key->len, sealed, len, PURPOSE, words->text, words->len);
-	if (st == ST_OK)
-		h->words[trustee] = *words;
-	else
-		key->len = 0;
-	return st;
+	if (h->is_rehearsal || h->trustee[HERE_TRUSTEES - 1][0] != '\0')
+		return ST_OK;
+	talk_say(TALK_PLAIN, "Three members act as trustees. Any two of them can count the votes. "
+	         "They should not be candidates.");
+	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++) {
+		if (h->trustee[i][0] != '\0')
+			continue;
+		if ((st = here_ask_trustee(h, i, number[i])) == ST_OK && here_save(h, fault) != ST_OK)
+			return fault->st;
+	}
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "the meeting was not started");
 }
-
-/* --- words ----------------------------------------------------------------------------------- */
 
 static enum status give(struct here *h, unsigned int i, struct fault *fault)
 {
@@ -81,7 +57,7 @@ static enum status give(struct here *h, unsigned int i, struct fault *fault)
 	              h->trustee[i]);
 	if (st == ST_OK)
 		st = talk_new_secret(&h->words[i], h->trustee[i]);
-	return st == ST_OK ? keep(h, i, fault) : fault_set(fault, st, "the meeting was not started");
+	return st == ST_OK ? here_seal_key(h, i, fault) : fault_set(fault, st, "the meeting was not started");
 }
 
 enum status here_give_words(struct here *h, struct fault *fault)
@@ -152,7 +128,7 @@ enum status here_register_trustees(struct here *h, struct fault *fault)
 			st = ST_OK;
 		} else if (st != ST_OK || show_and_check(h, i) != ST_OK) {
 			st = talk_interrupted(fault);
-		} else if ((st = keep(h, i, fault)) == ST_OK && (st = here_save(h, fault)) == ST_OK) {
+		} else if ((st = here_seal_key(h, i, fault)) == ST_OK && (st = here_save(h, fault)) == ST_OK) {
 			talk_say(TALK_OK, "%s is a trustee.", h->trustee[i++]);
 		}
 	}
@@ -194,7 +170,7 @@ static enum status ask_all(struct here *h, unsigned int i)
 
 	talk_say(TALK_PLAIN, "To agree, type your five secret words. To stop, press only Enter.");
 	for (int t = 0; t < TRIES && st == ST_SEAL; t++)
-		if ((st = talk_secret(words)) == ST_OK && (st = recall(h, i, words)) == ST_SEAL)
+		if ((st = talk_secret(words)) == ST_OK && (st = here_open_key(h, i, words)) == ST_SEAL)
 			talk_say(TALK_PLAIN, "      These are not your words. Are you holding the right "
 			         "paper?");
 	mem_secret_free(words);

@@ -5,84 +5,11 @@
 #include "tally-server/officer/officer.h"
 
 #include "common/desk/answer.h"
-#include "common/text/bidi.h"
-#include "common/words/words.h"
+#include "common/text/number.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-static unsigned long voted(void)
-{
-	char ballots[64];
-
-	host_status("ballots", ballots);
-	return strtoul(ballots, NULL, 10);
-}
-
-/* "12 of 20 have voted.", and how that compares with the highest quorum. */
-static void describe_turnout(char out[static HERE_TEXT], const struct here *h, unsigned long count)
-{
-	unsigned int quorum = 0;
-	size_t len;
-
-	for (unsigned int i = 0; i < h->questions; i++)
-		if (h->question[i].state == HERE_OPEN && h->question[i].quorum > quorum)
-			quorum = h->question[i].quorum;
-	if (h->is_single)   /* nobody counted the cards */
-		(void)snprintf(out, HERE_TEXT, words_count(words_here(), "%lu member has voted.",
-		                                           "%lu members have voted.", count), count);
-	else
-		(void)snprintf(out, HERE_TEXT, talk_word("%lu of %u have voted."), count, here_out(h));
-	len = strlen(out);
-	if (quorum > 0) {
-		out[len++] = ' ';
-		(void)snprintf(out + len, HERE_TEXT - len, count >= quorum ?
-		               talk_word("Quorum of %u reached.") : talk_word("Quorum of %u not reached."),
-		               quorum);
-	}
-}
-
-static void put_question(FILE *f, const struct here_question *q)
-{
-	(void)fprintf(f, "\n\n%s", q->text);
-	for (unsigned int i = 0; i < q->names && !q->is_motion; i++)
-		(void)fprintf(f, "%s%s", i == 0 ? "\n" : " · ", bidi_isolate(q->name[i]).text);
-}
-
-static void post_count(const struct here *h, unsigned long count)
-{
-	char turnout[HERE_TEXT], *text = NULL;
-	size_t len = 0;
-	FILE *f = h->is_single ? NULL : open_memstream(&text, &len);
-
-	if (f == NULL)
-		return;
-	here_show_phones_the_ballots(h, count);
-	describe_turnout(turnout, h, count);
-	(void)fputs(turnout, f);
-	if (h->origin[0] != '\0')   /* or members would scan the fingerprint beside this text */
-		(void)fprintf(f, "\n%s", talk_word("To vote on your phone, scan your own card."));
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
-		if (q->state == HERE_OPEN)
-			put_question(f, q);
-	if (fclose(f) == 0)
-		here_post(h, text);
-	free(text);
-}
-
-/* Phones and other laptops vote while the chair's prompt waits. */
-static void follow_turnout(char out[static HERE_TEXT], const struct here *h)
-{
-	static unsigned long posted;
-	const unsigned long count = voted();
-
-	describe_turnout(out, h, count);
-	if (count != posted)
-		post_count(h, posted = count);
-	else
-		here_show_phones_the_ballots(h, count);
-}
 
 /* A terminal that cannot move its cursor has no full screen. */
 static bool is_line_by_line(void)
@@ -96,7 +23,7 @@ static bool is_line_by_line(void)
  * has ended. */
 static enum status serve(struct here *h, struct fault *fault)
 {
-	unsigned long before, now = voted();
+	unsigned long before, now = here_ballots(h);
 	enum status st;
 
 	do {
@@ -105,44 +32,10 @@ static enum status serve(struct here *h, struct fault *fault)
 		before = now;
 		(void)host_show(NULL, "voter-client", "serve", "--config", "machine.ini", "--once",
 		                "--patience", "60", is_line_by_line() ? "--plain" : NULL, NULL);
-		now = voted();
-		post_count(h, now);
+		now = here_ballots(h);
+		here_post_turnout(h, now);
 	} while (now > before && (h->is_single || now < here_cards(h)));
 	return ST_OK;
-}
-
-static bool has_too_many(const struct here *h, unsigned long count)
-{
-	if (count <= here_out(h) || h->is_single)
-		return false;
-	talk_say(TALK_STOP, "There are more votes than the %u cards that were handed out. If members "
-	         "arrived late, correct the number of cards on the table. Otherwise somebody has voted "
-	         "with a card that is not theirs: cancel the vote with stop.", here_out(h));
-	return true;
-}
-
-/* ST_AGAIN: people go on voting. */
-static enum status may_end(const struct here *h, struct fault *fault)
-{
-	const unsigned long count = voted();
-	char turnout[HERE_TEXT];
-	bool is_sure = true;
-
-	if (count < HERE_VOTES_MIN) {
-		talk_say(TALK_WAIT, "With fewer than %d votes there is no result, because it would show "
-		         "how people voted. Wait for more members, or cancel the vote with stop.",
-		         HERE_VOTES_MIN);
-		return ST_AGAIN;
-	}
-	if (has_too_many(h, count))
-		return ST_AGAIN;
-	if (host_opt.plain || count == here_out(h))
-		return ST_OK;
-	describe_turnout(turnout, h, count);
-	talk_say(TALK_WAIT, "%s", turnout);
-	if (here_confirm(&is_sure, talk_word("Close the vote now?")) != ST_OK)
-		return talk_interrupted(fault);
-	return is_sure ? ST_OK : ST_AGAIN;
 }
 
 static enum status ask_command(enum here_command *out, char rest[static TALK_LINE],
@@ -152,18 +45,18 @@ static enum status ask_command(enum here_command *out, char rest[static TALK_LIN
 	                                          COMMAND_CARDS, COMMAND_NEW };
 	const struct here_prompt prompt = {
 		.commands = CARD_COMMANDS | 1 << COMMAND_END | 1 << COMMAND_STOP | 1 << COMMAND_NEW,
-		.status = follow_turnout, .meeting = h };
-	const unsigned long count = voted();
+		.status = here_follow_turnout, .meeting = h };
+	const unsigned long count = here_ballots(h);
 	char turnout[HERE_TEXT];
 	unsigned int which;
 	enum status st;
 
-	post_count(h, count);
-	describe_turnout(turnout, h, count);
+	here_post_turnout(h, count);
+	here_describe_turnout(turnout, h, count);
 	talk_gap();
 	if (host_opt.plain || !here_edits_lines())
 		talk_say(TALK_PLAIN, "%s", turnout);
-	(void)has_too_many(h, count);
+	(void)here_has_too_many(h, count);
 	if (!host_opt.plain)
 		return here_ask_command(out, rest, prompt, talk_word("To let members vote on this "
 		                        "computer, press Enter. To count, type end. More: help"));
@@ -189,7 +82,7 @@ static enum status ask(struct here *h, enum here_wish *wish, struct fault *fault
 		return ST_OK;
 	before = here_set_prompt((struct here_prompt){ .may_go_back = true });
 	if (command == COMMAND_END)
-		st = may_end(h, fault);
+		st = here_may_close(h, fault);
 	else if (command == COMMAND_NONE)
 		st = serve(h, fault);
 	else if (h->is_single)
@@ -205,7 +98,8 @@ static enum status ask(struct here *h, enum here_wish *wish, struct fault *fault
 	return command == COMMAND_END ? ST_OK : ST_AGAIN;
 }
 
-enum status here_vote(struct here *h, enum here_wish *wish, struct fault *fault)
+/* Until the chair ends or cancels the vote. */
+static enum status attend(struct here *h, enum here_wish *wish, struct fault *fault)
 {
 	enum status st = here_resume_cards(h, fault);
 
@@ -220,4 +114,179 @@ enum status here_vote(struct here *h, enum here_wish *wish, struct fault *fault)
 		if ((st = here_revive(h, fault)) == ST_OK && (st = here_revive_gateway(h, fault)) == ST_OK)
 			st = ask(h, wish, fault);
 	return st;
+}
+
+enum status here_go_on(struct here *h, struct fault *fault)
+{
+	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = false });
+	enum status st;
+
+	here_locate(&h->dir, h, h->round);
+	st = here_revive_gateway(h, fault);
+	st = st == ST_OK ? ST_AGAIN : st;
+	while (st == ST_AGAIN) {
+		const enum here_stage stage = here_stage(h);
+		enum here_wish wish = stage == STAGE_CANCELLED ? HERE_CANCEL : HERE_COUNT;
+		bool by[HERE_TRUSTEES] = { false };
+
+		st = ST_OK;
+		if (h->is_rehearsal)
+			st = here_vote_by_itself(h, fault);
+		else if (stage == STAGE_OPEN)
+			st = attend(h, &wish, fault);
+		else if (stage == STAGE_CLOSED || stage == STAGE_ENDED)
+			st = here_ask_count(&wish, h, stage, fault);
+		if (st == ST_OK && stage != STAGE_COUNTED && stage != STAGE_CANCELLED)
+			st = here_agree(h, by, wish, fault);
+		if (st == ST_OK)
+			st = here_end_vote(h, wish, by, fault);
+	}
+	conductor_stop(h->conductor);
+	(void)here_set_prompt(before);
+	return st;
+}
+
+/* --- opening a vote -------------------------------------------------------------------------- */
+
+/* Parses "4 5 without 7".  False: the chair has been told what is wrong. */
+static bool read_selection(struct here_selection *out, struct here *h, const char *typed)
+{
+	char line[TALK_LINE], *text = line;
+	bool is_card = false;
+
+	*out = (struct here_selection){ .question = { false } };
+	(void)snprintf(line, sizeof(line), "%s", typed);
+	for (char *piece = here_piece(&text, ' '); piece != NULL; piece = here_piece(&text, ' ')) {
+		uint64_t at;
+
+		piece[strcspn(piece, ",;.")] = '\0';
+		/* Translators: "vote 4 without 7": card 7 does not vote on question 4. */
+		if (here_is_word(piece, WORDS("without"))) {
+			is_card = true;
+		} else if (number_decode(&at, piece, strlen(piece), is_card ? h->members : h->questions) ==
+		           ST_OK && at > 0) {
+			(is_card ? out->excluded : out->question)[at - 1] = true;
+		} else if (piece[0] != '\0') {
+			talk_say(TALK_PLAIN, is_card ? WORDS("There is no card \"%s\".") :
+			         WORDS("No question with the number \"%s\" is waiting for a vote."), piece);
+			return false;
+		}
+	}
+	return true;
+}
+
+/* *last is the index of the last one. */
+static unsigned int count_selected(unsigned int *last, const struct here_selection *s)
+{
+	unsigned int count = 0;
+
+	for (unsigned int i = 0; i < HERE_QUESTIONS; i++)
+		if (s->question[i]) {
+			count++;
+			*last = i;
+		}
+	return count;
+}
+
+static enum status ask_attendance(struct here *h, struct fault *fault)
+{
+	const unsigned int all = here_count_unblocked(h);
+	const unsigned int most = all < HERE_VOTES_MIN ? 0 : all - HERE_VOTES_MIN;
+	const unsigned int before = h->table < most ? h->table : most;
+	uint64_t left = before;
+	char line[TALK_LINE];
+
+	for (;;) {
+		if (talk_ask(line, "How many of the %u cards still lie on the table and have not been "
+		             "handed out? If it is %u, press Enter", all, before) != ST_OK)
+			return talk_interrupted(fault);
+		if (line[0] == '\0' || here_is_yes(line) ||
+		    number_decode(&left, line, strlen(line), most) == ST_OK)
+			return here_set_uncollected(h, (unsigned int)left, fault);
+		talk_say(TALK_PLAIN, "Type a number. At least %d members must vote.", HERE_VOTES_MIN);
+	}
+}
+
+enum status here_hold_vote(struct here *h, const char *on, struct fault *fault)
+{
+	struct here_selection s;
+	unsigned int last;
+	enum status st;
+
+	if (here_ready(h) == 0) {
+		talk_say(TALK_WAIT, "No question is waiting for a vote. To add one, type new.");
+		return ST_OK;
+	}
+	if (!read_selection(&s, h, on))
+		return ST_OK;
+	if (count_selected(&last, &s) == 0)
+		for (unsigned int i = 0; i < h->questions; i++)
+			s.question[i] = h->question[i].state == HERE_READY;
+	if (!here_select(h, &s, false))
+		return ST_OK;
+	st = here_need_all(h, fault);
+	if (st == ST_OK && !h->is_rehearsal && (host_opt.plain || here_needs_attendance(h)))
+		st = ask_attendance(h, fault);
+	if (st == ST_OK && (st = here_begin_vote(h, fault)) == ST_OK)
+		return here_go_on(h, fault);
+	return st == ST_AGAIN ? ST_OK : st;
+}
+
+/* --- a show of hands ------------------------------------------------------------------------- */
+
+static enum status ask_hands(uint64_t *out, const char *question)
+{
+	char line[TALK_LINE];
+	unsigned long n = 0;
+	enum status st;
+
+	while ((st = talk_ask(line, "%s", question)) == ST_OK &&
+	       (!talk_number(&n, line, "") || n > HERE_MEMBERS))
+		talk_say(TALK_PLAIN, "Type a whole number from %u to %u, with digits only.", 0u,
+		         (unsigned int)HERE_MEMBERS);
+	*out = n;
+	return st;
+}
+
+static enum status ask_figures(struct here_figures *f, const struct here_question *q)
+{
+	char text[HERE_TEXT];
+	enum status st = ST_OK;
+
+	for (unsigned int i = 0; i < q->names && st == ST_OK; i++) {
+		(void)snprintf(text, sizeof(text), talk_word("How many voted \"%s\"?"), q->name[i]);
+		st = ask_hands(&f->votes[i], text);
+		f->all += f->votes[i];
+	}
+	if (st == ST_OK)
+		st = ask_hands(&f->blank, talk_word("How many abstained?"));
+	f->all += f->blank;
+	if (st == ST_OK && q->seats > 1)   /* each member had several votes */
+		st = ask_hands(&f->all, talk_word("How many took part?"));
+	return st;
+}
+
+enum status here_count_hands(struct here *h, const char *on, struct fault *fault)
+{
+	struct here_figures f = { .all = 0 };
+	struct here_selection s;
+	struct here_question *q;
+	unsigned int index = 0;
+	enum status st;
+
+	if (!read_selection(&s, h, on) || !here_select(h, &s, true))
+		return ST_OK;
+	if (count_selected(&index, &s) != 1) {
+		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
+		return ST_OK;
+	}
+	if (!here_allows_hands(q = &h->question[index]))
+		return ST_OK;
+	if (q->state == HERE_DONE)
+		talk_say(TALK_PLAIN, "You are correcting this result: %s", q->said);
+	if (!host_opt.plain && q->base == BASE_CARDS && !h->has_attendance &&
+	    (st = ask_attendance(h, fault)) != ST_OK)
+		return st;
+	return ask_figures(&f, q) == ST_OK ? here_enter_hands(h, q, &f, fault) :
+	       talk_interrupted(fault);
 }

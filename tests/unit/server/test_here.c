@@ -505,6 +505,7 @@ int main(void)
 	int failed;
 
 	cheap_seal();
+	chair_use(&HERE_TERMINAL);
 	host_opt.plain = true;
 	failed = crypto_init() != ST_OK ? 1 : cmocka_run_group_tests(tests, NULL, NULL);
 	scratch_remove();

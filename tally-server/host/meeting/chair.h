@@ -1,0 +1,84 @@
+/*
+ * chair.h: how a meeting's logic talks to the chair, without knowing whether the chair uses a
+ * terminal or a browser.
+ *
+ * A view collects data, such as a question or the figures of a show of hands, and passes the
+ * complete value to the logic.  The logic validates it, explains a refusal with chair_say, and uses
+ * chair_ask for decisions that arise during an operation.  A process has one view.
+ */
+#ifndef KALPIS_HOST_MEETING_CHAIR_H
+#define KALPIS_HOST_MEETING_CHAIR_H
+
+#include "common/desk/talk.h"
+
+#include <stdint.h>
+
+struct here;
+
+/* CHAIR_NAME + i stands for name i of the choices. */
+enum { CHAIR_YES, CHAIR_NO, CHAIR_LATER, CHAIR_LOT, CHAIR_VOTE, CHAIR_NOT_PEOPLE, CHAIR_NAME };
+enum { CHAIR_NAMES = 32 - CHAIR_NAME, CHAIR_YES_OR_NO = 1 << CHAIR_YES | 1 << CHAIR_NO };
+
+/* The answers are YES and NO unless others are named. */
+enum chair_question {
+	ASK_NO_QUORUM,        /* Vote although too few members are present? */
+	ASK_CLOSE_EARLY,      /* Close the vote although some members have not voted? */
+	ASK_CANCEL_UNUSED,    /* Cancel a vote in which nobody has voted? */
+	ASK_COUNT,            /* Voting has ended: count?  NO, if it is offered, cancels. */
+	ASK_WITHOUT_DEVICE,   /* Count without a laptop or gateway that has not reported? */
+	ASK_HANDS_RIGHT,      /* Are the figures of the show of hands right? */
+	ASK_RUNOFF,           /* Put the run-off on the agenda?  LOT may be offered instead. */
+	ASK_DRAWN,            /* Which name was drawn by lot? */
+	ASK_ACCEPTANCE,       /* Do `subject` accept the election in question `number`?  Also LATER
+	                       * and NOT_PEOPLE. */
+	ASK_WHO_DECLINES,     /* A name, or NO for nobody. */
+	ASK_SUCCESSOR,        /* YES seats `subject`, VOTE holds another vote, NO leaves it empty. */
+	ASK_REPLACE_CARD,     /* Cancel card `number`, which belongs to `subject`? */
+	ASK_CARDS_OUT,        /* Does everybody have a card?  Only YES. */
+	ASK_END_MEETING       /* End the meeting and delete the codes? */
+};
+
+struct chair_choices {
+	uint32_t allowed;                 /* bit n: answer n may be given */
+	const char *name[CHAIR_NAMES];
+	const char *subject;
+	unsigned int number;
+};
+
+/* Texts are already translated.  A function that fails sets the fault. */
+struct chair_view {
+	/* An empty text separates paragraphs. */
+	void (*say)(enum talk_sign sign, const char *text);
+	/* A path or a command, which must not be wrapped. */
+	void (*show_verbatim)(const char *text);
+	/* One bar of a chart; the longest has 1000 permille. */
+	void (*show_bar)(const char *label, unsigned int permille, const char *figure);
+	/* The file with the voting cards, which the chair has to print. */
+	void (*show_cards)(const char *path);
+	/* Blocks until the chair answers.  ST_DENIED: the chair left without an answer. */
+	enum status (*ask)(unsigned int *answer, enum chair_question id, const struct chair_choices *c,
+	                   struct fault *fault);
+	/* Has the trustees unlock every key that is locked.  ST_AGAIN: one of them did not. */
+	enum status (*unlock_keys)(struct here *h, struct fault *fault);
+	/* Becomes readable when the chair wants to interrupt a wait. */
+	int descriptor;
+};
+
+/* Call it before anything else.  The view is borrowed. */
+void chair_use(const struct chair_view *view);
+const struct chair_view *chair_view(void);
+
+/* Translates the format. */
+__attribute__((format(printf, 2, 3)))
+void chair_say(enum talk_sign sign, const char *format, ...);
+void chair_gap(void);
+/* Reports a failure after which the meeting continues. */
+void chair_report(const struct fault *fault);
+
+/* On success *answer is one of choices->allowed. */
+MUST_USE enum status chair_ask(unsigned int *answer, enum chair_question id,
+                               const struct chair_choices *choices, struct fault *fault);
+/* For a question without details.  ST_OK: yes.  ST_AGAIN: no. */
+MUST_USE enum status chair_confirm(enum chair_question id, struct fault *fault);
+
+#endif
