@@ -339,14 +339,16 @@ static enum status start(struct here *h, const char *home, bool goes_on, struct 
 		st = begin(h, home, fault);
 	here_locate(&h->dir, h, h->round);
 	if (st == ST_OK && (st = prepare(h, fault)) == ST_OK && h->is_open) {
-		talk_say(TALK_PLAIN, "Please wait a moment.");
-		(void)fflush(stdout);
+		chair_say(TALK_PLAIN, "Please wait a moment.");
 		if ((st = here_restart(h, fault)) == ST_OK)
 			st = here_go_on(h, fault);
 	} else if (st == ST_OK && h->questions == 0) {
 		st = meeting_opt.agenda == NULL ? run_command(h, COMMAND_NEW, "", &is_over, fault) :
 		     run_command(h, COMMAND_AGENDA, meeting_opt.agenda, &is_over, fault);
 	}
+	if (st == ST_OK && goes_on && (st = here_ask_acceptance(h, 0, fault)) != ST_OK &&
+	    here_went_back() != BACK_NOT)
+		return ST_OK;
 	return st == ST_AGAIN ? ST_OK : st;
 }
 

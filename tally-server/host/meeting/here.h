@@ -65,6 +65,7 @@ struct here_question {
 	unsigned int names;
 	bool is_motion;                              /* the names are yes and no */
 	char candidate[HERE_NAME];                   /* whom a motion elects; "": nobody */
+	bool has_things;                             /* the names are places, dates or the like */
 	unsigned int office;                         /* the question whose seats it fills, from 1;
 	                                              * 0: its own */
 	bool is_runoff;
@@ -400,6 +401,14 @@ void here_make_motion(struct here_question *q);
 /* The same, and also if the names are yes, no and perhaps an abstention. */
 void here_detect_motion(struct here_question *q);
 void here_show_question(const struct here *h, const struct here_question *q);
+/* Repeats what the chair must not overlook in a question, after a listing that may be long. */
+void here_warn_about(const struct here *h, const struct here_question *q);
+/* Guesses from the first word: does it ask where, when or how much?  The chair sees the guess. */
+bool here_asks_for_things(const char *text);
+/* Is it a question that yes or no cannot answer, such as "Who shall chair?" */
+bool here_asks_for_names(const char *text);
+/* Returns the line itself if it does not begin with a bullet. */
+const char *here_skip_bullet(const char *line);
 enum here_change { HERE_CHANGE, HERE_DROP };
 /* number: as it was typed. */
 MUST_USE enum status here_alter(struct here *h, enum here_change how, const char *number,

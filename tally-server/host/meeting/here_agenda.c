@@ -54,6 +54,47 @@ void here_subject(char out[static HERE_SUBJECT], const struct here_question *q)
 
 /* --- lines ----------------------------------------------------------------------------------- */
 
+/* Compares the first word after any item number with a list of words between spaces. */
+static bool begins_with(const char *text, const char *words)
+{
+	char folded[FOLD_BYTES], first[FOLD_BYTES + 2];
+	const char *word = folded;
+
+	fold_words(folded, strncmp(text, "¿", strlen("¿")) == 0 ? text + strlen("¿") : text);
+	word += strspn(word, "0123456789 ");
+	(void)snprintf(first, sizeof(first), " %.*s ", (int)strcspn(word, " "), word);
+	return strstr(words, first) != NULL;
+}
+
+bool here_asks_for_things(const char *text)
+{
+	return begins_with(text, " where when how wo wohin wann wie ou quand combien donde adonde "
+	                         "cuando cuanto ");
+}
+
+bool here_asks_for_names(const char *text)
+{
+	return strchr(text, '?') != NULL &&
+	       (here_asks_for_things(text) ||
+	        begins_with(text, " who whom which what wer wen was welche welcher welches qui quel "
+	                          "quelle quien quienes cual "));
+}
+
+const char *here_skip_bullet(const char *line)
+{
+	/* U+F0B7 and U+F0A7 are the bullets of Word's symbol fonts. */
+	static const char *const BULLETS[] = { "-", "*", "+ ", "•", "◦", "‣", "⁃", "·", "▪", "■", "●",
+	                                       "○", "–", "—", "−", "‐", "‑", "\uf0b7", "\uf0a7" };
+
+	for (size_t i = 0; i < sizeof(BULLETS) / sizeof(BULLETS[0]); i++) {
+		const size_t len = strlen(BULLETS[i]);
+
+		if (strncmp(line, BULLETS[i], len) == 0)
+			return line + len + strspn(line + len, " \t");
+	}
+	return line;
+}
+
 /* Members could not tell them apart. */
 static bool is_named(const struct here_question *q, const char *name)
 {
@@ -83,7 +124,6 @@ bool here_add_name(struct here_question *q, const char *name)
 	}
 	if (is_named(q, name))
 		return false;
-	here_check_font(name);
 	memcpy(q->name[q->names++], name, len + 1);
 	return true;
 }
@@ -160,7 +200,8 @@ void here_show_question(const struct here *h, const struct here_question *q)
 		chair_say(TALK_LIST, "2 %s: %s", talk_word("Answers"), talk_word("yes, no, or a blank "
 		                                                                 "vote"));
 	else
-		chair_say(TALK_LIST, "2 %s:", talk_word("Names"));
+		chair_say(TALK_LIST, "2 %s:", q->has_things ? talk_word("Options (not people)") :
+		          talk_word("Names"));
 	for (unsigned int i = 0; !q->is_motion && i < q->names; i++)
 		chair_say(TALK_LIST, "    %s%s", q->name[i], here_is_trustee(h, q->name[i]) ?
 		          talk_word(" (is also a trustee!)") : "");
@@ -168,8 +209,12 @@ void here_show_question(const struct here *h, const struct here_question *q)
 		chair_say(TALK_LIST, "3 %s: %u", here_counts_choices(q) ?
 		          talk_word("Choices per member") : talk_word("Seats"), q->seats);
 	chair_say(TALK_LIST, "4 %s: %s", talk_word("Needed"), here_rule(q));
-	if (q->is_ranked)
+	if (q->is_ranked) {
+		/* The ballot has one rank fewer than names (ranked.md 4.1). */
+		chair_say(TALK_LIST, "    %s", talk_word("If a member ranks all names but one, that one is "
+		                                         "last."));
 		return;
+	}
 	if (q->quorum == 0)
 		chair_say(TALK_LIST, "5 %s: %s", talk_word("Quorum"), talk_word("not required"));
 	else
@@ -178,6 +223,18 @@ void here_show_question(const struct here *h, const struct here_question *q)
 		chair_say(TALK_LIST, "6 %s: %s", talk_word("In case of a tie"), tie_rule(q));
 	if (here_has_shares(h))
 		chair_say(TALK_LIST, "7 %s: %s", talk_word("Counted"), talk_word(HERE_COUNT_WORDS[q->by]));
+}
+
+void here_warn_about(const struct here *h, const struct here_question *q)
+{
+	here_check_font(q->text);
+	for (unsigned int i = 0; i < q->names; i++) {
+		here_check_font(q->name[i]);
+		if (here_is_trustee(h, here_person(q, i)))
+			chair_say(TALK_WAIT, "%s is both a candidate and a trustee.", here_person(q, i));
+	}
+	if (q->is_motion && q->candidate[0] == '\0' && here_asks_for_names(q->text))
+		chair_say(TALK_WAIT, "\"%s\" has no names, so members can only vote yes or no.", q->text);
 }
 
 /* --- all of them ----------------------------------------------------------------------------- */

@@ -19,7 +19,7 @@ uint32_t here_holders(const struct here_question *q)
 {
 	uint32_t holders = 0;
 
-	for (unsigned int i = 0; i < q->names; i++)
+	for (unsigned int i = 0; i < q->names && !q->has_things; i++)
 		if (q->seat[i] == HERE_ELECTED && here_person(q, i)[0] != '\0')
 			holders |= 1u << i;
 	return holders;
@@ -199,6 +199,14 @@ static enum status refuse(struct here *h, struct here_question *q, struct fault 
 	return here_ask_who_declines(h, q, fault);
 }
 
+static enum status mark_as_things(struct here *h, const struct here_question *office,
+                                  struct fault *fault)
+{
+	for (struct here_question *q = h->question; q < h->question + h->questions; q++)
+		q->has_things = q->has_things || here_office(h, q) == office;
+	return here_save(h, fault);
+}
+
 static enum status ask_acceptance(struct here *h, struct here_question *q, struct fault *fault)
 {
 	char names[HERE_SAID];
@@ -216,6 +224,8 @@ static enum status ask_acceptance(struct here *h, struct here_question *q, struc
 			st = here_accept(h, q, here_holders(q), fault);
 		else if (answer == CHAIR_NO)
 			st = refuse(h, q, fault);
+		else if (answer == CHAIR_NOT_PEOPLE)
+			st = mark_as_things(h, here_office(h, q), fault);
 	}
 	return st;
 }

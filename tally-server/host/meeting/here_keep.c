@@ -52,6 +52,8 @@ static void put_question(FILE *f, const struct here_question *q)
 	}
 	if (q->office != 0 || q->candidate[0] != '\0')
 		(void)fprintf(f, "office %u %u %s\n", q->office, q->is_runoff, q->candidate);
+	if (q->has_things)
+		(void)fputs("things\n", f);
 	here_rules_write(f, &q->rules);
 	if (q->said[0] != '\0')
 		(void)fprintf(f, "said %s\n", q->said);
@@ -187,6 +189,8 @@ static bool read_question(struct here *h, const char *word, const char *text)
 	}
 	if (q != NULL && strcmp(word, "is") == 0)
 		return read_is(q, text);
+	if (q != NULL && strcmp(word, "things") == 0)
+		return q->has_things = true;
 	if (q != NULL && strcmp(word, "office") == 0)
 		return read_office(q, h->questions - 1, text);
 	if (q != NULL && strcmp(word, "seat") == 0)

@@ -172,6 +172,22 @@ static void say_motion(char *out, const struct here_question *q, const struct co
 	}
 }
 
+/* What follows the names of the winners; the whole sentence if there are none. */
+static const char *verdict_words(const struct here_question *q, unsigned int winners)
+{
+	if (q->has_things)
+		return winners == 0 ? talk_word("Nothing is chosen") :
+		       winners == 1 ? talk_word("is chosen") : talk_word("are chosen");
+	return winners == 0 ? talk_word("Nobody is elected") :
+	       winners == 1 ? talk_word("is elected") : talk_word("are elected");
+}
+
+static const char *winner_mark(const struct here_question *q, bool has_won)
+{
+	return !has_won || q->is_motion ? "" : q->has_things ? talk_word("chosen") :
+	       talk_word("elected");
+}
+
 static void say_elected(char *out, const struct here_question *q, const struct counted *c)
 {
 	const struct here_figures *w = &c->way[0];
@@ -182,11 +198,8 @@ static void say_elected(char *out, const struct here_question *q, const struct c
 			len += (size_t)snprintf(out + len, HERE_SAID - len, "%s%s (%s%s)", len > 0 ? ", " : "",
 			                        bidi_isolate(q->name[i]).text, figure(w, w->votes[i]),
 			                        c->is_drawn[i] ? talk_word(", by lot") : "");
-	if (len == 0)
-		len = (size_t)snprintf(out, HERE_SAID, "%s", talk_word("Nobody is elected"));
-	else
-		len += (size_t)snprintf(out + len, HERE_SAID - len, " %s", c->outcome.elected == 1 ?
-		                        talk_word("is elected") : talk_word("are elected"));
+	len += (size_t)snprintf(out + len, HERE_SAID - len, "%s%s", len > 0 ? " " : "",
+	                        verdict_words(q, len == 0 ? 0 : c->outcome.elected));
 	if (c->outcome.elected < q->seats && q->seats > 1)
 		(void)snprintf(out + len, HERE_SAID - len,
 		               words_count(words_here(), ". %u seat is still open.",
@@ -221,13 +234,13 @@ static void put_caption(FILE *room, const char *text)
 
 /* The largest count gets the full width. */
 static void put_bar(FILE *room, const char *name, const struct here_figures *w, uint64_t votes,
-                    bool is_elected)
+                    const char *mark)
 {
 	const unsigned int permille = w->largest == 0 ? 0 : (unsigned int)(votes * 1000 / w->largest);
 	char text[HERE_NAME];
 
-	(void)snprintf(text, sizeof(text), "%s%s%s", figure(w, votes), is_elected ? "  " : "",
-	               is_elected ? talk_word("elected") : "");
+	(void)snprintf(text, sizeof(text), "%s%s%s", figure(w, votes), mark[0] != '\0' ? "  " : "",
+	               mark);
 	if (room != NULL)
 		(void)fprintf(room, "\t%s\t%u %s\n", name, permille, text);
 	else
@@ -245,8 +258,8 @@ static void put_bars(FILE *room, const struct here_question *q, const struct cou
 		if (c->ways > 1)
 			put_caption(room, name_way(&w));
 		for (unsigned int k = 0; k < q->names; k++)
-			put_bar(room, q->name[k], &w, w.votes[k], !q->is_motion && c->outcome.is_elected[k]);
-		put_bar(room, talk_word("Blank"), &w, w.blank, false);
+			put_bar(room, q->name[k], &w, w.votes[k], winner_mark(q, c->outcome.is_elected[k]));
+		put_bar(room, talk_word("Blank"), &w, w.blank, "");
 	}
 }
 
@@ -294,9 +307,10 @@ static void put_round(FILE *room, const struct here_question *q, const struct ro
 	for (unsigned int i = 0; i < q->names; i++)
 		if (!rounds_is_over(r, stage + 1, i))
 			put_bar(room, q->name[i], &w, rounds_votes(r, stage, i),
-			        r->count.elected_in[i] > 0 && r->count.elected_in[i] <= stage + 1);
+			        winner_mark(q, r->count.elected_in[i] > 0 &&
+			                       r->count.elected_in[i] <= stage + 1));
 	if (rounds_exhausted(r, stage) > 0)
-		put_bar(room, talk_word("Exhausted"), &w, rounds_exhausted(r, stage), false);
+		put_bar(room, talk_word("Exhausted"), &w, rounds_exhausted(r, stage), "");
 }
 
 /* Each round has a page in the room. */
@@ -331,11 +345,8 @@ static enum status conclude_order(struct here *h, struct here_question *q,
 		if (c->option[c->rounds.order[i]].status == RESULT_ELECTED)
 			len += (size_t)snprintf(names + len, sizeof(names) - len, "%s%s", len > 0 ? ", " : "",
 			                        result_name(c, c->rounds.order[i], l).text);
-	if (len == 0)
-		(void)snprintf(q->said, HERE_SAID, "%s", talk_word("Nobody is elected"));
-	else
-		(void)snprintf(q->said, HERE_SAID, "%.*s %s", (int)text_fit(names, len, HERE_SAID / 2),
-		               names, q->seats == 1 ? talk_word("is elected") : talk_word("are elected"));
+	(void)snprintf(q->said, HERE_SAID, "%.*s%s%s", (int)text_fit(names, len, HERE_SAID / 2), names,
+	               len > 0 ? " " : "", verdict_words(q, len == 0 ? 0 : q->seats));
 	show_rounds(q, c, room);
 	return record_contest(h, q, c, fault);
 }

@@ -22,6 +22,8 @@ const struct here_question *here_office(const struct here *h, const struct here_
 
 bool here_elects(const struct here_question *q)
 {
+	if (q->has_things)
+		return false;
 	return q->is_motion ? q->candidate[0] != '\0' :
 	       q->rules.budget == 0 && (q->rules.method == METHOD_NONE || q->rules.groups > 0);
 }
@@ -163,7 +165,8 @@ struct here_question *here_derive(struct here *h, const struct here_question *fr
 	*next = (struct here_question){ .needed = from->needed, .base = from->base, .by = from->by,
 	                                .quorum = from->quorum, .is_lot = from->is_lot,
 	                                .office = (unsigned int)(office - h->question) + 1,
-	                                .is_runoff = is_runoff, .state = HERE_READY };
+	                                .is_runoff = is_runoff, .has_things = from->has_things,
+	                                .state = HERE_READY };
 	next->rules.details[0] = from->rules.details[0];
 	for (unsigned int i = 0; i < from->names; i++)
 		if (stands[i] && here_may_stand(h, office, here_person(from, i))) {

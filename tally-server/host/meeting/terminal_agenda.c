@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-enum { LINES = 8 };
+enum { RULES_LINE = 8, LINES = 9 };
 enum { ORDER_ASKED_MAX = 5 };   /* with more names, ranking is offered only under "More rules" */
 
 /* Adds the names in a line, all or none. */
@@ -21,7 +21,7 @@ static bool read_names(struct here_question *q, char *line, char mark)
 		name += strspn(name, " ");
 		for (size_t len = strlen(name); len > 0 && name[len - 1] == ' '; len--)
 			name[len - 1] = '\0';
-		if (!here_add_name(q, name)) {
+		if (!here_add_name(q, name[0] == '-' && name[1] != ' ' ? name : here_skip_bullet(name))) {
 			q->names = before;
 			return false;
 		}
@@ -169,6 +169,18 @@ static enum status ask_tie(struct here_question *q)
 	return st;
 }
 
+static const char *const KINDS[] = { WORDS("people, who are asked whether they accept"),
+                                     WORDS("places, dates or other things") };
+
+static enum status ask_kind(struct here_question *q)
+{
+	unsigned int has_things = q->has_things;
+	const enum status st = choose(&has_things, KINDS, 2, WORDS("What are the names?"));
+
+	q->has_things = has_things != 0;
+	return st;
+}
+
 static enum status ask_way(const struct here *h, struct here_question *q)
 {
 	unsigned int by = q->by;
@@ -179,8 +191,9 @@ static enum status ask_way(const struct here *h, struct here_question *q)
 	return st;
 }
 
-/* Which shares lie on the table nobody has counted. */
-static void settle(struct here_question *q)
+/* Resets the settings that a change has made meaningless.  True: the majority's base changed,
+ * because the shares of uncollected cards are not known. */
+static bool settle(struct here_question *q)
 {
 	if (q->is_ranked) {
 		q->by = HERE_HEADS;
@@ -189,18 +202,19 @@ static void settle(struct here_question *q)
 	if (q->needed == NEEDED_MOST)
 		q->base = BASE_VOTES;
 	if (q->by == HERE_HEADS || q->base != BASE_CARDS)
-		return;
-	talk_say(TALK_WAIT, "The shares of those present are not known, so the majority is "
-	                    "calculated from all ballots instead.");
+		return false;
 	q->base = BASE_BALLOTS;
+	return true;
 }
 
 static enum status ask_line(const struct here *h, struct here_question *q, unsigned int line)
 {
 	enum status st;
 
-	if (line == LINES)
+	if (line == RULES_LINE)
 		return here_ask_rules(q);
+	if (line == LINES)
+		return ask_kind(q);
 	if (q->is_ranked && line > 4)   /* the rounds leave nothing else to say */
 		return ST_OK;
 	switch (line) {
@@ -253,7 +267,7 @@ static enum status confirm(const struct here *h, struct here_question *q, bool *
 {
 	static struct here_question before;
 	unsigned int line = 0;
-	bool is_sound;
+	bool is_sound, has_lost_base = false;
 	enum status st;
 
 	do {
@@ -261,6 +275,13 @@ static enum status confirm(const struct here *h, struct here_question *q, bool *
 		talk_say(TALK_LIST, "8 %s%s", talk_word("More rules"),
 		         here_rules_are_set(&q->rules) ? ":" : "");
 		is_sound = here_show_rules(h, q);
+		if (q->has_things || (here_elects(q) && !host_opt.plain))
+			talk_say(TALK_LIST, "9 %s: %s", talk_word("The names are"),
+			         talk_word(KINDS[q->has_things]));
+		here_warn_about(h, q);
+		if (has_lost_base)
+			talk_say(TALK_WAIT, "The shares of those present are not known, so the majority is "
+			                    "calculated from all ballots instead.");
 		if (!is_sound)
 			talk_say(TALK_WAIT, "Change a line, or remove the rules in line 8.");
 		before = *q;
@@ -270,7 +291,7 @@ static enum status confirm(const struct here *h, struct here_question *q, bool *
 			*q = before;
 			st = ST_OK;
 		}
-		settle(q);
+		has_lost_base = settle(q);
 	} while (st == ST_OK && (line > 0 || !is_sound));
 	return st;
 }
@@ -301,6 +322,8 @@ static enum status ask_question(struct here *h, struct here_question *q, bool *v
 			     confirm(h, q, votes_now);
 		if (st == ST_OK && step == TEXT && (q->text[0] == '\0' || is_agenda_file(h, q->text)))
 			return ST_AGAIN;
+		if (st == ST_OK && step == TEXT)
+			q->has_things = here_asks_for_things(q->text);
 		if (st == ST_OK) {
 			step++;
 		} else if (step != TEXT && here_went_back() != BACK_NOT) {
