@@ -227,18 +227,48 @@ static enum status ask_laptops(struct here *h, struct fault *fault)
 	return talk_interrupted(fault);
 }
 
-/* The commands `accepted` and `declined`. */
+/* Those who hold a seat through this question, or stand in it if it is a waiting run-off. */
+static uint32_t who_may_answer(const struct here_question *q, enum here_command command)
+{
+	if (command == COMMAND_DECLINED && q->is_runoff && q->state == HERE_READY && !q->has_things)
+		return q->is_motion ? 1 : (1u << q->names) - 1;
+	return here_holders(q);
+}
+
+/* NULL unless exactly one person fits. */
+static struct here_question *find_person(unsigned int *who, struct here *h,
+                                         enum here_command command, const char *typed)
+{
+	struct here_question *found = NULL;
+	unsigned int count = 0;
+
+	for (struct here_question *q = h->question; q < h->question + h->questions; q++)
+		for (unsigned int i = 0; i < q->names; i++)
+			if ((who_may_answer(q, command) >> i & 1) != 0 &&
+			    here_match_name(here_person(q, i), typed) != MATCH_NONE) {
+				found = q;
+				*who = i;
+				count++;
+			}
+	return count == 1 ? found : NULL;
+}
+
+/* The commands `accepted` and `declined`, with the number of a question or a person's name. */
 static enum status answer_election(struct here *h, enum here_command command, const char *rest,
                                    struct fault *fault)
 {
 	struct here_question *q = here_find_question(h, rest);
+	unsigned int who = 0;
 
-	if (q == NULL || here_holders(q) == 0) {
-		talk_say(TALK_PLAIN, "Add the number of a question in which somebody was elected.");
-		return ST_OK;
-	}
-	return command == COMMAND_ACCEPTED ? here_accept(h, q, here_holders(q), fault) :
-	       here_ask_who_declines(h, q, fault);
+	if (q != NULL && who_may_answer(q, command) != 0)
+		return command == COMMAND_ACCEPTED ? here_accept(h, q, here_holders(q), fault) :
+		       here_ask_who_declines(h, q, who_may_answer(q, command), fault);
+	if (q == NULL && (q = find_person(&who, h, command, rest)) != NULL)
+		return command == COMMAND_ACCEPTED ? here_accept(h, q, 1u << who, fault) :
+		       here_decline(h, q, who, fault);
+	talk_say(TALK_PLAIN, "Add the number of a question in which somebody was elected, or a name "
+	         "that fits only one of those elected.");
+	return ST_OK;
 }
 
 static enum status add_question(struct here *h, struct fault *fault)

@@ -384,6 +384,10 @@ MUST_USE enum status here_change_cards(struct here *h, struct fault *fault);
 /* One of CARD_COMMANDS. */
 MUST_USE enum status here_card_command(struct here *h, enum here_command command, const char *rest,
                                        struct fault *fault);
+/* Parses the number of a card, or a member's name.  False: the chair has been told why not. */
+bool here_read_card(unsigned int *card, const struct here *h, const char *typed);
+/* The same for a list, such as "7 10-12" or "Ann Bo, Cem". */
+bool here_read_cards(bool is_named[static HERE_MEMBERS], const struct here *h, const char *typed);
 /* While people vote: the roll has this code in the place of the other.  ST_DUPLICATE: with that
  * one somebody has voted. */
 MUST_USE enum status here_swap(const struct here *h, const char *old, const char *code,
@@ -570,6 +574,13 @@ void here_number_members(struct here *h, unsigned int count);
 void here_remove_member(struct here *h, unsigned int card);
 /* Gives every member one vote. */
 void here_ignore_shares(struct here *h);
+/* How well typed words identify a person: some words of the name, all words apart from those in
+ * brackets, or the whole name.  Case and accents do not matter. */
+enum here_match { MATCH_NONE, MATCH_PART, MATCH_WORDS, MATCH_EXACT };
+enum here_match here_match_name(const char *name, const char *typed);
+/* Marks the members whose names match best, and returns how many they are. */
+unsigned int here_match_members(bool is_match[static HERE_MEMBERS], const struct here *h,
+                                const char *typed);
 /* Scales the number to the decimals of the member list.  False: the chair has been told why not. */
 bool here_parse_shares(uint32_t *shares, const struct here *h, const char *text);
 
@@ -627,6 +638,8 @@ void here_follow_turnout(char out[static HERE_TEXT], const struct here *h);
 bool here_has_too_many(const struct here *h, unsigned long count);
 /* ST_AGAIN: the vote must stay open, or the chair prefers that. */
 MUST_USE enum status here_may_close(const struct here *h, struct fault *fault);
+/* True if nobody has voted and enough keys are unlocked on this computer; `by` then names them. */
+bool here_may_cancel_alone(bool by[static HERE_TRUSTEES], const struct here *h);
 /* The phase of the current round's chain. */
 enum here_stage {
 	STAGE_OPEN, STAGE_CLOSED, STAGE_ENDED, STAGE_COUNTED, STAGE_CANCELLED, STAGE_UNKNOWN
@@ -658,10 +671,11 @@ void here_join_names(char out[static HERE_SAID], const struct here_question *q, 
 /* Records that these holders accept. */
 MUST_USE enum status here_accept(struct here *h, const struct here_question *q, uint32_t names,
                                  struct fault *fault);
-/* Records that a holder declines, and asks the chair how the seat is to be filled. */
+/* Records that a holder declines, and asks the chair how the seat is to be filled.  If q is a
+ * waiting run-off, removes the candidate from it. */
 MUST_USE enum status here_decline(struct here *h, struct here_question *q, unsigned int who,
                                   struct fault *fault);
-MUST_USE enum status here_ask_who_declines(struct here *h, struct here_question *q,
+MUST_USE enum status here_ask_who_declines(struct here *h, struct here_question *q, uint32_t names,
                                            struct fault *fault);
 
 /* This file in the meeting's folder holds the round's fingerprint on a line, then the pages. */

@@ -13,7 +13,7 @@ enum { WORD = 64 };
 
 /* Translators: the word in brackets is typed by the chair.  It must be a single word. */
 static const char *const HELP[COMMAND_KINDS] = {
-	[COMMAND_VOTE] = WORDS("[vote]: secret ballot on all waiting questions; or: vote 4 without 7"),
+	[COMMAND_VOTE] = WORDS("[vote]: open a secret ballot; or: vote all, vote 4, vote 4 without 7"),
 	[COMMAND_END] = WORDS("[end]: close the vote and count it"),
 	[COMMAND_STOP] = WORDS("[stop]: cancel the vote without counting it"),
 	[COMMAND_HAND] = WORDS("[hand] 4: enter or correct a show of hands on question 4"),
@@ -58,6 +58,7 @@ void here_list_commands(uint32_t commands)
 		if ((commands >> i & 1) != 0 && end != NULL)
 			talk_say(TALK_LIST, "%.*s%s", (int)(end - help - 1), help + 1, end + 1);
 	}
+	talk_say(TALK_LIST, "A name works in place of a number: lost Ann Bo");
 	if ((commands >> COMMAND_FINISH & 1) != 0)
 		talk_say(TALK_LIST, "undo: take back the last change. Enter: show the agenda");
 }

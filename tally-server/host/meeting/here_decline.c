@@ -114,8 +114,25 @@ static enum status publish(struct here *h, const struct here_question *q, unsign
 	return ST_OK;
 }
 
-enum status here_decline(struct here *h, struct here_question *q, unsigned int who,
-                         struct fault *fault)
+/* The chain has no decision that seats a successor, so verifiers do not list one as elected. */
+static void seat_successors(struct here *h, struct here_question *q, uint32_t next)
+{
+	const char *remark = talk_word("The meeting filled this seat after the count, so the election "
+	                               "file does not list the successor as elected.");
+	const size_t len = strlen(q->said);
+
+	for (unsigned int i = 0; i < q->names; i++)
+		if (has(next, i))
+			here_give_seat(h, q, i, SEATED_AS_NEXT);
+	if (q->round == 0)
+		return;
+	here_note(h, "%s", remark);
+	if (strstr(q->said, remark) == NULL && len + 1 + strlen(remark) < HERE_SAID)
+		(void)snprintf(q->said + len, HERE_SAID - len, " %s", remark);
+}
+
+static enum status give_up_seat(struct here *h, struct here_question *q, unsigned int who,
+                                struct fault *fault)
 {
 	const unsigned int waiting = here_waiting(h, here_office(h, q), q);
 	const unsigned int seats = 1 + (waiting == 0 ? 0 : h->question[waiting - 1].seats);
@@ -142,11 +159,10 @@ enum status here_decline(struct here *h, struct here_question *q, unsigned int w
 	here_record(h, EVENT_DECLINED, q, who, 0, 0);
 	(void)snprintf(q->said + len, HERE_SAID - len, "%s %s: %s",
 	               len > 0 && q->said[len - 1] == '.' ? "" : ".", talk_word("Declined"), text);
+	if (answer == CHAIR_YES)
+		seat_successors(h, q, next);
 	chair_say(TALK_OK, "%s", q->said);
 	here_post_outcomes(h, q);
-	for (unsigned int i = 0; i < q->names && answer == CHAIR_YES; i++)
-		if (has(next, i))
-			here_give_seat(h, q, i, SEATED_AS_NEXT);
 	if (answer == CHAIR_YES)
 		here_drop_waiting(h, q);
 	else if (answer == CHAIR_VOTE)
@@ -154,9 +170,40 @@ enum status here_decline(struct here *h, struct here_question *q, unsigned int w
 	return here_save(h, fault);
 }
 
-enum status here_ask_who_declines(struct here *h, struct here_question *q, struct fault *fault)
+/* A candidate who is left alone has not won yet: the members vote yes or no. */
+static enum status leave_runoff(struct here *h, struct here_question *q, unsigned int who,
+                                struct fault *fault)
 {
-	struct chair_choices choices = here_offer_names(q, here_holders(q));
+	bool stands[HERE_OPTIONS];
+	const struct here_question *rest;
+
+	if (!here_has_room(h))   /* here_derive drafts in the next free place */
+		return ST_OK;
+	for (unsigned int i = 0; i < HERE_OPTIONS; i++)
+		stands[i] = i != who;
+	here_note(h, "%s withdrew from the run-off.", here_person(q, who));
+	if ((rest = here_derive(h, q, stands, q->seats, true)) == NULL)
+		return here_drop_question(h, q, fault);
+	*q = *rest;
+	if (q->is_motion && q->needed == NEEDED_MOST)
+		q->needed = NEEDED_HALF;
+	here_show_question(h, q);
+	if (q->is_motion)
+		chair_say(TALK_WAIT, "Only %s is left, and is not elected yet. Members vote yes or no.",
+		          q->candidate);
+	return here_save(h, fault);
+}
+
+enum status here_decline(struct here *h, struct here_question *q, unsigned int who,
+                         struct fault *fault)
+{
+	return q->state == HERE_READY ? leave_runoff(h, q, who, fault) : give_up_seat(h, q, who, fault);
+}
+
+enum status here_ask_who_declines(struct here *h, struct here_question *q, uint32_t names,
+                                  struct fault *fault)
+{
+	struct chair_choices choices = here_offer_names(q, names);
 	unsigned int answer;
 	enum status st;
 
@@ -196,7 +243,7 @@ static enum status refuse(struct here *h, struct here_question *q, struct fault 
 	for (unsigned int i = 0; i < q->names; i++)
 		if (here_holders(q) == 1u << i)
 			return here_decline(h, q, i, fault);
-	return here_ask_who_declines(h, q, fault);
+	return here_ask_who_declines(h, q, here_holders(q), fault);
 }
 
 static enum status mark_as_things(struct here *h, const struct here_question *office,

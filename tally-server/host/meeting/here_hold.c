@@ -207,6 +207,19 @@ enum status here_may_close(const struct here *h, struct fault *fault)
 	return chair_confirm(ASK_CLOSE_EARLY, fault);
 }
 
+bool here_may_cancel_alone(bool by[static HERE_TRUSTEES], const struct here *h)
+{
+	unsigned int unlocked = 0;
+	char ballots[64];
+
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		unlocked += by[i] = h->key[i].len > 0;
+	host_status("ballots", ballots);
+	/* Another laptop may hold ballots that it could not send. */
+	return unlocked >= HERE_THRESHOLD && !h->has_phone_trustees && h->laptops == 0 &&
+	       strcmp(ballots, "0") == 0;
+}
+
 enum here_stage here_stage(const struct here *h)
 {
 	static const char *const PHASES[] = {

@@ -6,6 +6,7 @@
 #include "tally-server/officer/officer.h"
 #include "tally-server/officer/register/voters_line.h"
 
+#include "common/text/fold.h"
 #include "common/text/text.h"
 
 #include <stdio.h>
@@ -108,6 +109,41 @@ bool here_parse_shares(uint32_t *shares, const struct here *h, const char *text)
 	}
 	chair_say(TALK_PLAIN, "Type the number in the same form as in the list of members.");
 	return false;
+}
+
+enum here_match here_match_name(const char *name, const char *typed)
+{
+	char folded[FOLD_BYTES], words[FOLD_BYTES], padded[FOLD_BYTES + 2], *at = words;
+
+	fold_words(folded, name);
+	fold_words(words, typed);
+	if (words[0] == '\0')
+		return MATCH_NONE;
+	if (strcmp(folded, words) == 0)
+		return fold_is_same(name, typed) ? MATCH_EXACT : MATCH_WORDS;
+	(void)snprintf(padded, sizeof(padded), " %s ", folded);
+	for (const char *word = here_piece(&at, ' '); word != NULL; word = here_piece(&at, ' ')) {
+		(void)snprintf(folded, sizeof(folded), " %.*s ", FOLD_BYTES - 3, word);
+		if (strstr(padded, folded) == NULL)
+			return MATCH_NONE;
+	}
+	return MATCH_PART;
+}
+
+unsigned int here_match_members(bool is_match[static HERE_MEMBERS], const struct here *h,
+                                const char *typed)
+{
+	enum here_match best = MATCH_PART;
+	unsigned int count = 0;
+
+	for (unsigned int i = 0; i < h->members; i++) {
+		const enum here_match match = here_match_name(h->member[i].label, typed);
+
+		best = match > best ? match : best;
+	}
+	for (unsigned int i = 0; i < h->members; i++)
+		count += is_match[i] = here_match_name(h->member[i].label, typed) == best;
+	return count;
 }
 
 bool here_has_shares(const struct here *h)

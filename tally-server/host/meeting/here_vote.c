@@ -116,6 +116,18 @@ static enum status attend(struct here *h, enum here_wish *wish, struct fault *fa
 	return st;
 }
 
+/* A ballot may arrive while the chair is asked, so the second check is needed. */
+static enum status obtain_consent(struct here *h, bool by[static HERE_TRUSTEES],
+                                  enum here_wish wish, struct fault *fault)
+{
+	enum status st;
+
+	if (wish == HERE_CANCEL && !host_opt.plain && here_may_cancel_alone(by, h) &&
+	    ((st = chair_confirm(ASK_CANCEL_UNUSED, fault)) != ST_OK || here_may_cancel_alone(by, h)))
+		return st;
+	return here_agree(h, by, wish, fault);
+}
+
 enum status here_go_on(struct here *h, struct fault *fault)
 {
 	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = false });
@@ -137,7 +149,7 @@ enum status here_go_on(struct here *h, struct fault *fault)
 		else if (stage == STAGE_CLOSED || stage == STAGE_ENDED)
 			st = here_ask_count(&wish, h, stage, fault);
 		if (st == ST_OK && stage != STAGE_COUNTED && stage != STAGE_CANCELLED)
-			st = here_agree(h, by, wish, fault);
+			st = obtain_consent(h, by, wish, fault);
 		if (st == ST_OK)
 			st = here_end_vote(h, wish, by, fault);
 	}
@@ -148,28 +160,36 @@ enum status here_go_on(struct here *h, struct fault *fault)
 
 /* --- opening a vote -------------------------------------------------------------------------- */
 
-/* Parses "4 5 without 7".  False: the chair has been told what is wrong. */
-static bool read_selection(struct here_selection *out, struct here *h, const char *typed)
+static void select_all(struct here_selection *s, const struct here *h)
+{
+	for (unsigned int i = 0; i < h->questions; i++)
+		s->question[i] = h->question[i].state == HERE_READY;
+}
+
+/* Adds "4 5 without 7" or "all" to a selection.  False: the chair has been told what is wrong. */
+static bool read_selection(struct here_selection *s, struct here *h, const char *typed)
 {
 	char line[TALK_LINE], *text = line;
-	bool is_card = false;
 
-	*out = (struct here_selection){ .question = { false } };
 	(void)snprintf(line, sizeof(line), "%s", typed);
 	for (char *piece = here_piece(&text, ' '); piece != NULL; piece = here_piece(&text, ' ')) {
-		uint64_t at;
+		const struct here_question *q;
 
-		piece[strcspn(piece, ",;.")] = '\0';
 		/* Translators: "vote 4 without 7": card 7 does not vote on question 4. */
-		if (here_is_word(piece, WORDS("without"))) {
-			is_card = true;
-		} else if (number_decode(&at, piece, strlen(piece), is_card ? h->members : h->questions) ==
-		           ST_OK && at > 0) {
-			(is_card ? out->excluded : out->question)[at - 1] = true;
-		} else if (piece[0] != '\0') {
-			talk_say(TALK_PLAIN, is_card ? WORDS("There is no card \"%s\".") :
-			         WORDS("No question with the number \"%s\" is waiting for a vote."), piece);
-			return false;
+		if (here_is_word(piece, WORDS("without")))
+			return here_read_cards(s->excluded, h, text == NULL ? "" : text);
+		for (char *item; (item = here_piece(&piece, ',')) != NULL;) {
+			item[strcspn(item, ";.")] = '\0';
+			/* Translators: "vote all": on all waiting questions. */
+			if (here_is_word(item, WORDS("all"))) {
+				select_all(s, h);
+			} else if ((q = here_find_question(h, item)) != NULL) {
+				s->question[q - h->question] = true;
+			} else if (item[0] != '\0') {
+				talk_say(TALK_PLAIN, "No question with the number \"%s\" is waiting for a vote.",
+				         item);
+				return false;
+			}
 		}
 	}
 	return true;
@@ -186,6 +206,43 @@ static unsigned int count_selected(unsigned int *last, const struct here_selecti
 			*last = i;
 		}
 	return count;
+}
+
+/* Run-offs are listed first, because they continue an earlier item of the agenda. */
+static void list_waiting(const struct here *h)
+{
+	const struct here_question *end = h->question + h->questions, *first = NULL;
+
+	talk_say(TALK_PLAIN, "These questions are waiting:");
+	for (unsigned int is_later = 0; is_later < 2; is_later++)
+		for (const struct here_question *q = h->question; q < end; q++)
+			if (q->state == HERE_READY && (q->office == 0) == is_later) {
+				talk_say(TALK_LIST, "%u %s", here_number(h, q), q->text);
+				first = first == NULL ? q : first;
+			}
+	if (first != NULL && first->office != 0)
+		talk_say(TALK_WAIT, "Question %u continues an earlier vote, so it usually comes first.",
+		         here_number(h, first));
+}
+
+/* For `vote` without a number. */
+static enum status ask_selection(struct here_selection *s, struct here *h)
+{
+	char line[TALK_LINE] = "";
+	unsigned int last;
+
+	if (here_ready(h) > 1 && !host_opt.plain && !h->is_rehearsal) {
+		list_waiting(h);
+		do {
+			memset(s->question, 0, sizeof(s->question));
+			if (talk_ask(line, "Which shall be voted on now? Type the numbers. For all of them on "
+			             "one ballot, press Enter") != ST_OK)
+				return ST_DENIED;
+		} while (line[0] != '\0' && (!read_selection(s, h, line) || count_selected(&last, s) == 0));
+	}
+	if (line[0] == '\0')
+		select_all(s, h);
+	return ST_OK;
 }
 
 static enum status ask_attendance(struct here *h, struct fault *fault)
@@ -209,7 +266,7 @@ static enum status ask_attendance(struct here *h, struct fault *fault)
 
 enum status here_hold_vote(struct here *h, const char *on, struct fault *fault)
 {
-	struct here_selection s;
+	struct here_selection s = { .question = { false } };
 	unsigned int last;
 	enum status st;
 
@@ -219,9 +276,8 @@ enum status here_hold_vote(struct here *h, const char *on, struct fault *fault)
 	}
 	if (!read_selection(&s, h, on))
 		return ST_OK;
-	if (count_selected(&last, &s) == 0)
-		for (unsigned int i = 0; i < h->questions; i++)
-			s.question[i] = h->question[i].state == HERE_READY;
+	if (count_selected(&last, &s) == 0 && ask_selection(&s, h) != ST_OK)
+		return talk_interrupted(fault);
 	if (!here_select(h, &s, false))
 		return ST_OK;
 	st = here_need_all(h, fault);
@@ -269,7 +325,7 @@ static enum status ask_figures(struct here_figures *f, const struct here_questio
 enum status here_count_hands(struct here *h, const char *on, struct fault *fault)
 {
 	struct here_figures f = { .all = 0 };
-	struct here_selection s;
+	struct here_selection s = { .question = { false } };
 	struct here_question *q;
 	unsigned int index = 0;
 	enum status st;

@@ -5,34 +5,57 @@
 
 #include "common/desk/answer.h"
 #include "common/text/number.h"
-#include "common/text/text.h"
 
 #include <string.h>
 
-/* Of a card that belongs to somebody.  0: there is none. */
-static unsigned int find_card(const struct here *h, const char *typed, char *rest)
+enum { MATCHES_SHOWN = 10 };
+
+static bool is_numeric(const char *text)
 {
-	const size_t len = strcspn(typed, " ");
-	const char *name = typed + len + strspn(typed + len, " ");
+	return text[strspn(text, "0123456789,;.- ")] == '\0';
+}
+
+static bool refuse_number(const struct here *h)
+{
+	talk_say(TALK_PLAIN, "Add a member's name, or the number of a card from 1 to %u.", h->members);
+	return false;
+}
+
+bool here_read_card(unsigned int *card, const struct here *h, const char *typed)
+{
+	bool is_match[HERE_MEMBERS];
+	unsigned int count, shown = 0;
 	uint64_t at;
 
-	if (number_decode(&at, typed, len, h->members) != ST_OK || at == 0) {
-		talk_say(TALK_PLAIN, "Add the number of a card, from 1 to %u.", h->members);
-		return 0;
+	if (is_numeric(typed)) {
+		if (number_decode(&at, typed, strcspn(typed, " "), h->members) != ST_OK || at == 0)
+			return refuse_number(h);
+		*card = (unsigned int)at - 1;
+		return true;
 	}
-	if (rest != NULL)
-		(void)snprintf(rest, HERE_NAME, "%.*s", (int)text_fit(name, strlen(name), HERE_NAME - 1),
-		               name);
-	return (unsigned int)at;
+	if ((count = here_match_members(is_match, h, typed)) == 0)
+		talk_say(TALK_PLAIN, "No member is called \"%s\".", typed);
+	else if (count > 1)
+		talk_say(TALK_PLAIN, "Several members are called \"%s\". Use the number of the card:",
+		         typed);
+	for (unsigned int i = 0; i < h->members; i++) {
+		if (is_match[i])
+			*card = i;
+		if (is_match[i] && count > 1 && shown++ < MATCHES_SHOWN)
+			talk_say(TALK_LIST, "%u %s", i + 1, h->member[i].label);
+	}
+	if (count > MATCHES_SHOWN)
+		talk_say(TALK_LIST, "%s", "…");
+	return count == 1;
 }
 
 /* "7 10-12".  False: it is something else. */
-static bool read_cards(bool is_named[static HERE_MEMBERS], const struct here *h, const char *text)
+static bool read_ranges(bool is_named[static HERE_MEMBERS], const struct here *h, const char *text)
 {
 	bool has_one = false;
 
-	while (*(text += strspn(text, ", ")) != '\0') {
-		const size_t len = strcspn(text, ", "), first = strcspn(text, ", -");
+	while (*(text += strspn(text, ",;. ")) != '\0') {
+		const size_t len = strcspn(text, ",;. "), first = strcspn(text, ",;. -");
 		const size_t second = first < len ? first + 1 : 0;
 		uint64_t from, to;
 
@@ -47,11 +70,37 @@ static bool read_cards(bool is_named[static HERE_MEMBERS], const struct here *h,
 }
 
 
+/* A comma separates members, unless the whole text is one name such as "Lee, Kim". */
+bool here_read_cards(bool is_named[static HERE_MEMBERS], const struct here *h, const char *typed)
+{
+	bool is_match[HERE_MEMBERS];
+	const char mark = strchr(typed, ';') == NULL && here_match_members(is_match, h, typed) == 0 ?
+	                  ',' : ';';
+	char line[TALK_LINE], *at = line;
+	unsigned int card = 0;
+
+	if (is_numeric(typed))
+		return read_ranges(is_named, h, typed) || refuse_number(h);
+	(void)snprintf(line, sizeof(line), "%s", typed);
+	for (const char *piece = here_piece(&at, mark); piece != NULL; piece = here_piece(&at, mark)) {
+		piece += strspn(piece, " ");
+		if (is_numeric(piece)) {
+			if (piece[0] != '\0' && !read_ranges(is_named, h, piece))
+				return refuse_number(h);
+		} else if (here_read_card(&card, h, piece)) {
+			is_named[card] = true;
+		} else {
+			return false;
+		}
+	}
+	return true;
+}
+
 static enum status replace(struct here *h, const char *typed, struct fault *fault)
 {
-	const unsigned int at = find_card(h, typed, NULL);
+	unsigned int card = 0;
 
-	return at == 0 ? ST_OK : here_replace_card(h, at - 1, fault);
+	return here_read_card(&card, h, typed) ? here_replace_card(h, card, fault) : ST_OK;
 }
 
 static enum status add_member(struct here *h, const char *typed, struct fault *fault)
@@ -72,23 +121,27 @@ static enum status set_absent(struct here *h, const char *typed, bool is_absent,
 {
 	bool is_named[HERE_MEMBERS] = { false };
 
-	if (read_cards(is_named, h, typed))
-		return here_set_absent(h, is_named, is_absent, fault);
-	talk_say(TALK_PLAIN, "Add the number of a card, from 1 to %u.", h->members);
-	return ST_OK;
+	return here_read_cards(is_named, h, typed) ? here_set_absent(h, is_named, is_absent, fault) :
+	       ST_OK;
 }
 
+/* "7 Kim Lee" or "Ann Bo: Kim Lee".  Without the holder's name, it is asked for. */
 static enum status name_proxy(struct here *h, const char *typed, struct fault *fault)
 {
-	char name[HERE_NAME] = "";
-	const unsigned int at = find_card(h, typed, name);
+	const size_t len = strcspn(typed, typed[0] >= '0' && typed[0] <= '9' ? " :" : ":");
+	char owner[TALK_LINE], name[TALK_LINE];
+	unsigned int card = 0;
 
-	if (at == 0)
+	(void)snprintf(owner, sizeof(owner), "%.*s", (int)len, typed);
+	(void)snprintf(name, sizeof(name), "%s", typed + len + strspn(typed + len, ": "));
+	if (!here_read_card(&card, h, owner)) {
+		talk_say(TALK_PLAIN, "If Kim Lee votes for Ann Bo, type: proxy Ann Bo: Kim Lee");
 		return ST_OK;
-	if (name[0] == '\0' && here_ask_name(name, sizeof(name), true, WORDS("Who votes for them? To "
+	}
+	if (name[0] == '\0' && here_ask_name(name, HERE_NAME, true, WORDS("Who votes for them? To "
 	                                     "end a proxy, just press Enter")) != ST_OK)
 		return talk_interrupted(fault);
-	return here_set_proxy(h, at - 1, name, fault);
+	return here_set_proxy(h, card, name, fault);
 }
 
 static enum status count_table(struct here *h, const char *typed, struct fault *fault)

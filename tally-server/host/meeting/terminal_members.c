@@ -132,14 +132,12 @@ void here_list_members(const struct here *h)
 	show_page(h, 0, h->members);
 }
 
-static void strike(struct here *h, const char *number)
+static void strike(struct here *h, const char *typed)
 {
-	uint64_t at;
+	unsigned int card = 0;
 
-	if (number_decode(&at, number, strlen(number), h->members) == ST_OK && at > 0)
-		here_remove_member(h, (unsigned int)at - 1);
-	else
-		talk_say(TALK_PLAIN, "Add the number that is shown in front of the name.");
+	if (here_read_card(&card, h, typed))
+		here_remove_member(h, card);
 }
 
 static enum status add(struct here *h, const char *name)
