@@ -209,7 +209,7 @@ static void compose(char line[static TALK_LINE])
 	line[len] = '\0';
 }
 
-static const struct talk_input USUAL_INPUT = { NULL, NULL, false }, *input = &USUAL_INPUT;
+static const struct talk_input USUAL_INPUT = { .read = NULL }, *input = &USUAL_INPUT;
 
 void talk_set_input(const struct talk_input *own)
 {
@@ -327,6 +327,11 @@ static const char *const ORDINAL[] = {
 	"", WORDS("first"), WORDS("second"), WORDS("third"), WORDS("fourth"), WORDS("fifth")
 };
 
+static enum status interpret_hidden(const struct passphrase *typed)
+{
+	return input->interpret_hidden == NULL ? ST_OK : input->interpret_hidden(typed);
+}
+
 /* Only the word that is not known is typed again. */
 static enum status mend(struct passphrase *typed, unsigned int unknown)
 {
@@ -367,8 +372,10 @@ static enum status ask_words(struct passphrase *out, struct passphrase *typed)
 	struct secret_line line;
 	enum status st;
 
-	(void)fflush(stdout);
-	st = passphrase_ask_echo(typed, STDIN_FILENO, talk_word("Secret words > "), secret_echo);
+	do {
+		(void)fflush(stdout);
+		st = passphrase_ask_echo(typed, STDIN_FILENO, talk_word("Secret words > "), secret_echo);
+	} while (st == ST_OK && (st = interpret_hidden(typed)) == ST_AGAIN);
 	if (st != ST_OK)
 		return st;
 	while (!secret_read(out, &line, typed) && line.words == SECRET_WORDS)

@@ -69,6 +69,9 @@ struct talk_input {
 	bool (*read)(char answer[static TALK_LINE]);
 	/* May change the answer.  ST_AGAIN: ask again; any other status is talk_ask's. */
 	enum status (*interpret)(char answer[static TALK_LINE]);
+	/* Sees the answer to "Secret words" first.  ST_OK: read it as the words; ST_AGAIN: ask again,
+	 * without counting an attempt; any other status is returned.  May be NULL. */
+	enum status (*interpret_hidden)(const struct passphrase *typed);
 	bool keeps_typeahead;
 };
 /* input is borrowed. */

@@ -276,14 +276,16 @@ struct here_prompt {
 	bool may_go_back;      /* `back` ends a question with ST_DENIED: see here_went_back */
 	bool takes_lines;      /* several lines may be pasted at once */
 	uint32_t commands;     /* a bit for each command that `help` lists */
-	/* Unless NULL: a text in front of the cursor, renewed every second. */
-	void (*status)(char out[static HERE_TEXT], const struct here *h);
-	const struct here *meeting;
+	bool shows_turnout;    /* in front of the cursor: see here_follow */
 };
 enum here_back { BACK_NOT, BACK_STEP, BACK_UNDO };
 
 void here_start_input(void);
 bool here_edits_lines(void);
+/* Until it is called with NULL, prompts keep the turnout of the open vote up to date. */
+void here_follow(const struct here *h);
+/* Handles `help` (ST_AGAIN) and `back` (ST_DENIED) at a hidden prompt.  ST_OK: it is neither. */
+MUST_USE enum status here_interpret_hidden(const struct passphrase *typed);
 /* For the questions that follow.  Returns the previous settings. */
 struct here_prompt here_set_prompt(struct here_prompt now);
 /* Did the last question end because the chair went back?  It says so only once. */
@@ -508,8 +510,12 @@ MUST_USE enum status here_claim(struct here *h);
 void here_post(const struct here *h, const char *text);
 /* Posts the outcome of one question; with NULL, of all that are decided. */
 void here_post_outcomes(const struct here *h, const struct here_question *only);
+/* Posts the last page, which stays after the meeting. */
+void here_post_end(const struct here *h);
 /* The width of the terminal. */
 size_t here_columns(void);
+/* Its height; SIZE_MAX if it is not known. */
+size_t here_rows(void);
 /* Exactly so wide: padded, or cut with an ellipsis. */
 void here_put_label(FILE *f, const char *text, size_t columns);
 void here_put_bar(FILE *f, size_t columns, const char *name, unsigned int permille,

@@ -12,11 +12,13 @@
 #include <histedit.h>
 #include <locale.h>
 #include <poll.h>
+#include <signal.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 #include <wchar.h>
 
-enum { HISTORY_LINES = 200, REFRESH_MS = 1000 };
+enum { HISTORY_LINES = 200, REFRESH_MS = 1000, SEQUENCE_MS = 100, ESC = 0x1b };
 
 static EditLine *editor;
 static History *past;
@@ -26,6 +28,8 @@ static struct here_prompt context;
 static const char *yes_answer, *no_answer;
 static enum here_back went_back;
 static char status[HERE_TEXT];
+static const struct here *followed;
+static volatile sig_atomic_t was_resumed;   /* by the shell, after Ctrl-Z */
 
 /* --- words ----------------------------------------------------------------------------------- */
 
@@ -89,29 +93,63 @@ static void show_help(void)
 		talk_say(TALK_PLAIN, "To leave this question without an answer, type back.");
 }
 
+static enum status go_back(enum here_back how)
+{
+	if (!context.may_go_back) {
+		talk_say(TALK_PLAIN, "You cannot go back from here.");
+		return ST_AGAIN;
+	}
+	went_back = how;
+	return ST_DENIED;
+}
+
 static enum status interpret(char line[static TALK_LINE])
 {
-	/* Translators: "back", "undo" and "help" are typed at any prompt: one word each. */
-	const bool is_undo = here_is_word(line, WORDS("undo"));
+	const size_t escapes = strspn(line, "\033");
 
+	if (was_resumed != 0) {
+		was_resumed = 0;
+		return ST_AGAIN;
+	}
+	memmove(line, line + escapes, strlen(line + escapes) + 1);
 	if (yes_answer != NULL && here_is_yes(line))
 		(void)snprintf(line, TALK_LINE, "%s", yes_answer);
 	else if (no_answer != NULL && here_is_no(line))
 		(void)snprintf(line, TALK_LINE, "%s", no_answer);
 	if (host_opt.plain)
 		return ST_OK;
+	/* Translators: "back", "undo" and "help" are typed at any prompt: one word each. */
+	if (here_is_word(line, WORDS("undo")))
+		return go_back(BACK_UNDO);
 	if (here_is_word(line, WORDS("help")) || strcmp(line, "?") == 0) {
 		show_help();
 		return ST_AGAIN;
 	}
-	if (!is_undo && !here_is_word(line, WORDS("back")))
+	return here_is_word(line, WORDS("back")) ? go_back(BACK_STEP) : ST_OK;
+}
+
+/* Compares in place, because the text may be part of a secret and must not be copied. */
+static bool is_hidden_word(const struct passphrase *typed, const char *word)
+{
+	const char *own = talk_word(word);
+
+	return (typed->len == strlen(word) && strncasecmp(typed->text, word, typed->len) == 0) ||
+	       (typed->len == strlen(own) && strncasecmp(typed->text, own, typed->len) == 0);
+}
+
+enum status here_interpret_hidden(const struct passphrase *typed)
+{
+	if (host_opt.plain)
 		return ST_OK;
-	if (!context.may_go_back) {
-		talk_say(TALK_PLAIN, "You cannot go back from here.");
-		return ST_AGAIN;
-	}
-	went_back = is_undo ? BACK_UNDO : BACK_STEP;
-	return ST_DENIED;
+	if (is_hidden_word(typed, "back"))
+		return go_back(BACK_STEP);
+	if (!is_hidden_word(typed, "help") && !is_hidden_word(typed, "?"))
+		return ST_OK;
+	talk_say(TALK_PLAIN, "Your secret words are the five that you wrote on paper. The letters stay "
+	         "hidden while you type.");
+	if (context.may_go_back)
+		talk_say(TALK_PLAIN, "To leave this question without an answer, type back.");
+	return ST_AGAIN;
 }
 
 enum status here_ask_name(char *out, size_t size, bool may_end, const char *question)
@@ -154,12 +192,20 @@ static char *prompt(EditLine *unused)
 	return text;
 }
 
+void here_follow(const struct here *h)
+{
+	followed = h;
+}
+
+/* Updates the projector, and the turnout in front of the cursor. */
 static void refresh(void)
 {
 	char now[HERE_TEXT];
 
-	context.status(now, context.meeting);
-	if (strcmp(now, status) == 0)
+	if (followed == NULL)
+		return;
+	here_follow_turnout(now, followed);
+	if (!context.shows_turnout || strcmp(now, status) == 0)
 		return;
 	memcpy(status, now, strlen(now) + 1);
 	printf("\r\033[K");
@@ -167,20 +213,52 @@ static void refresh(void)
 	(void)fflush(stdout);
 }
 
-/* Keeps the status in the prompt up to date while nobody types. */
-static int read_character(EditLine *unused, wchar_t *out)
+/* False at the end of input, and after the program was resumed. */
+static bool wait_for_byte(char *out)
 {
 	struct pollfd in = { .fd = chair_view()->descriptor, .events = POLLIN };
+
+	while (was_resumed == 0 && poll(&in, 1, REFRESH_MS) <= 0)
+		refresh();
+	return was_resumed == 0 && read(in.fd, out, 1) == 1;
+}
+
+/* Drops an Esc that does not begin a key's sequence.  libedit would take it for a Meta prefix, and
+ * swallow the next key. */
+static bool read_byte(char *out)
+{
+	static char ahead;
+	struct pollfd in = { .fd = chair_view()->descriptor, .events = POLLIN };
+
+	*out = ahead;
+	ahead = '\0';
+	if (*out != '\0')
+		return true;
+	if (!wait_for_byte(out))
+		return false;
+	while (*out == ESC) {
+		const bool is_sequence = poll(&in, 1, SEQUENCE_MS) > 0;
+
+		if (!wait_for_byte(out))
+			return false;
+		if (is_sequence && (*out == '[' || *out == 'O')) {
+			ahead = *out;
+			*out = ESC;
+			break;
+		}
+	}
+	return true;
+}
+
+static int read_character(EditLine *unused, wchar_t *out)
+{
 	mbstate_t state = { 0 };
 	size_t len;
 	char byte;
 
 	(void)unused;
 	do {
-		while (poll(&in, 1, REFRESH_MS) <= 0)
-			if (context.status != NULL)
-				refresh();
-		if (read(in.fd, &byte, 1) != 1)
+		if (!read_byte(&byte))
 			return 0;
 		if ((len = mbrtowc(out, &byte, 1, &state)) == (size_t)-1)
 			state = (mbstate_t){ 0 };
@@ -188,6 +266,13 @@ static int read_character(EditLine *unused, wchar_t *out)
 	return 1;
 }
 
+static void note_resumed(int signal_number)
+{
+	(void)signal_number;
+	was_resumed = 1;
+}
+
+/* After `fg` it returns an empty line, for which `interpret` has the question asked again. */
 static bool read_line(char out[static TALK_LINE])
 {
 	const locale_t before = uselocale(utf8);
@@ -195,9 +280,10 @@ static bool read_line(char out[static TALK_LINE])
 	HistEvent event;
 	int count;
 
-	status[0] = '\0';
-	if (context.status != NULL)
-		context.status(status, context.meeting);
+	status[0] = out[0] = '\0';
+	was_resumed = 0;
+	if (context.shows_turnout && followed != NULL)
+		here_follow_turnout(status, followed);
 	if ((line = el_gets(editor, &count)) != NULL) {
 		(void)snprintf(out, TALK_LINE, "%.*s",
 		               (int)text_fit(line, strcspn(line, "\n"), TALK_LINE - 1), line);
@@ -205,12 +291,13 @@ static bool read_line(char out[static TALK_LINE])
 			(void)history(past, &event, H_ENTER, out);
 	}
 	(void)uselocale(before);
-	return line != NULL;
+	return line != NULL || was_resumed != 0;
 }
 
 /* Without a UTF-8 locale libedit would drop letters, so the terminal's own editing remains. */
 static bool start_editor(void)
 {
+	const struct sigaction on_resume = { .sa_handler = note_resumed, .sa_flags = SA_RESTART };
 	HistEvent event;
 	locale_t before;
 
@@ -227,6 +314,7 @@ static bool start_editor(void)
 		(void)el_set(editor, EL_HIST, history, past);
 		(void)el_set(editor, EL_BIND, "\033[3~", "ed-delete-next-char", NULL);
 		(void)el_wset(editor, EL_GETCFN, read_character);
+		(void)sigaction(SIGCONT, &on_resume, NULL);
 	}
 	(void)uselocale(before);
 	return editor != NULL;
@@ -240,6 +328,7 @@ bool here_edits_lines(void)
 void here_start_input(void)
 {
 	input.interpret = interpret;
+	input.interpret_hidden = here_interpret_hidden;
 	input.read = !host_opt.plain && !host_opt.rehearse && start_editor() ? read_line : NULL;
 	talk_set_input(&input);
 }

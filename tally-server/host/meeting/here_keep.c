@@ -487,12 +487,12 @@ void here_forget_codes(void)
 void here_end(const struct here *h)
 {
 	static const char *const secret[] = { "codes", "reserve-codes", "cards.pdf", NOTE };
-	static const char *const papers[] = { HERE_CARDS, HERE_PROJECTOR };
+	static const char *const papers[] = { HERE_CARDS };
 	char path[LIMIT_PATH_BYTES];
 	struct fault none;
 
 	if (h->papers[0] != '\0')   /* while it is known where they are */
-		drop(h->papers, papers, 2);
+		drop(h->papers, papers, 1);
 	if (file_join(path, sizeof(path), h->evening, KEPT) != ST_OK ||
 	    file_write(path, OVER, strlen(OVER), FILE_REPLACE, FILE_PRIVATE) != ST_OK)
 		return;

@@ -379,6 +379,7 @@ enum status here_finish(struct here *h, bool *is_over, struct fault *fault)
 	if (!h->is_rehearsal && (st = chair_confirm(ASK_END_MEETING, fault)) != ST_OK)
 		return st == ST_AGAIN ? ST_OK : st;
 	*is_over = true;
+	here_post_end(h);
 	here_dismiss_members(h);
 	here_dismiss_phones(h);
 	here_end(h);

@@ -150,7 +150,7 @@ void here_post(const struct here *h, const char *text)
 	free(copy);
 }
 
-void here_post_outcomes(const struct here *h, const struct here_question *only)
+static void post_outcomes(const struct here *h, const struct here_question *only, const char *first)
 {
 	char *text = NULL;
 	size_t len = 0;
@@ -158,10 +158,22 @@ void here_post_outcomes(const struct here *h, const struct here_question *only)
 
 	if (f == NULL)
 		return;
+	if (first != NULL)
+		(void)fprintf(f, "%s%c", first, HERE_NEW_PAGE);
 	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
 		if (q->state == HERE_DONE && (only == NULL || q == only))
 			(void)fprintf(f, "%s\n\n%s%c", q->text, q->said, HERE_NEW_PAGE);
 	if (fclose(f) == 0)
 		here_post(h, len > 0 ? text : talk_word("Waiting for the first vote."));
 	free(text);
+}
+
+void here_post_outcomes(const struct here *h, const struct here_question *only)
+{
+	post_outcomes(h, only, NULL);
+}
+
+void here_post_end(const struct here *h)
+{
+	post_outcomes(h, NULL, talk_word("The meeting is over."));
 }

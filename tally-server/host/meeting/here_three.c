@@ -126,8 +126,10 @@ enum status here_register_trustees(struct here *h, struct fault *fault)
 		    here_went_back() != BACK_NOT) {
 			i--;
 			st = ST_OK;
-		} else if (st != ST_OK || show_and_check(h, i) != ST_OK) {
+		} else if (st != ST_OK) {
 			st = talk_interrupted(fault);
+		} else if (show_and_check(h, i) != ST_OK) {
+			st = here_went_back() == BACK_NOT ? talk_interrupted(fault) : ST_OK;
 		} else if ((st = here_seal_key(h, i, fault)) == ST_OK && (st = here_save(h, fault)) == ST_OK) {
 			talk_say(TALK_OK, "%s is a trustee.", h->trustee[i++]);
 		}
@@ -192,15 +194,29 @@ static enum status ask_one(const struct here *h, unsigned int i)
 	place %= SECRET_WORDS;
 	(void)snprintf(question, sizeof(question), talk_word("To agree, type the %s of your five "
 	               "secret words. To stop, press only Enter"), talk_word(which[place]));
-	for (int t = 0; t < TRIES && st == ST_SEAL; t++) {
-		if ((st = talk_ask_hidden(typed, question)) == ST_OK &&
-		    !secret_is_word(&h->words[i], place, typed->text)) {
+	for (int t = 0; t < TRIES && st == ST_SEAL;) {
+		/* "help" may itself be the right word. */
+		if ((st = talk_ask_hidden(typed, question)) != ST_OK ||
+		    secret_is_word(&h->words[i], place, typed->text))
+			break;
+		if ((st = here_interpret_hidden(typed)) == ST_OK) {
 			talk_say(TALK_PLAIN, "      That is not the right word. Please check your paper.");
-			st = ST_SEAL;
+			t++;
 		}
+		st = st == ST_DENIED ? st : ST_SEAL;
 	}
 	mem_secret_free(typed);
 	return st == ST_SEAL ? ST_AGAIN : st;
+}
+
+/* `back` means the same as only Enter: ST_AGAIN. */
+static enum status ask_secret(struct here *h, unsigned int i)
+{
+	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = true });
+	const enum status st = h->words[i].len > 0 ? ask_one(h, i) : ask_all(h, i);
+
+	(void)here_set_prompt(before);
+	return st == ST_DENIED && here_went_back() != BACK_NOT ? ST_AGAIN : st;
 }
 
 /* ST_AGAIN: not these. */
@@ -217,7 +233,7 @@ static enum status ask(struct here *h, unsigned int i, const char *what)
 	if (st != ST_OK || is_absent)
 		return st == ST_OK ? ST_AGAIN : st;
 	talk_say(TALK_PLAIN, "%s", talk_word(what));
-	st = h->words[i].len > 0 ? ask_one(h, i) : ask_all(h, i);
+	st = ask_secret(h, i);
 	if (st == ST_OK)
 		talk_say(TALK_OK, "You have agreed.");
 	return st;
@@ -275,10 +291,10 @@ enum status here_need_all(struct here *h, struct fault *fault)
 		if (h->key[i].len > 0 || h->has_phone_trustees)
 			continue;
 		talk_gap();
-		st = talk_ask(line, "The laptop was off. %s, please come to it and press Enter",
-		              h->trustee[i]);
+		st = talk_ask(line, "The program was restarted, so this laptop needs the secret words "
+		              "again. %s, please come to it and press Enter", h->trustee[i]);
 		if (st == ST_OK)
-			st = ask_all(h, i);
+			st = ask_secret(h, i);
 	}
 	if (st == ST_AGAIN)
 		talk_say(TALK_WAIT, "For another vote the laptop needs the words of all three. If one of "

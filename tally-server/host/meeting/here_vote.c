@@ -45,7 +45,7 @@ static enum status ask_command(enum here_command *out, char rest[static TALK_LIN
 	                                          COMMAND_CARDS, COMMAND_NEW };
 	const struct here_prompt prompt = {
 		.commands = CARD_COMMANDS | 1 << COMMAND_END | 1 << COMMAND_STOP | 1 << COMMAND_NEW,
-		.status = here_follow_turnout, .meeting = h };
+		.shows_turnout = true };
 	const unsigned long count = here_ballots(h);
 	char turnout[HERE_TEXT];
 	unsigned int which;
@@ -110,9 +110,11 @@ static enum status attend(struct here *h, enum here_wish *wish, struct fault *fa
 		talk_say(TALK_OK, "The vote is open on members' phones, at %s.", h->origin);
 	talk_say(TALK_PLAIN, "At this computer, members type the code on their card, one after "
 	         "another. To return here from the code screen, press Esc or type stop.");
+	here_follow(h);
 	while (st == ST_AGAIN)
 		if ((st = here_revive(h, fault)) == ST_OK && (st = here_revive_gateway(h, fault)) == ST_OK)
 			st = ask(h, wish, fault);
+	here_follow(NULL);
 	return st;
 }
 

@@ -25,6 +25,13 @@ static struct winsize window(void)
 	return w;
 }
 
+size_t here_rows(void)
+{
+	struct winsize w;
+
+	return ioctl(fileno(stdout), TIOCGWINSZ, &w) == 0 && w.ws_row > 0 ? w.ws_row : SIZE_MAX;
+}
+
 size_t here_columns(void)
 {
 	return window().ws_col;
@@ -44,13 +51,28 @@ void here_put_label(FILE *f, const char *text, size_t columns)
 	              (int)(columns - text_width(text, len) - is_cut), "");
 }
 
+static void put_wrapped(FILE *f, const char *text, size_t columns, int indent)
+{
+	size_t len = strlen(text), take, skip;
+
+	do {
+		text_wrap(text, len, columns - (size_t)indent, &take, &skip);
+		(void)fprintf(f, "%*s%.*s\n", indent, "", (int)take, text);
+		text += take + skip;
+		len -= take + skip;
+	} while (len > 0);
+}
+
 void here_put_bar(FILE *f, size_t columns, const char *name, unsigned int permille,
                   const char *figure)
 {
 	const size_t label = columns * 3 / 8, bar = columns - label - FIGURE_COLUMNS - 4;
+	const bool is_long = text_width(name, strlen(name)) > label;
 
+	if (is_long)   /* two names may differ only at the end, so none is cut */
+		put_wrapped(f, name, columns, 2);
 	(void)fputs("  ", f);
-	here_put_label(f, name, label);
+	here_put_label(f, is_long ? "" : name, label);
 	(void)fputc(' ', f);
 	for (size_t i = 0; i < bar * permille / HERE_FULL_BAR; i++)
 		(void)fputs("▄", f);     /* half as high as a line, so that bars stand apart */
@@ -80,35 +102,22 @@ void here_show_square(const char *text)
 	}
 }
 
-static void put_wrapped(FILE *f, const char *text, size_t columns)
-{
-	size_t len = strlen(text), take, skip;
-
-	do {
-		text_wrap(text, len, columns, &take, &skip);
-		(void)fprintf(f, "%.*s\n", (int)take, text);
-		text += take + skip;
-		len -= take + skip;
-	} while (len > 0);
-}
-
 static void lay_out(FILE *f, const struct here *h, char *page, size_t columns, bool has_square)
 {
 	const char *name, *figure;
 	unsigned int permille;
 
-	put_wrapped(f, h->title, columns);
+	put_wrapped(f, h->title, columns, 0);
 	(void)fputc('\n', f);
 	for (char *line = here_piece(&page, '\n'); line != NULL; line = here_piece(&page, '\n'))
 		if (here_read_bar(line, &name, &permille, &figure))
 			here_put_bar(f, columns, name, permille, figure);
 		else
-			put_wrapped(f, line, columns);
+			put_wrapped(f, line, columns, 0);
 	(void)fputc('\n', f);
 	if (has_square)
 		put_wrapped(f, talk_word("This QR code is the fingerprint of this vote. To check the count "
-		            "later, take a photo of it."),
-		            columns);
+		            "later, take a photo of it."), columns, 0);
 }
 
 /* The text on the left and the square on the right, in the middle of the window's height. */
