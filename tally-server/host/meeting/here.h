@@ -44,7 +44,7 @@ enum { HERE_QUESTIONS = 60, HERE_MEMBERS = 2000, HERE_RESERVES = 5, HERE_LAPTOPS
 #define HERE_CARDS "cards.pdf"
 #define HERE_PROJECTOR "projector.html"
 enum { HERE_EVENTS = 16384, HERE_GATEWAY = 1000 };   /* the gateway's device number */
-enum { HERE_LABEL = 164, HERE_QUORUM = 1000000, HERE_ROUNDS = 1000 };
+enum { HERE_LABEL = 164, HERE_QUORUM = 1000000, HERE_ROUNDS = 1000, HERE_DECIMALS = 18 };
 enum { HERE_SEALED = 2 * (96 + SEAL_OVERHEAD_BYTES) };
 
 enum here_state {
@@ -111,6 +111,11 @@ enum here_event_kind {
 	EVENT_SEATED,        /* name, enum here_seated */
 	EVENT_ACCEPTED,      /* name */
 	EVENT_DECLINED,      /* name */
+	EVENT_ROUND,         /* round of a ranked count, decimals, exhausted votes; text: each name's
+	                      * votes, or "-" if it is out.  It belongs to the result before it. */
+	EVENT_DETAIL,        /* text: a sentence that explains the result before it */
+	EVENT_REWORDED,      /* text: the question's previous wording */
+	EVENT_PRESENCE,      /* card, 1 if it is marked absent; only from the first vote on */
 	EVENT_KINDS
 };
 enum here_seated { SEATED_BY_VOTE, SEATED_AS_NEXT };
@@ -119,6 +124,7 @@ struct here_event {
 	enum here_event_kind kind;
 	unsigned int question;                       /* from 1; 0: none */
 	uint64_t n[3];
+	uint64_t minute;                             /* since 1970; 0: recorded without a time */
 	char text[HERE_TEXT];
 };
 
@@ -213,18 +219,22 @@ struct here_event *here_record(struct here *h, enum here_event_kind kind,
 __attribute__((format(printf, 2, 3)))
 void here_note(struct here *h, const char *format, ...);
 void here_record_proxy(struct here *h, unsigned int card);
+/* A sentence of any length, as EVENT_DETAIL. */
+void here_record_detail(struct here *h, const struct here_question *q, const char *text);
+/* The event with which the first vote began; NULL if there is none. */
+const struct here_event *here_first_vote(const struct here *h);
 /* Is there too little room for another vote? */
 bool here_record_is_full(const struct here *h);
 bool here_has_accepted(const struct here *h, const struct here_question *q, unsigned int name);
 void here_write_events(const struct here *h, FILE *f);
 bool here_read_event(struct here *h, const char *text);
 /* False: out of memory. */
-bool here_minutes_text(FILE *f, const struct here *h, const char *day);
+bool here_minutes_text(FILE *f, const struct here *h, uint64_t now_min);
 /* Their last section, who holds which office, as HTML.  False: out of memory. */
 bool here_offices_html(FILE *f, const struct here *h);
 /* The caller frees *out. */
 MUST_USE enum status here_minutes_pdf(uint8_t **out, size_t *len, const struct here *h,
-                                      const char *day, struct fault *fault);
+                                      uint64_t now_min, struct fault *fault);
 /* Replaces each character that no installed font has by "?"; or only warns of that. */
 void here_make_printable(char *text);
 void here_check_font(const char *text);

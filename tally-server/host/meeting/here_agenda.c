@@ -296,8 +296,11 @@ enum status here_change_question(struct here *h, struct here_question *q,
 
 	before = *q;
 	*q = *changed;
-	if (here_check_question(h, q) && here_fits_office(h, q))
+	if (here_check_question(h, q) && here_fits_office(h, q)) {
+		if (strcmp(before.text, q->text) != 0)
+			memcpy(here_record(h, EVENT_REWORDED, q, 0, 0, 0)->text, before.text, HERE_TEXT);
 		return here_save(h, fault);
+	}
 	*q = before;
 	chair_say(TALK_PLAIN, "The agenda was not changed.");
 	return ST_OK;

@@ -374,6 +374,8 @@ static enum status mark_absent(struct here *h, unsigned int card, bool is_absent
 	if (h->is_open && m->is_blocked && !m->is_apart && !is_absent &&
 	    (st = unblock(h, card, fault)) != ST_OK)
 		return st;
+	if (m->is_absent != is_absent && here_first_vote(h) != NULL)
+		here_record(h, EVENT_PRESENCE, NULL, card, is_absent, 0);
 	m->is_absent = is_absent;
 	m->is_blocked = is_absent && (m->is_blocked || !h->is_open);
 	if (is_absent && m->by[0] != '\0') {

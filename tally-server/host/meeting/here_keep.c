@@ -17,7 +17,7 @@
 #define NOTE "not-over"
 /* In the place of all that it knew. */
 #define OVER "over\n"
-enum { KEPT_MAX = 1 << 24, EVENINGS_MAX = 4096, DECIMALS = 18 };
+enum { KEPT_MAX = 1 << 24, EVENINGS_MAX = 4096 };
 
 char *here_piece(char **at, char mark)
 {
@@ -238,7 +238,7 @@ static bool read_record(struct here *h, const char *text)
 
 static bool read_line(struct here *h, unsigned int *trustees, const char *word, const char *text)
 {
-	static const unsigned int cards[] = { HERE_MEMBERS, HERE_MEMBERS, DECIMALS, 1 };
+	static const unsigned int cards[] = { HERE_MEMBERS, HERE_MEMBERS, HERE_DECIMALS, 1 };
 	static const unsigned int laptops = HERE_LAPTOPS;
 	static const unsigned int round[] = { HERE_ROUNDS, 1 };
 	unsigned int n[4];
@@ -266,6 +266,9 @@ static bool read_line(struct here *h, unsigned int *trustees, const char *word, 
 		return copy(here_record(h, EVENT_NOTE, NULL, 0, 0, 0)->text, HERE_TEXT, text);
 	if (strcmp(word, "event") == 0)
 		return here_read_event(h, text);
+	if (strcmp(word, "at") == 0)
+		return h->events > 0 && number_decode(&h->event[h->events - 1].minute, text, strlen(text),
+		                                      UINT32_MAX) == ST_OK;
 	if (strcmp(word, "record") == 0)
 		return read_record(h, text);
 	if (strcmp(word, "cards") == 0) {
@@ -324,6 +327,8 @@ static void upgrade(struct here *h)
 		}
 	if (h->is_open)
 		here_record(h, EVENT_OPENED, NULL, h->round, 0, 0);
+	for (unsigned int i = 0; i < h->events; i++)
+		h->event[i].minute = 0;
 }
 
 bool here_read(struct here *h, char *text)

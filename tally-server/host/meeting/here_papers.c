@@ -185,16 +185,16 @@ static const char *minutes_name(unsigned int number, const char *extension)
  * The text is enough, so a PDF that cannot be made is only reported. */
 static enum status write_minutes(struct here *h, struct fault *fault)
 {
-	char path[LIMIT_PATH_BYTES], day[DAY + 1], *text = NULL;
+	const uint64_t now_min = clock_unix_min();
+	char path[LIMIT_PATH_BYTES], *text = NULL;
 	unsigned int number = 0;
 	uint8_t *pdf = NULL;
 	size_t len = 0;
 	FILE *f = open_memstream(&text, &len);
 	enum status st = ST_NO_MEMORY;
 
-	(void)snprintf(day, sizeof(day), "%s", today());
 	if (f != NULL) {
-		const bool is_whole = here_minutes_text(f, h, day);
+		const bool is_whole = here_minutes_text(f, h, now_min);
 
 		st = fclose(f) == 0 && is_whole ? ST_EXISTS : ST_NO_MEMORY;
 	}
@@ -204,7 +204,7 @@ static enum status write_minutes(struct here *h, struct fault *fault)
 	free(text);
 	if (st != ST_OK)
 		return fault_set(fault, st, "the folder %s cannot be written", h->papers);
-	if (here_minutes_pdf(&pdf, &len, h, day, fault) != ST_OK ||
+	if (here_minutes_pdf(&pdf, &len, h, now_min, fault) != ST_OK ||
 	    here_paper(h, path, minutes_name(number, "pdf"), pdf, len, fault) != ST_OK)
 		chair_report(fault);
 	free(pdf);

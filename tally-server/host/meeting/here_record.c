@@ -3,7 +3,7 @@
  */
 #include "tally-server/host/meeting/here.h"
 
-#include "common/desk/talk.h"
+#include "common/base/clock.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
 
@@ -15,6 +15,8 @@ static const char *const NAMES[EVENT_KINDS] = {
 	[EVENT_PROXY] = "proxy", [EVENT_RESULT] = "result", [EVENT_ATTENDANCE] = "attendance",
 	[EVENT_EXCLUDED] = "excluded", [EVENT_VOTES] = "votes", [EVENT_TOTAL] = "total",
 	[EVENT_SEATED] = "seated", [EVENT_ACCEPTED] = "accepted", [EVENT_DECLINED] = "declined",
+	[EVENT_ROUND] = "round", [EVENT_DETAIL] = "detail", [EVENT_REWORDED] = "reworded",
+	[EVENT_PRESENCE] = "presence",
 };
 
 /* The main menu stops long before the record is full (here_record_is_full). */
@@ -23,7 +25,7 @@ struct here_event *here_record(struct here *h, enum here_event_kind kind,
 {
 	struct here_event *e = &h->event[h->events < HERE_EVENTS ? h->events++ : HERE_EVENTS - 1];
 
-	*e = (struct here_event){ .kind = kind, .n = { a, b, c },
+	*e = (struct here_event){ .kind = kind, .n = { a, b, c }, .minute = clock_unix_min(),
 	                          .question = q == NULL ? 0 : (unsigned int)(q - h->question) + 1 };
 	return e;
 }
@@ -50,6 +52,32 @@ void here_record_proxy(struct here *h, unsigned int card)
 	memcpy(here_record(h, EVENT_PROXY, NULL, card, 0, 0)->text, h->member[card].by, HERE_NAME);
 }
 
+void here_record_detail(struct here *h, const struct here_question *q, const char *text)
+{
+	size_t take, skip;
+
+	for (size_t left = strlen(text); left > 0; text += take + skip, left -= take + skip) {
+		take = text_fit(text, left, HERE_TEXT - 1);
+		skip = 0;
+		for (size_t space = take; take < left && space > 0 && skip == 0; space--)
+			if (text[space] == ' ') {
+				take = space;
+				skip = 1;
+			}
+		if (take == 0)
+			return;
+		memcpy(here_record(h, EVENT_DETAIL, q, 0, 0, 0)->text, text, take);
+	}
+}
+
+const struct here_event *here_first_vote(const struct here *h)
+{
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_OPENED || e->kind == EVENT_RESULT)
+			return e;
+	return NULL;
+}
+
 bool here_has_accepted(const struct here *h, const struct here_question *q, unsigned int name)
 {
 	for (const struct here_event *e = h->event + h->events; e-- > h->event;)
@@ -63,10 +91,14 @@ bool here_has_accepted(const struct here *h, const struct here_question *q, unsi
 
 void here_write_events(const struct here *h, FILE *f)
 {
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++) {
 		(void)fprintf(f, "event %s %u %llu %llu %llu %s\n", NAMES[e->kind], e->question,
 		              (unsigned long long)e->n[0], (unsigned long long)e->n[1],
 		              (unsigned long long)e->n[2], e->text);
+		/* An event without this line has the time of the one before it. */
+		if (e->minute != (e == h->event ? 0 : e[-1].minute))
+			(void)fprintf(f, "at %llu\n", (unsigned long long)e->minute);
+	}
 }
 
 /* The minutes use these numbers as indexes. */
@@ -81,12 +113,17 @@ static bool is_valid(const struct here *h, const struct here_event *e)
 		return true;
 	case EVENT_PROXY:
 	case EVENT_EXCLUDED:
+	case EVENT_PRESENCE:
 		return e->n[0] < h->members;
 	case EVENT_RESULT:
 		return q != NULL && e->n[2] < HERE_SAID;
 	case EVENT_ATTENDANCE:
 	case EVENT_TOTAL:
+	case EVENT_DETAIL:
+	case EVENT_REWORDED:
 		return q != NULL;
+	case EVENT_ROUND:
+		return q != NULL && e->n[1] <= HERE_DECIMALS;
 	case EVENT_VOTES:
 	case EVENT_SEATED:
 	case EVENT_ACCEPTED:
@@ -117,6 +154,7 @@ bool here_read_event(struct here *h, const char *text)
 	}
 	if (snprintf(e.text, HERE_TEXT, "%s", text) >= HERE_TEXT || !is_valid(h, &e))
 		return false;
+	e.minute = h->events == 0 ? 0 : h->event[h->events - 1].minute;
 	h->event[h->events++] = e;
 	return true;
 }

@@ -22,6 +22,7 @@ struct counted {
 	uint64_t ballots;
 	struct outcome outcome;
 	bool is_drawn[HERE_OPTIONS];             /* by lot */
+	uint32_t tied;                           /* the names that were tied before any lot */
 };
 
 /* --- reckoning ------------------------------------------------------------------------------- */
@@ -94,6 +95,17 @@ static void note_seats(struct here_question *q, const struct counted *c)
 	}
 }
 
+static void record_tie(struct here *h, const struct here_question *q, uint32_t tied)
+{
+	char names[HERE_SAID], text[HERE_SAID + HERE_TEXT];
+
+	if (tied == 0)
+		return;
+	here_join_names(names, q, tied);
+	(void)snprintf(text, sizeof(text), talk_word("Tied: %s."), names);
+	here_record_detail(h, q, text);
+}
+
 /* The question is decided.  q->said must be final. */
 static void record(struct here *h, struct here_question *q, const struct counted *c)
 {
@@ -118,6 +130,58 @@ static void record(struct here *h, struct here_question *q, const struct counted
 	for (unsigned int i = 0; i < q->names; i++)
 		if (q->seat[i] == HERE_ELECTED)
 			here_give_seat(h, q, i, SEATED_BY_VOTE);
+	record_tie(h, q, c->tied);
+}
+
+static uint32_t tied_in_contest(const struct here_question *q, const struct result_contest *c)
+{
+	uint32_t tied = 0;
+
+	for (unsigned int i = 0; i < q->names; i++)
+		tied |= (uint32_t)(c->option[i].status == RESULT_TIED) << i;
+	return tied;
+}
+
+/* The first round's figures are recorded as the votes. */
+static void record_rounds(struct here *h, const struct here_question *q,
+                          const struct result_contest *c)
+{
+	const struct rounds *r = &c->rounds;
+	char text[RESULT_TEXT];
+
+	for (unsigned int s = 0; s < r->count.stages_len; s++) {
+		char *votes = s == 0 ? NULL :
+		              here_record(h, EVENT_ROUND, q, s + 1, r->decimals, rounds_exhausted(r, s))->text;
+		size_t len = 0;
+
+		for (unsigned int i = 0; votes != NULL && i < q->names && len < HERE_TEXT; i++)
+			len += (size_t)snprintf(votes + len, HERE_TEXT - len, "%s ",
+			                        rounds_is_over(r, s + 1, i) ? "-" :
+			                        host_name("%llu", (unsigned long long)rounds_votes(r, s, i)));
+		here_record_detail(h, q, result_round(text, c, s,
+		                                      (struct result_locale){ 0, words_spoken_here() }));
+	}
+}
+
+struct recorder {
+	struct here *h;
+	const struct here_question *q;
+};
+
+static void record_line(void *ctx, const char *text)
+{
+	const struct recorder *to = ctx;
+
+	here_record_detail(to->h, to->q, text);
+}
+
+static void record_rules(struct here *h, const struct here_question *q,
+                         const struct result_contest *c)
+{
+	struct recorder to = { h, q };
+
+	result_explain(&(struct result_lines){ record_line, &to }, c,
+	               (struct result_locale){ 0, words_spoken_here() });
 }
 
 /* For rankings and further rules, where the result model alone says who is elected. */
@@ -129,7 +193,12 @@ static enum status record_contest(struct here *h, struct here_question *q,
 	count(&c, h, q, contest);
 	for (unsigned int i = 0; i < q->names; i++)
 		c.outcome.is_elected[i] = contest->option[i].status == RESULT_ELECTED;
+	c.tied = tied_in_contest(q, contest);
 	record(h, q, &c);
+	if (q->is_ranked)
+		record_rounds(h, q, contest);
+	else
+		record_rules(h, q, contest);
 	return here_save(h, fault);
 }
 
@@ -406,15 +475,6 @@ static enum status ask_drawn(unsigned int *drawn, const struct here_question *q,
 	return st;
 }
 
-static uint32_t tied_in_contest(const struct here_question *q, const struct result_contest *c)
-{
-	uint32_t tied = 0;
-
-	for (unsigned int i = 0; i < q->names; i++)
-		tied |= (uint32_t)(c->option[i].status == RESULT_TIED) << i;
-	return tied;
-}
-
 /* Publishes who was drawn.  A lot can lead to another tie, so only one is drawn at a time. */
 static enum status draw_one(const struct here *h, const struct here_question *q, uint32_t tied,
                             struct fault *fault)
@@ -497,9 +557,10 @@ static enum status conclude(struct here *h, struct here_question *q, struct coun
                             struct fault *fault)
 {
 	bool wants_lot;
-	enum status st = q->is_lot ? draw_lot(h, q, c, fault) : ST_OK;
+	enum status st;
 
-	if (st != ST_OK)
+	c->tied = tied_in_outcome(q, &c->outcome);
+	if (q->is_lot && (st = draw_lot(h, q, c, fault)) != ST_OK)
 		return st;
 	say(q, c, q->round == 0);
 	show(q, c);

@@ -62,7 +62,7 @@ static struct proxy {
 	const struct here_event *given;
 	bool has_ended;
 } proxy[HERE_EVENTS];
-static unsigned int proxies;
+static unsigned int proxies, items;
 
 static void forget_ended_proxies(void)
 {
@@ -82,7 +82,8 @@ static void change_proxy(const struct here_event *e)
 /* Returns where the next vote's section is to be looked for. */
 static const char *begin_vote(const struct here *h, const struct here_event *e, const char *from)
 {
-	const char *at = strstr(from, host_name("\n\n%u. ", e->question));
+	const char *at = strstr(from,
+	                        host_name("\n\n%u. %.20s", ++items, h->question[e->question - 1].text));
 	char sentence[2 * HERE_TEXT];
 
 	require(at != NULL, "a vote is missing from the minutes", from);
@@ -140,7 +141,7 @@ static void replay(const struct here *h, const char *minutes)
 	const char *at = minutes;
 
 	memset(seat, 0, sizeof(seat));
-	proxies = 0;
+	proxies = items = 0;
 	for (const struct here_event *e = h->event; e < h->event + h->events; e++) {
 		const unsigned int number = e->question == 0 ? 0 : e->question - 1;
 		const struct here_question *q = &h->question[number];
@@ -213,7 +214,7 @@ void club_replay(const char *saved)
 	if (text == NULL || f == NULL)
 		club_end(CLUB_LOST);
 	require(strcmp(saved, "over\n") == 0 || here_read(&meeting, text), "it cannot be read", saved);
-	if (!here_minutes_text(f, &meeting, "today") || fclose(f) != 0)
+	if (!here_minutes_text(f, &meeting, 1) || fclose(f) != 0)
 		club_end(CLUB_LOST);
 	replay(&meeting, minutes);
 	list = strstr(minutes, "Elected at the end");
