@@ -286,11 +286,11 @@ static void append(char *text)
 	free(text);
 }
 
-static void play(const char *script, unsigned int voters)
+/* Starts the program in the folder as it is. */
+static void play_again(const char *script, unsigned int voters)
 {
 	glob_t found;
 
-	make_place();
 	host_opt.plain = strncmp(script, "agreed", 6) == 0;
 	club.is_calm = true;
 	club.script = script;
@@ -304,6 +304,12 @@ static void play(const char *script, unsigned int voters)
 	if (glob(scratch_path("Spring*/minutes.txt"), 0, NULL, &found) == 0)
 		append(read_all(found.gl_pathv[0] + strlen(club.folder) + 1));
 	globfree(&found);
+}
+
+static void play(const char *script, unsigned int voters)
+{
+	make_place();
+	play_again(script, voters);
 }
 
 /* The parts, separated by "|", appear in this order. */
@@ -389,7 +395,7 @@ static void the_minutes_tell_each_vote_as_it_was(void **state)
 	never_shows("Ben held");
 	shows("stored in vote-1.kalpis.|Fingerprint: ");
 	play(PLAIN_START("12") "Fee?|||finish|over|", 0);
-	shows("1 question has not been voted on.|On the agenda, but not voted on 1. Fee?");
+	shows("1 question has not been voted on.|On the agenda, but not voted on Fee?");
 }
 
 static void a_proxys_card_counts_as_handed_out(void **state)
@@ -413,11 +419,11 @@ static void the_dialogue_forgives(void **state)
 	never_shows("Reserve card 1");
 }
 
-static void a_result_stays_on_the_screen_and_a_cut_name_says_so(void **state)
+static void a_result_stays_on_the_screen_with_its_names_in_full(void **state)
 {
 	play(SHORT_START("12") "Chair|Wilhelmina van den Berg-Hohenzollern-Sigmaringen|Ann Bo||||"
 	     "hand 1|3|5|0|yes|no|empty|", 0);
-	shows("Wilhelmina van den Berg-Hohe… ▄|Do they accept?|> no For another vote|"
+	shows("Wilhelmina van den Berg-Hohenzollern-Sigmaringen ▄|Do they accept?|> no For another vote|"
 	      "The seat stays empty. What next? Type new, finish or help. Enter shows the agenda >");
 }
 
@@ -446,6 +452,152 @@ static void the_projector_follows_undo_and_refusals(void **state)
 	play(TIE "|no||", 0);
 	read_projector();
 	shows("The seat goes to Q, R.");
+}
+
+#define TWO_QUESTIONS SHORT_START("12") "Board|P; Q; R||2||new|Fee?|||"
+
+static void a_bare_vote_asks_which_questions_and_lists_the_runoff_first(void **state)
+{
+	play(TWO_QUESTIONS "hand 1|5|3|3|0|6|yes|||vote|9|3|", 0);
+	shows("These questions are waiting: 3 Run-off: Board 2 Fee?|usually comes first|"
+	      "No question with the number \"9\"|Preparing the vote");
+	read_projector();
+	shows("Run-off: Board");
+	never_shows("Fee?");
+	play(TWO_QUESTIONS "vote all|", 0);
+	never_shows("These questions are waiting");
+	read_projector();
+	shows("Board|Fee?");
+}
+
+static void a_vote_without_ballots_is_cancelled_without_trustees(void **state)
+{
+	play(SHORT_START("12") "Fee?||vote|stop|no|stop||", 0);
+	shows("Nobody has voted yet|To count, type end|Nobody has voted yet|The vote was cancelled.");
+	never_shows("If this person is absent");
+	play(SHORT_START("12") "Fee?||vote||stop|", 1);
+	shows("If this person is absent");
+	never_shows("Nobody has voted yet");
+}
+
+static void winners_are_asked_after_a_restart(void **state)
+{
+	play(SHORT_START("5") "Chair|P; Q; R||2|vote||", 5);
+	play_again("|end|||", 5);
+	shows("The count was verified|Elected in question 1|Do they accept?");
+	play(SHORT_START("12") "Chair|P; Q||||hand 1|5|3|0|yes|", 0);
+	play_again("|yes|new|Fee?||vote|", 0);
+	shows("is not over|Do they accept?|P has accepted.|The program was restarted");
+	never_shows("laptop was off");
+}
+
+static void a_venue_is_not_asked_to_accept(void **state)
+{
+	play(SHORT_START("12") "Where do we dine?|Boathouse; Mill||||hand 1|5|3|0|yes|finish|yes|", 0);
+	shows("9 The names are: places|Boathouse (5) is chosen|Minutes of the votes");
+	never_shows("accept");
+	play(SHORT_START("12") "Dinner|Boathouse; Mill|||9|2||hand 1|5|3|0|yes|", 0);
+	shows("9 The names are: people|Boathouse (5) is chosen");
+	never_shows("Do they accept?");
+	play(SHORT_START("12") "Dinner|Boathouse; Mill||||hand 1|5|3|0|yes|things|finish|yes|", 0);
+	shows("Do they accept?|Minutes of the votes");
+	never_shows("Elected at the end");
+}
+
+static void commands_take_names(void **state)
+{
+	play("Spring|members.csv|add Amy Lee|add Lee, Kim|out ben|yes|Lea Winter|Max Roe|Ida Frey|"
+	     "Chair|Nora Bell; Ivan Costa||||absent amy|absent Nobody|absent jorg, Zoe|"
+	     "present Lee, Kim|proxy Jörg Lee: Amy Stone|lost Novak|no|hand 1 without Amy Lee|3|1|0|"
+	     "yes||accepted Nora|", 0);
+	shows("Ben gets no card.|Several members are called \"amy\"|3 Amy Stone 5 Amy Lee|"
+	      "No member is called \"Nobody\"|1 Jörg Lee: absent 2 Zoë d'Arcy: absent|"
+	      "6 Lee, Kim: present|Amy Stone also gets card 1|Card 4 belongs to Paul Novak|"
+	      "Card 5 does not vote this time|Nora Bell has accepted.");
+}
+
+static void a_tied_candidate_who_is_left_alone_needs_a_vote(void **state)
+{
+	play(SHORT_START("12") "Chair|P; Q||||hand 1|4|4|0|yes||declined Q|hand 2|7|1|0|yes|yes|"
+	     "finish|yes|", 0);
+	shows("Only P is left, and is not elected yet|Carried: 7 yes|Q withdrew from the run-off.|"
+	      "Elected at the end of the meeting Chair P accepted");
+}
+
+static void the_minutes_are_complete_and_in_order(void **state)
+{
+	play(TWO_QUESTIONS "absent 11-12|hand 1|5|3|3|0|6|yes||yes|present 11|hand 3|4|2|0|yes|yes|"
+	     "change 2|1|Fee of 40?||hand 2|6|1|0|yes|new|Sell?|||drop 4|finish|yes|", 0);
+	shows("The first vote was at |Attendance Members 12 Present or represented 11 Member 1;|"
+	      "Member 11 1. Board|Counted at |Seats 2|Tied: Q, R.|"
+	      " – P accepted the election (item 1).| – Member 11 was marked present.|"
+	      "2. Run-off: Board|Seats 1|Q accepted the election (item 2).|"
+	      "3. Fee of 40? Earlier wording: Fee?|Taken off the agenda Sell?");
+	play(SHORT_START("12") "Fee?||vote||end|yes|||finish|yes|", 4);
+	shows("The names of those present were not entered|1. Fee?|Opened at |, counted at ");
+}
+
+static void the_minutes_give_every_round_of_a_ranking(void **state)
+{
+	play(PLAIN_START("12") "Chair|P, Q, R|order|||vote|||end|||finish|over|", 10);
+	shows("Minutes of the votes|First choices|is eliminated|Round 2|is elected");
+}
+
+static void a_successor_is_told_apart_from_the_count(void **state)
+{
+	play(PLAIN_START("12") "Board|P, Q, R||2||vote|||end||||declined 1|3||finish|over|", 10);
+	shows("The seat goes to|does not list the successor as elected|Minutes of the votes|"
+	      "took a seat as the next|does not list the successor as elected");
+}
+
+static void the_projector_says_that_the_meeting_is_over(void **state)
+{
+	play(SHORT_START("12") "Fee?|||hand 1|5|3|0|yes|finish|yes|", 0);
+	read_projector();
+	shows("The meeting is over.|Carried: 5 yes");
+}
+
+static void load_agenda(const char *text)
+{
+	make_place();
+	assert_int_equal(file_write(scratch_path("a.txt"), text, strlen(text), FILE_NEW, FILE_PUBLIC),
+	                 ST_OK);
+	play_again(SHORT_START("12") "a.txt|", 0);
+}
+
+static void agendas_may_have_bullets_and_numbers(void **state)
+{
+	static const char *const AGENDAS[] = {
+		"Who chairs?\n• Ida Moss\n•\tJon Nagy\n\nChange the bylaws?\nmajority: two thirds\n",
+		"Who chairs?\r1. Ida Moss\r2. Jon Nagy\rChange the bylaws?\rNeeded = 2/3\r",
+		"1. Who chairs?\n  a) Ida Moss\n  b) Jon Nagy\n2. Change the bylaws\nneeded: two-thirds",
+		"Who chairs?\n\x96 Ida Moss\n\x96 Jon Nagy\nMotion: caf\xe9 bylaws\nneeded: two thirds",
+	};
+
+	for (size_t i = 0; i < sizeof(AGENDAS) / sizeof(AGENDAS[0]); i++) {
+		load_agenda(AGENDAS[i]);
+		shows("2 Names: Ida Moss Jon Nagy 3 Seats: 1|bylaws|two thirds of the votes cast|"
+		      "2 questions were added.");
+	}
+	load_agenda("1. Approve the accounts\n2. Discharge the board\n3. Fee: 40 euros\n");
+	shows("3 questions were added.");
+}
+
+static void unclear_agenda_lines_are_refused(void **state)
+{
+	static const char *const CASES[][2] = {
+		{ "Who chairs?\nIda Moss\nJon Nagy\n", "not clear whether \"Ida Moss\"|near line 2" },
+		{ "Agenda\n1. Accounts\n2. Fee\n", "not clear whether \"1. Accounts\"|near line 2" },
+		{ "Board\n- P\n- Q\n- R\nwinners: 2\n", "\"winners\" is not a setting|near line 5" },
+		{ "Fee?\nmajority: simple\n", "Use one of these: most, half, two thirds|near line 2" },
+		{ "- Accounts\n- Fee\n", "does not follow a question|near line 1" },
+	};
+
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		load_agenda(CASES[i][0]);
+		shows(CASES[i][1]);
+		never_shows("1 Question:");
+	}
 }
 
 static void at_most_twelve_prompts_come_before_the_first_vote(void **state)
@@ -495,8 +647,20 @@ int main(void)
 		cmocka_unit_test(the_minutes_tell_each_vote_as_it_was),
 		cmocka_unit_test(a_proxys_card_counts_as_handed_out),
 		cmocka_unit_test(the_dialogue_forgives),
-		cmocka_unit_test(a_result_stays_on_the_screen_and_a_cut_name_says_so),
+		cmocka_unit_test(a_result_stays_on_the_screen_with_its_names_in_full),
 		cmocka_unit_test(the_projector_follows_undo_and_refusals),
+		cmocka_unit_test(a_bare_vote_asks_which_questions_and_lists_the_runoff_first),
+		cmocka_unit_test(a_vote_without_ballots_is_cancelled_without_trustees),
+		cmocka_unit_test(winners_are_asked_after_a_restart),
+		cmocka_unit_test(a_venue_is_not_asked_to_accept),
+		cmocka_unit_test(commands_take_names),
+		cmocka_unit_test(a_tied_candidate_who_is_left_alone_needs_a_vote),
+		cmocka_unit_test(the_minutes_are_complete_and_in_order),
+		cmocka_unit_test(the_minutes_give_every_round_of_a_ranking),
+		cmocka_unit_test(a_successor_is_told_apart_from_the_count),
+		cmocka_unit_test(the_projector_says_that_the_meeting_is_over),
+		cmocka_unit_test(agendas_may_have_bullets_and_numbers),
+		cmocka_unit_test(unclear_agenda_lines_are_refused),
 		cmocka_unit_test(at_most_twelve_prompts_come_before_the_first_vote),
 		cmocka_unit_test(an_evening_of_an_earlier_release_goes_on),
 		cmocka_unit_test(there_is_a_reserve_card_for_everybody_who_needs_one),

@@ -141,6 +141,9 @@ static const struct {
 	                  "lost 3", "finish" } },
 	{ "To let members vote on this", { "", "", "", "", "end", "end", "stop", "proxy 1 Amy",
 	                                   "present 1", "absent 1", "table 0", "new" } },
+	{ "Which shall be voted on now", { "", "", "1", "2 3", "all", "1 without Amy" } },
+	{ "so no trustee is needed", { "", "no" } },
+	{ "What are the names", { "" } },
 	{ "Do they accept?", { "yes", "no", "no", "" } },
 	{ "(yes or no)", { "yes", "y", "y", "no" } },
 };
