@@ -15,6 +15,7 @@
 #include "common/text/number.h"
 #include "crypto/mem.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -427,7 +428,7 @@ int run_meeting(void)
 	talk_begin();
 	here_start_input();
 	chair_use(&HERE_TERMINAL);
-	host_end_children_with_parent();
+	program_end_with_parent(SIGTERM);
 	if (h != NULL)
 		h->key = mem_secret_alloc((size_t)2 * HERE_TRUSTEES * sizeof(*h->key));
 	if (h == NULL || h->key == NULL) {

@@ -205,11 +205,9 @@ bool here_find(struct here *h, const char *home);
  * here_find finds it. */
 void here_end(const struct here *h);
 /* Copies of codes that programs have left in this folder go. */
-void here_forget_codes(void);
+void here_forget_codes(const struct dir *work);
 /* The folders of a round; with 0, of the meeting itself. */
 void here_locate(struct election_dir *out, const struct here *h, unsigned int round);
-/* The folder of this round is the one that programs work in. */
-MUST_USE enum status here_enter(const struct here *h, unsigned int round, struct fault *fault);
 
 /* --- the record and the minutes (here_record.c, here_minutes.c, here_fonts.c) ---------------- */
 
@@ -507,7 +505,7 @@ MUST_USE enum status here_vote_by_itself(struct here *h, struct fault *fault);
 /* --- further laptops (here_laptops.c) -------------------------------------------------------- */
 
 /* Each is let into the round, and has its folder among the papers. */
-MUST_USE enum status here_make_laptops(struct here *h, const char *print, struct fault *fault);
+MUST_USE enum status here_make_laptops(struct here *h, struct fault *fault);
 /* After the close: their votes are all here, or somebody has decided to count without. */
 MUST_USE enum status here_await_laptops(const struct here *h, struct fault *fault);
 
@@ -671,6 +669,9 @@ MUST_USE enum status here_end_vote(struct here *h, enum here_wish wish,
 /* address: this laptop's IPv4 address.  ST_AGAIN: it is invalid, or there are too many laptops. */
 MUST_USE enum status here_set_laptops(struct here *h, unsigned int count, const char *address,
                                       struct fault *fault);
+/* Writes the settings of this laptop's kiosk, which has number 0, or of a further one. */
+MUST_USE enum status here_configure_kiosk(const struct here *h, const struct dir *folder,
+                                          unsigned int number, struct fault *fault);
 /* Writes the minutes and the folder that members take home.  Then, if the chair confirms it, ends
  * the meeting and sets *is_over. */
 MUST_USE enum status here_finish(struct here *h, bool *is_over, struct fault *fault);

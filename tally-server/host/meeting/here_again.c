@@ -64,12 +64,11 @@ void here_sweep(const struct here *h)
 
 enum status here_restart(struct here *h, struct fault *fault)
 {
-	enum status st = here_enter(h, h->round, fault);
+	enum status st;
 
 	here_locate(&h->dir, h, h->round);
 	here_attach(h);
-	if (st == ST_OK)
-		st = conductor_start_nodes(h->conductor, fault);
+	st = conductor_start_nodes(h->conductor, fault);
 	return st == ST_OK ? await_start(h, fault) : st;
 }
 

@@ -60,8 +60,8 @@ enum status here_seal_key(struct here *h, unsigned int trustee, struct fault *fa
 static enum status try_words(struct here *h, unsigned int trustee, const struct passphrase *words)
 {
 	struct keyfile *k = mem_secret_alloc(sizeof(*k));
-	enum status st = k == NULL ? ST_NO_MEMORY :
-	                 keyfile_load(k, host_name("trustee-%u.key", trustee), KEYFILE_TRUSTEE, words);
+	const struct path file = dir_path(&h->dir.work, layout_name(TRUSTEE_KEY, trustee).text);
+	enum status st = k == NULL ? ST_NO_MEMORY : keyfile_load(k, file.text, KEYFILE_TRUSTEE, words);
 
 	if (st == ST_OK)
 		h->key[trustee] = *words;

@@ -152,7 +152,7 @@ enum status here_make_cards(struct here *h, struct fault *fault)
 		return ST_OK;
 	if ((st = draw(h, "codes", NULL, 0, h->members)) != ST_OK ||
 	    (st = draw(h, "reserve-codes", NULL, 0, HERE_RESERVES)) != ST_OK)
-		return fault_set(fault, st, "the disk is full");
+		return dir_refuse(&h->dir.home, fault, st, "codes");
 	if ((st = here_print_cards(h, fault)) != ST_OK || (st = here_sign_in(h, fault)) != ST_OK)
 		return st;
 	h->has_cards = true;
@@ -181,7 +181,7 @@ enum status here_resume_cards(const struct here *h, struct fault *fault)
 	                      "your list.");
 	if ((st = chair_ask(&answer, ASK_CARDS_OUT, &only_yes, fault)) != ST_OK)
 		return st;
-	here_forget_codes();
+	here_forget_codes(&h->dir.work);
 	(void)unlink(path);   /* here_end tries again */
 	return ST_OK;
 }
@@ -209,7 +209,8 @@ enum status here_copy_codes(const struct here *h, struct fault *fault)
 		}
 	}
 	if (st == ST_OK)
-		st = file_write("codes", codes, used, FILE_REPLACE, FILE_PRIVATE);
+		st = file_write(dir_path(&h->dir.work, LAYOUT_CODES).text, codes, used, FILE_REPLACE,
+		                FILE_PRIVATE);
 	free_codes(codes, len);
 	free_codes(blocked, blocked_len);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the codes of the cards cannot be read");

@@ -104,11 +104,11 @@ static enum status publish(struct here *h, const struct here_question *q, unsign
 	chair_say(TALK_PLAIN, "Please wait a moment.");
 	h->is_committed = true;
 	h->round = q->round;
-	here_locate(&h->dir, h, h->round);
 	if ((st = here_restart(h, fault)) == ST_OK)
 		st = here_decide(h, "declined", (unsigned int)(q - h->question), who, text, fault);
 	conductor_stop(h->conductor);
 	h->round = last;
+	here_locate(&h->dir, h, last);
 	if (st != ST_OK)
 		chair_report(fault);   /* the minutes still record it */
 	return ST_OK;

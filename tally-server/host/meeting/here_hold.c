@@ -106,10 +106,9 @@ enum status here_begin_vote(struct here *h, struct fault *fault)
 
 unsigned long here_ballots(const struct here *h)
 {
-	char ballots[64];
+	char ballots[NODES_VALUE];
 
-	(void)h;
-	host_status("ballots", ballots);
+	nodes_status(&h->dir.work, "ballots", ballots);
 	return strtoul(ballots, NULL, 10);
 }
 
@@ -210,11 +209,11 @@ enum status here_may_close(const struct here *h, struct fault *fault)
 bool here_may_cancel_alone(bool by[static HERE_TRUSTEES], const struct here *h)
 {
 	unsigned int unlocked = 0;
-	char ballots[64];
+	char ballots[NODES_VALUE];
 
 	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
 		unlocked += by[i] = h->key[i].len > 0;
-	host_status("ballots", ballots);
+	nodes_status(&h->dir.work, "ballots", ballots);
 	/* Another laptop may hold ballots that it could not send. */
 	return unlocked >= HERE_THRESHOLD && !h->has_phone_trustees && h->laptops == 0 &&
 	       strcmp(ballots, "0") == 0;
@@ -227,10 +226,9 @@ enum here_stage here_stage(const struct here *h)
 		[STAGE_COUNTED] = "final", [STAGE_CANCELLED] = "cancelled",
 	};
 	enum here_stage stage = STAGE_OPEN;
-	char phase[64];
+	char phase[NODES_VALUE];
 
-	(void)h;
-	host_status("phase", phase);
+	nodes_status(&h->dir.work, "phase", phase);
 	while (stage < STAGE_UNKNOWN && strcmp(phase, PHASES[stage]) != 0)
 		stage++;
 	return stage;

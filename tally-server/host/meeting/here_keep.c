@@ -96,14 +96,16 @@ char *here_text(const struct here *h)
 
 enum status here_save(const struct here *h, struct fault *fault)
 {
-	char path[LIMIT_PATH_BYTES], *text = here_text(h);
-	enum status st = text == NULL ? ST_NO_MEMORY : file_join(path, sizeof(path), h->evening, KEPT);
+	struct election_dir dir;
+	struct draft d;
+	enum status st = draft_open(&d, fault);
 
-	if (st == ST_OK)
-		st = file_write(path, text, strlen(text), FILE_REPLACE, FILE_PRIVATE);
-	free(text);
-	return st == ST_OK ? here_tell_members(h, fault) :
-	       fault_set(fault, ST_IO, "the folder %s cannot be written", h->evening);
+	if (st != ST_OK)
+		return st;
+	here_locate(&dir, h, 0);
+	here_write(h, d.f);
+	st = draft_save(&d, &dir.home, KEPT, FILE_PRIVATE, fault);
+	return st == ST_OK ? here_tell_members(h, fault) : st;
 }
 
 /* --- reading --------------------------------------------------------------------------------- */
@@ -441,15 +443,6 @@ void here_locate(struct election_dir *out, const struct here *h, unsigned int ro
 	layout_meeting(out, &home, name);
 }
 
-enum status here_enter(const struct here *h, unsigned int round, struct fault *fault)
-{
-	struct election_dir dir;
-
-	here_locate(&dir, h, round);
-	return chdir(dir.work.path) == 0 ? ST_OK :
-	       fault_set(fault, ST_IO, "the folder %s cannot be read", h->evening);
-}
-
 /* Files whose names begin so, also those that are half written. */
 static void drop(const char *folder, const char *const *begin, size_t count)
 {
@@ -466,24 +459,23 @@ static void drop(const char *folder, const char *const *begin, size_t count)
 	file_names_free(&names);
 }
 
-/* The registrar's program writes cards beside the roll; a folder of it that is not whole ends in
- * .part. */
-void here_forget_codes(void)
+/* The registrar writes cards beside the roll, in a folder whose name may end in ".part". */
+void here_forget_codes(const struct dir *work)
 {
 	static const char *const copies[] = { "codes", "keys" };
 	static const char *const lists[] = { "issued", "reserve" }, *const all[] = { "" };
-	char cards[LIMIT_PATH_BYTES];
 	struct file_names names;
 
-	drop(".", copies, 2);
-	if (file_list(&names, ".", EVENINGS_MAX) != ST_OK)
+	drop(work->path, copies, 2);
+	if (dir_list(work, ".", &names, EVENINGS_MAX) != ST_OK)
 		return;
 	for (size_t i = 0; i < names.count; i++) {
+		const struct dir roll = dir_child(work, names.name[i]);
+
 		if (strncmp(names.name[i], "roll", 4) != 0 && strncmp(names.name[i], "spare", 5) != 0)
 			continue;
-		drop(names.name[i], lists, 2);
-		if (file_join(cards, sizeof(cards), names.name[i], "cards") == ST_OK)
-			drop(cards, all, 1);
+		drop(roll.path, lists, 2);
+		drop(dir_path(&roll, "cards").text, all, 1);
 	}
 	file_names_free(&names);
 }
@@ -494,17 +486,16 @@ void here_end(const struct here *h)
 	static const char *const secret[] = { "codes", "reserve-codes", "cards.pdf", NOTE };
 	static const char *const papers[] = { HERE_CARDS };
 	char path[LIMIT_PATH_BYTES];
-	struct fault none;
+	struct election_dir dir;
 
 	if (h->papers[0] != '\0')   /* while it is known where they are */
 		drop(h->papers, papers, 1);
 	if (file_join(path, sizeof(path), h->evening, KEPT) != ST_OK ||
 	    file_write(path, OVER, strlen(OVER), FILE_REPLACE, FILE_PRIVATE) != ST_OK)
 		return;
-	for (unsigned int round = 1; here_enter(h, round, &none) == ST_OK; round++) {
-		here_forget_codes();
-		if (h->is_single)
-			break;
+	for (unsigned int round = 1; round <= (h->is_single ? 1 : HERE_ROUNDS); round++) {
+		here_locate(&dir, h, round);
+		here_forget_codes(&dir.work);
 	}
 	drop(h->evening, secret, sizeof(secret) / sizeof(secret[0]));
 	(void)unlink(path);

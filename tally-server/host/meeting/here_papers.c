@@ -127,14 +127,14 @@ enum status here_sign_in(struct here *h, struct fault *fault)
 	return st;
 }
 
-static enum status copy_archive(const char *folder, const char *name)
+static enum status copy_archive(const char *folder, const char *name, const struct dir *work)
 {
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *bytes = NULL;
 	size_t len;
 	enum status st = file_join(path, sizeof(path), folder, name);
 
-	if (st == ST_OK && (st = file_read("election.kalpis", &bytes, &len, COPY_BYTES)) == ST_OK)
+	if (st == ST_OK && (st = dir_read(work, LAYOUT_ARCHIVE, &bytes, &len, COPY_BYTES)) == ST_OK)
 		st = file_write(path, bytes, len, FILE_SAME, FILE_PUBLIC);
 	free(bytes);
 	return st;
@@ -142,37 +142,41 @@ static enum status copy_archive(const char *folder, const char *name)
 
 /* Scripts look for election.kalpis (then election-2.kalpis, ...) where the command was typed.  That
  * folder may be read-only, which is no failure: the take-home folder has the same archive. */
-static void copy_to_start_folder(const struct here *h)
+static void copy_to_start_folder(const struct here *h, const struct dir *work)
 {
 	enum status st = ST_EXISTS;
 
 	for (unsigned int i = 1; i <= HERE_ROUNDS && st == ST_EXISTS; i++)
-		st = copy_archive(h->from, i == 1 ? "election.kalpis" : host_name("election-%u.kalpis", i));
+		st = copy_archive(h->from, i == 1 ? "election.kalpis" : host_name("election-%u.kalpis", i),
+		                  work);
 }
 
-/* Archive, page and sheet of one round.  A page or a sheet that cannot be made is no loss: the
- * archive has everything. */
+/* Copies one round's archive, and makes its page and result sheet.  The archive has everything, so
+ * a page or a sheet that cannot be made is only reported. */
 static enum status publish(const struct here *h, const char *folder, unsigned int round,
                            uint8_t print[static 32], struct fault *fault)
 {
 	char text[65], page[LIMIT_PATH_BYTES], sheet[LIMIT_PATH_BYTES];
+	struct election_dir dir;
 	enum status st;
 
-	if ((st = here_enter(h, round, fault)) != ST_OK ||
-	    (st = host_fingerprint(print, fault)) != ST_OK)
+	here_locate(&dir, h, round);
+	if ((st = layout_fingerprint(print, &dir.work, fault)) != ST_OK)
 		return st;
 	hex_encode(text, print, 32);
 	if (file_join(page, sizeof(page), folder, host_name("vote-%u", round)) == ST_OK)
-		(void)host_show("/dev/null", "voter-observer", "publish", "--fingerprint", text,
-		                "election.kalpis", page, NULL);
+		(void)program_show(&dir.work, "/dev/null",
+		                   ARGV("voter-observer", "publish", "--fingerprint", text,
+		                        LAYOUT_ARCHIVE, page));
 	if (file_join(sheet, sizeof(sheet), folder, host_name("vote-%u.pdf", round)) != ST_OK ||
-	    host_show("/dev/null", "voter-observer", "sheet", "--fingerprint", text, "--out", sheet,
-	              "election.kalpis", NULL) != 0)
+	    program_show(&dir.work, "/dev/null",
+	                 ARGV("voter-observer", "sheet", "--fingerprint", text, "--out",
+	                      sheet, LAYOUT_ARCHIVE)) != 0)
 		chair_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
 	if (!h->is_rehearsal)
-		copy_to_start_folder(h);
-	st = copy_archive(folder, host_name("vote-%u.kalpis", round));
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be written", folder);
+		copy_to_start_folder(h, &dir.work);
+	st = copy_archive(folder, host_name("vote-%u.kalpis", round), &dir.work);
+	return st == ST_OK ? ST_OK : dir_refuse(&dir.home, fault, st, folder);
 }
 
 static const char *minutes_name(unsigned int number, const char *extension)
@@ -354,8 +358,9 @@ static enum status publish_all(struct here *h, struct fault *fault)
 		return st;
 	if (write_take_home(h, folder, print, round, count, fault) != ST_OK)
 		chair_report(fault);
-	if (write_prints(folder, print, count) != ST_OK || write_front_page(h, folder) != ST_OK)
-		return fault_set(fault, ST_IO, "the disk is full");
+	if ((st = write_prints(folder, print, count)) != ST_OK ||
+	    (st = write_front_page(h, folder)) != ST_OK)
+		return dir_refuse(&h->dir.home, fault, st, folder);
 	if (count > 0) {
 		say_folder(folder);
 	} else {

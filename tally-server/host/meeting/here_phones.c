@@ -186,7 +186,7 @@ enum status here_admit_gateway(struct here *h, struct fault *fault)
 
 /* --- before the first round ------------------------------------------------------------------ */
 
-static enum status enter_new_folder(struct here *h, struct fault *fault)
+static enum status make_folder(struct here *h, struct fault *fault)
 {
 	enum status st = ST_EXISTS;
 
@@ -195,15 +195,13 @@ static enum status enter_new_folder(struct here *h, struct fault *fault)
 		layout_meeting(&h->dir, &h->dir.home, host_name("waiting-%u", i));
 		st = file_make_folder(h->dir.work.path, FILE_PRIVATE);
 	}
-	if (st != ST_OK || chdir(h->dir.work.path) != 0)
-		return fault_set(fault, ST_IO, "the folder %s cannot be written", h->evening);
-	return ST_OK;
+	return st == ST_OK ? ST_OK : dir_refuse(&h->dir.work, fault, st, ".");
 }
 
 enum status here_define_placeholder(struct here *h, bool is_real, struct fault *fault)
 {
 	struct here *empty;
-	enum status st = enter_new_folder(h, fault);
+	enum status st = make_folder(h, fault);
 
 	if (st != ST_OK)
 		return st;

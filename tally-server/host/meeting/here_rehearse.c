@@ -9,7 +9,6 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 enum { MADE_UP = 12, CODES_MAX = HERE_MEMBERS * CREDENTIAL_CODE_TEXT, KEYS_MAX = 4096 };
 
@@ -46,7 +45,7 @@ static enum status write_keys(const struct here *h, const char *code, unsigned i
 			len += (size_t)snprintf(lines + len, sizeof(lines) - len, "%u\nnext\n",
 			                        member % 3 == 2 ? 2u : 1u);
 	len += (size_t)snprintf(lines + len, sizeof(lines) - len, "lock\ncast\n");
-	st = file_write("keys", lines, len, FILE_REPLACE, FILE_PRIVATE);
+	st = file_write(dir_path(&h->dir.work, "keys").text, lines, len, FILE_REPLACE, FILE_PRIVATE);
 	mem_wipe(lines, sizeof(lines));
 	return st;
 }
@@ -55,7 +54,7 @@ enum status here_vote_by_itself(struct here *h, struct fault *fault)
 {
 	uint8_t *codes;
 	size_t len;
-	enum status st = file_read("../codes", &codes, &len, CODES_MAX);
+	enum status st = dir_read(&h->dir.home, "codes", &codes, &len, CODES_MAX);
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "a made-up member could not vote");
@@ -63,12 +62,12 @@ enum status here_vote_by_itself(struct here *h, struct fault *fault)
 		const char *code = (const char *)codes + (size_t)i * CREDENTIAL_CODE_TEXT;
 
 		if ((st = write_keys(h, code, i)) == ST_OK &&
-		    host_show("keys", "voter-client", "serve", "--config", "machine.ini", "--once",
-		              "--plain", NULL) != 0)
+		    program_show(&h->dir.work, "keys", ARGV("voter-client", "serve", "--config",
+		                                            "machine.ini", "--once", "--plain")) != 0)
 			st = ST_IO;
 		chair_say(TALK_OK, "Member %u has voted.", i + 1);
 	}
-	(void)unlink("keys");
+	(void)dir_remove(&h->dir.work, "keys");
 	mem_wipe(codes, len);
 	free(codes);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "a made-up member could not vote");

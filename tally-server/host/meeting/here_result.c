@@ -116,7 +116,7 @@ static void record(struct here *h, struct here_question *q, const struct counted
 	q->state = HERE_DONE;
 	note_seats(q, c);
 	result = here_record(h, EVENT_RESULT, q, q->round, c->ballots, strlen(q->said));
-	if (q->round > 0 && host_fingerprint_text(result->text, &ignored) != ST_OK)
+	if (q->round > 0 && layout_fingerprint_hex(result->text, &h->dir.work, &ignored) != ST_OK)
 		result->text[0] = '\0';
 	for (unsigned int i = 0; i < h->members; i++)
 		if (h->member[i].is_apart)
@@ -647,11 +647,12 @@ static enum status tell_archive(struct here *h, struct fault *fault)
 {
 	uint8_t print[32];
 	struct audit a;
-	enum status st = host_fingerprint(print, fault);
+	enum status st = layout_fingerprint(print, &h->dir.work, fault);
 
 	if (st != ST_OK)
 		return st;
-	if ((st = office_archive(&a, "election.kalpis", print, fault)) == ST_OK) {
+	st = office_archive(&a, dir_path(&h->dir.work, LAYOUT_ARCHIVE).text, print, fault);
+	if (st == ST_OK) {
 		if (h->is_single) {   /* by which rule somebody is elected was not said then */
 			pages_result(a.election);
 			(void)snprintf(h->question[0].said, HERE_SAID, "%s", talk_word("is counted"));

@@ -135,7 +135,7 @@ void here_post(const struct here *h, const char *text)
 	size_t len = 0;
 	FILE *f;
 
-	if (h->is_open && host_fingerprint(print, &ignored) == ST_OK)
+	if (h->is_open && layout_fingerprint(print, &h->dir.work, &ignored) == ST_OK)
 		for (size_t i = 0; i < sizeof(print); i++)      /* in capitals the square is smaller */
 			(void)snprintf(digits + 2 * i, 3, "%02X", print[i]);
 	q = here_make_qr(digits);

@@ -154,11 +154,7 @@ static enum status admit_kiosk(const struct here *h, struct fault *fault)
 	    ST_OK || (st = officials_admit(h->conductor, 0, "machine/kiosk.pub",
 	                                   talk_word("This laptop"), "machine.tx", fault)) != ST_OK)
 		return st;
-	return dir_put(work, fault, "machine.ini",
-	               "[kiosk]\nnumber = 0\nmanifest = " LAYOUT_MANIFEST "\nfingerprint = %s\n"
-	               "key = machine/kiosk.key\npassphrase_file = " LAYOUT_PASSPHRASE "\n"
-	               "spool = spool\nreceipts = receipts\nslips = slips\ncard = none\nmeeting = 1\n",
-	               h->conductor->fingerprint);
+	return here_configure_kiosk(h, work, 0, fault);
 }
 
 /* A failure ends this attempt to open the round, and the next attempt has a new folder. */
@@ -167,11 +163,11 @@ static enum status admit_devices(void *ctx, struct fault *fault)
 	struct here *h = ctx;
 	enum status st;
 
-	here_forget_codes();   /* the roll is on the chain */
+	here_forget_codes(&h->dir.work);   /* the roll is on the chain */
 	if ((st = admit_kiosk(h, fault)) != ST_OK ||
 	    (st = here_admit_gateway(h, fault)) != ST_OK)
 		return st;
-	return here_make_laptops(h, h->conductor->fingerprint, fault);
+	return here_make_laptops(h, fault);
 }
 
 void here_attach(struct here *h)
@@ -323,7 +319,7 @@ static enum status make_folder(struct here *h, struct fault *fault)
 		here_locate(&h->dir, h, ++h->round);
 		st = file_make_folder(h->dir.work.path, FILE_PRIVATE);
 	}
-	return st == ST_OK ? here_enter(h, h->round, fault) : dir_refuse(&h->dir.work, fault, st, ".");
+	return st == ST_OK ? ST_OK : dir_refuse(&h->dir.work, fault, st, ".");
 }
 
 enum status here_open(struct here *h, struct fault *fault)

@@ -64,7 +64,7 @@ static enum status change(const struct here *h, const char *old, const char *cod
 	(void)snprintf(tx, sizeof(tx), "%s.tx", out);
 	if (st == ST_OK && (st = officials_reserve(h->conductor, 1, LAYOUT_CODES, out, fault)) == ST_OK)
 		st = officials_change_card(h->conductor, change, tx, fault);
-	here_forget_codes();
+	here_forget_codes(&h->dir.work);
 	return st == ST_OK ? nodes_submit(&h->dir.work, tx, fault) : st;
 }
 

@@ -19,22 +19,34 @@ static bool is_line_by_line(void)
 	return host_opt.plain || (term != NULL && strcmp(term, "dumb") == 0);
 }
 
-/* The next code page comes by itself for as long as people vote.  No voter waits for a server that
- * has ended. */
+static void follow_turnout(void *meeting)
+{
+	char turnout[HERE_TEXT];
+
+	here_follow_turnout(turnout, meeting);
+}
+
+/* Serves one voter after another, until somebody leaves the code screen or nobody comes.  --plain
+ * returns after every visit without a ballot, because scripts expect the chair's menu then. */
 static enum status serve(struct here *h, struct fault *fault)
 {
 	unsigned long before, now = here_ballots(h);
+	bool had_voter;
 	enum status st;
 
 	do {
 		if ((st = here_revive(h, fault)) != ST_OK)
 			return st;
 		before = now;
-		(void)host_show(NULL, "voter-client", "serve", "--config", "machine.ini", "--once",
-		                "--patience", "60", is_line_by_line() ? "--plain" : NULL, NULL);
+		had_voter = program_show_while(&h->dir.work,
+		                               ARGV("voter-client", "serve", "--config", "machine.ini",
+		                                    "--once", "--next", "--patience", "60",
+		                                    is_line_by_line() ? "--plain" : NULL),
+		                               follow_turnout, h) == CLI_TEMPORARY;
 		now = here_ballots(h);
 		here_post_turnout(h, now);
-	} while (now > before && (h->is_single || now < here_cards(h)));
+	} while (had_voter && (now > before || !host_opt.plain) &&
+	         (h->is_single || now < here_cards(h) || now == before));
 	return ST_OK;
 }
 
@@ -133,10 +145,8 @@ static enum status obtain_consent(struct here *h, bool by[static HERE_TRUSTEES],
 enum status here_go_on(struct here *h, struct fault *fault)
 {
 	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = false });
-	enum status st;
+	enum status st = here_revive_gateway(h, fault);
 
-	here_locate(&h->dir, h, h->round);
-	st = here_revive_gateway(h, fault);
 	st = st == ST_OK ? ST_AGAIN : st;
 	while (st == ST_AGAIN) {
 		const enum here_stage stage = here_stage(h);

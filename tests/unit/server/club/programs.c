@@ -5,6 +5,7 @@
 
 #include "common/audit/audit.h"
 #include "common/audit/result.h"
+#include "common/base/cli.h"
 #include "common/base/file.h"
 #include "common/define/roll.h"
 #include "common/rules/tally.h"
@@ -364,6 +365,7 @@ int __wrap_program_show(const struct dir *dir, const char *input, const char *co
 		now.ballots++;
 		keep(dir, &now);
 		club_moment("vote");
+		return CLI_TEMPORARY;
 	}
 	return 0;
 }
