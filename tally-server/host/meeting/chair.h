@@ -35,7 +35,12 @@ enum chair_question {
 	ASK_SUCCESSOR,        /* YES seats `subject`, VOTE holds another vote, NO leaves it empty. */
 	ASK_REPLACE_CARD,     /* Cancel card `number`, which belongs to `subject`? */
 	ASK_CARDS_OUT,        /* Does everybody have a card?  Only YES. */
-	ASK_END_MEETING       /* End the meeting and delete the codes? */
+	ASK_END_MEETING,      /* End the meeting and delete the codes? */
+	/* With trustees on their phones: */
+	ASK_SCANNED,          /* Has the trustee name[0] scanned the link `subject`? */
+	ASK_KEEP_WAITING,     /* Go on waiting for the phones?  A name shows that trustee's link. */
+	ASK_MISSING_TRUSTEE,  /* The trustee without whom the count starts again, or NO for nobody. */
+	ASK_ABANDON           /* Give up the vote without the trustees' agreement? */
 };
 
 struct chair_choices {

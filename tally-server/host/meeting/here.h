@@ -340,6 +340,12 @@ enum status here_refuse_phone_trustees(struct fault *fault);
 MUST_USE enum status here_use_phone_trustees(struct here *h, const char *page, struct fault *fault);
 /* Could whoever controls this computer or its address change the trustees' page? */
 bool here_has_own_page(const struct here *h);
+/* Have the three phones compared their keys? */
+bool here_has_phone_keys(const struct here *h);
+/* Invites the three named trustees, and waits for their phones.  ST_AGAIN: the chair gave up. */
+MUST_USE enum status here_enrol_phones(struct here *h, struct fault *fault);
+/* Forgets all three.  uses_computer: their successors keep the keys on this computer. */
+MUST_USE enum status here_forget_trustees(struct here *h, bool uses_computer, struct fault *fault);
 /* Unless they are registered already.  The chair may decide for keys on this computer instead. */
 MUST_USE enum status here_register_phones(struct here *h, bool is_anew, struct fault *fault);
 /* These do nothing if the keys are on this computer.  The first gives a new round the trustees'
@@ -382,6 +388,8 @@ MUST_USE enum status here_ask_trustees(struct here *h, struct fault *fault);
 MUST_USE enum status here_ask_trustee(struct here *h, unsigned int i, const char *question);
 /* Is this one of the three?  Then who is on a ballot is told so. */
 bool here_is_trustee(const struct here *h, const char *name);
+/* Choices for chair_ask: the trustees' names, and the answers in `also`. */
+struct chair_choices here_offer_trustees(const struct here *h, uint32_t also);
 /* Codes for everybody and some more, and the paper with the cards. */
 MUST_USE enum status here_make_cards(struct here *h, struct fault *fault);
 /* A meeting of release 62f86bd may have stopped before its cards were printed: offers them, and

@@ -34,6 +34,15 @@ void here_show_warning(const struct here *h)
 	chair_gap();
 }
 
+struct chair_choices here_offer_trustees(const struct here *h, uint32_t also)
+{
+	struct chair_choices choices = { .allowed = ((1u << HERE_TRUSTEES) - 1) << CHAIR_NAME | also };
+
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		choices.name[i] = h->trustee[i];
+	return choices;
+}
+
 bool here_is_trustee(const struct here *h, const char *name)
 {
 	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)

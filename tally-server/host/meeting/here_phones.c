@@ -8,7 +8,6 @@
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
-#include "common/desk/talk.h"
 #include "common/text/hex.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
@@ -301,8 +300,7 @@ enum status here_use_phones(struct here *h, const char *address, struct fault *f
 		st = fault_set(fault, ST_USAGE, "phones need an address like https://vote.example.org");
 		fault_why(fault, "Without HTTPS, anybody on the same network could read and change votes.");
 	} else {
-		talk_say(TALK_PLAIN, "Testing %s ...", h->origin);
-		(void)fflush(stdout);
+		chair_say(TALK_PLAIN, "Testing %s ...", h->origin);
 		if ((st = here_serve_placeholder(h, fault)) == ST_OK)
 			st = test_address(h, fault);
 	}
@@ -313,6 +311,6 @@ enum status here_use_phones(struct here *h, const char *address, struct fault *f
 		return st;
 	}
 	h->gateway_port = port_of(h);
-	talk_say(TALK_OK, "The address works. Members can vote on their own phones.");
+	chair_say(TALK_OK, "The address works. Members can vote on their own phones.");
 	return here_save(h, fault);
 }

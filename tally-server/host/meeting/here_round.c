@@ -6,7 +6,6 @@
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/define/rule_words.h"
-#include "common/desk/talk.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/officials.h"
@@ -369,16 +368,13 @@ static bool is_mixed(const struct here *h)
 /* A lost phone is replaced by the third only if the chair says so.  *out stays 0 otherwise. */
 static enum status ask_for_mixers(trustee_set *out, const struct here *h, struct fault *fault)
 {
+	const struct chair_choices choices = here_offer_trustees(h, 1 << CHAIR_NO);
 	unsigned int lost;
+	const enum status st = chair_ask(&lost, ASK_MISSING_TRUSTEE, &choices, fault);
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
-		talk_say(TALK_LIST, "%u %s", i + 1, h->trustee[i]);
-	if (talk_choose(&lost, HERE_TRUSTEES, WORDS("To count without one of them, type that trustee's "
-	                                            "number. Otherwise press Enter")) != ST_OK)
-		return talk_interrupted(fault);
-	if (lost != 0)
-		*out = (trustee_set)(((1U << HERE_TRUSTEES) - 1) & ~(1U << (lost - 1)));
-	return ST_OK;
+	if (st == ST_OK && lost != CHAIR_NO)
+		*out = (trustee_set)(((1U << HERE_TRUSTEES) - 1) & ~(1U << (lost - CHAIR_NAME)));
+	return st;
 }
 
 /* After an interruption, those who agree to count may not be those who began to mix. */
@@ -426,8 +422,8 @@ enum status here_count(struct here *h, const bool by[static HERE_TRUSTEES], stru
 	    (is_resumed && is_mixed(h) && (st = restart_mixing(h, by, fault)) != ST_OK))
 		return st;
 	if (h->has_phone_trustees && !is_in(h, "final"))
-		talk_say(TALK_PLAIN, "Announce how many have voted. Two trustees then compare their "
-		         "phones, and tap to count.");
+		chair_say(TALK_PLAIN, "Announce how many have voted. Two trustees then compare their "
+		          "phones, and tap to count.");
 	return advance(h, is_final, fault);
 }
 
@@ -451,7 +447,7 @@ enum status here_decide(const struct here *h, const char *kind, unsigned int que
 		by[i] = h->key[i].len > 0 && h->since[i] < h->round;
 	let_act(h, by);
 	if (h->has_phone_trustees)
-		talk_say(TALK_PLAIN, "Two trustees must agree to this on their phones.");
+		chair_say(TALK_PLAIN, "Two trustees must agree to this on their phones.");
 	st = agree(h, &r, fault);
 	return st == ST_AGAIN ? fault_set(fault, ST_DENIED, "the trustees did not agree") : st;
 }
@@ -459,14 +455,11 @@ enum status here_decide(const struct here *h, const char *kind, unsigned int que
 /* With two phones lost, a round can be neither counted nor cancelled on its chain. */
 static enum status abandon(struct here *h, struct fault *fault)
 {
-	bool is_sure;
+	const enum status st = chair_confirm(ASK_ABANDON, fault);
 
-	if (here_confirm(&is_sure, talk_word("Give up this vote without the trustees? The minutes will "
-	                                     "say so.")) != ST_OK)
-		return talk_interrupted(fault);
-	if (is_sure)
+	if (st == ST_OK)
 		here_note(h, "The chair gave up a vote without the trustees' agreement.");
-	return is_sure ? ST_OK : ST_AGAIN;
+	return st;
 }
 
 enum status here_cancel(struct here *h, const bool by[static HERE_TRUSTEES], struct fault *fault)

@@ -137,6 +137,33 @@ enum status here_register_trustees(struct here *h, struct fault *fault)
 	return st;
 }
 
+static enum status start_over(struct here *h, struct fault *fault)
+{
+	bool uses_computer;
+
+	if (answer_word(&uses_computer, "To name three trustees, who all make new keys on their "
+	                "phones, press Enter. To keep the keys on this computer instead, type "
+	                "[computer]") != ST_OK)
+		return talk_interrupted(fault);
+	return here_forget_trustees(h, uses_computer, fault);
+}
+
+enum status here_register_phones(struct here *h, bool is_anew, struct fault *fault)
+{
+	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = true });
+	enum status st = is_anew ? start_over(h, fault) : ST_OK;
+
+	(void)here_set_prompt((struct here_prompt){ .may_go_back = false });
+	while (st == ST_OK && h->has_phone_trustees && !here_has_phone_keys(h))
+		if ((st = here_ask_trustees(h, fault)) == ST_OK &&
+		    (st = here_enrol_phones(h, fault)) == ST_AGAIN)
+			st = start_over(h, fault);
+	if (st == ST_OK && !h->has_phone_trustees && (st = here_ask_trustees(h, fault)) == ST_OK)
+		st = here_give_words(h, fault);
+	(void)here_set_prompt(before);
+	return st;
+}
+
 enum status here_substitute(struct here *h, struct fault *fault)
 {
 	char before[HERE_NAME];

@@ -9,7 +9,6 @@
 #include "tally-server/host/meeting/here.h"
 
 #include "common/base/clock.h"
-#include "common/desk/answer.h"
 #include "common/office/due.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
@@ -31,7 +30,7 @@ struct board {
 };
 
 /* Until all three have compared their keys, the current folder holds a placeholder election. */
-static bool is_registered(const struct here *h)
+bool here_has_phone_keys(const struct here *h)
 {
 	return dir_has(&h->dir.home, layout_name(TRUSTEE_CARD, HERE_TRUSTEES - 1).text);
 }
@@ -99,25 +98,26 @@ void here_dismiss_phones(const struct here *h)
 	const struct board over = { .phase = "final", .task = { TASK_DONE, TASK_DONE, TASK_DONE } };
 	struct fault ignored;
 
-	if (h->has_phone_trustees && is_registered(h) && publish_state(h, &over, &ignored) == ST_OK)
+	if (h->has_phone_trustees && here_has_phone_keys(h) &&
+	    publish_state(h, &over, &ignored) == ST_OK)
 		(void)usleep(GOODBYE_MS * 1000);   /* the gateway stops next */
 }
 
 /* --- waiting --------------------------------------------------------------------------------- */
 
-static enum status show_invitation(const struct here *h, unsigned int i)
+/* ST_AGAIN: the trustee did not scan it. */
+static enum status show_invitation(const struct here *h, unsigned int i, struct fault *fault)
 {
-	char link[DIR_TEXT], line[TALK_LINE];
+	char link[DIR_TEXT];
+	const struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO, .subject = link,
+	                                       .name = { h->trustee[i] } };
+	unsigned int answer;
 	enum status st;
 
 	if (!invitation_url(link, &h->dir.home, h->trustee_page, h->origin, i))
 		return ST_OK;
-	talk_clear();
-	printf("%s\n", link);   /* first, so that in a small window the QR code stays whole */
-	here_show_square(link);
-	st = talk_ask(line, "%s: scan this code with your phone. Then press Enter", h->trustee[i]);
-	talk_clear();
-	return st;
+	st = chair_ask(&answer, ASK_SCANNED, &choices, fault);
+	return st == ST_OK && answer == CHAIR_NO ? ST_AGAIN : st;
 }
 
 /* Those who have a task.  Both mixers are asked at once, so that they can compare. */
@@ -149,7 +149,7 @@ static void name_awaited(const struct here *h, trustee_set awaited)
 		if (trustee_in(awaited, i + 1))
 			len += (size_t)snprintf(names + len, sizeof(names) - len, "%s%s", len > 0 ? ", " : "",
 			                        h->trustee[i]);
-	talk_say(TALK_WAIT, "%s %s", talk_word("Waiting for:"), names);
+	chair_say(TALK_WAIT, "%s %s", talk_word("Waiting for:"), names);
 }
 
 /* Names each trustee who objects, unless `named` has them.  Returns all who object. */
@@ -163,8 +163,8 @@ static trustee_set name_objectors(const struct here *h, trustee_set named)
 			continue;
 		objectors |= trustee_bit(i + 1);
 		if (!trustee_in(named, i + 1))
-			talk_say(TALK_WAIT, "%s does not agree. Ask why. Any two trustees are enough.",
-			         h->trustee[i]);
+			chair_say(TALK_WAIT, "%s does not agree. Ask why. Any two trustees are enough.",
+			          h->trustee[i]);
 	}
 	return objectors;
 }
@@ -172,35 +172,31 @@ static trustee_set name_objectors(const struct here *h, trustee_set named)
 /* ST_AGAIN: the chair stops waiting. */
 static enum status ask_chair(const struct here *h, struct fault *fault)
 {
-	char rest[TALK_LINE];
-	unsigned long number;
-	unsigned int which;
+	const struct chair_choices choices = here_offer_trustees(h, CHAIR_YES_OR_NO);
+	unsigned int answer;
 	enum status st;
 
-	talk_say(TALK_PLAIN, "The trustee's page must be in front, on an unlocked phone with internet. "
-	         "A trustee who has closed it scans the same code again, and types the five words.");
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
-		talk_say(TALK_LIST, "%u %s", i + 1, h->trustee[i]);
-	st = answer_menu(&which, rest, "To go on waiting, press Enter. To show a trustee's QR code: "
-	                 "[code] 1. To stop waiting, type [stop]");
-	if (st == ST_OK && which == 1 && talk_number(&number, rest, "") && number - 1 < HERE_TRUSTEES)
-		st = show_invitation(h, (unsigned int)number - 1);
-	else if (st == ST_OK && which == 1)
-		talk_say(TALK_PLAIN, "Add the trustee's number: 1, 2 or 3.");
-	if (st != ST_OK && here_went_back() == BACK_NOT)
-		return talk_interrupted(fault);
-	return which == 2 ? ST_AGAIN : ST_OK;
+	chair_say(TALK_PLAIN, "The trustee's page must be in front, on an unlocked phone with internet. "
+	          "A trustee who has closed it scans the same code again, and types the five words.");
+	if ((st = chair_ask(&answer, ASK_KEEP_WAITING, &choices, fault)) != ST_OK ||
+	    answer == CHAIR_YES)
+		return st;
+	if (answer == CHAIR_NO)
+		return ST_AGAIN;
+	st = show_invitation(h, answer - CHAIR_NAME, fault);
+	return st == ST_AGAIN ? ST_OK : st;
 }
 
 static struct board current_board(const struct here *h)
 {
-	return (struct board){ .phase = is_registered(h) ? "meeting" : "keys", .has_chain = true };
+	return (struct board){ .phase = here_has_phone_keys(h) ? "meeting" : "keys",
+	                       .has_chain = true };
 }
 
 /* Most tasks need no tap and are done within NAME_AFTER_MS, so the chair hears nothing of them. */
 enum status here_await_phones(const struct here *h, struct phone_wait *w, struct fault *fault)
 {
-	struct pollfd keyboard = { .fd = STDIN_FILENO, .events = POLLIN };
+	struct pollfd chair = { .fd = chair_view()->descriptor, .events = POLLIN };
 	struct board b = current_board(h);
 	uint64_t waited;
 	enum status st;
@@ -216,10 +212,9 @@ enum status here_await_phones(const struct here *h, struct phone_wait *w, struct
 	if (w->awaited != w->named && waited >= NAME_AFTER_MS)
 		name_awaited(h, w->named = w->awaited);
 	if (!w->has_advised && waited >= ADVISE_AFTER_MS)
-		talk_say(TALK_PLAIN, "If a phone does not go on, press Enter for help.");
+		chair_say(TALK_PLAIN, "If a phone does not go on, press Enter for help.");
 	w->has_advised = waited >= ADVISE_AFTER_MS;
-	(void)fflush(stdout);
-	if (poll(&keyboard, w->named != 0, LOOK_MS) <= 0)
+	if (poll(&chair, w->named != 0, LOOK_MS) <= 0)
 		return ST_OK;
 	st = ask_chair(h, fault);
 	w->begun_ms = clock_mono_ms();
@@ -258,13 +253,14 @@ enum status here_invite_phones(const struct here *h, struct fault *fault)
 		st = dir_put(&h->dir.work, fault, name.text, "%s", token);
 	}
 	/* The first step publishes the invitations to which the QR codes lead. */
-	if (st == ST_OK && !is_registered(h) && (st = conductor_step(h->conductor, fault)) == ST_OK &&
+	if (st == ST_OK && !here_has_phone_keys(h) &&
+	    (st = conductor_step(h->conductor, fault)) == ST_OK &&
 	    (st = publish_state(h, &asking, fault)) == ST_OK) {
 		for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
-			if (show_invitation(h, i) != ST_OK)
-				return here_went_back() == BACK_NOT ? talk_interrupted(fault) : ST_AGAIN;
-		talk_say(TALK_PLAIN, "The trustees now follow the steps on their phones. At the end they "
-		         "hold the phones side by side, and compare a number.");
+			if ((st = show_invitation(h, i, fault)) != ST_OK)
+				return st;
+		chair_say(TALK_PLAIN, "The trustees now follow the steps on their phones. At the end they "
+		          "hold the phones side by side, and compare a number.");
 	}
 	return st;
 }
@@ -298,9 +294,9 @@ enum status here_use_phone_trustees(struct here *h, const char *page, struct fau
 }
 
 /* The phones sign a placeholder election, and only after their owners have compared the keys. */
-static enum status invite(struct here *h, struct fault *fault)
+enum status here_enrol_phones(struct here *h, struct fault *fault)
 {
-	enum status st = here_ask_trustees(h, fault);
+	enum status st = ST_OK;
 
 	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++)
 		st = invitation_make_token(&h->dir.home, i, fault);
@@ -320,20 +316,15 @@ static enum status invite(struct here *h, struct fault *fault)
 		st = dir_publish(&h->dir.home, fault, layout_name(TRUSTEE_CARD, i).text, &h->dir.work,
 		                 layout_name(TRUSTEE_CARD, i).text);
 	if (st == ST_OK)
-		talk_say(TALK_OK, "The trustees' phones are ready.");
+		chair_say(TALK_OK, "The trustees' phones are ready.");
 	return st;
 }
 
 /* A phone serves only the trustees that it was compared with, so all three start again. */
-static enum status forget_trustees(struct here *h, struct fault *fault)
+enum status here_forget_trustees(struct here *h, bool uses_computer, struct fault *fault)
 {
-	bool uses_computer;
-	enum status st = answer_word(&uses_computer, "To name three trustees, who all make new keys on "
-	                             "their phones, press Enter. To keep the keys on this computer "
-	                             "instead, type [computer]");
+	enum status st;
 
-	if (st != ST_OK)
-		return talk_interrupted(fault);
 	h->is_committed = true;
 	for (unsigned int i = HERE_TRUSTEES; i-- > 0;) {
 		(void)dir_remove(&h->dir.home, layout_name(TRUSTEE_CARD, i).text);
@@ -348,19 +339,4 @@ static enum status forget_trustees(struct here *h, struct fault *fault)
 		here_show_warning(h);
 	}
 	return (st = here_save(h, fault)) == ST_OK ? here_serve_placeholder(h, fault) : st;
-}
-
-enum status here_register_phones(struct here *h, bool is_anew, struct fault *fault)
-{
-	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = true });
-	enum status st = is_anew ? forget_trustees(h, fault) : ST_OK;
-
-	(void)here_set_prompt((struct here_prompt){ .may_go_back = false });
-	while (st == ST_OK && h->has_phone_trustees && !is_registered(h))
-		if ((st = invite(h, fault)) == ST_AGAIN)
-			st = forget_trustees(h, fault);
-	if (st == ST_OK && !h->has_phone_trustees && (st = here_ask_trustees(h, fault)) == ST_OK)
-		st = here_give_words(h, fault);
-	(void)here_set_prompt(before);
-	return st;
 }

@@ -205,6 +205,41 @@ static enum status ask_end_meeting(unsigned int *answer)
 	return ask_yes_or_no(answer, talk_word("End the meeting and delete the codes of all cards?"));
 }
 
+/* The link is a secret, so the screen is cleared afterwards. */
+static enum status ask_scanned(unsigned int *answer, const struct chair_choices *c)
+{
+	char line[TALK_LINE];
+	enum status st;
+
+	talk_clear();
+	show_verbatim(c->subject);   /* first, so that in a small window the QR code stays whole */
+	here_show_square(c->subject);
+	st = talk_ask(line, "%s: scan this code with your phone. Then press Enter", c->name[0]);
+	talk_clear();
+	*answer = st == ST_OK ? CHAIR_YES : CHAIR_NO;
+	return st == ST_OK || here_went_back() != BACK_NOT ? ST_OK : st;
+}
+
+static enum status ask_keep_waiting(unsigned int *answer, const struct chair_choices *c)
+{
+	enum { WAIT, CODE, STOP };
+	char rest[TALK_LINE];
+	unsigned long number;
+	unsigned int which;
+	enum status st;
+
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		talk_say(TALK_LIST, "%u %s", i + 1, c->name[i]);
+	st = answer_menu(&which, rest, "To go on waiting, press Enter. To show a trustee's QR code: "
+	                 "[code] 1. To stop waiting, type [stop]");
+	*answer = which == STOP ? CHAIR_NO : CHAIR_YES;
+	if (which == CODE && talk_number(&number, rest, "") && number - 1 < HERE_TRUSTEES)
+		*answer = CHAIR_NAME + (unsigned int)number - 1;
+	else if (which == CODE)
+		talk_say(TALK_PLAIN, "Add the trustee's number: 1, 2 or 3.");
+	return st == ST_OK || here_went_back() != BACK_NOT ? ST_OK : st;
+}
+
 static enum status dispatch(unsigned int *answer, enum chair_question id,
                             const struct chair_choices *c)
 {
@@ -239,6 +274,16 @@ static enum status dispatch(unsigned int *answer, enum chair_question id,
 		return ask_opt_in(answer, WORDS("When all have a card, type [begin]"));
 	case ASK_END_MEETING:
 		return ask_end_meeting(answer);
+	case ASK_SCANNED:
+		return ask_scanned(answer, c);
+	case ASK_KEEP_WAITING:
+		return ask_keep_waiting(answer, c);
+	case ASK_MISSING_TRUSTEE:
+		return ask_name(answer, c, WORDS("To count without one of them, type that trustee's "
+		                                 "number. Otherwise press Enter"));
+	case ASK_ABANDON:
+		return ask_yes_or_no(answer, talk_word("Give up this vote without the trustees? The "
+		                                       "minutes will say so."));
 	}
 	return ST_RANGE;
 }
