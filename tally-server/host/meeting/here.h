@@ -26,6 +26,7 @@
 #include "tally-server/host/host.h"
 #include "tally-server/host/conductor.h"
 #include "tally-server/host/programs.h"
+#include "tally-server/officer/findings.h"
 #include "crypto/seal.h"
 #include "common/paper/qr.h"
 #include "tally-server/host/meeting/chair.h"
@@ -236,6 +237,7 @@ MUST_USE enum status here_minutes_pdf(uint8_t **out, size_t *len, const struct h
 /* Replaces each character that no installed font has by "?"; or only warns of that. */
 void here_make_printable(char *text);
 void here_check_font(const char *text);
+bool here_has_font(const char *text);
 
 /* --- seats and offices (here_seats.c) -------------------------------------------------------- */
 
@@ -588,8 +590,9 @@ bool here_check_rules(const struct here *h, const struct here_question *q);
 /* The command `agenda`.  typed: a file name, as it was typed or dragged into the window. */
 MUST_USE enum status here_load_agenda(struct here *h, const char *typed, struct fault *fault);
 
-/* Replaces the members with those in a file.  On failure the chair has been told why. */
-MUST_USE enum status here_read_members(struct here *h, const char *path);
+/* Replaces the members with those in a file.  The view must show the notes.  On failure the chair
+ * has been told why. */
+MUST_USE enum status here_read_members(struct here *h, struct findings *notes, const char *path);
 /* Adds "Member 1", "Member 2" and so on, for a meeting without a list. */
 void here_number_members(struct here *h, unsigned int count);
 /* Only before the cards are made, because the following members get new numbers. */

@@ -332,6 +332,7 @@ enum status here_admit_member(struct here *h, const char *typed, uint32_t shares
 	enum status st;
 
 	copy_name(name, typed);
+	here_check_font(name);
 	if (h->members == HERE_MEMBERS)
 		chair_say(TALK_WAIT, "A meeting can have at most %d members.", HERE_MEMBERS);
 	if (name[0] == '\0' || h->members == HERE_MEMBERS)

@@ -52,9 +52,14 @@ void here_make_printable(char *text)
 	*to = '\0';
 }
 
+bool here_has_font(const char *text)
+{
+	return has_font(text, strlen(text));
+}
+
 void here_check_font(const char *text)
 {
-	if (!has_font(text, strlen(text)))
+	if (!here_has_font(text))
 		chair_say(TALK_WAIT, "This computer has no font for part of \"%s\", so printed documents "
 		          "will show a question mark there. Spell it differently, or install the font (for "
 		          "example fonts-noto-cjk).", text);

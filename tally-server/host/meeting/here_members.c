@@ -4,6 +4,7 @@
  */
 #include "tally-server/host/meeting/here.h"
 #include "tally-server/officer/officer.h"
+#include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/voters_line.h"
 
 #include "common/text/fold.h"
@@ -23,7 +24,6 @@ bool here_add_member(struct here *h, const char *label, unsigned int weight)
 	*m = (struct here_member){ .weight = weight };
 	(void)snprintf(m->label, HERE_LABEL, "%.*s%s", (int)take, label, take < len ? "…" : "");
 	text_mask(m->label);
-	here_check_font(m->label);
 	h->members++;
 	return true;
 }
@@ -38,6 +38,8 @@ static enum status take_voters(struct here *h, const struct voters *v)
 		char name[VOTERS_NAME_BYTES], label[VOTERS_NAME_BYTES + VOTERS_NOTE_MAX + 4];
 
 		voters_name(name, v, &v->list[i]);
+		if (name[0] == '\0' && note[0] == '\0' && v->table != NULL)
+			(void)emails_get(name, v, v->list[i].row);   /* "" if the row has no address */
 		(void)snprintf(label, sizeof(label), note[0] == '\0' || name[0] == '\0' ? "%s%s" :
 		               "%s [%s]", name, note);
 		if (label[0] == '\0')
@@ -49,7 +51,7 @@ static enum status take_voters(struct here *h, const struct voters *v)
 	return ST_OK;
 }
 
-enum status here_read_members(struct here *h, const char *path)
+enum status here_read_members(struct here *h, struct findings *notes, const char *path)
 {
 	struct fault fault = { 0 };
 	struct voters v;
@@ -58,15 +60,12 @@ enum status here_read_members(struct here *h, const char *path)
 	h->members = 0;
 	if (st == ST_OK)
 		st = take_voters(h, &v);
-	if (st == ST_OK && v.found.notes > 0)
-		chair_say(TALK_PLAIN, "Please check these notes on the list:");
-	for (size_t i = 0; st == ST_OK && i < v.found.notes; i++)
-		chair_say(TALK_LIST, "%s", v.found.note[i]);
 	if (st == ST_LIMIT)
 		chair_say(TALK_WAIT, "A meeting can have at most %d members.",
 		          HERE_MEMBERS);
 	else if (st != ST_OK)
 		findings_say(&v.found, &fault);
+	*notes = v.found;
 	if (st == ST_OK && h->members < HERE_VOTES_MIN) {
 		chair_say(TALK_WAIT, "This list has fewer than %d members.", HERE_VOTES_MIN);
 		st = ST_RANGE;

@@ -58,7 +58,7 @@ static unsigned int members_in(const char *line)
 	       count >= MEMBERS_MIN ? (unsigned int)count : 0;
 }
 
-static enum status ask_list(struct here *h)
+static enum status ask_list(struct here *h, struct findings *notes)
 {
 	char line[TALK_LINE], path[LIMIT_PATH_BYTES];
 	enum status st;
@@ -69,6 +69,7 @@ static enum status ask_list(struct here *h)
 		if ((st = talk_ask(line, "Which file is the list of members? Drag it into this window. If "
 		                   "you have no list, type the number of members")) != ST_OK)
 			return st;
+		notes->notes = 0;
 		count = members_in(line);
 		here_number_members(h, count);
 		if (count > 0)
@@ -78,7 +79,7 @@ static enum status ask_list(struct here *h)
 			talk_say(TALK_PLAIN, "This is a folder: name the file in it.");
 		else if (line[0] == '\0' || realpath(line, path) == NULL)
 			talk_say(TALK_PLAIN, "This file was not found.");
-		else if (here_read_members(h, path) == ST_OK)
+		else if (here_read_members(h, notes, path) == ST_OK)
 			return ask_shares(h);
 		h->members = 0;
 	}
@@ -132,6 +133,37 @@ void here_list_members(const struct here *h)
 	show_page(h, 0, h->members);
 }
 
+/* Waits if the next `lines` would push the lines shown so far off the screen. */
+static enum status make_room(size_t *shown, size_t lines)
+{
+	char line[TALK_LINE];
+	const bool is_full = *shown > 0 && *shown + lines > here_rows() && !host_opt.plain;
+
+	*shown = is_full ? lines : *shown + lines;
+	return is_full ? talk_ask(line, "When you have read this, press Enter") : ST_OK;
+}
+
+/* They follow the names, which may fill many screens, and precede the text to read aloud. */
+static enum status show_notes(const struct here *h, const struct findings *notes)
+{
+	enum { WIDTH = 68, FONT_LINES = 4, PAUSE_LINES = 2, CONSENT_LINES = 15, PHONES_LINES = 4 };
+	size_t shown = notes->notes > 0 ? 1 + PAUSE_LINES : 0;
+	enum status st = ST_OK;
+
+	if (notes->notes > 0)
+		talk_say(TALK_PLAIN, "Please check these notes on the list:");
+	for (size_t i = 0; i < notes->notes && st == ST_OK; i++)
+		if ((st = make_room(&shown, strlen(notes->note[i]) / WIDTH + 1)) == ST_OK)
+			talk_say(TALK_LIST, "%s", notes->note[i]);
+	for (unsigned int i = 0; i < h->members && st == ST_OK; i++)
+		if (!here_has_font(h->member[i].label) && (st = make_room(&shown, FONT_LINES)) == ST_OK)
+			here_check_font(h->member[i].label);
+	if (st != ST_OK)
+		return st;
+	return make_room(&shown, CONSENT_LINES + (size_t)PHONES_LINES * (h->origin[0] != '\0') +
+	                         (size_t)PHONES_LINES * h->has_phone_trustees);
+}
+
 static void strike(struct here *h, const char *typed)
 {
 	unsigned int card = 0;
@@ -147,6 +179,8 @@ static enum status add(struct here *h, const char *name)
 
 	if (st == ST_OK && !here_add_member(h, name, shares))
 		talk_say(TALK_PLAIN, "Add the name, for example: add Kim Lee");
+	else if (st == ST_OK && host_opt.plain)
+		here_check_font(name);
 	return st;
 }
 
@@ -197,7 +231,7 @@ static bool try_setting(struct here *h, setting *set, const char *address)
 }
 
 /* The shorter dialogue settles members, phones and consent at one prompt. */
-static enum status review(struct here *h, struct fault *fault)
+static enum status review(struct here *h, const struct findings *notes, struct fault *fault)
 {
 	enum { NOTHING, AGREED, OUT, ADD, PHONES, TRUSTEES };
 	unsigned int which = OUT;
@@ -209,6 +243,8 @@ static enum status review(struct here *h, struct fault *fault)
 			talk_gap();
 			talk_say(TALK_PLAIN, "Each of these %u gets a voting card:", h->members);
 			here_list_members(h);
+			if ((st = show_notes(h, notes)) != ST_OK)
+				break;
 			talk_gap();
 		}
 		if (which != NOTHING)
@@ -232,6 +268,7 @@ static enum status review(struct here *h, struct fault *fault)
 
 enum status here_ask_members(struct here *h, struct fault *fault)
 {
+	struct findings notes = { .notes = 0 };
 	enum status st = ST_OK;
 
 	if (h->is_rehearsal)
@@ -239,10 +276,13 @@ enum status here_ask_members(struct here *h, struct fault *fault)
 	do {
 		if (h->members < MEMBERS_MIN) {
 			h->members = h->decimals = 0;
-			if ((st = ask_list(h)) != ST_OK)
+			if ((st = ask_list(h, &notes)) != ST_OK)
 				break;
 		}
-		st = host_opt.plain ? confirm(h, fault) : review(h, fault);
+		if (host_opt.plain)
+			st = (st = show_notes(h, &notes)) == ST_OK ? confirm(h, fault) : st;
+		else
+			st = review(h, &notes, fault);
 		if (st == ST_OK && h->members < MEMBERS_MIN)
 			talk_say(TALK_WAIT, "This list has fewer than %d members.", MEMBERS_MIN);
 		if (st != ST_OK && here_went_back() != BACK_NOT) {
