@@ -590,9 +590,10 @@ bool here_check_rules(const struct here *h, const struct here_question *q);
 /* The command `agenda`.  typed: a file name, as it was typed or dragged into the window. */
 MUST_USE enum status here_load_agenda(struct here *h, const char *typed, struct fault *fault);
 
-/* Replaces the members with those in a file.  The view must show the notes.  On failure the chair
- * has been told why. */
-MUST_USE enum status here_read_members(struct here *h, struct findings *notes, const char *path);
+/* Replaces the members with those in a file.  The view must show what was found: the notes
+ * after a success, and the mistakes after a failure. */
+MUST_USE enum status here_read_members(struct here *h, struct findings *found, const char *path,
+                                       struct fault *fault);
 /* Adds "Member 1", "Member 2" and so on, for a meeting without a list. */
 void here_number_members(struct here *h, unsigned int count);
 /* Only before the cards are made, because the following members get new numbers. */

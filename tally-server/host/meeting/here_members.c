@@ -51,25 +51,18 @@ static enum status take_voters(struct here *h, const struct voters *v)
 	return ST_OK;
 }
 
-enum status here_read_members(struct here *h, struct findings *notes, const char *path)
+enum status here_read_members(struct here *h, struct findings *found, const char *path,
+                              struct fault *fault)
 {
-	struct fault fault = { 0 };
 	struct voters v;
-	enum status st = voters_read_members(&v, path, &fault);
+	enum status st = voters_read_members(&v, path, fault);
 
 	h->members = 0;
-	if (st == ST_OK)
-		st = take_voters(h, &v);
-	if (st == ST_LIMIT)
-		chair_say(TALK_WAIT, "A meeting can have at most %d members.",
-		          HERE_MEMBERS);
-	else if (st != ST_OK)
-		findings_say(&v.found, &fault);
-	*notes = v.found;
-	if (st == ST_OK && h->members < HERE_VOTES_MIN) {
-		chair_say(TALK_WAIT, "This list has fewer than %d members.", HERE_VOTES_MIN);
-		st = ST_RANGE;
-	}
+	if (st == ST_OK && (st = take_voters(h, &v)) != ST_OK)
+		(void)fault_set(fault, st, "A meeting can have at most %d members.", HERE_MEMBERS);
+	else if (st == ST_OK && h->members < HERE_VOTES_MIN)
+		st = fault_set(fault, ST_RANGE, "This list has fewer than %d members.", HERE_VOTES_MIN);
+	*found = v.found;
 	voters_free(&v);
 	return st;
 }

@@ -318,8 +318,9 @@ enum status here_need_all(struct here *h, struct fault *fault)
 		if (h->key[i].len > 0 || h->has_phone_trustees)
 			continue;
 		talk_gap();
-		st = talk_ask(line, "The program was restarted, so this laptop needs the secret words "
-		              "again. %s, please come to it and press Enter", h->trustee[i]);
+		talk_say(TALK_PLAIN, "The program was restarted, so the laptop needs the secret words "
+		         "again.");
+		st = talk_ask(line, "%s, please come to it and press Enter", h->trustee[i]);
 		if (st == ST_OK)
 			st = ask_secret(h, i);
 	}

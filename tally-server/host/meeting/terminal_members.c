@@ -64,6 +64,7 @@ static enum status ask_list(struct here *h, struct findings *notes)
 	enum status st;
 
 	for (;;) {
+		struct fault fault = { 0 };
 		unsigned int count;
 
 		if ((st = talk_ask(line, "Which file is the list of members? Drag it into this window. If "
@@ -79,8 +80,10 @@ static enum status ask_list(struct here *h, struct findings *notes)
 			talk_say(TALK_PLAIN, "This is a folder: name the file in it.");
 		else if (line[0] == '\0' || realpath(line, path) == NULL)
 			talk_say(TALK_PLAIN, "This file was not found.");
-		else if (here_read_members(h, notes, path) == ST_OK)
+		else if (here_read_members(h, notes, path, &fault) == ST_OK)
 			return ask_shares(h);
+		else
+			findings_say(notes, &fault);
 		h->members = 0;
 	}
 }

@@ -320,7 +320,8 @@ static void shows(const char *parts)
 	for (size_t len; *parts != '\0'; parts += len + (parts[len] == '|')) {
 		len = strcspn(parts, "|");
 		if ((at = memmem(at, strlen(at), parts, len)) == NULL) {
-			fail_msg("\"%.*s\" is missing in: %s", (int)len, parts, shown);
+			printf("%s\n", shown);   /* too long for fail_msg */
+			fail_msg("\"%.*s\" is missing", (int)len, parts);
 			return;
 		}
 		at += len;
@@ -482,7 +483,7 @@ static void a_vote_without_ballots_is_cancelled_without_trustees(void **state)
 
 static void winners_are_asked_after_a_restart(void **state)
 {
-	play(SHORT_START("5") "Chair|P; Q; R||2|vote||", 5);
+	play(SHORT_START("5") "Chair|P; Q|||vote||", 5);
 	play_again("|end|||", 5);
 	shows("The count was verified|Elected in question 1|Do they accept?");
 	play(SHORT_START("12") "Chair|P; Q||||hand 1|5|3|0|yes|", 0);
@@ -560,9 +561,9 @@ static void the_projector_says_that_the_meeting_is_over(void **state)
 static void load_agenda(const char *text)
 {
 	make_place();
-	assert_int_equal(file_write(scratch_path("a.txt"), text, strlen(text), FILE_NEW, FILE_PUBLIC),
+	assert_int_equal(file_write(scratch_path("a.list"), text, strlen(text), FILE_NEW, FILE_PUBLIC),
 	                 ST_OK);
-	play_again(SHORT_START("12") "a.txt|", 0);
+	play_again(SHORT_START("12") "a.list|", 0);
 }
 
 static void agendas_may_have_bullets_and_numbers(void **state)

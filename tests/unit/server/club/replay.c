@@ -220,7 +220,7 @@ void club_replay(const char *saved)
 	list = strstr(minutes, "Elected at the end");
 	list = list == NULL ? "" : list;
 	for (unsigned int i = 0; i < meeting.questions; i++)
-		if (meeting.question[i].office == 0)
+		if (meeting.question[i].office == 0 && !meeting.question[i].has_things)
 			holders += check_office(&meeting, i, list);
 	require(count_parts(list, "\n     ") == holders,
 	        "the minutes list other holders than the events", minutes);
