@@ -541,7 +541,7 @@ static void the_minutes_are_complete_and_in_order(void **state)
 static void the_minutes_give_every_round_of_a_ranking(void **state)
 {
 	play(PLAIN_START("12") "Chair|P, Q, R|order|||vote|||end|||finish|over|", 10);
-	shows("Minutes of the votes|First choices|is eliminated|Round 2|is elected");
+	shows("Minutes of the votes|First choices|Round 2 Q 2 R 3 Exhausted 2|is eliminated|Round 3 R 3");
 }
 
 static void a_successor_is_told_apart_from_the_count(void **state)
