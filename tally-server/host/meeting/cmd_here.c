@@ -220,10 +220,12 @@ static enum status ask_laptops(struct here *h, struct fault *fault)
 		     talk_ask(line, "What is the address of this laptop in the room's network?") :
 		     talk_ask(line, "What is the address of this laptop in the room's network? If it is "
 		              "%s, press Enter", found);
-		if (st == ST_OK && (st = here_set_laptops(h, (unsigned int)count,
-		                                          line[0] == '\0' ? found : line, fault)) != ST_AGAIN)
+		if (st != ST_OK)
+			break;
+		st = here_set_laptops(h, (unsigned int)count, line[0] == '\0' ? found : line, fault);
+		if (st != ST_AGAIN)
 			return st;
-		st = st == ST_AGAIN ? ST_OK : st;
+		st = ST_OK;
 	}
 	return talk_interrupted(fault);
 }

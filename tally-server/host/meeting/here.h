@@ -387,7 +387,6 @@ bool here_has_shares(const struct here *h);
 unsigned int here_cards(const struct here *h);
 unsigned int here_out(const struct here *h);
 MUST_USE enum status here_ask_trustees(struct here *h, struct fault *fault);
-MUST_USE enum status here_ask_trustee(struct here *h, unsigned int i, const char *question);
 /* Is this one of the three?  Then who is on a ballot is told so. */
 bool here_is_trustee(const struct here *h, const char *name);
 /* Choices for chair_ask: the trustees' names, and the answers in `also`. */

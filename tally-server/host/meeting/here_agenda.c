@@ -337,6 +337,7 @@ void here_list(const struct here *h)
 		if (q->state == HERE_DROPPED)
 			continue;
 		chair_say(TALK_LIST, "%u %s", i + 1, q->text);
-		chair_say(TALK_LIST, "    %s", q->said[0] != '\0' ? q->said : talk_word("not voted on yet"));
+		chair_say(TALK_LIST, "    %s", q->said[0] != '\0' ? q->said :
+		          talk_word("not voted on yet"));
 	}
 }

@@ -175,7 +175,8 @@ static void list_values(enum key key, const char *value)
 		chair_say(TALK_WAIT, "Type a whole number from %u to %u, with digits only.", 0u,
 		          (unsigned int)HERE_MEMBERS);
 	else
-		chair_say(TALK_WAIT, "The value \"%.60s\" is not known. Use one of these: %s.", value, list);
+		chair_say(TALK_WAIT, "The value \"%.60s\" is not known. Use one of these: %s.", value,
+		          list);
 }
 
 static bool apply_setting(struct parser *p, enum key key, const char *value)

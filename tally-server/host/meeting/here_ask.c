@@ -21,8 +21,9 @@ void here_show_warning(const struct here *h)
 	                     "counted, nobody can change the result unnoticed. This would not be safe "
 	                     "enough for a public election.\"");
 	if (h->origin[0] != '\0')
-		chair_say(TALK_LIST, "\"We must also trust whoever runs %s. Keep your card covered: anybody "
-		          "who photographs it can vote with it for the whole meeting.\"", h->origin);
+		chair_say(TALK_LIST, "\"We must also trust whoever runs %s. Keep your card covered: "
+		          "anybody who photographs it can vote with it for the whole meeting.\"",
+		          h->origin);
 	if (h->has_phone_trustees && here_has_own_page(h))
 		chair_say(TALK_LIST, "\"Three trustees keep the keys on their own phones, so the files on "
 		          "this computer reveal no vote. But their page comes from this computer, so "

@@ -158,8 +158,8 @@ enum status here_make_cards(struct here *h, struct fault *fault)
 	h->has_cards = true;
 	if (!h->is_rehearsal)
 		chair_say(TALK_PLAIN, "Print the cards and cut them apart. Card 1 is for the first member "
-		          "on your list. Members keep their card for all votes, and you keep the %d reserve "
-		          "cards. The same folder has a sign-in sheet, and projector.html for the "
+		          "on your list. Members keep their card for all votes, and you keep the %d "
+		          "reserve cards. The same folder has a sign-in sheet, and projector.html for the "
 		          "projector.", HERE_RESERVES);
 	here_post_outcomes(h, NULL);
 	return here_save(h, fault);
@@ -408,8 +408,8 @@ enum status here_set_proxy(struct here *h, unsigned int card, const char *name, 
 	enum status st;
 
 	if (name[0] != '\0' && m->by[0] == '\0' && !m->is_absent && h->table > 0)
-		chair_say(TALK_PLAIN, "The card now counts as handed out. If it already was, type table %u.",
-		          h->table--);
+		chair_say(TALK_PLAIN, "The card now counts as handed out. If it already was, type "
+		          "table %u.", h->table--);
 	if (name[0] != '\0' && (st = mark_absent(h, card, false, fault)) != ST_OK)
 		return st;
 	copy_name(m->by, name);

@@ -38,7 +38,8 @@ bool here_select(struct here *h, const struct here_selection *s, bool is_by_hand
 	}
 	for (unsigned int i = 0; i < h->members; i++)
 		if ((h->member[i].is_apart = s->excluded[i]))
-			chair_say(TALK_PLAIN, "Card %u does not vote this time: %s.", i + 1, h->member[i].label);
+			chair_say(TALK_PLAIN, "Card %u does not vote this time: %s.", i + 1,
+			          h->member[i].label);
 	if (is_by_hand || here_count_unblocked(h) >= HERE_VOTES_MIN)
 		return true;
 	chair_say(TALK_WAIT, "At least %d members must vote.", HERE_VOTES_MIN);
@@ -179,8 +180,8 @@ bool here_has_too_many(const struct here *h, unsigned long count)
 	if (count <= here_out(h) || h->is_single)
 		return false;
 	chair_say(TALK_STOP, "There are more votes than the %u cards that were handed out. If members "
-	          "arrived late, correct the number of cards on the table. Otherwise somebody has voted "
-	          "with a card that is not theirs: cancel the vote with stop.", here_out(h));
+	          "arrived late, correct the number of cards on the table. Otherwise somebody has "
+	          "voted with a card that is not theirs: cancel the vote with stop.", here_out(h));
 	return true;
 }
 

@@ -52,10 +52,12 @@ static enum status make_key(const struct here *h, const struct dir *folder, unsi
 	if (st == ST_OK)
 		st = program_run(&h->dir.work, NULL,
 		                 ARGV("voter-client", "keygen", "--out", dir_path(folder, "machine").text,
-		                      "--passphrase-file", dir_path(folder, LAYOUT_PASSPHRASE).text), fault);
+		                      "--passphrase-file", dir_path(folder, LAYOUT_PASSPHRASE).text),
+		                 fault);
 	if (st != ST_OK)
 		return st;
-	return officials_admit(h->conductor, (uint16_t)number, dir_path(folder, "machine/kiosk.pub").text,
+	return officials_admit(h->conductor, (uint16_t)number,
+	                       dir_path(folder, "machine/kiosk.pub").text,
 	                       host_name("%s %u", talk_word("Laptop"), number + 1), tx, fault);
 }
 

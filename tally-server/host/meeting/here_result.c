@@ -150,8 +150,8 @@ static void record_rounds(struct here *h, const struct here_question *q,
 	char text[RESULT_TEXT];
 
 	for (unsigned int s = 0; s < r->count.stages_len; s++) {
-		char *votes = s == 0 ? NULL :
-		              here_record(h, EVENT_ROUND, q, s + 1, r->decimals, rounds_exhausted(r, s))->text;
+		char *votes = s == 0 ? NULL : here_record(h, EVENT_ROUND, q, s + 1, r->decimals,
+		                                          rounds_exhausted(r, s))->text;
 		size_t len = 0;
 
 		for (unsigned int i = 0; votes != NULL && i < q->names && len < HERE_TEXT; i++)

@@ -14,7 +14,7 @@
 
 enum { TRIES = 3 };
 
-enum status here_ask_trustee(struct here *h, unsigned int i, const char *question)
+static enum status ask_trustee(struct here *h, unsigned int i, const char *question)
 {
 	char name[HERE_NAME];
 	enum status st;
@@ -41,7 +41,7 @@ enum status here_ask_trustees(struct here *h, struct fault *fault)
 	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++) {
 		if (h->trustee[i][0] != '\0')
 			continue;
-		if ((st = here_ask_trustee(h, i, number[i])) == ST_OK && here_save(h, fault) != ST_OK)
+		if ((st = ask_trustee(h, i, number[i])) == ST_OK && here_save(h, fault) != ST_OK)
 			return fault->st;
 	}
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the meeting was not started");
@@ -57,7 +57,8 @@ static enum status give(struct here *h, unsigned int i, struct fault *fault)
 	              h->trustee[i]);
 	if (st == ST_OK)
 		st = talk_new_secret(&h->words[i], h->trustee[i]);
-	return st == ST_OK ? here_seal_key(h, i, fault) : fault_set(fault, st, "the meeting was not started");
+	return st == ST_OK ? here_seal_key(h, i, fault) :
+	       fault_set(fault, st, "the meeting was not started");
 }
 
 enum status here_give_words(struct here *h, struct fault *fault)
@@ -122,7 +123,7 @@ enum status here_register_trustees(struct here *h, struct fault *fault)
 		h->trustee[i][0] = h->sealed[i][0] = '\0';
 		if ((st = here_save(h, fault)) != ST_OK)   /* after `back`, the old words must not count */
 			return st;
-		if ((st = here_ask_trustee(h, i, ASK[i])) != ST_OK && i > 0 &&
+		if ((st = ask_trustee(h, i, ASK[i])) != ST_OK && i > 0 &&
 		    here_went_back() != BACK_NOT) {
 			i--;
 			st = ST_OK;
@@ -130,7 +131,8 @@ enum status here_register_trustees(struct here *h, struct fault *fault)
 			st = talk_interrupted(fault);
 		} else if (show_and_check(h, i) != ST_OK) {
 			st = here_went_back() == BACK_NOT ? talk_interrupted(fault) : ST_OK;
-		} else if ((st = here_seal_key(h, i, fault)) == ST_OK && (st = here_save(h, fault)) == ST_OK) {
+		} else if ((st = here_seal_key(h, i, fault)) == ST_OK &&
+		           (st = here_save(h, fault)) == ST_OK) {
 			talk_say(TALK_OK, "%s is a trustee.", h->trustee[i++]);
 		}
 	}
@@ -179,7 +181,7 @@ enum status here_substitute(struct here *h, struct fault *fault)
 	if (st != ST_OK || which == 0)
 		return st == ST_OK ? ST_OK : fault_set(fault, st, "the meeting is not finished");
 	memcpy(before, h->trustee[which - 1], sizeof(before));
-	st = here_ask_trustee(h, which - 1, WORDS("Who is the new trustee from the next vote on?"));
+	st = ask_trustee(h, which - 1, WORDS("Who is the new trustee from the next vote on?"));
 	if (st != ST_OK || (st = give(h, which - 1, fault)) != ST_OK) {
 		memcpy(h->trustee[which - 1], before, sizeof(before));
 		return fault_set(fault, st, "the meeting is not finished");

@@ -176,8 +176,9 @@ static enum status ask_chair(const struct here *h, struct fault *fault)
 	unsigned int answer;
 	enum status st;
 
-	chair_say(TALK_PLAIN, "The trustee's page must be in front, on an unlocked phone with internet. "
-	          "A trustee who has closed it scans the same code again, and types the five words.");
+	chair_say(TALK_PLAIN, "The trustee's page must be in front, on an unlocked phone with "
+	          "internet. A trustee who has closed it scans the same code again, and types the "
+	          "five words.");
 	if ((st = chair_ask(&answer, ASK_KEEP_WAITING, &choices, fault)) != ST_OK ||
 	    answer == CHAIR_YES)
 		return st;

@@ -185,7 +185,8 @@ static enum status ask_way(const struct here *h, struct here_question *q)
 {
 	unsigned int by = q->by;
 	enum status st = !here_has_shares(h) ? ST_OK :
-	                 choose(&by, HERE_COUNT_WORDS, HERE_COUNTS, WORDS("How are the votes counted?"));
+	                 choose(&by, HERE_COUNT_WORDS, HERE_COUNTS,
+	                        WORDS("How are the votes counted?"));
 
 	q->by = (enum here_count_by)by;
 	return st;

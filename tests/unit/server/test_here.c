@@ -424,7 +424,8 @@ static void a_result_stays_on_the_screen_with_its_names_in_full(void **state)
 {
 	play(SHORT_START("12") "Chair|Wilhelmina van den Berg-Hohenzollern-Sigmaringen|Ann Bo||||"
 	     "hand 1|3|5|0|yes|no|empty|", 0);
-	shows("Wilhelmina van den Berg-Hohenzollern-Sigmaringen ▄|Do they accept?|> no For another vote|"
+	shows("Wilhelmina van den Berg-Hohenzollern-Sigmaringen ▄|Do they accept?|"
+	      "> no For another vote|"
 	      "The seat stays empty. What next? Type new, finish or help. Enter shows the agenda >");
 }
 
@@ -541,7 +542,8 @@ static void the_minutes_are_complete_and_in_order(void **state)
 static void the_minutes_give_every_round_of_a_ranking(void **state)
 {
 	play(PLAIN_START("12") "Chair|P, Q, R|order|||vote|||end|||finish|over|", 10);
-	shows("Minutes of the votes|First choices|Round 2 Q 2 R 3 Exhausted 2|is eliminated|Round 3 R 3");
+	shows("Minutes of the votes|First choices|Round 2 Q 2 R 3 Exhausted 2|is eliminated|"
+	      "Round 3 R 3");
 }
 
 static void a_successor_is_told_apart_from_the_count(void **state)
