@@ -19,14 +19,21 @@ OWN = re.compile(r"\b(google|googleapis|gvt1|mozilla|firefox)\.(com|org|net)\b")
 PATIENCE = 600          # seconds, on a machine that does much else
 QUIET = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-sync",
          "--disable-background-networking", "--disable-component-update", "--disable-default-apps",
-         "--remote-debugging-pipe"]
+         "--remote-debugging-pipe", "--disable-extensions", "--disable-breakpad",
+         "--disable-component-extensions-with-background-pages",
+         # Pages and processes that Chromium prepares for a user, at more cost than the test's own.
+         "--disable-features=Translate,OptimizationHints,MediaRouter,PreloadTopChromeWebUI,"
+         "SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,"
+         "WebUIReloadButton"]
 OFF = ["network.captive-portal-service.enabled", "network.connectivity-service.enabled",
        "app.update.enabled", "browser.safebrowsing.malware.enabled", "app.normandy.enabled",
        "browser.safebrowsing.phishing.enabled", "extensions.getAddons.cache.enabled",
        "datareporting.healthreport.uploadEnabled", "toolkit.telemetry.unified",
        "dom.push.connection.enabled", "extensions.update.enabled",
        "browser.newtabpage.activity-stream.feeds.topsites",
-       "messaging-system.rsexperimentloader.enabled", "browser.shell.checkDefaultBrowser"]
+       "messaging-system.rsexperimentloader.enabled", "browser.shell.checkDefaultBrowser",
+       "dom.ipc.processPrelaunch.enabled", "browser.newtab.preload", "browser.newtabpage.enabled",
+       "browser.aboutwelcome.enabled"]
 PREFS = {"network.proxy.type": 1, "network.proxy.no_proxies_on": "",
          "browser.region.network.url": "", "network.proxy.allow_hijacking_localhost": True,
          **dict.fromkeys(OFF, False)}
