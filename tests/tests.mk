@@ -21,6 +21,11 @@ LONGEST := $(call test_bin,$(TEST_NET))
 # Long ones, for make test-full.
 TEST_FULL := $(wildcard tests/*/full_*)
 
+# These repeat another test with a different release, group or ballot, so make test-full runs them.
+VARIANTS := tests/compat/test_v1_belenios tests/compat/test_v2_scripts \
+            tests/e2e/test_election_forty_options tests/e2e/test_election_score
+TEST_FULL += $(VARIANTS)
+
 # Programs that those scripts use.
 E2E_AIDS := $(patsubst %.c,$(BUILD)/%,$(wildcard tests/belenios/*.c tests/e2e/*.c))
 
@@ -209,8 +214,8 @@ needed_by_scripts = $(if $(strip $(1)),all $(SCRIPT_AIDS) $(PAGE_BUILT) $(filter
 # Tests use ONLY for themselves, and some of them start make.
 RUN_TESTS := env -u ONLY -u MAKEFLAGS BUILD=$(BUILD) tests/run
 
-QUICK_CHOSEN = $(call chosen,$(LONGEST) $(TEST_SCRIPTS) $(filter-out $(LONGEST),$(TESTS)) \
-               $(REPLAYS),test_)
+QUICK_CHOSEN = $(call chosen,$(LONGEST) $(filter-out $(LONGEST) $(if $(ONLY),,$(VARIANTS)), \
+               $(TEST_SCRIPTS) $(TESTS)) $(REPLAYS),test_)
 
 test:   ## build and run the tests; ONLY="online here" selects programs, and CASE=NAME one case
 	$(Q).ci/deps.sh install build test

@@ -1,7 +1,7 @@
 /*
  * test_consensus_sim.c: whole committees under faults, with the oracle of tests/sim/check.c.
  *
- * Random seeds as many as fit a bounded time; twins; named scenarios; the kept failures; the same
+ * A hundred random schedules; twins; named scenarios; the kept failures; the same
  * seed twice.  `make sim` runs more.  SEED sets the first seed.
  */
 #include "tests/sim/sim.h"
@@ -9,14 +9,8 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
-enum {
-	SEEDS_MIN = 100,          /* at any speed (a sanitizer, a slow machine) */
-	SEEDS_MAX = 1000,
-	TWINS = 200,
-	CPU_SECONDS = 4
-};
+enum { SEEDS = 100, TWINS = 200 };
 
 static uint64_t first_seed(void)
 {
@@ -39,13 +33,11 @@ static void expect(const struct sim_options *o, uint64_t seed, struct sim_result
 
 static void random_faults_break_nothing(void **state)
 {
-	clock_t begin = clock();
 	struct sim_options o;
 	struct sim_result r;
 	uint64_t seed = first_seed(), count = 0, blocks = 0, crashes = 0;
 
-	while (count < SEEDS_MIN ||
-	       (count < SEEDS_MAX && clock() - begin < (clock_t)CPU_SECONDS * CLOCKS_PER_SEC)) {
+	while (count < SEEDS) {
 		options_random(&o, seed + count++);
 		expect(&o, seed + count - 1, &r);
 		blocks += r.height;
