@@ -57,8 +57,8 @@ static enum status stranger(struct fault *fault, const struct audit *a, const ch
 	                                "gave",
 	                path);
 	fault_why(fault, "Its fingerprint is %s.", print);
-	fault_next(fault, "Compare it with the poster, digit by digit. If you mistyped it, run this "
-	           "again. Otherwise this file belongs to a different election.");
+	fault_next(fault, "Compare it with the announced one, digit by digit. If you mistyped it, run "
+	           "this again. Otherwise this file belongs to a different election.");
 	return ST_ELECTION;
 }
 

@@ -39,9 +39,7 @@ static void say_funded(char out[static RESULT_TEXT], const struct result_contest
 	const unsigned int len = result_with_status(c, RESULT_ELECTED, funded);
 	char spent[RULE_WORDS_TEXT], budget[RULE_WORDS_TEXT];
 
-	if (len == 0)
-		append(out, "", "%s", words_in(l.tag, "No project is funded"));
-	else
+	if (len > 0)
 		append(out, "", words_count(l.tag, "%u project is funded: %s of %s",
 		                            "%u projects are funded: %s of %s", len), len,
 		       rule_amount(spent, c->contest, result_spent(c), l.names, l.tag),
@@ -165,96 +163,4 @@ const char *result_labelled_list(char out[static RESULT_TEXT], const struct resu
 	if (result_list_label(label, c, list, l)[0] != '\0')
 		append(out, " ", "(%s)", label);
 	return out;
-}
-
-/* --- explanations ---------------------------------------------------------------------------- */
-
-__attribute__((format(printf, 2, 3)))
-static void line(const struct result_lines *to, const char *format, ...)
-{
-	char text[RESULT_TEXT];
-	va_list args;
-
-	va_start(args, format);
-	(void)vsnprintf(text, sizeof(text), format, args);
-	va_end(args);
-	to->line(to->ctx, text);
-}
-
-/* category: with RESULT_BY_CAP, the one that was full. */
-static uint16_t passed_over(uint16_t out[static LIMIT_OPTIONS], const struct result_contest *c,
-                            enum result_reason reason, uint16_t category)
-{
-	uint16_t all = result_order(c, 0, out), len = 0;
-
-	for (uint16_t i = 0; i < all; i++)
-		if (c->option[out[i]].reason == reason &&
-		    (reason != RESULT_BY_CAP || c->settled.category[out[i]] == category))
-			out[len++] = out[i];
-	return len;
-}
-
-static void explain_categories(const struct result_lines *to, const struct result_contest *c,
-                               struct result_locale l)
-{
-	uint16_t those[LIMIT_OPTIONS], len;
-	char names[RESULT_TEXT];
-
-	for (uint16_t k = 0; k < c->contest->outcome.categories_len; k++) {
-		const struct outcome_category *category = &c->contest->outcome.categories[k];
-		const struct bidi_text name = bidi_isolate(c->contest->categories[k].name.in[l.names]);
-		uint32_t eligible = 0;
-
-		if ((len = passed_over(those, c, RESULT_BY_CAP, k)) > 0)
-			line(to, words_count(l.tag, "%s is passed over, because the category \"%s\" has "
-			                     "reached its limit.", "%s are passed over, because the category "
-			                     "\"%s\" has reached its limit.", len),
-			     result_names(names, c, those, len, l), name.text);
-		for (uint16_t i = 0; i < c->contest->options_len; i++)
-			eligible += category->has[i] && c->settled.reason[i] != REASON_WITHDRAWN &&
-			            c->settled.reason[i] != REASON_TOO_FEW_VOTES;
-		if (eligible < category->min)
-			line(to, words_in(l.tag, "The category \"%s\" has too few eligible candidates to fill "
-			                         "its reserved seats."), name.text);
-	}
-	if ((len = passed_over(those, c, RESULT_BY_RESERVED_SEAT, 0)) > 0)
-		line(to, words_count(l.tag, "%s is passed over, because the remaining seats are reserved.",
-		                     "%s are passed over, because the remaining seats are reserved.", len),
-		     result_names(names, c, those, len, l));
-}
-
-/* Of lists: seats that no list could take, and those for which a list has no candidate. */
-static uint32_t count_vacant(const struct result_contest *c)
-{
-	const struct outcome_rule *rule = &c->contest->outcome;
-	uint32_t vacant = 0, awarded = 0;
-	bool has_tie = false;
-
-	for (uint16_t i = 0; i < rule->apportion.lists_len; i++) {
-		vacant += c->settled.list[i].vacant;
-		awarded += c->settled.list[i].seats;
-		has_tie |= c->settled.list[i].reason == REASON_TIED;
-	}
-	return rule->apportion.lists_len == 0 || has_tie ? vacant : vacant + rule->seats - awarded;
-}
-
-void result_explain_rules(const struct result_lines *to, const struct result_contest *c,
-                          struct result_locale l)
-{
-	const uint32_t vacant = count_vacant(c);
-	char text[RULE_SENTENCE_TEXT];
-
-	if (c->invalid_rankings > 0)
-		line(to, words_count(l.tag, "%u ballot held no valid ranking, and counts as blank.",
-		                     "%u ballots held no valid ranking, and count as blank.",
-		                     c->invalid_rankings), c->invalid_rankings);
-	for (unsigned int i = 0; c->has_outcome && rule_sentence(text, c->contest, i, l.names, l.tag);
-	     i++)
-		to->line(to->ctx, text);
-	if (!c->has_outcome || c->outcome.kind != OUTCOME_DECIDED || c->is_annulled)
-		return;
-	explain_categories(to, c, l);
-	if (vacant > 0)
-		line(to, words_count(l.tag, "%u seat stays vacant.", "%u seats stay vacant.", vacant),
-		     vacant);
 }

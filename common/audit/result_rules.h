@@ -2,7 +2,7 @@
  * result_rules.h: the part of the result that comes from categories, budgets, party lists and
  * minimums of votes (docs/spec/outcomes.md): in the model, and in words.
  *
- * voter-client/observer/page/src/result_rules.ts and result_rule_words.ts must do the same.
+ * voter-client/observer/page/src/result_rules.ts and outcome_words.ts compute the same outcomes.
  */
 #ifndef KALPIS_AUDIT_RESULT_RULES_H
 #define KALPIS_AUDIT_RESULT_RULES_H
@@ -48,7 +48,7 @@ const char *result_list_label(char out[static RESULT_TEXT], const struct result_
 /* "Green Campus (3 seats)" */
 const char *result_labelled_list(char out[static RESULT_TEXT], const struct result_contest *c,
                                  uint16_t list, struct result_locale l);
-/* Each rule, who was passed over and why, and seats that stay vacant. */
+/* Each rule, who was passed over and why, and seats that stay vacant (result_explain.c). */
 void result_explain_rules(const struct result_lines *to, const struct result_contest *c,
                           struct result_locale l);
 

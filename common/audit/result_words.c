@@ -5,7 +5,6 @@
 
 #include "common/audit/chronicle.h"
 #include "common/audit/result_rules.h"
-#include "common/define/rule_words.h"
 #include "common/ledger/amend.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
@@ -13,6 +12,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 /* A text about one contest, while it is being written. */
 struct draft {
@@ -122,16 +122,42 @@ const char *result_names(char out[static RESULT_TEXT], const struct result_conte
 	return list(out, &t, options, len);
 }
 
-/* A question with the answers Yes and No is carried or not; it elects nobody. */
+/* The first option with one of these names, in any case; MANIFEST_NONE if there is none. */
+static uint16_t find_answer(const struct result_contest *c, const char *const *names,
+                            struct result_locale l)
+{
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		for (const char *const *n = names; *n != NULL; n++)
+			if (strcasecmp(c->contest->options[i].name.in[l.names], *n) == 0)
+				return i;
+	return MANIFEST_NONE;
+}
+
+/*
+ * A motion has one option for it, one against it, and perhaps one to abstain.  It is carried or
+ * not, and elects nobody.  Returns the option for it; MANIFEST_NONE if the contest is no motion.
+ */
+static uint16_t find_approval(const struct result_contest *c, struct result_locale l)
+{
+	static const char *const FOR[] = { "yes", "for", "in favour", "in favor", "approve", "ja",
+	                                   "dafür", "oui", "pour", "sí", "a favor", NULL };
+	static const char *const AGAINST[] = { "no", "against", "reject", "nein", "dagegen", "non",
+	                                       "contre", "en contra", NULL };
+	static const char *const NEITHER[] = { "abstain", "abstention", "enthaltung", "abstención",
+	                                       NULL };
+	const struct manifest_contest *def = c->contest;
+	const unsigned int answers = find_answer(c, NEITHER, l) == MANIFEST_NONE ? 2 : 3;
+
+	if (manifest_is_ranked(def) || def->options_len != answers || def->outcome.seats != 1 ||
+	    def->outcome.budget.amount > 0 || def->outcome.apportion.method != METHOD_NONE ||
+	    find_answer(c, AGAINST, l) == MANIFEST_NONE)
+		return MANIFEST_NONE;
+	return find_answer(c, FOR, l);
+}
+
 static bool is_motion(const struct result_contest *c, struct result_locale l)
 {
-	const struct manifest_contest *def = c->contest;
-	const char *tag = c->result->manifest->languages[l.names];
-
-	return !manifest_is_ranked(def) && def->options_len == 2 && def->outcome.seats == 1 &&
-	       def->outcome.budget.amount == 0 && def->outcome.apportion.method == METHOD_NONE &&
-	       strcmp(def->options[0].name.in[l.names], words_in(tag, "Yes")) == 0 &&
-	       strcmp(def->options[1].name.in[l.names], words_in(tag, "No")) == 0;
+	return find_approval(c, l) != MANIFEST_NONE;
 }
 
 const char *result_label(const struct result_contest *c, uint16_t option, struct result_locale l)
@@ -240,31 +266,72 @@ static void say_first(const struct draft *t)
 		say_lead(t);
 }
 
+/* A lead alone would not explain why a motion failed. */
+static void say_motion_figures(const struct draft *t, uint16_t approval)
+{
+	const struct result_contest *c = t->c;
+	const uint64_t votes = result_votes(c, 0, approval);
+	uint16_t most[LIMIT_OPTIONS];
+	char has[DIGITS_TEXT], needed[DIGITS_TEXT];
+
+	if (c->outcome.kind == OUTCOME_NO_QUORUM)
+		say(t, "%s", words_in(t->tag, "too few people voted"));
+	else if (find_most(c, 0, most) != 1 || most[0] != approval ||
+	         c->outcome.reason[approval] != REASON_TOO_FEW_VOTES)
+		say_first(t);
+	else if (c->ways == 2 || !c->view[0].is_told)
+		say(t, "%s", words_in(t->tag, "the required majority was not reached"));
+	else
+		say(t, words_count(t->tag, "%s has %s vote, but needed %s",
+		                   "%s has %s votes, but needed %s", votes), name(t, approval).text,
+		    votes_text(has, t, votes), votes_text(needed, t, c->outcome.least[0]));
+}
+
 static void say_motion(const struct draft *t)
 {
+	const uint16_t approval = find_approval(t->c, t->l);
 	char text[RESULT_TEXT];
 	const struct draft figures = begin(text, t->c, t->l);
 
-	say_first(&figures);
-	say(t, words_in(t->tag, "%s: %s"), t->c->option[0].status == RESULT_ELECTED ?
+	say_motion_figures(&figures, approval);
+	say(t, words_in(t->tag, "%s: %s"), t->c->option[approval].status == RESULT_ELECTED ?
 	    words_in(t->tag, "Carried") : words_in(t->tag, "Not carried"), text);
 }
 
-static void say_elected(const struct draft *t)
+static void say_no_winner(const struct draft *t)
 {
-	uint16_t those[LIMIT_OPTIONS], len;
+	uint16_t those[LIMIT_OPTIONS], len = result_with_status(t->c, RESULT_DECLINED, those);
 	char names[RESULT_TEXT];
 
-	if ((len = result_with_status(t->c, RESULT_ELECTED, those)) > 0)
-		say(t, words_count(t->tag, "%s is elected", "%s are elected", len),
-		    list(names, t, those, len));
-	else if ((len = result_with_status(t->c, RESULT_TIED, those)) > 0)
-		say(t, words_count(t->tag, "%s is tied", "%s are tied", len), list(names, t, those, len));
-	else if ((len = result_with_status(t->c, RESULT_DECLINED, those)) > 0)
+	if (t->c->contest->outcome.budget.amount > 0)
+		say(t, "%s", words_in(t->tag, "No project is funded"));
+	else if (len > 0)
 		say(t, words_count(t->tag, "%s has declined the seat", "%s have declined their seats", len),
 		    list(names, t, those, len));
 	else
 		say(t, "%s", words_in(t->tag, "Nobody is elected"));
+}
+
+/* Who has won, and who is still tied. */
+static void say_seats(const struct draft *t)
+{
+	uint16_t those[LIMIT_OPTIONS], len = result_with_status(t->c, RESULT_ELECTED, those);
+	char names[RESULT_TEXT], won[RESULT_TEXT], tied[RESULT_TEXT];
+	const struct draft winners = begin(won, t->c, t->l), tie = begin(tied, t->c, t->l);
+
+	if (result_rules_headline(won, t->c, t->l)[0] == '\0' && len > 0)
+		say(&winners, words_count(t->tag, "%s is elected", "%s are elected", len),
+		    list(names, t, those, len));
+	len = result_with_status(t->c, RESULT_TIED, those);
+	if (len == 1)
+		say(&tie, words_in(t->tag, "%s awaits a decision on a tie"), name(t, those[0]).text);
+	else if (len > 1)
+		say(&tie, words_count(t->tag, "%s is tied", "%s are tied", len),
+		    list(names, t, those, len));
+	if (won[0] == '\0' && len == 0)
+		say_no_winner(t);
+	else
+		say(t, "%s%s%s", won, won[0] != '\0' && len > 0 ? ". " : "", tied);
 }
 
 const char *result_headline(char out[static RESULT_TEXT], const struct result_contest *c,
@@ -287,8 +354,8 @@ const char *result_headline(char out[static RESULT_TEXT], const struct result_co
 		say(&t, "%s", words_in(l.tag, "The count alone does not decide the outcome"));
 	else if (is_motion(c, l))
 		say_motion(&t);
-	else if (result_rules_headline(text, c, l)[0] == '\0')
-		say_elected(&t);
+	else
+		say_seats(&t);
 	if (c->result->is_provisional && c->ways > 0)
 		say(&whole, words_in(l.tag, "Provisional: %s"), text);
 	else
@@ -385,7 +452,7 @@ const char *result_shares(char out[static RESULT_TEXT], const struct view *v, co
 		say(&t, "%s", words_in(tag, "Blank ballots are left out."));
 	if (!manifest_has_points(def) && def->max > 1)
 		say(&t, "%s", words_in(tag, "Voters could choose several options, so the total can exceed "
-		                       "100 %."));
+		                       "a hundred percent."));
 	return out;
 }
 
@@ -438,97 +505,6 @@ const char *result_round(char out[static RESULT_TEXT], const struct result_conte
 	return out;
 }
 
-static void explain_rounds(const struct draft *t, const struct result_lines *to)
-{
-	const struct rounds *r = &t->c->rounds;
-	char text[DIGITS_TEXT], round[RESULT_TEXT];
-
-	if (r->count.stages_len > 0)
-		say(t, words_count(t->tag, "The quota for a seat is %s vote.",
-		                   "The quota for a seat is %s votes.", r->count.quota / STV_ONE),
-		    digits_text(text, t->tag, r->count.quota / STV_ONE, 0));
-	if (r->redirected > 0)
-		say(t, words_count(t->tag, "%s ballot had a withdrawn candidate first, and counts for its "
-		                   "next choice.", "%s ballots had a withdrawn candidate first, and count "
-		                   "for their next choice.", r->redirected),
-		    digits_text(text, t->tag, r->redirected, 0));
-	if (r->only_withdrawn > 0)
-		say(t, words_count(t->tag, "%s ballot ranked only withdrawn candidates.",
-		                   "%s ballots ranked only withdrawn candidates.", r->only_withdrawn),
-		    digits_text(text, t->tag, r->only_withdrawn, 0));
-	flush(t, to);
-	for (unsigned int i = 0; i < r->count.stages_len; i++) {
-		if (result_round(round, t->c, i, t->l)[0] != '\0')
-			say(t, words_in(t->tag, "Round %u: %s"), i + 1, round);
-		flush(t, to);
-	}
-	if (rounds_has_exhausted(r))
-		say(t, "%s", words_in(t->tag, "Exhausted votes could not be transferred: the ballot had no "
-		                      "further choice, or a fraction was lost in rounding."));
-}
-
-/* --- the rule -------------------------------------------------------------------------------- */
-
-static void say_tie(const struct draft *t)
-{
-	uint16_t those[LIMIT_OPTIONS], len = 0;
-	char names[RESULT_TEXT];
-
-	for (uint16_t i = 0; i < t->c->contest->options_len; i++)
-		if (t->c->outcome.is_tied[i])
-			those[len++] = i;
-	if (len == 0)
-		return;
-	say(t, words_in(t->tag, "There is a tie in the count: %s."), list(names, t, those, len));
-	if (result_with_status(t->c, RESULT_TIED, those) > 0)
-		say(t, "%s", t->c->contest->is_tie_by_lot ? words_in(t->tag, "It will be settled by lot.") :
-		    words_in(t->tag, "It will be settled by another vote."));
-}
-
-static void say_needed(const struct draft *t)
-{
-	const struct result_contest *c = t->c;
-	const uint32_t quorum = c->contest->outcome.quorum;
-	char text[DIGITS_TEXT];
-
-	switch (c->outcome.kind) {
-	case OUTCOME_NO_QUORUM:
-		say(t, words_count(t->tag, "Too few people voted: %s ballot was needed.",
-		                   "Too few people voted: %s ballots were needed.", quorum),
-		    digits_text(text, t->tag, quorum, 0));
-		break;
-	case OUTCOME_DEPENDS:
-		say(t, "%s", words_in(t->tag, "The outcome depends on how many voting cards were handed "
-		                      "out, which the public record does not show."));
-		break;
-	case OUTCOME_DECIDED:
-		if (!c->has_pairs && c->ways == 1 && c->view[0].is_told &&
-		    c->contest->outcome.needed != NEEDED_MOST)
-			say(t, words_in(t->tag, "Votes needed: %s."), votes_text(text, t, c->outcome.least[0]));
-		say_tie(t);
-		break;
-	}
-}
-
-void result_explain(const struct result_lines *to, const struct result_contest *c,
-                    struct result_locale l)
-{
-	char text[RESULT_TEXT], rule[RULE_WORDS_TEXT];
-	const struct draft t = begin(text, c, l);
-
-	if (c->state == RESULT_WITHHELD)
-		say(&t, words_in(l.tag, "With fewer than %u ballots no result is published, because it "
-		                 "could reveal how somebody voted."), c->result->manifest->publish_min);
-	if (c->has_outcome && rule_words(rule, c->contest, l.tag)[0] != '\0')
-		say(&t, "%s", rule);
-	if (c->has_rounds)
-		explain_rounds(&t, to);
-	else if (c->has_outcome)
-		say_needed(&t);
-	flush(&t, to);
-	result_explain_rules(to, c, l);
-}
-
 /* --- notices and decisions ------------------------------------------------------------------- */
 
 /* "Withdrawn (Ada Lovelace): ..." */
@@ -571,49 +547,4 @@ void result_decisions(const struct result_lines *to, const struct result *r,
 		say_announcement(&t, r->manifest, chronicle_decision_name(l.tag, d.kind), &d);
 		flush(&t, to);
 	}
-}
-
-/* --- beside the verdict ---------------------------------------------------------------------- */
-
-static void say_remote(const struct draft *t, const struct manifest_remote *remote)
-{
-	char origins[MANIFEST_GATEWAYS_MAX * (MANIFEST_ORIGIN_BYTES + 2)];
-	size_t at = 0;
-
-	for (uint16_t i = 0; i < remote->gateways_len; i++)
-		at += (size_t)snprintf(origins + at, sizeof(origins) - at, "%s%s", i == 0 ? "" : ", ",
-		                       remote->gateways[i]);
-	if (at == 0)
-		return;
-	say(t, words_in(t->tag, "People could vote online, at %s."), origins);
-	say(t, "%s", words_in(t->tag, "Online voting suits elections with a low risk of coercion: "
-	                      "nobody can check that a voter was alone, and voters have to trust their "
-	                      "device and that website."));
-}
-
-static void say_late(const struct draft *t, const struct result *r)
-{
-	char places[DIGITS_TEXT], given[DIGITS_TEXT], voted[DIGITS_TEXT];
-
-	if (r->late.places == 0)
-		return;
-	say(t, words_count(t->tag, "%s place for late voters: %s given out, %s voted.",
-	                   "%s places for late voters: %s given out, %s voted.", r->late.places),
-	    digits_text(places, t->tag, r->late.places, 0),
-	    digits_text(given, t->tag, r->late.given, 0), digits_text(voted, t->tag, r->late.voted, 0));
-	if (r->late.voted > 0 && r->contests_len > 0)
-		say(t, "%s", result_may_depend_on_late(r) ?
-		    words_in(t->tag, "Late voters may have decided an outcome.") :
-		    words_in(t->tag, "Late voters were too few to change any outcome."));
-}
-
-void result_remarks(const struct result_lines *to, const struct result *r, struct result_locale l)
-{
-	char text[RESULT_TEXT];
-	const struct draft t = begin(text, NULL, l);
-
-	say_remote(&t, &r->manifest->remote);
-	flush(&t, to);
-	say_late(&t, r);
-	flush(&t, to);
 }

@@ -2,8 +2,9 @@
  * result_words.h: the result in sentences, shared by terminal, page, wall, sheet and pictures.
  *
  * Texts have no markup, and every name in them is isolated (common/text/bidi.h).  Functions return
- * "" when there is nothing to say.  voter-client/observer/page/src/result_words.ts must produce the
- * same texts, or browsers report that the page differs from its archive.
+ * "" when there is nothing to say.  Headlines and labels state outcomes, so the result page's
+ * script compares them with its own (voter-client/observer/page/src/outcome_words.ts).  Of all
+ * other sentences it checks only the names and figures.
  */
 #ifndef KALPIS_AUDIT_RESULT_WORDS_H
 #define KALPIS_AUDIT_RESULT_WORDS_H

@@ -12,7 +12,8 @@
 #include <stdio.h>
 #include <string.h>
 
-void risk_make(struct risk *out, const struct election *e, const struct chronicle *day)
+void risk_make(struct risk *out, const struct election *e, const struct chronicle *day,
+               bool is_meeting)
 {
 	struct params_device device;
 	struct state_summary sum;
@@ -32,6 +33,7 @@ void risk_make(struct risk *out, const struct election *e, const struct chronicl
 			out->ballots += day->cast_at[k];
 		}
 	}
+	out->has_stations = !is_meeting && (out->kiosks > 0 || !out->is_remote);
 	if (out->ballots >= sum.ballots)
 		return;
 	out->unaccounted = sum.ballots - out->ballots;
@@ -58,11 +60,13 @@ const char *risk_summary(char out[static RESULT_TEXT], const struct risk *r, con
 	char text[DIGITS_TEXT];
 
 	out[0] = '\0';
+	if (!r->has_stations)
+		return out;
 	if (r->tests > 0)
 		say(out, words_count(tag, "%s ballot was audited at a kiosk, and was correct.",
 		                     "%s ballots were audited at a kiosk, and all were correct.", r->tests),
 		    digits_text(text, tag, r->tests, 0));
-	else if (r->kiosks > 0 || !r->is_remote)
+	else
 		say(out, "%s", words_in(tag, "No ballot was audited at a kiosk."));
 	return out;
 }
@@ -118,9 +122,26 @@ const char *risk_why(const struct result_contest *c)
 	return WORDS("There was only one option.");
 }
 
-const struct risk_reason *risk_reason(unsigned int number)
+/* A gateway counts the ballots in its spool, which is not part of a backup. */
+const char *risk_explain_mismatch(const struct manifest *m, const struct audit_incident *i,
+                                  const char *tag)
 {
-	static const struct risk_reason REASON[] = {
+	if (!manifest_is_remote(m) || i->figure != FIGURE_BALLOTS)
+		return "";
+	if (i->said > i->found && m->remote.gateways_len > 1)
+		return words_in(tag, "Two voting websites may have reported the same ballot, or ballots "
+		                "were lost, for example when a server was restored from a backup.");
+	if (i->said > i->found)
+		return words_in(tag, "Ballots may have been lost, for example when the server was restored "
+		                "from a backup.");
+	return words_in(tag, "A voting website reports too few ballots after its server has been "
+	                "restored from a backup. The result uses only the public record, in which "
+	                "every ballot comes from a listed voter.");
+}
+
+const struct risk_reason *risk_reason(const struct risk *r, unsigned int number)
+{
+	static const struct risk_reason AT_STATIONS[] = {
 		{ WORDS("Did each ballot record the voter’s choice?"),
 		  WORDS("At a kiosk, any voter can test the machine before voting: it has to reveal what "
 		        "it encrypted, and the voter then starts again. Such an audit would expose a "
@@ -135,6 +156,20 @@ const struct risk_reason *risk_reason(unsigned int number)
 		{ WORDS("Did people vote freely?"),
 		  WORDS("No count can show whether voters were bribed or put under pressure.") },
 	};
+	static const struct risk_reason ELSEWHERE[] = {
+		{ WORDS("Did each ballot record the voter’s choice?"),
+		  WORDS("The count cannot show whether the device that a voter used encrypted the choice "
+		        "correctly.") },
+		{ WORDS("Did only eligible people vote?"),
+		  WORDS("This depends on how the list of voters and the voting codes were kept. Somebody "
+		        "with copies of the codes could vote for people who did not vote.") },
+		{ WORDS("Was every ballot recorded?"),
+		  WORDS("Every voter can look up the ballot number that they were shown after voting.") },
+		{ WORDS("Did people vote freely?"),
+		  WORDS("No count can show whether voters were bribed or put under pressure.") },
+	};
 
-	return number < sizeof(REASON) / sizeof(REASON[0]) ? &REASON[number] : NULL;
+	if (number >= sizeof(ELSEWHERE) / sizeof(ELSEWHERE[0]))
+		return NULL;
+	return r->has_stations ? &AT_STATIONS[number] : &ELSEWHERE[number];
 }

@@ -22,9 +22,12 @@ struct risk {
 	uint64_t tests;
 	uint32_t kiosks, least;      /* without gateways; least: the fewest audits at one kiosk */
 	bool is_remote;
+	bool has_stations;           /* people voted at polling stations, with kiosks and slips */
 };
-void risk_make(struct risk *out, const struct election *e, const struct chronicle *day);
-/* "96 ballots were audited at the kiosks, and all were correct." */
+/* is_meeting: the publisher says so; an archive does not tell a meeting from a polling station. */
+void risk_make(struct risk *out, const struct election *e, const struct chronicle *day,
+               bool is_meeting);
+/* "96 ballots were audited at a kiosk, and all were correct."; "" without polling stations. */
 const char *risk_summary(char out[static RESULT_TEXT], const struct risk *r, const char *tag);
 /* The summary, then how the audits were spread and which ballots they do not cover. */
 const char *risk_tests(char out[static RESULT_TEXT], const struct risk *r, const char *tag);
@@ -45,10 +48,14 @@ void risk_look(struct risk_contest *out, const struct risk *r, const struct resu
 /* Why there is no estimate.  Static, in English, for words_in. */
 const char *risk_why(const struct result_contest *c);
 
+/* What can make a gateway's count of ballots differ from the chain's; else "".  Static. */
+const char *risk_explain_mismatch(const struct manifest *m, const struct audit_incident *i,
+                                  const char *tag);
+
 /* What the checks cannot show, and what can be done about it.  Static; NULL after the last. */
 struct risk_reason {
 	const char *title, *text;    /* in English, for words_in */
 };
-const struct risk_reason *risk_reason(unsigned int number);
+const struct risk_reason *risk_reason(const struct risk *r, unsigned int number);
 
 #endif

@@ -20,6 +20,7 @@ struct print_wish {
 	uint16_t language;           /* index into the manifest's languages */
 	const char *link;            /* what the QR code holds, and where the public page is; NULL: the
 	                                fingerprint */
+	bool is_meeting;             /* leave out what concerns polling stations only */
 };
 
 /*

@@ -74,13 +74,19 @@ static void fall_row(struct fall *f, const char *name, enum step step, uint64_t 
 	pdf_set_y(f->p, y + high + 0.3);
 }
 
+/* Not with gateways: two of them may have reported the same ballot. */
+static bool shows_kiosks(const struct result_sheet *s)
+{
+	return s->risk.has_stations && !s->risk.is_remote;
+}
+
 /* A kiosk that has not closed did not state its figures: nobody shows them as 0. */
 static void fall_stated(struct fall *f)
 {
 	const struct state_summary *sum = &f->s->result->sum;
 	const struct chronicle *t = f->s->day;
 
-	if (manifest_is_remote(f->s->m)) {   /* two gateways may have reported the same ballot */
+	if (!shows_kiosks(f->s)) {
 		fall_row(f, WORDS("In the public record"), STEP_FIRST, sum->ballots);
 		return;
 	}
@@ -105,13 +111,14 @@ static void fall_stated(struct fall *f)
 static void say_adding(struct pdf *p, const struct result_sheet *s)
 {
 	const struct state_summary *sum = &s->result->sum;
-	uint64_t locked = manifest_is_remote(s->m) ? 0 : s->day->cast + s->day->tested + s->day->voided;
+	uint64_t locked = shows_kiosks(s) ? s->day->cast + s->day->tested + s->day->voided : 0;
 	struct fall f = { .p = p, .s = s, .whole = locked > sum->ballots ? locked : sum->ballots };
 	char live[DIGITS_TEXT], roll[DIGITS_TEXT], share[DIGITS_TEXT];
 
 	pdf_heading(p, words_in(s->tag, "Accounting for every ballot"));
 	fall_stated(&f);
-	fall_row(&f, WORDS("Replaced by a later ballot"), STEP_MINUS, sum->ballots - sum->live);
+	if (sum->ballots > sum->live)
+		fall_row(&f, WORDS("Replaced by a later ballot"), STEP_MINUS, sum->ballots - sum->live);
 	fall_row(&f, WORDS("Counted"), STEP_SUM, sum->live);
 	(void)digits_text(live, s->tag, sum->live, 0);
 	(void)digits_text(roll, s->tag, sum->voters, 0);
@@ -135,9 +142,15 @@ static void say_reports(struct pdf *p, const struct result_sheet *s)
 		pdf_format(p, &PDF_STRONG, words_in(s->tag, "Problems reported: %u with proof, %u "
 		                                    "without."), proofs, claims);
 	if (s->a->incidents_len > 0)
-		pdf_format(p, &PDF_STRONG, words_in(s->tag, "Mismatches between kiosks and the public "
-		                            "record: %u."),
+		pdf_format(p, &PDF_STRONG, words_in(s->tag, "Mismatches between closing reports and the "
+		                                    "public record: %u."),
 		           (unsigned int)(s->a->incidents_len + s->a->incidents_more));
+	for (size_t i = 0; i < s->a->incidents_len; i++) {
+		const char *why = risk_explain_mismatch(s->m, &s->a->incidents[i], s->tag);
+
+		if (why[0] != '\0')
+			pdf_paragraph(p, &PDF_SOFT, why);
+	}
 }
 
 static void say_odds(struct pdf *p, const struct result_sheet *s)
@@ -162,10 +175,10 @@ static void say_risks(struct pdf *p, const struct result_sheet *s)
 	const struct risk_reason *reason;
 
 	pdf_heading(p, words_in(s->tag, "What the checks cannot show"));
-	for (unsigned int i = 0; (reason = risk_reason(i)) != NULL; i++) {
+	for (unsigned int i = 0; (reason = risk_reason(&s->risk, i)) != NULL; i++) {
 		pdf_format(p, &PDF_TEXT, "%u. %s %s", i + 1, words_in(s->tag, reason->title),
 		           words_in(s->tag, reason->text));
-		if (i == 0)
+		if (i == 0 && s->risk.has_stations)
 			say_odds(p, s);
 	}
 	say_reports(p, s);
@@ -265,7 +278,7 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 		                            "passed");
 	if (result_new(&s.result, a->election, false) != ST_OK)
 		return fault_set(fault, ST_NO_MEMORY, "there is not enough memory");
-	risk_make(&s.risk, a->election, day);
+	risk_make(&s.risk, a->election, day, wish->is_meeting);
 	piece_foot(foot, s.m);
 	st = pdf_make(out, len, &(struct pdf_about){
 		.kind = wish->kind, .size = wish->size, .title = s.m->title.in[s.language],

@@ -1,30 +1,44 @@
 /*
- * outputs.mjs: what the page's verifier computes for one archive after another.
+ * outputs.mjs: the result page's own check, without a browser, for one election after another.
  *
  *   node outputs.mjs BUILT
  *
- * Each line of input is [archive, fingerprint]; each line of output is one JSON object.
+ * Each line of input is a JSON object with "archive", "fingerprint" and "page" (index.html), and
+ * optionally "forgeries" and "seed" for forgeries.mjs.  Each line of output is one JSON object.
  */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { engines } from "./arithmetic.mjs";
+import { tryForgeries } from "./forgeries.mjs";
+import { parse } from "./html.mjs";
 
 const [, , built] = process.argv;
 const page = await import(resolve(built, "core.mjs"));
 const [engine] = await engines(page, built);
-const tidy = (texts) => texts.map((t) => t.replace(/\s+/g, " ").trim()).filter((t) => t !== "");
-const textsOf = (lines) => tidy(lines.flatMap((line) => line.texts));
 
 for await (const line of createInterface({ input: process.stdin })) {
-  const [archive, fingerprint] = JSON.parse(line);
+  const task = JSON.parse(line);
+  const root = parse(readFileSync(task.page, "utf8"));
+  const html = root.childNodes.find((node) => node.nodeName === "html");
+  page.learn(root.find("words")?.content.textContent ?? "");
   const maths = new page.Maths(engine);
-  const asked = { fingerprint: page.unhex(fingerprint), gamma: 0 };
-  const source = page.sourceOf(new Uint8Array(readFileSync(archive)));
+  const asked = { fingerprint: page.unhex(task.fingerprint), gamma: 0 };
+  const source = page.sourceOf(new Uint8Array(readFileSync(task.archive)));
   const audit = new page.Audit(maths, source, asked, new page.LocalProver(maths));
   await audit.run();
-  const report = page.reportOf(audit, maths, "en");
-  const results = [...tidy(page.decisionsOf(report)), ...textsOf(page.resultLines(report, true))];
-  const risk = textsOf(page.riskLines(report.risk, report.results));
-  console.log(JSON.stringify({ status: report.results.map((r) => r.status), results, risk }));
+  const copy = await page.copyOf(maths, source);
+  const report = page.reportOf(audit, maths, html.getAttribute("lang"), copy);
+  const check = () => new page.Shown(root, []).compare(report);
+  const { page: answer, rows, unconfirmed } = check();
+  console.log(
+    JSON.stringify({
+      verdict: report.verdict,
+      status: report.results.map((r) => r.status),
+      page: answer,
+      differences: rows.filter((row) => row.counted !== row.shown),
+      unconfirmed: unconfirmed.map((passage) => passage.text),
+      ...(task.forgeries ? tryForgeries(root, report, check, task.forgeries, task.seed) : {}),
+    }),
+  );
 }

@@ -262,7 +262,8 @@ def round_figures(x):
 def check_headline(e, x):
     """The page's headline names the winners; wall, sheet and terminal have the same one."""
     headline = "".join(e.page.texts[f"h-c{x.index}"])
-    named = sorted(o for o, name in x.names.items() if isolated(name) in headline)
+    winners = headline.split(". ")[0]       # a tie may follow
+    named = sorted(o for o, name in x.names.items() if isolated(name) in winners)
     is_elected = re.search("(?<!Nobody) (is|are) elected", headline) is not None
     same(f"winners in {headline!r}", is_elected, bool(x.elected))
     if x.elected:
@@ -334,14 +335,11 @@ def check_election(e):
 
 
 def check_script(e, script, expected):
-    """The page's own verifier computes the same statuses, and every text of the results."""
-    said = script.ask(e)
+    """The page's own verifier computes the same statuses, and accepts the page."""
+    said = script.confirm(e.archive, e.fingerprint, e.path("index.html"))
     same("the script's statuses",
          [{o: s for o, s in zip(plans.IDS, status) if s != "unused"} for status in said["status"]],
          [x.status for x in expected])
-    same("the page's results", e.page.texts["results"], said["results"])
-    contains("the page's audits", "".join(e.page.texts["sure"]).replace(
-        "ContestChance of detection", ""), "".join(said["risk"]))
 
 
 class Script:
@@ -352,13 +350,34 @@ class Script:
         self.p = subprocess.Popen(["node", f"{here}/outputs.mjs", f"{BUILD}/page"],
                                   stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8")
 
-    def ask(self, e):
-        print(json.dumps([e.archive, e.fingerprint]), file=self.p.stdin, flush=True)
+    def ask(self, archive, fingerprint, page, **more):
+        task = {"archive": archive, "fingerprint": fingerprint, "page": page, **more}
+        print(json.dumps(task), file=self.p.stdin, flush=True)
         return json.loads(self.p.stdout.readline())
+
+    def confirm(self, *args, **more):
+        """The same for an honest page: raises Mismatch unless all of it is confirmed."""
+        said = self.ask(*args, **more)
+        same("the page's own check",
+             [said[key] for key in ("verdict", "page", "differences", "unconfirmed")],
+             ["yes", "agrees", [], []])
+        return said
 
     def close(self):
         self.p.stdin.close()
         self.p.wait()
+
+
+def is_page_confirmed(archive, fingerprint, page):
+    """Does the page's own verifier accept it?  If not, prints why."""
+    script = Script()
+    try:
+        return bool(script.confirm(archive, fingerprint, page))
+    except Mismatch as flaw:
+        print(flaw)
+        return False
+    finally:
+        script.close()
 
 
 def check(e, script):

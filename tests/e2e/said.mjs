@@ -1,5 +1,5 @@
 /*
- * said.mjs: every text that the results on the public page of an archive should have, as JSON.
+ * said.mjs: the verdict of the result page's script on an archive, and its headlines, as JSON.
  *
  *   node said.mjs CORE ARCHIVE FINGERPRINT LANGUAGE
  */
@@ -15,6 +15,5 @@ const source = page.sourceOf(new Uint8Array(readFileSync(archive)));
 const audit = new page.Audit(maths, source, asked, new page.LocalProver(maths));
 await audit.run();
 const report = page.reportOf(audit, maths, language);
-const texts = page.resultLines(report, true).flatMap((line) => line.texts);
-const tidy = texts.map((t) => t.replace(/\s+/g, " ").trim()).filter((t) => t !== "");
-console.log(JSON.stringify({ verdict: report.verdict, texts: tidy }));
+const outcomes = page.factsOf(report, report.day, true).filter((f) => f.key.endsWith(".outcome"));
+console.log(JSON.stringify({ verdict: report.verdict, texts: outcomes.flatMap((f) => f.values) }));

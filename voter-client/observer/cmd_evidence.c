@@ -59,7 +59,7 @@ static void print_words(const struct evidence *e, const struct sighting *seen,
 	       fault_word("  next: "), words->next);
 	if (!is_known)
 		tell(words_in(tongue, "CANNOT TELL: this may not be your election. Compare the fingerprint "
-		              "with the one on the poster, and give it with --fingerprint."));
+		              "with the announced one, and give it with --fingerprint."));
 	else if (seen->weight == SIGHTING_PROVES)
 		printf("%s\n", proof_of(e, m));
 	else if (seen->weight == SIGHTING_WITNESSES)
@@ -84,7 +84,7 @@ static enum status check_print(bool *is_known, const struct manifest *m, struct 
 	if (*is_known)
 		return ST_OK;
 	(void)fault_set(fault, ST_ELECTION, "%s is about another election", opt.file);
-	fault_next(fault, "Compare the fingerprint with the one on the poster.");
+	fault_next(fault, "Compare the fingerprint with the announced one.");
 	return ST_ELECTION;
 }
 

@@ -59,8 +59,8 @@ static enum status read_paper(struct paper *p, struct fault *fault)
 	else
 		fault_why(fault, "A ballot number has 16 letters and digits, and never a U; this has "
 		          "%zu.", typed);
-	fault_next(fault, "Type the 16 letters and digits that are printed in large type on the slip, "
-	           "or give the text of its QR code.");
+	fault_next(fault, "Type the 16 letters and digits of the ballot number, or give the text of "
+	           "its QR code.");
 	return ST_USAGE;
 }
 
@@ -176,9 +176,9 @@ static void hint(const struct audit *a, const uint8_t number[static BALLOT_PREFI
 
 	find_near(near, a, number);
 	if (near[0] == '\0')
-		tell_more("%s", words_in(tongue, "Compare the number with the slip again."));
+		tell_more("%s", words_in(tongue, "Check the number again."));
 	else
-		tell_more(words_in(tongue, "Did you mean %s? Compare it with the slip."), near);
+		tell_more(words_in(tongue, "Did you mean %s?"), near);
 }
 
 static int tell_number(const struct audit *a, const uint8_t number[static BALLOT_PREFIX_BYTES])
@@ -198,9 +198,14 @@ static int tell_number(const struct audit *a, const uint8_t number[static BALLOT
 	}
 	printf("fate=none\n");
 	tell(words_in(tongue, "NO: no ballot of this election has this number."));
-	tell_more(words_in(tongue, "First check that the slip is from this election: %s."),
+	tell_more(words_in(tongue, "First check that the number is from this election: %s."),
 	          a->manifest->title.in[observer_names(a->manifest)]);
 	hint(a, number);
+	if (manifest_is_remote(a->manifest)) {
+		tell_more(words_in(tongue, "If you were told that this ballot was recorded, keep its "
+		                   "number and tell the election officer."));
+		return CLI_NO;
+	}
 	tell_more(words_in(tongue, "If the slip says VOID, no ballot was cast. If it says TEST, the "
 	                   "ballot was opened and is not counted. If it says CAST or RECORDED, keep it "
 	                   "and show it to the election officer, because the kiosk signed it."));

@@ -228,7 +228,7 @@ static enum status put_named(struct publication *p, uint16_t language, const cha
 static enum status put_tables(struct publication *p, uint16_t language, struct fault *fault)
 {
 	const struct print_wish wish = { .size = PDF_A4, .language = language,
-	                                 .link = opt.link };
+	                                 .link = opt.link, .is_meeting = opt.is_meeting };
 	uint8_t *bytes;
 	size_t len;
 	enum status st;
@@ -272,7 +272,8 @@ static enum status put_wall(struct publication *p, uint16_t language, struct fau
 
 static enum status put_language(struct publication *p, uint16_t language, struct fault *fault)
 {
-	const struct site_publisher publisher = { opt.link, opt.trustee_page, opt.has_one_operator };
+	const struct site_publisher publisher = { opt.link, opt.trustee_page, opt.has_one_operator,
+	                                          opt.is_meeting };
 	char *page = NULL;
 	size_t len = 0;
 	enum status st = site_make(&page, &len, &p->a, p->result, &p->day, &p->copied, &publisher,

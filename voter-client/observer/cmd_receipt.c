@@ -28,7 +28,7 @@ static enum status judge_archive(const struct audit *a, struct fault *fault)
 		return audit_explain(fault, a, opt.archive);
 	if (a->lines[AUDIT_FINGERPRINT].outcome != AUDIT_HELD) {
 		(void)fault_set(fault, ST_INCOMPLETE, "no fingerprint was given");
-		fault_why(fault, "Without the fingerprint from the poster, you could be checking a fake "
+		fault_why(fault, "Without the announced fingerprint, you could be checking a fake "
 		          "election.");
 		fault_next(fault, "Give it with --fingerprint.");
 		return ST_INCOMPLETE;

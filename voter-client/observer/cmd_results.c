@@ -219,6 +219,7 @@ static enum status write_sheet(const struct audit *a, const struct chronicle *da
 {
 	struct print_wish wish = {
 		.kind = kind_of(opt.out), .size = opt.is_letter ? PDF_LETTER : PDF_A4, .link = opt.link,
+		.is_meeting = opt.is_meeting,
 	};
 	uint8_t *bytes;
 	size_t len;

@@ -343,8 +343,8 @@ static void tell_sums(const struct together *t)
 {
 	printf("\n");
 	if (is_one_vote(t))
-		printf(words_count(tongue, "turnout: %llu of %llu, %llu ballot audited at a kiosk\n",
-		                   "turnout: %llu of %llu, %llu ballots audited at a kiosk\n", t->tests),
+		printf(words_count(tongue, "turnout: %llu of %llu, %llu ballot audited\n",
+		                   "turnout: %llu of %llu, %llu ballots audited\n", t->tests),
 		       (unsigned long long)t->live, (unsigned long long)t->roll,
 		       (unsigned long long)t->tests);
 	if (t->cancelled > 0)

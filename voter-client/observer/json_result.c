@@ -107,12 +107,14 @@ static json_t *places(const struct result_contest *c)
 	return json_pack("{s:s, s:o}", "contest", c->contest->id, "places", all);
 }
 
+/* A closed list that holds a seat is elected even if it is also tied for another. */
 static json_t *ids_with(const struct result_contest *c, enum result_status status)
 {
+	const bool by_seats = status == RESULT_ELECTED && manifest_has_closed_lists(c->contest);
 	json_t *list = json_array();
 
 	for (uint16_t i = 0; i < c->contest->options_len; i++)
-		if (c->option[i].status == status)
+		if (by_seats ? c->settled.list[i].seats > 0 : c->option[i].status == status)
 			append(list, json_string(c->contest->options[i].id));
 	return list;
 }

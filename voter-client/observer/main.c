@@ -17,7 +17,7 @@ struct observer_options opt = { .files = { .word = files, .max = ARCHIVES_MAX } 
 #define OPT_ARCHIVE(required) { "archive", 'a', CLI_TEXT, &opt.archive, "FILE", \
                                 "the election archive (election.kalpis)", 0, 0, required }
 #define OPT_PRINT(required) { "fingerprint", 'f', CLI_TEXT, &opt.fingerprint, "HEX", \
-                              "the election's fingerprint, from the poster", 0, 0, required }
+                              "the election's fingerprint, as it was announced", 0, 0, required }
 #define OPT_JSON { "json", 'j', CLI_FLAG, &opt.json, NULL, "print one JSON object", 0, 0, false }
 #define OPT_END { NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
 
@@ -83,8 +83,12 @@ static const struct cli_option RESULTS[] = {
 	OPT_END
 };
 
+#define OPT_MEETING { "meeting", 'M', CLI_FLAG, &opt.is_meeting, NULL, \
+                      "the vote was held at a meeting, without polling stations", 0, 0, false }
+
 static const struct cli_option SHEET[] = {
 	OPT_PRINT(true),
+	OPT_MEETING,
 	{ "language", 'l', CLI_TEXT, &opt.language, "NAME",
 	  "language of the sheet, such as fr (default: the election's first)", 0, 0, false },
 	{ "link", 'u', CLI_TEXT, &opt.link, "ADDRESS",
@@ -108,6 +112,7 @@ static const struct cli_option PUBLISH[] = {
 	{ "replace", 'r', CLI_FLAG, &opt.replace, NULL, "replace an existing page", 0, 0, false },
 	{ "link", 'u', CLI_TEXT, &opt.link, "ADDRESS",
 	  "the address the page will have, so that shared links show a picture", 0, 0, false },
+	OPT_MEETING,
 	{ "one-operator", 'O', CLI_FLAG, &opt.has_one_operator, NULL,
 	  "say that one operator made the codes and ran all the servers", 0, 0, false },
 	{ "trustee-page", 'T', CLI_TEXT, &opt.trustee_page, "ADDRESS",

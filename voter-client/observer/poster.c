@@ -68,7 +68,7 @@ enum status poster_read(uint8_t out[static 32], const char *typed, const char *a
 
 		if (st != ST_OK && typed[strspn(typed, "0123456789abcdefABCDEF -:")] != '\0')
 			fault_why(fault, "64 letters and digits, or six words. Copy them from the "
-			                 "poster in the polling place, not from a screen.");
+			                 "election's announcement, not from its result page.");
 		return st;
 	}
 	memset(out, 0, 32);   /* of no election */

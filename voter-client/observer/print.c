@@ -99,7 +99,7 @@ void print_checks(const struct audit *a)
 		              "not changed."), (unsigned long long)a->remembered);
 	for (size_t i = 0; i < a->incidents_len; i++)
 		printf(words_in(tongue, "incident: %s\n"),
-		       site_incident(incident, &a->incidents[i], tongue));
+		       site_incident(incident, a->manifest, &a->incidents[i], tongue));
 	if (more > 0) {
 		printf("    ");
 		printf(words_count(tongue, "and %u more", "and %u more", more), more);
@@ -126,8 +126,8 @@ static void print_stranger(const struct audit *a)
 	tell(words_in(tongue, "NO: this is not the election whose fingerprint you gave. The file's "
 	              "fingerprint is:"));
 	print_digits("    ", a->manifest->election_id);
-	tell_more(words_in(tongue, "Compare it with the poster, digit by digit. If you mistyped it, "
-	                   "run this again. Otherwise this file belongs to a different election."));
+	tell_more(words_in(tongue, "Compare it with the announced one, digit by digit. If you mistyped "
+	                   "it, run this again. Otherwise this file belongs to a different election."));
 }
 
 static void print_failure(const struct audit *a)
@@ -199,7 +199,7 @@ static void print_unsure(const struct audit *a)
 	print_age(a);
 	print_dead(a);
 	if (a->manifest != NULL && a->lines[AUDIT_FINGERPRINT].outcome == AUDIT_MISSING) {
-		tell_more(words_in(tongue, "Compare this fingerprint with the one on the poster, and give "
+		tell_more(words_in(tongue, "Compare this fingerprint with the announced one, and give "
 		                   "it with\n--fingerprint:"));
 		print_digits("    ", a->manifest->election_id);
 	}
@@ -213,14 +213,16 @@ static void print_notes(const struct audit *a, const struct result *r)
 	const unsigned int result = audit_cosigners(a, COSIGNED_RESULT);
 	const char *label = words_in(tongue, "note: ");
 
-	if (r->contests_len > 0 && result > 0)
+	if (r->contests_len > 0 && result > 0 && site_hosts(a->manifest) == 1)
+		cli_words(label, "%s", site_one_host(tongue));
+	else if (r->contests_len > 0 && result > 0)
 		cli_words(label, words_count(tongue, "%u of %u servers has also cosigned the result.",
 		                             "%u of %u servers have also cosigned the result.", result),
 		          result, nodes);
 	else if (r->contests_len > 0)
 		cli_words(label, "%s", words_in(tongue, "This copy has no cosignatures of the result. They "
 		                                "are optional."));
-	if (r->contests_len > 0 && end > result)
+	if (r->contests_len > 0 && end > result && site_hosts(a->manifest) > 1)
 		cli_words(label, words_count(tongue, "%u of %u servers has cosigned the end of the vote.",
 		                             "%u of %u servers have cosigned the end of the vote.", end),
 		          end, nodes);

@@ -15,8 +15,8 @@ static void print_corrections(const struct audit *a)
 		election_corrections(a->election, unit, &c);
 		if (c.struck + c.added + c.changed > 0)
 			cli_words(words_in(tongue, "roll: "),
-			          words_in(tongue, "%s: %u removed, %u added, %u cards replaced (%u of those "
-			                   "were used)"),
+			          words_in(tongue, "%s: %u removed, %u added, %u voting codes replaced (%u of "
+			                   "those were used)"),
 			          bidi_isolate(a->manifest->units[unit].name.in[names]).text, c.struck,
 			          c.added, c.changed, c.changed_voted);
 	}
@@ -35,10 +35,10 @@ void print_beside(const struct audit *a)
 		uint32_t waiting = election_kiosk_waiting(a->election, k);
 
 		if (waiting > 0)
-			tell(words_in(tongue, "kiosk %u: the public record lacks %u of the ballots in its "
+			tell(words_in(tongue, "device %u: the public record lacks %u of the ballots in its "
 			                      "closing report"),
 			     k, waiting);
 		if (election_is_approved(a->election, k))
-			tell(words_in(tongue, "kiosk %u: the trustees approved its closing report"), k);
+			tell(words_in(tongue, "device %u: the trustees approved its closing report"), k);
 	}
 }

@@ -213,8 +213,8 @@ static void print_turnout(const struct result *r)
 	const struct state_summary *s = &r->sum;
 	unsigned int share = view_part(s->live, s->voters);
 
-	printf(words_count(tongue, "turnout: %u of %u (%u.%u %%), %u ballot audited at a kiosk\n",
-	                   "turnout: %u of %u (%u.%u %%), %u ballots audited at a kiosk\n", s->tests),
+	printf(words_count(tongue, "turnout: %u of %u (%u.%u %%), %u ballot audited\n",
+	                   "turnout: %u of %u (%u.%u %%), %u ballots audited\n", s->tests),
 	       s->live, s->voters, share / 10, share % 10, s->tests);
 	if (s->ballots > s->live)
 		printf(words_count(tongue, "replaced: %u ballot, because the voter voted again\n",

@@ -55,9 +55,9 @@ static void understating_the_ballots_cast_does_not_improve_the_odds(void **state
 		town_block_one(t, town_test(t, i, 0, ADA, 3));
 	town_block_one(t, acts_closing(t, NULL, 0));
 	day.cast_at[0] = 12;
-	risk_make(&honest, t->e, &day);
+	risk_make(&honest, t->e, &day, false);
 	day.cast_at[0] = 4;
-	risk_make(&understated, t->e, &day);
+	risk_make(&understated, t->e, &day, false);
 	assert_int_equal(odds_caught(honest.machine, honest.machines, 3), 82);   /* 1 - 0.75^6 */
 	assert_int_equal(odds_caught(understated.machine, understated.machines, 3), 0);
 	assert_string_equal(risk_tests(text, &understated, "en"),

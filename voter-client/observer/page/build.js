@@ -68,9 +68,12 @@ ${texts()
   .join("")}\tNULL
 };
 
+/* xgettext knows a text with a plural by this name. */
+#define words_count(tag, one, many) { one, many }
+
 const char *const site_counted[][2] = {
 ${pairs()
-  .map(([one, many]) => `\t{ ${literal(one)},\n\t  ${literal(many)} },\n`)
+  .map(([one, many]) => `\twords_count(0,\n\t      ${literal(one)},\n\t      ${literal(many)}),\n`)
   .join("")}\t{ NULL, NULL }
 };
 /* NOLINTEND(bugprone-suspicious-missing-comma) */

@@ -29,7 +29,7 @@ static void checks(const struct site *s)
 	char text[HTML_NUMBER];
 
 	html(s, "<div class=\"block\" id=\"checks\"><h3>");
-	html_say(s, words_in(s->tag, "The %u checks"), (unsigned int)AUDIT_CHECKS);
+	html_fact(s, "checks", words_in(s->tag, "The %u checks"), (unsigned int)AUDIT_CHECKS);
 	html_format(s, "</h3>\n<details%s><summary>", s->a->verdict == AUDIT_GOOD ? "" : " open");
 	html_text(s, words_in(s->tag, "See what each one shows"));
 	html(s, "</summary>\n<table class=\"checks\"><caption>");
@@ -39,8 +39,8 @@ static void checks(const struct site *s)
 	for (int i = 0; i < AUDIT_CHECKS; i++) {
 		const struct audit_line *line = &s->a->lines[i];
 
-		html_format(s, "<tr><th scope=\"row\">%d. <strong>%s</strong>: ", i + 1,
-		            audit_check_name((enum audit_check)i));
+		html_format(s, "<tr data-fact=\"check\"><th scope=\"row\">%d. <strong>%s</strong>: ",
+		            i + 1, audit_check_name((enum audit_check)i));
 		html_text(s, words_in(s->tag, audit_check_text((enum audit_check)i)));
 		html_format(s, "</th><td class=\"num share\">%s</td><td class=\"num share\">",
 		            html_number(text, s, line->count, 0));
@@ -60,11 +60,12 @@ void site_fingerprint(const struct site *s)
 	html(s, "<div class=\"block\"><h3>");
 	html_text(s, words_in(s->tag, "Is this your election?"));
 	html(s, "</h3>\n<p>");
-	html_say(s, words_in(s->tag, "Compare this fingerprint with the election’s poster. If they "
-	                     "differ, this page shows a different election."));
+	html_say(s, words_in(s->tag, "Compare this fingerprint with the one that was announced. "
+	                     "If they differ, this page shows a different election."));
 	wordlist_text(words, s->m->election_id);
-	html_format(s, "</p>\n<p class=\"poster\"><b>%s</b></p>\n<p class=\"print\" "
-	            "id=\"fingerprint\">%s</p></div>\n", words, print);
+	html_format(s, "</p>\n<p class=\"poster\"><b data-fact=\"words\">%s</b></p>\n<p "
+	            "class=\"print\" id=\"fingerprint\" data-fact=\"fingerprint\">%s</p></div>\n",
+	            words, print);
 }
 
 /* A copy of another election than was asked for may well hold. */
@@ -90,7 +91,7 @@ void site_archive(const struct site *s)
 {
 	char text[HTML_NUMBER];
 
-	html(s, "<p>");
+	html(s, "<p data-fact=\"size\">");
 	html_link(s, "election.kalpis", archive_text(s),
 	          html_number(text, s, (s->copy->len + 999) / 1000, 0));
 	html(s, "</p>\n");
@@ -102,7 +103,7 @@ static void pictures(const struct site *s)
 
 	html_text(s, words_in(s->tag, "Pictures to share:"));
 	for (uint16_t c = 0; c < s->m->contests_len; c++) {
-		html_format(s, "%s <a href=\"%s\">", c == 0 ? "" : ",",
+		html_format(s, "%s <a href=\"%s\" data-fact=\"picture\">", c == 0 ? "" : ",",
 		            site_name(name, s->m, s->language, site_picture(stem, c), "png"));
 		html_in(s, &s->m->contests[c].title);
 		html(s, "</a>");
@@ -123,8 +124,8 @@ static void downloads(const struct site *s)
 		html_link(s, site_name(name, s->m, s->language, "results", "csv"),
 		          words_in(s->tag, "[The same as CSV]"));
 		html(s, "</p>\n<p>");
-		html_link(s, "results.json", words_in(s->tag, "[The result as JSON], in the format NIST SP "
-		                                      "1500-100"));
+		html_link(s, "results.json", words_in(s->tag, "[The result as JSON], in NIST’s format for "
+		                                      "election results"));
 		html(s, "</p>\n<p>");
 		html_link(s, site_name(name, s->m, s->language, "result", "pdf"),
 		          words_in(s->tag, "[The result as a printable sheet], for signing"));
@@ -161,7 +162,7 @@ void site_check(const struct site *s)
 	html(s, "</h3>\n");
 	command(s, words_in(s->tag, "To run all checks and repeat the count:"),
 	        "verify election.kalpis");
-	command(s, words_in(s->tag, "To check that the ballot on a slip was counted:"),
+	command(s, words_in(s->tag, "To check that a ballot was counted:"),
 	        "find NUMBER --archive election.kalpis");
 	html(s, "</div>\n");
 	checks(s);
@@ -177,7 +178,7 @@ void site_sheet(const struct site *s)
 	html(s, "<section class=\"part only-print sheet\" aria-labelledby=\"h-sheet\">\n<h2 "
 	     "id=\"h-sheet\">");
 	html_text(s, words_in(s->tag, "Signed by those who ran the election"));
-	html(s, "</h2>\n<ul class=\"lines\"><li>");
+	html(s, "</h2>\n<ul class=\"lines\" data-fact=\"signers\"><li>");
 	html_text(s, s->m->officer->name);
 	html(s, "</li><li>");
 	html_text(s, s->m->registrar->name);
@@ -188,7 +189,7 @@ void site_sheet(const struct site *s)
 	html(s, "</li></ul>\n<dl class=\"ids\"><dt>");
 	html_text(s, words_in(s->tag, "Fingerprint"));
 	wordlist_text(words, s->m->election_id);
-	html_format(s, "</dt><dd>%s<br>%s</dd><dt>", print, words);
+	html_format(s, "</dt><dd data-fact=\"sheet-fingerprint\">%s<br>%s</dd><dt>", print, words);
 	html_text(s, words_in(s->tag, "Last block"));
-	html_format(s, "</dt><dd>%s</dd></dl>\n</section>\n", head);
+	html_format(s, "</dt><dd data-fact=\"last-block\">%s</dd></dl>\n</section>\n", head);
 }

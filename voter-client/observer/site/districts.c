@@ -49,7 +49,7 @@ static void draw_district(const struct site *s, const struct result_group *g, un
 	const bool has_blank = s->m->contests[g->tally->contest].blank;
 	char text[HTML_NUMBER];
 
-	html(s, "<tr><th scope=\"row\">");
+	html(s, "<tr data-fact=\"district\"><th scope=\"row\">");
 	draw_units(s, g->index);
 	html(s, "</th>");
 	if (g->ways == 0) {
@@ -85,9 +85,10 @@ static void draw_table(const struct site *s, const struct result_contest *c, uns
 	uint16_t order[LIMIT_OPTIONS + 1], len = columns(c, way, order);
 	char text[RESULT_TEXT];
 
-	html(s, "<div class=\"scroll\" tabindex=\"0\"><table class=\"matrix\"><caption>");
-	html_text(s, result_caption(text, c, &kind, site_locale(s)));
-	html(s, "</caption><thead><tr><th scope=\"col\">");
+	html_format(s, "<div class=\"scroll\" tabindex=\"0\" data-of=\"c%u\"><table class=\"matrix\">"
+	            "<caption>", c->index);
+	html_fact(s, "district-weight", "%s", result_caption(text, c, &kind, site_locale(s)));
+	html(s, "</caption><thead><tr data-fact=\"district-columns\"><th scope=\"col\">");
 	html_text(s, words_in(s->tag, "District"));
 	for (uint16_t i = 0; i < len; i++) {
 		html(s, "</th><th scope=\"col\">");

@@ -73,6 +73,24 @@ void html_say(const struct site *s, const char *text, ...)
 	html_text(s, sentence);
 }
 
+static void fact_span(const struct site *s, const char *fact, const char *text)
+{
+	html_format(s, "<span data-fact=\"%s\">", fact);
+	html_text(s, text);
+	html(s, "</span>");
+}
+
+void html_fact(const struct site *s, const char *fact, const char *text, ...)
+{
+	char sentence[RESULT_TEXT];
+	va_list args;
+
+	va_start(args, text);
+	(void)vsnprintf(sentence, sizeof(sentence), text, args);
+	va_end(args);
+	fact_span(s, fact, sentence);
+}
+
 void html_link(const struct site *s, const char *href, const char *text, ...)
 {
 	char marked[SENTENCE_BYTES], sentence[SENTENCE_BYTES];
@@ -113,13 +131,39 @@ struct result_locale site_locale(const struct site *s)
 	return (struct result_locale){ s->language, s->tag };
 }
 
-void html_paragraph(void *site, const char *text)
+static void prose_add(void *ctx, const char *fact, const char *text)
 {
-	if (text[0] == '\0')
-		return;
-	html(site, "<p>");
-	html_text(site, text);
-	html(site, "</p>\n");
+	struct html_prose *p = ctx;
+
+	html(p->s, p->is_open ? " " : "<p>");
+	p->is_open = true;
+	if (fact != NULL)
+		fact_span(p->s, fact, text);
+	else
+		html_text(p->s, text);
+}
+
+static void prose_end(void *ctx)
+{
+	struct html_prose *p = ctx;
+
+	html(p->s, p->is_open ? "</p>\n" : "");
+	p->is_open = false;
+}
+
+struct result_sentences html_prose_begin(struct html_prose *state, const struct site *s)
+{
+	*state = (struct html_prose){ .s = s };
+	return (struct result_sentences){ prose_add, prose_end, state };
+}
+
+void html_paragraph(const struct site *s, const char *fact, const char *text)
+{
+	struct html_prose p = { .s = s };
+
+	if (text[0] != '\0')
+		prose_add(&p, fact, text);
+	prose_end(&p);
 }
 
 const char *html_number(char out[static HTML_NUMBER], const struct site *s, uint64_t n,
@@ -164,6 +208,6 @@ void html_command(const struct site *s, const char *typed)
 	}
 	put_word(s, LAST, strlen(LAST));
 	html(s, "\"");
-	html_text(s, words_in(s->tag, "as on the poster"));
+	html_text(s, words_in(s->tag, "as announced"));
 	html(s, "\"</p>");
 }

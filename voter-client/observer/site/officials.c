@@ -5,8 +5,6 @@
 
 #include "common/words/words.h"
 
-/* --- who ran it ------------------------------------------------------------------------------ */
-
 static bool has(trustee_set set, unsigned int trustee)
 {
 	return (set >> trustee & 1) != 0;
@@ -21,10 +19,12 @@ static unsigned int size_of(trustee_set set)
 	return size;
 }
 
-/* As many are needed as it takes: whoever did not do it refused nothing.  all: how many did. */
-static void did(const struct site *s, bool yes, unsigned int all)
+/* Only the threshold is needed, so a trustee who took no part refused nothing.  all: how many
+ * trustees did it. */
+static void did(const struct site *s, const char *fact, bool yes, unsigned int all)
 {
-	html(s, yes ? "<td><svg class=\"tick\" role=\"img\" aria-label=\"" : "<td>");
+	html_format(s, "<td data-fact=\"%s\">", fact);
+	html(s, yes ? "<svg class=\"tick\" role=\"img\" aria-label=\"" : "");
 	html_text(s, yes ? words_in(s->tag, "done") : all > 0 ? words_in(s->tag, "others did") :
 	          words_in(s->tag, "nobody did"));
 	html(s, yes ? "\"><use href=\"#tick\"/></svg></td>" : "</td>");
@@ -42,20 +42,43 @@ static void trustee_row(const struct site *s, unsigned int i)
 	const int all = s->m->day.closes_automatically ? 1 : 3;   /* opening, closing and end */
 	int steps = has(day->opened, i) + has(day->closed, i) + has(day->ended, i);
 
-	html(s, "<tr><th scope=\"row\">");
+	html(s, "<tr><th scope=\"row\" data-fact=\"trustee\">");
 	html_text(s, s->m->trustees[i].name);
 	html(s, "</th>");
-	did(s, has_constitution(s), 0);
+	did(s, "signed-rules", has_constitution(s), 0);
 	if (steps == 0 || steps == all) {
-		did(s, steps == all, 1);
+		did(s, "signed-phases", steps == all, 1);
 	} else {
-		html(s, "<td>");
+		html(s, "<td data-fact=\"signed-phases\">");
 		html_say(s, words_in(s->tag, "%d of 3"), steps);
 		html(s, "</td>");
 	}
-	did(s, has(s->sum.shared, i), size_of(s->sum.shared));
-	did(s, has(s->a->cosigned[COSIGNED_RESULT - 1], i), audit_cosigners(s->a, COSIGNED_RESULT));
+	did(s, "decrypted", has(s->sum.shared, i), size_of(s->sum.shared));
 	html(s, "</tr>\n");
+}
+
+const char *site_one_host(const char *tag)
+{
+	return words_in(tag, "The servers that cosigned the result all have the same address, so their "
+	                "signatures are not independent confirmations.");
+}
+
+/* A server signs with its own key, whether or not the trustee whose name it bears took part. */
+static void cosignatures(const struct site *s)
+{
+	const unsigned int count = audit_cosigners(s->a, COSIGNED_RESULT);
+
+	if (count == 0)
+		return;
+	html(s, "<p class=\"after\">");
+	if (site_hosts(s->m) == 1)
+		html_text(s, site_one_host(s->tag));
+	else
+		html_fact(s, "cosigned",
+		          words_count(s->tag, "%u of %u servers has also cosigned the result.",
+		                      "%u of %u servers have also cosigned the result.", count),
+		          count, s->m->trustees_len);
+	html(s, "</p>");
 }
 
 static void in_all(const struct site *s)
@@ -64,10 +87,10 @@ static void in_all(const struct site *s)
 
 	html(s, "</tbody>\n<tfoot><tr><th scope=\"row\">");
 	html_text(s, words_in(s->tag, "Total"));
-	html_format(s, "</th><td>%u</td><td></td><td>%u</td><td>%u</td></tr></tfoot>\n</table>\n<p "
-	            "class=\"after\">", has_constitution(s) ? s->m->trustees_len : 0,
-	            size_of(s->sum.shared),
-	            audit_cosigners(s->a, COSIGNED_RESULT));
+	html_format(s, "</th><td data-fact=\"all-signed\">%u</td><td></td><td "
+	            "data-fact=\"all-decrypted\">%u</td></tr></tfoot>\n</table>\n<p class=\"after\" "
+	            "data-fact=\"officials\">", has_constitution(s) ? s->m->trustees_len : 0,
+	            size_of(s->sum.shared));
 	html_say(s, words_count(s->tag, "%s person could vote. The list of voters was kept by %s.",
 	                        "%s people could vote. The list of voters was kept by %s.",
 	                        s->sum.voters),
@@ -75,20 +98,23 @@ static void in_all(const struct site *s)
 	html(s, " ");
 	html_say(s, words_in(s->tag, "The election officer was %s."),
 	         bidi_isolate(s->m->officer->name).text);
-	html(s, "</p></div></section>\n");
+	html(s, "</p>");
+	cosignatures(s);
+	html(s, "</div></section>\n");
 }
 
 void site_who(const struct site *s)
 {
 	static const char *const COLUMNS[] = {
 		WORDS("Trustee"), WORDS("Signed the rules"), WORDS("Signed each phase"),
-		WORDS("Helped to decrypt"), WORDS("Cosigned the result"),
+		WORDS("Helped to decrypt"),
 	};
 
 	html_section(s, "who");
 	if (s->m->threshold > 1)
-		html_say(s, words_in(s->tag, "It takes %u of the %u trustees to decrypt the result. Nobody "
-		                     "can do it alone."), s->m->threshold, s->m->trustees_len);
+		html_fact(s, "threshold", words_in(s->tag, "It takes the keys of %u of the %u trustees to "
+		                                   "decrypt the result."),
+		          s->m->threshold, s->m->trustees_len);
 	else
 		html_say(s, words_in(s->tag, "One trustee alone could decrypt any ballot."));
 	html(s, "</h2>\n<p>");

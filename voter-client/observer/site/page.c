@@ -11,7 +11,7 @@
 static const char HEAD[] =
 	"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
 	"<meta name=\"color-scheme\" content=\"light dark\">\n"
-	"<meta name=\"referrer\" content=\"no-referrer\">\n<title>";
+	"<meta name=\"referrer\" content=\"no-referrer\">\n<title data-fact=\"tab\">";
 
 /* They differ in shape: a tick, a cross, a question mark, a torn sheet, a clock, a stop. */
 static const char SHAPES[] =
@@ -89,7 +89,7 @@ void site_head(const struct site *s)
 	html(s, SHAPES);
 	html(s, "<a class=\"skip vh\" href=\"#figures\">");
 	html_text(s, words_in(s->tag, "Skip to the figures"));
-	html(s, "</a>\n<main");
+	html(s, "</a>\n<main id=\"page\"");
 	if (s->copy != NULL)
 		html_format(s, " data-copy=\"%s\"", s->copy->mark);
 	if (s->copy != NULL && s->has_result) {
@@ -154,7 +154,7 @@ enum status site_make(char **out, size_t *len, const struct audit *a, const stru
 	*out = NULL;
 	if (s.has_result) {
 		s.sum = r->sum;
-		risk_make(&s.risk, r->election, &day->chronicle);
+		risk_make(&s.risk, r->election, &day->chronicle, publisher->is_meeting);
 	}
 	if ((s.out = open_memstream(out, len)) == NULL)
 		return ST_NO_MEMORY;

@@ -12,7 +12,7 @@ static void draw_row(const struct site *s, const struct result_contest *c, const
 	const struct pairs *p = &c->pairs;
 	char text[HTML_NUMBER];
 
-	html(s, "<tr><th scope=\"row\">");
+	html(s, "<tr data-fact=\"pairs\"><th scope=\"row\">");
 	html_in(s, &c->contest->options[order[at]].name);
 	html(s, "</th>");
 	for (uint16_t i = 0; i < len; i++) {
@@ -35,7 +35,7 @@ void site_pairs(const struct site *s, const struct result_contest *c)
 	html(s, "\"><table class=\"rounds\">\n<caption>");
 	html_text(s, words_in(s->tag, "How many voters ranked the name on the left above the name at "
 	                      "the top."));
-	html(s, "</caption><thead><tr><th scope=\"col\">");
+	html(s, "</caption><thead><tr data-fact=\"columns\"><th scope=\"col\">");
 	html_text(s, words_in(s->tag, "Choice"));
 	html(s, "</th>");
 	for (uint16_t i = 0; i < len; i++) {

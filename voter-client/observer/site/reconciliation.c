@@ -18,6 +18,12 @@ struct fall {
 
 enum step { STEP_FIRST, STEP_MINUS, STEP_SUM, STEP_LAST };
 
+/* Not with gateways: two of them may have reported the same ballot. */
+static bool shows_kiosks(const struct site *s)
+{
+	return s->risk.has_stations && !s->risk.is_remote;
+}
+
 /* Hundredths of a percent of the whole. */
 static unsigned int place(const struct fall *f, uint64_t n)
 {
@@ -40,15 +46,15 @@ static void bar(const struct fall *f, enum step step, uint64_t count)
 	html(f->s, "</svg>");
 }
 
-static void row(struct fall *f, const char *name, enum step step, uint64_t count)
+static void row(struct fall *f, const char *fact, const char *name, enum step step, uint64_t count)
 {
 	static const char *const SIGN[] = { [STEP_FIRST] = "", [STEP_MINUS] = "−", [STEP_SUM] = "=",
 	                                    [STEP_LAST] = "=" };
 	char text[HTML_NUMBER];
 
 	f->left = step == STEP_MINUS ? f->left - count : count;
-	html_format(f->s, "<tr%s><th scope=\"row\"><div class=\"row\">",
-	            step == STEP_MINUS ? "" : " class=\"sum\"");
+	html_format(f->s, "<tr%s data-fact=\"%s\"><th scope=\"row\"><div class=\"row\">",
+	            step == STEP_MINUS ? "" : " class=\"sum\"", fact);
 	html_text(f->s, words_in(f->s->tag, name));
 	bar(f, step, count);
 	html_format(f->s, "</div></th><td class=\"num\"><span class=\"eq\"><span>%s</span> "
@@ -60,7 +66,7 @@ static void row_unknown(const struct fall *f, const char *name)
 {
 	const struct state_summary *sum = &f->s->sum;
 
-	html(f->s, "<tr><th scope=\"row\"><div class=\"row\">");
+	html(f->s, "<tr data-fact=\"unreported\"><th scope=\"row\"><div class=\"row\">");
 	html_text(f->s, words_in(f->s->tag, name));
 	html(f->s, "<span class=\"gap\">");
 	html_say(f->s, words_count(f->s->tag, "%u of %u kiosk has not closed",
@@ -79,19 +85,19 @@ static void rows_stated(struct fall *f)
 	                                    WORDS("Cast as votes") };
 	const struct chronicle *d = &f->s->day->chronicle;
 
-	if (f->s->risk.is_remote)   /* two gateways may have reported the same ballot */
+	if (!shows_kiosks(f->s))
 		return;
 	if (!f->is_known) {
 		for (int i = 0; i < 4; i++)
 			row_unknown(f, NAME[i]);
 		return;
 	}
-	row(f, NAME[0], STEP_FIRST, d->cast + d->tested + d->voided);
-	row(f, NAME[1], STEP_MINUS, d->tested);
-	row(f, NAME[2], STEP_MINUS, d->voided);
-	row(f, NAME[3], STEP_SUM, d->cast);
+	row(f, "encrypted", NAME[0], STEP_FIRST, d->cast + d->tested + d->voided);
+	row(f, "audited", NAME[1], STEP_MINUS, d->tested);
+	row(f, "void", NAME[2], STEP_MINUS, d->voided);
+	row(f, "cast", NAME[3], STEP_SUM, d->cast);
 	if (d->cast > f->s->sum.ballots)
-		row(f, WORDS("Cast, but not in the public record"), STEP_MINUS,
+		row(f, "unrecorded", WORDS("Cast, but not in the public record"), STEP_MINUS,
 		    d->cast - f->s->sum.ballots);
 }
 
@@ -119,20 +125,23 @@ static void sentence(const struct fall *f, uint64_t locked)
 	}
 	if (is_accounted(f)) {
 		(void)html_number(all, s, locked, 0);
-		html_say(s, words_count(s->tag, "All %s ballots are accounted for, and %s of them "
-		                        "counts.", "All %s ballots are accounted for, and %s of them "
-		                        "count.", s->sum.live), all, live);
+		html_fact(s, "accounted",
+		          words_count(s->tag, "All %s ballots are accounted for, and %s of them counts.",
+		                      "All %s ballots are accounted for, and %s of them count.",
+		                      s->sum.live), all, live);
 		return;
 	}
-	html_say(s, words_count(s->tag, "%s ballot counts.", "%s ballots count.", s->sum.live), live);
-	if (s->risk.is_remote)
+	html_fact(s, "live", words_count(s->tag, "%s ballot counts.", "%s ballots count.", s->sum.live),
+	          live);
+	if (!shows_kiosks(s))
 		return;
 	html(s, " ");
 	if (f->is_known)
 		html_say(s, words_in(s->tag, "The kiosks’ figures do not match the public record."));
 	else
-		html_say(s, words_count(s->tag, "%u kiosk did not report its figures.",
-		                        "%u kiosks did not report their figures.", silent), silent);
+		html_fact(s, "silent", words_count(s->tag, "%u kiosk did not report its figures.",
+		                                   "%u kiosks did not report their figures.", silent),
+		          silent);
 }
 
 static void turnout(const struct site *s)
@@ -140,12 +149,12 @@ static void turnout(const struct site *s)
 	unsigned int share = view_part(s->sum.live, s->sum.voters);
 	char live[HTML_NUMBER], roll[HTML_NUMBER], text[HTML_NUMBER];
 
-	html(s, "</tbody>\n<tfoot><tr><th scope=\"row\">");
+	html(s, "</tbody>\n<tfoot><tr data-fact=\"turnout\"><th scope=\"row\">");
 	html_say(s, words_in(s->tag, "Turnout: %s of %s eligible voters"),
 	         html_number(live, s, s->sum.live, 0), html_number(roll, s, s->sum.voters, 0));
 	html_format(s, "</th><td class=\"num\">%s %%</td></tr>", html_number(text, s, share, 1));
 	if (s->result->is_weighted && s->result->may_tell_weight) {
-		html(s, "<tr><th scope=\"row\">");
+		html(s, "<tr data-fact=\"weighted-turnout\"><th scope=\"row\">");
 		html_text(s, words_in(s->tag, "Turnout by weight"));
 		html_format(s, "</th><td class=\"num\">%s %%</td></tr>",
 		            html_number(text, s, view_part(s->result->voted_weight, s->sum.voters_weight),
@@ -158,24 +167,29 @@ void site_adding(const struct site *s)
 {
 	static const char *const COLUMNS[] = { WORDS("Step"), WORDS("Ballots"), NULL };
 	const struct chronicle *d = &s->day->chronicle;
+	const bool has_replaced = s->sum.ballots > s->sum.live;
 	uint64_t locked = d->cast + d->tested + d->voided;
 	struct fall f = { .s = s, .is_known = s->sum.closings == s->sum.kiosks && s->sum.kiosks > 0 &&
-	                                      !s->risk.is_remote };
+	                                      shows_kiosks(s) };
 
 	f.whole = f.is_known && locked > s->sum.ballots ? locked : s->sum.ballots;
 	html_section(s, "adding-up");
 	sentence(&f, locked);
 	html(s, "</h2>\n<p class=\"no-print\">");
-	html_say(s, words_in(s->tag, "Each voter’s last ballot counts. A ballot that was used to audit "
-	                     "a kiosk does not."));
+	if (has_replaced)
+		html_say(s, "%s ", words_in(s->tag, "Each voter’s last ballot counts."));
+	if (shows_kiosks(s))
+		html_text(s, words_in(s->tag, "A ballot that was used to audit a kiosk does not count."));
 	html(s, "</p></header>\n<div><table class=\"fall\">\n<caption>");
 	html_say(s, words_in(s->tag, "What happened to the ballots"));
 	html(s, "</caption>\n");
 	html_columns(s, COLUMNS);
 	rows_stated(&f);
-	row(&f, WORDS("In the public record"),
+	row(&f, "recorded", WORDS("In the public record"),
 	    f.is_known && d->cast >= s->sum.ballots ? STEP_SUM : STEP_FIRST, s->sum.ballots);
-	row(&f, WORDS("Replaced by a later ballot"), STEP_MINUS, s->sum.ballots - s->sum.live);
-	row(&f, WORDS("Counted"), STEP_LAST, s->sum.live);
+	if (has_replaced)
+		row(&f, "replaced", WORDS("Replaced by a later ballot"), STEP_MINUS,
+		    s->sum.ballots - s->sum.live);
+	row(&f, "counted", WORDS("Counted"), STEP_LAST, s->sum.live);
 	turnout(s);
 }

@@ -5,6 +5,8 @@
 
 #include "common/words/words.h"
 
+#include <string.h>
+
 enum { NAME_BYTES = 96 };
 
 static bool is_proof(const struct audit_report *r)
@@ -109,11 +111,13 @@ static void one(const struct site *s, const struct audit_report *r)
 
 static void block(const struct site *s, bool proofs, size_t count)
 {
+	const char *id = proofs ? "proofs" : "claims";
+
 	html(s, "<div class=\"block\"><h3>");
 	html_text(s, proofs ? words_in(s->tag, "Reports with proof") : words_in(s->tag, "Reports "
 	                                "without proof"));
-	html_format(s, " (<span id=\"%s\">%zu</span>)</h3>\n<p class=\"soft\">",
-	            proofs ? "proofs" : "claims", count);
+	html_format(s, " (<span id=\"%s\" data-fact=\"%s\">%zu</span>)</h3>\n<p class=\"soft\">", id,
+	            id, count);
 	html_say(s, proofs ? words_in(s->tag, "Signatures prove who broke a rule. You do not have to "
 	                              "trust the person who reported it.") :
 	         words_in(s->tag, "These are signed statements. Nobody has checked whether they are "
@@ -126,10 +130,10 @@ static void block(const struct site *s, bool proofs, size_t count)
 
 		if (is_proof(r) != proofs)
 			continue;
-		html(s, "<li>");
+		html(s, "<li data-fact=\"report\">");
 		one(s, r);
 		if (r->text[0] != '\0') {
-			html(s, "<blockquote>");
+			html(s, "<blockquote data-fact=\"report-text\">");
 			html_text(s, r->text);
 			html(s, "</blockquote>");
 		}
@@ -138,27 +142,32 @@ static void block(const struct site *s, bool proofs, size_t count)
 	html(s, count > 0 ? "</ul>\n</div>\n" : "</div>\n");
 }
 
-const char *site_incident(char out[static RESULT_TEXT], const struct audit_incident *i,
-                          const char *tag)
+const char *site_incident(char out[static RESULT_TEXT], const struct manifest *m,
+                          const struct audit_incident *i, const char *tag)
 {
+	const char *why = risk_explain_mismatch(m, i, tag);
 	unsigned int said = (unsigned int)i->said, found = (unsigned int)i->found;
 	char text[24];
+	size_t len;
 
 	switch (i->figure) {
 	case FIGURE_BALLOTS:
 		(void)snprintf(text, sizeof(text), "%llu", (unsigned long long)i->said);
-		(void)snprintf(out, RESULT_TEXT, words_in(tag, "ballots cast: %s according to the kiosks, "
-		               "%u in the public record"), text, found);
+		(void)snprintf(out, RESULT_TEXT, words_in(tag, "ballots cast: %s according to the closing "
+		               "reports, %u in the public record"), text, found);
 		break;
 	case FIGURE_CLOSINGS:
 		(void)snprintf(out, RESULT_TEXT, words_in(tag, "closing reports: %u received, %u expected"),
 		               said, found);
 		break;
 	case FIGURE_TESTS:
-		(void)snprintf(out, RESULT_TEXT, words_in(tag, "audits at kiosk %u: %u according to the "
-		               "kiosk, %u in the public record"), i->kiosk, said, found);
+		(void)snprintf(out, RESULT_TEXT, words_in(tag, "audits at device %u: %u according to its "
+		               "closing report, %u in the public record"), i->kiosk, said, found);
 		break;
 	}
+	len = strlen(out);
+	if (why[0] != '\0')
+		(void)snprintf(out + len, RESULT_TEXT - len, ". %s", why);
 	return out;
 }
 
@@ -174,12 +183,13 @@ static void incidents(const struct site *s)
 	html(s, "</h3>\n<ul class=\"said\">\n");
 	for (size_t i = 0; i < s->a->incidents_len; i++) {
 		html(s, "<li>");
-		html_text(s, site_incident(text, &s->a->incidents[i], s->tag));
+		html_fact(s, "mismatch", "%s", site_incident(text, s->m, &s->a->incidents[i], s->tag));
 		html(s, "</li>\n");
 	}
 	if (more > 0) {
 		html(s, "<li>");
-		html_say(s, words_count(s->tag, "and %u more", "and %u more", more), more);
+		html_fact(s, "more-mismatches", words_count(s->tag, "and %u more", "and %u more", more),
+		          more);
 		html(s, "</li>\n");
 	}
 	html(s, "</ul></div>\n");
@@ -194,10 +204,10 @@ static void correction(const struct site *s, uint16_t unit)
 	election_corrections(s->a->election, unit, &c);
 	if (c.struck + c.added + c.changed == 0)
 		return;
-	html(s, "<li>");
-	html_say(s, words_in(s->tag, "Voter list of %s: %u removed, %u added, %u cards replaced (%u of "
-	                     "those were "
-	                     "used)"), bidi_isolate(s->m->units[unit].name.in[s->language]).text,
+	html(s, "<li data-fact=\"correction\">");
+	html_say(s, words_in(s->tag, "Voter list of %s: %u removed, %u added, %u voting codes replaced "
+	                     "(%u of those were used)"),
+	         bidi_isolate(s->m->units[unit].name.in[s->language]).text,
 	         c.struck, c.added, c.changed, c.changed_voted);
 	html(s, "</li>\n");
 }
@@ -207,14 +217,14 @@ static void kiosk_by_hand(const struct site *s, unsigned int kiosk)
 	uint32_t waiting = election_kiosk_waiting(s->a->election, kiosk);
 
 	if (waiting > 0) {
-		html(s, "<li>");
-		html_say(s, words_in(s->tag, "kiosk %u: the public record lacks %u of the ballots in its "
+		html(s, "<li data-fact=\"lost-ballots\">");
+		html_say(s, words_in(s->tag, "device %u: the public record lacks %u of the ballots in its "
 		                     "closing report"), kiosk, waiting);
 		html(s, "</li>\n");
 	}
 	if (election_is_approved(s->a->election, kiosk)) {
-		html(s, "<li>");
-		html_say(s, words_in(s->tag, "kiosk %u: the trustees approved its closing report"), kiosk);
+		html(s, "<li data-fact=\"approved\">");
+		html_say(s, words_in(s->tag, "device %u: the trustees approved its closing report"), kiosk);
 		html(s, "</li>\n");
 	}
 }
@@ -232,7 +242,7 @@ static void by_hand(const struct site *s)
 	html(s, "</h3>\n<ul class=\"said\">\n");
 	for (uint16_t unit = 0; unit < s->m->units_len; unit++)
 		correction(s, unit);
-	html(s, "<li>");
+	html(s, "<li data-fact=\"late-ballots\">");
 	html_say(s, words_in(s->tag, "late ballots: %u recorded after the polls closed"),
 	         day.late);
 	html(s, "</li>\n");
@@ -275,8 +285,9 @@ void site_reports(const struct site *s)
 		proofs += is_proof(&s->a->reports[i]);
 	claims = s->a->reports_len - proofs;
 	html_section(s, "reports");
+	html(s, "<span data-fact=\"reports\">");
 	sentence(s, proofs, claims);
-	html(s, "</h2>\n<p>");
+	html(s, "</span></h2>\n<p>");
 	if (s->a->reports_len == 0)
 		html_say(s, words_in(s->tag, "Reports by officials, trustees and servers would appear "
 		                            "here."));

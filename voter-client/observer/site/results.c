@@ -2,9 +2,7 @@
  * results.c: the results, first on the page: a sentence and a chart for each contest, the first of
  * them large, and the others beside it.
  *
- * The script of the page reads every text between site_results' first line and its last, and
- * compares it with its own count (page/src/expected.ts writes the same texts).  Bars say nothing
- * that the figures beside them do not say.
+ * Bars say nothing that the figures beside them do not say.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -14,10 +12,15 @@
 
 #include <string.h>
 
-/* Writes each text as a paragraph. */
-static struct result_lines paragraphs(const struct site *s)
+/* For struct result_lines, with the site as ctx. */
+static void draw_notice(void *site, const char *text)
 {
-	return (struct result_lines){ html_paragraph, (void *)(uintptr_t)s };
+	html_paragraph(site, "notice", text);
+}
+
+static void draw_decision(void *site, const char *text)
+{
+	html_paragraph(site, "decision", text);
 }
 
 /* --- figures --------------------------------------------------------------------------------- */
@@ -86,7 +89,7 @@ static void draw_row(const struct site *s, const struct result_contest *c, unsig
 {
 	char facts[RESULT_TEXT];
 
-	html_format(s, "<tr%s><th scope=\"row\">",
+	html_format(s, "<tr%s data-fact=\"votes\"><th scope=\"row\">",
 	            result_is_leading(c, way, option) ? " class=\"top\"" : "");
 	html_in(s, &c->contest->options[option].name);
 	draw_note(s, "facts", result_facts(facts, c, option, site_locale(s)));
@@ -113,7 +116,8 @@ static void draw_lists(const struct site *s, const struct result_contest *c)
 	for (uint16_t i = 0; i < len; i++) {
 		const struct outcome_list *list = &c->settled.list[order[i]];
 
-		html_format(s, "<tr%s><th scope=\"row\">", list->seats > 0 ? " class=\"top\"" : "");
+		html_format(s, "<tr%s data-fact=\"list\"><th scope=\"row\">",
+		            list->seats > 0 ? " class=\"top\"" : "");
 		html_in(s, &c->contest->lists[order[i]].name);
 		draw_note(s, "status", result_list_label(label, c, order[i], site_locale(s)));
 		end_row(s, &v, list->votes, 0);
@@ -126,12 +130,12 @@ static void draw_foot(const struct site *s, const struct view *v)
 {
 	char text[RESULT_TEXT], number[HTML_NUMBER];
 
-	html(s, "<p class=\"blankline\"><span>");
-	html_text(s, result_shares(text, v, s->tag));
-	html(s, "</span><span class=\"nb\">");
+	html(s, "<p class=\"blankline\">");
+	html_fact(s, "whole", "%s", result_shares(text, v, s->tag));
+	html(s, "<span class=\"nb\">");
 	if (v->contest->blank)
-		html_say(s, words_in(s->tag, "%s blank"),
-		         html_number(number, s, v->counts[0], v->decimals));
+		html_fact(s, "blank", words_in(s->tag, "%s blank"),
+		          html_number(number, s, v->counts[0], v->decimals));
 	html(s, "</span></p>\n");
 }
 
@@ -143,7 +147,7 @@ static void draw_way(const struct site *s, const struct result_contest *c, unsig
 	html(s, "<table class=\"bars\">");
 	if (result_caption(text, c, &c->view[way], site_locale(s))[0] != '\0') {
 		html(s, "<caption>");
-		html_text(s, text);
+		html_fact(s, "weight", "%s", text);
 		html(s, "</caption>");
 	}
 	html(s, "<thead class=\"vh\"><tr><th scope=\"col\">");
@@ -181,10 +185,10 @@ static void draw_lens(const struct site *s, const struct result_contest *c)
 	html_format(s, "<div class=\"lens\" aria-hidden=\"true\"><svg viewBox=\"0 0 100 10\" "
 	            "preserveAspectRatio=\"none\"><path d=\"M%u 0H%uL100 10H0z\"/></svg><svg><rect "
 	            "width=\"100%%\"/><rect class=\"y\" width=\"%u.%u%%\"/><line x1=\"50%%\" "
-	            "x2=\"50%%\" y1=\"0\" y2=\"100%%\"/></svg><p><span>%u %%</span><span>50 %%</span>"
-	            "<span>%u %%</span></p></div>\n", 50 - reach / 1000, 50 + reach / 1000,
-	            50 + per_mille * 50 / reach, per_mille * 500 / reach % 10, 50 - reach / 1000,
-	            50 + reach / 1000);
+	            "x2=\"50%%\" y1=\"0\" y2=\"100%%\"/></svg><p data-fact=\"scale\"><span>%u %%</span>"
+	            "<span>50 %%</span><span>%u %%</span></p></div>\n", 50 - reach / 1000,
+	            50 + reach / 1000, 50 + per_mille * 50 / reach, per_mille * 500 / reach % 10,
+	            50 - reach / 1000, 50 + reach / 1000);
 }
 
 /* --- a contest ------------------------------------------------------------------------------- */
@@ -193,18 +197,21 @@ static void draw_lens(const struct site *s, const struct result_contest *c)
 static void draw_contest(const struct site *s, const struct result_contest *c)
 {
 	const struct result_locale l = site_locale(s);
-	const struct result_lines lines = paragraphs(s);
+	struct html_prose prose;
+	const struct result_sentences sentences = html_prose_begin(&prose, s);
 	const char *level = c->index == 0 ? "h2" : "h3";
 	char text[RESULT_TEXT];
 	size_t len = strlen(result_headline(text, c, l));
 
-	html_format(s, "<article class=\"contest%s\" id=\"c%u\" aria-labelledby=\"h-c%u\"><p "
-	            "class=\"kicker\">", c->index == 0 ? " lead" : "", c->index, c->index);
+	html_format(s, "<article class=\"contest%s\" id=\"c%u\" aria-labelledby=\"h-c%u\" "
+	            "data-of=\"c%u\"><p class=\"kicker\" data-fact=\"title\">",
+	            c->index == 0 ? " lead" : "", c->index, c->index, c->index);
 	html_in(s, &c->contest->title);
-	html_format(s, "</p>\n<%s id=\"h-c%u\"%s>", level, c->index, len > 60 ? " class=\"long\"" : "");
+	html_format(s, "</p>\n<%s id=\"h-c%u\"%s data-fact=\"outcome\">", level, c->index,
+	            len > 60 ? " class=\"long\"" : "");
 	html_text(s, text);
 	html_format(s, "</%s>\n", level);
-	html_paragraph(lines.ctx, result_margin(text, c, l));
+	html_paragraph(s, "margin", result_margin(text, c, l));
 	draw_lists(s, c);
 	for (unsigned int way = 0; way < c->ways; way++)
 		draw_way(s, c, way);
@@ -214,9 +221,9 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	if (c->has_rounds)
 		site_rounds(s, c);
 	html(s, "<div class=\"notices\">");
-	result_notices(&lines, c, l);
+	result_notices(&(struct result_lines){ draw_notice, (void *)(uintptr_t)s }, c, l);
 	html(s, "</div><div class=\"rule\">");
-	result_explain(&lines, c, l);
+	result_explain_contest(&sentences, c, l);
 	html(s, "</div>\n");
 	if (c->index > 0)
 		site_districts(s, c);
@@ -233,7 +240,7 @@ static void draw_others(const struct site *s)
 	html_text(s, words_in(s->tag, "Results"));
 	html(s, "\"><ul class=\"also\">\n");
 	for (uint16_t c = 1; c < s->m->contests_len; c++) {
-		html_format(s, "<li><a href=\"#c%u\"><small>", c);
+		html_format(s, "<li><a href=\"#c%u\" data-fact=\"summary\"><small>", c);
 		html_in(s, &s->m->contests[c].title);
 		html(s, "</small><b>");
 		html_text(s, result_headline(text, &s->result->contests[c], site_locale(s)));
@@ -242,12 +249,12 @@ static void draw_others(const struct site *s)
 	html(s, "<li><a href=\"#adding-up\"><small>");
 	html_text(s, words_in(s->tag, "Turnout"));
 	html(s, "</small><b>");
-	html_say(s, words_in(s->tag, "%s of %s have voted: %s %%"),
-	         html_number(live, s, s->sum.live, 0), html_number(roll, s, s->sum.voters, 0),
-	         html_number(share, s, view_part(s->sum.live, s->sum.voters), 1));
+	html_fact(s, "turnout", words_in(s->tag, "%s of %s have voted: %s %%"),
+	          html_number(live, s, s->sum.live, 0), html_number(roll, s, s->sum.voters, 0),
+	          html_number(share, s, view_part(s->sum.live, s->sum.voters), 1));
 	html(s, "</b></a></li>\n</ul>\n<p class=\"poster\"><small>");
-	html_text(s, words_in(s->tag, "Is this your election? Its poster has these words:"));
-	html(s, "</small> <b>");
+	html_text(s, words_in(s->tag, "Is this your election? It was announced with these words:"));
+	html(s, "</small> <b data-fact=\"words\">");
 	wordlist_text(text, s->m->election_id);
 	html_text(s, text);
 	html(s, "</b></p></nav>\n");
@@ -255,23 +262,24 @@ static void draw_others(const struct site *s)
 
 void site_decisions(const struct site *s)
 {
-	const struct result_lines lines = paragraphs(s);
+	const struct result_lines lines = { draw_decision, (void *)(uintptr_t)s };
 
 	result_decisions(&lines, s->result, site_locale(s));
 }
 
 static void draw_remarks(const struct site *s)
 {
-	const struct result_lines lines = paragraphs(s);
+	struct html_prose prose;
+	const struct result_sentences sentences = html_prose_begin(&prose, s);
 	bool lacks_rule = false;
 
 	for (uint16_t c = 0; c < s->m->contests_len; c++)
 		lacks_rule |= !s->m->contests[c].has_outcome && !manifest_is_ranked(&s->m->contests[c]);
 	html(s, "<div class=\"remarks\">");
-	result_remarks(&lines, s->result, site_locale(s));
+	result_explain_election(&sentences, s->result, site_locale(s));
 	if (lacks_rule)
-		html_paragraph(lines.ctx, words_in(s->tag, "Where no winner is named, the election office "
-		                                   "declares the result."));
+		html_paragraph(s, NULL, words_in(s->tag, "Where no winner is named, the election office "
+		                                 "declares the result."));
 	html(s, "</div>\n");
 }
 

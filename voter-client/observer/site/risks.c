@@ -15,19 +15,20 @@ static void draw_advice(const struct site *s, const struct risk_contest *d)
 	else if (s->risk.unaccounted == 0 && d->wanted == 0)
 		html_text(s, words_in(s->tag, "too close for audits to confirm"));
 	else if (s->risk.unaccounted == 0)
-		html_say(s, words_count(s->tag, "%s audit would give 95 %%", "%s audits would give 95 %%",
-		                        d->wanted), html_number(text, s, d->wanted, 0));
+		html_fact(s, "audits-wanted", words_count(s->tag, "%s audit would give 95 %%",
+		                                          "%s audits would give 95 %%", d->wanted),
+		          html_number(text, s, d->wanted, 0));
 }
 
 static void draw_chance(const struct site *s, const struct risk_contest *d)
 {
-	html(s, "<td><b>");
 	if (d->kind == RISK_UNKNOWN) {
+		html(s, "<td><b>");
 		html_text(s, words_in(s->tag, "No estimate"));
 		html(s, "</b></td>");
 		return;
 	}
-	html_format(s, "%u %%</b> <small>", d->caught);
+	html_format(s, "<td><b data-fact=\"chance\">%u %%</b> <small>", d->caught);
 	draw_advice(s, d);
 	html_format(s, "</small><svg class=\"bar\" aria-hidden=\"true\"><rect width=\"%u%%\"/><line "
 	            "x1=\"95%%\" x2=\"95%%\" y1=\"-25%%\" y2=\"125%%\"/></svg></td>", d->caught);
@@ -39,14 +40,15 @@ static void draw_row(const struct site *s, const struct result_contest *c)
 	char text[HTML_NUMBER];
 
 	risk_look(&d, &s->risk, c);
-	html(s, d.kind == RISK_TESTED ? "<tr class=\"enough\"><th scope=\"row\"><b>" :
-	     "<tr><th scope=\"row\"><b>");
+	html_format(s, "<tr%s data-of=\"c%u\"><th scope=\"row\"><b data-fact=\"risk-title\">",
+	            d.kind == RISK_TESTED ? " class=\"enough\"" : "", c->index);
 	html_in(s, &c->contest->title);
 	html(s, "</b><small>");
 	if (d.kind != RISK_UNKNOWN)
-		html_say(s, words_count(s->tag, "Changing %s ballot could change the outcome.",
-		                        "Changing %s ballots could change the outcome.", d.changed),
-		         html_number(text, s, d.changed, 0));
+		html_fact(s, "narrowest",
+		          words_count(s->tag, "Changing %s ballot could change the outcome.",
+		                      "Changing %s ballots could change the outcome.", d.changed),
+		          html_number(text, s, d.changed, 0));
 	else
 		html_text(s, words_in(s->tag, risk_why(c)));
 	html(s, "</small></th>");
@@ -58,7 +60,7 @@ static void draw_table(const struct site *s)
 {
 	char text[RESULT_TEXT];
 
-	html(s, "<p id=\"tests\">");
+	html(s, "<p id=\"tests\" data-fact=\"audits\">");
 	html_text(s, risk_tests(text, &s->risk, s->tag));
 	html(s, "</p>\n<table class=\"risk\"><caption>");
 	html_text(s, words_in(s->tag, "If kiosks had changed enough votes to alter an outcome, how "
@@ -87,13 +89,13 @@ void site_risks(const struct site *s)
 	html_text(s, words_in(s->tag, "The checks prove that the recorded ballots were counted "
 	                      "correctly. These four questions need other evidence."));
 	html(s, "</p></header>\n<ol class=\"doubts\">\n");
-	for (unsigned int i = 0; (reason = risk_reason(i)) != NULL; i++) {
+	for (unsigned int i = 0; (reason = risk_reason(&s->risk, i)) != NULL; i++) {
 		html(s, "<li><h3>");
 		html_text(s, words_in(s->tag, reason->title));
 		html(s, "</h3><p>");
 		html_text(s, words_in(s->tag, reason->text));
 		html(s, "</p>");
-		if (i == 0)
+		if (i == 0 && s->risk.has_stations)
 			draw_table(s);
 		html(s, "</li>\n");
 	}

@@ -77,7 +77,7 @@ static void draw_exhausted(const struct chart *c)
 {
 	char text[HTML_NUMBER];
 
-	html(c->s, "<tr class=\"soft\"><th scope=\"row\">");
+	html(c->s, "<tr class=\"soft\" data-fact=\"rounds\"><th scope=\"row\">");
 	html_text(c->s, words_in(c->s->tag, "Exhausted"));
 	html(c->s, "</th>");
 	for (unsigned int r = 0; r < c->r->count.stages_len; r++)
@@ -93,7 +93,7 @@ static void draw_table(const struct chart *c)
 
 	html(s, "<div class=\"wide\" tabindex=\"0\" role=\"region\" aria-label=\"");
 	html_text(s, words_in(s->tag, "Rounds"));
-	html(s, "\"><table class=\"rounds\">\n<thead><tr><th scope=\"col\">");
+	html(s, "\"><table class=\"rounds\">\n<thead><tr data-fact=\"columns\"><th scope=\"col\">");
 	html_text(s, words_in(s->tag, "Choice"));
 	html(s, "</th>");
 	for (unsigned int r = 0; r < c->r->count.stages_len; r++) {
@@ -103,7 +103,7 @@ static void draw_table(const struct chart *c)
 	}
 	html(s, "</tr></thead>\n<tbody>\n");
 	for (unsigned int i = 0; i < c->r->order_len; i++) {
-		html(s, "<tr><th scope=\"row\">");
+		html(s, "<tr data-fact=\"rounds\"><th scope=\"row\">");
 		html_in(s, &c->r->contest->options[order[i]].name);
 		html(s, "</th>");
 		for (unsigned int r = 0; r < c->r->count.stages_len; r++)

@@ -9,6 +9,10 @@
  * Invariant: every word that somebody wrote into the archive, and every translation, passes
  * html_text, html_in or html_say.  What is not stated is never shown as a figure, and nothing is
  * green unless every check held.
+ *
+ * Every name, figure and outcome is inside an element with the attribute data-fact, whose key the
+ * page's script looks up in its own count (page/src/facts.ts).  Within data-of="c2" the keys are
+ * those of that contest.  The script ignores the wording of all other text.
  */
 #ifndef KALPIS_OBSERVER_SITE_SITE_H
 #define KALPIS_OBSERVER_SITE_SITE_H
@@ -17,6 +21,7 @@
 #include "voter-client/observer/site/live.h"
 
 #include "common/audit/audit.h"
+#include "common/audit/result_explain.h"
 #include "common/audit/risk.h"
 #include "common/words/digits.h"
 
@@ -27,6 +32,7 @@ struct site_publisher {
 	const char *link;                 /* where the page will be; NULL: nobody knows */
 	const char *trustee_page;         /* to which the trustees were invited, if hosted elsewhere */
 	bool has_one_operator;            /* who was registrar, and ran the gateway and all nodes */
+	bool is_meeting;
 };
 
 struct site {
@@ -82,8 +88,14 @@ const char *site_name(char out[static SITE_NAME], const struct manifest *m, uint
 /* --- html.c: writing ------------------------------------------------------------------------- */
 
 struct result_locale site_locale(const struct site *s);
-/* For struct result_lines, with the site as ctx: each text becomes a paragraph. */
-void html_paragraph(void *site, const char *text);
+/* Nothing if the text is empty.  fact may be NULL. */
+void html_paragraph(const struct site *s, const char *fact, const char *text);
+/* Writes sentences into paragraphs.  *state must outlive the result. */
+struct html_prose {
+	const struct site *s;
+	bool is_open;
+};
+struct result_sentences html_prose_begin(struct html_prose *state, const struct site *s);
 /* HTML as it stands. */
 void html(const struct site *s, const char *markup);
 __attribute__((format(printf, 2, 3)))
@@ -95,7 +107,10 @@ void html_in(const struct site *s, const struct manifest_text *text);
 /* Words of the page, from words_in or words_count, and what stands in their places. */
 __attribute__((format(printf, 2, 3)))
 void html_say(const struct site *s, const char *text, ...);
-/* The same; what stands [in brackets] leads to href. */
+/* The same for a sentence whose names and figures the script checks under this key. */
+__attribute__((format(printf, 3, 4)))
+void html_fact(const struct site *s, const char *fact, const char *text, ...);
+/* Like html_say; what stands [in brackets] leads to href. */
 __attribute__((format(printf, 3, 4)))
 void html_link(const struct site *s, const char *href, const char *text, ...);
 /* "voter-observer TYPED --fingerprint ...": no line ends between "-" and "-archive". */
@@ -151,9 +166,13 @@ void site_risks(const struct site *s);
 /* What the operator could have done, if people could vote online. */
 void site_trust(const struct site *s);
 void site_who(const struct site *s);
-/* A kiosk's figure that does not match the chain, in words. */
-const char *site_incident(char out[static RESULT_TEXT], const struct audit_incident *i,
-                          const char *tag);
+/* How many different hosts the nodes' addresses name. */
+unsigned int site_hosts(const struct manifest *m);
+/* What cosignatures are worth if that number is 1.  Static. */
+const char *site_one_host(const char *tag);
+/* A figure in a device's closing report that does not match the chain, in words. */
+const char *site_incident(char out[static RESULT_TEXT], const struct manifest *m,
+                          const struct audit_incident *i, const char *tag);
 void site_reports(const struct site *s);
 void site_check(const struct site *s);
 void site_fingerprint(const struct site *s);

@@ -55,11 +55,14 @@ static void keys(const struct site *s)
 void site_slip(const struct site *s)
 {
 	html_section(s, "slip");
-	html_say(s, words_in(s->tag, "Use your slip to check that your ballot counts."));
+	html_text(s, s->risk.has_stations ?
+	          words_in(s->tag, "Use your slip to check that your ballot counts.") :
+	          words_in(s->tag, "Use your ballot number to check that your ballot counts."));
 	html(s, "</h2>\n<p>");
 	html_say(s, words_in(s->tag, "Anybody can look up any number. The answer never shows who voted "
 	                     "or how."));
-	html(s, "</p></header>\n<div>\n<div id=\"lookup\"><p>");
+	html_format(s, "</p></header>\n<div>\n<div id=\"lookup\"%s><p>",
+	            s->risk.has_stations ? " data-slips" : "");
 	html_say(s, words_in(s->tag, "With the program voter-observer:"));
 	html(s, "</p>\n");
 	html_command(s, "find NUMBER --archive election.kalpis");

@@ -2,7 +2,7 @@
  * trust.c: what the operator of an online election could have done, and which safeguards were used.
  *
  * Invariant: what the archive cannot show is attributed to the publisher, in a paragraph of the
- * class "stated".  The browser compares every other text (page/src/trust.ts).
+ * class "stated".
  */
 #include "voter-client/observer/site/site.h"
 
@@ -10,19 +10,12 @@
 
 #include <string.h>
 
-static void paragraph(const struct site *s, const char *text)
-{
-	html(s, "<p>");
-	html_text(s, text);
-	html(s, "</p>\n");
-}
-
 static void begin_item(const struct site *s, const char *title, const char *risk)
 {
 	html(s, "<li><h3>");
 	html_text(s, title);
 	html(s, "</h3>\n");
-	paragraph(s, risk);
+	html_paragraph(s, NULL, risk);
 }
 
 static void begin_labelled(const struct site *s, const char *kind, const char *label)
@@ -100,12 +93,12 @@ static void website(const struct site *s)
 	if (count == 1)
 		html_text(s, words_in(s->tag, "There was only one voting website."));
 	else
-		html_say(s, words_in(s->tag, "The rules name %u voting websites, but not who ran them."),
-		         count);
+		html_fact(s, "websites", words_in(s->tag, "The rules name %u voting websites, but not who "
+		                                  "ran them."), count);
 	end_item(s, words_in(s->tag, "This safeguard was not used."));
 }
 
-static unsigned int count_hosts(const struct manifest *m)
+unsigned int site_hosts(const struct manifest *m)
 {
 	unsigned int count = 0;
 
@@ -121,7 +114,7 @@ static unsigned int count_hosts(const struct manifest *m)
 
 static void servers(const struct site *s)
 {
-	const unsigned int count = count_hosts(s->m);
+	const unsigned int count = site_hosts(s->m);
 
 	begin_item(s, words_in(s->tag, "The ballot box"),
 	           words_in(s->tag, "Somebody who ran all the servers that store the ballots could "
@@ -131,8 +124,8 @@ static void servers(const struct site *s)
 	if (count == 1)
 		html_text(s, words_in(s->tag, "All these servers had the same network address."));
 	else
-		html_say(s, words_in(s->tag, "The rules name %u network addresses for these servers, but "
-		                     "not who ran them."), count);
+		html_fact(s, "hosts", words_in(s->tag, "The rules name %u network addresses for these "
+		                               "servers, but not who ran them."), count);
 	end_item(s, words_in(s->tag, "This safeguard was not used. The operator ran all the servers."));
 }
 
@@ -143,9 +136,9 @@ void site_trust(const struct site *s)
 	html_section(s, "trust");
 	html_text(s, words_in(s->tag, "Whom you have to trust in an online election"));
 	html(s, "</h2>\n");
-	paragraph(s, words_in(s->tag, "Anybody can check the count. But an operator who runs the whole "
-	                      "election alone could cheat in these ways and still pass the checks. "
-	                      "This list does not mean that anybody did."));
+	html_paragraph(s, NULL, words_in(s->tag, "Anybody can check the count. But an operator who "
+	               "runs the whole election alone could cheat in these ways and still pass the "
+	               "checks. This list does not mean that anybody did."));
 	html(s, "</header>\n<ol class=\"doubts\">\n");
 	keys(s);
 	codes(s);

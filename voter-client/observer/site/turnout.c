@@ -103,7 +103,7 @@ static void kiosk_rows(const struct site *s, const struct stretches *all)
 	for (size_t i = 0; i < all->len; i++) {
 		const struct stretch *row = &all->row[i];
 
-		html(s, "<tr><th scope=\"row\"><div class=\"row\"><span>");
+		html(s, "<tr data-fact=\"kiosk\"><th scope=\"row\"><div class=\"row\"><span>");
 		kiosk_names(s, row);
 		html(s, "</span>");
 		bar(s, row->cast, all->most);
@@ -143,7 +143,7 @@ static void kiosks(const struct site *s)
 	else
 		say_few(s);
 	if (silent > 0) {
-		html(s, "<p class=\"after\"><span class=\"gap\">");
+		html(s, "<p class=\"after\" data-fact=\"unclosed\"><span class=\"gap\">");
 		html_text(s, words_in(s->tag, "not reported"));
 		html(s, "</span> ");
 		html_say(s, words_count(s->tag, "%s kiosk has not closed.", "%s kiosks have not closed.",
@@ -206,7 +206,7 @@ static void hours(const struct site *s)
 	html(s, "</caption>\n");
 	html_columns(s, COLUMNS);
 	for (size_t i = 0; i < len; i++) {
-		html(s, "<tr><th scope=\"row\"><div class=\"row\"><span>");
+		html(s, "<tr data-fact=\"hour\"><th scope=\"row\"><div class=\"row\"><span>");
 		print_hours(s, &row[i]);
 		html(s, "</span>");
 		bar(s, row[i].ballots, most);
@@ -233,7 +233,7 @@ static void polls(const struct site *s)
 	struct election_day day;
 
 	election_day(s->a->election, &day);
-	html(s, "<p>");
+	html(s, "<p data-fact=\"polls\">");
 	html_say(s, words_in(s->tag, "The polls were open from %s to %s (UTC)."),
 	         moment_text(opened, s, s->day->chronicle.open_time),
 	         moment_text(closed, s, day.close_time));
@@ -242,23 +242,24 @@ static void polls(const struct site *s)
 
 void site_where(const struct site *s)
 {
-	const bool has_kiosks = s->risk.kiosks > 0 || !s->risk.is_remote;
+	const bool has_kiosks = s->risk.has_stations;
 	char text[HTML_NUMBER];
 
 	html_section(s, "where");
-	html_say(s, words_count(s->tag, "%s ballot was cast.", "%s ballots were cast.", s->sum.ballots),
-	         html_number(text, s, s->sum.ballots, 0));
+	html_fact(s, "ballots", words_count(s->tag, "%s ballot was cast.", "%s ballots were cast.",
+	                                    s->sum.ballots), html_number(text, s, s->sum.ballots, 0));
 	html(s, " ");
 	if (has_kiosks)
-		html_say(s, words_count(s->tag, "%s kiosk took part.", "%s kiosks took part.",
-		                        s->risk.kiosks), html_number(text, s, s->risk.kiosks, 0));
+		html_fact(s, "kiosks", words_count(s->tag, "%s kiosk took part.", "%s kiosks took part.",
+		                                   s->risk.kiosks),
+		          html_number(text, s, s->risk.kiosks, 0));
 	html(s, "</h2>\n");
 	polls(s);
 	html(s, "<p class=\"no-print\">");
 	if (s->m->publish_min > 1)
-		html_say(s, words_in(s->tag, "Kiosks and hours with fewer than %u ballots are combined "
-		                     "with others, so that no single ballot stands out."),
-		         s->m->publish_min);
+		html_fact(s, "minimum", words_in(s->tag, "Rows with fewer than %u ballots are combined "
+		                                 "with others, so that no single ballot stands out."),
+		          s->m->publish_min);
 	html(s, "</p></header>\n<div>");
 	if (has_kiosks)
 		kiosks(s);

@@ -103,10 +103,12 @@ static void why_checked(const struct site *s)
 {
 	char text[RESULT_TEXT];
 
+	html(s, "<span data-fact=\"checks-passed\">");
 	html_link(s, "#check", words_in(s->tag, "All %u checks passed on the publisher’s computer. "
 	                                "[Check it yourself]."), (unsigned int)AUDIT_CHECKS);
-	html(s, " <span id=\"tested\">");
-	html_text(s, risk_summary(text, &s->risk, s->tag));
+	html(s, "</span> <span id=\"tested\">");
+	if (s->risk.has_stations)
+		html_fact(s, "audit-summary", "%s", risk_summary(text, &s->risk, s->tag));
 	html(s, " ");
 	html_link(s, "#sure", words_in(s->tag, "[What the checks cannot show]"));
 	html(s, "</span>");
@@ -291,8 +293,9 @@ static void draw_band(const struct site *s)
 
 	html_format(s, "<section class=\"band %s%s\" id=\"band\" aria-labelledby=\"verdict\"><div "
 	            "class=\"wrap\"><svg class=\"mark\" viewBox=\"0 0 100 100\" aria-hidden=\"true\">"
-	            "<use href=\"#%s\"/></svg>\n<div><h2 id=\"verdict\">", mark,
-	            is_wide ? " wide" : strcmp(mark, "yes") == 0 ? " publisher" : "", mark);
+	            "<use href=\"#%s\"/></svg>\n<div><h2 id=\"verdict\"%s>", mark,
+	            is_wide ? " wide" : strcmp(mark, "yes") == 0 ? " publisher" : "", mark,
+	            s->a->verdict == AUDIT_UNDECIDED ? " data-fact=\"checks-missing\"" : "");
 	headline(s);
 	html(s, "</h2>\n<p class=\"why\">");
 	why(s);
@@ -339,19 +342,19 @@ static void masthead(const struct site *s)
 {
 	char day[WORDS_DATE];
 
-	html(s, "<div class=\"wrap mast\"><h1><span id=\"title\">");
+	html(s, "<div class=\"wrap mast\"><h1><span id=\"title\" data-fact=\"title\">");
 	if (s->m == NULL)
 		html_text(s, words_in(s->tag, "An election"));
 	else
 		html_in(s, &s->m->title);
 	html(s, "</span>");
 	if (s->has_result) {
-		html(s, " <small>");
+		html(s, " <small data-fact=\"date\">");
 		html_text(s, words_date_here(day, s->tag, s->result->end_time));
 		html(s, "</small>");
 	}
 	if (s->m != NULL && s->m->rehearsal) {
-		html(s, " <strong class=\"tag\">");
+		html(s, " <strong class=\"tag\" data-fact=\"rehearsal\">");
 		html_text(s, words_in(s->tag, "REHEARSAL: this is not an election."));
 		html(s, "</strong>");
 	}

@@ -3,7 +3,6 @@
  * 10.3, 7.13.
  */
 import type { Manifest } from "./manifest.ts";
-import { say } from "./say.ts";
 import type { State } from "./state.ts";
 
 /** As `voter-observer verify --json` has it. */
@@ -51,26 +50,4 @@ export function besideOf(m: Manifest, s: State): Beside | null {
       return lost > 0 || approved ? [{ kiosk, lost, approved }] : [];
     });
   return { late: s.late, corrections, kiosks };
-}
-
-export function besideText({ late, corrections, kiosks }: Beside): string[] {
-  const changes = corrections.map((c) =>
-    say(
-      "Voter list of %s: %u removed, %u added, %u cards replaced (%u of those were used)",
-      c.unit,
-      c.struck,
-      c.added,
-      c.changed,
-      c.changed_voted,
-    ),
-  );
-  const came = say("late ballots: %u recorded after the polls closed", late);
-  const listed = kiosks.flatMap(({ kiosk, lost, approved }) => [
-    ...(lost > 0
-      ? [say("kiosk %u: the public record lacks %u of the ballots in its closing " +
-        "report", kiosk, lost)]
-      : []),
-    ...(approved ? [say("kiosk %u: the trustees approved its closing report", kiosk)] : []),
-  ]);
-  return [...changes, came, ...listed];
 }

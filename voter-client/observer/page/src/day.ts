@@ -23,7 +23,6 @@ export interface Helper {
   /** Of opening, closing and end. */
   readonly steps: number;
   readonly hasShared: boolean;
-  readonly vouches: boolean;
 }
 
 export interface Day {
@@ -32,8 +31,6 @@ export interface Day {
   readonly roll: number;
   /** Of all voters, and of those whose ballots count; null: it may not be told. */
   readonly weight: { readonly all: number; readonly live: number } | null;
-  /** Whether a ballot that a kiosk lists never came. */
-  readonly lacks: boolean;
   readonly booths: readonly Booth[];
   /** Hours since 1970, and the ballots that came in each. */
   readonly hours: readonly (readonly [number, number])[];
@@ -43,8 +40,6 @@ export interface Day {
   readonly hosts: number;
   /** How many of opening, closing and end need the trustees' signatures. */
   readonly phases: number;
-  /** Whether ballots of a contest were opened one by one, after mixing. */
-  readonly isMixed: boolean;
   readonly officer: string;
   readonly registrar: string;
   /** In minutes since 1970. */
@@ -89,14 +84,13 @@ function weightOf(m: Manifest, s: State): Day["weight"] {
   return all !== roll && isTold ? { all, live: sum } : null;
 }
 
-export function dayOf(m: Manifest, s: State, { chain, behind }: Audit): Day {
+export function dayOf(m: Manifest, s: State, { chain }: Audit): Day {
   const kiosks = [...s.kiosks].sort(([a], [b]) => a - b);
   return {
     ballots: s.votes?.ballots ?? 0,
     live: s.votes?.liveCount ?? 0,
     roll: s.voters.length,
     weight: weightOf(m, s),
-    lacks: kiosks.some(([, k]) => k.closing?.waiting.some((t) => !s.votes?.hasBallot(t))),
     booths: kiosks
       .filter(([, k]) => !isGateway(m.remote, k.label))
       .map(([number, { label, closing }]) => ({ number, label: isolate(label), said: closing })),
@@ -105,12 +99,10 @@ export function dayOf(m: Manifest, s: State, { chain, behind }: Audit): Day {
       name,
       steps: s.steps.get(i + 1) ?? 0,
       hasShared: has(s.shared, i + 1),
-      vouches: behind?.vouched[1].has(i) ?? false,
     })),
     threshold: m.threshold,
     hosts: new Set(m.trustees.map((t) => t.host)).size,
     phases: m.day.closesAutomatically ? 1 : 3,
-    isMixed: m.contests.some((c) => c.rankings > 0),
     officer: m.officer.name,
     registrar: m.registrar.name,
     openTime: s.openTime,

@@ -2,7 +2,6 @@
  * What kiosks said of themselves at the close and does not fit the chain: protocol.md 7.10, 10.3.
  * It proves nothing, and is told beside the verdict: the sum of ballots first.
  */
-import { say } from "./say.ts";
 import { Phase } from "./state.ts";
 import type { State } from "./state.ts";
 
@@ -30,13 +29,4 @@ export function figuresOf(s: State): Figure[] {
         : [{ of: "tests", said: k.closing.tested, found: k.tests, kiosk } as const],
     ),
   ];
-}
-
-export function figureText({ of, said, found, kiosk }: Figure): string {
-  if (of === "ballots") return say("ballots cast: %s according to the kiosks, %u in the public " +
-    "record", said, found);
-  if (of === "closings")
-    return say("closing reports: %u received, %u expected", said, found);
-  return say("audits at kiosk %u: %u according to the kiosk, %u in the public " +
-    "record", kiosk ?? 0, said, found);
 }

@@ -1,4 +1,5 @@
 /** The script of the public page. */
+import { falseBars } from "./bars.ts";
 import { Kiosks } from "./paper.ts";
 import { learn } from "./say.ts";
 import { Shown } from "./shown.ts";
@@ -30,7 +31,8 @@ function showLookup(): void {
 const words = document.getElementById("words") as HTMLTemplateElement | null;
 learn(words?.content.textContent ?? "");
 const place = document.getElementById("verify");
-const checker = place === null ? null : new Checker(place, new Shown());
+const shown = new Shown(document.documentElement, falseBars());
+const checker = place === null ? null : new Checker(place, shown);
 checker?.show();
 void checker?.checkUnasked();
 showLookup();

@@ -119,7 +119,7 @@ const NO_FIGURES: ReturnType<typeof figuresFor> = {
   turnout: { live: 0, roll: 0 },
   publishMin: 0,
   words: "",
-  risk: { machines: [], unaccounted: 0, tests: 0, kiosks: 0, least: 0, isRemote: false },
+  risk: { machines: [], unaccounted: 0, tests: 0, kiosks: 0, least: 0 },
   figures: [],
   beside: null,
 };

@@ -53,11 +53,3 @@ export function narrowestOf(r: Result): number {
   const all = [...swap, ...lacking];
   return all.length === 0 ? 0 : Math.min(...all);
 }
-
-/** Could the ballots of so many late voters have decided a contest? */
-export const mayDependOn = (results: readonly Result[], voted: number): boolean =>
-  results.some(
-    (r) =>
-      r.counts[0] !== undefined &&
-      (voted >= narrowestOf(r) || r.counts[0].ballots < Number(r.rule?.quorum ?? 0n) + voted),
-  );

@@ -56,7 +56,6 @@ export interface Result extends Settled {
   readonly hasBlank: boolean;
   readonly hasBoth: boolean;
   readonly isByWeight: boolean;
-  readonly hasUnequalVoters: boolean;
   readonly weightName: string | null;
   readonly notices: readonly Said[];
   readonly isWithdrawn: readonly boolean[];
@@ -262,7 +261,6 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
     hasBlank: c.blank,
     hasBoth,
     isByWeight: c.count !== "heads",
-    hasUnequalVoters: state.voters.some((v) => v.weight !== 1),
     weightName: c.weightName === null ? null : nameIn(language, c.weightName),
     notices: notices.map((n) => ({ ...n, text: textIn(m, language, n) })),
     isWithdrawn,

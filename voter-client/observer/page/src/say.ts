@@ -7,8 +7,9 @@
  */
 const known = new Map<string, string>();
 
-/** Lines by twos: a text, and its translation. */
+/** Sets the language.  The lines come in pairs: a text, and its translation. */
 export function learn(lines: string): void {
+  known.clear();
   const all = lines.trim().split("\n");
   for (let i = 0; i + 1 < all.length; i += 2) known.set(all[i] ?? "", all[i + 1] ?? "");
 }

@@ -1,25 +1,23 @@
 /**
- * What people see on this page beside what was counted here.
+ * Compares the names, figures and outcomes on this page with those that the browser computed.
  *
- * Every text is read as it stands, not a copy for programs: whoever forges a page forges what
- * people see.  It is read before the browser can translate it.
+ * Wording is never compared, so it cannot make a page differ.  Prose that names a candidate or has
+ * a digit where the browser computed none is "unconfirmed", and is not left under a green verdict.
  */
-import { falseBars } from "./bars.ts";
-import { make } from "./dom.ts";
-import type { Child } from "./dom.ts";
 import type { Day } from "./day.ts";
-import type { Line } from "./line.ts";
-import { resultLines } from "./expected.ts";
-import { PARTS } from "./parts.ts";
+import type { Fact } from "./fact.ts";
+import { factsOf, KEYS_OF_COPY } from "./facts.ts";
+import { isAnswer } from "./outcome_words.ts";
+import { findWhole, readPage, tidy, wordsAround } from "./page_text.ts";
+import type { PageText, Passage } from "./page_text.ts";
 import type { Report } from "./report.ts";
 import { say } from "./say.ts";
 
-/** A line that was counted, and what the page has in its place. */
+/** A fact as it was counted, and as the page has it.  They are equal if the page agrees. */
 export interface Row {
   readonly name: string;
   readonly counted: string;
   readonly shown: string;
-  readonly isOfCopy?: boolean;
 }
 
 export interface Comparison {
@@ -33,143 +31,132 @@ export interface Comparison {
   /** False: the page was made from another copy, and what may differ then was left out. */
   readonly isCopy: boolean;
   readonly rows: readonly Row[];
+  readonly unconfirmed: readonly Passage[];
 }
 
-const tidy = (text: string): string => text.replace(/\s+/g, " ").trim();
-const tidied = (texts: readonly string[]): string[] => texts.map(tidy).filter((t) => t !== "");
+/** Without invisible formatting characters, which could split a name. */
+const visible = (text: string): string => text.replace(/\p{Cf}/gu, "");
 
-const labelOf = (e: Element): string => e.getAttribute("aria-label") ?? "";
-
-/** A text ends with its element; but a name in another language is a part of its sentence. */
-function textsOf(root: Element | null): string[] {
-  const out = [""];
-  const read = (node: Node): void => {
-    for (const child of node.childNodes) {
-      const isApart = child instanceof Element && !child.matches("span[lang]");
-      if (isApart) out.push(child.matches("[role=img]") ? labelOf(child) : "");
-      if (child instanceof Text) out.push((out.pop() ?? "") + child.data);
-      else read(child);
-      if (isApart) out.push("");
-    }
+/** A test for text that has a digit, an option's name, or the outcome of a motion. */
+function factDetector({ results }: Report): (text: string) => boolean {
+  const names = results
+    .flatMap((r) => [...r.options, ...(r.rules?.listNames ?? [])])
+    .map((name) => tidy(visible(name)))
+    .filter((name) => name.length > 1 && !isAnswer(name)); // "A" and "No" are also ordinary words
+  const words = [...new Set(names), say("Carried"), say("Not carried")];
+  return (text) => {
+    const seen = tidy(visible(text)).replace(/https?:\/\/\S+/g, "");
+    return seen !== "" && (/\p{Nd}/u.test(seen) || words.some((w) => findWhole(seen, w) >= 0));
   };
-  if (root !== null) read(root);
-  return tidied(out);
 }
 
-const dataOf = (id: string): string =>
-  (document.getElementById(id) as HTMLTemplateElement | null)?.content.textContent.trim() ?? "";
+const together = (passages: readonly Passage[]): Passage => ({
+  text: passages.map((p) => p.text).join(" "),
+  nodes: passages.flatMap((p) => p.nodes),
+});
 
-/** As the page was when it came. */
+/** The page's words around the fact's values; null if it states something else. */
+function wordingOf(fact: Fact, shown: string): string | null {
+  if (fact.isInSentence) return wordsAround(shown, fact.values.map(tidy));
+  return [fact.values.join(" "), ...(fact.or ?? [])].map(tidy).includes(shown) ? "" : null;
+}
+
+/** The facts of one key, in order.  A single sentence may be spread over several elements. */
+function compareKey(
+  facts: readonly Fact[],
+  passages: readonly Passage[],
+  hasFacts: (text: string) => boolean,
+): Pick<Comparison, "rows" | "unconfirmed"> {
+  const [rows, unconfirmed]: [Row[], Passage[]] = [[], []];
+  if (passages.length === 0 && !facts.some((f) => f.isRequired)) return { rows, unconfirmed };
+  const isSpread = facts.length === 1 && facts[0]?.isInSentence && passages.length > 1;
+  const stated = isSpread ? [together(passages)] : passages;
+  for (let i = 0; i < Math.max(facts.length, stated.length); i++) {
+    const [fact, passage] = [facts[i], stated[i]];
+    const counted = fact === undefined ? say("nothing") : tidy(fact.values.join(" "));
+    const shown = passage === undefined ? say("missing") : tidy(passage.text);
+    const wording = fact && passage ? wordingOf(fact, shown) : null;
+    rows.push({ name: fact?.label ?? "", counted, shown: wording === null ? shown : counted });
+    if (passage && wording !== null && hasFacts(wording)) unconfirmed.push(passage);
+  }
+  return { rows, unconfirmed };
+}
+
+/** Create it before the browser can translate the page, and before the script changes it. */
 export class Shown {
-  private readonly parts = PARTS.map(({ place }) =>
-    [...document.querySelectorAll(place)].flatMap(textsOf),
-  );
-  private readonly bars = falseBars();
-  private readonly slips = dataOf("slips");
-  private readonly keys = dataOf("kiosks");
-  private readonly isSure = document.querySelector(".band.yes") !== null;
-  readonly hasResult = document.getElementById("results") !== null;
-  private readonly copy = document.querySelector("main")?.dataset.copy;
-  private readonly decisions = Number(document.querySelector("main")?.dataset.decisions);
+  private readonly text: PageText;
+  private readonly copy: string;
+  private readonly decisions: number;
+  private readonly isSure: boolean;
+  readonly hasResult: boolean;
   /** Of the archive that the page was made from. */
-  readonly bytes = Number(document.querySelector("main")?.dataset.bytes);
-  readonly fingerprint = tidy(
-    document.getElementById("fingerprint")?.textContent ?? "",
-  ).replace(/ /g, "");
+  readonly bytes: number;
+  readonly fingerprint: string;
+
+  /** falseBars: the bars whose lengths contradict the figures beside them. */
+  constructor(
+    root: Element,
+    private readonly falseBars: readonly Row[],
+  ) {
+    this.text = readPage(root);
+    const attribute = (id: string, name: string): string =>
+      this.text.byId.get(id)?.getAttribute(name) ?? "";
+    this.copy = attribute("page", "data-copy");
+    this.decisions = Number(attribute("page", "data-decisions"));
+    this.bytes = Number(attribute("page", "data-bytes"));
+    this.isSure = attribute("band", "class").split(" ").includes("yes");
+    this.hasResult = this.text.byId.has("results");
+    this.fingerprint = (this.text.facts.get("fingerprint")?.[0]?.text ?? "").replace(/\s/g, "");
+  }
 
   compare(r: Report): Comparison {
-    const isOther = this.fingerprint !== "" && ![this.fingerprint, ""].includes(r.fingerprint);
-    const hasResult = this.hasResult && !isOther;
     const { day } = r;
-    const isShown = hasResult && day !== null;
+    const isOther = this.fingerprint !== "" && ![this.fingerprint, ""].includes(r.fingerprint);
     const isCopy = this.copy === r.copy.mark;
-    if (isShown && !isCopy && this.decisions !== r.decisions.length) {
-      const rows = rowsOf(resultLines(r, this.isSure), null);
-      return { page: "other decisions", hasResult: false, isCopy, rows };
-    }
+    const nothing = { hasResult: false, isCopy: true, rows: [], unconfirmed: [] };
+    if (isOther) return { ...nothing, page: "another election" };
+    if (!this.hasResult) return { ...nothing, page: "agrees" };
     // Of a cancelled election no figure can be right.
-    const isFalse = hasResult && day === null && r.verdict === "yes";
-    const rows = !isShown
-      ? rowsOf(resultLines(r, this.isSure), isFalse ? this.parts.flat() : null)
-      : PARTS.flatMap((part, i) =>
-          part.isOfCopy === true && !isCopy
-            ? []
-            : rowsOf(part.lines(r, day, this.isSure), this.parts[i] ?? []),
-        );
-    const more = isShown ? [...this.bars, ...this.lookUp(day)] : [];
-    const all = [...rows, ...more].filter((row) => !isShown || isCopy || row.isOfCopy !== true);
-    const isSame = (!isShown && !isFalse) || all.every((row) => row.counted === row.shown);
-    const page = isOther ? "another election" : isSame ? "agrees" : "differs";
-    return { page, hasResult, isCopy: isCopy || !isShown, rows: all };
+    if (day === null && r.verdict === "yes")
+      return { ...nothing, ...this.compareFacts(r, [], true), hasResult: true, page: "differs" };
+    if (day === null) return { ...nothing, hasResult: true, page: "agrees" };
+    if (!isCopy && this.decisions !== r.decisions.length)
+      return { ...nothing, page: "other decisions" };
+    const found = this.compareFacts(r, factsOf(r, day, this.isSure), isCopy);
+    const rows = [...found.rows, ...this.falseBars, ...this.lookUp(day)];
+    const page = rows.every((row) => row.counted === row.shown) ? "agrees" : "differs";
+    return { ...found, page, hasResult: true, isCopy, rows };
   }
 
-  /** What the page looks slips up in, where it has that. */
+  private compareFacts(r: Report, facts: readonly Fact[], isCopy: boolean) {
+    const byKey = new Map([...this.text.facts.keys()].map((key) => [key, [] as Fact[]]));
+    for (const fact of facts)
+      if (byKey.get(fact.key)?.push(fact) === undefined) byKey.set(fact.key, [fact]);
+    const hasFacts = factDetector(r);
+    const found = [...byKey]
+      .filter(([key, own]) => isCopy || !(own[0]?.isOfCopy ?? KEYS_OF_COPY.includes(key)))
+      .map(([key, own]) => compareKey(own, this.text.facts.get(key) ?? [], hasFacts));
+    return {
+      rows: found.flatMap((f) => f.rows),
+      unconfirmed: [
+        ...found.flatMap((f) => f.unconfirmed),
+        ...this.text.prose.filter((p) => hasFacts(p.text)),
+      ],
+    };
+  }
+
+  /** The lists in which the page looks up ballot numbers, if it has them. */
   private lookUp(day: Day): Row[] {
-    const data = [
-      [say("Numbers on slips"), day.slips, this.slips],
-      [say("Kiosk keys"), day.keys, this.keys],
-    ] as const;
-    return this.slips === ""
-      ? []
-      : data.map(([name, own, theirs]) => ({
-          name,
-          counted: say("as in the archive"),
-          shown: theirs === own ? say("as in the archive") : say("different"),
-        }));
+    const data = (id: string): string =>
+      (this.text.byId.get(id) as HTMLTemplateElement | undefined)?.content.textContent.trim() ?? "";
+    const row = (name: string, isSame: boolean): Row => {
+      const counted = say("as in the archive");
+      return { name, counted, shown: isSame ? counted : say("different") };
+    };
+    if (data("slips") === "") return [];
+    return [
+      row(say("Ballot numbers"), data("slips") === day.slips),
+      row(say("Device keys"), data("kiosks") === day.keys),
+    ];
   }
-}
-
-/** Where these texts stand next to each other, from here on; -1: nowhere. */
-function find(texts: readonly string[], all: readonly string[], from: number): number {
-  const first = texts[0] ?? "";
-  for (let at = all.indexOf(first, from); at >= 0; at = all.indexOf(first, at + 1))
-    if (texts.every((t, i) => all[at + i] === t)) return at;
-  return -1;
-}
-
-/** Behind a line that differs it goes on with the next one that the page has. */
-function rowsOf(lines: readonly Line[], shown: readonly string[] | null): Row[] {
-  const all = lines.map((line) => ({ ...line, texts: tidied(line.texts) }));
-  const out: Row[] = [];
-  let at = 0;
-  all.forEach(({ name, texts, or = [], isOfCopy = false }, i) => {
-    const own = shown?.slice(at, at + texts.length) ?? texts;
-    const counted = texts.join(" ");
-    if (own.join("\n") === texts.join("\n") || or.includes(own.join(" "))) {
-      at += texts.length;
-      const shared = own.join(" ");
-      if (counted !== "") out.push({ name, counted: shared, shown: shared, isOfCopy });
-      return;
-    }
-    const next = all
-      .slice(i + 1, i + 9)
-      .filter((l) => l.texts.length > 0)
-      .map((l) => find(l.texts, shown ?? [], at))
-      .find((place) => place >= 0);
-    const end = next ?? at + texts.length;
-    out.push({ name, counted, shown: (shown ?? []).slice(at, end).join(" "), isOfCopy });
-    at = end;
-  });
-  const more = shown?.slice(at).join(" ") ?? "";
-  return more === "" ? out : [...out, { name: "", counted: "", shown: more }];
-}
-
-/** What has a figure, or only what differs. */
-export function comparisonTable({ rows, page, hasResult }: Comparison): HTMLElement {
-  const isForged = page === "differs";
-  const names = [say("Figure"), say("Your computer"), ...(hasResult ? [say("This page")] : [])];
-  const cells = (r: Row): Child[] => [
-    make("th", { scope: "row" }, r.name),
-    make("td", {}, r.counted),
-    ...(hasResult
-      ? [make("td", r.counted === r.shown ? {} : { class: "differs" }, r.shown || say("missing"))]
-      : []),
-  ];
-  const told = rows.filter((r) => (isForged ? r.counted !== r.shown : r.name !== ""));
-  return make(
-    "table",
-    {},
-    make("thead", {}, make("tr", {}, ...names.map((n) => make("th", { scope: "col" }, n)))),
-    make("tbody", {}, ...told.map((r) => make("tr", {}, ...cells(r)))),
-  );
 }

@@ -87,7 +87,7 @@ function answerFor(fate: Fate): Answer {
       return {
         shape: "yes",
         title: say("This ballot counts."),
-        lines: [say("It is included in the result. Nobody can see the choices on it.")],
+        lines: [say("It is included in the result, and stays encrypted in the public record.")],
       };
     case "unpublished":
       return {
@@ -100,7 +100,7 @@ function answerFor(fate: Fate): Answer {
         shape: "unsure",
         title: say("This ballot was replaced."),
         lines: [
-          say("The same voter cast a later ballot, and that one counts. Look up its slip."),
+          say("The same voter cast a later ballot, and that one counts. Look up its number."),
         ],
       };
     case "tested":
@@ -109,8 +109,8 @@ function answerFor(fate: Fate): Answer {
         title: say("This ballot was a test and does not count."),
         lines: [
           say(
-            "It was opened to test a machine. The voter was then free to cast another ballot, " +
-              "with a new slip.",
+            "It was opened to test a device. The voter was then free to cast another ballot, " +
+              "with a new number.",
           ),
         ],
       };
@@ -123,6 +123,7 @@ export async function fateOf(
   ballots: Ballots,
   election: string,
   kiosks: Kiosks,
+  hasSlips = true,
 ): Promise<Answer> {
   if (slip.election !== null && slip.election !== election) {
     return {
@@ -144,16 +145,19 @@ export async function fateOf(
     shape: "unsure",
     title: say("No ballot has this number."),
     lines: [
-      say("First check that your slip is from this election."),
-      ...(others.length === 0
-        ? [say("Compare the number with the slip again.")]
-        : [
-            say("Did you mean %s? Compare it with the slip.", others.map(grouped).join(" / ")),
-          ]),
-      say(
-        "If your slip says VOID, no ballot was cast. If it says CAST or RECORDED, keep it and " +
-          "show it to the election officer, because the machine signed it.",
-      ),
+      say("First check that the number is from this election."),
+      others.length === 0
+        ? say("Check the number again.")
+        : say("Did you mean %s?", others.map(grouped).join(" / ")),
+      hasSlips
+        ? say(
+            "If your slip says VOID, no ballot was cast. If it says CAST or RECORDED, keep it " +
+              "and show it to the election officer, because the machine signed it.",
+          )
+        : say(
+            "If you were told that this ballot was recorded, keep its number and tell the " +
+              "election officer.",
+          ),
     ],
   };
 }
@@ -183,12 +187,22 @@ export class Lookup {
     private readonly kiosks: Kiosks,
   ) {}
 
+  /** Were there polling stations, where kiosks print slips? */
+  private get hasSlips(): boolean {
+    return this.place.hasAttribute("data-slips");
+  }
+
+  private fateOf(slip: Slip): Promise<Answer> {
+    return fateOf(slip, this.ballots, this.election, this.kiosks, this.hasSlips);
+  }
+
   show(): void {
+    const label = this.hasSlips ? say("Number on your slip") : say("Your ballot number");
     const acts = make("div", { class: "acts" }, make("button", { class: "go" }, say("Look it up")));
     const form = make(
       "form",
       {},
-      make("label", { for: "number" }, say("Number on your slip")),
+      make("label", { for: "number" }, label),
       make(
         "p",
         { class: "hint", id: "number-hint" },
@@ -197,7 +211,7 @@ export class Lookup {
       this.input,
       acts,
     );
-    if (BarcodeDetector !== undefined) acts.append(this.camera());
+    if (BarcodeDetector !== undefined && this.hasSlips) acts.append(this.camera());
     form.addEventListener("submit", (event) => {
       event.preventDefault();
       this.look(this.input.value);
@@ -213,7 +227,7 @@ export class Lookup {
     const slip = /\..+\.|^\w{4}(-\w{4}){3}$/.test(code) ? slipOf(code) : null;
     if (slip === null) return;
     this.input.value = grouped(slip.number);
-    this.answer(fateOf(slip, this.ballots, this.election, this.kiosks));
+    this.answer(this.fateOf(slip));
     this.place.scrollIntoView();
   }
 
@@ -231,7 +245,7 @@ export class Lookup {
                 : say("It should have 16 letters and digits. You typed %s.", count),
             ],
           }
-        : fateOf(slip, this.ballots, this.election, this.kiosks),
+        : this.fateOf(slip),
     );
   }
 
@@ -271,6 +285,6 @@ export class Lookup {
       return;
     }
     this.input.value = grouped(slip.number);
-    this.answer(fateOf(slip, this.ballots, this.election, this.kiosks));
+    this.answer(this.fateOf(slip));
   }
 }

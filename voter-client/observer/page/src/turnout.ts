@@ -1,12 +1,18 @@
-/** At which kiosks and in which hours people voted, with the texts of site/turnout.c. */
+/**
+ * The facts of site/reconciliation.c and turnout.c: what happened to the ballots, and at which
+ * kiosks and in which hours people voted.
+ */
+import { sum } from "./allocation.ts";
 import type { Booth, Day } from "./day.ts";
-import { plain, row } from "./line.ts";
-import type { Line } from "./line.ts";
+import { exactly, inSentence, labelled, required } from "./fact.ts";
+import type { Fact } from "./fact.ts";
 import { hoursText, momentText } from "./moment.ts";
 import type { Report } from "./report.ts";
-import { counted, number, say } from "./say.ts";
+import { partOf } from "./result_query.ts";
+import { auditFacts } from "./risk.ts";
+import { number, say } from "./say.ts";
 
-/** Things that stand in one row, so that it tells of enough ballots. */
+/** Kiosks or hours that share a row, so that it covers enough ballots. */
 interface Row<T> {
   readonly of: readonly T[];
   readonly cast: number;
@@ -34,46 +40,31 @@ function rowsOf<T>(all: readonly Row<T>[], least: number): Row<T>[] {
 
 const boothName = (b: Booth): string => b.label || say("Kiosk %u", b.number);
 
-function boothLines({ booths }: Day, least: number): Line[] {
+function kioskFacts({ booths }: Day, least: number): Fact[] {
   const closed = booths.flatMap((b) => (b.said === null ? [] : [{ ...b, said: b.said }]));
   const rows = rowsOf(
     closed.map((b) => ({ of: [b], cast: b.said.cast })),
     least,
   );
-  const silent = booths.length - closed.length;
-  const head = [say("Kiosk"), say("Audited"), say("Void"), say("Cast as votes")];
   return [
-    ...(rows.length === 0
-      ? [plain(say("There are too few ballots to list them by kiosk."))]
-      : [
-          plain(say("Ballots by kiosk, from their signed closing reports"), ...head),
-          ...rows.map(({ of, cast }) =>
-            row(
-              of.map(boothName).join(", "),
-              number(of.reduce((n, b) => n + b.said.tested, 0)),
-              number(of.reduce((n, b) => n + b.said.voided, 0)),
-              number(cast),
-            ),
-          ),
-        ]),
-    ...(silent === 0
-      ? []
-      : [
-          plain(
-            say("not reported"),
-            say(
-              counted("%s kiosk has not closed.", "%s kiosks have not closed.", silent),
-              number(silent),
-            ),
-          ),
-        ]),
+    inSentence("kiosks", number(booths.length)),
+    inSentence("unclosed", number(booths.length - closed.length)),
+    ...rows.map(({ of, cast }) =>
+      exactly(
+        "kiosk",
+        of.map(boothName).join(", "),
+        number(sum(of.map((b) => b.said.tested))),
+        number(sum(of.map((b) => b.said.voided))),
+        number(cast),
+      ),
+    ),
   ];
 }
 
 /** Later hours have the last place together. */
 const HOURS = 24 * 31;
 
-function hourLines({ hours }: Day, least: number): Line[] {
+function hourFacts({ hours }: Day, least: number): Fact[] {
   const first = hours[0]?.[0] ?? 0;
   const places = new Map<number, number>();
   for (const [hour, ballots] of hours) {
@@ -84,49 +75,53 @@ function hourLines({ hours }: Day, least: number): Line[] {
     [...places].map(([at, cast]) => ({ of: [at], cast })),
     least,
   );
-  const head = say("Ballots by the hour in which they were recorded (UTC)");
-  return rows.length === 0
-    ? []
-    : [
-        plain(head, say("Time"), say("Ballots")),
-        ...rows.map(({ of, cast }) => {
-          const last = of.at(-1) ?? 0;
-          const next = last === HOURS - 1 ? null : first + last + 1;
-          return row(hoursText(first + (of[0] ?? 0), next), number(cast));
-        }),
-      ];
+  return rows.map(({ of, cast }) => {
+    const last = of.at(-1) ?? 0;
+    const next = last === HOURS - 1 ? null : first + last + 1;
+    return exactly("hour", hoursText(first + (of[0] ?? 0), next), number(cast));
+  });
 }
 
-export function whereLines(r: Report, d: Day): Line[] {
-  const kiosks = d.booths.length;
-  const hasKiosks = kiosks > 0 || !r.risk.isRemote;
-  const cast = counted("%s ballot was cast.", "%s ballots were cast.", d.ballots);
-  const there = counted("%s kiosk took part.", "%s kiosks took part.", kiosks);
+/** The steps from what the kiosks say that they encrypted to what they say was cast. */
+const REPORTED_STEPS = 4;
+
+function reconciliationFacts(d: Day): Fact[] {
+  const said = d.booths.flatMap((b) => b.said ?? []);
+  const total = (of: "cast" | "tested" | "voided"): number => sum(said.map((s) => s[of]));
+  const [cast, tested, voided] = [total("cast"), total("tested"), total("voided")];
+  const silent = d.booths.length - said.length;
+  const figure = (key: string, n: number): Fact => inSentence(key, number(n));
   return [
-    {
-      name: say("Ballots"),
-      texts: [`${say(cast, number(d.ballots))} ${hasKiosks ? say(there, number(kiosks)) : ""}`],
-    },
-    {
-      name: say("Time"),
-      texts: [
-        say(
-          "The polls were open from %s to %s (UTC).",
-          momentText(d.openTime),
-          momentText(d.closeTime),
-        ),
-      ],
-    },
-    plain(
-      r.publishMin > 1
-        ? say(
-            "Kiosks and hours with fewer than %u ballots are combined with others, so that no " +
-              "single ballot stands out.",
-            r.publishMin,
-          )
-        : "",
-    ),
-    ...(hasKiosks ? boothLines(d, r.publishMin) : []),
-    ...hourLines(d, r.publishMin),
+    inSentence("accounted", number(cast + tested + voided), number(d.live)),
+    inSentence("silent", silent),
+    ...Array<Fact>(REPORTED_STEPS).fill(inSentence("unreported", silent, d.booths.length)),
+    figure("encrypted", cast + tested + voided),
+    figure("audited", tested),
+    figure("void", voided),
+    figure("cast", cast),
+    figure("unrecorded", Math.max(0, cast - d.ballots)),
+    required(figure("recorded", d.ballots)),
+    figure("replaced", d.ballots - d.live),
+    labelled(say("Counted"), required(figure("counted", d.live))),
+    figure("live", d.live),
+    figure("ballots", d.ballots),
+  ];
+}
+
+export function turnoutFacts(r: Report, d: Day): Fact[] {
+  const figures = [number(d.live), number(d.roll), number(partOf(d.live, d.roll), 1)];
+  const turnout = labelled(say("Turnout"), required(inSentence("turnout", ...figures)));
+  return [
+    turnout, // beside the first contest
+    turnout, // below the reconciliation
+    ...(d.weight === null
+      ? []
+      : [inSentence("weighted-turnout", number(partOf(d.weight.live, d.weight.all), 1))]),
+    ...reconciliationFacts(d),
+    inSentence("polls", momentText(d.openTime), momentText(d.closeTime)),
+    inSentence("minimum", r.publishMin),
+    ...kioskFacts(d, r.publishMin),
+    ...hourFacts(d, r.publishMin),
+    ...auditFacts(r.risk),
   ];
 }

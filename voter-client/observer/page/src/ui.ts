@@ -1,14 +1,12 @@
 /** The form in which an archive is checked, and its answers: the place is brought by the page. */
 import { hex } from "./bytes.ts";
-import { besideText } from "./beside.ts";
-import { checkText, outcomeText } from "./checked.ts";
+import { checkOutcome } from "./checked.ts";
+import { countedResult, differences, table } from "./counted.ts";
 import { band, box, make } from "./dom.ts";
 import type { Child } from "./dom.ts";
+import { partyText } from "./facts.ts";
 import type { Report } from "./report.ts";
-import { figureText } from "./figures.ts";
 import { number, say } from "./say.ts";
-import { sayingOf } from "./report_words.ts";
-import { comparisonTable } from "./shown.ts";
 import type { Comparison, Shown } from "./shown.ts";
 import { typedOf } from "./typed.ts";
 import type { Typed } from "./typed.ts";
@@ -18,40 +16,26 @@ import type { Answer, Asked } from "./words.ts";
 import type { Said, Task } from "./worker.ts";
 import { workerUrl } from "./workers.ts";
 
-const cells = (tag: string, row: readonly string[]): Child[] =>
-  row.map((words, i) =>
-    make(i === 0 ? "th" : tag, i === 0 ? { scope: "row" } : { class: "num" }, words),
-  );
-
-const table = (caption: string, rows: readonly (readonly string[])[]): HTMLElement =>
-  make(
-    "table",
-    {},
-    make("caption", {}, caption),
-    make("tbody", {}, ...rows.map((row) => make("tr", {}, ...cells("td", row)))),
-  );
-
 const fold = (summary: string, ...children: Child[]): HTMLElement =>
   make("details", {}, make("summary", {}, summary), ...children);
 
 function details(r: Report, compared: Comparison): Child[] {
   const checks = r.checks.map((c, i) => [
-    `${i + 1}. ${c.name}: ${checkText(c.name)}`,
+    `${i + 1}. ${c.name}`,
     number(c.count),
-    outcomeText(c.outcome),
+    checkOutcome(c.outcome),
   ]);
-  const counts = fold(say("What your computer counted"), comparisonTable(compared));
-  if (compared.page === "differs" || !compared.hasResult) counts.setAttribute("open", "");
-  const sayings = r.sayings.map((s) => make("p", {}, sayingOf(s)));
-  const figures = r.figures.map((f) => make("p", {}, figureText(f)));
-  const beside = r.beside === null ? [] : besideText(r.beside).map((t) => make("p", {}, t));
-  const unfit = `${say("Figures that do not match")}: ${number(figures.length)}`;
+  const counts = fold(say("What your computer counted"), ...countedResult(r));
+  if (!compared.hasResult) counts.setAttribute("open", "");
+  const reports = r.sayings.map(({ by, about, text = "" }) => {
+    const subject = about === undefined ? "" : say("About: %s.", partyText(about));
+    return make("p", {}, `${partyText(by)}. ${subject} ${text}`);
+  });
   return [
-    ...(figures.length === 0 ? [] : [fold(unfit, ...figures)]),
-    ...(compared.rows.length === 0 ? [] : [counts]),
+    ...(compared.page === "differs" ? [differences(compared)] : []),
+    ...(r.results.length === 0 ? [] : [counts]),
     fold(say("All checks"), table(r.title, checks)),
-    ...(beside.length === 0 ? [] : [fold(say("Corrections and late ballots"), ...beside)]),
-    ...(sayings.length === 0 ? [] : [fold(say("Reported problems"), ...sayings)]),
+    ...(reports.length === 0 ? [] : [fold(say("Reported problems"), ...reports)]),
   ];
 }
 
@@ -92,8 +76,8 @@ export class Checker {
       this.input,
     );
     const hint = say(
-      "64 letters and digits, or six words. Copy them from the poster in the polling place, not " +
-        "from a screen.",
+      "64 letters and digits, or six words. Copy them from the election's announcement, not " +
+        "from its result page.",
     );
     const form = make(
       "form",
@@ -239,7 +223,7 @@ export class Checker {
     } else if (said.kind === "report") {
       const compared = this.page.compare(said.report);
       const answer = besidePage(said.report, compared, this.typed);
-      showVerdict(answer, compared, this.isUnasked);
+      showVerdict(said.report, answer, compared, this.isUnasked);
       const seconds = number(Math.round((Date.now() - began) / 100), 1);
       const { engine } = said.report;
       const slow =
@@ -283,15 +267,31 @@ function showBand(answer: Answer, asked: Asked = [], kept: Child[] = []): void {
   document.getElementById("band")?.replaceWith(band(answer, asked, kept));
 }
 
+function showCounted(r: Report): void {
+  const title = make("h2", {}, say("What your computer counted"));
+  const section = make("section", { id: "counted", class: "wrap" }, title, ...countedResult(r));
+  if (r.results.length > 0) document.getElementById("band")?.after(section);
+}
+
+/** A browser that has translated the page has replaced its text nodes. */
+function removeUnconfirmed({ unconfirmed }: Comparison): void {
+  for (const { text, parent } of unconfirmed.flatMap((passage) => passage.nodes))
+    if (text.isConnected) text.data = "";
+    else parent.remove();
+}
+
 /**
  * A file that the reader chose replaces the page's verdict only if it confirms or refutes the page.
  * The page's own archive always does.
  */
-function showVerdict(answer: Answer, compared: Comparison, isOwn: boolean): void {
+function showVerdict(r: Report, answer: Answer, compared: Comparison, isOwn: boolean): void {
   const isForged = compared.page === "differs";
   const isConfirmed = compared.hasResult && answer.shape === "yes";
   const tested = document.getElementById("tested");
   if (!isForged && !isConfirmed && !isOwn && compared.page !== "other decisions") return;
   document.body.classList.toggle("forged", isForged);
   showBand(answer, isForged ? askedOfForged(compared) : [], isConfirmed && tested ? [tested] : []);
+  document.getElementById("counted")?.remove();
+  if (isForged) showCounted(r);
+  if (isConfirmed) removeUnconfirmed(compared);
 }

@@ -1,7 +1,6 @@
 /** What people read of a check: the words of voter-observer. */
-import { figureText } from "./figures.ts";
 import type { Report } from "./report.ts";
-import { decisionsOf } from "./notice_words.ts";
+import { decisionsOf } from "./outcome_words.ts";
 import { counted, number, say } from "./say.ts";
 import type { Comparison } from "./shown.ts";
 import type { Cause } from "./verdict.ts";
@@ -85,7 +84,7 @@ function no(r: Report, typed: string): Answer {
         ...mistyped(r, typed),
         say("The file has this one: %s", grouped(r.fingerprint)),
         say(
-          "Compare it with the poster, digit by digit. If you mistyped it, check again. " +
+          "Compare it with the announced one, digit by digit. If you mistyped it, check again. " +
             "Otherwise this file belongs to a different election.",
         ),
       ],
@@ -135,7 +134,7 @@ function unsure(r: Report): Answer {
   if (missing.includes("fingerprint") && r.fingerprint !== "") {
     lines.push(
       say(
-        "This archive has the fingerprint %s. Type the fingerprint from the poster to compare " +
+        "This archive has the fingerprint %s. Type the announced fingerprint to compare " +
           "them.",
         grouped(r.fingerprint),
       ),
@@ -149,18 +148,14 @@ function unsure(r: Report): Answer {
 export function answerOf(r: Report, typed = ""): Answer {
   if (r.verdict === "no") return no(r, typed);
   if (r.verdict === "cannot tell") return unsure(r);
-  const [end, result] = r.vouch;
   const lines = [
     say("Your own computer ran all %s checks.", r.checks.length),
     say("Ballots checked: %s.", number(r.ballots)),
-    say("Optional cosignatures from the %s servers: %s for the end of voting, %s for the " +
-      "result.", r.nodes, end, result),
   ];
   if (r.isCancelled) lines.push(say("This election was cancelled: it has no result."));
   if (r.isRehearsal) lines.push(say("REHEARSAL: this is not an election."));
-  const [heaviest] = r.figures;
-  if (heaviest !== undefined)
-    lines.push(`${say("However, some figures do not match.")} ${figureText(heaviest)}`);
+  if (r.figures.length > 0)
+    lines.push(say("Some figures in closing reports do not match. They do not affect the count."));
   return {
     shape: "yes",
     title: say("Yes: all checks passed."),
@@ -174,16 +169,14 @@ export type Asked = readonly (readonly [string, string])[];
 /** The answer where the page shows what was counted, or something else. */
 export function besidePage(
   r: Report,
-  { page, hasResult, isCopy, rows }: Comparison,
+  { page, hasResult, isCopy, unconfirmed }: Comparison,
   typed: string,
 ): Answer {
   const answer = answerOf(r, typed);
-  const figures = rows.filter((row) => row.name !== "").length;
   if (page === "agrees" && hasResult && r.verdict === "yes") {
     const all = say(
-      "All %u checks passed, and all %u figures on this page agree.",
+      "All %u checks passed, and the names, figures and outcomes on this page agree.",
       r.checks.length,
-      figures,
     );
     const title = r.isAnnulled
       ? say("This election was annulled. Your browser has checked the count.")
@@ -192,7 +185,17 @@ export function besidePage(
       "This page was made from another copy of the archive. Reports and cosignatures can " +
         "differ between copies, so they were not compared.",
     );
-    const lines = [all, ...(isCopy ? [] : [other]), ...answer.lines.slice(1)];
+    const removed = counted(
+      "%u passage was removed, because it had a name or figure that could not be confirmed.",
+      "%u passages were removed, because they had names or figures that could not be confirmed.",
+      unconfirmed.length,
+    );
+    const lines = [
+      unconfirmed.length === 0 ? all : `${all} ${say(removed, unconfirmed.length)}`,
+      say("The wording of the explanations is the publisher’s, and was not checked."),
+      ...(isCopy ? [] : [other]),
+      ...answer.lines.slice(1),
+    ];
     return { shape: "yes", title, lines };
   }
   if (page === "other decisions") {
@@ -204,7 +207,7 @@ export function besidePage(
           "One of them has a decision about the result that the other lacks. The result " +
             "according to the archive is shown in the section on checking.",
         ),
-        ...decisionsOf(r),
+        ...decisionsOf(r.results, r.decisions),
       ],
     };
   }
@@ -224,7 +227,7 @@ export function besidePage(
         "this page."),
       r.verdict === "yes"
         ? ""
-        : say("Type the fingerprint from the poster to check that this is the right archive."),
+        : say("Type the announced fingerprint to check that this is the right archive."),
     ],
   };
 }
@@ -243,7 +246,7 @@ export const askedOfForged = (compared: Comparison): Asked => [
   [say("What happened?"), differencesText(compared)],
   [
     say("Which figures are right?"),
-    say("The ones that your browser counted. They are shown below, next to those of the page."),
+    say("The ones that your browser counted. They are shown below."),
   ],
   [
     say("What now?"),

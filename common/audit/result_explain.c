@@ -1,0 +1,366 @@
+/*
+ * result_explain.c: how an outcome follows from the figures, and the remarks on a whole election.
+ */
+#include "common/audit/result_explain.h"
+
+#include "common/audit/result_rules.h"
+#include "common/define/rule_words.h"
+#include "common/words/digits.h"
+#include "common/words/words.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+__attribute__((format(printf, 3, 4)))
+static void say(const struct result_sentences *to, const char *fact, const char *format, ...)
+{
+	char text[RESULT_TEXT];
+	va_list args;
+
+	va_start(args, format);
+	(void)vsnprintf(text, sizeof(text), format, args);
+	va_end(args);
+	to->sentence(to->ctx, fact, text);
+}
+
+static void end_paragraph(const struct result_sentences *to)
+{
+	to->end_paragraph(to->ctx);
+}
+
+/* --- single transferable vote ---------------------------------------------------------------- */
+
+static void explain_rounds(const struct result_sentences *to, const struct result_contest *c,
+                           struct result_locale l)
+{
+	const struct rounds *r = &c->rounds;
+	char text[DIGITS_TEXT], round[RESULT_TEXT];
+
+	if (r->count.stages_len > 0)
+		say(to, "quota", words_count(l.tag, "The quota for a seat is %s vote.",
+		                             "The quota for a seat is %s votes.", r->count.quota / STV_ONE),
+		    digits_text(text, l.tag, r->count.quota / STV_ONE, 0));
+	if (r->redirected > 0)
+		say(to, "redirected",
+		    words_count(l.tag, "%s ballot had a withdrawn candidate first, and counts for its next "
+		                "choice.", "%s ballots had a withdrawn candidate first, and count for "
+		                "their next choice.", r->redirected),
+		    digits_text(text, l.tag, r->redirected, 0));
+	if (r->only_withdrawn > 0)
+		say(to, "only-withdrawn",
+		    words_count(l.tag, "%s ballot ranked only withdrawn candidates.",
+		                "%s ballots ranked only withdrawn candidates.", r->only_withdrawn),
+		    digits_text(text, l.tag, r->only_withdrawn, 0));
+	end_paragraph(to);
+	for (unsigned int i = 0; i < r->count.stages_len; i++) {
+		if (result_round(round, c, i, l)[0] != '\0')
+			say(to, "transfers", words_in(l.tag, "Round %u: %s"), i + 1, round);
+		end_paragraph(to);
+	}
+	if (rounds_has_exhausted(r))
+		say(to, NULL, "%s", words_in(l.tag, "Exhausted votes could not be transferred: the ballot "
+		                             "had no further choice, or a fraction was lost in rounding."));
+}
+
+/* --- majorities and ties --------------------------------------------------------------------- */
+
+/* A manifest has the tie rule "again" also if nobody chose one, so only a lot is announced. */
+static void explain_tie(const struct result_sentences *to, const struct result_contest *c,
+                        struct result_locale l)
+{
+	uint16_t those[LIMIT_OPTIONS], len = 0;
+	char names[RESULT_TEXT];
+
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		if (c->outcome.is_tied[i])
+			those[len++] = i;
+	if (len == 0)
+		return;
+	say(to, "tie", words_in(l.tag, "There is a tie in the count: %s."),
+	    result_names(names, c, those, len, l));
+	len = result_with_status(c, RESULT_TIED, those);
+	if (len == 1)
+		say(to, "tied-alone", words_in(l.tag, "%s is the only one still tied, but does not win "
+		                               "automatically: that takes a published decision."),
+		    result_name(c, those[0], l).text);
+	else if (len > 1)
+		say(to, NULL, "%s", c->contest->is_tie_by_lot ?
+		    words_in(l.tag, "It will be settled by lot.") :
+		    words_in(l.tag, "The count does not settle it."));
+}
+
+static void explain_needed(const struct result_sentences *to, const struct result_contest *c,
+                           struct result_locale l)
+{
+	const uint32_t quorum = c->contest->outcome.quorum;
+	char text[DIGITS_TEXT];
+
+	switch (c->outcome.kind) {
+	case OUTCOME_NO_QUORUM:
+		say(to, "quorum", words_count(l.tag, "Too few people voted: %s ballot was needed.",
+		                              "Too few people voted: %s ballots were needed.", quorum),
+		    digits_text(text, l.tag, quorum, 0));
+		break;
+	case OUTCOME_DEPENDS:
+		say(to, NULL, "%s", words_in(l.tag, "The outcome depends on how many voting cards were "
+		                             "handed out, which the public record does not show."));
+		break;
+	case OUTCOME_DECIDED:
+		if (!c->has_pairs && c->ways == 1 && c->view[0].is_told &&
+		    c->contest->outcome.needed != NEEDED_MOST)
+			say(to, "needed", words_in(l.tag, "Votes needed: %s."),
+			    digits_text(text, l.tag, c->outcome.least[0], c->view[0].decimals));
+		explain_tie(to, c, l);
+		break;
+	}
+}
+
+/* --- unusual winners ------------------------------------------------------------------------- */
+
+/* Of an elected option: did any ballot contribute to its seat? */
+static bool has_support(const struct result_contest *c, uint16_t option)
+{
+	const struct stv *count = &c->rounds.count;
+
+	if (c->has_rounds)
+		return count->stage[count->elected_in[option] - 1].votes[option] > 0;
+	for (uint16_t other = 0; c->has_pairs && other < c->contest->options_len; other++)
+		if (c->pairs.before[option][other] > 0)
+			return true;
+	return !c->has_pairs && result_votes(c, 0, option) > 0;
+}
+
+static void explain_winners(const struct result_sentences *to, const struct result_contest *c,
+                            struct result_locale l)
+{
+	uint16_t those[LIMIT_OPTIONS], elected = result_with_status(c, RESULT_ELECTED, those), len = 0;
+	char names[RESULT_TEXT];
+
+	for (uint16_t i = 0; i < elected; i++)
+		if (!has_support(c, those[i]))
+			those[len++] = those[i];
+	if (len > 0)
+		say(to, "unsupported", c->has_pairs ?
+		    words_count(l.tag, "%s wins although no ballot ranked them above anybody.",
+		                "%s win although no ballot ranked them above anybody.", len) :
+		    words_count(l.tag, "%s wins without a single vote.", "%s win without a single vote.",
+		                len), result_names(names, c, those, len, l));
+	if (result_with_status(c, RESULT_DECLINED, those) > 0)
+		say(to, NULL, "%s", words_in(l.tag, "The count does not pass a declined seat on. If a "
+		                             "decision names a successor, the tables still show what the "
+		                             "count gave that person."));
+}
+
+/* --- categories, budgets and party lists ----------------------------------------------------- */
+
+/* category: with RESULT_BY_CAP, the one that was full. */
+static uint16_t passed_over(uint16_t out[static LIMIT_OPTIONS], const struct result_contest *c,
+                            enum result_reason reason, uint16_t category)
+{
+	uint16_t all = result_order(c, 0, out), len = 0;
+
+	for (uint16_t i = 0; i < all; i++)
+		if (c->option[out[i]].reason == reason &&
+		    (reason != RESULT_BY_CAP || c->settled.category[out[i]] == category))
+			out[len++] = out[i];
+	return len;
+}
+
+static void explain_categories(const struct result_sentences *to, const struct result_contest *c,
+                               struct result_locale l)
+{
+	uint16_t those[LIMIT_OPTIONS], len;
+	char names[RESULT_TEXT];
+
+	for (uint16_t k = 0; k < c->contest->outcome.categories_len; k++) {
+		const struct outcome_category *category = &c->contest->outcome.categories[k];
+		const struct bidi_text name = bidi_isolate(c->contest->categories[k].name.in[l.names]);
+		uint32_t eligible = 0;
+
+		if ((len = passed_over(those, c, RESULT_BY_CAP, k)) > 0)
+			say(to, "capped",
+			    words_count(l.tag, "%s is passed over, because the category \"%s\" has reached its "
+			                "limit.", "%s are passed over, because the category \"%s\" has reached "
+			                "its limit.", len), result_names(names, c, those, len, l), name.text);
+		end_paragraph(to);
+		for (uint16_t i = 0; i < c->contest->options_len; i++)
+			eligible += category->has[i] && c->settled.reason[i] != REASON_WITHDRAWN &&
+			            c->settled.reason[i] != REASON_TOO_FEW_VOTES;
+		if (eligible < category->min)
+			say(to, "unfilled", words_in(l.tag, "The category \"%s\" has too few eligible "
+			                             "candidates to fill its reserved seats."), name.text);
+		end_paragraph(to);
+	}
+	if ((len = passed_over(those, c, RESULT_BY_RESERVED_SEAT, 0)) > 0)
+		say(to, "reserved",
+		    words_count(l.tag, "%s is passed over, because the remaining seats are reserved.",
+		                "%s are passed over, because the remaining seats are reserved.", len),
+		    result_names(names, c, those, len, l));
+	end_paragraph(to);
+}
+
+/* Of lists: seats that no list could take, and those for which a list has no candidate. */
+static uint32_t count_vacant(const struct result_contest *c)
+{
+	const struct outcome_rule *rule = &c->contest->outcome;
+	uint32_t vacant = 0, awarded = 0;
+	bool has_tie = false;
+
+	for (uint16_t i = 0; i < rule->apportion.lists_len; i++) {
+		vacant += c->settled.list[i].vacant;
+		awarded += c->settled.list[i].seats;
+		has_tie |= c->settled.list[i].reason == REASON_TIED;
+	}
+	return rule->apportion.lists_len == 0 || has_tie ? vacant : vacant + rule->seats - awarded;
+}
+
+static void explain_rules(const struct result_sentences *to, const struct result_contest *c,
+                          struct result_locale l)
+{
+	const uint32_t vacant = count_vacant(c);
+	char text[RULE_SENTENCE_TEXT];
+
+	if (c->invalid_rankings > 0)
+		say(to, "invalid", words_count(l.tag, "%u ballot held no valid ranking, and counts as "
+		                               "blank.", "%u ballots held no valid ranking, and count as "
+		                               "blank.", c->invalid_rankings), c->invalid_rankings);
+	end_paragraph(to);
+	for (unsigned int i = 0; c->has_outcome && rule_sentence(text, c->contest, i, l.names, l.tag);
+	     i++) {
+		to->sentence(to->ctx, "limits", text);
+		end_paragraph(to);
+	}
+	if (!c->has_outcome || c->outcome.kind != OUTCOME_DECIDED || c->is_annulled)
+		return;
+	explain_categories(to, c, l);
+	if (vacant > 0)
+		say(to, "vacant", words_count(l.tag, "%u seat stays vacant.", "%u seats stay vacant.",
+		                              vacant), vacant);
+	end_paragraph(to);
+}
+
+void result_explain_contest(const struct result_sentences *to, const struct result_contest *c,
+                            struct result_locale l)
+{
+	char rule[RULE_WORDS_TEXT];
+
+	if (c->state == RESULT_WITHHELD)
+		say(to, "minimum", words_in(l.tag, "With fewer than %u ballots no result is published, "
+		                            "because it could reveal how somebody voted."),
+		    c->result->manifest->publish_min);
+	if (c->has_outcome && rule_words(rule, c->contest, l.tag)[0] != '\0')
+		to->sentence(to->ctx, "seats", rule);
+	if (c->has_rounds)
+		explain_rounds(to, c, l);
+	else if (c->has_outcome)
+		explain_needed(to, c, l);
+	end_paragraph(to);
+	if (c->has_outcome)
+		explain_winners(to, c, l);
+	end_paragraph(to);
+	explain_rules(to, c, l);
+}
+
+/* --- the whole election ---------------------------------------------------------------------- */
+
+static void explain_remote(const struct result_sentences *to, const struct manifest_remote *remote,
+                           const char *tag)
+{
+	char origins[MANIFEST_GATEWAYS_MAX * (MANIFEST_ORIGIN_BYTES + 2)];
+	size_t at = 0;
+
+	for (uint16_t i = 0; i < remote->gateways_len; i++)
+		at += (size_t)snprintf(origins + at, sizeof(origins) - at, "%s%s", i == 0 ? "" : ", ",
+		                       remote->gateways[i]);
+	if (at == 0)
+		return;
+	say(to, "gateways", words_in(tag, "People could vote online, at %s."), origins);
+	say(to, NULL, "%s", words_in(tag, "Online voting suits elections with a low risk of coercion: "
+	                             "nobody can check that a voter was alone, and voters have to "
+	                             "trust their device and that website."));
+}
+
+static void explain_late(const struct result_sentences *to, const struct result *r, const char *tag)
+{
+	char places[DIGITS_TEXT], given[DIGITS_TEXT], voted[DIGITS_TEXT];
+
+	if (r->late.places == 0)
+		return;
+	say(to, "late-voters",
+	    words_count(tag, "%s place for late voters: %s given out, %s voted.",
+	                "%s places for late voters: %s given out, %s voted.", r->late.places),
+	    digits_text(places, tag, r->late.places, 0), digits_text(given, tag, r->late.given, 0),
+	    digits_text(voted, tag, r->late.voted, 0));
+	if (r->late.voted > 0 && r->contests_len > 0)
+		say(to, NULL, "%s", result_may_depend_on_late(r) ?
+		    words_in(tag, "Late voters may have decided an outcome.") :
+		    words_in(tag, "Late voters were too few to change any outcome."));
+}
+
+void result_explain_election(const struct result_sentences *to, const struct result *r,
+                             struct result_locale l)
+{
+	explain_remote(to, &r->manifest->remote, l.tag);
+	end_paragraph(to);
+	explain_late(to, r, l.tag);
+	end_paragraph(to);
+}
+
+/* --- the same as plain paragraphs ------------------------------------------------------------ */
+
+struct paragraph {
+	const struct result_lines *to;
+	char text[RESULT_TEXT];
+};
+
+static void paragraph_add(void *ctx, const char *fact, const char *text)
+{
+	struct paragraph *p = ctx;
+	const size_t len = strlen(p->text);
+
+	(void)fact;   /* only the result page has keys */
+	(void)snprintf(p->text + len, sizeof(p->text) - len, "%s%s", len == 0 ? "" : " ", text);
+}
+
+static void paragraph_end(void *ctx)
+{
+	struct paragraph *p = ctx;
+
+	if (p->text[0] != '\0')
+		p->to->line(p->to->ctx, p->text);
+	p->text[0] = '\0';
+}
+
+static struct result_sentences paragraph_begin(struct paragraph *p, const struct result_lines *to)
+{
+	p->to = to;
+	p->text[0] = '\0';
+	return (struct result_sentences){ paragraph_add, paragraph_end, p };
+}
+
+void result_explain(const struct result_lines *to, const struct result_contest *c,
+                    struct result_locale l)
+{
+	struct paragraph p;
+	const struct result_sentences sentences = paragraph_begin(&p, to);
+
+	result_explain_contest(&sentences, c, l);
+}
+
+void result_explain_rules(const struct result_lines *to, const struct result_contest *c,
+                          struct result_locale l)
+{
+	struct paragraph p;
+	const struct result_sentences sentences = paragraph_begin(&p, to);
+
+	explain_rules(&sentences, c, l);
+}
+
+void result_remarks(const struct result_lines *to, const struct result *r, struct result_locale l)
+{
+	struct paragraph p;
+	const struct result_sentences sentences = paragraph_begin(&p, to);
+
+	result_explain_election(&sentences, r, l);
+}

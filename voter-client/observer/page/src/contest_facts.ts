@@ -1,0 +1,249 @@
+/**
+ * The facts of one contest: what results.c, rounds.c, pairs.c and districts.c in
+ * voter-client/observer/site put into tables, and what common/audit/result_explain.c mentions.
+ */
+import { sum } from "./allocation.ts";
+import { exactly, inSentence, labelled, required } from "./fact.ts";
+import type { Fact, Value } from "./fact.ts";
+import type { Reason } from "./outcome.ts";
+import {
+  amountText,
+  detailsOf,
+  headlineOf,
+  labelOf,
+  listLabel,
+  listsOf,
+  namesOf,
+  noticesOf,
+  shareText,
+} from "./outcome_words.ts";
+import type { Stage } from "./ranked.ts";
+import { columnsOf, orderOf, partOf, rowsOf, votes, wholeOf, withStatus } from "./result_query.ts";
+import { isEligible } from "./result_rules.ts";
+import type { Rules } from "./result_rules.ts";
+import type { Compared, Count, Result, Rounds } from "./results.ts";
+import { counted, number, say } from "./say.ts";
+
+/** One vote in the figures of an STV count. */
+const ONE = 100_000;
+const UNITS_NAMED = 6;
+
+const row = (r: Result, key: string, cells: readonly Value[]): Fact =>
+  labelled(r.title, required(exactly(key, ...cells)));
+
+/** The rows of a table of votes: name, details, outcome, votes and percentage. */
+export const voteRows = (r: Result, c: Count): string[][] =>
+  rowsOf(r, c).map((i) => [
+    r.options[i] ?? "",
+    detailsOf(r, i),
+    labelOf(r, i),
+    number(votes(c, i), c.decimals),
+    shareText(votes(c, i), wholeOf(r, c)),
+  ]);
+
+/** The same for lists of candidates. */
+export function listRows(r: Result): string[][] {
+  const lists = r.rules?.lists.length ? listsOf(r) : [];
+  const whole = sum(lists.map((list) => Number(list.votes)));
+  return lists.map((list) => [
+    list.name,
+    "",
+    listLabel(r, list),
+    number(Number(list.votes), r.counts[0]?.decimals),
+    shareText(Number(list.votes), whole),
+  ]);
+}
+
+function tableFacts(r: Result): Fact[] {
+  const blank = inSentence("blank", ...r.counts.map((c) => number(c.blank, c.decimals)));
+  return [
+    ...listRows(r).map((cells) => row(r, "list", cells)),
+    ...r.counts.flatMap((c) => voteRows(r, c)).map((cells) => row(r, "votes", cells)),
+    inSentence("weight", r.isByWeight && (r.weightName ?? false)),
+    inSentence(
+      "whole",
+      ...r.counts.map((c) => wholeOf(r, c) > 1 && number(wholeOf(r, c), c.decimals)),
+    ),
+    ...(r.hasBlank && r.counts.length > 0 ? [required(blank)] : []),
+  ];
+}
+
+/** The weakest winner's lead over the strongest loser, and the scale that magnifies it. */
+function marginFacts(r: Result): Fact[] {
+  const [c] = r.counts;
+  if (c === undefined) return [];
+  const order = orderOf(r, c);
+  const hasRule = r.outcome !== null;
+  const seats = r.outcome?.elected.length ?? 1;
+  const [last, next] = [order[seats - 1], order[seats]];
+  const lead = votes(c, last) - votes(c, next);
+  const points = r.arePoints ? 0 : partOf(lead, wholeOf(r, c));
+  const aboveHalf = Math.floor((votes(c, order[0]) * 100000) / wholeOf(r, c)) - 50000;
+  const reach = aboveHalf < 900 ? 1 : 5;
+  return [
+    inSentence(
+      "margin",
+      ...(hasRule ? [r.options[last ?? -1], number(lead, c.decimals), r.options[next ?? -1]] : []),
+      points > 0 && number(points, 1),
+      points > 0 && !hasRule && r.options.length !== 2 && r.options[next ?? -1],
+    ),
+    exactly("scale", `${50 - reach} %`, "50 %", `${50 + reach} %`),
+  ];
+}
+
+function unitsText(units: readonly string[]): string {
+  const more = units.length - UNITS_NAMED;
+  const first = units.slice(0, UNITS_NAMED).join(", ");
+  return more > 0 ? `${first} ${say(counted("and %u more", "and %u more", more), more)}` : first;
+}
+
+function districtCells(r: Result, c: Count | undefined, order: readonly number[]): Value[] {
+  if (c === undefined) return [say("not published")];
+  const cell = (n: number): string[] => [shareText(n, wholeOf(r, c)), number(n, c.decimals)];
+  return [...order.flatMap((i) => cell(votes(c, i))), r.hasBlank && number(c.blank, c.decimals)];
+}
+
+function districtFacts(r: Result): Fact[] {
+  if (r.isCalledOff || r.isWithheld || r.groups.length < 2) return [];
+  const tables = (r.hasBoth ? [0, 1] : [0]).flatMap((way) => {
+    const c = r.counts[way];
+    const order = c === undefined ? [...Array(r.named).keys()] : columnsOf(r, c);
+    return [
+      required(inSentence("district-columns", ...order.map((i) => r.options[i]))),
+      ...r.groups.map((g) =>
+        row(r, "district", [unitsText(g.units), ...districtCells(r, g.counts[way], order)]),
+      ),
+    ];
+  });
+  return [inSentence("district-weight", r.isByWeight && (r.weightName ?? false)), ...tables];
+}
+
+/** Winners first, then by how long a candidate stayed in the count. */
+function stayed(stages: readonly Stage[], option: number): number {
+  const elected = stages.findIndex((s) => s.elected.includes(option));
+  const out = stages.findIndex((s) => s.from === option);
+  return elected >= 0 ? 1000 - elected : out >= 0 ? out : stages.length;
+}
+
+function roundTable(r: Result, { stages }: Rounds): Fact[] {
+  const hasFractions = stages.some((s) => s.votes.some((v) => Number(v) % ONE !== 0));
+  const figure = (n = 0n): string =>
+    hasFractions ? number(Number(n), 5) : number(Number(n) / ONE);
+  const cell = (option: number, { votes: all, from, isSurplus, elected }: Stage, at: number) => [
+    !stages.slice(0, at + 1).some((s) => s.from === option && !s.isSurplus) && figure(all[option]),
+    elected.includes(option) && r.status[option] === "elected" && `✓ ${say("elected")}`,
+    from === option && !isSurplus && `✗ ${say("eliminated")}`,
+  ];
+  if (stages.length < 2) return [];
+  const rows = [...r.options.keys()]
+    .filter((i) => !r.isWithdrawn[i])
+    .sort((a, b) => stayed(stages, b) - stayed(stages, a))
+    .map((o) => [r.options[o], ...stages.flatMap((s, at) => cell(o, s, at))]);
+  if (stages.some((s) => s.lost > 0n))
+    rows.push([say("Exhausted"), ...stages.map((s) => figure(s.lost))]);
+  return [
+    required(inSentence("columns", ...stages.map((_, i) => i + 1))),
+    ...rows.map((cells) => row(r, "rounds", cells)),
+  ];
+}
+
+function roundFacts(r: Result, rounds: Rounds): Fact[] {
+  const transfers = rounds.stages.flatMap(({ from, elected, votes: all }, i) => {
+    const winners = (hasQuota: boolean): Value[] =>
+      namesOf(r, elected.filter((o) => (all[o] ?? 0n) >= rounds.quota === hasQuota));
+    if (from === null && elected.length === 0) return [];
+    return [i + 1, r.options[from ?? -1], ...winners(true), ...winners(false)];
+  });
+  return [
+    ...roundTable(r, rounds),
+    inSentence("quota", number(Number(rounds.quota) / ONE)),
+    inSentence("redirected", number(rounds.redirected)),
+    inSentence("only-withdrawn", number(rounds.onlyWithdrawn)),
+    inSentence("transfers", ...transfers),
+  ];
+}
+
+function pairFacts(r: Result, { before }: Compared): Fact[] {
+  const order = r.counts[0] === undefined ? [] : orderOf(r, r.counts[0]);
+  const wins = (i: number): Value[] => order.map((j) => j !== i && number(before[i]?.[j] ?? 0));
+  return [
+    required(inSentence("columns", ...order.map((i) => r.options[i]))),
+    ...order.map((i) => row(r, "pairs", [r.options[i], ...wins(i)])),
+  ];
+}
+
+/** Of an elected option: did any ballot contribute to its seat? */
+function hasSupport(r: Result, option: number): boolean {
+  if (r.compared !== null) return r.compared.before[option]?.some((n) => n > 0) ?? false;
+  const stage = r.rounds?.stages.find((s) => s.elected.includes(option));
+  return Number(stage === undefined ? r.counts[0]?.votes[option] : stage.votes[option]) > 0;
+}
+
+function limitValues(rules: Rules): Value[] {
+  const { apportion, budget, seats, minVotes } = rules;
+  const tenths = (n: number): string => (n % 10 === 0 ? number(n / 10) : number(n, 1));
+  return [
+    apportion !== null && apportion.firstDivisor > 10 && tenths(apportion.firstDivisor),
+    apportion !== null && apportion.threshold > 0 && tenths(apportion.threshold),
+    budget !== null && amountText(rules, budget.amount),
+    budget !== null && seats < budget.costs.length && seats,
+    minVotes > 0 && number(minVotes),
+    ...rules.categories.flatMap(({ min, max }, k) => [
+      ...(min > 0 ? [min, rules.categoryNames[k]] : []),
+      ...(max < Infinity ? [max, rules.categoryNames[k]] : []),
+    ]),
+  ];
+}
+
+function ruleFacts(r: Result, rules: Rules): Fact[] {
+  const { reasons = [], lists = [] } = r.settled ?? {};
+  const order = r.counts[0] === undefined ? [] : orderOf(r, r.counts[0]);
+  const passedOver = (reason: Reason): number[] =>
+    order.filter((i) => reasons[i] === reason && r.status[i] === "not elected");
+  const capped = rules.categoryNames.flatMap((name, k) =>
+    passedOver(k).length === 0 ? [] : [...namesOf(r, passedOver(k)), name],
+  );
+  const unfilled = rules.categories.map(
+    ({ options, min }, k) =>
+      options.filter((i) => isEligible(reasons[i])).length < min && rules.categoryNames[k],
+  );
+  const isSettled = lists.every((list) => list.reason !== "tied");
+  const unawarded = isSettled ? rules.seats - sum(lists.map((list) => list.seats)) : 0;
+  return [
+    inSentence("limits", ...limitValues(rules)),
+    inSentence("capped", ...capped),
+    inSentence("unfilled", ...unfilled),
+    inSentence("reserved", ...namesOf(r, passedOver("reserved"))),
+    inSentence("vacant", unawarded + sum(lists.map((list) => list.vacant))),
+  ];
+}
+
+function outcomeFacts(r: Result): Fact[] {
+  const seats = r.rule?.seats ?? r.seats;
+  const namesSeats = Boolean(r.rules?.apportion) || (seats > 1 && !r.rules?.budget);
+  const unsupported = withStatus(r, "elected").filter((i) => !hasSupport(r, i));
+  return [
+    inSentence("seats", namesSeats && seats),
+    inSentence("quorum", number(Number(r.rule?.quorum ?? 0n))),
+    inSentence("needed", number(Number(r.outcome?.least[0] ?? 0n), r.counts[0]?.decimals)),
+    inSentence("tie", ...namesOf(r, r.outcome?.level ?? [])),
+    inSentence("tied-alone", ...namesOf(r, withStatus(r, "level"))),
+    inSentence("unsupported", ...namesOf(r, unsupported)),
+    inSentence("invalid", r.invalidRankings),
+    ...(r.rules === null ? [] : ruleFacts(r, r.rules)),
+  ];
+}
+
+/** Their keys lack the contest's prefix.  isSure: the page says that every check passed. */
+export const contestFacts = (r: Result, publishMin: number, isSure: boolean): Fact[] => [
+  required(exactly("title", r.title)),
+  row(r, "outcome", [headlineOf(r, isSure)]),
+  ...marginFacts(r),
+  ...tableFacts(r),
+  ...(r.rounds === null ? [] : roundFacts(r, r.rounds)),
+  ...(r.compared === null ? [] : pairFacts(r, r.compared)),
+  ...noticesOf(r).map((text) => required(exactly("notice", text))),
+  inSentence("minimum", publishMin),
+  ...outcomeFacts(r),
+  ...districtFacts(r),
+];

@@ -1,0 +1,155 @@
+/**
+ * Every name, figure and outcome that a result page may state, as this browser computed it.
+ *
+ * Which sentences a page has, and how they are worded, is decided in voter-client/observer/site
+ * alone.  So a fact is listed here whether or not the page mentions it.
+ */
+import { sum } from "./allocation.ts";
+import { isolate } from "./bidi.ts";
+import { checkOutcome } from "./checked.ts";
+import { contestFacts } from "./contest_facts.ts";
+import type { Day } from "./day.ts";
+import { exactly, inSentence, labelled, ofCopy, required } from "./fact.ts";
+import type { Fact } from "./fact.ts";
+import { daysAround } from "./moment.ts";
+import { decisionsOf, headlineOf } from "./outcome_words.ts";
+import type { Report } from "./report.ts";
+import { riskFacts } from "./risk.ts";
+import { number, say } from "./say.ts";
+import { turnoutFacts } from "./turnout.ts";
+import { grouped } from "./words.ts";
+
+const MISMATCHES_LISTED = 16;
+
+function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
+  const [first, ...others] = r.results;
+  const days = daysAround(d.endTime);
+  return [
+    ...[
+      exactly("tab", `${r.title}${say(": ")}${first ? headlineOf(first, isSure) : ""}`),
+      exactly("title", r.title),
+      labelled(say("Date"), { ...exactly("date", days[0]), or: days }),
+      ...(r.isRehearsal ? [inSentence("rehearsal")] : []),
+      ...decisionsOf(r.results, r.decisions).map((text) => exactly("decision", text)),
+      ...others.map((one) => exactly("summary", one.title, headlineOf(one, isSure))),
+      exactly("words", r.words), // beside the first contest
+      exactly("words", r.words), // beside the fingerprint
+      exactly("fingerprint", grouped(r.fingerprint)),
+    ].map(required),
+    ...r.results.map((one) => exactly("picture", one.title)),
+    inSentence("gateways", ...r.gateways),
+    inSentence("websites", r.gateways.length),
+    inSentence("hosts", d.hosts),
+    inSentence("late-voters", ...[r.late.places, r.late.given, r.late.voted].map((n) => number(n))),
+  ];
+}
+
+/** The page was made with a fingerprint, and that was compared before anything else. */
+function checkFacts({ checks, copy }: Report): Fact[] {
+  const all = checks.map((c) =>
+    c.name === "fingerprint" ? ({ ...c, count: 1, outcome: "passed" } as const) : c,
+  );
+  return [
+    inSentence("checks", all.length),
+    inSentence("checks-passed", all.length),
+    ...[
+      inSentence("checks-missing", all.filter((c) => c.outcome !== "passed").length, all.length),
+      inSentence("size", number(Math.ceil(copy.size / 1000))),
+      ...all.map((c, i) =>
+        inSentence("check", i + 1, c.name, number(c.count), checkOutcome(c.outcome)),
+      ),
+    ].map(ofCopy),
+  ];
+}
+
+/** all: how many trustees did it. */
+const did = (isDone: boolean, all: number): string =>
+  isDone ? say("done") : all > 0 ? say("others did") : say("nobody did");
+
+function officialFacts(r: Report, d: Day): Fact[] {
+  const { trustees } = d;
+  const hasSigned = r.checks.some((c) => c.name === "constitution" && c.outcome === "passed");
+  const shared = sum(trustees.map((t) => Number(t.hasShared)));
+  const phases = (steps: number): string =>
+    steps === 0 || steps === d.phases ? did(steps > 0, 1) : say("%d of 3", steps);
+  return [
+    inSentence("threshold", d.threshold, trustees.length),
+    ...trustees
+      .flatMap(({ name, steps, hasShared }) => [
+        exactly("trustee", name),
+        ofCopy(exactly("signed-rules", did(hasSigned, 0))),
+        exactly("signed-phases", phases(steps)),
+        exactly("decrypted", did(hasShared, shared)),
+      ])
+      .map(required),
+    ofCopy(exactly("all-signed", hasSigned ? trustees.length : 0)),
+    exactly("all-decrypted", shared),
+    required(inSentence("officials", number(d.roll), isolate(d.registrar), isolate(d.officer))),
+    ofCopy(inSentence("cosigned", r.vouch[1], trustees.length)),
+    exactly("signers", d.officer, d.registrar, ...trustees.map((t) => t.name)),
+    exactly("sheet-fingerprint", grouped(r.fingerprint), r.words),
+    ofCopy(exactly("last-block", grouped(d.head))),
+  ];
+}
+
+/** name: as `voter-observer verify --json` has it, such as "the officer" or "trustee 3". */
+export function partyText(name: string): string {
+  const [, who, index = ""] = /^(trustee|node|kiosk) (\d+)$/.exec(name) ?? [];
+  if (who === "trustee") return say("Trustee %u", index);
+  if (who === "node") return say("Node %u", index);
+  if (who === "kiosk") return say("Kiosk %u", index);
+  return name === "the registrar" ? say("Registrar") : say("Election officer");
+}
+
+/** A proof names the accused first, and a claim its author. */
+function reportFacts({ sayings }: Report): Fact[] {
+  const proofs = sayings.filter((s) => s.weight === "proof");
+  const claims = sayings.filter((s) => s.weight === "claim");
+  const parties = (...names: (string | undefined)[]): Fact =>
+    inSentence("report", ...names.map((name) => name && partyText(name)));
+  return [
+    inSentence("reports", ...[proofs.length, claims.length].filter((n) => n > 0)),
+    exactly("proofs", proofs.length),
+    exactly("claims", claims.length),
+    ...proofs.map((s) => parties(s.about, s.by)),
+    ...claims.map((s) => parties(s.by, s.about)),
+    ...[...proofs, ...claims].flatMap(({ text }) => (text ? [exactly("report-text", text)] : [])),
+  ].map((fact) => ofCopy(required(fact)));
+}
+
+/** What does not affect the verdict: protocol.md 10.3. */
+function irregularityFacts({ figures, beside }: Report): Fact[] {
+  const more = figures.length - MISMATCHES_LISTED;
+  const { corrections = [], kiosks = [] } = beside ?? {};
+  return [
+    ...figures
+      .slice(0, MISMATCHES_LISTED)
+      .map((f) => inSentence("mismatch", f.kiosk, f.said, f.found)),
+    ...(more > 0 ? [inSentence("more-mismatches", more)] : []),
+    ...corrections.map((c) =>
+      inSentence("correction", c.unit, c.struck, c.added, c.changed, c.changed_voted),
+    ),
+    ...(beside === null ? [] : [inSentence("late-ballots", beside.late)]),
+    ...kiosks.filter((k) => k.lost > 0).map((k) => inSentence("lost-ballots", k.kiosk, k.lost)),
+    ...kiosks.filter((k) => k.approved).map((k) => inSentence("approved", k.kiosk)),
+  ].map(required);
+}
+
+/** Keys that only some copies of an election have: a report's text or proof can be left out. */
+export const KEYS_OF_COPY = ["report-text"];
+
+/** isSure: the page says that every check passed. */
+export const factsOf = (r: Report, d: Day, isSure: boolean): Fact[] => [
+  ...r.results.flatMap((one, i) =>
+    [...contestFacts(one, r.publishMin, isSure), ...riskFacts(r.risk, one)].map((fact) => ({
+      ...fact,
+      key: `c${i}.${fact.key}`,
+    })),
+  ),
+  ...headFacts(r, d, isSure),
+  ...turnoutFacts(r, d),
+  ...officialFacts(r, d),
+  ...reportFacts(r),
+  ...irregularityFacts(r),
+  ...checkFacts(r),
+];

@@ -1,0 +1,245 @@
+/**
+ * Outcomes in words: headlines, the labels beside names, and the kinds of decisions.  A page must
+ * have exactly these, which common/audit/result_words.c and result_rule_words.c write.
+ * Explanations are written only there.
+ */
+import { sum } from "./allocation.ts";
+import { WHOLE } from "./notices.ts";
+import type { ListResult, Reason } from "./outcome.ts";
+import { orderOf, partOf, votes, withStatus } from "./result_query.ts";
+import type { Rules } from "./result_rules.ts";
+import type { Count, Result, Said } from "./results.ts";
+import { counted, number, say } from "./say.ts";
+
+const NAMES_MAX = 5;
+
+/** The names in a list, and how many more there are if it is too long to name them all. */
+export function namesOf(r: Result, options: readonly number[]): (string | number)[] {
+  const names = options.map((i) => r.options[i] ?? "");
+  const first = names.slice(0, NAMES_MAX - 1);
+  return names.length > NAMES_MAX ? [...first, names.length - first.length] : names;
+}
+
+function listed(r: Result, options: readonly number[]): string {
+  const names = namesOf(r, options);
+  const [first, last = ""] = [names.slice(0, -1).join(", "), names.at(-1)];
+  if (typeof last === "number") return say("%s and %u more", first, last);
+  return names.length < 2 ? last : say("%s and %s", first, last);
+}
+
+const joined = (between: string, ...parts: string[]): string =>
+  parts.filter((p) => p !== "").join(between);
+export const amountText = (rules: Rules, n: number): string => `${number(n)} ${rules.unit}`;
+const seatsText = (n = 0): string => (n > 0 ? say(counted("%u seat", "%u seats", n), n) : "");
+const hasClosedLists = (rules: Rules): boolean => rules.apportion?.lists === null;
+
+export function shareText(count: number, whole: number): string {
+  const tenths = partOf(count, whole);
+  if (whole === 0) return "";
+  return count > 0 && tenths === 0 ? `< ${number(1, 1)} %` : `${number(tenths, 1)} %`;
+}
+
+/** The party lists, most votes first. */
+export const listsOf = (r: Result): (ListResult & { name: string })[] =>
+  (r.settled?.lists ?? [])
+    .map((list, i) => ({ ...list, name: r.rules?.listNames[i] ?? "" }))
+    .sort((a, b) => Number(b.votes - a.votes));
+
+const FOR = /^(yes|for|in favou?r|approve|ja|dafür|oui|pour|sí|a favor)$/;
+const AGAINST = /^(no|against|reject|nein|dagegen|non|contre|en contra)$/;
+const NEITHER = /^(abstain|abstention|enthaltung|abstención)$/;
+
+/** Only ASCII letters, as strcasecmp folds them. */
+const lowerCase = (name: string): string => name.replace(/[A-Z]/g, (c) => c.toLowerCase());
+
+export const isAnswer = (name: string): boolean =>
+  [FOR, AGAINST, NEITHER].some((answer) => answer.test(lowerCase(name)));
+
+/** The option that is for a motion; -1 if the contest is no motion. */
+function approvalOf({ options, rule }: Result): number {
+  const find = (answer: RegExp): number => options.findIndex((o) => answer.test(lowerCase(o)));
+  const isMotion =
+    options.length === (find(NEITHER) < 0 ? 2 : 3) &&
+    rule?.seats === 1 &&
+    !rule.budget &&
+    !rule.apportion &&
+    find(AGAINST) >= 0;
+  return isMotion ? find(FOR) : -1;
+}
+
+function whyLost(reason: Reason | undefined): string | undefined {
+  if (typeof reason === "number" || reason === "reserved") return say("passed over");
+  if (reason === "too-few-votes") return say("too few votes");
+  if (reason === "over-budget") return say("does not fit");
+  if (reason === "stopped") return say("count had stopped");
+  return reason === "below-threshold" ? say("below the threshold") : undefined;
+}
+
+/** undefined: the usual label applies. */
+function rulesLabel(r: Result, option: number): string | undefined {
+  const { rules, outcome } = r;
+  const status = r.status[option];
+  if (rules === null || outcome?.kind !== "decided") return undefined;
+  if (status === "elected" && hasClosedLists(rules)) return "";
+  if (status === "elected" && rules.budget) return say("funded");
+  if (status === "level" && hasClosedLists(rules)) return say("tied for a seat");
+  if (status === "undecided" && outcome.level.length > 0) return say("depends on the tie");
+  if (status !== "not elected") return undefined;
+  return whyLost(r.settled?.reasons[option]) ?? (rules.budget ? say("not funded") : undefined);
+}
+
+export function labelOf(r: Result, option: number): string {
+  const byRules = rulesLabel(r, option);
+  if (byRules !== undefined) return byRules;
+  const elected = r.byLot.includes(option) ? say("elected by lot") : say("elected");
+  return {
+    elected: approvalOf(r) >= 0 ? "" : elected,
+    level: say("tied"),
+    withdrawn: say("withdrawn"),
+    declined: say("declined"),
+    annulled: r.isAnnulled ? "" : say("annulled"),
+    undecided: "",
+    "not elected": "",
+    unused: "",
+  }[r.status[option] ?? "unused"];
+}
+
+/** An option's cost, list and categories; of a closed list, its seats. */
+export function detailsOf(r: Result, option: number): string {
+  const { rules } = r;
+  if (rules === null) return "";
+  return joined(
+    ", ",
+    hasClosedLists(rules) ? seatsText(r.settled?.lists[option]?.seats) : "",
+    rules.listNames[rules.lists.findIndex((list) => list.options.includes(option))] ?? "",
+    rules.budget ? amountText(rules, rules.budget.costs[option] ?? 0) : "",
+    ...rules.categoryNames
+      .filter((_, k) => rules.categories[k]?.options.includes(option))
+      .slice(0, NAMES_MAX),
+  );
+}
+
+export function listLabel(r: Result, { seats, vacant, reason }: ListResult): string {
+  if (r.isAnnulled) return "";
+  return joined(
+    ", ",
+    seatsText(seats),
+    vacant > 0 ? say(counted("%u vacant", "%u vacant", vacant), vacant) : "",
+    reason === "tied" ? say("tied for a seat") : "",
+    reason === "below-threshold" ? say("below the threshold") : "",
+  );
+}
+
+/** The options with most votes, whatever the rule says. */
+function mostOf(r: Result, c: Count): number[] {
+  const order = orderOf(r, c);
+  const most = votes(c, order[0]);
+  return order.filter((i) => most > 0 && votes(c, i) === most);
+}
+
+function leadText(r: Result, c: Count): string {
+  const order = orderOf(r, c);
+  const [first = "", second = ""] = order.map((i) => r.options[i]);
+  const lead = votes(c, order[0]) - votes(c, order[1]);
+  const text = number(lead, c.decimals);
+  if (order.length === 1) return say("%s: %s", first, text);
+  const form = r.arePoints
+    ? counted("%s comes first by %s point", "%s comes first by %s points", lead)
+    : order.length === 2
+      ? counted("%s has %s vote more than %s", "%s has %s votes more than %s", lead)
+      : counted("%s comes first by %s vote", "%s comes first by %s votes", lead);
+  return say(form, first, text, second);
+}
+
+function tiedText(r: Result, those: readonly number[]): string {
+  if (those.length === 1) return say("%s awaits a decision on a tie", listed(r, those));
+  const form = counted("%s is tied", "%s are tied", those.length);
+  return those.length === 0 ? "" : say(form, listed(r, those));
+}
+
+function firstText(r: Result, heads: Count): string {
+  const [, weight] = r.counts;
+  const most = mostOf(r, heads);
+  if (weight !== undefined) {
+    const [a, b] = [most, mostOf(r, weight)].map((m) => (m.length === 1 ? m[0] : undefined));
+    if (a === undefined || b === undefined) return say("Nobody comes first in both counts");
+    const [one = "", other = ""] = [r.options[a], r.options[b]];
+    return a === b
+      ? say("%s comes first in both the unweighted and the weighted count", one)
+      : say("%s comes first in the unweighted count, %s in the weighted count", one, other);
+  }
+  if (most.length === 0) return say("Nobody received a vote");
+  return most.length > 1 ? tiedText(r, most) : leadText(r, heads);
+}
+
+function motionText(r: Result, c: Count, approval: number): string {
+  if (r.outcome?.kind === "no-quorum") return say("too few people voted");
+  const isLeading = mostOf(r, c).join() === String(approval);
+  if (!isLeading || r.outcome?.reasons[approval] !== "too-few-votes") return firstText(r, c);
+  if (r.hasBoth || !c.isTold) return say("the required majority was not reached");
+  const [has, needed] = [votes(c, approval), Number(r.outcome.least[0] ?? 0n)];
+  const form = counted("%s has %s vote, but needed %s", "%s has %s votes, but needed %s", has);
+  return say(form, r.options[approval] ?? "", number(has, c.decimals), number(needed, c.decimals));
+}
+
+function winnersText(r: Result): string {
+  const { rules } = r;
+  const elected = withStatus(r, "elected");
+  const n = elected.length;
+  const lists = listsOf(r).flatMap(({ name, seats }) => (seats > 0 ? [`${name} ${seats}`] : []));
+  if (lists.length > 0) {
+    const [first, more] = [lists.slice(0, NAMES_MAX).join(", "), lists.length - NAMES_MAX];
+    return say("Seats: %s", more > 0 ? say("%s and %u more", first, more) : first);
+  }
+  if (n === 0) return "";
+  if (!rules?.budget) return say(counted("%s is elected", "%s are elected", n), listed(r, elected));
+  const { costs, amount } = rules.budget;
+  const form = counted("%u project is funded: %s of %s", "%u projects are funded: %s of %s", n);
+  const spent = sum(elected.map((i) => costs[i] ?? 0));
+  return say(form, n, amountText(rules, spent), amountText(rules, amount));
+}
+
+function noWinnerText(r: Result): string {
+  const declined = withStatus(r, "declined");
+  if (r.rules?.budget) return say("No project is funded");
+  if (declined.length === 0) return say("Nobody is elected");
+  const form = counted("%s has declined the seat", "%s have declined their seats", declined.length);
+  return say(form, listed(r, declined));
+}
+
+function outcomeText(r: Result): string {
+  const [c] = r.counts;
+  if (r.isCalledOff) return say("This contest was called off");
+  if (r.isAnnulled) return say("The result was annulled");
+  if (r.isWithheld) return say("Too few ballots to publish a result");
+  if (c === undefined) return say("No overall result: some ballots are not published");
+  if (r.outcome === null) return firstText(r, c);
+  if (r.outcome.kind === "depends") return say("The count alone does not decide the outcome");
+  const approval = approvalOf(r);
+  if (approval < 0)
+    return joined(". ", winnersText(r), tiedText(r, withStatus(r, "level"))) || noWinnerText(r);
+  const verdict = r.status[approval] === "elected" ? say("Carried") : say("Not carried");
+  return say("%s: %s", verdict, motionText(r, c, approval));
+}
+
+/** isSure: every check passed. */
+export const headlineOf = (r: Result, isSure: boolean): string =>
+  isSure || r.counts.length === 0 ? outcomeText(r) : say("Provisional: %s", outcomeText(r));
+
+const announcement = (kind: string, r: Result | undefined, { option, text }: Said): string =>
+  option === WHOLE
+    ? say("%s: %s", kind, text)
+    : say("%s (%s): %s", kind, r?.options[option] ?? "", text);
+
+export function noticesOf(r: Result): string[] {
+  const kinds = ["", say("Correction"), say("Withdrawn"), say("Called off")];
+  return r.notices.map((n) => announcement(kinds[n.kind] ?? "", r, n));
+}
+
+export function decisionsOf(results: readonly Result[], decisions: readonly Said[]): string[] {
+  const kinds = ["", say("Lot drawn"), say("Declined"), say("Annulled"), say("Decision")];
+  return decisions.map((d) => {
+    const r = results[d.contest];
+    return joined(" ", r ? `${r.title}.` : "", announcement(kinds[d.kind] ?? "", r, d));
+  });
+}

@@ -1,0 +1,88 @@
+/**
+ * Reads the text of a page, and sorts it into the facts that it states and the prose around them.
+ *
+ * It reads what people see, not a copy for programs: whoever forges a page forges what people see.
+ */
+
+export interface Passage {
+  text: string;
+  readonly nodes: { readonly text: Text; readonly parent: Element }[];
+}
+
+export interface PageText {
+  /** By key, in the order of the page: the elements with the attribute data-fact. */
+  readonly facts: Map<string, Passage[]>;
+  /** All other text, one passage for each paragraph, heading or cell. */
+  readonly prose: Passage[];
+  readonly byId: Map<string, Element>;
+}
+
+const ELEMENT_NODE = 1;
+const TEXT_NODE = 3;
+const UNSEEN = /^(script|style|template|noscript)$/i;
+const INLINE = /^(a|b|i|u|em|strong|span|small|mark|font)$/i;
+
+/** Narrow no-break spaces are kept, because they group the digits of a number. */
+export const tidy = (text: string): string => text.replace(/[^\S\u202f]+/g, " ").trim();
+
+export function readPage(root: Element): PageText {
+  const page: PageText = { facts: new Map(), prose: [], byId: new Map() };
+  const begin = (list: Passage[]): Passage => {
+    list.push({ text: "", nodes: [] });
+    return list.at(-1) as Passage;
+  };
+  const read = (e: Element, outerScope: string, outerFact: Passage | null): void => {
+    const [id, of, key] = ["id", "data-of", "data-fact"].map((name) => e.getAttribute(name));
+    if (id && !page.byId.has(id)) page.byId.set(id, e);
+    if (UNSEEN.test(e.nodeName)) return;
+    const scope = of ? `${of}.` : outerScope;
+    if (key && !page.facts.has(scope + key)) page.facts.set(scope + key, []);
+    const fact = key ? begin(page.facts.get(scope + key) ?? []) : outerFact;
+    // A name in another language has an element of its own, but is part of its sentence.
+    const separate = (): void => {
+      if (fact !== null && e.getAttribute("lang") === null) fact.text += " ";
+      if (fact === null && !INLINE.test(e.nodeName)) begin(page.prose);
+    };
+    separate();
+    if (fact !== null && e.getAttribute("role") === "img")
+      fact.text += e.getAttribute("aria-label") ?? "";
+    for (const child of e.childNodes) {
+      if (child.nodeType === ELEMENT_NODE) read(child as Element, scope, fact);
+      if (child.nodeType !== TEXT_NODE) continue;
+      const passage = fact ?? (page.prose.at(-1) as Passage);
+      passage.text += (child as Text).data;
+      passage.nodes.push({ text: child as Text, parent: e });
+    }
+    separate();
+  };
+  begin(page.prose);
+  read(root, "", null);
+  return page;
+}
+
+/** Where value occurs as a whole word or number, at or after from; -1 if it does not. */
+export function findWhole(text: string, value: string, from = 0): number {
+  for (let at = text.indexOf(value, from); at >= 0; at = text.indexOf(value, at + 1)) {
+    const end = at + value.length;
+    const [before, after] = [text.slice(Math.max(0, at - 2), at), text.slice(end, end + 2)];
+    const isInWord = /[\p{L}\p{N}]$/u.test(before) || /^[\p{L}\p{N}]/u.test(after);
+    const isInNumber =
+      (/^\d/.test(value) && /\d[.,\u202f]$/.test(before)) ||
+      (/\d$/.test(value) && /^[.,\u202f]\d/.test(after));
+    if (!isInWord && !isInNumber) return at;
+  }
+  return -1;
+}
+
+/** The words around the values; null unless the text has them all, in this order. */
+export function wordsAround(text: string, values: readonly string[]): string | null {
+  const words: string[] = [];
+  let from = 0;
+  for (const value of values) {
+    const at = findWhole(text, value, from);
+    if (at < 0) return null;
+    words.push(text.slice(from, at));
+    from = at + value.length;
+  }
+  return [...words, text.slice(from)].join(" ");
+}
