@@ -5,52 +5,14 @@ import { Phase } from "verifier/state.ts";
 import { maths } from "vote/election.ts";
 import { hasSmallGroup } from "./consent.ts";
 import { MeetingKey } from "./meeting_key.ts";
+import type { Group } from "./meeting_screen.ts";
 import { Refusal } from "./module.ts";
-import type { AsyncModule, NewKey, Proposal } from "./module.ts";
+import type { AsyncModule } from "./module.ts";
 import { Stop } from "./screen.ts";
-import type { Asks, Election, SavedKey, Screen, UnlockProblem } from "./screen.ts";
+import type { Election, Screen } from "./screen.ts";
 import { Server } from "./server.ts";
 import type { Invitation, State } from "./server.ts";
 import { stopOf } from "./session.ts";
-
-/** The three trustees of a meeting, and the digest of their keys. */
-export interface Group {
-  readonly names: readonly string[];
-  readonly digits: string;
-}
-
-export type MeetingScreen =
-  | ({ readonly name: "join" } & Asks<null>)
-  | ({ readonly name: "words"; readonly key: NewKey } & Asks<null>)
-  | ({
-      readonly name: "type words";
-      readonly isNew: boolean;
-      readonly problem: UnlockProblem | null;
-      readonly typed: string;
-    } & Asks<string | null>)
-  /** The browser no longer has the key. */
-  | ({
-      readonly name: "key file";
-      readonly problem: UnlockProblem | null;
-      readonly typed: string;
-    } & Asks<SavedKey>)
-  | ({ readonly name: "same trustees"; readonly group: Group } & Asks<boolean>)
-  | ({ readonly name: "same totals"; readonly election: Election } & Asks<boolean>)
-  | ({
-      readonly name: "decide";
-      readonly election: Election;
-      readonly proposal: Proposal;
-    } & Asks<boolean>)
-  | {
-      readonly name: "round";
-      readonly election: Election | null;
-      readonly group: Group | null;
-      /** The others may still be comparing `group`. */
-      readonly isComparing: boolean;
-      /** The chair has been told that this trustee does not agree. */
-      readonly hasObjected: boolean;
-    }
-  | { readonly name: "meeting over" };
 
 interface MeetingState extends State {
   readonly fingerprint: string | null;

@@ -2,7 +2,7 @@
 import type { Manifest } from "verifier/manifest.ts";
 import type { Description } from "./consent.ts";
 import type { Comparison } from "./lines.ts";
-import type { MeetingScreen } from "./meeting.ts";
+import type { MeetingScreen } from "./meeting_screen.ts";
 import type { Facts, NewKey, Proposal } from "./module.ts";
 import type { Objection } from "./server.ts";
 

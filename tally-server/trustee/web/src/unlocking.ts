@@ -80,7 +80,7 @@ export class Unlocking {
     }));
     if (reason === null) return;
     await this.server.object(kind, reason);
-    let answer = (_: null): void => undefined;
+    let answer: (value: null) => void = () => undefined;
     const back = new Promise<null>((resolve) => (answer = resolve));
     for (let wasDelivered = false; ; ) {
       const isDelivered = this.objectionIn(await this.server.state()) === kind;

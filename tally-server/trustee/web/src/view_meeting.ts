@@ -4,7 +4,7 @@ import { band, button, card, digitGrid, el, fact, heading, named, note, p } from
 import { quoted } from "vote/dom.ts";
 import type { Child, View } from "vote/dom.ts";
 import { count, say } from "vote/words.ts";
-import type { Group, MeetingScreen } from "./meeting.ts";
+import type { Group, MeetingScreen } from "./meeting_screen.ts";
 import type { Election } from "./screen.ts";
 import type { Invitation } from "./server.ts";
 import { agreeing, ballots, groups, groupWarnings, terms } from "./view_consent.ts";
