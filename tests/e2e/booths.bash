@@ -1,5 +1,5 @@
 # booths.bash: kiosks of a town with their voters, on cables that can be pulled out.  Sourced after
-# town.bash by tests/e2e/test_kiosk_cut*.
+# town.bash by tests/e2e/test_kiosk_offline*.
 #
 #	booths_town N T VOTERS KIOSK...   town_new to `open`, and each kiosk serves
 #	plug_kiosks, unplug               the line of all kiosks; nodes keep theirs
@@ -17,7 +17,7 @@ said() { grep -q -- "$1" "$town/answer"; }
 plug() {   # name, port...
 	local name=$1
 	shift
-	python3 -B tests/e2e/wires.py "$@" >"$town/$name.wires" &
+	python3 -B tests/e2e/tcp_forwarder.py "$@" >"$town/$name.wires" &
 	wires=$!
 	within 60 grep -q ready "$town/$name.wires" || die "the cables of $name"
 }

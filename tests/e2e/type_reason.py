@@ -1,5 +1,5 @@
 """
-typed.py LINE COMMAND...: run a command on a terminal of its own, type the line when it asks for a
+type_reason.py LINE COMMAND...: run a command on a terminal, type the line when it asks for a
 reason, and end as it ends.
 """
 import os

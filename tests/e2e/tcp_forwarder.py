@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """
-wires.py: cables between programs on loopback, for tests that pull them out by ending this process.
+tcp_forwarder.py: forwards connections on loopback. Tests cut them by ending this process.
 
-    wires.py PORT...
+    tcp_forwarder.py PORT...
 
 carries what comes to 127.0.0.2:PORT to 127.0.0.1:PORT and back, and says "ready".
 """

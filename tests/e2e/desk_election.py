@@ -1,5 +1,5 @@
 """
-story.py: an election of three trustees, held by people who do what the screen says
+desk_election.py: an election of three trustees, held by people who do what the screen says
 (tests/demo/desk.py); for test_desk and full_desk, in which things go wrong on the way.
 """
 import collections

@@ -1,5 +1,5 @@
 """
-needs.py: what a make target starts, and which Debian packages bring it.
+dependencies.py: what a make target starts, and which Debian packages bring it.
 
 `make -n` says what a target would run; scripts in it are read for what they run in turn.  dpkg
 knows whose each program, header and library is.  What only a running machine could tell is in

@@ -1,5 +1,5 @@
 """
-hearing.py ear|switches|lines KIOSK.INI CODE NAME [LANGUAGE [LANGUAGE]]: a voter who does not see
+blind_voter.py ear|switches|lines KIOSK.INI CODE NAME [LANGUAGE [LANGUAGE]]: a voter who cannot see
 the screen, and votes for NAME.
 
 What they know is what they heard: sentences, and the keys or words that those name.  `ear` hears

@@ -1,5 +1,5 @@
 """
-later.py: an election that the first release left with open polls (v1/NAME/town.tar.xz) goes on with
+continue_v1.py: an election that the first release left open (v1/NAME/town.tar.xz) goes on with
 today's programs: the nodes start on their data, the kiosk brings the ballots that it kept, voters
 with old cards vote, trustees close, decrypt and count with their old keys, and the result is the
 plain count of the votes.  test_v1_election and test_v1_belenios run it.
