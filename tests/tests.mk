@@ -150,13 +150,13 @@ $(BUILD)/tests/unit/server/test_durability: $(OUTPOST)
 $(BUILD)/tests/unit/server/test_durability: TEST_AR := -Wl,--wrap=clock_mono_ms $(OUTPOST) $(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 
 # Four nodes without network, signer and consensus, and two kiosks.
-HAMLET := $(call obj,$(wildcard tests/unit/client/hamlet/*.c))
-HAMLET_WRAPPED := clock_mono_ms link_reply link_broadcast remote_promise engine_certificate \
+CLUSTER := $(call obj,$(wildcard tests/unit/client/cluster/*.c))
+CLUSTER_WRAPPED := clock_mono_ms link_reply link_broadcast remote_promise engine_certificate \
 	engine_info
-$(BUILD)/tests/unit/client/test_day_end: $(HAMLET) $(LIBSERVER)
-HAMLET_AR := $(HAMLET_WRAPPED:%=-Wl,--wrap=%) $(HAMLET) $(LIBTEST) $(LIBCLIENT) $(LIBSERVER) \
+$(BUILD)/tests/unit/client/test_day_end: $(CLUSTER) $(LIBSERVER)
+CLUSTER_AR := $(CLUSTER_WRAPPED:%=-Wl,--wrap=%) $(CLUSTER) $(LIBTEST) $(LIBCLIENT) $(LIBSERVER) \
 	$(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-$(BUILD)/tests/unit/client/test_day_end: TEST_AR := $(HAMLET_AR)
+$(BUILD)/tests/unit/client/test_day_end: TEST_AR := $(CLUSTER_AR)
 
 $(E2E_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(LIBTEST) $(LIBSERVER) $(ONLINE_AR)
 	@mkdir -p $(@D)
@@ -279,7 +279,7 @@ day-mutants: $(BUILD)/tests/unit/client/test_day_end   ## take the cures of lost
 	$(Q)WORLDS=400 python3 tests/unit/day_mutants.py --cc "$(CC)" \
 		--cflags "$(CPPFLAGS_ALL) $(CFLAGS_ALL)" --ldflags "$(LDFLAGS_ALL)" \
 		--main $(BUILD)/obj/tests/unit/client/test_day_end.o \
-		--ar "$(HAMLET_AR)" --libs "$(ALL_LIBS) -lcmocka" --build $(BUILD)
+		--ar "$(CLUSTER_AR)" --libs "$(ALL_LIBS) -lcmocka" --build $(BUILD)
 
 .PHONY: outcome-mutants
 OUTCOME_TESTED := $(addprefix $(BUILD)/tests/,e2e/outcome e2e/elect e2e/ranked e2e/mix \

@@ -11,7 +11,7 @@
  *
  * WORLDS=500 looks at so many (tests/e2e/full_day_end).
  */
-#include "tests/unit/client/hamlet/hamlet.h"
+#include "tests/unit/client/cluster/cluster.h"
 
 #include "common/base/file.h"
 #include "common/rules/judge.h"
@@ -31,7 +31,7 @@
 enum {
 	WORLDS_SHORT = 12, CLOSES = 29000100, A_MINUTE_MS = 60000, STEPS = 6, AN_END_MS = 900000,
 	CROWD = 33,                   /* one more than a kiosk brings at a time */
-	KIOSKS = HAMLET_KIOSKS
+	KIOSKS = CLUSTER_KIOSKS
 };
 
 /* One letter for each thing that happens, so that a failure can be read; behind it the kiosk. */
@@ -45,7 +45,7 @@ struct promised {
 };
 
 static struct booths b[KIOSKS];   /* the second has the first one's town */
-static struct hamlet *nodes;
+static struct cluster *nodes;
 static struct prng r;
 static char story[256];          /* what repeats it, and what happened */
 static struct promised safe[2 * BOOTHS_VOTERS];
@@ -62,7 +62,7 @@ static void run(uint32_t ms)
 {
 	for (uint64_t until = b[0].now + ms; b[0].now < until;) {
 		booths_minutes = b[0].town.minutes = CLOSES - 10 + late_min + b[0].now / A_MINUTE_MS;
-		hamlet_tick(nodes, b[0].now);
+		cluster_tick(nodes, b[0].now);
 		for (unsigned int k = 0; k < KIOSKS; k++)
 			booths_run(&b[k], 50);
 	}
@@ -161,19 +161,19 @@ static void happen(char what, unsigned int k)
 			visit(k, voters++, CMD_CAST);
 		break;
 	case 'c':
-		hamlet_reach(nodes, k, 0);
+		cluster_reach(nodes, k, 0);
 		break;
 	case 'h':
-		hamlet_reach(nodes, k, 3);
+		cluster_reach(nodes, k, 3);
 		break;
 	case 'b':
-		hamlet_reach(nodes, k, HAMLET_ALL);
+		cluster_reach(nodes, k, CLUSTER_ALL);
 		break;
 	case 'p':
-		hamlet_part(nodes, 3);
+		cluster_part(nodes, 3);
 		break;
 	case 'j':
-		hamlet_part(nodes, HAMLET_ALL);
+		cluster_part(nodes, CLUSTER_ALL);
 		break;
 	case 'r':
 		restart(k);
@@ -220,7 +220,7 @@ static void officials_end(void)
 	memcpy(p.election_id, b[0].town.m->election_id, sizeof(p.election_id));
 	assert_int_equal(act_propose(b[0].town.e, TX_END, tx, sizeof(tx), &p.tx_len), ST_OK);
 	assert_false(act_is_automatic(b[0].town.m, &p));
-	hamlet_submit(nodes, acts_sign(&b[0].town, &p, SIGNERS));
+	cluster_submit(nodes, acts_sign(&b[0].town, &p, SIGNERS));
 	run(5000);
 }
 
@@ -249,7 +249,7 @@ static void sign(const struct closing *c, unsigned int k)
 	went_away[k] = prng_below(&r, 3) == 0;
 	if (went_away[k])
 		tell('c', k);
-	hamlet_submit(nodes, acts_sign(&b[0].town, &p, SIGNERS));
+	cluster_submit(nodes, acts_sign(&b[0].town, &p, SIGNERS));
 	free(paper);
 	if (went_away[k]) {
 		run(A_MINUTE_MS);
@@ -386,11 +386,11 @@ static void begin(void)
 	booths_make_with(&b[0], name, members, PHASE_ENROL);
 	second_kiosk();
 	town_open(&b[0].town);
-	nodes = hamlet_new(&b[0].town, numbers);
+	nodes = cluster_new(&b[0].town, numbers);
 	for (unsigned int k = 0; k < KIOSKS; k++) {
 		struct fault fault = { 0 };
 
-		b[k].line = hamlet_port(nodes, k);
+		b[k].line = cluster_port(nodes, k);
 		assert_int_equal(booths_start(&b[k], &fault), ST_OK);
 	}
 	run(5000);
@@ -401,7 +401,7 @@ static void end(void)
 	booths_down(&b[1]);
 	mem_secret_free(b[1].key);
 	booths_down(&b[0]);
-	hamlet_free(nodes);
+	cluster_free(nodes);
 	booths_free(&b[0]);
 }
 
@@ -442,7 +442,7 @@ static void a_day(void)
 		run(50);
 	}
 	if (!is_automatic)
-		hamlet_submit(nodes, town_phase(&b[0].town, TX_CLOSE, town_everyone(&b[0].town)));
+		cluster_submit(nodes, town_phase(&b[0].town, TX_CLOSE, town_everyone(&b[0].town)));
 	story[strlen(story)] = '|';
 	go_through(CLOSED, 4);
 	tell('j', 0);

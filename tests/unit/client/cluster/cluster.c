@@ -1,8 +1,8 @@
 /*
- * hamlet.c: nodes without network, signer and consensus (hamlet.h).  Linked with --wrap for what
+ * cluster.c: nodes without network, signer and consensus (cluster.h).  Linked with --wrap for what
  * they ask of those.
  */
-#include "tests/unit/client/hamlet/hamlet.h"
+#include "tests/unit/client/cluster/cluster.h"
 
 #include "common/base/alloc.h"
 #include "common/base/log.h"
@@ -35,15 +35,15 @@ struct line {
 	struct port port;
 };
 
-struct hamlet {
+struct cluster {
 	struct town *t;
-	struct node *node[HAMLET_NODES];
-	struct election *state[HAMLET_NODES];
-	unsigned int side[HAMLET_NODES];     /* whom each hears, itself too */
-	struct line line[HAMLET_KIOSKS];
+	struct node *node[CLUSTER_NODES];
+	struct election *state[CLUSTER_NODES];
+	unsigned int side[CLUSTER_NODES];     /* whom each hears, itself too */
+	struct line line[CLUSTER_KIOSKS];
 };
 
-static struct hamlet *here;          /* of the functions that stand in place of others */
+static struct cluster *here;          /* of the functions that stand in place of others */
 static uint64_t now_ms;
 
 /* --- what the nodes ask for ------------------------------------------------------------------- */
@@ -101,10 +101,10 @@ uint32_t __wrap_link_broadcast(struct link *l, enum link_lane lane, const void *
 	unsigned int from = number_of(l);
 
 	(void)lane;
-	for (unsigned int i = 0; i < HAMLET_NODES; i++)
+	for (unsigned int i = 0; i < CLUSTER_NODES; i++)
 		if (i != from && (here->side[from] >> i & 1) != 0)
 			gossip_hear(here->node[i], from, bytes, len);
-	return HAMLET_NODES;
+	return CLUSTER_NODES;
 }
 
 enum status __wrap_link_reply(struct link *l, const struct link_token *token, const void *bytes,
@@ -197,20 +197,20 @@ static enum status line_poll(void *ctx, struct client_event *event, int timeout_
 	return ST_TIMEOUT;
 }
 
-const struct port *hamlet_port(struct hamlet *h, unsigned int kiosk)
+const struct port *cluster_port(struct cluster *h, unsigned int kiosk)
 {
 	return &h->line[kiosk].port;
 }
 
-void hamlet_reach(struct hamlet *h, unsigned int kiosk, unsigned int nodes)
+void cluster_reach(struct cluster *h, unsigned int kiosk, unsigned int nodes)
 {
 	h->line[kiosk].reach = nodes;
 }
 
-void hamlet_part(struct hamlet *h, unsigned int nodes)
+void cluster_part(struct cluster *h, unsigned int nodes)
 {
-	for (unsigned int i = 0; i < HAMLET_NODES; i++)
-		h->side[i] = (nodes >> i & 1) != 0 ? nodes : HAMLET_ALL & ~nodes;
+	for (unsigned int i = 0; i < CLUSTER_NODES; i++)
+		h->side[i] = (nodes >> i & 1) != 0 ? nodes : CLUSTER_ALL & ~nodes;
 }
 
 /* --- blocks ----------------------------------------------------------------------------------- */
@@ -227,7 +227,7 @@ static void check_all(struct node *n)
 }
 
 /* The town's block i, which a quorum signed. */
-static void deliver(struct hamlet *h, struct node *n, size_t i)
+static void deliver(struct cluster *h, struct node *n, size_t i)
 {
 	const struct town_block *b = &h->t->block[i];
 	struct consensus_app app = branch_app(n->branch);
@@ -240,7 +240,7 @@ static void deliver(struct hamlet *h, struct node *n, size_t i)
 	check_all(n);
 }
 
-static void catch_up(struct hamlet *h, unsigned int i)
+static void catch_up(struct cluster *h, unsigned int i)
 {
 	while (branch_tip(h->node[i]->branch)->height + 1 < h->t->blocks)
 		deliver(h, h->node[i], (size_t)branch_tip(h->node[i]->branch)->height + 1);
@@ -257,7 +257,7 @@ static void into(struct election *e, struct town *t, size_t i)
 }
 
 /* What this node would propose, if anything. */
-static void lead(struct hamlet *h, struct node *n)
+static void lead(struct cluster *h, struct node *n)
 {
 	const struct consensus_limits limits = { .items = LIMIT_BLOCK_ITEMS,
 	                                         .body_bytes = LIMIT_BLOCK_BYTES };
@@ -288,7 +288,7 @@ static void lead(struct hamlet *h, struct node *n)
 }
 
 /* Where enough hear each other each leads in its turn. */
-static void make_block(struct hamlet *h)
+static void make_block(struct cluster *h)
 {
 	unsigned int leader = committee_leader(&h->node[0]->committee, h->t->view);
 	size_t before = h->t->blocks;
@@ -296,30 +296,30 @@ static void make_block(struct hamlet *h)
 	if (__builtin_popcount(h->side[leader]) >= h->t->m->quorum) {
 		catch_up(h, leader);
 		lead(h, h->node[leader]);
-		for (unsigned int i = 0; i < HAMLET_NODES && h->t->blocks > before; i++)
+		for (unsigned int i = 0; i < CLUSTER_NODES && h->t->blocks > before; i++)
 			if ((h->side[leader] >> i & 1) != 0)
 				catch_up(h, i);
 	}
 	h->t->view++;
 }
 
-void hamlet_submit(struct hamlet *h, struct town_tx tx)
+void cluster_submit(struct cluster *h, struct town_tx tx)
 {
 	struct facts f;
 
 	assert_int_equal(facts_of(&f, h->t->m, tx.wire, tx.len), ST_OK);
-	for (unsigned int i = 0; i < HAMLET_NODES; i++) {
-		assert_int_equal(intake_put(h->node[i]->intake, INTAKE_PEER + (i + 1) % HAMLET_NODES, &f),
+	for (unsigned int i = 0; i < CLUSTER_NODES; i++) {
+		assert_int_equal(intake_put(h->node[i]->intake, INTAKE_PEER + (i + 1) % CLUSTER_NODES, &f),
 		                 ST_OK);
 		check_all(h->node[i]);
 	}
 	town_tx_free(&tx);
 }
 
-void hamlet_tick(struct hamlet *h, uint64_t now)
+void cluster_tick(struct cluster *h, uint64_t now)
 {
 	now_ms = now;
-	for (unsigned int i = 0; i < HAMLET_NODES; i++) {
+	for (unsigned int i = 0; i < CLUSTER_NODES; i++) {
 		check_all(h->node[i]);
 		door_look(h->node[i], now);
 		result_look(h->node[i], now);
@@ -341,7 +341,7 @@ static void know(struct node *n, const struct line *line)
 	memcpy(n->kiosk[at].key, line->key, sizeof(line->key));
 }
 
-static struct node *node_new(struct hamlet *h, unsigned int self)
+static struct node *node_new(struct cluster *h, unsigned int self)
 {
 	static const uint8_t owner[WAL_OWNER_BYTES] = { 1 };
 	static unsigned int nodes;     /* so far: each has files of its own */
@@ -381,7 +381,7 @@ static struct node *node_new(struct hamlet *h, unsigned int self)
 	cfg.work = n->work;
 	cfg.store = n->store;
 	assert_int_equal(branch_new(&n->branch, &cfg), ST_OK);
-	for (unsigned int i = 0; i < HAMLET_KIOSKS; i++)
+	for (unsigned int i = 0; i < CLUSTER_KIOSKS; i++)
 		know(n, &h->line[i]);
 	return n;
 }
@@ -400,27 +400,27 @@ static void node_free(struct node *n)
 	free(n);
 }
 
-struct hamlet *hamlet_new(struct town *t, const uint16_t number[static HAMLET_KIOSKS])
+struct cluster *cluster_new(struct town *t, const uint16_t number[static CLUSTER_KIOSKS])
 {
-	struct hamlet *h = alloc_zero(1, sizeof(*h));
+	struct cluster *h = alloc_zero(1, sizeof(*h));
 	struct params_device device;
 
 	assert_non_null(h);
 	log_setup("town", LOG_LEVEL_ERROR, LOG_STAMP_NONE);
 	here = h;
 	h->t = t;
-	hamlet_part(h, HAMLET_ALL);
-	for (unsigned int i = 0; i < HAMLET_KIOSKS; i++) {
+	cluster_part(h, CLUSTER_ALL);
+	for (unsigned int i = 0; i < CLUSTER_KIOSKS; i++) {
 		struct line *line = &h->line[i];
 
 		assert_int_equal(election_device(t->e, number[i], &device), ST_OK);
 		memcpy(line->key, device.curve_key, sizeof(line->key));
 		line->number = number[i];
-		line->reach = HAMLET_ALL;
+		line->reach = CLUSTER_ALL;
 		line->port = (struct port){ .ctx = line, .nodes = t->n, .ask = line_ask,
 		                            .poll = line_poll };
 	}
-	for (unsigned int i = 0; i < HAMLET_NODES; i++) {
+	for (unsigned int i = 0; i < CLUSTER_NODES; i++) {
 		assert_int_equal(election_new(&h->state[i], t->m), ST_OK);
 		for (size_t k = 1; k < t->blocks; k++)
 			into(h->state[i], t, k);
@@ -429,13 +429,13 @@ struct hamlet *hamlet_new(struct town *t, const uint16_t number[static HAMLET_KI
 	return h;
 }
 
-void hamlet_free(struct hamlet *h)
+void cluster_free(struct cluster *h)
 {
-	for (unsigned int i = 0; i < HAMLET_NODES; i++) {
+	for (unsigned int i = 0; i < CLUSTER_NODES; i++) {
 		node_free(h->node[i]);
 		election_free(h->state[i]);
 	}
-	for (unsigned int i = 0; i < HAMLET_KIOSKS; i++) {
+	for (unsigned int i = 0; i < CLUSTER_KIOSKS; i++) {
 		for (size_t k = 0; k < CLIENT_PENDING_MAX; k++)
 			if (h->line[i].question[k].is_used)
 				free(h->line[i].question[k].bytes);
