@@ -61,6 +61,7 @@ static void take_acts(struct run *r)
 		if (st != ST_OK)
 			break;
 		if (is_leaving(r, &ev)) {
+			r->has_shown_end = false;
 			r->is_over = true;
 			break;
 		}
