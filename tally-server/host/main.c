@@ -6,7 +6,7 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/host.h"
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/meeting.h"
 
 #include <string.h>
 

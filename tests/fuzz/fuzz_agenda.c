@@ -5,7 +5,7 @@
  * Every question that is added can be shown and voted on, and the saved meeting can be read again.
  */
 #include "crypto/mem.h"
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/meeting.h"
 #include "tests/fuzz/printable.h"
 #include "tests/unit/lib/scratch.h"
 

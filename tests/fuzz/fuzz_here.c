@@ -3,7 +3,7 @@
  *
  * Shown: what is read can be shown and voted on, and is the same when it is written and read again.
  */
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/meeting.h"
 #include "tests/unit/lib/must.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /*
  * terminal_agenda.c: the dialogue that enters a question, and changes its numbered lines.
  */
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/meeting.h"
 
 #include "common/base/file.h"
 #include "common/define/rule_words.h"

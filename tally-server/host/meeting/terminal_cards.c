@@ -1,7 +1,7 @@
 /*
  * terminal_cards.c: parses the commands about members and their cards.
  */
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/meeting.h"
 
 #include "common/desk/answer.h"
 #include "common/text/number.h"

@@ -2,7 +2,7 @@
  * terminal_members.c: the dialogue that loads the member list, shows every name, and lets the chair
  * correct it before the cards are made.
  */
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/meeting.h"
 
 #include "common/base/file.h"
 #include "common/desk/answer.h"

@@ -4,7 +4,7 @@
  * --plain asks exactly the questions of earlier releases.  A decision that they did not have gets
  * the answer that matches their behaviour.
  */
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/meeting.h"
 
 #include "common/desk/answer.h"
 #include "tally-server/officer/viewer.h"

@@ -1,7 +1,7 @@
 /*
  * undo.c: keeps the meeting's state from before each command, so that it can be taken back.
  */
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/meeting.h"
 
 #include <stdlib.h>
 #include <string.h>

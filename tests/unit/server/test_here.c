@@ -4,7 +4,7 @@
  *
  * The people and the programs are those of club/.
  */
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/meeting.h"
 #include "tally-server/officer/officer.h"
 #include "tests/unit/lib/cheap_seal.h"
 #include "tests/unit/lib/scratch.h"

@@ -1,5 +1,5 @@
 /*
- * club.h: an evening of a club (tally-server/host/meeting/here.h) that passes in milliseconds: the
+ * club.h: an evening of a club (tally-server/host/meeting/meeting.h) that passes in milliseconds: the
  * conversation is the product's own, and so is every file of the evening.
  *
  * In place of the programs that it calls stand those of programs.c: they write the files that the

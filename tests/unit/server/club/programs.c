@@ -9,7 +9,7 @@
 #include "common/base/file.h"
 #include "common/define/roll.h"
 #include "common/rules/tally.h"
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/meeting.h"
 #include "tally-server/host/officials.h"
 #include "tally-server/host/proposals.h"
 #include "tally-server/officer/papers/papers.h"

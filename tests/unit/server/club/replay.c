@@ -4,7 +4,7 @@
  */
 #include "tests/unit/server/club/club.h"
 
-#include "tally-server/host/meeting/here.h"
+#include "tally-server/host/meeting/meeting.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,0 +1,292 @@
+/*
+ * acceptance.c: somebody who was elected accepts or declines the seat.
+ *
+ * Invariant: the count never changes.  A refusal is published beside it, and is in the minutes.
+ */
+#include "tally-server/host/meeting/meeting.h"
+
+#include "common/text/text.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static bool has(uint32_t names, unsigned int name)
+{
+	return (names >> name & 1) != 0;
+}
+
+uint32_t here_holders(const struct here_question *q)
+{
+	uint32_t holders = 0;
+
+	for (unsigned int i = 0; i < q->names && !q->has_things; i++)
+		if (q->seat[i] == HERE_ELECTED && here_person(q, i)[0] != '\0')
+			holders |= 1u << i;
+	return holders;
+}
+
+void here_join_names(char out[static HERE_SAID], const struct here_question *q, uint32_t names)
+{
+	const char *between = ", ";
+	size_t len = 0;
+
+	out[0] = '\0';
+	for (unsigned int i = 0; i < q->names; i++)
+		if (strchr(q->name[i], ',') != NULL)
+			between = "; ";
+	for (unsigned int i = 0; i < q->names && len < HERE_SAID - 2 * HERE_NAME; i++)
+		if (has(names, i))
+			len += (size_t)snprintf(out + len, HERE_SAID - len, "%s%s", len > 0 ? between : "",
+			                        here_person(q, i));
+}
+
+/* --- declining ------------------------------------------------------------------------------- */
+
+/* The runners-up, as a set of names.  0 unless the votes single out exactly `seats` people. */
+static uint32_t find_next(const struct here *h, const struct here_question *q, unsigned int seats)
+{
+	const struct here_question *office = here_office(h, q);
+	unsigned int count = 0;
+	uint32_t next = 0;
+
+	if (q->is_motion || q->is_ranked || q->by == HERE_BOTH || q->needed != NEEDED_MOST ||
+	    here_rules_decide(&q->rules))
+		return 0;
+	for (unsigned int i = 0; i < q->names; i++) {
+		unsigned int ahead = 0;
+
+		for (unsigned int k = 0; k < q->names; k++)
+			ahead += q->more[k] < q->more[i] && here_may_stand(h, office, q->name[k]);
+		if (q->more[i] < HERE_OPTIONS && ahead < seats && here_may_stand(h, office, q->name[i])) {
+			next |= 1u << i;
+			count++;
+		}
+	}
+	return count == seats ? next : 0;
+}
+
+/* One question for this seat and those of a waiting question, on the terms of the first vote. */
+static void vote_again(struct here *h, const struct here_question *q, unsigned int seats)
+{
+	bool everybody[HERE_OPTIONS];
+	const struct here_question *next;
+
+	for (unsigned int i = 0; i < HERE_OPTIONS; i++)
+		everybody[i] = true;
+	if ((next = here_derive(h, here_office(h, q), everybody, seats, false)) == NULL) {
+		chair_say(TALK_PLAIN, "To fill the seat, type new and use the same question.");
+		return;
+	}
+	here_drop_waiting(h, q);
+	h->questions++;
+	here_show_question(h, next);
+	chair_say(TALK_PLAIN, "It is on the agenda. To name others, type change %u.", h->questions);
+}
+
+/* Restarts the nodes of that vote to add the decision to its archive. */
+static enum status publish(struct here *h, const struct here_question *q, unsigned int who,
+                           const char *text, struct fault *fault)
+{
+	const unsigned int last = h->round;
+	unsigned int stayed = 0, open = 0;
+	enum status st = ST_OK;
+
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++) {
+		stayed += h->since[i] < q->round;
+		open += h->since[i] < q->round && h->key[i].len > 0;
+	}
+	if (stayed < HERE_THRESHOLD || q->is_motion) {   /* a motion's ballot has only Yes and No */
+		chair_say(TALK_PLAIN, "This is recorded in the minutes, but not in the file of that vote.");
+		return ST_OK;
+	}
+	if (open < HERE_THRESHOLD && (st = chair_view()->unlock_keys(h, fault)) != ST_OK)
+		return st;
+	chair_say(TALK_PLAIN, "Please wait a moment.");
+	h->is_committed = true;
+	h->round = q->round;
+	if ((st = here_restart(h, fault)) == ST_OK)
+		st = here_decide(h, "declined", (unsigned int)(q - h->question), who, text, fault);
+	conductor_stop(h->conductor);
+	h->round = last;
+	here_locate(&h->dir, h, last);
+	if (st != ST_OK)
+		chair_report(fault);   /* the minutes still record it */
+	return ST_OK;
+}
+
+/* The chain has no decision that seats a successor, so verifiers do not list one as elected. */
+static void seat_successors(struct here *h, struct here_question *q, uint32_t next)
+{
+	const char *remark = talk_word("The meeting filled this seat after the count, so the election "
+	                               "file does not list the successor as elected.");
+	const size_t len = strlen(q->said);
+
+	for (unsigned int i = 0; i < q->names; i++)
+		if (has(next, i))
+			here_give_seat(h, q, i, SEATED_AS_NEXT);
+	if (q->round == 0)
+		return;
+	here_note(h, "%s", remark);
+	if (strstr(q->said, remark) == NULL && len + 1 + strlen(remark) < HERE_SAID)
+		(void)snprintf(q->said + len, HERE_SAID - len, " %s", remark);
+}
+
+static enum status give_up_seat(struct here *h, struct here_question *q, unsigned int who,
+                                struct fault *fault)
+{
+	const unsigned int waiting = here_waiting(h, here_office(h, q), q);
+	const unsigned int seats = 1 + (waiting == 0 ? 0 : h->question[waiting - 1].seats);
+	const uint32_t next = find_next(h, q, seats);
+	char names[HERE_SAID], text[HERE_TEXT];
+	const struct chair_choices choices = {
+		.allowed = 1u << CHAIR_VOTE | (next != 0 ? CHAIR_YES_OR_NO : 1u << CHAIR_NO),
+		.subject = names };
+	const size_t len = strlen(q->said);
+	unsigned int answer;
+	enum status st;
+
+	here_join_names(names, q, next);
+	names[text_fit(names, strlen(names), HERE_TEXT / 2)] = '\0';
+	if ((st = chair_ask(&answer, ASK_SUCCESSOR, &choices, fault)) != ST_OK)
+		return st;
+	(void)snprintf(text, sizeof(text), answer == CHAIR_YES ?
+	               talk_word("%s. The seat goes to %s.") : answer == CHAIR_VOTE ?
+	               talk_word("%s. There is another vote.") :
+	               talk_word("%s. The seat stays empty."), here_person(q, who), names);
+	if (q->round > 0 && (st = publish(h, q, who, text, fault)) != ST_OK)
+		return st == ST_AGAIN ? ST_OK : st;
+	q->seat[who] = HERE_DECLINED;
+	here_record(h, EVENT_DECLINED, q, who, 0, 0);
+	(void)snprintf(q->said + len, HERE_SAID - len, "%s %s: %s",
+	               len > 0 && q->said[len - 1] == '.' ? "" : ".", talk_word("Declined"), text);
+	if (answer == CHAIR_YES)
+		seat_successors(h, q, next);
+	chair_say(TALK_OK, "%s", q->said);
+	here_post_outcomes(h, q);
+	if (answer == CHAIR_YES)
+		here_drop_waiting(h, q);
+	else if (answer == CHAIR_VOTE)
+		vote_again(h, q, seats);
+	return here_save(h, fault);
+}
+
+/* A candidate who is left alone has not won yet: the members vote yes or no. */
+static enum status leave_runoff(struct here *h, struct here_question *q, unsigned int who,
+                                struct fault *fault)
+{
+	bool stands[HERE_OPTIONS];
+	const struct here_question *rest;
+
+	if (!here_has_room(h))   /* here_derive drafts in the next free place */
+		return ST_OK;
+	for (unsigned int i = 0; i < HERE_OPTIONS; i++)
+		stands[i] = i != who;
+	here_note(h, "%s withdrew from the run-off.", here_person(q, who));
+	if ((rest = here_derive(h, q, stands, q->seats, true)) == NULL)
+		return here_drop_question(h, q, fault);
+	*q = *rest;
+	if (q->is_motion && q->needed == NEEDED_MOST)
+		q->needed = NEEDED_HALF;
+	here_show_question(h, q);
+	if (q->is_motion)
+		chair_say(TALK_WAIT, "Only %s is left, and is not elected yet. Members vote yes or no.",
+		          q->candidate);
+	return here_save(h, fault);
+}
+
+enum status here_decline(struct here *h, struct here_question *q, unsigned int who,
+                         struct fault *fault)
+{
+	return q->state == HERE_READY ? leave_runoff(h, q, who, fault) : give_up_seat(h, q, who, fault);
+}
+
+enum status here_ask_who_declines(struct here *h, struct here_question *q, uint32_t names,
+                                  struct fault *fault)
+{
+	struct chair_choices choices = here_offer_names(q, names);
+	unsigned int answer;
+	enum status st;
+
+	choices.allowed |= 1 << CHAIR_NO;
+	if ((st = chair_ask(&answer, ASK_WHO_DECLINES, &choices, fault)) != ST_OK || answer == CHAIR_NO)
+		return st;
+	return here_decline(h, q, answer - CHAIR_NAME, fault);
+}
+
+/* --- accepting ------------------------------------------------------------------------------- */
+
+/* Those who hold a seat and have not accepted it yet. */
+static uint32_t find_undecided(const struct here *h, const struct here_question *q)
+{
+	uint32_t undecided = here_elects(q) ? here_holders(q) : 0;
+
+	for (unsigned int i = 0; i < q->names; i++)
+		if (here_has_accepted(h, q, i))
+			undecided &= ~(1u << i);
+	return undecided;
+}
+
+enum status here_accept(struct here *h, const struct here_question *q, uint32_t names,
+                        struct fault *fault)
+{
+	names &= find_undecided(h, q);
+	for (unsigned int i = 0; i < q->names; i++)
+		if (has(names, i)) {
+			here_record(h, EVENT_ACCEPTED, q, i, 0, 0);
+			chair_say(TALK_OK, "%s has accepted.", here_person(q, i));
+		}
+	return here_save(h, fault);
+}
+
+static enum status refuse(struct here *h, struct here_question *q, struct fault *fault)
+{
+	for (unsigned int i = 0; i < q->names; i++)
+		if (here_holders(q) == 1u << i)
+			return here_decline(h, q, i, fault);
+	return here_ask_who_declines(h, q, here_holders(q), fault);
+}
+
+static enum status mark_as_things(struct here *h, const struct here_question *office,
+                                  struct fault *fault)
+{
+	for (struct here_question *q = h->question; q < h->question + h->questions; q++)
+		q->has_things = q->has_things || here_office(h, q) == office;
+	return here_save(h, fault);
+}
+
+static enum status ask_acceptance(struct here *h, struct here_question *q, struct fault *fault)
+{
+	char names[HERE_SAID];
+	const struct chair_choices choices = {
+		.allowed = CHAIR_YES_OR_NO | 1 << CHAIR_LATER | 1 << CHAIR_NOT_PEOPLE, .subject = names,
+		.number = here_number(h, q) };
+	unsigned int answer = CHAIR_YES;
+	enum status st = ST_OK;
+
+	while (st == ST_OK && answer != CHAIR_LATER && find_undecided(h, q) != 0) {
+		here_join_names(names, q, find_undecided(h, q));
+		if ((st = chair_ask(&answer, ASK_ACCEPTANCE, &choices, fault)) != ST_OK)
+			break;
+		if (answer == CHAIR_YES)
+			st = here_accept(h, q, here_holders(q), fault);
+		else if (answer == CHAIR_NO)
+			st = refuse(h, q, fault);
+		else if (answer == CHAIR_NOT_PEOPLE)
+			st = mark_as_things(h, here_office(h, q), fault);
+	}
+	return st;
+}
+
+enum status here_ask_acceptance(struct here *h, unsigned int since, struct fault *fault)
+{
+	bool is_new[HERE_QUESTIONS] = { false };
+	enum status st = ST_OK;
+
+	for (unsigned int i = since; i < h->events; i++)
+		if (h->event[i].kind == EVENT_SEATED)
+			is_new[h->event[i].question - 1] = true;
+	for (unsigned int i = 0; i < HERE_QUESTIONS && st == ST_OK; i++)
+		if (is_new[i])
+			st = ask_acceptance(h, &h->question[i], fault);
+	return st;
+}

@@ -1,0 +1,179 @@
+/*
+ * projector.c: the projector view, in a second terminal window and as a web page.
+ *
+ * The chair's window saves the fingerprint and the pages in a file.  The second window lays them
+ * out for its own size.
+ */
+#include "tally-server/host/meeting/meeting.h"
+
+#include "common/base/file.h"
+#include "common/desk/talk.h"
+#include "common/paper/qr.h"
+#include "common/words/words.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+bool here_read_bar(char *line, const char **name, unsigned int *permille, const char **figure)
+{
+	static const unsigned int most = HERE_FULL_BAR;
+	char *rest = line + 1;
+
+	if (line[0] != '\t')
+		return false;
+	*name = here_piece(&rest, '\t');
+	*figure = rest;
+	return rest != NULL && here_read_numbers(permille, &most, 1, figure);
+}
+
+/* --- the web page ---------------------------------------------------------------------------- */
+
+void here_put_html(FILE *f, const char *tag, const char *text)
+{
+	(void)fprintf(f, "<%s dir=auto>", tag);
+	for (; *text != '\0'; text++)
+		(void)fprintf(f, strchr("<>&\"", *text) != NULL ? "&#%d;" : "%c", *text);
+	(void)fprintf(f, "</%s>\n", tag);
+}
+
+static void put_html_square(FILE *f, const struct qr *q)
+{
+	(void)fprintf(f, "<aside><svg aria-hidden=true viewBox=\"-4 -4 %d %d\"><path d=\"", q->side + 8,
+	              q->side + 8);
+	for (int y = 0; y < q->side; y++)
+		for (int x = 0; x < q->side; x++)
+			if (qr_is_dark(q, x, y))
+				(void)fprintf(f, "M%d %dh1v1h-1z", x, y);
+	(void)fputs("\"/></svg>", f);
+	here_put_html(f, "p", talk_word("This QR code is the fingerprint of this vote. To check the "
+	              "count later, take a photo of it."));
+	(void)fputs("</aside>\n", f);
+}
+
+static void put_html_section(FILE *f, char *page)
+{
+	const char *name, *figure;
+	unsigned int permille;
+
+	(void)fputs("<section>", f);
+	here_put_html(f, "h2", here_piece(&page, '\n'));
+	for (char *line = here_piece(&page, '\n'); line != NULL; line = here_piece(&page, '\n'))
+		if (here_read_bar(line, &name, &permille, &figure)) {
+			(void)fputs("<div>", f);
+			here_put_html(f, "span", name);
+			(void)fprintf(f, "<i style=\"width:%u%%\"></i>", permille / 10);
+			here_put_html(f, "b", figure);
+			(void)fputs("</div>", f);
+		} else if (line[0] != '\0') {
+			here_put_html(f, "p", line);
+		}
+	(void)fputs("</section>\n", f);
+}
+
+/* All pages side by side, in the largest type that fits.  Without scripts, the size is a guess. */
+static void put_html(FILE *f, const struct here *h, const struct qr *q, char *text)
+{
+	unsigned int lines = 6, columns;
+
+	for (const char *c = text; *c != '\0'; c++)
+		lines += *c == '\n' ? 1u : *c == HERE_NEW_PAGE ? 2u : 0u;
+	columns = lines > 70 ? 3 : lines > 28 ? 2 : 1;
+	(void)fprintf(f, "<!doctype html>\n<html lang=%s><meta charset=utf-8>"
+	              "<meta http-equiv=refresh content=2><style>body{font:%uvmin/1.25 sans-serif;"
+	              "margin:3vmin 4vmin;display:grid;grid-template-columns:1fr auto;gap:0 4vmin}"
+	              "h1{grid-column:1/3;font-size:4vmin;color:#555}h2{font-size:1.15em;margin:0}"
+	              "main{columns:%u}section{break-inside:avoid;padding-bottom:.8em}p{margin:.3em 0}"
+	              "div{display:grid;grid-template-columns:3fr 4fr 2.5fr;gap:.5em;"
+	              "align-items:center}"
+	              "i{height:.75em;background:#174f86}aside{width:36vmin;font-size:3vmin}"
+	              "svg{shape-rendering:crispEdges}</style>\n", words_spoken_here(),
+	              1 + (lines < 14 ? 5 : 60 * columns / (lines + 4 * columns * columns)), columns);
+	here_put_html(f, "title", h->title);
+	here_put_html(f, "h1", h->title);
+	(void)fputs("<main>", f);
+	for (char *page; (page = here_piece(&text, HERE_NEW_PAGE)) != NULL;)
+		if (page[0] != '\0')
+			put_html_section(f, page);
+	(void)fputs("</main>\n", f);
+	if (q->side > 0)
+		put_html_square(f, q);
+	(void)fputs("<script>for(let s=9,d=document.documentElement;s>1;s-=.25){"
+	            "document.body.style.fontSize=s+'vmin';"
+	            "if(d.scrollHeight<=d.clientHeight&&d.scrollWidth<=d.clientWidth)break}</script>\n",
+	            f);
+}
+
+/* --- posting --------------------------------------------------------------------------------- */
+
+struct qr here_make_qr(const char *digits)
+{
+	struct qr q = { .side = 0 };
+
+	return qr_text(&q, digits, QR_SPARES_7) == ST_OK ? q : (struct qr){ .side = 0 };
+}
+
+/* Closes f.  A view that cannot be written is removed, so that nobody sees an outdated one. */
+static void save_view(FILE *f, char **text, const size_t *len, const char *folder, const char *name)
+{
+	char path[LIMIT_PATH_BYTES];
+
+	if (fclose(f) == 0 && folder[0] != '\0' &&
+	    file_join(path, sizeof(path), folder, name) == ST_OK &&
+	    file_write(path, *text, *len, FILE_REPLACE, FILE_PRIVATE) != ST_OK)
+		(void)unlink(path);
+	free(*text);
+}
+
+void here_post(const struct here *h, const char *text)
+{
+	char digits[65] = "", *all = NULL, *copy = strdup(text);
+	uint8_t print[32];
+	struct fault ignored;
+	struct qr q;
+	size_t len = 0;
+	FILE *f;
+
+	if (h->is_open && layout_fingerprint(print, &h->dir.work, &ignored) == ST_OK)
+		for (size_t i = 0; i < sizeof(print); i++)      /* in capitals the square is smaller */
+			(void)snprintf(digits + 2 * i, 3, "%02X", print[i]);
+	q = here_make_qr(digits);
+	if ((f = open_memstream(&all, &len)) != NULL) {
+		(void)fprintf(f, "%s\n%s", digits, text);
+		save_view(f, &all, &len, h->evening, HERE_POSTED);
+	}
+	if (copy != NULL && (f = open_memstream(&all, &len)) != NULL) {
+		put_html(f, h, &q, copy);
+		save_view(f, &all, &len, h->papers, HERE_PROJECTOR);
+	}
+	free(copy);
+}
+
+static void post_outcomes(const struct here *h, const struct here_question *only, const char *first)
+{
+	char *text = NULL;
+	size_t len = 0;
+	FILE *f = open_memstream(&text, &len);
+
+	if (f == NULL)
+		return;
+	if (first != NULL)
+		(void)fprintf(f, "%s%c", first, HERE_NEW_PAGE);
+	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->state == HERE_DONE && (only == NULL || q == only))
+			(void)fprintf(f, "%s\n\n%s%c", q->text, q->said, HERE_NEW_PAGE);
+	if (fclose(f) == 0)
+		here_post(h, len > 0 ? text : talk_word("Waiting for the first vote."));
+	free(text);
+}
+
+void here_post_outcomes(const struct here *h, const struct here_question *only)
+{
+	post_outcomes(h, only, NULL);
+}
+
+void here_post_end(const struct here *h)
+{
+	post_outcomes(h, NULL, talk_word("The meeting is over."));
+}

@@ -1,0 +1,100 @@
+/*
+ * trustees.c: what an evening begins with: the warning, and who looks after the count: see here.h.
+ */
+#include "tally-server/host/meeting/meeting.h"
+
+#include "common/text/fold.h"
+#include "common/text/hex.h"
+#include "common/wire/keyfile.h"
+#include "crypto/mem.h"
+
+#include <string.h>
+
+#define PURPOSE "key-of-the-evening"
+
+void here_show_warning(const struct here *h)
+{
+	chair_say(TALK_PLAIN, "This meeting votes with one computer. Please read this aloud:");
+	chair_gap();
+	chair_say(TALK_LIST, "\"Whoever set up this computer could see or change our votes, and could "
+	                     "vote with unused cards. We must trust that person. Once a vote is "
+	                     "counted, nobody can change the result unnoticed. This would not be safe "
+	                     "enough for a public election.\"");
+	if (h->origin[0] != '\0')
+		chair_say(TALK_LIST, "\"We must also trust whoever runs %s. Keep your card covered: "
+		          "anybody who photographs it can vote with it for the whole meeting.\"",
+		          h->origin);
+	if (h->has_phone_trustees && here_has_own_page(h))
+		chair_say(TALK_LIST, "\"Three trustees keep the keys on their own phones, so the files on "
+		          "this computer reveal no vote. But their page comes from this computer, so "
+		          "whoever set it up could change the page to get the keys.\"");
+	else if (h->has_phone_trustees)
+		chair_say(TALK_LIST, "\"Three trustees keep the keys on their own phones, with a page from "
+		          "%s. If somebody else controls that address, this computer cannot decrypt our "
+		          "votes. It still provides the page on which we vote.\"", h->trustee_page);
+	chair_gap();
+}
+
+struct chair_choices here_offer_trustees(const struct here *h, uint32_t also)
+{
+	struct chair_choices choices = { .allowed = ((1u << HERE_TRUSTEES) - 1) << CHAIR_NAME | also };
+
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		choices.name[i] = h->trustee[i];
+	return choices;
+}
+
+bool here_is_trustee(const struct here *h, const char *name)
+{
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		if (h->trustee[i][0] != '\0' && fold_is_same(h->trustee[i], name))
+			return true;
+	return false;
+}
+
+enum status here_seal_key(struct here *h, unsigned int trustee, struct fault *fault)
+{
+	const struct passphrase *words = &h->words[trustee];
+	struct passphrase *key = &h->key[trustee];
+	uint8_t sealed[HERE_SEALED / 2];
+	enum status st;
+
+	passphrase_make_key(key);
+	if ((st = seal_close(sealed, key->text, key->len, PURPOSE, words->text, words->len)) != ST_OK)
+		return fault_set(fault, st, "there is too little memory for a key");
+	hex_encode(h->sealed[trustee], sealed, seal_len(key->len));
+	return ST_OK;
+}
+
+/* Evenings of earlier releases have no such key: the words opened the trustee's file itself. */
+static enum status try_words(struct here *h, unsigned int trustee, const struct passphrase *words)
+{
+	struct keyfile *k = mem_secret_alloc(sizeof(*k));
+	const struct path file = dir_path(&h->dir.work, layout_name(TRUSTEE_KEY, trustee).text);
+	enum status st = k == NULL ? ST_NO_MEMORY : keyfile_load(k, file.text, KEYFILE_TRUSTEE, words);
+
+	if (st == ST_OK)
+		h->key[trustee] = *words;
+	mem_secret_free(k);
+	return st;
+}
+
+enum status here_open_key(struct here *h, unsigned int trustee, const struct passphrase *words)
+{
+	struct passphrase *key = &h->key[trustee];
+	const char *text = h->sealed[trustee];
+	size_t len = strlen(text) / 2;
+	uint8_t sealed[HERE_SEALED / 2];
+	enum status st;
+
+	if (h->is_single)
+		return try_words(h, trustee, words);
+	if (len > sizeof(sealed) || hex_decode(sealed, len, text, 2 * len) != ST_OK)
+		return ST_SEAL;
+	st = seal_open(key->text, &key->len, sealed, len, PURPOSE, words->text, words->len);
+	if (st == ST_OK)
+		h->words[trustee] = *words;
+	else
+		key->len = 0;
+	return st;
+}
