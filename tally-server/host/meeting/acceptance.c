@@ -3,9 +3,18 @@
  *
  * Invariant: the count never changes.  A refusal is published beside it, and is in the minutes.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/acceptance.h"
 
 #include "common/text/text.h"
+#include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/projector.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/recovery.h"
+#include "tally-server/host/meeting/round.h"
+#include "tally-server/host/meeting/rules.h"
+#include "tally-server/host/meeting/seats.h"
+#include "tally-server/host/meeting/state.h"
 
 #include <stdio.h>
 #include <string.h>

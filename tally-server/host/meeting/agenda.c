@@ -2,12 +2,21 @@
  * agenda.c: the questions of an evening, asked one after the other, and each line of them
  * changed by its number: see here.h.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/agenda.h"
 
 #include "common/define/rule_words.h"
 #include "common/text/fold.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/fonts.h"
+#include "tally-server/host/meeting/keywords.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/rules.h"
+#include "tally-server/host/meeting/seats.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/trustees.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -5,13 +5,17 @@
  *
  * Invariant: a file is added completely or not at all.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/agenda_file.h"
 
 #include "common/base/file.h"
 #include "common/table/encoding.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/seats.h"
+#include "tally-server/host/meeting/state.h"
 
 #include <stdlib.h>
 #include <string.h>

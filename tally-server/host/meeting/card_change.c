@@ -1,10 +1,11 @@
 /*
  * card_change.c: another card for a lost one while people vote (protocol.md 7.6).
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/card_change.h"
 
 #include "common/define/credential.h"
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/state.h"
 #include "tally-server/host/officials.h"
 
 #include <stdio.h>

@@ -5,8 +5,7 @@
  * The file codes has a line for each card, in the order of their numbers; a card that was lost has
  * the code of a reserve card there, from the next vote on.
  */
-#include "tally-server/host/meeting/meeting.h"
-#include "tally-server/officer/papers/papers.h"
+#include "tally-server/host/meeting/cards.h"
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
@@ -14,6 +13,15 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/card_change.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/documents.h"
+#include "tally-server/host/meeting/fonts.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/projector.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/officer/papers/papers.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -4,9 +4,6 @@
  * Invariant: what one machine cannot protect against is said before anything else.  Enter alone
  * opens, ends and deletes nothing.
  */
-#include "tally-server/host/meeting/meeting.h"
-#include "tally-server/officer/officer.h"
-
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
@@ -14,6 +11,34 @@
 #include "common/desk/usb_mount.h"
 #include "common/text/number.h"
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/acceptance.h"
+#include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/cards.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/documents.h"
+#include "tally-server/host/meeting/laptops.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/phone_trustees.h"
+#include "tally-server/host/meeting/phones.h"
+#include "tally-server/host/meeting/projector.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/recovery.h"
+#include "tally-server/host/meeting/rehearsal.h"
+#include "tally-server/host/meeting/seats.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/terminal.h"
+#include "tally-server/host/meeting/terminal_agenda.h"
+#include "tally-server/host/meeting/terminal_cards.h"
+#include "tally-server/host/meeting/terminal_commands.h"
+#include "tally-server/host/meeting/terminal_members.h"
+#include "tally-server/host/meeting/terminal_screen.h"
+#include "tally-server/host/meeting/terminal_trustees.h"
+#include "tally-server/host/meeting/terminal_view.h"
+#include "tally-server/host/meeting/terminal_voting.h"
+#include "tally-server/host/meeting/trustees.h"
+#include "tally-server/host/meeting/undo.h"
+#include "tally-server/host/meeting/voting.h"
+#include "tally-server/officer/officer.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -441,6 +466,7 @@ int run_meeting(void)
 	h->conductor = &conductor;
 	h->words = h->key + HERE_TRUSTEES;
 	h->is_rehearsal = host_opt.rehearse;
+	h->listen_port = (unsigned int)meeting_opt.port;
 	if (getcwd(h->from, sizeof(h->from)) == NULL)
 		memcpy(h->from, ".", 2);
 	st = hold(h, &fault);

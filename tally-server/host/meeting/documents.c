@@ -2,16 +2,24 @@
  * documents.c: what members take home: each vote's chain with its public page and result sheet,
  * the fingerprints, and minutes to sign; in a folder where the command was typed.
  */
-#include "tally-server/host/meeting/meeting.h"
-#include "tally-server/officer/papers/papers.h"
+#include "tally-server/host/meeting/documents.h"
 
 #include "common/base/alloc.h"
-#include "common/base/clock.h"
 #include "common/base/cli.h"
+#include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/fonts.h"
+#include "tally-server/host/meeting/minutes.h"
+#include "tally-server/host/meeting/phone_trustees.h"
+#include "tally-server/host/meeting/phones.h"
+#include "tally-server/host/meeting/projector.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/officer/papers/papers.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,10 +1,11 @@
 /*
  * fonts.c: text with characters that no installed font has must not stop a document.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/fonts.h"
 
 #include "common/paper/pdf.h"
 #include "common/text/text.h"
+#include "tally-server/host/meeting/chair.h"
 
 #include <stdlib.h>
 #include <string.h>

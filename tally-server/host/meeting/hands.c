@@ -1,7 +1,13 @@
 /*
  * hands.c: the chair enters a show of hands.  Impossible figures are refused.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/hands.h"
+
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/results.h"
+#include "tally-server/host/meeting/rules.h"
+#include "tally-server/host/meeting/seats.h"
 
 #include <string.h>
 

@@ -4,9 +4,12 @@
  * Each is a voting machine of its own.  For every vote it gets a folder, on a stick: the ballot, a
  * key, and the settings that name this laptop in the room's network.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/laptops.h"
 
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/documents.h"
+#include "tally-server/host/meeting/state.h"
 #include "tally-server/host/officials.h"
 
 #include <arpa/inet.h>

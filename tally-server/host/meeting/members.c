@@ -2,13 +2,15 @@
  * members.c: the members' list, as the club has it: every name is shown, and can be taken out,
  * before there are cards: see here.h.
  */
-#include "tally-server/host/meeting/meeting.h"
-#include "tally-server/officer/officer.h"
-#include "tally-server/officer/register/emails.h"
-#include "tally-server/officer/register/voters_line.h"
+#include "tally-server/host/meeting/members.h"
 
 #include "common/text/fold.h"
 #include "common/text/text.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/officer/officer.h"
+#include "tally-server/officer/register/emails.h"
+#include "tally-server/officer/register/voters_line.h"
 
 #include <stdio.h>
 #include <stdlib.h>

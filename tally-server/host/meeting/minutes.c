@@ -3,7 +3,7 @@
  *
  * Both are rendered from one outline: lines whose first character says what they are.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/minutes.h"
 
 #include "common/base/clock.h"
 #include "common/paper/pdf.h"
@@ -11,6 +11,13 @@
 #include "common/text/text.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/fonts.h"
+#include "tally-server/host/meeting/projector.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/rules.h"
+#include "tally-server/host/meeting/seats.h"
+#include "tally-server/host/meeting/state.h"
 
 #include <stdarg.h>
 #include <stdlib.h>

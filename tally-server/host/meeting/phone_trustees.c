@@ -6,13 +6,18 @@
  *
  * Invariant: no trustee has a task after here_release_phones.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/phone_trustees.h"
 
 #include "common/base/clock.h"
 #include "common/office/due.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/host/invitations.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/phones.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/trustees.h"
 #include "tally-server/host/objection.h"
 #include "tally-server/host/proposals.h"
 

@@ -12,7 +12,11 @@
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "tally-server/host/layout.h"
+#include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/phone_trustees.h"
+#include "tally-server/host/meeting/round.h"
+#include "tally-server/host/meeting/state.h"
 #include "tally-server/host/officials.h"
 
 #include <signal.h>
@@ -29,7 +33,7 @@ enum { GOODBYE_S = 5 };   /* phones ask every three seconds */
 
 static unsigned int port_of(const struct here *h)
 {
-	return meeting_opt.port != 0 ? (unsigned int)meeting_opt.port :
+	return h->listen_port != 0 ? h->listen_port :
 	       h->gateway_port != 0 ? h->gateway_port : DEFAULT_PORT;
 }
 

@@ -4,12 +4,13 @@
  * The chair's window saves the fingerprint and the pages in a file.  The second window lays them
  * out for its own size.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/projector.h"
 
 #include "common/base/file.h"
 #include "common/desk/talk.h"
 #include "common/paper/qr.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/state.h"
 
 #include <stdio.h>
 #include <stdlib.h>

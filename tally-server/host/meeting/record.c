@@ -1,11 +1,12 @@
 /*
  * record.c: the record of what happened at a meeting, from which the minutes are written.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/record.h"
 
 #include "common/base/clock.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
+#include "tally-server/host/meeting/state.h"
 
 #include <stdarg.h>
 #include <string.h>

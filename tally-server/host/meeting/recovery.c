@@ -1,10 +1,12 @@
 /*
  * recovery.c: the servers of a round run again: see here.h.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/recovery.h"
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "tally-server/host/meeting/round.h"
+#include "tally-server/host/meeting/state.h"
 
 #include <signal.h>
 #include <string.h>

@@ -1,11 +1,13 @@
 /*
  * rehearsal.c: made-up people hold an assembly by themselves: see here.h.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/rehearsal.h"
 
 #include "common/base/file.h"
 #include "common/define/credential.h"
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/members.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /*
  * results.c: what came of each question, by the rule that stood on the ballot: see here.h.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/results.h"
 
 #include "common/audit/result_rules.h"
 #include "common/desk/pages.h"
@@ -9,6 +9,16 @@
 #include "common/text/text.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/acceptance.h"
+#include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/projector.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/round.h"
+#include "tally-server/host/meeting/rules.h"
+#include "tally-server/host/meeting/seats.h"
+#include "tally-server/host/meeting/state.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,13 +1,25 @@
 /*
  * round.c: a vote on one or several questions, from its keys to its count: see here.h.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/round.h"
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/define/rule_words.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/cards.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/laptops.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/phone_trustees.h"
+#include "tally-server/host/meeting/phones.h"
+#include "tally-server/host/meeting/projector.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/rules.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/trustees.h"
 #include "tally-server/host/officials.h"
 #include "tally-server/host/proposals.h"
 

@@ -2,11 +2,15 @@
  * rules.c: writes the further rules of a question into a definition, and saves and restores
  * them with the meeting.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/rules.h"
 
 #include "common/base/alloc.h"
 #include "common/define/rule_words.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/round.h"
+#include "tally-server/host/meeting/state.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <stdlib.h>

@@ -4,12 +4,15 @@
  *
  * Whether they can be met together is decided by compiling the question into a manifest.
  */
-#ifndef KALPIS_OFFICER_HERE_RULES_H
-#define KALPIS_OFFICER_HERE_RULES_H
+#ifndef KALPIS_HOST_MEETING_RULES_H
+#define KALPIS_HOST_MEETING_RULES_H
 
 #include "common/define/manifest.h"
 
 #include <stdio.h>
+
+struct here;
+struct here_question;
 
 enum { HERE_OPTIONS = 24, HERE_NAME = 120, HERE_TEXT = 400 };
 
@@ -55,5 +58,10 @@ void here_rules_define_option(FILE *f, const struct here_rules *r, unsigned int 
  * is malformed or not one of these. */
 void here_rules_write(FILE *f, const struct here_rules *r);
 bool here_rules_read(struct here_rules *r, const char *word, const char *text);
+
+/* Can the question's rules be met together?  If not, the chair has been told why. */
+bool here_check_rules(const struct here *h, const struct here_question *q);
+/* A sentence for each rule.  False: they cannot be met, and the reason is shown instead. */
+bool here_show_rules(const struct here *h, const struct here_question *q);
 
 #endif

@@ -6,9 +6,13 @@
  *
  * Invariant: nobody holds two seats of one office, and at most one of its questions is waiting.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/seats.h"
 
 #include "common/text/fold.h"
+#include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/rules.h"
 
 #include <assert.h>
 #include <string.h>

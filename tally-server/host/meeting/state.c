@@ -2,10 +2,15 @@
  * state.c: what an evening knows, in a file that is replaced as a whole: a word and what
  * belongs to it on each line.  So a laptop that was off goes on where it was.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/state.h"
 
 #include "common/base/file.h"
 #include "common/text/number.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/phones.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/rules.h"
+#include "tally-server/host/meeting/seats.h"
 
 #include <stdio.h>
 #include <stdlib.h>

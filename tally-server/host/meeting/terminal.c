@@ -3,11 +3,15 @@
  *
  * With --plain lines are read as they come, and only "yes" and "no" are interpreted.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/terminal.h"
 
 #include "common/desk/talk.h"
-#include "common/text/fold.h"
 #include "common/text/text.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/fonts.h"
+#include "tally-server/host/meeting/keywords.h"
+#include "tally-server/host/meeting/terminal_commands.h"
+#include "tally-server/host/meeting/voting.h"
 
 #include <histedit.h>
 #include <locale.h>
@@ -32,30 +36,6 @@ static const struct here *followed;
 static volatile sig_atomic_t was_resumed;   /* by the shell, after Ctrl-Z */
 
 /* --- words ----------------------------------------------------------------------------------- */
-
-bool here_is_word(const char *line, const char *word)
-{
-	return fold_is_same(line, word) || fold_is_same(line, talk_word(word));
-}
-
-static bool is_among(const char *line, const char *const *words)
-{
-	while (*words != NULL && !fold_is_same(line, *words))
-		words++;
-	return *words != NULL;
-}
-
-bool here_is_yes(const char *line)
-{
-	return here_is_word(line, WORDS("Yes")) ||
-	       is_among(line, (const char *[]){ "y", "ja", "j", "sí", "si", "s", "oui", "o", NULL });
-}
-
-bool here_is_no(const char *line)
-{
-	return here_is_word(line, WORDS("No")) ||
-	       is_among(line, (const char *[]){ "n", "nein", "non", NULL });
-}
 
 void here_yes_means(const char *yes, const char *no)
 {

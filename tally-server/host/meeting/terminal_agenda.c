@@ -1,11 +1,21 @@
 /*
  * terminal_agenda.c: the dialogue that enters a question, and changes its numbered lines.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/terminal_agenda.h"
 
 #include "common/base/file.h"
 #include "common/define/rule_words.h"
 #include "common/desk/answer.h"
+#include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/agenda_file.h"
+#include "tally-server/host/meeting/keywords.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/rules.h"
+#include "tally-server/host/meeting/seats.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/terminal.h"
+#include "tally-server/host/meeting/terminal_commands.h"
+#include "tally-server/host/meeting/terminal_rules.h"
 
 #include <string.h>
 

@@ -1,10 +1,16 @@
 /*
  * terminal_cards.c: parses the commands about members and their cards.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/terminal_cards.h"
 
 #include "common/desk/answer.h"
 #include "common/text/number.h"
+#include "tally-server/host/meeting/cards.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/terminal.h"
+#include "tally-server/host/meeting/terminal_commands.h"
+#include "tally-server/host/meeting/terminal_members.h"
 
 #include <string.h>
 

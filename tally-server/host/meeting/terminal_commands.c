@@ -1,11 +1,13 @@
 /*
  * terminal_commands.c: the chair's commands and their help.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/terminal_commands.h"
 
 #include "common/desk/answer.h"
 #include "common/text/fold.h"
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/terminal.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
  * terminal_members.c: the dialogue that loads the member list, shows every name, and lets the chair
  * correct it before the cards are made.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/terminal_members.h"
 
 #include "common/base/file.h"
 #include "common/desk/answer.h"
@@ -10,6 +10,15 @@
 #include "common/text/text.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/fonts.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/phone_trustees.h"
+#include "tally-server/host/meeting/phones.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/terminal.h"
+#include "tally-server/host/meeting/terminal_cards.h"
+#include "tally-server/host/meeting/terminal_screen.h"
+#include "tally-server/host/meeting/trustees.h"
 
 #include <stdlib.h>
 #include <string.h>

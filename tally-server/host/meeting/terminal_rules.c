@@ -2,10 +2,12 @@
  * terminal_rules.c: the line "More rules" of a question: asks for each rule, and shows what the
  * manifest makes of them.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/terminal_rules.h"
 
 #include "common/desk/answer.h"
 #include "common/text/number.h"
+#include "tally-server/host/meeting/rules.h"
+#include "tally-server/host/meeting/terminal.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <stdlib.h>

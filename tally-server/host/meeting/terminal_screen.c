@@ -2,11 +2,14 @@
  * terminal_screen.c: labels, bars and QR codes as text, and the projector's view in a second
  * terminal window, which lays out the posted pages for its own size.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/terminal_screen.h"
 
 #include "common/base/file.h"
 #include "common/text/bidi.h"
 #include "common/text/text.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/projector.h"
+#include "tally-server/host/meeting/state.h"
 
 #include <poll.h>
 #include <stdlib.h>

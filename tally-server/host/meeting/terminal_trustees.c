@@ -2,13 +2,19 @@
  * terminal_trustees.c: the three who look after the count: their words, and the keys of the evening that
  * the words open: see here.h.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/terminal_trustees.h"
 
 #include "common/base/secret.h"
 #include "common/desk/answer.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tally-server/host/meeting/phone_trustees.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/terminal.h"
+#include "tally-server/host/meeting/trustees.h"
+#include "tally-server/host/meeting/voting.h"
 
 #include <string.h>
 

@@ -4,9 +4,14 @@
  * --plain asks exactly the questions of earlier releases.  A decision that they did not have gets
  * the answer that matches their behaviour.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/terminal_view.h"
 
 #include "common/desk/answer.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/keywords.h"
+#include "tally-server/host/meeting/terminal.h"
+#include "tally-server/host/meeting/terminal_screen.h"
+#include "tally-server/host/meeting/terminal_trustees.h"
 #include "tally-server/officer/viewer.h"
 
 #include <unistd.h>

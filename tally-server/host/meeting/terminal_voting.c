@@ -1,11 +1,27 @@
 /*
  * terminal_voting.c: members vote, one after the other: see here.h.
  */
-#include "tally-server/host/meeting/meeting.h"
-#include "tally-server/officer/officer.h"
+#include "tally-server/host/meeting/terminal_voting.h"
 
 #include "common/desk/answer.h"
 #include "common/text/number.h"
+#include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/cards.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/hands.h"
+#include "tally-server/host/meeting/keywords.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/phones.h"
+#include "tally-server/host/meeting/recovery.h"
+#include "tally-server/host/meeting/rehearsal.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/terminal.h"
+#include "tally-server/host/meeting/terminal_agenda.h"
+#include "tally-server/host/meeting/terminal_cards.h"
+#include "tally-server/host/meeting/terminal_commands.h"
+#include "tally-server/host/meeting/terminal_trustees.h"
+#include "tally-server/host/meeting/voting.h"
+#include "tally-server/officer/officer.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,12 +1,14 @@
 /*
  * trustees.c: what an evening begins with: the warning, and who looks after the count: see here.h.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/trustees.h"
 
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/wire/keyfile.h"
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/phone_trustees.h"
 
 #include <string.h>
 

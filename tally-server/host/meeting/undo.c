@@ -1,7 +1,11 @@
 /*
  * undo.c: keeps the meeting's state from before each command, so that it can be taken back.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/undo.h"
+
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/projector.h"
+#include "tally-server/host/meeting/state.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -2,10 +2,19 @@
  * voting.c: a vote, from the desk to its result: on what, who may take part, who agrees: see
  * here.h.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/voting.h"
 
 #include "common/text/bidi.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/phone_trustees.h"
+#include "tally-server/host/meeting/phones.h"
+#include "tally-server/host/meeting/projector.h"
+#include "tally-server/host/meeting/record.h"
+#include "tally-server/host/meeting/results.h"
+#include "tally-server/host/meeting/round.h"
+#include "tally-server/host/meeting/seats.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -4,16 +4,21 @@
  *
  * The people and the programs are those of club/.
  */
-#include "tally-server/host/meeting/meeting.h"
+#include "common/base/alloc.h"
+#include "common/base/file.h"
+#include "crypto/mem.h"
+#include "tally-server/host/meeting/cards.h"
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/terminal_cards.h"
+#include "tally-server/host/meeting/terminal_members.h"
+#include "tally-server/host/meeting/terminal_view.h"
 #include "tally-server/officer/officer.h"
 #include "tests/unit/lib/cheap_seal.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 #include "tests/unit/server/club/club.h"
-
-#include "common/base/alloc.h"
-#include "common/base/file.h"
-#include "crypto/mem.h"
 
 #include <ftw.h>
 #include <glob.h>

@@ -4,7 +4,8 @@
  */
 #include "tests/unit/server/club/club.h"
 
-#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/minutes.h"
+#include "tally-server/host/meeting/state.h"
 
 #include <stdlib.h>
 #include <string.h>

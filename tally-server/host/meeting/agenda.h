@@ -1,0 +1,54 @@
+/*
+ * agenda.h: the questions of a meeting: building, validating, showing and changing them.
+ */
+#ifndef KALPIS_HOST_MEETING_AGENDA_H
+#define KALPIS_HOST_MEETING_AGENDA_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+enum { HERE_MAJORITIES = 4, HERE_BASES = 4, HERE_COUNTS = 3 };
+/* Untranslated, by enum outcome_base and by enum here_count_by. */
+extern const char *const HERE_BASE_WORDS[HERE_BASES], *const HERE_COUNT_WORDS[HERE_COUNTS];
+
+/* "more than half of the votes cast". */
+const char *here_rule(const struct here_question *q);
+/* What it is about, cut where it is long; the same for its run-off, and for another vote. */
+void here_subject(char out[static HERE_SUBJECT], const struct here_question *q);
+/* Guesses from the first word: does it ask where, when or how much?  The chair sees the guess. */
+bool here_asks_for_things(const char *text);
+/* Is it a question that yes or no cannot answer, such as "Who shall chair?" */
+bool here_asks_for_names(const char *text);
+/* Returns the line itself if it does not begin with a bullet. */
+const char *here_skip_bullet(const char *line);
+/* False: the chair has been told why not. */
+bool here_add_name(struct here_question *q, const char *name);
+/* Turns a question with at most one name into a vote of yes or no. */
+void here_make_motion(struct here_question *q);
+/* The same, and also if the names are yes, no and perhaps an abstention. */
+void here_detect_motion(struct here_question *q);
+/* With lists or a budget, q->seats is how many names a member may choose. */
+bool here_counts_choices(const struct here_question *q);
+void here_show_question(const struct here *h, const struct here_question *q);
+/* Repeats what the chair must not overlook in a question, after a listing that may be long. */
+void here_warn_about(const struct here *h, const struct here_question *q);
+/* NULL: the text is not the number of a question. */
+struct here_question *here_find_question(struct here *h, const char *number);
+/* False: the agenda is full, and the chair has been told. */
+bool here_has_room(const struct here *h);
+/* Can the question be voted on?  If not, the chair has been told why. */
+bool here_check_question(const struct here *h, const struct here_question *q);
+/* Appends a copy of the draft.  ST_AGAIN: it was refused, and the chair has been told why. */
+MUST_USE enum status here_add_question(struct here *h, const struct here_question *draft,
+                                       struct fault *fault);
+/* In both, q is a waiting question.  A refused change is explained, and is no failure. */
+MUST_USE enum status here_change_question(struct here *h, struct here_question *q,
+                                          const struct here_question *changed, struct fault *fault);
+MUST_USE enum status here_drop_question(struct here *h, struct here_question *q,
+                                        struct fault *fault);
+/* A question's number on the agenda, from 1. */
+unsigned int here_number(const struct here *h, const struct here_question *q);
+/* How many wait for a vote. */
+unsigned int here_ready(const struct here *h);
+void here_list(const struct here *h);
+
+#endif

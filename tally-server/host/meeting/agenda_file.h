@@ -1,0 +1,11 @@
+/*
+ * agenda_file.h: reads an agenda from a text file.
+ */
+#ifndef KALPIS_HOST_MEETING_AGENDA_FILE_H
+#define KALPIS_HOST_MEETING_AGENDA_FILE_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+MUST_USE enum status here_read_agenda(struct here *h, const char *path, struct fault *fault);
+
+#endif

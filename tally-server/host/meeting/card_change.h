@@ -1,0 +1,14 @@
+/*
+ * card_change.h: replaces a card on the roll of an open vote.
+ */
+#ifndef KALPIS_HOST_MEETING_CARD_CHANGE_H
+#define KALPIS_HOST_MEETING_CARD_CHANGE_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+/* While people vote: the roll has this code in the place of the other.  ST_DUPLICATE: with that
+ * one somebody has voted. */
+MUST_USE enum status here_swap(const struct here *h, const char *old, const char *code,
+                               struct fault *fault);
+
+#endif

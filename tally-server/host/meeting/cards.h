@@ -1,0 +1,32 @@
+/*
+ * cards.h: the voting cards, attendance and proxies.  Cards count from 0.
+ */
+#ifndef KALPIS_HOST_MEETING_CARDS_H
+#define KALPIS_HOST_MEETING_CARDS_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+/* Writes the file with the members' cards, followed by the reserve cards. */
+MUST_USE enum status here_print_cards(struct here *h, struct fault *fault);
+/* Codes for everybody and some more, and the paper with the cards. */
+MUST_USE enum status here_make_cards(struct here *h, struct fault *fault);
+/* A meeting of release 62f86bd may have stopped before its cards were printed: offers them, and
+ * deletes the codes once everybody has a card.  Does nothing in any other meeting. */
+MUST_USE enum status here_resume_cards(const struct here *h, struct fault *fault);
+/* Those of the cards that vote in this round, into its folder. */
+MUST_USE enum status here_copy_codes(const struct here *h, struct fault *fault);
+/* Replaces a lost card with a reserve card, if the chair confirms it. */
+MUST_USE enum status here_replace_card(struct here *h, unsigned int card, struct fault *fault);
+/* Gives a new member a reserve card, which is valid from the next vote on. */
+MUST_USE enum status here_admit_member(struct here *h, const char *name, uint32_t shares,
+                                       struct fault *fault);
+/* Blocks these cards from the next vote on, or unblocks them at once. */
+MUST_USE enum status here_set_absent(struct here *h, const bool is_named[static HERE_MEMBERS],
+                                     bool is_absent, struct fault *fault);
+/* An empty name ends the proxy. */
+MUST_USE enum status here_set_proxy(struct here *h, unsigned int card, const char *name,
+                                    struct fault *fault);
+/* Records how many valid cards have not been handed out. */
+MUST_USE enum status here_set_uncollected(struct here *h, unsigned int count, struct fault *fault);
+
+#endif

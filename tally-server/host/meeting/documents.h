@@ -1,0 +1,21 @@
+/*
+ * documents.h: the files that a meeting leaves for people, and the end of the meeting.
+ */
+#ifndef KALPIS_HOST_MEETING_DOCUMENTS_H
+#define KALPIS_HOST_MEETING_DOCUMENTS_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+/* A new folder there. */
+MUST_USE enum status here_folder(struct here *h, char out[static LIMIT_PATH_BYTES],
+                                 const char *name, struct fault *fault);
+/* A paper into the folder that people see, which is made where the command was typed.  Its path. */
+MUST_USE enum status here_paper(struct here *h, char out[static LIMIT_PATH_BYTES], const char *name,
+                                const uint8_t *bytes, size_t len, struct fault *fault);
+/* The list on which everybody signs. */
+MUST_USE enum status here_sign_in(struct here *h, struct fault *fault);
+/* Writes the minutes and the folder that members take home.  Then, if the chair confirms it, ends
+ * the meeting and sets *is_over. */
+MUST_USE enum status here_finish(struct here *h, bool *is_over, struct fault *fault);
+
+#endif

@@ -1,0 +1,14 @@
+/*
+ * fonts.h: text that no installed font can print.
+ */
+#ifndef KALPIS_HOST_MEETING_FONTS_H
+#define KALPIS_HOST_MEETING_FONTS_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+/* Replaces each character that no installed font has by "?"; or only warns of that. */
+void here_make_printable(char *text);
+bool here_has_font(const char *text);
+void here_check_font(const char *text);
+
+#endif

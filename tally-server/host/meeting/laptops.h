@@ -1,0 +1,20 @@
+/*
+ * laptops.h: the kiosks: this laptop, and further laptops in the room.
+ */
+#ifndef KALPIS_HOST_MEETING_LAPTOPS_H
+#define KALPIS_HOST_MEETING_LAPTOPS_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+/* address: this laptop's IPv4 address.  ST_AGAIN: it is invalid, or there are too many laptops. */
+MUST_USE enum status here_set_laptops(struct here *h, unsigned int count, const char *address,
+                                      struct fault *fault);
+/* Writes the settings of this laptop's kiosk, which has number 0, or of a further one. */
+MUST_USE enum status here_configure_kiosk(const struct here *h, const struct dir *folder,
+                                          unsigned int number, struct fault *fault);
+/* Each is let into the round, and has its folder among the papers. */
+MUST_USE enum status here_make_laptops(struct here *h, struct fault *fault);
+/* After the close: their votes are all here, or somebody has decided to count without. */
+MUST_USE enum status here_await_laptops(const struct here *h, struct fault *fault);
+
+#endif

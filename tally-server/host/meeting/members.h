@@ -1,0 +1,38 @@
+/*
+ * members.h: the member list.  A member's index is also that of their card.
+ */
+#ifndef KALPIS_HOST_MEETING_MEMBERS_H
+#define KALPIS_HOST_MEETING_MEMBERS_H
+
+#include "tally-server/host/meeting/meeting.h"
+#include "tally-server/officer/findings.h"
+
+/* How well typed words identify a person: some words of the name, all words apart from those in
+ * brackets, or the whole name.  Case and accents do not matter. */
+enum here_match { MATCH_NONE, MATCH_PART, MATCH_WORDS, MATCH_EXACT };
+
+/* False: nobody more fits, or it is no name. */
+bool here_add_member(struct here *h, const char *label, unsigned int weight);
+/* Replaces the members with those in a file.  The view must show what was found: the notes
+ * after a success, and the mistakes after a failure. */
+MUST_USE enum status here_read_members(struct here *h, struct findings *found, const char *path,
+                                       struct fault *fault);
+/* Adds "Member 1", "Member 2" and so on, for a meeting without a list. */
+void here_number_members(struct here *h, unsigned int count);
+/* Only before the cards are made, because the following members get new numbers. */
+void here_remove_member(struct here *h, unsigned int card);
+/* Gives every member one vote. */
+void here_ignore_shares(struct here *h);
+/* Scales the number to the decimals of the member list.  False: the chair has been told why not. */
+bool here_parse_shares(uint32_t *shares, const struct here *h, const char *text);
+enum here_match here_match_name(const char *name, const char *typed);
+/* Marks the members whose names match best, and returns how many they are. */
+unsigned int here_match_members(bool is_match[static HERE_MEMBERS], const struct here *h,
+                                const char *typed);
+/* Do some have more votes than others? */
+bool here_has_shares(const struct here *h);
+/* How many cards may vote in this round; and how many of them somebody holds. */
+unsigned int here_cards(const struct here *h);
+unsigned int here_out(const struct here *h);
+
+#endif

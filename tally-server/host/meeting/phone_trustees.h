@@ -1,0 +1,40 @@
+/*
+ * phone_trustees.h: trustees who keep their keys on their own phones (docs/spec/online.md §7).
+ */
+#ifndef KALPIS_HOST_MEETING_PHONE_TRUSTEES_H
+#define KALPIS_HOST_MEETING_PHONE_TRUSTEES_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+struct phone_wait {
+	uint64_t begun_ms;
+	trustee_set awaited, named, objectors;
+	bool has_advised;
+};
+
+/* Have the three phones compared their keys? */
+bool here_has_phone_keys(const struct here *h);
+MUST_USE enum status here_publish_for_phones(const struct here *h, struct fault *fault);
+void here_show_phones_the_ballots(const struct here *h, unsigned long ballots);
+void here_dismiss_phones(const struct here *h);
+/* Publishes the trustees' tasks, and waits a moment if there is one.  Call it after each step of
+ * the conductor.  ST_AGAIN: the chair stopped waiting. */
+MUST_USE enum status here_await_phones(const struct here *h, struct phone_wait *w,
+                                       struct fault *fault);
+/* Withdraws all tasks. */
+void here_release_phones(const struct here *h);
+/* These do nothing if the keys are on this computer.  The first gives a new round the trustees'
+ * tokens, and shows the QR codes unless the phones are registered. */
+MUST_USE enum status here_invite_phones(const struct here *h, struct fault *fault);
+/* Could whoever controls this computer or its address change the trustees' page? */
+bool here_has_own_page(const struct here *h);
+/* For a meeting without an address.  Returns ST_USAGE. */
+enum status here_refuse_phone_trustees(struct fault *fault);
+/* page: "" if the gateway serves it. */
+MUST_USE enum status here_use_phone_trustees(struct here *h, const char *page, struct fault *fault);
+/* Invites the three named trustees, and waits for their phones.  ST_AGAIN: the chair gave up. */
+MUST_USE enum status here_enrol_phones(struct here *h, struct fault *fault);
+/* Forgets all three.  uses_computer: their successors keep the keys on this computer. */
+MUST_USE enum status here_forget_trustees(struct here *h, bool uses_computer, struct fault *fault);
+
+#endif

@@ -1,0 +1,28 @@
+/*
+ * projector.h: the pages that the room sees.
+ */
+#ifndef KALPIS_HOST_MEETING_PROJECTOR_H
+#define KALPIS_HOST_MEETING_PROJECTOR_H
+
+#include "common/paper/qr.h"
+#include "tally-server/host/meeting/meeting.h"
+
+/* This file in the meeting's folder holds the round's fingerprint on a line, then the pages. */
+#define HERE_POSTED "projector"
+enum { HERE_NEW_PAGE = '\f', HERE_FULL_BAR = 1000 };
+
+/* Splits a line of a page in place.  False: it is text, not a bar. */
+bool here_read_bar(char *line, const char **name, unsigned int *permille, const char **figure);
+/* One element, with the text escaped. */
+void here_put_html(FILE *f, const char *tag, const char *text);
+/* Its side is 0 if the text cannot be encoded. */
+struct qr here_make_qr(const char *text);
+/* What the projector shows.  Form feeds separate pages, and the first line of each is its heading.
+ * A bar is the line "\tNAME\tPERMILLE FIGURE". */
+void here_post(const struct here *h, const char *text);
+/* Posts the outcome of one question; with NULL, of all that are decided. */
+void here_post_outcomes(const struct here *h, const struct here_question *only);
+/* Posts the last page, which stays after the meeting. */
+void here_post_end(const struct here *h);
+
+#endif

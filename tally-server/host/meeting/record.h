@@ -1,0 +1,25 @@
+/*
+ * record.h: the record of what happened at a meeting.
+ */
+#ifndef KALPIS_HOST_MEETING_RECORD_H
+#define KALPIS_HOST_MEETING_RECORD_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+/* Events are saved with the next here_save.  q may be NULL. */
+struct here_event *here_record(struct here *h, enum here_event_kind kind,
+                               const struct here_question *q, uint64_t a, uint64_t b, uint64_t c);
+/* Is there too little room for another vote? */
+bool here_record_is_full(const struct here *h);
+__attribute__((format(printf, 2, 3)))
+void here_note(struct here *h, const char *format, ...);
+void here_record_proxy(struct here *h, unsigned int card);
+/* A sentence of any length, as EVENT_DETAIL. */
+void here_record_detail(struct here *h, const struct here_question *q, const char *text);
+/* The event with which the first vote began; NULL if there is none. */
+const struct here_event *here_first_vote(const struct here *h);
+bool here_has_accepted(const struct here *h, const struct here_question *q, unsigned int name);
+void here_write_events(const struct here *h, FILE *f);
+bool here_read_event(struct here *h, const char *text);
+
+#endif

@@ -1,0 +1,14 @@
+/*
+ * results.h: announces and records the outcome of each question.
+ */
+#ifndef KALPIS_HOST_MEETING_RESULTS_H
+#define KALPIS_HOST_MEETING_RESULTS_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+MUST_USE enum status here_tell_hands(struct here *h, struct here_question *q,
+                                     const struct here_figures *f, struct fault *fault);
+/* Counts and outcome of each question of the round, shown and kept. */
+MUST_USE enum status here_tell(struct here *h, struct fault *fault);
+
+#endif

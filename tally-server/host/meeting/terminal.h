@@ -1,0 +1,33 @@
+/*
+ * terminal.h: reads the chair's answers at a terminal.
+ */
+#ifndef KALPIS_HOST_MEETING_TERMINAL_H
+#define KALPIS_HOST_MEETING_TERMINAL_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+struct here_prompt {
+	bool may_go_back;      /* `back` ends a question with ST_DENIED: see here_went_back */
+	bool takes_lines;      /* several lines may be pasted at once */
+	uint32_t commands;     /* a bit for each command that `help` lists */
+	bool shows_turnout;    /* in front of the cursor: see here_follow */
+};
+enum here_back { BACK_NOT, BACK_STEP, BACK_UNDO };
+
+/* The answers that yes and no stand for from now on; NULL: none. */
+void here_yes_means(const char *yes, const char *no);
+/* For the questions that follow.  Returns the previous settings. */
+struct here_prompt here_set_prompt(struct here_prompt now);
+/* Did the last question end because the chair went back?  It says so only once. */
+enum here_back here_went_back(void);
+/* Handles `help` (ST_AGAIN) and `back` (ST_DENIED) at a hidden prompt.  ST_OK: it is neither. */
+MUST_USE enum status here_interpret_hidden(const struct passphrase *typed);
+/* A name that can be read and printed.  may_end: only Enter will do, too. */
+MUST_USE enum status here_ask_name(char *out, size_t size, bool may_end, const char *question);
+MUST_USE enum status here_confirm(bool *is_yes, const char *question);
+/* Until it is called with NULL, prompts keep the turnout of the open vote up to date. */
+void here_follow(const struct here *h);
+bool here_edits_lines(void);
+void here_start_input(void);
+
+#endif

@@ -1,0 +1,22 @@
+/*
+ * terminal_screen.h: charts and QR codes as text, and the projector's view in a second window.
+ */
+#ifndef KALPIS_HOST_MEETING_TERMINAL_SCREEN_H
+#define KALPIS_HOST_MEETING_TERMINAL_SCREEN_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+/* Its height; SIZE_MAX if it is not known. */
+size_t here_rows(void);
+/* The width of the terminal. */
+size_t here_columns(void);
+/* Exactly so wide: padded, or cut with an ellipsis. */
+void here_put_label(FILE *f, const char *text, size_t columns);
+void here_put_bar(FILE *f, size_t columns, const char *name, unsigned int permille,
+                  const char *figure);
+/* A QR code on the terminal. */
+void here_show_square(const char *text);
+/* This is the second window. */
+MUST_USE enum status here_watch(struct here *h, struct fault *fault);
+
+#endif

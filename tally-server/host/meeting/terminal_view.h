@@ -1,0 +1,12 @@
+/*
+ * terminal_view.h: the terminal as the chair's view.
+ */
+#ifndef KALPIS_HOST_MEETING_TERMINAL_VIEW_H
+#define KALPIS_HOST_MEETING_TERMINAL_VIEW_H
+
+#include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/meeting.h"
+
+extern const struct chair_view HERE_TERMINAL;
+
+#endif

@@ -1,0 +1,17 @@
+/*
+ * undo.h: takes back the chair's last commands.
+ */
+#ifndef KALPIS_HOST_MEETING_UNDO_H
+#define KALPIS_HOST_MEETING_UNDO_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+void here_forget_undo(void);
+/* The state before a command.  here_keep_for_undo or here_restore frees it. */
+char *here_snapshot(struct here *h);
+void here_keep_for_undo(struct here *h, char *before);
+/* Does nothing once h->is_committed is set. */
+MUST_USE enum status here_restore(struct here *h, char *before, struct fault *fault);
+MUST_USE enum status here_undo(struct here *h, struct fault *fault);
+
+#endif

@@ -1,0 +1,53 @@
+/*
+ * voting.h: a secret ballot from the chair's side: selecting, opening, turnout and closing.
+ */
+#ifndef KALPIS_HOST_MEETING_VOTING_H
+#define KALPIS_HOST_MEETING_VOTING_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+enum here_wish { HERE_COUNT, HERE_CANCEL };
+/* The questions of a vote, and the members who are barred from it. */
+struct here_selection {
+	bool question[HERE_QUESTIONS];
+	bool excluded[HERE_MEMBERS];
+};
+/* The phase of the current round's chain. */
+enum here_stage {
+	STAGE_OPEN, STAGE_CLOSED, STAGE_ENDED, STAGE_COUNTED, STAGE_CANCELLED, STAGE_UNKNOWN
+};
+
+/* Nobody is excluded, and exactly the absent members' cards are blocked. */
+void here_reset_roll(struct here *h);
+/* Prepares the next vote.  False: it cannot be held, and the chair has been told why. */
+bool here_select(struct here *h, const struct here_selection *s, bool is_by_hand);
+/* How many cards are valid in the selected vote. */
+unsigned int here_count_unblocked(const struct here *h);
+/* Does the outcome of a selected question depend on attendance that may be out of date? */
+bool here_needs_attendance(const struct here *h);
+/* Opens a secret ballot on the selection.  All keys must be unlocked.  ST_AGAIN: it did not open,
+ * and the meeting continues. */
+MUST_USE enum status here_begin_vote(struct here *h, struct fault *fault);
+/* How many ballots the open vote has; 0 if the node does not answer. */
+unsigned long here_ballots(const struct here *h);
+/* "12 of 20 have voted.", and how that compares with the highest quorum. */
+void here_describe_turnout(char out[static HERE_TEXT], const struct here *h, unsigned long count);
+/* Shows the turnout and the open questions on the projector. */
+void here_post_turnout(const struct here *h, unsigned long count);
+/* Describes the present turnout, and posts it if it has changed.  Call it about once a second. */
+void here_follow_turnout(char out[static HERE_TEXT], const struct here *h);
+/* Are there more ballots than cards in use?  If so, the chair has been warned. */
+bool here_has_too_many(const struct here *h, unsigned long count);
+/* ST_AGAIN: the vote must stay open, or the chair prefers that. */
+MUST_USE enum status here_may_close(const struct here *h, struct fault *fault);
+/* True if nobody has voted and enough keys are unlocked on this computer; `by` then names them. */
+bool here_may_cancel_alone(bool by[static HERE_TRUSTEES], const struct here *h);
+enum here_stage here_stage(const struct here *h);
+/* For a vote that was interrupted between its close and its count. */
+MUST_USE enum status here_ask_count(enum here_wish *wish, const struct here *h,
+                                    enum here_stage stage, struct fault *fault);
+/* Counts the vote and announces its results, or cancels it.  by: the trustees who agreed. */
+MUST_USE enum status here_end_vote(struct here *h, enum here_wish wish,
+                                   const bool by[static HERE_TRUSTEES], struct fault *fault);
+
+#endif
