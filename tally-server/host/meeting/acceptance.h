@@ -13,12 +13,14 @@ void here_join_names(char out[static HERE_SAID], const struct here_question *q, 
  * waiting run-off, removes the candidate from it. */
 MUST_USE enum status here_decline(struct here *h, struct here_question *q, unsigned int who,
                                   struct fault *fault);
+/* Asks which of these names declines, then calls here_decline. */
 MUST_USE enum status here_ask_who_declines(struct here *h, struct here_question *q, uint32_t names,
                                            struct fault *fault);
 /* Records that these holders accept. */
 MUST_USE enum status here_accept(struct here *h, const struct here_question *q, uint32_t names,
                                  struct fault *fault);
-/* Asks those who got a seat since this event.  --plain asks nothing. */
+/* Asks whether those who were seated from event number `since` on accept, unless they have
+ * answered. */
 MUST_USE enum status here_ask_acceptance(struct here *h, unsigned int since, struct fault *fault);
 
 #endif

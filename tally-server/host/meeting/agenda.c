@@ -1,6 +1,5 @@
 /*
- * agenda.c: the questions of an evening, asked one after the other, and each line of them
- * changed by its number: see here.h.
+ * agenda.c: builds, validates and shows the questions of a meeting.
  */
 #include "tally-server/host/meeting/agenda.h"
 
@@ -61,7 +60,7 @@ void here_subject(char out[static HERE_SUBJECT], const struct here_question *q)
 	               text);
 }
 
-/* --- lines ----------------------------------------------------------------------------------- */
+/* --- building a question ---------------------------------------------------------------------- */
 
 /* Compares the first word after any item number with a list of words between spaces. */
 static bool begins_with(const char *text, const char *words)
@@ -104,7 +103,7 @@ const char *here_skip_bullet(const char *line)
 	return line;
 }
 
-/* Members could not tell them apart. */
+/* Names that differ only in case or accents count as duplicates. */
 static bool is_named(const struct here_question *q, const char *name)
 {
 	for (unsigned int i = 0; i < q->names; i++)
@@ -137,7 +136,7 @@ bool here_add_name(struct here_question *q, const char *name)
 	return true;
 }
 
-/* The only candidate goes into the question, where there is room. */
+/* Appends the only candidate's name to the question, if it fits. */
 static void put_name(struct here_question *q)
 {
 	char text[HERE_TEXT];
@@ -191,7 +190,7 @@ bool here_counts_choices(const struct here_question *q)
 	return q->rules.method != METHOD_NONE || q->rules.budget > 0;
 }
 
-/* --- a question ------------------------------------------------------------------------------ */
+/* --- showing a question ----------------------------------------------------------------------- */
 
 static const char *tie_rule(const struct here_question *q)
 {
@@ -246,7 +245,7 @@ void here_warn_about(const struct here *h, const struct here_question *q)
 		chair_say(TALK_WAIT, "\"%s\" has no names, so members can only vote yes or no.", q->text);
 }
 
-/* --- all of them ----------------------------------------------------------------------------- */
+/* --- the agenda ------------------------------------------------------------------------------- */
 
 struct here_question *here_find_question(struct here *h, const char *number)
 {

@@ -10,9 +10,9 @@ enum { HERE_MAJORITIES = 4, HERE_BASES = 4, HERE_COUNTS = 3 };
 /* Untranslated, by enum outcome_base and by enum here_count_by. */
 extern const char *const HERE_BASE_WORDS[HERE_BASES], *const HERE_COUNT_WORDS[HERE_COUNTS];
 
-/* "more than half of the votes cast". */
+/* The rule in words, such as "more than half of the votes cast".  Valid until the next call. */
 const char *here_rule(const struct here_question *q);
-/* What it is about, cut where it is long; the same for its run-off, and for another vote. */
+/* The question's text, shortened and without the prefix of a run-off or a repeated vote. */
 void here_subject(char out[static HERE_SUBJECT], const struct here_question *q);
 /* Guesses from the first word: does it ask where, when or how much?  The chair sees the guess. */
 bool here_asks_for_things(const char *text);
@@ -20,11 +20,11 @@ bool here_asks_for_things(const char *text);
 bool here_asks_for_names(const char *text);
 /* Returns the line itself if it does not begin with a bullet. */
 const char *here_skip_bullet(const char *line);
-/* False: the chair has been told why not. */
+/* Validates a name and appends it.  False: the chair has been told why not. */
 bool here_add_name(struct here_question *q, const char *name);
 /* Turns a question with at most one name into a vote of yes or no. */
 void here_make_motion(struct here_question *q);
-/* The same, and also if the names are yes, no and perhaps an abstention. */
+/* Calls here_make_motion if there is at most one name, or only yes, no and an abstention. */
 void here_detect_motion(struct here_question *q);
 /* With lists or a budget, q->seats is how many names a member may choose. */
 bool here_counts_choices(const struct here_question *q);
@@ -40,15 +40,18 @@ bool here_check_question(const struct here *h, const struct here_question *q);
 /* Appends a copy of the draft.  ST_AGAIN: it was refused, and the chair has been told why. */
 MUST_USE enum status here_add_question(struct here *h, const struct here_question *draft,
                                        struct fault *fault);
-/* In both, q is a waiting question.  A refused change is explained, and is no failure. */
+/* Replaces a waiting question.  If the change is refused, the chair is told why and the result
+ * is still ST_OK. */
 MUST_USE enum status here_change_question(struct here *h, struct here_question *q,
                                           const struct here_question *changed, struct fault *fault);
+/* Takes a waiting question off the agenda. */
 MUST_USE enum status here_drop_question(struct here *h, struct here_question *q,
                                         struct fault *fault);
 /* A question's number on the agenda, from 1. */
 unsigned int here_number(const struct here *h, const struct here_question *q);
-/* How many wait for a vote. */
+/* How many questions are waiting for a vote. */
 unsigned int here_ready(const struct here *h);
+/* Shows the agenda with each question's outcome. */
 void here_list(const struct here *h);
 
 #endif

@@ -6,6 +6,8 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
+/* Appends the file's questions.  If it is refused, the chair is told why, nothing is added, and
+ * the result is still ST_OK. */
 MUST_USE enum status here_read_agenda(struct here *h, const char *path, struct fault *fault);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * card_change.c: another card for a lost one while people vote (protocol.md 7.6).
+ * card_change.c: replaces a card on the roll while the vote is open (protocol.md 7.6).
  */
 #include "tally-server/host/meeting/card_change.h"
 
@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What the roll has of a card. */
+/* Derives the credential under which a code appears on the roll. */
 static enum status key_of(struct credential *out, const struct manifest *m, const char *code)
 {
 	struct credential_code c;
@@ -23,8 +23,8 @@ static enum status key_of(struct credential *out, const struct manifest *m, cons
 	return st;
 }
 
-/* The fingerprint of the old card.  ST_DUPLICATE: somebody has voted with it; ST_EXISTS: it was
- * replaced before the laptop went off. */
+/* Writes the old card's fingerprint.  ST_DUPLICATE: that card has voted.  ST_EXISTS: the new
+ * code is already on the roll, because an interrupted run made the change. */
 static enum status look(char old[static CREDENTIAL_FINGERPRINT_TEXT], const struct audit *a,
                         const char *old_code, const char *code)
 {

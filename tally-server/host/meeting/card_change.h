@@ -6,8 +6,8 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* While people vote: the roll has this code in the place of the other.  ST_DUPLICATE: with that
- * one somebody has voted. */
+/* Replaces the code `old` with `code` on the open vote's roll.  ST_DUPLICATE: the old card has
+ * voted. */
 MUST_USE enum status here_swap(const struct here *h, const char *old, const char *code,
                                struct fault *fault);
 

@@ -1,9 +1,9 @@
 /*
- * cards.c: the cards of an evening: a code for each member that serves every vote, and some in
- * reserve, for lost cards and new members: see here.h.
+ * cards.c: each member has one code for all votes of the meeting.  Reserve codes serve for lost
+ * cards and new members.
  *
- * The file codes has a line for each card, in the order of their numbers; a card that was lost has
- * the code of a reserve card there, from the next vote on.
+ * The file `codes` has one line for each card, in the order of their numbers.  When a card is
+ * lost, its line is replaced by a reserve code.
  */
 #include "tally-server/host/meeting/cards.h"
 
@@ -52,7 +52,8 @@ static void free_codes(char *codes, size_t len)
 	free(codes);
 }
 
-/* As many codes as there shall be, behind those that stay. */
+/* Writes a file of `count` codes: the first `staying` are copied from `stay`, and the rest are
+ * new. */
 static enum status draw(const struct here *h, const char *name, const char *stay,
                         unsigned int staying, unsigned int count)
 {
@@ -76,7 +77,7 @@ static enum status draw(const struct here *h, const char *name, const char *stay
 	return st;
 }
 
-/* How many cards are in reserve, taken ones too. */
+/* Includes the reserve cards that have been handed out. */
 static unsigned int count_reserves(const struct here *h)
 {
 	char *codes = NULL;
@@ -88,9 +89,9 @@ static unsigned int count_reserves(const struct here *h)
 	return (unsigned int)(len / LINE);
 }
 
-/* --- on paper -------------------------------------------------------------------------------- */
+/* --- printing --------------------------------------------------------------------------------- */
 
-/* What is on a card is no election's: it serves all of the evening. */
+/* The cards carry no fingerprint, because they are valid in every round. */
 static enum status write_paper(struct here *h, const struct print_card *cards, unsigned int count,
                                struct fault *fault)
 {
@@ -173,7 +174,7 @@ enum status here_make_cards(struct here *h, struct fault *fault)
 	return here_save(h, fault);
 }
 
-/* That release deleted cards.pdf when the chair typed "begin", so its presence marks the step. */
+/* Release 62f86bd deleted cards.pdf when the chair typed "begin", so the file marks this step. */
 enum status here_resume_cards(const struct here *h, struct fault *fault)
 {
 	const struct chair_choices only_yes = { .allowed = 1 << CHAIR_YES };
@@ -194,10 +195,10 @@ enum status here_resume_cards(const struct here *h, struct fault *fault)
 	return ST_OK;
 }
 
-/* --- changes --------------------------------------------------------------------------------- */
+/* --- the roll --------------------------------------------------------------------------------- */
 
-/* An absent member stays on the roll, which majorities of all members refer to, but with a code
- * that is on no card. */
+/* An absent member stays on the roll, which is the base for a majority of all members, but with
+ * a random code that is on no card. */
 enum status here_copy_codes(const struct here *h, struct fault *fault)
 {
 	char *codes = NULL, *blocked = NULL;
@@ -224,8 +225,8 @@ enum status here_copy_codes(const struct here *h, struct fault *fault)
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the codes of the cards cannot be read");
 }
 
-/* The last reserve card that was taken gets place `at` of the codes, or a new one behind them.
- * While people vote the roll is told first. */
+/* Stores the reserve code that was taken last as card `at`, which may be a new card at the end.
+ * If a vote is open, its roll is changed first. */
 static enum status give_reserve(struct here *h, unsigned int at, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES], *codes = NULL, *reserve = NULL, *grown = NULL;
@@ -259,9 +260,9 @@ static enum status give_reserve(struct here *h, unsigned int at, struct fault *f
 	return st;
 }
 
-/* --- what can happen to them ----------------------------------------------------------------- */
+/* --- lost cards, new members and attendance --------------------------------------------------- */
 
-/* Behind those that were there. */
+/* Appends more reserve cards to the existing `count`, and writes the cards' file again. */
 static enum status make_reserves(struct here *h, unsigned int count, struct fault *fault)
 {
 	char *codes = NULL;
@@ -282,7 +283,8 @@ static enum status make_reserves(struct here *h, unsigned int count, struct faul
 	return st;
 }
 
-/* It is noted before it is used: no two people ever have one code.  ST_AGAIN: there is none. */
+/* The card is marked as taken before it is used, so that a crash cannot give one code to two
+ * people.  ST_AGAIN: none is left. */
 static enum status take_reserve(struct here *h, struct fault *fault)
 {
 	const unsigned int count = count_reserves(h);
@@ -356,7 +358,7 @@ enum status here_admit_member(struct here *h, const char *typed, uint32_t shares
 	return here_save(h, fault);
 }
 
-/* While people vote, the roll takes the member's own code in place of the one that nobody has. */
+/* Replaces an absent member's random code on the open vote's roll with their own. */
 static enum status unblock(const struct here *h, unsigned int card, struct fault *fault)
 {
 	const size_t at = (size_t)card * LINE;

@@ -8,12 +8,12 @@
 
 /* Writes the file with the members' cards, followed by the reserve cards. */
 MUST_USE enum status here_print_cards(struct here *h, struct fault *fault);
-/* Codes for everybody and some more, and the paper with the cards. */
+/* Generates the codes, the cards' file and the sign-in sheet, unless that is done already. */
 MUST_USE enum status here_make_cards(struct here *h, struct fault *fault);
 /* A meeting of release 62f86bd may have stopped before its cards were printed: offers them, and
  * deletes the codes once everybody has a card.  Does nothing in any other meeting. */
 MUST_USE enum status here_resume_cards(const struct here *h, struct fault *fault);
-/* Those of the cards that vote in this round, into its folder. */
+/* Writes the codes of this round's roll into its working folder. */
 MUST_USE enum status here_copy_codes(const struct here *h, struct fault *fault);
 /* Replaces a lost card with a reserve card, if the chair confirms it. */
 MUST_USE enum status here_replace_card(struct here *h, unsigned int card, struct fault *fault);

@@ -1,8 +1,9 @@
 /*
- * cmd_meeting.c: an assembly in one evening, with one laptop: see here.h.
+ * cmd_meeting.c: `kalpis meeting`: starts or resumes a meeting at a terminal, and runs the
+ * chair's main prompt.
  *
- * Invariant: what one machine cannot protect against is said before anything else.  Enter alone
- * opens, ends and deletes nothing.
+ * Invariant: the limits of voting on one computer are shown before any card is made.  At the
+ * main prompt, Enter alone changes nothing.
  */
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
@@ -50,14 +51,15 @@ enum { TRIES = 60 };
 
 struct meeting_options meeting_opt = { .trustee_page = "" };
 
-/* --- how it begins --------------------------------------------------------------------------- */
+/* --- starting --------------------------------------------------------------------------------- */
 
 static enum status make_folder(struct here *h, const char *home, struct fault *fault)
 {
 	uint64_t now = clock_unix_s();
 	enum status st = ST_EXISTS;
 
-	/* Whoever typed something wrong types the command again at once. */
+	/* The name has the time in seconds, so a meeting that is started again at once needs
+	 * another. */
 	for (unsigned int i = 0; i < TRIES && st == ST_EXISTS; i++) {
 		char name[32];
 
@@ -156,7 +158,7 @@ static enum status ask_people(struct here *h, struct fault *fault)
 	}
 }
 
-/* What a meeting needs before its first vote, from where it was interrupted. */
+/* Completes whatever is still missing before the first vote. */
 static enum status prepare(struct here *h, struct fault *fault)
 {
 	enum status st;
@@ -168,7 +170,7 @@ static enum status prepare(struct here *h, struct fault *fault)
 	return here_make_cards(h, fault);
 }
 
-/* The laptop went off, or somebody closed the window? */
+/* Offers to resume an unfinished meeting. */
 static enum status ask_again(struct here *h, const char *home, bool *goes_on, struct fault *fault)
 {
 	bool is_new;
@@ -178,7 +180,7 @@ static enum status ask_again(struct here *h, const char *home, bool *goes_on, st
 	if (!*goes_on)
 		return ST_OK;
 	if (here_claim(h) == ST_AGAIN)
-		return ST_OK;   /* another window has it */
+		return ST_OK;   /* it runs in another window */
 	talk_say(TALK_PLAIN, "The meeting \"%s\" is not over. No vote is lost.", h->title);
 	here_yes_means("", NULL);
 	st = answer_word(&is_new, "To go on with it, press Enter. To begin another one, type [new]");
@@ -192,7 +194,7 @@ static enum status ask_again(struct here *h, const char *home, bool *goes_on, st
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "nothing was done");
 }
 
-/* --- the desk -------------------------------------------------------------------------------- */
+/* --- the main prompt -------------------------------------------------------------------------- */
 
 static enum status ask_command(enum here_command *out, char rest[static TALK_LINE],
                                const struct here *h)
@@ -418,7 +420,7 @@ static enum status hold(struct here *h, struct fault *fault)
 
 	if (st != ST_OK || (st = usb_mount_home(named, host_opt.home, fault)) != ST_OK)
 		return st;
-	if (realpath(named, home) == NULL)   /* programs work in other folders */
+	if (realpath(named, home) == NULL)   /* child programs run in other folders */
 		return fault_set(fault, ST_IO, "the folder %s cannot be read", named);
 	if ((st = ask_again(h, home, &goes_on, fault)) != ST_OK)
 		return st;
@@ -428,7 +430,7 @@ static enum status hold(struct here *h, struct fault *fault)
 		return st;
 	if (h->is_rehearsal)
 		return (st = here_hold_vote(h, "", fault)) != ST_OK ? st : here_finish(h, &is_over, fault);
-	while (st == ST_OK && !is_over)   /* one of an earlier release had one question */
+	while (st == ST_OK && !is_over)   /* a meeting of release 62f86bd has one question */
 		st = h->is_single ? here_finish(h, &is_over, fault) : at_desk(h, &is_over, fault);
 	return st;
 }

@@ -1,6 +1,7 @@
 /*
- * documents.c: what members take home: each vote's chain with its public page and result sheet,
- * the fingerprints, and minutes to sign; in a folder where the command was typed.
+ * documents.c: writes the sign-in sheet, the minutes, and the take-home folder with each round's
+ * archive, result page and result sheet.  They go into a folder named after the meeting, in the
+ * directory where the command was typed.
  */
 #include "tally-server/host/meeting/documents.h"
 
@@ -28,7 +29,8 @@
 #define PRINTS "fingerprints.txt"
 enum { TRIES = 60, COPY_BYTES = 1 << 30, DAY = 10 };
 
-/* "Spring meeting 2026-03-14", and a number behind it where there is one already. */
+/* Creates a folder such as "Spring meeting 2026-03-14", with a number appended if the name is
+ * taken. */
 static enum status make_folder(char out[static LIMIT_PATH_BYTES], const char *in, const char *title)
 {
 	char name[HERE_NAME + 32];
@@ -52,7 +54,7 @@ static const char *today(void)
 	return host_name("%.*s", DAY, now);
 }
 
-/* Once an evening; unless somebody has moved it. */
+/* Creates h->papers, unless it still exists. */
 static enum status find_folder(struct here *h, struct fault *fault)
 {
 	char title[HERE_NAME + 16];
@@ -97,7 +99,7 @@ static const char *printable(char *out, size_t size, const char *text)
 	return out;
 }
 
-/* For whom somebody votes besides; "". */
+/* The first member for whom m holds a proxy, or "". */
 static const char *also(const struct here *h, const struct here_member *m)
 {
 	for (unsigned int i = 0; i < h->members; i++)
@@ -193,8 +195,8 @@ static const char *minutes_name(unsigned int number, const char *extension)
 	       host_name("minutes-%u.%s", number, extension);
 }
 
-/* They name people, so they are not for everybody.  Earlier minutes may have been edited, and stay.
- * The text is enough, so a PDF that cannot be made is only reported. */
+/* The minutes name members, so they stay outside the take-home folder.  Earlier minutes may have
+ * been edited, and are kept.  The text file is enough, so a failure of the PDF is only reported. */
 static enum status write_minutes(struct here *h, struct fault *fault)
 {
 	const uint64_t now_min = clock_unix_min();
@@ -282,7 +284,7 @@ static enum status write_front_page(const struct here *h, const char *folder)
 	return st;
 }
 
-/* One page with all of it: for the wall, and for whoever wants one. */
+/* A one-page summary of the results and fingerprints, to print. */
 static enum status write_take_home(const struct here *h, const char *folder,
                                    uint8_t print[static HERE_QUESTIONS][32],
                                    const unsigned int *round, unsigned int count,

@@ -6,13 +6,14 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* A new folder there. */
+/* Creates a subfolder of h->papers, the folder with the meeting's documents, and returns its
+ * path. */
 MUST_USE enum status here_folder(struct here *h, char out[static LIMIT_PATH_BYTES],
                                  const char *name, struct fault *fault);
-/* A paper into the folder that people see, which is made where the command was typed.  Its path. */
+/* Writes a file into h->papers, which is created if necessary, and returns the file's path. */
 MUST_USE enum status here_paper(struct here *h, char out[static LIMIT_PATH_BYTES], const char *name,
                                 const uint8_t *bytes, size_t len, struct fault *fault);
-/* The list on which everybody signs. */
+/* Writes the sign-in sheet. */
 MUST_USE enum status here_sign_in(struct here *h, struct fault *fault);
 /* Writes the minutes and the folder that members take home.  Then, if the chair confirms it, ends
  * the meeting and sets *is_over. */

@@ -6,9 +6,10 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* Replaces each character that no installed font has by "?"; or only warns of that. */
+/* Replaces each character that no installed font has with "?". */
 void here_make_printable(char *text);
 bool here_has_font(const char *text);
+/* Warns the chair if the text has such a character. */
 void here_check_font(const char *text);
 
 #endif

@@ -1,8 +1,6 @@
 /*
- * laptops.c: people vote on further laptops in the same room: see here.h.
- *
- * Each is a voting machine of its own.  For every vote it gets a folder, on a stick: the ballot, a
- * key, and the settings that name this laptop in the room's network.
+ * laptops.c: each further laptop in the room is a kiosk of its own.  For every vote it gets a
+ * folder, on a USB drive, with the manifest, a key and its settings.
  */
 #include "tally-server/host/meeting/laptops.h"
 

@@ -12,9 +12,10 @@ MUST_USE enum status here_set_laptops(struct here *h, unsigned int count, const 
 /* Writes the settings of this laptop's kiosk, which has number 0, or of a further one. */
 MUST_USE enum status here_configure_kiosk(const struct here *h, const struct dir *folder,
                                           unsigned int number, struct fault *fault);
-/* Each is let into the round, and has its folder among the papers. */
+/* Admits each further laptop to the round, and writes its folder into h->papers. */
 MUST_USE enum status here_make_laptops(struct here *h, struct fault *fault);
-/* After the close: their votes are all here, or somebody has decided to count without. */
+/* After the close, waits until the further laptops and the gateway have sent their closing
+ * reports, or the chair decides to count without them. */
 MUST_USE enum status here_await_laptops(const struct here *h, struct fault *fault);
 
 #endif

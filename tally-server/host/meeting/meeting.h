@@ -1,17 +1,22 @@
 /*
- * meeting.h: an assembly on one laptop, in one evening: officer, trustees, servers and voting machine
- * are all on it (docs/run/club.md).
+ * meeting.h: the state of a meeting that runs on one computer, together with its officials,
+ * trustees, nodes and kiosk (docs/run/club.md).
  *
- * Questions that are opened together are a round: an ordinary election of its own, in a folder of
- * its own, made by the programs that larger elections use, each called as scripts call it.  The
- * codes on the cards and the words of the three stay the same all evening.
+ * Questions that are opened together form a round.  Each round is an ordinary election in a
+ * folder of its own, run by the conductor.  The members' codes and the trustees' secret words
+ * stay the same in all rounds.
  *
- * Each trustee's key files open with a key of the evening, which is in guarded memory, and reaches
- * programs through a pipe.  It lies in a file, too, sealed with the trustee's five words: so a
- * laptop that was off can count.  Trustees may keep their keys on their phones instead.
+ * Each trustee's key files are encrypted with a meeting key, which is kept in locked memory and
+ * passed to child programs through a pipe.  It is also stored, sealed with the trustee's five
+ * words, so that the count survives a restart.  Trustees may keep their keys on their phones
+ * instead.
  *
- * Invariant: no file holds the words, nor a key of the evening in clear.  Each answer is on the
- * disk before the next question.
+ * cmd_meeting.c and the files terminal*.c are the terminal's view (chair.h).  The other files
+ * hold the logic, and never include them.  All exported names begin with here_, after the
+ * command's earlier name.
+ *
+ * Invariant: no file holds the words or an unsealed meeting key.  Each answer is on disk before
+ * the next question.
  */
 #ifndef KALPIS_HOST_MEETING_MEETING_H
 #define KALPIS_HOST_MEETING_MEETING_H
@@ -35,8 +40,8 @@
 #include <sys/types.h>
 
 enum { HERE_TRUSTEES = HOST_NODES, HERE_THRESHOLD = 2 };
-enum { HERE_SAID = 2000, HERE_SUBJECT = 81 };   /* names all who are elected to a large board */
-enum { HERE_VOTES_MIN = 3 };     /* the totals of fewer would show who voted how */
+enum { HERE_SAID = 2000, HERE_SUBJECT = 81 };   /* an outcome can name a large board */
+enum { HERE_VOTES_MIN = 3 };     /* fewer votes would reveal how people voted */
 enum { HERE_QUESTIONS = 60, HERE_MEMBERS = 2000, HERE_RESERVES = 5, HERE_LAPTOPS = 8 };
 #define HERE_CARDS "cards.pdf"
 #define HERE_PROJECTOR "projector.html"
@@ -46,12 +51,12 @@ enum { HERE_SEALED = 2 * (96 + SEAL_OVERHEAD_BYTES) };
 
 enum here_state {
 	HERE_READY,        /* to be voted on */
-	HERE_OPEN,         /* its round runs */
+	HERE_OPEN,         /* its round is open */
 	HERE_DONE,
 	HERE_DROPPED
 };
 
-/* What each vote counts. */
+/* One vote per member, votes weighted by shares, or both counts, which must agree. */
 enum here_count_by { HERE_HEADS, HERE_SHARES, HERE_BOTH };
 
 enum here_seat { HERE_NONE, HERE_ELECTED, HERE_DECLINED };
@@ -71,29 +76,29 @@ struct here_question {
 	enum outcome_needed needed;
 	enum outcome_base base;
 	unsigned int quorum;                         /* ballots without which it is void; 0: none */
-	bool is_lot;                                 /* who is level for the last seat draws a lot */
+	bool is_lot;                                 /* a tie is settled by lot, not by a run-off */
 	enum here_count_by by;
 	struct here_rules rules;
 	enum here_state state;
-	unsigned int round;                          /* in which it was voted on last; 0: in none */
-	unsigned int out;                            /* cards that were out then */
-	char said[HERE_SAID];                        /* what came of it, in a line; "" before */
-	unsigned int more[HERE_OPTIONS];             /* once it is counted: names with more votes;
-	                                              * HERE_OPTIONS: it has none */
-	enum here_seat seat[HERE_OPTIONS];           /* likewise: who has one */
-	bool is_chosen;                              /* for the round that is about to be made */
+	unsigned int round;                          /* its last round; 0: none, or a show of hands */
+	unsigned int out;                            /* members present or represented at that vote */
+	char said[HERE_SAID];                        /* its outcome in words; "" until it has one */
+	unsigned int more[HERE_OPTIONS];             /* after the count: how many names had more votes;
+	                                              * HERE_OPTIONS if this one had no votes */
+	enum here_seat seat[HERE_OPTIONS];           /* after the count */
+	bool is_chosen;                              /* selected for the next vote */
 };
 
 struct here_member {
-	char label[HERE_LABEL];                      /* as the list has it: a name, or a number */
-	char by[HERE_NAME];                          /* who votes for them; "": they do */
+	char label[HERE_LABEL];                      /* name or number from the member list */
+	char by[HERE_NAME];                          /* the holder of their proxy; "": none */
 	unsigned int weight;                         /* shares; 1 where the list has none */
-	bool is_apart;                               /* may not vote in the round that runs */
+	bool is_apart;                               /* barred from the current vote */
 	bool is_absent;
-	bool is_blocked;                             /* was absent when that round was opened */
+	bool is_blocked;                             /* was absent when that vote opened */
 };
 
-/* The numbers of each kind follow it.  Cards and names count from 0. */
+/* Each kind's comment lists the meaning of n[0], n[1] and n[2].  Cards and names count from 0. */
 enum here_event_kind {
 	EVENT_NOTE,          /* text */
 	EVENT_OPENED,        /* round */
@@ -125,31 +130,31 @@ struct here_event {
 	char text[HERE_TEXT];
 };
 
-/* One way of counting, in the order of the ballot. */
+/* A question's figures, counted either by members or by shares. */
 struct here_figures {
 	uint64_t votes[HERE_OPTIONS];
-	uint64_t blank, all, roll, largest;          /* heads, or their shares */
+	uint64_t blank, all, roll, largest;          /* abstentions, turnout, electorate, longest bar */
 	bool is_shares;
 	unsigned int decimals;
 };
 
 struct here {
 	char from[LIMIT_PATH_BYTES];                 /* where the command was typed */
-	char evening[LIMIT_PATH_BYTES];              /* the folder of this evening alone */
+	char evening[LIMIT_PATH_BYTES];              /* the meeting's private folder */
 	struct election_dir dir;                     /* of the current round or placeholder */
 	char title[HERE_NAME];
 	char trustee[HERE_TRUSTEES][HERE_NAME];
-	char sealed[HERE_TRUSTEES][HERE_SEALED];     /* key of the evening, under their words; hex */
-	unsigned int since[HERE_TRUSTEES];           /* the rounds behind this one are theirs */
+	char sealed[HERE_TRUSTEES][HERE_SEALED];     /* the sealed meeting keys, in hex */
+	unsigned int since[HERE_TRUSTEES];           /* each trustee serves in the rounds after this */
 	struct here_member member[HERE_MEMBERS];
-	unsigned int members;                        /* cards that belong to somebody */
+	unsigned int members;                        /* also the number of cards, without reserves */
 	unsigned int decimals;                       /* of their shares */
 	unsigned int reserves;                       /* cards that were taken from the reserve */
-	unsigned int laptops;                        /* on which people vote besides this one */
-	char address[NETWORK_ADDRESS];               /* of this one in their network */
-	bool has_cards;                              /* they are on paper */
-	char papers[LIMIT_PATH_BYTES];               /* the folder that people see; "": none yet */
-	unsigned int table;                          /* cards that lie there, since nobody came */
+	unsigned int laptops;                        /* further laptops that serve as kiosks */
+	char address[NETWORK_ADDRESS];               /* of this laptop in the room's network */
+	bool has_cards;                              /* the cards' file has been written */
+	char papers[LIMIT_PATH_BYTES];               /* the folder of the documents; "": none yet */
+	unsigned int table;                          /* valid cards that nobody has collected */
 	struct here_question question[HERE_QUESTIONS];
 	unsigned int questions;
 	struct here_event event[HERE_EVENTS];
@@ -164,12 +169,12 @@ struct here {
 	pid_t gateway;                               /* 0: does not run */
 	unsigned int round;                          /* the last one that began; 0: none */
 	bool is_open;                                /* it is not counted yet */
-	bool is_single;                              /* an evening of an earlier release: no folders */
-	struct passphrase *key;                      /* guarded: of the evening, one a trustee */
-	struct passphrase *words;                    /* guarded: of who has typed them */
-	struct conductor *conductor;                 /* of that round */
-	int lock;                                    /* of the window that holds the evening */
-	bool is_rehearsal;                           /* made-up people, who vote by themselves */
+	bool is_single;                              /* started by release 62f86bd: one round only */
+	struct passphrase *key;                      /* each trustee's meeting key; len 0: locked */
+	struct passphrase *words;                    /* each trustee's words, once they are typed */
+	struct conductor *conductor;                 /* of the current round */
+	int lock;                                    /* descriptor of the lock file; 0: not locked */
+	bool is_rehearsal;                           /* made-up members vote automatically */
 };
 
 struct meeting_options {

@@ -1,6 +1,5 @@
 /*
- * members.c: the members' list, as the club has it: every name is shown, and can be taken out,
- * before there are cards: see here.h.
+ * members.c: loads and edits the member list, and counts the cards in use.
  */
 #include "tally-server/host/meeting/members.h"
 
@@ -69,7 +68,7 @@ enum status here_read_members(struct here *h, struct findings *found, const char
 	return st;
 }
 
-/* --- the list -------------------------------------------------------------------------------- */
+/* --- editing, searching and counting ---------------------------------------------------------- */
 
 void here_number_members(struct here *h, unsigned int count)
 {

@@ -11,7 +11,7 @@
  * brackets, or the whole name.  Case and accents do not matter. */
 enum here_match { MATCH_NONE, MATCH_PART, MATCH_WORDS, MATCH_EXACT };
 
-/* False: nobody more fits, or it is no name. */
+/* False: the list is full, or the label is empty. */
 bool here_add_member(struct here *h, const char *label, unsigned int weight);
 /* Replaces the members with those in a file.  The view must show what was found: the notes
  * after a success, and the mistakes after a failure. */
@@ -29,10 +29,11 @@ enum here_match here_match_name(const char *name, const char *typed);
 /* Marks the members whose names match best, and returns how many they are. */
 unsigned int here_match_members(bool is_match[static HERE_MEMBERS], const struct here *h,
                                 const char *typed);
-/* Do some have more votes than others? */
+/* Does any member have a weight other than 1? */
 bool here_has_shares(const struct here *h);
-/* How many cards may vote in this round; and how many of them somebody holds. */
+/* How many members are entitled to vote in this round. */
 unsigned int here_cards(const struct here *h);
+/* How many of them are present or represented: their cards are handed out and not blocked. */
 unsigned int here_out(const struct here *h);
 
 #endif

@@ -31,7 +31,7 @@ struct outline {
 	FILE *f;
 	const struct here *h;
 	char day[CLOCK_TEXT_BYTES];
-	unsigned int items, item[HERE_QUESTIONS];   /* so far; each question's latest */
+	unsigned int items, item[HERE_QUESTIONS];   /* items so far; last item of each question */
 };
 
 __attribute__((format(printf, 3, 4)))
@@ -80,7 +80,7 @@ static void put_heading(struct outline *o, const struct here_question *q)
 			put(o->f, TEXT, WORDS("Earlier wording: %s"), e->text);
 }
 
-/* A show of hands has no such event, and gets its result. */
+/* The event that opened the result's round.  For a show of hands, the result itself. */
 static const struct here_event *find_opening(const struct here *h, const struct here_event *result)
 {
 	const struct here_event *opened = result;

@@ -8,7 +8,7 @@
 
 /* False: out of memory. */
 bool here_minutes_text(FILE *f, const struct here *h, uint64_t now_min);
-/* Their last section, who holds which office, as HTML.  False: out of memory. */
+/* The minutes' list of those elected, as HTML.  False: out of memory. */
 bool here_offices_html(FILE *f, const struct here *h);
 /* The caller frees *out. */
 MUST_USE enum status here_minutes_pdf(uint8_t **out, size_t *len, const struct here *h,

@@ -27,14 +27,15 @@
 
 enum { LOOK_MS = 100, NAME_AFTER_MS = 3000, ADVISE_AFTER_MS = 10000, GOODBYE_MS = 1500 };
 
-/* What the phones are told. */
+/* The contents of /state, which the trustees' phones poll. */
 struct board {
 	const char *phase;
 	bool has_chain;                      /* phones are to follow the round's chain */
 	enum task task[HERE_TRUSTEES];
 };
 
-/* Until all three have compared their keys, the current folder holds a placeholder election. */
+/* The trustees' cards are copied to the meeting's folder once all three have compared their
+ * keys. */
 bool here_has_phone_keys(const struct here *h)
 {
 	return dir_has(&h->dir.home, layout_name(TRUSTEE_CARD, HERE_TRUSTEES - 1).text);

@@ -14,8 +14,11 @@ struct phone_wait {
 
 /* Have the three phones compared their keys? */
 bool here_has_phone_keys(const struct here *h);
+/* Publishes the trustees' page, the manifest, and a state without tasks. */
 MUST_USE enum status here_publish_for_phones(const struct here *h, struct fault *fault);
+/* Publishes the chain if it has changed, so that the phones can check ballots as they arrive. */
 void here_show_phones_the_ballots(const struct here *h, unsigned long ballots);
+/* Tells the trustees' phones that the meeting is over. */
 void here_dismiss_phones(const struct here *h);
 /* Publishes the trustees' tasks, and waits a moment if there is one.  Call it after each step of
  * the conductor.  ST_AGAIN: the chair stopped waiting. */
@@ -23,14 +26,15 @@ MUST_USE enum status here_await_phones(const struct here *h, struct phone_wait *
                                        struct fault *fault);
 /* Withdraws all tasks. */
 void here_release_phones(const struct here *h);
-/* These do nothing if the keys are on this computer.  The first gives a new round the trustees'
- * tokens, and shows the QR codes unless the phones are registered. */
+/* Copies the trustees' tokens into a new round, and shows their QR codes unless the phones are
+ * registered.  Does nothing if the keys are on this computer. */
 MUST_USE enum status here_invite_phones(const struct here *h, struct fault *fault);
 /* Could whoever controls this computer or its address change the trustees' page? */
 bool here_has_own_page(const struct here *h);
-/* For a meeting without an address.  Returns ST_USAGE. */
+/* Sets the fault for a meeting that has no address for phones.  Returns ST_USAGE. */
 enum status here_refuse_phone_trustees(struct fault *fault);
-/* page: "" if the gateway serves it. */
+/* Chooses keys on phones.  page is the address of the trustees' page, or "" if the gateway
+ * serves it. */
 MUST_USE enum status here_use_phone_trustees(struct here *h, const char *page, struct fault *fault);
 /* Invites the three named trustees, and waits for their phones.  ST_AGAIN: the chair gave up. */
 MUST_USE enum status here_enrol_phones(struct here *h, struct fault *fault);

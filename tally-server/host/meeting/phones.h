@@ -1,7 +1,7 @@
 /*
- * phones.h: the state of a meeting as members' phones see it (remote.md 1.4).
- *
- * The gateway serves it at /meeting.  Both functions do nothing in a meeting without phones.
+ * phones.h: voting on members' phones: the gateway, and the meeting's state that it serves at
+ * /meeting (remote.md 1.4).  Without an address for phones, no gateway runs and nothing is
+ * published.
  */
 #ifndef KALPIS_HOST_MEETING_PHONES_H
 #define KALPIS_HOST_MEETING_PHONES_H
@@ -17,11 +17,12 @@ MUST_USE enum status here_tell_members(const struct here *h, struct fault *fault
 void here_dismiss_members(const struct here *h);
 
 void here_stop_gateway(struct here *h);
+/* Starts the current round's gateway unless it is running. */
 MUST_USE enum status here_revive_gateway(struct here *h, struct fault *fault);
-/* These two work on the current folder's round, and do nothing in a meeting without phones. */
+/* Makes the gateway's key, admits it to the current round, and starts it. */
 MUST_USE enum status here_admit_gateway(struct here *h, struct fault *fault);
-/* Enters a new folder, and defines an election that never opens.  Its trustees are the real ones,
- * on their phones, or made-up ones. */
+/* Sets h->dir to a new folder, and defines an election there that never opens.  Its trustees are
+ * the real ones on their phones, or made-up ones. */
 MUST_USE enum status here_define_placeholder(struct here *h, bool is_real, struct fault *fault);
 /* Serves the voting page while no round has run yet. */
 MUST_USE enum status here_serve_placeholder(struct here *h, struct fault *fault);

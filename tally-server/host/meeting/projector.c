@@ -1,8 +1,6 @@
 /*
- * projector.c: the projector view, in a second terminal window and as a web page.
- *
- * The chair's window saves the fingerprint and the pages in a file.  The second window lays them
- * out for its own size.
+ * projector.c: posts what the room sees, as a web page and as a text file that a second terminal
+ * window can show (terminal_screen.c).
  */
 #include "tally-server/host/meeting/projector.h"
 
@@ -137,7 +135,7 @@ void here_post(const struct here *h, const char *text)
 	FILE *f;
 
 	if (h->is_open && layout_fingerprint(print, &h->dir.work, &ignored) == ST_OK)
-		for (size_t i = 0; i < sizeof(print); i++)      /* in capitals the square is smaller */
+		for (size_t i = 0; i < sizeof(print); i++)      /* upper case gives a smaller QR code */
 			(void)snprintf(digits + 2 * i, 3, "%02X", print[i]);
 	q = here_make_qr(digits);
 	if ((f = open_memstream(&all, &len)) != NULL) {

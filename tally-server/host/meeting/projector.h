@@ -13,12 +13,12 @@ enum { HERE_NEW_PAGE = '\f', HERE_FULL_BAR = 1000 };
 
 /* Splits a line of a page in place.  False: it is text, not a bar. */
 bool here_read_bar(char *line, const char **name, unsigned int *permille, const char **figure);
-/* One element, with the text escaped. */
+/* Writes one HTML element, with the text escaped. */
 void here_put_html(FILE *f, const char *tag, const char *text);
 /* Its side is 0 if the text cannot be encoded. */
 struct qr here_make_qr(const char *text);
-/* What the projector shows.  Form feeds separate pages, and the first line of each is its heading.
- * A bar is the line "\tNAME\tPERMILLE FIGURE". */
+/* Replaces what the projector shows.  Form feeds separate pages, and the first line of each is
+ * its heading.  A bar is the line "\tNAME\tPERMILLE FIGURE". */
 void here_post(const struct here *h, const char *text);
 /* Posts the outcome of one question; with NULL, of all that are decided. */
 void here_post_outcomes(const struct here *h, const struct here_question *only);

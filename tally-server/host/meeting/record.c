@@ -20,7 +20,8 @@ static const char *const NAMES[EVENT_KINDS] = {
 	[EVENT_PRESENCE] = "presence",
 };
 
-/* The main menu stops long before the record is full (here_record_is_full). */
+/* A full record overwrites its last event.  The main prompt refuses commands long before that
+ * (here_record_is_full). */
 struct here_event *here_record(struct here *h, enum here_event_kind kind,
                                const struct here_question *q, uint64_t a, uint64_t b, uint64_t c)
 {

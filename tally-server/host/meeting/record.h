@@ -11,6 +11,7 @@ struct here_event *here_record(struct here *h, enum here_event_kind kind,
                                const struct here_question *q, uint64_t a, uint64_t b, uint64_t c);
 /* Is there too little room for another vote? */
 bool here_record_is_full(const struct here *h);
+/* Records a sentence for the minutes.  The format is translated. */
 __attribute__((format(printf, 2, 3)))
 void here_note(struct here *h, const char *format, ...);
 void here_record_proxy(struct here *h, unsigned int card);

@@ -1,5 +1,5 @@
 /*
- * recovery.c: the servers of a round run again: see here.h.
+ * recovery.c: stops nodes that an earlier run left behind, and restarts those of a round.
  */
 #include "tally-server/host/meeting/recovery.h"
 
@@ -46,7 +46,7 @@ static enum status await_start(const struct here *h, struct fault *fault)
 	return nodes_explain(&h->dir.work, 0, fault);
 }
 
-/* Of the round that runs, and of attempts that were interrupted while they were made. */
+/* Covers the current round, and the folders of later rounds whose opening was interrupted. */
 void here_sweep(const struct here *h)
 {
 	struct election_dir dir;

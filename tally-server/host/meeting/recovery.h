@@ -6,11 +6,11 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* Servers that outlived the window in which they began end. */
+/* Stops the nodes that an earlier run of this meeting left behind. */
 void here_sweep(const struct here *h);
-/* The servers of the round run again, after the laptop was off. */
+/* Sets h->dir to round h->round, starts its nodes, and waits until they answer. */
 MUST_USE enum status here_restart(struct here *h, struct fault *fault);
-/* A server that ended while people vote runs again. */
+/* Restarts any node of the current round that has stopped. */
 MUST_USE enum status here_revive(struct here *h, struct fault *fault);
 
 #endif

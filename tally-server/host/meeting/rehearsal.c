@@ -1,5 +1,6 @@
 /*
- * rehearsal.c: made-up people hold an assembly by themselves: see here.h.
+ * rehearsal.c: invents the members and questions of a rehearsal, and casts their ballots at the
+ * kiosk.
  */
 #include "tally-server/host/meeting/rehearsal.h"
 

@@ -6,8 +6,9 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* Made-up people, who need no questions, and vote by themselves. */
+/* Fills the meeting with made-up members, trustees and questions. */
 void here_invent(struct here *h);
+/* Casts a ballot for each made-up member. */
 MUST_USE enum status here_vote_by_itself(struct here *h, struct fault *fault);
 
 #endif

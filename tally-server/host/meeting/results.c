@@ -1,5 +1,6 @@
 /*
- * results.c: what came of each question, by the rule that stood on the ballot: see here.h.
+ * results.c: turns the count of each question into its outcome, shows it to the chair and the
+ * room, and records it for the minutes.
  */
 #include "tally-server/host/meeting/results.h"
 
@@ -35,9 +36,9 @@ struct counted {
 	uint32_t tied;                           /* the names that were tied before any lot */
 };
 
-/* --- reckoning ------------------------------------------------------------------------------- */
+/* --- computing the outcome -------------------------------------------------------------------- */
 
-/* For what only the room knows: a show of hands, or how many cards are out. */
+/* Computes an outcome from figures that are not on the chain: a show of hands, or attendance. */
 static void reckon(struct counted *c, const struct here *h, const struct here_question *q)
 {
 	const struct outcome_rule rule = {
@@ -52,7 +53,7 @@ static void reckon(struct counted *c, const struct here *h, const struct here_qu
 		                                    .ballots = way->all, .roll = way->roll };
 		if (q->base != BASE_CARDS)
 			continue;
-		/* The room has counted the cards that are out. */
+		/* The base is the number of cards in use, as the chair entered it. */
 		counts[w].roll = here_out(h) > way->all ? here_out(h) : way->all;
 		counts[w].ballots = counts[w].roll;
 	}
@@ -78,7 +79,7 @@ static void count(struct counted *out, const struct here *h, const struct here_q
 		reckon(out, h, q);
 }
 
-/* 0: the rule has no threshold, or nobody voted for it to apply to. */
+/* 0 if the rule has no threshold, or if its base is empty. */
 static uint64_t votes_needed(const struct here_question *q, const struct counted *c,
                              unsigned int way)
 {
@@ -92,7 +93,7 @@ static uint64_t votes_needed(const struct here_question *q, const struct counted
 
 /* --- recording ------------------------------------------------------------------------------- */
 
-/* Who has a seat, and who would be next. */
+/* Stores who is elected, and each name's rank in case a winner declines. */
 static void note_seats(struct here_question *q, const struct counted *c)
 {
 	for (unsigned int i = 0; i < q->names; i++) {
@@ -212,9 +213,9 @@ static enum status record_contest(struct here *h, struct here_question *q,
 	return here_save(h, fault);
 }
 
-/* --- saying ---------------------------------------------------------------------------------- */
+/* --- announcing ------------------------------------------------------------------------------- */
 
-/* For the next call alone. */
+/* The text is in one of host_name's buffers, so use it at once. */
 static const char *figure(const struct here_figures *w, uint64_t n)
 {
 	char text[DIGITS_TEXT];
@@ -372,9 +373,9 @@ static void post_page(const struct here *h, const struct here_question *q, const
 	free(text);
 }
 
-/* --- an order -------------------------------------------------------------------------------- */
+/* --- ranked votes ----------------------------------------------------------------------------- */
 
-/* Of one round: who still has votes, and what came of it. */
+/* The chart of one counting round, without the names that have been eliminated. */
 static void put_round(FILE *room, const struct here_question *q, const struct rounds *r,
                       unsigned int stage)
 {
@@ -392,7 +393,7 @@ static void put_round(FILE *room, const struct here_question *q, const struct ro
 		put_bar(room, talk_word("Exhausted"), &w, rounds_exhausted(r, stage), "");
 }
 
-/* Each round has a page in the room. */
+/* Each counting round gets its own page on the projector. */
 static void show_rounds(const struct here_question *q, const struct result_contest *c, FILE *room)
 {
 	const struct result_locale l = { 0, words_spoken_here() };
@@ -412,7 +413,7 @@ static void show_rounds(const struct here_question *q, const struct result_conte
 	chair_say(TALK_OK, "%s", q->said);
 }
 
-/* The rounds elect by themselves: nothing is left for a run-off or a lot in the room. */
+/* STV breaks its own ties, so the meeting needs no run-off or lot. */
 static enum status conclude_order(struct here *h, struct here_question *q,
                                   const struct result_contest *c, FILE *room, struct fault *fault)
 {
@@ -432,7 +433,7 @@ static enum status conclude_order(struct here *h, struct here_question *q,
 
 /* --- further rules --------------------------------------------------------------------------- */
 
-/* ctx: the room's text. */
+/* ctx is the stream with the projector's text. */
 static void show_line(void *ctx, const char *text)
 {
 	chair_say(TALK_LIST, "%s", text);
@@ -547,7 +548,7 @@ static enum status draw_lot(const struct here *h, const struct here_question *q,
 	return ST_OK;
 }
 
-/* All who check the vote at home read it, too. */
+/* Records each lot on the chain, so that it is in the archive that members check. */
 static void publish_lot(const struct here *h, const struct here_question *q,
                         const struct counted *c)
 {
@@ -557,12 +558,12 @@ static void publish_lot(const struct here *h, const struct here_question *q,
 		if (c->is_drawn[i] &&
 		    here_decide(h, "lot", (unsigned int)(q - h->question), i, q->name[i],
 		                &fault) != ST_OK)
-			chair_report(&fault);   /* it stands in the minutes */
+			chair_report(&fault);   /* the minutes still record it */
 }
 
-/* --- the round ------------------------------------------------------------------------------- */
+/* --- secret ballots --------------------------------------------------------------------------- */
 
-/* What one question came to is kept before the next is told. */
+/* Announces and saves one question's outcome, after any lot or offer of a run-off. */
 static enum status conclude(struct here *h, struct here_question *q, struct counted *c, FILE *room,
                             struct fault *fault)
 {
@@ -593,7 +594,7 @@ static enum status conclude(struct here *h, struct here_question *q, struct coun
 	return here_save(h, fault);
 }
 
-/* Contests stand in the order in which the questions were written. */
+/* The manifest has the round's questions in the order of the agenda. */
 static enum status tell(struct here *h, const struct result *r, FILE *room, struct fault *fault)
 {
 	unsigned int questions = h->questions;
@@ -633,7 +634,7 @@ enum status here_tell_hands(struct here *h, struct here_question *q, const struc
 	return conclude(h, q, &c, NULL, fault);
 }
 
-/* --- all of it ------------------------------------------------------------------------------- */
+/* --- reading the archive ---------------------------------------------------------------------- */
 
 static enum status tell_room(struct here *h, const struct election *e, struct fault *fault)
 {
@@ -663,7 +664,7 @@ static enum status tell_archive(struct here *h, struct fault *fault)
 		return st;
 	st = office_archive(&a, dir_path(&h->dir.work, LAYOUT_ARCHIVE).text, print, fault);
 	if (st == ST_OK) {
-		if (h->is_single) {   /* by which rule somebody is elected was not said then */
+		if (h->is_single) {   /* these meetings did not store a rule */
 			pages_result(a.election);
 			(void)snprintf(h->question[0].said, HERE_SAID, "%s", talk_word("is counted"));
 			h->question[0].state = HERE_DONE;

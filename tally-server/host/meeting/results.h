@@ -6,9 +6,10 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
+/* Announces and records the outcome of a show of hands whose figures have been validated. */
 MUST_USE enum status here_tell_hands(struct here *h, struct here_question *q,
                                      const struct here_figures *f, struct fault *fault);
-/* Counts and outcome of each question of the round, shown and kept. */
+/* Verifies the round's archive, then announces and records the outcome of each of its questions. */
 MUST_USE enum status here_tell(struct here *h, struct fault *fault);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * round.c: a vote on one or several questions, from its keys to its count: see here.h.
+ * round.c: defines one round's election, and drives the conductor from its keys to its count.
  */
 #include "tally-server/host/meeting/round.h"
 
@@ -48,7 +48,7 @@ static int format_of(const struct here *h, const struct here_question *only)
 	return MANIFEST_FORMAT_3;
 }
 
-/* As a definition has them. */
+/* By enum here_count_by, as they are spelled in a definition. */
 static const char *const COUNTS[] = { "heads", "weight", "both" };
 
 static void put_rule(FILE *f, const struct here *h, const struct here_question *q)
@@ -69,7 +69,7 @@ static void put_rule(FILE *f, const struct here *h, const struct here_question *
 		(void)fprintf(f, "\"weight_decimals\": %u, ", h->decimals);
 }
 
-/* What is needed stands on the ballot, so that it is signed before the vote. */
+/* The title includes the required majority, so that the trustees sign it before the vote. */
 static void put_question(FILE *f, const struct here *h, unsigned int i)
 {
 	const struct here_question *q = &h->question[i];
@@ -204,7 +204,7 @@ void here_attach(struct here *h)
 			               layout_name(TRUSTEE_KEY, i).text);
 		t->passphrase = &h->key[i];
 	}
-	proposal_drop(c);   /* of an interrupted command */
+	proposal_drop(c);   /* left by an interrupted command */
 }
 
 /* The keys on this computer act only for the trustees who have agreed. */
@@ -308,7 +308,7 @@ enum status here_define(struct here *h, struct fault *fault)
 	return begin(h, true, fault);
 }
 
-/* All that were chosen are opened, or none of them. */
+/* Changes the state of the selected questions, or of those in the current round. */
 static void mark(struct here *h, enum here_state from, enum here_state to)
 {
 	for (unsigned int i = 0; i < h->questions; i++) {

@@ -1,6 +1,6 @@
 /*
- * rules.c: writes the further rules of a question into a definition, and saves and restores
- * them with the meeting.
+ * rules.c: writes a question's further rules into a definition, validates them, and saves and
+ * restores them with the meeting.
  */
 #include "tally-server/host/meeting/rules.h"
 

@@ -31,12 +31,14 @@ void here_join_office(struct here *h, struct here_question *q);
 bool here_may_correct(const struct here *h, const struct here_question *q);
 void here_give_seat(struct here *h, struct here_question *q, unsigned int name,
                     enum here_seated how);
-/* Drafts a question behind the last one, on the terms of `from`.  The caller adds it by raising
- * h->questions.  NULL: nobody can stand, or the chair has to write it. */
+/* Drafts a question in the first free place, on the terms of `from`.  The caller adds it by
+ * incrementing h->questions.  NULL: nobody can stand, the agenda is full, or the rules are too
+ * complex to copy. */
 struct here_question *here_derive(struct here *h, const struct here_question *from,
                                   const bool stands[static HERE_OPTIONS], unsigned int seats,
                                   bool is_runoff);
-/* A simple majority gives way to most votes in a run-off.  Every other rule stays. */
+/* Does the run-off need only the most votes?  That is so if the first vote needed more than half
+ * of the votes cast. */
 bool here_has_plurality_runoff(const struct here_question *q);
 /* Shows the run-off, if one is due, and adds it if the chair agrees. */
 MUST_USE enum status here_offer_runoff(struct here *h, const struct here_question *q,

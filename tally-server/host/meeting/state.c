@@ -1,6 +1,6 @@
 /*
- * state.c: what an evening knows, in a file that is replaced as a whole: a word and what
- * belongs to it on each line.  So a laptop that was off goes on where it was.
+ * state.c: the meeting's state is one file, which is replaced atomically after every change, so
+ * that the meeting can resume after a crash.  Each line has a keyword and its values.
  */
 #include "tally-server/host/meeting/state.h"
 
@@ -18,9 +18,9 @@
 #include <unistd.h>
 
 #define KEPT "evening"
-/* Of earlier releases, whose evenings had one question: it, and a line for each trustee. */
+/* The state file of release 62f86bd: its one question, then a line for each trustee. */
 #define NOTE "not-over"
-/* In the place of all that it knew. */
+/* Replaces the state while a finished meeting's secrets are being deleted. */
 #define OVER "over\n"
 enum { KEPT_MAX = 1 << 24, EVENINGS_MAX = 4096 };
 
@@ -160,7 +160,7 @@ static bool read_is(struct here_question *q, const char *text)
 	return true;
 }
 
-/* Of the last name. */
+/* Applies to the name that was read last. */
 static bool read_seat(struct here_question *q, const char *text)
 {
 	static const unsigned int most[] = { HERE_DECLINED, HERE_OPTIONS };
@@ -297,7 +297,7 @@ static bool read_line(struct here *h, unsigned int *trustees, const char *word, 
 	return read_question(h, word, text);
 }
 
-/* What the rest of an evening relies on. */
+/* Checks the invariants on which the other modules rely. */
 static bool is_sound(const struct here *h)
 {
 	for (unsigned int i = 0; i < h->questions; i++) {
@@ -361,7 +361,7 @@ bool here_read(struct here *h, char *text)
 	return true;
 }
 
-/* An evening of an earlier release: its one question was open when it was noted. */
+/* Reads the file NOTE.  It was written only once the vote was open. */
 static bool read_note(struct here *h, char *text)
 {
 	char *line[1 + HERE_TRUSTEES];
@@ -371,7 +371,7 @@ static bool read_note(struct here *h, char *text)
 			return false;
 	here_forget(h);
 	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
-		(void)copy(h->trustee[i], HERE_NAME, line[i + 1]);   /* what is too long is cut */
+		(void)copy(h->trustee[i], HERE_NAME, line[i + 1]);   /* a longer name is truncated */
 	(void)copy(h->title, sizeof(h->title), line[0]);
 	h->question[0] = (struct here_question){ .state = HERE_OPEN, .round = 1, .seats = 1 };
 	(void)copy(h->question[0].text, sizeof(h->question[0].text), line[0]);
@@ -395,7 +395,8 @@ static bool read_file(struct here *h, const char *name, bool (*read)(struct here
 	return is_read;
 }
 
-/* OVER: its codes are still being deleted.  What cannot be read stays as it is. */
+/* Also completes the deletion of a meeting that is marked OVER.  An unreadable one is reported,
+ * and left unchanged. */
 static bool is_going_on(struct here *h)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -425,7 +426,7 @@ bool here_find(struct here *h, const char *home)
 
 	if (file_list(&names, home, EVENINGS_MAX) != ST_OK)
 		return false;
-	for (size_t i = names.count; i > 0 && !is_found; i--)   /* the newest stands last */
+	for (size_t i = names.count; i > 0 && !is_found; i--)   /* the newest sorts last */
 		is_found = strncmp(names.name[i - 1], "evening-", 8) == 0 &&
 		           file_join(h->evening, sizeof(h->evening), home, names.name[i - 1]) == ST_OK &&
 		           is_going_on(h);
@@ -448,7 +449,8 @@ void here_locate(struct election_dir *out, const struct here *h, unsigned int ro
 	layout_meeting(out, &home, name);
 }
 
-/* Files whose names begin so, also those that are half written. */
+/* Deletes the files whose names have one of these prefixes, which includes their temporary
+ * files. */
 static void drop(const char *folder, const char *const *begin, size_t count)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -485,7 +487,7 @@ void here_forget_codes(const struct dir *work)
 	file_names_free(&names);
 }
 
-/* The chains stay: they name nobody. */
+/* The chains are kept, because they contain no voters' names. */
 void here_end(const struct here *h)
 {
 	static const char *const secret[] = { "codes", "reserve-codes", "cards.pdf", NOTE };
@@ -493,7 +495,7 @@ void here_end(const struct here *h)
 	char path[LIMIT_PATH_BYTES];
 	struct election_dir dir;
 
-	if (h->papers[0] != '\0')   /* while it is known where they are */
+	if (h->papers[0] != '\0')   /* before the state that names this folder is gone */
 		drop(h->papers, papers, 1);
 	if (file_join(path, sizeof(path), h->evening, KEPT) != ST_OK ||
 	    file_write(path, OVER, strlen(OVER), FILE_REPLACE, FILE_PRIVATE) != ST_OK)

@@ -6,31 +6,33 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* The next piece of a text that ends with this mark, which becomes a NUL; NULL behind the last.
- * *at moves on. */
+/* Like strsep with one separator: terminates and returns the next field, and advances *at.  NULL
+ * after the last field. */
 char *here_piece(char **at, char mark);
-/* The same as a text, and read again, which cuts it.  False: it is none, or cannot be right. */
+/* Writes the state as text. */
 void here_write(const struct here *h, FILE *f);
-/* The caller frees it.  NULL: out of memory. */
+/* The same as a string, which the caller frees.  NULL: out of memory. */
 char *here_text(const struct here *h);
-/* The evening as it stands, into its folder. */
+/* Stores the state in the meeting's folder, and publishes it for members' phones. */
 MUST_USE enum status here_save(const struct here *h, struct fault *fault);
-/* "1 0 5 and more": *text moves behind them.  False: there are fewer, or one is too large. */
+/* Parses `count` numbers, each at most most[i], and advances *text.  False: one is missing or
+ * too large. */
 bool here_read_numbers(unsigned int *out, const unsigned int *most, unsigned int count,
                        const char **text);
-/* As if nothing had been typed. */
+/* Resets the stored part of the state. */
 void here_forget(struct here *h);
+/* Parses what here_write wrote, and modifies the text.  False: it is malformed or inconsistent. */
 MUST_USE bool here_read(struct here *h, char *text);
-/* One that is not over, below home.  The newest. */
+/* Loads the newest unfinished meeting in `home`.  False: there is none. */
 bool here_find(struct here *h, const char *home);
 /* The folders of a round; with 0, of the meeting itself. */
 void here_locate(struct election_dir *out, const struct here *h, unsigned int round);
-/* Copies of codes that programs have left in this folder go. */
+/* Deletes the copies of voting codes in a round's folder. */
 void here_forget_codes(const struct dir *work);
-/* Nothing of it is needed any more: codes and keys go.  What was interrupted in that goes on when
- * here_find finds it. */
+/* Deletes the state, the sealed keys, the codes and the cards' file.  If this is interrupted,
+ * here_find completes it. */
 void here_end(const struct here *h);
-/* From now on the evening is this window's.  ST_AGAIN: another has it. */
+/* Locks the meeting for this process.  ST_AGAIN: another process has it. */
 MUST_USE enum status here_claim(struct here *h);
 
 #endif

@@ -22,7 +22,7 @@ struct here_prompt here_set_prompt(struct here_prompt now);
 enum here_back here_went_back(void);
 /* Handles `help` (ST_AGAIN) and `back` (ST_DENIED) at a hidden prompt.  ST_OK: it is neither. */
 MUST_USE enum status here_interpret_hidden(const struct passphrase *typed);
-/* A name that can be read and printed.  may_end: only Enter will do, too. */
+/* Asks for printable text.  may_end: an empty answer is accepted too. */
 MUST_USE enum status here_ask_name(char *out, size_t size, bool may_end, const char *question);
 MUST_USE enum status here_confirm(bool *is_yes, const char *question);
 /* Until it is called with NULL, prompts keep the turnout of the open vote up to date. */

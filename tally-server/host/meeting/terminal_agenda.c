@@ -89,8 +89,9 @@ static enum status ask_names(struct here_question *q)
 	q->seats = 1;
 	q->needed = NEEDED_HALF;
 	q->base = BASE_VOTES;
-	q->rules = (struct here_rules){ .details[0] = q->rules.details[0] };   /* of the old names */
-	if (q->names < 2 || !host_opt.plain)   /* --plain first asks what it has always asked */
+	/* The other rules referred to the old names. */
+	q->rules = (struct here_rules){ .details[0] = q->rules.details[0] };
+	if (q->names < 2 || !host_opt.plain)   /* --plain detects it after asking for the seats */
 		here_detect_motion(q);
 	if (q->is_motion || !host_opt.plain)
 		return ST_OK;
@@ -102,7 +103,7 @@ static enum status ask_names(struct here_question *q)
 
 static enum status ask_seats(struct here_question *q)
 {
-	const unsigned int most = q->names - q->is_ranked;   /* of an order somebody is out */
+	const unsigned int most = q->names - q->is_ranked;   /* a ranking needs more names than seats */
 	char line[TALK_LINE];
 	unsigned long seats;
 	enum status st;
@@ -226,7 +227,7 @@ static enum status ask_line(const struct here *h, struct here_question *q, unsig
 		return here_ask_rules(q);
 	if (line == LINES)
 		return ask_kind(q);
-	if (q->is_ranked && line > 4)   /* the rounds leave nothing else to say */
+	if (q->is_ranked && line > 4)   /* a ranking has no lines 5 to 7 */
 		return ST_OK;
 	switch (line) {
 	case 1:
@@ -247,7 +248,7 @@ static enum status ask_line(const struct here *h, struct here_question *q, unsig
 	}
 }
 
-/* *line: the one to change; 0: all is right. */
+/* *line is the number of the line to change, or 0 if the chair accepts the question. */
 static enum status ask_change(unsigned int *line, bool *votes_now)
 {
 	const bool may_vote = votes_now != NULL && !host_opt.plain;

@@ -8,11 +8,11 @@
 
 enum here_change { HERE_CHANGE, HERE_DROP };
 
-/* Asks for one more.  *votes_now, unless NULL: the chair wants to vote on it at once. */
+/* The command `new`.  Sets *votes_now, unless it is NULL, if the chair wants to vote at once. */
 MUST_USE enum status here_new(struct here *h, bool *votes_now, struct fault *fault);
 /* The command `agenda`.  typed: a file name, as it was typed or dragged into the window. */
 MUST_USE enum status here_load_agenda(struct here *h, const char *typed, struct fault *fault);
-/* number: as it was typed. */
+/* The commands `change` and `drop`, with the question's number as it was typed. */
 MUST_USE enum status here_alter(struct here *h, enum here_change how, const char *number,
                                 struct fault *fault);
 

@@ -55,7 +55,7 @@ bool here_read_card(unsigned int *card, const struct here *h, const char *typed)
 	return count == 1;
 }
 
-/* "7 10-12".  False: it is something else. */
+/* Parses numbers and ranges, such as "7 10-12".  False: the text is invalid, or has none. */
 static bool read_ranges(bool is_named[static HERE_MEMBERS], const struct here *h, const char *text)
 {
 	bool has_one = false;

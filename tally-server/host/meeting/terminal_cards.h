@@ -14,7 +14,7 @@ bool here_read_cards(bool is_named[static HERE_MEMBERS], const struct here *h, c
 /* One of CARD_COMMANDS. */
 MUST_USE enum status here_card_command(struct here *h, enum here_command command, const char *rest,
                                        struct fault *fault);
-/* Lost cards, new members, proxies, cards that lie on the table. */
+/* The menu behind `cards` in --plain. */
 MUST_USE enum status here_change_cards(struct here *h, struct fault *fault);
 
 #endif

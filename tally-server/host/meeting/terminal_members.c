@@ -58,7 +58,7 @@ static enum status ask_shares(struct here *h)
 	return st;
 }
 
-/* "12": there is no list.  0: this is no number, or not a club's. */
+/* The number of members, typed in place of a file name.  0 if it is no number, or out of range. */
 static unsigned int members_in(const char *line)
 {
 	uint64_t count;
@@ -99,7 +99,7 @@ static enum status ask_list(struct here *h, struct findings *notes)
 
 enum { LABEL_BYTES = HERE_LABEL + DIGITS_TEXT + HERE_NAME + 64 };
 
-/* The name, the shares where some have more, and who holds the card. */
+/* The name, any shares, and whether the member is absent or represented. */
 static const char *describe(char out[static LABEL_BYTES], const struct here *h, bool has_shares,
                             const struct here_member *m)
 {
@@ -196,7 +196,7 @@ static enum status add(struct here *h, const char *name)
 	return st;
 }
 
-/* Each change is kept at once. */
+/* The dialogue of --plain.  Each change is saved at once. */
 static enum status confirm(struct here *h, struct fault *fault)
 {
 	enum status st = here_save(h, fault);

@@ -6,11 +6,10 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* Of a new member, as the others have them; 1 where nobody has any.  ST_DENIED: somebody gave
- * up. */
+/* Asks for a new member's shares, or gives 1 if the list has none.  ST_DENIED: no answer. */
 enum status here_ask_shares(const struct here *h, const char *name, uint32_t *shares);
 void here_list_members(const struct here *h);
-/* The list of members, shown and confirmed. */
+/* Asks for the member list unless the meeting has one, and has the chair confirm it. */
 MUST_USE enum status here_ask_members(struct here *h, struct fault *fault);
 
 #endif

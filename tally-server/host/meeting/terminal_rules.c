@@ -1,6 +1,5 @@
 /*
- * terminal_rules.c: the line "More rules" of a question: asks for each rule, and shows what the
- * manifest makes of them.
+ * terminal_rules.c: the dialogue behind a question's line "More rules".
  */
 #include "tally-server/host/meeting/terminal_rules.h"
 
@@ -15,7 +14,7 @@
 
 /* --- answers --------------------------------------------------------------------------------- */
 
-/* Only Enter leaves *out as it is, if that is within the bounds or OUTCOME_UNBOUNDED. */
+/* An empty answer keeps *out, unless that is below min. */
 static enum status ask_number(uint32_t *out, uint32_t min, uint32_t max, const char *question)
 {
 	char line[TALK_LINE];
@@ -34,7 +33,7 @@ static enum status ask_number(uint32_t *out, uint32_t min, uint32_t max, const c
 	return st;
 }
 
-/* Only Enter gives 0. */
+/* An empty answer gives 0. */
 static enum status ask_tenths(uint32_t *out, uint32_t min, uint32_t max, const char *question)
 {
 	char line[TALK_LINE];
@@ -54,7 +53,7 @@ static void list_names(const struct here_question *q)
 		talk_say(TALK_LIST, "%u %s", i + 1, q->name[i]);
 }
 
-/* "1 3, 4" as bits; 0: it is something else. */
+/* Parses "1 3, 4" into a set of names.  0: the text is invalid. */
 static uint32_t read_members(const char *text, unsigned int names)
 {
 	uint32_t members = 0;

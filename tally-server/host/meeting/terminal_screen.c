@@ -84,7 +84,8 @@ void here_put_bar(FILE *f, size_t columns, const char *name, unsigned int permil
 
 /* --- the second window ----------------------------------------------------------------------- */
 
-/* Light modules are drawn, since most terminals are dark: two rows in each line. */
+/* Prints one line of a QR code, which holds two rows.  It draws the light modules, because most
+ * terminals are dark. */
 static void put_square(const struct qr *q, int line)
 {
 	static const char *const HALF[] = { "█", "▀", "▄", " " };
@@ -123,7 +124,7 @@ static void lay_out(FILE *f, const struct here *h, char *page, size_t columns, b
 		            "later, take a photo of it."), columns, 0);
 }
 
-/* The text on the left and the square on the right, in the middle of the window's height. */
+/* Shows the text on the left and the QR code on the right, centred vertically. */
 static void show_page(const struct here *h, char *page, const struct qr *q)
 {
 	const struct winsize w = window();
@@ -155,7 +156,7 @@ static void show_page(const struct here *h, char *page, const struct qr *q)
 	free(text);
 }
 
-/* Shows one of the pages that were posted, counted round and round. */
+/* Shows page number `turn`, modulo the number of posted pages. */
 static void show_turn(const struct here *h, const char *posted, unsigned int turn)
 {
 	char *copy = strdup(posted), *at = copy, *page = NULL;

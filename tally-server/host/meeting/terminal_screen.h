@@ -6,17 +6,17 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* Its height; SIZE_MAX if it is not known. */
+/* The height of the terminal; SIZE_MAX if it is not known. */
 size_t here_rows(void);
 /* The width of the terminal. */
 size_t here_columns(void);
-/* Exactly so wide: padded, or cut with an ellipsis. */
+/* Prints the text padded to `columns`, or cut with an ellipsis. */
 void here_put_label(FILE *f, const char *text, size_t columns);
 void here_put_bar(FILE *f, size_t columns, const char *name, unsigned int permille,
                   const char *figure);
-/* A QR code on the terminal. */
+/* Prints a QR code. */
 void here_show_square(const char *text);
-/* This is the second window. */
+/* Shows the projector's pages while another process runs the meeting. */
 MUST_USE enum status here_watch(struct here *h, struct fault *fault);
 
 #endif

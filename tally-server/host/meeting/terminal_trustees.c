@@ -1,6 +1,6 @@
 /*
- * terminal_trustees.c: the three who look after the count: their words, and the keys of the evening that
- * the words open: see here.h.
+ * terminal_trustees.c: registers the trustees, gives them their secret words, and asks for the
+ * words when they have to agree.
  */
 #include "tally-server/host/meeting/terminal_trustees.h"
 
@@ -199,7 +199,8 @@ enum status here_substitute(struct here *h, struct fault *fault)
 	return here_save(h, fault);
 }
 
-/* All five, since the laptop was off.  ST_AGAIN: not these. */
+/* Asks for all five words, and unlocks the key with them.  ST_AGAIN: the trustee stopped, or
+ * failed. */
 static enum status ask_all(struct here *h, unsigned int i)
 {
 	struct passphrase *words = mem_secret_alloc(sizeof(*words));
@@ -214,7 +215,7 @@ static enum status ask_all(struct here *h, unsigned int i)
 	return st == ST_SEAL ? ST_AGAIN : st;
 }
 
-/* One of them will do: the laptop has had them all since they were given out. */
+/* The words are still in memory, so one of them, chosen at random, is enough to confirm. */
 static enum status ask_one(const struct here *h, unsigned int i)
 {
 	static const char *const which[SECRET_WORDS] = {
@@ -254,7 +255,7 @@ static enum status ask_secret(struct here *h, unsigned int i)
 	return st == ST_DENIED && here_went_back() != BACK_NOT ? ST_AGAIN : st;
 }
 
-/* ST_AGAIN: not these. */
+/* ST_AGAIN: the trustee is absent, or did not agree. */
 static enum status ask(struct here *h, unsigned int i, const char *what)
 {
 	bool is_absent;
@@ -274,8 +275,8 @@ static enum status ask(struct here *h, unsigned int i, const char *what)
 	return st;
 }
 
-/* Keys that the laptop has had open since the words were given take part, too: one person who is
- * left alone can throw a vote away. */
+/* To cancel a vote, one trustee's agreement is enough if another key is already unlocked.  This
+ * lets the meeting go on after two trustees have left. */
 static bool add_open(const struct here *h, bool by[static HERE_TRUSTEES], unsigned int count)
 {
 	for (unsigned int i = 0; i < HERE_TRUSTEES && count > 0 && count < HERE_THRESHOLD; i++)

@@ -8,18 +8,20 @@
 #include "tally-server/host/meeting/voting.h"
 
 MUST_USE enum status here_ask_trustees(struct here *h, struct fault *fault);
-/* Each of the three gets five words. */
+/* Gives five secret words to each trustee who has none yet. */
 MUST_USE enum status here_give_words(struct here *h, struct fault *fault);
 /* The shorter dialogue: each trustee types a name, then gets the words. */
 MUST_USE enum status here_register_trustees(struct here *h, struct fault *fault);
-/* Unless they are registered already.  The chair may decide for keys on this computer instead. */
+/* Registers the trustees' phones unless that is done; is_anew starts again with new trustees.
+ * The chair may choose keys on this computer instead. */
 MUST_USE enum status here_register_phones(struct here *h, bool is_anew, struct fault *fault);
-/* Somebody else takes the place of one of them, from the next round on. */
+/* Replaces a trustee from the next round on. */
 MUST_USE enum status here_substitute(struct here *h, struct fault *fault);
-/* Two of them agree.  ST_AGAIN: too few did. */
+/* Asks the trustees in turn until enough agree, and marks them in `by`.  ST_AGAIN: too few did. */
 MUST_USE enum status here_agree(struct here *h, bool by[static HERE_TRUSTEES], enum here_wish wish,
                                 struct fault *fault);
-/* After the laptop was off the keys of all are needed for another round. */
+/* Asks for the words of each trustee whose key is locked, as after a restart.  ST_AGAIN: one of
+ * them did not give them. */
 MUST_USE enum status here_need_all(struct here *h, struct fault *fault);
 
 #endif

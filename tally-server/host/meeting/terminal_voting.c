@@ -1,5 +1,5 @@
 /*
- * terminal_voting.c: members vote, one after the other: see here.h.
+ * terminal_voting.c: the chair's commands for a vote, and the kiosk on the chair's own terminal.
  */
 #include "tally-server/host/meeting/terminal_voting.h"
 
@@ -27,7 +27,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A terminal that cannot move its cursor has no full screen. */
+/* The full-screen kiosk needs a terminal that can move its cursor. */
 static bool is_line_by_line(void)
 {
 	const char *term = getenv("TERM");
@@ -95,7 +95,7 @@ static enum status ask_command(enum here_command *out, char rest[static TALK_LIN
 	return st;
 }
 
-/* ST_AGAIN: people go on voting. */
+/* Runs one command.  ST_AGAIN: the vote stays open. */
 static enum status ask(struct here *h, enum here_wish *wish, struct fault *fault)
 {
 	char rest[TALK_LINE];

@@ -6,11 +6,11 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* One that runs, wherever it was interrupted. */
+/* Continues the open round from whatever stage it is in, until it is counted or cancelled. */
 MUST_USE enum status here_go_on(struct here *h, struct fault *fault);
-/* From the desk to its result.  on: "4 5 without 7"; "": on all questions that are ready. */
+/* The command `vote`, from the selection to the result.  on: "4 5 without 7", "all" or "". */
 MUST_USE enum status here_hold_vote(struct here *h, const char *on, struct fault *fault);
-/* Asks for the figures of a show of hands, or for corrected ones (here_hands.c). */
+/* The command `hand`: asks for the figures of a show of hands, or for corrected ones. */
 MUST_USE enum status here_count_hands(struct here *h, const char *on, struct fault *fault);
 
 #endif

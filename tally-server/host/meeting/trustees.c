@@ -1,5 +1,6 @@
 /*
- * trustees.c: what an evening begins with: the warning, and who looks after the count: see here.h.
+ * trustees.c: the warning that is read aloud, and the trustees' keys, each sealed with five
+ * secret words.
  */
 #include "tally-server/host/meeting/trustees.h"
 
@@ -68,7 +69,7 @@ enum status here_seal_key(struct here *h, unsigned int trustee, struct fault *fa
 	return ST_OK;
 }
 
-/* Evenings of earlier releases have no such key: the words opened the trustee's file itself. */
+/* Release 62f86bd had no sealed key: the words opened the trustee's key file directly. */
 static enum status try_words(struct here *h, unsigned int trustee, const struct passphrase *words)
 {
 	struct keyfile *k = mem_secret_alloc(sizeof(*k));

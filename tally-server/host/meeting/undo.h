@@ -7,10 +7,12 @@
 #include "tally-server/host/meeting/meeting.h"
 
 void here_forget_undo(void);
-/* The state before a command.  here_keep_for_undo or here_restore frees it. */
+/* Returns the state before a command.  here_keep_for_undo or here_restore frees it. */
 char *here_snapshot(struct here *h);
+/* After a command: keeps the snapshot if something changed, or forgets all if the change is
+ * final. */
 void here_keep_for_undo(struct here *h, char *before);
-/* Does nothing once h->is_committed is set. */
+/* Goes back to the snapshot, unless h->is_committed is set. */
 MUST_USE enum status here_restore(struct here *h, char *before, struct fault *fault);
 MUST_USE enum status here_undo(struct here *h, struct fault *fault);
 

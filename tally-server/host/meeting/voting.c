@@ -1,6 +1,5 @@
 /*
- * voting.c: a vote, from the desk to its result: on what, who may take part, who agrees: see
- * here.h.
+ * voting.c: selects the questions and voters of a vote, follows its turnout, and ends it.
  */
 #include "tally-server/host/meeting/voting.h"
 
@@ -20,7 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- on what, and without whom --------------------------------------------------------------- */
+/* --- selecting -------------------------------------------------------------------------------- */
 
 void here_reset_roll(struct here *h)
 {
@@ -55,7 +54,7 @@ bool here_select(struct here *h, const struct here_selection *s, bool is_by_hand
 	return false;
 }
 
-/* --- who is there ---------------------------------------------------------------------------- */
+/* --- attendance and opening ------------------------------------------------------------------- */
 
 unsigned int here_count_unblocked(const struct here *h)
 {
@@ -74,7 +73,7 @@ bool here_needs_attendance(const struct here *h)
 	return false;
 }
 
-/* ST_AGAIN: too few are here, and nobody votes. */
+/* ST_AGAIN: too few are present, and the chair prefers to wait. */
 static enum status check_quorum(struct here *h, struct fault *fault)
 {
 	bool has_quorum = true;
@@ -130,7 +129,7 @@ void here_describe_turnout(char out[static HERE_TEXT], const struct here *h, uns
 	for (unsigned int i = 0; i < h->questions; i++)
 		if (h->question[i].state == HERE_OPEN && h->question[i].quorum > quorum)
 			quorum = h->question[i].quorum;
-	if (h->is_single)   /* nobody counted the cards */
+	if (h->is_single)   /* the number of cards was not stored */
 		(void)snprintf(out, HERE_TEXT, words_count(words_here(), "%lu member has voted.",
 		                                           "%lu members have voted.", count), count);
 	else
@@ -162,7 +161,7 @@ void here_post_turnout(const struct here *h, unsigned long count)
 	here_show_phones_the_ballots(h, count);
 	here_describe_turnout(turnout, h, count);
 	(void)fputs(turnout, f);
-	if (h->origin[0] != '\0')   /* or members would scan the fingerprint beside this text */
+	if (h->origin[0] != '\0')   /* or members would scan the fingerprint's QR code */
 		(void)fprintf(f, "\n%s", talk_word("To vote on your phone, scan your own card."));
 	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
 		if (q->state == HERE_OPEN)

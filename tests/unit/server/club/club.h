@@ -1,13 +1,13 @@
 /*
- * club.h: an evening of a club (tally-server/host/meeting/meeting.h) that passes in milliseconds: the
- * conversation is the product's own, and so is every file of the evening.
+ * club.h: simulates a meeting (tally-server/host/meeting/meeting.h) in milliseconds, with the real
+ * dialogue and the real state files.
  *
- * In place of the programs that it calls stand those of programs.c: they write the files that the
- * real ones write, refuse to replace one, and keep a chain of one line in each round's folder.  In
- * place of people at the terminal stand those of people.c: they answer by what is on the screen,
- * often wrongly, and at any moment somebody may close the window.
+ * programs.c replaces the conductor and the child programs: it writes the same files, refuses to
+ * overwrite one, and keeps a one-line chain in each round's folder.  people.c replaces the people
+ * at the terminal: they answer what is on the screen, often wrongly, and may close the window at
+ * any moment.
  *
- * Invariant: what one life of the program leaves to the next is what lies on the disk.
+ * Invariant: one run of the program leaves the next nothing but its files.
  */
 #ifndef KALPIS_TESTS_CLUB_H
 #define KALPIS_TESTS_CLUB_H
