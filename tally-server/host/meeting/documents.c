@@ -176,11 +176,11 @@ static enum status publish(const struct here *h, const char *folder, unsigned in
 	hex_encode(text, print, 32);
 	if (file_join(page, sizeof(page), folder, host_name("vote-%u", round)) == ST_OK)
 		(void)program_show(&dir.work, "/dev/null",
-		                   ARGV("voter-observer", "publish", "--fingerprint", text,
+		                   ARGV("voter-observer", "publish", "--meeting", "--fingerprint", text,
 		                        LAYOUT_ARCHIVE, page));
 	if (file_join(sheet, sizeof(sheet), folder, host_name("vote-%u.pdf", round)) != ST_OK ||
 	    program_show(&dir.work, "/dev/null",
-	                 ARGV("voter-observer", "sheet", "--fingerprint", text, "--out",
+	                 ARGV("voter-observer", "sheet", "--meeting", "--fingerprint", text, "--out",
 	                      sheet, LAYOUT_ARCHIVE)) != 0)
 		chair_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
 	if (!h->is_rehearsal)
