@@ -1,17 +1,14 @@
 /*
- * programs.c: the host's calls that still use the current directory.
+ * programs.c: checks the installation, and formats short names.
  */
 #include "tally-server/host/programs.h"
 
 #include "common/base/sibling.h"
 
-#include <signal.h>
 #include <stdarg.h>
 #include <unistd.h>
 
-enum { ARGS = 40, NAMES = 16 };
-
-static const struct dir CURRENT = { "." };
+enum { NAMES = 16 };
 
 const char *host_name(const char *format, ...)
 {
@@ -43,36 +40,4 @@ enum status host_is_whole(struct fault *fault)
 		return ST_NOT_FOUND;
 	}
 	return ST_OK;
-}
-
-static void collect(const char *argv[static ARGS], const char *program, va_list words)
-{
-	argv[0] = program;
-	for (size_t i = 1; i < ARGS - 1 && (argv[i] = va_arg(words, const char *)) != NULL; i++)
-		continue;
-}
-
-#define COLLECT(argv, program) \
-	const char *argv[ARGS] = { NULL }; \
-	va_list words; \
-	va_start(words, program); \
-	collect(argv, program, words); \
-	va_end(words)
-
-enum status host_run(struct fault *fault, const struct passphrase *secret, const char *program, ...)
-{
-	COLLECT(argv, program);
-	return program_run(&CURRENT, secret, argv, fault);
-}
-
-int host_show(const char *input, const char *program, ...)
-{
-	COLLECT(argv, program);
-	return program_show(&CURRENT, input, argv);
-}
-
-pid_t host_start(const char *log, const char *program, ...)
-{
-	COLLECT(argv, program);
-	return program_start(&CURRENT, log, argv);
 }
