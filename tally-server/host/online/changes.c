@@ -2,8 +2,8 @@
  * changes.c: reads and writes the requests for card changes.
  *
  * A request's file has its time, its member, and flags for urgency and removal; earlier releases
- * wrote no flags.  All requests up to the number in `changes-done` are done.  An urgent one that was
- * done out of turn has the file `changes/done-N`.
+ * wrote no flags.  All requests up to the number in `changes-done` are done.  An urgent one that
+ * was done out of turn has the file `changes/done-N`.
  */
 #include "tally-server/host/online/changes.h"
 

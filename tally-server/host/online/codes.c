@@ -1,8 +1,8 @@
 /*
  * codes.c: moves codes from the registrar's card files to the queue, and changes cards.
  *
- * The card for request N is made in the folder changes/reserve-N only when the request is served, so
- * a restored server never issues a code that somebody else got after the backup.
+ * The card for request N is made in the folder changes/reserve-N only when the request is served,
+ * so a restored server never issues a code that somebody else got after the backup.
  */
 #include "tally-server/host/online/codes.h"
 
@@ -64,8 +64,8 @@ static enum status queue_codes(const struct online *o, struct fault *fault)
 	enum status st = members_read(&m, &o->dir, fault);
 
 	if (st == ST_OK)
-		st = card_files_read(&cards, o->conductor.chain.manifest, dir_path(&o->dir.work, LAYOUT_ROLL).text,
-		                     fault);
+		st = card_files_read(&cards, o->conductor.chain.manifest,
+		                     dir_path(&o->dir.work, LAYOUT_ROLL).text, fault);
 	for (size_t i = 0; st == ST_OK && i < cards.count; i++) {
 		const size_t member = strtoul(cards.list[i].note, NULL, 10);
 
@@ -216,7 +216,8 @@ static enum status read_reserve(struct card_files *cards, const struct online *o
 
 	if (!dir_has(&o->dir.work, RESERVE(number, "")))
 		st = officials_reserve(&o->conductor, 1, NULL, RESERVE(number, ""), fault);
-	return st != ST_OK ? st : card_files_read(cards, o->conductor.chain.manifest, folder.text, fault);
+	return st != ST_OK ? st :
+	       card_files_read(cards, o->conductor.chain.manifest, folder.text, fault);
 }
 
 static enum status tell_refusal(const struct online *o, const struct change *change,
@@ -242,8 +243,8 @@ static enum status complete_removal(const struct online *o, size_t member, const
 
 	if (st != ST_OK || who->address[0] == '\0')
 		return st;
-	(void)snprintf(text, sizeof(text), words_in(o->language, "The organiser has removed %s from the "
-	               "list of voters, and the voting code no longer works. If this is a mistake, "
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The organiser has removed %s from "
+	               "the list of voters, and the voting code no longer works. If this is a mistake, "
 	               "write to %s at once."), who->name[0] != '\0' ? who->name : who->address,
 	               o->answer[ANSWER_ORGANISER]);
 	return queue_notice(&o->dir, host_name("removed-%zu", member), who->address, text, fault);

@@ -32,10 +32,11 @@ static void draw_code(struct pdf *p, const struct manifest *m, const char *tag,
 	pdf_qr(p, pdf_left(p), pdf_y(p), QR_MM, link);
 	mem_wipe(link, sizeof(link));
 	pdf_space(p, QR_MM + 2);
-	pdf_paragraph(p, &BODY, words_in(tag, "Or open this address in a browser, and type your code:"));
+	pdf_paragraph(p, &BODY,
+	              words_in(tag, "Or open this address in a browser, and type your code:"));
 	pdf_paragraph(p, &BOLD, m->remote.gateways[0]);
 	pdf_paragraph(p, &CODE, card->code);
-	pdf_format(p, &PDF_SOFT, words_in(tag, "Your code's fingerprint: %s"), card->print);
+	pdf_format(p, &PDF_SOFT, words_in(tag, "Fingerprint of your code: %s"), card->print);
 }
 
 /* The code is below the upper third, so a folded letter shows only the name. */

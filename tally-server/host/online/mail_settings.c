@@ -5,6 +5,7 @@
  */
 #include "tally-server/host/online/mail.h"
 
+#include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
@@ -51,7 +52,7 @@ enum status mail_preview(const struct online *o, const struct manifest *m, struc
 {
 	static const struct print_card SAMPLE = { .code = "XXXX-XXXX-XXXX-XXXX-XXXX-XXXX",
 	                                          .print = "XXXX-XXXX-XXXX" };
-	char *text = calloc(MAIL_MESSAGE_BYTES + 1, 1), *rest = text;
+	char *text = alloc_zero(MAIL_MESSAGE_BYTES + 1, 1), *rest = text;
 	struct writer w;
 
 	if (text == NULL)
@@ -119,31 +120,23 @@ static enum status read_lines(struct online *o, struct fault *fault)
 	return st;
 }
 
-static enum status ask_password(char line[static TALK_LINE])
-{
-	char prompt[TALK_LINE];
-	struct passphrase typed;
-	enum status st;
-
-	(void)snprintf(prompt, sizeof(prompt), "%s > ",
-	               talk_word(QUESTIONS[ANSWER_MAIL_PASSWORD].text));
-	st = passphrase_ask(&typed, prompt, 0);
-	(void)snprintf(line, TALK_LINE, "%.*s", st == ST_OK ? (int)typed.len : 0, typed.text);
-	mem_wipe(&typed, sizeof(typed));
-	return st == ST_FORMAT ? ST_OK : st;
-}
-
 static enum status ask_one(struct online *o, enum answer which, struct fault *fault)
 {
+	const char *question = talk_word(QUESTIONS[which].text);
 	char line[TALK_LINE], old[TALK_LINE];
 	enum status st;
 
 	memcpy(old, o->answer[which], sizeof(old));
 	mail_settings_introduce(o, which);
-	while ((st = which == ANSWER_MAIL_PASSWORD ? ask_password(line) :
-	             talk_ask(line, "%s [%s]", talk_word(QUESTIONS[which].text), old)) == ST_OK &&
-	       set(o, which, line[0] == '\0' ? old : strcmp(line, "-") == 0 ? "" : line, fault) != ST_OK)
+	for (;;) {
+		st = which == ANSWER_MAIL_PASSWORD ? answer_ask_hidden(line, question) :
+		                                     talk_ask(line, "%s [%s]", question, old);
+		if (st != ST_OK ||
+		    set(o, which, line[0] == '\0' ? old : strcmp(line, "-") == 0 ? "" : line, fault) ==
+		    ST_OK)
+			break;
 		talk_fault(fault);
+	}
 	mem_wipe(line, sizeof(line));
 	mem_wipe(old, sizeof(old));
 	return st == ST_OK ? ST_OK : talk_interrupted(fault);
@@ -219,12 +212,14 @@ enum status mail_settings_change(struct online *o, const char *key, const char *
 
 enum status mail_settings_password(struct online *o, struct fault *fault)
 {
+	const char *question = talk_word(QUESTIONS[ANSWER_MAIL_PASSWORD].text);
 	char line[TALK_LINE] = "";
 	enum status st;
 
 	if (o->answer[ANSWER_MAIL_USER][0] == '\0')
 		return fault_set(fault, ST_USAGE, "this election sends mail without a password");
-	if (o->is_asking ? ask_password(line) != ST_OK : fgets(line, sizeof(line), stdin) == NULL)
+	if (o->is_asking ? answer_ask_hidden(line, question) != ST_OK :
+	                   fgets(line, sizeof(line), stdin) == NULL)
 		return talk_interrupted(fault);
 	line[strcspn(line, "\r\n")] = '\0';
 	st = set(o, ANSWER_MAIL_PASSWORD, line, fault);

@@ -69,8 +69,8 @@ static void put_members(FILE *f, const struct online *o, const struct delivery *
 		                                  "members unsent"));
 	if (d->letters > 0)
 		(void)fprintf(f, words_count(l, "%zu letter is waiting. To print it, run: kalpis online "
-		              "letters letters.pdf\n", "%zu letters are waiting. To print them, run: kalpis "
-		              "online letters letters.pdf\n", d->letters), d->letters);
+		              "letters letters.pdf\n", "%zu letters are waiting. To print them, run: "
+		              "kalpis online letters letters.pdf\n", d->letters), d->letters);
 	if (can_replace(o)) {
 		const uint32_t left = changes_left(&d->changes, &o->dir, o->conductor.chain.election);
 
@@ -89,7 +89,8 @@ static void put_queue(FILE *f, const struct online *o, bool has_unsent_codes)
 	if (mails.fresh > 0) {
 		mail_status_estimate(text, o, o->language, mails.fresh,
 		                     has_unsent_codes && closes > now ? closes - now : UINT64_MAX);
-		(void)fprintf(f, "%s %zu. %s\n", words_in(o->language, "Mails waiting:"), mails.fresh, text);
+		(void)fprintf(f, "%s %zu. %s\n", words_in(o->language, "Mails waiting:"), mails.fresh,
+		              text);
 	}
 	if (mails.refused > 0 && dir_get(&o->dir.work, text, sizeof(text), "last-refusal"))
 		(void)fprintf(f, words_in(o->language, "Mails refused: %zu. The last reason was: %s\nTo "

@@ -74,7 +74,8 @@ static const char *advice_on_silence(const struct online *o)
 /* What is asked of a trustee, so that the mail can be judged without opening the page. */
 static void describe_turn(char out[static ONLINE_TEXT], const struct online *o, enum task task)
 {
-	const char *step = task == TASK_APPROVE ? proposal_pending(&o->conductor) : NULL, *l = o->language;
+	const char *step = task == TASK_APPROVE ? proposal_pending(&o->conductor) : NULL;
+	const char *l = o->language;
 	char reason[TALK_LINE], request[2 * TALK_LINE] = "";
 
 	if (step != NULL && strcmp(step, "cancel") == 0 &&
@@ -211,8 +212,9 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
 	if (dir_has(&o->dir.work, "result-current"))
 		return ST_OK;
 	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace",
-	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o), o->dir.result.path,
-	                 "--one-operator", page[0] == '\0' ? NULL : "--trustee-page", page), fault);
+	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o),
+	                 o->dir.result.path, "--one-operator",
+	                 page[0] == '\0' ? NULL : "--trustee-page", page), fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, "result-current") : st;
 }
 
@@ -231,7 +233,8 @@ static void advise_on_result(char *text, size_t size, const struct online *o)
 	struct delivery d;
 	struct result *r;
 
-	if (online_phase(o) != ONLINE_FINAL || result_new(&r, o->conductor.chain.election, false) != ST_OK)
+	if (online_phase(o) != ONLINE_FINAL ||
+	    result_new(&r, o->conductor.chain.election, false) != ST_OK)
 		return;
 	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
 		is_withheld = is_withheld || c->state == RESULT_WITHHELD;

@@ -188,7 +188,8 @@ static enum status mail(struct online *o, const struct order_call *call, struct 
 	if (call->argument[0][0] != '\0' && call->argument[1][0] == '\0')
 		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
 	return mail_settings_change(o, call->argument[0],
-	                            strcmp(call->argument[1], "-") == 0 ? "" : call->argument[1], fault);
+	                            strcmp(call->argument[1], "-") == 0 ? "" : call->argument[1],
+	                            fault);
 }
 
 static enum status password(struct online *o, const struct order_call *call, struct fault *fault)

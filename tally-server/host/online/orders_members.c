@@ -322,7 +322,7 @@ static enum status choose(struct choice *c, const struct reissue *r, char *list,
 
 static bool is_skipped(const struct reissue *r, size_t index)
 {
-	return r->has_voted[index] || r->delivery.state[index] == DELIVERY_REMOVED;
+	return r->has_voted[index] || reissue_is_removed(r, index);
 }
 
 /* Either all requests fit into the manifest's limit, or none is made. */
@@ -430,8 +430,9 @@ static enum status print_letters(struct session *s, int fd, const struct order_c
 		st = write(fd, l.pdf, l.len) == (ssize_t)l.len && fsync(fd) == 0 ?
 		     letters_confirm(&l, &s->r.o->dir, fault) : cannot_write(call->argument[0], fault);
 	if (st == ST_OK) {
-		talk_say(TALK_OK, words_count(words_here(), "%zu letter is in %s.", "%zu letters are in %s.",
-		                              l.count), l.count, call->argument[0]);
+		talk_say(TALK_OK, words_count(words_here(), "%zu letter is in %s.",
+		                              "%zu letters are in %s.", l.count),
+		         l.count, call->argument[0]);
 		talk_say(TALK_NEXT, "Print the file, post the letters in sealed envelopes, and then delete "
 		         "the file. Whoever reads it can vote in these members' place.");
 	}

@@ -310,7 +310,7 @@ static bool is_unreported(struct queue_failure *failure, const struct online *o,
 	return failure->tries > 0 && !failure->is_reported;
 }
 
-/* Appends a recipient and the reason.  False: there is no room, so it is left to the next report. */
+/* Appends a recipient and the reason.  False: no room is left in this report. */
 static bool list_refusal(char list[static REPORT_BYTES], const struct online *o,
                          const struct members *m, const struct queue_entry *e, const char *reason)
 {
@@ -467,20 +467,4 @@ struct outbox_count outbox_count_in(const struct election_dir *dir)
 	count.refused = q.count - count.fresh;
 	queue_free(&q);
 	return count;
-}
-
-struct outbox_count outbox_count(void)
-{
-	return outbox_count_in(&(struct election_dir){ .work.path = "." });
-}
-
-enum status outbox_notice(const char *key, const char *to, const char *text, struct fault *fault)
-{
-	return queue_notice(&(struct election_dir){ .work.path = "." }, key, to, text, fault);
-}
-
-enum status outbox_configure(const struct online *o, struct fault *fault)
-{
-	(void)o, (void)fault;
-	return ST_OK;
 }

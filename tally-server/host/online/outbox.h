@@ -21,7 +21,6 @@ struct outbox {
 	uint8_t hash[32];            /* of its file */
 	bool was_unseen;             /* it is a code that had certainly reached nobody before */
 	uint64_t next_mail_ms;
-	uint64_t retry_at;
 };
 
 /* Sends for about two seconds at most.  While the queue is paused, it returns a fault. */
@@ -45,11 +44,5 @@ struct outbox_count {
 	size_t fresh, refused;
 };
 struct outbox_count outbox_count_in(const struct election_dir *dir);
-
-/* The same in the current directory. */
-struct outbox_count outbox_count(void);
-MUST_USE enum status outbox_notice(const char *key, const char *to, const char *text,
-                                   struct fault *fault);
-MUST_USE enum status outbox_configure(const struct online *o, struct fault *fault);
 
 #endif

@@ -158,12 +158,21 @@ bool reissue_needs_change(const struct reissue *r, size_t index)
 	       changes_find(&r->delivery.changes, index + 1) == NULL;
 }
 
-static enum status check_member(const struct reissue *r, size_t index, struct fault *fault)
+bool reissue_is_removed(const struct reissue *r, size_t index)
+{
+	const struct change *pending = changes_find(&r->delivery.changes, index + 1);
+
+	return r->delivery.state[index] == DELIVERY_REMOVED || (pending != NULL && pending->is_removal);
+}
+
+/* A removal that is waiting for its batch may be repeated, to make it urgent. */
+static enum status check_member(const struct reissue *r, size_t index, bool is_removal,
+                                struct fault *fault)
 {
 	char who[MEMBERS_DESCRIPTION_BYTES];
 
 	(void)members_describe(who, &r->delivery.members.at[index]);
-	if (r->delivery.state[index] == DELIVERY_REMOVED)
+	if (is_removal ? r->delivery.state[index] == DELIVERY_REMOVED : reissue_is_removed(r, index))
 		return fault_set(fault, ST_NOT_FOUND, "%s was removed from the list of voters", who);
 	if (r->has_voted[index]) {
 		(void)fault_set(fault, ST_VOTED, "the code of %s has already been used to vote", who);
@@ -300,7 +309,7 @@ enum status reissue_resend(struct reissue *r, struct reissue_outcome *out, size_
 	enum status st;
 
 	*out = (struct reissue_outcome){ .way = way_of(r, index) };
-	if ((st = check_member(r, index, fault)) != ST_OK ||
+	if ((st = check_member(r, index, false, fault)) != ST_OK ||
 	    (has_address && (st = check_address(clean, r, address, index, fault)) != ST_OK))
 		return st;
 	if (out->way == REISSUE_NEW_CARD || out->way == REISSUE_FIRST_CARD) {
@@ -319,7 +328,7 @@ enum status reissue_remove(struct reissue *r, struct reissue_outcome *out, size_
                            bool is_urgent, struct fault *fault)
 {
 	const struct election_dir *dir = &r->o->dir;
-	enum status st = check_member(r, index, fault);
+	enum status st = check_member(r, index, true, fault);
 
 	*out = (struct reissue_outcome){ .way = way_of(r, index) };
 	if (st != ST_OK)

@@ -40,8 +40,10 @@ void reissue_close(struct reissue *r);
 
 /* The new member has the lowest weight among those with the same ballot as the member `like`, who
  * may be "" if all ballots are the same. */
-MUST_USE enum status reissue_add(struct reissue *r, struct reissue_outcome *out, const char *address,
-                                 const char *like, struct fault *fault);
+MUST_USE enum status reissue_add(struct reissue *r, struct reissue_outcome *out,
+                                 const char *address, const char *like, struct fault *fault);
+/* Also true while the removal waits for its batch. */
+bool reissue_is_removed(const struct reissue *r, size_t index);
 /* Whether reissue_resend would use up one of the replacements that are left. */
 bool reissue_needs_change(const struct reissue *r, size_t index);
 /* address is "" to keep it; if it changes, the old one is told.  ST_VOTED, ST_QUOTA. */

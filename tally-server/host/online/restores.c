@@ -79,7 +79,8 @@ static enum status record(struct restore *r, const struct online *o, struct faul
 	else if (dir_has(&o->dir.work, "opened"))
 		r->effect = EFFECT_SOME_VOTES;
 	else
-		r->effect = clock_unix_min() < answer_time(o, ANSWER_OPENS) ? EFFECT_NONE : EFFECT_ALL_VOTES;
+		r->effect = clock_unix_min() < answer_time(o, ANSWER_OPENS) ? EFFECT_NONE :
+		                                                              EFFECT_ALL_VOTES;
 	return dir_put(&o->dir.work, fault, "restores", "%s%llu %d\n", list, r->made, (int)r->effect);
 }
 
@@ -116,7 +117,8 @@ enum status step_restored(struct online *o, struct fault *fault)
 	char fact[ONLINE_TEXT], text[2 * ONLINE_TEXT], key[KEY_BYTES];
 	enum status st;
 
-	if (r.made == 0 || (o->conductor.chain.election == NULL && dir_has(work, LAYOUT_GENESIS) && !is_over))
+	if (r.made == 0 ||
+	    (o->conductor.chain.election == NULL && dir_has(work, LAYOUT_GENESIS) && !is_over))
 		return ST_OK;
 	if ((st = record(&r, o, fault)) != ST_OK)
 		return st;

@@ -1,8 +1,8 @@
 /*
  * throttle.h: when the next message may be sent, given the provider's limits and recent failures.
  *
- * The state is the file `mail-throttle`, so a restart resets neither a limit nor a pause.  Times are
- * minutes since 1970.
+ * The state is the file `mail-throttle`, so a restart resets neither a limit nor a pause.  Times
+ * are minutes since 1970.
  */
 #ifndef KALPIS_HOST_ONLINE_THROTTLE_H
 #define KALPIS_HOST_ONLINE_THROTTLE_H

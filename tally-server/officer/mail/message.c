@@ -48,8 +48,9 @@ static bool is_address(const char *text)
 /* Direction marks, zero-width characters and soft hyphens, which come along with copied text. */
 static bool is_invisible(uint32_t code)
 {
-	return code == 0xad || (code >= 0x200b && code <= 0x200f) || (code >= 0x202a && code <= 0x202e) ||
-	       code == 0x2060 || (code >= 0x2066 && code <= 0x2069) || code == 0xfeff;
+	return code == 0xad || (code >= 0x200b && code <= 0x200f) ||
+	       (code >= 0x202a && code <= 0x202e) || code == 0x2060 ||
+	       (code >= 0x2066 && code <= 0x2069) || code == 0xfeff;
 }
 
 /* No-break spaces become spaces, and typographic quotes plain ones. */
@@ -300,7 +301,7 @@ static void put_instructions(const struct body *b, const struct mail_message *me
 	put(b->w, "\n");
 	if (!is_reminder) {
 		line(b, words_in(tag, "Your voting code: %s"), card->code);
-		line(b, message->is_online ? words_in(tag, "Your code's fingerprint: %s") :
+		line(b, message->is_online ? words_in(tag, "Fingerprint of your code: %s") :
 		     words_in(tag, "Your card's fingerprint: %s"), card->print);
 		put(b->w, "\n");
 	}

@@ -47,8 +47,8 @@ struct mail_envelope {
  * there is not exactly one, it could be taken for something else, or its domain has no dot.
  */
 bool mail_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
-/* Also accepts a domain without a dot, as in root@localhost.  For addresses that a test mail checks,
- * and for stored ones. */
+/* Also accepts a domain without a dot, as in root@localhost.  For addresses that a test mail
+ * checks, and for stored ones. */
 bool mail_any_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
 
 /* Headers and body, with LF line ends as sendmail takes them.  What w holds then is secret. */

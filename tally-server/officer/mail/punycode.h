@@ -9,7 +9,8 @@
 
 /*
  * Copies the address, with each non-ASCII label of its domain in lower case and as "xn--...".  The
- * local part stays as it is.  False: the address is not UTF-8, or a label or the result is too long.
+ * local part stays as it is.  False: the address is not UTF-8, or a label or the result is too
+ * long.
  */
 bool punycode_address(char *out, size_t size, const char *address);
 /* False: the address can be sent only with SMTPUTF8 (RFC 6531). */
