@@ -209,7 +209,7 @@ static bool has_digit(const char *text)
 
 /*
  * People are called Sum, Suma and Somme.  Beside "total" stand numbers and districts, or nothing;
- * beside a surname another name, in its cell or the next.
+ * beside a surname there is another name, in its cell or the next, or an email address.
  */
 static bool is_person(const struct reading *r, unsigned int at)
 {
@@ -219,6 +219,8 @@ static bool is_person(const struct reading *r, unsigned int at)
 	for (unsigned int i = at; i < r->t->row[r->row].count; i++) {
 		const char *text = table_text(r->t, r->row, i);
 
+		if (emails_is_address(text))
+			return true;
 		is_counted = is_counted || has_digit(text);
 		if (i != at && text[0] != '\0' && !has_digit(text) && i != c->at[COLUMN_DISTRICT] &&
 		    i != c->at[COLUMN_STYLE])
