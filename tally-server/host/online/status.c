@@ -221,6 +221,9 @@ static void put_private_text(FILE *f, const struct online *o)
 		if (objections_describe(text, o, i))
 			(void)fprintf(f, "%s\n", text);
 	put_time(f, words_in(o->language, "Last backup:"), dir_number(&o->dir.work, "backed-up"));
+	if (backup_holds_codes(o) && o->backup_fault.st != ST_OK)
+		(void)fprintf(f, "%s\n", words_in(o->language, "There is no backup of the opening yet. The "
+		                                               "codes wait for one, for an hour at most."));
 	mail_status_text(f, o);
 	if (o->problem_since != 0)
 		(void)fprintf(f, "STOP  %s\n%s\n", o->problem.what, o->problem.next);
@@ -261,6 +264,21 @@ static void put_earlier_results(FILE *f, const struct online *o)
 	file_names_free(&names);
 }
 
+/* The reasons are for the organiser alone. */
+static void put_objections(FILE *f, const struct online *o)
+{
+	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
+	struct objection objection;
+
+	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++)
+		if (objection_find(&objection, &o->dir, i) && objection.kind != OBJECTION_LOST_KEY &&
+		    answer_trustee(o, i, name, address)) {
+			(void)fprintf(f, "%s ", words_in(o->language, "Does not agree:"));
+			put_html_text(f, name);
+			(void)fputc('\n', f);
+		}
+}
+
 /* Only totals, so that everybody can see whether members were left without a code. */
 static void put_codes(FILE *f, const struct online *o)
 {
@@ -280,6 +298,7 @@ static void put_page(FILE *f, const struct online *o)
 	put_html_head(f, language, o->title);
 	(void)fprintf(f, "<h2>%s</h2>\n<p>", words_in(language, PHASES[online_phase(o)].text));
 	put_summary(f, o, put_html_text);
+	put_objections(f, o);
 	put_codes(f, o);
 	(void)fputs("<p>", f);
 	restores_describe(f, o);
