@@ -66,8 +66,8 @@ enum online_phase online_phase(const struct online *o)
 
 bool online_has_lapsed(const struct online *o)
 {
-	return !dir_has(&o->dir.work, "opened") && online_phase(o) < ONLINE_FINAL && online_closes(o) != 0 &&
-	       clock_unix_min() >= online_closes(o);
+	return !dir_has(&o->dir.work, "opened") && online_phase(o) < ONLINE_FINAL &&
+	       online_closes(o) != 0 && clock_unix_min() >= online_closes(o);
 }
 
 enum task online_task(const struct online *o, unsigned int trustee)
