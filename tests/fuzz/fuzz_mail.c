@@ -6,6 +6,7 @@
  */
 #include "crypto/mem.h"
 #include "tally-server/officer/mail/message.h"
+#include "tally-server/officer/mail/punycode.h"
 #include "tests/fuzz/printable.h"
 
 #include <string.h>
@@ -47,7 +48,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
 	static char input[INPUT_MAX + 3], bytes[MAIL_MESSAGE_BYTES];
 	struct mail_message message = { .kind = MAIL_NOTICE, .from = "vote@example.org" };
-	char to[MAIL_ADDRESS_BYTES];
+	char to[MAIL_ADDRESS_BYTES], sent_to[MAIL_ADDRESS_BYTES];
 	struct writer w;
 
 	if (len > INPUT_MAX)
@@ -69,6 +70,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	mail_message_write(&w, &message);
 	must_ok(writer_end(&w, &len));
 	bytes[len] = '\0';
-	check_mail(bytes, to);
+	must(punycode_address(sent_to, sizeof(sent_to), to));
+	check_mail(bytes, sent_to);
 	return 0;
 }
