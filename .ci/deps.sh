@@ -8,7 +8,7 @@
 # demo (make demo), fuzz (make fuzz), deb (make deb), try (tests of packages), emulate (tests on
 # other processors), remote (tests/e2e/full_remote and full_online), online (make
 # install-online), full (the rest of make test-full), all.
-# tests/binaries/test_needs compares them with what the targets start.
+# tests/binaries/test_dependencies compares them with what the targets start.
 set -eu
 
 # group, package, reason

@@ -87,7 +87,7 @@ STAIRCASE = {
     "tests/unit/server/": ALL_COMMON + ["tally-server/", "tests/sim/", "tests/model/",
                                           "tests/unit/server/"] + TEST_AIDS,
     "tests/unit/client/": ALL_COMMON + ["voter-client/", "tests/unit/client/"] + TEST_AIDS,
-    "tests/unit/client/hamlet/": ALL_COMMON + ["tally-server/", "tests/unit/client/"] + TEST_AIDS,
+    "tests/unit/client/cluster/": ALL_COMMON + ["tally-server/", "tests/unit/client/"] + TEST_AIDS,
 }
 
 # The doors: (what the compiler reports of a system header, who may reach it).

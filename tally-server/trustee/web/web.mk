@@ -87,11 +87,12 @@ $(JANSSON)/%.o: $(JANSSON)/.ready
 	$(if $(V),,@echo "  wasm  jansson/$*.c")
 	$(Q)$(MODULE_CC) -w -Os -DHAVE_STDINT_H -c -o $@ $(JANSSON)/$*.c
 
-$(TRUSTEE_OUT)/obj/%.o: %.c | $(MODULE_LIBS)
+# Assertions get no line numbers, so that editing a comment leaves the module unchanged.
+$(TRUSTEE_OUT)/obj/%.o: %.c $(TRUSTEE_WEB)/web.mk | $(MODULE_LIBS)
 	@mkdir -p $(@D)
 	$(if $(V),,@echo "  wasm  $<")
 	$(Q)$(MODULE_CC) $(MODULE_RENAMED) -include $(TRUSTEE_WEB)/module/qsort_r.h -Os -MMD -MP \
-		-c -o $@ $<
+		-Wno-builtin-macro-redefined -D__LINE__=0 -c -o $@ $<
 
 # named.wasm is the same code with the names of its functions, for tests/ct and for debugging.
 $(TRUSTEE_OUT)/trustee.wasm: MODULE_STRIP := --strip-all
@@ -137,7 +138,7 @@ $(TRUSTEE_OUT)/core.mjs: $(TRUSTEE_PAGE_SRC) | $(WEB_TOOLS)
 trustee-module: $(TRUSTEE_OUT)/trustee.wasm   ## after changing the rules or tally-trustee: rebuild the trustee page's WebAssembly
 	$(Q)install -m 0644 $< $(TRUSTEE_WEB)/built/trustee.wasm
 	$(Q)cat $(MODULE_SRC:%.c=$(TRUSTEE_OUT)/obj/%.d) | tr ' ' '\n' | sed -n 's|^\./||; /\.[ch]$$/p' | \
-		LC_ALL=C sort -u | xargs sha256sum $(TRUSTEE_WEB)/built/trustee.wasm \
+		LC_ALL=C sort -u | xargs tests/binaries/code_hashes.py $(TRUSTEE_WEB)/built/trustee.wasm \
 		$(TRUSTEE_WEB)/web.mk voter-client/core/core.mk >$(TRUSTEE_WEB)/built/sources.sha256
 
 trustee-page: $(TRUSTEE_OUT)/trustee.html   ## after changing the trustee page, its module or its translations: rebuild trustee.html
