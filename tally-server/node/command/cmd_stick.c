@@ -49,7 +49,7 @@ static void say_turnout(const struct desk *d)
 	talk_say(TALK_OK, "The polls are open.");
 	talk_say(TALK_PLAIN, words_count(words_here(), "%u vote has been cast so far.",
 	                                 "%u votes have been cast so far.", now.live), now.live);
-	if (now.live < minimum && minimum > 1)
+	if (now.live < minimum && minimum > 1 && !d->manifest->publish_small)
 		talk_say(TALK_PLAIN, "With fewer than %u votes, no result is published.", minimum);
 	talk_say(TALK_PLAIN, "Run this command again shortly before the close, so that the trustees "
 	         "see the latest turnout.");
