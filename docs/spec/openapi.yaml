@@ -1,0 +1,892 @@
+openapi: 3.1.0
+info:
+  title: Kalpis server
+  version: "1"
+  description: |
+    The API with which organisers hold elections. The console uses nothing else.
+
+    - Every request needs `Authorization: Bearer TOKEN` unless it says otherwise. A missing,
+      expired or revoked token gets 401. Another organiser's election gets 404, exactly like one
+      that does not exist.
+    - Each election has a *revision*, which every response about it carries as `ETag`. It grows with
+      each change by an organiser, and not with votes or time. A change must quote it in `If-Match`:
+      428 if it is missing, 412 if it is stale. So a retry or a second organiser never repeats an
+      order.
+    - Sentences follow `Accept-Language` (en, de, fr, es). Programs should read `code`.
+    - 400 is malformed JSON, 422 a value that is refused, 409 a request that does not fit the
+      election's phase, 413 a body that is too long, 403 a quota, and 429 or 503 a reason to try
+      again later.
+    - Times are seconds since 1970, except in a draft. Rows count from 1, as in a spreadsheet.
+    - Clients poll, and ignore keys that they do not know.
+servers:
+  - url: /api/v1
+security:
+  - token: []
+
+paths:
+  /login:
+    post:
+      operationId: requestLogin
+      summary: Mail a login link
+      description: >-
+        The answer is the same whether or not the address may log in. The link is
+        `CONSOLE/#login=SECRET`, and works once, for 15 minutes.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Login"}}
+      responses:
+        "202":
+          description: A link is on its way if the address may log in.
+        default: {$ref: "#/components/responses/Error"}
+  /session:
+    post:
+      operationId: openSession
+      summary: Exchange a link's secret for a token that lasts 24 hours
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Link"}}
+      responses:
+        "201":
+          description: The token. The server keeps only its hash.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Session"}}
+        default: {$ref: "#/components/responses/Error"}
+    delete:
+      operationId: closeSession
+      summary: Revoke the token of this request
+      responses:
+        "204":
+          description: Logged out.
+        default: {$ref: "#/components/responses/Error"}
+  /server:
+    get:
+      operationId: getServer
+      summary: The caller, the operator and the limits
+      responses:
+        "200":
+          description: What this server offers.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Server"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections:
+    get:
+      operationId: listElections
+      summary: The caller's elections, newest first
+      responses:
+        "200":
+          description: The list.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/ElectionList"}}
+        default: {$ref: "#/components/responses/Error"}
+    post:
+      operationId: createElection
+      summary: Create a draft
+      description: >-
+        A copy has the questions, the rules and any undeleted member list, but no keys or dates.
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/NewElection"}}
+      responses:
+        "201":
+          description: The new draft.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Election"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    get:
+      operationId: getElection
+      summary: The draft, its problems and the state
+      responses:
+        "200":
+          description: The election.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Election"}}
+        default: {$ref: "#/components/responses/Error"}
+    delete:
+      operationId: discardDraft
+      summary: Delete a draft that was never started
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+      responses:
+        "204":
+          description: Deleted.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/name:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    put:
+      operationId: setName
+      summary: Choose the host name, before the start
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Name"}}
+      responses:
+        "200":
+          description: The election.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Election"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/organisers:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    put:
+      operationId: setOrganisers
+      summary: Replace the list of organisers
+      description: >-
+        They can all log in and do everything with this election. The list must include the caller.
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Organisers"}}
+      responses:
+        "200":
+          description: The election.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Election"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/draft:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    put:
+      operationId: putDraft
+      summary: Save the draft
+      description: >-
+        An unfinished or mistaken draft is saved too, and its mistakes come back in `problems`. Only
+        a draft that does not fit the schema is refused.
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Draft"}}
+      responses:
+        "200":
+          description: The election.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Election"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/files/members:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    put:
+      operationId: uploadMembers
+      summary: Upload or paste the member list
+      description: >-
+        Excel, OpenDocument, CSV or pasted rows. It replaces the list and all decisions about it.
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+        - name: name
+          in: query
+          description: The file's name, which is only shown.
+          schema: {type: string, maxLength: 200}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {schema: {type: string, format: binary}}
+      responses:
+        "200":
+          description: How the list was read.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Findings"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/files/form:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    put:
+      operationId: uploadForm
+      summary: Describe the ballot with the spreadsheet form
+      description: >-
+        While there is a form, the draft's questions and quorum are not used.
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+        - name: name
+          in: query
+          description: The file's name, which is only shown.
+          schema: {type: string, maxLength: 200}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {schema: {type: string, format: binary}}
+      responses:
+        "200":
+          description: The election.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Election"}}
+        default: {$ref: "#/components/responses/Error"}
+    delete:
+      operationId: removeForm
+      summary: Go back to the draft's questions
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+      responses:
+        "200":
+          description: The election.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Election"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/findings:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    get:
+      operationId: getFindings
+      summary: How the member list was read
+      responses:
+        "200":
+          description: The columns, the doubts and the totals.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Findings"}}
+        default: {$ref: "#/components/responses/Error"}
+    put:
+      operationId: putDecisions
+      summary: Choose columns and decide about rows
+      description: >-
+        The list is read again with these decisions, which replace all earlier ones.
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Decisions"}}
+      responses:
+        "200":
+          description: How the list is read now.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Findings"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/rows:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    get:
+      operationId: listRows
+      summary: Every row of the uploaded list, with what became of it
+      parameters:
+        - {name: fate, in: query, schema: {$ref: "#/components/schemas/Fate"}}
+        - name: doubt
+          in: query
+          description: Only the rows of this entry of `doubts`, counted from 0.
+          schema: {type: integer, minimum: 0}
+        - $ref: "#/components/parameters/Offset"
+      responses:
+        "200":
+          description: Up to 200 rows.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Rows"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/copy-members:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    post:
+      operationId: copyMembers
+      summary: Take the member list of another of the caller's elections
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Source"}}
+      responses:
+        "200":
+          description: How the list was read.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Findings"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/members:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    get:
+      operationId: searchMembers
+      summary: Search the members
+      description: >-
+        Whether somebody has voted is given only for a search of at least three characters.
+      parameters:
+        - name: q
+          in: query
+          description: Part of a name, an address or a member number.
+          schema: {type: string, maxLength: 200}
+        - {name: delivery, in: query, schema: {$ref: "#/components/schemas/Delivery"}}
+        - $ref: "#/components/parameters/Offset"
+      responses:
+        "200":
+          description: Up to 50 members.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Members"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/preview:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    get:
+      operationId: getPreview
+      summary: The mail that members will get
+      responses:
+        "200":
+          description: The mail, with a link that cannot vote.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Preview"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/orders:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    post:
+      operationId: giveOrder
+      summary: Start the election, or act on it
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Order"}}
+      responses:
+        "202":
+          description: The order is stored, and will be carried out.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Receipt"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/downloads/{file}:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+      - name: file
+        in: path
+        required: true
+        schema:
+          type: string
+          enum: [form.xlsx, letters.pdf, report.pdf, result.csv, result.zip, election.kalpis]
+    get:
+      operationId: download
+      summary: A file that `downloads` lists
+      responses:
+        "200":
+          description: The file, as an attachment.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            "*/*": {schema: {type: string, format: binary}}
+        default: {$ref: "#/components/responses/Error"}
+
+components:
+  securitySchemes:
+    token: {type: http, scheme: bearer}
+  headers:
+    ETag:
+      description: The election's revision, in quotes.
+      schema: {type: string}
+  parameters:
+    Id: {name: id, in: path, required: true, schema: {type: integer, minimum: 1}}
+    IfMatch:
+      name: If-Match
+      in: header
+      required: true
+      schema: {type: string, pattern: '^"[0-9]{1,15}"$'}
+    Offset: {name: offset, in: query, schema: {type: integer, minimum: 0, default: 0}}
+  responses:
+    Error:
+      description: The request was refused, and nothing has changed. After a 5xx it may have.
+      content:
+        application/json: {schema: {$ref: "#/components/schemas/Error"}}
+
+  schemas:
+    Text: {type: string, maxLength: 512, description: One line of at most 512 bytes.}
+    LongText: {type: string, maxLength: 2000}
+    Address: {type: string, maxLength: 254, examples: [kim@example.org]}
+    Time: {type: [integer, "null"]}
+    LocalTime:
+      type: [string, "null"]
+      description: A time in the election's zone.
+      pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}$"
+    Kind: {type: string, enum: [election]}
+
+    Error:
+      type: object
+      required: [status, code, what]
+      properties:
+        status: {type: integer}
+        code: {type: string, examples: [unauthorised, not-found, stale, quota, invalid]}
+        what: {type: string}
+        next: {type: string, description: The remedy.}
+        field: {type: string, description: A JSON pointer into the request's body.}
+    Problem:
+      type: object
+      description: Something that needs the organiser. Lists of problems begin with the most urgent.
+      required: [code, what]
+      properties:
+        code: {type: string, examples: [missing, invalid, no-members, mail-refused, tie]}
+        what: {type: string}
+        next: {type: string}
+        field:
+          type: string
+          description: A JSON pointer into the draft, or `/members` or `/form`.
+        blocks: {type: boolean, description: The election cannot start like this.}
+
+    # --- logging in ---
+    Login:
+      type: object
+      required: [address]
+      additionalProperties: false
+      properties:
+        address: {$ref: "#/components/schemas/Address"}
+    Link:
+      type: object
+      required: [secret]
+      additionalProperties: false
+      properties:
+        secret: {type: string, maxLength: 64}
+    Session:
+      type: object
+      required: [token, address, expires]
+      properties:
+        token: {type: string}
+        address: {$ref: "#/components/schemas/Address"}
+        expires: {type: integer}
+    Server:
+      type: object
+      required: [address, may_create, operator, domain, limits]
+      properties:
+        address: {$ref: "#/components/schemas/Address"}
+        may_create: {type: boolean, description: False for somebody who only co-organises.}
+        operator: {type: string, description: "Who runs the server, and must be trusted."}
+        contact: {type: string, description: The operator's email address.}
+        domain: {type: string, description: What follows the name in an election's address.}
+        from: {type: string, description: The sender of all mail.}
+        is_rehearsal: {type: boolean, description: "On localhost, every election is a rehearsal."}
+        limits:
+          type: object
+          properties:
+            elections: {type: integer, description: Unfinished ones that one organiser created.}
+            running: {type: integer, description: Those of them that run at once.}
+            members: {type: integer}
+            organisers: {type: integer}
+            upload_bytes: {type: integer}
+            json_bytes: {type: integer}
+            name_bytes: {type: integer}
+
+    # --- elections ---
+    NewElection:
+      type: object
+      required: [kind]
+      additionalProperties: false
+      properties:
+        kind: {$ref: "#/components/schemas/Kind"}
+        copy_of: {type: integer, minimum: 1}
+        run_off:
+          type: integer
+          minimum: 0
+          description: With `copy_of`, keeps only this question and its tied candidates.
+    Source:
+      type: object
+      required: [copy_of]
+      additionalProperties: false
+      properties:
+        copy_of: {type: integer, minimum: 1}
+    Name:
+      type: object
+      required: [name]
+      additionalProperties: false
+      properties:
+        name:
+          type: string
+          maxLength: 63
+          description: Lower-case letters, digits and hyphens. With "", it follows the title again.
+    Organisers:
+      type: object
+      required: [organisers]
+      additionalProperties: false
+      properties:
+        organisers: {type: array, minItems: 1, maxItems: 20, items: {$ref: "#/components/schemas/Address"}}
+    Phase:
+      type: string
+      description: "`draft`, or a phase of online.md 4.2."
+      enum: [draft, keys, signing, ceremony, enrolment, ready, open, closed, counting, final,
+             cancelled, failed]
+    ElectionList:
+      type: object
+      required: [elections]
+      properties:
+        elections: {type: array, items: {$ref: "#/components/schemas/Summary"}}
+    Summary:
+      type: object
+      required: [id, kind, revision, name, origin, organisers, title, phase]
+      properties:
+        id: {type: integer}
+        kind: {$ref: "#/components/schemas/Kind"}
+        revision: {type: integer}
+        name: {type: string, description: The first label of the host name.}
+        origin: {type: string, examples: ["https://board-2027.vote.example.org"]}
+        organisers: {type: array, items: {$ref: "#/components/schemas/Address"}}
+        changed: {type: integer, description: When an organiser last changed it.}
+        changed_by: {$ref: "#/components/schemas/Address"}
+        title: {type: string}
+        organisation: {type: string}
+        phase: {$ref: "#/components/schemas/Phase"}
+        zone: {type: string}
+        opens: {$ref: "#/components/schemas/Time"}
+        closes: {$ref: "#/components/schemas/Time"}
+        members: {type: integer}
+        ballots: {type: integer}
+        deletes: {$ref: "#/components/schemas/Time"}
+        is_deleted: {type: boolean, description: The personal data has been deleted.}
+        problem: {$ref: "#/components/schemas/Problem"}
+    Election:
+      allOf:
+        - $ref: "#/components/schemas/Summary"
+        - type: object
+          required: [draft, problems]
+          properties:
+            draft: {$ref: "#/components/schemas/Draft"}
+            problems: {type: array, items: {$ref: "#/components/schemas/Problem"}}
+            form:
+              type: object
+              description: Present while a spreadsheet form describes the ballot.
+              properties:
+                name: {type: string}
+                lines: {type: array, items: {type: string}, description: The ballot in sentences.}
+            plan: {$ref: "#/components/schemas/Plan"}
+            state: {$ref: "#/components/schemas/State"}
+            result: {$ref: "#/components/schemas/Result"}
+            downloads: {type: array, items: {type: string}}
+
+    # --- the draft ---
+    Draft:
+      type: object
+      additionalProperties: false
+      properties:
+        title: {$ref: "#/components/schemas/Text"}
+        organisation: {$ref: "#/components/schemas/Text"}
+        contact: {$ref: "#/components/schemas/Address"}
+        language: {type: string, enum: [en, de, fr, es]}
+        message: {$ref: "#/components/schemas/LongText"}
+        questions: {type: array, maxItems: 64, items: {$ref: "#/components/schemas/Question"}}
+        quorum: {type: integer, minimum: 0, maximum: 1000000, description: In ballots.}
+        minimum:
+          type: integer
+          minimum: 0
+          maximum: 1000000
+          description: With fewer ballots, no result is published. 0 is the default.
+        key: {$ref: "#/components/schemas/Key"}
+        zone: {type: string, maxLength: 64, examples: [Europe/London]}
+        opens: {$ref: "#/components/schemas/LocalTime"}   # null: as soon as possible
+        closes: {$ref: "#/components/schemas/LocalTime"}
+    Question:
+      type: object
+      required: [kind]
+      additionalProperties: false
+      properties:
+        kind:
+          type: string
+          enum: [people, motion, options]
+          description: A motion has the options yes and no, and ignores `options`.
+        text: {$ref: "#/components/schemas/Text"}
+        description: {$ref: "#/components/schemas/LongText"}
+        options: {type: array, maxItems: 128, items: {$ref: "#/components/schemas/Option"}}
+        seats: {type: integer, minimum: 0, maximum: 128, default: 1}
+        choices:
+          type: integer
+          minimum: 0
+          maximum: 128
+          description: How many a member may tick. With 0, as many as there are seats.
+        method: {type: string, enum: [most, schulze, stv], default: most}
+        groups: {type: array, maxItems: 16, items: {$ref: "#/components/schemas/Group"}}
+        majority:
+          type: string
+          enum: [most, half, two-thirds, three-quarters]
+          description: The default is `half` (more than half) for a motion, and otherwise `most`.
+        majority_of: {type: string, enum: [votes, ballots, members], default: votes}
+        min_votes: {type: integer, minimum: 0, maximum: 1000000}
+        allows_blank: {type: boolean, default: true}
+    Option:
+      type: object
+      additionalProperties: false
+      properties:
+        name: {$ref: "#/components/schemas/Text"}
+        statement: {$ref: "#/components/schemas/LongText"}
+        group: {$ref: "#/components/schemas/Text"}   # the name of one of the question's groups, or ""
+    Group:
+      type: object
+      description: The fewest and the most seats that its candidates get.
+      additionalProperties: false
+      properties:
+        name: {$ref: "#/components/schemas/Text"}
+        min: {type: integer, minimum: 0, maximum: 128}
+        max: {type: [integer, "null"], minimum: 0, maximum: 128}
+    Key:
+      type: object
+      additionalProperties: false
+      properties:
+        holder: {type: [string, "null"], enum: [server, people, null], default: null}
+        people:
+          type: array
+          maxItems: 7
+          items:
+            type: object
+            additionalProperties: false
+            properties:
+              name: {$ref: "#/components/schemas/Text"}
+              address: {$ref: "#/components/schemas/Address"}
+        threshold:
+          type: integer
+          minimum: 0
+          maximum: 7
+          description: How many of the people can count. With 0, the smallest majority.
+    Plan:
+      type: object
+      description: What follows from the draft, for the review before the start.
+      properties:
+        rows_left_out: {type: integer}
+        letters: {type: integer, description: Members who get a printed letter.}
+        vacant: {type: integer, description: How many members can be added after the start.}
+        minimum: {type: integer}
+        mail_minutes: {type: integer, description: About how long it takes to mail all members.}
+        reminders: {type: array, items: {type: integer}}
+        keep_days: {type: integer, description: The member list is kept so long after the result.}
+    Preview:
+      type: object
+      required: [from, subject, text]
+      properties:
+        from: {type: string}
+        subject: {type: string}
+        text: {type: string}
+
+    # --- the member list ---
+    Fate:
+      type: string
+      enum: [voter, heading, empty, title, comment, totals, no-person, excluded, undecided, error]
+    Columns:
+      type: object
+      description: Which column, counted from 0, has what. Null is none.
+      additionalProperties: false
+      properties:
+        email: {$ref: "#/components/schemas/Column"}
+        name: {$ref: "#/components/schemas/Column"}
+        number: {$ref: "#/components/schemas/Column"}
+        weight: {$ref: "#/components/schemas/Column"}
+        district: {$ref: "#/components/schemas/Column"}
+        style: {$ref: "#/components/schemas/Column"}
+    Column: {type: [integer, "null"], minimum: 0, maximum: 1000}
+    Decisions:
+      type: object
+      description: Whatever is missing here is detected, or becomes a doubt.
+      additionalProperties: false
+      properties:
+        sheet: {$ref: "#/components/schemas/Text"}
+        encoding: {type: string, maxLength: 32}
+        heading_row: {type: integer, minimum: 0, maximum: 1000, description: 0 is none.}
+        columns: {$ref: "#/components/schemas/Columns"}
+        rows:
+          type: array
+          maxItems: 10000
+          items:
+            type: object
+            required: [rows, choice]
+            additionalProperties: false
+            properties:
+              rows: {type: array, items: {type: integer, minimum: 1, maximum: 2000000}}
+              choice:
+                type: string
+                enum: [keep, leave-out, address]
+                description: >-
+                  `keep` gives a member without an address a letter, and each of those who share an
+                  address a link. `address` keeps the row with a corrected address.
+              address: {$ref: "#/components/schemas/Address"}
+    Row:
+      type: object
+      required: [row, fate]
+      properties:
+        row: {type: integer}
+        fate: {$ref: "#/components/schemas/Fate"}
+        name: {type: string}
+        address: {type: string}
+        cells: {type: array, items: {type: string}}
+    Rows:
+      type: object
+      required: [total, rows]
+      properties:
+        total: {type: integer}
+        rows: {type: array, items: {$ref: "#/components/schemas/Row"}}
+    Findings:
+      type: object
+      required: [rows, voters, totals, doubts, decisions]
+      properties:
+        file: {type: string}
+        sheets: {type: array, items: {type: string}}
+        sheet: {type: string}
+        headings: {type: array, items: {type: string}, description: One for each column.}
+        columns: {$ref: "#/components/schemas/Columns"}
+        sample: {type: array, items: {$ref: "#/components/schemas/Row"}}
+        rows: {type: integer, description: The sum of `totals`.}
+        voters: {type: integer}
+        letters: {type: integer}
+        totals:
+          type: object
+          description: How many rows have each fate.
+          additionalProperties: {type: integer}
+        doubts: {type: array, items: {$ref: "#/components/schemas/Doubt"}}
+        notes: {type: array, items: {type: string}}
+        decisions: {$ref: "#/components/schemas/Decisions"}
+    Doubt:
+      type: object
+      description: A question about the list. It stays listed after it has been decided.
+      required: [topic, what, is_open]
+      properties:
+        topic:
+          type: string
+          enum: [sheet, column, weights, rows, no-address, shared-address, error]
+        what: {type: string}
+        is_open: {type: boolean}
+        column: {type: string, description: The key of `columns` that it concerns.}
+        rows: {type: array, items: {type: integer}}
+        sample: {type: array, items: {$ref: "#/components/schemas/Row"}}
+
+    # --- after the start ---
+    Delivery: {type: string, enum: [waiting, sent, refused, printed, replaced, removed]}
+    Members:
+      type: object
+      required: [total, members]
+      properties:
+        total: {type: integer}
+        members:
+          type: array
+          items:
+            type: object
+            required: [member, name, address, delivery]
+            properties:
+              member: {type: integer, description: The number by which orders name the member.}
+              name: {type: string}
+              address: {type: string}
+              label: {type: string, description: The member number in the organiser's list.}
+              delivery: {$ref: "#/components/schemas/Delivery"}
+              reason: {type: string, description: Why the mail was refused.}
+              has_voted: {type: boolean}
+    State:
+      type: object
+      description: Present after the start.
+      properties:
+        fingerprint: {type: [string, "null"]}
+        vacant: {type: integer, description: How many more members can be added.}
+        replacements_left: {type: integer}
+        next_batch: {$ref: "#/components/schemas/Time"}   # when new links next go out
+        next_reminder: {$ref: "#/components/schemas/Time"}
+        reminded: {type: array, items: {type: integer}}
+        turnout:
+          type: array
+          description: Pairs of a time and the ballots until then, at most one for each hour.
+          items: {type: array, items: {type: integer}, minItems: 2, maxItems: 2}
+        mail:
+          type: object
+          description: How many members are in each state of delivery.
+          additionalProperties: {type: integer}
+        is_mail_paused: {type: boolean}
+        letters: {type: integer, description: How many letters are waiting to be printed.}
+        threshold: {type: integer}
+        trustees:
+          type: array
+          description: Empty if this server holds the key.
+          items:
+            type: object
+            properties:
+              name: {type: string}
+              task: {type: string, description: As in online.md 4.3.}
+        proposal:
+          type: object
+          description: Present while a request waits for the key holders.
+          properties:
+            kind: {type: string}
+            needed: {type: integer}
+            waiting_for: {type: array, items: {type: string}}
+        withdrawn:
+          type: array
+          description: Pairs of a question and an option, counted from 0.
+          items: {type: array, items: {type: integer}, minItems: 2, maxItems: 2}
+        backup: {$ref: "#/components/schemas/Time"}   # of the last copy; null: there is none
+    Result:
+      type: object
+      description: Present once the votes are counted.
+      properties:
+        url: {type: string}
+        is_withheld: {type: boolean, description: Too few voted for a result to be published.}
+        questions:
+          type: array
+          items:
+            type: object
+            properties:
+              text: {type: string}
+              lines: {type: array, items: {type: string}, description: The outcome in sentences.}
+              blank: {type: integer}
+              needed: {type: integer, description: The votes that the majority required.}
+              has_quorum: {type: boolean}
+              tied_seats: {type: integer, description: The seats that a tie leaves open.}
+              options:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    name: {type: string}
+                    votes: {type: [integer, "null"]}
+                    outcome: {type: string, enum: [elected, tied, not-elected, withdrawn]}
+    Order:
+      type: object
+      required: [order]
+      additionalProperties: false
+      description: |
+        | order | other keys | effect |
+        |---|---|---|
+        | `test` | | mails the caller a test ballot, which is not counted |
+        | `start` | | freezes the draft, and starts the election |
+        | `add` | `address`, `name`, `like` | adds a member |
+        | `resend` | `member`, `address`, `now` | replaces an unused link |
+        | `remove` | `member`, `now` | invalidates an unused link |
+        | `letters` | | makes `letters.pdf` for the members without an address |
+        | `remind` | `message` | reminds all members |
+        | `remind-trustee` | `trustee` | mails a key holder their link again |
+        | `extend` | `closes` | proposes a later closing time |
+        | `withdraw` | `question`, `option` | proposes to withdraw a candidate |
+        | `lot` | `question`, `winners` | proposes to record a lot that was drawn |
+        | `cancel` | `reason` | proposes to cancel the election |
+        | `delete` | | deletes the personal data of a finished election now |
+      properties:
+        order:
+          type: string
+          enum: [test, start, add, resend, remove, letters, remind, remind-trustee, extend,
+                 withdraw, lot, cancel, delete]
+        member: {type: integer, minimum: 1}
+        like: {type: integer, minimum: 1, description: A member who has the same ballot.}
+        address: {$ref: "#/components/schemas/Address"}
+        name: {$ref: "#/components/schemas/Text"}
+        now: {type: boolean, description: Do not wait for the next batch.}
+        message: {$ref: "#/components/schemas/LongText"}
+        trustee: {type: integer, minimum: 0}
+        closes: {$ref: "#/components/schemas/LocalTime"}
+        question: {type: integer, minimum: 0}
+        option: {type: integer, minimum: 0}
+        winners: {type: array, maxItems: 128, items: {type: integer, minimum: 0}}
+        reason: {$ref: "#/components/schemas/Text"}
+    Receipt:
+      type: object
+      required: [what]
+      properties:
+        what: {type: string, description: What happens next.}
+        due: {$ref: "#/components/schemas/Time"}
