@@ -1,0 +1,56 @@
+/*
+ * envelope.h: an HTTP request or response on its way between two of the server's processes.
+ *
+ * On the wire it is two 32-bit big-endian lengths, a JSON object (the head) and any bytes (the
+ * body).  tally-server/host/api/request.h lists the keys of the head.  The sender may have been
+ * compromised, so both lengths are bounded before anything is allocated.
+ */
+#ifndef KALPIS_HTTP_ENVELOPE_H
+#define KALPIS_HTTP_ENVELOPE_H
+
+#include "crypto/status.h"
+
+#include <jansson.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+enum {
+	ENVELOPE_HEAD_BYTES = 256 << 10,
+	ENVELOPE_JSON_BYTES = 1 << 20,      /* the body of a request that is not an upload */
+	ENVELOPE_UPLOAD_BYTES = 20 << 20,
+	ENVELOPE_BODY_BYTES = 256 << 20     /* the body of a response */
+};
+
+/* All zeros is an empty envelope.  It owns head and body. */
+struct envelope {
+	json_t *head;
+	uint8_t *body;   /* after envelope_read, a NUL follows the last byte */
+	size_t len;
+};
+
+/*
+ * These block until deadline_ms of clock_mono_ms, or without limit if it is 0.  ST_AGAIN: the
+ * deadline passed.  ST_IO: the other side has gone.  A failed read leaves out empty.
+ */
+MUST_USE enum status envelope_read(struct envelope *out, int fd, size_t body_max,
+                                   uint64_t deadline_ms);
+MUST_USE enum status envelope_write(const struct envelope *e, int fd, uint64_t deadline_ms);
+void envelope_free(struct envelope *e);
+
+/* A value of the head; "" or 0 if it is missing or of another type. */
+const char *envelope_text(const struct envelope *e, const char *key);
+uint64_t envelope_number(const struct envelope *e, const char *key);
+
+/*
+ * These make e a response, and return status.  They keep the other keys of its head.  Without
+ * memory, they leave a head without a status, which the receiver takes for a failure.
+ */
+
+/* Takes the reference to value.  With NULL, there is no body. */
+unsigned int envelope_reply(struct envelope *e, unsigned int status, json_t *value);
+/* The API's Error.  next and field may be NULL or "". */
+unsigned int envelope_refuse(struct envelope *e, unsigned int status, const char *code,
+                             const char *what, const char *next, const char *field);
+
+#endif

@@ -1,0 +1,53 @@
+/*
+ * request.h: what the supervisor and `kalpis-host api --home FOLDER` say to each other.
+ *
+ * The supervisor has checked the token, the ownership, the size of the body and If-Match.  It
+ * writes one envelope (common/http/envelope.h) to standard input, and reads one from standard
+ * output.  The process is confined to FOLDER, and must answer within REQUEST_SECONDS.  The
+ * supervisor runs one change of an election at a time, but any number of reads.
+ *
+ * The head of a request:
+ *
+ *	method      GET, POST, PUT or DELETE, or one of the supervisor's own, below
+ *	path        what follows /elections/N: "", "/draft", "/files/members"
+ *	query       an object of strings
+ *	kind        "election" or "meeting"
+ *	organiser   the caller's address; "" if the supervisor asks for itself
+ *	language    of the sentences in the response: "en", "de", "fr" or "es"
+ *	origin      the election's; it can change until the start
+ *	console     the election's page in the console
+ *	members_max the operator's limit
+ *
+ * The head of a response:
+ *
+ *	status      of HTTP.  After 4xx nothing may have changed, because the revision stays.
+ *	type        the body's media type; "" if there is none
+ *	filename    optional: the body is a download
+ *	mail        optional, {subject, text}: the supervisor mails it to the caller
+ *	facts       with every 2xx response to a change, to CREATE and to GET "":
+ *	  summary     the keys of the API's Summary from `title` on, which the supervisor stores
+ *	  service     "never": a draft, or nothing is left to do;
+ *	              "always": it must run, with its gateway;
+ *	              "daily": it runs once a day and after each change, and needs no gateway
+ *	  keeps_ports optional: the nodes have stopped but may be needed again, as after a tie
+ *
+ * A phase other than "draft" means that the election has started, which fixes its name for good.
+ * Before the order `start` the supervisor checks its quotas, leases the ports and writes the
+ * service's settings.  It asks GET "" whenever the service has ended.
+ *
+ * The supervisor adds the keys of Summary before `title` to every JSON body that has a `phase`.  It
+ * answers /name, /organisers and DELETE "" itself.  Its own methods, which no client can send:
+ *
+ *	CREATE ""          the folder is new.  The body is empty, or what EXPORT gave.  Returns the
+ *	                   Election.
+ *	EXPORT ""          returns, in any format, what a copy needs; the query may have `run_off`
+ *	IMPORT "/members"  takes only the member list from what EXPORT gave.  Returns the Findings.
+ */
+#ifndef KALPIS_HOST_API_REQUEST_H
+#define KALPIS_HOST_API_REQUEST_H
+
+#include "common/http/envelope.h"
+
+enum { REQUEST_SECONDS = 150 };
+
+#endif

@@ -1,0 +1,138 @@
+/*
+ * settings.c: the keys of server.ini, and the checks that involve more than their lengths.
+ */
+#include "tally-server/supervisor/settings.h"
+
+#include <string.h>
+#include <strings.h>
+
+enum { NAME_BYTES_MIN = 12, MAILS_MAX = 100000000 };
+
+const struct conf_key SETTINGS_KEYS[] = {
+	{ "server", "domain", CONF_TEXT, NULL, 1, 253,
+	  "elections are at NAME.DOMAIN, and the console at console.DOMAIN" },
+	{ "server", "port", CONF_NUMBER, "0", 0, 65535, "the port in public addresses; 0: the usual" },
+	{ "server", "operator", CONF_FREE_TEXT, NULL, 1, LIMIT_TEXT_BYTES, "who runs this server" },
+	{ "server", "contact", CONF_TEXT, NULL, 3, MAIL_ADDRESS_BYTES - 1, "the operator's address" },
+	{ "server", "organisers", CONF_TEXT, "", 0, CONF_LINE_BYTES,
+	  "who may create elections: addresses and @domains, separated by spaces or commas" },
+	{ "mail", "from", CONF_FREE_TEXT, NULL, 3, LIMIT_TEXT_BYTES, "the sender of all mail" },
+	{ "mail", "server", CONF_TEXT, NULL, 1, LIMIT_TEXT_BYTES, "the SMTP server, or SERVER:PORT" },
+	{ "mail", "user", CONF_FREE_TEXT, "", 0, LIMIT_TEXT_BYTES, "the login, if one is needed" },
+	{ "mail", "password", CONF_FREE_TEXT, "", 0, LIMIT_TEXT_BYTES, "its password" },
+	{ "mail", "per_minute", CONF_NUMBER, "60", 1, MAILS_MAX, "the most mails in a minute" },
+	{ "mail", "per_hour", CONF_NUMBER, "0", 0, MAILS_MAX, "the most in an hour; 0: no limit" },
+	{ "mail", "per_day", CONF_NUMBER, "0", 0, MAILS_MAX, "the most in a day; 0: no limit" },
+	{ "backup", "target", CONF_TEXT, "", 0, LIMIT_TEXT_BYTES, "USER@HOST:FOLDER, for rsync" },
+	{ "backup", "port", CONF_NUMBER, "22", 1, 65535, "the SSH port of that host" },
+	{ "backup", "key", CONF_TEXT, "", 0, LIMIT_TEXT_BYTES, "the key that encrypts backups" },
+	{ "limits", "running", CONF_NUMBER, "30", 1, 250, "elections that run at once" },
+	{ "limits", "running_each", CONF_NUMBER, "10", 1, 250, "the same for one organiser" },
+	{ "limits", "elections_each", CONF_NUMBER, "50", 1, 1000,
+	  "unfinished elections, including drafts, that one organiser has created" },
+	{ "limits", "members", CONF_NUMBER, "100000", 1, LIMIT_VOTERS, "members in one election" },
+	{ "ports", "first", CONF_NUMBER, "20000", 1024, 65535, "the first port for the nodes" },
+	{ "ports", "last", CONF_NUMBER, "32767", 1024, 65535, "the last; an election takes 224" },
+	{ NULL, NULL, CONF_TEXT, NULL, 0, 0, NULL }
+};
+
+static int format_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct settings *s,
+                         const char *name)
+{
+	char port[16] = "";
+
+	if (s->port != 0)
+		(void)snprintf(port, sizeof(port), ":%u", s->port);
+	return snprintf(out, SETTINGS_ORIGIN_BYTES, "%s://%s.%s%s", s->is_local ? "http" : "https", name,
+	                s->domain, port);
+}
+
+void settings_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct settings *s,
+                     const char *name)
+{
+	if (format_origin(out, s, name) >= SETTINGS_ORIGIN_BYTES)
+		out[0] = '\0';
+}
+
+static enum status refuse(const struct settings *s, const char *section, const char *key,
+                          const char *what, struct fault *fault)
+{
+	(void)fault_set(fault, ST_CONFIG, "%s: %s", conf_origin(&s->conf, section, key), what);
+	fault_next(fault, "Correct %s.", dir_path(&s->home, SETTINGS_FILE).text);
+	return ST_CONFIG;
+}
+
+static enum status check(struct settings *s, struct fault *fault)
+{
+	const size_t taken = (size_t)format_origin(s->console, s, "");
+	char address[MAIL_ADDRESS_BYTES];
+
+	if (s->domain[strspn(s->domain, "abcdefghijklmnopqrstuvwxyz0123456789.-")] != '\0' ||
+	    strstr(s->console, "..") != NULL || s->domain[strlen(s->domain) - 1] == '.')
+		return refuse(s, "server", "domain", "this is not a domain name in lower case", fault);
+	if (taken + NAME_BYTES_MIN >= SETTINGS_ORIGIN_BYTES)
+		return refuse(s, "server", "domain", "the domain leaves too little room for the names of "
+		              "elections, whose addresses have at most 64 characters", fault);
+	if (!mail_any_address(address, s->contact))
+		return refuse(s, "server", "contact", "this is not an email address", fault);
+	if (!mail_any_address(address, s->from))
+		return refuse(s, "mail", "from", "this is not an email address", fault);
+	if (s->first_port + SETTINGS_LEASE_PORTS - 1 > s->last_port)
+		return refuse(s, "ports", "last", "there are too few ports for one election", fault);
+	s->name_max = SETTINGS_ORIGIN_BYTES - 1 - taken;
+	if (s->name_max >= SETTINGS_NAME_BYTES)
+		s->name_max = SETTINGS_NAME_BYTES - 1;
+	settings_origin(s->console, s, "console");
+	return ST_OK;
+}
+
+enum status settings_load(struct settings *s, const char *home, struct fault *fault)
+{
+	const struct conf *c = &s->conf;
+	enum status st;
+
+	memset(s, 0, sizeof(*s));
+	conf_init(&s->conf, SETTINGS_KEYS);
+	if ((st = dir_open(&s->home, home, fault)) != ST_OK ||
+	    (st = conf_load(&s->conf, dir_path(&s->home, SETTINGS_FILE).text, fault)) != ST_OK)
+		return st;
+	s->domain = conf_text(c, "server", "domain");
+	s->is_local = strcmp(s->domain, "localhost") == 0;
+	s->port = (unsigned int)conf_number(c, "server", "port");
+	s->operator_name = conf_text(c, "server", "operator");
+	s->contact = conf_text(c, "server", "contact");
+	s->organisers = conf_text(c, "server", "organisers");
+	s->from = conf_text(c, "mail", "from");
+	s->mail = (struct smtp_account){ conf_text(c, "mail", "server"), conf_text(c, "mail", "user"),
+	                                 conf_text(c, "mail", "password"), s->console };
+	s->mail_limits = (struct throttle_limits){ conf_number(c, "mail", "per_minute"),
+	                                           conf_number(c, "mail", "per_hour"),
+	                                           conf_number(c, "mail", "per_day") };
+	s->running_max = conf_number(c, "limits", "running");
+	s->running_each_max = conf_number(c, "limits", "running_each");
+	s->elections_each_max = conf_number(c, "limits", "elections_each");
+	s->members_max = conf_number(c, "limits", "members");
+	s->first_port = (unsigned int)conf_number(c, "ports", "first");
+	s->last_port = (unsigned int)conf_number(c, "ports", "last");
+	return check(s, fault);
+}
+
+void settings_free(struct settings *s)
+{
+	conf_free(&s->conf);
+}
+
+bool settings_lists(const struct settings *s, const char *address)
+{
+	const char *domain = strrchr(address, '@'), *at = s->organisers;
+
+	while (domain != NULL && *(at += strspn(at, " ,")) != '\0') {
+		const size_t len = strcspn(at, " ,");
+		const char *wanted = at[0] == '@' ? domain : address;
+
+		if (strlen(wanted) == len && strncasecmp(at, wanted, len) == 0)
+			return true;
+		at += len;
+	}
+	return false;
+}

@@ -1,0 +1,55 @@
+/*
+ * settings.h: the operator's settings, and the server's folders.
+ *
+ * The settings are the file `server.ini` in the home folder.  It has the mail password, so only the
+ * supervisor's user can read it.  Nothing that an organiser sends can change it.
+ */
+#ifndef KALPIS_SUPERVISOR_SETTINGS_H
+#define KALPIS_SUPERVISOR_SETTINGS_H
+
+#include "common/base/conf.h"
+#include "tally-server/host/dir.h"
+#include "tally-server/host/online/smtp.h"
+#include "tally-server/host/online/throttle.h"
+
+#define SETTINGS_HOME "/var/lib/kalpis-server"
+#define SETTINGS_RUN  "/run/kalpis-server"
+#define SETTINGS_FILE "server.ini"
+
+enum {
+	SETTINGS_ORIGIN_BYTES = 64 + 1,   /* format-4.md 7.1 */
+	SETTINGS_NAME_BYTES = 40 + 1,     /* RUN/NAME/http must fit a socket's address */
+	SETTINGS_LEASE_PORTS = 7 * 32     /* for the nodes of one election */
+};
+
+extern const struct conf_key SETTINGS_KEYS[];
+
+/* The texts borrow from conf. */
+struct settings {
+	struct conf conf;
+	struct dir home;
+	const char *domain;               /* "vote.example.org" or "localhost" */
+	bool is_local;                    /* localhost: plain HTTP, and only rehearsals */
+	unsigned int port;                /* in public addresses; 0: the scheme's own */
+	size_t name_max;                  /* the longest name that fits an origin */
+	const char *operator_name, *contact;
+	const char *organisers;
+	const char *from;
+	struct smtp_account mail;
+	struct throttle_limits mail_limits;
+	char console[SETTINGS_ORIGIN_BYTES];
+	uint64_t running_max, running_each_max, elections_each_max, members_max;
+	unsigned int first_port, last_port;
+};
+
+/* s must not move afterwards.  Call settings_free, also after a failure. */
+MUST_USE enum status settings_load(struct settings *s, const char *home, struct fault *fault);
+void settings_free(struct settings *s);
+
+/* "https://NAME.vote.example.org".  name has at most name_max bytes. */
+void settings_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct settings *s,
+                     const char *name);
+/* Has the operator listed this address, or its domain? */
+bool settings_lists(const struct settings *s, const char *address);
+
+#endif
