@@ -150,7 +150,7 @@ def import_random_list(s, seed):
     expect((total, sum(parts), parts[0], parts[1], parts[2]),
            (len(members.rows), total, len(members.voters()), members.rows.count(members.columns),
             members.rows.count([])), f"totals: {context}")
-    named = {int(row) for row in re.findall(r"row (\d+) [a-z ]*left out", said)}
+    named = {int(row) for row in re.findall(r"row (\d+) (?!continues)[a-z ]*left out", said)}
     for rows in re.findall(r"for the same reason: ([\d, ]+)", said):
         named |= {int(row) for row in re.findall(r"\d+", rows)}
     expect(len(named), parts[3], f"rows that were named as left out: {context}")
