@@ -46,7 +46,7 @@ static enum status choose(unsigned int *out, const char *const *answers, unsigne
 
 static enum status choose_answer(unsigned int *out, const char *const *answers, unsigned int count)
 {
-	return choose(out, answers, count, "Type the number of the correct answer");
+	return choose(out, answers, count, WORDS("Type the number of the correct answer"));
 }
 
 static enum status decide_row(struct dialogue *d, size_t row, enum wish_row what)
@@ -147,8 +147,8 @@ static enum status ask_weights(struct dialogue *d)
 static enum status ask_sheet(struct dialogue *d, const struct voters_question *q)
 {
 	unsigned int chosen;
-	enum status st = choose(&chosen, q->sheet, 2, "Which sheet is the list of voters? Type its "
-	                        "number");
+	enum status st = choose(&chosen, q->sheet, 2,
+	                        WORDS("Which sheet is the list of voters? Type its number"));
 
 	if (st == ST_OK) {
 		(void)snprintf(d->sheet, sizeof(d->sheet), "%s", q->sheet[chosen]);
