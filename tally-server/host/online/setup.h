@@ -39,6 +39,10 @@ bool setup_load_ballot(struct online *o);
 bool setup_has_form(const struct online *o);
 void setup_forget_ballot(struct online *o);
 
+/* Completes o->form with o->answer, for a list of so many members, and checks it.  It opens no file
+ * but that of the time zone. */
+MUST_USE enum status setup_complete(struct online *o, size_t members, struct fault *fault);
+
 /* A job sees the complete definition in o->form, with all answers that are known. */
 typedef enum status setup_job(struct online *o, const void *argument, struct fault *fault);
 /* Runs the job as home_run_unprivileged does. */
@@ -49,6 +53,18 @@ MUST_USE enum status setup_warn(struct online *o, struct fault *fault);
 
 /* --- setup.c ---------------------------------------------------------------------------------- */
 
+/* What plan_write made of a completed form, with its title, first language and late_voters. */
+struct setup_definition {
+	const char *text;
+	size_t len;
+	const char *title, *language;
+	uint32_t vacant;
+};
+
+/* As setup_start, for a definition that was made elsewhere.  The answers must have been saved, and
+ * the files `members` and `listed` written. */
+MUST_USE enum status setup_start_with(struct online *o, const struct setup_definition *d,
+                                      struct fault *fault);
 /* Takes an election whose voting has not opened back to its setup, with all answers.  The trustees'
  * keys stay valid unless the key ceremony has begun. */
 MUST_USE enum status setup_reopen(struct online *o, struct fault *fault);

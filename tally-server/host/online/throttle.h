@@ -40,6 +40,10 @@ bool throttle_allows(const struct throttle *t, const struct throttle_limits *lim
  * long, up to an hour (RFC 5321 4.5.4.1). */
 void throttle_fail(struct throttle *t);
 bool throttle_is_paused(const struct throttle *t);
+/* Counts one message against limits that several processes share, in a folder of its own.
+ * ST_QUOTA: a limit has been reached, and nothing was counted. */
+MUST_USE enum status throttle_take(const struct dir *shared, const struct throttle_limits *limits,
+                                   bool is_for_members, struct fault *fault);
 /* About how many minutes it takes to send so many messages to members. */
 uint64_t throttle_estimate(const struct throttle_limits *limits, uint64_t count);
 

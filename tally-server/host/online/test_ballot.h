@@ -1,0 +1,23 @@
+/*
+ * test_ballot.h: lets the organiser of a hosted draft vote on its ballot, as a member would.
+ *
+ * The test is a rehearsal with keys, nodes, a chain and mail of its own, in the folder `test`.  It
+ * borrows the draft's address and ports.  Its only voter is the tester, with a code for each of the
+ * first ballot styles, and it is never counted.  It is deleted after TEST_BALLOT_MINUTES, at the
+ * next test, or when the election starts.
+ */
+#ifndef KALPIS_HOST_ONLINE_TEST_BALLOT_H
+#define KALPIS_HOST_ONLINE_TEST_BALLOT_H
+
+#include "tally-server/host/online/setup.h"
+
+enum { TEST_BALLOT_MINUTES = 120, TEST_BALLOT_STYLES = 5 };
+
+/* In place of setup_complete.  It needs no members, times or key holders, and opens no file. */
+MUST_USE enum status test_ballot_complete(struct online *o, struct fault *fault);
+/* Takes the election's lock.  The zone, the organisation and the message are those of o, and need
+ * not be saved.  The service must then run (hosted_need), and mails the link to the tester. */
+MUST_USE enum status test_ballot_start(const struct online *o, const struct setup_definition *d,
+                                       const char *tester, struct fault *fault);
+
+#endif
