@@ -264,6 +264,15 @@ static bool has_attended(const struct here *h, unsigned int card)
 	return !h->member[card].is_absent;
 }
 
+/* If the chair began to enter it only after the first vote, nobody knows who was there before. */
+static bool knows_attendance(const struct here *h)
+{
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_ATTENDANCE)
+			return e->n[1] > 0;
+	return h->has_attendance;
+}
+
 /* The names are known only if the chair has said who is absent, and not just how many. */
 static void put_attendees(FILE *f, const struct here *h)
 {
@@ -273,10 +282,10 @@ static void put_attendees(FILE *f, const struct here *h)
 		attended += has_attended(h, i);
 	put(f, HEADING, WORDS("Attendance"));
 	put_number(f, talk_word("Members"), h->members, 0);
-	if (h->has_attendance)
+	if (knows_attendance(h))
 		put_number(f, talk_word("Present or represented"),
 		           attended > h->table ? attended - h->table : 0, 0);
-	if (!h->has_attendance || h->table > 0) {
+	if (!knows_attendance(h) || h->table > 0) {
 		put(f, TEXT, WORDS("The names of those present were not entered. They are on the sign-in "
 		                   "sheet."));
 		return;

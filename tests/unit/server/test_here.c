@@ -540,7 +540,7 @@ static void the_minutes_are_complete_and_in_order(void **state)
 	      " – P accepted the election (item 1).| – Member 11 was marked present.|"
 	      "2. Run-off: Board|Seats 1|Q accepted the election (item 2).|"
 	      "3. Fee of 40? Earlier wording: Fee?|Taken off the agenda Sell?");
-	play(SHORT_START("12") "Fee?||vote||end|yes|||finish|yes|", 4);
+	play(SHORT_START("12") "Fee?||vote||end|yes|||absent 9|finish|yes|", 4);
 	shows("The names of those present were not entered|1. Fee?|Opened at |, counted at ");
 }
 
