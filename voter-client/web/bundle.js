@@ -29,7 +29,7 @@ export async function bundle(folder, entry, options) {
 }
 
 /** A .po file without wrapped lines, in the form of Catalogue in src/words.ts. */
-function readCatalogue(path) {
+export function readCatalogue(path) {
   const po = readFileSync(path, "utf8").replaceAll('"\n"', "");
   const texts = {};
   for (const entry of po.split("\n\n")) {

@@ -13,7 +13,7 @@ import type { Notice } from "verifier/state.ts";
 import { readText } from "verifier/text.ts";
 import { Kind, readCosigned, readTx } from "verifier/tx.ts";
 
-export const maths = new Maths(noble);
+export const maths = /* @__PURE__ */ new Maths(noble);
 
 export type RemoteManifest = Manifest & { readonly remote: Remote };
 
