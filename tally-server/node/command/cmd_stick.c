@@ -4,6 +4,7 @@
 #include "tally-server/node/command/stick.h"
 
 #include "common/base/file.h"
+#include "common/define/terms.h"
 #include "common/desk/pages.h"
 #include "common/words/words.h"
 
@@ -42,14 +43,14 @@ static bool is_last(const struct desk *d)
 /* Trustees work offline, so they see the turnout as it was at this moment. */
 static void say_turnout(const struct desk *d)
 {
-	const uint32_t minimum = d->manifest->publish_min;
+	const uint32_t minimum = terms_smallest_group(d->manifest);
 	struct state_summary now;
 
 	election_summary(d->audit.election, &now);
 	talk_say(TALK_OK, "The polls are open.");
 	talk_say(TALK_PLAIN, words_count(words_here(), "%u vote has been cast so far.",
 	                                 "%u votes have been cast so far.", now.live), now.live);
-	if (now.live < minimum && minimum > 1 && !d->manifest->publish_small)
+	if (now.live < minimum && minimum > 1)
 		talk_say(TALK_PLAIN, "With fewer than %u votes, no result is published.", minimum);
 	talk_say(TALK_PLAIN, "Run this command again shortly before the close, so that the trustees "
 	         "see the latest turnout.");
