@@ -5,6 +5,7 @@ import contextlib
 import glob
 import json
 import os
+import re
 import select
 import socket
 import socketserver
@@ -72,7 +73,7 @@ class Caddy:
         self.port, self.gateway_port = free_port(), free_port()
         self.origin = f"https://127.0.0.1:{self.port}"
         with open(os.path.join(HERE, "../../docs/run/Caddyfile"), encoding="utf-8") as f:
-            config = f.read()
+            config = re.sub(r"\tadmin .*\n", "", f.read())
         for old, new in (("\n{\n", "\n" + LOOPBACK_ONLY), (":8440", f":{self.gateway_port}"),
                          ("\nvote.example.org {\n", f"\n{self.origin} {{\n\tbind 127.0.0.1\n")):
             assert config.count(old) == 1, old
