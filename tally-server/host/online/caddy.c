@@ -1,17 +1,22 @@
 /*
- * caddy.c: writes the site to a file of its own, and imports that from the Caddyfile.
+ * caddy.c: writes each site to a file of its own, and imports that from the Caddyfile.
+ *
+ * Caddy allows one block of global options, at the very beginning.  If the Caddyfile has none,
+ * `kalpis online` puts one into its own file, and `kalpis server` moves it to the Caddyfile.
  */
 #include "tally-server/host/online/caddy.h"
 
-#include "tally-server/host/online/online.h"
+#include "common/desk/talk.h"
+#include "tally-server/host/online/tools.h"
 
 #include <pwd.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define SITE "/etc/caddy/kalpis-online.caddy"
+#define SERVER_SITE "/etc/caddy/kalpis-server.caddy"
 static const char CADDYFILE[] = "Caddyfile", TRIAL[] = "Caddyfile.kalpis-trial";
-static const char IMPORT[] = "import " SITE "\n";
+static const char IMPORT[] = "import " SITE "\n", SERVER_IMPORT[] = "import " SERVER_SITE "\n";
 static const struct dir ETC_CADDY = { "/etc/caddy" };
 
 /* Any local user could reconfigure Caddy through its admin API on TCP, but `systemctl reload` needs
@@ -25,13 +30,6 @@ static const char OPTIONS[] =
 
 enum { CADDYFILE_BYTES_MAX = 1 << 20, SITE_BYTES = 4096, OUTPUT_BYTES = 64 << 10 };
 
-/* The existing Caddyfile, split at the place of our import line. */
-struct caddyfile {
-	const char *text, *after;
-	int before_len;
-	bool has_import, has_options;
-};
-
 static const char *find_line(const char *text, const char *start)
 {
 	for (const char *at = strstr(text, start); at != NULL; at = strstr(at + 1, start))
@@ -40,28 +38,50 @@ static const char *find_line(const char *text, const char *start)
 	return NULL;
 }
 
-/* Caddy allows one block of global options, at the very beginning. */
-static struct caddyfile split(const char *text)
+/* Replaces len bytes of an allocated text.  *text is NULL after any failure, and then stays so. */
+static void splice_text(char **text, const char *at, size_t len, const char *inserted)
 {
-	const char *import = find_line(text, IMPORT);
-	const bool has_options = find_line(text, "{") != NULL;
-	const char *at = import != NULL ? import : has_options ? text + strlen(text) : text;
+	char *old = *text;
 
-	return (struct caddyfile){ text, import != NULL ? at + strlen(IMPORT) : at, (int)(at - text),
-	                           import != NULL, has_options };
+	if (old != NULL &&
+	    asprintf(text, "%.*s%s%s", (int)(at - old), old, inserted, at + len) < 0)
+		*text = NULL;
+	free(old);
 }
 
-static enum status write_with(const struct caddyfile *old, const char *name, const char *inserted,
-                              struct fault *fault)
+/* Does nothing if there is no such line. */
+static void replace_line(char **text, const char *line, const char *replacement)
 {
-	struct draft d;
-	enum status st = draft_open(&d, fault);
+	const char *at = *text == NULL ? NULL : find_line(*text, line);
 
-	if (st != ST_OK)
-		return st;
-	(void)fprintf(d.f, "%.*s%s%s%s", old->before_len, old->text, old->before_len > 0 ? "\n" : "",
-	              inserted, old->after);
-	return draft_save(&d, &ETC_CADDY, name, FILE_PUBLIC, fault);
+	if (at != NULL)
+		splice_text(text, at, strlen(line), replacement);
+}
+
+static void append_line(char **text, const char *line)
+{
+	if (*text != NULL)
+		splice_text(text, *text + strlen(*text), 0, "\n");
+	if (*text != NULL)
+		splice_text(text, *text + strlen(*text), 0, line);
+}
+
+static enum status read_text(char **out, const char *name, struct fault *fault)
+{
+	size_t len;
+	const enum status st = dir_read(&ETC_CADDY, name, (uint8_t **)out, &len, CADDYFILE_BYTES_MAX);
+
+	if (st == ST_NOT_FOUND && name == CADDYFILE)
+		return fault_set(fault, st, "the program %s is missing on this computer", "caddy");
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s cannot be read: %s",
+	                                       dir_path(&ETC_CADDY, name).text, fault_reason(st));
+}
+
+static enum status write_text(const char *name, const char *text, struct fault *fault)
+{
+	if (text == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	return dir_write(&ETC_CADDY, fault, name, text, strlen(text), FILE_PUBLIC);
 }
 
 /* Validation creates the log files that a configuration names, so it runs as Caddy's user.  Caddy
@@ -88,53 +108,106 @@ static enum status run_caddy(const char *command, const char *name, struct fault
 	return ST_CONFIG;
 }
 
-/* A Caddyfile may be valid only in its unit's environment.  Then only the syntax can be checked. */
-static enum status try_site(const struct caddyfile *old, const char *site, struct fault *fault)
+/*
+ * Tries a Caddyfile with these texts in place of our imports; NULL leaves an import as it is.  A
+ * Caddyfile may be valid only in its unit's environment.  Then only the syntax can be checked.
+ */
+static enum status try_sites(const char *caddyfile, const char *online, const char *server,
+                             struct fault *fault)
 {
 	const char *command = run_caddy("validate", CADDYFILE, fault) == ST_OK ? "validate" : "adapt";
-	enum status st = write_with(old, TRIAL, site, fault);
+	char *trial = caddyfile == NULL ? NULL : strdup(caddyfile);
+	enum status st;
 
-	if (st == ST_OK)
+	if (online != NULL)
+		replace_line(&trial, IMPORT, online);
+	if (server != NULL)
+		replace_line(&trial, SERVER_IMPORT, server);
+	if ((st = write_text(TRIAL, trial, fault)) == ST_OK)
 		st = run_caddy(command, TRIAL, fault);
 	(void)dir_remove(&ETC_CADDY, TRIAL);
+	free(trial);
 	return st;
 }
 
-/* The gateway uses no cookies, and those of a parent domain could exceed its limit on headers. */
-static enum status add_site(const struct caddyfile *old, const char *origin, const char *port,
-                            struct fault *fault)
+static void warn_of_options(const char *caddyfile)
 {
-	char site[SITE_BYTES];
-	enum status st;
+	if (find_line(caddyfile, "{") != NULL && strstr(caddyfile, "exclude http.log.error") == NULL)
+		talk_say(TALK_WAIT, "Your Caddyfile has global options of its own. Add those of "
+		         "docs/run/Caddyfile, or Caddy may log voters' IP addresses.");
+}
 
+/* The gateway uses no cookies, and those of a parent domain could exceed its limit on headers. */
+enum status caddy_configure(const char *origin, const char *port, struct fault *fault)
+{
+	char site[SITE_BYTES], *text;
+	bool has_options;
+	enum status st = read_text(&text, CADDYFILE, fault);
+
+	if (st != ST_OK)
+		return st;
+	has_options = find_line(text, "{") != NULL;
 	(void)snprintf(site, sizeof(site), "# Written by kalpis online.\n%s%s {\n"
 	               "\theader Strict-Transport-Security \"max-age=31536000\"\n\tencode gzip\n"
 	               "\treverse_proxy 127.0.0.1:%s {\n\t\theader_up -X-Forwarded-For\n"
 	               "\t\theader_up -Cookie\n\t\ttransport http {\n\t\t\tkeepalive 10s\n\t\t}\n"
-	               "\t}\n}\n", old->has_options ? "" : OPTIONS, origin, port);
-	if ((st = try_site(old, site, fault)) != ST_OK ||
-	    (st = dir_write(&ETC_CADDY, fault, SITE, site, strlen(site), FILE_PUBLIC)) != ST_OK)
-		return st;
-	if (old->has_options)
-		talk_say(TALK_WAIT, "Your Caddyfile has global options of its own. Add those of "
-		         "docs/run/Caddyfile, or Caddy may log voters' IP addresses.");
-	return old->has_import ? ST_OK : write_with(old, CADDYFILE, IMPORT, fault);
+	               "\t}\n}\n", has_options ? "" : OPTIONS, origin, port);
+	if (find_line(text, IMPORT) == NULL && has_options)
+		append_line(&text, IMPORT);
+	else if (find_line(text, IMPORT) == NULL)
+		splice_text(&text, text, 0, IMPORT);
+	if ((st = try_sites(text, site, NULL, fault)) == ST_OK &&
+	    (st = write_text(SITE, site, fault)) == ST_OK &&
+	    (st = write_text(CADDYFILE, text, fault)) == ST_OK)
+		warn_of_options(text);
+	free(text);
+	return st;
 }
 
-enum status caddy_configure(const char *origin, const char *port, struct fault *fault)
+/* Caddy has only one such setting, so another one must not be replaced silently. */
+static enum status add_on_demand(char **text, const char *ask, struct fault *fault)
 {
-	struct caddyfile old;
-	uint8_t *text;
-	size_t len;
-	enum status st = dir_read(&ETC_CADDY, CADDYFILE, &text, &len, CADDYFILE_BYTES_MAX);
+	char option[SITE_BYTES];
+	const char *options;
 
-	if (st == ST_NOT_FOUND)
-		return fault_set(fault, st, "the program %s is missing on this computer", "caddy");
-	if (st != ST_OK)
-		return fault_set(fault, st, "%s cannot be read: %s", dir_path(&ETC_CADDY, CADDYFILE).text,
-		                 fault_reason(st));
-	old = split((const char *)text);
-	st = add_site(&old, origin, port, fault);
+	if (strstr(*text, ask) != NULL)
+		return ST_OK;
+	if (strstr(*text, "on_demand_tls") != NULL) {
+		(void)fault_set(fault, ST_CONFIG, "/etc/caddy/Caddyfile already uses on_demand_tls for "
+		                "other sites, so nothing was changed");
+		fault_next(fault, "Remove that option, or install Kalpis on another server.");
+		return ST_CONFIG;
+	}
+	if (find_line(*text, "{") == NULL)
+		splice_text(text, *text, 0, OPTIONS);
+	(void)snprintf(option, sizeof(option), "\n\ton_demand_tls {\n\t\task %s\n\t}", ask);
+	if (*text != NULL && (options = find_line(*text, "{")) != NULL)
+		splice_text(text, options + 1, 0, option);
+	return ST_OK;
+}
+
+enum status caddy_configure_server(const char *sites, const char *ask, struct fault *fault)
+{
+	char *text, *online = NULL;
+	enum status st = read_text(&text, CADDYFILE, fault);
+
+	if (st == ST_OK && find_line(text, IMPORT) != NULL)
+		st = read_text(&online, SITE, fault);
+	if (st == ST_OK && (st = add_on_demand(&text, ask, fault)) == ST_OK) {
+		const char *begin = online == NULL ? NULL : find_line(online, "{\n");
+		const char *end = begin == NULL ? NULL : find_line(begin, "}\n");
+
+		if (end != NULL)
+			splice_text(&online, begin, (size_t)(end + 2 - begin), "");
+		if (text != NULL && find_line(text, SERVER_IMPORT) == NULL)
+			append_line(&text, SERVER_IMPORT);
+		if ((st = try_sites(text, online, sites, fault)) == ST_OK &&
+		    (st = write_text(SERVER_SITE, sites, fault)) == ST_OK &&
+		    (online == NULL || (st = write_text(SITE, online, fault)) == ST_OK) &&
+		    (st = write_text(CADDYFILE, text, fault)) == ST_OK)
+			warn_of_options(text);
+	}
 	free(text);
+	free(online);
 	return st;
 }

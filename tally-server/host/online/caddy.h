@@ -1,5 +1,5 @@
 /*
- * caddy.h: adds the election's site to the Caddyfile of this machine.
+ * caddy.h: adds Kalpis's sites to the Caddyfile of this machine.
  *
  * Invariant: Caddy's files change only after Caddy has accepted the new configuration.
  */
@@ -10,5 +10,11 @@
 
 /* Needs root.  origin and port are written as they are, so the caller must have checked them. */
 MUST_USE enum status caddy_configure(const char *origin, const char *port, struct fault *fault);
+/*
+ * Adds the sites of `kalpis server`, and lets Caddy obtain a certificate for any name that the URL
+ * `ask` approves.  Needs root.  The site of `kalpis online` may be added before or afterwards.
+ */
+MUST_USE enum status caddy_configure_server(const char *sites, const char *ask,
+                                            struct fault *fault);
 
 #endif

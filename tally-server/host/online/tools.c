@@ -1,7 +1,7 @@
 /*
- * tools.c: runs system programs without a shell: see online.h.
+ * tools.c: runs system programs without a shell: see tools.h.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/tools.h"
 
 #include <fcntl.h>
 #include <signal.h>

@@ -1,0 +1,144 @@
+/*
+ * offsite.c: runs rsync and ssh-keygen, and explains their failures.
+ */
+#include "tally-server/host/backup/offsite.h"
+
+#include "common/desk/talk.h"
+#include "common/words/words.h"
+#include "tally-server/host/online/tools.h"
+
+#include <string.h>
+
+enum { OPTIONS_MAX = 8 };
+
+/* rsync takes a name for a local path if a slash comes before the first colon. */
+bool offsite_is_place(const char *place)
+{
+	return place[0] == '/' || (place[0] != '-' && place[strcspn(place, ":/")] == ':');
+}
+
+/* The effect of PrivateTmp, ProtectHome and ProtectSystem. */
+static bool is_hidden_from_service(const char *folder)
+{
+	static const char *const HIDDEN[] = {
+		"/home", "/root", "/run/user", "/tmp", "/var/tmp", "/usr", "/boot", "/efi", "/etc"
+	};
+	struct dir real;
+
+	if (dir_open(&real, folder, NULL) == ST_OK)
+		folder = real.path;
+	for (size_t i = 0; i < sizeof(HIDDEN) / sizeof(HIDDEN[0]); i++)
+		if (strncmp(folder, HIDDEN[i], strlen(HIDDEN[i])) == 0 &&
+		    strchr("/", folder[strlen(HIDDEN[i])]) != NULL)
+			return true;
+	return false;
+}
+
+enum status offsite_check_visible(const char *place, struct fault *fault)
+{
+	if (place[0] != '/' || !is_hidden_from_service(place))
+		return ST_OK;
+	(void)fault_set(fault, ST_FORMAT, "the service is not allowed to write to %s", place);
+	fault_next(fault, "Give a folder on another server, or one under /mnt or /srv.");
+	return ST_FORMAT;
+}
+
+enum status offsite_ssh_key(const struct dir *dir, char out[static DIR_TEXT], struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	if (!dir_has(dir, "ssh-key.pub")) {
+		(void)dir_remove(dir, "ssh-key");
+		st = tool_run(dir, fault, ARGV("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C",
+		                               "kalpis-online", "-f", "ssh-key"));
+	}
+	(void)dir_get(dir, out, DIR_TEXT, "ssh-key.pub");
+	out[strcspn(out, "\n")] = '\0';
+	return st;
+}
+
+/* Chooses the advice by the message of ssh or rsync, and returns the status for that cause. */
+static enum status advise(const struct dir *dir, struct fault *fault)
+{
+	static const struct {
+		const char *message, *advice;
+		enum status st;
+	} CAUSES[] = {
+		{ "Could not resolve", WORDS("Check the name of the backup server."), ST_IO },
+		{ "connect to host", WORDS("Check that the backup server is running, and that its SSH port "
+		                           "is right and open."), ST_TIMEOUT },
+		{ "rsync: not found", WORDS("Install rsync on the backup server."), ST_IO },
+		{ "command not found", WORDS("Install rsync on the backup server."), ST_IO },
+		{ "No space left", WORDS("Free some space where the backups go."), ST_IO },
+		{ "quota exceeded", WORDS("Free some space where the backups go."), ST_IO },
+		{ "rsync: [", WORDS("Check that the backup folder exists and can be written."), ST_IO },
+	};
+	char key[DIR_TEXT];
+
+	if (strstr(fault->what, ": Permission denied (") != NULL &&
+	    strstr(fault->what, "Permission denied (13)") == NULL &&
+	    offsite_ssh_key(dir, key, NULL) == ST_OK) {
+		fault_next(fault, "Allow this SSH key on the backup server: %s", key);
+		return fault->st;
+	}
+	if (strstr(fault->what, "IDENTIFICATION HAS CHANGED") != NULL) {
+		fault_next(fault, "The backup server's host key has changed. If you expected that, delete "
+		           "the file %s.", dir_path(dir, "known-hosts").text);
+		return ST_IO;
+	}
+	for (size_t i = 0; i < sizeof(CAUSES) / sizeof(CAUSES[0]); i++)
+		if (strstr(fault->what, CAUSES[i].message) != NULL) {
+			fault_next(fault, "%s", fault_word(CAUSES[i].advice));
+			return CAUSES[i].st;
+		}
+	return fault->st;
+}
+
+/* The backup server's host key is recorded at the first contact. */
+static enum status transfer(const struct offsite *o, const char *name, bool is_upload,
+                            const char *const options[], struct fault *fault)
+{
+	char ssh[2 * TALK_LINE], remote[DIR_TEXT];
+	const char *argv[OPTIONS_MAX + 9] = { "rsync", "--whole-file", "--timeout=30", "-e", ssh };
+	size_t count = 5;
+	enum status st;
+
+	(void)snprintf(ssh, sizeof(ssh), "ssh -F none -i ssh-key -p %u -o IdentitiesOnly=yes "
+	               "-o BatchMode=yes -o ConnectTimeout=10 -o UserKnownHostsFile=known-hosts "
+	               "-o StrictHostKeyChecking=accept-new -o LogLevel=ERROR", o->port);
+	(void)snprintf(remote, sizeof(remote), "%s%s%s", o->place,
+	               o->place[strlen(o->place) - 1] == ':' ? "" : "/", is_upload ? "" : name);
+	for (size_t i = 0; i < OPTIONS_MAX && options[i] != NULL; i++)
+		argv[count++] = options[i];
+	argv[count++] = "--";
+	argv[count++] = is_upload ? name : remote;
+	argv[count] = is_upload ? remote : ".";
+	st = tool_run(o->dir, fault, argv);
+	return st == ST_OK ? ST_OK : advise(o->dir, fault);
+}
+
+enum status offsite_upload(const struct offsite *o, const char *name, const char *const options[],
+                           struct fault *fault)
+{
+	return transfer(o, name, true, options, fault);
+}
+
+enum status offsite_download(const struct offsite *o, const char *name, const char *const options[],
+                             struct fault *fault)
+{
+	return transfer(o, name, false, options, fault);
+}
+
+enum status offsite_test(const struct offsite *o, struct fault *fault)
+{
+	const char *const name = "kalpis-test";
+	char key[DIR_TEXT];
+	enum status st = o->place[0] == '/' ? ST_OK : offsite_ssh_key(o->dir, key, fault);
+
+	if (st == ST_OK && (st = dir_mark(o->dir, fault, name)) == ST_OK &&
+	    (st = offsite_upload(o, name, ARGV("--ignore-times"), fault)) == ST_OK &&
+	    dir_remove(o->dir, name))
+		st = offsite_download(o, name, ARGV("--ignore-times"), fault);
+	(void)dir_remove(o->dir, name);
+	return st;
+}
