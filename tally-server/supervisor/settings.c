@@ -3,10 +3,15 @@
  */
 #include "tally-server/supervisor/settings.h"
 
+#include "common/text/hex.h"
+#include "tally-server/host/backup/offsite.h"
+
 #include <string.h>
 #include <strings.h>
 
 enum { NAME_BYTES_MIN = 12, MAILS_MAX = 100000000 };
+
+#define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789.-"
 
 const struct conf_key SETTINGS_KEYS[] = {
 	{ "server", "domain", CONF_TEXT, NULL, 1, 253,
@@ -15,7 +20,7 @@ const struct conf_key SETTINGS_KEYS[] = {
 	{ "server", "operator", CONF_FREE_TEXT, NULL, 1, LIMIT_TEXT_BYTES, "who runs this server" },
 	{ "server", "contact", CONF_TEXT, NULL, 3, MAIL_ADDRESS_BYTES - 1, "the operator's address" },
 	{ "server", "organisers", CONF_TEXT, "", 0, CONF_LINE_BYTES,
-	  "who may create elections: addresses and @domains, separated by spaces or commas" },
+	  "who may create elections: addresses and @domains, or * for anybody on localhost" },
 	{ "mail", "from", CONF_FREE_TEXT, NULL, 3, LIMIT_TEXT_BYTES, "the sender of all mail" },
 	{ "mail", "server", CONF_TEXT, NULL, 1, LIMIT_TEXT_BYTES, "the SMTP server, or SERVER:PORT" },
 	{ "mail", "user", CONF_FREE_TEXT, "", 0, LIMIT_TEXT_BYTES, "the login, if one is needed" },
@@ -57,28 +62,37 @@ void settings_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct settin
 static enum status refuse(const struct settings *s, const char *section, const char *key,
                           const char *what, struct fault *fault)
 {
-	(void)fault_set(fault, ST_CONFIG, "%s: %s", conf_origin(&s->conf, section, key), what);
-	fault_next(fault, "Correct %s.", dir_path(&s->home, SETTINGS_FILE).text);
+	(void)fault_set(fault, ST_CONFIG, "%s: %s", conf_origin(&s->conf, section, key),
+	                fault_word(what));
 	return ST_CONFIG;
 }
 
-static enum status check(struct settings *s, struct fault *fault)
+static bool are_organisers(const struct settings *s)
+{
+	char entry[MAIL_ADDRESS_BYTES], address[MAIL_ADDRESS_BYTES];
+	size_t len;
+
+	for (const char *at = s->organisers; *(at += strspn(at, " ,")) != '\0'; at += len) {
+		len = strcspn(at, " ,");
+		(void)snprintf(entry, sizeof(entry), "%s%.*s", at[0] == '@' ? "a" : "", (int)len, at);
+		if (strcmp(entry, "*") == 0 ? !s->is_local :
+		    !mail_any_address(address, entry) || strcasecmp(address, entry) != 0)
+			return false;
+	}
+	return true;
+}
+
+static enum status check_domain(struct settings *s, struct fault *fault)
 {
 	const size_t taken = (size_t)format_origin(s->console, s, "");
-	char address[MAIL_ADDRESS_BYTES];
 
-	if (s->domain[strspn(s->domain, "abcdefghijklmnopqrstuvwxyz0123456789.-")] != '\0' ||
-	    strstr(s->console, "..") != NULL || s->domain[strlen(s->domain) - 1] == '.')
-		return refuse(s, "server", "domain", "this is not a domain name in lower case", fault);
+	if (s->domain[strspn(s->domain, HOST_CHARACTERS)] != '\0' || strstr(s->console, "..") != NULL ||
+	    s->domain[strlen(s->domain) - 1] == '.' || (!s->is_local && strchr(s->domain, '.') == NULL))
+		return refuse(s, "server", "domain",
+		              FAULT_TEXT("this is not a domain name like vote.example.org"), fault);
 	if (taken + NAME_BYTES_MIN >= SETTINGS_ORIGIN_BYTES)
-		return refuse(s, "server", "domain", "the domain leaves too little room for the names of "
-		              "elections, whose addresses have at most 64 characters", fault);
-	if (!mail_any_address(address, s->contact))
-		return refuse(s, "server", "contact", "this is not an email address", fault);
-	if (!mail_any_address(address, s->from))
-		return refuse(s, "mail", "from", "this is not an email address", fault);
-	if (s->first_port + SETTINGS_LEASE_PORTS - 1 > s->last_port)
-		return refuse(s, "ports", "last", "there are too few ports for one election", fault);
+		return refuse(s, "server", "domain", FAULT_TEXT("the domain leaves too little room for the "
+		              "names of elections, whose addresses have at most 64 characters"), fault);
 	s->name_max = SETTINGS_ORIGIN_BYTES - 1 - taken;
 	if (s->name_max >= SETTINGS_NAME_BYTES)
 		s->name_max = SETTINGS_NAME_BYTES - 1;
@@ -86,16 +100,38 @@ static enum status check(struct settings *s, struct fault *fault)
 	return ST_OK;
 }
 
-enum status settings_load(struct settings *s, const char *home, struct fault *fault)
+static enum status check(struct settings *s, struct fault *fault)
+{
+	const char *key = conf_text(&s->conf, "backup", "key"), *server = s->mail.server;
+	char address[MAIL_ADDRESS_BYTES];
+
+	if (!mail_any_address(address, s->contact) || strcasecmp(address, s->contact) != 0)
+		return refuse(s, "server", "contact", FAULT_TEXT("this is not an email address"), fault);
+	if (!are_organisers(s))
+		return refuse(s, "server", "organisers", FAULT_TEXT("give addresses like kim@example.org "
+		              "or domains like @example.org, separated by spaces"), fault);
+	if (!mail_any_address(address, s->from))
+		return refuse(s, "mail", "from", FAULT_TEXT("this is not an email address"), fault);
+	if (server[strspn(server, HOST_CHARACTERS ":")] != '\0')
+		return refuse(s, "mail", "server", FAULT_TEXT("give a name in lower case, like "
+		              "smtp.example.org or smtp.example.org:465"), fault);
+	if (s->backup[0] != '\0' && !offsite_is_place(s->backup))
+		return refuse(s, "backup", "target", FAULT_TEXT("give a folder like "
+		              "backup@other.example.org:kalpis"), fault);
+	s->has_backup_key = key[0] != '\0';
+	if (s->has_backup_key && hex_decode(s->backup_key, BOX_KEY_BYTES, key, strlen(key)) != ST_OK)
+		return refuse(s, "backup", "key", FAULT_TEXT("this is not the key that the setup wrote"),
+		              fault);
+	if (s->first_port + SETTINGS_LEASE_PORTS - 1 > s->last_port)
+		return refuse(s, "ports", "last", FAULT_TEXT("there are too few ports for one election"),
+		              fault);
+	return check_domain(s, fault);
+}
+
+static enum status take_values(struct settings *s, struct fault *fault)
 {
 	const struct conf *c = &s->conf;
-	enum status st;
 
-	memset(s, 0, sizeof(*s));
-	conf_init(&s->conf, SETTINGS_KEYS);
-	if ((st = dir_open(&s->home, home, fault)) != ST_OK ||
-	    (st = conf_load(&s->conf, dir_path(&s->home, SETTINGS_FILE).text, fault)) != ST_OK)
-		return st;
 	s->domain = conf_text(c, "server", "domain");
 	s->is_local = strcmp(s->domain, "localhost") == 0;
 	s->port = (unsigned int)conf_number(c, "server", "port");
@@ -108,6 +144,7 @@ enum status settings_load(struct settings *s, const char *home, struct fault *fa
 	s->mail_limits = (struct throttle_limits){ conf_number(c, "mail", "per_minute"),
 	                                           conf_number(c, "mail", "per_hour"),
 	                                           conf_number(c, "mail", "per_day") };
+	s->backup = conf_text(c, "backup", "target");
 	s->running_max = conf_number(c, "limits", "running");
 	s->running_each_max = conf_number(c, "limits", "running_each");
 	s->elections_each_max = conf_number(c, "limits", "elections_each");
@@ -115,6 +152,35 @@ enum status settings_load(struct settings *s, const char *home, struct fault *fa
 	s->first_port = (unsigned int)conf_number(c, "ports", "first");
 	s->last_port = (unsigned int)conf_number(c, "ports", "last");
 	return check(s, fault);
+}
+
+enum status settings_load(struct settings *s, const char *home, struct fault *fault)
+{
+	struct path path;
+	enum status st;
+
+	memset(s, 0, sizeof(*s));
+	conf_init(&s->conf, SETTINGS_KEYS);
+	if ((st = dir_open(&s->home, home, fault)) != ST_OK)
+		return st;
+	path = dir_path(&s->home, SETTINGS_FILE);
+	if ((st = conf_load(&s->conf, path.text, fault)) == ST_NOT_FOUND)
+		fault_next(fault, "Run: %s", "sudo kalpis server setup");
+	else if (st == ST_OK && (st = take_values(s, fault)) != ST_OK)
+		fault_next(fault, "Correct %s.", path.text);
+	return st;
+}
+
+enum status settings_parse(struct settings *s, const struct dir *home, const char *name,
+                           const char *text, size_t len, struct fault *fault)
+{
+	enum status st;
+
+	memset(s, 0, sizeof(*s));
+	conf_init(&s->conf, SETTINGS_KEYS);
+	s->home = *home;
+	st = conf_parse(&s->conf, name, text, len, fault);
+	return st == ST_OK ? take_values(s, fault) : st;
 }
 
 void settings_free(struct settings *s)
@@ -130,7 +196,8 @@ bool settings_lists(const struct settings *s, const char *address)
 		const size_t len = strcspn(at, " ,");
 		const char *wanted = at[0] == '@' ? domain : address;
 
-		if (strlen(wanted) == len && strncasecmp(at, wanted, len) == 0)
+		if ((len == 1 && at[0] == '*') ||
+		    (strlen(wanted) == len && strncasecmp(at, wanted, len) == 0))
 			return true;
 		at += len;
 	}

@@ -8,6 +8,7 @@
 #define KALPIS_SUPERVISOR_SETTINGS_H
 
 #include "common/base/conf.h"
+#include "crypto/box.h"
 #include "tally-server/host/dir.h"
 #include "tally-server/host/online/smtp.h"
 #include "tally-server/host/online/throttle.h"
@@ -37,6 +38,9 @@ struct settings {
 	const char *from;
 	struct smtp_account mail;
 	struct throttle_limits mail_limits;
+	const char *backup;               /* where backups go; "": there are none */
+	bool has_backup_key;
+	uint8_t backup_key[BOX_KEY_BYTES];
 	char console[SETTINGS_ORIGIN_BYTES];
 	uint64_t running_max, running_each_max, elections_each_max, members_max;
 	unsigned int first_port, last_port;
@@ -44,6 +48,9 @@ struct settings {
 
 /* s must not move afterwards.  Call settings_free, also after a failure. */
 MUST_USE enum status settings_load(struct settings *s, const char *home, struct fault *fault);
+/* The same for a text, which faults call `name`. */
+MUST_USE enum status settings_parse(struct settings *s, const struct dir *home, const char *name,
+                                    const char *text, size_t len, struct fault *fault);
 void settings_free(struct settings *s);
 
 /* "https://NAME.vote.example.org".  name has at most name_max bytes. */
