@@ -23,7 +23,8 @@ struct decrypt_view {
 unsigned int decrypt_policy_cosigners(const struct election *e);
 /* The number of trustees, including this one, whose matching digests also rule out a fork. */
 unsigned int decrypt_policy_confirmers(const struct election *e);
-/* Must this trustee compare the digest of the sums with the others before going on? */
+/* Must a person compare the digest of the sums with the others before going on?  An automatic
+ * trustee never does: it waits until all nodes have cosigned (auto_policy.h). */
 bool decrypt_policy_must_compare(const struct decrypt_view *v);
 /*
  * May this trustee decrypt and mix?  ST_ONCE: it has a spare key, and too few nodes have cosigned.

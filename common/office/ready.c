@@ -9,6 +9,7 @@
 #include "common/base/clock.h"
 #include "common/office/decrypt_policy.h"
 #include "common/office/due.h"
+#include "common/office/expected_tally.h"
 #include "common/office/rare_weights.h"
 #include "common/office/ready_lines.h"
 #include "common/words/words.h"
@@ -189,19 +190,9 @@ static enum status say_few(struct ready *r, const struct expected *x, const stru
 /* Forms the groups that the tally would have with these ballots, and reports on them. */
 static void say_contests(struct ready *r, const struct expected *x, uint64_t called_off)
 {
-	struct tally_cells cells;
-	struct tally *t = NULL;
-	enum status st = tally_cells_init(&cells, x->m);
+	struct tally *t;
+	enum status st = expected_tally_make(&t, x->m, x->by_style, called_off);
 
-	for (uint16_t s = 0; st == ST_OK && s < x->m->styles_len; s++) {
-		const struct manifest_style *style = &x->m->styles[s];
-
-		for (uint16_t c = 0; c < style->contests_len; c++)
-			tally_cell_at(&cells, style->contests[c].contest, style->unit)->ballots +=
-				x->by_style[s];
-	}
-	if (st == ST_OK)
-		st = tally_make(&t, &cells, called_off, NULL, 0);
 	for (size_t i = 0; st == ST_OK && i < t->groups_len; i++)
 		if (t->groups[i].withheld)
 			say_withheld(r, x, &t->groups[i]);
@@ -211,7 +202,6 @@ static void say_contests(struct ready *r, const struct expected *x, uint64_t cal
 		st = say_few(r, x, t);
 	r->st = r->st != ST_OK ? r->st : st;
 	tally_free(t);
-	tally_cells_free(&cells);
 }
 
 /* If bribed voters give 1, 2, 4, ... points to an unpopular option, its total shows who obeyed. */

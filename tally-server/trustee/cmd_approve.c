@@ -105,11 +105,21 @@ static enum status show_ready(const struct visit *s, enum tx_type step, struct f
 	return st == ST_OK && step == TX_OPEN ? try_key(s, fault) : st;
 }
 
-static enum status show_and_sign(struct visit *s, const struct proposal *p, struct fault *fault)
+enum status approval_write(const struct visit *s, const struct proposal *p, struct fault *fault)
 {
 	uint8_t bytes[APPROVAL_BYTES];
 	struct approval a;
 	size_t len;
+	enum status st;
+
+	act_approve(s->params, p, s->index, &s->secret, &a);
+	crash_point("approved");
+	st = approval_encode(&a, bytes, sizeof(bytes), &len);
+	return st != ST_OK ? st : office_write(opt.out, bytes, len, fault);
+}
+
+static enum status show_and_sign(struct visit *s, const struct proposal *p, struct fault *fault)
+{
 	enum status st;
 
 	if ((st = show_proposal(s->audit.election, p)) != ST_OK)
@@ -117,10 +127,7 @@ static enum status show_and_sign(struct visit *s, const struct proposal *p, stru
 	if ((st = show_ready(s, (enum tx_type)p->tx[0], fault)) != ST_OK ||
 	    (st = ask_yes("Sign this proposal?", fault)) != ST_OK)
 		return st;
-	act_approve(s->params, p, s->index, &s->secret, &a);
-	crash_point("approved");
-	st = approval_encode(&a, bytes, sizeof(bytes), &len);
-	return st != ST_OK ? st : office_write(opt.out, bytes, len, fault);
+	return approval_write(s, p, fault);
 }
 
 static enum status approve(struct visit *s, struct fault *fault)

@@ -132,6 +132,21 @@ enum status share_intend(const struct visit *s, struct fault *fault)
 	       fault_set(fault, st, "%s cannot be written, so no decryption share was made", path);
 }
 
+bool share_has_other_tally(const struct visit *s)
+{
+	char path[LIMIT_PATH_BYTES];
+	uint8_t mine[SUMS_BYTES], marked[SUMS_BYTES];
+	struct writer w;
+	size_t len = 0;
+	enum status st = opened_path(path, sizeof(path), s, "opening");
+
+	writer_init(&w, mine, sizeof(mine));
+	write_sums(&w, s, OPENING);
+	if (st == ST_OK && (st = file_read_into(path, marked, &len, sizeof(marked))) == ST_NOT_FOUND)
+		return false;
+	return st != ST_OK || len != sizeof(mine) || memcmp(marked, mine, len) != 0;
+}
+
 static enum status remember(const struct visit *s, const char *path, const uint8_t *tx,
                             size_t tx_len, struct fault *fault)
 {
@@ -452,9 +467,9 @@ static enum status write_next(void *ctx, const uint8_t *tx, size_t len, size_t i
 	return st;
 }
 
-/* The share, and where votes are mixed this trustee's layers. */
-static enum status decrypt(const struct visit *s, struct output *out, struct fault *fault)
+enum status share_write(const struct visit *s, unsigned int *written, struct fault *fault)
 {
+	struct output out = { .params = s->params };
 	uint8_t *tx = NULL;
 	size_t len;
 	enum status st = ST_OK;
@@ -462,16 +477,18 @@ static enum status decrypt(const struct visit *s, struct output *out, struct fau
 	if (!mixing_is_done(s->params) && !share_is_due(s))
 		st = ask_yes("Mix the votes?", fault);
 	else if ((st = share_make(s, &tx, &len, fault)) == ST_OK)
-		st = write_next(out, tx, len, 0, 0, fault);
+		st = write_next(&out, tx, len, 0, 0, fault);
 	free(tx);
-	return st != ST_OK || mixing_is_done(s->params) ? st :
-	       layers_make(s, write_next, out, fault);
+	if (st == ST_OK && !mixing_is_done(s->params))
+		st = layers_make(s, write_next, &out, fault);
+	*written = out.written;
+	return st;
 }
 
 int run_decrypt(void)
 {
 	struct fault fault = { 0 };
-	struct output out = { .written = 0 };
+	unsigned int written = 0;
 	struct visit s;
 	enum status st = visit_begin(&s, false, &fault);
 
@@ -481,17 +498,15 @@ int run_decrypt(void)
 		print_election(&s.audit);
 		if ((st = share_due(&s, &fault)) == ST_OK &&
 		    (st = share_explain(decrypt_policy_check(&view), &view, &fault)) == ST_OK &&
-		    (st = ask_small_group(print_sums(&s), &fault)) == ST_OK) {
-			out.params = s.params;
-			st = decrypt(&s, &out, &fault);
-		}
+		    (st = ask_small_group(print_sums(&s), &fault)) == ST_OK)
+			st = share_write(&s, &written, &fault);
 	}
 	visit_end(&s);
 	if (st != ST_OK)
 		return cli_fault(&fault);
-	if (out.written > 1)
+	if (written > 1)
 		cli_say("Next: submit all %u files on a node, in the order above:\n"
-		        "tally-server submit --config node.ini FILE...", out.written);
+		        "tally-server submit --config node.ini FILE...", written);
 	else
 		cli_say("Next: submit it on a node: tally-server submit --config node.ini %s", opt.out);
 	return cli_done(CLI_YES);

@@ -271,7 +271,7 @@ static void print_manifest(const struct manifest *m)
 		cli_say("note         %s", fault_word(manifest_warning_text(warnings[i])));
 }
 
-static enum status load_manifest(struct manifest **out, struct fault *fault)
+enum status manifest_read(struct manifest **out, struct fault *fault)
 {
 	struct refusal why = { "", "", 0 };
 	uint8_t *bytes;
@@ -341,7 +341,7 @@ int run_sign_genesis(void)
 {
 	struct fault fault = { 0 };
 	struct manifest *m = NULL;
-	enum status st = load_manifest(&m, &fault);
+	enum status st = manifest_read(&m, &fault);
 
 	if (st == ST_OK) {
 		print_manifest(m);

@@ -78,6 +78,25 @@ static const struct cli_option STICK[] = {
 	OPT_END
 };
 
+static const struct cli_option AUTO[] = {
+	OPT_KEY, OPT_PASS,
+	{ "meeting", 'M', CLI_FLAG, &opt.is_meeting, NULL, "the key is used for all rounds of a meeting",
+	  0, 0, false },
+	{ "manifest", 'm', CLI_TEXT, &opt.manifest, "FILE", "manifest.json, for the task sign", 0, 0,
+	  false },
+	{ "archive", 'a', CLI_TEXT, &opt.archive, "FILE", "the current archive, for all other tasks",
+	  0, 0, false },
+	{ "proposal", 'P', CLI_TEXT, &opt.file, "FILE", "the proposal, for the task approve", 0, 0,
+	  false },
+	{ "out", 'o', CLI_TEXT, &opt.out, "FILE", "the file to write", 0, 0, false },
+	OPT_END
+};
+
+static const struct cli_operand A_TASK[] = {
+	{ "TASK", CLI_TEXT, &opt.task, 0, 0, false },
+	{ NULL, CLI_TEXT, NULL, 0, 0, false }
+};
+
 static const struct cli_operand A_FILE[] = {
 	{ "FILE", CLI_TEXT, &opt.file, 0, 0, false },
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
@@ -102,6 +121,10 @@ static const struct cli_command COMMANDS[] = {
 	  SIGN, A_FILE, run_approve },
 	{ "decrypt", "verify the election, then help decrypt the totals", NULL, SIGN, NULL,
 	  run_decrypt },
+	{ "auto", "act as a server's automatic trustee",
+	  "Does the task sign, ceremony, approve, decrypt or erase if the policy allows it.  The exit "
+	  "code is 0 if it was done, 75 to wait, 3 if the operator must approve, and 1 if it is "
+	  "refused.", AUTO, A_TASK, run_auto },
 	{ "report", "record evidence, a complaint or an incident",
 	  "Choose the kind of report with --evidence, --about or --category.  Reports are public and "
 	  "permanent, so do not identify any voter.", REPORT, NULL, run_report },

@@ -31,8 +31,10 @@ struct trustee_options {
 	const char *suite;
 	const char *file;
 	const char *out;
+	const char *task;
 	struct report_wish report;
 	struct workflow_options flow;
+	bool is_meeting;
 	bool yes;            /* do not ask: the caller has looked */
 };
 extern struct trustee_options opt;
@@ -80,12 +82,17 @@ MUST_USE enum status trustee_card(const struct keyfile *k, const struct pubfile 
                                   const char *name, const char *address,
                                   uint8_t out[static CARD_BYTES_MAX], size_t *len,
                                   struct fault *fault);
+/* Loads --manifest; the caller frees *out. */
+MUST_USE enum status manifest_read(struct manifest **out, struct fault *fault);
 /* A trustee's signature under the manifest, once the key is bound to that election. */
 MUST_USE enum status manifest_sign(const struct manifest *m, const struct keyfile *k,
                                    uint8_t sig[static SIGN_BYTES], struct fault *fault);
 
 /* Is it for trustees, would the chain take it, and has the officer signed what has words? */
 MUST_USE enum status approval_judge(struct visit *s, const struct proposal *p, struct fault *fault);
+/* Signs a proposal that approval_judge has accepted, and writes --out. */
+MUST_USE enum status approval_write(const struct visit *s, const struct proposal *p,
+                                    struct fault *fault);
 
 /* The ceremony's view of one trustee. */
 struct dkg_self;
@@ -111,6 +118,10 @@ bool share_is_due(const struct visit *s);
 /* The one share, made or given out again; the caller frees *tx. */
 MUST_USE enum status share_make(const struct visit *s, uint8_t **tx, size_t *len,
                                 struct fault *fault);
+/* Writes the share and this trustee's mix steps to --out, --out.2 and so on, and counts them. */
+MUST_USE enum status share_write(const struct visit *s, unsigned int *written, struct fault *fault);
+/* True if this key's marker names a different tally, or cannot be read. */
+bool share_has_other_tally(const struct visit *s);
 /* The trustee's part of the joint key. */
 MUST_USE enum status visit_share(const struct visit *s, struct scalar *x);
 /* From now on this key opens these sums and lists, and no others (ST_ONCE). */
@@ -134,6 +145,7 @@ int run_ceremony(void);
 int run_check_key(void);
 int run_approve(void);
 int run_decrypt(void);
+int run_auto(void);
 int run_report(void);
 int run_inspect(void);
 

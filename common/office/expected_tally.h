@@ -1,0 +1,14 @@
+/*
+ * expected_tally.h: the groups that the tally would have with a given number of ballots.
+ */
+#ifndef KALPIS_OFFICE_EXPECTED_TALLY_H
+#define KALPIS_OFFICE_EXPECTED_TALLY_H
+
+#include "common/rules/tally.h"
+
+/* by_style has the number of ballots of each style.  Free *out with tally_free. */
+MUST_USE enum status expected_tally_make(struct tally **out, const struct manifest *m,
+                                         const uint32_t by_style[static LIMIT_STYLES],
+                                         uint64_t called_off);
+
+#endif

@@ -1,0 +1,93 @@
+/*
+ * key_holders.c: reads host names out of the trustees' names.  voter-client/web/src/key_holders.ts
+ * does the same for the pages.
+ */
+#include "common/office/key_holders.h"
+
+#include "common/text/bidi.h"
+#include "common/words/words.h"
+
+#include <stdio.h>
+#include <string.h>
+
+struct host {
+	char text[KEY_HOLDERS_NAME];
+};
+
+void key_holders_name(char out[static KEY_HOLDERS_NAME], const char *host, unsigned int number)
+{
+	(void)snprintf(out, KEY_HOLDERS_NAME, KEY_HOLDERS_PREFIX "%s/%u", host, number);
+}
+
+/* "" unless the trustee is a server. */
+static struct host host_of(const struct manifest *m, unsigned int trustee)
+{
+	const size_t prefix_len = strlen(KEY_HOLDERS_PREFIX);
+	const char *name = m->trustees[trustee].name;
+	struct host host = { "" };
+
+	if (strncmp(name, KEY_HOLDERS_PREFIX, prefix_len) == 0)
+		(void)snprintf(host.text, sizeof(host.text), "%.*s", (int)strcspn(name + prefix_len, "/"),
+		               name + prefix_len);
+	return host;
+}
+
+static unsigned int count_keys(const struct manifest *m, const char *host)
+{
+	unsigned int count = 0;
+
+	for (unsigned int i = 0; i < m->trustees_len; i++)
+		count += strcmp(host_of(m, i).text, host) == 0;
+	return count;
+}
+
+/* The first of the servers with the most keys; "" if there is none. */
+static struct host largest_host(const struct manifest *m)
+{
+	struct host largest = { "" };
+	unsigned int most = 0;
+
+	for (unsigned int i = 0; i < m->trustees_len; i++) {
+		const struct host host = host_of(m, i);
+
+		if (host.text[0] != '\0' && count_keys(m, host.text) > most) {
+			most = count_keys(m, host.text);
+			largest = host;
+		}
+	}
+	return largest;
+}
+
+unsigned int key_holders_on_one_server(const struct manifest *m)
+{
+	const struct host host = largest_host(m);
+
+	return host.text[0] == '\0' ? 0 : count_keys(m, host.text);
+}
+
+const char *key_holders_sentence(char out[static KEY_HOLDERS_TEXT], const struct manifest *m,
+                                 const char *language)
+{
+	const unsigned int most = key_holders_on_one_server(m);
+	const bool are_servers = most == 1 && count_keys(m, "") == 0;
+	char names[KEY_HOLDERS_TEXT - 512] = "";
+
+	for (unsigned int i = 0; i < m->trustees_len; i++)
+		(void)snprintf(names + strlen(names), sizeof(names) - strlen(names), "%s%s",
+		               i == 0 ? "" : ", ",
+		               bidi_isolate(are_servers ? host_of(m, i).text : m->trustees[i].name).text);
+	if (most >= m->threshold)
+		(void)snprintf(out, KEY_HOLDERS_TEXT, words_in(language, "The server %s holds the key. Its "
+		               "operator could read your vote. Anybody can check the count."),
+		               bidi_isolate(largest_host(m).text).text);
+	else if (are_servers)
+		(void)snprintf(out, KEY_HOLDERS_TEXT,
+		               words_in(language, "Decrypting needs %u of these servers: %s."),
+		               m->threshold, names);
+	else
+		(void)snprintf(out, KEY_HOLDERS_TEXT, most == 0 && manifest_is_remote(m) ?
+		               words_in(language, "Decrypting needs %u of these %u people: %s.") :
+		               words_in(language, "Decrypting needs %u of these %u trustees: %s."),
+		               m->threshold, m->trustees_len, names);
+	return out;
+}

@@ -1,0 +1,27 @@
+/*
+ * key_holders.h: who holds an election's key, according to the trustees' signed names
+ * (docs/spec/auto-trustee.md §5).
+ *
+ * A name is only a claim: an operator can name its own keys after people.
+ */
+#ifndef KALPIS_OFFICE_KEY_HOLDERS_H
+#define KALPIS_OFFICE_KEY_HOLDERS_H
+
+#include "common/define/manifest.h"
+
+#define KEY_HOLDERS_PREFIX "server:"
+
+enum {
+	KEY_HOLDERS_NAME = LIMIT_TEXT_BYTES + 1,
+	KEY_HOLDERS_TEXT = 512 + LIMIT_TRUSTEES * (LIMIT_TEXT_BYTES + 16)
+};
+
+/* The name of an automatic trustee: "server:HOST/NUMBER". */
+void key_holders_name(char out[static KEY_HOLDERS_NAME], const char *host, unsigned int number);
+/* The most keys that a single server holds; 0 if no trustee is a server. */
+unsigned int key_holders_on_one_server(const struct manifest *m);
+/* Says who can decrypt, for voters.  Returns out. */
+const char *key_holders_sentence(char out[static KEY_HOLDERS_TEXT], const struct manifest *m,
+                                 const char *language);
+
+#endif

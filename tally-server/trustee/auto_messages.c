@@ -1,0 +1,149 @@
+/*
+ * auto_messages.c: what an automatic trustee tells and asks the operator.
+ *
+ * Invariant: a question contains no text that the organiser wrote.
+ */
+#include "tally-server/trustee/auto.h"
+
+#include "common/base/clock.h"
+#include "common/base/writer.h"
+#include "common/define/terms.h"
+#include "common/text/hex.h"
+#include "common/words/words.h"
+#include "crypto/hash.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* The ID covers all that an approval permits, so it cannot be used for anything else. */
+static void make_id(char out[static AUTO_ID_TEXT], const struct auto_run *run,
+                    enum auto_clause clause)
+{
+	const struct manifest *m = run->facts.m;
+	const char *name = auto_policy_clause_name(clause);
+	uint8_t subject[128] = { 0 }, digest[32];
+	struct writer w;
+	struct hash h;
+
+	writer_init(&w, subject, sizeof(subject));
+	/* The rounds of a meeting have the same keys. */
+	writer_bytes(&w, run->facts.is_meeting ? m->trustees[0].sign_key : m->election_id, 32);
+	if (clause == AUTO_SMALL_GROUPS)
+		writer_u32(&w, terms_smallest_group(m));
+	if (clause == AUTO_INTERRUPTION) {
+		writer_u64(&w, run->clock.gap_to);
+		writer_bytes(&w, run->clock.end_block, sizeof(run->clock.end_block));
+	}
+	hash256_purpose(&h, "auto-question");
+	hash_field(&h, name, strlen(name));
+	hash_field(&h, subject, sizeof(subject));
+	hash256_final(&h, digest);
+	hex_encode(out, digest, AUTO_ID_BYTES);
+}
+
+static void describe_groups(char *out, size_t cap, const struct auto_run *run)
+{
+	const uint32_t fewest = terms_smallest_group(run->facts.m);
+
+	(void)snprintf(out, cap, words_count(words_here(),
+	               "These rules allow a result for only %u ballot. Without your approval, this "
+	               "server requires %u.",
+	               "These rules allow a result for only %u ballots. Without your approval, this "
+	               "server requires %u.", fewest),
+	               fewest, auto_policy_group_min(run->facts.is_meeting));
+}
+
+static void describe_weights(char *out, size_t cap, const struct auto_run *run)
+{
+	const uint32_t voters = run->facts.rare_weights;
+
+	if (run->facts.task == AUTO_SIGN)
+		(void)snprintf(out, cap, "%s", words_in(words_here(), "The members of this meeting have "
+		               "different voting weights. Your answer applies to all of its votes."));
+	else
+		(void)snprintf(out, cap, words_count(words_here(),
+		               "%u voter has a voting weight that fewer than %u voters share.",
+		               "%u voters have a voting weight that fewer than %u voters share.", voters),
+		               voters, run->rare_below);
+}
+
+static void describe_interruption(char *out, size_t cap, const struct auto_clock *c)
+{
+	char from[CLOCK_TEXT_BYTES], to[CLOCK_TEXT_BYTES], finish[CLOCK_TEXT_BYTES];
+
+	clock_format_here(from, c->gap_from);
+	clock_format_here(to, c->gap_to);
+	clock_format_here(finish, c->finish);
+	if (c->gap_from == 0)
+		(void)snprintf(out, cap, words_in(words_here(), "This server has no record of running "
+		               "before %s. Voting ended at %s."), to, finish);
+	else
+		(void)snprintf(out, cap, words_in(words_here(), "This server has no record of running "
+		               "between %s and %s. Voting ended at %s."), from, to, finish);
+}
+
+bool auto_question_make(struct auto_question *out, const struct auto_run *run,
+                        enum auto_clause clause)
+{
+	const char *advice = words_in(words_here(), "The result could then show how individual members "
+		"voted. Approve only if the organiser confirms that the members know and accept this.");
+	char facts[AUTO_QUESTION_TEXT / 4];
+
+	if (clause == AUTO_SMALL_GROUPS) {
+		describe_groups(facts, sizeof(facts), run);
+	} else if (clause == AUTO_WEIGHTS) {
+		describe_weights(facts, sizeof(facts), run);
+	} else if (clause == AUTO_INTERRUPTION) {
+		describe_interruption(facts, sizeof(facts), &run->clock);
+		advice = words_in(words_here(), "If it was restored from a backup or a snapshot, the votes "
+			"may already have been counted once. Two different counts can show how individual "
+			"members voted. Approve only if nothing was restored, or if you and the organiser are "
+			"sure that no result was published or mailed.");
+	} else {
+		return false;
+	}
+	make_id(out->id, run, clause);
+	(void)snprintf(out->text, sizeof(out->text), "%s\n\n%s\n", facts, advice);
+	return true;
+}
+
+static const char *const REASONS[AUTO_CLAUSES] = {
+	[AUTO_HOLDERS] = FAULT_TEXT("The manifest must name three keys of one server, with a threshold "
+	                            "of two."),
+	[AUTO_FORMAT] = FAULT_TEXT("The election must use ristretto255 and the built-in consensus "
+	                           "engine. Unless it is a meeting, it must close automatically."),
+	[AUTO_FRESH_KEY] = FAULT_TEXT("This key has already signed a different manifest."),
+	[AUTO_EXCLUSION] = FAULT_TEXT("A trustee was excluded from the key ceremony."),
+	[AUTO_PROPOSAL_TYPE] = FAULT_TEXT("Automatic trustees do not sign proposals of this type."),
+	[AUTO_ONE_TALLY] = FAULT_TEXT("This key has already been used for different totals in this "
+	                              "election."),
+	[AUTO_DUE] = FAULT_TEXT("This step is not due."),
+	[AUTO_CONFIRMED] = FAULT_TEXT("Not all trustees have confirmed the election key."),
+	[AUTO_FINISH_TIME] = FAULT_TEXT("By this server's clock, voting is not over."),
+	[AUTO_COSIGNED] = FAULT_TEXT("Not all nodes have cosigned the end of voting."),
+	[AUTO_SMALL_GROUPS] = FAULT_TEXT("The rules allow a result for very few ballots."),
+	[AUTO_WEIGHTS] = FAULT_TEXT("The voting weights could show how individual members voted."),
+	[AUTO_INTERRUPTION] = FAULT_TEXT("The server was interrupted around the end of voting."),
+};
+
+void auto_explain(struct fault *fault, const struct auto_run *run, struct auto_verdict verdict)
+{
+	struct auto_question q;
+	const bool asks = auto_question_make(&q, run, verdict.clause);
+
+	if (verdict.clause == AUTO_PROPOSAL_VALID)
+		return;
+	if (verdict.answer == AUTO_WAIT)
+		(void)fault_set(fault, ST_AGAIN, "the automatic trustee is waiting");
+	else if (verdict.answer == AUTO_ASK)
+		(void)fault_set(fault, ST_AGAIN, "the server's operator must approve this step");
+	else if (asks)
+		(void)fault_set(fault, ST_DENIED, "the server's operator has refused this step");
+	else
+		(void)fault_set(fault, ST_DENIED, "the automatic trustee refuses this step");
+	fault_why(fault, "%s", fault_word(REASONS[verdict.clause]));
+	if (asks)
+		fault_next(fault, "The operator can review it with: kalpis server approve %s", q.id);
+	else if (verdict.answer == AUTO_WAIT)
+		fault_next(fault, "Run this again with a newer archive.");
+}

@@ -1,0 +1,292 @@
+/*
+ * cmd_auto.c: the command `auto`: gathers the facts for auto_policy.h, and does the task if the
+ * answer is yes (docs/spec/auto-trustee.md).
+ *
+ * Invariant: the policy judges the very manifest, chain and proposal that are then signed.
+ */
+#include "tally-server/trustee/auto.h"
+
+#include "common/base/file.h"
+#include "common/office/due.h"
+#include "common/office/expected_tally.h"
+#include "common/office/rare_weights.h"
+#include "crypto/mem.h"
+#include "tally-server/trustee/trustee.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+static const char *const TASKS[AUTO_TASKS] = {
+	[AUTO_SIGN] = "sign", [AUTO_CEREMONY] = "ceremony", [AUTO_APPROVE] = "approve",
+	[AUTO_DECRYPT] = "decrypt", [AUTO_ERASE] = "erase",
+};
+
+struct inputs {
+	struct visit visit;              /* for AUTO_SIGN, only the key */
+	struct manifest *manifest;       /* for AUTO_SIGN */
+	struct proposal proposal;        /* for AUTO_APPROVE; borrows from proposal_file */
+	uint8_t *proposal_file;
+};
+
+/* --- facts ------------------------------------------------------------------------------------ */
+
+static enum status gather_manifest(struct auto_facts *f, struct inputs *in, struct fault *fault)
+{
+	uint8_t bound[32];
+	enum status st = manifest_read(&in->manifest, fault);
+
+	if (st != ST_OK)
+		return st;
+	f->m = in->manifest;
+	st = bound_election(bound, NULL);
+	f->has_signed_other = st != ST_NOT_FOUND &&
+	                      (st != ST_OK || memcmp(bound, f->m->election_id, sizeof(bound)) != 0);
+	return office_key(&in->visit.key, opt.key, KEYFILE_TRUSTEE, opt.passphrase_file, fault);
+}
+
+/* Before voting, twice as many voters must share a weight, since only about half may vote. */
+static enum status gather_weights(struct auto_run *run, const struct election *e)
+{
+	const struct roll *roll = election_roll(e);
+	const struct tally *actual = election_tally(e);
+	uint32_t by_style[LIMIT_STYLES] = { 0 }, few[LIMIT_CONTESTS];
+	struct tally *expected = NULL;
+	struct roll_entry entry;
+	enum status st = ST_OK;
+
+	if (roll == NULL)
+		return ST_OK;
+	run->rare_below = auto_policy_group_min(run->facts.is_meeting) * (actual == NULL ? 2 : 1);
+	for (uint32_t i = 0; actual == NULL && i < roll->count; i++) {
+		roll_at(roll, i, &entry);
+		by_style[entry.style] += !roll_is_vacant(roll, i);
+	}
+	if (actual == NULL)
+		st = expected_tally_make(&expected, run->facts.m, by_style, 0);
+	if (st == ST_OK)
+		st = rare_weights_count(few, actual == NULL ? expected : actual, roll,
+		                        actual == NULL ? NULL : e, run->rare_below);
+	for (uint16_t c = 0; st == ST_OK && c < run->facts.m->contests_len; c++)
+		if (few[c] > run->facts.rare_weights)
+			run->facts.rare_weights = few[c];
+	tally_free(expected);
+	return st;
+}
+
+/* An invalid proposal is a fact, and leaves its explanation in fault. */
+static enum status gather_proposal(struct auto_facts *f, struct inputs *in, struct fault *fault)
+{
+	size_t len;
+	enum status st = office_read(&in->proposal_file, &len, opt.file, PROPOSAL_BYTES_MAX, fault);
+
+	if (st != ST_OK)
+		return st;
+	if ((st = proposal_decode(&in->proposal, in->proposal_file, len)) != ST_OK)
+		return fault_set(fault, st, "%s is not a proposal", opt.file);
+	f->proposal = (enum tx_type)in->proposal.tx[0];
+	st = approval_judge(&in->visit, &in->proposal, fault);
+	f->is_proposal_valid = st == ST_OK || (st == ST_EARLY && f->proposal == TX_MIXERS);
+	return status_is_trouble(st) ? st : ST_OK;
+}
+
+static bool is_due(enum auto_task task, const struct visit *v)
+{
+	struct due due;
+
+	due_of(&due, v->audit.election);
+	if (task == AUTO_ERASE)
+		return due.act == DUE_NOTHING || due.act == DUE_FAILED;
+	if (task == AUTO_DECRYPT)
+		return share_due(v, NULL) == ST_OK;
+	return trustee_in(due.act <= DUE_CONFIRM ? due.by : due.lists, v->index);
+}
+
+static enum status gather_chain(struct auto_run *run, struct inputs *in, struct fault *fault)
+{
+	struct auto_facts *f = &run->facts;
+	const struct visit *v = &in->visit;
+	struct decrypt_view view;
+	enum status st = visit_begin(&in->visit, false, fault);
+
+	if (st != ST_OK)
+		return st;
+	view = share_view(&v->audit);
+	f->m = v->audit.manifest;
+	f->is_due = is_due(f->task, v);
+	f->excluded = trustee_count(v->params->excluded);
+	f->confirmed = trustee_count(election_confirmed(view.election));
+	f->cosigners = view.cosigners;
+	f->is_early = decrypt_policy_check(&view) == ST_EARLY;
+	f->has_other_tally = v->params->phase == PHASE_ENDED && share_has_other_tally(v);
+	if (!f->is_meeting) {
+		if ((st = auto_record_tick(run->folder, view.election, view.minutes, fault)) != ST_OK)
+			return st;
+		f->is_interrupted = !auto_record_clock(&run->clock, run->folder) || run->clock.gap_to != 0;
+	}
+	if ((st = gather_weights(run, view.election)) != ST_OK)
+		return fault_set(fault, st, "not enough memory");
+	return f->task == AUTO_APPROVE ? gather_proposal(f, in, fault) : ST_OK;
+}
+
+static enum status gather(struct auto_run *run, struct inputs *in, struct fault *fault)
+{
+	struct auto_question q;
+	const enum status st = run->facts.task == AUTO_SIGN ? gather_manifest(&run->facts, in, fault) :
+	                       gather_chain(run, in, fault);
+
+	for (enum auto_clause c = AUTO_HOLDERS; st == ST_OK && c < AUTO_CLAUSES; c++)
+		if (auto_question_make(&q, run, c))
+			run->facts.reply[c] = auto_record_reply(run->folder, q.id);
+	return st;
+}
+
+/* --- tasks ------------------------------------------------------------------------------------ */
+
+static enum status sign(const struct inputs *in, struct fault *fault)
+{
+	uint8_t sig[SIGN_BYTES];
+	const enum status st = manifest_sign(in->manifest, in->visit.key, sig, fault);
+
+	return st == ST_OK ? office_write(opt.out, sig, sizeof(sig), fault) : st;
+}
+
+static enum status take_ceremony_step(const struct visit *v, struct fault *fault)
+{
+	struct ceremony_findings found;
+	uint8_t *tx = NULL;
+	size_t len;
+	enum status st = ceremony_make(v, &tx, &len, &found, fault);
+
+	if (st == ST_OK)
+		st = office_write(opt.out, tx, len, fault);
+	free(tx);
+	return st;
+}
+
+/* Best effort: a file system may keep the old blocks, whatever is written over them. */
+static void overwrite(int fd)
+{
+	static const uint8_t ZEROS[2048];
+
+	if (write(fd, ZEROS, sizeof(ZEROS)) > 0)
+		(void)fsync(fd);
+}
+
+static enum status erase(const struct auto_run *run, struct fault *fault)
+{
+	const int old = open(opt.key, O_WRONLY | O_CLOEXEC | O_NOFOLLOW);
+	struct passphrase *p;
+	struct keyfile *key;
+	enum status st = office_key_with(&key, &p, opt.key, KEYFILE_TRUSTEE, opt.passphrase_file,
+	                                 fault);
+
+	if (st == ST_OK) {
+		mem_wipe(&key->enc, sizeof(key->enc));
+		mem_wipe(key->ceremony_seed, sizeof(key->ceremony_seed));
+		if ((st = keyfile_replace(opt.key, key, p)) != ST_OK)
+			(void)fault_set(fault, st, "the key could not be written to %s", opt.key);
+	}
+	if (st == ST_OK && old >= 0)
+		overwrite(old);
+	if (old >= 0)
+		(void)close(old);
+	office_forget(key);
+	office_forget(p);
+	/* An interrupted write may have left a copy of a key under a temporary name. */
+	if (st == ST_OK && (st = file_sweep(run->folder)) != ST_OK)
+		(void)fault_set(fault, st, "%s cannot be written: %s", run->folder, fault_reason(st));
+	return st == ST_OK ? auto_record_ask(run->folder, NULL, fault) : st;
+}
+
+static enum status perform(const struct auto_run *run, struct inputs *in, struct fault *fault)
+{
+	unsigned int written;
+
+	switch (run->facts.task) {
+	case AUTO_SIGN:
+		return sign(in, fault);
+	case AUTO_CEREMONY:
+		return take_ceremony_step(&in->visit, fault);
+	case AUTO_APPROVE:
+		return approval_write(&in->visit, &in->proposal, fault);
+	case AUTO_DECRYPT:
+		return share_write(&in->visit, &written, fault);
+	case AUTO_ERASE:
+	case AUTO_TASKS:
+		break;
+	}
+	return erase(run, fault);
+}
+
+/* --- the command ------------------------------------------------------------------------------ */
+
+static int decide(const struct auto_run *run, struct inputs *in, struct fault *fault)
+{
+	const struct auto_verdict verdict = auto_policy_decide(&run->facts);
+	struct auto_question q;
+
+	printf("answer=%s\n", auto_policy_answer_name(verdict.answer));
+	if (verdict.answer == AUTO_YES)
+		return perform(run, in, fault) == ST_OK ? cli_done(CLI_YES) : cli_fault(fault);
+	printf("clause=%s\n", auto_policy_clause_name(verdict.clause));
+	if (auto_question_make(&q, run, verdict.clause)) {
+		if (auto_record_ask(run->folder, &q, fault) != ST_OK)
+			return cli_fault(fault);
+		printf("question=%s\n", q.id);
+	}
+	auto_explain(fault, run, verdict);
+	(void)cli_fault(fault);   /* the answer decides the exit code */
+	return verdict.answer == AUTO_WAIT ? CLI_TEMPORARY :
+	       verdict.answer == AUTO_ASK ? CLI_UNSURE : CLI_NO;
+}
+
+/* The first option that the task needs and did not get; NULL if there is none. */
+static const char *missing_option(enum auto_task task)
+{
+	if (task == AUTO_SIGN && opt.manifest == NULL)
+		return "--manifest";
+	if (task != AUTO_SIGN && opt.archive == NULL)
+		return "--archive";
+	if (task == AUTO_APPROVE && opt.file == NULL)
+		return "--proposal";
+	return task != AUTO_ERASE && opt.out == NULL ? "--out" : NULL;
+}
+
+static enum status read_options(struct auto_run *run, struct fault *fault)
+{
+	const char *slash = strrchr(opt.key, '/');
+	enum auto_task task = AUTO_SIGN;
+
+	while (task < AUTO_TASKS && strcmp(opt.task, TASKS[task]) != 0)
+		task++;
+	if (task == AUTO_TASKS)
+		return fault_set(fault, ST_USAGE, "the task must be sign, ceremony, approve, decrypt or "
+		                 "erase");
+	if (missing_option(task) != NULL)
+		return fault_set(fault, ST_USAGE, "this task needs %s", missing_option(task));
+	run->facts.task = task;
+	run->facts.is_meeting = opt.is_meeting;
+	(void)snprintf(run->folder, sizeof(run->folder), "%.*s.",
+	               slash == NULL ? 0 : (int)(slash + 1 - opt.key), opt.key);
+	return ST_OK;
+}
+
+int run_auto(void)
+{
+	struct fault fault = { 0 };
+	struct auto_run run = { .rare_below = 0 };
+	struct inputs in = { .manifest = NULL };
+	int code;
+
+	if (read_options(&run, &fault) != ST_OK)
+		return cli_misuse(&fault);
+	opt.yes = true;
+	code = gather(&run, &in, &fault) == ST_OK ? decide(&run, &in, &fault) : cli_fault(&fault);
+	visit_end(&in.visit);
+	manifest_free(in.manifest);
+	free(in.proposal_file);
+	return code;
+}
