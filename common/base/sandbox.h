@@ -9,6 +9,8 @@
 
 #include "crypto/status.h"
 
+#include <stdbool.h>
+
 /*
  * No core dumps (RLIMIT_CORE 0, not dumpable), umask 077, no new privileges.  The first call of
  * every main.  ST_DENIED when the system refuses: stop.
@@ -24,6 +26,12 @@ MUST_USE enum status sandbox_start_for_sendmail(void);
  * is not.  ST_NOT_FOUND: this kernel has no Landlock, nothing has changed; ST_DENIED.
  */
 MUST_USE enum status sandbox_folders(const char *const *write, const char *const *read);
+/*
+ * The same for a child of the server, which also cannot run what it writes, or make symbolic links
+ * and devices.  Newer kernels enforce more: TCP only with has_tcp (Linux 6.7), no signals to other
+ * processes (6.12), and no Unix sockets of other processes outside `write` (Landlock 9).
+ */
+MUST_USE enum status sandbox_child(const char *const *write, const char *const *read, bool has_tcp);
 
 /*
  * From now on the process keeps files and answers on descriptors that are open: whatever else it

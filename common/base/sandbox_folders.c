@@ -16,12 +16,22 @@
 #include <unistd.h>
 
 /* Of a later kernel than the headers. */
-static const uint64_t TRUNCATE = UINT64_C(1) << 14;
+#define TRUNCATE     (UINT64_C(1) << 14)
+#define RESOLVE_UNIX (UINT64_C(1) << 16)
+enum { TCP_BIND_AND_CONNECT = 3, SCOPE_SOCKETS_AND_SIGNALS = 3 };
+enum { VERSION_TCP = 4, VERSION_SCOPES = 6, VERSION_UNIX = 9 };
+
+/* struct landlock_ruleset_attr.  An older kernel accepts it if the later members are 0. */
+struct ruleset {
+	uint64_t files, network, scopes;
+};
 
 static const uint64_t READ = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_READ_DIR |
 	LANDLOCK_ACCESS_FS_EXECUTE;
 static const uint64_t OF_FILES = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE |
-	LANDLOCK_ACCESS_FS_EXECUTE | (UINT64_C(1) << 14);
+	LANDLOCK_ACCESS_FS_EXECUTE | TRUNCATE | RESOLVE_UNIX;
+static const uint64_t NOT_FOR_CHILDREN = LANDLOCK_ACCESS_FS_EXECUTE | LANDLOCK_ACCESS_FS_MAKE_SYM |
+	LANDLOCK_ACCESS_FS_MAKE_CHAR | LANDLOCK_ACCESS_FS_MAKE_BLOCK;
 
 /* Everything that this version can forbid. */
 static uint64_t all_rights(long version)
@@ -60,25 +70,45 @@ static enum status allow_all(int rules, const char *const *paths, uint64_t right
 	return st;
 }
 
-enum status sandbox_folders(const char *const *write, const char *const *read)
+static long find_version(void)
 {
-	struct landlock_ruleset_attr attr = { 0 };
-	long version = syscall(SYS_landlock_create_ruleset, NULL, 0,
-	                       LANDLOCK_CREATE_RULESET_VERSION);
-	long rules;
+	return syscall(SYS_landlock_create_ruleset, NULL, 0, LANDLOCK_CREATE_RULESET_VERSION);
+}
+
+static enum status enforce(const struct ruleset *handled, const char *const *write,
+                           uint64_t write_rights, const char *const *read)
+{
+	const long rules = syscall(SYS_landlock_create_ruleset, handled, sizeof(*handled), 0);
 	enum status st;
 
-	if (version < 1)
-		return ST_NOT_FOUND;
-	attr.handled_access_fs = all_rights(version);
-	rules = syscall(SYS_landlock_create_ruleset, &attr, sizeof(attr), 0);
 	if (rules < 0)
 		return ST_DENIED;
-	if ((st = allow_all((int)rules, write, attr.handled_access_fs)) == ST_OK &&
+	if ((st = allow_all((int)rules, write, write_rights)) == ST_OK &&
 	    (st = allow_all((int)rules, read, READ)) == ST_OK &&
 	    (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 ||
 	     syscall(SYS_landlock_restrict_self, (int)rules, 0) != 0))
 		st = ST_DENIED;
 	(void)close((int)rules);
 	return st;
+}
+
+enum status sandbox_folders(const char *const *write, const char *const *read)
+{
+	const long version = find_version();
+	const struct ruleset handled = { .files = all_rights(version) };
+
+	return version < 1 ? ST_NOT_FOUND : enforce(&handled, write, handled.files, read);
+}
+
+enum status sandbox_child(const char *const *write, const char *const *read, bool has_tcp)
+{
+	const long version = find_version();
+	const struct ruleset handled = {
+		.files = all_rights(version) | (version >= VERSION_UNIX ? RESOLVE_UNIX : 0),
+		.network = version >= VERSION_TCP && !has_tcp ? TCP_BIND_AND_CONNECT : 0,
+		.scopes = version >= VERSION_SCOPES ? SCOPE_SOCKETS_AND_SIGNALS : 0,
+	};
+
+	return version < 1 ? ST_NOT_FOUND :
+	       enforce(&handled, write, handled.files & ~NOT_FOR_CHILDREN, read);
 }
