@@ -1,0 +1,36 @@
+/*
+ * forward.h: passes HTTP requests to the supervisor, each in a thread of its own.
+ *
+ * A thread touches only its own exchange, and the body of its suspended connection.
+ */
+#ifndef KALPIS_CONSOLE_FORWARD_H
+#define KALPIS_CONSOLE_FORWARD_H
+
+#include "common/http/envelope.h"
+#include "common/http/peers.h"
+
+struct exchange {
+	struct peer peer;
+	const struct forward *forward;
+	struct envelope request;    /* its body is borrowed from the peer */
+	struct envelope response;
+};
+
+struct forward {
+	struct peers *peers;
+	const char *supervisor;     /* its socket */
+	int done[2];                /* a pipe, on which each thread writes its exchange's address */
+};
+
+/* The first language of Accept-Language that Kalpis speaks. */
+const char *forward_language(const struct peer *c);
+/* For peers.answer. */
+enum MHD_Result forward_answer(const struct forward *f, struct exchange *x, const char *path,
+                               const char *method);
+/* Call it when done[0] is readable. */
+void forward_collect(const struct forward *f);
+/* Responds with the API's Error. */
+enum MHD_Result forward_refuse(struct peer *c, unsigned int status, const char *code,
+                               const char *what, const char *next);
+
+#endif
