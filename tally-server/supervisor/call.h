@@ -1,0 +1,54 @@
+/*
+ * call.h: one request to the supervisor, which a process of its own answers.
+ */
+#ifndef KALPIS_SUPERVISOR_CALL_H
+#define KALPIS_SUPERVISOR_CALL_H
+
+#include "common/http/envelope.h"
+#include "common/words/words.h"
+#include "tally-server/supervisor/records.h"
+
+enum {
+	HTTP_OK = 200, HTTP_CREATED = 201, HTTP_ACCEPTED = 202, HTTP_NO_CONTENT = 204,
+	HTTP_BAD_REQUEST = 400, HTTP_UNAUTHORISED = 401, HTTP_FORBIDDEN = 403, HTTP_NOT_FOUND = 404,
+	HTTP_WRONG_METHOD = 405, HTTP_CONFLICT = 409, HTTP_STALE = 412, HTTP_INVALID = 422,
+	HTTP_NO_REVISION = 428, HTTP_TOO_MANY = 429, HTTP_FAILED = 500, HTTP_UNAVAILABLE = 503
+};
+
+struct call {
+	struct settings settings;
+	struct dir run;
+	struct store store;
+	int socket;                          /* to the front; -1 once the response was sent */
+	struct envelope request, response;
+	const char *language;
+	json_t *json;                        /* the request's body, after call_parse */
+	char caller[MAIL_ADDRESS_BYTES];     /* "" without a token */
+	struct record election;              /* under /elections/N */
+	const char *path;                    /* what follows that */
+};
+
+/* A handler sets c->response, and returns its status. */
+typedef unsigned int call_handler(struct call *c);
+
+/* Call call_close afterwards, also after a failure. */
+MUST_USE enum status call_open(struct call *c, const struct dir *home, const struct dir *run,
+                               struct fault *fault);
+void call_close(struct call *c);
+/* Sends the response, unless that has been done. */
+void call_send(struct call *c);
+
+/* Parses the body with json_unpack's format.  Returns 0, or refuses the request. */
+unsigned int call_parse(struct call *c, const char *format, ...);
+/* what and next are marked with WORDS, and are translated here.  next and field may be NULL. */
+unsigned int call_refuse(struct call *c, unsigned int status, const char *code, const char *what,
+                         const char *next, const char *field);
+/* The same for a limit: `what` has one %u. */
+unsigned int call_refuse_limit(struct call *c, unsigned int status, const char *what, uint64_t limit,
+                               const char *next, const char *field);
+unsigned int call_refuse_missing(struct call *c);
+unsigned int call_refuse_busy(struct call *c);
+/* Logs an event of the server's own, with the election's number and the status, and answers 500. */
+unsigned int call_fail(struct call *c, const char *event, enum status st);
+
+#endif

@@ -1,0 +1,253 @@
+/*
+ * child.c: forks, confines and reaps children.
+ */
+#include "tally-server/supervisor/child.h"
+
+#include "common/base/clock.h"
+#include "common/base/sandbox.h"
+#include "common/base/sibling.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/signalfd.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { PATHS_MAX = 256, PROGRAMS_MAX = 128, NOT_STARTED = 127, AWAIT_US = 10000 };
+enum { PAUSE_FIRST_MS = 250, DOUBLINGS_MAX = 8, LONG_RUN_MS = 60000 };
+enum { CHECK_PASSED, CHECK_NO_LANDLOCK, CHECK_READABLE };
+
+static const char *const SYSTEM[] = {
+	"/usr", "/bin", "/lib", "/lib64", "/proc", "/dev/urandom", "/sys/devices/system/cpu",
+	"/var/cache/fontconfig", "/etc/fonts", "/etc/ld.so.cache", "/etc/localtime", "/etc/ssl/certs",
+	"/etc/ssl/openssl.cnf", "/etc/resolv.conf", "/run/systemd/resolve", "/etc/hosts",
+	"/etc/host.conf", "/etc/gai.conf", "/etc/nsswitch.conf", "/etc/passwd", "/etc/group", NULL
+};
+
+/* --- confinement ----------------------------------------------------------------------------- */
+
+struct paths {
+	char *at[PATHS_MAX + 1];
+	size_t count;
+	bool is_incomplete;
+};
+
+static void add(struct paths *p, const char *path)
+{
+	if (p->count < PATHS_MAX && (p->at[p->count] = strdup(path)) != NULL)
+		p->count++;
+	else
+		p->is_incomplete = true;
+}
+
+static void add_all(struct paths *p, const char *const *paths)
+{
+	for (size_t i = 0; paths != NULL && paths[i] != NULL; i++)
+		add(p, paths[i]);
+}
+
+/* Not the programs' subfolders, since a developer may keep a server's home folder among them. */
+static void add_programs(struct paths *p)
+{
+	struct file_names names = { 0 };
+	struct dir folder;
+
+	if (sibling_path(folder.path, ".") != ST_OK || strncmp(folder.path, "/usr/", 5) == 0)
+		return;
+	add(p, dir_path(&folder, "share/kalpis").text);
+	add(p, dir_path(&folder, "../share/kalpis").text);
+	if (dir_list(&folder, ".", &names, PROGRAMS_MAX) != ST_OK)
+		p->is_incomplete = true;
+	for (size_t i = 0; i < names.count; i++)
+		if (!file_is_folder(dir_path(&folder, names.name[i]).text))
+			add(p, dir_path(&folder, names.name[i]).text);
+	file_names_free(&names);
+}
+
+enum status child_confine(const char *const *write, const char *const *read, bool has_tcp)
+{
+	const char *certificates = getenv("SSL_CERT_FILE");
+	struct paths w = { .count = 0 }, r = { .count = 0 };
+	enum status st;
+
+	add(&w, "/dev/null");
+	add_all(&w, write);
+	add_all(&r, SYSTEM);
+	add_all(&r, read);
+	add_programs(&r);
+	if (certificates != NULL)
+		add(&r, certificates);
+	st = w.is_incomplete || r.is_incomplete ? ST_LIMIT :
+	     sandbox_child((const char *const *)w.at, (const char *const *)r.at, has_tcp);
+	for (size_t i = 0; i < PATHS_MAX; i++) {
+		free(w.at[i]);
+		free(r.at[i]);
+	}
+	return st;
+}
+
+enum status child_check(const struct dir *home, struct fault *fault)
+{
+	const pid_t pid = fork();
+	int how = -1;
+
+	if (pid == 0)
+		_exit(child_confine(NULL, NULL, false) != ST_OK ? CHECK_NO_LANDLOCK :
+		      open(home->path, O_RDONLY | O_CLOEXEC) >= 0 ? CHECK_READABLE : CHECK_PASSED);
+	if (pid > 0 && waitpid(pid, &how, 0) == pid && how == 0)
+		return ST_OK;
+	if (WIFEXITED(how) && WEXITSTATUS(how) == CHECK_READABLE) {
+		(void)fault_set(fault, ST_CONFIG, "every process could read %s", home->path);
+		fault_next(fault, "Move the server's folder out of the system's folders, such as /usr.");
+	} else {
+		(void)fault_set(fault, ST_CONFIG, "processes cannot be confined with Landlock here");
+		fault_next(fault, "Use Linux 5.19 or later with Landlock switched on, as Debian 12 has it. "
+		           "A container must allow Landlock's system calls.");
+	}
+	fault_why(fault, "An intruder in one process could read the keys of all elections.");
+	return ST_CONFIG;
+}
+
+/* --- starting -------------------------------------------------------------------------------- */
+
+int child_detach(int keep)
+{
+	const int first = STDERR_FILENO + 1;
+	sigset_t none;
+
+	if (keep > first && dup3(keep, first, O_CLOEXEC) < 0)
+		_exit(NOT_STARTED);
+	closefrom(keep >= first ? first + 1 : first);
+	if (sigemptyset(&none) != 0 || sigprocmask(SIG_SETMASK, &none, NULL) != 0 ||
+	    prctl(PR_SET_PDEATHSIG, SIGTERM) != 0)
+		_exit(NOT_STARTED);
+	return keep >= first ? first : -1;
+}
+
+/* An election's programs may name members in their messages, so those stay in its folder. */
+static bool enter(const struct dir *work)
+{
+	const int log = open(dir_path(work, "server.log").text,
+	                     O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+
+	return log >= 0 && dup2(log, STDERR_FILENO) >= 0 && setenv("TMPDIR", work->path, 1) == 0 &&
+	       setenv("HOME", work->path, 1) == 0;
+}
+
+static void run(const struct child *c, pid_t parent)
+{
+	const int io = c->socket != 0 ? c->socket : open("/dev/null", O_RDWR | O_CLOEXEC);
+	char path[LIMIT_PATH_BYTES];
+
+	if (io < 0 || dup2(io, STDIN_FILENO) < 0 || dup2(io, STDOUT_FILENO) < 0)
+		return;
+	(void)child_detach(-1);
+	(void)signal(SIGPIPE, SIG_DFL);
+	if (getppid() == parent && setpgid(0, 0) == 0 && chdir("/") == 0 &&
+	    unsetenv("NOTIFY_SOCKET") == 0 && unsetenv("LANGUAGE") == 0 &&
+	    setenv("LC_ALL", "C.UTF-8", 1) == 0 && sibling_path(path, c->argv[0]) == ST_OK &&
+	    (c->write == NULL || child_confine(c->write, c->read, c->has_tcp) == ST_OK) &&
+	    (c->work == NULL || enter(c->work)))
+		(void)execv(path, (char *const *)(uintptr_t)c->argv);
+}
+
+pid_t child_start(const struct child *c)
+{
+	const pid_t parent = getpid(), pid = fork();
+
+	if (pid == 0) {
+		run(c, parent);
+		_exit(NOT_STARTED);
+	}
+	if (pid > 0)
+		(void)setpgid(pid, pid);   /* whichever process comes first does it */
+	return pid < 0 ? 0 : pid;
+}
+
+/* --- restarting and stopping ----------------------------------------------------------------- */
+
+bool child_is_due(const struct child_slot *slot)
+{
+	return slot->pid == 0 && clock_mono_ms() >= slot->not_before_ms;
+}
+
+void child_begin(struct child_slot *slot, pid_t pid)
+{
+	slot->pid = pid;
+	slot->started_ms = clock_mono_ms();
+	if (pid == 0)
+		child_end(slot);
+}
+
+void child_end(struct child_slot *slot)
+{
+	const uint64_t now = clock_mono_ms();
+
+	if (now >= slot->started_ms + LONG_RUN_MS)
+		slot->failures = 0;
+	slot->pid = 0;
+	slot->not_before_ms = now + ((uint64_t)PAUSE_FIRST_MS << slot->failures);
+	if (slot->failures < DOUBLINGS_MAX)
+		slot->failures++;
+}
+
+/* A backup may have paused the group. */
+void child_stop(const struct child_slot *slot)
+{
+	if (slot->pid > 0 && kill(slot->pid, SIGTERM) == 0)
+		(void)kill(-slot->pid, SIGCONT);
+}
+
+/* Until a process is reaped, no other process group can have its number. */
+static pid_t reap(idtype_t type, pid_t pid, int *how)
+{
+	siginfo_t ended = { .si_pid = 0 };
+
+	if (waitid(type, (id_t)pid, &ended, WEXITED | WNOHANG | WNOWAIT) != 0)
+		return -1;
+	if (ended.si_pid == 0)
+		return 0;
+	(void)kill(-ended.si_pid, SIGKILL);
+	return waitpid(ended.si_pid, how, 0);
+}
+
+pid_t child_reap(int *how)
+{
+	const pid_t pid = reap(P_ALL, 0, how);
+
+	return pid < 0 ? 0 : pid;
+}
+
+void child_await(const struct child_slot *slot, uint64_t deadline_ms)
+{
+	for (unsigned int us = 100; slot->pid > 0 && reap(P_PID, slot->pid, NULL) == 0;
+	     us = us < AWAIT_US ? 2 * us : us) {
+		if (clock_mono_ms() >= deadline_ms)
+			(void)kill(slot->pid, SIGKILL);
+		(void)usleep(us);
+	}
+}
+
+int child_watch(void)
+{
+	sigset_t set;
+
+	(void)signal(SIGPIPE, SIG_IGN);
+	if (sigemptyset(&set) != 0 || sigaddset(&set, SIGCHLD) != 0 || sigaddset(&set, SIGTERM) != 0 ||
+	    sigaddset(&set, SIGINT) != 0 || sigprocmask(SIG_BLOCK, &set, NULL) != 0)
+		return -1;
+	return signalfd(-1, &set, SFD_NONBLOCK | SFD_CLOEXEC);
+}
+
+bool child_must_stop(int watch)
+{
+	struct signalfd_siginfo info;
+	bool must_stop = false;
+
+	while (read(watch, &info, sizeof(info)) == sizeof(info))
+		must_stop = must_stop || info.ssi_signo != SIGCHLD;
+	return must_stop;
+}

@@ -1,0 +1,54 @@
+/*
+ * child.h: starts the server's programs, each confined to its own folders.
+ *
+ * A child leads a process group, inherits no descriptor but the standard three, and gets SIGTERM
+ * when its parent ends.  A confined one can also read the programs and the system's libraries, time
+ * zones, fonts, certificates and resolver settings, and nothing else.
+ */
+#ifndef KALPIS_SUPERVISOR_CHILD_H
+#define KALPIS_SUPERVISOR_CHILD_H
+
+#include "tally-server/host/program.h"
+
+struct child {
+	const char *const *argv;          /* argv[0] is a program beside this one */
+	const char *const *write, *const *read;   /* as for sandbox_child; write NULL: not confined */
+	bool has_tcp;
+	const struct dir *work;           /* for `server.log` and temporary files; NULL: our stderr */
+	int socket;                       /* its standard input and output; 0: /dev/null */
+};
+
+/* 0 if there is no new process.  One that cannot be confined exits without running the program. */
+pid_t child_start(const struct child *c);
+/* Confines the calling process in the same way. */
+MUST_USE enum status child_confine(const char *const *write, const char *const *read, bool has_tcp);
+/* Fails unless the kernel can confine a child, so that it cannot read the home folder. */
+MUST_USE enum status child_check(const struct dir *home, struct fault *fault);
+
+/* When a child that ended may be started again.  All zeros: it has never run. */
+struct child_slot {
+	pid_t pid;                        /* 0: it is not running */
+	uint64_t started_ms, not_before_ms;
+	unsigned int failures;            /* short runs in a row */
+};
+
+bool child_is_due(const struct child_slot *slot);
+void child_begin(struct child_slot *slot, pid_t pid);
+/* Its process has been reaped.  The pause doubles with each short run, up to a minute. */
+void child_end(struct child_slot *slot);
+/* Sends SIGTERM, if it is running. */
+void child_stop(const struct child_slot *slot);
+/* Reaps an ended child, after killing what is left of its process group.  0: none has ended. */
+pid_t child_reap(int *how);
+/* Waits for it to end, and kills it at the deadline. */
+void child_await(const struct child_slot *slot, uint64_t deadline_ms);
+
+/* SIGCHLD, SIGTERM and SIGINT are blocked, and make the returned descriptor readable. */
+int child_watch(void);
+/* Empties that descriptor.  True: the process was asked to stop. */
+bool child_must_stop(int watch);
+/* For a fork that runs no other program: closes all other descriptors than `keep` and the standard
+ * three, unblocks signals, and ends with the parent.  Returns keep's new number. */
+int child_detach(int keep);
+
+#endif

@@ -1,0 +1,120 @@
+/*
+ * delegate.c: writes an election's hosted settings, and starts its API process or its service.
+ */
+#include "tally-server/supervisor/delegate.h"
+
+#include "common/base/clock.h"
+#include "tally-server/host/api/request.h"
+#include "tally-server/host/online/hosted.h"
+#include "tally-server/supervisor/child.h"
+#include "tally-server/supervisor/folders.h"
+
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+enum { EXIT_MS = 2000, PAGE_BYTES = SETTINGS_ORIGIN_BYTES + 48 };
+
+struct place {
+	struct dir home, work, hosted, throttle;
+	char origin[SETTINGS_ORIGIN_BYTES], page[PAGE_BYTES];
+};
+
+/* Files are written only if they differ, so the settings are always current at little cost. */
+static enum status prepare(struct place *p, const struct settings *s, const struct dir *run,
+                           const struct record *r)
+{
+	const struct path socket = folders_socket(run, r->name);
+	struct fault fault;
+	enum status st;
+
+	p->home = folders_of(&s->home, FOLDERS_ELECTIONS, r->id);
+	p->work = dir_child(&p->home, "private");
+	p->hosted = folders_of(&s->home, FOLDERS_HOSTED, r->id);
+	p->throttle = dir_child(&s->home, FOLDERS_MAIL);
+	settings_origin(p->origin, s, r->name);
+	(void)snprintf(p->page, sizeof(p->page), "%s/#/elections/%llu", s->console,
+	               (unsigned long long)r->id);
+	if (!file_is_folder(p->home.path))
+		return ST_NOT_FOUND;
+	if ((!file_is_folder(p->hosted.path) || !file_is_folder(p->work.path)) &&
+	    (st = folders_make_election(&s->home, r->id, &fault)) != ST_OK)
+		return st;
+	return hosted_write(&(struct hosted){
+		.origin = p->origin, .console = p->page, .operator_address = s->contact,
+		.socket = socket.text, .first_port = r->port, .from = s->from, .mail = s->mail,
+		.limits = s->mail_limits, .throttle_folder = p->throttle.path,
+		.has_backup = s->backup[0] != '\0',
+	}, &p->hosted, &fault);
+}
+
+static enum status exchange(struct envelope *response, const struct envelope *request,
+                            const struct place *p)
+{
+	const uint64_t deadline = clock_mono_ms() + UINT64_C(1000) * REQUEST_SECONDS;
+	const struct path settings = dir_path(&p->hosted, HOSTED_SETTINGS);
+	struct child_slot slot = { 0 };
+	enum status st = ST_IO;
+	int ends[2];
+
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
+		return ST_IO;
+	slot.pid = child_start(&(struct child){
+		.argv = ARGV("kalpis-host", "api", "--home", p->home.path, "--hosted", p->hosted.path),
+		.write = ARGV(p->home.path), .read = ARGV(settings.text), .work = &p->work,
+		.socket = ends[1],
+	});
+	(void)close(ends[1]);
+	if (slot.pid != 0 && fcntl(ends[0], F_SETFL, O_NONBLOCK) == 0 &&
+	    (st = envelope_write(request, ends[0], deadline)) == ST_OK)
+		st = envelope_read(response, ends[0], ENVELOPE_BODY_BYTES, deadline);
+	(void)close(ends[0]);
+	child_await(&slot, clock_mono_ms() + EXIT_MS);
+	return st;
+}
+
+unsigned int delegate_ask(struct call *c, const struct record *r, struct delegate_request request)
+{
+	struct envelope e = request.body == NULL ? (struct envelope){ 0 } : *request.body;
+	struct place p;
+	enum status st = prepare(&p, &c->settings, &c->run, r);
+	uint64_t status;
+
+	envelope_free(&c->response);
+	if (st != ST_OK)
+		return call_fail(c, "folder-failed", st);
+	e.head = json_pack("{ss ss so ss ss ss ss ss sI}", "method", request.method,
+	                   "path", request.path,
+	                   "query", request.query == NULL ? json_object() : json_incref(request.query),
+	                   "kind", r->kind->name, "organiser", c->caller, "language", c->language,
+	                   "origin", p.origin, "console", p.page,
+	                   "members_max", (json_int_t)c->settings.members_max);
+	st = exchange(&c->response, &e, &p);
+	json_decref(e.head);
+	status = envelope_number(&c->response, "status");
+	if (st == ST_OK && status >= HTTP_OK && status <= HTTP_UNAVAILABLE)
+		return (unsigned int)status;
+	envelope_free(&c->response);
+	return call_fail(c, "api-failed", st == ST_OK ? ST_FORMAT : st);
+}
+
+const json_t *delegate_facts(const struct call *c)
+{
+	const json_t *facts = json_object_get(c->response.head, "facts");
+
+	return json_is_object(json_object_get(facts, "summary")) ? facts : NULL;
+}
+
+pid_t delegate_start_service(const struct settings *s, const struct dir *run, const struct record *r)
+{
+	struct place p;
+
+	if (prepare(&p, s, run, r) != ST_OK || folders_make_election(&s->home, r->id, NULL) != ST_OK)
+		return 0;
+	return child_start(&(struct child){
+		.argv = ARGV("kalpis-host", r->kind->command, "--home", p.home.path, "--hosted",
+		             p.hosted.path, "serve"),
+		.write = ARGV(p.home.path, p.throttle.path), .read = ARGV(p.hosted.path), .has_tcp = true,
+		.work = &p.work,
+	});
+}

@@ -1,0 +1,31 @@
+/*
+ * delegate.h: runs kalpis-host for one election, confined to its folder.
+ *
+ * The supervisor itself never parses an election's files, or anything that an organiser uploads.
+ */
+#ifndef KALPIS_SUPERVISOR_DELEGATE_H
+#define KALPIS_SUPERVISOR_DELEGATE_H
+
+#include "tally-server/supervisor/call.h"
+
+#include <sys/types.h>
+
+/* A request of request.h.  Everything is borrowed; query and body may be NULL. */
+struct delegate_request {
+	const char *method, *path;
+	json_t *query;
+	const struct envelope *body;
+};
+
+/*
+ * Replaces c->response by the answer of `kalpis-host api`, and returns its status.  That process
+ * has no TCP, and cannot read the mail password.
+ */
+unsigned int delegate_ask(struct call *c, const struct record *r, struct delegate_request request);
+/* The facts of c->response, or NULL. */
+const json_t *delegate_facts(const struct call *c);
+
+/* Returns the service's process id, or 0. */
+pid_t delegate_start_service(const struct settings *s, const struct dir *run, const struct record *r);
+
+#endif

@@ -1,0 +1,82 @@
+/*
+ * folders.c: creates the server's folders with their permissions.
+ */
+#include "tally-server/supervisor/folders.h"
+
+#include <errno.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+const char *const FOLDERS_GATEWAY_READS[] = { "gateway", "public", "status", "result", NULL };
+const char *const FOLDERS_GATEWAY_WRITES[] = { "inbox", "gateway-data", NULL };
+
+struct dir folders_of(const struct dir *home, const char *parent, uint64_t id)
+{
+	char name[64];
+
+	(void)snprintf(name, sizeof(name), "%s/%llu", parent, (unsigned long long)id);
+	return dir_child(home, name);
+}
+
+struct path folders_socket(const struct dir *run, const char *name)
+{
+	const struct dir folder = dir_child(run, name);
+
+	return dir_path(&folder, "http");
+}
+
+static enum status make_all(const struct dir *parent, const char *const *names,
+                            enum file_access access, struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	for (size_t i = 0; st == ST_OK && names[i] != NULL; i++)
+		st = dir_make(parent, fault, names[i], access);
+	return st;
+}
+
+enum status folders_make(const struct dir *home, struct fault *fault)
+{
+	static const char *const PUBLIC[] = { FOLDERS_ELECTIONS, FOLDERS_SITES, FOLDERS_FRONT, NULL };
+	static const char *const PRIVATE[] = { FOLDERS_PRIVATE, FOLDERS_HOSTED, FOLDERS_RUNNING,
+	                                       FOLDERS_MAIL, NULL };
+	const enum status st = make_all(home, PUBLIC, FILE_PUBLIC, fault);
+
+	return st != ST_OK ? st : make_all(home, PRIVATE, FILE_PRIVATE, fault);
+}
+
+/* A restore may have lost the group and the permissions, so they are set each time. */
+static enum status share(const struct dir *election, const char *name, const struct dir *home,
+                         struct fault *fault)
+{
+	const struct path path = dir_path(election, name);
+	struct stat info;
+
+	if (stat(home->path, &info) == 0 && lchown(path.text, (uid_t)-1, info.st_gid) == 0 &&
+	    chmod(path.text, 0770) == 0)
+		return ST_OK;
+	return dir_refuse(election, fault, file_status(errno), name);
+}
+
+enum status folders_make_election(const struct dir *home, uint64_t id, struct fault *fault)
+{
+	const struct dir election = folders_of(home, FOLDERS_ELECTIONS, id);
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
+	enum status st;
+
+	if ((st = dir_make(&hosted, fault, ".", FILE_PRIVATE)) != ST_OK ||
+	    (st = dir_make(&election, fault, ".", FILE_PUBLIC)) != ST_OK ||
+	    (st = dir_make(&election, fault, "private", FILE_PRIVATE)) != ST_OK ||
+	    (st = make_all(&election, FOLDERS_GATEWAY_READS, FILE_PUBLIC, fault)) != ST_OK)
+		return st;
+	st = make_all(&election, FOLDERS_GATEWAY_WRITES, FILE_PRIVATE, fault);
+	for (size_t i = 0; st == ST_OK && FOLDERS_GATEWAY_WRITES[i] != NULL; i++)
+		st = share(&election, FOLDERS_GATEWAY_WRITES[i], home, fault);
+	return st;
+}
+
+void folders_remove(const struct dir *folder)
+{
+	dir_empty(folder, ".");
+	(void)rmdir(folder->path);   /* it may never have existed */
+}

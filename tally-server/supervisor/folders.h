@@ -1,0 +1,37 @@
+/*
+ * folders.h: what lies where in the server's home folder (docs/spec/server.md).
+ *
+ * The web processes' user, if there is one, is in the home folder's group.
+ */
+#ifndef KALPIS_SUPERVISOR_FOLDERS_H
+#define KALPIS_SUPERVISOR_FOLDERS_H
+
+#include "tally-server/host/dir.h"
+
+#define FOLDERS_PRIVATE   "private"     /* the store and its locks */
+#define FOLDERS_ELECTIONS "elections"   /* ID/: an election's home folder */
+#define FOLDERS_HOSTED    "hosted"      /* ID/: its service's settings */
+#define FOLDERS_RUNNING   "running"     /* ID: its service's process group */
+#define FOLDERS_MAIL      "mail"        /* the rate limit that all senders share */
+#define FOLDERS_SITES     "sites"       /* see sites.h */
+#define FOLDERS_FAILING   "running/failing"   /* exists while some service keeps ending */
+#define FOLDERS_LOCK      "private/serve.lock"   /* the running supervisor holds it */
+#define FOLDERS_FRONT     "socket"      /* has only the next, so the front may have access */
+#define FOLDERS_SOCKET    "socket/supervisor"
+#define FOLDERS_METRICS   "metrics.prom"
+
+/* In an election's home folder: what its gateway may read, and write.  They end with NULL. */
+extern const char *const FOLDERS_GATEWAY_READS[], *const FOLDERS_GATEWAY_WRITES[];
+
+/* HOME/parent/ID */
+struct dir folders_of(const struct dir *home, const char *parent, uint64_t id);
+/* RUN/name/http */
+struct path folders_socket(const struct dir *run, const char *name);
+
+/* These create what is missing. */
+MUST_USE enum status folders_make(const struct dir *home, struct fault *fault);
+MUST_USE enum status folders_make_election(const struct dir *home, uint64_t id, struct fault *fault);
+/* Removes a folder with all that is in it. */
+void folders_remove(const struct dir *folder);
+
+#endif

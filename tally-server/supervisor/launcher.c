@@ -1,0 +1,236 @@
+/*
+ * launcher.c: starts, restarts and stops the front and the gateways.
+ */
+#include "tally-server/supervisor/launcher.h"
+
+#include "common/base/clock.h"
+#include "common/base/log.h"
+#include "common/base/notify.h"
+#include "tally-server/supervisor/child.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/names.h"
+#include "tally-server/supervisor/sites.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { GATEWAYS_MAX = 512, SITES_MAX = 1 << 20, LIST_BYTES = 64 << 20, FOLDERS_MAX = 8 };
+enum { TICK_MS = 250, STOP_MS = 10000 };
+
+static const char FRONT[] = "console", TO_FRONT[] = "../console/http";
+
+struct gateway {
+	uint64_t id;   /* 0: unused */
+	char name[SETTINGS_NAME_BYTES];
+	bool is_listed;
+	struct child_slot slot;
+};
+
+struct launcher {
+	const struct dir *home, *run;
+	struct child_slot front;
+	struct gateway gateway[GATEWAYS_MAX];
+	struct stat list;      /* as it was last read */
+	bool must_read;
+};
+
+/* --- the list -------------------------------------------------------------------------------- */
+
+/* A gateway replaces the link by its own socket. */
+static void link_to_front(const struct launcher *l, const char *name)
+{
+	const struct path socket = folders_socket(l->run, name);
+	struct stat info;
+	struct log_line line;
+
+	if (lstat(socket.text, &info) == 0 && S_ISLNK(info.st_mode))
+		return;
+	(void)unlink(socket.text);   /* there may be none */
+	if (dir_make(l->run, NULL, name, FILE_PUBLIC) == ST_OK && symlink(TO_FRONT, socket.text) == 0)
+		return;
+	log_begin(&line, LOG_LEVEL_ERROR, "link-failed");
+	log_end(&line);
+}
+
+static void take_line(struct launcher *l, const char *name, uint64_t id)
+{
+	struct gateway *unused = NULL;
+
+	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++) {
+		if (g->id != 0 && (g->id == id || strcmp(g->name, name) == 0)) {
+			g->is_listed = g->is_listed || (g->id == id && strcmp(g->name, name) == 0);
+			return;   /* an old gateway must end first, and then the list is read again */
+		}
+		if (g->id == 0 && unused == NULL)
+			unused = g;
+	}
+	link_to_front(l, name);
+	if (id != 0 && unused != NULL) {
+		*unused = (struct gateway){ .id = id, .is_listed = true };
+		(void)snprintf(unused->name, sizeof(unused->name), "%s", name);
+	}
+}
+
+/* Caddy obtains a certificate for every name that has a socket. */
+static void remove_unlisted(const struct launcher *l, const json_t *listed)
+{
+	struct file_names names = { 0 };
+
+	if (dir_list(l->run, ".", &names, SITES_MAX) != ST_OK)
+		return;
+	for (size_t i = 0; i < names.count; i++)
+		if (!names_is_reserved(names.name[i]) && json_object_get(listed, names.name[i]) == NULL &&
+		    unlink(folders_socket(l->run, names.name[i]).text) == 0)
+			(void)rmdir(dir_path(l->run, names.name[i]).text);
+	file_names_free(&names);
+}
+
+static void read_list(struct launcher *l)
+{
+	json_t *listed;
+	struct stat info;
+	uint8_t *text;
+	size_t len;
+
+	if (stat(dir_path(l->home, SITES_LIST).text, &info) != 0 ||
+	    (!l->must_read && info.st_ino == l->list.st_ino &&
+	     info.st_mtim.tv_sec == l->list.st_mtim.tv_sec &&
+	     info.st_mtim.tv_nsec == l->list.st_mtim.tv_nsec) ||
+	    dir_read(l->home, SITES_LIST, &text, &len, LIST_BYTES) != ST_OK)
+		return;
+	l->list = info;
+	l->must_read = false;
+	listed = json_object();
+	for (size_t i = 0; i < GATEWAYS_MAX; i++)
+		l->gateway[i].is_listed = false;
+	for (char *rest = (char *)text, *line; (line = strsep(&rest, "\n")) != NULL;) {
+		const char *name = strsep(&line, " ");
+
+		if (line != NULL && names_is_valid(name, SETTINGS_NAME_BYTES - 1) &&
+		    json_object_set_new(listed, name, json_true()) == 0)
+			take_line(l, name, strtoull(line, NULL, 10));
+	}
+	remove_unlisted(l, listed);
+	json_decref(listed);
+	free(text);
+}
+
+/* --- the processes --------------------------------------------------------------------------- */
+
+static pid_t start_front(const struct launcher *l)
+{
+	const struct path sites = dir_path(l->home, FOLDERS_SITES);
+	const struct path supervisor = dir_path(l->home, FOLDERS_SOCKET);
+
+	return child_start(&(struct child){
+		.argv = ARGV("kalpis-console", "--socket", folders_socket(l->run, FRONT).text,
+		             "--supervisor", supervisor.text, "--sites", sites.text),
+		.write = ARGV(dir_path(l->run, FRONT).text, dir_path(l->home, FOLDERS_FRONT).text),
+		.read = ARGV(sites.text),
+	});
+}
+
+static void join_all(const char **out, struct path *storage, const struct dir *folder,
+                     const char *const *names)
+{
+	for (size_t i = 0; names[i] != NULL; i++) {
+		storage[i] = dir_path(folder, names[i]);
+		out[i] = storage[i].text;
+	}
+}
+
+static void start_gateway(const struct launcher *l, struct gateway *g)
+{
+	const struct dir election = folders_of(l->home, FOLDERS_ELECTIONS, g->id);
+	const struct path config = dir_path(&election, "gateway/gateway.ini");
+	const struct path sockets = dir_path(l->run, g->name);
+	const char *write[FOLDERS_MAX] = { sockets.text }, *read[FOLDERS_MAX] = { NULL };
+	struct path storage[2][FOLDERS_MAX];
+
+	if (!file_is_there(config.text))
+		return;
+	join_all(write + 1, storage[0], &election, FOLDERS_GATEWAY_WRITES);
+	join_all(read, storage[1], &election, FOLDERS_GATEWAY_READS);
+	child_begin(&g->slot, child_start(&(struct child){
+		.argv = ARGV("voter-gateway", "--config", config.text), .write = write, .read = read,
+		.has_tcp = true,
+	}));
+}
+
+static void take_exit(struct launcher *l, pid_t pid, int how)
+{
+	struct log_line line;
+
+	log_begin(&line, how == 0 ? LOG_LEVEL_INFO : LOG_LEVEL_WARN,
+	          pid == l->front.pid ? "front-ended" : "gateway-ended");
+	if (pid == l->front.pid)
+		child_end(&l->front);
+	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++)
+		if (g->slot.pid == pid) {
+			child_end(&g->slot);
+			link_to_front(l, g->name);
+			log_number(&line, "election", g->id);
+		}
+	log_number(&line, "wait-status", (uint64_t)how);
+	log_end(&line);
+}
+
+static void update(struct launcher *l)
+{
+	pid_t pid;
+	int how;
+
+	while ((pid = child_reap(&how)) != 0)
+		take_exit(l, pid, how);
+	read_list(l);
+	if (child_is_due(&l->front) && dir_has(l->home, FOLDERS_SOCKET))
+		child_begin(&l->front, start_front(l));
+	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++) {
+		if (g->is_listed && child_is_due(&g->slot))
+			start_gateway(l, g);
+		if (!g->is_listed)
+			child_stop(&g->slot);
+		if (!g->is_listed && g->id != 0 && g->slot.pid == 0) {
+			g->id = 0;
+			l->must_read = true;
+		}
+	}
+}
+
+enum status launcher_run(const struct dir *home, const struct dir *run, struct fault *fault)
+{
+	static struct launcher l;
+	struct pollfd watch = { .events = POLLIN };
+	uint64_t deadline;
+	enum status st;
+	int lock;
+
+	l.home = home;
+	l.run = run;
+	if ((st = child_check(home, fault)) != ST_OK ||
+	    (st = dir_make(run, fault, FRONT, FILE_PUBLIC)) != ST_OK)
+		return st;
+	if ((st = file_lock(&lock, dir_path(run, ".lock").text)) != ST_OK)
+		return fault_set(fault, st, "a server is already running in %s", run->path);
+	if ((watch.fd = child_watch()) < 0)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	notify_open();
+	notify_ready();
+	while (!child_must_stop(watch.fd)) {
+		update(&l);
+		notify_alive(clock_mono_ms());
+		log_flush();
+		(void)poll(&watch, 1, TICK_MS);
+	}
+	deadline = clock_mono_ms() + STOP_MS;
+	child_stop(&l.front);
+	for (size_t i = 0; i < GATEWAYS_MAX; i++)
+		child_stop(&l.gateway[i].slot);
+	child_await(&l.front, deadline);
+	for (size_t i = 0; i < GATEWAYS_MAX; i++)
+		child_await(&l.gateway[i].slot, deadline);
+	return ST_OK;
+}

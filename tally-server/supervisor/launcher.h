@@ -1,0 +1,17 @@
+/*
+ * launcher.h: runs the processes that speak HTTP: the front, and each running election's gateway.
+ *
+ * It follows the supervisor's list (sites.h), and needs neither the settings nor the store, so it
+ * can run as a user who cannot read any trustee's, officer's or node's key.  Each listed name gets
+ * the socket RUN/NAME/http, which is its gateway's or a link to the front's.
+ */
+#ifndef KALPIS_SUPERVISOR_LAUNCHER_H
+#define KALPIS_SUPERVISOR_LAUNCHER_H
+
+#include "tally-server/host/dir.h"
+
+/* Runs until SIGTERM or SIGINT. */
+MUST_USE enum status launcher_run(const struct dir *home, const struct dir *run,
+                                  struct fault *fault);
+
+#endif

@@ -1,0 +1,222 @@
+/*
+ * records.c: reads and describes elections' rows, leases ports, and takes locks.
+ */
+#include "tally-server/supervisor/records.h"
+
+#include "common/base/clock.h"
+#include "crypto/hash.h"
+#include "tally-server/supervisor/folders.h"
+
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { LOCK_PAUSE_US = 20000, SUMMARY_BYTES = 16 << 10 };
+
+static const struct records_kind KINDS[] = {
+	{ "election", "online" },
+};
+
+const struct records_kind *records_kind(const char *name)
+{
+	for (size_t i = 0; i < sizeof(KINDS) / sizeof(KINDS[0]); i++)
+		if (strcmp(KINDS[i].name, name) == 0)
+			return &KINDS[i];
+	return NULL;
+}
+
+bool records_parse(struct record *out, const json_t *row)
+{
+	*out = (struct record){
+		.id = store_number_of(row, "id"), .revision = store_number_of(row, "revision"),
+		.kind = records_kind(store_text_of(row, "kind")),
+		.is_named = store_number_of(row, "is_named") != 0,
+		.is_changing = store_number_of(row, "is_changing") != 0,
+		.is_stale = store_number_of(row, "is_stale") != 0,
+		.is_started = store_number_of(row, "is_started") != 0,
+		.service = (enum records_service)store_number_of(row, "service"),
+		.ran = store_number_of(row, "ran"), .port = (unsigned int)store_number_of(row, "port"),
+		.has_lease = store_number_of(row, "has_lease") != 0,
+	};
+	out->has_expired = !out->is_started &&
+	                   store_number_of(row, "changed") + RECORDS_DRAFT_S <= clock_unix_s();
+	(void)snprintf(out->creator, sizeof(out->creator), "%s", store_text_of(row, "creator"));
+	(void)snprintf(out->name, sizeof(out->name), "%s", store_text_of(row, "name"));
+	return out->kind != NULL;
+}
+
+bool records_load(struct store *store, struct record *out, uint64_t id)
+{
+	json_t *rows = store_rows(store, "SELECT * FROM elections WHERE id = ?", "n", id);
+	const bool is_found = records_parse(out, json_array_get(rows, 0));
+
+	json_decref(rows);
+	return is_found;
+}
+
+bool records_is_organiser(struct store *store, uint64_t id, const char *address)
+{
+	return store_number(store, "SELECT 1 FROM organisers WHERE election = ? AND address = ?", "nt",
+	                    id, address) != 0;
+}
+
+/* --- summaries ------------------------------------------------------------------------------- */
+
+void records_describe(struct store *store, json_t *object, const struct settings *settings,
+                      uint64_t id)
+{
+	json_t *rows = store_rows(store, "SELECT id, kind, revision, name, changed, changed_by FROM "
+	                          "elections WHERE id = ?", "n", id);
+	json_t *people = store_rows(store, "SELECT address FROM organisers WHERE election = ? ORDER BY "
+	                            "rowid", "n", id), *organisers = json_array();
+	char origin[SETTINGS_ORIGIN_BYTES];
+
+	settings_origin(origin, settings, store_text_of(json_array_get(rows, 0), "name"));
+	/* These fail only without memory, or if the election has just been deleted. */
+	for (size_t i = 0; i < json_array_size(people); i++)
+		(void)json_array_append(organisers, json_object_get(json_array_get(people, i), "address"));
+	(void)json_object_update(object, json_array_get(rows, 0));
+	if (strcmp(store_text_of(object, "phase"), "draft") == 0)
+		(void)json_object_set_new(object, "deletes", json_integer(
+			(json_int_t)store_number_of(object, "changed") + RECORDS_DRAFT_S));
+	(void)json_object_set_new(object, "origin", json_string(origin));
+	(void)json_object_set_new(object, "organisers", organisers);
+	json_decref(rows);
+	json_decref(people);
+}
+
+json_t *records_summary(struct store *store, const struct settings *settings, uint64_t id)
+{
+	json_t *rows = store_rows(store, "SELECT summary FROM elections WHERE id = ?", "n", id);
+	json_t *stored = json_loads(store_text_of(json_array_get(rows, 0), "summary"), 0, NULL);
+	json_t *summary = json_pack("{ss ss}", "title", "", "phase", "draft");
+
+	(void)json_object_update(summary, stored);   /* a new election has none yet */
+	records_describe(store, summary, settings, id);
+	json_decref(rows);
+	json_decref(stored);
+	return summary;
+}
+
+void records_keep_summary(struct store *store, const struct record *r, const json_t *facts,
+                          const char *language)
+{
+	char *text = json_dumps(json_object_get(facts, "summary"), JSON_COMPACT);
+
+	/* Most polls find nothing new, and then write nothing. */
+	if (text != NULL && strlen(text) <= SUMMARY_BYTES)
+		store_run(store, "UPDATE elections SET summary = ?1, language = ?2 WHERE id = ?3 AND "
+		          "revision = ?4 AND (summary != ?1 OR language != ?2)", "ttnn", text, language,
+		          r->id, r->revision);
+	free(text);
+}
+
+enum records_service records_service(const json_t *facts)
+{
+	const char *service = store_text_of(facts, "service");
+
+	return strcmp(service, "always") == 0 ? RECORDS_ALWAYS :
+	       strcmp(service, "daily") == 0 ? RECORDS_DAILY : RECORDS_NEVER;
+}
+
+bool records_is_draft(const json_t *facts)
+{
+	return strcmp(store_text_of(json_object_get(facts, "summary"), "phase"), "draft") == 0;
+}
+
+/* --- ports ----------------------------------------------------------------------------------- */
+
+static bool are_free(unsigned int first)
+{
+	bool is_free = true;
+
+	for (unsigned int port = first; is_free && port < first + SETTINGS_LEASE_PORTS; port++) {
+		const struct sockaddr_in at = { .sin_family = AF_INET, .sin_port = htons((uint16_t)port),
+		                                .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
+		const int on = 1, fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+
+		is_free = fd >= 0 && setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on)) == 0 &&
+		          bind(fd, (const struct sockaddr *)&at, sizeof(at)) == 0;
+		if (fd >= 0)
+			(void)close(fd);
+	}
+	return is_free;
+}
+
+/* Earlier leases may come from another range of ports.  0: none is free. */
+static unsigned int find_ports(struct store *store, const struct settings *settings)
+{
+	for (unsigned int port = settings->first_port;
+	     port + SETTINGS_LEASE_PORTS - 1 <= settings->last_port; port += SETTINGS_LEASE_PORTS)
+		if (store_number(store, "SELECT 1 FROM elections WHERE has_lease AND abs(port - ?) < ?",
+		                 "nn", (uint64_t)port, (uint64_t)SETTINGS_LEASE_PORTS) == 0 && are_free(port))
+			return port;
+	return 0;
+}
+
+enum status records_lease(struct store *store, struct record *r, const struct settings *settings)
+{
+	static const char RUNNING[] = "SELECT count(*) FROM elections WHERE has_lease AND "
+	                              "service != 1 AND ? IN (creator, '')";
+	enum status st = ST_OK;
+	unsigned int port = 0;
+
+	if (r->has_lease)
+		return ST_OK;
+	store_run(store, "BEGIN IMMEDIATE", "");
+	if (store_number(store, RUNNING, "t", r->creator) >= settings->running_each_max)
+		st = ST_QUOTA;
+	else if (store_number(store, RUNNING, "t", "") >= settings->running_max ||
+	         (port = find_ports(store, settings)) == 0)
+		st = ST_AGAIN;
+	else
+		store_run(store, "UPDATE elections SET port = ?, has_lease = 1 WHERE id = ?", "nn",
+		          (uint64_t)port, r->id);
+	store_run(store, "COMMIT", "");
+	if (st != ST_OK || store->st != ST_OK)
+		return store->st != ST_OK ? store->st : st;
+	r->port = port;
+	r->has_lease = true;
+	return ST_OK;
+}
+
+/* --- locks ----------------------------------------------------------------------------------- */
+
+/* Each lock is one byte of an empty file. */
+static int lock_byte(const struct dir *home, uint64_t offset)
+{
+	const struct flock byte = { .l_type = F_WRLCK, .l_start = (off_t)offset, .l_len = 1 };
+	const int fd = open(dir_path(home, FOLDERS_PRIVATE "/locks").text,
+	                    O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+
+	if (fd < 0 || fcntl(fd, F_OFD_SETLK, &byte) == 0)
+		return fd;
+	(void)close(fd);
+	return -1;
+}
+
+int records_lock(const struct dir *home, uint64_t id, uint64_t wait_ms)
+{
+	const uint64_t deadline = clock_mono_ms() + wait_ms;
+	int lock;
+
+	while ((lock = lock_byte(home, id)) < 0 && clock_mono_ms() < deadline)
+		(void)usleep(LOCK_PAUSE_US);
+	return lock;
+}
+
+int records_lock_place(const struct dir *home, const char *subject, unsigned int places)
+{
+	uint8_t hash[HASH256_BYTES];
+	uint64_t offset = 1;   /* becomes greater than any election's number */
+	int lock = -1;
+
+	hash256(hash, subject, strlen(subject));
+	for (size_t i = 0; i < 7; i++)
+		offset = offset << 8 | hash[i];
+	for (unsigned int i = 0; lock < 0 && i < places; i++)
+		lock = lock_byte(home, offset + i);
+	return lock;
+}

@@ -1,0 +1,135 @@
+/*
+ * routes.c: the table of routes, and the small ones.
+ */
+#include "tally-server/supervisor/routes.h"
+
+#include "common/base/clock.h"
+#include "common/base/log.h"
+#include "tally-server/supervisor/child.h"
+#include "tally-server/supervisor/elections.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/login.h"
+
+#include <string.h>
+
+enum { READ_MS = 30000, REQUESTS_EACH_MAX = 24 };
+
+static unsigned int describe_server(struct call *c)
+{
+	const struct settings *s = &c->settings;
+
+	return envelope_reply(&c->response, HTTP_OK, json_pack(
+		"{ss sb ss ss ss ss sb s{sI sI sI si si si sI}}", "address", c->caller,
+		"may_create", settings_lists(s, c->caller), "operator", s->operator_name,
+		"contact", s->contact, "domain", s->domain, "from", s->from, "is_rehearsal", s->is_local,
+		"limits", "elections", (json_int_t)s->elections_each_max,
+		"running", (json_int_t)s->running_each_max, "members", (json_int_t)s->members_max,
+		"organisers", ELECTIONS_ORGANISERS_MAX, "upload_bytes", ENVELOPE_UPLOAD_BYTES,
+		"json_bytes", ENVELOPE_JSON_BYTES, "name_bytes", (json_int_t)s->name_max));
+}
+
+/* Getting here shows that the front, the supervisor, the settings and the store work. */
+static unsigned int check_health(struct call *c)
+{
+	const bool is_well = !dir_has(&c->settings.home, FOLDERS_FAILING);
+
+	return envelope_reply(&c->response, is_well ? HTTP_OK : HTTP_UNAVAILABLE,
+	                      json_pack("{ss}", "health", is_well ? "ok" : "election-failing"));
+}
+
+static const struct route {
+	const char *method, *path;   /* a path that ends with "/" is a prefix */
+	call_handler *handler;
+	bool is_public;
+} ROUTES[] = {
+	{ "GET", "/health", check_health, true },
+	{ "HEAD", "/health", check_health, true },
+	{ "POST", "/api/v1/login", login_request, true },
+	{ "POST", "/api/v1/session", login_open_session, true },
+	{ "DELETE", "/api/v1/session", login_close_session, false },
+	{ "GET", "/api/v1/server", describe_server, false },
+	{ "GET", "/api/v1/elections", elections_list, false },
+	{ "POST", "/api/v1/elections", elections_create, false },
+	{ "GET", "/api/v1/elections/", elections_route, false },
+	{ "POST", "/api/v1/elections/", elections_route, false },
+	{ "PUT", "/api/v1/elections/", elections_route, false },
+	{ "DELETE", "/api/v1/elections/", elections_route, false },
+};
+
+static unsigned int follow(struct call *c, const struct route *route)
+{
+	const struct dir *home = &c->settings.home;
+	unsigned int status;
+	enum status st;
+
+	if (route->is_public) {
+		st = child_confine(ARGV(dir_path(home, FOLDERS_PRIVATE).text,
+		                        dir_path(home, FOLDERS_MAIL).text), NULL, true);
+		return st == ST_OK ? route->handler(c) : call_fail(c, "confining-failed", st);
+	}
+	if ((status = login_check(c)) != 0)
+		return status;
+	/* One organiser's slow requests must leave processes for the others. */
+	return records_lock_place(home, c->caller, REQUESTS_EACH_MAX) < 0 ? call_refuse_busy(c) :
+	                                                                    route->handler(c);
+}
+
+static unsigned int dispatch(struct call *c)
+{
+	const char *path = envelope_text(&c->request, "path");
+	char allowed[64] = "";
+
+	for (size_t i = 0; i < sizeof(ROUTES) / sizeof(ROUTES[0]); i++) {
+		const struct route *route = &ROUTES[i];
+		const size_t len = strlen(route->path), used = strlen(allowed);
+
+		if (strncmp(path, route->path, len) != 0 || (path[len] != '\0' && path[len - 1] != '/'))
+			continue;
+		c->path = path + len;
+		if (strcmp(envelope_text(&c->request, "method"), route->method) == 0)
+			return follow(c, route);
+		(void)snprintf(allowed + used, sizeof(allowed) - used, "%s%s", used > 0 ? ", " : "",
+		               route->method);
+	}
+	if (allowed[0] == '\0')
+		return call_refuse_missing(c);
+	(void)call_refuse(c, HTTP_WRONG_METHOD, "method", WORDS("The request is malformed."), NULL, NULL);
+	(void)json_object_set_new(c->response.head, "allow", json_string(allowed));
+	return HTTP_WRONG_METHOD;
+}
+
+/* A path or a query could hold anything, so neither is logged. */
+static void log_change(const struct call *c, unsigned int status)
+{
+	struct log_line line;
+
+	log_begin(&line, LOG_LEVEL_INFO, "change");
+	log_number(&line, "election", c->election.id);
+	log_number(&line, "revision", c->election.revision);
+	log_number(&line, "status", status);
+	log_end(&line);
+}
+
+int routes_answer(int socket, const struct dir *home, const struct dir *run)
+{
+	static struct call c;
+	const enum status opened = call_open(&c, home, run, NULL);
+	unsigned int status = HTTP_BAD_REQUEST;
+	bool is_change = false;
+
+	c.socket = socket;
+	if (envelope_read(&c.request, socket, ENVELOPE_UPLOAD_BYTES, clock_mono_ms() + READ_MS) ==
+	    ST_OK) {
+		if (words_has(envelope_text(&c.request, "language")))
+			c.language = envelope_text(&c.request, "language");
+		status = opened == ST_OK ? dispatch(&c) : call_fail(&c, "settings-or-store-failed", opened);
+		if (opened == ST_OK && c.store.st != ST_OK)
+			status = call_fail(&c, "store-failed", c.store.st);
+		call_send(&c);
+		is_change = c.election.id != 0 && strcmp(envelope_text(&c.request, "method"), "GET") != 0;
+	}
+	if (is_change)
+		log_change(&c, status);
+	call_close(&c);
+	return (int)(status / 100) + (is_change ? ROUTES_CHANGED : 0);
+}

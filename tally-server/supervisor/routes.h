@@ -1,0 +1,18 @@
+/*
+ * routes.h: answers one request from the front (docs/spec/openapi.yaml).
+ *
+ * Invariant: only routes that are marked public are reached without a valid token, and a process
+ * that answers one of those has given up its access to the elections first.
+ */
+#ifndef KALPIS_SUPERVISOR_ROUTES_H
+#define KALPIS_SUPERVISOR_ROUTES_H
+
+#include "tally-server/host/dir.h"
+
+/* What routes_answer returns: the first digit of the status, plus this if it was not a read. */
+enum { ROUTES_CHANGED = 8 };
+
+/* For a new process, which must end afterwards. */
+int routes_answer(int socket, const struct dir *home, const struct dir *run);
+
+#endif

@@ -1,0 +1,229 @@
+/*
+ * serve.c: the supervisor's loop, and its metrics.
+ */
+#include "tally-server/supervisor/serve.h"
+
+#include "common/base/clock.h"
+#include "common/base/log.h"
+#include "common/base/notify.h"
+#include "common/http/unix_socket.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/routes.h"
+#include "tally-server/supervisor/services.h"
+
+#include <poll.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { WORKERS_MAX = 128, WORKER_SECONDS = 400, UPDATE_MS = 1000, METRICS_MS = 15000 };
+enum { STOP_MS = 30000, CLASSES = 6, FAILED = 5 };
+
+struct supervisor {
+	struct services services;
+	struct child_slot web, backup;
+	bool has_web;
+	int listener, watch;
+	unsigned int workers;
+	uint64_t requests[CLASSES];   /* by the first digit of the status */
+	uint64_t update_ms, metrics_ms;
+	struct fault logged;
+};
+
+static void accept_request(struct supervisor *s)
+{
+	const int fd = accept4(s->listener, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+	const pid_t pid = fd < 0 ? -1 : fork();
+
+	if (pid == 0) {
+		(void)alarm(WORKER_SECONDS);
+		_exit(routes_answer(child_detach(fd), s->services.home, s->services.run));
+	}
+	s->workers += pid > 0;
+	if (fd >= 0)
+		(void)close(fd);
+}
+
+static void log_exit(const char *event, int how)
+{
+	struct log_line line;
+
+	log_begin(&line, LOG_LEVEL_ERROR, event);
+	log_number(&line, "wait-status", (uint64_t)how);
+	log_end(&line);
+}
+
+static void take_exit(struct supervisor *s, pid_t pid, int how)
+{
+	const int code = WIFEXITED(how) ? WEXITSTATUS(how) : FAILED + ROUTES_CHANGED;
+
+	if (pid == s->web.pid || pid == s->backup.pid) {
+		log_exit(pid == s->web.pid ? "launcher-ended" : "backup-ended", how);
+		child_end(pid == s->web.pid ? &s->web : &s->backup);
+	} else if (services_take_exit(&s->services, pid, how)) {
+		s->update_ms = 0;
+	} else if (s->workers > 0) {
+		s->workers--;
+		s->requests[code % ROUTES_CHANGED < CLASSES ? code % ROUTES_CHANGED : FAILED]++;
+		s->update_ms = code >= ROUTES_CHANGED ? 0 : s->update_ms;
+		if (!WIFEXITED(how))
+			log_exit("request-crashed", how);
+	}
+}
+
+static void put_metric(FILE *f, const char *name, const char *type, const char *help)
+{
+	(void)fprintf(f, "# HELP kalpis_server_%s %s\n# TYPE kalpis_server_%s %s\n", name, help, name,
+	              type);
+}
+
+static enum status write_metrics(const struct supervisor *s, uint64_t running, uint64_t failing,
+                                 struct fault *fault)
+{
+	const struct {
+		const char *name, *type, *help;
+		uint64_t value;
+	} all[] = {
+		{ "time_seconds", "gauge", "When this file was written.", clock_unix_s() },
+		{ "services_running", "gauge", "Elections whose service is running.", running },
+		{ "services_failing", "gauge", "Elections whose processes keep ending.", failing },
+		{ "service_failures_total", "counter", "Services that ended with an error.",
+		  s->services.restarts },
+		{ "requests_active", "gauge", "Requests that are being answered.", s->workers },
+	};
+	struct draft d;
+	const enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
+		put_metric(d.f, all[i].name, all[i].type, all[i].help);
+		(void)fprintf(d.f, "kalpis_server_%s %llu\n", all[i].name, (unsigned long long)all[i].value);
+	}
+	put_metric(d.f, "requests_total", "counter", "Requests, by their status.");
+	for (unsigned int i = 2; i < CLASSES; i++)
+		(void)fprintf(d.f, "kalpis_server_requests_total{status=\"%uxx\"} %llu\n", i,
+		              (unsigned long long)s->requests[i]);
+	return draft_save(&d, s->services.home, FOLDERS_METRICS, FILE_PUBLIC, fault);
+}
+
+static enum status report(struct supervisor *s, struct fault *fault)
+{
+	uint64_t running, failing;
+	enum status st = ST_OK;
+
+	services_count(&s->services, &running, &failing);
+	if (failing == 0)
+		(void)dir_remove(s->services.home, FOLDERS_FAILING);
+	else
+		st = dir_put(s->services.home, fault, FOLDERS_FAILING, "%s", "");
+	if (st != ST_OK || clock_mono_ms() < s->metrics_ms)
+		return st;
+	s->metrics_ms = clock_mono_ms() + METRICS_MS;
+	return write_metrics(s, running, failing, fault);
+}
+
+/* The launcher and the backup need the folders of all elections, and no client can reach them. */
+static void start_helpers(struct supervisor *s)
+{
+	const char *home = s->services.home->path;
+
+	if (s->has_web && child_is_due(&s->web))
+		child_begin(&s->web, child_start(&(struct child){
+			.argv = ARGV("kalpis-server", "web", "--home", home, "--run", s->services.run->path) }));
+	if (s->services.has_backup && child_is_due(&s->backup))
+		child_begin(&s->backup, child_start(&(struct child){
+			.argv = ARGV("kalpis-server", "backup", "--home", home, "--watch") }));
+}
+
+/* An error in server.ini may quote its line, so only the status is logged. */
+static void update(struct supervisor *s)
+{
+	struct fault fault = { 0 };
+	struct log_line line;
+	enum status st = services_update(&s->services, &fault);
+
+	if (st == ST_OK)
+		st = report(s, &fault);
+	start_helpers(s);
+	if (st != ST_OK && strcmp(fault.what, s->logged.what) != 0) {
+		log_begin(&line, LOG_LEVEL_ERROR, "update-failed");
+		log_status(&line, st);
+		if (st != ST_CONFIG)
+			log_text(&line, "what", fault.what);
+		log_end(&line);
+	}
+	s->logged = fault;
+	s->update_ms = clock_mono_ms() + UPDATE_MS;
+}
+
+static void loop(struct supervisor *s)
+{
+	while (!child_must_stop(s->watch)) {
+		struct pollfd ready[] = { { .fd = s->watch, .events = POLLIN },
+		                          { .fd = s->listener, .events = POLLIN } };
+		pid_t pid;
+		int how;
+
+		while ((pid = child_reap(&how)) != 0)
+			take_exit(s, pid, how);
+		if (clock_mono_ms() >= s->update_ms)
+			update(s);
+		notify_alive(clock_mono_ms());
+		log_flush();
+		if (poll(ready, s->workers < WORKERS_MAX ? 2 : 1, UPDATE_MS) > 0 && ready[1].revents != 0)
+			accept_request(s);
+	}
+}
+
+static enum status check_settings(const struct dir *home, const struct dir *run, struct fault *fault)
+{
+	static struct settings settings;
+	enum status st = settings_load(&settings, home->path, fault);
+
+	if (st == ST_OK)
+		conf_warn(&settings.conf);
+	if (st == ST_OK && strlen(folders_socket(run, "x").text) + settings.name_max >
+	                   UNIX_SOCKET_PATH_BYTES) {
+		st = fault_set(fault, ST_CONFIG, "the path %s is too long for sockets", run->path);
+		fault_next(fault, "Name a shorter one with --run.");
+	}
+	settings_free(&settings);
+	return st;
+}
+
+enum status serve_run(const struct dir *home, const struct dir *run, bool has_web,
+                      struct fault *fault)
+{
+	static struct supervisor s;
+	const struct path socket = dir_path(home, FOLDERS_SOCKET);
+	uint64_t deadline;
+	enum status st;
+	int lock;
+
+	s.services.home = home;
+	s.services.run = run;
+	s.has_web = has_web;
+	if ((st = check_settings(home, run, fault)) != ST_OK ||
+	    (st = child_check(home, fault)) != ST_OK || (st = folders_make(home, fault)) != ST_OK)
+		return st;
+	if ((st = file_lock(&lock, dir_path(home, FOLDERS_LOCK).text)) != ST_OK)
+		return fault_set(fault, st, "a server is already running in %s", home->path);
+	if ((st = services_open(&s.services, fault)) != ST_OK)
+		return st;
+	if ((s.watch = child_watch()) < 0 || (st = unix_socket_listen(&s.listener, socket.text)) != ST_OK)
+		return fault_set(fault, ST_IO, "cannot listen on %s: %s", socket.text, fault_reason(st));
+	notify_open();
+	notify_ready();
+	loop(&s);
+	(void)close(s.listener);
+	(void)unlink(socket.text);
+	deadline = clock_mono_ms() + STOP_MS;
+	child_stop(&s.backup);
+	child_stop(&s.web);
+	child_await(&s.backup, deadline);
+	child_await(&s.web, deadline);
+	services_stop(&s.services, deadline);
+	return ST_OK;
+}

@@ -1,0 +1,226 @@
+/*
+ * services.c: compares the records with the running processes.
+ */
+#include "tally-server/supervisor/services.h"
+
+#include "common/base/clock.h"
+#include "common/base/log.h"
+#include "tally-server/supervisor/delegate.h"
+#include "tally-server/supervisor/elections.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/sites.h"
+#include "tally-server/supervisor/tokens.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { DAY_S = 24 * 3600, SETTLERS_MAX = 4, FAILING_FROM = 3, FAILING_MS = 60000 };
+
+static void log_event(enum log_level level, const char *event, uint64_t id, int how)
+{
+	struct log_line line;
+
+	log_begin(&line, level, event);
+	log_number(&line, "election", id);
+	if (how != 0)
+		log_number(&line, WIFEXITED(how) ? "exit" : "signal",
+		           (uint64_t)(WIFEXITED(how) ? WEXITSTATUS(how) : WTERMSIG(how)));
+	log_end(&line);
+}
+
+enum status services_open(struct services *s, struct fault *fault)
+{
+	struct store store;
+	enum status st = store_open(&store, s->home, fault);
+	json_t *rows = store_rows(&store, "SELECT id, name FROM elections WHERE is_started AND "
+	                          "service != ?", "n", (uint64_t)RECORDS_ALWAYS);
+
+	dir_empty(s->home, FOLDERS_RUNNING);
+	for (size_t i = 0; i < json_array_size(rows); i++)
+		if (!sites_is_published(s->home, store_text_of(json_array_get(rows, i), "name")))
+			store_run(&store, "UPDATE elections SET is_stale = 1 WHERE id = ?", "n",
+			          store_number_of(json_array_get(rows, i), "id"));
+	json_decref(rows);
+	store_close(&store);
+	return st;
+}
+
+/* --- starting -------------------------------------------------------------------------------- */
+
+/* NULL: all entries are in use, so this election has to wait. */
+static struct services_entry *find_entry(struct services *s, uint64_t id)
+{
+	struct services_entry *unused = NULL;
+
+	for (struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
+		if (e->id == id)
+			return e;
+		if (e->id == 0 && unused == NULL)
+			unused = e;
+	}
+	if (unused != NULL)
+		*unused = (struct services_entry){ .id = id };
+	return unused;
+}
+
+static void start_settler(const struct services *s, struct services_entry *e)
+{
+	static struct call c;
+	unsigned int running = 0;
+	enum status st;
+	pid_t pid;
+
+	for (size_t i = 0; i < SERVICES_MAX; i++)
+		running += s->entry[i].settler.pid != 0;
+	if (running >= SETTLERS_MAX)
+		return;
+	if ((pid = fork()) != 0) {
+		child_begin(&e->settler, pid < 0 ? 0 : pid);
+		return;
+	}
+	c.socket = child_detach(-1);
+	if ((st = call_open(&c, s->home, s->run, NULL)) == ST_OK)
+		st = elections_settle(&c, e->id);
+	call_close(&c);
+	_exit(st == ST_OK ? EXIT_SUCCESS : EXIT_FAILURE);
+}
+
+static void start_service(const struct services *s, struct services_entry *e,
+                          const struct settings *settings, const struct record *r)
+{
+	char pid[32];
+
+	child_begin(&e->service, delegate_start_service(settings, s->run, r));
+	e->revision = r->revision;
+	memcpy(e->name, r->name, sizeof(e->name));
+	(void)snprintf(pid, sizeof(pid), "%d", (int)e->service.pid);
+	if (e->service.pid == 0)
+		log_event(LOG_LEVEL_ERROR, "service-not-started", r->id, 0);
+	else if (file_write(folders_of(s->home, FOLDERS_RUNNING, r->id).path, pid, strlen(pid),
+	                    FILE_REPLACE, FILE_PRIVATE) != ST_OK)
+		log_event(LOG_LEVEL_ERROR, "service-not-recorded", r->id, 0);
+	else
+		log_event(LOG_LEVEL_INFO, "service-started", r->id, 0);
+}
+
+static bool was_interrupted(const struct services *s, const struct record *r)
+{
+	const int lock = r->is_changing ? records_lock(s->home, r->id, 0) : -1;
+
+	return lock >= 0 && close(lock) == 0;
+}
+
+/* An election that cannot be settled still gets its service, between the attempts. */
+static void update_one(struct services *s, const struct settings *settings, const struct record *r)
+{
+	struct services_entry *e = find_entry(s, r->id);
+	const bool needs_service = r->service == RECORDS_ALWAYS ||
+	                           (r->service == RECORDS_DAILY && r->ran + DAY_S <= clock_unix_s());
+
+	if (e == NULL)
+		return;
+	e->is_wanted = true;
+	if (e->service.pid != 0 && strcmp(e->name, r->name) != 0)
+		child_stop(&e->service);   /* a draft was renamed during its test */
+	if (e->service.pid != 0 || e->settler.pid != 0)
+		return;
+	if (child_is_due(&e->settler) && (r->is_stale || r->has_expired || was_interrupted(s, r)))
+		start_settler(s, e);
+	else if (needs_service && child_is_due(&e->service))
+		start_service(s, e, settings, r);
+}
+
+/* Returns the rows of the elections that need a process, or have one. */
+static json_t *read_demands(struct services *s, struct store *store)
+{
+	for (struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
+		if (e->has_ended)   /* a run counts unless it failed, or an order came meanwhile */
+			store_run(store, "UPDATE elections SET is_stale = 1, ran = ? * (revision = ?) WHERE "
+			          "id = ?", "nnn", clock_unix_s(), e->revision, e->id);
+		e->has_ended = e->has_ended && store->st != ST_OK;
+		e->is_wanted = e->service.pid != 0 &&
+		               store_number(store, "SELECT 1 FROM elections WHERE id = ?", "n", e->id) != 0;
+	}
+	tokens_sweep(store);
+	return store_rows(store, "SELECT * FROM elections WHERE is_stale OR is_changing OR service = ? "
+	                  "OR (service = ? AND ran <= ?) OR (NOT is_started AND changed <= ?)", "nnnn",
+	                  (uint64_t)RECORDS_ALWAYS, (uint64_t)RECORDS_DAILY, clock_unix_s() - DAY_S,
+	                  clock_unix_s() - RECORDS_DRAFT_S);
+}
+
+enum status services_update(struct services *s, struct fault *fault)
+{
+	static struct settings settings;
+	struct store store = { 0 };
+	json_t *rows = NULL;
+	struct record r;
+	enum status st;
+
+	if ((st = settings_load(&settings, s->home->path, fault)) == ST_OK &&
+	    (st = store_open(&store, s->home, fault)) == ST_OK) {
+		s->has_backup = settings.backup[0] != '\0';
+		rows = read_demands(s, &store);
+		st = sites_write_list(&store, s->home, fault);
+	}
+	store_close(&store);
+	for (size_t i = 0; i < json_array_size(rows); i++)
+		if (records_parse(&r, json_array_get(rows, i)))
+			update_one(s, &settings, &r);
+	for (struct services_entry *e = s->entry; rows != NULL && e < s->entry + SERVICES_MAX; e++) {
+		if (!e->is_wanted)
+			child_stop(&e->service);   /* a draft was deleted during its test */
+		if (!e->is_wanted && e->service.pid == 0 && e->settler.pid == 0)
+			e->id = 0;
+	}
+	json_decref(rows);
+	settings_free(&settings);
+	return st;
+}
+
+/* --- ending ---------------------------------------------------------------------------------- */
+
+bool services_take_exit(struct services *s, pid_t pid, int how)
+{
+	for (struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
+		if (e->settler.pid == pid) {
+			child_end(&e->settler);
+			if (how == 0)
+				e->settler = (struct child_slot){ 0 };
+			return true;
+		}
+		if (e->service.pid == pid) {
+			child_end(&e->service);
+			e->has_ended = true;
+			e->revision = how == 0 ? e->revision : 0;
+			s->restarts += how != 0;
+			(void)unlink(folders_of(s->home, FOLDERS_RUNNING, e->id).path);
+			log_event(how == 0 ? LOG_LEVEL_INFO : LOG_LEVEL_WARN, "service-ended", e->id, how);
+			return true;
+		}
+	}
+	return false;
+}
+
+void services_count(const struct services *s, uint64_t *running, uint64_t *failing)
+{
+	*running = *failing = 0;
+	for (const struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
+		const bool has_recovered = e->service.pid != 0 &&
+		                           clock_mono_ms() >= e->service.started_ms + FAILING_MS;
+
+		*running += e->service.pid != 0;
+		*failing += e->id != 0 && !has_recovered &&
+		            (e->service.failures >= FAILING_FROM || e->settler.failures >= FAILING_FROM);
+	}
+}
+
+void services_stop(struct services *s, uint64_t deadline_ms)
+{
+	for (size_t i = 0; i < SERVICES_MAX; i++)
+		child_stop(&s->entry[i].service);
+	for (size_t i = 0; i < SERVICES_MAX; i++)
+		child_await(&s->entry[i].service, deadline_ms);
+	dir_empty(s->home, FOLDERS_RUNNING);
+}

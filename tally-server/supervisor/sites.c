@@ -1,0 +1,73 @@
+/*
+ * sites.c: lists the host names, and copies the pages of finished elections.
+ */
+#include "tally-server/supervisor/sites.h"
+
+#include "tally-server/supervisor/folders.h"
+
+enum { FILES_MAX = 10000 };
+
+enum status sites_write_list(struct store *store, const struct dir *home, struct fault *fault)
+{
+	json_t *rows = store_rows(store, "SELECT name, id * (service = ?1) AS id FROM elections WHERE "
+	                          "is_started OR service = ?1", "n", (uint64_t)RECORDS_ALWAYS);
+	struct draft d;
+	enum status st = rows == NULL ? fault_set(fault, ST_IO, "the store cannot be read") :
+	                 draft_open(&d, fault);
+
+	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++)
+		(void)fprintf(d.f, "%s %llu\n", store_text_of(json_array_get(rows, i), "name"),
+		              (unsigned long long)store_number_of(json_array_get(rows, i), "id"));
+	json_decref(rows);
+	return st != ST_OK ? st : draft_save(&d, home, SITES_LIST, FILE_PUBLIC, fault);
+}
+
+static struct dir site_of(const struct dir *home, const char *name)
+{
+	const struct dir sites = dir_child(home, FOLDERS_SITES);
+
+	return dir_child(&sites, name);
+}
+
+/* No confined process can make a symbolic link, so none can lead this copy to another file. */
+static enum status mirror(const struct dir *site, const struct dir *election, const char *folder,
+                          struct fault *fault)
+{
+	const struct dir from = dir_child(election, folder), to = dir_child(site, folder);
+	struct file_names old = { 0 }, names = { 0 };
+	enum status st = dir_make(&to, fault, ".", FILE_PUBLIC);
+
+	if (st == ST_OK && ((st = dir_list(&from, ".", &names, FILES_MAX)) != ST_OK ||
+	                    (st = dir_list(&to, ".", &old, FILES_MAX)) != ST_OK))
+		(void)fault_set(fault, st, "%s cannot be read: %s", from.path, fault_reason(st));
+	for (size_t i = 0; st == ST_OK && i < names.count; i++)
+		if (names.name[i][0] != '.' && !file_is_folder(dir_path(&from, names.name[i]).text))
+			st = dir_publish(&to, fault, names.name[i], &from, names.name[i]);
+	for (size_t i = 0; st == ST_OK && i < old.count; i++)
+		if (!dir_has(&from, old.name[i]))
+			(void)dir_remove(&to, old.name[i]);
+	file_names_free(&old);
+	file_names_free(&names);
+	return st;
+}
+
+enum status sites_publish(const struct dir *home, const struct record *r, struct fault *fault)
+{
+	const struct dir site = site_of(home, r->name);
+	const struct dir election = folders_of(home, FOLDERS_ELECTIONS, r->id);
+	enum status st;
+
+	if ((st = dir_make(&site, fault, ".", FILE_PUBLIC)) != ST_OK ||
+	    (st = mirror(&site, &election, "result", fault)) != ST_OK ||
+	    (st = mirror(&site, &election, "status", fault)) != ST_OK)
+		return st;
+	return dir_has(&election, "public/state") ?
+	       dir_publish(&site, fault, "state", &election, "public/state") : ST_OK;
+}
+
+bool sites_is_published(const struct dir *home, const char *name)
+{
+	const struct dir site = site_of(home, name);
+
+	return dir_has(&site, "status");
+}

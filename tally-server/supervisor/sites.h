@@ -1,0 +1,22 @@
+/*
+ * sites.h: what the supervisor tells the web processes, through the folder HOME/sites.
+ *
+ * The file SITES_LIST has a line "NAME ID" for each host name that is served.  With ID 0 the front
+ * serves it from the folder NAME, which has copies of the election's public pages.  Otherwise that
+ * election's gateway does.  So the front needs no access to any election's folder.
+ */
+#ifndef KALPIS_SUPERVISOR_SITES_H
+#define KALPIS_SUPERVISOR_SITES_H
+
+#include "tally-server/supervisor/records.h"
+
+#define SITES_LIST "sites/.list"
+
+MUST_USE enum status sites_write_list(struct store *store, const struct dir *home,
+                                      struct fault *fault);
+/* Brings the copies of an election's pages up to date. */
+MUST_USE enum status sites_publish(const struct dir *home, const struct record *r,
+                                   struct fault *fault);
+bool sites_is_published(const struct dir *home, const char *name);
+
+#endif

@@ -1,0 +1,143 @@
+/*
+ * store.c: the schema, and statements with bound parameters.
+ */
+#include "tally-server/supervisor/store.h"
+
+#include <sqlite3.h>
+#include <stdarg.h>
+
+enum { BUSY_MS = 20000, VERSION = 1 };
+
+/* records.h explains the columns of `elections`. */
+static const char SCHEMA[] =
+	"BEGIN IMMEDIATE;"
+	"CREATE TABLE IF NOT EXISTS tokens (id INTEGER PRIMARY KEY AUTOINCREMENT,"
+	" hash TEXT UNIQUE NOT NULL, kind INTEGER NOT NULL, address TEXT NOT NULL,"
+	" created INTEGER NOT NULL, expires INTEGER NOT NULL);"
+	"CREATE TABLE IF NOT EXISTS attempts (hash TEXT NOT NULL, time INTEGER NOT NULL);"
+	"CREATE INDEX IF NOT EXISTS attempts_by_hash ON attempts (hash);"
+	"CREATE INDEX IF NOT EXISTS attempts_by_time ON attempts (time);"
+	"CREATE TABLE IF NOT EXISTS elections (id INTEGER PRIMARY KEY AUTOINCREMENT,"
+	" kind TEXT NOT NULL, creator TEXT NOT NULL, name TEXT UNIQUE, is_named INTEGER DEFAULT 0,"
+	" revision INTEGER DEFAULT 1, changed INTEGER, changed_by TEXT, is_changing INTEGER DEFAULT 0,"
+	" is_stale INTEGER DEFAULT 0, is_started INTEGER DEFAULT 0, service INTEGER DEFAULT 0,"
+	" ran INTEGER DEFAULT 0, port INTEGER DEFAULT 0, has_lease INTEGER DEFAULT 0,"
+	" summary TEXT DEFAULT '{}', language TEXT DEFAULT '');"
+	"CREATE TABLE IF NOT EXISTS organisers (address TEXT NOT NULL,"
+	" election INTEGER NOT NULL REFERENCES elections ON DELETE CASCADE,"
+	" UNIQUE (address, election));"
+	"CREATE INDEX IF NOT EXISTS organisers_by_election ON organisers (election);"
+	"PRAGMA user_version = 1; COMMIT;";
+
+enum status store_open(struct store *s, const struct dir *home, struct fault *fault)
+{
+	const struct path path = dir_path(home, STORE_FILE);
+	uint64_t version = 0;
+
+	*s = (struct store){ .st = dir_make(home, fault, "private", FILE_PRIVATE) };
+	if (s->st != ST_OK)
+		return s->st;
+	if (sqlite3_open(path.text, &s->db) != SQLITE_OK ||
+	    sqlite3_busy_timeout(s->db, BUSY_MS) != SQLITE_OK ||
+	    sqlite3_exec(s->db, "PRAGMA foreign_keys = ON; PRAGMA secure_delete = ON;"
+	                 "PRAGMA temp_store = MEMORY", NULL, NULL, NULL) != SQLITE_OK ||
+	    ((version = store_number(s, "PRAGMA user_version", "")) == 0 && s->st == ST_OK &&
+	     sqlite3_exec(s->db, SCHEMA, NULL, NULL, NULL) != SQLITE_OK) || s->st != ST_OK) {
+		s->st = fault_set(fault, ST_IO, "%s cannot be read: %s", path.text, sqlite3_errmsg(s->db));
+		fault_next(fault, "Check the folder's owner and the disk.");
+	} else if (version > VERSION) {
+		s->st = fault_set(fault, ST_VERSION, "%s was written by a newer Kalpis", path.text);
+	}
+	return s->st;
+}
+
+void store_close(struct store *s)
+{
+	(void)sqlite3_close(s->db);   /* no statement outlives its call */
+	s->db = NULL;
+}
+
+static json_t *read_row(sqlite3_stmt *statement)
+{
+	json_t *row = json_object();
+
+	for (int i = 0; row != NULL && i < sqlite3_column_count(statement); i++) {
+		const int type = sqlite3_column_type(statement, i);
+		json_t *value = type == SQLITE_INTEGER ? json_integer(sqlite3_column_int64(statement, i)) :
+		                type == SQLITE_NULL ? json_null() :
+		                json_string((const char *)sqlite3_column_text(statement, i));
+
+		if (json_object_set_new(row, sqlite3_column_name(statement, i), value) != 0) {
+			json_decref(row);
+			row = NULL;
+		}
+	}
+	return row;
+}
+
+static json_t *query(struct store *s, const char *sql, const char *types, va_list args)
+{
+	sqlite3_stmt *statement = NULL;
+	json_t *rows = json_array();
+	int rc = s->st != ST_OK ? SQLITE_ERROR : sqlite3_prepare_v2(s->db, sql, -1, &statement, NULL);
+
+	for (int i = 0; rc == SQLITE_OK && types[i] != '\0'; i++)
+		rc = types[i] == 't' ?
+		     sqlite3_bind_text(statement, i + 1, va_arg(args, const char *), -1, NULL) :
+		     sqlite3_bind_int64(statement, i + 1, (sqlite3_int64)va_arg(args, uint64_t));
+	while (rc == SQLITE_OK && (rc = sqlite3_step(statement)) == SQLITE_ROW)
+		rc = json_array_append_new(rows, read_row(statement)) == 0 ? SQLITE_OK : SQLITE_NOMEM;
+	(void)sqlite3_finalize(statement);   /* it repeats rc */
+	if (rc == SQLITE_DONE)
+		return rows;
+	s->st = ST_IO;
+	json_decref(rows);
+	return NULL;
+}
+
+json_t *store_rows(struct store *s, const char *sql, const char *types, ...)
+{
+	va_list args;
+	json_t *rows;
+
+	va_start(args, types);
+	rows = query(s, sql, types, args);
+	va_end(args);
+	return rows;
+}
+
+uint64_t store_number(struct store *s, const char *sql, const char *types, ...)
+{
+	va_list args;
+	uint64_t number;
+	json_t *rows;
+
+	va_start(args, types);
+	rows = query(s, sql, types, args);
+	va_end(args);
+	number = (uint64_t)json_integer_value(
+		json_object_iter_value(json_object_iter(json_array_get(rows, 0))));
+	json_decref(rows);
+	return number;
+}
+
+void store_run(struct store *s, const char *sql, const char *types, ...)
+{
+	va_list args;
+
+	va_start(args, types);
+	json_decref(query(s, sql, types, args));
+	va_end(args);
+}
+
+const char *store_text_of(const json_t *row, const char *column)
+{
+	const char *text = json_string_value(json_object_get(row, column));
+
+	return text == NULL ? "" : text;
+}
+
+uint64_t store_number_of(const json_t *row, const char *column)
+{
+	return (uint64_t)json_integer_value(json_object_get(row, column));
+}

@@ -1,0 +1,42 @@
+/*
+ * store.h: the server's SQLite database: tokens, owners, host names, revisions and port leases.
+ *
+ * A failure is sticky: afterwards no statement runs, and every query finds nothing.  So a caller
+ * may run several statements and check `st` once, and an error never grants access.
+ *
+ * Invariant: no store is open across a fork, unless the child only executes another program.
+ */
+#ifndef KALPIS_SUPERVISOR_STORE_H
+#define KALPIS_SUPERVISOR_STORE_H
+
+#include "tally-server/host/dir.h"
+
+#include <jansson.h>
+
+#define STORE_FILE "private/server.db"
+
+struct sqlite3;
+
+struct store {
+	struct sqlite3 *db;
+	enum status st;
+};
+
+/* Creates the database if necessary.  Call store_close afterwards, also after a failure. */
+MUST_USE enum status store_open(struct store *s, const struct dir *home, struct fault *fault);
+/* Rolls back an open transaction. */
+void store_close(struct store *s);
+
+/* `types` has a letter for each parameter: t for a const char *, n for a uint64_t. */
+
+/* An array with an object for each row, or NULL after a failure.  The caller releases it. */
+json_t *store_rows(struct store *s, const char *sql, const char *types, ...);
+/* The first column of the first row; 0 if there is none. */
+uint64_t store_number(struct store *s, const char *sql, const char *types, ...);
+void store_run(struct store *s, const char *sql, const char *types, ...);
+
+/* A column of one of store_rows' rows; "" or 0 if it is missing. */
+const char *store_text_of(const json_t *row, const char *column);
+uint64_t store_number_of(const json_t *row, const char *column);
+
+#endif
