@@ -1,0 +1,330 @@
+"""
+server_harness.py: a Kalpis server in a temporary folder, with a mail server on loopback and a clock
+that tests can move.
+
+    with Server() as s:
+        kim = s.login("kim@example.org")
+        e = kim.create()
+        e.put("/draft", {"title": "Board 2027"})
+        e.order("start")
+        s.fetch(e.get()["origin"] + "/state")
+
+Requests go straight to the Unix sockets.  A browser needs Server(has_caddy=True).
+"""
+import email
+import email.policy
+import http.client
+import json
+import os
+import random
+import re
+import shutil
+import socket
+import socketserver
+import struct
+import subprocess
+import tempfile
+import threading
+import time
+import urllib.parse
+
+import ports
+from gateway_cases import BUILD, expect
+
+PROGRAMS = ["kalpis-server", "kalpis-console", "kalpis-host", "voter-gateway", "voter-observer",
+            "tally-server", "tally-signer", "tally-officer", "tally-trustee"]
+LEASE_PORTS, PATIENCE_S = 224, 300
+CADDYFILE = """{
+    admin off
+    auto_https off
+}
+http://*.localhost:%d {
+    bind 127.0.0.1
+    reverse_proxy unix/%s/{labels.1}/http
+}
+"""
+
+
+class MailSession(socketserver.StreamRequestHandler):
+    def handle(self):
+        self.wfile.write(b"220 test\r\n")
+        for line in self.rfile:
+            verb = line[:4].upper()
+            if verb == b"DATA":
+                self.wfile.write(b"354 go on\r\n")
+                self.receive()
+            self.wfile.write(b"221 bye\r\n" if verb == b"QUIT" else b"250 ok\r\n")
+
+    def receive(self):
+        lines = []
+        for line in self.rfile:
+            if line == b".\r\n":
+                self.server.messages.append(email.message_from_bytes(
+                    b"".join(lines).replace(b"\r\n", b"\n"), policy=email.policy.default))
+                return
+            lines.append(line.removeprefix(b"."))
+
+
+class Mailbox(socketserver.ThreadingTCPServer):
+    """Accepts every message, and keeps it in `messages`."""
+    daemon_threads, block_on_close = True, False
+
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), MailSession)
+        self.messages = []
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def texts(self, to, containing=""):
+        bodies = [m.get_content() for m in list(self.messages) if to in str(m["To"])]
+        return [body for body in bodies if containing in body]
+
+
+class UnixConnection(http.client.HTTPConnection):
+    def __init__(self, host, path):
+        super().__init__(host)
+        self.path = path
+
+    def connect(self):
+        self.sock = socket.socket(socket.AF_UNIX)
+        self.sock.settimeout(PATIENCE_S)
+        self.sock.connect(self.path)
+
+
+class Response:
+    """Indexing reads the JSON body."""
+
+    def __init__(self, response):
+        self.status, self.headers, self.body = response.status, response.headers, response.read()
+
+    @property
+    def json(self):
+        return json.loads(self.body)
+
+    def __getitem__(self, key):
+        return self.json[key]
+
+
+class Client:
+    """Calls the API.  A call fails unless it has the given status: by default any 2xx; with
+    status=0, any at all.  A body of bytes is sent as it is, and any other as JSON."""
+
+    def call(self, method, path, body=None, status=None, headers=None):
+        raise NotImplementedError
+
+    def get(self, path="", **how):
+        return self.call("GET", path, **how)
+
+    def put(self, path, body, **how):
+        return self.call("PUT", path, body, **how)
+
+    def post(self, path, body, **how):
+        return self.call("POST", path, body, **how)
+
+    def delete(self, path="", **how):
+        return self.call("DELETE", path, **how)
+
+
+class Organiser(Client):
+    def __init__(self, server, token=None, address=None):
+        self.server, self.token, self.address = server, token, address
+
+    def call(self, method, path, body=None, status=None, headers=None):
+        sent = {"Authorization": f"Bearer {self.token}"} if self.token else {}
+        if body is not None and not isinstance(body, bytes):
+            body, sent["Content-Type"] = json.dumps(body).encode(), "application/json"
+        r = self.server.fetch(f"{self.server.console}/api/v1{path}", method, body,
+                              {**sent, **(headers or {})})
+        if status != 0 and (r.status != status if status else r.status // 100 != 2):
+            raise AssertionError(f"{method} {path}: {r.status} {r.body[:1000]!r}")
+        return r
+
+    def create(self, kind="election", **more):
+        r = self.post("/elections", {"kind": kind, **more})
+        return Election(self, r["id"], r.headers["ETag"])
+
+
+class Election(Client):
+    """Paths are relative to the election.  It quotes the latest revision that it has seen."""
+
+    def __init__(self, organiser, number, tag='"0"'):
+        self.organiser, self.id, self.tag = organiser, number, tag
+        self.folder = organiser.server.path("home", "elections", str(number))
+
+    def call(self, method, path, body=None, status=None, headers=None):
+        r = self.organiser.call(method, f"/elections/{self.id}{path}", body, status,
+                                {"If-Match": self.tag, **(headers or {})})
+        self.tag = r.headers.get("ETag", self.tag)
+        return r
+
+    def order(self, order, status=None, **more):
+        return self.post("/orders", {"order": order, **more}, status=status)
+
+    def wait_phase(self, phase):
+        self.organiser.server.wait_for(f"phase {phase}", lambda: self.get()["phase"] == phase)
+
+
+def hold_ports(count):
+    """The first of so many ports in a row, which no other test takes."""
+    for _ in range(400):
+        first = random.SystemRandom().randrange(10240, 32768 - count, 32)
+        if all(ports.hold(base) for base in range(first, first + count, 32)):
+            return first
+    raise OSError("no free range of ports on loopback")
+
+
+class Server:
+    """settings: {"limits": {"running": 1}} adds to server.ini.  All of example.org may organise."""
+
+    def __init__(self, folder=None, settings=None, has_caddy=False, leases=3):
+        self.owns_folder = folder is None
+        self.folder = folder or tempfile.mkdtemp(prefix="kalpis-")
+        self.home, self.run = self.path("home"), self.path("run")
+        self.process = self.caddy = None
+        self.shift, self.has_caddy, self.options = 0, has_caddy, []
+        self.port, self.mailbox = ports.free_base(), Mailbox()
+        self.console = f"http://console.localhost:{self.port}"
+        first = hold_ports(leases * LEASE_PORTS)
+        self.settings = {
+            "server": {"domain": "localhost", "port": self.port, "operator": "Wend Valley Union",
+                       "contact": "operator@example.net", "organisers": "@example.org"},
+            "mail": {"from": "vote@example.net", "per_minute": 100000,
+                     "server": f"127.0.0.1:{self.mailbox.server_address[1]}"},
+            "ports": {"first": first, "last": first + leases * LEASE_PORTS - 1},
+        }
+        os.mkdir(self.home, 0o750)
+        self.configure(settings or {})
+        self.install()
+        self.env = {**os.environ, "LD_PRELOAD": self.path("bin", "shifted.so"),
+                    "SHIFTED_CLOCK": self.path("bin", "clock")}
+
+    def path(self, *names):
+        return os.path.join(self.folder, *names)
+
+    def install(self):
+        """Confined processes can read what lies beside the programs, so the clock is there too."""
+        os.mkdir(self.path("bin"))
+        os.symlink(os.path.abspath(os.path.join(BUILD, "share")), self.path("share"))
+        for source in [os.path.join(BUILD, "cheap", name) for name in PROGRAMS] + \
+                [os.path.join(BUILD, "tests", "e2e", "shifted.so")]:
+            target = self.path("bin", os.path.basename(source))
+            try:
+                os.link(source, target)
+            except OSError:
+                shutil.copy(source, target)
+        with open(self.path("bin", "clock"), "wb") as f:
+            f.write(bytes(8))
+
+    def configure(self, settings):
+        """Changes server.ini, which takes effect at once."""
+        for section, values in settings.items():
+            self.settings.setdefault(section, {}).update(values)
+        with open(self.path("new.ini"), "w") as f:
+            for section, values in self.settings.items():
+                f.write(f"[{section}]\n" + "".join(f"{k} = {v}\n" for k, v in values.items()))
+        os.chmod(self.path("new.ini"), 0o600)
+        os.rename(self.path("new.ini"), self.path("home", "server.ini"))
+
+    def command(self, name, *words):
+        return [self.path("bin", "kalpis-server"), name, "--home", self.home, *words]
+
+    def spawn(self, words, log, **how):
+        with open(self.path(log), "ab") as f:
+            return subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=f, stderr=f, **how)
+
+    def start(self):
+        self.process = self.spawn(self.command("serve", "--run", self.run, *self.options), "log",
+                                  env=self.env)
+        if self.has_caddy and self.caddy is None:
+            with open(self.path("Caddyfile"), "w") as f:
+                f.write(CADDYFILE % (self.port, self.run))
+            self.caddy = self.spawn(["caddy", "run", "--config", self.path("Caddyfile")],
+                                    "caddy.log", env={"PATH": os.environ["PATH"],
+                                                      "HOME": self.folder})
+        self.wait_for("the server", self.is_up)
+        return self
+
+    def is_up(self):
+        expect(self.process.poll(), None, f"the server's exit code; its log: {self.log()}")
+        if self.has_caddy:
+            socket.create_connection(("127.0.0.1", self.port)).close()
+        return self.fetch(self.console + "/health").status == 200
+
+    def halt(self):
+        """Stops the server alone, so that start() continues."""
+        if self.process is not None:
+            self.process.terminate()
+            self.process.wait(PATIENCE_S)
+
+    def stop(self):
+        self.halt()
+        if self.caddy is not None:
+            self.caddy.terminate()
+            self.caddy.wait(PATIENCE_S)
+        self.mailbox.shutdown()
+        self.mailbox.server_close()
+
+    def __enter__(self):
+        try:
+            return self.start()
+        except BaseException:
+            self.stop()
+            raise
+
+    def __exit__(self, error, *_):
+        self.stop()
+        if error is not None:
+            print(f"folder {self.folder} is kept")
+        elif self.owns_folder:
+            shutil.rmtree(self.folder)
+
+    def log(self):
+        with open(self.path("log"), errors="replace") as f:
+            return f.read()
+
+    def now(self):
+        return time.time() + self.shift
+
+    def pass_minutes(self, minutes):
+        self.shift += int(minutes * 60)
+        with open(self.path("bin", "clock"), "r+b") as f:
+            f.write(struct.pack("q", self.shift))
+
+    def wait_for(self, what, condition):
+        """Returns the first true value.  A socket that is not there yet counts as false."""
+        deadline, pause = time.monotonic() + PATIENCE_S, 0.02
+        while time.monotonic() < deadline:
+            try:
+                if value := condition():
+                    return value
+            except (ConnectionError, FileNotFoundError):
+                pass
+            time.sleep(pause)
+            pause = min(1.5 * pause, 0.5)
+        raise AssertionError(f"waited in vain for {what}")
+
+    def connect(self, url):
+        parts = urllib.parse.urlsplit(url)
+        return UnixConnection(parts.netloc,
+                              os.path.join(self.run, parts.hostname.split(".")[0], "http"))
+
+    def fetch(self, url, method="GET", body=None, headers=None):
+        parts, connection = urllib.parse.urlsplit(url), self.connect(url)
+        try:
+            connection.request(method, (parts.path or "/") + (parts.query and "?" + parts.query),
+                               body, headers or {})
+            return Response(connection.getresponse())
+        finally:
+            connection.close()
+
+    def login_link(self, address):
+        """Asks for a link, and returns it from the mailbox."""
+        before = len(self.mailbox.texts(address, "#login="))
+        Organiser(self).post("/login", {"address": address},
+                             headers={"X-Forwarded-For": f"client-of-{address}"})
+        text = self.wait_for("the login mail",
+                             lambda: self.mailbox.texts(address, "#login=")[before:])[0]
+        return re.search(r"http\S+#login=\S+", text)[0]
+
+    def login(self, address="kim@example.org"):
+        secret = self.login_link(address).split("=")[1]
+        return Organiser(self, Organiser(self).post("/session", {"secret": secret})["token"], address)
