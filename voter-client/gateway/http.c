@@ -294,14 +294,14 @@ static bool has_prefix(const char *text, const char *prefix)
 	return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
-/* Some mail programs percent-encode the "#" of a link, so that its fragment arrives in the path. */
+/* Some mail programs percent-encode the "#" of a link, so that its fragment arrives in the path.
+ * A trustee's token is handed back.  A voting code is not, because proxies log Location. */
 static bool has_fragment(const char *path)
 {
 	for (const char *p = path; *p != '\0'; p++)
 		if (*p <= ' ' || *p > '~')
 			return false;
-	return (has_prefix(path, "/#") || has_prefix(path, "/trustee.html#")) &&
-	       strlen(path) < LOCATION_BYTES;
+	return has_prefix(path, "/trustee.html#") && strlen(path) < LOCATION_BYTES;
 }
 
 static enum MHD_Result send_document(const struct http_site *site, struct peer *c,
