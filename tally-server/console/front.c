@@ -104,15 +104,18 @@ static enum MHD_Result send_file(struct peer *c, int folder, const char *name,
 static enum MHD_Result send_site(const struct front *f, struct peer *c, const char *site,
                                  const char *path)
 {
+	static const struct peers_header SHARED = { "Access-Control-Allow-Origin", "*" };
 	const size_t len = strspn(path + 1, NAME_LETTERS);
 	const char *rest = path + 1 + len;
 	char location[NAME_BYTES];
 	int folder;
 
-	if (strcmp(path, "/state") == 0)   /* trustees' pages poll it, from any origin */
-		return send_file(c, open_folder(f, site, ".", 1), path,
-		                 (struct peers_header){ "Access-Control-Allow-Origin", "*" });
-	if (strcmp(path, "/result") == 0 || strcmp(path, "/status") == 0) {
+	/* Trustees' pages and a meeting's phones poll these, from any origin. */
+	if (strcmp(path, "/state") == 0)
+		return send_file(c, open_folder(f, site, ".", 1), path, SHARED);
+	if (strcmp(path, "/meeting") == 0)
+		return send_file(c, open_folder(f, site, "status", strlen("status")), path, SHARED);
+	if (len > 0 && len < NAME_BYTES - 2 && rest[0] == '\0') {
 		(void)snprintf(location, sizeof(location), "%s/", path);
 		return redirect(c, location);
 	}

@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 enum { PATHS_MAX = 256, PROGRAMS_MAX = 128, NOT_STARTED = 127, AWAIT_US = 10000 };
-enum { PAUSE_FIRST_MS = 250, DOUBLINGS_MAX = 8, LONG_RUN_MS = 60000 };
+enum { PAUSE_FIRST_MS = 250, DOUBLINGS_MAX = 4 };
 enum { CHECK_PASSED, CHECK_NO_LANDLOCK, CHECK_READABLE };
 
 static const char *const SYSTEM[] = {
@@ -186,7 +186,7 @@ void child_end(struct child_slot *slot)
 {
 	const uint64_t now = clock_mono_ms();
 
-	if (now >= slot->started_ms + LONG_RUN_MS)
+	if (now >= slot->started_ms + CHILD_LONG_RUN_MS)
 		slot->failures = 0;
 	slot->pid = 0;
 	slot->not_before_ms = now + ((uint64_t)PAUSE_FIRST_MS << slot->failures);

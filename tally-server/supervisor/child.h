@@ -25,6 +25,8 @@ MUST_USE enum status child_confine(const char *const *write, const char *const *
 /* Fails unless the kernel can confine a child, so that it cannot read the home folder. */
 MUST_USE enum status child_check(const struct dir *home, struct fault *fault);
 
+enum { CHILD_LONG_RUN_MS = 10000 };
+
 /* When a child that ended may be started again.  All zeros: it has never run. */
 struct child_slot {
 	pid_t pid;                        /* 0: it is not running */
@@ -34,7 +36,7 @@ struct child_slot {
 
 bool child_is_due(const struct child_slot *slot);
 void child_begin(struct child_slot *slot, pid_t pid);
-/* Its process has been reaped.  The pause doubles with each short run, up to a minute. */
+/* Its process has been reaped.  The pause doubles with each short run, up to 4 seconds. */
 void child_end(struct child_slot *slot);
 /* Sends SIGTERM, if it is running. */
 void child_stop(const struct child_slot *slot);

@@ -113,7 +113,7 @@ pid_t delegate_start_service(const struct settings *s, const struct dir *run, co
 		return 0;
 	return child_start(&(struct child){
 		.argv = ARGV("kalpis-host", r->kind->command, "--home", p.home.path, "--hosted",
-		             p.hosted.path, "serve"),
+		             p.hosted.path, r->kind->action),
 		.write = ARGV(p.home.path, p.throttle.path), .read = ARGV(p.hosted.path), .has_tcp = true,
 		.work = &p.work,
 	});

@@ -7,7 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-const char *const FOLDERS_GATEWAY_READS[] = { "gateway", "public", "status", "result", NULL };
+const char *const FOLDERS_GATEWAY_READS[] = { "gateway", "public", "status", "result", "results",
+                                              NULL };
 const char *const FOLDERS_GATEWAY_WRITES[] = { "inbox", "gateway-data", NULL };
 
 struct dir folders_of(const struct dir *home, const char *parent, uint64_t id)

@@ -16,7 +16,8 @@
 enum { LOCK_PAUSE_US = 20000, SUMMARY_BYTES = 16 << 10 };
 
 static const struct records_kind KINDS[] = {
-	{ "election", "online" },
+	{ "election", "online", "serve" },
+	{ "meeting", "chair", NULL },
 };
 
 const struct records_kind *records_kind(const char *name)

@@ -18,7 +18,8 @@ enum { RECORDS_DRAFT_S = 180 * 24 * 3600 };
 
 struct records_kind {
 	const char *name;      /* in the API */
-	const char *command;   /* of kalpis-host: COMMAND --home FOLDER --hosted FOLDER serve */
+	const char *command;   /* of kalpis-host: COMMAND --home FOLDER --hosted FOLDER ACTION */
+	const char *action;    /* may be NULL */
 };
 
 struct record {

@@ -16,7 +16,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { DAY_S = 24 * 3600, SETTLERS_MAX = 4, FAILING_FROM = 3, FAILING_MS = 60000 };
+enum { DAY_S = 24 * 3600, SETTLERS_MAX = 4, FAILING_FROM = 3 };
 
 static void log_event(enum log_level level, const char *event, uint64_t id, int how)
 {
@@ -208,7 +208,7 @@ void services_count(const struct services *s, uint64_t *running, uint64_t *faili
 	*running = *failing = 0;
 	for (const struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
 		const bool has_recovered = e->service.pid != 0 &&
-		                           clock_mono_ms() >= e->service.started_ms + FAILING_MS;
+		                           clock_mono_ms() >= e->service.started_ms + CHILD_LONG_RUN_MS;
 
 		*running += e->service.pid != 0;
 		*failing += e->id != 0 && !has_recovered &&

@@ -5,6 +5,8 @@
 
 #include "tally-server/supervisor/folders.h"
 
+#include <string.h>
+
 enum { FILES_MAX = 10000 };
 
 enum status sites_write_list(struct store *store, const struct dir *home, struct fault *fault)
@@ -51,6 +53,24 @@ static enum status mirror(const struct dir *site, const struct dir *election, co
 	return st;
 }
 
+/* A meeting adds a folder for each vote, and keeps them all in one that its gateway can read. */
+static enum status mirror_votes(const struct dir *site, const struct dir *election,
+                                struct fault *fault)
+{
+	const struct dir results = dir_child(election, "results");
+	struct file_names names = { 0 };
+	enum status st = dir_list(&results, ".", &names, FILES_MAX);
+
+	if (st != ST_OK)
+		(void)fault_set(fault, st, "%s cannot be read: %s", results.path, fault_reason(st));
+	for (size_t i = 0; st == ST_OK && i < names.count; i++)
+		if (strncmp(names.name[i], "result", strlen("result")) == 0 &&
+		    file_is_folder(dir_path(&results, names.name[i]).text))
+			st = mirror(site, &results, names.name[i], fault);
+	file_names_free(&names);
+	return st;
+}
+
 enum status sites_publish(const struct dir *home, const struct record *r, struct fault *fault)
 {
 	const struct dir site = site_of(home, r->name);
@@ -58,7 +78,9 @@ enum status sites_publish(const struct dir *home, const struct record *r, struct
 	enum status st;
 
 	if ((st = dir_make(&site, fault, ".", FILE_PUBLIC)) != ST_OK ||
+	    (st = folders_make_election(home, r->id, fault)) != ST_OK ||
 	    (st = mirror(&site, &election, "result", fault)) != ST_OK ||
+	    (st = mirror_votes(&site, &election, fault)) != ST_OK ||
 	    (st = mirror(&site, &election, "status", fault)) != ST_OK)
 		return st;
 	return dir_has(&election, "public/state") ?
