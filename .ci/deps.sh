@@ -84,6 +84,8 @@ packages() {
 	online tzdata            the organiser's time zone
 	test  rsync              copies the backup of a stored online election
 	test  python3-aiosmtpd   mail servers on loopback
+	test  python3-yaml       reads the description of the server's API
+	full  python3-venv       installs Schemathesis, which fuzzes that API
 	test  tzdata             times that daylight saving skips (test_online)
 	remote rsync             copies the backups of full_online
 	remote openssh-server    which receives them on loopback
