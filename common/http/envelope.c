@@ -149,7 +149,7 @@ unsigned int envelope_refuse(struct envelope *e, unsigned int status, const char
 	                          "what", what, "next", unless_empty(next), "field",
 	                          unless_empty(field));
 
-	/* A text that was cut may not be UTF-8. */
-	return envelope_reply(e, status, error != NULL ? error :
-	                      json_pack("{si ss ss}", "status", (int)status, "code", code, "what", code));
+	if (error == NULL)   /* a text that was cut may not be UTF-8 */
+		error = json_pack("{si ss ss}", "status", (int)status, "code", code, "what", code);
+	return envelope_reply(e, status, error);
 }

@@ -57,7 +57,8 @@ static enum MHD_Result respond(struct peer *c, struct envelope *e)
 	};
 	enum MHD_Result result;
 
-	(void)snprintf(tag, sizeof(tag), "\"%llu\"", (unsigned long long)envelope_number(e, "revision"));
+	(void)snprintf(tag, sizeof(tag), "\"%llu\"",
+	               (unsigned long long)envelope_number(e, "revision"));
 	(void)snprintf(disposition, sizeof(disposition), "attachment; filename=\"%.*s\"",
 	               (int)strcspn(name, "\"\\"), name);
 	if (response != NULL)

@@ -167,8 +167,10 @@ static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const 
 	if (st != ST_LIMIT)
 		return forward_refuse(c, MHD_HTTP_BAD_REQUEST, "malformed",
 		                      words_in(language, "The request is malformed."),
-		                      words_in(language, "Send Content-Length, and at most 8 KB of headers."));
-	(void)snprintf(what, sizeof(what), words_in(language, "This is larger than the limit of %u MB."),
+		                      words_in(language, "Send Content-Length, and at most 8 KB of "
+		                               "headers."));
+	(void)snprintf(what, sizeof(what),
+	               words_in(language, "This is larger than the limit of %u MB."),
 	               (unsigned int)(max >> 20));
 	return forward_refuse(c, MHD_HTTP_CONTENT_TOO_LARGE, "too-large", what, !is_upload ? NULL :
 	                      words_in(language, "Remove pictures and unused sheets, or save the list "

@@ -55,7 +55,8 @@ unsigned int call_parse(struct call *c, const char *format, ...)
 	                     &error);
 	if (c->json == NULL)
 		return envelope_refuse(&c->response, HTTP_BAD_REQUEST, "malformed",
-		                       words_in(c->language, "The request is malformed."), error.text, NULL);
+		                       words_in(c->language, "The request is malformed."), error.text,
+		                       NULL);
 	va_start(args, format);
 	rc = json_vunpack_ex(c->json, &error, 0, format, args);
 	va_end(args);
@@ -71,8 +72,8 @@ unsigned int call_refuse(struct call *c, unsigned int status, const char *code, 
 	                       next == NULL ? NULL : words_in(c->language, next), field);
 }
 
-unsigned int call_refuse_limit(struct call *c, unsigned int status, const char *what, uint64_t limit,
-                               const char *next, const char *field)
+unsigned int call_refuse_limit(struct call *c, unsigned int status, const char *what,
+                               uint64_t limit, const char *next, const char *field)
 {
 	char text[FAULT_TEXT_BYTES];
 

@@ -25,7 +25,8 @@ struct call {
 	json_t *json;                        /* the request's body, after call_parse */
 	char caller[MAIL_ADDRESS_BYTES];     /* "" without a token */
 	struct record election;              /* under /elections/N */
-	const char *path;                    /* what follows that */
+	bool has_lock;                       /* of that election */
+	const char *path;                    /* what follows /elections/N */
 };
 
 /* A handler sets c->response, and returns its status. */
@@ -44,8 +45,8 @@ unsigned int call_parse(struct call *c, const char *format, ...);
 unsigned int call_refuse(struct call *c, unsigned int status, const char *code, const char *what,
                          const char *next, const char *field);
 /* The same for a limit: `what` has one %u. */
-unsigned int call_refuse_limit(struct call *c, unsigned int status, const char *what, uint64_t limit,
-                               const char *next, const char *field);
+unsigned int call_refuse_limit(struct call *c, unsigned int status, const char *what,
+                               uint64_t limit, const char *next, const char *field);
 unsigned int call_refuse_missing(struct call *c);
 unsigned int call_refuse_busy(struct call *c);
 /* Logs an event of the server's own, with the election's number and the status, and answers 500. */

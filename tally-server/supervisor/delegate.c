@@ -20,9 +20,9 @@ struct place {
 	char origin[SETTINGS_ORIGIN_BYTES], page[PAGE_BYTES];
 };
 
-/* Files are written only if they differ, so the settings are always current at little cost. */
+/* A record that was loaded without the lock may be old, and must not replace newer settings. */
 static enum status prepare(struct place *p, const struct settings *s, const struct dir *run,
-                           const struct record *r)
+                           const struct record *r, bool is_current)
 {
 	const struct path socket = folders_socket(run, r->name);
 	struct fault fault;
@@ -40,6 +40,8 @@ static enum status prepare(struct place *p, const struct settings *s, const stru
 	if ((!file_is_folder(p->hosted.path) || !file_is_folder(p->work.path)) &&
 	    (st = folders_make_election(&s->home, r->id, &fault)) != ST_OK)
 		return st;
+	if (!is_current && dir_has(&p->hosted, HOSTED_SETTINGS))
+		return ST_OK;
 	return hosted_write(&(struct hosted){
 		.origin = p->origin, .console = p->page, .operator_address = s->contact,
 		.socket = socket.text, .first_port = r->port, .from = s->from, .mail = s->mail,
@@ -77,7 +79,7 @@ unsigned int delegate_ask(struct call *c, const struct record *r, struct delegat
 {
 	struct envelope e = request.body == NULL ? (struct envelope){ 0 } : *request.body;
 	struct place p;
-	enum status st = prepare(&p, &c->settings, &c->run, r);
+	enum status st = prepare(&p, &c->settings, &c->run, r, c->has_lock && r == &c->election);
 	uint64_t status;
 
 	envelope_free(&c->response);
@@ -98,6 +100,14 @@ unsigned int delegate_ask(struct call *c, const struct record *r, struct delegat
 	return call_fail(c, "api-failed", st == ST_OK ? ST_FORMAT : st);
 }
 
+void delegate_configure(const struct call *c)
+{
+	struct place p;
+
+	/* After a failure, the next change writes them or is refused. */
+	(void)prepare(&p, &c->settings, &c->run, &c->election, true);
+}
+
 const json_t *delegate_facts(const struct call *c)
 {
 	const json_t *facts = json_object_get(c->response.head, "facts");
@@ -105,11 +115,13 @@ const json_t *delegate_facts(const struct call *c)
 	return json_is_object(json_object_get(facts, "summary")) ? facts : NULL;
 }
 
-pid_t delegate_start_service(const struct settings *s, const struct dir *run, const struct record *r)
+pid_t delegate_start_service(const struct settings *s, const struct dir *run,
+                             const struct record *r)
 {
 	struct place p;
 
-	if (prepare(&p, s, run, r) != ST_OK || folders_make_election(&s->home, r->id, NULL) != ST_OK)
+	if (prepare(&p, s, run, r, true) != ST_OK ||
+	    folders_make_election(&s->home, r->id, NULL) != ST_OK)
 		return 0;
 	return child_start(&(struct child){
 		.argv = ARGV("kalpis-host", r->kind->command, "--home", p.home.path, "--hosted",

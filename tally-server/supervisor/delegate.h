@@ -22,10 +22,13 @@ struct delegate_request {
  * has no TCP, and cannot read the mail password.
  */
 unsigned int delegate_ask(struct call *c, const struct record *r, struct delegate_request request);
+/* Rewrites the hosted settings of c->election, whose name may have changed. */
+void delegate_configure(const struct call *c);
 /* The facts of c->response, or NULL. */
 const json_t *delegate_facts(const struct call *c);
 
 /* Returns the service's process id, or 0. */
-pid_t delegate_start_service(const struct settings *s, const struct dir *run, const struct record *r);
+pid_t delegate_start_service(const struct settings *s, const struct dir *run,
+                             const struct record *r);
 
 #endif

@@ -62,6 +62,7 @@ static unsigned int lock(struct call *c, uint64_t id)
 		return call_refuse_busy(c);
 	if (!records_load(&c->store, &c->election, id))
 		return call_refuse_missing(c);
+	c->has_lock = true;
 	if (c->election.is_changing)
 		end_change(c, true, true);
 	return 0;
@@ -78,10 +79,11 @@ static void keep_facts(struct call *c, const json_t *facts)
 	if (!r->is_started && !r->is_named)
 		names_derive(&c->store, r, store_text_of(json_object_get(facts, "summary"), "title"),
 		             c->settings.name_max);
-	store_run(&c->store, "UPDATE elections SET is_started = ?1, ran = 0, changed = ?2, changed_by = "
-	          "?3, is_stale = is_stale OR (?1 AND ?4 != ?5), service = max(service, ?4) WHERE id = ?6",
-	          "nntnnn", (uint64_t)r->is_started, clock_unix_s(), c->caller, (uint64_t)service,
-	          (uint64_t)RECORDS_ALWAYS, r->id);
+	store_run(&c->store, "UPDATE elections SET is_started = ?1, ran = 0, changed = ?2, "
+	          "changed_by = ?3, is_stale = is_stale OR (?1 AND ?4 != ?5), "
+	          "service = max(service, ?4) WHERE id = ?6", "nntnnn", (uint64_t)r->is_started,
+	          clock_unix_s(), c->caller, (uint64_t)service, (uint64_t)RECORDS_ALWAYS, r->id);
+	delegate_configure(c);
 }
 
 static unsigned int refuse_started(struct call *c)
@@ -208,7 +210,8 @@ static unsigned int pass_on(struct call *c)
 static unsigned int refuse_unlisted(struct call *c)
 {
 	return call_refuse(c, HTTP_FORBIDDEN, "not-listed",
-	                   WORDS("Only people whom the server's operator has listed can hold elections."),
+	                   WORDS("Only people whom the server's operator has listed can hold "
+	                         "elections."),
 	                   WORDS("Ask the operator to list you."), NULL);
 }
 
@@ -302,8 +305,8 @@ static unsigned int change(struct call *c, const char *method)
 	if (is_success(status) && delegate_facts(c) != NULL)
 		keep_facts(c, delegate_facts(c));
 	if (status < HTTP_FAILED)   /* a start that was refused needs no ports */
-		store_run(&c->store, "UPDATE elections SET has_lease = 0 WHERE id = ? AND NOT is_started AND "
-		          "NOT is_stale AND service = ?", "nn", r->id, (uint64_t)RECORDS_NEVER);
+		store_run(&c->store, "UPDATE elections SET has_lease = 0 WHERE id = ? AND NOT is_started "
+		          "AND NOT is_stale AND service = ?", "nn", r->id, (uint64_t)RECORDS_NEVER);
 	end_change(c, is_success(status) || status >= HTTP_FAILED, status >= HTTP_FAILED);
 	store_run(&c->store, "COMMIT", "");
 	return complete(c, status);
@@ -317,7 +320,8 @@ unsigned int elections_route(struct call *c)
 	uint64_t id;
 
 	if (number_decode(&id, c->path, len, INT64_MAX) != ST_OK ||
-	    !records_is_organiser(&c->store, id, c->caller) || !records_load(&c->store, &c->election, id))
+	    !records_is_organiser(&c->store, id, c->caller) ||
+	    !records_load(&c->store, &c->election, id))
 		return call_refuse_missing(c);
 	c->path += len;
 	if (strcmp(method, "GET") != 0)
@@ -339,12 +343,12 @@ unsigned int elections_list(struct call *c)
 	struct record r;
 
 	for (size_t i = 0; i < json_array_size(rows); i++) {
-		const json_t *row = json_array_get(rows, i);
+		const char *language = store_text_of(json_array_get(rows, i), "language");
 
-		if (!records_parse(&r, row))
+		if (!records_parse(&r, json_array_get(rows, i)))
 			continue;
-		if ((r.service == RECORDS_ALWAYS || strcmp(store_text_of(row, "language"), c->language) != 0)
-		    && clock_mono_ms() < deadline && is_success(ask_state(c, &r)))
+		if ((r.service == RECORDS_ALWAYS || strcmp(language, c->language) != 0) &&
+		    clock_mono_ms() < deadline && is_success(ask_state(c, &r)))
 			records_keep_summary(&c->store, &r, delegate_facts(c), c->language);
 		(void)json_array_append_new(list, records_summary(&c->store, &c->settings, r.id));
 	}
@@ -356,9 +360,9 @@ unsigned int elections_list(struct call *c)
 static unsigned int insert(struct call *c, const struct records_kind *kind)
 {
 	const uint64_t id = store_number(&c->store, "INSERT INTO elections (kind, creator, changed, "
-		"changed_by) SELECT ?1, ?2, ?3, ?2 WHERE (SELECT count(*) FROM elections WHERE creator = ?2 "
-		"AND (NOT is_started OR service = ?4)) < ?5 RETURNING id", "ttnnn", kind->name, c->caller,
-		clock_unix_s(), (uint64_t)RECORDS_ALWAYS, c->settings.elections_each_max);
+		"changed_by) SELECT ?1, ?2, ?3, ?2 WHERE (SELECT count(*) FROM elections WHERE "
+		"creator = ?2 AND (NOT is_started OR service = ?4)) < ?5 RETURNING id", "ttnnn", kind->name,
+		c->caller, clock_unix_s(), (uint64_t)RECORDS_ALWAYS, c->settings.elections_each_max);
 	const struct dir folder = folders_of(&c->settings.home, FOLDERS_ELECTIONS, id);
 	enum status st;
 
@@ -369,7 +373,8 @@ static unsigned int insert(struct call *c, const struct records_kind *kind)
 		                         WORDS("Delete a draft that you no longer need."), NULL);
 	names_derive(&c->store, &c->election, "", c->settings.name_max);
 	/* A folder that the store does not know is somebody else's. */
-	st = file_is_there(folder.path) ? ST_EXISTS : folders_make_election(&c->settings.home, id, NULL);
+	st = file_is_there(folder.path) ? ST_EXISTS :
+	                                  folders_make_election(&c->settings.home, id, NULL);
 	if (st == ST_OK)
 		return 0;
 	store_run(&c->store, "DELETE FROM elections WHERE id = ?", "n", id);

@@ -30,7 +30,8 @@ struct path folders_socket(const struct dir *run, const char *name);
 
 /* These create what is missing. */
 MUST_USE enum status folders_make(const struct dir *home, struct fault *fault);
-MUST_USE enum status folders_make_election(const struct dir *home, uint64_t id, struct fault *fault);
+MUST_USE enum status folders_make_election(const struct dir *home, uint64_t id,
+                                           struct fault *fault);
 /* Removes a folder with all that is in it. */
 void folders_remove(const struct dir *folder);
 

@@ -102,8 +102,8 @@ unsigned int login_request(struct call *c)
 	    !tokens_allow(&c->store, "address", address, PER_ADDRESS))
 		return call_refuse(c, HTTP_TOO_MANY, "too-many",
 		                   WORDS("Too many login links have been asked for."),
-		                   WORDS("Use the latest link in your inbox or spam folder, or try again in "
-		                         "15 minutes."), NULL);
+		                   WORDS("Use the latest link in your inbox or spam folder, or try again "
+		                         "in 15 minutes."), NULL);
 	(void)envelope_reply(&c->response, HTTP_ACCEPTED, NULL);
 	call_send(c);
 	outcome = send_link(c, address);
@@ -128,7 +128,7 @@ unsigned int login_open_session(struct call *c)
 		                   WORDS("Ask for a new login link."), NULL);
 	(void)tokens_issue(&c->store, token, TOKENS_SESSION, c->caller, TOKENS_SESSION_S);
 	status = envelope_reply(&c->response, HTTP_CREATED, json_pack("{ss ss sI}", "token", token,
-		"address", c->caller, "expires", (json_int_t)(clock_unix_s() + TOKENS_SESSION_S)));
+		"address", c->caller, "expires", (json_int_t)clock_unix_s() + TOKENS_SESSION_S));
 	mem_wipe(token, sizeof(token));
 	return status;
 }

@@ -43,8 +43,8 @@ bool names_take(struct store *store, struct record *r, const char *name)
 	if (names_is_reserved(name))
 		return false;
 	if (strcmp(name, r->name) != 0 &&
-	    store_number(store, "UPDATE OR IGNORE elections SET name = ? WHERE id = ? RETURNING 1", "tn",
-	                 name, r->id) == 0)
+	    store_number(store, "UPDATE OR IGNORE elections SET name = ? WHERE id = ? RETURNING 1",
+	                 "tn", name, r->id) == 0)
 		return false;
 	(void)snprintf(r->name, sizeof(r->name), "%s", name);
 	return true;
@@ -57,7 +57,8 @@ static void make_stem(char out[static FOLD_BYTES], const char *title, size_t max
 	size_t len = 0;
 
 	fold(folded, title);
-	for (const char *at = folded; *(at += strcspn(at, LETTERS)) != '\0'; at += strspn(at, LETTERS)) {
+	for (const char *at = folded; *(at += strcspn(at, LETTERS)) != '\0';
+	     at += strspn(at, LETTERS)) {
 		const size_t word = strspn(at, LETTERS) < max ? strspn(at, LETTERS) : max;
 
 		if (len > 0 && len + 1 + word > max)

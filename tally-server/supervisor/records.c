@@ -152,7 +152,8 @@ static unsigned int find_ports(struct store *store, const struct settings *setti
 	for (unsigned int port = settings->first_port;
 	     port + SETTINGS_LEASE_PORTS - 1 <= settings->last_port; port += SETTINGS_LEASE_PORTS)
 		if (store_number(store, "SELECT 1 FROM elections WHERE has_lease AND abs(port - ?) < ?",
-		                 "nn", (uint64_t)port, (uint64_t)SETTINGS_LEASE_PORTS) == 0 && are_free(port))
+		                 "nn", (uint64_t)port, (uint64_t)SETTINGS_LEASE_PORTS) == 0 &&
+		    are_free(port))
 			return port;
 	return 0;
 }

@@ -93,7 +93,8 @@ static unsigned int dispatch(struct call *c)
 	}
 	if (allowed[0] == '\0')
 		return call_refuse_missing(c);
-	(void)call_refuse(c, HTTP_WRONG_METHOD, "method", WORDS("The request is malformed."), NULL, NULL);
+	(void)call_refuse(c, HTTP_WRONG_METHOD, "method", WORDS("The request is malformed."),
+	                  NULL, NULL);
 	(void)json_object_set_new(c->response.head, "allow", json_string(allowed));
 	return HTTP_WRONG_METHOD;
 }

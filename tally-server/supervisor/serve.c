@@ -99,7 +99,8 @@ static enum status write_metrics(const struct supervisor *s, uint64_t running, u
 		return st;
 	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
 		put_metric(d.f, all[i].name, all[i].type, all[i].help);
-		(void)fprintf(d.f, "kalpis_server_%s %llu\n", all[i].name, (unsigned long long)all[i].value);
+		(void)fprintf(d.f, "kalpis_server_%s %llu\n", all[i].name,
+		              (unsigned long long)all[i].value);
 	}
 	put_metric(d.f, "requests_total", "counter", "Requests, by their status.");
 	for (unsigned int i = 2; i < CLASSES; i++)
@@ -131,7 +132,8 @@ static void start_helpers(struct supervisor *s)
 
 	if (s->has_web && child_is_due(&s->web))
 		child_begin(&s->web, child_start(&(struct child){
-			.argv = ARGV("kalpis-server", "web", "--home", home, "--run", s->services.run->path) }));
+			.argv = ARGV("kalpis-server", "web", "--home", home, "--run", s->services.run->path),
+		}));
 	if (s->services.has_backup && child_is_due(&s->backup))
 		child_begin(&s->backup, child_start(&(struct child){
 			.argv = ARGV("kalpis-server", "backup", "--home", home, "--watch") }));
@@ -177,7 +179,8 @@ static void loop(struct supervisor *s)
 	}
 }
 
-static enum status check_settings(const struct dir *home, const struct dir *run, struct fault *fault)
+static enum status check_settings(const struct dir *home, const struct dir *run,
+                                  struct fault *fault)
 {
 	static struct settings settings;
 	enum status st = settings_load(&settings, home->path, fault);
@@ -212,7 +215,8 @@ enum status serve_run(const struct dir *home, const struct dir *run, bool has_we
 		return fault_set(fault, st, "a server is already running in %s", home->path);
 	if ((st = services_open(&s.services, fault)) != ST_OK)
 		return st;
-	if ((s.watch = child_watch()) < 0 || (st = unix_socket_listen(&s.listener, socket.text)) != ST_OK)
+	if ((s.watch = child_watch()) < 0 ||
+	    (st = unix_socket_listen(&s.listener, socket.text)) != ST_OK)
 		return fault_set(fault, ST_IO, "cannot listen on %s: %s", socket.text, fault_reason(st));
 	notify_open();
 	notify_ready();

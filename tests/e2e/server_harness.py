@@ -327,4 +327,5 @@ class Server:
 
     def login(self, address="kim@example.org"):
         secret = self.login_link(address).split("=")[1]
-        return Organiser(self, Organiser(self).post("/session", {"secret": secret})["token"], address)
+        token = Organiser(self).post("/session", {"secret": secret})["token"]
+        return Organiser(self, token, address)
