@@ -1,6 +1,6 @@
 /*
  * derived.h: group elements that are hashed from an election's id, so that nobody knows their
- * discrete logarithm (docs/spec/format-4.md 4.1, 6.1).
+ * discrete logarithm (docs/spec/ranked.md 2.8; protocol.md 7.20).
  *
  * Both functions return ST_INTERNAL for a suite other than ristretto255.
  */

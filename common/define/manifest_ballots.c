@@ -515,7 +515,7 @@ static enum status check_use(const struct manifest *m, const struct jnode *root)
 		aggregates += units * manifest_slots(&m->contests[c]);
 		has_lot = has_lot || manifest_decrypts_lot(m, &m->contests[c]);
 	}
-	aggregates += has_lot ? 1 : 0;   /* it is decrypted with the sums (format-4.md 4.2) */
+	aggregates += has_lot ? 1 : 0;   /* it is decrypted with the sums (ranked.md 2.8) */
 	if (aggregates > LIMIT_AGGREGATES)
 		return jnode_refuse(&list, ST_LIMIT,
 		                    "the contests need %zu totals (options times units), but at most %d "

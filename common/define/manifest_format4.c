@@ -1,6 +1,6 @@
 /*
  * manifest_format4.c: the keys that format 4 adds, and loading those of the election as a whole
- * (docs/spec/format-4.md §1, §5 to §7).
+ * (docs/spec/protocol.md 7.18 to 7.23, C1).
  *
  * To add a key, put it into one of the four lists below.  That makes it optional in format 4,
  * refuses it in earlier formats and with Belenios suites, and makes a definition that uses it
@@ -105,7 +105,7 @@ bool load_find_format4_key(char path[static REFUSAL_PATH_BYTES], const struct jn
 	return true;
 }
 
-/* --- remote voting (format-4.md §7) ---------------------------------------------------------- */
+/* --- remote voting (protocol.md 7.22) --------------------------------------------------------- */
 
 /* The length of "https://" or "http://" at the start of text, or 0. */
 static size_t scheme_len(const char *text, size_t len)
@@ -190,7 +190,7 @@ static enum status load_remote(struct manifest_box *box, const struct jnode *roo
 	return load_text(box, &box->m.remote.help, &help);
 }
 
-/* --- automatic closing (format-4.md §5) ------------------------------------------------------ */
+/* --- automatic closing (protocol.md 7.18) ----------------------------------------------------- */
 
 static enum status load_closing(struct manifest_day *day, const struct jnode *root)
 {
@@ -210,7 +210,7 @@ static enum status load_closing(struct manifest_day *day, const struct jnode *ro
 	return ST_OK;
 }
 
-/* --- late voters (format-4.md §6) ------------------------------------------------------------ */
+/* --- late voters (protocol.md 7.20) ----------------------------------------------------------- */
 
 static int compare_keys(const void *a, const void *b)
 {

@@ -111,7 +111,7 @@ MUST_USE enum status roll_weights_check(const struct manifest *m, struct refusal
 /* Of a card of r or of an older roll: is it still that of its place? */
 bool roll_has_card(const struct roll *r, const struct roll_card *card);
 
-/* The base of turnout and majorities: the roll without its vacant places (format-4.md 6.5). */
+/* The base of turnout and majorities: the roll without its vacant places (protocol.md 7.21). */
 static inline uint32_t roll_voters(const struct roll *r)
 {
 	return r->count - r->vacant;

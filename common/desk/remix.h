@@ -1,6 +1,5 @@
 /*
- * remix.h: proposals on the USB drive to start a new turn of mixing (ranked.md 6.5; format-4.md
- * §2).
+ * remix.h: proposals on the USB drive to start a new turn of mixing (ranked.md 6.5, 6.8).
  *
  * From format 4 on each proposal names its members, so several can wait at once, and each counts
  * only the approvals of the trustees it names.  In format 3 there is one proposal, and the approval

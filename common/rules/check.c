@@ -332,7 +332,7 @@ static enum status check_device(const struct election_params *p, const struct tx
 	if ((st = sign_key_check(msg.sign_key)) != ST_OK)
 		return st;
 	if (manifest_device_kind(p->manifest, msg.label, msg.label_len) == DEVICE_UNLISTED)
-		return ST_ROLE;   /* format-4.md 7.2 */
+		return ST_ROLE;   /* protocol.md 7.23 */
 	return text_check((const char *)msg.label, msg.label_len, TX_LABEL_BYTES);
 }
 
@@ -349,7 +349,7 @@ static enum status check_open(const struct election_params *p, const struct tx *
 	return cosigned(p, tx, &msg.by, msg.anchor);
 }
 
-/* format-4.md §5: a step that nodes submit has an empty list of signatures. */
+/* protocol.md 7.18, 7.19: a step that nodes submit has an empty list of signatures. */
 static enum status check_unsigned(const struct election_params *p, const struct tx_cosigned *by,
                                   const uint8_t *anchor)
 {
@@ -377,7 +377,7 @@ static enum status check_end(const struct election_params *p, const struct tx *t
 
 	if (st != ST_OK)
 		return st;
-	/* Only trustees may give up on a device that still owes ballots (format-4.md 5.3). */
+	/* Only trustees may give up on a device that still owes ballots (protocol.md 7.19). */
 	if (p->manifest->day.closes_automatically && msg.kiosks_len == 0)
 		return check_unsigned(p, &msg.by, msg.anchor);
 	return cosigned(p, tx, &msg.by, msg.anchor);
@@ -447,7 +447,7 @@ static enum status check_result(const struct election_params *p, const struct tx
 
 /* --- mixing (ranked.md 6) -------------------------------------------------------------------- */
 
-/* format-4.md 2.2: every member of the turn has signed that it is one. */
+/* ranked.md 6.5: every member of the turn has signed that it is one. */
 static bool have_members_signed(const struct election_params *p, const struct tx_mixers *msg)
 {
 	trustee_set signers = 0;

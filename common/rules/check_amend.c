@@ -105,7 +105,7 @@ static enum status check_roll_change(const struct look *l)
 			return ST_ORDER;
 	for (size_t at = 0; at < msg.struck_len; at += key_len)
 		if (manifest_is_vacant_key(l->p->manifest, msg.struck + at))
-			return ST_ROLL;   /* it could not return, and `open` needs it (format-4.md 6.3) */
+			return ST_ROLL;   /* it could not return, and `open` needs it (protocol.md 7.20) */
 	if ((st = both_signed(l, &msg.by)) != ST_OK || msg.added_len == 0)
 		return st;
 	return roll_chunk_check(l->p->manifest, NULL, msg.added, msg.added_len);
@@ -124,7 +124,7 @@ static enum status check_card_change(const struct look *l)
 	if (msg.old_len != group_element_len(g) || msg.new_len != msg.old_len ||
 	    msg.reason < CARD_LOST || msg.reason > CARD_ADDED)
 		return ST_FORMAT;
-	/* format-4.md 6.4.  Earlier formats have no vacant places, and so no reason `added`. */
+	/* protocol.md 7.21.  Earlier formats have no vacant places, and so no reason `added`. */
 	if ((msg.reason == CARD_ADDED) != manifest_is_vacant_key(l->p->manifest, msg.old_key))
 		return ST_FORMAT;
 	if ((st = both_signed(l, &msg.by)) != ST_OK ||

@@ -242,7 +242,7 @@ struct election_corrections {
 };
 void election_corrections(const struct election *e, uint16_t unit,
                           struct election_corrections *out);
-/* The places that the manifest keeps for late voters (format-4.md 6.5); zeros without any. */
+/* The places that the manifest keeps for late voters (protocol.md 7.21); zeros without any. */
 struct election_late_voters {
 	uint32_t places;
 	uint32_t given;                     /* of these, to a card */
@@ -311,7 +311,7 @@ uint32_t election_invalid_rankings(const struct election *e, uint16_t contest);
  * mixed contests (tally.h).  NULL before PHASE_FINAL. */
 const uint64_t *election_result(const struct election *e, uint32_t *len);
 /* What seeds the lot of ranked.md 2.7: the joint key, or from format 4 on the element C of
- * format-4.md 4.3.  In PHASE_FINAL; valid until the state changes. */
+ * ranked.md 2.9.  In PHASE_FINAL; valid until the state changes. */
 const uint8_t *election_lot_seed(const struct election *e, size_t *len);
 /* Combine the shares on the chain; ST_THRESHOLD with fewer than t.  counts: tally order. */
 MUST_USE enum status election_combine(const struct election *e, uint64_t *counts, size_t cap,

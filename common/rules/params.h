@@ -63,7 +63,7 @@ struct params_blob {
 
 struct params_device {
 	bool known;
-	bool is_gateway;        /* it takes ballots from voters' own devices (format-4.md 7.2) */
+	bool is_gateway;        /* it takes ballots from voters' own devices (protocol.md 7.23) */
 	bool is_late;           /* registered after `close`: it served nobody */
 	uint8_t sign_key[32];
 	uint8_t curve_key[32];

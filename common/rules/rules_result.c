@@ -154,7 +154,7 @@ static enum status keep_result(struct election *e, const struct tx_result *msg)
 	return ST_OK;
 }
 
-/* format-4.md 4.3: the pair (A, identity) decrypts to -C.  Without it, y seeds the lot. */
+/* ranked.md 2.9: the pair (A, identity) decrypts to -C.  Without it, y seeds the lot. */
 static void keep_lot(struct election *e, const struct element *points)
 {
 	const struct tally *t = e->now.tally;

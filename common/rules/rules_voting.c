@@ -169,7 +169,7 @@ enum status rule_open(struct election *e, const struct tx *tx)
 	    msg.roll_count != e->now.roll->count || msg.weight_sum != e->now.roll->weight_sum)
 		return ST_ROLL;
 	if (e->now.roll->vacant != manifest_vacant_count(e->m))
-		return ST_ROLL;   /* format-4.md 6.2 */
+		return ST_ROLL;   /* protocol.md 7.20 */
 	if (e->now.time < e->m->day.opens)
 		return ST_EARLY;   /* the last reason: it is good when its hour comes */
 	if ((st = make_votes(e)) != ST_OK ||
@@ -194,7 +194,7 @@ enum status rule_close(struct election *e, const struct tx *tx)
 	return rule_enter(e, PHASE_CLOSED);
 }
 
-/* The members of turn 0: ranked.md 6.3, or format-4.md 5.4 if nobody signed. */
+/* The members of turn 0: ranked.md 6.3. */
 static trustee_set first_mixers(const struct election *e, const struct tx_cosigned *by)
 {
 	return by->count == 0 ? mixing_first(e->m, election_left(e)) :
@@ -507,7 +507,7 @@ enum status rule_test(struct election *e, const struct ballot_test *t)
 	if (!mem_is_equal(device->id.sign_key, t->kiosk_key, sizeof(device->id.sign_key)))
 		return ST_ROLE;
 	if (device->id.is_gateway)
-		return ST_ROLE;   /* format-4.md 7.3 */
+		return ST_ROLE;   /* protocol.md 7.23 */
 	if (device->tests >= e->m->tests_per_kiosk)
 		return ST_QUOTA;
 	if ((st = take_tracker(e, &t->body, true, t->kiosk)) != ST_OK)

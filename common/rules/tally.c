@@ -322,7 +322,7 @@ struct mix_input {
 	const uint8_t *ciphertexts;
 };
 
-/* format-4.md 3.1. */
+/* ranked.md 6.2. */
 static void hash_order(uint8_t key[static HASH256_BYTES], const struct manifest *m,
                        const uint8_t *votes_root, uint16_t contest, uint32_t place)
 {
@@ -413,7 +413,7 @@ static enum status make_lists(struct tally *t, const struct manifest *m,
 
 /* --- all of it ------------------------------------------------------------------------------- */
 
-/* format-4.md 4.2: (A, identity) is decrypted after the sums if an STV contest is counted. */
+/* ranked.md 2.8: (A, identity) is decrypted after the sums if an STV contest is counted. */
 static enum status add_lot(struct tally *t, const struct manifest *m)
 {
 	struct ciphertext *pair = &t->opened[t->opened_len];

@@ -94,7 +94,7 @@ struct tally {
 	struct element *alpha;              /* room for their alphas: threshold.h */
 	size_t opened_len;
 	bool has_lot;                       /* the last of `opened` is no aggregate, but the pair that
-	                                       seeds the STV lot (format-4.md 4.2) */
+	                                       seeds the STV lot (ranked.md 2.8) */
 	struct thdec_list *lists;           /* what is mixed (ranked.md 6.1), by contest, then list */
 	size_t lists_len;
 	uint8_t *pairs;                     /* of all lists */
@@ -109,7 +109,7 @@ const char *tally_fate_name(const struct tally_group *g);
 MUST_USE enum status tally_make(struct tally **out, const struct tally_cells *c,
                                 uint64_t called_off, const struct tally_ballot *ballots,
                                 size_t ballots_len);
-/* The same, with each contest's ballots sorted as in format-4.md 3.1 before they are cut into
+/* The same, with each contest's ballots sorted as in ranked.md 6.2 before they are cut into
  * lists.  With votes_root NULL they stay in the order of the roll. */
 MUST_USE enum status tally_make_sorted(struct tally **out, const struct tally_cells *c,
                                        uint64_t called_off, const struct tally_ballot *ballots,

@@ -1,5 +1,5 @@
 /*
- * kiosk_slots.c: checks that the node has a connection slot for every kiosk (server.md 2.2), and
+ * kiosk_slots.c: checks that the node has a connection slot for every kiosk (node.md 2.2), and
  * reports refused connections.
  *
  * The file `kiosks` in the node's folder says how many there are: doctor reads it, also while the

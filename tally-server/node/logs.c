@@ -40,7 +40,7 @@ static enum status ask_first(const struct node *n, struct fault *fault)
 	fault_why(fault, "If this key has voted here, and its line is mistyped or missing, the node "
 	          "would contradict itself.");
 	fault_next(fault, "If the key was never used in this election, say so once: tally-server run "
-	           "--config FILE --first-start.  Else correct the line (server.md 2.6).");
+	           "--config FILE --first-start.  Else correct the line (node.md 2.6).");
 	return ST_AMNESIA;
 }
 
@@ -61,7 +61,7 @@ static enum status signer_past(void *ctx, struct engine_past *out, struct fault 
 	fault_why(fault, "It remembers in which elections this key was used; without it a node could "
 	          "sign twice after its data were lost.");
 	fault_next(fault, "Make the file readable for the user who runs the node; if it was written by "
-	           "hand, every line ends with a newline (server.md 2.6).  Never put another file "
+	           "hand, every line ends with a newline (node.md 2.6).  Never put another file "
 	           "in its place.");
 	return st;
 }

@@ -1,6 +1,6 @@
 /*
  * metrics.c: how the node is, as figures for Prometheus: a text file that its node exporter reads
- * (server.md 3.3).
+ * (node.md 3.3).
  *
  * Invariant: it says nothing that the chain and the log do not say, and nothing of one voter.
  */

@@ -1,5 +1,5 @@
 /*
- * node.h: a running node: what its files share (server.md).
+ * node.h: a running node: what its files share (node.md).
  *
  *   open.c, found.c, logs.c   start: folder, key, election, logs, network
  *   integrity.c     meanwhile: is the whole store in order?

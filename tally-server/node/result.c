@@ -1,6 +1,6 @@
 /*
  * result.c: the transactions that nobody signs, and that every node therefore submits by itself:
- * the result (protocol.md 8.6) and, with automatic closing, `close` and `end` (format-4.md §5).
+ * the result (protocol.md 8.6) and, with automatic closing, `close` and `end` (7.18, 7.19).
  *
  * All nodes compute the same transaction, so it does not matter whose copy reaches a block.
  */

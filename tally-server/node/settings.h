@@ -1,5 +1,5 @@
 /*
- * settings.h: node.ini (server.md 2.2).
+ * settings.h: node.ini (node.md 2.2).
  *
  *	[node]
  *	key = node.key                  ; as `tally-server keygen` made it

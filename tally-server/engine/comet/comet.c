@@ -251,7 +251,7 @@ static enum status look_for_program(const struct comet *c, struct fault *fault)
 		return ST_OK;
 	(void)fault_set(fault, ST_NOT_FOUND, "%s is not there, or cannot be run", o->program);
 	fault_why(fault, "The nodes of this election agree by CometBFT, a program of others.");
-	fault_next(fault, "Install it (server.md 2.7), or say where it is: cometbft= in "
+	fault_next(fault, "Install it (node.md 2.7), or say where it is: cometbft= in "
 	           "[node].");
 	return ST_NOT_FOUND;
 }

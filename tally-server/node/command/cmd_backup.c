@@ -1,5 +1,5 @@
 /*
- * cmd_backup.c: tally-server backup and restore: what nobody else has of a node (server.md 2.6).
+ * cmd_backup.c: tally-server backup and restore: what nobody else has of a node (node.md 2.6).
  *
  * Invariant: what is restored holds no votes, and remembers its election.  So the node that starts
  * from it asks the others how far it may have voted before it signs anything.

@@ -23,7 +23,7 @@
 #include <unistd.h>
 
 enum finding { GOOD, NOTE, RED };   /* the words of the officials' lists (ready.h) */
-enum { MIB_LEAST = 400, MIB_EASY = 2000 };   /* server.md 2.1 */
+enum { MIB_LEAST = 400, MIB_EASY = 2000 };   /* node.md 2.1 */
 enum { CLOCKS_TIMEOUT_MS = 3000 };
 
 static unsigned int reds;
@@ -68,7 +68,7 @@ static void see_memory(const struct settings *s)
 		say(GOOD, "the node remembers in which elections its key was used");
 	else
 		say(RED, "%s is gone: after a lost disk the node could sign twice.  Next: put it back, as "
-		    "server.md 2.6 says", s->memory);
+		    "node.md 2.6 says", s->memory);
 }
 
 static void see_disk(const char *data)
@@ -142,7 +142,7 @@ static void see_engine(const struct settings *s, const struct manifest *m)
 	if (access(s->engine, X_OK) == 0)
 		say(GOOD, "the nodes agree by %s, and %s is there", m->engine, s->engine);
 	else
-		say(RED, "the nodes agree by %s, and %s is not there.  Next: install it (server.md 2.7)",
+		say(RED, "the nodes agree by %s, and %s is not there.  Next: install it (node.md 2.7)",
 		    m->engine, s->engine);
 }
 
@@ -156,14 +156,14 @@ static void see_node(const struct node_status *s, const struct committee *c)
 	    election_phase_name((enum election_phase)s->phase), s->height);
 	if (heard < c->q)
 		say(RED, "%u of %u nodes are heard, and it takes %u: the chain waits.  Next: call the "
-		    "other operators (server.md 4.2)", heard, c->n, c->q);
+		    "other operators (node.md 4.2)", heard, c->n, c->q);
 	else
 		say(heard < c->n ? NOTE : GOOD, "%u of %u nodes are heard", heard, c->n);
 	if (heard >= c->q && s->is_stalled && s->pending == 0)
 		say(RED, "this node may have forgotten votes, and counts as down until it votes again.  "
-		    "Next: stop no other node meanwhile (server.md 4.3)");
+		    "Next: stop no other node meanwhile (node.md 4.3)");
 	else if (heard >= c->q && s->is_stalled)
-		say(RED, "%u transactions wait, and nothing becomes final.  Next: server.md 4.2",
+		say(RED, "%u transactions wait, and nothing becomes final.  Next: node.md 4.2",
 		    s->pending);
 }
 
@@ -209,7 +209,7 @@ static void see_last_block(struct own *o)
 		return;
 	clock_format(until, 60 * ahead.until_min, 1);
 	say(RED, "the last block is %" PRIu64 " minutes ahead of this machine's clock.  If this clock "
-	    "is right, nothing can become final until %s.  Next: server.md 2.5", ahead.minutes, until);
+	    "is right, nothing can become final until %s.  Next: node.md 2.5", ahead.minutes, until);
 }
 
 static void see_evidence(const struct settings *s)
@@ -218,7 +218,7 @@ static void see_evidence(const struct settings *s)
 
 	if (files > 0)
 		say(RED, "%s/evidence shows that another node cheats, or runs twice (files: %zu).  Next: "
-		    "server.md 4.6", s->data, files);
+		    "node.md 4.6", s->data, files);
 }
 
 int run_doctor(void)

@@ -45,7 +45,7 @@ static void say_armed(void)
 	log_end(&line);
 }
 
-/* Of the chain, or of this node's memory: server.md 4.5. */
+/* Of the chain, or of this node's memory: node.md 4.5. */
 static bool is_contradiction(enum status st)
 {
 	return st == ST_FORK || st == ST_CERTIFICATE || st == ST_CONFLICT || st == ST_ORDER ||
@@ -76,7 +76,7 @@ static enum status open_and_run(struct node *n, const struct settings *set,
 		fault_next(fault, is_contradiction(st) ?
 		           "Do not start it again: its key may be in use on another machine, or the "
 		           "chain contradicts itself.  Keep its folder, and call the other operators "
-		           "(server.md 4.5)." :
+		           "(node.md 4.5)." :
 		           "The log says where.  Nothing that it promised or voted is lost; when the "
 		           "cause is removed, start it again.");
 	}

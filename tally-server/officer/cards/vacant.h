@@ -1,5 +1,5 @@
 /*
- * vacant.h: enrols the places that the manifest keeps for late voters (format-4.md §6).
+ * vacant.h: enrols the places that the manifest keeps for late voters (protocol.md 7.20).
  */
 #ifndef KALPIS_OFFICER_CARDS_VACANT_H
 #define KALPIS_OFFICER_CARDS_VACANT_H

@@ -59,7 +59,7 @@ class Groups:
         self.lot = self._lot()
 
     def _lot(self):
-        """format-4.md 4.2: the pair (A, identity), or None."""
+        """ranked.md 2.8: the pair (A, identity), or None."""
         m = self.manifest
         if not any(m.decrypts_lot(m.contests[g.contest]) and g.fate == PUBLISHED and g.ballots
                    for g in self.groups):

@@ -291,7 +291,7 @@ class Manifest:
         """What another format has besides."""
 
     def decrypts_lot(self, contest):
-        """Is this contest's lot seeded by a decryption (format-4.md §4)?"""
+        """Is this contest's lot seeded by a decryption (ranked.md 2.8)?"""
         return False
 
     @property

@@ -1,4 +1,4 @@
-"""The keys that format 4 adds to the election as a whole (format-4.md §1, §5 to §7)."""
+"""The keys that format 4 adds to the election as a whole (protocol.md 7.18 to 7.23, C1)."""
 import re
 
 from . import group, limits
@@ -26,11 +26,11 @@ class Manifest4(Manifest3):
         self.gateways = self._remote(value["remote"]) if "remote" in value else []
         added = number(value["card_changes"].get("added", 0), 0, limits.CARD_CHANGES_MAX, "added")
         self.card_changes.append(added)
-        self.vacant_keys = frozenset(                  # 6.1
+        self.vacant_keys = frozenset(                  # protocol.md 7.20
             group.encode(group.derive(x(64, "vacant", self.id, u32(i)))) for i in range(added))
 
     def _remote(self, value):
-        """7.1: the origins, as bytes."""
+        """protocol.md 7.22: the origins, as bytes."""
         members(value, ("gateways", "help"))
         self._every_language(value["help"])
         require(not self.revote, "remote voting allows no revotes")
@@ -43,5 +43,5 @@ class Manifest4(Manifest3):
         return [origin.encode() for origin in origins]
 
     def decrypts_lot(self, contest):
-        """4.2."""
+        """ranked.md 2.8."""
         return contest.is_ranked and not contest.is_compared

@@ -1,4 +1,4 @@
-"""The rules of the chain that format 4 changes (format-4.md §2 to §7)."""
+"""The rules of the chain that format 4 changes (protocol.md §7; ranked.md §2, §6)."""
 from . import group
 from .errors import require
 from .groups import Groups
@@ -13,7 +13,7 @@ class State4(State3):
     # ------------------------------------------------------------ mixing and the lot
 
     def _mixers(self, r):
-        """2.2."""
+        """ranked.md 6.5."""
         end, turn, named = r.hash(), r.u8(), r.u16()
         members = [j for j in range(1, 17) if named >> j - 1 & 1]
         signers = self._cosigned(r, MIXERS)
@@ -22,7 +22,7 @@ class State4(State3):
         self.mixing.mixers(end, turn, members)
 
     def _sums(self, live):
-        """3.1; live is in the order of the roll."""
+        """ranked.md 6.2; live is in the order of the roll."""
         places, root = sorted(self.live), self.votes_root()
 
         def order(contest, i):
@@ -31,7 +31,7 @@ class State4(State3):
         return Groups(self.m, live, self.called_off(), order)
 
     def lot_seed(self):
-        """4.3."""
+        """ranked.md 2.9."""
         if self.tally.lot is None or self.counts is None:
             return self.y
         return group.encode(self.decryption.combined(len(self.tally.opened) - 1))
@@ -39,7 +39,7 @@ class State4(State3):
     # ------------------------------------------------------------ automatic closing
 
     def _cosigned(self, r, kind):
-        """5.2 to 5.4.  For an unsigned step: the trustees who are left."""
+        """protocol.md 7.18, 7.19.  For an unsigned step: the trustees who are left."""
         names_no_kiosk = kind == END and r.at == 32 + 2
         if not (self.m.closes_automatically and (kind == CLOSE or names_no_kiosk)):
             return super()._cosigned(r, kind)
@@ -47,24 +47,24 @@ class State4(State3):
         return [j for j in range(1, self.m.n + 1) if j not in self.ceremony.excluded]
 
     def may_end(self):
-        """5.3."""
+        """protocol.md 7.19."""
         return not self.is_in_time() if self.m.closes_automatically else super().may_end()
 
     # ------------------------------------------------------------ late voters
 
     def _open(self, r):
-        """6.2."""
+        """protocol.md 7.20."""
         require(self.m.vacant_keys <= set(self.voters), "the roll lacks a vacant place")
         super()._open(r)
 
     def _roll_change(self, r):
-        """6.3."""
+        """protocol.md 7.20."""
         super()._roll_change(r)
         require(not any(v.credential in self.m.vacant_keys for v in self.struck),
                 "a vacant place is struck")
 
     def _check_reason(self, reason, old):
-        """6.4."""
+        """protocol.md 7.21."""
         require(1 <= reason <= ADDED, "a card is changed for an unknown reason")
         require((reason == ADDED) == (old in self.m.vacant_keys),
                 "the reason is `added` if and only if the place is vacant")
@@ -72,14 +72,14 @@ class State4(State3):
     # ------------------------------------------------------------ gateways
 
     def _device(self, r):
-        """7.2."""
+        """protocol.md 7.23."""
         super()._device(r)
         label = self.kiosks[int.from_bytes(r.data[:2], "big")].label
         require(label in self.m.gateways or not label.startswith((b"https://", b"http://")),
                 "a label is a web address that the manifest does not list")
 
     def _test(self, t):
-        """7.3."""
+        """protocol.md 7.23."""
         self._kiosk(t.kiosk, t.kiosk_key)
         require(self.kiosks[t.kiosk].label not in self.m.gateways, "a gateway has a test")
         super()._test(t)

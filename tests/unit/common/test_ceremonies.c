@@ -229,7 +229,7 @@ static struct town_tx step(enum tx_type type, const unsigned int *signers)
 	return acts_sign(x.t, &p, signers);
 }
 
-/* format-4.md §5: nodes alone get to the end.  Of turn 0 only trustees in `by` mix. */
+/* protocol.md 7.18: nodes alone get to the end.  Of turn 0 only trustees in `by` mix. */
 static void close_automatically_and_mix(trustee_set by)
 {
 	static const unsigned int nobody[] = { 0 };

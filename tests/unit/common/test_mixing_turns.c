@@ -1,6 +1,6 @@
 /*
  * test_mixing_turns.c: an exhaustive search over the count of a mixed contest, on the real rules
- * and with the tools' own policy (ranked.md §6, format-4.md §2, decrypt_policy.h).  It continues
+ * and with the tools' own policy (ranked.md §6, decrypt_policy.h).  It continues
  * where test_ceremonies.c ends: the key exists, and voting is over.
  *
  * Any set of fewer than t trustees is dishonest.  They stall when they like, refuse to approve, and
@@ -292,7 +292,7 @@ static void in_format_4_each_dishonest_trustee_costs_one_turn(void **state)
 	assert_nothing_found();
 }
 
-/* Format 3 keeps its rules (format-4.md 8.1). */
+/* Format 3 keeps its rules (protocol.md C2). */
 static void in_format_3_a_dishonest_trustee_can_join_a_turn(void **state)
 {
 	explore_all(3);

@@ -1,4 +1,4 @@
-"""One refusal for each rule of format-4.md."""
+"""One refusal for each rule that format 4 introduced."""
 from verify.rules import CANCEL, CARD_CHANGE, CLOSE, CLOSING, DEVICE, END, MIXERS, OPEN, SHARE, TEST
 
 from ..scenarios4 import CLOSES, FINISH, GATEWAY, ONLINE, ORIGIN, OUTAGE
@@ -36,6 +36,7 @@ def _at(kind, minute):
     return change
 
 
+# protocol.md 7.18, 7.20, 7.22, C1
 mutants("outage", "manifest", {
     "keys_of_format_4_in_format_3": _manifest(format="kalpis/v3/manifest"),
     "automatic_closing_without_a_closing_time": _without("closes"),
@@ -65,6 +66,7 @@ mutants("outage", "blocks", {
     "just_room_to_decrypt_the_lot": _sums(127),
 })
 
+# protocol.md 7.20, 7.21, 7.23
 mutants("online", "roll", {
     "a_gateway_that_the_manifest_does_not_list":
         lambda c: c.block_after(DEVICE, 0, c.e.enrolled.device(9, b"https://example.org")),
@@ -102,6 +104,7 @@ def a_test_from_a_gateway(c):
     c.put(TEST, 0, c.e.closed.test(GATEWAY, "ann", c.e.lock(0, [7])))
 
 
+# protocol.md 7.18, 7.19
 mutants("online", "phases", {
     "an_automatic_close_with_signatures": lambda c: c.put(CLOSE, 0, c.e.opened.close((1, 2))),
     "an_automatic_close_a_minute_early": _at(CLOSE, CLOSES - 1),
