@@ -38,10 +38,11 @@ static enum status make_keys(struct conductor *c, struct fault *fault)
 
 	if (dir_has(work, LAYOUT_KEYS_MADE) || dir_has(work, LAYOUT_MANIFEST))
 		return ST_OK;
-	first_port = nodes_choose_ports(c->trustees, c->avoided_port);
+	first_port = c->first_port != 0 ? c->first_port :
+	             nodes_choose_ports(c->trustees, c->avoided_port);
 	for (unsigned int i = 0; st == ST_OK && i < c->trustees; i++) {
 		st = nodes_create(work, i, c->node_host, first_port + i * NODE_PORTS, fault);
-		if (st == ST_OK && c->manifest_name != NULL)
+		if (st == ST_OK && c->manifest_name != NULL && c->automatic == NULL)
 			st = invitation_make_token(work, i, fault);
 	}
 	if (st != ST_OK || (st = officials_make_keys(c, fault)) != ST_OK)
@@ -120,16 +121,19 @@ bool conductor_is_in(const struct conductor *c, enum election_phase phase)
 	return c->chain.election != NULL && election_phase(c->chain.election) == phase;
 }
 
+bool conductor_awaits_cosignatures(const struct conductor *c)
+{
+	return (conductor_is_in(c, PHASE_ENDED) || conductor_is_in(c, PHASE_FINAL) ||
+	        conductor_is_in(c, PHASE_CANCELLED)) && c->exported_ms < c->grown_ms + COSIGN_WAIT_MS;
+}
+
 static bool is_export_due(struct conductor *c, const char *height)
 {
 	const uint64_t now = clock_mono_ms();
 	char phase[NODES_VALUE];
 
 	if (strcmp(height, c->height) == 0)
-		return (conductor_is_in(c, PHASE_ENDED) || conductor_is_in(c, PHASE_FINAL) ||
-		        conductor_is_in(c, PHASE_CANCELLED)) &&
-		       now >= c->exported_ms + COSIGN_EXPORT_MS &&
-		       c->exported_ms < c->grown_ms + COSIGN_WAIT_MS;
+		return conductor_awaits_cosignatures(c) && now >= c->exported_ms + COSIGN_EXPORT_MS;
 	c->grown_ms = now;
 	if (c->height[0] == '\0' || !conductor_is_in(c, PHASE_OPEN) ||
 	    now >= c->exported_ms + c->voting_export_ms)

@@ -68,6 +68,11 @@ struct conductor {
 	const struct conductor_hooks *hooks;
 	void *ctx;
 	const char *node_host;                /* the address at which the nodes listen */
+	/* Unless NULL: the trustees on this machine follow the policy of `tally-trustee auto`, and their
+	 * keys are in this folder, which is relative to the working folder. */
+	const char *automatic;
+	bool is_meeting;                       /* they follow its policy for meetings */
+	unsigned int first_port;               /* of the nodes; 0: free ones are chosen */
 	unsigned int avoided_port;            /* a port that the nodes must not take; 0: none */
 	const char *officer, *registrar;      /* the names in their public-key files */
 	const char *minutes_reason;           /* recorded if a step's checklist has a red line */
@@ -96,6 +101,8 @@ void conductor_stop(struct conductor *c);
 
 /* False while there is no chain. */
 bool conductor_is_in(const struct conductor *c, enum election_phase phase);
+/* The chain has ended, and is still exported from time to time for the nodes' cosignatures. */
+bool conductor_awaits_cosignatures(const struct conductor *c);
 enum task conductor_task(const struct conductor *c, unsigned int trustee);
 /* As in online.md 4.3. */
 const char *conductor_task_name(enum task task);

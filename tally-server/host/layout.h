@@ -31,6 +31,7 @@ struct election_dir {
 #define LAYOUT_ROLL       "roll"              /* a folder: the voting cards and the roll */
 #define LAYOUT_LOG        "log"               /* the output of child programs */
 #define LAYOUT_MINUTES    "minutes.txt"       /* steps taken although a check failed */
+#define LAYOUT_AUTOMATIC  "trustee"           /* a folder: the keys that this server holds */
 #define LAYOUT_KEYS_MADE  "keys-made"         /* marks that nodes and officials have their keys */
 
 #define LAYOUT_OFFICER_KEY    "officer.key"

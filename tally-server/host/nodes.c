@@ -120,8 +120,7 @@ void nodes_status(const struct dir *work, const char *key, char out[static NODES
 	char text[OUTPUT_BYTES], *rest = text;
 
 	out[0] = '\0';
-	if (program_capture(work, "status", ARGV("tally-server", "status", FIRST_NODE)) != 0 ||
-	    !dir_get(work, text, sizeof(text), "status"))
+	if (program_read(work, text, sizeof(text), ARGV("tally-server", "status", FIRST_NODE)) != 0)
 		return;
 	for (const char *line; (line = strsep(&rest, "\n")) != NULL && out[0] == '\0';)
 		if (strncmp(line, key, len) == 0 && line[len] == '=')

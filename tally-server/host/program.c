@@ -10,6 +10,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -41,9 +42,10 @@ static bool find_program(char out[static LIMIT_PATH_BYTES], const char *name)
 	return access(out, X_OK) == 0;
 }
 
-/* With NULL for input or log, the child keeps this process's.  secret is a descriptor, or -1. */
+/* With NULL for input or log, the child keeps this process's.  secret and output are descriptors,
+ * or -1. */
 static pid_t spawn(const struct dir *dir, const char *const argv[], const char *input,
-                   const char *log, int secret)
+                   const char *log, int secret, int output)
 {
 	char path[LIMIT_PATH_BYTES];
 	const pid_t parent = getpid(), pid = find_program(path, argv[0]) ? fork() : -1;
@@ -56,6 +58,7 @@ static pid_t spawn(const struct dir *dir, const char *const argv[], const char *
 	    (input == NULL || redirect(open(input, O_RDONLY | O_CLOEXEC), 0)) &&
 	    (log == NULL || (redirect(open(log, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600), 1) &&
 	                     redirect(1, 2))) &&
+	    (output < 0 || (redirect(output, 1) && redirect(1, 2))) &&
 	    (secret < 0 || redirect(secret, SECRET_FD)))
 		(void)execv(path, (char *const *)(uintptr_t)argv);
 	_exit(NOT_STARTED);
@@ -99,7 +102,7 @@ static int run_with_secret(const struct dir *dir, const struct passphrase *secre
 	all[count] = "--passphrase-file";
 	all[count + 1] = "/dev/fd/3";
 	if (fd >= 0 && argv[count] == NULL)
-		code = await_exit(spawn(dir, all, "/dev/null", LAYOUT_LOG, fd));
+		code = await_exit(spawn(dir, all, "/dev/null", LAYOUT_LOG, fd, -1));
 	if (fd >= 0)
 		(void)close(fd);
 	return code;
@@ -108,13 +111,21 @@ static int run_with_secret(const struct dir *dir, const struct passphrase *secre
 enum status program_run(const struct dir *dir, const struct passphrase *secret,
                         const char *const argv[], struct fault *fault)
 {
+	int code;
+
+	return program_run_for_code(dir, &code, secret, argv, fault);
+}
+
+enum status program_run_for_code(const struct dir *dir, int *code, const struct passphrase *secret,
+                                 const char *const argv[], struct fault *fault)
+{
 	struct stat log;
 	const long from = stat(dir_path(dir, LAYOUT_LOG).text, &log) == 0 ? (long)log.st_size : 0;
-	const int code = secret != NULL ? run_with_secret(dir, secret, argv) :
-	                 program_show(dir, "/dev/null", argv);
 
+	*code = secret != NULL ? run_with_secret(dir, secret, argv) :
+	                         program_show(dir, "/dev/null", argv);
 	crash_point("host-ran");
-	if (code == 0)
+	if (*code == 0)
 		return ST_OK;
 	(void)fault_set(fault, ST_IO, "%s %s did not work", argv[0], argv[1] != NULL ? argv[1] : "");
 	return program_explain(dir, LAYOUT_LOG, argv[0], from, fault);
@@ -122,13 +133,13 @@ enum status program_run(const struct dir *dir, const struct passphrase *secret,
 
 int program_show(const struct dir *dir, const char *input, const char *const argv[])
 {
-	return await_exit(spawn(dir, argv, input, input == NULL ? NULL : LAYOUT_LOG, -1));
+	return await_exit(spawn(dir, argv, input, input == NULL ? NULL : LAYOUT_LOG, -1, -1));
 }
 
 int program_show_while(const struct dir *dir, const char *const argv[], void (*tick)(void *ctx),
                        void *ctx)
 {
-	const pid_t pid = spawn(dir, argv, NULL, NULL, -1);
+	const pid_t pid = spawn(dir, argv, NULL, NULL, -1, -1);
 	siginfo_t ended = { .si_pid = 0 };
 
 	for (unsigned int i = 1; pid > 0; i++) {
@@ -147,9 +158,21 @@ int program_capture(const struct dir *dir, const char *output, const char *const
 	return await_exit(program_start(dir, output, argv));
 }
 
+int program_read(const struct dir *dir, char *output, size_t size, const char *const argv[])
+{
+	const int file = memfd_create("output", MFD_CLOEXEC);
+	const int code = file < 0 ? -1 : await_exit(spawn(dir, argv, "/dev/null", NULL, -1, file));
+	const ssize_t len = file < 0 ? 0 : pread(file, output, size - 1, 0);
+
+	output[len > 0 ? len : 0] = '\0';
+	if (file >= 0)
+		(void)close(file);
+	return code;
+}
+
 pid_t program_start(const struct dir *dir, const char *log, const char *const argv[])
 {
-	return spawn(dir, argv, "/dev/null", log, -1);
+	return spawn(dir, argv, "/dev/null", log, -1, -1);
 }
 
 /* --- error messages --------------------------------------------------------------------------- */

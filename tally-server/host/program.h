@@ -22,6 +22,10 @@
  */
 MUST_USE enum status program_run(const struct dir *dir, const struct passphrase *secret,
                                  const char *const argv[], struct fault *fault);
+/* The same; *code is the exit code, or -1 if there is none. */
+MUST_USE enum status program_run_for_code(const struct dir *dir, int *code,
+                                          const struct passphrase *secret, const char *const argv[],
+                                          struct fault *fault);
 /* Runs a program on the terminal if input is NULL; otherwise with that file as its input, and its
  * output in LAYOUT_LOG.  Returns the exit code, or -1 if there is none. */
 int program_show(const struct dir *dir, const char *input, const char *const argv[]);
@@ -30,6 +34,8 @@ int program_show_while(const struct dir *dir, const char *const argv[], void (*t
                        void *ctx);
 /* Runs a program, and replaces the file `output` with what it prints.  Returns as program_show. */
 int program_capture(const struct dir *dir, const char *output, const char *const argv[]);
+/* Runs a program, and keeps as much of what it prints as fits.  Returns as program_show. */
+int program_read(const struct dir *dir, char *output, size_t size, const char *const argv[]);
 /* Starts a program in the background.  Returns its process id, or 0 if it cannot be started. */
 pid_t program_start(const struct dir *dir, const char *log, const char *const argv[]);
 /* Replaces the fault's message with the last error that the program wrote to this log after offset

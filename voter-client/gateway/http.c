@@ -8,6 +8,7 @@
 #include "common/text/number.h"
 #include "voter-client/gateway/api.h"
 #include "voter-client/gateway/intake.h"
+#include "voter-client/gateway/lost_link.h"
 #include "voter-client/gateway/vote_page.h"
 #include "voter-client/observer/serve/listener.h"
 #include "voter-client/observer/serve/static_file.h"
@@ -20,6 +21,8 @@
 #include <string.h>
 #include <sys/queue.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 enum {
@@ -45,6 +48,7 @@ struct peer {
 	uint64_t since_ms;
 	enum api_endpoint endpoint;
 	enum inbox_endpoint upload;
+	bool is_form;              /* a POST to one of the pages of lost_link.h */
 	uint8_t *body;
 	size_t body_len;           /* received */
 	size_t body_size;          /* from Content-Length */
@@ -241,8 +245,8 @@ static enum MHD_Result send_missing_page(struct peer *c)
 
 /* The folder is opened for each request, because publishing may replace it.  Pages of any origin
  * may read a shared file. */
-static enum MHD_Result send_file(struct peer *c, const char *folder, const char *name,
-                                 bool is_shared)
+static enum MHD_Result send_file_as(struct peer *c, unsigned int code, const char *folder,
+                                    const char *name, bool is_shared)
 {
 	int dir = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	struct MHD_Response *response;
@@ -257,9 +261,24 @@ static enum MHD_Result send_file(struct peer *c, const char *folder, const char 
 		(void)close(file.fd);
 	c->is_downloading = true;
 	if (is_shared)
-		return respond(c, MHD_HTTP_OK, response, file.type, "frame-ancestors 'none'",
+		return respond(c, code, response, file.type, "frame-ancestors 'none'",
 		               (struct header){ "Access-Control-Allow-Origin", "*" });
-	return respond(c, MHD_HTTP_OK, response, file.type, file.policy, (struct header){ 0 });
+	return respond(c, code, response, file.type, file.policy, (struct header){ 0 });
+}
+
+static enum MHD_Result send_file(struct peer *c, const char *folder, const char *name,
+                                 bool is_shared)
+{
+	return send_file_as(c, MHD_HTTP_OK, folder, name, is_shared);
+}
+
+static enum MHD_Result send_lost_link(const struct inbox *in, struct peer *c, const char *path)
+{
+	const struct lost_link_reply reply = lost_link_answer(in, path, c->is_form, c->body,
+	                                                      c->body_len);
+
+	return reply.page == NULL ? redirect(c, "/status/") :
+	       send_file_as(c, reply.code, in->public_folder, reply.page, false);
 }
 
 /* The first prefix_len bytes of path name the folder. */
@@ -281,10 +300,11 @@ static enum MHD_Result send_result(const struct http_site *site, struct peer *c,
 	const char *suffix = path + strlen(RESULT);
 	const size_t digits = suffix[0] == '-' ? strspn(suffix + 1, "0123456789") : 0;
 	const size_t len = digits > 0 && digits <= RESULT_DIGITS_MAX ? 1 + digits : 0;
-	char folder[LIMIT_PATH_BYTES];
+	char folder[LIMIT_PATH_BYTES], page[LIMIT_PATH_BYTES];
 
 	(void)snprintf(folder, sizeof(folder), "%s%.*s", site->result_folder, (int)len, suffix);
-	if (site->status_folder[0] != '\0' && strcmp(suffix + len, "/") == 0 && !file_is_folder(folder))
+	if (site->status_folder[0] != '\0' && strcmp(suffix + len, "/") == 0 &&
+	    (file_join(page, sizeof(page), folder, "index.html") != ST_OK || !file_is_there(page)))
 		return redirect(c, "/status/");
 	return send_from_folder(c, folder, path, strlen(RESULT) + len);
 }
@@ -310,6 +330,8 @@ static enum MHD_Result send_document(const struct http_site *site, struct peer *
 	/* A meeting publishes its state in the status folder (remote.md 1.4). */
 	if (strcmp(path, "/meeting") == 0)
 		return send_file(c, site->status_folder, path, true);
+	if (lost_link_has_path(&site->inbox, path))
+		return send_lost_link(&site->inbox, c, path);
 	if (inbox_is_public(&site->inbox, path))
 		return send_file(c, site->inbox.public_folder, path, true);
 	if (strcmp(path, "/") == 0 && site->gateway == NULL)
@@ -329,11 +351,13 @@ static enum MHD_Result send_document(const struct http_site *site, struct peer *
 
 static bool is_post(const struct peer *c)
 {
-	return c->upload != INBOX_NONE || api_is_post(c->endpoint);
+	return c->is_form || c->upload != INBOX_NONE || api_is_post(c->endpoint);
 }
 
 static size_t body_max(const struct http *h, const struct peer *c)
 {
+	if (c->is_form)
+		return LOST_LINK_BODY_BYTES;
 	if (c->upload != INBOX_NONE)
 		return inbox_body_max(c->upload);
 	return c->endpoint == API_NONE ? 0 : api_body_max(h->site->gateway->c.manifest, c->endpoint);
@@ -376,7 +400,8 @@ static enum MHD_Result begin_request(struct http *h, struct peer *c, const char 
 	}
 	c->endpoint = inbox_is_public(&h->site->inbox, path) ? API_NONE : api_find(path);
 	c->upload = inbox_find(&h->site->inbox, path);
-	if (c->endpoint == API_NONE && c->upload == INBOX_NONE && !is_get)
+	c->is_form = !is_get && lost_link_has_path(&h->site->inbox, path);
+	if (c->endpoint == API_NONE && !is_post(c) && !is_get)
 		st = ST_NOT_FOUND;
 	else if (c->endpoint != API_NONE && h->site->gateway == NULL)
 		st = ST_AGAIN;
@@ -521,29 +546,57 @@ static enum status listen_on(struct http *h, const struct addrinfo *where)
 	return h->daemon != NULL ? ST_OK : ST_NO_MEMORY;
 }
 
+static enum status start_at(struct http **out, const struct addrinfo *where)
+{
+	struct http *h = alloc_zero(1, sizeof(*h));
+	enum status st;
+
+	if (h == NULL)
+		return ST_NO_MEMORY;
+	TAILQ_INIT(&h->peers);
+	h->listed_max = connections_allowed();
+	if ((st = listen_on(h, where)) == ST_OK)
+		*out = h;
+	else
+		free(h);
+	return st;
+}
+
+enum status http_start_local(struct http **out, const char *path)
+{
+	struct sockaddr_un address = { .sun_family = AF_UNIX };
+	const struct addrinfo where = { .ai_family = AF_UNIX, .ai_addr = (struct sockaddr *)&address,
+	                                .ai_addrlen = sizeof(address) };
+	struct stat old;
+	enum status st;
+	mode_t mask;
+
+	*out = NULL;
+	if (strlen(path) >= sizeof(address.sun_path))
+		return ST_LIMIT;
+	memcpy(address.sun_path, path, strlen(path));
+	if (lstat(path, &old) == 0 && (S_ISSOCK(old.st_mode) || S_ISLNK(old.st_mode)))
+		(void)unlink(path);
+	mask = umask(0111);
+	st = start_at(out, &where);
+	(void)umask(mask);
+	return st;
+}
+
 enum status http_start(struct http **out, const char *address, uint16_t port)
 {
 	const struct addrinfo hints = { .ai_flags = AI_NUMERICHOST | AI_NUMERICSERV,
 	                                .ai_socktype = SOCK_STREAM };
 	struct addrinfo *where = NULL;
-	struct http *h;
 	char service[8];
-	enum status st = ST_NO_MEMORY;
+	enum status st;
 
 	*out = NULL;
 	(void)snprintf(service, sizeof(service), "%u", port);
 	if (getaddrinfo(address, service, &hints, &where) != 0)
 		return ST_FORMAT;
-	if ((h = alloc_zero(1, sizeof(*h))) != NULL) {
-		TAILQ_INIT(&h->peers);
-		h->listed_max = connections_allowed();
-		st = listen_on(h, where);
-	}
+	st = start_at(out, where);
 	freeaddrinfo(where);
-	if (st == ST_OK)
-		*out = h;
-	else
-		free(h);
 	return st;
 }
 

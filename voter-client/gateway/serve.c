@@ -158,7 +158,7 @@ static enum status reload(struct server *server, struct fault *fault)
 {
 	const struct instance *in = server->instance;
 	struct gateway_settings *s, *running = in == NULL ? NULL : in->settings;
-	uint32_t waiting = in == NULL ? 0 : booth_pending(in->gateway->booth);
+	uint32_t waiting = in == NULL || running->may_discard ? 0 : booth_pending(in->gateway->booth);
 	enum status st = load_settings(&s, server->config, fault);
 
 	if (st != ST_OK)
@@ -270,10 +270,14 @@ static void run_once(struct server *server)
 static enum status listen_for_browsers(struct server *server, const struct gateway_settings *s,
                                        struct fault *fault)
 {
-	enum status st = http_start(&server->http, s->address, s->port);
+	enum status st = s->socket[0] != '\0' ? http_start_local(&server->http, s->socket) :
+	                                        http_start(&server->http, s->address, s->port);
 
 	if (st == ST_OK)
 		return ST_OK;
+	if (s->socket[0] != '\0')
+		return fault_set(fault, ST_CONFIG, "the gateway cannot listen on %s: %s", s->socket,
+		                 fault_reason(st));
 	(void)fault_set(fault, ST_CONFIG, "the gateway cannot listen on %s, port %u", s->address,
 	                s->port);
 	if (st == ST_EXISTS)
@@ -313,7 +317,7 @@ enum status serve_gateway(const char *config, struct fault *fault)
 		server.settings = s;
 	else
 		st = switch_to(&server, s, fault);
-	if (st == ST_OK) {
+	if (st == ST_OK && server.settings->socket[0] == '\0') {
 		printf("port=%u\n", http_port(server.http));
 		(void)fflush(stdout);
 	}

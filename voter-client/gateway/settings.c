@@ -22,8 +22,12 @@ static const struct conf_key KEYS[] = {
 	  "a file with the key's passphrase" },
 	{ "gateway", "data", CONF_PATH, "data", 1, LIMIT_PATH_BYTES,
 	  "a folder for waiting ballots and closing reports" },
+	{ "gateway", "discard_waiting", CONF_NUMBER, "0", 0, 1,
+	  "1: move on to the next election even if ballots of this one are waiting" },
 	{ "http", "bind", CONF_TEXT, "127.0.0.1", 1, 64, "the IP address to listen on" },
 	{ "http", "port", CONF_NUMBER, "8440", 0, 65535, "the port to listen on; 0: any free one" },
+	{ "http", "socket", CONF_PATH, "", 0, LIMIT_PATH_BYTES,
+	  "a Unix socket to listen on, in place of the address and the port" },
 	{ "http", "status", CONF_PATH, "", 0, LIMIT_PATH_BYTES, "a folder to serve at /status/" },
 	{ "http", "result", CONF_PATH, "", 0, LIMIT_PATH_BYTES, "a folder to serve at /result/" },
 	{ "trustees", "public", CONF_PATH, "", 0, LIMIT_PATH_BYTES,
@@ -95,8 +99,10 @@ enum status gateway_settings_load(struct gateway_settings *s, const char *path,
 	if ((st = conf_load(&s->conf, path, fault)) != ST_OK)
 		return st;
 	s->number = (uint16_t)conf_number(&s->conf, "gateway", "number");
+	s->may_discard = conf_number(&s->conf, "gateway", "discard_waiting") != 0;
 	s->address = conf_text(&s->conf, "http", "bind");
 	s->port = (uint16_t)conf_number(&s->conf, "http", "port");
+	s->socket = conf_path(&s->conf, "http", "socket");
 	s->status_folder = conf_path(&s->conf, "http", "status");
 	s->result_folder = conf_path(&s->conf, "http", "result");
 	s->metrics = conf_path(&s->conf, "log", "metrics");

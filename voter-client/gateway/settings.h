@@ -16,10 +16,12 @@ struct gateway_settings {
 	struct manifest *manifest;
 	struct keyfile *key;                 /* secret memory */
 	uint16_t number;
+	bool may_discard;                    /* its waiting ballots do not hold up a reload */
 	char folder[LIMIT_PATH_BYTES];       /* of this election, inside `data`; it exists */
 	const char *address;                 /* these borrow from conf */
 	uint16_t port;
-	const char *status_folder;           /* "": none; likewise the next three */
+	const char *socket;                  /* "": none; likewise the next four */
+	const char *status_folder;
 	const char *result_folder;
 	const char *metrics;
 	const char *public_folder;

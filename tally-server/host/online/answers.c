@@ -4,6 +4,7 @@
 #include "tally-server/host/online/setup.h"
 
 #include "common/base/clock.h"
+#include "common/office/key_holders.h"
 #include "common/table/book.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
@@ -13,6 +14,7 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tally-server/host/backup/offsite.h"
 #include "tally-server/host/online/members_import.h"
 #include "tally-server/host/online/members.h"
 
@@ -21,15 +23,10 @@
 #include <strings.h>
 
 enum { ORIGIN_BYTES_MAX = 64, NUMBER_MAX = 65535, NAME_BYTES_MAX = 100, CODE_TRIES = 3 };
-enum { MAILS_MAX = 1000000, ZONE_BYTES_MAX = 1 << 20 };
+enum { MAILS_MAX = 1000000, SERVER_MINIMUM = 5 };
 
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789.-"
 static const char LOOPBACK[] = "http://127.0.0.1:";
-
-bool online_is_rehearsal(const struct online *o)
-{
-	return strncmp(o->answer[ANSWER_ADDRESS], LOOPBACK, strlen(LOOPBACK)) == 0;
-}
 
 static enum status check_number(struct online *o, enum answer which, struct fault *fault)
 {
@@ -75,7 +72,7 @@ static void make_lower_case(char *text)
 static enum status check_address(struct online *o, enum answer which, struct fault *fault)
 {
 	char *origin = o->answer[which], host[TALK_LINE];
-	const char *scheme = online_is_rehearsal(o) ? "http://" : "https://";
+	const char *scheme = strncmp(origin, LOOPBACK, strlen(LOOPBACK)) == 0 ? "http://" : "https://";
 	size_t len;
 
 	make_lower_case(origin);
@@ -186,29 +183,11 @@ static enum status check_minimum(struct online *o, enum answer which, struct fau
 
 	if (st == ST_OK && strtoull(o->answer[which], NULL, 10) > dir_number(&o->dir.work, "listed"))
 		return fault_set(fault, ST_FORMAT, "the minimum is larger than the number of members");
+	if (st == ST_OK && o->hosted != NULL && !online_has_people(o) &&
+	    strtoull(o->answer[which], NULL, 10) < SERVER_MINIMUM)
+		return fault_set(fault, ST_FORMAT, "if this server holds the key, the minimum must be at "
+		                 "least %d, so that the result does not reveal single votes", SERVER_MINIMUM);
 	return st;
-}
-
-static void use_zone(const char *zone)
-{
-	(void)setenv("TZ", zone[0] == '\0' ? "UTC" : zone, 1);
-	clock_find_zone();
-}
-
-/* The folder also holds tables that are not zones, and under right/ zones that count leap
- * seconds. */
-static bool is_zone(const char *zone)
-{
-	static const struct dir ZONES = { "/usr/share/zoneinfo" };
-	uint8_t *bytes = NULL;
-	size_t len;
-	const bool is_found = zone[0] != '/' && strchr(zone, '.') == NULL &&
-	                      strncmp(zone, "right/", 6) != 0 &&
-	                      dir_read(&ZONES, zone, &bytes, &len, ZONE_BYTES_MAX) == ST_OK &&
-	                      strncmp((const char *)bytes, "TZif", 4) == 0;
-
-	free(bytes);
-	return is_found || strcmp(zone, "UTC") == 0;
 }
 
 /* These zones have no daylight saving time, but most people who name them mean one that has. */
@@ -232,21 +211,16 @@ static enum status check_daylight_saving(const struct online *o, uint32_t minute
                                          struct fault *fault)
 {
 	const char *zone = o->answer[ANSWER_ZONE];
-	int ahead;
 
-	if (zone_meant(zone) == NULL)
-		return ST_OK;
-	use_zone(zone_meant(zone));
-	ahead = clock_ahead_here(minutes);
-	use_zone(zone);
-	return ahead == clock_ahead_here(minutes) ? ST_OK : refuse_fixed_zone(zone, fault);
+	return zone_meant(zone) == NULL || zone_ahead(zone_meant(zone), minutes) ==
+	       zone_ahead(zone, minutes) ? ST_OK : refuse_fixed_zone(zone, fault);
 }
 
 static enum status check_zone(struct online *o, enum answer which, struct fault *fault)
 {
 	const char *zone = o->answer[which];
 
-	if (!is_zone(zone)) {
+	if (!zone_is_known(zone)) {
 		(void)fault_set(fault, ST_FORMAT, "\"%s\" is not a time zone", zone);
 		fault_next(fault, "Give a name such as Europe/Berlin or America/New_York.");
 		return ST_FORMAT;
@@ -259,13 +233,13 @@ static enum status apply_zone(struct online *o, enum answer which, struct fault 
 	const char *zone = o->answer[which];
 
 	(void)fault;
-	use_zone(zone);
-	if (strncmp(zone, "Etc/GMT", 7) == 0 && clock_ahead_here(0) != 0)   /* its sign is inverted */
-		talk_say(TALK_WAIT, "Note that %s means UTC%+d.", zone, clock_ahead_here(0) / HOUR_MIN);
+	if (strncmp(zone, "Etc/GMT", 7) == 0 && zone_ahead(zone, 0) != 0)   /* its sign is inverted */
+		talk_say(TALK_WAIT, "Note that %s means UTC%+d.", zone, zone_ahead(zone, 0) / HOUR_MIN);
 	return ST_OK;
 }
 
-enum status answer_moment(uint32_t *minutes, const char *text, struct fault *fault)
+enum status answer_moment(const struct online *o, uint32_t *minutes, const char *text,
+                          struct fault *fault)
 {
 	char as_utc[TALK_LINE + 1];
 	unsigned int readings = 0;
@@ -276,6 +250,7 @@ enum status answer_moment(uint32_t *minutes, const char *text, struct fault *fau
 	(void)snprintf(as_utc, sizeof(as_utc), "%sZ", text);
 	if (moment_read(&local, as_utc) != ST_OK || local < 2 * DAY_MIN)
 		return fault_set(fault, ST_FORMAT, "\"%s\" is not a time like 2027-03-01 12:00", text);
+	zone_enter(o->answer[ANSWER_ZONE]);
 	for (int side = -1; side <= 1; side += 2) {
 		int ahead = clock_ahead_here((uint64_t)((int64_t)local + (int64_t)side * DAY_MIN));
 		uint32_t utc = (uint32_t)((int64_t)local - ahead);
@@ -285,6 +260,7 @@ enum status answer_moment(uint32_t *minutes, const char *text, struct fault *fau
 			readings++;
 		}
 	}
+	zone_leave();
 	if (readings == 1)
 		return ST_OK;
 	(void)fault_set(fault, ST_FORMAT, "the clocks change at %s, so that time is skipped or "
@@ -297,7 +273,7 @@ uint32_t answer_time(const struct online *o, enum answer which)
 {
 	uint32_t minutes;
 
-	return answer_moment(&minutes, o->answer[which], NULL) == ST_OK ? minutes : 0;
+	return answer_moment(o, &minutes, o->answer[which], NULL) == ST_OK ? minutes : 0;
 }
 
 static enum status check_time(struct online *o, enum answer which, struct fault *fault)
@@ -307,7 +283,7 @@ static enum status check_time(struct online *o, enum answer which, struct fault 
 
 	if (which == ANSWER_OPENS && o->answer[which][0] == '\0')
 		return ST_OK;
-	if ((st = answer_moment(&minutes, o->answer[which], fault)) != ST_OK)
+	if ((st = answer_moment(o, &minutes, o->answer[which], fault)) != ST_OK)
 		return st;
 	if (moment_read(&explicit, o->answer[which]) != ST_OK &&
 	    (st = check_daylight_saving(o, minutes, fault)) != ST_OK)
@@ -325,6 +301,16 @@ bool answer_trustee(const struct online *o, unsigned int trustee, char name[stat
 	const char *text = o->answer[ANSWER_TRUSTEE_1 + trustee];
 	size_t len = strcspn(text, "<");
 
+	if (!online_has_people(o)) {
+		const char *origin = o->answer[ANSWER_ADDRESS], *slash = strrchr(origin, '/');
+		char host[ORIGIN_BYTES_MAX + 1];
+
+		origin = slash == NULL ? origin : slash + 1;
+		(void)snprintf(host, sizeof(host), "%.*s", (int)strcspn(origin, ":"), origin);
+		key_holders_name(name, host, trustee + 1);
+		address[0] = '\0';
+		return false;
+	}
 	while (len > 0 && text[len - 1] == ' ')
 		len--;
 	(void)snprintf(name, TALK_LINE, "%.*s", (int)len, text);
@@ -332,17 +318,38 @@ bool answer_trustee(const struct online *o, unsigned int trustee, char name[stat
 	       len <= NAME_BYTES_MAX;
 }
 
+static enum status check_key_holders(struct online *o, enum answer which, struct fault *fault)
+{
+	make_lower_case(o->answer[which]);
+	if (strcmp(o->answer[which], "people") == 0 || strcmp(o->answer[which], "server") == 0)
+		return ST_OK;
+	(void)fault_set(fault, ST_FORMAT, "\"%s\" does not say who holds the key", o->answer[which]);
+	fault_next(fault, "Use one of these: %s", "people, server");
+	return ST_FORMAT;
+}
+
+static enum status check_organisation(struct online *o, enum answer which, struct fault *fault)
+{
+	return strlen(o->answer[which]) <= 2 * (size_t)NAME_BYTES_MAX ? ST_OK :
+	       fault_set(fault, ST_LIMIT, "the answer is too long");
+}
+
 static enum status check_trustee(struct online *o, enum answer which, struct fault *fault)
 {
 	char name[2][TALK_LINE], address[2][MAIL_ADDRESS_BYTES];
 	const unsigned int trustee = which - ANSWER_TRUSTEE_1;
 
+	if (!online_has_people(o) || (trustee >= ONLINE_TRUSTEES_MIN && o->answer[which][0] == '\0'))
+		return ST_OK;
+	if (trustee >= online_trustees(o))
+		return fault_set(fault, ST_FORMAT, "the trustee before this one is missing");
 	if (!answer_trustee(o, trustee, name[0], address[0]) ||
+	    strncmp(name[0], KEY_HOLDERS_PREFIX, strlen(KEY_HOLDERS_PREFIX)) == 0 ||
 	    (o->is_asking && !mail_address(address[0], o->answer[which])))
 		return fault_set(fault, ST_FORMAT, "give a name and an address, like Ruth Okafor "
 		                 "<ruth@example.org>");
-	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++)
-		if (i != trustee && o->is_saved[ANSWER_TRUSTEE_1 + i] &&
+	for (unsigned int i = 0; i < online_trustees(o); i++)
+		if ((i < trustee || (i > trustee && o->is_saved[ANSWER_TRUSTEE_1 + i])) &&
 		    answer_trustee(o, i, name[1], address[1]) &&
 		    (fold_is_same(name[0], name[1]) || strcasecmp(address[0], address[1]) == 0))
 			return fault_set(fault, ST_DUPLICATE, "each trustee needs a name and an address of "
@@ -380,43 +387,21 @@ static enum status check_backup(struct online *o, enum answer which, struct faul
 {
 	const char *place = o->answer[which];
 
-	/* rsync takes a name for a local path if a slash comes before the first colon. */
-	if (strcmp(place, "none") == 0 || place[0] == '/' ||
-	    (place[0] != '-' && place[strcspn(place, ":/")] == ':'))
+	if (strcmp(place, "none") == 0 || offsite_is_place(place))
 		return ST_OK;
 	return fault_set(fault, ST_FORMAT, "give a folder like backup@other.example.org:kalpis, or the "
 	                 "word none");
 }
 
-/* PrivateTmp, ProtectHome and ProtectSystem in kalpis-online.service hide these folders, or make
- * them read-only. */
-static bool is_hidden_from_service(const char *folder)
-{
-	static const char *const HIDDEN[] = {
-		"/home", "/root", "/run/user", "/tmp", "/var/tmp", "/usr", "/boot", "/efi", "/etc"
-	};
-	struct dir real;
-
-	if (dir_open(&real, folder, NULL) == ST_OK)
-		folder = real.path;
-	for (size_t i = 0; i < sizeof(HIDDEN) / sizeof(HIDDEN[0]); i++)
-		if (strncmp(folder, HIDDEN[i], strlen(HIDDEN[i])) == 0 &&
-		    strchr("/", folder[strlen(HIDDEN[i])]) != NULL)
-			return true;
-	return false;
-}
-
 static enum status apply_backup(struct online *o, enum answer which, struct fault *fault)
 {
 	const char *place = o->answer[which];
+	enum status st;
 
 	if (strcmp(place, "none") == 0)
 		return ST_OK;
-	if (!o->is_system || place[0] != '/' || !is_hidden_from_service(place))
-		return backup_test(o, fault);
-	(void)fault_set(fault, ST_FORMAT, "the service is not allowed to write to %s", place);
-	fault_next(fault, "Give a folder on another server, or one under /mnt or /srv.");
-	return ST_FORMAT;
+	st = o->is_system ? offsite_check_visible(place, fault) : ST_OK;
+	return st == ST_OK ? backup_test(o, fault) : st;
 }
 
 static enum status check_yes_or_no(struct online *o, enum answer which, struct fault *fault)
@@ -445,6 +430,8 @@ const struct question QUESTIONS[ANSWERS] = {
 	                     .check = check_limit },
 	[ANSWER_ORGANISER] = { "organiser", NULL, WORDS("Your own email address"), .check = check_email,
 	                       .apply = apply_organiser },
+	[ANSWER_ORGANISATION] = { "organisation", "", WORDS("Name of the organisation"),
+	                          WORDS("not named"), .check = check_organisation },
 	[ANSWER_MEMBERS] = { "members", NULL, WORDS("Which file lists the members?"),
 	                     .apply = apply_members },
 	[ANSWER_MINIMUM] = { "minimum", "10", WORDS("Fewest votes for a result"),
@@ -453,9 +440,19 @@ const struct question QUESTIONS[ANSWERS] = {
 	[ANSWER_OPENS] = { "opens", "", WORDS("Voting opens"), WORDS("when the trustees are ready"),
 	                   .check = check_time },
 	[ANSWER_CLOSES] = { "closes", NULL, WORDS("Voting closes"), .check = check_time },
+	[ANSWER_KEY_HOLDERS] = { "key_holders", "people", WORDS("Who holds the key, people or server?"),
+	                         .check = check_key_holders },
 	[ANSWER_TRUSTEE_1] = { "trustee1", NULL, WORDS("First trustee"), .check = check_trustee },
 	[ANSWER_TRUSTEE_2] = { "trustee2", NULL, WORDS("Second trustee"), .check = check_trustee },
 	[ANSWER_TRUSTEE_3] = { "trustee3", NULL, WORDS("Third trustee"), .check = check_trustee },
+	[ANSWER_TRUSTEE_4] = { "trustee4", "", WORDS("Another trustee"), WORDS("no more"),
+	                       .check = check_trustee },
+	[ANSWER_TRUSTEE_5] = { "trustee5", "", WORDS("Another trustee"), WORDS("no more"),
+	                       .check = check_trustee },
+	[ANSWER_TRUSTEE_6] = { "trustee6", "", WORDS("Another trustee"), WORDS("no more"),
+	                       .check = check_trustee },
+	[ANSWER_TRUSTEE_7] = { "trustee7", "", WORDS("Another trustee"), WORDS("no more"),
+	                       .check = check_trustee },
 	[ANSWER_PAGE] = { "trustee_page", "", WORDS("Address of the trustees' page"),
 	                  WORDS("this server"), .check = check_page },
 	[ANSWER_RECOVERY_KEY] = { "recovery_key", NULL,
@@ -518,6 +515,31 @@ static void load_answer(struct online *o, enum answer which)
 	text[0] = '\0';
 }
 
+static bool is_operators(enum answer which)
+{
+	return which < ANSWER_ORGANISER || which == ANSWER_MEMBERS || which >= ANSWER_PAGE;
+}
+
+static void load_operators_answer(struct online *o, enum answer which)
+{
+	const struct hosted *h = o->hosted;
+	const char *const texts[ANSWERS] = {
+		[ANSWER_ADDRESS] = h->origin, [ANSWER_FROM] = h->from,
+		[ANSWER_MAIL_SERVER] = h->mail.server, [ANSWER_MAIL_USER] = h->mail.user,
+		[ANSWER_MAIL_PASSWORD] = h->mail.password
+	};
+	const unsigned long long numbers[ANSWERS] = {
+		[ANSWER_PER_MINUTE] = h->limits.per_minute, [ANSWER_PER_HOUR] = h->limits.per_hour,
+		[ANSWER_PER_DAY] = h->limits.per_day
+	};
+
+	if (numbers[which] != 0)
+		(void)snprintf(o->answer[which], TALK_LINE, "%llu", numbers[which]);
+	else
+		(void)snprintf(o->answer[which], TALK_LINE, "%s", texts[which] == NULL ? "" : texts[which]);
+	o->is_saved[which] = true;
+}
+
 void answers_load(struct online *o)
 {
 	static const char TAG_CHARACTERS[] = HOST_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
@@ -525,13 +547,18 @@ void answers_load(struct online *o)
 
 	o->damaged = NULL;
 	for (enum answer a = 0; a < ANSWERS; a++)
-		load_answer(o, a);
+		if (o->hosted != NULL && is_operators(a))
+			load_operators_answer(o, a);
+		else
+			load_answer(o, a);
+	if (!dir_get(&o->dir.work, o->message, sizeof(o->message), ONLINE_MESSAGE) ||
+	    answer_check_message(o->message, NULL) != ST_OK)
+		o->message[0] = '\0';
 	(void)dir_get(&o->dir.work, o->title, sizeof(o->title), "title");
 	text_mask(o->title);
 	if (!dir_get(&o->dir.work, language, sizeof(o->language), "language") ||
 	    language[strspn(language, TAG_CHARACTERS)] != '\0')
 		(void)snprintf(language, sizeof(o->language), "%s", words_spoken_here());
-	use_zone(o->answer[ANSWER_ZONE]);
 }
 
 enum status step_answers(struct online *o, struct fault *fault)
@@ -567,6 +594,11 @@ void answer_reopen(struct online *o, enum answer which)
 	o->is_saved[which] = false;
 }
 
+bool answer_is_reopened(const struct online *o, enum answer which)
+{
+	return dir_has(&o->dir.work, file_of(o, which, true).text);
+}
+
 void answer_forget(struct online *o, enum answer which)
 {
 	(void)dir_remove(&o->dir.work, file_of(o, which, false).text);
@@ -575,12 +607,14 @@ void answer_forget(struct online *o, enum answer which)
 	o->is_saved[which] = false;
 }
 
-enum status answer_give(struct online *o, enum answer which, const char *value, struct fault *fault)
+enum status answer_try(struct online *o, enum answer which, const char *value, struct fault *fault)
 {
 	const struct question *q = &QUESTIONS[which];
 	char earlier[TALK_LINE];
 	enum status st = ST_OK;
 
+	if (o->hosted != NULL && is_operators(which))
+		return fault_set(fault, ST_DENIED, "only the server's operator can set \"%s\"", q->key);
 	if (!is_printable(value))
 		return fault_set(fault, ST_FORMAT, "the answer contains a control character");
 	if (strlen(value) >= TALK_LINE)
@@ -590,8 +624,46 @@ enum status answer_give(struct online *o, enum answer which, const char *value, 
 	memmove(o->answer[which], value, strlen(value) + 1);
 	if (q->check != NULL && (st = q->check(o, which, fault)) != ST_OK)
 		memcpy(o->answer[which], earlier, TALK_LINE);
-	else if (q->apply != NULL && (st = q->apply(o, which, fault)) != ST_OK)
-		answer_reopen(o, which);
 	mem_wipe(earlier, sizeof(earlier));
+	return st;
+}
+
+enum status answer_give(struct online *o, enum answer which, const char *value, struct fault *fault)
+{
+	answer_check *const apply = o->hosted == NULL ? QUESTIONS[which].apply : NULL;
+	enum status st = answer_try(o, which, value, fault);
+
+	if (st == ST_OK && apply != NULL && (st = apply(o, which, fault)) != ST_OK)
+		answer_reopen(o, which);
 	return st == ST_OK ? answer_save(o, which, fault) : st;
+}
+
+/* --- the personal message --------------------------------------------------------------------- */
+
+enum status answer_check_message(const char *text, struct fault *fault)
+{
+	unsigned int lines = 0;
+
+	for (const char *p = text; *p != '\0'; p += *p == '\n', lines++) {
+		const size_t len = strcspn(p, "\n");
+		const enum text_flaw flaw = text_flaw(p, len, NULL);
+
+		if (flaw != TEXT_FINE && flaw != TEXT_NOT_NFC)
+			return fault_set(fault, ST_FORMAT, "the answer contains a control character");
+		p += len;
+	}
+	if (strlen(text) <= ONLINE_MESSAGE_BYTES && lines <= ONLINE_MESSAGE_LINES)
+		return ST_OK;
+	return fault_set(fault, ST_LIMIT, "a message can have at most %d bytes and %d lines",
+	                 ONLINE_MESSAGE_BYTES, ONLINE_MESSAGE_LINES);
+}
+
+enum status answer_give_message(struct online *o, const char *text, struct fault *fault)
+{
+	const enum status st = answer_check_message(text, fault);
+
+	if (st != ST_OK)
+		return st;
+	memmove(o->message, text, strlen(text) + 1);
+	return dir_put(&o->dir.work, fault, ONLINE_MESSAGE, "%s", o->message);
 }

@@ -293,13 +293,13 @@ static enum status pack(const struct online *o, struct fault *fault)
 	enum status st = dir_mark(&o->dir.work, fault, "packed");
 	siginfo_t stopped;
 
-	for (unsigned int i = 0; i < HOST_NODES; i++)
+	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
 		if (o->conductor.node[i] > 0 && kill(o->conductor.node[i], SIGSTOP) == 0)
 			(void)waitid(P_PID, (id_t)o->conductor.node[i], &stopped, WSTOPPED | WEXITED | WNOWAIT);
 	if (st == ST_OK && (st = dir_put(&o->dir.work, fault, BACKUP_TAR, "%s", "")) == ST_OK)
 		st = run_tar(o, fault);
 	crash_point("online-packed");
-	for (unsigned int i = 0; i < HOST_NODES; i++)
+	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
 		if (o->conductor.node[i] > 0)
 			(void)kill(o->conductor.node[i], SIGCONT);
 	return st;
@@ -324,7 +324,8 @@ bool backup_holds_codes(const struct online *o)
 {
 	const struct dir *work = &o->dir.work;
 
-	return has_destination(o) && dir_has(work, "opened") && !dir_has(work, "opening-backed-up") &&
+	return (o->hosted != NULL ? o->hosted->has_backup && !o->is_test : has_destination(o)) &&
+	       dir_has(work, "opened") && !dir_has(work, "opening-backed-up") &&
 	       dir_number(work, "backed-up") <= dir_number(work, "opened");
 }
 

@@ -6,7 +6,6 @@
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
 #include "common/text/text.h"
-#include "crypto/mem.h"
 #include "tally-server/host/online/mail.h"
 #include "tally-server/host/online/orders.h"
 #include "tally-server/host/online/rehearse.h"
@@ -95,12 +94,15 @@ static enum status set_up(struct online *o, struct fault *fault)
 		return st;
 	st = host_opt.config == NULL ? setup_ask(o, fault) :
 	     setup_read(o, dir_path(&o->from, host_opt.config).text, fault);
-	if (st == ST_OK) {
+	if (st != ST_OK)
+		return st;
+	if (online_has_people(o))
 		talk_say(TALK_OK, "The trustees are being invited. You will get a mail when you are "
 		         "needed.");
-		warn_if_stopped(o);
-	}
-	return st;
+	else
+		talk_say(TALK_OK, "This server is making the keys. You will get a mail when voting opens.");
+	warn_if_stopped(o);
+	return ST_OK;
 }
 
 static enum status restore(struct online *o, const char *file, struct fault *fault)
@@ -180,7 +182,7 @@ static enum status run_action(struct online *o, const char *const *words, struct
 	if (!is_action(words, "replace") && !is_action(words, "letters"))   /* these name a file */
 		home_drop_root();
 	return words[0] == NULL || is_action(words, "status") ? show_status(o, fault) :
-	       order_give(o, words, fault);
+	       order_give(o, words, host_opt.now, host_opt.json, fault);
 }
 
 static enum status show_menu(struct online *o, struct fault *fault)
@@ -190,8 +192,8 @@ static enum status show_menu(struct online *o, struct fault *fault)
 
 	(void)show_status(o, fault);   /* it has said if the service is not running */
 	if (talk_ask(line, "Type one of these commands, or press Enter: %s%s",
-	             may_change ? "change, " : "", order_names(dir_has(&o->dir.work, "over"))) !=
-	    ST_OK || line[0] == '\0')
+	             may_change ? "change, " : "", order_names(o)) != ST_OK ||
+	    line[0] == '\0')
 		return ST_OK;
 	return run_action(o, ARGV(line), fault);
 }
@@ -225,7 +227,11 @@ static enum status run_in_home(struct online *o, struct fault *fault)
 	}
 	if (dir_open(&o->from, ".", NULL) != ST_OK)   /* then only absolute names work */
 		o->from.path[0] = '\0';
-	if ((st = home_open(&o->dir, home, fault)) != ST_OK)
+	if (host_opt.hosted != NULL && (host_opt.home == NULL || !is_action(host_opt.words, "serve")))
+		return fault_set(fault, ST_USAGE, "--hosted needs --home and the action serve");
+	if ((host_opt.hosted != NULL &&
+	     (st = online_use_hosted(o, host_opt.hosted, true, fault)) != ST_OK) ||
+	    (st = home_open(&o->dir, home, fault)) != ST_OK)
 		return st;
 	answers_load(o);
 	if ((st = run_command(o, host_opt.words, fault)) == ST_OK && is_scratch) {
@@ -245,10 +251,9 @@ int run_online(void)
 		return CLI_OS;
 	o->is_system = host_opt.home == NULL && !host_opt.rehearse;
 	o->is_asking = talk_is_there() && !host_opt.yes;
+	o->plays_everybody = host_opt.rehearse && host_opt.yes;
 	talk_begin();
 	st = run_in_home(o, &fault);
-	form_free(o->form);
-	mem_wipe(o, sizeof(*o));
-	free(o);
+	online_free(o);
 	return st == ST_OK ? cli_done(CLI_YES) : cli_fault(&fault);
 }

@@ -36,15 +36,22 @@ static enum status issue(const struct online *o, size_t member, const struct mem
 
 static enum status ask_for_letters(const struct online *o, const char *key, struct fault *fault)
 {
-	return outbox_tell_organiser(o, key, words_in(o->language, "Members without an email address "
+	return outbox_tell_organiser(o, key, online_advice(o, WORDS("Members without an email address "
 	                             "are waiting for their voting codes. To print their letters, run: "
-	                             "kalpis online letters letters.pdf"), fault);
+	                             "kalpis online letters letters.pdf"), WORDS("Members without an "
+	                             "email address are waiting for their voting codes. Please download "
+	                             "their letters, print them and post them.")), fault);
 }
 
 static enum status announce_opening(const struct online *o, struct fault *fault)
 {
 	char text[ONLINE_TEXT];
 
+	if (o->is_test)
+		return ST_OK;
+	if (o->hosted != NULL)
+		return outbox_tell_organiser(o, "opened", words_in(o->language, "Voting is open, and the "
+		                             "members' links are being sent."), fault);
 	(void)snprintf(text, sizeof(text), words_in(o->language, "Voting is open, and the codes are "
 	               "being sent. To see who has been sent one, run: kalpis online members\n\nMail "
 	               "that cannot be delivered may come back to %s. To correct an address, run: "
@@ -135,8 +142,11 @@ enum status step_codes(struct online *o, struct fault *fault)
 
 	if (online_has_lapsed(o)) {
 		(void)fault_set(fault, ST_PHASE, "the closing time passed before voting could open");
-		fault_next(fault, "Run kalpis online cancel, then kalpis online delete, and set the "
-		           "election up again with later dates.");
+		if (o->hosted == NULL)
+			fault_next(fault, "Run kalpis online cancel, then kalpis online delete, and set the "
+			           "election up again with later dates.");
+		else
+			fault_next(fault, "Cancel this election, and start a copy of it with later dates.");
 		return ST_PHASE;
 	}
 	if (online_phase(o) > ONLINE_OPEN && dir_has(work, "opened") &&

@@ -4,10 +4,9 @@
 #include "tally-server/host/online/setup.h"
 
 #include "common/desk/saved_answers.h"
-#include "common/text/hex.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "crypto/rng.h"
+#include "tally-server/host/backup/sealed_file.h"
 #include "tally-server/host/online/mail.h"
 #include "tally-server/officer/form/form_ask.h"
 
@@ -118,27 +117,6 @@ enum status answer_ask_hidden(char line[static TALK_LINE], const char *question)
 	return st == ST_FORMAT ? ST_OK : st;
 }
 
-static enum status ask_recovery_key(char line[static TALK_LINE], const char *question)
-{
-	uint8_t key[BACKUP_RECOVERY_KEY_BYTES], typed[sizeof(key)];
-	char text[2 * sizeof(key) + 1];
-	enum status st;
-
-	rng_bytes(key, sizeof(key));
-	hex_encode(text, key, sizeof(key));
-	talk_say(TALK_PLAIN, "Keep this recovery key away from the server. Backups cannot be opened "
-	         "without it.");
-	talk_say(TALK_LIST, "%s", text);
-	do
-		st = talk_ask(line, "%s", question);
-	while (st == ST_OK && (hex_decode_typed(typed, sizeof(typed), line, strlen(line)) != ST_OK ||
-	                       !mem_is_equal(typed, key, sizeof(key))));
-	mem_wipe(key, sizeof(key));
-	mem_wipe(typed, sizeof(typed));
-	mem_wipe(text, sizeof(text));
-	return st;
-}
-
 static void introduce(const struct online *o, enum answer which)
 {
 	char key[ONLINE_TEXT];
@@ -146,7 +124,11 @@ static void introduce(const struct online *o, enum answer which)
 	mail_settings_introduce(o, which);
 	if (which == ANSWER_TRUSTEE_1)
 		talk_say(TALK_PLAIN, "Name three trustees who are not candidates, each like Ruth Okafor "
-		         "<ruth@example.org>. Any two of them can count the votes.");
+		         "<ruth@example.org>. You can add up to four more before the start. A majority "
+		         "of them can count the votes.");
+	if (which == ANSWER_TRUSTEE_1 || which == ANSWER_KEY_HOLDERS)
+		talk_say(TALK_PLAIN, "To do without trustees, type server. This server then holds the key, "
+		         "and whoever controls it or a backup could read each member's vote.");
 	if (which == ANSWER_PAGE)
 		talk_say(TALK_PLAIN, "If this server hosts the trustees' page, its operator could replace "
 		         "the page and steal their keys. It is safer if somebody else hosts it.");
@@ -176,7 +158,7 @@ static enum status read_answer(char line[static TALK_LINE], enum answer which, c
 	if (may_clear)
 		talk_say(TALK_PLAIN, "To remove your earlier answer, type -");
 	st = is_secret ? answer_ask_hidden(line, prompt) :
-	     which == ANSWER_RECOVERY_KEY ? ask_recovery_key(line, prompt) :
+	     which == ANSWER_RECOVERY_KEY ? sealed_file_ask_new_key(line, prompt) :
 	     talk_ask(line, "%s", prompt);
 	if (line[0] == '\0')
 		memcpy(line, earlier, strlen(earlier) + 1);
@@ -191,8 +173,13 @@ static bool is_asked(const struct online *o, enum answer which)
 		return o->answer[ANSWER_MAIL_SERVER][0] != '\0';
 	if (which == ANSWER_MAIL_PASSWORD)
 		return o->answer[ANSWER_MAIL_USER][0] != '\0';
-	if (which == ANSWER_BACKUP_PORT)   /* only once it was reopened */
-		return o->answer[which][0] != '\0';
+	if (which == ANSWER_BACKUP_PORT || which == ANSWER_ORGANISATION || which == ANSWER_KEY_HOLDERS)
+		return answer_is_reopened(o, which);
+	if (which >= ANSWER_TRUSTEE_4 && which <= ANSWER_TRUSTEE_7)
+		return online_has_people(o) && answer_is_reopened(o, which) &&
+		       o->answer[which - 1][0] != '\0';
+	if (which >= ANSWER_TRUSTEE_1 && which <= ANSWER_PAGE)
+		return online_has_people(o);
 	return QUESTIONS[which].text != NULL;
 }
 
@@ -208,6 +195,8 @@ static enum status ask(struct online *o, enum answer which, struct fault *fault)
 	introduce(o, which);
 	if (read_answer(line, which, o->answer[which]) != ST_OK)
 		return talk_interrupted(fault);
+	if (which == ANSWER_TRUSTEE_1 && strcmp(line, "server") == 0)
+		which = ANSWER_KEY_HOLDERS;
 	if ((st = answer_give(o, which, line, fault)) != ST_OK)
 		talk_fault(fault);
 	if (which == ANSWER_BACKUP && st == ST_TIMEOUT)

@@ -38,15 +38,15 @@ void home_drop_root(void)
 	owner = 0;
 }
 
-static enum status become_owner(const struct dir *home, struct fault *fault)
+enum status home_become_owner(const struct dir *home, struct fault *fault)
 {
 	const struct passwd *user;
 	struct stat folder;
 
 	if (geteuid() != 0 || stat(home->path, &folder) != 0 || folder.st_uid == 0)
 		return ST_OK;
-	if ((user = getpwuid(folder.st_uid)) == NULL || setgroups(0, NULL) != 0 ||
-	    setgid(user->pw_gid) != 0) {
+	if ((user = getpwuid(folder.st_uid)) == NULL ||
+	    initgroups(user->pw_name, user->pw_gid) != 0 || setgid(user->pw_gid) != 0) {
 		(void)fault_set(fault, ST_DENIED, "cannot switch to the user who owns %s", home->path);
 		fault_next(fault, "Check the folder's owner and the disk.");
 		return ST_DENIED;
@@ -130,7 +130,8 @@ enum status home_open(struct election_dir *out, const char *path, struct fault *
 	if (mkdir(path, 0700) != 0 && errno != EEXIST)
 		return fault_set(fault, file_status(errno), "%s cannot be written: %s", path,
 		                 strerror(errno));
-	if ((st = dir_open(&home, path, fault)) != ST_OK || (st = become_owner(&home, fault)) != ST_OK)
+	if ((st = dir_open(&home, path, fault)) != ST_OK ||
+	    (st = home_become_owner(&home, fault)) != ST_OK)
 		return st;
 	layout_online(out, &home);
 	return home_make_folders(out, fault);

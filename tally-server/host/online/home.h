@@ -17,6 +17,8 @@ MUST_USE enum status home_make_folders(const struct election_dir *dir, struct fa
 /* Waits while the service or a command holds the lock.  Release it with file_unlock. */
 MUST_USE enum status home_lock(const struct election_dir *dir, int *lock, struct fault *fault);
 
+/* If root runs this process, switches to the owner of the folder. */
+MUST_USE enum status home_become_owner(const struct dir *home, struct fault *fault);
 /* Switches to root and back.  Does nothing if the process has no saved root. */
 void home_as_root(bool is_root);
 /* Gives up root permanently. */

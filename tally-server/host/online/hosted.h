@@ -1,6 +1,6 @@
 /*
- * hosted.h: an online election that `kalpis server` runs: what the operator decides, when the
- * service must run, and how it takes part in the server's backup (docs/spec/online.md §8).
+ * hosted.h: an online election that `kalpis server` runs: what the operator decides, and when the
+ * service must run (docs/spec/online.md §8).
  *
  * The supervisor writes the settings to a folder outside the election's, and passes that folder as
  * --hosted.  They replace the answers of the same names, which therefore cannot be set otherwise.
@@ -27,7 +27,7 @@ struct hosted {
 	struct smtp_account mail;         /* its origin is ignored */
 	struct throttle_limits limits;
 	const char *throttle_folder;      /* shared by all elections: see throttle_take */
-	bool has_backup;                  /* the operator's backup confirms with hosted_backed_up */
+	bool has_backup;                  /* codes wait for the server's backup (backup.h) */
 	char *storage;                    /* of the texts, after hosted_read */
 };
 
@@ -48,31 +48,13 @@ enum hosted_need {
 	HOSTED_ALWAYS    /* with its gateway, until it exits with 0 */
 };
 
+/* The service writes this file in the work folder when it has stopped the nodes for good. */
+#define HOSTED_RESTING "resting"
+
+/* Only mail and the deletion are left to do. */
+bool hosted_is_resting(const struct election_dir *dir);
 enum hosted_need hosted_need(const struct election_dir *dir);
 /* True while the nodes run or may have to run again, to record how a tie was settled. */
 bool hosted_needs_ports(const struct election_dir *dir);
-
-/* --- the server's backup ---------------------------------------------------------------------- */
-
-/*
- * From the start until the deletion, the service keeps a consistent copy of the folder `private` in
- * this file of the home folder, and replaces it atomically.  If the file exists, the backup leaves
- * out `private`.  It always leaves out `test`.  It needs no lock.
- */
-#define HOSTED_SNAPSHOT "snapshot.tar"
-
-struct hosted_backup {
-	uint64_t number;    /* of the latest snapshot, or of its removal */
-	bool is_due;        /* no backup has it yet */
-	bool is_urgent;     /* codes wait for a backup, or the last one holds what has been erased */
-};
-
-/* Call it before copying the home folder, and hosted_backed_up once that copy is safe. */
-struct hosted_backup hosted_backup(const struct election_dir *dir);
-MUST_USE enum status hosted_backed_up(const struct election_dir *dir, uint64_t number,
-                                      struct fault *fault);
-/* Call it for each election after its home folder was restored, before any service runs.  It
- * unpacks the snapshot, if there is one; the service then announces the restore. */
-MUST_USE enum status hosted_restore(const struct election_dir *dir, struct fault *fault);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
+#include "common/office/key_holders.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/officer/cards/link.h"
@@ -44,7 +45,7 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 {
 	const struct manifest *m = job->r->chain.manifest;
 	const char *tag = m->languages[language];
-	char who[MEMBERS_DESCRIPTION_BYTES], when[CLOCK_TEXT_BYTES];
+	char who[MEMBERS_DESCRIPTION_BYTES], when[CLOCK_TEXT_BYTES], holders[KEY_HOLDERS_TEXT];
 
 	pdf_speak(p, tag);
 	pdf_space(p, TOP_MM);
@@ -54,7 +55,10 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 	if (m->rehearsal)
 		pdf_paragraph(p, &BOLD, words_in(tag, "REHEARSAL: this is not an election."));
 	pdf_format(p, &PDF_TITLE, words_in(tag, "Your voting code: %s"), m->title.in[language]);
-	clock_format_here(when, job->r->closes);
+	if (job->r->o->answer[ANSWER_ORGANISATION][0] != '\0')
+		pdf_format(p, &BODY, words_in(tag, "Organised by: %s"),
+		           job->r->o->answer[ANSWER_ORGANISATION]);
+	online_format_time(when, job->r->o, job->r->closes);
 	if (job->r->closes != 0)
 		pdf_format(p, &BODY, words_in(tag, "Voting closes: %s"), when);
 	if (job->codes[letter].is_replacement)
@@ -67,6 +71,7 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 	                                 "vote in your place."));
 	pdf_paragraph(p, &BODY, words_in(tag, "Vote in private. You can vote only once, and you cannot "
 	                                 "change your vote afterwards."));
+	pdf_paragraph(p, &BODY, key_holders_sentence(holders, m, tag));
 	pdf_format(p, &BODY, words_in(tag, "Help: %s"), m->remote.help.in[language]);
 }
 
@@ -96,8 +101,12 @@ static enum status make_pdf(struct letters *out, struct job *job, size_t only, s
 			.size = PDF_A4, .title = job->r->chain.manifest->title.in[0],
 			.language = job->r->chain.manifest->languages[0] }, draw, job, fault);
 	(void)fault_set(fault, ST_NOT_FOUND, "no code is waiting to be printed");
-	fault_next(fault, "A code can be printed only once, and only if it was not mailed. To make a "
-	           "new one, run: kalpis online resend MEMBER");
+	if (job->r->o->hosted == NULL)
+		fault_next(fault, "A code can be printed only once, and only if it was not mailed. To make "
+		           "a new one, run: kalpis online resend MEMBER");
+	else
+		fault_next(fault, "A code can be printed only once, and only if it was not mailed. You can "
+		           "request a new one in the list of members.");
 	return ST_NOT_FOUND;
 }
 

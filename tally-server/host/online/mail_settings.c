@@ -48,18 +48,43 @@ void mail_settings_estimate(const struct online *o)
 		         "with: kalpis online mail");
 }
 
-enum status mail_preview(const struct online *o, const struct manifest *m, struct fault *fault)
+enum status mail_sample(char **out, const struct online *o, const struct manifest *m,
+                        struct fault *fault)
 {
 	static const struct print_card SAMPLE = { .code = "XXXX-XXXX-XXXX-XXXX-XXXX-XXXX",
 	                                          .print = "XXXX-XXXX-XXXX" };
-	char *text = alloc_zero(MAIL_MESSAGE_BYTES + 1, 1), *rest = text;
+	char note[ONLINE_TEXT], name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
+	struct card trustees[ONLINE_TRUSTEES_MAX];
+	struct manifest named = *m;
 	struct writer w;
 
-	if (text == NULL)
+	if ((*out = alloc_zero(MAIL_MESSAGE_BYTES + 1, 1)) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	writer_init(&w, (uint8_t *)text, MAIL_MESSAGE_BYTES);
-	mail_message_preview(&w, &(struct mail_message){ .kind = MAIL_CARD, .m = m, .card = &SAMPLE,
-	                                                 .is_online = true });
+	/* Before the start the manifest has placeholders for the trustees. */
+	named.trustees = trustees;
+	named.trustees_len = (uint16_t)online_trustees(o);
+	for (unsigned int i = 0; i < named.trustees_len; i++) {
+		(void)answer_trustee(o, i, name, address);
+		(void)snprintf(trustees[i].name, sizeof(trustees[i].name), "%.*s", LIMIT_TEXT_BYTES, name);
+	}
+	online_quote(note, o, o->message);
+	writer_init(&w, (uint8_t *)*out, MAIL_MESSAGE_BYTES);
+	zone_enter(o->answer[ANSWER_ZONE]);
+	mail_message_preview(&w, &(struct mail_message){
+		.kind = MAIL_CARD, .m = &named, .card = &SAMPLE, .is_online = true, .note = note,
+		.organisation = o->answer[ANSWER_ORGANISATION] });
+	zone_leave();
+	return ST_OK;
+}
+
+enum status mail_preview(const struct online *o, const struct manifest *m, struct fault *fault)
+{
+	char *text;
+	const enum status st = mail_sample(&text, o, m, fault);
+	char *rest = text;
+
+	if (st != ST_OK)
+		return st;
 	talk_say(TALK_PLAIN, "Each member will get this mail from %s:", o->answer[ANSWER_FROM]);
 	while (rest != NULL && rest[0] != '\0')
 		talk_say(TALK_LIST, "| %s", strsep(&rest, "\n"));

@@ -118,23 +118,29 @@ static enum status read_settings(struct settings *s, const struct conf *c, struc
 
 /* --- storing --------------------------------------------------------------------------------- */
 
-static enum status store_members(const struct dir *dir, const struct voters *v,
-                                 const struct manifest *m, struct fault *fault)
+void members_import_put(FILE *f, const struct voters *v, const struct manifest *m)
 {
 	char address[MAIL_ADDRESS_BYTES], name[VOTERS_NAME_BYTES], weight[16];
-	struct draft d;
-	enum status st = draft_open(&d, fault);
 
-	if (st != ST_OK)
-		return st;
 	for (const struct voter *at = v->list; at < v->list + v->count; at++) {
 		(void)emails_get(address, v, at->row);   /* "" for a member who gets a letter */
 		(void)snprintf(weight, sizeof(weight), "%u", at->weight);
 		voters_name(name, v, at);
 		text_mask(name);
-		members_put(d.f, &(struct member){ .address = address, .style = m->styles[at->style].id,
-		                                   .weight = weight, .label = at->note, .name = name });
+		members_put(f, &(struct member){ .address = address, .style = m->styles[at->style].id,
+		                                 .weight = weight, .label = at->note, .name = name });
 	}
+}
+
+static enum status store_members(const struct dir *dir, const struct voters *v,
+                                 const struct manifest *m, struct fault *fault)
+{
+	struct draft d;
+	const enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	members_import_put(d.f, v, m);
 	return draft_save(&d, dir, "members", FILE_PRIVATE, fault);
 }
 

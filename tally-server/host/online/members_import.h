@@ -10,6 +10,7 @@
 #include "common/base/conf.h"
 #include "tally-server/host/layout.h"
 #include "tally-server/officer/form/form.h"
+#include "tally-server/officer/register/voters.h"
 
 /* The keys of [members].  The table has no terminating entry. */
 enum { MEMBERS_IMPORT_KEYS = 13 };
@@ -31,6 +32,8 @@ struct members_source {
  */
 MUST_USE enum status members_import_list(const struct election_dir *dir, const struct form *form,
                                          const struct members_source *source, struct fault *fault);
+/* Writes the lines of the file `members`. */
+void members_import_put(FILE *f, const struct voters *v, const struct manifest *m);
 /* Prints the totals and the address column of the last import, for the review before the start. */
 void members_import_show(const struct election_dir *dir);
 

@@ -28,27 +28,27 @@ enum status notices_invite(const struct online *o, unsigned int trustee, const c
 
 	if (!answer_trustee(o, trustee, name, to) || !invitation_link(link, o, trustee))
 		return ST_OK;
-	(void)snprintf(text, sizeof(text), words_in(o->language, "%s asks you to be one of three "
-	               "trustees of this election. Any two of you can count the votes. Please begin "
+	(void)snprintf(text, sizeof(text), words_in(o->language, "%s asks you to be one of %u "
+	               "trustees of this election. Any %u of you can count the votes. Please begin "
 	               "today, and bookmark this page:\n\n%s\n\nCheck with the organiser that the "
 	               "address is right. Whoever runs that website could forge the page, steal the "
 	               "trustees' keys and read each vote. For more safety, get the file trustee.html "
 	               "from the Kalpis project, not from the organiser. Open that file, and paste the "
 	               "link into it instead of clicking the link."),
-	               o->answer[ANSWER_ORGANISER], link);
+	               o->answer[ANSWER_ORGANISER], online_trustees(o), online_threshold(o), link);
 	return queue_notice(&o->dir, key, to, text, fault);
 }
 
-/* `open` needs one signature besides that of the last trustee to confirm.  The last dealer has
- * saved a visit by confirming at once, and is therefore asked first. */
+/* With a threshold of 2, `open` needs one signature besides that of the last trustee to confirm.  The
+ * last dealer has saved a visit by confirming at once, and is therefore asked first. */
 static bool is_spared(const struct online *o, unsigned int i, uint64_t since)
 {
 	const unsigned int dealer = (unsigned int)dir_number(&o->dir.work, "last-dealer");
 	const uint64_t now = clock_unix_min(), opens = answer_time(o, ANSWER_OPENS);
 
-	return online_phase(o) == ONLINE_ENROLMENT && dealer != 0 && dealer != i + 1 &&
-	       online_task(o, dealer - 1) == TASK_APPROVE && now < since + DAY_MIN &&
-	       (opens == 0 || now + DAY_MIN < opens);
+	return online_phase(o) == ONLINE_ENROLMENT && online_threshold(o) == 2 && dealer != 0 &&
+	       dealer != i + 1 && online_task(o, dealer - 1) == TASK_APPROVE &&
+	       now < since + DAY_MIN && (opens == 0 || now + DAY_MIN < opens);
 }
 
 static enum status note_last_dealer(const struct online *o, unsigned int i, struct fault *fault)
@@ -62,13 +62,15 @@ static enum status note_last_dealer(const struct online *o, unsigned int i, stru
 	       dir_put(&o->dir.work, fault, "last-dealer", "%u", i + 1);
 }
 
+/* A format for the threshold. */
 static const char *advice_on_silence(const struct online *o)
 {
 	if (!dir_has(&o->dir.work, "opened"))
-		return words_in(o->language, "Voting cannot open before all three trustees are ready. To "
-		                "replace a trustee, run kalpis online cancel, then kalpis online delete, "
-		                "and set the election up again.");
-	return words_in(o->language, "Any two trustees are enough.");
+		return online_advice(o, WORDS("Voting cannot open before all trustees are ready. To replace "
+		                     "a trustee, run: kalpis online change"), WORDS("Voting cannot open "
+		                     "before all trustees are ready. To replace a trustee, cancel this "
+		                     "election and start a copy of it."));
+	return words_in(o->language, "Any %u trustees are enough.");
 }
 
 /* What is asked of a trustee, so that the mail can be judged without opening the page. */
@@ -85,6 +87,12 @@ static void describe_turn(char out[static ONLINE_TEXT], const struct online *o, 
 	else if (step != NULL && strcmp(step, "extend") == 0)
 		(void)snprintf(request, sizeof(request), "%s",
 		               words_in(l, "The organiser asks you to extend the voting period."));
+	else if (step != NULL && strcmp(step, "notice") == 0)
+		(void)snprintf(request, sizeof(request), "%s",
+		               words_in(l, "The organiser asks you to confirm a candidate's withdrawal."));
+	else if (step != NULL && strcmp(step, "decision") == 0)
+		(void)snprintf(request, sizeof(request), "%s",
+		               words_in(l, "The organiser asks you to confirm how a tie was settled."));
 	else if (task == TASK_DECRYPT)
 		(void)snprintf(request, sizeof(request), "%s", words_in(l, "Voting has closed."));
 	(void)snprintf(out, ONLINE_TEXT, "%s%s%s", request, request[0] == '\0' ? "" : "\n\n",
@@ -96,7 +104,7 @@ static enum status summon(const struct online *o, unsigned int i, struct fault *
 {
 	const enum task task = online_task(o, i);
 	const uint64_t opens = answer_time(o, ANSWER_OPENS);
-	char name[TALK_LINE], to[MAIL_ADDRESS_BYTES], file[32], text[ONLINE_TEXT];
+	char name[TALK_LINE], to[MAIL_ADDRESS_BYTES], file[32], text[ONLINE_TEXT], advice[TALK_LINE];
 	unsigned long long since, days;
 	struct objection objection;
 	enum status st;
@@ -122,8 +130,9 @@ static enum status summon(const struct online *o, unsigned int i, struct fault *
 	if (st != ST_OK || (days < TELL_ORGANISER_DAYS && (dir_has(&o->dir.work, "opened") ||
 	                                                   opens == 0 || clock_unix_min() < opens)))
 		return st;
+	(void)snprintf(advice, sizeof(advice), advice_on_silence(o), online_threshold(o));
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election is waiting for %s (%s). "
-	               "Please get in touch. %s"), name, to, advice_on_silence(o));
+	               "Please get in touch. %s"), name, to, advice);
 	return outbox_tell_organiser(o, host_name("late-%u-%llu-%llu", i + 1, since,
 	                                          days / TELL_ORGANISER_DAYS), text, fault);
 }
@@ -134,7 +143,7 @@ enum status step_summon(struct online *o, struct fault *fault)
 
 	if (o->conductor.chain.election == NULL && dir_has(&o->dir.work, LAYOUT_GENESIS))
 		return ST_OK;   /* the tasks are not known until the nodes answer */
-	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++)
+	for (unsigned int i = 0; st == ST_OK && online_has_people(o) && i < online_trustees(o); i++)
 		st = summon(o, i, fault);
 	return st;
 }
@@ -164,7 +173,7 @@ static enum status announce_extension(const struct online *o, struct fault *faul
 
 	if (closes == o->conductor.chain.manifest->day.closes)
 		return ST_OK;
-	clock_format_here(when, closes);
+	online_format_time(when, o, closes);
 	(void)snprintf(key, sizeof(key), "extended-%llu", closes);
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The voting period was extended. "
 	               "Voting now closes on %s. Your voting code stays the same, and a vote that you "
@@ -172,35 +181,87 @@ static enum status announce_extension(const struct online *o, struct fault *faul
 	return notices_tell_members(o, key, text, fault);
 }
 
+size_t notices_reminders(uint64_t out[static 2], uint64_t opens, uint64_t closes)
+{
+	size_t count = 0;
+
+	if (closes < opens + REMIND_FROM_MIN)
+		return 0;
+	if (opens + (closes - opens) / 2 < closes - DAY_MIN)
+		out[count++] = opens + (closes - opens) / 2;
+	out[count++] = closes - DAY_MIN;
+	return count;
+}
+
+static enum status remind(const struct online *o, const char *key, const char *message,
+                          struct fault *fault)
+{
+	char when[CLOCK_TEXT_BYTES], note[ONLINE_TEXT], facts[ONLINE_TEXT], text[2 * ONLINE_TEXT + 2];
+	enum status st;
+
+	if (queue_key_time(&o->dir, key) != 0)
+		return ST_OK;
+	online_format_time(when, o, online_closes(o));
+	online_quote(note, o, message);
+	(void)snprintf(facts, sizeof(facts), words_in(o->language, "Voting closes on %s. If you have "
+	               "not voted yet, use the link in the mail with your voting code. This reminder "
+	               "goes to all members.\n\nIf you cannot find that mail, look in your spam folder, "
+	               "or ask for a new link here:\n\n%s/lost\n\nHelp: %s"), when,
+	               o->answer[ANSWER_ADDRESS], o->answer[ANSWER_ORGANISER]);
+	(void)snprintf(text, sizeof(text), "%s%s%s", note, note[0] == '\0' ? "" : "\n", facts);
+	st = notices_tell_members(o, key, text, fault);
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, "reminded") : st;
+}
+
 enum status step_remind(struct online *o, struct fault *fault)
 {
-	const uint64_t now = clock_unix_min(), opened = dir_number(&o->dir.work, "opened");
-	const uint64_t closes = online_closes(o), asked = dir_number(&o->dir.work, "remind");
-	char when[CLOCK_TEXT_BYTES], text[ONLINE_TEXT], key[64];
+	const unsigned long long now = clock_unix_min(), opened = dir_number(&o->dir.work, "opened");
+	const unsigned long long closes = online_closes(o), asked = dir_number(&o->dir.work, "remind");
+	char key[64], message[ONLINE_MESSAGE_BYTES + 1];
+	uint64_t times[2];
 	enum status st;
 
 	if (online_phase(o) != ONLINE_OPEN || opened == 0 || closes <= now)
 		return ST_OK;
 	if ((st = announce_extension(o, fault)) != ST_OK)
 		return st;
-	(void)snprintf(key, sizeof(key), "remind-%llu", (unsigned long long)asked);
-	if (asked == 0 || queue_key_time(&o->dir, key) != 0) {
-		if (closes - opened < REMIND_FROM_MIN || now < opened + (closes - opened) / 2)
-			return ST_OK;
-		if (closes - now > DAY_MIN)
-			(void)snprintf(key, sizeof(key), "remind-half-time");
-		else
-			(void)snprintf(key, sizeof(key), "remind-last-day-%llu", (unsigned long long)closes);
+	(void)snprintf(key, sizeof(key), "remind-%llu", asked);
+	if (asked != 0 && queue_key_time(&o->dir, key) == 0) {
+		(void)dir_get(&o->dir.work, message, sizeof(message), "remind-message");
+		return remind(o, key, message, fault);
 	}
-	clock_format_here(when, closes);
-	(void)snprintf(text, sizeof(text), words_in(o->language, "Voting closes on %s. If you have not "
-	               "voted yet, use the link in the mail with your voting code. This reminder goes "
-	               "to all members.\n\nIf you cannot find that mail, look in your spam folder, or "
-	               "ask %s for a new code."), when, o->answer[ANSWER_ORGANISER]);
-	return notices_tell_members(o, key, text, fault);
+	if (notices_reminders(times, opened, closes) == 0 || now < times[0])
+		return ST_OK;
+	(void)snprintf(key, sizeof(key), "remind-last-day-%llu", closes);
+	return remind(o, closes - now > DAY_MIN ? "remind-half-time" : key, "", fault);
 }
 
 /* --- the result ------------------------------------------------------------------------------- */
+
+static bool has_tie(const struct result *r)
+{
+	uint16_t tied[LIMIT_OPTIONS];
+
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
+		if (c->state != RESULT_WITHHELD && result_with_status(c, RESULT_TIED, tied) > 0)
+			return true;
+	return false;
+}
+
+static enum status note_tie(const struct online *o, struct fault *fault)
+{
+	struct result *r;
+	enum status st = result_new(&r, o->conductor.chain.election, false);
+
+	if (st != ST_OK)
+		return fault_set(fault, st, "not enough memory");
+	if (has_tie(r))
+		st = dir_put(&o->dir.work, fault, ONLINE_TIED, "%s", "");
+	else
+		(void)dir_remove(&o->dir.work, ONLINE_TIED);
+	result_free(r);
+	return st;
+}
 
 static enum status publish_result(const struct online *o, char link[static ONLINE_TEXT],
                                   struct fault *fault)
@@ -211,10 +272,14 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
 	(void)snprintf(link, ONLINE_TEXT, "%s/result/", o->answer[ANSWER_ADDRESS]);
 	if (dir_has(&o->dir.work, "result-current"))
 		return ST_OK;
+	zone_enter(o->answer[ANSWER_ZONE]);   /* for the date on the page */
 	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace",
 	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o),
 	                 o->dir.result.path, "--one-operator",
 	                 page[0] == '\0' ? NULL : "--trustee-page", page), fault);
+	zone_leave();
+	if (st == ST_OK)
+		st = note_tie(o, fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, "result-current") : st;
 }
 
@@ -228,30 +293,29 @@ static void append(char *text, size_t size, const char *paragraph)
 /* Appends what the organiser has to do about the result. */
 static void advise_on_result(char *text, size_t size, const struct online *o)
 {
-	uint16_t tied[LIMIT_OPTIONS];
-	bool is_withheld = false, is_tied = false;
+	bool is_withheld = false;
 	struct delivery d;
 	struct result *r;
 
 	if (online_phase(o) != ONLINE_FINAL ||
 	    result_new(&r, o->conductor.chain.election, false) != ST_OK)
 		return;
-	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
 		is_withheld = is_withheld || c->state == RESULT_WITHHELD;
-		is_tied = is_tied ||
-		          (c->state != RESULT_WITHHELD && result_with_status(c, RESULT_TIED, tied) > 0);
-	}
 	result_free(r);
 	if (is_withheld)
 		append(text, size, words_in(o->language, "Too few members voted, so a result is withheld "
 		                            "to keep their votes secret."));
-	if (is_tied)
-		append(text, size, words_in(o->language, "There is a tie. Settle it as your bylaws say, "
-		                            "and tell the members."));
+	if (dir_has(&o->dir.work, ONLINE_TIED))
+		append(text, size, online_advice(o, WORDS("There is a tie. Settle it as your bylaws say. To "
+		       "record the winner and tell the members, run within 30 days: kalpis online lot "
+		       "NAME"), WORDS("There is a tie. Settle it as your bylaws say, and record the winner "
+		       "within 30 days. The members are then told.")));
 	if (delivery_read(&d, &o->dir, NULL) == ST_OK &&
 	    d.total[DELIVERY_WAITING] + d.total[DELIVERY_REFUSED] > 0)
-		append(text, size, words_in(o->language, "Some members never got a code. To list them, "
-		                            "run: kalpis online members unsent"));
+		append(text, size, online_advice(o, WORDS("Some members never got a code. To list them, "
+		       "run: kalpis online members unsent"), WORDS("Some members never got a code. The "
+		       "list of members shows who they are.")));
 	delivery_free(&d);
 }
 
@@ -263,7 +327,7 @@ static enum status tell_trustees(const struct online *o, const char *key, const 
 	struct members m;
 	enum status st = members_read(&m, &o->dir, fault);
 
-	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++)
+	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++)
 		if (answer_trustee(o, i, name, to) &&
 		    (!dir_has(&o->dir.work, "opened") || members_find(&m, to) == m.count))
 			st = queue_notice(&o->dir, host_name("%s-%u", key, i + 1), to, text, fault);
@@ -345,7 +409,8 @@ enum status delete_personal_data(struct online *o, struct fault *fault)
 	dir_empty(&o->dir.inbox, ".");
 	dir_empty(&o->dir.public, ".");
 	(void)dir_remove(&o->dir.work, "enrolled");
-	if (o->answer[ANSWER_PORT][0] != '\0' && (st = web_configure(o, fault)) != ST_OK)
+	if ((o->hosted != NULL || o->answer[ANSWER_PORT][0] != '\0') &&
+	    (st = web_configure(o, fault)) != ST_OK)
 		return st;
 	(void)dir_remove(&o->dir.gateway, "gateway.key");
 	(void)dir_remove(&o->dir.gateway, "passphrase");
@@ -369,20 +434,26 @@ static bool waits_for_mail(const struct online *o, uint64_t due)
 	return clock_unix_min() < due + DAY_MIN && outbox_count_in(&o->dir).fresh > 0;
 }
 
+/* The organiser is always told a week before. */
+uint64_t notices_deletion_time(const struct online *o)
+{
+	const uint64_t over = dir_number(&o->dir.work, "over"), kept = over + KEEP_MIN;
+	const uint64_t noticed = queue_key_time(&o->dir, "deletion") + NOTICE_MIN;
+	const uint64_t ordered = dir_number(&o->dir.work, "delete-now");
+
+	return over == 0 ? 0 : ordered != 0 ? ordered : noticed > kept ? noticed : kept;
+}
+
 enum status step_delete(struct online *o, struct fault *fault)
 {
-	const uint64_t over = dir_number(&o->dir.work, "over"), now = clock_unix_min();
-	const uint64_t announced = queue_key_time(&o->dir, "deletion");
-	const uint64_t ordered = dir_number(&o->dir.work, "delete-now");
-	const uint64_t kept = over + KEEP_MIN;
-	const uint64_t due = ordered != 0 ? ordered :
-	                     announced + NOTICE_MIN > kept ? announced + NOTICE_MIN : kept;
+	const uint64_t due = notices_deletion_time(o), now = clock_unix_min();
 
-	if (over == 0)
+	if (due == 0)
 		return ST_OK;
-	if (ordered != 0 || (announced != 0 && now >= due))
+	if (dir_has(&o->dir.work, "delete-now") ||
+	    (queue_key_time(&o->dir, "deletion") != 0 && now >= due))
 		return waits_for_mail(o, due) ? ST_OK : delete_personal_data(o, fault);
-	if (now + NOTICE_MIN < kept)
+	if (now + NOTICE_MIN < due)
 		return ST_OK;
 	return outbox_tell_organiser(o, "deletion", words_in(o->language, "In one week the list of "
 	                             "members, the server's keys and the backup will be deleted. The "

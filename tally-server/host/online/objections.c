@@ -21,24 +21,29 @@ static const char *subject_of(enum objection_kind kind)
 	return TEXTS[kind];
 }
 
+/* A format for the threshold. */
 static const char *advice_on(const struct online *o, enum objection_kind kind)
 {
 	if (kind == OBJECTION_BALLOT)
-		return WORDS("All three trustees must agree. Please get in touch. To correct the ballot, "
-		             "run: kalpis online change");
+		return online_advice(o, WORDS("All trustees must agree. Please get in touch. To correct the "
+		                     "ballot, run: kalpis online change"), WORDS("All trustees must agree. "
+		                     "Please get in touch. To correct the ballot, cancel this election and "
+		                     "start a copy of it."));
 	if (kind != OBJECTION_LOST_KEY)
-		return WORDS("Please get in touch. Any two trustees are enough for this step.");
+		return words_in(o->language, "Please get in touch. Any %u trustees are enough for this "
+		                "step.");
 	if (online_phase(o) < ONLINE_OPEN)
-		return WORDS("A key cannot be replaced. Run kalpis online cancel, then kalpis online "
-		             "delete, and set the election up again.");
-	return WORDS("The other two trustees can still count the votes. Ask them to keep their keys "
-	             "safe: if one more is lost, there can be no result.");
+		return online_advice(o, WORDS("A key cannot be replaced. Run kalpis online cancel, then "
+		                     "kalpis online delete, and set the election up again."), WORDS("A key "
+		                     "cannot be replaced. Cancel this election and start a copy of it."));
+	return words_in(o->language, "Counting the votes needs the keys of %u trustees. Ask the others "
+	                "to keep theirs safe: with fewer keys there can be no result.");
 }
 
 bool objections_describe(char out[static ONLINE_TEXT], const struct online *o, unsigned int trustee)
 {
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES], what[ONLINE_TEXT / 2];
-	char reason[ONLINE_TEXT / 4] = "";
+	char reason[ONLINE_TEXT / 4] = "", advice[ONLINE_TEXT / 8];
 	struct objection objection;
 
 	if (!objection_find(&objection, &o->dir, trustee) || !answer_trustee(o, trustee, name, address))
@@ -48,8 +53,9 @@ bool objections_describe(char out[static ONLINE_TEXT], const struct online *o, u
 	if (objection.reason[0] != '\0')
 		(void)snprintf(reason, sizeof(reason), words_in(o->language, "Their reason: \"%s\""),
 		               objection.reason);
+	(void)snprintf(advice, sizeof(advice), advice_on(o, objection.kind), online_threshold(o));
 	(void)snprintf(out, ONLINE_TEXT, "%s\n%s%s%s", what, reason, reason[0] == '\0' ? "" : "\n",
-	               words_in(o->language, advice_on(o, objection.kind)));
+	               advice);
 	return true;
 }
 
@@ -76,7 +82,7 @@ enum status step_objections(struct online *o, struct fault *fault)
 
 	if (o->conductor.chain.election == NULL && dir_has(&o->dir.work, LAYOUT_GENESIS))
 		return ST_OK;   /* the tasks are not known until the nodes answer */
-	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++) {
+	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++) {
 		char request[64];
 
 		(void)snprintf(request, sizeof(request), "%s-%.16s-%llu",

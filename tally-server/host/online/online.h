@@ -11,6 +11,7 @@
 #define KALPIS_HOST_ONLINE_H
 
 #include "common/audit/audit.h"
+#include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/desk/talk.h"
 #include "common/office/due.h"
@@ -19,7 +20,10 @@
 #include "tally-server/host/officials.h"
 #include "tally-server/host/online/backup.h"
 #include "tally-server/host/online/home.h"
+#include "tally-server/host/online/hosted.h"
 #include "tally-server/host/online/outbox.h"
+#include "tally-server/host/online/tools.h"
+#include "tally-server/host/online/zone.h"
 #include "tally-server/host/programs.h"
 #include "tally-server/host/proposals.h"
 #include "tally-server/officer/form/form.h"
@@ -27,17 +31,23 @@
 
 #include <stdio.h>
 
-enum { ONLINE_TRUSTEES = HOST_NODES, ONLINE_THRESHOLD = HOST_THRESHOLD, ONLINE_GATEWAY = 1 };
+enum { ONLINE_TRUSTEES_MIN = 3, ONLINE_TRUSTEES_MAX = 7, ONLINE_GATEWAY = 1 };
 enum { HOUR_MIN = 60, DAY_MIN = 24 * HOUR_MIN };
 enum { ONLINE_KEEP_DAYS = 30, ONLINE_NOTICE_DAYS = 7 };
 enum { ONLINE_TEXT = DIR_TEXT, ONLINE_FILES_MAX = 1 << 20 };
+enum { ONLINE_MESSAGE_BYTES = 2000, ONLINE_MESSAGE_LINES = 40 };
+
+/* Files in the work folder. */
+#define ONLINE_MESSAGE "message"   /* the organiser's personal message */
+#define ONLINE_TIED    "tied"      /* the result has a tie that is not settled */
 
 /* In the order in which they are asked. */
 enum answer {
 	ANSWER_PORT, ANSWER_ADDRESS, ANSWER_FROM, ANSWER_SENDMAIL, ANSWER_MAIL_SERVER, ANSWER_MAIL_USER,
 	ANSWER_MAIL_PASSWORD, ANSWER_PER_MINUTE, ANSWER_PER_HOUR, ANSWER_PER_DAY, ANSWER_ORGANISER,
-	ANSWER_MEMBERS, ANSWER_MINIMUM, ANSWER_ZONE, ANSWER_OPENS, ANSWER_CLOSES,
-	ANSWER_TRUSTEE_1, ANSWER_TRUSTEE_2, ANSWER_TRUSTEE_3, ANSWER_PAGE,
+	ANSWER_ORGANISATION, ANSWER_MEMBERS, ANSWER_MINIMUM, ANSWER_ZONE, ANSWER_OPENS, ANSWER_CLOSES,
+	ANSWER_KEY_HOLDERS, ANSWER_TRUSTEE_1, ANSWER_TRUSTEE_2, ANSWER_TRUSTEE_3, ANSWER_TRUSTEE_4,
+	ANSWER_TRUSTEE_5, ANSWER_TRUSTEE_6, ANSWER_TRUSTEE_7, ANSWER_PAGE,
 	ANSWER_RECOVERY_KEY, ANSWER_BACKUP_PORT, ANSWER_BACKUP, ANSWER_BACKUP_PASSWORD,
 	ANSWERS
 };
@@ -54,11 +64,14 @@ struct online {
 	struct dir from;                     /* the directory in which the command was run */
 	bool is_system;                      /* the installed service, with Caddy and systemd */
 	bool is_asking;                      /* somebody answers at the terminal */
+	bool is_test;                        /* dir.work is that of a test ballot (test_ballot.h) */
+	struct hosted *hosted;               /* NULL unless `kalpis server` runs the election */
 	char answer[ANSWERS][TALK_LINE];
 	bool is_saved[ANSWERS];              /* otherwise the answer is only a default, or "" */
 	const char *damaged;                 /* the key of a saved answer that is invalid, or NULL */
 	char title[TALK_LINE];
 	char language[16];
+	char message[ONLINE_MESSAGE_BYTES + 1];
 
 	/* Only during the setup. */
 	struct form *form;
@@ -69,10 +82,13 @@ struct online {
 	pid_t gateway;                       /* 0: not running */
 	struct conductor conductor;
 
+	/* Only in a rehearsal. */
+	bool plays_everybody;
 	/* Unless NULL: admits a kiosk together with the gateway. */
 	enum status (*admit_kiosk)(struct online *o, struct fault *fault);
 
 	bool has_page;                       /* this process has published trustee.html */
+	uint64_t turnout_height;             /* at which turnout.h last wrote its files */
 	bool needs_backup;
 	uint64_t next_backup_ms;
 	struct fault backup_fault;           /* of the last attempt */
@@ -81,14 +97,34 @@ struct online {
 	uint64_t problem_since;              /* in minutes since 1970; 0: there is no problem */
 };
 
-/* --- tools.c: system programs ----------------------------------------------------------------- */
+/* --- online.c --------------------------------------------------------------------------------- */
 
-/* Runs a program from the PATH to its end, in this folder and without a terminal.  ST_IO: it
- * failed, and the fault has the beginning of its output. */
-MUST_USE enum status tool_run(const struct dir *dir, struct fault *fault, const char *const argv[]);
-/* The same; output receives as much of its output as fits. */
-MUST_USE enum status tool_capture(const struct dir *dir, char *output, size_t size,
-                                  struct fault *fault, const char *const argv[]);
+/* Opens a hosted election without the mail password, and loads its answers.  Call online_free
+ * afterwards, also after a failure. */
+MUST_USE enum status online_open(struct online **out, const char *home, const char *hosted_folder,
+                                 struct fault *fault);
+/* Sets o->hosted.  It takes effect with the next answers_load. */
+MUST_USE enum status online_use_hosted(struct online *o, const char *folder, bool needs_password,
+                                       struct fault *fault);
+void online_free(struct online *o);
+
+/* An election without HTTPS can only be a rehearsal. */
+bool online_is_rehearsal(const struct online *o);
+/* False: this server holds the keys. */
+bool online_has_people(const struct online *o);
+unsigned int online_trustees(const struct online *o);
+/* A majority of the trustees. */
+unsigned int online_threshold(const struct online *o);
+/* In the election's time zone. */
+void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *o, uint64_t minutes);
+/* Translates the text that fits the organiser's tool. */
+__attribute__((format_arg(2)))
+const char *online_advice(const struct online *o, const char *terminal, const char *console);
+/* Marks each line of a personal message, so that it cannot pass for the server's own text.  "" stays
+ * "". */
+void online_quote(char out[static ONLINE_TEXT], const struct online *o, const char *message);
+/* Verifies the last export of the chain, which may be slow.  Call audit_free in any case. */
+MUST_USE enum status online_verify(struct audit *out, const struct online *o, struct fault *fault);
 
 /* --- answers.c: the organiser's settings ------------------------------------------------------ */
 
@@ -106,28 +142,36 @@ extern const struct question QUESTIONS[ANSWERS];
 
 /* The service's user can write the saved answers, so any that reaches a configuration file, a
  * command line or the terminal is checked again.  An invalid one is not loaded, and sets
- * o->damaged.  Also sets the time zone of this process. */
+ * o->damaged. */
 void answers_load(struct online *o);
+/* Checks an answer, and sets o->answer[which] if it is valid.  In a hosted election it refuses
+ * whatever the operator decides. */
+MUST_USE enum status answer_try(struct online *o, enum answer which, const char *value,
+                                struct fault *fault);
 /* Checks, applies and saves an answer.  One that is valid but cannot be applied becomes the
- * default; otherwise a failure leaves o->answer as it was. */
+ * default; otherwise a failure leaves o->answer as it was.  A hosted election applies nothing. */
 MUST_USE enum status answer_give(struct online *o, enum answer which, const char *value,
                                  struct fault *fault);
 /* Saves o->answer[which] as it is. */
 MUST_USE enum status answer_save(struct online *o, enum answer which, struct fault *fault);
 /* Turns an answer into the default of its question, which will be asked again. */
 void answer_reopen(struct online *o, enum answer which);
+bool answer_is_reopened(const struct online *o, enum answer which);
 void answer_forget(struct online *o, enum answer which);
+/* A personal message may be empty, and may have several lines. */
+MUST_USE enum status answer_check_message(const char *text, struct fault *fault);
+MUST_USE enum status answer_give_message(struct online *o, const char *text, struct fault *fault);
 /* Asks for a password without showing it (dialogue.c).  "": only Enter was pressed. */
 MUST_USE enum status answer_ask_hidden(char line[static TALK_LINE], const char *question);
-/* Parses a time in the zone of this process.  Refuses one that daylight saving skips or repeats. */
-MUST_USE enum status answer_moment(uint32_t *minutes, const char *text, struct fault *fault);
+/* Parses a time in the election's zone.  Refuses one that daylight saving skips or repeats. */
+MUST_USE enum status answer_moment(const struct online *o, uint32_t *minutes, const char *text,
+                                   struct fault *fault);
 /* The opening or closing time in minutes since 1970; 0: it is empty or invalid. */
 uint32_t answer_time(const struct online *o, enum answer which);
-/* The two parts of "Ruth Okafor <ruth@example.org>".  trustee counts from 0. */
+/* The two parts of "Ruth Okafor <ruth@example.org>".  trustee counts from 0.  False: it is no
+ * person; a key that this server holds still has a name. */
 bool answer_trustee(const struct online *o, unsigned int trustee, char name[static TALK_LINE],
                     char address[static MAIL_ADDRESS_BYTES]);
-/* An election on this computer's loopback address can only be a rehearsal. */
-bool online_is_rehearsal(const struct online *o);
 
 /* --- setup_ballot.c, setup.c: see also setup.h ------------------------------------------------ */
 
@@ -155,8 +199,8 @@ bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsig
 
 /* --- service.c -------------------------------------------------------------------------------- */
 
-/* Runs until SIGTERM or SIGINT.  between, unless NULL, is called after each round, and ends the
- * loop with anything but ST_OK. */
+/* Runs until SIGTERM or SIGINT, or until a hosted election has nothing left to do.  between, unless
+ * NULL, is called after each round, and ends the loop with anything but ST_OK. */
 MUST_USE enum status service_run(struct online *o, online_step *between, struct fault *fault);
 /* Also frees the verified chain that is in memory. */
 void service_stop_nodes(struct online *o);
@@ -167,6 +211,8 @@ enum online_phase online_phase(const struct online *o);
 enum task online_task(const struct online *o, unsigned int trustee);
 /* The closing time has passed, but no code was sent. */
 bool online_has_lapsed(const struct online *o);
+/* False at first, because most problems pass, such as nodes that are still starting. */
+bool online_problem_lasts(const struct online *o);
 /* The closing time with any extension, in minutes since 1970; 0: there is none. */
 uint64_t online_closes(const struct online *o);
 void put_html_text(FILE *f, const char *text);

@@ -1,17 +1,18 @@
 /*
  * orders.c: the table of commands, and those that concern the whole election.
  *
- * A command only leaves files for the service.  It holds the lock while it writes them, but never
- * while it waits for a person or a mail server.
+ * actions.h makes the decisions.  No lock is held while a person or a mail server is awaited.
  */
 #include "tally-server/host/online/orders.h"
 
-#include "common/base/clock.h"
+#include "common/office/auto_record.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/online/actions.h"
+#include "tally-server/host/online/amendments.h"
 #include "tally-server/host/online/mail.h"
-#include "tally-server/host/online/notices.h"
+#include "tally-server/officer/operations/define.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -20,48 +21,7 @@ struct order {
 	const char *name;
 	const char *question[2];   /* for its arguments; the second is optional */
 	order_fn *give;
-	bool needs_lock;           /* false: it takes the lock itself, if at all */
 };
-
-/* As the service last wrote it. */
-static uint64_t read_closes(const struct online *o)
-{
-	char state[4 * ONLINE_TEXT];
-	const char *at = dir_get(&o->dir.work, state, sizeof(state), "status.json") ?
-	                 strstr(state, "\"closes\": ") : NULL;
-
-	return at == NULL ? 0 : strtoull(at + strlen("\"closes\": "), NULL, 10) / 60;
-}
-
-static bool has_ended(const struct online *o)
-{
-	return dir_has(&o->dir.work, "over") || dir_has(&o->dir.work, "abandoned");
-}
-
-enum status order_check_not_closed(const struct online *o, struct fault *fault)
-{
-	const uint64_t closes = read_closes(o);
-
-	if (has_ended(o) || dir_has(&o->dir.work, "codes-accounted") ||
-	    (dir_has(&o->dir.work, "opened") && closes != 0 && clock_unix_min() >= closes))
-		return fault_set(fault, ST_PHASE, "voting has closed");
-	return ST_OK;
-}
-
-enum status order_check_open(const struct online *o, struct fault *fault)
-{
-	return dir_has(&o->dir.work, "opened") ? order_check_not_closed(o, fault) :
-	       fault_set(fault, ST_PHASE, "voting has not opened yet");
-}
-
-enum status order_lock(const struct online *o, int *lock, struct fault *fault)
-{
-	enum status st = home_lock(&o->dir, lock, fault);
-
-	if (st == ST_OK && (st = dir_mark(&o->dir.work, fault, "ordered")) != ST_OK)
-		file_unlock(*lock);
-	return st;
-}
 
 /* --- the commands ----------------------------------------------------------------------------- */
 
@@ -77,24 +37,18 @@ static bool is_trustee(const struct online *o, unsigned int trustee, const char 
 /* The link goes only to the address that the trustee was first invited at. */
 static enum status invite(struct online *o, const struct order_call *call, struct fault *fault)
 {
-	unsigned int trustee = 0, number = 1;
-	char key[64];
+	unsigned int trustee = 0;
 	enum status st;
 
-	while (trustee < ONLINE_TRUSTEES && !is_trustee(o, trustee, call->argument[0]))
+	while (trustee < online_trustees(o) && !is_trustee(o, trustee, call->argument[0]))
 		trustee++;
-	if (trustee == ONLINE_TRUSTEES || call->argument[1][0] != '\0') {
+	if (trustee == online_trustees(o) || call->argument[1][0] != '\0') {
 		(void)fault_set(fault, ST_NOT_FOUND, "name one trustee, by number, name or address");
 		fault_next(fault, "To correct a trustee's address before voting opens, run: kalpis online "
 		           "change");
 		return ST_NOT_FOUND;
 	}
-	if (has_ended(o))
-		return fault_set(fault, ST_PHASE, "the election is already over");
-	do
-		(void)snprintf(key, sizeof(key), "invitation-%u-%u", trustee + 1, ++number);
-	while (queue_key_time(&o->dir, key) != 0);
-	if ((st = notices_invite(o, trustee, key, fault)) == ST_OK)
+	if ((st = action_invite(o, trustee, fault)) == ST_OK)
 		talk_say(TALK_OK, "The invitation is being sent to %s.",
 		         o->answer[ANSWER_TRUSTEE_1 + trustee]);
 	return st;
@@ -102,82 +56,139 @@ static enum status invite(struct online *o, const struct order_call *call, struc
 
 static enum status remind(struct online *o, const struct order_call *call, struct fault *fault)
 {
-	enum status st = order_check_open(o, fault);
+	const enum status st = action_remind(o, call->argument[0], fault);
 
-	(void)call;
-	if (st == ST_OK && (st = dir_mark(&o->dir.work, fault, "remind")) == ST_OK)
+	if (st == ST_OK)
 		talk_say(TALK_OK, "All members will get a reminder.");
 	return st;
 }
 
-static enum status wish(const struct online *o, const char *step, const char *value,
-                        struct fault *fault)
+static enum status say_requested(const struct online *o, enum status st)
 {
-	enum status st = dir_put(&o->dir.work, fault, "wish", "%s\n%s", step, value);
-
-	if (st == ST_OK)
-		talk_say(TALK_WAIT, "Two trustees must approve this within three days, and before voting "
-		         "closes. They will be asked by mail.");
+	if (st == ST_OK && !online_has_people(o))
+		talk_say(TALK_OK, "The change is being made now.");
+	else if (st == ST_OK && dir_has(&o->dir.work, "over"))
+		talk_say(TALK_WAIT, "%u trustees must approve this within three days. They will be asked by "
+		         "mail.", online_threshold(o));
+	else if (st == ST_OK)
+		talk_say(TALK_WAIT, "%u trustees must approve this within three days, and before voting "
+		         "closes. They will be asked by mail.", online_threshold(o));
 	return st;
 }
 
 static enum status extend(struct online *o, const struct order_call *call, struct fault *fault)
 {
-	char until[CLOCK_TEXT_BYTES];
 	uint32_t minutes;
 	enum status st;
 
-	if ((st = order_check_open(o, fault)) != ST_OK ||
-	    (st = answer_moment(&minutes, call->argument[0], fault)) != ST_OK)
+	if ((st = action_check_open(o, fault)) != ST_OK ||
+	    (st = answer_moment(o, &minutes, call->argument[0], fault)) != ST_OK)
 		return st;
-	if (minutes <= read_closes(o))
-		return fault_set(fault, ST_FORMAT, "the new closing time must be later than the old one");
-	clock_format(until, 60ULL * minutes, 1);
-	return wish(o, "extend", until, fault);
+	return say_requested(o, action_extend(o, minutes, fault));
 }
 
-/* Until the codes are sent there are no votes, so the organiser decides alone.  The same holds if
- * the trustees never count: otherwise the personal data could never be deleted. */
 static enum status cancel(struct online *o, const struct order_call *call, struct fault *fault)
 {
-	const char *reason = call->argument[0];
-	const bool has_votes = dir_has(&o->dir.work, "opened");
-	const bool needs_trustees = has_votes && order_check_not_closed(o, fault) == ST_OK;
+	bool needs_approval;
+	const enum status st = action_cancel(o, &needs_approval, call->argument[0], fault);
+
+	if (st != ST_OK || needs_approval)
+		return say_requested(o, st);
+	talk_say(TALK_OK, "This election was cancelled. No votes will be counted.");
+	return ST_OK;
+}
+
+/* By name, or by the ids of question and candidate, as in "chair/ada". */
+static enum status find_candidate(struct amendment *out, const struct manifest *m, const char *typed,
+                                  struct fault *fault)
+{
+	char ids[FAULT_TEXT_BYTES] = "", id[2 * LIMIT_ID_BYTES + 2];
+	unsigned int found = 0;
+
+	for (uint16_t i = 0; i < m->contests_len; i++)
+		for (uint16_t k = 0; k < m->contests[i].sure_len; k++) {
+			const struct manifest_option *option = &m->contests[i].options[k];
+			const size_t len = strlen(ids);
+
+			(void)snprintf(id, sizeof(id), "%s/%s", m->contests[i].id, option->id);
+			if (strcmp(typed, id) != 0 && !fold_is_same(typed, option->name.in[0]))
+				continue;
+			(void)snprintf(ids + len, sizeof(ids) - len, "%s%s", found++ > 0 ? ", " : "", id);
+			*out = (struct amendment){ .contest = i, .option = k };
+		}
+	if (found == 0)
+		return fault_set(fault, ST_NOT_FOUND, "there is no such candidate on the ballot");
+	if (found == 1)
+		return ST_OK;
+	(void)fault_set(fault, ST_DUPLICATE, "\"%s\" is on the ballot more than once", typed);
+	fault_next(fault, "Use one of these: %s", ids);
+	return ST_DUPLICATE;
+}
+
+/* format has the candidate's name and the question. */
+static enum status choose_candidate(struct amendment *out, const struct online *o, const char *typed,
+                                    const char *format, struct fault *fault)
+{
+	struct manifest *m = NULL;
+	enum status st = define_read_manifest(&m, dir_path(&o->dir.work, LAYOUT_MANIFEST).text, fault);
+
+	if (st == ST_OK && (st = find_candidate(out, m, typed, fault)) == ST_OK)
+		talk_say(TALK_PLAIN, format, m->contests[out->contest].options[out->option].name.in[0],
+		         m->contests[out->contest].title.in[0]);
+	manifest_free(m);
+	return st;
+}
+
+static enum status withdraw(struct online *o, const struct order_call *call, struct fault *fault)
+{
+	struct amendment a = { .contest = 0 };
 	enum status st;
 
-	if (has_ended(o))
-		return fault_set(fault, ST_PHASE, "the election is already over");
-	if (needs_trustees && strlen(reason) > LIMIT_REPORT_TEXT)
-		return fault_set(fault, ST_LIMIT, "the reason is too long");
-	if (has_votes && !needs_trustees &&
-	    clock_unix_min() < read_closes(o) + (uint64_t)ONLINE_KEEP_DAYS * DAY_MIN) {
-		fault_next(fault, "Ask the trustees to count. If they cannot, you can cancel the election "
-		           "30 days after voting closed.");
-		return ST_PHASE;
-	}
-	if ((st = dir_put(&o->dir.work, fault, "cancel-reason", "%s", reason)) != ST_OK)
+	if ((st = action_check_open(o, fault)) != ST_OK ||
+	    (st = choose_candidate(&a, o, call->argument[0], WORDS("%s withdraws from \"%s\". This "
+	                           "cannot be undone."), fault)) != ST_OK ||
+	    (st = order_confirm(o, "withdraw", fault)) != ST_OK)
 		return st;
-	if (needs_trustees)
-		return wish(o, "cancel", reason, fault);
-	if ((st = dir_mark(&o->dir.work, fault, "abandoned")) == ST_OK)
-		talk_say(TALK_OK, "This election was cancelled. No votes will be counted.");
+	return say_requested(o, action_withdraw(o, a.contest, a.option, call->argument[1], fault));
+}
+
+static enum status lot(struct online *o, const struct order_call *call, struct fault *fault)
+{
+	struct amendment a = { .contest = 0 };
+	enum status st;
+
+	if (!dir_has(&o->dir.work, "over"))
+		return fault_set(fault, ST_PHASE, "there is no tie to settle");
+	if ((st = choose_candidate(&a, o, call->argument[0], WORDS("%s wins the tie in \"%s\". This "
+	                           "cannot be undone."), fault)) != ST_OK ||
+	    (st = order_confirm(o, "lot", fault)) != ST_OK)
+		return st;
+	return say_requested(o, action_lot(o, a.contest, &a.option, 1, call->argument[1], fault));
+}
+
+/* The organiser of `kalpis online` is also the operator.  The status shows the question. */
+static enum status approve(struct online *o, const struct order_call *call, struct fault *fault)
+{
+	const enum status st = auto_record_answer(dir_path(&o->dir.work, LAYOUT_AUTOMATIC).text,
+	                                          call->argument[0], true, fault);
+
+	if (st == ST_OK)
+		talk_say(TALK_OK, "The election goes on.");
 	return st;
 }
 
 static enum status delete(struct online *o, const struct order_call *call, struct fault *fault)
 {
 	const struct outbox_count mails = outbox_count_in(&o->dir);
-	enum status st = ST_OK;
+	const bool is_announced = dir_has(&o->dir.work, "over");
+	const enum status st = action_delete(o, fault);
 
 	(void)call;
-	if (!has_ended(o))
-		return fault_set(fault, ST_PHASE, "the election is not over yet");
-	if (!dir_has(&o->dir.work, "delete-now") &&
-	    (st = dir_mark(&o->dir.work, fault, "delete-now")) != ST_OK)
+	if (st != ST_OK)
 		return st;
 	talk_say(TALK_OK, "The list of members, the server's keys and the backup are being deleted. "
 	         "Delete your own copies of the list, too.");
-	if (mails.fresh + mails.refused > 0 || !dir_has(&o->dir.work, "over"))
+	if (mails.fresh + mails.refused > 0 || !is_announced)
 		talk_say(TALK_WAIT, "The last mails are sent first, for one day at most. Mails that the "
 		         "mail server refuses are deleted unsent.");
 	return st;
@@ -199,29 +210,35 @@ static enum status password(struct online *o, const struct order_call *call, str
 }
 
 static const struct order ORDERS[] = {
-	{ "members", { NULL, NULL }, order_members, false },
+	{ "members", { NULL, NULL }, order_members },
 	{ "add", { WORDS("Email address of the new member"),
-	           WORDS("If ballots differ, name a member who has the same one") }, order_add, false },
+	           WORDS("If ballots differ, name a member who has the same one") }, order_add },
 	{ "resend", { WORDS("Whose code is lost? Number or email address"),
-	              WORDS("New email address (Enter: the same)") }, order_resend, false },
+	              WORDS("New email address (Enter: the same)") }, order_resend },
 	{ "replace", { WORDS("Name a file with one member on each line, or type all"), NULL },
-	  order_replace, false },
-	{ "remove", { WORDS("Who is to be removed? Number or email address"), NULL }, order_remove,
-	  false },
-	{ "letters", { WORDS("Name of the new PDF file"), NULL }, order_letters, false },
-	{ "invite", { WORDS("Which trustee? Number, name or email address"), NULL }, invite, true },
-	{ "remind", { NULL, NULL }, remind, true },
-	{ "extend", { WORDS("New closing time"), NULL }, extend, true },
-	{ "cancel", { WORDS("Reason for cancelling (Enter: do not cancel)"), NULL }, cancel, true },
-	{ "delete", { NULL, NULL }, delete, true },
-	{ "mail", { NULL, NULL }, mail, false },
-	{ "password", { NULL, NULL }, password, false },
+	  order_replace },
+	{ "remove", { WORDS("Who is to be removed? Number or email address"), NULL }, order_remove },
+	{ "letters", { WORDS("Name of the new PDF file"), NULL }, order_letters },
+	{ "invite", { WORDS("Which trustee? Number, name or email address"), NULL }, invite },
+	{ "remind", { NULL, NULL }, remind },
+	{ "extend", { WORDS("New closing time"), NULL }, extend },
+	{ "cancel", { WORDS("Reason for cancelling (Enter: do not cancel)"), NULL }, cancel },
+	{ "withdraw", { WORDS("Which candidate withdraws?"),
+	                WORDS("Your public statement (Enter: a standard one)") }, withdraw },
+	{ "lot", { WORDS("Who has won the tie?"), WORDS("How was it settled? (Enter: by lot)") }, lot },
+	{ "approve", { WORDS("Type the letters and digits that identify the question"), NULL }, approve },
+	{ "delete", { NULL, NULL }, delete },
+	{ "mail", { NULL, NULL }, mail },
+	{ "password", { NULL, NULL }, password },
 };
 
-const char *order_names(bool is_over)
+const char *order_names(const struct online *o)
 {
-	return is_over ? "members, mail, delete" :
-	       "members, add, resend, replace, remove, letters, invite, remind, extend, cancel, mail";
+	if (dir_has(&o->dir.work, "over"))
+		return dir_has(&o->dir.work, ONLINE_TIED) ? "lot, members, mail, delete" :
+		                                            "members, mail, delete";
+	return "members, add, resend, replace, remove, letters, invite, remind, extend, withdraw, "
+	       "cancel, mail";
 }
 
 static const struct order *find_order(const char *name)
@@ -239,13 +256,12 @@ enum status order_check_name(const char *name, struct fault *fault)
 	return fault_set(fault, ST_USAGE, "\"%s\" is not one of the commands", name);
 }
 
-enum status order_give(struct online *o, const char *const *words, struct fault *fault)
+enum status order_give(struct online *o, const char *const *words, bool is_urgent, bool is_json,
+                       struct fault *fault)
 {
 	const struct order *order = find_order(words[0]);
-	struct order_call call = { .is_urgent = host_opt.now, .is_json = host_opt.json,
+	struct order_call call = { .is_urgent = is_urgent, .is_json = is_json,
 	                           .was_asked = words[1] == NULL && o->is_asking };
-	enum status st;
-	int lock;
 
 	if (order == NULL)
 		return order_check_name(words[0], fault);
@@ -259,11 +275,5 @@ enum status order_give(struct online *o, const char *const *words, struct fault 
 		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
 	if (text_flaw(call.argument[0], strlen(call.argument[0]), NULL) != TEXT_FINE)
 		return fault_set(fault, ST_FORMAT, "the answer contains a control character");
-	if (!order->needs_lock)
-		return order->give(o, &call, fault);
-	if ((st = order_lock(o, &lock, fault)) != ST_OK)
-		return st;
-	st = order->give(o, &call, fault);
-	file_unlock(lock);
-	return st;
+	return order->give(o, &call, fault);
 }

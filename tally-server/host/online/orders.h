@@ -1,5 +1,5 @@
 /*
- * orders.h: the organiser's commands during an online election.
+ * orders.h: the organiser's commands during an online election, as a terminal shows them.
  */
 #ifndef KALPIS_HOST_ONLINE_ORDERS_H
 #define KALPIS_HOST_ONLINE_ORDERS_H
@@ -9,10 +9,11 @@
 /* ST_USAGE if order_give does not know this command. */
 MUST_USE enum status order_check_name(const char *name, struct fault *fault);
 /* The commands that a menu should offer, separated by commas. */
-const char *order_names(bool is_over);
+const char *order_names(const struct online *o);
 /* words: the command and its arguments, ending with NULL.  Missing ones are asked for.  The caller
  * must not hold the election's lock. */
-MUST_USE enum status order_give(struct online *o, const char *const *words, struct fault *fault);
+MUST_USE enum status order_give(struct online *o, const char *const *words, bool is_urgent,
+                                bool is_json, struct fault *fault);
 
 /* --- between orders.c and orders_members.c ---------------------------------------------------- */
 
@@ -26,9 +27,7 @@ struct order_call {
 typedef enum status order_fn(struct online *o, const struct order_call *call, struct fault *fault);
 order_fn order_members, order_add, order_resend, order_replace, order_remove, order_letters;
 
-/* Takes the election's lock, and tells the service that something may change. */
-MUST_USE enum status order_lock(const struct online *o, int *lock, struct fault *fault);
-MUST_USE enum status order_check_not_closed(const struct online *o, struct fault *fault);
-MUST_USE enum status order_check_open(const struct online *o, struct fault *fault);
+/* At a terminal, asks the organiser to type the word. */
+MUST_USE enum status order_confirm(const struct online *o, const char *word, struct fault *fault);
 
 #endif

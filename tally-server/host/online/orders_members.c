@@ -10,6 +10,7 @@
 #include "common/base/clock.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/online/actions.h"
 #include "tally-server/host/online/letters.h"
 #include "tally-server/host/online/mail.h"
 
@@ -107,44 +108,13 @@ enum status order_members(struct online *o, const struct order_call *call, struc
 
 /* --- what the commands share ------------------------------------------------------------------ */
 
-struct session {
-	struct reissue r;
-	int lock;   /* -1: not held */
-};
-
-/* Call end afterwards, also after a failure. */
-static enum status begin(struct session *s, const struct online *o, struct fault *fault)
+static enum status end(struct reissue *r, enum status st)
 {
-	enum status st;
-
-	*s = (struct session){ .lock = -1 };
-	if ((st = order_check_not_closed(o, fault)) != ST_OK ||
-	    (st = reissue_open(&s->r, o, fault)) != ST_OK)
-		return st;
-	return reissue_refresh(&s->r, fault);
-}
-
-static enum status take_lock(struct session *s, struct fault *fault)
-{
-	int lock;
-	enum status st = order_lock(s->r.o, &lock, fault);
-
-	if (st != ST_OK)
-		return st;
-	s->lock = lock;
-	st = order_check_not_closed(s->r.o, fault);
-	return st == ST_OK ? reissue_refresh(&s->r, fault) : st;
-}
-
-static enum status end(struct session *s, enum status st)
-{
-	if (s->lock >= 0)
-		file_unlock(s->lock);
-	reissue_close(&s->r);
+	reissue_close(r);
 	return st;
 }
 
-static enum status confirm(const struct online *o, const char *word, struct fault *fault)
+enum status order_confirm(const struct online *o, const char *word, struct fault *fault)
 {
 	char line[TALK_LINE];
 
@@ -173,7 +143,7 @@ static void say_change(const struct reissue *r, uint64_t due, bool is_urgent)
 {
 	char when[CLOCK_TEXT_BYTES];
 
-	clock_format_here(when, due);
+	online_format_time(when, r->o, due);
 	if (due <= clock_unix_min())
 		talk_say(TALK_OK, "The change is being made now.");
 	else
@@ -184,11 +154,11 @@ static void say_change(const struct reissue *r, uint64_t due, bool is_urgent)
 	say_left(r);
 }
 
-static void say_first_code(const struct reissue_outcome *outcome)
+static void say_first_code(const struct online *o, const struct reissue_outcome *outcome)
 {
 	char when[CLOCK_TEXT_BYTES];
 
-	clock_format_here(when, outcome->due);
+	online_format_time(when, o, outcome->due);
 	if (outcome->way == REISSUE_AT_OPENING)
 		talk_say(TALK_OK, "The code will be sent when voting opens.");
 	else
@@ -200,13 +170,14 @@ static void say_first_code(const struct reissue_outcome *outcome)
 enum status order_add(struct online *o, const struct order_call *call, struct fault *fault)
 {
 	struct reissue_outcome outcome;
-	struct session s;
+	struct reissue r;
 	enum status st;
 
-	if ((st = begin(&s, o, fault)) == ST_OK && (st = take_lock(&s, fault)) == ST_OK &&
-	    (st = reissue_add(&s.r, &outcome, call->argument[0], call->argument[1], fault)) == ST_OK)
-		say_first_code(&outcome);
-	return end(&s, st);
+	if ((st = reissue_begin(&r, o, fault)) == ST_OK && (st = reissue_lock(&r, fault)) == ST_OK &&
+	    (st = reissue_add(&r, &outcome, call->argument[0], "", call->argument[1],
+	                      fault)) == ST_OK)
+		say_first_code(o, &outcome);
+	return end(&r, st);
 }
 
 static void say_resent(const struct reissue *r, size_t index, const char *address,
@@ -229,48 +200,48 @@ static void say_resent(const struct reissue *r, size_t index, const char *addres
 	else if (outcome->way == REISSUE_UNSEEN)
 		talk_say(TALK_OK, "The code had not reached anybody, so it need not be replaced.");
 	else
-		say_first_code(outcome);
+		say_first_code(r->o, outcome);
 }
 
 enum status order_resend(struct online *o, const struct order_call *call, struct fault *fault)
 {
 	struct reissue_outcome outcome;
-	struct session s;
+	struct reissue r;
 	size_t index;
 	enum status st;
 
-	if ((st = begin(&s, o, fault)) == ST_OK && (st = take_lock(&s, fault)) == ST_OK &&
-	    (st = members_identify(&index, &s.r.delivery.members, call->argument[0], fault)) == ST_OK &&
-	    (st = reissue_resend(&s.r, &outcome, index, call->argument[1], call->is_urgent,
+	if ((st = reissue_begin(&r, o, fault)) == ST_OK && (st = reissue_lock(&r, fault)) == ST_OK &&
+	    (st = members_identify(&index, &r.delivery.members, call->argument[0], fault)) == ST_OK &&
+	    (st = reissue_resend(&r, &outcome, index, call->argument[1], call->is_urgent,
 	                         fault)) == ST_OK)
-		say_resent(&s.r, index, call->argument[1], &outcome, call->is_urgent);
-	return end(&s, st);
+		say_resent(&r, index, call->argument[1], &outcome, call->is_urgent);
+	return end(&r, st);
 }
 
 enum status order_remove(struct online *o, const struct order_call *call, struct fault *fault)
 {
 	char name[MEMBERS_DESCRIPTION_BYTES];
 	struct reissue_outcome outcome;
-	struct session s;
+	struct reissue r;
 	size_t index;
 	enum status st;
 
-	if ((st = begin(&s, o, fault)) != ST_OK ||
-	    (st = members_identify(&index, &s.r.delivery.members, call->argument[0], fault)) != ST_OK)
-		return end(&s, st);
+	if ((st = reissue_begin(&r, o, fault)) != ST_OK ||
+	    (st = members_identify(&index, &r.delivery.members, call->argument[0], fault)) != ST_OK)
+		return end(&r, st);
 	talk_say(TALK_PLAIN, "%s will not be able to vote.",
-	         members_describe(name, &s.r.delivery.members.at[index]));
-	if ((st = confirm(o, "remove", fault)) != ST_OK || (st = take_lock(&s, fault)) != ST_OK ||
-	    (st = reissue_remove(&s.r, &outcome, index, call->is_urgent, fault)) != ST_OK)
-		return end(&s, st);
+	         members_describe(name, &r.delivery.members.at[index]));
+	if ((st = order_confirm(o, "remove", fault)) != ST_OK || (st = reissue_lock(&r, fault)) != ST_OK ||
+	    (st = reissue_remove(&r, &outcome, index, call->is_urgent, fault)) != ST_OK)
+		return end(&r, st);
 	if (outcome.way == REISSUE_NEW_CARD)
-		say_change(&s.r, outcome.due, call->is_urgent);
+		say_change(&r, outcome.due, call->is_urgent);
 	else
 		talk_say(TALK_OK, "The member was removed before getting a code.");
 	if (outcome.way != REISSUE_FIRST_CARD && dir_has(&o->dir.work, "enrolled"))
 		talk_say(TALK_PLAIN, "The published number of voters is already fixed, and still includes "
 		         "this member.");
-	return end(&s, ST_OK);
+	return end(&r, ST_OK);
 }
 
 /* --- replace ---------------------------------------------------------------------------------- */
@@ -385,27 +356,27 @@ static enum status read_list(char **out, const struct online *o, const char *typ
 
 enum status order_replace(struct online *o, const struct order_call *call, struct fault *fault)
 {
-	struct session s = { .lock = -1 };
+	struct reissue r = { .o = NULL };
 	struct choice c = { .is_chosen = NULL };
 	char text[ONLINE_TEXT], *list = NULL;
 	size_t chosen;
 	enum status st;
 
-	if ((st = order_check_open(o, fault)) == ST_OK &&
+	if ((st = action_check_open(o, fault)) == ST_OK &&
 	    (st = read_list(&list, o, call->argument[0], fault)) == ST_OK &&
-	    (st = begin(&s, o, fault)) == ST_OK && (st = choose(&c, &s.r, list, fault)) == ST_OK &&
-	    (st = check_choice(&chosen, &c, &s.r, fault)) == ST_OK) {
-		mail_status_estimate(text, o, words_here(), chosen, s.r.closes > clock_unix_min() ?
-		                     s.r.closes - clock_unix_min() : UINT64_MAX);
+	    (st = reissue_begin(&r, o, fault)) == ST_OK && (st = choose(&c, &r, list, fault)) == ST_OK &&
+	    (st = check_choice(&chosen, &c, &r, fault)) == ST_OK) {
+		mail_status_estimate(text, o, words_here(), chosen, r.closes > clock_unix_min() ?
+		                     r.closes - clock_unix_min() : UINT64_MAX);
 		talk_say(TALK_PLAIN, words_count(words_here(), "%zu member who has not voted gets a new "
 		         "code. %s", "%zu members who have not voted get a new code. %s", chosen), chosen,
 		         text);
-		if ((st = confirm(o, "replace", fault)) == ST_OK && (st = take_lock(&s, fault)) == ST_OK)
-			st = replace_chosen(&s.r, &c, call->is_urgent, fault);
+		if ((st = order_confirm(o, "replace", fault)) == ST_OK && (st = reissue_lock(&r, fault)) == ST_OK)
+			st = replace_chosen(&r, &c, call->is_urgent, fault);
 	}
 	free(c.is_chosen);
 	free(list);
-	return end(&s, st);
+	return end(&r, st);
 }
 
 /* --- letters ---------------------------------------------------------------------------------- */
@@ -417,18 +388,18 @@ static enum status cannot_write(const char *typed, struct fault *fault)
 	return fault_set(fault, file_status(error), "%s cannot be written: %s", typed, strerror(error));
 }
 
-static enum status print_letters(struct session *s, int fd, const struct order_call *call,
+static enum status print_letters(struct reissue *r, int fd, const struct order_call *call,
                                  struct fault *fault)
 {
 	struct letters l = { .pdf = NULL };
 	size_t only = SIZE_MAX;
-	enum status st = take_lock(s, fault);
+	enum status st = reissue_lock(r, fault);
 
 	if (st == ST_OK && call->argument[1][0] != '\0')
-		st = members_identify(&only, &s->r.delivery.members, call->argument[1], fault);
-	if (st == ST_OK && (st = letters_make(&l, &s->r, only, fault)) == ST_OK)
+		st = members_identify(&only, &r->delivery.members, call->argument[1], fault);
+	if (st == ST_OK && (st = letters_make(&l, r, only, fault)) == ST_OK)
 		st = write(fd, l.pdf, l.len) == (ssize_t)l.len && fsync(fd) == 0 ?
-		     letters_confirm(&l, &s->r.o->dir, fault) : cannot_write(call->argument[0], fault);
+		     letters_confirm(&l, &r->o->dir, fault) : cannot_write(call->argument[0], fault);
 	if (st == ST_OK) {
 		talk_say(TALK_OK, words_count(words_here(), "%zu letter is in %s.",
 		                              "%zu letters are in %s.", l.count),
@@ -444,8 +415,8 @@ static enum status print_letters(struct session *s, int fd, const struct order_c
 enum status order_letters(struct online *o, const struct order_call *call, struct fault *fault)
 {
 	const struct path path = dir_path(&o->from, call->argument[0]);
-	struct session s;
-	enum status st = order_check_open(o, fault);
+	struct reissue r;
+	enum status st = action_check_open(o, fault);
 	int fd;
 
 	if (st != ST_OK)
@@ -456,10 +427,10 @@ enum status order_letters(struct online *o, const struct order_call *call, struc
 	home_drop_root();
 	if (st != ST_OK)
 		return st;
-	if ((st = begin(&s, o, fault)) == ST_OK)
-		st = print_letters(&s, fd, call, fault);
+	if ((st = reissue_begin(&r, o, fault)) == ST_OK)
+		st = print_letters(&r, fd, call, fault);
 	if (lseek(fd, 0, SEEK_CUR) == 0)
 		(void)unlink(path.text);
 	(void)close(fd);
-	return end(&s, st);
+	return end(&r, st);
 }

@@ -38,26 +38,31 @@ static enum status give(struct sender *sender, const struct online *o, const cha
 	subject_of(subject, o, name);
 	message->subject = subject;
 	message->from = o->answer[ANSWER_FROM];
+	message->organisation = o->answer[ANSWER_ORGANISATION];
 	message->unix_s = clock_unix_s();
-	if ((st = mail_envelope_new(&e, message, fault)) == ST_OK)
+	zone_enter(o->answer[ANSWER_ZONE]);
+	st = mail_envelope_new(&e, message, fault);
+	zone_leave();
+	if (st == ST_OK)
 		st = sender_give(sender, &settings, e, fault);
 	message->subject = NULL;
 	mail_envelope_free(e);
 	return st;
 }
 
-static enum status give_to_organiser(struct sender *sender, const struct online *o,
-                                     const char *name, const char *text, struct fault *fault)
+static enum status give_notice(struct sender *sender, const struct online *o, const char *name,
+                               const char *to, const char *text, struct fault *fault)
 {
-	return give(sender, o, name, &(struct mail_message){
-		.kind = MAIL_NOTICE, .to = o->answer[ANSWER_ORGANISER], .text = text }, fault);
+	return give(sender, o, name, &(struct mail_message){ .kind = MAIL_NOTICE, .to = to,
+	                                                     .text = text }, fault);
 }
 
 enum status outbox_test(const struct online *o, const char *text, struct fault *fault)
 {
 	struct sender sender = { .pid = 0 };
 	struct smtp_result result;
-	const enum status st = give_to_organiser(&sender, o, "a-test", text, fault);
+	const enum status st = give_notice(&sender, o, "a-test", o->answer[ANSWER_ORGANISER], text,
+	                                   fault);
 
 	if (st != ST_OK)
 		return st;
@@ -74,10 +79,15 @@ enum status outbox_test(const struct online *o, const char *text, struct fault *
 	return ST_AGAIN;
 }
 
+static const char *operator_of(const struct online *o)
+{
+	return o->hosted != NULL ? o->hosted->operator_address : o->answer[ANSWER_ORGANISER];
+}
+
 enum status outbox_alarm(struct online *o, const char *text, struct fault *fault)
 {
 	outbox_stop(o);
-	return give_to_organiser(&o->outbox.sender, o, "a-problem-", text, fault);
+	return give_notice(&o->outbox.sender, o, "a-problem-", operator_of(o), text, fault);
 }
 
 void outbox_stop(struct online *o)
@@ -89,7 +99,20 @@ void outbox_stop(struct online *o)
 enum status outbox_tell_organiser(const struct online *o, const char *key, const char *text,
                                   struct fault *fault)
 {
+	char linked[QUEUE_TEXT_BYTES];
+
+	if (o->hosted != NULL) {
+		(void)snprintf(linked, sizeof(linked), "%s\n\n%s\n%s", text,
+		               words_in(o->language, "Manage the election here:"), o->hosted->console);
+		text = linked;
+	}
 	return queue_notice(&o->dir, key, o->answer[ANSWER_ORGANISER], text, fault);
+}
+
+enum status outbox_tell_operator(const struct online *o, const char *key, const char *text,
+                                 struct fault *fault)
+{
+	return queue_notice(&o->dir, key, operator_of(o), text, fault);
 }
 
 /* --- results ---------------------------------------------------------------------------------- */
@@ -181,7 +204,9 @@ struct throttle_limits outbox_limits(const struct online *o)
 static enum status begin(struct online *o, struct throttle *t, const struct queue_entry *e,
                          const struct queue_message *m, struct fault *fault)
 {
+	char note[ONLINE_TEXT];
 	struct mail_message message = {
+		.note = note,
 		.kind = e->kind == QUEUE_CODE ? MAIL_CARD : MAIL_NOTICE, .m = o->conductor.chain.manifest,
 		.to = m->to, .text = m->text, .card = &m->code.card, .holder = m->code.holder,
 		.is_replacement = m->code.is_replacement, .is_online = true, .closes = online_closes(o)
@@ -190,6 +215,7 @@ static enum status begin(struct online *o, struct throttle *t, const struct queu
 	struct fault cause;
 	enum status st;
 
+	online_quote(note, o, o->message);
 	o->outbox.entry = *e;
 	memcpy(o->outbox.hash, m->hash, sizeof(m->hash));
 	o->outbox.was_unseen = e->kind == QUEUE_CODE && queue_code_is_unseen(&o->dir, e->member);
@@ -221,7 +247,8 @@ static enum status finish(struct online *o, struct throttle *t, uint64_t until_m
 static bool calls_to_vote(const struct queue_entry *e)
 {
 	return e->kind == QUEUE_CODE || strncmp(e->name, "member-remind-", 14) == 0 ||
-	       strncmp(e->name, "member-extended-", 16) == 0;
+	       strncmp(e->name, "member-extended-", 16) == 0 ||
+	       strncmp(e->name, "member-link-", 12) == 0;
 }
 
 /* Codes wait for a backup that records the opening, but a broken backup must not stop the election:
@@ -263,11 +290,26 @@ static enum status send_entry(struct online *o, struct throttle *t, const struct
 	enum status st = ST_OK;
 
 	if (queue_read(&message, &o->dir, e)) {
+		o->outbox.sent_ms = clock_mono_ms();
 		o->outbox.next_mail_ms += 60000 / (per_minute > 0 ? per_minute : 1);
 		st = begin(o, t, e, &message, fault);
 	}
 	mem_wipe(&message, sizeof(message));
 	return st == ST_OK ? finish(o, t, until_ms, fault) : st;
+}
+
+/* ST_QUOTA: the server's other elections have used up a limit for now. */
+static enum status take_shared_turn(const struct online *o, const struct queue_entry *e,
+                                    struct fault *fault)
+{
+	struct dir shared;
+	enum status st;
+
+	if (o->hosted == NULL)
+		return ST_OK;
+	st = dir_open(&shared, o->hosted->throttle_folder, fault);
+	return st != ST_OK ? st :
+	       throttle_take(&shared, &o->hosted->limits, e->kind != QUEUE_OFFICIAL, fault);
 }
 
 static enum status send_due(struct online *o, struct throttle *t, const struct queue *q,
@@ -293,7 +335,11 @@ static enum status send_due(struct online *o, struct throttle *t, const struct q
 				return st;
 			if (!throttle_allows(t, &limits, e->kind != QUEUE_OFFICIAL))
 				break;
-			if (is_due(o, e, t->now))
+			if (!is_due(o, e, t->now))
+				continue;
+			if ((st = take_shared_turn(o, e, fault)) == ST_QUOTA)
+				return ST_OK;
+			if (st == ST_OK)
 				st = send_entry(o, t, e, begun_ms + ROUND_MS, fault);
 		}
 	return st;
@@ -340,11 +386,13 @@ static enum status queue_report(const struct online *o, const char *list, struct
 	do
 		(void)snprintf(key, sizeof(key), "refusals-%llu", number++);
 	while (queue_key_time(&o->dir, key) != 0);
-	(void)snprintf(text, sizeof(text), "%s\n\n%s", words_in(o->language, "The mail server refused "
+	(void)snprintf(text, sizeof(text), "%s\n\n%s", online_advice(o, WORDS("The mail server refused "
 	               "messages to the addresses below. They will be tried again, unless the server "
 	               "said that this is pointless. If a member's address is wrong, run: kalpis "
 	               "online resend MEMBER NEW-ADDRESS. To see who is still without a code, run: "
-	               "kalpis online members refused"), list);
+	               "kalpis online members refused"), WORDS("The mail server refused messages to "
+	               "the addresses below. They will be tried again, unless the server said that "
+	               "this is pointless. You can correct an address in the list of members.")), list);
 	st = outbox_tell_organiser(o, key, text, fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, "refusals-reported") : st;
 }
@@ -399,8 +447,12 @@ static enum status report_pause(const struct online *o, struct fault *fault)
 
 	(void)dir_get(&o->dir.work, reason, sizeof(reason), "last-refusal");
 	(void)fault_set(fault, ST_AGAIN, "sending mail is paused: %s", reason);
-	fault_next(fault, "One message is tried from time to time, and sending resumes when it is "
-	           "accepted. To correct the account or its limits, run: kalpis online mail");
+	if (o->hosted == NULL)
+		fault_next(fault, "One message is tried from time to time, and sending resumes when it is "
+		           "accepted. To correct the account or its limits, run: kalpis online mail");
+	else
+		fault_next(fault, "One message is tried from time to time, and sending resumes when it is "
+		           "accepted. Only the server's operator can correct the mail account.");
 	return ST_AGAIN;
 }
 

@@ -21,6 +21,7 @@ struct outbox {
 	uint8_t hash[32];            /* of its file */
 	bool was_unseen;             /* it is a code that had certainly reached nobody before */
 	uint64_t next_mail_ms;
+	uint64_t sent_ms;            /* when the last message was begun */
 };
 
 /* Sends for about two seconds at most.  While the queue is paused, it returns a fault. */
@@ -30,7 +31,10 @@ void outbox_stop(struct online *o);
 /* Queues a message, once for each key.  subject.c lists the prefixes of keys. */
 MUST_USE enum status outbox_tell_organiser(const struct online *o, const char *key,
                                            const char *text, struct fault *fault);
-/* Mails the organiser without writing to the disk, and without waiting for the result. */
+/* The same for whoever runs the server, who is the organiser unless the election is hosted. */
+MUST_USE enum status outbox_tell_operator(const struct online *o, const char *key, const char *text,
+                                          struct fault *fault);
+/* Mails the operator without writing to the disk, and without waiting for the result. */
 MUST_USE enum status outbox_alarm(struct online *o, const char *text, struct fault *fault);
 /* Mails the organiser with the settings in o->answer, and waits for the result. */
 MUST_USE enum status outbox_test(const struct online *o, const char *text, struct fault *fault);

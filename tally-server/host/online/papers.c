@@ -10,18 +10,25 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MIXER_PATIENCE_MIN = 2 * DAY_MIN, WISH_LIFE_MIN = 3 * DAY_MIN };
+enum { MIXER_PATIENCE_MIN = 2 * DAY_MIN };
 enum { LATE_LIST_TURN_MIN = 7 * DAY_MIN };
+
+enum status papers_tell_lapse(const struct online *o, const char *command, const char *id,
+                              struct fault *fault)
+{
+	char text[ONLINE_TEXT];
+
+	(void)snprintf(text, sizeof(text), words_in(o->language, "Your request \"%s\" was not carried "
+	               "out, because too few trustees approved it in time. If it is still possible, "
+	               "you can make it again."), command);
+	return outbox_tell_organiser(o, host_name("lapsed-%s", id), text, fault);
+}
 
 static enum status tell_lapse(const struct online *o, const char *step, struct fault *fault)
 {
 	const unsigned long long proposed = dir_number(&o->dir.work, LAYOUT_PROPOSED);
-	char text[ONLINE_TEXT];
 
-	(void)snprintf(text, sizeof(text), words_in(o->language, "Your request \"%s\" was not carried "
-	               "out, because two trustees did not approve it in time. While voting is open, "
-	               "you can make it again."), step);
-	return outbox_tell_organiser(o, host_name("lapsed-%llu", proposed), text, fault);
+	return papers_tell_lapse(o, step, host_name("%llu", proposed), fault);
 }
 
 /* The file `wish` holds the organiser's request: "extend" or "cancel", and on a second line the new
@@ -96,7 +103,7 @@ static enum status drop_if_stale(const struct online *o, bool has_late_list, str
 	free(bytes);
 	if (is_wish || type == TX_MIXERS)
 		is_good = is_good &&
-		          clock_unix_min() < dir_number(&o->dir.work, LAYOUT_PROPOSED) + WISH_LIFE_MIN;
+		          clock_unix_min() < dir_number(&o->dir.work, LAYOUT_PROPOSED) + PAPERS_WISH_MIN;
 	else if (!proposal_is_approved(&o->conductor))
 		is_good = is_good && has_late_list == (type == TX_KIOSK_CLOSING);
 	if (!is_good && is_wish && online_phase(o) != ONLINE_CANCELLED &&

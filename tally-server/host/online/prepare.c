@@ -7,6 +7,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/invitations.h"
 #include "tally-server/host/online/delivery.h"
+#include "tally-server/host/online/test_ballot.h"
 
 #include <stdlib.h>
 
@@ -44,6 +45,8 @@ static enum status list_voters(void *ctx, struct fault *fault)
 
 	if (dir_has(&o->dir.work, LAYOUT_VOTERS))
 		return ST_OK;
+	if (o->is_test && (st = test_ballot_write_members(o, fault)) != ST_OK)
+		return st;
 	if ((st = members_read(&m, &o->dir, fault)) == ST_OK &&
 	    (st = dir_put(&o->dir.work, fault, "enrolled", "%zu", m.count)) == ST_OK &&
 	    (st = draft_open(&d, fault)) == ST_OK) {
@@ -86,10 +89,21 @@ static void configure(struct online *o)
 	char email[MAIL_ADDRESS_BYTES];
 
 	c->dir = o->dir;
-	c->trustees = ONLINE_TRUSTEES;
-	c->threshold = ONLINE_THRESHOLD;
-	for (unsigned int i = 0; i < c->trustees; i++)
-		(void)answer_trustee(o, i, c->trustee[i].name, email);
+	c->trustees = online_trustees(o);
+	c->threshold = online_threshold(o);
+	for (unsigned int i = 0; i < c->trustees; i++) {
+		struct conductor_trustee *t = &c->trustee[i];
+
+		(void)answer_trustee(o, i, t->name, email);
+		if (!online_has_people(o))
+			(void)snprintf(t->key, sizeof(t->key), LAYOUT_AUTOMATIC "/%u.key", i + 1);
+		else if (o->admit_kiosk == NULL)
+			t->key[0] = '\0';
+		if (o->admit_kiosk == NULL)
+			t->is_paused = phase == ONLINE_CANCELLED || phase == ONLINE_FAILED;
+	}
+	c->automatic = online_has_people(o) || o->is_test ? NULL : LAYOUT_AUTOMATIC;
+	c->first_port = o->hosted == NULL ? 0 : o->hosted->first_port;
 	c->hooks = &HOOKS;
 	c->ctx = o;
 	c->node_host = "127.0.0.1";
@@ -111,7 +125,10 @@ enum status step_conduct(struct online *o, struct fault *fault)
 	enum status st = ST_OK;
 
 	configure(o);
-	if (!dir_has(&o->dir.work, LAYOUT_KEYS_MADE) && !dir_has(&o->dir.work, GATEWAY_KEYS))
+	if (!online_has_people(o))
+		st = dir_make(&o->dir.work, fault, LAYOUT_AUTOMATIC, FILE_PRIVATE);
+	if (st == ST_OK && !dir_has(&o->dir.work, LAYOUT_KEYS_MADE) &&
+	    !dir_has(&o->dir.work, GATEWAY_KEYS))
 		st = program_run(&o->dir.work, NULL, ARGV("voter-gateway", "keygen", "--out", "gateway",
 		                                          "--passphrase-file", "gateway-pass"), fault);
 	return st == ST_OK ? conductor_step(&o->conductor, fault) : st;

@@ -149,7 +149,7 @@ static enum status send_lines(const struct online *o, size_t mail_count, const c
 	                                    "your own line.") :
 	                          talk_word("Paste these lines on your trustee's page when it asks for "
 	                                    "them."));
-	for (unsigned int i = 1; i < ONLINE_TRUSTEES && answer_trustee(o, i, name, address); i++)
+	for (unsigned int i = 1; i < online_trustees(o) && answer_trustee(o, i, name, address); i++)
 		(void)fprintf(d.f, "%s: kalpis-%s-%u %s\n", name, topic, i + 1, digits);
 	st = draft_save(&d, &o->dir.home, host_name("mail/%zu-%s.eml", FIRST_MAIL + mail_count, topic),
 	                FILE_PRIVATE, fault);
@@ -180,9 +180,9 @@ static void cast_trustees(struct online *o)
 {
 	struct conductor_trustee *trustee = o->conductor.trustee;
 
-	for (unsigned int i = host_opt.yes ? 0 : 1; i < ONLINE_TRUSTEES; i++)
+	for (unsigned int i = o->plays_everybody ? 0 : 1; i < online_trustees(o); i++)
 		(void)snprintf(trustee[i].key, sizeof(trustee[i].key), "played-%u.key", i + 1);
-	trustee[1].is_paused = !host_opt.yes && online_phase(o) >= ONLINE_CLOSED &&
+	trustee[1].is_paused = !o->plays_everybody && online_phase(o) >= ONLINE_CLOSED &&
 	                       proposal_pending(&o->conductor) == NULL;
 }
 
@@ -235,12 +235,13 @@ static enum status play_voter(const struct online *o, const struct file_names *m
 
 /* --- the course of the rehearsal -------------------------------------------------------------- */
 
-static bool has_pressed_enter(void)
+static bool has_pressed_enter(const struct online *o)
 {
 	char line[TALK_LINE];
 	struct pollfd input = { .fd = STDIN_FILENO, .events = POLLIN };
 
-	return host_opt.yes || (poll(&input, 1, 0) == 1 && read(STDIN_FILENO, line, sizeof(line)) >= 0);
+	return o->plays_everybody ||
+	       (poll(&input, 1, 0) == 1 && read(STDIN_FILENO, line, sizeof(line)) >= 0);
 }
 
 /* Once for each phase.  An earlier Enter must not close the polls, or end the rehearsal. */
@@ -270,10 +271,10 @@ static enum status play_phase(struct online *o, enum online_phase phase,
                               const struct file_names *mails, struct fault *fault)
 {
 	if (phase >= ONLINE_FINAL)
-		return dir_has(&o->dir.work, "over") && has_pressed_enter() ? ST_AGAIN : ST_OK;
+		return dir_has(&o->dir.work, "over") && has_pressed_enter(o) ? ST_AGAIN : ST_OK;
 	if (phase == ONLINE_OPEN && dir_number(&o->dir.work, "played") < OTHER_VOTERS)
 		return play_voter(o, mails, fault);
-	if (phase == ONLINE_OPEN && !dir_has(&o->dir.work, "close-now") && has_pressed_enter())
+	if (phase == ONLINE_OPEN && !dir_has(&o->dir.work, "close-now") && has_pressed_enter(o))
 		return dir_mark(&o->dir.work, fault, "close-now");
 	if (phase == ONLINE_CLOSED && election_is_owing(o->conductor.chain.election, 0))
 		return program_run(&o->dir.work, NULL, ARGV("voter-client", "close", "--config",

@@ -5,9 +5,10 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
-#include "common/office/office.h"
+#include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/online/actions.h"
 #include "tally-server/host/online/codes.h"
 #include "tally-server/officer/register/voters.h"
 
@@ -80,22 +81,37 @@ static enum status find_voters(struct reissue *r, struct fault *fault)
 	return st;
 }
 
-enum status reissue_open(struct reissue *r, const struct online *o, struct fault *fault)
+enum status reissue_begin(struct reissue *r, const struct online *o, struct fault *fault)
 {
 	struct election_day day;
-	uint8_t fingerprint[32];
-	enum status st;
+	enum status st = action_check_not_closed(o, fault);
 
-	*r = (struct reissue){ .o = o, .closes = answer_time(o, ANSWER_CLOSES) };
-	if (!dir_has(&o->dir.work, "opened"))
-		return ST_OK;
-	if ((st = layout_fingerprint(fingerprint, &o->dir.work, fault)) != ST_OK ||
-	    (st = office_archive(&r->chain, dir_path(&o->dir.work, LAYOUT_ARCHIVE).text, fingerprint,
-	                         fault)) != ST_OK)
+	*r = (struct reissue){ .o = o, .closes = answer_time(o, ANSWER_CLOSES), .lock = -1 };
+	if (st == ST_OK && dir_has(&o->dir.work, "opened") &&
+	    (st = online_verify(&r->chain, o, fault)) == ST_OK) {
+		election_day(r->chain.election, &day);
+		r->closes = day.closes;
+	}
+	return st == ST_OK ? reissue_refresh(r, fault) : st;
+}
+
+enum status reissue_lock(struct reissue *r, struct fault *fault)
+{
+	int lock;
+	enum status st = action_lock(r->o, &lock, fault);
+
+	if (st != ST_OK)
 		return st;
-	election_day(r->chain.election, &day);
-	r->closes = day.closes;
-	return ST_OK;
+	r->lock = lock;
+	st = action_check_not_closed(r->o, fault);
+	return st == ST_OK ? reissue_refresh(r, fault) : st;
+}
+
+enum status reissue_borrow(struct reissue *r, const struct online *o, struct fault *fault)
+{
+	*r = (struct reissue){ .o = o, .chain = o->conductor.chain, .closes = online_closes(o),
+	                       .lock = -1, .is_borrowed = true };
+	return reissue_refresh(r, fault);
 }
 
 enum status reissue_refresh(struct reissue *r, struct fault *fault)
@@ -118,7 +134,11 @@ enum status reissue_refresh(struct reissue *r, struct fault *fault)
 
 void reissue_close(struct reissue *r)
 {
-	audit_free(&r->chain);
+	if (r->o != NULL && r->lock >= 0)
+		file_unlock(r->lock);
+	r->lock = -1;
+	if (!r->is_borrowed)
+		audit_free(&r->chain);
 	delivery_free(&r->delivery);
 	free(r->has_voted);
 	r->has_voted = NULL;
@@ -230,24 +250,29 @@ static enum status find_model(size_t *model, const struct members *m, const char
 
 /* The request is saved before the member, so an interruption leaves nobody without a code. */
 enum status reissue_add(struct reissue *r, struct reissue_outcome *out, const char *address,
-                        const char *like, struct fault *fault)
+                        const char *name, const char *like, struct fault *fault)
 {
 	const struct dir *work = &r->o->dir.work;
 	const uint64_t enrolled = dir_number(work, "enrolled");
 	struct members *m = &r->delivery.members;
-	char clean[MAIL_ADDRESS_BYTES];
+	char clean[MAIL_ADDRESS_BYTES] = "";
 	size_t model;
 	enum status st;
 
 	*out = (struct reissue_outcome){ .way = enrolled == 0 ? REISSUE_AT_OPENING :
 	                                                        REISSUE_FIRST_CARD };
+	if ((st = text_check(name, strlen(name), QUEUE_HOLDER_BYTES - 1)) != ST_OK)
+		return st == ST_LIMIT ? fault_set(fault, st, "the answer is too long") :
+		                        fault_set(fault, st, "the answer contains a control character");
 	if ((st = find_model(&model, m, like, fault)) != ST_OK ||
-	    (st = check_address(clean, r, address, SIZE_MAX, fault)) != ST_OK)
+	    ((address[0] != '\0' || name[0] == '\0') &&
+	     (st = check_address(clean, r, address, SIZE_MAX, fault)) != ST_OK))
 		return st;
 	if (enrolled != 0 && m->count - enrolled >= dir_number(work, "vacant"))
 		return fault_set(fault, ST_QUOTA, "all places for late voters have been given out");
 	m->at[m->count++] = (struct member){ .address = clean, .style = m->at[model].style,
-	                                     .weight = m->at[model].weight, .label = "", .name = "" };
+	                                     .weight = m->at[model].weight, .label = "",
+	                                     .name = name };
 	if (enrolled != 0)
 		st = request(r, out, (struct change){ .member = m->count }, fault);
 	if (st == ST_OK && (st = members_write(m, &r->o->dir, fault)) == ST_OK)

@@ -17,6 +17,8 @@ struct reissue {
 	bool *has_voted;             /* one for each member, as of the last export of the chain */
 	uint32_t left;               /* how many more codes may be replaced */
 	uint64_t closes;             /* in minutes since 1970; 0: never */
+	int lock;                    /* -1: not held */
+	bool is_borrowed;            /* chain is the service's */
 };
 
 enum reissue_way {
@@ -31,17 +33,26 @@ struct reissue_outcome {
 	uint64_t due;         /* of the batch, in minutes since 1970 */
 };
 
-/* Verifies the last export of the chain, which may be slow, so call it without the election's lock.
- * Call reissue_close afterwards, also after a failure. */
-MUST_USE enum status reissue_open(struct reissue *r, const struct online *o, struct fault *fault);
-/* Reads the members and their states.  Call it with the lock, before any of the changes below. */
+/*
+ * Checks that voting has not closed, verifies the last export of the chain, which may be slow, and
+ * reads the members.  It takes no lock.  Call reissue_close afterwards, also after a failure.
+ */
+MUST_USE enum status reissue_begin(struct reissue *r, const struct online *o, struct fault *fault);
+/* Takes the election's lock and reads the members again.  Call it before any change below. */
+MUST_USE enum status reissue_lock(struct reissue *r, struct fault *fault);
+/* In place of both, for the service, which has the lock and the chain. */
+MUST_USE enum status reissue_borrow(struct reissue *r, const struct online *o, struct fault *fault);
+/* Reads the members and their states again. */
 MUST_USE enum status reissue_refresh(struct reissue *r, struct fault *fault);
+/* Also releases the lock. */
 void reissue_close(struct reissue *r);
 
 /* The new member has the lowest weight among those with the same ballot as the member `like`, who
- * may be "" if all ballots are the same. */
+ * may be "" if all ballots are the same.  A member with a name needs no address, and then gets a
+ * letter. */
 MUST_USE enum status reissue_add(struct reissue *r, struct reissue_outcome *out,
-                                 const char *address, const char *like, struct fault *fault);
+                                 const char *address, const char *name, const char *like,
+                                 struct fault *fault);
 /* Also true while the removal waits for its batch. */
 bool reissue_is_removed(const struct reissue *r, size_t index);
 /* Whether reissue_resend would use up one of the replacements that are left. */

@@ -40,7 +40,7 @@ static void describe(char out[static ONLINE_TEXT], const struct online *o, const
 {
 	char when[CLOCK_TEXT_BYTES];
 
-	clock_format_here(when, r->made);
+	online_format_time(when, o, r->made);
 	(void)snprintf(out, ONLINE_TEXT, r->effect == EFFECT_NONE ?
 	               words_in(o->language, "The election server was restored from a backup made on "
 	                        "%s. No vote was lost.") :

@@ -34,6 +34,8 @@ static const struct {
 	{ ANSWER_MAIL_SERVER, WORDS("Mail server") },
 	{ ANSWER_PER_HOUR, WORDS("Most mails in an hour") },
 	{ ANSWER_PER_DAY, WORDS("Most mails in a day") },
+	{ ANSWER_KEY_HOLDERS, WORDS("Who holds the key") }, { ANSWER_TRUSTEE_4, WORDS("More trustees") },
+	{ ANSWER_ORGANISATION, WORDS("Name of the organisation") },
 };
 enum { LINES_LEN = sizeof(LINES) / sizeof(LINES[0]) };
 
@@ -79,10 +81,12 @@ static void show_line(const struct online *o, unsigned int index)
 	const char *value = o->answer[which];
 	char text[2 * TALK_LINE];
 
+	if (!online_has_people(o) && which >= ANSWER_TRUSTEE_1 && which <= ANSWER_PAGE)
+		return;
 	if (value[0] == '\0') {
 		value = talk_word(QUESTIONS[which].enter);
 	} else if (which == ANSWER_OPENS || which == ANSWER_CLOSES) {
-		clock_format_here(text, answer_time(o, which));
+		online_format_time(text, o, answer_time(o, which));
 		value = text;
 	} else if (which == ANSWER_MAIL_SERVER && o->answer[ANSWER_MAIL_USER][0] != '\0') {
 		(void)snprintf(text, sizeof(text), "%s, %s", value, o->answer[ANSWER_MAIL_USER]);
@@ -91,6 +95,8 @@ static void show_line(const struct online *o, unsigned int index)
 	talk_say(TALK_LIST, "%2u  %s: %s", FIRST_LINE + index, talk_word(LINES[index].label), value);
 	if (which == ANSWER_MEMBERS)
 		members_import_show(&o->dir);
+	for (unsigned int i = 4; which == ANSWER_TRUSTEE_4 && i < online_trustees(o); i++)
+		talk_say(TALK_LIST, "    %s", o->answer[ANSWER_TRUSTEE_1 + i]);
 }
 
 static enum status show_all(struct online *o, const void *argument, struct fault *fault)
@@ -197,6 +203,8 @@ static void reopen_line(struct online *o, enum answer which)
 		answer_reopen(o, ANSWER_MAIL_USER);
 		answer_reopen(o, ANSWER_MAIL_PASSWORD);
 	}
+	for (enum answer a = ANSWER_TRUSTEE_5; which == ANSWER_TRUSTEE_4 && a <= ANSWER_TRUSTEE_7; a++)
+		answer_reopen(o, a);
 	/* These answers start the tests of mail and backup. */
 	if (which == ANSWER_MAIL_SERVER || which == ANSWER_FROM)
 		answer_reopen(o, ANSWER_ORGANISER);

@@ -10,6 +10,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 enum { RULE_BYTES = 64 };
 
@@ -25,21 +26,31 @@ static const struct conf_key BALLOT_KEYS[] = {
 	{ "ballot", "min_votes", CONF_TEXT, "", 0, RULE_BYTES, "the fewest votes for a winner" },
 	{ "ballot", "tie", CONF_TEXT, "", 0, RULE_BYTES, "how a tie is settled" },
 };
+static const struct conf_key MESSAGE_KEY = {
+	"online", "message", CONF_FREE_TEXT, "", 0, ONLINE_MESSAGE_BYTES, "a personal message"
+};
 enum { FIRST_TEXT = 1, TEXTS = 3, FIRST_RULE = 5 };
 enum { BALLOT_KEYS_LEN = sizeof(BALLOT_KEYS) / sizeof(BALLOT_KEYS[0]) };
 
+enum { KEYS_LEN = ANSWERS + BALLOT_KEYS_LEN + MEMBERS_IMPORT_KEYS + 1 };
+
 struct settings {
-	struct conf_key keys[ANSWERS + BALLOT_KEYS_LEN + MEMBERS_IMPORT_KEYS + 1];
+	struct conf_key keys[KEYS_LEN + 1];
 	struct conf conf;
 };
-_Static_assert(ANSWERS + BALLOT_KEYS_LEN + MEMBERS_IMPORT_KEYS <= CONF_KEYS_MAX, "the key table");
+_Static_assert((int)KEYS_LEN <= (int)CONF_KEYS_MAX, "the key table");
+
+static bool is_trustee(enum answer which)
+{
+	return which >= ANSWER_TRUSTEE_1 && which <= ANSWER_TRUSTEE_7;
+}
 
 static enum conf_kind kind_of(enum answer which)
 {
 	if (which == ANSWER_MEMBERS)
 		return CONF_PATH;
 	return which == ANSWER_FROM || which == ANSWER_MAIL_USER || which == ANSWER_MAIL_PASSWORD ||
-	       (which >= ANSWER_TRUSTEE_1 && which <= ANSWER_TRUSTEE_3) ? CONF_FREE_TEXT : CONF_TEXT;
+	       which == ANSWER_ORGANISATION || is_trustee(which) ? CONF_FREE_TEXT : CONF_TEXT;
 }
 
 static enum status load(struct settings *s, const char *path, struct fault *fault)
@@ -47,8 +58,10 @@ static enum status load(struct settings *s, const char *path, struct fault *faul
 	enum status st;
 
 	for (enum answer a = 0; a < ANSWERS; a++)
-		s->keys[a] = (struct conf_key){ "online", QUESTIONS[a].key, kind_of(a), QUESTIONS[a].usual,
-		                                0, LIMIT_TEXT_BYTES, QUESTIONS[a].key };
+		s->keys[a] = (struct conf_key){ "online", QUESTIONS[a].key, kind_of(a),
+		                                is_trustee(a) ? "" : QUESTIONS[a].usual, 0,
+		                                LIMIT_TEXT_BYTES, QUESTIONS[a].key };
+	s->keys[KEYS_LEN - 1] = MESSAGE_KEY;
 	memcpy(s->keys + ANSWERS, BALLOT_KEYS, sizeof(BALLOT_KEYS));
 	memcpy(s->keys + ANSWERS + BALLOT_KEYS_LEN, MEMBERS_IMPORT_KEY, sizeof(MEMBERS_IMPORT_KEY));
 	conf_init(&s->conf, s->keys);
@@ -117,6 +130,23 @@ static enum status read_ballot(struct online *o, const struct conf *c, struct fa
 
 /* --- everything ------------------------------------------------------------------------------- */
 
+static enum status check_trustees(const struct conf *c, struct fault *fault)
+{
+	const bool has_people = strcasecmp(conf_text(c, "online", "key_holders"), "server") != 0;
+
+	for (enum answer a = ANSWER_TRUSTEE_1; a <= ANSWER_TRUSTEE_7; a++) {
+		const char *key = QUESTIONS[a].key;
+		const bool is_given = conf_text(c, "online", key)[0] != '\0';
+
+		if (has_people && !is_given && QUESTIONS[a].usual == NULL)
+			return fault_set(fault, ST_CONFIG, "[online] has no value for \"%s\"", key);
+		if (!has_people && is_given)
+			return blame(c, "online", key, fault_set(fault, ST_CONFIG, "there are no trustees if "
+			             "this server holds the key"), fault);
+	}
+	return ST_OK;
+}
+
 static enum status apply(struct online *o, const struct conf *c, struct fault *fault)
 {
 	enum status st = dir_mark(&o->dir.work, fault, "agreed");   /* by --yes */
@@ -132,7 +162,8 @@ static enum status apply(struct online *o, const struct conf *c, struct fault *f
 		                                             conf_text(c, "online", key), fault);
 		st = blame(c, "online", key, st, fault);
 	}
-	if (st != ST_OK)
+	if (st != ST_OK ||
+	    (st = answer_give_message(o, conf_text(c, "online", "message"), fault)) != ST_OK)
 		return st;
 	mail_settings_estimate(o);
 	return setup_warn(o, fault);
@@ -148,7 +179,8 @@ enum status setup_read(struct online *o, const char *path, struct fault *fault)
 	if (s == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	o->settings = &s->conf;
-	if ((st = load(s, path, fault)) == ST_OK && (st = apply(o, &s->conf, fault)) != ST_OK &&
+	if ((st = load(s, path, fault)) == ST_OK && (st = check_trustees(&s->conf, fault)) == ST_OK &&
+	    (st = apply(o, &s->conf, fault)) != ST_OK &&
 	    !dir_has(&o->dir.work, "keys-made") && setup_discard(o, &cleanup) != ST_OK)
 		talk_fault(&cleanup);
 	o->settings = NULL;

@@ -56,35 +56,57 @@ static enum status clear(struct online *o, const char *const kept[], struct faul
 
 /* --- the start -------------------------------------------------------------------------------- */
 
+enum status setup_save_definition(const struct dir *work, const struct setup_definition *d,
+                                  struct fault *fault)
+{
+	enum status st = dir_write(work, fault, LAYOUT_DEFINITION, d->text, d->len, FILE_PRIVATE);
+
+	if (st != ST_OK || (st = dir_put(work, fault, "title", "%s", d->title)) != ST_OK ||
+	    (st = dir_put(work, fault, "language", "%s", d->language)) != ST_OK)
+		return st;
+	return dir_put(work, fault, "vacant", "%u", d->vacant);
+}
+
 static enum status write_definition(struct online *o, const void *argument, struct fault *fault)
 {
-	const struct dir *work = &o->dir.work;
 	const struct plan *p = &o->form->plan;
+	struct setup_definition d = { .title = p->title.in[0], .language = p->language[0],
+	                              .vacant = p->late_voters };
 	char *text;
-	size_t len;
-	enum status st = plan_write(&text, &len, p);
+	enum status st = plan_write(&text, &d.len, p);
 
 	(void)argument;
 	if (st != ST_OK)
 		return fault_set(fault, st, "not enough memory");
-	st = dir_write(work, fault, LAYOUT_DEFINITION, text, len, FILE_PRIVATE);
+	d.text = text;
+	st = setup_save_definition(&o->dir.work, &d, fault);
 	free(text);
-	if (st != ST_OK || (st = dir_put(work, fault, "title", "%s", p->title.in[0])) != ST_OK ||
-	    (st = dir_put(work, fault, "language", "%s", p->language[0])) != ST_OK)
-		return st;
-	return dir_put(work, fault, "vacant", "%u", p->late_voters);
+	return st;
 }
 
-/* After setup_reopen, a trustee whose name or address has changed needs a new key and link. */
+/* What a trustee's key and link were made for.  The nodes' ports depend on their number. */
+static struct path describe_invited(const struct online *o, unsigned int i)
+{
+	struct path p;
+
+	(void)snprintf(p.text, sizeof(p.text), "%u %s", online_trustees(o),
+	               online_has_people(o) ? o->answer[ANSWER_TRUSTEE_1 + i] : "");
+	return p;
+}
+
+/* After setup_reopen, a trustee for whom anything has changed needs a new key and link. */
 static enum status replace_trustee(const struct online *o, unsigned int i, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
-	char name[32], invited[TALK_LINE], id[65], file[96];
+	char name[32], invited[2 * TALK_LINE], id[65], file[96];
 	enum status st = ST_OK;
 
 	(void)snprintf(name, sizeof(name), "invited-%u", i + 1);
-	if (dir_get(work, invited, sizeof(invited), name) &&
-	    strcmp(invited, o->answer[ANSWER_TRUSTEE_1 + i]) != 0 && invitation_id(id, work, i)) {
+	if (!dir_get(work, invited, sizeof(invited), name))
+		return ST_OK;
+	if (strtoul(invited, NULL, 10) != online_trustees(o))
+		(void)dir_remove(work, LAYOUT_KEYS_MADE);
+	if (strcmp(invited, describe_invited(o, i).text) != 0 && invitation_id(id, work, i)) {
 		(void)snprintf(file, sizeof(file), "invitation-%s", id);
 		(void)dir_remove(&o->dir.public, file);
 		(void)snprintf(file, sizeof(file), "%s.card", id);
@@ -92,9 +114,8 @@ static enum status replace_trustee(const struct online *o, unsigned int i, struc
 		(void)dir_remove(work, layout_name(TRUSTEE_CARD, i).text);
 		(void)dir_remove(work, layout_name(TRUSTEE_TOKEN, i).text);
 	}
-	if (dir_has(work, name)) {
+	if (online_has_people(o) && i < online_trustees(o))
 		st = invitation_make_token(work, i, fault);
-	}
 	if (st == ST_OK)
 		(void)dir_remove(work, name);
 	return st;
@@ -124,10 +145,18 @@ enum status setup_start(struct online *o, struct fault *fault)
 
 	if (st == ST_OK)
 		st = setup_with_ballot(o, write_definition, NULL, fault);
-	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++)
+	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES_MAX; i++)
 		st = replace_trustee(o, i, fault);
 	if (st == ST_OK)
 		st = archive_result(o, fault);
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, "started") : st;
+}
+
+enum status setup_start_with(struct online *o, const struct setup_definition *d,
+                             struct fault *fault)
+{
+	const enum status st = setup_save_definition(&o->dir.work, d, fault);
+
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, "started") : st;
 }
 
@@ -147,10 +176,10 @@ static enum status withdraw_manifest(const struct online *o, struct fault *fault
 	dir_empty(work, "queued");
 	if (st == ST_OK)
 		st = remove_where(&o->dir.inbox, false, ARGV("*.card"), fault);
-	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++) {
+	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++) {
 		objection_drop(&o->dir, i);
 		(void)snprintf(name, sizeof(name), "invited-%u", i + 1);
-		st = dir_put(work, fault, name, "%s", o->answer[ANSWER_TRUSTEE_1 + i]);
+		st = dir_put(work, fault, name, "%s", describe_invited(o, i).text);
 	}
 	return st;
 }
@@ -159,7 +188,8 @@ static enum status withdraw_manifest(const struct online *o, struct fault *fault
 enum status setup_reopen(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
-	const bool keeps_keys = !dir_has(work, LAYOUT_GENESIS) && !dir_has(work, "abandoned");
+	const bool keeps_keys = online_has_people(o) && !dir_has(work, LAYOUT_GENESIS) &&
+	                        !dir_has(work, "abandoned");
 	enum status st = ST_OK;
 
 	if (dir_has(work, "opened") || dir_has(work, "restored") || dir_has(work, "deleting")) {
@@ -167,7 +197,7 @@ enum status setup_reopen(struct online *o, struct fault *fault)
 		fault_next(fault, "To see what you can still do, run: kalpis online");
 		return ST_PHASE;
 	}
-	if (!keeps_keys)
+	if (!keeps_keys && online_has_people(o))
 		talk_say(TALK_WAIT, "Your answers are kept, but the trustees will have to start again with "
 		         "a new invitation.");
 	if (!keeps_keys && o->is_asking)
@@ -178,7 +208,7 @@ enum status setup_reopen(struct online *o, struct fault *fault)
 		st = keeps_keys ? withdraw_manifest(o, fault) :
 		     clear(o, ARGV("started", "reopened", "agreed", "answers", "ballot*", "members",
 		                   "listed*", "language", "ssh-key*", "known-hosts", "backup-key.pub",
-		                   "mail-throttle", "changes"), fault);
+		                   "mail-throttle", "changes", ONLINE_MESSAGE), fault);
 	if (st != ST_OK || (st = delivery_reset(&o->dir, fault)) != ST_OK ||
 	    (st = web_configure(o, fault)) != ST_OK)
 		return st;

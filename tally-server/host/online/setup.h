@@ -40,7 +40,7 @@ bool setup_has_form(const struct online *o);
 void setup_forget_ballot(struct online *o);
 
 /* Completes o->form with o->answer, for a list of so many members, and checks it.  It opens no file
- * but that of the time zone. */
+ * but that of the time zone.  An answer that is missing leaves its default. */
 MUST_USE enum status setup_complete(struct online *o, size_t members, struct fault *fault);
 
 /* A job sees the complete definition in o->form, with all answers that are known. */
@@ -61,6 +61,8 @@ struct setup_definition {
 	uint32_t vacant;
 };
 
+MUST_USE enum status setup_save_definition(const struct dir *work, const struct setup_definition *d,
+                                           struct fault *fault);
 /* As setup_start, for a definition that was made elsewhere.  The answers must have been saved, and
  * the files `members` and `listed` written. */
 MUST_USE enum status setup_start_with(struct online *o, const struct setup_definition *d,

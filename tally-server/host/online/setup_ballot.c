@@ -37,27 +37,32 @@ static const char *time_of(struct online *o, enum answer which)
 /* Sets what is the same in every online election, or was asked before the ballot. */
 static enum status complete(struct online *o, struct fault *fault)
 {
+	const char *organiser = o->answer[ANSWER_ORGANISER];
 	struct plan *p = &o->form->plan;
 
+	if (p->may_change) {
+		(void)fault_set(fault, ST_FORMAT, "the form lets voters change their vote, which is not "
+		                "possible in an online election");
+		fault_next(fault, "In the row \"Voters may change their vote\", write no.");
+		return ST_FORMAT;
+	}
 	if (p->languages == 0)
 		p->language[p->languages++] = o->language;
-	o->form->trustees = ONLINE_TRUSTEES;
+	o->form->trustees = (uint16_t)online_trustees(o);
 	o->form->for_belenios = false;
-	p->threshold = ONLINE_THRESHOLD;
+	p->threshold = online_threshold(o);
 	p->has_finish = true;
 	p->finish_minutes = FINISH_MINUTES;
-	p->rehearsal = p->rehearsal || online_is_rehearsal(o);
+	p->rehearsal = p->rehearsal || o->is_test || online_is_rehearsal(o);
 	p->remote = (struct manifest_remote){ .gateways = { o->answer[ANSWER_ADDRESS] },
 	                                      .gateways_len = 1,
-	                                      .help.in = { o->answer[ANSWER_ORGANISER] } };
+	                                      .help.in = { organiser[0] != '\0' ? organiser : "-" } };
 	form_complete(o->form);
 	return form_try(o->form, fault);
 }
 
-/* An answer that is still missing leaves its default. */
-static void add_later_answers(struct online *o)
+enum status setup_complete(struct online *o, size_t members, struct fault *fault)
 {
-	const uint64_t members = dir_number(&o->dir.work, "listed");
 	struct plan *p = &o->form->plan;
 
 	p->opens = time_of(o, ANSWER_OPENS);
@@ -67,6 +72,7 @@ static void add_later_answers(struct online *o)
 	p->late_voters = members_vacant(members);
 	p->lost_codes = members < LOST_CODES_MIN ? LOST_CODES_MIN :
 	                members > LOST_CODES_MAX ? LOST_CODES_MAX : (uint32_t)members;
+	return complete(o, fault);
 }
 
 enum status setup_new_ballot(struct online *o, struct fault *fault)
@@ -247,12 +253,7 @@ static enum status check_form(void *context, struct fault *fault)
 	if ((st = parse_form(o, name, fault)) != ST_OK ||
 	    (st = form_check(o->form, name, fault)) != ST_OK)
 		return st;
-	if (!o->form->plan.may_change)
-		return complete(o, fault);
-	(void)fault_set(fault, ST_FORMAT, "the form lets voters change their vote, which is not "
-	                "possible in an online election");
-	fault_next(fault, "In the row \"Voters may change their vote\", write no.");
-	return ST_FORMAT;
+	return complete(o, fault);
 }
 
 enum status setup_keep_form(struct online *o, const char *path, struct fault *fault)
@@ -321,8 +322,12 @@ static enum status load_and_call(void *context, struct fault *fault)
 		st = findings_judge(&o->form->found, name, fault);
 	if (st != ST_OK)
 		return st;
-	add_later_answers(o);
-	return (st = complete(o, fault)) == ST_OK ? call->job(o, call->argument, fault) : st;
+	st = setup_complete(o, dir_number(&o->dir.work, "listed"), fault);
+	zone_enter(o->answer[ANSWER_ZONE]);
+	if (st == ST_OK)
+		st = call->job(o, call->argument, fault);
+	zone_leave();
+	return st;
 }
 
 enum status setup_with_ballot(struct online *o, setup_job *job, const void *argument,
@@ -353,7 +358,7 @@ static void warn_of_overrides(const struct online *o)
 		  WORDS("the minutes to finish after the close") },
 		{ f->trustees > 0 || f->machines > 0 || f->officer.name[0] != '\0' ||
 		  f->registrar.name[0] != '\0', WORDS("the people and voting machines") },
-		{ p->threshold != 0 && p->threshold != ONLINE_THRESHOLD,
+		{ p->threshold != 0 && p->threshold != online_threshold(o),
 		  WORDS("the number of trustees who can count") },
 		{ p->remote.gateways_len > 1 || differs(p->remote.gateways[0], o->answer[ANSWER_ADDRESS]),
 		  WORDS("the website for voting") },
@@ -384,7 +389,7 @@ static enum status warn(void *context, struct fault *fault)
 
 	if (o->form == NULL && (st = parse_form(o, path, fault)) == ST_OK)
 		warn_of_overrides(o);
-	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES; i++)
+	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++)
 		if (answer_trustee(o, i, name, address) && is_candidate(&o->form->plan, name))
 			talk_say(TALK_WAIT, "%s is a candidate and should not also be a trustee.", name);
 	return st;

@@ -4,14 +4,22 @@
 #include "tally-server/host/online/online.h"
 
 #include "common/base/clock.h"
+#include "common/ledger/amend.h"
+#include "common/office/key_holders.h"
 #include "common/words/words.h"
 #include "tally-server/host/objection.h"
+#include "tally-server/host/online/amendments.h"
+#include "tally-server/host/online/lost_links.h"
 #include "tally-server/host/online/mail.h"
+#include "tally-server/host/online/notices.h"
 #include "tally-server/host/online/objections.h"
 #include "tally-server/host/online/restores.h"
+#include "tally-server/host/online/server_keys.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+enum { TRANSIENT_MIN = 2 };
 
 static const struct {
 	const char *name, *text;
@@ -45,8 +53,8 @@ enum online_phase online_phase(const struct online *o)
 	case PHASE_CONFIRM:
 		return ONLINE_CEREMONY;
 	case PHASE_ENROL:
-		if (trustee_count(election_left(e)) < ONLINE_TRUSTEES)
-			break;   /* with two trustees left, one lost key would prevent the count */
+		if (trustee_count(election_left(e)) < online_trustees(o))
+			break;   /* with fewer trustees, lost keys could sooner prevent the count */
 		return dir_has(&o->dir.work, "proposal.tx") ? ONLINE_READY : ONLINE_ENROLMENT;
 	case PHASE_OPEN:
 		return ONLINE_OPEN;
@@ -64,16 +72,33 @@ enum online_phase online_phase(const struct online *o)
 	return ONLINE_FAILED;
 }
 
+static const char *describe_phase(const struct online *o)
+{
+	const enum online_phase phase = online_phase(o);
+
+	if (!online_has_people(o) && phase < ONLINE_READY)
+		return words_in(o->language, "The election is being prepared.");
+	if (!online_has_people(o) && phase == ONLINE_COUNTING)
+		return words_in(o->language, "The votes are being counted.");
+	return words_in(o->language, PHASES[phase].text);
+}
+
 bool online_has_lapsed(const struct online *o)
 {
 	return !dir_has(&o->dir.work, "opened") && online_phase(o) < ONLINE_FINAL &&
 	       online_closes(o) != 0 && clock_unix_min() >= online_closes(o);
 }
 
+bool online_problem_lasts(const struct online *o)
+{
+	return o->problem_since != 0 && clock_unix_min() >= o->problem_since + TRANSIENT_MIN;
+}
+
 enum task online_task(const struct online *o, unsigned int trustee)
 {
 	if (online_phase(o) >= ONLINE_FINAL)
-		return TASK_DONE;
+		return online_phase(o) == ONLINE_FINAL && proposal_awaits(&o->conductor, trustee) ?
+		       TASK_APPROVE : TASK_DONE;
 	return online_has_lapsed(o) ? TASK_WAIT : conductor_task(&o->conductor, trustee);
 }
 
@@ -104,7 +129,9 @@ void put_html_head(FILE *f, const char *language, const char *title)
 	              "h1{font-size:1.7rem;line-height:1.2}h2{font-size:1.3rem}p{white-space:pre-line}"
 	              "section,footer{border-top:1px solid #888;margin-top:2rem}footer{font-size:1rem}"
 	              ".go{display:inline-block;padding:.7rem 1.3rem;border-radius:.4rem;"
-	              "background:#14508c;color:#fff;font-weight:600}</style>\n<title>", language);
+	              "background:#14508c;color:#fff;font:inherit;font-weight:600;border:0}"
+	              "input{display:block;box-sizing:border-box;width:100%%;padding:.6rem;font:inherit}"
+	              "</style>\n<title>", language);
 	put_html_text(f, title);
 	(void)fputs("</title>\n<h1>", f);
 	put_html_text(f, title);
@@ -139,12 +166,12 @@ static void put_state(FILE *f, const struct online *o)
 	(void)fprintf(f, ", \"phase\": \"%s\", \"fingerprint\": ", PHASES[online_phase(o)].name);
 	put_json_text(f, o->conductor.fingerprint[0] == '\0' ? NULL : o->conductor.fingerprint);
 	(void)fprintf(f, ", \"height\": %llu, \"opens\": %llu, \"closes\": %llu, \"voters\": %llu, "
-	              "\"vacant\": %llu, \"ballots\": %llu, \"threshold\": %d, \"proposal\": ",
+	              "\"vacant\": %llu, \"ballots\": %llu, \"threshold\": %u, \"proposal\": ",
 	              e == NULL ? 0ULL : election_height(e), 60ULL * answer_time(o, ANSWER_OPENS),
-	              60ULL * online_closes(o), t.voters, t.vacant, t.ballots, ONLINE_THRESHOLD);
+	              60ULL * online_closes(o), t.voters, t.vacant, t.ballots, online_threshold(o));
 	put_json_text(f, proposal_pending(&o->conductor));
 	(void)fputs(", \"trustees\": [", f);
-	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++) {
+	for (unsigned int i = 0; i < online_trustees(o); i++) {
 		(void)answer_trustee(o, i, name, address);
 		(void)fputs(i == 0 ? "{\"name\": " : ", {\"name\": ", f);
 		put_json_text(f, name);
@@ -152,7 +179,9 @@ static void put_state(FILE *f, const struct online *o)
 		objection_put_json(f, &o->dir, i);
 		(void)fputc('}', f);
 	}
-	(void)fputs("]", f);
+	(void)fprintf(f, "], \"key_holders\": \"%s\", \"lost_link\": %s",
+	              online_has_people(o) ? "people" : "server",
+	              lost_links_are_offered(o) ? "true" : "false");
 }
 
 static void put_public_json(FILE *f, const struct online *o)
@@ -161,25 +190,98 @@ static void put_public_json(FILE *f, const struct online *o)
 	(void)fputs("}\n", f);
 }
 
+/* In minutes since 1970; 0: none is planned. */
+static uint64_t next_reminder(const struct online *o)
+{
+	const uint64_t opened = dir_number(&o->dir.work, "opened");
+	uint64_t times[2];
+	const size_t count = opened == 0 || online_phase(o) != ONLINE_OPEN ? 0 :
+	                     notices_reminders(times, opened, online_closes(o));
+
+	for (size_t i = 0; i < count; i++)
+		if (times[i] > clock_unix_min())
+			return times[i];
+	return 0;
+}
+
+/* Of the changes that are waiting; 0: there is none. */
+static uint64_t next_batch(const struct online *o)
+{
+	struct changes list;
+	uint64_t first = 0;
+
+	if (changes_read(&list, &o->dir, NULL) == ST_OK)
+		for (size_t i = 0; i < list.count; i++)
+			if (first == 0 || changes_due(&list.at[i], online_closes(o)) < first)
+				first = changes_due(&list.at[i], online_closes(o));
+	changes_free(&list);
+	return first;
+}
+
+static void put_withdrawn(FILE *f, const struct election *e)
+{
+	struct election_notice n;
+	const char *comma = "";
+
+	(void)fputs(", \"withdrawn\": [", f);
+	for (size_t i = 0; e != NULL && election_notice_at(e, i, 0, &n); i++)
+		if (n.kind == NOTICE_WITHDRAWAL) {
+			(void)fprintf(f, "%s[%u, %u]", comma, n.contest, n.option);
+			comma = ", ";
+		}
+	(void)fputc(']', f);
+}
+
+/* The organiser's orders that await the trustees' approval. */
+static void put_requests(FILE *f, const struct online *o)
+{
+	const char *pending = proposal_pending(&o->conductor), *comma = "";
+	struct amendments list;
+
+	(void)fputs(", \"requests\": [", f);
+	if (pending != NULL && (strcmp(pending, "extend") == 0 || strcmp(pending, "cancel") == 0)) {
+		(void)fprintf(f, "{\"kind\": \"%s\", \"closes\": %llu}", pending, pending[0] == 'c' ? 0 :
+		              60ULL * dir_number(&o->dir.work, "extend-until"));
+		comma = ", ";
+	}
+	amendments_read(&list, &o->dir);
+	for (const struct amendment *a = list.at; a < list.at + list.count; a++, comma = ", ")
+		(void)fprintf(f, "%s{\"kind\": \"%s\", \"contest\": %u, \"option\": %u}", comma,
+		              a->type == TX_NOTICE ? "withdraw" : "lot", a->contest, a->option);
+	(void)fputc(']', f);
+}
+
 static void put_private_json(FILE *f, const struct online *o)
 {
 	const struct outbox_count mails = outbox_count_in(&o->dir);
+	struct auto_question q;
 
 	put_state(f, o);
 	(void)fprintf(f, ", \"backup\": %llu, \"mails_waiting\": %zu, \"mails_refused\": %zu",
 	              60ULL * dir_number(&o->dir.work, "backed-up"), mails.fresh + mails.refused,
 	              mails.refused);
 	mail_status_json(f, o);
+	(void)fprintf(f, ", \"reminded\": %llu, \"next_reminder\": %llu, \"next_batch\": %llu, "
+	              "\"deletion\": %llu, \"tied\": %s", 60ULL * dir_number(&o->dir.work, "reminded"),
+	              60ULL * next_reminder(o), 60ULL * next_batch(o), 60ULL * notices_deletion_time(o),
+	              dir_has(&o->dir.work, ONLINE_TIED) ? "true" : "false");
+	put_withdrawn(f, o->conductor.chain.election);
+	put_requests(f, o);
+	(void)fputs(", \"question\": ", f);
+	put_json_text(f, server_keys_question(&q, o) ? q.text : NULL);
+	(void)fprintf(f, ", \"problem_lasts\": %s", online_problem_lasts(o) ? "true" : "false");
+	(void)fputs(", \"problem_next\": ", f);
+	put_json_text(f, o->problem_since == 0 ? NULL : o->problem.next);
 	(void)fputs(", \"problem\": ", f);
 	put_json_text(f, o->problem_since == 0 ? NULL : o->problem.what);
 	(void)fputs("}\n", f);
 }
 
-static void put_time(FILE *f, const char *format, uint64_t minutes)
+static void put_time(FILE *f, const struct online *o, const char *format, uint64_t minutes)
 {
 	char when[CLOCK_TEXT_BYTES];
 
-	clock_format_here(when, minutes);
+	online_format_time(when, o, minutes);
 	if (minutes != 0)
 		(void)fprintf(f, "%s %s\n", format, when);
 }
@@ -191,12 +293,12 @@ static void put_summary(FILE *f, const struct online *o, void (*put_text)(FILE *
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 
 	if (phase < ONLINE_OPEN)
-		put_time(f, words_in(o->language, "Opening time:"), answer_time(o, ANSWER_OPENS));
+		put_time(f, o, words_in(o->language, "Opening time:"), answer_time(o, ANSWER_OPENS));
 	if (phase <= ONLINE_OPEN)
-		put_time(f, words_in(o->language, "Closing time:"), online_closes(o));
+		put_time(f, o, words_in(o->language, "Closing time:"), online_closes(o));
 	if (phase >= ONLINE_OPEN && phase <= ONLINE_FINAL)
 		(void)fprintf(f, words_in(o->language, "Turnout: %llu of %llu\n"), t.ballots, t.voters);
-	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < online_trustees(o); i++)
 		if (online_task(o, i) != TASK_WAIT && online_task(o, i) != TASK_DONE &&
 		    answer_trustee(o, i, name, address)) {
 			(void)fprintf(f, "%s ", words_in(o->language, "Waiting for:"));
@@ -212,15 +314,20 @@ static void put_plain_text(FILE *f, const char *text)
 
 static void put_private_text(FILE *f, const struct online *o)
 {
+	struct auto_question q;
 	char text[ONLINE_TEXT];
 
-	(void)fprintf(f, "%s\n%s\n", o->title, words_in(o->language, PHASES[online_phase(o)].text));
+	(void)fprintf(f, "%s\n%s\n", o->title, describe_phase(o));
 	put_summary(f, o, put_plain_text);
 	restores_describe(f, o);
-	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < online_trustees(o); i++)
 		if (objections_describe(text, o, i))
 			(void)fprintf(f, "%s\n", text);
-	put_time(f, words_in(o->language, "Last backup:"), dir_number(&o->dir.work, "backed-up"));
+	if (server_keys_question(&q, o))
+		(void)fprintf(f, words_in(o->language, "%s\nTo approve, run: kalpis online approve %s\n"),
+		              q.text, q.id);
+	put_time(f, o, words_in(o->language, "Last backup:"),
+	         dir_number(&o->dir.work, "backed-up"));
 	if (backup_holds_codes(o) && o->backup_fault.st != ST_OK)
 		(void)fprintf(f, "%s\n", words_in(o->language, "There is no backup of the opening yet. The "
 		                                               "codes wait for one, for an hour at most."));
@@ -231,7 +338,7 @@ static void put_private_text(FILE *f, const struct online *o)
 
 static bool has_result(const struct online *o)
 {
-	return dir_has(&o->dir.work, "over") && dir_has(&o->dir.result, ".");
+	return dir_has(&o->dir.work, "over") && dir_has(&o->dir.result, "index.html");
 }
 
 /* The folder result-TIME is listed if result-TIME.title exists.  The newest comes first. */
@@ -270,7 +377,7 @@ static void put_objections(FILE *f, const struct online *o)
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 	struct objection objection;
 
-	for (unsigned int i = 0; i < ONLINE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < online_trustees(o); i++)
 		if (objection_find(&objection, &o->dir, i) && objection.kind != OBJECTION_LOST_KEY &&
 		    answer_trustee(o, i, name, address)) {
 			(void)fprintf(f, "%s ", words_in(o->language, "Does not agree:"));
@@ -293,10 +400,12 @@ static void put_codes(FILE *f, const struct online *o)
 
 static void put_page(FILE *f, const struct online *o)
 {
+	const struct manifest *m = o->conductor.chain.manifest;
 	const char *language = o->language;
+	char holders[KEY_HOLDERS_TEXT];
 
 	put_html_head(f, language, o->title);
-	(void)fprintf(f, "<h2>%s</h2>\n<p>", words_in(language, PHASES[online_phase(o)].text));
+	(void)fprintf(f, "<h2>%s</h2>\n<p>", describe_phase(o));
 	put_summary(f, o, put_html_text);
 	put_objections(f, o);
 	put_codes(f, o);
@@ -305,6 +414,9 @@ static void put_page(FILE *f, const struct online *o)
 	if (online_phase(o) == ONLINE_OPEN)
 		(void)fprintf(f, "<p><a class=\"go\" href=\"/\">%s</a>\n",
 		              words_in(language, "Go to the voting page"));
+	if (lost_links_are_offered(o))
+		(void)fprintf(f, "<p><a href=\"/lost\">%s</a>\n",
+		              words_in(language, "Have you lost your voting link?"));
 	if (has_result(o))
 		(void)fprintf(f, "<p><a class=\"go\" href=\"/result/\">%s</a>\n",
 		              words_in(language, "See and check the result"));
@@ -312,7 +424,11 @@ static void put_page(FILE *f, const struct online *o)
 	(void)fprintf(f, "<footer><p>%s\n", words_in(language, "Whoever controls this server could "
 	              "vote for absent members, or serve a page that reads votes. Anybody can check "
 	              "the published count."));
-	if (o->answer[ANSWER_PAGE][0] == '\0')
+	if (m != NULL) {
+		(void)fputs("<p>", f);
+		put_html_text(f, key_holders_sentence(holders, m, language));
+	}
+	if (online_has_people(o) && o->answer[ANSWER_PAGE][0] == '\0')
 		(void)fprintf(f, "<p>%s\n", words_in(language, "If this server hosts the trustees' page, "
 		              "its operator could replace the page and steal their keys. It is safer if "
 		              "somebody else hosts it."));
@@ -344,7 +460,10 @@ enum status step_status(struct online *o, struct fault *fault)
 			outputs[i].put(d.f, o);
 			st = draft_save(&d, outputs[i].dir, outputs[i].name, FILE_PUBLIC, fault);
 		}
-	if (st == ST_OK && has_result(o))   /* it must outlive the deletion of the work folder */
+	/* These must outlive the deletion of the work folder. */
+	if (st == ST_OK && o->hosted != NULL && dir_has(&o->dir.work, "over"))
+		st = dir_publish(&o->dir.home, fault, "state.json", &o->dir.public, "state");
+	if (st == ST_OK && has_result(o))
 		st = dir_put(&o->dir.home, fault, "result.title", "%s", o->title);
 	return st;
 }

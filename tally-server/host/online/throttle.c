@@ -4,13 +4,16 @@
  * The file holds numbers: the time, the failures, the time of the next probe, and then an age in
  * minutes and a count for each minute in which mail was sent.
  */
+#include "common/base/clock.h"
 #include "tally-server/host/online/throttle.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 enum { HOUR_WINDOW = 61, RESERVE_MAX = 10, FILE_BYTES = 20 * THROTTLE_MINUTES };
 enum { FAILURES_TO_PAUSE = 3, PAUSE_FIRST_MIN = 5, PAUSE_MAX_MIN = 60 };
+enum { LOCK_TRIES = 500, LOCK_PAUSE_US = 2000 };
 
 static const char NAME[] = "mail-throttle";
 
@@ -81,6 +84,32 @@ bool throttle_allows(const struct throttle *t, const struct throttle_limits *lim
 	return (!throttle_is_paused(t) || t->now >= t->probe_at) &&
 	       has_room(t, HOUR_WINDOW, limits->per_hour, is_for_members) &&
 	       has_room(t, THROTTLE_MINUTES, limits->per_day, is_for_members);
+}
+
+enum status throttle_take(const struct dir *shared, const struct throttle_limits *limits,
+                          bool is_for_members, struct fault *fault)
+{
+	const struct path path = dir_path(shared, "lock");
+	struct throttle t;
+	int lock;
+	enum status st = file_lock(&lock, path.text);
+
+	for (int i = 0; st == ST_AGAIN && i < LOCK_TRIES; i++) {
+		(void)usleep(LOCK_PAUSE_US);
+		st = file_lock(&lock, path.text);
+	}
+	if (st != ST_OK)
+		return st == ST_AGAIN ? ST_QUOTA : dir_refuse(shared, fault, st, "lock");
+	throttle_load(&t, shared, clock_unix_min());
+	if (has_room(&t, 1, limits->per_minute, is_for_members) &&
+	    throttle_allows(&t, limits, is_for_members)) {
+		t.sent[0]++;
+		st = throttle_save(&t, shared, fault);
+	} else {
+		st = ST_QUOTA;
+	}
+	file_unlock(lock);
+	return st;
 }
 
 void throttle_fail(struct throttle *t)

@@ -25,10 +25,12 @@ enum status web_configure(struct online *o, struct fault *fault)
 	struct draft d;
 	enum status st = ST_OK;
 
-	if (o->answer[ANSWER_PORT][0] == '\0')
+	if (o->hosted == NULL && o->answer[ANSWER_PORT][0] == '\0')
 		return step_answers(o, fault);
 	if (!has_election && dir_has(work, "enrolled") && dir_has(gateway, "gateway.ini"))
 		return ST_OK;   /* keep the settings until the chain has been read after a restart */
+	if (o->hosted != NULL && (st = dir_make(&o->dir.result, fault, ".", FILE_PUBLIC)) != ST_OK)
+		return st;   /* a confined gateway can only read folders that existed at its start */
 	if (!has_election)
 		(void)dir_remove(gateway, LAYOUT_MANIFEST);
 	else if ((st = dir_publish(gateway, fault, "gateway.key", work,
@@ -43,10 +45,13 @@ enum status web_configure(struct online *o, struct fault *fault)
 		(void)fputs(o->conductor.fingerprint, d.f);
 	else
 		(void)fprintf(d.f, "%064d", 0);
-	(void)fprintf(d.f, "\ndata = %s\n[http]\nport = %s\nstatus = ../status\n"
+	if (o->is_test)
+		(void)fputs("\ndiscard_waiting = 1", d.f);
+	(void)fprintf(d.f, "\ndata = %s\n[http]\n%s = %s\nstatus = ../status\n"
 	              "result = ../result\n[trustees]\npublic = ../public\ninbox = ../inbox\n",
 	              o->is_system ? "/var/lib/kalpis-online-gateway/data" : "../gateway-data",
-	              o->answer[ANSWER_PORT]);
+	              o->hosted == NULL ? "port" : "socket",
+	              o->hosted == NULL ? o->answer[ANSWER_PORT] : o->hosted->socket);
 	return draft_save(&d, gateway, "gateway.ini", FILE_PUBLIC, fault);
 }
 

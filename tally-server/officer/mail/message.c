@@ -5,6 +5,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
+#include "common/office/key_holders.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
 #include "common/text/unicode.h"
@@ -22,7 +23,7 @@
 #include <time.h>
 
 enum {
-	LINE_BYTES = 2 * LIMIT_TEXT_BYTES + 512,
+	LINE_BYTES = 8 * LIMIT_TEXT_BYTES,
 	CELL_BYTES = LIMIT_TEXT_BYTES + 64,
 	BODY_COLUMNS = 72,         /* of an encoded line, before a soft break */
 	SUBJECT_COLUMNS = 42       /* of the text in an encoded word, before one more character */
@@ -314,37 +315,60 @@ static void put_instructions(const struct body *b, const struct mail_message *me
 	}
 }
 
+static void put_lines(const struct body *b, const char *text)
+{
+	for (const char *p = text; *p != '\0'; p += *p == '\n') {
+		size_t len = strcspn(p, "\n");
+
+		line(b, "%.*s", (int)len, p);
+		p += len;
+	}
+}
+
+static bool is_said(const char *text)
+{
+	return text != NULL && text[0] != '\0';
+}
+
 static void put_language(const struct body *b, const struct mail_message *message,
                          uint16_t language)
 {
 	const struct manifest *m = message->m;
 	const char *tag = m->languages[language];
+	char holders[KEY_HOLDERS_TEXT];
 
 	line(b, "%s", words_in(tag, message->kind == MAIL_REMINDER ? REMINDER : DO_NOT_FORWARD));
 	put(b->w, "\n");
 	if (m->rehearsal)
 		line(b, "%s", words_in(tag, "REHEARSAL: this is not an election."));
 	line(b, "%s", m->title.in[language]);
+	if (is_said(message->organisation))
+		line(b, words_in(tag, "Organised by: %s"), message->organisation);
 	put_hours(b, message, tag);
-	if (message->holder != NULL && message->holder[0] != '\0')
+	if (is_said(message->holder))
 		line(b, words_in(tag, "This code is for %s."), message->holder);
 	if (message->is_replacement)
 		line(b, "%s", words_in(tag, "This is a new code. Your earlier code no longer works."));
 	put(b->w, "\n");
+	if (language == 0 && is_said(message->note)) {
+		put_lines(b, message->note);
+		put(b->w, "\n");
+	}
 	put_instructions(b, message, tag);
 	line(b, "%s", words_in(tag, "Vote in private. You can vote only once, and you cannot change "
 	                       "your vote afterwards."));
+	if (message->is_online)
+		line(b, "%s", key_holders_sentence(holders, m, tag));
 	line(b, words_in(tag, "Help: %s"), m->remote.help.in[language]);
 }
 
 static void put_body(const struct body *b, const struct mail_message *message)
 {
 	if (message->kind == MAIL_NOTICE) {
-		for (const char *p = message->text; *p != '\0'; p += *p == '\n') {
-			size_t len = strcspn(p, "\n");
-
-			line(b, "%.*s", (int)len, p);
-			p += len;
+		put_lines(b, message->text);
+		if (is_said(message->organisation)) {
+			put(b->w, "\n");
+			line(b, "%s", message->organisation);
 		}
 		return;
 	}

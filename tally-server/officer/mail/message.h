@@ -27,6 +27,8 @@ struct mail_message {
 	const struct print_card *card;      /* of MAIL_CARD */
 	const char *subject, *text;         /* of MAIL_NOTICE */
 	const char *holder;                 /* whose code it is; NULL or "": not said */
+	const char *organisation;           /* NULL or "": not said */
+	const char *note;                   /* lines above the instructions; NULL or "": none */
 	bool is_replacement;                /* the voter had another code before */
 	bool is_online;                     /* the election has no voting cards on paper */
 	bool is_code_apart;                 /* the link has no code */

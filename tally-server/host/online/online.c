@@ -1,0 +1,114 @@
+/*
+ * online.c: opens an online election, and derives what follows from its settings.
+ */
+#include "tally-server/host/online/online.h"
+
+#include "common/base/alloc.h"
+#include "common/office/office.h"
+#include "common/words/words.h"
+#include "crypto/mem.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum status online_use_hosted(struct online *o, const char *folder, bool needs_password,
+                              struct fault *fault)
+{
+	struct dir settings;
+	enum status st = dir_open(&settings, folder, fault);
+
+	if (st != ST_OK)
+		return st;
+	if ((o->hosted = alloc_zero(1, sizeof(*o->hosted))) == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	return hosted_read(o->hosted, &settings, needs_password, fault);
+}
+
+enum status online_open(struct online **out, const char *home, const char *hosted_folder,
+                        struct fault *fault)
+{
+	struct online *o = *out = alloc_zero(1, sizeof(*o));
+	enum status st;
+
+	if (o == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if ((st = online_use_hosted(o, hosted_folder, false, fault)) == ST_OK &&
+	    (st = home_open(&o->dir, home, fault)) == ST_OK)
+		answers_load(o);
+	return st;
+}
+
+void online_free(struct online *o)
+{
+	if (o == NULL)
+		return;
+	if (o->hosted != NULL)
+		hosted_free(o->hosted);
+	free(o->hosted);
+	form_free(o->form);
+	mem_wipe(o, sizeof(*o));
+	free(o);
+}
+
+bool online_is_rehearsal(const struct online *o)
+{
+	return strncmp(o->answer[ANSWER_ADDRESS], "http://", 7) == 0;
+}
+
+bool online_has_people(const struct online *o)
+{
+	return strcmp(o->answer[ANSWER_KEY_HOLDERS], "server") != 0;
+}
+
+unsigned int online_trustees(const struct online *o)
+{
+	unsigned int count = ONLINE_TRUSTEES_MIN;
+
+	while (online_has_people(o) && count < ONLINE_TRUSTEES_MAX &&
+	       o->answer[ANSWER_TRUSTEE_1 + count][0] != '\0')
+		count++;
+	return count;
+}
+
+unsigned int online_threshold(const struct online *o)
+{
+	return online_trustees(o) / 2 + 1;
+}
+
+void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *o, uint64_t minutes)
+{
+	zone_enter(o->answer[ANSWER_ZONE]);
+	clock_format_here(out, minutes);
+	zone_leave();
+}
+
+const char *online_advice(const struct online *o, const char *terminal, const char *console)
+{
+	return words_in(o->language, o->hosted == NULL ? terminal : console);
+}
+
+enum status online_verify(struct audit *out, const struct online *o, struct fault *fault)
+{
+	uint8_t fingerprint[32];
+	const enum status st = layout_fingerprint(fingerprint, &o->dir.work, fault);
+
+	*out = (struct audit){ .election = NULL };
+	return st != ST_OK ? st :
+	       office_archive(out, dir_path(&o->dir.work, LAYOUT_ARCHIVE).text, fingerprint, fault);
+}
+
+void online_quote(char out[static ONLINE_TEXT], const struct online *o, const char *message)
+{
+	size_t len = 0;
+
+	out[0] = '\0';
+	if (message[0] != '\0')
+		len = (size_t)snprintf(out, ONLINE_TEXT, "%s\n",
+		                       words_in(o->language, "A message from the organiser:"));
+	while (message[0] != '\0' && len < ONLINE_TEXT) {
+		const size_t line = strcspn(message, "\n");
+
+		len += (size_t)snprintf(out + len, ONLINE_TEXT - len, "> %.*s\n", (int)line, message);
+		message += line + (message[line] == '\n');
+	}
+}

@@ -1,0 +1,63 @@
+/*
+ * server_keys.c: passes questions to the operator, and erases the keys.
+ */
+#include "tally-server/host/online/server_keys.h"
+
+#include "common/words/words.h"
+#include "tally-server/host/local_trustees.h"
+
+static const char ERASED[] = "keys-erased";
+
+bool server_keys_question(struct auto_question *out, const struct online *o)
+{
+	return !online_has_people(o) && online_phase(o) < ONLINE_FINAL &&
+	       auto_record_pending(out, dir_path(&o->dir.work, LAYOUT_AUTOMATIC).text);
+}
+
+bool server_keys_remain(const struct online *o)
+{
+	return !online_has_people(o) && !dir_has(&o->dir.work, ERASED);
+}
+
+static enum status ask_operator(const struct online *o, const struct auto_question *q,
+                                struct fault *fault)
+{
+	char text[ONLINE_TEXT];
+	enum status st;
+
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The election at %s is waiting for "
+	               "your approval.\n\n%s\n\nTo approve, run this on the server: kalpis %s approve "
+	               "%s"), o->answer[ANSWER_ADDRESS], q->text, o->hosted == NULL ? "online" : "server",
+	               q->id);
+	st = outbox_tell_operator(o, host_name("question-%s", q->id), text, fault);
+	if (st != ST_OK || o->hosted == NULL)
+		return st;
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The election cannot go on until the "
+	               "server's operator (%s) approves it. The operator was asked this:\n\n%s"),
+	               o->hosted->operator_address, q->text);
+	return outbox_tell_organiser(o, host_name("waiting-%s", q->id), text, fault);
+}
+
+/* After a result the signing keys stay, for a tie.  Without one nothing more is signed, and an
+ * election that the organiser abandoned has no chain that would let a trustee erase its key. */
+static enum status erase(struct online *o, struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	if (online_phase(o) == ONLINE_FINAL)
+		st = local_trustees_erase(&o->conductor, fault);
+	else
+		dir_empty(&o->dir.work, LAYOUT_AUTOMATIC);
+	o->needs_backup = true;
+	o->next_backup_ms = 0;
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, ERASED) : st;
+}
+
+enum status step_server_keys(struct online *o, struct fault *fault)
+{
+	struct auto_question q;
+
+	if (server_keys_question(&q, o))
+		return ask_operator(o, &q, fault);
+	return server_keys_remain(o) && online_phase(o) >= ONLINE_FINAL ? erase(o, fault) : ST_OK;
+}

@@ -1,0 +1,19 @@
+/*
+ * server_keys.h: the service's part when this server holds the keys (docs/spec/auto-trustee.md).
+ */
+#ifndef KALPIS_HOST_ONLINE_SERVER_KEYS_H
+#define KALPIS_HOST_ONLINE_SERVER_KEYS_H
+
+#include "common/office/auto_record.h"
+#include "tally-server/host/online/online.h"
+
+/* Mails the operator what the automatic trustees ask, and erases the decryption keys once the
+ * election is over. */
+online_step step_server_keys;
+
+/* The question that the operator has not answered yet.  False: there is none. */
+bool server_keys_question(struct auto_question *out, const struct online *o);
+/* The election has decryption keys on this server that are still to be erased. */
+bool server_keys_remain(const struct online *o);
+
+#endif

@@ -1,0 +1,98 @@
+/*
+ * lost_link.c: turns a form or a confirmation into the name of an empty file in the inbox.
+ */
+#include "voter-client/gateway/lost_link.h"
+
+#include "common/base/file.h"
+#include "common/text/hex.h"
+#include "crypto/hash.h"
+
+#include <ctype.h>
+#include <fcntl.h>
+#include <microhttpd.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+static const char PATH[] = "/lost", FIELD[] = "address=";
+
+bool lost_link_has_path(const struct inbox *in, const char *path)
+{
+	return in->public_folder[0] != '\0' && strncmp(path, PATH, strlen(PATH)) == 0 &&
+	       (path[strlen(PATH)] == '\0' || path[strlen(PATH)] == '/');
+}
+
+static bool has_file(const char *folder, const char *prefix, const char *rest)
+{
+	char path[LIMIT_PATH_BYTES];
+
+	(void)snprintf(path, sizeof(path), "%s/%s%s", folder, prefix, rest);
+	return file_is_there(path);
+}
+
+static void hash_text(char out[static 2 * HASH256_BYTES + 1], const char *text, size_t len)
+{
+	uint8_t digest[HASH256_BYTES];
+
+	hash256(digest, text, len);
+	hex_encode(out, digest, sizeof(digest));
+}
+
+/* The file is not synced, because anybody can send a request and ballots must not wait for it. */
+static bool store_request(const struct inbox *in, const uint8_t *body, size_t len)
+{
+	char form[LOST_LINK_BODY_BYTES + 1] = "", id[2 * HASH256_BYTES + 1], path[LIMIT_PATH_BYTES];
+	char *address = form + strlen(FIELD);
+	struct file_names waiting;
+	int fd;
+
+	if (len > strlen(FIELD) && memcmp(body, FIELD, strlen(FIELD)) == 0)
+		memcpy(form, body, len);
+	address[strcspn(address, "&")] = '\0';
+	for (char *p = address; (p = strchr(p, '+')) != NULL;)
+		*p = ' ';
+	(void)MHD_http_unescape(address);
+	address += strspn(address, " \t");
+	for (len = strlen(address); len > 0 && isspace((unsigned char)address[len - 1]);)
+		len--;
+	for (size_t i = 0; i < len; i++)
+		address[i] = (char)tolower((unsigned char)address[i]);
+	hash_text(id, address, len);
+	if (file_list(&waiting, in->folder, LOST_LINK_WAITING_MAX - 1) != ST_OK)
+		return false;
+	file_names_free(&waiting);
+	(void)snprintf(path, sizeof(path), "%s/lost-%s", in->folder, id);
+	fd = open(path, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+	return fd >= 0 && close(fd) == 0;
+}
+
+static struct lost_link_reply answer_token(const struct inbox *in, const char *token, bool is_post)
+{
+	char id[2 * HASH256_BYTES + 1], path[LIMIT_PATH_BYTES];
+
+	hash_text(id, token, strlen(token));
+	if (!has_file(in->public_folder, "renew-", id) || has_file(in->folder, "renew-", token))
+		return (struct lost_link_reply){ MHD_HTTP_NOT_FOUND, "lost-expired.html" };
+	if (!is_post)
+		return (struct lost_link_reply){ MHD_HTTP_OK, "lost-confirm.html" };
+	(void)snprintf(path, sizeof(path), "%s/renew-%s", in->folder, token);
+	if (file_write(path, "", 0, FILE_SAME, FILE_PRIVATE) != ST_OK)
+		return (struct lost_link_reply){ MHD_HTTP_SERVICE_UNAVAILABLE, "lost-busy.html" };
+	return (struct lost_link_reply){ MHD_HTTP_OK, "lost-confirmed.html" };
+}
+
+struct lost_link_reply lost_link_answer(const struct inbox *in, const char *path, bool is_post,
+                                        const uint8_t *body, size_t len)
+{
+	const char *token = path + strlen(PATH) + (path[strlen(PATH)] == '/');
+
+	if (!has_file(in->public_folder, "lost.html", ""))
+		return (struct lost_link_reply){ MHD_HTTP_SEE_OTHER, NULL };
+	if (token[0] != '\0')
+		return answer_token(in, token, is_post);
+	if (!is_post)
+		return (struct lost_link_reply){ MHD_HTTP_OK, "lost.html" };
+	if (!store_request(in, body, len))
+		return (struct lost_link_reply){ MHD_HTTP_SERVICE_UNAVAILABLE, "lost-busy.html" };
+	return (struct lost_link_reply){ MHD_HTTP_OK, "lost-asked.html" };
+}
