@@ -7,11 +7,12 @@
 #ifndef KALPIS_HOST_ONLINE_BACKUP_H
 #define KALPIS_HOST_ONLINE_BACKUP_H
 
+#include "tally-server/host/backup/sealed_file.h"
 #include "tally-server/host/layout.h"
 
 struct online;
 
-enum { BACKUP_RECOVERY_KEY_BYTES = 32 };
+enum { BACKUP_RECOVERY_KEY_BYTES = SEALED_FILE_KEY_BYTES };
 
 MUST_USE enum status step_backup(struct online *o, struct fault *fault);
 /* True from the opening until a backup records it.  A server that is restored from an earlier
