@@ -25,6 +25,8 @@ static const struct command COMMANDS[] = {
 	  "kalpis-trustee", WORDS("hold the votes of a meeting on this computer") },
 	{ NULL, "online", "kalpis-host", "online", "kalpis-online",
 	  WORDS("hold an election on the internet, from this server") },
+	{ NULL, "server", "kalpis-server", NULL, "kalpis-server",
+	  WORDS("run a server on which organisers hold elections from a browser") },
 	{ NULL, "form", "tally-officer", "form", "kalpis-trustee",
 	  WORDS("create a spreadsheet in which to describe your election") },
 	{ NULL, "publish", "voter-observer", "publish", "kalpis-observer",

@@ -7,16 +7,18 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/supervisor/launcher.h"
+#include "tally-server/supervisor/operator/commands.h"
 #include "tally-server/supervisor/serve.h"
 #include "tally-server/supervisor/settings.h"
 
-static const char *home_option, *run_option;
+static const char *run_option;
 static bool has_no_web;
 static struct dir home, run;
 
 /* The installed supervisor only names the folder of sockets, which belongs to the launcher. */
 static enum status find_folders(bool makes_run, struct fault *fault)
 {
+	const char *home_option = commands_options.home;
 	struct dir here;
 	enum status st;
 
@@ -44,17 +46,79 @@ static int run_web(void)
 	       CLI_YES : cli_fault(&fault);
 }
 
+#define HOME_OPTION { "home", 'H', CLI_TEXT, &commands_options.home, "FOLDER", \
+                      "the server's folder (default: " SETTINGS_HOME ")", 0, 0, false }
+
 static const struct cli_option SERVE[] = {
 	{ "no-web", 0, CLI_FLAG, &has_no_web, NULL,
 	  "leave the web processes to `kalpis-server web`, run by another user", 0, 0, false },
-	{ "home", 'H', CLI_TEXT, &home_option, "FOLDER",
-	  "the server's folder (default: " SETTINGS_HOME ")", 0, 0, false },
+	HOME_OPTION,
 	{ "run", 0, CLI_TEXT, &run_option, "FOLDER",
 	  "the folder of sockets (default: " SETTINGS_RUN ", or FOLDER/run with --home)", 0, 0, false },
-	{ NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
+	{ 0 }
+};
+
+static const struct cli_option SETUP[] = {
+	{ "config", 'c', CLI_TEXT, &commands_options.config, "FILE",
+	  "take the settings from a file like server.ini, and ask nothing", 0, 0, false },
+	HOME_OPTION,
+	{ 0 }
+};
+
+static const struct cli_option STATUS[] = { HOME_OPTION, { 0 } };
+
+static const struct cli_option TOKEN[] = {
+	{ "days", 0, CLI_NUMBER, &commands_options.days, "N", "how long the token lasts (default: 365)",
+	  1, 3650, false },
+	{ "revoke", 0, CLI_TEXT, &commands_options.revoke, "WHICH",
+	  "revoke the token with this number, or all tokens and logins of this address", 0, 0, false },
+	HOME_OPTION,
+	{ 0 }
+};
+
+static const struct cli_option APPROVE[] = {
+	{ "yes", 'y', CLI_FLAG, &commands_options.yes, NULL, "approve without asking", 0, 0, false },
+	{ "no", 0, CLI_FLAG, &commands_options.no, NULL, "refuse without asking", 0, 0, false },
+	HOME_OPTION,
+	{ 0 }
+};
+
+static const struct cli_option BACKUP[] = {
+	{ "watch", 0, CLI_FLAG, &commands_options.watch, NULL,
+	  "keep making backups; the server does this by itself", 0, 0, false },
+	HOME_OPTION,
+	{ 0 }
+};
+
+static const struct cli_option RESTORE[] = {
+	{ "port", 'p', CLI_NUMBER, &commands_options.port, "N",
+	  "the backup server's SSH port (default: 22)", 1, 65535, false },
+	HOME_OPTION,
+	{ 0 }
+};
+
+static const struct cli_operand AN_ADDRESS[] = {
+	{ "ADDRESS", CLI_TEXT, &commands_options.operand, 0, 0, true }, { 0 }
+};
+static const struct cli_operand AN_ID[] = {
+	{ "ID", CLI_TEXT, &commands_options.operand, 0, 0, true }, { 0 }
+};
+static const struct cli_operand A_PLACE[] = {
+	{ "PLACE", CLI_TEXT, &commands_options.operand, 0, 0, false }, { 0 }
 };
 
 static const struct cli_command COMMANDS[] = {
+	{ "setup", "set up the server, or change its settings", NULL, SETUP, NULL, commands_setup },
+	{ "status", "show the services, the backup and the elections",
+	  "The exit code is 1 if something needs you.", STATUS, NULL, commands_status },
+	{ "token", "issue, list or revoke tokens for organisers' scripts",
+	  "Without ADDRESS, it lists the valid tokens.", TOKEN, AN_ADDRESS, commands_token },
+	{ "approve", "answer a question that an election's automatic trustee has asked",
+	  "Without ID, it shows the open questions.", APPROVE, AN_ID, commands_approve },
+	{ "backup", "bring the backup up to date now", NULL, BACKUP, NULL, commands_backup },
+	{ "restore", "continue a lost server on this one",
+	  "PLACE is where the backups went: USER@HOST:FOLDER, or an absolute path. The recovery key "
+	  "is asked for, or is the first line of standard input.", RESTORE, A_PLACE, commands_restore },
 	{ "serve", "run the server", "SIGTERM stops it and all elections; they continue when it is "
 	  "started again.", SERVE, NULL, run_serve },
 	{ "web", "run only the console and the gateways", NULL, SERVE + 1, NULL, run_web },

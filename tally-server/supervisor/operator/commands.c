@@ -1,0 +1,264 @@
+/*
+ * commands.c: opens the home folder for each command, and talks to the operator.
+ */
+#include "tally-server/supervisor/operator/commands.h"
+
+#include "common/base/cli.h"
+#include "common/base/clock.h"
+#include "common/text/number.h"
+#include "crypto/mem.h"
+#include "tally-server/host/online/online.h"
+#include "tally-server/supervisor/operator/backups.h"
+#include "tally-server/supervisor/operator/overview.h"
+#include "tally-server/supervisor/operator/parts.h"
+#include "tally-server/supervisor/operator/questions.h"
+#include "tally-server/supervisor/operator/restore.h"
+#include "tally-server/supervisor/operator/site.h"
+#include "tally-server/supervisor/tokens.h"
+
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { DAY_S = 24 * 3600 };
+
+struct commands_options commands_options = { .days = 365, .port = 22 };
+static const struct commands_options *const opt = &commands_options;
+
+static int finish(enum status st, const struct fault *fault)
+{
+	return st == ST_OK ? cli_done(CLI_YES) : cli_fault(fault);
+}
+
+static enum status open_home(struct dir *home, bool may_create, struct fault *fault)
+{
+	const char *path = opt->home != NULL ? opt->home : SETTINGS_HOME;
+	enum status st;
+
+	talk_begin();
+	if (opt->home != NULL && may_create)
+		(void)mkdir(path, 0700);   /* dir_open reports a failure */
+	if (opt->home == NULL && access(path, W_OK) != 0) {
+		(void)fault_set(fault, ST_DENIED, "the folder %s cannot be written", path);
+		fault_next(fault, "Install the package kalpis-server, and use sudo.");
+		return ST_DENIED;
+	}
+	return (st = dir_open(home, path, fault)) == ST_OK ? home_become_owner(home, fault) : st;
+}
+
+static int with_settings(enum status (*command)(const struct settings *, struct fault *))
+{
+	static struct settings s;
+	struct fault fault = { 0 };
+	struct dir home;
+	enum status st = open_home(&home, false, &fault);
+
+	home_drop_root();
+	if (st == ST_OK && (st = settings_load(&s, home.path, &fault)) == ST_OK)
+		st = command(&s, &fault);
+	settings_free(&s);
+	return finish(st, &fault);
+}
+
+static int misuse(const char *what)
+{
+	struct fault fault;
+
+	(void)fault_set(&fault, ST_USAGE, "%s", fault_word(what));
+	return cli_misuse(&fault);
+}
+
+/* --- setup and restore ------------------------------------------------------------------------ */
+
+static enum status start_site(const struct dir *home, struct fault *fault)
+{
+	static struct settings s;
+	enum status st = settings_load(&s, home->path, fault);
+
+	if (st == ST_OK)
+		st = opt->home == NULL ? site_install(&s, fault) : site_write(&s, fault);
+	if (st == ST_OK && opt->home != NULL) {
+		talk_say(TALK_PLAIN, "Start these two programs:");
+		printf("kalpis-server serve --home %s\ncaddy run --config %s/Caddyfile\n", home->path,
+		       home->path);
+	}
+	if (st == ST_OK)
+		talk_say(TALK_NEXT, "Organisers log in at %s", s.console);
+	settings_free(&s);
+	return st;
+}
+
+int commands_setup(void)
+{
+	struct fault fault = { 0 };
+	struct dir home;
+	enum status st = open_home(&home, true, &fault);
+
+	if (st == ST_OK && opt->config == NULL && !talk_is_there())
+		return misuse(FAULT_TEXT("run the setup in a terminal, or give --config FILE"));
+	if (st != ST_OK ||
+	    (st = questions_answer(&home, opt->home == NULL, opt->config, &fault)) != ST_OK)
+		return finish(st, &fault);
+	talk_say(TALK_OK, "The settings are saved.");
+	return finish(start_site(&home, &fault), &fault);
+}
+
+static enum status read_recovery_key(char line[static TALK_LINE], struct fault *fault)
+{
+	if (talk_is_there() ?
+	    answer_ask_hidden(line, talk_word("Paste the recovery key from where you keep it")) != ST_OK :
+	    fgets(line, TALK_LINE, stdin) == NULL)
+		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
+	line[strcspn(line, "\r\n")] = '\0';
+	return ST_OK;
+}
+
+static enum status restore(const struct dir *home, struct fault *fault)
+{
+	const struct dir work = dir_child(home, PARTS_WORK);
+	const struct offsite from = { &work, opt->operand, (unsigned int)opt->port };
+	char key[DIR_TEXT], when[CLOCK_TEXT_BYTES];
+	uint64_t minutes = 0;
+	enum status st;
+
+	if ((st = restore_check_empty(home, fault)) != ST_OK ||
+	    (st = dir_make(&work, fault, ".", FILE_PRIVATE)) != ST_OK ||
+	    (from.place[0] != '/' && (st = offsite_ssh_key(&work, key, fault)) != ST_OK))
+		return st;
+	if ((st = read_recovery_key(key, fault)) == ST_OK)
+		st = restore_server(home, &minutes, &from, key, fault);
+	mem_wipe(key, sizeof(key));
+	if (st != ST_OK)
+		return st;
+	clock_format_here(when, minutes);
+	talk_say(TALK_OK, "The server is restored as it was on %s. Never start the old server again.",
+	         when);
+	if ((st = start_site(home, fault)) != ST_OK)
+		fault_why(fault, "The restore itself is complete. Afterwards, run kalpis server setup and "
+		          "keep every answer.");
+	return st;
+}
+
+int commands_restore(void)
+{
+	struct fault fault = { 0 };
+	struct dir home;
+
+	if (!offsite_is_place(opt->operand))
+		return misuse(FAULT_TEXT("give a folder like backup@other.example.org:kalpis"));
+	return open_home(&home, true, &fault) != ST_OK ? cli_fault(&fault) :
+	       finish(restore(&home, &fault), &fault);
+}
+
+/* --- the others ------------------------------------------------------------------------------- */
+
+static enum status back_up(const struct settings *s, struct fault *fault)
+{
+	enum status st;
+
+	if (opt->watch)
+		backups_watch(s->home.path);
+	if ((st = backups_make(s, fault)) == ST_OK)
+		talk_say(TALK_OK, "The backup at %s is up to date.", s->backup);
+	return st;
+}
+
+int commands_backup(void)
+{
+	return with_settings(back_up);
+}
+
+static void list_tokens(struct store *store)
+{
+	json_t *rows = tokens_list(store);
+	char expires[CLOCK_TEXT_BYTES];
+
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		const json_t *row = json_array_get(rows, i);
+
+		clock_format(expires, store_number_of(row, "expires"), true);
+		printf("number=%llu address=%s expires=%s\n", (unsigned long long)store_number_of(row, "id"),
+		       store_text_of(row, "address"), expires);
+	}
+	json_decref(rows);
+}
+
+static enum status change_tokens(struct store *store, const struct settings *s, struct fault *fault)
+{
+	const char *given = opt->revoke != NULL ? opt->revoke : opt->operand;
+	char address[MAIL_ADDRESS_BYTES] = "", token[TOKENS_TEXT_BYTES];
+	uint64_t number = 0;
+
+	if ((opt->revoke == NULL || number_decode(&number, given, strlen(given), INT64_MAX) != ST_OK) &&
+	    !tokens_address(address, given))
+		return fault_set(fault, ST_FORMAT, "\"%s\" is not an email address", given);
+	if (opt->revoke != NULL) {
+		if ((number = tokens_revoke(store, number, address)) == 0)
+			return fault_set(fault, ST_NOT_FOUND, "there is no such token");
+		printf("revoked=%llu\n", (unsigned long long)number);
+		return ST_OK;
+	}
+	if (!settings_lists(s, address) &&
+	    store_number(store, "SELECT 1 FROM organisers WHERE address = ?", "t", address) == 0) {
+		(void)fault_set(fault, ST_DENIED, "%s is not an organiser", address);
+		fault_next(fault, "Run: %s", "sudo kalpis server setup");
+		return ST_DENIED;
+	}
+	number = tokens_issue(store, token, TOKENS_SCRIPT, address, opt->days * DAY_S);
+	if (store->st == ST_OK)
+		printf("number=%llu\ntoken=%s\n", (unsigned long long)number, token);
+	mem_wipe(token, sizeof(token));
+	return ST_OK;
+}
+
+static enum status manage_tokens(const struct settings *s, struct fault *fault)
+{
+	struct store store;
+	enum status st = store_open(&store, &s->home, fault);
+
+	if (st == ST_OK) {
+		if (opt->operand == NULL && opt->revoke == NULL)
+			list_tokens(&store);
+		else
+			st = change_tokens(&store, s, fault);
+		if (store.st != ST_OK)
+			st = dir_refuse(&s->home, fault, store.st, STORE_FILE);
+	}
+	store_close(&store);
+	return st;
+}
+
+int commands_token(void)
+{
+	if (opt->operand != NULL && opt->revoke != NULL)
+		return misuse(FAULT_TEXT("give either an address or --revoke"));
+	return with_settings(manage_tokens);
+}
+
+static bool is_well;
+
+static enum status show_status(const struct settings *s, struct fault *fault)
+{
+	return overview_status(s, &is_well, fault);
+}
+
+int commands_status(void)
+{
+	const int code = with_settings(show_status);
+
+	return code == CLI_YES && !is_well ? CLI_NO : code;
+}
+
+static enum status approve(const struct settings *s, struct fault *fault)
+{
+	return overview_approve(s, opt->operand, opt->yes ? OVERVIEW_YES : opt->no ? OVERVIEW_NO :
+	                        OVERVIEW_ASK, fault);
+}
+
+int commands_approve(void)
+{
+	if ((opt->yes && opt->no) || ((opt->yes || opt->no) && opt->operand == NULL) ||
+	    (opt->operand != NULL && !opt->yes && !opt->no && !talk_is_there()))
+		return misuse(FAULT_TEXT("give the question's ID, and either --yes or --no"));
+	return with_settings(approve);
+}

@@ -1,0 +1,30 @@
+/*
+ * commands.h: the operator's commands of kalpis-server (docs/run/server.md).
+ *
+ * Started by root, each runs as the owner of the home folder.  Only `setup` and `restore` use root
+ * again, to read the operator's file and to configure Caddy and systemd.
+ */
+#ifndef KALPIS_OPERATOR_COMMANDS_H
+#define KALPIS_OPERATOR_COMMANDS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct commands_options {
+	const char *home;        /* NULL: the installed server */
+	const char *operand;     /* NULL: none was given */
+	const char *config, *revoke;
+	uint64_t days, port;
+	bool watch, yes, no;
+};
+extern struct commands_options commands_options;
+
+/* Each returns an exit code. */
+int commands_setup(void);
+int commands_token(void);
+int commands_status(void);
+int commands_approve(void);
+int commands_backup(void);
+int commands_restore(void);
+
+#endif

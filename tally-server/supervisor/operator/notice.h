@@ -1,0 +1,13 @@
+/*
+ * notice.h: mail to the operator.
+ */
+#ifndef KALPIS_OPERATOR_NOTICE_H
+#define KALPIS_OPERATOR_NOTICE_H
+
+#include "tally-server/supervisor/settings.h"
+
+/* Waits until the mail server has accepted or refused the message. */
+MUST_USE enum status notice_send(const struct settings *s, const char *subject, const char *text,
+                                 struct fault *fault);
+
+#endif

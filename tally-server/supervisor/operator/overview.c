@@ -1,0 +1,189 @@
+/*
+ * overview.c: reads the store, the backup's record and the trustees' questions.
+ */
+#include "tally-server/supervisor/operator/overview.h"
+
+#include "common/base/clock.h"
+#include "common/office/auto_record.h"
+#include "common/text/text.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/operator/parts.h"
+#include "tally-server/supervisor/operator/site.h"
+#include "tally-server/supervisor/records.h"
+
+#include <string.h>
+#include <sys/statvfs.h>
+
+enum { BACKUP_LATE_MIN = 10, FREE_MB_MIN = 1024 };
+
+static enum status read_elections(json_t **rows, const struct settings *s, struct fault *fault)
+{
+	struct store store;
+	enum status st = store_open(&store, &s->home, fault);
+
+	*rows = store_rows(&store, "SELECT id, name, creator, is_started, service FROM elections ORDER "
+	                   "BY id", "");
+	if (st == ST_OK && (st = store.st) != ST_OK)
+		(void)fault_set(fault, st, "%s cannot be read: %s", STORE_FILE, fault_reason(st));
+	store_close(&store);
+	return st;
+}
+
+static struct dir trustee_folder(const struct settings *s, const json_t *row)
+{
+	const struct dir election = folders_of(&s->home, FOLDERS_ELECTIONS, store_number_of(row, "id"));
+
+	return dir_child(&election, dir_has(&election, "trustee") ? "trustee" : "private/trustee");
+}
+
+static void say_lines(enum talk_sign sign, char *text)
+{
+	for (char *line; (line = strsep(&text, "\n")) != NULL; sign = TALK_PLAIN) {
+		text_mask(line);
+		if (line[0] != '\0')
+			talk_say(sign, "%s", line);
+	}
+}
+
+/* --- the status ------------------------------------------------------------------------------- */
+
+static bool show_services(const struct settings *s)
+{
+	struct fault fault = { 0 };
+	int lock;
+
+	if (file_lock(&lock, dir_path(&s->home, FOLDERS_LOCK).text) != ST_AGAIN) {
+		file_unlock(lock);
+		talk_say(TALK_STOP, "The service is not running. Start it with: %s",
+		         strcmp(s->home.path, SETTINGS_HOME) == 0 ?
+		         "systemctl start kalpis-server kalpis-web" : "kalpis server serve --home FOLDER");
+	} else if (dir_has(&s->home, FOLDERS_FAILING)) {
+		talk_say(TALK_STOP, "An election's service keeps stopping. The server's log has its number, "
+		         "and the reason is in %s/elections/NUMBER/server.log.", s->home.path);
+	} else if (site_check_health(s, false, &fault) != ST_OK) {
+		talk_fault(&fault);
+	} else {
+		talk_say(TALK_OK, "The console answers at %s", s->console);
+		return true;
+	}
+	return false;
+}
+
+static bool show_backup(const struct settings *s)
+{
+	const struct dir work = dir_child(&s->home, PARTS_WORK);
+	const uint64_t saved = dir_number(&work, PARTS_SAVED);
+	const bool is_recent = clock_unix_min() <= saved + BACKUP_LATE_MIN;
+	char problem[DIR_TEXT], when[CLOCK_TEXT_BYTES];
+
+	if (s->backup[0] == '\0') {
+		talk_say(TALK_WAIT, "Without backups, every election is lost if this server's disk is.");
+		return true;
+	}
+	clock_format_here(when, saved);
+	if (saved == 0)
+		talk_say(TALK_STOP, "No backup has been made yet.");
+	else
+		talk_say(is_recent ? TALK_OK : TALK_STOP, "The last complete backup is from %s.", when);
+	if (!dir_get(&work, problem, sizeof(problem), PARTS_PROBLEM))
+		return is_recent;
+	say_lines(TALK_STOP, problem);
+	return false;
+}
+
+static bool show_disk(const struct settings *s)
+{
+	struct statvfs disk;
+	const unsigned long long mb = statvfs(s->home.path, &disk) != 0 ? 0 :
+	                              (unsigned long long)disk.f_bavail * disk.f_frsize >> 20;
+
+	talk_say(mb >= FREE_MB_MIN ? TALK_OK : TALK_STOP, "Free space on the disk: %llu MB", mb);
+	return mb >= FREE_MB_MIN;
+}
+
+static bool show_elections(const struct settings *s, const json_t *rows)
+{
+	struct auto_question q;
+	bool is_well = true;
+
+	if (json_array_size(rows) == 0)
+		talk_say(TALK_PLAIN, "There are no elections yet.");
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		const json_t *row = json_array_get(rows, i);
+		const char *state = store_number_of(row, "is_started") == 0 ? talk_word("draft") :
+		                    store_number_of(row, "service") == RECORDS_ALWAYS ?
+		                    talk_word("running") : talk_word("finished");
+
+		printf("%4llu  %-10s %-28s %s\n", (unsigned long long)store_number_of(row, "id"), state,
+		       store_text_of(row, "name"), store_text_of(row, "creator"));
+		if (auto_record_pending(&q, trustee_folder(s, row).path)) {
+			talk_say(TALK_STOP, "This election is waiting for you. Run: sudo kalpis server approve "
+			         "%s", q.id);
+			is_well = false;
+		}
+	}
+	return is_well;
+}
+
+enum status overview_status(const struct settings *s, bool *is_well, struct fault *fault)
+{
+	json_t *rows;
+	const enum status st = read_elections(&rows, s, fault);
+
+	*is_well = show_services(s);
+	*is_well = show_backup(s) && *is_well;
+	*is_well = show_disk(s) && *is_well;
+	talk_gap();
+	*is_well = st == ST_OK && show_elections(s, rows) && *is_well;
+	json_decref(rows);
+	return st;
+}
+
+/* --- the trustees' questions ------------------------------------------------------------------ */
+
+static enum status answer(const char *folder, const char *id, enum overview_reply reply,
+                          struct fault *fault)
+{
+	unsigned int choice = reply == OVERVIEW_YES ? 1 : 2;
+	enum status st;
+
+	if (reply == OVERVIEW_ASK &&
+	    (talk_choose(&choice, 2, "Type 1 to approve or 2 to refuse. To decide later, press Enter") !=
+	     ST_OK || choice == 0))
+		return ST_OK;
+	if ((st = auto_record_answer(folder, id, choice == 1, fault)) == ST_OK)
+		talk_say(TALK_OK, "%s", choice == 1 ? talk_word("Approved. The election continues.") :
+		         talk_word("Refused. The election waits until you approve, or it is cancelled."));
+	return st;
+}
+
+enum status overview_approve(const struct settings *s, const char *id, enum overview_reply reply,
+                             struct fault *fault)
+{
+	json_t *rows;
+	struct auto_question q;
+	bool is_found = false;
+	enum status st = read_elections(&rows, s, fault);
+
+	for (size_t i = 0; st == ST_OK && i < json_array_size(rows) && !(is_found && id != NULL); i++) {
+		const json_t *row = json_array_get(rows, i);
+		const struct dir folder = trustee_folder(s, row);
+
+		if (id == NULL ? !auto_record_pending(&q, folder.path) :
+		    !auto_record_question(&q, folder.path) || strcmp(q.id, id) != 0)
+			continue;
+		is_found = true;
+		talk_say(TALK_WAIT, "Question %s, about the election %s by %s:", q.id,
+		         store_text_of(row, "name"), store_text_of(row, "creator"));
+		say_lines(TALK_PLAIN, q.text);
+		if (id != NULL)
+			st = answer(folder.path, id, reply, fault);
+		else
+			talk_say(TALK_NEXT, "To answer, run: sudo kalpis server approve %s", q.id);
+	}
+	json_decref(rows);
+	if (st == ST_OK && !is_found && id == NULL)
+		talk_say(TALK_OK, "No election is waiting for you.");
+	return st != ST_OK || is_found || id == NULL ? st :
+	       fault_set(fault, ST_NOT_FOUND, "no election has asked the question %s", id);
+}

@@ -1,0 +1,18 @@
+/*
+ * overview.h: what the operator sees of the server, and the questions of its automatic trustees.
+ * Texts from an election's folder are masked before they reach the terminal.
+ */
+#ifndef KALPIS_OPERATOR_OVERVIEW_H
+#define KALPIS_OPERATOR_OVERVIEW_H
+
+#include "tally-server/supervisor/settings.h"
+
+/* Prints the state.  *is_well is false if something needs the operator. */
+MUST_USE enum status overview_status(const struct settings *s, bool *is_well, struct fault *fault);
+
+enum overview_reply { OVERVIEW_ASK, OVERVIEW_YES, OVERVIEW_NO };
+/* Shows the question with this id and records the reply.  With id NULL it shows all open ones. */
+MUST_USE enum status overview_approve(const struct settings *s, const char *id,
+                                      enum overview_reply reply, struct fault *fault);
+
+#endif

@@ -1,0 +1,128 @@
+/*
+ * parts.c: names, encrypts and unpacks the parts of a backup.
+ */
+#include "tally-server/supervisor/operator/parts.h"
+
+#include "common/base/clock.h"
+#include "common/text/hex.h"
+#include "crypto/hash.h"
+#include "tally-server/host/online/tools.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { DIGEST_TEXT = 32 + 1, KEY_NAME_BYTES = 6 };
+
+static const char TAR[] = "part.tar", SEALED[] = "part.sealed";
+
+/* The name must not reveal the public key, with which the backup server could forge a backup. */
+enum status parts_open(struct parts *out, const struct dir *home,
+                       const uint8_t key[static SEALED_FILE_KEY_BYTES], struct fault *fault)
+{
+	uint8_t digest[HASH256_BYTES];
+	char text[2 * KEY_NAME_BYTES + 1];
+	struct hash h;
+	enum status st;
+
+	hash256_purpose(&h, "backup-folder");
+	hash_field(&h, key, SEALED_FILE_KEY_BYTES);
+	hash256_final(&h, digest);
+	hex_encode(text, digest, KEY_NAME_BYTES);
+	(void)snprintf(out->name, sizeof(out->name), "kalpis-server-%s", text);
+	memcpy(out->key, key, sizeof(out->key));
+	out->work = dir_child(home, PARTS_WORK);
+	out->folder = dir_child(&out->work, out->name);
+	st = dir_make(&out->work, fault, ".", FILE_PRIVATE);
+	return st == ST_OK ? dir_make(&out->folder, fault, ".", FILE_PRIVATE) : st;
+}
+
+struct part_name parts_find(const struct file_names *names, const char *subject)
+{
+	const size_t len = strlen(subject);
+	struct part_name found = { "" };
+
+	for (size_t i = 0; i < names->count; i++)
+		if (strncmp(names->name[i], subject, len) == 0 && names->name[i][len] == '.')
+			(void)snprintf(found.text, sizeof(found.text), "%s", names->name[i]);
+	return found;
+}
+
+uint64_t parts_minutes(const char *name)
+{
+	const char *dot = strchr(name, '.');
+
+	return dot == NULL ? 0 : strtoull(dot + 1, NULL, 10) / 60;
+}
+
+/* Also flushes the file, because a part that has its name is never checked again. */
+static enum status digest_file(char out[static DIGEST_TEXT], const struct dir *dir, const char *name,
+                               struct fault *fault)
+{
+	const struct path path = dir_path(dir, name);
+	const int fd = open(path.text, O_RDONLY | O_CLOEXEC);
+	uint8_t buffer[1 << 16], digest[HASH256_BYTES];
+	ssize_t len = -1;
+	struct hash h;
+	int error;
+
+	hash256_init(&h);
+	while (fd >= 0 && (len = read(fd, buffer, sizeof(buffer))) > 0)
+		hash_update(&h, buffer, (size_t)len);
+	error = len == 0 && fsync(fd) == 0 ? 0 : errno;
+	if (fd >= 0)
+		(void)close(fd);
+	hash256_final(&h, digest);
+	hex_encode(out, digest, DIGEST_TEXT / 2);
+	return error == 0 ? ST_OK : fault_set(fault, file_status(error), "%s cannot be read: %s",
+	                                      path.text, strerror(error));
+}
+
+enum status parts_update(const struct parts *p, struct part_name *name, const char *subject,
+                         const struct snapshot *s, struct fault *fault)
+{
+	const unsigned long long begun = clock_unix_s();
+	char stamp[SNAPSHOT_STAMP_TEXT], digest[DIGEST_TEXT];
+	struct part_name made;
+	enum status st = snapshot_stamp(s, stamp, fault);
+
+	if (st != ST_OK || strstr(name->text, stamp) != NULL)
+		return st;
+	if ((st = snapshot_pack(s, stamp, &p->work, TAR, fault)) == ST_OK &&
+	    (st = sealed_file_write(&p->work, SEALED, TAR, p->key, fault)) == ST_OK &&
+	    (st = digest_file(digest, &p->work, SEALED, fault)) == ST_OK) {
+		(void)snprintf(made.text, sizeof(made.text), "%.20s.%llu.%s.%s", subject, begun, stamp,
+		               digest);
+		st = dir_rename(&p->work, fault, SEALED, dir_path(&p->folder, made.text).text);
+	}
+	(void)dir_remove(&p->work, TAR);
+	(void)dir_remove(&p->work, SEALED);
+	if (st == ST_OK)
+		*name = made;
+	return st;
+}
+
+enum status parts_unpack(const struct parts *p, const char *name, const struct dir *to,
+                         const char *recovery_key, struct fault *fault)
+{
+	const char *expected = strrchr(name, '.');
+	char digest[DIGEST_TEXT];
+	FILE *in = NULL;
+	enum status st = ST_SEAL;
+
+	if (expected != NULL && digest_file(digest, &p->folder, name, NULL) == ST_OK &&
+	    strcmp(digest, expected + 1) == 0 &&
+	    (in = fopen(dir_path(&p->folder, name).text, "re")) != NULL)
+		st = sealed_file_read(&p->work, TAR, in, recovery_key, fault);
+	if (st == ST_SEAL) {
+		(void)fault_set(fault, st, "the file %s of the backup is missing or damaged", name);
+		fault_next(fault, "Restore from an earlier copy of the backup folder.");
+	}
+	if (st == ST_OK)
+		st = tool_run(to, fault, ARGV("tar", "-xpf", dir_path(&p->work, TAR).text,
+		                              "--no-same-owner"));
+	(void)dir_remove(&p->work, TAR);
+	return st;
+}

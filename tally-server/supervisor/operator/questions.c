@@ -1,0 +1,356 @@
+/*
+ * questions.c: each answer is checked by parsing the whole file as it would be saved.
+ */
+#include "tally-server/supervisor/operator/questions.h"
+
+#include "common/text/hex.h"
+#include "common/words/words.h"
+#include "crypto/mem.h"
+#include "crypto/rng.h"
+#include "tally-server/host/online/home.h"
+#include "tally-server/host/online/mail.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/operator/backups.h"
+#include "tally-server/supervisor/operator/notice.h"
+#include "tally-server/supervisor/operator/parts.h"
+#include "tally-server/supervisor/operator/site.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum step {
+	DOMAIN, OPERATOR, ORGANISERS, FROM, SERVER, USER, PASSWORD, PER_HOUR, PER_DAY, CONTACT,
+	BACKUP_PORT, BACKUP, STEPS
+};
+enum { CODE_TRIES = 3, KEY_TEXT = 2 * SEALED_FILE_KEY_BYTES + 1 };
+
+static const struct {
+	const char *section, *key, *text;
+	const char *empty;   /* what an empty answer stands for; NULL: one is required */
+} ASKED[STEPS] = {
+	[DOMAIN] = { "server", "domain", WORDS("Domain for the elections, like vote.example.org") },
+	[OPERATOR] = { "server", "operator", WORDS("Who runs this server? Organisers will see this") },
+	[ORGANISERS] = { "server", "organisers", WORDS("Who may create elections? Give addresses or "
+	                                               "@domains") },
+	[FROM] = { "mail", "from", WORDS("From which address is mail sent?") },
+	[SERVER] = { "mail", "server", WORDS("Mail server") },
+	[USER] = { "mail", "user", WORDS("User name at the mail server"), "" },
+	[PASSWORD] = { "mail", "password", WORDS("Password at the mail server"), "" },
+	[PER_HOUR] = { "mail", "per_hour", WORDS("Most mails in an hour"), "0" },
+	[PER_DAY] = { "mail", "per_day", WORDS("Most mails in a day"), "0" },
+	[CONTACT] = { "server", "contact", WORDS("Your own email address") },
+	[BACKUP_PORT] = { "backup", "port", WORDS("SSH port of the backup server") },
+	[BACKUP] = { "backup", "target", WORDS("Where do backups go?") },
+};
+
+/* Stands in for the required answers that have not been given yet. */
+static const char BLANK[] = "[server]\ndomain = localhost\noperator = -\ncontact = a@example.org\n"
+                            "[mail]\nfrom = a@example.org\nserver = localhost\n";
+
+struct setup {
+	struct settings s;      /* always valid */
+	struct dir home, work;
+	bool is_installed, is_asking;
+	bool is_given[STEPS];
+};
+
+/* --- the file --------------------------------------------------------------------------------- */
+
+static size_t index_of(const char *section, const char *key)
+{
+	size_t i = 0;
+
+	while (strcmp(SETTINGS_KEYS[i].section, section) != 0 || strcmp(SETTINGS_KEYS[i].name, key) != 0)
+		i++;
+	return i;
+}
+
+static const char *value_of(const struct setup *u, enum step step)
+{
+	return u->s.conf.value[index_of(ASKED[step].section, ASKED[step].key)].text;
+}
+
+/* The settings, with one value replaced unless `changed` is CONF_KEYS_MAX. */
+static void put_file(FILE *f, const struct settings *s, size_t changed, const char *new_value)
+{
+	(void)fputs("# The settings of kalpis server: see server.ini(5).\n", f);
+	for (size_t i = 0; SETTINGS_KEYS[i].section != NULL; i++) {
+		const struct conf_key *k = &SETTINGS_KEYS[i];
+		const char *value = i == changed ? new_value : s->conf.value[i].text;
+		const char *quote = k->kind == CONF_NUMBER ? "" : strchr(value, '"') == NULL ? "\"" :
+		                    strchr(value, '\'') == NULL ? "'" : "";
+
+		if (i == 0 || strcmp(k->section, k[-1].section) != 0)
+			(void)fprintf(f, "\n[%s]\n", k->section);
+		(void)fprintf(f, "# %s\n%s = %s%s%s\n", k->help, k->name, quote, value, quote);
+	}
+}
+
+static enum status replace_settings(struct setup *u, const char *name, const char *text, size_t len,
+                                    struct fault *fault)
+{
+	struct settings trial;
+	const enum status st = settings_parse(&trial, &u->home, name, text, len, fault);
+
+	settings_free(&trial);
+	if (st != ST_OK)
+		return st;
+	settings_free(&u->s);
+	return settings_parse(&u->s, &u->home, name, text, len, fault);
+}
+
+static enum status set(struct setup *u, size_t index, const char *value, struct fault *fault)
+{
+	struct draft d;
+	const char *reason;
+	enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	put_file(d.f, &u->s, index, value);
+	if (fclose(d.f) != 0)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	st = replace_settings(u, SETTINGS_FILE, d.text, d.len, fault);
+	mem_wipe(d.text, d.len);
+	free(d.text);
+	if (st == ST_OK && strcmp(u->s.conf.value[index].text, value) != 0)
+		return fault_set(fault, ST_FORMAT, "this cannot be stored, because it has both kinds of "
+		                 "quotation marks");
+	if (st != ST_OK && (reason = strstr(fault->what, ": ")) != NULL)   /* drop the line number */
+		memmove(fault->what, reason + 2, strlen(reason + 2) + 1);
+	return st;
+}
+
+static enum status set_backup_key(struct setup *u, const uint8_t key[static SEALED_FILE_KEY_BYTES],
+                                  struct fault *fault)
+{
+	char text[KEY_TEXT];
+
+	hex_encode(text, key, SEALED_FILE_KEY_BYTES);
+	return set(u, index_of("backup", "key"), text, fault);
+}
+
+static enum status read_file(struct setup *u, const char *path, bool is_input, struct fault *fault)
+{
+	uint8_t *text = NULL;
+	size_t len = 0;
+	enum status st = is_input ? home_read_input(&text, &len, path, CONF_FILE_BYTES, fault) :
+	                            file_read(path, &text, &len, CONF_FILE_BYTES);
+
+	if (st != ST_OK)
+		return is_input ? st : fault_set(fault, st, "%s cannot be read: %s", path, fault_reason(st));
+	if ((st = replace_settings(u, path, (const char *)text, len, fault)) == ST_OK)
+		conf_warn(&u->s.conf);
+	else
+		fault_next(fault, "Correct %s.", path);
+	mem_wipe(text, len);
+	free(text);
+	return st;
+}
+
+/* --- the tests -------------------------------------------------------------------------------- */
+
+static enum status test_domain(const struct setup *u, const char *earlier, struct fault *fault)
+{
+	struct file_names elections = { 0 };
+	const bool is_used = dir_list(&u->home, FOLDERS_ELECTIONS, &elections, PARTS_MAX) == ST_OK &&
+	                     elections.count > 0;
+
+	file_names_free(&elections);
+	if (is_used && earlier[0] != '\0' && strcmp(earlier, u->s.domain) != 0)
+		return fault_set(fault, ST_EXISTS, "the domain cannot change, because there are elections "
+		                 "under %s", earlier);
+	if (u->is_installed && u->s.is_local)
+		return fault_set(fault, ST_CONFIG, "%s", fault_word("this is not a domain name like "
+		                                                    "vote.example.org"));
+	return u->is_installed ? site_check_dns(&u->s, fault) : ST_OK;
+}
+
+static enum status test_mail(const struct setup *u, struct fault *fault)
+{
+	char text[DIR_TEXT], number[16], typed[TALK_LINE];
+	uint32_t random;
+	enum status st;
+
+	rng_bytes(&random, sizeof(random));
+	(void)snprintf(number, sizeof(number), "%06u", random % 1000000);
+	(void)snprintf(text, sizeof(text), talk_word("Kalpis can send mail. Your test number is %s."),
+	               number);
+	st = notice_send(&u->s, talk_word("Test of the election server"), text, fault);
+	for (int i = 0; st == ST_OK && u->is_asking && i < CODE_TRIES; i++) {
+		if (talk_ask(typed, "Type the number that was just mailed to you") != ST_OK)
+			return ST_DENIED;
+		if (strcmp(typed, number) == 0)
+			return ST_OK;
+	}
+	return st == ST_OK && u->is_asking ?
+	       fault_set(fault, ST_AGAIN, "that is not the number in the mail") : st;
+}
+
+static enum status test_backup(const struct setup *u, struct fault *fault)
+{
+	const struct offsite to = backups_destination(&u->s, &u->work);
+	enum status st;
+
+	if (u->s.backup[0] == '\0') {
+		talk_say(TALK_WAIT, "Without backups, every election is lost if this server's disk is.");
+		return ST_OK;
+	}
+	if (u->is_installed && (st = offsite_check_visible(to.place, fault)) != ST_OK)
+		return st;
+	if ((st = offsite_test(&to, fault)) == ST_OK)
+		talk_say(TALK_OK, "A test file was written there and read back.");
+	return st;
+}
+
+/* --- the dialogue ----------------------------------------------------------------------------- */
+
+static void introduce(const struct setup *u, enum step step)
+{
+	char key[DIR_TEXT];
+
+	if (step == FROM || step == PASSWORD || step == PER_HOUR)
+		mail_settings_introduce(NULL, step == FROM ? ANSWER_FROM :
+		                        step == PASSWORD ? ANSWER_MAIL_PASSWORD : ANSWER_PER_HOUR);
+	if (step == BACKUP && offsite_ssh_key(&u->work, key, NULL) == ST_OK) {
+		talk_say(TALK_PLAIN, "Allow this SSH key on the backup server. Then give a folder like "
+		         "backup@other.example.org:kalpis, or the word none.");
+		printf("%s\n", key);
+	}
+}
+
+/* Enter keeps the earlier answer, and "-" removes one that is optional.  ST_DENIED: interrupted. */
+static enum status ask(struct setup *u, enum step step, struct fault *fault)
+{
+	const char *question = talk_word(ASKED[step].text), *empty = ASKED[step].empty;
+	const char *earlier = u->is_given[step] || empty != NULL ? value_of(u, step) : "";
+	const char *shown = earlier[0] == '\0' ? NULL : step == PASSWORD ? talk_word("the same") :
+	                    strcmp(earlier, "0") == 0 ? talk_word("no limit") : earlier;
+	char prompt[2 * TALK_LINE], line[TALK_LINE];
+	enum status st = ST_OK;
+
+	introduce(u, step);
+	if (empty != NULL && step != PASSWORD && strcmp(earlier, empty) != 0)
+		talk_say(TALK_PLAIN, "To remove your earlier answer, type -");
+	if (shown == NULL)
+		(void)snprintf(prompt, sizeof(prompt), "%s", question);
+	else
+		(void)snprintf(prompt, sizeof(prompt), talk_word("%s (Enter: %s)"), question, shown);
+	do
+		if ((step == PASSWORD ? answer_ask_hidden(line, prompt) : talk_ask(line, "%s", prompt)) !=
+		    ST_OK)
+			return ST_DENIED;
+	while (line[0] == '\0' && shown == NULL && empty == NULL);
+	if (line[0] != '\0')
+		st = set(u, index_of(ASKED[step].section, ASKED[step].key),
+		         step == BACKUP && strcmp(line, "none") == 0 ? "" :
+		         empty != NULL && strcmp(line, "-") == 0 ? empty : line, fault);
+	u->is_given[step] |= st == ST_OK;
+	mem_wipe(line, sizeof(line));
+	return st;
+}
+
+/* The backup server's port is asked for only if the usual one does not answer. */
+static enum status ask_all(struct setup *u, const char *domain, struct fault *fault)
+{
+	for (enum step step = DOMAIN; step < STEPS;) {
+		const bool is_skipped = step == PASSWORD && u->s.mail.user[0] == '\0';
+		enum status st = is_skipped ? set(u, index_of("mail", "password"), "", fault) :
+		                              ask(u, step, fault);
+		const bool is_tested = st == ST_OK;
+
+		if (is_tested)
+			st = step == DOMAIN ? test_domain(u, domain, fault) :
+			     step == CONTACT ? test_mail(u, fault) :
+			     step == BACKUP ? test_backup(u, fault) : ST_OK;
+		if (st == ST_DENIED && fault->st == ST_OK)
+			return st;
+		if (st == ST_OK) {
+			step = step == CONTACT ? BACKUP : step + 1;
+			continue;
+		}
+		talk_fault(fault);
+		*fault = (struct fault){ 0 };
+		if (is_tested && step == CONTACT)
+			step = FROM;
+		else if (step == BACKUP && st == ST_TIMEOUT)
+			step = BACKUP_PORT;
+	}
+	return ST_OK;
+}
+
+/* --- the whole setup -------------------------------------------------------------------------- */
+
+static enum status make_recovery_key(struct setup *u, struct fault *fault)
+{
+	uint8_t key[SEALED_FILE_KEY_BYTES];
+	char line[TALK_LINE];
+	enum status st = ST_OK;
+
+	if (u->is_asking) {
+		st = sealed_file_ask_new_key(line, talk_word("Paste the recovery key from where you keep it"));
+	} else {
+		rng_bytes(key, sizeof(key));
+		hex_encode(line, key, sizeof(key));
+		talk_say(TALK_PLAIN, "Keep this recovery key away from the server. Backups cannot be opened "
+		         "without it.");
+		if (printf("recovery_key=%s\n", line) < 0 || fflush(stdout) != 0)
+			st = fault_set(fault, ST_IO, "%s cannot be written: %s", "stdout", fault_reason(ST_IO));
+	}
+	if (st == ST_OK && (st = sealed_file_public_key(key, line, fault)) == ST_OK)
+		st = set_backup_key(u, key, fault);
+	mem_wipe(key, sizeof(key));
+	mem_wipe(line, sizeof(line));
+	return st;
+}
+
+static enum status take_file(struct setup *u, const char *path, const char *domain,
+                             struct fault *fault)
+{
+	const bool had_key = u->s.has_backup_key;
+	uint8_t key[SEALED_FILE_KEY_BYTES];
+	enum status st;
+
+	memcpy(key, u->s.backup_key, sizeof(key));
+	if ((st = read_file(u, path, true, fault)) != ST_OK ||
+	    (had_key && !u->s.has_backup_key && (st = set_backup_key(u, key, fault)) != ST_OK) ||
+	    (st = test_domain(u, domain, fault)) != ST_OK || (st = test_mail(u, fault)) != ST_OK)
+		return st;
+	return test_backup(u, fault);
+}
+
+static enum status set_up(struct setup *u, const char *path, struct fault *fault)
+{
+	const bool is_new = !dir_has(&u->home, SETTINGS_FILE);
+	char domain[SETTINGS_ORIGIN_BYTES];
+	struct draft d;
+	enum status st;
+
+	u->work = dir_child(&u->home, PARTS_WORK);
+	if ((st = dir_make(&u->work, fault, ".", FILE_PRIVATE)) != ST_OK ||
+	    (st = is_new ? replace_settings(u, SETTINGS_FILE, BLANK, strlen(BLANK), fault) :
+	          read_file(u, dir_path(&u->home, SETTINGS_FILE).text, false, fault)) != ST_OK)
+		return st;
+	for (enum step step = DOMAIN; step < STEPS; step++)
+		u->is_given[step] = !is_new || step == BACKUP_PORT;
+	(void)snprintf(domain, sizeof(domain), "%s", is_new ? "" : u->s.domain);
+	st = u->is_asking ? ask_all(u, domain, fault) : take_file(u, path, domain, fault);
+	if (st == ST_OK && u->s.backup[0] != '\0' && !u->s.has_backup_key)
+		st = make_recovery_key(u, fault);
+	if (st == ST_DENIED && fault->st == ST_OK)
+		return fault_set(fault, st, "you stopped the setup, so nothing was changed");
+	if (st != ST_OK || (st = draft_open(&d, fault)) != ST_OK)
+		return st;
+	put_file(d.f, &u->s, CONF_KEYS_MAX, NULL);
+	return draft_save(&d, &u->home, SETTINGS_FILE, FILE_PRIVATE, fault);
+}
+
+enum status questions_answer(const struct dir *home, bool is_installed, const char *path,
+                             struct fault *fault)
+{
+	struct setup u = { .home = *home, .is_installed = is_installed, .is_asking = path == NULL };
+	const enum status st = set_up(&u, path, fault);
+
+	settings_free(&u.s);
+	return st;
+}

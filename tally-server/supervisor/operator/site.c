@@ -1,0 +1,145 @@
+/*
+ * site.c: the text of Caddy's configuration, and the tests of the public address.
+ */
+#include "tally-server/supervisor/operator/site.h"
+
+#include "common/base/clock.h"
+#include "common/desk/talk.h"
+#include "tally-server/host/online/caddy.h"
+#include "tally-server/host/online/home.h"
+#include "tally-server/host/online/tools.h"
+
+#include <netdb.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* Caddy asks itself whether a name may have a certificate.  It can ask only over TCP. */
+#define ASK "http://127.0.0.1:8439"
+
+/* Sets {kalpis_name} to the first label, so that nothing else can become part of a path. */
+static void put_name(FILE *f, const struct settings *s, const char *host)
+{
+	(void)fprintf(f, "\tmap %s {kalpis_name} {\n\t\t~^([a-z0-9-]+)[.]", host);
+	for (const char *c = s->domain; *c != '\0'; c++)
+		(void)fprintf(f, *c == '.' ? "[%c]" : "%c", *c);
+	(void)fputs("$ \"${1}\"\n\t\tdefault _\n\t}\n", f);
+}
+
+static void put_missing(FILE *f, const char *run)
+{
+	(void)fprintf(f, "\t@missing not file {\n\t\troot \"%s\"\n\t\ttry_files /{kalpis_name}/http\n\t}\n"
+	              "\trespond @missing \"There is no election at this address.\" 404\n", run);
+}
+
+/* Only the console learns the client's address, to limit logins.  Nothing uses cookies, and those
+ * of a parent domain could exceed the limit on headers. */
+static void put_proxy(FILE *f, const char *matcher, const char *run, bool is_console)
+{
+	(void)fprintf(f, "\treverse_proxy %s\"unix/%s/%s/http\" {\n%s\t\theader_up -Cookie\n"
+	              "\t\ttransport http {\n\t\t\tkeepalive 10s\n\t\t}\n\t}\n", matcher, run,
+	              is_console ? "console" : "{kalpis_name}",
+	              is_console ? "" : "\t\theader_up -X-Forwarded-For\n");
+}
+
+static void put_sites(FILE *f, const struct settings *s, const char *run)
+{
+	char origin[SETTINGS_ORIGIN_BYTES];
+
+	settings_origin(origin, s, "*");
+	(void)fprintf(f, "# Written by kalpis server setup.\n%s {\n%s", origin, s->is_local ?
+	              "\tbind 127.0.0.1\n" : "\ttls {\n\t\ton_demand\n\t}\n"
+	              "\theader Strict-Transport-Security \"max-age=31536000\"\n");
+	(void)fputs("\tencode gzip\n", f);
+	put_name(f, s, "{host}");
+	put_missing(f, run);
+	(void)fprintf(f, "\t@console host console.%s\n", s->domain);
+	put_proxy(f, "@console ", run, true);
+	put_proxy(f, "", run, false);
+	(void)fputs("}\n", f);
+	if (s->is_local)
+		return;
+	(void)fputs(ASK " {\n\tbind 127.0.0.1\n", f);
+	put_name(f, s, "{query.domain}");
+	put_missing(f, run);
+	(void)fputs("\trespond 200\n}\n", f);
+}
+
+enum status site_write(const struct settings *s, struct fault *fault)
+{
+	struct draft d;
+	const enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	(void)fprintf(d.f, "{\n\tadmin off\n\tlog {\n\t\texclude http.log.error "
+	              "http.handlers.reverse_proxy\n\t}\n%s}\n",
+	              s->is_local ? "" : "\ton_demand_tls {\n\t\task " ASK "\n\t}\n");
+	put_sites(d.f, s, dir_path(&s->home, "run").text);
+	return draft_save(&d, &s->home, "Caddyfile", FILE_PRIVATE, fault);
+}
+
+static enum status start_services(const char *sites, struct fault *fault)
+{
+	static const struct dir ROOT = { "/" };
+	enum status st = caddy_configure_server(sites, ASK, fault);
+
+	if (st == ST_OK)
+		st = tool_run(&ROOT, fault, ARGV("systemctl", "enable", "--now", "kalpis-server",
+		                                 "kalpis-web", "caddy"));
+	return st != ST_OK ? st : tool_run(&ROOT, fault, ARGV("systemctl", "restart", "caddy"));
+}
+
+enum status site_install(const struct settings *s, struct fault *fault)
+{
+	struct draft d;
+	enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	put_sites(d.f, s, SETTINGS_RUN);
+	home_as_root(true);
+	st = fclose(d.f) == 0 ? start_services(d.text, fault) :
+	                        fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	home_as_root(false);
+	free(d.text);
+	if (st != ST_OK)
+		return st;
+	talk_say(TALK_WAIT, "Testing HTTPS. This can take a minute.");
+	if ((st = site_check_health(s, true, fault)) == ST_OK)
+		talk_say(TALK_OK, "HTTPS works.");
+	return st;
+}
+
+/* Browsers and curl resolve names under localhost by themselves. */
+enum status site_check_dns(const struct settings *s, struct fault *fault)
+{
+	const char *last = strrchr(s->domain, '.');
+	char name[SETTINGS_ORIGIN_BYTES + 32];
+	struct addrinfo *found;
+
+	if (last == NULL || strcmp(last, ".localhost") == 0)
+		return ST_OK;
+	(void)snprintf(name, sizeof(name), "test-%llu.%s", (unsigned long long)clock_unix_s(), s->domain);
+	if (getaddrinfo(name, NULL, NULL, &found) == 0) {
+		freeaddrinfo(found);
+		return ST_OK;
+	}
+	(void)fault_set(fault, ST_CONFIG, "names under %s are not in the DNS", s->domain);
+	fault_next(fault, "Add a record for *.%s with this server's IP address.", s->domain);
+	return ST_CONFIG;
+}
+
+enum status site_check_health(const struct settings *s, bool is_patient, struct fault *fault)
+{
+	char url[SETTINGS_ORIGIN_BYTES + 8];
+	enum status st;
+
+	(void)snprintf(url, sizeof(url), "%s/health", s->console);
+	st = tool_run(&s->home, fault, ARGV("curl", "-q", "-fsS", "--noproxy", "*", "--max-time", "20",
+	                                    "--retry", is_patient ? "30" : "0", "--retry-delay", "2",
+	                                    "--retry-max-time", "90", "--retry-all-errors", url));
+	if (st != ST_OK)
+		fault_next(fault, "Check that *.%s points at this server and that ports 80 and 443 are open. "
+		           "Then read: journalctl -u caddy -u kalpis-server -u kalpis-web", s->domain);
+	return st;
+}

@@ -1,0 +1,21 @@
+/*
+ * site.h: Caddy in front of the server.  Its configuration does not change with the elections: it
+ * forwards NAME.DOMAIN to the socket RUN/NAME/http, and obtains a certificate if that exists.
+ */
+#ifndef KALPIS_OPERATOR_SITE_H
+#define KALPIS_OPERATOR_SITE_H
+
+#include "tally-server/supervisor/settings.h"
+
+/* Configures Caddy, starts it and both units, and waits until the console answers.  It uses
+ * home_as_root. */
+MUST_USE enum status site_install(const struct settings *s, struct fault *fault);
+/* For a server that is not installed: writes the file `Caddyfile` in its home folder. */
+MUST_USE enum status site_write(const struct settings *s, struct fault *fault);
+/* Does any name under the domain have an address? */
+MUST_USE enum status site_check_dns(const struct settings *s, struct fault *fault);
+/* Asks for /health at the console's public address, again and again if is_patient. */
+MUST_USE enum status site_check_health(const struct settings *s, bool is_patient,
+                                       struct fault *fault);
+
+#endif

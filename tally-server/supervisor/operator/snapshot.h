@@ -1,0 +1,29 @@
+/*
+ * snapshot.h: packs a folder that programs are changing into a tar file, as it was at one moment.
+ *
+ * Invariant: the tar file holds what a power failure could have left on the disk.
+ */
+#ifndef KALPIS_OPERATOR_SNAPSHOT_H
+#define KALPIS_OPERATOR_SNAPSHOT_H
+
+#include "tally-server/host/dir.h"
+
+#include <sys/types.h>
+
+enum { SNAPSHOT_STAMP_TEXT = 32 + 1 };
+
+struct snapshot {
+	struct dir folder;
+	const char *const *left_out;   /* patterns of fnmatch for relative paths; ends with NULL */
+	pid_t group;                   /* the process group that may be paused; 0: none */
+};
+
+/* A digest of the files' names, sizes and times, which changes whenever a file does. */
+MUST_USE enum status snapshot_stamp(const struct snapshot *s, char stamp[static SNAPSHOT_STAMP_TEXT],
+                                    struct fault *fault);
+/* Writes the file `tar` in `work`, and gives the stamp of what it holds.  ST_AGAIN: the folder did
+ * not stop changing. */
+MUST_USE enum status snapshot_pack(const struct snapshot *s, char stamp[static SNAPSHOT_STAMP_TEXT],
+                                   const struct dir *work, const char *tar, struct fault *fault);
+
+#endif
