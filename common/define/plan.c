@@ -145,8 +145,8 @@ static json_t *contest_of(const struct plan *p, const struct plan_contest *c)
 		(void)json_array_append_new(options, spare_of(p, i));
 	if (c->is_ranked) {
 		out = json_pack("{s:s, s:s, s:s, s:i, s:o, s:o}", "id", c->id, "type", "ranked", "rule",
-		                c->is_compared ? "schulze" : "stv", "seats", (int)c->max, "title",
-		                text_of(p, &c->title), "options", options);
+		                !c->is_compared ? "stv" : c->is_borda ? "borda" : "schulze", "seats",
+		                (int)c->max, "title", text_of(p, &c->title), "options", options);
 		if (c->may_be_equal)
 			(void)json_object_set_new(out, "equal", json_true());
 		return out;

@@ -61,6 +61,7 @@ struct plan_contest {
 	bool is_ranked;                        /* the order counts, and max are elected */
 	bool is_compared;                      /* then by Schulze's rule, else by single transferable
 	                                        * vote */
+	bool is_borda;                         /* of compared names: by Borda's points instead */
 	bool may_be_equal;                     /* and voters may put several into one place */
 	uint16_t spares;                       /* places for names that come before the polls open */
 	struct plan_option option[LIMIT_OPTIONS];

@@ -101,6 +101,14 @@ static void take_sample(struct encoding *found, const char *text, size_t len)
 	found->sample[end - from] = '\0';
 }
 
+void encoding_prepare(const char *wanted)
+{
+	const char *const names[] = { USUAL, "UTF-16LE", "UTF-16BE", wanted };
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
+		(void)iconv_open("UTF-8", names[i]);   /* encoding_read reports one that is missing */
+}
+
 enum status encoding_read(char **out, size_t *out_len, struct encoding *found, const void *bytes,
                           size_t len, const char *wanted)
 {

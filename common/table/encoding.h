@@ -24,5 +24,8 @@ struct encoding {
  */
 MUST_USE enum status encoding_read(char **out, size_t *out_len, struct encoding *found,
                                    const void *bytes, size_t len, const char *wanted);
+/* Loads the converters that encoding_read may need, before the process loses access to files.  They
+ * stay until it ends.  wanted may be "". */
+void encoding_prepare(const char *wanted);
 
 #endif

@@ -296,6 +296,33 @@ enum status table_join(struct table *t, const struct table *from, size_t first,
 	return st;
 }
 
+/* Moves a row's cells behind all others, where there is room for `count` of them. */
+static enum status widen(struct table *t, struct table_row *row, unsigned int count)
+{
+	enum status st = count > TABLE_COLUMNS_MAX ?
+	                 table_limit_exceeded(t->usage, TABLE_LIMIT_COLUMNS) : charge(t, count, 0, 0);
+
+	if (st != ST_OK || (st = reserve((void **)&t->cell, &t->cell_cap, t->cells, count,
+	                                 sizeof(*t->cell), TABLE_CELLS_MAX)) != ST_OK)
+		return st;
+	memset(t->cell + t->cells, 0, count * sizeof(*t->cell));
+	memcpy(t->cell + t->cells, t->cell + row->first, row->count * sizeof(*t->cell));
+	row->first = (uint32_t)t->cells;
+	row->count = (uint16_t)count;
+	t->cells += count;
+	return ST_OK;
+}
+
+enum status table_replace(struct table *t, size_t row, unsigned int column, const char *text)
+{
+	const enum status st = column < t->row[row].count ? ST_OK : widen(t, &t->row[row], column + 1);
+
+	if (st != ST_OK)
+		return st;
+	t->cell[t->row[row].first + column] = (struct table_cell){ .kind = CELL_TEXT };
+	return table_rewrite(t, row, column, text);
+}
+
 enum status table_rewrite(struct table *t, size_t row, unsigned int column, const char *text)
 {
 	struct table_cell *cell = &t->cell[t->row[row].first + column];

@@ -95,6 +95,9 @@ void table_end(struct table *t);
 MUST_USE enum status table_join(struct table *t, const struct table *from, size_t first,
                                 const uint16_t column[static TABLE_COLUMNS_MAX],
                                 const struct table *sheets);
+/* Puts plain text in place of whatever is in a cell, which may be empty.  ST_LIMIT. */
+MUST_USE enum status table_replace(struct table *t, size_t row, unsigned int column,
+                                   const char *text);
 /* Another text for a cell that has one. */
 MUST_USE enum status table_rewrite(struct table *t, size_t row, unsigned int column,
                                    const char *text);

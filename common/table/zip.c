@@ -90,9 +90,9 @@ void zip_end(struct zipped *z)
 
 /* --- a new file ------------------------------------------------------------------------------ */
 
-static enum status add(zip_t *archive, const struct zip_member *m)
+static enum status add(zip_t *archive, const struct zip_member *m, size_t len)
 {
-	zip_source_t *source = zip_source_buffer(archive, m->text, strlen(m->text), 0);
+	zip_source_t *source = zip_source_buffer(archive, m->text, len, 0);
 	zip_int64_t at;
 
 	if (source == NULL)
@@ -125,6 +125,12 @@ static enum status copy_out(uint8_t **out, size_t *len, zip_source_t *source)
 
 enum status zip_make(uint8_t **out, size_t *out_len, const struct zip_member *members, size_t count)
 {
+	return zip_make_binary(out, out_len, members, NULL, count);
+}
+
+enum status zip_make_binary(uint8_t **out, size_t *out_len, const struct zip_member *members,
+                            const size_t *lens, size_t count)
+{
 	zip_source_t *source = zip_source_buffer_create(NULL, 0, 0, NULL);
 	zip_t *archive;
 	enum status st = ST_OK;
@@ -138,7 +144,7 @@ enum status zip_make(uint8_t **out, size_t *out_len, const struct zip_member *me
 	}
 	zip_source_keep(source);   /* for reading what was written */
 	for (size_t i = 0; st == ST_OK && i < count; i++)
-		st = add(archive, &members[i]);
+		st = add(archive, &members[i], lens != NULL ? lens[i] : strlen(members[i].text));
 	if (st != ST_OK || zip_close(archive) != 0) {
 		zip_discard(archive);
 		st = st != ST_OK ? st : ST_NO_MEMORY;

@@ -41,5 +41,9 @@ struct zip_member {
 /* The same members give the same bytes.  *out is the caller's to free.  ST_NO_MEMORY. */
 MUST_USE enum status zip_make(uint8_t **out, size_t *out_len, const struct zip_member *members,
                               size_t count);
+/* The same for members of these lengths, which may contain any bytes. */
+MUST_USE enum status zip_make_binary(uint8_t **out, size_t *out_len,
+                                     const struct zip_member *members, const size_t *lens,
+                                     size_t count);
 
 #endif

@@ -44,6 +44,8 @@ bool form_tenths(uint32_t *out, const char *text, uint32_t min, uint32_t max);
 
 /* Would tally-officer check take it, once there are cards?  (form_try.c) */
 MUST_USE enum status form_try(const struct form *f, struct fault *fault);
+/* The same; why names the key of the definition that is refused. */
+MUST_USE enum status form_try_key(struct refusal *why, const struct form *f);
 /* The same; on success *out is a manifest with stand-in cards, which the caller frees. */
 MUST_USE enum status form_compile(struct manifest **out, const struct form *f, struct fault *fault);
 /* The same for a definition whose cards are called as form_complete calls them. */

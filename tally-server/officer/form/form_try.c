@@ -101,25 +101,46 @@ static void say_why(struct fault *fault, enum status st, const struct refusal *w
 	                place[0] == '\0' ? "" : ": ", why->reason);
 }
 
-static enum status try_text(struct manifest **out, const char *definition, size_t len,
-                            const struct form *f, struct fault *fault)
+static enum status compile(struct manifest **out, struct refusal *why, const char *definition,
+                           size_t len)
 {
 	struct stand_in s = { .key = mem_secret_alloc(sizeof(*s.key)) };
 	const struct card_source cards = { .read = make_card, .ctx = &s };
-	struct refusal why = { "", "", 0 };
 	struct manifest *m = NULL;
 	enum status st = ST_NO_MEMORY;
 
 	definition_glance(&s.is, definition, len);
-	if (s.key != NULL && (st = definition_compile(&m, &why, definition, len, &cards)) == ST_OK)
-		st = names_check(&why, definition, len);
+	if (s.key != NULL && (st = definition_compile(&m, why, definition, len, &cards)) == ST_OK)
+		st = names_check(why, definition, len);
 	if (out != NULL && st == ST_OK)
 		*out = m;
 	else
 		manifest_free(m);
 	mem_secret_free(s.key);
+	return st;
+}
+
+static enum status try_text(struct manifest **out, const char *definition, size_t len,
+                            const struct form *f, struct fault *fault)
+{
+	struct refusal why = { "", "", 0 };
+	const enum status st = compile(out, &why, definition, len);
+
 	if (st != ST_OK)
 		say_why(fault, st, &why, f);
+	return st;
+}
+
+enum status form_try_key(struct refusal *why, const struct form *f)
+{
+	char *text;
+	size_t len;
+	enum status st = plan_write(&text, &len, &f->plan);
+
+	*why = (struct refusal){ "", "", 0 };
+	if (st == ST_OK)
+		st = compile(NULL, why, text, len);
+	free(text);
 	return st;
 }
 

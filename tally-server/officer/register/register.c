@@ -633,6 +633,20 @@ static void ask_for_columns(struct voters *v, const struct detect *sense)
 			voters_new_question(v, VOTERS_COLUMN)->column = ORDER[i];
 }
 
+static enum status correct_addresses(struct reading *r)
+{
+	const struct voters_wish *wish = r->wish;
+	const uint32_t column = r->columns.at[COLUMN_EMAIL];
+	enum status st = ST_OK;
+
+	if (wish->address == NULL || wish->rows != r->t->rows || column == COLUMNS_NONE)
+		return ST_OK;
+	for (size_t row = 0; st == ST_OK && row < wish->rows; row++)
+		if (wish->address[row] != NULL)
+			st = table_replace(r->sense.t, row, column, wish->address[row]);
+	return st;
+}
+
 static enum status read_book(struct reading *r, const char *path, const void *bytes, size_t len,
                              struct fault *fault)
 {
@@ -650,7 +664,8 @@ static enum status read_book(struct reading *r, const char *path, const void *by
 	r->t = v->table = r->sense.t;
 	r->columns = v->columns = r->sense.columns;
 	if (st == ST_OK)
-		return read_sheet(r, fault);
+		return (st = correct_addresses(r)) == ST_OK ? read_sheet(r, fault) :
+		       book_refuse(v->book, fault, st, path);
 	ask_for_columns(v, &r->sense);
 	return st;
 }

@@ -19,6 +19,7 @@ struct voters_wish {
 	struct columns_wish columns;
 	struct cli_list keep, leave_out;   /* rows, ranges, "Status=resigned", "struck", "unlike" */
 	const uint8_t *row;                /* an enum wish_row for each table row; overrides those */
+	const char *const *address;        /* a corrected email address for each table row, or NULL */
 	size_t rows;
 	enum wish_row without_address;     /* WISH_KEEP: such members get a printed letter */
 	enum wish_row shared_address;      /* WISH_KEEP: each member gets a code at that address */
