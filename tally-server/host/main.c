@@ -5,6 +5,7 @@
 #include "common/base/sandbox.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/api/request.h"
 #include "tally-server/host/host.h"
 #include "tally-server/host/meeting/meeting.h"
 
@@ -45,6 +46,15 @@ static const struct cli_option ONLINE[] = {
 	  "with resend, replace or remove: change the code at once", 0, 0, false },
 	{ "home", 'H', CLI_TEXT, &host_opt.home, "FOLDER",
 	  "keep the election in this folder, and leave systemd and Caddy alone", 0, 0, false },
+	{ "hosted", 0, CLI_TEXT, &host_opt.hosted, "FOLDER",
+	  "take the operator's settings from this folder; kalpis server does that", 0, 0, false },
+	{ NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
+};
+
+static const struct cli_option API[] = {
+	{ "home", 'H', CLI_TEXT, &host_opt.home, "FOLDER", "the election's folder", 0, 0, true },
+	{ "hosted", 0, CLI_TEXT, &host_opt.hosted, "FOLDER", "the server's settings for it", 0, 0,
+	  true },
 	{ NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
 };
 
@@ -62,9 +72,12 @@ static const struct cli_command COMMANDS[] = {
 	{ "online", "hold an election on the internet, from this server",
 	  "Without an action it sets up an election, or shows its state and a menu.  The actions are "
 	  "status, change, members [STATE], add ADDRESS, resend MEMBER [ADDRESS], replace FILE, "
-	  "remove MEMBER, letters FILE [MEMBER], invite TRUSTEE [ADDRESS], remind, extend TIME, "
-	  "cancel REASON, delete, mail [KEY VALUE], password, restore FILE and serve.", ONLINE,
-	  ONLINE_WORDS, run_online },
+	  "remove MEMBER, letters FILE [MEMBER], invite TRUSTEE, remind, extend TIME, "
+	  "withdraw NAME, lot NAME, cancel REASON, delete, mail [KEY VALUE], password, restore FILE "
+	  "and serve.", ONLINE, ONLINE_WORDS, run_online },
+	{ "api", "answer one request of kalpis server",
+	  "The server runs this itself, for each request that concerns an election.", API, NULL,
+	  run_api },
 	{ NULL, NULL, NULL, NULL, NULL, NULL }
 };
 

@@ -1,5 +1,6 @@
 /*
- * request.h: what the supervisor and `kalpis-host api --home FOLDER` say to each other.
+ * request.h: what the supervisor and `kalpis-host api --home FOLDER --hosted SETTINGS` say to each
+ * other.  SETTINGS (online/hosted.h) has the election's origin, and must exist for a draft too.
  *
  * The supervisor has checked the token, the ownership, the size of the body and If-Match.  It
  * writes one envelope (common/http/envelope.h) to standard input, and reads one from standard
@@ -14,8 +15,6 @@
  *	kind        "election" or "meeting"
  *	organiser   the caller's address; "" if the supervisor asks for itself
  *	language    of the sentences in the response: "en", "de", "fr" or "es"
- *	origin      the election's; it can change until the start
- *	console     the election's page in the console
  *	members_max the operator's limit
  *
  * The head of a response:
@@ -23,7 +22,6 @@
  *	status      of HTTP.  After 4xx nothing may have changed, because the revision stays.
  *	type        the body's media type; "" if there is none
  *	filename    optional: the body is a download
- *	mail        optional, {subject, text}: the supervisor mails it to the caller
  *	facts       with every 2xx response to a change, to CREATE and to GET "":
  *	  summary     the keys of the API's Summary from `title` on, which the supervisor stores
  *	  service     "never": a draft, or nothing is left to do;
@@ -32,8 +30,8 @@
  *	  keeps_ports optional: the nodes have stopped but may be needed again, as after a tie
  *
  * A phase other than "draft" means that the election has started, which fixes its name for good.
- * Before the order `start` the supervisor checks its quotas, leases the ports and writes the
- * service's settings.  It asks GET "" whenever the service has ended.
+ * Before the orders `start` and `test` the supervisor checks its quotas and leases the ports.  It
+ * asks GET "" whenever the service has ended.
  *
  * The supervisor adds the keys of Summary before `title` to every JSON body that has a `phase`.  It
  * answers /name, /organisers and DELETE "" itself.  Its own methods, which no client can send:
@@ -48,6 +46,9 @@
 
 #include "common/http/envelope.h"
 
-enum { REQUEST_SECONDS = 150 };
+enum { REQUEST_SECONDS = 150, REQUEST_BODY_BYTES = 64 << 20 };
+
+/* Returns the exit code. */
+int run_api(void);
 
 #endif

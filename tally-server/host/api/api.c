@@ -1,0 +1,204 @@
+/*
+ * api.c: reads and writes the JSON of a request.
+ */
+#include "tally-server/host/api/api.h"
+
+#include "common/text/number.h"
+#include "common/text/text.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+const char *api_text(const json_t *object, const char *key)
+{
+	const char *text = json_string_value(json_object_get(object, key));
+
+	return text == NULL ? "" : text;
+}
+
+uint32_t api_number(const json_t *object, const char *key)
+{
+	const json_int_t number = json_integer_value(json_object_get(object, key));
+
+	return number < 0 || number > UINT32_MAX ? 0 : (uint32_t)number;
+}
+
+bool api_is(const json_t *object, const char *key, const char *text)
+{
+	return strcmp(api_text(object, key), text) == 0;
+}
+
+const char *api_query(const struct api *a, const char *key)
+{
+	return api_text(json_object_get(a->request.head, "query"), key);
+}
+
+enum status api_query_number(size_t *out, const struct api *a, const char *key, struct fault *fault)
+{
+	const char *text = api_query(a, key);
+	uint64_t number;
+
+	if (text[0] == '\0')
+		return ST_OK;
+	if (number_decode(&number, text, strlen(text), UINT32_MAX) != ST_OK)
+		return fault_set(fault, ST_FORMAT, "the parameter \"%s\" is not valid", key);
+	*out = (size_t)number;
+	return ST_OK;
+}
+
+json_t *api_load(const struct dir *d, const char *name)
+{
+	uint8_t *bytes;
+	size_t len;
+	json_t *value = dir_read(d, name, &bytes, &len, API_FILE_BYTES) != ST_OK ? NULL :
+	                json_loadb((const char *)bytes, len, 0, NULL);
+
+	free(bytes);
+	return value;
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+void api_put(json_t *object, const char *key, json_t *value)
+{
+	(void)json_object_set_new(object, key, value);
+}
+
+void api_append(json_t *array, json_t *value)
+{
+	(void)json_array_append_new(array, value);
+}
+
+json_t *api_integer(uint64_t number)
+{
+	return json_integer((json_int_t)number);
+}
+
+json_t *api_time(uint64_t seconds)
+{
+	return seconds == 0 ? json_null() : api_integer(seconds);
+}
+
+json_t *api_string(const char *text)
+{
+	char *copy = strdup(text);
+	json_t *value;
+
+	if (copy == NULL)
+		return NULL;
+	text_mask(copy);
+	value = json_string(copy);
+	free(copy);
+	return value;
+}
+
+/* The phrases are in Latin letters, whose capitals are 0x20 lower, also from U+00E0 to U+00FE. */
+json_t *api_sentence(const char *phrase)
+{
+	unsigned char text[2 * FAULT_TEXT_BYTES];
+	const size_t len = strlen(phrase);
+
+	(void)snprintf((char *)text, sizeof(text), "%s%s", phrase,
+	               len == 0 || strchr(".?!", phrase[len - 1]) != NULL ? "" : ".");
+	if (text[0] >= 'a' && text[0] <= 'z' &&
+	    strcspn(phrase, "@.") >= strcspn(phrase, " "))   /* not an address or a file name */
+		text[0] -= 0x20;
+	else if (text[0] == 0xc3 && text[1] >= 0xa0 && text[1] <= 0xbe)
+		text[1] -= 0x20;
+	return api_string((const char *)text);
+}
+
+enum status api_save(const struct dir *d, const char *name, const json_t *value,
+                     struct fault *fault)
+{
+	char *text = json_dumps(value, JSON_COMPACT);
+	const enum status st = text == NULL ? api_no_memory(fault) :
+	                       dir_write(d, fault, name, text, strlen(text), FILE_PRIVATE);
+
+	free(text);
+	return st;
+}
+
+/* --- answering -------------------------------------------------------------------------------- */
+
+enum status api_no_memory(struct fault *fault)
+{
+	(void)fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	return ST_NO_MEMORY;
+}
+
+enum status api_refuse_members(const struct api *a, struct fault *fault)
+{
+	(void)fault_set(fault, ST_QUOTA, "on this server an election can have at most %u members",
+	                api_number(a->request.head, "members_max"));
+	fault_next(fault, "Ask the server's operator to raise the limit.");
+	return ST_QUOTA;
+}
+
+enum status api_check_phase(const struct api *a, bool needs_draft, struct fault *fault)
+{
+	if (needs_draft == (a->record == NULL))
+		return ST_OK;
+	return needs_draft ? fault_set(fault, ST_PHASE, "the election has already started") :
+	                     fault_set(fault, ST_PHASE, "the election has not started yet");
+}
+
+enum status api_reply(struct api *a, unsigned int status, json_t *value, struct fault *fault)
+{
+	if (value == NULL)
+		return api_no_memory(fault);
+	(void)envelope_reply(&a->response, status, value);
+	return ST_OK;
+}
+
+enum status api_blame(struct api *a, const char *field, enum status st)
+{
+	if (st != ST_OK && st != ST_PHASE && st != ST_AGAIN)
+		(void)snprintf(a->field, sizeof(a->field), "%s", field);
+	return st;
+}
+
+json_t *api_explain(const struct fault *fault)
+{
+	const bool has_advice = fault->next[0] != '\0' && strstr(fault->next, "kalpis ") == NULL;
+	const char *next = has_advice ? fault->next : fault->why;
+
+	return json_pack("{so so*}", "what", api_sentence(fault->what), "next",
+	                 next[0] == '\0' ? NULL : api_sentence(next));
+}
+
+static bool is_blocking(const json_t *problem)
+{
+	return json_is_true(json_object_get(problem, "blocks"));
+}
+
+static void insert_problem(struct api *a, json_t *problem)
+{
+	size_t place = json_array_size(a->problems);
+
+	while (is_blocking(problem) && place > 0 && !is_blocking(json_array_get(a->problems, place - 1)))
+		place--;
+	(void)json_array_insert_new(a->problems, place, problem);
+}
+
+void api_add_problem(struct api *a, const char *code, const char *field, bool blocks,
+                     const struct fault *fault)
+{
+	json_t *problem = api_explain(fault);
+
+	api_put(problem, "code", json_string(code));
+	if (field[0] != '\0') {
+		api_put(problem, "field", json_string(field));
+		api_put(problem, "blocks", json_boolean(blocks));
+	}
+	insert_problem(a, problem);
+}
+
+void api_merge_problems(struct api *a, json_t *problems)
+{
+	for (size_t i = 0; i < json_array_size(problems); i++)
+		insert_problem(a, json_incref(json_array_get(problems, i)));
+	json_decref(problems);
+}

@@ -1,0 +1,512 @@
+/*
+ * api_ballot.c: fills in a plan from JSON or from a form, and compiles it.
+ */
+#include "tally-server/host/api/api_ballot.h"
+
+#include "common/define/names.h"
+#include "common/define/rule_words.h"
+#include "common/text/unicode.h"
+#include "common/words/words.h"
+#include "tally-server/host/api/api_reader.h"
+#include "tally-server/host/online/test_ballot.h"
+#include "tally-server/officer/form/form_ask.h"
+
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { USUAL_POINTS = 5, REFUSALS_MAX = 6 };
+
+static const char STAND_IN[] = "…";
+
+struct filling {
+	struct api *a;
+	uint64_t left_out;                     /* bit i: question i has a problem */
+	bool has_title;
+	uint8_t question_of[LIMIT_CONTESTS];   /* for each contest of the plan */
+};
+
+static enum status complete(struct api *a, bool is_test, struct fault *fault)
+{
+	return is_test ? test_ballot_complete(a->o, fault) :
+	       setup_complete(a->o, dir_number(&a->o->dir.work, "listed"), fault);
+}
+
+/* --- what has not been filled in -------------------------------------------------------------- */
+
+static void add_missing(struct filling *f, size_t question, const char *part, const char *what)
+{
+	char field[API_FIELD_BYTES];
+	struct fault fault;
+
+	(void)snprintf(field, sizeof(field), "/questions/%zu/%s", question, part);
+	(void)fault_set(&fault, ST_FORMAT, "%s", fault_word(what));
+	api_add_problem(f->a, "missing", field, true, &fault);
+	f->left_out |= 1ULL << question;
+}
+
+/* The index of the option's group; the number of groups if it is none of them. */
+static size_t group_of(const json_t *question, const json_t *option)
+{
+	const json_t *groups = json_object_get(question, "groups");
+	size_t i = 0;
+
+	while (i < json_array_size(groups) &&
+	       !api_is(json_array_get(groups, i), "name", api_text(option, "group")))
+		i++;
+	return i;
+}
+
+static void find_missing(struct filling *f, size_t index, const json_t *q)
+{
+	const json_t *options = json_object_get(q, "options"), *groups = json_object_get(q, "groups");
+	const json_t *item;
+	size_t i;
+
+	if (names_is_blank(api_text(q, "text")))
+		add_missing(f, index, "text", FAULT_TEXT("write the question"));
+	if (api_is(q, "kind", "motion"))
+		return;
+	if (json_array_size(options) == 0)
+		add_missing(f, index, "options", FAULT_TEXT("add the names to choose from"));
+	json_array_foreach(options, i, item) {
+		if (names_is_blank(api_text(item, "name")))
+			add_missing(f, index, host_name("options/%zu/name", i),
+			            FAULT_TEXT("write a name, or remove this line"));
+		if (!api_is(item, "group", "") && group_of(q, item) == json_array_size(groups))
+			add_missing(f, index, host_name("options/%zu/group", i),
+			            FAULT_TEXT("choose one of this question's groups"));
+	}
+	json_array_foreach(groups, i, item)
+		if (names_is_blank(api_text(item, "name")))
+			add_missing(f, index, host_name("groups/%zu/name", i),
+			            FAULT_TEXT("write a name, or remove this line"));
+		else if (api_number(item, "min") == 0 && !json_is_integer(json_object_get(item, "max")))
+			add_missing(f, index, host_name("groups/%zu/max", i),
+			            FAULT_TEXT("give the fewest or the most seats for this group"));
+	if (json_object_get(q, "seats") != NULL && api_number(q, "seats") == 0)
+		add_missing(f, index, "seats", FAULT_TEXT("say how many are elected"));
+}
+
+/* --- the plan --------------------------------------------------------------------------------- */
+
+/* One line in normal form C, without spaces at its ends.  NULL if nothing is left. */
+static const char *keep_text(struct plan *p, const json_t *object, const char *key)
+{
+	const char *typed = api_text(object, key);
+	char *text = arena_alloc(&p->arena, 3 * strlen(typed) + 1, 1);
+	size_t kept = 0;
+
+	if (text == NULL || names_is_blank(typed))
+		return NULL;
+	text[unicode_compose(text, typed, strlen(typed))] = '\0';
+	for (const char *word = text; *(word += strspn(word, " \t\r\n")) != '\0';) {
+		const size_t len = strcspn(word, " \t\r\n");
+
+		if (kept > 0)
+			text[kept++] = ' ';
+		memmove(text + kept, word, len);
+		kept += len;
+		word += len;
+	}
+	text[kept] = '\0';
+	return text;
+}
+
+static void fill_options(struct plan *p, struct plan_contest *c, const json_t *q)
+{
+	const json_t *groups = json_object_get(q, "groups"), *item;
+	struct plan_subsets *all = &c->rules.categories;
+	size_t i;
+
+	if ((all->at = arena_alloc(&p->arena, json_array_size(groups) + 1, sizeof(*all->at))) == NULL)
+		return;   /* the contest has no options then, and is refused */
+	json_array_foreach(groups, i, item)
+		all->at[all->len++] = (struct plan_subset){
+			.name.in = { keep_text(p, item, "name") }, .min = api_number(item, "min"),
+			.has_max = json_is_integer(json_object_get(item, "max")), .max = api_number(item, "max")
+		};
+	json_array_foreach(json_object_get(q, "options"), i, item) {
+		c->option[c->options].name.in[0] = keep_text(p, item, "name");
+		c->option[c->options++].details.description.in[0] = keep_text(p, item, "statement");
+		all->at[group_of(q, item)].has[i] = true;   /* the last entry is for those without one */
+	}
+}
+
+static bool is_ranked(const json_t *q)
+{
+	return !api_is(q, "kind", "motion") && (api_is(q, "method", "schulze") ||
+	                                        api_is(q, "method", "borda") ||
+	                                        api_is(q, "method", "stv"));
+}
+
+static void fill_method(struct plan_contest *c, const json_t *q)
+{
+	const uint32_t seats = api_number(q, "seats") > 0 ? api_number(q, "seats") : 1;
+	const uint32_t choices = api_number(q, "choices"), points = api_number(q, "points");
+
+	c->max = seats;
+	if ((c->is_ranked = is_ranked(q))) {
+		c->is_compared = !api_is(q, "method", "stv");
+		c->is_borda = api_is(q, "method", "borda");
+		return;
+	}
+	c->rules.seats = seats;
+	if (api_is(q, "method", "points")) {
+		c->rules.each_max = points > 0 ? points : USUAL_POINTS;
+		c->max = c->options * c->rules.each_max;
+	}
+	c->max = choices > 0 ? choices : c->max;
+}
+
+static void fill_contest(struct api *a, const json_t *q)
+{
+	struct plan *p = &a->o->form->plan;
+	struct plan_contest *c = &p->contest[p->contests++];
+	const bool is_motion = api_is(q, "kind", "motion");
+	const char *majority = is_motion && api_is(q, "majority", "") ? "half" : api_text(q, "majority");
+	const uint16_t index = p->contests - 1;
+
+	c->title.in[0] = keep_text(p, q, "text");
+	c->details.description.in[0] = keep_text(p, q, "description");
+	c->has_no_blank = json_is_false(json_object_get(q, "allows_blank"));
+	if (is_motion) {
+		c->option[c->options++].name.in[0] = words_in(a->o->language, "Yes");
+		c->option[c->options++].name.in[0] = words_in(a->o->language, "No");
+		c->max = c->rules.seats = 1;
+	} else {
+		fill_options(p, c, q);
+		fill_method(c, q);
+	}
+	if (c->is_ranked)
+		return;
+	c->rules.quorum = api_number(a->draft, "quorum");
+	c->rules.min_votes = api_number(q, "min_votes");
+	/* The schema allows only valid words.  Without a majority its base is refused, and not needed. */
+	(void)!form_set_rule(a->o->form, index, "majority", majority, NULL);
+	(void)!form_set_rule(a->o->form, index, "majority_of", api_text(q, "majority_of"), NULL);
+}
+
+static enum status fill_plan(struct filling *f, struct fault *fault)
+{
+	const enum status st = setup_new_ballot(f->a->o, fault);
+	struct plan *p = st == ST_OK ? &f->a->o->form->plan : NULL;
+	const json_t *q;
+	size_t i;
+
+	if (st != ST_OK)
+		return st;
+	p->title.in[0] = f->has_title ? keep_text(p, f->a->draft, "title") : STAND_IN;
+	json_array_foreach(json_object_get(f->a->draft, "questions"), i, q)
+		if ((f->left_out >> i & 1) == 0) {
+			f->question_of[p->contests] = (uint8_t)i;
+			fill_contest(f->a, q);
+		}
+	if (p->contests == 0) {
+		p->contest[0].title.in[0] = p->contest[0].option[0].name.in[0] = STAND_IN;
+		p->contests = p->contest[0].options = 1;
+	}
+	return ST_OK;
+}
+
+/* A ranked question has no place for these rules, so the organiser must know that they are lost. */
+static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
+{
+	const struct {
+		bool is_set;
+		const char *key;
+	} rules[] = {
+		{ !api_is(q, "majority", "") && !api_is(q, "majority", "most"), "majority" },
+		{ api_number(q, "min_votes") > 0, "min_votes" },
+		{ json_is_false(json_object_get(q, "allows_blank")), "allows_blank" },
+	};
+	struct fault fault;
+
+	(void)fault_set(&fault, ST_FORMAT, "this rule cannot be used for a ranked question");
+	fault_next(&fault, "It will be ignored, unless you choose another counting method.");
+	for (size_t i = 0; i < sizeof(rules) / sizeof(rules[0]); i++)
+		if (rules[i].is_set)
+			api_add_problem(a, "ignored", host_name("/questions/%zu/%s", index, rules[i].key), false,
+			                &fault);
+	if (api_number(a->draft, "quorum") == 0)
+		return;
+	(void)fault_set(&fault, ST_FORMAT, "the quorum does not apply to question %zu, which is ranked",
+	                index + 1);
+	fault_next(&fault, "Compare the turnout with your quorum yourself, after the count.");
+	api_add_problem(a, "ignored", "/quorum", false, &fault);
+}
+
+/* --- refusals --------------------------------------------------------------------------------- */
+
+/* A key below a contest, and its field.  "#" is the key's index.  The first match counts. */
+static const struct {
+	const char *key, *field, *remedy;
+} FIELDS[] = {
+	{ "title*", "text", NULL },
+	{ "description*", "description", NULL },
+	{ "options?*].name*", "options/#/name", NULL },
+	{ "options?*].description*", "options/#/statement", NULL },
+	{ "options", "options", FAULT_TEXT("Change the number of names, or the counting method.") },
+	{ "seats", "seats", FAULT_TEXT("Add more names, or lower the number of seats.") },
+	{ "max", "choices", FAULT_TEXT("Add more names, or lower this number.") },
+	{ "each_max", "points", NULL },
+	{ "needed*", "majority", FAULT_TEXT("Remove the majority, or choose another counting method.") },
+	{ "min_votes", "min_votes", NULL },
+	{ "categories?*].name*", "groups/#/name", NULL },
+	{ "categories?*].options", "groups/#/name",
+	  FAULT_TEXT("Put at least one name into this group, or remove it.") },
+	{ "categories?*].min", "groups/#/min", FAULT_TEXT("Reserve fewer seats for this group.") },
+	{ "categories?*].max", "groups/#/max", FAULT_TEXT("Add more seats, or lower this number.") },
+	{ "categories*", "groups", FAULT_TEXT("Remove the groups, or choose another counting method.") },
+	{ "*", "method", FAULT_TEXT("Change the number of names, or the counting method.") },
+};
+
+static void add_refusal(struct filling *f, size_t question, const char *key, struct fault *fault)
+{
+	const json_t *q = json_array_get(json_object_get(f->a->draft, "questions"), question);
+	const char *index = key + strcspn(key, "0123456789"), *part, *mark;
+	char field[API_FIELD_BYTES];
+	size_t i = 0;
+
+	if (strcmp(key, "max") == 0 && api_number(q, "choices") == 0 && !api_is(q, "method", "points")) {
+		key = "seats";   /* from which it was derived */
+		(void)fault_set(fault, ST_FORMAT, "there are more seats than names");
+	}
+	while (fnmatch(FIELDS[i].key, key, 0) != 0)
+		i++;
+	part = FIELDS[i].field;
+	mark = part + strcspn(part, "#");
+	(void)snprintf(field, sizeof(field), "/questions/%zu/%.*s%.*s%s", question, (int)(mark - part),
+	               part, *mark == '#' ? (int)strspn(index, "0123456789") : 0, index,
+	               mark + (*mark == '#'));
+	fault_next(fault, "%s", fault_word(FIELDS[i].remedy != NULL ? FIELDS[i].remedy :
+	                                   FAULT_TEXT("Correct it, or type it again.")));
+	api_add_problem(f->a, "invalid", field, true, fault);
+	f->left_out |= 1ULL << question;
+}
+
+/* Adds the problem, and leaves out what caused it.  False: that is not possible. */
+static bool locate_refusal(struct filling *f, const struct fault *refusal)
+{
+	static const char CONTESTS[] = "contests[";
+	struct refusal why;
+	struct fault fault;
+	unsigned long contest;
+	char *key;
+
+	if (form_try_key(&why, f->a->o->form) == ST_OK) {
+		api_add_problem(f->a, "invalid", "/questions", true, refusal);
+		return false;
+	}
+	(void)fault_set(&fault, ST_FORMAT, "%s", why.reason);
+	if (strncmp(why.path, "title", strlen("title")) == 0 && f->has_title) {
+		fault_next(&fault, "Correct it, or type it again.");
+		api_add_problem(f->a, "invalid", "/title", true, &fault);
+		f->has_title = false;
+		return true;
+	}
+	if (strncmp(why.path, CONTESTS, strlen(CONTESTS)) != 0) {
+		fault_next(&fault, "Use fewer questions or fewer names.");
+		api_add_problem(f->a, "invalid", "/questions", true, &fault);
+		return false;
+	}
+	contest = strtoul(why.path + strlen(CONTESTS), &key, 10) % LIMIT_CONTESTS;
+	add_refusal(f, f->question_of[contest], key + strspn(key, "]."), &fault);
+	return true;
+}
+
+static enum status define_questions(struct api_ballot *b, struct api *a, bool is_test,
+                                    struct fault *fault)
+{
+	const json_t *questions = json_object_get(a->draft, "questions"), *q;
+	struct filling f = { .a = a, .has_title = !names_is_blank(api_text(a->draft, "title")) };
+	struct fault problem;
+	size_t i, len;
+
+	(void)fault_set(&problem, ST_FORMAT, "give the election a name");
+	if (!f.has_title)
+		api_add_problem(a, "missing", "/title", true, &problem);
+	(void)fault_set(&problem, ST_FORMAT, "add a question");
+	if (json_array_size(questions) == 0)
+		api_add_problem(a, "missing", "/questions", true, &problem);
+	json_array_foreach(questions, i, q) {
+		find_missing(&f, i, q);
+		if (is_ranked(q))
+			warn_of_ranking(a, i, q);
+	}
+	for (i = 0; i < REFUSALS_MAX; i++) {
+		const enum status st = fill_plan(&f, fault);
+
+		if (st != ST_OK)
+			return st;
+		if (complete(a, is_test, &problem) == ST_OK) {
+			b->is_whole = f.has_title && f.left_out == 0 && json_array_size(questions) > 0;
+			return plan_write(&b->definition, &len, &a->o->form->plan) == ST_OK ? ST_OK :
+			       api_no_memory(fault);
+		}
+		if (!locate_refusal(&f, &problem))
+			break;
+	}
+	return ST_OK;
+}
+
+/* --- a form ----------------------------------------------------------------------------------- */
+
+struct upload {
+	const char *name;
+	const uint8_t *bytes;
+	size_t len, members;
+	bool is_test;
+};
+
+/* In the reader.  Returns {refusal} if it is no form, or else {mistakes, notes, definition}. */
+static json_t *read_form(struct api *a, const void *argument)
+{
+	const struct upload *u = argument;
+	json_t *mistakes = json_array(), *notes = json_array();
+	const struct findings *found;
+	struct fault fault;
+	char *text = NULL;
+	size_t len;
+
+	if (setup_new_ballot(a->o, &fault) != ST_OK ||
+	    form_read_bytes(a->o->form, u->name, u->bytes, u->len, &fault) != ST_OK)
+		return json_pack("{so}", "refusal", api_explain(&fault));
+	found = &a->o->form->found;
+	for (size_t i = 0; i < found->mistakes && i < FINDINGS_KEPT; i++)
+		api_append(mistakes, json_sprintf("%s (%s)", found->mistake[i].text, found->mistake[i].cell));
+	for (size_t i = 0; i < found->notes; i++)
+		api_append(notes, api_string(found->note[i]));
+	if (found->mistakes == 0 &&
+	    ((u->is_test ? test_ballot_complete(a->o, &fault) :
+	                   setup_complete(a->o, u->members, &fault)) != ST_OK ||
+	     plan_write(&text, &len, &a->o->form->plan) != ST_OK))
+		api_append(mistakes, api_string(fault.what));
+	return json_pack("{so so ss*}", "mistakes", mistakes, "notes", notes, "definition", text);
+}
+
+static enum status ask_reader(json_t **answer, struct api *a, const struct upload *u,
+                              struct fault *fault)
+{
+	const enum status st = api_reader_run(answer, a, read_form, u, "", fault);
+	const json_t *refusal = json_object_get(*answer, "refusal");
+
+	if (refusal == NULL)
+		return st;
+	(void)fault_set(fault, ST_FORMAT, "%s", api_text(refusal, "what"));
+	fault_next(fault, "Download the empty form, fill it in, and upload that.");
+	return ST_FORMAT;
+}
+
+enum status api_ballot_check_form(struct api *a, const char *name, const uint8_t *bytes, size_t len,
+                                  struct fault *fault)
+{
+	json_t *answer;
+	const enum status st = ask_reader(&answer, a, &(struct upload){ name, bytes, len, 0, true },
+	                                  fault);
+
+	json_decref(answer);
+	return st;
+}
+
+static void add_findings(struct api *a, const json_t *texts, bool blocks)
+{
+	struct fault fault;
+	const json_t *text;
+	size_t i;
+
+	json_array_foreach(texts, i, text) {
+		(void)fault_set(&fault, ST_FORMAT, "%s", json_is_string(text) ? json_string_value(text) : "");
+		if (blocks)
+			fault_next(&fault, "Correct the form, and upload it again.");
+		api_add_problem(a, blocks ? "invalid" : "note", "/form", blocks, &fault);
+	}
+}
+
+static enum status define_form(struct api_ballot *b, struct api *a, bool is_test,
+                               struct fault *fault)
+{
+	const struct dir *work = &a->o->dir.work;
+	char name[TALK_LINE];
+	struct upload u = { .name = name, .members = dir_number(work, "listed"), .is_test = is_test };
+	json_t *answer = NULL;
+	uint8_t *bytes;
+	enum status st = dir_read(work, API_FORM, &bytes, &u.len, API_FILE_BYTES);
+
+	if (st != ST_OK)
+		return fault_set(fault, ST_IO, "%s cannot be read: %s", API_FORM, fault_reason(st));
+	(void)dir_get(work, name, sizeof(name), API_FORM_NAME);
+	u.bytes = bytes;
+	if (ask_reader(&answer, a, &u, fault) != ST_OK)
+		api_add_problem(a, "invalid", "/form", true, fault);
+	add_findings(a, json_object_get(answer, "mistakes"), true);
+	add_findings(a, json_object_get(answer, "notes"), false);
+	if ((b->is_whole = !api_is(answer, "definition", "")) &&
+	    (b->definition = strdup(api_text(answer, "definition"))) == NULL)
+		st = api_no_memory(fault);
+	json_decref(answer);
+	free(bytes);
+	return st;
+}
+
+/* --- either ----------------------------------------------------------------------------------- */
+
+/* Compiling refuses a definition that names other files than the stand-in cards. */
+enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
+                            struct fault *fault)
+{
+	const struct manifest_remote *remote;
+	enum status st;
+
+	*out = (struct api_ballot){ .definition = NULL };
+	st = (dir_has(&a->o->dir.work, API_FORM) ? define_form : define_questions)(out, a, is_test, fault);
+	if (st != ST_OK || out->definition == NULL ||
+	    (st = form_compile_text(&out->manifest, out->definition, strlen(out->definition),
+	                            fault)) != ST_OK)
+		return st;
+	remote = &out->manifest->remote;
+	if (remote->gateways_len == 1 && strcmp(remote->gateways[0], a->o->answer[ANSWER_ADDRESS]) == 0 &&
+	    (is_test || out->manifest->day.closes == answer_time(a->o, ANSWER_CLOSES)))
+		return ST_OK;
+	return fault_set(fault, ST_INTERNAL, "the process that reads the file ended unexpectedly");
+}
+
+void api_ballot_free(struct api_ballot *b)
+{
+	manifest_free(b->manifest);
+	free(b->definition);
+	*b = (struct api_ballot){ .definition = NULL };
+}
+
+json_t *api_ballot_questions(const struct manifest *m)
+{
+	json_t *questions = json_array();
+
+	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++) {
+		json_t *names = json_array();
+
+		for (uint16_t i = 0; i < c->sure_len; i++)
+			api_append(names, json_string(c->options[i].name.in[0]));
+		api_append(questions, json_pack("{ss so}", "text", c->title.in[0], "options", names));
+	}
+	return questions;
+}
+
+json_t *api_ballot_lines(const struct manifest *m, const char *language)
+{
+	json_t *lines = json_array();
+	char text[RULE_SENTENCE_TEXT];
+
+	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++) {
+		api_append(lines, json_string(c->title.in[0]));
+		for (uint16_t i = 0; i < c->sure_len; i++)
+			api_append(lines, json_sprintf("– %s", c->options[i].name.in[0]));
+		if (rule_words_signed(text, c, language)[0] != '\0')
+			api_append(lines, json_string(text));
+		for (unsigned int i = 0; rule_sentence(text, c, i, 0, language); i++)
+			api_append(lines, json_string(text));
+	}
+	api_append(lines, json_string(words_in(language, "The dates, the key holders and the fewest "
+	                                       "votes for a result are not taken from the form.")));
+	return lines;
+}

@@ -1,0 +1,242 @@
+/*
+ * api_copy.c: an export is {draft, form, list}.  The last two are {name, hex}, and the list also has
+ * its decisions.
+ */
+#include "tally-server/host/api/api_copy.h"
+
+#include "common/text/hex.h"
+#include "common/words/words.h"
+#include "tally-server/host/api/api_draft.h"
+#include "tally-server/host/api/api_list.h"
+#include "tally-server/host/api/api_schema.h"
+#include "tally-server/host/api/api_state.h"
+#include "tally-server/host/online/reissue.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* --- exporting -------------------------------------------------------------------------------- */
+
+static json_t *file_of(const char *name, const void *bytes, size_t len)
+{
+	char *hex = malloc(2 * len + 1);
+	json_t *file = NULL;
+
+	if (hex != NULL) {
+		hex_encode(hex, bytes, len);
+		file = json_pack("{so ss}", "name", api_string(name), "hex", hex);
+	}
+	free(hex);
+	return file;
+}
+
+/* NULL if it is not there. */
+static json_t *stored_file(const struct api *a, const char *path, const char *name)
+{
+	uint8_t *bytes;
+	size_t len;
+	json_t *file = dir_read(&a->o->dir.work, path, &bytes, &len, API_FILE_BYTES) == ST_OK ?
+	               file_of(name, bytes, len) : NULL;
+
+	free(bytes);
+	return file;
+}
+
+static void put_cell(FILE *f, const char *text)
+{
+	(void)fputs(",\"", f);
+	for (; *text != '\0'; text++)
+		(void)fprintf(f, *text == '"' ? "%c\"" : "%c", *text);
+	(void)fputc('"', f);
+}
+
+/* The first column tells namesakes apart.  The organiser has already agreed to every row. */
+static json_t *put_members(FILE *f, const struct api *a, const struct reissue *r)
+{
+	const bool is_uniform = json_is_true(json_object_get(a->record, "is_uniform"));
+	json_t *rows = json_array();
+
+	(void)fputs(is_uniform ? "Line,Name,Email,Member number\n" :
+	            "Line,Name,Email,Member number,Style,Weight\n", f);
+	for (size_t i = 0; i < r->delivery.members.count; i++) {
+		const struct member *who = &r->delivery.members.at[i];
+		const char *const cells[] = { who->name, who->address, who->label,
+		                              is_uniform ? NULL : who->style, who->weight, NULL };
+
+		if (reissue_is_removed(r, i))
+			continue;
+		(void)fprintf(f, "%zu", i + 1);
+		for (size_t k = 0; cells[k] != NULL; k++)
+			put_cell(f, cells[k]);
+		(void)fputc('\n', f);
+		api_append(rows, api_integer(json_array_size(rows) + 2));
+	}
+	return json_pack("{si s{si si si} s[{so ss}]}", "heading_row", 1, "columns", "name", 1, "email", 2,
+	                 "number", 3, "rows", "rows", rows, "choice", "keep");
+}
+
+/* After the start: the members as they are now, with corrected addresses. */
+static enum status export_members(json_t *out, const struct api *a, struct fault *fault)
+{
+	struct reissue r = { .o = a->o };
+	json_t *decisions, *list = NULL;
+	struct draft text;
+	enum status st = delivery_read(&r.delivery, &a->o->dir, fault);
+
+	if (st == ST_OK && (st = draft_open(&text, fault)) == ST_OK) {
+		decisions = put_members(text.f, a, &r);
+		if (fclose(text.f) == 0)
+			list = file_of(api_text(a->record, "title"), text.text, text.len);
+		api_put(list, "decisions", decisions);
+		api_put(out, "list", list);
+		free(text.text);
+	}
+	delivery_free(&r.delivery);
+	return st;
+}
+
+static void export_upload(json_t *out, const struct api *a)
+{
+	json_t *findings = api_load(&a->o->dir.work, API_FINDINGS);
+	json_t *list = stored_file(a, API_LIST, api_text(findings, "file"));
+
+	api_put(list, "decisions", json_incref(json_object_get(findings, "decisions")));
+	api_put(out, "list", list);
+	json_decref(findings);
+}
+
+/* typed is the question in the draft, or NULL if it came from a form. */
+static json_t *run_off_of(const json_t *counted, const json_t *typed)
+{
+	json_t *options = json_array();
+	const json_t *option;
+	size_t i;
+
+	json_array_foreach(json_object_get(counted, "options"), i, option)
+		if (api_is(option, "outcome", "tied"))
+			api_append(options, json_pack("{ss ss}", "name", api_text(option, "name"), "statement",
+			           api_text(json_array_get(json_object_get(typed, "options"), i), "statement")));
+	return json_pack("[{ss ss so so}]", "kind", api_is(typed, "kind", "options") ? "options" :
+	                 "people", "text", api_text(counted, "text"), "seats",
+	                 api_integer(api_number(counted, "tied_seats")), "options", options);
+}
+
+static enum status export_run_off(json_t *draft, struct api *a, size_t index, struct fault *fault)
+{
+	json_t *result = api_state_result(a);
+	const json_t *counted = json_array_get(json_object_get(result, "questions"), index);
+	const json_t *typed = json_object_get(a->record, "form") != NULL ? NULL :
+	                      json_array_get(json_object_get(a->draft, "questions"), index);
+	enum status st = ST_OK;
+
+	if (api_number(counted, "tied_seats") == 0) {
+		st = fault_set(fault, ST_PHASE, "there is no tie to settle");
+	} else if (!json_is_true(json_object_get(a->record, "is_uniform"))) {
+		st = fault_set(fault, ST_PHASE, "a run-off with districts or weights needs a form");
+		fault_next(fault, "Copy the whole election, and upload a form with the tied names.");
+	} else {
+		api_put(draft, "questions", run_off_of(counted, typed));
+		api_put(draft, "title", json_sprintf(words_in(api_text(draft, "language"), "Run-off: %s"),
+		                                     api_text(a->record, "title")));
+	}
+	json_decref(result);
+	return st;
+}
+
+enum status api_copy_export(struct api *a, struct fault *fault)
+{
+	json_t *draft = json_deep_copy(a->draft), *out = json_pack("{so}", "draft", draft);
+	size_t run_off = SIZE_MAX;
+	char name[TALK_LINE];
+	enum status st = out == NULL ? api_no_memory(fault) :
+	                 api_query_number(&run_off, a, "run_off", fault);
+
+	for (const char *const *key = ARGV("key", "opens", "closes", "message"); st == ST_OK && *key; key++)
+		(void)json_object_del(draft, *key);
+	if (st == ST_OK && run_off != SIZE_MAX)
+		st = export_run_off(draft, a, run_off, fault);
+	else if (dir_get(&a->o->dir.work, name, sizeof(name), API_FORM_NAME))
+		api_put(out, "form", stored_file(a, API_FORM, name));
+	if (a->record == NULL)
+		export_upload(out, a);
+	else if (st == ST_OK && !api_state_is_deleted(a))
+		st = export_members(out, a, fault);
+	if (st == ST_OK)
+		return api_reply(a, API_OK, out, fault);
+	json_decref(out);
+	return st;
+}
+
+/* --- importing -------------------------------------------------------------------------------- */
+
+/* The caller frees *bytes. */
+static enum status decode(uint8_t **bytes, size_t *len, const json_t *file, struct fault *fault)
+{
+	const char *hex = api_text(file, "hex");
+
+	*len = strlen(hex) / 2;
+	if ((*bytes = calloc(*len + 1, 1)) == NULL || hex_decode(*bytes, *len, hex, 2 * *len) != ST_OK)
+		return api_no_memory(fault);
+	return ST_OK;
+}
+
+static enum status import_list(struct api *a, const json_t *list, struct fault *fault)
+{
+	struct api_rows_input in = { .name = api_text(list, "name"),
+	                             .decisions = json_object_get(list, "decisions") };
+	uint8_t *bytes;
+	enum status st = decode(&bytes, &in.len, list, fault);
+
+	in.bytes = bytes;
+	if (st == ST_OK && (st = api_schema_check(a, in.decisions, API_DECISION_KEYS, fault)) == ST_OK)
+		st = api_list_take(a, &in, fault);
+	free(bytes);
+	return st;
+}
+
+static enum status import_form(struct api *a, const json_t *form, struct fault *fault)
+{
+	uint8_t *bytes;
+	size_t len;
+	enum status st = decode(&bytes, &len, form, fault);
+
+	if (st == ST_OK)
+		st = api_draft_keep_form(a, api_text(form, "name"), bytes, len, fault);
+	free(bytes);
+	return st;
+}
+
+static json_t *load_export(const struct api *a)
+{
+	return json_loadb((const char *)a->request.body, a->request.len, 0, NULL);
+}
+
+enum status api_copy_import(struct api *a, struct fault *fault)
+{
+	json_t *all = load_export(a);
+	const json_t *list = json_object_get(all, "list");
+	const enum status st = list != NULL ? import_list(a, list, fault) :
+	                       fault_set(fault, ST_PHASE, "that election has no list of members");
+
+	json_decref(all);
+	return st;
+}
+
+enum status api_copy_create(struct api *a, struct fault *fault)
+{
+	json_t *all = load_export(a);
+	const json_t *form = json_object_get(all, "form"), *list = json_object_get(all, "list");
+	enum status st;
+
+	api_put(a->draft, "language", json_string(a->language));
+	(void)json_object_update(a->draft, json_object_get(all, "draft"));   /* if there is one */
+	api_put(a->draft, "contact", json_string(envelope_text(&a->request, "organiser")));
+	if ((st = api_schema_check(a, a->draft, API_DRAFT_KEYS, fault)) == ST_OK)
+		st = api_draft_save(a, fault);
+	if (st == ST_OK && form != NULL)
+		st = import_form(a, form, fault);
+	if (st == ST_OK && list != NULL)
+		st = import_list(a, list, fault);
+	json_decref(all);
+	return st == ST_OK ? api_state_get(a, fault) : st;
+}

@@ -1,0 +1,14 @@
+/*
+ * api_copy.h: new drafts, and copies of an election (request.h: CREATE, EXPORT and IMPORT).
+ *
+ * A copy has the questions, the rules and the members, but no key holders, dates or message.  It
+ * passes through the same checks as an organiser's own input.
+ */
+#ifndef KALPIS_HOST_API_API_COPY_H
+#define KALPIS_HOST_API_API_COPY_H
+
+#include "tally-server/host/api/api.h"
+
+api_handler api_copy_create, api_copy_export, api_copy_import;
+
+#endif

@@ -1,0 +1,462 @@
+/*
+ * api_draft.c: gives the draft's values to the checks of `kalpis online`, and collects what they say.
+ */
+#include "tally-server/host/api/api_draft.h"
+
+#include "common/define/names.h"
+#include "common/text/fold.h"
+#include "common/text/text.h"
+#include "common/words/words.h"
+#include "tally-server/host/api/api_list.h"
+#include "tally-server/host/api/api_state.h"
+#include "tally-server/host/online/mail.h"
+#include "tally-server/host/online/notices.h"
+#include "tally-server/host/online/test_ballot.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { FORM_BYTES_MAX = 2 << 20, FILE_NAME_BYTES = 200 };
+
+/* The answers that the draft sets.  The operator's are not among them. */
+static bool is_from_draft(enum answer which)
+{
+	return which == ANSWER_ORGANISER || which == ANSWER_ORGANISATION || which == ANSWER_MINIMUM ||
+	       which == ANSWER_ZONE || which == ANSWER_OPENS || which == ANSWER_CLOSES ||
+	       which == ANSWER_KEY_HOLDERS ||
+	       (which >= ANSWER_TRUSTEE_1 && which < ANSWER_TRUSTEE_1 + ONLINE_TRUSTEES_MAX);
+}
+
+void api_draft_load(struct api *a)
+{
+	const struct election_dir *dir = &a->o->dir;
+
+	a->draft = api_load(&dir->work, API_DRAFT);
+	if (a->draft == NULL || dir_has(&dir->work, "started"))
+		a->record = api_load(&dir->home, API_RECORD);
+	if (a->draft == NULL)
+		a->draft = a->record != NULL ? json_incref(json_object_get(a->record, "draft")) :
+		           json_object();
+}
+
+enum status api_draft_save(struct api *a, struct fault *fault)
+{
+	const enum status st = dir_make(&a->o->dir.work, fault, API_FOLDER, FILE_PRIVATE);
+
+	return st != ST_OK ? st : api_save(&a->o->dir.work, API_DRAFT, a->draft, fault);
+}
+
+/* --- answers ---------------------------------------------------------------------------------- */
+
+static void add_problem(struct api *a, const char *code, const char *field, const char *what)
+{
+	struct fault fault;
+
+	(void)fault_set(&fault, ST_FORMAT, "%s", fault_word(what));
+	api_add_problem(a, code, field, true, &fault);
+}
+
+/* missing is NULL if the value may be empty.  remedy is for a check that gives none. */
+static void try_answer(struct api *a, enum answer which, const char *field, const char *value,
+                       const char *missing, const char *remedy)
+{
+	struct fault fault;
+
+	if (missing != NULL && names_is_blank(value)) {
+		add_problem(a, "missing", field, missing);
+		return;
+	}
+	if (answer_try(a->o, which, value, &fault) == ST_OK)
+		return;
+	if (fault.next[0] == '\0')
+		fault_next(&fault, "%s", fault_word(remedy != NULL ? remedy :
+		                                    FAULT_TEXT("Correct it, or type it again.")));
+	api_add_problem(a, "invalid", field, true, &fault);
+}
+
+static void answer_times(struct api *a)
+{
+	static const char LATER[] = FAULT_TEXT("Choose a later day or time.");
+	const json_t *d = a->draft;
+
+	try_answer(a, ANSWER_ZONE, "/zone", api_text(d, "zone"),
+	                 FAULT_TEXT("choose your time zone"), NULL);
+	try_answer(a, ANSWER_OPENS, "/opens", api_text(d, "opens"), NULL, LATER);
+	try_answer(a, ANSWER_CLOSES, "/closes", api_text(d, "closes"),
+	                 FAULT_TEXT("say when voting closes"), LATER);
+}
+
+/* The answer has the form NAME <ADDRESS>, so a name must not bring an address of its own. */
+static void answer_person(struct api *a, unsigned int index, const json_t *person)
+{
+	const char *name = api_text(person, "name"), *typed = api_text(person, "address");
+	char field[2][API_FIELD_BYTES], address[MAIL_ADDRESS_BYTES], text[8 * TALK_LINE];
+	const bool has_name = !names_is_blank(name) && strpbrk(name, "<>@\"") == NULL;
+	struct fault fault;
+
+	(void)snprintf(field[0], API_FIELD_BYTES, "/key/people/%u/name", index);
+	(void)snprintf(field[1], API_FIELD_BYTES, "/key/people/%u/address", index);
+	if (!has_name)
+		add_problem(a, names_is_blank(name) ? "missing" : "invalid", field[0],
+		            FAULT_TEXT("write this person's name, without an address or quotation marks"));
+	if (names_is_blank(typed)) {
+		add_problem(a, "missing", field[1], FAULT_TEXT("give this person's email address"));
+	} else if (!mail_address(address, typed)) {
+		(void)fault_set(&fault, ST_FORMAT, "\"%s\" is not an email address", typed);
+		fault_next(&fault, "Correct it, or type it again.");
+		api_add_problem(a, "invalid", field[1], true, &fault);
+	} else if (has_name) {
+		(void)snprintf(text, sizeof(text), "%s <%s>", name + strspn(name, " "), address);
+		try_answer(a, ANSWER_TRUSTEE_1 + index, field[0], text, NULL, NULL);
+	}
+}
+
+static void answer_key(struct api *a)
+{
+	const json_t *key = json_object_get(a->draft, "key"), *person;
+	const json_t *people = json_object_get(key, "people");
+	const uint32_t threshold = api_number(key, "threshold");
+	struct fault fault;
+	size_t i;
+
+	if (api_is(key, "holder", ""))
+		add_problem(a, "missing", "/key/holder", FAULT_TEXT("choose who holds the key"));
+	if (!api_is(key, "holder", "people"))
+		return;
+	if (json_array_size(people) < ONLINE_TRUSTEES_MIN)
+		add_problem(a, "missing", "/key/people", FAULT_TEXT("name at least three key holders"));
+	json_array_foreach(people, i, person)
+		answer_person(a, (unsigned int)i, person);
+	if (threshold == 0 || threshold == online_threshold(a->o))
+		return;
+	(void)fault_set(&fault, ST_FORMAT, "the count needs a majority of the key holders, which is %u",
+	                online_threshold(a->o));
+	api_add_problem(a, "invalid", "/key/threshold", true, &fault);
+}
+
+/* The minimum is compared with the number of members, so it waits for the list. */
+static void answer_members(struct api *a)
+{
+	const uint32_t minimum = api_number(a->draft, "minimum");
+	const struct dir *work = &a->o->dir.work;
+
+	if (dir_has(work, "listed"))
+		try_answer(a, ANSWER_MINIMUM, "/minimum", minimum == 0 ? "" : host_name("%u", minimum),
+		                 NULL, FAULT_TEXT("Change the fewest votes for which a result is published."));
+	else if (dir_has(work, API_FINDINGS))
+		add_problem(a, "undecided", "/members",
+		            FAULT_TEXT("answer the open questions about the list of members"));
+	else
+		add_problem(a, "missing", "/members", FAULT_TEXT("add the list of members"));
+}
+
+void api_draft_answer(struct api *a)
+{
+	const json_t *d = a->draft;
+	const char *message = api_text(d, "message");
+	struct online *o = a->o;
+	struct fault fault;
+
+	for (enum answer which = 0; which < ANSWERS; which++)
+		if (is_from_draft(which))
+			o->answer[which][0] = '\0';   /* an interrupted start may have saved it */
+	(void)snprintf(o->language, sizeof(o->language), "%s",
+	               api_is(d, "language", "") ? "en" : api_text(d, "language"));
+	try_answer(a, ANSWER_ORGANISATION, "/organisation", api_text(d, "organisation"), NULL, NULL);
+	try_answer(a, ANSWER_ORGANISER, "/contact", api_text(d, "contact"),
+	                 FAULT_TEXT("give an email address to which members can write"), NULL);
+	try_answer(a, ANSWER_KEY_HOLDERS, "/key/holder", api_text(json_object_get(d, "key"), "holder"),
+	           NULL, NULL);
+	answer_members(a);
+	answer_key(a);
+	answer_times(a);
+	if (answer_check_message(message, &fault) != ST_OK) {
+		api_add_problem(a, "invalid", "/message", true, &fault);
+		message = "";
+	}
+	(void)snprintf(o->message, sizeof(o->message), "%s", message);
+}
+
+/* --- what follows from the draft -------------------------------------------------------------- */
+
+static void warn_of_ballot(struct api *a, const struct manifest *m)
+{
+	const uint64_t members = dir_number(&a->o->dir.work, "listed");
+	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
+	struct fault fault;
+
+	for (unsigned int i = 0; online_has_people(a->o) && i < online_trustees(a->o); i++) {
+		bool is_candidate = false;
+
+		if (!answer_trustee(a->o, i, name, address))
+			continue;
+		for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
+			for (uint16_t k = 0; k < c->sure_len; k++)
+				is_candidate = is_candidate || fold_is_same(c->options[k].name.in[0], name);
+		(void)fault_set(&fault, ST_FORMAT, "%s is a candidate and should not also hold the key", name);
+		if (is_candidate)
+			api_add_problem(a, "candidate", host_name("/key/people/%u/name", i), false, &fault);
+	}
+	(void)fault_set(&fault, ST_FORMAT, "the quorum is larger than the number of members");
+	fault_next(&fault, "Give the quorum as a number of members, not as a percentage.");
+	if (members > 0 && api_number(a->draft, "quorum") > members + members_vacant(members) &&
+	    !dir_has(&a->o->dir.work, API_FORM))
+		api_add_problem(a, "invalid", "/quorum", true, &fault);
+}
+
+static json_t *plan_of(struct api *a)
+{
+	const struct online *o = a->o;
+	const struct throttle_limits limits = outbox_limits(o);
+	const uint64_t members = dir_number(&o->dir.work, "listed");
+	const uint64_t opens = answer_time(o, ANSWER_OPENS), closes = answer_time(o, ANSWER_CLOSES);
+	const uint64_t from = opens != 0 ? opens : clock_unix_min();
+	json_t *findings = api_load(&o->dir.work, API_FINDINGS), *reminders = json_array(), *plan;
+	const uint32_t letters = members == 0 ? 0 : api_number(findings, "letters");
+	const uint64_t minutes = throttle_estimate(&limits, members - letters);
+	const char *minimum = o->answer[ANSWER_MINIMUM];
+	uint64_t times[2];
+	struct fault fault;
+
+	for (size_t i = 0; closes > from && i < notices_reminders(times, from, closes); i++)
+		api_append(reminders, api_time(60 * times[i]));
+	(void)fault_set(&fault, ST_FORMAT, "voting would close before all members have their email");
+	fault_next(&fault, "Choose a later day or time.");
+	if (closes > from && minutes > closes - from)
+		api_add_problem(a, "too-short", "/closes", false, &fault);
+	plan = json_pack("{so so so so so so si}", "rows_left_out",
+	                 api_integer(api_number(json_object_get(findings, "totals"), "excluded")),
+	                 "letters", api_integer(letters), "vacant", api_integer(members_vacant(members)),
+	                 "minimum", api_integer(strtoul(minimum[0] != '\0' ? minimum :
+	                                                QUESTIONS[ANSWER_MINIMUM].usual, NULL, 10)),
+	                 "mail_minutes", api_integer(minutes), "reminders", reminders, "keep_days",
+	                 ONLINE_KEEP_DAYS);
+	json_decref(findings);
+	return plan;
+}
+
+static json_t *describe(struct api *a, const struct api_ballot *b)
+{
+	const struct online *o = a->o;
+	const bool has_form = dir_has(&o->dir.work, API_FORM);
+	char name[TALK_LINE];
+	json_t *out = json_pack(
+		"{so so ss so so so so si}", "title",
+		api_string(b->is_whole ? b->manifest->title.in[0] : api_text(a->draft, "title")),
+		"organisation", api_string(o->answer[ANSWER_ORGANISATION]), "phase", "draft", "zone",
+		api_string(o->answer[ANSWER_ZONE]), "opens", api_time(60ULL * answer_time(o, ANSWER_OPENS)),
+		"closes", api_time(60ULL * answer_time(o, ANSWER_CLOSES)), "members",
+		api_integer(dir_number(&o->dir.work, "listed")), "ballots", 0);
+
+	if (b->manifest != NULL)
+		warn_of_ballot(a, b->manifest);
+	api_put(out, "plan", plan_of(a));
+	if (b->is_whole)
+		api_put(out, "ballot", api_ballot_questions(b->manifest));
+	(void)dir_get(&o->dir.work, name, sizeof(name), API_FORM_NAME);
+	if (has_form)
+		api_put(out, "form", json_pack("{so so}", "name", api_string(name), "lines", b->is_whole ?
+		                               api_ballot_lines(b->manifest, a->language) : json_array()));
+	return out;
+}
+
+static enum status check(struct api_ballot *b, json_t **description, struct api *a,
+                         struct fault *fault)
+{
+	json_t *of_answers;
+	enum status st;
+
+	api_draft_answer(a);
+	of_answers = a->problems;
+	a->problems = json_array();   /* the ballot's problems come first, as on the screens */
+	st = api_ballot_make(b, a, false, fault);
+	api_merge_problems(a, of_answers);
+	*description = st == ST_OK ? describe(a, b) : NULL;
+	return st;
+}
+
+enum status api_draft_describe(json_t **out, struct api *a, struct fault *fault)
+{
+	struct api_ballot b;
+	const enum status st = check(&b, out, a, fault);
+
+	api_ballot_free(&b);
+	return st;
+}
+
+/* --- requests --------------------------------------------------------------------------------- */
+
+enum status api_draft_put(struct api *a, struct fault *fault)
+{
+	enum status st;
+
+	json_decref(a->draft);
+	a->draft = json_incref(a->body);
+	return (st = api_draft_save(a, fault)) == ST_OK ? api_state_get(a, fault) : st;
+}
+
+const char *api_draft_file_name(const struct api *a)
+{
+	static char name[FILE_NAME_BYTES + 1];
+	const char *given = api_query(a, "name");
+
+	if (given[0] == '\0')
+		return words_in(a->language, "Your list");
+	(void)snprintf(name, sizeof(name), "%.*s", (int)text_fit(given, strlen(given), FILE_NAME_BYTES),
+	               given);
+	text_mask(name);
+	return name;
+}
+
+enum status api_draft_keep_form(struct api *a, const char *name, const uint8_t *bytes, size_t len,
+                                struct fault *fault)
+{
+	const struct dir *work = &a->o->dir.work;
+	enum status st;
+
+	(void)dir_remove(work, "listed");
+	if ((st = dir_put(work, fault, API_FORM_NAME, "%s", name)) != ST_OK ||
+	    (st = dir_write(work, fault, API_FORM, bytes, len, FILE_PRIVATE)) != ST_OK)
+		return st;
+	return api_list_refresh(a, fault);
+}
+
+enum status api_draft_put_form(struct api *a, struct fault *fault)
+{
+	const char *name = api_query(a, "name")[0] == '\0' ? "form" : api_draft_file_name(a);
+	enum status st;
+
+	if (a->request.len > FORM_BYTES_MAX) {
+		(void)fault_set(fault, ST_LIMIT, "this file is too large to be an election form");
+		fault_next(fault, "Download the empty form, fill it in, and upload that.");
+		return ST_LIMIT;
+	}
+	if ((st = api_ballot_check_form(a, name, a->request.body, a->request.len, fault)) != ST_OK ||
+	    (st = api_draft_keep_form(a, name, a->request.body, a->request.len, fault)) != ST_OK)
+		return st;
+	return api_state_get(a, fault);
+}
+
+enum status api_draft_remove_form(struct api *a, struct fault *fault)
+{
+	enum status st;
+
+	(void)dir_remove(&a->o->dir.work, "listed");
+	(void)dir_remove(&a->o->dir.work, API_FORM);
+	(void)dir_remove(&a->o->dir.work, API_FORM_NAME);
+	return (st = api_list_refresh(a, fault)) == ST_OK ? api_state_get(a, fault) : st;
+}
+
+static enum status refuse_first_problem(struct api *a, struct fault *fault)
+{
+	const json_t *first = json_array_get(a->problems, 0);
+
+	(void)fault_set(fault, ST_FORMAT, "%s", api_text(first, "what"));
+	fault_next(fault, "%s", api_text(first, "next"));
+	return api_blame(a, api_text(first, "field"), ST_FORMAT);
+}
+
+/* Only the ballot's problems matter. */
+static enum status make_ballot(struct api_ballot *b, struct api *a, bool is_test, struct fault *fault)
+{
+	api_draft_answer(a);
+	(void)json_array_clear(a->problems);
+	return api_ballot_make(b, a, is_test, fault);
+}
+
+enum status api_draft_preview(struct api *a, struct fault *fault)
+{
+	struct api_ballot b;
+	char *text = NULL, *body;
+	enum status st = make_ballot(&b, a, false, fault);
+
+	if (st == ST_OK)
+		st = b.manifest == NULL ? refuse_first_problem(a, fault) :
+		     mail_sample(&text, a->o, b.manifest, fault);
+	if (st == ST_OK) {
+		body = text;
+		(void)strsep(&body, "\n");
+		st = api_reply(a, API_OK, json_pack("{ss ss ss}", "from", a->o->answer[ANSWER_FROM],
+		                                    "subject", text, "text", body + 1), fault);
+	}
+	free(text);
+	api_ballot_free(&b);
+	return st;
+}
+
+/* --- the start -------------------------------------------------------------------------------- */
+
+static struct setup_definition definition_of(const struct api_ballot *b)
+{
+	return (struct setup_definition){ b->definition, strlen(b->definition), b->manifest->title.in[0],
+	                                  b->manifest->languages[0], manifest_vacant_count(b->manifest) };
+}
+
+enum status api_draft_test(struct api *a, struct fault *fault)
+{
+	struct setup_definition d;
+	struct api_ballot b;
+	enum status st = make_ballot(&b, a, true, fault);
+
+	if (st == ST_OK && !b.is_whole)
+		st = refuse_first_problem(a, fault);
+	if (st == ST_OK) {
+		d = definition_of(&b);
+		st = test_ballot_start(a->o, &d, envelope_text(&a->request, "organiser"), fault);
+	}
+	api_ballot_free(&b);
+	return st;
+}
+
+/* The key holders' addresses and the personal message do not outlive the member list. */
+static enum status save_record(struct api *a, json_t *record, const struct manifest *m,
+                               struct fault *fault)
+{
+	json_t *draft = json_deep_copy(a->draft);
+
+	(void)json_object_del(draft, "message");
+	(void)json_object_del(json_object_get(draft, "key"), "people");
+	api_put(record, "draft", draft);
+	api_put(record, "phase", json_string("keys"));
+	api_put(record, "is_uniform", json_boolean(m->styles_len == 1 && !m->weights_reveal));
+	return api_save(&a->o->dir.home, API_RECORD, record, fault);
+}
+
+/* The upload goes last.  It has columns that the election does not need. */
+static enum status start(struct api *a, const struct api_ballot *b, json_t *record,
+                         struct fault *fault)
+{
+	const struct setup_definition d = definition_of(b);
+	enum status st = answer_give_message(a->o, api_text(a->draft, "message"), fault);
+
+	for (enum answer which = 0; st == ST_OK && which < ANSWERS; which++)
+		if (is_from_draft(which))
+			st = answer_save(a->o, which, fault);
+	if (st != ST_OK || (st = save_record(a, record, b->manifest, fault)) != ST_OK ||
+	    (st = setup_start_with(a->o, &d, fault)) != ST_OK)
+		return st;
+	a->record = json_incref(record);
+	(void)dir_remove(&a->o->dir.work, API_LIST);
+	(void)dir_remove(&a->o->dir.work, API_ROWS);
+	(void)dir_remove(&a->o->dir.work, API_FINDINGS);
+	return ST_OK;
+}
+
+enum status api_draft_start(struct api *a, struct fault *fault)
+{
+	struct api_ballot b;
+	json_t *record;
+	enum status st = check(&b, &record, a, fault);
+	int lock;
+
+	if (st == ST_OK && (!b.is_whole ||
+	                    json_is_true(json_object_get(json_array_get(a->problems, 0), "blocks"))))
+		st = refuse_first_problem(a, fault);
+	if (st == ST_OK && (st = home_lock(&a->o->dir, &lock, fault)) == ST_OK) {
+		st = start(a, &b, record, fault);
+		file_unlock(lock);
+	}
+	json_decref(record);
+	api_ballot_free(&b);
+	return st;
+}

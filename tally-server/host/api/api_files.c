@@ -1,0 +1,133 @@
+/*
+ * api_files.c: serves the empty form, the letters, and the files of the published result.
+ */
+#include "tally-server/host/api/api_files.h"
+
+#include "common/table/zip.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define LETTERS_FETCHED API_FOLDER "/letters-fetched"
+
+enum file { FORM, LETTERS, REPORT, TABLE, ARCHIVE, BUNDLE, FILES };
+
+static const struct {
+	const char *name, *type;
+	const char *published;   /* its name in the result's folder */
+} FILE_OF[FILES] = {
+	[FORM] = { "form.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+	           NULL },
+	[LETTERS] = { "letters.pdf", "application/pdf", NULL },
+	[REPORT] = { "report.pdf", "application/pdf", "result.pdf" },
+	[TABLE] = { "result.csv", "text/csv; charset=utf-8", "results.csv" },
+	[ARCHIVE] = { "election.kalpis", "application/octet-stream", LAYOUT_ARCHIVE },
+	[BUNDLE] = { "result.zip", "application/zip", "index.html" },
+};
+
+static bool is_there(const struct api *a, enum file file)
+{
+	return file == FORM ? a->record == NULL :
+	       file == LETTERS ? dir_has(&a->o->dir.work, API_LETTERS) :
+	       dir_has(&a->o->dir.result, FILE_OF[file].published);
+}
+
+json_t *api_files_list(const struct api *a)
+{
+	json_t *names = json_array();
+
+	for (enum file file = 0; file < FILES; file++)
+		if (is_there(a, file))
+			api_append(names, json_string(FILE_OF[file].name));
+	return names;
+}
+
+/* --- letters ---------------------------------------------------------------------------------- */
+
+enum status api_files_keep_letters(struct api *a, const uint8_t *pdf, size_t len, struct fault *fault)
+{
+	const struct dir *work = &a->o->dir.work;
+
+	if (dir_has(work, API_LETTERS) && !dir_has(work, LETTERS_FETCHED)) {
+		(void)fault_set(fault, ST_PHASE, "earlier letters have not been downloaded yet");
+		fault_next(fault, "Download them first, and then make the new ones.");
+		return ST_PHASE;
+	}
+	(void)dir_remove(work, LETTERS_FETCHED);
+	return dir_write(work, fault, API_LETTERS, pdf, len, FILE_PRIVATE);
+}
+
+void api_files_expire_letters(const struct api *a)
+{
+	const struct dir *work = &a->o->dir.work;
+	const uint64_t fetched = dir_number(work, LETTERS_FETCHED);
+
+	if (fetched != 0 && clock_unix_min() >= fetched + HOUR_MIN)
+		(void)dir_remove(work, API_LETTERS);
+}
+
+/* --- downloads -------------------------------------------------------------------------------- */
+
+/* The page checks the archive beside it, also without the server. */
+static enum status bundle(struct envelope *out, const struct dir *result)
+{
+	enum { PARTS = BUNDLE - REPORT + 1 };
+	struct zip_member members[PARTS];
+	uint8_t *bytes[PARTS] = { NULL };
+	size_t lens[PARTS], count = 0;
+	enum status st = ST_OK;
+
+	for (enum file file = REPORT; st == ST_OK && file <= BUNDLE; file++) {
+		const char *name = FILE_OF[file].published;
+
+		if (!dir_has(result, name))
+			continue;   /* a cancelled election has no figures */
+		st = dir_read(result, name, &bytes[count], &lens[count], API_FILE_BYTES);
+		members[count] = (struct zip_member){ name, (const char *)bytes[count] };
+		count++;
+	}
+	if (st == ST_OK)
+		st = zip_make_binary(&out->body, &out->len, members, lens, count);
+	for (size_t i = 0; i < count; i++)
+		free(bytes[i]);
+	return st;
+}
+
+static enum status fetch(struct api *a, enum file file)
+{
+	const struct election_dir *dir = &a->o->dir;
+	struct envelope *out = &a->response;
+
+	if (file == FORM)
+		return form_empty(&out->body, &out->len, a->language);
+	if (file == BUNDLE)
+		return bundle(out, &dir->result);
+	return dir_read(file == LETTERS ? &dir->work : &dir->result,
+	                file == LETTERS ? API_LETTERS : FILE_OF[file].published, &out->body, &out->len,
+	                API_FILE_BYTES);
+}
+
+enum status api_files_get(struct api *a, struct fault *fault)
+{
+	const char *name = envelope_text(&a->request, "path") + strlen(API_FILES_PATH);
+	enum file file = 0;
+	enum status st;
+
+	while (file < FILES && strcmp(FILE_OF[file].name, name) != 0)
+		file++;
+	if (file == FILES || !is_there(a, file))
+		return fault_set(fault, ST_NOT_FOUND, "this election has no such file");
+	if ((st = fetch(a, file)) == ST_LIMIT) {
+		(void)fault_set(fault, st, "this file is too large for the console");
+		fault_next(fault, "Download it from the result page.");
+		return st;
+	}
+	if (st != ST_OK)
+		return fault_set(fault, ST_IO, "%s cannot be read: %s", name, fault_reason(st));
+	if (file == LETTERS && !dir_has(&a->o->dir.work, LETTERS_FETCHED))
+		st = dir_mark(&a->o->dir.work, fault, LETTERS_FETCHED);
+	api_put(a->response.head, "status", json_integer(API_OK));
+	api_put(a->response.head, "type", json_string(FILE_OF[file].type));
+	api_put(a->response.head, "filename", json_string(name));
+	return st;
+}

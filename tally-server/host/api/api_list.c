@@ -1,0 +1,260 @@
+/*
+ * api_list.c: passes a member list to the reader, checks its answer, and stores that.
+ */
+#include "tally-server/host/api/api_list.h"
+
+#include "common/text/text.h"
+#include "tally-server/host/api/api_draft.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { ROWS_SHOWN = 200, MEMBER_FIELDS = 5 };
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+/* Typed questions give everybody the same ballot, however unfinished they are. */
+static enum status read_list(json_t **answer, struct api *a, struct api_rows_input *in,
+                             struct fault *fault)
+{
+	static const struct manifest_unit UNIT = { .id = "all", .name = { { "all" } },
+	                                           .parent = MANIFEST_NONE };
+	static const struct manifest_style STYLE = { .id = "all" };
+	const struct manifest uniform = { .format = MANIFEST_FORMAT_4, .languages = { "en" },
+	                                  .languages_len = 1, .units = &UNIT, .units_len = 1,
+	                                  .styles = &STYLE, .styles_len = 1,
+	                                  .weights_reveal = a->is_meeting };
+	struct api_ballot b = { .manifest = NULL };
+	enum status st = ST_OK;
+
+	*answer = NULL;
+	if (dir_has(&a->o->dir.work, API_FORM)) {
+		api_draft_answer(a);
+		st = api_ballot_make(&b, a, true, fault);
+		(void)json_array_clear(a->problems);
+	}
+	in->manifest = b.manifest != NULL ? b.manifest : &uniform;
+	if (st == ST_OK)
+		st = api_reader_run(answer, a, api_rows_read, in, api_text(in->decisions, "encoding"), fault);
+	in->manifest = NULL;
+	api_ballot_free(&b);
+	return st;
+}
+
+static enum status judge(struct api *a, const json_t *answer, const struct api_rows_input *in,
+                         struct fault *fault)
+{
+	const json_t *refusal = json_object_get(answer, "refusal");
+	json_t *findings = json_object_get(answer, "findings");
+
+	if (!json_is_object(findings)) {
+		(void)fault_set(fault, ST_FORMAT, "%s", api_text(refusal, "what"));
+		fault_next(fault, "%s", api_text(refusal, "next"));
+		return ST_FORMAT;
+	}
+	if (api_number(findings, "voters") > api_number(a->request.head, "members_max"))
+		return api_refuse_members(a, fault);
+	api_put(findings, "file", api_string(in->name));
+	api_put(findings, "language", json_string(a->language));
+	api_put(findings, "decisions", json_incref(in->decisions));
+	return ST_OK;
+}
+
+/* The service puts these texts into mail.  Returns the number of members; 0 if a line is invalid. */
+static size_t count_members(const char *text)
+{
+	char cell[MAIL_ADDRESS_BYTES], address[MAIL_ADDRESS_BYTES];
+	size_t fields = 0, len;
+
+	for (; *text != '\0'; text += len + 1, fields++) {
+		const enum text_flaw flaw = text_flaw(text, len = strcspn(text, "\t\n"), NULL);
+
+		if (text[len] != ((fields + 1) % MEMBER_FIELDS == 0 ? '\n' : '\t') ||
+		    (flaw != TEXT_FINE && flaw != TEXT_NOT_NFC) || len > LIMIT_TEXT_BYTES)
+			return 0;
+		if (fields % MEMBER_FIELDS != 0 || len == 0)
+			continue;
+		(void)snprintf(cell, sizeof(cell), "%.*s", (int)len, text);
+		if (!mail_address(address, cell) || strlen(address) != len)
+			return 0;
+	}
+	return fields % MEMBER_FIELDS == 0 ? fields / MEMBER_FIELDS : 0;
+}
+
+/* `listed` goes first and comes last, so an interruption leaves a list that cannot start. */
+static enum status store(struct api *a, const json_t *answer, const struct api_rows_input *in,
+                         struct fault *fault)
+{
+	const struct dir *work = &a->o->dir.work;
+	const json_t *findings = json_object_get(answer, "findings");
+	const char *rows = api_text(answer, "rows"), *members = api_text(answer, "members");
+	const size_t count = count_members(members);
+	enum status st;
+
+	if (members[0] != '\0' && count != api_number(findings, "voters"))
+		return fault_set(fault, ST_INTERNAL, "the list of members cannot be read");
+	(void)dir_remove(work, "listed");
+	(void)dir_remove(work, "members");
+	if ((st = dir_make(work, fault, ".", FILE_PRIVATE)) != ST_OK ||
+	    (st = dir_make(work, fault, API_FOLDER, FILE_PRIVATE)) != ST_OK ||
+	    (st = dir_write(work, fault, API_LIST, in->bytes, in->len, FILE_PRIVATE)) != ST_OK ||
+	    (st = dir_write(work, fault, API_ROWS, rows, strlen(rows), FILE_PRIVATE)) != ST_OK ||
+	    (st = api_save(work, API_FINDINGS, findings, fault)) != ST_OK || count == 0 ||
+	    (st = dir_write(work, fault, "members", members, strlen(members), FILE_PRIVATE)) != ST_OK)
+		return st;
+	return dir_put(work, fault, "listed", "%zu", count);
+}
+
+static enum status take(struct api *a, struct api_rows_input *in, bool is_change,
+                        struct fault *fault)
+{
+	json_t *answer;
+	enum status st = read_list(&answer, a, in, fault);
+
+	if (st == ST_OK && (st = judge(a, answer, in, fault)) == ST_OK && is_change)
+		st = store(a, answer, in, fault);
+	if (st == ST_OK)
+		st = api_reply(a, API_OK, json_incref(json_object_get(answer, "findings")), fault);
+	json_decref(answer);
+	return st;
+}
+
+enum status api_list_take(struct api *a, struct api_rows_input *in, struct fault *fault)
+{
+	return take(a, in, true, fault);
+}
+
+static enum status load_findings(json_t **out, const struct api *a, struct fault *fault)
+{
+	return (*out = api_load(&a->o->dir.work, API_FINDINGS)) != NULL ? ST_OK :
+	       fault_set(fault, ST_NOT_FOUND, "there is no list of members yet");
+}
+
+/* decisions is NULL to keep those that are stored. */
+static enum status take_stored(struct api *a, json_t *decisions, bool is_change, struct fault *fault)
+{
+	struct api_rows_input in = { .decisions = decisions };
+	uint8_t *bytes = NULL;
+	json_t *findings;
+	enum status st = load_findings(&findings, a, fault);
+
+	if (st == ST_OK && dir_read(&a->o->dir.work, API_LIST, &bytes, &in.len, API_FILE_BYTES) != ST_OK)
+		st = fault_set(fault, ST_IO, "the list of members cannot be read");
+	in.bytes = bytes;
+	in.name = api_text(findings, "file");
+	if (decisions == NULL)
+		in.decisions = json_object_get(findings, "decisions");
+	if (st == ST_OK)
+		st = take(a, &in, is_change, fault);
+	free(bytes);
+	json_decref(findings);
+	return st;
+}
+
+/* A list that does not fit the new ballot at all must be uploaded again. */
+enum status api_list_refresh(struct api *a, struct fault *fault)
+{
+	enum status st;
+
+	(void)dir_remove(&a->o->dir.work, "listed");
+	(void)dir_remove(&a->o->dir.work, "members");
+	st = take_stored(a, NULL, true, fault);
+	return st == ST_IO || st == ST_NO_MEMORY ? st : ST_OK;
+}
+
+enum status api_list_members(struct members *out, unsigned int *decimals, const struct dir *home,
+                             struct fault *fault)
+{
+	struct election_dir dir;
+	json_t *findings;
+
+	*out = (struct members){ .text = NULL };
+	layout_online(&dir, home);
+	if ((findings = api_load(&dir.work, API_FINDINGS)) == NULL)
+		return fault_set(fault, ST_NOT_FOUND, "add the list of members");
+	*decimals = api_number(findings, "decimals");
+	json_decref(findings);
+	return dir_has(&dir.work, "listed") ? members_read(out, &dir, fault) :
+	       fault_set(fault, ST_INCOMPLETE, "answer the open questions about the list of members");
+}
+
+/* --- requests --------------------------------------------------------------------------------- */
+
+enum status api_list_upload(struct api *a, struct fault *fault)
+{
+	struct api_rows_input in = { .name = api_draft_file_name(a), .bytes = a->request.body,
+	                             .len = a->request.len, .decisions = json_object() };
+	const enum status st = api_list_take(a, &in, fault);
+
+	json_decref(in.decisions);
+	return st;
+}
+
+enum status api_list_decide(struct api *a, struct fault *fault)
+{
+	return take_stored(a, a->body, true, fault);
+}
+
+enum status api_list_findings(struct api *a, struct fault *fault)
+{
+	json_t *findings;
+	const enum status st = load_findings(&findings, a, fault);
+
+	if (st != ST_OK)
+		return st;
+	if (api_is(findings, "language", a->language))
+		return api_reply(a, API_OK, findings, fault);
+	json_decref(findings);
+	return take_stored(a, NULL, false, fault);
+}
+
+/* The ids of a doubt's rows, as the keys of an object. */
+static json_t *rows_of(const json_t *doubt)
+{
+	json_t *set = json_object();
+	const json_t *id;
+	size_t i;
+
+	json_array_foreach(json_object_get(doubt, "rows"), i, id)
+		api_put(set, host_name("%lld", json_integer_value(id)), json_true());
+	return set;
+}
+
+static json_t *select_rows(char *text, const char *fate, const json_t *only, size_t offset)
+{
+	json_t *rows = json_array();
+	size_t total = 0;
+
+	for (char *line; (line = strsep(&text, "\n")) != NULL;) {
+		const char *id = strsep(&line, " "), *own = strsep(&line, " ");
+
+		if (line == NULL || (fate[0] != '\0' && strcmp(fate, own) != 0) ||
+		    (only != NULL && json_object_get(only, id) == NULL))
+			continue;
+		if (total++ >= offset && json_array_size(rows) < ROWS_SHOWN)
+			api_append(rows, json_loads(line, 0, NULL));
+	}
+	return json_pack("{so so}", "total", api_integer(total), "rows", rows);
+}
+
+enum status api_list_rows(struct api *a, struct fault *fault)
+{
+	json_t *findings = NULL, *only = NULL;
+	size_t offset = 0, doubt = SIZE_MAX, len;
+	uint8_t *text = NULL;
+	enum status st;
+
+	if ((st = api_query_number(&offset, a, "offset", fault)) == ST_OK &&
+	    (st = api_query_number(&doubt, a, "doubt", fault)) == ST_OK &&
+	    (st = load_findings(&findings, a, fault)) == ST_OK &&
+	    dir_read(&a->o->dir.work, API_ROWS, &text, &len, API_FILE_BYTES) != ST_OK)
+		st = fault_set(fault, ST_IO, "the list of members cannot be read");
+	if (doubt != SIZE_MAX)
+		only = rows_of(json_array_get(json_object_get(findings, "doubts"), doubt));
+	if (st == ST_OK)
+		st = api_reply(a, API_OK, select_rows((char *)text, api_query(a, "fate"), only, offset), fault);
+	free(text);
+	json_decref(only);
+	json_decref(findings);
+	return st;
+}

@@ -1,0 +1,279 @@
+/*
+ * api_orders.c: passes each order on, and says what happens next.
+ */
+#include "tally-server/host/api/api_orders.h"
+
+#include "common/words/words.h"
+#include "tally-server/host/api/api_draft.h"
+#include "tally-server/host/api/api_files.h"
+#include "tally-server/host/api/api_state.h"
+#include "tally-server/host/online/actions.h"
+#include "tally-server/host/online/letters.h"
+
+#include <string.h>
+
+/* st is the order's outcome.  due is in minutes since 1970, or 0. */
+static enum status confirm(struct api *a, enum status st, const char *what, uint64_t due,
+                           struct fault *fault)
+{
+	return st != ST_OK ? st :
+	       api_reply(a, API_ACCEPTED, json_pack("{ss so}", "what", words_in(a->language, what), "due",
+	                                            api_time(60 * due)), fault);
+}
+
+static enum status confirm_request(struct api *a, enum status st, struct fault *fault)
+{
+	return confirm(a, st, online_has_people(a->o) ?
+	               WORDS("The key holders are being asked by email to agree.") :
+	               WORDS("The change is being made now."), 0, fault);
+}
+
+/* --- before the start ------------------------------------------------------------------------- */
+
+static enum status test(struct api *a, struct fault *fault)
+{
+	return confirm(a, api_draft_test(a, fault),
+	               WORDS("You will get an email with a test ballot in a minute. It is not counted."),
+	               0, fault);
+}
+
+static enum status start(struct api *a, struct fault *fault)
+{
+	const enum status st = api_draft_start(a, fault);
+	const uint32_t opens = answer_time(a->o, ANSWER_OPENS);
+
+	return confirm(a, st, online_has_people(a->o) ?
+	               WORDS("The key holders are being invited. Voting can open once they are ready.") :
+	               WORDS("The election has started. Members get their email when voting opens."),
+	               opens, fault);
+}
+
+/* --- members ---------------------------------------------------------------------------------- */
+
+typedef enum status member_order(struct api *a, struct reissue *r, struct fault *fault);
+
+static enum status with_members(struct api *a, member_order *order, struct fault *fault)
+{
+	struct reissue r;
+	enum status st = reissue_begin(&r, a->o, fault);
+
+	if (st == ST_OK && (st = reissue_lock(&r, fault)) == ST_OK)
+		st = order(a, &r, fault);
+	reissue_close(&r);
+	return st;
+}
+
+static enum status find_member(size_t *index, struct api *a, const struct reissue *r,
+                               const char *key, struct fault *fault)
+{
+	const uint32_t number = api_number(a->body, key);
+
+	*index = number - 1;
+	return number >= 1 && number <= r->delivery.members.count ? ST_OK :
+	       api_blame(a, host_name("/%s", key),
+	                 fault_set(fault, ST_NOT_FOUND, "there is no such member"));
+}
+
+static enum status confirm_link(struct api *a, enum status st, const struct reissue_outcome *outcome,
+                                struct fault *fault)
+{
+	if (st != ST_OK)
+		return st == ST_FORMAT || st == ST_DUPLICATE ? api_blame(a, "/address", st) :
+		       st == ST_NOT_FOUND ? api_blame(a, "/member", st) : st;
+	switch (outcome->way) {
+	case REISSUE_AT_OPENING:
+		return confirm(a, st, WORDS("The link will be sent when voting opens."), 0, fault);
+	case REISSUE_UNSEEN:
+		return confirm(a, st, WORDS("The link had not reached anybody, and is being sent again."), 0,
+		               fault);
+	case REISSUE_FIRST_CARD:
+		return confirm(a, st, WORDS("The link goes out with the next batch."), outcome->due, fault);
+	case REISSUE_NEW_CARD:
+		break;
+	}
+	return confirm(a, st, outcome->due <= clock_unix_min() ?
+	               WORDS("A new link is being sent, and the old one stops working.") :
+	               WORDS("A new link goes out with the next batch. Until then the old one still "
+	                     "works."), outcome->due, fault);
+}
+
+static enum status add(struct api *a, struct reissue *r, struct fault *fault)
+{
+	char like[32] = "";
+	struct reissue_outcome outcome;
+	size_t index;
+	enum status st = ST_OK;
+
+	if (json_object_get(a->body, "like") != NULL &&
+	    (st = find_member(&index, a, r, "like", fault)) == ST_OK)
+		(void)snprintf(like, sizeof(like), "#%zu", index + 1);
+	if (st == ST_OK && r->delivery.members.count >= envelope_number(&a->request, "members_max"))
+		st = api_refuse_members(a, fault);
+	if (st != ST_OK)
+		return st;
+	st = reissue_add(r, &outcome, api_text(a->body, "address"), api_text(a->body, "name"), like,
+	                 fault);
+	return st == ST_USAGE ? api_blame(a, "/like", st) : st == ST_LIMIT ? api_blame(a, "/name", st) :
+	       confirm_link(a, st, &outcome, fault);
+}
+
+static enum status resend(struct api *a, struct reissue *r, struct fault *fault)
+{
+	struct reissue_outcome outcome;
+	size_t index;
+	enum status st = find_member(&index, a, r, "member", fault);
+
+	if (st != ST_OK)
+		return st;
+	st = reissue_resend(r, &outcome, index, api_text(a->body, "address"),
+	                    json_is_true(json_object_get(a->body, "now")), fault);
+	return confirm_link(a, st, &outcome, fault);
+}
+
+static enum status remove_member(struct api *a, struct reissue *r, struct fault *fault)
+{
+	struct reissue_outcome outcome;
+	size_t index;
+	enum status st = find_member(&index, a, r, "member", fault);
+
+	if (st != ST_OK || (st = reissue_remove(r, &outcome, index,
+	                                        json_is_true(json_object_get(a->body, "now")),
+	                                        fault)) != ST_OK)
+		return st == ST_NOT_FOUND ? api_blame(a, "/member", st) : st;
+	if (outcome.way != REISSUE_NEW_CARD)
+		return confirm(a, st, WORDS("The member was removed before getting a code."), 0, fault);
+	return confirm(a, st, outcome.due <= clock_unix_min() ? WORDS("The change is being made now.") :
+	               WORDS("The link stops working with the next batch. A vote cast before then "
+	                     "counts."), outcome.due, fault);
+}
+
+static enum status print_letters(struct api *a, struct reissue *r, struct fault *fault)
+{
+	struct letters l = { .pdf = NULL };
+	size_t only = SIZE_MAX;
+	enum status st = action_check_open(a->o, fault);
+
+	if (st == ST_OK && json_object_get(a->body, "member") != NULL)
+		st = find_member(&only, a, r, "member", fault);
+	if (st == ST_OK && (st = letters_make(&l, r, only, fault)) == ST_NOT_FOUND)
+		st = ST_PHASE;
+	if (st == ST_OK && (st = api_files_keep_letters(a, l.pdf, l.len, fault)) == ST_OK)
+		st = letters_confirm(&l, &a->o->dir, fault);
+	letters_free(&l);
+	return confirm(a, st, WORDS("Print the file, post the letters in sealed envelopes, and then "
+	                            "delete the file. Whoever reads it can vote in these members' "
+	                            "place."), 0, fault);
+}
+
+/* --- the whole election ----------------------------------------------------------------------- */
+
+static enum status remind(struct api *a, struct fault *fault)
+{
+	const enum status st = action_remind(a->o, api_text(a->body, "message"), fault);
+
+	return confirm(a, api_blame(a, "/message", st), WORDS("All members will get a reminder."), 0,
+	               fault);
+}
+
+static enum status remind_trustee(struct api *a, struct fault *fault)
+{
+	const enum status st = action_invite(a->o, api_number(a->body, "trustee"), fault);
+
+	return confirm(a, api_blame(a, "/trustee", st), WORDS("The invitation is being sent again."), 0,
+	               fault);
+}
+
+static enum status extend(struct api *a, struct fault *fault)
+{
+	uint32_t closes;
+	enum status st = answer_moment(a->o, &closes, api_text(a->body, "closes"), fault);
+
+	if (st == ST_OK)
+		st = action_extend(a->o, closes, fault);
+	return confirm_request(a, api_blame(a, "/closes", st), fault);
+}
+
+static enum status withdraw(struct api *a, struct fault *fault)
+{
+	const enum status st = action_withdraw(a->o, (uint16_t)api_number(a->body, "question"),
+	                                       (uint16_t)api_number(a->body, "option"),
+	                                       api_text(a->body, "reason"), fault);
+
+	return confirm_request(a, api_blame(a, st == ST_FORMAT || st == ST_LIMIT ? "/reason" : "/option",
+	                                    st), fault);
+}
+
+static enum status record_lot(struct api *a, struct fault *fault)
+{
+	const json_t *list = json_object_get(a->body, "winners");
+	uint16_t winners[LIMIT_OPTIONS];
+	enum status st;
+
+	for (size_t i = 0; i < json_array_size(list); i++)
+		winners[i] = (uint16_t)json_integer_value(json_array_get(list, i));
+	st = action_lot(a->o, (uint16_t)api_number(a->body, "question"), winners, json_array_size(list),
+	                api_text(a->body, "reason"), fault);
+	return confirm_request(a, api_blame(a, "/winners", st == ST_QUOTA ? ST_LIMIT : st), fault);
+}
+
+static enum status cancel(struct api *a, struct fault *fault)
+{
+	bool needs_approval;
+	const enum status st = api_blame(a, "/reason", action_cancel(a->o, &needs_approval,
+	                                                             api_text(a->body, "reason"), fault));
+
+	return needs_approval ? confirm_request(a, st, fault) :
+	       confirm(a, st, WORDS("This election was cancelled. No votes will be counted."), 0, fault);
+}
+
+static enum status delete_data(struct api *a, struct fault *fault)
+{
+	return confirm(a, action_delete(a->o, fault),
+	               WORDS("The list of members, the server's keys and the backup are being deleted. "
+	                     "Delete your own copies of the list, too."), 0, fault);
+}
+
+/* --- the table -------------------------------------------------------------------------------- */
+
+static const struct order {
+	const char *name;
+	api_handler *give;
+	member_order *give_member;
+	bool is_for_draft;
+	const char *needs[2];   /* keys for which 0 must not be assumed */
+} ORDERS[] = {
+	{ "test", .give = test, .is_for_draft = true },
+	{ "start", .give = start, .is_for_draft = true },
+	{ "add", .give_member = add },
+	{ "resend", .give_member = resend },
+	{ "remove", .give_member = remove_member },
+	{ "letters", .give_member = print_letters },
+	{ "remind", .give = remind },
+	{ "remind-trustee", .give = remind_trustee, .needs = { "trustee" } },
+	{ "extend", .give = extend },
+	{ "withdraw", .give = withdraw, .needs = { "question", "option" } },
+	{ "lot", .give = record_lot, .needs = { "question" } },
+	{ "cancel", .give = cancel },
+	{ "delete", .give = delete_data },
+	{ .name = NULL }
+};
+
+enum status api_orders_give(struct api *a, struct fault *fault)
+{
+	const struct order *order = ORDERS;
+	enum status st;
+
+	while (order->name != NULL && !api_is(a->body, "order", order->name))
+		order++;
+	if (order->name == NULL)
+		return api_blame(a, "/order", fault_set(fault, ST_FORMAT, "this value is not allowed here"));
+	if ((st = api_check_phase(a, order->is_for_draft, fault)) != ST_OK)
+		return st;
+	if (api_state_is_deleted(a))
+		return fault_set(fault, ST_PHASE, "the election is already over");
+	for (size_t i = 0; i < 2 && order->needs[i] != NULL; i++)
+		if (json_object_get(a->body, order->needs[i]) == NULL)
+			return api_blame(a, host_name("/%s", order->needs[i]),
+			                 fault_set(fault, ST_FORMAT, "the key \"%s\" is missing", order->needs[i]));
+	return order->give != NULL ? order->give(a, fault) : with_members(a, order->give_member, fault);
+}

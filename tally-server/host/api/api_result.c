@@ -1,0 +1,89 @@
+/*
+ * api_result.c: renders the result model as JSON.
+ */
+#include "tally-server/host/api/api_result.h"
+
+#include "common/audit/result_words.h"
+#include "common/words/words.h"
+#include "tally-server/host/api/api.h"
+
+static void add_line(void *lines, const char *text)
+{
+	if (text[0] != '\0')
+		api_append(lines, json_string(text));
+}
+
+static json_t *option_of(const struct result_contest *c, uint16_t i, struct result_locale l)
+{
+	const enum result_status status = c->option[i].status;
+	const bool has_votes = c->ways > 0 && !c->has_pairs;
+
+	return json_pack("{ss so so* ss ss}", "name", c->contest->options[i].name.in[0], "votes",
+	                 has_votes ? api_integer(result_votes(c, 0, i)) : json_null(), "place",
+	                 c->has_pairs && c->place[i] > 0 ? api_integer(c->place[i]) : NULL, "outcome",
+	                 status == RESULT_ELECTED ? "elected" : status == RESULT_TIED ? "tied" :
+	                 status == RESULT_WITHDRAWN ? "withdrawn" : "not-elected", "label",
+	                 result_label(c, i, l));
+}
+
+static json_t *question_of(const struct result_contest *c, struct result_locale l)
+{
+	json_t *lines = json_array(), *options = json_array();
+	json_t *out = json_pack("{ss so so}", "text", c->contest->title.in[0], "lines", lines, "options",
+	                        options);
+	const struct outcome_rule *rule = &c->contest->outcome;
+	uint16_t which[LIMIT_OPTIONS];
+	char text[RESULT_TEXT];
+	uint32_t elected;
+
+	if (out == NULL)
+		return NULL;
+	add_line(lines, result_headline(text, c, l));
+	result_explain(&(struct result_lines){ add_line, lines }, c, l);
+	for (uint16_t i = 0; i < c->contest->sure_len; i++)
+		api_append(options, option_of(c, i, l));
+	if (!c->has_outcome)
+		return out;
+	elected = result_with_status(c, RESULT_ELECTED, which);
+	api_put(out, "has_quorum", json_boolean(c->outcome.kind != OUTCOME_NO_QUORUM));
+	api_put(out, "tied_seats", api_integer(result_with_status(c, RESULT_TIED, which) > 0 &&
+	                                       rule->seats > elected ? rule->seats - elected : 0));
+	if (c->contest->blank && !manifest_is_ranked(c->contest))
+		api_put(out, "blank", api_integer(c->total[0].counts[0]));
+	if (rule->needed != NEEDED_MOST && c->outcome.kind == OUTCOME_DECIDED && c->view[0].is_told)
+		api_put(out, "needed", api_integer(c->outcome.least[0]));
+	return out;
+}
+
+static json_t *result_of(const struct result *r, const char *language)
+{
+	json_t *questions = json_array();
+	bool is_withheld = false;
+
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
+		api_append(questions, question_of(c, (struct result_locale){ 0, language }));
+		is_withheld = is_withheld || c->state == RESULT_WITHHELD;
+	}
+	return json_pack("{sb so}", "is_withheld", is_withheld, "questions", questions);
+}
+
+enum status api_result_save(const struct election_dir *dir, const struct election *e,
+                            struct fault *fault)
+{
+	const char *language;
+	struct result *r;
+	json_t *all;
+	enum status st;
+
+	if (election_phase(e) != PHASE_FINAL)
+		return ST_OK;
+	if (result_new(&r, e, false) != ST_OK)
+		return api_no_memory(fault);
+	all = json_object();
+	for (size_t i = 0; (language = words_language(i)) != NULL; i++)
+		api_put(all, language, result_of(r, language));
+	st = api_save(&dir->home, API_RESULT, all, fault);
+	json_decref(all);
+	result_free(r);
+	return st;
+}

@@ -1,0 +1,15 @@
+/*
+ * api_result.h: the result as the console shows it.
+ */
+#ifndef KALPIS_HOST_API_API_RESULT_H
+#define KALPIS_HOST_API_API_RESULT_H
+
+#include "common/rules/election.h"
+#include "tally-server/host/layout.h"
+
+/* Stores the API's Result in every language, so that no request has to verify the chain.  The
+ * service calls it whenever it publishes the result.  Does nothing unless the votes are counted. */
+MUST_USE enum status api_result_save(const struct election_dir *dir, const struct election *e,
+                                     struct fault *fault);
+
+#endif

@@ -1,0 +1,483 @@
+/*
+ * api_rows.c: parses a list several times, with more of the organiser's decisions each time.
+ *
+ * voters_parse reports only what is undecided.  The first passes therefore withhold decisions, to
+ * find the doubts that these have settled; only the last passes can leave a doubt open.
+ */
+#include "tally-server/host/api/api_rows.h"
+
+#include "common/base/alloc.h"
+#include "common/table/book.h"
+#include "common/text/fold.h"
+#include "common/text/text.h"
+#include "common/words/words.h"
+#include "tally-server/host/online/members_import.h"
+#include "tally-server/officer/register/emails.h"
+#include "tally-server/officer/register/voters.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { SAMPLE_ROWS = 3, DOUBT_SAMPLE_ROWS = 12, SHARED_DOUBTS_MAX = 50, CELL_BYTES = 200 };
+enum { SPARE_ROWS = 1000, FINAL_PASSES = 3, TOPIC_ERROR = VOTERS_SHARED_ADDRESS + 1 };
+
+static const char *const FATES[FATE_COUNT] = {
+	[FATE_VOTER] = "voter", [FATE_HEADING] = "heading", [FATE_EMPTY] = "empty",
+	[FATE_TITLE] = "title", [FATE_COMMENT] = "comment", [FATE_TOTALS] = "totals",
+	[FATE_NO_PERSON] = "no-person", [FATE_EXCLUDED] = "excluded", [FATE_UNDECIDED] = "undecided",
+	[FATE_ERROR] = "error"
+};
+static const char *const TOPICS[] = {
+	[VOTERS_SHEET] = "sheet", [VOTERS_COLUMN] = "column", [VOTERS_WEIGHTS] = "weights",
+	[VOTERS_ROWS] = "rows", [VOTERS_NO_ADDRESS] = "no-address",
+	[VOTERS_SHARED_ADDRESS] = "shared-address", [TOPIC_ERROR] = "error"
+};
+static const struct {
+	const char *key, *question;
+} COLUMNS[COLUMN_COUNT] = {
+	[COLUMN_DISTRICT] = { "district", FAULT_TEXT("Which column has the district?") },
+	[COLUMN_STYLE] = { "style", FAULT_TEXT("Which column has the district?") },
+	[COLUMN_WEIGHT] = { "weight", FAULT_TEXT("Which column has the weight of each vote?") },
+	[COLUMN_NUMBER] = { "number", FAULT_TEXT("Which column has the member numbers?") },
+	[COLUMN_NAME] = { "name", FAULT_TEXT("Which column has the names?") },
+	[COLUMN_EMAIL] = { "email", FAULT_TEXT("Which column has the members' own email addresses?") },
+};
+
+struct row {
+	uint32_t id;
+	uint8_t choice;     /* an enum wish_row */
+	uint8_t topics;     /* bit t: a doubt of topic t lists it */
+};
+
+struct sorting {
+	const struct api_rows_input *in;
+	struct voters_wish wish;
+	char heading[16];
+	struct voters v;          /* of the last pass */
+	enum status st;
+	struct fault fault;
+	bool is_final;            /* this pass has all decisions */
+	bool is_open;             /* some doubt is */
+	json_t *doubts;           /* by their keys, in the order in which they were found */
+	size_t rows;              /* 0 until the table is known */
+	struct row *row;
+	uint8_t *wanted;          /* wish.row */
+	const char **address;
+};
+
+/* --- decisions -------------------------------------------------------------------------------- */
+
+static int compare_ids(const void *id, const void *row)
+{
+	const uint32_t a = *(const uint32_t *)id, b = ((const struct row *)row)->id;
+
+	return (a > b) - (a < b);
+}
+
+static void take_decision(struct sorting *s, const json_t *decision)
+{
+	const json_t *number;
+	size_t i;
+
+	json_array_foreach(json_object_get(decision, "rows"), i, number) {
+		const uint32_t id = (uint32_t)json_integer_value(number);
+		struct row *row = bsearch(&id, s->row, s->rows, sizeof(*row), compare_ids);
+
+		if (row == NULL)
+			continue;
+		row->choice = api_is(decision, "choice", "leave-out") ? WISH_LEAVE_OUT : WISH_KEEP;
+		s->address[row - s->row] = api_is(decision, "choice", "address") ?
+		                           api_text(decision, "address") : NULL;
+	}
+}
+
+static bool number_rows(struct sorting *s)
+{
+	const struct table *t = s->v.table;
+	const json_t *decision;
+	uint32_t before = 0;
+	size_t i;
+
+	s->row = alloc_zero(t->rows + 1, sizeof(*s->row));
+	s->wanted = alloc_zero(t->rows + 1, 1);
+	s->address = alloc_zero(t->rows + 1, sizeof(*s->address));
+	if (s->row == NULL || s->wanted == NULL || s->address == NULL)
+		return false;
+	for (s->rows = 0; s->rows < t->rows; s->rows++) {
+		if (s->rows > 0 && t->row[s->rows].sheet != t->row[s->rows - 1].sheet)
+			before = s->row[s->rows - 1].id;
+		s->row[s->rows].id = before + t->row[s->rows].number;
+	}
+	json_array_foreach(json_object_get(s->in->decisions, "rows"), i, decision)
+		take_decision(s, decision);
+	return true;
+}
+
+/* A row that may not be a voter is left out until it is decided, so that the rest is checked. */
+static void wish_for_rows(struct sorting *s)
+{
+	for (size_t i = 0; i < s->rows; i++) {
+		const bool is_doubtful = (s->row[i].topics >> VOTERS_ROWS & 1) != 0;
+
+		s->wanted[i] = is_doubtful && s->row[i].choice == WISH_UNSAID ? WISH_LEAVE_OUT :
+		               is_doubtful || s->is_final ? s->row[i].choice : WISH_UNSAID;
+	}
+	s->wish.row = s->wanted;
+	s->wish.rows = s->rows;
+	s->wish.address = s->is_final ? s->address : NULL;
+}
+
+static void wish_for_columns(struct sorting *s, const json_t *columns)
+{
+	for (enum column c = 0; c < COLUMN_COUNT; c++) {
+		const json_t *chosen = json_object_get(columns, COLUMNS[c].key);
+
+		s->wish.columns.is_chosen[c] = chosen != NULL;
+		s->wish.columns.chosen[c] = json_is_integer(chosen) ? (uint32_t)json_integer_value(chosen) :
+		                            COLUMNS_NONE;
+	}
+}
+
+/* --- doubts ----------------------------------------------------------------------------------- */
+
+/* detail tells it from others of its topic.  what is a fault's phrase. */
+static json_t *find_doubt(struct sorting *s, unsigned int topic, const char *detail,
+                          const char *what)
+{
+	char key[2 * FINDING_BYTES];
+	json_t *doubt;
+
+	(void)snprintf(key, sizeof(key), "%u %s", topic, detail);
+	text_mask(key);
+	if ((doubt = json_object_get(s->doubts, key)) != NULL)
+		return doubt;
+	api_put(s->doubts, key, json_pack("{ss so sb s[] s[]}", "topic", TOPICS[topic], "what",
+	                                  api_sentence(what), "is_open", false, "rows", "sample"));
+	return json_object_get(s->doubts, key);
+}
+
+static void open_doubt(struct sorting *s, json_t *doubt)
+{
+	if (s->is_final)
+		api_put(doubt, "is_open", json_true());
+	s->is_open = s->is_open || s->is_final;
+}
+
+/* Until the end, `sample` has indices. */
+static void list_row(struct sorting *s, json_t *doubt, unsigned int topic, size_t row)
+{
+	if ((s->row[row].topics >> topic & 1) != 0)
+		return;
+	s->row[row].topics |= (uint8_t)(1U << topic);
+	api_append(json_object_get(doubt, "rows"), api_integer(s->row[row].id));
+	if (json_array_size(json_object_get(doubt, "sample")) < DOUBT_SAMPLE_ROWS)
+		api_append(json_object_get(doubt, "sample"), api_integer(row));
+}
+
+static void note_table_doubts(struct sorting *s)
+{
+	for (const struct voters_question *q = s->v.question; q < s->v.question + s->v.questions; q++) {
+		json_t *doubt = NULL;
+
+		if (q->topic == VOTERS_SHEET) {
+			doubt = find_doubt(s, q->topic, "", fault_word("Which sheet is the list of members?"));
+		} else if (q->topic == VOTERS_COLUMN || q->topic == VOTERS_WEIGHTS) {
+			doubt = find_doubt(s, q->topic, COLUMNS[q->column].key,
+			                   fault_word(COLUMNS[q->column].question));
+			api_put(doubt, "column", json_string(COLUMNS[q->column].key));
+		}
+		if (doubt != NULL)
+			open_doubt(s, doubt);
+	}
+}
+
+static json_t *doubt_about(struct sorting *s, const struct voters_question *q, size_t row)
+{
+	char address[MAIL_ADDRESS_BYTES], key[FOLD_BYTES + 8], what[2 * FINDING_BYTES];
+
+	if (q->topic == VOTERS_ROWS) {
+		(void)snprintf(what, sizeof(what), fault_word("these may not be voters: %s"), q->reason);
+		return find_doubt(s, q->topic, q->reason, what);
+	}
+	if (q->topic == VOTERS_NO_ADDRESS)
+		return find_doubt(s, q->topic, "", fault_word("no email address: add one, print a letter, "
+		                                              "or leave the member out"));
+	(void)emails_get(address, &s->v, row);
+	fold(key + snprintf(key, 8, "%u ", q->topic), address);
+	if (json_object_size(s->doubts) >= SHARED_DOUBTS_MAX && json_object_get(s->doubts, key) == NULL)
+		return find_doubt(s, q->topic, "", fault_word("these rows also share their addresses"));
+	(void)snprintf(what, sizeof(what), fault_word("several rows have the address %s. Whoever reads "
+	               "that mailbox could vote for all of them"), address);
+	return find_doubt(s, q->topic, strchr(key, ' ') + 1, what);
+}
+
+/* Keeping a row with its address as it is consents to a letter, or to a shared mailbox. */
+static void note_row_doubts(struct sorting *s)
+{
+	for (size_t row = 0; row < s->v.rows; row++) {
+		const struct voters_question *q = s->v.question + s->v.question_of[row] - 1;
+		json_t *doubt;
+
+		if (s->v.question_of[row] == 0)
+			continue;
+		list_row(s, doubt = doubt_about(s, q, row), q->topic, row);
+		if (s->row[row].choice == WISH_KEEP && s->address[row] == NULL)
+			s->v.fate[row] = FATE_VOTER;
+		else
+			open_doubt(s, doubt);
+	}
+}
+
+static void note_errors(struct sorting *s)
+{
+	const struct findings *found = &s->v.found;
+	bool is_described[FINDINGS_KEPT] = { false };
+	const size_t kept = found->mistakes < FINDINGS_KEPT ? found->mistakes : FINDINGS_KEPT;
+	json_t *doubt;
+
+	for (size_t row = 0; row < s->v.rows; row++) {
+		const char *what = fault_word("these rows have mistakes too. Correct them in your file, or "
+		                              "leave them out");
+		size_t i = 0;
+
+		if (s->v.fate[row] != FATE_ERROR)
+			continue;
+		while (i < kept && (is_described[i] || found->mistake[i].row != s->v.table->row[row].number))
+			i++;
+		if (i < kept) {
+			what = found->mistake[i].text;
+			is_described[i] = true;
+		}
+		list_row(s, doubt = find_doubt(s, TOPIC_ERROR, what, what), TOPIC_ERROR, row);
+		open_doubt(s, doubt);
+	}
+	for (size_t i = 0; s->is_final && i < kept; i++)
+		if (!is_described[i])
+			open_doubt(s, find_doubt(s, TOPIC_ERROR, found->mistake[i].text, found->mistake[i].text));
+}
+
+/* The passes left these rows out. */
+static void reopen_undecided(struct sorting *s)
+{
+	const json_t *number;
+	const char *key;
+	json_t *doubt;
+	size_t i;
+
+	json_object_foreach(s->doubts, key, doubt)
+		json_array_foreach(json_object_get(doubt, "rows"), i, number) {
+			const uint32_t id = (uint32_t)json_integer_value(number);
+			const struct row *row = bsearch(&id, s->row, s->rows, sizeof(*row), compare_ids);
+
+			if (!api_is(doubt, "topic", TOPICS[VOTERS_ROWS]) || row->choice != WISH_UNSAID)
+				continue;
+			open_doubt(s, doubt);
+			if (s->v.rows == s->rows)
+				s->v.fate[row - s->row] = FATE_UNDECIDED;
+		}
+}
+
+/* --- passes ----------------------------------------------------------------------------------- */
+
+static void parse(struct sorting *s)
+{
+	voters_free(&s->v);
+	s->st = voters_parse(&s->v, s->in->manifest, s->in->name, s->in->bytes, s->in->len, &s->wish,
+	                     &s->fault);
+	note_table_doubts(s);
+}
+
+static void parse_rows(struct sorting *s)
+{
+	wish_for_rows(s);
+	parse(s);
+	note_row_doubts(s);
+	note_errors(s);
+}
+
+static void find_table(struct sorting *s)
+{
+	const json_t *d = s->in->decisions, *columns = json_object_get(d, "columns");
+
+	s->wish.encoding = api_is(d, "encoding", "") ? NULL : api_text(d, "encoding");
+	if (!api_is(d, "sheet", "")) {
+		parse(s);
+		s->wish.sheet = api_text(d, "sheet");
+	}
+	(void)snprintf(s->heading, sizeof(s->heading), "%u", api_number(d, "heading_row"));
+	if (json_object_get(d, "heading_row") != NULL)
+		s->wish.columns.heading = api_number(d, "heading_row") == 0 ? "none" : s->heading;
+	if (json_object_size(columns) > 0)
+		parse(s);
+	wish_for_columns(s, columns);
+	parse(s);
+}
+
+static void sort_rows(struct sorting *s)
+{
+	const bool has_choices = json_array_size(json_object_get(s->in->decisions, "rows")) > 0;
+
+	note_row_doubts(s);
+	note_errors(s);
+	if (s->st == ST_AGAIN && s->v.question[0].topic == VOTERS_ROWS)
+		parse_rows(s);
+	s->is_final = true;
+	if (s->st != ST_OK || has_choices)
+		parse_rows(s);
+	for (int pass = 1; pass < FINAL_PASSES && s->st == ST_AGAIN && !s->is_open; pass++) {
+		for (unsigned int i = 0; i < s->v.questions; i++)
+			*(s->v.question[i].topic == VOTERS_NO_ADDRESS ? &s->wish.without_address :
+			                                                &s->wish.shared_address) = WISH_KEEP;
+		parse_rows(s);
+	}
+	reopen_undecided(s);
+	if (s->st != ST_OK && !s->is_open) {
+		json_t *doubt = find_doubt(s, TOPIC_ERROR, "", s->fault.what);
+
+		(void)json_object_update_new(doubt, api_explain(&s->fault));
+		open_doubt(s, doubt);
+	}
+}
+
+/* --- the answer ------------------------------------------------------------------------------- */
+
+/* Until the columns are known, no row has a fate. */
+static enum fate fate_of(const struct sorting *s, size_t row)
+{
+	return row < s->v.rows ? (enum fate)s->v.fate[row] : FATE_UNDECIDED;
+}
+
+static json_t *cell_of(const struct table *t, size_t row, unsigned int column)
+{
+	const char *text = table_text(t, row, column);
+	char cut[CELL_BYTES + 1];
+
+	(void)snprintf(cut, sizeof(cut), "%.*s", (int)text_fit(text, strlen(text), CELL_BYTES), text);
+	return api_string(cut);
+}
+
+static json_t *row_of(const struct sorting *s, size_t row)
+{
+	const struct table *t = s->v.table;
+	char name[VOTERS_NAME_BYTES];
+	json_t *cells = json_array();
+
+	voters_name(name, &s->v, &(struct voter){ .row = (uint32_t)row });
+	for (unsigned int i = 0; i < t->row[row].count; i++)
+		api_append(cells, cell_of(t, row, i));
+	return json_pack("{so ss so so so}", "row", api_integer(s->row[row].id), "fate",
+	                 FATES[fate_of(s, row)], "name", api_string(name), "address",
+	                 cell_of(t, row, s->v.columns.at[COLUMN_EMAIL]), "cells", cells);
+}
+
+static void put_table(json_t *findings, const struct sorting *s)
+{
+	json_t *headings = json_array(), *columns = json_object(), *sample = json_array();
+	const struct columns *c = &s->v.columns;
+	const unsigned int width = columns_width(s->v.table);
+	char title[TABLE_PLACE_BYTES];
+
+	for (uint32_t i = 0; i < width; i++) {
+		columns_title(title, s->v.table, c, i);
+		api_append(headings, api_string(title));
+	}
+	for (enum column i = 0; i < COLUMN_COUNT; i++)
+		api_put(columns, COLUMNS[i].key, c->at[i] == COLUMNS_NONE ? json_null() :
+		                                 api_integer(c->at[i]));
+	for (size_t row = c->first; row < s->rows && row < c->first + SAMPLE_ROWS; row++)
+		api_append(sample, row_of(s, row));
+	api_put(findings, "sheet", api_string(s->v.table->name));
+	api_put(findings, "headings", headings);
+	api_put(findings, "columns", columns);
+	api_put(findings, "sample", sample);
+}
+
+static void put_totals(json_t *findings, const struct sorting *s)
+{
+	char address[MAIL_ADDRESS_BYTES];
+	size_t count[FATE_COUNT], rows = 0, letters = 0;
+	json_t *totals = json_object();
+
+	fates_count(count, &s->v);
+	count[FATE_UNDECIDED] += s->rows - s->v.rows;
+	for (enum fate fate = 0; fate < FATE_COUNT; fate++) {
+		api_put(totals, FATES[fate], api_integer(count[fate]));
+		rows += count[fate];
+	}
+	for (size_t row = 0; row < s->v.rows; row++)
+		letters += s->v.fate[row] == FATE_VOTER && !emails_get(address, &s->v, row);
+	api_put(findings, "totals", totals);
+	api_put(findings, "rows", api_integer(rows));
+	api_put(findings, "voters", api_integer(count[FATE_VOTER]));
+	api_put(findings, "decimals", api_integer(s->v.count > 0 ? s->v.list[0].decimals : 0));
+	api_put(findings, "letters", api_integer(letters));
+}
+
+/* While a doubt is open, the notes would describe a pass that left undecided rows out. */
+static json_t *findings_of(const struct sorting *s)
+{
+	json_t *findings = json_pack("{s[] s[] s[]}", "doubts", "notes", "sheets"), *doubt, *index;
+	const char *key;
+	size_t i;
+
+	json_object_foreach(s->doubts, key, doubt) {
+		json_t *sample = json_object_get(doubt, "sample");
+
+		json_array_foreach(sample, i, index)
+			(void)json_array_set_new(sample, i, row_of(s, (size_t)json_integer_value(index)));
+		api_append(json_object_get(findings, "doubts"), json_incref(doubt));
+	}
+	for (i = 0; !s->is_open && i < s->v.found.notes; i++)
+		api_append(json_object_get(findings, "notes"), api_sentence(s->v.found.note[i]));
+	for (i = 0; s->v.book->kind != BOOK_TEXT && i < s->v.book->sheets; i++)
+		api_append(json_object_get(findings, "sheets"), api_string(s->v.book->sheet[i].name));
+	if (s->v.table != NULL)
+		put_table(findings, s);
+	put_totals(findings, s);
+	return findings;
+}
+
+static json_t *answer_of(const struct sorting *s)
+{
+	struct draft rows, members;
+
+	if (draft_open(&rows, NULL) != ST_OK || draft_open(&members, NULL) != ST_OK)
+		return NULL;
+	for (size_t i = 0; i < s->rows; i++) {
+		json_t *row = row_of(s, i);
+
+		(void)fprintf(rows.f, "%u %s ", s->row[i].id, FATES[fate_of(s, i)]);
+		if (json_dumpf(row, rows.f, JSON_COMPACT) != 0 || fputc('\n', rows.f) == EOF)
+			return NULL;
+		json_decref(row);
+	}
+	if (!s->is_open)
+		members_import_put(members.f, &s->v, s->in->manifest);
+	if (fclose(rows.f) != 0 || fclose(members.f) != 0)
+		return NULL;
+	return json_pack("{so ss ss*}", "findings", findings_of(s), "rows", rows.text, "members",
+	                 s->is_open ? NULL : members.text);
+}
+
+/* The process ends with this job, so nothing is freed. */
+json_t *api_rows_read(struct api *a, const void *argument)
+{
+	static struct sorting s;
+	const size_t rows_max = 2 * envelope_number(&a->request, "members_max") + SPARE_ROWS;
+
+	s.in = argument;
+	s.doubts = json_object();
+	s.wish = (struct voters_wish){ .source = WISH_DIALOGUE, .may_ask = true, .has_names = true,
+	                               .needs_emails = !a->is_meeting };
+	find_table(&s);
+	if (s.v.table == NULL && s.st == ST_OK)   /* lines of style, weight and note */
+		(void)fault_set(&s.fault, ST_FORMAT, "the list of members cannot be read");
+	if (s.v.table == NULL && s.st != ST_AGAIN)
+		return json_pack("{so}", "refusal", api_explain(&s.fault));
+	if (s.v.table != NULL && s.v.table->rows > rows_max)
+		return json_pack("{s{so}}", "findings", "voters", api_integer(s.v.table->rows));
+	if (s.v.table != NULL && !number_rows(&s))
+		return NULL;
+	sort_rows(&s);
+	return answer_of(&s);
+}

@@ -1,0 +1,29 @@
+/*
+ * api_rows.h: the reader's job for a member list: every row's fate, and the doubts about them.
+ *
+ * A row's id is its number in the spreadsheet.  If several sheets are read as one list, the ids of
+ * each sheet continue after the last row of the one before.
+ */
+#ifndef KALPIS_HOST_API_API_ROWS_H
+#define KALPIS_HOST_API_API_ROWS_H
+
+#include "tally-server/host/api/api_reader.h"
+
+struct api_rows_input {
+	const char *name;
+	const uint8_t *bytes;
+	size_t len;
+	json_t *decisions;                 /* the API's Decisions */
+	const struct manifest *manifest;   /* for its ballot styles, districts and weights */
+};
+
+/*
+ * Takes a struct api_rows_input.  Returns {refusal} if the file has no table, or else:
+ *
+ *	findings   the API's Findings, without `file` and `decisions`
+ *	rows       a line "ID FATE JSON" for each row that is not empty, with the API's Row
+ *	members    the stored list (online/members.h); only if no doubt is open
+ */
+api_reader_job api_rows_read;
+
+#endif

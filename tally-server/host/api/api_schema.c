@@ -1,0 +1,209 @@
+/*
+ * api_schema.c: the tables of keys, and a walk over a JSON value that compares it with one.
+ */
+#include "tally-server/host/api/api_schema.h"
+
+#include "common/table/limit.h"
+
+#include <string.h>
+
+enum { DEPTH_MAX = 8, LONG_TEXT = 2000, ADDRESS = MAIL_ADDRESS_BYTES - 1, SHORT_TEXT = 64 };
+enum { ROW_MAX = 2000000, DECISIONS_MAX = 10000, HEADING_ROW_MAX = 1000, GROUPS_MAX = 16 };
+
+#define OBJECT(at, key)  { .path = (at), .type = JSON_OBJECT, .needs = (key) }
+#define ARRAY(at, most)  { .path = (at), .type = JSON_ARRAY, .max = (most) }
+#define STRING(at, most) { .path = (at), .type = JSON_STRING, .max = (most) }
+#define NUMBER(at, most) { .path = (at), .type = JSON_INTEGER, .max = (most) }
+#define BOOLEAN(at)      { .path = (at), .type = JSON_TRUE }
+#define WORD(at, list)   { .path = (at), .type = JSON_STRING, .max = SHORT_TEXT, .words = (list) }
+#define OR_NULL(at, json, most) { .path = (at), .type = (json), .max = (most), .may_be_null = true }
+
+const struct api_key API_DRAFT_KEYS[] = {
+	OBJECT("", NULL),
+	STRING("/title", LIMIT_TEXT_BYTES),
+	STRING("/organisation", LIMIT_TEXT_BYTES),
+	STRING("/contact", ADDRESS),
+	WORD("/language", "|en|de|fr|es|"),
+	STRING("/message", LONG_TEXT),
+	ARRAY("/questions", LIMIT_CONTESTS),
+	OBJECT("/questions/#", "kind"),
+	WORD("/questions/#/kind", "|people|motion|options|"),
+	STRING("/questions/#/text", LIMIT_TEXT_BYTES),
+	STRING("/questions/#/description", LONG_TEXT),
+	ARRAY("/questions/#/options", LIMIT_OPTIONS),
+	OBJECT("/questions/#/options/#", NULL),
+	STRING("/questions/#/options/#/name", LIMIT_TEXT_BYTES),
+	STRING("/questions/#/options/#/statement", LONG_TEXT),
+	STRING("/questions/#/options/#/group", LIMIT_TEXT_BYTES),
+	NUMBER("/questions/#/seats", LIMIT_OPTIONS),
+	NUMBER("/questions/#/choices", LIMIT_EACH_MAX),
+	NUMBER("/questions/#/points", LIMIT_EACH_MAX),
+	WORD("/questions/#/method", "|most|points|schulze|borda|stv|"),
+	ARRAY("/questions/#/groups", GROUPS_MAX),
+	OBJECT("/questions/#/groups/#", NULL),
+	STRING("/questions/#/groups/#/name", LIMIT_TEXT_BYTES),
+	NUMBER("/questions/#/groups/#/min", LIMIT_OPTIONS),
+	OR_NULL("/questions/#/groups/#/max", JSON_INTEGER, LIMIT_OPTIONS),
+	WORD("/questions/#/majority", "|most|half|two-thirds|three-quarters|"),
+	WORD("/questions/#/majority_of", "|votes|ballots|members|"),
+	NUMBER("/questions/#/min_votes", LIMIT_VOTERS),
+	BOOLEAN("/questions/#/allows_blank"),
+	NUMBER("/quorum", LIMIT_VOTERS),
+	NUMBER("/minimum", LIMIT_VOTERS),
+	OBJECT("/key", NULL),
+	{ .path = "/key/holder", .type = JSON_STRING, .max = SHORT_TEXT, .may_be_null = true,
+	  .words = "|server|people|" },
+	ARRAY("/key/people", ONLINE_TRUSTEES_MAX),
+	OBJECT("/key/people/#", NULL),
+	STRING("/key/people/#/name", LIMIT_TEXT_BYTES),
+	STRING("/key/people/#/address", ADDRESS),
+	NUMBER("/key/threshold", ONLINE_TRUSTEES_MAX),
+	STRING("/zone", SHORT_TEXT),
+	OR_NULL("/opens", JSON_STRING, SHORT_TEXT),
+	OR_NULL("/closes", JSON_STRING, SHORT_TEXT),
+	{ .path = NULL }
+};
+
+const struct api_key API_DECISION_KEYS[] = {
+	OBJECT("", NULL),
+	STRING("/sheet", LIMIT_TEXT_BYTES),
+	STRING("/encoding", SHORT_TEXT / 2),
+	NUMBER("/heading_row", HEADING_ROW_MAX),
+	OBJECT("/columns", NULL),
+	OR_NULL("/columns/email", JSON_INTEGER, TABLE_COLUMNS_MAX - 1),
+	OR_NULL("/columns/name", JSON_INTEGER, TABLE_COLUMNS_MAX - 1),
+	OR_NULL("/columns/number", JSON_INTEGER, TABLE_COLUMNS_MAX - 1),
+	OR_NULL("/columns/weight", JSON_INTEGER, TABLE_COLUMNS_MAX - 1),
+	OR_NULL("/columns/district", JSON_INTEGER, TABLE_COLUMNS_MAX - 1),
+	OR_NULL("/columns/style", JSON_INTEGER, TABLE_COLUMNS_MAX - 1),
+	ARRAY("/rows", DECISIONS_MAX),
+	OBJECT("/rows/#", "choice"),
+	ARRAY("/rows/#/rows", ROW_MAX),
+	NUMBER("/rows/#/rows/#", ROW_MAX),
+	WORD("/rows/#/choice", "|keep|leave-out|address|"),
+	STRING("/rows/#/address", ADDRESS),
+	{ .path = NULL }
+};
+
+const struct api_key API_ORDER_KEYS[] = {
+	OBJECT("", "order"),
+	STRING("/order", SHORT_TEXT),
+	NUMBER("/member", UINT32_MAX),
+	NUMBER("/like", UINT32_MAX),
+	STRING("/address", ADDRESS),
+	STRING("/name", LIMIT_TEXT_BYTES),
+	BOOLEAN("/now"),
+	STRING("/message", LONG_TEXT),
+	NUMBER("/trustee", ONLINE_TRUSTEES_MAX - 1),
+	OR_NULL("/closes", JSON_STRING, SHORT_TEXT),
+	NUMBER("/question", LIMIT_CONTESTS - 1),
+	NUMBER("/option", LIMIT_OPTIONS - 1),
+	ARRAY("/winners", LIMIT_OPTIONS),
+	NUMBER("/winners/#", LIMIT_OPTIONS - 1),
+	STRING("/reason", LIMIT_TEXT_BYTES),
+	{ .path = NULL }
+};
+
+/* --- one value -------------------------------------------------------------------------------- */
+
+static size_t count_characters(const char *text)
+{
+	size_t count = 0;
+
+	for (; *text != '\0'; text++)
+		count += ((unsigned char)*text & 0xc0) != 0x80;
+	return count;
+}
+
+static bool is_listed(const char *words, const char *text)
+{
+	char word[SHORT_TEXT];
+
+	return strchr(text, '|') == NULL &&
+	       snprintf(word, sizeof(word), "|%s|", text) < (int)sizeof(word) &&
+	       strstr(words, word) != NULL;
+}
+
+static enum status check_value(const struct api_key *key, const json_t *value, struct fault *fault)
+{
+	const char *text = json_string_value(value);
+
+	if (json_is_null(value) && key->may_be_null)
+		return ST_OK;
+	if ((json_is_false(value) ? JSON_TRUE : json_typeof(value)) != key->type ||
+	    (key->words != NULL && !is_listed(key->words, text)))
+		return fault_set(fault, ST_FORMAT, "this value is not allowed here");
+	if (key->needs != NULL && json_object_get(value, key->needs) == NULL)
+		return fault_set(fault, ST_FORMAT, "the key \"%s\" is missing", key->needs);
+	if (json_integer_value(value) < 0 || json_integer_value(value) > key->max)
+		return fault_set(fault, ST_FORMAT, "give a number from 0 to %u", key->max);
+	if (json_array_size(value) > key->max)
+		return fault_set(fault, ST_FORMAT, "the list has %zu entries; at most %zu are allowed",
+		                 json_array_size(value), (size_t)key->max);
+	if (text != NULL && count_characters(text) > key->max)
+		return fault_set(fault, ST_FORMAT, "shorten this text to %u characters", key->max);
+	return ST_OK;
+}
+
+/* --- the walk --------------------------------------------------------------------------------- */
+
+/* An object or array whose members are being visited. */
+struct level {
+	json_t *value;
+	void *member;                  /* the next one of an object */
+	size_t index;                  /* of an array */
+	char pattern[API_FIELD_BYTES], field[API_FIELD_BYTES];
+};
+
+/* False: there are no more. */
+static bool take_next(struct level *child, struct level *parent)
+{
+	char index[24];
+	const char *key = index;
+
+	if (parent->member != NULL) {
+		key = json_object_iter_key(parent->member);
+		child->value = json_object_iter_value(parent->member);
+		parent->member = json_object_iter_next(parent->value, parent->member);
+	} else if (parent->index < json_array_size(parent->value)) {
+		(void)snprintf(index, sizeof(index), "%zu", parent->index);
+		child->value = json_array_get(parent->value, parent->index++);
+	} else {
+		return false;
+	}
+	child->member = json_object_iter(child->value);
+	child->index = 0;
+	(void)snprintf(child->field, API_FIELD_BYTES, "%.60s/%.30s", parent->field, key);
+	(void)snprintf(child->pattern, API_FIELD_BYTES, "%.60s/%.30s", parent->pattern,
+	               key == index ? "#" : strpbrk(key, "/#") != NULL ? "?" : key);
+	return true;
+}
+
+static enum status check_level(struct api *a, const struct level *at, const struct api_key *key,
+                               struct fault *fault)
+{
+	while (key->path != NULL && strcmp(key->path, at->pattern) != 0)
+		key++;
+	return api_blame(a, at->field, key->path != NULL ? check_value(key, at->value, fault) :
+	                 fault_set(fault, ST_FORMAT, "unknown key \"%s\"", at->field));
+}
+
+/* No table has a path of DEPTH_MAX parts, so the walk ends before the stack is full. */
+enum status api_schema_check(struct api *a, json_t *value, const struct api_key *keys,
+                             struct fault *fault)
+{
+	struct level stack[DEPTH_MAX + 1] = { { .value = value, .member = json_object_iter(value) } };
+	enum status st = value == NULL ? api_no_memory(fault) : check_level(a, stack, keys, fault);
+
+	for (size_t depth = 1; st == ST_OK && depth > 0;) {
+		struct level child;
+
+		if (take_next(&child, &stack[depth - 1])) {
+			stack[depth++] = child;
+			st = check_level(a, &child, keys, fault);
+		} else {
+			depth--;
+		}
+	}
+	return st;
+}

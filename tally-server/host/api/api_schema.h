@@ -1,0 +1,26 @@
+/*
+ * api_schema.h: the keys that a request's body may have, as in docs/spec/openapi.yaml.
+ *
+ * Invariant: a key that is not listed is refused, so no request can reach an operator's setting.
+ */
+#ifndef KALPIS_HOST_API_API_SCHEMA_H
+#define KALPIS_HOST_API_API_SCHEMA_H
+
+#include "tally-server/host/api/api.h"
+
+struct api_key {
+	const char *path;      /* a JSON pointer with "#" for each index; NULL ends a table */
+	json_type type;        /* JSON_TRUE: a boolean */
+	uint32_t max;          /* of a number, or of the characters or items */
+	bool may_be_null;
+	const char *words;     /* the values of a string, between bars; NULL: any */
+	const char *needs;     /* a key that an object must have */
+};
+
+extern const struct api_key API_DRAFT_KEYS[], API_DECISION_KEYS[], API_ORDER_KEYS[];
+
+/* ST_FORMAT, with a->field set. */
+MUST_USE enum status api_schema_check(struct api *a, json_t *value, const struct api_key *keys,
+                                      struct fault *fault);
+
+#endif

@@ -1,0 +1,347 @@
+/*
+ * api_state.c: combines the record of the start with the service's status, and searches the members.
+ */
+#include "tally-server/host/api/api_state.h"
+
+#include "common/text/fold.h"
+#include "common/words/words.h"
+#include "tally-server/host/api/api_draft.h"
+#include "tally-server/host/api/api_files.h"
+#include "tally-server/host/online/delivery.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { MEMBERS_SHOWN = 50, SEARCH_MIN = 3 };
+
+bool api_state_is_deleted(const struct api *a)
+{
+	return a->record != NULL && (!dir_has(&a->o->dir.work, "started") ||
+	                             dir_has(&a->o->dir.work, "deleting"));
+}
+
+json_t *api_state_result(const struct api *a)
+{
+	json_t *all = api_load(&a->o->dir.home, API_RESULT);
+	json_t *result = json_incref(json_object_get(all, a->language));
+
+	json_decref(all);
+	api_put(result, "url", json_sprintf("%s/result/", a->o->answer[ANSWER_ADDRESS]));
+	return result;
+}
+
+/* --- problems --------------------------------------------------------------------------------- */
+
+static void add_problem(struct api *a, const char *code, const char *what, const char *next)
+{
+	struct fault fault;
+
+	(void)fault_set(&fault, ST_FORMAT, "%s", what);
+	fault_next(&fault, "%s", next);
+	api_add_problem(a, code, "", false, &fault);
+}
+
+static void add_trustee_problems(struct api *a, const json_t *trustees, bool is_objection)
+{
+	char what[2 * TALK_LINE];
+	const json_t *t;
+	size_t i;
+
+	json_array_foreach(trustees, i, t) {
+		if (api_is(t, "objection", "") == is_objection ||
+		    (!is_objection && (api_is(t, "task", "wait") || api_is(t, "task", "done"))))
+			continue;
+		(void)snprintf(what, sizeof(what), is_objection ?
+		               fault_word("%s does not agree, or cannot go on") :
+		               fault_word("it is %s's turn as a key holder"), api_text(t, "name"));
+		add_problem(a, is_objection ? "objection" : "waiting", what, is_objection ?
+		            fault_word("The details are in an email to you. Please get in touch.") :
+		            fault_word("Key holders are asked by email. If it takes long, get in touch."));
+	}
+}
+
+static void add_problems(struct api *a, const json_t *status, const json_t *state)
+{
+	const uint32_t refused = api_number(json_object_get(state, "mail"), "refused");
+	const uint32_t letters = api_number(state, "letters");
+	const bool is_open = api_is(status, "phase", "open");
+	char what[TALK_LINE];
+
+	if (json_is_true(json_object_get(status, "mail_paused")))
+		add_problem(a, "mail-paused", fault_word("emails cannot be sent at the moment"),
+		            fault_word("They are tried again. If this lasts, tell the server's operator."));
+	else if (json_is_true(json_object_get(status, "problem_lasts")))
+		add_problem(a, "service", words_in(a->language, api_text(status, "problem")),
+		            words_in(a->language, api_text(status, "problem_next")));
+	if (!api_is(status, "question", ""))
+		add_problem(a, "operator", fault_word("the server's operator must approve the next step"),
+		            api_text(status, "question"));
+	add_trustee_problems(a, json_object_get(state, "trustees"), true);
+	(void)snprintf(what, sizeof(what), words_count(a->language, "%u member's email was refused",
+	               "%u members' emails were refused", refused), refused);
+	if (is_open && refused > 0)
+		add_problem(a, "mail-refused", what, fault_word("Correct the address, and send a new link."));
+	(void)snprintf(what, sizeof(what), words_count(a->language, "%u member is waiting for a letter",
+	               "%u members are waiting for a letter", letters), letters);
+	if (is_open && letters > 0)
+		add_problem(a, "letters", what, fault_word("Print the letters, and post them."));
+	if (json_is_true(json_object_get(status, "tied")) && json_object_get(state, "proposal") == NULL)
+		add_problem(a, "tie", fault_word("there is a tie"),
+		            fault_word("Settle it as your rules say: by a run-off, or by lot."));
+	add_trustee_problems(a, json_object_get(state, "trustees"), false);
+}
+
+/* --- the state -------------------------------------------------------------------------------- */
+
+static void copy_keys(json_t *to, const json_t *from, const char *const keys[])
+{
+	for (; *keys != NULL; keys++)
+		if (json_object_get(from, *keys) != NULL)
+			api_put(to, *keys, json_incref(json_object_get(from, *keys)));
+}
+
+static json_t *time_in(const json_t *status, const char *key)
+{
+	return api_time((uint64_t)json_integer_value(json_object_get(status, key)));
+}
+
+/* Of the lines "MINUTES BALLOTS", the last of each hour. */
+static json_t *turnout_of(const struct api *a)
+{
+	json_t *points = json_array();
+	uint64_t hour = 0;
+	uint8_t *text;
+	size_t len;
+
+	if (dir_read(&a->o->dir.home, "turnout", &text, &len, API_FILE_BYTES) != ST_OK)
+		return points;
+	for (char *rest = (char *)text, *line; (line = strsep(&rest, "\n")) != NULL && rest != NULL;) {
+		const uint64_t minutes = strtoull(line, &line, 10);
+
+		if (minutes / HOUR_MIN == hour && json_array_size(points) > 1)
+			(void)json_array_remove(points, json_array_size(points) - 1);
+		hour = minutes / HOUR_MIN;
+		api_append(points, json_pack("[oo]", api_integer(60 * minutes),
+		                             api_integer(strtoull(line, NULL, 10))));
+	}
+	free(text);
+	return points;
+}
+
+/* Read from the folder, so that the organiser's last order shows at once. */
+static void put_members(json_t *state, const struct api *a)
+{
+	const struct dir *work = &a->o->dir.work;
+	const uint64_t enrolled = dir_number(work, "enrolled");
+	struct delivery d;
+
+	if (delivery_read(&d, &a->o->dir, NULL) == ST_OK) {
+		json_t *mail = json_object();
+
+		for (enum delivery_state s = 0; s < DELIVERY_STATES; s++)
+			api_put(mail, delivery_state_name(s), api_integer(d.total[s]));
+		api_put(state, "mail", mail);
+		api_put(state, "letters", api_integer(d.letters));
+		api_put(state, "vacant", api_integer(dir_number(work, "vacant") -
+		                                     (enrolled == 0 ? 0 : d.members.count - enrolled)));
+	}
+	delivery_free(&d);
+}
+
+static void put_trustees(json_t *state, const json_t *status)
+{
+	const json_t *request = json_array_get(json_object_get(status, "requests"), 0), *t;
+	json_t *trustees = api_is(status, "key_holders", "people") ?
+	                   json_incref(json_object_get(status, "trustees")) : json_array();
+	const size_t threshold = api_number(status, "threshold"), count = json_array_size(trustees);
+	json_t *waiting, *proposal;
+	size_t i, agreed;
+
+	api_put(state, "trustees", json_incref(trustees));
+	if (request != NULL) {
+		waiting = json_array();
+		json_array_foreach(trustees, i, t)
+			if (api_is(t, "task", "approve"))
+				api_append(waiting, json_string(api_text(t, "name")));
+		agreed = json_array_size(waiting) == 0 ? 0 : count - json_array_size(waiting);
+		proposal = json_pack("{ss so so}", "kind", api_text(request, "kind"), "needed",
+		                     api_integer(count > 0 && agreed < threshold ? threshold - agreed : 0),
+		                     "waiting_for", waiting);
+		api_put(state, "proposal", proposal);
+	}
+	json_decref(trustees);
+}
+
+static json_t *state_of(const struct api *a, const json_t *status)
+{
+	const json_int_t reminded = json_integer_value(json_object_get(status, "reminded"));
+	json_t *state = json_pack(
+		"{so so so so so sb}", "next_batch", time_in(status, "next_batch"), "next_reminder",
+		time_in(status, "next_reminder"), "backup", time_in(status, "backup"), "reminded",
+		reminded == 0 ? json_array() : json_pack("[I]", reminded), "turnout", turnout_of(a),
+		"is_mail_paused", json_is_true(json_object_get(status, "mail_paused")));
+
+	copy_keys(state, status, ARGV("fingerprint", "threshold", "withdrawn"));
+	api_put(state, "replacements_left", api_integer(api_number(status, "replacements_left")));
+	put_trustees(state, status);
+	if (!api_state_is_deleted(a))
+		put_members(state, a);
+	return state;
+}
+
+static json_t *describe_started(struct api *a)
+{
+	const struct election_dir *dir = &a->o->dir;
+	json_t *status = api_load(&dir->work, "status.json"), *out = json_object(), *state, *result;
+
+	if (status == NULL)
+		status = api_load(&dir->home, "state.json");
+	state = state_of(a, status);
+	copy_keys(out, a->record, ARGV("title", "organisation", "phase", "zone", "opens", "closes",
+	                               "members", "ballots", "plan", "ballot", "form"));
+	copy_keys(out, status, ARGV("phase", "closes", "ballots"));
+	if (json_object_get(status, "voters") != NULL)
+		api_put(out, "members", api_integer(api_number(status, "voters")));
+	if (dir_has(&dir->work, "opened"))
+		api_put(out, "opens", api_time(60 * dir_number(&dir->work, "opened")));
+	if (api_is(out, "phase", "final") && (result = api_state_result(a)) != NULL)
+		api_put(out, "result", result);
+	else if (api_is(out, "phase", "final"))
+		api_put(out, "phase", json_string("counting"));   /* until the result is published */
+	api_put(out, "deletes", time_in(status, "deletion"));
+	api_put(out, "is_deleted", json_boolean(api_state_is_deleted(a)));
+	add_problems(a, status, state);
+	api_put(out, "state", state);
+	json_decref(status);
+	return out;
+}
+
+static enum status describe(json_t **out, struct api *a, struct fault *fault)
+{
+	static const char *const NEEDS[] = { [HOSTED_NEVER] = "never", [HOSTED_DAILY] = "daily",
+	                                     [HOSTED_ALWAYS] = "always" };
+	json_t *summary;
+	enum status st = ST_OK;
+
+	(void)json_array_clear(a->problems);
+	if (a->record != NULL)
+		*out = describe_started(a);
+	else if ((st = api_draft_describe(out, a, fault)) != ST_OK)
+		return st;
+	if (json_array_size(a->problems) > 0)
+		api_put(*out, "problem", json_incref(json_array_get(a->problems, 0)));
+	summary = json_object();
+	copy_keys(summary, *out, ARGV("title", "organisation", "phase", "zone", "opens", "closes",
+	                              "members", "ballots", "deletes", "is_deleted", "problem"));
+	api_put(a->response.head, "facts",
+	        json_pack("{so ss sb}", "summary", summary, "service", NEEDS[hosted_need(&a->o->dir)],
+	                  "keeps_ports", hosted_needs_ports(&a->o->dir)));
+	return st;
+}
+
+enum status api_state_add_facts(struct api *a, struct fault *fault)
+{
+	json_t *election = NULL;
+	const enum status st = describe(&election, a, fault);
+
+	json_decref(election);
+	return st;
+}
+
+enum status api_state_get(struct api *a, struct fault *fault)
+{
+	json_t *election = NULL;
+	const enum status st = describe(&election, a, fault);
+
+	if (st != ST_OK)
+		return st;
+	api_put(election, "draft", json_incref(a->draft));
+	api_put(election, "problems", json_incref(a->problems));
+	api_put(election, "downloads", api_files_list(a));
+	return api_reply(a, API_OK, election, fault);
+}
+
+/* --- searching -------------------------------------------------------------------------------- */
+
+/* Folding is slow, and most texts do not need it. */
+static bool contains(const char *text, const char *folded)
+{
+	char own[FOLD_BYTES];
+	const char *at = text;
+
+	while (*at != '\0' && (unsigned char)*at < 0x80)
+		at++;
+	if (*at == '\0')
+		return strcasestr(text, folded) != NULL;
+	fold(own, text);
+	return strstr(own, folded) != NULL;
+}
+
+static json_t *member_of(const struct api *a, const struct delivery *d, size_t i)
+{
+	const struct member *who = &d->members.at[i];
+	struct queue_failure failure = { .tries = 0 };
+
+	if (d->state[i] == DELIVERY_REFUSED)
+		queue_failure_get(&failure, &a->o->dir, host_name("code-%zu", i + 1));
+	return json_pack("{so so so so ss so*}", "member", api_integer(i + 1), "name",
+	                 api_string(who->name), "address", api_string(who->address), "label",
+	                 api_string(who->label), "delivery", delivery_state_name(d->state[i]), "reason",
+	                 failure.tries > 0 ? api_string(failure.reason) : NULL);
+}
+
+static void add_votes(json_t *members, const struct api *a)
+{
+	uint8_t *voted;
+	size_t len, i;
+	json_t *member;
+
+	if (dir_read(&a->o->dir.work, "voted", &voted, &len, API_FILE_BYTES) != ST_OK)
+		return;
+	json_array_foreach(members, i, member) {
+		const size_t number = api_number(member, "member");
+
+		api_put(member, "has_voted", json_boolean(number <= len && voted[number - 1] == '1'));
+	}
+	free(voted);
+}
+
+/* Only a narrow search says who has voted, so that this cannot simply be listed. */
+static json_t *search(const struct api *a, const struct delivery *d, size_t offset)
+{
+	const char *state = api_query(a, "delivery"), *typed = api_query(a, "q");
+	json_t *members = json_array();
+	char q[FOLD_BYTES];
+	size_t total = 0, len;
+
+	fold(q, typed + strspn(typed, " "));
+	for (len = strlen(q); len > 0 && q[len - 1] == ' '; len--)
+		q[len - 1] = '\0';
+	for (size_t i = 0; i < d->members.count; i++) {
+		const struct member *who = &d->members.at[i];
+
+		if ((state[0] != '\0' && strcmp(state, delivery_state_name(d->state[i])) != 0) ||
+		    !(len == 0 || contains(who->address, q) || contains(who->label, q) ||
+		      contains(who->name, q)))
+			continue;
+		if (total++ >= offset && json_array_size(members) < MEMBERS_SHOWN)
+			api_append(members, member_of(a, d, i));
+	}
+	if (len >= SEARCH_MIN && total <= MEMBERS_SHOWN)
+		add_votes(members, a);
+	return json_pack("{so so}", "total", api_integer(total), "members", members);
+}
+
+enum status api_state_search(struct api *a, struct fault *fault)
+{
+	struct delivery d = { .state = NULL };
+	size_t offset = 0;
+	enum status st = api_query_number(&offset, a, "offset", fault);
+
+	if (st == ST_OK && dir_has(&a->o->dir.work, "members"))
+		st = delivery_read(&d, &a->o->dir, fault);
+	if (st == ST_OK)
+		st = api_reply(a, API_OK, search(a, &d, offset), fault);
+	delivery_free(&d);
+	return st;
+}

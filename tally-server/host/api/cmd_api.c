@@ -1,0 +1,141 @@
+/*
+ * cmd_api.c: `kalpis-host api`: reads one request, finds its handler, and writes the response.
+ */
+#include "common/base/cli.h"
+#include "common/words/words.h"
+#include "tally-server/host/api/api_copy.h"
+#include "tally-server/host/api/api_draft.h"
+#include "tally-server/host/api/api_files.h"
+#include "tally-server/host/api/api_list.h"
+#include "tally-server/host/api/api_orders.h"
+#include "tally-server/host/api/api_schema.h"
+#include "tally-server/host/api/api_state.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { MALFORMED = 400, NOT_FOUND = 404, REFUSED = 422, FAILED = 500 };
+
+static const struct route {
+	const char *method;
+	const char *path;             /* one that ends in "/" matches everything below it */
+	api_handler *handle;
+	bool is_for_draft;
+	const struct api_key *keys;   /* of a JSON body */
+} ROUTES[] = {
+	{ "GET", "", api_state_get, false, NULL },
+	{ "PUT", "/draft", api_draft_put, true, API_DRAFT_KEYS },
+	{ "PUT", "/files/form", api_draft_put_form, true, NULL },
+	{ "DELETE", "/files/form", api_draft_remove_form, true, NULL },
+	{ "GET", "/preview", api_draft_preview, true, NULL },
+	{ "PUT", "/files/members", api_list_upload, true, NULL },
+	{ "GET", "/findings", api_list_findings, true, NULL },
+	{ "PUT", "/findings", api_list_decide, true, API_DECISION_KEYS },
+	{ "GET", "/rows", api_list_rows, true, NULL },
+	{ "GET", "/members", api_state_search, false, NULL },
+	{ "POST", "/orders", api_orders_give, false, API_ORDER_KEYS },
+	{ "GET", API_FILES_PATH, api_files_get, false, NULL },
+	{ "CREATE", "", api_copy_create, true, NULL },
+	{ "EXPORT", "", api_copy_export, false, NULL },
+	{ "IMPORT", "/members", api_copy_import, true, NULL },
+	{ NULL, NULL, NULL, false, NULL }
+};
+
+static bool is_route(const struct route *r, const struct envelope *request)
+{
+	const size_t len = strlen(r->path);
+
+	return strcmp(r->method, envelope_text(request, "method")) == 0 &&
+	       strncmp(r->path, envelope_text(request, "path"),
+	               len > 0 && r->path[len - 1] == '/' ? len : len + 1) == 0;
+}
+
+static enum status parse_body(struct api *a, const struct api_key *keys, struct fault *fault)
+{
+	a->body = json_loadb((const char *)a->request.body, a->request.len,
+	                     JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, NULL);
+	return a->body != NULL ? api_schema_check(a, a->body, keys, fault) :
+	       fault_set(fault, ST_INCOMPLETE, "the request is not valid JSON");
+}
+
+static enum status handle(struct api *a, struct fault *fault)
+{
+	const struct route *r = ROUTES;
+	enum status st;
+
+	while (r->method != NULL && !is_route(r, &a->request))
+		r++;
+	if (r->method == NULL)
+		return fault_set(fault, ST_NOT_FOUND, "the API has no such request");
+	if ((st = online_open(&a->o, host_opt.home, host_opt.hosted, fault)) != ST_OK)
+		return ST_INTERNAL;
+	api_draft_load(a);
+	api_files_expire_letters(a);
+	if ((r->is_for_draft && (st = api_check_phase(a, true, fault)) != ST_OK) ||
+	    (r->keys != NULL && (st = parse_body(a, r->keys, fault)) != ST_OK) ||
+	    (st = r->handle(a, fault)) != ST_OK)
+		return st;
+	if (strcmp(r->method, "GET") == 0 || r->handle == api_copy_export ||
+	    json_object_get(a->response.head, "facts") != NULL)
+		return ST_OK;
+	return api_state_add_facts(a, fault) == ST_OK ? ST_OK : ST_INTERNAL;   /* it has changed */
+}
+
+/* A failure of the server is only logged, because its text may name files. */
+static void refuse(struct api *a, enum status st, struct fault *fault)
+{
+	static const struct {
+		enum status st;
+		unsigned int status;
+		const char *code;
+	} CODES[] = {
+		{ ST_INCOMPLETE, MALFORMED, "malformed" }, { ST_NOT_FOUND, NOT_FOUND, "not-found" },
+		{ ST_FORMAT, REFUSED, "invalid" }, { ST_USAGE, REFUSED, "invalid" },
+		{ ST_LIMIT, REFUSED, "invalid" }, { ST_DUPLICATE, REFUSED, "duplicate" },
+		{ ST_PHASE, 409, "phase" }, { ST_VOTED, 409, "voted" }, { ST_QUOTA, 403, "quota" },
+		{ ST_AGAIN, 503, "busy" }, { ST_OK, FAILED, "failed" }
+	};
+	json_t *words, *field = api_string(a->field);
+	size_t i = 0;
+
+	if (st == ST_NOT_FOUND && a->field[0] != '\0')
+		st = ST_FORMAT;   /* the request exists, but not what its body names */
+	while (CODES[i].st != ST_OK && CODES[i].st != st)
+		i++;
+	if (CODES[i].status == FAILED) {
+		(void)fprintf(stderr, "kalpis-host: %s\n", fault->what);
+		(void)fault_set(fault, st, "the server could not finish this request");
+		fault_next(fault, "Try again. If this lasts, tell the server's operator.");
+	}
+	words = api_explain(fault);
+	(void)envelope_refuse(&a->response, CODES[i].status, CODES[i].code, api_text(words, "what"),
+	                      api_text(words, "next"), json_string_value(field));
+	json_decref(words);
+	json_decref(field);
+}
+
+int run_api(void)
+{
+	struct api a = { .response.head = json_object(), .problems = json_array() };
+	struct fault fault = { 0 };
+	enum status st = envelope_read(&a.request, STDIN_FILENO, REQUEST_BODY_BYTES, 0);
+
+	if (st == ST_OK) {
+		const char *language = envelope_text(&a.request, "language");
+
+		(void)setenv("LC_ALL", words_has(language) ? language : "en", 1);   /* for faults */
+		a.language = words_spoken_here();
+		if ((st = handle(&a, &fault)) != ST_OK)
+			refuse(&a, st, &fault);
+		st = envelope_write(&a.response, STDOUT_FILENO, 0);
+	}
+	online_free(a.o);
+	json_decref(a.body);
+	json_decref(a.draft);
+	json_decref(a.record);
+	json_decref(a.problems);
+	envelope_free(&a.request);
+	envelope_free(&a.response);
+	return st == ST_OK ? CLI_YES : CLI_OS;
+}
