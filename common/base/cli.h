@@ -1,6 +1,6 @@
 /*
  * cli.h: command lines of every program: a table of subcommands, each with a table of options and
- * operands; exit codes; messages (common.md, "the command line").
+ * operands; exit codes; messages (commands.md, "the command line").
  *
  * Options are parsed by argp, which neither prints nor exits here: it would name an option that is
  * not there, and end with another code.  --help goes to stdout with exit 0, misuse to stderr with

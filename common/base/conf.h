@@ -1,6 +1,6 @@
 /*
  * conf.h: configuration files (INI, read by inih), against a table of what they may say
- * (common.md, "configuration files").
+ * (commands.md, "configuration files").
  *
  * NAME.ini is read first, then every .ini file in the folder NAME.d in the order of their names;
  * later files replace values of earlier ones.  An unknown section or key, a key given twice in one

@@ -1,6 +1,6 @@
 /*
  * conf_clean.h: strips the quotation marks and the trailing comment from a value in a
- * configuration file (common.md, "configuration files").
+ * configuration file (commands.md, "configuration files").
  *
  * Invariant: an apparent comment that is as likely to be part of a file name or of a free text is
  * refused, and any other comment after an unquoted free text is reported.

@@ -175,7 +175,7 @@ enum card_reason {
 	CARD_LOST = 1,
 	CARD_PROXY_GIVEN = 2,
 	CARD_PROXY_WITHDRAWN = 3,
-	CARD_ADDED = 4                  /* a late voter gets a vacant place (format-4.md §6) */
+	CARD_ADDED = 4                  /* a late voter gets a vacant place (protocol.md 7.21) */
 };
 enum { CARD_REASONS = 4 };
 
@@ -189,10 +189,10 @@ struct manifest_day {
 	uint32_t card_changes[CARD_REASONS];      /* how many, by reason - 1 */
 	const struct card *registrar_deputy;      /* NULL: none */
 	const struct card *officer_deputy;
-	bool closes_automatically;      /* nodes submit `close` and `end` (format-4.md §5) */
+	bool closes_automatically;      /* nodes submit `close` and `end` (protocol.md 7.18) */
 };
 
-/* Voting from voters' own devices (format-4.md §7); all zero without the key "remote". */
+/* Voting from voters' own devices (protocol.md 7.22); all zero without the key "remote". */
 struct manifest_remote {
 	const char *gateways[MANIFEST_GATEWAYS_MAX];   /* origins: "https://vote.example.org" */
 	uint16_t gateways_len;
@@ -301,13 +301,13 @@ static inline bool manifest_has_late_names(const struct manifest *m)
 	return m->format >= MANIFEST_FORMAT_3;
 }
 
-/* Does `mixers` name the members of the next turn (format-4.md §2)? */
+/* Does `mixers` name the members of the next turn (ranked.md 6.5)? */
 static inline bool manifest_names_mixers(const struct manifest *m)
 {
 	return m->format >= MANIFEST_FORMAT_4;
 }
 
-/* Are ballots sorted by a hash before they are cut into lists for mixing (format-4.md §3)? */
+/* Are ballots sorted by a hash before they are cut into lists for mixing (ranked.md 6.2)? */
 static inline bool manifest_sorts_lists(const struct manifest *m)
 {
 	return m->format >= MANIFEST_FORMAT_4;
@@ -316,7 +316,7 @@ static inline bool manifest_sorts_lists(const struct manifest *m)
 /* Is it ranked, and counted by single transferable vote? */
 bool manifest_is_stv(const struct manifest_contest *c);
 
-/* Is the lot that breaks this contest's ties seeded by a decryption (format-4.md §4)? */
+/* Is the lot that breaks this contest's ties seeded by a decryption (ranked.md 2.8)? */
 static inline bool manifest_decrypts_lot(const struct manifest *m, const struct manifest_contest *c)
 {
 	return m->format >= MANIFEST_FORMAT_4 && manifest_is_stv(c);
@@ -328,7 +328,7 @@ static inline bool manifest_is_remote(const struct manifest *m)
 	return m->remote.gateways_len > 0;
 }
 
-/* What the label of a `device` makes it (format-4.md 7.2).  Before format 4, always a kiosk. */
+/* What the label of a `device` makes it (protocol.md 7.23).  Before format 4, always a kiosk. */
 enum device_kind {
 	DEVICE_KIOSK,
 	DEVICE_GATEWAY,                 /* the label is one of the manifest's origins */

@@ -237,7 +237,7 @@ static enum manifest_format format_for(json_t *definition)
 		const char *rule = json_string_value(json_object_get(json_array_get(contests, i), "rule"));
 
 		if (rule != NULL && strcmp(rule, RULE_METHOD[RULE_STV]) == 0)
-			return MANIFEST_FORMAT_4;   /* for its lot and its mixing (format-4.md §8) */
+			return MANIFEST_FORMAT_4;   /* for its lot and its mixing (protocol.md C2, C4) */
 	}
 	return load_find_format4_key(path, &(struct jnode){ .json = definition }) ? MANIFEST_FORMAT_4 :
 	                                                                           MANIFEST_FORMAT_3;

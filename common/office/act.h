@@ -91,7 +91,7 @@ MUST_USE enum status act_propose_mixers(const struct election *e, trustee_set me
                                         size_t cap, size_t *len);
 /* The members that a proposal names; 0 unless it is `mixers` in the form of format 4. */
 trustee_set act_mixers_members(const struct proposal *p);
-/* Is it a `close` or `end` that carries no signatures (format-4.md §5)? */
+/* Is it a `close` or `end` that carries no signatures (protocol.md 7.18, 7.19)? */
 bool act_is_automatic(const struct manifest *m, const struct proposal *p);
 /*
  * The transaction as it will be, with zeros in the place of signatures: for who reads it before

@@ -1,6 +1,6 @@
 /*
  * decrypt_policy.h: when a trustee's program may decrypt or mix, and what the trustee must compare
- * first (protocol.md 9.4; format-4.md 5.5; security.md, claims 3 and 4).
+ * first (protocol.md 9.4, 9.6; security.md, claims 3 and 4).
  *
  * No rule of the chain enforces any of this.  It keeps honest trustees from decrypting two
  * different tallies of a forked chain, whose difference could be one voter's ballot.

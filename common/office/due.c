@@ -97,7 +97,7 @@ static void await_shares(struct due *out, const struct election *e, const struct
 }
 
 /* With automatic closing, trustees are needed only to end voting while a device still has ballots
- * to deliver (format-4.md §5). */
+ * to deliver (protocol.md 7.19). */
 static void await_step(struct due *out, enum due_act act, uint64_t not_before,
                        const struct election *e)
 {

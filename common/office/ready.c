@@ -239,7 +239,7 @@ static void say_compared(struct ready *r, const struct manifest_contest *c, uint
 	         c->title.in[0], voters);
 }
 
-/* Format 3 cuts the mixing lists in roll order, which the registrar controls (format-4.md 8.2). */
+/* Format 3 cuts the mixing lists in roll order, which the registrar controls (protocol.md C3). */
 static void say_lists(struct ready *r, const struct manifest *m, const struct manifest_contest *c,
                       uint32_t voters)
 {
@@ -308,7 +308,7 @@ static void say_free(struct ready *r, const struct election *e)
 	}
 }
 
-/* In format 3 the lot follows from the election key, which is known by now (format-4.md 8.3). */
+/* In format 3 the lot follows from the election key, which is known by now (protocol.md C4). */
 static void say_known_lot(struct ready *r, const struct manifest *m)
 {
 	for (uint16_t i = 0; i < m->contests_len; i++) {
@@ -324,7 +324,7 @@ static void say_known_lot(struct ready *r, const struct manifest *m)
 	}
 }
 
-/* --- late voters (format-4.md §6) ------------------------------------------------------------ */
+/* --- late voters (protocol.md 7.21) ----------------------------------------------------------- */
 
 static void say_vacant(struct ready *r, const struct election *e)
 {

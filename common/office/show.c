@@ -116,7 +116,7 @@ static void show_step(const struct election *e, enum tx_type type)
 		below("no further ballots will be counted; ballots so far: %u", now.live);
 }
 
-/* Names the mixer who is late, earlier ones who were, and the next mixers (format-4.md 2.3). */
+/* Names the mixer who is late, earlier ones who were, and the next mixers (ranked.md 6.8). */
 static enum status show_mixers(const struct election *e, const struct tx *tx)
 {
 	const struct election_params *p = election_params(e);

@@ -235,7 +235,7 @@ static trustee_set signers_of(const struct approval *approvals, size_t len)
 	return signers;
 }
 
-/* In format 3 whoever signs `mixers` can become a member, so signers matter (format-4.md 8.1). */
+/* In format 3 whoever signs `mixers` can become a member, so signers matter (protocol.md C2). */
 static enum status check_signers(const struct manifest *m, const struct proposal *p,
                                  trustee_set signers, struct fault *fault)
 {

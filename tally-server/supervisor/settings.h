@@ -18,7 +18,7 @@
 #define SETTINGS_FILE "server.ini"
 
 enum {
-	SETTINGS_ORIGIN_BYTES = 64 + 1,   /* format-4.md 7.1 */
+	SETTINGS_ORIGIN_BYTES = 64 + 1,   /* protocol.md 7.22 */
 	SETTINGS_NAME_BYTES = 40 + 1,     /* RUN/NAME/http must fit a socket's address */
 	SETTINGS_LEASE_PORTS = 7 * 32     /* for the nodes of one election */
 };

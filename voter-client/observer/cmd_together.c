@@ -1,6 +1,6 @@
 /*
  * cmd_together.c: verify of several archives: one election that was held on many chains, as a
- * country holds it in its constituencies (docs/run/large.md).
+ * country holds it in its constituencies (docs/run/polling-places.md).
  *
  * Contests with the same id and the same options are added up, if they are counted in the same way
  * and their counts have as many decimals.  So is turnout, where the archives share a contest: else

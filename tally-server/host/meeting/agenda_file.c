@@ -1,5 +1,5 @@
 /*
- * agenda_file.c: reads questions from a text file (docs/run/club.md).
+ * agenda_file.c: reads questions from a text file (docs/run/meeting.md).
  *
  * Each line is a question, a name or a setting.  A line that could be two of these is refused.
  *

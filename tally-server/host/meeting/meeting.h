@@ -1,6 +1,6 @@
 /*
  * meeting.h: the state of a meeting that runs on one computer, together with its officials,
- * trustees, nodes and kiosk (docs/run/club.md).
+ * trustees, nodes and kiosk (docs/run/meeting.md).
  *
  * Questions that are opened together form a round.  Each round is an ordinary election in a
  * folder of its own, run by the conductor.  The members' codes and the trustees' secret words

@@ -53,7 +53,7 @@ static uint32_t safe_len, voters;
 static uint32_t told_no[KIOSKS];  /* voters who heard that the nodes do not take their ballot */
 static uint32_t tests_made[KIOSKS];
 static bool went_away[KIOSKS];    /* with its list written, until the end */
-static bool is_automatic;        /* nodes submit `close` and `end` (format-4.md §5) */
+static bool is_automatic;        /* nodes submit `close` and `end` (protocol.md 7.18) */
 static uint64_t late_min;         /* by which the clocks were put forward */
 
 /* --- time and voters -------------------------------------------------------------------------- */

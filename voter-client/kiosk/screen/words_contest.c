@@ -178,7 +178,7 @@ static const char *words_official(const struct session *s, struct screen *out, u
 {
 	uint16_t contest = s->c.manifest->styles[s->style].contests[s->place].contest;
 	/* A contest's notice starts a line, and in line mode a leading "! " means a refusal
-	 * (kiosk-plain.md). */
+	 * (docs/run/kiosk.md). */
 	const char *mark = option == AMEND_WHOLE ? "" : "! ", *text = NULL;
 
 	for (size_t i = 0; i < s->notices_len; i++) {

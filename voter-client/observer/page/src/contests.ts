@@ -266,7 +266,7 @@ export function readStyles(
 export const slotsOf = (c: Contest): number =>
   c.rankings > 0 ? 0 : c.choices + Number(c.blank);
 
-/** format-4.md §4: whether a decryption seeds the lot that breaks this contest's ties. */
+/** ranked.md 2.8: whether a decryption seeds the lot that breaks this contest's ties. */
 export const decryptsLot = (format: Format, c: Contest): boolean =>
   format >= 4 && c.isRanked && c.comparedBy === "";
 

@@ -1,4 +1,4 @@
-/** What format 4 adds to the election as a whole: format-4.md §3, §6, §7. */
+/** What format 4 adds to the election as a whole: protocol.md §7, C1; ranked.md 6.2. */
 import { compare, hex, u32 } from "./bytes.ts";
 import { demand, refuse } from "./fault.ts";
 import type { Manifest } from "./manifest.ts";
@@ -20,7 +20,7 @@ const GATEWAYS = 4;
 const ORIGIN_BYTES = 64;
 const ORIGIN = /^https?:\/\/[a-z0-9.-]+(:[1-9][0-9]{0,4})?$/;
 
-/** 7.1. */
+/** protocol.md 7.22. */
 export function readRemote(f: Fields, languages: readonly string[]): Remote {
   const remote = f.inner("remote");
   const gateways = remote
@@ -41,18 +41,18 @@ export function readRemote(f: Fields, languages: readonly string[]): Remote {
   return { gateways, help };
 }
 
-/** 7.2: whether the device with this label is a gateway. */
+/** protocol.md 7.23: whether the device with this label is a gateway. */
 export const isGateway = (remote: Remote | null, label: string): boolean =>
   remote?.gateways.includes(label) ?? false;
 
-/** 6.1: the credentials of the vacant places, in hexadecimal. */
+/** protocol.md 7.20: the credentials of the vacant places, in hexadecimal. */
 export function vacantKeys(maths: Maths, election: Uint8Array, count: number): ReadonlySet<string> {
   const keyOf = (i: number): Uint8Array =>
     maths.engine.derive(maths.x(64, "vacant", election, u32(i)));
   return new Set(Array.from({ length: count }, (_, i) => hex(keyOf(i))));
 }
 
-/** 3.1: the live ballots in the order in which they are cut into lists. */
+/** ranked.md 6.2: the live ballots in the order in which they are cut into lists. */
 export function inMixOrder(
   maths: Maths,
   m: Manifest,

@@ -119,7 +119,7 @@ export function mixers(s: State, tx: Tx, r: Reader): void {
   s.signers.cosigned(s.making.excluded, purposeOf(tx.kind), tx.payload.subarray(0, by.at), by);
   const members = by.list.map((x) => x.trustee).filter((j) => named === null || has(named, j));
   if (named !== null) {
-    // format-4.md 2.2.
+    // ranked.md 6.5.
     demand(members.reduce((set, j) => set | bit(j), 0) === named,
       "one of the trustees chosen to shuffle has not signed",
     );

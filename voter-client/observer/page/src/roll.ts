@@ -160,7 +160,7 @@ export class Roll {
       demand(entry !== undefined, "a key to be removed is not on the voter list");
       demand(!this.isVacant(entry),
         "a place reserved for a late voter cannot be removed",
-      ); // format-4.md 6.3
+      ); // protocol.md 7.20
       styles.push(entry.style);
       here.delete(key);
     }
@@ -170,7 +170,7 @@ export class Roll {
     return [styles, come];
   }
 
-  /** Whether the entry was enrolled as a vacant place: format-4.md 6.1. */
+  /** Whether the entry was enrolled as a vacant place: protocol.md 7.20. */
   isVacant({ key }: Pick<Entry, "key">): boolean {
     return this.m.vacantKeys.size > 0 && this.m.vacantKeys.has(hex(key));
   }

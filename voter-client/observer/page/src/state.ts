@@ -69,7 +69,7 @@ export class State {
   shared = 0;
   shares = new Map<number, readonly Uint8Array[]>();
   counts: readonly number[] = [];
-  /** C of format-4.md 4.3, once there is a result; null where y seeds the lot. */
+  /** C of ranked.md 2.9, once there is a result; null where y seeds the lot. */
   lotSeed: Uint8Array | null = null;
   tests = 0;
   closings = 0;
@@ -128,11 +128,11 @@ export class State {
 
   /** protocol.md 7.13: is it time, or does no kiosk owe anything? */
   mayEnd(time: number): boolean {
-    if (this.m.day.closesAutomatically) return !this.isInTime(time); // format-4.md 5.3
+    if (this.m.day.closesAutomatically) return !this.isInTime(time); // protocol.md 7.19
     return !this.isInTime(time) || ![...this.kiosks.values()].some((k) => this.owes(k));
   }
 
-  /** format-4.md 6.5: the places that count in turnout and bases; vacant ones do not. */
+  /** protocol.md 7.21: the places that count in turnout and bases; vacant ones do not. */
   get voters(): readonly Entry[] {
     return this.roll.entries.filter(
       (entry, place) => !this.roll.isVacant(entry) || this.votes?.changed.has(place),

@@ -75,7 +75,7 @@ export class Tally {
   readonly groups: readonly Group[];
   readonly aggregates: readonly Aggregate[];
   readonly lists: readonly Ballots[];
-  /** The pair (A, identity) that seeds the STV lot, if it is decrypted: format-4.md 4.2. */
+  /** The pair (A, identity) that seeds the STV lot, if it is decrypted: ranked.md 2.8. */
   readonly lot: Pair | null;
   readonly digest: Uint8Array;
   /** G of protocol-ceremony.md 9.2. */

@@ -48,7 +48,7 @@ export function test(s: State, tx: Tx): void {
   s.tests++;
 }
 
-/** t trustees sign `close` and `end`, except where nodes submit them: format-4.md 5.2, 5.3. */
+/** t trustees sign `close` and `end`, except where nodes submit them: protocol.md 7.18, 7.19. */
 function demandSigners(s: State, tx: Tx, by: Cosigned, isAutomatic: boolean): void {
   if (isAutomatic) demand(by.list.length === 0, "an automatic step must not have signatures");
   else s.signers.cosigned(s.making.excluded, purposeOf(tx.kind), tx.payload.subarray(0, by.at), by);
