@@ -8,7 +8,7 @@
 
 enum { UNIX_SOCKET_PATH_BYTES = 108 };   /* with the NUL */
 
-/* Replaces whatever is at the path.  Whoever can enter its folder can connect.  The socket does not
+/* Replaces a socket or link at the path.  Whoever can enter its folder can connect.  It does not
  * block. */
 MUST_USE enum status unix_socket_listen(int *out, const char *path);
 /* The socket does not block.  ST_AGAIN: too many connections are waiting. */

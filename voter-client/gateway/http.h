@@ -2,23 +2,13 @@
  * http.h: the gateway's HTTP server, on libmicrohttpd (remote.md §2, §5, §6).
  *
  * It runs in the caller's event loop.  Nothing is logged about a request.
- *
- * Invariant: connections, the time that a request may take and the memory for request bodies are
- * bounded; when a bound is reached, the connection that has waited longest is closed.
+ * common/http/peers.h bounds its connections.
  */
 #ifndef KALPIS_GATEWAY_HTTP_H
 #define KALPIS_GATEWAY_HTTP_H
 
 #include "voter-client/gateway/gateway.h"
 #include "voter-client/gateway/inbox.h"
-
-enum {
-	HTTP_CONNECTIONS_MAX = 2000,
-	HTTP_REQUEST_MS = 15000,
-	HTTP_PROGRESS_BYTES = 48 << 10,  /* so much of a trustee's upload restarts that deadline */
-	HTTP_HEADER_BYTES = 8 << 10,
-	HTTP_BODIES_BYTES = 32 << 20     /* of all requests together */
-};
 
 /* What is served.  Borrowed until it is replaced. */
 struct http_site {
