@@ -62,6 +62,9 @@ class Server:
         self.env.update(LD_PRELOAD=os.path.join(BUILD, "tests", "e2e", "shifted.so"),
                         SHIFTED_CLOCK=self.write("clock", bytes(8)))
 
+    def now(self):
+        return time.time() + self.shift
+
     def pass_days(self, days):
         self.shift += int(days * 86400)
         with open(self.path("clock"), "r+b") as f:
@@ -147,11 +150,12 @@ class Server:
         return self.wait_for(f"mail to {to}: {containing}", lambda: self.mails(to, containing))[-1]
 
     def token(self, trustee):
-        text = self.wait_mail(("ruth", "jun", "lea")[trustee], "#token=")
+        text = self.wait_mail(re.search(r"<(\w+)@", self.settings[f"trustee{trustee + 1}"])[1],
+                              "#token=")
         return re.search(r"#token=(\w{32})", text)[1].encode()
 
     def task(self, trustee):
-        return self.state().get("trustees", [{}] * 3)[trustee].get("task")
+        return self.state().get("trustees", [{}] * 7)[trustee].get("task")
 
     def make_answer(self, trustee, task):
         """The file that tally-trustee writes for this task."""
