@@ -26,3 +26,8 @@ void *alloc_zero(size_t count, size_t size)
 		memset(p, 0, len);
 	return p;
 }
+
+void *alloc_sparse(size_t count, size_t size)
+{
+	return count == 0 || size == 0 ? calloc(1, 1) : calloc(count, size);
+}

@@ -16,5 +16,9 @@ enum { ALLOC_ALIGN = 64 };
 /* count items of size bytes, all zero; NULL when there is not that much.  Never NULL for 0. */
 __attribute__((malloc, warn_unused_result))
 void *alloc_zero(size_t count, size_t size);
+/* The same for a large table that is mostly unused: its pages take memory only once they are
+ * written.  It has only malloc's alignment, so its items must hold no element or scalar. */
+__attribute__((malloc, warn_unused_result))
+void *alloc_sparse(size_t count, size_t size);
 
 #endif

@@ -434,9 +434,11 @@ static int by_bytes(const void *a, const void *b)
 	return strcmp(*(char *const *)a, *(char *const *)b);
 }
 
+enum { FIRST_NAMES = 16 };
+
 static enum status collect(struct file_names *out, DIR *dir, size_t max)
 {
-	for (;;) {
+	for (size_t room = FIRST_NAMES;;) {
 		struct dirent *entry;
 
 		errno = 0;
@@ -447,6 +449,14 @@ static enum status collect(struct file_names *out, DIR *dir, size_t max)
 			continue;
 		if (out->count == max)
 			return ST_LIMIT;
+		if (out->count + 1 == room) {
+			char **more = realloc(out->name, (room *= 2) * sizeof(out->name[0]));
+
+			if (more == NULL)
+				return ST_NO_MEMORY;
+			out->name = more;
+		}
+		out->name[out->count + 1] = NULL;
 		out->name[out->count] = strdup(entry->d_name);
 		if (out->name[out->count] == NULL)
 			return ST_NO_MEMORY;
@@ -463,7 +473,7 @@ enum status file_list(struct file_names *out, const char *path, size_t max)
 	out->name = NULL;
 	if (dir == NULL)
 		return file_status(errno);
-	out->name = calloc(max + 1, sizeof(out->name[0]));
+	out->name = calloc(FIRST_NAMES, sizeof(out->name[0]));
 	st = out->name == NULL ? ST_NO_MEMORY : collect(out, dir, max);
 	closedir(dir);
 	if (st != ST_OK) {

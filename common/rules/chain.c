@@ -23,6 +23,8 @@ struct kept {
 	uint32_t older;                    /* as a head */
 };
 
+_Static_assert(_Alignof(struct kept) <= _Alignof(max_align_t), "for alloc_sparse");
+
 struct verdict_cache {
 	struct kept *ring;
 	size_t capacity;
@@ -45,7 +47,7 @@ enum status verdict_cache_new(struct verdict_cache **out, size_t capacity)
 	c->capacity = capacity;
 	for (c->bits = 1; (size_t)1 << c->bits < capacity; c->bits++)
 		;
-	c->ring = alloc_zero(capacity, sizeof(*c->ring));
+	c->ring = alloc_sparse(capacity, sizeof(*c->ring));
 	c->head = alloc_zero((size_t)1 << c->bits, sizeof(*c->head));
 	if (c->ring == NULL || c->head == NULL) {
 		free(c->ring);

@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/words/words.h"
+#include "tally-server/host/api/api_result.h"
 #include "tally-server/host/objection.h"
 #include "tally-server/host/online/delivery.h"
 #include "tally-server/host/program.h"
@@ -280,6 +281,8 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
 	zone_leave();
 	if (st == ST_OK)
 		st = note_tie(o, fault);
+	if (st == ST_OK && o->hosted != NULL)
+		st = api_result_save(&o->dir, o->conductor.chain.election, fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, "result-current") : st;
 }
 
