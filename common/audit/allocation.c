@@ -5,12 +5,12 @@
 
 #include <string.h>
 
-/* What the seats awarded so far take of each limit. */
+/* How much of each limit the seats awarded so far have used. */
 struct usage {
 	uint32_t seats;
 	uint64_t cost;
 	uint32_t held[OUTCOME_CATEGORIES_MAX];
-	uint32_t owed[OUTCOME_CATEGORIES_MAX];   /* the minimum, up to the eligible members */
+	uint32_t owed[OUTCOME_CATEGORIES_MAX];   /* min(category minimum, eligible members) */
 };
 
 struct claim {
@@ -37,7 +37,8 @@ static void add_seat(struct usage *u, const struct outcome_rule *rule, uint16_t 
 		u->held[c] += rule->categories[c].has[item];
 }
 
-/* outcomes.md 2.2.  The budget comes last, so that a count which stops there can ignore it. */
+/* Returns the first limit that u exceeds (outcomes.md 2.2).  The budget is checked last, so
+ * ALLOCATION_BUDGET implies that all other limits are met. */
 static enum allocation_limit exceeded(uint8_t *category, const struct usage *u,
                                       const struct outcome_rule *rule)
 {
@@ -67,7 +68,8 @@ static enum allocation_limit with_one_more(const struct usage *u, const struct o
 	return exceeded(&category, &more, rule);
 }
 
-/* outcomes.md 5.2: an item's claim to its next seat when it holds `held`. */
+/* Returns an item's claim to its next seat, given the `held` seats that it already has (outcomes.md
+ * 5.2). */
 static struct claim claim_of(const struct allocation_items *items, uint16_t item, int64_t held)
 {
 	const struct outcome_rule *rule = items->rule;

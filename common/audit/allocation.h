@@ -1,9 +1,10 @@
 /*
- * allocation.h: the procedure that awards seats one at a time to the greatest claim
- * (docs/spec/outcomes.md §2).  It serves plurality, caps and minimums, budgets and party lists.
+ * allocation.h: awards seats one at a time, each to the item with the highest claim: its votes, or
+ * a list's quotient or remainder (docs/spec/outcomes.md §2).  The same procedure handles plurality,
+ * category caps and minimums, budgets and party lists.
  *
- * Invariant: integer arithmetic only.  With at most 2^43 votes for all items together and
- * OUTCOME_SEATS_MAX seats, every product fits 63 bits.
+ * Invariant: integer arithmetic only.  With at most 2^43 votes in total and OUTCOME_SEATS_MAX
+ * seats, every product fits in 63 bits.
  */
 #ifndef KALPIS_AUDIT_ALLOCATION_H
 #define KALPIS_AUDIT_ALLOCATION_H
@@ -15,15 +16,17 @@ struct allocation_items {
 	const struct outcome_rule *rule;
 	uint16_t len;
 	uint64_t votes[LIMIT_OPTIONS];
-	uint32_t size[LIMIT_OPTIONS];     /* the most seats that each can take; 0: not eligible */
-	uint64_t total;                   /* Hare only: the votes of all lists that qualify */
+	uint32_t size[LIMIT_OPTIONS];     /* the most seats that each can win; 0 if it is not
+	                                   * eligible */
+	uint64_t total;                   /* Hare method only: total votes of the lists that qualify */
 };
 
 struct allocation {
 	uint32_t seats[LIMIT_OPTIONS];
 	bool is_tied[LIMIT_OPTIONS];
 	bool has_tie;
-	uint64_t overrun_votes;           /* of the project whose cost ended the count; else 0 */
+	uint64_t overrun_votes;           /* votes of the project that exceeded the budget and so ended
+	                                   * the count; 0 if none did */
 };
 
 /* The first limit that an allocation exceeds. */
@@ -31,13 +34,14 @@ enum allocation_limit {
 	ALLOCATION_ADMISSIBLE,
 	ALLOCATION_SEATS,
 	ALLOCATION_CAP,
-	ALLOCATION_RESERVED,              /* it takes a seat that a category's minimum needs */
+	ALLOCATION_RESERVED,              /* uses a seat reserved for a category's minimum */
 	ALLOCATION_BUDGET
 };
 
 void allocation_run(struct allocation *out, const struct allocation_items *items);
 
-/* seats: of each item.  With ALLOCATION_CAP, *category is the first one that is over its cap. */
+/* Checks the given number of seats per item against the rule's limits.  With ALLOCATION_CAP,
+ * *category is the first category that exceeds its cap. */
 enum allocation_limit allocation_check(uint8_t *category, const struct allocation_items *items,
                                        const uint32_t seats[static LIMIT_OPTIONS]);
 

@@ -1,8 +1,8 @@
 /*
- * audit_attachments.c: finds the report whose hash a text or an attachment has.
+ * audit_attachments.c: matches each text and attachment to the report that contains its hash.
  *
- * Invariant: a text or an attachment is kept only with the report whose hash it has; whether an
- * attachment proves anything is said beside the verdict and never part of it.
+ * Invariant: a text or attachment is accepted only for a report that contains its hash.  Whether an
+ * attachment is valid evidence is reported separately and never affects the audit's verdict.
  */
 #include "common/audit/audit_attachments.h"
 
@@ -13,7 +13,7 @@
 
 #include <string.h>
 
-/* Records of a kind ascend strictly. */
+/* Checks that records of one kind are in strictly ascending order, and stores next in last. */
 static enum status follow(bool *has, uint8_t last[static 32], const uint8_t next[static 32])
 {
 	if (*has && memcmp(last, next, 32) >= 0)
@@ -56,7 +56,8 @@ static enum status take_text(struct behind *b, struct audit *a, const struct arc
 	return ST_HASH;
 }
 
-/* protocol.md 7.15: is it evidence against whom the report is about, and does the chain show it? */
+/* Is the attachment valid evidence against the party that the report names, and does the chain
+ * support it (protocol.md 7.15)? */
 static bool is_proof(const struct audit *a, struct audit_report *r, const uint8_t *bytes,
                      size_t len)
 {

@@ -1,6 +1,6 @@
 /*
- * audit_attachments.h: texts and attachments of reports, which stand behind the chain of a format 2
- * archive (protocol.md 7.15); for audit.c.
+ * audit_attachments.h: reads the texts and attachments of reports, which follow the blocks in a
+ * format 2 archive (protocol.md 7.15).  Used only by audit.c.
  */
 #ifndef KALPIS_AUDIT_AUDIT_ATTACHMENTS_H
 #define KALPIS_AUDIT_AUDIT_ATTACHMENTS_H
@@ -8,14 +8,15 @@
 #include "common/audit/audit.h"
 #include "common/ledger/archive.h"
 
-/* What was read last: records ascend. */
+/* The sort keys of the last text and attachment read, to check that records are in order. */
 struct behind {
 	bool has_text, has_attachment;
-	uint8_t text[32];           /* the report's id */
-	uint8_t attachment[32];     /* SHA-256 */
+	uint8_t text[32];           /* id of the last text's report */
+	uint8_t attachment[32];     /* SHA-256 of the last attachment */
 };
 
-/* A record of kind 6 or 7.  ST_ORDER; ST_HASH: no report names it; else ST_FORMAT, ST_LIMIT. */
+/* Processes a report text or attachment (record kind 6 or 7).  Returns ST_ORDER if it is out of
+ * order, ST_HASH if no report contains its hash, and ST_FORMAT or ST_LIMIT if it is malformed. */
 MUST_USE enum status behind_take(struct behind *b, struct audit *a,
                                  const struct archive_record *rec);
 

@@ -1,9 +1,9 @@
 /*
  * audit_cache.c: caches how far an archive has been verified, and resumes from there.
  *
- * Invariant: what is remembered is what reading these very blocks came to, and of which
- * certificates behind them the signatures held; and no more: not whose election it is.  The
- * caller's fingerprint, what certificates say, and other signatures are looked at each time.
+ * Invariant: the cache holds only the state that results from exactly these blocks, and the hashes
+ * of the certificate batches whose signatures were valid.  The caller's fingerprint, the contents
+ * of the certificates and all other signatures are checked on every run.
  */
 #include "common/audit/audit_impl.h"
 
@@ -12,7 +12,7 @@
 
 enum { REPORTS_MAX = 1 << 20, BATCHES_MAX = 1 << 20 };
 
-/* What the blocks up to here came to, and which they are. */
+/* The cached state of an audit after `blocks` blocks.  `hash` identifies those blocks. */
 struct past {
 	uint64_t blocks;
 	uint8_t hash[HASH256_BYTES];
@@ -53,7 +53,8 @@ static void pass(struct past *p, struct marshal *t)
 	p->reports = marshal_array(t, p->reports, &p->reports_len, sizeof(*p->reports), REPORTS_MAX);
 }
 
-/* A list that grows when its length is a power of two has room up to the next one. */
+/* The audit grows its reports array only when the length is a power of two, so a restored array
+ * needs capacity up to the next power of two. */
 static enum status make_room(struct past *p)
 {
 	size_t cap = 1;
@@ -69,7 +70,8 @@ static enum status make_room(struct past *p)
 	return ST_OK;
 }
 
-/* The caller's options decide the lines of block 0. */
+/* Moves the cached state into r and clears p.  The checks of block 0 are not restored, because
+ * their results depend on the caller's options. */
 static void take(struct reading *r, struct past *p)
 {
 	struct audit *a = r->a;
@@ -98,20 +100,22 @@ static void take(struct reading *r, struct past *p)
 	*p = (struct past){ .blocks = 0 };
 }
 
-/* Behind all else in the memory, since certificates are. */
+/* Reads or writes the hashes of verified certificate batches.  They come last in the cache file,
+ * because certificates follow the blocks in the archive. */
 static void pass_quorums(struct marshal *t, uint8_t (**hashes)[HASH256_BYTES], size_t *len)
 {
 	*hashes = marshal_array(t, *hashes, len, sizeof(**hashes), BATCHES_MAX);
 }
 
-/* Somebody who looks at the state at each transaction needs it as it was then. */
+/* Can the cache be used?  Not for a Belenios election, and not if the caller's `each` callback
+ * needs the election's state as it was at each transaction. */
 static bool may_remember(const struct reading *r)
 {
 	return r->o->memory != NULL && !manifest_is_belenios(r->a->manifest) &&
 	       (r->o->each == NULL || r->o->hears_belenios || r->o->hears_again);
 }
 
-/* Of blocks that need not be checked again somebody may want to hear all the same. */
+/* Passes the transactions of a cached block to the `each` callback, without verifying them. */
 static void hear_again(void *ctx, const struct archive_record *rec)
 {
 	struct reading *r = ctx;
@@ -167,7 +171,7 @@ void audit_remember(struct reading *r)
 	memcpy(p.head_id, a->head_id, sizeof(p.head_id));
 	memcpy(p.heads, r->head, sizeof(p.heads));
 	pass(&p, &m->stream);
-	/* No room, no folder: then the next run checks everything again. */
+	/* If the cache cannot be written, the next run simply verifies everything again. */
 	r->is_remembering = election_write(a->election, &m->stream) == ST_OK;
 	if (!r->is_remembering)
 		cache_close(m);

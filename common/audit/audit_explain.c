@@ -1,8 +1,8 @@
 /*
- * audit_explain.c: what a failed audit comes from, for people: see audit.h.
+ * audit_explain.c: turns the cause of a failed audit into an error message with advice.
  *
- * Invariant: "evidence" is said of a contradiction between signatures, or with the chain, and of
- * nothing else.
+ * Invariant: a message uses the word "evidence" only if signed statements contradict each other or
+ * the chain.
  */
 #include "common/audit/audit.h"
 
@@ -46,7 +46,8 @@ static enum status no_archive(struct fault *fault, const struct audit *a, const 
 	return ST_FORMAT;
 }
 
-/* A digit that was mistyped, or another election's file, is no fraud. */
+/* The fingerprint does not match.  A typing error or another election's file is the likely cause,
+ * so the message does not suggest fraud. */
 static enum status stranger(struct fault *fault, const struct audit *a, const char *path)
 {
 	char print[80] = "";

@@ -1,5 +1,5 @@
 /*
- * audit_impl.h: what the files of the audit share while an archive is read.
+ * audit_impl.h: the state that the audit's source files share while they read an archive.
  */
 #ifndef KALPIS_AUDIT_AUDIT_IMPL_H
 #define KALPIS_AUDIT_AUDIT_IMPL_H
@@ -22,34 +22,36 @@ struct reading {
 	struct readahead *in;
 	struct checker *checker;
 	struct committee committee;
-	uint8_t (*ids)[BLOCK_ID_BYTES];   /* of every block: certificates name blocks */
+	uint8_t (*ids)[BLOCK_ID_BYTES];   /* each block's id, for matching certificates */
 	uint64_t *views;
 	size_t ids_cap;
 	bool constituted;
 	uint64_t last_cert_view;
 	enum vote_type last_cert_type;
 	uint64_t certificates;
-	struct quorums *quorums;                  /* certificates that wait to be judged */
-	struct checkpoint head[COSIGNED_HEADS];   /* size 0: not reached */
-	uint32_t last_cosigned;                   /* head and node of the one before */
+	struct quorums *quorums;                  /* certificates waiting to be verified */
+	struct checkpoint head[COSIGNED_HEADS];   /* log heads that nodes cosign; size is 0 until the
+	                                           * chain reaches them */
+	uint32_t last_cosigned;                   /* head << 8 | node of the previous cosignature */
 	struct behind behind;
-	struct closing *closings;         /* LIMIT_KIOSKS: what each kiosk said of itself */
-	struct block_header refused;      /* the block that the rules refuse, if is_whole */
-	bool is_whole;                    /* it has its own body and follows the block before it */
+	struct closing *closings;         /* each kiosk's close-of-poll counts (LIMIT_KIOSKS entries) */
+	struct block_header refused;      /* header of the rejected block; used if is_whole */
+	bool is_whole;                    /* the rejected block matches its body and its parent */
 	bool is_past_blocks;
-	struct cache memory;             /* if is_remembering: of this run, and not whole */
+	struct cache memory;             /* the cache file being written, if is_remembering */
 	bool is_remembering;
 };
 
 /*
- * audit_cache.c: blocks that this program checked before, byte by byte the same, need not be
- * checked again, nor the signatures of certificates.  After block 0; r goes on behind the blocks.
- * ST_OK also when nothing is remembered.
+ * Called after block 0.  If this program has already verified the same blocks, restores the cached
+ * state and advances r past them.  Also loads the hashes of the certificate batches that were
+ * valid. Returns ST_OK whether or not the cache had an entry.  Implemented in audit_cache.c.
  */
 MUST_USE enum status audit_recall(struct reading *r);
-/* All blocks hold: the next run need not check them. */
+/* Called when all blocks have verified.  Starts to write the cache file for the next run. */
 void audit_remember(struct reading *r);
-/* At the end of the archive, whatever came behind the blocks: so do the certificates that held. */
+/* Called when the audit ends, even after a failure.  Appends the hashes of the valid certificate
+ * batches and saves the cache file. */
 void audit_remember_end(struct reading *r);
 
 #endif

@@ -1,8 +1,9 @@
 /*
- * bundle.c: a queue of pieces, from which each thread takes the next one.
+ * bundle.c: a queue of bundles of transactions.  Each thread repeatedly takes the next batch of
+ * transactions from the first bundle and verifies it.
  *
- * Invariant: under the lock, the queue holds those bundles of which a piece is not taken yet, and
- * `left` of a bundle counts the ballots that are not checked yet.
+ * Invariant: whenever the lock is held, the queue contains exactly the bundles with transactions
+ * that no thread has taken, and a bundle's `left` counts its transactions that are not finished.
  */
 #include "common/audit/bundle.h"
 
@@ -13,17 +14,17 @@
 #include <stdlib.h>
 
 enum {
-	PIECE_MIN = 64,      /* ballots that one thread takes at a time */
-	PIECE_MAX = 512,     /* each needs some 5 KiB meanwhile */
-	PIECES_ALL = 1024    /* all threads together: each bundle has some for everybody */
+	PIECE_MIN = 64,      /* lowest cap on the ballots in one batch */
+	PIECE_MAX = 512,     /* highest cap; each ballot needs about 5 KiB while it is verified */
+	PIECES_ALL = 1024    /* divided by the number of threads to get the cap */
 };
 
 struct bundle_crew {
 	pthread_mutex_t lock;
 	pthread_cond_t has_work, is_done;
-	struct bundle *first;               /* the queue */
+	struct bundle *first;               /* head of the queue */
 	bool is_over;
-	size_t threads, started;             /* the caller's is the first */
+	size_t threads, started;             /* both count the caller's thread, which is number 0 */
 	pthread_t thread[CREW_THREADS_MAX];
 	struct checker *checker[CREW_THREADS_MAX];
 };
@@ -33,9 +34,9 @@ struct piece {
 	size_t first, len;
 };
 
-/* --- under the lock --------------------------------------------------------------------------- */
+/* --- functions that require the lock ---------------------------------------------------------- */
 
-/* There is one. */
+/* Takes the next batch.  The queue must not be empty. */
 static struct piece take_piece(struct bundle_crew *c)
 {
 	struct bundle *s = c->first;
@@ -58,14 +59,15 @@ static void take_out(struct bundle_crew *c, const struct bundle *s)
 		*at = s->after;
 }
 
-/* The lock is open while it is checked. */
+/* Verifies one batch.  The lock is released during the verification. */
 static void check_piece(struct bundle_crew *c, size_t worker, const struct piece *p)
 {
 	struct bundle *s = p->of;
 	struct checker **checker = &c->checker[worker];
 
 	(void)pthread_mutex_unlock(&c->lock);
-	/* Without memory it stays unchecked: the rulebook will do it. */
+	/* If memory runs out, the batch stays unverified; it is then verified when its block is
+	 * applied. */
 	if (*checker != NULL || checker_new(checker) == ST_OK)
 		checker_run_reading(*checker, s->params, s->tx + p->first, p->len, s->result + p->first,
 		                    s->verdict + p->first, s->read + p->first);
@@ -152,7 +154,8 @@ void bundle_crew_free(struct bundle_crew *c)
 
 /* --- bundles -------------------------------------------------------------------------------- */
 
-/* The more ballots at once, the less each of them costs.  A chunk of the roll is much by itself. */
+/* Returns the batch size.  Larger batches cost less per ballot.  A roll chunk is large enough to be
+ * a batch of its own. */
 static size_t piece_of(const struct bundle_crew *c, size_t ballots, bool is_roll)
 {
 	size_t most = PIECES_ALL / c->threads, pieces;

@@ -1,8 +1,9 @@
 /*
- * bundle.h: the roll and the ballots of an archive, bundle by bundle, checked in batches by several
- * threads.  The caller's thread is one of them: it checks, too, instead of waiting.
+ * bundle.h: verifies an archive's ballots and roll chunks on a thread pool (struct bundle_crew).
+ * Transactions are submitted in bundles, and each bundle is split into batches.  The caller's
+ * thread also verifies batches while it waits.
  *
- * Invariant: batches are taken in the order in which their bundles came.
+ * Invariant: batches are started in the order in which their bundles were submitted.
  */
 #ifndef KALPIS_AUDIT_BUNDLE_H
 #define KALPIS_AUDIT_BUNDLE_H
@@ -13,35 +14,36 @@
 #include <stdbool.h>
 
 enum {
-	BUNDLE_ITEMS = 1024,                              /* transactions after which it ends */
-	BUNDLE_BALLOTS = BUNDLE_ITEMS + LIMIT_BLOCK_ITEMS    /* of a block that it began, too */
+	BUNDLE_ITEMS = 1024,                              /* a bundle is full at this many
+	                                                   * transactions */
+	BUNDLE_BALLOTS = BUNDLE_ITEMS + LIMIT_BLOCK_ITEMS    /* allows for the rest of the last block */
 };
 
-/* What is checked against params: ballots and tests, or chunks of the roll.  Their bytes are the
- * caller's. */
+/* Transactions to verify against params: cast ballots, audited ballots or roll chunks.  The caller
+ * owns the bytes that they point to. */
 struct bundle {
 	struct tx tx[BUNDLE_BALLOTS];
-	enum status result[BUNDLE_BALLOTS];         /* ST_AGAIN: nobody checked it */
+	enum status result[BUNDLE_BALLOTS];         /* ST_AGAIN if it was not verified */
 	struct verdict verdict[BUNDLE_BALLOTS];
-	struct choices *read[BUNDLE_BALLOTS];       /* check.h */
+	struct choices *read[BUNDLE_BALLOTS];       /* see checker_run_reading in check.h */
 	size_t ballots;
 	const struct election_params *params;    /* borrowed until bundle_await or bundle_drop */
-	/* The crew's. */
+	/* Private to the thread pool. */
 	size_t piece, taken, left;
 	struct bundle *after;
 };
 
 struct bundle_crew;
 
-/* ST_NO_MEMORY.  More threads than can be started are slower and nothing else. */
+/* Can fail with ST_NO_MEMORY.  If some threads cannot be started, the others do their work. */
 MUST_USE enum status bundle_crew_new(struct bundle_crew **out, size_t threads);
 void bundle_crew_free(struct bundle_crew *c);
 
-/* Begin to check the ballots of s, at least one, against s->params. */
+/* Starts to verify the transactions of s against s->params.  s must not be empty. */
 void bundle_begin(struct bundle_crew *c, struct bundle *s);
-/* Until all of them are checked. */
+/* Blocks until every batch of s has been processed. */
 void bundle_await(struct bundle_crew *c, struct bundle *s);
-/* What nobody has begun to check is not needed: until the rest is done. */
+/* Cancels the batches of s that have not started, and waits for those that are running. */
 void bundle_drop(struct bundle_crew *c, struct bundle *s);
 
 #endif

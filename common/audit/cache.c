@@ -1,8 +1,8 @@
 /*
- * cache.c: one cache file per election and purpose, in a folder that only this user can read.
+ * cache.c: one cache file per election and purpose, in a folder that only this user can write.
  *
- * The file is a hash and what the tape holds.  The hash is that of a name, which only this user's
- * programs can tell, and of the content.
+ * A file consists of an authentication tag followed by the serialised content.  The tag is H(name,
+ * H(content)), where `name` is a secret derived from the user's key file.
  */
 #include "common/audit/cache.h"
 
@@ -31,7 +31,7 @@ enum status cache_folder(char out[static LIMIT_PATH_BYTES])
 	struct stat s;
 	int len = -1;
 
-	/* Who acts for somebody else leaves nothing in that one's home. */
+	/* Ignore HOME if it belongs to another user, as it may under sudo. */
 	if (home != NULL && (stat(home, &s) != 0 || s.st_uid != geteuid()))
 		home = NULL;
 	if (state != NULL && state[0] == '/')
@@ -41,7 +41,7 @@ enum status cache_folder(char out[static LIMIT_PATH_BYTES])
 	return len > 0 && len < LIMIT_PATH_BYTES ? ST_OK : ST_NOT_FOUND;
 }
 
-/* All folders on the way. */
+/* Creates the folder and its missing parents. */
 static void make_folder(const char *folder)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -54,12 +54,12 @@ static void make_folder(const char *folder)
 		if (folder[i] != '/' && folder[i] != '\0')
 			continue;
 		path[i] = '\0';
-		(void)mkdir(path, 0700);   /* is_own_folder says whether it is there */
+		(void)mkdir(path, 0700);   /* the caller checks the result */
 		path[i] = folder[i];
 	}
 }
 
-/* Nobody else may write what is there, or under `mask` do more. */
+/* Is the file of this type, owned by the user, and without any permission bit in `mask`? */
 static bool is_private(const struct stat *s, mode_t kind, mode_t mask)
 {
 	return (s->st_mode & S_IFMT) == kind && s->st_uid == geteuid() && (s->st_mode & mask) == 0;
@@ -72,7 +72,7 @@ static bool is_own_folder(const char *folder)
 	return lstat(folder, &s) == 0 && is_private(&s, S_IFDIR, 022);
 }
 
-/* -1: none, or not the user's own. */
+/* Opens a regular file for reading.  Returns -1 if that fails or is_private rejects it. */
 static int open_own(const char *path, mode_t mask)
 {
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NOCTTY | O_NONBLOCK);
@@ -85,7 +85,7 @@ static int open_own(const char *path, mode_t mask)
 	return fd;
 }
 
-/* --- the name -------------------------------------------------------------------------------- */
+/* --- key and file name ----------------------------------------------------------------------- */
 
 static enum status read_key(uint8_t key[static KEY_BYTES], const char *path)
 {
@@ -106,11 +106,12 @@ static enum status find_key(uint8_t key[static KEY_BYTES], const char *folder, b
 		return st;
 	rng_bytes(key, KEY_BYTES);
 	st = file_write(path, key, KEY_BYTES, FILE_NEW, FILE_PRIVATE);
-	/* Another program was quicker: its key. */
+	/* If another process created the key first, use that one. */
 	return st == ST_EXISTS ? read_key(key, path) : st;
 }
 
-/* Where that ends which the system loads.  Behind it stands what debuggers read: that is much. */
+/* dl_iterate_phdr callback: finds the file offset at which the executable's loaded segments end.
+ * The debug information after them is large and need not be hashed. */
 static int find_end(struct dl_phdr_info *program, size_t size, void *ctx)
 {
 	size_t *end = ctx;
@@ -122,10 +123,10 @@ static int find_end(struct dl_phdr_info *program, size_t size, void *ctx)
 		if (part->p_type == PT_LOAD && part->p_offset + part->p_filesz > *end)
 			*end = part->p_offset + part->p_filesz;
 	}
-	return 1;   /* libraries come after the program */
+	return 1;   /* stop here: the remaining objects are shared libraries */
 }
 
-/* The bytes of this program: another one may understand the same content in another way. */
+/* Hashes the running executable, because another build may interpret cached data differently. */
 static enum status hash_program(struct hash *h)
 {
 	FILE *f = fopen("/proc/self/exe", "rbe");
@@ -174,7 +175,7 @@ static enum status set_name(struct cache *m, const char *folder, enum cache_use 
 	mem_wipe(key, sizeof(key));
 	if (st != ST_OK)
 		return st;
-	/* The file's name tells half of another hash, and nothing of this one. */
+	/* The file name comes from a second hash, so it reveals nothing about the secret m->name. */
 	hash256_purpose(&h, "memory-file");
 	hash_field(&h, m->name, sizeof(m->name));
 	hash256_final(&h, key);
@@ -239,7 +240,7 @@ enum status cache_open(struct cache *m, const char *folder, enum cache_use use,
 
 /* --- writing --------------------------------------------------------------------------------- */
 
-/* Room for one more: the oldest goes, whatever it is, but for the key. */
+/* If the folder is full, deletes its oldest file other than the key. */
 static void make_room(const char *folder)
 {
 	char path[LIMIT_PATH_BYTES], oldest[LIMIT_PATH_BYTES] = "";
@@ -295,7 +296,7 @@ void cache_save(struct cache *m)
 	if (st == ST_OK && (fseek(m->part.file, 0, SEEK_SET) != 0 ||
 	                    fwrite(hash, 1, sizeof(hash), m->part.file) < sizeof(hash)))
 		st = ST_IO;
-	/* Nobody waits for the disk: what a crash left of it has another hash. */
+	/* No fsync is needed: a file damaged by a crash fails authentication. */
 	if (st != ST_OK || part_name_unsynced(&m->part) != ST_OK)
 		part_drop(&m->part);
 }

@@ -2,11 +2,12 @@
  * cache.h: a per-user cache of verification results, so that an election's blocks are not verified
  * twice.
  *
- * A memory is a file in the user's own folder, under a hash with a key that only this user can
- * read.  It is for one program, to the byte, for one election, and for one use.
+ * Each cache file is authenticated with a key that only the user can read.  It is bound to one
+ * build of one program, one election and one purpose (enum cache_use).
  *
- * Invariant: what cache_open gives was written by this very program for this user.  A file that is
- * changed, cut, copied from elsewhere, or may be written by others is as good as none.
+ * Invariant: cache_open yields only data that this exact program wrote for this user.  A file that
+ * was modified, truncated or copied from elsewhere, or that others can write, is treated as
+ * missing.
  */
 #ifndef KALPIS_AUDIT_CACHE_H
 #define KALPIS_AUDIT_CACHE_H
@@ -18,29 +19,30 @@
 
 struct cache {
 	struct marshal stream;
-	struct part part;          /* while it is written */
-	FILE *file;                /* while it is read */
-	uint8_t name[32];          /* of program, user's key, election and use */
+	struct part part;          /* the temporary file, when writing */
+	FILE *file;                /* the open file, when reading */
+	uint8_t name[32];          /* hash of the user's key, election, purpose and program */
 	char path[LIMIT_PATH_BYTES];
 };
 
-enum { CACHE_FILES_MAX = 8 };  /* in a folder; the oldest goes first */
+enum { CACHE_FILES_MAX = 8 };  /* per folder; the oldest file is evicted first */
 
-/* The user's folder for it, which need not be there.  ST_NOT_FOUND: there is no such place. */
+/* Gives the path of the user's cache folder, which may not exist yet.  Returns ST_NOT_FOUND if
+ * neither XDG_STATE_HOME nor HOME is usable. */
 MUST_USE enum status cache_folder(char out[static LIMIT_PATH_BYTES]);
 
-/* What lies on the tape: nobody reads what another part of the program wrote. */
+/* The purpose of a cache file.  It keeps one component from reading another component's data. */
 enum cache_use { CACHE_OF_ARCHIVE = 1, CACHE_OF_KIOSK = 2 };
 
-/* To be read by m->tape.  ST_NOT_FOUND: there is nothing that can be used. */
+/* Opens the cache file for reading through m->stream.  ST_NOT_FOUND if there is no valid one. */
 MUST_USE enum status cache_open(struct cache *m, const char *folder, enum cache_use use,
                                 const uint8_t election_id[static 32]);
-/* To be written by m->tape.  The folder is made if it is not there. */
+/* Starts a new cache file, to be written through m->stream.  Creates the folder if necessary. */
 MUST_USE enum status cache_begin(struct cache *m, const char *folder, enum cache_use use,
                                  const uint8_t election_id[static 32]);
-/* It is written: it takes the place of the one before; or nothing does, where that fails. */
+/* Replaces the previous cache file with the new one.  On failure, the new one is discarded. */
 void cache_save(struct cache *m);
-/* Done with it; what was begun and not kept is gone. */
+/* Releases m, and deletes a file that was started but not saved. */
 void cache_close(struct cache *m);
 
 #endif

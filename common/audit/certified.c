@@ -1,5 +1,6 @@
 /*
- * certified.c: looks through the records behind a block for a certificate that speaks of it.
+ * certified.c: searches the rest of an archive for a quorum certificate that covers a rejected
+ * block or one of its descendants.
  */
 #include "common/audit/certified.h"
 
@@ -11,7 +12,7 @@ struct link {
 	uint8_t id[BLOCK_ID_BYTES];
 };
 
-/* The refused block and those that build on it; views ascend. */
+/* The rejected block and its descendants, in ascending order of view. */
 struct line {
 	struct link *links;
 	size_t len;

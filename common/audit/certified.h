@@ -1,9 +1,9 @@
 /*
- * certified.h: does a quorum of nodes stand behind a block that the rules refuse?
+ * certified.h: determines whether a quorum of nodes signed a block that fails validation.
  *
- * Whoever hands on an archive can change a block of it, and only the copy is false then.  If nodes
- * signed such a block, or one that builds on it, their signatures contradict the chain: that is
- * evidence (protocol.md §10).
+ * Anybody who passes on an archive can alter a block, which shows only that this copy is bad.  But
+ * if the nodes signed the invalid block or one of its descendants, their signatures are evidence of
+ * misbehaviour (protocol.md §10).
  */
 #ifndef KALPIS_AUDIT_CERTIFIED_H
 #define KALPIS_AUDIT_CERTIFIED_H
@@ -11,8 +11,9 @@
 #include "common/audit/readahead.h"
 
 /*
- * Read on behind the block h, which was refused and is the record read last.  ST_OK: *out says it;
- * what else is wrong there is not told.  ST_NO_MEMORY.
+ * Reads on after the rejected block h, which must be the last record read.  Sets *out if there is a
+ * valid quorum certificate for h or a descendant.  Other errors in the archive are ignored. Returns
+ * ST_OK or ST_NO_MEMORY.
  */
 MUST_USE enum status certified_read(bool *out, struct readahead *in, const struct committee *c,
                                     const struct block_header *h);

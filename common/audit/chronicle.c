@@ -1,5 +1,5 @@
 /*
- * chronicle.c: hears each transaction once, and adds what it says to the day's figures.
+ * chronicle.c: collects signers, times and kiosk counts from an election's transactions.
  */
 #include "common/audit/chronicle.h"
 
@@ -80,7 +80,7 @@ const char *chronicle_notice_name(const char *language, uint8_t kind)
 		return words_in(language, "Withdrawn");
 	case NOTICE_CALLED_OFF:
 		return words_in(language, "Called off");
-	case NOTICE_NAMED:   /* the name stands where it belongs */
+	case NOTICE_NAMED:   /* no label: the name is shown as the option's name */
 		break;
 	}
 	return "";

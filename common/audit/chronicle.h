@@ -1,5 +1,6 @@
 /*
- * chronicle.h: what the transactions of an election say and its state does not keep.
+ * chronicle.h: facts that appear in an election's transactions but are not kept in its state: who
+ * signed each step, when and why, and the kiosks' counts.
  */
 #ifndef KALPIS_AUDIT_CHRONICLE_H
 #define KALPIS_AUDIT_CHRONICLE_H
@@ -7,19 +8,19 @@
 #include "common/audit/audit.h"
 
 struct chronicle {
-	uint64_t cast, tested, voided;       /* by the closings of kiosks, all together */
-	uint32_t cast_at[LIMIT_KIOSKS + 1];  /* of each */
-	trustee_set opened, closed, ended, cancelled;   /* who signed */
-	char why[LIMIT_LANGUAGES][LIMIT_TEXT_BYTES + 1];   /* it was cancelled */
+	uint64_t cast, tested, voided;       /* sums over the kiosks' close-of-poll reports */
+	uint32_t cast_at[LIMIT_KIOSKS + 1];  /* ballots cast at each kiosk */
+	trustee_set opened, closed, ended, cancelled;   /* the trustees who signed each step */
+	char why[LIMIT_LANGUAGES][LIMIT_TEXT_BYTES + 1];   /* the reason for cancelling */
 	uint64_t cancel_time;                /* minutes since 1970 */
-	uint64_t open_time;                  /* of the block with `open`: minutes since 1970 */
+	uint64_t open_time;                  /* time at which the polls opened, in minutes since 1970 */
 };
 
-/* Hear a transaction that was accepted; for audit_options.each. */
+/* Adds an accepted transaction to the chronicle.  Call it from audit_options.each. */
 void chronicle_hear(struct chronicle *day, const struct audit *a, const struct tx *tx);
-/* "Lot drawn"; a text follows it. */
+/* Returns the translated label for an enum decision_kind, such as "Lot drawn". */
 const char *chronicle_decision_name(const char *language, uint8_t kind);
-/* "Withdrawn", of a notice to all voters. */
+/* Returns the translated label for an enum notice_kind, such as "Withdrawn". */
 const char *chronicle_notice_name(const char *language, uint8_t kind);
 
 #endif

@@ -1,8 +1,9 @@
 /*
- * figures.c: adds up what kiosks said, and notes each sum that is not the chain's.
+ * figures.c: adds up the kiosks' close-of-poll reports, and records each count that differs from
+ * the chain.
  *
- * Invariant: what does not fit never decides anything.  All of it is counted, and the heaviest is
- * told first: the ballots, then kiosks that said nothing, then the tests of single kiosks.
+ * Invariant: a mismatch never affects the verdict.  All mismatches are counted, and they are listed
+ * by importance: the ballot total, then missing reports, then each kiosk's number of audits.
  */
 #include "common/audit/figures.h"
 
@@ -19,7 +20,8 @@ void figures_hear(struct reading *r, const struct tx *tx)
 		                                         .tested = c.tested };
 }
 
-/* i: what it is, and the figures; the text is in words. */
+/* Appends incident i with the formatted text.  If the list is full, the incident is only
+ * counted. */
 __attribute__((format(printf, 3, 4)))
 static void note(struct audit *a, struct audit_incident i, const char *format, ...)
 {
@@ -35,7 +37,7 @@ static void note(struct audit *a, struct audit_incident i, const char *format, .
 	a->incidents[a->incidents_len++] = i;
 }
 
-/* Ballots do not name their kiosk: only all together can be compared. */
+/* Ballots do not identify their kiosk, so only the total can be compared. */
 static void compare_ballots(const struct reading *r, const struct state_summary *s)
 {
 	struct audit_incident i = { .figure = FIGURE_BALLOTS, .found = s->ballots };
@@ -56,7 +58,7 @@ void figures_compare(const struct reading *r)
 
 	election_summary(a->election, &s);
 	if (election_phase(a->election) != PHASE_FINAL)
-		return;   /* a kiosk may still say it */
+		return;   /* kiosks may still submit reports */
 	compare_ballots(r, &s);
 	if (s.closings != s.kiosks)
 		note(a, (struct audit_incident){ .figure = FIGURE_CLOSINGS, .said = s.closings,

@@ -1,5 +1,6 @@
 /*
- * odds.c: reckons with a fraud that goes where it costs least, and says how often tests miss it.
+ * odds.c: computes the probability that ballot audits detect a fraud, assuming that the attacker
+ * spreads it over the machines so as to avoid detection.
  */
 #include "common/audit/odds.h"
 
@@ -18,16 +19,18 @@ static double power(double base, uint64_t times)
 	return out;
 }
 
-/* Does a fraud use this machine, whose share of honest ballots would be honest for each test? */
+/* Would the attacker use this machine, if the machines used keep `honest` unaltered ballots per
+ * audit? */
 static bool is_used(const struct odds_machine *m, double honest)
 {
 	return m->tests > 0 && (double)m->ballots > (double)m->tests * honest;
 }
 
 /*
- * One more changed ballot costs a fraud tests / honest ballots at its machine.  Where it costs
- * least that is the same at every machine that is used, so these have equally many honest ballots
- * for each test.  Fewer machines are used in each round, until all that are left are worth it.
+ * The attacker first uses the machines without audits.  On any other machine, altering one more
+ * ballot lowers log P(undetected) by audits / unaltered ballots.  At the optimum this marginal cost
+ * is equal on all machines used, so each has the same number (`honest`) of unaltered ballots per
+ * audit.  The loop finds that number by dropping the machines that are too well audited to use.
  */
 unsigned int odds_caught(const struct odds_machine *machines, size_t len, uint64_t changed)
 {
@@ -46,7 +49,7 @@ unsigned int odds_caught(const struct odds_machine *machines, size_t len, uint64
 			tests += is_used(&machines[i], honest) ? (double)machines[i].tests : 0;
 		}
 		if (ballots <= left)
-			return tests > 0 ? 100 : 0;      /* there are not so many to change */
+			return tests > 0 ? 100 : 0;      /* too few ballots for such a fraud */
 		next = (ballots - left) / tests;
 		is_settled = next <= honest;
 		honest = is_settled ? honest : next;

@@ -1,12 +1,12 @@
 /*
- * odds.h: how likely tests of machines are to show a fraud.
+ * odds.h: the probability that ballot audits detect a cheating voting machine.
  *
- * The count cannot show that a machine locked other choices than voters made; a ballot that is
- * opened does.  Of N ballots k were changed: n tests at random moments miss that with a chance of
- * (1 - k/N) to the n.
+ * The tally cannot show that a machine encrypted something other than the voter's choices; only an
+ * audited ballot can.  If a machine alters k of N ballots, n random audits all miss the fraud with
+ * probability (1 - k/N)^n.
  *
- * Invariant: a fraud is thought to lie where it is least likely to be found, and chances are
- * rounded down.
+ * Invariant: estimates are conservative.  The attacker is assumed to spread the altered ballots so
+ * that detection is least likely, and probabilities are rounded down.
  */
 #ifndef KALPIS_AUDIT_ODDS_H
 #define KALPIS_AUDIT_ODDS_H
@@ -18,13 +18,13 @@ struct odds_machine {
 	uint64_t ballots, tests;
 };
 
-/* Of 100 frauds that change so many ballots, how many are found. */
+/* Returns the probability, in percent, of detecting a fraud that alters `changed` ballots. */
 unsigned int odds_caught(const struct odds_machine *machines, size_t len, uint64_t changed);
 
 enum { ODDS_ENOUGH = 95 };
 
-/* Tests, spread over machines as ballots are, that find 95 of 100 such frauds; 0: not even as many
- * as there are ballots. */
+/* Returns how many audits, spread over the machines in proportion to their ballots, detect such a
+ * fraud with 95% probability.  Returns 0 if even one audit per ballot would not be enough. */
 uint64_t odds_tests(uint64_t ballots, uint64_t changed);
 
 #endif

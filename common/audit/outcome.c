@@ -10,7 +10,9 @@
 
 /* --- options --------------------------------------------------------------------------------- */
 
-/* By the fewest cards that can be out, or by the most. */
+/* Returns the number that a required majority is a fraction of.  The number of voting cards issued
+ * is not public: is_most selects its upper bound (the roll) rather than its lower bound (the
+ * ballots). */
 static uint64_t base_of(enum outcome_base base, const struct outcome_count *c, bool is_most)
 {
 	switch (base) {
@@ -26,7 +28,7 @@ static uint64_t base_of(enum outcome_base base, const struct outcome_count *c, b
 	return c->roll;
 }
 
-/* protocol.md 8.7, outcomes.md 1.2. */
+/* Returns the number of votes that an option needs to win (protocol.md 8.7, outcomes.md 1.2). */
 static uint64_t votes_needed(const struct outcome_rule *rule, const struct outcome_count *c,
                              bool is_most)
 {
@@ -52,7 +54,7 @@ static uint64_t votes_needed(const struct outcome_rule *rule, const struct outco
 	return votes == 0 ? 1 : votes;
 }
 
-/* outcomes.md 6.1: what stood in the way of an eligible option when its turn came. */
+/* Returns the reason why an eligible option did not get a seat (outcomes.md 6.1). */
 static enum outcome_reason obstacle(uint8_t *category, const struct allocation_items *items,
                                     const struct allocation *a, uint16_t option)
 {
@@ -79,7 +81,8 @@ static enum outcome_reason obstacle(uint8_t *category, const struct allocation_i
 	}
 	if (is_stopped)
 		return REASON_STOPPED;
-	/* It is behind a tie.  Without caps or costs the tied options fill all remaining seats. */
+	/* The option ranks below a tie.  Without categories or a budget, the tied options fill all
+	 * remaining seats; otherwise it may still win one. */
 	return (rule->categories_len > 0 || rule->budget.amount > 0) && taken < rule->seats ?
 	       REASON_UNDECIDED : REASON_OUTVOTED;
 }
@@ -121,7 +124,8 @@ static void summarise(struct outcome *out, const struct outcome_rule *rule, uint
 	}
 }
 
-/* outcomes.md 1.3: with two counts an option has the worse of its two results. */
+/* Allocates the seats.  With two counts, an option gets the worse of its two results (outcomes.md
+ * 1.3). */
 static void seat_by_counts(struct outcome *out, const struct outcome_rule *rule,
                            const struct outcome_count *counts, unsigned int counts_len,
                            const uint64_t needed[2], const bool *withdrawn, uint16_t options)
@@ -140,7 +144,7 @@ static void seat_by_counts(struct outcome *out, const struct outcome_rule *rule,
 
 /* --- lists ----------------------------------------------------------------------------------- */
 
-/* outcomes.md 5.1, 5.3: the votes and sizes of the lists, and why some of them cannot win. */
+/* Computes each list's votes and size, and marks lists that cannot win (outcomes.md 5.1, 5.3). */
 static void qualify_lists(struct allocation_items *items, struct outcome_list *list,
                           const uint64_t *votes, const bool *withdrawn, uint16_t options)
 {
@@ -216,7 +220,7 @@ static void seat_lists(struct outcome *out, const struct outcome_rule *rule, con
 		seat_candidates(out, rule->apportion.list_of, votes, withdrawn, options);
 }
 
-/* --- the whole ------------------------------------------------------------------------------- */
+/* --- entry points ---------------------------------------------------------------------------- */
 
 static void elect_nobody(struct outcome *out, enum outcome_kind kind)
 {
@@ -228,7 +232,8 @@ static void elect_nobody(struct outcome *out, enum outcome_kind kind)
 	}
 }
 
-/* protocol.md 8.9: do the fewest and the most cards that can be out give the same result? */
+/* Do both outcomes have the same winners and ties?  Used to compare the outcomes for the fewest and
+ * the most voting cards that can have been issued (protocol.md 8.9). */
 static bool are_winners_same(const struct outcome *a, const struct outcome *b, uint16_t options)
 {
 	for (uint16_t i = 0; i < options; i++)

@@ -16,68 +16,73 @@
 
 /* The totals of a contest, unweighted or weighted. */
 struct outcome_count {
-	const uint64_t *votes;        /* for each option, without blank ones */
+	const uint64_t *votes;        /* one count per option, without the blank count */
 	uint64_t valid;               /* ballots that are not blank */
 	uint64_t ballots;
 	uint64_t roll;
-	unsigned int decimals;        /* of the weights: with 2, a count of 100 is one vote */
+	unsigned int decimals;        /* decimal places of weights: with 2, a count of 100 is one
+	                               * vote */
 };
 
 enum outcome_kind {
 	OUTCOME_DECIDED,
 	OUTCOME_NO_QUORUM,            /* nobody is elected */
-	OUTCOME_DEPENDS               /* on the number of cards handed out: nobody can be named */
+	OUTCOME_DEPENDS               /* it depends on the unknown number of voting cards issued */
 };
 
 /* Why an option has a seat or has none (outcomes.md §6). */
 enum outcome_reason {
-	REASON_UNDECIDED,             /* no quorum, cards out, or an earlier tie is not settled */
+	REASON_UNDECIDED,             /* no quorum, OUTCOME_DEPENDS, or an unsettled earlier tie */
 	REASON_ELECTED,
 	REASON_TIED,
 	REASON_WITHDRAWN,
 	REASON_TOO_FEW_VOTES,
-	REASON_OUTVOTED,              /* the seats went to greater claims */
+	REASON_OUTVOTED,              /* the seats went to stronger options or lists */
 	REASON_CAP,
 	REASON_RESERVED,
 	REASON_OVER_BUDGET,
-	REASON_STOPPED,               /* a project with more votes did not fit and ended the count */
+	REASON_STOPPED,               /* a project with more votes overran the budget, ending the
+	                               * count */
 	REASON_BELOW_THRESHOLD
 };
 
 struct outcome_list {
 	uint64_t votes;
 	uint32_t seats;
-	uint32_t vacant;              /* those of its seats for which it has no candidate */
-	enum outcome_reason reason;   /* REASON_TIED: for one more seat than it has */
+	uint32_t vacant;              /* seats won for which the list has no candidate */
+	enum outcome_reason reason;   /* REASON_TIED means tied for one additional seat */
 };
 
 struct outcome {
 	enum outcome_kind kind;
-	bool is_elected[LIMIT_OPTIONS];   /* of a closed list: it has at least one seat */
-	bool is_tied[LIMIT_OPTIONS];      /* for a seat that therefore was not awarded */
-	uint16_t elected;                 /* how many options are */
+	bool is_elected[LIMIT_OPTIONS];   /* for a closed list: it won at least one seat */
+	bool is_tied[LIMIT_OPTIONS];      /* tied for a seat, which therefore was not awarded */
+	uint16_t elected;                 /* the number of elected options */
 	uint16_t tied;
-	uint64_t least[2];            /* the votes needed in each count; of cards, by the ballots */
-	uint64_t most[2];             /* and at most: of cards, by the roll */
+	uint64_t least[2];            /* votes needed in each count, if only those who voted had
+	                               * cards */
+	uint64_t most[2];             /* votes needed in each count, if everybody on the roll had a
+	                               * card */
 	enum outcome_reason reason[LIMIT_OPTIONS];
 	uint8_t category[LIMIT_OPTIONS];  /* with REASON_CAP: the category that was full */
-	uint64_t spent;               /* of the budget */
-	struct outcome_list list[LIMIT_OPTIONS];   /* rule->apportion.lists_len of them */
+	uint64_t spent;               /* total cost of the funded projects */
+	struct outcome_list list[LIMIT_OPTIONS];   /* rule->apportion.lists_len entries */
 };
 
 /*
- * counts: one, or two with the unweighted count first; then an option must win in both.  ballots:
- * how many there are, for the quorum.  withdrawn: for each option; NULL: none is.
+ * Computes the outcome of a contest.  counts has one entry, or two (unweighted, then weighted), in
+ * which case an option must win in both.  ballots is compared with the quorum.  withdrawn has one
+ * flag per option, or is NULL if none is withdrawn.
  */
 void outcome_reckon(struct outcome *out, const struct outcome_rule *rule,
                     const struct outcome_count *counts, unsigned int counts_len, uint64_t ballots,
                     const bool *withdrawn, uint16_t options);
 
-/* The same from places by Schulze or Borda, which count from 1; 0: withdrawn. */
+/* Computes the outcome from Schulze or Borda places.  Places start at 1; 0 means withdrawn. */
 void outcome_from_places(struct outcome *out, const struct outcome_rule *rule, const uint8_t *place,
                          uint16_t options);
 
-/* "elected", "over-budget": as JSON and tables write it.  Static. */
+/* Returns the static name used in JSON and tables, such as "elected" or "over-budget". */
 const char *outcome_reason_name(enum outcome_reason reason);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * pairs.c: widest ways for Schulze's rule, and differences for Borda's.
+ * pairs.c: the Schulze method, by strongest paths, and the Borda count, by sums of pairwise
+ * margins.
  */
 #include "common/audit/pairs.h"
 
@@ -11,7 +12,8 @@ static bool stands(const struct pairs *p, unsigned int i)
 	return p->withdrawn == NULL || !p->withdrawn[i];
 }
 
-/* The strength of the strongest way from each to each: that of its weakest link. */
+/* Computes the strength of the strongest path between each pair of options (Floyd-Warshall).  A
+ * path is as strong as its weakest link. */
 static void find_ways(uint32_t way[PAIRS_OPTIONS_MAX][PAIRS_OPTIONS_MAX], const struct pairs *p)
 {
 	unsigned int n = p->options;

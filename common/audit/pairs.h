@@ -1,9 +1,9 @@
 /*
- * pairs.h: who stands before whom, from how many voters prefer each to each other
+ * pairs.h: ranks options by the Schulze or Borda method, from the matrix of pairwise preferences
  * (docs/spec/ranked.md §3).
  *
- * Places count from 1.  Equal options share one, and those behind them have as many places more.
- * An option that was withdrawn has none: 0.
+ * Places start at 1.  Tied options share a place, and the following places are skipped (1, 1, 3). A
+ * withdrawn option has place 0.
  */
 #ifndef KALPIS_AUDIT_PAIRS_H
 #define KALPIS_AUDIT_PAIRS_H
@@ -15,8 +15,8 @@ enum { PAIRS_OPTIONS_MAX = 16 };
 
 struct pairs {
 	unsigned int options;
-	const bool *withdrawn;                                   /* for each option; NULL: none is */
-	uint32_t before[PAIRS_OPTIONS_MAX][PAIRS_OPTIONS_MAX];   /* [i][j]: who put i before j */
+	const bool *withdrawn;                                   /* one flag per option, or NULL */
+	uint32_t before[PAIRS_OPTIONS_MAX][PAIRS_OPTIONS_MAX];   /* [i][j]: voters ranking i above j */
 };
 
 void pairs_schulze(uint8_t place[static PAIRS_OPTIONS_MAX], const struct pairs *p);

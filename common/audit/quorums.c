@@ -1,4 +1,5 @@
-/* quorums.c: see quorums.h. */
+/* quorums.c: splits a batch of quorum certificates among threads, each of which uses batch
+ * signature verification. */
 #include "common/audit/quorums.h"
 
 #include "common/belenios/crew.h"
@@ -29,7 +30,8 @@ enum status quorums_add(struct quorums *q, const struct archive_record *rec, uin
 	return ST_OK;
 }
 
-/* From i on, as many at once as go together, one at least; returns how many. */
+/* Verifies as many certificates from the start of list as fit in one batch verification, and at
+ * least one.  If the batch fails, verifies them individually.  Returns how many it processed. */
 static size_t check_some(struct quorum *list, size_t len, const struct committee *c,
                          struct sign_many *many)
 {
@@ -54,7 +56,7 @@ static enum status check_piece(void *ctx, size_t worker, size_t index, struct cr
 	const struct work *w = ctx;
 	size_t first = index * w->piece;
 	size_t end = first + w->piece < w->q->len ? first + w->piece : w->q->len;
-	/* Without memory each is checked by itself. */
+	/* If this allocation fails, the certificates are verified one by one. */
 	struct sign_many *many = malloc(sizeof(*many));
 
 	(void)worker;
@@ -86,7 +88,7 @@ void quorums_check(struct quorums *q, const struct committee *c, size_t threads)
 			q->batch[i].st = ST_OK;
 	else
 		st = crew_run(threads, pieces, check_piece, &w, &note);
-	assert(st == ST_OK);   /* each certificate has its own answer */
+	assert(st == ST_OK);   /* failures are reported in each certificate's st */
 	(void)st;
 }
 

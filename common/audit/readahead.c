@@ -1,8 +1,8 @@
 /*
- * readahead.c: reads a whole part of the archive before the first record of it is handed out.
+ * readahead.c: reads an archive into a ring of buffers, each of which holds a run of records.
  *
- * Some parts of the archive are in memory.  The records of the first are handed out, while a crew
- * checks the ballots of the others.
+ * The records of the first buffer are returned to the caller, while a thread pool verifies the
+ * ballots in the others.
  */
 #include "common/audit/readahead.h"
 
@@ -16,34 +16,35 @@
 #include <string.h>
 
 enum {
-	PARTS = 3,                       /* one is handed out, one checked, one waits */
+	PARTS = 3,                       /* one being consumed, one being verified, one waiting */
 	PART_RECORDS = BUNDLE_ITEMS,
-	PART_BYTES = 1 << 20             /* and no further record after so many */
+	PART_BYTES = 1 << 20             /* a buffer accepts no more records after this many bytes */
 };
 
-/* A record in memory of its own. */
+/* A record with its own copy of the bytes. */
 struct kept {
 	struct archive_record rec;
 	uint8_t *bytes;
 	uint64_t offset;
-	size_t ballots, first;           /* how many it has in the bundle; the first of them */
+	size_t ballots, first;           /* its transactions in the bundle: count and first index */
 };
 
 struct part {
 	struct kept record[PART_RECORDS];
 	size_t len, next;
-	struct bundle bundle;                  /* has params while the crew is at work */
+	struct bundle bundle;                  /* params is non-NULL while verification is pending */
 };
 
 struct readahead {
 	struct archive_reader in;
 	struct bundle_crew *crew;
-	struct part *part[PARTS];        /* a ring */
-	size_t first, parts;             /* the one that is handed out; how many hold records */
-	enum status end;                 /* why no further record can be read, or ST_OK */
+	struct part *part[PARTS];        /* a ring of buffers */
+	size_t first, parts;             /* index of the current buffer; number of filled buffers */
+	enum status end;                 /* the status that ended reading, or ST_OK */
 	enum archive_kind kind;
 	uint64_t offset;
-	struct hash blocks;              /* of their headers, which name the bodies */
+	struct hash blocks;              /* running hash of the block headers, which commit to the
+	                                  * bodies */
 	uint64_t fresh;
 };
 
@@ -87,7 +88,7 @@ static void begin_checks(struct readahead *a, struct part *p, const struct elect
 	bundle_begin(a->crew, &p->bundle);
 }
 
-/* Who does not go on with the election needs no verdicts. */
+/* Waits for the buffer's verification to finish, or cancels it if the results are not needed. */
 static void end_checks(struct readahead *a, struct part *p, bool are_needed)
 {
 	if (p->bundle.params == NULL)
@@ -131,21 +132,21 @@ static enum status keep(struct kept *k, const struct archive_record *rec, uint64
 	return ST_OK;
 }
 
-/* The roll and ballots have one snapshot each for long; before and after them a look ahead gains
- * nothing. */
+/* Reading ahead pays off only from enrolment until the polls have closed, when many transactions
+ * are verified against the same snapshot. */
 static bool is_worth_it(const struct election *e)
 {
 	return e != NULL && election_phase(e) >= PHASE_ENROL && election_phase(e) <= PHASE_CLOSED;
 }
 
-/* What goes alone may bring another snapshot. */
+/* Could this block change the snapshot?  Only a transaction that needs a block of its own can. */
 static bool is_turn(const struct archive_record *rec)
 {
 	return rec->kind == ARCHIVE_BLOCK && rec->body_len > 4 && tx_is_known(rec->body[4]) &&
 	       tx_is_alone((enum tx_type)rec->body[4]);
 }
 
-/* A record of the archive; blocks are hashed as they come. */
+/* Reads the next record.  If it is a block, adds its header to the running hash. */
 static enum status read_record(struct readahead *a, struct archive_record *rec)
 {
 	enum status st = archive_read_next(&a->in, rec);
@@ -178,7 +179,7 @@ static void fill(struct readahead *a, struct part *p, const struct election *e)
 		begin_checks(a, p, e);
 }
 
-/* What is checked against another snapshot than the present one is checked anew. */
+/* Restarts verification for every buffer that was started against an outdated snapshot. */
 static void renew_checks(struct readahead *a, const struct election *e)
 {
 	const struct election_params *now = election_params(e);
@@ -195,7 +196,7 @@ static void renew_checks(struct readahead *a, const struct election *e)
 	params_unref(now);
 }
 
-/* The first part was handed out: now the next is, and others follow it. */
+/* Discards the consumed buffer, refills the ring, and waits until the next buffer is verified. */
 static void go_on(struct readahead *a, const struct election *e)
 {
 	if (a->parts > 0) {
@@ -240,7 +241,7 @@ enum status readahead_begin(struct readahead *a)
 	return archive_read_begin(&a->in, a->in.file);
 }
 
-/* --- blocks that are known ------------------------------------------------------------------- */
+/* --- skipping cached blocks ------------------------------------------------------------------ */
 
 void readahead_blocks(const struct readahead *a, uint8_t hash[static 32])
 {
@@ -254,7 +255,7 @@ uint64_t readahead_fresh(const struct readahead *a)
 	return a->fresh;
 }
 
-/* Do so many blocks have this hash? */
+/* Reads blocks 1 to blocks - 1, and returns whether the running hash then equals `hash`. */
 static bool pass_over(struct readahead *a, uint64_t blocks, const uint8_t hash[static 32],
                       readahead_each *each, void *ctx)
 {
@@ -280,7 +281,7 @@ enum status readahead_skip(struct readahead *a, uint64_t blocks, const uint8_t h
 	const off_t place = ftello(in.file);
 	bool is_known;
 
-	/* A pipe cannot be read twice. */
+	/* Skipping needs a seekable file, not a pipe, and no records may be buffered. */
 	if (place < 0 || a->parts > 1 || part_at(a, 0)->next != part_at(a, 0)->len)
 		return ST_NOT_FOUND;
 	is_known = pass_over(a, blocks, hash, NULL, NULL);
@@ -296,7 +297,7 @@ enum status readahead_skip(struct readahead *a, uint64_t blocks, const uint8_t h
 	return is_known ? ST_OK : ST_NOT_FOUND;
 }
 
-/* --- the rest ------------------------------------------------------------------------------- */
+/* --- accessors and lifetime ----------------------------------------------------------------- */
 
 struct chain_checked readahead_checked(const struct readahead *a)
 {

@@ -1,12 +1,13 @@
 /*
- * readahead.h: an archive read some way ahead, so that the proofs of many ballots are checked
- * together and by all processors, while the blocks before them are applied.
+ * readahead.h: reads ahead in an archive, so that ballot proofs are verified in batches on all CPUs
+ * while earlier blocks are being applied.
  *
- * What comes out are the records of the archive, one after the other, and verdicts that the
- * rulebook may use.  A verdict names the snapshot it was given against (params.h): where the state
- * has moved on it is worth nothing, and the ballot is checked again.
+ * It yields the archive's records in order, with verdicts (results of verification) that the
+ * state-transition function can reuse.  A verdict names the snapshot that it was computed against
+ * (params.h).  If the snapshot has changed, the verdict is ignored and the ballot is verified
+ * again.
  *
- * Invariant: whatever was checked ahead, accepting a block comes to the same end without it.
+ * Invariant: reading ahead never changes whether a block is accepted, or the resulting state.
  */
 #ifndef KALPIS_AUDIT_READAHEAD_H
 #define KALPIS_AUDIT_READAHEAD_H
@@ -16,35 +17,39 @@
 
 struct readahead;
 
-/* jobs: threads that check; 0: one for each processor.  ST_NO_MEMORY. */
+/* jobs is the number of verifying threads, or 0 for one per CPU.  Can fail with ST_NO_MEMORY. */
 MUST_USE enum status readahead_new(struct readahead **out, FILE *file, unsigned int jobs);
 void readahead_free(struct readahead *a);
 
-/* As archive_read_begin and archive_read_next.  e: the state after the record before; NULL: none
- * yet.  Nothing that e's snapshots borrow may be undone while records are still to come. */
+/* These work like archive_read_begin and archive_read_next.  e is the state after the previous
+ * record, or NULL if there is none yet.  Snapshots borrow from e, so do not roll e back while there
+ * are records left to read. */
 MUST_USE enum status readahead_begin(struct readahead *a);
 MUST_USE enum status readahead_next(struct readahead *a, const struct election *e,
                                     struct archive_record *out);
 /*
- * After block 0: pass over the blocks that follow, `blocks` with block 0, if all of them have this
- * hash.  Then `each` is shown every one of them; NULL allowed.  ST_NOT_FOUND: they are others, and
- * none was passed over.  ST_IO: also when they change meanwhile.  ST_NO_MEMORY.
+ * Call readahead_skip after block 0.  If the first `blocks` blocks, including block 0, have the
+ * given hash, it skips them and calls `each` (which may be NULL) for every skipped block.
+ * Otherwise it skips nothing and returns ST_NOT_FOUND.  Returns ST_IO if seeking fails or the file
+ * changes meanwhile.
  */
 typedef void readahead_each(void *ctx, const struct archive_record *rec);
 MUST_USE enum status readahead_skip(struct readahead *a, uint64_t blocks,
                                     const uint8_t hash[static 32], readahead_each *each,
                                     void *ctx);
-/* When all blocks were handed out: their hash, and the bytes of those that were not passed over. */
+/* Call these after the last block was returned.  They give the hash of all blocks, and the size in
+ * bytes of the blocks that were not skipped. */
 void readahead_blocks(const struct readahead *a, uint8_t hash[static 32]);
 uint64_t readahead_fresh(const struct readahead *a);
 
-/* Of the record that came last: the ballots that were checked.  Valid until the next call. */
+/* Returns the verification results for the last record's ballots.  Valid until the next record is
+ * read. */
 struct chain_checked readahead_checked(const struct readahead *a);
 
-/* Of the record that came last: its kind, and its place in the file. */
+/* These return the kind and the file offset of the last record. */
 enum archive_kind readahead_kind(const struct readahead *a);
 uint64_t readahead_offset(const struct readahead *a);
-/* The first bytes of a file that is no archive. */
+/* Returns the first bytes of the file, to identify a file that is not an archive. */
 const uint8_t *readahead_beginning(const struct readahead *a, size_t *len);
 
 #endif

@@ -1,6 +1,6 @@
 /*
- * result.c: computes the model in three steps: add up the groups, allocate the seats by the signed
- * rule, then apply the signed decisions in their order.
+ * result.c: computes an election's result in three steps: add up the groups of ballots, allocate
+ * the seats by the signed rule, then apply the signed decisions in order.
  */
 #include "common/audit/result.h"
 
@@ -28,12 +28,12 @@ static void read_groups(struct result *r)
 		g->may_tell = g->ways > 0 ? g->view[0].is_told : view_may_tell(r->election, r->sum.live, i);
 		g->state = g->tally->called_off ? RESULT_CALLED_OFF :
 		           g->tally->withheld ? RESULT_WITHHELD : RESULT_COMPLETE;
-		if (c->groups_len++ == 0)   /* the tally lists the groups of a contest together */
+		if (c->groups_len++ == 0)   /* a contest's groups are consecutive in the tally */
 			c->groups = g;
 	}
 }
 
-/* protocol.md 8.3 */
+/* Derives a contest's publication state from those of its groups (protocol.md 8.3). */
 static enum result_state find_state(const struct result_contest *c)
 {
 	unsigned int withheld = 0;
@@ -67,7 +67,8 @@ static void add_up(struct result *r, struct result_contest *c)
 	}
 }
 
-/* A ranked contest counts rankings or pairs.  Its table has one figure per option instead. */
+/* The tally of a ranked contest counts rankings or pairs.  This sets up c->view[0] to hold one
+ * number per option instead. */
 static void begin_option_view(struct result_contest *c)
 {
 	c->by_option = *c->contest;
@@ -82,7 +83,8 @@ static void begin_option_view(struct result_contest *c)
 
 /* --- seats ----------------------------------------------------------------------------------- */
 
-/* The voters whose ballot has the contest, or their weight (protocol.md 8.7). */
+/* Returns the number, or the total weight, of the voters eligible for this contest (protocol.md
+ * 8.7). */
 static uint64_t count_roll(const struct result_contest *c, bool by_weight)
 {
 	const struct manifest *m = c->result->manifest;
@@ -119,7 +121,7 @@ static void allocate_by_votes(struct result_contest *c)
 	               c->is_passed_over, def->options_len);
 }
 
-/* ranked.md §2 */
+/* Allocates the seats by single transferable vote (ranked.md §2). */
 static enum status allocate_by_rounds(struct result_contest *c)
 {
 	const struct stv *count = &c->rounds.count;
@@ -138,7 +140,7 @@ static enum status allocate_by_rounds(struct result_contest *c)
 	return ST_OK;
 }
 
-/* ranked.md §3 */
+/* Allocates the seats by the Schulze or Borda method (ranked.md §3). */
 static void allocate_by_pairs(struct result_contest *c)
 {
 	const struct manifest_contest *def = c->contest;
@@ -211,7 +213,8 @@ static struct result_option status_by_count(const struct result_contest *c, uint
 
 /* --- decisions: protocol.md 8.10 ------------------------------------------------------------- */
 
-/* A lot gives a tied option one of the open seats.  When none is left, the others have lost. */
+/* Gives an open seat to the tied option that won a lot.  If that was the last seat, the other tied
+ * options lose. */
 static void apply_lot(struct result_contest *c, uint16_t option, uint32_t *filled)
 {
 	if (c->option[option].status != RESULT_TIED)

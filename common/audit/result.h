@@ -20,20 +20,21 @@
 enum result_state {
 	RESULT_COMPLETE,
 	RESULT_INCOMPLETE,           /* another group of the contest is withheld: there is no total */
-	RESULT_WITHHELD,             /* too few ballots to keep them secret */
+	RESULT_WITHHELD,             /* too few ballots to publish without risking secrecy */
 	RESULT_CALLED_OFF
 };
 
-/* What became of an option, after withdrawals and decisions. */
+/* An option's final status, after withdrawals and decisions. */
 enum result_status {
-	RESULT_UNDECIDED,            /* there is no rule or no total, or it depends on the cards out */
+	RESULT_UNDECIDED,            /* no rule, no total, or it depends on the number of cards
+	                              * issued */
 	RESULT_ELECTED,
 	RESULT_TIED,
 	RESULT_NOT_ELECTED,
 	RESULT_WITHDRAWN,
 	RESULT_DECLINED,
 	RESULT_ANNULLED,
-	RESULT_UNUSED                /* a spare option that was never given a name */
+	RESULT_UNUSED                /* a placeholder candidate that was never given a name */
 };
 
 /* Why an option is elected or not elected. */
@@ -46,7 +47,7 @@ enum result_reason {
 	RESULT_BY_ELIMINATION,       /* STV */
 	RESULT_BY_LOT,               /* a decision settled a tie */
 	RESULT_BY_QUORUM,            /* too few people voted */
-	RESULT_BY_TOO_FEW_VOTES,     /* this and the following: outcomes.md §6 */
+	RESULT_BY_TOO_FEW_VOTES,     /* for this and the following reasons, see outcomes.md §6 */
 	RESULT_BY_CAP,
 	RESULT_BY_RESERVED_SEAT,
 	RESULT_BY_BUDGET,
@@ -59,14 +60,15 @@ struct result_option {
 	enum result_reason reason;
 };
 
-/* The ballots of one or more units that were counted together. */
+/* The ballots of one or more districts that were counted together. */
 struct result_group {
-	uint16_t index;              /* into the tally's groups */
+	uint16_t index;              /* index into the tally's groups */
 	const struct tally_group *tally;
 	enum result_state state;
 	bool may_tell;               /* its number of ballots may be shown (view.h) */
-	unsigned int ways;           /* of counting: 1, or 2 for heads and weight; 0: not published */
-	struct view view[2];         /* one count per slot: options, rankings or pairs */
+	unsigned int ways;           /* number of views: 1, or 2 (unweighted, weighted); 0 if
+	                              * unpublished */
+	struct view view[2];         /* one count per slot; a slot is an option, a ranking or a pair */
 };
 
 struct result;
@@ -76,22 +78,22 @@ struct result_contest {
 	const struct manifest_contest *contest;
 	uint16_t index;
 	enum result_state state;
-	bool is_annulled;            /* by itself or with the whole election; its counts remain */
+	bool is_annulled;            /* alone or with the whole election; its counts are still shown */
 	const struct result_group *groups;
 	uint16_t groups_len;
 
-	unsigned int ways;           /* of counting all its ballots; 0 unless RESULT_COMPLETE */
+	unsigned int ways;           /* number of entries in total and view; 0 unless RESULT_COMPLETE */
 	struct view total[2];        /* all groups together, one count per slot */
 	/*
-	 * The same with one figure per option.  Under STV these are the votes of the first round;
-	 * under Schulze and Borda, the number of options that are placed lower.
+	 * The totals with one number per option.  Under STV this is the option's first-round votes;
+	 * under Schulze and Borda, the number of options placed below it.
 	 */
 	struct view view[2];
 
 	bool is_passed_over[LIMIT_OPTIONS];   /* withdrawn or unused: left out of the count */
 	bool has_outcome;            /* the definition has a rule, and the total is published */
 	struct outcome outcome;      /* what the count alone gives, before decisions */
-	struct outcome settled;      /* with result_has_rules: its reasons and lists after the lots */
+	struct outcome settled;      /* the outcome after lots are applied, if result_has_rules */
 	struct result_option option[LIMIT_OPTIONS];
 
 	bool has_rounds;             /* STV */
@@ -101,7 +103,7 @@ struct result_contest {
 	struct pairs pairs;
 	uint8_t place[PAIRS_OPTIONS_MAX];
 
-	/* What total and view point to. */
+	/* Storage for the pointers in total and view. */
 	uint64_t total_counts[VIEW_COUNTS];
 	uint64_t option_counts[LIMIT_OPTIONS + 1];
 	struct manifest_contest by_option;
@@ -111,16 +113,16 @@ struct result {
 	const struct election *election;
 	const struct manifest *manifest;
 	bool is_provisional;         /* not every check could be made */
-	bool is_annulled;            /* the election as a whole */
+	bool is_annulled;            /* the whole election was annulled */
 	bool is_weighted;            /* voters have different weights */
 	bool may_tell_weight;        /* voted_weight may be shown (view.h) */
 	uint64_t voted_weight;
-	uint32_t end_time;           /* minutes since 1970; its local day is the election's date */
+	uint32_t end_time;           /* minutes since 1970; in local time, gives the election's date */
 	struct state_summary sum;
 	struct election_late_voters late;
-	struct result_contest *contests;   /* as in the manifest */
+	struct result_contest *contests;   /* in the manifest's order */
 	uint16_t contests_len;             /* 0 unless the election is in PHASE_FINAL */
-	struct result_group *groups;       /* as in the tally */
+	struct result_group *groups;       /* in the tally's order */
 };
 
 /* e is borrowed and must not change until result_free.  After ST_NO_MEMORY *out is NULL. */
@@ -132,28 +134,29 @@ uint64_t result_votes(const struct result_contest *c, unsigned int way, uint16_t
  * many; 0 if there is no total. */
 uint16_t result_order(const struct result_contest *c, unsigned int way,
                       uint16_t out[static LIMIT_OPTIONS]);
-/* The rows of a table of votes: result_order, then the withdrawn options. */
+/* Lists the rows of a table of votes: those of result_order, then the withdrawn options. */
 uint16_t result_rows(const struct result_contest *c, unsigned int way,
                      uint16_t out[static LIMIT_OPTIONS]);
-/* The options with this status, in the order of result_order. */
+/* Lists the options with this status, in the order of result_rows.  Returns how many. */
 uint16_t result_with_status(const struct result_contest *c, enum result_status status,
                             uint16_t out[static LIMIT_OPTIONS]);
 /* Should a chart highlight it?  True if elected or tied; without a rule, if it has most votes. */
 bool result_is_leading(const struct result_contest *c, unsigned int way, uint16_t option);
 /* The option that a slot counts votes for; MANIFEST_NONE for blank votes, rankings and pairs. */
 uint16_t result_slot_option(const struct result_contest *c, uint16_t slot);
-/* False for slots that involve an unused spare option, unless somebody voted for that option.
- * counts: of a group or the total; NULL if they are not published. */
+/* Should the slot be displayed?  Not if it involves an unused placeholder candidate, unless the
+ * slot is an option or ranking that received votes.  counts is a group's or the total; NULL if
+ * unpublished. */
 bool result_shows_slot(const struct result_contest *c, const uint64_t *counts, uint16_t slot);
-/* The fewest ballots that would have had to be different for another outcome; 0: unknown. */
+/* Returns the fewest ballots that would have to change to alter the outcome; 0 if unknown. */
 uint64_t result_narrowest(const struct result_contest *c);
 /* Could the ballots of late voters have decided a contest?  True unless that can be ruled out. */
 bool result_may_depend_on_late(const struct result *r);
-/* "2026-05-03": the local day of a time in minutes since 1970. */
+/* result_date formats a time in minutes since 1970 as a local date, such as "2026-05-03". */
 enum { RESULT_DATE = 11 };
 const char *result_date(char out[static RESULT_DATE], uint64_t minutes);
 
-/* For programs: "called off", "not elected", "last-left".  Static; never translated. */
+/* Machine-readable names, such as "called off" or "last-left".  Static and never translated. */
 const char *result_state_name(enum result_state state);
 const char *result_status_name(enum result_status status);
 const char *result_reason_name(enum result_reason reason);

@@ -1,5 +1,6 @@
 /*
- * result_explain.c: how an outcome follows from the figures, and the remarks on a whole election.
+ * result_explain.c: the sentences that explain how an outcome follows from the counts, and the
+ * notes that apply to the whole election.
  */
 #include "common/audit/result_explain.h"
 
@@ -65,7 +66,8 @@ static void explain_rounds(const struct result_sentences *to, const struct resul
 
 /* --- majorities and ties --------------------------------------------------------------------- */
 
-/* A manifest has the tie rule "again" also if nobody chose one, so only a lot is announced. */
+/* The manifest's tie rule defaults to "again" (a new vote), so that value may not be a deliberate
+ * choice.  The text therefore names the tie rule only if it is a lot. */
 static void explain_tie(const struct result_sentences *to, const struct result_contest *c,
                         struct result_locale l)
 {
@@ -118,7 +120,7 @@ static void explain_needed(const struct result_sentences *to, const struct resul
 
 /* --- unusual winners ------------------------------------------------------------------------- */
 
-/* Of an elected option: did any ballot contribute to its seat? */
+/* Did any ballot contribute to this elected option's seat? */
 static bool has_support(const struct result_contest *c, uint16_t option)
 {
 	const struct stv *count = &c->rounds.count;
@@ -154,7 +156,8 @@ static void explain_winners(const struct result_sentences *to, const struct resu
 
 /* --- categories, budgets and party lists ----------------------------------------------------- */
 
-/* category: with RESULT_BY_CAP, the one that was full. */
+/* Lists the options that lost for this reason, and returns how many.  With RESULT_BY_CAP, lists
+ * only those that lost because `category` was full. */
 static uint16_t passed_over(uint16_t out[static LIMIT_OPTIONS], const struct result_contest *c,
                             enum result_reason reason, uint16_t category)
 {
@@ -200,7 +203,7 @@ static void explain_categories(const struct result_sentences *to, const struct r
 	end_paragraph(to);
 }
 
-/* Of lists: seats that no list could take, and those for which a list has no candidate. */
+/* Counts the seats that no party list could take, plus those for which a list has no candidate. */
 static uint32_t count_vacant(const struct result_contest *c)
 {
 	const struct outcome_rule *rule = &c->contest->outcome;
@@ -307,7 +310,7 @@ void result_explain_election(const struct result_sentences *to, const struct res
 	end_paragraph(to);
 }
 
-/* --- the same as plain paragraphs ------------------------------------------------------------ */
+/* --- joining the sentences into paragraphs --------------------------------------------------- */
 
 struct paragraph {
 	const struct result_lines *to;
@@ -319,7 +322,7 @@ static void paragraph_add(void *ctx, const char *fact, const char *text)
 	struct paragraph *p = ctx;
 	const size_t len = strlen(p->text);
 
-	(void)fact;   /* only the result page has keys */
+	(void)fact;   /* only the result page uses the keys */
 	(void)snprintf(p->text + len, sizeof(p->text) - len, "%s%s", len == 0 ? "" : " ", text);
 }
 

@@ -1,9 +1,10 @@
 /*
- * result_explain.h: the explanations beside a result, sentence by sentence.
+ * result_explain.h: produces the explanations shown with a result, one sentence at a time.
  *
- * They are written here only.  A sentence that contains names or figures comes with the key under
- * which the result page's script checks them (voter-client/observer/page/src/contest_facts.ts), so
- * its wording can change freely as long as they stay in the same order.
+ * Only this module words them.  A sentence that contains names or numbers comes with a key, which
+ * the result page's script uses to check those values
+ * (voter-client/observer/page/src/contest_facts.ts).  A sentence can therefore be reworded freely,
+ * as long as its names and numbers stay in the same order.
  */
 #ifndef KALPIS_AUDIT_RESULT_EXPLAIN_H
 #define KALPIS_AUDIT_RESULT_EXPLAIN_H
@@ -11,7 +12,7 @@
 #include "common/audit/result_words.h"
 
 struct result_sentences {
-	/* fact: the key of its names and figures, or NULL if it has none. */
+	/* fact is the key for checking the sentence's names and numbers, or NULL if it has none. */
 	void (*sentence)(void *ctx, const char *fact, const char *text);
 	/* May also be called when the paragraph is empty. */
 	void (*end_paragraph)(void *ctx);

@@ -1,5 +1,5 @@
 /*
- * result_query.c: orders, filters and names that all outputs of a result share.
+ * result_query.c: the sort orders, filters and names that all outputs of a result share.
  */
 #include "common/audit/result.h"
 
@@ -99,7 +99,7 @@ bool result_shows_slot(const struct result_contest *c, const uint64_t *counts, u
 uint64_t result_narrowest(const struct result_contest *c)
 {
 	const uint16_t seats = c->has_outcome ? (uint16_t)c->contest->outcome.seats : 1;
-	const uint64_t swing = 2 * (uint64_t)c->contest->each_max;   /* from one option to another */
+	const uint64_t swing = 2 * (uint64_t)c->contest->each_max;   /* one ballot's effect on a lead */
 	uint16_t order[LIMIT_OPTIONS] = { 0 }, len;
 	uint64_t least = UINT64_MAX;
 
@@ -154,7 +154,7 @@ const char *result_state_name(enum result_state state)
 	return NAME[state];
 }
 
-/* "level" is the word for a tie in released tables and JSON. */
+/* A tie is written as "level", for compatibility with released tables and JSON. */
 const char *result_status_name(enum result_status status)
 {
 	static const char *const NAME[] = {

@@ -1,5 +1,6 @@
 /*
- * result_rule_words.c: the sentences and labels of result_rules.h.
+ * result_rule_words.c: headlines and labels for contests with categories, budgets, party lists or a
+ * minimum number of votes.
  */
 #include "common/audit/result_rules.h"
 
@@ -10,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Appends to out, after `between` unless out is empty. */
+/* Appends formatted text to out, preceded by the separator `between` unless out is empty. */
 __attribute__((format(printf, 3, 4)))
 static void append(char out[static RESULT_TEXT], const char *between, const char *format, ...)
 {
@@ -78,7 +79,7 @@ const char *result_rules_headline(char out[static RESULT_TEXT], const struct res
 
 /* --- labels ---------------------------------------------------------------------------------- */
 
-/* Why an option lost; NULL: it was outvoted. */
+/* Returns the untranslated label for why an option lost, or NULL if no special label applies. */
 static const char *why_lost(const struct result_contest *c, enum result_reason reason)
 {
 	static const char *const WHY[RESULT_BY_THRESHOLD + 1] = {
@@ -101,7 +102,7 @@ const char *result_rules_label(const struct result_contest *c, uint16_t option,
 	if (!result_has_rules(c) || !c->has_outcome || c->outcome.kind != OUTCOME_DECIDED)
 		return NULL;
 	if (o->status == RESULT_ELECTED && manifest_has_closed_lists(c->contest))
-		return "";   /* result_facts has its seats */
+		return "";   /* result_facts shows the list's seats instead */
 	if (o->status == RESULT_ELECTED && c->contest->outcome.budget.amount > 0)
 		return words_in(l.tag, "funded");
 	if (o->status == RESULT_TIED && manifest_has_closed_lists(c->contest))

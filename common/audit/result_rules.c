@@ -1,5 +1,6 @@
 /*
- * result_rules.c: lots and statuses under categories, budgets and party lists (outcomes.md 2.3).
+ * result_rules.c: applies lots and derives each option's status in contests with categories,
+ * budgets or party lists (outcomes.md 2.3).
  */
 #include "common/audit/result_rules.h"
 
@@ -20,8 +21,8 @@ bool result_rules_apply_lots(const struct result_contest *c)
 	return result_has_rules(c) && c->ways < 2;
 }
 
-/* Runs the allocation again, with the drawn options ahead of their equals.  drawn: the number of
- * each option's lot, from 1; 0: it has none. */
+/* Runs the allocation again, breaking ties in favour of the options drawn by lot.  drawn[i] is the
+ * position, from 1, at which option i was drawn, or 0 if it was not. */
 static void allocate_again(struct result_contest *c, const uint8_t *drawn)
 {
 	const uint16_t options = c->contest->options_len;
@@ -45,7 +46,7 @@ static void allocate_again(struct result_contest *c, const uint8_t *drawn)
 			c->settled.reason[i] = reason[i];
 }
 
-/* The option's list gets the seat.  When none is left, the other tied lists have lost. */
+/* Gives a tied seat to the option's list.  If that was the last seat, the other ties are lost. */
 static void give_seat(struct result_contest *c, uint16_t option)
 {
 	const struct outcome_apportion *how = &c->contest->outcome.apportion;
@@ -89,7 +90,7 @@ static struct result_option status_of(const struct result_contest *c, uint16_t o
 		return (struct result_option){ RESULT_NOT_ELECTED, RESULT_BY_STOP };
 	case REASON_BELOW_THRESHOLD:
 		return (struct result_option){ RESULT_NOT_ELECTED, RESULT_BY_THRESHOLD };
-	case REASON_WITHDRAWN:   /* the caller keeps the status that these have */
+	case REASON_WITHDRAWN:   /* the caller skips withdrawn options */
 	case REASON_OUTVOTED:
 		break;
 	}

@@ -1,5 +1,5 @@
 /*
- * result_words.c: the sentences of result_words.h.
+ * result_words.c: builds the headlines, labels, margins and captions that describe a result.
  */
 #include "common/audit/result_words.h"
 
@@ -19,7 +19,7 @@ struct draft {
 	const struct result_contest *c;
 	struct result_locale l;
 	const char *tag;
-	char *out;                 /* RESULT_TEXT bytes */
+	char *out;                 /* buffer of RESULT_TEXT bytes */
 };
 
 static struct draft begin(char *out, const struct result_contest *c, struct result_locale l)
@@ -42,7 +42,7 @@ static void say(const struct draft *t, const char *format, ...)
 	va_end(args);
 }
 
-/* Passes on what has been written, if anything, and starts a new text. */
+/* Emits the draft, unless it is empty, and clears it. */
 static void flush(const struct draft *t, const struct result_lines *to)
 {
 	if (t->out[0] != '\0')
@@ -93,7 +93,7 @@ static const char *votes_text(char out[static DIGITS_TEXT], const struct draft *
 	return digits_text(out, t->tag, votes, t->c->view[0].decimals);
 }
 
-/* "Ada, Alan and Emmy".  len is at least 1. */
+/* Joins the options' names: "Ada, Alan and Emmy".  len must be at least 1. */
 static const char *list(char out[static RESULT_TEXT], const struct draft *t,
                         const uint16_t *option, uint16_t len)
 {
@@ -122,7 +122,7 @@ const char *result_names(char out[static RESULT_TEXT], const struct result_conte
 	return list(out, &t, options, len);
 }
 
-/* The first option with one of these names, in any case; MANIFEST_NONE if there is none. */
+/* Returns the first option with one of these names, ignoring case, or MANIFEST_NONE. */
 static uint16_t find_answer(const struct result_contest *c, const char *const *names,
                             struct result_locale l)
 {
@@ -134,8 +134,9 @@ static uint16_t find_answer(const struct result_contest *c, const char *const *n
 }
 
 /*
- * A motion has one option for it, one against it, and perhaps one to abstain.  It is carried or
- * not, and elects nobody.  Returns the option for it; MANIFEST_NONE if the contest is no motion.
+ * A motion is a contest with a "yes" option, a "no" option and possibly an "abstain" option.  It is
+ * reported as carried or not carried.  Returns the "yes" option, or MANIFEST_NONE if the contest is
+ * not a motion.
  */
 static uint16_t find_approval(const struct result_contest *c, struct result_locale l)
 {
@@ -203,7 +204,8 @@ const char *result_labelled_name(char out[static RESULT_TEXT], const struct resu
 
 /* --- the headline ---------------------------------------------------------------------------- */
 
-/* The options with most votes, whatever the rule says. */
+/* Counts the options that share the highest non-zero vote, and puts them first in out.  Ignores the
+ * contest's outcome rule. */
 static uint16_t find_most(const struct result_contest *c, unsigned int way,
                           uint16_t out[static LIMIT_OPTIONS])
 {
@@ -266,7 +268,8 @@ static void say_first(const struct draft *t)
 		say_lead(t);
 }
 
-/* A lead alone would not explain why a motion failed. */
+/* States the numbers behind a motion's outcome.  "Yes" can lead and still fail, so the text names a
+ * missed quorum or majority where there is one. */
 static void say_motion_figures(const struct draft *t, uint16_t approval)
 {
 	const struct result_contest *c = t->c;
@@ -312,7 +315,7 @@ static void say_no_winner(const struct draft *t)
 		say(t, "%s", words_in(t->tag, "Nobody is elected"));
 }
 
-/* Who has won, and who is still tied. */
+/* States who has won and who is still tied. */
 static void say_seats(const struct draft *t)
 {
 	uint16_t those[LIMIT_OPTIONS], len = result_with_status(t->c, RESULT_ELECTED, those);
@@ -365,7 +368,8 @@ const char *result_headline(char out[static RESULT_TEXT], const struct result_co
 
 /* --- the margin ------------------------------------------------------------------------------ */
 
-/* The weakest winner and the strongest loser.  False if there is no such pair. */
+/* Finds the weakest winner (*last) and the strongest loser (*next).  Returns false if there is no
+ * such pair. */
 static bool find_border(const struct result_contest *c, uint16_t *last, uint16_t *next)
 {
 	uint16_t order[LIMIT_OPTIONS];
@@ -458,7 +462,8 @@ const char *result_shares(char out[static RESULT_TEXT], const struct view *v, co
 
 /* --- rounds ---------------------------------------------------------------------------------- */
 
-/* Who wins a seat in this round.  "Is elected" is said only if no decision has changed that. */
+/* Names those who win a seat in this round.  Says "is elected" only if no later decision has
+ * changed that. */
 static void say_winners(const struct draft *t, unsigned int stage, bool has_quota)
 {
 	const struct rounds *r = &t->c->rounds;
@@ -507,7 +512,7 @@ const char *result_round(char out[static RESULT_TEXT], const struct result_conte
 
 /* --- notices and decisions ------------------------------------------------------------------- */
 
-/* "Withdrawn (Ada Lovelace): ..." */
+/* Formats a notice or decision: "Withdrawn (Ada Lovelace): ..." */
 static void say_announcement(const struct draft *t, const struct manifest *m, const char *kind,
                              const struct election_notice *n)
 {

@@ -1,10 +1,12 @@
 /*
- * result_words.h: the result in sentences, shared by terminal, page, wall, sheet and pictures.
+ * result_words.h: describes a result in sentences, for the terminal, the web page, the projector
+ * display, the printed sheet and images.
  *
- * Texts have no markup, and every name in them is isolated (common/text/bidi.h).  Functions return
- * "" when there is nothing to say.  Headlines and labels state outcomes, so the result page's
- * script compares them with its own (voter-client/observer/page/src/outcome_words.ts).  Of all
- * other sentences it checks only the names and figures.
+ * Texts have no markup, and every name in them is wrapped in Unicode bidi isolates
+ * (common/text/bidi.h).  Functions return "" when there is nothing to say.  Headlines and labels
+ * state outcomes, so the result page's script compares them with its own
+ * (voter-client/observer/page/src/outcome_words.ts).  In all other sentences it checks only the
+ * names and numbers.
  */
 #ifndef KALPIS_AUDIT_RESULT_WORDS_H
 #define KALPIS_AUDIT_RESULT_WORDS_H
@@ -14,12 +16,13 @@
 
 enum {
 	RESULT_TEXT = 8192,
-	RESULT_NAMES_MAX = 5         /* in one sentence; longer lists end in "and 3 more" */
+	RESULT_NAMES_MAX = 5         /* names per sentence; longer lists end in "and 3 more" */
 };
 
 struct result_locale {
-	uint16_t names;              /* the language of names: an index into the manifest's */
-	const char *tag;             /* the language of our own words, for words_in */
+	uint16_t names;              /* language of the names, as an index into the manifest's
+	                              * languages */
+	const char *tag;             /* language of the program's own text, for words_in */
 };
 
 /* Receives a list of sentences, one call for each. */
@@ -34,31 +37,34 @@ struct bidi_text result_name(const struct result_contest *c, uint16_t option,
 /* A slot's name: "Ada", the ranking "1 Ada, 2 Alan", the pair "Ada > Alan", or "(blank)". */
 const char *result_slot_name(char out[static RESULT_TEXT], const struct result_contest *c,
                              uint16_t slot, struct result_locale l);
-/* "Ada, Alan and Emmy".  len is at least 1. */
+/* Joins the options' names: "Ada, Alan and Emmy".  len must be at least 1. */
 const char *result_names(char out[static RESULT_TEXT], const struct result_contest *c,
                          const uint16_t *options, uint16_t len, struct result_locale l);
-/* What stands beside an option's name: "elected", "tied", "withdrawn". */
+/* Returns the label shown beside an option's name: "elected", "tied", "withdrawn". */
 const char *result_label(const struct result_contest *c, uint16_t option, struct result_locale l);
-/* "Ada Lovelace (elected)" */
+/* Returns the name with its label: "Ada Lovelace (elected)". */
 const char *result_labelled_name(char out[static RESULT_TEXT], const struct result_contest *c,
                                  uint16_t option, struct result_locale l);
 
-/* "Ada Lovelace is elected" */
+/* States the outcome: "Ada Lovelace is elected". */
 const char *result_headline(char out[static RESULT_TEXT], const struct result_contest *c,
                             struct result_locale l);
-/* "Ada Lovelace is 412 votes ahead of Alan Turing. That is 7.0 percentage points." */
+/* States the margin: "Ada Lovelace is 412 votes ahead of Alan Turing. That is 7.0 percentage
+ * points." */
 const char *result_margin(char out[static RESULT_TEXT], const struct result_contest *c,
                           struct result_locale l);
-/* What the figures of a table are: "First choices.", "Weighted votes: ..." */
+/* Returns the caption that says what a table's numbers mean, such as "First choices." */
 const char *result_caption(char out[static RESULT_TEXT], const struct result_contest *c,
                            const struct view *v, struct result_locale l);
-/* "Percentages are of 5,897 ballots." */
+/* States the base of a table's percentages: "Percentages are of 5,897 ballots." */
 const char *result_shares(char out[static RESULT_TEXT], const struct view *v, const char *tag);
-/* "Alan Turing is eliminated. Ada Lovelace reaches the quota and is elected."  stage: from 0. */
+/* Describes one STV round: "Alan Turing is eliminated. Ada Lovelace reaches the quota and is
+ * elected."  stage counts from 0. */
 const char *result_round(char out[static RESULT_TEXT], const struct result_contest *c,
                          unsigned int stage, struct result_locale l);
 
-/* How the outcome follows from the figures: the rule, the votes needed, ties, each round. */
+/* Explains how the outcome follows from the counts: the rule, the votes needed, ties, each
+ * round. */
 void result_explain(const struct result_lines *to, const struct result_contest *c,
                     struct result_locale l);
 /* The corrections and withdrawals of a contest: "Withdrawn (Ada Lovelace): ..." */
@@ -67,7 +73,7 @@ void result_notices(const struct result_lines *to, const struct result_contest *
 /* The decisions of the whole election: "Mayor. Lot drawn (Ada Lovelace): ..." */
 void result_decisions(const struct result_lines *to, const struct result *r,
                       struct result_locale l);
-/* What belongs beside the verdict: online voting, and places for late voters. */
+/* Emits the notes shown beside the verdict, about online voting and late voters. */
 void result_remarks(const struct result_lines *to, const struct result *r, struct result_locale l);
 
 #endif

@@ -1,6 +1,7 @@
 /*
- * risk.c: collects the ballots and audits of each kiosk, and applies odds.h to each margin.
- * page/src/risk.ts does the same in the browser.
+ * risk.c: collects the ballots and audits of each kiosk, and estimates for each contest how likely
+ * the audits were to detect a decisive fraud (see odds.h).  page/src/risk.ts does the same in the
+ * browser.
  */
 #include "common/audit/risk.h"
 
@@ -102,7 +103,7 @@ void risk_look(struct risk_contest *out, const struct risk *r, const struct resu
 	out->kind = out->caught < ODDS_ENOUGH ? RISK_CLOSE : RISK_TESTED;
 }
 
-/* In the order of the conditions in result_narrowest. */
+/* The tests follow the order of the conditions in result_narrowest. */
 const char *risk_why(const struct result_contest *c)
 {
 	if (c->state == RESULT_CALLED_OFF)
@@ -122,7 +123,8 @@ const char *risk_why(const struct result_contest *c)
 	return WORDS("There was only one option.");
 }
 
-/* A gateway counts the ballots in its spool, which is not part of a backup. */
+/* A gateway counts the ballots in its on-disk spool.  Backups do not include the spool, so the
+ * counts can differ after a restore. */
 const char *risk_explain_mismatch(const struct manifest *m, const struct audit_incident *i,
                                   const char *tag)
 {

@@ -20,41 +20,47 @@ struct risk {
 	uint64_t ballots;
 	uint64_t unaccounted;
 	uint64_t tests;
-	uint32_t kiosks, least;      /* without gateways; least: the fewest audits at one kiosk */
+	uint32_t kiosks, least;      /* kiosks (not gateways), and the fewest audits at any of them */
 	bool is_remote;
-	bool has_stations;           /* people voted at polling stations, with kiosks and slips */
+	bool has_stations;           /* people voted at polling stations, with kiosks and printed
+	                              * slips */
 };
-/* is_meeting: the publisher says so; an archive does not tell a meeting from a polling station. */
+/* Collects the ballots and audits of each kiosk.  The caller supplies is_meeting, because an
+ * archive does not distinguish a meeting from a polling station. */
 void risk_make(struct risk *out, const struct election *e, const struct chronicle *day,
                bool is_meeting);
-/* "96 ballots were audited at a kiosk, and all were correct."; "" without polling stations. */
+/* Returns a sentence such as "96 ballots were audited at a kiosk, and all were correct.", or "" if
+ * there were no polling stations. */
 const char *risk_summary(char out[static RESULT_TEXT], const struct risk *r, const char *tag);
-/* The summary, then how the audits were spread and which ballots they do not cover. */
+/* Returns the summary, followed by how the audits were spread and which ballots they do not
+ * cover. */
 const char *risk_tests(char out[static RESULT_TEXT], const struct risk *r, const char *tag);
 
 enum risk_kind {
-	RISK_UNKNOWN,                /* risk_why says why */
-	RISK_CLOSE,                  /* the audits would detect fewer than 95 of 100 such frauds */
+	RISK_UNKNOWN,                /* no estimate; risk_why gives the reason */
+	RISK_CLOSE,                  /* the probability of detecting such a fraud is below 95% */
 	RISK_TESTED
 };
 
 struct risk_contest {
 	enum risk_kind kind;
 	uint64_t changed;            /* ballots that a fraud would have had to change */
-	unsigned int caught;         /* of 100 such frauds */
-	uint64_t wanted;             /* audits that would detect 95 of them; 0: no number would */
+	unsigned int caught;         /* probability of detecting such a fraud, in percent */
+	uint64_t wanted;             /* audits needed for 95% detection; 0 if that is unreachable */
 };
 void risk_look(struct risk_contest *out, const struct risk *r, const struct result_contest *c);
-/* Why there is no estimate.  Static, in English, for words_in. */
+/* Returns why there is no estimate, as a static English string for words_in to translate. */
 const char *risk_why(const struct result_contest *c);
 
-/* What can make a gateway's count of ballots differ from the chain's; else "".  Static. */
+/* Explains why a gateway's ballot count may differ from the chain's.  Returns "" for any other
+ * incident.  The string is static. */
 const char *risk_explain_mismatch(const struct manifest *m, const struct audit_incident *i,
                                   const char *tag);
 
-/* What the checks cannot show, and what can be done about it.  Static; NULL after the last. */
+/* A question that verification cannot answer, with advice.  risk_reason returns these by number,
+ * from 0, and NULL after the last.  They are static. */
 struct risk_reason {
-	const char *title, *text;    /* in English, for words_in */
+	const char *title, *text;    /* in English, for words_in to translate */
 };
 const struct risk_reason *risk_reason(const struct risk *r, unsigned int number);
 

@@ -1,5 +1,5 @@
 /*
- * rounds.c: passes the published rankings to stv.h, and reads the figures of each round.
+ * rounds.c: runs the STV count (stv.h) on the published rankings, and gives each round's numbers.
  */
 #include "common/audit/rounds.h"
 
@@ -8,7 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The counts of its one group; NULL: they are not published. */
+/* Returns the counts of a ranked contest, which has only one group, or NULL if they are not
+ * published. */
 static const uint64_t *find_counts(const struct election *e, uint16_t contest)
 {
 	const struct tally *t = election_tally(e);
@@ -21,7 +22,8 @@ static const uint64_t *find_counts(const struct election *e, uint16_t contest)
 	return NULL;
 }
 
-/* Lexicographic, which for short rankings is the order of their numbers. */
+/* Compares rankings lexicographically.  This matches the order of the slots in contests that have
+ * one counter per ranking. */
 static int compare_piles(const void *pa, const void *pb)
 {
 	const struct ranking *a = &((const struct stv_pile *)pa)->ranking;
@@ -40,7 +42,8 @@ static size_t count_mixed(const struct tally *t, uint16_t contest)
 	return len;
 }
 
-/* out has room for every ballot.  One that encodes no ranking counts as blank. */
+/* Groups the individually decrypted (mixed) ballots by ranking.  out must have space for every
+ * ballot.  A ballot that encodes no valid ranking counts as blank. */
 static size_t pile_mixed(struct stv_pile *out, const struct election *e, uint16_t contest)
 {
 	const struct tally *t = election_tally(e);

@@ -15,24 +15,25 @@ enum { ROUNDS_DECIMALS = 5 };
 struct rounds {
 	const struct manifest_contest *contest;
 	struct stv count;
-	unsigned int decimals;           /* of all figures: 0 if only whole votes were transferred */
+	unsigned int decimals;           /* decimal places; 0 if only whole votes were transferred */
 	uint32_t redirected;             /* ballots that skipped a withdrawn first choice */
-	uint32_t only_withdrawn;         /* ballots that ranked nobody else; not in the count */
-	/* The candidates in the count: winners first, then by how long they stayed in it. */
+	uint32_t only_withdrawn;         /* ballots that ranked only withdrawn candidates; not
+	                                  * counted */
+	/* The candidates: winners first, then the others by how long they stayed in the count. */
 	uint8_t order[RANKING_OPTIONS_MAX];
 	unsigned int order_len;
 };
 
 /*
- * How often each ranking was cast, including the blank one, in the order of their numbers.
- * Returns how many there are.  The caller frees *out, which is NULL if the contest is not counted
- * by STV or not published, or if there is no memory.
+ * Lists each distinct ranking, including the blank one, with the number of ballots that cast it, in
+ * lexicographic order.  Returns the length of the list.  The caller frees *out, which is NULL if
+ * the contest is not counted by STV or not published, or if memory runs out.
  */
 size_t rounds_orders(struct stv_pile **out, const struct election *e, uint16_t contest);
-/* False in the cases in which rounds_orders gives NULL. */
+/* Runs the count.  Returns false in the cases in which rounds_orders gives NULL. */
 bool rounds_make(struct rounds *out, const struct election *e, uint16_t contest);
 
-/* These figures have r->decimals decimal places.  Stages count from 0. */
+/* These return fixed-point numbers with r->decimals decimal places.  Stages count from 0. */
 uint64_t rounds_votes(const struct rounds *r, unsigned int stage, unsigned int option);
 uint64_t rounds_exhausted(const struct rounds *r, unsigned int stage);
 uint64_t rounds_quota(const struct rounds *r);

@@ -1,5 +1,7 @@
 /*
- * stv.c: piles of papers that move on, with their value, when somebody is elected or out.
+ * stv.c: the single transferable vote count.  Ballots with the same ranking form a pile, which is
+ * transferred when its option has a surplus or is eliminated.  Clause numbers refer to
+ * docs/spec/ranked.md.
  */
 #include "common/audit/stv.h"
 
@@ -14,13 +16,13 @@ struct counting {
 	struct stv_pile *piles;
 	size_t piles_len;
 	uint64_t votes[RANKING_OPTIONS_MAX];
-	bool is_going[RANKING_OPTIONS_MAX];      /* neither elected nor out */
-	unsigned int going, seats;               /* how many of them, and seats that are free */
+	bool is_going[RANKING_OPTIONS_MAX];      /* continuing: neither elected nor eliminated */
+	unsigned int going, seats;               /* numbers of continuing options and open seats */
 };
 
-/* --- papers ---------------------------------------------------------------------------------- */
+/* --- transfers ------------------------------------------------------------------------------- */
 
-/* To the next option that is going, at the value that they have. */
+/* Gives the pile, at its current value, to its highest-ranked continuing option. */
 static void pass_pile(struct counting *c, struct stv_pile *p)
 {
 	p->at = STV_NOBODY;
@@ -31,7 +33,7 @@ static void pass_pile(struct counting *c, struct stv_pile *p)
 		c->votes[p->at] += (uint64_t)p->papers * p->value;
 }
 
-/* 2.5, 2.6 */
+/* Transfers the surplus of option `from` (2.5), or all its ballots if it is eliminated (2.6). */
 static void pass_on(struct counting *c, unsigned int from, bool is_surplus)
 {
 	uint64_t all = c->votes[from], left = is_surplus ? c->out->quota : 0;
@@ -48,9 +50,10 @@ static void pass_on(struct counting *c, unsigned int from, bool is_surplus)
 	}
 }
 
-/* --- equal votes ----------------------------------------------------------------------------- */
+/* --- ties ------------------------------------------------------------------------------------ */
 
-/* Keep those with the most votes, or the fewest.  Returns how many are left. */
+/* Narrows the set `those` to the options with the most votes (is_most) or the fewest.  Returns how
+ * many remain. */
 static unsigned int keep(bool *those, unsigned int options, const uint64_t *votes, bool is_most)
 {
 	uint64_t best = is_most ? 0 : UINT64_MAX;
@@ -80,7 +83,8 @@ static void draw_lot(uint8_t out[static HASH256_BYTES], const struct counting *c
 	hash256_final(&h, out);
 }
 
-/* 2.7: one of those, of whom there is at least one. */
+/* Picks the option with the most or fewest votes from the non-empty set `those`.  Ties are broken
+ * by earlier stages, latest first, and then by lot (2.7). */
 static unsigned int pick(struct counting *c, bool *those, bool is_most, bool *by_lot)
 {
 	unsigned int options = c->rule->options, first = options;
@@ -113,7 +117,8 @@ static void elect(struct counting *c, unsigned int option)
 	c->seats--;
 }
 
-/* Write a stage down; 4.4. */
+/* Records a stage.  Then elects the options that have reached the quota, and all continuing options
+ * if there are enough seats for them (2.4). */
 static void close_stage(struct counting *c, struct stv_stage stage)
 {
 	struct stv *out = c->out;

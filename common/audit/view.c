@@ -1,5 +1,6 @@
 /*
- * view.c: what stands in a table of results, and what may be told of it.
+ * view.c: builds result tables, and decides which of their numbers can be shown without endangering
+ * ballot secrecy.
  */
 #include "common/audit/view.h"
 
@@ -7,12 +8,13 @@
 
 #include <string.h>
 
-/* The group that the ballots of a unit ended in; MANIFEST_NONE: the unit has no such contest. */
+/* Returns the group in which a district's ballots were counted, or MANIFEST_NONE if the district
+ * does not have this contest. */
 static uint16_t group_of(const struct tally *t, uint16_t contest, uint16_t unit)
 {
 	size_t low = 0, high = t->members_len;
 
-	while (low < high) {                /* they stand by contest, then unit */
+	while (low < high) {                /* members are sorted by contest, then district */
 		size_t mid = (low + high) / 2;
 		const struct tally_member *m = &t->members[mid];
 
@@ -25,8 +27,8 @@ static uint16_t group_of(const struct tally *t, uint16_t contest, uint16_t unit)
 	       t->members[low].unit == unit ? t->members[low].group : MANIFEST_NONE;
 }
 
-/* Does every unit whose ballots are in group a also have ballots in group b?  Mostly the unit for
- * which a is named has not, and nobody asks the others: there may be thousands of groups. */
+/* Does every district in group a also belong to group b?  There may be thousands of groups, so a's
+ * own district is tested first: it usually settles the question. */
 static bool is_within(const struct election *e, uint16_t a, uint16_t b)
 {
 	const struct tally *t = election_tally(e);
@@ -41,7 +43,7 @@ static bool is_within(const struct election *e, uint16_t a, uint16_t b)
 	return true;
 }
 
-/* Two groups of which one is the other and a few ballots more: both numbers would tell how many. */
+/* Is one group the other plus a few ballots?  Showing both sizes would reveal the difference. */
 static bool is_few_apart(const struct election *e, uint16_t a, uint16_t b)
 {
 	const struct tally_group *groups = election_tally(e)->groups;
@@ -70,8 +72,8 @@ uint16_t view_first(const struct manifest_contest *c)
 	return c->blank ? 1 : 0;
 }
 
-/* How many chose something tells nothing new where each could choose one: it is what the counts add
- * up to. */
+/* Returns the base of the percentages, or 0 if it must be hidden.  With points, or one choice per
+ * ballot, the base is the sum of the published counts and reveals nothing new. */
 static uint64_t whole_of(const struct view *v)
 {
 	const struct manifest_contest *c = v->contest;
@@ -80,7 +82,7 @@ static uint64_t whole_of(const struct view *v)
 	for (uint16_t i = view_first(c); i < c->ciphertexts_len; i++)
 		sum += v->counts[i];
 	if (manifest_has_points(c) || c->max == 1 ||
-	    (manifest_is_ranked(c) && !manifest_is_compared(c)))       /* one order */
+	    (manifest_is_ranked(c) && !manifest_is_compared(c)))       /* one ranking per ballot */
 		return sum;
 	return v->is_told ? v->power - (c->blank ? v->counts[0] : 0) : 0;
 }
@@ -125,7 +127,7 @@ void view_add(struct view *total, uint64_t *counts, const struct view *v)
 	for (uint16_t slot = 0; slot < v->contest->ciphertexts_len; slot++)
 		counts[slot] += v->counts[slot];
 	total->group = MANIFEST_NONE;
-	total->is_told = total->is_told && v->is_told;   /* else it reveals the hidden number */
+	total->is_told = total->is_told && v->is_told;   /* the total would reveal a hidden size */
 	total->ballots += v->ballots;
 	total->weight += v->weight;
 	total->power += v->power;
@@ -151,7 +153,7 @@ bool view_voted_weight(const struct election *e, uint64_t *weight)
 	       (live == roll_voters(roll) || roll_voters(roll) - live >= min);
 }
 
-/* A spare option without a name is shown only if somebody voted for it. */
+/* An unnamed placeholder candidate is shown only if somebody voted for it. */
 static bool is_shown(const struct view *v, uint16_t slot)
 {
 	const struct manifest_contest *c = v->contest;

@@ -1,12 +1,12 @@
 /*
- * view.h: a result as people are shown it, on the public page and on paper: one table for each
- * group of ballots that is counted apart, and for each way of counting them.
+ * view.h: result tables as they are shown on the public page and in print.  There is one table for
+ * each separately counted group of ballots and each way of counting (unweighted or weighted).
  *
- * Shares are of the ballots that chose something, or of the points that were given.
+ * Percentages are relative to the non-blank ballots, or to the total points given.
  *
- * Invariant: how many ballots a group has is only told when neither it nor any difference between
- * groups comes down to fewer than publish_min.  Without it there are shares only where the
- * published counts add up to their whole, so that they tell nothing new.
+ * Invariant: a group's number of ballots is shown only if neither that number nor a difference
+ * between groups singles out fewer than publish_min ballots.  If the number is hidden, percentages
+ * are shown only where their base is the sum of the published counts, and so reveals nothing new.
  */
 #ifndef KALPIS_AUDIT_VIEW_H
 #define KALPIS_AUDIT_VIEW_H
@@ -14,42 +14,46 @@
 #include "common/audit/audit.h"
 
 struct view {
-	uint16_t group;                     /* index into the tally's groups; MANIFEST_NONE: a total */
+	uint16_t group;                     /* index into the tally's groups; MANIFEST_NONE for a
+	                                     * total */
 	const struct manifest_contest *contest;
-	const uint64_t *counts;             /* contest->ciphertexts_len */
+	const uint64_t *counts;             /* contest->ciphertexts_len entries */
 	bool is_weighted;                   /* each ballot counts with its voter's weight */
-	bool is_told;                       /* power may be told */
+	bool is_told;                       /* ballots, weight and power may be shown */
 	unsigned int decimals;
 	uint32_t ballots;
-	uint64_t weight;                    /* of their voters */
-	uint64_t power;                     /* of its ballots: their number, or their weight */
-	uint64_t whole;                     /* what shares are of; 0: it may not be told */
+	uint64_t weight;                    /* total weight of the voters who cast the ballots */
+	uint64_t power;                     /* `weight` if is_weighted, otherwise `ballots` */
+	uint64_t whole;                     /* base of the percentages; 0 if it must not be shown */
 };
 
-/* May the number of ballots in a group be told?  live: how many ballots count in all. */
+/* May the group's number of ballots be shown?  live is the total number of counted ballots. */
 bool view_may_tell(const struct election *e, uint32_t live, uint16_t group);
-/* The tables of a group: 0 where it was never opened, else 1 or 2.  live: how many ballots count in
- * all (struct state_summary). */
+/* Fills in a group's tables and returns how many there are: 1 or 2, or 0 if the group was not
+ * decrypted.  live is the total number of counted ballots (struct state_summary). */
 unsigned int view_make(struct view out[static 2], const struct election *e, uint32_t live,
                        uint16_t group);
-/* Counts of all tables of a contest. */
+/* The size of an array that holds the counts of both tables of a contest. */
 enum { VIEW_COUNTS = 2 * (LIMIT_OPTIONS + 1) };
-/* A total of several groups, whose sums are kept in counts: begin with one group, add the rest. */
+/* These add up several groups, storing the sums in counts.  Begin with one group, then add the
+ * rest. */
 void view_begin_total(struct view *total, uint64_t *counts, const struct view *first);
 void view_add(struct view *total, uint64_t *counts, const struct view *v);
-/* What the voters weigh together whose ballots count.  False: it may not be told, for it, or what
- * is left of the roll, is that of fewer than publish_min people. */
+/* Computes the total weight of the voters whose ballots count.  Returns false if it must not be
+ * shown, because it or the rest of the roll covers fewer than publish_min people. */
 bool view_voted_weight(const struct election *e, uint64_t *weight);
-/* Has the election ended, and no contest of this live ballot a count that is published? */
+/* Has the election ended without a published count for any contest on this counted ballot? */
 bool view_is_unpublished(const struct audit *of, const struct ballot_record *ballot);
-/* Slots of a table, most votes first, ties as on the ballot; without blanks.  Returns how many. */
+/* Lists a table's slots, except the blank count: most votes first, ties in ballot order.  Returns
+ * how many. */
 uint16_t view_order(const struct view *v, uint16_t out[static LIMIT_OPTIONS + 1]);
-/* Choices or points that voters had and did not give, and how many they had: without blank ballots.
- * False: they had none to spare, or it may not be told. */
+/* Sets *of to the choices or points available on all non-blank ballots, and *left to those not
+ * used.  Returns false if voters could not leave any unused, or if the numbers must not be
+ * shown. */
 bool view_unused(const struct view *v, uint64_t *left, uint64_t *of);
-/* The first count that is of an option: blank votes stand before, and are no part of the whole. */
+/* Returns the index of the first option's count: 1 if the blank count precedes it, otherwise 0. */
 uint16_t view_first(const struct manifest_contest *c);
-/* Tenths of a percent, half of one rounded up. */
+/* These return count / whole in tenths of a percent, rounding halves up. */
 unsigned int view_part(uint64_t count, uint64_t whole);
 unsigned int view_share(const struct view *v, uint64_t count);
 
