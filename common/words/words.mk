@@ -10,7 +10,7 @@ WORDS_POT := $(BUILD)/words.pot
 # says stays in English.
 WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk common/office common/table \
 	tally-server/officer tally-server/officer/* tally-server/host tally-server/host/* \
-	tally-server/trustee voter-client/kiosk \
+	tally-server/supervisor tally-server/supervisor/* tally-server/trustee voter-client/kiosk \
 	voter-client/observer voter-client/observer/belenios voter-client/observer/sighting))) \
 	$(addprefix common/,base/cli.c base/fault.c base/file.c base/filetype.c base/file_version.c audit/audit.c \
 	audit/audit_explain.c audit/audit_report.c ledger/report.c paper/pdf.c \
