@@ -31,7 +31,7 @@ enum status box_open(uint8_t *plain, const uint8_t *box, size_t len,
 	uint8_t public_key[BOX_KEY_BYTES], secret[crypto_box_SECRETKEYBYTES];
 	int result;
 
-	(void)crypto_box_seed_keypair(public_key, secret, seed);   /* as above */
+	(void)crypto_box_seed_keypair(public_key, secret, seed);   /* every seed gives a valid pair */
 	result = crypto_box_seal_open(plain, box, len, public_key, secret);
 	mem_wipe(secret, sizeof(secret));
 	return result == 0 ? ST_OK : ST_SEAL;

@@ -1,6 +1,6 @@
 /*
- * hash_blocks.c: see hash_blocks.h.  The instructions hold the eight words of the state as two
- * vectors, a b e f and c d g h, and do two rounds each.
+ * hash_blocks.c: the SHA-256 compression function with the x86 SHA extensions.  They hold the
+ * state's eight words in two vectors, (a, b, e, f) and (c, d, g, h), and do two rounds at a time.
  */
 #include "crypto/hash_blocks.h"
 
@@ -29,7 +29,7 @@ static const _Alignas(16) uint32_t K[64] = {
 	0x748f82ee, 0x78a5636f, 0x84c87814, 0x8cc70208, 0x90befffa, 0xa4506ceb, 0xbef9a3f7, 0xc67178f2,
 };
 
-/* Four rounds, with the message's words w and the constants from k on. */
+/* Four rounds, with the message words w and the four constants at k. */
 static SHA_INLINE void rounds(struct words *s, __m128i w, const uint32_t *k)
 {
 	__m128i sum = _mm_add_epi32(w, _mm_load_si128((const __m128i *)(const void *)k));
@@ -38,7 +38,7 @@ static SHA_INLINE void rounds(struct words *s, __m128i w, const uint32_t *k)
 	s->abef = _mm_sha256rnds2_epu32(s->abef, s->cdgh, _mm_shuffle_epi32(sum, 0x0e));
 }
 
-/* The four words after d, out of the sixteen that end with it. */
+/* Message schedule: computes the next four words from the previous sixteen. */
 static SHA_INLINE __m128i next(__m128i a, __m128i b, __m128i c, __m128i d)
 {
 	__m128i sum = _mm_add_epi32(_mm_sha256msg1_epu32(a, b), _mm_alignr_epi8(d, c, 4));

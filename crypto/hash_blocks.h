@@ -1,8 +1,8 @@
 /*
- * hash_blocks.h: the blocks of SHA-256 and SHA-512 by instructions that not every processor has;
- * for hash.c.
+ * hash_blocks.h: accelerated compression functions of SHA-256 and SHA-512, for hash.c.  Not every
+ * processor has the instructions.
  *
- * Constant time: no branch and no index depends on what is hashed.
+ * Constant time: no branch or memory address depends on the message.
  */
 #ifndef KALPIS_CRYPTO_HASH_BLOCKS_H
 #define KALPIS_CRYPTO_HASH_BLOCKS_H
@@ -10,11 +10,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Take in `blocks` blocks of 64 bytes (FIPS 180-4, 6.2.2). */
+/* Processes `blocks` blocks of 64 bytes (FIPS 180-4, 6.2.2). */
 typedef void hash_blocks(uint32_t state[static 8], const uint8_t *p, size_t blocks);
-/* NULL where the processor, or the compiler, has no such instructions. */
+/* NULL if the processor or the compiler lacks the instructions. */
 hash_blocks *hash_blocks_here(void);
-/* The same of SHA-512: blocks of 128 bytes (6.4.2). */
+/* The same for SHA-512, with blocks of 128 bytes (6.4.2). */
 typedef void hash_long_blocks(uint64_t state[static 8], const uint8_t *p, size_t blocks);
 hash_long_blocks *hash_long_blocks_here(void);
 

@@ -1,6 +1,6 @@
 /*
- * hash_long.c: the blocks of SHA-512: see hash_blocks.h.  The words of the message come two at a
- * time out of vectors, while the processor does the rounds of those before.
+ * hash_long.c: the SHA-512 compression function with AVX2 and BMI2 (hash_blocks.h).  The message
+ * schedule is computed in vectors, two words at a time, interleaved with the rounds.
  */
 #include "crypto/hash_blocks.h"
 
@@ -36,7 +36,7 @@ static const _Alignas(16) uint64_t K[80] = {
 	0x4cc5d4becb3e42b6, 0x597f299cfc657e2a, 0x5fcb6fab3ad6faec, 0x6c44198c4a475817,
 };
 
-/* --- the message ----------------------------------------------------------------------------- */
+/* --- message schedule ------------------------------------------------------------------------ */
 
 static LONG_INLINE __m128i turned(__m128i v, int right)
 {
@@ -53,7 +53,7 @@ static LONG_INLINE __m128i small1(__m128i v)
 	return _mm_xor_si128(_mm_xor_si128(turned(v, 19), turned(v, 61)), _mm_srli_epi64(v, 6));
 }
 
-/* Words i and i + 1 of the next sixteen, in the place of those of the last. */
+/* Replaces w[i] with the corresponding two words of the next sixteen. */
 static LONG_INLINE void next(__m128i w[8], size_t i)
 {
 	__m128i second = _mm_alignr_epi8(w[(i + 1) % 8], w[i], 8);
@@ -70,7 +70,7 @@ static LONG_INLINE __m128i load(const uint8_t *p)
 	return _mm_shuffle_epi8(_mm_loadu_si128((const __m128i *)(const void *)p), big_endian);
 }
 
-/* With their constants, as the rounds want them. */
+/* Stores two message words plus their round constants, for the rounds. */
 static LONG_INLINE void give(uint64_t sums[16], size_t i, __m128i w, const uint64_t *k)
 {
 	__m128i sum = _mm_add_epi64(w, _mm_load_si128((const __m128i *)(const void *)(k + 2 * i)));
@@ -85,7 +85,7 @@ static LONG_INLINE uint64_t right(uint64_t v, int bits)
 	return v >> bits | v << (64 - bits);
 }
 
-/* s[i] is what the standard calls a in the first round, h in the second, and so on. */
+/* Round i of eight.  The state is not shifted; instead the roles a..h rotate through s. */
 static LONG_INLINE void one_round(uint64_t s[8], size_t i, uint64_t sum)
 {
 	const uint64_t a = s[(8 - i) % 8], b = s[(9 - i) % 8], c = s[(10 - i) % 8];
@@ -134,7 +134,7 @@ static LONG void take_all(uint64_t state[static 8], const uint8_t *p, size_t blo
 
 	for (; blocks > 0; blocks--, p += 128)
 		take(state, p, sums);
-	mem_wipe(sums, sizeof(sums));   /* keys are hashed, too */
+	mem_wipe(sums, sizeof(sums));   /* the message may be a secret key */
 }
 
 hash_long_blocks *hash_long_blocks_here(void)

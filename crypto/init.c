@@ -1,7 +1,6 @@
 /*
- * init.c: the libraries behind crypto/ are started and tried, once, before anything else (mem.h).
- *
- * Invariant: they are ready once crypto_init has returned ST_OK, and stay so.
+ * init.c: initialises the libraries that crypto/ uses, and runs the self-tests.  Programs call
+ * crypto_init (mem.h) before anything else.
  */
 #include "crypto/mem.h"
 
@@ -16,8 +15,8 @@
 #include <string.h>
 
 /*
- * A generator that is stuck, or that repeats, is caught here.  This says nothing about quality: it
- * is the test of a broken set-up (a sandbox without getrandom, a stub in a test build).
+ * Detects a generator that is stuck or repeats itself, as in a sandbox without getrandom or with a
+ * stub from a test build.  It does not test the quality of the randomness.
  */
 static enum status rng_self_test(void)
 {

@@ -1,5 +1,6 @@
 /*
- * rng_scalar.c: a random scalar of a group, without bias (rng.h).  rng.c knows no groups.
+ * rng_scalar.c: draws a uniformly random nonzero scalar (rng.h).  It is separate so that rng.c does
+ * not depend on the groups.
  */
 #include "crypto/rng.h"
 
@@ -13,7 +14,7 @@ void rng_scalar(const struct group *g, struct scalar *out)
 	size_t len = group_wide_len(g);
 
 	assert(len <= sizeof(wide));
-	/* Zero comes with probability 1/q, and nothing but that is learnt from a second draw. */
+	/* Zero has probability 1/q.  A retry reveals only that the discarded value was zero. */
 	do {
 		rng_bytes(wide, len);
 		group_scalar_wide(g, out, wide);

@@ -1,6 +1,6 @@
 /*
- * seal_floor.c: the least cost at which a sealed file is opened.  It is what the first release
- * sealed with, and stays when seal_cost.c rises: people's key files are older than their programs.
+ * seal_floor.c: the lowest Argon2id cost that an encrypted key file may have.  It is the first
+ * release's cost, and must not rise with seal_cost.c, or old key files would no longer open.
  */
 #include "crypto/seal.h"
 

@@ -1,9 +1,8 @@
 /*
- * sign_fast.c: keys that came before have a table of multiples, in a place found by their first
- * bytes.
+ * sign_fast.c: a lock-free cache of precomputed tables for Ed25519 keys that recur.
  *
- * Invariant: a place is read by those who are counted in it, and written by one who is alone there.
- * Who cannot enter at once leaves the work to sign.c.
+ * Invariant: a cache entry ("place") has either any number of readers or one writer.  A thread that
+ * cannot enter immediately does not wait, and sign.c verifies without a table.
  */
 #include "crypto/sign_fast.h"
 
@@ -18,9 +17,9 @@
 enum { PLACES = 32, WRITTEN = -1, KEY = 32 };
 
 struct place {
-	atomic_int readers;            /* or WRITTEN */
-	atomic_uint_least64_t name;    /* the key's first bytes, for those who search; 0: nobody's */
-	atomic_bool is_used;           /* since one who wanted a place came by */
+	atomic_int readers;            /* number of readers, or WRITTEN */
+	atomic_uint_least64_t name;    /* the key's first bytes, for lookups; 0: empty */
+	atomic_bool is_used;           /* used since eviction last looked at it */
 	uint8_t key[KEY];
 	bool has_table;
 	struct fast_edwards table;
@@ -64,7 +63,7 @@ static uint64_t name_of(const uint8_t key[static KEY])
 	return name;
 }
 
-/* The key's place, entered; or NULL. */
+/* Finds the key's entry and enters it as a reader; NULL if that fails. */
 static struct place *find(const uint8_t key[static KEY])
 {
 	const uint64_t name = name_of(key);
@@ -96,7 +95,7 @@ bool sign_fast_sum(struct fast_point *out, const uint8_t key[static KEY],
 	return is_found;
 }
 
-/* R, if the signature holds. */
+/* Computes the point that R must equal if the signature is valid. */
 static bool find_r(struct fast_point *out, const uint8_t key[static KEY],
                    const uint8_t sig[static 2 * KEY], const void *message, size_t len)
 {
@@ -123,7 +122,8 @@ bool sign_fast_hold(const uint8_t *const keys[], const uint8_t *const sigs[], si
 	return true;
 }
 
-/* A place that nobody used since the last time, and that is now ours alone; or NULL. */
+/* Second-chance eviction: returns an entry that was not used recently, locked for writing; or
+ * NULL. */
 static struct place *find_room(void)
 {
 	for (size_t tries = 0; tries < (size_t)2 * PLACES; tries++) {
@@ -135,7 +135,7 @@ static struct place *find_room(void)
 	return NULL;
 }
 
-/* The table is made at the second time: most keys sign once. */
+/* A key gets its table only when it is seen again, because most keys sign once. */
 static void make_table(struct place *p, const uint8_t key[static KEY])
 {
 	if (!enter_alone(p))

@@ -1,10 +1,10 @@
 /*
- * sign_many.c: all signatures as one sum, in which each key stands once.
+ * sign_many.c: batch verification of Ed25519 signatures, with one multiplication per distinct key.
  *
- * A signature (R, s) by the key A holds when s B - h A = R.  Each such equation gets a random
- * weight of 128 bits, and the sum of all is checked.  B and every A are in the subgroup of B, and R
- * may be anywhere on the curve.  Within the subgroup a false equation escapes once in 2^128 times.
- * So it remains that every R is in it: fast_edwards_sum_many finds that with the same weights.
+ * A signature (R, s) by the key A is valid if s B - h A = R.  Each equation gets a random 128-bit
+ * weight, and their sum is checked.  Within the prime-order subgroup, a false equation passes with
+ * probability 2^-128.  B and every A are in that subgroup, but R may be any point of the curve, so
+ * fast_edwards_sum_many also checks the subgroup membership of every R, with the same weights.
  */
 #include "crypto/sign_many.h"
 
@@ -15,7 +15,7 @@
 
 #include <string.h>
 
-enum { AT_ONCE = 8 };   /* points that are read */
+enum { AT_ONCE = 8 };   /* points decoded in one call */
 
 void sign_many_begin(struct sign_many *m)
 {
@@ -23,7 +23,7 @@ void sign_many_begin(struct sign_many *m)
 	m->keys_len = 0;
 }
 
-/* SIGN_MANY_KEYS: there is no room for another one. */
+/* The key's index, after adding it if it is new.  SIGN_MANY_KEYS: there is no room. */
 static size_t find_key(struct sign_many *m, const uint8_t key[static SIGN_KEY_BYTES])
 {
 	size_t i = 0;
@@ -81,7 +81,7 @@ bool sign_many_add(struct sign_many *m, const uint8_t *const keys[], const uint8
 	return true;
 }
 
-/* A key that is new here gets its table now (sign_fast.h). */
+/* A key without a table gets one now: sign_fast_note builds it at its second call. */
 static bool sum_of_key(struct fast_point *out, const struct sign_many *m, size_t i)
 {
 	if (sign_fast_sum(out, m->key[i], m->s[i], m->h[i]))
@@ -91,7 +91,7 @@ static bool sum_of_key(struct fast_point *out, const struct sign_many *m, size_t
 	return sign_fast_sum(out, m->key[i], m->s[i], m->h[i]);
 }
 
-/* The left sides of all equations, for keys that are in the subgroup. */
+/* Adds the left sides of all equations.  False if a key is invalid or gets no table. */
 static bool sum_left(struct fast_point *out, const struct sign_many *m)
 {
 	struct fast_point of_key;

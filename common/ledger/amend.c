@@ -1,5 +1,5 @@
 /*
- * amend.c: see amend.h.  Decode and encode of a payload stand next to each other.
+ * amend.c: decodes and encodes the payloads that amend.h declares.
  */
 #include "common/ledger/amend.h"
 
@@ -90,7 +90,7 @@ void amend_card_body(struct writer *w, const struct amend_card *c)
 	writer_u8(w, c->reason);
 }
 
-/* --- the day --------------------------------------------------------------------------------- */
+/* --- closing time ---------------------------------------------------------------------------- */
 
 enum status amend_extend_decode(struct amend_extend *out, const struct tx *tx)
 {

@@ -1,9 +1,9 @@
 /*
- * amend.h: what officials say on a chain of format 2 besides the steps of the day: corrections of
- * the roll, a later closing time, notices, cancellation, decisions, reports (protocol.md §7).
+ * amend.h: the officials' transactions that format 2 added: roll corrections, card changes,
+ * extensions of the closing time, notices, cancellation, decisions and reports (protocol.md §7).
  *
  * Invariant: a decoded struct borrows from the payload, every list is within its limit, and
- * encoding what was decoded gives the same bytes.
+ * encoding a decoded value gives the same bytes.
  */
 #ifndef KALPIS_LEDGER_AMEND_H
 #define KALPIS_LEDGER_AMEND_H
@@ -13,13 +13,13 @@
 
 enum { AMEND_WHOLE = 0xffff, AMEND_REPORTS = 16, AMEND_ATTACHMENT_BYTES = 1 << 20 };
 
-/* A signature of registrar or officer, or of the deputy. */
+/* A signature by the registrar or the officer, or by that official's deputy. */
 struct amend_official {
 	bool is_deputy;
 	const uint8_t *sig;
 };
 
-/* What both sign. */
+/* The signed bytes, with the signatures of both registrar and officer. */
 struct amend_both {
 	const uint8_t *body;
 	size_t body_len;
@@ -28,13 +28,13 @@ struct amend_both {
 };
 
 struct amend_roll {
-	const uint8_t *root;              /* of the roll that it changes */
-	const uint8_t *struck;            /* keys, one behind the other */
-	size_t struck_len;                /* bytes */
-	const uint8_t *added;             /* entries as roll.h encodes them */
-	size_t added_len;                 /* bytes */
+	const uint8_t *root;              /* Merkle root of the roll before the change */
+	const uint8_t *struck;            /* the keys to remove, concatenated */
+	size_t struck_len;                /* in bytes */
+	const uint8_t *added;             /* the entries to add, encoded as in roll.h */
+	size_t added_len;                 /* in bytes */
 	const uint8_t *new_root;
-	uint32_t count;                   /* of the new roll */
+	uint32_t count;                   /* number of entries in the new roll */
 	uint64_t weight_sum;
 	struct amend_both by;
 };
@@ -55,7 +55,7 @@ struct amend_extend {
 	struct tx_cosigned by;
 };
 
-/* A text for each language of the manifest, in its order. */
+/* One text for each language of the manifest, in the manifest's order. */
 struct amend_texts {
 	const uint8_t *text[LIMIT_LANGUAGES];
 	size_t len[LIMIT_LANGUAGES];
@@ -66,7 +66,7 @@ enum notice_kind {
 	NOTICE_CORRECTION = 1,
 	NOTICE_WITHDRAWAL = 2,
 	NOTICE_CALLED_OFF = 3,
-	NOTICE_NAMED = 4                  /* a spare option: its text is the name */
+	NOTICE_NAMED = 4                  /* the text names a placeholder candidate */
 };
 enum decision_kind { DECISION_LOT = 1, DECISION_DECLINED = 2, DECISION_ANNULLED = 3,
                      DECISION_OTHER = 4 };
@@ -75,10 +75,10 @@ enum decision_kind { DECISION_LOT = 1, DECISION_DECLINED = 2, DECISION_ANNULLED 
 struct amend_notice {
 	uint16_t number;
 	uint8_t kind;                     /* enum notice_kind or enum decision_kind */
-	uint16_t contest;                 /* AMEND_WHOLE: the election (decisions alone) */
-	uint16_t option;                  /* AMEND_WHOLE: the contest */
+	uint16_t contest;                 /* AMEND_WHOLE: the whole election (decisions only) */
+	uint16_t option;                  /* AMEND_WHOLE: the whole contest */
 	struct amend_texts texts;
-	const uint8_t *body;              /* what officer and trustees sign */
+	const uint8_t *body;              /* the bytes that the officer and trustees sign */
 	size_t body_len;
 	struct amend_official officer;
 	struct tx_cosigned by;
@@ -86,23 +86,23 @@ struct amend_notice {
 
 struct amend_cancel {
 	const uint8_t *anchor;
-	const uint8_t *successor;         /* an election_id; NULL: none */
+	const uint8_t *successor;         /* id of the replacement election; NULL: none */
 	struct amend_texts texts;
 	struct tx_cosigned by;
 };
 
 struct amend_report {
 	struct report_party by;
-	bool is_about;                    /* false: nobody in particular */
+	bool is_about;                    /* false: the report names no party */
 	struct report_party about;
 	uint8_t number;                   /* below AMEND_REPORTS */
 	const uint8_t *text;              /* SHA-256 of 32 random bytes and the text */
 	uint32_t attachment_len;
-	const uint8_t *attachment;        /* SHA-256 */
+	const uint8_t *attachment;        /* SHA-256 of the attachment */
 	struct tx_signed sig;
 };
 
-/* languages: how many the manifest has. */
+/* `languages` is the number of languages in the manifest. */
 MUST_USE enum status amend_roll_decode(struct amend_roll *out, const struct tx *tx);
 MUST_USE enum status amend_card_decode(struct amend_card *out, const struct tx *tx);
 MUST_USE enum status amend_extend_decode(struct amend_extend *out, const struct tx *tx);
@@ -112,7 +112,8 @@ MUST_USE enum status amend_cancel_decode(struct amend_cancel *out, const struct 
                                       unsigned int languages);
 MUST_USE enum status amend_report_decode(struct amend_report *out, const struct tx *tx);
 
-/* Writing, as in transaction.h: what is signed; then the signatures. */
+/* The *_body functions write the bytes to be signed.  The caller then appends the signatures, as in
+ * transaction.h. */
 void amend_roll_body(struct writer *w, const struct amend_roll *c);
 void amend_card_body(struct writer *w, const struct amend_card *c);
 void amend_extend_body(struct writer *w, const uint8_t anchor[static 32], uint32_t closes);

@@ -1,5 +1,5 @@
 /*
- * transaction_impl.h: how payloads are read; for transaction.c, amend.c and report.c.
+ * transaction_impl.h: payload readers shared by transaction.c, amend.c and report.c.
  */
 #ifndef KALPIS_LEDGER_TRANSACTION_IMPL_H
 #define KALPIS_LEDGER_TRANSACTION_IMPL_H
@@ -8,9 +8,9 @@
 #include "common/ledger/transaction.h"
 
 struct reader tx_payload(const struct tx *tx);
-/* The signature is the last field: the body is all before it. */
+/* Reads the signature, which must be the last field.  The signed body is everything before it. */
 MUST_USE enum status tx_read_signed(struct reader *r, struct tx_signed *out);
-/* The list of trustees is the last field. */
+/* Reads the trustees' signatures, which must be the last field. */
 MUST_USE enum status tx_read_cosigned(struct reader *r, struct tx_cosigned *out);
 
 #endif

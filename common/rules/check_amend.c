@@ -1,7 +1,7 @@
 /*
- * check_amend.c: one check for each act that officials sign (protocol.md §7).
+ * check_amend.c: checks the officials' transactions of amend.h against a snapshot (protocol.md §7).
  *
- * Invariant: every case ends in signatures of those who have the right to this act.
+ * Invariant: except in a draft, every transaction needs the signatures of those entitled to it.
  */
 #include "common/rules/check_amend.h"
 
@@ -12,14 +12,14 @@
 
 #include <string.h>
 
-/* What is looked at: a draft has zeros in the place of its signatures. */
+/* The transaction being checked.  A draft has zeros in place of its signatures. */
 struct look {
 	const struct election_params *p;
 	const struct tx *tx;
 	bool is_draft;
 };
 
-/* The officer's or registrar's signature, or the deputy's where there is one. protocol.md 5.5. */
+/* Verifies the signature of an official or of that official's deputy (protocol.md 5.5). */
 static enum status official_signed(const struct look *l, const uint8_t *body, size_t len,
                                    const struct amend_official *by, const struct card *official,
                                    const struct card *deputy)
@@ -105,7 +105,7 @@ static enum status check_roll_change(const struct look *l)
 			return ST_ORDER;
 	for (size_t at = 0; at < msg.struck_len; at += key_len)
 		if (manifest_is_vacant_key(l->p->manifest, msg.struck + at))
-			return ST_ROLL;   /* it could not return, and `open` needs it (protocol.md 7.20) */
+			return ST_ROLL;   /* `open` needs this key, which could not return (protocol.md 7.20) */
 	if ((st = both_signed(l, &msg.by)) != ST_OK || msg.added_len == 0)
 		return st;
 	return roll_chunk_check(l->p->manifest, NULL, msg.added, msg.added_len);
@@ -133,7 +133,7 @@ static enum status check_card_change(const struct look *l)
 	return group_is_identity(g, &key) ? ST_IDENTITY : ST_OK;
 }
 
-/* --- the day --------------------------------------------------------------------------------- */
+/* --- closing time, notices and cancellation -------------------------------------------------- */
 
 /* protocol.md 7.13. */
 static enum status check_extend(const struct look *l)
@@ -148,7 +148,7 @@ static enum status check_extend(const struct look *l)
 	return cosigned(l, &msg.by);
 }
 
-/* Contest and option are there, or stand for the whole. */
+/* The contest and the option must exist, or be AMEND_WHOLE. */
 static enum status check_place(const struct manifest *m, const struct amend_notice *n)
 {
 	if (n->contest == AMEND_WHOLE)

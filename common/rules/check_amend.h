@@ -1,26 +1,28 @@
 /*
- * check_amend.h: what format 2 has besides, against a snapshot; for check.c and for
- * who prepares it.
+ * check_amend.h: checks the transactions that format 2 added against a snapshot of the state.  Used
+ * by check.c, and by the tools that draft these transactions.
  */
 #ifndef KALPIS_RULES_CHECK_AMEND_H
 #define KALPIS_RULES_CHECK_AMEND_H
 
 #include "common/rules/check.h"
 
-/* roll-change, card-change, extend, notice, cancel, report, decision. */
+/* Checks a roll-change, card-change, extend, notice, cancel, report or decision. */
 MUST_USE enum status check_amend(const struct election_params *p, const struct tx *tx);
-/* All of that but signatures, before officials and trustees have signed; not for a report. */
+/* The same without verifying signatures, for a draft.  Do not use it for a report. */
 MUST_USE enum status check_amend_draft(const struct election_params *p, const struct tx *tx);
-/* protocol.md §7: at least t trustees, none excluded; every signature given must hold. */
+/* Requires the signatures of at least t trustees, none of them excluded.  Every signature present
+ * must be valid (protocol.md §7). */
 MUST_USE enum status check_cosigned(const struct election_params *p, const struct tx *tx,
                                     const struct tx_cosigned *by);
 
-/* Is there such a party?  Kiosks the chain alone knows. */
+/* Does the manifest have this party?  Always true for a kiosk, because only the chain lists
+ * kiosks. */
 bool check_has_party(const struct manifest *m, const struct report_party *p);
-/* The key with which somebody reports: whoever has one in the manifest, excluded trustees too.
- * NULL for anybody else, and for kiosks. */
+/* The key with which this party signs reports, even if it is an excluded trustee.  NULL for a
+ * kiosk, and for a party that the manifest lacks. */
 const uint8_t *check_reporter(const struct manifest *m, const struct report_party *by);
-/* rules_format1.c: evidence, complaint and incident. */
+/* Checks format 1's evidence, complaint and incident transactions (rules_format1.c). */
 MUST_USE enum status check_first_report(const struct election_params *p, const struct tx *tx);
 
 #endif

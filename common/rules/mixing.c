@@ -1,5 +1,5 @@
 /*
- * mixing.c: what the next layer of a list is made of, and whether one is right: see mixing.h.
+ * mixing.c: chooses the mixers, and builds and verifies the statement of the next mix step.
  */
 #include "common/rules/mixing.h"
 

@@ -1,9 +1,9 @@
 /*
- * rules_day.c: what may happen on a chain of format 2 besides the steps of the day: corrections of
- * the roll, late ballots, notices, cancellation, decisions, reports (protocol.md §7).
+ * rules_day.c: state transitions that format 2 added: roll corrections, late ballots, notices,
+ * cancellation, decisions and reports (protocol.md §7).
  *
- * Invariant: a key that left the roll never returns; a number of a notice, a decision or a report
- * is used once.
+ * Invariant: a key that left the roll never returns, and each number of a notice, a decision or a
+ * report is used once.
  */
 #include "common/rules/state.h"
 
@@ -23,7 +23,7 @@ static void drop_roll(void *object)
 	roll_free(object);
 }
 
-/* This key was on the roll. */
+/* Records that this key has left the roll. */
 static enum status put_former(struct election *e, const uint8_t *key)
 {
 	uint8_t hash[HASH256_BYTES];
@@ -40,7 +40,8 @@ bool election_was_card(const struct election *e, const uint8_t *key)
 	return index_find(&e->former, hash) != NULL;
 }
 
-/* By unit: entries of roll under these keys, each with `stride` bytes, are struck, or added. */
+/* Counts the removed or added roll entries for each unit.  `keys` holds one record of `stride`
+ * bytes per entry, which begins with the entry's key. */
 static enum status count_units(struct election *e, const struct roll *roll, const uint8_t *keys,
                                size_t len, size_t stride, bool is_struck)
 {
@@ -123,11 +124,11 @@ enum status rule_card_change(struct election *e, const struct tx *tx)
 		return st;
 	e->now.roll = roll;
 	e->now.cards[msg.reason - 1]++;
-	e->now.step_over = true;   /* who may vote has changed: a new snapshot */
+	e->now.step_over = true;   /* the roll has changed, so a new snapshot is needed */
 	return ST_OK;
 }
 
-/* --- the day --------------------------------------------------------------------------------- */
+/* --- closing time and late ballots ----------------------------------------------------------- */
 
 /* protocol.md 7.13. */
 enum status rule_extend(struct election *e, const struct tx *tx)
@@ -151,7 +152,7 @@ uint64_t election_finish_time(const struct election *e)
 	return closed == 0 ? 0 : closed + e->m->day.finish_minutes;
 }
 
-/* protocol.md 7.13: may a block of this time hold a ballot that nobody listed? */
+/* May the current block hold a ballot that no close-of-poll report lists (protocol.md 7.13)? */
 static bool is_in_time(const struct election *e)
 {
 	const uint64_t end = election_finish_time(e);
@@ -197,7 +198,7 @@ enum status rule_waiting(struct election *e, const struct tx_closing *msg,
 		return ST_OK;
 	if (!is_in_time(e) && msg->by.count == 0)
 		return ST_THRESHOLD;
-	/* Behind `end` no ballot comes, listed or not. */
+	/* After `end` no ballot is accepted, whether it is listed or not. */
 	for (size_t i = 0; e->now.phase == PHASE_CLOSED && i < msg->waiting_len; i++) {
 		st = index_put(&e->listed, e->journal, msg->waiting + i * TX_HASH_BYTES);
 		if (st != ST_OK && st != ST_DUPLICATE)   /* another kiosk may have listed it */
@@ -259,7 +260,7 @@ enum status rule_owing(const struct election *e, const struct tx_end *msg)
 	return ST_OK;
 }
 
-/* --- words ----------------------------------------------------------------------------------- */
+/* --- notices, decisions and reports ---------------------------------------------------------- */
 
 /* Appends to a list of len entries, for kiosks and the result.  The state hash does not cover the
  * list, but it covers the ids of these transactions. */
@@ -293,7 +294,8 @@ static enum status keep_notice(struct election *e, struct state_notice **list, s
 	return ST_OK;
 }
 
-/* protocol.md 7.16: the next spare option, before anybody votes, and where every name is kept. */
+/* A notice must name the next unnamed placeholder candidate, before the polls open and within the
+ * limit on notices (protocol.md 7.16). */
 static enum status may_name(const struct election *e, const struct amend_notice *msg)
 {
 	if (e->now.phase >= PHASE_OPEN)
@@ -342,7 +344,7 @@ enum status rule_decision(struct election *e, const struct tx *tx)
 /* protocol.md 7.17 */
 enum status rule_cancel(struct election *e, const struct tx *tx)
 {
-	(void)tx;   /* what it says was checked: check_amend.c */
+	(void)tx;   /* check_amend.c has validated the payload */
 	return rule_enter(e, PHASE_CANCELLED);
 }
 
@@ -351,7 +353,7 @@ bool rule_has_party(const struct election *e, const struct report_party *p)
 	return p->role == PARTY_KIOSK ? e->devices[p->index].id.known : check_has_party(e->m, p);
 }
 
-/* Which numbers of reports by one about another are used: a bit each. */
+/* The bit set of the report numbers that `by` has used for reports about `about`. */
 static uint16_t *numbers_of(const struct election *e, const struct report_party *by,
                             const struct report_party *about)
 {

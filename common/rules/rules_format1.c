@@ -1,11 +1,10 @@
 /*
- * rules_format1.c: evidence, complaints and incidents, which only chains of format 1 have: what
- * they prove, and the rules of the chain about them (protocol.md B10 to B12).
+ * rules_format1.c: checks and state transitions for evidence, complaints and incidents, which exist
+ * only in format 1 (protocol.md B10 to B12).
  *
- * Nothing here touches the phase, the roll, the ballots or the sums; none of it enters the state
- * hash.
+ * Nothing here changes the phase, the roll, the ballots or the tally, or enters the state hash.
  *
- * Invariant: what is remembered is bounded by the quotas of limits.h, whatever is sent.
+ * Invariant: the quotas of limits.h bound the memory used, whatever is submitted.
  */
 #include "common/rules/state.h"
 
@@ -17,7 +16,7 @@
 
 _Static_assert((int)EVIDENCE_CAST_AND_TESTED < (int)STATE_OFFENCES, "a counter for each kind");
 
-/* --- what is proved -------------------------------------------------------------------------- */
+/* --- checks against the snapshot ------------------------------------------------------------- */
 
 static enum status check_shown(const struct election_params *p, const struct tx *tx)
 {
@@ -39,7 +38,8 @@ static enum status check_about(const struct election_params *p, const struct tx 
 
 	if (st != ST_OK)
 		return st;
-	return check_has_party(p->manifest, &t.about) ? ST_OK : ST_ROLE;   /* a kiosk: rule_complaint */
+	return check_has_party(p->manifest, &t.about) ? ST_OK : ST_ROLE;   /* rule_complaint checks
+	                                                                    * kiosks */
 }
 
 enum status check_first_report(const struct election_params *p, const struct tx *tx)
@@ -57,13 +57,14 @@ enum status check_first_report(const struct election_params *p, const struct tx 
 	m = check_message(p, tx->type, sig.body, sig.body_len);
 	if ((st = sign_verify(key, sig.sig, &m)) != ST_OK)
 		return st;
-	/* The signature first: nobody buys a judgement with bytes that nobody answers for. */
+	/* The signature is verified first, so that strangers cannot trigger the costly evidence
+	 * check. */
 	if (tx->type == TX_EVIDENCE)
 		return check_shown(p, tx);
 	return tx->type == TX_COMPLAINT ? check_about(p, tx) : ST_OK;
 }
 
-/* --- what may stand there -------------------------------------------------------------------- */
+/* --- state transitions ----------------------------------------------------------------------- */
 
 static enum status count_up(struct election *e, uint8_t *counter, unsigned int max)
 {
@@ -99,7 +100,7 @@ enum status rule_evidence(struct election *e, const struct tx *tx)
 	return count_up(e, &e->reports->evidence[party_slot(&t.by)][a.kind], LIMIT_EVIDENCE_BY);
 }
 
-/* What was said is on the chain once, however often and by whomever it is sent again. */
+/* Records the hash of the signed body, so that the same statement is accepted only once. */
 static enum status take_statement(struct election *e, enum tx_type type,
                                   const struct tx_signed *sig)
 {

@@ -1,9 +1,9 @@
 /*
- * rules_mixing.c: which ballots are mixed, and by whom, as rules of the chain
- * (docs/spec/ranked.md 6).
+ * rules_mixing.c: state transitions of the mixnet: which ballots are mixed, and by whom
+ * (docs/spec/ranked.md 6).  A "layer" is one trustee's mix step.
  *
- * Invariant: a layer counts when each list has it; until then the next one is made of the one
- * before.  Whoever begins anew begins with the ballots.
+ * Invariant: a step takes effect only once it is on the chain for every list.  A new turn starts
+ * again from the original ballots.
  */
 #include "common/rules/mixing.h"
 #include "common/rules/state.h"
@@ -23,7 +23,7 @@ static void drop_tally(void *object)
 	tally_free(object);
 }
 
-/* The live ballots in the order of the roll. */
+/* The ballots that count, in the order of the roll. */
 static void list_ballots(const struct election *e, struct tally_ballot *out)
 {
 	const size_t key_len = group_element_len(e->m->suite);
@@ -55,7 +55,7 @@ enum status rule_tally(struct election *e)
 	return st == ST_OK ? state_own(e, e->now.tally, drop_tally) : st;
 }
 
-/* Room for another layer of each list. */
+/* Allocates one slot per list for the next mix step. */
 static enum status await_layer(struct election *e)
 {
 	struct state_mixing *x = &e->now.mixing;
@@ -91,7 +91,8 @@ enum status rule_mixers(struct election *e, const struct tx *tx)
 	return rule_begin_mixing(e, msg.turn, msg.members);
 }
 
-/* What the next layer is made of; behind the last one the numbers, big-endian. */
+/* Stores the step's output: the ciphertexts that the next step mixes or, after the last step, the
+ * decrypted numbers in big-endian order. */
 static enum status keep_layer(struct election *e, struct params_blob *out, const struct tx_mix *msg,
                               const struct thdec_list *list)
 {
@@ -103,7 +104,7 @@ static enum status keep_layer(struct election *e, struct params_blob *out, const
 
 	if (bytes == NULL)
 		return ST_NO_MEMORY;
-	assert(msg->message_len >= bytes_len);   /* its check held */
+	assert(msg->message_len >= bytes_len);   /* the step has been verified */
 	if (is_last)
 		memcpy(bytes, msg->message + msg->message_len - bytes_len, bytes_len);
 	else

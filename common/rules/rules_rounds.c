@@ -1,12 +1,12 @@
 /*
- * rules_rounds.c: how a step of the key ceremony ends (protocol.md §6).
+ * rules_rounds.c: ends a step of the key ceremony, in formats that can repeat it (protocol.md §6).
  *
- * Whoever is excluded in the steps deal or complain holds parts that others dealt.  So that round
- * gives no key, and those left begin another.  In format 3 whoever was silent in the step complain
- * may complain until `open`, with the same consequence (protocol.md 6.9).
+ * A trustee who is excluded in the deal or complain step already holds secret shares.  That round
+ * therefore yields no key, and the remaining trustees start another.  From format 3 on, a trustee
+ * who was silent in the complain step may complain until `open`, with the same result (6.9).
  *
- * Invariant: nobody who was dealt a part of the key that stands was excluded, and no published
- * value touches a part of it.
+ * Invariant: no holder of a share of the final key is excluded, and no published value reveals
+ * such a share.
  */
 #include "common/rules/state.h"
 
@@ -38,7 +38,7 @@ static void begin_round(struct election *e)
 	now->phase = PHASE_COMMIT;
 }
 
-/* The keys follow from the deals alone; lists without complaints confirm them (6.5). */
+/* The public keys follow from the deals alone.  An empty list of complaints confirms them (6.5). */
 static enum status end_deals(struct election *e)
 {
 	enum status st = rule_read_deals(e);
@@ -96,7 +96,8 @@ void rounds_params(struct dkg_params *out, const struct state_now *now)
 
 	if (!out->rounds)
 		return;
-	/* Before they are known, whoever may still become one: a commit is the same for all sets. */
+	/* During the commit step the members are not known yet, so every trustee who is not excluded
+	 * counts as one.  A commitment does not depend on the set. */
 	out->members = now->phase == PHASE_COMMIT ? all & (trustee_set)~now->excluded : now->members;
 	memcpy(out->round_start, now->round_start, sizeof(out->round_start));
 }

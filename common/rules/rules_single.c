@@ -1,6 +1,6 @@
 /*
- * rules_single.c: the key ceremony of one round, whose last step is a confirmation by each trustee:
- * that of Belenios elections, and of format 1 (protocol.md B4 to B8).
+ * rules_single.c: the single-round key ceremony of format 1 and of Belenios elections, in which
+ * each trustee confirms the result in a last step (protocol.md B4 to B8).
  */
 #include "common/rules/state.h"
 
@@ -26,7 +26,8 @@ enum status rule_confirm(struct election *e, const struct tx *tx)
 	return state_blob(e, &e->now.key_proof[msg.trustee - 1], msg.key_proof, msg.key_proof_len);
 }
 
-/* protocol.md §6: the complaints are in; dealers and complainers at fault go; the keys follow. */
+/* Judges the complaints, excludes the dealers and complainers at fault, and computes the public
+ * keys (protocol.md §6). */
 static enum status end_complaints(struct election *e)
 {
 	struct hash h;
@@ -50,7 +51,7 @@ static void drop_belenios(void *object)
 	bel_election_free(object);
 }
 
-/* The joint key stands, and so does the election as Belenios writes it. */
+/* The election public key is now fixed, so a Belenios election's description can be built. */
 static enum status end_confirms(struct election *e)
 {
 	enum status st;

@@ -1,11 +1,11 @@
 /*
  * state_marshal.c: serialises an election's state for the verification cache.
  *
- * What is small is passed as it lies in memory.  What it points to follows, or is made anew from
- * the rest: snapshot, tally and the setup of ballots.
+ * Each pass_* function both writes and reads, depending on t->is_reading.  Structs are copied as
+ * raw memory, followed by the data that they point to.  The snapshot, the tally and the ballot
+ * setup are recomputed instead.
  *
- * Invariant: a state that was read gives the digest, and the hash of the snapshot, with which it
- * was written.
+ * Invariant: a state that was read has the same digest and snapshot hash as when it was written.
  */
 #include "common/rules/state.h"
 
@@ -25,9 +25,9 @@ bool election_is_lasting(const struct election *e)
 	       !manifest_is_belenios(e->m) && e->blocks_len == 0 && !e->begun;
 }
 
-/* --- pieces ---------------------------------------------------------------------------------- */
+/* --- fields ---------------------------------------------------------------------------------- */
 
-/* What was read belongs to the state. */
+/* When reading, makes the state the owner of a newly allocated object. */
 static void own(struct election *e, struct marshal *t, void *object, void (*drop)(void *object))
 {
 	if (t->is_reading && object != NULL) {
@@ -104,7 +104,7 @@ static void pass_devices(struct election *e, struct marshal *t)
 
 /* --- votes ----------------------------------------------------------------------------------- */
 
-/* All that is kept of live ballots lies in one piece. */
+/* When reading, the stored bytes of all ballots that count go into one allocation. */
 static void pass_kept(struct election *e, struct marshal *t)
 {
 	size_t len = 0, at = 0;
@@ -156,7 +156,7 @@ static void pass_sums(struct election *e, struct marshal *t)
 	}
 }
 
-/* Layers, each list by itself. */
+/* One mix step's output, as one blob per list. */
 static struct params_blob *pass_layer(struct election *e, struct marshal *t,
                                       struct params_blob *made)
 {
@@ -178,14 +178,14 @@ static void pass_mixing(struct election *e, struct marshal *t)
 	x->next = pass_layer(e, t, x->next);
 }
 
-/* --- what is made anew ----------------------------------------------------------------------- */
+/* --- recomputed parts ------------------------------------------------------------------------ */
 
 static void drop_setup(void *object)
 {
 	ballot_setup_free(object);
 }
 
-/* The snapshot of a final state shares the sums of the one before it. */
+/* A final state's snapshot shares the tally of the previous snapshot, so that one is made first. */
 static enum status make_rest(struct election *e)
 {
 	enum election_phase phase = e->now.phase;
@@ -214,9 +214,9 @@ static void pass_result(struct election *e, struct marshal *t)
 		t->st = ST_FORMAT;
 }
 
-/* --- the whole ------------------------------------------------------------------------------- */
+/* --- the whole state ------------------------------------------------------------------------- */
 
-/* What points elsewhere is not worth reading. */
+/* Pointers that were read from the cache are meaningless, so they are cleared. */
 static void pass_now(struct election *e, struct marshal *t)
 {
 	struct state_now *now = &e->now;
@@ -227,7 +227,7 @@ static void pass_now(struct election *e, struct marshal *t)
 	now->keys = NULL;
 	now->belenios = NULL;
 	now->notice = NULL;
-	now->roll_chunks = NULL;      /* of use until the roll is whole */
+	now->roll_chunks = NULL;      /* needed only until the roll is complete */
 	now->roll = NULL;
 	now->ballots = NULL;
 	now->tally = NULL;
@@ -286,7 +286,7 @@ static void pass_all(struct election *e, struct marshal *t)
 
 enum status election_write(const struct election *e, struct marshal *t)
 {
-	struct election *mine = (struct election *)(uintptr_t)e;   /* writing changes nothing */
+	struct election *mine = (struct election *)(uintptr_t)e;   /* writing does not modify it */
 	uint8_t params[32];
 
 	assert(election_is_lasting(e));
@@ -297,7 +297,7 @@ enum status election_write(const struct election *e, struct marshal *t)
 	return t->st;
 }
 
-/* Is it the state that was written? */
+/* Compares the recomputed hashes with those that were written. */
 static enum status compare(const struct election *e, const uint8_t params[static 32])
 {
 	struct election_digest d = { .log_size = e->now.log.size };

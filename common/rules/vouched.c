@@ -1,5 +1,5 @@
 /*
- * vouched.c: see vouched.h: each ballot is decoded once, and the points of several together.
+ * vouched.c: decodes each ballot once, and decompresses the points of several ballots in batches.
  */
 #include "common/rules/vouched.h"
 
@@ -10,15 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { TOGETHER = 64 };   /* points */
+enum { TOGETHER = 64 };   /* points per batch */
 
 struct vouched {
 	struct tx tx[LIMIT_BLOCK_ITEMS];
-	enum status result[LIMIT_BLOCK_ITEMS];   /* ST_OK, all of them */
+	enum status result[LIMIT_BLOCK_ITEMS];   /* always ST_OK */
 	struct verdict verdict[LIMIT_BLOCK_ITEMS];
 	struct choices *read[LIMIT_BLOCK_ITEMS];
 	size_t len, taken;
-	struct element *point[TOGETHER];         /* still to be decoded */
+	struct element *point[TOGETHER];         /* the batch that awaits decoding */
 	const uint8_t *bytes[TOGETHER];
 	size_t points;
 };
@@ -74,7 +74,7 @@ static enum status read_ballot(struct vouched *v, const struct manifest *m, size
 		return st;
 	memcpy(v->verdict[at].id, b.id, sizeof(b.id));
 	if (b.body.ciphertexts == NULL)
-		return ST_OK;   /* of a Belenios election: the rulebook reads its text */
+		return ST_OK;   /* a Belenios ballot: the state transition parses its text */
 	len = b.body.ciphertexts_len;
 	read = malloc(sizeof(*read) + len * sizeof(read->at[0]));
 	if (read == NULL)

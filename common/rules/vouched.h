@@ -1,9 +1,9 @@
 /*
- * vouched.h: blocks that a quorum vouches for, read for the rulebook without checking their proofs
- * and signatures again.
+ * vouched.h: decodes blocks that a quorum has certified, for the state-transition function, without
+ * verifying their proofs and signatures again.
  *
- * Invariant: what is not a transaction, or not of its type, is refused here as by a check; and all
- * else that the rulebook refuses it still refuses.
+ * Invariant: a malformed transaction is refused here as a full check would refuse it, and the
+ * state-transition function still applies all of its own rules.
  */
 #ifndef KALPIS_RULES_VOUCHED_H
 #define KALPIS_RULES_VOUCHED_H
@@ -16,15 +16,15 @@ MUST_USE enum status vouched_new(struct vouched **out);
 void vouched_free(struct vouched *v);
 
 /*
- * The items of a body, behind those that were read before: as many as fit, which is a whole block
- * at least.  body stays until vouched_reset.  ST_AGAIN: it does not fit, and nothing was read.
+ * Appends the transactions of one block.  An empty batch always has room for a whole block.  `body`
+ * must stay valid until vouched_reset.  ST_AGAIN: the block does not fit, and nothing was added.
  */
 MUST_USE enum status vouched_add(struct vouched *v, const struct manifest *m, uint32_t n_items,
                                  const uint8_t *body, size_t body_len);
-/* No more: the points of all that was added. */
+/* Decodes the remaining points.  Call it after the last vouched_add. */
 MUST_USE enum status vouched_end(struct vouched *v, const struct manifest *m);
-/* Of these the first n_items that were not taken, for chain_accept_checked in the state that p is
- * of. */
+/* Takes the next n_items transactions, for chain_accept_checked.  p is the snapshot of the state to
+ * which they will be applied. */
 struct chain_checked vouched_next(struct vouched *v, const struct election_params *p,
                                   uint32_t n_items);
 void vouched_reset(struct vouched *v);

@@ -1,4 +1,4 @@
-/* belenios_context.c: see belenios_context.h. */
+/* belenios_context.c: writes the JSON texts that a Belenios threshold trustee signs. */
 #include "crypto/belenios/belenios_context.h"
 
 #include <assert.h>
@@ -37,12 +37,12 @@ size_t belenios_context_text(const struct group *g, char out[static BELENIOS_CON
 	put_number(out, &len, index);
 	put(out, &len, "},");
 	(void)belenios_cert_text(g, keys, &c->verification[index - 1], &c->encryption[index - 1]);
-	put(out, &len, keys + 1);   /* behind its bracket */
+	put(out, &len, keys + 1);   /* skip its opening brace */
 	out[len] = '\0';
 	return len;
 }
 
-/* Nothing in a certificate but quotes wants escaping. */
+/* Quotes are the only characters in a certificate that need escaping. */
 static void put_escaped(char *out, size_t *len, const char *text)
 {
 	for (; *text != '\0'; text++) {

@@ -1,5 +1,5 @@
 /*
- * spelling.c: chooses between decimal and hexadecimal by the group.
+ * spelling.c: writes and parses elements in decimal or hexadecimal, depending on the group.
  */
 #include "crypto/belenios/spelling.h"
 
@@ -10,7 +10,7 @@ static bool is_point(const struct group *g)
 	return g == group_ed25519();
 }
 
-/* The bytes of a point in the order that we read numbers in: the last one first. */
+/* Writes the point's encoding in reverse byte order, that is, as a big-endian number. */
 static size_t point_write(const struct group *g, char *out, const struct element *a)
 {
 	static const char HEX[] = "0123456789abcdef";

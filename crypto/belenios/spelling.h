@@ -1,21 +1,22 @@
 /*
- * spelling.h: elements as Belenios writes and hashes them: those of a modp group in decimal
- * (decimal.h), points of Ed25519 as 64 hexadecimal digits (belenios.md, "Ed25519").
+ * spelling.h: the text form in which Belenios writes and hashes group elements: decimal for a modp
+ * group (decimal.h), and 64 hexadecimal digits for Ed25519 (belenios.md, "Ed25519").
  *
- * Invariant: an element has one spelling, so reading and then writing gives the same characters.
+ * Invariant: the form is canonical, so parsing and then writing gives the same characters.
  */
 #ifndef KALPIS_BELENIOS_SPELLING_H
 #define KALPIS_BELENIOS_SPELLING_H
 
 #include "crypto/group/decimal.h"
 
-/* Number of characters written, without the NUL. */
+/* Returns the number of characters written, without the NUL. */
 size_t spelling_write_var(const struct group *g, char out[static DECIMAL_TEXT],
                           const struct element *a);
-/* A member of the group.  ST_FORMAT, ST_ELEMENT; *out is the identity on failure. */
+/* Parses an element and checks its group membership.  ST_FORMAT or ST_ELEMENT on failure, and *out
+ * is then the identity. */
 MUST_USE enum status spelling_read_var(const struct group *g, struct element *out,
                                        const char *text, size_t len);
-/* The same, but that it may be a candidate (decimal.h) where there are such. */
+/* The same, but in a modp group the membership check is left to the caller (decimal.h). */
 MUST_USE enum status spelling_candidate_read_var(const struct group *g, struct element *out,
                                                  const char *text, size_t len);
 

@@ -1,8 +1,9 @@
 /*
- * group_terms.c: terms of large sums over public data, in as little memory as the group can keep
- * them; see group.h.
+ * group_terms.c: stores the terms of a large multi-scalar multiplication over public data
+ * (group.h).
  *
- * Invariant: what is kept is the group's own form, or elements and behind them scalars.
+ * The memory holds the group's own compact terms if it has such a form.  Otherwise it holds all
+ * elements, followed by all scalars.
  */
 #include "crypto/group/group_impl.h"
 #include "crypto/mem.h"
@@ -25,7 +26,7 @@ static void *own(const struct group_terms *t, size_t at)
 	return (unsigned char *)t->mem + at * t->each;
 }
 
-/* 0: the group has no form of its own. */
+/* The size of one compact term; 0 if the group has no such form. */
 static size_t each(const struct group *g, size_t room)
 {
 	return g->term_bytes == NULL ? 0 : g->term_bytes(g, room);

@@ -1,7 +1,7 @@
 /*
- * power_impl.h: what power.c and power_quad.c share.  Private to them.
+ * power_impl.h: declarations shared by power.c and power_quad.c, and private to them.
  *
- * Invariant: both ways give the same sums; power_sums_var chooses.
+ * Invariant: both implementations give the same results.  power_sums_var chooses between them.
  */
 #ifndef KALPIS_GROUP_POWER_IMPL_H
 #define KALPIS_GROUP_POWER_IMPL_H
@@ -11,12 +11,13 @@
 
 enum {
 	POWER_TEETH = 8,
-	POWER_BLOCK_LEN = (1 << POWER_TEETH) - 1   /* entry 0, the identity, is not kept */
+	POWER_BLOCK_LEN = (1 << POWER_TEETH) - 1   /* entry 0, the identity, is not stored */
 };
 
 /*
- * A table.  The bits of k stand in POWER_TEETH rows; the columns fall into blocks of block_len.
- * Entry i of block b is the sum, over the bits j of i, of 2^(j row_len + b block_len) base.
+ * The shape of a fixed-base comb table.  The scalar's bits are arranged in POWER_TEETH rows of
+ * row_len bits, and the columns are divided into blocks of block_len.  Entry i of block b is the
+ * sum, over the set bits j of i, of 2^(j * row_len + b * block_len) * base.
  */
 struct power_comb {
 	size_t row_len;
@@ -36,7 +37,7 @@ static inline uint32_t power_bit(const uint64_t *words, size_t bits, size_t pos)
 	return pos < bits ? (uint32_t)(words[pos / 64] >> pos % 64 & 1) : 0;
 }
 
-/* The entry for column r of block b, plus 1; 0: the identity. */
+/* The table entry for column r of block b, counted from 1; 0 means the identity. */
 size_t power_comb_index(const struct group *g, const struct power_comb *c, const struct scalar *k,
                         size_t b, size_t r);
 

@@ -1,9 +1,9 @@
 /*
- * power_quad.c: the sums of power.h, with four products at once (quad.h).
+ * power_quad.c: the multi-exponentiations of power.h, with four multiplications in parallel
+ * (quad.h).  Several results are computed in lockstep, to keep the four lanes busy.
  *
- * Sums go in step: whichever product of one comes next, those of the others are worked out beside.
- *
- * Invariant: a struct part's number is only read when is_there; else it stands for the identity.
+ * Invariant: a struct part's number is read only if is_there.  Otherwise it represents the
+ * identity.
  */
 #include "crypto/group/power_impl.h"
 
@@ -12,12 +12,12 @@
 
 enum {
 	WINDOW_MAX = 5,
-	KEPT = 8,                    /* powers of a base that are there at once */
+	KEPT = 8,                    /* successive squares of a base that are kept */
 	JOBS_MAX = 2 * POWER_SUMS_MAX + POWER_BASES_MAX,
 	BUCKETS = 2 * POWER_SUMS_MAX << (WINDOW_MAX - 1)
 };
 
-/* A product in the making. */
+/* A running product. */
 struct part {
 	struct quad_number *n;
 	bool is_there;
@@ -59,15 +59,16 @@ void power_quad_table(const struct quad_prime *prime, const struct group *g,
 	quad_end(&q);
 }
 
-/* --- one chain for each base ----------------------------------------------------------------- */
+/* --- one chain of squarings per base --------------------------------------------------------- */
 
-/* One multiple of a base: its powers are gathered by the odd digits that they belong to. */
+/* One exponentiation of a base.  Each square of the base is multiplied into the bucket of the odd
+ * digit that starts at its bit. */
 struct job {
 	const uint64_t *words;
 	size_t base;
 	struct quad_number *bucket;
-	uint32_t used;              /* bit i: bucket i, of digit 2i + 1 */
-	size_t next;                /* where the digits so far end */
+	uint32_t used;              /* bit i: bucket i, for the digit 2i + 1, is in use */
+	size_t next;                /* the first bit after the last digit */
 	struct part running, sum;
 };
 
@@ -92,7 +93,7 @@ static void job_add(struct room *r, const uint64_t *words, size_t base)
 	r->jobs++;
 }
 
-/* An odd digit that begins at pos, if one does, takes that power of the base. */
+/* If an odd digit starts at bit pos, multiplies base^(2^pos) into that digit's bucket. */
 static void gather(struct quad *q, struct room *r, struct job *j, size_t bits, size_t pos)
 {
 	uint32_t digit = 0;
@@ -123,7 +124,7 @@ static void chains_run(struct quad *q, struct room *r, size_t bases_len, size_t 
 	}
 }
 
-/* 1 bucket[0] + 3 bucket[1] + 5 bucket[2] + ...: twice a running sum of running sums, and one. */
+/* Computes bucket[0] * bucket[1]^3 * bucket[2]^5 * ..., with two running products. */
 static void buckets_add(struct quad *q, struct room *r)
 {
 	for (size_t i = (size_t)1 << (r->window - 1); i-- > 0;) {
@@ -142,9 +143,9 @@ static void buckets_add(struct quad *q, struct room *r)
 			times(q, &j->sum, j->running.n);
 }
 
-/* --- sums ------------------------------------------------------------------------------------ */
+/* --- results --------------------------------------------------------------------------------- */
 
-/* What column r of block b holds for table t of each sum. */
+/* Multiplies each result by the entry of its table t for column r of block b. */
 static void column_add(struct quad *q, const struct group *g, struct part *parts,
                        const struct power_sum *sums, size_t len, size_t t, size_t b, size_t r)
 {
@@ -178,7 +179,7 @@ static void tables_add(struct quad *q, const struct group *g, struct part *parts
 	}
 }
 
-/* Each in its form outside; one is written where there is nothing. */
+/* Converts the products to group elements.  An empty product becomes 1. */
 static void write_all(struct quad *q, struct element *const out[], struct part *parts, size_t len)
 {
 	struct quad_number *from[JOBS_MAX];
@@ -209,7 +210,8 @@ static void jobs_make(const struct group *g, struct room *r, const struct power_
 			job_add(r, g->modp->q, b);
 }
 
-/* jobs: of the order of the group times those bases for which it must give the identity. */
+/* Sets is_member for each base.  `jobs` holds base^q for the bases that need it, which is 1 for a
+ * member of the subgroup. */
 static void members_tell(struct quad *q, const struct group *g, struct power_base *bases,
                          size_t bases_len, struct job *jobs)
 {

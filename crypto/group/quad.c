@@ -1,7 +1,8 @@
 /*
- * quad.c: four numbers side by side, in limbs that floating-point units multiply exactly.
+ * quad.c: converts numbers to the floating-point limbs of quad.h, and queues their multiplications.
  *
- * Invariant: what is offered gave, on this processor, the products that group_modp_var.c gives.
+ * Invariant: a prime is offered only if a test on this processor gave the same products as
+ * group_modp_var.c.
  */
 #include "crypto/group/quad.h"
 
@@ -20,7 +21,7 @@ enum {
 
 /* --- limbs ----------------------------------------------------------------------------------- */
 
-/* Limbs nearest to 0, but for the last one. */
+/* Converts to signed limbs centred on 0.  The last limb keeps the remainder. */
 static void limbs_of(double out[QUAD_LIMBS], const mp_limb_t a[MODP_LIMBS])
 {
 	const int64_t half = (int64_t)1 << (QUAD_BITS - 1);
@@ -43,7 +44,7 @@ static void limbs_of(double out[QUAD_LIMBS], const mp_limb_t a[MODP_LIMBS])
 	}
 }
 
-/* a below 0 or above p comes back into 0..p-1. */
+/* Converts back, and reduces into 0..p-1.  The input may be negative or above p. */
 static void number_of(mp_limb_t out[MODP_LIMBS], const double a[QUAD_LIMBS], const struct modp *m)
 {
 	mp_limb_t x[WORDS] = {0};
@@ -61,7 +62,7 @@ static void number_of(mp_limb_t out[MODP_LIMBS], const double a[QUAD_LIMBS], con
 		if (shift > 64 - QUAD_BITS)
 			x[word + 1] |= low >> (64 - shift);
 	}
-	/* carry is -1 or 0: of the number, which ends in the middle of the last word */
+	/* carry is -1 or 0: the sign, which is extended over the rest of the last word. */
 	x[WORDS - 1] |= (uint64_t)carry << (i * QUAD_BITS % 64);
 	while (x[WORDS - 1] >> 63 != 0)
 		x[WORDS - 1] += mpn_add_n(x, x, m->p, MODP_LIMBS);
@@ -126,7 +127,7 @@ void quad_mul(struct quad *q, struct quad_number *out, const struct quad_number 
 		quad_end(q);
 }
 
-/* Now out may be overwritten. */
+/* Runs the queued multiplications if they read or write `out`, so that it may be overwritten. */
 static void settle(struct quad *q, const struct quad_number *out)
 {
 	wait_for(q, out);
@@ -174,7 +175,7 @@ static void same_of(struct quad_same *out, const mp_limb_t a[MODP_LIMBS])
 			out->limb[i][k] = limb[i];
 }
 
-/* (k p + 1) / 2^(50 cleared): a limb of k p is added to clear each of the lowest limbs of 1. */
+/* Computes (k p + 1) / 2^(50 cleared), with k chosen limb by limb so that the division is exact. */
 static void make_above(struct quad_same *out, const struct modp *m, int cleared)
 {
 	mp_limb_t x[WORDS] = {1};
@@ -187,7 +188,8 @@ static void make_above(struct quad_same *out, const struct modp *m, int cleared)
 	same_of(out, x);
 }
 
-/* x R_64 is a stands-for-x of group_modp.h; here it is x R, which is 4 x R_64. */
+/* group_modp.h uses the Montgomery radix 2^2048.  Here it is 2^2050, so conversion multiplies by
+ * 4. */
 static void make_prime(struct quad_prime *prime, const struct modp *m)
 {
 	const int64_t half = (int64_t)1 << (QUAD_BITS - 1);
@@ -214,7 +216,7 @@ static void make_prime(struct quad_prime *prime, const struct modp *m)
 	limbs_of(prime->into.limb, x);
 }
 
-/* Does it say what modp_add_var says? */
+/* Does a chain of multiplications give the same result as modp_add_var? */
 static bool agrees(const struct quad_prime *prime, const struct group *g)
 {
 	struct element have, want, factor, *const to = &have;

@@ -1,12 +1,12 @@
 /*
- * quad_avx2.c: the products of quad.h, one in each lane.
+ * quad_avx2.c: the Montgomery multiplication of quad.h, one in each AVX2 lane.
  *
- * A column holds what weighs 2^(50 k).  Halves of products are read as integers from the bits of
- * doubles: WHOLE + low and SPLIT + high.  What WHOLE and SPLIT add up to is known for each column
- * beforehand, and taken away where the column begins.
+ * Column k has the weight 2^(50 k).  The halves of a product are read as integers from the bit
+ * patterns of two doubles, WHOLE + low and SPLIT + high.  The total of these offsets is known for
+ * each column, and is subtracted in the column's initial value.
  *
- * Invariant: at most four products are added up before the upper half is read, and four lower
- * halves: 4 * 2^98 fits beside SPLIT, and 4 * 2^49 beside WHOLE.
+ * Invariant: at most four products are accumulated in a pair of doubles.  Adding 4 * 2^98 to SPLIT,
+ * or 4 * 2^49 to WHOLE, leaves the exponent unchanged.
  */
 #include "crypto/group/quad.h"
 
@@ -17,22 +17,23 @@
 #define CODE __attribute__((target("avx2,fma")))
 #define INLINE inline __attribute__((target("avx2,fma"), always_inline))
 
-#define SPLIT 0x1.8p102   /* its last bit is 2^50 */
-#define WHOLE 0x1.8p52    /* its last bit is 1 */
-/* The same as integers. */
+#define SPLIT 0x1.8p102   /* its unit in the last place is 2^50 */
+#define WHOLE 0x1.8p52    /* its unit in the last place is 1 */
+/* The bit patterns of these two doubles. */
 #define SPLIT_BITS ((uint64_t)0x4658 << 48)
 #define WHOLE_BITS ((uint64_t)0x4338 << 48)
 
 enum {
 	ROWS = 4,
-	/* Limbs that are cleared by fours, and up to where by ones.  Beyond, k p would be too large. */
+	/* The reduction clears limbs four at a time up to the first bound, then singly with above_one
+	 * up to the second.  For the remaining limbs that shortcut would make the result too large. */
 	CLEARED_BY_FOUR = 36,
 	CLEARED_BY_ONE = 39
 };
 
 #define LIMB_MASK (((uint64_t)1 << QUAD_BITS) - 1)
 #define LIMB_HALF ((uint64_t)1 << (QUAD_BITS - 1))
-#define OFFSET ((uint64_t)1 << 62)   /* makes positive what is shifted */
+#define OFFSET ((uint64_t)1 << 62)   /* makes a value positive before a shift */
 
 static INLINE __m256i all(uint64_t v)
 {
@@ -64,7 +65,7 @@ static INLINE struct halves more(struct halves h, __m256d a, __m256d b)
 	return h;
 }
 
-/* Rows of a multiplication, worked out column by column; sum is the column in work. */
+/* A cursor over the columns of a multiplication.  sum is the current column's value. */
 struct rows {
 	__m256i *column;
 	__m256i sum;
@@ -121,7 +122,7 @@ static INLINE void add_row(__m256i *columns, const __m256d *x, size_t len, __m25
 	r.column[0] = r.sum;
 }
 
-/* The products of x's limbs with other limbs of x, each once. */
+/* Adds x[i] * x[j] for all i < j. */
 static INLINE void add_pairs(__m256i *columns, const __m256d *x)
 {
 	for (size_t i = 0; i + ROWS < QUAD_LIMBS; i += ROWS) {
@@ -154,7 +155,7 @@ static INLINE void add_squares(__m256i *columns, const __m256d *x)
 
 /* --- reduction ------------------------------------------------------------------------------- */
 
-/* What is above 50 bits, rounded down. */
+/* floor(v / 2^50), for a signed v. */
 static INLINE __m256i carry_of(__m256i v)
 {
 	__m256i positive = _mm256_add_epi64(v, all(OFFSET));
@@ -162,7 +163,7 @@ static INLINE __m256i carry_of(__m256i v)
 	return _mm256_sub_epi64(_mm256_srli_epi64(positive, QUAD_BITS), all(OFFSET >> QUAD_BITS));
 }
 
-/* The limb nearest to 0 that v leaves, and what goes on to the next one. */
+/* Splits v into a limb centred on 0, which is returned, and a carry. */
 static INLINE __m256i limb_of(__m256i v, __m256i *carry)
 {
 	__m256i up = _mm256_add_epi64(v, all(LIMB_HALF));
@@ -171,7 +172,7 @@ static INLINE __m256i limb_of(__m256i v, __m256i *carry)
 	return _mm256_sub_epi64(_mm256_and_si256(up, all(LIMB_MASK)), all(LIMB_HALF));
 }
 
-/* An integer within 2^51 of 0. */
+/* Converts an integer below 2^51 in magnitude to a double. */
 static INLINE __m256d whole(__m256i v)
 {
 	__m256i bits = _mm256_add_epi64(v, all(WHOLE_BITS));
@@ -179,13 +180,13 @@ static INLINE __m256d whole(__m256i v)
 	return _mm256_sub_pd(_mm256_castsi256_pd(bits), _mm256_set1_pd(WHOLE));
 }
 
-/* The limb of a column and of the carry from below, which becomes its own. */
+/* The limb of column + *carry.  *carry becomes the carry into the next column. */
 static INLINE __m256d digit_of(__m256i column, __m256i *carry)
 {
 	return whole(limb_of(_mm256_add_epi64(column, *carry), carry));
 }
 
-/* How often p must be added so that the lowest limb of v is cleared. */
+/* The multiple of p that must be added to clear the lowest limb of v. */
 static INLINE __m256d times_p(__m256i v, double p_inv)
 {
 	const __m256d split = _mm256_set1_pd(SPLIT), by = _mm256_set1_pd(p_inv);
@@ -201,7 +202,7 @@ static INLINE const __m256d *limbs_of(const struct quad_same *a)
 	return (const __m256d *)(const void *)a->limb;
 }
 
-/* The lower half of the columns becomes 0 by adding multiples of p. */
+/* Montgomery reduction: adds multiples of p until the lower half of the columns is 0. */
 static INLINE void clear(const struct quad_prime *prime, __m256i *columns)
 {
 	__m256i carry = _mm256_setzero_si256();
@@ -209,7 +210,7 @@ static INLINE void clear(const struct quad_prime *prime, __m256i *columns)
 	size_t i = 0;
 
 	for (; i < CLEARED_BY_FOUR; i += ROWS) {
-		/* No loop: compilers would send these through memory, and all else waits for them. */
+		/* Unrolled by hand: a loop would put these values in memory, on the critical path. */
 		by[0] = digit_of(columns[i], &carry);
 		by[1] = digit_of(columns[i + 1], &carry);
 		by[2] = digit_of(columns[i + 2], &carry);
@@ -229,9 +230,10 @@ static INLINE void clear(const struct quad_prime *prime, __m256i *columns)
 	columns[i] = _mm256_add_epi64(columns[i], carry);
 }
 
-/* --- what the constants of halves add up to -------------------------------------------------- */
+/* --- initial values that cancel the offsets -------------------------------------------------- */
 
-/* Each of len columns from the first on gets a low half, and the next one a high half. */
+/* Subtracts the offsets of `times` products in each of len columns: a low half there, and a high
+ * half in the next column. */
 static void count(uint64_t *column, size_t from, size_t len, uint64_t times)
 {
 	for (size_t i = from; i < from + len; i++) {
@@ -240,7 +242,8 @@ static void count(uint64_t *column, size_t from, size_t len, uint64_t times)
 	}
 }
 
-/* Those of `clear`.  A column in the lower half has only what came before it was cleared. */
+/* Accounts for the offsets that `clear` adds.  A column of the lower half counts only those that
+ * are added before it is cleared. */
 static void count_clear(uint64_t *column)
 {
 	uint64_t all_of[QUAD_COLUMNS + 1] = {0};
@@ -285,7 +288,7 @@ void quad_constants(struct quad_constants *c)
 
 /* --- four numbers ---------------------------------------------------------------------------- */
 
-/* Rows to columns. */
+/* Transposes a 4 x 4 matrix. */
 static INLINE void turn(__m256d *a, __m256d *b, __m256d *c, __m256d *d)
 {
 	__m256d ab0 = _mm256_unpacklo_pd(*a, *b), ab1 = _mm256_unpackhi_pd(*a, *b);
@@ -311,7 +314,7 @@ static INLINE void load(__m256d out[QUAD_ROOM], const struct quad_number *const 
 	}
 }
 
-/* Carries go one limb on and no further: so none waits for all below it. */
+/* Each carry moves up only one limb, so the limbs do not depend on each other. */
 static INLINE __m256d limb_out(__m256i column, __m256i *carry)
 {
 	__m256i above, low = limb_of(column, &above);
@@ -321,7 +324,7 @@ static INLINE __m256d limb_out(__m256i column, __m256i *carry)
 	return limb;
 }
 
-/* The last limb keeps all that is above it. */
+/* Stores the result.  The last limb keeps all higher bits. */
 static INLINE void store(struct quad_number *const out[QUAD_LANES], const __m256i *columns)
 {
 	__m256i carry = _mm256_setzero_si256();

@@ -6,7 +6,7 @@
 #include "crypto/group/group_impl.h"
 #include "crypto/mem.h"
 
-/* *sum += a if the bit is 1, else 0 */
+/* Adds a to *sum if the bit is 1, and the identity otherwise. */
 static void add_picked(const struct group *g, struct element *sum, const struct element *a,
                        unsigned int bit)
 {

@@ -8,7 +8,8 @@
 
 #include "crypto/group/group.h"
 
-/* Sums of those a whose bit is 1, of the other a, and the same of b.  Bits are 0 or 1. */
+/* Computes four sums: of the a[i] whose bit is 1, of the other a[i], and the same two for b.  Each
+ * bit is 0 or 1. */
 void select_sum(const struct group *g, struct element sums[4], const struct element *a,
                 const struct element *b, const uint8_t *bits, size_t len);
 

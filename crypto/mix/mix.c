@@ -1,5 +1,5 @@
 /*
- * mix.c: what everybody knows of a layer, and how it is hashed (protocol-mix.md 1 to 3).
+ * mix.c: the public values of a mix step ("layer"), and its hashes (protocol-mix.md 1 to 3).
  */
 #include "crypto/mix/mix_impl.h"
 
@@ -30,7 +30,8 @@ static enum status derive_base(uint8_t *encoded, const struct group *g, size_t i
 	return st;
 }
 
-/* What was just decoded costs a sum less: each is written and read. */
+/* Each generator is encoded and decoded again, because freshly decoded points have z = 1, which
+ * makes multi-scalar multiplication cheaper. */
 enum status mix_bases(struct element *bases, const struct group *g, size_t len)
 {
 	uint8_t encoded[BASES_AT_ONCE][MIX_PART_BYTES];
@@ -57,9 +58,9 @@ enum status mix_bases(struct element *bases, const struct group *g, size_t len)
 	return ST_OK;
 }
 
-/* --- places ----------------------------------------------------------------------------------- */
+/* --- the mixers and their keys ---------------------------------------------------------------- */
 
-/* The members in ascending order; how many. */
+/* Lists the members' numbers in ascending order, and returns how many there are. */
 static uint8_t members_of(uint8_t out[static SHAMIR_MAX], uint32_t members)
 {
 	uint8_t len = 0;
@@ -84,7 +85,8 @@ uint8_t mix_trustee(uint32_t members, uint8_t layer)
 	return layer < members_of(who, members) ? who[layer] : 0;
 }
 
-/* All members' parts are taken from y, so that keys which do not add up are seen in each layer. */
+/* Subtracts every member's key share from y, not only the earlier ones, so that each step detects
+ * shares that do not add up to y. */
 enum status mix_place_of(struct mix_place *p, const struct mix_statement *s)
 {
 	struct scalar lambda[SHAMIR_MAX];

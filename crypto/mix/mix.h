@@ -1,17 +1,18 @@
 /*
- * mix.h: one layer of mixing (protocol-mix.md): a trustee shuffles a list of ciphertexts, encrypts
- * them anew and takes its part of the key away, under one proof.  When each member of a turn has
- * made a layer, no key is left, and the numbers are open.
+ * mix.h: one step of the verifiable decryption mixnet (protocol-mix.md), called a "layer" here.  A
+ * trustee shuffles a list of ciphertexts, re-encrypts them and removes its share of the key, with
+ * one proof for all of that.  The t trustees who mix are the "members" of a "turn".  After the last
+ * member's step no key is left, and the plaintext numbers can be read.
  *
- * A layer is made of what everybody knows: of its inputs and its place.  So the keys before and
- * after it, and whose layer it is, are reckoned here and are never read.
+ * The keys before and after a step, and its trustee, are computed from the public statement.  They
+ * are never read from the step itself.
  *
- * A layer as bytes, for N ballots of w ciphertexts each:
+ * Encoding of a step, for N ballots of w ciphertexts each:
  *   N rows       w times alpha' beta', then c c^ t^ s^ s', 32 bytes each
  *   a head       t1 .. t6 s1 .. s5, 32 bytes each
- *   N w numbers  u32, big-endian: in the last layer alone
+ *   N w numbers  u32, big-endian; only in the last step
  *
- * Invariant: verify accepts one encoding of each layer.  The identity is a valid element in a row.
+ * Invariant: the verifier accepts one encoding of each step.  The identity is valid in a row.
  */
 #ifndef KALPIS_MIX_MIX_H
 #define KALPIS_MIX_MIX_H
@@ -39,20 +40,20 @@ static inline size_t mix_list_max(unsigned int width)
 	return width == 1 ? MIX_LIST_MAX : MIX_WIDE_LIST_MAX;
 }
 
-/* What is known before a layer is made.  Pointers are borrowed.  ristretto255 alone. */
+/* The public statement of a step.  Pointers are borrowed.  The group must be ristretto255. */
 struct mix_statement {
 	const struct group *g;
-	const struct element *bases;   /* mix_bases, of at least len */
+	const struct element *bases;   /* from mix_bases, for at least len ballots */
 	const uint8_t *election_id;    /* MIX_HASH_BYTES */
-	const uint8_t *end;            /* the same: id of the block that ended the election */
+	const uint8_t *end;            /* MIX_HASH_BYTES: id of the block that ended voting */
 	const struct element *y;
-	const struct element *keys;    /* Y_j of trustee j stands at keys[j - 1] */
+	const struct element *keys;    /* trustee j's public key share Y_j is keys[j - 1] */
 	uint32_t contest;
 	uint32_t list;                 /* from 0 */
 	uint8_t turn;                  /* from 0 */
-	uint32_t members;              /* of the turn: bit j - 1 is trustee j */
-	uint8_t layer;                 /* from 0: made by the member that has so many before it */
-	uint32_t bound;                /* S: each number is below it */
+	uint32_t members;              /* the mixers: bit j - 1 is trustee j */
+	uint8_t layer;                 /* the step's position in the turn, from 0 */
+	uint32_t bound;                /* S: every plaintext number is below it */
 	uint8_t width;                 /* w: 1..MIX_WIDTH_MAX */
 	const uint8_t *inputs;         /* w ciphertexts each: ballots, or mix_outputs */
 	size_t len;                    /* N: 1..mix_list_max(w) */
@@ -62,50 +63,54 @@ struct mix_statement {
 	void *step_ctx;
 };
 
-/* F_0 .. F_len, in len + 1 places.  The same for all elections.  ST_LIMIT; ST_INTERNAL: the group
- * has no derivation. */
+/* Writes the len + 1 independent generators F_0 .. F_len, which are the same for all elections.
+ * ST_LIMIT: len is too large.  ST_INTERNAL: the group is not ristretto255. */
 MUST_USE enum status mix_bases(struct element *bases, const struct group *g, size_t len);
 
-/* How many layers a turn of these members has; and whose this one is, or 0. */
+/* mix_layers counts the steps of a turn.  mix_trustee gives a step's trustee, or 0 if there is no
+ * such step. */
 uint8_t mix_layers(uint32_t members);
 uint8_t mix_trustee(uint32_t members, uint8_t layer);
 
-/* Bytes of the layer. */
+/* The length of the encoded step. */
 size_t mix_len(const struct mix_statement *s);
 
-/* Room for one thread that makes or checks layers, aligned to 64; it serves any number of them. */
+/* The workspace, aligned to 64 bytes, that one thread needs to prove or verify.  It can be
+ * reused. */
 size_t mix_room_bytes(const struct group *g);
-/* The same for one that only checks. */
+/* The smaller workspace that verifying alone needs. */
 size_t mix_verify_bytes(const struct group *g);
 
 /*
- * Check a layer.  ST_LIMIT: len, width, members or layer; ST_FORMAT: not mix_len bytes; ST_ELEMENT
- * and ST_SCALAR: an encoding, also of an input; ST_KEY: the members' keys do not add up to y;
- * ST_RANGE: a number is not below the bound; ST_PROOF.
+ * Verifies a step.  ST_LIMIT: len, width, members or layer is out of range.  ST_FORMAT: the length
+ * is not mix_len.  ST_ELEMENT, ST_SCALAR: an encoding is invalid, possibly of an input.  ST_KEY:
+ * the members' keys do not add up to y.  ST_RANGE: a number is not below the bound.  ST_PROOF: the
+ * proof fails.
  */
 MUST_USE enum status mix_verify_var(const struct mix_statement *s, const uint8_t *layer,
                                     size_t layer_len, void *room);
 
-/* The inputs of the next layer, w ciphertexts each, out of one that was checked. */
+/* Extracts the output ciphertexts of a verified step, which are the next step's inputs. */
 void mix_outputs(uint8_t *out, const struct mix_statement *s, const uint8_t *layer);
-/* Of a last layer that was checked: number i % w of row i / w. */
+/* Reads plaintext number i % w of row i / w from a verified last step. */
 uint32_t mix_number(const struct mix_statement *s, const uint8_t *layer, size_t i);
 
 /*
- * Make a layer of mix_len bytes; x is the trustee's share of the key.  All secrets are derived from
- * x, the statement and fresh random bytes, so every call gives another layer.  secrets is locked
- * memory of mix_secret_bytes, wiped before return.
+ * Makes a step of mix_len bytes.  x is the trustee's secret key share.  All nonces are derived from
+ * x, the statement and fresh random bytes, so every call gives a different step.  `secrets` is
+ * locked memory of mix_secret_bytes, which is wiped before the function returns.
  *
- * The last layer lacks its numbers: mix_find_numbers_var.  Check a layer before you give it away,
- * and every layer before it first.  Outcomes as of mix_verify_var; ST_KEY also when x is not the
- * trustee's.  Constant time in x, but for the order of the list (mix_draw.c).
+ * The last step still lacks its numbers: call mix_find_numbers_var.  Verify all earlier steps
+ * first, and verify the new one before publishing it.  The errors are those of mix_verify_var, and
+ * ST_KEY if x is not this trustee's.  Constant time, apart from the permutation (mix_draw.c).
  */
 size_t mix_secret_bytes(void);
 MUST_USE enum status mix_prove(uint8_t *layer, const struct mix_statement *s,
                                const struct scalar *x, void *secrets, void *room);
 
-/* Write the numbers of a last layer.  d serves all lists: dlog_slots(bound, of all numbers).
- * ST_RANGE: one is not below the bound. */
+/* Fills in the numbers of a last step, by solving discrete logarithms.  One table d, sized by
+ * dlog_slots for the bound and the count of all numbers, serves all lists.  ST_RANGE: a number is
+ * not below the bound. */
 MUST_USE enum status mix_find_numbers_var(uint8_t *layer, const struct mix_statement *s,
                                           const struct dlog *d);
 

@@ -1,10 +1,9 @@
 /*
- * mix_draw.c: what a trustee draws to make a layer: secret numbers, and the order of the list
- * (protocol-mix.md 5).
+ * mix_draw.c: derives the nonces and the permutation of a mix step (protocol-mix.md 5).
  *
- * The order is the one exception to constant time in crypto/: it says which row is read and
- * written, so whoever watches the memory of this machine while it works may learn it.  That machine
- * is a trustee's and on no network, and one honest trustee whom nobody watches is enough.
+ * The permutation is the only exception to constant time in crypto/.  It decides which rows are
+ * read and written, so an attacker who observes this machine's memory accesses may learn it.
+ * Secrecy needs only one honest mixer who is not observed.
  */
 #include "crypto/mem.h"
 #include "crypto/mix/mix_impl.h"
@@ -25,8 +24,8 @@ void mix_draw_from(struct mix_draw *from, const struct mix_statement *s, const s
 	transcript_scalar(&from->begun, x);
 	transcript_field(&from->begun, input, sizeof(input));
 	transcript_field(&from->begun, d, d_len);
-	/* Otherwise a fault in one run would give the masks of the next a second challenge, and the
-	 * two answers would reveal x (protocol-mix.md 5.2). */
+	/* Without fresh randomness, a fault in one run could reuse the nonces with a different
+	 * challenge, and the two responses would reveal x (protocol-mix.md 5.2). */
 	rng_bytes(fresh, sizeof(fresh));
 	transcript_field(&from->begun, fresh, sizeof(fresh));
 	mem_wipe(fresh, sizeof(fresh));
@@ -41,7 +40,7 @@ void mix_draw(struct scalar *out, const struct mix_draw *from, const char *what,
 	transcript_challenge(&t, out);
 }
 
-/* k modulo n: no answer is likelier than another by more than 2^-240. */
+/* k modulo n.  The bias is below 2^-240. */
 static size_t rest(const struct group *g, const struct scalar *k, size_t n)
 {
 	uint8_t bytes[MIX_PART_BYTES];
@@ -54,7 +53,7 @@ static size_t rest(const struct group *g, const struct scalar *k, size_t n)
 	return v;
 }
 
-/* Fisher and Yates, from the end (Durstenfeld 1964). */
+/* The Fisher-Yates shuffle, in Durstenfeld's form (1964). */
 void mix_order(const struct group *g, uint16_t *order, const struct mix_draw *from, size_t len)
 {
 	struct scalar k;

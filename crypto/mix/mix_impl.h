@@ -1,8 +1,8 @@
 /*
- * mix_impl.h: what prover and verifier of a layer share, and what tests put together in other ways.
- * Nothing outside crypto/mix/ and its tests includes this.
+ * mix_impl.h: internals shared by the prover and the verifier of a mix step.  Only crypto/mix/ and
+ * its tests include it.
  *
- * Invariant: hashes are made of the bytes of a layer, in the order of protocol-mix.md 3.
+ * Invariant: the hashes cover the step's encoded bytes, in the order of protocol-mix.md 3.
  */
 #ifndef KALPIS_MIX_MIX_IMPL_H
 #define KALPIS_MIX_MIX_IMPL_H
@@ -13,17 +13,17 @@
 
 enum { MIX_PART_BYTES = 32, MIX_ELEMENTS = 6, MIX_ANSWERS = 5 };
 
-/* Where the parts of a row stand. */
+/* The fields of a row, in their order. */
 enum mix_part { MIX_ALPHA, MIX_BETA, MIX_C, MIX_CHAIN, MIX_T, MIX_S_CHAIN, MIX_S_U };
 
-/* What follows from a statement. */
+/* Values that are derived from the statement. */
 struct mix_place {
 	uint8_t trustee;
 	bool is_last;
-	struct scalar lambda;     /* Lagrange's factor of the trustee */
-	struct element before;    /* K */
-	struct element after;     /* K': the identity, exactly when the layer is the last */
-	const struct element *part;   /* Y_j */
+	struct scalar lambda;     /* the trustee's Lagrange coefficient */
+	struct element before;    /* K: the public key before this step */
+	struct element after;     /* K': the key after it; the identity only in the last step */
+	const struct element *part;   /* Y_j: the trustee's public key share */
 };
 
 MUST_USE enum status mix_place_of(struct mix_place *p, const struct mix_statement *s);
@@ -57,9 +57,9 @@ static inline const uint8_t *mix_head(const struct mix_statement *s, const uint8
 	return layer + s->len * mix_row_bytes(s);
 }
 
-/* The fields of D up to the last input. */
+/* Hashes the statement: the fields of the digest D, up to the last input. */
 void mix_hash_statement(struct hash *h, const struct mix_statement *s, const struct mix_place *p);
-/* D, u_i for i from 1, and x */
+/* The digest D, the weights u_i (i counts from 1), and the challenge x. */
 void mix_digest(uint8_t d[static HASH512_BYTES], const struct mix_statement *s,
                 const struct mix_place *p, const uint8_t *layer);
 void mix_weight(const struct group *g, struct scalar *u, const uint8_t d[static HASH512_BYTES],
@@ -70,15 +70,15 @@ void mix_challenge(const struct mix_statement *s, struct scalar *x,
 void mix_fold_factors(const struct mix_statement *s, struct scalar z[static MIX_WIDTH_MAX],
                       const uint8_t d[static HASH512_BYTES]);
 
-/* What the secrets of a layer begin with: those that are drawn before D is known, with d_len 0, and
- * those after it. */
+/* The hash state from which a step's nonces are derived.  Those needed before the digest D is known
+ * use d_len = 0; later ones also hash D. */
 struct mix_draw {
 	struct transcript begun;
 };
 
 void mix_draw_from(struct mix_draw *from, const struct mix_statement *s, const struct mix_place *p,
                    const struct scalar *x, const void *d, size_t d_len);
-/* Secret number i of its kind. */
+/* Derives nonce i of the kind that `what` names. */
 void mix_draw(struct scalar *out, const struct mix_draw *from, const char *what, size_t i);
 /* order[i] is the input that becomes row i. */
 void mix_order(const struct group *g, uint16_t *order, const struct mix_draw *from, size_t len);

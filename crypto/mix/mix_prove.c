@@ -1,10 +1,11 @@
 /*
- * mix_prove.c: makes a layer (protocol-mix.md 5).
+ * mix_prove.c: shuffles a list and proves the mix step (protocol-mix.md 5).
  *
- * Every secret is worked out anew wherever it is needed (mix_draw.c): nothing is kept but the
- * order.  A point that is known as so many g and so many h costs two multiples out of tables.
+ * Nonces are derived again wherever they are needed (mix_draw.c), so only the permutation is
+ * stored.  The commitment chain is tracked by its coefficients of g and h, so each link costs two
+ * table-based multiplications.
  *
- * Constant time but for the order.
+ * Constant time, apart from the permutation.
  */
 #include "crypto/mem.h"
 #include "crypto/mix/mix_impl.h"
@@ -13,18 +14,18 @@
 #include <string.h>
 
 enum {
-	ROWS_AT_ONCE = 32,    /* are read and written; of wide rows, so many ciphertexts */
-	SUMMED_AT_ONCE = 512  /* inputs */
+	ROWS_AT_ONCE = 32,    /* ciphertexts that are decoded and encoded in one batch */
+	SUMMED_AT_ONCE = 512  /* terms of one multi-scalar multiplication */
 };
 
-/* In locked memory, and wiped at the one exit. */
+/* Kept in locked memory, and wiped at the end of mix_prove. */
 struct secrets {
-	struct mix_draw early;               /* for what is drawn before D is known */
+	struct mix_draw early;               /* for nonces that are needed before D is known */
 	struct mix_draw late;
 	struct scalar strip;                 /* lambda_j x_j */
 	struct scalar mask[MIX_ANSWERS];
-	struct scalar known[MIX_ANSWERS];    /* what the answers of the head are about */
-	struct scalar chain_g, chain_h;      /* the last link is so many g and h */
+	struct scalar known[MIX_ANSWERS];    /* the witnesses of the head's responses */
+	struct scalar chain_g, chain_h;      /* the last link is chain_g * g + chain_h * h */
 	struct scalar r, c, chain, w, w_chain, u, k;
 	struct element part;
 	struct element t[MIX_ELEMENTS];
@@ -32,9 +33,9 @@ struct secrets {
 	uint16_t order[MIX_LIST_MAX];        /* order[i] is the input that becomes row i */
 };
 
-/* In the caller's room. */
+/* Kept in the caller's workspace. */
 struct prover {
-	struct group_table after;            /* of K' */
+	struct group_table after;            /* table of K' */
 	struct group_table h;
 	const struct mix_statement *s;
 	const struct group *g;
@@ -43,7 +44,7 @@ struct prover {
 	uint8_t *layer;
 	uint8_t d[HASH512_BYTES];
 	struct element points[SUMMED_AT_ONCE];
-	struct scalar u[MIX_LIST_MAX];       /* of the inputs */
+	struct scalar u[MIX_LIST_MAX];       /* the inputs' weights */
 	struct scalar z[MIX_WIDTH_MAX];
 	struct scalar factors[SUMMED_AT_ONCE];
 };
@@ -88,7 +89,8 @@ static void put(struct prover *v, size_t row, enum mix_part part, const uint8_t 
 	memcpy(v->layer + mix_offset(v->s, row, part), bytes, MIX_PART_BYTES);
 }
 
-/* own->points become `each` consecutive parts of the rows from `first` on, starting at `part`. */
+/* Encodes own->points into len rows from `first` on: `each` consecutive fields per row, starting at
+ * `part`. */
 static void put_points(struct prover *v, size_t first, size_t len, enum mix_part part, size_t each)
 {
 	uint8_t bytes[2 * ROWS_AT_ONCE * MIX_PART_BYTES];
@@ -135,7 +137,7 @@ static enum status make_outputs(struct prover *v, size_t first, size_t len)
 	return ST_OK;
 }
 
-/* The input that becomes row i is committed to as c = F_i + k g. */
+/* Commits to the permutation: the input that becomes row i gets c = F_i + k g, with a nonce k. */
 static void make_commitments(struct prover *v, size_t first, size_t len)
 {
 	struct secrets *own = v->own;
@@ -153,7 +155,7 @@ static void make_commitments(struct prover *v, size_t first, size_t len)
 
 /* --- the chain and the masks ------------------------------------------------------------------ */
 
-/* t3, t4 and t5 get their part of row i: w times F_i, alpha' and beta'. */
+/* Adds row i's terms to t3, t4 and t5: its nonce w times F_i, alpha' and beta'. */
 static void add_masks(struct prover *v, size_t i, const struct element output[2])
 {
 	const struct element *const of[3] = { &v->s->bases[i + 1], &output[0], &output[1] };
@@ -165,7 +167,7 @@ static void add_masks(struct prover *v, size_t i, const struct element output[2]
 	}
 }
 
-/* so many g and so many h */
+/* *out = of_g * g + of_h * h */
 static void combine(struct prover *v, struct element *out, const struct scalar *of_g,
                     const struct scalar *of_h)
 {
@@ -174,7 +176,8 @@ static void combine(struct prover *v, struct element *out, const struct scalar *
 	group_add(v->g, out, out, &v->own->part);
 }
 
-/* c^ = r^ g + u' times the link before, t^ = w^ g + w times that link. */
+/* Extends the commitment chain: c^ = r^ g + u' * (previous link), and t^ = w^ g + w * (previous
+ * link). */
 static void add_link(struct prover *v, size_t i, struct element out[2])
 {
 	const struct group *g = v->g;
@@ -216,7 +219,7 @@ static enum status make_chain(struct prover *v, size_t first, size_t len)
 	struct element *outputs[2 * ROWS_AT_ONCE];
 	enum status st;
 
-	/* Of each row its alphas, then its betas. */
+	/* For each row, list its alphas and then its betas. */
 	for (size_t i = 0; i < 2 * width * len; i++) {
 		bytes[i] = mix_at(v->s, v->layer, first + i / (2 * width),
 		                  i / width % 2 == 0 ? MIX_ALPHA : MIX_BETA) +
@@ -270,7 +273,7 @@ static enum status add_alphas(struct prover *v, struct element *sum)
 	return ST_OK;
 }
 
-/* What the masks of the head add to t1 .. t6, of which t3 to t5 have their parts of the rows. */
+/* Completes t1 .. t6 with the head's nonces.  t3 to t5 already have the rows' terms. */
 static enum status make_head(struct prover *v)
 {
 	const struct group *g = v->g;
@@ -296,7 +299,7 @@ static enum status make_head(struct prover *v)
 	return ST_OK;
 }
 
-/* --- answers ---------------------------------------------------------------------------------- */
+/* --- responses -------------------------------------------------------------------------------- */
 
 static void answer(struct prover *v, uint8_t *out, struct scalar *mask, const struct scalar *x,
                    const struct scalar *known)
@@ -323,7 +326,7 @@ static void make_answers(struct prover *v)
 	}
 }
 
-/* --- the whole -------------------------------------------------------------------------------- */
+/* --- the proof -------------------------------------------------------------------------------- */
 
 static size_t rows_from(const struct prover *v, size_t first)
 {
@@ -332,7 +335,8 @@ static size_t rows_from(const struct prover *v, size_t first)
 	return v->s->len - first < most ? v->s->len - first : most;
 }
 
-/* Up to D, and what is drawn and known from there on. */
+/* Makes the outputs and commitments, computes the digest D, and initialises the values that depend
+ * on D. */
 static enum status begin(struct prover *v, const struct scalar *x)
 {
 	struct secrets *own = v->own;

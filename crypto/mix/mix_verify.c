@@ -1,8 +1,9 @@
 /*
- * mix_verify.c: the checks of a layer (protocol-mix.md 4), added up to one sum.
+ * mix_verify.c: verifies a mix step (protocol-mix.md 4) with one multi-scalar multiplication.
  *
- * Each equation is weighed with a fresh secret number of 128 bits.  Rows are taken from the last to
- * the first: what row i says of the chain before it is a part of the factor there.
+ * Each equation is multiplied by a fresh secret 128-bit weight, and all are added.  Rows are
+ * processed from last to first, because row i contributes to the factor of the previous row's link
+ * in the commitment chain.
  *
  * Not constant time: public data only.
  */
@@ -17,7 +18,7 @@ enum { C, CHAIN, T, F, ROW_TERMS };
 enum { IN_ALPHA, IN_BETA, ALPHA, BETA, CIPHERTEXT_TERMS };
 
 enum {
-	EQUATIONS = 6,        /* for the whole layer; (7) is for each row, and (8) for each number */
+	EQUATIONS = 6,        /* equations (1) to (6); (7) holds per row, and (8) per number */
 	READ_AT_ONCE = 8,     /* ciphertexts, in whole rows */
 	READ_TERMS = READ_AT_ONCE * (ROW_TERMS + CIPHERTEXT_TERMS),
 	SUMMED_AT_ONCE = 4096,   /* terms */
@@ -33,12 +34,12 @@ struct check {
 	struct scalar x;
 	struct scalar z[MIX_WIDTH_MAX];
 	struct scalar answer[MIX_ANSWERS];
-	struct scalar weight[EQUATIONS];    /* of equation i + 1 */
-	struct scalar x_weight[EQUATIONS];  /* x times it */
-	struct scalar for_alpha;            /* of each u_i alpha_i */
-	struct scalar product;              /* of the u_i */
-	struct scalar of_g;                 /* the factor of g, as far as it is known */
-	struct scalar of_chain;             /* what the row behind adds to the factor of the chain */
+	struct scalar weight[EQUATIONS];    /* weight[i] belongs to equation i + 1 */
+	struct scalar x_weight[EQUATIONS];  /* x * weight[i] */
+	struct scalar for_alpha;            /* the factor of each u_i alpha_i */
+	struct scalar product;              /* the product of the u_i */
+	struct scalar of_g;                 /* the factor of g so far */
+	struct scalar of_chain;             /* the following row's contribution to this link's factor */
 	struct element sum;
 	struct group_terms terms;
 	size_t terms_len;
@@ -83,7 +84,7 @@ static size_t row_terms(const struct check *c)
 	return ROW_TERMS + (size_t)CIPHERTEXT_TERMS * c->s->width;
 }
 
-/* The elements of `len` rows and of their inputs, row_terms for each. */
+/* Decodes the elements of `len` rows and of their inputs: row_terms elements per row. */
 static enum status read_rows(struct element *rows, const struct check *c, size_t first, size_t len)
 {
 	const struct mix_statement *s = c->s;
@@ -109,7 +110,7 @@ static enum status read_rows(struct element *rows, const struct check *c, size_t
 	return group_decode_many_var(s->g, out, bytes, n);
 }
 
-/* Equation (8) for number i of the layer, times weight. */
+/* Adds equation (8) for plaintext number i, multiplied by weight. */
 static enum status add_number(struct check *c, struct scalar *of_beta, size_t i,
                               const struct scalar *weight)
 {
@@ -125,7 +126,8 @@ static enum status add_number(struct check *c, struct scalar *of_beta, size_t i,
 	return ST_OK;
 }
 
-/* Equations (4) and (5): the factors of a row's ciphertexts.  Ciphertext j has z^j times them. */
+/* Equations (4) and (5): the factors of a row's ciphertexts.  Those of ciphertext j are multiplied
+ * by z^j. */
 static void fold_row(const struct check *c, struct scalar *k, const struct scalar *u,
                      const struct scalar *s_u)
 {
@@ -141,7 +143,7 @@ static void fold_row(const struct check *c, struct scalar *k, const struct scala
 		group_scalar_mul_var(g, &k[at], &k[at % CIPHERTEXT_TERMS], &c->z[at / CIPHERTEXT_TERMS]);
 }
 
-/* The factors of a row's terms.  weight: one for equation (7), then one for each (8). */
+/* Adds one row's terms.  weight[0] is for equation (7), and the following ones for (8). */
 static enum status add_row(struct check *c, size_t i, const struct element *row,
                            const struct scalar *weight)
 {
@@ -233,12 +235,12 @@ static enum status begin(struct check *c, struct element t[MIX_ELEMENTS])
 	minus(g, &c->for_alpha, &c->weight[4], &s5_lambda);
 	group_scalar_u64(g, &c->product, 1);
 	group_scalar_zero(g, &c->of_g);
-	c->of_chain = c->x_weight[1];       /* of the last link, in equation (2) */
+	c->of_chain = c->x_weight[1];       /* the last link's factor in equation (2) */
 	group_identity(g, &c->sum);
 	return ST_OK;
 }
 
-/* All that is no row's: h, g, K', Y_j and t1 .. t6. */
+/* Adds the terms that belong to no row: h, g, K', Y_j and t1 .. t6. */
 static void finish(struct check *c, const struct element t[MIX_ELEMENTS])
 {
 	const struct group *g = c->s->g;
@@ -267,7 +269,7 @@ static void finish(struct check *c, const struct element t[MIX_ELEMENTS])
 	add_up(c);
 }
 
-/* --- the whole -------------------------------------------------------------------------------- */
+/* --- verification ----------------------------------------------------------------------------- */
 
 enum { TERMS_MAX = SUMMED_AT_ONCE + HEAD_TERMS };
 

@@ -1,9 +1,10 @@
 /*
- * ballotproof_prepare.c: what a ballot needs whatever will be chosen: see ballotproof.h
- * (protocol-ballotproof.md §7).
+ * ballotproof_prepare.c: precomputes the parts of a ballot that do not depend on the voter's
+ * choices (ballotproof.h; protocol-ballotproof.md §7).
  *
- * Invariant: time and memory access depend on nothing that is secret.  A preparation is ready only
- * after all of its points were added up in another way, and each encoding was made twice.
+ * Invariant: timing and memory accesses depend on no secret.  As a defence against hardware faults,
+ * a preparation is ready only after its points have passed a checksum and each encoding was
+ * computed twice.
  */
 #include "crypto/proof/ballotproof_prepared.h"
 
@@ -17,14 +18,14 @@
 enum {
 	ENTROPY_BYTES = 64,
 	DEVICE_BYTES_MAX = 64,
-	AT_ONCE = 4,       /* ciphertexts or bits of a step */
+	AT_ONCE = 4,       /* ciphertexts or bits per call of ballotproof_prepare_step */
 	ENCODED_MAX = AT_ONCE * PREPARED_ENCODINGS
 };
 
 _Static_assert(_Alignof(struct ballotproof_prepared) <= _Alignof(struct scalar), "aligned there");
 _Static_assert(sizeof(struct element) == sizeof(struct scalar), "one room for both");
 
-/* --- room --------------------------------------------------------------------------------- */
+/* --- memory layout ------------------------------------------------------------------------ */
 
 static size_t scalars_of(size_t bytes)
 {
@@ -89,7 +90,7 @@ void ballotproof_prepared_weigh(const struct group *g, struct scalar *sum, const
 	mem_wipe(&term, sizeof(term));
 }
 
-/* Σ_k u_k·a_k = 0 in each constraint: one mask, of factor 1, follows from the rest. */
+/* Each constraint needs Σ_k u_k·a_k = 0.  This solves for the one mask whose factor u_k is 1. */
 static void solve_masks(struct ballotproof_prepared *p, const struct ballotproof_setup *setup,
                         const struct ballotlayout_constraint *con)
 {
@@ -165,7 +166,8 @@ void ballotproof_prepared_mul(const struct ballotproof_setup *s, struct element 
 		group_mul(s->g, out, &s->bases[index], k);
 }
 
-/* Encode, and again from other coordinates.  points are changed, not what they are. */
+/* Encodes the points twice, the second time from different projective coordinates, and compares.
+ * The points keep their values, but not their coordinates. */
 static bool encode_twice(const struct group *g, uint8_t *out, struct element *points, size_t len)
 {
 	uint8_t again[ENCODED_MAX * GROUP_ELEMENT_BYTES_MAX];
@@ -184,7 +186,7 @@ static bool encode_twice(const struct group *g, uint8_t *out, struct element *po
 	return is_same;
 }
 
-/* r_i·g and r_i·y; encoded the first, and the second with 0 and 1 times g. */
+/* Computes r_i·g and r_i·y, and encodes r_i·g, r_i·y and r_i·y + g. */
 static bool prepare_ciphertexts(struct ballotproof_prepared *p,
                                 const struct ballotproof_setup *setup, size_t first, size_t len)
 {
@@ -205,7 +207,7 @@ static bool prepare_ciphertexts(struct ballotproof_prepared *p,
 	return is_good;
 }
 
-/* --- are the points right? ---------------------------------------------------------------- */
+/* --- fault check -------------------------------------------------------------------------- */
 
 /* check += k * bases[index]; k is wiped. */
 static void add_base(struct ballotproof_prepared *p, const struct ballotproof_setup *setup,
@@ -219,15 +221,16 @@ static void add_base(struct ballotproof_prepared *p, const struct ballotproof_se
 	mem_wipe(k, sizeof(*k));
 }
 
-/* Of the last points. */
+/* The weight of one of the final points in the checksum. */
 static size_t weight_of(enum ballotproof_prepared_point which)
 {
 	return PREPARED_POINTS - (size_t)which;
 }
 
 /*
- * All points are added up, the first of n counted n times, the last once.  That is a sum of
- * multiples of the bases, too: no two points can change places, and no one point be wrong.
+ * The checksum is the sum of (n - i) * P_i over all n points.  This recomputes the part on the
+ * bases g, y and h from the secret scalars.  Distinct weights detect both a corrupted point and two
+ * swapped points.
  */
 static void check_bases(struct ballotproof_prepared *p, const struct ballotproof_setup *setup)
 {
@@ -263,7 +266,7 @@ static bool points_agree(const struct ballotproof_prepared *p,
 	group_identity(g, &part);
 	group_identity(g, &sum);
 	for (size_t i = 0; i < points_len(setup->layout); i++) {
-		group_add(g, &part, &part, &p->r_g[i]);   /* they stand one behind the other */
+		group_add(g, &part, &part, &p->r_g[i]);   /* all points are contiguous, from r_g on */
 		group_add(g, &sum, &sum, &part);
 	}
 	is_same = group_is_equal(g, &sum, &p->check);
@@ -274,7 +277,7 @@ static bool points_agree(const struct ballotproof_prepared *p,
 
 /* --- step by step ------------------------------------------------------------------------- */
 
-/* a_k·G_k, a_k²·G_k for D, and what both weigh in the check */
+/* Computes a_k·G_k, adds a_k²·G_k to the sum for D, and adds their share of the checksum. */
 static void prepare_bit(struct ballotproof_prepared *p, const struct ballotproof_setup *setup,
                         size_t k)
 {

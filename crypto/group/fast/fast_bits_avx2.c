@@ -1,7 +1,7 @@
 /*
- * fast_bits_avx2.c: sums of points, each of which goes where a secret bit says (fast.h).
+ * fast_bits_avx2.c: adds each point to one of two sums, as a secret bit selects (fast.h).
  *
- * Constant time: a point goes into both sums of its kind, and into one of them as 0.
+ * Constant time: both sums get an addition for every point, and one of them adds the identity.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -10,7 +10,7 @@
 #include "crypto/group/fast/fast_four.h"
 #include "crypto/mem.h"
 
-/* The same number of a and b, each twice. */
+/* Loads one coordinate into the four lanes, as a, a, b, b. */
 static LANES_CODE void load(struct lanes *out, const struct fast_number *a,
                             const struct fast_number *b)
 {
@@ -26,7 +26,7 @@ static LANES_INLINE void keep(struct lanes *a, __m256d mask)
 		a->limb[l] = _mm256_and_pd(a->limb[l], mask);
 }
 
-/* a, b where the mask is set, and 0 elsewhere: x = t = 0, y = z = 1. */
+/* Loads a, a, b, b.  Lanes whose mask is clear get the identity: x = t = 0, y = z = 1. */
 static LANES_CODE void load_points(struct four_points *out, const struct fast_point *a,
                                    const struct fast_point *b, __m256d mask)
 {

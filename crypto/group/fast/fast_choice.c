@@ -1,5 +1,5 @@
 /*
- * fast_choice.c: who computes with public points (fast.h).  fast_trial.c decides it.
+ * fast_choice.c: holds the arithmetic backend (fast.h) that fast_trial.c has selected.
  */
 #include "crypto/group/fast/fast.h"
 

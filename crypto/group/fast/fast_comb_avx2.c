@@ -1,13 +1,13 @@
 /*
- * fast_comb_avx2.c: secret multiples of a public point, out of a table (fast.h).
+ * fast_comb_avx2.c: multiplies a public point by a secret scalar, using a table (fast.h).
  *
- * A scalar is 64 digits e_i of 4 bits, -8..8, and the multiple
+ * The scalar is written as 64 signed 4-bit digits e_i in -8..8, and the product is
  *
  *     16 * (sum of e_(2m+1) * 256^m * base) + (sum of e_(2m) * 256^m * base),  m = 0..31.
  *
- * The table has 1..8 times 256^m * base.  Lane k adds up what belongs to m = 4j + k.
+ * The table holds 1..8 times 256^m * base.  Lane k adds the terms with m = 4j + k.
  *
- * Constant time: a row is read to its end, whatever the digit; signs are masks.
+ * Constant time: every lookup reads a whole row, and signs are applied with masks.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -20,7 +20,7 @@
 
 enum { DIGITS = 64, ROWS = 8, MULTIPLES = 8 };
 
-/* 1..8 times the points of four lanes: y - x, y + x, 2dt, limb by limb. */
+/* The multiples 1..8 of four points, one per lane, as limbs of y - x, y + x and 2dt. */
 struct row {
 	double limb[MULTIPLES][3][5][LANES];
 };
@@ -63,9 +63,9 @@ void fast_comb_make_avx2(void *table, const struct fast_point *base)
 	}
 }
 
-/* --- multiples -------------------------------------------------------------------------------- */
+/* --- multiplication --------------------------------------------------------------------------- */
 
-/* k = the sum of out[i] * 16^i */
+/* Recodes k into signed digits, so that k = the sum of out[i] * 16^i. */
 static void digits_of(int64_t out[DIGITS], const uint64_t k[4])
 {
 	int64_t carry = 0;
@@ -73,12 +73,12 @@ static void digits_of(int64_t out[DIGITS], const uint64_t k[4])
 	for (size_t i = 0; i < DIGITS; i++) {
 		int64_t d = (int64_t)(k[i / 16] >> (4 * (i % 16)) & 15) + carry;
 
-		carry = (d + 7) >> 4;          /* 9 and more: 16 less */
+		carry = (d + 7) >> 4;          /* a digit of 9 or more becomes d - 16 */
 		out[i] = d - carry * 16;
 	}
 }
 
-/* Two multiples are read, and kept where the masks say so. */
+/* Reads one limb of multiples i and i + 1, and keeps the one whose mask is set. */
 static LANES_INLINE __m256d read_two(const struct row *row, size_t i, size_t n, size_t l,
                                      const __m256d mask[MULTIPLES])
 {
@@ -103,7 +103,7 @@ static LANES_INLINE void read_number(struct lanes *out, const struct row *row, s
 	out->limb[4] = read_limb(row, n, 4, mask);
 }
 
-/* digit[k] times the point of lane k */
+/* Lane k of *out = digit[k] times that lane's point. */
 static LANES_CODE void read_row(struct four_niels *out, const struct row *row, __m256i digit)
 {
 	const __m256i zero = _mm256_setzero_si256();
@@ -117,7 +117,7 @@ static LANES_CODE void read_row(struct four_niels *out, const struct row *row, _
 	read_number(&minus, row, 0, mask);
 	read_number(&plus, row, 1, mask);
 	read_number(&out->t, row, 2, mask);
-	/* 0 times: x = t = 0, y = 1 */
+	/* The digit 0 gives the identity: x = t = 0, y = 1. */
 	one = _mm256_and_pd(_mm256_castsi256_pd(_mm256_cmpeq_epi64(size, zero)), _mm256_set1_pd(1));
 	minus.limb[0] = _mm256_or_pd(minus.limb[0], one);
 	plus.limb[0] = _mm256_or_pd(plus.limb[0], one);
@@ -127,7 +127,7 @@ static LANES_CODE void read_row(struct four_niels *out, const struct row *row, _
 		out->t.limb[l] = _mm256_xor_pd(out->t.limb[l], _mm256_and_pd(sign, _mm256_set1_pd(-0.0)));
 }
 
-/* *sum += the digits e_(2m + odd), each times its point */
+/* *sum += the sum over m of e_(2m + odd) * 256^m * base, spread over the lanes. */
 static LANES_CODE void add_digits(struct four_points *sum, const struct comb *comb,
                                   const int64_t digits[DIGITS], size_t odd)
 {
@@ -142,7 +142,7 @@ static LANES_CODE void add_digits(struct four_points *sum, const struct comb *co
 	mem_wipe(&niels, sizeof(niels));
 }
 
-/* Lane k gets lane k + 2, or k + 1. */
+/* Rotates the lanes: lane k gets lane k + 2 if by_two, and lane k + 1 otherwise. */
 static LANES_INLINE void move(struct lanes *out, const struct lanes *a, bool by_two)
 {
 	for (size_t l = 0; l < 5; l++)

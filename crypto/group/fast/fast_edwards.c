@@ -1,5 +1,5 @@
 /*
- * fast_edwards.c: single points of the curve of Ed25519: see fast_edwards.h.
+ * fast_edwards.c: portable arithmetic on single points of the Ed25519 curve (fast_edwards.h).
  */
 #include "crypto/group/fast/fast_edwards.h"
 #include "crypto/mem.h"
@@ -11,7 +11,7 @@ enum { BITS = 5, DIGITS = FAST_EDWARDS_DIGITS, MULTIPLES = FAST_EDWARDS_MULTIPLE
 _Static_assert(MULTIPLES == (1 << (BITS - 1)) + 1, "a table has what digits say");
 _Static_assert(BITS * DIGITS >= 254, "a scalar below 2^253 fits, with its sign");
 
-/* The generator (RFC 8032, 5.1): y is 4/5, and x is even; and its order. */
+/* The generator (RFC 8032, 5.1), with y = 4/5 and an even x, and its order. */
 static const struct fast_number BASE_X = { {
 	0x62d608f25d51a, 0x412a4b4f6592a, 0x75b7171a4b31d, 0x1ff60527118fe, 0x216936d3cd6e5 } };
 static const struct fast_number BASE_Y = { {
@@ -19,9 +19,10 @@ static const struct fast_number BASE_Y = { {
 static const uint64_t ORDER[4] = { 0x5812631a5cf5d3ed, 0x14def9dea2f79cd6, 0,
 	                           (uint64_t)1 << 60 };
 
-/* --- bytes ------------------------------------------------------------------------------------ */
+/* --- encoding --------------------------------------------------------------------------------- */
 
-/* x^2 = u / v with u = y^2 - 1 and v = dy^2 + 1 (RFC 8032, 5.1.3). */
+/* Solves x^2 = u / v, with u = y^2 - 1 and v = dy^2 + 1 (RFC 8032, 5.1.3).  False if there is no
+ * root. */
 static bool find_x(struct fast_number *x, const struct fast_number *y)
 {
 	struct fast_number u, v, v3, t, check;
@@ -48,7 +49,7 @@ static bool find_x(struct fast_number *x, const struct fast_number *y)
 	return fast_is_zero(&check);
 }
 
-/* inverse = 1 / z */
+/* Encodes p.  The caller supplies inverse = 1 / z. */
 static void write_point(uint8_t out[static BYTES], const struct fast_point *p,
                         const struct fast_number *inverse)
 {
@@ -62,10 +63,11 @@ static void write_point(uint8_t out[static BYTES], const struct fast_point *p,
 	word[1] = y.limb[1] >> 13 | y.limb[2] << 38;
 	word[2] = y.limb[2] >> 26 | y.limb[3] << 25;
 	word[3] = y.limb[3] >> 39 | y.limb[4] << 12 | (uint64_t)fast_is_odd(&x) << 63;
-	memcpy(out, word, BYTES);      /* little-endian, as the processor is */
+	memcpy(out, word, BYTES);      /* the processor is little-endian */
 }
 
-/* They share one inversion (Montgomery 1987): first each t becomes the product of all z before. */
+/* One inversion serves all points (Montgomery's trick).  The first loop overwrites each t with the
+ * product of all earlier z. */
 void fast_edwards_write(uint8_t (*out)[BYTES], struct fast_point *a, size_t len)
 {
 	struct fast_number all = FAST_ONE, inverse;
@@ -90,7 +92,7 @@ bool fast_edwards_decode(struct fast_point *out, const uint8_t bytes[static BYTE
 
 	memcpy(number, bytes, BYTES);
 	number[BYTES - 1] &= 127;
-	(void)fast_load(&out->y.n, number);   /* here it may be odd */
+	(void)fast_load(&out->y.n, number);   /* its check for an even value does not apply here */
 	if (!find_x(&out->x.n, &out->y.n))
 		return false;
 	if (fast_is_odd(&out->x.n) != is_odd) {
@@ -99,14 +101,14 @@ bool fast_edwards_decode(struct fast_point *out, const uint8_t bytes[static BYTE
 	}
 	out->z.n = FAST_ONE;
 	fast_mul(&out->t.n, &out->x.n, &out->y.n);
-	/* Neither y from p on, nor a sign where x is 0. */
+	/* Encoding again rejects non-canonical input: y >= p, or a sign bit with x = 0. */
 	write_point(again, out, &FAST_ONE);
 	return mem_is_equal(again, bytes, BYTES);
 }
 
-/* --- sums ------------------------------------------------------------------------------------- */
+/* --- addition and multiplication -------------------------------------------------------------- */
 
-/* As in fast_points.c. */
+/* p += q or p -= q, by the same formulas as in fast_points.c. */
 static void add_or_sub(struct fast_point *p, const struct fast_point *q, bool is_sub)
 {
 	struct fast_number a, b, c, d, e, f, g, less, more;
@@ -138,7 +140,8 @@ void fast_edwards_add(struct fast_point *p, const struct fast_point *q)
 	add_or_sub(p, q, false);
 }
 
-/* x or y is 0 up to order 4, and a point of order 8 doubled has y = 0: so xy(x^2 + y^2) = 0. */
+/* A point of order 1, 2 or 4 has x = 0 or y = 0.  One of order 8 doubles to y = 0, so it has x^2 +
+ * y^2 = 0.  Together: xy(x^2 + y^2) = 0. */
 bool fast_edwards_is_small(const struct fast_point *p)
 {
 	struct fast_number a, b;
@@ -151,7 +154,7 @@ bool fast_edwards_is_small(const struct fast_point *p)
 	return fast_is_zero(&a);
 }
 
-/* 0 to 16 times a */
+/* multiple[i] = i * a, for i = 0..16. */
 static void fill(struct fast_point multiple[MULTIPLES], const struct fast_point *a)
 {
 	fast_point_identity(&multiple[0]);

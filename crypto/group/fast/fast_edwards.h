@@ -1,7 +1,7 @@
 /*
- * fast_edwards.h: what checks a signature of Ed25519, on the curve of its key (RFC 8032, 5.1),
- * which is not the one of fast.h: one point at a time, on every processor; and by tables of its
- * multiples for a key that comes again.
+ * fast_edwards.h: the curve arithmetic that verifies Ed25519 signatures (RFC 8032, 5.1).  This is a
+ * different curve from that of fast.h.  There is portable code for single points, and AVX2 code for
+ * keys that recur and for batches.
  *
  * Not constant time: public data only.
  */
@@ -19,30 +19,30 @@ enum {
 	FAST_EDWARDS_MULTIPLES = 17    /* 0..16 */
 };
 
-/* --- one point, on every processor (fast_edwards.c) ------------------------------------------- */
+/* --- single points, portable (fast_edwards.c) ------------------------------------------------- */
 
-/* d = -121665/121666 (RFC 8032, 5.1), and twice that */
+/* d = -121665/121666 (RFC 8032, 5.1), and 2d. */
 static const struct fast_number EDWARDS_D = { {
 	0x34dca135978a3, 0x1a8283b156ebd, 0x5e7a26001c029, 0x739c663a03cbb, 0x52036cee2b6ff } };
 static const struct fast_number EDWARDS_TWICE_D = { {
 	0x69b9426b2f159, 0x35050762add7a, 0x3cf44c0038052, 0x6738cc7407977, 0x2406d9dc56dff } };
 
-/* False where the bytes are no point, or not its only encoding.  With z = 1. */
+/* False unless the bytes are the canonical encoding of a point.  The result has z = 1. */
 bool fast_edwards_decode(struct fast_point *out, const uint8_t bytes[static 32]);
-/* The encodings of points; these are used up. */
+/* Encodes len points.  It overwrites their t coordinates. */
 void fast_edwards_write(uint8_t (*out)[32], struct fast_point *a, size_t len);
 /* p += q */
 void fast_edwards_add(struct fast_point *p, const struct fast_point *q);
-/* Is 8 times it nothing? */
+/* Is 8 * p the identity? */
 bool fast_edwards_is_small(const struct fast_point *p);
-/* Is it a multiple of the generator, and not nothing? */
+/* Is p in the prime-order subgroup, and not the identity? */
 bool fast_edwards_is_prime(const struct fast_point *p);
-/* s times the generator less h times a point, for s and h below 2^253: exactly so often, so that it
- * holds for points of any order. */
+/* *out = s * generator - h * a, for s and h below 2^253.  The scalars are not reduced, so the
+ * result is exact for a point of any order. */
 void fast_edwards_less(struct fast_point *out, const uint64_t s[4], const uint64_t h[4],
                        const struct fast_point *a);
 
-/* A scalar below 2^253 so that fast_digits can cut it. */
+/* Stores a scalar below 2^253 in the form that fast_digits reads. */
 static inline struct fast_term fast_edwards_digits(const uint64_t k[4])
 {
 	struct fast_term t;
@@ -54,42 +54,41 @@ static inline struct fast_term fast_edwards_digits(const uint64_t k[4])
 	return t;
 }
 
-/* --- keys that come again (fast_edwards_avx2.c) ----------------------------------------------- */
+/* --- keys that recur (fast_edwards_avx2.c) ---------------------------------------------------- */
 
-/* Multiples of a point times 2^(5 i): limb by limb y - x, y + x, 2z, 2dt. */
+/* limb[i][m] is m * 2^(5 i) times the point, as limbs of y - x, y + x, 2z and 2dt. */
 struct fast_edwards {
 	double limb[FAST_EDWARDS_DIGITS][FAST_EDWARDS_MULTIPLES][5][4];
 };
 
-/* First, and where there are AVX2 and FMA (fast_base says so).  False: a known key is not found,
- * and the others are not to be used. */
+/* Call this first, and only on a processor with AVX2 and FMA, that is, if fast_base is not NULL.
+ * If it returns false, a known-answer test has failed, and the functions below must not be used. */
 bool fast_edwards_init(void);
-/* False where fast_edwards_decode says so. */
+/* Builds a key's table.  False if fast_edwards_decode rejects the bytes. */
 bool fast_edwards_make(struct fast_edwards *out, const uint8_t bytes[static 32]);
-/* As fast_edwards_less, of the point of the table.  False where fast_edwards_is_small says so. */
+/* As fast_edwards_less, for the table's point.  False if the result has small order. */
 bool fast_edwards_sum(struct fast_point *out, const uint64_t s[4], const uint64_t h[4],
                       struct fast_edwards *table);
 
-/* --- many points (fast_subsets_avx2.c) -------------------------------------------------------- */
+/* --- batches (fast_subsets_avx2.c) ------------------------------------------------------------ */
 
 enum {
 	FAST_WEIGHT_BYTES = 16,
-	FAST_SUBSETS_DOUBLES = 4 * 256 * 20    /* where they are summed */
+	FAST_SUBSETS_DOUBLES = 4 * 256 * 20    /* size of the workspace */
 };
 
-/* A point with z = 1: y - x, y + x, 2dt. */
+/* An affine point in Niels form: y - x, y + x, 2dt. */
 struct fast_edwards_niels {
 	double limb[3][5];
 };
 
-/* At most 8 at once.  False where one of them is no point, has another encoding than these bytes,
- * or has x = 0. */
+/* Decodes at most 8 points.  False if one of them is invalid, is not canonical, or has x = 0. */
 bool fast_edwards_read(struct fast_edwards_niels *out, const uint8_t (*bytes)[32], size_t len);
 /*
- * *out = the sum of points, each times its weight, a little-endian number.  False where that is
- * seen to be wrong: every bit of the weights makes a sum of those points that have it set, and one
- * of these 128 sums is not in the subgroup of the generator.  If the weights are random, a point
- * outside that subgroup escapes once in 2^128 times.
+ * *out = the sum of the points, each multiplied by its little-endian weight.  It also checks
+ * subgroup membership: for each of the 128 bits of the weights, it adds the points whose weight has
+ * that bit set, and returns false if such a sum is outside the prime-order subgroup.  With random
+ * weights, a point outside the subgroup goes unnoticed with probability 2^-128.
  */
 bool fast_edwards_sum_many(struct fast_point *out, const struct fast_edwards_niels *points,
                            const uint8_t (*weights)[FAST_WEIGHT_BYTES], size_t len,

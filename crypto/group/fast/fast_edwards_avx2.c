@@ -1,8 +1,8 @@
 /*
- * fast_edwards_avx2.c: a key's multiples in a table, from which four are added at a time.
+ * fast_edwards_avx2.c: multiplies recurring Ed25519 keys by table lookups, with AVX2.
  *
- * A scalar is 52 digits of 5 bits, -16..16 (fast_digit), each with its own row of multiples in the
- * table: so nothing is doubled.  Four digits are added at a time, one in each lane.
+ * A scalar has 52 signed 5-bit digits in -16..16 (fast_digit).  The table has a row of multiples
+ * for each digit, so no doubling is needed.  Four digits are added at a time, one in each lane.
  */
 #include "crypto/group/fast/fast_edwards.h"
 
@@ -25,7 +25,7 @@ _Static_assert(sizeof(struct four_row) == sizeof(double[5][4]), "a table is made
 
 static struct fast_edwards generator;
 
-/* --- four at once ----------------------------------------------------------------------------- */
+/* --- tables and multiplication ---------------------------------------------------------------- */
 
 static LANES_CODE void take(struct four_points *out, const struct fast_point a[LANES])
 {
@@ -76,7 +76,8 @@ LANES_CODE bool fast_edwards_make(struct fast_edwards *out, const uint8_t bytes[
 	return true;
 }
 
-/* p += four digits, from the first on; or p -= them */
+/* Adds to p the multiples for four digits, starting at `first`.  With is_minus it subtracts
+ * them. */
 static LANES_CODE void add_digits(struct four_points *p, struct fast_edwards *table,
                                   const struct fast_term *scalar, size_t first, bool is_minus)
 {
@@ -122,13 +123,14 @@ LANES_CODE bool fast_edwards_sum(struct fast_point *out, const uint64_t s[4],
 	return !fast_edwards_is_small(out);
 }
 
-/* --- does it agree? --------------------------------------------------------------------------- */
+/* --- known-answer test ------------------------------------------------------------------------ */
 
 static const uint8_t GENERATOR[BYTES] = {
 	0x58, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66,
 	0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66, 0x66
 };
-/* The public key of the second test of RFC 8032, 7.1; and two numbers that differ by its secret. */
+/* The public key of test 2 in RFC 8032, 7.1, and two scalars whose difference is its secret
+ * scalar. */
 static const uint8_t KEY[BYTES] = {
 	0x3d, 0x40, 0x17, 0xc3, 0xe8, 0x43, 0x89, 0x5a, 0x92, 0xb7, 0x0a, 0xa7, 0x4d, 0x1b, 0x7e, 0xbc,
 	0x9c, 0x98, 0x2c, 0xcf, 0x2e, 0xc4, 0x96, 0x8c, 0xc0, 0xcd, 0x55, 0xf1, 0x2a, 0xf4, 0x66, 0x0c

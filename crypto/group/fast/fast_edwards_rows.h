@@ -1,7 +1,7 @@
 /*
- * fast_edwards_rows.h: sums of four points at once on the curve of Ed25519 (fast_edwards.h).
+ * fast_edwards_rows.h: adds four pairs of Ed25519 points in parallel (fast_edwards.h).
  *
- * Invariant: as in fast_four.h.
+ * The limb bounds are those of fast_four.h.
  */
 #ifndef KALPIS_GROUP_FAST_EDWARDS_ROWS_H
 #define KALPIS_GROUP_FAST_EDWARDS_ROWS_H
@@ -9,7 +9,7 @@
 #include "crypto/group/fast/fast_edwards.h"
 #include "crypto/group/fast/fast_four.h"
 
-/* p += q, which is y - x, y + x, 2z, 2dt */
+/* p += q, where q's four fields hold y - x, y + x, 2z and 2dt. */
 static LANES_INLINE void edwards_add_row(struct four_points *p, const struct four_points *q)
 {
 	struct lanes a, b, c, d;
@@ -23,7 +23,7 @@ static LANES_INLINE void edwards_add_row(struct four_points *p, const struct fou
 	four_finish(p, &a, &b, &c, &d);
 }
 
-/* What is added of p. */
+/* Converts p to the form that edwards_add_row takes as q. */
 static LANES_INLINE void edwards_row(struct four_points *row, const struct four_points *p)
 {
 	struct lanes twice_d;

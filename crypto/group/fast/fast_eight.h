@@ -1,15 +1,15 @@
 /*
- * fast_eight.h: numbers modulo 2^255 - 19, eight at a time.
+ * fast_eight.h: arithmetic modulo 2^255 - 19 on eight numbers in parallel.
  *
- * A number has five limbs of 51 bits.  Products of limbs come in two halves of 52 bits; the upper
- * half counts twice in the next column, since 2^52 is twice 2^51.
+ * A number has five limbs of 51 bits.  A product of limbs comes in two halves of 52 bits, and the
+ * upper half counts twice in the next column, since 2^52 = 2 * 2^51.
  *
- * A struct eight is a number with limbs below 2^51 + 2^18: it may be a factor.  A struct columns is
- * a product, a sum or a difference whose carries still wait, so that what is added up next is
- * carried once; its columns are below 2^63.
+ * A struct eight has limbs below 2^51 + 2^18, so it can be multiplied.  A struct columns is a
+ * product, sum or difference whose carries have not been propagated, so that a chain of additions
+ * needs only one carry pass.  Its columns are below 2^63.
  *
- * The words are the processor's, or those of plain C where FAST_WORDS_ARE_PLAIN is defined or the
- * processor is another.
+ * A struct words is an AVX-512 vector.  It is emulated in plain C if FAST_WORDS_ARE_PLAIN is
+ * defined, and on other architectures.
  */
 #ifndef KALPIS_GROUP_FAST_EIGHT_H
 #define KALPIS_GROUP_FAST_EIGHT_H
@@ -46,7 +46,7 @@ static WORDS_INLINE struct words eight_over(struct words column)
 	return words_right(column, 51);
 }
 
-/* Each carry goes one limb on, so that none waits; 2^255 is 19. */
+/* Moves each carry up one limb, all independently.  The top carry wraps around, as 2^255 = 19. */
 static WORDS_INLINE void eight_carry(struct eight *out, const struct columns *c)
 {
 	struct words v0 = c->at[0], v1 = c->at[1], v2 = c->at[2], v3 = c->at[3], v4 = c->at[4];
@@ -71,7 +71,8 @@ static WORDS_INLINE struct words eight_twice_and(struct words a, struct words b)
 	return words_add(eight_twice(a), b);
 }
 
-/* 2a + 19 above: what is above 2^255 counts 19 times, 2 (4 + 4 + 1) + 1. */
+/* Returns 2a + 19 * above, computed as 2 (a + 9 * above) + above.  `above` has the weight 2^255 =
+ * 19. */
 static WORDS_INLINE struct words eight_fold(struct words a, struct words above)
 {
 	struct words nine = words_add(words_left(above, 3), above);
@@ -79,8 +80,7 @@ static WORDS_INLINE struct words eight_fold(struct words a, struct words above)
 	return eight_twice_and(words_add(a, nine), above);
 }
 
-/* The products of limbs whose places add up to `place`, from a[from] on: their halves are added to
- * sum. */
+/* Adds to sum the lower halves of the products a[i] * b[place - i], for i >= from. */
 static WORDS_INLINE struct words eight_lows(struct words sum, const struct eight *x,
                                             const struct eight *y, size_t from, size_t place)
 {
@@ -117,7 +117,8 @@ static WORDS_INLINE struct words eight_highs(const struct eight *x, const struct
 	return sum;
 }
 
-/* Columns below 125 * 2^52, so 2^59: each begins with the upper halves of the one below. */
+/* Multiplies without carrying.  Each column includes twice the upper halves of the column below,
+ * and stays below 125 * 2^52 < 2^59. */
 static WORDS_INLINE void eight_times(struct columns *out, const struct eight *a,
                                      const struct eight *b)
 {
@@ -144,16 +145,17 @@ static WORDS_INLINE struct words eight_high(struct words a, struct words b)
 	return words_high(words_same(0), a, b);
 }
 
-/* Of what counts twice in a column when `four` counts four times in it: the part that is there
- * before products are added to it. */
+/* Returns 2 * four + 9 * above: the initial value of the part of a column that is doubled later.
+ * The column then has 4 * four + 18 * above. */
 static WORDS_INLINE struct words eight_two(struct words four, struct words above)
 {
 	return eight_twice_and(words_add(four, words_left(above, 2)), above);
 }
 
 /*
- * Products of different limbs count twice, and their upper halves four times; the upper halves of
- * squares count twice.  So a column is c + 2 two + 4 four, and 19 above as in eight_fold.
+ * Squares without carrying.  Products of different limbs count twice, and their upper halves four
+ * times; the upper halves of squares count twice.  The variables two* and four* collect the terms
+ * with these factors.  Columns 5 to 9 wrap around with the factor 19, as in eight_fold.
  */
 static WORDS_INLINE void eight_square(struct columns *out, const struct eight *x)
 {
@@ -211,7 +213,7 @@ static WORDS_INLINE void eight_sum(struct columns *out, const struct columns *a,
 	out->at[4] = words_add(a->at[4], b->at[4]);
 }
 
-/* For b below 2^61 - 2^15: so many p are added that no column falls below 0. */
+/* a - b, for columns of b below 2^61 - 2^15.  Adding 2^10 * p keeps every column non-negative. */
 static WORDS_INLINE void eight_difference(struct columns *out, const struct columns *a,
                                           const struct columns *b)
 {
@@ -224,7 +226,7 @@ static WORDS_INLINE void eight_difference(struct columns *out, const struct colu
 	out->at[4] = words_add(a->at[4], words_sub(high, b->at[4]));
 }
 
-/* A number is its own columns. */
+/* Converts a number to columns, without changing its limbs. */
 static WORDS_INLINE struct columns eight_open(const struct eight *a)
 {
 	return (struct columns){ { a->limb[0], a->limb[1], a->limb[2], a->limb[3], a->limb[4] } };
@@ -246,7 +248,7 @@ static WORDS_INLINE void eight_sub(struct eight *out, const struct eight *a, con
 	eight_carry(out, &x);
 }
 
-/* 0 - a where the mask's bit is set; a as in eight_difference */
+/* Negates the lanes whose mask bit is set.  a has the same bound as b in eight_difference. */
 static WORDS_INLINE void eight_negate(struct columns *a, uint8_t mask)
 {
 	const struct columns zero = { 0 };
@@ -260,7 +262,7 @@ static WORDS_INLINE void eight_negate(struct columns *a, uint8_t mask)
 	a->at[4] = words_pick(a->at[4], minus.at[4], mask);
 }
 
-/* b where the mask's bit is set, and a elsewhere */
+/* Selects b in the lanes whose mask bit is set, and a in the others. */
 static WORDS_INLINE void eight_pick(struct eight *out, const struct eight *a, const struct eight *b,
                                     uint8_t mask)
 {
@@ -271,9 +273,9 @@ static WORDS_INLINE void eight_pick(struct eight *out, const struct eight *a, co
 	out->limb[4] = words_pick(a->limb[4], b->limb[4], mask);
 }
 
-/* --- the one form below p --------------------------------------------------------------------- */
+/* --- canonical form --------------------------------------------------------------------------- */
 
-/* It is below 2p, and p or more exactly when 19 more reach 2^255. */
+/* Reduces a number below 2p.  It is at least p exactly if adding 19 reaches 2^255. */
 static WORDS_CODE inline void eight_reduce(struct eight *a)
 {
 	struct words carry = words_same(19);
@@ -305,10 +307,9 @@ static WORDS_CODE inline uint8_t eight_are_zero(const struct eight *a)
 	                               words_or(words_or(r.limb[2], r.limb[3]), r.limb[4])));
 }
 
-/* --- in and out ------------------------------------------------------------------------------- */
+/* --- loading and storing ---------------------------------------------------------------------- */
 
-/* Eight numbers, whose limbs may have carries; one that has none, eight times; and eight out of
- * lanes. */
+/* Loads eight numbers, one per lane, and carries their limbs. */
 static WORDS_CODE inline void eight_load(struct eight *out, const struct fast_number a[EIGHT])
 {
 	uint64_t limb[EIGHT];

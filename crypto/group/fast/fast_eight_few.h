@@ -1,7 +1,7 @@
 /*
- * fast_eight_few.h: a sum of few multiples (fast.h), by Straus (1964): each point has a table of
- * its multiples up to 2^(bits - 1), and all share the doublings.  An eighth of the digits is worked
- * in each lane, so that there is an eighth of the doublings, too.
+ * fast_eight_few.h: multi-scalar multiplication with few terms (fast.h), by Straus's method (1964).
+ * Each point has a table of its multiples up to 2^(bits - 1), and all points share the doublings.
+ * Each lane handles an eighth of the digits.
  */
 #ifndef KALPIS_GROUP_FAST_EIGHT_FEW_H
 #define KALPIS_GROUP_FAST_EIGHT_FEW_H
@@ -10,14 +10,14 @@
 #include "crypto/group/fast/fast_eight_points.h"
 
 enum {
-	EIGHT_BITS = 4,                    /* of a digit */
-	EIGHT_DIGITS = 8,                  /* of a lane: 256 bits in all */
+	EIGHT_BITS = 4,                    /* bits per digit */
+	EIGHT_DIGITS = 8,                  /* digits per lane: 256 bits in all */
 	EIGHT_TABLE = (1 << (EIGHT_BITS - 1)) + 1
 };
 
 _Static_assert(sizeof(struct eight_row) * EIGHT_TABLE == FAST_FEW_BYTES, "what a term takes");
 
-/* 0, P, 2P, ... of len <= 8 points, as y - x, y + x, 2z, 2dt. */
+/* Builds the tables 0, P, 2P, ... for len <= 8 points, as y - x, y + x, 2z and 2dt. */
 static WORDS_CODE inline void eight_make_tables(struct eight_row *tables,
                                                 const struct fast_term *terms, size_t len)
 {
@@ -27,7 +27,7 @@ static WORDS_CODE inline void eight_make_tables(struct eight_row *tables,
 	struct eight_niels one;
 	struct eight constant;
 
-	/* Lanes that are missing do the first again. */
+	/* Unused lanes repeat the first point. */
 	for (size_t k = 0; k < EIGHT; k++) {
 		const struct fast_number *n = terms[k < len ? k : 0].point.number;
 
@@ -54,7 +54,7 @@ static WORDS_CODE inline void eight_make_tables(struct eight_row *tables,
 	}
 }
 
-/* p += a digit's multiple of one point in each lane */
+/* In each lane, adds the term's point multiplied by that lane's digit number `at`. */
 static WORDS_CODE inline void eight_add_digits(struct eight_points *p, struct eight_row *table,
                                                const struct fast_term *term, size_t at)
 {

@@ -1,6 +1,6 @@
 /*
- * fast_eight_one.h: a single point doubled many times, whose numbers are worked at once in four of
- * the lanes (fast_eight.h), by the formulas of fast_points.c.
+ * fast_eight_one.h: doubles one point repeatedly, by the formulas of fast_points.c.  Its four
+ * coordinates are processed in parallel, in four of the lanes of fast_eight.h.
  */
 #ifndef KALPIS_GROUP_FAST_EIGHT_ONE_H
 #define KALPIS_GROUP_FAST_EIGHT_ONE_H
@@ -8,7 +8,7 @@
 #include "crypto/group/fast/fast.h"
 #include "crypto/group/fast/fast_eight.h"
 
-/* Lane k is lane from[k] where the mask's bit is set, and 0 elsewhere. */
+/* Lane k of out is lane from[k] of a if mask bit k is set, and 0 otherwise. */
 static WORDS_INLINE void eight_order(struct columns *out, const struct columns *a,
                                      const uint64_t from[EIGHT], uint8_t mask)
 {
@@ -21,7 +21,7 @@ static WORDS_INLINE void eight_order(struct columns *out, const struct columns *
 	out->at[4] = words_pick(zero, words_order(a->at[4], from), mask);
 }
 
-/* x, y, z, t to x, y, z, x + y */
+/* Turns the lanes (x, y, z, t) into (x, y, z, x + y). */
 static WORDS_INLINE void eight_one_begin(struct eight *out, const struct columns *p)
 {
 	static const uint64_t XYZX[EIGHT] = { 0, 1, 2, 0 }, Y[EIGHT] = { 1, 1, 1, 1 };
@@ -33,7 +33,8 @@ static WORDS_INLINE void eight_one_begin(struct eight *out, const struct columns
 	eight_carry(out, &sum);
 }
 
-/* x^2, y^2, z^2, (x + y)^2 to e = 2xy, g = y^2 - x^2, f = 2z^2 - g, h = y^2 + x^2 */
+/* Turns the lanes (x^2, y^2, z^2, (x + y)^2) into (e, g, f, h), with e = 2xy, g = y^2 - x^2, f =
+ * 2z^2 - g and h = y^2 + x^2. */
 static WORDS_INLINE void eight_one_middle(struct eight *out, const struct columns *squares)
 {
 	static const uint64_t FIRST[EIGHT] = { 3, 1, 2, 1 }, Z[EIGHT] = { 2, 2, 2, 2 };

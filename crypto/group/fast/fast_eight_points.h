@@ -1,9 +1,9 @@
 /*
- * fast_eight_points.h: sums of eight points at once, in lanes (fast_eight.h), by the formulas of
- * fast_points.c, and points in memory, of which any eight become eight lanes.
+ * fast_eight_points.h: adds eight pairs of points in parallel (fast_eight.h), by the formulas of
+ * fast_points.c, and gathers and scatters any eight points in memory.
  *
- * A point is y - x, y + x, z and t: sums begin with these, and so no carry is worked out for x and
- * y.
+ * A point is held as y - x, y + x, z and t.  An addition starts from these values, so x and y never
+ * need a carry pass of their own.
  */
 #ifndef KALPIS_GROUP_FAST_EIGHT_POINTS_H
 #define KALPIS_GROUP_FAST_EIGHT_POINTS_H
@@ -15,12 +15,12 @@ struct eight_points {
 	struct eight minus, plus, z, t;
 };
 
-/* Eight points with z = 1: y - x, y + x, 2dt */
+/* Eight affine points in Niels form: y - x, y + x, 2dt. */
 struct eight_niels {
 	struct eight minus, plus, t;
 };
 
-/* --- sums ------------------------------------------------------------------------------------- */
+/* --- addition --------------------------------------------------------------------------------- */
 
 static WORDS_CODE inline void eight_identities(struct eight_points *p)
 {
@@ -48,7 +48,7 @@ static WORDS_INLINE void eight_finish(struct eight_points *p, const struct eight
 	eight_mul(&p->t, e, h);
 }
 
-/* a and b are (y -+ x)(y' -+ x'), c = 2dtt', d = 2zz'. */
+/* Completes an addition from a = (y - x)(y' - x'), b = (y + x)(y' + x'), c = 2dtt' and d = 2zz'. */
 static WORDS_INLINE void eight_join(struct eight_points *p, const struct columns *a,
                                     const struct columns *b, const struct columns *c,
                                     const struct columns *d)
@@ -67,7 +67,7 @@ static WORDS_INLINE void eight_join(struct eight_points *p, const struct columns
 	eight_finish(p, &e, &f, &g, &h);
 }
 
-/* p += q, where q->t counts negative if the mask's bit is set */
+/* p += q.  q->t is negated in the lanes whose bit of is_negative is set. */
 static WORDS_INLINE void eight_add_niels(struct eight_points *p, const struct eight_niels *q,
                                          uint8_t is_negative)
 {
@@ -123,7 +123,7 @@ static WORDS_CODE inline void eight_double(struct eight_points *p)
 
 /* --- memory ----------------------------------------------------------------------------------- */
 
-/* limb[i] has limb i of y - x, y + x, z and t. */
+/* One point in memory.  limb[i] holds limb i of y - x, y + x, z and t. */
 struct eight_row {
 	uint64_t limb[5][4];
 };
@@ -178,7 +178,8 @@ static WORDS_INLINE void eight_store_points(struct eight_row *const to[EIGHT],
 	eight_store_limb(to, p, 4);
 }
 
-/* As the library has them, each number doubled: 2x, 2y, 2z, 2t. */
+/* Converts to libdecaf's layout.  The coordinates come out as 2x, 2y, 2z, 2t, which is the same
+ * projective point. */
 static WORDS_CODE inline void eight_give(struct fast_point out[EIGHT], const struct eight_points *p)
 {
 	struct fast_number x[EIGHT], y[EIGHT], z[EIGHT], t[EIGHT];

@@ -1,6 +1,6 @@
 /*
- * fast_eight_read.h: points out of their encodings, eight at a time (fast_eight.h): fast_read.c in
- * lanes.
+ * fast_eight_read.h: decodes eight ristretto255 points in parallel (fast_eight.h), with the
+ * algorithm of fast_read.c.
  */
 #ifndef KALPIS_GROUP_FAST_EIGHT_READ_H
 #define KALPIS_GROUP_FAST_EIGHT_READ_H
@@ -8,7 +8,7 @@
 #include "crypto/group/fast/fast.h"
 #include "crypto/group/fast/fast_eight.h"
 
-/* --- the long power --------------------------------------------------------------------------- */
+/* --- exponentiation --------------------------------------------------------------------------- */
 
 /* a = a^(2^times) * b */
 static WORDS_CODE inline void eight_step(struct eight *a, int times, const struct eight *b)
@@ -33,14 +33,14 @@ static WORDS_CODE inline void eight_power(struct eight *a)
 	*a = run;
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- decoding --------------------------------------------------------------------------------- */
 
-/* Eight encodings on their way to points. */
+/* The intermediate values of eight decodings. */
 struct eight_reading {
 	struct eight s, u, den, num, w;
 };
 
-/* w = num * den^2, of which an inverse root is wanted. */
+/* Computes w = num * den^2, whose inverse square root is needed next. */
 static WORDS_CODE inline void eight_read_begin(struct eight_reading *r)
 {
 	const struct fast_number factor = { { (uint64_t)4 * FAST_D } };
@@ -56,8 +56,8 @@ static WORDS_CODE inline void eight_read_begin(struct eight_reading *r)
 	eight_mul(&r->w, &r->num, &t);
 }
 
-/* *root = 1 / sqrt(w) where there is one: the mask says where.  It was w^((p - 5) / 8), as in
- * fast_read.c. */
+/* On entry *root is w^((p - 5) / 8).  On return it is 1 / sqrt(w) in the lanes where w is a square,
+ * and the result has those lanes' bits set. */
 static WORDS_CODE inline uint8_t eight_find_roots(struct eight *root, const struct eight_reading *r)
 {
 	struct eight constant, check, other;
@@ -77,7 +77,7 @@ static WORDS_CODE inline uint8_t eight_find_roots(struct eight *root, const stru
 	return is_root | is_other;
 }
 
-/* a, or -a where the mask's bit is set */
+/* Negates the lanes whose mask bit is set. */
 static WORDS_CODE inline void eight_turn(struct eight *a, uint8_t mask)
 {
 	const struct fast_number zero = { { 0 } };
@@ -88,12 +88,12 @@ static WORDS_CODE inline void eight_turn(struct eight *a, uint8_t mask)
 	eight_pick(a, a, &minus, mask);
 }
 
-/* Eight points with z = 1. */
+/* Eight affine points. */
 struct eight_flat {
 	struct eight x, y, t;
 };
 
-/* Bit k: lane k is a point. */
+/* Completes the decoding.  Bit k of the result is set if lane k is a valid point. */
 static WORDS_CODE inline uint32_t eight_read_end(struct eight_flat *out,
                                                  const struct eight_reading *r, struct eight *root)
 {
@@ -122,7 +122,8 @@ static WORDS_CODE inline uint32_t eight_read_end(struct eight_flat *out,
 	return good & ~(uint32_t)(eight_are_odd(&sign) | eight_are_zero(&y));
 }
 
-/* Which of them are numbers; lanes that are missing have the first again. */
+/* Loads the encodings as field elements, and returns a bit for each that fast_load accepts.  Unused
+ * lanes repeat the first encoding. */
 static WORDS_CODE inline uint32_t eight_read_numbers(struct eight *out,
                                                      const uint8_t *const bytes[], size_t len)
 {

@@ -1,6 +1,6 @@
 /*
- * fast_eight_way.h: what a way in eight lanes consists of (fast.h), on the processor's own words or
- * on those of plain C.
+ * fast_eight_way.h: the fields of struct fast_way (fast.h) that the AVX-512 backend shares with its
+ * emulation in plain C.
  */
 #ifndef KALPIS_GROUP_FAST_EIGHT_WAY_H
 #define KALPIS_GROUP_FAST_EIGHT_WAY_H

@@ -1,32 +1,32 @@
 /*
- * fast_eight_windows.h: eight neighbouring windows of a sum of multiples at once (fast.h), one in
- * each lane: a term goes to one bucket of each window, so that no two lanes ever meet in a bucket.
+ * fast_eight_windows.h: the bucket method (fast.h) on eight adjacent windows in parallel, one per
+ * lane.  Each window has its own buckets, so two lanes never update the same bucket.
  */
 #ifndef KALPIS_GROUP_FAST_EIGHT_WINDOWS_H
 #define KALPIS_GROUP_FAST_EIGHT_WINDOWS_H
 
 #include "crypto/group/fast/fast_eight_points.h"
 
-/* How many terms ahead buckets are asked for: they lie in the slower caches. */
+/* Buckets are prefetched this many terms ahead, because they do not fit in the fastest cache. */
 enum { EIGHT_AHEAD = 4 };
 
-/* The buckets that a term goes to, and where it is taken away. */
+/* A term's bucket in each window, and the windows in which it is subtracted. */
 struct eight_picks {
 	struct eight_row *bucket[EIGHT];
 	uint8_t is_negative;
 	bool is_any;
 };
 
-/* Buckets 0..2^(bits - 1) of each window.  Bucket 0 takes what is multiplied with 0, and nobody
- * looks into it. */
+/* The number of buckets per window, for the digits 0..2^(bits - 1).  Bucket 0 is written but never
+ * read. */
 static inline size_t eight_room(const struct fast_windows *w)
 {
 	return ((size_t)1 << (w->bits - 1)) + 1;
 }
 
-/* --- terms into buckets ----------------------------------------------------------------------- */
+/* --- filling the buckets ---------------------------------------------------------------------- */
 
-/* One limb in all lanes: of `other` where the mask's bit is set. */
+/* Broadcasts `one`, or `other` in the lanes whose mask bit is set. */
 static WORDS_INLINE struct words eight_limb(uint64_t one, uint64_t other, uint8_t mask)
 {
 	return words_pick(words_same(one), words_same(other), mask);
@@ -49,7 +49,7 @@ static WORDS_CODE inline void eight_add_term(const struct eight_picks *to,
 	struct eight_niels niels;
 	struct eight_points p;
 
-	/* y - x and y + x change places where the term is taken away. */
+	/* Negating a point swaps y - x and y + x. */
 	eight_spread(&niels.minus, &n[0], &n[1], to->is_negative);
 	eight_spread(&niels.plus, &n[1], &n[0], to->is_negative);
 	eight_same(&niels.t, &n[2]);
@@ -58,7 +58,7 @@ static WORDS_CODE inline void eight_add_term(const struct eight_picks *to,
 	eight_store_points(to->bucket, &p);
 }
 
-/* Half of the windows: of these the digits fit in a word. */
+/* Picks the buckets of four windows, whose digits fit into one word. */
 static inline void eight_pick_half(struct eight_picks *out, const struct fast_windows *w,
                                    uint64_t digits, size_t from)
 {
@@ -113,9 +113,9 @@ static WORDS_CODE inline void eight_fill(const struct fast_windows *w, size_t fi
 	}
 }
 
-/* --- sums ------------------------------------------------------------------------------------- */
+/* --- adding the buckets ----------------------------------------------------------------------- */
 
-/* 1 buckets[1] + 2 buckets[2] + ... of each window: from the top, a running sum of running sums. */
+/* Computes 1 * buckets[1] + 2 * buckets[2] + ... for each window, with two running sums. */
 static WORDS_CODE void eight_windows(struct fast_point sums[FAST_WINDOWS],
                                      const struct fast_windows *w, size_t first)
 {
@@ -138,7 +138,7 @@ static WORDS_CODE void eight_windows(struct fast_point sums[FAST_WINDOWS],
 	eight_give(sums, &sum);
 }
 
-/* Without carries. */
+/* Multiplying by 1 propagates the carries. */
 static void eight_prepare(struct fast_term *out, const struct fast_number niels[3])
 {
 	for (size_t i = 0; i < 3; i++)

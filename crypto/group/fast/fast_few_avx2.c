@@ -1,7 +1,7 @@
 /*
- * fast_few_avx2.c: a sum of few multiples (fast.h), by Straus (1964): each point has a table of its
- * multiples up to 2^(BITS - 1), and all share the doublings.  A quarter of the digits is worked in
- * each lane, so that there is a quarter of the doublings, too.
+ * fast_few_avx2.c: multi-scalar multiplication with few terms (fast.h), by Straus's method (1964).
+ * Each point has a table of its multiples up to 2^(BITS - 1), and all points share the doublings.
+ * Each lane handles a quarter of the digits.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -10,15 +10,15 @@
 #include "crypto/group/fast/fast_gather.h"
 
 enum {
-	BITS = 4,                    /* of a digit */
-	DIGITS = 16,                 /* of a lane: 256 bits in all */
+	BITS = 4,                    /* bits per digit */
+	DIGITS = 16,                 /* digits per lane: 256 bits in all */
 	TABLE = (1 << (BITS - 1)) + 1
 };
 
 _Static_assert(sizeof(struct four_row) * TABLE == FAST_FEW_BYTES, "what a term takes");
 _Static_assert(BITS * DIGITS * LANES >= 253, "a scalar with its sign fits");
 
-/* 0, P, 2P, ... of four points, as y - x, y + x, 2z, 2dt. */
+/* Builds the tables 0, P, 2P, ... for four points, as y - x, y + x, 2z and 2dt. */
 static LANES_CODE void make_tables(struct four_row *tables, const struct fast_term *const terms[])
 {
 	struct four_points p, row;
@@ -51,7 +51,7 @@ static LANES_CODE void make_tables(struct four_row *tables, const struct fast_te
 	}
 }
 
-/* p += a digit's multiple of one point in each lane */
+/* In each lane, adds the term's point multiplied by that lane's digit number `at`. */
 static LANES_CODE void add_digits(struct four_points *p, struct four_row *table,
                                   const struct fast_term *term, size_t at)
 {
@@ -83,9 +83,9 @@ static LANES_CODE void add_digits(struct four_points *p, struct four_row *table,
 	four_finish(p, &a, &b, &c, &d);
 }
 
-/* --- one point -------------------------------------------------------------------------------- */
+/* --- doubling one point ----------------------------------------------------------------------- */
 
-/* x, y, z, and x + y in place of t */
+/* Turns the lanes (x, y, z, t) into (x, y, z, x + y). */
 static LANES_INLINE __m256d begin_doubling(__m256d p)
 {
 	const __m256d last = _mm256_set_pd(1, 0, 0, 0);
@@ -93,7 +93,8 @@ static LANES_INLINE __m256d begin_doubling(__m256d p)
 	return _mm256_fmadd_pd(_mm256_permute4x64_pd(p, 0x55), last, _mm256_permute4x64_pd(p, 0x24));
 }
 
-/* x^2, y^2, z^2, (x + y)^2 to e = 2xy, g = y^2 - x^2, f = 2z^2 - g, h = y^2 + x^2 */
+/* Turns the lanes (x^2, y^2, z^2, (x + y)^2) into (e, g, f, h), with e = 2xy, g = y^2 - x^2, f =
+ * 2z^2 - g and h = y^2 + x^2. */
 static LANES_INLINE __m256d join_squares(__m256d p)
 {
 	const __m256d x = _mm256_set_pd(1, 1, -1, -1), y = _mm256_set_pd(0, -1, 0, -1);
@@ -103,7 +104,7 @@ static LANES_INLINE __m256d join_squares(__m256d p)
 	return _mm256_fmadd_pd(_mm256_permute4x64_pd(p, 0x55), y, sum);
 }
 
-/* e, g, f, h to f, h, g, e */
+/* Turns the lanes (e, g, f, h) into (f, h, g, e). */
 static LANES_INLINE __m256d other_factors(__m256d p)
 {
 	return _mm256_permute4x64_pd(p, 0x1e);
@@ -119,7 +120,7 @@ static LANES_INLINE void for_all_limbs(struct lanes *out, const struct lanes *p,
 	out->limb[4] = step(p->limb[4]);
 }
 
-/* *p = 2^times * *p: its four numbers are worked at once. */
+/* *p = 2^times * *p, with one coordinate in each lane. */
 static LANES_CODE void double_one(struct fast_point *p, size_t times)
 {
 	struct fast_number number[LANES] = { p->x.n, p->y.n, p->z.n, p->t.n };

@@ -1,8 +1,8 @@
 /*
- * fast_field.h: numbers modulo 2^255 - 19, for public data: five limbs of 51 bits.
+ * fast_field.h: arithmetic modulo p = 2^255 - 19 for public data, in five limbs of 51 bits.
  *
- * Invariant: a product has limbs below 2^51 + 2^18.  Factors may have limbs up to 2^54, so two sums
- * or differences may be taken before the next product; what is subtracted has limbs below
+ * Invariant: a product has limbs below 2^51 + 2^18.  Factors may have limbs up to 2^54, so two
+ * additions or subtractions may come between multiplications.  A subtrahend has limbs below
  * 2^52 - 38.
  */
 #ifndef KALPIS_GROUP_FAST_FIELD_H
@@ -37,7 +37,8 @@ static inline uint64_t fast_high(fast_wide c)
 	return ((uint64_t)(c >> 64) << 13) + ((uint64_t)c >> 51);
 }
 
-/* Five columns of a product, carried twice: each carry goes one column on, so that none waits. */
+/* Carries the five columns of a product in two passes.  The carries within a pass are independent,
+ * so the processor can overlap them. */
 static inline void fast_carry(struct fast_number *out, fast_wide c0, fast_wide c1, fast_wide c2,
                               fast_wide c3, fast_wide c4)
 {
@@ -60,7 +61,7 @@ static inline void fast_mul(struct fast_number *out, const struct fast_number *a
 {
 	uint64_t a0 = a->limb[0], a1 = a->limb[1], a2 = a->limb[2], a3 = a->limb[3], a4 = a->limb[4];
 	uint64_t b0 = b->limb[0], b1 = b->limb[1], b2 = b->limb[2], b3 = b->limb[3], b4 = b->limb[4];
-	uint64_t r1 = 19 * b1, r2 = 19 * b2, r3 = 19 * b3, r4 = 19 * b4;   /* 2^255 is 19 */
+	uint64_t r1 = 19 * b1, r2 = 19 * b2, r3 = 19 * b3, r4 = 19 * b4;   /* 2^255 = 19 modulo p */
 
 	fast_carry(out,
 	           fast_wide_mul(a0, b0) + fast_wide_mul(a1, r4) + fast_wide_mul(a2, r3) +
@@ -88,7 +89,7 @@ static inline void fast_sqr(struct fast_number *out, const struct fast_number *a
 	           fast_wide_mul(d0, a4) + fast_wide_mul(d1, a3) + fast_wide_mul(a2, a2));
 }
 
-/* times a number below 2^20 */
+/* Multiplies by k < 2^20. */
 static inline void fast_mul_small(struct fast_number *out, const struct fast_number *a, uint64_t k)
 {
 	fast_carry(out, fast_wide_mul(a->limb[0], k), fast_wide_mul(a->limb[1], k),
@@ -119,13 +120,13 @@ static inline void fast_sub(struct fast_number *out, const struct fast_number *a
 	out->limb[4] = a->limb[4] + high - b->limb[4];
 }
 
-/* The one form below p. */
+/* Reduces to the canonical representative, below p. */
 static inline void fast_reduce(struct fast_number *a)
 {
 	uint64_t carry;
 
 	fast_carry(a, a->limb[0], a->limb[1], a->limb[2], a->limb[3], a->limb[4]);
-	/* It is below 2p, and p or more exactly when 19 more reach 2^255. */
+	/* The value is now below 2p.  It is at least p exactly if adding 19 reaches 2^255. */
 	carry = 19;
 	for (int i = 0; i < 5; i++)
 		carry = (a->limb[i] + carry) >> 51;
@@ -137,7 +138,7 @@ static inline void fast_reduce(struct fast_number *a)
 	}
 }
 
-/* The same number in the same form. */
+/* Are the limbs identical?  Equal values may have different limbs. */
 static inline bool fast_has_limbs(const struct fast_number *a, const struct fast_number *b)
 {
 	return ((a->limb[0] ^ b->limb[0]) | (a->limb[1] ^ b->limb[1]) | (a->limb[2] ^ b->limb[2]) |
@@ -168,7 +169,7 @@ static inline bool fast_is_odd(const struct fast_number *a)
 	return r.limb[0] & 1;
 }
 
-/* Little-endian; written out, since compilers then make one load of it. */
+/* Reads a little-endian word.  Compilers turn this pattern into a single load. */
 static inline uint64_t fast_word(const uint8_t *p)
 {
 	return (uint64_t)p[0] | (uint64_t)p[1] << 8 | (uint64_t)p[2] << 16 | (uint64_t)p[3] << 24 |
@@ -176,7 +177,8 @@ static inline uint64_t fast_word(const uint8_t *p)
 	       (uint64_t)p[7] << 56;
 }
 
-/* The number that bytes say, if it is below p and even: the encoding has no other form. */
+/* Loads the low 255 bits.  True if the 32 bytes are below p and even, as a ristretto255 encoding
+ * must be. */
 static inline bool fast_load(struct fast_number *out, const uint8_t *bytes)
 {
 	uint64_t w0 = fast_word(bytes), w1 = fast_word(bytes + 8);

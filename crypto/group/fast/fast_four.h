@@ -1,8 +1,9 @@
 /*
- * fast_four.h: sums of four points at once, in lanes (fast_lanes.h), by the formulas of
+ * fast_four.h: adds four pairs of points in parallel (fast_lanes.h), by the formulas of
  * fast_points.c.
  *
- * Invariant: x, y, z and t have size 1.  Nothing here branches or indexes.
+ * Invariant: x, y, z and t have size 1, as fast_lanes.h defines it.  No branch or memory address
+ * depends on the data.
  */
 #ifndef KALPIS_GROUP_FAST_FOUR_H
 #define KALPIS_GROUP_FAST_FOUR_H
@@ -14,7 +15,7 @@ struct four_points {
 	struct lanes x, y, z, t;
 };
 
-/* Four points with z = 1: y - x, y + x, 2dt */
+/* Four affine points in Niels form: y - x, y + x, 2dt. */
 struct four_niels {
 	struct lanes minus, plus, t;
 };
@@ -27,7 +28,7 @@ static LANES_CODE inline void four_identities(struct four_points *p)
 	p->y.limb[0] = p->z.limb[0] = _mm256_set1_pd(1);
 }
 
-/* a and b are (y -+ x)(y' -+ x'), c = 2dtt', d = 2zz'. */
+/* Completes an addition from a = (y - x)(y' - x'), b = (y + x)(y' + x'), c = 2dtt' and d = 2zz'. */
 static LANES_INLINE void four_finish(struct four_points *p, const struct lanes *a,
                                      const struct lanes *b, const struct lanes *c,
                                      const struct lanes *d)

@@ -1,17 +1,18 @@
 /*
- * fast_gather.h: points in memory, of which any four become four lanes (fast_four.h).
+ * fast_gather.h: gathers any four points from memory into lanes (fast_four.h), and scatters them
+ * back.
  */
 #ifndef KALPIS_GROUP_FAST_GATHER_H
 #define KALPIS_GROUP_FAST_GATHER_H
 
 #include "crypto/group/fast/fast_four.h"
 
-/* limb[i] has limb i of x, y, z and t: so four of them are turned into four lanes, and back. */
+/* One point in memory.  limb[i] holds limb i of x, y, z and t. */
 struct four_row {
 	double limb[5][4];
 };
 
-/* Rows to columns. */
+/* Transposes a 4 x 4 matrix. */
 static LANES_INLINE void four_turn(__m256d *a, __m256d *b, __m256d *c, __m256d *d)
 {
 	__m256d ab0 = _mm256_unpacklo_pd(*a, *b), ab1 = _mm256_unpackhi_pd(*a, *b);
@@ -63,7 +64,7 @@ static LANES_INLINE void four_store(struct four_row *const to[LANES], const stru
 	four_store_limb(to, p, 4);
 }
 
-/* As the library has them. */
+/* Converts to libdecaf's layout. */
 static LANES_CODE inline void four_give(struct fast_point out[LANES], const struct four_points *p)
 {
 	struct fast_number x[LANES], y[LANES], z[LANES], t[LANES];

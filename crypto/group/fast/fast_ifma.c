@@ -1,6 +1,6 @@
 /*
- * fast_ifma.c: the way in eight lanes (fast.h, fast_eight.h), for processors with AVX-512 IFMA.
- * All of these have AVX2, too, whose tables serve for secrets.
+ * fast_ifma.c: the eight-lane backend (fast.h, fast_eight.h), for processors with AVX-512 IFMA.
+ * They all have AVX2 too, so secret scalars use the AVX2 tables.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -15,7 +15,7 @@ static const struct fast_way ifma = {
 	.comb_mul = fast_comb_mul_avx2,
 };
 
-/* The compiler's library also asks whether the system saves the wide registers. */
+/* __builtin_cpu_supports also checks that the operating system saves the AVX-512 registers. */
 const struct fast_way *fast_ifma(void)
 {
 	return __builtin_cpu_supports("avx512f") && __builtin_cpu_supports("avx512dq") &&

@@ -1,13 +1,13 @@
 /*
- * fast_lanes.h: numbers modulo 2^255 - 19, four at a time, with AVX2 and FMA.
+ * fast_lanes.h: arithmetic modulo 2^255 - 19 on four numbers in parallel, with AVX2 and FMA.
  *
- * A number has five limbs of 51 bits, each a whole number in a double.  A product of two limbs has
- * 102 bits, of which an FMA keeps the upper when 3 * 2^102 is added: what is then missing is whole,
- * and a second FMA has it exactly (Dekker 1971).  Both are read as integers from the bits of the
- * doubles and summed up as such.
+ * A number has five signed limbs of 51 bits, each an integer held in a double.  A product of two
+ * limbs has 102 bits.  An FMA that adds 3 * 2^102 keeps its upper half, and a second FMA gives the
+ * remainder exactly (Dekker 1971).  Both halves are then read from the doubles' bit patterns, and
+ * accumulated as integers.
  *
- * Invariant: a product has limbs within 2^50 + 2^12 of 0: call that size 1.  The sizes of two
- * factors may have a product of 3.  A sum has the sum of the sizes.
+ * Invariant: the limbs of a product are at most 2^50 + 2^12 in magnitude, which is called size 1.
+ * Sizes add under addition.  The sizes of two factors, multiplied, must not exceed 3.
  */
 #ifndef KALPIS_GROUP_FAST_LANES_H
 #define KALPIS_GROUP_FAST_LANES_H
@@ -17,8 +17,8 @@
 #include <immintrin.h>
 #include <stddef.h>
 
-/* The longest loop hardly fits where processors keep decoded instructions: put anywhere, it may
- * take half as long again. */
+/* The longest loop barely fits into the micro-op cache.  Without this alignment it can run 50 %
+ * slower. */
 #define LANES_CODE __attribute__((target("avx2,fma"), aligned(64)))
 #define LANES_INLINE inline __attribute__((target("avx2,fma"), always_inline))
 
@@ -28,9 +28,9 @@ struct lanes {
 	__m256d limb[5];
 };
 
-#define LANES_SPLIT 0x1.8p103   /* its last bit is 2^51 */
-#define LANES_WHOLE 0x1.8p52    /* its last bit is 1 */
-/* The same as integers. */
+#define LANES_SPLIT 0x1.8p103   /* its unit in the last place is 2^51 */
+#define LANES_WHOLE 0x1.8p52    /* its unit in the last place is 1 */
+/* The bit patterns of these two doubles. */
 #define LANES_SPLIT_BITS ((uint64_t)0x4668 << 48)
 #define LANES_WHOLE_BITS ((uint64_t)0x4338 << 48)
 
@@ -41,7 +41,8 @@ static LANES_INLINE __m256i lanes_all(uint64_t v)
 
 /* --- products --------------------------------------------------------------------------------- */
 
-/* The columns of a product: c[k] has what weighs 2^(51 k), and a constant that lanes_take knows. */
+/* The columns of a product.  c[k] has the weight 2^(51 k), and includes a constant offset that
+ * lanes_take removes. */
 struct lanes_columns {
 	__m256i c[10];
 };
@@ -55,13 +56,14 @@ static LANES_INLINE void lanes_halves(__m256i *low, __m256i *high, __m256d a, __
 	*low = _mm256_castpd_si256(_mm256_fmadd_pd(a, b, rest));
 }
 
-/* So far and no further: else compilers begin many products, and have no registers for them. */
+/* An optimisation barrier.  Without it, compilers start many products at once and spill
+ * registers. */
 static LANES_INLINE void lanes_pin(struct lanes_columns *c, size_t k)
 {
 	__asm__("" : "+x"(c->c[k]), "+x"(c->c[k + 1]));
 }
 
-/* The first product of a column k also begins column k + 1. */
+/* Adds the first product of column k, which also initialises column k + 1. */
 static LANES_INLINE void lanes_begin(struct lanes_columns *c, size_t k, __m256d a, __m256d b)
 {
 	__m256i low;
@@ -81,14 +83,16 @@ static LANES_INLINE void lanes_more(struct lanes_columns *c, size_t k, __m256d a
 	lanes_pin(c, k);
 }
 
-/* What is above 51 bits.  Of what lanes_take gave 2^10 too much: it added 2^61. */
+/* The bits above the lowest 51.  For a result of lanes_take, which adds 2^61 to keep it positive,
+ * this is 2^10 too large. */
 static LANES_INLINE __m256i lanes_carry(__m256i v)
 {
 	return _mm256_srli_epi64(v, 51);
 }
 
-/* Column k and 19 times column k + 5, since 2^255 is 19.  They hold so many low and high halves;
- * half a limb is added, so that the rest lies around 0. */
+/* Returns column k + 19 * column k + 5, since 2^255 = 19.  The counts say how many low and high
+ * halves the two columns hold, so that their offsets can be removed.  2^50 is added, so that the
+ * final limb is centred on 0. */
 static LANES_INLINE __m256i lanes_take(const struct lanes_columns *c, size_t k, uint64_t low,
                                        uint64_t high, uint64_t low_above, uint64_t high_above)
 {
@@ -102,7 +106,8 @@ static LANES_INLINE __m256i lanes_take(const struct lanes_columns *c, size_t k, 
 	return _mm256_add_epi64(_mm256_add_epi64(c->c[k], lanes_all(constant)), times19);
 }
 
-/* The limb that is left of v when `carry` comes, which holds 2^10 too much so many times. */
+/* The final limb: the low 51 bits of v, centred on 0, plus the incoming carry.  That carry is too
+ * large by times * 2^10. */
 static LANES_INLINE __m256d lanes_put(__m256i v, __m256i carry, uint64_t times)
 {
 	const uint64_t constant = LANES_WHOLE_BITS - ((uint64_t)1 << 50) - (times << 10);
@@ -184,7 +189,7 @@ static LANES_INLINE void lanes_sqr(struct lanes *out, const struct lanes *x)
 	             lanes_take(&c, 4, 3, 2, 0, 1));
 }
 
-/* times a number below 2^50, in all lanes */
+/* Multiplies all lanes by k < 2^50. */
 static LANES_INLINE void lanes_mul_small(struct lanes *out, const struct lanes *x, double k)
 {
 	const __m256d *a = x->limb, b = _mm256_set1_pd(k);
@@ -234,7 +239,7 @@ static LANES_INLINE __m256d lanes_rest(__m256d a, __m256d above, __m256d carry, 
 	return _mm256_fmadd_pd(carry, _mm256_set1_pd(weight), _mm256_sub_pd(a, above));
 }
 
-/* Back to size 1. */
+/* Propagates the carries, so that the number has size 1. */
 static LANES_INLINE void lanes_tighten(struct lanes *a)
 {
 	__m256d h0 = lanes_above(a->limb[0]), h1 = lanes_above(a->limb[1]);
@@ -248,7 +253,7 @@ static LANES_INLINE void lanes_tighten(struct lanes *a)
 	a->limb[4] = lanes_rest(a->limb[4], h4, h3, 0x1p-51);
 }
 
-/* Where the mask is all ones: b. */
+/* Selects b in the lanes whose mask is all ones, and a in the others. */
 static LANES_INLINE void lanes_pick(struct lanes *out, const struct lanes *a, const struct lanes *b,
                                     __m256d mask)
 {
@@ -261,7 +266,8 @@ static LANES_INLINE void lanes_pick(struct lanes *out, const struct lanes *a, co
 
 /* --- integers --------------------------------------------------------------------------------- */
 
-/* A limb below 2^55 of four numbers, with the carry of the limb below, so many times. */
+/* Converts an integer limb below 2^55 to a centred double, and adds `times` times the carry of the
+ * limb below. */
 static LANES_INLINE __m256d lanes_balanced(__m256i v, __m256i below, uint64_t times)
 {
 	const __m256i half = lanes_all((uint64_t)1 << 50);
@@ -281,7 +287,8 @@ static LANES_INLINE void lanes_of_integers(struct lanes *out, const __m256i v[5]
 	out->limb[4] = lanes_balanced(v[4], v[3], 1);
 }
 
-/* Limbs from 0 on, of size 1: 4p is added, so that none falls below 0. */
+/* Converts a limb of size 1 to an integer.  `multiple` is that limb of 4p, which makes the result
+ * non-negative. */
 static LANES_INLINE __m256i lanes_integer(__m256d limb, uint64_t multiple)
 {
 	__m256i bits = _mm256_castpd_si256(_mm256_add_pd(limb, _mm256_set1_pd(LANES_WHOLE)));
@@ -294,7 +301,7 @@ static LANES_INLINE __m256i lanes_low(__m256i v)
 	return _mm256_and_si256(v, lanes_all(FAST_MASK));
 }
 
-/* Every limb's carry goes one limb on. */
+/* Moves each limb's carry up one limb. */
 static LANES_INLINE void lanes_carry_all(__m256i v[5])
 {
 	__m256i last = _mm256_mul_epu32(lanes_carry(v[4]), lanes_all(19));
@@ -306,7 +313,7 @@ static LANES_INLINE void lanes_carry_all(__m256i v[5])
 	v[0] = _mm256_add_epi64(lanes_low(v[0]), last);
 }
 
-/* Limbs below 2^51 + 2^8. */
+/* Converts to non-negative integer limbs below 2^51 + 2^8. */
 static LANES_INLINE void lanes_integers(__m256i v[5], const struct lanes *a)
 {
 	v[0] = lanes_integer(a->limb[0], 4 * (FAST_MASK - 18));
@@ -317,7 +324,7 @@ static LANES_INLINE void lanes_integers(__m256i v[5], const struct lanes *a)
 	lanes_carry_all(v);
 }
 
-/* The one form below p: as fast_reduce. */
+/* Reduces to the canonical representative, as fast_reduce does. */
 static LANES_CODE inline void lanes_reduce(__m256i v[5], const struct lanes *a)
 {
 	__m256i carry = lanes_all(19);
@@ -334,7 +341,7 @@ static LANES_CODE inline void lanes_reduce(__m256i v[5], const struct lanes *a)
 	}
 }
 
-/* Masks: all ones where it is so. */
+/* Returns a mask that is all ones in the lanes with an odd value. */
 static LANES_CODE inline __m256d lanes_are_odd(const struct lanes *a)
 {
 	__m256i v[5];
@@ -344,7 +351,7 @@ static LANES_CODE inline __m256d lanes_are_odd(const struct lanes *a)
 	                                            _mm256_and_si256(v[0], lanes_all(1))));
 }
 
-/* Of sizes up to 4, as sums and differences have them. */
+/* Returns a mask that is all ones in the lanes with the value 0.  a may have a size of up to 4. */
 static LANES_CODE inline __m256d lanes_are_zero(const struct lanes *a)
 {
 	struct lanes tight = *a;
@@ -357,7 +364,7 @@ static LANES_CODE inline __m256d lanes_are_zero(const struct lanes *a)
 	return _mm256_castsi256_pd(_mm256_cmpeq_epi64(any, _mm256_setzero_si256()));
 }
 
-/* Four numbers; one number four times; and four out of lanes. */
+/* Loads four numbers, one per lane. */
 static LANES_CODE inline void lanes_load(struct lanes *out, const struct fast_number a[LANES])
 {
 	__m256i v[5];
@@ -390,9 +397,9 @@ static LANES_CODE inline void lanes_store(struct fast_number out[LANES], const s
 	}
 }
 
-/* --- the long power --------------------------------------------------------------------------- */
+/* --- exponentiation --------------------------------------------------------------------------- */
 
-/* Twice four numbers: one chain of squares waits for itself, and the other fills that time. */
+/* Two vectors of four numbers.  Their squarings are interleaved, to hide each other's latency. */
 struct chains {
 	struct lanes at[2];
 	bool has_second;

@@ -1,15 +1,14 @@
 /*
- * fast_pair.h: numbers modulo 2^255 - 19, two at a time, with what every x86-64 processor has
- * (SSE2), for public data.
+ * fast_pair.h: arithmetic modulo 2^255 - 19 on two numbers in parallel, with SSE2, for public data.
  *
- * A number has ten limbs of 26 and 25 bits by turns, each in 64 bits: two of them are one limb of
- * fast_field.h.  Only the lower 32 bits of a limb are multiplied.
+ * A number has ten limbs of alternately 26 and 25 bits, each stored in 64 bits.  Two of them make
+ * one limb of fast_field.h.  Only the lower 32 bits of a limb are multiplied.
  *
- * Invariant: a product has limbs below 2^26 + 2^14 and 2^25 + 2^14: call that size 1.  A sum has
- * the sum of the sizes, a difference 2 more than what it is taken from; what is taken away has size
- * 1.  Of two factors the first has a size of at most 10, the second of at most 2, and so has what
- * is squared.  Then 19 times an even and an odd limb of the second stay below 2^32, and a column
- * below 77 * 15 * 3 * 2^52 < 0.85 * 2^64.
+ * Invariant: a product has limbs below 2^26 + 2^14 and 2^25 + 2^14, which is called size 1.  Sizes
+ * add under addition.  A subtrahend has size 1, and a difference has the minuend's size plus 2.
+ * The first factor has a size of at most 10; the second factor, or a number that is squared, at
+ * most 2.  Then 19 times the sum of an even and an odd limb of the second factor stays below 2^32,
+ * and a column below 77 * 15 * 3 * 2^52 < 0.85 * 2^64.
  */
 #ifndef KALPIS_GROUP_FAST_PAIR_H
 #define KALPIS_GROUP_FAST_PAIR_H
@@ -33,7 +32,7 @@ static PAIR_INLINE __m128i pair_same(uint64_t v)
 	return _mm_set1_epi64x((long long)v);
 }
 
-/* No loop: compilers would keep the numbers in memory for it. */
+/* Unrolled by hand, because a loop would make compilers keep the limbs in memory. */
 static PAIR_INLINE void pair_copy(__m128i *out, const __m128i *a)
 {
 	out[0] = a[0];
@@ -50,15 +49,15 @@ static PAIR_INLINE void pair_copy(__m128i *out, const __m128i *a)
 
 /* --- products --------------------------------------------------------------------------------- */
 
-/* A column += a * b.  So far and no further: else compilers begin many products, and have no
- * registers for them. */
+/* *column += a * b.  The barrier keeps compilers from starting many products at once and spilling
+ * registers. */
 static PAIR_INLINE void pair_more(__m128i *column, __m128i a, __m128i b)
 {
 	*column = _mm_add_epi64(*column, _mm_mul_epu32(a, b));
 	__asm__("" : "+x"(*column));
 }
 
-/* What limb i has above its bits goes on to the next. */
+/* Carries from limb i into limb i + 1. */
 static PAIR_INLINE void pair_carry(__m128i c[PAIR_LIMBS], size_t i)
 {
 	const int bits = i % 2 == 0 ? 26 : 25;
@@ -67,7 +66,7 @@ static PAIR_INLINE void pair_carry(__m128i c[PAIR_LIMBS], size_t i)
 	c[i] = _mm_and_si128(c[i], pair_same(((uint64_t)1 << bits) - 1));
 }
 
-/* Three carries are under way at once: one waits for the other otherwise. */
+/* Carries all limbs.  Three chains of carries are interleaved, to hide their latency. */
 static PAIR_INLINE void pair_finish(struct pair *out, __m128i c[PAIR_LIMBS])
 {
 	__m128i above, times19;
@@ -78,7 +77,7 @@ static PAIR_INLINE void pair_finish(struct pair *out, __m128i c[PAIR_LIMBS])
 	above = _mm_srli_epi64(c[9], 25);
 	c[9] = _mm_and_si128(c[9], pair_same(((uint64_t)1 << 25) - 1));
 	times19 = _mm_add_epi64(_mm_add_epi64(above, above), _mm_slli_epi64(above, 4));
-	c[0] = _mm_add_epi64(c[0], _mm_add_epi64(above, times19));   /* 2^255 is 19 */
+	c[0] = _mm_add_epi64(c[0], _mm_add_epi64(above, times19));   /* 2^255 = 19 */
 	pair_carry(c, 3);
 	pair_carry(c, 6);
 	pair_carry(c, 0);
@@ -96,7 +95,7 @@ static PAIR_INLINE __m128i pair_times19(__m128i a)
 	return _mm_mul_epu32(a, pair_same(19));
 }
 
-/* One limb times the five of a half, of which b[k] belongs to column k. */
+/* c[k] += a * b[k], for k = 0..4. */
 static PAIR_INLINE void pair_row(__m128i c[5], __m128i a, const __m128i *b)
 {
 	pair_more(&c[0], a, b[0]);
@@ -106,7 +105,7 @@ static PAIR_INLINE void pair_row(__m128i c[5], __m128i a, const __m128i *b)
 	pair_more(&c[4], a, b[4]);
 }
 
-/* Half a number: five limbs, 51 bits from one to the next. */
+/* The even or the odd limbs of a number.  Neighbours differ in weight by 2^51. */
 struct pair_half {
 	__m128i limb[5];
 };
@@ -115,7 +114,7 @@ struct pair_half {
 static PAIR_INLINE void pair_mul_half(__m128i c[5], const struct pair_half *a,
                                       const struct pair_half *b)
 {
-	/* Limb i of a meets limb k - i of b in column k, or 19 times limb k - i + 5. */
+	/* Column k gets limb i of a times limb k - i of b or, if k < i, times 19 * limb k - i + 5. */
 	const __m128i all[10] = {
 		_mm_setzero_si128(), pair_times19(b->limb[1]), pair_times19(b->limb[2]),
 		pair_times19(b->limb[3]), pair_times19(b->limb[4]),
@@ -163,8 +162,9 @@ static PAIR_INLINE __m128i pair_twice(__m128i a)
 	return _mm_add_epi64(a, a);
 }
 
-/* Of the products of the even limbs, of the odd ones, and of the sums of both.  Two odd limbs weigh
- * 2^52: twice an even limb of the next column. */
+/* Combines Karatsuba's three products: of the even limbs, of the odd limbs, and of their sums.
+ * A product of two odd limbs has the extra weight 2^52, so it counts twice in the next even
+ * column. */
 static PAIR_INLINE void pair_join_halves(struct pair *out, const __m128i even[5],
                                          const __m128i odd[5], const __m128i all[5])
 {
@@ -181,13 +181,14 @@ static PAIR_INLINE void pair_join_halves(struct pair *out, const __m128i even[5]
 	pair_finish(out, c);
 }
 
-/* One half ends and the next begins: compilers mix them otherwise, and run out of registers. */
+/* An optimisation barrier between two half products, which compilers would otherwise interleave
+ * until they run out of registers. */
 static PAIR_INLINE void pair_pause(void)
 {
 	__asm__("" : : : "memory");
 }
 
-/* With three products of halves instead of four (Karatsuba 1962). */
+/* Karatsuba multiplication (1962): three half products instead of four. */
 static PAIR_INLINE void pair_mul(struct pair *out, const struct pair *a, const struct pair *b)
 {
 	__m128i even[5], odd[5], all[5];
@@ -205,7 +206,7 @@ static PAIR_INLINE void pair_mul(struct pair *out, const struct pair *a, const s
 	pair_join_halves(out, even, odd, all);
 }
 
-/* fast_sqr */
+/* Squares a half, with the formulas of fast_sqr. */
 static PAIR_INLINE void pair_sqr_half(__m128i c[5], const struct pair_half *half)
 {
 	const __m128i *a = half->limb;
@@ -243,7 +244,7 @@ static PAIR_INLINE void pair_sqr(struct pair *out, const struct pair *a)
 	pair_join_halves(out, even, odd, all);
 }
 
-/* times a number below 2^20 */
+/* Multiplies by k < 2^20. */
 static PAIR_INLINE void pair_mul_small(struct pair *out, const struct pair *x, uint64_t k)
 {
 	const __m128i *a = x->limb, b = pair_same(k);
@@ -305,7 +306,7 @@ static PAIR_INLINE __m128i pair_rest(__m128i a, __m128i above, int bits)
 	return _mm_add_epi64(_mm_and_si128(a, pair_same(((uint64_t)1 << bits) - 1)), above);
 }
 
-/* Back to size 1, but for a few. */
+/* One carry pass, which leaves size 1 apart from a small excess. */
 static PAIR_INLINE void pair_tighten(struct pair *a)
 {
 	const struct pair was = *a;
@@ -322,9 +323,10 @@ static PAIR_INLINE void pair_tighten(struct pair *a)
 	a->limb[9] = pair_rest(was.limb[9], _mm_srli_epi64(was.limb[8], 26), 25);
 }
 
-/* --- whole limbs ------------------------------------------------------------------------------ */
+/* --- 51-bit limbs ----------------------------------------------------------------------------- */
 
-/* Two numbers with the limbs of fast_field.h: as they lie in memory, and for a first sum. */
+/* Two numbers with the limbs of fast_field.h.  Loading and a first addition are done in this
+ * form. */
 struct pair_whole {
 	__m128i limb[5];
 };
@@ -354,7 +356,7 @@ static PAIR_INLINE void pair_whole_add(struct pair_whole *out, const struct pair
 	out->limb[4] = _mm_add_epi64(a->limb[4], b->limb[4]);
 }
 
-/* 2p - a where the mask is set: the bits of -a - 1 are those of a, turned. */
+/* Returns twice_p - a where the mask is set, using ~a = -a - 1. */
 static PAIR_INLINE __m128i pair_turned(__m128i a, __m128i mask, uint64_t twice_p)
 {
 	return _mm_add_epi64(_mm_xor_si128(a, mask),
@@ -385,7 +387,7 @@ static PAIR_INLINE void pair_whole_sub(struct pair_whole *out, const struct pair
 	out->limb[4] = pair_whole_less(a->limb[4], b->limb[4], 2 * FAST_MASK);
 }
 
-/* The sizes stay: of a product 1, of a sum 2, of a difference 3. */
+/* Splits 51-bit limbs into two each.  A product then has size 1, a sum 2 and a difference 3. */
 static PAIR_INLINE void pair_split(struct pair *out, const struct pair_whole *a)
 {
 	const __m128i lower = pair_same(((uint64_t)1 << 26) - 1);
@@ -422,7 +424,7 @@ static PAIR_INLINE void pair_store_limb(struct fast_number *a, struct fast_numbe
 	memcpy(&b->limb[i], &upper, sizeof(upper));
 }
 
-/* Of a product: limbs below 2^51 + 2^41, which are as good as a product's there. */
+/* Stores a product.  Its limbs are below 2^51 + 2^41, which fast_field.h accepts as a product. */
 static PAIR_INLINE void pair_store(struct fast_number *a, struct fast_number *b,
                                    const struct pair *from)
 {

@@ -1,12 +1,12 @@
 /*
- * fast_points.c: sums of points, and what tells them apart (fast.h).
+ * fast_points.c: adds and doubles points, and computes tags for comparing them (fast.h).
  *
- * Sums are those of Hisil, Wong, Carter and Dawson (2008, 3.1 and 3.3), which hold for all pairs of
- * points, since 121665 is no square.
+ * The formulas are those of Hisil, Wong, Carter and Dawson (2008, 3.1 and 3.3).  They are complete,
+ * because 121665 is not a square.
  */
 #include "crypto/group/fast/fast.h"
 
-enum { TAGS_AT_ONCE = 64 };   /* share an inversion */
+enum { TAGS_AT_ONCE = 64 };   /* points that share one inversion */
 
 /* x = ef, y = gh, z = fg, t = eh */
 static inline void finish(struct fast_point *out, const struct fast_number *e,
@@ -32,7 +32,7 @@ static inline void add_or_sub(struct fast_point *out, const struct fast_point *a
 	fast_mul(&q, &q, is_sub ? &r : &s);
 	fast_mul(&c, &a->t.n, &b->t.n);
 	fast_mul_small(&c, &c, (uint64_t)2 * FAST_D);
-	/* What was just read has z = 1. */
+	/* A freshly decoded point has z = 1, which saves a multiplication. */
 	if (is_public && fast_has_limbs(&b->z.n, &FAST_ONE))
 		d = a->z.n;
 	else
@@ -86,8 +86,9 @@ void fast_point_dbl(struct fast_point *out, const struct fast_point *a)
 }
 
 /*
- * Equal elements have the same x/y, or one has the other's y/x (RFC 9496, 4.3.3).  So x/y + y/x
- * tells them apart.  Nothing has x or y 0 but what is equal to 0.
+ * Two points represent the same element if their x/y are equal or reciprocal (RFC 9496, 4.3.3), so
+ * x/y + y/x depends only on the element.  The tag is 64 bits of that value.  Only the identity has
+ * x = 0 or y = 0, and its tag is 0.
  */
 static void tags_of_some(uint64_t *out, const struct fast_point *a, size_t len)
 {

@@ -1,5 +1,5 @@
 /*
- * fast_power.c: the long power by which points are read and numbers inverted (fast.h).
+ * fast_power.c: the exponentiation behind square roots and inverses in the field (fast.h).
  */
 #include "crypto/group/fast/fast.h"
 
@@ -25,7 +25,7 @@ void fast_power(struct fast_number *a)
 	*a = run;
 }
 
-/* p - 2 = 8 (p - 5) / 8 + 3 */
+/* 1 / a = a^(p - 2), and p - 2 = 8 * ((p - 5) / 8) + 3. */
 void fast_invert(struct fast_number *a)
 {
 	struct fast_number cube;

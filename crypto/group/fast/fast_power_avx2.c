@@ -1,5 +1,6 @@
 /*
- * fast_power_avx2.c: fast_power.c in lanes, for those who read points and those who write them.
+ * fast_power_avx2.c: the exponentiation of fast_power.c with AVX2, for decoding and encoding
+ * points.
  *
  * Constant time.
  */

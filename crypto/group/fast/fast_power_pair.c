@@ -1,5 +1,5 @@
 /*
- * fast_power_pair.c: fast_power of several numbers (fast.h), with what every x86-64 processor has.
+ * fast_power_pair.c: applies fast_power (fast.h) to several numbers in parallel, with SSE2.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -9,7 +9,7 @@
 
 enum { AT_ONCE = 2 * PAIR };
 
-/* One chain of squares waits for itself, and the other fills that time. */
+/* Two pairs of numbers.  Their squarings are interleaved, to hide each other's latency. */
 struct chains {
 	struct pair at[2];
 };

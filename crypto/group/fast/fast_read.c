@@ -1,15 +1,14 @@
 /*
- * fast_read.c: points out of their encodings (fast.h), with the multiplications that every
- * processor of 64 bits has.
+ * fast_read.c: decodes ristretto255 points (fast.h), on any 64-bit processor.
  */
 #include "crypto/group/fast/fast.h"
 
-/* One encoding on its way to a point. */
+/* The intermediate values of one decoding. */
 struct reading {
 	struct fast_number s, u, den, num, w;
 };
 
-/* w = num * den^2, of which an inverse root is wanted. */
+/* Computes w = num * den^2, whose inverse square root is needed next. */
 static void begin(struct reading *r)
 {
 	struct fast_number t;
@@ -23,8 +22,9 @@ static void begin(struct reading *r)
 }
 
 /*
- * *root = 1 / sqrt(w), if there is one.  It was w^((p - 5) / 8), whose square times w is a fourth
- * root of 1: where w is a square 1, or -1, which a root of -1 mends.
+ * On entry *root is w^((p - 5) / 8), so root^2 * w is a fourth root of unity.  If w is a square it
+ * is 1 or -1, and in the second case root is multiplied by sqrt(-1).  Then *root = 1 / sqrt(w).
+ * Otherwise the result is false.
  */
 static bool find_root(struct fast_number *root, const struct reading *r)
 {
@@ -39,7 +39,8 @@ static bool find_root(struct fast_number *root, const struct reading *r)
 	return fast_is_zero(&minus);
 }
 
-/* x = 2si / den, y = (1 - s^2) / sqrt(num); of the two roots the one that the encoding means. */
+/* Computes x = 2s * sqrt(-1) / den and y = (1 - s^2) / sqrt(num), with the sign that the encoding
+ * prescribes.  False if the encoding is invalid. */
 static bool end(struct fast_point *out, const struct reading *r, struct fast_number *root)
 {
 	static const struct fast_number zero;

@@ -1,6 +1,6 @@
 /*
- * fast_read_avx2.c: points out of their encodings (fast.h), eight at a time: fast_read.c in
- * lanes.
+ * fast_read_avx2.c: decodes up to eight ristretto255 points in parallel (fast.h), with the
+ * algorithm of fast_read.c.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -8,7 +8,7 @@
 
 #include "crypto/group/fast/fast_lanes.h"
 
-/* Four encodings on their way to points. */
+/* The intermediate values of four decodings. */
 struct reading {
 	struct lanes s, u, den, num, w;
 };
@@ -26,7 +26,8 @@ static LANES_CODE void begin(struct reading *r)
 	lanes_mul(&r->w, &r->num, &t);
 }
 
-/* *root, which was w^((p - 5) / 8), is 1 / sqrt(w) where there is one: the mask says where. */
+/* On entry *root is w^((p - 5) / 8).  On return it is 1 / sqrt(w) in the lanes where w is a square,
+ * which the returned mask marks. */
 static LANES_CODE __m256d find_roots(struct lanes *root, const struct reading *r)
 {
 	struct lanes one, check, other;
@@ -46,7 +47,7 @@ static LANES_CODE __m256d find_roots(struct lanes *root, const struct reading *r
 	return _mm256_or_pd(is_root, is_other);
 }
 
-/* a, or -a where the mask is set */
+/* Negates the lanes whose mask is set. */
 static LANES_CODE void turn(struct lanes *a, __m256d mask)
 {
 	const struct lanes zero = { 0 };
@@ -60,7 +61,7 @@ struct affine {
 	struct lanes x, y, t;
 };
 
-/* Bit k: lane k is a point. */
+/* Completes the decoding.  Bit k of the result is set if lane k is a valid point. */
 static LANES_CODE uint32_t end(struct affine *out, const struct reading *r, struct lanes *root)
 {
 	struct lanes inverse, x, y, sign, factor, constant;
@@ -90,7 +91,8 @@ static LANES_CODE uint32_t end(struct affine *out, const struct reading *r, stru
 	return (uint32_t)_mm256_movemask_pd(good);
 }
 
-/* Which of four are numbers; those that are missing are the first again. */
+/* Loads up to four encodings, and returns a bit for each that fast_load accepts.  Unused lanes
+ * repeat the first encoding. */
 static LANES_CODE uint32_t load(struct lanes *out, const uint8_t *const bytes[], size_t len)
 {
 	struct fast_number s[LANES];

@@ -1,8 +1,8 @@
 /*
- * fast_scalar.c: numbers modulo q = 2^252 + c, the order of the group (fast.h).
+ * fast_scalar.c: arithmetic modulo the group order q = 2^252 + c (fast.h).
  *
- * Words are written out one by one, and what is done half of the time is done by a mask: compilers
- * keep short loops, and processors guess such branches wrong.
+ * Loops are unrolled by hand, because compilers would keep them.  Conditional steps use masks,
+ * which also avoids mispredicted branches.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -16,7 +16,7 @@ static const uint64_t Q[4] = { 0x5812631a5cf5d3ed, 0x14def9dea2f79cd6, 0, (uint6
 
 #define LOW_60 (((uint64_t)1 << 60) - 1)
 
-/* *out = a * b + more + carry; what is above one word is the next carry. */
+/* *out = the low word of a * b + more + carry.  Returns the high word. */
 static inline uint64_t put_product(uint64_t *out, uint64_t a, uint64_t b, uint64_t more,
                                    uint64_t carry)
 {
@@ -26,7 +26,7 @@ static inline uint64_t put_product(uint64_t *out, uint64_t a, uint64_t b, uint64
 	return (uint64_t)(all >> 64);
 }
 
-/* out[0..4] += a * b, where out[4] is new */
+/* out[0..3] += a * b.  The carry is stored in out[4], not added to it. */
 static inline void add_row(uint64_t *out, const uint64_t a[4], uint64_t b)
 {
 	uint64_t carry = put_product(&out[0], a[0], b, out[0], 0);
@@ -36,7 +36,7 @@ static inline void add_row(uint64_t *out, const uint64_t a[4], uint64_t b)
 	out[4] = put_product(&out[3], a[3], b, out[3], carry);
 }
 
-/* out = a + (b where the mask is set); what is above four words */
+/* out = a + (b & mask).  Returns the carry. */
 static inline uint64_t add(uint64_t out[4], const uint64_t a[4], const uint64_t b[4],
                            uint64_t mask)
 {
@@ -52,7 +52,7 @@ static inline uint64_t add(uint64_t out[4], const uint64_t a[4], const uint64_t 
 	return (uint64_t)(sum >> 64);
 }
 
-/* out = a - b; all ones where that is below 0, else 0 */
+/* out = a - b.  Returns all ones if there is a borrow, and 0 otherwise. */
 static inline uint64_t subtract(uint64_t out[4], const uint64_t a[4], const uint64_t b[4])
 {
 	fast_wide rest = (fast_wide)a[0] - b[0];
@@ -67,7 +67,7 @@ static inline uint64_t subtract(uint64_t out[4], const uint64_t a[4], const uint
 	return ct_hide((uint64_t)(rest >> 64));
 }
 
-/* a from below 2q to below q */
+/* Reduces a < 2q modulo q. */
 static inline void reduce(uint64_t out[4], const uint64_t a[4])
 {
 	uint64_t less[4];
@@ -76,7 +76,7 @@ static inline void reduce(uint64_t out[4], const uint64_t a[4])
 	(void)add(out, less, Q, is_below);
 }
 
-/* The four words of a from bit 252 on, and those below it. */
+/* Splits a at bit 252. */
 static inline void cut(uint64_t low[4], uint64_t high[4], const uint64_t a[8])
 {
 	high[0] = a[3] >> 60 | a[4] << 4;
@@ -90,8 +90,8 @@ static inline void cut(uint64_t low[4], uint64_t high[4], const uint64_t a[8])
 }
 
 /*
- * 2^252 is -c: a * b = l + 2^252 h = l - c h, and c h = l' + 2^252 h' = l' - c h'.  So the product
- * is l + c h' - l', which lies between -q and 2q, since c h' is below 2^252.
+ * Uses 2^252 = -c modulo q twice: a * b = l + 2^252 h = l - c h, and c h = l' + 2^252 h' = l' - c
+ * h'.  So the product is l + c h' - l', which lies between -q and 2q, since c h' is below 2^252.
  */
 static inline void multiply(uint64_t out[4], const uint64_t a[4], const uint64_t b[4],
                             bool is_short)
@@ -125,7 +125,7 @@ void fast_scalar_mul(uint64_t out[4], const uint64_t a[4], const uint64_t b[4])
 	multiply(out, a, b, false);
 }
 
-/* The weights of a batch are short. */
+/* Skips two rows if a has at most 128 bits, as the weights of batch verification do. */
 void fast_scalar_mul_var(uint64_t out[4], const uint64_t a[4], const uint64_t b[4])
 {
 	multiply(out, a, b, (a[2] | a[3]) == 0);
@@ -156,7 +156,8 @@ bool fast_scalar_load(uint64_t out[4], const uint8_t bytes[32])
 	return subtract(less, out, Q) != 0;
 }
 
-/* 64 bytes are l + 2^252 m + 2^260 h, with h below 2^252: l - c m + 2^260 h. */
+/* The 512-bit number is l + 2^252 m + 2^260 h, with h below 2^252.  Modulo q that is l - c m +
+ * 2^260 h. */
 void fast_scalar_wide(uint64_t out[4], const uint8_t bytes[64])
 {
 	uint64_t w[8], low[4], high[4], less[4] = { 0 };

@@ -1,10 +1,10 @@
 /*
- * fast_subsets_avx2.c: a sum of many points of the curve of Ed25519, each times a random number,
- * and whether all of them are in the subgroup of the generator (fast_edwards.h).
+ * fast_subsets_avx2.c: a randomly weighted sum of many Ed25519 points, which also checks that all
+ * of them are in the prime-order subgroup (fast_edwards.h).
  *
- * A weight is 16 bytes.  For each byte a point goes into one of 256 buckets, four bytes at a time,
- * one in each lane.  From the buckets come the sums for each bit: the upper half of them has the
- * top bit set; then it is added to the lower half, and so on.
+ * A weight has 16 bytes.  For each byte, the point is added to one of 256 buckets; four bytes are
+ * handled at a time, one per lane.  The upper half of the buckets adds up to the sum for the top
+ * bit.  That half is then folded into the lower half, and so on for each bit.
  */
 #include "crypto/group/fast/fast_edwards.h"
 
@@ -19,15 +19,15 @@ enum { BYTES = 32, BITS = 8, BUCKETS = 1 << BITS };
 
 _Static_assert(FAST_WEIGHT_BYTES % LANES == 0, "four bytes at a time");
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- decoding --------------------------------------------------------------------------------- */
 
-/* Four encodings on their way to points: x^2 = u / v (RFC 8032, 5.1.3). */
+/* The intermediate values of four decodings, which solve x^2 = u / v (RFC 8032, 5.1.3). */
 struct reading {
 	struct lanes y, u, v, v3;
-	__m256d is_odd;            /* what x shall be */
+	__m256d is_odd;            /* the sign bit: x must be odd */
 };
 
-/* Those that are missing are the first again.  False: not below p. */
+/* Unused lanes repeat the first encoding.  False if some y is not below p. */
 static LANES_CODE bool begin(struct reading *r, struct lanes *power, const uint8_t (*bytes)[BYTES],
                              size_t len)
 {
@@ -39,7 +39,7 @@ static LANES_CODE bool begin(struct reading *r, struct lanes *power, const uint8
 		const uint8_t *from = bytes[k < len ? k : 0];
 		struct fast_number reduced;
 
-		(void)fast_load(&y[k], from);      /* here it may be odd */
+		(void)fast_load(&y[k], from);      /* its check for an even value does not apply here */
 		reduced = y[k];
 		fast_reduce(&reduced);
 		if (!fast_has_limbs(&reduced, &y[k]))
@@ -64,7 +64,7 @@ static LANES_CODE bool begin(struct reading *r, struct lanes *power, const uint8
 	return true;
 }
 
-/* power was raised to (p - 5) / 8.  False: one is no point, or has x = 0. */
+/* power is (u v^7)^((p - 5) / 8).  False if some encoding is not a point, or has x = 0. */
 static LANES_CODE bool find_x(struct lanes *x, const struct reading *r, const struct lanes *power)
 {
 	const struct lanes zero = { 0 };
@@ -145,7 +145,7 @@ static LANES_INLINE void same_limbs(struct lanes *out, const double limb[5])
 	out->limb[4] = _mm256_broadcast_sd(&limb[4]);
 }
 
-/* By the four bytes of each weight from `first` on. */
+/* Fills the buckets for bytes first .. first + 3 of the weights. */
 static LANES_CODE void fill(struct buckets *b, const struct fast_edwards_niels *points,
                             const uint8_t (*weights)[FAST_WEIGHT_BYTES], size_t len, size_t first)
 {
@@ -169,7 +169,8 @@ static LANES_CODE void fill(struct buckets *b, const struct fast_edwards_niels *
 	}
 }
 
-/* The sum of those that have this bit, which is the highest that is left. */
+/* *sum = the sum of the points whose byte has this bit set, and the upper half of the buckets is
+ * folded into the lower.  Call it for the bits from highest to lowest. */
 static LANES_CODE void take_bit(struct four_points *sum, struct buckets *b, size_t bit)
 {
 	const size_t half = (size_t)1 << bit;
@@ -186,7 +187,7 @@ static LANES_CODE void take_bit(struct four_points *sum, struct buckets *b, size
 		edwards_row(&row, &p);
 		edwards_add_row(sum, &row);
 		if (i == 0)
-			continue;              /* what has no bit is in no sum */
+			continue;              /* bucket 0 belongs to no bit */
 		four_load(&p, to);
 		edwards_add_row(&p, &row);
 		four_store(to, &p);
@@ -195,7 +196,7 @@ static LANES_CODE void take_bit(struct four_points *sum, struct buckets *b, size
 
 /* --- sums ------------------------------------------------------------------------------------- */
 
-/* Is the order of the generator, 2^252 + ..., times each of them nothing? */
+/* Are all four points in the prime-order subgroup?  It multiplies them by the group order. */
 static LANES_CODE bool are_prime(const struct four_points *p)
 {
 	static const uint64_t ORDER[4] = { 0x5812631a5cf5d3ed, 0x14def9dea2f79cd6, 0,

@@ -1,8 +1,8 @@
 /*
- * fast_sum.c: sums of multiples of public points (fast.h), by Pippenger's buckets (1976): each
- * scalar is cut into windows, each window's digit says into which bucket the point goes.
+ * fast_sum.c: multi-scalar multiplication of public points (fast.h), by Pippenger's bucket method
+ * (1976).  Each scalar is cut into windows, and each window's digit selects the point's bucket.
  *
- * Invariant: work begins with the terms; the buckets of some windows stand behind them.
+ * Invariant: the workspace holds the terms first, then the buckets of the current windows.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -10,19 +10,19 @@
 
 enum {
 	BUCKET_BYTES = sizeof(struct fast_point),
-	BITS_MIN = 2,            /* of a window */
-	SIZES = 8,               /* of scalars, by 32 bits each */
-	TERM_COST = 7,           /* in multiplications */
+	BITS_MIN = 2,            /* the narrowest window */
+	SIZES = 8,               /* classes of scalar length, 32 bits apart */
+	TERM_COST = 7,           /* costs, in field multiplications */
 	BUCKET_COST = 2 * 9
 };
 
-/* How many scalars there are of each size, and the bits of the longest. */
+/* For each class of length, the number of scalars and the bit length of the longest. */
 struct shape {
 	size_t len[SIZES];
 	size_t bits[SIZES];
 };
 
-/* Without the sign; -2^n has n bits. */
+/* The bit length without the sign bit; -2^n has n bits. */
 static size_t bit_length(const uint64_t k[FAST_WORDS])
 {
 	for (size_t i = FAST_WORDS; i-- > 0;) {
@@ -34,7 +34,7 @@ static size_t bit_length(const uint64_t k[FAST_WORDS])
 	return 0;
 }
 
-/* Of the scalar: the term has it twice. */
+/* The scalar's bit length.  The term stores twice the scalar. */
 static size_t term_bits(const struct fast_term *t)
 {
 	size_t bits = bit_length(t->twice);
@@ -42,7 +42,8 @@ static size_t term_bits(const struct fast_term *t)
 	return bits == 0 ? 0 : bits - 1;
 }
 
-/* Windows of a scalar, in steps of lanes: signed digits need one bit more. */
+/* The number of passes over the terms, each of which handles `lanes` windows.  Signed digits need
+ * one extra bit. */
 static size_t steps(size_t scalar_bits, size_t bits, size_t lanes)
 {
 	return (scalar_bits + bits * lanes) / (bits * lanes);
@@ -66,7 +67,7 @@ static size_t cost(const struct fast_way *way, const struct shape *s, size_t bit
 	return total + most * BUCKET_COST * ((size_t)1 << (bits - 1));
 }
 
-/* Bits of a window: the cheapest for which there is room; 0 when there is none. */
+/* The cheapest window width whose buckets fit into `room` bytes; 0 if none fits. */
 static size_t best_bits(const struct fast_way *way, const struct shape *s, size_t room)
 {
 	size_t best = 0, least = SIZE_MAX;
@@ -112,8 +113,8 @@ static bool is_flat(const struct fast_point *p)
 }
 
 /*
- * The points with z = 1.  What was just read has that; the others share one inversion (Montgomery
- * 1987): first each term keeps the product of all z before it.
+ * Converts the points to z = 1.  Freshly decoded points already have that.  The others share one
+ * inversion (Montgomery's trick): the first loop stores in each term the product of all earlier z.
  */
 void fast_put_points(const struct fast_way *way, struct fast_term *terms,
                      const struct fast_point *a, size_t len, bool are_public)
@@ -144,7 +145,7 @@ void fast_put_points(const struct fast_way *way, struct fast_term *terms,
 
 /* --- sums ------------------------------------------------------------------------------------- */
 
-/* Window after window, from the top: *out = 2^bits * *out + the window's sum. */
+/* Horner's rule, from the top window down: *out = 2^bits * *out + the window's sum. */
 static void add_windows(const struct fast_way *way, struct fast_point *out,
                         const struct fast_windows *w, size_t windows)
 {
@@ -162,7 +163,7 @@ static void add_windows(const struct fast_way *way, struct fast_point *out,
 	}
 }
 
-/* What stands behind the terms: tables of few, or buckets. */
+/* The workspace for Straus's tables. */
 static size_t few_bytes(size_t len)
 {
 	return (len + 3) * (size_t)FAST_FEW_BYTES;

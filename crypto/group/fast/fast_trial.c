@@ -1,8 +1,8 @@
 /*
- * fast_trial.c: the ways to compute with public points are tried, and the fastest sound one taken.
+ * fast_trial.c: tests the arithmetic backends at start-up, and selects the fastest that passes.
  *
- * Invariant: what is chosen gave, on this processor and beside this library, the library's own
- * answers.  The choice is made before threads begin.
+ * Invariant: the selected backend has given the same results as libdecaf, on this processor and
+ * with the installed library.  The selection is made before any thread starts.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -20,15 +20,16 @@ bool group_arithmetic_is_sound(void)
 	return is_sound;
 }
 
-/* --- does it agree? --------------------------------------------------------------------------- */
+/* --- comparison with libdecaf ----------------------------------------------------------------- */
 
 enum { POINTS = FAST_LANES, BYTES = 32 };
 
 struct trial {
-	struct element right[POINTS];      /* by the library: the first multiples of the generator */
+	struct element right[POINTS];      /* 1..8 times the generator, computed by libdecaf */
 	uint8_t bytes[POINTS][BYTES];
 	struct element read[POINTS];
-	struct element sorted[4];          /* 1 + 2 + 4 + 8 = 15 times it, and 3 + 5 + 6 + 7 = 21 */
+	struct element sorted[4];          /* expected sums by bit: 1 + 2 + 4 + 8 = 15, and 3 + 5 + 6 +
+	                                    * 7 = 21 */
 };
 
 static bool reads(struct trial *t, const struct group *g)
@@ -47,7 +48,7 @@ static bool reads(struct trial *t, const struct group *g)
 		if (!g->is_equal(g, &t->read[i], &t->right[i]))
 			return false;
 		memcpy(spoilt, t->bytes[i], BYTES);
-		spoilt[0] ^= 1;                /* odd: no encoding */
+		spoilt[0] ^= 1;                /* an odd value is never a valid encoding */
 		if (g->decode(g, &t->read[0], spoilt))
 			return false;
 	}
@@ -71,7 +72,8 @@ static bool adds(const struct trial *t, const struct group *g)
 	return true;
 }
 
-/* Multiples of all points in one sum: as few, and with so little room that buckets must do. */
+/* Tests multi-scalar multiplication with a large workspace, which allows Straus's method, and with
+ * a small one, which forces buckets. */
 static bool sums(const struct trial *t, const struct group *g, const struct fast_way *way)
 {
 	static const size_t ROOMS[] = { 24576, 8192 };
@@ -99,7 +101,7 @@ static bool sums(const struct trial *t, const struct group *g, const struct fast
 	return true;
 }
 
-/* Points as sums leave them, with z other than 1. */
+/* Tests the constant-time batch operations.  t->right has points with z other than 1. */
 static bool does_secrets(const struct trial *t, const struct group *g,
                          const struct fast_secret *way)
 {
@@ -142,7 +144,7 @@ static bool agrees(const struct fast_way *way)
 	return is_good;
 }
 
-/* The generator's table, and powers of 2^64 - 1 by it. */
+/* Builds the generator's table, and tests it with powers of 2^64 - 1 as scalars. */
 static bool makes_base(const struct fast_way *way)
 {
 	const struct group *g = group_ristretto255();

@@ -1,6 +1,6 @@
 /*
- * fast_windows.c: one window of a sum of multiples (fast.h), with the multiplications that every
- * processor of 64 bits has.  x86-64 has better (fast_windows_pair.c).
+ * fast_windows.c: one window of the bucket method (fast.h), in portable C.  x86-64 uses
+ * fast_windows_pair.c instead.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -39,7 +39,7 @@ static inline void add_term(struct fast_point *p, const struct fast_term *t, boo
 	fast_mul(&p->t.n, &e, &h);
 }
 
-/* 1 buckets[0] + 2 buckets[1] + ...: from the top, a running sum of running sums. */
+/* Computes 1 * buckets[0] + 2 * buckets[1] + ..., with two running sums. */
 static void add_up(struct fast_point *sum, const struct fast_point *buckets, size_t count)
 {
 	struct fast_point running;

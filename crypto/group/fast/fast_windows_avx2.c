@@ -1,6 +1,6 @@
 /*
- * fast_windows_avx2.c: four neighbouring windows of a sum of multiples at once (fast.h), one in
- * each lane: a term goes to one bucket of each window, so that no two lanes ever meet in a bucket.
+ * fast_windows_avx2.c: the bucket method (fast.h) on four adjacent windows in parallel, one per
+ * lane.  Each window has its own buckets, so two lanes never update the same bucket.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -10,19 +10,19 @@
 
 #include <string.h>
 
-/* How many terms ahead buckets are asked for: they lie in the slower caches. */
+/* Buckets are prefetched this many terms ahead, because they do not fit in the fastest cache. */
 enum { AHEAD = 4 };
 
-/* The buckets that a term goes to, and where it is taken away. */
+/* A term's bucket in each window, and the windows in which it is subtracted. */
 struct picks {
 	struct four_row *bucket[LANES];
 	__m256i is_negative;
 	bool is_any;
 };
 
-/* --- sums ------------------------------------------------------------------------------------- */
+/* --- adding a term ---------------------------------------------------------------------------- */
 
-/* One limb of a term in all lanes: of `other` where the mask is set. */
+/* Broadcasts *one, or *other in the lanes whose mask is set. */
 static LANES_INLINE __m256d limb_of(const double *one, const double *other, __m256i mask)
 {
 	return _mm256_blendv_pd(_mm256_broadcast_sd(one), _mm256_broadcast_sd(other),
@@ -39,7 +39,7 @@ static LANES_INLINE void pick_number(struct lanes *out, const double one[5], con
 	out->limb[4] = limb_of(&one[4], &other[4], mask);
 }
 
-/* -a where the mask is set */
+/* Broadcasts *a, negated in the lanes whose mask is set. */
 static LANES_INLINE __m256d signed_limb(const double *a, __m256i mask)
 {
 	const __m256d sign = _mm256_and_pd(_mm256_castsi256_pd(mask), _mm256_set1_pd(-0.0));
@@ -71,14 +71,14 @@ static LANES_CODE void add_term(const struct picks *to, const struct fast_term *
 
 /* --- a window in each lane -------------------------------------------------------------------- */
 
-/* How digits are cut, in each lane. */
+/* The constants with which each lane extracts its digit. */
 struct cutter {
 	const struct fast_windows *w;
 	struct four_row *buckets;
 	size_t first;
-	__m256i place;        /* of the digit, in bits */
-	__m256i mask;         /* of a digit and the bit below */
-	__m256i room;         /* where the lane's buckets begin */
+	__m256i place;        /* the digit's bit offset */
+	__m256i mask;         /* covers a digit and the bit below it */
+	__m256i room;         /* index of the lane's first bucket */
 	__m128i bits;
 };
 
@@ -95,8 +95,8 @@ static LANES_CODE struct cutter cutter_of(const struct fast_windows *w, size_t f
 	};
 }
 
-/* Digits are those of fast_digit.  Bucket 0 of a window takes what is multiplied with 0, and nobody
- * looks into it. */
+/* Computes the digits as fast_digit does, and picks their buckets.  Bucket 0 is written but never
+ * read. */
 static LANES_INLINE void pick(struct picks *out, const struct cutter *c, size_t i)
 {
 	uint64_t digits = i < c->w->len ?
@@ -140,7 +140,7 @@ static LANES_CODE void fill(const struct fast_windows *w, size_t first, struct f
 	}
 }
 
-/* 1 buckets[1] + 2 buckets[2] + ... of each window: from the top, a running sum of running sums. */
+/* Computes 1 * buckets[1] + 2 * buckets[2] + ... for each window, with two running sums. */
 static LANES_CODE void add_up(struct four_points *sum, const struct fast_windows *w,
                               struct four_row *buckets)
 {
@@ -171,7 +171,7 @@ static LANES_CODE void windows(struct fast_point sums[FAST_WINDOWS], const struc
 	four_give(sums, &sum);
 }
 
-/* Limbs around 0, of size 1. */
+/* Converts to signed limbs of size 1 (fast_lanes.h). */
 static LANES_CODE void prepare(struct fast_term *out, const struct fast_number niels[3])
 {
 	const struct fast_number numbers[LANES] = { niels[0], niels[1], niels[2] };

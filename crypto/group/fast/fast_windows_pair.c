@@ -1,7 +1,6 @@
 /*
- * fast_windows_pair.c: two neighbouring windows of a sum of multiples at once (fast.h), with what
- * every x86-64 processor has: a term goes to one bucket of each window, so that the two never meet
- * in a bucket.
+ * fast_windows_pair.c: the bucket method (fast.h) on two adjacent windows in parallel, with SSE2.
+ * Each window has its own buckets, so the two lanes never update the same bucket.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -11,7 +10,7 @@
 
 #include <string.h>
 
-/* How many terms ahead buckets are asked for: they lie in the slower caches. */
+/* Buckets are prefetched this many terms ahead, because they do not fit in the fastest cache. */
 enum { AHEAD = 4 };
 
 struct bucket {
@@ -29,16 +28,16 @@ struct factors {
 
 _Static_assert(sizeof(struct bucket) <= sizeof(struct fast_point), "buckets have room");
 
-/* --- sums of points: fast_points.c ------------------------------------------------------------ */
+/* --- point addition, as in fast_points.c ------------------------------------------------------ */
 
-/* A function of its own: so much code seven times would not stay in the cache of instructions. */
+/* Not inlined, because seven copies would not fit into the instruction cache. */
 __attribute__((noinline))
 static void multiply(struct pair *out, const struct pair *a, const struct pair *b)
 {
 	pair_mul(out, a, b);
 }
 
-/* The same to two places. */
+/* Multiplies, and stores the two lanes in x and y. */
 __attribute__((noinline))
 static void multiply_apart(struct fast_number *x, struct fast_number *y, const struct pair *a,
                            const struct pair *b)
@@ -49,12 +48,12 @@ static void multiply_apart(struct fast_number *x, struct fast_number *y, const s
 	pair_store(x, y, &c);
 }
 
-/* Of which a sum is made: x = ef, y = gh, z = fg, t = eh. */
+/* The factors of a sum's coordinates: x = ef, y = gh, z = fg, t = eh. */
 struct parts {
 	struct pair e, f, g, h;
 };
 
-/* a and b are (y -+ x)(y' -+ x'), c = 2dtt', d = 2zz', or each half of it. */
+/* Takes a = (y - x)(y' - x'), b = (y + x)(y' + x'), c = 2dtt' and d = 2zz', or all four halved. */
 static PAIR_INLINE void take_parts(struct parts *out, const struct pair *a, const struct pair *b,
                                    const struct pair *c, const struct pair *d)
 {
@@ -65,7 +64,7 @@ static PAIR_INLINE void take_parts(struct parts *out, const struct pair *a, cons
 	pair_add(&out->g, d, c);
 }
 
-/* Of the sizes 3, 2, 1 and 1 (fast_pair.h). */
+/* Loads two buckets.  The four results have the sizes 3, 2, 1 and 1 (fast_pair.h). */
 static PAIR_INLINE void load_factors(struct factors *out, struct bucket *const from[PAIR])
 {
 	struct pair_whole x, y, a;
@@ -82,7 +81,7 @@ static PAIR_INLINE void load_factors(struct factors *out, struct bucket *const f
 	pair_split(&out->z, &a);
 }
 
-/* The buckets that a term goes to, and where it is taken away. */
+/* A term's bucket in each window, and whether it is subtracted there. */
 struct picks {
 	struct bucket *bucket[PAIR];
 	size_t is_negative[PAIR];
@@ -140,7 +139,7 @@ static void add(struct point *p, const struct factors *q)
 	multiply(&p->t, &parts.e, &parts.h);
 }
 
-/* --- a window in each half -------------------------------------------------------------------- */
+/* --- one window in each lane ------------------------------------------------------------------ */
 
 static PAIR_INLINE void pick(struct picks *out, const struct fast_windows *w, size_t first,
                              size_t i)
@@ -163,7 +162,7 @@ static PAIR_INLINE void pick(struct picks *out, const struct fast_windows *w, si
 	}
 }
 
-/* Bucket 0 of a window takes what is multiplied with 0, and nobody looks into it. */
+/* Bucket 0 of each window is written but never read. */
 static void fill(const struct fast_windows *w, size_t first)
 {
 	const size_t room = ((size_t)1 << (w->bits - 1)) + 1;
@@ -182,7 +181,7 @@ static void fill(const struct fast_windows *w, size_t first)
 	}
 }
 
-/* 1 buckets[1] + 2 buckets[2] + ... of each window: from the top, a running sum of running sums. */
+/* Computes 1 * buckets[1] + 2 * buckets[2] + ... for each window, with two running sums. */
 static void add_up(struct point *sum, const struct fast_windows *w)
 {
 	const size_t count = (size_t)1 << (w->bits - 1);
@@ -222,7 +221,7 @@ static void windows(struct fast_point sums[FAST_WINDOWS], const struct fast_wind
 static const struct fast_number HALF = { {
 	FAST_MASK - 8, FAST_MASK, FAST_MASK, FAST_MASK, FAST_MASK >> 1 } };
 
-/* Half of each, so that z need not be doubled. */
+/* Halves the three values, so that add_term need not double z. */
 static void prepare(struct fast_term *out, const struct fast_number niels[3])
 {
 	fast_mul(&out->point.number[0], &niels[0], &HALF);

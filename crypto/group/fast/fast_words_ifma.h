@@ -1,8 +1,8 @@
 /*
- * fast_words_ifma.h: eight words of 64 bits at a time, with AVX-512 IFMA: what the arithmetic in
- * eight lanes (fast_eight.h) asks of a processor.
+ * fast_words_ifma.h: operations on vectors of eight 64-bit words, with AVX-512 IFMA.  They are all
+ * that fast_eight.h needs from the processor.
  *
- * Invariant: fast_words_plain.h offers the same and gives the same.
+ * Invariant: fast_words_plain.h has the same functions, with the same results.
  */
 #ifndef KALPIS_GROUP_FAST_WORDS_IFMA_H
 #define KALPIS_GROUP_FAST_WORDS_IFMA_H
@@ -63,7 +63,7 @@ static WORDS_INLINE struct words words_right(struct words a, unsigned int bits)
 	return (struct words){ _mm512_srli_epi64(a.all, bits) };
 }
 
-/* --- products: sum + the lower or upper 52 bits of a * b, of which 52 bits each count --------- */
+/* --- sum + the lower or upper 52 bits of the product of two 52-bit factors -------------------- */
 
 static WORDS_INLINE struct words words_low(struct words sum, struct words a, struct words b)
 {
@@ -75,9 +75,9 @@ static WORDS_INLINE struct words words_high(struct words sum, struct words a, st
 	return (struct words){ _mm512_madd52hi_epu64(sum.all, a.all, b.all) };
 }
 
-/* --- masks: bit k speaks of word k ------------------------------------------------------------ */
+/* --- masks: bit k refers to word k ------------------------------------------------------------ */
 
-/* b where the bit is set, and a elsewhere */
+/* Selects b where the mask bit is set, and a elsewhere. */
 static WORDS_INLINE struct words words_pick(struct words a, struct words b, uint8_t mask)
 {
 	return (struct words){ _mm512_mask_blend_epi64(mask, a.all, b.all) };
@@ -99,9 +99,9 @@ static WORDS_INLINE struct words words_order(struct words a, const uint64_t from
 	return (struct words){ _mm512_permutexvar_epi64(_mm512_loadu_si512(from), a.all) };
 }
 
-/* --- rows of four words, of which eight are turned into columns, and back --------------------- */
+/* --- transposing eight rows of four words ----------------------------------------------------- */
 
-/* Four words from each place. */
+/* Loads four words from each address. */
 static WORDS_INLINE struct words words_load_two(const uint64_t low[4], const uint64_t high[4])
 {
 	__m256i first = _mm256_loadu_si256((const __m256i *)(const void *)low);

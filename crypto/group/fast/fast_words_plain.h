@@ -1,6 +1,6 @@
 /*
- * fast_words_plain.h: fast_words_ifma.h in plain C, so that the arithmetic in eight lanes
- * (fast_eight.h) can be tried on every processor.  Slow: for tests alone.
+ * fast_words_plain.h: emulates fast_words_ifma.h in plain C, so that fast_eight.h can be tested on
+ * any processor.  It is slow, and only tests use it.
  */
 #ifndef KALPIS_GROUP_FAST_WORDS_PLAIN_H
 #define KALPIS_GROUP_FAST_WORDS_PLAIN_H

@@ -1,7 +1,7 @@
 /*
- * fast_write_avx2.c: encodings of points (fast.h; RFC 9496, 4.3.2), four at a time.
+ * fast_write_avx2.c: encodes four ristretto255 points in parallel (fast.h; RFC 9496, 4.3.2).
  *
- * Constant time: signs and rotations are masks.
+ * Constant time: signs and rotations are applied with masks.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -14,7 +14,7 @@
 
 enum { BYTES = 32 };
 
-/* a, or -a where the mask is set */
+/* Negates the lanes whose mask is set. */
 static LANES_CODE void turn(struct lanes *a, __m256d mask)
 {
 	const struct lanes zero = { 0 };
@@ -24,7 +24,7 @@ static LANES_CODE void turn(struct lanes *a, __m256d mask)
 	lanes_pick(a, a, &minus, mask);
 }
 
-/* 1 / sqrt(w) of a square w, and 0 of 0 */
+/* *root = 1 / sqrt(w) for a square w, and 0 for w = 0. */
 static LANES_CODE void find_root(struct lanes *root, const struct lanes *w)
 {
 	struct chains power = { .at = { *w }, .has_second = false };
@@ -65,8 +65,9 @@ static LANES_CODE void begin(struct lanes *num, struct lanes *den, struct lanes 
 }
 
 /*
- * Of the points that one encoding stands for, one has the signs that the encoding wants.  It is p,
- * or p turned by a quarter: then ix takes the place of y, and a that of b.
+ * Of the points that represent one element, the encoding uses the one with the prescribed signs.
+ * That is p, or p plus a point of order 4; in the second case sqrt(-1) * x replaces y, and a and b
+ * swap roles.
  */
 static LANES_CODE void encode(struct lanes *s, const struct points *p)
 {
@@ -80,7 +81,7 @@ static LANES_CODE void encode(struct lanes *s, const struct points *p)
 	lanes_mul(&b, &b, &magic);
 	lanes_same(&other, &FAST_ROOT);
 	lanes_mul(&magic, &magic, &other);
-	lanes_mul(&other, &other, &p->x);          /* ix */
+	lanes_mul(&other, &other, &p->x);          /* sqrt(-1) * x */
 	lanes_mul(&t, &a, &b);
 	lanes_same(&one, &FAST_ROOT);
 	lanes_mul(&t, &t, &one);
@@ -109,7 +110,7 @@ static void put_number(uint8_t out[static BYTES], const uint64_t v[5])
 	const uint64_t words[4] = { v[0] | v[1] << 51, v[1] >> 13 | v[2] << 38,
 	                            v[2] >> 26 | v[3] << 25, v[3] >> 39 | v[4] << 12 };
 
-	memcpy(out, words, BYTES);   /* little-endian, as the processor is */
+	memcpy(out, words, BYTES);   /* the processor is little-endian */
 }
 
 static LANES_CODE void load(struct lanes *out, const struct fast_number *const a[LANES])
