@@ -13,7 +13,9 @@
 
 #include <string.h>
 
-enum { LOCK_MS = 20000, LIST_MS = 3000, TESTS_MAX = 10, TAG_BYTES = 32 };
+enum { LOCK_MS = 20000, LIST_MS = 3000, TESTS_MAX = 10, FIELD_BYTES = 48 };
+
+static const uint64_t REVISION_MAX = 999999999999999;
 
 static bool is_success(unsigned int status)
 {
@@ -118,7 +120,7 @@ static unsigned int set_name(struct call *c)
 
 static unsigned int set_organisers(struct call *c)
 {
-	char address[ELECTIONS_ORGANISERS_MAX][MAIL_ADDRESS_BYTES], field[TAG_BYTES + 16];
+	char address[ELECTIONS_ORGANISERS_MAX][MAIL_ADDRESS_BYTES], field[FIELD_BYTES];
 	bool has_caller = false;
 	json_t *list;
 	const unsigned int status = call_parse(c, "{so!}", "organisers", &list);
@@ -264,13 +266,14 @@ static call_handler *find_change(const char *method, const char *path)
 static unsigned int check_revision(struct call *c)
 {
 	const char *given = envelope_text(&c->request, "if_match");
-	char tag[TAG_BYTES];
+	const size_t len = strlen(given);
+	uint64_t revision;
 
-	(void)snprintf(tag, sizeof(tag), "\"%llu\"", (unsigned long long)c->election.revision);
-	if (given[0] == '\0')
+	if (len < 2 || given[0] != '"' || given[len - 1] != '"' ||
+	    number_decode(&revision, given + 1, len - 2, REVISION_MAX) != ST_OK)
 		return call_refuse(c, HTTP_NO_REVISION, "no-revision", WORDS("The request is malformed."),
 		                   WORDS("Send the election's ETag in If-Match."), NULL);
-	return strcmp(given, tag) == 0 ? 0 :
+	return revision == c->election.revision ? 0 :
 	       call_refuse(c, HTTP_STALE, "stale", WORDS("This election was changed in the meantime."),
 	                   WORDS("Check what has changed, and then try again."), NULL);
 }
