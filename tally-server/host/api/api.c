@@ -178,7 +178,8 @@ static void insert_problem(struct api *a, json_t *problem)
 {
 	size_t place = json_array_size(a->problems);
 
-	while (is_blocking(problem) && place > 0 && !is_blocking(json_array_get(a->problems, place - 1)))
+	while (is_blocking(problem) && place > 0 &&
+	       !is_blocking(json_array_get(a->problems, place - 1)))
 		place--;
 	(void)json_array_insert_new(a->problems, place, problem);
 }

@@ -164,7 +164,8 @@ static void fill_contest(struct api *a, const json_t *q)
 	struct plan *p = &a->o->form->plan;
 	struct plan_contest *c = &p->contest[p->contests++];
 	const bool is_motion = api_is(q, "kind", "motion");
-	const char *majority = is_motion && api_is(q, "majority", "") ? "half" : api_text(q, "majority");
+	const char *majority = is_motion && api_is(q, "majority", "") ? "half" :
+	                       api_text(q, "majority");
 	const uint16_t index = p->contests - 1;
 
 	c->title.in[0] = keep_text(p, q, "text");
@@ -182,7 +183,7 @@ static void fill_contest(struct api *a, const json_t *q)
 		return;
 	c->rules.quorum = api_number(a->draft, "quorum");
 	c->rules.min_votes = api_number(q, "min_votes");
-	/* The schema allows only valid words.  Without a majority its base is refused, and not needed. */
+	/* The schema allows only valid words.  A base without a majority has no meaning. */
 	(void)!form_set_rule(a->o->form, index, "majority", majority, NULL);
 	(void)!form_set_rule(a->o->form, index, "majority_of", api_text(q, "majority_of"), NULL);
 }
@@ -226,8 +227,8 @@ static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
 	fault_next(&fault, "It will be ignored, unless you choose another counting method.");
 	for (size_t i = 0; i < sizeof(rules) / sizeof(rules[0]); i++)
 		if (rules[i].is_set)
-			api_add_problem(a, "ignored", host_name("/questions/%zu/%s", index, rules[i].key), false,
-			                &fault);
+			api_add_problem(a, "ignored", host_name("/questions/%zu/%s", index, rules[i].key),
+			                false, &fault);
 	if (api_number(a->draft, "quorum") == 0)
 		return;
 	(void)fault_set(&fault, ST_FORMAT, "the quorum does not apply to question %zu, which is ranked",
@@ -250,14 +251,16 @@ static const struct {
 	{ "seats", "seats", FAULT_TEXT("Add more names, or lower the number of seats.") },
 	{ "max", "choices", FAULT_TEXT("Add more names, or lower this number.") },
 	{ "each_max", "points", NULL },
-	{ "needed*", "majority", FAULT_TEXT("Remove the majority, or choose another counting method.") },
+	{ "needed*", "majority",
+	  FAULT_TEXT("Remove the majority, or choose another counting method.") },
 	{ "min_votes", "min_votes", NULL },
 	{ "categories?*].name*", "groups/#/name", NULL },
 	{ "categories?*].options", "groups/#/name",
 	  FAULT_TEXT("Put at least one name into this group, or remove it.") },
 	{ "categories?*].min", "groups/#/min", FAULT_TEXT("Reserve fewer seats for this group.") },
 	{ "categories?*].max", "groups/#/max", FAULT_TEXT("Add more seats, or lower this number.") },
-	{ "categories*", "groups", FAULT_TEXT("Remove the groups, or choose another counting method.") },
+	{ "categories*", "groups",
+	  FAULT_TEXT("Remove the groups, or choose another counting method.") },
 	{ "*", "method", FAULT_TEXT("Change the number of names, or the counting method.") },
 };
 
@@ -268,7 +271,8 @@ static void add_refusal(struct filling *f, size_t question, const char *key, str
 	char field[API_FIELD_BYTES];
 	size_t i = 0;
 
-	if (strcmp(key, "max") == 0 && api_number(q, "choices") == 0 && !api_is(q, "method", "points")) {
+	if (strcmp(key, "max") == 0 && api_number(q, "choices") == 0 &&
+	    !api_is(q, "method", "points")) {
 		key = "seats";   /* from which it was derived */
 		(void)fault_set(fault, ST_FORMAT, "there are more seats than names");
 	}
@@ -374,7 +378,8 @@ static json_t *read_form(struct api *a, const void *argument)
 		return json_pack("{so}", "refusal", api_explain(&fault));
 	found = &a->o->form->found;
 	for (size_t i = 0; i < found->mistakes && i < FINDINGS_KEPT; i++)
-		api_append(mistakes, json_sprintf("%s (%s)", found->mistake[i].text, found->mistake[i].cell));
+		api_append(mistakes, json_sprintf("%s (%s)", found->mistake[i].text,
+		                                  found->mistake[i].cell));
 	for (size_t i = 0; i < found->notes; i++)
 		api_append(notes, api_string(found->note[i]));
 	if (found->mistakes == 0 &&
@@ -416,7 +421,8 @@ static void add_findings(struct api *a, const json_t *texts, bool blocks)
 	size_t i;
 
 	json_array_foreach(texts, i, text) {
-		(void)fault_set(&fault, ST_FORMAT, "%s", json_is_string(text) ? json_string_value(text) : "");
+		(void)fault_set(&fault, ST_FORMAT, "%s",
+		                json_is_string(text) ? json_string_value(text) : "");
 		if (blocks)
 			fault_next(&fault, "Correct the form, and upload it again.");
 		api_add_problem(a, blocks ? "invalid" : "note", "/form", blocks, &fault);
@@ -451,7 +457,8 @@ static enum status define_form(struct api_ballot *b, struct api *a, bool is_test
 
 /* --- either ----------------------------------------------------------------------------------- */
 
-/* Compiling refuses a definition that names other files than the stand-in cards. */
+/* The reader may have been subverted.  Compiling refuses a definition that names other files than
+ * the stand-in cards, and the address and closing time are compared. */
 enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
                             struct fault *fault)
 {
@@ -459,13 +466,15 @@ enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
 	enum status st;
 
 	*out = (struct api_ballot){ .definition = NULL };
-	st = (dir_has(&a->o->dir.work, API_FORM) ? define_form : define_questions)(out, a, is_test, fault);
+	st = dir_has(&a->o->dir.work, API_FORM) ? define_form(out, a, is_test, fault) :
+	                                          define_questions(out, a, is_test, fault);
 	if (st != ST_OK || out->definition == NULL ||
 	    (st = form_compile_text(&out->manifest, out->definition, strlen(out->definition),
 	                            fault)) != ST_OK)
 		return st;
 	remote = &out->manifest->remote;
-	if (remote->gateways_len == 1 && strcmp(remote->gateways[0], a->o->answer[ANSWER_ADDRESS]) == 0 &&
+	if (remote->gateways_len == 1 &&
+	    strcmp(remote->gateways[0], a->o->answer[ANSWER_ADDRESS]) == 0 &&
 	    (is_test || out->manifest->day.closes == answer_time(a->o, ANSWER_CLOSES)))
 		return ST_OK;
 	return fault_set(fault, ST_INTERNAL, "the process that reads the file ended unexpectedly");

@@ -1,6 +1,6 @@
 /*
- * api_copy.c: an export is {draft, form, list}.  The last two are {name, hex}, and the list also has
- * its decisions.
+ * api_copy.c: an export is {draft, form, list}.  The last two are {name, hex}, and the list also
+ * has its decisions.
  */
 #include "tally-server/host/api/api_copy.h"
 
@@ -71,8 +71,8 @@ static json_t *put_members(FILE *f, const struct api *a, const struct reissue *r
 		(void)fputc('\n', f);
 		api_append(rows, api_integer(json_array_size(rows) + 2));
 	}
-	return json_pack("{si s{si si si} s[{so ss}]}", "heading_row", 1, "columns", "name", 1, "email", 2,
-	                 "number", 3, "rows", "rows", rows, "choice", "keep");
+	return json_pack("{si s{si si si} s[{so ss}]}", "heading_row", 1, "columns", "name", 1,
+	                 "email", 2, "number", 3, "rows", "rows", rows, "choice", "keep");
 }
 
 /* After the start: the members as they are now, with corrected addresses. */
@@ -112,10 +112,13 @@ static json_t *run_off_of(const json_t *counted, const json_t *typed)
 	const json_t *option;
 	size_t i;
 
-	json_array_foreach(json_object_get(counted, "options"), i, option)
+	json_array_foreach(json_object_get(counted, "options"), i, option) {
+		const json_t *own = json_array_get(json_object_get(typed, "options"), i);
+
 		if (api_is(option, "outcome", "tied"))
 			api_append(options, json_pack("{ss ss}", "name", api_text(option, "name"), "statement",
-			           api_text(json_array_get(json_object_get(typed, "options"), i), "statement")));
+			                              api_text(own, "statement")));
+	}
 	return json_pack("[{ss ss so so}]", "kind", api_is(typed, "kind", "options") ? "options" :
 	                 "people", "text", api_text(counted, "text"), "seats",
 	                 api_integer(api_number(counted, "tied_seats")), "options", options);
@@ -145,13 +148,14 @@ static enum status export_run_off(json_t *draft, struct api *a, size_t index, st
 
 enum status api_copy_export(struct api *a, struct fault *fault)
 {
+	static const char *const NOT_COPIED[] = { "key", "opens", "closes", "message", NULL };
 	json_t *draft = json_deep_copy(a->draft), *out = json_pack("{so}", "draft", draft);
 	size_t run_off = SIZE_MAX;
 	char name[TALK_LINE];
 	enum status st = out == NULL ? api_no_memory(fault) :
 	                 api_query_number(&run_off, a, "run_off", fault);
 
-	for (const char *const *key = ARGV("key", "opens", "closes", "message"); st == ST_OK && *key; key++)
+	for (const char *const *key = NOT_COPIED; st == ST_OK && *key != NULL; key++)
 		(void)json_object_del(draft, *key);
 	if (st == ST_OK && run_off != SIZE_MAX)
 		st = export_run_off(draft, a, run_off, fault);

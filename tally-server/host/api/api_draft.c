@@ -1,5 +1,5 @@
 /*
- * api_draft.c: gives the draft's values to the checks of `kalpis online`, and collects what they say.
+ * api_draft.c: gives the draft's values to the checks of `kalpis online`, and collects problems.
  */
 #include "tally-server/host/api/api_draft.h"
 
@@ -80,10 +80,10 @@ static void answer_times(struct api *a)
 	const json_t *d = a->draft;
 
 	try_answer(a, ANSWER_ZONE, "/zone", api_text(d, "zone"),
-	                 FAULT_TEXT("choose your time zone"), NULL);
+	           FAULT_TEXT("choose your time zone"), NULL);
 	try_answer(a, ANSWER_OPENS, "/opens", api_text(d, "opens"), NULL, LATER);
 	try_answer(a, ANSWER_CLOSES, "/closes", api_text(d, "closes"),
-	                 FAULT_TEXT("say when voting closes"), LATER);
+	           FAULT_TEXT("say when voting closes"), LATER);
 }
 
 /* The answer has the form NAME <ADDRESS>, so a name must not bring an address of its own. */
@@ -142,7 +142,7 @@ static void answer_members(struct api *a)
 
 	if (dir_has(work, "listed"))
 		try_answer(a, ANSWER_MINIMUM, "/minimum", minimum == 0 ? "" : host_name("%u", minimum),
-		                 NULL, FAULT_TEXT("Change the fewest votes for which a result is published."));
+		           NULL, FAULT_TEXT("Change the fewest votes for which a result is published."));
 	else if (dir_has(work, API_FINDINGS))
 		add_problem(a, "undecided", "/members",
 		            FAULT_TEXT("answer the open questions about the list of members"));
@@ -164,7 +164,7 @@ void api_draft_answer(struct api *a)
 	               api_is(d, "language", "") ? "en" : api_text(d, "language"));
 	try_answer(a, ANSWER_ORGANISATION, "/organisation", api_text(d, "organisation"), NULL, NULL);
 	try_answer(a, ANSWER_ORGANISER, "/contact", api_text(d, "contact"),
-	                 FAULT_TEXT("give an email address to which members can write"), NULL);
+	           FAULT_TEXT("give an email address to which members can write"), NULL);
 	try_answer(a, ANSWER_KEY_HOLDERS, "/key/holder", api_text(json_object_get(d, "key"), "holder"),
 	           NULL, NULL);
 	answer_members(a);
@@ -193,7 +193,8 @@ static void warn_of_ballot(struct api *a, const struct manifest *m)
 		for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
 			for (uint16_t k = 0; k < c->sure_len; k++)
 				is_candidate = is_candidate || fold_is_same(c->options[k].name.in[0], name);
-		(void)fault_set(&fault, ST_FORMAT, "%s is a candidate and should not also hold the key", name);
+		(void)fault_set(&fault, ST_FORMAT, "%s is a candidate and should not also hold the key",
+		                name);
 		if (is_candidate)
 			api_add_problem(a, "candidate", host_name("/key/people/%u/name", i), false, &fault);
 	}
@@ -226,7 +227,8 @@ static json_t *plan_of(struct api *a)
 		api_add_problem(a, "too-short", "/closes", false, &fault);
 	plan = json_pack("{so so so so so so si}", "rows_left_out",
 	                 api_integer(api_number(json_object_get(findings, "totals"), "excluded")),
-	                 "letters", api_integer(letters), "vacant", api_integer(members_vacant(members)),
+	                 "letters", api_integer(letters),
+	                 "vacant", api_integer(members_vacant(members)),
 	                 "minimum", api_integer(strtoul(minimum[0] != '\0' ? minimum :
 	                                                QUESTIONS[ANSWER_MINIMUM].usual, NULL, 10)),
 	                 "mail_minutes", api_integer(minutes), "reminders", reminders, "keep_days",
@@ -357,7 +359,8 @@ static enum status refuse_first_problem(struct api *a, struct fault *fault)
 }
 
 /* Only the ballot's problems matter. */
-static enum status make_ballot(struct api_ballot *b, struct api *a, bool is_test, struct fault *fault)
+static enum status make_ballot(struct api_ballot *b, struct api *a, bool is_test,
+                               struct fault *fault)
 {
 	api_draft_answer(a);
 	(void)json_array_clear(a->problems);
@@ -388,8 +391,10 @@ enum status api_draft_preview(struct api *a, struct fault *fault)
 
 static struct setup_definition definition_of(const struct api_ballot *b)
 {
-	return (struct setup_definition){ b->definition, strlen(b->definition), b->manifest->title.in[0],
-	                                  b->manifest->languages[0], manifest_vacant_count(b->manifest) };
+	const struct manifest *m = b->manifest;
+
+	return (struct setup_definition){ b->definition, strlen(b->definition), m->title.in[0],
+	                                  m->languages[0], manifest_vacant_count(m) };
 }
 
 enum status api_draft_test(struct api *a, struct fault *fault)

@@ -44,7 +44,8 @@ json_t *api_files_list(const struct api *a)
 
 /* --- letters ---------------------------------------------------------------------------------- */
 
-enum status api_files_keep_letters(struct api *a, const uint8_t *pdf, size_t len, struct fault *fault)
+enum status api_files_keep_letters(struct api *a, const uint8_t *pdf, size_t len,
+                                   struct fault *fault)
 {
 	const struct dir *work = &a->o->dir.work;
 

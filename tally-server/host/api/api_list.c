@@ -35,7 +35,8 @@ static enum status read_list(json_t **answer, struct api *a, struct api_rows_inp
 	}
 	in->manifest = b.manifest != NULL ? b.manifest : &uniform;
 	if (st == ST_OK)
-		st = api_reader_run(answer, a, api_rows_read, in, api_text(in->decisions, "encoding"), fault);
+		st = api_reader_run(answer, a, api_rows_read, in, api_text(in->decisions, "encoding"),
+		                    fault);
 	in->manifest = NULL;
 	api_ballot_free(&b);
 	return st;
@@ -60,7 +61,7 @@ static enum status judge(struct api *a, const json_t *answer, const struct api_r
 	return ST_OK;
 }
 
-/* The service puts these texts into mail.  Returns the number of members; 0 if a line is invalid. */
+/* The service puts these texts into mail.  Returns the number of lines; 0 if one is invalid. */
 static size_t count_members(const char *text)
 {
 	char cell[MAIL_ADDRESS_BYTES], address[MAIL_ADDRESS_BYTES];
@@ -131,14 +132,16 @@ static enum status load_findings(json_t **out, const struct api *a, struct fault
 }
 
 /* decisions is NULL to keep those that are stored. */
-static enum status take_stored(struct api *a, json_t *decisions, bool is_change, struct fault *fault)
+static enum status take_stored(struct api *a, json_t *decisions, bool is_change,
+                               struct fault *fault)
 {
 	struct api_rows_input in = { .decisions = decisions };
 	uint8_t *bytes = NULL;
 	json_t *findings;
 	enum status st = load_findings(&findings, a, fault);
 
-	if (st == ST_OK && dir_read(&a->o->dir.work, API_LIST, &bytes, &in.len, API_FILE_BYTES) != ST_OK)
+	if (st == ST_OK &&
+	    dir_read(&a->o->dir.work, API_LIST, &bytes, &in.len, API_FILE_BYTES) != ST_OK)
 		st = fault_set(fault, ST_IO, "the list of members cannot be read");
 	in.bytes = bytes;
 	in.name = api_text(findings, "file");
@@ -252,7 +255,8 @@ enum status api_list_rows(struct api *a, struct fault *fault)
 	if (doubt != SIZE_MAX)
 		only = rows_of(json_array_get(json_object_get(findings, "doubts"), doubt));
 	if (st == ST_OK)
-		st = api_reply(a, API_OK, select_rows((char *)text, api_query(a, "fate"), only, offset), fault);
+		st = api_reply(a, API_OK, select_rows((char *)text, api_query(a, "fate"), only, offset),
+		               fault);
 	free(text);
 	json_decref(only);
 	json_decref(findings);

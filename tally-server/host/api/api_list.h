@@ -17,8 +17,8 @@ MUST_USE enum status api_list_take(struct api *a, struct api_rows_input *in, str
 /* Reads the stored list again, if there is one, because the ballot's styles may have changed. */
 MUST_USE enum status api_list_refresh(struct api *a, struct fault *fault);
 /*
- * For a meeting.  Each weight has been multiplied by ten for each decimal.  ST_NOT_FOUND: there is no
- * list; ST_INCOMPLETE: a doubt is open.  Call members_free afterwards, also after a failure.
+ * For a meeting.  Each weight has been multiplied by ten for each decimal.  ST_NOT_FOUND: there is
+ * no list; ST_INCOMPLETE: a doubt is open.  Call members_free afterwards, also after a failure.
  */
 MUST_USE enum status api_list_members(struct members *out, unsigned int *decimals,
                                       const struct dir *home, struct fault *fault);

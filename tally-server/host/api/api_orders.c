@@ -16,9 +16,10 @@
 static enum status confirm(struct api *a, enum status st, const char *what, uint64_t due,
                            struct fault *fault)
 {
-	return st != ST_OK ? st :
-	       api_reply(a, API_ACCEPTED, json_pack("{ss so}", "what", words_in(a->language, what), "due",
-	                                            api_time(60 * due)), fault);
+	if (st != ST_OK)
+		return st;
+	return api_reply(a, API_ACCEPTED, json_pack("{ss so}", "what", words_in(a->language, what),
+	                                            "due", api_time(60 * due)), fault);
 }
 
 static enum status confirm_request(struct api *a, enum status st, struct fault *fault)
@@ -33,8 +34,8 @@ static enum status confirm_request(struct api *a, enum status st, struct fault *
 static enum status test(struct api *a, struct fault *fault)
 {
 	return confirm(a, api_draft_test(a, fault),
-	               WORDS("You will get an email with a test ballot in a minute. It is not counted."),
-	               0, fault);
+	               WORDS("You will get an email with a test ballot in a minute. It is not "
+	                     "counted."), 0, fault);
 }
 
 static enum status start(struct api *a, struct fault *fault)
@@ -43,7 +44,8 @@ static enum status start(struct api *a, struct fault *fault)
 	const uint32_t opens = answer_time(a->o, ANSWER_OPENS);
 
 	return confirm(a, st, online_has_people(a->o) ?
-	               WORDS("The key holders are being invited. Voting can open once they are ready.") :
+	               WORDS("The key holders are being invited. Voting can open once they are "
+	                     "ready.") :
 	               WORDS("The election has started. Members get their email when voting opens."),
 	               opens, fault);
 }
@@ -74,8 +76,8 @@ static enum status find_member(size_t *index, struct api *a, const struct reissu
 	                 fault_set(fault, ST_NOT_FOUND, "there is no such member"));
 }
 
-static enum status confirm_link(struct api *a, enum status st, const struct reissue_outcome *outcome,
-                                struct fault *fault)
+static enum status confirm_link(struct api *a, enum status st,
+                                const struct reissue_outcome *outcome, struct fault *fault)
 {
 	if (st != ST_OK)
 		return st == ST_FORMAT || st == ST_DUPLICATE ? api_blame(a, "/address", st) :
@@ -84,8 +86,8 @@ static enum status confirm_link(struct api *a, enum status st, const struct reis
 	case REISSUE_AT_OPENING:
 		return confirm(a, st, WORDS("The link will be sent when voting opens."), 0, fault);
 	case REISSUE_UNSEEN:
-		return confirm(a, st, WORDS("The link had not reached anybody, and is being sent again."), 0,
-		               fault);
+		return confirm(a, st, WORDS("The link had not reached anybody, and is being sent again."),
+		               0, fault);
 	case REISSUE_FIRST_CARD:
 		return confirm(a, st, WORDS("The link goes out with the next batch."), outcome->due, fault);
 	case REISSUE_NEW_CARD:
@@ -198,9 +200,9 @@ static enum status withdraw(struct api *a, struct fault *fault)
 	const enum status st = action_withdraw(a->o, (uint16_t)api_number(a->body, "question"),
 	                                       (uint16_t)api_number(a->body, "option"),
 	                                       api_text(a->body, "reason"), fault);
+	const char *field = st == ST_FORMAT || st == ST_LIMIT ? "/reason" : "/option";
 
-	return confirm_request(a, api_blame(a, st == ST_FORMAT || st == ST_LIMIT ? "/reason" : "/option",
-	                                    st), fault);
+	return confirm_request(a, api_blame(a, field, st), fault);
 }
 
 static enum status record_lot(struct api *a, struct fault *fault)
@@ -219,11 +221,13 @@ static enum status record_lot(struct api *a, struct fault *fault)
 static enum status cancel(struct api *a, struct fault *fault)
 {
 	bool needs_approval;
-	const enum status st = api_blame(a, "/reason", action_cancel(a->o, &needs_approval,
-	                                                             api_text(a->body, "reason"), fault));
+	const char *reason = api_text(a->body, "reason");
+	const enum status st = api_blame(a, "/reason",
+	                                 action_cancel(a->o, &needs_approval, reason, fault));
 
 	return needs_approval ? confirm_request(a, st, fault) :
-	       confirm(a, st, WORDS("This election was cancelled. No votes will be counted."), 0, fault);
+	       confirm(a, st, WORDS("This election was cancelled. No votes will be counted."), 0,
+	               fault);
 }
 
 static enum status delete_data(struct api *a, struct fault *fault)
@@ -266,7 +270,8 @@ enum status api_orders_give(struct api *a, struct fault *fault)
 	while (order->name != NULL && !api_is(a->body, "order", order->name))
 		order++;
 	if (order->name == NULL)
-		return api_blame(a, "/order", fault_set(fault, ST_FORMAT, "this value is not allowed here"));
+		return api_blame(a, "/order", fault_set(fault, ST_FORMAT,
+		                                        "this value is not allowed here"));
 	if ((st = api_check_phase(a, order->is_for_draft, fault)) != ST_OK)
 		return st;
 	if (api_state_is_deleted(a))
@@ -274,6 +279,7 @@ enum status api_orders_give(struct api *a, struct fault *fault)
 	for (size_t i = 0; i < 2 && order->needs[i] != NULL; i++)
 		if (json_object_get(a->body, order->needs[i]) == NULL)
 			return api_blame(a, host_name("/%s", order->needs[i]),
-			                 fault_set(fault, ST_FORMAT, "the key \"%s\" is missing", order->needs[i]));
+			                 fault_set(fault, ST_FORMAT, "the key \"%s\" is missing",
+			                           order->needs[i]));
 	return order->give != NULL ? order->give(a, fault) : with_members(a, order->give_member, fault);
 }

@@ -29,8 +29,8 @@ static json_t *option_of(const struct result_contest *c, uint16_t i, struct resu
 static json_t *question_of(const struct result_contest *c, struct result_locale l)
 {
 	json_t *lines = json_array(), *options = json_array();
-	json_t *out = json_pack("{ss so so}", "text", c->contest->title.in[0], "lines", lines, "options",
-	                        options);
+	json_t *out = json_pack("{ss so so}", "text", c->contest->title.in[0], "lines", lines,
+	                        "options", options);
 	const struct outcome_rule *rule = &c->contest->outcome;
 	uint16_t which[LIMIT_OPTIONS];
 	char text[RESULT_TEXT];

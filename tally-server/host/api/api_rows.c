@@ -242,7 +242,8 @@ static void note_errors(struct sorting *s)
 
 		if (s->v.fate[row] != FATE_ERROR)
 			continue;
-		while (i < kept && (is_described[i] || found->mistake[i].row != s->v.table->row[row].number))
+		while (i < kept &&
+		       (is_described[i] || found->mistake[i].row != s->v.table->row[row].number))
 			i++;
 		if (i < kept) {
 			what = found->mistake[i].text;
@@ -253,7 +254,8 @@ static void note_errors(struct sorting *s)
 	}
 	for (size_t i = 0; s->is_final && i < kept; i++)
 		if (!is_described[i])
-			open_doubt(s, find_doubt(s, TOPIC_ERROR, found->mistake[i].text, found->mistake[i].text));
+			open_doubt(s, find_doubt(s, TOPIC_ERROR, found->mistake[i].text,
+			                         found->mistake[i].text));
 }
 
 /* The passes left these rows out. */
@@ -468,7 +470,7 @@ json_t *api_rows_read(struct api *a, const void *argument)
 	s.in = argument;
 	s.doubts = json_object();
 	s.wish = (struct voters_wish){ .source = WISH_DIALOGUE, .may_ask = true, .has_names = true,
-	                               .needs_emails = !a->is_meeting };
+	                               .needs_emails = !a->is_meeting, .may_correct = true };
 	find_table(&s);
 	if (s.v.table == NULL && s.st == ST_OK)   /* lines of style, weight and note */
 		(void)fault_set(&s.fault, ST_FORMAT, "the list of members cannot be read");

@@ -1,5 +1,5 @@
 /*
- * api_state.c: combines the record of the start with the service's status, and searches the members.
+ * api_state.c: combines the record of the start with the service's status, and searches members.
  */
 #include "tally-server/host/api/api_state.h"
 
@@ -80,7 +80,8 @@ static void add_problems(struct api *a, const json_t *status, const json_t *stat
 	(void)snprintf(what, sizeof(what), words_count(a->language, "%u member's email was refused",
 	               "%u members' emails were refused", refused), refused);
 	if (is_open && refused > 0)
-		add_problem(a, "mail-refused", what, fault_word("Correct the address, and send a new link."));
+		add_problem(a, "mail-refused", what,
+		            fault_word("Correct the address, and send a new link."));
 	(void)snprintf(what, sizeof(what), words_count(a->language, "%u member is waiting for a letter",
 	               "%u members are waiting for a letter", letters), letters);
 	if (is_open && letters > 0)

@@ -241,7 +241,7 @@ enum status emails_check(struct voters *v, const struct voters_wish *wish)
 	if (v->columns.at[COLUMN_EMAIL] == COLUMNS_NONE)
 		return ST_OK;
 	check_damaged(v, wish);
-	may_ask = wish->may_ask && v->found.mistakes == 0;
+	may_ask = wish->may_ask && (v->found.mistakes == 0 || wish->may_correct);
 	if (wish->needs_emails)
 		check_missing(v, wish, may_ask && wish->without_address == WISH_UNSAID);
 	return check_shared(v, wish, may_ask);

@@ -26,6 +26,7 @@ struct voters_wish {
 	enum wish_source source;
 	bool may_repeat;                   /* two voters may have one number */
 	bool may_ask;                      /* doubts become questions instead of errors */
+	bool may_correct;                  /* errors need no new file, so they hold up no question */
 	bool has_names;                    /* a club's list: names can take the place of numbers */
 	bool needs_emails;                 /* codes will be mailed to the voters */
 };
