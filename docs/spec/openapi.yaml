@@ -175,7 +175,7 @@ paths:
       requestBody:
         required: true
         content:
-          application/json: {schema: {$ref: "#/components/schemas/Draft"}}
+          application/json: {schema: {$ref: "#/components/schemas/AnyDraft"}}
       responses:
         "200":
           description: The election.
@@ -282,6 +282,7 @@ paths:
     get:
       operationId: listRows
       summary: Every row of the uploaded list, with what became of it
+      description: Empty rows are counted in `totals`, but not listed. After the start, 409.
       parameters:
         - {name: fate, in: query, schema: {$ref: "#/components/schemas/Fate"}}
         - name: doubt
@@ -322,7 +323,8 @@ paths:
       operationId: searchMembers
       summary: Search the members
       description: >-
-        Whether somebody has voted is given only for a search of at least three characters.
+        Whether somebody has voted is given only for a search of at least three characters that
+        finds at most 50 members.
       parameters:
         - name: q
           in: query
@@ -361,7 +363,11 @@ paths:
       requestBody:
         required: true
         content:
-          application/json: {schema: {$ref: "#/components/schemas/Order"}}
+          application/json:
+            schema:
+              anyOf:
+                - $ref: "#/components/schemas/Order"
+                - $ref: "#/components/schemas/MeetingOrder"
       responses:
         "202":
           description: The order is stored, and will be carried out.
@@ -377,16 +383,50 @@ paths:
         required: true
         schema:
           type: string
-          enum: [form.xlsx, letters.pdf, report.pdf, result.csv, result.zip, election.kalpis]
+          enum: [form.xlsx, letters.pdf, report.pdf, result.csv, result.zip, election.kalpis,
+                 cards.pdf, sign-in.pdf, minutes.pdf, minutes.txt]
     get:
       operationId: download
       summary: A file that `downloads` lists
+      description: "`letters.pdf` is deleted an hour after its first download."
       responses:
         "200":
           description: The file, as an attachment.
           headers: {ETag: {$ref: "#/components/headers/ETag"}}
           content:
             "*/*": {schema: {type: string, format: binary}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/cards/{member}:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+      - {name: member, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 2000}}
+    get:
+      operationId: getCard
+      summary: A member's current card at a meeting, to show it to them
+      responses:
+        "200":
+          description: Whoever has the code can vote with it.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/MeetingCard"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/missing:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    get:
+      operationId: listMissing
+      summary: Who has not voted yet in a meeting's open vote
+      responses:
+        "200":
+          description: The numbers of their cards.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [members]
+                properties:
+                  members: {type: array, items: {type: integer}}
         default: {$ref: "#/components/responses/Error"}
 
 components:
@@ -419,7 +459,7 @@ components:
       type: [string, "null"]
       description: A time in the election's zone.
       pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}$"
-    Kind: {type: string, enum: [election]}
+    Kind: {type: string, enum: [election, meeting]}
 
     Error:
       type: object
@@ -435,7 +475,7 @@ components:
       description: Something that needs the organiser. Lists of problems begin with the most urgent.
       required: [code, what]
       properties:
-        code: {type: string, examples: [missing, invalid, no-members, mail-refused, tie]}
+        code: {type: string, examples: [missing, invalid, ignored, no-members, mail-refused, tie]}
         what: {type: string}
         next: {type: string}
         field:
@@ -557,7 +597,8 @@ components:
         - type: object
           required: [draft, problems]
           properties:
-            draft: {$ref: "#/components/schemas/Draft"}
+            draft: {$ref: "#/components/schemas/AnyDraft"}
+            meeting: {$ref: "#/components/schemas/Meeting"}
             problems: {type: array, items: {$ref: "#/components/schemas/Problem"}}
             form:
               type: object
@@ -565,12 +606,22 @@ components:
               properties:
                 name: {type: string}
                 lines: {type: array, items: {type: string}, description: The ballot in sentences.}
+            ballot:
+              type: array
+              description: Present after the start, and while there is a form.
+              items:
+                type: object
+                properties:
+                  text: {type: string}
+                  options: {type: array, items: {type: string}}
             plan: {$ref: "#/components/schemas/Plan"}
             state: {$ref: "#/components/schemas/State"}
             result: {$ref: "#/components/schemas/Result"}
             downloads: {type: array, items: {type: string}}
 
     # --- the draft ---
+    AnyDraft:
+      anyOf: [{$ref: "#/components/schemas/Draft"}, {$ref: "#/components/schemas/MeetingDraft"}]
     Draft:
       type: object
       additionalProperties: false
@@ -607,9 +658,18 @@ components:
         choices:
           type: integer
           minimum: 0
-          maximum: 128
-          description: How many a member may tick. With 0, as many as there are seats.
-        method: {type: string, enum: [most, schulze, stv], default: most}
+          maximum: 1000000
+          description: >-
+            How many a member may tick; with 0, as many as there are seats. For the method `points`,
+            the points that a member has in total; with 0, there is no limit.
+        method:
+          type: string
+          enum: [most, schulze, stv, borda, points]
+          default: most
+          description: >-
+            Ranked methods have no majority, `min_votes` or quorum, and always allow blank ballots.
+            Such settings then give the problem `ignored`.
+        points: {type: integer, minimum: 0, maximum: 1000000, description: For one option; 0 is 5.}
         groups: {type: array, maxItems: 16, items: {$ref: "#/components/schemas/Group"}}
         majority:
           type: string
@@ -623,7 +683,7 @@ components:
       additionalProperties: false
       properties:
         name: {$ref: "#/components/schemas/Text"}
-        statement: {$ref: "#/components/schemas/LongText"}
+        statement: {$ref: "#/components/schemas/LongText"}   # on the ballot, one line of 512 bytes
         group: {$ref: "#/components/schemas/Text"}   # the name of one of the question's groups, or ""
     Group:
       type: object
@@ -651,7 +711,7 @@ components:
           type: integer
           minimum: 0
           maximum: 7
-          description: How many of the people can count. With 0, the smallest majority.
+          description: How many of the people can count. It must be the smallest majority, or 0.
     Plan:
       type: object
       description: What follows from the draft, for the review before the start.
@@ -686,7 +746,7 @@ components:
         weight: {$ref: "#/components/schemas/Column"}
         district: {$ref: "#/components/schemas/Column"}
         style: {$ref: "#/components/schemas/Column"}
-    Column: {type: [integer, "null"], minimum: 0, maximum: 1000}
+    Column: {type: [integer, "null"], minimum: 0, maximum: 255}
     Decisions:
       type: object
       description: Whatever is missing here is detected, or becomes a doubt.
@@ -746,6 +806,8 @@ components:
           additionalProperties: {type: integer}
         doubts: {type: array, items: {$ref: "#/components/schemas/Doubt"}}
         notes: {type: array, items: {type: string}}
+        language: {type: string}
+        decimals: {type: integer, description: Of the weights.}
         decisions: {$ref: "#/components/schemas/Decisions"}
     Doubt:
       type: object
@@ -756,6 +818,7 @@ components:
           type: string
           enum: [sheet, column, weights, rows, no-address, shared-address, error]
         what: {type: string}
+        next: {type: string}
         is_open: {type: boolean}
         column: {type: string, description: The key of `columns` that it concerns.}
         rows: {type: array, items: {type: integer}}
@@ -841,11 +904,14 @@ components:
               tied_seats: {type: integer, description: The seats that a tie leaves open.}
               options:
                 type: array
+                description: In the order of the ballot.
                 items:
                   type: object
                   properties:
                     name: {type: string}
                     votes: {type: [integer, "null"]}
+                    place: {type: integer, description: With Schulze and Borda.}
+                    label: {type: string, description: "The outcome in words, if any."}
                     outcome: {type: string, enum: [elected, tied, not-elected, withdrawn]}
     Order:
       type: object
@@ -856,15 +922,15 @@ components:
         |---|---|---|
         | `test` | | mails the caller a test ballot, which is not counted |
         | `start` | | freezes the draft, and starts the election |
-        | `add` | `address`, `name`, `like` | adds a member |
+        | `add` | `address`, `name`, `like` | adds a member; without an address, they get a letter |
         | `resend` | `member`, `address`, `now` | replaces an unused link |
         | `remove` | `member`, `now` | invalidates an unused link |
-        | `letters` | | makes `letters.pdf` for the members without an address |
+        | `letters` | `member` | makes `letters.pdf` for all without an address, or for this member |
         | `remind` | `message` | reminds all members |
         | `remind-trustee` | `trustee` | mails a key holder their link again |
         | `extend` | `closes` | proposes a later closing time |
-        | `withdraw` | `question`, `option` | proposes to withdraw a candidate |
-        | `lot` | `question`, `winners` | proposes to record a lot that was drawn |
+        | `withdraw` | `question`, `option`, `reason` | proposes to withdraw a candidate |
+        | `lot` | `question`, `winners`, `reason` | proposes to record a lot that was drawn |
         | `cancel` | `reason` | proposes to cancel the election |
         | `delete` | | deletes the personal data of a finished election now |
       properties:
@@ -890,3 +956,188 @@ components:
       properties:
         what: {type: string, description: What happens next.}
         due: {$ref: "#/components/schemas/Time"}
+
+    # --- meetings ---
+    MeetingDraft:
+      type: object
+      additionalProperties: false
+      properties:
+        title: {$ref: "#/components/schemas/Text"}
+        place: {$ref: "#/components/schemas/Text"}
+        chair: {$ref: "#/components/schemas/Text"}
+        language:
+          type: string
+          enum: [en, de, fr, es]
+          description: Of ballots, minutes, and all sentences about the meeting.
+        zone: {type: string, maxLength: 64}
+        sends_links: {type: boolean, description: Members with an address get their card by email.}
+        holder: {type: string, enum: [server, phones], default: server}
+        trustees: {type: array, maxItems: 3, items: {$ref: "#/components/schemas/Text"}}
+    AgendaItem:
+      type: object
+      description: With fewer than two names, members vote yes or no.
+      required: [text]
+      properties:
+        text: {$ref: "#/components/schemas/Text"}
+        description: {$ref: "#/components/schemas/Text"}
+        names: {type: array, maxItems: 24, items: {$ref: "#/components/schemas/Text"}}
+        seats: {type: integer, minimum: 1, maximum: 24}
+        needed: {type: string, enum: [most, half, two-thirds, three-quarters]}
+        of: {type: string, enum: [votes, ballots, present, members]}
+        quorum: {type: integer, minimum: 0, maximum: 2000}
+        tie: {type: string, enum: [run-off, lot]}
+        count: {type: string, enum: [heads, shares, both]}
+        is_ranked: {type: boolean}
+        has_things: {type: boolean, description: "The names are places, dates or the like."}
+    Meeting:
+      type: object
+      description: >-
+        Its phases are `draft`, `keys`, `ready` (the cards exist), `open` and `final`. Questions and
+        members count from 1, and a question's names from 0.
+      required: [agenda, members]
+      properties:
+        agenda:
+          type: array
+          items:
+            allOf:
+              - $ref: "#/components/schemas/AgendaItem"
+              - type: object
+                required: [number, state, rule]
+                properties:
+                  number: {type: integer}
+                  state: {type: string, enum: [waiting, open, done, dropped]}
+                  rule: {type: string}
+                  is_motion: {type: boolean}
+                  follows: {type: integer, description: The election whose seats it fills; 0 is none.}
+                  is_run_off: {type: boolean}
+                  amends: {type: integer, description: The motion that it amends; 0 is none.}
+                  earlier: {type: array, items: {type: string}, description: Earlier wordings.}
+                  allows_hands: {type: boolean}
+                  round: {type: integer, description: Of its secret ballot.}
+                  outcome: {type: string}
+                  result:
+                    type: object
+                    properties:
+                      ballots: {type: integer}
+                      minute: {type: integer}
+                      details: {type: array, items: {type: string}}
+                      counts:
+                        type: array
+                        description: By heads, by shares, or each round of a ranked count.
+                        items:
+                          type: object
+                          properties:
+                            votes: {type: array, items: {type: [number, "null"]}}
+                            blank: {type: number}
+                            needed: {type: number}
+                            exhausted: {type: number}
+                      seats:
+                        type: array
+                        items: {type: string, enum: [none, won, elected, accepted, declined]}
+        members:
+          type: array
+          items:
+            type: object
+            properties:
+              name: {type: string}
+              is_absent: {type: boolean}
+              proxy: {type: string}
+              mail: {type: string, enum: [none, waiting, sent, refused]}
+        has_shares: {type: boolean}
+        trust: {type: array, items: {type: string}, description: What the chair reads aloud.}
+        vote:
+          type: object
+          description: Present until the open secret ballot is counted.
+          properties:
+            round: {type: integer}
+            ballots: {type: integer}
+            voters: {type: integer}
+            is_closed: {type: boolean}
+        busy: {type: string, description: The order that is being carried out.}
+        is_down: {type: boolean, description: The meeting's process is being restarted.}
+        messages:
+          type: array
+          description: About the last order.
+          items:
+            type: object
+            properties:
+              tone: {type: string, enum: [plain, ok, wait, stop]}
+              text: {type: string}
+        prompt:
+          type: object
+          description: A decision that the chair must make, with `answer`, before any other order.
+          properties:
+            id: {type: integer}
+            topic:
+              type: string
+              enum: [run-off, drawn, successor, without-device, scanned, keep-waiting,
+                     missing-trustee, abandon]
+            answers: {type: array, items: {type: string, enum: ["yes", "no", lot, vote]}}
+            names: {type: array, items: {type: [string, "null"]}}
+            subject: {type: string}
+            qr: {type: array, items: {type: string}}
+            item: {$ref: "#/components/schemas/AgendaItem"}
+        room: {type: array, items: {type: object}, description: The projector's lines.}
+    MeetingCard:
+      type: object
+      required: [code, link, qr]
+      properties:
+        code: {type: string}
+        link: {type: string}
+        qr: {type: array, items: {type: string}, description: Rows of 0 and 1.}
+    MeetingOrder:
+      type: object
+      required: [order]
+      additionalProperties: false
+      description: |
+        An order that needs a confirmation gets 409 with the code `confirm`; repeat it with
+        `confirmed`. Before the start, only the first six are possible.
+
+        | order | other keys | effect |
+        |---|---|---|
+        | `add` | `item` | adds a question |
+        | `agenda` | `text` | adds the questions of a pasted agenda |
+        | `change` | `question`, `item` | changes a waiting question |
+        | `drop` | `question` | takes it off the agenda |
+        | `swap` | `question`, `with` | exchanges two waiting questions |
+        | `start` | | fixes the member list, makes the cards, and mails the links |
+        | `begin` | | records that the meeting has begun, with the attendance as it is |
+        | `present`, `absent` | `members` | unblocks or blocks cards |
+        | `proxy` | `member`, `text` | names who holds a card; "" ends the proxy |
+        | `lost` | `member` | replaces a card with a reserve card |
+        | `member` | `text`, `shares` | gives a new member a reserve card |
+        | `mail` | `member` | mails a member's link again |
+        | `amend` | `question`, `text` | adds an amendment with the motion's new wording |
+        | `open` | `questions`, `without` | opens a secret ballot |
+        | `close`, `stop` | `round` | counts or cancels it |
+        | `hands` | `question`, `votes`, `blank`, `voters`, `without` | records a show of hands |
+        | `accept`, `decline` | `question`, `name` | records a winner's answer, or a withdrawal from a run-off |
+        | `answer` | `prompt`, and `answer` or `name` | answers the prompt |
+        | `help` | | interrupts the wait for the key holders' phones |
+        | `trustees` | `names` | names three new key holders; with none, this server holds the key |
+        | `finish` | | writes the minutes, publishes the results, and deletes cards and keys |
+        | `delete` | | deletes the minutes and the members' names |
+      properties:
+        order:
+          type: string
+          enum: [add, agenda, change, drop, swap, start, begin, present, absent, proxy, lost, member,
+                 mail, amend, open, close, stop, hands, accept, decline, answer, help, trustees,
+                 finish, delete]
+        confirmed: {type: boolean}
+        item: {$ref: "#/components/schemas/AgendaItem"}
+        text: {type: string, maxLength: 65536}
+        shares: {$ref: "#/components/schemas/Text"}
+        question: {type: integer, minimum: 1, maximum: 60}
+        with: {type: integer, minimum: 1, maximum: 60}
+        questions: {type: array, maxItems: 60, items: {type: integer, minimum: 1, maximum: 60}}
+        member: {type: integer, minimum: 1, maximum: 2000}
+        members: {type: array, maxItems: 2000, items: {type: integer, minimum: 1, maximum: 2000}}
+        without: {type: array, maxItems: 2000, items: {type: integer, minimum: 1, maximum: 2000}}
+        round: {type: integer, minimum: 1}
+        votes: {type: array, maxItems: 24, items: {type: integer, minimum: 0, maximum: 2000}}
+        blank: {type: integer, minimum: 0, maximum: 2000}
+        voters: {type: integer, minimum: 0, maximum: 2000}
+        name: {type: integer, minimum: 0, maximum: 23}
+        names: {type: array, maxItems: 3, items: {$ref: "#/components/schemas/Text"}}
+        prompt: {type: integer, minimum: 0}
+        answer: {type: string, enum: ["yes", "no", lot, vote]}

@@ -1,0 +1,26 @@
+/** Unpacks the translations into the form that the voting page's words.ts reads. */
+import { textKey } from "./text_key.ts";
+
+interface Packed {
+  /** The keys of the English texts, separated by spaces. */
+  readonly keys: string;
+  /** The tag, the plural table, and a line for each key, with tabs between its plural forms. */
+  readonly languages: readonly (readonly [string, string, string])[];
+}
+
+/** From build.js, as JSON. */
+declare const PACKED: string;
+const packed = JSON.parse(PACKED) as Packed;
+
+const positions = new Map(packed.keys.split(" ").map((key, i) => [key, i]));
+
+export const CATALOGUES = Object.fromEntries(
+  packed.languages.map(([tag, plurals, text]) => {
+    const lines = text.split("\n");
+    const get = (_: object, english: string): string[] | undefined => {
+      const line = lines[positions.get(textKey(english)) ?? -1];
+      return line ? line.split("\t") : undefined;
+    };
+    return [tag, { plurals, texts: new Proxy({}, { get }) }];
+  }),
+);

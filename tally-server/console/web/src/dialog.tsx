@@ -1,0 +1,98 @@
+/** Forms and dialogs that send one request, and show its refusal at the field that caused it. */
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { focusField, idOf, Problems } from "./fields.tsx";
+import { useAction } from "./hooks.ts";
+import type { Store } from "./store.ts";
+import type { Summary } from "./types.ts";
+import { Button, Failure } from "./ui.tsx";
+import type { Parent } from "./ui.tsx";
+import { say } from "./words.ts";
+
+interface FormProps extends Parent {
+  /** The text of the button that submits. Without it, there is nothing to submit. */
+  readonly action?: string | undefined;
+  readonly submit?: () => Promise<unknown>;
+  readonly isDangerous?: boolean;
+  readonly close?: () => void;
+}
+
+export function Form({ action, submit, isDangerous, close, children }: FormProps) {
+  const { run, isBusy, error } = useAction();
+  const hasField =
+    error?.field !== undefined && document.getElementById(idOf(error.field)) !== null;
+  useEffect(() => {
+    if (hasField) focusField(error.field);
+  }, [error]);
+  const onSubmit = (event: Event): void => {
+    event.preventDefault();
+    if (submit) void run(() => submit().then(close));
+  };
+  return (
+    <form class="stack" noValidate onSubmit={onSubmit}>
+      <Problems.Provider value={error ? [error] : []}>{children}</Problems.Provider>
+      {!hasField && <Failure error={error} />}
+      <div class="end">
+        {close && (
+          <Button id="close" act={close}>
+            {say("Back")}
+          </Button>
+        )}
+        {action && (
+          <Button id="confirm" look={isDangerous ? "btn stop" : "btn go"} isDimmed={isBusy}>
+            {action}
+          </Button>
+        )}
+      </div>
+    </form>
+  );
+}
+
+export interface DialogProps extends FormProps {
+  readonly title: string;
+  readonly close: () => void;
+  readonly look?: string;
+}
+
+/** A modal dialog, open for as long as it is rendered. It returns the focus to its opener. */
+export function Dialog(p: DialogProps) {
+  const element = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const opener = document.activeElement as HTMLElement;
+    element.current?.showModal();
+    return () =>
+      void setTimeout(() => {
+        if (document.activeElement !== document.body) return;
+        (opener.isConnected ? opener : document.querySelector("h1"))?.focus();
+      });
+  }, []);
+  return (
+    <dialog ref={element} class={p.look} aria-labelledby="dialog-title" onClose={p.close}>
+      <h2 id="dialog-title">{p.title}</h2>
+      <Form {...p} />
+    </dialog>
+  );
+}
+
+/**
+ * Asks before a change. If somebody else changes the election meanwhile, the first attempt is
+ * refused and says so.
+ */
+export function ChangeDialog<E extends Summary>(
+  p: DialogProps & { store: Store<E>; send: (revision: number) => Promise<unknown> },
+) {
+  const seen = useRef(p.store.revision);
+  const submit = async (): Promise<void> => {
+    const revision = seen.current;
+    try {
+      await p.send(revision);
+    } finally {
+      seen.current = p.store.revision;
+    }
+  };
+  return <Dialog {...p} submit={submit} />;
+}
+
+/** Asks before an order. `order` may throw a mistake. */
+export const OrderDialog = <E extends Summary>(
+  p: DialogProps & { store: Store<E>; order: () => object },
+) => <ChangeDialog {...p} send={(revision) => p.store.order(p.order(), revision)} />;

@@ -1,0 +1,138 @@
+/** What surrounds every screen: the header, the title, notices, and the focus after a move. */
+import { createContext } from "preact";
+import type { ComponentChildren } from "preact";
+import { useContext, useEffect, useLayoutEffect } from "preact/hooks";
+import { call, session } from "./api.ts";
+import { Icon } from "./icons.tsx";
+import { keep } from "./storage.ts";
+import type { Store } from "./store.ts";
+import type { Server, Summary } from "./types.ts";
+import { Alert, Button } from "./ui.tsx";
+import type { Parent } from "./ui.tsx";
+import { chooseLanguage, clockOf, language, languageName, LANGUAGES, say } from "./words.ts";
+
+/** What /server said. Null before the login. */
+export const ServerContext = createContext<Server | null>(null);
+export const useServer = (): Server => useContext(ServerContext) as Server;
+
+export const linkTo = (id: number, page = ""): string => `#/elections/${id}${page && `/${page}`}`;
+export const go = (link: string): void => location.assign(link);
+
+async function logOut(): Promise<void> {
+  // Even if the server does not answer, this browser forgets the token.
+  await call("DELETE", "/session").catch(() => null);
+  keep("address", null);
+  go("#/");
+  session.set(null);
+}
+
+function Header({ crumb, status }: Pick<PageProps, "crumb" | "status">) {
+  const server = useContext(ServerContext);
+  const onChange = (event: Event): void => {
+    chooseLanguage((event.target as HTMLSelectElement).value);
+    session.notify();
+  };
+  return (
+    <header class="top">
+      <a class="brand" href="#/">
+        <Icon shape="urn" />
+        Kalpis
+      </a>
+      <span class="crumb grow">
+        {crumb !== undefined && (
+          <>
+            <a id="home" href="#/">
+              {say("Your elections")}
+            </a>
+            <Icon shape="next" />
+            <bdi>{crumb}</bdi>
+          </>
+        )}
+      </span>
+      {status}
+      <select id="language" aria-label={say("Language")} value={language.page} onChange={onChange}>
+        {LANGUAGES.map((tag) => (
+          <option key={tag} value={tag} lang={tag}>
+            {languageName(tag)}
+          </option>
+        ))}
+      </select>
+      {server && (
+        <Button id="log-out" look="word" act={logOut}>
+          {say("Log out")}
+        </Button>
+      )}
+    </header>
+  );
+}
+
+interface PageProps extends Parent {
+  /** Names the screen. When it changes, the focus moves to the heading. */
+  readonly screen: string;
+  readonly title: string;
+  /** The election's title, if the screen belongs to one. */
+  readonly crumb?: string | undefined;
+  readonly status?: ComponentChildren;
+  /** What stands between the header and the content, and at the bottom of the window. */
+  readonly above?: ComponentChildren;
+  readonly below?: ComponentChildren;
+}
+
+export function Page(p: PageProps) {
+  useEffect(() => {
+    document.title = `${p.title} · Kalpis`;
+  }, [p.title]);
+  useLayoutEffect(() => {
+    scrollTo(0, 0);
+    document.querySelector("h1")?.focus();
+  }, [p.screen]);
+  return (
+    <>
+      <Header {...p} />
+      {p.above}
+      <main data-screen={p.screen}>{p.children}</main>
+      {p.below}
+    </>
+  );
+}
+
+/** The screen's heading. The children stand beside it. */
+export const Head = (
+  p: Parent & { title: string; chip?: ComponentChildren; line?: ComponentChildren },
+) => (
+  <div class="head">
+    <div class="grow">
+      <div class="line wrap">
+        <h1 tabIndex={-1}>{p.title}</h1>
+        {p.chip}
+      </div>
+      {p.line && <p>{p.line}</p>}
+    </div>
+    {p.children}
+  </div>
+);
+
+export const titleOf = (election: Summary): string => election.title || say("Untitled election");
+
+/** A lost connection, receipts and other organisers' changes. It takes neither focus nor space. */
+export const Notices = <E extends Summary>({ store }: { store: Store<E> }) => (
+  <div class="notices" role="status">
+    {store.error && (
+      <Alert
+        what={store.error.what}
+        next={say("What you see is from %s.", clockOf(store.updated))}
+      />
+    )}
+    {store.notice && (
+      <Alert icon="info" what="" next={store.notice}>
+        <Button
+          id="dismiss"
+          look="icon"
+          icon="cross"
+          label={say("Close this message")}
+          act={() => store.tell("")}
+        />
+      </Alert>
+    )}
+  </div>
+);

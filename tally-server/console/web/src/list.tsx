@@ -1,0 +1,149 @@
+/** The organiser's elections, each with its most urgent problem. */
+import { useState } from "preact/hooks";
+import { call } from "./api.ts";
+import { go, Head, linkTo, Page, titleOf, useServer } from "./frame.tsx";
+import { useAction, useLoaded, usePolling } from "./hooks.ts";
+import { Icon } from "./icons.tsx";
+import { stepOf } from "./setup/steps.ts";
+import type { Summary } from "./types.ts";
+import { Button, Card, Chip, Failure, isOver, Meter, phaseSign } from "./ui.tsx";
+import { count, dateOf, DAY, language, momentOf, now, percent, say } from "./words.ts";
+
+const POLL_MS = 15_000;
+const WARNING_DAYS = 90;
+
+/** Creates a draft as NewElection describes it, and opens it. */
+export async function create(wish: {
+  kind: string;
+  copy_of?: number;
+  run_off?: number;
+}): Promise<void> {
+  go(linkTo((await call<Summary>("POST", "/elections", wish)).id));
+}
+
+function when({ phase, opens, closes, changed, deletes, zone }: Summary): string {
+  if (phase === "draft" && deletes && deletes < now() + WARNING_DAYS * DAY)
+    return say("This draft will be deleted on %s, unless you change it.", dateOf(deletes));
+  if (phase === "draft" || phase === "cancelled" || !closes)
+    return changed ? say("Last changed on %s", dateOf(changed)) : "";
+  if (opens && opens > now()) return say("Opens on %s", momentOf(opens, zone));
+  if (closes > now() && !isOver(phase)) return say("Closes on %s", momentOf(closes, zone));
+  return say("Closed on %s", dateOf(Math.min(closes, now()), zone));
+}
+
+function Figures({ election: { members = 0, ballots = 0, phase } }: { election: Summary }) {
+  if (ballots === 0 && phase !== "open")
+    return (
+      <p class="note">
+        {members ? count("%u member", "%u members", members) : say("No members yet")}
+      </p>
+    );
+  return (
+    <div class="tight note">
+      <p class="line">
+        <span class="grow">{say("%u of %u voted", ballots, members)}</span>
+        {percent(ballots, members)}
+      </p>
+      <Meter part={ballots} whole={members} look={phase === "open" ? "" : "pale"} />
+    </div>
+  );
+}
+
+function NextThing({ election: e }: { election: Summary }) {
+  const isDraft = e.phase === "draft";
+  if (e.problem)
+    return (
+      <a
+        class={isDraft ? "todo" : "todo warn"}
+        href={linkTo(e.id, isDraft ? stepOf(e.problem) : "")}>
+        <Icon shape={isDraft ? "pen" : "warning"} />
+        <span>
+          {e.problem.what} <b>{isDraft ? say("Continue") : say("See what to do")}</b>
+        </span>
+      </a>
+    );
+  if (isDraft) return <p class="note">{say("It is ready to start.")}</p>;
+  if (e.is_deleted) return <p class="note">{say("The member list has been deleted.")}</p>;
+  return (
+    <p class="note">
+      {e.deletes ? say("The member list will be deleted on %s.", dateOf(e.deletes, e.zone)) : ""}
+    </p>
+  );
+}
+
+const Rows = (p: { elections: readonly Summary[]; copy: ((e: Summary) => unknown) | null }) => (
+  <ul class="card list">
+    {p.elections.map((e) => (
+      <li key={e.id}>
+        <div>
+          <a class="title" id={`election-${e.id}`} href={linkTo(e.id)}>
+            {titleOf(e)}
+          </a>
+          <p class="note">{when(e)}</p>
+        </div>
+        <Chip sign={phaseSign(e.phase)} />
+        <Figures election={e} />
+        <NextThing election={e} />
+        {p.copy && (
+          <Button
+            look="word"
+            icon="copy"
+            id={`copy-${e.id}`}
+            label={say("Copy %s", titleOf(e))}
+            act={() => p.copy?.(e)}>
+            {say("Copy")}
+          </Button>
+        )}
+      </li>
+    ))}
+  </ul>
+);
+
+export function List() {
+  const server = useServer();
+  const [round, setRound] = useState(0);
+  const { run, isBusy, error } = useAction();
+  const list = useLoaded(
+    () => call<{ elections: Summary[] }>("GET", "/elections"),
+    [round, language.page],
+  );
+  usePolling(() => list.value && setRound((n) => n + 1), POLL_MS);
+  const all = list.value?.elections ?? [];
+  const current = all.filter((e) => !isOver(e.phase));
+  const finished = all.filter((e) => isOver(e.phase));
+  const copy = server.may_create
+    ? (e: Summary) => run(() => create({ kind: e.kind, copy_of: e.id }))
+    : null;
+  return (
+    <Page screen="list" title={say("Your elections")}>
+      <Head title={say("Your elections")} line={server.address}>
+        {server.may_create && (
+          <Button
+            id="new-election"
+            look="btn go new"
+            icon="plus"
+            isDimmed={isBusy}
+            act={() => run(() => create({ kind: "election" }))}>
+            <span>
+              {say("New election")} <small>{say("Vote from home, over several days")}</small>
+            </span>
+          </Button>
+        )}
+      </Head>
+      <Failure error={error ?? list.error} />
+      {list.value && all.length === 0 && (
+        <Card title={say("You have no elections yet")}>
+          <p>
+            {say(
+              "You need the questions and a list of the members' email addresses. " +
+                "Nothing is sent until you press Start.",
+            )}
+          </p>
+        </Card>
+      )}
+      {current.length > 0 && <Rows elections={current} copy={copy} />}
+      {finished.length > 0 && <h2>{say("Finished elections")}</h2>}
+      {finished.length > 0 && <Rows elections={finished} copy={copy} />}
+    </Page>
+  );
+}

@@ -1,0 +1,169 @@
+/** The result of one question, and the ways to settle a tie. */
+import { useState } from "preact/hooks";
+import { OrderDialog } from "./dialog.tsx";
+import { Group, Tick } from "./fields.tsx";
+import { useServer } from "./frame.tsx";
+import { useAction } from "./hooks.ts";
+import { create } from "./list.tsx";
+import { mistake } from "./refusal.ts";
+import { Approval } from "./running/orders.tsx";
+import type { Store } from "./store.ts";
+import type { Outcome } from "./types.ts";
+import { Button, Card, Chip, Failure, Meter, Note } from "./ui.tsx";
+import type { Sign } from "./ui.tsx";
+import { count, listOf, number, say } from "./words.ts";
+
+interface Counted {
+  readonly store: Store;
+  readonly outcome: Outcome;
+  readonly index: number;
+}
+
+/** The options with their numbers on the ballot. */
+const optionsOf = ({ options = [] }: Outcome) => options.map((option, at) => ({ ...option, at }));
+const tiedIn = (outcome: Outcome) =>
+  optionsOf(outcome).filter((option) => option.outcome === "tied");
+export const hasTie = (outcome: Outcome): boolean => tiedIn(outcome).length > 0;
+
+function LotDialog({ store, outcome, index, close }: Counted & { close: () => void }) {
+  const [winners, setWinners] = useState<readonly number[]>([]);
+  const seats = outcome.tied_seats ?? 1;
+  const task = count(
+    "Tick the %u name that was drawn.",
+    "Tick the %u names that were drawn.",
+    seats,
+  );
+  const order = () => {
+    if (winners.length !== seats) throw mistake("/winners", task);
+    return { order: "lot", question: index, winners };
+  };
+  return (
+    <OrderDialog
+      store={store}
+      close={close}
+      title={say("Settle the tie by lot")}
+      action={say("Record the lot")}
+      order={order}>
+      <p>
+        {say("Draw the lot before witnesses first. It becomes part of the public result.")}{" "}
+        {say("This cannot be undone.")}
+      </p>
+      <Group at="/winners" label={task}>
+        {tiedIn(outcome).map(({ name, at }) => (
+          <Tick
+            key={at}
+            at={`/winners/${at}`}
+            label={name}
+            isOn={winners.includes(at)}
+            set={(isOn) =>
+              setWinners(isOn ? [...winners, at] : winners.filter((other) => other !== at))
+            }
+          />
+        ))}
+      </Group>
+      <Approval election={store.election} />
+    </OrderDialog>
+  );
+}
+
+function Tie(p: Counted) {
+  const [isDrawing, setDrawing] = useState(false);
+  const { run, isBusy, error } = useAction();
+  const { id, kind } = p.store.election;
+  const names = listOf(tiedIn(p.outcome).map((option) => option.name));
+  return (
+    <div class="inset warn tight">
+      <h3>{say("There is a tie between %s.", names)}</h3>
+      <p>{say("Settle it as your organisation's rules say.")}</p>
+      <div class="two">
+        {useServer().may_create && (
+          <div class="tight">
+            <Button
+              id={`run-off-${p.index}`}
+              isDimmed={isBusy}
+              act={() => run(() => create({ kind, copy_of: id, run_off: p.index }))}>
+              {say("Set up a run-off")}
+            </Button>
+            <Note>{say("You get a new draft with only these names.")}</Note>
+          </div>
+        )}
+        <div class="tight">
+          <Button id={`lot-${p.index}`} act={() => setDrawing(true)}>
+            {say("Settle the tie by lot")}
+          </Button>
+          <Note>{say("Draw before witnesses, then enter the winner.")}</Note>
+        </div>
+      </div>
+      <Failure error={error} />
+      {isDrawing && <LotDialog {...p} close={() => setDrawing(false)} />}
+    </div>
+  );
+}
+
+function signOf(outcome: string | undefined, kind: string | undefined, at: number): Sign | null {
+  if (kind === "motion") {
+    if (at > 0) return null;
+    return outcome === "elected"
+      ? ["yes", "tick", say("Passed")]
+      : ["no", "cross", say("Not passed")];
+  }
+  if (outcome === "elected")
+    return ["yes", "tick", kind === "people" ? say("Elected") : say("Chosen")];
+  if (outcome === "tied") return ["wait", "equal", say("Tied")];
+  return outcome === "withdrawn" ? ["", "stop", say("Withdrawn")] : null;
+}
+
+export function OutcomeCard(p: Counted) {
+  const { draft, form } = p.store.election;
+  const { text, lines = [], blank, needed } = p.outcome;
+  const kind = form ? "options" : draft.questions?.[p.index]?.kind;
+  const isMotion = kind === "motion";
+  const options = optionsOf(p.outcome);
+  const votes = options.map((option) => option.votes ?? 0);
+  const whole = Math.max(needed ?? 0, ...(isMotion ? [votes.reduce((a, b) => a + b, 0)] : votes));
+  const rank = (o: (typeof options)[number]): number =>
+    ["tied", "elected"].indexOf(o.outcome ?? "");
+  if (!isMotion)
+    options.sort(
+      (a, b) =>
+        rank(b) - rank(a) || (a.place ?? 0) - (b.place ?? 0) || (b.votes ?? 0) - (a.votes ?? 0),
+    );
+  const notes = [
+    needed && count("%u vote was needed.", "%u votes were needed.", needed),
+    blank && count("%u ballot was blank.", "%u ballots were blank.", blank),
+  ];
+  return (
+    <Card title={text}>
+      <ul class="tally">
+        {options.map(({ name, votes: n, place, label, outcome, at }) => {
+          const sign = signOf(outcome, kind, at);
+          return (
+            <li key={at}>
+              <span class={sign?.[0] ? "strong" : ""}>{name}</span>
+              {typeof n === "number" ? (
+                <Meter
+                  part={n}
+                  whole={whole}
+                  look={sign?.[0] || "pale"}
+                  mark={isMotion && at > 0 ? 0 : needed}
+                />
+              ) : (
+                <span />
+              )}
+              <b>{typeof n === "number" ? number(n) : place && `${place}.`}</b>
+              <span>
+                {sign && <Chip sign={[sign[0], sign[1], (!isMotion && label) || sign[2]]} />}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+      <div class="lines note">
+        {[...lines, notes.filter(Boolean).join(" ")].map((line, i) => (
+          <p key={i}>{line}</p>
+        ))}
+      </div>
+      {!isMotion && hasTie(p.outcome) && <Tie {...p} />}
+    </Card>
+  );
+}

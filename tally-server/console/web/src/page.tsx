@@ -1,0 +1,87 @@
+/**
+ * The console's entry point and routes. It talks only to the API (docs/spec/openapi.yaml), and
+ * inserts every text as text.
+ *
+ *   #login=SECRET           the link from the login mail
+ *   #/elections/N[/PAGE]    an election; PAGE is a step of its draft
+ *   anything else           the list
+ */
+import { render } from "preact";
+import { useEffect, useMemo, useState } from "preact/hooks";
+import { call, session } from "./api.ts";
+import { Editor } from "./editor.ts";
+import { Head, Page, ServerContext, useServer } from "./frame.tsx";
+import { useLoaded, useObserved, usePolling } from "./hooks.ts";
+import { List } from "./list.tsx";
+import { Login, LoginLink } from "./login.tsx";
+import { Finished } from "./result.tsx";
+import { Running } from "./running/running.tsx";
+import { Setup } from "./setup/setup.tsx";
+import { Store } from "./store.ts";
+import type { Election, Problem, Server } from "./types.ts";
+import { Button, Failure, isOver } from "./ui.tsx";
+import { language, say } from "./words.ts";
+
+const POLL_MS = 4000;
+
+function Loading({ error }: { error: Problem | undefined }) {
+  const title = error ? say("This page cannot be shown") : say("Loading…");
+  return (
+    <Page screen={error ? "error" : "loading"} title={title} crumb={error && ""}>
+      <Head title={title} />
+      <Failure error={error} />
+      {error && (
+        <Button id="retry" act={() => location.reload()}>
+          {say("Try again")}
+        </Button>
+      )}
+    </Page>
+  );
+}
+
+function Online({ store, page }: { store: Store; page: string }) {
+  const { address } = useServer();
+  const editor = useMemo(() => new Editor(store, address), [store]);
+  const { phase } = store.election;
+  useObserved(store);
+  usePolling(() => store.poll().then(() => (editor.isSaved ? null : editor.save())), POLL_MS);
+  // The server's sentences follow the console's language.
+  useEffect(() => void store.poll(), [language.page]);
+  if (phase === "draft") return <Setup editor={editor} page={page} />;
+  return isOver(phase) ? <Finished store={store} /> : <Running editor={editor} />;
+}
+
+function OneElection({ id, page }: { id: string; page: string }) {
+  const { value: store, error } = useLoaded(
+    async () => new Store(await call<Election>("GET", `/elections/${id}`)),
+    [],
+  );
+  return store ? <Online store={store} page={page} /> : <Loading error={error} />;
+}
+
+function LoggedIn({ route }: { route: string }) {
+  const { value: server, error } = useLoaded(() => call<Server>("GET", "/server"), []);
+  const [, id, page = ""] = /^#\/elections\/(\d+)(?:\/(.*))?$/.exec(route) ?? [];
+  if (server === undefined) return <Loading error={error} />;
+  return (
+    <ServerContext.Provider value={server}>
+      {id === undefined ? <List /> : <OneElection key={id} id={id} page={page} />}
+    </ServerContext.Provider>
+  );
+}
+
+function Console() {
+  const [route, setRoute] = useState(location.hash);
+  useObserved(session);
+  useMemo(() => addEventListener("hashchange", () => setRoute(location.hash)), []);
+  const secret = /^#login=(.*)/.exec(route)?.[1];
+  if (secret !== undefined) return <LoginLink key={secret} secret={secret} />;
+  return session.token === null ? <Login /> : <LoggedIn key={session.token} route={route} />;
+}
+
+// A file that is dropped beside its target must not replace the console.
+for (const type of ["dragover", "drop"] as const)
+  addEventListener(type, (event) => {
+    if (event.dataTransfer?.types.includes("Files")) event.preventDefault();
+  });
+render(<Console />, document.getElementById("console") as HTMLElement);

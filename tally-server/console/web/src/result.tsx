@@ -1,0 +1,201 @@
+/** An election that is over: its result, its files, and the deletion of personal data. */
+import { useState } from "preact/hooks";
+import { OrderDialog } from "./dialog.tsx";
+import { Notices, Page, titleOf, useServer } from "./frame.tsx";
+import { useAction } from "./hooks.ts";
+import { Icon } from "./icons.tsx";
+import { create } from "./list.tsx";
+import { OrganisersDialog } from "./organisers.tsx";
+import { hasTie, OutcomeCard } from "./outcome.tsx";
+import { ProposalAlert } from "./running/running.tsx";
+import { keySentence } from "./setup/sentences.ts";
+import type { Store } from "./store.ts";
+import type { Election } from "./types.ts";
+import { Alert, Button, Card, Failure, Note } from "./ui.tsx";
+import { count, dateOf, percent, say } from "./words.ts";
+
+function headline({ phase, result }: Election): string {
+  const ties = result?.questions?.filter(hasTie).length ?? 0;
+  if (phase === "cancelled") return say("The election was cancelled.");
+  if (phase === "failed") return say("The election has failed, and has no result.");
+  if (result?.is_withheld) return say("Too few members voted for a result to be published.");
+  const open =
+    ties > 0 ? count("%u tie is left to settle.", "%u ties are left to settle.", ties) : "";
+  return `${say("The votes are counted.")} ${open}`;
+}
+
+function Band({ election }: { election: Election }) {
+  const { phase, ballots = 0, members = 0, result } = election;
+  const lacksQuorum = result?.questions?.some((q) => q.has_quorum === false);
+  const isGood = phase === "final" && !result?.is_withheld && !lacksQuorum;
+  return (
+    <div class={isGood ? "band" : "band no"}>
+      <Icon shape={isGood ? "done" : "info"} />
+      <div>
+        <h1 tabIndex={-1}>{headline(election)}</h1>
+        <p>
+          {say("%u of %u voted", ballots, members)} ({percent(ballots, members)}).{" "}
+          {lacksQuorum && <b>{say("The quorum was not reached.")}</b>}
+        </p>
+      </div>
+    </div>
+  );
+}
+
+function Share({ store, url }: { store: Store; url: string }) {
+  const copy = () =>
+    navigator.clipboard.writeText(url).then(
+      () => store.tell(say("The link is copied.")),
+      () =>
+        store.tell(
+          say("The browser does not allow copying. Select the link, and copy it yourself."),
+        ),
+    );
+  return (
+    <Card title={say("Share the result")}>
+      {/^https?:\/\//.test(url) && (
+        <a id="result-link" href={url} target="_blank" rel="noopener noreferrer">
+          {url}
+        </a>
+      )}
+      <Button id="copy-link" look="btn go" icon="copy" act={copy}>
+        {say("Copy the link")}
+      </Button>
+      <Note>
+        {say("Anybody with the link can see the result and check the count. It names no voters.")}{" "}
+        {keySentence(store.election.draft.key)}
+      </Note>
+    </Card>
+  );
+}
+
+function Downloads({ store }: { store: Store }) {
+  const { run, error } = useAction();
+  const files = Object.entries({
+    "report.pdf": say("Report to sign"),
+    "result.csv": say("All figures"),
+    "result.zip": say("Copy of the result page"),
+    "election.kalpis": say("File to check the count"),
+  }).filter(([file]) => store.election.downloads?.includes(file));
+  if (files.length === 0) return null;
+  return (
+    <Card title={say("Downloads")}>
+      <div class="rows links">
+        {files.map(([file, name]) => (
+          <Button
+            key={file}
+            id={`get-${file}`}
+            look="word"
+            icon="download"
+            act={() => run(() => store.download(file))}>
+            <span class="grow">{name}</span> <span class="note">{file.replace(/.*\./, ".")}</span>
+          </Button>
+        ))}
+      </div>
+      <Failure error={error} />
+    </Card>
+  );
+}
+
+function PersonalData({ store }: { store: Store }) {
+  const [isAsking, setAsking] = useState(false);
+  const { is_deleted: isDeleted, deletes, zone, result } = store.election;
+  const stays = say(
+    "The result stays, with your address as the contact. " +
+      "Delete your own copies of the list yourself.",
+  );
+  return (
+    <Card title={say("Personal data")}>
+      {isDeleted ? (
+        <p>{say("The member list has been deleted.")}</p>
+      ) : (
+        deletes && <p>{say("The member list will be deleted on %s.", dateOf(deletes, zone))}</p>
+      )}
+      <Note>{stays}</Note>
+      {!isDeleted && (
+        <Button id="delete" look="word" icon="bin" act={() => setAsking(true)}>
+          {say("Delete now")}
+        </Button>
+      )}
+      {isAsking && (
+        <OrderDialog
+          store={store}
+          title={say("Delete the member list now?")}
+          action={say("Delete now")}
+          isDangerous
+          order={() => ({ order: "delete" })}
+          close={() => setAsking(false)}>
+          <p>
+            {say("You can then no longer use it for another election.")}{" "}
+            {say("This cannot be undone.")}
+          </p>
+          {result?.questions?.some(hasTie) && (
+            <p>
+              <b>{say("Settle the tie first: a run-off needs the list.")}</b>
+            </p>
+          )}
+          <Note>{stays}</Note>
+        </OrderDialog>
+      )}
+    </Card>
+  );
+}
+
+function Afterwards({ store }: { store: Store }) {
+  const [isAsking, setAsking] = useState(false);
+  const { run, isBusy, error } = useAction();
+  const { id, kind } = store.election;
+  return (
+    <Card>
+      <div class="rows links bare">
+        {useServer().may_create && (
+          <Button
+            id="copy"
+            look="word"
+            icon="copy"
+            isDimmed={isBusy}
+            act={() => run(() => create({ kind, copy_of: id }))}>
+            {say("Copy this election")}
+          </Button>
+        )}
+        <Button id="organisers" look="word" icon="people" act={() => setAsking(true)}>
+          {say("Add or remove organisers")}
+        </Button>
+      </div>
+      <Failure error={error} />
+      {isAsking && <OrganisersDialog store={store} close={() => setAsking(false)} />}
+    </Card>
+  );
+}
+
+export function Finished({ store }: { store: Store }) {
+  const { election } = store;
+  const { questions = [], url } = election.result ?? {};
+  return (
+    <Page screen="result" title={titleOf(election)} crumb={election.title}>
+      <Band election={election} />
+      <ProposalAlert election={election} />
+      {election.problems
+        .filter(({ code }) => code !== "tie")
+        .map(({ what, next }, i) => (
+          <Alert key={i} what={what} next={next} />
+        ))}
+      <div class={questions.length > 0 ? "split" : "stack"}>
+        {questions.length > 0 && (
+          <div class="stack">
+            {questions.map((outcome, i) => (
+              <OutcomeCard key={i} store={store} outcome={outcome} index={i} />
+            ))}
+          </div>
+        )}
+        <div class="stack">
+          {url && <Share store={store} url={url} />}
+          <Downloads store={store} />
+          <PersonalData store={store} />
+          <Afterwards store={store} />
+        </div>
+      </div>
+      <Notices store={store} />
+    </Page>
+  );
+}

@@ -1,0 +1,115 @@
+/** The side of a running election: mail, key holders and backup. */
+import { useAction } from "../hooks.ts";
+import { catchOf } from "../setup/sentences.ts";
+import type { Store } from "../store.ts";
+import type { Delivery, Election } from "../types.ts";
+import { Button, Card, Chip, Failure, Inset, Note } from "../ui.tsx";
+import type { Sign } from "../ui.tsx";
+import { momentOf, number, say } from "../words.ts";
+import { deliverySigns } from "./members.tsx";
+
+const ALWAYS_SHOWN: readonly Delivery[] = ["sent", "waiting", "refused"];
+
+export function Emails({ store, show }: { store: Store; show: (delivery: Delivery) => void }) {
+  const { run, error } = useAction();
+  const { state = {}, zone, downloads = [] } = store.election;
+  const signs = deliverySigns();
+  const shown = (Object.keys(signs) as Delivery[]).filter(
+    (d) => ALWAYS_SHOWN.includes(d) || state.mail?.[d],
+  );
+  return (
+    <Card title={say("Links to members")}>
+      <ul class="rows sum plain">
+        {shown.map((delivery) => (
+          <li key={delivery} class={delivery === "refused" && state.mail?.refused ? "bad" : ""}>
+            <Button id={`show-${delivery}`} look="link" act={() => show(delivery)}>
+              {signs[delivery][2]}
+            </Button>
+            <b>{number(state.mail?.[delivery] ?? 0)}</b>
+          </li>
+        ))}
+      </ul>
+      {state.is_mail_paused && (
+        <Inset icon="warning" isWarning>
+          {say(
+            "Sending is paused, because the mail provider refuses emails. " +
+              "They are kept, and sent later.",
+          )}
+        </Inset>
+      )}
+      <Note>
+        {say("An email that was sent may still end up in a spam folder.")}{" "}
+        {state.next_reminder &&
+          say("The next reminder goes out on %s.", momentOf(state.next_reminder, zone))}
+      </Note>
+      {downloads.includes("letters.pdf") && (
+        <Button
+          id="letters-again"
+          look="word"
+          icon="download"
+          act={() => run(() => store.download("letters.pdf"))}>
+          {say("Download the letters")}
+        </Button>
+      )}
+      <Failure error={error} />
+    </Card>
+  );
+}
+
+function taskSign(task: string): Sign {
+  const waiting = {
+    card: say("Must make a key"),
+    sign: say("Must sign the ballot"),
+    ceremony: say("Must prepare the key"),
+    approve: say("Asked to agree"),
+    decrypt: say("Must unlock the count"),
+  }[task];
+  return waiting === undefined ? ["yes", "tick", say("Nothing to do")] : ["wait", "clock", waiting];
+}
+
+export function KeyHolders({ store }: { store: Store }) {
+  const { run, error } = useAction();
+  const { trustees = [], threshold = 0 } = store.election.state ?? {};
+  if (store.election.draft.key?.holder === "server")
+    return (
+      <Card title={say("This server holds the key.")}>
+        <Note>{catchOf("server")}</Note>
+      </Card>
+    );
+  return (
+    <Card title={say("Key holders")}>
+      <ul class="tight">
+        {trustees.map(({ name, task }, trustee) => (
+          <li key={trustee} class="line wrap">
+            <span class="grow">{name}</span>
+            <Chip sign={taskSign(task)} />
+            {taskSign(task)[0] === "wait" && (
+              <Button
+                id={`remind-trustee-${trustee}`}
+                look="word"
+                label={say("Remind %s", name)}
+                act={() => run(() => store.order({ order: "remind-trustee", trustee }))}>
+                {say("Remind")}
+              </Button>
+            )}
+          </li>
+        ))}
+      </ul>
+      <Failure error={error} />
+      <Note>{say("After the close, %u of them unlock the count.", threshold)}</Note>
+    </Card>
+  );
+}
+
+export function Backup({ election: { state, zone } }: { election: Election }) {
+  const time = state?.backup;
+  return (
+    <Card title={say("Backup")}>
+      <Note>
+        {time
+          ? say("The last copy was made on %s.", momentOf(time, zone))
+          : say("There is no copy yet. If this server is lost, so are the votes.")}
+      </Note>
+    </Card>
+  );
+}

@@ -1,0 +1,57 @@
+/** Turnout over the voting period. */
+import type { Election, Pair } from "../types.ts";
+import { share } from "../ui.tsx";
+import { clockOf, DAY, dayOf, now, number, say } from "../words.ts";
+
+export function Chart({ election, quorum }: { election: Election; quorum: number }) {
+  const { state, zone, members = 0, ballots = 0 } = election;
+  const history = state?.turnout ?? [];
+  const start = election.opens ?? history[0]?.[0] ?? now();
+  const end = Math.max(election.closes ?? now(), start + 1);
+  const x = (time: number): string => share(time - start, end - start);
+  const y = (n: number): string => share(members - n, members);
+  const points: Pair[] = [[start, 0], ...history, [now(), ballots]];
+  const curve = points
+    .map(([time, n]) => `${x(time)},${y(n)}`)
+    .join(" ")
+    .replaceAll("%", "");
+  const label = end - start < 2 * DAY ? clockOf : dayOf;
+  const levels = [...new Set([0, Math.round(members / 2), members])];
+  return (
+    <div
+      class="chart"
+      role="img"
+      aria-label={say("Chart of the turnout. So far, %u of %u have voted.", ballots, members)}>
+      {levels.map((n) => (
+        <p key={n} class="level" style={{ top: y(n) }}>
+          <span>{number(n)}</span>
+        </p>
+      ))}
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+        <polygon points={`${curve} ${parseFloat(x(now()))},100`} />
+        <polyline points={curve} />
+      </svg>
+      {quorum > 0 && (
+        <p class="level quorum" style={{ top: y(quorum) }}>
+          <span>
+            {say("Quorum")} {number(quorum)}
+          </span>
+        </p>
+      )}
+      {state?.reminded?.map((time, i, all) => (
+        <p
+          key={time}
+          class={2 * time > start + end ? "mark late" : "mark"}
+          style={{ left: x(time) }}>
+          {i === all.length - 1 && <span>{say("Reminder sent")}</span>}
+        </p>
+      ))}
+      <i style={{ left: x(now()), top: y(ballots) }} />
+      <p class="axis">
+        {[start, (start + end) / 2, end].map((time) => (
+          <span key={time}>{label(time, zone)}</span>
+        ))}
+      </p>
+    </div>
+  );
+}

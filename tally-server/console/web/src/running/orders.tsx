@@ -1,0 +1,188 @@
+/** The dialogs of orders that concern the whole election. Each says what it will do. */
+import { useState } from "preact/hooks";
+import { ChangeDialog, OrderDialog } from "../dialog.tsx";
+import { Moment, Select, Text } from "../fields.tsx";
+import { mistake } from "../refusal.ts";
+import type { Store } from "../store.ts";
+import type { Election } from "../types.ts";
+import { Inset, Note } from "../ui.tsx";
+import { count, DAY, localTime, momentOf, now, say, zoneName } from "../words.ts";
+
+export interface Ordering {
+  readonly store: Store;
+  readonly close: () => void;
+}
+
+/** Says who must agree to an order, unless this server holds the key. */
+export function Approval({ election: { state } }: { election: Election }) {
+  if (!state?.trustees?.length) return null;
+  return (
+    <Inset icon="people">
+      {say(
+        "This takes effect only when %u key holders have agreed. They are asked by email.",
+        state.threshold ?? 0,
+      )}
+    </Inset>
+  );
+}
+
+export function RemindDialog(p: Ordering) {
+  const [message, setMessage] = useState("");
+  const { state, zone } = p.store.election;
+  const last = state?.reminded?.at(-1);
+  return (
+    <OrderDialog
+      {...p}
+      title={say("Remind the members?")}
+      action={say("Send reminder")}
+      order={() => ({ order: "remind", message })}>
+      <p>
+        {say("All members get a short email, whether or not they have voted.")}{" "}
+        {last && say("The last reminder went out on %s.", momentOf(last, zone))}
+      </p>
+      <Text
+        at="/message"
+        label={say("Your message")}
+        hint={say("(optional)")}
+        rows={3}
+        value={message}
+        set={setMessage}
+      />
+    </OrderDialog>
+  );
+}
+
+export function ExtendDialog(p: Ordering) {
+  const { election } = p.store;
+  const { zone } = election;
+  const old = election.closes ?? now();
+  const [closes, setCloses] = useState<string | null>(localTime(old + DAY, zone));
+  const order = () => {
+    if (closes === null) throw mistake("/closes", say("Enter a day and a time."));
+    return { order: "extend", closes };
+  };
+  return (
+    <OrderDialog {...p} title={say("Extend voting?")} action={say("Extend voting")} order={order}>
+      <p>
+        {say("Voting closes on %s.", momentOf(old, zone))}{" "}
+        {say("You cannot take an extension back.")}
+      </p>
+      <Moment
+        at="/closes"
+        label={say("New closing time (%s)", zoneName(zone))}
+        value={closes}
+        set={setCloses}
+      />
+      <Approval election={election} />
+    </OrderDialog>
+  );
+}
+
+/** The candidates who can still withdraw, each as "QUESTION OPTION" with a text. */
+export function candidatesOf({
+  ballot = [],
+  draft,
+  form,
+  state,
+}: Election): (readonly [string, string])[] {
+  const gone = new Set(state?.withdrawn?.map((pair) => pair.join(" ")));
+  const contests = ballot
+    .map((contest, q) => ({ ...contest, q }))
+    .filter(({ q }) => form !== undefined || draft.questions?.[q]?.kind !== "motion");
+  return contests
+    .flatMap(({ text, options, q }) =>
+      options.map(
+        (name, o) => [`${q} ${o}`, contests.length > 1 ? `${name} (${text})` : name] as const,
+      ),
+    )
+    .filter(([key]) => !gone.has(key));
+}
+
+export function WithdrawDialog(p: Ordering) {
+  const { election } = p.store;
+  const [chosen, setChosen] = useState("");
+  const order = () => {
+    if (chosen === "") throw mistake("/option", say("Choose the candidate who withdraws."));
+    const [question, option] = chosen.split(" ").map(Number);
+    return { order: "withdraw", question, option };
+  };
+  return (
+    <OrderDialog
+      {...p}
+      title={say("Withdraw a candidate?")}
+      action={say("Withdraw the candidate")}
+      isDangerous
+      order={order}>
+      <Select
+        at="/option"
+        label={say("Candidate")}
+        value={chosen}
+        choices={candidatesOf(election)}
+        set={setChosen}
+      />
+      <p>
+        {say("The name stays on the ballot, marked as withdrawn, and cannot win.")}{" "}
+        <b>{say("Members who have voted cannot vote again.")}</b> {say("This cannot be undone.")}
+      </p>
+      <Approval election={election} />
+    </OrderDialog>
+  );
+}
+
+export function CancelDialog(p: Ordering) {
+  const { election } = p.store;
+  const { ballots = 0 } = election;
+  const [reason, setReason] = useState("");
+  const order = () => {
+    if (reason.trim() === "")
+      throw mistake("/reason", say("Tell the members why the election is cancelled."));
+    return { order: "cancel", reason: reason.trim() };
+  };
+  return (
+    <OrderDialog
+      {...p}
+      title={say("Cancel the election?")}
+      action={say("Cancel the election")}
+      isDangerous
+      order={order}>
+      <p>
+        <b>
+          {ballots > 0 &&
+            count("%u vote will never be counted.", "%u votes will never be counted.", ballots)}
+        </b>{" "}
+        {say("This cannot be undone.")}
+      </p>
+      <Text
+        at="/reason"
+        label={say("Reason, for all members to read")}
+        value={reason}
+        set={setReason}
+      />
+      <Approval election={election} />
+    </OrderDialog>
+  );
+}
+
+/** For all members without an address, or for one whose mail was refused. */
+export function LettersDialog({ member, ...p }: Ordering & { member?: number }) {
+  const send = async (revision: number): Promise<void> => {
+    await p.store.order({ order: "letters", member }, revision);
+    await p.store.download("letters.pdf");
+  };
+  return (
+    <ChangeDialog
+      {...p}
+      title={say("Print the letters")}
+      action={say("Download the letters")}
+      send={send}>
+      <p>{say("You get a PDF to print. It can be downloaded again for one hour.")}</p>
+      <Inset icon="warning" isWarning>
+        {say(
+          "Whoever has the file or a letter can vote in these members' place. " +
+            "Delete the file after printing.",
+        )}
+      </Inset>
+      <Note>{say("Post them early enough to arrive before voting closes.")}</Note>
+    </ChangeDialog>
+  );
+}

@@ -1,0 +1,214 @@
+/** An election from its start until the votes are counted. It never shows an interim result. */
+import { useState } from "preact/hooks";
+import type { Editor } from "../editor.ts";
+import { focusField } from "../fields.tsx";
+import { Head, Notices, Page, titleOf } from "../frame.tsx";
+import { isSame } from "../merge.ts";
+import { OrganisersDialog } from "../organisers.tsx";
+import { Version } from "../setup/conflict.tsx";
+import type { Delivery, Draft, Election } from "../types.ts";
+import { Alert, Button, Card, Chip, phaseSign } from "../ui.tsx";
+import type { Sign } from "../ui.tsx";
+import { count, listOf, momentOf, now, number, percent, say, zoneName } from "../words.ts";
+import { Backup, Emails, KeyHolders } from "./cards.tsx";
+import { Chart } from "./chart.tsx";
+import { Members } from "./members.tsx";
+import type { Filter } from "./members.tsx";
+import {
+  CancelDialog,
+  candidatesOf,
+  ExtendDialog,
+  LettersDialog,
+  RemindDialog,
+  WithdrawDialog,
+} from "./orders.tsx";
+
+const DIALOGS = {
+  remind: RemindDialog,
+  extend: ExtendDialog,
+  withdraw: WithdrawDialog,
+  cancel: CancelDialog,
+  letters: LettersDialog,
+  organisers: OrganisersDialog,
+};
+type Open = (dialog: keyof typeof DIALOGS) => void;
+
+const isClosed = ({ phase }: Election): boolean => phase === "closed" || phase === "counting";
+
+function status(e: Election): string {
+  const at = (time: number): string => `${momentOf(time, e.zone)} (${zoneName(e.zone)})`;
+  if (isClosed(e))
+    return say("Voting has closed. The result appears here when the votes are counted.");
+  if (e.phase === "open") return e.closes ? say("Voting closes on %s.", at(e.closes)) : "";
+  if (e.opens && e.opens > now() + 60) return say("Voting opens on %s.", at(e.opens));
+  return say("Voting opens as soon as the key is ready. You can close this page.");
+}
+
+function Turnout({ election }: { election: Election }) {
+  const { members = 0, ballots = 0 } = election;
+  const quorum = election.form ? 0 : (election.draft.quorum ?? 0);
+  const missing = quorum - ballots;
+  const sign: Sign =
+    missing > 0
+      ? [
+          "wait",
+          "clock",
+          count("%u more needed for the quorum", "%u more needed for the quorum", missing),
+        ]
+      : ["yes", "tick", say("Quorum reached")];
+  return (
+    <Card>
+      <div class="line wrap">
+        <h2 class="figure grow" id="turnout">
+          {number(ballots)}{" "}
+          <small>
+            {count("of %u has voted", "of %u have voted", members)} · {percent(ballots, members)}
+          </small>
+        </h2>
+        {quorum > 0 && <Chip sign={sign} />}
+      </div>
+      <Chart election={election} quorum={quorum} />
+    </Card>
+  );
+}
+
+export function ProposalAlert({ election }: { election: Election }) {
+  const proposal = election.state?.proposal;
+  if (!proposal?.waiting_for.length) return null;
+  const request = {
+    open: say("The key holders are asked to open voting."),
+    extend: say("The key holders are asked to extend voting."),
+    cancel: say("The key holders are asked to cancel the election."),
+  }[proposal.kind];
+  return (
+    <Alert
+      icon="people"
+      what={request ?? say("A request is waiting for the key holders.")}
+      next={say("No answer yet from %s.", listOf(proposal.waiting_for))}
+    />
+  );
+}
+
+function Alerts({
+  election,
+  open,
+  show,
+}: {
+  election: Election;
+  open: Open;
+  show: (delivery: Delivery) => void;
+}) {
+  const { letters = 0 } = election.state ?? {};
+  return (
+    <>
+      <ProposalAlert election={election} />
+      {election.problems
+        .filter(({ code }) => code !== "letters")
+        .map(({ code, what, next }, i) => (
+          <Alert key={i} what={what} next={next}>
+            {code === "mail-refused" && (
+              <Button id="correct" look="btn go small" act={() => show("refused")}>
+                {say("Correct the addresses")}
+              </Button>
+            )}
+          </Alert>
+        ))}
+      {letters > 0 && election.phase === "open" && (
+        <Alert
+          icon="printer"
+          what={count(
+            "%u letter is waiting to be printed.",
+            "%u letters are waiting to be printed.",
+            letters,
+          )}>
+          <Button id="letters" look="btn go small" act={() => open("letters")}>
+            {say("Print the letters")}
+          </Button>
+        </Alert>
+      )}
+    </>
+  );
+}
+
+/** Edits that the server never got, because another organiser started the election first. */
+function TooLate({ editor }: { editor: Editor }) {
+  const { draft, store } = editor;
+  if (editor.isSaved) return null;
+  const fields = (Object.keys(draft) as (keyof Draft)[]).filter(
+    (field) => !isSame(draft[field], store.election.draft[field]),
+  );
+  return (
+    <Card look="warn" title={say("The election was started without these changes of yours")}>
+      <Version draft={draft} fields={fields} />
+      <Button look="btn small" act={() => editor.discard()}>
+        {say("Close this message")}
+      </Button>
+    </Card>
+  );
+}
+
+const Plans = ({ election, open }: { election: Election; open: Open }) => (
+  <Card title={say("If plans change")}>
+    <div class="rows links">
+      {!isClosed(election) && candidatesOf(election).length > 0 && (
+        <Button id="withdraw" look="word" icon="person" act={() => open("withdraw")}>
+          {say("Withdraw a candidate")}
+        </Button>
+      )}
+      <Button id="organisers" look="word" icon="people" act={() => open("organisers")}>
+        {say("Add or remove organisers")}
+      </Button>
+      <Button id="cancel" look="word bad" icon="stop" act={() => open("cancel")}>
+        {say("Cancel the election")}
+      </Button>
+    </div>
+  </Card>
+);
+
+export function Running({ editor }: { editor: Editor }) {
+  const { store } = editor;
+  const { election } = store;
+  const [dialog, setDialog] = useState<keyof typeof DIALOGS | null>(null);
+  const [filter, setFilter] = useState<Filter>("");
+  const Dialog = dialog && DIALOGS[dialog];
+  const show = (delivery: Delivery): void => {
+    setFilter(delivery);
+    focusField("/filter");
+  };
+  const isOpen = election.phase === "open";
+  return (
+    <Page screen="running" title={titleOf(election)} crumb={election.title}>
+      <Head
+        title={titleOf(election)}
+        chip={<Chip sign={phaseSign(election.phase)} />}
+        line={status(election)}>
+        {isOpen && (
+          <Button id="remind" icon="mail" act={() => setDialog("remind")}>
+            {say("Remind all")}
+          </Button>
+        )}
+        {isOpen && (
+          <Button id="extend" icon="clock" act={() => setDialog("extend")}>
+            {say("Extend")}
+          </Button>
+        )}
+      </Head>
+      <TooLate editor={editor} />
+      <Alerts election={election} open={setDialog} show={show} />
+      <div class="split">
+        <div class="stack">
+          {(isOpen || isClosed(election)) && <Turnout election={election} />}
+          <Members store={store} filter={filter} setFilter={setFilter} />
+        </div>
+        <div class="stack">
+          <Emails store={store} show={show} />
+          <KeyHolders store={store} />
+          <Backup election={election} />
+          <Plans election={election} open={setDialog} />
+        </div>
+      </div>
+      {Dialog && <Dialog store={store} close={() => setDialog(null)} />}
+      <Notices store={store} />
+    </Page>
+  );
+}

@@ -1,0 +1,218 @@
+/** Step 1: the questions, beside a preview. */
+import { useState } from "preact/hooks";
+import { Dialog } from "../dialog.tsx";
+import type { Editor } from "../editor.ts";
+import { FileButton, focusField, Numeric, Select, Text, useField } from "../fields.tsx";
+import { useAction } from "../hooks.ts";
+import type { Store } from "../store.ts";
+import type { Question } from "../types.ts";
+import { Button, Card, Failure, Note } from "../ui.tsx";
+import { languageName, LANGUAGES, say } from "../words.ts";
+import { Preview } from "./preview.tsx";
+import { QuestionCard } from "./question.tsx";
+import { movedUp } from "./steps.ts";
+import { useUpload } from "./upload.ts";
+
+export const newQuestion = (): Question => ({ kind: "people", text: "", options: [] });
+
+const MAX_QUESTIONS = 64;
+const MAX_BALLOTS = 1_000_000;
+
+/** The spreadsheet form, which describes ballots that the editor cannot. */
+function SpreadsheetForm({ store }: { store: Store }) {
+  const { run, error } = useAction();
+  const upload = useUpload(store, "form");
+  const { attributes, message } = useField("/form");
+  const { form } = store.election;
+  const buttons = (
+    <div class="tight" {...attributes}>
+      <div class="line wrap">
+        <Button
+          id="get-form"
+          look="btn small"
+          icon="download"
+          act={() => run(() => store.download("form.xlsx"))}>
+          {say("Download the form")}
+        </Button>
+        <FileButton
+          id="form-file"
+          look="btn small"
+          take={(file) => run(() => upload(file, file.name))}>
+          {say("Upload the completed form")}
+        </FileButton>
+        {form && (
+          <Button
+            id="remove-form"
+            look="word"
+            act={() => run(() => store.change("DELETE", "/files/form"))}>
+            {say("Write the ballot here instead")}
+          </Button>
+        )}
+      </div>
+      {message}
+      <Failure error={error} />
+    </div>
+  );
+  if (!form)
+    return (
+      <details class="card">
+        <summary id="more-form">
+          {say("Party lists, districts or a budget? Use the spreadsheet form")}
+        </summary>
+        {buttons}
+      </details>
+    );
+  return (
+    <Card title={say("The ballot comes from %s", form.name ?? "")}>
+      <div class="lines">
+        {form.lines?.map((line, i) => (
+          <p key={i}>{line}</p>
+        ))}
+      </div>
+      {buttons}
+    </Card>
+  );
+}
+
+function Questions({ editor, follow }: { editor: Editor; follow: (index: number) => void }) {
+  const [doomed, setDoomed] = useState<Question | null>(null);
+  const { attributes, message } = useField("/questions");
+  const questions = editor.draft.questions ?? [];
+  const set = (all: Question[], focus: number): void => {
+    editor.edit({ questions: all });
+    setTimeout(() => focusField(`/questions/${focus}/text`));
+  };
+  const remove = (q: Question): void =>
+    set(
+      questions.filter((other) => other !== q),
+      0,
+    );
+  const add = (q: Question): void => set([...questions, q], questions.length);
+  return (
+    <>
+      {questions.map((q, i) => (
+        <div key={i} onFocusIn={() => follow(i)}>
+          <QuestionCard
+            q={q}
+            index={i}
+            set={(changed) =>
+              editor.edit({ questions: questions.map((old) => (old === q ? changed : old)) })
+            }>
+            {i > 0 && (
+              <Button
+                look="icon"
+                icon="up"
+                label={say("Move question %u up", i + 1)}
+                act={() => set(movedUp(questions, i), i - 1)}
+              />
+            )}
+            <Button
+              id={`remove-question-${i}`}
+              look="icon"
+              icon="bin"
+              label={say("Remove question %u", i + 1)}
+              act={() => (q.text || q.options?.length ? setDoomed(q) : remove(q))}
+            />
+          </QuestionCard>
+        </div>
+      ))}
+      {questions.length < MAX_QUESTIONS && (
+        <div class="line wrap" {...attributes}>
+          <Button id="add-question" icon="plus" act={() => add(newQuestion())}>
+            {say("Add an election of people")}
+          </Button>
+          <Button id="add-motion" icon="plus" act={() => add({ kind: "motion", text: "" })}>
+            {say("Add a yes or no question")}
+          </Button>
+        </div>
+      )}
+      {message}
+      {doomed && (
+        <Dialog
+          title={say("Remove this question?")}
+          action={say("Remove the question")}
+          isDangerous
+          close={() => setDoomed(null)}
+          submit={() => Promise.resolve(doomed).then(remove)}>
+          <p>{doomed.text}</p>
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function Quorum({ editor }: { editor: Editor }) {
+  const { draft, store } = editor;
+  return (
+    <Card>
+      <div class="two">
+        <div class="tight">
+          <Numeric
+            at="/quorum"
+            label={say("Quorum")}
+            hint={say("(optional)")}
+            max={MAX_BALLOTS}
+            value={draft.quorum || null}
+            set={(n) => editor.edit({ quorum: n ?? 0 })}
+          />
+          <Note>{say("The result stands only if at least this many members vote.")}</Note>
+        </div>
+        <div class="tight">
+          <Numeric
+            at="/minimum"
+            label={say("Fewest votes to publish")}
+            max={MAX_BALLOTS}
+            placeholder={String(store.election.plan?.minimum ?? "")}
+            value={draft.minimum || null}
+            set={(n) => editor.edit({ minimum: n ?? 0 })}
+          />
+          <Note>
+            {say(
+              "With fewer votes, the figures stay secret, because they could show how " +
+                "somebody voted.",
+            )}
+          </Note>
+        </div>
+      </div>
+    </Card>
+  );
+}
+
+export function Ballot({ editor }: { editor: Editor }) {
+  const [current, setCurrent] = useState(0);
+  const { draft, store } = editor;
+  const hasForm = store.election.form !== undefined;
+  return (
+    <div class={hasForm ? "stack" : "split"}>
+      <div class="stack">
+        <Card>
+          <Text
+            at="/title"
+            label={say("Name of the election")}
+            value={draft.title}
+            set={(title) => editor.edit({ title })}
+          />
+          <div class="two">
+            <Text
+              at="/organisation"
+              label={say("Organisation")}
+              value={draft.organisation}
+              set={(organisation) => editor.edit({ organisation })}
+            />
+            <Select
+              at="/language"
+              label={say("Language of the ballot and emails")}
+              value={draft.language}
+              choices={LANGUAGES.map((tag) => [tag, languageName(tag)])}
+              set={(language) => editor.edit({ language })}
+            />
+          </div>
+        </Card>
+        {!hasForm && <Questions editor={editor} follow={setCurrent} />}
+        {!hasForm && <Quorum editor={editor} />}
+        <SpreadsheetForm store={store} />
+      </div>
+      {!hasForm && <Preview draft={draft} current={current} show={setCurrent} />}
+    </div>
+  );
+}

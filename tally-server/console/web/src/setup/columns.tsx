@@ -1,0 +1,111 @@
+/** The first rows of the member list, and what each column is used for. */
+import { Numeric, Select } from "../fields.tsx";
+import type { Column, Columns } from "../types.ts";
+import { Note } from "../ui.tsx";
+import { say } from "../words.ts";
+import type { Reading } from "./members.tsx";
+
+const ENCODINGS = ["UTF-8", "WINDOWS-1252", "WINDOWS-1250", "MACINTOSH"];
+
+export const columnNames = (): Record<Column, string> => ({
+  name: say("Name"),
+  email: say("Email address"),
+  number: say("Member number"),
+  weight: say("Voting weight"),
+  district: say("District"),
+  style: say("Kind of ballot"),
+});
+
+export const headingOf = (heading: string, index: number): string =>
+  heading || say("Column %u", index + 1);
+
+/** Row numbers and columns mean something else in another sheet, so their decisions are dropped. */
+export const SheetChoice = ({
+  findings,
+  decisions,
+  decide,
+  at,
+  isOpen,
+}: Reading & { at: string; isOpen?: boolean }) => (
+  <Select
+    at={at}
+    label={say("Sheet")}
+    value={decisions.sheet ?? (isOpen ? null : findings.sheet)}
+    choices={(findings.sheets ?? []).map((name) => [name, name])}
+    set={(sheet) => decide({ sheet, columns: {}, rows: [] })}
+  />
+);
+
+export function ColumnChoice(p: Reading) {
+  const { findings, decisions, decide } = p;
+  const { headings = [], sample = [], sheets = [] } = findings;
+  const columns: Columns = { ...findings.columns, ...decisions.columns };
+  const uses = Object.entries(columnNames()) as [Column, string][];
+  const useOf = (index: number): Column | "" =>
+    uses.find(([use]) => columns[use] === index)?.[0] ?? "";
+  const set = (index: number, use: Column | ""): void => {
+    const old = useOf(index);
+    decide({
+      columns: { ...decisions.columns, ...(old && { [old]: null }), ...(use && { [use]: index }) },
+    });
+  };
+  return (
+    <>
+      {findings.file && <Note>{findings.file}</Note>}
+      {sheets.length > 1 && <SheetChoice {...p} at="/sheet" />}
+      <div class="scroll">
+        <table class="sheet">
+          <thead>
+            <tr>
+              {headings.map((heading, i) => (
+                <th key={i} class={useOf(i) ? "" : "off"}>
+                  <Select<Column | "">
+                    at={`/columns/${i}`}
+                    label={headingOf(heading, i)}
+                    value={useOf(i)}
+                    choices={[...uses, ["", say("Not used")]]}
+                    set={(use) => set(i, use)}
+                  />
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {sample.map(({ row, cells }) => (
+              <tr key={row}>
+                {headings.map((_, i) => (
+                  <td key={i} class={useOf(i) ? "" : "soft"}>
+                    {cells?.[i]}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <details>
+        <summary>{say("Wrong headings or garbled letters?")}</summary>
+        <div class="two">
+          <Numeric
+            at="/heading_row"
+            label={say("Row with the headings")}
+            hint={say("(0 if there is none)")}
+            max={1000}
+            value={decisions.heading_row}
+            set={(n) => decide({ heading_row: n ?? undefined })}
+          />
+          <Select
+            at="/encoding"
+            label={say("Character set of a CSV file")}
+            value={decisions.encoding}
+            choices={[
+              [undefined, say("Automatic")],
+              ...ENCODINGS.map((name) => [name, name] as const),
+            ]}
+            set={(encoding) => decide({ encoding })}
+          />
+        </div>
+      </details>
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+/** Shows both versions of what two organisers changed at once, and lets this one choose. */
+import type { Editor } from "../editor.ts";
+import type { Draft } from "../types.ts";
+import { Button } from "../ui.tsx";
+import { localMomentOf, say } from "../words.ts";
+import { keySentence, questionLines } from "./sentences.ts";
+
+function describe(draft: Draft, field: keyof Draft): string[] {
+  if (field === "questions") return (draft.questions ?? []).flatMap(questionLines);
+  if (field === "key")
+    return [keySentence(draft.key), ...(draft.key?.people ?? []).map((p) => p.address ?? "")];
+  const value = draft[field];
+  const isTime = (field === "opens" || field === "closes") && typeof value === "string";
+  return [isTime ? localMomentOf(value) : String(value || "–")];
+}
+
+/** The fields of a draft, in words. */
+export const Version = (p: { draft: Draft; fields: readonly (keyof Draft)[] }) => (
+  <div class="lines">
+    {p.fields
+      .flatMap((field) => describe(p.draft, field))
+      .map((line, i) => (
+        <p key={i}>{line}</p>
+      ))}
+  </div>
+);
+
+export function Conflict({ editor }: { editor: Editor }) {
+  const { draft, changed_by: other = "?" } = editor.store.election;
+  if (editor.conflicts.length === 0) return null;
+  return (
+    <section class="card warn" id="conflict">
+      <div role="alert">
+        <h2>{say("You and %s changed the same thing. Which version is right?", other)}</h2>
+      </div>
+      <div class="two">
+        <div class="card">
+          <Version draft={editor.draft} fields={editor.conflicts} />
+          <Button id="keep-mine" act={() => editor.resolve(true)}>
+            {say("Keep my version")}
+          </Button>
+        </div>
+        <div class="card">
+          <Version draft={draft} fields={editor.conflicts} />
+          <Button id="keep-theirs" act={() => editor.resolve(false)}>
+            {say("Use their version")}
+          </Button>
+        </div>
+      </div>
+    </section>
+  );
+}

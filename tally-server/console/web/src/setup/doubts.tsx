@@ -1,0 +1,184 @@
+/** The questions that the member list raises. None is answered in advance. */
+import { useState } from "preact/hooks";
+import { idOf, Pick, Select, Text } from "../fields.tsx";
+import type { Choices } from "../fields.tsx";
+import { Icon } from "../icons.tsx";
+import type { Doubt, Row, RowDecision } from "../types.ts";
+import { Button, Card, Note } from "../ui.tsx";
+import { count, listOf, say } from "../words.ts";
+import { columnNames, headingOf, SheetChoice } from "./columns.tsx";
+import type { Reading } from "./members.tsx";
+import { RowPages, rowText } from "./rows.tsx";
+
+type Answer = RowDecision["choice"];
+type Asking = Reading & { doubt: Doubt; at: string };
+
+function answersOf({ topic }: Doubt, isOneRow: boolean): Choices<Answer> {
+  const keep = {
+    rows: say("Let them vote"),
+    "no-address": say("Print a letter"),
+    "shared-address": say("Send a link each"),
+  }[topic as string];
+  const address = topic === "no-address" ? say("Add an address") : say("Change the address");
+  return [
+    ...(keep === undefined ? [] : [["keep", keep] as const]),
+    ...(isOneRow && topic !== "rows" ? [["address", address] as const] : []),
+    ["leave-out", say("Leave out")],
+  ];
+}
+
+/** Decides about some rows, and replaces earlier decisions about them. */
+function RowChoice({
+  doubt,
+  at,
+  rows,
+  label,
+  decisions,
+  decide,
+}: Asking & { rows: number[]; label: string }) {
+  const these = new Set(rows);
+  const all = decisions.rows ?? [];
+  const made = all.filter((decision) => decision.rows.some((row) => these.has(row)));
+  const decided = made.flatMap((decision) => decision.rows).filter((row) => these.has(row));
+  const isUniform =
+    decided.length === rows.length && made.every((d) => d.choice === made[0]?.choice);
+  const [typed, setTyped] = useState<string | null>(null);
+  const store = (decision: Omit<RowDecision, "rows"> | null): void => {
+    const others = all.map((old) => ({ ...old, rows: old.rows.filter((row) => !these.has(row)) }));
+    decide({
+      rows: [
+        ...others.filter((old) => old.rows.length > 0),
+        ...(decision ? [{ ...decision, rows }] : []),
+      ],
+    });
+  };
+  const choose = (choice: Answer): void => {
+    setTyped(choice === "address" ? "" : null);
+    store(choice === "address" ? null : { choice });
+  };
+  const commit = (): void => {
+    if (typed !== null) store(typed.trim() ? { choice: "address", address: typed.trim() } : null);
+  };
+  const answer = typed !== null ? "address" : isUniform ? made[0]?.choice : null;
+  return (
+    <div class="tight">
+      <Pick
+        at={at}
+        label={label}
+        look="bare"
+        value={answer}
+        choices={answersOf(doubt, rows.length === 1)}
+        set={choose}
+      />
+      {answer === "address" && (
+        <div onChange={commit}>
+          <Text
+            at={`${at}/typed`}
+            label={say("Email address")}
+            mode="email"
+            value={typed ?? made[0]?.address}
+            set={setTyped}
+          />
+        </div>
+      )}
+    </div>
+  );
+}
+
+function ColumnAnswer({ doubt, at, findings, decisions, decide }: Asking) {
+  const { column = "weight" } = doubt;
+  const headings = (findings.headings ?? []).map((text, i) => [i, headingOf(text, i)] as const);
+  const chosen = decisions.columns?.[column];
+  return (
+    <Select
+      at={at}
+      label={columnNames()[column]}
+      value={chosen ?? (chosen === null ? -1 : null)}
+      choices={[...headings, [-1, say("No column")]]}
+      set={(index) =>
+        decide({ columns: { ...decisions.columns, [column]: index < 0 ? null : index } })
+      }
+    />
+  );
+}
+
+function whoIn({ sample = [], rows = [] }: Doubt): string {
+  const named = sample.slice(0, 3).map((row) => `${rowText(row)} (${say("row %u", row.row)})`);
+  const more = rows.length - named.length;
+  return listOf(
+    more > 0 && named.length > 0 ? [...named, count("%u more", "%u more", more)] : named,
+  );
+}
+
+/** Next leads to the pointer /members, so the first open doubt has its id. */
+function OneDoubt(p: Asking & { index: number; isFirst: boolean }) {
+  const { doubt, at } = p;
+  const { rows = [], topic } = doubt;
+  const [isSplit, setSplit] = useState(false);
+  const isAboutColumn = topic === "column" || topic === "weights";
+  const isAboutRows = rows.length > 0 && !isAboutColumn && topic !== "sheet";
+  const one = (row: Row) => (
+    <li key={row.row} class="doubt">
+      <p>
+        {rowText(row)} <span class="note">{say("row %u", row.row)}</span>
+      </p>
+      <RowChoice {...p} at={`${at}/${row.row}`} rows={[row.row]} label={rowText(row)} />
+    </li>
+  );
+  return (
+    <li class="doubt" id={p.isFirst ? idOf("/members") : undefined}>
+      <div class={doubt.is_open ? "said" : "said settled"}>
+        <Icon shape={doubt.is_open ? "warning" : "tick"} />
+        <div class="grow">
+          <b>{doubt.what}</b> {doubt.is_open && doubt.next}
+          <Note>{whoIn(doubt)}</Note>
+          {isAboutRows && rows.length > 1 && (
+            <Button id={idOf(`${at}/split`)} look="word" act={() => setSplit(!isSplit)}>
+              {isSplit ? say("Hide the rows") : say("Decide one by one")}
+            </Button>
+          )}
+        </div>
+      </div>
+      {topic === "sheet" && <SheetChoice {...p} isOpen={doubt.is_open} />}
+      {isAboutColumn && <ColumnAnswer {...p} />}
+      {isAboutRows && <RowChoice {...p} rows={rows} label={doubt.what} />}
+      {isSplit && (
+        <RowPages
+          store={p.store}
+          query={`doubt=${p.index}`}
+          draw={(all) => <ul>{all.map(one)}</ul>}
+        />
+      )}
+    </li>
+  );
+}
+
+export function Doubts(p: Reading) {
+  const { doubts } = p.findings;
+  const open = doubts.filter((doubt) => doubt.is_open).length;
+  const first = doubts.findIndex((doubt) => doubt.is_open);
+  const keyOf = (doubt: Doubt): string => `${doubt.topic}-${doubt.column ?? doubt.rows?.[0] ?? ""}`;
+  if (doubts.length === 0) return null;
+  return (
+    <Card title={count("%u thing to look at", "%u things to look at", doubts.length)}>
+      <p class="note" role="status">
+        {open > 0
+          ? count("%u is not answered yet.", "%u are not answered yet.", open)
+          : say("All are answered.")}{" "}
+        {say("Nobody is left out unless you say so.")}
+      </p>
+      <ul>
+        {doubts.map((doubt, i) => (
+          <OneDoubt
+            key={keyOf(doubt)}
+            {...p}
+            doubt={doubt}
+            index={i}
+            at={`/doubts/${i}`}
+            isFirst={i === first}
+          />
+        ))}
+      </ul>
+    </Card>
+  );
+}

@@ -1,0 +1,97 @@
+/** Caps and reserved seats for groups of candidates. */
+import { focusField, Group, idOf, Numeric, Text, Tick, useField } from "../fields.tsx";
+import { Button } from "../ui.tsx";
+import { say } from "../words.ts";
+import type { Editing } from "./question.tsx";
+import { withItem } from "./steps.ts";
+
+const MAX_GROUPS = 16;
+const MAX_SEATS = 128;
+
+function GroupEditor({ q, at, edit, index }: Editing & { index: number }) {
+  const { groups = [], options = [] } = q;
+  const { name = "", min, max } = groups[index] ?? {};
+  const here = `${at}/groups/${index}`;
+  const { attributes, message } = useField(here);
+  const moveAll = (to: string) => options.map((o) => (o.group === name ? { ...o, group: to } : o));
+  // Candidates refer to their group by name, so the draft must never hold an empty or shared one.
+  const rename = (text: string): string | null => {
+    if (text.trim() === "" || groups.some((other, i) => i !== index && other.name === text))
+      return say("Give each group a name of its own.");
+    edit({ groups: withItem(groups, index, { name: text }), options: moveAll(text) });
+    return null;
+  };
+  const remove = (): void => {
+    edit({ groups: withItem(groups, index, null), options: moveAll("") });
+    setTimeout(() => focusField(`${at}/groups/add`));
+  };
+  return (
+    <div class="inset tight" {...attributes}>
+      <div class="line wrap top-aligned">
+        <Text
+          at={`${here}/name`}
+          label={say("Name of the group")}
+          look="grow"
+          value={name}
+          set={rename}
+        />
+        <Numeric
+          at={`${here}/max`}
+          label={say("Seats at most")}
+          max={MAX_SEATS}
+          value={max}
+          set={(n) => edit({ groups: withItem(groups, index, { max: n }) })}
+        />
+        <Numeric
+          at={`${here}/min`}
+          label={say("Seats at least")}
+          max={MAX_SEATS}
+          value={min || null}
+          set={(n) => edit({ groups: withItem(groups, index, { min: n ?? 0 }) })}
+        />
+        <Button look="icon" icon="bin" label={say("Remove %s", name)} act={remove} />
+      </div>
+      <Group at={`${here}/options`} label={say("Who belongs to it?")}>
+        <div class="ticks">
+          {options.map((option, i) => (
+            <Tick
+              key={i}
+              at={`${here}/options/${i}`}
+              label={option.name || "?"}
+              isOn={option.group === name}
+              set={(isOn) => edit({ options: withItem(options, i, { group: isOn ? name : "" }) })}
+            />
+          ))}
+        </div>
+      </Group>
+      {message}
+    </div>
+  );
+}
+
+export function Groups(p: Editing) {
+  const { groups = [] } = p.q;
+  const { attributes, message } = useField(`${p.at}/groups`);
+  const add = (): void => {
+    const names = [...groups, null].map((_, i) => say("Group %u", i + 1));
+    const name = names.find((free) => groups.every((group) => group.name !== free)) ?? "";
+    p.edit({ groups: [...groups, { name, min: 0, max: null }] });
+    setTimeout(() => {
+      focusField(`${p.at}/groups/${groups.length}/name`);
+      (document.activeElement as HTMLInputElement).select();
+    });
+  };
+  return (
+    <div class="tight" {...attributes}>
+      {groups.map((_, i) => (
+        <GroupEditor key={i} {...p} index={i} />
+      ))}
+      {message}
+      {groups.length < MAX_GROUPS && (
+        <Button id={idOf(`${p.at}/groups/add`)} look="word" icon="plus" act={add}>
+          {say("Cap or reserve seats for a group")}
+        </Button>
+      )}
+    </div>
+  );
+}

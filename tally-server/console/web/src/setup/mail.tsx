@@ -1,0 +1,52 @@
+/** The mail that members will get, with the organiser's message, and the test ballot. */
+import type { Editor } from "../editor.ts";
+import { Text } from "../fields.tsx";
+import { useServer } from "../frame.tsx";
+import { useAction, useLoaded } from "../hooks.ts";
+import { Button, Card, Failure, Note } from "../ui.tsx";
+import { say } from "../words.ts";
+
+export function Mail({ editor }: { editor: Editor }) {
+  const { draft, store } = editor;
+  const { run, isBusy, error } = useAction();
+  const preview = useLoaded(
+    () => store.get<{ from: string; subject: string; text: string }>("/preview"),
+    [store.election.revision],
+  );
+  const test = () => run(() => editor.save().then(() => store.order({ order: "test" })));
+  return (
+    <Card title={say("The email to members")}>
+      <Text
+        at="/message"
+        label={say("Your message")}
+        hint={say("(optional)")}
+        rows={3}
+        value={draft.message}
+        set={(message) => editor.edit({ message })}
+      />
+      <Text
+        at="/contact"
+        label={say("Address for questions")}
+        hint={say("(shown in public)")}
+        mode="email"
+        value={draft.contact}
+        set={(contact) => editor.edit({ contact })}
+      />
+      {preview.value && (
+        <div class="mail" id="mail" lang={draft.language}>
+          <p>
+            <b>{preview.value.subject}</b>
+            <span class="note block">{preview.value.from}</span>
+          </p>
+          <p>{preview.value.text}</p>
+        </div>
+      )}
+      {preview.error && <Note>{preview.error.what}</Note>}
+      <Button id="test" icon="phone" isDimmed={isBusy} act={test}>
+        {say("Send me a test ballot")}
+      </Button>
+      <Failure error={error} />
+      <Note>{say("It goes to %s, and is not counted.", useServer().address)}</Note>
+    </Card>
+  );
+}

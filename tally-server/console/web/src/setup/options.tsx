@@ -1,0 +1,98 @@
+/** A question's candidates or options. Typing in the empty last row adds one. */
+import { focusField, Group, idOf, Text } from "../fields.tsx";
+import type { Option } from "../types.ts";
+import { Button } from "../ui.tsx";
+import { say } from "../words.ts";
+import type { Editing } from "./question.tsx";
+import { movedUp, withItem } from "./steps.ts";
+
+function OptionRow({ q, at, edit, index }: Editing & { index: number }) {
+  const options = q.options ?? [];
+  const option = options[index];
+  const name = option?.name ?? "";
+  const here = `${at}/options/${index}`;
+  const set = (all: Option[], focus?: string): void => {
+    const last = all.at(-1);
+    edit({ options: last && !last.name && !last.statement ? all.slice(0, -1) : all });
+    if (focus !== undefined) setTimeout(() => focusField(`${at}/options/${focus}`));
+  };
+  const change = (changes: Option, focus?: string): void =>
+    set(option ? withItem(options, index, changes) : [...options, changes], focus);
+  const onPaste = (event: ClipboardEvent): void => {
+    const lines = (event.clipboardData?.getData("text") ?? "").split(/[\r\n]+/);
+    const added = lines
+      .map((line) => ({ name: line.replace(/\s+/g, " ").trim() }))
+      .filter((o) => o.name);
+    if (added.length < 2) return;
+    event.preventDefault();
+    const kept = options.slice(0, index + 1).filter((o) => o !== option || o.name || o.statement);
+    set([...kept, ...added, ...options.slice(index + 1)], `${kept.length + added.length}/name`);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === "Enter" && option && !event.isComposing)
+      focusField(`${at}/options/${index + 1}/name`);
+  };
+  const invitation = say("Add a name, or paste several");
+  return (
+    <div class={option ? "person" : "person more"} id={idOf(here)}>
+      <Text
+        at={`${here}/name`}
+        label={option ? say("Name number %u", index + 1) : invitation}
+        look="bare"
+        placeholder={option ? "" : invitation}
+        value={name}
+        set={(text) => change({ name: text })}
+        onPaste={onPaste}
+        onKeyDown={onKeyDown}
+      />
+      {option && (
+        <div class="tools">
+          {option.statement === undefined && (
+            <Button
+              id={idOf(`${here}/add`)}
+              look="word"
+              label={`${say("Add statement")}: ${name}`}
+              act={() => change({ statement: "" }, `${index}/statement`)}>
+              {say("Add statement")}
+            </Button>
+          )}
+          <Button
+            look="icon"
+            icon="up"
+            label={say("Move %s up", name)}
+            id={idOf(`${here}/up`)}
+            isDimmed={index === 0}
+            act={() => set(movedUp(options, index), `${index - 1}/up`)}
+          />
+          <Button
+            look="icon"
+            icon="cross"
+            label={say("Remove %s", name)}
+            act={() => set(withItem(options, index, null), `${index}/name`)}
+          />
+        </div>
+      )}
+      {option?.statement !== undefined && (
+        <Text
+          at={`${here}/statement`}
+          label={say("Statement of %s", name)}
+          look="bare statement"
+          rows={2}
+          placeholder={say("A few sentences that members see below the name")}
+          value={option.statement}
+          set={(statement) => change({ statement })}
+        />
+      )}
+    </div>
+  );
+}
+
+export const Options = (p: Editing) => (
+  <Group at={`${p.at}/options`} label={p.q.kind === "people" ? say("Candidates") : say("Options")}>
+    <div class="people">
+      {[...(p.q.options ?? []), null].map((_, i) => (
+        <OptionRow key={i} {...p} index={i} />
+      ))}
+    </div>
+  </Group>
+);

@@ -1,0 +1,98 @@
+/** A phone that shows one question of the draft, drawn by the voting page's own code. */
+import { useLayoutEffect, useRef } from "preact/hooks";
+import type { Contest } from "verifier/contests.ts";
+import { Question as Answer } from "vote/question.ts";
+import { questionView } from "vote/view_question.ts";
+import type { Draft, Question } from "../types.ts";
+import { Button, Note } from "../ui.tsx";
+import { language, say } from "../words.ts";
+import { isRanked, methodOf, optionNames, pointsOf, seatsOf } from "./sentences.ts";
+
+/** The keys of the manifest's contest that the voting page needs to draw it. */
+function contestOf(q: Question, tag: string): Contest {
+  const names = (text = "") => new Map([[tag, text || "…"]]);
+  const details = (text = "") => ({ description: text ? names(text) : null, link: null });
+  const isMotion = q.kind === "motion";
+  const given = isMotion
+    ? optionNames(q).map((name) => ({ name, statement: "", group: "" }))
+    : (q.options ?? []);
+  const arePoints = methodOf(q) === "points";
+  const eachMax = arePoints ? pointsOf(q) : 1;
+  const contest: Partial<Contest> = {
+    title: names(q.text),
+    ...details(q.description),
+    options: given.map((o) => ({
+      id: "",
+      name: names(o.name),
+      ...details(o.statement),
+      cost: 0,
+      size: 0,
+    })),
+    categories: (isMotion ? [] : (q.groups ?? [])).map(({ name, min, max }) => ({
+      id: "",
+      name: names(name),
+      min: min ?? 0,
+      max: max ?? Infinity,
+      options: given.flatMap((o, i) => (o.group === name ? [i] : [])),
+    })),
+    isRanked: isRanked(q),
+    ranks: given.length,
+    arePoints,
+    eachMax,
+    min: 1,
+    max: isMotion ? 1 : q.choices || (arePoints ? given.length * eachMax : seatsOf(q)),
+    blank: q.allows_blank ?? true,
+    budget: null,
+    lists: [],
+  };
+  return contest as Contest;
+}
+
+export function Preview(p: { draft: Draft; current: number; show: (index: number) => void }) {
+  const { questions = [], language: tag = "en" } = p.draft;
+  const index = Math.min(p.current, questions.length - 1);
+  const q = questions[index];
+  const screen = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (q === undefined) return screen.current?.replaceChildren();
+    language.ballot = [tag];
+    const contest = contestOf(q, tag);
+    const answer = new Answer(
+      contest,
+      contest.options.map((option) => option.name),
+    );
+    const { fieldset, status } = questionView(
+      answer,
+      say("Question %u of %u", index + 1, questions.length),
+    );
+    // Its headings belong below the console's.
+    fieldset.querySelector("h1")?.setAttribute("aria-level", "2");
+    screen.current?.replaceChildren(fieldset, status);
+    screen.current?.classList.toggle("bare", contest.options.length < 2);
+  }, [JSON.stringify(q), index, questions.length, tag, language.page]);
+  return (
+    <aside class="tight sticky preview" aria-label={say("Preview")}>
+      <div class="handset">
+        <b>{p.draft.title}</b>
+        <div class="phone" ref={screen} />
+        <div class="end">
+          <Button
+            look="btn small"
+            label={say("Preview the previous question")}
+            icon="up"
+            isDimmed={index <= 0}
+            act={() => p.show(index - 1)}
+          />
+          <Button
+            look="btn small"
+            label={say("Preview the next question")}
+            icon="down"
+            isDimmed={index >= questions.length - 1}
+            act={() => p.show(index + 1)}
+          />
+        </div>
+      </div>
+      <Note>{say("Try it. Nothing here is counted.")}</Note>
+    </aside>
+  );
+}

@@ -1,0 +1,255 @@
+/** The editor of one question. */
+import { Choice, Group, idOf, Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
+import type { Majority, Method, Question } from "../types.ts";
+import { Button, Note } from "../ui.tsx";
+import type { Parent } from "../ui.tsx";
+import { say } from "../words.ts";
+import { Groups } from "./groups.tsx";
+import { Options } from "./options.tsx";
+import {
+  baseName,
+  isRanked,
+  majorityName,
+  majorityOf,
+  methodName,
+  methodOf,
+  methodSentence,
+  pointsOf,
+  seatsOf,
+} from "./sentences.ts";
+
+export interface Editing {
+  readonly q: Question;
+  /** The question's JSON pointer. */
+  readonly at: string;
+  readonly edit: (changes: Partial<Question>) => void;
+}
+
+export const MAX_OPTIONS = 128;
+const METHODS: readonly Method[] = ["most", "schulze", "stv", "borda", "points"];
+const SHARES: readonly Majority[] = ["half", "two-thirds", "three-quarters"];
+const BASES = ["votes", "ballots", "members"] as const;
+
+const Seats = ({ q, at, edit }: Editing) => (
+  <div class="line seats">
+    <Numeric
+      at={`${at}/seats`}
+      label={q.kind === "people" ? say("Seats") : say("Winners")}
+      look="inline"
+      max={MAX_OPTIONS}
+      placeholder="1"
+      value={q.seats === 0 ? null : seatsOf(q)}
+      set={(n) => edit({ seats: n ?? 0 })}
+    />
+    <Button
+      look="round"
+      icon="minus"
+      label={say("One seat less")}
+      isDimmed={seatsOf(q) <= 1}
+      act={() => edit({ seats: seatsOf(q) - 1 })}
+    />
+    <Button
+      id={idOf(`${at}/more`)}
+      look="round"
+      icon="plus"
+      label={say("One seat more")}
+      isDimmed={seatsOf(q) >= MAX_OPTIONS}
+      act={() => edit({ seats: seatsOf(q) + 1 })}
+    />
+  </div>
+);
+
+/** A new method resets the settings that only the old one shows. */
+function Methods({ q, at, edit }: Editing) {
+  const choose = (method: Method): void =>
+    edit({ method, choices: 0, majority: "most", min_votes: 0, allows_blank: true });
+  return (
+    <Group at={`${at}/method`} label={say("How are the winners found?")} look="rule">
+      <div class="three">
+        {METHODS.map((method) => (
+          <Choice
+            key={method}
+            at={`${at}/method/${method}`}
+            group={`${at}/method`}
+            label={methodName(method)}
+            isOn={methodOf(q) === method}
+            set={() => choose(method)}>
+            <span>{methodSentence(method === methodOf(q) ? q : { ...q, choices: 0 }, method)}</span>
+          </Choice>
+        ))}
+      </div>
+    </Group>
+  );
+}
+
+function Share({ q, at, edit }: Editing) {
+  const isMotion = q.kind === "motion";
+  const majority = majorityOf(q);
+  const choices = (isMotion ? SHARES : (["most", ...SHARES] as const)).map(
+    (m) => [m, majorityName(m)] as const,
+  );
+  return (
+    <div class="tight">
+      <Pick
+        at={`${at}/majority`}
+        label={isMotion ? say("How many must say yes?") : say("What share does a winner need?")}
+        value={majority}
+        choices={choices}
+        set={(chosen) => edit({ majority: chosen })}
+      />
+      {majority !== "most" && (
+        <Select
+          at={`${at}/majority_of`}
+          label={say("What the share is counted of")}
+          look="bare"
+          value={q.majority_of ?? "votes"}
+          choices={BASES.map((base) => [base, baseName(base)])}
+          set={(base) => edit({ majority_of: base })}
+        />
+      )}
+      {isMotion && majority !== "most" && (
+        <Note>
+          {say(
+            "For example, out of 300, at least %u must say yes.",
+            { half: 151, "two-thirds": 200, "three-quarters": 225 }[majority],
+          )}
+        </Note>
+      )}
+    </div>
+  );
+}
+
+function MoreRules(p: Editing) {
+  const { q, at, edit } = p;
+  const method = q.kind === "motion" ? null : methodOf(q);
+  const choices = {
+    at: `${at}/choices`,
+    max: MAX_OPTIONS,
+    value: q.choices || null,
+    set: (n: number | null) => edit({ choices: n ?? 0 }),
+  };
+  return (
+    <details>
+      <summary id={idOf(`${at}/details`)}>{say("Explanation and further rules")}</summary>
+      <div class="stack">
+        <Text
+          at={`${at}/description`}
+          label={say("Explanation for members")}
+          hint={say("(optional)")}
+          rows={3}
+          value={q.description}
+          set={(description) => edit({ description })}
+        />
+        {method === "most" && (
+          <Numeric
+            {...choices}
+            label={say("How many may a member tick?")}
+            placeholder={String(seatsOf(q))}
+          />
+        )}
+        {method === "points" && (
+          <Numeric
+            {...choices}
+            label={say("Points that a member has in total")}
+            hint={say("(optional)")}
+          />
+        )}
+        {method === "most" && <Share {...p} />}
+        {!isRanked(q) && (
+          <>
+            <Numeric
+              at={`${at}/min_votes`}
+              label={say("Fewest votes needed to win")}
+              hint={say("(optional)")}
+              max={1_000_000}
+              value={q.min_votes || null}
+              set={(n) => edit({ min_votes: n ?? 0 })}
+            />
+            <Tick
+              at={`${at}/allows_blank`}
+              label={say("Members may leave this question blank")}
+              isOn={q.allows_blank ?? true}
+              set={(isOn) => edit({ allows_blank: isOn })}
+            />
+          </>
+        )}
+      </div>
+    </details>
+  );
+}
+
+/** The children are the buttons that move and remove it. */
+export function QuestionCard({
+  q,
+  index,
+  set,
+  children,
+}: Parent & { q: Question; index: number; set: (q: Question) => void }) {
+  const at = `/questions/${index}`;
+  const p: Editing = { q, at, edit: (changes) => set({ ...q, ...changes }) };
+  const kinds = [
+    ["people", say("Elect people")],
+    ["motion", say("Yes or no")],
+    ["options", say("Choose between options")],
+  ] as const;
+  // A motion keeps the options, which it ignores, so that a wrong click loses no typing.
+  const setKind = (kind: Question["kind"]): void =>
+    kind === "motion" || q.kind === "motion"
+      ? p.edit({
+          kind,
+          seats: 1,
+          choices: 0,
+          method: "most",
+          majority: kind === "motion" ? "half" : "most",
+        })
+      : p.edit({ kind });
+  return (
+    <section class="card" id={idOf(at)}>
+      <div class="line wrap">
+        <h2 class="grow">{say("Question %u", index + 1)}</h2>
+        <Select
+          at={`${at}/kind`}
+          label={say("Kind of question")}
+          look="bare"
+          value={q.kind}
+          choices={kinds}
+          set={setKind}
+        />
+        {children}
+      </div>
+      <Text
+        at={`${at}/text`}
+        label={say("Wording of question %u", index + 1)}
+        look="bare big"
+        placeholder={
+          q.kind === "motion"
+            ? say("For example: Shall the fee rise?")
+            : say("For example: Who shall join the board?")
+        }
+        value={q.text}
+        set={(text) => p.edit({ text })}
+      />
+      {q.kind === "motion" ? (
+        <Share {...p} />
+      ) : (
+        <>
+          <Options {...p} />
+          <Seats {...p} />
+          <Groups {...p} />
+          <Methods {...p} />
+          {methodOf(q) === "points" && (
+            <Numeric
+              at={`${at}/points`}
+              label={say("Most points for one choice")}
+              max={100}
+              placeholder={String(pointsOf(q))}
+              value={q.points || null}
+              set={(n) => p.edit({ points: n ?? 0 })}
+            />
+          )}
+        </>
+      )}
+      <MoreRules {...p} />
+    </section>
+  );
+}

@@ -1,0 +1,273 @@
+/** Step 4: everything that the start makes final, and the start itself. */
+import { useState } from "preact/hooks";
+import { ChangeDialog, OrderDialog } from "../dialog.tsx";
+import type { Editor } from "../editor.ts";
+import { Text } from "../fields.tsx";
+import { go, linkTo, useServer } from "../frame.tsx";
+import { OrganisersDialog } from "../organisers.tsx";
+import type { Store } from "../store.ts";
+import type { Draft, Election } from "../types.ts";
+import { Button, Card, Inset, Note } from "../ui.tsx";
+import type { Parent } from "../ui.tsx";
+import { count, dayOf, listOf, localMomentOf, say, zoneName } from "../words.ts";
+import { Mail } from "./mail.tsx";
+import { catchOf, keySentence, optionNames, ruleSentences } from "./sentences.ts";
+import type { Step } from "./steps.ts";
+
+const Fact = (
+  p: Parent & { label: string; value: string | undefined; change: () => unknown; id?: string },
+) => (
+  <li>
+    <span class="soft">{p.label}</span>
+    <div class="grow">
+      <b>{p.value || "–"}</b>
+      {p.children}
+    </div>
+    <Button
+      {...(p.id && { id: p.id })}
+      look="word"
+      label={`${say("Change")}: ${p.label}`}
+      act={p.change}>
+      {say("Change")}
+    </Button>
+  </li>
+);
+
+function HostDialog({ store, close }: { store: Store; close: () => void }) {
+  const [name, setName] = useState(store.election.name);
+  const send = (revision: number) => store.change("PUT", "/name", { name: name.trim() }, revision);
+  return (
+    <ChangeDialog
+      store={store}
+      title={say("Change the web address")}
+      action={say("Save")}
+      send={send}
+      close={close}>
+      <Text
+        at="/name"
+        label={say("The part before .%s", useServer().domain)}
+        mode="search"
+        value={name}
+        set={setName}
+      />
+      <Note>
+        {say("Use small letters, digits and hyphens. Members see this address in their link.")}
+      </Note>
+    </ChangeDialog>
+  );
+}
+
+const period = ({ opens, closes }: Draft): string => {
+  if (!closes) return "";
+  return opens
+    ? say("From %s until %s", localMomentOf(opens), localMomentOf(closes))
+    : say("Until %s", localMomentOf(closes));
+};
+
+function MemberNotes({ election: { plan = {} } }: { election: Election }) {
+  const { letters, rows_left_out: out, vacant, keep_days: days } = plan;
+  const sentences = [
+    letters &&
+      count(
+        "%u of them gets a letter, which you print after the start.",
+        "%u of them get letters, which you print after the start.",
+        letters,
+      ),
+    out && count("%u row of your list was left out.", "%u rows of your list were left out.", out),
+    vacant &&
+      count("You can add %u more member later.", "You can add %u more members later.", vacant),
+    days &&
+      count(
+        "The list is deleted %u day after the result.",
+        "The list is deleted %u days after the result.",
+        days,
+      ),
+  ];
+  return <Note>{sentences.filter(Boolean).join(" ")}</Note>;
+}
+
+function Facts({ editor: { draft, store } }: { editor: Editor }) {
+  const [isNaming, setNaming] = useState(false);
+  const { id, form, plan, members = 0, origin } = store.election;
+  const to = (step: Step) => () => go(linkTo(id, step));
+  const quorum = draft.quorum
+    ? count("%u member must vote", "%u members must vote", draft.quorum)
+    : say("There is none");
+  const secret = plan?.minimum ? (
+    <Note>{say("If fewer than %u members vote, the figures stay secret.", plan.minimum)}</Note>
+  ) : null;
+  return (
+    <Card title={say("You cannot change these after the start")}>
+      <ul class="rows facts">
+        <Fact label={say("Name")} value={draft.title} change={to("ballot")}>
+          <Note>{draft.organisation}</Note>
+        </Fact>
+        {form ? (
+          <Fact label={say("Ballot")} value={form.name} change={to("ballot")}>
+            {form.lines?.map((line, i) => (
+              <p key={i}>{line}</p>
+            ))}
+            {secret}
+          </Fact>
+        ) : (
+          <>
+            {draft.questions?.map((q, i) => (
+              <Fact key={i} label={say("Question %u", i + 1)} value={q.text} change={to("ballot")}>
+                <p>{optionNames(q).join(", ")}</p>
+                <Note>{ruleSentences(q).join(" ")}</Note>
+              </Fact>
+            ))}
+            <Fact label={say("Quorum")} value={quorum} change={to("ballot")}>
+              {secret}
+            </Fact>
+          </>
+        )}
+        <Fact
+          label={say("Members")}
+          value={count("%u member", "%u members", members)}
+          change={to("members")}>
+          <MemberNotes election={store.election} />
+        </Fact>
+        <Fact label={say("Key")} value={keySentence(draft.key)} change={to("key")}>
+          {draft.key?.holder && <p>{catchOf(draft.key.holder)}</p>}
+        </Fact>
+        <Fact label={say("Dates")} value={period(draft)} change={to("key")}>
+          <Note>{say("Time zone: %s. Voting cannot close earlier.", zoneName(draft.zone))}</Note>
+        </Fact>
+        <Fact
+          id="change-host"
+          label={say("Web address")}
+          value={origin.replace(/^.*\/\//, "")}
+          change={() => setNaming(true)}
+        />
+      </ul>
+      <Inset icon="info">
+        {say(
+          "After the start you can still replace or block unused links, withdraw a candidate, " +
+            "extend or cancel.",
+        )}
+      </Inset>
+      {isNaming && <HostDialog store={store} close={() => setNaming(false)} />}
+    </Card>
+  );
+}
+
+/** What the start sets in motion: pairs of a time and what happens then. */
+function timeline(
+  { opens, closes, key, zone }: Draft,
+  { plan = {}, members = 0 }: Election,
+): string[][] {
+  const byPeople = key?.holder === "people";
+  const mails = count(
+    "%u member is emailed a link.",
+    "%u members are emailed their links.",
+    members - (plan.letters ?? 0),
+  );
+  const duration = plan.mail_minutes
+    ? count("That takes about %u minute.", "That takes about %u minutes.", plan.mail_minutes)
+    : "";
+  const opening = opens
+    ? localMomentOf(opens)
+    : byPeople
+      ? say("As soon as the key holders are ready")
+      : say("Now");
+  const reminders = plan.reminders?.map((time) => dayOf(time, zone)) ?? [];
+  return [
+    byPeople
+      ? [
+          say("Now"),
+          say(
+            "The key holders are asked to make their keys. " +
+              "Voting cannot open until all have done so.",
+          ),
+        ]
+      : [],
+    [opening, `${say("Voting opens.")} ${mails} ${duration}`],
+    reminders.length > 0 ? [listOf([...new Set(reminders)]), say("Members are reminded.")] : [],
+    [
+      closes ? localMomentOf(closes) : "–",
+      byPeople
+        ? say("Voting closes. The key holders unlock the count, and members get the result.")
+        : say("Voting closes. The votes are counted, and members get the result."),
+    ],
+  ].filter((pair) => pair.length > 0);
+}
+
+export function StartDialog({
+  editor: { draft, store },
+  close,
+}: {
+  editor: Editor;
+  close: () => void;
+}) {
+  const [[when, what] = []] = timeline(draft, store.election);
+  return (
+    <OrderDialog
+      store={store}
+      title={say("Start the election?")}
+      action={say("Start")}
+      order={() => ({ order: "start" })}
+      close={close}>
+      <p>
+        <b class="block">{when}</b> {what}
+      </p>
+      <p>
+        {keySentence(draft.key)} {draft.key?.holder && catchOf(draft.key.holder)}
+      </p>
+      <p>{say("After this, the ballot can no longer be changed.")}</p>
+    </OrderDialog>
+  );
+}
+
+export function Review({ editor }: { editor: Editor }) {
+  const { draft, store } = editor;
+  const [dialog, setDialog] = useState("");
+  const close = (): void => setDialog("");
+  const discard = async (revision: number): Promise<void> => {
+    await store.change("DELETE", "", undefined, revision);
+    editor.discard();
+    go("#/");
+  };
+  return (
+    <>
+      <div class="two apart">
+        <Facts editor={editor} />
+        <Mail editor={editor} />
+      </div>
+      <Card title={say("What happens when you start")}>
+        <ol class="when">
+          {timeline(draft, store.election).map(([when, what], i) => (
+            <li key={i}>
+              <b class="block">{when}</b> <span class="soft">{what}</span>
+            </li>
+          ))}
+        </ol>
+      </Card>
+      <div class="ticks">
+        <Button id="organisers" look="word" icon="people" act={() => setDialog("organisers")}>
+          {say("Add or remove organisers")}
+        </Button>
+        <Button id="discard" look="word bad" icon="bin" act={() => setDialog("discard")}>
+          {say("Delete this draft")}
+        </Button>
+      </div>
+      {dialog === "organisers" && <OrganisersDialog store={store} close={close} />}
+      {dialog === "discard" && (
+        <ChangeDialog
+          store={store}
+          title={say("Delete this draft?")}
+          action={say("Delete this draft")}
+          isDangerous
+          send={discard}
+          close={close}>
+          <p>
+            {say(
+              "The ballot and the member list are deleted, for all organisers. " +
+                "This cannot be undone.",
+            )}
+          </p>
+        </ChangeDialog>
+      )}
+    </>
+  );
+}

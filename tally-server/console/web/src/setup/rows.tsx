@@ -1,0 +1,148 @@
+/** The totals of the member list, and all of its rows with what became of each. */
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { Dialog } from "../dialog.tsx";
+import { useLoaded } from "../hooks.ts";
+import type { Store } from "../store.ts";
+import type { Fate, Row, Summary } from "../types.ts";
+import { Button, Card, Failure, Note } from "../ui.tsx";
+import { count, number, say } from "../words.ts";
+import type { Reading } from "./members.tsx";
+
+const fateNames = (): Record<Fate, string> => ({
+  heading: say("Headings"),
+  title: say("Above the headings"),
+  empty: say("Empty"),
+  comment: say("Comments"),
+  totals: say("Totals"),
+  "no-person": say("No name or address"),
+  excluded: say("Left out by you"),
+  undecided: say("Not decided yet"),
+  error: say("With a mistake"),
+  voter: say("Can vote"),
+});
+
+const cellText = (row: Row): string => (row.cells ?? []).filter(Boolean).join(" · ");
+export const rowText = (row: Row): string =>
+  [row.name, row.address].filter(Boolean).join(", ") || cellText(row);
+
+/** Moves through a long list, one page at a time. */
+export function Pager(p: {
+  offset: number;
+  shown: number;
+  total: number;
+  size: number;
+  set: (offset: number) => void;
+}) {
+  const end = p.offset + p.shown;
+  if (p.offset === 0 && end >= p.total) return null;
+  return (
+    <div class="line wrap">
+      <p class="grow note" role="status">
+        {say("%u to %u of %u", p.offset + 1, end, p.total)}
+      </p>
+      <Button
+        look="btn small"
+        isDimmed={p.offset === 0}
+        act={() => p.set(Math.max(0, p.offset - p.size))}>
+        {say("Previous page")}
+      </Button>
+      <Button look="btn small" isDimmed={end >= p.total} act={() => p.set(end)}>
+        {say("Next page")}
+      </Button>
+    </div>
+  );
+}
+
+export function RowPages(p: {
+  store: Store<Summary>;
+  query: string;
+  draw: (rows: Row[]) => ComponentChildren;
+}) {
+  const [offset, setOffset] = useState(0);
+  const query = [p.query, `offset=${offset}`].filter(Boolean).join("&");
+  const { value, error } = useLoaded(
+    () => p.store.get<{ total: number; rows: Row[] }>(`/rows?${query}`),
+    [query],
+  );
+  return (
+    <div class="tight pages">
+      {value && p.draw(value.rows)}
+      {value && (
+        <Pager
+          offset={offset}
+          shown={value.rows.length}
+          total={value.total}
+          size={200}
+          set={setOffset}
+        />
+      )}
+      <Failure error={error} />
+    </div>
+  );
+}
+
+const RowTable = (rows: Row[]) => (
+  <div class="scroll tall" tabIndex={0} role="group" aria-labelledby="dialog-title">
+    <table class="sheet">
+      <thead>
+        <tr>
+          <th>{say("Row")}</th>
+          <th>{say("Counted as")}</th>
+          <th>{say("Content")}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr key={row.row}>
+            <td>{row.row}</td>
+            <td>{fateNames()[row.fate]}</td>
+            <td>{row.fate === "voter" ? rowText(row) : cellText(row) || rowText(row)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  </div>
+);
+
+export function Totals({ store, findings }: Reading) {
+  const [shown, setShown] = useState<Fate | "all" | null>(null);
+  const names = { all: say("Rows in your list"), ...fateNames() };
+  const totals = { all: findings.rows, ...findings.totals, voter: findings.voters };
+  const listed = (Object.keys(names) as (Fate | "all")[]).filter(
+    (fate) => fate === "voter" || totals[fate],
+  );
+  const letters = store.election.kind === "election" ? (findings.letters ?? 0) : 0;
+  return (
+    <Card>
+      <h2 id="voters">{count("%u member can vote", "%u members can vote", findings.voters)}</h2>
+      <ul class="rows sum">
+        {listed.map((fate) => (
+          <li key={fate}>
+            <Button id={`rows-${fate}`} look="link" act={() => setShown(fate)}>
+              {names[fate]}
+            </Button>
+            <span>
+              {fate !== "all" && fate !== "voter" && "−"}
+              {number(totals[fate] ?? 0)}
+            </span>
+          </li>
+        ))}
+      </ul>
+      {letters > 0 && (
+        <Note>
+          {count(
+            "%u of them gets a letter, which you print after the start.",
+            "%u of them get letters, which you print after the start.",
+            letters,
+          )}
+        </Note>
+      )}
+      {shown && (
+        <Dialog title={names[shown]} look="wide" close={() => setShown(null)}>
+          <RowPages store={store} query={shown === "all" ? "" : `fate=${shown}`} draw={RowTable} />
+        </Dialog>
+      )}
+    </Card>
+  );
+}

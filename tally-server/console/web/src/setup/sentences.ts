@@ -1,0 +1,127 @@
+/** A draft's rules in words, for the editor and the review. */
+import type { Group, Key, Majority, Method, Question } from "../types.ts";
+import { count, listOf, say } from "../words.ts";
+
+export const seatsOf = (q: Question): number => q.seats || 1;
+export const methodOf = (q: Question): Method =>
+  q.kind === "motion" ? "most" : (q.method ?? "most");
+export const majorityOf = (q: Question): Majority =>
+  q.majority ?? (q.kind === "motion" ? "half" : "most");
+export const pointsOf = (q: Question): number => q.points || 5;
+export const isRanked = (q: Question): boolean => !["most", "points"].includes(methodOf(q));
+
+export const methodName = (method: Method): string =>
+  ({
+    most: say("Most votes"),
+    schulze: say("Head to head (Schulze)"),
+    stv: say("Fair shares (single transferable vote)"),
+    borda: say("Points by rank (Borda)"),
+    points: say("Most points"),
+  })[method];
+
+export function methodSentence(q: Question, method = methodOf(q)): string {
+  const ticks = q.choices || seatsOf(q);
+  return {
+    most: count(
+      "Members tick %u choice. The most ticks win.",
+      "Members tick up to %u choices. The most ticks win.",
+      ticks,
+    ),
+    schulze: say("Members rank the choices. Each is compared with every other."),
+    stv: say("Members rank the choices. Spare votes pass to their next choice."),
+    borda: say("Members rank the choices. A higher rank gives more points."),
+    points: say("Members give each choice 0 to %u points.", pointsOf(q)),
+  }[method];
+}
+
+export const majorityName = (majority: Majority): string =>
+  ({
+    most: say("No minimum share"),
+    half: say("More than half"),
+    "two-thirds": say("Two thirds"),
+    "three-quarters": say("Three quarters"),
+  })[majority];
+
+export const baseName = (base: Question["majority_of"] = "votes"): string =>
+  ({
+    votes: say("of the votes, without blank ballots"),
+    ballots: say("of all ballots, blank ones too"),
+    members: say("of all members, even if they do not vote"),
+  })[base];
+
+function groupSentences({ name = "", min, max }: Group): string[] {
+  const reserved = (n: number): string =>
+    count(
+      'At least %u seat goes to the group "%s".',
+      'At least %u seats go to the group "%s".',
+      n,
+      name,
+    );
+  const cap = (n: number): string =>
+    count(
+      'At most %u seat goes to the group "%s".',
+      'At most %u seats go to the group "%s".',
+      n,
+      name,
+    );
+  return [min ? reserved(min) : "", typeof max === "number" ? cap(max) : ""];
+}
+
+/** Every rule of a question. */
+export function ruleSentences(q: Question): string[] {
+  const majority = majorityOf(q);
+  const election = [
+    `${count("%u seat", "%u seats", seatsOf(q))}. ${methodName(methodOf(q))}.`,
+    methodSentence(q),
+    methodOf(q) === "points" && q.choices
+      ? say("Each member has %u points in total.", q.choices)
+      : "",
+    ...(q.groups ?? []).flatMap(groupSentences),
+  ];
+  return [
+    ...(q.kind === "motion" ? [] : election),
+    majority === "most"
+      ? ""
+      : say("Needed: %s %s.", majorityName(majority), baseName(q.majority_of)),
+    q.min_votes
+      ? count("Winning needs at least %u vote.", "Winning needs at least %u votes.", q.min_votes)
+      : "",
+    q.allows_blank === false ? say("Members cannot leave this question blank.") : "",
+  ].filter(Boolean);
+}
+
+export const optionNames = (q: Question): string[] =>
+  q.kind === "motion"
+    ? [say("Yes"), say("No")]
+    : (q.options ?? []).map(({ name = "", group }) => (group ? `${name} (${group})` : name));
+
+/** Everything that a question says. */
+export const questionLines = (q: Question): string[] =>
+  [
+    q.text ?? "",
+    q.description ?? "",
+    optionNames(q).join(", "),
+    ...(q.options ?? []).map((o) => o.statement ?? ""),
+    ruleSentences(q).join(" "),
+  ].filter(Boolean);
+
+export const thresholdOf = (key: Key | undefined): number =>
+  key?.threshold || Math.floor((key?.people?.length ?? 0) / 2) + 1;
+
+export function keySentence(key: Key | undefined): string {
+  const names = (key?.people ?? []).map((person) => person.name || "?");
+  if (key?.holder === "server") return say("This server holds the key.");
+  if (key?.holder === "people")
+    return say("Counting needs %u of these people: %s.", thresholdOf(key), listOf(names));
+  return say("Not chosen yet");
+}
+
+export const catchOf = (holder: NonNullable<Key["holder"]>): string =>
+  ({
+    server: say(
+      "Whoever runs this server, or gets a copy of its disk, could read how each member voted.",
+    ),
+    people: say(
+      "Each must visit a web page a few times, and if too many lose their keys there is no result.",
+    ),
+  })[holder];

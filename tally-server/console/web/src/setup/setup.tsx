@@ -1,0 +1,189 @@
+/** A draft: the steps, the way from one to the next, and the state of saving. */
+import { useEffect, useState } from "preact/hooks";
+import type { Editor } from "../editor.ts";
+import { focusField, Problems } from "../fields.tsx";
+import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
+import { Icon } from "../icons.tsx";
+import type { Draft, Problem } from "../types.ts";
+import { Button } from "../ui.tsx";
+import { language, OWN_ZONE, say } from "../words.ts";
+import { Ballot, newQuestion } from "./ballot.tsx";
+import { Conflict } from "./conflict.tsx";
+import { KeyAndDates } from "./key.tsx";
+import { Members } from "./members.tsx";
+import { Review, StartDialog } from "./review.tsx";
+import { stepName, stepOf, STEPS } from "./steps.ts";
+import type { Step } from "./steps.ts";
+
+function problemsOf({ error, store }: Editor): Problem[] {
+  const refusal = error
+    ? [{ ...error, what: `${say("The draft is not saved.")} ${error.what}`, blocks: true }]
+    : [];
+  return [...refusal, ...store.election.problems];
+}
+
+/** What stops the organiser at this step. Everything stops the start. */
+const obstacles = (editor: Editor, step: Step): Problem[] =>
+  problemsOf(editor).filter((p) => p.blocks && (step === "review" || stepOf(p) === step));
+
+const StepBar = ({ editor, step }: { editor: Editor; step: Step }) => (
+  <nav class="steps" aria-label={say("Steps")}>
+    {STEPS.map((other, i) => {
+      const isDone = other !== "review" && other !== step && obstacles(editor, other).length === 0;
+      return (
+        <a
+          key={other}
+          id={`step-${other}`}
+          href={linkTo(editor.store.election.id, other)}
+          class={isDone ? "done" : ""}
+          aria-current={other === step ? "step" : undefined}>
+          {isDone ? <Icon shape="tick" /> : `${i + 1}. `}
+          <span>{stepName(other)}</span>
+        </a>
+      );
+    })}
+  </nav>
+);
+
+function Saving({ editor }: { editor: Editor }) {
+  const isStuck = !editor.isSaved && (editor.error !== null || editor.conflicts.length > 0);
+  const text = editor.isSaved ? say("Draft saved") : say("Saving…");
+  return (
+    <span id="saving" class={isStuck ? "line note bad" : "line note"}>
+      <Icon shape={isStuck ? "warning" : editor.isSaved ? "tick" : "clock"} />
+      {isStuck ? say("Not saved yet") : text}
+    </span>
+  );
+}
+
+const ProblemList = (p: { problems: readonly Problem[]; show: (problem: Problem) => void }) => (
+  <div class="alert" id="problems" role="alert">
+    <Icon shape="warning" />
+    <ul class="grow tight">
+      {p.problems.map((problem, i) => (
+        <li key={i}>
+          <Button look="link" act={() => p.show(problem)}>
+            {problem.what}
+          </Button>{" "}
+          {problem.next}
+        </li>
+      ))}
+    </ul>
+  </div>
+);
+
+const headingOf = (step: Step): { title: string; line: string } =>
+  ({
+    ballot: {
+      title: say("What will members vote on?"),
+      line: say("The phone shows what members will see."),
+    },
+    members: { title: say("Who may vote?"), line: say("Nobody is emailed until you press Start.") },
+    key: {
+      title: say("Key and dates"),
+      line: say("Decide who can unlock the ballots, and when members vote."),
+    },
+    review: {
+      title: say("Check it once, then start"),
+      line: say("Nothing has been sent to members yet."),
+    },
+  })[step];
+
+const nextLabel = (step: Step): string =>
+  ({
+    ballot: say("Next: members"),
+    members: say("Next: key and dates"),
+    key: say("Next: review"),
+    review: say("Start the election"),
+  })[step];
+
+/** Fills in what the browser knows. Each value is shown in its step, and can be changed there. */
+function useDefaults(editor: Editor): void {
+  const { address } = useServer();
+  useEffect(() => {
+    const { draft } = editor;
+    const missing: Draft = {
+      ...(draft.language ? {} : { language: language.page }),
+      ...(draft.zone ? {} : { zone: OWN_ZONE }),
+      ...(draft.contact === undefined ? { contact: address } : {}),
+      ...(draft.questions?.length ? {} : { questions: [newQuestion()] }),
+    };
+    if (Object.keys(missing).length > 0) editor.edit(missing);
+  }, []);
+}
+
+/** Next, and the way to a problem. Missing values count as mistakes only after a first attempt. */
+function useProgress(editor: Editor, step: Step) {
+  const [tried, setTried] = useState<readonly Step[]>([]);
+  const [wanted, setWanted] = useState<{ step: Step; field: string } | null>(null);
+  const [isStarting, setStarting] = useState(false);
+  const linkOf = (to: Step): string => linkTo(editor.store.election.id, to);
+  useEffect(() => {
+    if (wanted?.step !== step) return;
+    focusField(wanted.field);
+    setWanted(null);
+  }, [wanted, step]);
+  const show = (problem: Problem): void => {
+    setTried((old) => [...old, stepOf(problem)]);
+    setWanted({ step: stepOf(problem), field: problem.field ?? "" });
+    go(linkOf(stepOf(problem)));
+  };
+  const next = async (): Promise<void> => {
+    const isSaved = await editor.save();
+    const refused = document.querySelector<HTMLElement>("[data-refused]");
+    const [first] = obstacles(editor, step);
+    const following = STEPS[STEPS.indexOf(step) + 1];
+    if (refused) refused.focus();
+    else if (first && stepOf(first) === step && first.field) show(first);
+    else if (first || !isSaved) {
+      setTried((old) => [...old, step]);
+      document.querySelector("h1")?.focus();
+    } else if (following) go(linkOf(following));
+    else setStarting(true);
+  };
+  const before = STEPS[STEPS.indexOf(step) - 1];
+  const back = before ? linkOf(before) : "#/";
+  return { hasTried: tried.includes(step), show, next, back, isStarting, setStarting };
+}
+
+export function Setup({ editor, page }: { editor: Editor; page: string }) {
+  const step = STEPS.find((name) => name === page) ?? "ballot";
+  const { hasTried, show, next, back, isStarting, setStarting } = useProgress(editor, step);
+  useDefaults(editor);
+  const all = problemsOf(editor);
+  const atFields = hasTried ? all : all.filter((p) => p.code !== "missing");
+  const listed = step === "review" ? all : all.filter((p) => hasTried && stepOf(p) === step);
+  const unsaved = step !== "review" && editor.error ? all.slice(0, 1) : [];
+  const shown = [...new Set([...unsaved, ...listed])];
+  const foot = (
+    <footer class="foot">
+      <a id="back" class="btn" href={back}>
+        {say("Back")}
+      </a>
+      <Button id="next" look="btn go" act={next}>
+        {nextLabel(step)}
+      </Button>
+    </footer>
+  );
+  return (
+    <Page
+      screen={step}
+      title={stepName(step)}
+      crumb={editor.draft.title ?? ""}
+      status={<Saving editor={editor} />}
+      above={<StepBar editor={editor} step={step} />}
+      below={foot}>
+      <Head {...headingOf(step)} />
+      <Conflict editor={editor} />
+      {shown.length > 0 && <ProblemList problems={shown} show={show} />}
+      <Problems.Provider value={atFields}>
+        {step === "ballot" && <Ballot editor={editor} />}
+        {step === "members" && <Members store={editor.store} />}
+        {step === "key" && <KeyAndDates editor={editor} />}
+        {step === "review" && <Review editor={editor} />}
+      </Problems.Provider>
+      {isStarting && <StartDialog editor={editor} close={() => setStarting(false)} />}
+      <Notices store={editor.store} />
+    </Page>
+  );
+}

@@ -1,0 +1,32 @@
+/** The four steps of a draft, and which of them shows a problem. */
+import type { Problem } from "../types.ts";
+import { say } from "../words.ts";
+
+export const STEPS = ["ballot", "members", "key", "review"] as const;
+export type Step = (typeof STEPS)[number];
+
+const FIELDS: Record<Step, readonly string[]> = {
+  ballot: ["title", "organisation", "language", "questions", "quorum", "minimum", "form"],
+  members: ["members"],
+  key: ["key", "opens", "closes", "zone"],
+  review: [],
+};
+
+export const stepOf = ({ field }: Problem): Step =>
+  STEPS.find((step) => FIELDS[step].includes(field?.split("/")[1] ?? "")) ?? "review";
+
+export const stepName = (step: Step): string =>
+  ({
+    ballot: say("Ballot"),
+    members: say("Members"),
+    key: say("Key and dates"),
+    review: say("Review and start"),
+  })[step];
+
+/** A copy of a list with one item changed, or removed if `changes` is null. */
+export const withItem = <T>(items: readonly T[], index: number, changes: Partial<T> | null): T[] =>
+  items.flatMap((item, i) => (i !== index ? [item] : changes ? [{ ...item, ...changes }] : []));
+
+/** A copy of a list in which an item has changed places with the one before it. */
+export const movedUp = <T>(items: readonly T[], index: number): T[] =>
+  items.map((item, i) => items[i === index ? i - 1 : i === index - 1 ? index : i] ?? item);

@@ -1,0 +1,25 @@
+/** Sends a file of the draft. */
+import { useServer } from "../frame.tsx";
+import { mistake } from "../refusal.ts";
+import type { Store } from "../store.ts";
+import type { Summary } from "../types.ts";
+import { say } from "../words.ts";
+
+const MEGABYTE = 1 << 20;
+
+/** A file that is too large is refused here, because a browser may not show an early 413. */
+export function useUpload<E extends Summary>(store: Store<E>, kind: string) {
+  const { upload_bytes: limit = Infinity } = useServer().limits;
+  return async <T>(file: Blob, name: string): Promise<T> => {
+    if (file.size > limit)
+      throw mistake(
+        "",
+        say(
+          "This file is larger than %u MB. Remove pictures and unused sheets, or save it as CSV.",
+          Math.floor(limit / MEGABYTE),
+        ),
+      );
+    const query = new URLSearchParams({ name: name.slice(-60) }).toString().replaceAll("+", "%20");
+    return store.change<T>("PUT", `/files/${kind}?${query}`, file);
+  };
+}

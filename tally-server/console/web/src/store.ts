@@ -1,0 +1,112 @@
+/**
+ * One election as the server last described it. Polls and changes run one at a time, so answers
+ * arrive in order, and a revision that this tab did not cause is somebody else's change.
+ */
+import { call, download, jsonOf, send } from "./api.ts";
+import { Observable } from "./hooks.ts";
+import { hasStatus, problemOf, Refusal } from "./refusal.ts";
+import type { Election, Problem, Summary } from "./types.ts";
+import { clockOf, now, say } from "./words.ts";
+
+export class Store<E extends Summary = Election> extends Observable {
+  /** Why the last poll failed, and when one last succeeded. */
+  error: Problem | null = null;
+  updated = now();
+  /** How often somebody else has changed the election while this tab has shown it. */
+  foreignChanges = 0;
+  /** A message for the top of the page, such as the receipt of the last order. */
+  notice = "";
+  revision: number;
+  readonly path: string;
+  private queue: Promise<unknown> = Promise.resolve();
+  private isPolling = false;
+
+  constructor(public election: E) {
+    super();
+    this.revision = election.revision;
+    this.path = `/elections/${election.id}`;
+  }
+
+  tell(notice: string): void {
+    this.notice = notice;
+    this.notify();
+  }
+
+  get<T>(path: string): Promise<T> {
+    return call<T>("GET", this.path + path);
+  }
+
+  download(file: string): Promise<void> {
+    return download(`${this.path}/downloads/${file}`, `${this.election.name}-${file}`);
+  }
+
+  /** Runs `work` once all earlier polls and changes have ended. */
+  enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.queue.then(work);
+    this.queue = result.catch(() => null);
+    return result;
+  }
+
+  async poll(): Promise<void> {
+    if (this.isPolling) return;
+    this.isPolling = true;
+    await this.enqueue(() => this.refresh());
+    this.isPolling = false;
+  }
+
+  /**
+   * Sends a change, and returns the server's answer. With `revision`, the change is refused if the
+   * election was changed after that revision.
+   */
+  change<T>(method: string, path: string, body?: unknown, revision?: number): Promise<T> {
+    return this.enqueue(() => this.changeNow<T>(method, path, body, revision));
+  }
+
+  /** Gives an order, and shows its receipt. */
+  async order(order: object, revision?: number): Promise<void> {
+    this.tell((await this.change<{ what: string }>("POST", "/orders", order, revision)).what);
+  }
+
+  /** The same as `change`, for work that is already in the queue. */
+  async changeNow<T>(method: string, path: string, body?: unknown, revision?: number): Promise<T> {
+    try {
+      const response = await send(method, this.path + path, body, revision ?? this.revision);
+      const answer = await jsonOf<Partial<Election> | null>(response);
+      this.revision = Number(/\d+/.exec(response.headers.get("ETag") ?? "")?.[0] ?? this.revision);
+      if (answer?.id === this.election.id && answer.problems) this.receive(answer as unknown as E);
+      else if (path !== "") await this.refresh();
+      return answer as T;
+    } catch (error) {
+      if (!hasStatus(error, 412)) throw error;
+      await this.refresh();
+      const next = say("Check whether this is still needed, and then try again.");
+      throw new Refusal(412, { code: "stale", what: this.lastChange(), next });
+    }
+  }
+
+  private lastChange(): string {
+    const { changed_by: by = "?", changed = now() } = this.election;
+    return say("%s changed this election at %s.", by, clockOf(changed));
+  }
+
+  private async refresh(): Promise<void> {
+    try {
+      this.receive(await this.get<E>(""));
+    } catch (error) {
+      this.error = problemOf(error);
+      this.notify();
+    }
+  }
+
+  private receive(election: E): void {
+    this.election = election;
+    if (election.revision > this.revision) {
+      this.foreignChanges++;
+      this.notice = this.lastChange();
+    }
+    this.revision = election.revision;
+    this.error = null;
+    this.updated = now();
+    this.notify();
+  }
+}

@@ -1,0 +1,70 @@
+/** The console's language, and dates and lists in it. Times are seconds since 1970. */
+import { count, language, say } from "vote/words.ts";
+import { keep, load } from "./storage.ts";
+
+export { count, language, say };
+
+export const LANGUAGES = language.offered;
+
+export function speak(tag: string): void {
+  language.chosen = tag;
+  document.documentElement.lang = language.page;
+}
+speak((load("language") as string | null) ?? language.page);
+
+export function chooseLanguage(tag: string): void {
+  speak(tag);
+  keep("language", tag);
+}
+
+export function languageName(tag: string): string {
+  const name = new Intl.DisplayNames([tag], { type: "language" }).of(tag) ?? tag;
+  return name.charAt(0).toUpperCase() + name.slice(1);
+}
+
+/** The device's own regional formats, if they are of the console's language. */
+const locale = (): string =>
+  navigator.languages.find((tag) => tag.startsWith(language.page)) ?? language.page;
+
+export const number = (n: number): string => n.toLocaleString(language.page);
+export const listOf = (names: readonly string[]): string =>
+  new Intl.ListFormat(locale()).format(names);
+/** Rounded down, so that 100% means everybody. */
+export const percent = (part: number, whole: number): string =>
+  (Math.floor((100 * part) / (whole || 1)) / 100).toLocaleString(locale(), { style: "percent" });
+
+export const now = (): number => Math.floor(Date.now() / 1000);
+export const DAY = 86400;
+export const OWN_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+export const zoneName = (zone = OWN_ZONE): string => zone.replaceAll("_", " ");
+
+function format(time: number, zone: string, options: Intl.DateTimeFormatOptions, tag = locale()) {
+  const date = new Date(time * 1000);
+  try {
+    return date.toLocaleString(tag, { ...options, timeZone: zone });
+  } catch {
+    // The browser does not know the zone, so the time says which one it is in.
+    return date.toLocaleString(tag, { ...options, timeZoneName: "short" });
+  }
+}
+
+const CLOCK = { hour: "numeric", minute: "2-digit" } as const;
+export const clockOf = (time: number, zone = OWN_ZONE): string => format(time, zone, CLOCK);
+export const dayOf = (time: number, zone = OWN_ZONE): string =>
+  format(time, zone, { day: "numeric", month: "short" });
+export const dateOf = (time: number, zone = OWN_ZONE): string =>
+  format(time, zone, { day: "numeric", month: "long", year: "numeric" });
+export const momentOf = (time: number, zone = OWN_ZONE): string =>
+  format(time, zone, { weekday: "long", day: "numeric", month: "long", year: "numeric", ...CLOCK });
+
+/** "2027-03-15T12:00": what a clock in this zone shows. Swedish dates have the ISO order. */
+export function localTime(time: number, zone = OWN_ZONE): string {
+  const day = { year: "numeric", month: "2-digit", day: "2-digit" } as const;
+  const text = format(time, zone, { ...day, hour: "2-digit", minute: "2-digit" }, "sv");
+  return text.slice(0, 16).replace(" ", "T");
+}
+export const localMomentOf = (local: string): string =>
+  momentOf(Date.parse(`${local}Z`) / 1000, "UTC");
+
+/** Marks the <noscript> text of build.js for translation. */
+export const withoutScripts = (): string => say("The console needs JavaScript.");

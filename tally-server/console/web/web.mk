@@ -1,0 +1,37 @@
+# The organiser's console, built/console.html, which kalpis-console embeds.  The page is committed,
+# so `make` does not need Node.js.  It uses the public page's npm tools.
+CONSOLE_WEB := tally-server/console/web
+CONSOLE_OUT := $(BUILD)/console-web
+CONSOLE_TOOLS := $(CONSOLE_WEB)/node_modules
+CONSOLE_TS := $(sort $(wildcard $(addprefix $(CONSOLE_WEB)/src/,*.ts *.tsx */*.ts */*.tsx)))
+CONSOLE_CSS := $(CONSOLE_WEB)/style.css $(sort $(wildcard $(CONSOLE_WEB)/src/*/*.css))
+CONSOLE_PO := $(WEB_PO:$(WEB_OUT)/%=$(CONSOLE_OUT)/%)
+
+$(CONSOLE_TOOLS): | $(PAGE_TOOLS)
+	$(Q)ln -sfn ../../../$(PAGE)/node_modules $@
+lint: | $(CONSOLE_TOOLS)
+
+# xgettext cannot read TSX, so texts.js finds the console's own texts.
+$(CONSOLE_OUT)/own.pot: $(CONSOLE_TS) $(CONSOLE_WEB)/texts.js | $(CONSOLE_TOOLS)
+	@mkdir -p $(@D)
+	$(Q)node $(CONSOLE_WEB)/texts.js $@ $(CONSOLE_TS)
+$(WORDS_POT): $(CONSOLE_OUT)/own.pot
+
+# The preview shows the voting page's own screen of a question.
+$(CONSOLE_OUT)/words.pot: $(CONSOLE_OUT)/own.pot $(WEB)/src/view_question.ts $(WEB)/src/view_rules.ts
+	$(Q)xgettext --output=$@ $(WORDS_SCRIPT) $(filter %.ts,$^)
+	$(Q)xgettext --output=$@ --join-existing $<
+
+$(CONSOLE_PO): $(CONSOLE_OUT)/%.po: $(BUILD)/$(WORDS_IN)/%.mo $(CONSOLE_OUT)/words.pot
+	$(Q)$(PAGE_CATALOGUE)
+
+$(CONSOLE_OUT)/console.html: $(CONSOLE_TS) $(CONSOLE_CSS) $(CONSOLE_WEB)/build.js $(WEB_SRC) \
+                             $(WEB)/style.css $(CONSOLE_PO) | $(CONSOLE_TOOLS) $(WEB_TOOLS)
+	$(if $(V),,@echo "  page  $@")
+	$(Q)node $(CONSOLE_WEB)/build.js $@ $(CONSOLE_CSS) $(CONSOLE_PO)
+PAGE_BUILT += $(CONSOLE_OUT)/console.html
+
+.PHONY: console-page
+console-page: $(CONSOLE_OUT)/console.html   ## after changing the console or its translations: rebuild console.html
+	$(Q)install -D -m 0644 $< $(CONSOLE_WEB)/built/console.html
+page: console-page
