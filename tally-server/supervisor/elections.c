@@ -263,6 +263,7 @@ static call_handler *find_change(const char *method, const char *path)
 	return pass_on;
 }
 
+/* Newer versions of Caddy append "-gzip" to the ETag of a response that they compress. */
 static unsigned int check_revision(struct call *c)
 {
 	const char *given = envelope_text(&c->request, "if_match");
@@ -270,7 +271,7 @@ static unsigned int check_revision(struct call *c)
 	uint64_t revision;
 
 	if (len < 2 || given[0] != '"' || given[len - 1] != '"' ||
-	    number_decode(&revision, given + 1, len - 2, REVISION_MAX) != ST_OK)
+	    number_decode(&revision, given + 1, strcspn(given + 1, "-\""), REVISION_MAX) != ST_OK)
 		return call_refuse(c, HTTP_NO_REVISION, "no-revision", WORDS("The request is malformed."),
 		                   WORDS("Send the election's ETag in If-Match."), NULL);
 	return revision == c->election.revision ? 0 :
