@@ -1,4 +1,3 @@
-ifneq ($(wildcard tally-server/host/online/hosted.c),)
 # kalpis-server: the supervisor, the launcher of web processes, and the operator's commands.
 SUPERVISOR := tally-server/supervisor
 LIBHOST := $(BUILD)/lib/libkhost.a
@@ -6,4 +5,3 @@ $(LIBHOST): $(call obj,$(HOST_SRC))
 SUPERVISOR_SRC := $(SUPERVISOR)/main.c \
 	$(filter-out %/main.c,$(wildcard $(SUPERVISOR)/*.c $(SUPERVISOR)/*/*.c))
 $(eval $(call program,kalpis-server,$(SUPERVISOR_SRC),$(LIBHOST) $(LIBOFFICER) $(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(PAPER_LIBS) -lcurl))
-endif
