@@ -15,6 +15,7 @@
 #define memset __builtin_memset
 
 void *aligned_alloc(size_t align, size_t len);
+void *calloc(size_t count, size_t size);   /* only in code that the linker drops */
 void *malloc(size_t len);
 void free(void *p);
 size_t strlen(const char *s);
