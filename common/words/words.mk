@@ -51,6 +51,7 @@ $(WORDS_POT): | $(BUILD)/.has-build
 		--keyword=mistake:3 --keyword=form_mistake:2 --keyword=misuse:2 --keyword=jnode_refuse:3 \
 		--keyword=cli_say --keyword=below --keyword=ask_yes $(WORDS_FAULTS)
 	$(Q)xgettext --output=$@ --join-existing $(WORDS_SCRIPT) $(WEB_TS) $(TRUSTEE_TS)
+	$(Q)xgettext --output=$@ --join-existing --add-location=file --width=100 $(CONSOLE_OUT)/own.pot
 	$(Q)sed -i '/^"POT-Creation-Date/d' $@
 
 words: $(WORDS_POT)   ## bring new texts into the catalogues; ADD=it begins one in Italian
