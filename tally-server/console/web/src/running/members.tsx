@@ -75,7 +75,7 @@ function ResendDialog({ member, ...p }: Ordering & { member: Member }) {
       order={order}>
       <Text
         at="/address"
-        label={say("Email address")}
+        label={say("Email")}
         mode="email"
         value={address}
         set={setAddress}
@@ -127,7 +127,7 @@ function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
       <Text
         at="/address"
         hint={say("(without one, you print a letter)")}
-        label={say("Email address")}
+        label={say("Email")}
         mode="email"
         value={address}
         set={setAddress}

@@ -62,7 +62,7 @@ function Turnout({ election }: { election: Election }) {
         <h2 class="figure grow" id="turnout">
           {number(ballots)}{" "}
           <small>
-            {count("of %u has voted", "of %u have voted", members)} · {percent(ballots, members)}
+            {say("of %u have voted", members)} · {percent(ballots, members)}
           </small>
         </h2>
         {quorum > 0 && <Chip sign={sign} />}

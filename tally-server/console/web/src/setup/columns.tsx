@@ -9,7 +9,7 @@ const ENCODINGS = ["UTF-8", "WINDOWS-1252", "WINDOWS-1250", "MACINTOSH"];
 
 export const columnNames = (): Record<Column, string> => ({
   name: say("Name"),
-  email: say("Email address"),
+  email: say("Email"),
   number: say("Member number"),
   weight: say("Voting weight"),
   district: say("District"),

@@ -74,7 +74,7 @@ function RowChoice({
         <div onChange={commit}>
           <Text
             at={`${at}/typed`}
-            label={say("Email address")}
+            label={say("Email")}
             mode="email"
             value={typed ?? made[0]?.address}
             set={setTyped}
