@@ -19,11 +19,12 @@ static struct dir home, run;
 static enum status find_folders(bool makes_run, struct fault *fault)
 {
 	const char *home_option = commands_options.home;
+	const bool is_relative = run_option != NULL && run_option[0] != '/';
 	struct dir here;
 	enum status st;
 
 	if ((st = dir_open(&home, home_option != NULL ? home_option : SETTINGS_HOME, fault)) != ST_OK ||
-	    (st = dir_open(&here, run_option != NULL && run_option[0] != '/' ? "." : "/", fault)) != ST_OK)
+	    (st = dir_open(&here, is_relative ? "." : "/", fault)) != ST_OK)
 		return st;
 	run = run_option != NULL ? dir_child(&here, run_option) :
 	      dir_child(&home, home_option != NULL ? "run" : SETTINGS_RUN);

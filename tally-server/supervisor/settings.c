@@ -48,7 +48,8 @@ static int format_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct se
 
 	if (s->port != 0)
 		(void)snprintf(port, sizeof(port), ":%u", s->port);
-	return snprintf(out, SETTINGS_ORIGIN_BYTES, "%s://%s.%s%s", s->is_local ? "http" : "https", name,
+	return snprintf(out, SETTINGS_ORIGIN_BYTES, "%s://%s.%s%s", s->is_local ? "http" : "https",
+	                name,
 	                s->domain, port);
 }
 

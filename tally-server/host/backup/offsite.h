@@ -7,7 +7,7 @@
 #include "tally-server/host/dir.h"
 
 struct offsite {
-	const struct dir *dir;   /* has the SSH key and the known hosts; local names are relative to it */
+	const struct dir *dir;   /* has the SSH key, the known hosts and the local files */
 	const char *place;       /* USER@HOST:FOLDER, or an absolute path */
 	unsigned int port;
 };

@@ -46,7 +46,9 @@ struct backup {
 
 struct offsite backups_destination(const struct settings *s, const struct dir *work)
 {
-	return (struct offsite){ work, s->backup, (unsigned int)conf_number(&s->conf, "backup", "port") };
+	const uint64_t port = conf_number(&s->conf, "backup", "port");
+
+	return (struct offsite){ work, s->backup, (unsigned int)port };
 }
 
 static struct dir election_folder(const struct dir *home, const char *id)
@@ -191,7 +193,8 @@ static void tell_elections(struct backup *b, unsigned long long begun)
 
 		if (b->had_opened[i] && dir_has(&running, b->elections.name[i]) &&
 		    (dir_put(&folder, &fault, SAVED, "%llu", begun) != ST_OK ||
-		     (!dir_has(&folder, OPENING_SAVED) && dir_mark(&folder, &fault, OPENING_SAVED) != ST_OK)))
+		     (!dir_has(&folder, OPENING_SAVED) &&
+		      dir_mark(&folder, &fault, OPENING_SAVED) != ST_OK)))
 			b->skipped = fault;
 	}
 }

@@ -105,9 +105,10 @@ int commands_setup(void)
 
 static enum status read_recovery_key(char line[static TALK_LINE], struct fault *fault)
 {
-	if (talk_is_there() ?
-	    answer_ask_hidden(line, talk_word("Paste the recovery key from where you keep it")) != ST_OK :
-	    fgets(line, TALK_LINE, stdin) == NULL)
+	const char *question = talk_word("Paste the recovery key from where you keep it");
+
+	if (talk_is_there() ? answer_ask_hidden(line, question) != ST_OK :
+	                      fgets(line, TALK_LINE, stdin) == NULL)
 		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
 	line[strcspn(line, "\r\n")] = '\0';
 	return ST_OK;
@@ -177,8 +178,9 @@ static void list_tokens(struct store *store)
 		const json_t *row = json_array_get(rows, i);
 
 		clock_format(expires, store_number_of(row, "expires"), true);
-		printf("number=%llu address=%s expires=%s\n", (unsigned long long)store_number_of(row, "id"),
-		       store_text_of(row, "address"), expires);
+		printf("number=%llu address=%s expires=%s\n",
+		       (unsigned long long)store_number_of(row, "id"), store_text_of(row, "address"),
+		       expires);
 	}
 	json_decref(rows);
 }

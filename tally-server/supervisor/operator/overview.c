@@ -58,8 +58,8 @@ static bool show_services(const struct settings *s)
 		         strcmp(s->home.path, SETTINGS_HOME) == 0 ?
 		         "systemctl start kalpis-server kalpis-web" : "kalpis server serve --home FOLDER");
 	} else if (dir_has(&s->home, FOLDERS_FAILING)) {
-		talk_say(TALK_STOP, "An election's service keeps stopping. The server's log has its number, "
-		         "and the reason is in %s/elections/NUMBER/server.log.", s->home.path);
+		talk_say(TALK_STOP, "An election's service keeps stopping. The server's log has its "
+		         "number, and the reason is in %s/elections/NUMBER/server.log.", s->home.path);
 	} else if (site_check_health(s, false, &fault) != ST_OK) {
 		talk_fault(&fault);
 	} else {
@@ -148,8 +148,8 @@ static enum status answer(const char *folder, const char *id, enum overview_repl
 	enum status st;
 
 	if (reply == OVERVIEW_ASK &&
-	    (talk_choose(&choice, 2, "Type 1 to approve or 2 to refuse. To decide later, press Enter") !=
-	     ST_OK || choice == 0))
+	    (talk_choose(&choice, 2, "Type 1 to approve or 2 to refuse. To decide later, press "
+	                 "Enter") != ST_OK || choice == 0))
 		return ST_OK;
 	if ((st = auto_record_answer(folder, id, choice == 1, fault)) == ST_OK)
 		talk_say(TALK_OK, "%s", choice == 1 ? talk_word("Approved. The election continues.") :

@@ -58,7 +58,8 @@ uint64_t parts_minutes(const char *name)
 }
 
 /* Also flushes the file, because a part that has its name is never checked again. */
-static enum status digest_file(char out[static DIGEST_TEXT], const struct dir *dir, const char *name,
+static enum status digest_file(char out[static DIGEST_TEXT], const struct dir *dir,
+                               const char *name,
                                struct fault *fault)
 {
 	const struct path path = dir_path(dir, name);

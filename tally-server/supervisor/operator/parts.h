@@ -36,13 +36,15 @@ struct part_name {
 
 /* Creates the work folder, and `folder` in it. */
 MUST_USE enum status parts_open(struct parts *out, const struct dir *home,
-                                const uint8_t key[static SEALED_FILE_KEY_BYTES], struct fault *fault);
+                                const uint8_t key[static SEALED_FILE_KEY_BYTES],
+                                struct fault *fault);
 /* The newest part of this subject among the sorted names, or "". */
 struct part_name parts_find(const struct file_names *names, const char *subject);
 uint64_t parts_minutes(const char *name);
 
 /* Makes a new part unless *name has the folder as it is now.  A failure leaves *name as it was. */
-MUST_USE enum status parts_update(const struct parts *p, struct part_name *name, const char *subject,
+MUST_USE enum status parts_update(const struct parts *p, struct part_name *name,
+                                  const char *subject,
                                   const struct snapshot *s, struct fault *fault);
 /* Checks, decrypts and unpacks a part into an existing folder. */
 MUST_USE enum status parts_unpack(const struct parts *p, const char *name, const struct dir *to,

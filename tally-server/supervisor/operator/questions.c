@@ -33,7 +33,7 @@ static const struct {
 	[ORGANISERS] = { "server", "organisers", WORDS("Who may create elections? Give addresses or "
 	                                               "@domains") },
 	[FROM] = { "mail", "from", WORDS("From which address is mail sent?") },
-	[SERVER] = { "mail", "server", WORDS("Mail server") },
+	[SERVER] = { "mail", "server", WORDS("Mail server, with :PORT unless that is 587") },
 	[USER] = { "mail", "user", WORDS("User name at the mail server"), "" },
 	[PASSWORD] = { "mail", "password", WORDS("Password at the mail server"), "" },
 	[PER_HOUR] = { "mail", "per_hour", WORDS("Most mails in an hour"), "0" },
@@ -60,7 +60,8 @@ static size_t index_of(const char *section, const char *key)
 {
 	size_t i = 0;
 
-	while (strcmp(SETTINGS_KEYS[i].section, section) != 0 || strcmp(SETTINGS_KEYS[i].name, key) != 0)
+	while (strcmp(SETTINGS_KEYS[i].section, section) != 0 || strcmp(SETTINGS_KEYS[i].name,
+	                                                                key) != 0)
 		i++;
 	return i;
 }
@@ -116,8 +117,10 @@ static enum status set(struct setup *u, size_t index, const char *value, struct 
 	if (st == ST_OK && strcmp(u->s.conf.value[index].text, value) != 0)
 		return fault_set(fault, ST_FORMAT, "this cannot be stored, because it has both kinds of "
 		                 "quotation marks");
-	if (st != ST_OK && (reason = strstr(fault->what, ": ")) != NULL)   /* drop the line number */
-		memmove(fault->what, reason + 2, strlen(reason + 2) + 1);
+	if (st != ST_OK && (reason = strstr(fault->what, ": ")) != NULL) {
+		memmove(fault->what, reason + 2, strlen(reason + 2) + 1);   /* there is no file yet */
+		fault->why[0] = '\0';
+	}
 	return st;
 }
 
@@ -138,7 +141,8 @@ static enum status read_file(struct setup *u, const char *path, bool is_input, s
 	                            file_read(path, &text, &len, CONF_FILE_BYTES);
 
 	if (st != ST_OK)
-		return is_input ? st : fault_set(fault, st, "%s cannot be read: %s", path, fault_reason(st));
+		return is_input ? st :
+		       fault_set(fault, st, "%s cannot be read: %s", path, fault_reason(st));
 	if ((st = replace_settings(u, path, (const char *)text, len, fault)) == ST_OK)
 		conf_warn(&u->s.conf);
 	else
@@ -288,12 +292,13 @@ static enum status make_recovery_key(struct setup *u, struct fault *fault)
 	enum status st = ST_OK;
 
 	if (u->is_asking) {
-		st = sealed_file_ask_new_key(line, talk_word("Paste the recovery key from where you keep it"));
+		st = sealed_file_ask_new_key(line, talk_word("Paste the recovery key from where you keep "
+		                                             "it"));
 	} else {
 		rng_bytes(key, sizeof(key));
 		hex_encode(line, key, sizeof(key));
-		talk_say(TALK_PLAIN, "Keep this recovery key away from the server. Backups cannot be opened "
-		         "without it.");
+		talk_say(TALK_PLAIN, "Keep this recovery key away from the server. Backups cannot be "
+		         "opened without it.");
 		if (printf("recovery_key=%s\n", line) < 0 || fflush(stdout) != 0)
 			st = fault_set(fault, ST_IO, "%s cannot be written: %s", "stdout", fault_reason(ST_IO));
 	}

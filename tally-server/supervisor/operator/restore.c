@@ -13,6 +13,8 @@
 #include <string.h>
 #include <unistd.h>
 
+enum { INDEX_BYTES_MAX = PARTS_MAX * PARTS_NAME_BYTES };
+
 /* It exists while a restore is unfinished. */
 static const char STAGE[] = PARTS_WORK "/restoring";
 
@@ -36,7 +38,8 @@ static enum status download(const struct parts *p, struct part_name *server,
                             const struct offsite *from, struct fault *fault)
 {
 	struct file_names names = { 0 };
-	enum status st = offsite_download(from, p->name, ARGV("-r", "--delete", "--ignore-times"), fault);
+	enum status st = offsite_download(from, p->name, ARGV("-r", "--delete", "--ignore-times"),
+	                                  fault);
 
 	if (st != ST_OK && strstr(fault->what, "No such file") == NULL)
 		return st;
@@ -75,7 +78,7 @@ static enum status restore_elections(const struct parts *p, const struct dir *st
 	const struct dir elections = dir_child(stage, FOLDERS_ELECTIONS);
 	uint8_t *index = NULL;
 	size_t len;
-	enum status st = dir_read(stage, PARTS_INDEX, &index, &len, (size_t)PARTS_MAX * PARTS_NAME_BYTES);
+	enum status st = dir_read(stage, PARTS_INDEX, &index, &len, INDEX_BYTES_MAX);
 
 	st = st == ST_OK ? dir_make(&elections, fault, ".", FILE_PUBLIC) :
 	     fault_set(fault, st, "%s cannot be read: %s", PARTS_INDEX, fault_reason(st));
@@ -125,8 +128,8 @@ enum status restore_server(const struct dir *home, uint64_t *minutes, const stru
 	if ((st = dir_make(&stage, fault, ".", FILE_PRIVATE)) != ST_OK ||
 	    (st = parts_unpack(&p, server.text, &stage, recovery_key, fault)) != ST_OK ||
 	    (st = restore_elections(&p, &stage, recovery_key, fault)) != ST_OK ||
-	    (st = dir_put(&p.work, fault, PARTS_SAVED, "%llu", (unsigned long long)*minutes)) != ST_OK ||
-	    (st = move_in(home, &stage, fault)) != ST_OK)
+	    (st = dir_put(&p.work, fault, PARTS_SAVED, "%llu", (unsigned long long)*minutes)) !=
+	    ST_OK || (st = move_in(home, &stage, fault)) != ST_OK)
 		return st;
 	(void)rmdir(stage.path);
 	return ST_OK;

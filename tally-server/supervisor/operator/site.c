@@ -27,8 +27,8 @@ static void put_name(FILE *f, const struct settings *s, const char *host)
 
 static void put_missing(FILE *f, const char *run)
 {
-	(void)fprintf(f, "\t@missing not file {\n\t\troot \"%s\"\n\t\ttry_files /{kalpis_name}/http\n\t}\n"
-	              "\trespond @missing \"There is no election at this address.\" 404\n", run);
+	(void)fprintf(f, "\t@missing not file {\n\t\troot \"%s\"\n\t\ttry_files /{kalpis_name}/http"
+	              "\n\t}\n\trespond @missing \"There is no election at this address.\" 404\n", run);
 }
 
 /* Only the console learns the client's address, to limit logins.  Nothing uses cookies, and those
@@ -119,7 +119,8 @@ enum status site_check_dns(const struct settings *s, struct fault *fault)
 
 	if (last == NULL || strcmp(last, ".localhost") == 0)
 		return ST_OK;
-	(void)snprintf(name, sizeof(name), "test-%llu.%s", (unsigned long long)clock_unix_s(), s->domain);
+	(void)snprintf(name, sizeof(name), "test-%llu.%s", (unsigned long long)clock_unix_s(),
+	               s->domain);
 	if (getaddrinfo(name, NULL, NULL, &found) == 0) {
 		freeaddrinfo(found);
 		return ST_OK;
@@ -139,7 +140,8 @@ enum status site_check_health(const struct settings *s, bool is_patient, struct 
 	                                    "--retry", is_patient ? "30" : "0", "--retry-delay", "2",
 	                                    "--retry-max-time", "90", "--retry-all-errors", url));
 	if (st != ST_OK)
-		fault_next(fault, "Check that *.%s points at this server and that ports 80 and 443 are open. "
-		           "Then read: journalctl -u caddy -u kalpis-server -u kalpis-web", s->domain);
+		fault_next(fault, "Check that *.%s points at this server and that ports 80 and 443 are "
+		           "open. Then read: journalctl -u caddy -u kalpis-server -u kalpis-web",
+		           s->domain);
 	return st;
 }

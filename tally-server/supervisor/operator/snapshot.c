@@ -54,7 +54,8 @@ static int by_name(const FTSENT **a, const FTSENT **b)
 }
 
 /* Links are not followed, and sockets are left out.  list may be NULL. */
-static enum status walk(const struct snapshot *s, char stamp[static SNAPSHOT_STAMP_TEXT], FILE *list,
+static enum status walk(const struct snapshot *s, char stamp[static SNAPSHOT_STAMP_TEXT],
+                        FILE *list,
                         struct fault *fault)
 {
 	struct dir root = s->folder;
@@ -94,7 +95,7 @@ struct pause {
 	int fd;
 };
 
-/* A child resumes the group when its pipe closes, so that happens even if this process is killed. */
+/* A child resumes the group when its pipe closes, even if this process has been killed. */
 static struct pause pause_group(pid_t group)
 {
 	struct pause p = { .guard = -1, .fd = -1 };

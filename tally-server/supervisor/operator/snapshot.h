@@ -19,7 +19,8 @@ struct snapshot {
 };
 
 /* A digest of the files' names, sizes and times, which changes whenever a file does. */
-MUST_USE enum status snapshot_stamp(const struct snapshot *s, char stamp[static SNAPSHOT_STAMP_TEXT],
+MUST_USE enum status snapshot_stamp(const struct snapshot *s,
+                                    char stamp[static SNAPSHOT_STAMP_TEXT],
                                     struct fault *fault);
 /* Writes the file `tar` in `work`, and gives the stamp of what it holds.  ST_AGAIN: the folder did
  * not stop changing. */
