@@ -151,13 +151,14 @@ static void remove_old_parts(const struct backup *b)
 /* An empty server with a copy of another's settings would otherwise erase that one's backup. */
 static enum status claim(const struct backup *b, const struct offsite *to, struct fault *fault)
 {
+	struct fault absence;
 	enum status st;
 
 	if (dir_has(&b->parts.work, SENT) || dir_has(&b->parts.work, PARTS_SAVED))
 		return ST_OK;
 	if ((st = offsite_test(to, fault)) != ST_OK)
 		return st;
-	if (offsite_download(to, b->parts.name, ARGV("--list-only"), NULL) != ST_OK)
+	if (offsite_download(to, b->parts.name, ARGV("--list-only"), &absence) != ST_OK)
 		return dir_put(&b->parts.work, fault, SENT, "%s", "");
 	(void)fault_set(fault, ST_EXISTS, "%s already holds another server's backup with this key",
 	                to->place);
