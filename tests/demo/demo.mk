@@ -15,7 +15,18 @@ demo-kiosk:   ## the same, with you as the voter at the full-screen kiosk
 	$(Q)+$(SUBMAKE) all
 	$(Q)BUILD=$(BUILD) FOLDER=$(BUILD)/demo BY_HAND=1 python3 -B tests/demo/demo.py
 
-demo-web:   ## a rehearsal on this machine, with you as trustee and voter in your browser
-	$(Q).ci/deps.sh install build
-	$(Q)+$(SUBMAKE) all
-	$(Q)$(BUILD)/kalpis online --rehearse
+demo-web:   ## a whole server on localhost: hold an election in your browser, with simulated voters
+	$(Q).ci/deps.sh install build demo web
+	$(Q)+$(SUBMAKE) $(SERVER_AIDS)
+	$(Q)BUILD=$(BUILD) python3 -B tests/demo/web.py
+
+# What tests/e2e/server_harness.py and the simulated voters run.
+SERVER_AIDS = $(WORDS_MO) $(WEB_OUT)/core.mjs $(BUILD)/tests/e2e/shifted.so \
+              $(addprefix $(BUILD)/cheap/,kalpis-server kalpis-console kalpis-host voter-gateway \
+                voter-observer tally-server tally-signer tally-officer tally-trustee)
+
+.PHONY: bench-server
+bench-server:   ## the server's figures with their goals; PARTS="start idle search console" selects
+	$(Q).ci/deps.sh install build demo >&2
+	$(Q)+$(SUBMAKE) $(SERVER_AIDS) >&2
+	$(Q)BUILD=$(BUILD) tests/bench/server $(PARTS)
