@@ -11,7 +11,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The blocks that Unicode reserves for right-to-left scripts.  UTF-8 sorts like code points. */
+/* The Unicode blocks for right-to-left scripts, as half-open ranges of UTF-8 strings.  strcmp works
+ * on these because UTF-8 sorts in code point order. */
 static const char *const RIGHT_TO_LEFT[][2] = {
 	{ "\xd6\x90", "\xe0\xa4\x80" },                 /* U+0590 to U+08FF */
 	{ "\xef\xac\x9d", "\xef\xb8\x80" },             /* U+FB1D to U+FDFF */
@@ -31,7 +32,7 @@ static bool has_right_to_left(const char *text)
 
 struct bidi_text bidi_isolate(const char *text)
 {
-	/* As bytes, because compilers reject string literals with unpaired direction controls. */
+	/* These are bytes because compilers reject string literals with unpaired direction controls. */
 	static const unsigned char BEGIN[] = { 0xe2, 0x80, 0x8e, 0xe2, 0x81, 0xa8, 0 };
 	static const unsigned char END[] = { 0xe2, 0x81, 0xa9, 0 };
 	const bool is_needed = has_right_to_left(text);

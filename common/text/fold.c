@@ -1,5 +1,5 @@
 /*
- * fold.c: accents, case and unseen characters are dropped, one character after the other.
+ * fold.c: folds text for comparison by removing case, accents and soft hyphens.
  */
 #include "common/text/fold.h"
 
@@ -11,13 +11,13 @@
 #include <unicase.h>
 #include <uninorm.h>
 
-/* Marks behind a letter that change it, and the hyphen that shows only where a line ends. */
+/* Is this a combining accent or a soft hyphen? */
 static bool is_unseen(uint32_t code)
 {
 	return (code >= 0x300 && code < 0x370) || code == 0xad;
 }
 
-/* "l’élection", as office programs turn "l'élection". */
+/* Is this a typographic apostrophe?  Office programs turn "l'élection" into "l’élection". */
 static bool is_apostrophe(uint32_t code)
 {
 	return code == 0x2019 || code == 0x2018 || code == 0x2bc;
@@ -56,7 +56,7 @@ void fold(char out[static FOLD_BYTES], const char *text)
 	folded = u8_casefold((const uint8_t *)text, len, NULL, UNINORM_NFKD, room, &room_len);
 	if (folded == room)
 		len = drop_accents(out, (const char *)room, room_len);
-	else   /* not UTF-8, or far longer than it was */
+	else   /* invalid UTF-8, or the result is too long for the buffer */
 		memcpy(out, text, len);
 	out[len] = '\0';
 }
@@ -75,7 +75,7 @@ bool fold_is_same(const char *one, const char *other)
 	return strcmp(first, second) == 0;
 }
 
-/* In a folded text: what is no sign of ASCII may be a letter. */
+/* Is this byte of folded text part of a word?  Any non-ASCII byte counts as a letter. */
 static bool is_letter(char c)
 {
 	return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (unsigned char)c >= 0x80;

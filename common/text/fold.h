@@ -1,8 +1,8 @@
 /*
- * fold.h: texts that people take for the same: "Süd", "SÜD" and "Sud".
+ * fold.h: compares text ignoring case and accents, so that "Süd", "SÜD" and "Sud" match.
  *
- * Invariant: nothing on the chain depends on it.  It finds what somebody meant, and the program
- * says what it found.
+ * Invariant: no consensus rule depends on this.  It is used only to interpret user input, and the
+ * program reports what it matched.
  */
 #ifndef KALPIS_TEXT_FOLD_H
 #define KALPIS_TEXT_FOLD_H
@@ -13,14 +13,15 @@
 
 enum { FOLD_BYTES = 256 };
 
-/* Without capitals and accents, cut to fit with its NUL.  What is not UTF-8 stays as it is. */
+/* Folds case and removes accents, truncating the result to fit.  Invalid UTF-8 is copied
+ * unchanged. */
 void fold(char out[static FOLD_BYTES], const char *text);
-/* Of one character; its accent stays. */
+/* Converts one code point to lower case, keeping its accent. */
 uint32_t fold_lower_case(uint32_t code);
-/* Would somebody who reads quickly take one for the other? */
+/* Are the texts equal after folding? */
 bool fold_is_same(const char *one, const char *other);
-/* Letters and digits of any script alone, with one blank between words: "Reg. No." is "reg no".
- * What stands in brackets is left out. */
+/* Folds text and keeps only its letters and digits, with one space between words: "Reg. No."
+ * becomes "reg no".  Text in parentheses or square brackets is dropped. */
 void fold_words(char out[static FOLD_BYTES], const char *text);
 
 #endif

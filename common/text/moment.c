@@ -1,5 +1,5 @@
 /*
- * moment.c: days are counted by the calendar, and the zone is taken off.
+ * moment.c: parses and formats timestamps with Gregorian calendar arithmetic.
  */
 #include "common/text/moment.h"
 
@@ -20,7 +20,7 @@ static unsigned int month_days(unsigned int year, unsigned int month)
 	return month == 2 && is_leap(year) ? 29 : days[month - 1];
 }
 
-/* Days from 1970-01-01 to the first of January of year. */
+/* Returns the number of days from 1970-01-01 to 1 January of year. */
 static uint32_t year_start(unsigned int year)
 {
 	unsigned int before = year - 1;
@@ -28,7 +28,8 @@ static uint32_t year_start(unsigned int year)
 	return 365 * (year - 1970) + (before / 4 - 492) - (before / 100 - 19) + (before / 400 - 4);
 }
 
-/* Exactly len digits at *p, which moves behind them and behind the character that must follow. */
+/* Parses exactly len digits, followed by the character `after` unless that is '\0'.  Advances *p
+ * past them. */
 static bool read_digits(const char **p, unsigned int *out, unsigned int len, char after)
 {
 	*out = 0;
@@ -42,7 +43,7 @@ static bool read_digits(const char **p, unsigned int *out, unsigned int len, cha
 	return *(*p)++ == after;
 }
 
-/* Minutes to take away: Z, +HH:MM or -HH:MM, and nothing behind. */
+/* Parses a UTC offset (Z, +HH:MM or -HH:MM) into minutes.  It must end the text. */
 static bool read_zone(const char *p, int32_t *minutes)
 {
 	unsigned int hours, rest;

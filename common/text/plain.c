@@ -1,6 +1,5 @@
 /*
- * plain.c: UTF-16 is converted, a byte order mark dropped, and normal form C made where it is asked
- * for.
+ * plain.c: converts UTF-16 to UTF-8, removes a byte order mark, and optionally normalises to NFC.
  */
 #include "common/text/plain.h"
 
@@ -12,14 +11,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { GROWTH = 3 };   /* bytes of UTF-8 for one of UTF-16 are 3 to 2, of normal form C at most 3 */
+enum { GROWTH = 3 };   /* UTF-16 to UTF-8 grows text at most 1.5 times, NFC at most 3 times */
 
 static uint32_t unit_at(const uint8_t *p, bool is_big)
 {
 	return is_big ? (uint32_t)p[0] << 8 | p[1] : (uint32_t)p[1] << 8 | p[0];
 }
 
-/* Pairs of surrogates become one code; half a pair is none, and its encoding is no UTF-8. */
+/* Converts UTF-16 to UTF-8.  An unpaired surrogate gives invalid UTF-8, which the caller
+ * rejects. */
 static size_t from_utf16(char *out, const uint8_t *p, size_t len, bool is_big)
 {
 	size_t at = 0;
@@ -37,7 +37,7 @@ static size_t from_utf16(char *out, const uint8_t *p, size_t len, bool is_big)
 	return at;
 }
 
-/* As UTF-8, without its mark; false for half a letter. */
+/* Converts to UTF-8 without a byte order mark.  Returns false for UTF-16 of odd length. */
 static bool decode(char *out, size_t *out_len, const uint8_t *p, size_t len)
 {
 	bool is_little = len >= 2 && p[0] == 0xff && p[1] == 0xfe;

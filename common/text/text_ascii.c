@@ -1,5 +1,6 @@
 /*
- * text_ascii.c: see text.h: what a terminal without Unicode shows instead.
+ * text_ascii.c: finds an ASCII substitute for a character, for terminals without Unicode.  Declared
+ * in text.h.
  */
 #include "common/text/text.h"
 
@@ -7,7 +8,7 @@
 
 #include <uninorm.h>
 
-/* What Unicode does not take apart. */
+/* Substitutes for characters that have no Unicode decomposition. */
 static const struct { uint32_t code; char plain; } ALIKE[] = {
 	{ 0xc6, 'A' }, { 0xd0, 'D' }, { 0xd7, 'x' }, { 0xd8, 'O' }, { 0xde, 'T' }, { 0xdf, 's' },
 	{ 0xe6, 'a' }, { 0xf0, 'd' }, { 0xf8, 'o' }, { 0xfe, 't' }, { 0x110, 'D' }, { 0x111, 'd' },
@@ -16,7 +17,7 @@ static const struct { uint32_t code; char plain; } ALIKE[] = {
 	{ 0x2010, '-' }, { 0x2011, '-' }, { 0x2013, '-' }, { 0x2014, '-' }, { 0x2018, '\'' },
 	{ 0x2019, '\'' }, { 0x201c, '"' }, { 0x201d, '"' }, { 0x201e, '"' }, { 0x2022, '*' },
 	{ 0x20ac, 'E' }, { 0x2212, '-' },
-	/* What screens are drawn with. */
+	/* Arrows, box-drawing and block characters. */
 	{ 0x2190, '<' }, { 0x2191, '^' }, { 0x2192, '>' }, { 0x2193, 'v' }, { 0x25ba, '>' },
 	{ 0x25c4, '<' }, { 0x2500, '-' }, { 0x2502, '|' }, { 0x250c, '+' }, { 0x2510, '+' },
 	{ 0x2514, '+' }, { 0x2518, '+' }, { 0x251c, '+' }, { 0x2524, '+' }, { 0x2580, '=' },

@@ -1,8 +1,8 @@
 /*
- * text_layout.c: see text.h.  What is asked of libunistring decides how a text is shown, never
- * whether it is valid.
+ * text_layout.c: measures and wraps text for display (declared in text.h).  libunistring affects
+ * only how a text is shown, never whether it is valid.
  *
- * Invariant: nothing is written beyond len, and a decoder never looks past it.
+ * Invariant: no function accesses text beyond len.
  */
 #include "common/text/text.h"
 
@@ -54,7 +54,8 @@ size_t text_next(const char *text, size_t len)
 	return pos;
 }
 
-/* The longest start of whole clusters that fits in columns; at least one cluster. */
+/* Returns the length of the longest prefix of whole grapheme clusters that fits in `columns`, but
+ * at least one cluster. */
 static size_t fit(const char *text, size_t len, size_t columns)
 {
 	size_t pos = text_next(text, len), width = text_width(text, pos);
@@ -70,7 +71,7 @@ static size_t fit(const char *text, size_t len, size_t columns)
 	return pos;
 }
 
-/* The first position from end on that is no space. */
+/* Returns the first position at or after `end` that is not a space. */
 static size_t past_spaces(const char *text, size_t len, size_t end)
 {
 	while (end < len && text[end] == ' ')
@@ -85,14 +86,14 @@ static size_t before_spaces(const char *text, size_t end)
 	return end;
 }
 
-/* libunistring 1.0 keeps a digit with the slash before it, and later versions do so only inside
- * numbers.  Always keeping them together gives the same screens with either. */
+/* libunistring 1.0 never breaks a line between a slash and a digit; later versions avoid that only
+ * inside numbers.  Never breaking there gives the same screens with both. */
 static bool is_digit_after_slash(const char *text, size_t at)
 {
 	return text[at - 1] == '/' && text[at] >= '0' && text[at] <= '9';
 }
 
-/* The last place at or before end where Unicode lets a line break; 0 when there is none. */
+/* Returns the last position at or before `end` where Unicode allows a line break, or 0 if none. */
 static size_t break_before(const char *text, size_t len, size_t end)
 {
 	char breaks[WRAP_LOOK_BYTES];

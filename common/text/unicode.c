@@ -1,9 +1,9 @@
 /*
- * unicode.c: see unicode.h.  Normal form C is that of Unicode's annex 15: take the codes apart,
- * sort the marks by their classes, and put together what can be.
+ * unicode.c: UTF-8 and normal form C (NFC), following Unicode Standard Annex #15: decompose, sort
+ * the combining marks by class, then recompose.
  *
- * Invariant: a cluster begins with a code that nothing before it can change, so that each is judged
- * alone, in room of fixed size.
+ * Invariant: text is split into clusters, each starting with a code point that cannot combine with
+ * anything before it.  Each cluster can therefore be normalised on its own, in a fixed-size buffer.
  */
 #include "common/text/unicode.h"
 
@@ -11,14 +11,14 @@
 
 #include <string.h>
 
-/* Syllables of Hangul (the Unicode standard, 3.12): a leading consonant, a vowel, perhaps a
- * trailing consonant. */
+/* A Hangul syllable is a leading consonant, a vowel and an optional trailing consonant (Unicode
+ * Standard, 3.12). */
 enum {
 	LEAD = 0x1100, VOWEL = 0x1161, TRAIL = 0x11a7, SYLLABLE = 0xac00,
 	LEADS = 19, VOWELS = 21, TRAILS = 28, SYLLABLES = LEADS * VOWELS * TRAILS,
 };
 
-enum { PARTS_MAX = 4 };   /* of one code, taken apart */
+enum { PARTS_MAX = 4 };   /* the longest decomposition of one code point */
 
 size_t unicode_next(uint32_t *code, const char *text, size_t len)
 {
@@ -93,7 +93,7 @@ bool unicode_is_character(uint32_t code)
 	return is_in(code, unicode_characters, unicode_characters_count);
 }
 
-/* The canonical combining class; 0 for what is no mark. */
+/* Returns the canonical combining class, which is 0 for anything but a combining mark. */
 static unsigned int class_of(uint32_t code)
 {
 	size_t low = 0, high = unicode_classes_count;
@@ -128,7 +128,8 @@ static const struct unicode_whole *find_whole(uint32_t code)
 	return NULL;
 }
 
-/* The first pair whose second part is second, and whose first is at least first; NULL if none. */
+/* Returns the first composition whose second part is `second` and whose first part is at least
+ * `first`, or NULL if there is none. */
 static const struct unicode_whole *find_parts(uint32_t first, uint32_t second)
 {
 	size_t low = 0, high = unicode_by_parts_count;
@@ -147,14 +148,14 @@ static const struct unicode_whole *find_parts(uint32_t first, uint32_t second)
 	return &unicode_wholes[unicode_by_parts[low]];
 }
 
-/* Whether there is anything that code could be written together with, or sorted among. */
+/* Can this code point be composed or reordered with those before it? */
 static bool can_join(uint32_t code)
 {
 	return (code >= VOWEL && code < VOWEL + VOWELS) || (code > TRAIL && code < TRAIL + TRAILS) ||
 	       class_of(code) != 0 || find_parts(0, code) != NULL;
 }
 
-/* first and second as one code; 0 when there is none. */
+/* Returns the composition of two code points, or 0 if there is none. */
 static uint32_t together(uint32_t first, uint32_t second)
 {
 	const struct unicode_whole *pair;
@@ -168,7 +169,7 @@ static uint32_t together(uint32_t first, uint32_t second)
 	return pair != NULL && pair->first == first ? pair->whole : 0;
 }
 
-/* Takes code apart; returns the number of its parts. */
+/* Decomposes a code point, and returns the number of parts. */
 static size_t apart(uint32_t out[static PARTS_MAX], uint32_t code)
 {
 	const struct unicode_whole *pair;
@@ -192,7 +193,7 @@ static size_t apart(uint32_t out[static PARTS_MAX], uint32_t code)
 	return count;
 }
 
-/* Sorts the marks behind each letter by class; those of one class keep their order. */
+/* Canonical ordering: stably sorts the combining marks after each base character by class. */
 static void sort_marks(uint32_t *code, size_t count)
 {
 	for (size_t i = 1; i < count; i++) {
@@ -206,8 +207,8 @@ static void sort_marks(uint32_t *code, size_t count)
 	}
 }
 
-/* Writes as one code what can be; returns the new count.  A mark joins its letter unless one of its
- * own class, or a letter, stands between them. */
+/* Canonical composition, in place.  Returns the new count.  A mark combines with the last base
+ * character unless another mark of the same class is between them. */
 static size_t compose(uint32_t *code, size_t count)
 {
 	size_t letter = 0, out = 1;
@@ -230,7 +231,7 @@ static size_t compose(uint32_t *code, size_t count)
 
 enum { NORM_MAX = UNICODE_CLUSTER_MAX * PARTS_MAX };
 
-/* A cluster in normal form C. */
+/* Normalises a cluster to NFC, and returns its new length. */
 static size_t normal(uint32_t norm[static NORM_MAX], const uint32_t *code, size_t count)
 {
 	size_t len = 0;

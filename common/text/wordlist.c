@@ -1,5 +1,5 @@
 /*
- * wordlist.c: finds a word by its letters, and forms numbers from places in the list.
+ * wordlist.c: looks up typed words in a word list, and encodes fingerprints as words.
  */
 #include "common/text/wordlist.h"
 
@@ -7,9 +7,9 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { KNOWN_BY = 4, BITS = 11 };   /* letters that name a word; bits that one stands for */
+enum { KNOWN_BY = 4, BITS = 11 };   /* letters that identify a word; bits per word */
 
-/* U+00C0 to U+00FF without accents; a blank: no letter that a word has. */
+/* The base letters of U+00C0 to U+00FF.  A space marks a character that no listed word contains. */
 static const char BARE[] = "aaaaaa ceeeeiiii nooooo ouuuuy  aaaaaa ceeeeiiii nooooo ouuuuy y";
 
 size_t wordlist_plain(char out[static WORDLIST_WORD_MAX + 1], const char *word, size_t len)
@@ -20,7 +20,7 @@ size_t wordlist_plain(char out[static WORDLIST_WORD_MAX + 1], const char *word, 
 		unsigned char c = (unsigned char)word[i];
 		unsigned char next = i + 1 < len ? (unsigned char)word[i + 1] : 0;
 
-		if (c == 0xcc || (c == 0xcd && next < 0xb0)) {   /* an accent behind its letter */
+		if (c == 0xcc || (c == 0xcd && next < 0xb0)) {   /* skip a combining accent */
 			i++;
 			continue;
 		}

@@ -1,9 +1,10 @@
 /*
- * wordlist_english.c: 2,048 plain English words, for what people write down and read aloud.
+ * wordlist_english.c: 2,048 simple English words, for passphrases and fingerprints that people
+ * write down and read aloud.
  *
- * Chosen by hand for this list: of three to eight letters, everyday things first, nothing that
- * offends, and of words that sound alike only one.  Sorted, and no two share their first four
- * letters, so that a word is known by those.
+ * The words were chosen by hand.  They have three to eight letters, favour everyday things, and
+ * include nothing offensive and no homophones.  The list is sorted, and the first four letters
+ * identify each word.
  */
 #include "common/text/wordlist.h"
 

@@ -1,8 +1,9 @@
 /*
- * wordlist_german.c: 2,048 plain German words, for what people write down and read aloud.
+ * wordlist_german.c: 2,048 simple German words, for passphrases that people write down.
  *
- * Chosen for this list as wordlist_english.c is.  None has an umlaut or a sharp s, which people
- * write in two ways; and of two that differ only by a soft and a hard letter there is one.
+ * The words were chosen by the same criteria as in wordlist_english.c.  None has an umlaut or a
+ * sharp s, which can be spelt in two ways.  No two differ only in a voiced and a voiceless
+ * consonant, such as d and t.
  */
 #include "common/text/wordlist.h"
 

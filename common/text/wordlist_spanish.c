@@ -1,8 +1,8 @@
 /*
- * wordlist_spanish.c: 2,048 plain Spanish words, for what people write down and read aloud.
+ * wordlist_spanish.c: 2,048 simple Spanish words, for passphrases that people write down.
  *
- * The Spanish list of BIP-39, a public standard, as the Python package mnemonic has it (MIT
- * licence, copyright 2013-2016 Pavol Rusnak: debian/copyright).
+ * This is the Spanish list of BIP-39, taken from the Python package mnemonic (MIT licence,
+ * copyright 2013-2016 Pavol Rusnak: see debian/copyright).
  */
 #include "common/text/wordlist.h"
 
