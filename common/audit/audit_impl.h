@@ -45,7 +45,7 @@ struct reading {
 /*
  * Called after block 0.  If this program has already verified the same blocks, restores the cached
  * state and advances r past them.  Also loads the hashes of the certificate batches that were
- * valid. Returns ST_OK whether or not the cache had an entry.  Implemented in audit_cache.c.
+ * valid.  Returns ST_OK whether or not the cache had an entry.  Implemented in audit_cache.c.
  */
 MUST_USE enum status audit_recall(struct reading *r);
 /* Called when all blocks have verified.  Starts to write the cache file for the next run. */
