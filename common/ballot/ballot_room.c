@@ -1,6 +1,6 @@
 /*
- * ballot_room.c: one block of guarded memory, cut into the parts that a style's largest ballot
- * needs.
+ * ballot_room.c: allocates the workspace for a ballot's secrets as one block of guarded memory,
+ * divided into buffers that are large enough for the largest ballot style in use.
  */
 #include "common/ballot/ballot_room.h"
 
@@ -9,7 +9,7 @@
 
 #include <assert.h>
 
-/* Whatever stands in guarded memory stands on a border of this. */
+/* Rounds a size up to the alignment of struct scalar. */
 static size_t whole(size_t bytes)
 {
 	return (bytes + _Alignof(struct scalar) - 1) / _Alignof(struct scalar) *
@@ -94,7 +94,7 @@ bool ballot_room_work(struct ballot_room *r, const struct ballot_setup *s)
 	setup = ballot_setup_style(s, r->style);
 	st = ballotproof_prepare_step(r->secrets, &setup);
 	if (st != ST_OK && st != ST_AGAIN)
-		r->is_begun = false;   /* the ballot is made without, and shows whether the machine errs */
+		r->is_begun = false;   /* on error, the ballot is later proved without precomputation */
 	return st == ST_AGAIN;
 }
 

@@ -1,6 +1,6 @@
 /*
- * facts.h: what a transaction says of itself before anything is checked: for whoever keeps, sorts
- * or finds transactions of every kind.
+ * facts.h: extracts the identifying fields of a transaction (id, tracker, credential) without
+ * verifying it.  For code that stores, sorts or looks up transactions of any type.
  */
 #ifndef KALPIS_BALLOT_FACTS_H
 #define KALPIS_BALLOT_FACTS_H
@@ -9,25 +9,29 @@
 #include "common/define/roll.h"
 
 struct facts {
-	struct tx tx;                 /* borrows from the wire */
+	struct tx tx;                 /* points into the encoded transaction */
 	uint8_t id[TX_ID_BYTES];
-	bool has_tracker;             /* a ballot or a test */
+	bool has_tracker;             /* true for a cast or audited ballot */
 	uint8_t tracker[BALLOT_TRACKER_BYTES];
-	const uint8_t *credential;    /* of a ballot; borrows; NULL otherwise */
-	const uint8_t *replaced;      /* tracker of the ballot it replaces; borrows; or NULL */
+	const uint8_t *credential;    /* a cast ballot's credential (borrowed); otherwise NULL */
+	const uint8_t *replaced;      /* tracker of the ballot that it replaces (borrowed), or NULL */
 };
 
-/* ST_FORMAT, ST_LIMIT, ST_STYLE. */
+/* Extracts the fields of a decoded transaction.  Can fail with ST_FORMAT, ST_LIMIT or ST_STYLE. */
 MUST_USE enum status facts_read(struct facts *out, const struct manifest *m, const struct tx *tx);
-/* The same of bytes that somebody sent.  Also ST_PHASE: a genesis never travels. */
+/* Decodes a transaction received from a peer, and extracts its fields.  Also fails with ST_PHASE
+ * for a genesis transaction, which is never sent over the network. */
 MUST_USE enum status facts_of(struct facts *out, const struct manifest *m, const uint8_t *wire,
                               size_t wire_len);
-/* Of the n items of a block's body, from which they borrow.  *out is the caller's to free. */
+/* Extracts the fields of the n transactions in a block body.  The results point into body.  The
+ * caller frees *out. */
 MUST_USE enum status facts_of_body(struct facts **out, const struct manifest *m, uint32_t n,
                                    const uint8_t *body, size_t body_len);
-/* The same of a copy of the transaction, for whose bytes wire has room. */
+/* Copies f to *out, and its transaction's bytes to wire, which must be large enough.  *out then
+ * points into wire. */
 void facts_copy(struct facts *out, uint8_t *wire, const struct facts *f);
-/* The roll index of a ballot's credential; ROLL_NONE: another type, not on the roll, or no roll. */
+/* Returns the roll index of a ballot's credential.  Returns ROLL_NONE if f is not a cast ballot,
+ * the credential is not on the roll, or there is no roll. */
 uint32_t facts_voter(const struct facts *f, const struct roll *roll);
 
 #endif

@@ -1,6 +1,7 @@
 /*
- * slip_chain.c: what a kiosk owes for every slip: its place in the chain, its line in the closing
- * list, its secret.
+ * slip_chain.c: the hashes and keys behind a kiosk's printed slips: the hash chain that links them,
+ * the Merkle root of the close-of-poll list of ballots, and the key derived from a slip's secret
+ * code.
  */
 #include "common/ballot/slip.h"
 
@@ -10,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- the chain ------------------------------------------------------------------------------- */
+/* --- the kiosk's hash chain ------------------------------------------------------------------ */
 
 void slip_chain_start(uint8_t out[static 32], const uint8_t election_id[static 32], uint16_t kiosk)
 {
@@ -47,7 +48,7 @@ void slip_device(uint8_t out[static 32], uint16_t kiosk, uint32_t sequence,
 	hash256_final(&h, out);
 }
 
-/* --- the closing list ------------------------------------------------------------------------ */
+/* --- the close-of-poll list ------------------------------------------------------------------ */
 
 static int by_tracker(const void *a, const void *b)
 {
@@ -88,7 +89,7 @@ enum status slip_closing_root(uint8_t out[static 32], const struct slip_closing 
 	return st;
 }
 
-/* --- the secret ------------------------------------------------------------------------------ */
+/* --- the slip's secret key ------------------------------------------------------------------- */
 
 enum status slip_secret_derive(struct credential *out, const struct group *g,
                                const uint8_t election_id[static 32],

@@ -1,6 +1,6 @@
 /*
- * slip_code.c: one string for each half of a slip; read back from a code or from the text of a
- * file.
+ * slip_code.c: encodes each half of a slip as a string for a QR code, and parses such strings and
+ * slips saved as text files.
  */
 #include "common/ballot/slip_code.h"
 
@@ -24,7 +24,7 @@ enum {
 
 static const char TOP[] = "BALLOT";
 
-/* --- what a QR code holds --------------------------------------------------------------------- */
+/* --- QR code text ----------------------------------------------------------------------------- */
 
 void slip_code_write(char out[static SLIP_CODE_TEXT], const struct slip_code *c, const char *page)
 {
@@ -114,9 +114,9 @@ static enum status read_code(struct slip_code *out, const char *text, size_t len
 	return read_rest(out, dot[1] + 1, (size_t)(end - dot[1] - 1));
 }
 
-/* --- what a file holds ------------------------------------------------------------------------ */
+/* --- text files ------------------------------------------------------------------------------- */
 
-/* The value of a line "key=value"; NULL when there is none. */
+/* Returns the value of the line "key=value", or NULL if there is no such line. */
 static const char *find_line(const char *text, size_t len, const char *key, size_t *value_len)
 {
 	size_t key_len = strlen(key);
@@ -197,7 +197,7 @@ enum status slip_code_read(struct slip_code *out, const char *text, size_t len)
 	return ST_FORMAT;
 }
 
-/* --- whose it is ------------------------------------------------------------------------------ */
+/* --- signature check -------------------------------------------------------------------------- */
 
 enum status slip_code_check(const struct slip_code *c, const struct manifest *m,
                             const uint8_t kiosk_key[static SIGN_KEY_BYTES])
