@@ -128,7 +128,7 @@ bool abbreviation_expand(char *out, size_t size, const char *command, const char
 	const char *at = options_of(command);
 	unsigned int matches = 0;
 
-	/* The first release in which anything matches decides. */
+	/* Stop after the first release that has a matching option. */
 	while (len > 0 && *at != '\0' && !(*at == '|' && matches > 0)) {
 		size_t name_len = strcspn(at, " ");
 

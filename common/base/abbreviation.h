@@ -13,8 +13,9 @@
 #include <stddef.h>
 
 /*
- * Writes the name of the option that the len bytes at typed (without dashes) abbreviated for this
- * command, such as "tally-officer enrol".  False: no release accepted them as an abbreviation.
+ * Expands an abbreviated option of `command` (such as "tally-officer enrol").  typed is the
+ * abbreviation: len bytes, without dashes.  Writes the full name to out, or returns false if no
+ * release accepted this abbreviation.
  */
 bool abbreviation_expand(char *out, size_t size, const char *command, const char *typed,
                          size_t len);

@@ -1,5 +1,6 @@
 /*
- * file_version.c: compares a file's first line with ours, ignoring the version number.
+ * file_version.c: compares the version number in a file's header with the one that this program
+ * writes.
  */
 #include "common/base/file_version.h"
 

@@ -1,8 +1,8 @@
 /*
- * file_version.h: detects files written by a newer release. They are refused as newer, not as
+ * file_version.h: detects files written by a newer release.  They are refused as newer, not as
  * damaged, so that a downgrade loses nothing.
  *
- * Invariant: whoever refuses with ST_VERSION has changed nothing in the file.
+ * Invariant: code that refuses a file with ST_VERSION has not modified it.
  */
 #ifndef KALPIS_BASE_FILE_VERSION_H
 #define KALPIS_BASE_FILE_VERSION_H
@@ -12,12 +12,12 @@
 #include <stdbool.h>
 
 /*
- * Is this how a file of the same kind begins, with a higher number?  known: len bytes that this
- * program writes there, such as "kalpis-log-v1"; the last number in them counts.
+ * Does `have`, the first len bytes of a file, show a newer version of a known format?  `known` is
+ * the header that this program writes, such as "kalpis-log-v1"; its last number is the version.
  */
 bool file_version_is_newer(const void *have, const char *known, size_t len);
 
-/* Returns ST_VERSION. */
+/* Sets an error saying that the file is from a newer release, and returns ST_VERSION. */
 enum status file_version_refuse(struct fault *fault, const char *path);
 
 #endif

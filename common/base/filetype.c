@@ -59,7 +59,7 @@ static const struct {
 	{ "\xfd" "7zXZ", 5, &PACKED },
 	{ "\x28\xb5\x2f\xfd", 4, &PACKED },       /* zstd */
 	{ "7z\xbc\xaf", 4, &PACKED },
-	{ "PK\x03\x04", 4, &SHEET },              /* zip: xlsx and ods too */
+	{ "PK\x03\x04", 4, &SHEET },              /* zip, including xlsx and ods */
 	{ "\xd0\xcf\x11\xe0", 4, &OLD_OFFICE },   /* xls, doc */
 	{ "%PDF", 4, &PRINTED },
 	{ "\x89PNG", 4, &PICTURE },
@@ -69,7 +69,7 @@ static const struct {
 	{ "KALPIS1\r\n", 9, &AS_TEXT },
 };
 
-/* Behind what an editor or a server may put before it. */
+/* Does the text start like HTML or XML, after an optional byte order mark and white space? */
 static bool is_page(const char *text, size_t len)
 {
 	static const char *const WORDS[] = { "<!doctype", "<html", "<head", "<?xml", "<!--" };

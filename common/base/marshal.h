@@ -1,11 +1,12 @@
 /*
- * marshal.h: serialises a program's private state. One function both writes and reads a value, so
+ * marshal.h: serialises a program's private state.  One function both writes and reads a value, so
  * the two directions cannot disagree.
  *
- * Values go as they lie in memory.  So a tape is for the same program on the same machine, and
- * whoever reads one knows by its hash that it is its own (common/audit/cache.h).
+ * Values are stored in their in-memory representation.  A stream can therefore be read only by the
+ * same program on the same machine, and the reader must authenticate it first (see
+ * common/audit/cache.h).
  *
- * Invariant: after the first failure nothing is written, and what is read is zero.
+ * Invariant: after the first failure, writes do nothing and reads yield zeros.
  */
 #ifndef KALPIS_BASE_MARSHAL_H
 #define KALPIS_BASE_MARSHAL_H
@@ -19,19 +20,19 @@
 struct marshal {
 	FILE *file;            /* borrowed */
 	bool is_reading;
-	enum status st;        /* the first failure */
-	struct hash hash;      /* of what was written */
+	enum status st;        /* the first failure, or ST_OK */
+	struct hash hash;      /* running hash of the bytes written */
 	uint64_t len;
 };
 
 void marshal_write(struct marshal *t, FILE *file);
 void marshal_read(struct marshal *t, FILE *file);
-/* Write len bytes, or read them. */
+/* Writes or reads the len bytes at p, depending on the stream's direction. */
 void marshal_value(struct marshal *t, void *p, size_t len);
 /*
- * The same of *count things that lie one behind the other at p, and of their number; ST_LIMIT when
- * they are more than max.  Returns p; or what was read, the caller's to free: NULL for none and
- * after a failure.
+ * Writes or reads an array of *count elements of `size` bytes, preceded by the count.  When
+ * writing, returns p.  When reading, returns a new array that the caller frees, or NULL if it is
+ * empty or on failure.  Reading a count above max sets t->st to ST_LIMIT.
  */
 MUST_USE void *marshal_array(struct marshal *t, void *p, size_t *count, size_t size, size_t max);
 

@@ -1,5 +1,6 @@
 /*
- * notify.c: see notify.h.  A datagram is all of the protocol, so no library is linked for it.
+ * notify.c: implements the sd_notify(3) protocol.  Each notification is a single datagram, so
+ * libsystemd is not needed.
  */
 #include "common/base/notify.h"
 
@@ -25,7 +26,7 @@ void notify_open(void)
 		return;
 	memcpy(to.sun_path, name, len);
 	if (name[0] == '@')
-		to.sun_path[0] = '\0';   /* a name that is in no folder */
+		to.sun_path[0] = '\0';   /* a socket in the abstract namespace */
 	manager = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	if (manager >= 0 && connect(manager, (const struct sockaddr *)&to,
 	                            (socklen_t)(offsetof(struct sockaddr_un, sun_path) + len)) != 0) {

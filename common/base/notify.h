@@ -1,19 +1,20 @@
 /*
- * notify.h: what a service says to the manager that started it, as sd_notify(3) has it: that it is
- * ready, and then that it is alive.
+ * notify.h: sends readiness and watchdog notifications to the service manager (systemd), using the
+ * protocol of sd_notify(3).
  *
- * Invariant: without a manager nothing happens, and one that does not listen holds nobody up.
+ * Invariant: without a service manager these functions do nothing, and they never block.
  */
 #ifndef KALPIS_BASE_NOTIFY_H
 #define KALPIS_BASE_NOTIFY_H
 
 #include <stdint.h>
 
-/* Find the manager, which NOTIFY_SOCKET names.  Before this process is confined. */
+/* Connects to the socket named by NOTIFY_SOCKET.  Call this before sandboxing the process. */
 void notify_open(void);
-/* It serves from now on. */
+/* Reports that the service is ready. */
 void notify_ready(void);
-/* At each turn of its loop; once a second it is passed on. */
+/* Sends a watchdog keep-alive, at most once a second.  Call this in every iteration of the main
+ * loop. */
 void notify_alive(uint64_t now_ms);
 
 #endif

@@ -1,8 +1,9 @@
 /*
- * passphrase_make.c: new passphrases, and the ways in which one is written: see passphrase.h.
+ * passphrase_make.c: generates passphrases, normalises typed ones, and checks their strength.  The
+ * interface is in passphrase.h.
  *
- * Invariant: what was sealed with a passphrase as some program once read it opens with the same
- * file, or the same keys typed.
+ * Invariant: a secret that any release encrypted under a passphrase can still be decrypted with the
+ * same passphrase file or the same keystrokes.
  */
 #include "common/base/passphrase.h"
 
@@ -15,7 +16,7 @@
 
 #include <string.h>
 
-enum { MADE_BYTES = 10, MADE_GROUP = 4 };   /* 80 bits, as of a voter's code */
+enum { MADE_BYTES = 10, MADE_GROUP = 4 };   /* 80 random bits, in groups of 4 characters */
 enum { MADE_TEXT = 19, CHARACTERS = 16, DIFFERENT = 8, FRESH = 12 };
 
 static void write_made(struct passphrase *out, const uint8_t bytes[static MADE_BYTES])
@@ -57,9 +58,9 @@ bool passphrase_is_key(uint8_t out[static 32], const struct passphrase *p)
 	       hex_decode(out, KEY_BYTES, p->text + KEY_SIGN_LEN, (size_t)2 * KEY_BYTES) == ST_OK;
 }
 
-/* --- how it is written ----------------------------------------------------------------------- */
+/* --- normalisation --------------------------------------------------------------------------- */
 
-/* Without the mark that editors put before a text, and blanks at its ends, which nobody sees. */
+/* Strips a leading byte order mark, and spaces and tabs at both ends. */
 static void clean(struct passphrase *out, const struct passphrase *in)
 {
 	static const char MARK[3] = { '\xef', '\xbb', '\xbf' };
@@ -79,7 +80,8 @@ static bool is_same(const struct passphrase *a, const struct passphrase *b)
 	return a->len == b->len && mem_is_equal(a->text, b->text, a->len);
 }
 
-/* One that was made here, copied from paper in small letters or without its hyphens. */
+/* Restores the canonical form of a generated passphrase that was typed in lower case or without
+ * hyphens.  Returns false if `in` does not decode as one. */
 static bool read_made(struct passphrase *out, const struct passphrase *in)
 {
 	uint8_t bytes[MADE_BYTES];
@@ -91,7 +93,8 @@ static bool read_made(struct passphrase *out, const struct passphrase *in)
 	return is_made;
 }
 
-/* Words may have sixteen letters too, but no digits, and not in groups of four. */
+/* A phrase of ordinary words may also decode as sixteen base32 characters.  So this also requires a
+ * digit, and either groups of four or no separators at all. */
 bool passphrase_is_made(const struct passphrase *p)
 {
 	bool is_grouped = p->len == MADE_TEXT, has_digit = false;
@@ -126,7 +129,7 @@ bool passphrase_form(struct passphrase *out, const struct passphrase *given,
 	return read_made(out, given) && !is_same(out, given);
 }
 
-/* --- how strong it is ------------------------------------------------------------------------ */
+/* --- strength -------------------------------------------------------------------------------- */
 
 static size_t count_different(const struct passphrase *p)
 {
@@ -148,7 +151,8 @@ static char small(char c)
 	return c >= 'A' && c <= 'Z' ? (char)(c - 'A' + 'a') : c;
 }
 
-/* Whether b comes after a (1) or before it (-1) in a row that everybody's fingers know. */
+/* Returns 1 if `other` directly follows `one` in the alphabet, the digits or a keyboard row, -1 if
+ * it directly precedes it, and otherwise 0. */
 static int step(char one, char other)
 {
 	static const char ROWS[] = "abcdefghijklmnopqrstuvwxyz 01234567890 "
@@ -165,7 +169,7 @@ static int step(char one, char other)
 	return a == ' ' || b == ' ' ? 0 : found;
 }
 
-/* Characters that do not merely go on with a row: of "abcdef" the first two. */
+/* Counts the characters that do not merely continue such a sequence.  "abcdef" counts as 2. */
 static size_t count_fresh(const struct passphrase *p)
 {
 	size_t count = p->len < 2 ? p->len : 2;

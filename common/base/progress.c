@@ -1,5 +1,5 @@
 /*
- * progress.c: one line that writes over itself, once the work has taken two seconds.
+ * progress.c: redraws a progress line in place, once the work has taken two seconds.
  */
 #include "common/base/progress.h"
 
@@ -16,7 +16,7 @@ void progress_begin(struct progress *p, const char *what, size_t of)
 	                        .is_seen = isatty(STDERR_FILENO) == 1 };
 }
 
-/* What is left at the pace so far. */
+/* Estimates the remaining time from the average rate so far. */
 static unsigned int seconds_left(const struct progress *p, size_t done, uint64_t now)
 {
 	return (unsigned int)((now - p->began_ms) * (p->of - done) / done / 1000) + 1;

@@ -1,8 +1,8 @@
 /*
- * progress.h: one line on the terminal that counts what takes long.
+ * progress.h: a one-line progress indicator for slow operations.
  *
- * Invariant: nothing is written unless a person looks on: standard error is a terminal, and two
- * seconds have passed.
+ * Invariant: nothing is written unless standard error is a terminal and the operation has already
+ * taken two seconds.
  */
 #ifndef KALPIS_BASE_PROGRESS_H
 #define KALPIS_BASE_PROGRESS_H
@@ -12,18 +12,18 @@
 #include <stdint.h>
 
 struct progress {
-	const char *what;     /* "voting cards"; borrowed */
-	size_t of;            /* how many there will be; 0: nobody knows */
+	const char *what;     /* label, such as "voting cards"; borrowed */
+	size_t of;            /* total number of items; 0 if unknown */
 	uint64_t began_ms;
-	uint64_t shown_ms;    /* 0: never */
-	bool is_seen;         /* by a person */
+	uint64_t shown_ms;    /* time of the last update; 0 if never shown */
+	bool is_seen;         /* standard error is a terminal */
 };
 
 void progress_begin(struct progress *p, const char *what, size_t of);
 void progress_step(struct progress *p, size_t done);
-/* The same as a percentage, for work that is not counted in items: "Checking: 45%". */
+/* Like progress_step, but shows a percentage instead of a count: "Checking: 45%". */
 void progress_share(struct progress *p, size_t done);
-/* The line goes. */
+/* Erases the progress line. */
 void progress_end(struct progress *p);
 
 #endif

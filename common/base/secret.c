@@ -1,6 +1,6 @@
 /*
- * secret.c: words are drawn, shown, read again as people type them, and mended where one is
- * misspelt.
+ * secret.c: generates and displays five-word passphrases, parses them as people type them, and lets
+ * a misspelt word be corrected.
  */
 #include "common/base/secret.h"
 
@@ -13,8 +13,9 @@
 #include <strings.h>
 
 /*
- * In this order a line is looked up: a key that is older than the other lists has English words.
- * New words are never all known in a list before their own, so the order decides nothing for them.
+ * The word lists, in order of precedence.  English comes first, because keys made before the other
+ * lists existed have English words.  secret_make_in draws again if an earlier list also knows all
+ * five words, so the order does not affect new passphrases.
  */
 static const struct {
 	const char *language;
@@ -44,7 +45,7 @@ static void draw(struct passphrase *out, const char *const *list)
 	rng_bytes(word, sizeof(word));
 	out->len = 0;
 	for (size_t i = 0; i < SECRET_WORDS; i++)
-		add_word(out, list, word[i] % WORDLIST_WORDS);   /* a power of two: each is as likely */
+		add_word(out, list, word[i] % WORDLIST_WORDS);   /* 2^11 words, so no modulo bias */
 	mem_wipe(word, sizeof(word));
 }
 
@@ -58,7 +59,7 @@ static bool is_blank(char c)
 	return c == ' ' || c == '\t' || c == ',' || c == '-';
 }
 
-/* The next word from *at on; its length is 0 at the end. */
+/* Advances *at to the start of the next word and returns its length, or 0 at the end. */
 static size_t next_word(const struct passphrase *p, size_t *at)
 {
 	size_t end;
@@ -71,7 +72,7 @@ static size_t next_word(const struct passphrase *p, size_t *at)
 	return end - *at;
 }
 
-/* How many words of a line this list knows, by their first four letters, too. */
+/* Counts the typed words that are in this list, judging by their first four letters. */
 static unsigned int count_known(const struct passphrase *typed, const char *const *list)
 {
 	char plain[WORDLIST_WORD_MAX + 1];
@@ -81,7 +82,7 @@ static unsigned int count_known(const struct passphrase *typed, const char *cons
 	for (; (len = next_word(typed, &at)) > 0; at += len) {
 		size_t letters = 0;
 
-		/* A letter with an accent has several bytes. */
+		/* An accented letter takes several bytes. */
 		for (size_t bytes = 1; bytes <= len && letters < 4; bytes++)
 			letters = wordlist_plain(plain, typed->text + at, bytes);
 		count += wordlist_find(list, plain, letters) != WORDLIST_NONE;
@@ -90,7 +91,7 @@ static unsigned int count_known(const struct passphrase *typed, const char *cons
 	return count;
 }
 
-/* That of the words of a line, or of most of them. */
+/* Returns the index of the list that contains the most of the typed words. */
 static size_t list_of(const struct passphrase *typed)
 {
 	unsigned int most = 0;
@@ -198,7 +199,8 @@ bool secret_mend(struct passphrase *typed, unsigned int unknown, const struct pa
 	return true;
 }
 
-/* A word that is being typed is known by its first four letters, and stays so to its end. */
+/* Is the word in the list?  A word still being typed (!is_whole) also counts if it is a prefix, at
+ * least four letters long, of a listed word. */
 static bool is_known(const char *const *list, const char *typed, size_t len, bool is_whole)
 {
 	char plain[WORDLIST_WORD_MAX + 1], known[WORDLIST_WORD_MAX + 1];

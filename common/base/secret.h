@@ -1,11 +1,12 @@
 /*
- * secret.h: the five secret words with which a person opens a key and signs.
+ * secret.h: the passphrase of five random words that unlocks an official's key.
  *
- * They are words of the language of whoever gets them, and mean the same on a computer that speaks
- * another one.  They are 55 random bits.  Guessing them costs a quarter of a gigabyte of memory and
- * the better part of a second each time, and only whoever holds the key file can try.
+ * The words come from a word list in the owner's language, and are recognised whatever the
+ * computer's language is.  They carry 55 bits of entropy.  Each guess costs a quarter of a gigabyte
+ * of memory and most of a second, and requires the key file.
  *
- * Invariant: what secret_read gives is the passphrase that secret_make gave, however it was typed.
+ * Invariant: for every accepted way of typing the words, secret_read yields exactly the passphrase
+ * that secret_make generated.
  */
 #ifndef KALPIS_BASE_SECRET_H
 #define KALPIS_BASE_SECRET_H
@@ -14,27 +15,30 @@
 
 enum { SECRET_WORDS = 5, SECRET_ALL_MAX = 16 };
 
-/* Five English words, small, with one blank between them. */
+/* Generates five English words, in lower case and separated by single spaces. */
 void secret_make(struct passphrase *out);
-/* The same in another language ("fr-CH"), where there is a list of it; without accents. */
+/* Like secret_make, for a language tag such as "fr-CH".  Uses English if that language has no word
+ * list.  The words are stored without accents. */
 void secret_make_in(struct passphrase *out, const char *language);
-/* As people write them: "été".  Secret. */
+/* secret_show formats a passphrase for display, with its accents ("été").  The output is secret. */
 enum { SECRET_SHOWN = 128 };
 void secret_show(char out[static SECRET_SHOWN], const struct passphrase *p);
-/* Is the word at this place, from 0, the one that somebody typed? */
+/* Does `typed` match the passphrase's word at index `place` (from 0)? */
 bool secret_is_word(const struct passphrase *p, unsigned int place, const char *typed);
 
-/* What stands in a line that somebody typed. */
+/* The result of parsing a typed line. */
 struct secret_line {
 	unsigned int words;
-	unsigned int unknown;      /* the first word that is none of the list, from 1; 0: none */
+	unsigned int unknown;      /* position, from 1, of the first word not in the list; 0 if none */
 };
-/* True when it is five words of the list. */
+/* Converts a typed line to the canonical passphrase.  Returns true if it is five known words. */
 bool secret_read(struct passphrase *out, struct secret_line *line, const struct passphrase *typed);
-/* The same with one word in the place of the one that was not known; or all five, typed anew. */
+/* Replaces word number `unknown` (from 1) of *typed with `word`.  If `word` holds five words, it
+ * replaces the whole line.  Returns false if the replacement is not possible. */
 bool secret_mend(struct passphrase *typed, unsigned int unknown, const struct passphrase *word);
 
-/* A passphrase_echo: the number of each word that is known, and a ? for one that is not. */
+/* A passphrase_echo callback.  Shows the position of each recognised word, and "?" for each unknown
+ * one. */
 void secret_echo(char out[static PASSPHRASE_ECHO], const struct passphrase *typed);
 
 #endif

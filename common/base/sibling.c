@@ -1,5 +1,5 @@
 /*
- * sibling.c: finds the program beside this one, and gives it one end of a pair of sockets.
+ * sibling.c: spawns a program from this executable's folder, connected through a socket pair.
  */
 #include "common/base/sibling.h"
 
@@ -12,7 +12,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-/* It hears signals as a new program does, whatever this one ignores, and none from its terminal. */
+/* Gives the child default signal handling, an empty signal mask, and its own process group, so that
+ * it does not receive the terminal's signals. */
 static int prepare(posix_spawnattr_t *attributes)
 {
 	sigset_t all, none;

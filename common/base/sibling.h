@@ -1,8 +1,9 @@
 /*
- * sibling.h: a program of ours that this one starts and talks to: it stands in the same folder.
+ * sibling.h: starts another Kalpis program from the folder of the running executable, and talks to
+ * it over a socket.
  *
- * Invariant: it inherits one end of a socket, as its standard input and output, and nothing else;
- * its errors go nowhere.  It ends when its input does.
+ * Invariant: the child inherits only one end of the socket, as its standard input and output.  Its
+ * standard error is /dev/null.  It exits when its input is closed.
  */
 #ifndef KALPIS_BASE_SIBLING_H
 #define KALPIS_BASE_SIBLING_H
@@ -13,15 +14,17 @@
 #include <sys/types.h>
 
 struct sibling {
-	pid_t pid;      /* 0: none */
-	int fd;         /* our end, which never blocks */
+	pid_t pid;      /* 0 if no child is running */
+	int fd;         /* our end of the socket; non-blocking */
 };
 
-/* The file of a program beside this very one, wherever that was installed.  ST_NOT_FOUND. */
+/* Builds the path of the program `name` in the running executable's folder.  Returns ST_NOT_FOUND
+ * if that folder cannot be determined. */
 MUST_USE enum status sibling_path(char out[static LIMIT_PATH_BYTES], const char *name);
-/* argv[0] is its name.  ST_NOT_FOUND: it is not there; ST_IO, ST_NO_MEMORY. */
+/* Starts the program argv[0].  Returns ST_NOT_FOUND if it cannot be run, or ST_IO or
+ * ST_NO_MEMORY. */
 MUST_USE enum status sibling_start(struct sibling *out, const char *const argv[]);
-/* End it at once, whatever it does.  Harmless for one that was never started. */
+/* Kills the child and waits for it.  Does nothing if it was never started. */
 void sibling_end(struct sibling *s);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * sibling_path.c: locates a program next to this one. It is separate from sibling.c so that the
+ * sibling_path.c: locates a program next to this one.  It is separate from sibling.c so that the
  * offline tools can use it without importing a socket call.
  */
 #include "common/base/sibling.h"

@@ -1,5 +1,6 @@
 /*
- * sink.c: keeps what the reader does not take yet, up to a limit, and drops whole lines beyond it.
+ * sink.c: buffers the output that the reader has not accepted yet, and drops whole lines when the
+ * buffer is full.
  */
 #include "common/base/sink.h"
 
@@ -19,8 +20,9 @@ static bool is_ready(int fd, int wait_ms)
 }
 
 /*
- * A terminal may take a part and then wait, so it is told not to.  It shares that with the shell
- * and the other programs there, and is told so for this moment only.
+ * Writes without blocking.  A terminal can accept part of the data and then block, even after poll,
+ * so O_NONBLOCK is needed.  The flag is shared with the shell and other programs on the terminal,
+ * so it is set only for this one write.
  */
 static ssize_t write_now(int fd, const char *p, size_t len)
 {
@@ -89,7 +91,7 @@ void sink_end(struct sink *s, unsigned int wait_ms)
 	}
 }
 
-/* --- a stream -------------------------------------------------------------------------------- */
+/* --- stdio stream ---------------------------------------------------------------------------- */
 
 static ssize_t stream_write(void *cookie, const char *p, size_t len)
 {

@@ -1,10 +1,11 @@
 /*
- * sink.h: lines for a terminal, pipe or journal, of a program that must not wait for its readers.
+ * sink.h: non-blocking line output to a terminal, pipe or journal, for programs that must not wait
+ * for the reader.
  *
- * A terminal stops reading when somebody presses Ctrl-S or selects text there.  What it does not
- * take waits here; when there is no more room whole lines are dropped and counted.
+ * A terminal stops reading when the user presses Ctrl-S or selects text.  Unwritten output is then
+ * buffered here.  When the buffer is full, whole lines are dropped and counted.
  *
- * Invariant: lines come out whole and in order, and but for sink_end nothing here waits.
+ * Invariant: lines are written whole and in order, and only sink_end blocks.
  */
 #ifndef KALPIS_BASE_SINK_H
 #define KALPIS_BASE_SINK_H
@@ -17,25 +18,25 @@
 enum { SINK_BYTES = 64 << 10 };
 
 struct sink {
-	int fd;                       /* below 0: nobody reads */
-	bool failed;                  /* it was closed at the other end, say: nobody reads any more */
-	uint64_t dropped;             /* lines; whoever has told of them sets it to 0 */
+	int fd;                       /* if negative, output is discarded */
+	bool failed;                  /* a write failed (e.g. EPIPE); output is now discarded */
+	uint64_t dropped;             /* lines dropped; the caller resets it after reporting */
 	size_t len;
 	char waiting[SINK_BYTES];
 };
 
-/* Whole lines.  false: they were dropped. */
+/* Queues whole lines and tries to write them.  Returns false if they were dropped. */
 bool sink_put(struct sink *s, const char *lines, size_t len);
-/* Would so many bytes have room now? */
+/* Would len more bytes fit in the buffer? */
 bool sink_has_room(const struct sink *s, size_t len);
-/* Pass on what the reader takes now. */
+/* Writes as much buffered output as is possible without blocking. */
 void sink_flush(struct sink *s);
-/* The same at the end of the program, which may take so long. */
+/* Flushes the buffer at program exit, waiting for at most wait_ms. */
 void sink_end(struct sink *s, unsigned int wait_ms);
 
 /*
- * A stream whose lines go there; what does not end in a newline stays in the stream.  NULL: there
- * is no memory.  It fails as a stream does when nobody reads any more.
+ * Returns a line-buffered stdio stream that writes to s, or NULL if memory runs out.  Once s has
+ * failed, writes to the stream fail with EPIPE.
  */
 FILE *sink_stream(struct sink *s);
 
