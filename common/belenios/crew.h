@@ -1,8 +1,8 @@
 /*
- * crew.h: the same work on many things, on several threads.
+ * crew.h: a parallel for loop, which runs one function for many indices on several threads.
  *
- * Invariant: whatever the number of threads, the failure that is reported is the one of the lowest
- * index, so two runs say the same.
+ * Invariant: the failure reported is always the one with the lowest index, so the result does not
+ * depend on the number of threads.
  */
 #ifndef KALPIS_BELENIOS_CREW_H
 #define KALPIS_BELENIOS_CREW_H
@@ -14,7 +14,7 @@
 
 enum { CREW_THREADS_MAX = 64, CREW_NOTE_BYTES = 160 };
 
-/* What failed, for who reports it. */
+/* Describes a failure, for the caller to report. */
 struct crew_note {
 	size_t index;
 	int check;
@@ -22,14 +22,16 @@ struct crew_note {
 	char text[CREW_NOTE_BYTES];
 };
 
-/* Work on index; worker, below the number of threads, says whose scratch is used.  A failure fills
- * note (but index and st). */
+/* Processes one index.  worker is the thread's number, from 0, for selecting per-thread scratch
+ * space.  On failure, fill in note->check and note->text; crew_run sets index and st. */
 typedef enum status crew_work(void *ctx, size_t worker, size_t index, struct crew_note *note);
 
-/* How many threads serve best: as many as wanted; 0: one for each processor. */
+/* Returns the number of threads to use: `wanted`, or one per CPU if that is 0, up to
+ * CREW_THREADS_MAX. */
 size_t crew_threads(uint64_t wanted);
 
-/* 1..CREW_THREADS_MAX threads over 0..count-1.  ST_OK, or the failure of the lowest index. */
+/* Calls work for the indices 0 to count - 1, on 1 to CREW_THREADS_MAX threads.  Returns ST_OK, or
+ * the status of the failure with the lowest index. */
 MUST_USE enum status crew_run(size_t threads, size_t count, crew_work *work, void *ctx,
                               struct crew_note *note);
 

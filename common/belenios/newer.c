@@ -1,6 +1,5 @@
 /*
- * newer.c: looks whether a text has the form of today's, but with members or words that we do not
- * know.
+ * newer.c: detects well-formed Belenios JSON with member names that this program does not know.
  */
 #include "common/belenios/newer.h"
 
@@ -8,7 +7,7 @@
 
 #include <string.h>
 
-/* Of every object that we read. */
+/* The member names of all the objects that we decode. */
 static const char *const NAMES[] = {
 	"administrator", "alpha", "answers", "beta", "blank", "blank_proof", "certs", "challenge",
 	"choices", "coefexps", "context", "credential", "credential_authority", "credentials",

@@ -1,9 +1,9 @@
 /*
- * newer.h: is a text of Belenios false, or only newer than we are (belenios.md, "Versions")?
+ * newer.h: distinguishes malformed Belenios JSON from JSON written by a newer version of Belenios
+ * (belenios.md, "Versions").
  *
- * Whoever changes a text without care breaks its one form.  A later version of Belenios keeps that
- * form and says more in it, under names that we do not have.  Of such a text we can say nothing:
- * neither that it is false nor that it is right.
+ * A careless edit usually breaks Belenios's canonical JSON form.  A newer version keeps that form
+ * but adds members that we do not know.  Such input can be neither accepted nor declared invalid.
  */
 #ifndef KALPIS_BELENIOS_NEWER_H
 #define KALPIS_BELENIOS_NEWER_H
@@ -13,8 +13,9 @@
 #include <stddef.h>
 
 /*
- * Why a decoder refused a text: st itself; but in the place of ST_FORMAT ST_VERSION, when the text
- * has the one form of Belenios's JSON and a member whose name we do not know.
+ * Refines the status st with which a decoder rejected these bytes.  Returns ST_VERSION if st is
+ * ST_FORMAT and the bytes are canonical Belenios JSON with an unknown member name.  Otherwise
+ * returns st.
  */
 MUST_USE enum status newer_reason(enum status st, const void *bytes, size_t len);
 

@@ -1,5 +1,6 @@
 /*
- * trustees_check.c: what trustees prove and sign; see setup.h, "trustees".
+ * trustees_check.c: verifies the keys, proofs and signatures of a Belenios election's trustees. The
+ * functions are declared in setup.h, under "trustees".
  */
 #include "common/belenios/encode.h"
 #include "crypto/belenios/spelling.h"
@@ -18,7 +19,8 @@ static enum status check_signed(const struct bel_election *e, const struct eleme
 	return belenios_message_check_var(e->g, key, s->message, s->len, &s->signature);
 }
 
-/* Coefficients of the highest power add up to nothing: fewer than the threshold can decrypt. */
+/* Do the highest-degree coefficients sum to zero?  If so, the joint polynomial has a lower degree,
+ * and fewer trustees than the threshold can decrypt. */
 static bool has_lower_threshold(const struct bel_trustees *t, const struct bel_election *e,
                                 const struct bel_item *item)
 {
@@ -31,7 +33,8 @@ static bool has_lower_threshold(const struct bel_trustees *t, const struct bel_e
 	return group_is_identity(e->g, &sum);
 }
 
-/* Is it said that each of the two can decrypt alone, and for the other?  Then they have one key. */
+/* Are trustees a and b in the same group with threshold 1?  Then their keys are legitimately
+ * equal. */
 static bool are_one(const struct bel_trustees *t, size_t a, size_t b)
 {
 	for (size_t i = 0; i < t->items_len; i++) {
@@ -54,7 +57,7 @@ static bool has_twin_keys(const struct bel_trustees *t, const struct group *g, s
 	return false;
 }
 
-/* The same certificate twice, or another with its key. */
+/* Do two certificates in this group have the same verification key?  *second is the later one. */
 static bool has_twin_certs(const struct bel_trustees *t, const struct group *g,
                            const struct bel_item *item, size_t *second)
 {
@@ -76,19 +79,19 @@ enum status bel_twins_check(const struct bel_trustees *t, const struct bel_elect
 	return ST_OK;
 }
 
-/* Is the certificate of this trustee, among so many, of whom so many decrypt? */
+/* Does the certificate's context state this trustee's index, and the group's size and threshold? */
 static bool is_context(const struct bel_context *c, const struct bel_item *item, size_t index)
 {
 	return c->size == item->count && c->threshold == item->threshold && c->index == index + 1;
 }
 
-/* Room for the text that each of them signs about all certificates. */
+/* A buffer for the message that each trustee signs over all the certificates. */
 struct certs_text {
 	uint8_t *bytes;
 	size_t room;
 };
 
-/* What newer versions of Belenios write about a trustee, as far as it is there. */
+/* Checks the fields that newer Belenios versions add for a trustee, if they are present. */
 static enum status check_newer(const struct bel_trustees *t, const struct group *g,
                                const struct bel_item *item, size_t index,
                                const struct certs_text *text)
@@ -150,7 +153,8 @@ enum status bel_pedersen_check(const struct bel_trustees *t, const struct bel_el
 	return st == ST_OK && item->has_contexts && !item->has_signatures ? ST_INCOMPLETE : st;
 }
 
-/* What one item contributes: its key, or the sum of its trustees' first coefficients. */
+/* Computes one item's contribution to the election public key: a single trustee's key, or the sum
+ * of a threshold group's constant-term commitments. */
 static void subkey_of(struct element *out, const struct bel_trustees *t,
                       const struct bel_election *e, const struct bel_item *item)
 {
