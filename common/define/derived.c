@@ -1,5 +1,5 @@
 /*
- * derived.c: see derived.h.  The derivation is that of protocol-ballotproof.md 3.1.
+ * derived.c: hashes an election's id to group elements, as in protocol-ballotproof.md 3.1.
  */
 #include "common/define/derived.h"
 

@@ -9,9 +9,11 @@
 
 #include "common/define/manifest.h"
 
-/* A: the element that the trustees raise to the secret key to seed the STV lot. */
+/* Derives the element A that the trustees raise to the secret key, to seed the lot that breaks STV
+ * ties. */
 MUST_USE enum status derived_lot_base(struct element *out, const struct manifest *m);
-/* The credential of a vacant place for a late voter; index counts from 0. */
+/* Derives the placeholder credential of a roll entry reserved for a late voter.  index counts from
+ * 0. */
 MUST_USE enum status derived_vacant_key(struct element *out, const struct manifest *m,
                                         uint32_t index);
 

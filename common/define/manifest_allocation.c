@@ -2,8 +2,9 @@
  * manifest_allocation.c: loads the categories, budget, minimum of votes and party lists of a
  * contest (docs/spec/outcomes.md §3 to §5, §7).
  *
- * Invariant: what is loaded can be met and is what common/audit/allocation.h assumes: minimums fit
- * the seats and overlap no other category, and lists partition the options.
+ * Invariant: a loaded rule is satisfiable, and meets the assumptions of common/audit/allocation.h.
+ * The minimums fit in the seats, a category with a minimum overlaps no other, and the lists
+ * partition the options.
  */
 #include "common/define/manifest_load.h"
 
@@ -14,7 +15,7 @@ const char *const RULE_OVERRUN[] = { "skip", "stop", NULL };
 
 static const char *const SUBSET_KEYS[] = { "id", "name", "options", NULL };
 
-/* An optional number: *out is `absent` where the key is missing. */
+/* Loads an optional number.  If the key is missing, sets *out to `absent`. */
 static enum status load_optional(uint32_t *out, const struct jnode *at, const char *key,
                                  uint32_t min, uint32_t max, uint32_t absent)
 {
@@ -24,7 +25,7 @@ static enum status load_optional(uint32_t *out, const struct jnode *at, const ch
 	return node.json == NULL ? ST_OK : jnode_uint(&node, out, min, max);
 }
 
-/* The id, name and options of category or list number `index`. */
+/* Loads the id, name and options of category or list number `index`. */
 static enum status load_subset(struct manifest_box *box, struct manifest_subset *all, size_t index,
                                bool has[static LIMIT_OPTIONS], const struct manifest_contest *c,
                                const struct jnode *at)
@@ -86,7 +87,8 @@ static enum status load_bounds(struct outcome_category *out, const struct manife
 	return ST_OK;
 }
 
-/* Else a candidate could take a reserved seat by filling a cap shared with its claimant. */
+/* A category with a minimum must not overlap another.  Otherwise other winners could fill the
+ * second category's cap and so block the candidates for a reserved seat. */
 static enum status check_overlap(const struct manifest_contest *c, size_t last,
                                  const struct jnode *at)
 {
@@ -191,7 +193,7 @@ static enum status load_list(struct manifest_box *box, struct manifest_contest *
 	return ST_OK;
 }
 
-/* Panachage: the options are candidates, each on exactly one list. */
+/* Loads open lists (panachage): the options are candidates, each on exactly one list. */
 static enum status load_lists(struct manifest_box *box, struct manifest_contest *c,
                               const struct jnode *lists)
 {
@@ -220,7 +222,8 @@ static enum status load_lists(struct manifest_box *box, struct manifest_contest 
 	return ST_OK;
 }
 
-/* lists: the options of the contest, or its "lists". */
+/* Loads each list's size.  lists is the contest's "options" for closed lists, otherwise its
+ * "lists". */
 static enum status load_sizes(struct manifest_box *box, struct outcome_apportion *how,
                               const struct jnode *lists)
 {
@@ -264,7 +267,7 @@ static enum status load_apportion(struct manifest_box *box, struct manifest_cont
 	return st == ST_OK ? load_sizes(box, how, lists.json != NULL ? &lists : options) : st;
 }
 
-/* --- which rules go together (outcomes.md 7.1) ------------------------------------------------ */
+/* --- allowed combinations of rules (outcomes.md 7.1) ------------------------------------------ */
 
 static enum status check_rule_fits(const struct manifest_contest *c, const struct jnode *contest,
                                    const char *key)

@@ -1,8 +1,8 @@
 /*
- * manifest_day.c: how votes are added up, the hours, and who reads the archive (formats-files.md
- * §2).
+ * manifest_day.c: loads the manifest's settings for counting and weights, opening hours, card
+ * changes, the consensus engine and access to the archive (formats-files.md §2).
  *
- * Invariant: in format 1 every contest is counted by weight and `day` is zero.
+ * Invariant: in format 1, every contest is counted by weight and `day` is all zero.
  */
 #include "common/define/manifest_load.h"
 
@@ -11,7 +11,7 @@
 enum { FINISH_MINUTES_MAX = 1440, ARCHIVE_DAYS_MAX = 36500, CARD_CHANGES_MAX = 10000,
        DECIMALS_MAX = 6, EACH_MAX_2 = 100, DKG_MINUTES_MIN = 60 };
 
-/* How nodes may agree; elections of format 1 do by the first. */
+/* The supported consensus engines.  Format 1 always uses the first. */
 static const char *const ENGINES[] = { "kalpis", "cometbft", NULL };
 static const char *const CHANGE_KEYS[] = { "lost", "proxy_given", "proxy_withdrawn", NULL };
 
@@ -95,7 +95,8 @@ static uint16_t root_of(const struct manifest *m, uint16_t unit)
 	return unit;
 }
 
-/* Else two remainders could be too small to publish, and would be joined to nothing. */
+/* All districts that vote on a contest must merge into one root.  Otherwise several groups of
+ * ballots could each be too small to publish, with nothing left to merge them into. */
 static enum status check_one_root(const struct manifest *m, const struct jnode *root)
 {
 	struct jnode list = jnode_child(root, "contests");
@@ -121,7 +122,7 @@ static enum status check_one_root(const struct manifest *m, const struct jnode *
 	return ST_OK;
 }
 
-/* --- the day ------------------------------------------------------------------------------- */
+/* --- times, card changes and consensus engine ---------------------------------------------- */
 
 static enum status load_number(uint32_t *out, const struct jnode *parent, const char *key,
                                uint32_t max)
@@ -172,7 +173,7 @@ bool manifest_is_usual_engine(const struct manifest *m)
 	return strcmp(m->engine, ENGINES[0]) == 0;
 }
 
-/* NULL: there is none of this name. */
+/* Returns the static copy of an engine's name, or NULL if it is not supported. */
 static const char *find_engine(const char *name)
 {
 	for (size_t i = 0; ENGINES[i] != NULL; i++)
@@ -241,7 +242,8 @@ enum status load_day(struct manifest_box *box, const struct jnode *root)
 		return jnode_refuse(&minutes, ST_DEFINITION,
 		                    "trustees must be given at least %d minutes to respond, unless this is "
 		                    "a rehearsal", DKG_MINUTES_MIN);
-	if ((st = jnode_string(&engine, &name, LIMIT_ID_BYTES)) != ST_OK ||   /* load_known knows it */
+	if ((st = jnode_string(&engine, &name, LIMIT_ID_BYTES)) != ST_OK ||   /* checked by
+	                                                                       * load_known */
 	    (st = load_choice(&who, root, "archive_readers", readers)) != ST_OK ||
 	    (st = load_number(&d->archive_days, root, "archive_days", ARCHIVE_DAYS_MAX)) != ST_OK ||
 	    (st = load_number(&d->finish_minutes, root, "finish_minutes",
@@ -250,6 +252,6 @@ enum status load_day(struct manifest_box *box, const struct jnode *root)
 	    (st = load_card_changes(box, root)) != ST_OK)
 		return st;
 	box->m.engine = find_engine(name);
-	d->archive_readers = (enum manifest_readers)who;   /* in the order of the words */
+	d->archive_readers = (enum manifest_readers)who;   /* readers[] is in enum order */
 	return check_one_root(&box->m, root);
 }

@@ -2,8 +2,8 @@
  * manifest_details.c: loads the description and link of a contest or an option
  * (docs/spec/outcomes.md §9).
  *
- * Invariant: a link holds no quotation mark, space, angle bracket, user name or port, so the text
- * between "https://" and the next slash is the host that a browser would contact.
+ * Invariant: a link contains no quotation mark, space, angle bracket, user name or port, so the
+ * text between "https://" and the next slash is the host that a browser would contact.
  */
 #include "common/define/manifest_load.h"
 

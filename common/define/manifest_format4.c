@@ -1,10 +1,10 @@
 /*
- * manifest_format4.c: the keys that format 4 adds, and loading those of the election as a whole
+ * manifest_format4.c: lists the JSON keys that format 4 adds, and loads the election-wide ones
  * (docs/spec/protocol.md 7.18 to 7.23, C1).
  *
- * To add a key, put it into one of the four lists below.  That makes it optional in format 4,
- * refuses it in earlier formats and with Belenios suites, and makes a definition that uses it
- * without naming a format one of format 4.
+ * To add a key, put it in one of the four lists below.  It is then optional in format 4, and
+ * refused in earlier formats and with Belenios suites.  A definition that uses it and names no
+ * format gets format 4.
  */
 #include "common/define/manifest_load.h"
 
@@ -17,7 +17,7 @@
 
 const char *const FORMAT4_ELECTION_KEYS[] = { "closing", "remote", NULL };
 const char *const FORMAT4_CARD_CHANGE_KEYS[] = { "added", NULL };
-const char *const FORMAT4_CONTEST_KEYS[] = {   /* of every type of contest */
+const char *const FORMAT4_CONTEST_KEYS[] = {   /* for every type of contest */
 	"apportion", "budget", "categories", "description", "link", "min_votes", NULL
 };
 const char *const FORMAT4_OPTION_KEYS[] = { "cost", "description", "link", "size", NULL };
@@ -107,7 +107,7 @@ bool load_find_format4_key(char path[static REFUSAL_PATH_BYTES], const struct jn
 
 /* --- remote voting (protocol.md 7.22) --------------------------------------------------------- */
 
-/* The length of "https://" or "http://" at the start of text, or 0. */
+/* Returns the length of "https://" or "http://" at the start of text, or 0. */
 static size_t scheme_len(const char *text, size_t len)
 {
 	static const char *const schemes[] = { "https://", "http://" };
@@ -118,7 +118,7 @@ static size_t scheme_len(const char *text, size_t len)
 	return 0;
 }
 
-/* [a-z0-9.-]+(:[1-9][0-9]{0,4})? */
+/* Does text match [a-z0-9.-]+(:[1-9][0-9]{0,4})? in full? */
 static bool is_host_and_port(const char *text)
 {
 	const char *port = text + strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789.-");

@@ -1,6 +1,6 @@
 /*
- * manifest_keys.c: which keys a manifest and its contests have, in each format (formats-files.md
- * §2).  What only older formats have is here alone.
+ * manifest_keys.c: the required and optional JSON keys of a manifest and its contests, for each
+ * format (formats-files.md §2).  The key lists of older formats appear only here.
  */
 #include "common/define/manifest_load.h"
 
@@ -36,7 +36,7 @@ struct manifest_keys load_keys(enum manifest_format format)
 	case MANIFEST_FORMAT_2:
 		return (struct manifest_keys){ ROOT, ROOT_MORE, SECOND_CONTEST_MORE };
 	case MANIFEST_FORMAT_3:
-	case MANIFEST_FORMAT_4:   /* its own keys: manifest_format4.c */
+	case MANIFEST_FORMAT_4:   /* its additional keys are in manifest_format4.c */
 		break;
 	}
 	return (struct manifest_keys){ ROOT, ROOT_MORE, CONTEST_MORE };

@@ -1,8 +1,8 @@
 /*
- * manifest_outcome.c: who is elected, and in which order options stand (formats-files.md 2.11,
- * 2.12).
+ * manifest_outcome.c: loads a contest's rule for who is elected, and the order in which its options
+ * are shown (formats-files.md 2.11, 2.12).
  *
- * Invariant: where nothing is needed nothing is said of an outcome.
+ * Invariant: an unranked contest without the key "needed" has no outcome rule.
  */
 #include "common/define/manifest_load.h"
 
@@ -10,7 +10,7 @@ const char *const RULE_METHOD[] = { "stv", "schulze", "borda", NULL };
 const char *const RULE_NEEDED[] = { "most", "half", "two-thirds", "three-quarters", NULL };
 const char *const RULE_NEEDED_OF[] = { "votes", "ballots", "cards", "roll", NULL };
 
-/* These stand only beside "needed". */
+/* Refuses the keys that are allowed only together with "needed". */
 static enum status refuse_alone(const struct jnode *at)
 {
 	static const char *const beside[] = { "needed_of", "seats", "tie", "quorum" };
@@ -26,7 +26,8 @@ static enum status refuse_alone(const struct jnode *at)
 	return ST_OK;
 }
 
-/* Of what a part is needed.  The most votes are a part of nothing. */
+/* Loads "needed_of", the total that a required majority is a fraction of.  It does not apply when
+ * the most votes win. */
 static enum status load_of(struct manifest_contest *c, const struct jnode *at)
 {
 	struct jnode needed = jnode_child(at, "needed"), node = jnode_child(at, "needed_of");

@@ -1,8 +1,10 @@
 /*
- * manifest_ranked.c: contests in which voters put the options in order (docs/spec/ranked.md §4).
+ * manifest_ranked.c: loads ranked contests (docs/spec/ranked.md §4).
  *
- * Invariant: the choices of such a contest are its rankings, in the order of their numbers, without
- * the empty one, which is the blank vote.  Where these are many a ballot holds the number itself.
+ * A ballot encodes a ranking in one of three ways.  Schulze and Borda contests have one ciphertext
+ * per ordered pair of options.  STV contests with few possible rankings have one ciphertext per
+ * ranking, in index order; the empty ranking is the blank vote.  With more rankings, the ballot
+ * encrypts the ranking as numbers, which the trustees mix.
  */
 #include "common/define/manifest_load.h"
 #include "common/define/ranking.h"
@@ -25,13 +27,13 @@ enum status load_known_rule(const struct jnode *contest)
 	for (size_t i = 0; rule != NULL && RULE_METHOD[i] != NULL; i++)
 		if (strcmp(rule, RULE_METHOD[i]) == 0)
 			return ST_OK;
-	return rule == NULL ? ST_OK :   /* no rule at all is judged later */
+	return rule == NULL ? ST_OK :   /* a missing rule is reported later */
 	       jnode_refuse(&node, ST_VERSION, "the rule \"%s\" is not supported: use \"%s\", \"%s\" "
 	                    "or \"%s\"", rule, RULE_METHOD[RULE_STV],
 	                    RULE_METHOD[RULE_SCHULZE], RULE_METHOD[RULE_BORDA]);
 }
 
-/* "ada>ben" and "1 Ada, 2 Ben", in each language. */
+/* Gives a ranking its id ("ada>ben") and its name in each language ("1 Ada, 2 Ben"). */
 static enum status name_ranking(const struct manifest *m, struct manifest_option *out,
                                 const struct manifest_contest *c, const struct ranking *r)
 {
@@ -54,7 +56,7 @@ static enum status name_ranking(const struct manifest *m, struct manifest_option
 	return ST_OK;
 }
 
-/* "ada>ben" and "Ada > Ben": the first stands before the other. */
+/* Gives the pair "a is preferred to b" its id ("ada>ben") and its names ("Ada > Ben"). */
 static enum status name_pair(const struct manifest *m, struct manifest_option *out,
                              const struct manifest_option *a, const struct manifest_option *b)
 {
@@ -98,7 +100,7 @@ enum status name_choices(const struct manifest *m, const struct manifest_contest
 	return st;
 }
 
-/* One ciphertext for each, and one for the blank vote. */
+/* Sets up `count` choices, with one ciphertext for each and one for the blank vote. */
 static enum status load_choices(struct manifest_box *box, struct manifest_contest *c,
                                 uint32_t count)
 {
@@ -107,7 +109,8 @@ static enum status load_choices(struct manifest_box *box, struct manifest_contes
 	return c->choices == NULL ? ST_NO_MEMORY : name_choices(&box->m, c);
 }
 
-/* More rankings than sums: a ballot holds its ranking as numbers, which are mixed. */
+/* Sets up a contest with too many rankings for one ciphertext each.  A ballot then encrypts its
+ * ranking as numbers, and the trustees mix the ballots before decrypting them. */
 static enum status load_numbers(const struct manifest *m, struct manifest_contest *c,
                                 uint32_t count, const struct jnode *ranks)
 {
@@ -165,7 +168,8 @@ enum status load_ranked(struct manifest_box *box, struct manifest_contest *c,
 	c->min = 1;
 	c->each_max = 1;
 	c->blank = true;
-	/* The proof bounds places, not how many options have one (ranked.md 4.1). */
+	/* The ballot proof limits the range of ranks, but not how many options are ranked (ranked.md
+	 * 4.1). */
 	if (manifest_is_compared(c) && c->max + 1 < c->options_len)
 		return jnode_refuse(&ranks, ST_DEFINITION, "with the rule \"%s\" voters can always rank "
 		                    "every option: remove \"ranks\"", RULE_METHOD[rule]);

@@ -1,5 +1,6 @@
 /*
- * names.c: compares each name with its neighbours as a hurried voter would see them.
+ * names.c: rejects definitions with blank names, or with options whose names differ only in white
+ * space.
  */
 #include "common/define/names.h"
 
@@ -10,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- what a reader sees ---------------------------------------------------------------------- */
+/* --- comparing names ------------------------------------------------------------------------- */
 
 static bool is_white(uint32_t code)
 {
@@ -19,7 +20,8 @@ static bool is_white(uint32_t code)
 	       code == 0x3000;
 }
 
-/* The next code that is seen, ' ' for white space between words, 0 at the end.  *name moves on. */
+/* Returns the next code point and advances *name.  A run of white space between words is returned
+ * as one ' '.  Returns 0 at the end. */
 static uint32_t next_seen(const char **name)
 {
 	bool was_white = false;
@@ -69,9 +71,9 @@ bool names_are_alike(const char *one, const char *other)
 	return true;
 }
 
-/* --- a definition ---------------------------------------------------------------------------- */
+/* --- checking a definition ------------------------------------------------------------------- */
 
-/* A text in each language. */
+/* Checks that none of a text's translations is blank. */
 static enum status check_text(const struct jnode *at)
 {
 	const char *language;
@@ -122,7 +124,7 @@ static enum status check_options(const struct jnode *contest)
 	return st;
 }
 
-/* The member of each item of a list. */
+/* Applies check_text to `member` of each item in the list root[key]. */
 static enum status check_all(const struct jnode *root, const char *key, const char *member)
 {
 	struct jnode list = jnode_child(root, key);

@@ -1,8 +1,8 @@
 /*
- * names.h: names that voters can read and tell apart: what a new definition must have beyond what a
- * manifest must (formats-files.md 2.10).
+ * names.h: checks that the names and titles in a new definition are not blank, and that voters can
+ * tell a contest's options apart (formats-files.md 2.10).
  *
- * Manifests that were signed before keep what they say, so this is no rule of the chain.
+ * Manifests that are already signed must stay valid, so this check is not a consensus rule.
  */
 #ifndef KALPIS_DEFINE_NAMES_H
 #define KALPIS_DEFINE_NAMES_H
@@ -11,12 +11,13 @@
 
 #include <stdbool.h>
 
-/* Nothing but white space? */
+/* Is the name empty or only white space? */
 bool names_is_blank(const char *name);
-/* Do they look the same?  White space counts once, and at the ends not at all. */
+/* Are the names equal, after trimming white space and collapsing each run of it to one space? */
 bool names_are_alike(const char *one, const char *other);
 
-/* The text of a definition that definition_compile took.  ST_DEFINITION, ST_NO_MEMORY. */
+/* Checks the text of a definition that definition_compile has accepted.  Fails with ST_DEFINITION
+ * or ST_NO_MEMORY. */
 MUST_USE enum status names_check(struct refusal *why, const void *text, size_t len);
 
 #endif

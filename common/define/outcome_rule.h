@@ -14,29 +14,31 @@
 
 enum {
 	OUTCOME_CATEGORIES_MAX = 64,
-	OUTCOME_SEATS_MAX = 1000,          /* shared among lists; also the largest size of a list */
-	OUTCOME_UNBOUNDED = 0xffff,        /* a category without "max", a list without "size" */
+	OUTCOME_SEATS_MAX = 1000,          /* most seats shared among lists; also the largest list
+	                                    * size */
+	OUTCOME_UNBOUNDED = 0xffff,        /* stands for a missing category "max" or list "size" */
 	OUTCOME_THRESHOLD_MAX = 500,       /* per mille */
-	OUTCOME_DIVISOR_MIN = 10,          /* tenths */
+	OUTCOME_DIVISOR_MIN = 10,          /* in tenths */
 	OUTCOME_DIVISOR_MAX = 29
 };
-#define OUTCOME_AMOUNT_MAX UINT32_C(4000000000)   /* of a budget or a cost */
+#define OUTCOME_AMOUNT_MAX UINT32_C(4000000000)   /* largest budget or cost */
 
 /* The share of the votes that an option needs. */
 enum outcome_needed { NEEDED_MOST, NEEDED_HALF, NEEDED_TWO_THIRDS, NEEDED_THREE_QUARTERS };
 
-/* What that share is taken of. */
+/* The total that this share is a fraction of. */
 enum outcome_base {
 	BASE_VOTES,      /* ballots that are not blank */
 	BASE_BALLOTS,
-	BASE_CARDS,      /* cards handed out, known only in the room: between ballots and roll */
-	BASE_ROLL        /* the places on the roll that have the contest */
+	BASE_CARDS,      /* voting cards issued: not public, but between ballots and roll size */
+	BASE_ROLL        /* voters on the roll who are eligible for the contest */
 };
 
 /* How seats are shared among lists. */
 enum outcome_method { METHOD_NONE, METHOD_DHONDT, METHOD_SAINTE_LAGUE, METHOD_HARE };
 
-/* A cap or a minimum.  A category with min > 0 has no option in common with another. */
+/* A set of options with a minimum or maximum number of seats.  A category with min > 0 has no
+ * option in common with another. */
 struct outcome_category {
 	bool has[LIMIT_OPTIONS];
 	uint32_t min;
@@ -46,7 +48,7 @@ struct outcome_category {
 struct outcome_budget {
 	uint32_t amount;
 	bool stops_at_overrun;        /* the first project that does not fit ends the count */
-	const uint32_t *costs;        /* of each option */
+	const uint32_t *costs;        /* one per option */
 };
 
 struct outcome_apportion {
@@ -54,15 +56,15 @@ struct outcome_apportion {
 	uint32_t first_divisor;       /* Sainte-Laguë only, in tenths */
 	uint32_t threshold;           /* per mille */
 	uint16_t lists_len;
-	const uint32_t *sizes;        /* of each list */
-	const uint8_t *list_of;       /* each candidate's list; NULL: the options are the lists */
+	const uint32_t *sizes;        /* the most seats that each list can take */
+	const uint8_t *list_of;       /* each candidate's list; NULL if the options are the lists */
 };
 
 struct outcome_rule {
 	enum outcome_needed needed;
 	enum outcome_base base;
 	uint32_t seats;
-	uint32_t quorum;              /* ballots */
+	uint32_t quorum;              /* minimum number of ballots */
 	uint32_t min_votes;
 	uint16_t categories_len;
 	const struct outcome_category *categories;

@@ -1,11 +1,12 @@
 /*
- * ranking.c: the two encodings of a ranking (docs/spec/ranked.md §1).
+ * ranking.c: the two encodings of a ranking: as one index, or as a "long ranking" of several
+ * numbers in base options + 1 (docs/spec/ranked.md §1).
  */
 #include "common/define/ranking.h"
 
 #include <assert.h>
 
-enum { DIGITS = 5 };   /* ranks in one number of a long ranking */
+enum { DIGITS = 5 };   /* ranks per number in a long ranking */
 
 uint32_t ranking_count(unsigned int options, unsigned int ranks)
 {
@@ -13,7 +14,7 @@ uint32_t ranking_count(unsigned int options, unsigned int ranks)
 
 	if (ranks > options)
 		ranks = options;
-	/* S(n, k) = 1 + n * S(n - 1, k - 1), from the inside */
+	/* The count is S(options, ranks), where S(n, 0) = 1 and S(n, k) = 1 + n * S(n - 1, k - 1). */
 	for (unsigned int n = options - ranks + 1; n <= options; n++) {
 		count = 1 + n * count;
 		if (count > RANKING_MANY)

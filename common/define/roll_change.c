@@ -1,8 +1,9 @@
 /*
- * roll_change.c: a roll corrected before the polls open, and cards changed while they are
- * (protocol.md 7.4, 7.6): see roll.h.
+ * roll_change.c: applies corrections to the roll before the polls open, and replaces voting cards
+ * while they are open (protocol.md 7.4, 7.6).  The interface is in roll.h.
  *
- * Invariant: a changed roll is a new one; what looked at the old one may go on.
+ * Invariant: rolls are immutable.  A change creates a new roll, so users of the old one are not
+ * affected.
  */
 #include "common/define/roll_impl.h"
 
@@ -20,10 +21,10 @@ struct merge {
 	const uint8_t *struck, *added;
 	size_t struck_left, added_left, key_len;
 	uint8_t *out;
-	size_t out_len;          /* bytes */
+	size_t out_len;          /* in bytes */
 };
 
-/* One entry of the old roll: stays, unless it is the next that is struck. */
+/* Copies an entry of the old roll to the output, unless it is the next entry to be removed. */
 static void take_old(struct merge *m, const uint8_t *entry)
 {
 	if (m->struck_left > 0 && memcmp(m->struck, entry, m->key_len) == 0) {
@@ -43,7 +44,8 @@ static void take_added(struct merge *m)
 	m->added_left--;
 }
 
-/* ST_ROLL when something is left to be struck: it was not there. */
+/* Merges the sorted lists.  Returns ST_DUPLICATE if an added key is already on the roll, and
+ * ST_ROLL if a key to be removed is not. */
 static enum status merge_all(struct merge *m)
 {
 	for (uint32_t i = 0; i < m->old->count; i++) {
@@ -60,7 +62,7 @@ static enum status merge_all(struct merge *m)
 	return m->struck_left == 0 ? ST_OK : ST_ROLL;
 }
 
-/* As if it had come in chunks of the usual size. */
+/* Builds a roll from the entries, as if they had arrived in chunks of the maximum size. */
 static enum status assemble(struct roll **out, struct refusal *why, const struct manifest *m,
                             const uint8_t *entries, size_t len)
 {
@@ -100,9 +102,9 @@ enum status roll_correct(struct roll **out, struct refusal *why, const struct ro
 	return st;
 }
 
-/* --- cards ----------------------------------------------------------------------------------- */
+/* --- replaced cards -------------------------------------------------------------------------- */
 
-/* The card of one roll alone, without the older ones. */
+/* Looks up the replacement card for a roll index in r alone, not in r->older. */
 static const struct roll_card *find_at(const struct roll *r, uint32_t place)
 {
 	uint32_t low = 0, high = r->cards_len;
@@ -153,7 +155,7 @@ static const struct roll_card *find_key(const struct roll *r, const uint8_t *key
 	return NULL;
 }
 
-/* No key stands on the roll twice, one after the other. */
+/* Finds the newest card with this key.  It counts only if it has not been replaced in turn. */
 const struct roll_card *roll_card_of(const struct roll *r, const uint8_t *key)
 {
 	size_t key_len = group_element_len(r->manifest->suite);
@@ -171,7 +173,8 @@ static int compare_u64(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* Whom a fingerprint names must be one entry, struck cards included. */
+/* Is this fingerprint already in use?  It must identify one entry, so the fingerprints of replaced
+ * original cards count too. */
 static bool is_print_taken(const struct roll *r, uint64_t print)
 {
 	for (const struct roll *x = r; x != NULL; x = x->older)
@@ -195,7 +198,8 @@ static int compare_places(const void *a, const void *b, void *cards)
 	return (x > y) - (x < y);
 }
 
-/* The cards of old that are good still, but for those of r->older, into r. */
+/* Copies into r the cards of old that are still valid, except those that r reaches through
+ * r->older.  Then adds newest, if it is not NULL. */
 static void copy_cards(struct roll *r, const struct roll *old, const struct roll_card *newest)
 {
 	for (const struct roll *x = old; x != r->older; x = x->older)
@@ -208,8 +212,9 @@ static void copy_cards(struct roll *r, const struct roll *old, const struct roll
 }
 
 /*
- * Cards stay with an older roll as long as they are more than those that came after: so each is
- * copied a few times, and not at every change.
+ * Cards are stored in a chain of rolls of increasing size.  A new roll merges only the older rolls
+ * that are no larger than what it has collected so far, so each card is copied O(log n) times
+ * instead of at every change.
  */
 enum status roll_take_cards(struct roll *r, const struct roll *old, const struct roll_card *newest)
 {

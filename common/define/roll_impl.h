@@ -1,19 +1,21 @@
 /*
- * roll_impl.h: what the two files of the roll share.
+ * roll_impl.h: internal functions shared by roll.c, roll_change.c and roll_marshal.c.
  */
 #ifndef KALPIS_DEFINE_ROLL_IMPL_H
 #define KALPIS_DEFINE_ROLL_IMPL_H
 
 #include "common/define/roll.h"
 
-/* The card that was changed at a place, or that has a key; NULL: none. */
+/* These return the current replacement card at a roll index or with a given key, or NULL. */
 const struct roll_card *roll_card_at(const struct roll *r, uint32_t place);
 const struct roll_card *roll_card_of(const struct roll *r, const uint8_t *key);
-/* Into r, which has none yet, the cards of old and the newest one; or, where that is NULL, all that
- * are good still, so that r needs no older roll.  ST_NO_MEMORY. */
+/* Fills r's empty table of replacement cards from old's cards plus newest; r may refer to older
+ * rolls for some of them.  If newest is NULL, copies all valid cards, so that r needs no older
+ * roll.  Can fail with ST_NO_MEMORY. */
 MUST_USE enum status roll_take_cards(struct roll *r, const struct roll *old,
                                      const struct roll_card *newest);
-/* All entries are there: now roll_find may look for them.  ST_NO_MEMORY. */
+/* Builds the key-prefix index that roll_find uses.  Call it once all entries are present.  Can fail
+ * with ST_NO_MEMORY. */
 MUST_USE enum status roll_note_fronts(struct roll *r);
 
 #endif

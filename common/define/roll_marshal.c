@@ -17,7 +17,8 @@ static void pass_cards(struct roll *r, struct marshal *t)
 	r->cards_len = (uint32_t)cards;
 }
 
-/* A roll with changed cards borrows from others; what is read has all of its own. */
+/* A roll may share replacement cards with older rolls.  This writes them all, so that the roll read
+ * back is self-contained. */
 static void write_cards(const struct roll *r, struct marshal *t)
 {
 	struct roll all = *r;

@@ -1,6 +1,7 @@
 /*
- * rule_sentences.c: one plain sentence for each rule of docs/spec/outcomes.md, for those who sign
- * it and for the result.  voter-client/observer/page/src/rule_sentences.ts must say the same.
+ * rule_sentences.c: describes each rule of docs/spec/outcomes.md in one plain sentence, for the
+ * officials who sign the definition and for the result.
+ * voter-client/observer/page/src/rule_sentences.ts must produce the same sentences.
  */
 #include "common/define/rule_words.h"
 
@@ -12,7 +13,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Counts the sentences that are offered, and keeps the one that is wanted. */
+/* Selects one sentence from a sequence: offer() counts each sentence, and formats only the one with
+ * index `wanted`. */
 struct picker {
 	char *out;
 	unsigned int wanted, offered;
@@ -32,7 +34,7 @@ static void offer(struct picker *p, const char *format, ...)
 	va_end(args);
 }
 
-/* "5", "4.5" */
+/* Formats n tenths as a decimal number, such as "5" or "4.5". */
 static const char *tenths(char out[static DIGITS_TEXT], const char *tag, uint32_t n)
 {
 	return n % 10 == 0 ? digits_text(out, tag, n / 10, 0) : digits_text(out, tag, n, 1);
