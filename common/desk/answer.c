@@ -1,6 +1,6 @@
 /*
- * answer.c: forgives capitals, brackets, quotation marks and paths that were dragged into the
- * window.
+ * answer.c: parses answers leniently.  It ignores case, brackets and quotation marks in keywords,
+ * and unescapes paths that were dragged into the window.
  */
 #include "common/desk/answer.h"
 
@@ -17,9 +17,9 @@
 
 enum { QUESTION = 1024, WORD = 64 };
 
-/* --- a word ---------------------------------------------------------------------------------- */
+/* --- one keyword ----------------------------------------------------------------------------- */
 
-/* What stands in the last brackets of a text. */
+/* Copies the contents of the last pair of brackets in text. */
 static void find_word(char out[static WORD], const char *text)
 {
 	const char *from = strrchr(text, '[');
@@ -28,7 +28,7 @@ static void find_word(char out[static WORD], const char *text)
 	               from == NULL ? "" : from + 1);
 }
 
-/* A name that was filled in may have brackets of its own. */
+/* Removes the brackets around the last "[word]".  Others stay: they may be part of a name. */
 static void drop_brackets(char *question, const char *word)
 {
 	size_t len = strlen(word);
@@ -50,7 +50,8 @@ static bool is_same(const char *typed, const char *word)
 	return strcmp(one, other) == 0;
 }
 
-/* Somebody was quick: five words that sign stand on the screen, and everybody could read them. */
+/* If the user typed their secret words at a visible prompt, wipes the line, clears the screen,
+ * warns them and returns true. */
 static bool is_secret(char line[static TALK_LINE])
 {
 	if (!talk_is_secret(line))
@@ -95,7 +96,7 @@ enum status answer_word(bool *is_typed, const char *question, ...)
 	return st;
 }
 
-/* --- an order of names ----------------------------------------------------------------------- */
+/* --- ranked voting --------------------------------------------------------------------------- */
 
 enum { ORDER_LEAST = 3 };
 
@@ -133,11 +134,11 @@ enum status answer_compared(bool *is_compared, unsigned int names)
 	                   "compare candidates in pairs, type [compare]");
 }
 
-/* --- one of several words -------------------------------------------------------------------- */
+/* --- several keywords ------------------------------------------------------------------------ */
 
 enum { WORDS_MAX = 12 };
 
-/* What stands in each pair of brackets of a text.  Returns how many there are. */
+/* Copies the contents of each pair of brackets in text.  Returns how many there are. */
 static unsigned int find_words(char out[static WORDS_MAX][WORD], const char *text)
 {
 	unsigned int len = 0;
@@ -149,7 +150,7 @@ static unsigned int find_words(char out[static WORDS_MAX][WORD], const char *tex
 	return len;
 }
 
-/* Does the line begin with this word?  *rest: what stands behind it. */
+/* Does the line begin with this keyword?  Sets *rest to the text after it. */
 static bool begins(const char *line, const char *word, const char **rest)
 {
 	char first[WORD];
@@ -198,9 +199,9 @@ enum status answer_menu(unsigned int *which, char rest[static TALK_LINE], const 
 	return st;
 }
 
-/* --- the name of a file ---------------------------------------------------------------------- */
+/* --- file names ------------------------------------------------------------------------------ */
 
-/* 'It'\''s here', "It's here", It\'s\ here: as a shell reads one word. */
+/* Removes shell quoting in place, as in 'It'\''s here', "It's here" or It\'s\ here. */
 static void drop_quotes(char *line)
 {
 	char *to = line, mark = '\0';
@@ -217,7 +218,7 @@ static void drop_quotes(char *line)
 	*to = '\0';
 }
 
-/* file:///home/ada/My%20list.ods */
+/* Decodes a file URL, such as file:///home/ada/My%20list.ods, in place. */
 static void read_address(char *line)
 {
 	char *to = line;
@@ -237,7 +238,8 @@ static void read_address(char *line)
 	*to = '\0';
 }
 
-/* A relative name is one in this folder, unless that makes it too long. */
+/* Expands "~/", or prefixes a relative name with folder.  Does nothing if the result is too
+ * long. */
 static void put_into(char line[static TALK_LINE], const char *folder)
 {
 	char path[TALK_LINE];

@@ -1,8 +1,8 @@
 /*
- * answer.h: what people type at a desk, as people type it: a word that a question asks for, and the
- * name of a file.
+ * answer.h: reads keyword answers and file names in the guided workflows, tolerating the ways in
+ * which people type them.
  *
- * Invariant: what is neither Enter nor the word decides nothing.
+ * Invariant: only Enter or an offered keyword answers a question.  Any other input repeats it.
  */
 #ifndef KALPIS_DESK_ANSWER_H
 #define KALPIS_DESK_ANSWER_H
@@ -10,31 +10,31 @@
 #include "common/desk/talk.h"
 
 /*
- * A question with two answers: only Enter, or the word that stands [in brackets] in it, which are
- * not shown.  Capitals, accents and quotation marks do not matter, and the English word will do in
- * every language.  Whatever else is typed is asked for again.  ST_DENIED: somebody gave up.
+ * Asks a question whose two answers are Enter and the keyword given [in brackets] in its text.  The
+ * brackets are not displayed.  Case, accents and quotation marks are ignored, and the English
+ * keyword works in every language.  Returns ST_DENIED if the user aborts.
  */
 __attribute__((format(printf, 2, 3)))
 MUST_USE enum status answer_word(bool *is_typed, const char *question, ...);
 /*
- * The same with several words in brackets, in the same order in every language.  *which is the
- * place of the one that was typed, from 1; 0: only Enter.  rest: what stood behind it: "4" of
- * "change 4".
+ * Like answer_word, with several keywords, which must be in the same order in every translation.
+ * *which is the position, from 1, of the keyword typed, or 0 for Enter.  rest is the text after the
+ * keyword: "4" for "change 4".
  */
 __attribute__((format(printf, 3, 4)))
 MUST_USE enum status answer_menu(unsigned int *which, char rest[static TALK_LINE],
                                  const char *question, ...);
 
-/* Do voters choose some of so many names, or put them in order?  What the order means is told, and
- * what a buyer of votes could check.  With fewer than 3 names or more than most nobody is asked. */
+/* Asks whether voters choose candidates or rank them.  For ranking, it explains the count and the
+ * risk of vote buying.  With fewer than 3 or more than `most` names, it does not ask. */
 MUST_USE enum status answer_order(bool *is_order, unsigned int names, unsigned int most);
-/* Shall names that are put in order be compared, so that no order is published? */
+/* Asks whether a ranked contest is counted by pairwise comparison, which publishes no rankings. */
 MUST_USE enum status answer_compared(bool *is_compared, unsigned int names);
 
 /*
- * The name of a file as a file manager drops it into the window, or as it is pasted: quoted, with
- * backslashes, as file://, with ~.  A relative name is one in the folder `from`; NULL: in this one.
- * A name under which there is a file stays as it is.
+ * Converts a pasted or dragged-in file name to a path, in place.  Handles quotes, backslashes,
+ * file:// and ~.  A relative name is resolved against the folder `from`, unless that is NULL.  If a
+ * file exists under the name as typed, nothing is unescaped.
  */
 void answer_file(char line[static TALK_LINE], const char *from);
 

@@ -1,5 +1,6 @@
 /*
- * desk.c: an election is read, and what the chain has taken leaves the stick: see desk.h.
+ * desk.c: loads an election from the USB drive and the laptop's copy, verifies its chain, and
+ * discards the workflow files ("dockets") that the chain has made obsolete.
  */
 #include "common/desk/desk.h"
 
@@ -58,9 +59,9 @@ enum status desk_approval_write(const struct proposal *p, const struct approval 
 	return writer_end(&w, len);
 }
 
-/* --- what is not needed any more ------------------------------------------------------------- */
+/* --- discarding obsolete files --------------------------------------------------------------- */
 
-/* Would the chain take it as it stands? */
+/* Would the chain accept this transaction, now or once its time has come? */
 static bool is_welcome_tx(const struct desk *d, const struct usb_file *s)
 {
 	struct verdict verdict;
@@ -83,7 +84,8 @@ static bool is_welcome_approval(const struct desk *d, const struct usb_file *s)
 	       act_check(d->params, &a.proposal, &a.approval) == ST_OK;
 }
 
-/* The officer can change the ballot until all have signed. */
+/* A manifest signature is kept only while it matches the current manifest, which the officer can
+ * change until all trustees have signed. */
 static bool is_welcome_signature(const struct desk *d, const struct usb_file *s)
 {
 	const struct signable m = genesis_message(d->manifest);
@@ -151,7 +153,8 @@ static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t
 	chronicle_hear(ctx, a, tx);
 }
 
-/* *is_evidence: it does not hold, and nodes have signed it all the same. */
+/* Verifies archive c and, on success, makes it the current chain.  Sets *is_evidence if it is
+ * invalid although the nodes signed it. */
 static enum status check_chain(struct desk *d, const struct stick_chain *c, bool *is_evidence,
                                struct fault *fault)
 {
@@ -187,7 +190,8 @@ static enum status refuse_two(const struct stick_chain *a, const struct stick_ch
 	return ST_FORK;
 }
 
-/* Nodes stand behind this copy, too. */
+/* Did the nodes sign this copy?  True if it verifies, or if it fails with contradictory
+ * signatures. */
 static bool is_signed(const struct desk *d, const struct stick_chain *c)
 {
 	const struct audit_options o = { .fingerprint = d->manifest->election_id };
@@ -199,7 +203,8 @@ static bool is_signed(const struct desk *d, const struct stick_chain *c)
 	return holds || a.cause == CAUSE_CONTRADICTION;
 }
 
-/* The newest that holds; those below it must be its beginning, unless somebody changed them. */
+/* Selects the longest archive that verifies.  Every shorter one must be a prefix of it.  One that
+ * is not is a fork if the nodes signed it, and otherwise counts as a damaged file. */
 static enum status choose_chain(struct desk *d, struct fault *fault)
 {
 	const struct stick *s = &d->stick;
@@ -262,7 +267,7 @@ static bool is_renamed(const struct desk *d, enum desk_role role, unsigned int n
 	return p != NULL && card != NULL && strcmp(p->name, card->name) != 0;
 }
 
-/* Until the chain begins, addresses and names can change.  The manifest is then made again. */
+/* Addresses and names can change until the chain exists.  The manifest must then be made again. */
 static bool is_outdated(const struct desk *d)
 {
 	const struct manifest *m = d->manifest;
@@ -286,8 +291,9 @@ static void drop_ballot(struct desk *d)
 			d->stick.dockets[i].is_gone = true;
 }
 
-/* The officer can correct names until the chain begins.  A card with the old name is then made
- * again by its owner.  Other laptops still have copies of it, so each applies this rule. */
+/* The officer can correct names until the chain exists.  A public-key file ("card") with an old
+ * name is discarded, and its owner makes a new one.  Other laptops may still have copies of the old
+ * file, so every laptop applies this rule. */
 static void drop_renamed_cards(struct desk *d)
 {
 	struct card card;
@@ -353,7 +359,7 @@ static enum status read_both(struct desk *d, const char *root, const char *home,
 	return stick_read(&d->stick, folder, store, desk, fault);
 }
 
-/* Elections of which this laptop has a copy. */
+/* Lists the elections of which this laptop has a copy. */
 static size_t list_home(uint8_t desks[static STICK_DESKS_MAX][USB_FILE_DESK_BYTES],
                         const char *home)
 {

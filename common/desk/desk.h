@@ -1,8 +1,9 @@
 /*
- * desk.h: an election as it stands on the travelling stick: people, papers and chain, checked; and
- * who must do something next.
+ * desk.h: the state of a guided workflow (struct desk): an election as stored on the USB drive that
+ * officials pass around.  It loads and verifies the list of people, the workflow files ("dockets",
+ * see usb_file.h) and the chain, and determines who must act next.
  *
- * Invariant: whoever does what desk_awaits says, in any order, brings the election to its end.
+ * Invariant: if people act whenever desk_awaits says so, in any order, the election completes.
  */
 #ifndef KALPIS_DESK_DESK_H
 #define KALPIS_DESK_DESK_H
@@ -16,65 +17,67 @@
 enum { DESK_STEPS = 9 };
 
 struct desk {
-	char home[LIMIT_PATH_BYTES];     /* keys of this laptop, for this election alone */
+	char home[LIMIT_PATH_BYTES];     /* this laptop's folder for this election, with its keys */
 	struct people people;
 	struct stick stick;
-	struct manifest *manifest;       /* owned; NULL before there is one */
+	struct manifest *manifest;       /* owned; NULL until there is one */
 	bool has_chain;
 	struct stick_chain chain;
-	struct audit audit;              /* of the chain */
+	struct audit audit;              /* the result of verifying the chain */
 	struct chronicle chronicle;
 	const struct election_params *params;
 	struct due due;
-	struct person me;                /* who sits here; role 0: not known yet */
+	struct person me;                /* the current user; role is 0 until known */
 };
 
-/* The elections on this medium; of which this laptop has copies, where root is "".  How many. */
+/* Lists the elections on the drive mounted at root, or those that this laptop has copies of if root
+ * is "".  Returns how many. */
 size_t desk_list(uint8_t desks[static STICK_DESKS_MAX][USB_FILE_DESK_BYTES], const char *root,
                  const char *home);
 /*
- * Read everything of one of them.  root: a medium or share, in which the folder `kalpis` lies; "":
- * none, and the laptop's copy is enough.  home: where this laptop keeps what belongs to elections.
- * ST_FORK: two copies contradict each other.  desk_close in any case.
+ * Loads and verifies the election `which`.  root is the drive or network share that contains the
+ * folder `kalpis`, or "" to use only the laptop's copy.  home is the laptop's data folder.  Returns
+ * ST_FORK if two copies contradict each other.  Call desk_close even after a failure.
  */
 MUST_USE enum status desk_open(struct desk *d, const char *root, const char *home,
                                const uint8_t which[static USB_FILE_DESK_BYTES],
                                struct fault *fault);
-/* The same, but only who takes part: neither ballot nor chain. */
+/* Like desk_open, but loads only the list of people, not the manifest or the chain. */
 MUST_USE enum status desk_look(struct desk *d, const char *root, const char *home,
                                const uint8_t which[static USB_FILE_DESK_BYTES],
                                struct fault *fault);
-/* Another medium takes the place of the stick, which is lost or was taken out; "": none yet. */
+/* Switches to the drive at root, after the previous one was lost or unplugged.  "" means no
+ * drive. */
 MUST_USE enum status desk_move(struct desk *d, const char *root, struct fault *fault);
-/* An election that begins here.  people: the text of people.h. */
+/* Starts a new election.  people is a text in the format described in people.h. */
 MUST_USE enum status desk_begin(struct desk *d, const char *root, const char *home,
                                 const char *people, size_t len, struct fault *fault);
-/* The officer, who is me, says anew what the election is: until there is a chain.  Whoever has
- * signed the ballot signs again. */
+/* Replaces the list of people and the definition.  Only for the officer, and only until the chain
+ * exists.  The manifest and its signatures are discarded, so the trustees must sign again. */
 MUST_USE enum status desk_change(struct desk *d, const char *people, size_t len,
                                  struct fault *fault);
-/* A docket of mine. */
+/* Adds a workflow file with the current user as its author. */
 MUST_USE enum status desk_add(struct desk *d, enum usb_file_kind kind, const void *bytes,
                               size_t len, struct fault *fault);
-/* An archive that this program has made or fetched takes the place of the chain, unless it is of a
- * server that has not heard the newest blocks. */
+/* Verifies the archive at path and makes it the current chain.  Ignores an archive that is shorter
+ * than the current chain, as one from a lagging server is. */
 MUST_USE enum status desk_take_chain(struct desk *d, const char *path, struct fault *fault);
-/* Both copies are equal from now on. */
+/* Writes the current state to both the laptop's copy and the USB drive. */
 MUST_USE enum status desk_save(struct desk *d, struct fault *fault);
 void desk_close(struct desk *d);
 
-/* d->home/ROLE-NUMBER.key */
+/* Builds the path of a key file: d->home/ROLE-NUMBER.key. */
 MUST_USE enum status desk_key_path(const struct desk *d, enum desk_role role, unsigned int number,
                                    char out[static LIMIT_PATH_BYTES]);
 
 /* --- mixing (layers.c) ----------------------------------------------------------------------- */
 
-/* Is it a trustee's layer of mixing?  Then *tx is it. */
+/* Does the file hold a trustee's mix transaction?  If so, decodes it into *tx. */
 bool desk_is_layer(const struct usb_file *s, struct tx *tx);
 /*
- * Each trustee mixes what the one before has mixed, and the stick need not pass a server in
- * between: the layers that wait on it are checked and put upon the chain's state, as nodes will do;
- * those that are of no use leave the stick.  desk_lift takes as many blocks away again.
+ * Each trustee mixes the previous trustee's output.  So that the drive need not visit a server in
+ * between, desk_lay verifies the pending mix steps and applies them to the election's state as
+ * *blocks tentative blocks.  Unusable steps are marked for deletion.  desk_lift undoes the blocks.
  */
 MUST_USE enum status desk_lay(struct desk *d, unsigned int *blocks);
 void desk_lift(struct desk *d, unsigned int blocks);
@@ -83,45 +86,48 @@ void desk_lift(struct desk *d, unsigned int blocks);
 
 /* Has this person something to do now? */
 bool desk_awaits(const struct desk *d, const struct person *p);
-/* The same, but for what officials bring forward (motion.h). */
+/* Like desk_awaits, but ignores officials' ad hoc proposals (motion.h). */
 bool desk_awaits_step(const struct desk *d, const struct person *p);
-/* How many trustees but me can count, as far as the chain says? */
+/* Returns how many trustees other than the current user can still take part in decryption. */
 unsigned int desk_others(const struct desk *d);
-/* So many trustees must still take this step of the day, or open the sums; 0: none, or all must. */
+/* Returns how many more trustees must take the current step, if a threshold of them is enough for
+ * it (such as opening the polls or decrypting).  Otherwise returns 0. */
 unsigned int desk_lacks(const struct desk *d);
-/* Are the trustees who have not taken it enough, without me? */
+/* Can the other trustees complete the current step without the current user? */
 bool desk_goes_on_without_me(const struct desk *d);
-/* Has this trustee to try its part of the key before the polls open? */
+/* Must this trustee still confirm their secret share before the polls open? */
 bool desk_awaits_list(const struct desk *d, const struct person *p);
-/* Whose layer of mixing comes next, behind those on the stick; 0: nobody's. */
+/* Returns the trustee whose mix step comes next, after those already on the drive; 0 if none. */
 unsigned int desk_mixer(const struct desk *d);
-/* Do some trustees want others to mix anew, without the one whose layer comes next? */
+/* Has a trustee approved restarting the mix without the trustee whose turn it is? */
 bool desk_remixes(const struct desk *d);
-/* Who should get the stick from me; NULL: nobody is waited for. */
+/* Returns the person who should get the drive next, or NULL if nobody has anything to do. */
 const struct person *desk_next(const struct desk *d);
-/* 1 to DESK_STEPS; DESK_STEPS + 1: it is over. */
+/* Returns the current step, from 1 to DESK_STEPS, or DESK_STEPS + 1 if the election is over. */
 unsigned int desk_step(const struct desk *d);
-/* "signing", "sharing the key", ...  Static. */
+/* Returns a step's name, such as "signing".  Static and untranslated. */
 const char *desk_step_name(unsigned int step);
 
-/* Is the registrar to make the list of voters? */
+/* Does the registrar still have to create the roll? */
 bool desk_lacks_roll(const struct desk *d);
-/* Has this trustee's server got another address or key since the card or the ballot was made? */
+/* Has the address or key of this trustee's server changed since the trustee's public-key file or
+ * the manifest was made? */
 bool desk_has_moved(const struct desk *d, unsigned int trustee);
 /* Is there a transaction on the stick that the chain does not have yet? */
 bool desk_has_papers(const struct desk *d);
-/* Can a voting machine still come into the election? */
+/* Can a voting machine still be admitted to the election? */
 bool desk_takes_machines(const struct desk *d);
-/* Does this docket show the keys of one that is not in the election yet? */
+/* Does this file hold the public keys of a voting machine that is not admitted yet? */
 bool desk_is_new_machine(const struct desk *d, const struct stick_docket *s);
-/* Do some trustees want to go on without those who are silent in this step of the ceremony? */
+/* Has a trustee approved continuing the key ceremony without the trustees who have not
+ * responded? */
 bool desk_advances(const struct desk *d);
-/* How many trustees' approvals of this step, or transactions of this type, wait there. */
+/* Counts the trustees who have a transaction of this type, or an approval of one, on the drive. */
 unsigned int desk_count(const struct desk *d, enum tx_type type);
 
-/* A proposal and the approval of it that travels in one docket. */
+/* The contents of an approval file: a proposal, and one trustee's approval of it. */
 struct desk_approval {
-	struct proposal proposal;        /* borrows from the docket */
+	struct proposal proposal;        /* points into the file's bytes */
 	struct approval approval;
 };
 MUST_USE enum status desk_approval_read(struct desk_approval *out, const struct usb_file *s);

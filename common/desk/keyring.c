@@ -36,7 +36,8 @@ enum status keyring_take(struct keyring *s, struct fault *fault)
 	s->kind = kind_of(s->desk->me.role);
 	if (desk_key_path(s->desk, s->desk->me.role, s->desk->me.number, path) != ST_OK)
 		return fault_set(fault, ST_LIMIT, "the folder name is too long");
-	s->is_open = s->is_open && strcmp(path, s->path) == 0;   /* of the visit before */
+	s->is_open = s->is_open && strcmp(path, s->path) == 0;   /* stays unlocked if it is the same
+	                                                          * key */
 	memcpy(s->path, path, sizeof(path));
 	return ST_OK;
 }

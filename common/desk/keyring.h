@@ -1,8 +1,8 @@
 /*
  * keyring.h: an official's private key on this laptop, unlocked by five secret words, and its spare
- * copy on a separate USB drive.
+ * copy on a separate (red) USB drive.
  *
- * Invariant: no key is ever written beside the folder that travels.
+ * Invariant: a private key is never written to the (white) USB drive that officials pass around.
  */
 #ifndef KALPIS_DESK_KEYRING_H
 #define KALPIS_DESK_KEYRING_H
@@ -12,37 +12,39 @@
 
 struct keyring {
 	struct workflow flow;
-	struct desk *desk;               /* in meet */
-	const char *spare;               /* the red stick, where it was named */
+	struct desk *desk;               /* points into flow */
+	const char *spare;               /* folder of the spare drive, if given on the command line */
 	enum keyfile_kind kind;
-	char path[LIMIT_PATH_BYTES];     /* of the key file */
-	struct keyfile *key;             /* guarded; whole while is_open */
-	struct passphrase *words;        /* guarded: those that opened it */
+	char path[LIMIT_PATH_BYTES];     /* path of the key file */
+	struct keyfile *key;             /* in guarded memory; valid while is_open */
+	struct passphrase *words;        /* in guarded memory; the words that unlocked the key */
 	bool is_open;
-	uint64_t opened_ms;              /* on the clock of clock_mono_ms */
+	uint64_t opened_ms;              /* when it was unlocked, by clock_mono_ms */
 };
 
-/* Find and read the stick, as workflow_begin does.  keyring_end in any case. */
+/* Finds and reads the USB drive, like workflow_begin.  Call keyring_end even after a failure. */
 MUST_USE enum status keyring_begin(struct keyring *s, const struct workflow_options *o,
                                    struct fault *fault);
-/* Meet somebody of these roles, and find out where their key is. */
+/* Identifies the user among these roles, like workflow_who, and sets the path of their key. */
 MUST_USE enum status keyring_who(struct keyring *s, const enum desk_role *roles,
                                  struct fault *fault);
-/* The same for d->me, who is known already. */
+/* Sets the path of the key for s->desk->me, who is already identified. */
 MUST_USE enum status keyring_take(struct keyring *s, struct fault *fault);
-/* As workflow_end.  The key is forgotten unless s->meet.stays. */
+/* Like workflow_end.  Also wipes the key, unless s->flow.stays. */
 int keyring_end(struct keyring *s, enum status st, struct fault *fault);
-/* As workflow_again.  A key that was opened stays open for four hours, for what decides nothing. */
+/* Like workflow_again.  An unlocked key stays unlocked for four hours, for steps that need no
+ * consent. */
 MUST_USE enum status keyring_again(struct keyring *s, const struct workflow_options *o,
                                    struct fault *fault);
 
 bool keyring_has_key(const struct keyring *s);
-/* Five new words, a key sealed with them, and its spare copy.  suite: a trustee's, else NULL. */
+/* Generates five secret words and a key encrypted with them, and makes the spare copy.  suite is
+ * the group of a trustee's key, or NULL for other roles. */
 MUST_USE enum status keyring_new_key(struct keyring *s, const struct group *suite,
                                      struct fault *fault);
 /*
- * Say what for, ask for the five words, and open the key: the words are the signature.  ST_AGAIN:
- * only Enter was pressed, so nothing is agreed to.
+ * Prints what_for, asks for the five words and unlocks the key.  Typing the words is how the user
+ * consents.  Returns ST_AGAIN if they only press Enter, which means that they decline.
  */
 MUST_USE enum status keyring_open(struct keyring *s, const char *what_for, struct fault *fault);
 #define KEYRING_AGREE "To agree, type your five secret words. To stop, just press Enter."
@@ -50,20 +52,21 @@ MUST_USE enum status keyring_open(struct keyring *s, const char *what_for, struc
 /* --- the spare key (spare.c) ----------------------------------------------------------------- */
 
 MUST_USE enum status spare_make(const struct keyring *s, struct fault *fault);
-/* The copy is looked at, and made anew where it is missing or damaged. */
+/* Compares the spare copy with the key, and writes it again if it is missing or damaged. */
 MUST_USE enum status spare_test(const struct keyring *s, struct fault *fault);
-/* The laptop is lost: from now on this one works with the spare key.  ST_NOT_FOUND: it is lost
- * too. */
+/* Restores the key from the spare drive to this laptop, after the original laptop was lost. Returns
+ * ST_NOT_FOUND if the spare drive is lost too. */
 MUST_USE enum status spare_take(const struct keyring *s, struct fault *fault);
 /*
- * What this laptop alone has, sealed with the words that opened the key, beside the spare key.
- * Where there is no red stick today, it says so.
+ * Backs up data that exists only on this laptop to the spare drive, encrypted with the secret
+ * words.  If there is no spare drive, it warns the user and still returns ST_OK.
  */
 MUST_USE enum status spare_put(const struct keyring *s, const void *bytes, size_t len,
                                struct fault *fault);
-/* The same, read again; the caller frees *out.  ST_NOT_FOUND. */
+/* Reads and decrypts that backup.  The caller frees *out.  Returns ST_NOT_FOUND if there is
+ * none. */
 MUST_USE enum status spare_get(struct keyring *s, uint8_t **out, size_t *len, struct fault *fault);
-/* Did this key file come back from a red stick? */
+/* Was the key file at this path restored from a spare drive? */
 bool spare_is_used(const char *key);
 
 #endif

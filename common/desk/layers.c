@@ -1,7 +1,8 @@
 /*
- * layers.c: layers of mixing that wait on the stick, put upon the chain's state as nodes will do.
+ * layers.c: applies the mix steps ("layers") that are waiting on the USB drive to the election's
+ * state, as the nodes will do later.
  *
- * Invariant: what was put there is right, and desk_lift takes all of it away again.
+ * Invariant: only verified steps are applied, and desk_lift undoes all of them.
  */
 #include "common/desk/desk.h"
 
@@ -36,7 +37,7 @@ static size_t list_waiting(const struct desk *d, struct waiting *out)
 	return len;
 }
 
-/* In a block they stand by their ids. */
+/* Transactions in a block are sorted by id. */
 static int compare_ids(const void *pa, const void *pb)
 {
 	const struct waiting *a = pa, *b = pb;
@@ -44,7 +45,8 @@ static int compare_ids(const void *pa, const void *pb)
 	return memcmp(a->verdict.id, b->verdict.id, TX_ID_BYTES);
 }
 
-/* One layer of all lists, or what there is of it.  *has_more: another may follow. */
+/* Applies, as one tentative block, the waiting transactions that belong to the next mix step.  Sets
+ * *has_more if that completes the step and another one is due. */
 static enum status put_layer(struct election *e, struct waiting *w, size_t len, bool *has_more)
 {
 	const struct election_params *p = election_params(e);
@@ -55,7 +57,7 @@ static enum status put_layer(struct election *e, struct waiting *w, size_t len, 
 
 	for (size_t i = 0; i < len; i++)
 		if (!w[i].is_taken && election_check(p, &w[i].tx, &w[i].verdict) != ST_OK)
-			memset(&w[i].verdict, 0, sizeof(w[i].verdict));   /* of another layer, or false */
+			memset(&w[i].verdict, 0, sizeof(w[i].verdict));   /* invalid, or for another step */
 	params_unref(p);
 	qsort(w, len, sizeof(*w), compare_ids);
 	if ((st = election_begin(e, election_height(e) + 1, election_time(e))) != ST_OK)

@@ -1,6 +1,6 @@
 /*
- * memo.c: see memo.h.  1 if cards wait, else 0; then the hash with which each docket ends that was
- * taken back.
+ * memo.c: reads and writes an official's memo file.  Its first byte is 1 if voting cards are
+ * waiting to be printed, otherwise 0.  The SHA-256 checksum of each withdrawn file follows.
  */
 #include "common/desk/memo.h"
 
@@ -35,7 +35,7 @@ void memo_apply(struct desk *d)
 	}
 }
 
-/* The approval of one of my proposals, or the proposal itself. */
+/* Is the file one of the current user's proposals, or an approval of one? */
 static bool is_mine(const struct desk *d, const struct stick_docket *s)
 {
 	struct desk_approval a;

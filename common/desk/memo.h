@@ -1,20 +1,22 @@
 /*
- * memo.h: what registrar and officer note on the stick about their own papers: which they have
- * taken back, and that new cards wait to be printed.  A newer note takes the place of the older.
+ * memo.h: a note that the officer or the registrar keeps on the USB drive.  It lists the proposals
+ * that they have withdrawn, and says whether new voting cards are waiting to be printed.  A newer
+ * memo replaces the older one.
  *
- * Without it, a laptop that has a copy would bring back what was taken back.
+ * Without the memo, another laptop's copy would put withdrawn files back on the drive.
  */
 #ifndef KALPIS_DESK_MEMO_H
 #define KALPIS_DESK_MEMO_H
 
 #include "common/desk/desk.h"
 
-/* Whatever somebody has taken back is gone.  Called when the stick is read. */
+/* Marks all withdrawn files for deletion.  Called when the drive is read. */
 void memo_apply(struct desk *d);
-/* My motions that are on their way, and what trustees have said of them. */
+/* Withdraws the current user's pending proposals, and the trustees' approvals of them. */
 MUST_USE enum status memo_take_back(struct desk *d, struct fault *fault);
 
-/* The registrar wants the stick once the corrected list is in the election. */
+/* Are new voting cards waiting?  If so, the registrar needs the drive once the corrected roll is on
+ * the chain. */
 bool memo_has_cards(const struct desk *d);
 MUST_USE enum status memo_set_cards(struct desk *d, bool has_cards, struct fault *fault);
 

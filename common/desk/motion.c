@@ -1,5 +1,6 @@
 /*
- * motion.c: reads the papers of a motion, and says whose signature it still lacks.
+ * motion.c: reads officials' ad hoc proposals ("motions") from the USB drive, and determines whose
+ * signatures they still need.
  */
 #include "common/desk/motion.h"
 
@@ -8,16 +9,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- on the stick ---------------------------------------------------------------------------- */
+/* --- reading proposals ----------------------------------------------------------------------- */
 
-/* Steps of the day are prepared by whoever takes them: nobody brings them forward. */
+/* The regular steps, such as opening the polls, are not motions: the trustees who sign them also
+ * prepare them. */
 static bool is_motion(enum tx_type type)
 {
 	return type == TX_NOTICE || type == TX_DECISION || type == TX_EXTEND || type == TX_CANCEL ||
 	       type == TX_ROLL_CHANGE || type == TX_CARD_CHANGE;
 }
 
-/* The proposal, and its officials' signatures. */
+/* Decodes a proposal file.  Returns false unless it is a motion that the current phase allows. */
 static bool decode(struct proposal *out, const struct desk *d, const struct usb_file *s)
 {
 	return d->has_chain && s->kind == USB_FILE_PROPOSAL &&
@@ -26,7 +28,8 @@ static bool decode(struct proposal *out, const struct desk *d, const struct usb_
 	       check_is_of_phase(d->manifest, (enum tx_type)out->tx[0], d->params->phase);
 }
 
-/* The transaction of a paper, signed or not; *wire is the caller's to free.  False: it has none. */
+/* Extracts the transaction from a transaction file or a proposal file.  Returns false if there is
+ * none.  The caller frees *wire. */
 static bool open_paper(struct tx *tx, uint8_t **wire, const struct desk *d,
                        const struct stick_docket *s)
 {
@@ -40,7 +43,7 @@ static bool open_paper(struct tx *tx, uint8_t **wire, const struct desk *d,
 	return decode(&p, d, &s->is) && act_unsigned(tx, wire, d->manifest, &p) == ST_OK;
 }
 
-/* Does another paper that waits make the roll that this correction changes? */
+/* Does a pending roll correction produce the roll with this root? */
 static bool makes_roll(const struct desk *d, const uint8_t root[static 32])
 {
 	bool is_so = false;
@@ -57,7 +60,8 @@ static bool makes_roll(const struct desk *d, const uint8_t root[static 32])
 	return is_so;
 }
 
-/* A correction of the roll may be cut into several, each on top of the one before it. */
+/* Does this correction apply to the current roll, or to the result of another pending correction? A
+ * large correction may be split into several that build on each other. */
 static bool is_on_top(const struct desk *d, const struct proposal *p)
 {
 	const struct roll *roll = election_roll(d->audit.election);
@@ -80,7 +84,7 @@ bool motion_is_welcome(const struct desk *d, const struct usb_file *s)
 	                            act_judge(d->audit.election, &p) == ST_OK);
 }
 
-/* Its last signature made it a transaction, which waits for a server. */
+/* Has the proposal already been combined into a signed transaction on the drive? */
 static bool is_whole(const struct desk *d, const struct proposal *p)
 {
 	for (size_t i = 0; i < d->stick.count; i++) {
@@ -101,7 +105,8 @@ static bool has_signed(const struct proposal *p, unsigned int official, unsigned
 	return false;
 }
 
-/* The chain would take it, and whoever brings it stands behind it. */
+/* Would the chain accept the proposal, and are the officials' signatures on it valid?  If it needs
+ * the registrar's signature, that must be present. */
 static bool is_sound(const struct desk *d, const struct proposal *p)
 {
 	const struct act_needs needs = act_needs(d->manifest, (enum tx_type)p->tx[0]);
@@ -116,9 +121,9 @@ bool motion_read(struct proposal *out, const struct desk *d, const struct stick_
 	       is_sound(d, out);
 }
 
-/* --- trustees -------------------------------------------------------------------------------- */
+/* --- trustees' approvals --------------------------------------------------------------------- */
 
-/* The approvals of it, of so many trustees at most. */
+/* Collects at most `most` approvals of the proposal, and returns how many. */
 static size_t approvals(struct approval *out, size_t most, const struct desk *d,
                         const struct proposal *p)
 {
@@ -156,7 +161,7 @@ static bool awaits_trustee(const struct desk *d, const struct proposal *p, unsig
 	return motion_lacks(d, p) > 0 && !trustee_in(d->params->excluded, number);
 }
 
-/* --- everybody ------------------------------------------------------------------------------- */
+/* --- all roles ------------------------------------------------------------------------------- */
 
 static bool awaits(const struct desk *d, const struct proposal *p, const struct person *who)
 {

@@ -1,41 +1,45 @@
 /*
- * motion.h: what officials bring forward besides the steps of the day: a correction of the list of
- * voters, another card for a lost one, a notice to voters, a later closing time.
+ * motion.h: motions, which are officials' ad hoc proposals outside the election's regular steps.
+ * Examples are a correction of the roll, the replacement of a lost voting card, a notice to voters
+ * and a later closing time.
  *
- * Whoever brings it puts a proposal on the stick.  It goes to those who must sign it, and then to a
- * server.
+ * The author puts the proposal on the USB drive.  The drive then goes to those who must sign it,
+ * and finally to a server.
  *
- * Invariant: a motion holds up no step of the day.
+ * Invariant: a pending motion never blocks a regular step of the election.
  */
 #ifndef KALPIS_DESK_MOTION_H
 #define KALPIS_DESK_MOTION_H
 
 #include "common/desk/desk.h"
 
-/* The proposal in this docket, if the chain would take it, and nobody has made it whole yet. */
+/* Decodes the proposal in this file.  Returns true if the chain would accept it and it has not yet
+ * been combined into a signed transaction. */
 bool motion_read(struct proposal *out, const struct desk *d, const struct stick_docket *s);
-/* The first that this person must sign or, being a server, bring to the chain; false: none. */
+/* Finds the first proposal that p must sign or, if p is a server, submit.  False if there is
+ * none. */
 bool motion_for(struct proposal *out, const struct desk *d, const struct person *p);
-/* The same from docket *at on; then *at is the one behind it.  Who shows all and then signs all
- * asks this both times. */
+/* Like motion_for, but starts at file index *at and advances *at past the match.  Use it both to
+ * list the proposals and to sign them, so that the two sets are the same. */
 bool motion_next(struct proposal *out, const struct desk *d, const struct person *p, size_t *at);
-/* One that this official has brought, and that is on its way. */
+/* Finds a pending proposal by the official with this role. */
 bool motion_of(struct proposal *out, const struct desk *d, enum desk_role role);
 
-/* Is a paper of this type on its way, signed by all or not? */
+/* Is a proposal or transaction of this type waiting on the drive? */
 bool motion_waits(const struct desk *d, enum tx_type type);
-/* Another card for a lost one: does a paper that waits give out the same reserve card, or replace
- * the same card?  The chain would refuse the second, and a voter's card would be worthless. */
+/* p replaces a voting card.  Does another pending change issue the same reserve card, or replace
+ * the same card?  The chain would reject the second one, leaving a voter with a useless card. */
 bool motion_clashes(const struct desk *d, const struct proposal *p);
-/* So many trustees must still approve it. */
+/* Returns how many more trustees must approve the proposal. */
 unsigned int motion_lacks(const struct desk *d, const struct proposal *p);
-/* All have signed: *tx is the transaction.  ST_THRESHOLD: not yet. */
+/* Combines the proposal and its approvals into the transaction tx.  Returns ST_THRESHOLD if
+ * approvals are still missing. */
 MUST_USE enum status motion_combine(const struct desk *d, const struct proposal *p, uint8_t *tx,
                                     size_t cap, size_t *len);
-/* A proposal of mine onto the stick. */
+/* Adds a proposal by the current user to the drive. */
 MUST_USE enum status motion_add(struct desk *d, const struct proposal *p, struct fault *fault);
 
-/* Is it worth keeping there? */
+/* Is this proposal still applicable, so that its file should be kept? */
 bool motion_is_welcome(const struct desk *d, const struct usb_file *s);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * network.c: asks the system for its interfaces: nothing is sent.
+ * network.c: finds this machine's IPv4 address by listing its interfaces.  It sends no packets.
  */
 #include "common/desk/network.h"
 

@@ -1,5 +1,6 @@
 /*
- * pages_motion.c: what an official brings forward, as voters will read it: see pages.h.
+ * pages_motion.c: shows an official's ad hoc proposal (a notice, decision, cancellation, extension
+ * or change to the roll) in plain words before it is signed.  Declared in pages.h.
  */
 #include "common/desk/pages.h"
 
@@ -12,7 +13,7 @@
 
 #include <stdlib.h>
 
-/* --- words for everybody --------------------------------------------------------------------- */
+/* --- public announcements -------------------------------------------------------------------- */
 
 static void show_texts(const struct manifest *m, const struct amend_texts *t)
 {
@@ -97,7 +98,7 @@ static enum status show_extend(const struct election *e, const struct tx *tx)
 	return ST_OK;
 }
 
-/* --- the list of voters ---------------------------------------------------------------------- */
+/* --- changes to the roll --------------------------------------------------------------------- */
 
 static enum status show_card(const struct manifest *m, const struct tx *tx)
 {
@@ -145,7 +146,7 @@ static enum status show_roll(const struct election *e, const struct tx *tx)
 	return ST_OK;
 }
 
-/* --- all ------------------------------------------------------------------------------------- */
+/* --- entry point ----------------------------------------------------------------------------- */
 
 enum status pages_motion(const struct election *e, const struct proposal *p)
 {

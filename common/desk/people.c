@@ -1,5 +1,5 @@
 /*
- * people.c: a text with one person a line, as the officer's form gave them.
+ * people.c: parses the list of an election's officials, which has one person per line.
  */
 #include "common/desk/people.h"
 
@@ -19,7 +19,7 @@ const char *people_role_name(enum desk_role role)
 	return DESK_NAME[role];
 }
 
-/* The text up to c, or to its end; *at moves behind it. */
+/* Returns the text up to the next c or the end, NUL-terminated in place.  Advances *at past it. */
 static char *cut(char **at, char c)
 {
 	char *begin = *at, *end = strchr(begin, c);
@@ -110,7 +110,8 @@ const struct person *people_machine(const struct people *p, unsigned int number)
 	return people_find(p, DESK_MACHINE, (number - 1) % PEOPLE_MACHINES + 1);
 }
 
-/* Letters with accents, U+00C0 to U+017F, as the ones below them; '-' where there is none. */
+/* Maps a code point to a lower-case ASCII letter or digit, removing accents from U+00C0 to U+017F.
+ * Anything else becomes '-'. */
 static char plain_letter(uint32_t code)
 {
 	static const char LATIN[] =
@@ -128,7 +129,7 @@ static char plain_letter(uint32_t code)
 
 void people_slug(char out[static PEOPLE_SLUG], const char *name)
 {
-	size_t len = strcspn(name, ","), used = 0;   /* behind a comma stands where somebody is from */
+	size_t len = strcspn(name, ","), used = 0;   /* omit the affiliation after a comma */
 
 	for (size_t at = 0, n; at < len && used < PEOPLE_SLUG - 1; at += n) {
 		uint32_t code;

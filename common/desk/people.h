@@ -1,17 +1,18 @@
 /*
- * people.h: who takes part in an election, in the order in which the stick travels, and the
- * definition that the officer wrote.
+ * people.h: parses the file that lists an election's officials, in the order in which they pass on
+ * the USB drive, followed by the officer's definition of the election.
  *
- *	title<TAB>Town council 2027
- *	officer<TAB>Anna Lind<TAB>555 0142
- *	trustee<TAB>Ruth Okafor, County Court<TAB>
- *	...
- *	<an empty line, then the definition in JSON>
+ *     title<TAB>Town council 2027
+ *     officer<TAB>Anna Lind<TAB>555 0142
+ *     trustee<TAB>Ruth Okafor, County Court<TAB>
+ *     ...
+ *     <an empty line, then the definition in JSON>
  *
- * The definition calls the cards "trustee-1.card", ..., "registrar.card" and "officer.card".
+ * The definition refers to the public-key files as "trustee-1.card", ..., "registrar.card" and
+ * "officer.card".
  *
- * Invariant: texts are fit for a terminal (text.h); trustees and servers are as many and in one
- * order: server i is trustee i's.
+ * Invariant: titles, names and phone numbers are safe to print on a terminal (text.h).  There is
+ * one server per trustee, and server i belongs to trustee i.
  */
 #ifndef KALPIS_DESK_PEOPLE_H
 #define KALPIS_DESK_PEOPLE_H
@@ -27,13 +28,13 @@ enum {
 
 struct person {
 	enum desk_role role;
-	uint8_t number;             /* within the role, from 1 */
+	uint8_t number;             /* position within the role, from 1 */
 	const char *name;
-	const char *phone;          /* "" when it is not known */
+	const char *phone;          /* "" if unknown */
 };
 
 struct people {
-	char *text;                 /* owned; what follows points into it */
+	char *text;                 /* owned; the other pointers point into it */
 	const char *title;
 	struct definition_glance is;
 	const char *definition;
@@ -43,18 +44,20 @@ struct people {
 	uint8_t trustees;
 };
 
-/* ST_FORMAT, ST_LIMIT, ST_NO_MEMORY.  people_free in any case. */
+/* Fails with ST_FORMAT, ST_LIMIT or ST_NO_MEMORY.  Call people_free even after a failure. */
 MUST_USE enum status people_read(struct people *out, const void *bytes, size_t len);
 void people_free(struct people *p);
 
-/* "officer", "trustee", ...  Static. */
+/* Returns a role's static name, such as "officer" or "trustee". */
 const char *people_role_name(enum desk_role role);
-/* NULL when there is none. */
+/* Returns the person with this role and number, or NULL. */
 const struct person *people_find(const struct people *p, enum desk_role role, unsigned int number);
-/* Where a machine stands.  What takes the place of machine 1 when it breaks is 65, then 129. */
+/* Returns the entry for a voting machine's location.  A replacement machine takes the old number
+ * plus PEOPLE_MACHINES, so machines 1, 65 and 129 share one entry. */
 const struct person *people_machine(const struct people *p, unsigned int number);
 
-/* A name for files: a-z, 0-9 and hyphens, at most 24; "" when no letter of it can be written so. */
+/* people_slug converts a name for use in file names: at most 24 of a-z, 0-9 and hyphens.  The
+ * result is "" if no character can be converted. */
 enum { PEOPLE_SLUG = 25 };
 void people_slug(char out[static PEOPLE_SLUG], const char *name);
 

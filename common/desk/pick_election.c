@@ -94,7 +94,7 @@ static enum status ask(uint8_t out[static USB_FILE_DESK_BYTES], const struct lis
 	return st == ST_OK && chosen == 0 ? ST_DENIED : st;
 }
 
-/* The only one, or the one that somebody names. */
+/* Picks the only election in the list, or asks the user if there are several. */
 static enum status take(uint8_t out[static USB_FILE_DESK_BYTES], const struct list *l,
                         const char *root, const char *home)
 {

@@ -6,25 +6,27 @@
 
 #include "common/desk/desk.h"
 
-/* Of those on the medium; of several the one that this laptop knows, else somebody is asked.
- * ST_NOT_FOUND: there is none; ST_DENIED. */
+/* Picks an election on the drive at root.  If there are several and this laptop knows exactly one,
+ * picks that; otherwise asks.  Returns ST_NOT_FOUND if there is none, ST_DENIED if the user
+ * declines. */
 MUST_USE enum status pick_election_on(uint8_t out[static USB_FILE_DESK_BYTES], const char *root,
                                       const char *home);
-/* Of those that this laptop has copies of: one that is not over, if there is any. */
+/* Picks one of the elections that this laptop has copies of, preferring unfinished ones. */
 MUST_USE enum status pick_election_at_home(uint8_t out[static USB_FILE_DESK_BYTES],
                                            const char *home);
 
-/* The same, but ST_NOT_FOUND if all of them are over. */
+/* Like pick_election_at_home, but returns ST_NOT_FOUND if all of them are over. */
 MUST_USE enum status pick_election_unfinished(uint8_t out[static USB_FILE_DESK_BYTES],
                                               const char *home);
 
-/* The title of an election.  If this computer knows another with the same title, four characters of
- * its random identifier follow, which are the same on every computer: "Town council (3F2A)". */
+/* pick_election_label writes an election's title.  If this computer knows another with the same
+ * title, it appends four characters of the election's random id, which are the same on every
+ * computer: "Town council (3F2A)". */
 enum { PICK_ELECTION_TITLE = LIMIT_TEXT_BYTES + 16 };
 void pick_election_label(char out[static PICK_ELECTION_TITLE], const struct desk *d);
 
-/* The label of another unfinished election for which this computer has a key of these roles; "" if
- * there is none. */
+/* Writes the label of another unfinished election for which this computer has a key for one of
+ * these roles, or "" if there is none. */
 void pick_election_other(char out[static PICK_ELECTION_TITLE], const struct desk *d,
                          const char *home, const enum desk_role *roles);
 

@@ -1,5 +1,6 @@
 /*
- * remix.c: groups the approvals of `mixers` on the USB drive by the proposal that they approve.
+ * remix.c: groups the approvals of `mixers` transactions (which restart the mixing) on the USB
+ * drive by the proposal that they approve.
  */
 #include "common/desk/remix.h"
 
@@ -14,7 +15,7 @@ static bool read_approval(struct desk_approval *out, const struct desk *d, size_
 	       out->proposal.tx[0] == TX_MIXERS;
 }
 
-/* The trustees whose approvals count for it. */
+/* Returns the trustees whose approvals count for this proposal. */
 static trustee_set eligible(const struct desk *d, const struct proposal *p)
 {
 	if (manifest_names_mixers(d->manifest))
@@ -22,7 +23,7 @@ static trustee_set eligible(const struct desk *d, const struct proposal *p)
 	return election_left(d->audit.election) & (trustee_set)~trustee_bit(desk_mixer(d));
 }
 
-/* Collects one approval of each eligible trustee who gave one, and returns who they are. */
+/* Collects at most one approval per eligible trustee, and returns the set of signers. */
 static trustee_set collect(struct approval by[static LIMIT_TRUSTEES], const struct desk *d,
                            const struct proposal *p)
 {

@@ -1,5 +1,6 @@
 /*
- * saved_answers.c: stores one line for each question and one for its answer.
+ * saved_answers.c: saves a dialogue's answers in a file, with one line for each question and one
+ * for its answer.
  */
 #include "common/desk/saved_answers.h"
 
@@ -20,7 +21,7 @@ static struct {
 	bool is_open;
 	struct pair *list;           /* owned */
 	size_t count;
-	size_t at;                   /* behind the last question that was asked */
+	size_t at;                   /* index after the last question asked */
 } kept;
 
 static void drop(size_t at)
@@ -31,7 +32,7 @@ static void drop(size_t at)
 	memmove(kept.list + at, kept.list + at + 1, (kept.count - at) * sizeof(*kept.list));
 }
 
-/* At the place where the conversation stands. */
+/* Inserts a question and its answer at the current position. */
 static void insert(const char *question, const char *answer)
 {
 	struct pair *more = kept.count == KEPT_MAX ? NULL :
@@ -50,7 +51,7 @@ static void insert(const char *question, const char *answer)
 	kept.count++;
 }
 
-/* A courtesy: whoever cannot write here types once more next time. */
+/* Writes the file.  Errors are ignored: at worst, the user types the answers again. */
 static void save(void)
 {
 	char *text = NULL;
@@ -68,8 +69,8 @@ static void save(void)
 	free(text);
 }
 
-/* Answers are found by the text of their question, so a question that is reworded needs a line
- * here: the end of its old text, and what replaces it. */
+/* Answers are looked up by the text of their question, so every reworded question needs an entry
+ * here: the end of its old text, and the replacement for that end. */
 static const char *const REWORDED[][2] = {
 	{ "Voters can choose names, or put them in order. To let them choose, press Enter. For an "
 	  "order, type order",

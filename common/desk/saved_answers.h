@@ -2,25 +2,26 @@
  * saved_answers.h: saves a dialogue's answers on this laptop, so that they need not be typed again
  * after an interruption or a typo.
  *
- * While a list is open, talk_ask answers by itself what was asked before, in the order in which it
- * was, and keeps what is typed anew.  The last Enter is asked for again: it said that all is right.
+ * Between saved_answers_begin and saved_answers_end, talk_ask replays the saved answers in their
+ * original order and records new ones.  A final empty answer is not replayed, because it is the
+ * user's confirmation that everything is right.
  *
- * Invariant: secret words are never among the answers.
+ * Invariant: secret words are never saved.
  */
 #ifndef KALPIS_DESK_SAVED_ANSWERS_H
 #define KALPIS_DESK_SAVED_ANSWERS_H
 
 #include "common/desk/talk.h"
 
-/* From now on, in this file.  Does it have answers already?  saved_answers_end ends it. */
+/* Starts to replay and record answers in this file.  Returns true if it already has answers. */
 bool saved_answers_begin(const char *path);
 void saved_answers_end(void);
-/* Nothing that was answered holds any more: all is asked anew. */
+/* Discards all saved answers, so that every question is asked again. */
 void saved_answers_forget(void);
 
-/* Was this asked before, behind the last question that was? */
+/* Looks for a saved answer to this question, searching forward from the last one used. */
 bool saved_answers_find(char answer[static TALK_LINE], const char *question);
-/* Somebody has answered it.  Nothing happens while no list is open. */
+/* Records an answer.  Does nothing unless saved_answers_begin was called. */
 void saved_answers_add(const char *question, const char *answer);
 
 #endif

@@ -1,6 +1,7 @@
 /*
- * spare.c: the spare key: made with the key, looked at when the joint key stands, and taken when
- * the laptop is lost: see keyring.h.
+ * spare.c: manages the spare copy of an official's key on their own red USB drive.  The copy is
+ * made with the key, tested once the election key exists, and restored if the laptop is lost.  The
+ * interface is in keyring.h.
  */
 #include "common/desk/keyring.h"
 
@@ -20,7 +21,7 @@ enum { KEYFILE_MAX = 1 << 16 };
 
 static const char *const WHITE[] = { "kalpis", NULL };
 
-/* The red stick, once somebody has put it in.  ST_AGAIN: not today. */
+/* Finds the red drive, asking the user to plug it in.  Returns ST_AGAIN if they have none. */
 static enum status find_red(const struct keyring *s, char out[static LIMIT_PATH_BYTES])
 {
 	bool is_missing;
@@ -58,7 +59,7 @@ static enum status path_on(const struct desk *d, const char *red, bool make,
 	return st == ST_OK ? file_join(out, LIMIT_PATH_BYTES, folder, name) : st;
 }
 
-/* A sealed file: its bytes are no secret. */
+/* Copies a key file.  It is encrypted, so the buffer need not be wiped. */
 static enum status copy(const char *from, const char *to, enum file_mode mode)
 {
 	uint8_t *bytes;
@@ -138,7 +139,7 @@ enum status spare_test(const struct keyring *s, struct fault *fault)
 	return ST_OK;
 }
 
-/* --- what only this laptop has ---------------------------------------------------------------- */
+/* --- backup of the lists of voting cards ------------------------------------------------------ */
 
 static const char PURPOSE[] = "spare lists";
 
@@ -205,7 +206,7 @@ enum status spare_get(struct keyring *s, uint8_t **out, size_t *len, struct faul
 	return st;
 }
 
-/* --- a lost laptop --------------------------------------------------------------------------- */
+/* --- recovery from a lost laptop ------------------------------------------------------------- */
 
 static enum status mark_path(const char *key, char out[static LIMIT_PATH_BYTES])
 {
@@ -236,7 +237,7 @@ static enum status say_lost(const struct desk *d, struct fault *fault)
 	return ST_NOT_FOUND;
 }
 
-/* Somebody has typed another's number: nothing is lost, and nothing is written. */
+/* The user chose somebody else's name by mistake.  Resets the user, so that nothing is written. */
 static enum status say_other(const struct keyring *s, struct fault *fault)
 {
 	(void)fault_set(fault, ST_DENIED, "you chose the name of %s", s->desk->me.name);
@@ -246,7 +247,7 @@ static enum status say_other(const struct keyring *s, struct fault *fault)
 	return ST_DENIED;
 }
 
-/* path: of the spare key, on the red stick that holds it. */
+/* Asks for the red drive until the spare key is found on it, and writes the key's path to path. */
 static enum status find_spare(const struct keyring *s, char path[static LIMIT_PATH_BYTES],
                               const char *name, struct fault *fault)
 {

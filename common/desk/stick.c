@@ -1,5 +1,6 @@
 /*
- * stick.c: reading both copies: see stick.h.
+ * stick.c: reads and merges the election's files from the USB drive ("stick") and from the laptop's
+ * copy.  The files are archives and workflow files ("dockets", see usb_file.h).
  */
 #include "common/desk/stick.h"
 
@@ -15,7 +16,7 @@
 
 enum { HEAD = 16, FOLDERS_MAX = 16 };
 
-static const size_t FAT_MAX = UINT32_MAX;   /* bytes of a file */
+static const size_t FAT_MAX = UINT32_MAX;   /* FAT32's maximum file size */
 
 /* --- archives -------------------------------------------------------------------------------- */
 
@@ -44,7 +45,7 @@ static enum status read_blocks(struct stick_chain *out, FILE *f)
 			st = read_genesis(out, &r);
 	}
 	archive_read_end(&a);
-	return st == ST_NOT_FOUND ? ST_OK : st;   /* its sound end */
+	return st == ST_NOT_FOUND ? ST_OK : st;   /* ST_NOT_FOUND is the normal end of file */
 }
 
 enum status stick_look(struct stick_chain *out, const char *path)
@@ -98,7 +99,7 @@ static bool is_same_slot(const struct usb_file *a, const struct usb_file *b)
 	       a->number == b->number;
 }
 
-/* Whose key lies on this laptop made the paper here, and made the newest one. */
+/* Is the author's key on this laptop?  Then the file was made here, and this copy is the newest. */
 static bool is_own(const struct stick *s, const struct usb_file *is)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -108,7 +109,8 @@ static bool is_own(const struct stick *s, const struct usb_file *is)
 	return len > 0 && len < LIMIT_PATH_BYTES && file_is_there(path);
 }
 
-/* Keeps bytes, unless the very same are there; STICK_NONE: an older one of the same maker. */
+/* Takes ownership of bytes, and adds the file unless an identical one is known.  Sets *at to its
+ * index, or to STICK_NONE if a newer file by the same author supersedes it. */
 static enum status intern(struct stick *s, size_t *at, const struct usb_file *is, uint8_t *bytes,
                           size_t len, bool on_stick)
 {
@@ -174,7 +176,7 @@ enum status stick_take_chain(struct stick *s, const char *path)
 	return ST_OK;
 }
 
-/* Files that are neither are left alone, and not even remembered. */
+/* Reads a workflow file, an archive or a piece of an archive.  Other files are ignored. */
 static enum status take_file(struct stick *s, const char *path, bool on_stick)
 {
 	struct stick_file f = { .on_stick = on_stick, .docket = STICK_NONE };
@@ -205,7 +207,7 @@ static enum status take_file(struct stick *s, const char *path, bool on_stick)
 
 /* --- folders --------------------------------------------------------------------------------- */
 
-/* The folder and those in it, but no deeper. */
+/* Reads the folder and its immediate subfolders. */
 static enum status read_place(struct stick *s, const char *folder, bool on_stick)
 {
 	char path[LIMIT_PATH_BYTES], inner[FOLDERS_MAX][LIMIT_PATH_BYTES / 8];
@@ -327,7 +329,7 @@ size_t stick_desks(uint8_t desks[static STICK_DESKS_MAX][USB_FILE_DESK_BYTES], c
 	return count;
 }
 
-/* --- dockets ---------------------------------------------------------------------------------- */
+/* --- workflow files --------------------------------------------------------------------------- */
 
 const struct usb_file *stick_find(const struct stick *s, enum usb_file_kind kind,
                                   enum desk_role role,

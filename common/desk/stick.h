@@ -1,12 +1,13 @@
 /*
- * stick.h: the folder `kalpis` that travels, and the laptop's copy of it.
+ * stick.h: synchronises the folder `kalpis` on the USB drive ("stick") with the laptop's copy.  It
+ * holds archives and workflow files ("dockets", see usb_file.h).
  *
- * Both are read and made equal, so any stick with room can become the stick, and an older copy does
- * no harm.  Files are known by their content.  A file is written under a new name, synced and read
- * back before an older one goes, since sticks have no journal.
+ * Both copies are read and merged, so any drive with enough space can replace a lost one, and an
+ * outdated drive does no harm.  Files are identified by content, not by name.  USB file systems
+ * have no journal, so a new file is written, synced and read back before the old one is deleted.
  *
- * Invariant: no file is removed that is not a docket or an archive of this very election, and none
- * that came up after stick_read.
+ * Invariant: only workflow files and archives of this election are ever deleted, and never a file
+ * that appeared after stick_read.
  */
 #ifndef KALPIS_DESK_STICK_H
 #define KALPIS_DESK_STICK_H
@@ -14,21 +15,21 @@
 #include "common/base/fault.h"
 #include "common/desk/people.h"
 
-/* A docket that was read or made. */
+/* A workflow file that was read or newly created. */
 struct stick_docket {
 	struct usb_file is;
-	uint8_t *bytes;              /* owned: the file */
+	uint8_t *bytes;              /* owned: the encoded file */
 	size_t len;
-	bool is_gone;                /* the chain holds it, or nobody needs it any more */
-	bool is_ahead;               /* made on this laptop, and not on the stick yet */
+	bool is_gone;                /* obsolete, for example now on the chain; to be deleted */
+	bool is_ahead;               /* created on this laptop and not yet on the drive */
 };
 
-/* An archive of some election; not checked yet. */
+/* An archive of any election, not yet verified. */
 struct stick_chain {
 	char path[LIMIT_PATH_BYTES];
 	uint8_t election_id[32];
 	uint64_t height;
-	uint64_t size;               /* of two of one height the larger has more signatures */
+	uint64_t size;               /* at equal height, the larger file has more signatures */
 	uint8_t tip[32];
 };
 
@@ -36,22 +37,22 @@ struct stick_file;
 struct stick_part;
 
 struct stick {
-	char folder[LIMIT_PATH_BYTES];   /* .../kalpis */
+	char folder[LIMIT_PATH_BYTES];   /* the folder `kalpis` on the drive */
 	char store[LIMIT_PATH_BYTES];    /* the laptop's copy */
 	uint8_t desk[USB_FILE_DESK_BYTES];
 	struct stick_docket *dockets;      /* owned */
 	size_t count;
-	struct stick_chain *chains;      /* owned; as read, the highest first */
+	struct stick_chain *chains;      /* owned; sorted by stick_read, highest first */
 	size_t chains_len;
-	struct stick_file *files;        /* owned: where everything lies */
+	struct stick_file *files;        /* owned: the location of each file found */
 	size_t files_len;
-	struct stick_part *parts;        /* owned: of archives that are too large for one file */
+	struct stick_part *parts;        /* owned: pieces of archives too large for one file */
 	size_t parts_len;
-	size_t part_max;                 /* the largest file that a stick takes */
-	uint8_t *ahead;                  /* while it is read: hashes of dockets that were so */
+	size_t part_max;                 /* the largest file size that the drive supports */
+	uint8_t *ahead;                  /* during stick_read: hashes of files not yet on the drive */
 	size_t ahead_len;
-	unsigned int broken;             /* files that were cut or changed */
-	unsigned int foreign;            /* dockets of other elections; left alone */
+	unsigned int broken;             /* number of truncated or damaged files */
+	unsigned int foreign;            /* number of workflow files of other elections */
 };
 
 /* Holds the final archive and the result page.  Programs never read or clean this folder. */
@@ -59,44 +60,47 @@ struct stick {
 
 enum { STICK_FILES_MAX = 4096, STICK_DESKS_MAX = 8 };
 
-/* The elections whose people stand in a folder `kalpis`.  Returns how many, at most
- * STICK_DESKS_MAX; 0 when it is not there. */
+/* Lists the elections that have a list of people in this folder.  Returns how many (at most
+ * STICK_DESKS_MAX), or 0 if the folder is missing. */
 size_t stick_desks(uint8_t desks[static STICK_DESKS_MAX][USB_FILE_DESK_BYTES], const char *folder);
 
-/* Read both copies of one election.  Either folder may be missing.  stick_free in any case. */
+/* Reads both copies of one election.  Either folder may be missing.  Call stick_free even after a
+ * failure. */
 MUST_USE enum status stick_read(struct stick *s, const char *folder, const char *store,
                                 const uint8_t desk[static USB_FILE_DESK_BYTES],
                                 struct fault *fault);
 void stick_free(struct stick *s);
 
-/* The one docket of this kind and maker; NULL when there is none. */
+/* Returns the workflow file with this kind and author, or NULL. */
 const struct usb_file *stick_find(const struct stick *s, enum usb_file_kind kind,
                                   enum desk_role role,
                                unsigned int number);
-/* A new one; of the kinds of usb_file_is_single it takes the place of the maker's older one. */
+/* Adds a workflow file.  If usb_file_is_single(kind), it replaces the author's older one. */
 MUST_USE enum status stick_add(struct stick *s, enum usb_file_kind kind, enum desk_role role,
                                unsigned int number, const void *bytes, size_t len);
 
 /*
- * Make both copies equal: chain is the newest archive, NULL when there is none yet.  people names
- * the files.  The laptop's copy comes first.
+ * Writes the merged state to the laptop's copy and then to the drive.  chain is the newest archive,
+ * or NULL if there is none yet.  people is used for file names.
  */
 MUST_USE enum status stick_write(struct stick *s, const struct people *people,
                                  const struct stick_chain *chain, struct fault *fault);
-/* The stick may be taken out at any moment: the laptop keeps this archive from now on. */
+/* Copies the archive to the laptop and updates chain->path, so that the drive can be unplugged. */
 MUST_USE enum status stick_keep(struct stick *s, struct stick_chain *chain);
-/* Is there something on the laptop that once was on the stick, too?  chain: the newest; or NULL. */
+/* Is the drive outdated, that is, does it lack something that it once had and the laptop still has?
+ * chain is the newest archive, or NULL. */
 bool stick_is_older(const struct stick *s, const struct stick_chain *chain);
-/* Another medium, or the same once more; what lies there is read, and is never newer than what is
- * known.  "": none. */
+/* Switches to the drive at folder, which may be the same one again, and reads its files.  They are
+ * assumed to be no newer than what s already holds.  "" means no drive. */
 MUST_USE enum status stick_move(struct stick *s, const char *folder);
-/* A file for people, into folder/1-to-print or beside it. */
+/* Writes a file for people to print into the drive's subfolder 1-to-print. */
 MUST_USE enum status stick_print(const struct stick *s, const char *name, const void *bytes,
                                  size_t len, struct fault *fault);
 
-/* What an archive is of, and how far it goes. */
+/* Reads an archive's election id, height, size and last block id, without verifying it. */
 MUST_USE enum status stick_look(struct stick_chain *out, const char *path);
-/* Does the chain in this file have this block at this height?  Else one of them was made up. */
+/* Checks that the archive has this block at this height.  Returns ST_FORK if it has a different
+ * one. */
 MUST_USE enum status stick_has_block(const char *path, uint64_t height,
                                      const uint8_t id[static 32]);
 

@@ -1,8 +1,9 @@
 /*
- * stick_ahead.c: what was made on this laptop and has not reached the stick, because that was full,
- * locked or taken out.  Of two papers in one place it is the newer one; else the stick's is.
+ * stick_ahead.c: keeps a list of the workflow files that were created on this laptop but have not
+ * reached the USB drive, because it was full, write-protected or unplugged.  When the two copies of
+ * a file differ, a listed one wins over the drive's.
  *
- * Invariant: the laptop's list says so before the paper itself is there.
+ * Invariant: a file is added to the list before it is written to the laptop's copy.
  */
 #include "common/desk/stick_impl.h"
 
@@ -14,7 +15,7 @@
 
 #define LIST "not-on-the-stick"
 
-enum { SUM = 32, LIST_MAX = STICK_FILES_MAX * SUM };   /* a docket ends with its own hash */
+enum { SUM = 32, LIST_MAX = STICK_FILES_MAX * SUM };   /* each file ends with its SHA-256 */
 
 static enum status list_path(const struct stick *s, char out[static LIMIT_PATH_BYTES])
 {
@@ -28,7 +29,7 @@ enum status stick_ahead_read(struct stick *s)
 
 	if (st == ST_OK)
 		st = file_read(path, &s->ahead, &s->ahead_len, LIST_MAX);
-	return st == ST_NO_MEMORY ? st : ST_OK;   /* mostly there is none */
+	return st == ST_NO_MEMORY ? st : ST_OK;   /* the list is usually absent */
 }
 
 bool stick_is_ahead(const struct stick *s, const uint8_t *docket, size_t len)
@@ -67,5 +68,5 @@ void stick_ahead_end(struct stick *s)
 	for (size_t i = 0; i < s->count; i++)
 		s->dockets[i].is_ahead = false;
 	if (list_path(s, path) == ST_OK)
-		(void)unlink(path);   /* what it names is on the stick as well */
+		(void)unlink(path);   /* all listed files are now on the drive */
 }

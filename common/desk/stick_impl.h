@@ -1,5 +1,6 @@
 /*
- * stick_impl.h: what the files of stick.h share; nobody else includes it.
+ * stick_impl.h: internal declarations shared by stick*.c, which synchronise the USB drive with the
+ * laptop's copy.
  */
 #ifndef KALPIS_DESK_STICK_IMPL_H
 #define KALPIS_DESK_STICK_IMPL_H
@@ -9,42 +10,43 @@
 
 #define STICK_NONE SIZE_MAX
 
-/* A file that was there: a docket or an archive, perhaps of another election. */
+/* A file found on disk: a workflow file ("docket") or an archive, possibly of another election. */
 struct stick_file {
 	char *path;                  /* owned */
-	bool on_stick;               /* else on the laptop */
-	bool is_ours;                /* a docket of this election */
-	size_t docket;                /* STICK_NONE: an older one, or no docket of ours */
+	bool on_stick;               /* on the USB drive, rather than the laptop */
+	bool is_ours;                /* a workflow file of this election */
+	size_t docket;                /* index into dockets; STICK_NONE if superseded or not ours */
 };
 
-/* An archive on the stick or the laptop. */
+/* Adds the archive at path to s->chains, or counts it as broken if it cannot be read. */
 MUST_USE enum status stick_take_chain(struct stick *s, const char *path);
 
-/* Are these the bytes of the file, after the first `skip`?  ST_IO if not. */
+/* Checks that the file's contents after the first `skip` bytes equal `from`.  ST_IO if they
+ * differ. */
 MUST_USE enum status stick_read_back(const char *path, size_t skip,
                                      const struct usb_copy_source *from);
 
-/* --- what has not reached the stick (stick_ahead.c) ------------------------------------------ */
+/* --- files not yet on the drive (stick_ahead.c) ---------------------------------------------- */
 
 MUST_USE enum status stick_ahead_read(struct stick *s);
-/* docket: a file that is one, whole. */
+/* Is this complete, encoded workflow file on the list? */
 bool stick_is_ahead(const struct stick *s, const uint8_t *docket, size_t len);
-/* Into the laptop's copy. */
+/* Saves the list in the laptop's copy. */
 MUST_USE enum status stick_ahead_write(const struct stick *s);
-/* All of it has. */
+/* Clears the list, once all files have been written to the drive. */
 void stick_ahead_end(struct stick *s);
 
-/* --- archives in parts (stick_parts.c) ------------------------------------------------------- */
+/* --- archives split into pieces (stick_parts.c) ---------------------------------------------- */
 
 bool stick_part_is(const void *bytes, size_t len);
 MUST_USE enum status stick_part_take(struct stick *s, const char *path);
-/* What is there in all its parts, and not known otherwise, becomes a file on the laptop. */
+/* Reassembles on the laptop each archive that has all its pieces and is not already known. */
 MUST_USE enum status stick_parts_join(struct stick *s);
-/* Some of the archive's parts may be there already. */
+/* Writes an archive in pieces, skipping those that are already on the drive. */
 MUST_USE enum status stick_parts_write(const struct stick *s, const char *folder,
                                        const struct stick_chain *chain,
                                        const struct usb_copy_source *archive);
-/* Of older archives of this election. */
+/* Deletes the pieces of this election's older archives. */
 void stick_parts_remove(const struct stick *s, const struct stick_chain *chain);
 void stick_parts_free(struct stick *s);
 

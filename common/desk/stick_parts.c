@@ -1,8 +1,8 @@
 /*
- * stick_parts.c: an archive that is too large for one file of a stick travels in parts, since FAT
- * holds no file of 4 GiB; the laptop puts them together again.
+ * stick_parts.c: splits a large archive into pieces for the USB drive, because FAT32 files must be
+ * smaller than 4 GiB, and reassembles the pieces on the laptop.
  *
- * Invariant: what is put together is looked at like any other archive.
+ * Invariant: a reassembled archive is verified like any other.
  */
 #include "common/desk/stick_impl.h"
 
@@ -22,13 +22,13 @@ static const char MAGIC[16] = "kalpis-part---1\n";
 
 enum { HEAD = 16 + 32 + 32 + 8 + 8 + 4 + 4, PIECE = 1 << 22, PARTS_MAX = 4096 };
 
-/* What stands before each part. */
+/* The header at the start of each piece. */
 struct head {
 	uint8_t election_id[32];
 	uint8_t tip[32];
 	uint64_t height;
-	uint64_t size;               /* of the archive */
-	uint32_t number;             /* from 1 */
+	uint64_t size;               /* size of the whole archive */
+	uint32_t number;             /* this piece's number, from 1 */
 	uint32_t count;
 };
 
@@ -103,7 +103,7 @@ void stick_parts_free(struct stick *s)
 	s->parts_len = 0;
 }
 
-/* --- put together ---------------------------------------------------------------------------- */
+/* --- reassembling ---------------------------------------------------------------------------- */
 
 static const struct stick_part *find(const struct stick *s, const struct head *like,
                                      uint32_t number)
@@ -181,9 +181,9 @@ enum status stick_parts_join(struct stick *s)
 	return ST_OK;
 }
 
-/* --- cut ------------------------------------------------------------------------------------- */
+/* --- splitting ------------------------------------------------------------------------------- */
 
-/* Under another name until it is whole. */
+/* Writes one piece under a temporary name, renames it when it is complete, and reads it back. */
 static enum status write_part(const char *path, const struct head *h,
                               const struct usb_copy_source *part)
 {
@@ -226,7 +226,7 @@ enum status stick_parts_write(const struct stick *s, const char *folder,
 
 		if (find(s, &h, h.number) != NULL)
 			continue;
-		/* With the size: one of as many blocks has a name of its own while it is still there. */
+		/* The name includes the size, so it cannot clash with an archive of the same height. */
 		(void)snprintf(name, sizeof(name), "election-%06" PRIu64 "-%" PRIu64
 		               "-part-%u-of-%u.kalpis", h.height, h.size, h.number, h.count);
 		if ((st = file_join(path, sizeof(path), folder, name)) == ST_OK)

@@ -1,7 +1,8 @@
 /*
- * stick_write.c: both copies are made equal: see stick.h.
+ * stick_write.c: writes the election's workflow files ("dockets") and newest archive to the
+ * laptop's copy and to the USB drive, and deletes obsolete files.
  *
- * Invariant: a file goes only when what takes its place was read back from the same medium.
+ * Invariant: a file is deleted only after its replacement has been read back from the same medium.
  */
 #include "common/desk/stick_impl.h"
 
@@ -27,8 +28,9 @@ enum status stick_read_back(const char *path, size_t skip, const struct usb_copy
 }
 
 /*
- * folder/name.kalpis, or name-2, ...: the first from *nth on that is free or holds these very
- * bytes.  The roll of a large town has hundreds of one name.
+ * Writes folder/name.kalpis, or name-2.kalpis and so on.  It uses the first name, from number *nth,
+ * that is free or already has these bytes.  The caller keeps *nth between calls, because a large
+ * roll has hundreds of files with the same base name.
  */
 static enum status put(char path[static LIMIT_PATH_BYTES], const char *folder, const char *name,
                        unsigned int *nth, const struct usb_copy_source *from)
@@ -47,7 +49,7 @@ static enum status put(char path[static LIMIT_PATH_BYTES], const char *folder, c
 	return st == ST_OK ? stick_read_back(path, 0, from) : st;
 }
 
-/* --- dockets ---------------------------------------------------------------------------------- */
+/* --- workflow files --------------------------------------------------------------------------- */
 
 static void name_docket(char out[static NAME], const struct usb_file *s,
                         const struct people *people)
@@ -175,7 +177,7 @@ bool stick_is_older(const struct stick *s, const struct stick_chain *chain)
 	return has_chain && !has_newest;
 }
 
-/* --- what is not needed any more ------------------------------------------------------------- */
+/* --- deleting obsolete files ----------------------------------------------------------------- */
 
 static void remove_old(const struct stick *s, const char *folder, bool on_stick,
                        const struct stick_chain *chain)
@@ -185,7 +187,7 @@ static void remove_old(const struct stick *s, const char *folder, bool on_stick,
 
 		if (f->on_stick == on_stick && f->is_ours &&
 		    (f->docket == STICK_NONE || s->dockets[f->docket].is_gone))
-			(void)unlink(f->path);   /* it does no harm if it stays */
+			(void)unlink(f->path);   /* failure is harmless */
 	}
 	if (on_stick && chain != NULL)
 		stick_parts_remove(s, chain);
@@ -221,7 +223,8 @@ static enum status write_place(struct stick *s, const struct people *people, con
 	return st;
 }
 
-/* So many MB are missing on the stick before everything fits. */
+/* Returns how many more megabytes the drive needs for everything to fit; 0 if it fits or is
+ * unknown. */
 static uint64_t lacking(const struct stick *s, const struct stick_chain *chain)
 {
 	uint64_t needed = 0, room;

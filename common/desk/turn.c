@@ -1,5 +1,6 @@
 /*
- * turn.c: who must do something next, by chain and stick: see desk.h.
+ * turn.c: determines whose turn it is in the guided workflow, from the chain and the files on the
+ * USB drive.  The interface is in desk.h.
  */
 #include "common/desk/desk.h"
 #include "common/desk/memo.h"
@@ -11,7 +12,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What trustees sign in this step of the ceremony, or to open sums; TX_GENESIS: nothing. */
+/* Returns the transaction type that a trustee creates in this step of the key ceremony or the
+ * decryption.  Returns TX_GENESIS for other steps. */
 static enum tx_type desk_trustee_tx(enum due_act act)
 {
 	switch (act) {
@@ -49,7 +51,7 @@ static enum tx_type type_of(const struct usb_file *s)
 	       (enum tx_type)a.proposal.tx[0] : TX_GENESIS;
 }
 
-/* Does a transaction of this type by this person wait on the stick, or an approval of one? */
+/* Does the drive hold a transaction of this type by this person, or their approval of one? */
 static bool desk_waits(const struct desk *d, enum tx_type type, enum desk_role role,
                        unsigned int number)
 {
@@ -82,7 +84,7 @@ bool desk_remixes(const struct desk *d)
 	return d->has_chain && d->due.act == DUE_MIX && desk_count(d, TX_MIXERS) > 0;
 }
 
-/* Enough of them do. */
+/* Have enough trustees approved advancing the key ceremony or restarting the mix? */
 static bool can_step(const struct desk *d)
 {
 	return (desk_advances(d) && desk_count(d, TX_ADVANCE) >= d->manifest->threshold) ||
@@ -107,7 +109,8 @@ unsigned int desk_others(const struct desk *d)
 	                     (trustee_set)~me);
 }
 
-/* What t trustees do; TX_GENESIS: all must, or none. */
+/* Returns the transaction type of the current step if a threshold of trustees is enough for it, and
+ * otherwise TX_GENESIS. */
 static enum tx_type step_of_some(const struct desk *d)
 {
 	if (!d->has_chain)
@@ -137,7 +140,8 @@ bool desk_goes_on_without_me(const struct desk *d)
 	return others >= desk_lacks(d);
 }
 
-/* Who never comes keeps nobody: when enough have agreed to open, the stick goes on. */
+/* An absent trustee must not block the election: once enough have approved opening the polls,
+ * nobody is waited for. */
 bool desk_awaits_list(const struct desk *d, const struct person *p)
 {
 	if (d->due.act == DUE_OPEN && desk_count(d, TX_OPEN) >= d->due.need)
@@ -146,7 +150,7 @@ bool desk_awaits_list(const struct desk *d, const struct person *p)
 	       !desk_waits(d, TX_DKG_COMPLAIN, DESK_TRUSTEE, p->number);
 }
 
-/* Do a trustee's card and the keys of its server name one machine? */
+/* Do the address and node key in a trustee's public-key file match those of the server? */
 static bool is_there(const struct card *card, const char *address, const struct pubfile *keys)
 {
 	char text[ADDRESS_TEXT_MAX + 1];
@@ -252,7 +256,8 @@ static bool has_new_machine(const struct desk *d)
 	return false;
 }
 
-/* Further gateways hold nothing up: the officer can admit them at any visit. */
+/* Does a remote election still need its first gateway?  Further gateways delay nothing: the officer
+ * can admit them whenever they have the drive. */
 static bool lacks_gateway(const struct desk *d)
 {
 	struct params_device known;
@@ -296,7 +301,7 @@ bool desk_has_papers(const struct desk *d)
 	return false;
 }
 
-/* Something lies there that the chain would take, or so many approvals that they are enough. */
+/* Is there anything for a server to submit: a transaction, or a step with enough approvals? */
 static bool has_freight(const struct desk *d)
 {
 	enum tx_type step = due_step(d->due.act);
@@ -307,7 +312,7 @@ static bool has_freight(const struct desk *d)
 	       (step != TX_GENESIS && d->due.need > 0 && desk_count(d, step) >= d->due.need);
 }
 
-/* Each starts once; then whoever brings the papers to the chain, brings them for all. */
+/* Each server needs the drive during setup.  After that, server 1 submits for everybody. */
 static bool awaits_server(const struct desk *d, const struct person *p)
 {
 	if (!d->has_chain)
@@ -342,23 +347,24 @@ bool desk_awaits(const struct desk *d, const struct person *p)
 	return desk_awaits_step(d, p) || motion_for(&motion, d, p);
 }
 
-/* Nobody waits for the silent any more, though they may still come. */
+/* Is this a trustee whom the others are about to exclude?  The drive is not sent to them. */
 static bool is_left(const struct desk *d, const struct person *p)
 {
 	return p->role == DESK_TRUSTEE && desk_advances(d) && trustee_in(d->due.by, p->number);
 }
 
-/* From me on in the order of the list; a server comes when nobody else has to do anything first. */
+/* Searches the list of people in order, starting after the current user.  Once there is a manifest,
+ * a server is chosen only if nobody else has anything to do. */
 const struct person *desk_next(const struct desk *d)
 {
 	const struct people *all = &d->people;
-	/* While people vote, a new machine does not wait for the evening; and trustees open the polls
-	 * for the list as it is in the election. */
+	/* Around voting, pending transactions go to the server first.  A new machine should not have to
+	 * wait until the polls close, and trustees should open the polls on the current roll. */
 	const struct person *carrier = people_find(all, DESK_SERVER, 1);
 	struct proposal motion;
 	bool is_urgent = d->has_chain && (d->due.act == DUE_OPEN || d->due.act == DUE_CLOSE) &&
 	                 (desk_has_papers(d) || motion_for(&motion, d, carrier));
-	/* Whoever does not agree to a motion hands on as if there were none. */
+	/* A trustee who declined a proposal passes the drive on as if it did not exist. */
 	bool has_declined = d->me.role == DESK_TRUSTEE && motion_for(&motion, d, &d->me);
 	size_t from = 0;
 
@@ -366,13 +372,13 @@ const struct person *desk_next(const struct desk *d)
 		return people_find(all, DESK_OFFICER, 1);
 	if (d->has_chain && d->due.act == DUE_NOTHING && d->me.role == DESK_OFFICER &&
 	    !motion_of(&motion, d, DESK_OFFICER))
-		return NULL;   /* who has the result keeps the papers */
+		return NULL;   /* the election is over, and the officer keeps the drive */
 	for (size_t i = 0; i < all->count; i++)
 		if (all->list[i].role == d->me.role && all->list[i].number == d->me.number)
 			from = i + 1;
 	if (is_urgent && d->me.role != DESK_SERVER)
 		return carrier;
-	/* Nobody shall wait for a card when the polls open. */
+	/* New voting cards must be printed before the polls open. */
 	if (d->has_chain && d->due.act == DUE_OPEN && d->me.role != DESK_REGISTRAR &&
 	    memo_has_cards(d) && !motion_waits(d, TX_ROLL_CHANGE))
 		return people_find(all, DESK_REGISTRAR, 1);

@@ -1,5 +1,5 @@
 /*
- * usb_copy.c: reads and writes in chunks: see usb_copy.h.
+ * usb_copy.c: copies and compares files in fixed-size chunks, for writing to USB drives.
  */
 #include "common/desk/usb_copy.h"
 
@@ -107,7 +107,7 @@ enum status usb_copy_file(const char *path, const struct usb_copy_source *from)
 	if ((st = file_temp(&fd, temp, path)) != ST_OK)
 		return st;
 	st = usb_copy_write(fd, from);
-	(void)fchmod(fd, 0644);   /* FAT has no modes */
+	(void)fchmod(fd, 0644);   /* may fail: FAT has no permissions */
 	if (st == ST_OK && fsync(fd) != 0)
 		st = file_status(errno);
 	if (close(fd) != 0 && st == ST_OK)

@@ -11,7 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* len bytes: those at `bytes`, or if that is NULL those of the file fd from `offset` on. */
+/* A source of len bytes: the memory at `bytes` or, if that is NULL, the file fd from `offset`
+ * on. */
 struct usb_copy_source {
 	const uint8_t *bytes;
 	int fd;
@@ -19,15 +20,17 @@ struct usb_copy_source {
 	uint64_t len;
 };
 
-/* A whole file.  On success the caller closes out->fd.  ST_NOT_FOUND; ST_IO, also if empty. */
+/* Opens a whole file as a source.  On success the caller closes out->fd.  Returns ST_NOT_FOUND if
+ * it cannot be opened, and ST_IO if it is empty or not a regular file. */
 MUST_USE enum status usb_copy_open(struct usb_copy_source *out, const char *path);
 /* Appends the source to the file fd. */
 MUST_USE enum status usb_copy_write(int fd, const struct usb_copy_source *from);
-/* Does the file hold exactly the source after its first `skip` bytes?  The kernel is asked to read
- * the drive instead of its cache.  ST_CONFLICT: it differs; ST_NOT_FOUND, ST_IO. */
+/* Checks that the file's contents after the first `skip` bytes equal the source.  Asks the kernel
+ * to read the drive instead of its cache.  Returns ST_CONFLICT if they differ, or ST_NOT_FOUND or
+ * ST_IO. */
 MUST_USE enum status usb_copy_check(const char *path, uint64_t skip,
                                     const struct usb_copy_source *from);
-/* Like file_write with FILE_SAME and FILE_PUBLIC. */
+/* Creates a file with the source's contents, like file_write with FILE_SAME and FILE_PUBLIC. */
 MUST_USE enum status usb_copy_file(const char *path, const struct usb_copy_source *from);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * usb_file.c: one file: its fields, and behind them a hash over all of it.
+ * usb_file.c: encodes and decodes the workflow files on the election's USB drive.  Each has a few
+ * header fields, its content, and a SHA-256 checksum.
  */
 #include "common/desk/usb_file.h"
 
@@ -75,7 +76,8 @@ enum status usb_file_decode(struct usb_file *out, const void *bytes, size_t len)
 
 static enum tx_type type_of(const struct usb_file *s)
 {
-	/* Behind the proposal's length; there, also behind its magic and the election. */
+	/* Find the type byte.  In an approval it follows the length; in a proposal, the magic number,
+	 * election id and length. */
 	size_t at = s->kind == USB_FILE_APPROVAL ? 4 : s->kind == USB_FILE_PROPOSAL ? 52 : 0;
 
 	return s->len > at && tx_is_known(s->bytes[at]) ? (enum tx_type)s->bytes[at] : TX_GENESIS;

@@ -1,16 +1,15 @@
 /*
- * usb_file.h: one file on the election's USB drive, with its author, election and kind
- * (formats-files.md, "the stick").
+ * usb_file.h: the format of a workflow file ("docket") on the election's USB drive, which records
+ * its election, kind and author (formats-files.md, "the stick").
  *
- * MAGIC (16) | the number of these papers, drawn by the officer's program (16) | kind | role of the
- * maker | number within the role, from 1 | content (u32 length) | SHA-256 of all before it, against
- * accidents.  Of some kinds a person has one alone (usb_file_is_single).
+ *     magic (16 bytes) | random workflow id (16) | kind (1) | author's role (1) |
+ *     author's number within the role (1) | content (u32 length, bytes) | SHA-256 of the above
  *
- * Programs know a docket by its content, whatever the file is called.  Nothing in it is believed
- * for standing there: cards, signatures and transactions are checked like those of any other file.
+ * Files are recognised by content, whatever their name.  The checksum detects only accidental
+ * damage, so the keys, signatures and transactions inside are verified like any untrusted input.
  *
- * Invariant: usb_file_decode accepts what usb_file_encode made, and nothing that was cut or changed
- * by accident.
+ * Invariant: usb_file_decode accepts the output of usb_file_encode, and rejects truncated or
+ * accidentally modified files.
  */
 #ifndef KALPIS_DESK_USB_FILE_H
 #define KALPIS_DESK_USB_FILE_H
@@ -23,32 +22,33 @@
 #include <stdint.h>
 
 enum usb_file_kind {
-	USB_FILE_PEOPLE = 1,      /* who takes part, and the definition (people.h) */
+	USB_FILE_PEOPLE = 1,      /* the list of officials and the definition (people.h) */
 	USB_FILE_SERVER = 2,      /* a server's address and public keys */
-	USB_FILE_CARD = 3,        /* of a trustee, registrar or officer */
+	USB_FILE_CARD = 3,        /* public-key file of a trustee, registrar or officer */
 	USB_FILE_MANIFEST = 4,
-	USB_FILE_SIGNATURE = 5,   /* a trustee's, under the manifest */
-	USB_FILE_RUNS = 6,        /* a server has started; empty */
+	USB_FILE_SIGNATURE = 5,   /* a trustee's signature on the manifest */
+	USB_FILE_RUNS = 6,        /* marks that a server has started; no content */
 	USB_FILE_MACHINE = 7,     /* a voting machine's public keys */
-	USB_FILE_TX = 8,          /* a transaction, signed */
+	USB_FILE_TX = 8,          /* a signed transaction */
 	USB_FILE_APPROVAL = 9,    /* a proposal, and a trustee's approval of it */
-	USB_FILE_PROPOSAL = 10,   /* what an official brings forward (motion.h) */
-	USB_FILE_MEMO = 11,       /* what an official notes about these (memo.h); one of each */
-	USB_FILE_KINDS = 11       /* not a kind: the last */
+	USB_FILE_PROPOSAL = 10,   /* an official's ad hoc proposal (motion.h) */
+	USB_FILE_MEMO = 11,       /* an official's list of withdrawn proposals (memo.h) */
+	USB_FILE_KINDS = 11       /* the highest kind */
 };
 
-/* Of whom a docket or a key is. */
+/* The role of a file's author or a key's owner. */
 enum desk_role {
 	DESK_OFFICER = 1,
 	DESK_REGISTRAR = 2,
 	DESK_TRUSTEE = 3,
 	DESK_SERVER = 4,
 	DESK_MACHINE = 5,
-	DESK_LAST = 5          /* not a role: the last */
+	DESK_LAST = 5          /* the highest role */
 };
 
 enum {
-	USB_FILE_DESK_BYTES = 16,                  /* the random number of one election's papers */
+	USB_FILE_DESK_BYTES = 16,                  /* size of the random workflow id, which identifies
+	                                            * the election */
 	USB_FILE_PAYLOAD_MAX = (LIMIT_TX_BYTES) + 1024,
 	USB_FILE_BYTES_MAX = (USB_FILE_PAYLOAD_MAX) + 128
 };
@@ -56,25 +56,25 @@ enum {
 struct usb_file {
 	enum usb_file_kind kind;
 	enum desk_role role;
-	uint8_t number;                         /* of the trustee, server or machine, from 1 */
+	uint8_t number;                         /* the author's number within the role, from 1 */
 	uint8_t desk[USB_FILE_DESK_BYTES];
 	const uint8_t *bytes;                   /* borrowed */
 	size_t len;
 };
 
-/* Is it one, by the first bytes of a file? */
+/* Do these first bytes of a file have the magic number of a workflow file? */
 bool usb_file_is(const void *bytes, size_t len);
 MUST_USE enum status usb_file_encode(const struct usb_file *s, uint8_t *out, size_t cap,
                                      size_t *len);
-/* ST_FORMAT; ST_HASH: it was cut or changed; ST_VERSION: of a kind that this program does not
- * know. */
+/* Fails with ST_FORMAT if the file is malformed, ST_HASH if it is truncated or modified, and
+ * ST_VERSION if its kind or role is unknown. */
 MUST_USE enum status usb_file_decode(struct usb_file *out, const void *bytes, size_t len);
 
-/* Has its maker one alone, so that a newer one takes its place? */
+/* Does an author have at most one file of this kind, so that a newer one replaces it? */
 bool usb_file_is_single(enum usb_file_kind kind);
-/* What a file name says of it: "signed"; of a transaction its type.  Static. */
+/* Returns the static word used in the file's name, such as "signed" or a transaction's type. */
 const char *usb_file_word(const struct usb_file *s);
-/* By which step of the election its name begins: 1, 2, ... */
+/* Returns the number of the election step, from 1, with which the file's name begins. */
 unsigned int usb_file_step(const struct usb_file *s);
 
 #endif

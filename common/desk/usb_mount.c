@@ -15,9 +15,9 @@
 
 enum { LOOK_EVERY_MS = 500 };
 
-/* --- the laptop's own folder ----------------------------------------------------------------- */
+/* --- the laptop's data folder ---------------------------------------------------------------- */
 
-/* The folder and those above it. */
+/* Creates the folder and its missing parents. */
 static enum status make_path(char *path)
 {
 	enum status st = ST_OK;
@@ -52,9 +52,10 @@ enum status usb_mount_home(char out[static LIMIT_PATH_BYTES], const char *named,
 	return st;
 }
 
-/* --- media ----------------------------------------------------------------------------------- */
+/* --- drives ---------------------------------------------------------------------------------- */
 
-/* The fifth field of a line of mountinfo, in which "\040" stands for a blank. */
+/* Extracts the mount point (the fifth field) from a line of mountinfo, decoding escapes such as
+ * "\040".  Returns true if it is under /media or /run/media. */
 static bool mount_point(char out[static LIMIT_PATH_BYTES], const char *line)
 {
 	size_t used = 0;
@@ -116,7 +117,8 @@ enum status usb_mount_find(char out[static LIMIT_PATH_BYTES], const char *mounts
 	return with + without == 0 ? ST_NOT_FOUND : ST_CONFLICT;
 }
 
-/* Each device once: its owner may have taken it out.  ST_OK: it is mounted now. */
+/* Tries to mount a plugged-in drive, and returns ST_OK on success.  The same device is not tried
+ * twice in a row, because the user may have ejected it on purpose. */
 static enum status open_new(void)
 {
 	static char tried[USB_MOUNT_DEVICE];
@@ -171,7 +173,7 @@ static bool is_in(const char *medium, const char *folder, const char *const *not
 	return usb_mount_find(found, MOUNTS, folder, not_with) == ST_OK && has_folder(found, folder);
 }
 
-/* Whatever is on them. */
+/* Counts the mounted drives, whatever they contain.  If medium is given, counts only that one. */
 static unsigned int count_media(const char *medium)
 {
 	char *line = NULL, path[LIMIT_PATH_BYTES];

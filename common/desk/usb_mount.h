@@ -14,42 +14,43 @@
 
 enum { USB_MOUNT_DEVICE = 32 };
 
-/* named, or when that is NULL $XDG_DATA_HOME/kalpis or ~/.local/share/kalpis; made if it is not
- * there. */
+/* Determines the laptop's data folder, and creates it if necessary.  It is `named` or, if that is
+ * NULL, $XDG_DATA_HOME/kalpis or ~/.local/share/kalpis. */
 MUST_USE enum status usb_mount_home(char out[static LIMIT_PATH_BYTES], const char *named,
                                     struct fault *fault);
 
 /*
- * The medium below /media or /run/media that has this folder; if none has, the only one that is
- * there and has none of the folders in `not_with` (ended by NULL).  mounts: "/proc/self/mountinfo".
- * ST_NOT_FOUND; ST_CONFLICT: it cannot be told which.
+ * Finds the drive mounted under /media or /run/media that contains `folder`.  If none does, finds
+ * the only drive that has none of the folders in the NULL-terminated list not_with.  mounts is
+ * normally MOUNTS.  Returns ST_NOT_FOUND if no drive qualifies, and ST_CONFLICT if several do.
  */
 MUST_USE enum status usb_mount_find(char out[static LIMIT_PATH_BYTES], const char *mounts,
                                     const char *folder, const char *const *not_with);
 
-/* The same on this computer; a stick that is in, but not mounted, is mounted where that can be
- * done. */
+/* Calls usb_mount_find for this computer.  If it finds nothing, tries to mount a plugged-in
+ * drive. */
 MUST_USE enum status usb_mount_look(char out[static LIMIT_PATH_BYTES], const char *folder,
                                     const char *const *not_with);
-/* The same, waited for; what is said once, before the wait.  ST_DENIED: somebody gave up. */
+/* Like usb_mount_look, but prints the message `what` and waits for the drive.  Returns ST_DENIED if
+ * the user interrupts. */
 MUST_USE enum status usb_mount_wait(char out[static LIMIT_PATH_BYTES], const char *folder,
                                     const char *const *not_with, const char *what);
 
 /*
- * For a window that was left open: the folder was taken away, and is there again, or another medium
- * is, which may be empty.  medium: NULL when it is found.  ST_TIMEOUT: not by until_ms, on the
- * clock of clock_mono_ms.
+ * Waits until the drive has been unplugged, and then either it or another drive is plugged in.
+ * medium is the drive's path, or NULL to search for it.  Returns ST_TIMEOUT at until_ms, as
+ * measured by clock_mono_ms.
  */
 MUST_USE enum status usb_mount_return(const char *medium, const char *folder,
                                       const char *const *not_with, uint64_t until_ms);
 
-/* --- a stick that nobody has opened (usb_mount_open.c)
- * ------------------------------------------- */
+/* Mounting a drive that is plugged in (usb_mount_open.c). */
 
-/* "/dev/sdb1": the first part of a removable disk that is not mounted.  ST_NOT_FOUND. */
+/* Finds the first unmounted partition of a removable disk, such as "/dev/sdb1".  sys is normally
+ * USB_MOUNT_DEVICES.  Returns ST_NOT_FOUND if there is none. */
 MUST_USE enum status usb_mount_closed(char out[static USB_MOUNT_DEVICE], const char *mounts,
                                       const char *sys);
-/* Have UDisks mount it, where that is installed.  ST_NOT_FOUND: it is not, or did not. */
+/* Mounts the device with udisksctl.  Returns ST_NOT_FOUND if that is not installed or fails. */
 MUST_USE enum status usb_mount_open(const char *device);
 
 #endif

@@ -17,7 +17,7 @@ extern char **environ;
 
 enum { NAMES = 1024, LINE = 64 };
 
-/* The first line of a small file; "" when there is none. */
+/* Reads the first line of sys/name/file, or "" if that fails. */
 static void read_line(char out[static LINE], const char *sys, const char *name, const char *file)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -31,7 +31,8 @@ static void read_line(char out[static LINE], const char *sys, const char *name, 
 		(void)fclose(f);
 }
 
-/* Mountinfo has the numbers of the device, as "8:17", in its third field. */
+/* Is the device mounted?  `numbers` is its major:minor, such as "8:17", which is the third field in
+ * mountinfo. */
 static bool is_mounted(const char *mounts, const char *numbers)
 {
 	size_t cap = 0, len = strlen(numbers);
@@ -64,7 +65,7 @@ enum status usb_mount_closed(char out[static USB_MOUNT_DEVICE], const char *moun
 	for (size_t i = 0; i < names.count && st != ST_OK; i++) {
 		char part[LINE], removable[LINE], numbers[LINE];
 
-		/* A part of a disk lies in the folder of that disk. */
+		/* In sysfs, a partition's folder is inside the folder of its disk. */
 		read_line(part, sys, names.name[i], "partition");
 		read_line(removable, sys, names.name[i], "../removable");
 		read_line(numbers, sys, names.name[i], "dev");

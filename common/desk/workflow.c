@@ -1,5 +1,6 @@
 /*
- * workflow.c: finds the USB drive, the chain and the user, and writes changes back at the end.
+ * workflow.c: finds the USB drive, the chain and the user, and writes changes back at the end.  The
+ * "white" drive is the one that officials pass around; a "red" drive holds a spare key.
  */
 #include "common/desk/workflow.h"
 
@@ -24,8 +25,9 @@ static const char *const RED[] = { "kalpis-spare", NULL };
 static void meet_greet(const struct desk *d);
 
 /*
- * There is nothing of ours on this stick, and this laptop knows an election: whoever lost the white
- * stick goes on with any other.  ST_NOT_FOUND: no, or another election is to begin.
+ * The drive holds no election.  If this laptop has an unfinished one, offers to make this drive the
+ * replacement for a lost one.  Returns ST_NOT_FOUND if there is no such election, or if the officer
+ * wants to start a new one.
  */
 static enum status replace(struct workflow *m, struct fault *fault)
 {
@@ -55,7 +57,7 @@ static enum status replace(struct workflow *m, struct fault *fault)
 	return st;
 }
 
-/* 0: it is not there. */
+/* Returns the device number of the drive at root, or 0 if there is none. */
 static uint64_t medium_of(const char *root)
 {
 	struct stat info;
@@ -63,7 +65,7 @@ static uint64_t medium_of(const char *root)
 	return root[0] != '\0' && stat(root, &info) == 0 ? (uint64_t)info.st_dev : 0;
 }
 
-/* Does this laptop know an election? */
+/* Does this laptop have a copy of any election? */
 static bool has_copy(const struct workflow *m)
 {
 	uint8_t desks[STICK_DESKS_MAX][USB_FILE_DESK_BYTES];
@@ -71,8 +73,9 @@ static bool has_copy(const struct workflow *m)
 	return desk_list(desks, "", m->home) > 0;
 }
 
-/* Where are we?  By the laptop's copy, for whoever has no stick at hand.  Nobody waits for a long
- * check before the stick is asked for. */
+/* Prints the status of each unfinished election from the laptop's copy, for a user without the
+ * drive.  Elections with large archives are skipped, because verifying them would delay the
+ * prompt. */
 static void say_where(const struct workflow *m)
 {
 	static const enum desk_role ANY[] = { DESK_OFFICER, DESK_REGISTRAR, DESK_TRUSTEE, DESK_SERVER,
@@ -104,7 +107,8 @@ static void say_where(const struct workflow *m)
 	}
 }
 
-/* m->root stays "" where the laptop's copy will do. */
+/* Sets m->root to the drive, waiting for it if necessary.  Leaves it "" if there is no drive and
+ * the laptop's copy may be used instead. */
 static enum status find_root(struct workflow *m, const struct workflow_options *o,
                              struct fault *fault)
 {
@@ -136,7 +140,7 @@ static enum status refuse_red(const struct workflow *m, struct fault *fault)
 	return ST_DENIED;
 }
 
-/* Nothing of an election is on the stick. */
+/* Handles a drive that holds no election. */
 static enum status begin_without(struct workflow *m, const struct workflow_options *o,
                                  struct fault *fault)
 {
@@ -189,7 +193,7 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 	return st;
 }
 
-/* --- who ------------------------------------------------------------------------------------- */
+/* --- identifying the user -------------------------------------------------------------------- */
 
 static bool is_of(const enum desk_role *roles, enum desk_role role)
 {
@@ -209,7 +213,7 @@ static bool has_key(const struct desk *d, const struct person *p)
 	return false;
 }
 
-/* Of several who have a key here, whoever is waited for. */
+/* If several people have a key on this laptop, prefers the one whose turn it is. */
 const struct person *workflow_known(const struct desk *d, const enum desk_role *roles)
 {
 	const struct person *found = NULL;
@@ -223,7 +227,8 @@ const struct person *workflow_known(const struct desk *d, const enum desk_role *
 	return found;
 }
 
-/* Somebody's key is soon made, and a wrong number soon typed. */
+/* Asks for a number and then for confirmation, because a typing error would create a key in
+ * somebody else's name. */
 static enum status pick_one(struct desk *d, const struct person *const *of, unsigned int count)
 {
 	unsigned int chosen;
@@ -299,7 +304,7 @@ void workflow_stage(char out[static WORKFLOW_STAGE], const struct desk *d)
 		               talk_word("The election is over."));
 }
 
-/* "Town council 2027. Step 2 of 9: signing. Hello, Ruth Okafor." */
+/* Prints a greeting such as "Town council 2027. Step 2 of 9: signing. Hello, Ruth Okafor." */
 static void meet_greet(const struct desk *d)
 {
 	char name[WORKFLOW_NAME], where[WORKFLOW_STAGE], hello[WORKFLOW_NAME + 32] = "";
@@ -316,7 +321,8 @@ static void meet_greet(const struct desk *d)
 	         label, where, hello);
 }
 
-/* This laptop is at work for another election: is it the wrong stick? */
+/* If this laptop has a key for another unfinished election, warns that this may be the wrong
+ * drive. */
 static enum status check_other(const struct workflow *m, const enum desk_role *roles,
                                struct fault *fault)
 {
@@ -361,9 +367,9 @@ enum status workflow_who(struct workflow *m, const enum desk_role *roles, struct
 	return ST_DENIED;
 }
 
-/* --- the end --------------------------------------------------------------------------------- */
+/* --- ending a workflow ----------------------------------------------------------------------- */
 
-/* For whoever finds the stick; no program reads it. */
+/* Writes a README for anybody who finds the drive.  No program reads it. */
 static void write_readme(const struct desk *d, const struct person *next)
 {
 	const struct person *officer = people_find(&d->people, DESK_OFFICER, 1);
@@ -390,11 +396,12 @@ static void write_readme(const struct desk *d, const struct person *next)
 	     file_join(path, sizeof(path), d->stick.folder, "0-READ-ME.txt");
 	if (st == ST_OK)
 		st = file_write(path, text, len, FILE_REPLACE, FILE_PUBLIC);
-	(void)st;   /* a courtesy: the election does not need it */
+	(void)st;   /* the election does not depend on this file */
 	free(text);
 }
 
-/* What only this person cannot do does not stop the others. */
+/* Should the drive be passed on after this status?  Errors that affect only this person, such as
+ * wrong secret words or a lost key, must not block the others. */
 static bool goes_on(enum status st)
 {
 	return st == ST_OK || st == ST_SEAL || st == ST_ONCE || st == ST_NOT_FOUND;
@@ -420,7 +427,8 @@ void workflow_awaited(const struct desk *d)
 		}
 }
 
-/* Somebody may be a trustee and look after the server, too: then the name alone is not enough. */
+/* Does this person have a second role, such as trustee and server operator?  Then the instruction
+ * must say which one is meant. */
 static bool has_two_tasks(const struct desk *d, const struct person *p)
 {
 	for (size_t i = 0; i < d->people.count; i++)
@@ -441,7 +449,8 @@ static void say_where_to(const struct desk *d, const struct person *next)
 		talk_say(TALK_NEXT, "Unplug the white USB drive. Give it to %s.", next->name);
 }
 
-/* Whoever does not agree keeps the stick, unless the others are enough. */
+/* Tells the user what to do with the drive.  A user who did not agree keeps it, unless the other
+ * trustees can continue without them. */
 static void say_next(struct workflow *m, bool agreed)
 {
 	const struct desk *d = &m->desk;
@@ -489,7 +498,7 @@ static void say_next(struct workflow *m, bool agreed)
 	}
 }
 
-/* The laptop keeps everything; then the stick gets it, once it is in again. */
+/* If the drive was unplugged, saves to the laptop first, and to the drive once it is back. */
 enum status workflow_save(struct workflow *m, struct fault *fault)
 {
 	enum status st = ST_OK;
@@ -520,7 +529,7 @@ int workflow_end(struct workflow *m, enum status st, struct fault *fault)
 
 	if (st == ST_USAGE)
 		return cli_misuse(fault);
-	if (st == ST_DENIED && fault->what[0] == '\0')   /* Ctrl-C or Ctrl-D at a question */
+	if (st == ST_DENIED && fault->what[0] == '\0')   /* Ctrl-C or Ctrl-D at a prompt */
 		(void)talk_interrupted(fault);
 	if (code != CLI_YES)
 		talk_fault(fault);
@@ -528,7 +537,8 @@ int workflow_end(struct workflow *m, enum status st, struct fault *fault)
 		struct fault wrong = { 0 };
 
 		if (workflow_save(m, &wrong) != ST_OK) {
-			if (code == CLI_YES || strcmp(wrong.what, fault->what) != 0)   /* not twice */
+			if (code == CLI_YES || strcmp(wrong.what, fault->what) != 0)   /* do not repeat an
+			                                                                * error */
 				talk_fault(&wrong);
 			code = cli_exit_code(wrong.st);
 		} else {

@@ -7,60 +7,63 @@
 
 #include "common/desk/desk.h"
 
-/* What a person may say on the command line; NULL: it is found. */
+/* Options for a workflow.  A path that is NULL is found automatically. */
 struct workflow_options {
-	const char *stick;       /* a folder that travels, or is shared */
+	const char *stick;       /* the USB drive, or a shared folder used instead */
 	const char *home;        /* where this laptop keeps keys and its own copy */
-	const char *spare;       /* a trustee's second stick */
-	bool can_be_without;     /* where there is no stick, the laptop's own copy will do */
-	bool only_people;        /* neither ballot nor chain is read */
-	bool stay;               /* go on by itself when the stick comes back: see workflow_again */
+	const char *spare;       /* the drive for the spare key */
+	bool can_be_without;     /* without a drive, use the laptop's own copy */
+	bool only_people;        /* load only the list of people, not the manifest or chain */
+	bool stay;               /* continue when the drive returns; see workflow_again */
 };
 
 struct workflow {
-	char root[LIMIT_PATH_BYTES];     /* "": no stick */
+	char root[LIMIT_PATH_BYTES];     /* the drive's mount point; "" if there is no drive */
 	char home[LIMIT_PATH_BYTES];
 	struct desk desk;
-	uint64_t medium;                 /* the device behind root: 0 when there is none */
-	bool is_found;                   /* nobody named it, so it is waited for */
+	uint64_t medium;                 /* device number (st_dev) of root; 0 if there is no drive */
+	bool is_found;                   /* root was auto-detected, so the program can wait for it */
 	bool can_stay;
-	bool is_older;                   /* the stick lacked what this laptop has */
-	bool stays;                      /* after workflow_end: the window was left open */
+	bool is_older;                   /* the drive was outdated compared with the laptop's copy */
+	bool stays;                      /* set by workflow_end: keep waiting for the drive to return */
 };
 
-/* Find and read the stick.  As desk_open says; ST_USAGE: there is no terminal to speak on. */
+/* Finds and reads the USB drive.  Fails like desk_open, or with ST_USAGE if there is no
+ * terminal. */
 MUST_USE enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
                                     struct fault *fault);
 /*
- * Who sits here: the one of these roles (ended by 0) whose key this laptop has, or whom somebody
- * picks from the list.  Says the first line.  ST_DENIED: nobody did.
+ * Identifies and greets the user.  This is the person with one of these roles (a 0-terminated list)
+ * whose key is on this laptop, or else the one that the user picks.  Returns ST_DENIED if they pick
+ * nobody.
  */
 MUST_USE enum status workflow_who(struct workflow *m, const enum desk_role *roles,
                                   struct fault *fault);
-/* The one of these roles whose key this laptop has; NULL: nobody. */
+/* Returns the person with one of these roles whose key is on this laptop, or NULL. */
 const struct person *workflow_known(const struct desk *d, const enum desk_role *roles);
-/* "Ruth Okafor" of "Ruth Okafor, County Court". */
+/* workflow_name strips the affiliation: "Ruth Okafor, County Court" becomes "Ruth Okafor". */
 enum { WORKFLOW_NAME = 128 };
 void workflow_name(char out[static WORKFLOW_NAME], const struct person *p);
-/* "Step 2 of 9: signing.", or how the election ended. */
+/* workflow_stage writes the current step ("Step 2 of 9: signing."), or how the election ended. */
 enum { WORKFLOW_STAGE = 160 };
 void workflow_stage(char out[static WORKFLOW_STAGE], const struct desk *d);
-/* Was it cancelled, or did its key ceremony fail? */
+/* Was the election cancelled, or did its key ceremony fail? */
 bool workflow_is_abandoned(const struct desk *d);
 
-/* For whom the election waits now, and how many of the trustees are enough. */
+/* Prints who the election is waiting for, and how many of those trustees are enough. */
 void workflow_awaited(const struct desk *d);
-/* Write everything now: what comes next must not outlive this laptop alone.  It waits for a stick
- * that was taken out. */
+/* Saves to the laptop and the drive now, before a step that must not be recorded on this laptop
+ * alone.  If an auto-detected drive was unplugged, waits for it. */
 MUST_USE enum status workflow_save(struct workflow *m, struct fault *fault);
 /*
- * Write everything, and say to whom the stick goes.  st: how the conversation went; ST_AGAIN: the
- * person did not agree, which is no failure.  Frees m.  Returns the exit code.
+ * Saves everything and tells the user who gets the drive next.  st is the dialogue's result;
+ * ST_AGAIN means that the user declined, which is not an error.  Closes m->desk and returns the
+ * exit code.
  */
 int workflow_end(struct workflow *m, enum status st, struct fault *fault);
 /*
- * When m->stays: wait until the stick was away and is back, and begin anew.  ST_TIMEOUT: it is not
- * back by until_ms, on the clock of clock_mono_ms; m stays.
+ * Call this if m->stays.  Waits until the drive has been unplugged and plugged in again, then calls
+ * workflow_begin.  Returns ST_TIMEOUT, with m unchanged, at until_ms (by clock_mono_ms).
  */
 MUST_USE enum status workflow_again(struct workflow *m, const struct workflow_options *o,
                                     uint64_t until_ms, struct fault *fault);
