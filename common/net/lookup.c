@@ -1,6 +1,6 @@
 /*
- * lookup.c: see lookup.h.  A question is a packet with a socket for its answer, so that a slow name
- * keeps no other waiting.
+ * lookup.c: resolves host names in a helper process.  Each request carries its own reply socket and
+ * is served by its own thread, so one slow lookup does not delay the others.
  */
 #include "common/net/lookup.h"
 
@@ -22,16 +22,16 @@ enum { HELPER_SOCKET = 3 };
 struct question {
 	char host[ADDRESS_HOST_MAX + 1];
 	char port[8];
-	int answer;           /* the socket; set by who receives it */
+	int answer;           /* the reply socket; filled in by the helper */
 };
 
-/* Room for one descriptor beside a packet. */
+/* A control message buffer for passing one file descriptor. */
 union beside {
 	struct cmsghdr head;
 	char bytes[CMSG_SPACE(sizeof(int))];
 };
 
-static int helper = -1;   /* where to ask; set once, before there are threads */
+static int helper = -1;   /* socket to the helper; set once, before threads start */
 
 static size_t look(struct lookup_result out[static LOOKUP_MAX], const char *host,
                    const char *port, int flags)
@@ -54,7 +54,7 @@ static size_t look(struct lookup_result out[static LOOKUP_MAX], const char *host
 	return count;
 }
 
-/* --- the helper ------------------------------------------------------------------------------ */
+/* --- the helper process ---------------------------------------------------------------------- */
 
 static void *answer(void *arg)
 {
@@ -62,14 +62,15 @@ static void *answer(void *arg)
 	struct lookup_result found[LOOKUP_MAX];
 	size_t count = look(found, q->host, q->port, 0);
 
-	/* Nobody may wait for it any more. */
+	/* A failure is ignored: the requester may have gone. */
 	(void)send(q->answer, found, count * sizeof(found[0]), MSG_NOSIGNAL);
 	(void)close(q->answer);
 	free(q);
 	return NULL;
 }
 
-/* The next question; false when nobody can ask any more. */
+/* Receives the next request.  Returns false if the parent has exited or the request is
+ * malformed. */
 static bool take_question(struct question *q)
 {
 	union beside beside = { .bytes = { 0 } };
@@ -93,7 +94,8 @@ static void help(int from)
 {
 	static const char *const write[] = { "/dev/null", NULL };
 	static const char *const read[] = { "/", NULL };
-	static const int stopping[] = { SIGTERM, SIGINT, SIGHUP };   /* it ends with whom it serves */
+	static const int stopping[] = { SIGTERM, SIGINT, SIGHUP };   /* ignored: it exits with its
+	                                                              * parent */
 	const struct sigaction ignore = { .sa_handler = SIG_IGN };
 	struct question *q;
 	enum status st;
@@ -135,9 +137,9 @@ enum status lookup_start(void)
 	return ST_OK;
 }
 
-/* --- who asks -------------------------------------------------------------------------------- */
+/* --- the client side ------------------------------------------------------------------------- */
 
-/* Sends a question, and with it the socket `to` for its answer. */
+/* Sends a request, passing the socket `to` for the reply. */
 static bool ask(const char *host, const char *port, int to)
 {
 	union beside beside = { .bytes = { 0 } };
@@ -167,7 +169,7 @@ size_t lookup_name(struct lookup_result out[static LOOKUP_MAX], const char *host
 	got = is_asked ? recv(pair[0], out, LOOKUP_MAX * sizeof(out[0]), 0) : 0;
 	(void)close(pair[0]);
 	if (!is_asked)
-		return look(out, host, port, 0);   /* the helper is gone */
+		return look(out, host, port, 0);   /* the helper has exited */
 	return got > 0 ? (size_t)got / sizeof(out[0]) : 0;
 }
 

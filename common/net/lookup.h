@@ -1,11 +1,11 @@
 /*
- * lookup.h: looking names of hosts up, for a process that confines itself (sandbox.h).
+ * lookup.h: host name resolution for a sandboxed process (sandbox.h).
  *
- * Landlock allows the files that are there, not their names.  So when /etc/resolv.conf or
- * /etc/hosts is replaced, which other programs do while a node runs, a confined process cannot
- * read the new one.  A helper that was started before asks the system's resolver in its place.
+ * Landlock grants access to existing files, not to their paths.  If another program replaces
+ * /etc/resolv.conf or /etc/hosts while a node runs, the sandboxed process cannot read the new file.
+ * So a helper process, forked before sandboxing, calls the system's resolver on its behalf.
  *
- * Invariant: the helper can write no file, and ends with the process that it serves.
+ * Invariant: the helper cannot write any file, and exits with the process that it serves.
  */
 #ifndef KALPIS_NET_LOOKUP_H
 #define KALPIS_NET_LOOKUP_H
@@ -23,13 +23,14 @@ struct lookup_result {
 	socklen_t len;
 };
 
-/* Starts the helper of this process: before it has secrets, threads, or a lock.  ST_IO. */
+/* Forks the helper.  Call this before the process has any secrets, threads or locks.  Can fail with
+ * ST_IO. */
 MUST_USE enum status lookup_start(void);
-/* How many addresses host has: those that the helper finds, or, where there is none, this process.
- * May take many seconds.  Any thread. */
+/* Resolves host through the helper, or directly if there is no helper.  Returns the number of
+ * addresses.  Can block for many seconds.  Thread-safe. */
 size_t lookup_name(struct lookup_result out[static LOOKUP_MAX], const char *host,
                    const char *port);
-/* The address that host is, written in figures; never waits. */
+/* Like lookup_name, but accepts only a numeric address.  Never blocks. */
 size_t lookup_number(struct lookup_result out[static LOOKUP_MAX], const char *host,
                      const char *port);
 
