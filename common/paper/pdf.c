@@ -1,5 +1,5 @@
 /*
- * pdf.c: a file from its first page to its last; lines, bars and codes on a page.
+ * pdf.c: creates a document and its pages, and draws lines, bars, QR codes and status icons.
  */
 #include "common/paper/pdf_impl.h"
 
@@ -87,7 +87,7 @@ void pdf_space(struct pdf *p, double high)
 	p->y += high;
 }
 
-/* --- the file -------------------------------------------------------------------------------- */
+/* --- the document ---------------------------------------------------------------------------- */
 
 void pdf_fail(struct pdf *p, enum status st, const char *text)
 {
@@ -119,7 +119,7 @@ void pdf_speak(struct pdf *p, const char *language)
 	pango_layout_context_changed(p->layout);
 }
 
-/* A search for "office" would not find it written with one sign for "ffi". */
+/* Disables ligatures.  With an "ffi" ligature, a search for "office" would fail. */
 static void part_letters(PangoLayout *layout)
 {
 	PangoAttrList *list = pango_attr_list_new();
@@ -146,7 +146,7 @@ static void begin(struct pdf *p, const struct pdf_about *about, FILE *into)
 	part_letters(p->layout);
 	pango_layout_set_wrap(p->layout, PANGO_WRAP_WORD_CHAR);
 	pango_cairo_context_set_resolution(pango_layout_get_context(p->layout), 72);
-	/* Paper has no pixels: else letters stand unevenly. */
+	/* Rounding glyph positions to pixels would make the letter spacing uneven. */
 	pango_context_set_round_glyph_positions(pango_layout_get_context(p->layout), FALSE);
 	pdf_speak(p, about->language);
 	cairo_tag_begin(p->cr, "Document", NULL);
@@ -253,7 +253,7 @@ void pdf_dashes(struct pdf *p, double x, double y, double to_x, double to_y)
 	cairo_set_dash(p->cr, NULL, 0, 0);
 }
 
-/* What is drawn next is one module large. */
+/* Draws a QR code's dark modules.  The caller has scaled cr so that one unit is one module. */
 static void draw_modules(cairo_t *cr, const struct qr *code)
 {
 	for (int row = 0; row < code->side; row++)
@@ -266,7 +266,7 @@ static void draw_modules(cairo_t *cr, const struct qr *code)
 	cairo_fill(cr);
 }
 
-/* The same as an image of one bit a module: of ten thousand cards it takes half the file. */
+/* Draws a QR code as a one-bit image instead.  This halves the size of a file of voting cards. */
 static void mask_modules(cairo_t *cr, const struct qr *code)
 {
 	cairo_surface_t *mask = cairo_image_surface_create(CAIRO_FORMAT_A1, code->side, code->side);
@@ -276,7 +276,7 @@ static void mask_modules(cairo_t *cr, const struct qr *code)
 	cairo_set_antialias(on_mask, CAIRO_ANTIALIAS_NONE);
 	draw_modules(on_mask, code);
 	cairo_destroy(on_mask);
-	cairo_pattern_set_filter(pattern, CAIRO_FILTER_NEAREST);   /* sharp edges */
+	cairo_pattern_set_filter(pattern, CAIRO_FILTER_NEAREST);   /* keeps the edges sharp */
 	cairo_mask(cr, pattern);
 	cairo_pattern_destroy(pattern);
 	cairo_surface_destroy(mask);
@@ -301,7 +301,7 @@ void pdf_qr(struct pdf *p, double x, double y, double side, const char *text)
 	if (p->about->kind == PDF_PAGES)
 		mask_modules(p->cr, &code);
 	else
-		draw_modules(p->cr, &code);   /* browsers would blur it */
+		draw_modules(p->cr, &code);   /* browsers would blur a scaled image */
 	cairo_restore(p->cr);
 }
 
@@ -313,7 +313,7 @@ static void draw_strokes(cairo_t *cr, const double (*from_to)[4], size_t len)
 	}
 }
 
-/* What stands in the shape. */
+/* Adds the path of the symbol inside a status icon. */
 static void draw_sign(cairo_t *cr, enum pdf_mark mark)
 {
 	static const double CROSS[][4] = { { 30, 30, 70, 70 }, { 70, 30, 30, 70 } };
@@ -355,7 +355,7 @@ static void draw_shape(cairo_t *cr, enum pdf_mark mark)
 		cairo_arc(cr, 50, 50, mark == PDF_NEITHER ? 44 : 50, 0, 2 * G_PI);
 }
 
-/* As on the public page; drawn in a square of 100. */
+/* The icons match those on the result page.  They are drawn in a 100 by 100 coordinate system. */
 void pdf_mark(struct pdf *p, double x, double y, double side, enum pdf_mark mark)
 {
 	cairo_t *cr = p->cr;

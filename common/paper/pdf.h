@@ -1,12 +1,12 @@
 /*
- * pdf.h: papers as PDF: text in every script, tables, QR codes, page by page.
+ * pdf.h: lays out documents as PDF, SVG or PNG, with text in any script, tables and QR codes.
  *
- * The one door to cairo and pango.  Lengths are in millimetres, from the upper corner where the
- * language begins to read: for Arabic and Hebrew everything stands mirrored, and callers need not
- * know it.  Letters are dark on white, and fonts are inside the file.
+ * This is the only module that uses cairo and Pango.  Lengths are in millimetres, measured from the
+ * top corner where the language's lines start.  For right-to-left languages the whole layout is
+ * mirrored automatically.  Text is dark on white, and fonts are embedded.
  *
- * Invariant: the same input gives the same bytes on the same machine: no clock is asked.  What went
- * wrong first is kept, and later calls do nothing.
+ * Invariant: the same input gives the same bytes on the same machine; the clock is never read.
+ * After the first error, no more text is drawn and pdf_make returns that error.
  */
 #ifndef KALPIS_PAPER_PDF_H
 #define KALPIS_PAPER_PDF_H
@@ -20,27 +20,27 @@
 enum pdf_size {
 	PDF_A4,
 	PDF_LETTER,
-	PDF_CARD         /* a picture of 1,200 by 630 dots, to be shared */
+	PDF_CARD         /* an image of 1,200 by 630 pixels, for sharing */
 };
 
 enum pdf_kind {
-	PDF_PAGES,       /* a PDF */
-	PDF_SVG,         /* a picture, of one page */
+	PDF_PAGES,       /* a PDF document */
+	PDF_SVG,         /* SVG and PNG hold a single page */
 	PDF_PNG
 };
 
-/* What the file says of itself. */
+/* The document's format and metadata. */
 struct pdf_about {
 	enum pdf_kind kind;
 	enum pdf_size size;
 	const char *title;
-	const char *language;     /* "de": of its words, and how they are read */
-	const char *foot;         /* at the foot of every page, beside its number; NULL: no foot */
-	uint32_t minutes;         /* when it was made, since 1970; 0: it does not say */
+	const char *language;     /* language tag, such as "de"; also sets the text direction */
+	const char *foot;         /* footer text, beside the page number; NULL for no footer */
+	uint32_t minutes;         /* creation time in minutes since 1970; 0 to omit it */
 };
 
 enum pdf_side {
-	PDF_BEGIN,       /* where the language begins to read */
+	PDF_BEGIN,       /* left, or right in a right-to-left language */
 	PDF_MIDDLE,
 	PDF_END
 };
@@ -49,91 +49,91 @@ struct pdf_type {
 	double points;
 	enum pdf_side side;
 	bool is_bold;
-	bool is_soft;    /* less important: grey, and dark enough to read */
-	bool is_code;    /* every letter of one width */
+	bool is_soft;    /* secondary text, in a readable grey */
+	bool is_code;    /* monospaced */
 };
 extern const struct pdf_type PDF_TITLE, PDF_HEADING, PDF_TEXT, PDF_STRONG, PDF_SOFT, PDF_CODE;
 
 struct pdf;
 
 /*
- * Make a file.  Where there is a foot, draw is called twice, and must do the same: the first call
- * counts the pages.  *out is the caller's to free.  ST_NOT_FOUND: no font here has the letters of a
- * text; ST_LIMIT: a QR code holds no such text, or a picture would need a second page;
- * ST_NO_MEMORY.
+ * Renders a document by calling draw.  With a footer, draw is called twice, first to count the
+ * pages, and must draw the same both times.  The caller frees *out.  Returns ST_NOT_FOUND if no
+ * installed font covers a text, ST_LIMIT if a text is too long for a QR code or an image needs a
+ * second page, or ST_NO_MEMORY.
  */
 MUST_USE enum status pdf_make(uint8_t **out, size_t *len, const struct pdf_about *about,
                               void (*draw)(struct pdf *p, void *ctx), void *ctx,
                               struct fault *fault);
 
-/* --- a page, from top to bottom -------------------------------------------------------------- */
+/* --- flowing content, from top to bottom ----------------------------------------------------- */
 
 void pdf_new_page(struct pdf *p);
-/* Is this language read from the right? */
+/* Is this language written from right to left? */
 bool pdf_is_mirrored(const char *language);
-/* What follows is in this language, which need not be that of the file.  At the top of a page. */
+/* Switches the language, and so the direction, of what follows.  Call it at the top of a page. */
 void pdf_speak(struct pdf *p, const char *language);
-/* Another page, unless there is so much room on this one. */
+/* Starts a new page unless `high` millimetres are left on this one. */
 void pdf_need(struct pdf *p, double high);
 void pdf_space(struct pdf *p, double high);
-/* It never stands alone at the foot of a page. */
+/* Writes a heading.  Starts a new page if the heading would be left alone at the bottom. */
 void pdf_heading(struct pdf *p, const char *text);
 void pdf_paragraph(struct pdf *p, const struct pdf_type *type, const char *text);
 __attribute__((format(printf, 3, 4)))
 void pdf_format(struct pdf *p, const struct pdf_type *type, const char *format, ...);
-/* Lines to sign on, each with a name below it, two beside each other, or three where there are
- * many. */
+/* Draws signature lines with a name under each: two per row, or three if there are many. */
 void pdf_signatures(struct pdf *p, const char *const *names, size_t len);
-/* How much room they take, if they are on one page. */
+/* Returns the height of those signature lines, assuming that they fit on one page. */
 double pdf_signatures_high(struct pdf *p, const char *const *names, size_t len);
 
 enum { PDF_COLUMNS = 8 };
 
 struct pdf_column {
-	double wide;                /* 0: what the others leave */
+	double wide;                /* width; 0 shares the remaining space */
 	enum pdf_side side;
-	const char *head;           /* on every page that the table reaches; NULL: none has one */
+	const char *head;           /* header, repeated on each page; NULL in all columns for none */
 };
-/* The columns, until the next pdf_table.  They are borrowed. */
+/* Starts a table.  The columns are borrowed until the next call of pdf_table. */
 void pdf_table(struct pdf *p, const struct pdf_column *columns, size_t len);
-/* What stands above the table where it goes on on another page; NULL: nothing. */
+/* Sets the title shown above the table when it continues on a new page; NULL for none. */
 void pdf_go_on(struct pdf *p, const char *title);
-/* One text for each column; a row stays together. */
+/* Writes a row, with one text per column.  A row is never split across pages. */
 void pdf_row(struct pdf *p, const struct pdf_type *type, const char *const *cells);
 
-/* --- anywhere on it -------------------------------------------------------------------------- */
+/* --- absolute positioning -------------------------------------------------------------------- */
 
-/* The whole paper. */
+/* The size of the whole page. */
 double pdf_page_wide(const struct pdf *p);
 double pdf_page_high(const struct pdf *p);
-/* Between the margins. */
+/* The area inside the margins. */
 double pdf_left(const struct pdf *p);
 double pdf_wide(const struct pdf *p);
 double pdf_bottom(const struct pdf *p);
-/* Where the next thing of the flow begins. */
+/* The vertical position of the next flowing content. */
 double pdf_y(const struct pdf *p);
 void pdf_set_y(struct pdf *p, double y);
 
-/* Returns how high it is. */
+/* pdf_write draws wrapped text and returns its height.  pdf_measure only returns the height. */
 double pdf_write(struct pdf *p, double x, double y, double wide, const struct pdf_type *type,
                  const char *text);
 double pdf_measure(struct pdf *p, double wide, const struct pdf_type *type, const char *text);
-/* From the upper edge of the text that was measured or written last to the line that its letters
- * stand on: scripts differ. */
+/* Returns the distance from the top of the last measured or written text to its baseline, which
+ * depends on the script. */
 double pdf_baseline(const struct pdf *p);
-/* As large as type says, or smaller until it fits; below 5 points it is cut, and ends in "…". */
+/* Like pdf_write, but shrinks the font until the text fits the box.  If it does not fit at 5
+ * points, it is truncated with "…". */
 double pdf_fit(struct pdf *p, double x, double y, double wide, double high,
                const struct pdf_type *type, const char *text);
-/* side: of the code with its quiet border. */
+/* Draws a QR code.  side is its size including the quiet zone. */
 void pdf_qr(struct pdf *p, double x, double y, double side, const char *text);
-/* colour: red, green and blue in hexadecimal, 0x174f86. */
+/* Fills a rectangle.  colour is 0xRRGGBB. */
 void pdf_colour_bar(struct pdf *p, double x, double y, double wide, double high, uint32_t colour);
-/* grey: 0 is black, 1 is white. */
+/* Fills a rectangle.  grey runs from 0 (black) to 1 (white). */
 void pdf_bar(struct pdf *p, double x, double y, double wide, double high, double grey);
 void pdf_line(struct pdf *p, double x, double y, double to_x, double to_y, double thick);
 void pdf_dashes(struct pdf *p, double x, double y, double to_x, double to_y);
 
-/* They differ in shape, so they are told apart in grey. */
+/* Status icons.  They differ in shape, so they can be told apart without colour. */
 enum pdf_mark {
 	PDF_YES,         /* a disc with a tick */
 	PDF_NO,          /* a square with a cross */

@@ -1,5 +1,5 @@
 /*
- * pdf_flow.c: headings, paragraphs, tables and lines to sign, one below the other.
+ * pdf_flow.c: lays out headings, paragraphs, tables and signature lines from top to bottom.
  */
 #include "common/paper/pdf_impl.h"
 
@@ -68,7 +68,7 @@ static struct signing signing_across(const struct pdf *p, size_t across)
 	                                 (double)across };
 }
 
-/* Of the row that begins with this name. */
+/* Returns the height of the row of signature lines that starts with names[from]. */
 static double signing_high(struct pdf *p, const struct signing *s, const char *const *names,
                            size_t len, size_t from)
 {
@@ -92,7 +92,8 @@ static double signings_high(struct pdf *p, const struct signing *s, const char *
 	return high;
 }
 
-/* Three where two beside each other would not fit on the page, or are many. */
+/* Chooses two signature lines per row, or three if there are more than six or they would not fit on
+ * the page. */
 static struct signing signing_of(struct pdf *p, const char *const *names, size_t len)
 {
 	struct signing s = signing_across(p, 2);
@@ -128,7 +129,8 @@ void pdf_signatures(struct pdf *p, const char *const *names, size_t len)
 
 /* --- tables ---------------------------------------------------------------------------------- */
 
-/* Letters of all scripts stand on one line: where that is, and how high the row becomes. */
+/* Returns a row's height, and sets *baseline to the common baseline of its cells, which may be in
+ * different scripts. */
 static double row_high(struct pdf *p, const struct pdf_type *type, const char *const *cells,
                        double *baseline)
 {

@@ -1,5 +1,5 @@
 /*
- * pdf_impl.h: what the files behind pdf.h share.
+ * pdf_impl.h: internal state and functions shared by the files that implement pdf.h.
  */
 #ifndef KALPIS_PAPER_PDF_IMPL_H
 #define KALPIS_PAPER_PDF_IMPL_H
@@ -9,7 +9,7 @@
 #include <pango/pangocairo.h>
 #include <stdio.h>
 
-#define PDF_MM (72 / 25.4)   /* points in a millimetre */
+#define PDF_MM (72 / 25.4)   /* points per millimetre */
 
 enum { PDF_MARGIN = 18, PDF_FOOT = 9, PDF_QUOTE = 64 };
 
@@ -18,33 +18,35 @@ struct pdf {
 	cairo_surface_t *surface;
 	cairo_t *cr;
 	PangoLayout *layout;
-	double wide, high;                   /* of the page */
+	double wide, high;                   /* page size in millimetres */
 	double y;
-	struct pdf_type type;                /* of what was written last */
-	unsigned int page, pages;            /* pages is 0 while they are counted */
+	struct pdf_type type;                /* style of the last text laid out */
+	unsigned int page, pages;            /* current and total; the total is 0 in the first pass */
 	const char *language;
 	bool is_mirrored;
 	const struct pdf_column *columns;
 	size_t columns_len;
 	const char *go_on;
 	double column_wide[PDF_COLUMNS];
-	const char *tag;                     /* of the next text, for those who have it read to them */
+	const char *tag;                     /* structure tag of the next text, for screen readers */
 	bool in_table;
 	enum status st;
-	char quote[PDF_QUOTE];               /* the text that st is about */
+	char quote[PDF_QUOTE];               /* the text that caused the error in st */
 };
 
-/* x of a thing so wide, as cairo counts. */
+/* Converts x to cairo's left edge, in points, for an object of this width.  Mirrors it in
+ * right-to-left languages. */
 double pdf_place(const struct pdf *p, double x, double wide);
 void pdf_open_surface(struct pdf *p, FILE *into);
-/* Everything is in the file. */
+/* Finishes writing the output to `into`, and destroys the surface. */
 void pdf_close_surface(struct pdf *p, FILE *into);
 void pdf_fail(struct pdf *p, enum status st, const char *text);
-/* What is written next is a text of this kind ("H1", "TD"); else it is a paragraph. */
+/* Sets the structure tag ("H1", "TD") of the next text.  The default is a paragraph. */
 void pdf_tag(struct pdf *p, const char *tag);
-/* A table is over, for readers. */
+/* Closes the current table's structure tag, if one is open. */
 void pdf_end_table(struct pdf *p);
-/* What cairo cannot say: language and date; minutes 0: no date.  *bytes grows. */
+/* Adds the document's language and creation date (none if minutes is 0) to a finished PDF.
+ * Reallocates *bytes. */
 MUST_USE enum status pdf_say_more(uint8_t **bytes, size_t *len, const char *language,
                                   uint32_t minutes);
 

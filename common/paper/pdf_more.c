@@ -1,9 +1,8 @@
 /*
- * pdf_more.c: in which language a document is, for those who have it read to them, and when it was
- * made.
+ * pdf_more.c: adds the document's language (for screen readers) and creation date to a PDF.
  *
- * cairo has no word for the first, and asks the clock for the second.  So two objects of the file
- * are written once more behind its end, as PDF has it for changes (ISO 32000-1, 7.5.6).
+ * cairo cannot set the language, and by default takes the date from the clock.  So this appends new
+ * versions of the catalog and info objects as an incremental update (ISO 32000-1, 7.5.6).
  */
 #include "common/paper/pdf_impl.h"
 
@@ -15,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The number behind a word, which stands last in the file. */
+/* Parses the number that follows the last occurrence of word in the file. */
 static enum status number_after(uint64_t *out, const char *bytes, size_t len, const char *word)
 {
 	size_t word_len = strlen(word);
@@ -31,11 +30,11 @@ static enum status number_after(uint64_t *out, const char *bytes, size_t len, co
 
 struct object {
 	uint64_t number;
-	const char *body;        /* from behind "<<" to before the last ">>" */
+	const char *body;        /* the dictionary's contents, between "<<" and the last ">>" */
 	size_t len;
 };
 
-/* The object that the end of the file names with this word. */
+/* Finds the object that the trailer refers to with this key, such as "/Root ". */
 static enum status find_object(struct object *out, const char *bytes, size_t len, const char *word)
 {
 	char begin[40];
@@ -58,7 +57,7 @@ static enum status find_object(struct object *out, const char *bytes, size_t len
 	return ST_OK;
 }
 
-/* Once more the object with this number, and in it what is new.  Returns where it stands. */
+/* Writes a new version of object o with the extra entries `more`.  Returns its file offset. */
 static uint64_t write_object(FILE *f, uint64_t old_len, const struct object *o, const char *more)
 {
 	uint64_t at = old_len + (uint64_t)ftell(f);
@@ -70,7 +69,7 @@ static uint64_t write_object(FILE *f, uint64_t old_len, const struct object *o, 
 
 struct end {
 	struct object root, info;
-	uint64_t size, before;       /* of the objects; where the old table begins */
+	uint64_t size, before;       /* the trailer's /Size; offset of the old xref table */
 };
 
 static void write_end(FILE *f, uint64_t old_len, const struct end *e, const char *catalogue,

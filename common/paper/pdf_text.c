@@ -1,8 +1,8 @@
 /*
- * pdf_text.c: texts on a page, by pango.
+ * pdf_text.c: lays out and draws text with Pango.
  *
- * A name in another script than the page's stands where the page's texts stand: Arabic names in an
- * English list begin at its left edge.
+ * Alignment follows the page's direction, not the text's: an Arabic name in an English list is
+ * aligned on the left.
  */
 #include "common/paper/pdf_impl.h"
 
@@ -17,7 +17,8 @@ const struct pdf_type PDF_CODE = { .points = 11, .is_code = true };
 
 enum { SMALLEST = 5 };
 
-/* Pango turns left and right where a paragraph reads in another direction than its page. */
+/* Pango swaps left and right alignment for a paragraph whose direction differs from the page's.
+ * This compensates for that. */
 static PangoAlignment alignment(const struct pdf *p, enum pdf_side side)
 {
 	PangoLayoutLine *line = pango_layout_get_line_readonly(p->layout, 0);
@@ -42,7 +43,8 @@ static void set_font(struct pdf *p, const struct pdf_type *type)
 	pango_font_description_free(font);
 }
 
-/* What is measured and then written is laid out once. */
+/* Lays out a text and returns its height.  Only changed properties are set, so a text that is
+ * measured and then written is laid out once. */
 static double set(struct pdf *p, double wide, const struct pdf_type *type, const char *text)
 {
 	int to = (int)(wide * PDF_MM * PANGO_SCALE), high;

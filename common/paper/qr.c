@@ -1,5 +1,5 @@
 /*
- * qr.c: libqrencode makes the smallest code that holds the text, and its modules are kept as bits.
+ * qr.c: encodes QR codes with libqrencode, and packs their modules into a bitmap.
  */
 #include "common/paper/qr.h"
 
@@ -8,7 +8,7 @@
 
 #include <qrencode.h>
 
-/* The most that any code holds, in bytes of its loosest kind: digits. */
+/* The capacity of the largest QR code in its densest mode (digits only). */
 enum { QR_BYTES_MAX = 7089 };
 
 static QRecLevel level_of(enum qr_level level)

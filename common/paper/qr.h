@@ -1,8 +1,8 @@
 /*
- * qr.h: a text, or bytes, as the modules of a QR code: for slips, cards, screens and pages.
+ * qr.h: encodes text or bytes as a QR code's matrix of modules (its black and white squares).
  *
- * The one door to libqrencode.  Nothing here draws: callers do, each on their own paper.  A reader
- * needs QR_QUIET light modules on every side, and dark modules on a light ground.
+ * This is the only module that uses libqrencode.  Callers do the drawing.  They must draw dark on
+ * light, and leave a quiet zone of QR_QUIET light modules on every side.
  */
 #ifndef KALPIS_PAPER_QR_H
 #define KALPIS_PAPER_QR_H
@@ -17,7 +17,8 @@ enum {
 	QR_QUIET = 4
 };
 
-/* How much of the code may be spoilt before it is lost: a larger share makes a larger code. */
+/* The error correction level: the percentage of the code that can be damaged.  A higher level makes
+ * a larger code. */
 enum qr_level {
 	QR_SPARES_7,
 	QR_SPARES_15,
@@ -26,17 +27,17 @@ enum qr_level {
 };
 
 struct qr {
-	uint8_t side;   /* modules, the quiet ones not counted */
-	uint8_t bits[(QR_SIDE_MAX * QR_SIDE_MAX + 7) / 8];   /* read by qr_is_dark */
+	uint8_t side;   /* width in modules, without the quiet zone */
+	uint8_t bits[(QR_SIDE_MAX * QR_SIDE_MAX + 7) / 8];   /* use qr_is_dark to read this */
 };
 
 /*
- * The smallest code that holds the text: capitals, digits and "$%*+-./: " take less room than other
- * characters.  ST_LIMIT when it does not fit into any code, ST_FORMAT when it is empty; then
- * *out is as it was.
+ * Makes the smallest code that holds the text.  Upper-case letters, digits and "$%*+-./: " take
+ * less space than other characters.  Returns ST_LIMIT if the text is too long and ST_FORMAT if it
+ * is empty; *out is then unchanged.
  */
 MUST_USE enum status qr_text(struct qr *out, const char *text, enum qr_level level);
-/* The same for bytes, which not every telephone hands on unchanged. */
+/* Like qr_text, for binary data.  Not every phone's scanner passes binary data on unchanged. */
 MUST_USE enum status qr_bytes(struct qr *out, const uint8_t *bytes, size_t len,
                               enum qr_level level);
 
