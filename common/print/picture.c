@@ -1,5 +1,6 @@
 /*
- * picture.c: one contest as a picture to share: its headline and the leading options with bars.
+ * picture.c: renders one contest's result as an image for sharing, with its headline and a bar for
+ * each leading option.
  */
 #include "common/print/print.h"
 

@@ -1,5 +1,6 @@
 /*
- * piece.c: the fingerprint with its words and code, the foot of each page, the line of a rehearsal.
+ * piece.c: draws the elements that printed documents share: the election's fingerprint, the page
+ * footer and the rehearsal warning.
  */
 #include "common/print/piece.h"
 
@@ -9,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* In capitals the code is smaller. */
+/* Upper case makes the QR code smaller. */
 void piece_digits(char out[static PIECE_DIGITS], const uint8_t fingerprint[static 32])
 {
 	for (size_t i = 0; i < 32; i++)

@@ -1,5 +1,5 @@
 /*
- * piece.h: pieces that several papers have.
+ * piece.h: elements that several printed documents have in common.
  */
 #ifndef KALPIS_PRINT_PIECE_H
 #define KALPIS_PRINT_PIECE_H
@@ -7,16 +7,17 @@
 #include "common/office/office.h"
 #include "common/paper/pdf.h"
 
-/* Of papers that officials sign: the first language of the election that is spoken here. */
+/* Returns the language for documents that officials sign: the election's first language that has a
+ * translation, or "en". */
 const char *piece_language(const struct manifest *m);
-/* The fingerprint in groups, its six words and its QR code, beside each other. */
+/* Draws the election's fingerprint as groups of digits, as six words and as a QR code. */
 void piece_fingerprint(struct pdf *p, const struct manifest *m, const char *language);
-/* What a QR code of a fingerprint holds: its digits. */
+/* piece_digits formats a fingerprint as the hexadecimal text for its QR code. */
 enum { PIECE_DIGITS = 65 };
 void piece_digits(char out[static PIECE_DIGITS], const uint8_t fingerprint[static 32]);
-/* "REHEARSAL: this is not an election", where it is one. */
+/* Prints "REHEARSAL: this is not an election." if the election is a rehearsal. */
 void piece_rehearsal(struct pdf *p, const struct manifest *m, const char *language);
-/* At the foot of each page: what it belongs to. */
+/* piece_foot writes the page footer, which identifies the election by its fingerprint. */
 enum { PIECE_FOOT = 160 };
 void piece_foot(char out[static PIECE_FOOT], const struct manifest *m);
 
