@@ -1,5 +1,6 @@
 /*
- * book.c: looks at the first bytes, not at the name, and says what a file is that is no table.
+ * book.c: detects a spreadsheet's format from its first bytes, not its name, and calls the right
+ * reader.  If the file is not a spreadsheet, the error says what it seems to be.
  */
 #include "common/table/book_impl.h"
 
@@ -36,7 +37,7 @@ bool gather_is_visible(const char *text, size_t len)
 	return false;
 }
 
-/* "_x000D_": 0 when text does not begin so. */
+/* Decodes an Excel escape such as "_x000D_" at the start of text.  Returns 0 if there is none. */
 static uint32_t escaped(const char *text, size_t len)
 {
 	uint32_t code = 0;
@@ -94,7 +95,7 @@ static bool is_packed(const void *bytes, size_t len)
 	return len >= 4 && memcmp(bytes, "PK\x03\x04", 4) == 0;
 }
 
-/* OpenDocument says beside each part how it was made unreadable. */
+/* An encrypted OpenDocument file has <encryption-data> elements in its manifest. */
 static enum status is_locked_part(void *ctx, const char *name, xml_attributes attributes)
 {
 	(void)ctx, (void)attributes;
@@ -107,8 +108,8 @@ static enum status no_end(void *ctx, const char *name)
 	return ST_OK;
 }
 
-/* What Excel makes of a workbook with a password is a folder of its own kind, which names its parts
- * in UTF-16. */
+/* Excel saves a password-protected workbook as an OLE compound file with a stream called
+ * "EncryptedPackage", whose name is in UTF-16. */
 static bool is_locked(const void *bytes, size_t len)
 {
 	static const char PART[] = "E\0n\0c\0r\0y\0p\0t\0e\0d\0P\0a\0c\0k\0a\0g\0e";

@@ -1,9 +1,9 @@
 /*
- * book.h: a file with tables, whichever program wrote it: CSV, Excel's XLSX, OpenDocument's ODS.
+ * book.h: reads a spreadsheet file (a workbook) in CSV, Excel (XLSX) or OpenDocument (ODS) format.
  *
- * Formulas count as the value that was stored with them; macros and links are never looked at.
+ * A formula is read as the value stored with it.  Macros and links are ignored.
  *
- * Invariant: a book is read whole or refused, with the reason.
+ * Invariant: a file is either read completely or rejected with a reason.
  */
 #ifndef KALPIS_TABLE_BOOK_H
 #define KALPIS_TABLE_BOOK_H
@@ -24,17 +24,19 @@ struct book {
 	struct table sheet[BOOK_SHEETS_MAX];
 	size_t sheets;
 	struct table_usage usage;
-	struct encoding encoding;       /* of a text file */
-	bool needs_encoding;            /* after a failure: naming the right encoding would help */
+	struct encoding encoding;       /* the encoding found, for a CSV file */
+	bool needs_encoding;            /* after a failure: specifying the encoding could help */
 };
 
 /*
- * path is for messages.  encoding: that of a text file, or NULL.  ST_FORMAT, ST_LIMIT,
- * ST_NO_MEMORY; the book is empty then.  A struct book is large: keep it off the stack.
+ * Parses a file's bytes.  path is used only in messages.  encoding is the encoding of a CSV file,
+ * or NULL to detect it.  On failure (such as ST_FORMAT, ST_LIMIT or ST_NO_MEMORY) the book is
+ * empty. A struct book is large, so keep it off the stack.
  */
 MUST_USE enum status book_read(struct book *out, const char *path, const void *bytes, size_t len,
                                const char *encoding, struct fault *fault);
-/* ST_LIMIT or ST_NO_MEMORY, while its tables are put together: says so as book_read does. */
+/* Sets the error message that book_read would give for ST_LIMIT or ST_NO_MEMORY.  For callers that
+ * hit such an error while combining a book's sheets. */
 enum status book_refuse(const struct book *b, struct fault *fault, enum status st,
                         const char *path);
 void book_free(struct book *b);

@@ -1,5 +1,5 @@
 /*
- * book_impl.h: what the files that read workbooks share.  Nobody else includes it.
+ * book_impl.h: internal helpers shared by the XLSX and ODS readers.
  */
 #ifndef KALPIS_TABLE_BOOK_IMPL_H
 #define KALPIS_TABLE_BOOK_IMPL_H
@@ -8,29 +8,30 @@
 #include "common/table/xml.h"
 #include "common/table/zip.h"
 
-/* The text of one cell while it is gathered. */
+/* A buffer that accumulates the text of one cell. */
 struct gather {
-	char *text;        /* TABLE_CELL_BYTES + 1 */
+	char *text;        /* TABLE_CELL_BYTES + 1 bytes */
 	size_t len;
 };
 
-/* ST_LIMIT when a cell holds too much. */
+/* Appends text.  Returns ST_LIMIT if the cell becomes too long. */
 MUST_USE enum status gather_add(struct gather *g, const char *text, size_t len);
-/* As a text with a NUL. */
+/* Returns the accumulated text, NUL-terminated. */
 const char *gather_text(struct gather *g);
 
-/* Is there more in this part of a text than spaces? */
+/* Does the text contain anything other than spaces and control characters? */
 bool gather_is_visible(const char *text, size_t len);
 
-/* "_x000D_" is how Excel writes what XML cannot hold. */
+/* Decodes escapes such as "_x000D_", which Excel uses for characters that XML cannot hold. */
 void gather_unescape(struct gather *g);
 
-/* Reads a member as XML. */
+/* Parses the zip member `name` as XML, calling the reader's callbacks. */
 MUST_USE enum status book_walk(struct zipped *z, const char *name, const struct xml_reader *reader);
 
-/* A workbook of Excel: ST_FORMAT, ST_NOT_FOUND: a part is missing; as zip_read otherwise. */
+/* Reads an Excel workbook.  Returns ST_FORMAT if it is malformed and ST_NOT_FOUND if a required
+ * member is missing.  Otherwise fails like zip_read. */
 MUST_USE enum status xlsx_read(struct book *out, struct zipped *z);
-/* The same of OpenDocument. */
+/* Like xlsx_read, for an OpenDocument spreadsheet. */
 MUST_USE enum status ods_read(struct book *out, struct zipped *z);
 
 #endif

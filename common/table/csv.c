@@ -1,5 +1,6 @@
 /*
- * csv.c: finds the sign between cells by trying which gives rows of one length.
+ * csv.c: a CSV parser.  It detects the delimiter by trying each candidate and choosing the one that
+ * gives the most rows of equal length.
  */
 #include "common/table/csv.h"
 
@@ -12,21 +13,22 @@ enum { LOOK_ROWS = 64, SIGNS_LEN = sizeof(SIGNS) - 1 };
 struct csv {
 	const char *at;
 	const char *end;
-	char sign;           /* '\0': a row is one cell */
-	unsigned int columns;   /* as most rows have; 0: not known */
-	uint32_t suspects;   /* rows that may be several */
+	char sign;           /* the delimiter; '\0' if each row is one cell */
+	unsigned int columns;   /* the most common number of columns; 0 if unknown */
+	uint32_t suspects;   /* rows that may be several rows joined by stray quotes */
 	uint32_t first_suspect;
-	char *plain;         /* a quoted cell without its marks; TABLE_CELL_BYTES + 1 */
+	char *plain;         /* a quoted cell's unquoted text; TABLE_CELL_BYTES + 1 bytes */
 };
 
 /* --- cells ----------------------------------------------------------------------------------- */
 
-/* ="0012" is how a text that looks like a number is kept from becoming one. */
+/* If the cell is quoted, returns the position after its opening quote; otherwise NULL.  Also
+ * accepts ="0012", which exports use to keep a text from being read as a number. */
 static const char *begin_quoted(const struct csv *c)
 {
 	const char *at = c->at;
 
-	if (c->end - at >= 3 && memcmp(at, "\xef\xbb\xbf", 3) == 0)   /* where two files were joined */
+	if (c->end - at >= 3 && memcmp(at, "\xef\xbb\xbf", 3) == 0)   /* BOM from concatenated files */
 		at += 3;
 	while (at < c->end && *at == ' ')
 		at++;
@@ -35,7 +37,8 @@ static const char *begin_quoted(const struct csv *c)
 	return at < c->end && *at == '"' ? at + 1 : NULL;
 }
 
-/* From behind the first mark.  ST_FORMAT: there is no last one; ST_LIMIT. */
+/* Reads a quoted cell, starting after its opening quote.  Returns ST_FORMAT if the closing quote is
+ * missing, or ST_LIMIT if the cell is too long. */
 static enum status quoted(struct csv *c, const char *at, size_t *len)
 {
 	*len = 0;
@@ -44,7 +47,7 @@ static enum status quoted(struct csv *c, const char *at, size_t *len)
 			c->at = at;
 			return ST_OK;
 		}
-		if (*len == TABLE_CELL_BYTES)   /* the likelier cause, if it has swallowed lines */
+		if (*len == TABLE_CELL_BYTES)   /* if it spans lines, an unclosed quote is likelier */
 			return memchr(c->plain, '\n', *len) != NULL ? ST_FORMAT : ST_LIMIT;
 		c->plain[(*len)++] = *at;
 	}
@@ -56,8 +59,8 @@ static bool is_row_end(char ch)
 	return ch == '\n' || ch == '\r';
 }
 
-/* Behind a cell of several lines stands more text: its first mark was no beginning, and it holds
- * others' rows. */
+/* Does more text follow the closing quote of a multi-line cell?  Then the opening quote was
+ * probably a stray one, and the cell has swallowed other rows. */
 static bool has_rows(const struct csv *c, size_t len)
 {
 	const char *at = c->at;
@@ -68,7 +71,7 @@ static bool has_rows(const struct csv *c, size_t len)
 	       (memchr(c->plain, '\n', len) != NULL || memchr(c->plain, '\r', len) != NULL);
 }
 
-/* One cell; c->at stands on what ends it. */
+/* Reads one cell, and leaves c->at at the delimiter or line end that follows it. */
 static enum status next_cell(struct csv *c, const char **text, size_t *len)
 {
 	const char *from = begin_quoted(c);
@@ -86,13 +89,13 @@ static enum status next_cell(struct csv *c, const char **text, size_t *len)
 	for (; c->at < c->end && !is_row_end(*c->at) && (*c->at != c->sign || c->sign == '\0');
 	     c->at++)
 		if (from != NULL && *len < TABLE_CELL_BYTES)
-			c->plain[(*len)++] = *c->at;   /* "Ann" Miller */
+			c->plain[(*len)++] = *c->at;   /* text after the quotes, as in "Ann" Miller */
 	if (from == NULL)
 		*len = (size_t)(c->at - *text);
 	return ST_OK;
 }
 
-/* Moves behind the end of the row, if there is one here. */
+/* If c->at is at the end of a row, moves past the line break and returns true. */
 static bool end_row(struct csv *c)
 {
 	if (c->at == c->end)
@@ -103,15 +106,16 @@ static bool end_row(struct csv *c)
 	return true;
 }
 
-/* --- what stands between them ---------------------------------------------------------------- */
+/* --- detecting the delimiter ----------------------------------------------------------------- */
 
-/* "sep=;" and the end of the line; *at moves behind it. */
+/* Parses a first line such as "sep=;", and advances *at to its end.  Returns the delimiter, or '\0'
+ * if there is no such line. */
 static char said_sign(const char **at, const char *end)
 {
 	const char *line = *at;
 	char sign;
 
-	if (end - line >= 1 && *line == '"')   /* some quote it too */
+	if (end - line >= 1 && *line == '"')   /* some programs quote this line */
 		line++;
 	if (end - line < 5 || strncasecmp(line, "sep=", 4) != 0 || is_row_end(line[4]))
 		return '\0';
@@ -125,7 +129,8 @@ static char said_sign(const char **at, const char *end)
 	return sign;
 }
 
-/* How many rows agree on the number of columns, and on how many. */
+/* Finds the most common number of columns (at least 2) in the first rows.  Returns how many rows
+ * have it. */
 static unsigned int agreeing(struct csv c, unsigned int *columns)
 {
 	unsigned int seen[TABLE_COLUMNS_MAX + 1] = { 0 }, best = 0;
@@ -136,9 +141,9 @@ static unsigned int agreeing(struct csv c, unsigned int *columns)
 		size_t len, filled = 0;
 
 		do {
-			c.at += count > 0;   /* the sign */
+			c.at += count > 0;   /* skip the delimiter */
 			if (next_cell(&c, &text, &len) != ST_OK) {
-				c.at = c.end;        /* a mark that is not closed: the rest is one cell */
+				c.at = c.end;        /* unclosed quote: the rest is one cell */
 				len = 1;
 			}
 			filled += len;
@@ -154,7 +159,8 @@ static unsigned int agreeing(struct csv c, unsigned int *columns)
 	return best;
 }
 
-/* The sign by which most rows have the same columns; of several the one that gives more. */
+/* Returns the delimiter that gives the most rows of equal length.  On a tie, the one that gives
+ * more columns wins. */
 static char seen_sign(struct csv *c)
 {
 	unsigned int best = 0, best_columns = 0, columns = 0;
@@ -197,9 +203,10 @@ static bool first_cell_has_digit(const struct csv *c, const char *line)
 }
 
 /*
- * Two stray marks in names would hide the rows between them.  That is suspected where each line of
- * a row of several would be a row like the first: it has as many signs, none before a space
- * ("Springfield, IL") unless the first has, and a number in its first cell if the first has.
+ * Could this multi-line row be several rows, joined by two stray quotation marks in names?  We
+ * suspect so if every line looks like a row by itself: it has the usual number of delimiters, none
+ * followed by a space ("Springfield, IL") unless the first line has one too, and a digit in its
+ * first cell if the first line has.
  */
 static bool is_several(const struct csv *c, const char *from)
 {
@@ -238,7 +245,7 @@ static enum status read_row(struct table *t, struct csv *c, uint32_t number)
 			st = table_put(t, column++, CELL_TEXT, text, len);
 		if (st != ST_OK || end_row(c))
 			break;
-		c->at++;   /* the sign */
+		c->at++;   /* skip the delimiter */
 	}
 	if (st == ST_OK && c->columns > 1 && is_several(c, from) && c->suspects++ == 0)
 		c->first_suspect = number;
@@ -251,7 +258,7 @@ enum status csv_read(struct table *t, uint32_t *bad_row, const char *text, size_
 	enum status st = begin(&c, text, len);
 
 	*bad_row = 1;
-	if (st == ST_OK && c.at > text) {   /* behind "sep=;" */
+	if (st == ST_OK && c.at > text) {   /* after a "sep=;" line */
 		(void)end_row(&c);
 		*bad_row = 2;
 	}
@@ -260,7 +267,7 @@ enum status csv_read(struct table *t, uint32_t *bad_row, const char *text, size_
 			break;
 	free(c.plain);
 	table_end(t);
-	/* What most rows have is no accident. */
+	/* If at least half the rows are suspect, the multi-line cells are taken to be intentional. */
 	if (st != ST_OK || c.suspects == 0 || (c.suspects > 1 && 2 * (size_t)c.suspects >= t->rows))
 		return st;
 	*bad_row = c.first_suspect;

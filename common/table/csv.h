@@ -1,9 +1,9 @@
 /*
- * csv.h: a table in a text file, as spreadsheets of every country save it.
+ * csv.h: reads CSV files, in the dialects that spreadsheets use in different countries.
  *
- * Columns stand between semicolons, commas, tabs or bars; "sep=;" in the first line says which, and
- * else it is seen.  A cell in quotation marks may hold that sign, the end of a line, and a mark,
- * written twice.
+ * The delimiter is a semicolon, comma, tab or vertical bar.  It is detected, unless the first line
+ * names it, as in "sep=;".  A quoted cell may contain delimiters, line breaks and doubled quotation
+ * marks.
  */
 #ifndef KALPIS_TABLE_CSV_H
 #define KALPIS_TABLE_CSV_H
@@ -11,9 +11,9 @@
 #include "common/table/table.h"
 
 /*
- * text has a NUL behind its last byte.  t is empty before.  ST_FORMAT: a quotation mark in row
- * *bad_row is not closed.  ST_CONFLICT: that row may be several, between two stray marks.
- * ST_LIMIT, ST_NO_MEMORY.
+ * Parses text, which must be NUL-terminated, into the empty table t.  Returns ST_FORMAT if a
+ * quotation mark in row *bad_row is not closed.  Returns ST_CONFLICT if that row seems to be
+ * several rows joined by two stray quotation marks.  Can also fail with ST_LIMIT or ST_NO_MEMORY.
  */
 MUST_USE enum status csv_read(struct table *t, uint32_t *bad_row, const char *text, size_t len);
 

@@ -1,5 +1,6 @@
 /*
- * encoding.c: takes a byte order mark at its word, and else looks at a sample.
+ * encoding.c: detects a text file's encoding from its byte order mark or, without one, from its
+ * contents.
  */
 #include "common/table/encoding.h"
 
@@ -14,14 +15,15 @@
 
 static const char USUAL[] = "WINDOWS-1252";
 
-/* A mark that says what follows is in UTF-8 or UTF-16. */
+/* Does the data start with a UTF-8 or UTF-16 byte order mark? */
 static bool has_mark(const uint8_t *p, size_t len)
 {
 	return (len >= 3 && memcmp(p, "\xef\xbb\xbf", 3) == 0) ||
 	       (len >= 2 && ((p[0] == 0xff && p[1] == 0xfe) || (p[0] == 0xfe && p[1] == 0xff)));
 }
 
-/* UTF-16 without its mark: of a table in any European language most second bytes are zero. */
+/* Detects UTF-16 without a byte order mark: in a European table, every second byte is mostly zero.
+ * Returns the encoding's name, or NULL. */
 static const char *bare_utf16(const uint8_t *p, size_t len)
 {
 	size_t even = 0, odd = 0, look = len < 4096 ? len & ~(size_t)1 : 4096;
@@ -35,7 +37,8 @@ static const char *bare_utf16(const uint8_t *p, size_t len)
 	return odd > 0 ? "UTF-16LE" : "UTF-16BE";
 }
 
-/* Bytes that are UTF-8 only by intent: a text with letters of two bytes has one broken place. */
+/* Does this invalid text contain any valid multi-byte sequence?  That rarely happens by accident,
+ * so it is damaged UTF-8 rather than Windows-1252. */
 static bool is_broken_utf8(const char *text, size_t len)
 {
 	uint32_t code;
@@ -51,8 +54,8 @@ static bool is_broken_utf8(const char *text, size_t len)
 	return false;
 }
 
-/* Western languages have few letters of more than seven bits; three in a row are of another script,
- * and of its encoding. */
+/* Are there three non-ASCII bytes in a row?  That is rare in Western languages, and suggests
+ * another script and code page. */
 static bool is_other_script(const uint8_t *p, size_t len)
 {
 	unsigned int row = 0;
@@ -66,7 +69,7 @@ static enum status convert(char **out, size_t *out_len, const void *bytes, size_
                            const char *from)
 {
 	size_t cap = 4 * len + 4, left = cap, in_left = len;
-	char *in = (char *)(uintptr_t)bytes, *to;   /* iconv only reads it */
+	char *in = (char *)(uintptr_t)bytes, *to;   /* iconv does not modify its input */
 	iconv_t c = iconv_open("UTF-8", from);
 	enum status st = ST_NO_MEMORY;
 
@@ -83,7 +86,7 @@ static enum status convert(char **out, size_t *out_len, const void *bytes, size_
 	return st;
 }
 
-/* The first word that holds a letter of more than seven bits. */
+/* Copies the text around the first non-ASCII letter, within its cell, to found->sample. */
 static void take_sample(struct encoding *found, const char *text, size_t len)
 {
 	size_t at = 0, from, end;
@@ -106,7 +109,7 @@ void encoding_prepare(const char *wanted)
 	const char *const names[] = { USUAL, "UTF-16LE", "UTF-16BE", wanted };
 
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
-		(void)iconv_open("UTF-8", names[i]);   /* encoding_read reports one that is missing */
+		(void)iconv_open("UTF-8", names[i]);   /* encoding_read reports a missing one */
 }
 
 enum status encoding_read(char **out, size_t *out_len, struct encoding *found, const void *bytes,

@@ -1,8 +1,8 @@
 /*
- * encoding.h: the bytes of a text file as UTF-8, whichever program on whichever system wrote them.
+ * encoding.h: detects a text file's encoding and converts it to UTF-8.
  *
- * UTF-8 and UTF-16 show themselves.  What is neither, and may be Windows-1252, that of western
- * Europe, is read so, and is_guess says it: people look whether their accents are right.
+ * UTF-8 and UTF-16 can be recognised from the bytes.  Other text is read as Windows-1252 (Western
+ * European) if that is plausible.  is_guess is then set, so that the user can check the accents.
  */
 #ifndef KALPIS_TABLE_ENCODING_H
 #define KALPIS_TABLE_ENCODING_H
@@ -14,18 +14,18 @@
 
 struct encoding {
 	bool is_guess;
-	char sample[64];   /* of a guess: a word with a letter that depends on it; "" else */
+	char sample[64];   /* if is_guess: a word with a non-ASCII letter; otherwise "" */
 };
 
 /*
- * wanted: a name that iconv knows, or NULL.  *out has a NUL behind its last byte, is in normal form
- * C, and is the caller's to free.  ST_FORMAT: this is no text in it; ST_NOT_FOUND: there is no
- * encoding of that name; ST_NO_MEMORY.
+ * Converts bytes to UTF-8 in normal form C.  wanted is an iconv encoding name, or NULL to detect
+ * the encoding.  *out is NUL-terminated, and the caller frees it.  Returns ST_FORMAT if the bytes
+ * are not text in that encoding, ST_NOT_FOUND if the name is unknown, or ST_NO_MEMORY.
  */
 MUST_USE enum status encoding_read(char **out, size_t *out_len, struct encoding *found,
                                    const void *bytes, size_t len, const char *wanted);
-/* Loads the converters that encoding_read may need, before the process loses access to files.  They
- * stay until it ends.  wanted may be "". */
+/* Preloads the iconv converters that encoding_read may need.  Call it before the sandbox removes
+ * file access.  They stay loaded until the process exits.  wanted may be "". */
 void encoding_prepare(const char *wanted);
 
 #endif

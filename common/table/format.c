@@ -1,5 +1,6 @@
 /*
- * format.c: takes the section that fits the number, and writes it sign by sign.
+ * format.c: applies a spreadsheet number format.  It selects the section for positive, negative or
+ * zero values, and fills that section's placeholders with digits.
  */
 #include "common/table/format.h"
 
@@ -9,26 +10,26 @@
 
 enum { DIGITS = 96 };
 
-/* One section of a code: what stands for digits, and what stands for itself. */
+/* One parsed section of a format code: a sequence of placeholders and literal characters. */
 struct form {
 	char sign[FORMAT_CODE_BYTES];
 	bool is_literal[FORMAT_CODE_BYTES];
 	size_t len;
-	size_t point;             /* where the decimals begin; len: there are none */
+	size_t point;             /* index of the decimal point; len if there is none */
 	unsigned int decimals;
-	unsigned int places;      /* for digits, in all */
+	unsigned int places;      /* total number of digit placeholders */
 	unsigned int percents;
 	bool is_grouped;
 };
 
 struct digits {
-	char whole[DIGITS];       /* without zeros before it */
+	char whole[DIGITS];       /* the integer part, without leading zeros */
 	size_t whole_len;
-	char part[DIGITS];        /* behind the point */
+	char part[DIGITS];        /* the fractional part */
 	size_t part_len;
 };
 
-/* --- the code -------------------------------------------------------------------------------- */
+/* --- parsing the format code ----------------------------------------------------------------- */
 
 static void add(struct form *f, char sign, bool is_literal)
 {
@@ -38,8 +39,8 @@ static void add(struct form *f, char sign, bool is_literal)
 	f->is_literal[f->len++] = is_literal;
 }
 
-/* What stands at `code` for itself, in quotation marks, brackets, or behind a stroke.  Its length;
- * 0: it means something. */
+/* Consumes a literal at `code`: quoted text, a bracketed item, or a character after \, _ or *.
+ * Returns its length in the code, or 0 if there is no literal here. */
 static size_t take_literal(struct form *f, const char *code)
 {
 	size_t len;
@@ -50,7 +51,7 @@ static size_t take_literal(struct form *f, const char *code)
 			add(f, code[i], true);
 		return len + 1 + (code[len + 1] != '\0');
 	}
-	if (*code == '[') {   /* a colour, or the money of a country: [$€-407] */
+	if (*code == '[') {   /* a colour, or a currency such as [$€-407] */
 		len = strcspn(code, "]");
 		for (size_t i = 2; code[1] == '$' && i < len && code[i] != '-'; i++)
 			add(f, code[i], true);
@@ -67,7 +68,7 @@ static size_t take_literal(struct form *f, const char *code)
 	return len;
 }
 
-/* False: it holds what is no plain number, or depends on the number. */
+/* Parses one section.  Returns false if it has a condition or is not a plain number format. */
 static bool read_section(struct form *f, const char *code)
 {
 	size_t step;
@@ -98,7 +99,7 @@ static bool read_section(struct form *f, const char *code)
 	return f->places > 0 && f->decimals < DIGITS / 2 && f->percents < 4;
 }
 
-/* The next section; NULL: there is none. */
+/* Returns the start of the next section, or NULL if there is none. */
 static const char *next_section(const char *code)
 {
 	struct form ignored = { .len = 0 };
@@ -158,11 +159,11 @@ static void round_off(struct digits *d, unsigned int decimals)
 	d->whole[0] = '1';
 }
 
-/* --- together -------------------------------------------------------------------------------- */
+/* --- output ---------------------------------------------------------------------------------- */
 
 struct shown {
 	char text[FORMAT_SHOWN_BYTES];
-	size_t at;                /* where it begins: the whole part is written from its end */
+	size_t at;                /* start of the text; the integer part is written backwards */
 	size_t end;
 };
 
@@ -172,7 +173,8 @@ static void before(struct shown *s, char sign)
 		s->text[--s->at] = sign;
 }
 
-/* From the last digit to the first; the first place takes all that are left. */
+/* Writes the integer part from right to left.  The leftmost placeholder takes all remaining
+ * digits. */
 static void show_whole(struct shown *s, const struct form *f, const struct digits *d)
 {
 	size_t left = d->whole_len;

@@ -1,9 +1,9 @@
 /*
- * format.h: a number as a cell shows it, by the code of its format: "M-"0000, 0.00 "€", 0%
- * (ECMA-376 part 1, 18.8.31).
+ * format.h: formats a number as a spreadsheet displays it, given a number format code such as
+ * "M-"0000, 0.00 "€" or 0% (ECMA-376 part 1, 18.8.31).
  *
- * Invariant: arithmetic on digits alone.  Whatever is not understood, days and fractions too, is
- * not shown in another way than it is stored.
+ * Invariant: works on decimal digits, without floating point.  Unsupported formats, including dates
+ * and fractions, are declined rather than approximated.
  */
 #ifndef KALPIS_TABLE_FORMAT_H
 #define KALPIS_TABLE_FORMAT_H
@@ -12,7 +12,8 @@
 
 enum { FORMAT_CODE_BYTES = 128, FORMAT_SHOWN_BYTES = 256 };
 
-/* plain: as value_number gives it.  False: as people see it, it is the same, or not known. */
+/* Formats `plain`, a decimal as produced by value_number.  Returns false if the format is "General"
+ * or unsupported; the caller then shows `plain` itself. */
 bool format_show(char out[static FORMAT_SHOWN_BYTES], const char *plain, const char *code);
 
 #endif

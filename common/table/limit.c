@@ -1,5 +1,5 @@
 /*
- * limit.c: a message for each limit: see limit.h.
+ * limit.c: the error message for each limit on spreadsheet files.
  */
 #include "common/table/limit.h"
 

@@ -1,8 +1,9 @@
 /*
- * limit.h: the limits on a file with tables, and which of them was exceeded.
+ * limit.h: the resource limits for reading a spreadsheet file, and a record of which one was
+ * exceeded.
  *
- * They hold for the file as a whole, not for each sheet.  Together they bound the memory and the
- * time that reading takes, in proportion to the size of the file.
+ * Unless noted, they apply to the whole file, not to each sheet.  Together they bound the memory
+ * and time used, in proportion to the file's size.
  */
 #ifndef KALPIS_TABLE_LIMIT_H
 #define KALPIS_TABLE_LIMIT_H
@@ -13,28 +14,29 @@
 #include <stdint.h>
 
 enum {
-	TABLE_ROWS_MAX = 1100000,       /* of one sheet; spreadsheets have 1048576 */
-	TABLE_COLUMNS_MAX = 256,        /* with something in them */
+	TABLE_ROWS_MAX = 1100000,       /* per sheet; spreadsheet programs allow 1048576 */
+	TABLE_COLUMNS_MAX = 256,        /* per sheet, up to the last non-empty one */
 	TABLE_CELLS_MAX = 1 << 26,
-	TABLE_CELL_BYTES = 1 << 16,     /* of one text; spreadsheets take 32767 characters */
-	TABLE_TEXT_BYTES = 1 << 29,     /* of all */
+	TABLE_CELL_BYTES = 1 << 16,     /* per cell; Excel allows 32767 characters */
+	TABLE_TEXT_BYTES = 1 << 29,     /* total text of all cells */
 	TABLE_MERGES_MAX = 1 << 20,
 	TABLE_SHEETS_MAX = 64,
-	TABLE_STYLES_MAX = 1 << 16,     /* fonts, or cell styles */
+	TABLE_STYLES_MAX = 1 << 16,     /* of fonts, and of cell styles */
 	TABLE_FORMATS_MAX = 4096,       /* number formats */
-	TABLE_DEPTH_MAX = 128,          /* of XML elements */
-	TABLE_MARKUP_BYTES = 4 << 20,   /* the XML parser's memory: a tag, and all distinct names */
-	/* A file may unpack to so many times its size, and so may the tables that are made from it.
-	 * Repetitive OpenDocument files reach about 150.  A small file may always reach the floor. */
+	TABLE_DEPTH_MAX = 128,          /* nesting of XML elements */
+	TABLE_MARKUP_BYTES = 4 << 20,   /* the XML parser's memory: one tag plus all distinct names */
+	/* The unpacked file, and the tables built from it, may each be TABLE_GROWTH_MAX times the
+	 * file's size, or TABLE_GROWTH_FLOOR bytes if that is more.  Repetitive OpenDocument files
+	 * reach about 150 times. */
 	TABLE_GROWTH_MAX = 250,
 	TABLE_GROWTH_FLOOR = 64 << 20
 };
 
-/* As much as a workbook with TABLE_CELLS_MAX cells has. */
+/* Enough for the XML of a workbook with TABLE_CELLS_MAX cells. */
 #define TABLE_UNPACKED_BYTES (3ULL << 30)
 
 enum table_limit {
-	TABLE_LIMIT_CELL_TEXT,          /* where ST_LIMIT comes with no other */
+	TABLE_LIMIT_CELL_TEXT,          /* the default, if no other limit was recorded */
 	TABLE_LIMIT_ROWS,
 	TABLE_LIMIT_COLUMNS,
 	TABLE_LIMIT_CELLS,
@@ -49,18 +51,18 @@ enum table_limit {
 	TABLE_LIMIT_UNPACKED
 };
 
-/* What all sheets of one file have used. */
+/* The resources used so far by all sheets of one file. */
 struct table_usage {
 	uint64_t room;                  /* bytes that may still be stored */
 	size_t cells, text, merges;
-	enum table_limit exceeded;      /* after ST_LIMIT */
+	enum table_limit exceeded;      /* the limit that caused ST_LIMIT */
 };
 
-/* How many bytes a file of this size may grow to. */
+/* Returns how many bytes a file of this size may expand to. */
 uint64_t table_limit_growth(size_t file_len);
-/* Notes the limit in u, which may be NULL, and returns ST_LIMIT. */
+/* Records the exceeded limit in u, which may be NULL, and returns ST_LIMIT. */
 enum status table_limit_exceeded(struct table_usage *u, enum table_limit limit);
-/* Names the file and the limit, says what to do, and returns ST_LIMIT. */
+/* Sets an error message that names the file and the limit, and returns ST_LIMIT. */
 enum status table_limit_refuse(struct fault *fault, const char *path, enum table_limit limit);
 
 #endif

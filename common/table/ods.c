@@ -1,8 +1,8 @@
 /*
- * ods.c: the sheets of an OpenDocument workbook (OpenDocument 1.3 part 3, clause 9).
+ * ods.c: reads the sheets of an OpenDocument spreadsheet (OpenDocument 1.3 part 3, clause 9).
  *
- * Rows and cells that are alike are stored once, with how often they are there.  Empty ones are
- * skipped however many, others are written out.
+ * The format stores identical rows and cells once, with a repeat count.  Empty ones are skipped,
+ * however many there are; the others are expanded.
  */
 #include "common/table/book_impl.h"
 #include "common/table/ods_styles.h"
@@ -19,24 +19,24 @@ struct reading {
 	struct book *book;
 	struct table *t;             /* NULL outside a sheet */
 	struct gather text;
-	uint32_t row;                /* the next one's number */
+	uint32_t row;                /* number of the current row, from 1 */
 	uint32_t row_repeat;
 	bool is_hidden;
-	unsigned int column;         /* the next one, from 0 */
+	unsigned int column;         /* index of the current column, from 0 */
 	unsigned int repeat;
 	enum cell_kind kind;
-	char value[VALUE_BYTES];     /* of a cell that is no text */
+	char value[VALUE_BYTES];     /* the value of a non-text cell */
 	unsigned int paragraphs;
-	unsigned int aside;          /* how deep in what is no part of the cell */
-	unsigned int paragraph;      /* in one */
-	unsigned int inner;          /* in a table within a cell */
+	unsigned int aside;          /* nesting depth in ignored elements, such as comments */
+	unsigned int paragraph;      /* non-zero inside a paragraph */
+	unsigned int inner;          /* nesting depth of tables inside the sheet */
 	bool in_cell;
-	unsigned int spans;          /* how deep in parts of the text */
-	uint8_t strike[TABLE_DEPTH_MAX + 1];   /* of the cell, and of each of those parts */
-	unsigned int seen;           /* enum cell_strike, of the cell's visible text */
-	unsigned int columns;        /* that the sheet has described */
-	uint8_t column_strike[TABLE_COLUMNS_MAX];   /* for cells without a style of their own */
-	uint8_t row_strike;          /* the same; it comes first */
+	unsigned int spans;          /* nesting depth of text spans */
+	uint8_t strike[TABLE_DEPTH_MAX + 1];   /* strikethrough of the cell and each open span */
+	unsigned int seen;           /* enum cell_strike for the cell's visible text so far */
+	unsigned int columns;        /* number of columns declared so far */
+	uint8_t column_strike[TABLE_COLUMNS_MAX];   /* default for cells without their own style */
+	uint8_t row_strike;          /* the row's default, which overrides the column's */
 	struct ods_styles styles;
 	bool in_named;               /* in <office:styles> */
 };
@@ -136,7 +136,8 @@ static enum status begin_cell(struct reading *r, xml_attributes attributes)
 		.last_column = (uint16_t)(r->column + columns - 1) });
 }
 
-/* A number that is shown with zeros before it is one of a register: "0012". */
+/* Is this an integer displayed with leading zeros, such as the member number "0012"?  The zeros are
+ * then kept. */
 static bool is_shown_with_zeros(const struct reading *r)
 {
 	size_t len = r->text.len, value = strlen(r->value);
@@ -159,7 +160,7 @@ static enum status end_cell(struct reading *r)
 
 	if (kind == CELL_TEXT && len > 4 && (text[0] == '#' || strncmp(text, "Err:", 4) == 0) &&
 	    strchr("!?/A:", text[len - 1]) != NULL)
-		kind = CELL_FLAW;   /* #REF!, #N/A, #NAME? */
+		kind = CELL_FLAW;   /* an error value such as #REF!, #N/A or #NAME? */
 	if (count > TABLE_COLUMNS_MAX)
 		return table_limit_exceeded(&r->book->usage, TABLE_LIMIT_COLUMNS);
 	for (unsigned int i = 0; st == ST_OK && i < count; i++) {
@@ -173,7 +174,7 @@ static enum status end_cell(struct reading *r)
 	return st;
 }
 
-/* The row that was read, as often as it is there. */
+/* Finishes a row, and repeats it as often as the file says, unless it is empty. */
 static enum status end_row(struct reading *r)
 {
 	uint32_t more = r->t->row[r->t->rows - 1].count == 0 ? 0 : r->row_repeat;
@@ -209,7 +210,8 @@ static enum status begin_text(struct reading *r, const char *name, xml_attribute
 	return st;
 }
 
-/* A comment, or a text box or picture that is fixed to a cell. */
+/* Should this element be ignored?  True for a comment, or a text box or picture anchored to a
+ * cell. */
 static bool is_aside(const struct reading *r, const char *name)
 {
 	return xml_is(name, "annotation") ||
@@ -284,7 +286,7 @@ static enum status text(void *ctx, const char *bytes, size_t len)
 	return gather_add(&r->text, bytes, len);
 }
 
-/* The styles that have a name in the office program, and of which others are children. */
+/* Reads the named styles in styles.xml, from which other styles can inherit. */
 static enum status named_style(void *ctx, const char *name, xml_attributes attributes)
 {
 	struct reading *r = ctx;

@@ -1,5 +1,5 @@
 /*
- * ods_styles.c: a list that is sorted by name once it is complete: see ods_styles.h.
+ * ods_styles.c: collects OpenDocument styles in an array, which is then sorted for lookup by name.
  */
 #include "common/table/ods_styles.h"
 
@@ -25,7 +25,7 @@ enum status ods_styles_read(struct ods_styles *s, struct table_usage *usage, con
 		copy_name(s->style[s->len].name, xml_find(attributes, "name"));
 		copy_name(s->style[s->len++].parent, xml_find(attributes, "parent-style-name"));
 		s->is_open = true;
-	} else if (strstr(name, "-style") != NULL) {   /* of a number, a list, or a default */
+	} else if (strstr(name, "-style") != NULL) {   /* a number, list or default style */
 		s->is_open = false;
 	} else if (s->is_open && xml_is(name, "table-properties")) {
 		s->style[s->len - 1].is_hidden = !xml_boolean(attributes, "display", true);
@@ -36,7 +36,7 @@ enum status ods_styles_read(struct ods_styles *s, struct table_usage *usage, con
 	return ST_OK;
 }
 
-/* A style begins with its name. */
+/* Compares styles or names.  Both work, because the name is a style's first member. */
 static int compare(const void *a, const void *b)
 {
 	return strncmp(a, b, ODS_STYLE_BYTES - 1);

@@ -1,5 +1,5 @@
 /*
- * table.c: cells in one long list, with their texts behind each other, and merged ones filled in.
+ * table.c: stores a table as one array of cells and one buffer of texts, and resolves merged cells.
  */
 #include "common/table/table.h"
 
@@ -29,7 +29,7 @@ static enum status charge(struct table *t, size_t cells, size_t text, size_t mer
 	return ST_OK;
 }
 
-/* Room for `more` items behind `used`. */
+/* Grows an array so that `more` items fit after the `used` ones, up to `most` in total. */
 static enum status reserve(void **list, size_t *cap, size_t used, size_t more, size_t size,
                            size_t most)
 {
@@ -55,7 +55,7 @@ enum status table_begin_row(struct table *t, uint32_t number, bool is_hidden)
 	enum status st;
 
 	if (t->rows > 0 && t->row[t->rows - 1].count == 0)
-		t->rows--;   /* it stayed empty */
+		t->rows--;   /* drop the previous row, which is empty */
 	if (t->rows == TABLE_ROWS_MAX)
 		return table_limit_exceeded(t->usage, TABLE_LIMIT_ROWS);
 	if ((st = reserve((void **)&t->row, &t->row_cap, t->rows, 1, sizeof(*t->row),
@@ -68,21 +68,22 @@ enum status table_begin_row(struct table *t, uint32_t number, bool is_hidden)
 
 /* --- texts ----------------------------------------------------------------------------------- */
 
-/* What nobody sees at the end of a cell, and the ends of lines. */
+/* Is this white space, including line breaks and the Unicode spaces? */
 static bool is_blank(uint32_t code)
 {
 	return code == ' ' || (code >= '\t' && code <= '\r') || code == 0xa0 || code == 0x3000 ||
 	       (code >= 0x2000 && code <= 0x200a) || code == 0x202f;
 }
 
-/* One line without blanks at its ends; several blanks, of whatever kind, are one. */
+/* Copies text, trimming white space and collapsing each run of it to one space.  Returns the
+ * length. */
 static size_t clean(char *out, const char *text, size_t len)
 {
 	size_t to = 0, kept = 0, step;
 	uint32_t code;
 
 	for (size_t at = 0; at < len; at += step) {
-		for (; at < len && text[at] > ' ' && text[at] < 0x7f; kept = to)   /* most of any text */
+		for (; at < len && text[at] > ' ' && text[at] < 0x7f; kept = to)   /* fast path: ASCII */
 			out[to++] = text[at++];
 		if (at == len)
 			break;
@@ -94,7 +95,7 @@ static size_t clean(char *out, const char *text, size_t len)
 				out[to++] = ' ';
 			continue;
 		} else if (code == '\0' || code == 0x200b || code == 0xfeff) {
-			continue;   /* it has no width: programs leave it behind */
+			continue;   /* drop invisible characters that programs leave behind */
 		}
 		memcpy(out + to, text + at, step);
 		to += step;
@@ -124,7 +125,8 @@ static bool is_ascii(const char *text, size_t len)
 	return all < 0x80;
 }
 
-/* One text, cleaned, and its NUL, behind all others; *len 0: nothing of it is seen. */
+/* Cleans a text and appends it, with a NUL, to the text buffer.  Sets *at to its offset and *len to
+ * its new length, which is 0 if nothing visible remains. */
 static enum status add_text(struct table *t, uint32_t *at, const char *text, size_t *len)
 {
 	size_t from = t->text_len == 0 ? 1 : t->text_len, n;
@@ -152,7 +154,7 @@ static enum status add_text(struct table *t, uint32_t *at, const char *text, siz
 	return ST_OK;
 }
 
-/* A text of several lines, as people see it: each of them cleaned. */
+/* Stores the displayed form of a multi-line cell: each line cleaned, and joined with '\n'. */
 static enum status put_lines(struct table *t, const char *text, size_t len)
 {
 	struct table_cell *cell = &t->cell[t->cells - 1];
@@ -207,7 +209,7 @@ enum status table_put_shown(struct table *t, unsigned int column, const char *sh
 	enum status st;
 
 	if (column + 1U != t->row[t->rows - 1].count || t->cell[t->cells - 1].has_shown)
-		return ST_OK;   /* nothing stands there */
+		return ST_OK;   /* the cell is empty, or already has a displayed form */
 	if ((st = add_text(t, &at, shown, &len)) == ST_OK)
 		t->cell[t->cells - 1].has_shown = len > 0;
 	return st;
@@ -224,7 +226,8 @@ void table_strike(struct table *t, unsigned int column, enum cell_strike strike)
 	t->cell[t->cells - 1].is_partly_struck = strike == STRIKE_PART;
 }
 
-/* A repeated row shares its texts, but whoever reads the table goes through each of them. */
+/* Returns the total length of a row's texts.  A repeated row shares them, but they count against
+ * the limit again, because callers process every copy. */
 static size_t text_bytes(const struct table *t, const struct table_row *row)
 {
 	size_t bytes = 0;
@@ -251,7 +254,7 @@ enum status table_repeat_row(struct table *t, uint32_t number)
 	return ST_OK;
 }
 
-/* --- several sheets as one ------------------------------------------------------------------- */
+/* --- joining sheets -------------------------------------------------------------------------- */
 
 static enum status join_row(struct table *t, const struct table *from, size_t row,
                             const uint16_t column[static TABLE_COLUMNS_MAX])
@@ -296,7 +299,7 @@ enum status table_join(struct table *t, const struct table *from, size_t first,
 	return st;
 }
 
-/* Moves a row's cells behind all others, where there is room for `count` of them. */
+/* Moves a row's cells to the end of the cell array, and extends the row to `count` cells. */
 static enum status widen(struct table *t, struct table_row *row, unsigned int count)
 {
 	enum status st = count > TABLE_COLUMNS_MAX ?
@@ -377,7 +380,7 @@ void table_free(struct table *t)
 	*t = (struct table){ 0 };
 }
 
-/* --- looking --------------------------------------------------------------------------------- */
+/* --- queries --------------------------------------------------------------------------------- */
 
 static const struct table_cell *cell_at(const struct table *t, size_t row, unsigned int column)
 {
@@ -431,7 +434,7 @@ enum cell_kind table_kind(const struct table *t, size_t row, unsigned int column
 	return c == NULL ? CELL_EMPTY : (enum cell_kind)c->kind;
 }
 
-/* The last merged area of this column that begins in this row or above; NULL: there is none. */
+/* Returns the merged range that starts in this column and covers this row number, or NULL. */
 static const struct table_merge *find_merge(const struct table *t, uint32_t number,
                                             unsigned int column)
 {

@@ -1,6 +1,6 @@
 /*
- * value.c: counts days and parts of a day from where a workbook begins, and rounds as spreadsheets
- * do.
+ * value.c: converts spreadsheet values to text.  Numbers are rounded as spreadsheets round them.
+ * Dates and times are stored as days, and fractions of a day, since the workbook's epoch.
  */
 #include "common/table/value.h"
 
@@ -12,7 +12,7 @@ enum { DIGITS = 15, POINT_MAX = 30, MINUTES_OF_DAY = 1440 };
 
 /* --- numbers --------------------------------------------------------------------------------- */
 
-/* 0.DIGITS times ten to the power of `point`; no zeros at either end. */
+/* The value 0.d1d2d3... * 10^point.  The digits have no leading or trailing zeros. */
 struct decimal {
 	char digit[VALUE_BYTES];
 	int len;
@@ -25,7 +25,7 @@ static bool is_digit(char c)
 	return c >= '0' && c <= '9';
 }
 
-/* "E+2" and nothing behind it. */
+/* Parses an optional exponent such as "E+2", which must end the text. */
 static enum status read_exponent(int *exponent, const char *text)
 {
 	char *end;
@@ -41,7 +41,7 @@ static enum status read_exponent(int *exponent, const char *text)
 	return *end == '\0' ? ST_OK : ST_FORMAT;
 }
 
-/* To 15 digits, as they are shown. */
+/* Rounds to the 15 significant digits that spreadsheets show. */
 static void round_off(struct decimal *d)
 {
 	bool is_up = d->len > DIGITS && d->digit[DIGITS] >= '5';
@@ -51,7 +51,7 @@ static void round_off(struct decimal *d)
 		d->len--;
 	if (is_up && d->len > 0) {
 		d->digit[d->len - 1]++;
-	} else if (is_up) {   /* nines alone */
+	} else if (is_up) {   /* all digits were 9 */
 		d->digit[d->len++] = '1';
 		d->point++;
 	}
@@ -111,9 +111,9 @@ static void write_decimal(char out[static VALUE_BYTES], const struct decimal *d,
 	out[at] = '\0';
 }
 
-/* --- days and times -------------------------------------------------------------------------- */
+/* --- dates and times ------------------------------------------------------------------------- */
 
-/* Days since 1970-01-01 as year, month and day (proleptic Gregorian). */
+/* Formats days since 1970-01-01 as YYYY-MM-DD (proleptic Gregorian calendar). */
 static void write_day(char out[static VALUE_BYTES], int64_t days)
 {
 	int64_t z = days + 719468, era = z / 146097, of_era = z - era * 146097;
@@ -126,7 +126,7 @@ static void write_day(char out[static VALUE_BYTES], int64_t days)
 	(void)snprintf(out, VALUE_BYTES, "%04d-%02d-%02d", (int)year, (int)month, (int)day);
 }
 
-/* The part of a day in minutes, rounded. */
+/* Converts the fractional part, a fraction of a day, to the nearest minute. */
 static int minutes_of(const struct decimal *d)
 {
 	int64_t part = 0;
@@ -139,14 +139,14 @@ static int minutes_of(const struct decimal *d)
 static enum status write_moment(char out[static VALUE_BYTES], enum cell_kind *kind,
                                 const struct decimal *d, struct value_look look, bool is_1904)
 {
-	/* 1899-12-30 and 1904-01-01 */
+	/* The epochs 1904-01-01 and 1899-12-30, in days since 1970. */
 	int64_t days = is_1904 ? -24107 : -25569, whole = 0;
 	int minutes = minutes_of(d);
 	size_t at = 0;
 
 	for (int i = 0; i < d->point && d->len > 0; i++)
 		whole = whole * 10 + digit_at(d, i) - '0';
-	if (d->is_negative || whole > 2958465)   /* the end of 9999 */
+	if (d->is_negative || whole > 2958465)   /* the last day of 9999 */
 		return ST_RANGE;
 	whole += minutes / MINUTES_OF_DAY;
 	minutes %= MINUTES_OF_DAY;
@@ -176,7 +176,7 @@ enum status value_number(char out[static VALUE_BYTES], enum cell_kind *kind, con
 	return ST_OK;
 }
 
-/* Whether text looks like the pattern, in which 0 is any digit; the pattern may end first. */
+/* Does text start with the pattern, in which 0 stands for any digit? */
 static bool is_like(const char *text, const char *pattern)
 {
 	for (; *pattern != '\0'; pattern++, text++)
@@ -204,9 +204,9 @@ enum status value_time(char out[static VALUE_BYTES], const char *text)
 	return ST_OK;
 }
 
-/* --- how they are shown ---------------------------------------------------------------------- */
+/* --- classifying number formats -------------------------------------------------------------- */
 
-/* What stands at `code` for itself: "text", [Red], \x, _x; its length, 0: it means something. */
+/* Returns the length of the literal at `code` ("text", [Red], \x or _x), or 0 if there is none. */
 static size_t literal(const char *code)
 {
 	char end = *code == '"' ? '"' : *code == '[' ? ']' : '\0';
@@ -215,7 +215,7 @@ static size_t literal(const char *code)
 	if ((*code == '\\' || *code == '_' || *code == '*') && code[1] != '\0')
 		return 2;
 	if (end == '\0' || (*code == '[' && strchr("hHmMsS", code[1]) != NULL && code[1] != '\0'))
-		return 0;   /* [h] is a time */
+		return 0;   /* [h] is elapsed time, not a literal */
 	close = strchr(code + 1, end);
 	return close == NULL ? strlen(code) : (size_t)(close - code) + 1;
 }

@@ -1,5 +1,5 @@
 /*
- * xlsx.c: the sheets of an Excel workbook (ECMA-376 part 1, 18.3).
+ * xlsx.c: reads the sheets of an Excel workbook (ECMA-376 part 1, 18.3).
  */
 #include "common/table/xlsx_parts.h"
 
@@ -13,18 +13,18 @@ struct reading {
 	const struct xlsx *x;
 	struct table *t;
 	struct gather text;
-	uint32_t row;                /* the last one's number */
-	unsigned int column;         /* of the cell, from 0 */
+	uint32_t row;                /* number of the latest row, from 1 */
+	unsigned int column;         /* the current cell's column, from 0 */
 	unsigned int next_column;
 	enum cell_type type;
 	struct value_look look;
 	struct xlsx_runs runs;
 	bool has_formula;
-	bool is_text;                /* in <v> or <t> */
+	bool is_text;                /* inside <v> or <t> */
 	unsigned int phonetic;
 };
 
-/* "AB12": the column, from 0, and the row. */
+/* Parses a cell reference such as "AB12" into a column (from 0) and a row number. */
 static bool read_place(unsigned int *column, uint32_t *row, const char *place)
 {
 	unsigned int c = 0;
@@ -90,7 +90,7 @@ static enum status merge(struct reading *r, const char *area)
 
 	if (colon == NULL || !read_place(&from, &m.row, area) ||
 	    !read_place(&to, &m.last_row, colon + 1) || to > UINT16_MAX || from > to)
-		return ST_OK;   /* it says nothing */
+		return ST_OK;   /* ignore a malformed range */
 	m.column = (uint16_t)from;
 	m.last_column = (uint16_t)to;
 	return table_merge(r->t, &m);
@@ -212,7 +212,7 @@ enum status xlsx_read(struct book *out, struct zipped *z)
 	enum status st = x == NULL || room == NULL ? ST_NO_MEMORY : xlsx_parts_read(x, z);
 
 	for (size_t i = 0; st == ST_OK && i < x->sheets; i++)
-		if (x->sheet[i].path[0] != '\0')   /* a sheet of charts has none */
+		if (x->sheet[i].path[0] != '\0')   /* chart sheets have no path */
 			st = read_sheet(&out->sheet[out->sheets++], x, &x->sheet[i], z, room);
 	if (x != NULL)
 		xlsx_parts_free(x);

@@ -1,5 +1,6 @@
 /*
- * xlsx_parts.c: follows the workbook's relations to the parts that its sheets need.
+ * xlsx_parts.c: follows an Excel workbook's relationships to find its sheets, styles and shared
+ * strings, and reads the styles.
  */
 #include "common/table/xlsx_parts.h"
 
@@ -20,20 +21,20 @@ static bool ends_with(const char *text, const char *end)
 	return len >= end_len && strcmp(text + len - end_len, end) == 0;
 }
 
-/* Where a relation leads: from the root, or from the folder of the workbook. */
+/* Resolves a relationship's target, which is absolute or relative to the folder of `from`. */
 static void resolve(char out[static XLSX_NAME_BYTES], const char *from, const char *target)
 {
 	const char *slash = strrchr(from, '/');
 	int folder = slash == NULL || *target == '/' ? 0 : (int)(slash - from) + 1;
 
-	for (; strncmp(target, "../", 3) == 0; target += 3) {   /* one folder up */
+	for (; strncmp(target, "../", 3) == 0; target += 3) {   /* go up one folder */
 		for (folder -= folder > 0; folder > 0 && from[folder - 1] != '/'; )
 			folder--;
 	}
 	(void)snprintf(out, XLSX_NAME_BYTES, "%.*s%s", folder, from, target + (*target == '/'));
 }
 
-/* --- where everything is --------------------------------------------------------------------- */
+/* --- locating the zip members ---------------------------------------------------------------- */
 
 static enum status root_relation(void *ctx, const char *name, xml_attributes attributes)
 {
@@ -88,7 +89,7 @@ static enum status workbook(void *ctx, const char *name, xml_attributes attribut
 	return ST_OK;
 }
 
-/* --- how cells are shown --------------------------------------------------------------------- */
+/* --- cell styles ----------------------------------------------------------------------------- */
 
 static struct value_look look_of(const struct xlsx *x, uint32_t id)
 {
@@ -107,7 +108,8 @@ static enum status font(struct xlsx *x, const char *name, xml_attributes attribu
 	return ST_OK;
 }
 
-/* Those after the cell styles belong to conditional formats, and are not needed. */
+/* Stores a custom number format.  Formats that appear after the cell styles belong to conditional
+ * formatting, and are skipped. */
 static enum status number_format(struct xlsx *x, xml_attributes attributes)
 {
 	const char *code = xml_find(attributes, "formatCode");
@@ -155,9 +157,9 @@ static enum status style_end(void *ctx, const char *name)
 	return ST_OK;
 }
 
-/* --- together -------------------------------------------------------------------------------- */
+/* --- entry points ---------------------------------------------------------------------------- */
 
-/* "xl/workbook.xml" has its relations in "xl/_rels/workbook.xml.rels". */
+/* Maps a member such as "xl/workbook.xml" to its relationships, "xl/_rels/workbook.xml.rels". */
 static void relations_of(char out[static XLSX_NAME_BYTES], const char *name)
 {
 	const char *slash = strrchr(name, '/');
@@ -179,7 +181,7 @@ enum status xlsx_parts_read(struct xlsx *x, struct zipped *z)
 	x->usage = z->usage;
 	if ((st = book_walk(z, "_rels/.rels", &root)) != ST_OK)
 		return st;
-	if (!ends_with(x->workbook, ".xml"))   /* the binary kind, xlsb, has .bin */
+	if (!ends_with(x->workbook, ".xml"))   /* a binary workbook (.xlsb) is unsupported */
 		return ST_NOT_FOUND;
 	relations_of(name, x->workbook);
 	if ((st = book_walk(z, x->workbook, &book)) != ST_OK ||

@@ -1,6 +1,6 @@
 /*
- * xlsx_parts.h: what a sheet of an Excel workbook refers to: the texts that cells share, how cells
- * are shown, and where the sheets are (ECMA-376 part 1, clause 18).
+ * xlsx_parts.h: reads the workbook-wide data of an Excel file: shared strings, cell styles and the
+ * locations of the sheets (ECMA-376 part 1, clause 18).
  */
 #ifndef KALPIS_TABLE_XLSX_PARTS_H
 #define KALPIS_TABLE_XLSX_PARTS_H
@@ -19,27 +19,28 @@ enum {
 
 struct xlsx_sheet {
 	char name[TABLE_NAME_BYTES];
-	char id[XLSX_NAME_BYTES];            /* of its relation */
-	char path[XLSX_NAME_BYTES];          /* in the zipped file; "": none was found */
+	char id[XLSX_NAME_BYTES];            /* the sheet's relationship id */
+	char path[XLSX_NAME_BYTES];          /* its zip member; "" if none was found */
 	bool is_hidden;
 };
 
 /*
- * The runs of a text (18.4.4).  A run with properties has a font of its own, which replaces the
- * cell's; any other text has the cell's font.
+ * Tracks strikethrough across the runs of a rich text (18.4.4).  A run with properties has its own
+ * font, which replaces the cell's.  Any other text inherits the cell's font.
  */
 enum { XLSX_RUN_INHERITS = 4, XLSX_RUN_BITS = 3 };
 struct xlsx_runs {
-	unsigned int now;                    /* STRIKE_ALL, STRIKE_NONE or XLSX_RUN_INHERITS */
-	unsigned int seen;                   /* these bits, of all visible text */
+	unsigned int now;                    /* this run: STRIKE_ALL, STRIKE_NONE or
+	                                      * XLSX_RUN_INHERITS */
+	unsigned int seen;                   /* bitwise OR of `now` over all visible text */
 };
 
-/* The texts that cells share, by number. */
+/* The shared string table, which cells refer to by index. */
 struct xlsx_strings {
 	char *text;
 	size_t len, text_cap;
-	uint32_t *at;                        /* one more than count: where the next would begin.  The
-	                                        lowest XLSX_RUN_BITS are xlsx_runs.seen */
+	uint32_t *at;                        /* count + 1 entries, each (offset in text) <<
+	                                      * XLSX_RUN_BITS | xlsx_runs.seen */
 	size_t count, cap;
 };
 
@@ -55,30 +56,32 @@ struct xlsx {
 	struct table_usage *usage;
 	bool is_1904;
 	char workbook[XLSX_NAME_BYTES];
-	char strings[XLSX_NAME_BYTES];       /* "": there are none */
+	char strings[XLSX_NAME_BYTES];       /* zip member of the shared strings; "" if none */
 	char styles[XLSX_NAME_BYTES];
 	struct xlsx_strings shared;
 	struct xlsx_format format[XLSX_FORMATS_MAX];
 	size_t formats;
-	struct value_look look[XLSX_LOOKS_MAX];   /* of cells of this style */
+	struct value_look look[XLSX_LOOKS_MAX];   /* indexed by cell style */
 	size_t looks;
-	bool in_looks;                       /* while styles are read */
-	bool in_fonts;                       /* the same */
-	bool is_struck[XLSX_FONTS_MAX];      /* which fonts cross out */
+	bool in_looks;                       /* the parser is inside <cellXfs> */
+	bool in_fonts;                       /* the parser is inside <fonts> */
+	bool is_struck[XLSX_FONTS_MAX];      /* which fonts have strikethrough */
 	size_t fonts;
 };
 
-/* Everything but the sheets themselves.  *x is zero before; xlsx_parts_free in any case. */
+/* Reads everything except the sheets' cells.  *x must be zeroed.  Call xlsx_parts_free even after a
+ * failure. */
 MUST_USE enum status xlsx_parts_read(struct xlsx *x, struct zipped *z);
 void xlsx_parts_free(struct xlsx *x);
 
-/* xlsx_strings.c */
-/* An element begins.  "si" and "c" begin a new text. */
+/* The following functions are in xlsx_strings.c. */
+/* Handles the start of an XML element.  <si> and <c> start a new text. */
 void xlsx_runs_begin(struct xlsx_runs *r, const char *name, xml_attributes attributes);
 void xlsx_runs_text(struct xlsx_runs *r, const char *text, size_t len);
 enum cell_strike xlsx_runs_strike(unsigned int seen, bool is_cell_struck);
 MUST_USE enum status xlsx_strings_read(struct xlsx_strings *s, struct zipped *z, const char *name);
-/* ST_FORMAT: there is no such number. */
+/* Looks up a shared string by its index, given as decimal text.  ST_FORMAT if the index is
+ * invalid. */
 MUST_USE enum status xlsx_strings_at(const struct xlsx_strings *s, const char **text, size_t *len,
                                      unsigned int *runs, const char *number);
 

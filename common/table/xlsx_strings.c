@@ -1,5 +1,6 @@
 /*
- * xlsx_strings.c: the texts that the cells of a workbook share (ECMA-376 part 1, 18.4).
+ * xlsx_strings.c: reads an Excel workbook's shared string table, and tracks strikethrough in rich
+ * text (ECMA-376 part 1, 18.4).
  */
 #include "common/table/xlsx_parts.h"
 
@@ -39,12 +40,12 @@ struct reading {
 	struct xlsx_strings *s;
 	struct table_usage *usage;
 	struct gather text;
-	bool is_text;                        /* in <t> */
-	unsigned int phonetic;               /* in <rPh>: how it is said, which is not shown */
+	bool is_text;                        /* inside <t> */
+	unsigned int phonetic;               /* inside <rPh>, a pronunciation hint that is ignored */
 	struct xlsx_runs runs;
 };
 
-/* Room for one text more and its number. */
+/* Makes space for one more string of len bytes, and for its index entry. */
 static enum status grow(struct xlsx_strings *s, struct table_usage *usage, size_t len)
 {
 	if (s->len + len >= TABLE_TEXT_BYTES)

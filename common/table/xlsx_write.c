@@ -1,6 +1,6 @@
 /*
- * xlsx_write.c: the few parts that a workbook needs, with each text in its cell (ECMA-376, part 1,
- * 18).
+ * xlsx_write.c: writes a minimal XLSX package, with inline strings rather than a shared string
+ * table (ECMA-376 part 1, clause 18).
  */
 #include "common/table/xlsx_write.h"
 
@@ -19,7 +19,7 @@
 
 enum { WIDTH_LEAST = 8, WIDTH_MOST = 60 };
 
-/* In the order of enum xlsx_style. */
+/* The cell styles (cellXfs) are in the order of enum xlsx_style. */
 static const char STYLES[] =
 	XML "<styleSheet xmlns=\"" MAIN "\"><fonts count=\"3\"><font><sz val=\"11\"/><name "
 	"val=\"Calibri\"/></font><font><b/><sz val=\"11\"/><name val=\"Calibri\"/></font><font><sz "
@@ -53,7 +53,7 @@ void xlsx_write_sheet(struct xlsx_writer *w, const char *name)
 	w->len++;
 }
 
-/* NULL: there is no memory for cells. */
+/* Advances to the next cell and returns the current sheet, or NULL if memory has run out. */
 static struct xlsx_sheet *next_cell(struct xlsx_writer *w, unsigned int width)
 {
 	struct xlsx_sheet *s = &w->sheet[w->len - 1];
@@ -69,7 +69,7 @@ static struct xlsx_sheet *next_cell(struct xlsx_writer *w, unsigned int width)
 	return s;
 }
 
-/* "A1" to "ZZ..." */
+/* Prints the current cell's reference, such as "A1".  Supports columns up to ZZ. */
 static void print_place(const struct xlsx_sheet *s)
 {
 	uint32_t column = s->column - 1;

@@ -1,7 +1,7 @@
 /*
- * xlsx_write.h: a new workbook for Excel, LibreOffice and others (Office Open XML).
+ * xlsx_write.h: writes an XLSX workbook (Office Open XML) for Excel, LibreOffice and others.
  *
- * Text is text: what begins as a formula does is none.  The same cells give the same bytes.
+ * Text is always stored as a string, even if it looks like a formula.  The output is deterministic.
  */
 #ifndef KALPIS_TABLE_XLSX_WRITE_H
 #define KALPIS_TABLE_XLSX_WRITE_H
@@ -20,36 +20,36 @@ struct xlsx_sheet {
 	char *text;
 	size_t len;
 	FILE *out;
-	uint32_t row;            /* both from 1 */
+	uint32_t row;            /* position of the next cell; row and column count from 1 */
 	uint32_t column;
-	unsigned int width[XLSX_WIDTHS_MAX];   /* of the longest cell of each column; the caller may
-	                                        * ask for more */
+	unsigned int width[XLSX_WIDTHS_MAX];   /* each column's widest cell; the caller may increase
+	                                        * it */
 };
 
 struct xlsx_writer {
 	struct xlsx_sheet sheet[XLSX_SHEETS_MAX];
 	size_t len;
-	bool failed;             /* memory ended: xlsx_write_end says so */
+	bool failed;             /* out of memory; xlsx_write_end reports it */
 };
 
 void xlsx_write_begin(struct xlsx_writer *w);
-/* A new sheet; cells go there from now on.  Its first row stands still while one scrolls. */
+/* Starts a new sheet, which receives the following cells.  Its first row is frozen. */
 void xlsx_write_sheet(struct xlsx_writer *w, const char *name);
-/* "": an empty cell.  Characters that XML cannot have are left out, and so are the hyphens that
- * show only where a line ends: a spreadsheet may show them always. */
+/* Writes a text cell, or an empty one for "".  Drops characters that XML cannot hold, and soft
+ * hyphens, which some spreadsheets always display. */
 void xlsx_write_text(struct xlsx_writer *w, const char *text);
 enum xlsx_style {
 	XLSX_PLAIN,
-	XLSX_HEADING,    /* as all of the first row that xlsx_write_text writes */
-	XLSX_REMARK      /* grey; no column grows for it */
+	XLSX_HEADING,    /* bold; xlsx_write_text uses it for the first row */
+	XLSX_REMARK      /* grey; does not widen its column */
 };
 void xlsx_write_styled(struct xlsx_writer *w, enum xlsx_style style, const char *text);
-/* value / 10^decimals */
+/* Writes a numeric cell with the value `value` / 10^decimals. */
 void xlsx_write_number(struct xlsx_writer *w, uint64_t value, unsigned int decimals);
-/* The same into any table: "12.50". */
+/* Prints such a number to any stream, for example as "12.50". */
 void xlsx_write_decimal(FILE *out, uint64_t value, unsigned int decimals);
 void xlsx_write_row_end(struct xlsx_writer *w);
-/* *out is the caller's to free.  Frees the rest, whatever comes of it.  ST_NO_MEMORY. */
+/* Builds the file, and frees w's buffers even on failure (ST_NO_MEMORY).  The caller frees *out. */
 MUST_USE enum status xlsx_write_end(struct xlsx_writer *w, uint8_t **out, size_t *out_len);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * xml.c: expat reads, and whatever has a document type is refused.
+ * xml.c: wraps expat, with bounded memory and nesting depth.  Documents with a DOCTYPE are
+ * rejected.
  */
 #include "common/table/xml.h"
 
@@ -13,7 +14,8 @@
 
 /* --- the parser's memory --------------------------------------------------------------------- */
 
-/* expat's allocation functions take no context.  A thread reads one document at a time. */
+/* These are thread-local because expat's allocation functions take no context.  A thread parses one
+ * document at a time. */
 static _Thread_local size_t held;
 static _Thread_local bool is_over_limit;
 
@@ -44,7 +46,8 @@ static void bounded_free(void *old)
 
 /* --- reading --------------------------------------------------------------------------------- */
 
-/* Namespaces are not resolved: a long one would be copied for every attribute that uses it. */
+/* Strips the namespace prefix.  expat's namespace processing is not used, because it would copy a
+ * long URI for every attribute that refers to it. */
 static const char *local(const char *name)
 {
 	const char *at = strchr(name, ':');

@@ -1,11 +1,11 @@
 /*
- * xml.h: a document in XML, told as it is read: an element begins, has text, ends.  This is the
- * door to expat.
+ * xml.h: a streaming XML parser with callbacks for start tags, text and end tags.  This is the only
+ * module that uses expat.
  *
- * Names come without their namespace: the files that are read here have no two of one name that
- * would be confused.  A document with declarations of its own (DOCTYPE) is refused: no office
- * program writes one, and entities are how a small file becomes a huge one.  The depth of
- * elements and the parser's memory are bounded (limit.h).
+ * Namespace prefixes are stripped from names; the files read here have no names that this makes
+ * ambiguous.  A document with a DOCTYPE is rejected: no office program writes one, and entities
+ * could expand a small file into a huge one.  Nesting depth and the parser's memory are bounded
+ * (limit.h).
  */
 #ifndef KALPIS_TABLE_XML_H
 #define KALPIS_TABLE_XML_H
@@ -17,10 +17,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* What an office program names an attribute, and its value, one behind the other; then NULL. */
+/* A NULL-terminated array of alternating attribute names and values. */
 typedef const char *const *xml_attributes;
 
-/* What is not ST_OK ends the reading and is its outcome. */
+/* The callbacks.  Any status other than ST_OK stops the parser and is returned to the caller. */
 struct xml_reader {
 	enum status (*begin)(void *ctx, const char *name, xml_attributes attributes);
 	enum status (*end)(void *ctx, const char *name);
@@ -31,24 +31,26 @@ struct xml_reader {
 struct xml {
 	const struct xml_reader *reader;
 	void *parser;
-	struct table_usage *usage;   /* where an exceeded limit is noted */
+	struct table_usage *usage;   /* records which limit was exceeded */
 	unsigned int depth;
 	enum status st;
 };
 
 MUST_USE enum status xml_begin(struct xml *x, const struct xml_reader *reader,
                                struct table_usage *usage);
-/* A zip_taker: ctx is a struct xml. */
+/* Parses the next chunk.  This is a zip_taker, and ctx is a struct xml. */
 MUST_USE enum status xml_take(void *ctx, const void *bytes, size_t len);
-/* Whether the document was whole, and the parser is gone.  In any case. */
+/* Checks that the document was complete, and frees the parser.  Call it even after a failure. */
 MUST_USE enum status xml_end(struct xml *x);
 
-/* NULL when there is none. */
+/* Returns an attribute's value, or NULL if it is absent. */
 const char *xml_find(xml_attributes attributes, const char *name);
 bool xml_is(const char *name, const char *wanted);
-/* xsd:boolean: "true", "1", "false" or "0"; `usual` when there is none. */
+/* Reads an xsd:boolean attribute ("true", "1", "false" or "0").  Returns `usual` if it is
+ * absent. */
 bool xml_boolean(xml_attributes attributes, const char *name, bool usual);
-/* A whole number up to max in an attribute; `usual` when there is none. */
+/* Reads an unsigned attribute.  Returns `usual` if it is absent, and max if it is invalid or
+ * larger. */
 uint32_t xml_number(xml_attributes attributes, const char *name, uint32_t usual, uint32_t max);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * zip.c: libzip unpacks, up to a limit over all members.
+ * zip.c: wraps libzip, and limits the total size of the members unpacked from one file.
  */
 #include "common/table/zip.h"
 
@@ -9,7 +9,7 @@
 #include <string.h>
 
 enum { PART_BYTES = 1 << 16 };
-/* What stands for the time of a member: 1 January 1980, the first that the format has. */
+/* The fixed DOS date given to every member: 1 January 1980, the earliest that zip supports. */
 enum { FIRST_DAY = 0x21 };
 
 enum status zip_begin(struct zipped *z, const void *bytes, size_t len, struct table_usage *usage)
@@ -37,7 +37,7 @@ bool zip_has(const struct zipped *z, const char *name)
 	return zip_name_locate(z->archive, name, ZIP_FL_NOCASE) >= 0;
 }
 
-/* Why a member cannot be opened. */
+/* Maps libzip's error from opening a member to a status. */
 static enum status status_of(struct zipped *z)
 {
 	int code = zip_error_code_zip(zip_get_error(z->archive));
@@ -56,7 +56,7 @@ enum status zip_read(struct zipped *z, const char *name, zip_taker take, void *c
 
 	if (at < 0)
 		return ST_NOT_FOUND;
-	/* The size that the file states refuses it at once; one that is false is caught below. */
+	/* Reject a member by its declared size first.  The loop below catches a false declaration. */
 	if (zip_stat_index(z->archive, (zip_uint64_t)at, 0, &said) != 0)
 		return ST_FORMAT;
 	if (said.size > z->left)
@@ -88,7 +88,7 @@ void zip_end(struct zipped *z)
 	z->archive = NULL;
 }
 
-/* --- a new file ------------------------------------------------------------------------------ */
+/* --- creating a zip file --------------------------------------------------------------------- */
 
 static enum status add(zip_t *archive, const struct zip_member *m, size_t len)
 {
@@ -142,7 +142,7 @@ enum status zip_make_binary(uint8_t **out, size_t *out_len, const struct zip_mem
 		zip_source_free(source);
 		return ST_NO_MEMORY;
 	}
-	zip_source_keep(source);   /* for reading what was written */
+	zip_source_keep(source);   /* keep it after zip_close, to read the result */
 	for (size_t i = 0; st == ST_OK && i < count; i++)
 		st = add(archive, &members[i], lens != NULL ? lens[i] : strlen(members[i].text));
 	if (st != ST_OK || zip_close(archive) != 0) {
