@@ -1,5 +1,5 @@
 /*
- * promise.c: a promise, written and read in the same order.
+ * promise.c: encodes and decodes a node's signed inclusion promise.
  */
 #include "common/wire/promise.h"
 
@@ -34,7 +34,7 @@ enum status promise_read(struct reader *r, struct promise *p)
 	    (st = reader_u8(r, &p->node)) != ST_OK ||
 	    (st = reader_u64(r, &p->time_min)) != ST_OK)
 		return st;
-	/* Whoever checks the signature looks the key up by this. */
+	/* Callers use this as an index to look up the signer's key. */
 	if (p->node >= LIMIT_TRUSTEES)
 		return ST_LIMIT;
 	return reader_bytes(r, p->sig, sizeof(p->sig));
