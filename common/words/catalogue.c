@@ -1,5 +1,5 @@
 /*
- * catalogue.c: binary search in the sorted table of a .mo file. The layout is described in the GNU
+ * catalogue.c: binary search in the sorted table of a .mo file.  The layout is described in the GNU
  * gettext manual, "The Format of GNU MO Files".
  */
 #include "common/words/catalogue.h"
@@ -48,7 +48,7 @@ static bool is_table_valid(const struct catalogue *c, uint32_t table)
 	return true;
 }
 
-/* The index of text, or c->count. */
+/* Returns the index of text, or c->count if it is not in the catalogue. */
 static size_t search(const struct catalogue *c, const char *text)
 {
 	size_t low = 0, high = c->count;

@@ -18,18 +18,19 @@
 struct catalogue {
 	const uint8_t *bytes;
 	size_t len;
-	uint32_t count, originals, translations;   /* entries, and the offsets of their two tables */
+	uint32_t count, originals, translations;   /* entry count; offsets of the two string tables */
 	const char *plural_table;
 };
 
 /*
- * Check every offset of a catalogue in this machine's byte order. The bytes must outlive *out.
- * ST_FORMAT: it is damaged or has no plural table.
+ * Opens a catalogue in this machine's byte order, and validates all its offsets.  The bytes must
+ * outlive *out.  Returns ST_FORMAT if it is damaged or has no plural table.
  */
 MUST_USE enum status catalogue_open(struct catalogue *out, const uint8_t *bytes, size_t len);
-/* The translation of text, or NULL if there is none. */
+/* Returns the translation of text, or NULL if there is none. */
 const char *catalogue_find(const struct catalogue *c, const char *text);
-/* The plural form for n things, given the English singular; NULL if there is none. */
+/* Returns the translated plural form for n, given the English singular, or NULL if there is
+ * none. */
 const char *catalogue_find_plural(const struct catalogue *c, const char *one, unsigned long n);
 
 #endif

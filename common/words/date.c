@@ -1,5 +1,5 @@
 /*
- * date.c: a pattern for each language, with the names of its months.
+ * date.c: formats dates with a translated pattern and translated month names.
  */
 #include "common/words/date.h"
 

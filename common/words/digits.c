@@ -1,5 +1,5 @@
 /*
- * digits.c: groups of three, with the marks of the language between them.
+ * digits.c: formats numbers with a language's decimal mark and thousands separator.
  */
 #include "common/words/digits.h"
 
@@ -12,7 +12,7 @@ const char *digits_text(char out[static DIGITS_TEXT], const char *language, uint
 {
 	/* Translators: this number as you write it; only the mark in its middle is taken from it. */
 	const char *half = words_in(language, "0.5");
-	/* Where a comma is the decimal mark, a narrow blank parts thousands. */
+	/* Languages with a decimal comma separate thousands with a narrow no-break space. */
 	const char *thousand = half[1] == '.' ? "," : "\u202f";
 	char digits[24];
 	int len = snprintf(digits, sizeof(digits), "%0*llu", (int)decimals + 1, (unsigned long long)n);

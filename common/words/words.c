@@ -27,9 +27,10 @@ static struct language {
 static size_t loaded_len = 1;
 static bool is_started;
 
-/* --- where they are -------------------------------------------------------------------------- */
+/* --- loading the catalogues ------------------------------------------------------------------ */
 
-/* Beside the program or above it: build/share for build/tests/unit/..., /usr/share for /usr/bin. */
+/* Searches the executable's folder and its parents for the catalogues.  This finds build/share from
+ * build/tests/unit/..., and /usr/share from /usr/bin. */
 static enum status find_folder(char out[static LIMIT_PATH_BYTES])
 {
 	char at[LIMIT_PATH_BYTES];
@@ -88,7 +89,7 @@ enum status words_start(void)
 
 	if (is_started)
 		return ST_OK;
-	clock_find_zone();                       /* whoever reads words reads hours, too */
+	clock_find_zone();                       /* load the time zone before sandboxing, too */
 	if ((st = find_folder(folder)) != ST_OK)
 		return st;
 	if ((dir = opendir(folder)) == NULL)
@@ -103,7 +104,8 @@ enum status words_start(void)
 
 /* --- languages ------------------------------------------------------------------------------- */
 
-/* The language itself, or the one it is a kind of; NULL: not spoken. */
+/* Returns the language with this tag, or its parent ("de" for "de-CH"), or NULL if neither is
+ * loaded. */
 static const struct language *spoken(const char *language)
 {
 	size_t len = strlen(language);
@@ -136,7 +138,7 @@ const char *words_name(const char *language)
 	return spoken(language) == NULL ? language : words_in(language, WORDS("English"));
 }
 
-/* "de_CH.UTF-8" is "de-CH". */
+/* Converts the locale name to a language tag: "de_CH.UTF-8" becomes "de-CH". */
 const char *words_here(void)
 {
 	static const char *const names[] = { "LC_ALL", "LC_MESSAGES", "LANG" };

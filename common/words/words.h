@@ -1,13 +1,13 @@
 /*
- * words.h: what the programs say to voters, in the voter's language.
+ * words.h: translates the programs' messages.
  *
- * The English text stands in the source and names its translations.  Each language is a catalogue
- * of GNU gettext, LANGUAGE.po beside this file (how-to.md says how to add one).  The language is
- * given with each call, by its tag in the manifest ("fr", "de-CH"): one process speaks several at
- * once, and the locales of the machine do not matter.
+ * The English text in the source is the key.  Each language has a GNU gettext catalogue,
+ * LANGUAGE.po in this folder (how-to.md says how to add one).  Every call names its language by a
+ * tag such as "fr" or "de-CH", so one process can use several at once, whatever locales are
+ * installed.
  *
- * Invariant: there is always a text: the English one where nothing else is known.  Texts are UTF-8
- * and live as long as the process.
+ * Invariant: a lookup never fails; it falls back to English.  Returned texts are UTF-8 and stay
+ * valid for the life of the process.
  */
 #ifndef KALPIS_WORDS_WORDS_H
 #define KALPIS_WORDS_WORDS_H
@@ -18,33 +18,35 @@
 #include <stddef.h>
 
 /*
- * Find the catalogues and read them all; the locale of the process stays as it is.  Before threads
- * start, and before sandbox_folders.  ST_NOT_FOUND: there are none, and everything is English.
+ * Finds and loads all catalogues, without changing the process's locale.  Call it before starting
+ * threads and before sandbox_folders.  Returns ST_NOT_FOUND if there are none; everything is then
+ * in English.
  */
 enum status words_start(void);
 
-/* Does the kiosk speak this language?  English always; "de-CH" where there is "de". */
+/* Is this language available?  English always is, and "de-CH" is if "de" is. */
 bool words_has(const char *language);
-/* The tag of each language that is spoken, English first; NULL behind the last. */
+/* Returns the tag of each available language, English first, and NULL after the last. */
 const char *words_language(size_t index);
-/* What the language calls itself: "Français".  Its tag where it is not spoken. */
+/* Returns a language's name for itself, such as "Français", or its tag if it is not available. */
 const char *words_name(const char *language);
 
-/* The language of whoever sits at this computer, by its settings; "en" when they do not say. */
+/* Returns the user's language from LC_ALL, LC_MESSAGES or LANG, or "en" if none is set. */
 const char *words_here(void);
 
-/* The nearest to it that is spoken: "fr" where it is "fr-BE"; else English. */
+/* Returns the available language closest to the user's: "fr" for "fr-BE", or else "en". */
 const char *words_spoken_here(void);
 
-/* words_start; and from now on what goes wrong is told in the language of whoever sits here. */
+/* Calls words_start, and has error messages translated into the user's language from now on. */
 void words_speak(void);
 
-/* text in this language.  Write text as a literal, or WORDS() where it stands. */
+/* Translates text.  So that xgettext finds it, pass a literal, or mark the literal with WORDS(). */
 __attribute__((format_arg(2)))
 const char *words_in(const char *language, const char *text);
-/* Does languages[at] say it in other words than all before it?  Without a catalogue it does not. */
+/* Does the translation into languages[at] differ from those into all earlier languages?  Languages
+ * without a catalogue all give the English text. */
 bool words_are_new(const char *const languages[], size_t at, const char *text);
-/* The form that this language has for n things: words_count(l, "%u name", "%u names", n). */
+/* Returns the translated plural form for n: words_count(l, "%u name", "%u names", n). */
 __attribute__((format_arg(2), format_arg(3)))
 const char *words_count(const char *language, const char *one, const char *many, unsigned long n);
 
