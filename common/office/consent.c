@@ -159,6 +159,11 @@ static void put_option(const struct consent *c, const struct manifest_contest *c
 	char rules[RULE_SENTENCE_TEXT];
 
 	c->put(CONSENT_OPTION, "", option->name.in[c->names]);
+	/* Names that are swapped in another language are noticed only side by side. */
+	for (uint16_t l = 1; c->names == 0 && l < c->m->languages_len; l++)
+		if (strcmp(option->name.in[l], option->name.in[0]) != 0)
+			put(c, CONSENT_OPTION_NOTE, "", "%s  %s", c->m->languages[l],
+			    bidi_isolate(option->name.in[l]).text);
 	if (option->is_spare)
 		put(c, CONSENT_OPTION_NOTE, "", "%s", words_in(c->language, "A placeholder: officials can "
 		    "enter a name here before voting begins."));
