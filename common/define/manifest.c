@@ -213,6 +213,14 @@ static bool has_orders(const struct manifest *m, bool is_long)
 	return false;
 }
 
+bool manifest_publishes_small(const struct manifest *m)
+{
+	for (uint16_t i = 0; i < m->contests_len; i++)
+		if (m->contests[i].publish_small)
+			return true;
+	return false;
+}
+
 static bool applies(const struct manifest *m, enum manifest_warning w)
 {
 	switch (w) {
@@ -226,6 +234,8 @@ static bool applies(const struct manifest *m, enum manifest_warning w)
 		return m->threshold == m->trustees_len && m->threshold <= m->quorum;
 	case WARNING_PUBLISH_MIN:
 		return m->publish_min <= 1 && !manifest_is_belenios(m);
+	case WARNING_TOO_SMALL:
+		return m->publish_min > 1 && manifest_publishes_small(m);
 	case WARNING_PUBLISH_ALL:
 		return manifest_is_belenios(m);
 	case WARNING_BATCH_MIN:
@@ -282,6 +292,9 @@ const char *manifest_warning_text(enum manifest_warning w)
 	case WARNING_PUBLISH_MIN:
 		return WORDS("publish_min is 1: the result of a unit with one ballot shows how that "
 		             "person voted; 10 or more is better.");
+	case WARNING_TOO_SMALL:
+		return WORDS("too_small is \"publish\" in a contest, so publish_min does not protect it: "
+		             "if only one person votes, the result reveals their vote.");
 	case WARNING_PUBLISH_ALL:
 		return WORDS("A Belenios election publishes every count: if only one person votes, the "
 		             "result reveals their vote.");

@@ -411,6 +411,8 @@ MUST_USE enum status manifest_give_name(const struct manifest *m, uint16_t conte
 bool manifest_is_ranked(const struct manifest_contest *c);
 /* Ranked, and counted is for each two options who stands before the other. */
 bool manifest_is_compared(const struct manifest_contest *c);
+/* Is any contest published however few ballots it has? */
+bool manifest_publishes_small(const struct manifest *m);
 /* Is any contest mixed? */
 bool manifest_has_mixed(const struct manifest *m);
 /* Whose transactions it has: its format, or TX_FORMAT_MIXED. */
@@ -432,6 +434,7 @@ enum manifest_warning {
 	WARNING_THRESHOLD_HIGH,   /* t > n - f: no tally when f trustees are lost with their nodes */
 	WARNING_THRESHOLD_ALL,    /* t = n <= n - f: no tally when one key is lost */
 	WARNING_PUBLISH_MIN,      /* publish_min 1: a lone ballot's content is published */
+	WARNING_TOO_SMALL,        /* the same where a contest overrides a higher publish_min */
 	WARNING_PUBLISH_ALL,      /* the same where a Belenios suite leaves no choice */
 	WARNING_BATCH_MIN,        /* batch_min 1: no order privacy */
 	WARNING_REHEARSAL,        /* marked as a rehearsal: not an election */

@@ -82,13 +82,13 @@ const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_c
 static void say_limits(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
                        const char *l)
 {
-	if (c->outcome.budget.amount > 0 || c->outcome.apportion.method != METHOD_NONE)
-		say(out, "%s", c->is_tie_by_lot ? words_in(l, "A tie is decided by lot.") :
-		    words_in(l, "A tie is decided by another vote."));
+	/* The manifest says "again" also if nobody chose a rule. */
+	if (!c->is_tie_by_lot)
+		say(out, "%s", words_in(l, "The count does not settle a tie."));
+	else if (c->outcome.budget.amount > 0 || c->outcome.apportion.method != METHOD_NONE)
+		say(out, "%s", words_in(l, "A tie is decided by lot."));
 	else
-		say(out, "%s", c->is_tie_by_lot ?
-		    words_in(l, "A tie for the last seat is decided by lot.") :
-		    words_in(l, "A tie for the last seat is decided by another vote."));
+		say(out, "%s", words_in(l, "A tie for the last seat is decided by lot."));
 	if (c->outcome.quorum > 0)
 		say(out, words_in(l, "With fewer than %u ballots nobody is elected."), c->outcome.quorum);
 }

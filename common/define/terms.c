@@ -90,10 +90,7 @@ static void say_people(struct terms *t, const struct manifest *m)
 
 uint32_t terms_smallest_group(const struct manifest *m)
 {
-	for (uint16_t i = 0; i < m->contests_len; i++)
-		if (m->contests[i].publish_small)
-			return 1;
-	return m->publish_min;
+	return manifest_publishes_small(m) ? 1 : m->publish_min;
 }
 
 static void say_record(struct terms *t, const struct manifest *m)

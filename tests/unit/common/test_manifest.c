@@ -496,8 +496,11 @@ static bool warns(const struct manifest *m, enum manifest_warning w)
 static void what_is_weak_is_warned_of_and_nothing_else(void **state)
 {
 	struct manifest_unit units[3];
-	struct manifest m = *plain;
+	struct manifest m = *plain, small = *plain;
 
+	small.contests = &(struct manifest_contest){ .publish_small = true };
+	small.contests_len = 1;
+	assert_true(warns(&small, WARNING_TOO_SMALL));
 	m.batch_min = 2;
 	for (enum manifest_warning w = 0; w < WARNING_COUNT; w++) {
 		assert_false(warns(&m, w));
