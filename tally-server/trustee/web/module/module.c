@@ -327,17 +327,28 @@ static enum status judge_proposal(struct proposal *p, uint8_t **file)
 	return p->tx[0] == TX_OPEN ? visit_try_key(&visit) : ST_OK;
 }
 
-static enum status write_decision(const struct tx *tx, unsigned int languages)
+/* After the prefix comes one line for each language. */
+static void write_texts(const char *prefix, const struct amend_texts *texts)
 {
-	char text[LIMIT_TEXT_BYTES + 32];
+	static char all[32 + LIMIT_LANGUAGES * (LIMIT_REPORT_TEXT + 1)];
+
+	(void)snprintf(all, sizeof(all), "%s", prefix);
+	for (unsigned int i = 0; i < texts->count; i++)
+		(void)snprintf(all + strlen(all), sizeof(all) - strlen(all), "%s%.*s", i > 0 ? "\n" : "",
+		               (int)texts->len[i], (const char *)texts->text[i]);
+	write_text("detail", all);
+}
+
+static enum status write_notice(const struct tx *tx, unsigned int languages)
+{
+	char subject[32];
 	struct amend_notice d;
 	enum status st = amend_notice_decode(&d, tx, languages);
 
 	if (st != ST_OK)
 		return st;
-	(void)snprintf(text, sizeof(text), "%u %u %u %.*s", d.kind, d.contest, d.option,
-	               (int)d.texts.len[0], (const char *)d.texts.text[0]);
-	write_text("detail", text);
+	(void)snprintf(subject, sizeof(subject), "%u %u %u ", d.kind, d.contest, d.option);
+	write_texts(subject, &d.texts);
 	return ST_OK;
 }
 
@@ -357,12 +368,12 @@ static enum status write_detail(const struct proposal *p)
 		write_number("detail", extend.closes);
 	if (st == ST_OK && tx.type == TX_CANCEL &&
 	    (st = amend_cancel_decode(&cancel, &tx, m->languages_len)) == ST_OK)
-		page_write("detail", cancel.texts.text[0], cancel.texts.len[0]);
+		write_texts("", &cancel.texts);
 	if (st == ST_OK && tx.type == TX_KIOSK_CLOSING &&
 	    (st = tx_closing_decode(&closing, &tx, m->format)) == ST_OK)
 		write_number("detail", closing.waiting_len);
-	if (st == ST_OK && tx.type == TX_DECISION)
-		st = write_decision(&tx, m->languages_len);
+	if (st == ST_OK && (tx.type == TX_NOTICE || tx.type == TX_DECISION))
+		st = write_notice(&tx, m->languages_len);
 	free(wire);
 	return st;
 }

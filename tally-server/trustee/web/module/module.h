@@ -57,8 +57,9 @@ enum status module_describe(void);
 enum status module_ceremony(void);
 /* Does this key decrypt its share of the election key? */
 enum status module_try_key(void);
-/* "proposal" -> "kind", and "detail": the closing time, the mixers, the reason to cancel, or a
- * decision's kind, contest, option and text, separated by spaces. */
+/* "proposal" -> "kind", and "detail": the closing time, the mixers, the reason to cancel, or the
+ * kind, contest, option and text of a notice or decision, separated by spaces.  A reason or text
+ * has one line for each language. */
 enum status module_judge(void);
 /* "proposal" -> the approval. */
 enum status module_approve(void);

@@ -93,6 +93,7 @@ export type Screen =
       readonly name: "object";
       readonly kind: Objection;
       readonly hasOpened: boolean;
+      readonly threshold: number;
     } & Asks<string | null>)
   | ({ readonly name: "objected"; readonly isDelivered: boolean } & Asks<null>)
   | ({

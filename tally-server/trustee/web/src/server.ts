@@ -23,6 +23,7 @@ export type Objection = "ballot" | "proposal" | "count" | "lost-key";
 export interface State {
   readonly phase: string;
   readonly height: number;
+  readonly threshold?: number;
   readonly fingerprint?: string | null;
   readonly proposal: string | null;
   readonly trustees: readonly {

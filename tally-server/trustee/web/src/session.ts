@@ -17,7 +17,7 @@ import { POLL_MS, Unlocking } from "./unlocking.ts";
 /** If a task is still ours after this time, the service has lost or refused our paper. */
 const REPEAT_MS = 60_000;
 const CONFIRMATION_STEP = 3;
-const PROPOSALS = ["open", "extend", "cancel", "kiosk-closing", "end", "mixers"];
+const PROPOSALS = "open extend cancel notice decision kiosk-closing end mixers".split(" ");
 const REASONS: Record<string, Reason | undefined> = {
   role: "not your key",
   election: "other election",

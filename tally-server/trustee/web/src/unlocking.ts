@@ -71,11 +71,14 @@ export class Unlocking {
 
   /** Ends when the trustee goes back, or when the server no longer asks what they objected to. */
   protected async object(kind: Objection): Promise<void> {
-    const hasOpened = !BEFORE_VOTING.includes((await this.server.state()).phase);
+    // Servers that state no threshold have three trustees.
+    const { phase, threshold = 2 } = await this.server.state();
+    const hasOpened = !BEFORE_VOTING.includes(phase);
     const reason = await this.ask<string | null>((answer) => ({
       name: "object",
       kind,
       hasOpened,
+      threshold,
       answer,
     }));
     if (reason === null) return;

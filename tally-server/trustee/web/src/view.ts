@@ -140,6 +140,7 @@ function doneView(election: Election | null, server: string): View {
     body: [
       band("yes", say("The election is counted"), say("This page has checked the whole count.")),
       p(el("a", link, say("See the result"))),
+      p(say("If there is a tie, you may be asked to confirm how it was settled.")),
       p(
         say(
           "When the time for objections is over, destroy your key file, its copy and your words.",

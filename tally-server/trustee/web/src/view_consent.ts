@@ -117,20 +117,21 @@ export function smallGroupView({ election, answer }: Screen & { name: "small gro
 /** What the server keeps of a reason is 512 bytes. */
 const REASON_CHARACTERS = 170;
 
-function lostKeyBody(hasOpened: boolean): Child[] {
+function lostKeyBody(hasOpened: boolean, threshold: number): Child[] {
   return [
     heading(say("I lost my key")),
     p(say("First look in your downloads, and on your USB drive, for a file that ends in .key.")),
     p(say("You need both the words and the file. Nobody can replace them. Never send them.")),
     p(
       hasOpened
-        ? say("The other two trustees can still count the votes, if both have their keys.")
+        ? say("The votes can still be counted, if %u other trustees have their keys.", threshold)
         : say("Voting has not opened yet, so the organiser should set the election up again."),
     ),
   ];
 }
 
-export function objectView({ kind, hasOpened, answer }: Screen & { name: "object" }): View {
+export function objectView(screen: Screen & { name: "object" }): View {
+  const { kind, hasOpened, threshold, answer } = screen;
   const reason = field(say("What is wrong? You may leave this empty."), null, answer);
   const input = reason.element.querySelector("input") as HTMLInputElement;
   input.setAttribute("autocapitalize", "sentences");
@@ -138,7 +139,7 @@ export function objectView({ kind, hasOpened, answer }: Screen & { name: "object
   return {
     body:
       kind === "lost-key"
-        ? lostKeyBody(hasOpened)
+        ? lostKeyBody(hasOpened, threshold)
         : [heading(say("I do not agree")), p(say("Nothing was signed.")), reason.element],
     foot: [
       button("send", "go", say("Tell the organiser"), reason.submit),

@@ -153,7 +153,32 @@ export function countView(screen: Compares): View {
   };
 }
 
-function proposalBody({ kind, detail }: Proposal, election: Election): Child[] {
+/** The text in each of the election's languages, without repeating any. */
+const textsOf = (lines: string): string[] => [...new Set(lines.split("\n"))];
+
+/** A notice or a decision. `detail` is its kind, contest and option, then its texts: module.h. */
+export function noticeCard({ m }: Election, proposal: Proposal): HTMLElement {
+  const [kind, contestAt, optionAt, ...words] = proposal.detail.split(" ");
+  const contest = m.contests[Number(contestAt)];
+  const option = contest?.options[Number(optionAt)];
+  const name = option === undefined ? null : named(option.name);
+  const calledOff = say("This contest is cancelled and will NOT count");
+  const titles =
+    proposal.kind === "notice"
+      ? [say("Correction"), say("Withdrawn"), calledOff, say("New name on the ballot")]
+      : [say("Drawn by lot"), say("Declined"), say("The result is annulled")];
+  const texts = textsOf(words.join(" ")).filter((text) => text !== name?.textContent);
+  return card(
+    "warn",
+    titles[Number(kind) - 1] ?? say("Other decision"),
+    contest === undefined ? null : p(named(contest.title)),
+    name === null ? null : p(el("strong", {}, name)),
+    ...texts.map((text) => p(quoted(text))),
+  );
+}
+
+function proposalBody(proposal: Proposal, election: Election): Child[] {
+  const { kind, detail } = proposal;
   const { m, facts } = election;
   if (kind === "open")
     return [
@@ -173,7 +198,19 @@ function proposalBody({ kind, detail }: Proposal, election: Election): Child[] {
     return [
       heading(say("Cancel this election?")),
       p(say("No votes will be counted. This cannot be undone.")),
-      card("warn", say("The organiser's reason"), p(quoted(detail))),
+      card("warn", say("The organiser's reason"), ...textsOf(detail).map((t) => p(quoted(t)))),
+    ];
+  if (kind === "notice")
+    return [
+      heading(say("Show this to the voters?")),
+      noticeCard(election, proposal),
+      p(say("If you agree, it is published. This cannot be undone.")),
+    ];
+  if (kind === "decision")
+    return [
+      heading(say("Is this what happened?")),
+      noticeCard(election, proposal),
+      p(say("If you agree, it is published. This cannot be undone.")),
     ];
   if (kind === "kiosk-closing")
     return [

@@ -1,14 +1,14 @@
 /** The screens of a trustee's phone at a meeting. */
 import { Phase } from "verifier/state.ts";
 import { band, button, card, digitGrid, el, fact, heading, named, note, p } from "vote/dom.ts";
-import { quoted } from "vote/dom.ts";
+import { } from "vote/dom.ts";
 import type { Child, View } from "vote/dom.ts";
 import { count, say } from "vote/words.ts";
 import type { Group, MeetingScreen } from "./meeting_screen.ts";
 import type { Election } from "./screen.ts";
 import type { Invitation } from "./server.ts";
 import { agreeing, ballots, groups, groupWarnings, terms } from "./view_consent.ts";
-import { listOf, weightNotice } from "./view_election.ts";
+import { listOf, noticeCard, weightNotice } from "./view_election.ts";
 import { keyView, savedKeyForm, wordsField } from "./view_key.ts";
 
 type Of<Name> = MeetingScreen & { name: Name };
@@ -106,32 +106,16 @@ function sameTotalsView({ election, answer }: Of<"same totals">): View {
   };
 }
 
-function decideView({ election, proposal: { kind, detail }, answer }: Of<"decide">): View {
+function decideView({ election, proposal, answer }: Of<"decide">): View {
   const body =
-    kind === "cancel"
+    proposal.kind === "cancel"
       ? [
           heading(say("Cancel this vote?")),
           questions(election),
           p(say("No votes will be counted. This cannot be undone.")),
         ]
-      : [heading(say("Is this what happened?")), decisionCard(election, detail)];
+      : [heading(say("Is this what happened?")), noticeCard(election, proposal)];
   return { body, foot: agreeing(say("I agree"), answer) };
-}
-
-/** `detail` is the decision's kind, contest and option, then its text: see module.h. */
-function decisionCard({ m }: Election, detail: string): HTMLElement {
-  const [kind, contestAt, optionAt, ...words] = detail.split(" ");
-  const contest = m.contests[Number(contestAt)];
-  const option = contest?.options[Number(optionAt)];
-  const name = option === undefined ? null : named(option.name);
-  const title = [say("Drawn by lot"), say("Declined")][Number(kind) - 1] ?? say("Other decision");
-  return card(
-    "warn",
-    title,
-    contest === undefined ? null : p(named(contest.title)),
-    name === null ? null : p(el("strong", {}, name)),
-    name?.textContent === words.join(" ") ? null : p(quoted(words.join(" "))),
-  );
 }
 
 function roundTitle(election: Election | null): string {
