@@ -1,6 +1,6 @@
 /*
- * key_holders.c: reads host names out of the trustees' names.  voter-client/web/src/key_holders.ts
- * does the same for the pages.
+ * key_holders.c: reads host names out of the trustees' names.  The pages do the same, in
+ * voter-client/observer/page/src/key_holders.ts.
  */
 #include "common/office/key_holders.h"
 
@@ -30,6 +30,11 @@ static struct host host_of(const struct manifest *m, unsigned int trustee)
 		(void)snprintf(host.text, sizeof(host.text), "%.*s", (int)strcspn(name + prefix_len, "/"),
 		               name + prefix_len);
 	return host;
+}
+
+bool key_holders_is_server(const struct manifest *m, unsigned int trustee)
+{
+	return host_of(m, trustee).text[0] != '\0';
 }
 
 static unsigned int count_keys(const struct manifest *m, const char *host)
@@ -65,6 +70,15 @@ unsigned int key_holders_on_one_server(const struct manifest *m)
 	return host.text[0] == '\0' ? 0 : count_keys(m, host.text);
 }
 
+const char *key_holders_server_sentence(char out[static KEY_HOLDERS_TEXT], const char *host,
+                                        const char *language)
+{
+	(void)snprintf(out, KEY_HOLDERS_TEXT, words_in(language, "The server %s holds the key. Its "
+	               "operator could read your vote. Anybody can check the count."),
+	               bidi_isolate(host).text);
+	return out;
+}
+
 const char *key_holders_sentence(char out[static KEY_HOLDERS_TEXT], const struct manifest *m,
                                  const char *language)
 {
@@ -77,10 +91,8 @@ const char *key_holders_sentence(char out[static KEY_HOLDERS_TEXT], const struct
 		               i == 0 ? "" : ", ",
 		               bidi_isolate(are_servers ? host_of(m, i).text : m->trustees[i].name).text);
 	if (most >= m->threshold)
-		(void)snprintf(out, KEY_HOLDERS_TEXT, words_in(language, "The server %s holds the key. Its "
-		               "operator could read your vote. Anybody can check the count."),
-		               bidi_isolate(largest_host(m).text).text);
-	else if (are_servers)
+		return key_holders_server_sentence(out, largest_host(m).text, language);
+	if (are_servers)
 		(void)snprintf(out, KEY_HOLDERS_TEXT,
 		               words_in(language, "Decrypting needs %u of these servers: %s."),
 		               m->threshold, names);

@@ -8,6 +8,7 @@
  */
 #include "common/print/result_impl.h"
 
+#include "common/office/key_holders.h"
 #include "common/text/wordlist.h"
 #include "common/words/date.h"
 #include "common/words/digits.h"
@@ -170,6 +171,17 @@ static void say_odds(struct pdf *p, const struct result_sheet *s)
 	}
 }
 
+static void say_key(struct pdf *p, const struct result_sheet *s)
+{
+	char text[KEY_HOLDERS_TEXT];
+
+	if (s->risk.is_remote || key_holders_on_one_server(s->m) > 0)
+		pdf_paragraph(p, &PDF_TEXT, key_holders_sentence(text, s->m, s->tag));
+	if (s->risk.is_remote)
+		pdf_paragraph(p, &PDF_TEXT, words_in(s->tag, "Whoever supplied the voting page could have "
+		                                     "read or changed votes."));
+}
+
 static void say_risks(struct pdf *p, const struct result_sheet *s)
 {
 	const struct risk_reason *reason;
@@ -181,6 +193,7 @@ static void say_risks(struct pdf *p, const struct result_sheet *s)
 		if (i == 0 && s->risk.has_stations)
 			say_odds(p, s);
 	}
+	say_key(p, s);
 	say_reports(p, s);
 }
 
@@ -194,7 +207,8 @@ static size_t signers(const struct result_sheet *s, const char *names[static LIM
 	names[len++] = s->m->officer->name;
 	names[len++] = s->m->registrar->name;
 	for (uint16_t i = 0; i < s->m->trustees_len; i++)
-		names[len++] = s->m->trustees[i].name;
+		if (!key_holders_is_server(s->m, i))
+			names[len++] = s->m->trustees[i].name;
 	return len;
 }
 

@@ -3,6 +3,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/office/key_holders.h"
 #include "common/office/office.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
@@ -183,6 +184,8 @@ void site_sheet(const struct site *s)
 	html(s, "</li><li>");
 	html_text(s, s->m->registrar->name);
 	for (unsigned int i = 0; i < s->m->trustees_len; i++) {
+		if (key_holders_is_server(s->m, i))
+			continue;
 		html(s, "</li><li>");
 		html_text(s, s->m->trustees[i].name);
 	}

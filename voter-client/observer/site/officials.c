@@ -3,6 +3,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/office/key_holders.h"
 #include "common/words/words.h"
 
 static bool has(trustee_set set, unsigned int trustee)
@@ -111,7 +112,9 @@ void site_who(const struct site *s)
 	};
 
 	html_section(s, "who");
-	if (s->m->threshold > 1)
+	if (key_holders_on_one_server(s->m) >= s->m->threshold)
+		html_text(s, words_in(s->tag, "One server alone could decrypt any ballot."));
+	else if (s->m->threshold > 1)
 		html_fact(s, "threshold", words_in(s->tag, "It takes the keys of %u of the %u trustees to "
 		                                   "decrypt the result."),
 		          s->m->threshold, s->m->trustees_len);

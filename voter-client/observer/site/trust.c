@@ -6,6 +6,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/office/key_holders.h"
 #include "common/words/words.h"
 
 #include <string.h>
@@ -46,6 +47,26 @@ static void end_item(const struct site *s, const char *of_one_operator)
 	html(s, "</li>\n");
 }
 
+static void holders(const struct site *s)
+{
+	char text[KEY_HOLDERS_TEXT];
+
+	begin_recorded(s);
+	html(s, "<span data-fact=\"holders\">");
+	html_text(s, key_holders_sentence(text, s->m, s->tag));
+	html(s, "</span>");
+}
+
+static void server_key(const struct site *s)
+{
+	begin_item(s, words_in(s->tag, "The key"),
+	           words_in(s->tag, "Somebody with a copy of the key could read each vote, even years "
+	                    "later. The server should erase the key after the count, but nobody else "
+	                    "can check that. The safeguard is to let several people hold the key."));
+	holders(s);
+	end_item(s, NULL);
+}
+
 static void keys(const struct site *s)
 {
 	const char *page = s->publisher.trustee_page;
@@ -54,8 +75,10 @@ static void keys(const struct site *s)
 	           words_in(s->tag, "Whoever supplied the trustees’ page or program could have stolen "
 	                    "their keys and read each vote. The safeguard is to get it from somebody "
 	                    "other than the operator."));
-	begin_recorded(s);
-	html_text(s, words_in(s->tag, "Nothing about where they got it."));
+	holders(s);
+	html(s, " ");
+	html_text(s, words_in(s->tag, "It does not show who really held these keys, or which page or "
+	                      "program they used."));
 	if (page != NULL) {
 		html(s, "</p>\n");
 		begin_stated(s);
@@ -140,7 +163,10 @@ void site_trust(const struct site *s)
 	               "runs the whole election alone could cheat in these ways and still pass the "
 	               "checks. This list does not mean that anybody did."));
 	html(s, "</header>\n<ol class=\"doubts\">\n");
-	keys(s);
+	if (key_holders_on_one_server(s->m) >= s->m->threshold)
+		server_key(s);
+	else
+		keys(s);
 	codes(s);
 	website(s);
 	servers(s);

@@ -13,6 +13,7 @@ export interface Host {
 const ANSWER_MAX = {
   manifest: 1 << 20,
   meeting: 1 << 17,
+  state: 1 << 17,
   phase: 41,
   open: 4 << 20,
   voter: 35,

@@ -13,6 +13,9 @@ export interface Link {
   readonly isMeeting: boolean;
 }
 
+/** The fragment that makes a device a shared one at a meeting. */
+export const SHARED = "shared";
+
 const FINGERPRINT = /^[0-9A-HJKMNP-TV-Z]{51}[0G]$/;
 const ADDRESS = /^(https?:\/\/)?([a-z0-9.-]+(?::\d{1,5})?)(?:\/[^#]*)?(?:#(.*))?$/i;
 

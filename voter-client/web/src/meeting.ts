@@ -6,12 +6,11 @@
  * offline or reloaded at any time. A card is finished with a round only when it has a receipt.
  */
 import { hex, same } from "verifier/bytes.ts";
-import type { Names } from "verifier/members.ts";
 import { Gateways, isRefusal } from "./gateways.ts";
 import { plainCode } from "./link.ts";
 import { askSnapshot } from "./meeting_state.ts";
-import type { MeetingState, Snapshot } from "./meeting_state.ts";
-import type { Receipt } from "./receipt.ts";
+import type { MeetingState, Result, Snapshot } from "./meeting_state.ts";
+import type { Turn } from "./meeting_turn.ts";
 import type { Screen } from "./screen.ts";
 import { Session } from "./session.ts";
 import type { SessionHost } from "./session.ts";
@@ -21,18 +20,6 @@ export interface MeetingHost extends SessionHost {
   keep(codes: readonly string[]): void;
   /** Updates the line that shows `Meeting.notice`, and leaves the screen and the focus alone. */
   showNotice(): void;
-}
-
-/** What became of one card in one round. */
-export interface Turn {
-  /** The round's fingerprint, in hexadecimal. */
-  readonly round: string;
-  readonly code: string;
-  questions: readonly Names[];
-  /** The card's public key in this round, once it is known. */
-  credential: Uint8Array | null;
-  /** null until the gateway has said whether the card can vote. */
-  outcome: Receipt | "no vote" | "not sent" | "unconfirmed" | null;
 }
 
 export const POLL_MS = 3000;
@@ -55,20 +42,23 @@ export class Meeting {
   screen: Screen = { name: "loading" };
   /** Turns that have ended, the latest first. They are lost on a reload. */
   turns: readonly Turn[] = [];
+  results: readonly Result[] = [];
+  hasPage = false;
+  readonly isShared: boolean = false;
   private current: { readonly turn: Turn; readonly session: Session } | null = null;
   private readonly gateways: Gateways;
   /** The election_id that the gateway named last, and whether that round is open. */
   private round: Uint8Array = new Uint8Array(32);
-  private isOpen = false;
+  protected isOpen = false;
   private cancelled: MeetingState["cancelled"] = [];
   /** The numbers of the latest request, and of the latest one that was answered. */
   private asked = 0;
   private answered = 0;
   private waitingContents = "";
-  private isStopped = false;
+  protected isStopped = false;
 
   constructor(
-    private readonly host: MeetingHost,
+    protected readonly host: MeetingHost,
     readonly origin: string,
     public codes: readonly string[] = [],
   ) {
@@ -83,7 +73,8 @@ export class Meeting {
   get notice(): "offline" | "vote open" | null {
     if (this.isStopped) return null;
     if (this.asked - this.answered > OFFLINE_POLLS) return "offline";
-    return this.isAskingForCard && this.isOpen && this.cardsToVote.length > 0 ? "vote open" : null;
+    const isDue = this.isOpen && this.cardsToVote.length > 0;
+    return isDue && this.isAskingForCard() ? "vote open" : null;
   }
 
   /** Whether a round is open for which one of the cards is not on the roll. */
@@ -95,7 +86,7 @@ export class Meeting {
     return this.cancelled.includes(round);
   }
 
-  private get isAskingForCard(): boolean {
+  protected isAskingForCard(): boolean {
     return this.screen.name === "add card" || this.screen.name === "second card";
   }
 
@@ -159,6 +150,8 @@ export class Meeting {
     if (snapshot === null || this.isStopped || number < this.answered) return;
     this.answered = number;
     this.cancelled = snapshot.meeting?.cancelled ?? this.cancelled;
+    this.results = snapshot.meeting?.results ?? this.results;
+    this.hasPage = snapshot.meeting?.hasPage ?? false;
     if (snapshot.meeting?.state === "ended") this.end("ended");
     else this.update(snapshot);
     if (this.isOpen) for (const code of this.codes) void this.lookUp(code);
@@ -177,7 +170,7 @@ export class Meeting {
       else if (["unreachable", "wrong election"].includes(screen.name) && round?.polls === "open")
         void current.session.retry();
     }
-    if (!this.isAskingForCard) this.resume();
+    if (!this.isAskingForCard()) this.resume();
   }
 
   /**
@@ -201,12 +194,12 @@ export class Meeting {
     } else if (isOnRoll && turn === this.turnOf(code))
       this.turns = this.turns.filter((other) => other !== turn);
     else return;
-    if (this.current === null && !this.isAskingForCard) this.resume();
+    if (this.current === null && !this.isAskingForCard()) this.resume();
     // These screens say how many cards are left.
     else if (["voted", "used", "earlier"].includes(this.screen.name)) this.show(this.screen);
   }
 
-  private endTurn(): void {
+  protected endTurn(): void {
     if (this.current === null) return;
     const { turn, session } = this.current;
     if (turn.outcome !== null) this.turns = [turn, ...this.turns];
@@ -223,9 +216,10 @@ export class Meeting {
   }
 
   /** Redraws only on a change, since drawing moves the focus and interrupts a screen reader. */
-  private showWaiting(): void {
-    const { codes, turns, cancelled, hasCardWithoutVote } = this;
-    const contents = [codes.length, turns.length, cancelled.length, hasCardWithoutVote].join();
+  protected showWaiting(): void {
+    const { codes, turns, cancelled, hasCardWithoutVote, results } = this;
+    const lengths = [codes.length, turns.length, cancelled.length];
+    const contents = JSON.stringify([lengths, hasCardWithoutVote, results]);
     if (this.screen.name !== "waiting" || contents !== this.waitingContents)
       this.show({ name: "waiting" });
     this.waitingContents = contents;
@@ -242,6 +236,7 @@ export class Meeting {
     session.turn = {
       card: this.codes.indexOf(code),
       cards: this.codes.length,
+      isShared: this.isShared,
       left: () => this.cardsToVote.length,
     };
     this.current = { turn, session };

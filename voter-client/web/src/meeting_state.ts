@@ -4,10 +4,20 @@ import type { Phase } from "./election.ts";
 import { Refusal } from "./gateways.ts";
 import type { Gateways } from "./gateways.ts";
 
+/** The chair's announcement, in the meeting's language. The page does not verify it. */
+export interface Result {
+  readonly question: string;
+  readonly outcome: string;
+}
+
 export interface MeetingState {
   readonly state: "waiting" | "voting" | "ended";
   /** The fingerprints of the cancelled rounds, in hexadecimal. */
   readonly cancelled: readonly unknown[];
+  /** The latest first. */
+  readonly results: readonly Result[];
+  /** Whether /result/ has the meeting's permanent page. */
+  readonly hasPage: boolean;
 }
 
 export interface Snapshot {
@@ -20,6 +30,9 @@ export interface Snapshot {
 const PHASE_BYTES = 41;
 const STATES = ["waiting", "voting", "ended"] as const;
 
+const isResult = (said: Partial<Record<keyof Result, unknown>> | null): said is Result =>
+  typeof said?.question === "string" && typeof said.outcome === "string";
+
 /** "none" if the gateway says that it serves no meeting; "unknown" without a usable answer. */
 export async function askMeetingState(
   gateways: Gateways,
@@ -27,10 +40,12 @@ export async function askMeetingState(
 ): Promise<MeetingState | "none" | "unknown"> {
   try {
     const text = new TextDecoder().decode(await gateways.ask(origin, "meeting"));
-    const said = JSON.parse(text) as { state?: unknown; cancelled?: unknown };
-    const state = STATES.find((known) => known === said.state);
-    if (state === undefined || !Array.isArray(said.cancelled)) return "unknown";
-    return { state, cancelled: said.cancelled };
+    const said = JSON.parse(text) as Record<string, unknown>;
+    const state = STATES.find((known) => known === said["state"]);
+    const { cancelled, results, page } = said;
+    if (state === undefined || !Array.isArray(cancelled)) return "unknown";
+    const announced = Array.isArray(results) ? results.filter(isResult) : [];
+    return { state, cancelled, results: announced, hasPage: page === true };
   } catch (error) {
     return error instanceof Refusal && error.reason === "not-found" ? "none" : "unknown";
   }

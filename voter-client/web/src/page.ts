@@ -2,6 +2,7 @@
 import { keep, recall } from "./card_store.ts";
 import { el, named } from "./dom.ts";
 import { languageMenu } from "./language_menu.ts";
+import { SHARED } from "./link.ts";
 import { MINUTE_MS } from "./polls.ts";
 import type { Screen } from "./screen.ts";
 import { Tab } from "./tab.ts";
@@ -18,6 +19,7 @@ const UNSAFE_TO_LEAVE: readonly Screen["name"][] = [...FILLING, "sending", "unco
 
 const header = el("header");
 const warning = el("p", { id: "closing", role: "alert" });
+const announcer = el("p", { class: "unseen", role: "status" });
 const main = el("main");
 const tab = new Tab({
   fetch: (url, init) => fetch(url, init),
@@ -58,6 +60,9 @@ function closingNotice(): string {
 function showNotice(): void {
   const text = (tab.meeting && meetingNotice(tab.meeting)) ?? closingNotice();
   if (warning.textContent !== text) warning.textContent = text;
+  const [latest] = tab.meeting?.results ?? [];
+  const result = latest === undefined ? "" : `${latest.question} ${latest.outcome}`;
+  if (announcer.textContent !== result) announcer.textContent = result;
 }
 
 const typedField = (): HTMLInputElement | null => main.querySelector("#typed");
@@ -104,14 +109,14 @@ function show(next: Screen): void {
 /** Takes the code out of the address at once. A new fragment starts afresh. */
 function restart(): void {
   const fragment = location.hash.slice(1);
-  history.replaceState(null, "", location.href.replace(/#.*/s, ""));
+  if (fragment !== SHARED) history.replaceState(null, "", location.href.replace(/#.*/s, ""));
   if (top !== self) show({ name: "framed" });
   else tab.open(location.protocol.startsWith("http") ? location.origin : null, fragment);
 }
 
 // A copy from the browser's "Save page" may contain the screen that was shown at the time.
-for (const old of document.querySelectorAll("header, main")) old.remove();
-document.body.prepend(header, main);
+for (const old of document.querySelectorAll("header, main, .unseen")) old.remove();
+document.body.prepend(header, main, announcer);
 addEventListener("hashchange", restart);
 let wasInMeeting = false;
 addEventListener("pagehide", () => {
@@ -121,6 +126,8 @@ addEventListener("pagehide", () => {
 addEventListener("pageshow", ({ persisted }) => {
   if (persisted && wasInMeeting) restart();
 });
+for (const input of ["pointerdown", "keydown", "input", "wheel"])
+  addEventListener(input, () => tab.touch(), { capture: true, passive: true });
 addEventListener("online", () => tab.meeting?.wake());
 document.addEventListener("visibilitychange", () => {
   if (!document.hidden) tab.meeting?.wake();

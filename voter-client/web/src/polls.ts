@@ -2,7 +2,7 @@
 import { Refused, Unknown } from "verifier/fault.ts";
 import { readPhase, verifyManifest, verifyOpen } from "./election.ts";
 import type { Opened, Phase, RemoteManifest } from "./election.ts";
-import { Failures, Gateways } from "./gateways.ts";
+import { Failures, Gateways, PATIENCE_MS } from "./gateways.ts";
 import type { Host } from "./gateways.ts";
 import type { Link } from "./link.ts";
 
@@ -64,6 +64,19 @@ export class Polls {
     this.closes = phase.closes || this.closes;
     this.offsetMs = (phase.now + 1) * MINUTE_MS - this.gateways.host.now();
     return phase.polls;
+  }
+
+  /** Where a member can ask for a new link, if the election's own server offers that now. */
+  async lostLinkPage(): Promise<string | null> {
+    const { gateways } = this;
+    const origin = this.m.remote.gateways.find((one) => gateways.origins.includes(one));
+    if (origin === undefined) return null;
+    const asking = gateways
+      .ask(origin, "state")
+      .then((bytes) => JSON.parse(new TextDecoder().decode(bytes)) as { lost_link?: unknown })
+      .catch(() => null);
+    const state = await Promise.race([asking, gateways.host.sleep(PATIENCE_MS).then(() => null)]);
+    return state?.lost_link === true ? `${origin}/lost` : null;
   }
 
   opened(): Promise<Opened> {

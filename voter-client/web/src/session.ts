@@ -30,9 +30,16 @@ export class Session {
   polls: Polls | null = null;
   voter: Voter | null = null;
   /** In a meeting: which of the tab's cards this is, from 0, and how many have yet to vote. */
-  turn: { readonly card: number; readonly cards: number; left(): number } | null = null;
+  turn: {
+    readonly card: number;
+    readonly cards: number;
+    readonly isShared: boolean;
+    left(): number;
+  } | null = null;
   /** The card's public key in this election, once the code was accepted. */
   credential: Uint8Array | null = null;
+  /** Set once the voter has no working code, if the server offers such a page. */
+  lostLinkPage: string | null = null;
   /** Repeats the step that failed. */
   retry: () => Promise<void> = () => this.load();
   private link: Link;
@@ -70,11 +77,17 @@ export class Session {
       const isUnknown = error instanceof Failures && error.errors.some((e) => isRefusal(e, "roll"));
       // After an unknown card the voter may want to type another code.
       if (!isOver()) this.retry = () => (isUnknown ? this.load() : this.step(work));
+      if (isUnknown) await this.findLostLinkPage();
       if (!(error instanceof Failures)) show({ name: "failed" });
       else if (isFalseData(error)) show({ name: "wrong election" });
       else if (isUnknown) show({ name: "unknown card" });
       else show({ name: "unreachable" });
     }
+  }
+
+  /** A meeting replaces lost cards in person. */
+  private async findLostLinkPage(): Promise<void> {
+    if (this.turn === null) this.lostLinkPage ??= (await this.polls?.lostLinkPage()) ?? null;
   }
 
   /** Loads the election. The card's code is not used yet, since a link scanner may be running. */
@@ -99,6 +112,7 @@ export class Session {
         status = await this.polls.status();
       }
       this.isClosed = status === "closed";
+      if (status === "open" && this.link.code === "") await this.findLostLinkPage();
       if (status === "cancelled") show({ name: "cancelled" });
       else if (this.isClosed) show({ name: "closed", card: "unchecked" });
       else show({ name: "welcome", needsCode: this.link.code === "", mistyped: null });
@@ -113,6 +127,7 @@ export class Session {
       const credential = await prover.card(polls.m.id, typed);
       if ("wrongAt" in credential) {
         const isAsked = this.screen.name !== "closed" || typed !== "";
+        if (!this.isClosed) await this.findLostLinkPage();
         show({ name: "welcome", needsCode: true, mistyped: isAsked ? credential : null });
         return;
       }

@@ -1,12 +1,13 @@
 /** One browser tab, without a DOM: decides whether an address leads to an election or a meeting. */
 import type { Kept } from "./card_store.ts";
 import { Gateways } from "./gateways.ts";
-import { readFragment, readLink } from "./link.ts";
+import { readFragment, readLink, SHARED } from "./link.ts";
 import type { Link } from "./link.ts";
 import { Meeting, POLL_MS } from "./meeting.ts";
 import type { MeetingHost } from "./meeting.ts";
 import { askMeetingState } from "./meeting_state.ts";
 import { Session } from "./session.ts";
+import { SharedDevice } from "./shared_device.ts";
 
 export interface TabHost extends Omit<MeetingHost, "keep"> {
   /** Storage that survives a reload of this tab. */
@@ -31,6 +32,7 @@ export class Tab {
     this.leave();
     if (kept !== null) this.join(kept.origin, "");
     else if (origin === null) this.host.show({ name: "link", isWrong: false });
+    else if (fragment === SHARED) this.share(origin);
     else {
       const link = readFragment(origin, fragment);
       if (link === null) this.host.show({ name: "damaged link" });
@@ -50,6 +52,11 @@ export class Tab {
     this.election?.finish();
     this.meeting?.stop();
     this.election = this.meeting = null;
+  }
+
+  /** Somebody has used the device. */
+  touch(): void {
+    if (this.meeting instanceof SharedDevice) this.meeting.touch();
   }
 
   private follow(link: Link): void {
@@ -85,6 +92,12 @@ export class Tab {
       if (state === "none") return;
       await pause;
     }
+  }
+
+  private share(origin: string): void {
+    this.host.keep(null);
+    this.meeting = new SharedDevice({ ...this.host, keep: () => undefined }, origin);
+    void this.meeting.run("");
   }
 
   private join(origin: string, scanned: string): void {

@@ -82,8 +82,9 @@ function message(s: Session | null, name: Message): View {
     return { body: [heading(say("You can close this page")), p(line)] };
   }
   const [shape, title, advice, retry] = problems(s)[name];
+  const lost = s !== null && name === "unknown card" ? ballot.lostLink(s) : null;
   return {
-    body: [band(shape, title), p(advice), s && after.help(s)],
+    body: [band(shape, title), p(advice), lost, s && after.help(s)],
     foot: retry === undefined ? [] : [button("retry", "go", say("Try again"), () => s?.retry())],
   };
 }

@@ -1,9 +1,8 @@
 /** The screens before the ballot is sent: start, contests and review. */
 import { lettersOf } from "verifier/base32.ts";
-import { hex } from "verifier/bytes.ts";
 import type { Manifest } from "verifier/manifest.ts";
 import type { Names } from "verifier/members.ts";
-import { button, card, digitGrid, el, fact, field, heading, named, note, p } from "./dom.ts";
+import { button, card, el, fact, field, heading, named, note, p } from "./dom.ts";
 import type { Child, View } from "./dom.ts";
 import { maths, NoticeKind } from "./election.ts";
 import { readCode } from "./link.ts";
@@ -15,6 +14,7 @@ import { inGroups } from "./receipt.ts";
 import type { Session } from "./session.ts";
 import { questionView } from "./view_question.ts";
 import { tooFew } from "./view_rules.ts";
+import { foldedIdentity, identity, secrecy } from "./view_trust.ts";
 import type { Voter } from "./voter.ts";
 import { count, dateOf, say, textOf, timeOf } from "./words.ts";
 
@@ -25,37 +25,15 @@ export function mistake(mistyped: Mistyped | null, length: number): string | nul
     : say("This code is not correct. It has %u letters and digits. Check each one.", length);
 }
 
-/**
- * Whoever sends the link also chooses the fingerprint in it, so only a comparison with the
- * trustees' own announcement identifies the election. The sender could also search for two
- * manifests whose fingerprints partly agree, so all 256 bits are shown.
- */
-const identity = (m: Manifest): Child =>
-  card(
-    "",
-    say("Is this your election?"),
-    p(say("Compare every group of this fingerprint with the one that the trustees announced.")),
-    digitGrid(hex(m.id)),
-    p(say("If it differs, do not vote, and tell a trustee.")),
-    note(
-      say(
-        "Use a fingerprint that came from a trustee, not from the sender of your link. " +
-          "A dishonest server could also change this page. Only a copy of the page from " +
-          "somebody you trust protects against that.",
-      ),
-    ),
-  );
-
 const meetingTrust = (m: Manifest): Child[] => [
-  note(say("You must trust whoever set up the meeting's computer, since this page comes from it.")),
-  el(
-    "details",
-    {},
-    el("summary", {}, say("Which election is this?")),
-    note(say("Compare this fingerprint with the one that the chair shows.")),
-    digitGrid(hex(m.id)),
-  ),
+  secrecy(m),
+  foldedIdentity(m, say("Compare this fingerprint with the one that the chair shows.")),
 ];
+
+export function lostLink({ lostLinkPage: href }: Session): Child {
+  if (href === null) return null;
+  return p(el("a", { id: "lost", href, rel: "noreferrer" }, say("I cannot find my link")));
+}
 
 export function plainHttp(origin: string): Child {
   if (!/^http:\/\/(?!(localhost|127\.0\.0\.1)(:|$))/.test(origin)) return null;
@@ -88,12 +66,9 @@ export function welcome(
       heading(named(polls.m.title)),
       s.isOpen ? closingTime(polls) : null,
       needsCode ? code.element : null,
+      needsCode ? lostLink(s) : null,
       ...warnings(polls),
-      card(
-        "",
-        say("Vote in private"),
-        p(say("Your choices are encrypted on this device before they are sent.")),
-      ),
+      secrecy(polls.m),
       identity(polls.m),
     ],
     foot: [button("start", "go", say("Start"), needsCode ? code.submit : () => s.start())],

@@ -1,11 +1,13 @@
 /** The screens of a meeting between its rounds. */
-import { button, card, el, field, heading, named, note, p } from "./dom.ts";
-import type { View } from "./dom.ts";
+import { button, card, el, field, heading, named, note, p, quoted } from "./dom.ts";
+import type { Child, View } from "./dom.ts";
 import { readCode } from "./link.ts";
-import type { Meeting, Turn } from "./meeting.ts";
+import type { Meeting } from "./meeting.ts";
+import type { Turn } from "./meeting_turn.ts";
 import type { Mistyped } from "./prover.ts";
 import { ballotNumber } from "./receipt.ts";
 import type { Screen } from "./screen.ts";
+import { SharedDevice } from "./shared_device.ts";
 import { mistake, plainHttp } from "./view_ballot.ts";
 import { save } from "./view_receipt.ts";
 import { count, say } from "./words.ts";
@@ -19,9 +21,7 @@ export function meetingNotice({ notice }: Meeting): string | null {
   );
 }
 
-function outcomeText(meeting: Meeting, turn: Turn): string {
-  const { outcome } = turn;
-  if (meeting.wasCancelled(turn)) return say("This vote was stopped, and nothing was counted.");
+function outcomeText(outcome: Turn["outcome"]): string {
   if (outcome === "no vote") return say("This card has no vote on this question.");
   if (outcome === "not sent") return say("No ballot was sent from this page.");
   if (outcome === "unconfirmed") return say("Your vote is not confirmed");
@@ -30,6 +30,7 @@ function outcomeText(meeting: Meeting, turn: Turn): string {
 
 function history(meeting: Meeting): HTMLElement {
   const { turns, codes } = meeting;
+  const stopped = say("This vote was stopped, and nothing was counted.");
   const items = turns.map((turn, i) => {
     const { outcome } = turn;
     const receipt = typeof outcome === "string" || meeting.wasCancelled(turn) ? null : outcome;
@@ -40,7 +41,7 @@ function history(meeting: Meeting): HTMLElement {
       codes.length > 1
         ? note(say("Card %u of %u", codes.indexOf(turn.code) + 1, codes.length))
         : null,
-      note(outcomeText(meeting, turn)),
+      note(meeting.wasCancelled(turn) ? stopped : outcomeText(outcome)),
       receipt && note(ballotNumber(receipt.tracker)),
     );
     const saving = receipt && Object.assign(save(receipt), { id: `save-${i}`, className: "word" });
@@ -48,6 +49,28 @@ function history(meeting: Meeting): HTMLElement {
   });
   return el("div", {}, ...items);
 }
+
+function results({ results: all }: Meeting): Child {
+  const items = all.map(({ question, outcome }) => {
+    const text = el("div", {}, el("strong", {}, quoted(question)), quoted(outcome));
+    return el("div", { class: "item" }, text);
+  });
+  if (items.length === 0) return null;
+  return el("section", { id: "results" }, el("h2", {}, say("Results")), ...items);
+}
+
+const lastProblem = ({ lastProblem: problem }: SharedDevice): Child =>
+  problem === null ? null : card("warn", say("The last card"), p(outcomeText(problem)));
+
+const sharedWaiting = (meeting: SharedDevice): View => ({
+  body: [
+    heading(say("No vote is open")),
+    p(say("When a vote opens, members can type their code here, one after another.")),
+    lastProblem(meeting),
+    plainHttp(meeting.origin),
+    results(meeting),
+  ],
+});
 
 const noVote = (): HTMLElement =>
   card(
@@ -69,6 +92,7 @@ function waiting(meeting: Meeting): View {
       p(say("It appears here by itself. You need not scan your card again.")),
       meeting.hasCardWithoutVote ? noVote() : null,
       plainHttp(meeting.origin),
+      results(meeting),
       history(meeting),
       note(count("This tab holds %u card.", "This tab holds %u cards.", held)),
     ],
@@ -88,8 +112,15 @@ function addCard(meeting: Meeting, mistyped: Mistyped | null): View {
   const code = field(say("Type the code on the card."), mistake(mistyped, 24), (typed) =>
     meeting.add(readCode(typed)),
   );
+  const title = isFirst ? say("Your voting card") : say("Add a proxy card");
+  const promise = say(
+    "This device forgets your card after you vote, or after a minute without use.",
+  );
   return {
-    body: [heading(isFirst ? say("Your voting card") : say("Add a proxy card")), code.element],
+    body:
+      meeting instanceof SharedDevice
+        ? [heading(say("Next member")), lastProblem(meeting), code.element, note(promise)]
+        : [heading(title), code.element],
     foot: [
       button("next", "go", say("Next"), code.submit),
       isFirst ? null : button("back", "plain", say("Back"), () => meeting.resume()),
@@ -114,6 +145,10 @@ const ended = (meeting: Meeting): View => ({
   body: [
     heading(say("The meeting has ended")),
     p(say("There are no more votes, and the cards no longer work. You can close this page.")),
+    meeting.hasPage
+      ? p(el("a", { id: "result", href: `${meeting.origin}/result/` }, say("See the result")))
+      : null,
+    results(meeting),
     history(meeting),
   ],
 });
@@ -141,5 +176,6 @@ export function ofMeeting(meeting: Meeting, screen: Screen): View | null {
   if (screen.name === "second card") return secondCard(meeting, screen.code);
   if (screen.name === "ended") return ended(meeting);
   if (screen.name === "forgotten") return forgotten();
-  return screen.name === "waiting" ? waiting(meeting) : null;
+  if (screen.name !== "waiting") return null;
+  return meeting instanceof SharedDevice ? sharedWaiting(meeting) : waiting(meeting);
 }

@@ -36,8 +36,15 @@ function inMeeting(s: Session): Child[] {
   return [...titles, left === 0 ? null : card("warn", reminder, finish(s))];
 }
 
-const finish = (s: Session, style: "go" | "plain" = "go"): HTMLElement =>
-  button("finish", style, cardsLeft(s) > 0 ? say("Next card") : say("Finish"), () => s.finish());
+const isShared = ({ turn }: Session): boolean => turn?.isShared ?? false;
+
+function finish(s: Session, style: "go" | "plain" = "go"): HTMLElement {
+  const label = cardsLeft(s) > 0 ? say("Next card") : say("Finish");
+  return button("finish", style, isShared(s) ? say("Next member") : label, () => s.finish());
+}
+
+/** A download would stay on a shared device. */
+const saveIfOwn = (s: Session, receipt: Receipt): Child => (isShared(s) ? null : save(receipt));
 
 /** For screens with `inMeeting`, which has the button while cards are left. */
 const finishIfLast = (s: Session, style: "go" | "plain" = "go"): Child =>
@@ -117,6 +124,7 @@ export function voted(s: Session, polls: Polls, receipt: Receipt, canCheck: bool
     turn === null || turn.cards === 1
       ? say("You have voted")
       : say("Card %u of %u has voted", turn.card + 1, turn.cards);
+  const staysForNextVote = turn !== null && cardsLeft(s) === 0 && !turn.isShared;
   const check = card(
     "",
     say("Want to make sure?"),
@@ -134,10 +142,10 @@ export function voted(s: Session, polls: Polls, receipt: Receipt, canCheck: bool
             "It does not show how you voted.",
         ),
       ),
-      turn === null || cardsLeft(s) > 0 ? null : p(say("The next vote appears here by itself.")),
-      canCheck ? check : null,
+      staysForNextVote ? p(say("The next vote appears here by itself.")) : null,
+      canCheck && !isShared(s) ? check : null,
     ],
-    foot: [finishIfLast(s), save(receipt)],
+    foot: [finishIfLast(s), saveIfOwn(s, receipt)],
   };
 }
 
@@ -155,7 +163,7 @@ export function earlier(s: Session, receipt: Receipt): View {
       number(receipt.tracker),
       help(s),
     ],
-    foot: [finishIfLast(s), save(receipt)],
+    foot: [finishIfLast(s), saveIfOwn(s, receipt)],
   };
 }
 
@@ -212,7 +220,7 @@ export function used(s: Session, receipt: Receipt, mistyped: Mistyped | null): V
     ],
     foot: [
       button("check", "go", say("Show my vote"), code.submit),
-      el("div", { class: "pair even" }, save(receipt), finishIfLast(s, "plain")),
+      el("div", { class: "pair even" }, saveIfOwn(s, receipt), finishIfLast(s, "plain")),
       button("not-mine", "word", say("I did not vote"), () => s.go({ name: "not mine", receipt })),
     ],
   };
@@ -232,7 +240,7 @@ export function notMine(s: Session, receipt: Receipt): View {
       number(receipt.tracker),
       help(s),
     ],
-    foot: [save(receipt), backToCard(s, receipt, say("Back"))],
+    foot: [saveIfOwn(s, receipt), backToCard(s, receipt, say("Back"))],
   };
 }
 
@@ -266,6 +274,6 @@ export function checkFailed(s: Session, receipt: Receipt): View {
       number(receipt.tracker),
       help(s),
     ],
-    foot: [backToCard(s, receipt, say("Type a new check code")), save(receipt)],
+    foot: [backToCard(s, receipt, say("Type a new check code")), saveIfOwn(s, receipt)],
   };
 }

@@ -11,6 +11,7 @@ import { contestFacts } from "./contest_facts.ts";
 import type { Day } from "./day.ts";
 import { exactly, inSentence, labelled, ofCopy, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
+import { hostOf, keyHolders } from "./key_holders.ts";
 import { daysAround } from "./moment.ts";
 import { decisionsOf, headlineOf } from "./outcome_words.ts";
 import type { Report } from "./report.ts";
@@ -66,14 +67,24 @@ function checkFacts({ checks, copy }: Report): Fact[] {
 const did = (isDone: boolean, all: number): string =>
   isDone ? say("done") : all > 0 ? say("others did") : say("nobody did");
 
+/** A page must not hide that one server could read the votes. Older pages name no people. */
+function holdersFact(r: Report, threshold: number, trustees: readonly string[]): Fact {
+  const { kind, names } = keyHolders(trustees, threshold);
+  const all = kind !== "server" && kind !== "servers" && trustees.length;
+  const fact = inSentence("holders", kind !== "server" && threshold, all, ...names.map(isolate));
+  return kind === "server" && r.gateways.length > 0 ? required(fact) : fact;
+}
+
 function officialFacts(r: Report, d: Day): Fact[] {
   const { trustees } = d;
+  const names = trustees.map((t) => t.name);
   const hasSigned = r.checks.some((c) => c.name === "constitution" && c.outcome === "passed");
   const shared = sum(trustees.map((t) => Number(t.hasShared)));
   const phases = (steps: number): string =>
     steps === 0 || steps === d.phases ? did(steps > 0, 1) : say("%d of 3", steps);
   return [
     inSentence("threshold", d.threshold, trustees.length),
+    holdersFact(r, d.threshold, names),
     ...trustees
       .flatMap(({ name, steps, hasShared }) => [
         exactly("trustee", name),
@@ -86,7 +97,7 @@ function officialFacts(r: Report, d: Day): Fact[] {
     exactly("all-decrypted", shared),
     required(inSentence("officials", number(d.roll), isolate(d.registrar), isolate(d.officer))),
     ofCopy(inSentence("cosigned", r.vouch[1], trustees.length)),
-    exactly("signers", d.officer, d.registrar, ...trustees.map((t) => t.name)),
+    exactly("signers", d.officer, d.registrar, ...names.filter((name) => hostOf(name) === "")),
     exactly("sheet-fingerprint", grouped(r.fingerprint), r.words),
     ofCopy(exactly("last-block", grouped(d.head))),
   ];

@@ -1,0 +1,20 @@
+/** Who holds the key, according to the trustees' signed names: as common/office/key_holders.c. */
+
+export interface KeyHolders {
+  /** "server": one server can decrypt alone. "servers": each trustee is a different server. */
+  readonly kind: "server" | "servers" | "mixed" | "people";
+  /** Host names for the first two kinds, and otherwise the trustees' names. */
+  readonly names: readonly string[];
+}
+
+/** "" unless the name is that of a server. */
+export const hostOf = (name: string): string => /^server:([^/]*)/.exec(name)?.[1] ?? "";
+
+export function keyHolders(names: readonly string[], threshold: number): KeyHolders {
+  const hosts = names.map(hostOf).filter((host) => host !== "");
+  const keys = hosts.map((host) => hosts.filter((other) => other === host).length);
+  const most = Math.max(0, ...keys);
+  if (most >= threshold) return { kind: "server", names: [hosts[keys.indexOf(most)] ?? ""] };
+  if (most === 1 && hosts.length === names.length) return { kind: "servers", names: hosts };
+  return { kind: most === 0 ? "people" : "mixed", names };
+}

@@ -1,0 +1,15 @@
+/** A card's turn in a round of a meeting. */
+import type { Names } from "verifier/members.ts";
+import type { Receipt } from "./receipt.ts";
+
+/** What became of one card in one round. */
+export interface Turn {
+  /** The round's fingerprint, in hexadecimal. */
+  readonly round: string;
+  readonly code: string;
+  questions: readonly Names[];
+  /** The card's public key in this round, once it is known. */
+  credential: Uint8Array | null;
+  /** null until the gateway has said whether the card can vote. */
+  outcome: Receipt | "no vote" | "not sent" | "unconfirmed" | null;
+}
