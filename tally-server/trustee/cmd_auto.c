@@ -267,6 +267,8 @@ static enum status read_options(struct auto_run *run, struct fault *fault)
 		                 "erase");
 	if (missing_option(task) != NULL)
 		return fault_set(fault, ST_USAGE, "this task needs %s", missing_option(task));
+	if (opt.fingerprint != NULL && !opt.is_meeting)
+		return fault_set(fault, ST_USAGE, "--fingerprint needs --meeting");
 	run->facts.task = task;
 	run->facts.is_meeting = opt.is_meeting;
 	(void)snprintf(run->folder, sizeof(run->folder), "%.*s.",

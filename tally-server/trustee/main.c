@@ -80,8 +80,10 @@ static const struct cli_option STICK[] = {
 
 static const struct cli_option AUTO[] = {
 	OPT_KEY, OPT_PASS,
-	{ "meeting", 'M', CLI_FLAG, &opt.is_meeting, NULL, "the key is used for all rounds of a meeting",
-	  0, 0, false },
+	{ "meeting", 'M', CLI_FLAG, &opt.is_meeting, NULL,
+	  "the key is used for all rounds of a meeting", 0, 0, false },
+	{ "fingerprint", 'f', CLI_TEXT, &opt.fingerprint, "HEX", "with --meeting: the fingerprint of "
+	  "an earlier round", 0, 0, false },
 	{ "manifest", 'm', CLI_TEXT, &opt.manifest, "FILE", "manifest.json, for the task sign", 0, 0,
 	  false },
 	{ "archive", 'a', CLI_TEXT, &opt.archive, "FILE", "the current archive, for all other tasks",
