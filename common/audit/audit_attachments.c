@@ -14,7 +14,7 @@
 #include <string.h>
 
 /* Checks that records of one kind are in strictly ascending order, and stores next in last. */
-static enum status follow(bool *has, uint8_t last[static 32], const uint8_t next[static 32])
+static enum status check_order(bool *has, uint8_t last[static 32], const uint8_t next[static 32])
 {
 	if (*has && memcmp(last, next, 32) >= 0)
 		return ST_ORDER;
@@ -37,7 +37,7 @@ static enum status take_text(struct behind *b, struct audit *a, const struct arc
 	    (st = reader_view(&in, &random, 32)) != ST_OK ||
 	    (st = reader_vec16(&in, &text, &len, LIMIT_REPORT_TEXT)) != ST_OK ||
 	    (st = reader_end(&in)) != ST_OK ||
-	    (st = follow(&b->has_text, b->text, id)) != ST_OK ||
+	    (st = check_order(&b->has_text, b->text, id)) != ST_OK ||
 	    (st = text_check((const char *)text, len, LIMIT_REPORT_TEXT)) != ST_OK)
 		return st;
 	hash256_init(&h);
@@ -82,7 +82,7 @@ static enum status take_attachment(struct behind *b, struct audit *a,
 	enum status st;
 
 	hash256(hash, rec->bytes, rec->len);
-	if ((st = follow(&b->has_attachment, b->attachment, hash)) != ST_OK)
+	if ((st = check_order(&b->has_attachment, b->attachment, hash)) != ST_OK)
 		return st;
 	for (size_t i = 0; i < a->reports_len; i++) {
 		struct audit_report *r = &a->reports[i];

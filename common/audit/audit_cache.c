@@ -13,7 +13,7 @@
 enum { REPORTS_MAX = 1 << 20, BATCHES_MAX = 1 << 20 };
 
 /* The cached state of an audit after `blocks` blocks.  `hash` identifies those blocks. */
-struct past {
+struct cached {
 	uint64_t blocks;
 	uint8_t hash[HASH256_BYTES];
 	struct audit_line lines[AUDIT_CHECKS];
@@ -28,7 +28,7 @@ struct past {
 	struct election *election;
 };
 
-static void past_free(struct past *p)
+static void cached_free(struct cached *p)
 {
 	free(p->ids);
 	free(p->views);
@@ -37,7 +37,7 @@ static void past_free(struct past *p)
 	election_free(p->election);
 }
 
-static void pass(struct past *p, struct marshal *t)
+static void marshal_state(struct cached *p, struct marshal *t)
 {
 	size_t ids = (size_t)p->blocks, views = ids, kiosks = LIMIT_KIOSKS;
 
@@ -55,7 +55,7 @@ static void pass(struct past *p, struct marshal *t)
 
 /* The audit grows its reports array only when the length is a power of two, so a restored array
  * needs capacity up to the next power of two. */
-static enum status make_room(struct past *p)
+static enum status grow_reports(struct cached *p)
 {
 	size_t cap = 1;
 	void *more;
@@ -72,7 +72,7 @@ static enum status make_room(struct past *p)
 
 /* Moves the cached state into r and clears p.  The checks of block 0 are not restored, because
  * their results depend on the caller's options. */
-static void take(struct reading *r, struct past *p)
+static void restore(struct reading *r, struct cached *p)
 {
 	struct audit *a = r->a;
 
@@ -97,26 +97,26 @@ static void take(struct reading *r, struct past *p)
 	a->reports_len = p->reports_len;
 	election_free(a->election);
 	a->election = p->election;
-	*p = (struct past){ .blocks = 0 };
+	*p = (struct cached){ .blocks = 0 };
 }
 
 /* Reads or writes the hashes of verified certificate batches.  They come last in the cache file,
  * because certificates follow the blocks in the archive. */
-static void pass_quorums(struct marshal *t, uint8_t (**hashes)[HASH256_BYTES], size_t *len)
+static void marshal_quorums(struct marshal *t, uint8_t (**hashes)[HASH256_BYTES], size_t *len)
 {
 	*hashes = marshal_array(t, *hashes, len, sizeof(**hashes), BATCHES_MAX);
 }
 
 /* Can the cache be used?  Not for a Belenios election, and not if the caller's `each` callback
  * needs the election's state as it was at each transaction. */
-static bool may_remember(const struct reading *r)
+static bool may_cache(const struct reading *r)
 {
 	return r->o->memory != NULL && !manifest_is_belenios(r->a->manifest) &&
 	       (r->o->each == NULL || r->o->hears_belenios || r->o->hears_again);
 }
 
 /* Passes the transactions of a cached block to the `each` callback, without verifying them. */
-static void hear_again(void *ctx, const struct archive_record *rec)
+static void replay_block(void *ctx, const struct archive_record *rec)
 {
 	struct reading *r = ctx;
 	struct reader in;
@@ -132,23 +132,23 @@ static void hear_again(void *ctx, const struct archive_record *rec)
 
 enum status audit_recall(struct reading *r)
 {
-	struct past p = { .blocks = 0 };
+	struct cached p = { .blocks = 0 };
 	struct quorums *q = r->quorums;
 	struct cache m;
 	enum status st = ST_OK;
 
-	if (!may_remember(r) || cache_open(&m, r->o->memory, CACHE_OF_ARCHIVE,
-	                                   r->a->manifest->election_id) != ST_OK)
+	if (!may_cache(r) || cache_open(&m, r->o->memory, CACHE_OF_ARCHIVE,
+	                                r->a->manifest->election_id) != ST_OK)
 		return ST_OK;
-	pass(&p, &m.stream);
-	if (m.stream.st == ST_OK && make_room(&p) == ST_OK &&
+	marshal_state(&p, &m.stream);
+	if (m.stream.st == ST_OK && grow_reports(&p) == ST_OK &&
 	    election_read(&p.election, r->a->manifest, &m.stream) == ST_OK &&
-	    (st = readahead_skip(r->in, p.blocks, p.hash, r->o->hears_again ? hear_again : NULL,
+	    (st = readahead_skip(r->in, p.blocks, p.hash, r->o->hears_again ? replay_block : NULL,
 	                         r)) == ST_OK) {
-		take(r, &p);
-		pass_quorums(&m.stream, &q->known, &q->known_len);
+		restore(r, &p);
+		marshal_quorums(&m.stream, &q->known, &q->known_len);
 	}
-	past_free(&p);
+	cached_free(&p);
 	cache_close(&m);
 	return st == ST_NOT_FOUND ? ST_OK : st;
 }
@@ -156,13 +156,13 @@ enum status audit_recall(struct reading *r)
 void audit_remember(struct reading *r)
 {
 	const struct audit *a = r->a;
-	struct past p = {
+	struct cached p = {
 		.blocks = a->blocks, .head = a->head, .ids = r->ids, .views = r->views,
 		.closings = r->closings, .reports = a->reports, .reports_len = a->reports_len,
 	};
 	struct cache *m = &r->memory;
 
-	if (!may_remember(r) || readahead_fresh(r->in) < r->o->memory_least ||
+	if (!may_cache(r) || readahead_fresh(r->in) < r->o->memory_least ||
 	    !election_is_lasting(a->election) ||
 	    cache_begin(m, r->o->memory, CACHE_OF_ARCHIVE, a->manifest->election_id) != ST_OK)
 		return;
@@ -170,7 +170,7 @@ void audit_remember(struct reading *r)
 	memcpy(p.lines, a->lines, sizeof(p.lines));
 	memcpy(p.head_id, a->head_id, sizeof(p.head_id));
 	memcpy(p.heads, r->head, sizeof(p.heads));
-	pass(&p, &m->stream);
+	marshal_state(&p, &m->stream);
 	/* If the cache cannot be written, the next run simply verifies everything again. */
 	r->is_remembering = election_write(a->election, &m->stream) == ST_OK;
 	if (!r->is_remembering)
@@ -183,7 +183,7 @@ void audit_remember_end(struct reading *r)
 
 	if (!r->is_remembering)
 		return;
-	pass_quorums(&r->memory.stream, &q->held, &q->held_len);
+	marshal_quorums(&r->memory.stream, &q->held, &q->held_len);
 	cache_save(&r->memory);
 	cache_close(&r->memory);
 }

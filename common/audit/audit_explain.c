@@ -48,7 +48,7 @@ static enum status no_archive(struct fault *fault, const struct audit *a, const 
 
 /* The fingerprint does not match.  A typing error or another election's file is the likely cause,
  * so the message does not suggest fraud. */
-static enum status stranger(struct fault *fault, const struct audit *a, const char *path)
+static enum status other_election(struct fault *fault, const struct audit *a, const char *path)
 {
 	char print[80] = "";
 
@@ -70,7 +70,7 @@ enum status audit_explain(struct fault *fault, const struct audit *a, const char
 	if (a->cause == CAUSE_NO_ARCHIVE)
 		return no_archive(fault, a, path);
 	if (a->cause == CAUSE_STRANGER)
-		return stranger(fault, a, path);
+		return other_election(fault, a, path);
 	if (a->cause == CAUSE_UNKNOWN) {
 		(void)fault_set(fault, ST_VERSION, "%s could not be checked", path);
 		fault_why(fault, "It uses rules that this program does not know. That is no sign of "

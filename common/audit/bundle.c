@@ -29,7 +29,7 @@ struct bundle_crew {
 	struct checker *checker[CREW_THREADS_MAX];
 };
 
-struct piece {
+struct slice {
 	struct bundle *of;
 	size_t first, len;
 };
@@ -37,11 +37,11 @@ struct piece {
 /* --- functions that require the lock ---------------------------------------------------------- */
 
 /* Takes the next batch.  The queue must not be empty. */
-static struct piece take_piece(struct bundle_crew *c)
+static struct slice take_batch(struct bundle_crew *c)
 {
 	struct bundle *s = c->first;
 	size_t rest = s->ballots - s->taken;
-	const struct piece p = { s, s->taken, rest < s->piece ? rest : s->piece };
+	const struct slice p = { s, s->taken, rest < s->piece ? rest : s->piece };
 
 	s->taken += p.len;
 	if (s->taken == s->ballots)
@@ -49,7 +49,7 @@ static struct piece take_piece(struct bundle_crew *c)
 	return p;
 }
 
-static void take_out(struct bundle_crew *c, const struct bundle *s)
+static void dequeue(struct bundle_crew *c, const struct bundle *s)
 {
 	struct bundle **at = &c->first;
 
@@ -60,7 +60,7 @@ static void take_out(struct bundle_crew *c, const struct bundle *s)
 }
 
 /* Verifies one batch.  The lock is released during the verification. */
-static void check_piece(struct bundle_crew *c, size_t worker, const struct piece *p)
+static void check_batch(struct bundle_crew *c, size_t worker, const struct slice *p)
 {
 	struct bundle *s = p->of;
 	struct checker **checker = &c->checker[worker];
@@ -93,9 +93,9 @@ static void *work(void *arg)
 	(void)pthread_mutex_lock(&c->lock);
 	while (!c->is_over) {
 		if (c->first != NULL) {
-			const struct piece p = take_piece(c);
+			const struct slice p = take_batch(c);
 
-			check_piece(c, w.number, &p);
+			check_batch(c, w.number, &p);
 		} else {
 			(void)pthread_cond_wait(&c->has_work, &c->lock);
 		}
@@ -156,7 +156,7 @@ void bundle_crew_free(struct bundle_crew *c)
 
 /* Returns the batch size.  Larger batches cost less per ballot.  A roll chunk is large enough to be
  * a batch of its own. */
-static size_t piece_of(const struct bundle_crew *c, size_t ballots, bool is_roll)
+static size_t batch_size(const struct bundle_crew *c, size_t ballots, bool is_roll)
 {
 	size_t most = PIECES_ALL / c->threads, pieces;
 
@@ -175,7 +175,7 @@ void bundle_begin(struct bundle_crew *c, struct bundle *s)
 		s->result[i] = ST_AGAIN;
 		s->read[i] = NULL;
 	}
-	s->piece = piece_of(c, s->ballots, s->tx[0].type == TX_ROLL);
+	s->piece = batch_size(c, s->ballots, s->tx[0].type == TX_ROLL);
 	s->taken = 0;
 	s->left = s->ballots;
 	s->after = NULL;
@@ -194,9 +194,9 @@ void bundle_await(struct bundle_crew *c, struct bundle *s)
 	(void)pthread_mutex_lock(&c->lock);
 	while (s->left > 0) {
 		if (c->first != NULL) {
-			const struct piece p = take_piece(c);
+			const struct slice p = take_batch(c);
 
-			check_piece(c, 0, &p);
+			check_batch(c, 0, &p);
 		} else {
 			(void)pthread_cond_wait(&c->is_done, &c->lock);
 		}
@@ -207,7 +207,7 @@ void bundle_await(struct bundle_crew *c, struct bundle *s)
 void bundle_drop(struct bundle_crew *c, struct bundle *s)
 {
 	(void)pthread_mutex_lock(&c->lock);
-	take_out(c, s);
+	dequeue(c, s);
 	s->left -= s->ballots - s->taken;
 	s->taken = s->ballots;
 	while (s->left > 0)

@@ -184,8 +184,8 @@ static enum status set_name(struct cache *m, const char *folder, enum cache_use 
 	return file_join(m->path, sizeof(m->path), folder, file);
 }
 
-static void seal(const struct cache *m, uint8_t out[static HASH256_BYTES],
-                 const uint8_t content[static HASH256_BYTES])
+static void make_tag(const struct cache *m, uint8_t out[static HASH256_BYTES],
+                     const uint8_t content[static HASH256_BYTES])
 {
 	struct hash h;
 
@@ -197,7 +197,7 @@ static void seal(const struct cache *m, uint8_t out[static HASH256_BYTES],
 
 /* --- reading --------------------------------------------------------------------------------- */
 
-static enum status check_seal(struct cache *m)
+static enum status check_tag(struct cache *m)
 {
 	uint8_t have[HASH256_BYTES], content[HASH256_BYTES], want[HASH256_BYTES];
 	uint8_t *piece = malloc(PIECE);
@@ -215,7 +215,7 @@ static enum status check_seal(struct cache *m)
 		hash_update(&h, piece, len);
 	hash256_final(&h, content);
 	free(piece);
-	seal(m, want, content);
+	make_tag(m, want, content);
 	return !ferror(m->file) && mem_is_equal(have, want, sizeof(want)) ? ST_OK : ST_HASH;
 }
 
@@ -230,7 +230,7 @@ enum status cache_open(struct cache *m, const char *folder, enum cache_use use,
 			(void)close(fd);
 		return ST_NOT_FOUND;
 	}
-	if (check_seal(m) != ST_OK || fseek(m->file, HASH256_BYTES, SEEK_SET) != 0) {
+	if (check_tag(m) != ST_OK || fseek(m->file, HASH256_BYTES, SEEK_SET) != 0) {
 		cache_close(m);
 		return ST_NOT_FOUND;
 	}
@@ -241,7 +241,7 @@ enum status cache_open(struct cache *m, const char *folder, enum cache_use use,
 /* --- writing --------------------------------------------------------------------------------- */
 
 /* If the folder is full, deletes its oldest file other than the key. */
-static void make_room(const char *folder)
+static void evict_oldest(const char *folder)
 {
 	char path[LIMIT_PATH_BYTES], oldest[LIMIT_PATH_BYTES] = "";
 	struct file_names names;
@@ -274,7 +274,7 @@ enum status cache_begin(struct cache *m, const char *folder, enum cache_use use,
 	if (st != ST_OK)
 		return st;
 	if (!file_is_there(m->path))
-		make_room(folder);
+		evict_oldest(folder);
 	if ((st = part_open(&m->part, m->path)) != ST_OK)
 		return st;
 	(void)fchmod(fileno(m->part.file), 0600);
@@ -292,7 +292,7 @@ void cache_save(struct cache *m)
 	enum status st = m->stream.st;
 
 	hash256_final(&m->stream.hash, content);
-	seal(m, hash, content);
+	make_tag(m, hash, content);
 	if (st == ST_OK && (fseek(m->part.file, 0, SEEK_SET) != 0 ||
 	                    fwrite(hash, 1, sizeof(hash), m->part.file) < sizeof(hash)))
 		st = ST_IO;

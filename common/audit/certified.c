@@ -13,13 +13,13 @@ struct link {
 };
 
 /* The rejected block and its descendants, in ascending order of view. */
-struct line {
+struct branch {
 	struct link *links;
 	size_t len;
 	size_t cap;
 };
 
-static enum status add(struct line *l, const struct block_header *h)
+static enum status add(struct branch *l, const struct block_header *h)
 {
 	if (l->len == l->cap) {
 		size_t cap = l->cap == 0 ? 16 : 2 * l->cap;
@@ -36,7 +36,7 @@ static enum status add(struct line *l, const struct block_header *h)
 	return ST_OK;
 }
 
-static bool is_next(const struct line *l, const struct block_header *h)
+static bool is_next(const struct branch *l, const struct block_header *h)
 {
 	const struct link *last = &l->links[l->len - 1];
 
@@ -50,7 +50,7 @@ static int compare(const void *key, const void *link)
 	return (a > b) - (a < b);
 }
 
-static bool is_signed(const struct line *l, const struct archive_record *rec,
+static bool is_signed(const struct branch *l, const struct archive_record *rec,
                       const struct committee *c)
 {
 	struct certificate cert;
@@ -66,7 +66,7 @@ static bool is_signed(const struct line *l, const struct archive_record *rec,
 enum status certified_read(bool *out, struct readahead *in, const struct committee *c,
                            const struct block_header *h)
 {
-	struct line l = { NULL, 0, 0 };
+	struct branch l = { NULL, 0, 0 };
 	struct archive_record rec;
 	enum status st = add(&l, h);
 

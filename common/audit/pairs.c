@@ -7,20 +7,20 @@
 #include <assert.h>
 #include <string.h>
 
-static bool stands(const struct pairs *p, unsigned int i)
+static bool is_running(const struct pairs *p, unsigned int i)
 {
 	return p->withdrawn == NULL || !p->withdrawn[i];
 }
 
 /* Computes the strength of the strongest path between each pair of options (Floyd-Warshall).  A
  * path is as strong as its weakest link. */
-static void find_ways(uint32_t way[PAIRS_OPTIONS_MAX][PAIRS_OPTIONS_MAX], const struct pairs *p)
+static void find_paths(uint32_t way[PAIRS_OPTIONS_MAX][PAIRS_OPTIONS_MAX], const struct pairs *p)
 {
 	unsigned int n = p->options;
 
 	for (unsigned int i = 0; i < n; i++)
 		for (unsigned int j = 0; j < n; j++)
-			way[i][j] = stands(p, i) && stands(p, j) && p->before[i][j] > p->before[j][i] ?
+			way[i][j] = is_running(p, i) && is_running(p, j) && p->before[i][j] > p->before[j][i] ?
 			            p->before[i][j] : 0;
 	for (unsigned int k = 0; k < n; k++) {
 		for (unsigned int i = 0; i < n; i++) {
@@ -39,14 +39,14 @@ void pairs_schulze(uint8_t place[static PAIRS_OPTIONS_MAX], const struct pairs *
 	uint32_t way[PAIRS_OPTIONS_MAX][PAIRS_OPTIONS_MAX];
 
 	assert(p->options <= PAIRS_OPTIONS_MAX);
-	find_ways(way, p);
+	find_paths(way, p);
 	memset(place, 0, PAIRS_OPTIONS_MAX);
 	for (unsigned int placed = 0, now = 1; now > 0; placed += now) {
 		bool is_next[PAIRS_OPTIONS_MAX] = { false };
 
 		now = 0;
 		for (unsigned int i = 0; i < p->options; i++) {
-			is_next[i] = stands(p, i) && place[i] == 0;
+			is_next[i] = is_running(p, i) && place[i] == 0;
 			for (unsigned int j = 0; j < p->options && is_next[i]; j++)
 				is_next[i] = place[j] != 0 || way[j][i] <= way[i][j];
 			now += is_next[i];
@@ -65,13 +65,13 @@ void pairs_borda(uint8_t place[static PAIRS_OPTIONS_MAX], const struct pairs *p)
 	memset(place, 0, PAIRS_OPTIONS_MAX);
 	for (unsigned int i = 0; i < p->options; i++)
 		for (unsigned int j = 0; j < p->options; j++)
-			if (stands(p, i) && stands(p, j))
+			if (is_running(p, i) && is_running(p, j))
 				points[i] += (int64_t)p->before[i][j] - p->before[j][i];
 	for (unsigned int i = 0; i < p->options; i++) {
-		if (!stands(p, i))
+		if (!is_running(p, i))
 			continue;
 		place[i] = 1;
 		for (unsigned int j = 0; j < p->options; j++)
-			place[i] = (uint8_t)(place[i] + (stands(p, j) && points[j] > points[i]));
+			place[i] = (uint8_t)(place[i] + (is_running(p, j) && points[j] > points[i]));
 	}
 }

@@ -22,15 +22,15 @@ enum {
 };
 
 /* A record with its own copy of the bytes. */
-struct kept {
+struct stored {
 	struct archive_record rec;
 	uint8_t *bytes;
 	uint64_t offset;
 	size_t ballots, first;           /* its transactions in the bundle: count and first index */
 };
 
-struct part {
-	struct kept record[PART_RECORDS];
+struct buffer {
+	struct stored record[PART_RECORDS];
 	size_t len, next;
 	struct bundle bundle;                  /* params is non-NULL while verification is pending */
 };
@@ -38,7 +38,7 @@ struct part {
 struct readahead {
 	struct archive_reader in;
 	struct bundle_crew *crew;
-	struct part *part[PARTS];        /* a ring of buffers */
+	struct buffer *part[PARTS];        /* a ring of buffers */
 	size_t first, parts;             /* index of the current buffer; number of filled buffers */
 	enum status end;                 /* the status that ended reading, or ST_OK */
 	enum archive_kind kind;
@@ -48,20 +48,20 @@ struct readahead {
 	uint64_t fresh;
 };
 
-static struct part *part_at(const struct readahead *a, size_t i)
+static struct buffer *buffer_at(const struct readahead *a, size_t i)
 {
 	return a->part[(a->first + i) % PARTS];
 }
 
 /* --- checking ------------------------------------------------------------------------------- */
 
-static void collect_ballots(struct part *p)
+static void collect_ballots(struct buffer *p)
 {
 	struct bundle *l = &p->bundle;
 
 	l->ballots = 0;
 	for (size_t i = 0; i < p->len; i++) {
-		struct kept *k = &p->record[i];
+		struct stored *k = &p->record[i];
 		struct reader in;
 		const uint8_t *item;
 		size_t len;
@@ -79,7 +79,7 @@ static void collect_ballots(struct part *p)
 	}
 }
 
-static void begin_checks(struct readahead *a, struct part *p, const struct election *e)
+static void begin_checks(struct readahead *a, struct buffer *p, const struct election *e)
 {
 	collect_ballots(p);
 	if (p->bundle.ballots == 0)
@@ -89,7 +89,7 @@ static void begin_checks(struct readahead *a, struct part *p, const struct elect
 }
 
 /* Waits for the buffer's verification to finish, or cancels it if the results are not needed. */
-static void end_checks(struct readahead *a, struct part *p, bool are_needed)
+static void end_checks(struct readahead *a, struct buffer *p, bool are_needed)
 {
 	if (p->bundle.params == NULL)
 		return;
@@ -103,25 +103,25 @@ static void end_checks(struct readahead *a, struct part *p, bool are_needed)
 
 /* --- reading -------------------------------------------------------------------------------- */
 
-static void forget_reads(struct part *p)
+static void free_reads(struct buffer *p)
 {
 	for (size_t i = 0; i < p->bundle.ballots; i++)
 		free(p->bundle.read[i]);
 	p->bundle.ballots = 0;
 }
 
-static void forget(struct part *p)
+static void clear_buffer(struct buffer *p)
 {
 	for (size_t i = 0; i < p->len; i++)
 		free(p->record[i].bytes);
-	forget_reads(p);
+	free_reads(p);
 	p->len = 0;
 	p->next = 0;
 }
 
-static enum status keep(struct kept *k, const struct archive_record *rec, uint64_t offset)
+static enum status store(struct stored *k, const struct archive_record *rec, uint64_t offset)
 {
-	*k = (struct kept){ .rec = *rec, .offset = offset };
+	*k = (struct stored){ .rec = *rec, .offset = offset };
 	k->bytes = malloc(rec->len + 1);
 	if (k->bytes == NULL)
 		return ST_NO_MEMORY;
@@ -140,7 +140,7 @@ static bool is_worth_it(const struct election *e)
 }
 
 /* Could this block change the snapshot?  Only a transaction that needs a block of its own can. */
-static bool is_turn(const struct archive_record *rec)
+static bool may_change_params(const struct archive_record *rec)
 {
 	return rec->kind == ARCHIVE_BLOCK && rec->body_len > 4 && tx_is_known(rec->body[4]) &&
 	       tx_is_alone((enum tx_type)rec->body[4]);
@@ -158,18 +158,18 @@ static enum status read_record(struct readahead *a, struct archive_record *rec)
 	return st;
 }
 
-static void fill(struct readahead *a, struct part *p, const struct election *e)
+static void fill(struct readahead *a, struct buffer *p, const struct election *e)
 {
 	size_t most = is_worth_it(e) ? PART_RECORDS : 1, bytes = 0, items = 0;
 	struct archive_record rec;
 
 	while (a->end == ST_OK && p->len < most && bytes < PART_BYTES && items < BUNDLE_ITEMS &&
-	       (p->len == 0 || !is_turn(&p->record[p->len - 1].rec))) {
+	       (p->len == 0 || !may_change_params(&p->record[p->len - 1].rec))) {
 		uint64_t begins = a->in.offset;
 
 		a->end = read_record(a, &rec);
 		if (a->end == ST_OK)
-			a->end = keep(&p->record[p->len], &rec, begins);
+			a->end = store(&p->record[p->len], &rec, begins);
 		if (a->end != ST_OK)
 			break;
 		items += rec.kind == ARCHIVE_BLOCK ? rec.header.n_items : 0;
@@ -185,44 +185,44 @@ static void renew_checks(struct readahead *a, const struct election *e)
 	const struct election_params *now = election_params(e);
 
 	for (size_t i = 0; i < a->parts; i++) {
-		struct part *p = part_at(a, i);
+		struct buffer *p = buffer_at(a, i);
 
 		if (p->bundle.ballots == 0 || p->bundle.params == now)
 			continue;
 		end_checks(a, p, false);
-		forget_reads(p);
+		free_reads(p);
 		begin_checks(a, p, e);
 	}
 	params_unref(now);
 }
 
 /* Discards the consumed buffer, refills the ring, and waits until the next buffer is verified. */
-static void go_on(struct readahead *a, const struct election *e)
+static void advance(struct readahead *a, const struct election *e)
 {
 	if (a->parts > 0) {
-		forget(part_at(a, 0));
+		clear_buffer(buffer_at(a, 0));
 		a->first = (a->first + 1) % PARTS;
 		a->parts--;
 	}
 	if (e != NULL)
 		renew_checks(a, e);
 	while (a->end == ST_OK && a->parts < PARTS && (a->parts == 0 || is_worth_it(e))) {
-		fill(a, part_at(a, a->parts), e);
-		a->parts += part_at(a, a->parts)->len > 0 ? 1 : 0;
+		fill(a, buffer_at(a, a->parts), e);
+		a->parts += buffer_at(a, a->parts)->len > 0 ? 1 : 0;
 	}
 	if (a->parts > 0)
-		end_checks(a, part_at(a, 0), e != NULL);
+		end_checks(a, buffer_at(a, 0), e != NULL);
 }
 
 enum status readahead_next(struct readahead *a, const struct election *e,
                            struct archive_record *out)
 {
-	struct part *p = part_at(a, 0);
-	const struct kept *k;
+	struct buffer *p = buffer_at(a, 0);
+	const struct stored *k;
 
 	if (p->next == p->len) {
-		go_on(a, e);
-		p = part_at(a, 0);
+		advance(a, e);
+		p = buffer_at(a, 0);
 	}
 	if (a->parts == 0) {
 		a->offset = a->in.offset;
@@ -256,8 +256,8 @@ uint64_t readahead_fresh(const struct readahead *a)
 }
 
 /* Reads blocks 1 to blocks - 1, and returns whether the running hash then equals `hash`. */
-static bool pass_over(struct readahead *a, uint64_t blocks, const uint8_t hash[static 32],
-                      readahead_each *each, void *ctx)
+static bool skip_blocks(struct readahead *a, uint64_t blocks, const uint8_t hash[static 32],
+                        readahead_each *each, void *ctx)
 {
 	struct archive_record rec;
 	uint8_t have[HASH256_BYTES];
@@ -282,16 +282,16 @@ enum status readahead_skip(struct readahead *a, uint64_t blocks, const uint8_t h
 	bool is_known;
 
 	/* Skipping needs a seekable file, not a pipe, and no records may be buffered. */
-	if (place < 0 || a->parts > 1 || part_at(a, 0)->next != part_at(a, 0)->len)
+	if (place < 0 || a->parts > 1 || buffer_at(a, 0)->next != buffer_at(a, 0)->len)
 		return ST_NOT_FOUND;
-	is_known = pass_over(a, blocks, hash, NULL, NULL);
+	is_known = skip_blocks(a, blocks, hash, NULL, NULL);
 	if (!is_known || each != NULL) {
 		a->in = in;
 		a->blocks = before;
 		if (fseeko(in.file, place, SEEK_SET) != 0)
 			return ST_IO;
 	}
-	if (is_known && each != NULL && !pass_over(a, blocks, hash, each, ctx))
+	if (is_known && each != NULL && !skip_blocks(a, blocks, hash, each, ctx))
 		return ST_IO;
 	a->fresh = 0;
 	return is_known ? ST_OK : ST_NOT_FOUND;
@@ -301,8 +301,8 @@ enum status readahead_skip(struct readahead *a, uint64_t blocks, const uint8_t h
 
 struct chain_checked readahead_checked(const struct readahead *a)
 {
-	const struct part *p = part_at(a, 0);
-	const struct kept *k = &p->record[p->next - 1];
+	const struct buffer *p = buffer_at(a, 0);
+	const struct stored *k = &p->record[p->next - 1];
 
 	return (struct chain_checked){
 		.tx = p->bundle.tx + k->first, .result = p->bundle.result + k->first,
@@ -356,7 +356,7 @@ void readahead_free(struct readahead *a)
 		if (a->part[i] == NULL)
 			continue;
 		end_checks(a, a->part[i], false);
-		forget(a->part[i]);
+		clear_buffer(a->part[i]);
 		free(a->part[i]);
 	}
 	bundle_crew_free(a->crew);

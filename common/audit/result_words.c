@@ -370,7 +370,7 @@ const char *result_headline(char out[static RESULT_TEXT], const struct result_co
 
 /* Finds the weakest winner (*last) and the strongest loser (*next).  Returns false if there is no
  * such pair. */
-static bool find_border(const struct result_contest *c, uint16_t *last, uint16_t *next)
+static bool find_cutoff(const struct result_contest *c, uint16_t *last, uint16_t *next)
 {
 	uint16_t order[LIMIT_OPTIONS];
 	const uint16_t seats = c->has_outcome ? c->outcome.elected : 1;
@@ -393,7 +393,7 @@ const char *result_margin(char out[static RESULT_TEXT], const struct result_cont
 	unsigned int share;
 	uint64_t lead;
 
-	if (!find_border(c, &last, &next))
+	if (!find_cutoff(c, &last, &next))
 		return out;
 	lead = result_votes(c, 0, last) - result_votes(c, 0, next);
 	share = has_points ? 0 : view_share(&c->view[0], lead);

@@ -23,7 +23,7 @@ struct counting {
 /* --- transfers ------------------------------------------------------------------------------- */
 
 /* Gives the pile, at its current value, to its highest-ranked continuing option. */
-static void pass_pile(struct counting *c, struct stv_pile *p)
+static void move_pile(struct counting *c, struct stv_pile *p)
 {
 	p->at = STV_NOBODY;
 	for (unsigned int i = 0; i < p->ranking.len && p->at == STV_NOBODY; i++)
@@ -34,7 +34,7 @@ static void pass_pile(struct counting *c, struct stv_pile *p)
 }
 
 /* Transfers the surplus of option `from` (2.5), or all its ballots if it is eliminated (2.6). */
-static void pass_on(struct counting *c, unsigned int from, bool is_surplus)
+static void transfer(struct counting *c, unsigned int from, bool is_surplus)
 {
 	uint64_t all = c->votes[from], left = is_surplus ? c->out->quota : 0;
 
@@ -46,7 +46,7 @@ static void pass_on(struct counting *c, unsigned int from, bool is_surplus)
 			continue;
 		if (is_surplus)
 			p->value = (uint32_t)((all - left) * p->value / all);
-		pass_pile(c, p);
+		move_pile(c, p);
 	}
 }
 
@@ -54,7 +54,7 @@ static void pass_on(struct counting *c, unsigned int from, bool is_surplus)
 
 /* Narrows the set `those` to the options with the most votes (is_most) or the fewest.  Returns how
  * many remain. */
-static unsigned int keep(bool *those, unsigned int options, const uint64_t *votes, bool is_most)
+static unsigned int narrow(bool *those, unsigned int options, const uint64_t *votes, bool is_most)
 {
 	uint64_t best = is_most ? 0 : UINT64_MAX;
 	unsigned int left = 0;
@@ -88,11 +88,11 @@ static void draw_lot(uint8_t out[static HASH256_BYTES], const struct counting *c
 static unsigned int pick(struct counting *c, bool *those, bool is_most, bool *by_lot)
 {
 	unsigned int options = c->rule->options, first = options;
-	unsigned int left = keep(those, options, c->votes, is_most);
+	unsigned int left = narrow(those, options, c->votes, is_most);
 	uint8_t least[HASH256_BYTES], lot[HASH256_BYTES];
 
 	for (unsigned int s = c->out->stages_len; left > 1 && s > 0; s--)
-		left = keep(those, options, c->out->stage[s - 1].votes, is_most);
+		left = narrow(those, options, c->out->stage[s - 1].votes, is_most);
 	*by_lot = left > 1;
 	for (unsigned int i = 0; i < options; i++) {
 		if (!those[i])
@@ -155,7 +155,7 @@ static void next_stage(struct counting *c)
 		c->going--;
 	}
 	stage.from = (uint8_t)from;
-	pass_on(c, from, stage.is_surplus);
+	transfer(c, from, stage.is_surplus);
 	close_stage(c, stage);
 }
 
@@ -173,7 +173,7 @@ void stv_count(struct stv *out, const struct stv_rule *rule, struct stv_pile *pi
 	}
 	for (size_t i = 0; i < piles_len; i++) {
 		piles[i].value = STV_ONE;
-		pass_pile(&c, &piles[i]);
+		move_pile(&c, &piles[i]);
 		out->papers += piles[i].at == STV_NOBODY ? 0 : piles[i].papers;
 	}
 	if (out->papers == 0)

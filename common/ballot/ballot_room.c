@@ -10,7 +10,7 @@
 #include <assert.h>
 
 /* Rounds a size up to the alignment of struct scalar. */
-static size_t whole(size_t bytes)
+static size_t align(size_t bytes)
 {
 	return (bytes + _Alignof(struct scalar) - 1) / _Alignof(struct scalar) *
 	       _Alignof(struct scalar);
@@ -37,16 +37,16 @@ static void measure(struct ballot_room *r, const struct ballot_setup *s, uint16_
 enum status ballot_room_new(struct ballot_room **out, const struct ballot_setup *s, uint16_t style)
 {
 	struct ballot_room r = { 0 };
-	size_t head = whole(sizeof(r)), slip = whole(sizeof(struct scalar));
-	size_t signature = whole(sizeof(struct schnorr_ahead));
+	size_t head = align(sizeof(r)), slip = align(sizeof(struct scalar));
+	size_t signature = align(sizeof(struct schnorr_ahead));
 	size_t openings, selections, values;
 	uint8_t *at;
 
 	measure(&r, s, style);
 	r.openings_bytes = r.ciphertexts_max * group_scalar_len(s->manifest->suite);
-	openings = whole(r.openings_bytes);
-	selections = whole(r.ciphertexts_max * sizeof(*r.selections));
-	values = whole(r.ciphertexts_max * sizeof(*r.values));
+	openings = align(r.openings_bytes);
+	selections = align(r.ciphertexts_max * sizeof(*r.selections));
+	values = align(r.ciphertexts_max * sizeof(*r.values));
 	at = mem_secret_alloc(head + openings + selections + slip + signature + values +
 	                      r.secrets_len * sizeof(*r.secrets));
 	*out = (struct ballot_room *)(void *)at;

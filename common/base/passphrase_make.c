@@ -19,7 +19,7 @@
 enum { MADE_BYTES = 10, MADE_GROUP = 4 };   /* 80 random bits, in groups of 4 characters */
 enum { MADE_TEXT = 19, CHARACTERS = 16, DIFFERENT = 8, FRESH = 12 };
 
-static void write_made(struct passphrase *out, const uint8_t bytes[static MADE_BYTES])
+static void format_generated(struct passphrase *out, const uint8_t bytes[static MADE_BYTES])
 {
 	char text[MADE_TEXT + 1];
 
@@ -34,7 +34,7 @@ void passphrase_make(struct passphrase *out)
 	uint8_t bytes[MADE_BYTES];
 
 	rng_bytes(bytes, sizeof(bytes));
-	write_made(out, bytes);
+	format_generated(out, bytes);
 	mem_wipe(bytes, sizeof(bytes));
 }
 
@@ -82,13 +82,13 @@ static bool is_same(const struct passphrase *a, const struct passphrase *b)
 
 /* Restores the canonical form of a generated passphrase that was typed in lower case or without
  * hyphens.  Returns false if `in` does not decode as one. */
-static bool read_made(struct passphrase *out, const struct passphrase *in)
+static bool parse_generated(struct passphrase *out, const struct passphrase *in)
 {
 	uint8_t bytes[MADE_BYTES];
 	bool is_made = base32_decode(bytes, sizeof(bytes), in->text, in->len) == ST_OK;
 
 	if (is_made)
-		write_made(out, bytes);
+		format_generated(out, bytes);
 	mem_wipe(bytes, sizeof(bytes));
 	return is_made;
 }
@@ -126,7 +126,7 @@ bool passphrase_form(struct passphrase *out, const struct passphrase *given,
 	}
 	if (form == PASSPHRASE_WORDS)
 		return secret_read(out, &words, given) && !is_same(out, given);
-	return read_made(out, given) && !is_same(out, given);
+	return parse_generated(out, given) && !is_same(out, given);
 }
 
 /* --- strength -------------------------------------------------------------------------------- */
@@ -146,7 +146,7 @@ static size_t count_different(const struct passphrase *p)
 	return count;
 }
 
-static char small(char c)
+static char lower(char c)
 {
 	return c >= 'A' && c <= 'Z' ? (char)(c - 'A' + 'a') : c;
 }
@@ -157,7 +157,7 @@ static int step(char one, char other)
 {
 	static const char ROWS[] = "abcdefghijklmnopqrstuvwxyz 01234567890 "
 	                           "qwertyuiop asdfghjkl zxcvbnm";
-	char a = small(one), b = small(other);
+	char a = lower(one), b = lower(other);
 	int found = 0;
 
 	for (size_t i = 0; i + 2 < sizeof(ROWS); i++) {

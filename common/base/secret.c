@@ -54,7 +54,7 @@ void secret_make(struct passphrase *out)
 	draw(out, WORDLIST_ENGLISH);
 }
 
-static bool is_blank(char c)
+static bool is_separator(char c)
 {
 	return c == ' ' || c == '\t' || c == ',' || c == '-';
 }
@@ -64,10 +64,10 @@ static size_t next_word(const struct passphrase *p, size_t *at)
 {
 	size_t end;
 
-	while (*at < p->len && is_blank(p->text[*at]))
+	while (*at < p->len && is_separator(p->text[*at]))
 		(*at)++;
 	end = *at;
-	while (end < p->len && !is_blank(p->text[end]))
+	while (end < p->len && !is_separator(p->text[end]))
 		end++;
 	return end - *at;
 }

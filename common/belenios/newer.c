@@ -27,7 +27,7 @@ static bool is_known(struct lex_text name)
 	return false;
 }
 
-static bool has_the_form(const void *bytes, size_t len)
+static bool is_canonical(const void *bytes, size_t len)
 {
 	struct lex l;
 
@@ -40,7 +40,7 @@ enum status newer_reason(enum status st, const void *bytes, size_t len)
 {
 	struct lex l;
 
-	if (st != ST_FORMAT || !has_the_form(bytes, len))
+	if (st != ST_FORMAT || !is_canonical(bytes, len))
 		return st;
 	lex_init(&l, bytes, len);
 	while (l.at < l.end) {

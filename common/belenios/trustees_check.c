@@ -35,7 +35,7 @@ static bool has_lower_threshold(const struct bel_trustees *t, const struct bel_e
 
 /* Are trustees a and b in the same group with threshold 1?  Then their keys are legitimately
  * equal. */
-static bool are_one(const struct bel_trustees *t, size_t a, size_t b)
+static bool may_share_key(const struct bel_trustees *t, size_t a, size_t b)
 {
 	for (size_t i = 0; i < t->items_len; i++) {
 		const struct bel_item *item = &t->items[i];
@@ -47,19 +47,19 @@ static bool are_one(const struct bel_trustees *t, size_t a, size_t b)
 	return false;
 }
 
-static bool has_twin_keys(const struct bel_trustees *t, const struct group *g, size_t *second)
+static bool has_equal_keys(const struct bel_trustees *t, const struct group *g, size_t *second)
 {
 	for (*second = 1; *second < t->count; ++*second)
 		for (size_t i = 0; i < *second; i++)
 			if (group_is_equal(g, &t->keys[i], &t->keys[*second]) &&
-			    !are_one(t, i, *second))
+			    !may_share_key(t, i, *second))
 				return true;
 	return false;
 }
 
 /* Do two certificates in this group have the same verification key?  *second is the later one. */
-static bool has_twin_certs(const struct bel_trustees *t, const struct group *g,
-                           const struct bel_item *item, size_t *second)
+static bool has_equal_certs(const struct bel_trustees *t, const struct group *g,
+                            const struct bel_item *item, size_t *second)
 {
 	for (*second = item->first + 1; *second < item->first + item->count; ++*second)
 		for (size_t i = item->first; i < *second; i++)
@@ -71,10 +71,10 @@ static bool has_twin_certs(const struct bel_trustees *t, const struct group *g,
 enum status bel_twins_check(const struct bel_trustees *t, const struct bel_election *e,
                             size_t *wrong)
 {
-	if (has_twin_keys(t, e->g, wrong))
+	if (has_equal_keys(t, e->g, wrong))
 		return ST_DUPLICATE;
 	for (size_t i = 0; i < t->items_len; i++)
-		if (t->items[i].pedersen && has_twin_certs(t, e->g, &t->items[i], wrong))
+		if (t->items[i].pedersen && has_equal_certs(t, e->g, &t->items[i], wrong))
 			return ST_DUPLICATE;
 	return ST_OK;
 }

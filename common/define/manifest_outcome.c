@@ -28,7 +28,7 @@ static enum status refuse_alone(const struct jnode *at)
 
 /* Loads "needed_of", the total that a required majority is a fraction of.  It does not apply when
  * the most votes win. */
-static enum status load_of(struct manifest_contest *c, const struct jnode *at)
+static enum status load_base(struct manifest_contest *c, const struct jnode *at)
 {
 	struct jnode needed = jnode_child(at, "needed"), node = jnode_child(at, "needed_of");
 	unsigned int which;
@@ -74,7 +74,7 @@ enum status load_outcome(const struct manifest *m, struct manifest_contest *c,
 	if ((st = load_choice(&part, at, "needed", RULE_NEEDED)) != ST_OK)
 		return st;
 	o->needed = (enum outcome_needed)part;
-	if ((st = load_of(c, at)) != ST_OK ||
+	if ((st = load_base(c, at)) != ST_OK ||
 	    (st = jnode_uint(&seats, &o->seats, 1,
 	                     has_lists ? OUTCOME_SEATS_MAX : c->options_len)) != ST_OK ||
 	    (st = load_choice(&tie, at, "tie", ties)) != ST_OK ||

@@ -8,7 +8,7 @@
 
 #include <stdlib.h>
 
-static void pass_cards(struct roll *r, struct marshal *t)
+static void marshal_cards(struct roll *r, struct marshal *t)
 {
 	size_t cards = r->cards_len, places = r->cards_len;
 
@@ -25,7 +25,7 @@ static void write_cards(const struct roll *r, struct marshal *t)
 	enum status st = roll_take_cards(&all, r, NULL);
 
 	if (st == ST_OK)
-		pass_cards(&all, t);
+		marshal_cards(&all, t);
 	else if (t->st == ST_OK)
 		t->st = st;
 	free(all.cards);
@@ -57,7 +57,7 @@ void roll_pass(struct roll **r, const struct manifest *m, struct marshal *t)
 	x->entries = marshal_array(t, x->entries, &entries, 1, SIZE_MAX / 2);
 	x->prints = marshal_array(t, x->prints, &prints, sizeof(*x->prints), LIMIT_VOTERS);
 	if (t->is_reading)
-		pass_cards(x, t);
+		marshal_cards(x, t);
 	else
 		write_cards(x, t);
 	if (t->is_reading && t->st == ST_OK)

@@ -62,7 +62,7 @@ enum status desk_approval_write(const struct proposal *p, const struct approval 
 /* --- discarding obsolete files --------------------------------------------------------------- */
 
 /* Would the chain accept this transaction, now or once its time has come? */
-static bool is_welcome_tx(const struct desk *d, const struct usb_file *s)
+static bool is_current_tx(const struct desk *d, const struct usb_file *s)
 {
 	struct verdict verdict;
 	struct tx tx;
@@ -75,7 +75,7 @@ static bool is_welcome_tx(const struct desk *d, const struct usb_file *s)
 	return st == ST_OK || st == ST_EARLY;
 }
 
-static bool is_welcome_approval(const struct desk *d, const struct usb_file *s)
+static bool is_current_approval(const struct desk *d, const struct usb_file *s)
 {
 	struct desk_approval a;
 
@@ -86,7 +86,7 @@ static bool is_welcome_approval(const struct desk *d, const struct usb_file *s)
 
 /* A manifest signature is kept only while it matches the current manifest, which the officer can
  * change until all trustees have signed. */
-static bool is_welcome_signature(const struct desk *d, const struct usb_file *s)
+static bool is_current_signature(const struct desk *d, const struct usb_file *s)
 {
 	const struct signable m = genesis_message(d->manifest);
 
@@ -106,16 +106,16 @@ static bool is_needed(const struct desk *d, const struct usb_file *s)
 	case USB_FILE_CARD:
 		return !d->has_chain;
 	case USB_FILE_SIGNATURE:
-		return is_welcome_signature(d, s);
+		return is_current_signature(d, s);
 	case USB_FILE_RUNS:
 		return !d->has_chain || d->chain.height == 0;
 	case USB_FILE_MACHINE:
 		return !d->has_chain || d->params->phase <= PHASE_ENROL || desk_takes_machines(d);
 	case USB_FILE_TX:
 		return !d->has_chain || (desk_is_layer(s, &tx) && !mixing_is_done(d->params)) ||
-		       is_welcome_tx(d, s);
+		       is_current_tx(d, s);
 	case USB_FILE_APPROVAL:
-		return d->has_chain && is_welcome_approval(d, s);
+		return d->has_chain && is_current_approval(d, s);
 	case USB_FILE_PROPOSAL:
 		return motion_is_welcome(d, s);
 	case USB_FILE_MEMO:
@@ -124,7 +124,7 @@ static bool is_needed(const struct desk *d, const struct usb_file *s)
 	return true;
 }
 
-static void drop_taken(struct desk *d)
+static void drop_obsolete(struct desk *d)
 {
 	unsigned int blocks;
 
@@ -147,7 +147,7 @@ static void forget_chain(struct desk *d)
 	d->has_chain = false;
 }
 
-static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
+static void record_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
 {
 	(void)height;
 	chronicle_hear(ctx, a, tx);
@@ -160,7 +160,7 @@ static enum status check_chain(struct desk *d, const struct stick_chain *c, bool
 {
 	struct chronicle day = { .cast = 0 };
 	const struct audit_options o = {
-		.fingerprint = d->manifest->election_id, .each = hear, .ctx = &day,
+		.fingerprint = d->manifest->election_id, .each = record_tx, .ctx = &day,
 		.hears_again = true,
 	};
 	struct audit a;
@@ -181,8 +181,8 @@ static enum status check_chain(struct desk *d, const struct stick_chain *c, bool
 	return ST_OK;
 }
 
-static enum status refuse_two(const struct stick_chain *a, const struct stick_chain *b,
-                              struct fault *fault)
+static enum status refuse_fork(const struct stick_chain *a, const struct stick_chain *b,
+                               struct fault *fault)
 {
 	(void)fault_set(fault, ST_FORK, "two copies of this election contradict each other");
 	fault_why(fault, "They are %s and %s. Nothing was signed or changed.", a->path, b->path);
@@ -222,7 +222,7 @@ static enum status choose_chain(struct desk *d, struct fault *fault)
 		} else if (d->has_chain && c->height <= d->chain.height &&
 		           stick_has_block(d->chain.path, c->height, c->tip) == ST_FORK) {
 			if (is_signed(d, c))
-				return refuse_two(&d->chain, c, fault);
+				return refuse_fork(&d->chain, c, fault);
 			d->stick.broken++;
 		}
 	}
@@ -241,7 +241,7 @@ enum status desk_take_chain(struct desk *d, const char *path, struct fault *faul
 	if (d->has_chain && c.height < d->chain.height)
 		return ST_OK;
 	if ((st = check_chain(d, &c, &is_evidence, fault)) == ST_OK)
-		drop_taken(d);
+		drop_obsolete(d);
 	return st;
 }
 
@@ -281,7 +281,7 @@ static bool is_outdated(const struct desk *d)
 	       is_renamed(d, DESK_REGISTRAR, 1, m->registrar);
 }
 
-static void drop_ballot(struct desk *d)
+static void drop_manifest(struct desk *d)
 {
 	manifest_free(d->manifest);
 	d->manifest = NULL;
@@ -307,7 +307,7 @@ static void drop_renamed_cards(struct desk *d)
 	}
 }
 
-static enum status read_papers(struct desk *d, struct fault *fault)
+static enum status read_election(struct desk *d, struct fault *fault)
 {
 	const struct usb_file *manifest = stick_find(&d->stick, USB_FILE_MANIFEST, DESK_OFFICER, 1);
 	struct refusal why = { "", "", 0 };
@@ -321,11 +321,11 @@ static enum status read_papers(struct desk *d, struct fault *fault)
 	if ((st = choose_chain(d, fault)) != ST_OK)
 		return st;
 	if (is_outdated(d)) {
-		drop_ballot(d);
+		drop_manifest(d);
 		return ST_OK;
 	}
 	memo_apply(d);
-	drop_taken(d);
+	drop_obsolete(d);
 	return !d->has_chain || (st = stick_keep(&d->stick, &d->chain)) == ST_OK ? ST_OK :
 	       fault_set(fault, st, "%s cannot be written: check that this laptop's disk is not full",
 	                 d->home);
@@ -408,7 +408,7 @@ enum status desk_open(struct desk *d, const char *root, const char *home,
 {
 	enum status st = desk_look(d, root, home, which, fault);
 
-	if (st == ST_OK && (st = read_papers(d, fault)) == ST_OK && !d->has_chain)
+	if (st == ST_OK && (st = read_election(d, fault)) == ST_OK && !d->has_chain)
 		drop_renamed_cards(d);
 	return st;
 }
@@ -450,7 +450,7 @@ enum status desk_change(struct desk *d, const char *people, size_t len, struct f
 	     fault_set(fault, st, "the ballot cannot be changed: %s", fault_reason(st));
 	d->me = st == ST_OK ? *people_find(&d->people, DESK_OFFICER, 1) : (struct person){ .role = 0 };
 	drop_renamed_cards(d);
-	drop_ballot(d);
+	drop_manifest(d);
 	people_free(&before);
 	return st;
 }

@@ -47,7 +47,7 @@ static int compare_ids(const void *pa, const void *pb)
 
 /* Applies, as one tentative block, the waiting transactions that belong to the next mix step.  Sets
  * *has_more if that completes the step and another one is due. */
-static enum status put_layer(struct election *e, struct waiting *w, size_t len, bool *has_more)
+static enum status apply_step(struct election *e, struct waiting *w, size_t len, bool *has_more)
 {
 	const struct election_params *p = election_params(e);
 	const uint8_t layers = p->mixing.layers;
@@ -88,7 +88,7 @@ enum status desk_lay(struct desk *d, unsigned int *blocks)
 		return ST_NO_MEMORY;
 	len = list_waiting(d, w);
 	while (len > 0 && has_more && st == ST_OK)
-		if ((st = put_layer(d->audit.election, w, len, &has_more)) == ST_OK)
+		if ((st = apply_step(d->audit.election, w, len, &has_more)) == ST_OK)
 			++*blocks;
 	for (size_t i = 0; i < len && st == ST_OK; i++)
 		w[i].docket->is_gone = !w[i].is_taken;

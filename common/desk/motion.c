@@ -30,7 +30,7 @@ static bool decode(struct proposal *out, const struct desk *d, const struct usb_
 
 /* Extracts the transaction from a transaction file or a proposal file.  Returns false if there is
  * none.  The caller frees *wire. */
-static bool open_paper(struct tx *tx, uint8_t **wire, const struct desk *d,
+static bool extract_tx(struct tx *tx, uint8_t **wire, const struct desk *d,
                        const struct stick_docket *s)
 {
 	struct proposal p;
@@ -53,7 +53,7 @@ static bool makes_roll(const struct desk *d, const uint8_t root[static 32])
 		uint8_t *wire;
 		struct tx tx;
 
-		is_so = open_paper(&tx, &wire, d, &d->stick.dockets[i]) && tx.type == TX_ROLL_CHANGE &&
+		is_so = extract_tx(&tx, &wire, d, &d->stick.dockets[i]) && tx.type == TX_ROLL_CHANGE &&
 		        amend_roll_decode(&before, &tx) == ST_OK && memcmp(before.new_root, root, 32) == 0;
 		free(wire);
 	}
@@ -62,7 +62,7 @@ static bool makes_roll(const struct desk *d, const uint8_t root[static 32])
 
 /* Does this correction apply to the current roll, or to the result of another pending correction? A
  * large correction may be split into several that build on each other. */
-static bool is_on_top(const struct desk *d, const struct proposal *p)
+static bool has_base(const struct desk *d, const struct proposal *p)
 {
 	const struct roll *roll = election_roll(d->audit.election);
 	struct amend_roll c;
@@ -80,12 +80,12 @@ bool motion_is_welcome(const struct desk *d, const struct usb_file *s)
 {
 	struct proposal p;
 
-	return decode(&p, d, s) && (p.tx[0] == TX_ROLL_CHANGE ? is_on_top(d, &p) :
+	return decode(&p, d, s) && (p.tx[0] == TX_ROLL_CHANGE ? has_base(d, &p) :
 	                            act_judge(d->audit.election, &p) == ST_OK);
 }
 
 /* Has the proposal already been combined into a signed transaction on the drive? */
-static bool is_whole(const struct desk *d, const struct proposal *p)
+static bool is_combined(const struct desk *d, const struct proposal *p)
 {
 	for (size_t i = 0; i < d->stick.count; i++) {
 		const struct stick_docket *s = &d->stick.dockets[i];
@@ -107,7 +107,7 @@ static bool has_signed(const struct proposal *p, unsigned int official, unsigned
 
 /* Would the chain accept the proposal, and are the officials' signatures on it valid?  If it needs
  * the registrar's signature, that must be present. */
-static bool is_sound(const struct desk *d, const struct proposal *p)
+static bool is_valid(const struct desk *d, const struct proposal *p)
 {
 	const struct act_needs needs = act_needs(d->manifest, (enum tx_type)p->tx[0]);
 
@@ -117,8 +117,8 @@ static bool is_sound(const struct desk *d, const struct proposal *p)
 
 bool motion_read(struct proposal *out, const struct desk *d, const struct stick_docket *s)
 {
-	return !s->is_gone && decode(out, d, &s->is) && !is_whole(d, out) &&
-	       is_sound(d, out);
+	return !s->is_gone && decode(out, d, &s->is) && !is_combined(d, out) &&
+	       is_valid(d, out);
 }
 
 /* --- trustees' approvals --------------------------------------------------------------------- */
@@ -213,7 +213,7 @@ bool motion_waits(const struct desk *d, enum tx_type type)
 		uint8_t *wire;
 		struct tx tx;
 
-		waits = open_paper(&tx, &wire, d, &d->stick.dockets[i]) && tx.type == type;
+		waits = extract_tx(&tx, &wire, d, &d->stick.dockets[i]) && tx.type == type;
 		free(wire);
 	}
 	return waits;
@@ -231,7 +231,7 @@ bool motion_clashes(const struct desk *d, const struct proposal *p)
 		return false;
 	}
 	for (size_t i = 0; i < d->stick.count && !is_so; i++) {
-		is_so = open_paper(&tx, &wire, d, &d->stick.dockets[i]) && tx.type == TX_CARD_CHANGE &&
+		is_so = extract_tx(&tx, &wire, d, &d->stick.dockets[i]) && tx.type == TX_CARD_CHANGE &&
 		        amend_card_decode(&b, &tx) == ST_OK &&
 		        (a.place == b.place || memcmp(a.new_key, b.new_key, a.new_len) == 0);
 		free(wire);

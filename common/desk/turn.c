@@ -151,7 +151,7 @@ bool desk_awaits_list(const struct desk *d, const struct person *p)
 }
 
 /* Do the address and node key in a trustee's public-key file match those of the server? */
-static bool is_there(const struct card *card, const char *address, const struct pubfile *keys)
+static bool is_same_node(const struct card *card, const char *address, const struct pubfile *keys)
 {
 	char text[ADDRESS_TEXT_MAX + 1];
 
@@ -176,9 +176,9 @@ bool desk_has_moved(const struct desk *d, unsigned int trustee)
 	(void)snprintf(address, sizeof(address), "%.*s", (int)len, (const char *)server->bytes);
 	if (d->manifest != NULL)
 		return trustee <= d->manifest->trustees_len &&
-		       !is_there(&d->manifest->trustees[trustee - 1], address, &keys);
+		       !is_same_node(&d->manifest->trustees[trustee - 1], address, &keys);
 	return docket != NULL && card_read(&card, NULL, docket->bytes, docket->len) == ST_OK &&
-	       !is_there(&card, address, &keys);
+	       !is_same_node(&card, address, &keys);
 }
 
 unsigned int desk_mixer(const struct desk *d)
@@ -302,7 +302,7 @@ bool desk_has_papers(const struct desk *d)
 }
 
 /* Is there anything for a server to submit: a transaction, or a step with enough approvals? */
-static bool has_freight(const struct desk *d)
+static bool has_submission(const struct desk *d)
 {
 	enum tx_type step = due_step(d->due.act);
 
@@ -319,7 +319,7 @@ static bool awaits_server(const struct desk *d, const struct person *p)
 		return d->manifest == NULL && !has_docket(d, USB_FILE_SERVER, p);
 	if (d->chain.height == 0)
 		return !has_docket(d, USB_FILE_RUNS, p);
-	return p->number == 1 && (has_freight(d) || d->due.is_automatic ||
+	return p->number == 1 && (has_submission(d) || d->due.is_automatic ||
 	                          (d->due.act == DUE_RESULT && d->due.need == 0));
 }
 
@@ -348,7 +348,7 @@ bool desk_awaits(const struct desk *d, const struct person *p)
 }
 
 /* Is this a trustee whom the others are about to exclude?  The drive is not sent to them. */
-static bool is_left(const struct desk *d, const struct person *p)
+static bool is_skipped(const struct desk *d, const struct person *p)
 {
 	return p->role == DESK_TRUSTEE && desk_advances(d) && trustee_in(d->due.by, p->number);
 }
@@ -386,7 +386,7 @@ const struct person *desk_next(const struct desk *d)
 		for (size_t i = 0; i < all->count; i++) {
 			const struct person *p = &all->list[(from + i) % all->count];
 
-			if ((servers == 1 || p->role != DESK_SERVER) && !is_left(d, p) &&
+			if ((servers == 1 || p->role != DESK_SERVER) && !is_skipped(d, p) &&
 			    (has_declined ? desk_awaits_step(d, p) : desk_awaits(d, p)))
 				return p;
 		}

@@ -22,7 +22,7 @@ enum { NAMES_MAX = 8, WHERE_BYTES = 1 << 24 };
 
 static const char *const RED[] = { "kalpis-spare", NULL };
 
-static void meet_greet(const struct desk *d);
+static void greet(const struct desk *d);
 
 /*
  * The drive holds no election.  If this laptop has an unfinished one, offers to make this drive the
@@ -76,7 +76,7 @@ static bool has_copy(const struct workflow *m)
 /* Prints the status of each unfinished election from the laptop's copy, for a user without the
  * drive.  Elections with large archives are skipped, because verifying them would delay the
  * prompt. */
-static void say_where(const struct workflow *m)
+static void say_status(const struct workflow *m)
 {
 	static const enum desk_role ANY[] = { DESK_OFFICER, DESK_REGISTRAR, DESK_TRUSTEE, DESK_SERVER,
 	                                      DESK_MACHINE, 0 };
@@ -95,7 +95,7 @@ static void say_where(const struct workflow *m)
 		    (!d.has_chain || d.due.act < DUE_NOTHING) && (me = workflow_known(&d, ANY)) != NULL) {
 			d.me = *me;
 			next = desk_next(&d);
-			meet_greet(&d);
+			greet(&d);
 		}
 		if (next != NULL && next->role == d.me.role && next->number == d.me.number)
 			talk_say(TALK_LIST, "It is your turn.");
@@ -120,7 +120,7 @@ static enum status find_root(struct workflow *m, const struct workflow_options *
 		memcpy(m->root, o->stick, strlen(o->stick) + 1);
 	if (is_in || (o->can_be_without && has_copy(m)))
 		return ST_OK;
-	say_where(m);
+	say_status(m);
 	if (o->stick != NULL)
 		return fault_set(fault, ST_NOT_FOUND, "there is no folder %s", o->stick);
 	st = usb_mount_wait(m->root, "kalpis", RED, "Please plug in the white USB drive.");
@@ -305,7 +305,7 @@ void workflow_stage(char out[static WORKFLOW_STAGE], const struct desk *d)
 }
 
 /* Prints a greeting such as "Town council 2027. Step 2 of 9: signing. Hello, Ruth Okafor." */
-static void meet_greet(const struct desk *d)
+static void greet(const struct desk *d)
 {
 	char name[WORKFLOW_NAME], where[WORKFLOW_STAGE], hello[WORKFLOW_NAME + 32] = "";
 	char label[PICK_ELECTION_TITLE];
@@ -356,7 +356,7 @@ enum status workflow_who(struct workflow *m, const enum desk_role *roles, struct
 		st = check_other(m, roles, fault);
 	if (st != ST_OK)
 		return st;
-	meet_greet(&m->desk);
+	greet(&m->desk);
 	if (me != NULL || pick(&m->desk, roles) == ST_OK)
 		return ST_OK;
 	(void)fault_set(fault, ST_DENIED, "you did not choose a name from the list");

@@ -19,22 +19,22 @@
 
 enum { HELPER_SOCKET = 3 };
 
-struct question {
+struct request {
 	char host[ADDRESS_HOST_MAX + 1];
 	char port[8];
 	int answer;           /* the reply socket; filled in by the helper */
 };
 
 /* A control message buffer for passing one file descriptor. */
-union beside {
+union control {
 	struct cmsghdr head;
 	char bytes[CMSG_SPACE(sizeof(int))];
 };
 
 static int helper = -1;   /* socket to the helper; set once, before threads start */
 
-static size_t look(struct lookup_result out[static LOOKUP_MAX], const char *host,
-                   const char *port, int flags)
+static size_t resolve(struct lookup_result out[static LOOKUP_MAX], const char *host,
+                      const char *port, int flags)
 {
 	struct addrinfo hints = { .ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM,
 	                          .ai_flags = AI_NUMERICSERV | flags };
@@ -58,9 +58,9 @@ static size_t look(struct lookup_result out[static LOOKUP_MAX], const char *host
 
 static void *answer(void *arg)
 {
-	struct question *q = arg;
+	struct request *q = arg;
 	struct lookup_result found[LOOKUP_MAX];
-	size_t count = look(found, q->host, q->port, 0);
+	size_t count = resolve(found, q->host, q->port, 0);
 
 	/* A failure is ignored: the requester may have gone. */
 	(void)send(q->answer, found, count * sizeof(found[0]), MSG_NOSIGNAL);
@@ -71,9 +71,9 @@ static void *answer(void *arg)
 
 /* Receives the next request.  Returns false if the parent has exited or the request is
  * malformed. */
-static bool take_question(struct question *q)
+static bool take_request(struct request *q)
 {
-	union beside beside = { .bytes = { 0 } };
+	union control beside = { .bytes = { 0 } };
 	struct iovec bytes = { q, sizeof(*q) };
 	struct msghdr m = { .msg_iov = &bytes, .msg_iovlen = 1, .msg_control = beside.bytes,
 	                    .msg_controllen = sizeof(beside.bytes) };
@@ -90,14 +90,14 @@ static bool take_question(struct question *q)
 }
 
 __attribute__((noreturn))
-static void help(int from)
+static void run_helper(int from)
 {
 	static const char *const write[] = { "/dev/null", NULL };
 	static const char *const read[] = { "/", NULL };
 	static const int stopping[] = { SIGTERM, SIGINT, SIGHUP };   /* ignored: it exits with its
 	                                                              * parent */
 	const struct sigaction ignore = { .sa_handler = SIG_IGN };
-	struct question *q;
+	struct request *q;
 	enum status st;
 
 	for (size_t i = 0; i < sizeof(stopping) / sizeof(stopping[0]); i++)
@@ -108,7 +108,7 @@ static void help(int from)
 		_exit(1);
 	st = sandbox_folders(write, read);
 	while ((st == ST_OK || st == ST_NOT_FOUND) && (q = malloc(sizeof(*q))) != NULL &&
-	       take_question(q)) {
+	       take_request(q)) {
 		pthread_t thread;
 
 		if (pthread_create(&thread, NULL, answer, q) == 0)
@@ -127,7 +127,7 @@ enum status lookup_start(void)
 	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, pair) != 0)
 		return ST_IO;
 	if ((pid = fork()) == 0)
-		help(pair[1]);
+		run_helper(pair[1]);
 	(void)close(pair[1]);
 	if (pid < 0) {
 		(void)close(pair[0]);
@@ -142,8 +142,8 @@ enum status lookup_start(void)
 /* Sends a request, passing the socket `to` for the reply. */
 static bool ask(const char *host, const char *port, int to)
 {
-	union beside beside = { .bytes = { 0 } };
-	struct question q = { .answer = -1 };
+	union control beside = { .bytes = { 0 } };
+	struct request q = { .answer = -1 };
 	struct iovec bytes = { &q, sizeof(q) };
 	struct msghdr m = { .msg_iov = &bytes, .msg_iovlen = 1, .msg_control = beside.bytes,
 	                    .msg_controllen = sizeof(beside.bytes) };
@@ -163,18 +163,18 @@ size_t lookup_name(struct lookup_result out[static LOOKUP_MAX], const char *host
 	ssize_t got;
 
 	if (helper < 0 || socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, pair) != 0)
-		return look(out, host, port, 0);
+		return resolve(out, host, port, 0);
 	is_asked = ask(host, port, pair[1]);
 	(void)close(pair[1]);
 	got = is_asked ? recv(pair[0], out, LOOKUP_MAX * sizeof(out[0]), 0) : 0;
 	(void)close(pair[0]);
 	if (!is_asked)
-		return look(out, host, port, 0);   /* the helper has exited */
+		return resolve(out, host, port, 0);   /* the helper has exited */
 	return got > 0 ? (size_t)got / sizeof(out[0]) : 0;
 }
 
 size_t lookup_number(struct lookup_result out[static LOOKUP_MAX], const char *host,
                      const char *port)
 {
-	return look(out, host, port, AI_NUMERICHOST);
+	return resolve(out, host, port, AI_NUMERICHOST);
 }

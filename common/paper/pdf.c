@@ -120,7 +120,7 @@ void pdf_speak(struct pdf *p, const char *language)
 }
 
 /* Disables ligatures.  With an "ffi" ligature, a search for "office" would fail. */
-static void part_letters(PangoLayout *layout)
+static void disable_ligatures(PangoLayout *layout)
 {
 	PangoAttrList *list = pango_attr_list_new();
 
@@ -143,7 +143,7 @@ static void begin(struct pdf *p, const struct pdf_about *about, FILE *into)
 	p->y = PDF_MARGIN;
 	pdf_open_surface(p, into);
 	p->layout = pango_cairo_create_layout(p->cr);
-	part_letters(p->layout);
+	disable_ligatures(p->layout);
 	pango_layout_set_wrap(p->layout, PANGO_WRAP_WORD_CHAR);
 	pango_cairo_context_set_resolution(pango_layout_get_context(p->layout), 72);
 	/* Rounding glyph positions to pixels would make the letter spacing uneven. */

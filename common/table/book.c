@@ -90,7 +90,7 @@ enum status book_walk(struct zipped *z, const char *name, const struct xml_reade
 
 static const char LOCKED[] = FAULT_TEXT("it is protected by a password");
 
-static bool is_packed(const void *bytes, size_t len)
+static bool is_zip(const void *bytes, size_t len)
 {
 	return len >= 4 && memcmp(bytes, "PK\x03\x04", 4) == 0;
 }
@@ -117,7 +117,7 @@ static bool is_locked(const void *bytes, size_t len)
 	return memmem(bytes, len, PART, sizeof(PART)) != NULL;
 }
 
-static enum status read_packed(struct book *out, const void *bytes, size_t len, const char **why)
+static enum status read_zip(struct book *out, const void *bytes, size_t len, const char **why)
 {
 	struct zipped z;
 	enum status st = zip_begin(&z, bytes, len, &out->usage);
@@ -219,8 +219,8 @@ static enum status read_any(struct book *out, const char *path, const void *byte
 	const char *why;
 	enum status st;
 
-	if (is_packed(bytes, len)) {
-		st = read_packed(out, bytes, len, &why);
+	if (is_zip(bytes, len)) {
+		st = read_zip(out, bytes, len, &why);
 		if (st == ST_LIMIT || st == ST_NO_MEMORY)
 			return book_refuse(out, fault, st, path);
 		return st == ST_OK ? ST_OK : refuse(fault, st, path, why);

@@ -110,7 +110,7 @@ static bool end_row(struct csv *c)
 
 /* Parses a first line such as "sep=;", and advances *at to its end.  Returns the delimiter, or '\0'
  * if there is no such line. */
-static char said_sign(const char **at, const char *end)
+static char declared_delimiter(const char **at, const char *end)
 {
 	const char *line = *at;
 	char sign;
@@ -161,7 +161,7 @@ static unsigned int agreeing(struct csv c, unsigned int *columns)
 
 /* Returns the delimiter that gives the most rows of equal length.  On a tie, the one that gives
  * more columns wins. */
-static char seen_sign(struct csv *c)
+static char detect_delimiter(struct csv *c)
 {
 	unsigned int best = 0, best_columns = 0, columns = 0;
 	char sign = '\0';
@@ -187,8 +187,8 @@ static enum status begin(struct csv *c, const char *text, size_t len)
 	*c = (struct csv){ .at = text, .end = text + len, .plain = malloc(TABLE_CELL_BYTES + 1) };
 	if (c->plain == NULL)
 		return ST_NO_MEMORY;
-	if ((c->sign = said_sign(&c->at, c->end)) == '\0')
-		c->sign = seen_sign(c);
+	if ((c->sign = declared_delimiter(&c->at, c->end)) == '\0')
+		c->sign = detect_delimiter(c);
 	return ST_OK;
 }
 

@@ -16,7 +16,7 @@
 static const char USUAL[] = "WINDOWS-1252";
 
 /* Does the data start with a UTF-8 or UTF-16 byte order mark? */
-static bool has_mark(const uint8_t *p, size_t len)
+static bool has_bom(const uint8_t *p, size_t len)
 {
 	return (len >= 3 && memcmp(p, "\xef\xbb\xbf", 3) == 0) ||
 	       (len >= 2 && ((p[0] == 0xff && p[1] == 0xfe) || (p[0] == 0xfe && p[1] == 0xff)));
@@ -123,9 +123,9 @@ enum status encoding_read(char **out, size_t *out_len, struct encoding *found, c
 	*out = NULL;
 	*out_len = 0;
 	*found = (struct encoding){ .is_guess = false };
-	if (from == NULL || has_mark(bytes, len)) {
+	if (from == NULL || has_bom(bytes, len)) {
 		st = plain_copy(out, out_len, bytes, len, PLAIN_COMPOSED);
-		if (st != ST_FORMAT || has_mark(bytes, len))
+		if (st != ST_FORMAT || has_bom(bytes, len))
 			return st;
 		from = bare_utf16(bytes, len);
 	}

@@ -25,7 +25,7 @@ struct reading {
 };
 
 /* Parses a cell reference such as "AB12" into a column (from 0) and a row number. */
-static bool read_place(unsigned int *column, uint32_t *row, const char *place)
+static bool read_ref(unsigned int *column, uint32_t *row, const char *place)
 {
 	unsigned int c = 0;
 	uint32_t r = 0;
@@ -60,7 +60,7 @@ static void begin_cell(struct reading *r, xml_attributes attributes)
 	const char *place = xml_find(attributes, "r");
 	uint32_t style = xml_number(attributes, "s", 0, XLSX_LOOKS_MAX), row;
 
-	if (place == NULL || !read_place(&r->column, &row, place))
+	if (place == NULL || !read_ref(&r->column, &row, place))
 		r->column = r->next_column;
 	r->next_column = r->column + 1;
 	r->type = type_of(xml_find(attributes, "t"));
@@ -88,8 +88,8 @@ static enum status merge(struct reading *r, const char *area)
 	unsigned int from, to;
 	struct table_merge m;
 
-	if (colon == NULL || !read_place(&from, &m.row, area) ||
-	    !read_place(&to, &m.last_row, colon + 1) || to > UINT16_MAX || from > to)
+	if (colon == NULL || !read_ref(&from, &m.row, area) ||
+	    !read_ref(&to, &m.last_row, colon + 1) || to > UINT16_MAX || from > to)
 		return ST_OK;   /* ignore a malformed range */
 	m.column = (uint16_t)from;
 	m.last_column = (uint16_t)to;

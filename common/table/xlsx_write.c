@@ -70,7 +70,7 @@ static struct xlsx_sheet *next_cell(struct xlsx_writer *w, unsigned int width)
 }
 
 /* Prints the current cell's reference, such as "A1".  Supports columns up to ZZ. */
-static void print_place(const struct xlsx_sheet *s)
+static void print_ref(const struct xlsx_sheet *s)
 {
 	uint32_t column = s->column - 1;
 
@@ -113,7 +113,7 @@ void xlsx_write_styled(struct xlsx_writer *w, enum xlsx_style style, const char 
 	if (s == NULL || text[0] == '\0')
 		return;
 	(void)fputs("<c r=\"", s->out);
-	print_place(s);
+	print_ref(s);
 	(void)fprintf(s->out, "\" t=\"inlineStr\" s=\"%d\"><is><t xml:space=\"preserve\">", (int)style);
 	write_escaped(s->out, text);
 	(void)fputs("</t></is></c>", s->out);
@@ -142,7 +142,7 @@ void xlsx_write_number(struct xlsx_writer *w, uint64_t value, unsigned int decim
 	if (s == NULL)
 		return;
 	(void)fputs("<c r=\"", s->out);
-	print_place(s);
+	print_ref(s);
 	(void)fputs("\"><v>", s->out);
 	xlsx_write_decimal(s->out, value, decimals);
 	(void)fputs("</v></c>", s->out);

@@ -156,7 +156,7 @@ static bool can_join(uint32_t code)
 }
 
 /* Returns the composition of two code points, or 0 if there is none. */
-static uint32_t together(uint32_t first, uint32_t second)
+static uint32_t compose_pair(uint32_t first, uint32_t second)
 {
 	const struct unicode_whole *pair;
 
@@ -170,7 +170,7 @@ static uint32_t together(uint32_t first, uint32_t second)
 }
 
 /* Decomposes a code point, and returns the number of parts. */
-static size_t apart(uint32_t out[static PARTS_MAX], uint32_t code)
+static size_t decompose(uint32_t out[static PARTS_MAX], uint32_t code)
 {
 	const struct unicode_whole *pair;
 	size_t count = 1;
@@ -216,7 +216,7 @@ static size_t compose(uint32_t *code, size_t count)
 	for (size_t i = 1; i < count; i++) {
 		unsigned int class = class_of(code[i]);
 		bool is_free = out == letter + 1 || class_of(code[out - 1]) < class;
-		uint32_t whole = is_free ? together(code[letter], code[i]) : 0;
+		uint32_t whole = is_free ? compose_pair(code[letter], code[i]) : 0;
 
 		if (whole != 0) {
 			code[letter] = whole;
@@ -232,12 +232,12 @@ static size_t compose(uint32_t *code, size_t count)
 enum { NORM_MAX = UNICODE_CLUSTER_MAX * PARTS_MAX };
 
 /* Normalises a cluster to NFC, and returns its new length. */
-static size_t normal(uint32_t norm[static NORM_MAX], const uint32_t *code, size_t count)
+static size_t normalise(uint32_t norm[static NORM_MAX], const uint32_t *code, size_t count)
 {
 	size_t len = 0;
 
 	for (size_t i = 0; i < count; i++)
-		len += apart(norm + len, code[i]);
+		len += decompose(norm + len, code[i]);
 	sort_marks(norm, len);
 	return compose(norm, len);
 }
@@ -246,7 +246,7 @@ static bool is_cluster_nfc(const uint32_t *code, size_t count)
 {
 	uint32_t norm[NORM_MAX];
 
-	return count <= 1 || (normal(norm, code, count) == count &&
+	return count <= 1 || (normalise(norm, code, count) == count &&
 	                      memcmp(norm, code, count * sizeof(*code)) == 0);
 }
 
@@ -278,7 +278,7 @@ bool unicode_is_nfc(const char *text, size_t len)
 static size_t put_cluster(char *out, const uint32_t *code, size_t count)
 {
 	uint32_t norm[NORM_MAX];
-	size_t len = count <= 1 ? count : normal(norm, code, count), at = 0;
+	size_t len = count <= 1 ? count : normalise(norm, code, count), at = 0;
 
 	for (size_t i = 0; i < len; i++)
 		at += unicode_put(out + at, count <= 1 ? code[i] : norm[i]);
