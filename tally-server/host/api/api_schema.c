@@ -8,6 +8,7 @@
 #include <string.h>
 
 enum { DEPTH_MAX = 8, LONG_TEXT = 2000, ADDRESS = MAIL_ADDRESS_BYTES - 1, SHORT_TEXT = 64 };
+enum { QUERY_TEXT = 200 };
 enum { ROW_MAX = 2000000, DECISIONS_MAX = 10000, HEADING_ROW_MAX = 1000, GROUPS_MAX = 16 };
 
 #define OBJECT(at, key)  { .path = (at), .type = JSON_OBJECT, .needs = (key) }
@@ -104,6 +105,14 @@ const struct api_key API_ORDER_KEYS[] = {
 	{ .path = NULL }
 };
 
+static const struct api_key QUERY_KEYS[] = {
+	STRING("q", QUERY_TEXT),
+	STRING("name", QUERY_TEXT),
+	WORD("fate", "|voter|heading|empty|title|comment|totals|no-person|excluded|undecided|error|"),
+	WORD("delivery", "|waiting|sent|refused|printed|replaced|removed|"),
+	{ .path = NULL }
+};
+
 /* --- one value -------------------------------------------------------------------------------- */
 
 static size_t count_characters(const char *text)
@@ -142,6 +151,17 @@ static enum status check_value(const struct api_key *key, const json_t *value, s
 		                 json_array_size(value), (size_t)key->max);
 	if (text != NULL && count_characters(text) > key->max)
 		return fault_set(fault, ST_FORMAT, "shorten this text to %u characters", key->max);
+	return ST_OK;
+}
+
+enum status api_schema_check_query(const struct api *a, struct fault *fault)
+{
+	for (const struct api_key *key = QUERY_KEYS; key->path != NULL; key++) {
+		const json_t *value = json_object_get(json_object_get(a->request.head, "query"), key->path);
+
+		if (value != NULL && check_value(key, value, NULL) != ST_OK)
+			return fault_set(fault, ST_FORMAT, "the parameter \"%s\" is not valid", key->path);
+	}
 	return ST_OK;
 }
 

@@ -22,5 +22,7 @@ extern const struct api_key API_DRAFT_KEYS[], API_DECISION_KEYS[], API_ORDER_KEY
 /* ST_FORMAT, with a->field set. */
 MUST_USE enum status api_schema_check(struct api *a, json_t *value, const struct api_key *keys,
                                       struct fault *fault);
+/* Checks the parameters that are texts or words.  ST_FORMAT. */
+MUST_USE enum status api_schema_check_query(const struct api *a, struct fault *fault);
 
 #endif

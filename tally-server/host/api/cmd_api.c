@@ -68,7 +68,9 @@ static enum status handle(struct api *a, struct fault *fault)
 		r++;
 	if (r->method == NULL)
 		return fault_set(fault, ST_NOT_FOUND, "the API has no such request");
-	if ((st = online_open(&a->o, host_opt.home, host_opt.hosted, fault)) != ST_OK)
+	if ((st = api_schema_check_query(a, fault)) != ST_OK)
+		return st;
+	if (online_open(&a->o, host_opt.home, host_opt.hosted, fault) != ST_OK)
 		return ST_INTERNAL;
 	api_draft_load(a);
 	api_files_expire_letters(a);
