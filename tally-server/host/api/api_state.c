@@ -75,7 +75,7 @@ static void add_problems(struct api *a, const json_t *status, const json_t *stat
 		            words_in(a->language, api_text(status, "problem_next")));
 	if (!api_is(status, "question", ""))
 		add_problem(a, "operator", fault_word("the server's operator must approve the next step"),
-		            api_text(status, "question"));
+		            fault_word("The operator is asked by email. If it takes long, get in touch."));
 	add_trustee_problems(a, json_object_get(state, "trustees"), true);
 	(void)snprintf(what, sizeof(what), words_count(a->language, "%u member's email was refused",
 	               "%u members' emails were refused", refused), refused);
