@@ -34,6 +34,13 @@ uint32_t here_holders(const struct here_question *q)
 	return holders;
 }
 
+uint32_t here_may_decline(const struct here_question *q)
+{
+	if (q->is_runoff && q->state == HERE_READY && !q->has_things)
+		return q->is_motion ? 1 : (1u << q->names) - 1;
+	return here_holders(q);
+}
+
 void here_join_names(char out[static HERE_SAID], const struct here_question *q, uint32_t names)
 {
 	const char *between = ", ";
@@ -83,13 +90,17 @@ static void vote_again(struct here *h, const struct here_question *q, unsigned i
 	for (unsigned int i = 0; i < HERE_OPTIONS; i++)
 		everybody[i] = true;
 	if ((next = here_derive(h, here_office(h, q), everybody, seats, false)) == NULL) {
-		chair_say(TALK_PLAIN, "To fill the seat, type new and use the same question.");
+		if (h->is_hosted)
+			chair_say(TALK_WAIT, "To fill the seat, add the same question again, with new names.");
+		else
+			chair_say(TALK_PLAIN, "To fill the seat, type new and use the same question.");
 		return;
 	}
 	here_drop_waiting(h, q);
 	h->questions++;
 	here_show_question(h, next);
-	chair_say(TALK_PLAIN, "It is on the agenda. To name others, type change %u.", h->questions);
+	if (!h->is_hosted)
+		chair_say(TALK_PLAIN, "It is on the agenda. To name others, type change %u.", h->questions);
 }
 
 /* Restarts the nodes of that vote to add the decision to its archive. */
@@ -110,7 +121,7 @@ static enum status publish(struct here *h, const struct here_question *q, unsign
 	}
 	if (open < HERE_THRESHOLD && (st = chair_view()->unlock_keys(h, fault)) != ST_OK)
 		return st;
-	chair_say(TALK_PLAIN, "Please wait a moment.");
+	chair_wait(talk_word("Please wait a moment."));
 	h->is_committed = true;
 	h->round = q->round;
 	if ((st = here_restart(h, fault)) == ST_OK)

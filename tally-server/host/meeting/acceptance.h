@@ -8,6 +8,8 @@
 
 /* Those who hold a seat through this question.  In a set of names, bit i stands for name i. */
 uint32_t here_holders(const struct here_question *q);
+/* The same, or those who stand in it if it is a waiting run-off. */
+uint32_t here_may_decline(const struct here_question *q);
 void here_join_names(char out[static HERE_SAID], const struct here_question *q, uint32_t names);
 /* Records that a holder declines, and asks the chair how the seat is to be filled.  If q is a
  * waiting run-off, removes the candidate from it. */

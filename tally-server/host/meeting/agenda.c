@@ -7,6 +7,7 @@
 #include "common/text/fold.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
+#include "tally-server/host/meeting/amendments.h"
 #include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/fonts.h"
 #include "tally-server/host/meeting/keywords.h"
@@ -185,6 +186,11 @@ void here_detect_motion(struct here_question *q)
 	here_make_motion(q);
 }
 
+enum outcome_needed here_usual_majority(unsigned int seats)
+{
+	return seats > 1 ? NEEDED_MOST : NEEDED_HALF;
+}
+
 bool here_counts_choices(const struct here_question *q)
 {
 	return q->rules.method != METHOD_NONE || q->rules.budget > 0;
@@ -304,9 +310,11 @@ enum status here_change_question(struct here *h, struct here_question *q,
 
 	before = *q;
 	*q = *changed;
-	if (here_check_question(h, q) && here_fits_office(h, q)) {
-		if (strcmp(before.text, q->text) != 0)
-			memcpy(here_record(h, EVENT_REWORDED, q, 0, 0, 0)->text, before.text, HERE_TEXT);
+	if (q->amends != 0 && (!q->is_motion || strcmp(before.text, q->text) != 0)) {
+		chair_say(TALK_WAIT, "The wording of an amendment cannot be changed. Drop it, and add "
+		          "another.");
+	} else if (here_check_question(h, q) && here_fits_office(h, q)) {
+		here_record_rewording(h, q, before.text);
 		return here_save(h, fault);
 	}
 	*q = before;
@@ -317,7 +325,37 @@ enum status here_change_question(struct here *h, struct here_question *q,
 enum status here_drop_question(struct here *h, struct here_question *q, struct fault *fault)
 {
 	q->state = HERE_DROPPED;
+	for (struct here_question *other = h->question; other < h->question + h->questions; other++)
+		if (other->amends == here_number(h, q) && other->state == HERE_READY)
+			other->state = HERE_DROPPED;
 	chair_say(TALK_OK, "Question %u was taken off the agenda.", here_number(h, q));
+	return here_save(h, fault);
+}
+
+static unsigned int exchange(unsigned int number, unsigned int a, unsigned int b)
+{
+	return number == a ? b : number == b ? a : number;
+}
+
+/* A decided question keeps its number, which is part of its contest's id.  One that continues an
+ * election must stay behind that election. */
+enum status here_swap_questions(struct here *h, struct here_question *a, struct here_question *b,
+                                struct fault *fault)
+{
+	static struct here_question kept;
+	const unsigned int first = here_number(h, a), second = here_number(h, b);
+
+	if (a->state != HERE_READY || b->state != HERE_READY || a->office != 0 || b->office != 0) {
+		chair_say(TALK_WAIT, "Only questions that are waiting for their first vote can be moved.");
+		return ST_AGAIN;
+	}
+	kept = *a;
+	*a = *b;
+	*b = kept;
+	for (struct here_question *q = h->question; q < h->question + h->questions; q++)
+		q->amends = exchange(q->amends, first, second);
+	for (struct here_event *e = h->event; e < h->event + h->events; e++)
+		e->question = exchange(e->question, first, second);
 	return here_save(h, fault);
 }
 

@@ -26,6 +26,8 @@ bool here_add_name(struct here_question *q, const char *name);
 void here_make_motion(struct here_question *q);
 /* Calls here_make_motion if there is at most one name, or only yes, no and an abstention. */
 void here_detect_motion(struct here_question *q);
+/* The majority that a question needs unless the chair says otherwise. */
+enum outcome_needed here_usual_majority(unsigned int seats);
 /* With lists or a budget, q->seats is how many names a member may choose. */
 bool here_counts_choices(const struct here_question *q);
 void here_show_question(const struct here *h, const struct here_question *q);
@@ -44,7 +46,10 @@ MUST_USE enum status here_add_question(struct here *h, const struct here_questio
  * is still ST_OK. */
 MUST_USE enum status here_change_question(struct here *h, struct here_question *q,
                                           const struct here_question *changed, struct fault *fault);
-/* Takes a waiting question off the agenda. */
+/* Exchanges two questions' places.  ST_AGAIN: the chair has been told why not. */
+MUST_USE enum status here_swap_questions(struct here *h, struct here_question *a,
+                                         struct here_question *b, struct fault *fault);
+/* Takes a waiting question off the agenda, together with its waiting amendments. */
 MUST_USE enum status here_drop_question(struct here *h, struct here_question *q,
                                         struct fault *fault);
 /* A question's number on the agenda, from 1. */

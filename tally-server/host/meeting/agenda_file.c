@@ -243,7 +243,7 @@ static bool end_question(struct parser *p)
 		return false;
 	}
 	if (!p->has_majority)
-		q->needed = q->seats > 1 ? NEEDED_MOST : NEEDED_HALF;
+		q->needed = here_usual_majority(q->seats);
 	return here_check_question(p->h, q);
 }
 
@@ -363,13 +363,33 @@ static void show_added(struct here *h, unsigned int first, const struct encoding
 	                      h->questions - first), h->questions - first);
 }
 
-enum status here_read_agenda(struct here *h, const char *path, struct fault *fault)
+static enum status add_text(struct here *h, char *text, const struct encoding *encoding,
+                            struct fault *fault)
 {
 	const unsigned int before = h->questions;
+	unsigned int refused;
+
+	normalise(text);
+	if ((refused = read_lines(h, text)) > 0) {
+		h->questions = before;
+		chair_say(TALK_PLAIN, "No question was added. Correct the agenda near line %u.", refused);
+		return ST_OK;
+	}
+	show_added(h, before, encoding);
+	return here_save(h, fault);
+}
+
+enum status here_paste_agenda(struct here *h, char *text, struct fault *fault)
+{
+	return add_text(h, text, &(struct encoding){ .is_guess = false }, fault);
+}
+
+enum status here_read_agenda(struct here *h, const char *path, struct fault *fault)
+{
 	struct encoding encoding;
 	uint8_t *bytes = NULL;
 	char *text = NULL;
-	unsigned int refused;
+	enum status st;
 	size_t len;
 
 	if (file_read(path, &bytes, &len, FILE_BYTES) != ST_OK ||
@@ -380,15 +400,8 @@ enum status here_read_agenda(struct here *h, const char *path, struct fault *fau
 		          "(UTF-8).", path);
 		return ST_OK;
 	}
-	normalise(text);
-	refused = read_lines(h, text);
+	st = add_text(h, text, &encoding, fault);
 	free(bytes);
 	free(text);
-	if (refused > 0) {
-		h->questions = before;
-		chair_say(TALK_PLAIN, "No question was added. Correct the agenda near line %u.", refused);
-		return ST_OK;
-	}
-	show_added(h, before, &encoding);
-	return here_save(h, fault);
+	return st;
 }

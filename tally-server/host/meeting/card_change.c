@@ -5,6 +5,7 @@
 
 #include "common/define/credential.h"
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/cards.h"
 #include "tally-server/host/meeting/state.h"
 #include "tally-server/host/officials.h"
 
@@ -47,6 +48,29 @@ static enum status look(char old[static CREDENTIAL_FINGERPRINT_TEXT], const stru
 		     election_find_voter(a->election, place, &ballot) == ST_OK ? ST_DUPLICATE : ST_OK;
 	}
 	credential_wipe(&c);
+	return st;
+}
+
+enum status here_find_missing(bool is_missing[static HERE_MEMBERS], const struct here *h,
+                              struct fault *fault)
+{
+	const struct audit *a = &h->conductor->chain;
+	enum status st = conductor_refresh(h->conductor, fault);
+
+	for (unsigned int i = 0; i < h->members && st == ST_OK; i++) {
+		char code[CREDENTIAL_CODE_TEXT];
+		struct ballot_record ballot;
+		struct credential c;
+		uint32_t place = ROLL_NONE;
+
+		if ((st = here_read_card_code(code, h, i, fault)) == ST_OK &&
+		    key_of(&c, a->manifest, code) == ST_OK)
+			place = roll_find(election_roll(a->election), c.key_bytes);
+		is_missing[i] = place != ROLL_NONE &&
+		                election_find_voter(a->election, place, &ballot) != ST_OK;
+		credential_wipe(&c);
+		mem_wipe(code, sizeof(code));
+	}
 	return st;
 }
 

@@ -1,11 +1,14 @@
 /*
- * card_change.h: replaces a card on the roll of an open vote.
+ * card_change.h: looks up and replaces cards on the roll of an open vote.
  */
 #ifndef KALPIS_HOST_MEETING_CARD_CHANGE_H
 #define KALPIS_HOST_MEETING_CARD_CHANGE_H
 
 #include "tally-server/host/meeting/meeting.h"
 
+/* Marks the cards that can vote in the open vote, and have not. */
+MUST_USE enum status here_find_missing(bool is_missing[static HERE_MEMBERS], const struct here *h,
+                                       struct fault *fault);
 /* Replaces the code `old` with `code` on the open vote's roll.  ST_DUPLICATE: the old card has
  * voted. */
 MUST_USE enum status here_swap(const struct here *h, const char *old, const char *code,

@@ -18,6 +18,7 @@
 #include "tally-server/host/meeting/documents.h"
 #include "tally-server/host/meeting/fonts.h"
 #include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/phones.h"
 #include "tally-server/host/meeting/projector.h"
 #include "tally-server/host/meeting/record.h"
 #include "tally-server/host/meeting/state.h"
@@ -89,6 +90,25 @@ static unsigned int count_reserves(const struct here *h)
 	return (unsigned int)(len / LINE);
 }
 
+enum status here_read_card_code(char out[static CREDENTIAL_CODE_TEXT], const struct here *h,
+                                unsigned int card, struct fault *fault)
+{
+	char *codes = NULL;
+	size_t len = 0;
+	const bool is_read = read_codes(h, "codes", &codes, &len) == ST_OK &&
+	                     len >= (size_t)(card + 1) * LINE;
+
+	if (is_read)
+		(void)snprintf(out, LINE, "%.*s", LINE - 1, codes + (size_t)card * LINE);
+	free_codes(codes, len);
+	return is_read ? ST_OK : fault_set(fault, ST_IO, "the codes of the cards cannot be read");
+}
+
+void here_card_link(char out[static CARD_LINK_BYTES], const struct here *h, const char *code)
+{
+	card_link(out, &(struct manifest){ .remote.gateways = { h->origin } }, 0, code);
+}
+
 /* --- printing --------------------------------------------------------------------------------- */
 
 /* The cards carry no fingerprint, because they are valid in every round. */
@@ -97,7 +117,7 @@ static enum status write_paper(struct here *h, const struct print_card *cards, u
 {
 	char title[HERE_NAME];
 	struct manifest m = { .title = { .in = { title } }, .languages = { words_spoken_here() },
-	                      .languages_len = 1, .rehearsal = h->is_rehearsal };
+	                      .languages_len = 1, .rehearsal = here_is_practice(h) };
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *bytes;
 	size_t len;
@@ -142,6 +162,10 @@ enum status here_print_cards(struct here *h, struct fault *fault)
 			memcpy(c->code, codes + (size_t)i * LINE, LINE - 1);
 			(void)snprintf(c->note, sizeof(c->note), "%s %u", f == 0 ? talk_word("Card") :
 			               talk_word("Reserve"), i + 1);
+			if (f == 0 && h->is_hosted)
+				(void)snprintf(c->note, sizeof(c->note), "%s %u: %s", talk_word("Card"), i + 1,
+				               h->member[i].label);
+			here_make_printable(c->note);
 		}
 		free_codes(codes, len);
 	}
@@ -165,7 +189,7 @@ enum status here_make_cards(struct here *h, struct fault *fault)
 	if ((st = here_print_cards(h, fault)) != ST_OK || (st = here_sign_in(h, fault)) != ST_OK)
 		return st;
 	h->has_cards = true;
-	if (!h->is_rehearsal)
+	if (!h->is_rehearsal && !h->is_hosted)
 		chair_say(TALK_PLAIN, "Print the cards and cut them apart. Card 1 is for the first member "
 		          "on your list. Members keep their card for all votes, and you keep the %d "
 		          "reserve cards. The same folder has a sign-in sheet, and projector.html for the "
@@ -315,9 +339,14 @@ enum status here_replace_card(struct here *h, unsigned int card, struct fault *f
 		return st == ST_AGAIN ? ST_OK : st;
 	st = give_reserve(h, card, fault);
 	if (st == ST_DUPLICATE) {
-		chair_say(TALK_WAIT, "Card %u has voted in this vote already. If its owner has not, "
-		          "somebody else knows the code: cancel the vote with stop, then type lost %u "
-		          "again.", at, at);
+		if (h->is_hosted)
+			chair_say(TALK_WAIT, "Card %u has voted in this vote already. If its owner voted, "
+			          "replace it after the count. If not, somebody else knows the code: stop the "
+			          "vote without counting, and then replace the card.", at);
+		else
+			chair_say(TALK_WAIT, "Card %u has voted in this vote already. If its owner has not, "
+			          "somebody else knows the code: cancel the vote with stop, then type lost %u "
+			          "again.", at, at);
 		h->reserves--;
 		return here_save(h, fault);
 	}

@@ -4,8 +4,15 @@
 #ifndef KALPIS_HOST_MEETING_CARDS_H
 #define KALPIS_HOST_MEETING_CARDS_H
 
+#include "common/define/credential.h"
 #include "tally-server/host/meeting/meeting.h"
+#include "tally-server/officer/cards/link.h"
 
+/* The code and the link are secret. */
+MUST_USE enum status here_read_card_code(char out[static CREDENTIAL_CODE_TEXT],
+                                         const struct here *h, unsigned int card,
+                                         struct fault *fault);
+void here_card_link(char out[static CARD_LINK_BYTES], const struct here *h, const char *code);
 /* Writes the file with the members' cards, followed by the reserve cards. */
 MUST_USE enum status here_print_cards(struct here *h, struct fault *fault);
 /* Generates the codes, the cards' file and the sign-in sheet, unless that is done already. */

@@ -36,6 +36,13 @@ void chair_gap(void)
 	chair_view()->say(TALK_PLAIN, "");
 }
 
+void chair_wait(const char *text)
+{
+	chair_view()->say(TALK_PLAIN, text);
+	if (chair_view()->begin_wait != NULL)
+		chair_view()->begin_wait();
+}
+
 void chair_report(const struct fault *fault)
 {
 	talk_fault_to(chair_view()->say, fault);

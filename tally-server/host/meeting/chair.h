@@ -65,6 +65,8 @@ struct chair_view {
 	                   struct fault *fault);
 	/* Has the trustees unlock every key that is locked.  ST_AGAIN: one of them did not. */
 	enum status (*unlock_keys)(struct here *h, struct fault *fault);
+	/* Optional: the operation has been accepted, and will take a while. */
+	void (*begin_wait)(void);
 	/* Becomes readable when the chair wants to interrupt a wait. */
 	int descriptor;
 };
@@ -77,6 +79,8 @@ const struct chair_view *chair_view(void);
 __attribute__((format(printf, 2, 3)))
 void chair_say(enum talk_sign sign, const char *format, ...);
 void chair_gap(void);
+/* Announces a step that takes a while.  The text is already translated. */
+void chair_wait(const char *text);
 /* Reports a failure after which the meeting continues. */
 void chair_report(const struct fault *fault);
 

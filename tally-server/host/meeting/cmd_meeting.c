@@ -257,12 +257,9 @@ static enum status ask_laptops(struct here *h, struct fault *fault)
 	return talk_interrupted(fault);
 }
 
-/* Those who hold a seat through this question, or stand in it if it is a waiting run-off. */
 static uint32_t who_may_answer(const struct here_question *q, enum here_command command)
 {
-	if (command == COMMAND_DECLINED && q->is_runoff && q->state == HERE_READY && !q->has_things)
-		return q->is_motion ? 1 : (1u << q->names) - 1;
-	return here_holders(q);
+	return command == COMMAND_DECLINED ? here_may_decline(q) : here_holders(q);
 }
 
 /* NULL unless exactly one person fits. */
@@ -333,6 +330,8 @@ static enum status dispatch(struct here *h, enum here_command command, const cha
 		return here_load_agenda(h, rest, fault);
 	if (command == COMMAND_CHANGE || command == COMMAND_DROP)
 		return here_alter(h, command == COMMAND_CHANGE ? HERE_CHANGE : HERE_DROP, rest, fault);
+	if (command == COMMAND_AMEND)
+		return here_ask_amendment(h, rest, fault);
 	if (command == COMMAND_ACCEPTED || command == COMMAND_DECLINED)
 		return answer_election(h, command, rest, fault);
 	if (command == COMMAND_THREE)

@@ -161,6 +161,12 @@ static void copy_to_start_folder(const struct here *h, const struct dir *work)
 		                  work);
 }
 
+/* Relative to the take-home folder.  A server serves no subfolders, so there it is a sibling. */
+static const char *page_folder(const struct here *h, unsigned int round)
+{
+	return host_name(h->is_hosted ? "../result-%u" : "vote-%u", round);
+}
+
 /* Copies one round's archive, and makes its page and result sheet.  The archive has everything, so
  * a page or a sheet that cannot be made is only reported. */
 static enum status publish(const struct here *h, const char *folder, unsigned int round,
@@ -174,7 +180,7 @@ static enum status publish(const struct here *h, const char *folder, unsigned in
 	if ((st = layout_fingerprint(print, &dir.work, fault)) != ST_OK)
 		return st;
 	hex_encode(text, print, 32);
-	if (file_join(page, sizeof(page), folder, host_name("vote-%u", round)) == ST_OK)
+	if (file_join(page, sizeof(page), folder, page_folder(h, round)) == ST_OK)
 		(void)program_show(&dir.work, "/dev/null",
 		                   ARGV("voter-observer", "publish", "--meeting", "--fingerprint", text,
 		                        LAYOUT_ARCHIVE, page));
@@ -183,7 +189,7 @@ static enum status publish(const struct here *h, const char *folder, unsigned in
 	                 ARGV("voter-observer", "sheet", "--meeting", "--fingerprint", text, "--out",
 	                      sheet, LAYOUT_ARCHIVE)) != 0)
 		chair_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
-	if (!h->is_rehearsal)
+	if (!h->is_rehearsal && !h->is_hosted)
 		copy_to_start_folder(h, &dir.work);
 	st = copy_archive(folder, host_name("vote-%u.kalpis", round), &dir.work);
 	return st == ST_OK ? ST_OK : dir_refuse(&dir.home, fault, st, folder);
@@ -225,7 +231,7 @@ static enum status write_minutes(struct here *h, struct fault *fault)
 	return ST_OK;
 }
 
-static void put_links(FILE *f, const char *folder, unsigned int round)
+static void put_links(FILE *f, const struct here *h, const char *folder, unsigned int round)
 {
 	static const struct { const char *ending, *text; } LINKS[] = {
 		{ "/index.html", WORDS("See the figures and check this vote") },
@@ -235,7 +241,8 @@ static void put_links(FILE *f, const char *folder, unsigned int round)
 
 	(void)fputs("<ul>", f);
 	for (size_t i = 0; i < sizeof(LINKS) / sizeof(LINKS[0]); i++) {
-		const char *name = host_name("vote-%u%s", round, LINKS[i].ending);
+		const char *name = i == 0 ? host_name("%s%s", page_folder(h, round), LINKS[i].ending) :
+		                   host_name("vote-%u%s", round, LINKS[i].ending);
 
 		if (file_join(path, sizeof(path), folder, name) != ST_OK || !file_is_there(path))
 			continue;
@@ -273,7 +280,7 @@ static enum status write_front_page(const struct here *h, const char *folder)
 			here_put_html(f, "h2", q->text);
 			here_put_html(f, "p", q->said);
 			if (q->round > 0)
-				put_links(f, folder, q->round);
+				put_links(f, h, folder, q->round);
 		}
 	is_whole = here_offices_html(f, h);
 	st = fclose(f) == 0 && is_whole ? file_join(path, sizeof(path), folder, "index.html") :
@@ -349,13 +356,27 @@ static void say_folder(const char *folder)
 	chair_view()->show_verbatim(command);
 }
 
+/* On a server, the take-home folder is the permanent page.  This removes what an interrupted
+ * attempt has left. */
+static enum status clear_results(char folder[static LIMIT_PATH_BYTES], const struct here *h,
+                                 struct fault *fault)
+{
+	const struct dir papers = dir_child(&h->dir.home, h->papers);
+
+	memcpy(folder, dir_path(&h->dir.home, HERE_RESULTS).text, LIMIT_PATH_BYTES);
+	(void)dir_remove(&papers, minutes_name(1, "txt"));
+	dir_empty(&h->dir.home, "results");
+	return dir_make(&h->dir.home, fault, HERE_RESULTS, FILE_PUBLIC);
+}
+
 /* Writes the minutes, and the folder that members take home. */
 static enum status publish_all(struct here *h, struct fault *fault)
 {
 	uint8_t print[HERE_QUESTIONS][32];
 	unsigned int round[HERE_QUESTIONS], count = 0;
 	char folder[LIMIT_PATH_BYTES];
-	enum status st = here_folder(h, folder, talk_word("To take home"), fault);
+	enum status st = h->is_hosted ? clear_results(folder, h, fault) :
+	                 here_folder(h, folder, talk_word("To take home"), fault);
 
 	if (st == ST_OK)
 		st = write_minutes(h, fault);
@@ -371,6 +392,8 @@ static enum status publish_all(struct here *h, struct fault *fault)
 	if ((st = write_prints(folder, print, count)) != ST_OK ||
 	    (st = write_front_page(h, folder)) != ST_OK)
 		return dir_refuse(&h->dir.home, fault, st, folder);
+	if (h->is_hosted)
+		return ST_OK;
 	if (count > 0) {
 		say_folder(folder);
 	} else {

@@ -33,19 +33,24 @@ static bool is_possible(const struct here *h, const struct here_question *q,
 	return false;
 }
 
+bool here_needs_ballot(const struct here_question *q)
+{
+	return q->is_ranked || here_rules_decide(&q->rules) || q->by != HERE_HEADS;
+}
+
 bool here_allows_hands(const struct here_question *q)
 {
+	if (!here_needs_ballot(q))
+		return true;
 	if (q->is_ranked)
 		chair_say(TALK_PLAIN, "A ranking needs a secret ballot. For a show of hands, change line 4 "
 		          "of the question.");
 	else if (here_rules_decide(&q->rules))
 		chair_say(TALK_PLAIN, "These rules need a secret ballot. For a show of hands, remove them "
 		                      "in line 8.");
-	else if (q->by != HERE_HEADS)
+	else
 		chair_say(TALK_PLAIN, "Counting by shares needs a secret ballot. For a show of hands, "
 		          "change line 7 of the question.");
-	else
-		return true;
 	return false;
 }
 

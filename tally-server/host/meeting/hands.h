@@ -6,6 +6,7 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
+bool here_needs_ballot(const struct here_question *q);
 /* False: the question needs a secret ballot, and the chair has been told why. */
 bool here_allows_hands(const struct here_question *q);
 /* Records or corrects a show of hands, if the figures are possible and the chair confirms them. */

@@ -11,9 +11,9 @@
  * words, so that the count survives a restart.  Trustees may keep their keys on their phones
  * instead.
  *
- * cmd_meeting.c and the files terminal*.c are the terminal's view (chair.h).  The other files
- * hold the logic, and never include them.  All exported names begin with here_, after the
- * command's earlier name.
+ * cmd_meeting.c and the files terminal*.c are the terminal's view (chair.h), and the files web_*.c
+ * are the browser's, on a server (docs/run/chair.md).  The other files hold the logic, and never
+ * include them.  The logic's exported names begin with here_, after the command's earlier name.
  *
  * Invariant: no file holds the words or an unsealed meeting key.  Each answer is on disk before
  * the next question.
@@ -45,6 +45,8 @@ enum { HERE_VOTES_MIN = 3 };     /* fewer votes would reveal how people voted */
 enum { HERE_QUESTIONS = 60, HERE_MEMBERS = 2000, HERE_RESERVES = 5, HERE_LAPTOPS = 8 };
 #define HERE_CARDS "cards.pdf"
 #define HERE_PROJECTOR "projector.html"
+#define HERE_KEYS "trustee"              /* on a server: the automatic trustees' folder */
+#define HERE_RESULTS "results/result"   /* on a server: the permanent page */
 enum { HERE_EVENTS = 16384, HERE_GATEWAY = 1000 };   /* the gateway's device number */
 enum { HERE_LABEL = 164, HERE_QUORUM = 1000000, HERE_ROUNDS = 1000, HERE_DECIMALS = 18 };
 enum { HERE_SEALED = 2 * (96 + SEAL_OVERHEAD_BYTES) };
@@ -71,6 +73,8 @@ struct here_question {
 	unsigned int office;                         /* the question whose seats it fills, from 1;
 	                                              * 0: its own */
 	bool is_runoff;
+	unsigned int amends;                         /* the motion that it amends, from 1; 0: none */
+	char wording[HERE_TEXT];                     /* that motion's text if this is carried */
 	bool is_ranked;                              /* members put the names in order */
 	unsigned int seats;
 	enum outcome_needed needed;
@@ -138,11 +142,15 @@ struct here_figures {
 	unsigned int decimals;
 };
 
+struct hosted;
+
 struct here {
 	char from[LIMIT_PATH_BYTES];                 /* where the command was typed */
 	char evening[LIMIT_PATH_BYTES];              /* the meeting's private folder */
 	struct election_dir dir;                     /* of the current round or placeholder */
 	char title[HERE_NAME];
+	char place[HERE_NAME], chair[HERE_NAME];     /* for the minutes; "": not given */
+	uint64_t begun_min, ended_min;               /* 0: not recorded */
 	char trustee[HERE_TRUSTEES][HERE_NAME];
 	char sealed[HERE_TRUSTEES][HERE_SEALED];     /* the sealed meeting keys, in hex */
 	unsigned int since[HERE_TRUSTEES];           /* each trustee serves in the rounds after this */
@@ -174,6 +182,8 @@ struct here {
 	struct passphrase *words;                    /* each trustee's words, once they are typed */
 	struct conductor *conductor;                 /* of the current round */
 	int lock;                                    /* descriptor of the lock file; 0: not locked */
+	bool is_hosted;                              /* `kalpis server` runs it, for a browser */
+	const struct hosted *hosted;                 /* then set in the process that conducts it */
 	bool is_rehearsal;                           /* made-up members vote automatically */
 };
 

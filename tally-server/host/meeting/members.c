@@ -32,20 +32,27 @@ bool here_add_member(struct here *h, const char *label, unsigned int weight)
 /* --- reading --------------------------------------------------------------------------------- */
 
 /* A membership number follows the name, so that it is not taken for the number of the card. */
+bool here_enter_member(struct here *h, const char *name, const char *number, unsigned int weight)
+{
+	char label[VOTERS_NAME_BYTES + VOTERS_NOTE_MAX + 4];
+
+	(void)snprintf(label, sizeof(label), number[0] == '\0' || name[0] == '\0' ? "%s%s" : "%s [%s]",
+	               name, number);
+	if (label[0] == '\0')
+		(void)snprintf(label, sizeof(label), "%s %u", talk_word("Member"), h->members + 1);
+	return here_add_member(h, label, weight);
+}
+
 static enum status take_voters(struct here *h, const struct voters *v)
 {
 	for (size_t i = 0; i < v->count; i++) {
 		const char *note = v->list[i].note;
-		char name[VOTERS_NAME_BYTES], label[VOTERS_NAME_BYTES + VOTERS_NOTE_MAX + 4];
+		char name[VOTERS_NAME_BYTES];
 
 		voters_name(name, v, &v->list[i]);
 		if (name[0] == '\0' && note[0] == '\0' && v->table != NULL)
 			(void)emails_get(name, v, v->list[i].row);   /* "" if the row has no address */
-		(void)snprintf(label, sizeof(label), note[0] == '\0' || name[0] == '\0' ? "%s%s" :
-		               "%s [%s]", name, note);
-		if (label[0] == '\0')
-			(void)snprintf(label, sizeof(label), "%s %zu", talk_word("Member"), i + 1);
-		if (!here_add_member(h, label, v->list[i].weight))
+		if (!here_enter_member(h, name, note, v->list[i].weight))
 			return ST_LIMIT;
 		h->decimals = v->list[i].decimals;
 	}

@@ -13,6 +13,8 @@ enum here_match { MATCH_NONE, MATCH_PART, MATCH_WORDS, MATCH_EXACT };
 
 /* False: the list is full, or the label is empty. */
 bool here_add_member(struct here *h, const char *label, unsigned int weight);
+/* The same for a row of a list, in which the name and the membership number may be "". */
+bool here_enter_member(struct here *h, const char *name, const char *number, unsigned int weight);
 /* Replaces the members with those in a file.  The view must show what was found: the notes
  * after a success, and the mistakes after a failure. */
 MUST_USE enum status here_read_members(struct here *h, struct findings *found, const char *path,

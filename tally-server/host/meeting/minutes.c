@@ -13,11 +13,13 @@
 #include "common/words/words.h"
 #include "tally-server/host/meeting/agenda.h"
 #include "tally-server/host/meeting/fonts.h"
+#include "tally-server/host/meeting/phones.h"
 #include "tally-server/host/meeting/projector.h"
 #include "tally-server/host/meeting/record.h"
 #include "tally-server/host/meeting/rules.h"
 #include "tally-server/host/meeting/seats.h"
 #include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/trustees.h"
 
 #include <stdarg.h>
 #include <stdlib.h>
@@ -78,6 +80,8 @@ static void put_heading(struct outline *o, const struct here_question *q)
 	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
 		if (e->kind == EVENT_REWORDED && e->question == here_number(h, q))
 			put(o->f, TEXT, WORDS("Earlier wording: %s"), e->text);
+	if (q->amends != 0)
+		put(o->f, TEXT, "%s", q->rules.details[0].description);
 }
 
 /* The event that opened the result's round.  For a show of hands, the result itself. */
@@ -364,6 +368,23 @@ static void put_unvoted(FILE *f, const struct here *h, enum here_state state, co
 	}
 }
 
+static void put_occasion(const struct outline *o)
+{
+	const struct here *h = o->h;
+
+	if (h->is_hosted && here_is_practice(h))
+		put(o->f, STRONG, WORDS("REHEARSAL: this is not an election."));
+	if (h->place[0] != '\0')
+		put(o->f, TEXT, WORDS("Place: %s"), h->place);
+	if (h->chair[0] != '\0')
+		put(o->f, TEXT, WORDS("Chair: %s"), h->chair);
+	if (h->ended_min != 0)
+		put(o->f, TEXT, WORDS("The meeting began at %s, and ended at %s."),
+		    format_time(o, h->begun_min), format_time(o, h->ended_min));
+	else if (h->is_hosted)
+		put(o->f, STRONG, WORDS("DRAFT: the meeting has not ended yet."));
+}
+
 static void put_outline(struct outline *o, uint64_t now_min)
 {
 	FILE *f = o->f;
@@ -377,13 +398,19 @@ static void put_outline(struct outline *o, uint64_t now_min)
 	o->day[DATE] = '\0';
 	put(f, TITLE, "%s", h->title);
 	put(f, TEXT, WORDS("Minutes of the votes, %s"), o->day);
+	put_occasion(o);
 	if (has_start)
 		put(f, TEXT, WORDS("The first vote was at %s."), format_time(o, first->minute));
 	put(f, TEXT, WORDS("These minutes were written on %s."), now);
-	put(f, TEXT, WORDS("The trustees at the end of the meeting were %s, %s and %s."), h->trustee[0],
-	    h->trustee[1], h->trustee[2]);
+	if (here_has_server_key(h))
+		put(f, TEXT, "%s", here_trust_sentence(h, 0));
+	else
+		put(f, TEXT, WORDS("The trustees at the end of the meeting were %s, %s and %s."),
+		    h->trustee[0], h->trustee[1], h->trustee[2]);
 	if (h->origin[0] != '\0')
 		put(f, TEXT, WORDS("Members could vote on their own phones, at %s."), h->origin);
+	if (h->ended_min != 0)
+		put(f, TEXT, WORDS("Anybody can check the secret ballots at %s/result/"), h->origin);
 	if (!h->is_single)
 		put_attendees(f, h);
 	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)

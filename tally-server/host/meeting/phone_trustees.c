@@ -218,7 +218,7 @@ enum status here_await_phones(const struct here *h, struct phone_wait *w, struct
 	w->objectors = name_objectors(h, w->objectors);
 	if (w->awaited != w->named && waited >= NAME_AFTER_MS)
 		name_awaited(h, w->named = w->awaited);
-	if (!w->has_advised && waited >= ADVISE_AFTER_MS)
+	if (!w->has_advised && waited >= ADVISE_AFTER_MS && !h->is_hosted)
 		chair_say(TALK_PLAIN, "If a phone does not go on, press Enter for help.");
 	w->has_advised = waited >= ADVISE_AFTER_MS;
 	if (poll(&chair, w->named != 0, LOOK_MS) <= 0)

@@ -1,8 +1,9 @@
 /*
  * phones.c: members vote on their own phones, through one gateway on this computer.
  *
- * The gateway is restarted on the same port for each round.  Before the first round it serves a
- * placeholder election that never opens, so that the address can be tested and cards scanned.
+ * The gateway is restarted on the same port for each round; on a server it reloads instead.  Before
+ * the first round it serves a placeholder election that never opens, so that the address can be
+ * tested and cards scanned.
  */
 #include "tally-server/host/meeting/phones.h"
 
@@ -18,6 +19,7 @@
 #include "tally-server/host/meeting/round.h"
 #include "tally-server/host/meeting/state.h"
 #include "tally-server/host/officials.h"
+#include "tally-server/host/online/hosted.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -27,9 +29,17 @@
 
 enum { DEFAULT_PORT = 8440, START_LOOKS = 300, LOOK_MS = 50, FETCHES = 3, FETCH_PAUSE_MS = 500 };
 enum { GOODBYE_S = 5 };   /* phones ask every three seconds */
+enum { RESULTS_SHOWN = 20 };
 
 /* In the meeting's folder.  The gateway serves its file `meeting`. */
 #define PHONES_FOLDER "phones"
+/* On a server the gateway runs as another user, so its key has a passphrase of its own. */
+#define GATEWAY_PASSPHRASE "gateway-pass"
+
+bool here_is_practice(const struct here *h)
+{
+	return h->is_rehearsal || strncmp(h->origin, "http://", strlen("http://")) == 0;
+}
 
 static unsigned int port_of(const struct here *h)
 {
@@ -71,8 +81,29 @@ static void put_cancelled(FILE *f, const struct here *h, const struct dir *home)
 	}
 }
 
+/* The outcomes, newest first, as the items of a JSON array. */
+static void put_results(FILE *f, const struct here *h)
+{
+	bool is_listed[HERE_QUESTIONS] = { false };
+	unsigned int count = 0;
+
+	for (unsigned int i = h->events; i-- > 0 && count < RESULTS_SHOWN;) {
+		const struct here_event *e = &h->event[i];
+
+		if (e->kind != EVENT_RESULT || is_listed[e->question - 1])
+			continue;
+		is_listed[e->question - 1] = true;
+		(void)fputs(count++ > 0 ? ", {\"question\": " : "{\"question\": ", f);
+		put_json_text(f, h->question[e->question - 1].text);
+		(void)fputs(", \"outcome\": ", f);
+		put_json_text(f, h->question[e->question - 1].said);
+		(void)fputc('}', f);
+	}
+}
+
 static enum status publish(const struct here *h, const char *state, struct fault *fault)
 {
+	const char *folder = h->is_hosted ? "status" : PHONES_FOLDER;
 	struct draft draft;
 	struct dir home;
 	enum status st;
@@ -80,13 +111,16 @@ static enum status publish(const struct here *h, const char *state, struct fault
 	if (h->origin[0] == '\0')
 		return ST_OK;
 	if ((st = dir_open(&home, h->evening, fault)) != ST_OK ||
-	    (st = dir_make(&home, fault, PHONES_FOLDER, FILE_PRIVATE)) != ST_OK ||
+	    (st = dir_make(&home, fault, folder, FILE_PRIVATE)) != ST_OK ||
 	    (st = draft_open(&draft, fault)) != ST_OK)
 		return st;
 	(void)fprintf(draft.f, "{\"state\": \"%s\", \"cancelled\": [", state);
 	put_cancelled(draft.f, h, &home);
-	(void)fputs("]}\n", draft.f);
-	return draft_save(&draft, &home, PHONES_FOLDER "/meeting", FILE_PRIVATE, fault);
+	(void)fputs("], \"results\": [", draft.f);
+	put_results(draft.f, h);
+	(void)fputs(h->ended_min != 0 ? "], \"page\": true}\n" : "]}\n", draft.f);
+	return draft_save(&draft, &home, host_name("%s/meeting", folder),
+	                  h->is_hosted ? FILE_PUBLIC : FILE_PRIVATE, fault);
 }
 
 enum status here_tell_members(const struct here *h, struct fault *fault)
@@ -98,7 +132,7 @@ void here_dismiss_members(const struct here *h)
 {
 	struct fault ignored;   /* phones then report that the meeting does not answer */
 
-	if (h->gateway > 0 && publish(h, "ended", &ignored) == ST_OK)
+	if ((h->gateway > 0 || h->is_hosted) && publish(h, "ended", &ignored) == ST_OK)
 		(void)sleep(GOODBYE_S);
 }
 
@@ -122,6 +156,26 @@ static bool is_listening(const struct dir *work)
 	return has_port;
 }
 
+/* The server runs the gateway, which reloads when gateway.ini changes, so that is written last. */
+static enum status configure_gateway(const struct here *h, const char *print, struct fault *fault)
+{
+	const struct dir *work = &h->dir.work, *to = &h->dir.gateway;
+	struct draft d;
+	enum status st;
+
+	if ((st = dir_publish(to, fault, "gateway.key", work, "gateway/gateway.key")) != ST_OK ||
+	    (st = dir_publish(to, fault, "passphrase", work, GATEWAY_PASSPHRASE)) != ST_OK ||
+	    (st = dir_publish(to, fault, LAYOUT_MANIFEST, work, LAYOUT_MANIFEST)) != ST_OK ||
+	    (st = draft_open(&d, fault)) != ST_OK)
+		return st;
+	(void)fprintf(d.f, "[gateway]\nnumber = %d\nmanifest = " LAYOUT_MANIFEST "\nfingerprint = %s\n"
+	              "data = ../gateway-data\ndiscard_waiting = 1\n[http]\nsocket = %s\n"
+	              "status = ../status\nresult = ../" HERE_RESULTS "\n[trustees]\n"
+	              "public = ../public\ninbox = ../inbox\n",
+	              HERE_GATEWAY, print, h->hosted->socket);
+	return draft_save(&d, to, "gateway.ini", FILE_PUBLIC, fault);
+}
+
 static enum status start_gateway(struct here *h, struct fault *fault)
 {
 	char print[65], text[512];
@@ -134,6 +188,8 @@ static enum status start_gateway(struct here *h, struct fault *fault)
 	    (st = here_publish_for_phones(h, fault)) != ST_OK ||
 	    (st = here_tell_members(h, fault)) != ST_OK)
 		return st;
+	if (h->hosted != NULL)
+		return configure_gateway(h, print, fault);
 	(void)snprintf(text, sizeof(text), "[gateway]\nnumber = %d\nmanifest = manifest.json\n"
 	               "fingerprint = %s\nkey = gateway/gateway.key\npassphrase_file = pass\n"
 	               "data = gateway/data\n[http]\nport = %u\nstatus = ../" PHONES_FOLDER "\n%s",
@@ -166,9 +222,10 @@ enum status here_revive_gateway(struct here *h, struct fault *fault)
 
 static enum status make_key(const struct here *h, struct fault *fault)
 {
+	const char *passphrase = h->is_hosted ? GATEWAY_PASSPHRASE : LAYOUT_PASSPHRASE;
+
 	if (program_run(&h->dir.work, NULL, ARGV("voter-gateway", "keygen", "--out", "gateway",
-	                                         "--passphrase-file", LAYOUT_PASSPHRASE),
-	                fault) == ST_OK)
+	                                         "--passphrase-file", passphrase), fault) == ST_OK)
 		return ST_OK;
 	fault_why(fault, "Voting on phones needs the package kalpis-gateway.");
 	return fault->st;
@@ -216,6 +273,7 @@ enum status here_define_placeholder(struct here *h, bool is_real, struct fault *
 	}
 	empty->dir = h->dir;
 	empty->conductor = h->conductor;
+	empty->hosted = h->hosted;
 	memcpy(empty->title, h->title, sizeof(h->title));
 	memcpy(empty->origin, h->origin, sizeof(h->origin));
 	memcpy(empty->evening, h->evening, sizeof(h->evening));

@@ -10,6 +10,8 @@
 
 struct here;
 
+/* Are the votes marked as a rehearsal?  An address without HTTPS allows nothing else. */
+bool here_is_practice(const struct here *h);
 /* Publishes whether a round is open, and which rounds were cancelled.  Phones offer a ballot only
  * while this says that a round is open, so call it whenever the meeting is saved. */
 MUST_USE enum status here_tell_members(const struct here *h, struct fault *fault);

@@ -7,7 +7,9 @@
 #include "common/base/file.h"
 #include "common/desk/talk.h"
 #include "common/paper/qr.h"
+#include "common/text/hex.h"
 #include "common/words/words.h"
+#include "crypto/rng.h"
 #include "tally-server/host/meeting/state.h"
 
 #include <stdio.h>
@@ -71,23 +73,50 @@ static void put_html_section(FILE *f, char *page)
 	(void)fputs("</section>\n", f);
 }
 
+/* On a server the page fetches itself, because a reload that fails would never be repeated.  If
+ * there is no answer, it says how old it is. */
+static void put_polling(FILE *f)
+{
+	(void)fputs("let seen=Date.now(),last;setInterval(async()=>{try{"
+	            "const r=await fetch(location.href,{signal:AbortSignal.timeout(5000)});"
+	            "if(!r.ok)throw r;const t=await r.text();seen=Date.now();"
+	            "if(t!=last){last=t;const n=new DOMParser().parseFromString(t,'text/html');"
+	            "document.querySelector('style').replaceWith(n.querySelector('style'));"
+	            "document.body.replaceWith(n.body);fit()}}catch{}"
+	            "const o=document.querySelector('footer'),old=Date.now()-seen>6000;"
+	            "o.hidden=!old;o.lastElementChild.textContent=new Date(seen).toLocaleTimeString()"
+	            "},1000);onresize=fit", f);
+}
+
 /* All pages side by side, in the largest type that fits.  Without scripts, the size is a guess. */
 static void put_html(FILE *f, const struct here *h, const struct qr *q, char *text)
 {
 	unsigned int lines = 6, columns;
+	uint8_t random[16];
+	char nonce[2 * sizeof(random) + 1] = "";
 
 	for (const char *c = text; *c != '\0'; c++)
 		lines += *c == '\n' ? 1u : *c == HERE_NEW_PAGE ? 2u : 0u;
 	columns = lines > 70 ? 3 : lines > 28 ? 2 : 1;
-	(void)fprintf(f, "<!doctype html>\n<html lang=%s><meta charset=utf-8>"
-	              "<meta http-equiv=refresh content=2><style>body{font:%uvmin/1.25 sans-serif;"
+	(void)fprintf(f, "<!doctype html>\n<html lang=%s><meta charset=utf-8>", words_spoken_here());
+	if (h->is_hosted) {
+		rng_bytes(random, sizeof(random));
+		hex_encode(nonce, random, sizeof(random));
+		(void)fprintf(f, "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src "
+		              "'none'; style-src 'unsafe-inline'; connect-src 'self'; script-src "
+		              "'nonce-%s'\">", nonce);
+	} else {
+		(void)fputs("<meta http-equiv=refresh content=2>", f);
+	}
+	(void)fprintf(f, "<style>body{font:%uvmin/1.25 sans-serif;"
 	              "margin:3vmin 4vmin;display:grid;grid-template-columns:1fr auto;gap:0 4vmin}"
 	              "h1{grid-column:1/3;font-size:4vmin;color:#555}h2{font-size:1.15em;margin:0}"
 	              "main{columns:%u}section{break-inside:avoid;padding-bottom:.8em}p{margin:.3em 0}"
 	              "div{display:grid;grid-template-columns:3fr 4fr 2.5fr;gap:.5em;"
 	              "align-items:center}"
 	              "i{height:.75em;background:#174f86}aside{width:36vmin;font-size:3vmin}"
-	              "svg{shape-rendering:crispEdges}</style>\n", words_spoken_here(),
+	              "footer{position:fixed;inset:auto 0 0;padding:2vmin 4vmin;font-size:4vmin;"
+	              "background:#fde68a}svg{shape-rendering:crispEdges}</style>\n",
 	              1 + (lines < 14 ? 5 : 60 * columns / (lines + 4 * columns * columns)), columns);
 	here_put_html(f, "title", h->title);
 	here_put_html(f, "h1", h->title);
@@ -98,10 +127,19 @@ static void put_html(FILE *f, const struct here *h, const struct qr *q, char *te
 	(void)fputs("</main>\n", f);
 	if (q->side > 0)
 		put_html_square(f, q);
-	(void)fputs("<script>for(let s=9,d=document.documentElement;s>1;s-=.25){"
-	            "document.body.style.fontSize=s+'vmin';"
-	            "if(d.scrollHeight<=d.clientHeight&&d.scrollWidth<=d.clientWidth)break}</script>\n",
-	            f);
+	if (h->is_hosted) {
+		(void)fputs("<footer hidden>", f);
+		here_put_html(f, "span", talk_word("No connection. Last updated:"));
+		(void)fputs("<b></b></footer>", f);
+	}
+	(void)fprintf(f, "<script nonce=\"%s\">function fit(){"
+	              "for(let s=9,d=document.documentElement;s>1;s-=.25){"
+	              "document.body.style.fontSize=s+'vmin';"
+	              "if(d.scrollHeight<=d.clientHeight&&d.scrollWidth<=d.clientWidth)break}}fit();",
+	              nonce);
+	if (h->is_hosted)
+		put_polling(f);
+	(void)fputs("</script>\n", f);
 }
 
 /* --- posting --------------------------------------------------------------------------------- */
@@ -114,13 +152,14 @@ struct qr here_make_qr(const char *digits)
 }
 
 /* Closes f.  A view that cannot be written is removed, so that nobody sees an outdated one. */
-static void save_view(FILE *f, char **text, const size_t *len, const char *folder, const char *name)
+static void save_view(FILE *f, char **text, const size_t *len, const char *folder, const char *name,
+                      enum file_access access)
 {
 	char path[LIMIT_PATH_BYTES];
 
 	if (fclose(f) == 0 && folder[0] != '\0' &&
 	    file_join(path, sizeof(path), folder, name) == ST_OK &&
-	    file_write(path, *text, *len, FILE_REPLACE, FILE_PRIVATE) != ST_OK)
+	    file_write(path, *text, *len, FILE_REPLACE, access) != ST_OK)
 		(void)unlink(path);
 	free(*text);
 }
@@ -140,11 +179,14 @@ void here_post(const struct here *h, const char *text)
 	q = here_make_qr(digits);
 	if ((f = open_memstream(&all, &len)) != NULL) {
 		(void)fprintf(f, "%s\n%s", digits, text);
-		save_view(f, &all, &len, h->evening, HERE_POSTED);
+		save_view(f, &all, &len, h->evening, HERE_POSTED, FILE_PRIVATE);
 	}
 	if (copy != NULL && (f = open_memstream(&all, &len)) != NULL) {
 		put_html(f, h, &q, copy);
-		save_view(f, &all, &len, h->papers, HERE_PROJECTOR);
+		if (h->is_hosted)
+			save_view(f, &all, &len, h->dir.status.path, "index.html", FILE_PUBLIC);
+		else
+			save_view(f, &all, &len, h->papers, HERE_PROJECTOR, FILE_PRIVATE);
 	}
 	free(copy);
 }

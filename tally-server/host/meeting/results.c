@@ -12,6 +12,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/meeting/acceptance.h"
 #include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/amendments.h"
 #include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/members.h"
 #include "tally-server/host/meeting/projector.h"
@@ -142,6 +143,7 @@ static void record(struct here *h, struct here_question *q, const struct counted
 		if (q->seat[i] == HERE_ELECTED)
 			here_give_seat(h, q, i, SEATED_BY_VOTE);
 	record_tie(h, q, c->tied);
+	here_apply_amendment(h, q);
 }
 
 static uint32_t tied_in_contest(const struct here_question *q, const struct result_contest *c)
@@ -571,6 +573,10 @@ static enum status conclude(struct here *h, struct here_question *q, struct coun
 	enum status st;
 
 	c->tied = tied_in_outcome(q, &c->outcome);
+	if (q->is_lot && c->tied != 0) {   /* the room sees the tie before lots are drawn */
+		say(q, c, q->round == 0);
+		post_page(h, q, c);
+	}
 	if (q->is_lot && (st = draw_lot(h, q, c, fault)) != ST_OK)
 		return st;
 	say(q, c, q->round == 0);

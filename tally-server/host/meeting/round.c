@@ -6,6 +6,8 @@
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/define/rule_words.h"
+#include "common/office/auto_record.h"
+#include "common/office/key_holders.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/meeting/agenda.h"
@@ -21,6 +23,7 @@
 #include "tally-server/host/meeting/state.h"
 #include "tally-server/host/meeting/trustees.h"
 #include "tally-server/host/officials.h"
+#include "tally-server/host/online/hosted.h"
 #include "tally-server/host/proposals.h"
 
 #include <stdio.h>
@@ -107,7 +110,7 @@ void here_write_definition(FILE *f, const struct here *h, const struct here_ques
 	        "  \"publish_min\": %d, \"finish_minutes\": 0,%s\n"
 	        "  \"units\": [{\"id\": \"all\", \"name\": {\"%s\": \"%s\"}}],\n"
 	        "  \"styles\": [{\"id\": \"all\", \"unit\": \"all\", \"contests\": [",
-	        words_spoken_here(), HERE_THRESHOLD, h->is_rehearsal ? " \"rehearsal\": true," : "",
+	        words_spoken_here(), HERE_THRESHOLD, here_is_practice(h) ? " \"rehearsal\": true," : "",
 	        HERE_VOTES_MIN, here_has_shares(h) ? " \"weights_reveal\": \"accepted\"," : "",
 	        words_spoken_here(), talk_word("Members"));
 	for (unsigned int i = 0; i < h->questions; i++)
@@ -175,10 +178,27 @@ static enum status admit_devices(void *ctx, struct fault *fault)
 	enum status st;
 
 	here_forget_codes(&h->dir.work);   /* the roll is on the chain */
-	if ((st = admit_kiosk(h, fault)) != ST_OK ||
+	if ((!h->is_hosted && (st = admit_kiosk(h, fault)) != ST_OK) ||
 	    (st = here_admit_gateway(h, fault)) != ST_OK)
 		return st;
 	return here_make_laptops(h, fault);
+}
+
+/* Their keys last for the whole meeting. */
+static void use_automatic_trustees(struct conductor *c, const char *origin)
+{
+	char host[MANIFEST_ORIGIN_BYTES + 1];
+	const char *from = strstr(origin, "//") + 2;
+
+	(void)snprintf(host, sizeof(host), "%.*s", (int)strcspn(from, ":"), from);
+	c->automatic = "../" HERE_KEYS;
+	c->is_meeting = true;
+	for (unsigned int i = 0; i < c->trustees; i++) {
+		struct conductor_trustee *t = &c->trustee[i];
+
+		key_holders_name(t->name, host, i + 1);
+		(void)snprintf(t->key, sizeof(t->key), "%s/%u.key", c->automatic, i + 1);
+	}
 }
 
 void here_attach(struct here *h)
@@ -204,6 +224,11 @@ void here_attach(struct here *h)
 			               layout_name(TRUSTEE_KEY, i).text);
 		t->passphrase = &h->key[i];
 	}
+	if (here_has_server_key(h))
+		use_automatic_trustees(c, h->origin);
+	/* Rounds alternate between two sets of ports, because the gateway still calls the old ones. */
+	if (h->hosted != NULL)
+		c->first_port = h->hosted->first_port + h->round % 2 * HERE_TRUSTEES * NODE_PORTS;
 	proposal_drop(c);   /* left by an interrupted command */
 }
 
@@ -234,6 +259,21 @@ static bool is_final(const struct conductor *c)
 	return conductor_is_in(c, PHASE_FINAL);
 }
 
+static bool awaits_operator(const struct here *h, struct fault *fault)
+{
+	struct auto_question q;
+
+	if (h->is_open || !here_has_server_key(h) ||
+	    !auto_record_pending(&q, dir_path(&h->dir.home, HERE_KEYS).text))
+		return false;
+	(void)fault_set(fault, ST_DENIED, "the server's operator must approve this vote first");
+	fault_why(fault, "The members have different shares, so a result could reveal how somebody "
+	          "voted.");
+	fault_next(fault, "The operator is being asked by email. Open the vote again after the "
+	           "approval, or let three trustees hold the key.");
+	return true;
+}
+
 /* Repeats the conductor's step until the goal is reached.  ST_AGAIN: the chair stopped waiting for
  * the trustees' phones. */
 static enum status advance(const struct here *h, bool (*is_reached)(const struct conductor *),
@@ -249,7 +289,8 @@ static enum status advance(const struct here *h, bool (*is_reached)(const struct
 			st = ST_OK;
 			break;
 		}
-		if ((st = here_await_phones(h, &phones, fault)) != ST_OK)
+		st = awaits_operator(h, fault) ? ST_DENIED : here_await_phones(h, &phones, fault);
+		if (st != ST_OK)
 			break;
 		if (c->has_advanced || phones.awaited != 0) {
 			changed_ms = clock_mono_ms();
@@ -417,8 +458,9 @@ static enum status end_voting(const struct here *h, struct fault *fault)
 		st = agree(h, &(struct proposal_request){ .type = TX_CLOSE }, fault);
 	if (st != ST_OK || !is_in(h, "closed"))
 		return st;
-	st = program_run(&h->dir.work, NULL, ARGV("voter-client", "close", "--config", "machine.ini"),
-	                 fault);
+	if (!h->is_hosted)
+		st = program_run(&h->dir.work, NULL,
+		                 ARGV("voter-client", "close", "--config", "machine.ini"), fault);
 	if (st == ST_OK && (h->laptops > 0 || h->origin[0] != '\0'))
 		st = here_await_laptops(h, fault);
 	return st == ST_OK ? agree(h, &(struct proposal_request){ .type = TX_END }, fault) : st;

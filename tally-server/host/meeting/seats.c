@@ -10,6 +10,7 @@
 
 #include "common/text/fold.h"
 #include "tally-server/host/meeting/agenda.h"
+#include "tally-server/host/meeting/amendments.h"
 #include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/record.h"
 #include "tally-server/host/meeting/rules.h"
@@ -141,7 +142,7 @@ bool here_may_correct(const struct here *h, const struct here_question *q)
 	for (const struct here_question *later = q + 1; later < h->question + h->questions; later++)
 		if (here_office(h, later) == office && later->state == HERE_DONE)
 			return false;
-	return q->state == HERE_DONE && q->round == 0 &&
+	return q->state == HERE_DONE && q->round == 0 && !here_is_overtaken(h, q) &&
 	       count_seats(h, office, HERE_DECLINED, NULL) == 0;
 }
 

@@ -17,7 +17,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define KEPT "evening"
 /* The state file of release 62f86bd: its one question, then a line for each trustee. */
 #define NOTE "not-over"
 /* Replaces the state while a finished meeting's secrets are being deleted. */
@@ -57,6 +56,8 @@ static void put_question(FILE *f, const struct here_question *q)
 	}
 	if (q->office != 0 || q->candidate[0] != '\0')
 		(void)fprintf(f, "office %u %u %s\n", q->office, q->is_runoff, q->candidate);
+	if (q->amends != 0)
+		(void)fprintf(f, "amends %u %s\n", q->amends, q->wording);
 	if (q->has_things)
 		(void)fputs("things\n", f);
 	here_rules_write(f, &q->rules);
@@ -75,6 +76,9 @@ void here_write(const struct here *h, FILE *f)
 	(void)fprintf(f, "record %u %u %s\n", h->has_attendance, h->gateway_port, h->origin);
 	if (h->has_phone_trustees)
 		(void)fprintf(f, "trustee-page %s\n", h->trustee_page);
+	if (h->is_hosted)
+		(void)fprintf(f, "hosted %llu\nplace %s\nchair %s\n", (unsigned long long)h->begun_min,
+		              h->place, h->chair);
 	if (h->laptops > 0)
 		(void)fprintf(f, "laptops %u %s\n", h->laptops, h->address);
 	for (unsigned int i = 0; i < h->members; i++)
@@ -109,7 +113,7 @@ enum status here_save(const struct here *h, struct fault *fault)
 		return st;
 	here_locate(&dir, h, 0);
 	here_write(h, d.f);
-	st = draft_save(&d, &dir.home, KEPT, FILE_PRIVATE, fault);
+	st = draft_save(&d, &dir.home, HERE_STATE, FILE_PRIVATE, fault);
 	return st == ST_OK ? here_tell_members(h, fault) : st;
 }
 
@@ -200,6 +204,9 @@ static bool read_question(struct here *h, const char *word, const char *text)
 		return q->has_things = true;
 	if (q != NULL && strcmp(word, "office") == 0)
 		return read_office(q, h->questions - 1, text);
+	if (q != NULL && strcmp(word, "amends") == 0)
+		return here_read_numbers(&q->amends, &(const unsigned int){ HERE_QUESTIONS }, 1, &text) &&
+		       copy(q->wording, HERE_TEXT, text);
 	if (q != NULL && strcmp(word, "seat") == 0)
 		return read_seat(q, text);
 	if (q != NULL && strcmp(word, "name") == 0 && q->names < HERE_OPTIONS)
@@ -257,6 +264,12 @@ static bool read_line(struct here *h, unsigned int *trustees, const char *word, 
 	}
 	if (strcmp(word, "trustee-page") == 0)
 		return h->has_phone_trustees = copy(h->trustee_page, sizeof(h->trustee_page), text);
+	if (strcmp(word, "hosted") == 0)
+		return h->is_hosted = number_decode(&h->begun_min, text, strlen(text), UINT32_MAX) == ST_OK;
+	if (strcmp(word, "place") == 0)
+		return copy(h->place, sizeof(h->place), text);
+	if (strcmp(word, "chair") == 0)
+		return copy(h->chair, sizeof(h->chair), text);
 	if (strcmp(word, "papers") == 0)
 		return copy(h->papers, sizeof(h->papers), text);
 	if (strcmp(word, "title") == 0)
@@ -304,7 +317,8 @@ static bool is_sound(const struct here *h)
 		const struct here_question *q = &h->question[i];
 
 		if (q->names < 2 || q->seats == 0 || q->seats > q->names || q->round > h->round ||
-		    (q->is_motion && q->names != 2) || (q->is_ranked && q->seats == q->names))
+		    (q->is_motion && q->names != 2) || (q->is_ranked && q->seats == q->names) ||
+		    q->amends > h->questions)
 			return false;
 	}
 	return h->table <= h->members && (!h->is_open || h->round > 0);
@@ -315,7 +329,9 @@ void here_forget(struct here *h)
 	h->laptops = h->gateway_port = 0;
 	h->members = h->reserves = h->table = h->decimals = h->questions = h->events = h->round = 0;
 	h->is_open = h->is_single = h->has_cards = h->has_attendance = h->has_phone_trustees = false;
-	h->title[0] = h->papers[0] = h->origin[0] = '\0';
+	h->is_hosted = false;
+	h->begun_min = h->ended_min = 0;
+	h->title[0] = h->place[0] = h->chair[0] = h->papers[0] = h->origin[0] = '\0';
 	memset(h->trustee, 0, sizeof(h->trustee));
 	memset(h->sealed, 0, sizeof(h->sealed));
 	memset(h->since, 0, sizeof(h->since));
@@ -395,28 +411,34 @@ static bool read_file(struct here *h, const char *name, bool (*read)(struct here
 	return is_read;
 }
 
-/* Also completes the deletion of a meeting that is marked OVER.  An unreadable one is reported,
- * and left unchanged. */
-static bool is_going_on(struct here *h)
+enum status here_load(struct here *h)
 {
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *text = NULL;
 	size_t len;
 	bool is_over;
+	enum status st;
 
-	if (read_file(h, KEPT, here_read) || read_file(h, NOTE, read_note))
-		return true;
-	if (file_join(path, sizeof(path), h->evening, KEPT) != ST_OK ||
-	    file_read(path, &text, &len, KEPT_MAX) != ST_OK)
-		return false;
+	if (read_file(h, HERE_STATE, here_read) || read_file(h, NOTE, read_note))
+		return ST_OK;
+	if ((st = file_join(path, sizeof(path), h->evening, HERE_STATE)) != ST_OK ||
+	    (st = file_read(path, &text, &len, KEPT_MAX)) != ST_OK)
+		return st;
 	is_over = strcmp((char *)text, OVER) == 0;
 	free(text);
 	if (is_over)
 		here_end(h);
-	else
+	return is_over ? ST_NOT_FOUND : ST_FORMAT;
+}
+
+static bool is_going_on(struct here *h)
+{
+	const enum status st = here_load(h);
+
+	if (st == ST_FORMAT)
 		chair_say(TALK_WAIT, "An unfinished meeting cannot be read, and was left unchanged: %s",
 		          h->evening);
-	return false;
+	return st == ST_OK;
 }
 
 bool here_find(struct here *h, const char *home)
@@ -497,7 +519,7 @@ void here_end(const struct here *h)
 
 	if (h->papers[0] != '\0')   /* before the state that names this folder is gone */
 		drop(h->papers, papers, 1);
-	if (file_join(path, sizeof(path), h->evening, KEPT) != ST_OK ||
+	if (file_join(path, sizeof(path), h->evening, HERE_STATE) != ST_OK ||
 	    file_write(path, OVER, strlen(OVER), FILE_REPLACE, FILE_PRIVATE) != ST_OK)
 		return;
 	for (unsigned int round = 1; round <= (h->is_single ? 1 : HERE_ROUNDS); round++) {

@@ -6,6 +6,9 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
+/* The state's file in the meeting's folder. */
+#define HERE_STATE "evening"
+
 /* Like strsep with one separator: terminates and returns the next field, and advances *at.  NULL
  * after the last field. */
 char *here_piece(char **at, char mark);
@@ -23,6 +26,9 @@ bool here_read_numbers(unsigned int *out, const unsigned int *most, unsigned int
 void here_forget(struct here *h);
 /* Parses what here_write wrote, and modifies the text.  False: it is malformed or inconsistent. */
 MUST_USE bool here_read(struct here *h, char *text);
+/* Loads the meeting in h->evening.  ST_NOT_FOUND: there is none, or it has ended, in which case an
+ * interrupted deletion is completed.  ST_FORMAT: it is unreadable, and was left unchanged. */
+MUST_USE enum status here_load(struct here *h);
 /* Loads the newest unfinished meeting in `home`.  False: there is none. */
 bool here_find(struct here *h, const char *home);
 /* The folders of a round; with 0, of the meeting itself. */

@@ -8,6 +8,7 @@
 #include "common/desk/answer.h"
 #include "tally-server/host/meeting/agenda.h"
 #include "tally-server/host/meeting/agenda_file.h"
+#include "tally-server/host/meeting/amendments.h"
 #include "tally-server/host/meeting/keywords.h"
 #include "tally-server/host/meeting/members.h"
 #include "tally-server/host/meeting/rules.h"
@@ -122,7 +123,7 @@ static enum status ask_seats(struct here_question *q)
 	}
 	q->seats = line[0] == '\0' ? 1 : (unsigned int)seats;
 	here_detect_motion(q);
-	q->needed = q->seats > 1 || here_counts_choices(q) ? NEEDED_MOST : NEEDED_HALF;
+	q->needed = here_counts_choices(q) ? NEEDED_MOST : here_usual_majority(q->seats);
 	return ST_OK;
 }
 
@@ -371,6 +372,23 @@ enum status here_load_agenda(struct here *h, const char *typed, struct fault *fa
 	(void)snprintf(path, sizeof(path), "%s", typed);
 	answer_file(path, h->from);
 	return here_read_agenda(h, path, fault);
+}
+
+enum status here_ask_amendment(struct here *h, const char *number, struct fault *fault)
+{
+	const struct here_question *motion = here_find_question(h, number);
+	char wording[HERE_TEXT];
+	enum status st;
+
+	if (motion == NULL)
+		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
+	if (motion == NULL || !here_may_amend(motion))
+		return ST_OK;
+	talk_say(TALK_LIST, "%s", motion->text);
+	if (here_ask_name(wording, sizeof(wording), false,
+	                  WORDS("Type the whole motion as it would read after the amendment")) != ST_OK)
+		return talk_interrupted(fault);
+	return (st = here_add_amendment(h, motion, wording, fault)) == ST_AGAIN ? ST_OK : st;
 }
 
 enum status here_alter(struct here *h, enum here_change how, const char *number,

@@ -22,6 +22,7 @@ static const char *const HELP[COMMAND_KINDS] = {
 	[COMMAND_NEW] = WORDS("[new]: add a question"),
 	[COMMAND_AGENDA] = WORDS("[agenda] FILE: add the questions in a text file"),
 	[COMMAND_CHANGE] = WORDS("[change] 4: edit question 4"),
+	[COMMAND_AMEND] = WORDS("[amend] 4: add an amendment to motion 4"),
 	[COMMAND_DROP] = WORDS("[drop] 4: take question 4 off the agenda"),
 	[COMMAND_ACCEPTED] = WORDS("[accepted] 4: those elected in question 4 accept"),
 	[COMMAND_DECLINED] = WORDS("[declined] 4: somebody elected in question 4 declines"),

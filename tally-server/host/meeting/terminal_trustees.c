@@ -23,11 +23,12 @@ enum { TRIES = 3 };
 static enum status ask_trustee(struct here *h, unsigned int i, const char *question)
 {
 	char name[HERE_NAME];
+	const char *const names[] = { h->trustee[0], h->trustee[1], h->trustee[2], name };
 	enum status st;
 
-	while ((st = here_ask_name(name, sizeof(name), false, question)) == ST_OK &&
-	       here_is_trustee(h, name))
-		talk_say(TALK_WAIT, "You have named %s already.", name);
+	do
+		st = here_ask_name(name, sizeof(name), false, question);
+	while (st == ST_OK && !here_may_name_trustee(names, HERE_TRUSTEES));
 	if (st == ST_OK)
 		memcpy(h->trustee[i], name, sizeof(name));
 	return st;

@@ -4,6 +4,7 @@
  */
 #include "tally-server/host/meeting/trustees.h"
 
+#include "common/office/key_holders.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/wire/keyfile.h"
@@ -15,8 +16,36 @@
 
 #define PURPOSE "key-of-the-evening"
 
+bool here_has_server_key(const struct here *h)
+{
+	return h->is_hosted && !h->has_phone_trustees;
+}
+
+const char *here_trust_sentence(const struct here *h, unsigned int index)
+{
+	const char *const sentences[] = {
+		h->has_phone_trustees ?
+		talk_word("Three trustees keep the keys on their own phones, and two of them are needed to "
+		          "count. Their page comes from the server, so its operator could change the page "
+		          "to get the keys.") :
+		talk_word("The server holds the key to our votes, so its operator could read how each of "
+		          "us voted."),
+		talk_word("The operator also supplies the page on which we vote, and could use it to read "
+		          "or change votes. The operator and the chair could vote with unused cards. We "
+		          "must trust them."),
+		talk_word("Once a vote is counted, nobody can change the result unnoticed, and anybody can "
+		          "check the count. This would not be safe enough for a public election."),
+		talk_word("Keep your card or link to yourself: anybody who has it can vote with it for the "
+		          "whole meeting."),
+	};
+
+	return index < sizeof(sentences) / sizeof(sentences[0]) ? sentences[index] : NULL;
+}
+
 void here_show_warning(const struct here *h)
 {
+	if (h->is_hosted)
+		return;
 	chair_say(TALK_PLAIN, "This meeting votes with one computer. Please read this aloud:");
 	chair_gap();
 	chair_say(TALK_LIST, "\"Whoever set up this computer could see or change our votes, and could "
@@ -52,6 +81,19 @@ bool here_is_trustee(const struct here *h, const char *name)
 	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
 		if (h->trustee[i][0] != '\0' && fold_is_same(h->trustee[i], name))
 			return true;
+	return false;
+}
+
+bool here_may_name_trustee(const char *const names[], unsigned int index)
+{
+	for (unsigned int i = 0; i < index; i++)
+		if (fold_is_same(names[i], names[index])) {
+			chair_say(TALK_WAIT, "You have named %s already.", names[index]);
+			return false;
+		}
+	if (strncmp(names[index], KEY_HOLDERS_PREFIX, strlen(KEY_HOLDERS_PREFIX)) != 0)
+		return true;
+	chair_say(TALK_WAIT, "A person's name cannot begin with \"%s\".", KEY_HOLDERS_PREFIX);
 	return false;
 }
 

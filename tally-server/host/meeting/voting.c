@@ -5,6 +5,7 @@
 
 #include "common/text/bidi.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/amendments.h"
 #include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/members.h"
 #include "tally-server/host/meeting/phone_trustees.h"
@@ -36,7 +37,8 @@ bool here_select(struct here *h, const struct here_selection *s, bool is_by_hand
 		struct here_question *q = &h->question[i];
 
 		q->is_chosen = s->question[i];
-		if (q->is_chosen && q->state == HERE_READY && !here_fits_office(h, q))
+		if (q->is_chosen && q->state == HERE_READY &&
+		    (!here_fits_office(h, q) || !here_has_final_wording(h, q)))
 			return false;
 		if (q->is_chosen && q->state != HERE_READY && !(is_by_hand && here_may_correct(h, q))) {
 			chair_say(TALK_PLAIN, "No question with the number \"%s\" is waiting for a vote.",
@@ -103,11 +105,15 @@ enum status here_begin_vote(struct here *h, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	h->is_committed = true;
-	chair_say(TALK_PLAIN, "Preparing the vote. This takes a few seconds.");
+	chair_wait(talk_word("Preparing the vote. This takes a few seconds."));
 	if ((st = here_open(h, fault)) != ST_AGAIN || !h->has_phone_trustees)
 		return st;
-	chair_say(TALK_WAIT, "The vote did not begin, because it needs the phones of all three "
-	          "trustees. To try again, type vote. If a phone is lost, type three.");
+	if (h->is_hosted)
+		chair_say(TALK_WAIT, "The vote did not begin, because it needs the phones of all three "
+		          "trustees. Open it again, or change who holds the key.");
+	else
+		chair_say(TALK_WAIT, "The vote did not begin, because it needs the phones of all three "
+		          "trustees. To try again, type vote. If a phone is lost, type three.");
 	return (st = here_serve_placeholder(h, fault)) == ST_OK ? ST_AGAIN : st;
 }
 
@@ -201,8 +207,11 @@ enum status here_may_close(const struct here *h, struct fault *fault)
 	char turnout[HERE_TEXT];
 
 	if (count < HERE_VOTES_MIN) {
-		chair_say(TALK_WAIT, "With fewer than %d votes there is no result, because it would show "
-		          "how people voted. Wait for more members, or cancel the vote with stop.",
+		chair_say(TALK_WAIT, h->is_hosted ?
+		          WORDS("With fewer than %d votes there is no result, because it would show how "
+		                "people voted. Wait for more members, or stop without counting.") :
+		          WORDS("With fewer than %d votes there is no result, because it would show how "
+		                "people voted. Wait for more members, or cancel the vote with stop."),
 		          HERE_VOTES_MIN);
 		return ST_AGAIN;
 	}
@@ -245,10 +254,15 @@ enum here_stage here_stage(const struct here *h)
 
 /* Once the list of ballots is final, the chain cannot cancel the vote.  With trustees on phones the
  * chair may still have to give it up. */
+bool here_may_cancel(const struct here *h, enum here_stage stage)
+{
+	return stage == STAGE_ENDED ? h->has_phone_trustees : stage != STAGE_COUNTED;
+}
+
 enum status here_ask_count(enum here_wish *wish, const struct here *h, enum here_stage stage,
                            struct fault *fault)
 {
-	const bool may_cancel = stage == STAGE_CLOSED || h->has_phone_trustees;
+	const bool may_cancel = here_may_cancel(h, stage);
 	const struct chair_choices choices = { .allowed = may_cancel ? CHAIR_YES_OR_NO :
 	                                                               1 << CHAIR_YES };
 	unsigned int answer;
@@ -268,6 +282,6 @@ enum status here_end_vote(struct here *h, enum here_wish wish, const bool by[sta
 			chair_say(TALK_OK, "The vote was cancelled. Its questions are back on the agenda.");
 		return st;
 	}
-	chair_say(TALK_PLAIN, "The votes are being counted and checked.");
+	chair_wait(talk_word("The votes are being counted and checked."));
 	return (st = here_count(h, by, fault)) == ST_OK ? here_tell(h, fault) : st;
 }

@@ -43,6 +43,7 @@ MUST_USE enum status here_may_close(const struct here *h, struct fault *fault);
 /* True if nobody has voted and enough keys are unlocked on this computer; `by` then names them. */
 bool here_may_cancel_alone(bool by[static HERE_TRUSTEES], const struct here *h);
 enum here_stage here_stage(const struct here *h);
+bool here_may_cancel(const struct here *h, enum here_stage stage);
 /* For a vote that was interrupted between its close and its count. */
 MUST_USE enum status here_ask_count(enum here_wish *wish, const struct here *h,
                                     enum here_stage stage, struct fault *fault);

@@ -1,0 +1,245 @@
+/** The dialogs that add and change questions. */
+import { useState } from "preact/hooks";
+import { ChangeDialog, Dialog } from "../dialog.tsx";
+import { Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
+import { mistake } from "../refusal.ts";
+import { Inset, Note } from "../ui.tsx";
+import { say } from "../words.ts";
+import { give, tidy } from "./orders.ts";
+import type { DialogOf } from "./orders.ts";
+import type { Item, Question } from "./types.ts";
+
+type Kind = "motion" | "people" | "things";
+
+interface Typed extends Omit<Item, "names" | "seats" | "has_things" | "is_motion" | "rule"> {
+  readonly kind: Kind;
+  readonly names: string;
+  readonly seats: number | null;
+}
+
+interface Fields {
+  readonly typed: Typed;
+  readonly edit: (changes: Partial<Typed>) => void;
+}
+
+const EMPTY: Typed = {
+  kind: "motion",
+  text: "",
+  description: "",
+  names: "",
+  seats: 1,
+  needed: "half",
+  of: "votes",
+  quorum: 0,
+  tie: "run-off",
+  count: "heads",
+  is_ranked: false,
+};
+
+const typedOf = (q: Item): Typed => ({
+  ...q,
+  kind: q.names.length === 0 ? "motion" : q.has_things ? "things" : "people",
+  names: q.names.join("\n"),
+});
+
+/** Leaves out the settings whose fields are hidden. */
+function itemOf(t: Typed): object {
+  const names = t.kind === "motion" ? [] : t.names.split("\n").map(tidy).filter(Boolean);
+  const isRanked = t.kind !== "motion" && t.is_ranked;
+  if (tidy(t.text) === "") throw mistake("/text", say("Type the question."));
+  if (t.kind !== "motion" && names.length === 0)
+    throw mistake("/names", say("Type one name on each line."));
+  if (t.kind !== "motion" && !t.seats) throw mistake("/seats", say("At least one must win."));
+  const rules = {
+    needed: t.needed,
+    of: t.needed === "most" ? "votes" : t.of,
+    quorum: t.quorum,
+    tie: t.tie,
+    count: t.count,
+  };
+  return {
+    text: tidy(t.text),
+    description: tidy(t.description),
+    names,
+    seats: t.kind === "motion" ? 1 : t.seats,
+    has_things: t.kind === "things",
+    is_ranked: isRanked,
+    ...(isRanked ? {} : rules),
+  };
+}
+
+function Candidates({ typed: t, edit }: Fields) {
+  const setSeats = (seats: number | null): void => {
+    const isUsual = t.needed === "most" || t.needed === "half";
+    edit({ seats, ...(isUsual && seats ? { needed: seats > 1 ? "most" : "half" } : {}) });
+  };
+  return (
+    <>
+      <Text
+        at="/names"
+        label={t.kind === "people" ? say("Candidates") : say("Options")}
+        hint={say("One on each line")}
+        rows={5}
+        value={t.names}
+        set={(names) => edit({ names })}
+      />
+      <div class="ticks">
+        <Numeric at="/seats" look="inline" label={say("How many win?")} max={24} value={t.seats}
+          set={setSeats} />
+        <Tick at="/is_ranked" label={say("Members rank them in order of preference")}
+          isOn={t.is_ranked} set={(isOn) => edit({ is_ranked: isOn })} />
+      </div>
+    </>
+  );
+}
+
+function Majority({ typed: t, edit }: Fields) {
+  const majorities = [
+    ["half", say("More than half")],
+    ["two-thirds", say("Two thirds")],
+    ["three-quarters", say("Three quarters")],
+  ] as const;
+  const most = t.kind !== "motion" || t.needed === "most";
+  const bases = [
+    ["votes", say("The votes cast, without abstentions")],
+    ["ballots", say("All ballots, including abstentions")],
+    ["present", say("All who are present or represented")],
+    ["members", say("All members")],
+  ] as const;
+  const ties = [
+    ["run-off", say("A run-off")],
+    ["lot", say("Drawing lots")],
+  ] as const;
+  return (
+    <>
+      <Pick at="/needed" label={say("What is needed to win?")} value={t.needed}
+        choices={most ? [["most", say("Most votes")] as const, ...majorities] : majorities}
+        set={(needed) => edit({ needed })} />
+      {t.needed !== "most" && (
+        <Select at="/of" label={say("Calculated from")} value={t.of} choices={bases}
+          set={(of) => edit({ of })} />
+      )}
+      {t.kind !== "motion" && (
+        <Pick at="/tie" label={say("What decides a tie?")} value={t.tie} choices={ties}
+          set={(tie) => edit({ tie })} />
+      )}
+      <Numeric at="/quorum" look="inline" label={say("Quorum")} max={2000} value={t.quorum || null}
+        hint={say("How many must take part; may stay empty")}
+        set={(quorum) => edit({ quorum: quorum ?? 0 })} />
+    </>
+  );
+}
+
+function Shares({ typed: t, edit }: Fields) {
+  const counts = [
+    ["heads", say("One vote for each member")],
+    ["shares", say("By shares")],
+    ["both", say("Both ways, which must agree")],
+  ] as const;
+  return (
+    <Select at="/count" label={say("How are the votes counted?")} value={t.count} choices={counts}
+      set={(count) => edit({ count })} />
+  );
+}
+
+/** Adds a question, or changes `question`. `added` gets the new question's number. */
+export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: number) => void }) {
+  const { store, question } = p;
+  const [typed, setTyped] = useState(question ? typedOf(question) : EMPTY);
+  const fields = { typed, edit: (changes: Partial<Typed>) => setTyped({ ...typed, ...changes }) };
+  const isRanked = typed.kind !== "motion" && typed.is_ranked;
+  const kinds = [
+    ["motion", say("Yes or no")],
+    ["people", say("Elect people")],
+    ["things", say("Choose among options")],
+  ] as const;
+  const setKind = (kind: Kind): void =>
+    fields.edit({ kind, seats: 1, needed: typed.needed === "most" ? "half" : typed.needed });
+  const send = async (revision: number): Promise<void> => {
+    const item = itemOf(typed);
+    if (question) return give(store, { order: "change", question: question.number, item }, revision);
+    await give(store, { order: "add", item });
+    p.added?.(store.election.meeting.agenda.length);
+  };
+  return (
+    <ChangeDialog {...p} look="roomy" send={send}
+      title={question ? say("Edit the question") : say("Add a motion or an election")}
+      action={question ? say("Save") : say("Add to the agenda")}>
+      {question?.amends ? (
+        <p>{question.text}</p>
+      ) : (
+        <>
+          <Text at="/text" look="big" label={say("What is the question?")} value={typed.text}
+            set={(text) => fields.edit({ text })} />
+          <Pick at="/kind" look="bare" label={say("Kind of question")} value={typed.kind}
+            choices={kinds} set={setKind} />
+        </>
+      )}
+      {typed.kind !== "motion" && <Candidates {...fields} />}
+      {isRanked ? (
+        <Note>{say("Whoever is last drops out, and those votes go to the next choice.")}</Note>
+      ) : (
+        <Majority {...fields} />
+      )}
+      {!isRanked && store.election.meeting.has_shares && <Shares {...fields} />}
+      {!question?.amends && (
+        <Text at="/description" label={say("Explanation on the ballot")} hint={say("Optional")}
+          value={typed.description} set={(description) => fields.edit({ description })} />
+      )}
+    </ChangeDialog>
+  );
+}
+
+export function PasteDialog(p: DialogOf) {
+  const [text, setText] = useState("");
+  const example = [
+    say("Who shall be treasurer?"),
+    "- Nora Bell",
+    "- Ivan Costa",
+    "",
+    say("Shall the fee rise to 50 euros?"),
+    "needed: two thirds",
+  ];
+  return (
+    <Dialog {...p} look="roomy" title={say("Paste an agenda")} action={say("Add to the agenda")}
+      submit={() => give(p.store, { order: "agenda", text: text.normalize("NFC") })}>
+      <Text at="/text" label={say("Questions")} rows={12} placeholder={example.join("\n")}
+        value={text} set={setText} />
+      <Note>
+        {say(
+          "Put each question on a line of its own, and its candidates below it, each after a " +
+            "hyphen. A question without names gets yes or no. You can set the rules afterwards.",
+        )}
+      </Note>
+    </Dialog>
+  );
+}
+
+export function AmendDialog(p: DialogOf & { motion: Question; added: (n: number) => void }) {
+  const [text, setText] = useState(p.motion.text);
+  const send = async (revision: number): Promise<void> => {
+    await give(p.store, { order: "amend", question: p.motion.number, text: tidy(text) }, revision);
+    p.added(p.store.election.meeting.agenda.length);
+  };
+  return (
+    <ChangeDialog {...p} look="roomy" title={say("Propose an amendment")} send={send}
+      action={say("Add the amendment")}>
+      <Inset icon="info">{say("The motion now reads: %s", p.motion.text)}</Inset>
+      <Text at="/text" label={say("How would the whole motion read?")} rows={3} value={text}
+        set={setText} />
+      <Note>
+        {say(
+          "Members vote on the amendment first. If it is carried, the motion gets this wording. " +
+            "The minutes keep both.",
+        )}
+      </Note>
+    </ChangeDialog>
+  );
+}
+
+export const DropDialog = (p: DialogOf & { question: Question }) => (
+  <ChangeDialog {...p} isDangerous title={say("Take this off the agenda?")} action={say("Remove")}
+    send={(revision) => give(p.store, { order: "drop", question: p.question.number }, revision)}>
+    <p>{p.question.text}</p>
+  </ChangeDialog>
+);

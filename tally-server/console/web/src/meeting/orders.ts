@@ -1,0 +1,73 @@
+/** Gives the chair's orders, and knows in which order the agenda is shown and voted on. */
+import type { ComponentChildren } from "preact";
+import { hasStatus } from "../refusal.ts";
+import type { Store } from "../store.ts";
+import { count, listOf, say } from "../words.ts";
+import type { Item, Meeting, MeetingElection, Order, Question } from "./types.ts";
+
+export type MeetingStore = Store<MeetingElection>;
+
+export interface DialogOf {
+  readonly store: MeetingStore;
+  readonly close: () => void;
+}
+
+/** Shows a dialog, which is rendered anew whenever the meeting changes. */
+export type ShowDialog = (make: (p: DialogOf) => ComponentChildren) => void;
+
+/** These mean the same whatever somebody else has changed, so a door clerk does not delay them. */
+const REPEATABLE = ["present", "absent", "proxy", "close", "stop", "answer", "help"];
+
+export async function give(store: MeetingStore, order: Order, revision?: number): Promise<void> {
+  await store.order(order, revision).catch((error: unknown) => {
+    if (!hasStatus(error, 412) || !REPEATABLE.includes(order.order)) throw error;
+    return store.order(order);
+  });
+}
+
+/** Text as the server takes it: one line, in Unicode's composed form. */
+export const tidy = (text: string): string => text.normalize("NFC").replace(/\s+/g, " ").trim();
+
+export const parentOf = (q: Question): number => q.follows || q.amends;
+
+/** Run-offs and amendments follow the question that they belong to. */
+export function listed({ agenda }: Meeting): Question[] {
+  const kept = agenda.filter((q) => q.state !== "dropped");
+  const place = (q: Question): number => parentOf(q) || q.number;
+  const depth = (q: Question): number => (parentOf(q) ? q.number : 0);
+  return kept.sort((a, b) => place(a) - place(b) || depth(a) - depth(b));
+}
+
+export const amendmentOf = ({ agenda }: Meeting, motion: Question): Question | undefined =>
+  agenda.find((q) => q.amends === motion.number && (q.state === "waiting" || q.state === "open"));
+
+/** What belongs to `after` comes first, and an amendment comes before its motion. */
+export function nextQuestion(meeting: Meeting, after?: Question): Question | undefined {
+  const waiting = listed(meeting).filter((q) => q.state === "waiting");
+  const family = after && (parentOf(after) || after.number);
+  const next = waiting.find((q) => (parentOf(q) || q.number) === family) ?? waiting[0];
+  return next && (amendmentOf(meeting, next) ?? next);
+}
+
+export const optionsOf = (q: Item): readonly string[] =>
+  q.is_motion ? [say("Yes"), say("No")] : q.names;
+
+export const awaitsAcceptance = (q: Question): boolean =>
+  q.result?.seats.includes("elected") === true;
+
+/** The names and the rule, in one line. */
+export function termsOf(q: Item): string {
+  const seats = q.has_things
+    ? say("%u to be chosen", q.seats)
+    : count("%u seat", "%u seats", q.seats);
+  return [
+    q.is_motion ? say("Yes or no") : listOf(q.names),
+    !q.is_motion && seats,
+    q.rule,
+    q.quorum > 0 && say("Quorum: %u", q.quorum),
+    q.count !== "heads" && say("Shares count"),
+    q.tie === "lot" && !q.is_motion && !q.is_ranked && say("A tie is decided by lot"),
+  ]
+    .filter(Boolean)
+    .join(" · ");
+}

@@ -1,0 +1,118 @@
+/** The scenes that belong to no question: the preparations, and waiting for the server. */
+import { OrganisersDialog } from "../organisers.tsx";
+import { Button, Note } from "../ui.tsx";
+import { count, listOf, say } from "../words.ts";
+import { AgendaEditor } from "./agenda.tsx";
+import { AttendanceDialog, attendanceOf } from "./attendance.tsx";
+import { TrusteesDialog } from "./dialogs.tsx";
+import { nextQuestion } from "./orders.ts";
+import type { Action, Desk, Scene } from "./scene.ts";
+import { finishAction } from "./scenes.tsx";
+
+function Cards({ store, meeting }: Desk) {
+  const mails = (state: string): number => meeting.members.filter((m) => m.mail === state).length;
+  const { origin } = store.election;
+  return (
+    <>
+      {mails("none") < meeting.members.length && (
+        <p>
+          {say("Links emailed: %u. Still to send: %u. Refused: %u. Without an address: %u.",
+            mails("sent"), mails("waiting"), mails("refused"), mails("none"))}
+        </p>
+      )}
+      <div class="ticks">
+        <Button look="word" icon="printer" id="cards" act={() => store.download("cards.pdf")}>
+          {say("Cards to print")}
+        </Button>
+        <Button look="word" icon="printer" act={() => store.download("sign-in.pdf")}>{say("Sign-in sheet")}</Button>
+      </div>
+      <Note>
+        {say("For members without a phone, open this address on a tablet. It forgets each card after the vote:")}{" "}
+        <a href={`${origin}/#shared`} target="_blank" rel="noreferrer">{origin}/#shared</a>
+      </Note>
+    </>
+  );
+}
+
+function Preparations(desk: Desk) {
+  const { store, meeting, show } = desk;
+  const { present, proxies, voters } = attendanceOf(meeting);
+  return (
+    <ol class="checklist">
+      <li>
+        <h2>{say("Hand out the cards")}</h2>
+        <Cards {...desk} />
+      </li>
+      <li>
+        <h2>{say("Take attendance")}</h2>
+        <p>
+          {say("%u present + %u by proxy = %u can vote", present, proxies, voters)}.{" "}
+          {say("Everybody counts as here until you mark them as away.")}
+        </p>
+        <div class="ticks">
+          <Button look="word" icon="people" act={() => show((p) => <AttendanceDialog {...p} />)}>
+            {say("Attendance and proxies")}
+          </Button>
+          <Button look="word" act={() => show((p) => <OrganisersDialog {...p} />)}>{say("Let somebody help you")}</Button>
+        </div>
+      </li>
+      <li>
+        <h2>{say("Read this aloud")}</h2>
+        <blockquote class="inset" lang={store.election.draft.language}>{meeting.trust.join(" ")}</blockquote>
+        {meeting.trustees.length > 0 && <p>{say("The trustees are %s.", listOf(meeting.trustees))}</p>}
+        <Button look="word" id="trustees" act={() => show((p) => <TrusteesDialog {...p} />)}>
+          {say("Change who holds the key")}
+        </Button>
+      </li>
+    </ol>
+  );
+}
+
+function onward(desk: Desk): Action {
+  const { store, meeting, show, select } = desk;
+  const next = meeting.agenda.find((q) => q.state === "open") ?? nextQuestion(meeting);
+  if (meeting.holder === "phones" && meeting.trustees.length === 0)
+    return [say("Set up the trustees' phones"), () => show((p) => <TrusteesDialog {...p} />)];
+  if (store.election.phase === "ready") return [say("Begin the meeting"), () => desk.order({ order: "begin" })];
+  if (next === undefined) return finishAction(desk);
+  return [meeting.vote ? say("Back to the open vote") : say("Next question"), () => select(next.number)];
+}
+
+export function preparationScene(desk: Desk): Scene {
+  const hasBegun = desk.store.election.phase === "open";
+  const main = onward(desk);
+  return {
+    key: `preparation ${main[0]}`,
+    sign: ["blue", "people", hasBegun ? say("In session") : say("Not begun yet")],
+    line: count("%u member", "%u members", desk.meeting.members.length),
+    title: hasBegun ? say("Cards, tablet and key") : say("Before you begin"),
+    body: <Preparations {...desk} />,
+    main,
+  };
+}
+
+export const agendaScene = (desk: Desk): Scene => ({
+  key: "agenda",
+  sign: ["", "pen", say("Agenda")],
+  title: say("Change the agenda"),
+  body: <AgendaEditor store={desk.store} show={desk.show} />,
+  main: desk.store.election.phase === "open" ? onward(desk) : [say("Back to the beginning"), () => desk.select(0)],
+});
+
+/** `order` is what the server is carrying out. */
+export function busyScene({ meeting, order: give }: Desk, order: string): Scene {
+  const titles: Record<string, string> = {
+    start: say("Making the cards…"),
+    open: say("Opening the vote…"),
+    close: say("Counting…"),
+    finish: say("Writing the minutes…"),
+  };
+  const awaitsPhones = meeting.holder === "phones" && order !== "finish" && order !== "start";
+  return {
+    key: "busy",
+    sign: ["blue", "clock", say("Please wait")],
+    title: titles[order] ?? say("One moment…"),
+    body: <div role="status" class="tight">{meeting.messages.slice(-3).map((m, i) => <p key={i}>{m.text}</p>)}</div>,
+    others: [awaitsPhones && [say("A trustee's phone does not go on"), () => give({ order: "help" })]],
+  };
+}

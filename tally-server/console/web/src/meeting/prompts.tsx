@@ -1,0 +1,91 @@
+/** The scenes in which the meeting waits for a decision of the chair. */
+import { Button, Inset, Note } from "../ui.tsx";
+import { listOf, say } from "../words.ts";
+import { termsOf } from "./orders.ts";
+import { Qr } from "./qr.tsx";
+import { Room } from "./result.tsx";
+import type { Action, Desk, Scene } from "./scene.ts";
+import type { Answer, Prompt } from "./types.ts";
+
+type Parts = Pick<Scene, "title" | "body" | "cue" | "others" | "main">;
+
+function partsOf({ meeting, order }: Desk, prompt: Prompt): Parts {
+  const reply = (how: object) => () => order({ order: "answer", prompt: prompt.id, ...how });
+  const action = (answer: Answer, label: string): Action => [label, reply({ answer })];
+  const offer = (answer: Answer, label: string) => prompt.answers.includes(answer) && action(answer, label);
+  const names = (label: (name: string) => string) => (
+    <div class="line wrap">
+      {prompt.names.map((name, i) => name !== null && (
+        <Button key={i} id={`name-${i}`} act={reply({ name: i })}>{label(name)}</Button>
+      ))}
+    </div>
+  );
+  const room = <Room lines={meeting.room ?? []} />;
+  const { item, subject = "", qr = [] } = prompt;
+  switch (prompt.topic) {
+    case "run-off":
+      return {
+        title: say("A run-off is needed"),
+        body: <>{room}{item && <Inset icon="info">{say("Run-off: %s", termsOf(item))}</Inset>}</>,
+        cue: say("This vote has not decided everything. We will now choose between %s.", listOf(item?.names ?? [])),
+        others: [offer("lot", say("Draw lots instead")), offer("no", say("Hold no run-off"))],
+        main: action("yes", say("Put the run-off on the agenda")),
+      };
+    case "drawn":
+      return {
+        title: say("A tie: draw lots"),
+        body: <>{room}<p>{say("Draw lots in front of the members. Who was drawn?")}</p>{names((name) => name)}</>,
+      };
+    case "successor": {
+      const hasNext = prompt.answers.includes("yes");
+      const again = action("vote", say("Hold another vote"));
+      return {
+        title: say("How shall the seat be filled?"),
+        body: <p>{hasNext ? say("Next by votes: %s. Follow what your statutes say.", subject)
+          : say("The votes do not single out a successor.")}</p>,
+        others: [hasNext && again, offer("no", say("Leave the seat empty"))],
+        main: hasNext ? action("yes", say("Give the seat to %s", subject)) : again,
+      };
+    }
+    case "without-device":
+      return {
+        title: say("Some ballots may still be on their way"),
+        others: [offer("yes", say("Count without them: they are lost"))],
+        main: action("no", say("Keep waiting")),
+      };
+    case "scanned":
+      return {
+        title: say("%s: scan this code with your phone", prompt.names[0] ?? ""),
+        body: <div class="shown-card tight"><Qr rows={qr} label={say("QR code for the trustee")} />
+          <Note>{say("Keep it off the projector: it is for this trustee only.")}</Note></div>,
+        others: [offer("no", say("Stop"))],
+        main: action("yes", say("It is scanned")),
+      };
+    case "keep-waiting":
+      return {
+        title: say("Waiting for the trustees' phones"),
+        body: <><p>{meeting.messages.at(-1)?.text}</p>{names((name) => say("Show the code of %s", name))}</>,
+        others: [offer("no", say("Stop waiting"))],
+        main: action("yes", say("Keep waiting")),
+      };
+    case "missing-trustee":
+      return {
+        title: say("Is one of the trustees missing?"),
+        body: names((name) => say("Count without %s", name)),
+        main: action("no", say("Nobody is missing")),
+      };
+    case "abandon":
+      return {
+        title: say("Give up this vote without the trustees?"),
+        body: <p>{say("It will not be counted, and the minutes will say so.")}</p>,
+        others: [offer("yes", say("Give up this vote"))],
+        main: action("no", say("Keep the vote")),
+      };
+  }
+}
+
+export const promptScene = (desk: Desk, prompt: Prompt): Scene => ({
+  key: `prompt ${prompt.id}`,
+  sign: ["wait", "info", say("Your decision")],
+  ...partsOf(desk, prompt),
+});

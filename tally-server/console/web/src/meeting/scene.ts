@@ -1,0 +1,32 @@
+/** What the stage shows at one moment. Its main button stays in the same place in every scene. */
+import type { ComponentChildren } from "preact";
+import type { Sign } from "../ui.tsx";
+import type { MeetingStore, ShowDialog } from "./orders.ts";
+import type { Meeting, Order } from "./types.ts";
+
+export type Action = readonly [label: string, act: () => unknown];
+
+export interface Scene {
+  /** Identifies the scene. After it changes, the main button ignores taps for a moment. */
+  readonly key: string;
+  readonly sign: Sign;
+  readonly line?: string;
+  readonly title: string;
+  readonly body?: ComponentChildren;
+  /** What the chair could say to the room. */
+  readonly cue?: string | false;
+  readonly others?: readonly (Action | false)[];
+  readonly main?: Action | undefined;
+}
+
+export interface Desk {
+  readonly store: MeetingStore;
+  readonly meeting: Meeting;
+  readonly show: ShowDialog;
+  /** Gives an order, and shows a refusal on the stage. `confirm` handles a request to confirm. */
+  readonly order: (order: Order, confirm?: (why: string) => void) => void;
+  readonly select: (question: number) => void;
+  /** The members who may not vote on the question that is shown. */
+  readonly without: readonly number[];
+  readonly exclude: (members: number[]) => void;
+}

@@ -1,0 +1,19 @@
+/*
+ * web_api.h: the API's requests about a meeting (docs/spec/openapi.yaml), in the process
+ * `kalpis-host api`.  The requests about its member list are those of an online election.
+ */
+#ifndef KALPIS_HOST_MEETING_WEB_API_H
+#define KALPIS_HOST_MEETING_WEB_API_H
+
+#include "common/http/envelope.h"
+#include "tally-server/host/dir.h"
+
+/* Answers a request as host/api/request.h describes it, including the facts. */
+void web_api_answer(struct envelope *response, const struct envelope *request,
+                    const struct dir *home);
+/* Adds the facts to the response to another handler's change. */
+void web_api_add_facts(struct envelope *response, const struct envelope *request,
+                       const struct dir *home);
+bool web_api_is_draft(const struct dir *home);
+
+#endif

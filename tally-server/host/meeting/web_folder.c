@@ -1,0 +1,116 @@
+/*
+ * web_folder.c: reads and writes the JSON files of a meeting on a server, and deletes its names.
+ */
+#include "tally-server/host/meeting/web_folder.h"
+
+#include "common/base/alloc.h"
+#include "common/base/clock.h"
+#include "tally-server/host/meeting/state.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { JSON_BYTES = 16 << 20, ENTRIES_MAX = 4 * HERE_ROUNDS };
+
+json_t *web_folder_read(const struct dir *home, const char *name)
+{
+	uint8_t *bytes = NULL;
+	size_t len;
+	json_t *value = dir_read(home, name, &bytes, &len, JSON_BYTES) != ST_OK ? NULL :
+	                json_loadb((const char *)bytes, len, 0, NULL);
+
+	free(bytes);
+	return value;
+}
+
+enum status web_folder_write(const struct dir *home, const char *name, const json_t *value,
+                             struct fault *fault)
+{
+	char *text = value == NULL ? NULL : json_dumps(value, JSON_COMPACT);
+	const enum status st = text == NULL ? fault_set(fault, ST_NO_MEMORY, "not enough memory") :
+	                       dir_write(home, fault, name, text, strlen(text), FILE_PRIVATE);
+
+	free(text);
+	return st;
+}
+
+const char *web_folder_text(const json_t *object, const char *key)
+{
+	const char *text = json_string_value(json_object_get(object, key));
+
+	return text == NULL ? "" : text;
+}
+
+void web_folder_speak(const json_t *draft)
+{
+	(void)setenv("LC_ALL", web_folder_text(draft, "language"), 1);
+	(void)setenv("TZ", web_folder_text(draft, "zone"), 1);
+	clock_find_zone();
+}
+
+struct here *web_folder_new(const struct dir *home)
+{
+	struct here *h = alloc_zero(1, sizeof(*h));
+
+	if (h == NULL)
+		return NULL;
+	memcpy(h->evening, home->path, sizeof(h->evening));
+	h->is_hosted = true;
+	here_locate(&h->dir, h, 0);
+	return h;
+}
+
+/* The stored path of the documents is replaced, because a backup may be restored elsewhere. */
+enum status web_folder_load(struct here *h, struct fault *fault)
+{
+	const enum status st = here_load(h);
+
+	here_locate(&h->dir, h, h->round);
+	memcpy(h->papers, dir_path(&h->dir.home, WEB_PAPERS).text, sizeof(h->papers));
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be read", h->evening);
+}
+
+void web_folder_fail(struct envelope *response, const struct fault *fault)
+{
+	(void)fprintf(stderr, "kalpis-host: %s\n", fault->what);
+	(void)envelope_refuse(response, 500, "failed", talk_word("The server could not do this."),
+	                      talk_word("Try again. If this lasts, tell the server's operator."), NULL);
+}
+
+static bool is_kept(const char *name)
+{
+	static const char *const KEPT[] = { WEB_FOLDER, "status", "results" };
+
+	for (size_t i = 0; i < sizeof(KEPT) / sizeof(KEPT[0]); i++)
+		if (strcmp(name, KEPT[i]) == 0)
+			return true;
+	return false;
+}
+
+/* The view is changed last, because it says that the deletion is complete. */
+enum status web_folder_delete(const struct dir *home, struct fault *fault)
+{
+	json_t *view = web_folder_read(home, WEB_VIEW), *draft = web_folder_read(home, WEB_DRAFT);
+	struct file_names names;
+	enum status st = dir_list(home, ".", &names, ENTRIES_MAX);
+
+	if (st != ST_OK)
+		st = fault_set(fault, st, "the folder %s cannot be read", home->path);
+	for (size_t i = 0; st == ST_OK && i < names.count; i++)
+		if (!is_kept(names.name[i]) && !dir_remove(home, names.name[i]))
+			dir_empty(home, names.name[i]);
+	if (st == ST_OK) {
+		file_names_free(&names);
+		(void)dir_remove(home, WEB_ADDRESSES);
+		(void)json_object_del(draft, "chair");
+		(void)json_object_set_new(json_object_get(view, "meeting"), "members", json_array());
+		(void)json_object_set_new(json_object_get(view, "meeting"), "messages", json_array());
+		(void)json_object_set_new(view, "is_deleted", json_true());
+		(void)json_object_del(view, "deletes");
+		if ((st = web_folder_write(home, WEB_DRAFT, draft, fault)) == ST_OK)
+			st = web_folder_write(home, WEB_VIEW, view, fault);
+	}
+	json_decref(view);
+	json_decref(draft);
+	return st;
+}

@@ -1,0 +1,22 @@
+/*
+ * web_item.h: a question as the API's AgendaItem (docs/spec/openapi.yaml).
+ */
+#ifndef KALPIS_HOST_MEETING_WEB_ITEM_H
+#define KALPIS_HOST_MEETING_WEB_ITEM_H
+
+#include "tally-server/host/meeting/meeting.h"
+
+#include <jansson.h>
+
+/*
+ * Replaces the text, names and rules of q, and keeps its place among the other questions.  The
+ * caller still has to validate it.  ST_FORMAT: the item does not fit the schema.  ST_AGAIN: the
+ * chair has been told what is wrong.
+ */
+MUST_USE enum status web_item_read(struct here_question *q, json_t *item);
+/* What web_item_read takes, and the rule in words. */
+json_t *web_item_describe(const struct here_question *q);
+/* The same with its state and result.  q is on the agenda. */
+json_t *web_item_report(const struct here *h, const struct here_question *q);
+
+#endif

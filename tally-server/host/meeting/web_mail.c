@@ -1,0 +1,179 @@
+/*
+ * web_mail.c: writes and sends a meeting's messages, within the server's shared rate limit.
+ */
+#include "tally-server/host/meeting/web_mail.h"
+
+#include "common/base/clock.h"
+#include "common/office/auto_record.h"
+#include "crypto/mem.h"
+#include "tally-server/host/meeting/cards.h"
+#include "tally-server/host/meeting/phones.h"
+#include "tally-server/host/meeting/trustees.h"
+#include "tally-server/host/meeting/web_folder.h"
+#include "tally-server/host/online/hosted.h"
+
+#include <string.h>
+
+enum { NONE = '-', WAITING = 'w', SENDING = 'b', SENT = 's', REFUSED = 'r' };
+enum { FAILURE_PAUSE_MS = 60000, LIMIT_PAUSE_MS = 5000, TEXT_BYTES = 8192 };
+
+const char *web_mail_state(char letter)
+{
+	return letter == WAITING || letter == SENDING ? "waiting" : letter == SENT ? "sent" :
+	       letter == REFUSED ? "refused" : "none";
+}
+
+static enum status save(const struct web_chair *c, struct fault *fault)
+{
+	return dir_put(&c->h->dir.home, fault, WEB_MAILED, "%s", c->mailed);
+}
+
+static const char *address_of(const struct web_mail *m, unsigned int card)
+{
+	const char *address = json_string_value(json_array_get(m->addresses, card));
+
+	return address == NULL ? "" : address;
+}
+
+void web_mail_start(struct web_mail *m, struct web_chair *c)
+{
+	*m = (struct web_mail){ .addresses = web_folder_read(&c->h->dir.home, WEB_ADDRESSES),
+	                        .card = HERE_MEMBERS };
+	(void)dir_get(&c->h->dir.home, c->mailed, sizeof(c->mailed), WEB_MAILED);
+	for (unsigned int i = 0; i < json_array_size(m->addresses) && i < HERE_MEMBERS; i++)
+		if (c->mailed[i] == '\0' || c->mailed[i] == SENDING)
+			c->mailed[i] = address_of(m, i)[0] == '\0' ? NONE : WAITING;
+}
+
+void web_mail_stop(struct web_mail *m)
+{
+	sender_stop(&m->sender);
+	json_decref(m->addresses);
+}
+
+enum status web_mail_again(struct web_chair *c, unsigned int card, struct fault *fault)
+{
+	if (c->mailed[card] == NONE || c->mailed[card] == '\0')
+		return ST_NOT_FOUND;
+	c->mailed[card] = WAITING;
+	return save(c, fault);
+}
+
+static enum status give(struct web_mail *m, const struct here *h, const char *to,
+                        const char *subject, const char *text, struct fault *fault)
+{
+	struct sender_settings settings = { .account = h->hosted->mail, .sendmail = "",
+	                                    .dir = &h->dir.home };
+	const struct mail_message message = { .kind = MAIL_NOTICE, .from = h->hosted->from, .to = to,
+	                                      .subject = subject, .text = text,
+	                                      .unix_s = clock_unix_s() };
+	struct mail_envelope *e = NULL;
+	struct dir shared;
+	enum status st;
+
+	settings.account.origin = h->origin;
+	if ((st = dir_open(&shared, h->hosted->throttle_folder, fault)) == ST_OK &&
+	    (st = mail_envelope_new(&e, &message, fault)) == ST_OK &&
+	    (st = throttle_take(&shared, &h->hosted->limits, m->card < HERE_MEMBERS, fault)) == ST_OK)
+		st = sender_give(&m->sender, &settings, e, fault);
+	mail_envelope_free(e);
+	return st;
+}
+
+static enum status send_link(struct web_mail *m, const struct here *h, struct fault *fault)
+{
+	char code[CREDENTIAL_CODE_TEXT], link[CARD_LINK_BYTES], subject[HERE_TEXT], text[TEXT_BYTES];
+	enum status st = here_read_card_code(code, h, m->card, fault);
+	size_t len = 0;
+
+	if (st != ST_OK)
+		return st;
+	here_card_link(link, h, code);
+	(void)snprintf(subject, sizeof(subject), talk_word("Your voting card: %s"), h->title);
+	if (here_is_practice(h))
+		len = (size_t)snprintf(text, sizeof(text), "%s\n\n",
+		                       talk_word("REHEARSAL: this is not an election."));
+	(void)snprintf(text + len, sizeof(text) - len,
+	               talk_word("%s\n\nThis is the voting card of %s. Do not forward it: anybody who "
+	                         "has it can vote with it.\n\nOpen this link during the meeting, in "
+	                         "the hall or at home. Each ballot appears when the chair opens the "
+	                         "vote:\n%s\n\nTo vote on another device, type this code: %s\n\n%s\n"),
+	               h->title, h->member[m->card].label, link, code, here_trust_sentence(h, 0));
+	st = give(m, h, address_of(m, m->card), subject, text, fault);
+	mem_wipe(code, sizeof(code));
+	mem_wipe(link, sizeof(link));
+	mem_wipe(text, sizeof(text));
+	return st;
+}
+
+/* The automatic trustee asks before it signs a vote whose shares could reveal somebody's choice. */
+static enum status ask_operator(struct web_mail *m, const struct here *h, struct fault *fault)
+{
+	struct auto_question q;
+	char text[TEXT_BYTES];
+	enum status st;
+
+	if (!auto_record_pending(&q, dir_path(&h->dir.home, HERE_KEYS).text) ||
+	    strcmp(q.id, m->asked) == 0)
+		return ST_NOT_FOUND;
+	m->card = HERE_MEMBERS;
+	(void)snprintf(text, sizeof(text), "%s\n%s\n\n%s\n\n    kalpis server approve %s\n", h->title,
+	               h->origin, q.text, q.id);
+	st = give(m, h, h->hosted->operator_address, talk_word("A meeting waits for your approval"),
+	          text, fault);
+	if (st == ST_OK)
+		(void)snprintf(m->asked, sizeof(m->asked), "%s", q.id);
+	return st;
+}
+
+/* The members take turns, so that one deferred message does not hold up the others. */
+static enum status send_next(struct web_mail *m, struct web_chair *c, struct fault *fault)
+{
+	enum status st = ask_operator(m, c->h, fault);
+
+	for (unsigned int i = 1; i <= HERE_MEMBERS && st == ST_NOT_FOUND; i++) {
+		const unsigned int card = m->card == HERE_MEMBERS ? i - 1 : (m->card + i) % HERE_MEMBERS;
+
+		if (c->mailed[card] != WAITING)
+			continue;
+		m->card = card;
+		if ((st = send_link(m, c->h, fault)) == ST_OK || st == ST_FORMAT)
+			c->mailed[card] = st == ST_OK ? SENDING : REFUSED;
+	}
+	return st;
+}
+
+static void take_result(struct web_mail *m, struct web_chair *c, enum smtp_verdict verdict)
+{
+	const bool is_refused = verdict == SMTP_BAD_ADDRESS || verdict == SMTP_REJECTED;
+	struct fault ignored;   /* after a restart, the message would be sent again */
+
+	if (verdict != SMTP_ACCEPTED && !is_refused)
+		m->paused_until_ms = clock_mono_ms() +
+		                     (verdict == SMTP_DEFERRED ? LIMIT_PAUSE_MS : FAILURE_PAUSE_MS);
+	if (m->card == HERE_MEMBERS) {
+		if (verdict != SMTP_ACCEPTED && !is_refused)
+			m->asked[0] = '\0';
+	} else if (c->mailed[m->card] == SENDING) {   /* or the card was replaced meanwhile */
+		c->mailed[m->card] = verdict == SMTP_ACCEPTED ? SENT : is_refused ? REFUSED : WAITING;
+		(void)save(c, &ignored);
+	}
+}
+
+bool web_mail_step(struct web_mail *m, struct web_chair *c)
+{
+	struct smtp_result result;
+	struct fault ignored;   /* the chair sees that the links are still waiting */
+	enum status st;
+
+	if (m->sender.is_busy) {
+		if (!sender_take(&m->sender, &result, 0))
+			return true;
+		take_result(m, c, result.verdict);
+	}
+	if (!c->h->has_cards || clock_mono_ms() < m->paused_until_ms)
+		return false;
+	if ((st = send_next(m, c, &ignored)) != ST_OK && st != ST_NOT_FOUND && st != ST_FORMAT)
+		m->paused_until_ms = clock_mono_ms() + LIMIT_PAUSE_MS;
+	return st == ST_OK;
+}

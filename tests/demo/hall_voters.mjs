@@ -1,0 +1,68 @@
+/*
+ * hall_voters.mjs: members of a meeting on a server vote with the voting page's logic and prover.
+ * Every address is reached on loopback.
+ *
+ * Standard input is a JSON list of [link, choices].  The choices are a list of options for each
+ * question: in order of preference, and empty for an abstention.  For each member a line of JSON is
+ * printed: the link, and after a failure the screen that the page showed.
+ */
+import { readFileSync } from "node:fs";
+import http from "node:http";
+import { setTimeout } from "node:timers/promises";
+import { module, page } from "../web/cases.mjs";
+
+const AT_ONCE = 16;
+const PATIENCE_MS = 240_000;
+const PASSING = ["loading", "early", "sending", "unconfirmed", "unreachable"];
+const waiting = JSON.parse(readFileSync(0, "utf8")).reverse();
+
+/** With RUN, requests go to the gateways' sockets in that folder, so no router is needed. */
+function request(url, { method, body, signal }) {
+  const { host, hostname, port, pathname: path } = new URL(url);
+  const target = process.env.RUN
+    ? { socketPath: `${process.env.RUN}/${hostname.split(".")[0]}/http` }
+    : { host: "127.0.0.1", port };
+  return new Promise((resolve, reject) => {
+    const receive = async (reply) =>
+      new Response(Buffer.concat(await reply.toArray()), { status: reply.statusCode });
+    const options = { ...target, path, method, signal, agent: false, headers: { host } };
+    http.request(options, (reply) => resolve(receive(reply))).on("error", reject).end(body);
+  });
+}
+
+async function vote(link, choices) {
+  const host = { now: Date.now, sleep: setTimeout, fetch: request, show: () => undefined };
+  const session = new page.Session(
+    { ...host, startProver: () => page.Prover.start(module) },
+    page.readLink(link.replace(/\.meeting$/, "")),
+  );
+  const end = Date.now() + PATIENCE_MS;
+  const reach = async (wanted, step) => {
+    for (void step(); session.screen.name !== wanted; await setTimeout(20)) {
+      const { name } = session.screen;
+      if (!PASSING.includes(name) || Date.now() > end) throw new Error(name);
+      if (name === "unreachable") await setTimeout(500).then(() => void session.retry());
+    }
+  };
+  await reach("welcome", () => session.load());
+  await session.start();
+  await reach("ready", () => null);
+  session.voter.questions.forEach((q, i) => {
+    if (choices[i].length === 0) q.setBlank(true);
+    else if (q.kind === "order") q.rank(choices[i].slice(0, q.max));
+    else for (const option of choices[i]) q.set(option, 1);
+  });
+  session.go({ name: "review" });
+  await reach("voted", () => session.cast());
+}
+
+async function voteInTurn() {
+  while (waiting.length > 0) {
+    const [link, choices] = waiting.pop();
+    const error = await vote(link, choices).catch((failure) => failure.message);
+    console.log(JSON.stringify({ link, error }));
+  }
+}
+
+await Promise.all(Array.from({ length: AT_ONCE }, voteInTurn));
+process.stdout.write("", () => process.exit(0));
