@@ -1,9 +1,8 @@
 # Kalpis.  `make help` lists the targets.
 #
-# Variables a person may set: CC (gcc or clang), BUILD (where things land), PREFIX, DESTDIR,
-# V=1 (show commands), JOBS (how many at once), SAN=1 (AddressSanitizer and UBSan), OPT
-# (optimisation flags).
-# Nothing is asked of the system while this file is read: it works before any package is there.
+# Variables: CC (gcc or clang), BUILD (output folder), PREFIX, DESTDIR, V=1 (show commands), JOBS
+# (parallel jobs), SAN=1 (AddressSanitizer and UBSan), OPT (optimisation flags). Reading this file
+# needs no build tool or library, so `make deps` works on a bare system.
 
 BUILD  ?= build
 PREFIX ?= /usr/local
@@ -16,7 +15,7 @@ ifeq ($(origin CC),default)
 CC := gcc
 endif
 
-# The language, and every warning the design names.  Third-party headers come in by -isystem.
+# Language standard and warnings. Third-party headers are included with -isystem.
 CSTD  := -std=c17 -D_GNU_SOURCE
 WARN  := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wvla -Wstrict-prototypes \
          -Wmissing-prototypes -Wundef -Wswitch-enum -Werror
@@ -38,18 +37,19 @@ CPPFLAGS_ALL := -I. $(addprefix -isystem ,/usr/include/decaf $(PANGO)) $(CPPFLAG
 CFLAGS_ALL   := $(CSTD) $(WARN) $(OPT) $(FORT) $(HARD) $(SANF) $(CFLAGS)
 LDFLAGS_ALL  := $(LHARD) $(SANF) $(LDFLAGS)
 
-# Whatever builds uses JOBS cores: all of them, unless a person said how many.  Of a target whose
-# recipe starts programs a second make builds.
+# Builds use JOBS cores, by default all. A target that also runs programs builds with $(SUBMAKE), so
+# that only the build is parallel.
 JOBS ?= $(shell nproc)
 SUBMAKE = $(MAKE) --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(JOBS))
 BUILDS_ALONE := all install test-build test-unit screens
-# -j on the command line wins over this; in the environment it is seen by a shell alone.
+# -j on the command line overrides this. -j in the environment's MAKEFLAGS is visible only to a
+# shell at this point.
 ifeq ($(MAKELEVEL)$(filter-out $(BUILDS_ALONE),$(MAKECMDGOALS))$(filter -j% j%,$(shell echo "$$MAKEFLAGS")),0)
 MAKEFLAGS += -j$(JOBS)
 endif
 
-# --- the house -------------------------------------------------------------------------------
-# One archive a floor; the links below say which program may use which door.
+# --- libraries -------------------------------------------------------------------------------
+# One static library per layer. Each program's link line below limits the layers that it can use.
 CRYPTO_SRC := $(wildcard crypto/*.c crypto/*/*.c crypto/*/*/*.c)
 NET_SRC    := $(wildcard common/net/*.c)
 PAPER_SRC  := $(wildcard common/paper/*.c common/print/*.c)
@@ -63,7 +63,7 @@ LIBPAPER  := $(BUILD)/lib/libkpaper.a
 
 CRYPTO_LIBS := -ldecaf -lgmp -lsodium
 COMMON_LIBS := -lsqlite3 -ljansson -linih -lunistring
-# What reads tables: for the officer and the registrar alone.
+# Spreadsheet parsing: only for the programs that read forms and member lists.
 TABLE_LIBS  := -lzip -lexpat
 NET_LIBS    := -lzmq
 QR_LIBS     := -lqrencode
@@ -73,9 +73,9 @@ KIOSK_LIBS  := -lncursesw -lpanelw -ltinfo -lfribidi -lfontconfig
 .PHONY: all clean help install
 .DEFAULT_GOAL := all
 
-# --- the programs ----------------------------------------------------------------------------
-# Which program is made of what.  A link line is a security claim: tests/lint reads these.
-# Only programs whose main.c exists are built.
+# --- programs --------------------------------------------------------------------------------
+# Link lines are part of the security design, and tests/lint checks them. A program is built only if
+# its main.c exists.
 
 # $(call program,NAME,sources,archives,libraries)
 define program
@@ -90,12 +90,12 @@ $(BUILD)/$(1): $(call obj,$(2)) $(3)
 endif
 endef
 
-# Programs off the network: no libzmq.
+# Offline programs do not link libzmq.
 OFFLINE_AR   := $(LIBCOMMON) $(LIBCRYPTO)
 OFFLINE_LIBS := $(COMMON_LIBS) $(CRYPTO_LIBS)
-# The signer needs no store and no JSON: only the keys and the log.
+# The signer links neither SQLite nor Jansson.
 SIGNER_LIBS  := -lunistring $(CRYPTO_LIBS)
-# Programs on the network.
+# Networked programs.
 ONLINE_AR    := $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 ONLINE_LIBS  := $(NET_LIBS) $(COMMON_LIBS) $(CRYPTO_LIBS)
 # Programs with $(LIBPAPER) show QR codes ($(QR_LIBS)), and some print ($(PAPER_LIBS)).
@@ -104,19 +104,19 @@ PROGRAMS :=
 $(eval $(call program,voter-client,voter-client/kiosk/main.c $(filter-out voter-client/kiosk/main.c,$(wildcard voter-client/kiosk/*.c voter-client/kiosk/*/*.c)),$(LIBPAPER) $(ONLINE_AR),$(ONLINE_LIBS) $(KIOSK_LIBS) $(QR_LIBS)))
 $(eval $(call program,voter-observer,voter-client/observer/main.c $(filter-out voter-client/observer/main.c,$(wildcard $(addprefix voter-client/observer/,*.c belenios/*.c sighting/*.c site/*.c))),$(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(PAPER_LIBS)))
 $(eval $(call program,voter-follow,voter-client/observer/follow/main.c $(filter-out voter-client/observer/follow/main.c,$(wildcard $(addprefix voter-client/observer/,follow/*.c sighting/*.c site/*.c))),$(ONLINE_AR),$(ONLINE_LIBS)))
-# What shows the public page: a process of its own, so that voter-observer stays off the network.
+# Serves the public page. It is a separate program so that voter-observer needs no network access.
 $(eval $(call program,voter-page,$(addprefix voter-client/observer/serve/,main.c listener.c server.c static_file.c),$(OFFLINE_AR),-lmicrohttpd $(SIGNER_LIBS)))
 include voter-client/gateway/gateway.mk
-# The kiosk's voice: a process of its own, so that no key stands beside the libraries of sound.
+# The kiosk's audio. It is a separate process so that the sound libraries cannot reach a key.
 VOICE_LIBS := -lespeak-ng -lasound -lsndfile -lsonic
 $(eval $(call program,voter-voice,voter-client/kiosk/voice/speaker/main.c $(filter-out %/main.c,$(wildcard voter-client/kiosk/voice/speaker/*.c)),$(OFFLINE_AR),$(VOICE_LIBS) $(SIGNER_LIBS)))
-# The kiosk's printer likewise.
+# The kiosk's printer driver, a separate process for the same reason.
 $(eval $(call program,voter-printer,voter-client/kiosk/printer/driver/main.c $(filter-out %/main.c,$(wildcard voter-client/kiosk/printer/driver/*.c)),$(LIBPAPER) $(OFFLINE_AR),$(PAPER_LIBS) -lcups $(SIGNER_LIBS)))
-# The write-ahead log and the memory of elections, which node and signer share.
+# The write-ahead log and the record of known elections, shared by the node and the signer.
 LOG_SRC := $(wildcard tally-server/log/*.c)
-# The order of transactions: what is decided, and what is done about it.
+# Consensus, and the engines that carry out its decisions.
 ORDER_SRC := $(wildcard tally-server/consensus/*.c tally-server/engine/*.c tally-server/engine/*/*.c)
-# The signer's two halves: what the node calls, and what holds the key.
+# The signer's client side, linked into the node, and its server side, which holds the key.
 SIGNER_NODE := tally-server/signer/remote.c tally-server/signer/remote_start.c tally-server/signer/talk.c
 SIGNER_KEY  := $(addprefix tally-server/signer/,serve.c vote_log.c signer.c view_votes.c talk.c) $(LOG_SRC)
 $(eval $(call program,tally-server,tally-server/node/main.c $(filter-out tally-server/node/main.c,$(wildcard tally-server/node/*.c tally-server/node/*/*.c)) $(LOG_SRC) $(ORDER_SRC) $(SIGNER_NODE),$(ONLINE_AR),$(ONLINE_LIBS)))
@@ -134,24 +134,24 @@ include $(wildcard $(addprefix tally-server/,supervisor/*.mk console/*.mk signin
 START := tally-server/start
 $(eval $(call program,kalpis,$(START)/main.c $(START)/commands.c,$(OFFLINE_AR),$(OFFLINE_LIBS)))
 
-# --- what Debian must bring ------------------------------------------------------------------
-# .ci/deps.sh knows each package and its reason.
+# --- Debian packages -------------------------------------------------------------------------
+# .ci/deps.sh lists each package with the reason for it.
 .PHONY: deps
 deps:   ## install the Debian packages that are missing, saying what and why
 	$(Q).ci/deps.sh install build test
 
-# A group of packages, before the first thing that needs it.
+# Installs a group of packages. Targets that need the group depend on this stamp file.
 $(BUILD)/.has-%: .ci/deps.sh
 	@mkdir -p $(@D)
 	$(Q).ci/deps.sh install $*
 	@touch $@
 
-# --- the voters' languages -------------------------------------------------------------------
+# --- translations and component rules --------------------------------------------------------
 include tally-server/host/online/online.mk
 include common/words/words.mk
 include voter-client/core/core.mk
 
-# --- tests, lint, demo: each beside what it runs ---------------------------------------------
+# --- web pages, tests, lint and demos --------------------------------------------------------
 include voter-client/observer/page/page.mk
 include voter-client/web/web.mk
 include tally-server/trustee/web/web.mk
@@ -166,7 +166,7 @@ include tests/ct/ct.mk
 include tests/demo/demo.mk
 include tests/lint/lint.mk
 
-# --- how ---------------------------------------------------------------------------------------
+# --- build and installation rules ------------------------------------------------------------
 
 COMPLETE_IN := share/bash-completion/completions
 COMPLETIONS := $(PROGRAMS:$(BUILD)/%=$(BUILD)/$(COMPLETE_IN)/%)
@@ -178,7 +178,7 @@ $(BUILD)/obj/%.o: %.c | $(BUILD)/.has-build
 	$(if $(V),,@echo "  cc    $<")
 	$(Q)$(CC) $(CPPFLAGS_ALL) $(CFLAGS_ALL) -MMD -MP -c -o $@ $<
 
-# The assembler takes the style sheet and the script in, which -MMD does not see.
+# The assembler embeds the style sheet and the script, which -MMD does not detect.
 $(BUILD)/obj/voter-client/observer/site/style.o: voter-client/observer/site/style.css
 $(BUILD)/obj/voter-client/observer/site/script.o: $(PAGE_SCRIPT)
 
@@ -200,7 +200,7 @@ $(BUILD)/$(COMPLETE_IN)/%: $(BUILD)/% common/base/completion.sh
 	@mkdir -p $(@D)
 	$(Q)common/base/completion.sh $< >$@.new && mv $@.new $@
 
-# Its help runs the programs that it forwards to.
+# `kalpis --help` runs the programs that it forwards to.
 $(BUILD)/$(COMPLETE_IN)/kalpis: $(PROGRAMS)
 
 install: all   ## copy programs, translations and manual pages to PREFIX (/usr/local), under DESTDIR if set
@@ -217,7 +217,7 @@ install: all   ## copy programs, translations and manual pages to PREFIX (/usr/l
 	install -D -m 0644 $(START)/kalpis.svg \
 		"$(DESTDIR)$(PREFIX)/share/icons/hicolor/scalable/apps/kalpis.svg"
 
-# $(call machine,FOLDER): what a machine needs besides programs, from FOLDER/etc into /etc.
+# $(call machine,FOLDER): install the system configuration files from FOLDER/etc into /etc.
 define machine
 	$(Q)for f in $$(cd $(1) && find etc -type f | LC_ALL=C sort); do \
 		install -d "$(DESTDIR)/$${f%/*}" && \
@@ -226,25 +226,25 @@ define machine
 endef
 .PHONY: install-kiosk install-node install-observer
 
-install-node:   ## besides: a service for a trustee's node
+install-node:   ## after `make install`: add the systemd service of a trustee's node
 	$(call machine,tally-server/machine)
 	@echo "Next: systemd-sysusers && systemd-tmpfiles --create, put node.ini and what it names into"
 	@echo "  /var/lib/kalpis, then systemctl enable --now kalpis-node"
 
-install-observer:   ## besides: a service that watches the nodes of an election
+install-observer:   ## after `make install`: add the systemd service that monitors an election's nodes
 	$(call machine,voter-client/observer/machine)
 	@echo "Next: systemd-sysusers && systemd-tmpfiles --create, put manifest.json and fingerprint into"
 	@echo "  /var/lib/kalpis-observer, then systemctl enable --now kalpis-observer"
 
-# What makes a machine a kiosk: a unit on the first console, and nothing else to switch to.
-install-kiosk:   ## besides: start the kiosk on this machine's console, and shut every way to a shell
+# Runs the kiosk on the first virtual console and disables the others.
+install-kiosk:   ## after `make install`: start the kiosk on this machine's console, and block access to a shell
 	$(call machine,voter-client/kiosk/machine)
 	$(Q)ln -sfn /dev/null "$(DESTDIR)/etc/systemd/system/ctrl-alt-del.target"
 	@echo "Next: put kiosk.ini into /var/lib/kiosk, then"
 	@echo "  systemd-sysusers && systemd-tmpfiles --create && systemctl enable kalpis-kiosk && reboot"
 
-# From a copy of the tree, since building packages leaves files beside the source.  For another
-# release it lies in a Debian of that release, which is kept for the next time.
+# Packages are built from a copy of the tree, because dpkg-buildpackage leaves files beside the
+# source. With RELEASE they are built in a chroot of that Debian release, which is kept for reuse.
 DEB  := $(BUILD)/deb$(RELEASE:%=-%)
 BARE := $(BUILD)/debian-$(RELEASE)
 .PHONY: deb deb-here deb-there
@@ -273,7 +273,7 @@ deb-there:
 
 RELEASES ?= bookworm trixie
 .PHONY: release
-release:   ## what is published of this commit, in build/release; TAG=1: tag it, too
+release:   ## build this commit's release files in build/release; TAG=1 also tags it
 	$(Q).ci/deps.sh install deb
 	$(Q)BUILD="$(BUILD)" RELEASES="$(RELEASES)" TAG="$(TAG)" debian/release.sh
 

@@ -1,6 +1,6 @@
-# Tests.  tests/unit/FLOOR/test_*.c is one cmocka program each, linked with that floor and those
-# below it: a test of crypto/ cannot reach common/.
-# The archives are built with TEST-visible functions only; there is no second build of the code.
+# Tests. Each tests/unit/LAYER/test_*.c is one cmocka program, linked with that layer and those
+# below it, so a test of crypto/ cannot use common/. Tests link the production objects; the code is
+# not compiled a second time.
 
 TEST_CRYPTO := $(wildcard tests/unit/crypto/test_*.c)
 TEST_COMMON := $(wildcard tests/unit/base/test_*.c tests/unit/common/test_*.c \
@@ -11,14 +11,14 @@ TEST_CLIENT := $(wildcard tests/unit/client/test_*.c)
 test_bin = $(patsubst %.c,$(BUILD)/%,$(1))
 TESTS := $(call test_bin,$(TEST_CRYPTO) $(TEST_COMMON) $(TEST_NET) $(TEST_SERVER) $(TEST_CLIENT))
 
-# Whole programs under test: executable files that print cmocka's lines or close with
-# "N passed, N failed".  They find what was built in $BUILD.
+# Tests of whole programs: executables that print cmocka's lines or end with "N passed, N failed".
+# They find the programs in $BUILD.
 TEST_SCRIPTS := $(wildcard tests/belenios/test_* tests/binaries/test_* tests/ct/test_* tests/e2e/test_* tests/model/test_* tests/compat/test_*)
 
-# They wait for clocks that are not theirs: nothing is left to run beside those that begin last.
+# These wait for real timeouts, so they start first and other tests run meanwhile.
 LONGEST := $(call test_bin,$(TEST_NET))
 
-# Long ones, for make test-full.
+# Long tests, for make test-full.
 TEST_FULL := $(wildcard tests/*/full_*)
 
 # These repeat another test with a different release, group or ballot, so make test-full runs them.
@@ -26,11 +26,11 @@ VARIANTS := tests/compat/test_v1_belenios tests/compat/test_v2_scripts \
             tests/e2e/test_election_forty_options tests/e2e/test_election_score
 TEST_FULL += $(VARIANTS)
 
-# Programs that those scripts use.
+# Helper programs for the test scripts.
 E2E_AIDS := $(patsubst %.c,$(BUILD)/%,$(wildcard tests/belenios/*.c tests/e2e/*.c))
 
-# The programs once more for the end-to-end tests: the same objects, and key files that cost little to
-# open, since an election opens some fifty.  `make install` copies nothing from there.
+# The programs for end-to-end tests: the same objects, but with a low Argon2id cost for key files,
+# because an election unlocks about fifty. `make install` never copies them.
 CHEAP := $(patsubst $(BUILD)/%,$(BUILD)/cheap/%,$(PROGRAMS))
 
 # Fuzz targets, each built as a test that replays seeds and as a fuzzer (tests/fuzz/fuzz.mk).
@@ -42,16 +42,16 @@ FUZZERS  := $(patsubst tests/fuzz/%.c,$(BUILD)/libfuzzer/%,$(FUZZ_SRC))
 SERVER_PARTS := $(call obj,$(filter-out %/main.c,$(wildcard tally-server/*/*.c tally-server/*/*/*.c)))
 CLIENT_PARTS := $(call obj,$(filter-out %/main.c voter-client/core/% voter-client/web/%, \
                 $(wildcard voter-client/*/*.c voter-client/*/*/*.c)))
-# cmocka and valgrind, before the first compilation.
+# Install cmocka and valgrind before the first test is compiled.
 $(call obj,$(wildcard tests/*/*.c tests/*/*/*.c tests/*/*/*/*.c)): | $(BUILD)/.has-unit
 
-# cmocka hands each test a state that few need.
+# cmocka passes each test a state argument, which few use.
 $(BUILD)/obj/tests/unit/%.o: CFLAGS_ALL += -Wno-unused-parameter
 
-# Helpers shared by tests of one floor.
+# Helpers shared by the unit tests.
 TEST_LIB := $(call obj,$(wildcard tests/unit/lib/*.c))
 
-# Each set of parts goes into an archive, so that a test links only what it uses.
+# The objects go into static libraries, so that a test links only what it uses.
 LIBSERVER := $(BUILD)/lib/libkserver.a
 LIBCLIENT := $(BUILD)/lib/libkclient.a
 LIBTEST   := $(BUILD)/lib/libktest.a
@@ -67,39 +67,39 @@ $(call test_bin,$(TEST_NET)):    TEST_AR := $(LIBTEST) $(LIBNET) $(LIBCOMMON) $(
 $(call test_bin,$(TEST_SERVER)): TEST_AR := $(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 $(call test_bin,$(TEST_CLIENT)): TEST_AR := $(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 
-# A libunistring that knows more characters than Unicode 14.
+# Simulates a libunistring that knows characters newer than Unicode 14.
 $(BUILD)/tests/unit/base/test_unicode_newer: TEST_AR := -Wl,--wrap=uc_is_general_category_withtable \
 	-Wl,--wrap=u8_normalize $(LIBTEST) $(LIBCOMMON) $(LIBCRYPTO)
-# A machine with a fault in it.
+# Injects a hardware fault into signing.
 $(BUILD)/tests/unit/crypto/test_sign_fault: TEST_AR := -Wl,--wrap=crypto_sign_detached $(LIBTEST) $(LIBCRYPTO)
-# It is what libsodium says of keys and signatures.
+# Controls libsodium's verdict on keys and signatures.
 $(BUILD)/tests/unit/crypto/test_sign_rule: TEST_AR := -Wl,--wrap=crypto_core_ed25519_is_valid_point \
 	-Wl,--wrap=crypto_sign_verify_detached $(LIBTEST) $(LIBCRYPTO)
-# A file system that can do less than ours.
+# Simulates a file system without hard links and similar features.
 $(BUILD)/tests/unit/base/test_file_plain: TEST_AR := -Wl,--wrap=link,--wrap=renameat2 \
 	$(LIBTEST) $(LIBCOMMON) $(LIBCRYPTO)
-# Sticks come and go while it waits.
+# Adds and removes USB drives while the code waits.
 $(BUILD)/tests/unit/common/test_place: TEST_AR := -Wl,--wrap=usleep \
 	$(LIBTEST) $(LIBCOMMON) $(LIBCRYPTO)
-# It says in libzmq's place who sent a message.
+# Controls which peer libzmq reports as a message's sender.
 $(BUILD)/tests/unit/net/test_link_names: TEST_AR := -Wl,--wrap=zmq_msg_gets \
 	$(LIBTEST) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# It has no network.
+# Replaces the network.
 $(BUILD)/tests/unit/server/test_cosign_late: TEST_AR := -Wl,--wrap=link_broadcast \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# It is the console itself.
+# Simulates the Linux console.
 $(BUILD)/tests/unit/client/test_font: TEST_AR := -Wl,--wrap=ioctl -Wl,--wrap=access \
 	-Wl,--wrap=posix_spawn $(LIBTEST) $(LIBCLIENT) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# It computes contrasts.
+# Computing contrast ratios needs libm.
 $(BUILD)/tests/unit/client/test_palette: ALL_LIBS += -lm
-# What the door answers comes to the test.
+# Captures the node's replies to submissions.
 $(BUILD)/tests/unit/server/test_admit: TEST_AR := -Wl,--wrap=link_reply,--wrap=link_broadcast \
 	-Wl,--wrap=remote_promise,--wrap=engine_certificate \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# The hour is the test's.
+# Controls the time of day.
 $(BUILD)/tests/unit/server/test_hours: TEST_AR := -Wl,--wrap=link_broadcast,--wrap=branch_minutes \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Its node and whoever sits at it are the test's.
+# Replaces the node and the operator's answers.
 $(BUILD)/tests/unit/server/test_stick_open: TEST_AR := -Wl,--wrap=submit_files,--wrap=export_file \
 	-Wl,--wrap=desk_take_chain,--wrap=answer_word \
 	$(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
@@ -112,25 +112,25 @@ $(BUILD)/tests/unit/server/test_stick_lists: TEST_AR := -Wl,--wrap=keyring_open 
 	$(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 $(BUILD)/tests/unit/server/test_door: TEST_AR := -Wl,--wrap=link_reply \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# It has a clock of its own, and no network.
+# Replaces the clock and the network.
 $(BUILD)/tests/unit/server/test_clocks: TEST_AR := -Wl,--wrap=link_broadcast,--wrap=clock_unix_s \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Nobody knocks but the test.
+# Supplies the connection statistics.
 $(BUILD)/tests/unit/server/test_places: TEST_AR := -Wl,--wrap=link_stats \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# It knows the codes on the cards.
+# Records the generated voting codes.
 $(BUILD)/tests/unit/client/test_unused: TEST_AR := -Wl,--wrap=credential_code_generate \
 	$(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Time may pass by keys alone.
+# Controls the clock and the keyboard.
 $(BUILD)/tests/unit/client/test_face_full: TEST_AR := -Wl,--wrap=clock_mono_ms,--wrap=tty_next \
 	-Wl,--wrap=tty_flush $(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# It is the voice itself.
+# Replaces the audio process and the clock.
 $(BUILD)/tests/unit/client/test_voice: TEST_AR := -Wl,--wrap=sibling_start,--wrap=sibling_end,--wrap=clock_mono_ms \
 	$(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Its clock moves when the follower waits.
+# The clock advances when the monitor waits.
 $(BUILD)/tests/unit/client/test_follow_once: TEST_AR := -Wl,--wrap=clock_mono_ms \
 	$(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Its clock moves when the node waits.
+# The clock advances when the node waits.
 $(BUILD)/tests/unit/server/test_catch_up: TEST_AR := -Wl,--wrap=clock_mono_ms,--wrap=work_start \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 
@@ -143,8 +143,8 @@ $(call test_bin,$(TEST_NET)):    $(LIBTEST) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 $(call test_bin,$(TEST_SERVER)): $(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 $(call test_bin,$(TEST_CLIENT)): $(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 
-# A whole node on a disk that fails, in place of the network and of the calls that reach a disk: for
-# one program, and never among what others are linked with.
+# A whole node with a simulated network and a disk that can fail. These objects replace system
+# calls, so only test_durability links them.
 OUTPOST := $(call obj,$(wildcard tests/unit/server/outpost/*.c))
 $(BUILD)/tests/unit/server/test_durability: $(OUTPOST)
 $(BUILD)/tests/unit/server/test_durability: TEST_AR := -Wl,--wrap=clock_mono_ms $(OUTPOST) $(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
@@ -163,7 +163,7 @@ $(E2E_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(LIBTEST) $(LIBSERVER) $(
 	$(if $(V),,@echo "  link  $@")
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $< $(LIBTEST) $(LIBSERVER) $(ONLINE_AR) $(ONLINE_LIBS) -lcmocka
 
-# Libraries for LD_PRELOAD: they change a process's clock, ports or sound card.
+# Libraries for LD_PRELOAD that replace a process's clock, ports or sound card.
 LATE := $(patsubst tests/e2e/late/%.c,$(BUILD)/tests/e2e/%.so,$(wildcard tests/e2e/late/*.c))
 $(LATE): $(BUILD)/tests/e2e/%.so: tests/e2e/late/%.c
 	@mkdir -p $(@D)
@@ -178,8 +178,8 @@ $(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(PARTS_$(1))
 endef
 $(foreach p,$(PROGRAMS),$(eval $(call cheap,$(notdir $(p)))))
 
-# A node that cheats: the production node, but what it says to others passes through its deeds.
-# It stands beside a tally-signer.
+# A Byzantine node: the production node, with wrappers that alter its messages. It is built in the
+# same folder as a tally-signer, which it starts.
 ADVERSARY := $(BUILD)/cheap/adversary
 ADVERSARY_OBJ := $(call obj,$(wildcard tests/adversary/*.c))
 ADVERSARY_WRAPPED := link_poll link_send link_broadcast link_reply socket_next socket_answer
@@ -211,7 +211,7 @@ needed_by = $(if $(ONLY),$(filter $(BUILD)/%,$(1)) $(call needed_by_scripts, \
             $(filter-out $(BUILD)/%,$(1))),all test-build $(PAGE_BUILT))
 needed_by_scripts = $(if $(strip $(1)),all $(SCRIPT_AIDS) $(PAGE_BUILT) $(filter $(addprefix %/, \
                     $(shell grep -ohE '(test|fuzz)_[a-z0-9_]+' $(1))),$(TESTS) $(REPLAYS)))
-# Tests use ONLY for themselves, and some of them start make.
+# Unset ONLY and MAKEFLAGS: some tests read ONLY themselves, and some start make.
 RUN_TESTS := env -u ONLY -u MAKEFLAGS BUILD=$(BUILD) tests/run
 
 QUICK_CHOSEN = $(call chosen,$(LONGEST) $(filter-out $(LONGEST) $(if $(ONLY),,$(VARIANTS)), \
@@ -260,7 +260,7 @@ test-full:   ## the long tests, with new seeds; ONLY="crash demo" or WITHOUT="ba
 	$(Q)SEED=$${SEED:-new} SHOW_OUTPUT=1 $(RUN_TESTS) $(FULL_CHOSEN)
 
 .PHONY: ceremony-mutants
-ceremony-mutants: $(BUILD)/tests/unit/common/test_ceremonies   ## take rules away from the key ceremony: its stories must show each
+ceremony-mutants: $(BUILD)/tests/unit/common/test_ceremonies   ## mutation tests: disable each rule of the key ceremony, and expect a scenario to fail
 	$(Q)python3 tests/unit/ceremony_mutants.py --cc "$(CC)" --cflags "$(CPPFLAGS_ALL) $(CFLAGS_ALL)" \
 		--ldflags "$(LDFLAGS_ALL)" --main $(BUILD)/obj/tests/unit/common/test_ceremonies.o \
 		--ar "$(LIBTEST) $(LIBPAPER) $(LIBCOMMON) $(LIBCRYPTO)" --libs "$(ALL_LIBS) -lcmocka" \
@@ -275,7 +275,7 @@ mixing-mutants: $(BUILD)/tests/unit/common/test_mixing_turns   ## disable each s
 		--build $(BUILD)
 
 .PHONY: day-mutants
-day-mutants: $(BUILD)/tests/unit/client/test_day_end   ## take the cures of lost ballots away: small polling days must show each
+day-mutants: $(BUILD)/tests/unit/client/test_day_end   ## mutation tests: disable each safeguard against lost ballots, and expect a simulated day to fail
 	$(Q)WORLDS=400 python3 tests/unit/day_mutants.py --cc "$(CC)" \
 		--cflags "$(CPPFLAGS_ALL) $(CFLAGS_ALL)" --ldflags "$(LDFLAGS_ALL)" \
 		--main $(BUILD)/obj/tests/unit/client/test_day_end.o \
@@ -289,16 +289,16 @@ outcome-mutants: $(OUTCOME_TESTED)   ## remove each outcome and ranking rule in 
 		--ldflags "$(LDFLAGS_ALL)" --ar "$(LIBTEST) $(LIBSERVER) $(ONLINE_AR)" \
 		--libs "$(ONLINE_LIBS) -lcmocka" --build $(BUILD)
 
-# Those that compare what they see with tests/screens/.
+# The tests that compare their screens with tests/screens/.
 APPROVED := $(addprefix $(BUILD)/tests/unit/client/,test_draw test_staff test_palette \
 	test_ranking test_ranking_many test_contest_details)
 .PHONY: screens
-screens: $(APPROVED)   ## after changing a screen: write tests/screens/ anew; then read the difference
+screens: $(APPROVED)   ## after changing a screen: regenerate tests/screens/, then review the difference
 	$(Q)for t in $(APPROVED); do \
 		WRITE_SCREENS=1 $$t >$(BUILD)/screens.txt 2>&1 || { cat $(BUILD)/screens.txt; exit 1; }; done
 	$(Q)git status --short tests/screens || :
 
-# What Belenios's own tool makes and says (docs/check/belenios.md).
+# Interoperability with belenios-tool (docs/check/belenios.md).
 .PHONY: test-belenios
 BELENIOS_TESTS := $(filter %belenios %belenios_decode %belenios_record %belenios_encode \
                            %belenios_limits %belenios_lex %belenios_vectors %belenios_answer \
@@ -307,7 +307,7 @@ BELENIOS_TESTS := $(filter %belenios %belenios_decode %belenios_record %belenios
                            %row32,$(TESTS)) \
                   $(filter %fuzz_belenios %fuzz_belenios_datum %fuzz_ceremony %fuzz_template, \
                            $(REPLAYS))
-test-belenios:   ## Belenios elections: theirs checked by us, ours by them, false ones by both
+test-belenios:   ## each of Kalpis and belenios-tool verifies the other's elections and rejects invalid ones
 	$(Q).ci/deps.sh install build test
 	$(Q)$(GET_BELENIOS_2)
 	$(Q)+$(SUBMAKE) all $(CHEAP) $(BUILD)/tests/belenios/belmake $(BUILD)/tests/belenios/belchain \
@@ -319,7 +319,7 @@ asan: export LSAN_OPTIONS := $(KNOWN_LEAKS)
 asan:   ## the unit tests under AddressSanitizer and UBSan
 	$(Q)+$(SUBMAKE) BUILD=$(BUILD)/asan SAN=1 OPT="-O1 -g" test-unit
 
-# What a sanitizer says of any process of the election goes to a file of its own.
+# Each process writes its sanitizer reports to a file in this folder.
 ASAN_SAYS := $(abspath $(BUILD))/asan/says
 
 asan-election:   ## whole elections, every process under AddressSanitizer and UBSan

@@ -1,13 +1,12 @@
-# The catalogues: what programs say to voters, in each language that has a LANGUAGE.po here
-# (docs/develop/how-to.md).
+# Translation catalogues, one LANGUAGE.po per language (docs/develop/how-to.md).
 
 WORDS_PO := $(wildcard common/words/*.po)
 WORDS_IN := share/kalpis/C/LC_MESSAGES
 WORDS_MO := $(patsubst common/words/%.po,$(BUILD)/$(WORDS_IN)/%.mo,$(WORDS_PO))
 WORDS_POT := $(BUILD)/words.pot
 
-# What goes wrong where officials, voters' helpers and observers are spoken to.  What a running node
-# says stays in English.
+# The sources whose error messages are translated, because officials, poll workers and observers
+# read them. A running node's log stays in English.
 WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk common/office common/table \
 	tally-server/officer tally-server/officer/* tally-server/host tally-server/host/* \
 	tally-server/supervisor tally-server/supervisor/* tally-server/trustee voter-client/kiosk \
@@ -20,7 +19,7 @@ WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk com
 	cmd_submit.c own.c stick_address.c stick_start.c stick_submit.c) \
 	$(addprefix voter-client/observer/,follow/tell.c serve/main.c)
 
-# How the texts of vote.html and trustee.html are found in their TypeScript.
+# xgettext options for the TypeScript of vote.html and trustee.html.
 WORDS_SCRIPT := --language=JavaScript --from-code=UTF-8 --add-location=file --width=100 --keyword \
 	--keyword=say --keyword=count:1,2
 
@@ -32,7 +31,7 @@ $(BUILD)/$(WORDS_IN)/%.mo: common/words/%.po common/words/compile.sh | $(BUILD)/
 	$(if $(V),,@echo "  words $<")
 	$(Q)common/words/compile.sh $< $@
 
-# Every text that the sources mark, in English.
+# The template: every English text that the sources mark for translation.
 .PHONY: $(WORDS_POT) words
 $(WORDS_POT): | $(BUILD)/.has-build
 	@mkdir -p $(@D)
@@ -54,7 +53,7 @@ $(WORDS_POT): | $(BUILD)/.has-build
 	$(Q)xgettext --output=$@ --join-existing --add-location=file --width=100 $(CONSOLE_OUT)/own.pot
 	$(Q)sed -i '/^"POT-Creation-Date/d' $@
 
-words: $(WORDS_POT)   ## bring new texts into the catalogues; ADD=it begins one in Italian
+words: $(WORDS_POT)   ## add new texts to the catalogues; ADD=it starts one for Italian
 	$(Q)[ -z "$(ADD)" ] || [ -e common/words/$(ADD).po ] || { msginit --no-translator -l $(ADD) \
 		-i $(WORDS_POT) -o common/words/$(ADD).po && \
 		sed -i -e '1,/^#$$/d' -e 's/charset=ASCII/charset=UTF-8/' -e 's/PACKAGE VERSION/Kalpis/' \

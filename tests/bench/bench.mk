@@ -1,10 +1,10 @@
-# How long things take: tests/bench/bench_*.c and tests/bench/nodes print figures and judge nothing
-# (docs/develop/bench.md); so does tests/bench/peer, which needs belenios-tool.
+# Benchmarks (docs/develop/bench.md). They print measurements and assert nothing. tests/bench/peer
+# needs belenios-tool.
 WAITS   := $(BUILD)/tests/bench/bench_waits
 BENCHES := $(filter-out $(WAITS),$(patsubst %.c,$(BUILD)/%,$(wildcard tests/bench/bench_*.c)))
 PROBE   := $(BUILD)/tests/bench/probe
 UNIT    := $(BUILD)/obj/tests/bench/unit.o
-# The node and its signer once more, counting what they do to the disk and say to peers.
+# Instrumented builds of the node and its signer, which count disk operations and network messages.
 COUNTED := $(addprefix $(BUILD)/tests/bench/,tally-server tally-signer)
 COUNT   := $(addprefix $(BUILD)/obj/tests/bench/,count.o count_logs.o)
 COUNT_WRAP := -Wl,--wrap=wal_sync -Wl,--wrap=wal_open_again
@@ -30,8 +30,8 @@ bench-build: $(BENCHES) $(WAITS) $(PROBE) $(COUNTED) $(CHEAP) $(BUILD)/tests/e2e
              $(BUILD)/tests/e2e/phones $(BUILD)/tests/e2e/crowd $(BUILD)/tests/e2e/mix $(PAGE_BUILT) \
              $(BUILD)/tests/e2e/late.so $(BUILD)/tests/e2e/shifted.so
 
-# What is said while building goes elsewhere: the output is figures, key=value.
-bench:   ## print what operations cost, in units of one decoding of a point
+# Build output goes to stderr, so that stdout has only key=value lines.
+bench:   ## print the cost of operations, in units of one point decompression
 	$(Q).ci/deps.sh install build test >&2
 	$(Q)+$(SUBMAKE) all bench-build >&2
 	$(Q)BUILD=$(BUILD) tests/bench/waits

@@ -1,5 +1,5 @@
-# Fuzzers.  tests/fuzz/fuzz_NAME.c defines LLVMFuzzerTestOneInput; its seeds lie in
-# tests/fuzz/corpus/NAME/.  Each is built twice: with tests/fuzz/replay.c as an ordinary test that
+# Fuzzers. tests/fuzz/fuzz_NAME.c defines LLVMFuzzerTestOneInput, and its seeds are in
+# tests/fuzz/corpus/NAME/. Each is built twice: with tests/fuzz/replay.c as an ordinary test that
 # runs the seeds and a fixed series of mutations of them, and with libFuzzer by `make fuzz`.
 
 SECONDS ?= 10

@@ -1,5 +1,5 @@
-# The house rules (docs/architecture.md), checked: tests/lint/lint.py, tables in tests/lint/rules.py;
-# and the usual linters on new files: tests/lint/linters.py.
+# tests/lint/lint.py checks the project's own rules (docs/architecture.md; tables in
+# tests/lint/rules.py). tests/lint/linters.py runs the standard linters on new files.
 
 .PHONY: lint lint-moved
 lint: $(PAGE_TOOLS) | $(BUILD)/.has-test   ## check the coding rules, and new files with the usual linters

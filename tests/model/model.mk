@@ -1,9 +1,9 @@
-# The models (docs/develop/model.md): Promela, searched by SPIN.
+# Promela models, checked with SPIN (docs/develop/model.md).
 .PHONY: model model-full
-model:   ## search the models of consensus and election, and their mutants; one alone: ONLY=name
+model:   ## check the models of consensus and election, and their mutants; ONLY=name selects one
 	$(Q).ci/deps.sh install build test
 	$(Q)BUILD=$(BUILD) tests/model/test_model --mutants --story $(ONLY)
 
-model-full:   ## search larger models: minutes, and some gigabytes
+model-full:   ## check larger models, which takes minutes and several gigabytes
 	$(Q).ci/deps.sh install build test
 	$(Q)BUILD=$(BUILD) tests/model/test_model --full $(ONLY)

@@ -1,23 +1,24 @@
-# The simulator of consensus (tests/sim): the production core and logs under a virtual clock.
+# The consensus simulator (tests/sim) runs the production consensus code and logs on a virtual
+# clock.
 SEEDS ?= 5000
 SEED  ?= 1
 
 LIBSIM := $(BUILD)/lib/libksim.a
 $(LIBSIM): $(call obj,$(filter-out tests/sim/main.c,$(wildcard tests/sim/*.c)))
 
-# System calls of the logs, and signing, are led to tests/sim/wrap.c.
+# The logs' system calls, and signing, are redirected to tests/sim/wrap.c.
 SIM_WRAPPED := open close read pread write pwrite fsync fdatasync ftruncate fstat fchmod flock \
                rename renameat2 unlink faccessat sign_message wal_wants_compaction
 comma := ,
 SIM_WRAP := -Wl,-u,__wrap_open $(SIM_WRAPPED:%=-Wl$(comma)--wrap=%)
 
-# Tests of consensus drive the same models.
+# The consensus unit tests use the simulator's library.
 TEST_CONSENSUS := $(call test_bin,$(wildcard tests/unit/server/test_consensus*.c))
 SIM_AR := $(LIBSIM) $(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 SIM_LIBS := $(NET_LIBS) $(COMMON_LIBS) $(CRYPTO_LIBS)
 $(TEST_CONSENSUS): TEST_AR := $(SIM_WRAP) $(SIM_AR)
 $(TEST_CONSENSUS): $(LIBSIM)
-# So does their fuzzer.
+# The consensus fuzzer uses it too.
 ALL_AR := $(LIBSIM) $(ALL_AR)
 
 $(BUILD)/tests/sim/sim: $(BUILD)/obj/tests/sim/main.o $(SIM_AR)
@@ -25,25 +26,25 @@ $(BUILD)/tests/sim/sim: $(BUILD)/obj/tests/sim/main.o $(SIM_AR)
 	$(if $(V),,@echo "  link  $@")
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $< $(SIM_WRAP) $(SIM_AR) $(SIM_LIBS)
 
-# Failures name the commit, and are added to a file.
+# Failing seeds are appended to a file, with the commit.
 SIM_COMMIT = $$(git describe --always --dirty 2>/dev/null || echo unknown)
 SIM_KEEP   = -c $(SIM_COMMIT) -k $(BUILD)/sim-failures
 SIM_NICE  ?=
 
 .PHONY: sim sim-real sim-real-run sim-twins sim-nightly sim-same sim-mutants sim-ablation
-sim: $(BUILD)/tests/sim/sim   ## run SEEDS random faults of consensus, from SEED on, and the kept failures
+sim: $(BUILD)/tests/sim/sim   ## simulate consensus under random faults: SEEDS runs from SEED on, and the stored failures
 	$(Q)$< -f tests/sim/corpus
 	$(Q)$< -s $(SEED) -n $(SEEDS) -j $(JOBS) $(SIM_KEEP)
 
-sim-real:   ## 500 of them with true signatures, under AddressSanitizer and UBSan
+sim-real:   ## 500 such runs with real signatures, under AddressSanitizer and UBSan
 	$(Q)+$(SUBMAKE) BUILD=$(BUILD)/asan SAN=1 OPT="-O1 -g" sim-real-run
 
 sim-real-run: $(BUILD)/tests/sim/sim
 	$(Q)$< -f tests/sim/corpus
 	$(Q)$< -e -s $(SEED) -n 500 -j $(JOBS) $(SIM_KEEP)
 
-# Stopped and begun again it goes on where it was; remove the folder to begin anew.
-sim-nightly: $(BUILD)/tests/sim/sim   ## half a million seeds and all plans of twins; may be stopped and goes on
+# After an interruption it resumes. Remove build/sim-nightly to start again.
+sim-nightly: $(BUILD)/tests/sim/sim   ## half a million seeds and all Twins scenarios; resumes after an interruption
 	@mkdir -p $(BUILD)/sim-nightly
 	$(Q)$(SIM_NICE) $< -f tests/sim/corpus
 	$(Q)$(SIM_NICE) $< -T 3 -s 0 -n 262144 -j $(JOBS) $(SIM_KEEP) -r $(BUILD)/sim-nightly/twins-all
@@ -51,8 +52,8 @@ sim-nightly: $(BUILD)/tests/sim/sim   ## half a million seeds and all plans of t
 	$(Q)$(SIM_NICE) $< -R 7 -n 100000 -j $(JOBS) $(SIM_KEEP) -r $(BUILD)/sim-nightly/twins-7
 	$(Q)$(SIM_NICE) $< -s 1 -n 500000 -j $(JOBS) $(SIM_KEEP) -r $(BUILD)/sim-nightly/random
 
-# One process each, so that the lines come in order.  CLANG: Debian's package of one version has no
-# other name than clang-14.
+# Each run uses one process, so that its output is in order. Set CLANG where the compiler has only a
+# versioned name, such as clang-14.
 CLANG ?= clang
 sim-same: $(BUILD)/tests/sim/sim | $(BUILD)/.has-test   ## the digests of 100 runs: twice, at -O0 and -O3, by gcc and clang
 	$(Q)+$(SUBMAKE) BUILD=$(BUILD)/O0 OPT=-O0 FORT= CFLAGS=-Wno-error $(BUILD)/O0/tests/sim/sim
@@ -67,8 +68,8 @@ MUTATE = python3 tests/sim/mutants.py --cc "$(CC)" --cflags "$(CPPFLAGS_ALL) $(C
 	--ldflags "$(LDFLAGS_ALL)" --main $(BUILD)/obj/tests/sim/main.o --ar "$(SIM_WRAP) $(SIM_AR)" \
 	--libs "$(SIM_LIBS)" --build $(BUILD) --jobs $(JOBS) $(if $(ONLY),--only $(ONLY))
 
-sim-mutants: $(BUILD)/tests/sim/sim | $(BUILD)/.has-test   ## take rules away from consensus and its logs: the simulator must notice each
+sim-mutants: $(BUILD)/tests/sim/sim | $(BUILD)/.has-test   ## mutation tests: disable each rule of consensus and its logs, and expect the simulator to notice
 	$(Q)$(MUTATE)
 
-sim-ablation: $(BUILD)/tests/sim/sim | $(BUILD)/.has-test   ## take away what repeats and repairs, one by one and two by two
+sim-ablation: $(BUILD)/tests/sim/sim | $(BUILD)/.has-test   ## disable the retransmission and recovery mechanisms, singly and in pairs
 	$(Q)$(MUTATE) --ablation

@@ -1,5 +1,5 @@
-# The files that turn the archive of an election into yes or no: all of kalpis-verify, and nothing
-# else is linked (docs/check/audit.md).
+# The complete source list of kalpis-verify, which verifies an election's archive. Nothing else is
+# linked (docs/check/audit.md).
 CORE_SRC := $(wildcard voter-client/core/*.c)
 CORE_SRC += $(patsubst %,common/rules/%.c, \
             accuse chain check check_amend check_ballot election election_view genesis index \
@@ -37,7 +37,7 @@ CORE_SRC += $(patsubst %,crypto/group/%.c, \
 CORE_SRC += $(patsubst %,crypto/group/fast/%.c, \
             fast_edwards fast_points fast_power fast_scalar)
 
-# Each function by itself: what the verifier never calls is not in it, nor what only that would need.
+# One section per function, so that the linker drops unused functions and their dependencies.
 CORE := $(BUILD)/kalpis-verify
 $(BUILD)/obj/core/%.o: %.c | $(BUILD)/.has-build
 	@mkdir -p $(@D)
@@ -49,7 +49,7 @@ $(CORE): $(CORE_SRC:%.c=$(BUILD)/obj/core/%.o)
 	$(Q)$(CC) $(LDFLAGS_ALL) -Wl,--gc-sections -o $@ $^ -ljansson -ldecaf -lsodium
 
 .PHONY: core
-core: $(CORE)   ## the verifier that a reviewer reads whole, and how many lines it has
+core: $(CORE)   ## build the minimal verifier, and count its lines
 	$(Q)wc -l $(CORE_SRC) $(wildcard $(CORE_SRC:.c=.h)) | \
 		awk '$$2 == "total" { all = $$1; next } \
 			{ sub("/[^/]*$$", "/", $$2); lines[$$2] += $$1 } \

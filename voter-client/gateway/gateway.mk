@@ -1,4 +1,5 @@
-# voter-gateway: the kiosk's booth, without screens, printer or voice, behind an HTTP server.
+# voter-gateway: the kiosk's ballot handling, without screens, printer or audio, behind an HTTP
+# server.
 GATEWAY_SRC := voter-client/gateway/main.c \
 	$(filter-out %/main.c,$(wildcard voter-client/gateway/*.c)) \
 	$(wildcard $(addprefix voter-client/kiosk/,booth/*.c session/*.c)) \
@@ -12,7 +13,7 @@ $(call obj,voter-client/gateway/vote_page.c tally-server/officer/papers/print_po
 	voter-client/web/built/vote.html
 
 .PHONY: install-gateway
-install-gateway:   ## besides: a service for a gateway that takes ballots from browsers
+install-gateway:   ## after `make install`: add the systemd service of a gateway for ballots from browsers
 	$(call machine,voter-client/gateway/machine)
 	@echo "Next: systemd-sysusers && systemd-tmpfiles --create, put gateway.ini and what it names"
 	@echo "  into /var/lib/kalpis-gateway, then systemctl enable --now kalpis-gateway"

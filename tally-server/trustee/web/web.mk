@@ -10,8 +10,8 @@ $(TRUSTEE_TOOLS): | $(PAGE_TOOLS)
 	$(Q)ln -sfn ../../../$(PAGE)/node_modules $@
 lint: | $(TRUSTEE_TOOLS)
 
-# --- the module: kalpis-verify's files, and tally-trustee's ------------------------------------
-# These have the sentences that the module gives to the page.
+# --- the module: sources of kalpis-verify and tally-trustee ----------------------------------
+# The sources of the messages that the module returns to the page.
 MODULE_WORDS := $(patsubst %,common/%.c, \
                 office/consent define/rule_sentences define/rule_words define/terms words/digits)
 MODULE_SRC := $(sort $(filter-out %/main.c,$(CORE_SRC)) $(wildcard $(TRUSTEE_WEB)/module/*.c) \
@@ -55,7 +55,7 @@ MODULE_CC = clang --target=wasm32-wasi -std=gnu17 -mbulk-memory -ftls-model=loca
             -nostdlibinc -isystem /usr/include/wasm32-wasi -D_GNU_SOURCE -D_WASI_EMULATED_SIGNAL \
             -ffile-prefix-map=$(BUILD)/= -I. \
             $(addprefix -isystem ,$(SODIUM)/include $(JANSSON) $(DECAF_INCLUDE:%=$(DECAF)/%))
-# module/host.c has these.
+# Replaced by functions in module/host.c.
 MODULE_RENAMED := -Dfopen=page_fopen -Dsodium_malloc=page_secret_alloc \
                   -Dsodium_free=page_secret_free -Dsodium_mlock=page_mlock
 MODULE_OBJ := $(MODULE_SRC:%.c=$(TRUSTEE_OUT)/obj/%.o) $(DECAF_SRC:%.c=$(DECAF)/%.o) \

@@ -1,8 +1,8 @@
-# The part of the public page that verifies, in the browser.  Its tools are named in a lock file of
-# its own: Node.js runs them, and npm brings them.  clang and lld make its WebAssembly.
+# The public page's in-browser verifier. npm installs its tools from the lock file in this folder,
+# and clang and lld build its WebAssembly.
 PAGE := voter-client/observer/page
 PAGE_TOOLS := $(PAGE)/node_modules/.package-lock.json
-# What its tests look at.
+# What the tests use.
 PAGE_BUILT := $(addprefix $(BUILD)/page/,core.mjs fused.wasm whole.wasm verify.js said.c)
 PAGE_SRC := $(wildcard $(PAGE)/src/*.ts) $(PAGE)/build.js
 
@@ -16,11 +16,11 @@ $(PAGE_TOOLS): $(PAGE)/package-lock.json | $(BUILD)/.has-page
 PAGE_EXPORTS := __heap_base curve_begin curve_room curve_sum curve_derive curve_is_key \
                 curve_edwards hash_begin hash_sha256 hash_sha512
 
-# One source, twice: with the arithmetic of relaxed SIMD, and with what every browser has.
+# The same source is built twice: with relaxed SIMD, and with instructions that every browser has.
 PAGE_FUSED := -Os -msimd128 -mrelaxed-simd
 PAGE_WHOLE := -O2
 
-# clang 14 gives f64x2.relaxed_madd the number that it had in a draft.
+# clang 14 emits a draft opcode for f64x2.relaxed_madd, which this rule corrects.
 $(BUILD)/page/%.wasm: $(wildcard $(PAGE)/wasm/*.c $(PAGE)/wasm/*.h) $(PAGE)/page.mk | $(BUILD)/.has-page
 	@mkdir -p $(@D)
 	$(if $(V),,@echo "  wasm  $@")
@@ -32,14 +32,14 @@ $(BUILD)/page/%.wasm: $(wildcard $(PAGE)/wasm/*.c $(PAGE)/wasm/*.h) $(PAGE)/page
 $(BUILD)/page/%.gz: $(BUILD)/page/%
 	$(Q)gzip -9n < $< > $@
 
-# The same modules for programs outside a browser: its tests.
+# The same modules, bundled for tests that run in Node.js.
 $(BUILD)/page/core.mjs: $(PAGE_SRC) $(PAGE_TOOLS)
 	@mkdir -p $(@D)
 	$(if $(V),,@echo "  page  $@")
 	$(Q)node $(PAGE)/build.js core $@
 
-# The script that `voter-observer publish` puts into its page is in the tree as it was built, so that
-# the programs are built without Node.js.  tests/binaries/test_page_built makes it again.
+# The built script that `voter-observer publish` embeds is committed, so the programs build without
+# Node.js. tests/binaries/test_page_built checks that it is current.
 PAGE_SCRIPT := $(PAGE)/built/verify.js
 
 $(BUILD)/page/worker.js: $(PAGE_SRC) $(PAGE_TOOLS) $(BUILD)/page/fused.wasm.gz $(BUILD)/page/whole.wasm.gz
@@ -50,7 +50,8 @@ $(BUILD)/page/verify.js: $(PAGE_SRC) $(PAGE_TOOLS) $(BUILD)/page/worker.js.gz
 	$(if $(V),,@echo "  page  $@")
 	$(Q)node $(PAGE)/build.js page $@ $(filter %.gz,$^)
 
-# What it says, so that xgettext finds it and `publish` can put translations into the page.
+# The script's messages as C strings, so that xgettext finds them and `publish` can embed their
+# translations.
 PAGE_SAID := voter-client/observer/site/said.c
 
 $(BUILD)/page/said.c: $(PAGE_SRC) $(PAGE_TOOLS)
