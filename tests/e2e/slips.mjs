@@ -11,7 +11,7 @@ const [, , core, file] = process.argv;
 const { ballotsOf, fateOf, isSigned, Kiosks, slipOf } = await import(resolve(core));
 const page = readFileSync(file, "utf8");
 const template = (id) => page.match(new RegExp(`<template id="${id}">([^<]*)</template>`))[1];
-const election = page.match(/id="fingerprint">([0-9a-f ]+)</)[1].replace(/ /g, "");
+const election = page.match(/id="fingerprint"[^>]*>([0-9a-f ]+)</)[1].replace(/ /g, "");
 const ballots = ballotsOf(template("slips"));
 const kiosks = new Kiosks(template("kiosks"), isSigned);
 
