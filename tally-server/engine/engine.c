@@ -1,5 +1,5 @@
 /*
- * engine.c: the calls of engine.h, handed on to the kind of engine that was opened (kind.h).
+ * engine.c: dispatches the calls of engine.h to the engine that was opened (kind.h).
  */
 #include "tally-server/engine/kind.h"
 

@@ -1,9 +1,9 @@
 /*
- * engine_impl.h: what the files of the embedded engine share (engine.h, kind.h).
+ * engine_impl.h: private declarations of the embedded engine (engine.h, kind.h).
  *
- *   drive.c     what consensus decides, carried out in the order of R0
- *   recover.c   final blocks that the log has and the store lacks
- *   open.c      start: log and votes are opened and read; and kept small
+ * drive.c carries out the decisions of consensus in the order of rule R0 (consensus.md). recover.c
+ * restores final blocks that are in the log but not in the store. open.c opens, replays and
+ * compacts the logs.
  */
 #ifndef KALPIS_ENGINE_IMPL_H
 #define KALPIS_ENGINE_IMPL_H
@@ -13,8 +13,8 @@
 #include "tally-server/log/wal.h"
 
 enum {
-	ENGINE_RECORD = 1,            /* the one type in wal.log: consensus names its own inside */
-	/* Signed, on their way back: who was away votes for a whole window at once. */
+	ENGINE_RECORD = 1,            /* wal.log's only record type; the payload has a subtype */
+	/* Queue size for signed votes. A node that was offline votes for a whole window at once. */
 	ENGINE_VOTES_MAX = 4 * CONSENSUS_VIEWS
 };
 
@@ -24,10 +24,10 @@ struct kalpis {
 	struct wal *log;
 	struct consensus *core;
 	void *core_memory;
-	uint8_t *frame;               /* LIMIT_FRAME_BULK: what is encoded */
+	uint8_t *frame;               /* encoding buffer of LIMIT_FRAME_BULK bytes */
 	uint64_t deadline_ms;
-	bool is_closed;               /* behind its guard, or not yet where it may vote (R15) */
-	bool again;                   /* consensus is to look again at once */
+	bool is_closed;               /* it may not vote yet, after lost state (R15) */
+	bool again;                   /* run another consensus step immediately */
 	struct vote *votes;           /* ENGINE_VOTES_MAX */
 	size_t votes_next, votes_len;
 };
@@ -41,26 +41,26 @@ enum status kalpis_open(struct engine **out, const struct engine_config *cfg, st
 void kalpis_close(struct engine *e);
 enum status kalpis_tidy(struct engine *e, bool anew);
 
-/* What the application has lent may be taken back: before every step and every encoding. */
+/* Release the pointers that the application returned. Called before each step and each encoding. */
 void engine_end_loans(const struct kalpis *e);
 
-/* Until others have shown it the present this node counts as one that is down (R15). */
+/* Log that this node does not vote until its peers have shown it the current view (R15). */
 void engine_say_guarded(struct kalpis *e);
 
-/* What the log tells (recover.c). */
+/* The findings from replaying the log (recover.c). */
 struct engine_recovery {
 	struct kalpis *e;
-	enum status st;               /* of the log: ST_OK as long as it makes sense */
-	bool stranger;                /* a certificate shows a vote that the signer does not know */
-	bool gap;                     /* final blocks before the log's are in no store any more */
-	uint64_t final_view;          /* the highest that the log has an F of, and its block */
+	enum status st;               /* ST_OK while the log is consistent */
+	bool stranger;                /* a certificate has a vote that the signer lacks */
+	bool gap;                     /* blocks are missing between the store and the log */
+	uint64_t final_view;          /* highest view with a finality certificate */
 	uint8_t final[BLOCK_ID_BYTES];
-	uint64_t put;                 /* final blocks that the store lacked */
+	uint64_t put;                 /* number of final blocks added to the store */
 	struct fault *fault;
 };
-/* Final blocks go into the store.  Anything but ST_OK: it could not be tried; fault says why. */
+/* Add the log's final blocks to the store. On failure rec->fault has the reason. */
 MUST_USE enum status engine_recover(struct engine_recovery *rec);
-/* Would this record be nonsense to consensus, for the store has forgotten what came before? */
+/* Whether this record lies beyond a gap in the store, so that consensus must not replay it. */
 bool engine_is_beyond_gap(const struct engine_recovery *rec, const uint8_t *payload, size_t len);
 
 #endif

@@ -1,13 +1,11 @@
 /*
- * kind.h: what stands behind engine.h, one kind of engine beside the other.
+ * kind.h: the table of functions that each consensus engine implements.
  *
- *   engine.c    calls of engine.h, handed on to the kind that the manifest names; their table
- *   drive.c, open.c, recover.c   the embedded engine, "kalpis" (engine_impl.h)
- *   comet/      the engine "cometbft" (comet.h)
+ * engine.c dispatches to the engine that the manifest names: the embedded "kalpis" (engine_impl.h)
+ * or "cometbft" (comet/comet.h). To add an engine, define a struct engine_kind and list it in
+ * engine.c.
  *
- * Another engine is a struct engine_kind, its name in the manifest, and a line of that table.
- *
- * Invariant: what a kind opens begins with a struct engine that names the kind.
+ * Invariant: the object that open returns begins with a struct engine that points to its kind.
  */
 #ifndef KALPIS_ENGINE_KIND_H
 #define KALPIS_ENGINE_KIND_H
@@ -15,8 +13,8 @@
 #include "tally-server/engine/engine.h"
 
 struct engine_kind {
-	const char *name;                 /* in a manifest */
-	/* As the calls of engine.h. */
+	const char *name;                 /* as written in the manifest */
+	/* See the functions of the same names in engine.h. */
 	enum status (*open)(struct engine **out, const struct engine_config *cfg, struct fault *fault);
 	void (*close)(struct engine *e);
 	enum status (*start)(struct engine *e);

@@ -1,8 +1,8 @@
 /*
- * recover.c: the log is ahead of the store after some crashes: final blocks that the store does not
- * have are put there first (consensus.md, R15).
+ * recover.c: after a crash the log can be ahead of the store. This file adds the missing final
+ * blocks to the store (consensus.md, R15).
  *
- * Invariant: the store grows block by block, each with the certificate that the log has for it.
+ * Invariant: blocks are added one at a time, each with the certificate that the log has for it.
  */
 #include "tally-server/engine/engine_impl.h"
 
@@ -16,7 +16,7 @@ static const struct block_header *tip(const struct kalpis *e)
 	return e->cfg.node.tip(e->cfg.node.ctx);
 }
 
-/* The store has forgotten what it had: the others have it. */
+/* Whether the height lies beyond a gap in the store. Such blocks are fetched from peers. */
 static bool is_beyond(const struct engine_recovery *rec, uint64_t height)
 {
 	return rec->gap && height > tip(rec->e)->height;
@@ -36,7 +36,7 @@ static enum status recover_block(struct engine_recovery *rec, struct reader *r)
 	    (st = reader_vec32(r, &body, &len, BLOCK_BODY_BYTES_MAX)) != ST_OK ||
 	    (st = reader_end(r)) != ST_OK || (st = block_body_check(&h, body, len)) != ST_OK)
 		return st;
-	/* Nobody can build on what has a view of the past, whatever height it gives itself. */
+	/* A block of a past view can never be extended, whatever height it claims. */
 	if (h.height <= tip(e)->height || h.view <= tip(e)->view || is_beyond(rec, h.height))
 		return ST_OK;
 	block_id(id, &h);
@@ -55,7 +55,7 @@ static enum status recover_commit(struct engine_recovery *rec, struct reader *r)
 		return st;
 	if (commit.height <= tip(e)->height)
 		return ST_OK;
-	/* A log that was compacted begins after blocks that the store had on the disk. */
+	/* A gap: the log was compacted, and the store has since lost the blocks before it. */
 	rec->gap = rec->gap || commit.height != tip(e)->height + 1;
 	if (rec->gap)
 		return ST_OK;
@@ -68,7 +68,7 @@ static enum status recover_commit(struct engine_recovery *rec, struct reader *r)
 	return st;
 }
 
-/* A vote of this node that its signer has no record of: the record is an older copy. */
+/* If a certificate has a vote of ours that the signer lacks, the vote log is an older copy. */
 static enum status recover_certificate(struct engine_recovery *rec, struct reader *r)
 {
 	const struct kalpis *e = rec->e;
@@ -129,8 +129,9 @@ static void say_recovered(const struct engine_recovery *rec)
 }
 
 /*
- * A log that was compacted a moment ago has no COMMIT, only the F of the newest block.  Others
- * would tell a node what its store has lost; one that is alone would begin the election again.
+ * A freshly compacted log has no COMMIT record, only the newest block's finality certificate. A
+ * node with peers would fetch that block if its store lost it, but a single node would silently
+ * restart the chain, so this counts as a gap.
  */
 static bool lacks_final(const struct engine_recovery *rec)
 {
@@ -141,7 +142,7 @@ static bool lacks_final(const struct engine_recovery *rec)
 	       app->get(app->ctx, &h, NULL, NULL, rec->final) != ST_OK;
 }
 
-/* Trouble with store or memory: nothing is wrong with the log. */
+/* Whether the error comes from the store or from memory, and not from the log's content. */
 static bool is_of_the_moment(enum status st)
 {
 	return st == ST_IO || st == ST_NO_MEMORY || st == ST_AGAIN || st == ST_DENIED;
@@ -164,7 +165,7 @@ enum status engine_recover(struct engine_recovery *rec)
 	return ST_OK;
 }
 
-/* COMMITs of blocks that are not here any more would be nonsense to consensus. */
+/* Consensus would reject BLOCK and COMMIT records whose ancestors are missing from the store. */
 bool engine_is_beyond_gap(const struct engine_recovery *rec, const uint8_t *payload, size_t len)
 {
 	struct block_header h;

@@ -1,5 +1,6 @@
 /*
- * wal_say.c: what was found when a log was opened, for people: see wal.h.
+ * wal_say.c: writes a log line when a write-ahead log was found truncated, outdated, missing or
+ * damaged.
  */
 #include "tally-server/log/wal.h"
 

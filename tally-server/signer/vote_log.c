@@ -1,5 +1,5 @@
 /*
- * vote_log.c: opens the log, and detects one that is shorter than the record says.
+ * vote_log.c: opens the signer's vote log, and detects a log that was replaced by an older copy.
  */
 #include "tally-server/signer/vote_log.h"
 
@@ -15,15 +15,15 @@ enum status vote_log_read(struct vote_log *out, const char *memory,
 	if ((st = memory_read(memory, election_id, &out->known, &out->openings)) != ST_OK ||
 	    (st = memory_mark_read(&mark, memory, election_id)) != ST_OK)
 		return st;
-	/* A mark of an earlier opening says less than the count of openings. */
+	/* The progress mark is used only if it belongs to the most recent opening of the log. */
 	out->votes.instance = out->openings.votes;
 	out->votes.next = mark.instance == out->votes.instance ? mark.next : 0;
 	return ST_OK;
 }
 
 /*
- * Neither log may have been opened less often than the memory file says.  An older one has said so
- * in its opening; what the node's says binds the votes as well.
+ * Record this opening in the memory file. If the vote log or the node's own log is an older copy,
+ * first set the signer's amnesia flag, because it may have signed votes that it no longer knows.
  */
 static enum status note(struct signer *s, const struct vote_log *past,
                         const struct vote_log_log *log, bool older)
@@ -46,7 +46,7 @@ enum status vote_log_open(struct signer **out, struct wal_report *report, bool *
 	enum status st;
 
 	*out = NULL;
-	/* Only where this key was never used is a new log a whole one. */
+	/* A new, empty log is complete only if this key has never been used in the election. */
 	if (log->create && !past->known &&
 	    (st = signer_create(log->path, log->committee, log->self)) != ST_OK && st != ST_EXISTS)
 		return st;

@@ -1,10 +1,10 @@
 /*
- * vote_log.h: opens the signer's vote log and checks it against the record kept outside the data
- * folder (memory.h).
+ * vote_log.h: opens the signer's vote log and checks it against the memory file, a record kept
+ * outside the data folder (memory.h).
  *
- * Invariant: a log that holds less than this key has signed opens with amnesia, whatever was put in
- * its place, as long as what lies outside the data folder is the newest; before anything is signed
- * the memory file knows of this opening.
+ * Invariant: while the memory file is current, a log that lacks something that this key signed
+ * opens with the amnesia flag set (signer.h). The memory file records each opening before anything
+ * is signed.
  */
 #ifndef KALPIS_SIGNER_VOTE_LOG_H
 #define KALPIS_SIGNER_VOTE_LOG_H
@@ -12,29 +12,29 @@
 #include "tally-server/log/memory.h"
 #include "tally-server/signer/signer.h"
 
-/* Of a key in an election, before its logs are opened. */
+/* What the memory file records about a key in one election, read before the logs are opened. */
 struct vote_log {
-	const char *memory;               /* the path; borrowed */
-	bool known;                       /* the key was used: the logs must be there */
+	const char *memory;               /* path of the memory file; borrowed */
+	bool known;                       /* the key has been used, so the logs must exist */
 	struct memory openings;
-	struct wal_reach votes;           /* how far the log of votes had come */
+	struct wal_reach votes;           /* the vote log's last recorded position */
 };
 
-/* Failures as of memory_read. */
+/* Fails as memory_read does. */
 MUST_USE enum status vote_log_read(struct vote_log *out, const char *memory,
                                    const uint8_t election_id[static 32]);
 
 struct vote_log_log {
-	const char *path;                 /* of the log of votes */
+	const char *path;                 /* path of the vote log */
 	const struct sign_secret *secret; /* copied */
 	const struct committee *committee;/* copied */
 	uint8_t self;
-	bool create;                      /* begin it without amnesia, if the key was never used */
-	uint64_t node_instance;           /* of the node's own log, opened before */
+	bool create;                      /* if the key is unused, create the log, without amnesia */
+	uint64_t node_instance;           /* instance number of the node's own, already open log */
 };
 /*
- * *older: one of the two logs is an older copy.  ST_AGAIN: another process has the log; otherwise
- * as signer_open and memory_write.
+ * Sets *older if the vote log or the node's log is an older copy. ST_AGAIN: another process has
+ * locked the log. Other errors are those of signer_open and memory_write.
  */
 MUST_USE enum status vote_log_open(struct signer **out, struct wal_report *report, bool *older,
                                    const struct vote_log *past, const struct vote_log_log *log);

@@ -1,8 +1,8 @@
 /*
- * main.c: kalpis-verify ARCHIVE [FINGERPRINT]: does what an archive says follow from its signatures
- * and proofs?  The files that decide it, and nothing else (docs/check/audit.md).
+ * main.c: kalpis-verify ARCHIVE [FINGERPRINT], the minimal verifier. It checks an archive's
+ * signatures and proofs, and links only the code needed for that (docs/check/audit.md).
  *
- * Exit codes are voter-observer's: 0 yes, 1 no, 3 could not check.
+ * The exit codes are voter-observer's: 0 yes, 1 no, 3 could not check.
  */
 #include "common/audit/result.h"
 #include "common/base/cli.h"

@@ -1,7 +1,7 @@
 /*
- * portable.c: kalpis-verify computes as the libraries do, one thing after the other, and remembers
- * nothing.  What is faster elsewhere, and what runs beside it, is said to be absent here; then the
- * shared files take their plain way.
+ * portable.c: stubs that remove optimisations from kalpis-verify. They report that CPU-specific
+ * arithmetic, batch verification, threads and the cache are unavailable, so the shared code uses
+ * its plain fallback.
  */
 #include "common/audit/audit_impl.h"
 #include "common/belenios/crew.h"
@@ -14,7 +14,7 @@
 
 #include <assert.h>
 
-/* --- hashes: libsodium's ---------------------------------------------------------------------- */
+/* --- hashes: use libsodium's implementation --------------------------------------------------- */
 
 hash_blocks *hash_blocks_here(void)
 {
@@ -26,7 +26,7 @@ hash_long_blocks *hash_long_blocks_here(void)
 	return NULL;
 }
 
-/* --- points ----------------------------------------------------------------------------------- */
+/* --- group arithmetic: use libdecaf's implementation ------------------------------------------ */
 
 void fast_init(void)
 {
@@ -47,7 +47,7 @@ const void *fast_base(void)
 	return NULL;
 }
 
-/* Nobody asks for these where nothing was chosen. */
+/* The next four are never called, because fast_chosen returns NULL. */
 size_t fast_sum_bytes(const struct fast_way *way, size_t len)
 {
 	(void)way, (void)len;
@@ -76,7 +76,7 @@ bool fast_sum_terms(const struct fast_way *way, struct fast_point *out,
 	return false;
 }
 
-/* One product after the other, and their sum. */
+/* Naive multi-scalar multiplication: the sum of the individual products. */
 void group_msm_var(const struct group *g, struct element *out, const struct scalar *k,
                    const struct element *a, size_t len, struct element *work, size_t work_len)
 {
@@ -88,7 +88,7 @@ void group_msm_var(const struct group *g, struct element *out, const struct scal
 		group_mul_var(g, &product, &a[i], &k[i]);
 		group_add_var(g, &sum, &sum, &product);
 	}
-	*out = sum;   /* at last: out may be one of a */
+	*out = sum;   /* assigned last, because out may alias an element of a */
 }
 
 size_t group_msm_work(const struct group *g, size_t len)
@@ -97,7 +97,7 @@ size_t group_msm_work(const struct group *g, size_t len)
 	return 0;
 }
 
-/* --- ballots: each by itself (check_ballot.c), since none fits into a batch ------------------- */
+/* --- batches: always full, so check_ballot.c verifies each ballot separately ------------------ */
 
 size_t batch_bytes(const struct group *g, size_t bases_len, const struct batch_room *room)
 {
@@ -148,7 +148,7 @@ void batch_schnorr(struct batch *b, size_t base_g, const struct element *pk,
 	(void)b, (void)base_g, (void)pk, (void)claim;
 }
 
-/* Nobody asks: it is empty. */
+/* Never called, because the batch is always empty. */
 enum status batch_verify(struct batch *b, size_t *bad, size_t *bad_len)
 {
 	(void)b, (void)bad;
@@ -166,7 +166,7 @@ void batch_wipe(struct batch *b)
 	(void)b;
 }
 
-/* --- signatures: each by itself (sign.c) ------------------------------------------------------ */
+/* --- signatures: no batching, so sign.c verifies each separately ------------------------------ */
 
 bool sign_fast_hold(const uint8_t *const keys[], const uint8_t *const sigs[], size_t count,
                     const void *p, size_t len)
@@ -198,7 +198,7 @@ bool sign_many_hold(struct sign_many *m)
 	return false;
 }
 
-/* --- one thread ------------------------------------------------------------------------------- */
+/* --- thread pool: runs the work on the calling thread ----------------------------------------- */
 
 size_t crew_threads(uint64_t wanted)
 {
@@ -218,7 +218,7 @@ enum status crew_run(size_t threads, size_t count, crew_work *work, void *ctx,
 	return note->st;
 }
 
-/* --- no memory of earlier runs ---------------------------------------------------------------- */
+/* --- no cache of earlier verifications -------------------------------------------------------- */
 
 enum status audit_recall(struct reading *r)
 {

@@ -1,6 +1,6 @@
 /*
- * sequential.c: kalpis-verify reads one record after the other and judges each when it comes; and
- * it has no words for people: what they are told beside a verdict is voter-observer's.
+ * sequential.c: stubs that make kalpis-verify read an archive's records one at a time, without
+ * read-ahead, and that omit voter-observer's hints and statistics.
  */
 #include "common/audit/figures.h"
 #include "common/audit/readahead.h"
@@ -10,11 +10,11 @@
 
 #include <stdlib.h>
 
-/* --- records ---------------------------------------------------------------------------------- */
+/* --- reading records -------------------------------------------------------------------------- */
 
 struct readahead {
 	struct archive_reader in;
-	enum status end;            /* why no further record can be read, or ST_OK */
+	enum status end;            /* the error that ended reading, or ST_OK */
 	enum archive_kind kind;
 	uint64_t offset;
 };
@@ -54,7 +54,7 @@ enum status readahead_next(struct readahead *a, const struct election *e,
 	return a->end;
 }
 
-/* Nothing was: the rulebook checks each ballot. */
+/* No ballot has been verified in advance, so the state-transition function verifies each. */
 struct chain_checked readahead_checked(const struct readahead *a)
 {
 	(void)a;
@@ -77,7 +77,7 @@ const uint8_t *readahead_beginning(const struct readahead *a, size_t *len)
 	return a->in.buf;
 }
 
-/* --- words ------------------------------------------------------------------------------------ */
+/* --- hints and statistics: none --------------------------------------------------------------- */
 
 const struct filetype *filetype_of(const void *bytes, size_t len)
 {

@@ -1,9 +1,9 @@
 /*
- * without_belenios.c: what the shared files would ask of the rooms for Belenios, which are left out
- * of kalpis-verify.
+ * without_belenios.c: stubs for the Belenios modules, which kalpis-verify does not link.
  *
- * Invariant: of an election of Belenios nobody gets further than its suite (group_is_here), so what
- * is asked here is asked of our own elections, and they have none of it: no text, no proof more.
+ * Invariant: a Belenios election is rejected when its group is looked up (group_is_here). These
+ * stubs are therefore reached only for native elections, which have no Belenios ballot text or
+ * extra proofs.
  */
 #include "common/ballot/ballot_text.h"
 #include "common/belenios/setup.h"
@@ -17,7 +17,7 @@
 #include "crypto/ceremony/threshold.h"
 #include "crypto/group/group_impl.h"
 
-/* --- the groups: only their names ------------------------------------------------------------- */
+/* --- groups: only their names ----------------------------------------------------------------- */
 
 void group_modp_init(void)
 {
@@ -43,7 +43,7 @@ const char *belenios_group_name(const struct group *g)
 	return NULL;
 }
 
-/* --- cards and credentials -------------------------------------------------------------------- */
+/* --- trustee certificates and credentials ----------------------------------------------------- */
 
 size_t belenios_proof_len(const struct group *g)
 {
@@ -66,7 +66,7 @@ enum status belenios_cert_check_var(const struct group *g, const struct element 
 	return ST_VERSION;
 }
 
-/* --- the election as Belenios writes it ------------------------------------------------------- */
+/* --- the election in Belenios's format -------------------------------------------------------- */
 
 void dialect_uuid(char out[static MANIFEST_UUID_CHARS + 1],
                   const uint8_t election_id[static ELECTION_ID_BYTES])
@@ -91,10 +91,10 @@ enum status dialect_election(struct bel_election **out, const struct manifest *m
 
 void bel_election_free(struct bel_election *e)
 {
-	(void)e;   /* there is none */
+	(void)e;   /* always NULL */
 }
 
-/* --- the ceremony: nothing stands behind our own messages ------------------------------------- */
+/* --- key ceremony: native messages carry no Belenios data ------------------------------------- */
 
 enum status dkg_coefexps_check(const struct dkg_params *p, uint8_t dealer,
                                const struct dkg_deal *deal)
@@ -156,7 +156,7 @@ enum status thdec_factors_check_var(const struct thdec *d, const uint8_t *bytes,
 	return len == 0 ? ST_OK : ST_FORMAT;
 }
 
-/* --- ballots: ours have no text --------------------------------------------------------------- */
+/* --- ballots: native ballots have no Belenios text -------------------------------------------- */
 
 size_t orproof_key_room(const struct group *g)
 {
@@ -214,5 +214,5 @@ enum status ballot_text_opened(const struct bel_vote *v, const struct ballot_set
 
 void bel_vote_free(struct bel_vote *v)
 {
-	(void)v;   /* there is none */
+	(void)v;   /* always NULL */
 }

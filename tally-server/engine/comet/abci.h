@@ -1,11 +1,10 @@
 /*
- * abci.h: what an engine outside says to us and hears from us: ABCI 2.0 of CometBFT v0.38, as far
- * as a node needs it.
+ * abci.h: the ABCI 2.0 messages of CometBFT v0.38, limited to the fields that a node needs.
  *
- * A message on the socket is a protobuf varint with its length, and then a Request or a Response.
- * A field that we do not need is passed over, and a field that is left out is zero.
+ * On the socket, each Request or Response is preceded by its length as a protobuf varint. Unknown
+ * fields are skipped, and absent fields are zero.
  *
- * Invariant: nothing is read beyond the bytes given, and nothing here allocates.
+ * Invariant: these functions never read past the given bytes, and never allocate.
  */
 #ifndef KALPIS_ENGINE_ABCI_H
 #define KALPIS_ENGINE_ABCI_H
@@ -17,14 +16,14 @@
 #include <stdint.h>
 
 enum {
-	ABCI_VALIDATORS_MAX = 16,         /* more are counted and not kept */
+	ABCI_VALIDATORS_MAX = 16,         /* further validators are counted but not stored */
 	ABCI_KEY_BYTES = 32,              /* Ed25519 */
-	ABCI_ADDRESS_BYTES = 20,          /* the first bytes of SHA-256 of the key */
-	ABCI_REQUEST_BYTES_MAX = 4 << 20, /* a longer one ends the connection */
+	ABCI_ADDRESS_BYTES = 20,          /* a prefix of the key's SHA-256 hash */
+	ABCI_REQUEST_BYTES_MAX = 4 << 20, /* a longer request closes the connection */
 	ABCI_RESPONSE_BYTES_MAX = 2 << 20
 };
 
-/* The numbers of Request's fields.  Those of Response are one more. */
+/* The field numbers of Request. The matching field of Response has the next number. */
 enum abci_kind {
 	ABCI_ECHO = 1,
 	ABCI_FLUSH = 2,
@@ -50,53 +49,53 @@ struct abci_bytes {
 };
 
 struct abci_validator {
-	uint8_t key[ABCI_KEY_BYTES];      /* zero when it is no Ed25519 key of this length */
+	uint8_t key[ABCI_KEY_BYTES];      /* all zero unless it is an Ed25519 key */
 	int64_t power;
 };
 
-/* A field that the kind does not have is zero. */
+/* Fields that do not apply to the request's kind are zero. */
 struct abci_request {
 	enum abci_kind kind;
 	struct abci_bytes text;           /* ECHO message, INIT_CHAIN chain_id, QUERY path */
 	int64_t height;                   /* PREPARE_, PROCESS_PROPOSAL, FINALIZE_BLOCK;
 	                                     INIT_CHAIN initial_height */
-	int64_t time_s;                   /* the same four: seconds since 1970, rounded down */
-	uint32_t txs;                     /* PREPARE_, PROCESS_PROPOSAL, FINALIZE_BLOCK: how many */
-	struct abci_bytes tx;             /* the first of them; CHECK_TX tx */
-	struct abci_bytes proposer;       /* of the same three: its address */
+	int64_t time_s;                   /* as for height; whole seconds since 1970 */
+	uint32_t txs;                     /* count, in the two proposals and FINALIZE_BLOCK */
+	struct abci_bytes tx;             /* the first transaction; CHECK_TX tx */
+	struct abci_bytes proposer;       /* proposer's address; same kinds as txs */
 	int64_t max_tx_bytes;             /* PREPARE_PROPOSAL */
 	bool is_recheck;                  /* CHECK_TX */
-	uint32_t validators;              /* INIT_CHAIN: how many */
+	uint32_t validators;              /* INIT_CHAIN: number of validators */
 	struct abci_validator validator[ABCI_VALIDATORS_MAX];
 };
 
-/* Each answers a request of its kind.  A field that the kind does not have is not looked at. */
+/* The response to a request of the same kind. Fields that do not apply to the kind are ignored. */
 struct abci_response {
 	enum abci_kind kind;
-	const char *error;                /* not NULL: an exception instead; it ends the engine */
+	const char *error;                /* if set, send an exception, which stops CometBFT */
 	struct abci_bytes text;           /* ECHO message */
 	int64_t height;                   /* INFO last_block_height */
-	uint32_t code;                    /* CHECK_TX, QUERY; 0: yes */
+	uint32_t code;                    /* CHECK_TX, QUERY; 0 means accepted */
 	bool accept;                      /* PROCESS_PROPOSAL, VERIFY_VOTE_EXTENSION */
 	struct abci_bytes tx;             /* PREPARE_PROPOSAL: the one transaction; len 0: none */
-	uint32_t txs;                     /* FINALIZE_BLOCK: as many results, each with code 0 */
+	uint32_t txs;                     /* FINALIZE_BLOCK: number of results, all code 0 */
 	struct abci_bytes app_hash;       /* INFO, INIT_CHAIN, FINALIZE_BLOCK; len 0: left out */
 };
 
 /*
- * One Request, without its length; *out borrows from bytes.  ST_FORMAT: no protobuf, a length that
- * leads beyond the end, a wire type that the field does not have, none of the kinds above, or what
- * no encoder of CometBFT writes (abci_field.h).  Then *out is all zero.
+ * Decode one Request, without its length prefix. *out points into bytes. Returns ST_FORMAT, with
+ * *out zeroed, for malformed protobuf, a wrong wire type, an unknown kind, or a non-canonical
+ * encoding (abci_field.h).
  */
 MUST_USE enum status abci_request_read(struct abci_request *out, const uint8_t *bytes, size_t len);
 
-/* A Response with its length before it.  ST_LIMIT: buf is too small (tx.len + 256 is enough). */
+/* Encode a Response with its length prefix. ST_LIMIT: buf is too small (tx.len + 256 suffices). */
 MUST_USE enum status abci_response_write(uint8_t *buf, size_t cap, size_t *len,
                                          const struct abci_response *response);
 
 /*
- * The length before a message: *used bytes say that *len follow.  ST_AGAIN: more bytes are needed;
- * ST_FORMAT: no varint, or more than max.
+ * Decode a length prefix: it takes *used bytes, and *len bytes of message follow. ST_AGAIN: the
+ * prefix is incomplete. ST_FORMAT: it is not a valid varint, or exceeds max.
  */
 MUST_USE enum status abci_length_read(const uint8_t *bytes, size_t have, size_t *used, size_t *len,
                                       size_t max);

@@ -1,7 +1,7 @@
 /*
- * abci_field.c: numbers of variable length, and fields with key and length.
+ * abci_field.c: encodes and decodes protobuf varints and fields.
  *
- * Invariant: nothing is read or written but through a bounded cursor.
+ * Invariant: all input and output goes through bounds-checked readers and writers.
  */
 #include "tally-server/engine/comet/abci_field.h"
 
@@ -21,7 +21,7 @@ enum status abci_varint(struct reader *r, uint64_t *out)
 	for (unsigned int i = 0; i < ABCI_VARINT_BYTES_MAX; i++) {
 		if (reader_u8(&ahead, &byte) != ST_OK)
 			return ST_AGAIN;
-		/* The last byte has room for one bit, and none but the first may add nothing. */
+		/* Reject values over 64 bits, and redundant trailing zero bytes. */
 		if ((i == ABCI_VARINT_BYTES_MAX - 1 && byte > 1) || (i > 0 && byte == 0))
 			return ST_FORMAT;
 		v |= (uint64_t)(byte & 0x7f) << (7 * i);
@@ -62,7 +62,7 @@ enum status abci_field_next(struct reader *r, struct abci_field *f)
 		return ST_FORMAT;
 	next.number = (uint32_t)(key >> TYPE_BITS);
 	next.is_bytes = (key & 7) == TYPE_BYTES;
-	/* Only lists repeat a number, and all that ABCI has are lists of bytes. */
+	/* Only repeated fields may repeat a number, and all of ABCI's are length-delimited. */
 	if (next.number == 0 || next.number < f->number ||
 	    (next.number == f->number && !(next.is_bytes && f->is_bytes)))
 		return ST_FORMAT;
@@ -150,7 +150,7 @@ size_t abci_begin_frame(const struct writer *w)
 	return w->pos;
 }
 
-/* How long its length is shows only now: what stands there moves up to make room. */
+/* The length is known only now, so the content is moved up to make room for the prefix. */
 void abci_end(struct writer *w, size_t begun)
 {
 	uint8_t bytes[ABCI_VARINT_BYTES_MAX];

@@ -1,12 +1,12 @@
 /*
- * abci_field.h: the fields that messages of CometBFT are made of: Protocol Buffers, as far as ABCI
- * 2.0 needs them (protobuf.dev, "Encoding").  Inside this folder only.
+ * abci_field.h: the subset of Protocol Buffers that ABCI 2.0 needs (protobuf.dev, "Encoding"). It
+ * is private to this folder.
  *
- * A field is a number, and a varint or bytes.  A message has its fields in rising order and leaves
- * out what is zero, as the encoders of CometBFT write them.
+ * A field has a number and either a varint or bytes. Like CometBFT's encoders, we write fields in
+ * ascending order and omit zero values.
  *
- * Invariant: a message has one encoding.  What is read in another is refused, but for fields that
- * nobody here knows: these are passed over.
+ * Invariant: a message has one canonical encoding, and any other is rejected. Unknown fields are
+ * skipped.
  */
 #ifndef KALPIS_COMET_ABCI_FIELD_H
 #define KALPIS_COMET_ABCI_FIELD_H
@@ -20,40 +20,41 @@ enum { ABCI_VARINT_BYTES_MAX = 10 };
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-/* ST_AGAIN: it may go on behind the end.  ST_FORMAT: longer than it need be, or than 64 bits. */
+/* ST_AGAIN: the input ends inside the varint. ST_FORMAT: it is not minimal, or exceeds 64 bits. */
 MUST_USE enum status abci_varint(struct reader *r, uint64_t *out);
 
 struct abci_field {
-	uint32_t number;              /* 0: none was read */
+	uint32_t number;              /* 0 before the first field is read */
 	bool is_bytes;
-	uint64_t value;               /* a varint */
+	uint64_t value;               /* if not is_bytes */
 	const uint8_t *bytes;         /* borrowed */
 	size_t len;
 };
 
 /*
- * The next field.  *f: the one before it, or all zero.  ST_NOT_FOUND: the message has no more.
- * ST_FORMAT: of no type that ABCI has, out of its order, a number that is zero or comes twice.
+ * Read the next field. On entry *f is the previous field, or all zero. ST_NOT_FOUND: end of
+ * message. ST_FORMAT: a wire type that ABCI does not use, a field out of order, or a varint field
+ * that is zero or repeated.
  */
 MUST_USE enum status abci_field_next(struct reader *r, struct abci_field *f);
 
-/* ST_FORMAT: it is of the other type; or below zero, as no number that we need is. */
+/* ST_FORMAT: the field has the wrong wire type, or its integer is negative. */
 MUST_USE enum status abci_field_i64(const struct abci_field *f, int64_t *out);
 MUST_USE enum status abci_field_message(const struct abci_field *f, struct reader *out);
 
 /* --- writing ---------------------------------------------------------------------------------- */
 
 void abci_put_varint(struct writer *w, uint64_t value);
-/* A field; none when it is zero or empty. */
+/* Write a field, unless its value is zero or empty. */
 void abci_put_u64(struct writer *w, uint32_t number, uint64_t value);
 void abci_put_bytes(struct writer *w, uint32_t number, const void *bytes, size_t len);
-/* An item of a list: there even when it is empty. */
+/* Write an item of a repeated field, even if it is empty. */
 void abci_put_item(struct writer *w, uint32_t number, const void *bytes, size_t len);
 
-/* A message within a message: what is written between these two; there even when it is empty. */
+/* Whatever is written between these two calls becomes a nested message, even if it is empty. */
 size_t abci_begin(struct writer *w, uint32_t number);
 void abci_end(struct writer *w, size_t begun);
-/* The same with its length alone before it, as it travels. */
+/* Like abci_begin, for a top-level message, which has a length prefix but no field number. */
 size_t abci_begin_frame(const struct writer *w);
 
 #endif

@@ -1,7 +1,7 @@
 /*
- * abci_request.c: reading what CometBFT asks (abci.h).
+ * abci_request.c: decodes CometBFT's requests (abci.h).
  *
- * Invariant: nothing of a request that is refused is handed out.
+ * Invariant: no part of a rejected request is returned.
  */
 #include "tally-server/engine/comet/abci.h"
 
@@ -12,7 +12,7 @@
 enum part { PART_TEXT, PART_HEIGHT, PART_TIME, PART_TX, PART_TXS, PART_PROPOSER, PART_ROOM,
             PART_RECHECK, PART_VALIDATOR };
 
-/* Which field of which request we need: numbers of proto/tendermint/abci/types.proto. */
+/* The fields that we read from each request, numbered as in proto/tendermint/abci/types.proto. */
 static const struct known {
 	uint8_t kind, number, part;
 } KNOWN[] = {
@@ -48,7 +48,7 @@ static bool is_kind(uint32_t number)
 	       (number >= ABCI_COMMIT && number <= ABCI_FINALIZE_BLOCK);
 }
 
-/* --- parts ------------------------------------------------------------------------------------ */
+/* --- fields ----------------------------------------------------------------------------------- */
 
 /* google.protobuf.Timestamp. */
 static enum status read_time(const struct abci_field *f, int64_t *out)
@@ -63,7 +63,7 @@ static enum status read_time(const struct abci_field *f, int64_t *out)
 	return st == ST_NOT_FOUND ? ST_OK : st;
 }
 
-/* tendermint.crypto.PublicKey: of a kind that is not ours it stays zero. */
+/* tendermint.crypto.PublicKey. The key stays zero unless it is Ed25519. */
 static enum status read_key(const struct abci_field *f, uint8_t key[static ABCI_KEY_BYTES])
 {
 	struct abci_field part = { 0 };
@@ -148,7 +148,7 @@ static enum status read_part(struct abci_request *out, enum part part, const str
 	return ST_INTERNAL;
 }
 
-/* --- the whole -------------------------------------------------------------------------------- */
+/* --- requests --------------------------------------------------------------------------------- */
 
 static const struct known *find_known(enum abci_kind kind, uint32_t number)
 {

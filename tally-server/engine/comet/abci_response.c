@@ -1,9 +1,9 @@
 /*
- * abci_response.c: writing what CometBFT is answered (abci.h).
+ * abci_response.c: encodes our responses to CometBFT (abci.h).
  *
- * Snapshots are refused and votes carry nothing: whoever begins anew replays the blocks.
+ * Snapshots are refused, so a new node replays all blocks. Vote extensions are empty.
  *
- * Invariant: one response has one encoding, that of CometBFT's own encoder.
+ * Invariant: the encoding is the same as that of CometBFT's own encoder.
  */
 #include "tally-server/engine/comet/abci.h"
 
@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-/* Of ResponseProcessProposal, ResponseVerifyVoteExtension, and of both that take snapshots. */
+/* Status values of ProcessProposal, VerifyVoteExtension and the two snapshot responses. */
 enum { ACCEPT = 1, REJECT = 2, ABORT = 2 };
 
 static void put(struct writer *w, uint32_t number, const struct abci_bytes *b)

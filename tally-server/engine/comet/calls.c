@@ -1,8 +1,9 @@
 /*
- * calls.c: what CometBFT asks of its application, and what we answer (docs/spec/engines.md §3).
+ * calls.c: handles CometBFT's ABCI requests (docs/spec/engines.md §3).
  *
- * Invariant: a block is accepted, proposed or taken over only if it follows the newest one and the
- * rulebook has called it valid; an answer that needs proofs checked waits for them.
+ * Invariant: a block is accepted, proposed or finalised only if it extends the newest block and the
+ * state-transition function accepts it. A response is delayed until the block's proofs are
+ * verified.
  */
 #include "tally-server/engine/comet/comet.h"
 
@@ -17,7 +18,7 @@ static void answer(struct comet *c, uint64_t from, const struct abci_response *r
 	(void)socket_answer(c->socket, from, r);
 }
 
-/* CometBFT ends at such an answer.  The node stops as well: it would be asked the same again. */
+/* An exception stops CometBFT. The node stops too, because a restart would repeat the request. */
 static void refuse(struct comet *c, uint64_t from, enum abci_kind kind, enum status why)
 {
 	const struct abci_response r = { .kind = kind, .error = status_text(why) };
@@ -28,7 +29,8 @@ static void refuse(struct comet *c, uint64_t from, enum abci_kind kind, enum sta
 
 /* --- blocks ----------------------------------------------------------------------------------- */
 
-/* Header and body, which belong together.  *body borrows from the request. */
+/* Decode the request's one transaction as a block, and check the body against the header. *body
+ * points into the request. */
 static enum status read_block(const struct comet *c, struct comet_block *out, const uint8_t **body,
                               const struct abci_request *r)
 {
@@ -47,7 +49,7 @@ static enum status read_block(const struct comet *c, struct comet_block *out, co
 	       ? ST_OK : ST_ELECTION;
 }
 
-/* Engine and rulebook have one clock: what CometBFT's nodes agree on, in whole minutes. */
+/* A block's time is CometBFT's consensus time in whole minutes, but never before its parent's. */
 static uint32_t time_of(const struct block_header *parent, const struct abci_request *r)
 {
 	int64_t minutes = r->time_s / 60;
@@ -82,7 +84,7 @@ static void begin_header(const struct comet *c, struct block_header *h,
 
 /* --- proposing -------------------------------------------------------------------------------- */
 
-/* A block into c->frame: its length, or 0 when there is no reason for one. */
+/* Build a block in c->frame and return its length, or 0 if no block is needed. */
 static size_t build(struct comet *c, const struct abci_request *r)
 {
 	struct consensus_limits limits = {
@@ -98,7 +100,8 @@ static size_t build(struct comet *c, const struct abci_request *r)
 	if (!comet_is_due(c, &at)) {
 		if (c->decided_len == 0 || !comet_wants_any(c, comet_now(c)))
 			return 0;
-		limits.items = limits.body_bytes = 0;   /* signatures for it are good for those below */
+		limits.items = limits.body_bytes = 0;   /* empty; its certificate will finalise its
+		                                         * ancestors */
 	}
 	begin_header(c, &h, parent, id);
 	limits.time_min = time_of(parent, r);
@@ -114,8 +117,8 @@ static size_t build(struct comet *c, const struct abci_request *r)
 }
 
 /*
- * CometBFT's time is that of the votes for the block before: after an hour without ballots it is an
- * hour old.  An empty block first, and it is of now.
+ * CometBFT takes a block's time from the votes for the previous block, so after an idle hour it is
+ * an hour old. In that case propose an empty block first, which brings the time up to date.
  */
 static void prepare(struct comet *c, const struct socket_call *call)
 {
@@ -130,9 +133,9 @@ static void prepare(struct comet *c, const struct socket_call *call)
 	answer(c, call->from, &r);
 }
 
-/* --- judging ---------------------------------------------------------------------------------- */
+/* --- validating and finalising ---------------------------------------------------------------- */
 
-/* The block is kept, so that the request need not be: the answer may take its time. */
+/* Store the block and hold the request open, because validation may finish later. */
 static enum status keep(struct comet *c, const struct socket_call *call, struct comet_block *b)
 {
 	const uint8_t *body = NULL;
@@ -157,7 +160,8 @@ static void say_refused(const struct comet_block *b, enum status why)
 	log_end(&line);
 }
 
-/* Such a proposal gets no vote here; if the others decide it, this node follows them. */
+/* We do not vote for a proposal whose time is too far ahead of our clock. If the others decide it,
+ * this node still follows them. */
 static bool is_ahead(const struct comet *c, const struct abci_request *r)
 {
 	const int64_t ahead_s = r->time_s - (int64_t)c->cfg.node.wall_s(c->cfg.node.ctx);
@@ -190,7 +194,9 @@ static void process(struct comet *c, const struct socket_call *call)
 	answer(c, call->from, &r);
 }
 
-/* What is here already: CometBFT tells everything again after it lost its folder or we a note. */
+/* ST_OK if we already have this block, ST_NOT_FOUND if it is new, ST_FORK if we have another at
+ * its height. CometBFT replays blocks after it has lost its folder, or we have lost the file
+ * "noted". */
 static enum status known(const struct comet *c, const struct comet_block *b)
 {
 	uint64_t final = c->cfg.node.tip(c->cfg.node.ctx)->height;
@@ -214,8 +220,8 @@ static void finalized(struct comet *c, uint64_t from, uint32_t txs)
 }
 
 /*
- * Was it decided since this process began?  When that was is reckoned back from now: a machine may
- * start with a clock that is hours wrong, and set it a moment later.
+ * Whether a block with this time was decided after this process started. The start is computed back
+ * from the present, because a machine may boot with a wrong clock and correct it later.
  */
 static bool is_fresh(const struct comet *c, int64_t time_s)
 {
@@ -250,8 +256,9 @@ static void finalize(struct comet *c, const struct socket_call *call)
 }
 
 /*
- * The clock is no reason here: a block whose time is long past is proposed again by whoever is
- * locked on it, and refusing it would stop the chain.
+ * Answer the held request once its block is validated. The block's time is not compared with the
+ * clock: validators that are locked on an old block propose it again, and rejecting it would halt
+ * the chain.
  */
 static void look_at_held(struct comet *c)
 {
@@ -292,7 +299,7 @@ static void commit(struct comet *c, uint64_t from)
 	answer(c, from, &r);
 }
 
-/* --- the rest --------------------------------------------------------------------------------- */
+/* --- other requests --------------------------------------------------------------------------- */
 
 static bool is_validator(const struct comet *c, const struct abci_validator *v)
 {
@@ -302,7 +309,7 @@ static bool is_validator(const struct comet *c, const struct abci_validator *v)
 	return false;
 }
 
-/* Another election's CometBFT must not order this one. */
+/* Refuse a CometBFT whose chain id or validators belong to another election. */
 static void init_chain(struct comet *c, const struct socket_call *call)
 {
 	const struct abci_response r = { .kind = ABCI_INIT_CHAIN };
@@ -325,12 +332,12 @@ static void info(struct comet *c, uint64_t from)
 {
 	struct abci_response r = { .kind = ABCI_INFO, .height = (int64_t)c->engine_height };
 
-	/* Whatever was under way when CometBFT ended is told again. */
+	/* CometBFT has restarted, and will repeat any request that was unfinished. */
 	c->held.is_open = c->has_next = false;
 	answer(c, from, &r);
 }
 
-/* A bell stays in CometBFT's pool as long as there is something to order. */
+/* Our wake-up transaction (child_ring) stays in CometBFT's mempool while a block is needed. */
 static void check_bell(struct comet *c, const struct socket_call *call)
 {
 	struct abci_response r = { .kind = ABCI_CHECK_TX };
@@ -342,7 +349,7 @@ static void check_bell(struct comet *c, const struct socket_call *call)
 	answer(c, call->from, &r);
 }
 
-/* Nodes of this election may connect, and nobody else. */
+/* CometBFT's peer filter: only this election's nodes may connect. */
 static void query(struct comet *c, const struct socket_call *call)
 {
 	const struct manifest *m = c->cfg.outside.manifest;

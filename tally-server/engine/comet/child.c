@@ -1,10 +1,11 @@
 /*
- * child.c: CometBFT as a process of the node's, and the bell on its RPC socket.
+ * child.c: runs CometBFT as a child process, and wakes it through its RPC socket when a block is
+ * needed.
  *
- * It is started in its folder, so that the names of its sockets are short.  It ends with this
- * process, and is started again when it ends before.
+ * The child starts in its home folder, which keeps its socket paths short. It dies with this
+ * process, and is restarted if it exits earlier.
  *
- * Invariant: there is one process at most; it inherits no descriptor but its standard three.
+ * Invariant: there is at most one child, and it inherits only the three standard descriptors.
  */
 #include "tally-server/engine/comet/comet.h"
 
@@ -28,17 +29,17 @@
 #include <unistd.h>
 
 enum {
-	AGAIN_MS = 500,                   /* after it ended; twice as long each time */
+	AGAIN_MS = 500,                   /* first restart delay; doubles with each failure */
 	AGAIN_MAX_MS = 30000,
-	STEADY_MS = 60000,                /* who ran for so long has not failed to start */
-	END_MS = 10000,                   /* time to end in */
-	NAMES_AGAIN_MS = 100,             /* while names are looked up */
+	STEADY_MS = 60000,                /* an exit after this long is no start-up failure */
+	END_MS = 10000,                   /* time allowed for a clean exit */
+	NAMES_AGAIN_MS = 100,             /* polling interval during name lookups */
 	LOG_BYTES_MAX = 16 << 20
 };
 
 static const char LOG_NAME[] = "cometbft.log";
 
-/* --- the bell --------------------------------------------------------------------------------- */
+/* --- waking CometBFT -------------------------------------------------------------------------- */
 
 static void hang_up(struct comet *c)
 {
@@ -47,7 +48,7 @@ static void hang_up(struct comet *c)
 	c->child.bell = -1;
 }
 
-/* Its socket may be deeper than an address can name. */
+/* Connect through /proc/self/fd, because the real path may be too long for sun_path. */
 static int connect_rpc(const struct comet *c)
 {
 	struct sockaddr_un to = { .sun_family = AF_UNIX };
@@ -61,7 +62,7 @@ static int connect_rpc(const struct comet *c)
 	return fd;
 }
 
-/* What it answers is of no use, but would fill the socket. */
+/* Discard the RPC responses, which would otherwise fill the socket. */
 static void drain(struct comet *c)
 {
 	char answer[4096];
@@ -73,7 +74,7 @@ static void drain(struct comet *c)
 		hang_up(c);
 }
 
-/* Eight bytes that it has not had before: something waits. */
+/* Submit a unique 8-byte dummy transaction, which makes CometBFT propose a block. */
 void child_ring(struct comet *c)
 {
 	char request[256];
@@ -83,7 +84,7 @@ void child_ring(struct comet *c)
 	if (c->child.bell < 0)
 		c->child.bell = connect_rpc(c);
 	if (c->child.bell < 0)
-		return;   /* it is starting, or not there: the bell is rung again */
+		return;   /* not running yet; the caller tries again later */
 	len = snprintf(request, sizeof(request),
 	               "GET /broadcast_tx_async?tx=0x%08" PRIx32 "%08" PRIx32 " HTTP/1.1\r\n"
 	               "Host: kalpis\r\n\r\n", (uint32_t)c->began_s, (uint32_t)++c->child.bells);
@@ -94,12 +95,11 @@ void child_ring(struct comet *c)
 /* --- the process ------------------------------------------------------------------------------ */
 
 /*
- * In the new process, which shares nothing with the old one but what is open.  It must not outlive
- * this one: it would go on to hold its folder.
+ * Runs in the forked child. CometBFT must die with its parent, or it would keep its folder locked.
  */
 _Noreturn static void become(const struct comet *c, pid_t parent)
 {
-	/* Its own settings alone count: whatever CMT_... says in our environment is not for it. */
+	/* A fixed environment, so that no CMT_... variable overrides our settings. */
 	static const char *const environment[] = { "HOME=.", "PATH=/usr/bin:/bin", NULL };
 	const char *const argv[] = { "cometbft", "start", "--home", ".", NULL };
 	sigset_t none;
@@ -131,7 +131,7 @@ static void watch_process(struct comet *c)
 {
 	struct epoll_event ev = { .events = EPOLLIN };
 
-	/* Without it the end is noticed at the next look. */
+	/* Without a pidfd, the exit is noticed at the next child_look. */
 	c->child.pidfd = (int)syscall(SYS_pidfd_open, c->child.pid, 0);
 	if (c->child.pidfd >= 0)
 		(void)epoll_ctl(c->events, EPOLL_CTL_ADD, c->child.pidfd, &ev);
@@ -180,7 +180,7 @@ static void has_ended(struct comet *c, int how, uint64_t now_ms)
 		wait *= 2;
 	forget(c);
 	c->child.start_ms = now_ms + (wait < AGAIN_MAX_MS ? wait : AGAIN_MAX_MS);
-	/* It may hold less than we think: then it says so and ends.  All of it once more. */
+	/* CometBFT exits if it has fewer blocks than we report. Report none, so it replays them all. */
 	if (c->child.failures > 1)
 		c->engine_height = 0;
 	log_begin(&line, LOG_LEVEL_ERROR, "engine-ended");
@@ -190,7 +190,7 @@ static void has_ended(struct comet *c, int how, uint64_t now_ms)
 	log_end(&line);
 }
 
-/* It only appends: what is cut off goes on at the beginning. */
+/* The child opens its log with O_APPEND, so it continues at the start after truncation. */
 void child_tidy(const struct comet *c)
 {
 	struct stat s;
@@ -208,7 +208,7 @@ void child_look(struct comet *c, uint64_t now_ms)
 	int how;
 
 	if (c->cfg.outside.program == NULL)
-		return;   /* somebody else starts it */
+		return;   /* CometBFT is managed externally */
 	if (c->child.pid != 0 && waitpid(c->child.pid, &how, WNOHANG) == c->child.pid)
 		has_ended(c, how, now_ms);
 	if (c->child.pid != 0 || now_ms < c->child.start_ms)
@@ -245,7 +245,7 @@ void child_end(struct comet *c)
 	if (c->child.pid == 0)
 		return;
 	(void)kill(c->child.pid, SIGTERM);
-	/* It waits for answers before it ends, and nobody gives any here. */
+	/* It waits for open requests before it exits, so close its connections. */
 	socket_hang_up(c->socket);
 	if (end.fd < 0 || poll(&end, 1, END_MS) <= 0)
 		(void)kill(c->child.pid, SIGKILL);

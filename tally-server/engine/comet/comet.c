@@ -1,5 +1,5 @@
 /*
- * comet.c: the engine "cometbft" as the node sees it: see comet.h.
+ * comet.c: the engine_kind for CometBFT: start-up, events, deadlines and shutdown (comet.h).
  */
 #include "tally-server/engine/comet/comet.h"
 
@@ -13,12 +13,12 @@
 #include <unistd.h>
 
 enum {
-	RING_AGAIN_MS = 1000,             /* while something is due and nothing comes of it */
-	RING_ANY_MS = 5000,               /* for a block that holds nothing */
-	STUCK_MS = 10000                  /* decided, and without signatures for so long */
+	RING_AGAIN_MS = 1000,             /* interval of wake-ups while a block is due */
+	RING_ANY_MS = 5000,               /* the same when only an empty block is needed */
+	STUCK_MS = 10000                  /* a decided block without a certificate is stuck */
 };
 
-/* --- what waits ------------------------------------------------------------------------------- */
+/* --- when a block is needed ------------------------------------------------------------------- */
 
 const struct block_header *comet_top(const struct comet *c, uint8_t id[static BLOCK_ID_BYTES])
 {
@@ -98,7 +98,8 @@ static uint64_t sooner(uint64_t a, uint64_t b)
 	return a < b ? a : b;
 }
 
-/* Votes that we forgot were for this block at most: from the next one on we know what we say. */
+/* Resume voting after a loss of state, once a block was decided since start-up. Any forgotten vote
+ * was for that block or an earlier one, so later votes cannot contradict it. */
 static void look_at_fresh(struct comet *c)
 {
 	uint8_t id[BLOCK_ID_BYTES];
@@ -137,7 +138,7 @@ static enum status comet_tick(struct engine *base)
 	look_at_fresh(c);
 	if (c->failed == ST_OK && (st = votes_look(c)) != ST_OK)
 		comet_fail(c, "votes", st);
-	calls_answer(c);   /* what waited for room has it now */
+	calls_answer(c);   /* a full list of decided blocks may have room now */
 	c->deadline_ms = CONSENSUS_NEVER;
 	ring_if_due(c, now_ms);
 	c->deadline_ms = sooner(c->deadline_ms, sooner(c->say_ms, c->status_ms));
@@ -171,7 +172,7 @@ static int comet_fd(const struct engine *e)
 	return ((const struct comet *)e)->events;
 }
 
-/* Its log of blocks is CometBFT's. */
+/* CometBFT keeps the block log, so there is none to compact here. */
 static enum status comet_tidy(struct engine *base, bool anew)
 {
 	struct comet *c = comet_of(base);
@@ -195,7 +196,7 @@ static void comet_info(const struct engine *e, struct engine_info *out)
 	};
 }
 
-/* Blocks come to the node with their certificates, and there are no others. */
+/* Blocks are delivered with their certificates, and this engine keeps no others. */
 static enum status comet_certificate(const struct engine *e, struct certificate *out,
                                      enum vote_type type, uint64_t view)
 {
@@ -206,7 +207,7 @@ static enum status comet_certificate(const struct engine *e, struct certificate 
 	return ST_NOT_FOUND;
 }
 
-/* --- birth and death -------------------------------------------------------------------------- */
+/* --- opening and closing ---------------------------------------------------------------------- */
 
 static enum status open_signer(struct comet *c, struct fault *fault)
 {
@@ -238,7 +239,7 @@ static enum status watch(const struct comet *c, int fd)
 	return epoll_ctl(c->events, EPOLL_CTL_ADD, fd, &ev) == 0 ? ST_OK : ST_IO;
 }
 
-/* Said before anything is written. */
+/* Check the keys and the program before any file is written. */
 static enum status look_for_program(const struct comet *c, struct fault *fault)
 {
 	const struct engine_outside *o = &c->cfg.outside;
@@ -318,7 +319,7 @@ static enum status comet_open(struct engine **out, const struct engine_config *c
 	c->began_s = cfg->node.wall_s(cfg->node.ctx);
 	c->began_ms = cfg->node.now_ms(cfg->node.ctx);
 	st = open_comet(c, fault);
-	c->cfg.outside.secret = NULL;   /* it was lent */
+	c->cfg.outside.secret = NULL;   /* borrowed only for this call */
 	if (st == ST_OK)
 		*out = &c->base;
 	else

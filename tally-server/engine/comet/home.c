@@ -1,18 +1,17 @@
 /*
- * home.c: the folder that CometBFT runs in: data/cometbft, for this user alone.
+ * home.c: CometBFT's home folder, data/cometbft, which only this user can read.
  *
- *	config/genesis.json, config.toml            from the manifest, written at each start; of
- *	                                            CometBFT, where it is told addresses
- *	config/node_key.json, priv_validator_key.json   the two keys of our card
- *	data/priv_validator_state.json              CometBFT's own memory of its votes
- *	openings                                    how often the folder was opened; the signer knows
- *	noted                                       how far CometBFT's blocks are in our store
- *	stranger                                    while it runs with a strange key
+ * config/ has genesis.json and config.toml, which are written at each start, and the two keys from
+ * our trustee card. data/priv_validator_state.json is CometBFT's record of its last vote. Our own
+ * files are "openings" (how often the folder was opened, which the signer also records), "noted"
+ * (how many of CometBFT's blocks are in our store) and "stranger" (present while it runs with a
+ * random key).
  *
- * Who has lost CometBFT's memory of its votes could contradict them.  So it takes part with a key
- * that nobody knows until the chain has moved, and then with its own, above that height.
+ * A node that has lost CometBFT's vote record could contradict its earlier votes. It therefore runs
+ * with a random validator key until a new block is decided, and uses its real key only above that
+ * height.
  *
- * Invariant: our key for votes stands beside a memory of every vote that it has given.
+ * Invariant: the real validator key is present only together with a complete vote record.
  */
 #include "tally-server/engine/comet/comet.h"
 
@@ -40,7 +39,7 @@ static const char STRANGER[] = "stranger";
 static const char NOTED[] = "noted";
 static const char OPENINGS[] = "openings";
 
-/* --- texts ------------------------------------------------------------------------------------ */
+/* --- text buffers ----------------------------------------------------------------------------- */
 
 struct text {
 	char at[TEXT_BYTES];
@@ -98,7 +97,7 @@ void home_id(char out[static HOME_ID_CHARS], const struct card *trustee)
 	address_of(out, trustee->peer_key);
 }
 
-/* The port of its block that a node has for itself (address.h): nothing of ours binds it. */
+/* CometBFT uses the node's ADDRESS_FAST port (address.h), which is unused with this engine. */
 static unsigned int port_of(const struct comet *c, unsigned int i)
 {
 	const struct address *a = &c->cfg.outside.manifest->trustees[i].address;
@@ -106,7 +105,7 @@ static unsigned int port_of(const struct comet *c, unsigned int i)
 	return address_port_peer(a, i, ADDRESS_FAST);
 }
 
-/* --- what CometBFT reads ---------------------------------------------------------------------- */
+/* --- configuration files ---------------------------------------------------------------------- */
 
 static void put_validators(struct text *t, const struct comet *c)
 {
@@ -124,7 +123,8 @@ static void put_validators(struct text *t, const struct comet *c)
 	}
 }
 
-/* The same on every node: a time long past, since one to come would be waited for. */
+/* The genesis time is the same on every node, and in the past, because CometBFT would wait for a
+ * future one. */
 static enum status write_genesis(const struct comet *c)
 {
 	struct text t = { .len = 0 };
@@ -152,7 +152,7 @@ static void put_peers(struct text *t, const struct comet *c)
 
 	for (uint16_t i = 0; i < m->trustees_len; i++) {
 		if (i == c->cfg.self || c->reach.host[i][0] == '\0')
-			continue;   /* whom it cannot find finds it */
+			continue;   /* an unresolved peer can still connect to us */
 		home_id(id, &m->trustees[i]);
 		put(t, "%s%s@%s:%u", first ? "" : ",", id, c->reach.host[i], port_of(c, i));
 		first = false;
@@ -160,13 +160,13 @@ static void put_peers(struct text *t, const struct comet *c)
 }
 
 /*
- * As with the embedded engine a proposal has two delta: so much later than the others its proposer
- * may begin, and so long it travels.  Votes that are missing have one, and half of one where a
- * round is given up: late votes for its block count in the next one as well.  All of it grows with
- * each round that fails, so a network that is slower than delta says goes on.
+ * As in the embedded engine, a proposal gets two delta: one for the proposer's late start, and one
+ * for delivery. Missing prevotes get one delta. Missing precommits get half, because late votes for
+ * a block also count in the next round. The timeouts grow with each failed round, so a network
+ * slower than delta still makes progress.
  *
  * CometBFT also applies block_time_tolerance (60 s by default) to blocks that are already decided,
- * and its consensus panics on a node whose clock is slow.  So it is set to ten years, and the node
+ * and its consensus panics on a node whose clock is slow. So it is set to ten years, and the node
  * itself votes against a proposal that is ahead of its clock (calls.c).
  */
 static void put_consensus(struct text *t, const struct comet *c)
@@ -183,8 +183,8 @@ static void put_consensus(struct text *t, const struct comet *c)
 }
 
 /*
- * With pex it goes on trying whom it has lost every half minute; without it the pauses grow to
- * hours.  Of addresses it knows those here alone: the book that it keeps is thrown away.
+ * With peer exchange (pex), CometBFT redials a lost peer every half minute; without it, the pauses
+ * grow to hours. Its address book is deleted, so that it starts with only our addresses.
  */
 enum status home_settings(const struct comet *c)
 {
@@ -286,7 +286,7 @@ static enum status make_folders(struct comet *c)
 	return st;
 }
 
-/* A number and the white space behind it. */
+/* Parse a number, and skip the space or newline after it. */
 static bool take_number(const char **text, uint64_t *out)
 {
 	size_t len = strcspn(*text, " \n");
@@ -327,13 +327,13 @@ static enum status write_openings(const struct comet *c, uint64_t openings)
 }
 
 /*
- * An older copy of the folder was opened less often than the signer remembers.  That it is one
- * reaches the disk before the new number, after which nobody could tell.
+ * An older copy of the folder has fewer openings than the signer recorded. The "stranger" file is
+ * written before the new count, because afterwards the older copy could no longer be detected.
  */
 static enum status write_all(struct comet *c, const struct engine_past *past, uint64_t *openings)
 {
 	static const struct text mark = { .at = "\n", .len = 1 };
-	/* Nobody knows what was voted for in a chain that came from elsewhere, either. */
+	/* A chain that was copied from elsewhere also means that earlier votes are unknown. */
 	bool was_used = past->known || c->cfg.node.tip(c->cfg.node.ctx)->height > 0;
 	bool has_state = is_there(c, STATE), is_older;
 	enum status st;
@@ -368,12 +368,12 @@ enum status home_open(struct comet *c, const struct engine_past *past, uint64_t 
 	return st;
 }
 
-/* --- the note --------------------------------------------------------------------------------- */
+/* --- the replay position ---------------------------------------------------------------------- */
 
 /*
- * "HEIGHT OURS ID": when CometBFT had committed HEIGHT our newest block was OURS.  A note that is
- * lost or of another store costs a replay and nothing else, so it is not synced, and a full disk is
- * no reason to stop.
+ * The file "noted" holds "HEIGHT OURS ID": at CometBFT's height HEIGHT, our newest block had height
+ * OURS and this id. A lost or mismatched file only causes a replay, so it is not synced and write
+ * errors are ignored.
  */
 void home_note(struct comet *c)
 {
@@ -384,7 +384,7 @@ void home_note(struct comet *c)
 	bool done;
 
 	if (c->decided_len > 0 || c->engine_height == c->noted_height)
-		return;   /* it may only speak of what is in the store */
+		return;   /* unchanged, or some blocks are not in our store yet */
 	block_id(id, tip);
 	hex_encode(hex, id, sizeof(id));
 	len = snprintf(text, sizeof(text), "%" PRIu64 " %" PRIu64 " %s\n", c->engine_height,

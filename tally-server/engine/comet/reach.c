@@ -1,14 +1,15 @@
 /*
- * reach.c: where CometBFT finds the other nodes, and whether it does: see comet.h.
+ * reach.c: gives CometBFT the other nodes' addresses, and restarts it when it cannot reach them.
  *
- * It looks a name up once, at its start; one that is not found then it never tries again.  And
- * inside the node's confinement it could not read what other programs have written anew since
- * (lookup.h).  So it is told figures, and is started anew when they change.
+ * CometBFT resolves a host name only once, at start-up, and inside the node's sandbox it cannot
+ * read resolver files that were replaced later (lookup.h). So it gets numeric addresses, and is
+ * restarted when they change.
  *
- * Who was away for long it tries ever more rarely.  Our own links are back within seconds: when
- * these have a quorum, and still nothing moves, a new start tries all others at once.
+ * It also redials a long-absent peer less and less often, whereas our own links reconnect within
+ * seconds. If our links have a quorum and still no block is decided, a restart makes it dial all
+ * peers at once.
  *
- * Invariant: what runs was told c->reach.host.
+ * Invariant: the running process was configured with c->reach.host.
  */
 #include "tally-server/engine/comet/comet.h"
 
@@ -17,13 +18,13 @@
 
 enum {
 	LOOK_MS = 1000,
-	NAMES_MS = 3000,                  /* for the first answers, before the first start */
-	AGAIN_MS = 10000,                 /* a start has at least so long */
-	PATIENCE_MS = 60000,              /* without a block; twice as long each time */
+	NAMES_MS = 3000,                  /* wait for name lookups before the first start */
+	AGAIN_MS = 10000,                 /* minimum run time before a restart for an address */
+	PATIENCE_MS = 60000,              /* first stall timeout; doubles with each restart */
 	PATIENCE_MAX_MS = 960000
 };
 
-/* As of now.  What is not known just now stays as it was. */
+/* The peer's current address. If it is unknown, returns false and gives the previous one. */
 static bool find_host(const struct comet *c, char out[static ADDRESS_HOST_MAX + 1], uint8_t peer)
 {
 	const struct engine_node *node = &c->cfg.node;
@@ -66,7 +67,7 @@ static uint64_t later(uint64_t a, uint64_t b)
 	return a > b ? a : b;
 }
 
-/* Something waits, enough nodes are there, and nothing comes of it. */
+/* Whether work has waited too long without a block, although our links have a quorum. */
 static bool is_stuck(struct comet *c, uint64_t now_ms)
 {
 	const struct engine_node *node = &c->cfg.node;

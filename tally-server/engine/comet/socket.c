@@ -1,10 +1,10 @@
 /*
- * socket.c: one request at a time from each connection, and its answer in the same order.
+ * socket.c: the ABCI server socket. Each connection has one open request at a time.
  *
- * While a request is open nothing more of its connection is read, so that what was lent of it stays
- * where it is; its end is noticed all the same.
+ * A connection is not read while its request is open, because the request points into its input
+ * buffer. A hang-up is still detected.
  *
- * Invariant: of each connection there is at most one request and one answer in memory.
+ * Invariant: each connection has at most one open request and one unsent response.
  */
 #include "tally-server/engine/comet/socket.h"
 
@@ -25,9 +25,9 @@
 #include <unistd.h>
 
 enum {
-	CONNECTIONS_MAX = 8,          /* four, and those of one that died */
+	CONNECTIONS_MAX = 8,          /* CometBFT's four, and four of a dead predecessor */
 	NAME_BYTES = 32,
-	FIRST_BYTES = 4096,           /* most messages are shorter */
+	FIRST_BYTES = 4096,           /* initial buffer size, enough for most messages */
 	EVENT_LISTENER = CONNECTIONS_MAX,
 	EVENT_MORE
 };
@@ -41,22 +41,22 @@ struct buffer {
 struct connection {
 	uint64_t id;                  /* 0: free */
 	int fd;
-	struct buffer in;             /* a request, and what came behind it */
+	struct buffer in;             /* a request, and any bytes after it */
 	struct buffer out;
 	size_t out_done;
-	size_t open_bytes;            /* of the request that is handed out; 0: none */
+	size_t open_bytes;            /* length of the open request, or 0 */
 	enum abci_kind open_kind;
-	bool is_last;                 /* it ends when out is written */
+	bool is_last;                 /* close the connection once out is written */
 };
 
 struct socket_server {
 	int epoll;
 	int listener;
-	int more;                     /* readable: something waits here that has been read */
+	int more;                     /* eventfd: buffered requests may be waiting */
 	int folder;
 	char name[NAME_BYTES];
 	uint64_t ids;
-	size_t turn;                  /* whose request is looked for first */
+	size_t turn;                  /* round robin: the connection to check first */
 	struct connection connection[CONNECTIONS_MAX];
 };
 
@@ -85,7 +85,7 @@ static bool is_writing(const struct connection *c)
 	return c->out_done < c->out.len;
 }
 
-/* What is to be waited for; the other side's end is reported always. */
+/* Set the connection's epoll events. epoll always reports a hang-up. */
 static void wait_for(struct socket_server *s, struct connection *c, int how)
 {
 	struct epoll_event ev = { .data = { .u64 = (uint64_t)(c - s->connection) } };
@@ -129,7 +129,7 @@ static void take_in(struct socket_server *s)
 			end_bad(c, ST_NO_MEMORY);
 		return;
 	}
-	(void)close(fd);   /* nobody has so many */
+	(void)close(fd);   /* no free slot */
 }
 
 static void read_some(struct connection *c)
@@ -137,7 +137,7 @@ static void read_some(struct connection *c)
 	ssize_t n;
 
 	if (c->in.len == c->in.cap)
-		return;   /* whole requests, which are looked at first */
+		return;   /* the buffered requests must be handled first */
 	n = recv(c->fd, c->in.at + c->in.len, c->in.cap - c->in.len, 0);
 	if (n > 0)
 		c->in.len += (size_t)n;
@@ -175,11 +175,11 @@ static void drop_request(struct connection *c, size_t len)
 	c->open_bytes = 0;
 }
 
-/* The answer to the first request in memory, which may lend it bytes. */
+/* Send the response to the first buffered request. The response may point into that request. */
 static void answer(struct socket_server *s, struct connection *c, const struct abci_response *r,
                    size_t request_bytes)
 {
-	/* A result takes two bytes, and everything else that has no length of its own less than 256. */
+	/* Upper bound: two bytes per transaction result, and 256 for the fixed-size fields. */
 	size_t most = r->tx.len + r->text.len + r->app_hash.len + 2 * (size_t)r->txs + 256 +
 	              (r->error != NULL ? strlen(r->error) : 0);
 	enum status st = most <= ABCI_RESPONSE_BYTES_MAX ? ST_OK : ST_LIMIT;
@@ -199,7 +199,7 @@ static void answer(struct socket_server *s, struct connection *c, const struct a
 		wait_for(s, c, EPOLL_CTL_MOD);
 }
 
-/* The next request of one connection, if it has come whole.  *bytes: how many it has. */
+/* Decode the connection's next request, or ST_AGAIN if it is incomplete. *bytes is its length. */
 static enum status find_request(struct connection *c, struct abci_request *out, size_t *bytes)
 {
 	size_t used, len;
@@ -214,7 +214,7 @@ static enum status find_request(struct connection *c, struct abci_request *out, 
 	return c->in.len < *bytes ? ST_AGAIN : abci_request_read(out, c->in.at + used, len);
 }
 
-/* ST_NOT_FOUND: this one has none to hand out. */
+/* Return the connection's next request for the application, or ST_NOT_FOUND. */
 static enum status look_at(struct socket_server *s, struct connection *c, struct socket_call *out)
 {
 	size_t bytes = 0;
@@ -242,7 +242,7 @@ static enum status look_at(struct socket_server *s, struct connection *c, struct
 
 static void say_more(const struct socket_server *s)
 {
-	(void)eventfd_write(s->more, 1);   /* fails when it is readable anyway */
+	(void)eventfd_write(s->more, 1);   /* can fail only if it is already readable */
 }
 
 static void look_around(struct socket_server *s)
@@ -269,7 +269,7 @@ static void look_around(struct socket_server *s)
 			end(c);
 		}
 	}
-	/* Last, for connections that ended have made room. */
+	/* Accept last, because closed connections have freed their slots. */
 	if (has_caller)
 		take_in(s);
 }
@@ -305,7 +305,7 @@ enum status socket_answer(struct socket_server *s, uint64_t from,
 	return ST_NOT_FOUND;
 }
 
-/* --- birth and death -------------------------------------------------------------------------- */
+/* --- opening and closing ---------------------------------------------------------------------- */
 
 static bool watch(struct socket_server *s, int fd, uint64_t what)
 {
@@ -314,7 +314,7 @@ static bool watch(struct socket_server *s, int fd, uint64_t what)
 	return epoll_ctl(s->epoll, EPOLL_CTL_ADD, fd, &ev) == 0;
 }
 
-/* Nobody can connect between bind and listen, so the mode is there in time. */
+/* The mode is set between bind and listen, when nobody can connect yet. */
 static bool start_listening(struct socket_server *s)
 {
 	struct sockaddr_un un = { .sun_family = AF_UNIX };

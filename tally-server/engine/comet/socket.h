@@ -1,14 +1,13 @@
 /*
- * socket.h: the unix socket on which an engine outside calls our application (abci.h).
+ * socket.h: the Unix socket on which CometBFT sends ABCI requests to the application (abci.h).
  *
- * The engine opens four connections.  On each it sends requests one after the other, and wants the
- * answers in that order.  ECHO and FLUSH are answered here.  Any other request is handed out once
- * the one before it on its connection is answered; an answer may take as long as it likes, and the
- * other connections go on meanwhile.
+ * CometBFT opens four connections, and expects each one's responses in request order. ECHO and
+ * FLUSH are answered here. Any other request is returned to the caller once the previous one on its
+ * connection has been answered. A response may be delayed without holding up other connections.
  *
- * One thread makes every call.  Nothing blocks.
+ * All calls come from one thread, and none blocks.
  *
- * Invariant: a request has one answer, and answers leave in the order of their requests.
+ * Invariant: each request gets one response, in request order.
  */
 #ifndef KALPIS_ENGINE_SOCKET_H
 #define KALPIS_ENGINE_SOCKET_H
@@ -19,35 +18,35 @@
 struct socket_server;
 
 struct socket_call {
-	uint64_t from;                    /* a connection: no two ever have the same */
-	struct abci_request request;      /* borrowed until its answer, or the connection's end */
+	uint64_t from;                    /* the connection's id, which is never reused */
+	struct abci_request request;      /* valid until answered, or the connection closes */
 };
 
 /*
- * Listen at `name` in the folder that `folder` is open at: its path can be longer than the address
- * of a socket (/proc/self/fd/N/name).  What a stopped process left there is replaced.  Only this
+ * Listen on the socket `name` in the folder with descriptor `folder`. It is bound through
+ * /proc/self/fd, so the folder's path may have any length. A stale socket is replaced. Only this
  * user may connect.
  */
 MUST_USE enum status socket_open(struct socket_server **out, int folder, const char *name,
                                  struct fault *fault);
-/* Ends all connections and removes the socket.  NULL is allowed. */
+/* Close all connections and remove the socket. s may be NULL. */
 void socket_close(struct socket_server *s);
 
-/* Ends all connections.  Whoever was there may connect again. */
+/* Close all connections, but keep listening. */
 void socket_hang_up(struct socket_server *s);
 
-/* Readable whenever socket_next may have something to do: for a poll set.  It never changes. */
+/* A fixed descriptor for poll, readable whenever socket_next may have work. */
 int socket_fd(const struct socket_server *s);
 
 /*
- * Read and write what can be, and hand out the next request that waits.  ST_NOT_FOUND: none now.
- * A connection that sends what cannot be read is ended, and the log says why.
+ * Do all possible I/O and return the next request, or ST_NOT_FOUND. A connection that sends a
+ * malformed request is closed, and the reason is logged.
  */
 MUST_USE enum status socket_next(struct socket_server *s, struct socket_call *out);
 
 /*
- * Answer the request that was handed out of `from`.  ST_NOT_FOUND: the connection is gone, or
- * nothing is open there: harmless.  After an exception the connection ends once it is written.
+ * Answer the open request of connection `from`. ST_NOT_FOUND, which is harmless, means that the
+ * connection has closed or has no open request. Sending an exception closes the connection.
  */
 enum status socket_answer(struct socket_server *s, uint64_t from,
                           const struct abci_response *response);

@@ -1,12 +1,12 @@
 /*
- * votes.c: from decided to final: FINALIZE votes of the nodes, and the certificates that they make.
+ * votes.c: collects the nodes' FINALIZE votes on decided blocks into quorum certificates.
  *
- * Each node signs what its CometBFT has decided, says so over our own links, and says it again
- * until the block is final here.  Who was away asks for a certificate of the blocks that it holds;
- * one is good for all below it.
+ * Each node signs the blocks that its CometBFT has decided, and broadcasts the votes over our own
+ * links until the blocks are final locally. A node that is catching up asks for a certificate
+ * instead; one certificate also finalises all ancestors.
  *
- * Invariant: a tally holds true signatures only, each from its signer; what goes to the node ends
- * with a block that has a certificate.
+ * Invariant: a tally holds only valid signatures, each received from its signer. The last block of
+ * every delivery has a certificate.
  */
 #include "tally-server/engine/comet/comet.h"
 
@@ -18,11 +18,11 @@
 
 enum {
 	STATUS_MS = 3000,
-	LATE_SIGN_MS = 2000,              /* a block of long ago: others have a certificate, perhaps */
+	LATE_SIGN_MS = 2000,              /* delay for an old block, which may be certified */
 	CATCH_UP_MS = 100,
 	IGNORE_MS = 60000,
-	ANSWER_MS = 20,                   /* between two certificates to one peer */
-	WAITS_MS = 15000                  /* a peer's word that it waits is good for so long */
+	ANSWER_MS = 20,                   /* minimum interval of certificates to one peer */
+	WAITS_MS = 15000                  /* lifetime of a peer's request for a new block */
 };
 
 static const struct block_header *tip_of(const struct comet *c)
@@ -65,7 +65,8 @@ void votes_decided(struct comet *c, const struct comet_block *b)
 	c->say_ms = 0;
 }
 
-/* What signs is asked for NOTARIZE first: it knows no FINALIZE without one.  That never leaves. */
+/* The signer gives a FINALIZE vote only after a NOTARIZE vote, so ask for both. The NOTARIZE vote
+ * is never sent. */
 static enum status sign_one(struct comet *c, struct comet_block *b)
 {
 	const struct engine_signer *s = &c->cfg.signer;
@@ -81,7 +82,7 @@ static enum status sign_one(struct comet *c, struct comet_block *b)
 	memcpy(v[1].block, b->id, sizeof(v[1].block));
 	if ((st = s->sign(s->ctx, v, each, 2)) != ST_OK)
 		return st;
-	b->sign_ms = CONSENSUS_NEVER;     /* whatever comes of it, it was asked for */
+	b->sign_ms = CONSENSUS_NEVER;     /* ask only once, whatever the result */
 	b->is_signed = each[1] == ST_OK;
 	b->vote = v[1];
 	if (b->is_signed)
@@ -90,7 +91,7 @@ static enum status sign_one(struct comet *c, struct comet_block *b)
 	log_number(&line, "view", b->header.view);
 	log_status(&line, each[1]);
 	log_end(&line);
-	/* It signed another block of this view: CometBFT has forked, or one of our memories has. */
+	/* It has signed another block in this view: CometBFT forked, or our logs disagree. */
 	return each[0] == ST_CONFLICT || each[1] == ST_CONFLICT || each[1] == ST_ORDER ? ST_FORK
 	                                                                              : ST_OK;
 }
@@ -141,7 +142,7 @@ enum status votes_guard(struct comet *c)
 	return ST_OK;
 }
 
-/* --- saying ----------------------------------------------------------------------------------- */
+/* --- sending ---------------------------------------------------------------------------------- */
 
 static void say_votes(struct comet *c)
 {
@@ -162,7 +163,7 @@ static void say_votes(struct comet *c)
 		send_frame(c, CONSENSUS_ALL, &w);
 }
 
-/* Perhaps somebody has a certificate of one of these. */
+/* Ask all peers for a certificate of any of the decided blocks. */
 static void ask_certificate(struct comet *c)
 {
 	const struct block_header *first = &c->decided[0].header;
@@ -174,7 +175,7 @@ static void ask_certificate(struct comet *c)
 	send_frame(c, CONSENSUS_ALL, &w);
 }
 
-/* View 0: this node waits for a block, any block, before it votes. */
+/* A status with view 0 means that this node needs a new block before it can vote again. */
 static void say_status(struct comet *c)
 {
 	uint8_t id[BLOCK_ID_BYTES];
@@ -204,16 +205,16 @@ static void say_due(struct comet *c, uint64_t now_ms)
 	if (now_ms < c->say_ms)
 		return;
 	say_votes(c);
-	/* A block of long ago, not signed yet: this node catches up. */
+	/* If the oldest decided block is still unsigned, this node is catching up. */
 	is_late = !c->decided[0].is_signed;
 	if (is_late || c->say_ms != 0)
 		ask_certificate(c);
 	c->say_ms = now_ms + (is_late ? CATCH_UP_MS : 3 * (uint64_t)c->cfg.delta_ms);
 }
 
-/* --- final ------------------------------------------------------------------------------------ */
+/* --- finalising ------------------------------------------------------------------------------- */
 
-/* A certificate of this block from the tally of its view. */
+/* Build the block's certificate from its view's votes. Returns false without a quorum. */
 static bool certify(struct comet *c, struct certificate *out, const struct comet_block *b)
 {
 	const struct comet_tally *t = tally_of(c, b->header.view);
@@ -231,7 +232,7 @@ static bool certify(struct comet *c, struct certificate *out, const struct comet
 	return count >= c->cfg.committee.q;
 }
 
-/* The first count of those decided are final: the last of them has a certificate. */
+/* Deliver the first count decided blocks. last certifies the last of them. */
 static enum status deliver(struct comet *c, size_t count, const struct certificate *last)
 {
 	enum status st;
@@ -272,11 +273,11 @@ enum status votes_look(struct comet *c)
 
 	if ((st = sign_due(c, now_ms)) != ST_OK)
 		return st;
-	say_due(c, now_ms);   /* also what makes a block final here: others may lack this very vote */
+	say_due(c, now_ms);   /* before delivery, because others may need our vote too */
 	return deliver_signed(c);
 }
 
-/* --- hearing ---------------------------------------------------------------------------------- */
+/* --- receiving -------------------------------------------------------------------------------- */
 
 static void blame(struct comet *c, uint8_t peer)
 {
@@ -284,7 +285,7 @@ static void blame(struct comet *c, uint8_t peer)
 	c->cfg.node.blame(c->cfg.node.ctx, peer);
 }
 
-/* Two blocks of one view, both signed: everybody may know. */
+/* Report evidence that a node signed two different blocks in one view. */
 static void accuse(struct comet *c, const struct comet_tally *t, const struct vote *v)
 {
 	struct consensus_evidence e = { .type = CONSENSUS_DOUBLE_VOTE, .b = *v, .why = ST_CONFLICT };
@@ -330,7 +331,8 @@ static enum status hear_votes(struct comet *c, uint8_t peer, struct reader *r)
 	return first != ST_OK ? first : st;
 }
 
-/* A certificate with our own vote, which the signer does not know: its log is an older copy. */
+/* If a certificate has a vote of ours that the signer does not know, the signer's log is an older
+ * copy. Stop signing. */
 static enum status look_for_own(struct comet *c, const struct certificate *cert)
 {
 	const struct engine_signer *s = &c->cfg.signer;
@@ -379,7 +381,7 @@ static enum status hear_certificates(struct comet *c, uint8_t peer, struct reade
 	                                                          : st;
 }
 
-/* Views and heights are the same numbers (comet.h). */
+/* The requested views are used as heights, because the two are equal (comet.h). */
 static enum status hear_request(struct comet *c, uint8_t peer, struct reader *r)
 {
 	const struct consensus_app *app = &c->cfg.app;
@@ -439,7 +441,7 @@ enum status votes_hear(struct comet *c, uint8_t peer, const uint8_t *bytes, size
 	case WIRE_BLOCK_RESP:
 	case WIRE_SYNC_REQ:
 	case WIRE_SYNC_RESP:
-		break;   /* CometBFT's affair */
+		break;   /* only the embedded engine uses these */
 	}
 	return ST_FORMAT;
 }
