@@ -1,11 +1,11 @@
 /*
- * accusations_first.c: chains of format 1 judge evidence (protocol.md B10, B11), so a node brings
- * them what it has found.
+ * accusations_first.c: submits this node's evidence of misbehaviour to a format 1 chain, whose
+ * rules accept evidence transactions (protocol.md B10, B11).
  *
- * At the start, and from time to time while something is open, each file that the chain can judge
- * and does not hold yet is signed by the signer and goes to the pool, as any other transaction.
+ * At start-up, and periodically while any is pending, each evidence file that the chain would
+ * accept is signed and submitted to the mempool.
  *
- * Invariant: an act has at most one transaction on the chain.
+ * Invariant: the chain has at most one transaction for each offence.
  */
 #include "tally-server/node/node.h"
 
@@ -19,7 +19,7 @@
 
 enum { LOOK_EVERY_MS = 30000 };
 
-/* The node's own name under it, and into the intake: the pool takes what the rules take. */
+/* Sign the evidence as this node, and queue it for validation like any other transaction. */
 static enum status submit(struct node *n, const uint8_t *bytes, size_t len)
 {
 	const struct report_party self = { .role = PARTY_NODE, .index = n->self };
@@ -34,7 +34,7 @@ static enum status submit(struct node *n, const uint8_t *bytes, size_t len)
 	tx_evidence_body(&w, &self, bytes, len);
 	sig = writer_room(&w, TX_SIG_BYTES);
 	if ((st = writer_end(&w, &wire_len)) != ST_OK)
-		return st;   /* too long for a transaction: the file is all there will be */
+		return st;   /* too long for a transaction; only the file remains */
 	if ((st = remote_evidence(n->signer, sig, bytes, len)) != ST_OK) {
 		if (remote_is_gone(n->signer))
 			node_fail_signer(n);
@@ -48,7 +48,7 @@ static enum status submit(struct node *n, const uint8_t *bytes, size_t len)
 	return st == ST_DUPLICATE ? ST_OK : st;
 }
 
-/* true: it is not on the chain, and may come to stand there. */
+/* Submit one evidence file. Returns true if it is not on the chain yet but still can be. */
 static bool look_at(void *ctx, const char *name)
 {
 	struct node *n = ctx;

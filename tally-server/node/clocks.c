@@ -1,13 +1,11 @@
 /*
- * clocks.c: how far the clocks of the nodes are apart (formats-wire.md §2).
+ * clocks.c: measures the differences between the nodes' clocks (formats-wire.md §2).
  *
- * A node whose clock is wrong votes for nothing (consensus.md, R3), and nobody notices before one
- * more is needed.  So nodes tell each other the time, and who asks hears whose clock is off.
+ * A node with a wrong clock does not vote (consensus.md, R3), which goes unnoticed until its vote
+ * is needed. So nodes broadcast their time, as { uint8 kind = 34; uint64 unix_s; }.
  *
- *	struct { uint8 kind = 34; uint64 unix_s; } Clock;
- *
- * What is right is the middle of all clocks that are heard, this one counted: a liar does not move
- * it far.  Nothing but words follows from it.
+ * The reference is the median of all known clocks, including ours, which one dishonest node cannot
+ * move far. The result is used only for warnings.
  */
 #include "tally-server/node/node.h"
 
@@ -67,7 +65,7 @@ void clocks_compare(const struct node *n, int32_t ahead_s[static LIMIT_TRUSTEES]
 
 	for (uint32_t i = 0; i < n->committee.n; i++)
 		if (is_known(n, i))
-			sorted[len++] = n->peer[i].clock_s;   /* of this node itself 0 */
+			sorted[len++] = n->peer[i].clock_s;   /* 0 for this node */
 	qsort(sorted, len, sizeof(sorted[0]), compare);
 	middle = sorted[(len - 1) / 2];
 	for (uint32_t i = 0; i < n->committee.n; i++)

@@ -1,9 +1,10 @@
 /*
- * early_open.c: holds an `open` that trustees signed before the opening time (protocol.md 7.6).
+ * early_open.c: holds an `open` transaction that trustees signed before the opening time
+ * (protocol.md 7.6).
  *
- * Every node keeps it in data/open.tx and brings it to the chain when the hour has come.  When the
- * roll was corrected since, the key made anew or the election cancelled it opens nothing any more:
- * it is data/open.void then, which `status` tells.
+ * Every node stores it in data/open.tx and submits it at the opening time. It becomes invalid if
+ * the roll is corrected, the election key is replaced or the election is cancelled. It is then
+ * renamed to data/open.void, which `status` reports.
  */
 #include "tally-server/node/node.h"
 
@@ -34,7 +35,7 @@ static void forget(struct node *n)
 	n->open.len = 0;
 }
 
-/* What an earlier run kept. */
+/* Load the transaction that an earlier run stored, once. */
 static void load(struct node *n)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -88,7 +89,7 @@ bool hours_keep(struct node *n, const struct facts *f, bool is_asked)
 	return true;
 }
 
-/* Does it open these polls: this key, this roll? */
+/* Whether the transaction names another election key or roll than the chain has now. */
 static bool is_void(const struct node *n, const struct tx *tx)
 {
 	const struct election_params *p = election_params(n->election);
@@ -111,7 +112,7 @@ static void end(struct node *n, bool is_opened)
 	if (settings_data(n->set, path, HOURS_WAITS) != ST_OK ||
 	    settings_data(n->set, old, HOURS_VOID) != ST_OK)
 		return;
-	/* What stays by mistake is looked at again after a start. */
+	/* If this fails, the file is checked again after the next restart. */
 	if (is_opened)
 		(void)unlink(path);
 	else
@@ -132,7 +133,8 @@ void hours_look(struct node *n, uint64_t now_ms)
 	if (phase >= PHASE_OPEN && phase <= PHASE_FINAL) {
 		end(n, true);
 	} else if (phase < PHASE_ENROL) {
-		/* A new round; or the chain was lost, and is fetched again from its beginning. */
+		/* The key ceremony has restarted, or the node is fetching a lost chain from the
+		 * beginning. */
 		if (n->open.had_key)
 			end(n, false);
 	} else if (phase != PHASE_ENROL ||
@@ -140,7 +142,7 @@ void hours_look(struct node *n, uint64_t now_ms)
 		end(n, false);
 	} else if (branch_minutes(n->branch) >= n->manifest->day.opens &&
 	           pool_find(n->pool, f.id) == NULL) {
-		(void)intake_put(n->intake, INTAKE_PEER + n->self, &f);   /* or in two seconds */
+		(void)intake_put(n->intake, INTAKE_PEER + n->self, &f);   /* retried at the next check */
 	}
 }
 

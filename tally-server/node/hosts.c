@@ -1,10 +1,11 @@
 /*
- * hosts.c: where the other nodes are, in figures, for an engine that is a program of others.
+ * hosts.c: resolves the other nodes' host names to numeric addresses for an external consensus
+ * engine.
  *
- * Names are looked up again and again, by the helper that sees what the system's files say today
- * (lookup.h).  Nobody waits for an answer.
+ * Names are resolved periodically and without blocking, by a helper process that can read the
+ * current resolver files (lookup.h).
  *
- * Invariant: an address stays as long as it is one of those that the name has.
+ * Invariant: the chosen address does not change while the name still resolves to it.
  */
 #include "tally-server/node/node.h"
 
@@ -16,11 +17,11 @@
 #include <string.h>
 
 enum {
-	KNOWN_MS = 60000,             /* between two lookups of a name */
-	UNKNOWN_MS = 5000             /* that was not found */
+	KNOWN_MS = 60000,             /* interval between lookups of a name */
+	UNKNOWN_MS = 5000             /* the same after a failed lookup */
 };
 
-/* As an engine writes it in front of a port. */
+/* Format the address so that ":port" can follow, with brackets for IPv6. */
 static bool write_host(char out[static ADDRESS_HOST_MAX + 1], const struct lookup_result *r)
 {
 	char text[INET6_ADDRSTRLEN];
@@ -34,7 +35,8 @@ static bool write_host(char out[static ADDRESS_HOST_MAX + 1], const struct looku
 	return true;
 }
 
-/* What it was, if that is still right; else an IPv4 address: there every node listens at least. */
+/* Keep the previous address if it is still valid. Otherwise prefer IPv4, which every node
+ * accepts. */
 static bool choose(char out[static ADDRESS_HOST_MAX + 1], const struct lookup_result *found,
                    size_t count)
 {

@@ -1,5 +1,6 @@
 /*
- * integrity.c: runs the check in a thread, or in the caller if no thread can be started.
+ * integrity.c: checks the block store in a background thread, or in the caller if no thread can be
+ * started.
  */
 #include "tally-server/node/integrity.h"
 
@@ -21,7 +22,7 @@ struct integrity {
 	uint64_t height;
 };
 
-/* The node itself says in the log that it waits. */
+/* Keep waiting for a locked store unless asked to stop. The main thread logs the wait. */
 static bool wait_on(void *ctx)
 {
 	const struct integrity *s = ctx;
@@ -62,7 +63,7 @@ enum status integrity_begin(struct integrity **out, const char *path, const vola
 	}
 	memcpy(s->path, path, strlen(path) + 1);
 	s->stop = stop;
-	/* Signals are the loop's. */
+	/* Block signals in the new thread, so that the main loop receives them. */
 	(void)sigfillset(&all);
 	(void)pthread_sigmask(SIG_SETMASK, &all, &before);
 	s->has_thread = pthread_create(&s->thread, NULL, look, s) == 0;

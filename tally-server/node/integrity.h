@@ -1,7 +1,7 @@
 /*
  * integrity.h: checks the block store's integrity in a background thread while the node replays it.
  *
- * Invariant: it reads through a connection of its own, and writes nothing.
+ * Invariant: the check uses its own read-only database connection.
  */
 #ifndef KALPIS_NODE_INTEGRITY_H
 #define KALPIS_NODE_INTEGRITY_H
@@ -13,11 +13,12 @@
 
 struct integrity;
 
-/* path: of a store that is not written to meanwhile.  Once *stop is set it waits for no other
- * program that holds the file. */
+/* Start checking the store at path, which must not be written meanwhile. Setting *stop ends any
+ * wait for another program's lock on the file. */
 MUST_USE enum status integrity_begin(struct integrity **out, const char *path,
                                      const volatile bool *stop);
-/* Waits for what it came to: as store_integrity and store_check say, and at which height. */
+/* Wait for the check and free s. The result and *height are those of store_integrity and
+ * store_check. */
 MUST_USE enum status integrity_end(struct integrity *s, uint64_t *height);
 
 #endif

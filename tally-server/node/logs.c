@@ -1,8 +1,9 @@
 /*
- * logs.c: the logs of a node.  Its engine keeps wal.log, its signer votes.log, itself what it
- * promised; this is where the three are opened together, and how the engine reaches the signer.
+ * logs.c: opens a node's three logs together: the engine's wal.log, the signer's votes.log, and
+ * pool.log with the transactions that the node has promised to include. It also gives the engine
+ * its signer callbacks.
  *
- * Invariant: the memory file knows of an election only once all its logs are there.
+ * Invariant: the memory file lists an election only after all of its logs exist.
  */
 #include "tally-server/node/node.h"
 
@@ -25,8 +26,9 @@ static enum status fault_of_logs(const struct node *n, enum status st, struct fa
 /* --- opening --------------------------------------------------------------------------------- */
 
 /*
- * The key was used, but not here, and there is no record of votes: that is a first start; or the
- * disk is new, and the line of this election was mistyped or stands in another key's file.
+ * The memory file lists only other elections, and there is no vote log. Either this is a first
+ * start, or the disk was replaced and this election's line is mistyped or in another key's file.
+ * The operator must confirm a first start.
  */
 static enum status ask_first(const struct node *n, struct fault *fault)
 {
@@ -44,7 +46,7 @@ static enum status ask_first(const struct node *n, struct fault *fault)
 	return ST_AMNESIA;
 }
 
-/* Which election it is: the signer remembers whether this key was used in it. */
+/* Tell the signer the election, and ask whether its key has been used in it. */
 static enum status signer_past(void *ctx, struct engine_past *out, struct fault *fault)
 {
 	struct node *n = ctx;
@@ -85,7 +87,7 @@ static enum status open_pool_log(struct node *n, bool create)
 	return st;
 }
 
-/* The log of votes, and the memory file behind it; before them the last of the other logs. */
+/* Open pool.log, then have the signer open the vote log and update the memory file. */
 static enum status signer_open(void *ctx, bool create, uint64_t log_instance, struct fault *fault)
 {
 	struct node *n = ctx;
@@ -161,7 +163,7 @@ static enum status signer_tidy(void *ctx, uint64_t final_view)
 	return remote_wants_compaction(n->signer) ? remote_compact(n->signer, final_view) : ST_OK;
 }
 
-/* --- all of it ------------------------------------------------------------------------------- */
+/* --- all logs -------------------------------------------------------------------------------- */
 
 enum status logs_open(struct node *n, struct fault *fault)
 {
@@ -197,9 +199,9 @@ enum status logs_open(struct node *n, struct fault *fault)
 }
 
 /*
- * With each phase the logs are written anew.  What they remember of blocks that came to nothing,
- * and of promises, tells more of the order in which voters came than the chain does.  A node by
- * itself has no such blocks, and its log is the one other copy of its chain.
+ * Rewrite the logs at each change of phase. Their records of abandoned blocks and of promises
+ * reveal more about the order of voters than the chain does. A single node keeps its engine's log,
+ * which has no abandoned blocks and is the only other copy of its chain.
  */
 enum status logs_tidy(struct node *n)
 {

@@ -1,8 +1,7 @@
 /*
- * metrics.c: how the node is, as figures for Prometheus: a text file that its node exporter reads
- * (node.md 3.3).
+ * metrics.c: writes the node's metrics as a text file for Prometheus's node exporter (node.md 3.3).
  *
- * Invariant: it says nothing that the chain and the log do not say, and nothing of one voter.
+ * Invariant: it reveals nothing beyond the chain and the log, and nothing about a single voter.
  */
 #include "tally-server/node/node.h"
 
@@ -37,7 +36,7 @@ static uint64_t signers(struct node *n)
 	       certificate_count(&h.certificate) : 0;
 }
 
-/* How many clocks are off, and by how much this one. */
+/* This clock's offset, and the number of nodes whose clock is wrong. */
 static void look_at_clocks(const struct node *n, struct figure f[static 2])
 {
 	int32_t ahead_s[LIMIT_TRUSTEES];

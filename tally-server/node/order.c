@@ -1,15 +1,15 @@
 /*
- * order.c: between a node and the order of transactions (engine.h): what the engine is told, and
- * what it asks for but the signer (logs.c).
+ * order.c: connects the node to its consensus engine (engine.h), with callbacks and events. The
+ * signer's callbacks are in logs.c.
  *
- * Invariant: an engine that cannot go on stops the node.
+ * Invariant: a fatal error of the engine stops the node.
  */
 #include "tally-server/node/node.h"
 
 #include "common/base/clock.h"
 #include "common/base/log.h"
 
-/* --- what the engine asks for ----------------------------------------------------------------- */
+/* --- the engine's callbacks ------------------------------------------------------------------- */
 
 static uint64_t now_ms(void *ctx)
 {
@@ -46,7 +46,7 @@ static const struct block_header *tip(void *ctx)
 	return branch_tip(n->branch);
 }
 
-/* Nobody is told: those whom it concerned were, or ask again. */
+/* No client is notified: each was notified before the crash, or will ask again. */
 static enum status restore(void *ctx, const uint8_t id[static 32], const struct certificate *own,
                            struct fault *fault)
 {
@@ -121,7 +121,7 @@ struct engine_node order_calls(struct node *n)
 	};
 }
 
-/* --- what it is told -------------------------------------------------------------------------- */
+/* --- events for the engine -------------------------------------------------------------------- */
 
 static void go_on(struct node *n, enum status st)
 {

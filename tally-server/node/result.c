@@ -1,6 +1,6 @@
 /*
- * result.c: the transactions that nobody signs, and that every node therefore submits by itself:
- * the result (protocol.md 8.6) and, with automatic closing, `close` and `end` (7.18, 7.19).
+ * result.c: the unsigned transactions, which every node submits automatically: the result
+ * (protocol.md 8.6) and, with automatic closing, `close` and `end` (7.18, 7.19).
  *
  * All nodes compute the same transaction, so it does not matter whose copy reaches a block.
  */
@@ -12,7 +12,8 @@
 
 enum { LOOK_EVERY_MS = 2000 };
 
-/* t shares are there, or there is nothing to open. */
+/* The result is due once a threshold of decryption shares has arrived, or if there is nothing to
+ * decrypt. */
 static bool is_result_due(const struct node *n)
 {
 	const struct tally *tally = election_tally(n->election);

@@ -1,9 +1,9 @@
 /*
- * worker.c: what the one worker thread is given, and who hears its answers: blocks that consensus
- * waits for come before transactions from the intake.
+ * worker.c: schedules jobs for the proof-verification thread and handles their results. Blocks that
+ * consensus is waiting for take priority over newly received transactions.
  *
- * Many ballots together cost a third of what each costs alone.  So where several are on their way
- * into the chain, the next ones wait for each other for a moment.  One by itself never does.
+ * Batch verification costs a third as much per ballot. So under load, new ballots wait briefly to
+ * form a batch. A single ballot never waits.
  */
 #include "tally-server/node/node.h"
 
@@ -13,13 +13,13 @@
 
 enum {
 	JOB_BYTES_MAX = 4 << 20,
-	GATHER_FROM = 4,              /* ballots on their way, or in the newest block */
+	GATHER_FROM = 4,              /* ballots in the mempool, or in the newest block */
 	GATHER_MS = 25,
-	CROWD_FROM = 32,              /* on their way */
-	CROWD_GATHER_MS = 60,         /* of some 200 that each takes then */
+	CROWD_FROM = 32,              /* ballots in the mempool */
+	CROWD_GATHER_MS = 60,         /* a ballot then takes about 200 ms in all */
 	THRONG_FROM = 192,
 	THRONG_GATHER_MS = 100,
-	GATHER_ENOUGH = 256           /* more are hardly cheaper */
+	GATHER_ENOUGH = 256           /* larger batches save little more */
 };
 
 static void take_job(struct node *n, struct work_job *job, const uint8_t *params)
@@ -43,7 +43,7 @@ static void take_job(struct node *n, struct work_job *job, const uint8_t *params
 	}
 }
 
-/* It stood in a block that was judged meanwhile: it is not checked again. */
+/* Admit a transaction without verifying it again, if a block with it was verified meanwhile. */
 static bool is_known(struct node *n, struct intake_item *item)
 {
 	struct verdict v;
@@ -69,7 +69,7 @@ static uint64_t gathering_ms(const struct node *n)
 	       GATHER_MS : 0;
 }
 
-/* The first that waits says until when. */
+/* The first waiting transaction sets the batch's deadline. */
 static void begin_gathering(struct node *n)
 {
 	if (n->gather_ms == 0 && intake_count(n->intake) > 0)

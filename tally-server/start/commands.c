@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 struct command {
-	const char *heading;    /* of the group that begins here, or NULL */
+	const char *heading;    /* heading of the group that starts here, or NULL */
 	const char *name;
 	const char *program;    /* NULL: kalpis itself */
 	const char *as;         /* that program's command; NULL: the user names one */
@@ -79,8 +79,8 @@ int commands_help(void)
 	return cli_done(CLI_YES);
 }
 
-/* Scripts for 0.3.0 may type these without arguments, so no file can take their place.  A new
- * command does not belong here: until it exists, its name alone means a file. */
+/* Scripts for 0.3.0 may use these commands without arguments, so they never mean a file. Do not add
+ * a new command here: its bare name meant a file before the command existed. */
 static bool is_released_without_arguments(const char *name)
 {
 	static const char *const NAMES[] = { "meeting", "online", "officer", "trustee" };

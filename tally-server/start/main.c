@@ -38,7 +38,7 @@ static const struct part {
 };
 enum { PARTS_LEN = sizeof(PARTS) / sizeof(PARTS[0]) };
 
-/* Whose key is here; NULL: nobody's. */
+/* The role whose key is on this computer, or NULL. */
 static const struct part *find_known(const struct desk *d)
 {
 	for (size_t i = 0; i < PARTS_LEN; i++)
@@ -47,8 +47,8 @@ static const struct part *find_known(const struct desk *d)
 	return NULL;
 }
 
-/* Nothing is on the stick.  Perhaps the white one is lost, and somebody took another: the election
- * that this computer knows goes on.  Else one begins, with its officer. */
+/* The drive is empty. If this computer knows an election, the drive may replace a lost one, so
+ * continue in the known role. Otherwise start a new election as its officer. */
 static const struct part *choose_without(struct workflow *m)
 {
 	uint8_t which[USB_FILE_DESK_BYTES];
@@ -61,7 +61,7 @@ static const struct part *choose_without(struct workflow *m)
 	return part == NULL ? &PARTS[0] : part;
 }
 
-/* A trustee may look after the server, too, perhaps on this computer. */
+/* Whether the same person has a second role, such as a trustee who also runs the server. */
 static bool has_two_tasks(const struct desk *d, const struct part *known)
 {
 	const struct person *me = workflow_known(d, known->roles);
@@ -75,7 +75,7 @@ static bool has_two_tasks(const struct desk *d, const struct part *known)
 	return false;
 }
 
-/* Who is here; else somebody says it.  NULL: nobody did. */
+/* The role known on this computer, or else the one that the user chooses; NULL for none. */
 static const struct part *choose(const struct desk *d)
 {
 	const struct part *known = find_known(d);
@@ -100,7 +100,7 @@ static const struct part *choose(const struct desk *d)
 	return &PARTS[chosen - 1];
 }
 
-/* args[0] has room for the path of the program.  Its exit code. */
+/* Run a sibling program and return its exit code. args[0] must have room for its path. */
 static int run(const char *name, char *const *args)
 {
 	struct fault fault;
@@ -121,7 +121,7 @@ static int start(const char *name, const struct workflow *m)
 {
 	char path[LIMIT_PATH_BYTES], stick[] = "stick", of[] = "--stick", home[] = "--home";
 	char root[LIMIT_PATH_BYTES], at[LIMIT_PATH_BYTES];
-	/* What was found is found again: it can come back at another place. */
+	/* Pass --stick only if the user did: a detected drive may be remounted at another path. */
 	char *args[] = { path, stick, home, at, options.stick == NULL ? NULL : of, root, NULL };
 
 	memcpy(root, m->root, sizeof(root));
@@ -129,7 +129,7 @@ static int start(const char *name, const struct workflow *m)
 	return run(name, args);
 }
 
-/* Somebody drops the archive of an election on the icon: it is checked. */
+/* Verify the archive that was named, or dropped on the desktop icon. */
 static int check(void)
 {
 	char path[LIMIT_PATH_BYTES], file[LIMIT_PATH_BYTES], line[TALK_LINE] = "";

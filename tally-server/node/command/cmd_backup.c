@@ -1,8 +1,9 @@
 /*
- * cmd_backup.c: tally-server backup and restore: what nobody else has of a node (node.md 2.6).
+ * cmd_backup.c: `tally-server backup` and `restore`, for the files of a node that no peer can
+ * supply (node.md 2.6).
  *
- * Invariant: what is restored holds no votes, and remembers its election.  So the node that starts
- * from it asks the others how far it may have voted before it signs anything.
+ * Invariant: a restored node has no vote log, but knows that its key was used. It therefore asks
+ * its peers how far it may have voted before it signs anything.
  */
 #include "tally-server/node/command/commands.h"
 
@@ -18,14 +19,14 @@
 
 enum { SECRET_BYTES = 4096, PART_BYTES = 2 * LIMIT_TX_BYTES, PARTS = 4 };
 
-/* A file of a node: its name in a backup, and where node.ini has it, NULL for nowhere. */
+/* One file of a backup: its name there, and its path according to node.ini, or NULL if unset. */
 struct part {
 	const char *name, *at;
 	bool is_secret;
 	bool is_optional;
 };
 
-/* The key last: without it no node starts, so that nothing starts from half a backup. */
+/* The key comes last, so that no node can start from an incomplete backup or restore. */
 static void list_parts(struct part parts[static PARTS], const struct settings *s)
 {
 	parts[0] = (struct part){ "genesis.kalpis", s->genesis, false, false };
@@ -111,7 +112,7 @@ int run_backup(void)
 
 /* --- restore --------------------------------------------------------------------------------- */
 
-/* Where there are votes nothing was lost, or an older copy was put back: no case for a backup. */
+/* Refuse to restore over an existing data folder, whether it is current or an older copy. */
 static enum status refuse_data(const struct settings *s, struct fault *fault)
 {
 	struct file_names there = { NULL, 0 };
@@ -129,9 +130,8 @@ static enum status refuse_data(const struct settings *s, struct fault *fault)
 }
 
 /*
- * The key may have voted since the backup was made, also when that was before its first start.  So
- * the memory file says that the logs were opened more often than any log ever was: without data and
- * with any copy of them that somebody finds, the node knows that it has forgotten.
+ * The key may have voted after the backup was made. So write an impossibly high count of openings
+ * into the memory file: the node then treats missing logs, and any old copy of them, as incomplete.
  */
 static enum status remember(const struct settings *s, struct fault *fault)
 {
@@ -162,7 +162,7 @@ static enum status restore(const struct settings *s, struct fault *fault)
 			break;
 		if (p->at == NULL || (st = name_in(from, opt.from, p->name, fault)) != ST_OK)
 			continue;
-		/* What this machine remembers of the key is newer. */
+		/* Keep an existing memory file, which is newer than the backup's. */
 		if (p->is_optional && (!file_is_there(from) || (!p->is_secret && file_is_there(p->at))))
 			continue;
 		if ((st = copy(p->at, from, p->is_secret, fault)) == ST_OK)

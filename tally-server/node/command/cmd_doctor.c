@@ -1,5 +1,6 @@
 /*
- * cmd_doctor.c: tally-server doctor: is this machine fit for its node, and does the node do well?
+ * cmd_doctor.c: `tally-server doctor`, which checks the machine, the configuration and the running
+ * node.
  */
 #include "tally-server/node/command/commands.h"
 
@@ -22,7 +23,7 @@
 #include <sys/timex.h>
 #include <unistd.h>
 
-enum finding { GOOD, NOTE, RED };   /* the words of the officials' lists (ready.h) */
+enum finding { GOOD, NOTE, RED };   /* the same levels as in ready.h */
 enum { MIB_LEAST = 400, MIB_EASY = 2000 };   /* node.md 2.1 */
 enum { CLOCKS_TIMEOUT_MS = 3000 };
 
@@ -113,7 +114,7 @@ static void see_clock(void)
 		say(GOOD, "the clock is set by others");
 }
 
-/* The node notes how many kiosks the chain has. */
+/* Compare the connection limit with the number of registered kiosks, which the node has saved. */
 static void see_places(const struct settings *s)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -134,7 +135,7 @@ static void see_places(const struct settings *s)
 	free(text);
 }
 
-/* Few elections need one. */
+/* Only elections with an external consensus engine need its program. */
 static void see_engine(const struct settings *s, const struct manifest *m)
 {
 	if (manifest_is_usual_engine(m))
@@ -167,7 +168,7 @@ static void see_node(const struct node_status *s, const struct committee *c)
 		    s->pending);
 }
 
-/* As the node tells: an earlier release does not know the question. */
+/* Ask the node for the clock differences. A node of an earlier release does not answer this. */
 static void see_clocks(struct own *o)
 {
 	const struct message_request req = { .kind = MESSAGE_CLOCKS };
@@ -199,7 +200,7 @@ static void see_clocks(struct own *o)
 		say(GOOD, "the clocks of all nodes that are heard agree");
 }
 
-/* All clocks can agree, and still have been ahead when the last block was made. */
+/* Even if all clocks agree now, they may have been ahead when the last block was made. */
 static void see_last_block(struct own *o)
 {
 	const struct own_ahead ahead = own_ask_ahead(o);

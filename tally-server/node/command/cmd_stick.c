@@ -1,5 +1,5 @@
 /*
- * cmd_stick.c: tally-server stick: one command for whoever looks after a server: see stick.h.
+ * cmd_stick.c: `tally-server stick`, the guided USB workflow for a server's operator (stick.h).
  */
 #include "tally-server/node/command/stick.h"
 
@@ -31,7 +31,7 @@ static enum status move_in(struct house *h, struct desk *d, struct fault *fault)
 	return ST_OK;
 }
 
-/* All have started: now there are enough to agree. */
+/* Whether every server has recorded on the USB drive that it is running. */
 static bool is_last(const struct desk *d)
 {
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
@@ -61,7 +61,7 @@ static enum status serve(const struct house *h, struct fault *fault)
 	struct desk *d = h->desk;
 	enum status st;
 
-	/* Until all have signed the address can be corrected. */
+	/* Until the genesis is signed, only the key and the address can be set or corrected. */
 	if (!d->has_chain)
 		return house_key(h, fault);
 	if (!file_is_there(h->key)) {
@@ -99,7 +99,7 @@ int run_stick(void)
 	enum status st;
 
 	talk_begin();
-	opt.flow.can_be_without = true;   /* a machine that was switched off starts its server */
+	opt.flow.can_be_without = true;   /* start the server after a reboot, even without a drive */
 	opt.flow.stay = opt.flow.stay || opt.flow.stick == NULL;
 	for (st = workflow_begin(&m, &opt.flow, &fault);;
 	     st = workflow_again(&m, &opt.flow, UINT64_MAX, &fault)) {

@@ -1,6 +1,6 @@
 /*
- * stick_address.c: where the other servers find this one: offered, shown, and corrected as long as
- * nobody has signed it: see stick.h.
+ * stick_address.c: proposes the address at which other servers reach this one, and lets the
+ * operator correct it until the genesis is signed (stick.h).
  */
 #include "tally-server/node/command/stick.h"
 
@@ -16,10 +16,10 @@
 
 enum { HOST = ADDRESS_HOST_MAX + 1 };
 
-/* --- a name ---------------------------------------------------------------------------------- */
+/* --- the default address --------------------------------------------------------------------- */
 
-/* A name without a dot is known to this machine alone: then its number in the network is
- * offered. */
+/* Use the host name. Other machines cannot resolve one without a dot, so then use the IP
+ * address. */
 static void find_host(char out[static HOST])
 {
 	char number[NETWORK_ADDRESS];
@@ -33,7 +33,7 @@ static void find_host(char out[static HOST])
 		memcpy(out, number, sizeof(number));
 }
 
-/* Empty when it would be too long: then it is no address. */
+/* Format host:port, or "" if that is too long. */
 static void with_port(char address[static ADDRESS_TEXT_MAX + 1], const char *host,
                       unsigned int port)
 {
@@ -41,9 +41,9 @@ static void with_port(char address[static ADDRESS_TEXT_MAX + 1], const char *hos
 		address[0] = '\0';
 }
 
-/* --- asked ----------------------------------------------------------------------------------- */
+/* --- the dialogue ---------------------------------------------------------------------------- */
 
-/* What was said before, or what this machine proposes. */
+/* The default: the previous answer, or else this host with a free port. */
 static void offer(const struct house *h, char address[static ADDRESS_TEXT_MAX + 1],
                   unsigned int *port)
 {
@@ -62,7 +62,7 @@ static void offer(const struct house *h, char address[static ADDRESS_TEXT_MAX + 
 	with_port(address, host, *port);
 }
 
-/* Two of one machine need ports that are apart.  NULL: no other server is there. */
+/* The operator of another server on the same host whose ports overlap ours, or NULL. */
 static const struct person *find_neighbour(const struct desk *d, const struct address *mine)
 {
 	for (unsigned int i = 1; i <= d->people.trustees; i++) {

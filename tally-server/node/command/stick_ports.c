@@ -47,7 +47,7 @@ static bool are_free(unsigned int base)
 
 struct server {
 	char config[LIMIT_PATH_BYTES];
-	char folder[LIMIT_PATH_BYTES];   /* of its election */
+	char folder[LIMIT_PATH_BYTES];   /* its election's home folder */
 	struct node_status status;
 };
 
@@ -80,7 +80,7 @@ static bool is_running(struct server *s, unsigned int number)
 	return answers;
 }
 
-/* A server of any election on this computer whose ports overlap those from base on. */
+/* Find a server of any election on this computer whose port range overlaps the one at base. */
 static bool find_server(struct server *out, const struct house *h, unsigned int base, bool running)
 {
 	char home[LIMIT_PATH_BYTES];
@@ -127,8 +127,8 @@ static void name_election(char out[static PICK_ELECTION_TITLE], const struct ser
 
 /* --- stopping -------------------------------------------------------------------------------- */
 
-/* Was this process started as house_start does it, with this very file?  Servers of earlier
- * releases leave no process id, so the command line is all there is to go by. */
+/* Whether house_start started this process with this configuration file. Servers of earlier
+ * releases leave no process id, so we compare the command line. */
 static bool runs_with(const char *pid, const struct stat *config)
 {
 	static const char COMMAND[] = "tally-server\0run\0--config";
@@ -150,7 +150,7 @@ static bool runs_with(const char *pid, const struct stat *config)
 	       info.st_ino == config->st_ino;
 }
 
-/* False: the ports did not become free. */
+/* Stop the server, and return whether its ports became free. */
 static bool stop(const struct server *s, unsigned int base)
 {
 	const uint64_t begun = clock_mono_ms();

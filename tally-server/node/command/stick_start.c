@@ -1,8 +1,8 @@
 /*
- * stick_start.c: a server gets its key, and runs: see stick.h.
+ * stick_start.c: creates a server's key and starts the server (stick.h).
  *
- * Its key lies beside the 32 random bytes that open it, readable by its owner alone: it must start
- * again without anybody's words.  It opens no vote.
+ * The key's random passphrase is stored beside it, readable only by the owner, so that the server
+ * can restart unattended. This key cannot decrypt ballots.
  */
 #include "tally-server/node/command/stick.h"
 
@@ -51,7 +51,7 @@ static enum status public_keys(char text[static PUBFILE_TEXT_MAX], const struct 
 	size_t len;
 	enum status st = pubfile_of(&pub, k);
 
-	pub.has_engine = has_engine;   /* earlier releases know no other keys */
+	pub.has_engine = has_engine;   /* only if needed: earlier releases reject these keys */
 	if (st == ST_OK)
 		st = pubfile_format(&pub, text, PUBFILE_TEXT_MAX, &len);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the public keys cannot be written");
@@ -100,13 +100,13 @@ static enum status write_files(const struct house *h, struct fault *fault)
 			st = file_write(h->genesis, genesis, genesis_len, FILE_SAME, FILE_PUBLIC);
 		free(genesis);
 	}
-	if (st == ST_OK && !file_is_there(h->config))   /* somebody may have changed it since */
+	if (st == ST_OK && !file_is_there(h->config))   /* keep manual changes */
 		st = file_write(h->config, text, (size_t)len, FILE_NEW, FILE_PUBLIC);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the server's files cannot be written in %s",
 	                                       h->desk->home);
 }
 
-/* A process of its own, which lives on when this window is closed. */
+/* Start the server in its own session, so that it keeps running when this window is closed. */
 static enum status spawn(const struct house *h)
 {
 	char program[] = "tally-server", run[] = "run", config[] = "--config", path[LIMIT_PATH_BYTES];
@@ -146,7 +146,7 @@ static bool answers(void)
 	return status_ask(&now, &none) == ST_OK;
 }
 
-/* Some others run by now. */
+/* Whether any other server should be running by now. */
 static bool has_others(const struct desk *d)
 {
 	for (unsigned int i = 1; i <= d->people.trustees; i++)

@@ -1,5 +1,6 @@
 /*
- * stick_submit.c: papers go from the stick to the chain, and the chain to the stick: see stick.h.
+ * stick_submit.c: submits the USB drive's transactions to the chain, and copies the chain back to
+ * the drive (stick.h).
  */
 #include "tally-server/node/command/stick.h"
 
@@ -17,21 +18,21 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { ROUNDS = 3 + LIMIT_TRUSTEES };   /* layers of mixing go one by one */
+enum { ROUNDS = 3 + LIMIT_TRUSTEES };   /* each mix step needs its own round */
 enum { MACHINES_MIN = 1, WAIT_S = 60, RESULT_MS = 60000, LOOK_EVERY_MS = 50, NAME = 32 };
 
-/* Files that are submitted, and what they are for people. */
+/* A batch of transaction files to submit. */
 struct cargo {
 	const struct house *house;
 	char (*path)[LIMIT_PATH_BYTES];
-	const struct person **by;    /* who brought each; NULL: several trustees */
+	const struct person **by;    /* each file's author; NULL for several trustees */
 	size_t count;
 	size_t cap;
-	bool has_opened;             /* `open` was seen to, in this visit */
-	uint64_t opens;              /* the nodes keep it until then; 0: it is due */
+	bool has_opened;             /* this run has already dealt with `open` */
+	uint64_t opens;              /* the nodes hold `open` until this time; 0: now */
 };
 
-/* s: the docket that it comes from; NULL: it was put together of several. */
+/* Add a transaction to the batch. s is its file on the drive, or NULL if it combines several. */
 static enum status pack(struct cargo *c, const void *tx, size_t len, const struct usb_file *s)
 {
 	char name[NAME];
@@ -54,7 +55,7 @@ static enum status pack(struct cargo *c, const void *tx, size_t len, const struc
 
 /* --- approvals ------------------------------------------------------------------------------- */
 
-/* The approvals of one proposal. */
+/* Combine `need` approvals of the first proposal of this type into a signed transaction. */
 static enum status combine(const struct desk *d, enum tx_type type, unsigned int need, uint8_t *tx,
                            size_t *len)
 {
@@ -77,8 +78,8 @@ static enum status combine(const struct desk *d, enum tx_type type, unsigned int
 }
 
 /*
- * Trustees may agree days before anybody is to vote.  Is their `open` to go to the chain?  Who
- * typed the command wants it; in a window that was left open nobody said so.
+ * Whether to submit `open` now. Trustees may sign it days before the vote. Running the command
+ * counts as consent, but a window that was left open asks first.
  */
 static bool may_open(struct cargo *c)
 {
@@ -95,7 +96,7 @@ static bool may_open(struct cargo *c)
 		}
 	}
 	if (d->due.not_before > clock_unix_min() && manifest_keeps_hours(d->manifest))
-		c->opens = d->due.not_before;   /* nodes keep it (protocol.md 7.6) */
+		c->opens = d->due.not_before;   /* the nodes hold it (protocol.md 7.6) */
 	c->has_opened = true;
 	return is_now;
 }
@@ -132,7 +133,7 @@ static enum status pack_step(struct cargo *c)
 	return st;
 }
 
-/* What officials brought forward, and enough trustees approve. */
+/* Add the officials' proposals that enough trustees have approved. */
 static enum status pack_motions(struct cargo *c)
 {
 	const struct desk *d = c->house->desk;
@@ -149,7 +150,7 @@ static enum status pack_motions(struct cargo *c)
 	return st;
 }
 
-/* A layer of mixing goes when the one before it is on the chain. */
+/* Whether this is a mix step that must wait until the previous one is on the chain. */
 static bool is_later(const struct desk *d, const struct usb_file *s)
 {
 	struct tx_mix mix;
@@ -168,13 +169,14 @@ static enum status pack_all(struct cargo *c)
 		if (!s->dockets[i].is_gone && s->dockets[i].is.kind == USB_FILE_TX &&
 		    !is_later(c->house->desk, &s->dockets[i].is))
 			st = pack(c, s->dockets[i].is.bytes, s->dockets[i].is.len, &s->dockets[i].is);
-	/* What somebody did must be there before a step ends without those who did nothing. */
+	/* Submit individual contributions first, because the step would end without them. */
 	return st == ST_OK && c->count == 0 ? pack_step(c) : st;
 }
 
 /* --- submitting ------------------------------------------------------------------------------ */
 
-/* Whoever brought it thinks that it holds: a voter was promised another card, say. */
+/* The author must be told of a rejection: they may have promised a voter a new card, for
+ * example. */
 static void say_refused(const struct person *by, enum status why)
 {
 	if (by == NULL)
@@ -236,7 +238,7 @@ static enum status deliver(struct cargo *c, struct fault *fault)
 	return st;
 }
 
-/* The nodes write the result by themselves, a moment after the last share. */
+/* Wait for the result, which the nodes publish automatically after the last decryption share. */
 static void await_result(void)
 {
 	uint64_t begun = clock_mono_ms();
@@ -248,7 +250,7 @@ static void await_result(void)
 		(void)usleep(LOOK_EVERY_MS * 1000);
 }
 
-/* Whoever must be called is called by the name of the place. */
+/* Count the voting machines that have not closed. With `says`, also list their names. */
 static unsigned int not_closed(const struct desk *d, bool says)
 {
 	struct params_device known;
@@ -265,7 +267,7 @@ static unsigned int not_closed(const struct desk *d, bool says)
 	return count;
 }
 
-/* Whoever has begun to vote may finish; then each machine closes by itself. */
+/* Wait for the voting machines to close. Each first lets its current voter finish. */
 static enum status await_machines(const struct house *h, struct fault *fault)
 {
 	struct desk *d = h->desk;
@@ -279,7 +281,7 @@ static enum status await_machines(const struct house *h, struct fault *fault)
 		         words_count(words_here(),
 		                     "Waiting for %u voting machine to close:",
 		                     "Waiting for %u voting machines to close:", left), left);
-		(void)not_closed(d, true);   /* it names them */
+		(void)not_closed(d, true);   /* lists their names */
 	}
 	while (left > 0 && st == ST_OK && clock_unix_min() <= d->due.not_before + MACHINES_MIN) {
 		(void)fflush(stdout);
