@@ -7,6 +7,7 @@ import { Icon } from "./icons.tsx";
 import { stepOf } from "./setup/steps.ts";
 import type { Summary } from "./types.ts";
 import { Button, Card, Chip, Failure, isOver, Meter, phaseSign } from "./ui.tsx";
+import type { Sign } from "./ui.tsx";
 import { count, dateOf, DAY, language, momentOf, now, percent, say } from "./words.ts";
 
 const POLL_MS = 15_000;
@@ -31,8 +32,14 @@ function when({ phase, opens, closes, changed, deletes, zone }: Summary): string
   return say("Closed on %s", dateOf(Math.min(closes, now()), zone));
 }
 
-function Figures({ election: { members = 0, ballots = 0, phase } }: { election: Summary }) {
-  if (ballots === 0 && phase !== "open")
+function signOf({ kind, phase }: Summary): Sign {
+  if (kind === "meeting" && phase === "open") return ["open", "people", say("In session")];
+  if (kind === "meeting" && phase === "ready") return ["blue", "clock", say("Not begun yet")];
+  return phaseSign(phase);
+}
+
+function Figures({ election: { members = 0, ballots = 0, phase, kind } }: { election: Summary }) {
+  if (kind === "meeting" || (ballots === 0 && phase !== "open"))
     return (
       <p class="note">
         {members ? count("%u member", "%u members", members) : say("No members yet")}
@@ -81,7 +88,7 @@ const Rows = (p: { elections: readonly Summary[]; copy: ((e: Summary) => unknown
           </a>
           <p class="note">{when(e)}</p>
         </div>
-        <Chip sign={phaseSign(e.phase)} />
+        <Chip sign={signOf(e)} />
         <Figures election={e} />
         <NextThing election={e} />
         {p.copy && (
@@ -126,6 +133,18 @@ export function List() {
             act={() => run(() => create({ kind: "election" }))}>
             <span>
               {say("New election")} <small>{say("Vote from home, over several days")}</small>
+            </span>
+          </Button>
+        )}
+        {server.may_create && (
+          <Button
+            id="new-meeting"
+            look="btn new"
+            icon="people"
+            isDimmed={isBusy}
+            act={() => run(() => create({ kind: "meeting" }))}>
+            <span>
+              {say("New meeting")} <small>{say("Chair the votes of one evening")}</small>
             </span>
           </Button>
         )}

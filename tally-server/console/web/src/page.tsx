@@ -14,6 +14,7 @@ import { Head, Page, ServerContext, useServer } from "./frame.tsx";
 import { useLoaded, useObserved, usePolling } from "./hooks.ts";
 import { List } from "./list.tsx";
 import { Login, LoginLink } from "./login.tsx";
+import { Meeting } from "./meeting/meeting.tsx";
 import { Finished } from "./result.tsx";
 import { Running } from "./running/running.tsx";
 import { Setup } from "./setup/setup.tsx";
@@ -56,7 +57,9 @@ function OneElection({ id, page }: { id: string; page: string }) {
     async () => new Store(await call<Election>("GET", `/elections/${id}`)),
     [],
   );
-  return store ? <Online store={store} page={page} /> : <Loading error={error} />;
+  if (store === undefined) return <Loading error={error} />;
+  const Screens = store.election.kind === "meeting" ? Meeting : Online;
+  return <Screens store={store} page={page} />;
 }
 
 function LoggedIn({ route }: { route: string }) {
