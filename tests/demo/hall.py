@@ -77,7 +77,8 @@ def cast(ballots, env=None):
     done = subprocess.run(["node", os.path.join(HERE, "hall_voters.mjs")], text=True, check=False,
                           input=json.dumps(ballots), stdout=subprocess.PIPE,
                           env={**os.environ, **(env or {})})
-    outcomes = {o["link"]: o.get("error") for o in map(json.loads, done.stdout.splitlines())}
+    lines = done.stdout.splitlines()[1:]   # cases.mjs prints its seed first
+    outcomes = {o["link"]: o.get("error") for o in map(json.loads, lines)}
     return {link: outcomes.get(link, "Node.js failed") for link, _ in ballots}
 
 
