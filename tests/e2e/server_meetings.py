@@ -21,6 +21,7 @@ class Meeting:
         self.server, self.api = organiser.server, organiser.create("meeting")
         self.api.put("/draft", {"title": title, **settings})
         self.api.put("/files/members", member_list(members))
+        self.api.put("/findings", {"rows": [{"rows": [len(members) + 1], "choice": "keep"}]})
         self.members = members
 
     def view(self):

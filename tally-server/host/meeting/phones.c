@@ -166,6 +166,7 @@ static enum status configure_gateway(const struct here *h, const char *print, st
 	if ((st = dir_publish(to, fault, "gateway.key", work, "gateway/gateway.key")) != ST_OK ||
 	    (st = dir_publish(to, fault, "passphrase", work, GATEWAY_PASSPHRASE)) != ST_OK ||
 	    (st = dir_publish(to, fault, LAYOUT_MANIFEST, work, LAYOUT_MANIFEST)) != ST_OK ||
+	    (st = dir_publish(&h->dir.public, fault, "manifest", work, LAYOUT_MANIFEST)) != ST_OK ||
 	    (st = draft_open(&d, fault)) != ST_OK)
 		return st;
 	(void)fprintf(d.f, "[gateway]\nnumber = %d\nmanifest = " LAYOUT_MANIFEST "\nfingerprint = %s\n"
