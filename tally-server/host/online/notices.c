@@ -456,7 +456,7 @@ enum status step_delete(struct online *o, struct fault *fault)
 	if (dir_has(&o->dir.work, "delete-now") ||
 	    (queue_key_time(&o->dir, "deletion") != 0 && now >= due))
 		return waits_for_mail(o, due) ? ST_OK : delete_personal_data(o, fault);
-	if (now + NOTICE_MIN < due)
+	if (now + NOTICE_MIN + (o->hosted != NULL ? DAY_MIN : 0) < due)   /* it runs only daily */
 		return ST_OK;
 	return outbox_tell_organiser(o, "deletion", words_in(o->language, "In one week the list of "
 	                             "members, the server's keys and the backup will be deleted. The "
