@@ -68,8 +68,8 @@ struct conductor {
 	const struct conductor_hooks *hooks;
 	void *ctx;
 	const char *node_host;                /* the address at which the nodes listen */
-	/* Unless NULL: the trustees on this machine follow the policy of `tally-trustee auto`, and their
-	 * keys are in this folder, which is relative to the working folder. */
+	/* Unless NULL: the trustees on this machine follow the policy of `tally-trustee auto`, and
+	 * their keys are in this folder, which is relative to the working folder. */
 	const char *automatic;
 	bool is_meeting;                       /* they follow its policy for meetings */
 	unsigned int first_port;               /* of the nodes; 0: free ones are chosen */

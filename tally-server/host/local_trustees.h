@@ -11,8 +11,8 @@
  * paused.  Only as many approve or decrypt as the threshold requires, lowest numbers first.
  *
  * An automatic trustee applies its policy.  It is no failure if it waits, or asks the operator
- * (auto_record_pending).  Any other approves whatever is proposed, so the caller pauses it until the
- * person has agreed.
+ * (auto_record_pending).  Any other approves whatever is proposed, so the caller pauses it until
+ * the person has agreed.
  */
 MUST_USE enum status local_trustees_act(struct conductor *c, struct fault *fault);
 /* Erases the decryption keys of the automatic trustees, after the result. */

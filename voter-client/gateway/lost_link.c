@@ -9,7 +9,6 @@
 
 #include <ctype.h>
 #include <fcntl.h>
-#include <microhttpd.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -38,6 +37,19 @@ static void hash_text(char out[static 2 * HASH256_BYTES + 1], const char *text, 
 	hex_encode(out, digest, sizeof(digest));
 }
 
+static void decode_form_value(char *text)
+{
+	char *out = text;
+
+	for (; *text != '\0'; text++, out++)
+		if (text[0] == '%' && isxdigit((unsigned char)text[1]) &&
+		    isxdigit((unsigned char)text[2]) && hex_decode_typed(out, 1, text + 1, 2) == ST_OK)
+			text += 2;
+		else
+			*out = (char)(*text == '+' ? ' ' : *text);
+	*out = '\0';
+}
+
 /* The file is not synced, because anybody can send a request and ballots must not wait for it. */
 static bool store_request(const struct inbox *in, const uint8_t *body, size_t len)
 {
@@ -49,9 +61,7 @@ static bool store_request(const struct inbox *in, const uint8_t *body, size_t le
 	if (len > strlen(FIELD) && memcmp(body, FIELD, strlen(FIELD)) == 0)
 		memcpy(form, body, len);
 	address[strcspn(address, "&")] = '\0';
-	for (char *p = address; (p = strchr(p, '+')) != NULL;)
-		*p = ' ';
-	(void)MHD_http_unescape(address);
+	decode_form_value(address);
 	address += strspn(address, " \t");
 	for (len = strlen(address); len > 0 && isspace((unsigned char)address[len - 1]);)
 		len--;
@@ -72,13 +82,13 @@ static struct lost_link_reply answer_token(const struct inbox *in, const char *t
 
 	hash_text(id, token, strlen(token));
 	if (!has_file(in->public_folder, "renew-", id) || has_file(in->folder, "renew-", token))
-		return (struct lost_link_reply){ MHD_HTTP_NOT_FOUND, "lost-expired.html" };
+		return (struct lost_link_reply){ 404, "lost-expired.html" };
 	if (!is_post)
-		return (struct lost_link_reply){ MHD_HTTP_OK, "lost-confirm.html" };
+		return (struct lost_link_reply){ 200, "lost-confirm.html" };
 	(void)snprintf(path, sizeof(path), "%s/renew-%s", in->folder, token);
 	if (file_write(path, "", 0, FILE_SAME, FILE_PRIVATE) != ST_OK)
-		return (struct lost_link_reply){ MHD_HTTP_SERVICE_UNAVAILABLE, "lost-busy.html" };
-	return (struct lost_link_reply){ MHD_HTTP_OK, "lost-confirmed.html" };
+		return (struct lost_link_reply){ 503, "lost-busy.html" };
+	return (struct lost_link_reply){ 200, "lost-confirmed.html" };
 }
 
 struct lost_link_reply lost_link_answer(const struct inbox *in, const char *path, bool is_post,
@@ -87,12 +97,12 @@ struct lost_link_reply lost_link_answer(const struct inbox *in, const char *path
 	const char *token = path + strlen(PATH) + (path[strlen(PATH)] == '/');
 
 	if (!has_file(in->public_folder, "lost.html", ""))
-		return (struct lost_link_reply){ MHD_HTTP_SEE_OTHER, NULL };
+		return (struct lost_link_reply){ 303, NULL };
 	if (token[0] != '\0')
 		return answer_token(in, token, is_post);
 	if (!is_post)
-		return (struct lost_link_reply){ MHD_HTTP_OK, "lost.html" };
+		return (struct lost_link_reply){ 200, "lost.html" };
 	if (!store_request(in, body, len))
-		return (struct lost_link_reply){ MHD_HTTP_SERVICE_UNAVAILABLE, "lost-busy.html" };
-	return (struct lost_link_reply){ MHD_HTTP_OK, "lost-asked.html" };
+		return (struct lost_link_reply){ 503, "lost-busy.html" };
+	return (struct lost_link_reply){ 200, "lost-asked.html" };
 }

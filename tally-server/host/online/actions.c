@@ -293,7 +293,8 @@ enum status action_lot(const struct online *o, uint16_t contest, const uint16_t 
 		return fault_set(fault, ST_PHASE, "there is no tie to settle");
 	if (text[0] == '\0')
 		text = words_in(o->language, "Lots were drawn.");
-	if ((st = check_text(text, fault)) == ST_OK && (st = online_verify(&chain, o, fault)) == ST_OK &&
+	if ((st = check_text(text, fault)) == ST_OK &&
+	    (st = online_verify(&chain, o, fault)) == ST_OK &&
 	    (st = result_new(&r, chain.election, false)) != ST_OK)
 		(void)fault_set(fault, st, "not enough memory");
 	if (st == ST_OK && (st = action_lock(o, &lock, fault)) == ST_OK)

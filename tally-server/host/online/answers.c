@@ -186,7 +186,8 @@ static enum status check_minimum(struct online *o, enum answer which, struct fau
 	if (st == ST_OK && o->hosted != NULL && !online_has_people(o) &&
 	    strtoull(o->answer[which], NULL, 10) < SERVER_MINIMUM)
 		return fault_set(fault, ST_FORMAT, "if this server holds the key, the minimum must be at "
-		                 "least %d, so that the result does not reveal single votes", SERVER_MINIMUM);
+		                 "least %d, so that the result does not reveal single votes",
+		                 SERVER_MINIMUM);
 	return st;
 }
 
@@ -587,7 +588,8 @@ enum status answer_save(struct online *o, enum answer which, struct fault *fault
 void answer_reopen(struct online *o, enum answer which)
 {
 	const struct dir *work = &o->dir.work;
-	const enum status st = dir_put(work, NULL, file_of(o, which, true).text, "%s", o->answer[which]);
+	const enum status st = dir_put(work, NULL, file_of(o, which, true).text, "%s",
+	                               o->answer[which]);
 
 	(void)st;
 	(void)dir_remove(work, file_of(o, which, false).text);

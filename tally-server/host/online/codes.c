@@ -39,8 +39,8 @@ static enum status ask_for_letters(const struct online *o, const char *key, stru
 	return outbox_tell_organiser(o, key, online_advice(o, WORDS("Members without an email address "
 	                             "are waiting for their voting codes. To print their letters, run: "
 	                             "kalpis online letters letters.pdf"), WORDS("Members without an "
-	                             "email address are waiting for their voting codes. Please download "
-	                             "their letters, print them and post them.")), fault);
+	                             "email address are waiting for their voting codes. Please "
+	                             "download their letters, print them and post them.")), fault);
 }
 
 static enum status announce_opening(const struct online *o, struct fault *fault)

@@ -186,7 +186,8 @@ static enum status mail_links(const struct reissue *r, size_t first, const char 
 	                     "valid."), d.f);
 	if (fclose(d.f) != 0)
 		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	if (st == ST_OK && (st = queue_for_member(&o->dir, "link", first + 1, to, d.text, fault)) == ST_OK)
+	if (st == ST_OK &&
+	    (st = queue_for_member(&o->dir, "link", first + 1, to, d.text, fault)) == ST_OK)
 		st = queue_key_mark(&o->dir, key, fault);
 	if (d.text != NULL)
 		mem_wipe(d.text, d.len);

@@ -28,8 +28,8 @@ void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,
 void mail_settings_introduce(const struct online *o, enum answer which);
 /* Says how long it will take to mail the codes. */
 void mail_settings_estimate(const struct online *o);
-/* The subject, an empty line and the body of the mail that members will get, with a code that cannot
- * vote.  The caller frees *out. */
+/* The subject, an empty line and the body of the mail that members will get, with a code that
+ * cannot vote.  The caller frees *out. */
 MUST_USE enum status mail_sample(char **out, const struct online *o, const struct manifest *m,
                                  struct fault *fault);
 /* Prints that sample. */

@@ -9,7 +9,9 @@
 #include "common/words/words.h"
 #include "tally-server/host/api/api_result.h"
 #include "tally-server/host/objection.h"
+#include "tally-server/host/online/amendments.h"
 #include "tally-server/host/online/delivery.h"
+#include "tally-server/host/online/papers.h"
 #include "tally-server/host/program.h"
 
 #include <stdlib.h>
@@ -40,8 +42,8 @@ enum status notices_invite(const struct online *o, unsigned int trustee, const c
 	return queue_notice(&o->dir, key, to, text, fault);
 }
 
-/* With a threshold of 2, `open` needs one signature besides that of the last trustee to confirm.  The
- * last dealer has saved a visit by confirming at once, and is therefore asked first. */
+/* With a threshold of 2, `open` needs one signature besides that of the last trustee to confirm.
+ * The last dealer has saved a visit by confirming at once, and is therefore asked first. */
 static bool is_spared(const struct online *o, unsigned int i, uint64_t since)
 {
 	const unsigned int dealer = (unsigned int)dir_number(&o->dir.work, "last-dealer");
@@ -67,10 +69,10 @@ static enum status note_last_dealer(const struct online *o, unsigned int i, stru
 static const char *advice_on_silence(const struct online *o)
 {
 	if (!dir_has(&o->dir.work, "opened"))
-		return online_advice(o, WORDS("Voting cannot open before all trustees are ready. To replace "
-		                     "a trustee, run: kalpis online change"), WORDS("Voting cannot open "
-		                     "before all trustees are ready. To replace a trustee, cancel this "
-		                     "election and start a copy of it."));
+		return online_advice(o, WORDS("Voting cannot open before all trustees are ready. To "
+		                     "replace a trustee, run: kalpis online change"), WORDS("Voting cannot "
+		                     "open before all trustees are ready. To replace a trustee, cancel "
+		                     "this election and start a copy of it."));
 	return words_in(o->language, "Any %u trustees are enough.");
 }
 
@@ -206,8 +208,8 @@ static enum status remind(const struct online *o, const char *key, const char *m
 	online_quote(note, o, message);
 	(void)snprintf(facts, sizeof(facts), words_in(o->language, "Voting closes on %s. If you have "
 	               "not voted yet, use the link in the mail with your voting code. This reminder "
-	               "goes to all members.\n\nIf you cannot find that mail, look in your spam folder, "
-	               "or ask for a new link here:\n\n%s/lost\n\nHelp: %s"), when,
+	               "goes to all members.\n\nIf you cannot find that mail, look in your spam "
+	               "folder, or ask for a new link here:\n\n%s/lost\n\nHelp: %s"), when,
 	               o->answer[ANSWER_ADDRESS], o->answer[ANSWER_ORGANISER]);
 	(void)snprintf(text, sizeof(text), "%s%s%s", note, note[0] == '\0' ? "" : "\n", facts);
 	st = notices_tell_members(o, key, text, fault);
@@ -310,8 +312,8 @@ static void advise_on_result(char *text, size_t size, const struct online *o)
 		append(text, size, words_in(o->language, "Too few members voted, so a result is withheld "
 		                            "to keep their votes secret."));
 	if (dir_has(&o->dir.work, ONLINE_TIED))
-		append(text, size, online_advice(o, WORDS("There is a tie. Settle it as your bylaws say. To "
-		       "record the winner and tell the members, run within 30 days: kalpis online lot "
+		append(text, size, online_advice(o, WORDS("There is a tie. Settle it as your bylaws say. "
+		       "To record the winner and tell the members, run within 30 days: kalpis online lot "
 		       "NAME"), WORDS("There is a tie. Settle it as your bylaws say, and record the winner "
 		       "within 30 days. The members are then told.")));
 	if (delivery_read(&d, &o->dir, NULL) == ST_OK &&
@@ -431,10 +433,12 @@ enum status delete_personal_data(struct online *o, struct fault *fault)
 	return ST_OK;
 }
 
-/* The last mails get a day, as long as the mail server takes them. */
-static bool waits_for_mail(const struct online *o, uint64_t due)
+/* The last mails get a day, as long as the mail server takes them.  The settlement of a tie that
+ * was ordered in time gets as long as the trustees have to approve it. */
+static bool must_wait(const struct online *o, uint64_t due)
 {
-	return clock_unix_min() < due + DAY_MIN && outbox_count_in(&o->dir).fresh > 0;
+	return (clock_unix_min() < due + DAY_MIN && outbox_count_in(&o->dir).fresh > 0) ||
+	       (clock_unix_min() < due + PAPERS_WISH_MIN && amendments_are_pending(&o->dir));
 }
 
 /* The organiser is always told a week before. */
@@ -455,7 +459,7 @@ enum status step_delete(struct online *o, struct fault *fault)
 		return ST_OK;
 	if (dir_has(&o->dir.work, "delete-now") ||
 	    (queue_key_time(&o->dir, "deletion") != 0 && now >= due))
-		return waits_for_mail(o, due) ? ST_OK : delete_personal_data(o, fault);
+		return must_wait(o, due) ? ST_OK : delete_personal_data(o, fault);
 	if (now + NOTICE_MIN + (o->hosted != NULL ? DAY_MIN : 0) < due)   /* it runs only daily */
 		return ST_OK;
 	return outbox_tell_organiser(o, "deletion", words_in(o->language, "In one week the list of "

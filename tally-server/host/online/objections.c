@@ -25,10 +25,10 @@ static const char *subject_of(enum objection_kind kind)
 static const char *advice_on(const struct online *o, enum objection_kind kind)
 {
 	if (kind == OBJECTION_BALLOT)
-		return online_advice(o, WORDS("All trustees must agree. Please get in touch. To correct the "
-		                     "ballot, run: kalpis online change"), WORDS("All trustees must agree. "
-		                     "Please get in touch. To correct the ballot, cancel this election and "
-		                     "start a copy of it."));
+		return online_advice(o, WORDS("All trustees must agree. Please get in touch. To correct "
+		                     "the ballot, run: kalpis online change"), WORDS("All trustees must "
+		                     "agree. Please get in touch. To correct the ballot, cancel this "
+		                     "election and start a copy of it."));
 	if (kind != OBJECTION_LOST_KEY)
 		return words_in(o->language, "Please get in touch. Any %u trustees are enough for this "
 		                "step.");

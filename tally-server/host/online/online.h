@@ -116,12 +116,13 @@ unsigned int online_trustees(const struct online *o);
 /* A majority of the trustees. */
 unsigned int online_threshold(const struct online *o);
 /* In the election's time zone. */
-void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *o, uint64_t minutes);
+void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *o,
+                        uint64_t minutes);
 /* Translates the text that fits the organiser's tool. */
 __attribute__((format_arg(2)))
 const char *online_advice(const struct online *o, const char *terminal, const char *console);
-/* Marks each line of a personal message, so that it cannot pass for the server's own text.  "" stays
- * "". */
+/* Marks each line of a personal message, so that it cannot pass for the server's own text.
+ * An empty message gives "". */
 void online_quote(char out[static ONLINE_TEXT], const struct online *o, const char *message);
 /* Verifies the last export of the chain, which may be slow.  Call audit_free in any case. */
 MUST_USE enum status online_verify(struct audit *out, const struct online *o, struct fault *fault);

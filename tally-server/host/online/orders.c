@@ -68,8 +68,8 @@ static enum status say_requested(const struct online *o, enum status st)
 	if (st == ST_OK && !online_has_people(o))
 		talk_say(TALK_OK, "The change is being made now.");
 	else if (st == ST_OK && dir_has(&o->dir.work, "over"))
-		talk_say(TALK_WAIT, "%u trustees must approve this within three days. They will be asked by "
-		         "mail.", online_threshold(o));
+		talk_say(TALK_WAIT, "%u trustees must approve this within three days. They will be asked "
+		         "by mail.", online_threshold(o));
 	else if (st == ST_OK)
 		talk_say(TALK_WAIT, "%u trustees must approve this within three days, and before voting "
 		         "closes. They will be asked by mail.", online_threshold(o));
@@ -99,8 +99,8 @@ static enum status cancel(struct online *o, const struct order_call *call, struc
 }
 
 /* By name, or by the ids of question and candidate, as in "chair/ada". */
-static enum status find_candidate(struct amendment *out, const struct manifest *m, const char *typed,
-                                  struct fault *fault)
+static enum status find_candidate(struct amendment *out, const struct manifest *m,
+                                  const char *typed, struct fault *fault)
 {
 	char ids[FAULT_TEXT_BYTES] = "", id[2 * LIMIT_ID_BYTES + 2];
 	unsigned int found = 0;
@@ -126,8 +126,8 @@ static enum status find_candidate(struct amendment *out, const struct manifest *
 }
 
 /* format has the candidate's name and the question. */
-static enum status choose_candidate(struct amendment *out, const struct online *o, const char *typed,
-                                    const char *format, struct fault *fault)
+static enum status choose_candidate(struct amendment *out, const struct online *o,
+                                    const char *typed, const char *format, struct fault *fault)
 {
 	struct manifest *m = NULL;
 	enum status st = define_read_manifest(&m, dir_path(&o->dir.work, LAYOUT_MANIFEST).text, fault);
@@ -226,7 +226,8 @@ static const struct order ORDERS[] = {
 	{ "withdraw", { WORDS("Which candidate withdraws?"),
 	                WORDS("Your public statement (Enter: a standard one)") }, withdraw },
 	{ "lot", { WORDS("Who has won the tie?"), WORDS("How was it settled? (Enter: by lot)") }, lot },
-	{ "approve", { WORDS("Type the letters and digits that identify the question"), NULL }, approve },
+	{ "approve", { WORDS("Type the letters and digits that identify the question"), NULL },
+	  approve },
 	{ "delete", { NULL, NULL }, delete },
 	{ "mail", { NULL, NULL }, mail },
 	{ "password", { NULL, NULL }, password },

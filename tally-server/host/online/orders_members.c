@@ -231,7 +231,8 @@ enum status order_remove(struct online *o, const struct order_call *call, struct
 		return end(&r, st);
 	talk_say(TALK_PLAIN, "%s will not be able to vote.",
 	         members_describe(name, &r.delivery.members.at[index]));
-	if ((st = order_confirm(o, "remove", fault)) != ST_OK || (st = reissue_lock(&r, fault)) != ST_OK ||
+	if ((st = order_confirm(o, "remove", fault)) != ST_OK ||
+	    (st = reissue_lock(&r, fault)) != ST_OK ||
 	    (st = reissue_remove(&r, &outcome, index, call->is_urgent, fault)) != ST_OK)
 		return end(&r, st);
 	if (outcome.way == REISSUE_NEW_CARD)
@@ -364,14 +365,16 @@ enum status order_replace(struct online *o, const struct order_call *call, struc
 
 	if ((st = action_check_open(o, fault)) == ST_OK &&
 	    (st = read_list(&list, o, call->argument[0], fault)) == ST_OK &&
-	    (st = reissue_begin(&r, o, fault)) == ST_OK && (st = choose(&c, &r, list, fault)) == ST_OK &&
+	    (st = reissue_begin(&r, o, fault)) == ST_OK &&
+	    (st = choose(&c, &r, list, fault)) == ST_OK &&
 	    (st = check_choice(&chosen, &c, &r, fault)) == ST_OK) {
 		mail_status_estimate(text, o, words_here(), chosen, r.closes > clock_unix_min() ?
 		                     r.closes - clock_unix_min() : UINT64_MAX);
 		talk_say(TALK_PLAIN, words_count(words_here(), "%zu member who has not voted gets a new "
 		         "code. %s", "%zu members who have not voted get a new code. %s", chosen), chosen,
 		         text);
-		if ((st = order_confirm(o, "replace", fault)) == ST_OK && (st = reissue_lock(&r, fault)) == ST_OK)
+		if ((st = order_confirm(o, "replace", fault)) == ST_OK &&
+		    (st = reissue_lock(&r, fault)) == ST_OK)
 			st = replace_chosen(&r, &c, call->is_urgent, fault);
 	}
 	free(c.is_chosen);

@@ -87,7 +87,8 @@ static enum tx_type due_proposal(const struct online *o)
 	if (due.act == DUE_END && !due.is_automatic && now >= due.not_before &&
 	    (!election_is_owing(e, ONLINE_GATEWAY) || now >= election_time(e) + HOUR_MIN))
 		return TX_END;
-	return due.act == DUE_MIX && now >= election_time(e) + MIXER_PATIENCE_MIN ? TX_MIXERS : TX_GENESIS;
+	return due.act == DUE_MIX && now >= election_time(e) + MIXER_PATIENCE_MIN ? TX_MIXERS :
+	                                                                            TX_GENESIS;
 }
 
 static enum status drop_if_stale(const struct online *o, bool has_late_list, struct fault *fault)

@@ -34,7 +34,8 @@ static const struct {
 	{ ANSWER_MAIL_SERVER, WORDS("Mail server") },
 	{ ANSWER_PER_HOUR, WORDS("Most mails in an hour") },
 	{ ANSWER_PER_DAY, WORDS("Most mails in a day") },
-	{ ANSWER_KEY_HOLDERS, WORDS("Who holds the key") }, { ANSWER_TRUSTEE_4, WORDS("More trustees") },
+	{ ANSWER_KEY_HOLDERS, WORDS("Who holds the key") },
+	{ ANSWER_TRUSTEE_4, WORDS("More trustees") },
 	{ ANSWER_ORGANISATION, WORDS("Name of the organisation") },
 };
 enum { LINES_LEN = sizeof(LINES) / sizeof(LINES[0]) };
@@ -224,7 +225,8 @@ static enum status correct(struct online *o, const char *line, struct fault *fau
 	} else if (strcmp(line, "members") == 0) {
 		o->reviews_members = true;
 		answer_reopen(o, ANSWER_MEMBERS);
-	} else if (o->form != NULL && strncmp(line, "1.", 2) == 0 && talk_number(&number, line + 2, "")) {
+	} else if (o->form != NULL && strncmp(line, "1.", 2) == 0 &&
+	           talk_number(&number, line + 2, "")) {
 		return keep_change(o, correct_text(&o->form->plan, number), fault);
 	} else if (talk_number(&number, line, "") && number == 1) {
 		setup_forget_ballot(o);

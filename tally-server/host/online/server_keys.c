@@ -27,8 +27,8 @@ static enum status ask_operator(const struct online *o, const struct auto_questi
 
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election at %s is waiting for "
 	               "your approval.\n\n%s\n\nTo approve, run this on the server: kalpis %s approve "
-	               "%s"), o->answer[ANSWER_ADDRESS], q->text, o->hosted == NULL ? "online" : "server",
-	               q->id);
+	               "%s"), o->answer[ANSWER_ADDRESS], q->text,
+	               o->hosted == NULL ? "online" : "server", q->id);
 	st = outbox_tell_operator(o, host_name("question-%s", q->id), text, fault);
 	if (st != ST_OK || o->hosted == NULL)
 		return st;

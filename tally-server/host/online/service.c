@@ -131,7 +131,8 @@ static enum status step_rest(struct online *o, struct fault *fault)
 	    (o->conductor.chain.election == NULL && !dir_has(work, "abandoned")) || is_mailing(o) ||
 	    (o->problem_since != 0 && clock_unix_min() < over + DAY_MIN))
 		return ST_OK;
-	if ((st = step_status(o, fault)) == ST_OK && (st = dir_mark(work, fault, HOSTED_RESTING)) == ST_OK)
+	if ((st = step_status(o, fault)) == ST_OK &&
+	    (st = dir_mark(work, fault, HOSTED_RESTING)) == ST_OK)
 		service_stop_nodes(o);
 	return st;
 }

@@ -92,7 +92,8 @@ static enum status read_typed_ballot(struct online *o, const struct conf *c, str
 		if (conf_text(c, "ballot", BALLOT_KEYS[i].name)[0] == '\0') {
 			(void)fault_set(fault, ST_FORMAT, "[ballot] has no value for \"%s\"",
 			                BALLOT_KEYS[i].name);
-			fault_why(fault, "A ballot needs either a form, or a title, a question and candidates.");
+			fault_why(fault, "A ballot needs either a form, or a title, a question and "
+			          "candidates.");
 			return ST_FORMAT;
 		}
 	if (strchr(names, '|') == NULL && strpbrk(names, ",;") != NULL) {

@@ -155,7 +155,8 @@ static enum status parse_typed(struct online *o, char *text, struct fault *fault
 	bool is_read = st == ST_OK && take_text(p, &p->title, &rest);
 
 	while (is_read && rest[0] != '\0')
-		is_read = p->contests < LIMIT_CONTESTS && take_contest(p, &p->contest[p->contests++], &rest);
+		is_read = p->contests < LIMIT_CONTESTS &&
+		          take_contest(p, &p->contest[p->contests++], &rest);
 	free(text);
 	if (st != ST_OK)
 		return st;
@@ -193,7 +194,8 @@ static enum status add_names(struct plan *p, struct plan_contest *c, const char 
 		while (names[kept - 1] == ' ' || names[kept - 1] == '\t')
 			kept--;
 		if (c->options == LIMIT_OPTIONS)
-			return fault_set(fault, ST_LIMIT, "a question can have at most %d names", LIMIT_OPTIONS);
+			return fault_set(fault, ST_LIMIT, "a question can have at most %d names",
+			                 LIMIT_OPTIONS);
 		if (kept > LIMIT_TEXT_BYTES)
 			return fault_set(fault, ST_LIMIT, "a name can have at most %d bytes", LIMIT_TEXT_BYTES);
 		(void)snprintf(name, sizeof(name), "%.*s", (int)kept, names);
@@ -362,7 +364,8 @@ static void warn_of_overrides(const struct online *o)
 		  WORDS("the number of trustees who can count") },
 		{ p->remote.gateways_len > 1 || differs(p->remote.gateways[0], o->answer[ANSWER_ADDRESS]),
 		  WORDS("the website for voting") },
-		{ differs(p->remote.help.in[0], o->answer[ANSWER_ORGANISER]), WORDS("the help for voters") },
+		{ differs(p->remote.help.in[0], o->answer[ANSWER_ORGANISER]),
+		  WORDS("the help for voters") },
 		{ f->for_belenios, WORDS("the check with Belenios") },
 	};
 

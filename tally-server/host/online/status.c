@@ -130,8 +130,8 @@ void put_html_head(FILE *f, const char *language, const char *title)
 	              "section,footer{border-top:1px solid #888;margin-top:2rem}footer{font-size:1rem}"
 	              ".go{display:inline-block;padding:.7rem 1.3rem;border-radius:.4rem;"
 	              "background:#14508c;color:#fff;font:inherit;font-weight:600;border:0}"
-	              "input{display:block;box-sizing:border-box;width:100%%;padding:.6rem;font:inherit}"
-	              "</style>\n<title>", language);
+	              "input{display:block;box-sizing:border-box;width:100%%;padding:.6rem;"
+	              "font:inherit}</style>\n<title>", language);
 	put_html_text(f, title);
 	(void)fputs("</title>\n<h1>", f);
 	put_html_text(f, title);

@@ -42,7 +42,8 @@ static enum status prepare(const struct online *o, const struct election_dir *di
 		if (answers[a] != NULL)
 			st = dir_put(&dir->work, fault, host_name("answers/%s", QUESTIONS[a].key), "%s",
 			             answers[a]);
-	if (st != ST_OK || (st = dir_put(&dir->work, fault, ONLINE_MESSAGE, "%s", o->message)) != ST_OK ||
+	if (st != ST_OK ||
+	    (st = dir_put(&dir->work, fault, ONLINE_MESSAGE, "%s", o->message)) != ST_OK ||
 	    (st = setup_save_definition(&dir->work, d, fault)) != ST_OK)
 		return st;
 	return dir_mark(&dir->work, fault, "started");

@@ -33,7 +33,8 @@ static enum status record(const struct online *o, uint64_t ballots, struct fault
 		}
 	free(old);
 	if (ballots >= last + TURNOUT_STEP)
-		(void)fprintf(d.f, "%llu %llu\n", (unsigned long long)interval, (unsigned long long)ballots);
+		(void)fprintf(d.f, "%llu %llu\n", (unsigned long long)interval,
+		              (unsigned long long)ballots);
 	return draft_save(&d, &o->dir.home, "turnout", FILE_PRIVATE, fault);
 }
 
