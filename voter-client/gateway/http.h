@@ -30,7 +30,7 @@ struct http;
 /* address is numeric, IPv4 or IPv6; port 0 is any free one.  ST_FORMAT: the address is invalid.
  * ST_EXISTS: the port is in use. */
 MUST_USE enum status http_start(struct http **out, const char *address, uint16_t port);
-/* Replaces any socket at this path by one to which everybody who can reach its folder may connect. */
+/* Replaces any socket at this path.  Everybody who can reach its folder may connect. */
 MUST_USE enum status http_start_local(struct http **out, const char *path);
 void http_stop(struct http *h);
 uint16_t http_port(const struct http *h);

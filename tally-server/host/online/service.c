@@ -137,6 +137,17 @@ static enum status step_rest(struct online *o, struct fault *fault)
 	return st;
 }
 
+/* A mail server's reply may name a member, and the log outlives the deletion of personal data. */
+static void log_problem(struct fault problem)
+{
+	char *rest = problem.what;
+
+	(void)fputs("kalpis-host:", stderr);
+	for (const char *word; (word = strsep(&rest, " ")) != NULL;)
+		(void)fprintf(stderr, " %s", strchr(word, '@') != NULL ? "[address]" : word);
+	(void)fputc('\n', stderr);
+}
+
 /* The backup comes before the mail, so that codes which were sent can be restored. */
 static online_step *const STEPS[] = {
 	step_disk, step_answers, step_ordered, step_page, step_conduct, step_propose, step_gateway,
@@ -168,7 +179,7 @@ static void take_steps(struct online *o)
 		}
 	}
 	if (first.st != ST_OK && strcmp(first.what, o->problem.what) != 0 && o->admit_kiosk == NULL)
-		(void)fprintf(stderr, "kalpis-host: %s\n", first.what);
+		log_problem(first);
 	o->problem = first;
 	if (first.st == ST_OK)
 		o->problem_since = 0;
@@ -218,7 +229,7 @@ static void tick(struct online *o)
 	else if (dir_has(work, "started") && st == ST_OK)
 		take_steps(o);
 	if (st != ST_OK)
-		(void)fprintf(stderr, "kalpis-host: %s\n", fault.what);
+		log_problem(fault);
 	file_unlock(lock);
 }
 
