@@ -249,11 +249,24 @@ static void run_without_election(struct server *server)
 	log_flush();
 }
 
+/* Any request or message ends the wait.  A gateway on a Unix socket is one of many on its server,
+ * so it looks at its timers less often while nobody needs it. */
+static int wait_ms_of(const struct server *server)
+{
+	const struct gateway *g = server->instance->gateway;
+
+	if (gateway_has_work(g) || http_has_work(server->http))
+		return 0;
+	return server->settings->socket[0] != '\0' && g->state == GATEWAY_OPEN &&
+	       booth_pending(g->booth) == 0 && http_figures(server->http).connections == 0 ? IDLE_MS :
+	                                                                                     TICK_MS;
+}
+
 static void run_once(struct server *server)
 {
 	const struct instance *in = server->instance;
 	const struct http_site site = site_of(server);
-	int wait_ms = gateway_has_work(in->gateway) || http_has_work(server->http) ? 0 : TICK_MS;
+	int wait_ms = wait_ms_of(server);
 	struct client_event event;
 
 	for (int i = 0; i < EVENTS_PER_TURN; i++, wait_ms = 0) {

@@ -242,7 +242,9 @@ static uint64_t pause_ms(const struct online *o)
 
 	if (o->hosted == NULL)
 		return online_is_rehearsal(o) ? REHEARSAL_MS : USUAL_MS;
-	if (c->has_advanced && c->fingerprint[0] != '\0')
+	if ((c->has_advanced && c->fingerprint[0] != '\0') ||
+	    (clock_mono_ms() < o->outbox.sent_ms + GLANCE_MS &&
+	     o->outbox.next_mail_ms < clock_mono_ms()))
 		return BUSY_MS;
 	if (c->has_advanced || (has_new_problem && c->chain.election == NULL))
 		return GLANCE_MS;
