@@ -1,4 +1,3 @@
-ifneq ($(wildcard tally-server/console/web/built/console.html),)
 # kalpis-console: the server's HTTP front.  It has no store and no keys.
 CONSOLE_SRC := $(addprefix tally-server/console/,main.c front.c forward.c) \
 	voter-client/observer/serve/static_file.c
@@ -6,4 +5,3 @@ $(eval $(call program,kalpis-console,$(CONSOLE_SRC),$(OFFLINE_AR),-lmicrohttpd -
 
 # The assembler includes the page, which -MMD does not see.
 $(call obj,tally-server/console/front.c): tally-server/console/web/built/console.html
-endif
