@@ -33,7 +33,7 @@ struct record {
 	bool is_started;
 	bool has_expired;     /* see RECORDS_DRAFT_S */
 	enum records_service service;
-	uint64_t ran;         /* when its service last ended; 0: a daily run is due */
+	uint64_t ran;         /* when its service last began; 0: a daily run is due */
 	unsigned int port;    /* the first of its latest lease */
 	bool has_lease;
 };

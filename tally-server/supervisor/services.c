@@ -94,6 +94,7 @@ static void start_service(const struct services *s, struct services_entry *e,
 
 	child_begin(&e->service, delegate_start_service(settings, s->run, r));
 	e->revision = r->revision;
+	e->started_s = clock_unix_s();
 	memcpy(e->name, r->name, sizeof(e->name));
 	(void)snprintf(pid, sizeof(pid), "%d", (int)e->service.pid);
 	if (e->service.pid == 0)
@@ -138,7 +139,7 @@ static json_t *read_demands(struct services *s, struct store *store)
 	for (struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
 		if (e->has_ended)   /* a run counts unless it failed, or an order came meanwhile */
 			store_run(store, "UPDATE elections SET is_stale = 1, ran = ? * (revision = ?) WHERE "
-			          "id = ?", "nnn", clock_unix_s(), e->revision, e->id);
+			          "id = ?", "nnn", e->started_s, e->revision, e->id);
 		e->has_ended = e->has_ended && store->st != ST_OK;
 		e->is_wanted = e->service.pid != 0 &&
 		               store_number(store, "SELECT 1 FROM elections WHERE id = ?", "n", e->id) != 0;

@@ -17,6 +17,7 @@ struct services_entry {
 	struct child_slot service, settler;
 	char name[SETTINGS_NAME_BYTES];    /* with which the service was started */
 	uint64_t revision;                 /* likewise; 0 after it failed */
+	uint64_t started_s;
 	bool has_ended;                    /* the store does not know yet */
 	bool is_wanted;
 };
