@@ -480,7 +480,7 @@ components:
         next: {type: string}
         field:
           type: string
-          description: A JSON pointer into the draft, or `/members` or `/form`.
+          description: A JSON pointer into the draft, or `/members`, `/form` or `/agenda`.
         blocks: {type: boolean, description: The election cannot start like this.}
 
     # --- logging in ---
@@ -972,7 +972,6 @@ components:
         zone: {type: string, maxLength: 64}
         sends_links: {type: boolean, description: Members with an address get their card by email.}
         holder: {type: string, enum: [server, phones], default: server}
-        trustees: {type: array, maxItems: 3, items: {$ref: "#/components/schemas/Text"}}
     AgendaItem:
       type: object
       description: With fewer than two names, members vote yes or no.
@@ -996,6 +995,8 @@ components:
         members count from 1, and a question's names from 0.
       required: [agenda, members]
       properties:
+        holder: {type: string, enum: [server, phones]}
+        trustees: {type: array, items: {type: string}}
         agenda:
           type: array
           items:

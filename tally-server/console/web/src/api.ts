@@ -6,6 +6,8 @@ import type { Problem } from "./types.ts";
 import { language, say } from "./words.ts";
 
 const TIMEOUT_MS = 120_000;
+/** Changes wait for the poll before them, so a poll gives up early. */
+const POLL_TIMEOUT_MS = 10_000;
 
 class Session extends Observable {
   /** The server has refused the token. */
@@ -42,6 +44,7 @@ export async function send(
   revision?: number,
 ): Promise<Response> {
   const { token } = session;
+  const isPoll = method === "GET" && /^\/elections\/\d+$/.test(path);
   const isFile = body instanceof Blob;
   const headers = new Headers({ "Accept-Language": language.page });
   if (token !== null) headers.set("Authorization", `Bearer ${token}`);
@@ -53,7 +56,7 @@ export async function send(
     headers,
     body: isFile ? body : body === undefined ? null : JSON.stringify(body),
     cache: "no-store",
-    signal: AbortSignal.timeout(TIMEOUT_MS),
+    signal: AbortSignal.timeout(isPoll ? POLL_TIMEOUT_MS : TIMEOUT_MS),
   }).catch(() => {
     throw noAnswer(0);
   });

@@ -1,5 +1,6 @@
 /** Forms and dialogs that send one request, and show its refusal at the field that caused it. */
-import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { createContext } from "preact";
+import { useContext, useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
 import { focusField, idOf, Problems } from "./fields.tsx";
 import { useAction } from "./hooks.ts";
 import type { Store } from "./store.ts";
@@ -7,6 +8,9 @@ import type { Summary } from "./types.ts";
 import { Button, Failure } from "./ui.tsx";
 import type { Parent } from "./ui.tsx";
 import { say } from "./words.ts";
+
+/** What keeps the ids of a form apart from those of the form around it. */
+const IdSuffix = createContext("");
 
 interface FormProps extends Parent {
   /** The text of the button that submits. Without it, there is nothing to submit. */
@@ -18,6 +22,7 @@ interface FormProps extends Parent {
 
 export function Form({ action, submit, isDangerous, close, children }: FormProps) {
   const { run, isBusy, error } = useAction();
+  const suffix = useContext(IdSuffix);
   const hasField =
     error?.field !== undefined && document.getElementById(idOf(error.field)) !== null;
   useEffect(() => {
@@ -25,20 +30,26 @@ export function Form({ action, submit, isDangerous, close, children }: FormProps
   }, [error]);
   const onSubmit = (event: Event): void => {
     event.preventDefault();
+    event.stopPropagation();
     if (submit) void run(() => submit().then(close));
   };
   return (
     <form class="stack" noValidate onSubmit={onSubmit}>
-      <Problems.Provider value={error ? [error] : []}>{children}</Problems.Provider>
+      <IdSuffix.Provider value={`${suffix}-inner`}>
+        <Problems.Provider value={error ? [error] : []}>{children}</Problems.Provider>
+      </IdSuffix.Provider>
       {!hasField && <Failure error={error} />}
       <div class="end">
         {close && (
-          <Button id="close" act={close}>
+          <Button id={`close${suffix}`} act={close}>
             {say("Back")}
           </Button>
         )}
         {action && (
-          <Button id="confirm" look={isDangerous ? "btn stop" : "btn go"} isDimmed={isBusy}>
+          <Button
+            id={`confirm${suffix}`}
+            look={isDangerous ? "btn stop" : "btn go"}
+            isDimmed={isBusy}>
             {action}
           </Button>
         )}
@@ -55,6 +66,7 @@ export interface DialogProps extends FormProps {
 
 /** A modal dialog, open for as long as it is rendered. It returns the focus to its opener. */
 export function Dialog(p: DialogProps) {
+  const titleId = useId();
   const element = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     const opener = document.activeElement as HTMLElement;
@@ -66,8 +78,8 @@ export function Dialog(p: DialogProps) {
       });
   }, []);
   return (
-    <dialog ref={element} class={p.look} aria-labelledby="dialog-title" onClose={p.close}>
-      <h2 id="dialog-title">{p.title}</h2>
+    <dialog ref={element} class={p.look} aria-labelledby={titleId} onClose={p.close}>
+      <h2 id={titleId}>{p.title}</h2>
       <Form {...p} />
     </dialog>
   );

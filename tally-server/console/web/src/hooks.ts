@@ -27,7 +27,9 @@ export function usePolling(poll: () => unknown, intervalMs: number): void {
   const latest = useRef(poll);
   latest.current = poll;
   useEffect(() => {
-    const tick = (): void => void (document.hidden || latest.current());
+    const tick = (): void => {
+      if (!document.hidden) latest.current();
+    };
     const timer = setInterval(tick, intervalMs);
     document.addEventListener("visibilitychange", tick);
     latest.current();
@@ -70,9 +72,12 @@ export function useLoaded<T>(
     let isWanted = true;
     const timer = setTimeout(() => {
       load().then(
-        (value) => void (isWanted && setState({ value })),
-        (error: unknown) =>
-          void (isWanted && setState((old) => ({ ...old, error: problemOf(error) }))),
+        (value) => {
+          if (isWanted) setState({ value });
+        },
+        (error: unknown) => {
+          if (isWanted) setState((old) => ({ ...old, error: problemOf(error) }));
+        },
       );
     }, delayMs);
     return () => {

@@ -26,7 +26,9 @@ function headline({ phase, result }: Election): string {
 
 function Band({ election }: { election: Election }) {
   const { phase, ballots = 0, members = 0, result } = election;
-  const lacksQuorum = result?.questions?.some((q) => q.has_quorum === false);
+  // A ranked question has no quorum of its own, so the draft's is compared too.
+  const isShort = phase === "final" && !election.form && ballots < (election.draft.quorum ?? 0);
+  const lacksQuorum = isShort || result?.questions?.some((q) => q.has_quorum === false);
   const isGood = phase === "final" && !result?.is_withheld && !lacksQuorum;
   return (
     <div class={isGood ? "band" : "band no"}>
@@ -48,7 +50,7 @@ function Share({ store, url }: { store: Store; url: string }) {
       () => store.tell(say("The link is copied.")),
       () =>
         store.tell(
-          say("The browser does not allow copying. Select the link, and copy it yourself."),
+          say("The browser does not allow copying. " + "Select the link, and copy it yourself."),
         ),
     );
   return (

@@ -6,11 +6,13 @@ import { clockOf, DAY, dayOf, now, number, say } from "../words.ts";
 export function Chart({ election, quorum }: { election: Election; quorum: number }) {
   const { state, zone, members = 0, ballots = 0 } = election;
   const history = state?.turnout ?? [];
-  const start = election.opens ?? history[0]?.[0] ?? now();
-  const end = Math.max(election.closes ?? now(), start + 1);
+  // The device's clock may be behind the server's.
+  const present = Math.max(now(), history.at(-1)?.[0] ?? 0);
+  const start = election.opens ?? history[0]?.[0] ?? present;
+  const end = Math.max(election.closes ?? present, start + 1);
   const x = (time: number): string => share(time - start, end - start);
   const y = (n: number): string => share(members - n, members);
-  const points: Pair[] = [[start, 0], ...history, [now(), ballots]];
+  const points: Pair[] = [[start, 0], ...history, [present, ballots]];
   const curve = points
     .map(([time, n]) => `${x(time)},${y(n)}`)
     .join(" ")
@@ -28,7 +30,7 @@ export function Chart({ election, quorum }: { election: Election; quorum: number
         </p>
       ))}
       <svg viewBox="0 0 100 100" preserveAspectRatio="none">
-        <polygon points={`${curve} ${parseFloat(x(now()))},100`} />
+        <polygon points={`${curve} ${parseFloat(x(present))},100`} />
         <polyline points={curve} />
       </svg>
       {quorum > 0 && (
@@ -46,7 +48,7 @@ export function Chart({ election, quorum }: { election: Election; quorum: number
           {i === all.length - 1 && <span>{say("Reminder sent")}</span>}
         </p>
       ))}
-      <i style={{ left: x(now()), top: y(ballots) }} />
+      <i style={{ left: x(present), top: y(ballots) }} />
       <p class="axis">
         {[start, (start + end) / 2, end].map((time) => (
           <span key={time}>{label(time, zone)}</span>

@@ -36,6 +36,29 @@ export const SheetChoice = ({
   />
 );
 
+const Corrections = ({ decisions, decide }: Reading) => (
+  <details>
+    <summary>{say("Wrong headings or garbled letters?")}</summary>
+    <div class="two">
+      <Numeric
+        at="/heading_row"
+        label={say("Row with the headings")}
+        hint={say("(0 if there is none)")}
+        max={1000}
+        value={decisions.heading_row}
+        set={(n) => decide({ heading_row: n ?? undefined })}
+      />
+      <Select
+        at="/encoding"
+        label={say("Character set of a CSV file")}
+        value={decisions.encoding}
+        choices={[[undefined, say("Automatic")], ...ENCODINGS.map((name) => [name, name] as const)]}
+        set={(encoding) => decide({ encoding })}
+      />
+    </div>
+  </details>
+);
+
 export function ColumnChoice(p: Reading) {
   const { findings, decisions, decide } = p;
   const { headings = [], sample = [], sheets = [] } = findings;
@@ -83,29 +106,7 @@ export function ColumnChoice(p: Reading) {
           </tbody>
         </table>
       </div>
-      <details>
-        <summary>{say("Wrong headings or garbled letters?")}</summary>
-        <div class="two">
-          <Numeric
-            at="/heading_row"
-            label={say("Row with the headings")}
-            hint={say("(0 if there is none)")}
-            max={1000}
-            value={decisions.heading_row}
-            set={(n) => decide({ heading_row: n ?? undefined })}
-          />
-          <Select
-            at="/encoding"
-            label={say("Character set of a CSV file")}
-            value={decisions.encoding}
-            choices={[
-              [undefined, say("Automatic")],
-              ...ENCODINGS.map((name) => [name, name] as const),
-            ]}
-            set={(encoding) => decide({ encoding })}
-          />
-        </div>
-      </details>
+      <Corrections {...p} />
     </>
   );
 }

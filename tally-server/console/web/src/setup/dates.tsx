@@ -9,6 +9,34 @@ import { count, DAY, localMomentOf, localTime, now, OWN_ZONE, say, zoneName } fr
 const ZONES = Intl.supportedValuesOf("timeZone");
 const REHEARSAL_MINUTES = 30;
 
+/** Sets the closing time with one click. */
+function Durations({ editor }: { editor: Editor }) {
+  const { opens, zone } = editor.draft;
+  const start = (): number => Date.parse(`${opens ?? localTime(now(), zone)}Z`) / 1000;
+  const closeAfter = (seconds: number): void => {
+    const end = localTime(start() + seconds, "UTC");
+    editor.edit({ closes: seconds < DAY ? end : `${end.slice(0, 10)}T23:59` });
+  };
+  return (
+    <div class="ticks">
+      {[1, 2].map((weeks) => (
+        <Button
+          key={weeks}
+          id={`weeks-${weeks}`}
+          look="word"
+          act={() => closeAfter(weeks * 7 * DAY)}>
+          {count("After %u week", "After %u weeks", weeks)}
+        </Button>
+      ))}
+      {useServer().is_rehearsal && (
+        <Button id="minutes" look="word" act={() => closeAfter(REHEARSAL_MINUTES * 60)}>
+          {say("After %u minutes", REHEARSAL_MINUTES)}
+        </Button>
+      )}
+    </div>
+  );
+}
+
 export function Dates({ editor }: { editor: Editor }) {
   const { opens, closes, zone = OWN_ZONE, key } = editor.draft;
   const [wantsDay, setWantsDay] = useState(false);
@@ -16,11 +44,6 @@ export function Dates({ editor }: { editor: Editor }) {
   const setHasDay = (isOn: boolean): void => {
     setWantsDay(isOn);
     editor.edit({ opens: isOn ? `${localTime(now() + DAY, zone).slice(0, 10)}T12:00` : null });
-  };
-  const start = (): number => Date.parse(`${opens ?? localTime(now(), zone)}Z`) / 1000;
-  const closeAfter = (seconds: number): void => {
-    const end = localTime(start() + seconds, "UTC");
-    editor.edit({ closes: seconds < DAY ? end : `${end.slice(0, 10)}T23:59` });
   };
   const soon =
     key?.holder === "people"
@@ -60,22 +83,7 @@ export function Dates({ editor }: { editor: Editor }) {
             value={closes}
             set={(local) => editor.edit({ closes: local })}
           />
-          <div class="ticks">
-            {[1, 2].map((weeks) => (
-              <Button
-                key={weeks}
-                id={`weeks-${weeks}`}
-                look="word"
-                act={() => closeAfter(weeks * 7 * DAY)}>
-                {count("After %u week", "After %u weeks", weeks)}
-              </Button>
-            ))}
-            {useServer().is_rehearsal && (
-              <Button id="minutes" look="word" act={() => closeAfter(REHEARSAL_MINUTES * 60)}>
-                {say("After %u minutes", REHEARSAL_MINUTES)}
-              </Button>
-            )}
-          </div>
+          <Durations editor={editor} />
         </div>
         <Select
           at="/zone"

@@ -6,6 +6,24 @@ import { say } from "../words.ts";
 import type { Editing } from "./question.tsx";
 import { movedUp, withItem } from "./steps.ts";
 
+/** One option for each line on the clipboard. */
+function pastedOptions({ clipboardData }: ClipboardEvent): Option[] {
+  const lines = (clipboardData?.getData("text") ?? "").split(/[\r\n]+/);
+  return lines.map((line) => ({ name: line.replace(/\s+/g, " ").trim() })).filter((o) => o.name);
+}
+
+const Statement = (p: { at: string; option: Option; change: (changes: Option) => void }) => (
+  <Text
+    at={`${p.at}/statement`}
+    label={say("Statement of %s", p.option.name ?? "")}
+    look="bare statement"
+    rows={2}
+    placeholder={say("A few sentences that members see below the name")}
+    value={p.option.statement}
+    set={(statement) => p.change({ statement })}
+  />
+);
+
 function OptionRow({ q, at, edit, index }: Editing & { index: number }) {
   const options = q.options ?? [];
   const option = options[index];
@@ -19,10 +37,7 @@ function OptionRow({ q, at, edit, index }: Editing & { index: number }) {
   const change = (changes: Option, focus?: string): void =>
     set(option ? withItem(options, index, changes) : [...options, changes], focus);
   const onPaste = (event: ClipboardEvent): void => {
-    const lines = (event.clipboardData?.getData("text") ?? "").split(/[\r\n]+/);
-    const added = lines
-      .map((line) => ({ name: line.replace(/\s+/g, " ").trim() }))
-      .filter((o) => o.name);
+    const added = pastedOptions(event);
     if (added.length < 2) return;
     event.preventDefault();
     const kept = options.slice(0, index + 1).filter((o) => o !== option || o.name || o.statement);
@@ -72,17 +87,7 @@ function OptionRow({ q, at, edit, index }: Editing & { index: number }) {
           />
         </div>
       )}
-      {option?.statement !== undefined && (
-        <Text
-          at={`${here}/statement`}
-          label={say("Statement of %s", name)}
-          look="bare statement"
-          rows={2}
-          placeholder={say("A few sentences that members see below the name")}
-          value={option.statement}
-          set={(statement) => change({ statement })}
-        />
-      )}
+      {option?.statement !== undefined && <Statement at={here} option={option} change={change} />}
     </div>
   );
 }

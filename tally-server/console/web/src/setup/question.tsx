@@ -59,6 +59,17 @@ const Seats = ({ q, at, edit }: Editing) => (
   </div>
 );
 
+const Points = ({ q, at, edit }: Editing) => (
+  <Numeric
+    at={`${at}/points`}
+    label={say("Most points for one choice")}
+    max={100}
+    placeholder={String(pointsOf(q))}
+    value={q.points || null}
+    set={(n) => edit({ points: n ?? 0 })}
+  />
+);
+
 /** A new method resets the settings that only the old one shows. */
 function Methods({ q, at, edit }: Editing) {
   const choose = (method: Method): void =>
@@ -237,16 +248,7 @@ export function QuestionCard({
           <Seats {...p} />
           <Groups {...p} />
           <Methods {...p} />
-          {methodOf(q) === "points" && (
-            <Numeric
-              at={`${at}/points`}
-              label={say("Most points for one choice")}
-              max={100}
-              placeholder={String(pointsOf(q))}
-              value={q.points || null}
-              set={(n) => p.edit({ points: n ?? 0 })}
-            />
-          )}
+          {methodOf(q) === "points" && <Points {...p} />}
         </>
       )}
       <MoreRules {...p} />

@@ -83,7 +83,7 @@ export function RowPages(p: {
 }
 
 const RowTable = (rows: Row[]) => (
-  <div class="scroll tall" tabIndex={0} role="group" aria-labelledby="dialog-title">
+  <div class="scroll tall" tabIndex={0} role="group" aria-label={say("Rows in your list")}>
     <table class="sheet">
       <thead>
         <tr>
