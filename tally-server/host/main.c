@@ -8,6 +8,7 @@
 #include "tally-server/host/api/request.h"
 #include "tally-server/host/host.h"
 #include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/web_service.h"
 
 #include <string.h>
 
@@ -78,6 +79,9 @@ static const struct cli_command COMMANDS[] = {
 	{ "api", "answer one request of kalpis server",
 	  "The server runs this itself, for each request that concerns an election.", API, NULL,
 	  run_api },
+	{ "chair", "conduct one meeting of kalpis server",
+	  "The server runs this itself, for each meeting that is chaired from a browser.", API, NULL,
+	  run_chair },
 	{ NULL, NULL, NULL, NULL, NULL, NULL }
 };
 

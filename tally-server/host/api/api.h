@@ -30,7 +30,7 @@ struct api {
 	struct online *o;
 	struct envelope request, response;
 	const char *language;          /* of the response */
-	bool is_meeting;               /* then o has only its folders */
+	bool is_meeting;               /* then o has no answers of its own */
 	json_t *body;                  /* of the request, if its route has a schema */
 	json_t *draft;
 	json_t *record;                /* API_RECORD; NULL before the start */

@@ -244,3 +244,26 @@ enum status api_copy_create(struct api *a, struct fault *fault)
 	json_decref(all);
 	return st == ST_OK ? api_state_get(a, fault) : st;
 }
+
+/* --- meetings --------------------------------------------------------------------------------- */
+
+enum status api_copy_export_list(struct api *a, struct fault *fault)
+{
+	json_t *out;
+
+	if (envelope_number(&a->response, "status") != API_OK)
+		return ST_OK;
+	out = json_loadb((const char *)a->response.body, a->response.len, 0, NULL);
+	export_upload(out, a);
+	return api_reply(a, API_OK, out, fault);
+}
+
+enum status api_copy_create_list(struct api *a, struct fault *fault)
+{
+	json_t *all = load_export(a);
+	const json_t *list = json_object_get(all, "list");
+	const enum status st = list == NULL ? ST_OK : import_list(a, list, fault);
+
+	json_decref(all);
+	return st;
+}

@@ -10,6 +10,7 @@
 #include "tally-server/host/api/api_orders.h"
 #include "tally-server/host/api/api_schema.h"
 #include "tally-server/host/api/api_state.h"
+#include "tally-server/host/meeting/web_api.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -59,6 +60,39 @@ static enum status parse_body(struct api *a, const struct api_key *keys, struct 
 	       fault_set(fault, ST_INCOMPLETE, "the request is not valid JSON");
 }
 
+static bool is_about_list(const struct route *r)
+{
+	return r->handle == api_list_upload || r->handle == api_list_findings ||
+	       r->handle == api_list_decide || r->handle == api_list_rows ||
+	       r->handle == api_copy_import;
+}
+
+/* A meeting has an election's member list, and answers everything else itself. */
+static enum status handle_meeting(struct api *a, const struct route *r, struct fault *fault)
+{
+	const struct dir *home;
+	enum status st;
+
+	a->is_meeting = true;
+	if (online_open(&a->o, host_opt.home, host_opt.hosted, fault) != ST_OK)
+		return ST_INTERNAL;
+	home = &a->o->dir.home;
+	if (!is_about_list(r)) {
+		if (r->handle == api_copy_create && (st = api_copy_create_list(a, fault)) != ST_OK)
+			return st;
+		web_api_answer(&a->response, &a->request, home);
+		return r->handle == api_copy_export ? api_copy_export_list(a, fault) : ST_OK;
+	}
+	if (!web_api_is_draft(home))
+		return fault_set(fault, ST_PHASE, "the cards have been made, so the list is fixed");
+	if ((r->keys != NULL && (st = parse_body(a, r->keys, fault)) != ST_OK) ||
+	    (st = r->handle(a, fault)) != ST_OK)
+		return st;
+	if (strcmp(r->method, "GET") != 0)
+		web_api_add_facts(&a->response, &a->request, home);
+	return ST_OK;
+}
+
 static enum status handle(struct api *a, struct fault *fault)
 {
 	const struct route *r = ROUTES;
@@ -66,10 +100,12 @@ static enum status handle(struct api *a, struct fault *fault)
 
 	while (r->method != NULL && !is_route(r, &a->request))
 		r++;
-	if (r->method == NULL)
-		return fault_set(fault, ST_NOT_FOUND, "the API has no such request");
 	if ((st = api_schema_check_query(a, fault)) != ST_OK)
 		return st;
+	if (strcmp(envelope_text(&a->request, "kind"), "meeting") == 0)
+		return handle_meeting(a, r, fault);
+	if (r->method == NULL)
+		return fault_set(fault, ST_NOT_FOUND, "the API has no such request");
 	if (online_open(&a->o, host_opt.home, host_opt.hosted, fault) != ST_OK)
 		return ST_INTERNAL;
 	api_draft_load(a);
