@@ -1,6 +1,6 @@
 /*
- * cmd_amend.c: notice, decide, change-card: an official says it first, and has signed in the
- * proposal.
+ * cmd_amend.c: the commands notice, decide and change-card. Each writes a proposal that an official
+ * has already signed, for others to approve.
  */
 #include "tally-server/officer/officer.h"
 #include "tally-server/officer/official.h"

@@ -1,8 +1,9 @@
 /*
- * cmd_check_in.c: check-in: a desk at the door, where voters get their envelopes.
+ * cmd_check_in.c: `tally-officer check-in`, which looks up voters at the door to hand them their
+ * envelopes.
  *
- * Invariant: it has no code and no network, and writes nothing: neither who came nor in which
- * order. A shut envelope is given out once, so several desks need not agree.
+ * Invariant: it has no voting codes, uses no network, and records neither who came nor in which
+ * order. Each sealed envelope can be handed out only once, so several desks need no coordination.
  */
 #include "tally-server/officer/officer.h"
 #include "tally-server/officer/register/find.h"
@@ -17,7 +18,7 @@
 
 enum { SHOWN = 8, ROW = 512, SCANNER_MS = 2000, SCANNER_LINES = 6 };
 
-/* The row as the register has it: birthdays and streets tell two of one name apart. */
+/* Show the whole row, because a date of birth or an address distinguishes voters with one name. */
 static void say_voter(enum talk_sign sign, const struct voters *v, const struct voter *who)
 {
 	char row[ROW] = "";
@@ -67,7 +68,7 @@ static void answer(const struct voters *v, char line[static TALK_LINE])
 		say_found(v, found, find_voters(found, SHOWN, v, line));
 		return;
 	}
-	/* Scanners that end their lines with CR LF leave empty ones between. */
+	/* A scanner that ends its lines with CR LF produces empty lines in between. */
 	for (int i = 0; i < SCANNER_LINES && !document.is_complete && read_next_line(line); i++)
 		(void)mrz_read(&document, line);
 	count = find_by_document(found, SHOWN, &namesakes, v, &document);
@@ -88,9 +89,9 @@ int run_check_in(void)
 	char line[TALK_LINE];
 	enum status st;
 
-	(void)setvbuf(stdin, NULL, _IONBF, 0);   /* so that poll sees every line that waits */
+	(void)setvbuf(stdin, NULL, _IONBF, 0);   /* unbuffered, so that poll sees all waiting input */
 	talk_begin();
-	opt.same_notes = true;   /* whoever enrolled them has judged the list */
+	opt.same_notes = true;   /* duplicates were already checked at enrolment */
 	if ((st = open_manifest(&m, &fault)) == ST_OK)
 		st = read_register(&voters, m, &fault);
 	while (st == ST_OK &&

@@ -1,12 +1,12 @@
 /*
- * cmd_correct.c: correct-roll: the registrar corrects the roll before the polls open, from a
- * changed list of voters (protocol.md 7.4).
+ * cmd_correct.c: `tally-officer correct-roll`, which corrects the roll from a changed voter list
+ * before the polls open (protocol.md 7.4).
  *
- * One correction strikes and adds at most so many; a larger one is cut into several, each on top of
- * the one before it.
+ * One transaction can remove and add only a limited number of voters. A larger correction is split
+ * into several proposals, each based on the previous one.
  *
- * Invariant: OUT is not there, or holds every new card, all proposals, and the whole new list of
- * whose card is which.
+ * Invariant: OUT either does not exist, or has all new cards, all proposals, and the complete new
+ * list of who has which card.
  */
 #include "tally-server/officer/cards/cards.h"
 #include "tally-server/officer/cards/folder.h"
@@ -29,9 +29,9 @@ struct correcting {
 	struct official by;
 	struct folder folder;
 	struct cards cards;
-	uint8_t *struck;                     /* keys, in the order of the roll */
+	uint8_t *struck;                     /* keys to remove, in roll order */
 	size_t parts;
-	const struct correct_ask *ask;       /* the one command says it in its own words; or NULL */
+	const struct correct_ask *ask;       /* the USB workflow's own dialogue, or NULL */
 };
 
 static enum status make_cards(struct correcting *c, struct fault *fault)
@@ -142,8 +142,8 @@ static enum status check_time(const struct correcting *c, struct fault *fault)
 }
 
 /*
- * A list in which nobody is as before is more likely another list, or one whose weights are
- * multiplied by more than they were: a card that is struck by mistake never returns.
+ * Refuse a list in which no entry matches. It is probably the wrong list, or its weights were
+ * scaled differently, and a cancelled card cannot be restored.
  */
 static enum status check_kept(const struct correcting *c, struct fault *fault)
 {
@@ -160,7 +160,7 @@ static enum status check_kept(const struct correcting *c, struct fault *fault)
 	return ST_FORMAT;
 }
 
-/* Nothing is made before whoever signs has agreed. */
+/* Get the registrar's consent and key before any file is made. */
 static enum status sign(struct correcting *c, struct fault *fault)
 {
 	const struct manifest *m = c->params->manifest;

@@ -1,7 +1,6 @@
 /*
- * cmd_print.c: the papers of an election, for a printer: print-ballots and its sisters.
- *
- * What stands on them is made in common/print/.
+ * cmd_print.c: the print-* commands, which write an election's PDF documents. The layouts are in
+ * papers/.
  */
 #include "tally-server/officer/cards/addresses.h"
 #include "tally-server/officer/cards/card_files.h"
@@ -48,7 +47,7 @@ int run_print_ballots(void)
 	struct manifest *m;
 	enum status st;
 
-	(void)words_start();   /* without it, voters' texts are in English */
+	(void)words_start();   /* falls back to English */
 	if ((st = open_manifest(&m, &fault)) != ST_OK)
 		return cli_fault(&fault);
 	if (!file_is_folder(opt.out) && (st = file_make_folder(opt.out, FILE_PUBLIC)) != ST_OK) {
@@ -67,7 +66,7 @@ int run_print_ballots(void)
 
 /* --- cards ----------------------------------------------------------------------------------- */
 
-/* Like the cards themselves, it is for the registrar alone. */
+/* Write a file that contains codes or addresses, readable only by its owner. */
 static enum status write_private(const char *path, const uint8_t *bytes, size_t len,
                                  struct fault *fault)
 {
@@ -112,7 +111,7 @@ int run_print_cards(void)
 
 /* --- for a print shop ------------------------------------------------------------------------ */
 
-/* Reserve cards, which stand last, belong to nobody yet. */
+/* Drop the reserve cards, which come last and have no addressee. */
 static void leave_out_reserves(struct card_files *cards)
 {
 	while (cards->count > 0 && cards->list[cards->count - 1].style == MANIFEST_NONE)
@@ -168,7 +167,7 @@ int run_print_shop(void)
 
 /* --- the poster ------------------------------------------------------------------------------ */
 
-/* Write a public paper, if it was made, and free it.  Returns the exit code. */
+/* If st is ST_OK, write the public PDF. Frees bytes and returns the exit code. */
 static int finish(enum status st, uint8_t *bytes, size_t len, struct fault *fault)
 {
 	if (st == ST_OK)
@@ -195,7 +194,7 @@ int run_print_poster(void)
 	return finish(st, bytes, len, &fault);
 }
 
-/* --- what the chain says --------------------------------------------------------------------- */
+/* --- documents made from the chain ----------------------------------------------------------- */
 
 int run_print_ceremony(void)
 {

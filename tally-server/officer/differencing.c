@@ -10,7 +10,7 @@ static bool has(const struct manifest *m, uint16_t style, uint16_t contest)
 	return manifest_style_contest(m, style, contest) != NULL;
 }
 
-/* Does everybody who has `less` have `more`, too, and some have `more` alone? */
+/* Whether the electorate of contest `less` is a non-empty proper subset of that of `more`. */
 static bool is_apart(struct differencing *out, const struct manifest *m, const size_t *voters,
                      uint16_t more, uint16_t less)
 {

@@ -1,9 +1,9 @@
 /*
  * differencing.h: detects differencing attacks. If a few voters lack a contest that everybody else
- * has, subtracting one result from the other reveals their votes.
+ * has, comparing the two results reveals how many of those few voted.
  *
- * It is said when an election is defined and when its register is read, while it can be changed.
- * Published results stand as they are.
+ * The officer is warned while the election can still be changed: when it is defined, and when the
+ * voter list is read. Published results are not altered.
  */
 #ifndef KALPIS_OFFICER_DIFFERENCING_H
 #define KALPIS_OFFICER_DIFFERENCING_H
@@ -14,21 +14,22 @@
 enum { DIFFERENCING_SHOWN = 5 };
 
 struct differencing {
-	uint16_t more, less;     /* contests: those voters have the first alone */
-	uint16_t unit;           /* in which they are; MANIFEST_NONE: in several */
-	size_t voters;           /* 0: nobody has counted them yet */
+	uint16_t more, less;     /* the exposed voters have contest `more` but not `less` */
+	uint16_t unit;           /* their district; MANIFEST_NONE if several */
+	size_t voters;           /* their number; 0 without a voter list */
 };
 
 /*
- * The pairs of contests that would tell of few: of fewer than twice publish_min voters, for with an
- * ordinary turnout fewer than publish_min of them vote; or without a register, of a single unit.
- * voters: how many each style has, or NULL.  Returns how many there are; the first are in out.
+ * Find the pairs of contests that expose a small group. voters is the number of voters per ballot
+ * style, or NULL. With it, small means under twice publish_min, because at normal turnout fewer
+ * than publish_min would vote. Without it, small means a single district. Returns the number of
+ * pairs, and stores the first ones in out.
  */
 size_t differencing_find(struct differencing out[static DIFFERENCING_SHOWN],
                          const struct manifest *m, const size_t *voters);
-/* What the definition alone tells, as notes on standard output. */
+/* Print the warnings that follow from the definition alone. */
 void differencing_print(const struct manifest *m);
-/* What the register tells, among what else it made somebody notice. */
+/* Add the warnings that follow from the voter list to its other findings. */
 void differencing_note(struct findings *to, const struct manifest *m, const size_t *voters);
 
 #endif

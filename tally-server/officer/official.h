@@ -1,5 +1,5 @@
 /*
- * official.h: the key of an official who signs, and who that is by the manifest.
+ * official.h: an official's signing key, and the role that the manifest gives it.
  */
 #ifndef KALPIS_OFFICER_OFFICIAL_H
 #define KALPIS_OFFICER_OFFICIAL_H
@@ -18,8 +18,8 @@ struct official {
 	struct sign_secret secret;
 };
 
-/* Opens a key.  is_registrar: registrar or deputy, else officer or deputy.  ST_ROLE when the
- * manifest names another.  Wipe by official_forget, also on failure. */
+/* Open the key of the registrar (is_registrar) or the officer, or of their deputy. ST_ROLE: the
+ * manifest does not list the key in that role. Call official_forget even after a failure. */
 MUST_USE enum status official_open(struct official *o, const struct manifest *m,
                                    const struct key_source *key, bool is_registrar,
                                    struct fault *fault);
@@ -28,7 +28,7 @@ MUST_USE enum status official_take(struct official *o, const struct manifest *m,
                                    const struct keyfile *k, bool is_registrar,
                                    struct fault *fault);
 void official_forget(struct official *o);
-/* Sign a judged proposal, in the proposal. */
+/* Add the official's signature to a proposal that has been validated. */
 void official_sign(const struct official *o, const struct election_params *params,
                    struct proposal *p);
 

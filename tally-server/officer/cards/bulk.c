@@ -40,7 +40,7 @@ enum status bulk_write(const char *path, const void *p, size_t len, enum file_ac
 		return file_status(errno);
 	st = write_all(fd, p, len);
 	if (access == FILE_PUBLIC)
-		(void)fchmod(fd, 0644);   /* a disk without permissions shows it to all anyway */
+		(void)fchmod(fd, 0644);   /* may fail on a file system without permissions */
 	return close(fd) != 0 && st == ST_OK ? file_status(errno) : st;
 }
 
@@ -52,7 +52,7 @@ enum status bulk_sync(const char *folder)
 	if (fd < 0)
 		return file_status(errno);
 	st = syncfs(fd) == 0 ? ST_OK : file_status(errno);
-	(void)close(fd);   /* it was only read */
+	(void)close(fd);   /* read-only, so nothing can be lost */
 	return st;
 }
 
@@ -99,7 +99,7 @@ void bulk_drop(struct bulk *b)
 	if (b->room == NULL)
 		return;
 	if (b->fd >= 0)
-		(void)close(b->fd);   /* nobody will read it */
+		(void)close(b->fd);   /* the file is abandoned, so errors do not matter */
 	mem_secret_free(b->room);
 	*b = (struct bulk){ .room = NULL };
 }

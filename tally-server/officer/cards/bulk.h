@@ -1,32 +1,32 @@
 /*
- * bulk.h: much that is written into a new folder which nobody sees yet, and synced once.
+ * bulk.h: writes many files into a new temporary folder, with one sync at the end.
  *
- * Invariant: nothing of it is certain to be on the disk before bulk_sync; so the folder gets its
- * name after that.
+ * Invariant: nothing is durable before bulk_sync, so rename the folder only after that call.
  */
 #ifndef KALPIS_OFFICER_BULK_H
 #define KALPIS_OFFICER_BULK_H
 
 #include "common/base/file.h"
 
-/* A new file.  ST_EXISTS; ST_IO, ST_DENIED. */
+/* Create a file without syncing it. Errors: ST_EXISTS, ST_IO, ST_DENIED. */
 MUST_USE enum status bulk_write(const char *path, const void *p, size_t len,
                                 enum file_access access);
-/* Everything that was written to the disk of this folder reaches it. */
+/* Sync the whole file system that holds this folder. */
 MUST_USE enum status bulk_sync(const char *folder);
 
-/* One long file of secrets, written piece by piece.  Zero is one that was never begun. */
+/* A buffered writer for one long file of secrets. A zeroed struct is a writer that was never
+ * begun. */
 struct bulk {
-	char *room;      /* locked */
+	char *room;      /* buffer in locked memory */
 	size_t len;
 	int fd;
 };
 
 MUST_USE enum status bulk_begin(struct bulk *b, const char *path);
 MUST_USE enum status bulk_add(struct bulk *b, const void *p, size_t len);
-/* Whole. */
+/* Flush the buffer and close the file. */
 MUST_USE enum status bulk_end(struct bulk *b);
-/* In any case: what is still kept of it is wiped.  Without bulk_end the file is not whole. */
+/* Wipe and free the buffer. Always call this. Without bulk_end, the file is incomplete. */
 void bulk_drop(struct bulk *b);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * card_files.c: reads each text in the folder, and takes from it code, fingerprint and note.
+ * card_files.c: reads the code, fingerprint and note of each voting card in a folder.
  */
 #include "tally-server/officer/cards/card_files.h"
 
@@ -19,7 +19,8 @@ enum { CARD_FILES_BYTES = 1 << 30 };
 
 static const char SUFFIX[] = ".card";
 
-/* Its fingerprint follows from code and election. */
+/* A card belongs to this election if its code and the election's id give its printed
+ * fingerprint. */
 static bool is_ours(const struct print_card *c, const struct manifest *m)
 {
 	char print[CREDENTIAL_FINGERPRINT_TEXT] = "";
@@ -43,7 +44,8 @@ static bool is_ours(const struct print_card *c, const struct manifest *m)
 
 /* --- the folder ------------------------------------------------------------------------------ */
 
-/* 9999.card stands before 10000.card, and both before reserve-0001.card. */
+/* Sort by length first, so that 9999.card precedes 10000.card, and both precede
+ * reserve-0001.card. */
 static int compare_names(const void *a, const void *b)
 {
 	const char *const *x = a, *const *y = b;
@@ -59,13 +61,13 @@ static bool is_card(const char *name)
 	return len > end && strcmp(name + len - end, SUFFIX) == 0;
 }
 
-/* What the printer needs of it. */
+/* Append a card to the list, and check that it belongs to this election. */
 static enum status take(struct card_files *out, const struct manifest *m,
                         const struct card_face *face)
 {
 	struct print_card *c;
 
-	if (out->count == out->cap) {   /* secrets: the old room is wiped, and not moved by realloc */
+	if (out->count == out->cap) {   /* no realloc: the old array must be wiped */
 		size_t cap = out->cap == 0 ? 256 : 2 * out->cap;
 		struct print_card *bigger = alloc_zero(cap, sizeof(*bigger));
 
@@ -103,7 +105,7 @@ static enum status read_text(struct card_files *out, const struct manifest *m, c
 	return st == ST_NOT_FOUND && out->count > before ? ST_OK : st == ST_NOT_FOUND ? ST_FORMAT : st;
 }
 
-/* A file of one card or of many. */
+/* Read a file that holds one card or several. */
 static enum status read_file(struct card_files *out, const struct manifest *m, const char *path)
 {
 	struct stat info;

@@ -1,5 +1,5 @@
 /*
- * card_files.h: the voting cards of a folder, read again (cards.h writes them), for a printer.
+ * card_files.h: reads back a folder of voting cards, as written by cards.h, for printing.
  */
 #ifndef KALPIS_OFFICER_CARD_FILES_H
 #define KALPIS_OFFICER_CARD_FILES_H
@@ -8,15 +8,15 @@
 #include "tally-server/officer/papers/papers.h"
 
 struct card_files {
-	struct print_card *list;   /* in the order in which they were made; reserve cards last */
+	struct print_card *list;   /* in order of creation, with reserve cards last */
 	size_t count;
 	size_t cap;
 };
 
 /*
- * Every NAME.card of the folder, or of the folder `cards` in it.  ST_NOT_FOUND: there is none;
- * ST_FORMAT: a file is no card; ST_ELECTION: they are of another election.  card_files_free in any
- * case.
+ * Read every *.card in the folder, or in its subfolder `cards`. ST_NOT_FOUND: there are none.
+ * ST_FORMAT: a file is not a card. ST_ELECTION: a card is for another election. Call
+ * card_files_free even after a failure.
  */
 MUST_USE enum status card_files_read(struct card_files *out, const struct manifest *m,
                                      const char *folder, struct fault *fault);

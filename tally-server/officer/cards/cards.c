@@ -1,5 +1,5 @@
 /*
- * cards.c: draws codes until none is like another, and writes each card at once.
+ * cards.c: generates voting codes in parallel batches, and writes each card as it is issued.
  */
 #include "tally-server/officer/cards/cards.h"
 
@@ -16,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* What a card and the roll need of a code. */
+/* A generated code, with its fingerprint and public key. */
 struct drawn {
 	char code[CREDENTIAL_CODE_TEXT];
 	char print[CREDENTIAL_FINGERPRINT_TEXT];
@@ -27,7 +27,7 @@ enum { STOCK = 512 };
 
 struct cards_stock {
 	struct drawn card[STOCK];
-	size_t wanted, count;       /* how many were drawn, and are left */
+	size_t wanted, count;       /* size of the batch, and how many are unused */
 };
 
 static enum status list_begin(struct card_list *l)
@@ -49,11 +49,11 @@ static enum status list_close(struct card_list *l)
 static void list_free(struct card_list *l)
 {
 	if (l->file != NULL)
-		(void)fclose(l->file);   /* nobody wants it now */
+		(void)fclose(l->file);   /* the text is discarded, so errors do not matter */
 	free(l->text);
 }
 
-/* --- what every card says --------------------------------------------------------------------- */
+/* --- the instructions on every card ----------------------------------------------------------- */
 
 enum { ADVICE_MAX = 4096, ADVICE_COLUMNS = 72 };
 
@@ -67,7 +67,7 @@ static void write_lines(FILE *f, const char *text)
 	}
 }
 
-/* In each language of the ballot that has words of its own here. */
+/* The instructions in each of the ballot's languages that has a translation. */
 static char *make_advice(const struct manifest *m)
 {
 	static const char TEXT[] = WORDS("Anybody who has this card can vote with it, so do not show "
@@ -83,7 +83,7 @@ static char *make_advice(const struct manifest *m)
 
 	if (f == NULL)
 		return NULL;
-	(void)words_start();   /* without it, it is in English */
+	(void)words_start();   /* falls back to English */
 	for (unsigned int i = 0; i < m->languages_len; i++)
 		if (words_are_new(m->languages, i, text)) {
 			(void)fputs(i > 0 ? "\n" : "", f);
@@ -127,7 +127,7 @@ static enum status grow(struct cards *c)
 
 enum { LINKS_BYTES = MANIFEST_GATEWAYS_MAX * (CARD_LINK_BYTES + 16) };
 
-/* A line for each gateway; none without remote voting. */
+/* One link per gateway, or "" without remote voting. */
 static void write_links(char out[static LINKS_BYTES], const struct manifest *m, const char *code)
 {
 	char link[CARD_LINK_BYTES];
@@ -141,8 +141,7 @@ static void write_links(char out[static LINKS_BYTES], const struct manifest *m, 
 	mem_wipe(link, sizeof(link));
 }
 
-/* What a voter is handed.  Plain text that any printer prints, a page each.  lines: what stands
- * below the fingerprint. */
+/* Write one card as a page of plain text. lines is printed below the fingerprint. */
 static enum status write_card(struct cards *c, const char *name, const char *code,
                               const char *print, const char *lines)
 {
@@ -186,8 +185,8 @@ enum status cards_have_codes(struct cards *c, const char *lines, unsigned int *l
 	return st;
 }
 
-/* The code of a card of the stock.  The last of the stock is taken first.  Without a given one it
- * is fresh. */
+/* The code for one slot of the batch: a supplied one, or else a random one. Slots are used from the
+ * end, so supplied codes are assigned in reverse. */
 static enum status choose_code(const struct cards *c, size_t index, struct credential_code *out)
 {
 	size_t at = c->given_at + c->stock->wanted - 1 - index;
@@ -201,7 +200,7 @@ static enum status choose_code(const struct cards *c, size_t index, struct crede
 	return ST_OK;
 }
 
-/* A code as the election has them, and what is derived from it. */
+/* Choose a code in the election's format, and derive its credential. */
 static enum status draw(const struct cards *c, size_t index, struct credential *out,
                         char text[static CREDENTIAL_CODE_TEXT])
 {
@@ -222,7 +221,7 @@ static enum status draw(const struct cards *c, size_t index, struct credential *
 	return st;
 }
 
-/* A crew_work: each draws into a place of its own. */
+/* A crew_work function: fill one slot of the batch. */
 static enum status draw_one(void *ctx, size_t worker, size_t index, struct crew_note *note)
 {
 	const struct cards *c = ctx;
@@ -241,7 +240,7 @@ static enum status draw_one(void *ctx, size_t worker, size_t index, struct crew_
 	return st;
 }
 
-/* The next card; the caller wipes it. */
+/* Take the next code, generating a new batch if needed. The caller wipes *out. */
 static enum status take(struct cards *c, struct drawn *out)
 {
 	size_t wanted = c->expected < 1 ? 1 : c->expected < STOCK ? c->expected : STOCK;
@@ -271,7 +270,7 @@ void cards_expect(struct cards *c, size_t count)
 static void list_voter(struct cards *c, const struct voter *v, const char *print)
 {
 	(void)fprintf(c->issued.file, "%s %s %u%s%s\n", print, c->m->styles[v->style].id, v->weight,
-	              v->note[0] == '\0' ? "" : " ", v->note);   /* cards_close looks for errors */
+	              v->note[0] == '\0' ? "" : " ", v->note);   /* cards_close checks for errors */
 }
 
 enum status cards_issue(struct cards *c, const struct voter *v)
@@ -346,7 +345,7 @@ void cards_free(struct cards *c)
 	*c = (struct cards){ 0 };
 }
 
-/* "NUMBER FINGERPRINT KEY" */
+/* Parse a line "NUMBER FINGERPRINT KEY". ST_NOT_FOUND: it has another number. */
 static enum status read_reserve(uint8_t *key, size_t key_len, const char *line, size_t len,
                                 unsigned int number)
 {

@@ -1,14 +1,14 @@
 /*
- * cards.h: voting cards: fresh codes, the files that are printed, and what the roll says of them.
+ * cards.h: issues voting cards: their codes, their printable files and their roll entries.
  *
- * A code exists in memory until its card is written.  What remains is its public key, and the line
- * that says whose card it is: fingerprint, ballot style, weight and note, for the registrar alone.
+ * A code stays in memory only until its card is written. What remains is its public key, and a
+ * private line for the registrar with the card's fingerprint, ballot style, weight and note.
  *
- * Cards are a file each, or all stand in one, each on a page of its own: a form feed stands between
- * them.  What reads one reads the other.
+ * Cards are written one per file, or all in one file and separated by form feeds. cards_next reads
+ * both.
  *
- * A reserve card is nobody's yet: its key is not on the roll.  It lies in a sealed envelope with
- * its number on it, until it takes the place of a card that was lost (protocol.md 7.6).
+ * A reserve card is not on the roll. It is kept in a sealed, numbered envelope until it replaces a
+ * lost card (protocol.md 7.6).
  */
 #ifndef KALPIS_OFFICER_CARDS_H
 #define KALPIS_OFFICER_CARDS_H
@@ -20,67 +20,66 @@
 
 #include <stdio.h>
 
-/* A text that grows, in memory. */
+/* A growing text in memory. */
 struct card_list {
-	FILE *file;                 /* into `text` */
-	char *text;                 /* owned; whole after cards_close */
+	FILE *file;                 /* memory stream that writes to `text` */
+	char *text;                 /* owned; complete after cards_close */
 	size_t len;
 };
 
 struct cards {
 	const struct manifest *m;   /* borrowed */
-	const char *folder;         /* where the files go; borrowed */
+	const char *folder;         /* output folder; borrowed */
 	bool is_one_file;
-	struct bulk all;            /* that file */
-	uint8_t *entries;           /* owned: of the roll, in the order in which they were made */
+	struct bulk all;            /* the single file, if is_one_file */
+	uint8_t *entries;           /* owned: roll entries in order of creation */
 	size_t entry_len;
 	size_t count;
 	size_t cap;
 	struct card_list issued;    /* a line for each card that is on the roll */
-	struct card_list reserve;   /* a line for each that is not: number, fingerprint, key */
+	struct card_list reserve;   /* "NUMBER FINGERPRINT KEY" for each reserve card */
 	unsigned int reserved;
-	struct cards_stock *stock;  /* owned, secret: codes that were drawn ahead, on all processors */
-	size_t expected;            /* how many more are sure to be wanted */
-	struct credential_code *given;   /* owned, secret: codes that are not drawn; NULL: all are */
+	struct cards_stock *stock;  /* owned, secret: a batch of generated codes */
+	size_t expected;            /* how many more codes will be needed */
+	struct credential_code *given;   /* owned, secret: supplied codes, or NULL */
 	size_t given_len, given_at;
-	char *advice;               /* owned: what every voter does with a card */
+	char *advice;               /* owned: the instructions on every card */
 };
 
-/* Files of cards in this folder; or file: the one that has them all. */
+/* Write one file per card into folder, or, if file is not NULL, all cards into that file. */
 MUST_USE enum status cards_begin(struct cards *c, const struct manifest *m, const char *folder,
                                  const char *file);
-/* So many cards will be made: they are drawn faster. */
+/* Announce how many cards will be made, so that their codes are generated in parallel. */
 void cards_expect(struct cards *c, size_t count);
 /*
- * Cards that people hold already, since they serve several elections: a code a line, in the order
- * in which cards are made.  Nobody can tell from two rolls that a card is the same.  *line: of the
- * first that is none.  ST_FORMAT, ST_CODE; ST_USAGE: not in a Belenios election.
+ * Use existing codes, one per line in order of issue, for cards that serve several elections. The
+ * keys differ in each election, so two rolls cannot be linked. On ST_FORMAT or ST_CODE, *line is
+ * the first invalid line. ST_USAGE: this is a Belenios election.
  */
 MUST_USE enum status cards_have_codes(struct cards *c, const char *lines, unsigned int *line);
-/* A new card for this voter: FOLDER/NUMBER.card, or the next in the file. */
+/* Issue a card to this voter, as FOLDER/NUMBER.card or in the single file. */
 MUST_USE enum status cards_issue(struct cards *c, const struct voter *v);
-/* A line of the list for a card that was issued before. */
+/* Add the registrar's line for a card that was issued earlier. */
 void cards_keep(struct cards *c, const struct voter *v);
-/* A new card for nobody yet: FOLDER/reserve-NUMBER.card, or the next in the file. */
+/* Issue a reserve card, as FOLDER/reserve-NUMBER.card or in the single file. */
 MUST_USE enum status cards_reserve(struct cards *c);
-/* No card more; the lists are whole. */
+/* Finish the single file and both lists. */
 MUST_USE enum status cards_close(struct cards *c);
 void cards_free(struct cards *c);
 
-/* What stands on a card.  Secret. */
+/* The content of a card. Secret. */
 struct card_face {
 	char code[CREDENTIAL_CODE_TEXT];
 	char print[CREDENTIAL_FINGERPRINT_TEXT];
-	char style[LIMIT_ID_BYTES + 1];          /* "": a reserve card */
+	char style[LIMIT_ID_BYTES + 1];          /* "" on a reserve card */
 	char note[VOTERS_NOTE_MAX + 1];          /* "" when there is none */
-	unsigned int reserve;                    /* its number; 0: it is a voter's */
+	unsigned int reserve;                    /* a reserve card's number, else 0 */
 };
 
-/* The next card of a file of one or many; *at moves behind it.  ST_NOT_FOUND: there is none more;
- * ST_FORMAT: this is no card. */
+/* Parse the card at *at and advance past it. ST_NOT_FOUND: end of text. ST_FORMAT: not a card. */
 MUST_USE enum status cards_next(struct card_face *out, const char **at);
 
-/* The key of the reserve card of this number, by such a list.  ST_NOT_FOUND. */
+/* Find a reserve card's key in the text of the reserve list, or return ST_NOT_FOUND. */
 MUST_USE enum status cards_find_reserve(uint8_t *key, size_t key_len, const char *list,
                                         unsigned int number);
 

@@ -1,5 +1,5 @@
 /*
- * cards_read.c: voting cards as they were written (cards.h), one or many in a file.
+ * cards_read.c: parses the text of voting cards, one or several per file (cards.h).
  */
 #include "tally-server/officer/cards/cards.h"
 
@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-/* What stands between a label and the end of its line; false: the card has no such line. */
+/* Copy the rest of the line that starts with label. Returns false if it is missing or too long. */
 static bool find_line(char *out, size_t size, const char *card, size_t len, const char *label)
 {
 	size_t label_len = strlen(label);
@@ -20,7 +20,7 @@ static bool find_line(char *out, size_t size, const char *card, size_t len, cons
 		if (line_len > label_len && memcmp(line, label, label_len) == 0) {
 			line += label_len;
 			line_len -= label_len;
-			line_len -= line[line_len - 1] == '\r';   /* who opened it in an editor */
+			line_len -= line[line_len - 1] == '\r';   /* an editor may have added a CR */
 			if (line_len == 0 || line_len >= size)
 				return false;
 			memcpy(out, line, line_len);
@@ -32,7 +32,7 @@ static bool find_line(char *out, size_t size, const char *card, size_t len, cons
 	return false;
 }
 
-/* The code stands alone, indented, and is the only line that is. */
+/* The code is on the card's only indented line. */
 static enum status read_face(struct card_face *f, const char *card, size_t len)
 {
 	char number[16];

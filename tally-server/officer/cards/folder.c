@@ -1,5 +1,5 @@
 /*
- * folder.c: a folder with another name, renamed when it is whole.
+ * folder.c: builds the registrar's output in a temporary folder, and renames it when complete.
  */
 #include "tally-server/officer/cards/folder.h"
 
@@ -25,7 +25,7 @@ static bool is_ours(const char *name)
 	       (strncmp(name, "roll-", 5) == 0 && ends_with(name, ".tx"));
 }
 
-/* What was interrupted. */
+/* Remove the files that an interrupted run left. */
 static enum status empty(const char *folder)
 {
 	struct file_names names = { NULL, 0 };

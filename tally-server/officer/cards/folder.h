@@ -1,9 +1,8 @@
 /*
- * folder.h: what the registrar makes: a folder of cards and papers, whole or not there.
+ * folder.h: creates the registrar's output folder of cards and transactions atomically.
  *
- * Everything is written into OUT.part, which takes the name OUT when it is whole: cards of a work
- * that was interrupted are on no roll, and nobody is to print them.  The next run removes them.
- * What was written is synced once, before the name.
+ * Everything is written into OUT.part, synced once, and renamed to OUT. Cards from an interrupted
+ * run are on no roll and must not be printed, so the next run removes them.
  */
 #ifndef KALPIS_OFFICER_FOLDER_H
 #define KALPIS_OFFICER_FOLDER_H
@@ -18,22 +17,22 @@ struct folder {
 	int lock;
 };
 
-/* Whose card is which, and the keys of reserve cards: for the registrar alone (cards.h). */
+/* The registrar's private lists: who has which card, and the keys of reserve cards (cards.h). */
 #define FOLDER_ISSUED "issued.txt"
 #define FOLDER_RESERVE "reserve.txt"
-/* In the folder of cards: all of them, if they are not a file each. */
+/* The file in the cards folder, if all cards are written to a single file. */
 #define FOLDER_ALL "all.card"
-/* Files in the folder of cards: one a voter, and those in reserve. */
+/* Limit on files in the cards folder: one per voter, plus the reserve cards. */
 enum { FOLDER_CARDS_MAX = LIMIT_VOTERS + 10000 };
 
-/* ST_EXISTS when OUT is there.  folder_end in any case. */
+/* ST_EXISTS if OUT exists. Call folder_end even after a failure. */
 MUST_USE enum status folder_begin(struct folder *f, const char *out, struct fault *fault);
-/* A file in it, for everybody or for the registrar alone. */
+/* Write a file into the folder, readable by everybody or only by its owner. */
 MUST_USE enum status folder_write(const struct folder *f, const char *name, const void *bytes,
                                   size_t len, struct fault *fault);
 MUST_USE enum status folder_write_private(const struct folder *f, const char *name,
                                           const void *bytes, size_t len, struct fault *fault);
-/* Whole: now it may be seen. */
+/* Sync the folder and rename it to OUT. */
 MUST_USE enum status folder_name(const struct folder *f, struct fault *fault);
 void folder_end(struct folder *f);
 

@@ -1,5 +1,6 @@
 /*
- * vacant.c: see vacant.h.  Places are apportioned by Adams's method.
+ * vacant.c: distributes the roll's vacant places for late voters among the ballot styles, by
+ * Adams's apportionment method.
  */
 #include "tally-server/officer/cards/vacant.h"
 
@@ -22,7 +23,7 @@ static void count_voters(struct style_share *shares, const struct cards *c)
 	}
 }
 
-/* More voters for each place that it has; between styles without a place, more voters. */
+/* The style with more voters per place wins. If neither has a place yet, the larger one wins. */
 static bool has_better_claim(const struct style_share *a, const struct style_share *b)
 {
 	if (a->voters == 0 || b->voters == 0 || (a->places == 0 && b->places == 0))

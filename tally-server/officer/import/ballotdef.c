@@ -1,5 +1,6 @@
 /*
- * ballotdef.c: takes contests, candidates and districts, and names what a plan cannot say.
+ * ballotdef.c: reads the contests, candidates and districts of a NIST ballot definition, and
+ * reports what Kalpis cannot represent.
  */
 #include "tally-server/officer/import/ballotdef.h"
 
@@ -20,11 +21,11 @@ struct reading {
 	struct ballotdef_facts *facts;
 	struct jnode root;
 	struct jnode election;
-	const char *unit_id[LIMIT_UNITS];      /* in the file */
+	const char *unit_id[LIMIT_UNITS];      /* the "@id" in the file */
 	const char *contest_id[LIMIT_CONTESTS];
 };
 
-/* "BallotDefinition.CandidateContest" */
+/* Whether the object's "@type" is "BallotDefinition." followed by type. */
 static bool is_a(const struct jnode *at, const char *type)
 {
 	const char *name = json_string_value(json_object_get(at->json, "@type"));
@@ -49,7 +50,7 @@ static bool find(struct jnode *out, const struct jnode *list, const char *id)
 
 /* --- texts ----------------------------------------------------------------------------------- */
 
-/* Its place among the election's languages; the first text that is read says which there are. */
+/* The index of a language, or LIMIT_LANGUAGES. With is_new (the title), an unknown one is added. */
 static uint16_t language_at(struct reading *r, const char *tag, bool is_new)
 {
 	struct plan *p = r->p;
@@ -63,8 +64,8 @@ static uint16_t language_at(struct reading *r, const char *tag, bool is_new)
 	return p->language[p->languages] == NULL ? LIMIT_LANGUAGES : p->languages++;
 }
 
-/* Such files are indented, and so are the texts in them: a run of blanks and ends of lines is one
- * blank.  ST_LIMIT: it is too long for a ballot. */
+/* Read a text, collapsing each run of white space into one space, because texts in these files are
+ * often indented. ST_LIMIT: it is too long for a ballot. */
 static enum status read_words(char out[static LIMIT_TEXT_BYTES + 1], const struct jnode *at)
 {
 	const char *text;
@@ -113,7 +114,7 @@ static enum status read_text(struct reading *r, struct manifest_text *out, const
 	return st;
 }
 
-/* BallotTitle, which voters read; else the contest's own name. */
+/* Use BallotTitle, which is meant for voters, or else the contest's Name. */
 static enum status read_title(struct reading *r, struct plan_contest *c, const struct jnode *at)
 {
 	struct jnode title = jnode_child(at, "BallotTitle"), name = jnode_child(at, "Name");
@@ -128,7 +129,7 @@ static enum status read_title(struct reading *r, struct plan_contest *c, const s
 	return c->title.in[0] == NULL ? ST_NO_MEMORY : ST_OK;
 }
 
-/* "Proposition 1" and what it is: both stand on the ballot if there is room. */
+/* Append the measure's text to a title such as "Proposition 1", if both fit. */
 static enum status add_full_text(struct reading *r, struct plan_contest *c, const struct jnode *at)
 {
 	struct jnode full = jnode_child(at, "FullText"), summary = jnode_child(at, "SummaryText");
@@ -140,7 +141,7 @@ static enum status add_full_text(struct reading *r, struct plan_contest *c, cons
 		full = summary;
 	if (full.json == NULL)
 		return ST_OK;
-	full.why = NULL;   /* too long is no reason to refuse */
+	full.why = NULL;   /* a text that is too long is counted, not rejected */
 	st = read_text(r, &more, &full, false);
 	for (uint16_t i = 0; st == ST_OK && i < r->p->languages; i++) {
 		if (more.in[i] == NULL || c->title.in[i] == NULL)
@@ -173,7 +174,8 @@ static enum status add_candidate(struct reading *r, struct manifest_text *name,
 	if ((st = read_text(r, &one, &words, false)) != ST_OK)
 		return st;
 	for (uint16_t i = 0; i < r->p->languages; i++) {
-		const char *text = one.in[i] == NULL ? one.in[0] : one.in[i];   /* most have one name */
+		const char *text = one.in[i] == NULL ? one.in[0] : one.in[i];   /* names are rarely
+		                                                                 * translated */
 		char both[2 * LIMIT_TEXT_BYTES + 8];
 
 		if (name->in[i] != NULL && text != NULL) {
@@ -185,7 +187,7 @@ static enum status add_candidate(struct reading *r, struct manifest_text *name,
 	return ST_OK;
 }
 
-/* The party that stands behind an option, or else behind its first candidate; NULL. */
+/* The party that endorses the option, or else the party of its first candidate, or NULL. */
 static const char *party_of(const struct reading *r, const struct jnode *option)
 {
 	struct jnode endorsed = jnode_child(option, "EndorsementPartyIds");
@@ -198,7 +200,7 @@ static const char *party_of(const struct reading *r, const struct jnode *option)
 	       json_string_value(json_object_get(who.json, "PartyId")) : NULL;
 }
 
-/* As a ballot has it: "Ada Lovelace (Blue Party)". */
+/* Append the party, as in "Ada Lovelace (Blue Party)". */
 static enum status add_party(struct reading *r, struct manifest_text *name,
                              const struct jnode *option)
 {
@@ -255,7 +257,7 @@ static enum status read_option(struct reading *r, struct plan_contest *c, const 
 
 /* --- contests -------------------------------------------------------------------------------- */
 
-/* Only what is added up, one vote for each choice. */
+/* Accept only contests that are counted by adding one vote per choice. */
 static enum status check_kind(const struct jnode *at)
 {
 	static const char COUNTED[] = "|approval|majority|n-of-m|plurality|super-majority|";
@@ -280,7 +282,7 @@ static enum status check_kind(const struct jnode *at)
 
 static enum status read_contest(struct reading *r, struct plan_contest *c, const struct jnode *at)
 {
-	/* Drafts of the format call options selections. */
+	/* Drafts of the standard name this list ContestSelection. */
 	struct jnode options = jnode_child(at, "ContestOption"), most = jnode_child(at, "VotesAllowed");
 	bool is_written = false;
 	size_t count;
@@ -326,7 +328,7 @@ static enum status read_contests(struct reading *r)
 
 /* --- ballot styles --------------------------------------------------------------------------- */
 
-/* The contests of a style, also those below headers, which may stand below headers. */
+/* Collect a ballot style's contests, including those nested under headers. */
 static enum status read_content(const struct reading *r, uint64_t *contests, const struct jnode *at)
 {
 	struct jnode list[DEPTH] = { jnode_child(at, "OrderedContent") }, item[DEPTH];
@@ -350,7 +352,7 @@ static enum status read_content(const struct reading *r, uint64_t *contests, con
 			continue;
 		}
 		if ((id = json_string_value(json_object_get(here->json, "ContestId"))) == NULL)
-			continue;   /* a header alone */
+			continue;   /* a header without content */
 		while (c < r->p->contests && strcmp(r->contest_id[c], id) != 0)
 			c++;
 		if (c == r->p->contests)
@@ -384,7 +386,7 @@ static enum status find_unit(struct reading *r, uint16_t *out, const struct jnod
 	return st;
 }
 
-/* A style of ours has one unit; ballots of several languages are one style. */
+/* A Kalpis ballot style has one district. Styles that differ only in language are merged. */
 static enum status add_style(struct plan *p, const struct jnode *at, uint16_t unit,
                              uint64_t contests)
 {

@@ -1,11 +1,12 @@
 /*
- * ballotdef.h: from a ballot definition of NIST SP 1500-20, version 1.0.0, in JSON, to a plan.
+ * ballotdef.h: converts a JSON ballot definition (NIST SP 1500-20, version 1.0.0) to an election
+ * plan.
  *
- * Such a file says what is asked, of whom, and who stands on the ballot.  How a paper ballot is
- * laid out, parties' colours and the like are not used.
+ * Contests, candidates and districts are used. Paper layout, party colours and the like are
+ * ignored.
  *
- * Invariant: the questions of the plan are those of the file, with the same choices, save that
- * nobody writes a name in.  What no contest of ours can be is refused at its place.
+ * Invariant: the plan has the file's contests with the same choices, except write-ins. An
+ * unsupported contest is rejected with its position in the file.
  */
 #ifndef KALPIS_OFFICER_BALLOTDEF_H
 #define KALPIS_OFFICER_BALLOTDEF_H
@@ -14,13 +15,14 @@
 #include "common/define/refusal.h"
 
 struct ballotdef_facts {
-	unsigned int write_ins;     /* contests where a name could be written in */
-	unsigned int long_texts;    /* questions whose full text is too long for a ballot of ours */
+	unsigned int write_ins;     /* contests that had a write-in option */
+	unsigned int long_texts;    /* measures whose full text did not fit the ballot */
 };
 
 /*
- * *p is empty before, but may have card names.  ST_FORMAT, ST_LIMIT; ST_VERSION: of another
- * version; ST_DEFINITION: a kind of contest or of counting that we do not have; ST_NO_MEMORY.
+ * *p must be empty, except for the names of officials' key files. Errors: ST_FORMAT, ST_LIMIT,
+ * ST_NO_MEMORY; ST_VERSION for another version of the standard; ST_DEFINITION for an unsupported
+ * kind of contest or counting method.
  */
 MUST_USE enum status ballotdef_read(struct plan *p, struct ballotdef_facts *facts,
                                     struct refusal *why, const void *text, size_t len);

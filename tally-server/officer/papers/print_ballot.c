@@ -1,7 +1,7 @@
 /*
- * print_ballot.c: a sample ballot: what the kiosk will ask, in the order in which it asks.
+ * print_ballot.c: the sample ballot, with the contests in the kiosk's order.
  *
- * Trustees sign this paper, and then the manifest: its fingerprint stands on every page.
+ * Trustees sign this document before they sign the manifest, whose fingerprint is on every page.
  */
 #include "tally-server/officer/papers/papers.h"
 
@@ -101,7 +101,7 @@ static void say_ballot(struct pdf *p, const struct sample *s, uint16_t language)
 
 /* --- what trustees sign ---------------------------------------------------------------------- */
 
-/* Who is elected, contest by contest, where the definition has a rule. */
+/* Print each contest's rule for who is elected, if it has one. */
 static void say_elected(struct pdf *p, const struct sample *s, const char *l)
 {
 	const struct manifest_style *style = &s->m->styles[s->style];

@@ -1,8 +1,9 @@
 /*
- * print_cards.c: voting cards, four on a sheet; and for a print shop cards and addresses apart.
+ * print_cards.c: lays out voting cards, four to a sheet, and separate cards and addresses for a
+ * print shop.
  *
- * Sheets are cut twice, as a whole stack.  Laid on each other, the four piles are in the order of
- * the list; so each sheet has one card of each pile.  A longer list is cut stack by stack.
+ * A stack of sheets is cut into four piles. The cards are placed so that the piles, laid on top of
+ * each other, are in list order. A long list makes several stacks.
  */
 #include "tally-server/officer/papers/papers.h"
 
@@ -17,7 +18,7 @@
 
 enum {
 	PILES = 4,
-	SHEETS = 100,              /* as many as a paper knife takes */
+	SHEETS = 100,              /* sheets that a guillotine cuts at once */
 	STACK = PILES * SHEETS,
 	INNER = 9                  /* millimetres around a card's text */
 };
@@ -25,9 +26,9 @@ enum {
 struct print_pile {
 	const struct manifest *m;
 	size_t count;
-	const struct print_card *cards;       /* or */
+	const struct print_card *cards;       /* either this or addresses */
 	const struct print_address *addresses;
-	bool has_backs;                       /* a page behind each sheet, for its other side */
+	bool has_backs;                       /* print double-sided, with a number on the back */
 };
 
 /* --- one card -------------------------------------------------------------------------------- */
@@ -36,7 +37,7 @@ static const char FOR_ONE[] = WORDS("Anybody who has this card can vote with it,
                                     "to others. At the voting machine, type the code or scan the "
                                     "QR code. Then check that the screen shows the same "
                                     "fingerprint as this card.");
-/* It has no fingerprint, since that is another one in each election. */
+/* A meeting's card has no fingerprint, because the fingerprint differs for each vote. */
 static const char FOR_ALL_VOTES[] = WORDS("Anybody who has this card can vote with it, so do not "
                                           "show it to others. Use it for every vote at this "
                                           "meeting. Type the code, or scan the QR code.");
@@ -44,7 +45,7 @@ static const char FOR_ALL_VOTES[] = WORDS("Anybody who has this card can vote wi
 static const char FOR_PHONES[] = WORDS("Anybody with this card, or a photo of it, can vote with "
                                        "it. Keep it hidden, and vote in private.");
 
-/* In as many languages as there is room for. */
+/* Print the instructions in as many languages as fit. */
 static void write_advice(struct pdf *p, const struct manifest *m, const char *text, double x,
                          double y, double wide, double bottom)
 {
@@ -62,7 +63,7 @@ static void write_advice(struct pdf *p, const struct manifest *m, const char *te
 	}
 }
 
-/* Half of its groups on each of two lines. */
+/* Print the code on two lines, split between its groups. */
 static double write_code(struct pdf *p, double x, double y, double wide, const char *code)
 {
 	static const struct pdf_type CODE = { .points = 20, .is_bold = true, .is_code = true };
@@ -95,7 +96,7 @@ static void write_about(struct pdf *p, const struct manifest *m, const struct pr
 	(void)pdf_write(p, x, y, wide, &STRONG, c->print);
 }
 
-/* Below the title of a card for kiosks alone. */
+/* The body of a card for kiosk voting only. */
 static void write_for_kiosk(struct pdf *p, const struct print_pile *pile,
                             const struct print_card *c, double x, double y, double wide,
                             double bottom)
@@ -112,7 +113,7 @@ static void write_for_kiosk(struct pdf *p, const struct print_pile *pile,
 	write_advice(p, m, c->print[0] == '\0' ? FOR_ALL_VOTES : FOR_ONE, x, y, wide, bottom);
 }
 
-/* side includes the quiet border. */
+/* Print a QR code with a label above it. side includes the quiet zone. */
 static void write_labelled_qr(struct pdf *p, double x, double y, double side, const char *label,
                               const char *text)
 {
@@ -122,7 +123,7 @@ static void write_labelled_qr(struct pdf *p, double x, double y, double side, co
 	(void)pdf_fit(p, x, y, side, 4.5, &LABEL, label);
 }
 
-/* A page that does not load cannot name the other gateways, so the card does. */
+/* List all gateways, because a page that does not load cannot name the others. */
 static double write_addresses(struct pdf *p, const struct manifest *m, double x, double y,
                               double wide)
 {
@@ -135,7 +136,8 @@ static double write_addresses(struct pdf *p, const struct manifest *m, double x,
 	return y;
 }
 
-/* Below the title of a card for remote voting.  Its QR codes are far apart, for a phone's sake. */
+/* The body of a card for remote voting. Its QR codes are far apart, so that a phone scans only
+ * one. */
 static void write_for_phone(struct pdf *p, const struct print_pile *pile,
                             const struct print_card *c, double x, double y, double wide,
                             double bottom)
@@ -184,9 +186,9 @@ static void write_card(struct pdf *p, const struct print_pile *pile, const struc
 	(void)pdf_write(p, x, bottom - 2, wide, &NUMBER, text);
 }
 
-/* --- all of them ----------------------------------------------------------------------------- */
+/* --- sheets ---------------------------------------------------------------------------------- */
 
-/* What is seen when the card lies in its envelope: by this number it finds its address. */
+/* The back of a card, with the number that matches it to its address without showing the code. */
 static void write_back(struct pdf *p, const struct manifest *m, unsigned int number, double x,
                        double y, double wide, double high)
 {

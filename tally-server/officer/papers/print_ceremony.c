@@ -1,6 +1,6 @@
 /*
- * print_ceremony.c: the record of the key ceremony, which those who were there sign: who holds a
- * part of the key, and how many it takes.
+ * print_ceremony.c: the record of the key ceremony, for those present to sign. It says who holds a
+ * key share, and how many shares are needed.
  */
 #include "tally-server/officer/papers/papers.h"
 
@@ -18,10 +18,10 @@ struct ceremony {
 	const struct audit *a;
 	const struct election_params *params;
 	const char *language;
-	struct pdf_column columns[3];    /* of the trustees */
+	struct pdf_column columns[3];    /* the table of trustees */
 };
 
-/* Nobody is said to hold a part who has not said that it opens. */
+/* A trustee is listed as holding a share only after confirming it on the chain. */
 static const char *part_of(const struct ceremony *c, unsigned int trustee)
 {
 	if (trustee_in(election_confirmed(c->a->election), trustee))
@@ -70,7 +70,7 @@ static void say_trustees(struct pdf *p, const struct ceremony *c)
 		char key[OFFICE_FINGERPRINT_TEXT];
 
 		office_fingerprint_format(key, m->trustees[i].sign_key);
-		key[39] = '\0';                       /* eight groups */
+		key[39] = '\0';                       /* keep the first eight groups of digits */
 		pdf_row(p, &PDF_TEXT, (const char *[]){
 			m->trustees[i].name, part_of(c, i + 1), key });
 	}

@@ -1,6 +1,5 @@
 /*
- * print_evening.c: the papers of an assembly in one evening: who is here, and what everybody takes
- * home.
+ * print_evening.c: a meeting's attendance sheet, and its handout with the results.
  */
 #include "tally-server/officer/papers/papers.h"
 
@@ -11,10 +10,10 @@
 
 #include <stdio.h>
 
-enum { QR_PRINTS = 30,       /* so many fingerprints a camera still reads from paper */
-       PRINT_HIGH = 14 };    /* a name, a fingerprint, its words */
+enum { QR_PRINTS = 30,       /* the most that fit a QR code readable on paper */
+       PRINT_HIGH = 14 };    /* height in mm of one vote's three lines */
 
-/* --- who is here ----------------------------------------------------------------------------- */
+/* --- the attendance sheet -------------------------------------------------------------------- */
 
 static void draw_people(struct pdf *p, void *ctx)
 {
@@ -33,7 +32,8 @@ static void draw_people(struct pdf *p, void *ctx)
 	pdf_space(p, 2);
 	pdf_table(p, columns, 4);
 	for (size_t i = 0; i < e->people_len; i++) {
-		(void)snprintf(number, sizeof(number), "%zu\n ", i + 1);   /* room to sign */
+		(void)snprintf(number, sizeof(number), "%zu\n ", i + 1);   /* a second line leaves room to
+		                                                            * sign */
 		pdf_row(p, &PDF_TEXT, (const char *[]){ number, e->people[i].name, e->people[i].also, "" });
 	}
 }
@@ -46,9 +46,9 @@ enum status print_sign_in(uint8_t **out, size_t *len, struct print_evening *e, e
 		fault);
 }
 
-/* --- what everybody takes home --------------------------------------------------------------- */
+/* --- the handout ----------------------------------------------------------------------------- */
 
-/* All fingerprints, a line each, as a file of them has it. */
+/* Print each vote's fingerprint, and a QR code that has them one per line. */
 static void draw_prints(struct pdf *p, const struct print_evening *e)
 {
 	static const struct pdf_type CODE = { .points = 7.4, .is_code = true };
