@@ -1,5 +1,6 @@
 /*
- * readable.c: what voters could not read at a kiosk, said when an election is defined.
+ * readable.c: warns, when an election is defined, about languages and characters that a kiosk
+ * cannot show.
  */
 #include "tally-server/officer/officer.h"
 

@@ -1,5 +1,5 @@
 /*
- * viewer.c: starts the desktop's own program, and tells whether it opened anything.
+ * viewer.c: opens a file with xdg-open, and tells the user where the file is.
  */
 #include "tally-server/officer/viewer.h"
 
@@ -25,7 +25,8 @@ static bool has_desktop(void)
 	return (x != NULL && x[0] != '\0') || (wayland != NULL && wayland[0] != '\0');
 }
 
-/* It mostly ends as soon as the window is there; on some desktops not before that is closed. */
+/* xdg-open usually exits once the window is open, but on some desktops only when it is closed. So
+ * still running after three seconds counts as success. */
 static bool has_failed(pid_t pid)
 {
 	int how = 0;
@@ -38,7 +39,7 @@ static bool has_failed(pid_t pid)
 	return false;
 }
 
-/* By the program that the desktop has for such files. */
+/* Open the file in the desktop's default application. */
 static bool is_opened(const char *path)
 {
 	char program[] = "xdg-open", name[LIMIT_PATH_BYTES];

@@ -1,10 +1,10 @@
 /*
- * viewer.h: a paper for people, opened where it can be printed.
+ * viewer.h: opens a document so that the user can print it.
  */
 #ifndef KALPIS_OFFICER_VIEWER_H
 #define KALPIS_OFFICER_VIEWER_H
 
-/* Say what the file is and where; on a desktop it opens in a window of its own. */
+/* Print what the file is and its path. On a desktop, also open it in a viewer. */
 void viewer_show(const char *what, const char *path);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * print_minutes.c: the minutes of an election: who agreed to what, and when, as its chain has it.
+ * print_minutes.c: the minutes of an election, read from its archive: which trustees approved each
+ * step, and when.
  */
 #include "tally-server/officer/papers/papers.h"
 
@@ -24,7 +25,7 @@ struct minutes {
 	enum status st;
 };
 
-/* What t trustees agree to; NULL: nobody has to. */
+/* Describe a transaction that trustees cosign, and get its signers. NULL for other transactions. */
 static const char *read_step(struct tx_cosigned *by, const struct manifest *m, const struct tx *tx)
 {
 	struct tx_open open;

@@ -1,5 +1,5 @@
 /*
- * print_poster.c: the sheet that hangs in every polling place, to be read from two metres.
+ * print_poster.c: the poster for polling places, readable from two metres.
  */
 #include "tally-server/officer/papers/papers.h"
 
@@ -34,7 +34,7 @@ static void write_words(struct pdf *p, const struct manifest *m)
 	pdf_set_y(p, y + 38);
 }
 
-/* Four groups a line, so that nobody loses the place. */
+/* Print the fingerprint with four groups per line, so that it is easy to compare. */
 static void write_digits(struct pdf *p, const struct manifest *m)
 {
 	static const struct pdf_type DIGITS = { .points = 24, .is_code = true };
@@ -57,7 +57,7 @@ static const char EXPLANATION[] = WORDS("This fingerprint identifies the electio
                                         "words are a short form of it. Take a photo: you will need "
                                         "it to check the result at home.");
 
-/* Each language that has words of its own. */
+/* List the ballot's languages that have a distinct translation of the explanation. */
 static uint16_t spoken(uint16_t out[static LIMIT_LANGUAGES], const struct manifest *m)
 {
 	uint16_t len = 0;
@@ -90,7 +90,7 @@ static bool has_title_before(const struct manifest *m, uint16_t language)
 	return false;
 }
 
-/* The first language has the most room: from there people read. */
+/* Print the title in each language, the first one largest. */
 static void write_titles(struct pdf *p, const struct manifest *m)
 {
 	static const struct pdf_type TITLE = { .points = 44, .is_bold = true },
@@ -111,7 +111,7 @@ static void write_titles(struct pdf *p, const struct manifest *m)
 
 /* --- the second page, with remote voting ------------------------------------------------------ */
 
-/* The page of this release's voter-gateway (remote.md 5.1). */
+/* This release's voting page, embedded so that the poster can show its hash (remote.md 5.1). */
 extern const char poster_vote_page[];
 __asm__(".pushsection .rodata\n"
         ".global poster_vote_page\n"
@@ -170,7 +170,7 @@ static void draw(struct pdf *p, void *ctx)
 	for (uint16_t i = 0; i < len; i++)
 		piece_rehearsal(p, m, m->languages[said[i]]);
 	write_titles(p, m);
-	pdf_speak(p, "en");                    /* the order of words and digits is that of English */
+	pdf_speak(p, "en");                    /* words and digits always read left to right */
 	write_words(p, m);
 	write_digits(p, m);
 	write_explanations(p, m);

@@ -1,6 +1,6 @@
 /*
- * print_readiness.c: the list before a step (common/office/ready.h), for the table where it is
- * decided.
+ * print_readiness.c: prints the checklist that officials review and sign before a step
+ * (common/office/ready.h).
  */
 #include "tally-server/officer/papers/papers.h"
 

@@ -1,6 +1,6 @@
 /*
- * print_visits.c: a run sheet: who has the stick when, from the signatures under the ballot to the
- * result, with telephone numbers.
+ * print_visits.c: prints the order in which people get the election's USB drive, from signing the
+ * ballot to the result, with their telephone numbers.
  */
 #include "tally-server/officer/papers/papers.h"
 
@@ -13,12 +13,11 @@
 
 static const char TITLE[] = WORDS("Who gets the white USB drive, in order");
 
-/* Of whom a visit is: of all who have this role, of as many trustees as it takes, or of the
- * first. */
+/* Who takes part in a step: everybody in the role, a threshold of trustees, or only the first. */
 enum who { ALL, ENOUGH, FIRST };
 
 struct visit {
-	const char *heading;         /* NULL: it belongs to the one before it */
+	const char *heading;         /* NULL continues the previous section */
 	enum desk_role role;
 	enum who who;
 	const char *what;

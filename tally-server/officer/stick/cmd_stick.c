@@ -1,6 +1,6 @@
 /*
- * cmd_stick.c: one command for election officer and registrar: what is due is found out, done after
- * one question, and written back: see stick.h.
+ * cmd_stick.c: `tally-officer stick`, the guided USB workflow of the officer and the registrar. It
+ * finds the step that is due, asks for consent, and saves the outcome on the drive (stick.h).
  */
 #include "tally-server/officer/stick/stick.h"
 
@@ -13,7 +13,7 @@ enum { ACTS_MAX = 4 };
 
 static const enum desk_role OFFICIALS[] = { DESK_OFFICER, DESK_REGISTRAR, 0 };
 
-/* A key, and the card with which it comes into the election. */
+/* Create the official's key if needed, and put its public-key file on the drive. */
 static enum status make_card(struct keyring *s, struct fault *fault)
 {
 	struct desk *d = s->desk;
@@ -48,7 +48,7 @@ static enum status act(struct keyring *s, struct fault *fault)
 		st = stick_define(s, fault);
 		if (st == ST_OK || st == ST_AGAIN || st == ST_SEAL || st == ST_DENIED)
 			return st;
-		talk_fault(fault);   /* nobody is stuck with a ballot that cannot be */
+		talk_fault(fault);   /* an invalid ballot: show why, and offer to change it */
 		st = stick_change(s, &changes, fault);
 		return st == ST_OK && !changes ? ST_AGAIN : st;
 	}
@@ -107,7 +107,7 @@ static enum status serve(struct keyring *s, struct fault *fault)
 	return (st = stick_cards(s, fault)) == ST_OK ? stick_mend_roll(s, fault) : st;
 }
 
-/* No election is on the stick: one begins. */
+/* Start a new election on an empty drive. */
 static enum status begin(struct keyring *s, struct fault *fault)
 {
 	char *people, kept[LIMIT_PATH_BYTES], now[LIMIT_PATH_BYTES];
@@ -132,11 +132,11 @@ static enum status begin(struct keyring *s, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	s->desk->me = *people_find(&s->desk->people, DESK_OFFICER, 1);
-	/* Now this stick is the white one, and no other can be taken for it. */
+	/* Save at once, which marks this drive as the election's. */
 	if ((st = workflow_save(&s->flow, fault)) != ST_OK)
 		return st;
 	if (file_join(now, sizeof(now), s->desk->home, STICK_ANSWERS) == ST_OK)
-		(void)rename(kept, now);   /* where they are missing, they are typed once more */
+		(void)rename(kept, now);   /* on failure, the answers must be typed again */
 	return keyring_take(s, fault);
 }
 

@@ -1,8 +1,8 @@
 /*
- * stick_ask.c: a new election from a form or from answers: see stick.h.
+ * stick_ask.c: defines a new election from a spreadsheet form or from typed answers (stick.h).
  *
- * Invariant: what comes out is a definition that tally-officer check takes, once the cards are
- * there.
+ * Invariant: `tally-officer check` accepts the resulting definition once the public-key files
+ * exist.
  */
 #include "tally-server/officer/stick/stick.h"
 
@@ -28,7 +28,7 @@ static void put_person(FILE *f, const char *role, const char *name, const char *
 	              (int)text_fit(text, strlen(text), PEOPLE_PHONE_MAX), text);
 }
 
-/* In the order in which the stick travels. */
+/* List the people in the order in which they get the USB drive. */
 static void put_people(FILE *f, const struct form *form)
 {
 	(void)fprintf(f, "title\t%s\n", form->plan.title.in[0]);
@@ -43,7 +43,7 @@ static void put_people(FILE *f, const struct form *form)
 	(void)fputc('\n', f);
 }
 
-/* The one that the officer named, or what the answers make. */
+/* The definition file that the officer named, or else one generated from the answers. */
 static enum status make_definition(char **out, size_t *len, const struct form *form,
                                    struct fault *fault)
 {
@@ -68,7 +68,7 @@ static enum status write_all(char **people, size_t *len, const struct form *form
 	if (f == NULL)
 		return ST_NO_MEMORY;
 	put_people(f, form);
-	(void)fwrite(definition, 1, definition_len, f);   /* fclose tells whether it went well */
+	(void)fwrite(definition, 1, definition_len, f);   /* errors are reported by fclose */
 	free(definition);
 	return fclose(f) == 0 ? ST_OK : ST_NO_MEMORY;
 }
@@ -93,7 +93,7 @@ static enum status check_trustees(const struct form *f, const struct people *kno
 	return ST_FORMAT;
 }
 
-/* People have made their keys.  Whoever the form does not name stays as before. */
+/* Keys already exist, so keep the previous person in each role that the form leaves empty. */
 static void keep_people(struct form *f, const struct people *known)
 {
 	const bool has_trustees = f->trustees > 0, has_machines = f->machines > 0;
@@ -124,7 +124,7 @@ static void keep_people(struct form *f, const struct people *known)
 	f->for_belenios = known->is.suite != group_ristretto255();
 }
 
-/* One way through all questions. */
+/* Ask all questions once. *is_right is set if the user confirms the summary. */
 static enum status ask_all(struct form **form, const struct people *known, bool *is_right,
                            struct fault *fault)
 {
@@ -136,7 +136,7 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 	f = *form;
 	f->plan.rehearsal = opt.rehearse;
 	f->for_belenios = opt.for_belenios;
-	if (opt.definition != NULL) {   /* only people are asked for */
+	if (opt.definition != NULL) {   /* the ballot is given, so ask only about people */
 		f->plan.contests = 1;
 		f->plan.has_finish = true;
 	}
@@ -170,7 +170,7 @@ enum status stick_ask_election(char **people, size_t *len, const struct people *
 
 	*people = NULL;
 	*fault = (struct fault){ .st = ST_OK };
-	if (opt.definition != NULL)   /* before anybody types all the names */
+	if (opt.definition != NULL)   /* validate it before the user types all the names */
 		st = make_definition(&definition, len, NULL, fault);
 	if (definition != NULL && st == ST_OK)
 		st = form_try_text(definition, *len, fault);
@@ -184,7 +184,7 @@ enum status stick_ask_election(char **people, size_t *len, const struct people *
 		st = ask_all(&form, known, &is_right, fault);
 		if (st == ST_OK || st == ST_DENIED || st == ST_NO_MEMORY)
 			continue;
-		findings_say(&form->found, fault);   /* a form with mistakes, or no form */
+		findings_say(&form->found, fault);   /* the form has mistakes, or is not a form */
 		st = ST_OK;
 	}
 	saved_answers_end();
@@ -194,7 +194,7 @@ enum status stick_ask_election(char **people, size_t *len, const struct people *
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "no election was created");
 }
 
-/* Whose key is made stays in the election. */
+/* Whether anybody besides the officer has made a key. If so, the list of people must be kept. */
 static bool have_others_keys(const struct desk *d)
 {
 	for (size_t i = 0; i < d->stick.count; i++) {

@@ -1,5 +1,6 @@
 /*
- * stick_day.c: what officer and registrar do once the cards are there: see stick.h.
+ * stick_day.c: the officer's steps in the USB workflow: preparing the ballot, registering voting
+ * machines and printing the result (stick.h).
  */
 #include "tally-server/officer/stick/stick.h"
 
@@ -15,7 +16,7 @@
 
 /* --- the ballot ------------------------------------------------------------------------------ */
 
-/* "trustee-1.card", "registrar.card", "officer.card": from the stick. */
+/* Read "trustee-1.card", "registrar.card" or "officer.card" from the drive. */
 static enum status read_card(void *ctx, const char *name, uint8_t *out, size_t cap, size_t *len)
 {
 	const struct desk *d = ctx;
@@ -75,8 +76,8 @@ enum status stick_papers(const struct desk *d, struct fault *fault)
 	return ST_OK;
 }
 
-/* The stick was in many hands: the officer sees what is printed for everybody.  Whoever has changed
- * it a moment ago has just seen it. */
+/* Others have handled the drive, so show the ballot again before it is printed. An officer whose
+ * key is already open has just changed the ballot, and has seen it. */
 static enum status agree_to(struct keyring *s, const struct manifest *m, struct fault *fault)
 {
 	if (s->is_open)
@@ -117,10 +118,10 @@ enum status stick_define(struct keyring *s, struct fault *fault)
 
 /* --- voting machines ------------------------------------------------------------------------- */
 
-enum { MACHINE_NTH = 4 };   /* bytes of ", 16" */
+enum { MACHINE_NTH = 4 };   /* length of the longest suffix, ", 16" */
 
-/* As much of its place as the chain takes.  What takes the place of a machine that broke is called
- * after it. */
+/* A machine's label: its location, cut to fit the transaction. A replacement machine gets a suffix
+ * such as ", 2". */
 static void name_machine(char out[static TX_LABEL_BYTES + 1], const struct people *people,
                          unsigned int number)
 {

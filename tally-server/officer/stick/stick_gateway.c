@@ -12,7 +12,7 @@
 
 enum { FIRST_GATEWAY = 1000 };   /* above the numbers that voting machines get */
 
-/* The device with this number: on the chain, or on its way there. */
+/* Find the device with this number on the chain, or in a transaction that is still on the drive. */
 static bool find_device(struct params_device *out, const struct desk *d, unsigned int number)
 {
 	struct tx_device waiting;
@@ -68,7 +68,7 @@ static bool read_keys(struct pubfile *out, const char *path)
 	return is_read;
 }
 
-/* ST_AGAIN: only Enter was pressed. */
+/* ST_AGAIN: the user just pressed Enter. */
 static enum status ask_keys(struct pubfile *out, const struct desk *d, struct fault *fault)
 {
 	char path[TALK_LINE];

@@ -1,9 +1,9 @@
 /*
- * stick_lists.c: whose card is which, and the keys of reserve cards, are on the registrar's laptop
- * alone.  A copy, sealed with the five words, lies beside the spare key: who loses the laptop can
- * still replace lost cards.  See stick.h.
+ * stick_lists.c: backs up the registrar's lists of issued and reserve cards, which exist only on
+ * the registrar's laptop. The copy is encrypted with the passphrase and kept beside the spare key,
+ * so lost cards can still be replaced if the laptop is lost.
  *
- * For each file: the number of its folder, which file it is, its length, its bytes.
+ * Format, for each file: folder number (u8), index into FILES (u8), length (u32), content.
  */
 #include "tally-server/officer/cards/folder.h"
 #include "tally-server/officer/stick/stick.h"
@@ -106,7 +106,7 @@ enum status stick_take_lists(struct keyring *s, struct fault *fault)
 	if (s->desk->me.role != DESK_REGISTRAR || stick_folders(s->desk) > 0)
 		return ST_OK;
 	if ((st = spare_get(s, &all, &len, fault)) != ST_OK)
-		return st == ST_NOT_FOUND ? ST_OK : st;   /* there were no cards yet */
+		return st == ST_NOT_FOUND ? ST_OK : st;   /* no cards had been issued */
 	st = unpack(s->desk, all, len);
 	free(all);
 	if (st != ST_OK)

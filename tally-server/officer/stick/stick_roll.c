@@ -1,8 +1,8 @@
 /*
- * stick_roll.c: the registrar corrects the list of voters, or replaces a lost card: see stick.h.
+ * stick_roll.c: the registrar corrects the voter list, or replaces a lost card (stick.h).
  *
- * d->home/voters has what was made first, voters-2 what the first correction made, and so on.  The
- * newest that is in the election says whose card is which.
+ * d->home/voters holds the first roll's cards and lists, voters-2 those of the first correction,
+ * and so on. The newest folder whose changes reached the chain says who has which card.
  */
 #include "tally-server/officer/cards/folder.h"
 #include "tally-server/officer/official.h"
@@ -40,7 +40,7 @@ unsigned int stick_folders(const struct desk *d)
 	return count;
 }
 
-/* A file of this folder. */
+/* The path of a file in the nth folder. */
 static enum status name_file(char out[static LIMIT_PATH_BYTES], const struct desk *d,
                              unsigned int nth, const char *name)
 {
@@ -86,7 +86,7 @@ bool stick_is_issued(const struct desk *d, unsigned int nth)
 	return is_it;
 }
 
-/* --- the list was wrong ---------------------------------------------------------------------- */
+/* --- correcting the list --------------------------------------------------------------------- */
 
 struct correcting {
 	struct keyring *seat;
@@ -137,7 +137,7 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 
 	opt.out = out;
 	opt.issued = issued;
-	/* What the last correction made may never have come into the election. */
+	/* The newest correction may never have reached the chain, so try older lists too. */
 	for (unsigned int i = count; i > 0; i--)
 		if ((st = name_file(issued, d, i, FOLDER_ISSUED)) != ST_OK ||
 		    (st = correct_with(&d->audit, d->params, v, &ask, fault)) != ST_ROLL)
@@ -152,7 +152,7 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 	return stick_cards(s, fault);
 }
 
-/* Nobody has signed it yet but the registrar, and perhaps nobody will. */
+/* Offer to withdraw a correction that the officer has not signed yet. */
 static enum status take_back(struct desk *d, bool *is_back, struct fault *fault)
 {
 	enum status st;
@@ -192,9 +192,9 @@ static enum status correct_list(struct keyring *s, struct fault *fault)
 	return st;
 }
 
-/* --- a card is lost -------------------------------------------------------------------------- */
+/* --- replacing a lost card ------------------------------------------------------------------- */
 
-/* By the newest list that knows this card.  p->tx points into tx. */
+/* Draft the replacement, using the newest list that has this card. p->tx points into tx. */
 static enum status find_card(const struct desk *d, struct proposal *p,
                              uint8_t tx[static CARD_BYTES], struct fault *fault)
 {
@@ -272,7 +272,7 @@ static enum status replace_cards(struct keyring *s, struct fault *fault)
 	}
 }
 
-/* --- which of them --------------------------------------------------------------------------- */
+/* --- choosing by the election's phase -------------------------------------------------------- */
 
 enum status stick_mend_roll(struct keyring *s, struct fault *fault)
 {

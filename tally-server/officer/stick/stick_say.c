@@ -1,6 +1,6 @@
 /*
- * stick_say.c: something has happened that all voters must know: the officer says it, and the
- * trustees agree; and what the registrar brings, the officer signs as well: see stick.h.
+ * stick_say.c: the officer proposes notices, extensions, cancellations and decisions to the
+ * trustees, and countersigns the registrar's proposals (stick.h).
  */
 #include "tally-server/officer/official.h"
 #include "tally-server/officer/stick/stick.h"
@@ -15,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- what has happened ----------------------------------------------------------------------- */
+/* --- choosing the topic ---------------------------------------------------------------------- */
 
 struct topic {
 	enum tx_type type;
@@ -51,7 +51,7 @@ static bool is_naming(const struct topic *t)
 	return t->kind != NULL && strcmp(t->kind, "named") == 0;
 }
 
-/* Before the polls open a free place can still get a name. */
+/* Whether the contest has a placeholder candidate, who can be named before the polls open. */
 static bool has_free(const struct manifest_contest *c)
 {
 	return manifest_named(c) < c->options_len;
@@ -70,7 +70,7 @@ static bool is_its_time(const struct desk *d, const struct topic *t)
 	       (!is_naming(t) || (is_free && d->params->phase < PHASE_OPEN));
 }
 
-/* NULL: nothing. */
+/* *out is NULL if the user chooses none. */
 static enum status choose_topic(const struct topic **out, const struct desk *d)
 {
 	const struct topic *of[TOPICS_LEN];
@@ -92,7 +92,7 @@ static enum status choose_topic(const struct topic **out, const struct desk *d)
 	return st;
 }
 
-/* --- what it is about ------------------------------------------------------------------------ */
+/* --- asking for the details ------------------------------------------------------------------ */
 
 static enum status choose_contest(const struct manifest_contest **out, const struct manifest *m)
 {
@@ -138,7 +138,7 @@ static enum status ask_place(struct draft_wish *wish, const struct topic *t,
 	return t->has_option ? choose_option(wish, c, t->needs_option) : ST_OK;
 }
 
-/* "2026-11-03T21:00Z", so many minutes later than now. */
+/* Ask for an extension in minutes, and format the new closing time like "2026-11-03T21:00Z". */
 static enum status ask_closes(char out[static MOMENT_TEXT], const struct desk *d)
 {
 	char line[TALK_LINE], text[MOMENT_TEXT], until[CLOCK_TEXT_BYTES];
@@ -184,7 +184,7 @@ static enum status ask_texts(struct texts *t, const struct manifest *m, bool is_
 	return ST_OK;
 }
 
-/* --- brought forward ------------------------------------------------------------------------- */
+/* --- making the proposal --------------------------------------------------------------------- */
 
 static enum status bring(struct keyring *s, const struct topic *t, struct proposal *p,
                          struct fault *fault)
@@ -270,12 +270,12 @@ enum status stick_say(struct keyring *s, struct fault *fault)
 		         "correct them, cancel this election and start a new one, for which you can reuse "
 		         "your answers. To cancel, type the reason. To go back, press Enter.");
 	st = draft(s, t, fault);
-	return st == ST_AGAIN ? ST_OK : st;   /* only Enter: it was nothing */
+	return st == ST_AGAIN ? ST_OK : st;   /* the user just pressed Enter */
 }
 
-/* --- what the registrar brings --------------------------------------------------------------- */
+/* --- the registrar's proposals --------------------------------------------------------------- */
 
-/* Both have signed: it is a transaction. */
+/* Add the officer's signature, which completes the proposal into a transaction. */
 static enum status countersign(struct keyring *s, struct proposal *p, struct fault *fault)
 {
 	struct desk *d = s->desk;
@@ -313,7 +313,7 @@ enum status stick_countersign(struct keyring *s, bool *was_due, struct fault *fa
 	if (st != ST_OK)
 		return fault_set(fault, st, "the request cannot be shown");
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
-		return st == ST_AGAIN ? ST_OK : st;   /* the day goes on without it */
+		return st == ST_AGAIN ? ST_OK : st;   /* declined; the workflow continues */
 	for (at = 0; st == ST_OK && motion_next(&p, d, &d->me, &at);)
 		st = countersign(s, &p, fault);
 	if (st == ST_OK)

@@ -1,7 +1,7 @@
 /*
- * stick_tables.c: the counts of an election as tables: for programs in English and with commas, and
- * for people as a workbook in the language of the ballot: where decimals have a comma, Excel puts
- * each line of the other into one cell.
+ * stick_tables.c: exports the counts as CSV with English headings, for programs, and as a workbook
+ * in the ballot's language, for people. The workbook is needed because Excel does not split
+ * comma-separated lines in locales with a decimal comma.
  */
 #include "tally-server/officer/stick/stick.h"
 
@@ -16,7 +16,7 @@
 
 struct figure {
 	const char *contest, *district;
-	const char *choice;              /* NULL: blank */
+	const char *choice;              /* NULL for blank ballots */
 	bool is_weight;
 	unsigned int decimals;
 	uint64_t count;
@@ -83,7 +83,7 @@ static void put_text(FILE *out, const char *text, const char *after)
 {
 	(void)fputc('"', out);
 	if (text[0] != '\0' && strchr("=+-@", text[0]) != NULL)
-		(void)fputc('\'', out);   /* else a spreadsheet takes the name for a formula */
+		(void)fputc('\'', out);   /* or a spreadsheet would treat it as a formula */
 	for (; *text != '\0'; text++)
 		(void)fprintf(out, *text == '"' ? "\"\"" : "%c", *text);
 	(void)fprintf(out, "\"%s", after);
