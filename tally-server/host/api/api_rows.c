@@ -470,7 +470,8 @@ json_t *api_rows_read(struct api *a, const void *argument)
 	s.in = argument;
 	s.doubts = json_object();
 	s.wish = (struct voters_wish){ .source = WISH_DIALOGUE, .may_ask = true, .has_names = true,
-	                               .needs_emails = !a->is_meeting, .may_correct = true };
+	                               .needs_emails = !a->is_meeting, .may_lack_email = a->is_meeting,
+	                               .may_correct = true };
 	find_table(&s);
 	if (s.v.table == NULL && s.st == ST_OK)   /* lines of style, weight and note */
 		(void)fault_set(&s.fault, ST_FORMAT, "the list of members cannot be read");

@@ -159,7 +159,9 @@ static bool is_incomplete(const struct odd *o, size_t row, const struct shape *n
 		return false;
 	if (has_email(o, row))
 		return o->wish->needs_emails || number->column == COLUMNS_NONE;
-	return o->wish->needs_emails && strchr(own, ' ') != NULL && !heading_is_of_others(own) &&
+	return (o->wish->needs_emails ||
+	        (o->wish->may_lack_email && o->c->at[COLUMN_EMAIL] != COLUMNS_NONE)) &&
+	       strchr(own, ' ') != NULL && !heading_is_of_others(own) &&
 	       o->c->heading != SIZE_MAX && table_filled(o->t, o->c->heading) == 2;
 }
 

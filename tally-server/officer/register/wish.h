@@ -29,6 +29,7 @@ struct voters_wish {
 	bool may_correct;                  /* errors need no new file, so they hold up no question */
 	bool has_names;                    /* a club's list: names can take the place of numbers */
 	bool needs_emails;                 /* codes will be mailed to the voters */
+	bool may_lack_email;               /* otherwise: a full name without an address is a voter */
 };
 
 enum { WISH_TEXT_BYTES = 256 };
