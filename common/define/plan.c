@@ -1,5 +1,5 @@
 /*
- * plan.c: fills in ids and usual values, and writes the JSON that tally-officer check takes.
+ * plan.c: fills in a plan's ids and defaults, and writes it as a JSON definition.
  */
 #include "common/define/plan.h"
 
@@ -14,7 +14,8 @@
 
 /* --- ids ------------------------------------------------------------------------------------- */
 
-/* Letters and digits of ASCII, and a hyphen for what is between them; "" when there is none. */
+/* Makes an id of at most max bytes: lower-case ASCII letters and digits, with a hyphen between
+ * words. It is "" if the text has no such character. */
 static void slug(char out[static LIMIT_ID_BYTES + 1], const char *text, size_t max)
 {
 	size_t to = 0, step;
@@ -30,14 +31,15 @@ static void slug(char out[static LIMIT_ID_BYTES + 1], const char *text, size_t m
 		else if (to > 0 && out[to - 1] != '-' && plain != '\'')
 			out[to++] = '-';
 	}
-	if (*text != '\0' && (last = memrchr(out, '-', to)) != NULL)   /* no half of a word */
+	if (*text != '\0' && (last = memrchr(out, '-', to)) != NULL)   /* Drop a word that was cut
+	                                                                * off. */
 		to = (size_t)(last - out);
 	while (to > 0 && out[to - 1] == '-')
 		to--;
 	out[to] = '\0';
 }
 
-/* Ids stand in arrays of structures of `size` bytes, at their beginning. */
+/* Searches an array of `count` structures of `size` bytes, each of which begins with its id. */
 static bool is_taken(const char *first, size_t size, size_t count, const char *id)
 {
 	for (size_t i = 0; i < count; i++)
@@ -122,7 +124,7 @@ static json_t *text_of(const struct plan *p, const struct manifest_text *t)
 	return out;
 }
 
-/* Nobody reads its name, but who looks at the definition. */
+/* A placeholder for a late candidate. Its name is for readers of the definition. */
 static json_t *spare_of(const struct plan *p, unsigned int number)
 {
 	json_t *name = json_object();
@@ -177,7 +179,6 @@ static json_t *unit_of(const struct plan *p, uint16_t index)
 	return out;
 }
 
-/* What is usual is left out: whoever looks at it sees what was decided. */
 static json_t *remote_of(const struct plan *p)
 {
 	json_t *gateways = json_array();
@@ -227,7 +228,7 @@ static void put_rules(json_t *out, const struct plan *p)
 		(void)json_object_set_new(out, "remote", remote_of(p));
 }
 
-/* Format 3, which earlier releases can verify, unless the election needs a rule of format 4. */
+/* Chooses format 3, which earlier releases can verify, unless a rule needs format 4. */
 static enum manifest_format format_for(json_t *definition)
 {
 	const json_t *contests = json_object_get(definition, "contests");
@@ -237,7 +238,8 @@ static enum manifest_format format_for(json_t *definition)
 		const char *rule = json_string_value(json_object_get(json_array_get(contests, i), "rule"));
 
 		if (rule != NULL && strcmp(rule, RULE_METHOD[RULE_STV]) == 0)
-			return MANIFEST_FORMAT_4;   /* for its lot and its mixing (protocol.md C2, C4) */
+			return MANIFEST_FORMAT_4;   /* STV needs its tie-breaking and mixing (protocol.md C2,
+			                             * C4). */
 	}
 	return load_find_format4_key(path, &(struct jnode){ .json = definition }) ? MANIFEST_FORMAT_4 :
 	                                                                           MANIFEST_FORMAT_3;
@@ -268,14 +270,14 @@ static json_t *write_all(const struct plan *p)
 	                p->officer);
 	if (out != NULL)
 		put_rules(out, p);
-	(void)json_object_set_new(out, "units", units);   /* which take the array in any case */
+	(void)json_object_set_new(out, "units", units);   /* These free the array if out is NULL. */
 	(void)json_object_set_new(out, "styles", styles);
 	(void)json_object_set_new(out, "contests", contests);
 	(void)json_object_set_new(out, "format", json_integer(format_for(out)));
 	return out;
 }
 
-/* A member that memory did not reach is missing, and definition_compile says so. */
+/* If memory runs out for a single key, that key is missing, and definition_compile reports it. */
 enum status plan_write(char **out, size_t *len, const struct plan *p)
 {
 	json_t *all = write_all(p);

@@ -1,9 +1,8 @@
 /*
- * plan.h: what an election shall be, before there is a definition: gathered from an officer's form,
- * from answers to questions, or from the file of another system.
+ * plan.h: an editable description of an election, from which its definition is written. It is
+ * filled in from a form, from answers to questions, or from another system's file.
  *
- * Invariant: plan_write gives a definition that says what the plan says; whether it is a sound one,
- * definition_compile decides.
+ * Invariant: plan_write only translates. definition_compile decides whether the result is valid.
  */
 #ifndef KALPIS_DEFINE_PLAN_H
 #define KALPIS_DEFINE_PLAN_H
@@ -11,15 +10,15 @@
 #include "common/define/arena.h"
 #include "common/define/manifest.h"
 
-/* Texts are the arena's.  Where a language has no text, the first one that has serves. */
+/* All texts are in the plan's arena. A language without a text gets the first one that exists. */
 struct plan_option {
 	char id[LIMIT_ID_BYTES + 1];
 	struct manifest_text name;
 	struct manifest_details details;
-	uint32_t cost, size;                   /* 0: none */
+	uint32_t cost, size;                   /* 0: not set */
 };
 
-/* So many names can be put in order, can be compared, and are counted without mixing the votes. */
+/* The most options that can be ranked, compared in pairs, and ranked without a mix-net. */
 enum { PLAN_RANKED_MAX = 40, PLAN_COMPARED_MAX = 16, PLAN_UNMIXED_MAX = 4 };
 
 /* A category or a party list. */
@@ -31,17 +30,17 @@ struct plan_subset {
 };
 
 struct plan_subsets {
-	struct plan_subset *at;                /* the arena's */
+	struct plan_subset *at;                /* in the plan's arena */
 	uint16_t len;
 };
 
-/* The rules of docs/spec/outcomes.md.  0: the rule is not used, or has its usual value. */
+/* The rules of docs/spec/outcomes.md. 0 means that the rule is unused or has its default. */
 struct plan_rules {
 	uint32_t seats, ranks, min_votes;
 	bool has_needed;                       /* a majority was named, even if it is NEEDED_MOST */
 	enum outcome_needed needed;
 	enum outcome_base needed_of;
-	uint32_t quorum;                       /* ballots */
+	uint32_t quorum;                       /* in ballots */
 	bool is_tie_by_lot;
 	uint32_t each_max;                     /* above 1, a voter can give one name several votes */
 	struct plan_subsets categories;
@@ -56,14 +55,13 @@ struct plan_rules {
 struct plan_contest {
 	char id[LIMIT_ID_BYTES + 1];
 	struct manifest_text title;
-	uint32_t max;                          /* so many may be chosen */
-	bool has_no_blank;                     /* a voter must choose */
-	bool is_ranked;                        /* the order counts, and max are elected */
-	bool is_compared;                      /* then by Schulze's rule, else by single transferable
-	                                        * vote */
-	bool is_borda;                         /* of compared names: by Borda's points instead */
-	bool may_be_equal;                     /* and voters may put several into one place */
-	uint16_t spares;                       /* places for names that come before the polls open */
+	uint32_t max;                          /* the most choices; if ranked, the seats */
+	bool has_no_blank;                     /* blank votes are not allowed */
+	bool is_ranked;                        /* voters rank the options */
+	bool is_compared;                      /* if ranked: Schulze; otherwise it is STV */
+	bool is_borda;                         /* if compared: Borda instead of Schulze */
+	bool may_be_equal;                     /* if compared: equal ranks are allowed */
+	uint16_t spares;                       /* placeholders for late candidates */
 	struct plan_option option[LIMIT_OPTIONS];
 	uint16_t options;
 	struct manifest_details details;
@@ -83,8 +81,7 @@ struct plan_style {
 
 _Static_assert((int)LIMIT_CONTESTS <= 64, "a bit for each contest");
 
-/* Zero, but for the card names, is an election of which nothing is known.  Large: keep it off the
- * stack. */
+/* A zeroed plan is empty. The structure is too large for the stack. */
 struct plan {
 	struct arena arena;
 	const char *language[LIMIT_LANGUAGES];
@@ -92,32 +89,33 @@ struct plan {
 	struct manifest_text title;
 	struct plan_contest contest[LIMIT_CONTESTS];
 	uint16_t contests;
-	struct plan_unit unit[LIMIT_UNITS];    /* small ones are published with the first */
+	struct plan_unit unit[LIMIT_UNITS];    /* small ones are merged into the first */
 	uint16_t units;
 	struct plan_style style[LIMIT_STYLES];
 	uint16_t styles;
-	const char *trustee[LIMIT_TRUSTEES];   /* card files */
+	const char *trustee[LIMIT_TRUSTEES];   /* names of public-key files */
 	uint16_t trustees;
-	const char *registrar, *officer;       /* card files */
+	const char *registrar, *officer;       /* names of public-key files */
 	uint32_t threshold;
-	/* Names that Belenios shows its voters; NULL: the election is not of its kind. */
+	/* The names that Belenios shows its voters; NULL unless the election uses the Belenios
+	 * suite. */
 	const char *administrator, *authority;
-	const char *opens, *closes;            /* "2026-11-03T08:00+01:00"; NULL: at no certain time */
-	uint32_t publish_min;                  /* 0: as usual */
+	const char *opens, *closes;            /* "2026-11-03T08:00+01:00"; NULL: no fixed time */
+	uint32_t publish_min;                  /* 0: the default */
 	uint32_t finish_minutes;
-	bool has_finish;                       /* else that is as usual */
+	bool has_finish;                       /* false: finish_minutes has its default */
 	bool rehearsal, has_weights, may_change;
 	bool closes_automatically;
-	uint32_t late_voters;                  /* vacant places */
+	uint32_t late_voters;                  /* places on the roll kept for late voters */
 	uint32_t lost_codes;                   /* how many can be replaced; 0: the default */
 	struct manifest_remote remote;
 };
 
-/* Ids for whatever has none yet, made of its names: "Ada Lovelace" is "ada-lovelace".  One unit and
- * one style of all contests where there is none. */
+/* Derives missing ids from names: "Ada Lovelace" becomes "ada-lovelace". A plan without units or
+ * ballot styles gets one unit, and for each unit a style with all contests. */
 void plan_complete(struct plan *p);
-/* *out is the definition, indented, *len bytes and a NUL, the caller's to free.  After
- * plan_complete. */
+/* Writes the definition as indented JSON of *len bytes, followed by a NUL. Call plan_complete
+ * first. The caller frees *out. */
 MUST_USE enum status plan_write(char **out, size_t *len, const struct plan *p);
 void plan_free(struct plan *p);
 

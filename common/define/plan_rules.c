@@ -3,7 +3,7 @@
  */
 #include "common/define/plan_rules.h"
 
-/* A member that memory did not reach is missing, and definition_compile says so. */
+/* If memory runs out, the key is missing, and definition_compile reports it. */
 static void put(json_t *object, const char *key, json_t *value)
 {
 	(void)json_object_set_new(object, key, value);
@@ -15,7 +15,7 @@ static void put_number(json_t *object, const char *key, uint32_t value)
 		put(object, key, json_integer(value));
 }
 
-/* The first language that has the text serves for those that lack it.  NULL: none has it. */
+/* A language without the text gets the first one that exists. Returns NULL if there is none. */
 static json_t *text_of(const struct plan *p, const struct manifest_text *t)
 {
 	const char *first = NULL;
@@ -80,8 +80,8 @@ static json_t *apportion_of(const struct plan *p, const struct plan_contest *c)
 	return out;
 }
 
-/* Who wins.  With any such rule the contest states its seats, which are usually as many as a voter
- * chooses. */
+/* Writes the rules that decide who wins. A contest with such a rule must state its seats, which
+ * default to the number of options that a voter may choose. */
 static void put_outcome(json_t *contest, const struct plan *p, const struct plan_contest *c)
 {
 	const struct plan_rules *r = &c->rules;

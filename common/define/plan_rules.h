@@ -1,6 +1,6 @@
 /*
- * plan_rules.h: the outcome rules, descriptions and links of a planned contest, as members of its
- * definition (docs/spec/outcomes.md).  For plan.c alone.
+ * plan_rules.h: adds a planned contest's outcome rules, descriptions and links to its JSON
+ * definition (docs/spec/outcomes.md). Only plan.c uses it.
  */
 #ifndef KALPIS_DEFINE_PLAN_RULES_H
 #define KALPIS_DEFINE_PLAN_RULES_H
@@ -8,7 +8,7 @@
 #include "common/define/jnode.h"
 #include "common/define/plan.h"
 
-/* contest: what plan.c has written of c, with its options.  Adds only what the plan uses. */
+/* contest is the JSON that plan.c wrote for c, with its options. Unused rules add no key. */
 void plan_rules_add(json_t *contest, const struct plan *p, const struct plan_contest *c);
 
 #endif
