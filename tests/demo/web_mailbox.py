@@ -20,7 +20,8 @@ section > p.mail { white-space: pre-wrap; margin-bottom: 0; }
 button { font: inherit; min-height: 44px; padding: 0 1rem; }
 textarea { box-sizing: border-box; width: 100%; white-space: pre; overflow-wrap: normal; }
 summary { cursor: pointer; padding: .5rem 0; }
-table { margin-bottom: 1rem; } caption { text-align: start; font-weight: 600; }
+table { margin-bottom: 1rem; min-width: min(100%, 24rem); }
+caption { text-align: start; font-weight: 600; }
 td + td { text-align: end; padding-inline-start: 2rem; }
 </style>
 <main><h1>Kalpis demo</h1>
@@ -32,7 +33,8 @@ email address, such as you@example.org. The login link arrives below.
 <li>Start it. You vote with your own address if it is in the list. <strong>All other members and
 trustees are simulated:</strong> they really vote, at random. From the 20th member on, every tenth
 one stays away, so that you can try reminders and new links.
-<li>Come back here to skip to the closing time, and compare the result with the plain count.</ol>
+<li>Once you have voted, skip to the closing time here, and compare the result with the plain count.
+</ol>
 <details><summary>Sample member list, as messy as a real one</summary>
 <p><button onclick="const t = document.querySelector('textarea'); t.select();
   navigator.clipboard.writeText(t.value).then(() => this.nextSibling.textContent = ' Copied.')"
@@ -62,7 +64,7 @@ update();
 def sample_list(own_address):
     """60 members, as copied from a spreadsheet, among rows that are not members."""
     rows = [["Riverside Allotment Society: members"], [], ["No.", "Name", "E-mail", "Phone"],
-            [1, "You", own_address, "555 0100"]]
+            [1, "Kim Organiser", own_address, "555 0100"]]
     for i in range(1, 60):
         first, last = FIRST[i % len(FIRST)], LAST[i // len(FIRST)]
         address = re.sub("[^a-z.]", "", f"{first}.{last}".lower()) + "@example.org"
