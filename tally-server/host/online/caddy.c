@@ -21,12 +21,12 @@ static const struct dir ETC_CADDY = { "/etc/caddy" };
 
 /* Any local user could reconfigure Caddy through its admin API on TCP, but `systemctl reload` needs
  * the API, so it listens on a socket that only Caddy's user can write.  The time-outs are the
- * gateway's own.  The two loggers would record a voter's IP address when a request fails. */
+ * gateway's own. */
 static const char OPTIONS[] =
 	"{\n\tadmin unix//var/lib/caddy/admin.sock\n"
 	"\tservers {\n\t\ttimeouts {\n\t\t\tread_header 15s\n\t\t\tread_body 6m\n"
 	"\t\t\tidle 60s\n\t\t}\n\t\tmax_header_size 64KiB\n\t}\n"
-	"\tlog {\n\t\texclude http.log.error http.handlers.reverse_proxy\n\t}\n}\n\n";
+	"\tlog {\n\t\texclude " CADDY_QUIET_LOGGERS "\n\t}\n}\n\n";
 
 enum { CADDYFILE_BYTES_MAX = 1 << 20, SITE_BYTES = 4096, OUTPUT_BYTES = 64 << 10 };
 
@@ -130,9 +130,9 @@ static enum status try_sites(const char *caddyfile, const char *online, const ch
 	return st;
 }
 
-static void warn_of_options(const char *caddyfile)
+static void warn_of_options(const char *caddyfile, const char *logger)
 {
-	if (find_line(caddyfile, "{") != NULL && strstr(caddyfile, "exclude http.log.error") == NULL)
+	if (find_line(caddyfile, "{") != NULL && strstr(caddyfile, logger) == NULL)
 		talk_say(TALK_WAIT, "Your Caddyfile has global options of its own. Add those of "
 		         "docs/run/Caddyfile, or Caddy may log voters' IP addresses.");
 }
@@ -159,7 +159,7 @@ enum status caddy_configure(const char *origin, const char *port, struct fault *
 	if ((st = try_sites(text, site, NULL, fault)) == ST_OK &&
 	    (st = write_text(SITE, site, fault)) == ST_OK &&
 	    (st = write_text(CADDYFILE, text, fault)) == ST_OK)
-		warn_of_options(text);
+		warn_of_options(text, "http.log.error");
 	free(text);
 	return st;
 }
@@ -205,7 +205,7 @@ enum status caddy_configure_server(const char *sites, const char *ask, struct fa
 		    (st = write_text(SERVER_SITE, sites, fault)) == ST_OK &&
 		    (online == NULL || (st = write_text(SITE, online, fault)) == ST_OK) &&
 		    (st = write_text(CADDYFILE, text, fault)) == ST_OK)
-			warn_of_options(text);
+			warn_of_options(text, "tls.on_demand");
 	}
 	free(text);
 	free(online);

@@ -8,6 +8,10 @@
 
 #include "common/base/fault.h"
 
+/* These loggers would record a voter's IP address: when a request fails, or when it is the first to
+ * need a certificate. */
+#define CADDY_QUIET_LOGGERS "http.log.error http.handlers.reverse_proxy tls.on_demand"
+
 /* Needs root.  origin and port are written as they are, so the caller must have checked them. */
 MUST_USE enum status caddy_configure(const char *origin, const char *port, struct fault *fault);
 /*

@@ -16,6 +16,14 @@
 /* Caddy asks itself whether a name may have a certificate.  It can ask only over TCP. */
 #define ASK "http://127.0.0.1:8439"
 
+/* Browsers and curl resolve such names by themselves, and only Caddy itself can certify them. */
+static bool is_under_localhost(const struct settings *s)
+{
+	const char *last = strrchr(s->domain, '.');
+
+	return last == NULL || strcmp(last, ".localhost") == 0;
+}
+
 /* Sets {kalpis_name} to the first label, so that nothing else can become part of a path. */
 static void put_name(FILE *f, const struct settings *s, const char *host)
 {
@@ -46,9 +54,12 @@ static void put_sites(FILE *f, const struct settings *s, const char *run)
 	char origin[SETTINGS_ORIGIN_BYTES];
 
 	settings_origin(origin, s, "*");
-	(void)fprintf(f, "# Written by kalpis server setup.\n%s {\n%s", origin, s->is_local ?
-	              "\tbind 127.0.0.1\n" : "\ttls {\n\t\ton_demand\n\t}\n"
-	              "\theader Strict-Transport-Security \"max-age=31536000\"\n");
+	(void)fprintf(f, "# Written by kalpis server setup.\n%s {\n", origin);
+	if (s->is_local)
+		(void)fputs("\tbind 127.0.0.1\n", f);
+	else
+		(void)fprintf(f, "\ttls %s{\n\t\ton_demand\n\t}\n\theader Strict-Transport-Security "
+		              "\"max-age=31536000\"\n", is_under_localhost(s) ? "internal " : "");
 	(void)fputs("\tencode gzip\n", f);
 	put_name(f, s, "{host}");
 	put_missing(f, run);
@@ -71,8 +82,7 @@ enum status site_write(const struct settings *s, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
-	(void)fprintf(d.f, "{\n\tadmin off\n\tlog {\n\t\texclude http.log.error "
-	              "http.handlers.reverse_proxy\n\t}\n%s}\n",
+	(void)fprintf(d.f, "{\n\tadmin off\n\tlog {\n\t\texclude " CADDY_QUIET_LOGGERS "\n\t}\n%s}\n",
 	              s->is_local ? "" : "\ton_demand_tls {\n\t\task " ASK "\n\t}\n");
 	put_sites(d.f, s, dir_path(&s->home, "run").text);
 	return draft_save(&d, &s->home, "Caddyfile", FILE_PRIVATE, fault);
@@ -83,10 +93,13 @@ static enum status start_services(const char *sites, struct fault *fault)
 	static const struct dir ROOT = { "/" };
 	enum status st = caddy_configure_server(sites, ASK, fault);
 
-	if (st == ST_OK)
-		st = tool_run(&ROOT, fault, ARGV("systemctl", "enable", "--now", "kalpis-server",
-		                                 "kalpis-web", "caddy"));
-	return st != ST_OK ? st : tool_run(&ROOT, fault, ARGV("systemctl", "restart", "caddy"));
+	if (st != ST_OK)
+		return st;
+	if ((st = tool_run(&ROOT, fault, ARGV("systemctl", "--quiet", "enable", "--now",
+	                                      "kalpis-server", "kalpis-web", "caddy"))) != ST_OK ||
+	    (st = tool_run(&ROOT, fault, ARGV("systemctl", "restart", "caddy"))) != ST_OK)
+		fault_next(fault, "Run: %s", "sudo journalctl -e -u kalpis-server -u kalpis-web -u caddy");
+	return st;
 }
 
 enum status site_install(const struct settings *s, struct fault *fault)
@@ -110,14 +123,12 @@ enum status site_install(const struct settings *s, struct fault *fault)
 	return st;
 }
 
-/* Browsers and curl resolve names under localhost by themselves. */
 enum status site_check_dns(const struct settings *s, struct fault *fault)
 {
-	const char *last = strrchr(s->domain, '.');
 	char name[SETTINGS_ORIGIN_BYTES + 32];
 	struct addrinfo *found;
 
-	if (last == NULL || strcmp(last, ".localhost") == 0)
+	if (is_under_localhost(s))
 		return ST_OK;
 	(void)snprintf(name, sizeof(name), "test-%llu.%s", (unsigned long long)clock_unix_s(),
 	               s->domain);
