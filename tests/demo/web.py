@@ -20,6 +20,7 @@ import time
 
 import ports
 import web_mailbox
+from hall import Hall
 from web_people import TRUSTEE_LINK, VOTING_LINK, Election, vote
 from server_harness import Server   # web_people has put its folder on the path
 
@@ -34,6 +35,7 @@ class Demo(Server):
         self.run = os.path.join(self.home, "run")
         self.mails, self.own, self.notes, self.elections = [], [], [], {}
         self.invitations, self.links, self.skip = [], queue.SimpleQueue(), None
+        self.hall = Hall(self)
         self.seed = int(os.environ.get("SEED", random.randrange(10 ** 6)))
 
     def start(self):
@@ -60,6 +62,8 @@ class Demo(Server):
             self.own.append(mail.to)
         if mail.to == self.settings["server"]["contact"]:
             self.play_operator(mail)
+        elif ".meeting\n" in mail.text.replace("\r", ""):
+            pass   # the hall plays the members of a meeting
         elif found := TRUSTEE_LINK.search(mail.text):
             e = self.election(found[1])
             if mail.to not in self.own:
@@ -144,7 +148,8 @@ def main():
     demo, port = Demo(), ports.free_base()
     try:
         demo.start()
-        for work in (web_mailbox.server(demo, port).serve_forever, demo.play_members):
+        for work in (web_mailbox.server(demo, port).serve_forever, demo.play_members,
+                     demo.hall.play):
             threading.Thread(target=work, daemon=True).start()
         print(f"\nOpen this page in a browser on this computer: http://localhost:{port}/\n"
               "To end the demo and delete its elections, press Ctrl-C here.", flush=True)

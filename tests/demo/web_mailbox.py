@@ -34,7 +34,7 @@ email address, such as you@example.org. The login link arrives below.
 trustees are simulated:</strong> they really vote, at random. From the 20th member on, every tenth
 one stays away, so that you can try reminders and new links.
 <li>Once you have voted, skip to the closing time here, and compare the result with the plain count.
-</ol>
+</ol><p>To chair a meeting instead, open the <a href="/hall" target="_blank">meeting hall</a>.
 <details><summary>Sample member list, as messy as a real one</summary>
 <p><button onclick="const t = document.querySelector('textarea'); t.select();
   navigator.clipboard.writeText(t.value).then(() => this.nextSibling.textContent = ' Copied.')"
@@ -151,8 +151,10 @@ def server(demo, port):
             self.wfile.write(text.encode())
 
         def do_GET(self):
-            if self.headers["Host"] not in hosts or self.path not in ("/", "/parts"):
+            if self.headers["Host"] not in hosts or self.path not in ("/", "/parts", "/hall"):
                 self.answer(404)
+            elif self.path == "/hall":
+                self.answer(200, "text/html", demo.hall.page())
             elif self.path == "/":
                 self.answer(200, "text/html", PAGE.replace("CONSOLE", demo.console))
             else:
