@@ -1,8 +1,9 @@
 /*
- * cmd_attach.c: attach: what reports say is put behind the chain of an archive (protocol.md 7.15).
+ * cmd_attach.c: `voter-observer attach`, which appends the texts of reports to an archive
+ * (protocol.md 7.15).
  *
- * Invariant: the chain is copied byte for byte; a paper that no report on it names is refused, and
- * then there is no new file.
+ * Invariant: the chain is copied byte for byte. If a text matches no report on the chain, no file
+ * is written.
  */
 #include "voter-client/observer/observer.h"
 
@@ -15,7 +16,7 @@
 
 struct papers {
 	struct report_words *words;
-	uint8_t **files;              /* the attachments are in them */
+	uint8_t **files;              /* file contents, which `words` points into */
 	size_t count;
 };
 

@@ -1,8 +1,8 @@
 /*
- * cmd_card.c: card: whoever holds a voting card sees which ballot counts for it, in each of several
- * votes, or that nobody voted with it.
+ * cmd_card.c: `voter-observer card`, which shows the holder of a voting card, for each of several
+ * archives, which ballot was counted for the card or that nobody voted with it.
  *
- * Invariant: the code is asked for where nobody sees it, and stands nowhere else.
+ * Invariant: the code is read without echo, or from a file, and is never printed or stored.
  */
 #include "voter-client/observer/observer.h"
 
@@ -13,7 +13,7 @@
 
 enum { TRIES = 3 };
 
-/* ST_CODE, ST_FORMAT: it was mistyped. */
+/* ST_CODE or ST_FORMAT: the code was mistyped. */
 static enum status read_code(struct credential_code *out, struct fault *fault)
 {
 	struct passphrase *typed = mem_secret_alloc(sizeof(*typed));
@@ -41,7 +41,8 @@ static enum status read_code(struct credential_code *out, struct fault *fault)
 	return st;
 }
 
-/* CLI_YES: this is so, and stays so. */
+/* Print the card's status. Returns CLI_UNSURE if it is unknown, or if no ballot has been cast and
+ * voting has not ended. */
 static int tell_card(const struct audit *a, const struct credential_code *code)
 {
 	const struct manifest *m = a->manifest;
@@ -71,7 +72,8 @@ static int tell_card(const struct audit *a, const struct credential_code *code)
 	return CLI_YES;
 }
 
-/* Whether it is the right election is asked of verify: here is no fingerprint to compare with. */
+/* There is no fingerprint to compare here, so the user must check the election's identity with
+ * `verify`. */
 static int look(const struct credential_code *code, struct fault *fault)
 {
 	struct audit a;

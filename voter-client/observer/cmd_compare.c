@@ -1,8 +1,9 @@
 /*
- * cmd_compare.c: compare: two archives of one election: is one the beginning of the other?
+ * cmd_compare.c: `voter-observer compare`, which checks whether one archive of an election is a
+ * prefix of another.
  *
- * Invariant: "they part" is only said where a quorum of nodes signed both sides.  Anything else can
- * be written by whoever hands on a copy.
+ * Invariant: a fork is reported only if a quorum of nodes signed both branches. Anybody who passes
+ * on a copy could forge an unsigned branch.
  */
 #include "voter-client/observer/observer.h"
 
@@ -11,25 +12,25 @@
 #include <stdio.h>
 #include <string.h>
 
-/* One of the two. */
+/* One of the two archives. */
 struct side {
 	const char *path;
-	uint64_t certified;          /* nodes signed so many blocks */
+	uint64_t certified;          /* number of blocks covered by a certificate */
 	int code;
 	FILE *file;
 	struct archive_reader in;
 	struct archive_record rec;
 };
 
-/* How far they go together. */
+/* The outcome of comparing the two chains. */
 struct way {
-	uint64_t same;               /* blocks */
+	uint64_t same;               /* length of the common prefix, in blocks */
 	bool is_parted;
-	int longer;                  /* -1: none */
-	uint64_t blocks;             /* of the longer one */
+	int longer;                  /* index of the longer archive, or -1 */
+	uint64_t blocks;             /* length of the longer archive */
 };
 
-/* Check one as verify does; *fault says why it cannot be compared. */
+/* Verify one archive. On failure, *fault says why it cannot be compared. */
 static enum status check(struct side *s, const char *path, struct fault *fault)
 {
 	struct audit a;
@@ -48,7 +49,7 @@ static enum status check(struct side *s, const char *path, struct fault *fault)
 	return st;
 }
 
-/* The next block, if there is one: its header stands for it and for all before it. */
+/* Read the next block, if any. Comparing headers is enough, because each commits to its chain. */
 static bool next_block(struct side *s)
 {
 	return archive_read_next(&s->in, &s->rec) == ST_OK && s->rec.kind == ARCHIVE_BLOCK;
@@ -140,7 +141,7 @@ static enum status compare(int *code, struct side side[static 2], struct fault *
 		st = begin(&side[i], fault);
 	if (st == ST_OK) {
 		walk(&way, side);
-		if (way.same == 0 && !way.is_parted)   /* one of them broke off in its first block */
+		if (way.same == 0 && !way.is_parted)   /* one archive ends inside its first block */
 			return fault_set(fault, ST_INCOMPLETE, "%s could not be read: %s",
 			                 side[way.longer == 0].path, fault_reason(ST_INCOMPLETE));
 		*code = tell_way(&way, side);

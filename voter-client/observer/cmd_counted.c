@@ -1,7 +1,8 @@
 /*
- * cmd_counted.c: whether a ballot counts, as a quorum of nodes signed it (common/audit/counted.h).
+ * cmd_counted.c: makes and checks the quorum-signed proof that a ballot counts
+ * (common/audit/counted.h).
  *
- * Invariant: "yes" is said only of a proof that counted_check took.
+ * Invariant: "yes" is printed only for a proof that counted_check accepted.
  */
 #include "voter-client/observer/observer.h"
 
@@ -11,7 +12,7 @@
 
 #include <stdio.h>
 
-/* Of the last block of the archive, once that is final. */
+/* Build the proof against the archive's last block, and check it. */
 static enum status prove(struct counted *out, const struct audit *a, const struct ballot_record *b)
 {
 	const struct certified_head head = { .header = a->head, .certificate = a->certificate };

@@ -1,7 +1,9 @@
 /*
- * cmd_find.c: find: a slip as a voter has it: its number, the text of its QR code, or its file.
+ * cmd_find.c: `voter-observer find`, which looks up a ballot by its number, by the text of its
+ * slip's QR code, or by the slip's file.
  *
- * Invariant: a slip that the kiosk did not sign is never called true, whatever the chain holds.
+ * Invariant: a slip without the kiosk's valid signature is never accepted, whatever the chain
+ * holds.
  */
 #include "voter-client/observer/observer.h"
 
@@ -18,14 +20,14 @@
 
 enum { NUMBER_LETTERS = 16, NEAR_TEXT = 3 * (BALLOT_TRACKER_TEXT + 3) };
 
-/* What the voter has brought. */
+/* The voter's input. */
 struct paper {
 	uint8_t number[BALLOT_PREFIX_BYTES];
-	bool is_whole;              /* slip holds: more than the number is known */
+	bool is_whole;              /* `slip` is filled in, not only the number */
 	struct slip_code slip;
 };
 
-/* --- what was brought ------------------------------------------------------------------------- */
+/* --- reading the input ------------------------------------------------------------------------ */
 
 static enum status read_slip_file(struct slip_code *out)
 {
@@ -64,7 +66,7 @@ static enum status read_paper(struct paper *p, struct fault *fault)
 	return ST_USAGE;
 }
 
-/* --- what it is worth ------------------------------------------------------------------------- */
+/* --- comparing it with the chain -------------------------------------------------------------- */
 
 int tell_early(void)
 {
@@ -73,7 +75,7 @@ int tell_early(void)
 	return CLI_UNSURE;
 }
 
-/* Does the chain say something else than the signed slip? */
+/* Whether the chain's record contradicts the signed slip. */
 static bool is_contradicted(const struct slip_code *s, const struct ballot_record *b)
 {
 	if (memcmp(b->tracker, s->top.tracker, sizeof(b->tracker)) != 0)
@@ -82,7 +84,7 @@ static bool is_contradicted(const struct slip_code *s, const struct ballot_recor
 	                      (b->fate == FATE_TESTED) != (s->fate == SLIP_TESTED));
 }
 
-/* CLI_YES: the kiosk signed it, and the chain says nothing else. */
+/* CLI_YES if the kiosk signed the slip and the chain does not contradict it. */
 static int judge_slip(const struct audit *a, const struct slip_code *s, const char *number)
 {
 	struct fault fault = { 0 };
@@ -97,7 +99,7 @@ static int judge_slip(const struct audit *a, const struct slip_code *s, const ch
 	}
 	if (st != ST_OK && election_phase(a->election) < PHASE_ENDED) {
 		printf("tracker=%s\n", number);
-		return tell_early();   /* the kiosk may have been admitted since */
+		return tell_early();   /* the kiosk may have been registered later */
 	}
 	if (st == ST_OK)
 		st = slip_code_check(s, a->manifest, device.sign_key);
@@ -122,7 +124,7 @@ static int judge_slip(const struct audit *a, const struct slip_code *s, const ch
 	return CLI_YES;
 }
 
-/* Append the number that these letters are, if a ballot has it. */
+/* If a ballot has this number, append the number to out. */
 static void try_number(char out[static NEAR_TEXT], const struct audit *a,
                        const char letters[static NUMBER_LETTERS])
 {
@@ -139,8 +141,8 @@ static void try_number(char out[static NEAR_TEXT], const struct audit *a,
 		(void)snprintf(out + len, NEAR_TEXT - len, "%s%s", len == 0 ? "" : " / ", text);
 }
 
-/* Numbers of ballots that differ from this one in a letter, or in two that changed places: it was
- * mistyped, most of all.  The page looks for the same. */
+/* Suggest existing ballot numbers that differ by one letter or by swapping two, the usual typing
+ * mistakes. The result page does the same. */
 static void find_near(char out[static NEAR_TEXT], const struct audit *a,
                       const uint8_t number[static BALLOT_PREFIX_BYTES])
 {
@@ -186,7 +188,7 @@ static int tell_number(const struct audit *a, const uint8_t number[static BALLOT
 	enum election_phase phase = election_phase(a->election);
 	struct ballot_record b = { .height = 0 };
 
-	/* Of a cancelled election it does not matter which ballots had come. */
+	/* In a cancelled election, a missing ballot is not an error. */
 	if (election_find(a->election, number, &b) == ST_OK || phase == PHASE_CANCELLED) {
 		print_fate(a, &b);
 		return CLI_YES;
@@ -212,7 +214,7 @@ static int tell_number(const struct audit *a, const uint8_t number[static BALLOT
 	return CLI_NO;
 }
 
-/* The kiosk signed what became of the ballot, and the chain has none. */
+/* Like tell_number, but a signed slip also explains, or gives evidence about, a missing ballot. */
 static int tell_slip(const struct audit *a, const struct paper *p)
 {
 	bool is_there = election_find(a->election, p->number, &(struct ballot_record){ 0 }) == ST_OK;

@@ -1,8 +1,9 @@
 /*
- * cmd_history.c: history: what happened when, and who signed it, as the chain has it.
+ * cmd_history.c: `voter-observer history`, which lists the chain's events with their times and
+ * signers.
  *
- * Invariant: nothing is printed before the whole archive was checked, and no hour tells of fewer
- * ballots than publish_min.
+ * Invariant: nothing is printed until the whole archive has been verified, and no period is shown
+ * with fewer ballots than publish_min.
  */
 #include "voter-client/observer/observer.h"
 #include "voter-client/observer/site/site.h"
@@ -17,10 +18,11 @@
 #include <string.h>
 
 enum { NAMES_BYTES = 64 };
-enum { OURS = 'o', THEIRS = 't', REPORT = '\1' };   /* begin a line; the number of a report */
+enum { OURS = 'o', THEIRS = 't', REPORT = '\1' };   /* markers in `lines`: our text, quoted text, a
+                                                     * report's index */
 
 struct history {
-	FILE *lines;                 /* in memory, until all was checked */
+	FILE *lines;                 /* buffers the output until verification ends */
 	const struct audit *a;
 	struct site_day day;
 	bool has_key;
@@ -38,7 +40,7 @@ static void begin(const struct history *h, uint64_t height)
 	(void)fprintf(h->lines, ": ");
 }
 
-/* "1, 3, 4" */
+/* Format the signers' numbers, like "1, 3, 4". */
 static const char *signers(char out[static NAMES_BYTES], const struct tx_cosigned *by)
 {
 	int len = 0;
@@ -61,7 +63,7 @@ static void say_signed(const struct history *h, const struct tx_cosigned *by)
 		(void)fprintf(h->lines, words_in(tongue, "Signed by trustees %s."), signers(names, by));
 }
 
-/* The voters among so many entries of the roll: vacant places do not count. */
+/* The number of voters among the roll's entries, without the vacant places for late voters. */
 static uint32_t voters_among(const struct history *h, uint32_t entries)
 {
 	const struct roll *roll = election_roll(h->a->election);
@@ -69,7 +71,7 @@ static uint32_t voters_among(const struct history *h, uint32_t entries)
 	return roll == NULL || roll->vacant > entries ? entries : entries - roll->vacant;
 }
 
-/* What officials wrote, in the reader's language where they wrote it. */
+/* Quote the officials' text, in the reader's language if it exists. */
 static void quote(const struct history *h, const struct amend_texts *t)
 {
 	uint16_t i = observer_names(h->a->manifest);
@@ -77,7 +79,7 @@ static void quote(const struct history *h, const struct amend_texts *t)
 	(void)fprintf(h->lines, "\n%c%.*s", THEIRS, (int)t->len[i], (const char *)t->text[i]);
 }
 
-/* --- what happened --------------------------------------------------------------------------- */
+/* --- events ---------------------------------------------------------------------------------- */
 
 static void hear_step(const struct history *h, const struct tx *tx)
 {
@@ -201,7 +203,7 @@ static void hear_kiosk(const struct history *h, const struct tx *tx)
 		                                 c.kiosk);
 }
 
-/* Trustees in the ceremony and at the count. */
+/* Trustees' steps in the key ceremony, the mixing and the decryption. */
 static void hear_trustee(const struct history *h, const struct tx *tx)
 {
 	struct tx_trustee_message share;
@@ -228,7 +230,8 @@ static void hear_trustee(const struct history *h, const struct tx *tx)
 	}
 }
 
-/* Ballots are told by the hour, and what trustees say in the ceremony by the key that they make. */
+/* Whether a transaction gets its own line. Ballots are summed by hour instead, and the key
+ * ceremony's messages are covered by one line when the key is complete. */
 static bool is_told(enum tx_type type)
 {
 	switch (type) {
@@ -289,7 +292,7 @@ static void hear_event(const struct history *h, const struct tx *tx)
 		hear_trustee(h, tx);
 	else if (tx->type == TX_RESULT)
 		(void)fprintf(h->lines, "%s", words_in(tongue, "The result was put on record."));
-	else if (tx_is_report(tx->type))   /* the audit has it, and knows in the end if it is proven */
+	else if (tx_is_report(tx->type))   /* printed later, when its verdict is known */
 		(void)fprintf(h->lines, "%c%zu", REPORT, h->a->reports_len - 1);
 }
 

@@ -1,10 +1,12 @@
 /*
- * cmd_publish.c: publish, the public page of an election in a folder, with the archive beside it.
+ * cmd_publish.c: `voter-observer publish`, which writes an election's result page and a copy of its
+ * archive into a folder.
  *
- * What is checked is the copy that is published, so page and archive cannot differ.
+ * The copy is what gets verified, so the page and the published archive cannot differ.
  *
- * Invariant: nothing gets its name in the folder before the copy was checked; a file that is no
- * archive leaves nothing behind.  With --replace, what an earlier page had and this one lacks goes.
+ * Invariant: no file appears under its final name before the copy has been verified, and a file
+ * that is not an archive leaves nothing behind. --replace also removes the earlier page's obsolete
+ * files.
  */
 #include "voter-client/observer/belenios/belenios.h"
 #include "voter-client/observer/observer.h"
@@ -27,7 +29,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { PAGE_BYTES = 1 << 28 };   /* that an older page may have */
+enum { PAGE_BYTES = 1 << 28 };   /* size limit when reading the earlier page */
 
 struct publication {
 	uint64_t began_ms;
@@ -49,7 +51,7 @@ static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t
 
 static enum status refuse(struct fault *fault, enum status st, const char *path)
 {
-	observer_speak();   /* no page is made any more */
+	observer_speak();   /* back to the user's language for the error */
 	(void)fault_set(fault, st, "%s cannot be written: %s", path, fault_reason(st));
 	fault_next(fault, st == ST_EXISTS ? "Choose another folder, or use --replace." :
 	           "Check that the folder exists and that the disk is not full.");
@@ -61,7 +63,7 @@ static enum status prepare(struct publication *p, struct fault *fault)
 	uint8_t print[32];
 	enum status st;
 
-	/* Whoever mistyped it hears that before a large archive is copied. */
+	/* Report a mistyped fingerprint before a large archive is copied. */
 	if (opt.fingerprint != NULL &&
 	    (st = office_fingerprint(print, opt.fingerprint, fault)) != ST_OK)
 		return st;
@@ -78,7 +80,7 @@ static enum status prepare(struct publication *p, struct fault *fault)
 	return ST_OK;
 }
 
-/* Copies of one election differ behind their blocks. */
+/* Hash the last 64 KiB to identify this copy. Copies of one election differ after their blocks. */
 static enum status mark(struct publication *p)
 {
 	static uint8_t tail[1 << 16];
@@ -138,14 +140,14 @@ static enum status check(struct publication *p, struct fault *fault)
 	return audit_explain(fault, &p->a, given);
 }
 
-/* --- what an earlier page left ---------------------------------------------------------------- */
+/* --- removing an earlier page's files --------------------------------------------------------- */
 
 static bool is_written(const struct publication *p, const char *tag)
 {
 	for (uint16_t i = 1; p->a.manifest != NULL && i < p->a.manifest->languages_len; i++)
 		if (strcmp(p->a.manifest->languages[i], tag) == 0)
 			return true;
-	return tag[0] == '\0';              /* the first has no tag in its names */
+	return tag[0] == '\0';              /* the first language's file names have no tag */
 }
 
 static enum status clear_file(const char *stem, const char *tag, const char *end,
@@ -160,7 +162,7 @@ static enum status clear_file(const char *stem, const char *tag, const char *end
 	return unlink(path) == 0 || errno == ENOENT ? ST_OK : refuse(fault, file_status(errno), name);
 }
 
-/* The files of one language that are not written now. */
+/* Remove one language's files that this run will not overwrite. */
 static enum status clear_language(const struct publication *p, const char *tag, struct fault *fault)
 {
 	static const char *const FILES[][2] = {
@@ -180,7 +182,8 @@ static enum status clear_language(const struct publication *p, const char *tag, 
 	return st;
 }
 
-/* Old figures are never served beside a new archive.  The old page names its other languages. */
+/* Make sure that no old result is served beside the new archive. The old page's links tell which
+ * languages it had. */
 static enum status clear(const struct publication *p, struct fault *fault)
 {
 	static const char LINK[] = "href=\"index.", END[] = ".html\"";
@@ -203,7 +206,7 @@ static enum status clear(const struct publication *p, struct fault *fault)
 	return st;
 }
 
-/* --- beside the page -------------------------------------------------------------------------- */
+/* --- the files beside the page ---------------------------------------------------------------- */
 
 static enum status put_beside(const char *name, uint8_t *bytes, size_t len, struct fault *fault)
 {
@@ -224,7 +227,7 @@ static enum status put_named(struct publication *p, uint16_t language, const cha
 	return put_beside(site_name(name, p->a.manifest, language, stem, end), bytes, len, fault);
 }
 
-/* The result for spreadsheets and for the wall, as the page of a language offers them. */
+/* Write one language's downloads: CSV, workbook and PDF. */
 static enum status put_tables(struct publication *p, uint16_t language, struct fault *fault)
 {
 	const struct print_wish wish = { .size = PDF_A4, .language = language,
@@ -253,7 +256,7 @@ static enum status put_pictures(struct publication *p, uint16_t language, struct
 	uint8_t *bytes;
 	size_t len;
 
-	assert(m != NULL);   /* nothing is published of an archive without one */
+	assert(m != NULL);   /* there are no pictures without a manifest */
 	for (uint16_t c = 0; st == ST_OK && c < m->contests_len; c++)
 		if ((st = print_picture(&bytes, &len, &p->result->contests[c], language, fault)) == ST_OK)
 			st = put_named(p, language, site_picture(stem, c), "png", bytes, len, fault);
@@ -297,7 +300,7 @@ static enum status put_languages(struct publication *p, struct fault *fault)
 	enum status st = ST_OK;
 
 	progress_begin(&line, words_in(tongue, "Writing the pages"), languages);
-	line.began_ms = p->began_ms;   /* the check was part of the wait */
+	line.began_ms = p->began_ms;   /* count the time spent verifying */
 	for (uint16_t i = 0; st == ST_OK && i < languages; i++) {
 		progress_share(&line, i);
 		st = put_language(p, i, fault);
@@ -315,7 +318,7 @@ static enum status publish(struct publication *p, struct fault *fault)
 	observer_speak();
 	if ((st = prepare(p, fault)) != ST_OK || (st = copy(p, fault)) != ST_OK)
 		return st;
-	fault_speak(NULL);   /* what is found goes onto pages, each in its own language */
+	fault_speak(NULL);   /* untranslated: each page translates the findings itself */
 	if ((st = check(p, fault)) != ST_OK)
 		return st;
 	if (opt.replace && (st = clear(p, fault)) != ST_OK)
@@ -347,7 +350,7 @@ int run_publish(void)
 	p.began_ms = clock_mono_ms();
 	if (publish(&p, &fault) == ST_OK) {
 		code = observed(&p.a);
-		observer_speak();   /* the pages are made, each in its own language */
+		observer_speak();   /* the pages are done; back to the user's language */
 		print_checks(&p.a);
 		print_verdict(&p.a, p.result);
 		printf("\npage=%s\narchive=%s\n", p.page, p.archive);

@@ -1,7 +1,8 @@
 /*
- * cmd_results.c: results, the result as a table that a spreadsheet opens; sheet, on paper.
+ * cmd_results.c: `voter-observer results`, which exports the result as a table, and `sheet`, which
+ * makes a printable version.
  *
- * Invariant: there is either only of an archive of which verify says YES.
+ * Invariant: both require an archive for which `verify` says YES.
  */
 #include "voter-client/observer/belenios/belenios.h"
 #include "voter-client/observer/observer.h"
@@ -26,7 +27,7 @@ static void refuse_record(struct fault *fault)
 	           cli_typed(typed, opt.archive));
 }
 
-/* ST_OK: it holds, and has a result. */
+/* ST_OK if the archive passed all checks and has a result. */
 static enum status judge(const struct audit *a, struct fault *fault)
 {
 	char typed[CLI_TYPED_BYTES];
@@ -64,7 +65,7 @@ static enum status choose_language(uint16_t *out, const struct manifest *m, stru
 	return ST_USAGE;
 }
 
-/* A program that opens files by their names would not know what to do with this one. */
+/* Refuse a file extension that suggests a format that we do not write. */
 static enum status refuse_name(struct fault *fault, bool is_sheet)
 {
 	static const struct {
@@ -93,7 +94,7 @@ static enum status refuse_name(struct fault *fault, bool is_sheet)
 enum format { FORMAT_CSV, FORMAT_XLSX, FORMAT_NIST, FORMAT_BLT, FORMATS };
 
 static const struct {
-	const char *name, *end;          /* of files */
+	const char *name, *end;          /* end is the file extension */
 } FORMAT[FORMATS] = {
 	[FORMAT_CSV] = { "csv", ".csv" },
 	[FORMAT_XLSX] = { "xlsx", ".xlsx" },
@@ -101,7 +102,7 @@ static const struct {
 	[FORMAT_BLT] = { "blt", ".blt" },
 };
 
-/* As it was asked for, or by the file's name, as spreadsheets themselves do. */
+/* The format given with --format, or else the one that the file's extension implies. */
 static enum status choose_format(enum format *out, struct fault *fault)
 {
 	const char *dot = opt.out == NULL ? NULL : strrchr(opt.out, '.');
@@ -121,7 +122,8 @@ static enum status choose_format(enum format *out, struct fault *fault)
 	return ST_USAGE;
 }
 
-/* Of others no order of a single voter is known. */
+/* Whether individual rankings are published. Contests counted by pairwise comparison have only
+ * totals. */
 static bool has_orders(const struct manifest_contest *c)
 {
 	return manifest_is_ranked(c) && !manifest_is_compared(c);
@@ -200,12 +202,12 @@ static enum status write_table(const struct result *r, const struct chronicle *d
 	if (opt.out != NULL)
 		st = office_write(opt.out, bytes, len, fault);
 	else
-		(void)fwrite(bytes, 1, len, stdout);   /* cli_done sees a failure */
+		(void)fwrite(bytes, 1, len, stdout);   /* cli_done reports write errors */
 	free(bytes);
 	return st;
 }
 
-/* By the end of the file's name. */
+/* Choose PNG, SVG or PDF by the file's extension. */
 static enum pdf_kind kind_of(const char *name)
 {
 	const char *dot = strrchr(name, '.');
@@ -241,7 +243,7 @@ static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t
 	chronicle_hear(ctx, a, tx);
 }
 
-/* Check the archive, then write what there is of it. */
+/* Verify the archive, then write the sheet or the table. */
 static int show(bool is_sheet)
 {
 	struct chronicle day = { .cast = 0 };
@@ -273,7 +275,7 @@ static int show(bool is_sheet)
 	if (st != ST_OK) {
 		int said = cli_fault(&fault);
 
-		code = code == CLI_YES ? said : code;   /* it holds, and yet there is none */
+		code = code == CLI_YES ? said : code;   /* a valid archive, but no output */
 	}
 	audit_free(&a);
 	return cli_done(code);

@@ -1,8 +1,8 @@
 /*
- * cmd_serve.c: serve, the public page in a browser of this computer.
+ * cmd_serve.c: `voter-observer serve`, which shows the result page to a browser on this computer.
  *
- * The page is shown by voter-page, a program of its own.  An archive gets its page in a folder that
- * is there only as long as it is shown.
+ * The separate program voter-page serves the files. Given an archive, this command first publishes
+ * it into a temporary folder.
  */
 #include "voter-client/observer/observer.h"
 
@@ -21,7 +21,7 @@ extern char **environ;
 
 enum { FILES_MAX = LIMIT_LANGUAGES * (LIMIT_CONTESTS + 8), PORT_BYTES = 16 };
 
-/* Until voter-page has ended.  Ctrl-C reaches both; what is sent to us alone is passed on. */
+/* Wait for voter-page to exit, and forward termination signals to it. */
 static int wait_for(pid_t page, const sigset_t *signals)
 {
 	int which, how;
@@ -82,7 +82,7 @@ static void remove_folder(const char *folder)
 	(void)rmdir(folder);
 }
 
-/* The page says itself what was found, so it is shown whatever that is. */
+/* Serve the page even if verification failed, because the page reports the failure. */
 static int show_archive(void)
 {
 	char folder[LIMIT_PATH_BYTES], page[LIMIT_PATH_BYTES];
@@ -107,7 +107,7 @@ static int show_archive(void)
 	return code;
 }
 
-/* What publish wrote, and not the folder that an archive was put into. */
+/* Serve a folder that `publish` wrote, and refuse any other. */
 static int show_folder(void)
 {
 	char page[LIMIT_PATH_BYTES];

@@ -1,5 +1,6 @@
 /*
- * cmd_tested.c: what a machine had locked when it was tested, and whether it cast it as well.
+ * cmd_tested.c: `voter-observer tested`, which checks a ballot audit (Benaloh challenge): it shows
+ * the choices that the kiosk had encrypted, and detects if that ballot was also cast.
  */
 #include "voter-client/observer/observer.h"
 
@@ -25,7 +26,7 @@ static void print_selection(const struct manifest_contest *c, uint16_t slot, uin
 		cli_words("    ", "%s", o->name.in[language]);
 }
 
-/* The first choice first. */
+/* Print a ranking, first choice first. */
 static void print_ranking(const struct manifest *m, const struct ballot_test *t,
                           const struct manifest_style_contest *at, uint16_t language)
 {
@@ -73,7 +74,7 @@ static void print_selections(const struct manifest *m, const struct ballot_test 
 	              "evidence."));
 }
 
-/* A Belenios ballot names its credential: whose card the test was made with. */
+/* A Belenios ballot includes its credential, so print the fingerprint of the card that was used. */
 static void print_card(const struct audit *a, const struct ballot_test *t)
 {
 	const struct election_params *p = election_params(a->election);
@@ -94,7 +95,7 @@ static void print_card(const struct audit *a, const struct ballot_test *t)
 	params_unref(p);
 }
 
-/* The kiosk that signed must be one of the election; its signature and opening must hold. */
+/* Check that the kiosk is registered, and that its signature and the revealed ballot are valid. */
 static enum status check_opening(const struct audit *a, const uint8_t *bytes, size_t len,
                                  struct ballot_test *t)
 {
@@ -115,7 +116,8 @@ static enum status check_opening(const struct audit *a, const uint8_t *bytes, si
 	return st;
 }
 
-/* The kiosk's opening, with the manifest, as a file that anybody can judge with the archive. */
+/* Save the revealed ballot and the manifest as evidence that anybody can check against the
+ * archive. */
 static enum status write_evidence(const struct audit *a, const uint8_t *wire, size_t len,
                                   struct fault *fault)
 {
@@ -134,7 +136,7 @@ static enum status write_evidence(const struct audit *a, const uint8_t *wire, si
 	return st;
 }
 
-/* A slip or a receipt says nothing against the machine that was tested. */
+/* The file is of another kind, such as a slip or a receipt. That is no evidence against a kiosk. */
 static int refuse_paper(void)
 {
 	struct fault fault;
@@ -261,9 +263,9 @@ int run_tested(void)
 		code = refuse_paper();
 	} else if (st == ST_PHASE && election_phase(a.election) == PHASE_CANCELLED) {
 		tell(words_in(tongue, "The election was cancelled, so no ballots are counted."));
-		code = CLI_UNSURE;   /* its snapshot has no key with which an opening is checked */
+		code = CLI_UNSURE;   /* the state no longer has the key to check it with */
 	} else if ((st == ST_PHASE || st == ST_NOT_FOUND) && election_phase(a.election) < PHASE_ENDED) {
-		code = tell_early();   /* its kiosk may have been admitted since */
+		code = tell_early();   /* the kiosk may have been registered later */
 	} else {
 		tell(words_in(tongue, "NO: the revealed test ballot is invalid: %s"), fault_reason(st));
 		code = CLI_NO;

@@ -1,14 +1,13 @@
 /*
- * cmd_together.c: verify of several archives: one election that was held on many chains, as a
- * country holds it in its constituencies (docs/run/polling-places.md).
+ * cmd_together.c: `voter-observer verify` with several archives, for an election that was split
+ * over many chains, such as one per constituency (docs/run/polling-places.md).
  *
- * Contests with the same id and the same options are added up, if they are counted in the same way
- * and their counts have as many decimals.  So is turnout, where the archives share a contest: else
- * the same people voted several times, on different things.  A rehearsal is never added to an
- * election.
+ * Contests are summed if they have the same id, options, counting method and number of decimals.
+ * Turnout is summed only if all archives share a contest; otherwise the same people may have voted
+ * several times. A rehearsal is never added to a real election.
  *
- * Invariant: the verdict is that of the worst archive, and "yes" only when every chain that the
- * list of fingerprints names is here, once.
+ * Invariant: the verdict is that of the worst archive. It is YES only if every election in the list
+ * of fingerprints is present exactly once.
  */
 #include "voter-client/observer/observer.h"
 
@@ -27,24 +26,24 @@
 
 enum { CHAINS_MAX = 10000, LIST_BYTES_MAX = CHAINS_MAX * 100, PRINT_BYTES = 32 };
 
-/* What a contest adds up to; names are of the first archive that has it. */
+/* One contest's totals over all archives. The names come from the first archive that has it. */
 struct sum {
 	char *id;
 	char *title;
-	char **option;                 /* ids, then names */
+	char **option;                 /* all ids, followed by all names */
 	uint64_t *count;
-	bool *is_shown, *is_withdrawn; /* by slot: in any archive */
+	bool *is_shown, *is_withdrawn; /* per slot; true if so in any archive */
 	uint16_t slots;
 	enum contest_count by;
-	unsigned int decimals;         /* of each count */
+	unsigned int decimals;         /* decimal places of each count */
 	bool is_rehearsal, is_mixed;
 	uint64_t ballots;
 	unsigned int chains, annulled;
-	bool is_incomplete, is_open;   /* some counts are not published; some are */
+	bool is_incomplete, is_open;   /* some counts are withheld; some are published */
 };
 
 struct together {
-	uint8_t (*print)[PRINT_BYTES];   /* the list; without one, what has come */
+	uint8_t (*print)[PRINT_BYTES];   /* the listed fingerprints, or else those seen */
 	bool *is_here;
 	size_t prints;
 	struct sum *sum;
@@ -55,7 +54,7 @@ struct together {
 
 /* --- the list --------------------------------------------------------------------------------- */
 
-/* Its place in the list; prints: none. */
+/* The fingerprint's index in the list, or t->prints if it is not there. */
 static size_t find(const struct together *t, const uint8_t id[static PRINT_BYTES])
 {
 	size_t i = 0;
@@ -65,7 +64,7 @@ static size_t find(const struct together *t, const uint8_t id[static PRINT_BYTES
 	return i;
 }
 
-/* One that is there twice is still one election. */
+/* Add a fingerprint to the list, ignoring duplicates. */
 static enum status add_print(struct together *t, const char *line, unsigned int number,
                              struct fault *fault)
 {
@@ -85,7 +84,7 @@ static enum status add_print(struct together *t, const char *line, unsigned int 
 	return ST_OK;
 }
 
-/* A fingerprint on each line, as any editor saves it; "#" begins a remark. */
+/* Read one fingerprint per line, in any common text encoding. "#" starts a comment. */
 static enum status read_list(struct together *t, struct fault *fault)
 {
 	uint8_t *bytes = NULL;
@@ -122,7 +121,7 @@ static enum status read_list(struct together *t, struct fault *fault)
 
 /* --- the sums --------------------------------------------------------------------------------- */
 
-/* Weights may have some; where heads are counted, they are added up. */
+/* Only weighted counts have decimal places. */
 static unsigned int decimals_of(const struct manifest_contest *c)
 {
 	return c->count == COUNT_WEIGHT ? c->weight_decimals : 0;
@@ -256,7 +255,7 @@ void tell_archive(const char *path, const struct audit *a, int code)
 	printf("\n");
 }
 
-/* The verdict of an archive in the place of opt.archive; ST_OK, or *fault says why it has none. */
+/* Verify opt.archive and add it to the totals. On failure, *fault says why it has no verdict. */
 static enum status take(struct together *t, struct fault *fault)
 {
 	uint8_t id[PRINT_BYTES];
@@ -276,7 +275,7 @@ static enum status take(struct together *t, struct fault *fault)
 		return ST_DUPLICATE;
 	}
 	assert(t->print != NULL);
-	if (opt.list == NULL && at == t->prints && at < CHAINS_MAX && is_one)   /* what has come */
+	if (opt.list == NULL && at == t->prints && at < CHAINS_MAX && is_one)   /* no list */
 		memcpy(t->print[t->prints++], id, sizeof(id));
 	if (opt.list != NULL)
 		hex_encode(text, at < t->prints ? t->print[at] : t->print[0], PRINT_BYTES);
@@ -302,9 +301,9 @@ static enum status take(struct together *t, struct fault *fault)
 	return st;
 }
 
-/* --- all -------------------------------------------------------------------------------------- */
+/* --- the summary ------------------------------------------------------------------------------ */
 
-/* What is published of a contest. */
+/* A note on how much of the contest is published. */
 static const char *state_of(const struct sum *s)
 {
 	if (!s->is_open)
@@ -312,7 +311,7 @@ static const char *state_of(const struct sum *s)
 	return s->is_incomplete ? words_in(tongue, "; incomplete, since some are not published") : "";
 }
 
-/* Do all that have a result share a contest? */
+/* Whether all archives that have a result share a contest. */
 static bool is_one_vote(const struct together *t)
 {
 	for (size_t i = 0; i < t->sums; i++)
@@ -426,7 +425,7 @@ int run_together(void)
 
 	if (opt.fingerprint != NULL && office_fingerprint(print, opt.fingerprint, &fault) != ST_OK) {
 		fault_next(&fault, "Put the whole fingerprint in quotes: --fingerprint \"1a2b 3c4d ...\"");
-		return cli_misuse(&fault);   /* its other groups were taken for files */
+		return cli_misuse(&fault);   /* unquoted groups of digits were taken for files */
 	}
 	if (opt.json || opt.fingerprint != NULL) {
 		(void)fault_set(&fault, ST_USAGE, "--json and --fingerprint can only be used with a single "

@@ -1,10 +1,10 @@
 /*
- * cmd_unused.c: unused: whoever keeps codes of voters can vote for those who stay at home.  The
- * cards that nobody fetched lie in the polling places: has somebody voted with one of them?
+ * cmd_unused.c: `voter-observer unused`, which checks whether anybody voted with cards that were
+ * never collected. Somebody who kept a copy of the codes could have voted for absent voters.
  *
- * Invariant: no code outlives its own turn, and none is shown.  What is remembered of a card is the
- * fingerprint that it shows to everybody.  Nothing is said without the election's own fingerprint:
- * whoever has the codes could make up an archive in which nobody used them.
+ * Invariant: a code is never shown, and is kept only until the next is read; only the card's public
+ * fingerprint is remembered. The election's fingerprint is required, because whoever has the codes
+ * could forge an archive in which they are unused.
  */
 #include "voter-client/observer/observer.h"
 
@@ -22,7 +22,7 @@ struct cards {
 	uint64_t *seen;              /* owned: fingerprints */
 	size_t count, cap;
 	size_t voted, twice, unknown;
-	struct passphrase *typed;    /* guarded */
+	struct passphrase *typed;    /* guarded memory */
 	struct credential_code *code;
 };
 
@@ -45,7 +45,7 @@ static enum status remember(struct cards *c, uint64_t print, bool *is_twice)
 	return ST_OK;
 }
 
-/* Says only what an honest evening does not have. */
+/* Report the card only if something is wrong: it is unknown, or somebody voted with it. */
 static void judge(struct cards *c, const uint8_t *key, const char *print)
 {
 	const struct election *e = c->a->election;
@@ -90,7 +90,7 @@ static enum status take(struct cards *c)
 	return st;
 }
 
-/* A scanner types a code and Enter. */
+/* Prompt for codes. A barcode scanner types each one followed by Enter. */
 static enum status ask_all(struct cards *c)
 {
 	enum status st;
@@ -107,7 +107,8 @@ static enum status ask_all(struct cards *c)
 	return st == ST_FORMAT ? ST_OK : st;
 }
 
-/* The next line, without what editors add: marks of encodings and of line ends, long hyphens. */
+/* Read a line, keeping only printable ASCII. This drops byte order marks, CRs and typographic
+ * dashes. */
 static int read_line(struct passphrase *out, FILE *f)
 {
 	int byte;
@@ -119,7 +120,7 @@ static int read_line(struct passphrase *out, FILE *f)
 	return byte;
 }
 
-/* A line for each.  Not buffered: what was read would stay in memory. */
+/* Read one code per line. The file is unbuffered, so that no codes remain in a stdio buffer. */
 static enum status read_all(struct cards *c, struct fault *fault)
 {
 	FILE *f = fopen(opt.file, "re");
@@ -156,7 +157,7 @@ static int tell_all(const struct cards *c)
 	return c->twice + c->unknown > 0 ? CLI_UNSURE : CLI_YES;
 }
 
-/* Before the end a code is worth a vote, and nobody may ask for it. */
+/* Refuse until voting has ended, because until then anybody who sees a code could vote with it. */
 static enum status check_time(const struct audit *a, struct fault *fault)
 {
 	if (election_phase(a->election) < PHASE_ENDED) {

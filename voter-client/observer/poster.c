@@ -1,11 +1,9 @@
 /*
- * poster.c: which election somebody means, by what a poster shows: 64 digits, or the six words that
- * stand for them.
+ * poster.c: parses an election's fingerprint, given as 64 hexadecimal digits or as six words.
  *
- * Invariant: words are compared with those of the archive at hand.  They are 66 bits of its
- * fingerprint: enough against mistakes, and against who imitates an election that is there.
- * Whoever writes two finds such a pair in 2^33 tries: against all officials together it takes the
- * digits.
+ * The words encode only 66 bits, so they are compared with those of the archive at hand. That
+ * detects mistakes, and imitations of an existing election. Somebody who creates both elections can
+ * find a collision in 2^33 tries, so only the digits protect against colluding officials.
  */
 #include "voter-client/observer/observer.h"
 
@@ -34,7 +32,7 @@ bool poster_read_id(const char *path, uint8_t id[static 32])
 	return is_read;
 }
 
-/* Six words of the list and nothing else.  False: it is something else. */
+/* Parse exactly six words from the word list. Returns false for anything else. */
 static bool read_words(unsigned int number[static WORDLIST_POSTER], const char *text)
 {
 	size_t count = 0;
@@ -71,7 +69,7 @@ enum status poster_read(uint8_t out[static 32], const char *typed, const char *a
 			                 "election's announcement, not from its result page.");
 		return st;
 	}
-	memset(out, 0, 32);   /* of no election */
+	memset(out, 0, 32);   /* all zero matches no election */
 	if (!poster_read_id(archive, out))
 		return ST_OK;
 	wordlist_poster(own, out);

@@ -1,5 +1,5 @@
 /*
- * print_beside.c: what was corrected on the roll, and which ballots came late or never, for people.
+ * print_beside.c: prints the corrections to the roll, and the numbers of late and missing ballots.
  */
 #include "voter-client/observer/observer.h"
 

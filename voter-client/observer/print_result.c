@@ -18,7 +18,7 @@ static struct result_locale locale_of(const struct manifest *m)
 	return (struct result_locale){ observer_names(m), tongue };
 }
 
-/* ctx: the label.  Continuation lines are marked, so that a name cannot pose as our own line. */
+/* ctx is the label. Continuation lines are marked, so that a name cannot imitate a line of ours. */
 static void print_line(void *ctx, const char *text)
 {
 	cli_words(ctx, "%s", text);
@@ -47,7 +47,7 @@ static void print_figure(const char *name, const char *figure)
 	       "", figure);
 }
 
-/* "12.5", in every language: scripts read these. */
+/* Format a count like "12.5", with a point in every language, because scripts read it. */
 static const char *weight_text(char out[static WEIGHT_TEXT], uint64_t count, unsigned int decimals)
 {
 	uint64_t unit = 1, millionths;
@@ -57,7 +57,7 @@ static const char *weight_text(char out[static WEIGHT_TEXT], uint64_t count, uns
 	millionths = count % unit * (1000000 / unit);
 	(void)snprintf(out, WEIGHT_TEXT, "%llu.%06llu", (unsigned long long)(count / unit),
 	               (unsigned long long)millionths);
-	out[strlen(out) - 6 + decimals - (decimals == 0 ? 1 : 0)] = '\0';   /* with its point */
+	out[strlen(out) - 6 + decimals - (decimals == 0 ? 1 : 0)] = '\0';   /* 0: also cut the point */
 	return out;
 }
 
@@ -132,7 +132,7 @@ static void print_places(const struct result_contest *c, struct result_locale l)
 		print_row(result_name(c, order[i], l).text, c->place[order[i]], 0);
 }
 
-/* What the rules made of each list and option. */
+/* Print each list's votes, and each option's outcome under the contest's rules. */
 static void print_by_rules(const struct result_contest *c, struct result_locale l)
 {
 	uint16_t order[LIMIT_OPTIONS], len = c->contest->lists == NULL ? 0 : result_lists(c, order);

@@ -1,5 +1,5 @@
 /*
- * notice.c: writes the page anew when something has changed, and else from time to time.
+ * notice.c: rewrites the monitor's public page after a change, and otherwise periodically.
  */
 #include "voter-client/observer/follow/notice.h"
 
@@ -20,7 +20,7 @@
 
 extern char **environ;
 
-/* Told once; a disk that is full may have room again. */
+/* Report a write error once, until a write succeeds again. */
 static void note(struct notice *n, enum status st)
 {
 	if (st != ST_OK && !n->is_failing)
@@ -138,8 +138,8 @@ void notice_tick(struct notice *n, struct copy *c, const struct lookout_view *v,
 
 /* --- the result ------------------------------------------------------------------------------ */
 
-/* What it prints is not said here: its words are those of another program.  ST_OK: there is a page,
- * whatever it says. */
+/* Run voter-observer, discarding its standard output. ST_OK: it wrote a page, whatever its
+ * verdict. */
 static enum status run(const char *path, char *const args[])
 {
 	posix_spawn_file_actions_t files;

@@ -1,5 +1,6 @@
 /*
- * presence.c: see presence.h.  The file has plain numbers, so that people can read it, too.
+ * presence.c: records the nodes' availability and the published turnout, in a plain text file
+ * (presence.h).
  */
 #include "voter-client/observer/follow/presence.h"
 
@@ -59,7 +60,7 @@ unsigned int presence_share(const struct presence_node *n)
 uint64_t presence_turnout(struct presence *p, enum election_phase phase, uint64_t live,
                           uint32_t least, uint64_t unix_s)
 {
-	/* The clock was ahead when this was told, and has been set right: the step begins now. */
+	/* The clock has been set back since the last figure, so restart the interval. */
 	if (unix_s < p->turnout_at)
 		p->turnout_at = unix_s;
 	if (phase < PHASE_ENDED && (live < p->turnout + least || live == p->turnout ||
@@ -72,7 +73,7 @@ uint64_t presence_turnout(struct presence *p, enum election_phase phase, uint64_
 
 /* --- the file -------------------------------------------------------------------------------- */
 
-/* The next number behind blanks. */
+/* Skip white space, and parse the next number. */
 static enum status take(uint64_t *out, const char **at)
 {
 	size_t len;

@@ -1,5 +1,5 @@
 /*
- * reports.c: looks through the new blocks alone.
+ * reports.c: scans the new transactions in the monitor's copy of the chain for reports.
  */
 #include "voter-client/observer/follow/reports.h"
 

@@ -1,8 +1,7 @@
 /*
- * main.c: voter-page, which shows a folder to the browsers of this computer.
+ * main.c: voter-page, which serves a folder to browsers on this computer until it gets a signal.
  *
- * A process of its own, so that voter-observer itself is linked with nothing that could speak to a
- * network.  Signals end it.
+ * It is a separate program so that voter-observer links no networking library.
  */
 #include "common/base/cli.h"
 #include "common/base/sandbox.h"
@@ -48,7 +47,7 @@ static int run_show(void)
 	enum status st;
 	int which, listener;
 
-	/* Blocked before the server's thread starts: they are waited for below. */
+	/* Block the signals before the server's thread starts, so that sigwait receives them. */
 	(void)sigemptyset(&ends);
 	(void)sigaddset(&ends, SIGINT);
 	(void)sigaddset(&ends, SIGTERM);
@@ -58,7 +57,7 @@ static int run_show(void)
 	if ((st = server_listen(&listener, (uint16_t)port)) != ST_OK)
 		return refuse_port(st);
 	st = sandbox_folders(none, files);
-	if (st == ST_OK || st == ST_NOT_FOUND)   /* an old kernel: the server's own checks remain */
+	if (st == ST_OK || st == ST_NOT_FOUND)   /* no Landlock: rely on the server's own checks */
 		st = server_start(&s, folder, listener);
 	if (st != ST_OK)
 		return refuse_folder(st);

@@ -1,5 +1,5 @@
 /*
- * server.c: see server.h.  libmicrohttpd reads the requests.
+ * server.c: a static file server on loopback, built on libmicrohttpd (server.h).
  */
 #include "voter-client/observer/serve/server.h"
 
@@ -66,7 +66,7 @@ static enum MHD_Result answer(void *ctx, struct MHD_Connection *c, const char *u
 	            file.policy);
 }
 
-/* --- beginning and end ----------------------------------------------------------------------- */
+/* --- starting and stopping ------------------------------------------------------------------- */
 
 enum status server_listen(int *listener, uint16_t port)
 {

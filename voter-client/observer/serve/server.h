@@ -1,8 +1,8 @@
 /*
- * server.h: a folder of plain files, shown to browsers on this computer and to nobody else.
+ * server.h: serves a folder of static files to browsers on this computer.
  *
- * Invariant: it listens on the loopback address alone, and gives only regular files that lie in the
- * folder itself.
+ * Invariant: it listens only on the loopback address, and serves only regular files directly in the
+ * folder.
  */
 #ifndef KALPIS_OBSERVER_SERVE_SERVER_H
 #define KALPIS_OBSERVER_SERVE_SERVER_H
@@ -15,7 +15,7 @@ struct server;
 
 /* Port 0 selects a free port.  The errors are those of listener_open. */
 MUST_USE enum status server_listen(int *listener, uint16_t port);
-/* On success the server owns the listener.  ST_NOT_FOUND, ST_FORMAT: no folder. */
+/* On success the server owns the listener. ST_NOT_FOUND or ST_FORMAT: the path is not a folder. */
 MUST_USE enum status server_start(struct server **out, const char *folder, int listener);
 uint16_t server_port(const struct server *s);
 void server_stop(struct server *s);

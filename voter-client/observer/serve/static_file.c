@@ -1,5 +1,6 @@
 /*
- * static_file.c: checks the name, opens the file, and reads the policy in its first lines.
+ * static_file.c: validates a URL, opens its file, and reads the Content-Security-Policy from the
+ * file's <meta> element.
  */
 #include "voter-client/observer/serve/static_file.h"
 
@@ -22,7 +23,7 @@ static bool is_plain(char c)
 	       c == '-' || c == '_' || c == '.';
 }
 
-/* The name of a file in the folder itself; NULL: nothing that is shown. */
+/* The file name in the URL, or NULL if it is hidden or has characters that we do not serve. */
 static const char *name_of(const char *url)
 {
 	const char *name = url + (url[0] == '/');
@@ -37,7 +38,8 @@ static const char *name_of(const char *url)
 	return name;
 }
 
-/* -1: there is none.  A link could lead out of the folder. */
+/* Returns -1 unless it is a regular file. Symbolic links are refused, as they could leave the
+ * folder. */
 static int open_file(int folder, const char *url, struct stat *info)
 {
 	const char *name = name_of(url);
@@ -66,9 +68,9 @@ static const char *type_of(const char *name)
 	return "application/octet-stream";
 }
 
-/* --- what the browser lets it do ------------------------------------------------------------- */
+/* --- Content-Security-Policy ----------------------------------------------------------------- */
 
-/* The policy that the page has in its first lines, for the header: browsers obey both. */
+/* Repeat the page's own policy in the HTTP header. Browsers enforce both, so they must agree. */
 static void read_policy(char out[static STATIC_FILE_POLICY_BYTES], int fd)
 {
 	static const char MARK[] = "\"Content-Security-Policy\" content=\"";

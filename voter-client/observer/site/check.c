@@ -1,5 +1,6 @@
 /*
- * check.c: how anybody checks the election without this page, and the lines to sign on paper.
+ * check.c: the result page's section on verifying the election yourself, and the signature lines of
+ * its printed version.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -69,7 +70,7 @@ void site_fingerprint(const struct site *s)
 	            words, print);
 }
 
-/* A copy of another election than was asked for may well hold. */
+/* The text of the archive's link. An archive of the wrong election may itself be valid. */
 static const char *archive_text(const struct site *s)
 {
 	if (s->a->cause == CAUSE_STRANGER)

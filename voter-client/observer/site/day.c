@@ -1,5 +1,5 @@
 /*
- * day.c: hears each transaction while the archive is read.
+ * day.c: collects the page's statistics from each transaction while the archive is verified.
  */
 #include "voter-client/observer/site/day.h"
 
