@@ -185,12 +185,8 @@ static enum status admit_devices(void *ctx, struct fault *fault)
 }
 
 /* Their keys last for the whole meeting. */
-static void use_automatic_trustees(struct conductor *c, const char *origin)
+static void use_automatic_trustees(struct conductor *c, const char *host)
 {
-	char host[MANIFEST_ORIGIN_BYTES + 1];
-	const char *from = strstr(origin, "//") + 2;
-
-	(void)snprintf(host, sizeof(host), "%.*s", (int)strcspn(from, ":"), from);
 	c->automatic = "../" HERE_KEYS;
 	c->is_meeting = true;
 	for (unsigned int i = 0; i < c->trustees; i++) {
@@ -225,7 +221,7 @@ void here_attach(struct here *h)
 		t->passphrase = &h->key[i];
 	}
 	if (here_has_server_key(h))
-		use_automatic_trustees(c, h->origin);
+		use_automatic_trustees(c, here_host(h));
 	/* Rounds alternate between two sets of ports, because the gateway still calls the old ones. */
 	if (h->hosted != NULL)
 		c->first_port = h->hosted->first_port + h->round % 2 * HERE_TRUSTEES * NODE_PORTS;

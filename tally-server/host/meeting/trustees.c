@@ -8,6 +8,7 @@
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/wire/keyfile.h"
+#include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/phone_trustees.h"
@@ -21,20 +22,27 @@ bool here_has_server_key(const struct here *h)
 	return h->is_hosted && !h->has_phone_trustees;
 }
 
+const char *here_host(const struct here *h)
+{
+	const char *slashes = strstr(h->origin, "//"), *from = slashes == NULL ? "" : slashes + 2;
+
+	return host_name("%.*s", (int)strcspn(from, ":"), from);
+}
+
 const char *here_trust_sentence(const struct here *h, unsigned int index)
 {
+	static char server[KEY_HOLDERS_TEXT];
 	const char *const sentences[] = {
 		h->has_phone_trustees ?
 		talk_word("Three trustees keep the keys on their own phones, and two of them are needed to "
 		          "count. Their page comes from the server, so its operator could change the page "
 		          "to get the keys.") :
-		talk_word("The server holds the key to our votes, so its operator could read how each of "
-		          "us voted."),
+		key_holders_server_sentence(server, here_host(h), words_spoken_here()),
 		talk_word("The operator also supplies the page on which we vote, and could use it to read "
 		          "or change votes. The operator and the chair could vote with unused cards. We "
 		          "must trust them."),
-		talk_word("Once a vote is counted, nobody can change the result unnoticed, and anybody can "
-		          "check the count. This would not be safe enough for a public election."),
+		talk_word("Once a vote is counted, nobody can change the result unnoticed. This would not "
+		          "be safe enough for a public election."),
 		talk_word("Keep your card or link to yourself: anybody who has it can vote with it for the "
 		          "whole meeting."),
 	};

@@ -9,6 +9,8 @@
 
 /* Do automatic trustees on the server hold the key? */
 bool here_has_server_key(const struct here *h);
+/* The host name in h->origin, in one of host_name's buffers. */
+const char *here_host(const struct here *h);
 /* The text about trust that the chair of a meeting on a server reads aloud.  Its first sentence
  * says who holds the key.  NULL after the last. */
 const char *here_trust_sentence(const struct here *h, unsigned int index);

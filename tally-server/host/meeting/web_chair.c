@@ -110,7 +110,8 @@ static json_t *describe_meeting(const struct web_chair *c)
 	                 agenda, "members", describe_members(c), "has_shares", here_has_shares(h),
 	                 "trust", trust, "holder", h->has_phone_trustees ? "phones" : "server",
 	                 "trustees", trustees, "vote", vote, "busy",
-	                 c->is_busy ? web_folder_text(c->order, "order") : NULL, "messages",
+	                 !c->is_busy ? NULL : c->order == NULL ? "restart" :
+	                 web_folder_text(c->order, "order"), "messages",
 	                 c->messages, "prompt", c->prompt, "room",
 	                 c->prompt != NULL ? describe_room(h) : NULL);
 }

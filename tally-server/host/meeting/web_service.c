@@ -38,12 +38,17 @@ enum { TICK_MS = 1000, MAIL_MS = 20, DAY_S = 86400 };
 
 /* --- starting -------------------------------------------------------------------------------- */
 
-/* It waits, because the API takes the lock for a moment to see whether a service runs.  The
- * descriptor stays open until the process ends. */
-static enum status claim(const struct dir *home, struct fault *fault)
+/* Replaces the view of the process before, and then takes the lock that says that the view is
+ * current.  It waits for it, because the API takes it for a moment to test it.  The descriptor stays
+ * open until the process ends. */
+static enum status announce(struct web_chair *c, struct fault *fault)
 {
+	const struct dir *home = &c->h->dir.home;
 	const int fd = open(dir_path(home, WEB_RUNNING).text, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 
+	c->is_busy = true;
+	web_chair_publish(c);
+	c->is_busy = false;
 	return fd >= 0 && flock(fd, LOCK_EX) == 0 ? ST_OK : dir_refuse(home, fault, ST_IO, WEB_RUNNING);
 }
 
@@ -197,10 +202,11 @@ static enum status serve(struct web_chair *c, struct fault *fault)
 	enum status st;
 
 	web_mail_start(&mail, c);
-	if ((st = prepare(c->h, fault)) == ST_OK && (st = resume_vote(c, fault)) == ST_OK &&
-	    (order = find_unfinished(c)) != NULL)
+	if ((st = announce(c, fault)) == ST_OK && (st = prepare(c->h, fault)) == ST_OK &&
+	    (st = resume_vote(c, fault)) == ST_OK && (order = find_unfinished(c)) != NULL)
 		st = carry_out(c, order, fault);
-	(void)dir_remove(&c->h->dir.home, WEB_PENDING);
+	if (st == ST_OK)
+		(void)dir_remove(&c->h->dir.home, WEB_PENDING);
 	while (st == ST_OK) {
 		if (clock_mono_ms() >= tick_ms) {
 			follow_vote(c);
@@ -250,8 +256,8 @@ static enum status hold(struct here *h, const struct dir *home, struct fault *fa
 
 	web_folder_speak(draft);
 	json_decref(draft);
-	if ((st = claim(home, fault)) != ST_OK)
-		return st;
+	if ((st = here_claim(h)) != ST_OK)
+		return dir_refuse(home, fault, st, "lock");
 	if ((st = web_folder_load(h, fault)) == ST_OK &&
 	    (st = listen_for_orders(&listener, home, fault)) == ST_OK) {
 		web_chair_use(&c, h, listener);

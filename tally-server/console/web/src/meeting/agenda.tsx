@@ -17,14 +17,19 @@ export function AgendaEditor({ store, show }: { store: MeetingStore; show: ShowD
   );
   // Rows are identified by their number, so the focus has to follow the question.
   const move = (q: Question, other: Question | undefined, way: "up" | "down") => (
-    <Button look="icon" icon={way} id={`${way}-${q.number}`} isDimmed={!other}
+    <Button
+      look="icon"
+      icon={way}
+      id={`${way}-${q.number}`}
+      isDimmed={!other}
       label={way === "up" ? say("Move up: %s", q.text) : say("Move down: %s", q.text)}
       act={() =>
         run(async () => {
           await give(store, { order: "swap", question: q.number, with: other?.number });
           document.getElementById(`${way}-${other?.number}`)?.focus();
         })
-      } />
+      }
+    />
   );
   return (
     <>
@@ -38,10 +43,18 @@ export function AgendaEditor({ store, show }: { store: MeetingStore; show: ShowD
               </p>
               {move(q, movable[i - 1], "up")}
               {move(q, movable[i + 1], "down")}
-              <Button look="icon" icon="pen" label={say("Edit: %s", q.text)}
-                act={() => show((p) => <ItemDialog {...p} question={q} />)} />
-              <Button look="icon" icon="bin" label={say("Remove: %s", q.text)}
-                act={() => show((p) => <DropDialog {...p} question={q} />)} />
+              <Button
+                look="icon"
+                icon="pen"
+                label={say("Edit: %s", q.text)}
+                act={() => show((p) => <ItemDialog {...p} question={q} />)}
+              />
+              <Button
+                look="icon"
+                icon="bin"
+                label={say("Remove: %s", q.text)}
+                act={() => show((p) => <DropDialog {...p} question={q} />)}
+              />
             </li>
           ))}
         </ol>
@@ -77,8 +90,12 @@ export function AgendaList(p: { meeting: Meeting; shown: number; select: (n: num
         const isDone = q.state === "done" && !awaitsAcceptance(q);
         return (
           <li key={q.number} class={parentOf(q) ? "child" : ""}>
-            <button type="button" id={`item-${q.number}`} onClick={() => p.select(q.number)}
-              ref={q.number === p.shown ? current : null} aria-current={q.number === p.shown}>
+            <button
+              type="button"
+              id={`item-${q.number}`}
+              onClick={() => p.select(q.number)}
+              ref={q.number === p.shown ? current : null}
+              aria-current={q.number === p.shown}>
               <span class={isDone ? "disc done" : "disc"}>
                 {isDone ? <Icon shape="tick" /> : q.number}
               </span>

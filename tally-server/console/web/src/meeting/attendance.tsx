@@ -24,7 +24,10 @@ export function attendanceOf({ members }: Meeting) {
 const fold = (text: string): string => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 
 /** A search box, and a row for each member that fits. `number` is that of the card. */
-export function MemberList(p: { meeting: Meeting; row: (m: Member, number: number) => ComponentChildren }) {
+export function MemberList(p: {
+  meeting: Meeting;
+  row: (m: Member, number: number) => ComponentChildren;
+}) {
   const [query, setQuery] = useState("");
   const words = fold(query).split(" ").filter(Boolean);
   const found = p.meeting.members
@@ -32,15 +35,26 @@ export function MemberList(p: { meeting: Meeting; row: (m: Member, number: numbe
     .filter(([m, n]) => query.trim() === String(n) || words.every((w) => fold(m.name).includes(w)));
   return (
     <>
-      <Text at="/search" look="bare" mode="search" label={say("Name or card number")}
-        placeholder={say("Name or card number")} value={query} set={setQuery}
-        onKeyDown={(event) => event.key === "Enter" && event.preventDefault()} />
+      <Text
+        at="/search"
+        look="bare"
+        mode="search"
+        label={say("Name or card number")}
+        placeholder={say("Name or card number")}
+        value={query}
+        set={setQuery}
+        onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
+      />
       <ul class="rows bare roll">
-        {found.slice(0, SHOWN_MAX).map(([m, n]) => <li key={n}>{p.row(m, n)}</li>)}
+        {found.slice(0, SHOWN_MAX).map(([m, n]) => (
+          <li key={n}>{p.row(m, n)}</li>
+        ))}
       </ul>
       {found.length === 0 && <Note>{say("No member has this name.")}</Note>}
       {found.length > SHOWN_MAX && (
-        <Note>{say("%u more are not shown. Type a name to find them.", found.length - SHOWN_MAX)}</Note>
+        <Note>
+          {say("%u more are not shown. Type a name to find them.", found.length - SHOWN_MAX)}
+        </Note>
       )}
     </>
   );
@@ -63,16 +77,24 @@ function ProxyDialog(p: AboutMember) {
     await give(p.store, { order: "proxy", member: p.number, text: tidy(name) });
   };
   return (
-    <Dialog {...p} title={say("Who votes for %s?", memberOf(p).name)} submit={submit}
+    <Dialog
+      {...p}
+      title={say("Who votes for %s?", memberOf(p).name)}
+      submit={submit}
       action={say("Record the proxy")}>
       <Text at="/text" label={say("Name")} value={name} set={setName} />
       <div class="line wrap">
         {matches.slice(0, 4).map((m, i) => (
-          <Button key={i} look="btn small" act={() => setName(m.name)}>{m.name}</Button>
+          <Button key={i} look="btn small" act={() => setName(m.name)}>
+            {m.name}
+          </Button>
         ))}
       </div>
       <Note>
-        {say("Give them card %u, on paper or from your screen. They vote once with each card.", p.number)}
+        {say(
+          "Give them card %u, on paper or from your screen. They vote once with each card.",
+          p.number,
+        )}
       </Note>
     </Dialog>
   );
@@ -111,13 +133,23 @@ function CardDialog(p: AboutMember) {
   }[m.mail];
   if (step === "lost")
     return (
-      <Dialog key={step} title={say("Replace the card of %s?", m.name)} isDangerous
-        action={say("Replace the card")} close={() => setStep("menu")} submit={() => order("lost")}>
-        <p>{say("The old card and its link stop working at once. The member gets a reserve card.")}</p>
+      <Dialog
+        key={step}
+        title={say("Replace the card of %s?", m.name)}
+        isDangerous
+        action={say("Replace the card")}
+        close={() => setStep("menu")}
+        submit={() => order("lost")}>
+        <p>
+          {say("The old card and its link stop working at once. The member gets a reserve card.")}
+        </p>
       </Dialog>
     );
   return (
-    <Dialog key={step === "shown" ? "menu" : step} close={p.close} title={say("Card %u: %s", p.number, m.name)}>
+    <Dialog
+      key={step === "shown" ? "menu" : step}
+      close={p.close}
+      title={say("Card %u: %s", p.number, m.name)}>
       <div role="status" class="tight">
         {receipt && <Inset icon="tick">{receipt}</Inset>}
         {mail && <p>{mail}</p>}
@@ -126,14 +158,20 @@ function CardDialog(p: AboutMember) {
         <ShownCard {...p} />
       ) : (
         <div class="tight">
-          <Button id="show-card" act={() => setStep("shown")}>{say("Show the card on this screen")}</Button>
+          <Button id="show-card" act={() => setStep("shown")}>
+            {say("Show the card on this screen")}
+          </Button>
           {m.mail !== "none" && (
-            <Button id="mail-card" isDimmed={m.mail === "waiting"}
+            <Button
+              id="mail-card"
+              isDimmed={m.mail === "waiting"}
               act={() => order("mail").catch((failure: unknown) => setError(problemOf(failure)))}>
               {say("Email the link again")}
             </Button>
           )}
-          <Button id="lost-card" act={() => setStep("lost")}>{say("The card is lost: replace it")}</Button>
+          <Button id="lost-card" act={() => setStep("lost")}>
+            {say("The card is lost: replace it")}
+          </Button>
         </div>
       )}
       <Failure error={error} />
@@ -145,9 +183,14 @@ function NewMemberDialog(p: DialogOf) {
   const [name, setName] = useState("");
   const [shares, setShares] = useState("");
   return (
-    <Dialog {...p} title={say("New member")} action={say("Add this member")}
+    <Dialog
+      {...p}
+      title={say("New member")}
+      action={say("Add this member")}
       submit={() => give(p.store, { order: "member", text: tidy(name), shares: tidy(shares) })}>
-      <Note>{say("Only for somebody who is not on the list. Mark a late arrival as here instead.")}</Note>
+      <Note>
+        {say("Only for somebody who is not on the list. Mark a late arrival as here instead.")}
+      </Note>
       <Text at="/text" label={say("Name")} value={name} set={setName} />
       {p.store.election.meeting.has_shares && (
         <Text at="/shares" label={say("Shares")} value={shares} set={setShares} />
@@ -192,22 +235,38 @@ export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
       <p class="grow">
         <b class="block">{m.name}</b> <span class="note">{remarkOn(m, number, meeting)}</span>
       </p>
-      <Button look={p.isForCards ? "btn small" : "word"} id={`card-${number}`}
-        label={say("Card %u: %s", number, m.name)} act={() => setInner({ make: CardDialog, number })}>
+      <Button
+        look={p.isForCards ? "btn small" : "word"}
+        id={`card-${number}`}
+        label={say("Card %u: %s", number, m.name)}
+        act={() => setInner({ make: CardDialog, number })}>
         {say("Card")}
       </Button>
       {!p.isForCards && (
-        <Pick<Presence> at={`/member/${number}`} look="bare" label={m.name} set={(to) => set(m, number, to)}
+        <Pick<Presence>
+          at={`/member/${number}`}
+          look="bare"
+          label={m.name}
+          set={(to) => set(m, number, to)}
           value={m.is_absent ? "away" : m.proxy ? "proxy" : "here"}
-          choices={[["here", say("Here")], ["proxy", say("Proxy")], ["away", say("Away")]]} />
+          choices={[
+            ["here", say("Here")],
+            ["proxy", say("Proxy")],
+            ["away", say("Away")],
+          ]}
+        />
       )}
     </>
   );
   return (
     <>
-      <Dialog close={p.close} look="drawer"
+      <Dialog
+        close={p.close}
+        look="drawer"
         title={p.isForCards ? say("Whose card is it?") : say("Attendance and proxies")}>
-        <p role="status">{say("%u present + %u by proxy = %u can vote", present, proxies, voters)}</p>
+        <p role="status">
+          {say("%u present + %u by proxy = %u can vote", present, proxies, voters)}
+        </p>
         <Failure error={error} />
         <MemberList meeting={meeting} row={row} />
         {!p.isForCards && (
@@ -222,7 +281,10 @@ export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
                 </Button>
               </>
             )}
-            <Button look="word" icon="plus" act={() => setInner({ make: NewMemberDialog, number: 0 })}>
+            <Button
+              look="word"
+              icon="plus"
+              act={() => setInner({ make: NewMemberDialog, number: 0 })}>
               {say("New member")}
             </Button>
             <Note>

@@ -23,7 +23,8 @@ const STALE_S = 5;
 function sceneOf(desk: Desk, page: string, q: Question | undefined): Scene {
   const { meeting, store } = desk;
   if (meeting.prompt) return promptScene(desk, meeting.prompt);
-  if (meeting.busy || store.election.phase === "keys") return busyScene(desk, meeting.busy ?? "start");
+  if (store.election.phase === "keys") return busyScene(desk, "start");
+  if (meeting.busy) return busyScene(desk, meeting.busy);
   if (page === "agenda") return agendaScene(desk);
   if (q === undefined) return preparationScene(desk);
   if (q.state === "open" && meeting.vote) return votingScene(desk, q, meeting.vote);
@@ -40,7 +41,11 @@ function MainButton({ scene, isBlocked }: { scene: Scene; isBlocked: boolean }) 
   }, [scene.key]);
   const [label, act] = scene.main ?? [say("Please wait"), () => null];
   const isDimmed = isBlocked || scene.main === undefined || settled !== scene.key;
-  return <Button id="main" look="btn go main" isDimmed={isDimmed} act={act}>{label}</Button>;
+  return (
+    <Button id="main" look="btn go main" isDimmed={isDimmed} act={act}>
+      {label}
+    </Button>
+  );
 }
 
 /** What went wrong in the last long order, or that its count was verified. */
@@ -52,9 +57,24 @@ function Remarks({ meeting, store }: Desk) {
   if (busy && prompt?.topic !== "without-device") return null;
   // "Waiting for ..." is out of date once something has succeeded after it.
   if (first >= 0 && (last?.tone !== "ok" || messages.some((m) => m.tone === "stop")))
-    return <div role="alert" lang={lang}><Alert what="" next={messages.slice(first).map((m) => m.text).join(" ")} /></div>;
+    return (
+      <div role="alert" lang={lang}>
+        <Alert
+          what=""
+          next={messages
+            .slice(first)
+            .map((m) => m.text)
+            .join(" ")}
+        />
+      </div>
+    );
   if (last?.tone !== "ok" || agenda.some((q) => q.outcome === last.text)) return null;
-  return <p class="line note good" lang={lang}><Icon shape="done" />{last.text}</p>;
+  return (
+    <p class="line note good" lang={lang}>
+      <Icon shape="done" />
+      {last.text}
+    </p>
+  );
 }
 
 /** The age of the figures in seconds, or 0 while they are fresh. */
@@ -74,7 +94,8 @@ function useShown(store: MeetingStore, page: string) {
   const select = (n: number | string): void => location.replace(linkTo(id, String(n)));
   const open = meeting.agenda.find((q) => q.state === "open");
   const chosen = meeting.agenda.find((q) => String(q.number) === page && q.state !== "dropped");
-  const usual = phase === "open" ? (open ?? nextQuestion(meeting) ?? listed(meeting).at(-1)) : undefined;
+  const usual =
+    phase === "open" ? (open ?? nextQuestion(meeting) ?? listed(meeting).at(-1)) : undefined;
   const shown = page === "0" || page === "agenda" ? undefined : (chosen ?? usual);
   const lastPhase = useRef(phase);
   useEffect(() => void (open && select(open.number)), [open?.number]);
@@ -88,15 +109,28 @@ function useShown(store: MeetingStore, page: string) {
 
 function Totals(desk: Desk) {
   const { present, proxies, voters } = attendanceOf(desk.meeting);
-  const figures = [[present, say("present")], [proxies, say("by proxy")], [voters, say("can vote")]] as const;
+  const figures = [
+    [present, say("present")],
+    [proxies, say("by proxy")],
+    [voters, say("can vote")],
+  ] as const;
   return (
     <section class="card totals" aria-label={say("Attendance")}>
-      {figures.map(([n, label]) => <p key={label}><b class="block">{n}</b> {label}</p>)}
+      {figures.map(([n, label]) => (
+        <p key={label}>
+          <b class="block">{n}</b> {label}
+        </p>
+      ))}
       <span class="grow" />
-      <Button id="attendance" icon="people" act={() => desk.show((p) => <AttendanceDialog {...p} />)}>
+      <Button
+        id="attendance"
+        icon="people"
+        act={() => desk.show((p) => <AttendanceDialog {...p} />)}>
         {say("Attendance and proxies")}
       </Button>
-      <Button id="lost" act={() => desk.show((p) => <AttendanceDialog {...p} isForCards />)}>{say("Lost card")}</Button>
+      <Button id="lost" act={() => desk.show((p) => <AttendanceDialog {...p} isForCards />)}>
+        {say("Lost card")}
+      </Button>
     </section>
   );
 }
@@ -107,13 +141,20 @@ function Sidebar({ desk, shown, select }: { desk: Desk } & ReturnType<typeof use
     <nav class="agenda" aria-label={say("Agenda")}>
       <div class="line">
         <h2 class="grow">{say("Agenda")}</h2>
-        <Button look="word" id="reorder" act={() => select("agenda")}>{say("Reorder")}</Button>
+        <Button look="word" id="reorder" act={() => select("agenda")}>
+          {say("Reorder")}
+        </Button>
       </div>
       <AgendaList meeting={desk.meeting} shown={shown?.number ?? 0} select={select} />
-      <Button id="floor" icon="plus" act={() => desk.show((p) => <ItemDialog {...p} added={added} />)}>
+      <Button
+        id="floor"
+        icon="plus"
+        act={() => desk.show((p) => <ItemDialog {...p} added={added} />)}>
         {say("Motion from the floor")}
       </Button>
-      <Button look="word" id="preparations" act={() => select(0)}>{say("Cards, tablet and key")}</Button>
+      <Button look="word" id="preparations" act={() => select(0)}>
+        {say("Cards, tablet and key")}
+      </Button>
     </nav>
   );
 }
@@ -127,15 +168,32 @@ function Status({ desk, age }: { desk: Desk; age: number }) {
         <Icon shape={age ? "warning" : "tick"} />
         {age ? say("No connection") : say("Connected")}
       </span>
-      <a id="projector" class="link" href={`${store.election.origin}/status/`} target="_blank" rel="noreferrer">
+      <a
+        id="projector"
+        class="link"
+        href={`${store.election.origin}/status/`}
+        target="_blank"
+        rel="noreferrer">
         {say("Projector")}
       </a>
-      {!meeting.vote && !meeting.busy && <Button id="finish" look="word" act={finish}>{label}</Button>}
+      {!meeting.vote && !meeting.busy && (
+        <Button id="finish" look="word" act={finish}>
+          {label}
+        </Button>
+      )}
     </>
   );
 }
 
-export function Chairing({ store, page, show }: { store: MeetingStore; page: string; show: ShowDialog }) {
+export function Chairing({
+  store,
+  page,
+  show,
+}: {
+  store: MeetingStore;
+  page: string;
+  show: ShowDialog;
+}) {
   const { meeting, title } = store.election;
   const { shown, select } = useShown(store, page);
   const [excluded, setExcluded] = useState<Record<string, number[]>>({});
@@ -144,10 +202,13 @@ export function Chairing({ store, page, show }: { store: MeetingStore; page: str
   const age = useAge(store);
   const order = (what: Order, confirm?: (why: string) => void): void => {
     refusedIn.current = scene.key;
-    void run(() => give(store, what).catch((failure: unknown) => {
-      if (!confirm || !(failure instanceof Refusal) || failure.problem.code !== "confirm") throw failure;
-      confirm(failure.problem.what);
-    }));
+    void run(() =>
+      give(store, what).catch((failure: unknown) => {
+        if (!confirm || !(failure instanceof Refusal) || failure.problem.code !== "confirm")
+          throw failure;
+        confirm(failure.problem.what);
+      }),
+    );
   };
   const key = shown?.text ?? "";
   const exclude = (members: number[]): void => setExcluded({ ...excluded, [key]: members });
@@ -156,24 +217,48 @@ export function Chairing({ store, page, show }: { store: MeetingStore; page: str
   const isStale = age > 0 || (meeting.is_down === true && store.election.phase !== "keys");
   return (
     <Page screen="chairing" title={title} crumb={title} status={<Status desk={desk} age={age} />}>
-      <section class={isStale ? "card stage stale" : "card stage"} aria-labelledby="stage-title">
+      <section
+        class={isStale ? "card stage stale" : "card stage"}
+        aria-labelledby="stage-title"
+        data-scene={scene.key}>
         <div role="alert">
           {isStale && (
-            <Alert what={age ? say("No connection. These figures are %u seconds old.", age) : say("The server is restarting.")}
-              next={say("No vote is lost. This screen continues by itself.")} />
+            <Alert
+              what={
+                age
+                  ? say("No connection. These figures are %u seconds old.", age)
+                  : say("The server is restarting.")
+              }
+              next={say("No vote is lost. This screen continues by itself.")}
+            />
           )}
         </div>
         <div class="scene" tabIndex={0} role="group" aria-labelledby="stage-title">
-          <p class="line wrap soft"><Chip sign={scene.sign} /> {scene.line}</p>
-          <h1 id="stage-title" tabIndex={-1} aria-live="polite">{scene.title}</h1>
+          <p class="line wrap soft">
+            <Chip sign={scene.sign} /> {scene.line}
+          </p>
+          <h1 id="stage-title" tabIndex={-1} aria-live="polite">
+            {scene.title}
+          </h1>
           {scene.body}
-          {scene.cue && <p class="inset"><span class="note block">{say("You could say")}</span> {scene.cue}</p>}
+          {scene.cue && (
+            <p class="inset">
+              <span class="note block">{say("You could say")}</span> {scene.cue}
+            </p>
+          )}
         </div>
         <Remarks {...desk} />
         <Failure error={refusedIn.current === scene.key ? error : null} />
         <div class="actions">
           <div class="ticks grow">
-            {scene.others?.map((a) => a && <Button key={a[0]} look="word" act={a[1]}>{a[0]}</Button>)}
+            {scene.others?.map(
+              (a) =>
+                a && (
+                  <Button key={a[0]} look="word" act={a[1]}>
+                    {a[0]}
+                  </Button>
+                ),
+            )}
           </div>
           <MainButton scene={scene} isBlocked={isBusy || isStale} />
         </div>

@@ -12,9 +12,17 @@ import type { DialogOf } from "./orders.ts";
 import type { Order, Question } from "./types.ts";
 
 export const ConfirmDialog = (
-  p: DialogOf & { title: string; text: string; action: string; order: Order; isDangerous?: boolean },
+  p: DialogOf & {
+    title: string;
+    text: string;
+    action: string;
+    order: Order;
+    isDangerous?: boolean;
+  },
 ) => (
-  <ChangeDialog {...p} send={(revision) => give(p.store, { ...p.order, confirmed: true }, revision)}>
+  <ChangeDialog
+    {...p}
+    send={(revision) => give(p.store, { ...p.order, confirmed: true }, revision)}>
     <p>{p.text}</p>
   </ChangeDialog>
 );
@@ -23,9 +31,14 @@ export const ConfirmDialog = (
 export function CloseDialog(p: DialogOf & { round: number; quorum: number }) {
   const { ballots = 0, voters = 0 } = p.store.election.meeting.vote ?? {};
   return (
-    <Dialog {...p} title={say("Close the vote now?")} action={say("Close and count")}
+    <Dialog
+      {...p}
+      title={say("Close the vote now?")}
+      action={say("Close and count")}
       submit={() => give(p.store, { order: "close", round: p.round, confirmed: true })}>
-      <p>{count("%u member has not voted yet.", "%u members have not voted yet.", voters - ballots)}</p>
+      <p>
+        {count("%u member has not voted yet.", "%u members have not voted yet.", voters - ballots)}
+      </p>
       {ballots < p.quorum && (
         <Inset icon="warning" isWarning>
           {say("The quorum of %u is not reached, so this vote would decide nothing.", p.quorum)}
@@ -37,7 +50,11 @@ export function CloseDialog(p: DialogOf & { round: number; quorum: number }) {
 
 export function MissingDialog(p: DialogOf) {
   const { members, vote } = p.store.election.meeting;
-  const { value, error } = useLoaded(() => p.store.get<{ members: number[] }>("/missing"), [vote?.ballots], 300);
+  const { value, error } = useLoaded(
+    () => p.store.get<{ members: number[] }>("/missing"),
+    [vote?.ballots],
+    300,
+  );
   return (
     <Dialog close={p.close} title={say("Who has not voted yet?")}>
       <Failure error={error} />
@@ -47,7 +64,9 @@ export function MissingDialog(p: DialogOf) {
         {value?.members.map((n) => (
           <li key={n}>
             {members[n - 1]?.name}{" "}
-            {members[n - 1]?.proxy && <span class="note">{say("proxy held by %s", members[n - 1]?.proxy ?? "")}</span>}
+            {members[n - 1]?.proxy && (
+              <span class="note">{say("proxy held by %s", members[n - 1]?.proxy ?? "")}</span>
+            )}
           </li>
         ))}
       </ul>
@@ -57,13 +76,22 @@ export function MissingDialog(p: DialogOf) {
 
 export function HandsDialog(p: DialogOf & { question: Question; without: readonly number[] }) {
   const q = p.question;
-  const labels = [...optionsOf(q), say("Abstentions"), ...(q.seats > 1 ? [say("How many took part?")] : [])];
+  const labels = [
+    ...optionsOf(q),
+    say("Abstentions"),
+    ...(q.seats > 1 ? [say("How many took part?")] : []),
+  ];
   const [figures, setFigures] = useState<readonly (number | null)[]>(labels.map(() => null));
   const { meeting } = p.store.election;
   const excluded = p.without.filter((n) => !meeting.members[n - 1]?.is_absent).length;
   const send = async (revision: number): Promise<void> => {
     const options = optionsOf(q).length;
-    const order = { order: "hands", question: q.number, without: p.without, confirmed: q.state === "done" };
+    const order = {
+      order: "hands",
+      question: q.number,
+      without: p.without,
+      confirmed: q.state === "done",
+    };
     const [blank, voters] = figures.slice(options);
     if (figures.includes(null))
       throw mistake(`/hands/${figures.indexOf(null)}`, say("Enter a number, even if it is 0."));
@@ -75,28 +103,50 @@ export function HandsDialog(p: DialogOf & { question: Question; without: readonl
       <p class="strong">{q.text}</p>
       <div class="tight hands">
         {labels.map((label, i) => (
-          <Numeric key={i} at={`/hands/${i}`} look="inline" label={label} max={2000} value={figures[i]}
-            set={(n) => setFigures(figures.map((old, k) => (k === i ? n : old)))} />
+          <Numeric
+            key={i}
+            at={`/hands/${i}`}
+            look="inline"
+            label={label}
+            max={2000}
+            value={figures[i]}
+            set={(n) => setFigures(figures.map((old, k) => (k === i ? n : old)))}
+          />
         ))}
       </div>
       <Note>
-        {say("%u can vote. Include proxies and those who take part from home.",
-          attendanceOf(meeting).voters - excluded)}
+        {say(
+          "%u can vote. Include proxies and those who take part from home.",
+          attendanceOf(meeting).voters - excluded,
+        )}
       </Note>
     </ChangeDialog>
   );
 }
 
-export function ExcludeDialog(p: DialogOf & { without: readonly number[]; set: (cards: number[]) => void }) {
+export function ExcludeDialog(
+  p: DialogOf & { without: readonly number[]; set: (cards: number[]) => void },
+) {
   const [cards, setCards] = useState([...p.without]);
   return (
-    <Dialog {...p} look="drawer" title={say("Who may not vote on this question?")} action={say("Save")}
+    <Dialog
+      {...p}
+      look="drawer"
+      title={say("Who may not vote on this question?")}
+      action={say("Save")}
       submit={() => Promise.resolve(p.set(cards))}>
       <Note>{say("For example the board, when the meeting approves its accounts.")}</Note>
-      <MemberList meeting={p.store.election.meeting} row={(m, n) => (
-        <Tick at={`/without/${n}`} label={m.name} isOn={cards.includes(n)}
-          set={(isOn) => setCards(isOn ? [...cards, n] : cards.filter((other) => other !== n))} />
-      )} />
+      <MemberList
+        meeting={p.store.election.meeting}
+        row={(m, n) => (
+          <Tick
+            at={`/without/${n}`}
+            label={m.name}
+            isOn={cards.includes(n)}
+            set={(isOn) => setCards(isOn ? [...cards, n] : cards.filter((other) => other !== n))}
+          />
+        )}
+      />
     </Dialog>
   );
 }
@@ -106,17 +156,35 @@ export function TrusteesDialog(p: DialogOf) {
   const [names, setNames] = useState([0, 1, 2].map((i) => trustees[i] ?? ""));
   const [usesServer, setUsesServer] = useState(false);
   return (
-    <ChangeDialog {...p} title={say("Who holds the key to the secret ballots?")}
+    <ChangeDialog
+      {...p}
+      title={say("Who holds the key to the secret ballots?")}
       action={usesServer ? say("Let the server hold the key") : say("Set up their phones")}
-      send={(revision) => give(p.store, { order: "trustees", names: usesServer ? [] : names.map(tidy) }, revision)}>
-      <p>{say("Name three members who are not candidates. Each then scans a code on this screen.")}</p>
-      {!usesServer && names.map((name, i) => (
-        <Text key={i} at={`/names/${i}`} label={say("Trustee %u", i + 1)} value={name}
-          set={(typed) => setNames(names.map((old, k) => (k === i ? typed : old)))} />
-      ))}
+      send={(revision) =>
+        give(p.store, { order: "trustees", names: usesServer ? [] : names.map(tidy) }, revision)
+      }>
+      <p>
+        {say("Name three members who are not candidates. Each then scans a code on this screen.")}
+      </p>
+      {!usesServer &&
+        names.map((name, i) => (
+          <Text
+            key={i}
+            at={`/names/${i}`}
+            label={say("Trustee %u", i + 1)}
+            value={name}
+            set={(typed) => setNames(names.map((old, k) => (k === i ? typed : old)))}
+          />
+        ))}
       {holder === "phones" && (
-        <Tick at="/server" isOn={usesServer} set={setUsesServer}
-          label={say("Let the server hold the key instead. Its operator could then read votes, so tell the members.")} />
+        <Tick
+          at="/server"
+          isOn={usesServer}
+          set={setUsesServer}
+          label={say(
+            "Let the server hold the key instead. Its operator could then read votes, so tell the members.",
+          )}
+        />
       )}
     </ChangeDialog>
   );
@@ -128,15 +196,27 @@ export function FinishDialog(p: DialogOf) {
     questions.length > 0 && (
       <Inset icon="warning" isWarning>
         <b>{heading}</b>
-        {questions.map((q) => <p key={q.number}>{q.text}</p>)}
+        {questions.map((q) => (
+          <p key={q.number}>{q.text}</p>
+        ))}
       </Inset>
     );
   return (
-    <ChangeDialog {...p} title={say("Finish the meeting?")} action={say("Finish and write the minutes")}
+    <ChangeDialog
+      {...p}
+      title={say("Finish the meeting?")}
+      action={say("Finish and write the minutes")}
       send={(revision) => give(p.store, { order: "finish" }, revision)}>
-      {list(say("Not voted on:"), agenda.filter((q) => q.state === "waiting"))}
+      {list(
+        say("Not voted on:"),
+        agenda.filter((q) => q.state === "waiting"),
+      )}
       {list(say("A winner has not accepted yet:"), agenda.filter(awaitsAcceptance))}
-      <p>{say("The cards stop working, the results are published, and nothing can be changed afterwards.")}</p>
+      <p>
+        {say(
+          "The cards stop working, the results are published, and nothing can be changed afterwards.",
+        )}
+      </p>
       <Button look="word" icon="download" act={() => p.store.download("minutes.pdf")}>
         {say("Read the draft minutes")}
       </Button>

@@ -11,25 +11,42 @@ import { Figures } from "./result.tsx";
 function Minutes({ store, show }: { store: MeetingStore; show: ShowDialog }) {
   const { deletes, zone } = store.election;
   const { run, error } = useAction();
-  const erase = (): void => show((p) => (
-    <ConfirmDialog {...p} isDangerous title={say("Delete the minutes and the member list now?")}
-      text={say("This cannot be undone.")} action={say("Delete")} order={{ order: "delete" }} />
-  ));
+  const erase = (): void =>
+    show((p) => (
+      <ConfirmDialog
+        {...p}
+        isDangerous
+        title={say("Delete the minutes and the member list now?")}
+        text={say("This cannot be undone.")}
+        action={say("Delete")}
+        order={{ order: "delete" }}
+      />
+    ));
   if (!deletes) return <Note>{say("The minutes and the member list have been deleted.")}</Note>;
   return (
     <>
       <div class="line wrap">
-        <Button id="minutes" look="btn go" icon="download" act={() => run(() => store.download("minutes.pdf"))}>
+        <Button
+          id="minutes"
+          look="btn go"
+          icon="download"
+          act={() => run(() => store.download("minutes.pdf"))}>
           {say("Minutes to sign")}
         </Button>
-        <Button look="word" act={() => run(() => store.download("minutes.txt"))}>{say("As text, to edit")}</Button>
+        <Button look="word" act={() => run(() => store.download("minutes.txt"))}>
+          {say("As text, to edit")}
+        </Button>
       </div>
       <Failure error={error} />
       <Note>
-        {say("Save them now. They name members, so the server deletes them and the member list on %s.",
-          dateOf(deletes, zone))}
+        {say(
+          "Save them now. They name members, so the server deletes them and the member list on %s.",
+          dateOf(deletes, zone),
+        )}
       </Note>
-      <Button look="word" id="delete" act={erase}>{say("Delete them now")}</Button>
+      <Button look="word" id="delete" act={erase}>
+        {say("Delete them now")}
+      </Button>
     </>
   );
 }
@@ -40,18 +57,29 @@ export function Finished({ store, show }: { store: MeetingStore; show: ShowDialo
     <Page screen="minutes" title={title} crumb={title}>
       <Head title={title} chip={<Chip sign={["yes", "tick", say("The meeting has ended")]} />} />
       <div class="two apart">
-        <Card title={say("Minutes")}><Minutes store={store} show={show} /></Card>
+        <Card title={say("Minutes")}>
+          <Minutes store={store} show={show} />
+        </Card>
         <Card title={say("Results for all members")}>
-          <p>{say("This page stays online. Anybody can check each secret ballot there. It names no voters.")}</p>
-          <a id="result-page" href={`${origin}/result/`} target="_blank" rel="noreferrer">{origin}/result/</a>
+          <p>
+            {say(
+              "This page stays online. Anybody can check each secret ballot there. It names no voters.",
+            )}
+          </p>
+          <a id="result-page" href={`${origin}/result/`} target="_blank" rel="noreferrer">
+            {origin}/result/
+          </a>
         </Card>
       </div>
-      {listed(meeting).map((q) => q.state === "done" && (
-        <Card key={q.number} title={q.text}>
-          <p class="strong">{q.outcome}</p>
-          <Figures question={q} />
-        </Card>
-      ))}
+      {listed(meeting).map(
+        (q) =>
+          q.state === "done" && (
+            <Card key={q.number} title={q.text}>
+              <p class="strong">{q.outcome}</p>
+              <Figures question={q} />
+            </Card>
+          ),
+      )}
       <Notices store={store} />
     </Page>
   );

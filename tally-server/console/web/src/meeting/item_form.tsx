@@ -84,10 +84,20 @@ function Candidates({ typed: t, edit }: Fields) {
         set={(names) => edit({ names })}
       />
       <div class="ticks">
-        <Numeric at="/seats" look="inline" label={say("How many win?")} max={24} value={t.seats}
-          set={setSeats} />
-        <Tick at="/is_ranked" label={say("Members rank them in order of preference")}
-          isOn={t.is_ranked} set={(isOn) => edit({ is_ranked: isOn })} />
+        <Numeric
+          at="/seats"
+          look="inline"
+          label={say("How many win?")}
+          max={24}
+          value={t.seats}
+          set={setSeats}
+        />
+        <Tick
+          at="/is_ranked"
+          label={say("Members rank them in order of preference")}
+          isOn={t.is_ranked}
+          set={(isOn) => edit({ is_ranked: isOn })}
+        />
       </div>
     </>
   );
@@ -112,20 +122,40 @@ function Majority({ typed: t, edit }: Fields) {
   ] as const;
   return (
     <>
-      <Pick at="/needed" label={say("What is needed to win?")} value={t.needed}
+      <Pick
+        at="/needed"
+        label={say("What is needed to win?")}
+        value={t.needed}
         choices={most ? [["most", say("Most votes")] as const, ...majorities] : majorities}
-        set={(needed) => edit({ needed })} />
+        set={(needed) => edit({ needed })}
+      />
       {t.needed !== "most" && (
-        <Select at="/of" label={say("Calculated from")} value={t.of} choices={bases}
-          set={(of) => edit({ of })} />
+        <Select
+          at="/of"
+          label={say("Calculated from")}
+          value={t.of}
+          choices={bases}
+          set={(of) => edit({ of })}
+        />
       )}
       {t.kind !== "motion" && (
-        <Pick at="/tie" label={say("What decides a tie?")} value={t.tie} choices={ties}
-          set={(tie) => edit({ tie })} />
+        <Pick
+          at="/tie"
+          label={say("What decides a tie?")}
+          value={t.tie}
+          choices={ties}
+          set={(tie) => edit({ tie })}
+        />
       )}
-      <Numeric at="/quorum" look="inline" label={say("Quorum")} max={2000} value={t.quorum || null}
+      <Numeric
+        at="/quorum"
+        look="inline"
+        label={say("Quorum")}
+        max={2000}
+        value={t.quorum || null}
         hint={say("How many must take part; may stay empty")}
-        set={(quorum) => edit({ quorum: quorum ?? 0 })} />
+        set={(quorum) => edit({ quorum: quorum ?? 0 })}
+      />
     </>
   );
 }
@@ -137,8 +167,13 @@ function Shares({ typed: t, edit }: Fields) {
     ["both", say("Both ways, which must agree")],
   ] as const;
   return (
-    <Select at="/count" label={say("How are the votes counted?")} value={t.count} choices={counts}
-      set={(count) => edit({ count })} />
+    <Select
+      at="/count"
+      label={say("How are the votes counted?")}
+      value={t.count}
+      choices={counts}
+      set={(count) => edit({ count })}
+    />
   );
 }
 
@@ -157,22 +192,37 @@ export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: numb
     fields.edit({ kind, seats: 1, needed: typed.needed === "most" ? "half" : typed.needed });
   const send = async (revision: number): Promise<void> => {
     const item = itemOf(typed);
-    if (question) return give(store, { order: "change", question: question.number, item }, revision);
+    if (question)
+      return give(store, { order: "change", question: question.number, item }, revision);
     await give(store, { order: "add", item });
     p.added?.(store.election.meeting.agenda.length);
   };
   return (
-    <ChangeDialog {...p} look="roomy" send={send}
+    <ChangeDialog
+      {...p}
+      look="roomy"
+      send={send}
       title={question ? say("Edit the question") : say("Add a motion or an election")}
       action={question ? say("Save") : say("Add to the agenda")}>
       {question?.amends ? (
         <p>{question.text}</p>
       ) : (
         <>
-          <Text at="/text" look="big" label={say("What is the question?")} value={typed.text}
-            set={(text) => fields.edit({ text })} />
-          <Pick at="/kind" look="bare" label={say("Kind of question")} value={typed.kind}
-            choices={kinds} set={setKind} />
+          <Text
+            at="/text"
+            look="big"
+            label={say("What is the question?")}
+            value={typed.text}
+            set={(text) => fields.edit({ text })}
+          />
+          <Pick
+            at="/kind"
+            look="bare"
+            label={say("Kind of question")}
+            value={typed.kind}
+            choices={kinds}
+            set={setKind}
+          />
         </>
       )}
       {typed.kind !== "motion" && <Candidates {...fields} />}
@@ -183,8 +233,13 @@ export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: numb
       )}
       {!isRanked && store.election.meeting.has_shares && <Shares {...fields} />}
       {!question?.amends && (
-        <Text at="/description" label={say("Explanation on the ballot")} hint={say("Optional")}
-          value={typed.description} set={(description) => fields.edit({ description })} />
+        <Text
+          at="/description"
+          label={say("Explanation on the ballot")}
+          hint={say("Optional")}
+          value={typed.description}
+          set={(description) => fields.edit({ description })}
+        />
       )}
     </ChangeDialog>
   );
@@ -201,10 +256,20 @@ export function PasteDialog(p: DialogOf) {
     "needed: two thirds",
   ];
   return (
-    <Dialog {...p} look="roomy" title={say("Paste an agenda")} action={say("Add to the agenda")}
+    <Dialog
+      {...p}
+      look="roomy"
+      title={say("Paste an agenda")}
+      action={say("Add to the agenda")}
       submit={() => give(p.store, { order: "agenda", text: text.normalize("NFC") })}>
-      <Text at="/text" label={say("Questions")} rows={12} placeholder={example.join("\n")}
-        value={text} set={setText} />
+      <Text
+        at="/text"
+        label={say("Questions")}
+        rows={12}
+        placeholder={example.join("\n")}
+        value={text}
+        set={setText}
+      />
       <Note>
         {say(
           "Put each question on a line of its own, and its candidates below it, each after a " +
@@ -222,11 +287,20 @@ export function AmendDialog(p: DialogOf & { motion: Question; added: (n: number)
     p.added(p.store.election.meeting.agenda.length);
   };
   return (
-    <ChangeDialog {...p} look="roomy" title={say("Propose an amendment")} send={send}
+    <ChangeDialog
+      {...p}
+      look="roomy"
+      title={say("Propose an amendment")}
+      send={send}
       action={say("Add the amendment")}>
       <Inset icon="info">{say("The motion now reads: %s", p.motion.text)}</Inset>
-      <Text at="/text" label={say("How would the whole motion read?")} rows={3} value={text}
-        set={setText} />
+      <Text
+        at="/text"
+        label={say("How would the whole motion read?")}
+        rows={3}
+        value={text}
+        set={setText}
+      />
       <Note>
         {say(
           "Members vote on the amendment first. If it is carried, the motion gets this wording. " +
@@ -238,7 +312,11 @@ export function AmendDialog(p: DialogOf & { motion: Question; added: (n: number)
 }
 
 export const DropDialog = (p: DialogOf & { question: Question }) => (
-  <ChangeDialog {...p} isDangerous title={say("Take this off the agenda?")} action={say("Remove")}
+  <ChangeDialog
+    {...p}
+    isDangerous
+    title={say("Take this off the agenda?")}
+    action={say("Remove")}
     send={(revision) => give(p.store, { order: "drop", question: p.question.number }, revision)}>
     <p>{p.question.text}</p>
   </ChangeDialog>

@@ -20,7 +20,12 @@ export function Meeting(p: { store: Store<Summary>; page: string }) {
   const [dialog, setDialog] = useState<{ make: Parameters<ShowDialog>[0] } | null>(null);
   const show: ShowDialog = (make) => setDialog({ make });
   const { phase, meeting } = store.election;
-  const pace = phase === "draft" || phase === "final" ? phase : meeting.busy && !meeting.prompt ? "busy" : "live";
+  const pace =
+    phase === "draft" || phase === "final"
+      ? phase
+      : meeting.busy && !meeting.prompt
+        ? "busy"
+        : "live";
   useObserved(store);
   usePolling(() => store.poll().then(() => (editor.isSaved ? null : editor.save())), POLL_MS[pace]);
   return (

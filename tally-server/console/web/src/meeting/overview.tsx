@@ -16,19 +16,30 @@ function Cards({ store, meeting }: Desk) {
     <>
       {mails("none") < meeting.members.length && (
         <p>
-          {say("Links emailed: %u. Still to send: %u. Refused: %u. Without an address: %u.",
-            mails("sent"), mails("waiting"), mails("refused"), mails("none"))}
+          {say(
+            "Links emailed: %u. Still to send: %u. Refused: %u. Without an address: %u.",
+            mails("sent"),
+            mails("waiting"),
+            mails("refused"),
+            mails("none"),
+          )}
         </p>
       )}
       <div class="ticks">
         <Button look="word" icon="printer" id="cards" act={() => store.download("cards.pdf")}>
           {say("Cards to print")}
         </Button>
-        <Button look="word" icon="printer" act={() => store.download("sign-in.pdf")}>{say("Sign-in sheet")}</Button>
+        <Button look="word" icon="printer" act={() => store.download("sign-in.pdf")}>
+          {say("Sign-in sheet")}
+        </Button>
       </div>
       <Note>
-        {say("For members without a phone, open this address on a tablet. It forgets each card after the vote:")}{" "}
-        <a href={`${origin}/#shared`} target="_blank" rel="noreferrer">{origin}/#shared</a>
+        {say(
+          "For members without a phone, open this address on a tablet. It forgets each card after the vote:",
+        )}{" "}
+        <a href={`${origin}/#shared`} target="_blank" rel="noreferrer">
+          {origin}/#shared
+        </a>
       </Note>
     </>
   );
@@ -53,13 +64,19 @@ function Preparations(desk: Desk) {
           <Button look="word" icon="people" act={() => show((p) => <AttendanceDialog {...p} />)}>
             {say("Attendance and proxies")}
           </Button>
-          <Button look="word" act={() => show((p) => <OrganisersDialog {...p} />)}>{say("Let somebody help you")}</Button>
+          <Button look="word" act={() => show((p) => <OrganisersDialog {...p} />)}>
+            {say("Let somebody help you")}
+          </Button>
         </div>
       </li>
       <li>
         <h2>{say("Read this aloud")}</h2>
-        <blockquote class="inset" lang={store.election.draft.language}>{meeting.trust.join(" ")}</blockquote>
-        {meeting.trustees.length > 0 && <p>{say("The trustees are %s.", listOf(meeting.trustees))}</p>}
+        <blockquote class="inset" lang={store.election.draft.language}>
+          {meeting.trust.join(" ")}
+        </blockquote>
+        {meeting.trustees.length > 0 && (
+          <p>{say("The trustees are %s.", listOf(meeting.trustees))}</p>
+        )}
         <Button look="word" id="trustees" act={() => show((p) => <TrusteesDialog {...p} />)}>
           {say("Change who holds the key")}
         </Button>
@@ -73,9 +90,13 @@ function onward(desk: Desk): Action {
   const next = meeting.agenda.find((q) => q.state === "open") ?? nextQuestion(meeting);
   if (meeting.holder === "phones" && meeting.trustees.length === 0)
     return [say("Set up the trustees' phones"), () => show((p) => <TrusteesDialog {...p} />)];
-  if (store.election.phase === "ready") return [say("Begin the meeting"), () => desk.order({ order: "begin" })];
+  if (store.election.phase === "ready")
+    return [say("Begin the meeting"), () => desk.order({ order: "begin" })];
   if (next === undefined) return finishAction(desk);
-  return [meeting.vote ? say("Back to the open vote") : say("Next question"), () => select(next.number)];
+  return [
+    meeting.vote ? say("Back to the open vote") : say("Next question"),
+    () => select(next.number),
+  ];
 }
 
 export function preparationScene(desk: Desk): Scene {
@@ -96,7 +117,10 @@ export const agendaScene = (desk: Desk): Scene => ({
   sign: ["", "pen", say("Agenda")],
   title: say("Change the agenda"),
   body: <AgendaEditor store={desk.store} show={desk.show} />,
-  main: desk.store.election.phase === "open" ? onward(desk) : [say("Back to the beginning"), () => desk.select(0)],
+  main:
+    desk.store.election.phase === "open"
+      ? onward(desk)
+      : [say("Back to the beginning"), () => desk.select(0)],
 });
 
 /** `order` is what the server is carrying out. */
@@ -107,12 +131,20 @@ export function busyScene({ meeting, order: give }: Desk, order: string): Scene 
     close: say("Counting…"),
     finish: say("Writing the minutes…"),
   };
-  const awaitsPhones = meeting.holder === "phones" && order !== "finish" && order !== "start";
+  const awaitsPhones = meeting.holder === "phones" && !["finish", "start", "restart"].includes(order);
   return {
     key: "busy",
     sign: ["blue", "clock", say("Please wait")],
     title: titles[order] ?? say("One moment…"),
-    body: <div role="status" class="tight">{meeting.messages.slice(-3).map((m, i) => <p key={i}>{m.text}</p>)}</div>,
-    others: [awaitsPhones && [say("A trustee's phone does not go on"), () => give({ order: "help" })]],
+    body: (
+      <div role="status" class="tight">
+        {meeting.messages.slice(-3).map((m, i) => (
+          <p key={i}>{m.text}</p>
+        ))}
+      </div>
+    ),
+    others: [
+      awaitsPhones && [say("A trustee's phone does not go on"), () => give({ order: "help" })],
+    ],
   };
 }

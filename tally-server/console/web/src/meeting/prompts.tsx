@@ -12,12 +12,18 @@ type Parts = Pick<Scene, "title" | "body" | "cue" | "others" | "main">;
 function partsOf({ meeting, order }: Desk, prompt: Prompt): Parts {
   const reply = (how: object) => () => order({ order: "answer", prompt: prompt.id, ...how });
   const action = (answer: Answer, label: string): Action => [label, reply({ answer })];
-  const offer = (answer: Answer, label: string) => prompt.answers.includes(answer) && action(answer, label);
+  const offer = (answer: Answer, label: string) =>
+    prompt.answers.includes(answer) && action(answer, label);
   const names = (label: (name: string) => string) => (
     <div class="line wrap">
-      {prompt.names.map((name, i) => name !== null && (
-        <Button key={i} id={`name-${i}`} act={reply({ name: i })}>{label(name)}</Button>
-      ))}
+      {prompt.names.map(
+        (name, i) =>
+          name !== null && (
+            <Button key={i} id={`name-${i}`} act={reply({ name: i })}>
+              {label(name)}
+            </Button>
+          ),
+      )}
     </div>
   );
   const room = <Room lines={meeting.room ?? []} />;
@@ -26,23 +32,42 @@ function partsOf({ meeting, order }: Desk, prompt: Prompt): Parts {
     case "run-off":
       return {
         title: say("A run-off is needed"),
-        body: <>{room}{item && <Inset icon="info">{say("Run-off: %s", termsOf(item))}</Inset>}</>,
-        cue: say("This vote has not decided everything. We will now choose between %s.", listOf(item?.names ?? [])),
+        body: (
+          <>
+            {room}
+            {item && <Inset icon="info">{say("Run-off: %s", termsOf(item))}</Inset>}
+          </>
+        ),
+        cue: say(
+          "This vote has not decided everything. We will now choose between %s.",
+          listOf(item?.names ?? []),
+        ),
         others: [offer("lot", say("Draw lots instead")), offer("no", say("Hold no run-off"))],
         main: action("yes", say("Put the run-off on the agenda")),
       };
     case "drawn":
       return {
         title: say("A tie: draw lots"),
-        body: <>{room}<p>{say("Draw lots in front of the members. Who was drawn?")}</p>{names((name) => name)}</>,
+        body: (
+          <>
+            {room}
+            <p>{say("Draw lots in front of the members. Who was drawn?")}</p>
+            {names((name) => name)}
+          </>
+        ),
       };
     case "successor": {
       const hasNext = prompt.answers.includes("yes");
       const again = action("vote", say("Hold another vote"));
       return {
         title: say("How shall the seat be filled?"),
-        body: <p>{hasNext ? say("Next by votes: %s. Follow what your statutes say.", subject)
-          : say("The votes do not single out a successor.")}</p>,
+        body: (
+          <p>
+            {hasNext
+              ? say("Next by votes: %s. Follow what your statutes say.", subject)
+              : say("The votes do not single out a successor.")}
+          </p>
+        ),
         others: [hasNext && again, offer("no", say("Leave the seat empty"))],
         main: hasNext ? action("yes", say("Give the seat to %s", subject)) : again,
       };
@@ -56,15 +81,24 @@ function partsOf({ meeting, order }: Desk, prompt: Prompt): Parts {
     case "scanned":
       return {
         title: say("%s: scan this code with your phone", prompt.names[0] ?? ""),
-        body: <div class="shown-card tight"><Qr rows={qr} label={say("QR code for the trustee")} />
-          <Note>{say("Keep it off the projector: it is for this trustee only.")}</Note></div>,
+        body: (
+          <div class="shown-card tight">
+            <Qr rows={qr} label={say("QR code for the trustee")} />
+            <Note>{say("Keep it off the projector: it is for this trustee only.")}</Note>
+          </div>
+        ),
         others: [offer("no", say("Stop"))],
         main: action("yes", say("It is scanned")),
       };
     case "keep-waiting":
       return {
         title: say("Waiting for the trustees' phones"),
-        body: <><p>{meeting.messages.at(-1)?.text}</p>{names((name) => say("Show the code of %s", name))}</>,
+        body: (
+          <>
+            <p>{meeting.messages.at(-1)?.text}</p>
+            {names((name) => say("Show the code of %s", name))}
+          </>
+        ),
         others: [offer("no", say("Stop waiting"))],
         main: action("yes", say("Keep waiting")),
       };

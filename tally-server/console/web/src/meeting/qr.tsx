@@ -4,7 +4,11 @@ export function Qr({ rows, label }: { rows: readonly string[]; label: string }) 
     row.split("").map((bit, x) => (bit === "1" ? `M${x} ${y}h1v1h-1z` : "")),
   );
   return (
-    <svg class="qr" role="img" aria-label={label} viewBox={`-4 -4 ${rows.length + 8} ${rows.length + 8}`}>
+    <svg
+      class="qr"
+      role="img"
+      aria-label={label}
+      viewBox={`-4 -4 ${rows.length + 8} ${rows.length + 8}`}>
       <path d={squares.join("")} />
     </svg>
   );

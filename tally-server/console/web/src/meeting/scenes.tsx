@@ -1,7 +1,14 @@
 /** The scenes of a question: before, during and after its vote. */
 import { Button, Chip, Inset, Meter } from "../ui.tsx";
 import { clockOf, listOf, say } from "../words.ts";
-import { CloseDialog, ConfirmDialog, ExcludeDialog, FinishDialog, HandsDialog, MissingDialog } from "./dialogs.tsx";
+import {
+  CloseDialog,
+  ConfirmDialog,
+  ExcludeDialog,
+  FinishDialog,
+  HandsDialog,
+  MissingDialog,
+} from "./dialogs.tsx";
 import { AmendDialog, DropDialog, ItemDialog } from "./item_form.tsx";
 import { amendmentOf, awaitsAcceptance, nextQuestion, termsOf } from "./orders.ts";
 import { Acceptance, Figures } from "./result.tsx";
@@ -12,7 +19,11 @@ const Terms = ({ question: q }: { question: Question }) => (
   <>
     <p class="lead">{termsOf(q)}</p>
     {q.description && <p>{q.description}</p>}
-    {q.earlier.map((text, i) => <p key={i} class="soft">{say("Earlier wording: %s", text)}</p>)}
+    {q.earlier.map((text, i) => (
+      <p key={i} class="soft">
+        {say("Earlier wording: %s", text)}
+      </p>
+    ))}
   </>
 );
 
@@ -24,10 +35,17 @@ export const finishAction = ({ show }: Desk): Action => [
 function withdrawals({ show }: Desk, q: Question): Action[] {
   return (q.is_run_off && !q.has_things ? q.names : []).map((name, i) => [
     say("%s withdraws", name),
-    () => show((p) => (
-      <ConfirmDialog {...p} isDangerous title={say("%s withdraws", name)} action={say("Record this")}
-        text={say("This cannot be undone.")} order={{ order: "decline", question: q.number, name: i }} />
-    )),
+    () =>
+      show((p) => (
+        <ConfirmDialog
+          {...p}
+          isDangerous
+          title={say("%s withdraws", name)}
+          action={say("Record this")}
+          text={say("This cannot be undone.")}
+          order={{ order: "decline", question: q.number, name: i }}
+        />
+      )),
   ]);
 }
 
@@ -35,12 +53,22 @@ function openAction(desk: Desk, q: Question): Action {
   const { meeting, store, show, without } = desk;
   const other = meeting.agenda.find((a) => a.state === "open") ?? amendmentOf(meeting, q);
   const order = { order: "open", questions: [q.number], without };
-  const confirm = (text: string) => show((p) => (
-    <ConfirmDialog {...p} title={say("Vote without a quorum?")} text={text} action={say("Open the vote anyway")} order={order} />
-  ));
+  const confirm = (text: string) =>
+    show((p) => (
+      <ConfirmDialog
+        {...p}
+        title={say("Vote without a quorum?")}
+        text={text}
+        action={say("Open the vote anyway")}
+        order={order}
+      />
+    ));
   if (store.election.phase !== "open") return [say("Back to the beginning"), () => desk.select(0)];
   if (other === undefined) return [say("Open the secret ballot"), () => desk.order(order, confirm)];
-  return [meeting.vote ? say("Back to the open vote") : say("Go to the amendment"), () => desk.select(other.number)];
+  return [
+    meeting.vote ? say("Back to the open vote") : say("Go to the amendment"),
+    () => desk.select(other.number),
+  ];
 }
 
 export function waitingScene(desk: Desk, q: Question): Scene {
@@ -50,9 +78,16 @@ export function waitingScene(desk: Desk, q: Question): Scene {
   const excluded = without.map((n) => meeting.members[n - 1]?.name ?? "");
   const tools: (Action | false)[] = [
     [say("Edit"), () => show((p) => <ItemDialog {...p} question={q} />)],
-    q.is_motion && q.names.length === 0 && !q.amends &&
-      [say("Propose an amendment"), () => show((p) => <AmendDialog {...p} motion={q} added={select} />)],
-    canVote && [say("Exclude members"), () => show((p) => <ExcludeDialog {...p} without={without} set={desk.exclude} />)],
+    q.is_motion &&
+      q.names.length === 0 &&
+      !q.amends && [
+        say("Propose an amendment"),
+        () => show((p) => <AmendDialog {...p} motion={q} added={select} />),
+      ],
+    canVote && [
+      say("Exclude members"),
+      () => show((p) => <ExcludeDialog {...p} without={without} set={desk.exclude} />),
+    ],
     ...(canVote ? withdrawals(desk, q) : []),
     [say("Remove"), () => show((p) => <DropDialog {...p} question={q} />)],
   ];
@@ -63,15 +98,31 @@ export function waitingScene(desk: Desk, q: Question): Scene {
     body: (
       <>
         <Terms question={q} />
-        {hasAmendment && <Inset icon="info">{say("This motion has an amendment, which is decided first.")}</Inset>}
-        {excluded.length > 0 && <Inset icon="info">{say("May not vote on this question: %s", listOf(excluded))}</Inset>}
+        {hasAmendment && (
+          <Inset icon="info">{say("This motion has an amendment, which is decided first.")}</Inset>
+        )}
+        {excluded.length > 0 && (
+          <Inset icon="info">{say("May not vote on this question: %s", listOf(excluded))}</Inset>
+        )}
         <div class="ticks">
-          {tools.map((tool) => tool && <Button key={tool[0]} look="word" act={tool[1]}>{tool[0]}</Button>)}
+          {tools.map(
+            (tool) =>
+              tool && (
+                <Button key={tool[0]} look="word" act={tool[1]}>
+                  {tool[0]}
+                </Button>
+              ),
+          )}
         </div>
       </>
     ),
-    others: [canVote && q.allows_hands &&
-      [say("Count a show of hands instead"), () => show((p) => <HandsDialog {...p} question={q} without={without} />)]],
+    others: [
+      canVote &&
+        q.allows_hands && [
+          say("Count a show of hands instead"),
+          () => show((p) => <HandsDialog {...p} question={q} without={without} />),
+        ],
+    ],
     main: openAction(desk, q),
   };
 }
@@ -85,8 +136,13 @@ function Turnout({ vote: { ballots, voters }, quorum }: { vote: Vote; quorum: nu
       </p>
       <Meter part={ballots} whole={voters} mark={quorum || undefined} />
       {quorum > 0 && (
-        <Chip sign={isReached ? ["yes", "done", say("Quorum of %u reached", quorum)]
-          : ["wait", "clock", say("Quorum of %u not reached", quorum)]} />
+        <Chip
+          sign={
+            isReached
+              ? ["yes", "done", say("Quorum of %u reached", quorum)]
+              : ["wait", "clock", say("Quorum of %u not reached", quorum)]
+          }
+        />
       )}
     </div>
   );
@@ -96,25 +152,49 @@ export function votingScene({ meeting, show, order }: Desk, q: Question, vote: V
   const { round } = vote;
   const open = meeting.agenda.filter((other) => other.state === "open");
   const quorum = Math.max(...open.map((other) => other.quorum));
-  const stop = (): void => show((p) => (
-    <ConfirmDialog {...p} isDangerous title={say("Stop without counting?")} action={say("Stop the vote")}
-      text={say("The ballots are never counted, and the question goes back on the agenda. The minutes record this.")}
-      order={{ order: "stop", round }} />
-  ));
+  const stop = (): void =>
+    show((p) => (
+      <ConfirmDialog
+        {...p}
+        isDangerous
+        title={say("Stop without counting?")}
+        action={say("Stop the vote")}
+        text={say(
+          "The ballots are never counted, and the question goes back on the agenda. The minutes record this.",
+        )}
+        order={{ order: "stop", round }}
+      />
+    ));
   const confirm = (): void => show((p) => <CloseDialog {...p} round={round} quorum={quorum} />);
   return {
     key: `voting ${round} ${vote.is_closed}`,
-    sign: vote.is_closed ? ["wait", "lock", say("Closed, not counted yet")] : ["open", "dot", say("Voting open")],
+    sign: vote.is_closed
+      ? ["wait", "lock", say("Closed, not counted yet")]
+      : ["open", "dot", say("Voting open")],
     line: say("Secret ballot"),
     title: q.text,
-    body: <><Terms question={q} /><Turnout vote={vote} quorum={quorum} /></>,
-    cue: !vote.is_closed && (vote.ballots === 0 ? say("The vote is open. Please look at your phones.")
-      : say("Does anybody need more time? I am about to close the vote.")),
+    body: (
+      <>
+        <Terms question={q} />
+        <Turnout vote={vote} quorum={quorum} />
+      </>
+    ),
+    cue:
+      !vote.is_closed &&
+      (vote.ballots === 0
+        ? say("The vote is open. Please look at your phones.")
+        : say("Does anybody need more time? I am about to close the vote.")),
     others: [
-      !vote.is_closed && [say("Who has not voted yet?"), () => show((p) => <MissingDialog {...p} />)],
+      !vote.is_closed && [
+        say("Who has not voted yet?"),
+        () => show((p) => <MissingDialog {...p} />),
+      ],
       [say("Stop without counting"), stop],
     ],
-    main: [vote.is_closed ? say("Count") : say("Close the vote and count"), () => order({ order: "close", round }, confirm)],
+    main: [
+      vote.is_closed ? say("Count") : say("Close the vote and count"),
+      () => order({ order: "close", round }, confirm),
+    ],
   };
 }
 
@@ -122,20 +202,30 @@ export function resultScene(desk: Desk, q: Question): Scene {
   const { meeting, store, show, select } = desk;
   const next = meeting.agenda.find((other) => other.state === "open") ?? nextQuestion(meeting, q);
   const { ballots = 0, minute = 0, seats = [] } = q.result ?? {};
-  const decline = (name: number): void => show((p) => (
-    <ConfirmDialog {...p} isDangerous title={say("%s declines", q.names[name] ?? "")} action={say("Record this")}
-      text={say("Next, you decide how the seat is filled. This cannot be undone.")}
-      order={{ order: "decline", question: q.number, name }} />
-  ));
+  const decline = (name: number): void =>
+    show((p) => (
+      <ConfirmDialog
+        {...p}
+        isDangerous
+        title={say("%s declines", q.names[name] ?? "")}
+        action={say("Record this")}
+        text={say("Next, you decide how the seat is filled. This cannot be undone.")}
+        order={{ order: "decline", question: q.number, name }}
+      />
+    ));
   const answer = (accepts: boolean, name: number): void =>
     accepts ? desk.order({ order: "accept", question: q.number, name }) : decline(name);
   const takeBack = seats.flatMap((seat, i): Action[] =>
-    seat === "accepted" ? [[say("%s declines", q.names[i] ?? ""), () => decline(i)]] : []);
+    seat === "accepted" ? [[say("%s declines", q.names[i] ?? ""), () => decline(i)]] : [],
+  );
   return {
     key: `result ${q.number} ${next?.number}`,
     sign: ["yes", "tick", say("Counted")],
-    line: [q.round ? say("Secret ballot") : say("Show of hands"), say("%u took part", ballots),
-      clockOf(minute * 60, store.election.zone)].join(" · "),
+    line: [
+      q.round ? say("Secret ballot") : say("Show of hands"),
+      say("%u took part", ballots),
+      clockOf(minute * 60, store.election.zone),
+    ].join(" · "),
     title: q.text,
     body: (
       <>
@@ -146,17 +236,33 @@ export function resultScene(desk: Desk, q: Question): Scene {
           <details>
             <summary>{say("Somebody declines after all")}</summary>
             <div class="ticks">
-              {takeBack.map(([label, act]) => <Button key={label} look="word" act={act}>{label}</Button>)}
+              {takeBack.map(([label, act]) => (
+                <Button key={label} look="word" act={act}>
+                  {label}
+                </Button>
+              ))}
             </div>
           </details>
         )}
       </>
     ),
-    others: [q.allows_hands && !meeting.vote &&
-      [say("Correct the figures"), () => show((p) => <HandsDialog {...p} question={q} without={desk.without} />)]],
-    main: next === undefined ? finishAction(desk) : [
-      meeting.vote ? say("Back to the open vote") : next.is_run_off ? say("Go to the run-off") : say("Next question"),
-      () => select(next.number),
+    others: [
+      q.allows_hands &&
+        !meeting.vote && [
+          say("Correct the figures"),
+          () => show((p) => <HandsDialog {...p} question={q} without={desk.without} />),
+        ],
     ],
+    main:
+      next === undefined
+        ? finishAction(desk)
+        : [
+            meeting.vote
+              ? say("Back to the open vote")
+              : next.is_run_off
+                ? say("Go to the run-off")
+                : say("Next question"),
+            () => select(next.number),
+          ],
   };
 }

@@ -30,8 +30,13 @@ function Agenda({ editor, show }: { editor: MeetingEditor; show: ShowDialog }) {
   const { draft } = editor;
   const { attributes, message } = useField("/agenda");
   const text = (key: "title" | "place" | "chair", label: string, look = "") => (
-    <Text at={`/${key}`} label={label} look={look} value={draft[key]}
-      set={(typed) => editor.edit({ [key]: typed.normalize("NFC") })} />
+    <Text
+      at={`/${key}`}
+      label={label}
+      look={look}
+      value={draft[key]}
+      set={(typed) => editor.edit({ [key]: typed.normalize("NFC") })}
+    />
   );
   return (
     <>
@@ -40,9 +45,13 @@ function Agenda({ editor, show }: { editor: MeetingEditor; show: ShowDialog }) {
         <div class="three">
           {text("place", say("Place"))}
           {text("chair", say("Who chairs it?"))}
-          <Select at="/language" label={say("Language of ballots and minutes")}
-            value={draft.language} choices={LANGUAGES.map((tag) => [tag, languageName(tag)])}
-            set={(language) => editor.edit({ language })} />
+          <Select
+            at="/language"
+            label={say("Language of ballots and minutes")}
+            value={draft.language}
+            choices={LANGUAGES.map((tag) => [tag, languageName(tag)])}
+            set={(language) => editor.edit({ language })}
+          />
         </div>
         <Note>{say("The minutes give times in this zone: %s", zoneName(draft.zone))}</Note>
       </Card>
@@ -74,9 +83,12 @@ function CardsAndKey({ editor }: { editor: MeetingEditor }) {
               "the hall or at home. You can print the cards, with names.",
           )}
         </p>
-        <Tick at="/sends_links" isOn={editor.draft.sends_links}
+        <Tick
+          at="/sends_links"
+          isOn={editor.draft.sends_links}
           label={say("Also email each member their card as a link, if the list has their address")}
-          set={(isOn) => editor.edit({ sends_links: isOn })} />
+          set={(isOn) => editor.edit({ sends_links: isOn })}
+        />
       </Card>
       <Card>
         <Group at="/holder" label={say("Who holds the key to the secret ballots?")}>
@@ -94,8 +106,10 @@ function CardsAndKey({ editor }: { editor: MeetingEditor }) {
           </div>
         </Group>
         <Note>
-          {say("Either way, %s supplies the pages, and could misuse that to read or change votes.",
-            operator)}
+          {say(
+            "Either way, %s supplies the pages, and could misuse that to read or change votes.",
+            operator,
+          )}
         </Note>
       </Card>
     </>
@@ -105,7 +119,10 @@ function CardsAndKey({ editor }: { editor: MeetingEditor }) {
 function StartDialog(p: DialogOf) {
   const { draft, members = 0, origin } = p.store.election;
   return (
-    <ChangeDialog {...p} title={say("Make the voting cards now?")} action={say("Make the cards")}
+    <ChangeDialog
+      {...p}
+      title={say("Make the voting cards now?")}
+      action={say("Make the cards")}
       send={(revision) => give(p.store, { order: "start" }, revision)}>
       <p>
         {count("%u member gets a card.", "%u members get a card.", members)}{" "}
@@ -125,8 +142,12 @@ function StartDialog(p: DialogOf) {
 /** Two organisers have changed the same setting. */
 const Conflict = ({ editor }: { editor: MeetingEditor }) => (
   <section class="card warn" role="alert">
-    <h2>{say("You and %s changed the same thing. Which version is right?",
-      editor.store.election.changed_by ?? "?")}</h2>
+    <h2>
+      {say(
+        "You and %s changed the same thing. Which version is right?",
+        editor.store.election.changed_by ?? "?",
+      )}
+    </h2>
     {[editor.draft, editor.store.election.draft].map((draft, i) => (
       <div class="line wrap" key={i}>
         <p class="grow">{editor.conflicts.map((key) => String(draft[key])).join(" · ")}</p>
@@ -138,7 +159,15 @@ const Conflict = ({ editor }: { editor: MeetingEditor }) => (
   </section>
 );
 
-export function Setup({ editor, page, show }: { editor: MeetingEditor; page: string; show: ShowDialog }) {
+export function Setup({
+  editor,
+  page,
+  show,
+}: {
+  editor: MeetingEditor;
+  page: string;
+  show: ShowDialog;
+}) {
   const { store } = editor;
   const step = STEPS.find((name) => name === page) ?? "agenda";
   const [name, heading, onward] = wordsOf(step);
@@ -168,14 +197,26 @@ export function Setup({ editor, page, show }: { editor: MeetingEditor; page: str
   );
   const foot = (
     <footer class="foot">
-      <a class="btn" href={linkOf(STEPS[STEPS.indexOf(step) - 1])}>{say("Back")}</a>
-      <Button id="next" look="btn go" act={next}>{onward}</Button>
+      <a class="btn" href={linkOf(STEPS[STEPS.indexOf(step) - 1])}>
+        {say("Back")}
+      </a>
+      <Button id="next" look="btn go" act={next}>
+        {onward}
+      </Button>
     </footer>
   );
   const saving = <span class="note">{editor.isSaved ? say("Draft saved") : say("Saving…")}</span>;
-  const problems = store.election.problems.filter((p) => tried.includes(step) || p.code === "invalid");
+  const problems = store.election.problems.filter(
+    (p) => tried.includes(step) || p.code === "invalid",
+  );
   return (
-    <Page screen={step} title={name} crumb={editor.draft.title} status={saving} above={steps} below={foot}>
+    <Page
+      screen={step}
+      title={name}
+      crumb={editor.draft.title}
+      status={saving}
+      above={steps}
+      below={foot}>
       <Head title={heading} />
       {editor.conflicts.length > 0 && <Conflict editor={editor} />}
       <Failure error={editor.error} />
