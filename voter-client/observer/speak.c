@@ -1,8 +1,8 @@
 /*
- * speak.c: the language in which voter-observer speaks to people.
+ * speak.c: selects the language of voter-observer's messages, and prints them with line wrapping.
  *
- * Invariant: it is English until observer_speak was called, and for whoever has set no other one
- * (LANG=C, LC_ALL=C): scripts read that.
+ * Invariant: messages are in English before observer_speak is called, and in the C locale, which
+ * scripts rely on.
  */
 #include "voter-client/observer/observer.h"
 
@@ -26,7 +26,7 @@ static const char *in_tongue(const char *text)
 void observer_speak(void)
 {
 	if (opt.json)
-		fault_speak(NULL);   /* programs read it */
+		fault_speak(NULL);   /* JSON is always in English */
 	if (opt.json || words_start() != ST_OK)
 		return;
 	tongue = words_spoken_here();
@@ -40,7 +40,7 @@ uint16_t observer_names(const struct manifest *m)
 	return language == MANIFEST_NONE ? 0 : language;
 }
 
-/* Lines that fit a terminal: the first begins at a column, all others four from the edge. */
+/* Wrap text to 80 columns. The first line is indented by `first`, and the others by four. */
 static void put_lines(size_t first, const char *text)
 {
 	size_t left = strlen(text), take, skip;

@@ -21,7 +21,7 @@ struct table {
 	const struct result *result;
 	uint16_t language;
 	const char *tag;
-	unsigned int weight_decimals;   /* the most that any contest has */
+	unsigned int weight_decimals;   /* the maximum over all contests */
 	char print[OFFICE_FINGERPRINT_TEXT];
 	char date[RESULT_DATE];
 	enum status st;
@@ -182,7 +182,7 @@ static struct row option_row(const struct table *t, const struct result_contest 
 	                     .has_count = true };
 }
 
-/* Each candidate's status stands in one round: the one in which it was settled. */
+/* A candidate's status appears only in the round in which it was decided. */
 static void put_candidate(struct table *t, const struct result_contest *c, unsigned int stage,
                           uint16_t option, const char *by)
 {

@@ -1,15 +1,14 @@
 /*
- * table_blt.c: the votes of one ranked contest as other counting programs read them: BLT, as
- * OpenSTV and OpaVote have it.
+ * table_blt.c: exports an STV contest's votes in the BLT format, which OpenSTV and OpaVote read.
  *
- * Invariant: each line is one order with how often it was cast; no ballot is in it.
+ * Invariant: each line is a distinct ranking with its count, and cannot be traced to a ballot.
  */
 #include "voter-client/observer/table.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Between quotes, which the format cannot hold. */
+/* Write a quoted name. BLT has no escapes, so a double quote inside becomes an apostrophe. */
 static void put_name(FILE *f, const char *name)
 {
 	(void)fputc('"', f);

@@ -1,10 +1,10 @@
 /*
- * table_csv.c: the table as comma-separated values (RFC 4180), in UTF-8.
+ * table_csv.c: writes the result table as CSV (RFC 4180) in UTF-8.
  *
- * Text is quoted and numbers are not.  A byte-order mark stands first: without it Excel takes the
- * file for one of its own old character set.
+ * Text is quoted and numbers are not. The file starts with a byte order mark, without which Excel
+ * assumes a legacy encoding.
  *
- * Invariant: no cell of text begins as a formula does.
+ * Invariant: no text cell begins like a formula.
  */
 #include "voter-client/observer/table.h"
 
@@ -15,9 +15,9 @@
 #include <string.h>
 
 struct csv {
-	struct sheet sheet;      /* first: a sheet is its csv */
+	struct sheet sheet;      /* must be first: callbacks cast it to struct csv */
 	FILE *f;
-	const char *before;      /* the next cell */
+	const char *before;      /* separator before the next cell */
 };
 
 static void next_cell(struct csv *csv)
@@ -35,7 +35,7 @@ static void write_text(struct sheet *s, const char *text)
 		return;
 	(void)fputc('"', csv->f);
 	if (strchr("=+-@", text[0]) != NULL)
-		(void)fputc('\'', csv->f);   /* quotes alone do not keep a spreadsheet from reckoning */
+		(void)fputc('\'', csv->f);   /* spreadsheets evaluate even quoted formulas */
 	for (; *text != '\0'; text++) {
 		if (*text == '"')
 			(void)fputc('"', csv->f);

@@ -23,7 +23,7 @@
 
 enum { NAME_BYTES = 5 * LIMIT_ID_BYTES + 32, REAL_DIGITS = 15 };
 
-/* The place that stands for all units together. */
+/* The id of the reporting unit that covers all districts. */
 static const char WHOLE[] = "election";
 
 struct report {
@@ -39,7 +39,7 @@ static json_t *object(const char *type)
 
 static void put(json_t *to, const char *name, json_t *value)
 {
-	(void)json_object_set_new(to, name, value);   /* the whole is looked at in the end */
+	(void)json_object_set_new(to, name, value);   /* fails only without memory */
 }
 
 static void put_text(json_t *to, const char *name, const char *text)
@@ -47,7 +47,7 @@ static void put_text(json_t *to, const char *name, const char *text)
 	put(to, name, json_string(text));
 }
 
-/* text: of the manifest, or NULL and an English one, of which there are translations. */
+/* An InternationalizedText from a manifest text or, if that is NULL, by translating `words`. */
 static json_t *texts(const struct manifest *m, const struct manifest_text *text, const char *words)
 {
 	json_t *out = object("InternationalizedText"), *list = json_array();
@@ -63,7 +63,7 @@ static json_t *texts(const struct manifest *m, const struct manifest_text *text,
 	return out;
 }
 
-/* --- places ---------------------------------------------------------------------------------- */
+/* --- reporting units ------------------------------------------------------------------------- */
 
 static const char *unit_name(char out[static NAME_BYTES], const struct manifest *m, uint16_t unit)
 {
@@ -71,7 +71,7 @@ static const char *unit_name(char out[static NAME_BYTES], const struct manifest 
 	return out;
 }
 
-/* The place whose ballots are in a group: a unit, or several together; MANIFEST_NONE: all. */
+/* The id of a group's reporting unit: one district or several, or all for MANIFEST_NONE. */
 static const char *place_name(char out[static NAME_BYTES], const struct report *r, uint16_t group)
 {
 	unsigned int units = 0;
@@ -146,7 +146,7 @@ static json_t *figure(uint64_t n, unsigned int decimals)
 	return json_real((double)n / unit);
 }
 
-/* other: the OtherType; NULL for a total. */
+/* A VoteCounts object. `other` is its OtherType, or NULL for a total. */
 static json_t *count(const struct report *r, uint16_t group, const char *other, json_t *value)
 {
 	json_t *out = object("VoteCounts");
@@ -186,7 +186,7 @@ static json_t *slot_counts(const struct report *r, const struct result_contest *
 	return list;
 }
 
-/* option MANIFEST_NONE: the exhausted votes. */
+/* An option's votes in each round; with MANIFEST_NONE, the exhausted votes. */
 static json_t *round_counts(const struct report *r, const struct result_contest *c, uint16_t option)
 {
 	const struct rounds *rounds = &c->rounds;
@@ -378,7 +378,7 @@ static json_t *contest(const struct report *r, const struct result_contest *c)
 	return out;
 }
 
-/* --- the whole ------------------------------------------------------------------------------- */
+/* --- the report ------------------------------------------------------------------------------ */
 
 static void put_day(json_t *to, const char *name, uint64_t minutes)
 {
@@ -423,7 +423,7 @@ static json_t *fingerprint(const struct manifest *m)
 	return json_pack("[o]", out);
 }
 
-/* The moment of the last block, so that everybody's report of an archive is the same. */
+/* Use the last block's time as GeneratedDate, so that the report is reproducible. */
 static void put_moment(json_t *to, const struct election *e)
 {
 	char text[MOMENT_TEXT], stamp[MOMENT_TEXT];

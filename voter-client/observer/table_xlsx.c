@@ -1,12 +1,12 @@
 /*
- * table_xlsx.c: the table as a workbook, for whoever opens files with a double click.
+ * table_xlsx.c: writes the result table as an Excel workbook.
  */
 #include "voter-client/observer/table.h"
 
 #include "common/table/xlsx_write.h"
 
 struct book {
-	struct sheet sheet;      /* first: a sheet is its book */
+	struct sheet sheet;      /* must be first: callbacks cast it to struct book */
 	struct xlsx_writer w;
 };
 

@@ -1,6 +1,6 @@
 /*
- * districts.c: a contest that several districts count apart: a row for each, and a column for each
- * choice, most votes first.
+ * districts.c: the table of a contest's results by district, with a row per district and a column
+ * per option, ordered by votes.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -29,7 +29,7 @@ static void draw_units(const struct site *s, uint16_t group)
 	}
 }
 
-/* Dark: who is first there. */
+/* The cell of the district's leading option is highlighted. */
 static void draw_cell(const struct site *s, const struct view *v, uint16_t slot)
 {
 	bool is_first = v->counts[slot] > 0;
@@ -66,7 +66,7 @@ static void draw_district(const struct site *s, const struct result_group *g, un
 	html(s, "</tr>\n");
 }
 
-/* In the order of the total or, if there is none, of the ballot. */
+/* Order the columns by total votes or, if no total is published, as on the ballot. */
 static uint16_t columns(const struct result_contest *c, unsigned int way,
                         uint16_t out[static LIMIT_OPTIONS + 1])
 {

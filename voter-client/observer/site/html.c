@@ -1,5 +1,5 @@
 /*
- * html.c: writing HTML, in the words of one language: see site.h.
+ * html.c: writes escaped and translated HTML for the result page (site.h).
  */
 #include "voter-client/observer/site/site.h"
 
@@ -8,7 +8,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-/* No text has control characters. */
+/* Texts never contain control characters, so two of them can mark a link. */
 enum { SENTENCE_BYTES = 4096, LINK_BEGINS = 1, LINK_ENDS = 2 };
 
 void html(const struct site *s, const char *markup)
@@ -60,7 +60,7 @@ void html_text(const struct site *s, const char *text)
 		put(s, *text, "");
 }
 
-/* --- words ----------------------------------------------------------------------------------- */
+/* --- sentences ------------------------------------------------------------------------------- */
 
 void html_say(const struct site *s, const char *text, ...)
 {
@@ -96,7 +96,7 @@ void html_link(const struct site *s, const char *href, const char *text, ...)
 	char marked[SENTENCE_BYTES], sentence[SENTENCE_BYTES];
 	va_list args;
 
-	/* Marked before names come in, which may have brackets of their own. */
+	/* Mark the link before names are inserted, because they may contain brackets. */
 	(void)snprintf(marked, sizeof(marked), "%s", text);
 	for (char *p = marked; *p != '\0'; p++)
 		*p = *p == '[' ? LINK_BEGINS : *p == ']' ? LINK_ENDS : *p;
@@ -107,7 +107,7 @@ void html_link(const struct site *s, const char *href, const char *text, ...)
 		put(s, *p, href);
 }
 
-/* What words are written in: a language without a catalogue has the English ones. */
+/* The language of the page's own sentences: English if the ballot's language has no catalogue. */
 static const char *spoken(const struct site *s)
 {
 	return words_has(s->tag) ? s->tag : "en";
@@ -172,7 +172,7 @@ const char *html_number(char out[static HTML_NUMBER], const struct site *s, uint
 	return digits_text(out, s->tag, n, decimals);
 }
 
-/* --- pieces ---------------------------------------------------------------------------------- */
+/* --- common elements ------------------------------------------------------------------------- */
 
 void html_section(const struct site *s, const char *id)
 {

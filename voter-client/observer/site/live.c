@@ -1,5 +1,5 @@
 /*
- * live.c: phase, turnout, a row for each node, and why the page may be behind.
+ * live.c: the page shown during voting, with the phase, the turnout and each node's status.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -169,7 +169,7 @@ static void nodes(const struct site *s)
 	html(s, "</tbody></table></div></section>\n");
 }
 
-/* --- the whole ------------------------------------------------------------------------------- */
+/* --- the page -------------------------------------------------------------------------------- */
 
 enum status site_live_make(char **out, size_t *len, const struct audit *a,
                            const struct site_live *live, uint16_t language)

@@ -1,5 +1,5 @@
 /*
- * officials.c: who ran the election.
+ * officials.c: the result page's section on the officials, and on what each trustee signed.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -20,8 +20,8 @@ static unsigned int size_of(trustee_set set)
 	return size;
 }
 
-/* Only the threshold is needed, so a trustee who took no part refused nothing.  all: how many
- * trustees did it. */
+/* One cell of a trustee's row. `all` is how many trustees took the step. Only a threshold is
+ * needed, so a trustee who did not is shown neutrally, as "others did". */
 static void did(const struct site *s, const char *fact, bool yes, unsigned int all)
 {
 	html_format(s, "<td data-fact=\"%s\">", fact);
@@ -31,7 +31,7 @@ static void did(const struct site *s, const char *fact, bool yes, unsigned int a
 	html(s, yes ? "\"><use href=\"#tick\"/></svg></td>" : "</td>");
 }
 
-/* All of them signed it, or this copy does not show it. */
+/* Whether this archive shows that all trustees signed the manifest. */
 static bool has_constitution(const struct site *s)
 {
 	return s->a->lines[AUDIT_CONSTITUTION].outcome == AUDIT_HELD;

@@ -1,5 +1,5 @@
 /*
- * page.c: the page from its first line to its last.
+ * page.c: assembles the result page from its head and sections.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -13,7 +13,7 @@ static const char HEAD[] =
 	"<meta name=\"color-scheme\" content=\"light dark\">\n"
 	"<meta name=\"referrer\" content=\"no-referrer\">\n<title data-fact=\"tab\">";
 
-/* They differ in shape: a tick, a cross, a question mark, a torn sheet, a clock, a stop. */
+/* The verdict icons, which differ in shape and not only in colour. */
 static const char SHAPES[] =
 	"<svg width=\"0\" height=\"0\" class=\"vh\" aria-hidden=\"true\" focusable=\"false\">\n"
 	"<symbol id=\"yes\" viewBox=\"0 0 100 100\"><circle cx=\"50\" cy=\"50\" r=\"50\"/>"
@@ -38,7 +38,7 @@ static void tag(const struct site *s, const char *name, const char *text)
 	html(s, "\">\n");
 }
 
-/* link may name the folder, with or without its last slash, or the page in it. */
+/* The length of the folder part of link, which may name the folder or the page in it. */
 static size_t folder_len(const char *link)
 {
 	const char *host = strstr(link, "://"), *last = strrchr(host == NULL ? link : host + 3, '/');
@@ -46,7 +46,7 @@ static size_t folder_len(const char *link)
 	return last != NULL && strchr(last, '.') != NULL ? (size_t)(last - link) : strlen(link);
 }
 
-/* What others see where somebody shares the page.  A picture needs its whole address. */
+/* Open Graph tags for link previews. The image needs an absolute URL. */
 static void preview(const struct site *s)
 {
 	const char *link = s->publisher.link;

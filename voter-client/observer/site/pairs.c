@@ -1,6 +1,6 @@
 /*
- * pairs.c: a contest in which each two options are compared, as a table: how many voters put the
- * one in a row before the one in a column.  The greater number of two stands out.
+ * pairs.c: the pairwise comparison table of a ranked contest. Each cell has the number of voters
+ * who ranked the row's option above the column's, and is highlighted if that option wins the pair.
  */
 #include "voter-client/observer/site/site.h"
 

@@ -1,8 +1,8 @@
 /*
- * reconciliation.c: from the ballots locked in the booths to the ballots counted.
+ * reconciliation.c: a waterfall chart from the ballots encrypted at the kiosks to the ballots
+ * counted.
  *
- * A table in which each row's bar begins where the one above it ends.  What a kiosk that has not
- * closed did is not known: those rows say so, and have no bar.
+ * If a kiosk has not sent its closing report, the rows that depend on it say so and have no bar.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -11,20 +11,20 @@
 
 struct fall {
 	const struct site *s;
-	uint64_t whole;          /* as long as a bar can be */
-	uint64_t left;           /* after the rows so far */
-	bool is_known;           /* every kiosk stated its figures */
+	uint64_t whole;          /* the count that fills the chart's width */
+	uint64_t left;           /* running total after the rows so far */
+	bool is_known;           /* every kiosk has sent its closing report */
 };
 
 enum step { STEP_FIRST, STEP_MINUS, STEP_SUM, STEP_LAST };
 
-/* Not with gateways: two of them may have reported the same ballot. */
+/* Device figures are omitted with remote voting: two gateways may report the same ballot. */
 static bool shows_kiosks(const struct site *s)
 {
 	return s->risk.has_stations && !s->risk.is_remote;
 }
 
-/* Hundredths of a percent of the whole. */
+/* n as a share of the chart's width, in hundredths of a percent. */
 static unsigned int place(const struct fall *f, uint64_t n)
 {
 	return f->whole == 0 ? 0 : (unsigned int)((n * 10000 + f->whole / 2) / f->whole);
@@ -77,7 +77,7 @@ static void row_unknown(const struct fall *f, const char *name)
 	html(f->s, "</td></tr>\n");
 }
 
-/* What kiosks said. */
+/* The rows that come from the kiosks' closing reports. */
 static void rows_stated(struct fall *f)
 {
 	static const char *const NAME[] = { WORDS("Encrypted at the kiosks"),
@@ -101,7 +101,7 @@ static void rows_stated(struct fall *f)
 		    d->cast - f->s->sum.ballots);
 }
 
-/* Kiosk by kiosk: what one has too many and another too few would cancel out. */
+/* Check each kiosk separately, because in the total an excess and a shortfall could cancel out. */
 static bool is_accounted(const struct fall *f)
 {
 	const struct audit *a = f->s->a;

@@ -1,5 +1,6 @@
 /*
- * reports.c: what people report of each other, proofs apart from claims.
+ * reports.c: the result page's section on reported problems. Reports with cryptographic proof are
+ * listed apart from unproven claims.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -14,7 +15,7 @@ static bool is_proof(const struct audit_report *r)
 	return r->type == TX_EVIDENCE || r->is_proven;
 }
 
-/* --- one of them ----------------------------------------------------------------------------- */
+/* --- one report ------------------------------------------------------------------------------ */
 
 static const char *party(char out[static NAME_BYTES], const struct site *s,
                          const struct report_party *p)
@@ -37,7 +38,7 @@ static const char *party(char out[static NAME_BYTES], const struct site *s,
 	return words_in(s->tag, "Election officer");
 }
 
-/* What the signatures in a piece of evidence show. */
+/* The offence that this kind of evidence proves. */
 static const char *deed(const struct site *s, enum evidence_kind kind)
 {
 	switch (kind) {
@@ -107,7 +108,7 @@ static void one(const struct site *s, const struct audit_report *r)
 	}
 }
 
-/* --- all of them ----------------------------------------------------------------------------- */
+/* --- the lists ------------------------------------------------------------------------------- */
 
 static void block(const struct site *s, bool proofs, size_t count)
 {
@@ -195,7 +196,7 @@ static void incidents(const struct site *s)
 	html(s, "</ul></div>\n");
 }
 
-/* --- by hand, and late ------------------------------------------------------------------------ */
+/* --- corrections and late ballots ------------------------------------------------------------- */
 
 static void correction(const struct site *s, uint16_t unit)
 {
@@ -229,7 +230,7 @@ static void kiosk_by_hand(const struct site *s, unsigned int kiosk)
 	}
 }
 
-/* What no check calls wrong, and whoever doubts a result asks for: page/src/beside.ts. */
+/* Facts that break no rule but matter in a dispute. page/src/beside.ts recomputes them. */
 static void by_hand(const struct site *s)
 {
 	struct election_day day;

@@ -1,8 +1,8 @@
 /*
- * results.c: the results, first on the page: a sentence and a chart for each contest, the first of
- * them large, and the others beside it.
+ * results.c: the results at the top of the page, with a headline and a chart for each contest. The
+ * first contest is shown larger.
  *
- * Bars say nothing that the figures beside them do not say.
+ * The bars only illustrate the printed figures.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -46,7 +46,7 @@ void html_share(const struct site *s, const struct view *v, uint64_t count)
 	            html_number(text, s, count > 0 && share == 0 ? 1 : share, 1));
 }
 
-/* The outline of what the best loser lacks, in tenths of a percent; 0 for every other row. */
+/* For the runner-up's row, the gap to the last winner in tenths of a percent; otherwise 0. */
 static unsigned int gap_of(const struct result_contest *c, unsigned int way, const uint16_t *rows,
                            uint16_t place)
 {
@@ -69,7 +69,7 @@ static void draw_note(const struct site *s, const char *class, const char *text)
 	html(s, "</small>");
 }
 
-/* The figures of a row whose heading has been written, and its bar. */
+/* Finish a row after its heading, with the figures and the bar. */
 static void end_row(const struct site *s, const struct view *v, uint64_t votes, unsigned int gap)
 {
 	char text[HTML_NUMBER];
@@ -97,7 +97,7 @@ static void draw_row(const struct site *s, const struct result_contest *c, unsig
 	end_row(s, &c->view[way], result_votes(c, way, option), gap);
 }
 
-/* With panachage the lists come before their candidates. */
+/* If candidates belong to lists, the lists' totals come before the candidates. */
 static void draw_lists(const struct site *s, const struct result_contest *c)
 {
 	uint16_t order[LIMIT_OPTIONS], len = c->contest->lists == NULL ? 0 : result_lists(c, order);
@@ -125,7 +125,7 @@ static void draw_lists(const struct site *s, const struct result_contest *c)
 	html(s, "</tbody></table>\n");
 }
 
-/* What shares are of, and blank votes, which are of another whole. */
+/* The note on what the percentages refer to, and the blank votes, which are not part of that. */
 static void draw_foot(const struct site *s, const struct view *v)
 {
 	char text[RESULT_TEXT], number[HTML_NUMBER];
@@ -165,8 +165,8 @@ static void draw_way(const struct site *s, const struct result_contest *c, unsig
 /* --- a narrow lead, magnified ---------------------------------------------------------------- */
 
 /*
- * Of two options the whole as one bar, and below it what lies around one half.  Tenths of a percent
- * are too coarse for that.
+ * For a close two-way race, magnify the range around 50 %. It uses thousandths of a percent,
+ * because tenths are too coarse.
  */
 static void draw_lens(const struct site *s, const struct result_contest *c)
 {
@@ -177,7 +177,7 @@ static void draw_lens(const struct site *s, const struct result_contest *c)
 	if (len != 2 || c->contest->options_len != 2 || c->contest->max != 1 ||
 	    manifest_is_ranked(c->contest) || c->view[0].whole == 0)
 		return;
-	part = result_votes(c, 0, order[0]) * 100000 / c->view[0].whole;   /* half or more */
+	part = result_votes(c, 0, order[0]) * 100000 / c->view[0].whole;   /* the winner's */
 	per_mille = (unsigned int)(part - 50000);
 	reach = per_mille < 900 ? 1000 : 5000;
 	if (per_mille == 0 || per_mille > 4500)
@@ -230,7 +230,7 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	html(s, "</article>\n");
 }
 
-/* --- all of them ----------------------------------------------------------------------------- */
+/* --- all contests ---------------------------------------------------------------------------- */
 
 static void draw_others(const struct site *s)
 {
@@ -292,7 +292,7 @@ void site_results(const struct site *s)
 	draw_contest(s, &s->result->contests[0]);
 	draw_others(s);
 	site_districts(s, &s->result->contests[0]);
-	html(s, "</div>\n<div class=\"stories\">");   /* empty, it is not drawn */
+	html(s, "</div>\n<div class=\"stories\">");   /* invisible if empty */
 	for (uint16_t c = 1; c < s->m->contests_len; c++)
 		draw_contest(s, &s->result->contests[c]);
 	html(s, "</div>\n");

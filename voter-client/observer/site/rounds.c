@@ -1,9 +1,8 @@
 /*
- * rounds.c: a contest in which the order counts, round by round: a row for each name, a column for
- * each round.
+ * rounds.c: the table of an STV count, with a row per candidate and a column per round.
  *
- * A bar has the votes; what came in this round has another colour, and a line stands at the votes
- * that are needed.  Words say the same.
+ * Each bar shows the votes, with this round's gain in another colour and a line at the quota. The
+ * text gives the same information.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -13,7 +12,7 @@ struct chart {
 	const struct site *s;
 	const struct result_contest *contest;
 	const struct rounds *r;
-	uint64_t most;            /* at the end of every bar: hundred-thousandths */
+	uint64_t most;            /* votes at full bar width, in units of 1/100,000 */
 };
 
 static uint64_t find_most(const struct rounds *r)
@@ -27,7 +26,7 @@ static uint64_t find_most(const struct rounds *r)
 	return most;
 }
 
-/* In tenths of a percent. */
+/* A bar's width in tenths of a percent. */
 static unsigned int wide(const struct chart *c, uint64_t votes)
 {
 	return (unsigned int)(votes * 1000 / c->most);
@@ -119,6 +118,6 @@ void site_rounds(const struct site *s, const struct result_contest *c)
 {
 	const struct chart chart = { s, c, &c->rounds, find_most(&c->rounds) };
 
-	if (c->rounds.count.stages_len > 1)   /* else the first choices say it all */
+	if (c->rounds.count.stages_len > 1)   /* one round would only repeat the first choices */
 		draw_table(&chart);
 }

@@ -1,6 +1,6 @@
 /*
- * script.c: the script that verifies archives in the browser, as it was built (page/built/), and
- * how the page allows it, and nothing else, to run.
+ * script.c: embeds the in-browser verifier (page/built/verify.js) and its translations, and writes
+ * the Content-Security-Policy that allows only this script.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-/* With a NUL behind it. */
+/* NUL-terminated. */
 extern const char site_verify[];
 
 __asm__(".pushsection .rodata\n"
@@ -32,8 +32,8 @@ void site_policy(const struct site *s)
 	            "style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n", print);
 }
 
-/* None may have the form of one thing, and one thing its own form where English has none: then the
- * number stands before the text for several (counted in page/src/say.ts). */
+/* Some languages use the singular for 0, or have a singular where English has one form. Emit such a
+ * form under the key "N plural-text", which `counted` in page/src/say.ts looks up. */
 static void other_form(const struct site *s, const char *one, const char *many, unsigned int n)
 {
 	const char *own = words_count(s->tag, one, many, n);
@@ -48,7 +48,7 @@ static void other_form(const struct site *s, const char *one, const char *many, 
 	html(s, "\n");
 }
 
-/* What the script says, by twos: in English, which names it, and as this page has it. */
+/* Emit the script's messages as pairs of lines: the English key, then its translation. */
 static void translations(const struct site *s)
 {
 	html(s, "<template id=\"words\">\n");
@@ -80,7 +80,7 @@ void site_script(const struct site *s)
 	html(s, "</script>\n");
 }
 
-/* The script brings the form. */
+/* The placeholder into which the script inserts its form. */
 void site_checker(const struct site *s)
 {
 	html(s, "<div class=\"block no-print\" id=\"archive\"><h3>");

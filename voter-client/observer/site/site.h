@@ -1,18 +1,17 @@
 /*
- * site.h: the public page of an election, made from its archive alone, in each of its languages.
+ * site.h: generates an election's result page from its archive, in each of its languages.
  *
- * One file of HTML that holds its own style, asks nothing of any other place, and runs nothing but
- * the verifier, which waits for an archive.  It says what everybody may know at a glance, and
- * leaves out what the archive tells only to whoever digs: which card voted, when a ballot came,
- * figures of few people.
+ * The page is one HTML file with inline style. It contacts no other host, and its only script is
+ * the verifier. It omits details that the archive reveals only to a close reader: which card voted,
+ * when a ballot arrived, and figures about small groups.
  *
- * Invariant: every word that somebody wrote into the archive, and every translation, passes
- * html_text, html_in or html_say.  What is not stated is never shown as a figure, and nothing is
- * green unless every check held.
+ * Invariant: all text from the archive or a translation is escaped by html_text, html_in or
+ * html_say. An unknown value is never shown as a number, and nothing is green unless every check
+ * passed.
  *
  * Every name, figure and outcome is inside an element with the attribute data-fact, whose key the
- * page's script looks up in its own count (page/src/facts.ts).  Within data-of="c2" the keys are
- * those of that contest.  The script ignores the wording of all other text.
+ * page's script looks up in its own count (page/src/facts.ts). Within data-of="c2" the keys are
+ * those of that contest. The script ignores the wording of all other text.
  */
 #ifndef KALPIS_OBSERVER_SITE_SITE_H
 #define KALPIS_OBSERVER_SITE_SITE_H
@@ -27,11 +26,11 @@
 
 #include <stdio.h>
 
-/* What the publisher says, and no archive shows. */
+/* Statements by the publisher, which the archive cannot confirm. */
 struct site_publisher {
-	const char *link;                 /* where the page will be; NULL: nobody knows */
-	const char *trustee_page;         /* to which the trustees were invited, if hosted elsewhere */
-	bool has_one_operator;            /* who was registrar, and ran the gateway and all nodes */
+	const char *link;                 /* the page's public URL, or NULL */
+	const char *trustee_page;         /* URL of the trustees' page, if hosted elsewhere */
+	bool has_one_operator;            /* one party ran the roll, gateway and all nodes */
 	bool is_meeting;
 };
 
@@ -39,31 +38,31 @@ struct site {
 	FILE *out;
 	const struct audit *a;
 	struct site_day *day;
-	const struct manifest *m;         /* NULL: the archive has none that is sound */
-	uint16_t language;                /* of the names: an index into the manifest's */
-	const char *tag;                  /* of the words, for words_in */
-	const struct result *result;      /* NULL: a check failed, or the page is a live one */
+	const struct manifest *m;         /* NULL if the archive has no valid manifest */
+	uint16_t language;                /* index of the manifest's language for names */
+	const char *tag;                  /* language tag for the page's own sentences */
+	const struct result *result;      /* NULL if a check failed, and on a live page */
 	bool has_result;                  /* the election has reached its result */
 	struct state_summary sum;
 	struct risk risk;
 	const struct site_copy *copy;
 	struct site_publisher publisher;
-	const struct site_live *live;     /* NULL: made from an archive */
+	const struct site_live *live;     /* NULL unless this is a live page */
 };
 
 /* The copy of the archive that the page is made from. */
 struct site_copy {
 	uint64_t len;                     /* bytes */
-	char mark[65];                    /* tells it from other copies: page/src/report.ts */
+	char mark[65];                    /* identifies this copy (page/src/report.ts) */
 };
 
-/* style.css and wall.css, with a NUL behind each. */
+/* style.css and wall.css, NUL-terminated. */
 extern const char site_style[], site_wall_style[];
 
 enum { SITE_NAME = 96 };
 
-/* The whole page of what was found, in one language (an index; 0 where there is no manifest); *out
- * is the caller's to free.  ST_NO_MEMORY. */
+/* Render the page in one language: an index into the manifest's, or 0 without a manifest. The
+ * caller frees *out. Error: ST_NO_MEMORY. */
 MUST_USE enum status site_make(char **out, size_t *len, const struct audit *a,
                                const struct result *r, struct site_day *day,
                                const struct site_copy *copy,
@@ -76,12 +75,11 @@ MUST_USE enum status site_wall_result(char **out, size_t *len, const struct resu
 /* "contest-1": the name of a contest's picture, for site_name. */
 const char *site_picture(char out[static SITE_NAME / 2], uint16_t contest);
 
-/* Are results.csv, results.xlsx, results.json and result.pdf to stand beside the page?  It offers
- * them then. */
+/* Whether results.csv, results.xlsx, results.json and result.pdf are published, and linked. */
 bool site_has_tables(const struct audit *a);
 
-/* The name of a file of the page: "index.html" in the first language, "index.fr.html" in another.
- * m may be NULL. */
+/* A published file's name: "index.html" in the first language, and like "index.fr.html" in the
+ * others. m may be NULL. */
 const char *site_name(char out[static SITE_NAME], const struct manifest *m, uint16_t language,
                       const char *stem, const char *end);
 
@@ -96,70 +94,70 @@ struct html_prose {
 	bool is_open;
 };
 struct result_sentences html_prose_begin(struct html_prose *state, const struct site *s);
-/* HTML as it stands. */
+/* Write markup without escaping. */
 void html(const struct site *s, const char *markup);
 __attribute__((format(printf, 2, 3)))
 void html_format(const struct site *s, const char *markup, ...);
-/* Words of others: they show as they are, and are never markup. */
+/* Write text, escaped. */
 void html_text(const struct site *s, const char *text);
-/* A text of the manifest, isolated, and marked where its language is not that of the page. */
+/* Write a manifest text, bidi-isolated, with a lang attribute if it differs from the page's. */
 void html_in(const struct site *s, const struct manifest_text *text);
-/* Words of the page, from words_in or words_count, and what stands in their places. */
+/* Format a translated sentence (from words_in or words_count), and write it escaped. */
 __attribute__((format(printf, 2, 3)))
 void html_say(const struct site *s, const char *text, ...);
 /* The same for a sentence whose names and figures the script checks under this key. */
 __attribute__((format(printf, 3, 4)))
 void html_fact(const struct site *s, const char *fact, const char *text, ...);
-/* Like html_say; what stands [in brackets] leads to href. */
+/* Like html_say, but the part [in brackets] becomes a link to href. */
 __attribute__((format(printf, 3, 4)))
 void html_link(const struct site *s, const char *href, const char *text, ...);
-/* "voter-observer TYPED --fingerprint ...": no line ends between "-" and "-archive". */
+/* Write "voter-observer TYPED --fingerprint ...", so that lines break only between words. */
 void html_command(const struct site *s, const char *typed);
-/* "12,345"; with decimals "1,234.5"; as the page's language has it. */
+/* Format a number for the page's language, like "12,345" or "1,234.5". */
 enum { HTML_NUMBER = DIGITS_TEXT };
 const char *html_number(char out[static HTML_NUMBER], const struct site *s, uint64_t n,
                         unsigned int decimals);
-/* Its part of the whole, "12.5 %"; nothing where the whole may not be told. */
+/* Write count as a percentage, like "12.5 %"; or nothing if the total is not published. */
 void html_share(const struct site *s, const struct view *v, uint64_t count);
-/* Begin a section, by its anchor.  One sentence that is true alone follows. */
+/* Open a section with this id, up to its heading, which should be a complete sentence. */
 void html_section(const struct site *s, const char *id);
-/* The heads of columns; a number stands in each but the first.  Ends with NULL. */
+/* Write a table's header from a NULL-terminated list. All columns but the first are numeric. */
 void html_columns(const struct site *s, const char *const *names);
 
 /* --- script.c: the verifier in the page ------------------------------------------------------ */
 
-/* Every text of the script, in English; NULL behind the last (said.c, which `make page` writes). */
+/* The script's English messages, NULL-terminated. `make page` generates them in said.c. */
 extern const char *const site_said[];
-/* For one thing and for several; NULL behind the last. */
+/* Its messages with singular and plural forms, NULL-terminated. */
 extern const char *const site_counted[][2];
-/* What the browser lets the page do: run this one script, and ask no other place. */
+/* The Content-Security-Policy: only this script may run, and no other host may be contacted. */
 void site_policy(const struct site *s);
 void site_script(const struct site *s);
 void site_checker(const struct site *s);
-/* Where the archive is, which whoever checks needs first. */
+/* The link to download the archive. */
 void site_archive(const struct site *s);
 
 /* --- parts of the page ----------------------------------------------------------------------- */
 
-/* From the first line to the one before the first part. */
+/* Everything before the first section, including the verdict. */
 void site_head(const struct site *s);
 void site_verdict(const struct site *s);
 /* The title for the browser's tab. */
 void site_headline(const struct site *s);
-/* While people vote: in place of the verdict, and why. */
+/* The live page's headline and explanation, which replace the verdict. */
 const char *site_phase(const struct site *s, enum election_phase phase);
 void site_live_why(const struct site *s);
 void site_adding(const struct site *s);
 void site_results(const struct site *s);
-/* How a ranked contest elects. */
+/* The rounds of an STV count. */
 void site_rounds(const struct site *s, const struct result_contest *c);
-/* Where each two options are compared: how many voters put one before the other. */
+/* The pairwise comparison table of a ranked contest. */
 void site_pairs(const struct site *s, const struct result_contest *c);
-/* What officials decided about the result after the count; counts stay as they are. */
+/* Officials' decisions after the count, such as a lot. They never change the counts. */
 void site_decisions(const struct site *s);
 void site_slip(const struct site *s);
 void site_where(const struct site *s);
-/* Of a contest that several districts count apart. */
+/* A contest's results by district. */
 void site_districts(const struct site *s, const struct result_contest *c);
 /* What the checks cannot show. */
 void site_risks(const struct site *s);
@@ -168,7 +166,7 @@ void site_trust(const struct site *s);
 void site_who(const struct site *s);
 /* How many different hosts the nodes' addresses name. */
 unsigned int site_hosts(const struct manifest *m);
-/* What cosignatures are worth if that number is 1.  Static. */
+/* The warning that cosignatures from a single host are not independent. A static string. */
 const char *site_one_host(const char *tag);
 /* A figure in a device's closing report that does not match the chain, in words. */
 const char *site_incident(char out[static RESULT_TEXT], const struct manifest *m,

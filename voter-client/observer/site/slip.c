@@ -1,8 +1,8 @@
 /*
- * slip.c: what became of the ballot with the number on a slip.
+ * slip.c: the result page's section for looking up a ballot by its number.
  *
- * The numbers stand in the page in their own order, which says nothing of when they came.  A script
- * looks one up; without scripts, or where they are too many for a page, a command does.
+ * The numbers are embedded in sorted order, which hides when they arrived, and the script searches
+ * them. Without JavaScript, or if there are too many to embed, voters use the command shown.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -18,7 +18,8 @@ static int compare(const void *a, const void *b)
 	return memcmp(a, b, BALLOT_PREFIX_BYTES);
 }
 
-/* All numbers of one fate, one after the other, 16 letters each; is_unpublished: of live ones. */
+/* Write one line with all 16-letter numbers of ballots with this status. For counted ballots,
+ * is_unpublished selects those whose votes are not published. */
 static void numbers(const struct site *s, const char *name, enum ballot_fate fate,
                     bool is_unpublished)
 {
@@ -36,7 +37,7 @@ static void numbers(const struct site *s, const char *name, enum ballot_fate fat
 	html(s, "\n");
 }
 
-/* With which the signature in a slip's QR code is checked. */
+/* Embed the kiosks' public keys, with which the script verifies a slip's QR code. */
 static void keys(const struct site *s)
 {
 	struct params_device device;

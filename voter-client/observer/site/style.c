@@ -1,7 +1,7 @@
 /*
- * style.c: style.css and wall.css, as they stand beside this file, in the program.
+ * style.c: embeds style.css and wall.css in the program.
  *
- * Literals of their length are more than C promises to take; the assembler takes the files.
+ * It uses the assembler's .incbin, because standard C does not guarantee string literals this long.
  */
 
 __asm__(".pushsection .rodata\n"

@@ -1,8 +1,8 @@
 /*
- * turnout.c: at which kiosks and in which hours people voted.
+ * turnout.c: the result page's tables of ballots by kiosk and by hour.
  *
- * Invariant: no row tells of fewer ballots than publish_min: small neighbours stand together, and
- * what is left over joins the row before.
+ * Invariant: no row has fewer ballots than publish_min. Small adjacent rows are merged, and a small
+ * remainder joins the row before it.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* One row: what lies between first and last. */
+/* One row, which covers the kiosks or hours from first to last. */
 struct stretch {
 	unsigned int first, last;
 	uint64_t cast, tested, voided;
@@ -23,7 +23,7 @@ enum { STRETCHES_MAX = LIMIT_KIOSKS + SITE_HOURS };
 struct stretches {
 	struct stretch row[STRETCHES_MAX];
 	size_t len;
-	uint64_t most;               /* ballots of the longest */
+	uint64_t most;               /* the largest row's ballots */
 };
 
 static bool is_enough(uint32_t least, uint64_t cast)
@@ -31,7 +31,7 @@ static bool is_enough(uint32_t least, uint64_t cast)
 	return cast > 0 && cast >= least;
 }
 
-/* Add one thing to the row that is still too small, or begin the next. */
+/* Merge a kiosk or hour into the last row if that is still too small, or else start a new row. */
 static void put(struct stretches *all, uint32_t least, const struct stretch *one)
 {
 	struct stretch *last = all->len == 0 ? NULL : &all->row[all->len - 1];
@@ -46,7 +46,7 @@ static void put(struct stretches *all, uint32_t least, const struct stretch *one
 	last->voided += one->voided;
 }
 
-/* Too few at the end join the row before.  Returns false when even all together are too few. */
+/* Merge a too small last row into the one before. Returns false if the total is too small. */
 static bool settle(struct stretches *all, uint32_t least)
 {
 	struct stretch *last = all->len == 0 ? NULL : &all->row[all->len - 1];

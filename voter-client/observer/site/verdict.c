@@ -1,8 +1,9 @@
 /*
- * verdict.c: the first thing that is seen: which election this is, and what the checks say of it.
+ * verdict.c: the top of the result page, with the election's title and the verdict of the checks.
  *
- * Where there is a result the verdict is one band above it; else it has the screen, and answers
- * what people ask then.  page/src/words.ts has the same answers, for what the browser finds.
+ * With a result, the verdict is a narrow banner. After a failure or cancellation it fills the
+ * screen and answers the obvious questions. page/src/words.ts has the same answers for the
+ * browser's own check.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -17,14 +18,15 @@ static bool is_cancelled(const struct site *s)
 	       election_phase(s->a->election) == PHASE_CANCELLED;
 }
 
-/* Nothing is wrong, and people still vote, or trustees still count. */
+/* No check failed, but the election has not reached its result yet. */
 static bool is_running(const struct site *s)
 {
 	return s->a->verdict == AUDIT_UNDECIDED && s->a->cause != CAUSE_UNKNOWN && !s->a->is_cut &&
 	       s->a->election != NULL && election_phase(s->a->election) < PHASE_FINAL;
 }
 
-/* Red is for what no copying can cause: anybody can damage a file. */
+/* Whether the failure implicates the election itself, and not just this copy, which anybody could
+ * have damaged. Only then is the banner red. */
 static bool speaks_against_election(const struct audit *a)
 {
 	return a->verdict == AUDIT_PROBLEM && (a->cause == CAUSE_NONE || a->cause == CAUSE_DEFINITION ||
@@ -96,7 +98,7 @@ void site_headline(const struct site *s)
 		headline(s);
 }
 
-/* --- one line below -------------------------------------------------------------------------- */
+/* --- the explanation under the headline ------------------------------------------------------ */
 
 /* Only the publisher has checked so far.  The script replaces the band once the browser has. */
 static void why_checked(const struct site *s)
@@ -134,7 +136,7 @@ static const char *in_page(const char *text)
 	return words_in(tag_of_page, text);
 }
 
-/* What programs say of the copy. */
+/* Write the command line's explanation of the failure, in the page's language. */
 static void explain(const struct site *s)
 {
 	struct fault words = { 0 };
@@ -181,7 +183,7 @@ static void why(const struct site *s)
 		                      "affected."));
 }
 
-/* --- what people ask then -------------------------------------------------------------------- */
+/* --- questions and answers ------------------------------------------------------------------- */
 
 static void ask(const struct site *s, const char *question)
 {
@@ -271,7 +273,7 @@ static void answer_cancelled(const struct site *s)
 	html(s, "</dd></div>");
 }
 
-/* --- the band -------------------------------------------------------------------------------- */
+/* --- the banner ------------------------------------------------------------------------------ */
 
 static const char *shape(const struct site *s)
 {
@@ -313,7 +315,7 @@ static void draw_band(const struct site *s)
 	html(s, "</div></section>\n");
 }
 
-/* --- which election -------------------------------------------------------------------------- */
+/* --- the title ------------------------------------------------------------------------------- */
 
 /* The same page in the other languages: links, so that no script is needed. */
 static void languages(const struct site *s)
@@ -337,7 +339,7 @@ static void languages(const struct site *s)
 	html(s, "</ul></nav>");
 }
 
-/* The day alone: not when a ballot came. */
+/* The title and the date, without a time of day. */
 static void masthead(const struct site *s)
 {
 	char day[WORDS_DATE];

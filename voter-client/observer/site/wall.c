@@ -1,6 +1,6 @@
 /*
- * wall.c: a page for a wall: how many have voted, and later who is first.  It has no script, and
- * asks for itself again every minute.
+ * wall.c: a page for a wall display, with the turnout during voting and the winners afterwards. It
+ * has no script, and reloads itself every minute.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -53,7 +53,7 @@ static void draw_clock(const struct site *s, const char *place, uint64_t unix_s)
 	html_format(s, "<i class=\"%s\">%.5s</i>", place, text + 11);
 }
 
-/* What this observer saw, from the opening on: the right edge is now. */
+/* Chart the turnout that this monitor has seen, from its first figure until now. */
 static void draw_day(const struct site *s)
 {
 	const struct site_live *l = s->live;
@@ -131,7 +131,7 @@ static void draw_foot(const struct site *s)
 	char words[WORDLIST_TEXT];
 
 	html(s, "</main>\n<footer><p>");
-	/* No script compares anything here. */
+	/* This page has no verifier, so it refers to the main page. */
 	html_text(s, s->live != NULL ? words_in(s->tag, "After the election, anybody can check the "
 	                                "count.") :
 	          words_in(s->tag, "You can check this result yourself, on the election’s web page."));
