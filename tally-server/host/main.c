@@ -5,7 +5,7 @@
 #include "common/base/sandbox.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tally-server/host/api/request.h"
+#include "tally-server/host/api/cmd_api.h"
 #include "tally-server/host/host.h"
 #include "tally-server/host/meeting/meeting.h"
 #include "tally-server/host/meeting/web_service.h"
@@ -74,8 +74,8 @@ static const struct cli_command COMMANDS[] = {
 	  "Without an action it sets up an election, or shows its state and a menu.  The actions are "
 	  "status, change, members [STATE], add ADDRESS, resend MEMBER [ADDRESS], replace FILE, "
 	  "remove MEMBER, letters FILE [MEMBER], invite TRUSTEE, remind, extend TIME, "
-	  "withdraw NAME, lot NAME, cancel REASON, delete, mail [KEY VALUE], password, restore FILE "
-	  "and serve.", ONLINE, ONLINE_WORDS, run_online },
+	  "withdraw NAME, lot NAME, approve ID, cancel REASON, delete, mail [KEY VALUE], password, "
+	  "restore FILE and serve.", ONLINE, ONLINE_WORDS, run_online },
 	{ "api", "answer one request of kalpis server",
 	  "The server runs this itself, for each request that concerns an election.", API, NULL,
 	  run_api },

@@ -1,6 +1,8 @@
 /*
  * cmd_api.c: `kalpis-host api`: reads one request, finds its handler, and writes the response.
  */
+#include "tally-server/host/api/cmd_api.h"
+
 #include "common/base/cli.h"
 #include "common/words/words.h"
 #include "tally-server/host/api/api_copy.h"

@@ -48,7 +48,4 @@
 
 enum { REQUEST_SECONDS = 150, REQUEST_BODY_BYTES = 64 << 20 };
 
-/* Returns the exit code. */
-int run_api(void);
-
 #endif

@@ -1,0 +1,10 @@
+/*
+ * cmd_api.h: the command `kalpis-host api`.  request.h describes its input and output.
+ */
+#ifndef KALPIS_HOST_API_CMD_API_H
+#define KALPIS_HOST_API_CMD_API_H
+
+/* Returns the exit code. */
+int run_api(void);
+
+#endif
