@@ -20,7 +20,8 @@ export function focusField(at: string): void {
     const element = document.getElementById(id);
     if (element === null) continue;
     element.closest("details")?.setAttribute("open", "");
-    (element.querySelector<HTMLElement>("input, select, textarea, button") ?? element).focus();
+    const control = element.querySelector<HTMLElement>("input, select, textarea");
+    (control ?? element.querySelector("button") ?? element).focus();
     return;
   }
 }

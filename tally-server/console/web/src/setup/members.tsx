@@ -175,11 +175,17 @@ export function Members({ store }: { store: Store<Summary> }) {
       <div class="stack">
         <Card title={say("Are these the right columns?")} beside={another}>
           <ColumnChoice {...reading} />
-          {findings.notes?.map((note, i) => (
-            <Note key={i}>{note}</Note>
-          ))}
         </Card>
         <Doubts {...reading} />
+        {findings.notes?.length ? (
+          <Card title={say("How the list was read")}>
+            <div class="lines">
+              {findings.notes.map((note, i) => (
+                <Note key={i}>{note}</Note>
+              ))}
+            </div>
+          </Card>
+        ) : null}
       </div>
       <div class="stack sticky">
         <Totals {...reading} />

@@ -119,9 +119,13 @@ export function Totals({ store, findings }: Reading) {
       <ul class="rows sum">
         {listed.map((fate) => (
           <li key={fate}>
-            <Button id={`rows-${fate}`} look="link" act={() => setShown(fate)}>
-              {names[fate]}
-            </Button>
+            {fate === "empty" ? (
+              names[fate]
+            ) : (
+              <Button id={`rows-${fate}`} look="link" act={() => setShown(fate)}>
+                {names[fate]}
+              </Button>
+            )}
             <span>
               {fate !== "all" && fate !== "voter" && "−"}
               {number(totals[fate] ?? 0)}
