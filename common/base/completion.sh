@@ -1,5 +1,5 @@
 #!/bin/sh
-# completion.sh PROGRAM: what bash completes on its command line, as its --help has it.
+# completion.sh PROGRAM: generates a bash completion script from the program's --help.
 set -eu
 export LC_ALL=C
 program=$1
