@@ -44,9 +44,12 @@ static enum status run_task(const struct conductor *c, unsigned int trustee, enu
 	const char *input = task == TASK_SIGN ? "--manifest=" LAYOUT_MANIFEST :
 	                                        "--archive=" LAYOUT_ARCHIVE;
 
+	/* At a meeting, a decision may concern an earlier round than the key's last. */
 	if (c->automatic != NULL)
-		return run_as(c, trustee, "auto", ARGV(name, input, "--out", out, task != TASK_APPROVE ?
-		                                       NULL : "--proposal=" LAYOUT_PROPOSAL), fault);
+		return run_as(c, trustee, "auto",
+		              ARGV(name, input, "--out", out,
+		                   task != TASK_APPROVE ? NULL : "--proposal=" LAYOUT_PROPOSAL,
+		                   c->is_meeting ? "--fingerprint" : NULL, c->fingerprint), fault);
 	return run_as(c, trustee, task == TASK_SIGN ? "sign-genesis" : name,
 	              ARGV("--yes", input, "--out", out, task != TASK_APPROVE ? NULL : LAYOUT_PROPOSAL),
 	              fault);
