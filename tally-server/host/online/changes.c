@@ -1,9 +1,9 @@
 /*
  * changes.c: reads and writes the requests for card changes.
  *
- * A request's file has its time, its member, and flags for urgency and removal; earlier releases
- * wrote no flags.  All requests up to the number in `changes-done` are done.  An urgent one that
- * was done out of turn has the file `changes/done-N`.
+ * A request's file has its time, its member, and flags for urgency, removal and hosting; earlier
+ * releases wrote no flags.  All requests up to the number in `changes-done` are done.  An urgent
+ * one that was done out of turn has the file `changes/done-N`.
  */
 #include "tally-server/host/online/changes.h"
 
@@ -12,7 +12,7 @@
 
 #include <stdlib.h>
 
-enum { HOUR = 60, DAY = 24 * HOUR };
+enum { HOUR = 60, DAY = 24 * HOUR, HOSTED_BATCH = 5 };
 
 static bool is_done_early(const struct election_dir *dir, unsigned int number)
 {
@@ -40,6 +40,7 @@ enum status changes_read(struct changes *out, const struct election_dir *dir, st
 		c->member = strtoul(at, &at, 10);
 		c->is_urgent = strtoul(at, &at, 10) != 0;
 		c->is_removal = strtoul(at, &at, 10) != 0;
+		c->is_hosted = strtoul(at, &at, 10) != 0;
 		out->count++;
 	}
 	return ST_OK;
@@ -64,9 +65,9 @@ enum status changes_save(struct changes *list, const struct election_dir *dir,
 {
 	if (change->number == 0)
 		change->number = list->next++;
-	return dir_put(&dir->work, fault, host_name("changes/%u", change->number), "%llu %zu %d %d",
-	               (unsigned long long)change->asked, change->member, change->is_urgent,
-	               change->is_removal);
+	return dir_put(&dir->work, fault, host_name("changes/%u", change->number),
+	               "%llu %zu %d %d %d", (unsigned long long)change->asked, change->member,
+	               change->is_urgent, change->is_removal, change->is_hosted);
 }
 
 enum status changes_finish(const struct election_dir *dir, unsigned int number, struct fault *fault)
@@ -92,6 +93,8 @@ uint64_t changes_due(const struct change *change, uint64_t closes)
 
 	if (change->is_urgent || closes < asked + HOUR)
 		return asked;
+	if (change->is_hosted)
+		return asked + (closes - asked) % HOSTED_BATCH;
 	return asked + (closes - asked) % (closes - asked < DAY ? HOUR : DAY);
 }
 

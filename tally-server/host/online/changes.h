@@ -15,6 +15,7 @@ struct change {
 	size_t member;
 	bool is_urgent;        /* it does not wait for the next batch */
 	bool is_removal;       /* the new card's code is destroyed */
+	bool is_hosted;        /* its batches are five minutes apart */
 };
 
 /* The requests that have not been carried out, oldest first. */
@@ -38,7 +39,8 @@ MUST_USE enum status changes_finish(const struct election_dir *dir, unsigned int
                                     struct fault *fault);
 
 /* Batches are daily, and hourly on the last day, so that the chain does not show whose request
- * changed which card. */
+ * changed which card.  A hosted election gives up most of that for a short wait.  In the last hour
+ * nothing waits. */
 uint64_t changes_due(const struct change *change, uint64_t closes);
 /* False for a late voter who has not been given a vacant place yet. */
 bool changes_has_card(const struct election_dir *dir, size_t member);

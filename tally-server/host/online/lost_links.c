@@ -240,8 +240,7 @@ static enum status tell_member(const struct reissue *r, size_t index, enum statu
 		               words_in(o->language, "Your voting link is being sent in a separate mail."));
 	else
 		(void)snprintf(text, sizeof(text), words_in(o->language, "Your new voting link will be "
-		               "sent on %s. New links go out together, so that the public record does not "
-		               "show who asked for one. Until then your old link still works."), when);
+		               "sent on %s. Until then your old link still works."), when);
 	return queue_for_member(&o->dir, "renewal", index + 1, r->delivery.members.at[index].address,
 	                        text, fault);
 }

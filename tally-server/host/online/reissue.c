@@ -214,6 +214,7 @@ static enum status request(struct reissue *r, struct reissue_outcome *out, struc
 	change.asked = earlier != NULL ? earlier->asked : clock_unix_min();
 	change.number = earlier != NULL ? earlier->number : 0;
 	change.is_urgent = change.is_urgent || (earlier != NULL && earlier->is_urgent);
+	change.is_hosted = r->o->hosted != NULL;
 	r->left -= earlier == NULL && out->way == REISSUE_NEW_CARD;
 	out->due = changes_due(&change, r->closes);
 	return changes_save(&r->delivery.changes, &r->o->dir, &change, fault);

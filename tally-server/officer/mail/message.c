@@ -359,6 +359,9 @@ static void put_language(const struct body *b, const struct mail_message *messag
 	                       "your vote afterwards."));
 	if (message->is_online)
 		line(b, "%s", key_holders_sentence(holders, m, tag));
+	if (message->is_online)
+		line(b, words_in(tag, "If you lose this link, ask for a new one at %s/lost"),
+		     m->remote.gateways[0]);
 	line(b, words_in(tag, "Help: %s"), m->remote.help.in[language]);
 }
 
