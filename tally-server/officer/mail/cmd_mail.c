@@ -1,5 +1,5 @@
 /*
- * cmd_mail.c: see mail.h.  It decides who gets a message, and sends those that the journal lacks.
+ * cmd_mail.c: selects the recipients, and sends each message that the journal lacks.
  */
 #include "tally-server/officer/mail/mail.h"
 
@@ -40,11 +40,11 @@ struct recipient {
 struct mailing {
 	struct manifest *m;
 	char from[MAIL_ADDRESS_BYTES];
-	char kind[32];                      /* in the journal */
+	char kind[32];                      /* the message kind, as the journal spells it */
 	struct mail_journal journal;
 	struct card_files cards;
 	struct recipient *to;               /* one for each card */
-	uint64_t next_ms;                   /* when the next message may go */
+	uint64_t next_ms;                   /* when the next message may be sent */
 };
 
 /* --- who gets a message ---------------------------------------------------------------------- */
@@ -54,7 +54,7 @@ static int compare_notes(const void *a, const void *b)
 	return strcmp(((const struct print_card *)a)->note, ((const struct print_card *)b)->note);
 }
 
-/* Everybody who was sent a code, once: the codes themselves may be deleted by now. */
+/* Lists each voter who was sent a code once, from the journal: the codes may have been deleted. */
 static enum status list_reminded(struct mailing *x, struct fault *fault)
 {
 	struct card_files *cards = &x->cards;
@@ -80,7 +80,7 @@ static enum status list_reminded(struct mailing *x, struct fault *fault)
 	return ST_NOT_FOUND;
 }
 
-/* The one reserve card of --card, for the voter of --envelope. */
+/* Selects the reserve card that --card names, for the voter that --envelope names. */
 static enum status choose_reserve(struct mailing *x, struct fault *fault)
 {
 	struct card_files *cards = &x->cards;
@@ -122,7 +122,7 @@ static int compare_addresses(const void *a, const void *b)
 	                  (*(struct recipient *const *)b)->address);
 }
 
-/* Whoever reads a shared mailbox gets several votes. */
+/* Checks for shared addresses, because whoever reads such a mailbox gets several votes. */
 static enum status mark_shared(struct mailing *x)
 {
 	struct recipient **sorted = alloc_zero(x->cards.count, sizeof(struct recipient *));
@@ -190,7 +190,7 @@ static enum status deliver(struct mailing *x, struct recipient *r, enum mail_kin
 	return mail_journal_add(&x->journal, &entry, fault);
 }
 
-/* The first message goes to the sender, so that a wrong setup is noticed before a code leaves. */
+/* The first message goes to the sender, so that a wrong setup shows before a code is sent. */
 static enum status send_sample(struct mailing *x, struct fault *fault)
 {
 	struct recipient sender = { .card = NULL };
@@ -211,7 +211,7 @@ static enum status send_sample(struct mailing *x, struct fault *fault)
 	return ST_AGAIN;
 }
 
-/* New messages go first, so that addresses that always fail hold up nobody. */
+/* New messages go first, so that addresses that keep failing do not delay the others. */
 static enum status send_all(struct mailing *x, struct fault *fault)
 {
 	static const enum mail_outcome ORDER[] = { MAIL_UNTRIED, MAIL_DEFERRED, MAIL_FAILED };

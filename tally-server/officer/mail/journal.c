@@ -76,7 +76,7 @@ static void merge_attempts(struct mail_journal *j)
 	j->len = kept;
 }
 
-/* lines: whole ones, after the first. */
+/* lines is the journal without its header and without any incomplete last line. */
 static enum status parse(struct mail_journal *j, char *lines, struct fault *fault)
 {
 	size_t count = 0;

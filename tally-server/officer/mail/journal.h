@@ -39,7 +39,7 @@ struct mail_journal {
 	size_t len;
 };
 
-/* Open or create it.  Call mail_journal_close afterwards, also after a failure. */
+/* Opens or creates the journal.  Call mail_journal_close afterwards, also after a failure. */
 MUST_USE enum status mail_journal_open(struct mail_journal *j, const char *path,
                                        const struct manifest *m, struct fault *fault);
 void mail_journal_close(struct mail_journal *j);
@@ -47,11 +47,11 @@ void mail_journal_close(struct mail_journal *j);
 /* code is "" for a message without one. */
 void mail_journal_key(char out[static MAIL_KEY_TEXT], const struct manifest *m, const char *kind,
                       const char *number, const char *code);
-/* As of the time that the journal was opened. */
+/* Considers only the entries that existed when the journal was opened. */
 enum mail_outcome mail_journal_find(const struct mail_journal *j, const char *key);
 MUST_USE enum status mail_journal_add(struct mail_journal *j, const struct mail_entry *entry,
                                       struct fault *fault);
-/* "sent", "deferred", "failed". */
+/* Returns "sent", "deferred" or "failed". */
 const char *mail_outcome_name(enum mail_outcome outcome);
 
 #endif

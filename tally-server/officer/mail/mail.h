@@ -9,14 +9,14 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Those besides the ones in officer.h. */
+/* The options of this command; officer.h has the common ones. */
 struct mail_options {
-	const char *column;      /* of the register, with the addresses */
+	const char *column;      /* the register's column of addresses */
 	const char *from;
 	const char *journal;
 	const char *sendmail;
 	uint64_t per_minute;     /* 0: no limit */
-	uint64_t reminder;       /* its number; 0: codes are sent */
+	uint64_t reminder;       /* the reminder's number; 0: send the codes */
 	bool is_code_apart;
 	bool is_sample;
 	bool same_addresses;

@@ -25,8 +25,8 @@
 enum {
 	LINE_BYTES = 8 * LIMIT_TEXT_BYTES,
 	CELL_BYTES = LIMIT_TEXT_BYTES + 64,
-	BODY_COLUMNS = 72,         /* of an encoded line, before a soft break */
-	SUBJECT_COLUMNS = 42       /* of the text in an encoded word, before one more character */
+	BODY_COLUMNS = 72,         /* an encoded line gets a soft break after this column */
+	SUBJECT_COLUMNS = 42       /* an encoded word ends at the next character after this */
 };
 
 static const char DO_NOT_FORWARD[] = WORDS("Do not forward this message: it is your vote. Anyone "
@@ -119,7 +119,7 @@ static void wire_address(char out[static MAIL_ADDRESS_BYTES], const char *cell)
 
 	out[0] = '\0';
 	if (mail_any_address(address, cell))
-		(void)punycode_address(out, MAIL_ADDRESS_BYTES, address);   /* it was tried above */
+		(void)punycode_address(out, MAIL_ADDRESS_BYTES, address);   /* validated above */
 }
 
 /* --- encodings ------------------------------------------------------------------------------- */

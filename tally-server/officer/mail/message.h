@@ -26,8 +26,8 @@ struct mail_message {
 	const char *to;                     /* a bare address */
 	const struct print_card *card;      /* of MAIL_CARD */
 	const char *subject, *text;         /* of MAIL_NOTICE */
-	const char *holder;                 /* whose code it is; NULL or "": not said */
-	const char *organisation;           /* NULL or "": not said */
+	const char *holder;                 /* whose code it is; NULL or "": omitted */
+	const char *organisation;           /* NULL or "": omitted */
 	const char *note;                   /* lines above the instructions; NULL or "": none */
 	bool is_replacement;                /* the voter had another code before */
 	bool is_online;                     /* the election has no voting cards on paper */
@@ -53,7 +53,7 @@ bool mail_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
  * checks, and for stored ones. */
 bool mail_any_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
 
-/* Headers and body, with LF line ends as sendmail takes them.  What w holds then is secret. */
+/* Headers and body, with LF line ends as sendmail takes them.  The output may contain a code. */
 void mail_message_write(struct writer *w, const struct mail_message *message);
 /* The subject and the body of a MAIL_CARD, MAIL_SAMPLE or MAIL_REMINDER as its reader sees them. */
 void mail_message_preview(struct writer *w, const struct mail_message *message);

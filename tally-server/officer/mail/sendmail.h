@@ -7,7 +7,7 @@
 #include "tally-server/officer/mail/journal.h"
 #include "tally-server/officer/mail/message.h"
 
-enum { SENDMAIL_NO_EXIT = -1 };   /* a signal ended it, or it was killed after two minutes */
+enum { SENDMAIL_NO_EXIT = -1 };   /* the program died of a signal, or timed out (2 minutes) */
 
 /* Runs `PROGRAM -i -f FROM -- TO`, whose output goes to standard error.  An error means that the
  * program could not be started. */
