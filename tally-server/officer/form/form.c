@@ -1,5 +1,6 @@
 /*
- * form.c: goes through the sheets row by row, and asks for the meaning of each question's words.
+ * form.c: reads an election form from a workbook. Parses the sheets "Election" and "People" itself,
+ * and leaves "Ballot" and "Rules" to form_ballot.c and form_rules.c.
  */
 #include "tally-server/officer/form/form_impl.h"
 
@@ -48,7 +49,7 @@ static void read_languages(struct form_reading *r, const char *text)
 	}
 }
 
-/* Does the sheet "Ballot" speak of this district? */
+/* True if any cell of the sheet "Ballot" contains this name, alone or in a list. */
 static bool is_on_ballot(const struct form_reading *r, const char *name)
 {
 	for (size_t i = 0; i < r->ballot->rows; i++)
@@ -64,8 +65,12 @@ static bool is_on_ballot(const struct form_reading *r, const char *name)
 }
 
 /*
- * "North, South and East End": three districts, or two, of which one is called "South and East
- * End"?  The ballot may tell.  True: nobody knows.
+ * Returns true if the last item of a list of districts is ambiguous: "South and East End" may be
+ * one district or two.
+ *
+ * The item is one district if the cell separates its items with semicolons or line breaks, or if
+ * the sheet "Ballot" mentions the whole item. It is two if that sheet mentions the text after
+ * "and"; name is then cut short in place, and *second points to the second district.
  */
 static bool is_two(const struct form_reading *r, const char *name, const char *rest, char **second)
 {
@@ -111,7 +116,8 @@ static void read_districts(struct form_reading *r, const char *text)
 	}
 }
 
-/* When the polls are open, for later. */
+/* Stores an answer about the date or hours of voting, to be parsed after all rows have been read.
+ * Returns false for any other question. */
 static bool read_hours(struct form_hours *h, const char *question, const char *answer)
 {
 	char *const into[] = { h->day, h->opens, h->closes, h->ahead };
@@ -150,7 +156,7 @@ static bool read_rule(struct form_reading *r, const char *question, const char *
 	return true;
 }
 
-/* One question and its answer; false: nobody knows the question. */
+/* Applies one answer to the form. Returns false if the question is not recognised. */
 static bool read_answer(struct form_reading *r, const char *question, const char *answer)
 {
 	struct plan *p = &r->f->plan;
@@ -170,7 +176,7 @@ static bool read_answer(struct form_reading *r, const char *question, const char
 	return true;
 }
 
-/* To the row that asks this. */
+/* Moves r->row to the row with this question, or to the last row if there is none. */
 static void go_to(struct form_reading *r, const char *question)
 {
 	char folded[FOLD_BYTES];
@@ -200,7 +206,8 @@ static const char *moment(struct form_reading *r, const char *question, const ch
 	return NULL;
 }
 
-/* Polls that close before they open would never open; last year's form says last year's day. */
+/* Reports an error if the polls would close before they open. A date in the past, as in a form
+ * reused from last year, only gets a note. */
 static void check_hours(struct form_reading *r)
 {
 	const struct plan *p = &r->f->plan;
@@ -234,7 +241,7 @@ static void read_election(struct form_reading *r)
 		r->question = form_column_of(r->t, heading, "question");
 	}
 	r->column = r->answer;
-	/* Languages first: other rows name them. */
+	/* Read the languages in a first pass, because other rows refer to them. */
 	for (unsigned int pass = 0; pass < 2; pass++)
 		for (r->row = 0; r->row < r->t->rows; r->row++) {
 			const char *answer = table_text(r->t, r->row, r->answer);
@@ -250,7 +257,7 @@ static void read_election(struct form_reading *r)
 	go_to(r, "website for voting");
 	form_check_remote(r);
 	r->f->plan.opens = moment(r, "polls open at", r->hours->opens);
-	if (form_is_midnight(r->hours->closes))   /* the end of the day, not its beginning */
+	if (form_is_midnight(r->hours->closes))   /* midnight at the end of the day */
 		(void)snprintf(r->hours->closes, FORM_MOMENT, "24:00");
 	r->f->plan.closes = moment(r, "polls close at", r->hours->closes);
 	check_hours(r);
@@ -261,7 +268,8 @@ static void read_election(struct form_reading *r)
 
 /* --- the sheet "People" ---------------------------------------------------------------------- */
 
-/* "Treuhänderin", "Trustee 2", "Depositarios": up to three letters or digits behind the word. */
+/* Normalises a role to its English name. Up to three trailing characters are ignored, so that
+ * "Treuhänderin", "Trustee 2" and "Depositarios" are all recognised. */
 static void read_part(char out[static FOLD_BYTES], const char *part)
 {
 	static const char PARTS[] = "|officer|registrar|trustee|voting machine|";
@@ -320,7 +328,7 @@ static void read_people(struct form_reading *r)
 
 		r->column = name;
 		if (table_text(r->t, r->row, name)[0] == '\0')
-			continue;   /* a line that nobody filled in */
+			continue;   /* unused row */
 		form_check_not_struck(r);
 		who = (struct form_person){ form_keep(r, form_seen(r)),
 		                            form_keep(r, table_text(r->t, r->row, phone)),
@@ -421,7 +429,7 @@ void form_complete(struct form *f)
 	if (f->for_belenios) {
 		p->administrator = f->officer.name;
 		p->authority = f->registrar.name;
-		p->publish_min = 0;   /* it publishes every count */
+		p->publish_min = 0;   /* Belenios publishes every count */
 	}
 	plan_complete(p);
 }

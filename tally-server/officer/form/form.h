@@ -1,11 +1,12 @@
 /*
- * form.h: the officer's form: a workbook of four sheets that says what an election shall be.
+ * form.h: the election form, a workbook in which the officer describes an election.
  *
- * "Election" has a question and its answer in each row, "Ballot" a name on the ballot, "People" who
- * takes part.  "Rules", which may be missing, says how seats or money are shared.
- * An empty form is written by form_empty.
+ * The sheet "Election" has one setting per row, "Ballot" one candidate or option per row, and
+ * "People" the officials and voting machines. The optional sheet "Rules" says how winners are
+ * decided and how seats or a budget are allocated.
  *
- * Invariant: what stands in the form is in the plan, or is a mistake with its cell.
+ * Reading a form fills in a struct plan, the draft of the election definition. Invalid entries are
+ * recorded as errors, together with their cells.
  */
 #ifndef KALPIS_OFFICER_FORM_H
 #define KALPIS_OFFICER_FORM_H
@@ -17,22 +18,22 @@ enum { FORM_MACHINES = 64 };
 
 enum { FORM_PATH_BYTES = 64 };
 
-/* The cell from which a key of the definition comes. */
+/* The spreadsheet cell from which a key of the election definition was read. */
 struct form_origin {
 	const struct form_origin *next;
-	char path[FORM_PATH_BYTES];          /* "contests[0].budget" */
+	char path[FORM_PATH_BYTES];          /* the key, such as "contests[0].budget" */
 	char sheet[TABLE_PLACE_BYTES], cell[TABLE_PLACE_BYTES];
 	uint32_t row;
 };
 
-/* Texts are the plan's; "" when nothing is known. */
+/* An official. The strings belong to the plan's arena; "" means unknown. */
 struct form_person {
 	const char *name;
 	const char *phone;
-	const char *server;      /* who looks after a trustee's server */
+	const char *server;      /* name of the person who runs this trustee's server */
 };
 
-/* Too large for a stack. */
+/* Too large for the stack: allocate it with form_new. */
 struct form {
 	struct plan plan;
 	struct form_person officer, registrar;
@@ -40,41 +41,48 @@ struct form {
 	uint16_t trustees;
 	const char *machine[FORM_MACHINES];
 	uint16_t machines;
-	bool for_belenios;       /* its programs can check the election, too */
-	bool is_file;            /* it was read from one, and is corrected there */
-	char file[LIMIT_PATH_BYTES];   /* its name; if set, form_ask_name reads it without asking */
-	bool has_machines;       /* they are asked for, too */
-	bool has_keys;           /* people have made theirs: only their names can change */
-	const struct form_origin *origins;   /* in the plan's arena */
+	bool for_belenios;       /* the election must be verifiable with Belenios */
+	bool is_file;            /* read from a file, so corrections are made in that file */
+	char file[LIMIT_PATH_BYTES];   /* if set, form_ask_name reads this file without asking */
+	bool has_machines;       /* also ask about servers and voting machines */
+	bool has_keys;           /* keys exist, so trustees can only be renamed */
+	const struct form_origin *origins;   /* linked list, allocated in the plan's arena */
 	struct findings found;
 };
 
-/* Nothing is known yet.  NULL: no memory. */
+/* Allocates an empty form. Returns NULL if memory runs out. */
 struct form *form_new(void);
-/* ST_FORMAT: it is no form; mistakes are in f->found, and are no failure here. */
+/* Reads the workbook at path into f. Returns ST_FORMAT if it is not an election form. Errors in
+ * single cells do not fail the call; they are collected in f->found. */
 MUST_USE enum status form_read(struct form *f, const char *path, struct fault *fault);
-/* The same for a file's contents; path is only for messages. */
+/* Like form_read, for a file that is already in memory. path is used in messages. */
 MUST_USE enum status form_read_bytes(struct form *f, const char *path, const void *bytes,
                                      size_t len, struct fault *fault);
 /* Prints the notes or the errors of a form that was read.  ST_FORMAT if it has errors. */
 MUST_USE enum status form_check(const struct form *f, const char *path, struct fault *fault);
-/* "trustee-1.card", ..., "registrar.card", "officer.card"; ids, and what is usual. */
+/* Fills in the names of the officials' public-key files ("trustee-1.card", ..., "registrar.card",
+ * "officer.card"), and the plan's ids and default values. */
 void form_complete(struct form *f);
 void form_free(struct form *f);
-/* The cell of this key, or of the nearest key above it; NULL: there is none. */
+/* Returns the cell from which this key of the definition, or its nearest parent key, was read.
+ * Returns NULL if there is none. */
 const struct form_origin *form_origin_of(const struct form *f, const char *path);
 
-/* An empty form in this language, for Excel and LibreOffice.  The caller frees *out. */
+/* Generates an empty form in this language, as an .xlsx workbook. The caller frees *out. */
 MUST_USE enum status form_empty(uint8_t **out, size_t *len, const char *language);
 
-/* form_terms.c: "German, fr" as tags.  ST_FORMAT: a language that is not known by its name. */
+/* Converts a language name ("German") to its tag; a tag ("fr", "fr-CH") is copied unchanged.
+ * Returns ST_FORMAT for an unknown name. */
 MUST_USE enum status form_language(char out[static LIMIT_LANGUAGE_BYTES + 1], const char *name);
-/* "yes", "ja", "x"; "no", "": ST_FORMAT for another word. */
+/* Parses yes ("yes", "ja", "x") or no ("no", ""). Returns ST_FORMAT for an unknown word. */
 MUST_USE enum status form_yes(bool *out, const char *text);
-/* A day, a time and how far clocks are ahead of UTC, as a definition has them.  ahead "": as far as
- * those of this computer.  ST_FORMAT. */
+/* Size of the buffer for a timestamp. */
 enum { FORM_MOMENT = 48 };
-/* "0:00", "24:00"; 24:00 is the end of the day, also for form_moment. */
+/* form_is_midnight returns true for times such as "0:00" and "24:00".
+ *
+ * form_moment combines a date, a time and a UTC offset (ahead), as people type them, into a
+ * timestamp such as "2027-05-03T08:00+02:00". "24:00" is the end of that day, and an empty offset
+ * means this computer's time zone. Returns ST_FORMAT for invalid input. */
 bool form_is_midnight(const char *time);
 MUST_USE enum status form_moment(char out[static FORM_MOMENT], const char *day, const char *time,
                                  const char *ahead);

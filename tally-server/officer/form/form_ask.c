@@ -1,5 +1,5 @@
 /*
- * form_ask.c: each question comes only if the form has no answer to it.
+ * form_ask.c: terminal prompts for the settings that an election form lacks, and for corrections.
  */
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/officer/form/form_impl.h"
@@ -20,9 +20,10 @@ enum { FINISH = 15, FINISH_MAX = 120, MINIMUM_MAX = 1000000 };
 
 #define KEEP_LIST WORDS(". To keep the list, or to correct single names, press Enter")
 
-/* --- one question ---------------------------------------------------------------------------- */
+/* --- prompts for texts and lists ------------------------------------------------------------- */
 
-/* A text that a ballot can carry; "" when only Enter ends a list.  NULL: somebody gave up. */
+/* Prompts until the answer is valid text for a ballot. If may_end is set, an empty answer is
+ * accepted and returned as "". Returns NULL if the user aborts. */
 static const char *ask_text(struct form *f, bool may_end, const char *question)
 {
 	char line[TALK_LINE];
@@ -40,7 +41,8 @@ static const char *ask_text(struct form *f, bool may_end, const char *question)
 	return NULL;
 }
 
-/* A name is none: people would call it.  "": nobody shall. */
+/* Asks for a telephone number, which must have at least three digits. Returns "" if the user gives
+ * none, and NULL if the user aborts. */
 static const char *ask_phone(struct form *f)
 {
 	enum { DIGITS = 3 };
@@ -61,12 +63,12 @@ static const char *ask_phone(struct form *f)
 
 struct list {
 	const char **text;
-	size_t size;             /* from one to the next, in bytes */
+	size_t size;             /* stride between entries, in bytes */
 	unsigned int max;
 	unsigned int least;
-	const char *first;       /* the questions */
+	const char *first;       /* prompts for the first entry and for later ones */
 	const char *next;
-	bool may_keep;           /* only Enter at the first question leaves the list as it is */
+	bool may_keep;           /* an empty first answer keeps the existing list */
 };
 
 static const char **text_at(const struct list *l, unsigned int index)
@@ -74,7 +76,7 @@ static const char **text_at(const struct list *l, unsigned int index)
 	return (const char **)(void *)((char *)l->text + index * l->size);
 }
 
-/* In the place of a name, as in a form. */
+/* True if the name is the keyword "free place", which stands for a placeholder candidate. */
 static bool is_free(const char *name)
 {
 	char word[FOLD_BYTES];
@@ -83,7 +85,8 @@ static bool is_free(const char *name)
 	return strcmp(word, FORM_FREE) == 0;
 }
 
-/* Voters could not tell two of one name apart. */
+/* Returns true, and warns the user, if name duplicates one of the first count entries. Placeholder
+ * candidates may repeat. */
 static bool is_named(const struct list *l, unsigned int count, const char *name)
 {
 	for (unsigned int i = 0; i < count && !is_free(name); i++)
@@ -109,7 +112,7 @@ static enum status correct_list(struct form *f, unsigned int count, const struct
 		if (st != ST_OK || chosen == 0)
 			return st;
 		before = *text_at(l, chosen - 1);
-		*text_at(l, chosen - 1) = "";   /* it may differ from itself in capitals only */
+		*text_at(l, chosen - 1) = "";   /* a change of case must not count as a duplicate */
 		text = ask_text(f, false, WORDS("Type the correct name"));
 		*text_at(l, chosen - 1) = text == NULL || is_free(text) || is_named(l, count, text) ?
 		                          before : text;
@@ -118,7 +121,8 @@ static enum status correct_list(struct form *f, unsigned int count, const struct
 	}
 }
 
-/* Texts until only Enter is pressed.  *count is 0 if the list is kept. */
+/* Reads entries until an empty answer or until the list is full. *count is 0 if the user keeps the
+ * existing list. */
 static enum status ask_list(struct form *f, unsigned int *count, const struct list *l)
 {
 	char question[TALK_LINE];
@@ -166,7 +170,9 @@ static void part_free(struct plan_contest *c, unsigned int count)
 	c->spares = (uint16_t)(count - c->options);
 }
 
-/* Voters must be able to vote if nobody else comes (formats-files.md 2.14). */
+/* Asks for names for placeholder candidates until the contest has one named candidate, or two if it
+ * is ranked. Voters must be able to vote even if no placeholder is filled later (formats-files.md
+ * 2.14). */
 static enum status fill_free(struct form *f, struct plan_contest *c, const struct list *names)
 {
 	while (c->options < (c->is_ranked ? 2 : 1)) {
@@ -209,7 +215,7 @@ static enum status ask_contest(struct form *f, struct plan_contest *c)
 	return st;
 }
 
-/* Those that are there, and more. */
+/* Asks for new contests and appends them to the existing ones. */
 static enum status ask_contests(struct form *f)
 {
 	struct plan *p = &f->plan;
@@ -235,7 +241,7 @@ static enum status ask_contests(struct form *f)
 	return st;
 }
 
-/* This one anew, or away with it. */
+/* Asks for one contest again. An empty title deletes it, unless it is the only one. */
 static enum status ask_contest_again(struct form *f, uint16_t index)
 {
 	struct plan *p = &f->plan;
@@ -263,7 +269,8 @@ static enum status ask_contest_again(struct form *f, uint16_t index)
 
 /* --- people ---------------------------------------------------------------------------------- */
 
-/* Whoever counts and is counted is allowed, and whoever defines the election should know it. */
+/* Warns if a trustee is also a candidate. This is allowed, but the officer should be aware of
+ * it. */
 static void look_at_ballot(const struct plan *p, const char *trustee)
 {
 	for (uint16_t i = 0; i < p->contests; i++)
@@ -275,7 +282,8 @@ static void look_at_ballot(const struct plan *p, const char *trustee)
 			}
 }
 
-/* The list shows the trustees, and then whoever runs a server for one of them. */
+/* Lets the user correct names in one list: first the trustees, then the other people who run their
+ * servers. */
 static enum status correct_trustees(struct form *f, const struct list *trustees)
 {
 	const char *name[2 * LIMIT_TRUSTEES] = { NULL };
@@ -302,9 +310,12 @@ static enum status correct_trustees(struct form *f, const struct list *trustees)
 }
 
 /*
- * Once keys exist, the list of trustees is not asked for.  The saved answers must still replay in
- * an election that has no keys yet, so this records "keep the list".  True: they have a new list
- * here, which was typed before the keys were made and is in use already.
+ * Used once keys exist, when the list of trustees can no longer be replaced and its prompt is
+ * skipped. Records "keep the list" as the answer to that prompt, so that the saved answers can
+ * still be replayed for an election without keys.
+ *
+ * Returns true if the saved answers hold a new list for the prompt. That list was typed before the
+ * keys were made, and is already in use.
  */
 static bool was_retyped(void)
 {
@@ -346,7 +357,8 @@ static enum status ask_trustees(struct form *f)
 	return st;
 }
 
-/* Whoever is not named looks after a server alone. */
+/* Asks who runs each trustee's server, unless the form already names somebody for any of them. By
+ * default, trustees run their own. */
 static enum status ask_servers(struct form *f)
 {
 	bool is_said = false;
@@ -420,11 +432,12 @@ static enum status ask_minimum(struct form *f)
 	return st;
 }
 
-/* --- all of it ------------------------------------------------------------------------------- */
+/* --- the whole form -------------------------------------------------------------------------- */
 
 /*
- * Instead of a name somebody gives a form, or drops it into the window.  It may be the wrong file:
- * that is told when it is read, and no election is called "letter.pdf".
+ * True if the answer to the prompt for the election's name is a file name, typed or dragged into
+ * the window; path receives it. Any existing file counts, so that a wrong one such as "letter.pdf"
+ * is rejected when it is read and does not become the election's name.
  */
 static bool is_file(char path[static TALK_LINE], const char *line)
 {
@@ -439,7 +452,7 @@ static bool is_file(char path[static TALK_LINE], const char *line)
 	return strpbrk(line, "./") != NULL && file_is_there(path) && !file_is_folder(path);
 }
 
-/* An empty one, where this person looks first. */
+/* Writes an empty form to the user's home folder, unless that file exists, and prints its path. */
 static void make_form(void)
 {
 	char path[TALK_LINE] = "~/election.xlsx";
@@ -472,7 +485,8 @@ enum status form_restart(struct form **f)
 	return ST_OK;
 }
 
-/* A form that was corrected is read again without asking for its name. */
+/* Prompts for the election's name, or takes f->file as the answer, so that a corrected form is
+ * reloaded without a prompt. */
 static enum status ask_name_or_file(struct form *f, char line[static TALK_LINE])
 {
 	if (f->file[0] == '\0')
@@ -539,7 +553,7 @@ enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest
 	const char *text;
 	enum status st;
 
-	p->units = p->styles = 0;   /* the only ones there are follow from the rest */
+	p->units = p->styles = 0;   /* form_complete derives districts and styles again */
 	switch (part) {
 	case FORM_PART_NAME:
 		if ((text = ask_text(f, false, WORDS("What is the election called?"))) != NULL)

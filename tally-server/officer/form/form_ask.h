@@ -1,5 +1,5 @@
 /*
- * form_ask.h: what a form does not say is asked for, one question at a time.
+ * form_ask.h: completes and confirms an election form at the terminal, and validates it.
  */
 #ifndef KALPIS_OFFICER_FORM_ASK_H
 #define KALPIS_OFFICER_FORM_ASK_H
@@ -7,24 +7,25 @@
 #include "tally-server/officer/form/form.h"
 
 /*
- * Ask for the name of the election, unless it is known.  Who has a form can name its file instead:
- * it is read then.  ST_DENIED: somebody gave up.
+ * Asks for the name of the election, unless it is known. If the user enters the file name of a form
+ * instead, that form is read. Returns ST_DENIED if the user aborts.
  */
 MUST_USE enum status form_ask_name(struct form *f, struct fault *fault);
-/* Replaces *f, which may be NULL, by an empty form that remembers (*f)->file.  ST_NO_MEMORY. */
+/* Replaces *f, which may be NULL, with an empty form that keeps (*f)->file. Returns ST_NO_MEMORY if
+ * allocation fails. */
 MUST_USE enum status form_restart(struct form **f);
-/* Questions, and who takes part.  with_machines: also who looks after servers, and where voting
- * machines stand. */
+/* Asks for the contests and officials that are still missing. If with_machines is set, also asks
+ * who runs the servers, where the voting machines are, and how long voters get to finish. */
 MUST_USE enum status form_ask_rest(struct form *f, bool with_machines);
-/* One line of what was answered, anew. */
+/* The settings that form_ask_again can ask for again. */
 enum form_part {
 	FORM_PART_NAME, FORM_PART_CONTEST, FORM_PART_MORE, FORM_PART_OFFICER, FORM_PART_REGISTRAR,
 	FORM_PART_TRUSTEES, FORM_PART_MACHINES, FORM_PART_FINISH, FORM_PART_MINIMUM
 };
 MUST_USE enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest);
-/* What the form says, and whether that is right, after form_complete.  Only Enter: it is, if the
- * rules allow it; else lines are corrected by their numbers.  *is_right false: all begins anew,
- * from the file f->file unless that is "". */
+/* Shows a summary of the election and asks the user to confirm or correct it. Call form_complete
+ * first. An invalid election cannot be confirmed. If *is_right is false on return, the caller must
+ * start over, by reloading f->file unless that is "". */
 MUST_USE enum status form_confirm(struct form *f, bool *is_right);
 
 /*
@@ -34,21 +35,26 @@ MUST_USE enum status form_confirm(struct form *f, bool *is_right);
  */
 MUST_USE enum status form_set_rule(struct form *f, uint16_t contest, const char *key,
                                    const char *value, struct fault *fault);
-/* Asks for those rules of one contest, after form_complete.  ST_DENIED: interrupted. */
+/* Lets the user choose a contest and set the rules listed for form_set_rule. Call form_complete
+ * first. Returns ST_DENIED if the user aborts. */
 MUST_USE enum status form_ask_rules(struct form *f);
 /* Prints all rules of a contest, after form_complete. */
 void form_say_rules(const struct form *f, uint16_t contest);
 
-/* "5", "4.5" or "4,50 %" in tenths.  False: it is something else, or out of bounds. */
+/* Parses a number such as "5", "4.5" or "4,50 %" into tenths (50, 45, 45). Returns false if it is
+ * malformed or the result is outside min..max. */
 bool form_tenths(uint32_t *out, const char *text, uint32_t min, uint32_t max);
 
-/* Would tally-officer check take it, once there are cards?  (form_try.c) */
+/* Validates the form as `tally-officer check` would, using temporary keys in place of the
+ * officials' public-key files. */
 MUST_USE enum status form_try(const struct form *f, struct fault *fault);
-/* The same; why names the key of the definition that is refused. */
+/* Like form_try, but on failure why names the key of the definition that was rejected. */
 MUST_USE enum status form_try_key(struct refusal *why, const struct form *f);
-/* The same; on success *out is a manifest with stand-in cards, which the caller frees. */
+/* Like form_try, but on success *out is the manifest with the temporary keys. The caller frees
+ * it. */
 MUST_USE enum status form_compile(struct manifest **out, const struct form *f, struct fault *fault);
-/* The same for a definition whose cards are called as form_complete calls them. */
+/* Like form_try and form_compile, for the JSON text of a definition. It must use the names that
+ * form_complete gives to the public-key files. */
 MUST_USE enum status form_try_text(const char *definition, size_t len, struct fault *fault);
 MUST_USE enum status form_compile_text(struct manifest **out, const char *definition, size_t len,
                                        struct fault *fault);

@@ -1,5 +1,6 @@
 /*
- * form_ballot.c: the sheet "Ballot" of a form: a name on the ballot in each row (form.h).
+ * form_ballot.c: reads the sheet "Ballot" of an election form, which has one candidate or option
+ * per row.
  */
 #include "tally-server/officer/form/form_impl.h"
 
@@ -31,7 +32,9 @@ static void read_district(struct form_reading *r, const char *text, unsigned int
 	}
 }
 
-/* "2", "in order", "in order, 2": then so many are elected; "in order, 2, compared, equal". */
+/* Parses the column "Choose". "2" lets voters choose two names, "in order" makes the contest
+ * ranked, and "in order, 2" elects two. In a ranked contest, "compared" selects pairwise
+ * comparison, and "equal" also allows equal ranks. */
 static void read_choice(struct form_reading *r, const char *text, struct plan_contest *c)
 {
 	char part[FOLD_BYTES], word[FOLD_BYTES];
@@ -52,7 +55,8 @@ static void read_choice(struct form_reading *r, const char *text, struct plan_co
 	}
 }
 
-/* What one cell says of the question, or of a name on the ballot. */
+/* Reads one cell, whose column heading is head, into the option or the contest. The contest's
+ * settings are read only from its first row. */
 static void read_ballot_cell(struct form_reading *r, const char *head, const char *text,
                              struct plan_contest *c, struct plan_option *o, bool is_first)
 {
@@ -77,13 +81,14 @@ static void read_ballot_cell(struct form_reading *r, const char *head, const cha
 	}
 }
 
-/* Two questions of one name, which no voter could tell apart? */
+/* True if this row starts a second contest with an earlier contest's title. is_last is set if the
+ * row would continue the previous contest. */
 static bool is_there(const struct form_reading *r, const char *question, unsigned int column,
                      bool is_last)
 {
 	const struct plan *p = &r->f->plan;
 
-	/* Whoever writes the question beside each name writes it beside the one above, too. */
+	/* Repeating the title on every row is allowed; repeating it after an empty cell is not. */
 	if (is_last)
 		return table_text(r->t, r->row - 1, column)[0] == '\0';
 	for (uint16_t i = 0; i < p->contests; i++)
@@ -93,7 +98,8 @@ static bool is_there(const struct form_reading *r, const char *question, unsigne
 	return false;
 }
 
-/* A row names the question anew, the same one, or none: then it is the one above. */
+/* Returns the contest to which this row belongs, or NULL after some errors. A new title starts a
+ * contest and sets *is_first; an empty or repeated title continues the previous one. */
 static struct plan_contest *contest_of(struct form_reading *r, const char *question, bool *is_first)
 {
 	struct plan *p = &r->f->plan;
@@ -120,14 +126,14 @@ static struct plan_contest *contest_of(struct form_reading *r, const char *quest
 	return &p->contest[p->contests++];
 }
 
-/* A line that nobody filled in may still say how many are chosen. */
+/* A row without a question and a name is unused, even if other cells hold default values. */
 static bool is_unused(const struct form_reading *r, unsigned int question, unsigned int name)
 {
 	return table_text(r->t, r->row, question)[0] == '\0' &&
 	       table_text(r->t, r->row, name)[0] == '\0';
 }
 
-/* False: the question has no room for it. */
+/* Appends the option. Records an error and returns false if the contest is full. */
 static bool add_option(const struct form_reading *r, struct plan_contest *c,
                        const struct plan_option *option)
 {
@@ -187,12 +193,13 @@ static void read_ballot_row(struct form_reading *r, size_t heading, unsigned int
 		    fold_is_same(c->option[i].name.in[0], option.name.in[0]))
 			form_mistake(r, "this name already appears above.  If these are two people, add "
 			             "something that tells them apart");
-	/* A form without the sheet "Rules" may use such headings for the officer's own notes. */
+	/* Without the sheet "Rules", columns such as "Cost" may be the officer's own notes. */
 	if (add_option(r, c, &option) && r->rules != NULL)
 		form_read_option_rules(r, heading, c);
 }
 
-/* What only a whole question shows.  choose: that column, or TABLE_COLUMNS_MAX. */
+/* Checks that each contest has enough names. choose is the index of the column "Choose", or
+ * TABLE_COLUMNS_MAX if there is none. */
 static void check_contests(struct form_reading *r, unsigned int question, unsigned int choose)
 {
 	for (uint16_t i = 0; i < r->f->plan.contests; i++) {

@@ -1,5 +1,6 @@
 /*
- * form_cells.c: one cell of a form, and where it stands: see form_impl.h.
+ * form_cells.c: helpers that read the cells of an election form, find its headings, and record
+ * errors with their location.
  */
 #include "tally-server/officer/form/form_impl.h"
 
@@ -46,7 +47,7 @@ const char *form_seen(const struct form_reading *r)
 	switch (table_kind(r->t, r->row, r->column)) {
 	case CELL_EMPTY:
 	case CELL_TEXT:
-		return text;   /* on one line */
+		return text;   /* without line breaks */
 	case CELL_NUMBER:
 		return shown;
 	case CELL_DAY:

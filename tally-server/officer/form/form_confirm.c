@@ -1,6 +1,6 @@
 /*
- * form_confirm.c: the whole election on the screen, before it is made: each line can be corrected
- * by its number: see form_ask.h.
+ * form_confirm.c: shows a summary of the election before it is created, and lets the user correct
+ * each setting by its line number.
  */
 #include "tally-server/officer/form/form_ask.h"
 
@@ -16,7 +16,7 @@
 
 enum { USUAL_MINIMUM = 10 };   /* the default of publish_min (formats-files.md 2.1) */
 
-/* What can be changed: of each line that has a number. */
+/* Maps each numbered line of the summary to the setting that it shows. */
 struct lines {
 	struct {
 		enum form_part part;
@@ -26,13 +26,13 @@ struct lines {
 	bool is_file;
 };
 
-/* "  3  " before a line that can be changed. */
+/* Prints a line that can be corrected, with its number, and records which setting it shows. */
 static void say_line(struct lines *l, enum form_part part, uint16_t contest, const char *text)
 {
 	l->of[l->count].part = part;
 	l->of[l->count].contest = contest;
 	l->count++;
-	if (l->is_file)   /* it is corrected there */
+	if (l->is_file)   /* corrections are made in the file, so no number is needed */
 		talk_say(TALK_LIST, "%s", text);
 	else
 		talk_say(TALK_LIST, "%u  %s", l->count, text);
@@ -72,7 +72,7 @@ static void say_contest(struct lines *l, const struct plan *p, uint16_t index)
 			talk_say(TALK_LIST, "      [for voters in %s]", p->unit[p->style[i].unit].name.in[0]);
 }
 
-/* False: nobody could vote any more. */
+/* Prints the voting hours, if they are set. Returns false if the closing time has passed. */
 static bool say_hours(const struct plan *p)
 {
 	char opens[CLOCK_TEXT_BYTES], closes[CLOCK_TEXT_BYTES];
@@ -87,7 +87,7 @@ static bool say_hours(const struct plan *p)
 	return to > clock_unix_min();
 }
 
-/* A name that is mistyped here stays on every screen and paper. */
+/* Prints the officials, so that typing errors are caught before the names are published. */
 static void say_people(struct lines *l, const struct form *f)
 {
 	char text[TALK_LINE];
@@ -147,7 +147,7 @@ static void say_minimum(struct lines *l, const struct plan *p)
 	say_line(l, FORM_PART_MINIMUM, 0, text);
 }
 
-/* False: nobody could vote any more. */
+/* Prints the summary. Returns false if the closing time has passed. */
 static bool say_all(struct lines *l, const struct form *f)
 {
 	const struct plan *p = &f->plan;
@@ -163,12 +163,12 @@ static bool say_all(struct lines *l, const struct form *f)
 		say_contest(l, p, i);
 	say_day(l, f);
 	say_people(l, f);
-	if (!f->for_belenios)   /* it publishes every count */
+	if (!f->for_belenios)   /* Belenios publishes every count */
 		say_minimum(l, p);
 	return is_ahead;
 }
 
-/* Prints the rules of each contest that has any.  False: they are not valid. */
+/* Prints the rules of each contest that has any. Returns false if the election is not valid. */
 static bool say_rules(const struct form *f, struct fault *fault)
 {
 	struct manifest *m = NULL;
@@ -190,7 +190,8 @@ static bool say_rules(const struct form *f, struct fault *fault)
 
 enum { CHANGE = 1, MORE = 2, AGAIN = 3 };
 
-/* ST_AGAIN: the whole is looked at once more. */
+/* Asks for confirmation or one correction. Returns ST_AGAIN if the summary must be shown again.
+ * Sets *is_wrong if the user wants to start over. */
 static enum status ask_change(struct form *f, const struct lines *l, bool *is_wrong)
 {
 	char rest[TALK_LINE];

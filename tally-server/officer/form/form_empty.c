@@ -1,7 +1,6 @@
 /*
- * form_empty.c: an empty form, as a workbook that Excel and LibreOffice open.
- *
- * What stands in it is in form_words.c.
+ * form_empty.c: writes an empty election form as an .xlsx workbook. Its contents are defined in
+ * form_words.c.
  */
 #include "tally-server/officer/form/form_impl.h"
 

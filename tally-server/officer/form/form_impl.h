@@ -1,5 +1,5 @@
 /*
- * form_impl.h: what the files that read a form share.  Nobody else includes it.
+ * form_impl.h: internal declarations shared by the files that read and write election forms.
  */
 #ifndef KALPIS_OFFICER_FORM_IMPL_H
 #define KALPIS_OFFICER_FORM_IMPL_H
@@ -7,7 +7,7 @@
 #include "common/text/fold.h"
 #include "tally-server/officer/form/form.h"
 
-/* As they were typed. */
+/* The date, the opening and closing times, and the UTC offset, as they were typed. */
 struct form_hours {
 	char day[FORM_MOMENT], opens[FORM_MOMENT], closes[FORM_MOMENT], ahead[FORM_MOMENT];
 };
@@ -16,78 +16,84 @@ struct form_reading {
 	struct form *f;
 	const struct table *t;
 	size_t row;
-	unsigned int column;                         /* of the cell that is read */
-	unsigned int question, answer;               /* columns of the sheet "Election" */
+	unsigned int column;                         /* row and column locate the current cell in t */
+	unsigned int question, answer;               /* column indices in the sheet "Election" */
 	struct form_hours *hours;
-	uint64_t everywhere;                         /* contests for all voters */
-	size_t contest_row[LIMIT_CONTESTS];          /* where each begins on the sheet "Ballot" */
+	uint64_t everywhere;                         /* bit mask of the contests open to all voters */
+	size_t contest_row[LIMIT_CONTESTS];          /* each contest's first row in the sheet
+	                                              * "Ballot" */
 	const struct table *ballot;                  /* the sheet "Ballot" */
-	const struct table *rules;                   /* the sheet "Rules"; NULL in an older form */
+	const struct table *rules;                   /* the sheet "Rules"; NULL if it is absent */
 };
 
 /* --- form_words.c ---------------------------------------------------------------------------- */
 
 enum { FORM_SHEETS = 4, FORM_COLUMNS = 10 };
-#define FORM_ORDER "in order"   /* how many names are chosen: voters put them in order */
-#define FORM_COMPARED "compared"   /* behind it: each two names are */
-#define FORM_EQUAL "equal"         /* and behind that: voters may put several into one place */
-#define FORM_FREE "free place"     /* in the place of a name, which comes before the polls open */
-#define FORM_LANGUAGE "@"   /* a cell: what the language of the form calls itself */
+#define FORM_ORDER "in order"   /* keyword under "Choose": a ranked contest */
+#define FORM_COMPARED "compared"   /* after FORM_ORDER: pairwise comparison */
+#define FORM_EQUAL "equal"         /* after FORM_ORDER: also allow equal ranks */
+#define FORM_FREE "free place"     /* instead of a name: a placeholder candidate */
+#define FORM_LANGUAGE "@"   /* template cell that is replaced by the name of the form's language */
 
 struct form_sheet {
 	const char *name;
-	unsigned int width[FORM_COLUMNS];            /* at least, in characters */
+	unsigned int width[FORM_COLUMNS];            /* minimum column widths, in characters */
 	const char *const (*row)[FORM_COLUMNS];
 	size_t rows;
 };
-/* An empty form, in English. */
+/* The template of an empty form, in English. */
 extern const struct form_sheet FORM_SHEET[FORM_SHEETS];
 
 /*
- * A heading, a question or a word of the form, in whatever language it stands there: folded, and in
- * English.  "Name der Wahl auf Deutsch" is "name of the election in deutsch".
+ * Normalises a heading, question or keyword of the form: folds it (lower case, without accents or
+ * punctuation) and, if it is a known term in any supported language, translates it to English. For
+ * example, "Name der Wahl auf Deutsch" becomes "name of the election in deutsch".
  */
 void form_word(char out[static FOLD_BYTES], const char *text);
 
 /* --- form_cells.c ---------------------------------------------------------------------------- */
 
-/* In the cell that is read. */
+/* Records an error for the current cell. */
 __attribute__((format(printf, 2, 3)))
 void form_mistake(const struct form_reading *r, const char *format, ...);
-/* A mistake for each cell of the sheet that is partly crossed out. */
+/* Records an error for each cell of the sheet that is partly crossed out. */
 void form_check_strikes(struct form_reading *r);
-/* A mistake if the cell that is read is crossed out. */
+/* Records an error if the current cell is crossed out. */
 void form_check_not_struck(const struct form_reading *r);
-/* What people see in the cell that is read: a number in its format.  "" and a mistake: the
- * spreadsheet has spoilt it. */
+/* Returns the current cell's text as the spreadsheet displays it, with numbers formatted. If the
+ * cell holds an error value, or a date whose displayed form is unknown, records an error and
+ * returns "". */
 const char *form_seen(const struct form_reading *r);
-/* The plan's copy of a text that people can read; "" and a mistake otherwise. */
+/* Copies text into the plan's arena. If it is too long or has forbidden characters, records an
+ * error and returns "". */
 const char *form_keep(const struct form_reading *r, const char *text);
 void form_keep_number(const struct form_reading *r, uint32_t *out, const char *text, uint32_t max);
 void form_keep_yes(const struct form_reading *r, bool *out, const char *text);
-/* The next of a list between commas, semicolons or lines; *at moves behind it.  NULL: it is the
- * end. */
+/* Copies the next item of a list separated by commas, semicolons or line breaks, and advances *at
+ * past it. Returns out, or NULL at the end of the list. */
 const char *form_next(char out[static FOLD_BYTES], const char **at);
-/* The language behind "name in German"; that of the election where none is said.  LIMIT_LANGUAGES:
- * it is none of its languages. */
+/* Returns the index of the language in a normalised heading such as "name in german", or 0 if the
+ * heading names none. Returns LIMIT_LANGUAGES if the election does not use that language. */
 uint16_t form_language_of(const struct plan *p, const char *folded);
-/* Folded text is this question, whatever language it is for. */
+/* True if the normalised text is this question, with or without a suffix such as " in german". */
 bool form_asks(const char *folded, const char *question);
-/* Whether one of the first rows has this heading. */
+/* Searches the first ten rows for this heading, and sets *row to the row that has it. */
 bool form_has_heading(const struct table *t, const char *word, size_t *row);
-/* The column under this heading; COLUMNS_MAX: there is none. */
+/* Returns the index of the column with this heading, or TABLE_COLUMNS_MAX if there is none. */
 unsigned int form_column_of(const struct table *t, size_t heading, const char *word);
 
-/* form_ballot.c: the sheet "Ballot". */
+/* Reads the sheet "Ballot" (form_ballot.c). */
 void form_read_ballot(struct form_reading *r);
 
-/* form_rules.c: the further columns of the row that gave c its last option; the sheet "Rules". */
+/* form_read_option_rules reads the description, link, cost, list and categories of c's last option
+ * from the current row. form_read_rules reads the sheet "Rules". Both are in form_rules.c. */
 void form_read_option_rules(struct form_reading *r, size_t heading, struct plan_contest *c);
 void form_read_rules(struct form_reading *r);
 
-/* form_remote.c: false if the row that is read is not about remote voting. */
+/* Reads the current row if it is about remote voting; otherwise returns false (form_remote.c). */
 bool form_read_remote(struct form_reading *r, const char *question);
-/* After all rows: do the other answers allow it?  Mistakes go to the cell that is read. */
+/* Checks that the other settings allow remote voting. Call it after all rows have been read. Errors
+ * are recorded for the current cell. */
 void form_check_remote(const struct form_reading *r);
 
 #endif

@@ -17,7 +17,7 @@
 
 struct value {
 	const char *word;      /* recognised in every language; NULL ends a table */
-	const char *aliases;   /* folded, between bars */
+	const char *aliases;   /* other spellings, normalised by fold_words and separated by '|' */
 	unsigned int meaning;
 };
 
@@ -93,7 +93,7 @@ enum rule { MAJORITY, MAJORITY_OF, QUORUM, SEATS, MIN_VOTES, TIE, RULES };
 static const struct {
 	const char *key;
 	const char *prompt;
-	const struct value *values;   /* NULL: a number up to max */
+	const struct value *values;   /* NULL if the value is a number from 1 to max */
 	unsigned int max;
 } RULE[RULES] = {
 	[MAJORITY] = { "majority", WORDS("Which majority is needed?"), MAJORITIES, 0 },
@@ -215,7 +215,8 @@ static enum status ask_count(struct form *f, uint16_t contest, enum rule rule)
 	return st;
 }
 
-/* Answers that are not valid together are explained and discarded. */
+/* Asks for each rule of the contest. If the answers are not valid together, explains why and
+ * restores the previous rules. */
 static enum status ask_contest(struct form *f, uint16_t contest)
 {
 	struct plan_contest *c = &f->plan.contest[contest];

@@ -9,7 +9,9 @@
 
 static const char HOST_AND_PORT[] = "abcdefghijklmnopqrstuvwxyz0123456789.-:";
 
-/* "Vote.Example.org/" becomes "https://vote.example.org".  False: it is more than a website. */
+/* Converts a typed address to a web origin: "Vote.Example.org/" becomes
+ * "https://vote.example.org". Returns false if it is too long or is not an HTTP(S) origin, for
+ * example because it has a path. */
 static bool make_origin(char out[static MANIFEST_ORIGIN_BYTES + 1], const char *typed)
 {
 	int len = snprintf(out, MANIFEST_ORIGIN_BYTES + 1, "%s%s",

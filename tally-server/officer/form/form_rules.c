@@ -1,9 +1,10 @@
 /*
- * form_rules.c: the sheet "Rules" of a form, and the columns of the sheet "Ballot" that belong to
- * it: descriptions, links, costs, lists and categories.
+ * form_rules.c: reads the sheet "Rules" of an election form, and the related columns of the sheet
+ * "Ballot": descriptions, links, costs, lists and categories.
  *
- * Whether rules can be met together is for the manifest to decide.  Each cell is remembered with
- * the key that it becomes, so that a refusal can name the cell (form_try.c).
+ * Most conflicts between rules are detected later, when the definition is compiled into a manifest.
+ * The source cell of each key of the definition is recorded, so that form_try.c can name the cell
+ * in such an error.
  */
 #include "tally-server/officer/form/form_impl.h"
 
@@ -17,7 +18,7 @@
 
 /* --- cells ----------------------------------------------------------------------------------- */
 
-/* The cell that is read becomes this key of the contest. */
+/* Records the current cell as the source of this key of the contest's definition. */
 __attribute__((format(printf, 3, 4)))
 static void remember(const struct form_reading *r, const struct plan_contest *c, const char *key,
                      ...)
@@ -27,7 +28,7 @@ static void remember(const struct form_reading *r, const struct plan_contest *c,
 	int len;
 
 	if (o == NULL)
-		return;   /* a refusal then names the key */
+		return;   /* errors will name the key instead of the cell */
 	len = snprintf(o->path, sizeof(o->path), "contests[%td].", c - r->f->plan.contest);
 	va_start(args, key);
 	(void)vsnprintf(o->path + len, sizeof(o->path) - (size_t)len, key, args);
@@ -39,7 +40,8 @@ static void remember(const struct form_reading *r, const struct plan_contest *c,
 	r->f->origins = o;
 }
 
-/* Bytes of the separator in "12,000", "12.000", "12 000" or "12'000"; 0: there is none. */
+/* Returns the length in bytes of the thousands separator at the start of text, as in "12,000",
+ * "12.000", "12 000" or "12'000". Returns 0 if there is none. */
 static size_t separator_len(const char *text)
 {
 	static const char *const marks[] = { ",", ".", " ", "'", "\xc2\xa0", "\xe2\x80\xaf" };
@@ -51,7 +53,8 @@ static size_t separator_len(const char *text)
 	return 0;
 }
 
-/* A whole number.  Typed as text, it may have separators between thousands. */
+/* Reads the current cell as an integer from min to max. A text cell may contain thousands
+ * separators. */
 static uint32_t read_number(const struct form_reading *r, uint32_t min, uint32_t max)
 {
 	const char *text = table_text(r->t, r->row, r->column), *at = text;
@@ -89,7 +92,8 @@ bool form_tenths(uint32_t *out, const char *text, uint32_t min, uint32_t max)
 	return true;
 }
 
-/* A percentage is read as the spreadsheet shows it: the cell "5%" holds 0.05. */
+/* Reads the current cell in tenths. A percentage is read as displayed, because a cell that shows
+ * "5%" stores 0.05. */
 static uint32_t read_tenths(const struct form_reading *r, uint32_t min, uint32_t max)
 {
 	const char *shown = form_seen(r);
@@ -103,7 +107,8 @@ static uint32_t read_tenths(const struct form_reading *r, uint32_t min, uint32_t
 	return min;
 }
 
-/* "Description", "Description in German" or "Link".  False: the word is none of them. */
+/* Reads the current cell if its heading, word, is "Description", "Description in LANGUAGE" or
+ * "Link". Returns false for any other heading. */
 static bool read_details(const struct form_reading *r, const char *word,
                          struct manifest_details *out)
 {
@@ -131,7 +136,7 @@ static struct plan_subset *find_subset(const struct plan_subsets *all, const cha
 	return NULL;
 }
 
-/* The option joins the category or list of this name, which is added if it is new. */
+/* Adds the option to the category or list of this name, which is created if necessary. */
 static void join(const struct form_reading *r, struct plan_subsets *all, const char *name,
                  uint16_t option)
 {
@@ -203,7 +208,8 @@ static void read_method(const struct form_reading *r, struct plan_rules *rules)
 		form_mistake(r, "write D'Hondt, Sainte-Laguë or Hare");
 }
 
-/* A rule of a whole question.  Returns the key that it becomes; NULL: there is no such rule. */
+/* Reads a rule that applies to a whole contest. Returns its key in the definition, or NULL if word
+ * is not one of these rules. */
 static const char *read_question_rule(const struct form_reading *r, const char *word,
                                       struct plan_rules *rules)
 {
@@ -245,7 +251,8 @@ static const char *read_question_rule(const struct form_reading *r, const char *
 	return "budget.overrun";
 }
 
-/* A rule whose value is a word.  Returns the key that it becomes; NULL: there is no such rule. */
+/* Reads a majority or tie rule, whose value is a keyword. Returns its key in the definition, or
+ * NULL if word is not one of these rules. */
 static const char *read_word_rule(const struct form_reading *r, const char *word,
                                   const struct plan_contest *c)
 {
@@ -268,7 +275,8 @@ static const char *read_word_rule(const struct form_reading *r, const char *word
 	return NULL;
 }
 
-/* A row without a category applies to every category that has no such row of its own. */
+/* Reads the rule "At most" or "At least". A row without a category applies to every category that
+ * has no such row of its own. */
 static void read_bound(const struct form_reading *r, struct plan_contest *c, const char *name,
                        bool is_max)
 {
@@ -295,7 +303,8 @@ static void read_bound(const struct form_reading *r, struct plan_contest *c, con
 	}
 }
 
-/* With panachage the list is in the column "List"; otherwise it is a name on the ballot. */
+/* Reads the rule "Size of list". If voters choose candidates across lists (panachage), name refers
+ * to the column "List"; otherwise the list is itself an option on the ballot. */
 static void read_size(const struct form_reading *r, struct plan_contest *c, const char *name)
 {
 	struct plan_subset *s = find_subset(&c->rules.lists, name);
@@ -312,7 +321,8 @@ static void read_size(const struct form_reading *r, struct plan_contest *c, cons
 		*size = read_number(r, 1, OUTCOME_SEATS_MAX);
 }
 
-/* An empty cell means the only question. */
+/* Returns the contest named in the current cell, which may be empty if there is only one contest.
+ * Records an error and returns NULL if none matches. */
 static struct plan_contest *find_contest(const struct form_reading *r)
 {
 	const char *title = table_text(r->t, r->row, r->column);
@@ -355,7 +365,8 @@ static void read_rule(struct form_reading *r, const struct columns *at)
 	}
 }
 
-/* A mistake in the cell that became this key of the contest, or a key below it. */
+/* Records an error for the cell from which this key of the contest, or one of its subkeys, was
+ * read. */
 static void refuse_key(struct form *f, const struct plan_contest *c, const char *key,
                        const char *why)
 {
@@ -369,7 +380,7 @@ static void refuse_key(struct form *f, const struct plan_contest *c, const char 
 	                 o == NULL ? key : o->sheet, fault_word(why));
 }
 
-/* A rule that is incomplete would otherwise be dropped without a word. */
+/* Reports incomplete or inapplicable rules, which would otherwise be ignored silently. */
 static void check_complete(struct form *f, const struct plan_contest *c)
 {
 	const struct plan_rules *r = &c->rules;

@@ -1,5 +1,5 @@
 /*
- * form_terms.c: words as people write them into a form: see form.h.
+ * form_terms.c: parses language names and yes/no answers in an election form.
  */
 #include "tally-server/officer/form/form.h"
 
@@ -8,7 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The tag, and the names in English, in itself, and in the languages of officials, folded. */
+/* Each language tag with the language's names in several languages, in lower case without
+ * accents. */
 static const char *const LANGUAGES[][2] = {
 	{ "en", "|english|englisch|anglais|ingles|" },
 	{ "de", "|german|deutsch|allemand|aleman|tedesco|" },
@@ -60,7 +61,7 @@ enum status form_language(char out[static LIMIT_LANGUAGE_BYTES + 1], const char 
 			(void)snprintf(out, LIMIT_LANGUAGE_BYTES + 1, "%s", LANGUAGES[i][0]);
 			return ST_OK;
 		}
-	if (len != 2 && (len != 5 || name[2] != '-'))   /* a tag: en, fr-CH */
+	if (len != 2 && (len != 5 || name[2] != '-'))   /* not shaped like "en" or "fr-CH" */
 		return ST_FORMAT;
 	memcpy(out, name, len + 1);
 	return ST_OK;

@@ -1,5 +1,5 @@
 /*
- * form_time.c: days and times as people write them into a form: see form.h.
+ * form_time.c: parses dates, times and UTC offsets as people type them into an election form.
  */
 #include "tally-server/officer/form/form.h"
 
@@ -19,8 +19,9 @@ struct day {
 
 /* --- days ------------------------------------------------------------------------------------- */
 
-/* "may", "mai", "mayo", folded; 0: none.  Their first letters tell them apart, but for those of
- * days: "mardi", "martes". */
+/* Returns the month (1 to 12) for a lower-case name such as "may", "mai" or "mayo", or 0 if there
+ * is none. The first three letters decide, except for "juillet" and the weekdays "mardi" and
+ * "martes". */
 static long month_of(const char *word, size_t len)
 {
 	static const char *const MONTHS[12] = {
@@ -41,7 +42,8 @@ static long month_of(const char *word, size_t len)
 	return 0;
 }
 
-/* "Tuesday 4 May 2027", "May 4th, 2027", "mardi 4 mai 2027": the last month is meant. */
+/* Parses a date such as "Tuesday 4 May 2027", "May 4th, 2027" or "mardi 4 mai 2027". If several
+ * words look like months, the last one is used. */
 static bool read_words(struct day *d, const char *text)
 {
 	char folded[FOLD_BYTES];
@@ -63,8 +65,8 @@ static bool read_words(struct day *d, const char *text)
 }
 
 /*
- * "2027-05-03", "3.5.2027", "13/5/27".  With slashes some write the month first: what could be
- * either is no day.
+ * Parses a numeric date such as "2027-05-03", "3.5.2027" or "13/5/27". With slashes the month may
+ * come first, so an ambiguous date such as "3/5/27" is rejected.
  */
 static bool read_figures(struct day *d, const char *text)
 {
@@ -113,7 +115,8 @@ static bool is_digit(char c)
 	return c >= '0' && c <= '9';
 }
 
-/* "8:00", "8.30", "18", "18h30", "8 Uhr", "7:30 p.m.", "24:00"; seconds are none. */
+/* Parses a time such as "8:00", "8.30", "18", "18h30", "8 Uhr", "7:30 p.m." or "24:00" into minutes
+ * after midnight. Seconds are accepted only as ":00". */
 static enum status read_time(int *minutes, const char *text)
 {
 	char *end, rest[FOLD_BYTES];
@@ -127,7 +130,7 @@ static enum status read_time(int *minutes, const char *text)
 		bool is_short = !is_digit(end[2]) && (*end == '.' || *end == ',');
 
 		minute = strtol(end + 1, &end, 10);
-		/* A spreadsheet makes 8.3 of 8.30; 8.5 may be half past as well as 8:50. */
+		/* A spreadsheet shortens 8.30 to 8.3. Reject 8.5, which could mean 8:30 or 8:50. */
 		if (is_short && minute == 5)
 			return ST_FORMAT;
 		minute *= is_short ? 10 : 1;
@@ -156,7 +159,7 @@ bool form_is_midnight(const char *time)
 	return read_time(&minutes, time) == ST_OK && minutes % DAY_MINUTES == 0;
 }
 
-/* "2", "-5", "5.5", "+05:30", "UTC+2": in minutes. */
+/* Parses a UTC offset such as "2", "-5", "5.5", "+05:30" or "UTC+2" into minutes. */
 static enum status read_ahead(int *minutes, const char *text)
 {
 	bool is_behind;
@@ -181,7 +184,7 @@ static enum status read_ahead(int *minutes, const char *text)
 	return ST_OK;
 }
 
-/* The day after, by the one calendar that there is. */
+/* Advances a date in the form YYYY-MM-DD by one day. */
 static enum status next_day(char date[static 12])
 {
 	char text[FORM_MOMENT], after[MOMENT_TEXT];
@@ -212,7 +215,7 @@ enum status form_moment(char out[static FORM_MOMENT], const char *day, const cha
 	(void)snprintf(out, FORM_MOMENT, "%sT%02d:%02dZ", date, minutes / 60, minutes % 60);
 	if (moment_read(&moment, out) != ST_OK)
 		return ST_FORMAT;
-	if (ahead[0] == '\0') {   /* near enough to know what it is at the hour that is meant */
+	if (ahead[0] == '\0') {   /* the second lookup allows for a nearby clock change */
 		offset = clock_ahead_here(moment);
 		offset = clock_ahead_here(moment - (uint64_t)offset);
 	}

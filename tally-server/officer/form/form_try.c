@@ -1,6 +1,6 @@
 /*
- * form_try.c: the rules of an election are asked before anybody makes a key: in the place of cards
- * that are not there yet stand others, made for this moment.  See form_ask.h.
+ * form_try.c: validates an election definition before the officials have made their keys, by
+ * compiling it with temporary public-key files ("cards").
  */
 #include "tally-server/officer/form/form_ask.h"
 
@@ -17,10 +17,10 @@
 
 struct stand_in {
 	struct definition_glance is;
-	struct keyfile *key;             /* secret */
+	struct keyfile *key;             /* scratch space for temporary secret keys */
 };
 
-/* A trustee's card names a server, too. */
+/* Adds temporary node keys and a dummy address, which a trustee's public-key file must contain. */
 static enum status add_server(struct card *draft, const struct stand_in *s, unsigned int number)
 {
 	char address[64];
@@ -76,13 +76,15 @@ static enum status make_card(void *ctx, const char *name, uint8_t *out, size_t c
 	return st;
 }
 
-/* Whoever answered questions or filled in a form never saw "contests[0]".  f: NULL for who did. */
+/* Sets the error message. Users of a form or of the prompts never see key paths such as
+ * "contests[0]", so the message names the cell or the contest's title where possible. f is NULL if
+ * the definition did not come from a form. */
 static void say_why(struct fault *fault, enum status st, const struct refusal *why,
                     const struct form *f)
 {
 	const struct plan *p = f == NULL ? NULL : &f->plan;
 	const struct form_origin *origin = f == NULL ? NULL : form_origin_of(f, why->path);
-	enum { TITLE_BYTES = 80 };   /* so that the reason has room */
+	enum { TITLE_BYTES = 80 };   /* truncate the title to leave space for the reason */
 	char place[TITLE_BYTES + REFUSAL_PATH_BYTES + 8], contest[32];
 
 	(void)snprintf(place, sizeof(place), "%s", why->path);

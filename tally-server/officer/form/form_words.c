@@ -1,6 +1,6 @@
 /*
- * form_words.c: what stands in a form before somebody fills it in, and how it is known again in
- * every language: see form_impl.h.
+ * form_words.c: the template of an empty election form, and the recognition of its terms in every
+ * supported language.
  */
 #include "tally-server/officer/form/form_impl.h"
 
@@ -9,7 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* '*' begins a cell in bold, '~' an explanation in grey, which nobody reads again. */
+/* A leading '*' marks a bold heading. A leading '~' marks a grey explanation, which is not one of
+ * the terms that form_word recognises. */
 static const char *const ELECTION[][FORM_COLUMNS] = {
 	{ "*" WORDS("Question"), "*" WORDS("Your answer"), "*" WORDS("What it means") },
 	{ WORDS("Name of the election"), "", "~" WORDS("As it appears on every ballot") },
@@ -68,7 +69,7 @@ static const char *const BALLOT[][FORM_COLUMNS] = {
 static const char *const PEOPLE[][FORM_COLUMNS] = {
 	{ "~" WORDS("Choose at least three trustees who are independent of each other and are not "
 	            "candidates.") },
-	/* Translators: the part that somebody has in the election. */
+	/* Translators: "Part" is a person's role in the election. */
 	{ "*" WORDS("Part"), "*" WORDS("Name"), "*" WORDS("Telephone"),
 	  "*" WORDS("Who looks after the server") },
 	{ WORDS("Officer") }, { WORDS("Registrar") }, { WORDS("Trustee") }, { WORDS("Trustee") },
@@ -76,7 +77,7 @@ static const char *const PEOPLE[][FORM_COLUMNS] = {
 	{ WORDS("Voting machine") },
 };
 
-/* A mark such as "~" is joined to its text on purpose. */
+/* The prefixes "~" and "*" are concatenated with their strings on purpose. */
 /* NOLINTBEGIN(bugprone-suspicious-missing-comma) */
 static const char *const RULES[][FORM_COLUMNS] = {
 	{ "~" WORDS("This sheet is optional. Fill in a value for each rule that you need, and copy its "
@@ -128,13 +129,13 @@ const struct form_sheet FORM_SHEET[FORM_SHEETS] = {
 	{ WORDS("Rules"), { 40, 36, 20, 24 }, ROWS(RULES) },
 };
 
-/* --- known again ------------------------------------------------------------------------------ */
+/* --- recognising translated terms ------------------------------------------------------------- */
 
 enum { KNOWN_MAX = 2048, TERM_BYTES = 72 };
 
 static struct known {
 	const char *term;              /* in English */
-	char folded[TERM_BYTES];       /* in one of the languages */
+	char folded[TERM_BYTES];       /* one translation of it, normalised by fold_words */
 	size_t len;
 } known[KNOWN_MAX];
 static size_t known_len;
@@ -159,7 +160,7 @@ static void learn(const char *term)
 
 static void learn_all(void)
 {
-	(void)words_start();   /* without catalogues a form is read in English */
+	(void)words_start();   /* without translation catalogues, only English is recognised */
 	learn(WORDS("in order"));
 	learn(WORDS("compared"));
 	learn(WORDS("equal"));
@@ -176,7 +177,8 @@ static void learn_all(void)
 	}
 }
 
-/* "in German", "auf Deutsch", "en allemand", "German" behind a question; NULL: something else. */
+/* Returns the language name in the text that follows a question, such as "in german", "auf
+ * deutsch", "en allemand" or "german". Returns NULL if the text has none of these forms. */
 static const char *language_of(const char *rest)
 {
 	static const char *const BEFORE[] = { "in ", "auf ", "en " };
