@@ -1,6 +1,6 @@
 /*
- * cmd_new.c: form and new: an empty form, and the definition that a filled-in one says.  What the
- * form does not say is asked for.
+ * cmd_new.c: the command `form` writes an empty election form, and `new` turns a completed one into
+ * an election definition. In a terminal, `new` asks for missing settings.
  */
 #include "tally-server/officer/officer.h"
 
@@ -22,7 +22,7 @@ int run_form(void)
 
 	if (opt.out == NULL)
 		opt.out = "election.xlsx";
-	(void)words_start();   /* without it, the form is in English */
+	(void)words_start();   /* if this fails, the form is in English */
 	st = form_empty(&bytes, &len, words_spoken_here());
 
 	if (st != ST_OK)
@@ -39,7 +39,7 @@ int run_form(void)
 	return cli_done(CLI_YES);
 }
 
-/* Nothing is asked where nobody could answer. */
+/* Fails if a required setting is missing. Used when there is no terminal to ask for it. */
 static enum status check_whole(const struct form *f, struct fault *fault)
 {
 	const char *missing = f->plan.title.in[0] == NULL ? "the name of the election" :
@@ -53,7 +53,8 @@ static enum status check_whole(const struct form *f, struct fault *fault)
 	return ST_INCOMPLETE;
 }
 
-/* ST_AGAIN: the form in f->file was corrected, and is to be read again. */
+/* Fills f from the form file and from prompts. Returns ST_AGAIN if the user has corrected the file
+ * f->file, which must then be read again. */
 static enum status gather(struct form *f, struct fault *fault)
 {
 	bool is_right = true;
@@ -86,7 +87,7 @@ static enum status write_definition(struct form *f, struct fault *fault)
 		return st;
 	if ((st = plan_write(&text, &len, &f->plan)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
-	text[len++] = '\n';   /* in place of the NUL */
+	text[len++] = '\n';   /* overwrites the terminating NUL */
 	st = office_write(opt.out, text, len, fault);
 	free(text);
 	return st;

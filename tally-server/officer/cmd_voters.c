@@ -1,5 +1,6 @@
 /*
- * cmd_voters.c: check-voters: what the register of voters says, before anything is made of it.
+ * cmd_voters.c: the command `check-voters`, which validates and summarises the voter register
+ * without making any cards.
  */
 #include "tally-server/officer/officer.h"
 
@@ -52,7 +53,7 @@ enum status read_register(struct voters *v, const struct manifest *m, struct fau
 	return fflush(stdout) == 0 ? ST_OK : fault_set(fault, ST_IO, "the output cannot be written");
 }
 
-/* As voters.h reads it again. */
+/* Writes the voters to opt.out as "STYLE WEIGHT NOTE" lines, a format that voters_read accepts. */
 static enum status write_lines(const struct voters *v, const struct manifest *m,
                                struct fault *fault)
 {

@@ -1,5 +1,5 @@
 /*
- * findings.c: keeps the first findings of each kind, and counts the others.
+ * findings.c: collects and prints the notes and errors found in an input file.
  */
 #include "tally-server/officer/findings.h"
 
@@ -10,7 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What others wrote may hold what a terminal would obey: fault_set leaves it out. */
+/* Formats a message. It may quote untrusted input, so it is passed through fault_set, which filters
+ * out terminal control characters. */
 static void put(char out[static FINDING_BYTES], const char *format, va_list args)
 {
 	char words[FAULT_TEXT_BYTES];

@@ -1,5 +1,5 @@
 /*
- * addresses.c: finds the columns of an address, and the row of the register that each card names.
+ * addresses.c: looks up each voting card's postal address in the voter register.
  */
 #include "tally-server/officer/cards/addresses.h"
 
@@ -14,7 +14,8 @@
 
 enum { PARTS_MAX = 32, LINE_BYTES = 256 };
 
-/* A column of an address, and whether a new line begins with it. */
+/* One column of the register that is part of the address. is_first is set if it starts a new
+ * line. */
 struct part {
 	uint32_t column;
 	bool is_first;
@@ -30,14 +31,15 @@ struct reading {
 	struct columns columns;
 	struct part part[PARTS_MAX];
 	size_t parts;
-	struct person *people;        /* by number */
+	struct person *people;        /* sorted by voter number */
 	size_t people_len;
 	bool may_be_missing;
 };
 
 /* --- the register ---------------------------------------------------------------------------- */
 
-/* "Postcode+Town" */
+/* Adds the columns of one address line to r->part. names is a column's heading or letter, or
+ * several joined by '+', as in "Postcode+Town". */
 static enum status find_line(struct reading *r, const char *names, struct fault *fault)
 {
 	bool is_first = true;
@@ -163,7 +165,8 @@ static enum status write_addresses(struct addresses *out, const struct reading *
 	return ST_OK;
 }
 
-/* Where the numbers are, as for whoever made the cards. */
+/* Detects the register's sheet, heading row and column of voter numbers, with the same detection
+ * that is used when the cards are made. */
 static enum status understand(struct reading *r, struct book *b, const struct manifest *m,
                               const char *path, const struct voters_wish *wish, struct fault *fault)
 {

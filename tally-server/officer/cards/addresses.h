@@ -1,7 +1,8 @@
 /*
- * addresses.h: where voting cards are sent: from the register, for a print shop.
+ * addresses.h: reads the postal addresses for voting cards from the voter register, for a print
+ * shop.
  *
- * Which card goes to whom is told by the number of the register that stands on the card.
+ * A card is matched to its row of the register by the voter number printed on the card.
  */
 #ifndef KALPIS_OFFICER_ADDRESSES_H
 #define KALPIS_OFFICER_ADDRESSES_H
@@ -12,21 +13,23 @@
 #include "tally-server/officer/register/voters.h"
 
 struct addresses {
-	struct print_address *list;    /* one for each card, in their order */
+	struct print_address *list;    /* one per card, in the order of the cards */
 	size_t count;
-	char *text;                    /* owned: the lines are in it */
+	char *text;                    /* owned buffer that holds the lines of all addresses */
 };
 
 /*
- * lines: what stands above the columns of each line of an address, "Street", or several of them,
- * "Postcode+Town".  ST_NOT_FOUND: a card has no address; ST_DUPLICATE: it has two.  addresses_free
- * in any case.
+ * Reads an address for each card. Each entry of lines gives the columns of one address line: a
+ * heading such as "Street", or several, as in "Postcode+Town".
+ *
+ * Returns ST_NOT_FOUND if a card's number is not in the register, and ST_DUPLICATE if it appears
+ * twice. Call addresses_free even after a failure.
  */
 MUST_USE enum status addresses_read(struct addresses *out, const struct manifest *m,
                                     const char *path, const struct voters_wish *wish,
                                     const struct cli_list *lines,
                                     const struct card_files *cards, struct fault *fault);
-/* The same, but whoever is no longer in the register gets an empty address. */
+/* Like addresses_read, but a card whose number is not in the register gets an empty address. */
 MUST_USE enum status addresses_read_listed(struct addresses *out, const struct manifest *m,
                                            const char *path, const struct voters_wish *wish,
                                            const struct cli_list *lines,

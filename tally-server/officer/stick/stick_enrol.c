@@ -1,5 +1,6 @@
 /*
- * stick_enrol.c: the registrar's list becomes the roll and voting cards: see stick.h.
+ * stick_enrol.c: the registrar's step of the guided workflow, which turns the list of voters into
+ * the roll and printed voting cards.
  */
 #include "tally-server/officer/cards/card_files.h"
 #include "tally-server/officer/cards/folder.h"
@@ -50,8 +51,9 @@ static void say_voters(const struct voters *v, const struct manifest *m)
 		         (unsigned long long)stick_weights(v));
 }
 
-/* What was noticed; and whoever was taken for a sum or a remark would have no vote.  ST_AGAIN: the
- * list must be corrected. */
+/* Shows the notes on the list. If rows were left out, for example as totals or comments, asks
+ * whether any of them is a voter. Returns ST_AGAIN if so, because the list must then be
+ * corrected. */
 static enum status ask_left_out(const struct findings *f)
 {
 	bool is_voter = false;
@@ -74,7 +76,8 @@ static enum status ask_left_out(const struct findings *f)
 	return is_voter ? ST_AGAIN : st;
 }
 
-/* ST_AGAIN: only Enter. */
+/* Prompts for the list of voters until one is read without errors. Returns ST_AGAIN if the answer
+ * is empty. */
 enum status stick_ask_list(struct voters *v, const struct manifest *m, char path[static TALK_LINE],
                            struct fault *fault)
 {
@@ -104,7 +107,8 @@ enum status stick_ask_list(struct voters *v, const struct manifest *m, char path
 	}
 }
 
-/* For the office's printer, in the order of the list.  Whoever has the file can vote. */
+/* Writes all cards to one PDF, in the order of the list. The file is private, because anybody who
+ * has it can vote with the cards. */
 static enum status print_all_cards(const struct desk *d, const char *folder, const char *pdf,
                                    struct fault *fault)
 {
@@ -124,7 +128,7 @@ static enum status print_all_cards(const struct desk *d, const char *folder, con
 	return st;
 }
 
-/* All files of the folder whose names begin so.  False: one may still be there. */
+/* Deletes all files in the folder whose names start with begin. Returns false if any may remain. */
 static bool delete_all(const char *folder, const char *begin)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -141,14 +145,14 @@ static bool delete_all(const char *folder, const char *begin)
 	return file_sync_folder(folder) == ST_OK && is_gone;
 }
 
-/* What is printed, and what was left of it when the power failed while it was written. */
+/* Deletes the PDF of the cards, and any temporary file left by an interrupted write. */
 static bool delete_print(const struct desk *d)
 {
 	return delete_all(d->home, PRINT);
 }
 
-/* True: from now on the cards exist on paper alone.  The print goes first: while there are cards,
- * the next visit looks for it. */
+/* Deletes the PDF and the card files, and returns true on success. The PDF goes first, because a
+ * later run cleans it up only while card files remain. */
 static bool delete_cards(const struct desk *d, const char *folder)
 {
 	char cards[LIMIT_PATH_BYTES];
@@ -195,7 +199,7 @@ static enum status hand_over(const struct desk *d, const char *folder, struct fa
 	return ST_OK;
 }
 
-/* The roll's transactions, which wait in the folder beside the cards. */
+/* Adds the roll's transactions (roll-NNNN.tx in folder) to the election. */
 static enum status take_roll(struct desk *d, const char *folder, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES], name[32];
@@ -228,7 +232,9 @@ static bool has_cards(const char *folder)
 	return has_some;
 }
 
-/* Also when this laptop went off before the proposals had reached the stick. */
+/* Submits the changes of the latest corrected list again, if no change to the roll is pending and
+ * the phase allows one. This also covers a shutdown before the proposals were saved to the USB
+ * drive. */
 static enum status offer_again(struct desk *d, unsigned int nth, struct fault *fault)
 {
 	return nth == stick_folders(d) && !motion_waits(d, TX_ROLL_CHANGE) &&
@@ -236,8 +242,9 @@ static enum status offer_again(struct desk *d, unsigned int nth, struct fault *f
 	       stick_take_changes(d, nth, fault) : ST_OK;
 }
 
-/* Cards on paper are worth nothing without the list that names them: the stick has the first list
- * before, and a corrected one, to which others can say no, is in the election. */
+/* Offers unprinted cards for printing. A card is useless unless it is on the roll, so the first
+ * roll is saved to the USB drive beforehand. The cards of a corrected list, which other officials
+ * may reject, are held back until the correction is part of the election. */
 enum status stick_cards(struct keyring *s, struct fault *fault)
 {
 	char folder[LIMIT_PATH_BYTES];
@@ -276,7 +283,8 @@ enum status stick_drop_cards(const struct desk *d, unsigned int nth, struct faul
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s cannot be removed", folder);
 }
 
-/* For voters who lose theirs: as many as the election lets be replaced, at most. */
+/* Returns the number of reserve cards to make: RESERVE_MIN plus one per 100 voters, up to the
+ * election's limit on replacing lost cards. */
 static uint64_t reserve_of(const struct manifest *m, size_t voters)
 {
 	uint64_t most = m->day.card_changes[CARD_LOST - 1], wanted = RESERVE_MIN + voters / 100;
@@ -291,7 +299,7 @@ enum status stick_enrol(struct keyring *s, struct fault *fault)
 	struct voters v = { .count = 0 };
 	enum status st = file_join(out, sizeof(out), d->home, "voters");
 
-	if (st == ST_OK && file_is_there(out)) {   /* it was made before */
+	if (st == ST_OK && file_is_there(out)) {   /* an earlier run has made the cards */
 		st = take_roll(d, out, fault);
 		return st == ST_OK ? stick_cards(s, fault) : st;
 	}
