@@ -796,6 +796,7 @@ components:
         sheet: {type: string}
         headings: {type: array, items: {type: string}, description: One for each column.}
         columns: {$ref: "#/components/schemas/Columns"}
+        name_columns: {type: array, items: {type: integer}, description: All parts of the name.}
         sample: {type: array, items: {$ref: "#/components/schemas/Row"}}
         rows: {type: integer, description: The sum of `totals`.}
         voters: {type: integer}
@@ -817,6 +818,10 @@ components:
         topic:
           type: string
           enum: [sheet, column, weights, rows, no-address, shared-address, error]
+        reason:
+          type: string
+          enum: [status, duplicate, domain]
+          description: For some doubts about `rows`. Those of a `duplicate` are the later copies.
         what: {type: string}
         next: {type: string}
         is_open: {type: boolean}
@@ -922,7 +927,7 @@ components:
         |---|---|---|
         | `test` | | mails the caller a test ballot, which is not counted |
         | `start` | | freezes the draft, and starts the election |
-        | `add` | `address`, `name`, `like` | adds a member; without an address, they get a letter |
+        | `add` | `address`, `name`, `like`, `now` | adds a member; without an address, they get a letter |
         | `resend` | `member`, `address`, `now` | replaces an unused link |
         | `remove` | `member`, `now` | invalidates an unused link |
         | `letters` | `member` | makes `letters.pdf` for all without an address, or for this member |

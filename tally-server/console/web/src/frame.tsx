@@ -114,25 +114,33 @@ export const Head = (
 
 export const titleOf = (election: Summary): string => election.title || say("Untitled election");
 
-/** A lost connection, receipts and other organisers' changes. It takes neither focus nor space. */
-export const Notices = <E extends Summary>({ store }: { store: Store<E> }) => (
-  <div class="notices" role="status">
-    {store.error && (
-      <Alert
-        what={store.error.what}
-        next={say("What you see is from %s.", clockOf(store.updated))}
-      />
-    )}
-    {store.notice && (
-      <Alert icon="info" what="" next={store.notice}>
-        <Button
-          id="dismiss"
-          look="icon"
-          icon="cross"
-          label={say("Close this message")}
-          act={() => store.tell("")}
+const NOTICE_MS = 15_000;
+
+/** A lost connection, receipts and other organisers' changes. The last two time out. */
+export function Notices<E extends Summary>({ store }: { store: Store<E> }) {
+  useEffect(() => {
+    const timer = setTimeout(() => store.tell(""), NOTICE_MS);
+    return () => clearTimeout(timer);
+  }, [store.notice]);
+  return (
+    <div class="notices" role="status">
+      {store.error && (
+        <Alert
+          what={store.error.what}
+          next={say("What you see is from %s.", clockOf(store.updated))}
         />
-      </Alert>
-    )}
-  </div>
-);
+      )}
+      {store.notice && (
+        <Alert icon="info" what="" next={store.notice}>
+          <Button
+            id="dismiss"
+            look="icon"
+            icon="cross"
+            label={say("Close this message")}
+            act={() => store.tell("")}
+          />
+        </Alert>
+      )}
+    </div>
+  );
+}

@@ -129,7 +129,7 @@ export function OutcomeCard(p: Counted) {
         rank(b) - rank(a) || (a.place ?? 0) - (b.place ?? 0) || (b.votes ?? 0) - (a.votes ?? 0),
     );
   const notes = [
-    needed && count("%u vote was needed.", "%u votes were needed.", needed),
+    needed && lines.length === 0 && count("%u vote was needed.", "%u votes were needed.", needed),
     blank && count("%u ballot was blank.", "%u ballots were blank.", blank),
   ];
   return (

@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { OrderDialog } from "./dialog.tsx";
 import { Notices, Page, titleOf, useServer } from "./frame.tsx";
-import { useAction } from "./hooks.ts";
+import { useAction, useLoaded } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { create } from "./list.tsx";
 import { OrganisersDialog } from "./organisers.tsx";
@@ -10,7 +10,7 @@ import { hasTie, OutcomeCard } from "./outcome.tsx";
 import { ProposalAlert } from "./running/running.tsx";
 import { keySentence } from "./setup/sentences.ts";
 import type { Store } from "./store.ts";
-import type { Election } from "./types.ts";
+import type { Delivery, Election, Member } from "./types.ts";
 import { Alert, Button, Card, Failure, Note } from "./ui.tsx";
 import { count, dateOf, percent, say } from "./words.ts";
 
@@ -48,10 +48,7 @@ function Share({ store, url }: { store: Store; url: string }) {
   const copy = () =>
     navigator.clipboard.writeText(url).then(
       () => store.tell(say("The link is copied.")),
-      () =>
-        store.tell(
-          say("The browser does not allow copying. " + "Select the link, and copy it yourself."),
-        ),
+      () => store.tell(say("Copying is blocked. Select the link, and copy it yourself.")),
     );
   return (
     <Card title={say("Share the result")}>
@@ -143,6 +140,32 @@ function PersonalData({ store }: { store: Store }) {
   );
 }
 
+/** Names the members whose link was still waiting or refused when voting closed. */
+function NeverReached({ store }: { store: Store }) {
+  const { phase, is_deleted: isDeleted } = store.election;
+  const list = (delivery: Delivery) =>
+    store.get<{ total: number; members: Member[] }>(`/members?delivery=${delivery}`);
+  const { value = [] } = useLoaded(
+    () => Promise.all([list("waiting"), list("refused")]),
+    [isDeleted],
+  );
+  const members = value.flatMap((part) => part.members);
+  const total = value.reduce((sum, part) => sum + part.total, 0);
+  if (total === 0 || phase !== "final") return null;
+  return (
+    <Card
+      look="warn"
+      title={count("%u member never got a link", "%u members never got a link", total)}>
+      <ul class="lines">
+        {members.map(({ member, name, address }) => (
+          <li key={member}>{[name, address].filter(Boolean).join(", ")}</li>
+        ))}
+        {total > members.length && <li>{count("%u more", "%u more", total - members.length)}</li>}
+      </ul>
+    </Card>
+  );
+}
+
 function Afterwards({ store }: { store: Store }) {
   const [isAsking, setAsking] = useState(false);
   const { run, isBusy, error } = useAction();
@@ -192,6 +215,7 @@ export function Finished({ store }: { store: Store }) {
         )}
         <div class="stack">
           {url && <Share store={store} url={url} />}
+          <NeverReached store={store} />
           <Downloads store={store} />
           <PersonalData store={store} />
           <Afterwards store={store} />

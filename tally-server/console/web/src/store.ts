@@ -6,7 +6,7 @@ import { call, download, jsonOf, send } from "./api.ts";
 import { Observable } from "./hooks.ts";
 import { hasStatus, problemOf, Refusal } from "./refusal.ts";
 import type { Election, Problem, Summary } from "./types.ts";
-import { clockOf, now, say } from "./words.ts";
+import { clockOf, momentOf, now, say } from "./words.ts";
 
 export class Store<E extends Summary = Election> extends Observable {
   /** Why the last poll failed, and when one last succeeded. */
@@ -64,7 +64,16 @@ export class Store<E extends Summary = Election> extends Observable {
 
   /** Gives an order, and shows its receipt. */
   async order(order: object, revision?: number): Promise<void> {
-    this.tell((await this.change<{ what: string }>("POST", "/orders", order, revision)).what);
+    const { what, due } = await this.change<{ what: string; due?: number | null }>(
+      "POST",
+      "/orders",
+      order,
+      revision,
+    );
+    const isLater = due && due > now() + 60;
+    this.tell(
+      isLater ? `${what} ${say("That is on %s.", momentOf(due, this.election.zone))}` : what,
+    );
   }
 
   /** The same as `change`, for work that is already in the queue. */

@@ -13,6 +13,7 @@ export interface Server {
   readonly address: string;
   readonly may_create: boolean;
   readonly operator: string;
+  readonly contact?: string;
   readonly domain: string;
   readonly is_rehearsal?: boolean;
   readonly limits: { readonly upload_bytes?: number };
@@ -165,6 +166,7 @@ export interface Row {
 export interface Doubt {
   readonly topic:
     "sheet" | "column" | "weights" | "rows" | "no-address" | "shared-address" | "error";
+  readonly reason?: "status" | "duplicate" | "domain";
   readonly what: string;
   readonly next?: string;
   readonly is_open: boolean;
@@ -179,6 +181,7 @@ export interface Findings {
   readonly sheet?: string;
   readonly headings?: readonly string[];
   readonly columns?: Columns;
+  readonly name_columns?: readonly number[];
   readonly sample?: readonly Row[];
   readonly rows: number;
   readonly voters: number;

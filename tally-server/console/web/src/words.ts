@@ -29,9 +29,8 @@ const locale = (): string =>
 export const number = (n: number): string => n.toLocaleString(language.page);
 export const listOf = (names: readonly string[]): string =>
   new Intl.ListFormat(locale()).format(names);
-/** Rounded down, so that 100% means everybody. */
 export const percent = (part: number, whole: number): string =>
-  (Math.floor((100 * part) / (whole || 1)) / 100).toLocaleString(locale(), { style: "percent" });
+  (part / (whole || 1)).toLocaleString(locale(), { style: "percent", maximumFractionDigits: 1 });
 
 export const now = (): number => Math.floor(Date.now() / 1000);
 export const DAY = 86400;

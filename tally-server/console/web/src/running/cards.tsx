@@ -1,4 +1,5 @@
 /** The side of a running election: mail, key holders and backup. */
+import { useServer } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
 import { catchOf } from "../setup/sentences.ts";
 import type { Store } from "../store.ts";
@@ -103,12 +104,18 @@ export function KeyHolders({ store }: { store: Store }) {
 
 export function Backup({ election: { state, zone } }: { election: Election }) {
   const time = state?.backup;
+  const { contact, operator } = useServer();
   return (
     <Card title={say("Backup")}>
       <Note>
-        {time
-          ? say("The last copy was made on %s.", momentOf(time, zone))
-          : say("There is no copy yet. If this server is lost, so are the votes.")}
+        {time ? (
+          say("The last copy was made on %s.", momentOf(time, zone))
+        ) : (
+          <>
+            {say("There is no copy yet. If this server is lost, so are the votes.")}{" "}
+            {say("If this stays so, tell the operator: %s", contact || operator)}
+          </>
+        )}
       </Note>
     </Card>
   );

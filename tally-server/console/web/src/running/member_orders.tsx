@@ -1,7 +1,8 @@
 /** The dialogs of orders that concern one member. */
 import { useState } from "preact/hooks";
-import { OrderDialog } from "../dialog.tsx";
+import { Dialog, OrderDialog } from "../dialog.tsx";
 import { Text, Tick } from "../fields.tsx";
+import { useLoaded } from "../hooks.ts";
 import type { Store } from "../store.ts";
 import type { Member } from "../types.ts";
 import { Note } from "../ui.tsx";
@@ -94,9 +95,11 @@ function RemoveDialog({ member, ...p }: Ordering & { member: Member }) {
 function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
   const [name, setName] = useState("");
   const [address, setAddress] = useState("");
+  const [isNow, setNow] = useState(false);
   const vacant = p.store.election.state?.vacant ?? 0;
   const order = () => ({
     order: "add",
+    now: isNow,
     name: name.trim(),
     ...(address.trim() && { address: address.trim() }),
     ...(like && { like: like.member }),
@@ -113,6 +116,7 @@ function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
         set={setAddress}
       />
       {like && <p>{say("They get the same ballot as %s.", nameOf(like))}</p>}
+      <Timing store={p.store} isNow={isNow} setNow={setNow} />
       <Note>{count("You can add %u more member.", "You can add %u more members.", vacant)}</Note>
     </OrderDialog>
   );
@@ -121,9 +125,28 @@ function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
 export type Wish =
   { kind: "add"; member?: Member } | { kind: "resend" | "remove" | "letter"; member: Member };
 
+/** A long list does not say who has voted, so this asks about the one member. */
+function LinkDialog({
+  wish: { kind, member },
+  ...p
+}: Ordering & { wish: Wish & { member: Member } }) {
+  const query = encodeURIComponent(member.address || member.name);
+  const { value } = useLoaded(() => p.store.get<{ members: Member[] }>(`/members?q=${query}`), []);
+  if (value?.members.some((found) => found.member === member.member && found.has_voted))
+    return (
+      <Dialog title={say("%s has voted", nameOf(member))} close={p.close}>
+        <p>{say("A used link cannot be replaced or blocked, and the vote counts.")}</p>
+      </Dialog>
+    );
+  return kind === "resend" ? (
+    <ResendDialog {...p} member={member} />
+  ) : (
+    <RemoveDialog {...p} member={member} />
+  );
+}
+
 export function MemberDialog({ wish, ...p }: Ordering & { wish: Wish }) {
   if (wish.kind === "add") return <AddDialog {...p} like={wish.member} />;
   if (wish.kind === "letter") return <LettersDialog {...p} member={wish.member.member} />;
-  const Dialog = wish.kind === "resend" ? ResendDialog : RemoveDialog;
-  return <Dialog {...p} member={wish.member} />;
+  return <LinkDialog {...p} wish={wish} />;
 }

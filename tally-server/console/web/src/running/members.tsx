@@ -140,9 +140,12 @@ export function Members({
         />
       </div>
       <p class="note" role="status">
-        {value
-          ? count("%u member found.", "%u members found.", value.total)
-          : say("To see whether somebody has voted, type at least three letters of their name.")}
+        {value && count("%u member found.", "%u members found.", value.total)}{" "}
+        {value?.members[0]?.has_voted === undefined &&
+          say(
+            "To see whether somebody has voted, search for that one person. " +
+              "There is no list of those who have not, so that nobody is put under pressure.",
+          )}
       </p>
       <Failure error={error} />
       {value && value.total > 0 && (

@@ -7,7 +7,7 @@ import { isSame } from "../merge.ts";
 import { OrganisersDialog } from "../organisers.tsx";
 import { Version } from "../setup/conflict.tsx";
 import type { Delivery, Draft, Election } from "../types.ts";
-import { Alert, Button, Card, Chip, phaseSign } from "../ui.tsx";
+import { Alert, Button, Card, Chip, Note, phaseSign } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { count, listOf, momentOf, now, number, percent, say, zoneName } from "../words.ts";
 import { Backup, Emails, KeyHolders } from "./cards.tsx";
@@ -48,6 +48,7 @@ function Turnout({ election }: { election: Election }) {
   const { members = 0, ballots = 0 } = election;
   const quorum = election.form ? 0 : (election.draft.quorum ?? 0);
   const missing = quorum - ballots;
+  const added = Object.values(election.state?.mail ?? {}).reduce((a, b) => a + b, -members);
   const sign: Sign =
     missing > 0
       ? [
@@ -68,6 +69,15 @@ function Turnout({ election }: { election: Election }) {
         {quorum > 0 && <Chip sign={sign} />}
       </div>
       <Chart election={election} quorum={quorum} />
+      {added > 0 && (
+        <Note>
+          {count(
+            "%u added member joins the total when their link goes out.",
+            "%u added members join the total when their links go out.",
+            added,
+          )}
+        </Note>
+      )}
     </Card>
   );
 }

@@ -65,7 +65,8 @@ export function ColumnChoice(p: Reading) {
   const columns: Columns = { ...findings.columns, ...decisions.columns };
   const uses = Object.entries(columnNames()) as [Column, string][];
   const useOf = (index: number): Column | "" =>
-    uses.find(([use]) => columns[use] === index)?.[0] ?? "";
+    uses.find(([use]) => columns[use] === index)?.[0] ??
+    (findings.name_columns?.includes(index) ? "name" : "");
   const set = (index: number, use: Column | ""): void => {
     const old = useOf(index);
     decide({

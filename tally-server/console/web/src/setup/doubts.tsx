@@ -8,21 +8,28 @@ import { Button, Card, Note } from "../ui.tsx";
 import { count, listOf, say } from "../words.ts";
 import { columnNames, headingOf, SheetChoice } from "./columns.tsx";
 import type { Reading } from "./members.tsx";
-import { RowPages, rowText } from "./rows.tsx";
+import { RowPages, rowText, withDecision } from "./rows.tsx";
 
 type Answer = RowDecision["choice"];
 type Asking = Reading & { doubt: Doubt; at: string };
 
-function answersOf({ topic }: Doubt, isOneRow: boolean): Choices<Answer> {
+function answersOf({ topic, reason }: Doubt, isOneRow: boolean): Choices<Answer> {
+  if (reason === "duplicate")
+    return [
+      ["leave-out", say("Same person: count once")],
+      ["keep", say("Different people")],
+    ];
   const keep = {
-    rows: say("Let them vote"),
+    rows: reason === "domain" ? say("It is right") : say("Let them vote"),
     "no-address": say("Print a letter"),
     "shared-address": say("Send a link each"),
   }[topic as string];
   const address = topic === "no-address" ? say("Add an address") : say("Change the address");
   return [
     ...(keep === undefined ? [] : [["keep", keep] as const]),
-    ...(isOneRow && topic !== "rows" ? [["address", address] as const] : []),
+    ...(isOneRow && (topic !== "rows" || reason === "domain")
+      ? [["address", address] as const]
+      : []),
     ["leave-out", say("Leave out")],
   ];
 }
@@ -43,15 +50,8 @@ function RowChoice({
   const isUniform =
     decided.length === rows.length && made.every((d) => d.choice === made[0]?.choice);
   const [typed, setTyped] = useState<string | null>(null);
-  const store = (decision: Omit<RowDecision, "rows"> | null): void => {
-    const others = all.map((old) => ({ ...old, rows: old.rows.filter((row) => !these.has(row)) }));
-    decide({
-      rows: [
-        ...others.filter((old) => old.rows.length > 0),
-        ...(decision ? [{ ...decision, rows }] : []),
-      ],
-    });
-  };
+  const store = (decision: Omit<RowDecision, "rows"> | null): void =>
+    decide(withDecision(decisions, rows, decision));
   const choose = (choice: Answer): void => {
     setTyped(choice === "address" ? "" : null);
     store(choice === "address" ? null : { choice });

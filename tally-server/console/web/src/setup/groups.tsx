@@ -31,6 +31,7 @@ function GroupEditor({ q, at, edit, index }: Editing & { index: number }) {
         <Text
           at={`${here}/name`}
           label={say("Name of the group")}
+          hint={say("(a category on the ballot)")}
           look="grow"
           value={name}
           set={rename}

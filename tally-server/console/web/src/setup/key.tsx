@@ -41,7 +41,8 @@ const offers = (): Offer[] => [
     art: ["person", "person", "person"],
     wait: say("About a week"),
     gain: say(
-      "The stored ballots stay locked until several people of your choice unlock the count.",
+      "Neither the operator nor a thief can open the stored ballots. " +
+        "That takes most of the people you choose.",
     ),
   },
 ];
@@ -158,7 +159,8 @@ export const OperatorTrust = () => (
       "You must still trust whoever runs this server: %s. They supply the voting page and " +
         "links, so they could read or change votes, or vote for absent members.",
       useServer().operator,
-    )}
+    )}{" "}
+    {say("If people hold the key, the operator could read votes only by falsifying that page.")}
   </Inset>
 );
 

@@ -65,7 +65,7 @@ const period = ({ opens, closes }: Draft): string => {
 };
 
 function MemberNotes({ election: { plan = {} } }: { election: Election }) {
-  const { letters, rows_left_out: out, vacant, keep_days: days } = plan;
+  const { letters, rows_left_out: out, keep_days: days } = plan;
   const sentences = [
     letters &&
       count(
@@ -74,8 +74,6 @@ function MemberNotes({ election: { plan = {} } }: { election: Election }) {
         letters,
       ),
     out && count("%u row of your list was left out.", "%u rows of your list were left out.", out),
-    vacant &&
-      count("You can add %u more member later.", "You can add %u more members later.", vacant),
     days &&
       count(
         "The list is deleted %u day after the result.",
@@ -132,7 +130,9 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
           {draft.key?.holder && <p>{catchOf(draft.key.holder)}</p>}
         </Fact>
         <Fact label={say("Dates")} value={period(draft)} change={to("key")}>
-          <Note>{say("Time zone: %s. Voting cannot close earlier.", zoneName(draft.zone))}</Note>
+          <Note>
+            {say("Time zone: %s. Voting can be extended, but not shortened.", zoneName(draft.zone))}
+          </Note>
         </Fact>
         <Fact
           id="change-host"
@@ -145,7 +145,14 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
         {say(
           "After the start you can still replace or block unused links, withdraw a candidate, " +
             "extend or cancel.",
-        )}
+        )}{" "}
+        {plan?.vacant
+          ? count(
+              "%u spare place is set aside for members whom you add later.",
+              "%u spare places are set aside for members whom you add later.",
+              plan.vacant,
+            )
+          : ""}
       </Inset>
       {isNaming && <HostDialog store={store} close={() => setNaming(false)} />}
     </Card>

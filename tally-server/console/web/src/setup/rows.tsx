@@ -2,9 +2,10 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
+import { Tick } from "../fields.tsx";
 import { useLoaded } from "../hooks.ts";
 import type { Store } from "../store.ts";
-import type { Fate, Row, Summary } from "../types.ts";
+import type { Decisions, Fate, Row, RowDecision, Summary } from "../types.ts";
 import { Button, Card, Failure, Note } from "../ui.tsx";
 import { count, number, say } from "../words.ts";
 import type { Reading } from "./members.tsx";
@@ -25,6 +26,19 @@ const fateNames = (): Record<Fate, string> => ({
 const cellText = (row: Row): string => (row.cells ?? []).filter(Boolean).join(" · ");
 export const rowText = (row: Row): string =>
   [row.name, row.address].filter(Boolean).join(", ") || cellText(row);
+
+/** Replaces what was decided about these rows. Null takes it back. */
+export function withDecision(
+  { rows: all = [] }: Decisions,
+  rows: number[],
+  decision: Omit<RowDecision, "rows"> | null,
+): Decisions {
+  const these = new Set(rows);
+  const others = all
+    .map((old) => ({ ...old, rows: old.rows.filter((row) => !these.has(row)) }))
+    .filter((old) => old.rows.length > 0);
+  return { rows: decision ? [...others, { ...decision, rows }] : others };
+}
 
 /** Moves through a long list, one page at a time. */
 export function Pager(p: {
@@ -82,7 +96,26 @@ export function RowPages(p: {
   );
 }
 
-const RowTable = (rows: Row[]) => (
+/** A member's row has a tick box, so that anybody can be left out. */
+function RowFate({ row: { row, fate }, decisions, decide }: Reading & { row: Row }) {
+  if (fate !== "voter" && fate !== "excluded") return <>{fateNames()[fate]}</>;
+  const isOut = decisions.rows?.some((d) => d.choice === "leave-out" && d.rows.includes(row));
+  return (
+    <Tick
+      at={`/rows/${row}`}
+      label={
+        <>
+          {say("Can vote")}
+          <span class="hidden">, {say("row %u", row)}</span>
+        </>
+      }
+      isOn={!isOut}
+      set={(isOn) => decide(withDecision(decisions, [row], isOn ? null : { choice: "leave-out" }))}
+    />
+  );
+}
+
+const RowTable = ({ rows, ...reading }: Reading & { rows: Row[] }) => (
   <div class="scroll tall" tabIndex={0} role="group" aria-label={say("Rows in your list")}>
     <table class="sheet">
       <thead>
@@ -96,8 +129,10 @@ const RowTable = (rows: Row[]) => (
         {rows.map((row) => (
           <tr key={row.row}>
             <td>{row.row}</td>
-            <td>{fateNames()[row.fate]}</td>
-            <td>{row.fate === "voter" ? rowText(row) : cellText(row) || rowText(row)}</td>
+            <td>
+              <RowFate {...reading} row={row} />
+            </td>
+            <td>{cellText(row) || rowText(row)}</td>
           </tr>
         ))}
       </tbody>
@@ -105,7 +140,8 @@ const RowTable = (rows: Row[]) => (
   </div>
 );
 
-export function Totals({ store, findings }: Reading) {
+export function Totals(reading: Reading) {
+  const { store, findings } = reading;
   const [shown, setShown] = useState<Fate | "all" | null>(null);
   const names = { all: say("Rows in your list"), ...fateNames() };
   const totals = { all: findings.rows, ...findings.totals, voter: findings.voters };
@@ -133,6 +169,9 @@ export function Totals({ store, findings }: Reading) {
           </li>
         ))}
       </ul>
+      <Button id="leave-out" act={() => setShown("voter")}>
+        {say("Check the members, or leave somebody out")}
+      </Button>
       {letters > 0 && (
         <Note>
           {count(
@@ -144,7 +183,11 @@ export function Totals({ store, findings }: Reading) {
       )}
       {shown && (
         <Dialog title={names[shown]} look="wide" close={() => setShown(null)}>
-          <RowPages store={store} query={shown === "all" ? "" : `fate=${shown}`} draw={RowTable} />
+          <RowPages
+            store={store}
+            query={shown === "all" ? "" : `fate=${shown}`}
+            draw={(rows) => <RowTable {...reading} rows={rows} />}
+          />
         </Dialog>
       )}
     </Card>
