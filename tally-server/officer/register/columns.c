@@ -1,5 +1,6 @@
 /*
- * columns.c: weighs heading and contents of each column, and takes the best for each use.
+ * columns.c: finds the heading row of a voter register, and chooses a column for each purpose from
+ * the headings and the cell contents.
  */
 #include "tally-server/officer/register/columns.h"
 
@@ -12,9 +13,9 @@
 #include <string.h>
 #include <strings.h>
 
-enum { SAMPLE = 400 };     /* so many rows say what a column holds */
+enum { SAMPLE = 400 };     /* rows sampled to classify a column */
 
-/* What stands above each column of a row. */
+/* The meaning of each heading in a row, and the confidence in it (RANK_*). */
 struct words {
 	enum heading is[TABLE_COLUMNS_MAX];
 	unsigned int rank[TABLE_COLUMNS_MAX];
@@ -31,7 +32,7 @@ const char *columns_word(enum column c)
 	return NAMES[c];
 }
 
-/* --- what a column holds --------------------------------------------------------------------- */
+/* --- column contents ------------------------------------------------------------------------- */
 
 static int compare_texts(const void *a, const void *b)
 {
@@ -69,7 +70,8 @@ unsigned int columns_width(const struct table *t)
 	return width;
 }
 
-/* Exports have many columns that nobody filled in. */
+/* True if the table has data rows and this column is empty in all of them, as is common in
+ * exports. */
 static bool is_unused(const struct table *t, size_t first, uint32_t column)
 {
 	for (size_t row = first; row < t->rows; row++)
@@ -78,7 +80,7 @@ static bool is_unused(const struct table *t, size_t first, uint32_t column)
 	return first < t->rows;
 }
 
-/* How many of a hundred filled cells name a district or ballot style of the election. */
+/* Returns the percentage of sampled non-empty cells that name a district or ballot style. */
 static unsigned int fit_of(const struct table *t, size_t first, uint32_t column,
                            const struct districts *d)
 {
@@ -94,9 +96,10 @@ static unsigned int fit_of(const struct table *t, size_t first, uint32_t column,
 	return filled == 0 ? 0 : 100 * known / filled;
 }
 
-/* --- numbers of voters ----------------------------------------------------------------------- */
+/* --- voter numbers --------------------------------------------------------------------------- */
 
-/* "Street;No.": the number of a house, unless it counts the people. */
+/* True if column i holds house numbers: it is headed just "No." and follows a street column, its
+ * values start with 1 to 9, and they do not simply count the rows. */
 static bool is_of_house(const struct columns *c, const struct table *t, const struct words *w,
                         unsigned int i)
 {
@@ -115,7 +118,9 @@ static bool is_of_house(const struct columns *c, const struct table *t, const st
 	return !counts;
 }
 
-/* Most people have one, and most have another than the others; a remark has none. */
+/* True if the column looks like voter numbers: at least half of the rows have a value, and most
+ * values are distinct. Under a weak heading such as "Note", at least half of the values must also
+ * contain a digit. */
 static bool holds_numbers(const struct table *t, size_t first, unsigned int column,
                           unsigned int rank)
 {
@@ -126,7 +131,8 @@ static bool holds_numbers(const struct table *t, size_t first, unsigned int colu
 	       (rank > RANK_HINT || 2 * v.digits >= v.filled);
 }
 
-/* The surest word above numbers; of several the first. */
+/* Chooses the column of voter numbers: the highest-ranked heading whose values look like voter
+ * numbers, or the leftmost of equals. If no values fit, the heading alone decides. */
 static void choose_number(struct columns *out, const struct table *t, const struct words *w)
 {
 	uint32_t other = COLUMNS_NONE;
@@ -147,7 +153,8 @@ static void choose_number(struct columns *out, const struct table *t, const stru
 
 /* --- names ----------------------------------------------------------------------------------- */
 
-/* Where no heading is known, a column of words that are seldom the same has names. */
+/* Chooses the name columns by their headings. If there are none, takes the first unidentified
+ * column that is mostly filled, has no digits and has mostly distinct values. */
 static void choose_names(struct columns *out, const struct table *t, const struct words *w)
 {
 	for (unsigned int i = 0; i < w->count && out->names < COLUMNS_PARTS; i++)
@@ -177,7 +184,9 @@ static bool is_same_column(const struct table *t, size_t first, uint32_t one, ui
 	return true;
 }
 
-/* The column whose words are districts of this election, whatever stands above it. */
+/* Chooses the column whose values best match the election's districts, even if its heading is not
+ * recognised. A second district column that matches equally well but has different values is
+ * recorded in out->rival. */
 static void choose_district(struct columns *out, const struct table *t, const struct words *w,
                             const struct districts *d)
 {
@@ -187,7 +196,7 @@ static void choose_district(struct columns *out, const struct table *t, const st
 
 	if (out->at[COLUMN_STYLE] != COLUMNS_NONE &&
 	    fit_of(t, out->first, out->at[COLUMN_STYLE], d) > 0)
-		return;   /* it says it itself */
+		return;   /* the column of ballot styles is enough */
 	for (unsigned int i = 0; i < w->count; i++) {
 		bool is_called = w->is[i] == HEADING_DISTRICT;
 		unsigned int fit;
@@ -215,7 +224,7 @@ static void choose_weight(struct columns *out, const struct table *t, const stru
 {
 	for (unsigned int i = w->count; i > 0; i--)
 		if (w->is[i - 1] == HEADING_WEIGHT && w->rank[i - 1] == RANK_WORD)
-			out->at[COLUMN_WEIGHT] = i - 1;   /* unless another has numbers */
+			out->at[COLUMN_WEIGHT] = i - 1;   /* fallback if no candidate holds numbers */
 	for (unsigned int rank = RANK_WORD; rank > 0; rank--)
 		for (unsigned int i = 0; i < w->count; i++) {
 			struct columns_values v;
@@ -233,7 +242,8 @@ static void choose_weight(struct columns *out, const struct table *t, const stru
 
 /* --- headings -------------------------------------------------------------------------------- */
 
-/* Is this a different record, and not the same heading on another page? */
+/* True if the row `other` is a different record from `row`, rather than the same heading repeated
+ * on another page. */
 static bool is_other_record(const struct table *t, size_t row, size_t other)
 {
 	for (unsigned int i = 0; i < t->row[row].count; i++) {
@@ -246,7 +256,8 @@ static bool is_other_record(const struct table *t, size_t row, size_t other)
 	return false;
 }
 
-/* A word that other records have in the same column is a value, such as the role "member". */
+/* True if another record has the same text in this column. The text is then a value, such as the
+ * role "member", and not a heading. */
 static bool is_value(const struct table *t, size_t row, unsigned int column)
 {
 	for (size_t i = 0; i < t->rows && i < SAMPLE; i++)
@@ -256,7 +267,8 @@ static bool is_value(const struct table *t, size_t row, unsigned int column)
 	return false;
 }
 
-/* "Email list" may be a title, so it counts only directly above an address. */
+/* True if this cell is the heading of a column of email addresses. Text such as "Email list" may be
+ * a title, so it counts only directly above an address. */
 static bool heads_emails(const struct table *t, size_t row, unsigned int column)
 {
 	const enum heading_email is = heading_email(table_text(t, row, column));
@@ -273,7 +285,8 @@ static void read_words(struct words *w, const struct table *t, size_t row)
 		w->is[i] = heading_read(&w->rank[i], table_text(t, row, i));
 }
 
-/* How many kinds of columns this row names; 0: it is no heading. */
+/* Scores a row as a heading: returns how many kinds of columns it names, or 0 if it is not a
+ * heading. */
 static unsigned int weigh_heading(const struct table *t, size_t row)
 {
 	bool seen[COLUMN_COUNT] = { false }, has_own_word = false;
@@ -295,7 +308,7 @@ static unsigned int weigh_heading(const struct table *t, size_t row)
 		found += !seen[is];
 		seen[is] = true;
 	}
-	/* One word may be somebody's name: "Ward" within a list of names. */
+	/* A single match may be a person's name, such as "Ward" in a list of names. */
 	if (row > 0 && found == 1 && !seen[COLUMN_NAME] && !seen[COLUMN_NUMBER] &&
 	    !seen[COLUMN_EMAIL] && (table_filled(t, row) == 1 || t->row[row - 1].count >= w.count))
 		return 0;
@@ -325,7 +338,7 @@ static void find_first(struct columns *out, const struct table *t)
 		out->first++;
 }
 
-/* What each column below this heading is. */
+/* Chooses a column for each purpose, given the classified headings in w. */
 static void choose(struct columns *out, const struct table *t, const struct words *w,
                    const struct districts *d)
 {
@@ -355,9 +368,9 @@ bool columns_find_by_emails(struct columns *out, const struct table *t)
 	return has_emails;
 }
 
-/* --- named by the registrar ------------------------------------------------------------------ */
+/* --- columns named by the user --------------------------------------------------------------- */
 
-/* "C", or "AB"; COLUMNS_NONE: it is no letter of a column. */
+/* Converts a column letter such as "C" or "AB" to an index. Returns COLUMNS_NONE for other text. */
 static uint32_t by_letter(const char *name)
 {
 	uint32_t at = 0;
@@ -375,7 +388,7 @@ static uint32_t by_letter(const char *name)
 	return at - 1;
 }
 
-/* A column with this above it, in this row. */
+/* Returns the column whose cell in this row equals name, or COLUMNS_NONE. */
 static uint32_t by_heading(const struct table *t, size_t row, const char *name)
 {
 	for (unsigned int i = 0; i < t->row[row].count; i++)
@@ -393,8 +406,8 @@ uint32_t columns_named(const struct table *t, size_t heading, const char *name)
 	return at < columns_width(t) ? at : COLUMNS_NONE;
 }
 
-/* The row that has a heading which the registrar named; SIZE_MAX.  A column's letter is not looked
- * for, because a voter's row may contain "B" or "F". */
+/* Returns the first row that contains a heading named by the user, or SIZE_MAX. Column letters are
+ * not searched for, because a voter's row may contain "B" or "F". */
 static size_t find_named(const struct table *t, const struct columns_wish *wish)
 {
 	const unsigned int width = columns_width(t);
@@ -408,7 +421,8 @@ static size_t find_named(const struct table *t, const struct columns_wish *wish)
 	return SIZE_MAX;
 }
 
-/* "Prefix+Number". */
+/* Parses a voter number that spans several columns, such as "Prefix+Number". Returns false if that
+ * fails. */
 static bool take_parts(struct columns *out, const struct table *t, const char *names)
 {
 	size_t len;
@@ -424,7 +438,7 @@ static bool take_parts(struct columns *out, const struct table *t, const char *n
 			return false;
 		out->part[out->parts++] = at;
 	}
-	/* Its cells take the whole: the district is still needed. */
+	/* The joined number will overwrite this column, so it must not be the district or style. */
 	for (unsigned int i = out->parts; i > 0; i--) {
 		uint32_t part = out->part[i - 1];
 
@@ -504,7 +518,7 @@ enum status columns_find(struct columns *out, const struct table *t,
 	} else if (!has_wish) {
 		return ST_NOT_FOUND;
 	} else {
-		(void)columns_find_by_emails(out, t);   /* the wish may name all that is needed */
+		(void)columns_find_by_emails(out, t);   /* failure is fine: the user may name the columns */
 	}
 	return obey(out, t, wish, fault);
 }

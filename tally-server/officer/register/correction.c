@@ -1,5 +1,6 @@
 /*
- * correction.c: sorts both lists, and pairs the lines that are the same.
+ * correction.c: compares the issued cards with a corrected list of voters by sorting and merging
+ * both, and splits the resulting change to the roll into transactions.
  */
 #include "tally-server/officer/register/correction.h"
 
@@ -9,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- the same lines -------------------------------------------------------------------------- */
+/* --- matching the two lists ------------------------------------------------------------------ */
 
 static int compare(const struct voter *a, const struct voter *b)
 {
@@ -28,7 +29,8 @@ static int compare_pointers(const void *a, const void *b)
 	return order != 0 ? order : (x->line > y->line) - (x->line < y->line);
 }
 
-/* Pointers into the list, equal lines behind each other.  NULL: no memory. */
+/* Returns pointers to the voters, sorted by style, weight and note, or NULL if memory runs out. The
+ * caller frees the array. */
 static const struct voter **sorted(const struct voters *v)
 {
 	const size_t size = sizeof(v->list);   /* NOLINT(bugprone-sizeof-expression): of a pointer */
@@ -42,7 +44,7 @@ static const struct voter **sorted(const struct voters *v)
 	return list;
 }
 
-/* How many of the sorted list are like the one at `from`. */
+/* Counts the consecutive entries, starting at `from`, that are equal to `like`. */
 static size_t run_of(const struct voter *const *list, size_t from, size_t count,
                      const struct voter *like)
 {
@@ -73,7 +75,8 @@ static enum status refuse_fewer(const struct lists *l, const struct voter *like,
 	return ST_FORMAT;
 }
 
-/* One who left and one who came look the same where cards bear no number. */
+/* Rejects a table without voter numbers, in which a removed voter and an added one could not be
+ * told apart. */
 static enum status check_numbers(const struct lists *l, struct fault *fault)
 {
 	if (l->voters->table == NULL || l->voters->columns.at[COLUMN_NUMBER] != COLUMNS_NONE)
@@ -87,7 +90,8 @@ static enum status check_numbers(const struct lists *l, struct fault *fault)
 	return ST_FORMAT;
 }
 
-/* Both sorted lists are walked at once, one kind of line after the other. */
+/* Merges the two sorted lists, one run of equal entries at a time, and marks the cards to keep and
+ * the voters to add. */
 static enum status match(struct correction *c, const struct lists *l, struct fault *fault)
 {
 	size_t i = 0, k = 0;
@@ -206,7 +210,7 @@ void correction_free(struct correction *c)
 	*c = (struct correction){ 0 };
 }
 
-/* --- parts ----------------------------------------------------------------------------------- */
+/* --- splitting a change into transactions ---------------------------------------------------- */
 
 size_t correction_part_max(const struct group *g)
 {
@@ -215,7 +219,7 @@ size_t correction_part_max(const struct group *g)
 	return room < LIMIT_ROLL_CHUNK ? room : LIMIT_ROLL_CHUNK;
 }
 
-/* Of count things, those from `from` on, at most so many. */
+/* Returns how many of count items remain from index `from` on, limited to `most`. */
 static size_t slice(size_t count, size_t from, size_t most)
 {
 	size_t left = count > from ? count - from : 0;

@@ -1,11 +1,11 @@
 /*
- * correction.h: what a changed list of voters means for the roll: whose card is struck, who gets
- * a new one, and who keeps theirs.
+ * correction.h: works out how a corrected list of voters changes the roll: which cards are
+ * cancelled ("struck"), which are kept, and who gets a new one.
  *
- * A line that stands in both lists, as often as before, keeps its card.  Where several voters have
- * the same line, and now fewer, nobody can tell who is meant: that is refused.
+ * Voters are matched by ballot style, weight and note. If some but not all of several identical
+ * entries were removed, the correction is rejected, because it is unclear whose card to cancel.
  *
- * Invariant: every card that was issued is on the roll, and every entry of the roll was issued.
+ * Invariant: the issued cards must match the voters on the roll one to one.
  */
 #ifndef KALPIS_OFFICER_CORRECTION_H
 #define KALPIS_OFFICER_CORRECTION_H
@@ -17,23 +17,24 @@
 #include <stdbool.h>
 
 struct correction {
-	bool *is_struck;       /* owned; by place on the roll */
-	bool *is_kept;         /* owned; by index in the list of issued cards */
-	bool *is_new;          /* owned; by index in the new list */
+	bool *is_struck;       /* owned; indexed by position on the roll */
+	bool *is_kept;         /* owned; indexed like the list of issued cards */
+	bool *is_new;          /* owned; indexed like the corrected list */
 	size_t struck;
 	size_t added;
 };
 
-/* correction_free in any case. */
+/* Compares the issued cards with the corrected list, `voters`. Call correction_free even after a
+ * failure. */
 MUST_USE enum status correction_make(struct correction *c, const struct roll *roll,
                                      const struct voters *issued, const struct voters *voters,
                                      struct fault *fault);
 void correction_free(struct correction *c);
 
-/* How many are struck, and as many added, by one transaction. */
+/* Returns n such that one transaction can cancel n cards and add n more. */
 size_t correction_part_max(const struct group *g);
-/* The part of a change with this number, from 0, of so many at most; nothing in it: there is
- * none. */
+/* Returns chunk number `part` (from 0) of a change, with at most `most` cancellations and `most`
+ * additions. The chunk is empty if `part` is past the end. */
 struct draft_change correction_part(const struct group *g, const struct draft_change *whole,
                                     size_t part, size_t most);
 

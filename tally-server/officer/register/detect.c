@@ -22,19 +22,20 @@ struct choosing {
 	struct findings *found;
 	struct fault *fault;
 	struct columns columns[BOOK_SHEETS_MAX];
-	unsigned int worth[BOOK_SHEETS_MAX];     /* 0: it is no register */
+	unsigned int worth[BOOK_SHEETS_MAX];     /* each sheet's score; 0 if it is not a register */
 };
 
 /* --- sheets ---------------------------------------------------------------------------------- */
 
-/* Is this the sheet that was asked for, or one that people see? */
+/* True if the sheet is not empty and is the one that the user named or, if none was named, is
+ * visible. */
 static bool is_wanted(const struct table *t, const struct voters_wish *wish)
 {
 	return t->rows > 0 &&
 	       (wish->sheet == NULL ? !t->is_hidden : fold_is_same(wish->sheet, t->name));
 }
 
-/* How much of what is needed a sheet says: a summary says less than a register. */
+/* Scores a sheet by the needed columns that it has, so that the register outranks a summary. */
 static unsigned int worth_of(const struct choosing *c, const struct columns *columns)
 {
 	bool has_district = columns->at[COLUMN_DISTRICT] != COLUMNS_NONE ||
@@ -46,7 +47,8 @@ static unsigned int worth_of(const struct choosing *c, const struct columns *col
 	       (c->d->m->weights_reveal && columns->at[COLUMN_WEIGHT] != COLUMNS_NONE ? 1U : 0);
 }
 
-/* Where the columns of one sheet stand in the other; false: they have other headings. */
+/* Maps each column of t to the column of `other` that has the same heading. Returns false if the
+ * two sheets have different headings. */
 static bool match_headings(uint16_t column[static TABLE_COLUMNS_MAX], const struct table *t,
                            size_t heading, const struct table *other, size_t other_heading)
 {
@@ -69,8 +71,8 @@ static bool match_headings(uint16_t column[static TABLE_COLUMNS_MAX], const stru
 	return count == others;
 }
 
-/* Whom a row names, in whatever order: number and names together, since numbers may begin anew on
- * each sheet. */
+/* Hashes a row's voter number and names, ignoring the order of the name columns. The names are
+ * included because numbering may restart on each sheet. */
 static uint64_t person_of(const struct table *t, size_t row, const struct columns *c)
 {
 	char folded[FOLD_BYTES];
@@ -87,7 +89,8 @@ static uint64_t person_of(const struct table *t, size_t row, const struct column
 	return hash;
 }
 
-/* Do two sheets have the same people, as last year's register and this one's? */
+/* Sets *out if at least half of the people on the smaller sheet are on both, as with last year's
+ * register and this year's. */
 static enum status share_people(bool *out, const struct choosing *c, size_t one, size_t other)
 {
 	const struct table *t = &c->s->book->sheet[one], *o = &c->s->book->sheet[other];
@@ -134,7 +137,9 @@ static void empty(struct table *t)
 	*t = kept;
 }
 
-/* The same headings and other people: it goes on there.  Other headings are another list. */
+/* Appends the sheet `other` to the chosen one if it has the same headings and different people.
+ * Asks which sheet to use (or fails, if it cannot ask) if both have the same people, or if their
+ * headings differ and their scores are equal. */
 static enum status add_sheet(struct choosing *c, size_t chosen, size_t other)
 {
 	struct table *sheet = c->s->book->sheet, *t = &sheet[chosen];
@@ -159,7 +164,8 @@ static enum status add_sheet(struct choosing *c, size_t chosen, size_t other)
 	return st;
 }
 
-/* A sheet without a heading whose columns are like those of the one before. */
+/* Fails if `other` has no headings but looks like a continuation of the chosen sheet, since its
+ * voters would be lost. */
 static enum status check_silent(const struct choosing *c, size_t chosen, size_t other)
 {
 	const struct table *sheet = c->s->book->sheet;
@@ -185,7 +191,8 @@ static enum status check_silent(const struct choosing *c, size_t chosen, size_t 
 	return ST_STYLE;
 }
 
-/* The sheet that says most, and those that go on with it.  ST_NOT_FOUND. */
+/* Chooses the sheet with the highest score, and appends the sheets that continue it. Returns
+ * ST_NOT_FOUND if no sheet has recognisable columns. */
 static enum status choose_sheet(struct choosing *c)
 {
 	struct book *b = c->s->book;
@@ -213,7 +220,8 @@ static enum status choose_sheet(struct choosing *c)
 	return st;
 }
 
-/* Sheets that were joined to the list are empty by now. */
+/* Adds a note for each sheet that was not read. Sheets that were appended to the list are empty by
+ * now, and get none. */
 static void note_other_sheets(const struct choosing *c)
 {
 	const struct book *b = c->s->book;
@@ -241,7 +249,8 @@ static void forget_columns(struct columns *c)
 		c->at[i] = COLUMNS_NONE;
 }
 
-/* The columns are those of a list of lines: STYLE, WEIGHT, NOTE. */
+/* Recognises a table without headings whose columns are STYLE, WEIGHT and NOTE, and sets c
+ * accordingly. */
 static bool is_bare(struct columns *c, const struct districts *d, const struct table *t)
 {
 	uint16_t style;
@@ -257,8 +266,8 @@ static bool is_bare(struct columns *c, const struct districts *d, const struct t
 }
 
 /*
- * The list of voters of a Belenios election: ADDRESS, and perhaps a login and a weight.  All its
- * voters have one ballot.
+ * Recognises a Belenios voter list, in which each line has an email address and optionally a login
+ * and a weight, and sets c accordingly. The election must have a single ballot style.
  */
 static bool is_of_belenios(struct columns *c, const struct manifest *m, const struct table *t)
 {
@@ -280,14 +289,15 @@ static bool is_of_belenios(struct columns *c, const struct manifest *m, const st
 	return true;
 }
 
-/* Does a line begin with a ballot style? */
+/* True if any line starts with a ballot style or district of the election. */
 static bool has_styles(const struct districts *d, const struct table *t)
 {
 	uint16_t style;
 
 	for (size_t i = 0; i < t->rows; i++) {
 		const char *first = table_text(t, i, 0);
-		char word[LIMIT_ID_BYTES + 1];   /* a tab may stand in a list between blanks */
+		char word[LIMIT_ID_BYTES + 1];   /* the first cell may hold several space-separated
+		                                  * fields */
 
 		(void)snprintf(word, sizeof(word), "%.*s", (int)strcspn(first, " "), first);
 		if (districts_find(&style, d, first) == ST_OK || districts_find(&style, d, word) == ST_OK)
@@ -304,7 +314,8 @@ static bool has_columns(const struct table *t)
 	return false;
 }
 
-/* "Nora Bell", "van der Berg, Piet": words with a letter, and not too many. */
+/* True if the text could be a name, such as "Nora Bell" or "van der Berg, Piet": at most five
+ * words, without digits or certain symbols. */
 static bool is_like_name(const char *text)
 {
 	enum { WORDS = 5, LONG = 60 };
@@ -316,7 +327,8 @@ static bool is_like_name(const char *text)
 	       strpbrk(text, "0123456789@<>{}=") == NULL;
 }
 
-/* Names alone, or several on a line. */
+/* True if at least 70% of the non-empty cells look like names. Sets c to read them as names, and
+ * sets *are_whole if most of them are full names of several words. */
 static bool is_of_names(struct columns *c, bool *are_whole, const struct table *t)
 {
 	size_t cells = 0, names = 0, whole = 0;
@@ -339,7 +351,7 @@ static bool is_of_names(struct columns *c, bool *are_whole, const struct table *
 	return names > 1 && 10 * names >= 7 * cells;
 }
 
-/* Each name gets a row. */
+/* Rebuilds the table with one row for each non-empty cell. */
 static enum status put_below(struct table *t)
 {
 	struct table flat = { .joined = NULL };
@@ -372,9 +384,9 @@ static enum status take_names(struct choosing *c, struct table *t, bool are_whol
 }
 
 /*
- * Columns were named by their letters: then the first row below the titles is a heading, in
- * whatever words, unless it is a voter, who has a district that there is, or else a number with a
- * digit in it.
+ * Finds the heading row if none was recognised but the user has named the columns. The first row
+ * below any titles is taken as the heading unless it looks like a voter: it has an email address, a
+ * known district or, without a district column, a number that contains a digit.
  */
 static void find_heading(const struct choosing *of)
 {
@@ -400,13 +412,13 @@ static void find_heading(const struct choosing *of)
 		if (text[0] == '\0' || (t->row[i].count == 1 && widest > 1))
 			continue;
 		is_voter = is_voter || emails_is_address(table_text(t, i, c->at[COLUMN_EMAIL]));
-		c->heading = is_voter ? i - 1 : i;   /* SIZE_MAX: there is none */
+		c->heading = is_voter ? i - 1 : i;   /* wraps to SIZE_MAX (no heading) if i is 0 */
 		c->first = c->heading + 1;
 		return;
 	}
 }
 
-/* --- what is missing ------------------------------------------------------------------------- */
+/* --- missing columns ------------------------------------------------------------------------- */
 
 static enum status refuse(const struct choosing *c)
 {
@@ -495,7 +507,7 @@ static bool is_said(const struct choosing *c, enum column column)
 	       (may_be_none && c->wish.columns.named[column] != NULL);
 }
 
-/* Each sheet is a district, and none of them says it otherwise. */
+/* True if every sheet of the list is named after a district or ballot style. */
 static bool is_by_sheet(const struct choosing *c)
 {
 	const struct table *t = c->s->t, *sheet = c->s->book->sheet;
@@ -534,7 +546,8 @@ static void take_chosen(struct choosing *c)
 		find_heading(c);
 }
 
-/* Each column that the election needs must be identified: none gets a default. */
+/* Checks that every column that the election needs has been identified. For a missing one, returns
+ * ST_AGAIN if the user can be asked, and otherwise an error if the column is essential. */
 static enum status complete(struct choosing *c)
 {
 	const struct manifest *m = c->d->m;
@@ -577,9 +590,9 @@ static enum status complete(struct choosing *c)
 	return needs[COLUMN_WEIGHT] ? refuse_column(c, COLUMN_WEIGHT) : ST_OK;
 }
 
-/* --- together -------------------------------------------------------------------------------- */
+/* --- the whole file -------------------------------------------------------------------------- */
 
-/* No sheet has a heading that is known. */
+/* Detects the layout of a file in which no sheet has a recognised heading. */
 static enum status read_silent(struct choosing *c)
 {
 	struct detect *s = c->s;
@@ -598,15 +611,16 @@ static enum status read_silent(struct choosing *c)
 	}
 	if (c->wish.needs_emails) {
 		forget_columns(&s->columns);
-		(void)columns_find_by_emails(&s->columns, t);   /* complete() says if there are none */
+		(void)columns_find_by_emails(&s->columns, t);   /* complete() reports missing addresses */
 		return ST_OK;
 	}
 	if (!is_text && is_bare(&s->columns, c->d, t))
 		return ST_OK;
 	if (is_text && has_styles(c->d, t))
 		return ST_NOT_FOUND;
-	/* "Lee;Ann" may stand below "Příjmení;Jméno": whole names tell a heading from people.  An
-	 * assembly shows them all, and numbers alone will do. */
+	/* Rows such as "Lee;Ann" may follow an unrecognised heading such as "Příjmení;Jméno", so only
+	 * full names are accepted without a heading. With wish.has_names, partial names or a single
+	 * column of any values are accepted too. */
 	are_names = is_of_names(&s->columns, &are_whole, t);
 	if (c->d->m->styles_len == 1 && ((are_names && (are_whole || c->wish.has_names)) ||
 	                                 (c->wish.has_names && !has_columns(t))))
@@ -643,7 +657,7 @@ enum status detect_make(struct detect *out, struct book *b, const char *path,
 	if (st == ST_LIMIT || st == ST_NO_MEMORY)
 		st = book_refuse(b, fault, st, path);
 	if (st == ST_OK && out->is_belenios)
-		numbers_clean(out->t, 0, 1);   /* logins */
+		numbers_clean(out->t, 0, 1);   /* the column of logins */
 	free(c);
 	return st;
 }

@@ -10,19 +10,22 @@
 
 struct detect {
 	struct book *book;
-	struct table *t;             /* a sheet; or several that have the same headings, as one */
+	struct table *t;             /* the chosen sheet, with any continuation sheets appended */
 	struct columns columns;
-	bool by_sheet;               /* each sheet is a district, and is called so */
-	bool is_belenios;            /* ADDRESS,LOGIN,WEIGHT */
-	const char *rival_sheet[2];  /* with ST_AGAIN: either may be the list; or NULL */
-	bool needs[COLUMN_COUNT];    /* with ST_AGAIN: the columns to ask for */
+	bool by_sheet;               /* each voter's district is the name of the sheet */
+	bool is_belenios;            /* a Belenios voter list: ADDRESS,LOGIN,WEIGHT */
+	const char *rival_sheet[2];  /* after ST_AGAIN: the sheets to choose from, or NULL */
+	bool needs[COLUMN_COUNT];    /* after ST_AGAIN: the columns to ask for */
 };
 
 /*
- * What was noticed goes to found.  for_post: addresses are wanted, and nobody's district or weight.
- * ST_NOT_FOUND: it is a text without a heading, which is a list of lines.  ST_STYLE: nobody knows
- * which column is which; ST_USAGE, ST_FORMAT.  ST_AGAIN, only with wish->may_ask: the organiser
- * must choose a sheet or columns.
+ * Detects the layout of the workbook b, and adds notes to found. Set for_post if only postal
+ * addresses are wanted; missing columns are then not checked.
+ *
+ * Returns ST_NOT_FOUND for a text file that should be read as "STYLE WEIGHT NOTE" lines, ST_STYLE
+ * if the sheet or columns are ambiguous, ST_USAGE if a named one does not exist, and ST_FORMAT if
+ * needed email addresses are missing. Returns ST_AGAIN, only with wish->may_ask, if the user must
+ * choose a sheet or columns.
  */
 MUST_USE enum status detect_make(struct detect *out, struct book *b, const char *path,
                                  const struct voters_wish *wish, const struct districts *d,

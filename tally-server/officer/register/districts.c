@@ -1,5 +1,6 @@
 /*
- * districts.c: a table of names and ids, in which a name that two districts have is none.
+ * districts.c: a sorted lookup table from district names, district ids and style ids to ballot
+ * styles.
  */
 #include "tally-server/officer/register/districts.h"
 
@@ -12,8 +13,8 @@
 struct districts_name {
 	char folded[FOLD_BYTES];
 	const char *shown;
-	uint16_t style;          /* MANIFEST_NONE: there are several */
-	bool is_id;              /* which people do not say */
+	uint16_t style;          /* MANIFEST_NONE if the name matches several styles */
+	bool is_id;              /* `shown` is an id, not a display name */
 };
 
 static int by_name(const void *a, const void *b)
@@ -32,7 +33,8 @@ static void add(struct districts *d, const char *shown, uint16_t style, bool is_
 	n->is_id = is_id;
 }
 
-/* One name, one entry: where two are alike, nobody knows which is meant. */
+/* Sorts the table and merges entries with the same normalised name. A name that refers to several
+ * styles is marked as ambiguous. */
 static void join(struct districts *d)
 {
 	size_t to = 0;
@@ -55,7 +57,7 @@ static void join(struct districts *d)
 
 enum status districts_make(struct districts *d, const struct manifest *m)
 {
-	size_t each = 2U + m->languages_len;   /* ids of style and unit, names of the unit */
+	size_t each = 2U + m->languages_len;   /* style id, district id, and one name per language */
 
 	*d = (struct districts){ .m = m, .name = malloc(m->styles_len * each * sizeof(*d->name) + 1) };
 	if (d->name == NULL)

@@ -1,6 +1,6 @@
 /*
- * districts.h: which ballot style is meant by what a register says of a voter: the style's id, or
- * the name or id of a district that has one style alone.
+ * districts.h: maps a register's text to a ballot style. The text may be the style's id, or the
+ * name or id of a district that has only one style.
  */
 #ifndef KALPIS_OFFICER_DISTRICTS_H
 #define KALPIS_OFFICER_DISTRICTS_H
@@ -16,9 +16,10 @@ struct districts {
 MUST_USE enum status districts_make(struct districts *d, const struct manifest *m);
 void districts_free(struct districts *d);
 
-/* ST_NOT_FOUND: nothing is called so; ST_DUPLICATE: a district with several styles. */
+/* Looks up the style. Returns ST_NOT_FOUND for an unknown name, and ST_DUPLICATE for one that
+ * matches several styles. */
 MUST_USE enum status districts_find(uint16_t *style, const struct districts *d, const char *text);
-/* The name most like it; NULL. */
+/* Returns the most similar known name, as a spelling suggestion, or NULL if none is close. */
 const char *districts_nearest(const struct districts *d, const char *text);
 
 #endif

@@ -15,7 +15,7 @@
 #include <string.h>
 #include <strings.h>
 
-enum { NOTES_MAX = 5 };   /* of each kind */
+enum { NOTES_MAX = 5 };   /* individual notes per kind of problem */
 
 bool emails_is_address(const char *text)
 {
@@ -50,7 +50,8 @@ static bool is_copy(const struct table *t, size_t first, uint32_t column, uint32
 	return true;
 }
 
-/* A column of remarks may contain an address here and there. */
+/* True if at least half of the non-empty cells contain '@'. This excludes a column of comments with
+ * an occasional address. */
 static bool is_mostly_addresses(const struct table *t, size_t first, uint32_t column)
 {
 	size_t filled = 0, addresses = 0;
@@ -92,8 +93,8 @@ uint32_t emails_column(const struct table *t, const struct columns *c)
 
 /* --- each voter's address -------------------------------------------------------------------- */
 
-/* "b.example.org" is a mistyped address, whereas "none", "-" and "by post" say that there is
- * none. */
+/* True if the text seems intended as an address. "b.example.org" is a mistyped address, whereas
+ * "none", "-" and "by post" mean that there is none. */
 static bool is_meant_as_address(const char *text)
 {
 	const char *dot = strrchr(text, '.');
@@ -138,7 +139,8 @@ static void check_damaged(struct voters *v, const struct voters_wish *wish)
 		              cleaned), cleaned);
 }
 
-/* Records that the organiser has not decided about a row, as a question if one can be asked. */
+/* Marks a row as undecided and, if may_ask is set, adds it to a question on this topic. Returns
+ * may_ask. */
 static bool ask(struct voters *v, size_t row, enum voters_topic topic, bool may_ask)
 {
 	v->fate[row] = FATE_UNDECIDED;
@@ -233,7 +235,7 @@ static enum status check_shared(struct voters *v, const struct voters_wish *wish
 	return ST_OK;
 }
 
-/* Nobody is asked about a list that must be corrected anyway. */
+/* Asks no questions if the list has errors that require a corrected file anyway. */
 enum status emails_check(struct voters *v, const struct voters_wish *wish)
 {
 	bool may_ask;

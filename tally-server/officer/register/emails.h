@@ -24,8 +24,9 @@ bool emails_are_in(const struct table *t, size_t first, uint32_t column);
 bool emails_get(char out[static MAIL_ADDRESS_BYTES], const struct voters *v, size_t row);
 
 /*
- * Checks the addresses of the rows that are voters so far, and may change their fates.  With
- * wish->needs_emails a problem is an error or a question; otherwise it is a note.  ST_NO_MEMORY.
+ * Checks the addresses of the rows that are still classified as voters, and may reclassify them
+ * (v->fate). With wish->needs_emails a problem becomes an error or a question; otherwise it becomes
+ * a note. Fails only with ST_NO_MEMORY.
  */
 MUST_USE enum status emails_check(struct voters *v, const struct voters_wish *wish);
 

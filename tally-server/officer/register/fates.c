@@ -1,5 +1,6 @@
 /*
- * fates.c: counts the fates of a list's rows, and describes them for the organiser.
+ * fates.c: counts how the rows of a list of voters were classified (their "fates"), and reports the
+ * rows that were left out.
  */
 #include "tally-server/officer/register/fates.h"
 
@@ -10,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { QUOTED_MAX = 5 };   /* rows of one fate that are shown with their text */
+enum { QUOTED_MAX = 5 };   /* rows quoted in full for each reason */
 
 bool fates_is_aside(enum fate fate)
 {

@@ -1,5 +1,5 @@
 /*
- * fates.h: what became of each row of a list of voters.
+ * fates.h: the classification ("fate") of each row in a list of voters.
  *
  * Invariant: every row has exactly one fate, and a list is accepted only if no row is
  * FATE_UNDECIDED or FATE_ERROR.

@@ -1,5 +1,6 @@
 /*
- * find.c: typed words are compared loosely, and the names of a document exactly.
+ * find.c: searches the voter register, loosely for typed words and strictly for the names on an
+ * identity document.
  */
 #include "tally-server/officer/register/find.h"
 
@@ -11,7 +12,7 @@
 #include <ctype.h>
 #include <string.h>
 
-/* Letters such as ø and ł, which have no accent to drop, as any keyboard can type them. */
+/* Transliterates letters such as ø and ł, which removing accents does not turn into ASCII. */
 static void spell(char out[static FOLD_BYTES], const char *folded)
 {
 	size_t to = 0, step, left = strlen(folded);
@@ -27,7 +28,7 @@ static void spell(char out[static FOLD_BYTES], const char *folded)
 	out[to] = '\0';
 }
 
-/* "Müller", "MUELLER" and "Muller" are one name to whoever types it. */
+/* Normalises text for searching, so that "Müller", "MUELLER" and "Muller" are equal. */
 static void plain(char out[static FOLD_BYTES], const char *text)
 {
 	char folded[FOLD_BYTES], spelt[FOLD_BYTES];
@@ -44,7 +45,8 @@ static void plain(char out[static FOLD_BYTES], const char *text)
 	out[at] = '\0';
 }
 
-/* Does a word of the text begin so?  A number must be the same. */
+/* True if a word of text starts with `word`. If `word` starts with a digit, it must match in
+ * full. */
 static bool has_word(const char *text, const char *word, size_t len)
 {
 	for (const char *at = text; *at != '\0'; at += strspn(at, " ")) {
@@ -57,7 +59,7 @@ static bool has_word(const char *text, const char *word, size_t len)
 	return false;
 }
 
-/* Each word, in any of the row's cells. */
+/* True if every word of `wanted` matches the voter's note or some cell of the voter's row. */
 static bool fits(const struct voters *v, const struct voter *who, const char *wanted)
 {
 	char cell[FOLD_BYTES];

@@ -1,8 +1,8 @@
 /*
- * find.h: a voter in a register, by what people say at the door, or by the printed lines of an
- * identity card or passport (ICAO 9303) that a scanner types.
+ * find.h: finds a voter in the register at check-in, by a typed name or number, or by the
+ * machine-readable zone of a scanned identity card or passport (ICAO 9303).
  *
- * Invariant: nothing is remembered of who was looked for.
+ * Invariant: searches are not recorded.
  */
 #ifndef KALPIS_OFFICER_FIND_H
 #define KALPIS_OFFICER_FIND_H
@@ -11,13 +11,14 @@
 #include "tally-server/officer/register/voters.h"
 
 /*
- * Voters who fit: the first `most` of them go to out, as places in v->list; how many there are.  A
- * number that stands on an envelope finds that voter alone.  Else each word must begin one of the
- * row.
+ * Returns the number of matching voters, and writes the first `most` of their indices in v->list to
+ * out. An exact match of the number on a voter's envelope returns only that voter. Otherwise each
+ * typed word must be the start of a word in the voter's row.
  */
 size_t find_voters(size_t *out, size_t most, const struct voters *v, const char *typed);
-/* The same by a document: its names are whole words of the name columns, and its date of birth is
- * the register's.  *namesakes: voters who have the name, and another date of birth. */
+/* Like find_voters, for an identity document. Its names must appear as whole words in the voter's
+ * name, and its date of birth must not contradict the register. *namesakes counts the voters with
+ * that name but another date of birth. */
 size_t find_by_document(size_t *out, size_t most, size_t *namesakes, const struct voters *v,
                         const struct mrz *document);
 

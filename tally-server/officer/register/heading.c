@@ -1,7 +1,8 @@
 /*
- * heading.c: lists of words, and how well a heading fits each.
+ * heading.c: classifies a register's column headings and status values by multilingual word lists.
  *
- * Lists hold words as fold_words gives them, between bars, a line for each language.
+ * The words are normalised as by fold_words (lower case, without accents or punctuation). In a list
+ * that is a single string, they are separated by '|'.
  */
 #include "tally-server/officer/register/heading.h"
 
@@ -102,7 +103,7 @@ static bool is_in(const char *list, const char *folded)
 	return folded[0] != '\0' && strstr(list, wanted) != NULL;
 }
 
-/* Does one of these stand anywhere in the text? */
+/* True if the text contains any of the stems. The array ends with NULL. */
 static bool has_stem(const char *const *stems, const char *folded)
 {
 	for (; *stems != NULL; stems++)
@@ -113,11 +114,12 @@ static bool has_stem(const char *const *stems, const char *folded)
 
 /* --- numbers --------------------------------------------------------------------------------- */
 
-/* "Elector Number", "Student ID", "Mitgl.-Nr.": no list has all of them. */
+/* True if this word of a heading means "number", as in "Elector Number", "Student ID" or
+ * "Mitgl.-Nr.". */
 static bool is_number_word(const char *word, size_t len)
 {
 	static const char IS[] = "|no|nr|num|number|numero|nummer|numer|id|n°|nro|";
-	static const char *const ENDS[] = { "nummer", "nr" };   /* German writes it in one word */
+	static const char *const ENDS[] = { "nummer", "nr" };   /* endings of German compounds */
 	char wanted[FOLD_BYTES + 2];
 
 	(void)snprintf(wanted, sizeof(wanted), "|%.*s|", (int)len, word);
@@ -130,7 +132,8 @@ static bool is_number_word(const char *word, size_t len)
 	return false;
 }
 
-/* Of a telephone, a house, a bank, an insurance, a district, or how many there are of something. */
+/* Stems that indicate another kind of number: a telephone, house, bank account, insurance, identity
+ * document or district, or a quantity ("number of"). */
 static const char *const OTHER_NUMBERS[] = {
 	"phone", "tel", "mobil", "movil", "handy", "cell", "portable", "fax", "house", "haus",
 	"street", "strass", "rue", "calle", "casa", "post", "plz", "zip", "iban", "bank", "konto",
@@ -149,8 +152,8 @@ static const char *const OWN_NUMBERS[] = {
 	"tessera", "członk", "wyborc", "eleitor", "medlem", "valjar", NULL
 };
 
-/* "lfd. Nr.": where somebody stands in this list, and perhaps not in the next; remarks, too; and
- * the flat, of which owners vote. */
+/* Headings that only suggest a voter number: serial numbers ("lfd. Nr."), which may change between
+ * lists, notes, and the numbers of flats whose owners vote. */
 static const char HINTS_OF_NUMBERS[] =
 	"|note|ref|reference|lfd nr|laufende nummer|serial no|serial number|sr no|s no|row no|item no"
 	"|numero d ordre|n° d ordre|no d ordre|numero de orden|volgnummer|numero progressivo|lp|l p"
@@ -174,9 +177,10 @@ static unsigned int rank_of_number(const char *folded)
 	return is_in(WORDS[HEADING_NUMBER], folded) ? RANK_WORD : 0;
 }
 
-/* --- a heading ------------------------------------------------------------------------------- */
+/* --- classifying a heading ------------------------------------------------------------------- */
 
-/* "Vote weight", "Shares held", "Anzahl Stimmrechte". */
+/* True if the heading suggests voting weights, like "Vote weight", "Shares held" or "Anzahl
+ * Stimmrechte". */
 static bool is_of_weights(const char *folded)
 {
 	static const char *const STEMS[] = {
@@ -190,8 +194,8 @@ static bool is_of_weights(const char *folded)
 	return has_stem(STEMS, folded);
 }
 
-/* A heading in plain words: "Voter #" is "voter no", and "N.º" and "N." are "no".  "# ..." is a
- * remark. */
+/* Normalises a heading with fold_words. In addition, a trailing '#' and the abbreviations "N.º" and
+ * "N." become "no", so "Voter #" becomes "voter no". */
 static void read_words(char out[static FOLD_BYTES], const char *text)
 {
 	char words[FOLD_BYTES];
@@ -254,7 +258,7 @@ bool heading_is_bare(const char *text)
 
 /* --- email addresses and status --------------------------------------------------------------- */
 
-/* How many of the words in a folded text are in the list; all of them if it is NULL. */
+/* Counts the words of a normalised text that are in the list, or all words if list is NULL. */
 static unsigned int count_words(const char *list, const char *folded)
 {
 	char word[FOLD_BYTES];
@@ -307,9 +311,9 @@ bool heading_is_status(const char *text)
 	       is_in("|membership|membership state|mitgliedschaft|adhesion|situacion|stato|", folded);
 }
 
-/* --- a second row ---------------------------------------------------------------------------- */
+/* --- headings that span several rows --------------------------------------------------------- */
 
-/* "Ward" and "Ort" are names of people, too. */
+/* Headings that cannot be a person's name, unlike "Ward" or "Ort". */
 static const char NO_NAMES[] =
 	"|surname|last name|first name|family name|given name|full name|voter name|date of birth"
 	"|postcode"
@@ -329,11 +333,12 @@ static bool is_no_name(const char *text)
 
 enum strength {
 	NO_HEADING,
-	PERHAPS_HEADING,        /* in brackets, or a word that somebody may be called */
+	PERHAPS_HEADING,        /* any text in brackets, or a heading that could be a name */
 	SURELY_HEADING
 };
 
-/* A word, or several between commas: "Surname, first name". */
+/* Rates how surely the text is a heading. It may have several parts, as in "Surname, first name",
+ * all of which must be known headings. */
 static enum strength weigh_words(const char *text)
 {
 	enum strength all = SURELY_HEADING;
@@ -381,9 +386,9 @@ bool heading_is_second(const struct table *t, size_t row)
 	return is_sure;
 }
 
-/* --- who has no vote ------------------------------------------------------------------------- */
+/* --- former members and guests --------------------------------------------------------------- */
 
-/* Nobody is called so, and no town or profession is. */
+/* Stems that mark a former or non-voting member. */
 static const char *const GONE[] = {
 	"deceased", "died", "lapsed", "resigned", "expelled", "suspended", "terminated", "inactive",
 	"former", "ex member", "no vote", "not entitled", "non voting", "left the ",
@@ -398,7 +403,8 @@ static const char *const GONE[] = {
 	"utesluten", "tidigare", "fore detta", "utan rostratt", NULL
 };
 
-/* Where a cell begins with it: in its midst it may be anything. */
+/* True if the text starts with a stem from GONE, or is a short word such as "left". A stem in the
+ * middle of a text is ignored, as it may mean something else. */
 static bool begins_gone(const char *folded)
 {
 	for (const char *const *stem = GONE; *stem != NULL; stem++)

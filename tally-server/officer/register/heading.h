@@ -1,8 +1,8 @@
 /*
- * heading.h: what stands above a column of a register, in English, Dutch, French, German, Italian,
- * Polish, Portuguese, Spanish and Swedish.
+ * heading.h: recognises the column headings and status values of a voter register, in English,
+ * Dutch, French, German, Italian, Polish, Portuguese, Spanish and Swedish.
  *
- * Invariant: a word is a hint.  What the column holds decides (columns.h).
+ * A heading is only a hint; columns.h also checks the column's contents.
  */
 #ifndef KALPIS_OFFICER_HEADING_H
 #define KALPIS_OFFICER_HEADING_H
@@ -15,23 +15,24 @@ enum heading {
 	HEADING_WEIGHT,
 	HEADING_NUMBER,
 	HEADING_NAME,
-	HEADING_PART,        /* of a number that has several: "Prefix" */
-	HEADING_LEFT,        /* when somebody left, or died */
-	HEADING_ENTITLED,    /* to vote: yes or no */
-	HEADING_STREET,      /* beside it stands the number of a house */
+	HEADING_PART,        /* part of a voter number: "Prefix", "Suffix" */
+	HEADING_LEFT,        /* date of resignation or death */
+	HEADING_ENTITLED,    /* entitled to vote: yes or no */
+	HEADING_STREET,      /* a "No." column after it may hold house numbers */
 	HEADING_OTHER,
 	HEADING_UNKNOWN
 };
 
-/* How sure a heading says it. */
+/* How strongly a heading indicates its kind of column. */
 enum {
 	RANK_HINT = 1,       /* "Note", "Serial no.", "Rights" */
 	RANK_WORD = 2,       /* "No.", "Votes" */
-	RANK_OWN = 3         /* "Member no.": a number that voters themselves have */
+	RANK_OWN = 3         /* "Member no.": explicitly the voter's own number */
 };
 
 enum heading heading_read(unsigned int *rank, const char *text);
-/* The column under "Born" or "Geburtsdatum" in this row, which may be SIZE_MAX; else UINT32_MAX. */
+/* Returns the column whose heading in this row means date of birth, or UINT32_MAX if there is none.
+ * row may be SIZE_MAX, for a table without a heading. */
 uint32_t heading_birth_date(const struct table *t, size_t row);
 /* What a heading says about the email addresses below it. */
 enum heading_email {
@@ -41,21 +42,22 @@ enum heading_email {
 	HEADING_EMAIL_PLAIN      /* "Email", "E-Mail-Adresse" */
 };
 enum heading_email heading_email(const char *text);
-/* "Status", "Membership status", "Mitgliedschaft". */
+/* True for the heading of a status column: "Status", "Membership status", "Mitgliedschaft". */
 bool heading_is_status(const char *text);
-/* "No.", and nothing of what. */
+/* True for a heading such as "No." that does not say what is numbered. */
 bool heading_is_bare(const char *text);
 /*
- * Does this row go on with the heading: "(surname)", "First name", "(as on the passport)"?
- * Whatever could be somebody's name is none, so that no voter is taken for one.
+ * True if this row continues the heading, with cells such as "(surname)", "First name" or "(as on
+ * the passport)". At least one cell must be a heading that cannot be a person's name, so that no
+ * voter is mistaken for a heading.
  */
 bool heading_is_second(const struct table *t, size_t row);
 
-/* A cell says that somebody has no vote: "resigned", "verstorben 2026". */
+/* True if a cell says that the person has no vote: "resigned", "verstorben 2026". */
 bool heading_is_gone(const char *text);
-/* "Expired", "Cancelled": the same, but only in a status column. */
+/* Like heading_is_gone, for a status column, where "Expired" and "Cancelled" also count. */
 bool heading_is_ended(const char *text);
-/* The same of the people below: "Former members", "Guests:". */
+/* True for a subheading that introduces non-voters: "Former members", "Guests:". */
 bool heading_is_of_others(const char *text);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * mrz.c: reads the zone's lines, and compares its names with those of a register: see mrz.h.
+ * mrz.c: parses the machine-readable zone (MRZ) of an identity document, and compares its names and
+ * date of birth with those in a voter register.
  */
 #include "tally-server/officer/register/mrz.h"
 
@@ -12,8 +13,8 @@
 
 /* --- lines ----------------------------------------------------------------------------------- */
 
-enum { TD1 = 30, TD2 = 36, TD3 = 44 };       /* characters in a line of each size */
-enum { NAME_AT = 5, BORN_AT = 13 };          /* in TD2 and TD3 */
+enum { TD1 = 30, TD2 = 36, TD3 = 44 };       /* line lengths of the ICAO 9303 formats */
+enum { NAME_AT = 5, BORN_AT = 13 };          /* field offsets in TD2 and TD3 */
 enum { FRENCH_FAMILY = 25, FRENCH_GIVEN_AT = 13, FRENCH_GIVEN = 14, FRENCH_BORN_AT = 27 };
 
 static const char DIGITS[] = "0123456789";
@@ -51,7 +52,7 @@ static void read_given(struct mrz *z, const char *at, size_t room)
 	(void)snprintf(z->given, sizeof(z->given), "%.*s", (int)(len < room ? len : room), at);
 }
 
-/* "ERIKSSON<<ANNA<MARIA<<<" */
+/* Parses a name field such as "ERIKSSON<<ANNA<MARIA<<<". */
 static void read_names(struct mrz *z, const char *field)
 {
 	const char *given = strstr(field, "<<");
@@ -61,7 +62,8 @@ static void read_names(struct mrz *z, const char *field)
 		read_given(z, given + 2, strlen(given + 2));
 }
 
-/* The French card has the office's number where others have only the name. */
+/* True for the first line of a French identity card issued until 2021. It has the family name and
+ * the issuing office's number, where other documents have both names. */
 static bool is_french_first_line(const char *line)
 {
 	return strlen(line) == TD2 && strncmp(line, "IDFRA", NAME_AT) == 0 &&
@@ -100,7 +102,8 @@ bool mrz_read(struct mrz *z, const char *line)
 
 /* --- names ----------------------------------------------------------------------------------- */
 
-/* Letters that are not just a Latin one with its accent dropped; the usual spelling first. */
+/* Transliterations of letters for which removing the accent is not the only rule. The usual
+ * spelling comes first. */
 static const struct {
 	uint32_t letter;
 	const char *spelling[3];
@@ -136,7 +139,8 @@ const char *mrz_spelling(uint32_t letter)
 	return spellings_of(letter) == NULL ? NULL : spellings_of(letter)[0];
 }
 
-/* Bit n of a set of positions: the first n letters of `wanted` are matched. */
+/* Advances a set of match positions by one spelling. Bit n of the set means that the first n
+ * letters of `wanted` have been matched. */
 static uint64_t advance(uint64_t positions, const char *wanted, const char *spelling)
 {
 	const size_t len = strlen(spelling);
@@ -148,8 +152,8 @@ static uint64_t advance(uint64_t positions, const char *wanted, const char *spel
 	return out;
 }
 
-/* One character of the register's name, of len bytes.  Spaces and punctuation match nothing and
- * stop nothing. */
+/* Advances the match positions by one character of the register's name: the len bytes at `at`, with
+ * code point `code`. ASCII characters other than letters are skipped. */
 static uint64_t match_character(uint64_t positions, const char *wanted, const char *at, size_t len,
                                 uint32_t code)
 {
@@ -173,8 +177,8 @@ static uint64_t match_character(uint64_t positions, const char *wanted, const ch
 	return advance(positions, wanted, folded);
 }
 
-/* Where whole words that begin at `from` and spell `wanted` end; NULL: they do not.  ends: what
- * may follow them; NULL: anything. */
+/* Matches `wanted` against the text at `from`, and returns the end of the match, or NULL. Unless
+ * ends is NULL, the match must be followed by one of its characters or by the end of the text. */
 static const char *match_words(const char *from, const char *wanted, const char *ends)
 {
 	const uint64_t all = UINT64_C(1) << strlen(wanted);
@@ -197,7 +201,8 @@ static bool begins_word(const char *name, const char *at)
 	return strchr(" ,", *at) == NULL && (at == name || strchr(" ,.(/", at[-1]) != NULL);
 }
 
-/* Outside from..to, where the family name is.  JEAN<PIERRE is Jean-Pierre. */
+/* True if the document has no given name, or if it appears in name outside from..to, the span of
+ * the family name. A hyphen may follow it, because JEAN<PIERRE stands for Jean-Pierre. */
 static bool has_given(const struct mrz *z, const char *name, const char *from, const char *to)
 {
 	for (const char *at = name; *at != '\0'; at++)

@@ -1,6 +1,6 @@
 /*
- * mrz.h: the machine-readable zone of a passport or identity card, as a scanner types it: the three
- * sizes of ICAO 9303, and the French cards that were issued until 2021.
+ * mrz.h: parses the machine-readable zone (MRZ) of a passport or identity card, as entered by a
+ * keyboard scanner. Supports the three formats of ICAO 9303, and French cards issued until 2021.
  */
 #ifndef KALPIS_OFFICER_MRZ_H
 #define KALPIS_OFFICER_MRZ_H
@@ -11,19 +11,19 @@
 
 enum { MRZ_LINE_MAX = 44 };
 
-/* Zero: no line was read yet. */
+/* Zero-initialise this before reading the first line. */
 struct mrz {
-	char family[MRZ_LINE_MAX + 1];   /* capitals, without the fillers between its words */
+	char family[MRZ_LINE_MAX + 1];   /* upper case, with the '<' fillers removed */
 	char given[MRZ_LINE_MAX + 1];    /* the first given name */
-	bool is_given_cut;               /* it reaches the end of its field */
+	bool is_given_cut;               /* it fills its field, so it may be truncated */
 	bool has_birth_date;
-	unsigned int year, month, day;   /* of birth; the year has two digits */
-	bool is_french;                  /* the given name is on the next line */
-	bool is_complete;                /* the last line was read */
+	unsigned int year, month, day;   /* date of birth; the year has two digits */
+	bool is_french;                  /* old French card: the given name is on line 2 */
+	bool is_complete;                /* the last line has been read */
 	unsigned int lines;
 };
 
-/* Adds a line.  False, and nothing changes: it is no line of such a zone. */
+/* Parses one more line. Returns false and leaves z unchanged if it is not an MRZ line. */
 bool mrz_read(struct mrz *z, const char *line);
 
 /*
@@ -31,9 +31,11 @@ bool mrz_read(struct mrz *z, const char *line);
  * words?  Letters are transliterated as in ICAO 9303 part 3, section 6.
  */
 bool mrz_has_name(const struct mrz *z, const char *name);
-/* Is this another date of birth?  False if either is unknown.  01/02/1990 may mean either day. */
+/* True if the date in text contradicts the document's date of birth; false if either is unknown.
+ * 01/02/1990 matches both 1 February and 2 January. */
 bool mrz_is_other_birth_date(const struct mrz *z, const char *text);
-/* The usual spelling of a lower-case letter such as ø in capitals; NULL: it has none here. */
+/* Returns the usual upper-case transliteration of a lower-case letter such as ø, or NULL if the
+ * table has none. */
 const char *mrz_spelling(uint32_t letter);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * namesakes.c: sorts the voters by a hash of what identifies them: see namesakes.h.
+ * namesakes.c: finds possible duplicate voters by sorting hashes of their names and dates of birth.
  */
 #include "tally-server/officer/register/namesakes.h"
 
@@ -12,7 +12,7 @@
 
 enum { NOTES_MAX = 5 };
 
-/* The same for "Ann Lee" and "LEE, Ann". */
+/* Hashes the words regardless of order and case, so "Ann Lee" and "LEE, Ann" are equal. */
 static uint64_t words_hash(const char *text)
 {
 	char folded[FOLD_BYTES];
@@ -30,7 +30,8 @@ static uint64_t words_hash(const char *text)
 	return sum;
 }
 
-/* 0: the row says nothing of who it is. */
+/* Hashes a row's name, or else its email address, with its date of birth. Returns 0 if the row has
+ * neither name nor address. */
 static uint64_t person_hash(const struct voters *v, size_t row, uint32_t born)
 {
 	char folded[FOLD_BYTES];

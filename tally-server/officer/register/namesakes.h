@@ -1,7 +1,7 @@
 /*
- * namesakes.h: rows of a register that may be the same person.
+ * namesakes.h: finds rows of a voter register that may be the same person.
  *
- * Two people can have one name, so this gives notes, never mistakes.
+ * Two people can share a name, so these are reported as notes, never as errors.
  */
 #ifndef KALPIS_OFFICER_NAMESAKES_H
 #define KALPIS_OFFICER_NAMESAKES_H
@@ -9,9 +9,9 @@
 #include "tally-server/officer/register/voters.h"
 
 /*
- * Notes voters with the same name, in any order of its words, and the same date of birth.  Without
- * dates of birth and voter numbers the name is enough; without names, the e-mail address.
- * ST_NO_MEMORY.
+ * Adds notes on voters with the same name, in any word order, and the same date of birth. If the
+ * list has neither dates of birth nor voter numbers, the name alone is compared. A row without a
+ * name is compared by email address. Fails only with ST_NO_MEMORY.
  */
 MUST_USE enum status namesakes_note(struct voters *v);
 

@@ -1,6 +1,6 @@
 /*
- * numbers.c: folds each number, finds those that come twice, and joins one that stands in two
- * columns.
+ * numbers.c: normalises voter numbers and, if they are not unique, combines them with another
+ * column.
  */
 #include "tally-server/officer/register/numbers.h"
 
@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* In the place of a column: the name of the sheet. */
+/* A pseudo-column whose value is the name of the row's sheet. */
 #define OF_SHEET (COLUMNS_NONE - 1)
 
-/* --- what is the same ------------------------------------------------------------------------ */
+/* --- comparing numbers ----------------------------------------------------------------------- */
 
 void numbers_fold(char out[static FOLD_BYTES], const char *number)
 {
@@ -34,7 +34,7 @@ uint64_t numbers_hash(uint64_t before, const char *text)
 
 	for (; *text != '\0'; text++)
 		hash = (hash ^ (unsigned char)*text) * 0x100000001b3;
-	return hash * 0x100000001b3;   /* "a", "bc" is not "ab", "c" */
+	return hash * 0x100000001b3;   /* extra round, so that "a","bc" differs from "ab","c" */
 }
 
 int numbers_compare(const void *a, const void *b)
@@ -54,7 +54,8 @@ int numbers_compare_keys(const void *a, const void *b)
 
 /* --- one column ------------------------------------------------------------------------------ */
 
-/* "12.0": how programs for data write a whole number where one of the column was missing once. */
+/* True for an empty cell or a number such as "12.0", which is how some data tools export the
+ * integers of a column that has missing values. */
 static bool ends_in_zero(const char *text)
 {
 	size_t digits = strspn(text, "0123456789");
@@ -71,15 +72,17 @@ void numbers_clean(const struct table *t, size_t first, uint32_t column)
 	for (size_t i = first; i < t->rows; i++) {
 		const char *text = table_text(t, i, column);
 
-		/* '0012 is how a text that looks like a number is typed into a spreadsheet. */
+		/* Spreadsheet users type '0012 to keep a number as text. Drop the apostrophe. */
 		if (text[0] == '\'' && text[1] >= '0' && text[1] <= '9')
 			t->cell[t->row[i].first + column].at++;
-		else if (has_points && text[0] != '\0' && ends_in_zero(text))   /* rows may share a text */
+		else if (has_points && text[0] != '\0' && ends_in_zero(text))   /* checked again, as rows
+		                                                                 * may share one string */
 			t->text[text - t->text + (ptrdiff_t)strlen(text) - 2] = '\0';
 	}
 }
 
-/* The format of the cell adds letters or signs, and no decimals or marks between thousands. */
+/* True if the displayed number contains letters or symbols, as in "M-0012", and is not a
+ * percentage. Decimal and thousands separators do not count. */
 static bool is_label(const char *shown)
 {
 	return shown[strspn(shown, "0123456789.,' ")] != '\0' && strchr(shown, '%') == NULL;
@@ -108,12 +111,12 @@ static const char *part_of(const struct table *t, size_t row, uint32_t column)
 	       table_text_merged(t, row, column);
 }
 
-/* How often things repeat that should be there once. */
+/* Statistics on duplicates among the values of one column or a combination of columns. */
 struct counts {
 	size_t all;
-	size_t again;     /* as one before */
-	size_t largest;   /* so many are the same */
-	size_t ones;      /* numbers 1 */
+	size_t again;     /* rows that repeat an earlier value */
+	size_t largest;   /* size of the largest set of equal values */
+	size_t ones;      /* rows whose voter number is 1 */
 };
 
 static enum status count(struct counts *out, const struct table *t, const struct columns *c,
@@ -129,7 +132,7 @@ static enum status count(struct counts *out, const struct table *t, const struct
 		const char *number = table_text(t, i, c->at[COLUMN_NUMBER]);
 
 		if (strpbrk(number, "0123456789") == NULL)
-			continue;   /* the heading of a group */
+			continue;   /* probably a subheading */
 		out->ones += strcmp(number + strspn(number, "0"), "1") == 0;
 		for (unsigned int k = 0; k < parts; k++)
 			seen[out->all] = numbers_hash(seen[out->all], part_of(t, i, part[k]));
@@ -147,8 +150,9 @@ static enum status count(struct counts *out, const struct table *t, const struct
 	return ST_OK;
 }
 
-/* Numbers that begin with 1 in most districts, and are there once in each: only together they say
- * who is meant.  One number that is there twice is a person who is. */
+/* Sets *is_so if numbering restarts in each district named in this column: most districts have a
+ * number 1, no number repeats within a district, and many repeat across districts. A few repeats
+ * more likely mean that somebody is listed twice. */
 static enum status begin_anew(bool *is_so, const struct table *t, const struct columns *c,
                               const struct counts *numbers, uint32_t column)
 {
@@ -165,7 +169,8 @@ static enum status begin_anew(bool *is_so, const struct table *t, const struct c
 	return ST_OK;
 }
 
-/* The columns that make numbers unique, if there are some. */
+/* If the voter numbers are not unique, looks for a prefix, suffix, district or sheet name that
+ * makes them unique, and stores the columns in c->part. */
 static enum status find_parts(const struct table *t, struct columns *c)
 {
 	const uint32_t number = c->at[COLUMN_NUMBER];

@@ -1,6 +1,6 @@
 /*
- * outliers.c: finds rows that differ from most, groups them by the difference, and makes a
- * question of each group.
+ * outliers.c: finds rows of a register that may not be voters, groups them by the reason, and turns
+ * each group into a question or into errors.
  */
 #include "tally-server/officer/register/outliers.h"
 
@@ -18,18 +18,18 @@
 
 enum { GROUPS = VOTERS_QUESTIONS_MAX, TITLE = 3, PEOPLE_LEAST = 3, MANY = 20, KNOWN = 1024 };
 
-/* Rows that one answer decides. */
+/* Doubtful rows that share a reason, so that one answer decides them all. */
 struct group {
 	enum {
-		UNLIKE,        /* the others */
-		BELOW,         /* a heading such as "Former members" */
-		ABOVE,         /* the heading, but like a voter's row */
-		AHEAD,         /* a number, and nobody's name */
-		SAYS,          /* a column says so */
+		UNLIKE,        /* looks different from the other rows */
+		BELOW,         /* below a subheading such as "Former members" */
+		ABOVE,         /* above the heading, but looks like a voter */
+		AHEAD,         /* has a number but no name */
+		SAYS,          /* a column marks the person as a non-voter */
 		STRUCK
 	} why;
-	uint32_t column;   /* of SAYS */
-	const char *value; /* the same; NULL: whatever stands there */
+	uint32_t column;   /* for SAYS: that column */
+	const char *value; /* for SAYS: its value, or NULL for any value */
 	size_t rows, first;
 };
 
@@ -38,9 +38,9 @@ struct odd {
 	const struct columns *c;
 	const struct voters_wish *wish;
 	struct voters *v;
-	uint8_t *row;                   /* v's fates */
-	bool is_wide;                   /* rows have several cells */
-	uint8_t *of;                    /* which group each row is in, from 1; 0: none */
+	uint8_t *row;                   /* the classification of each row: v->fate */
+	bool is_wide;                   /* at least two voters' rows have several cells */
+	uint8_t *of;                    /* each row's group, from 1; 0 for none */
 	struct group group[GROUPS];
 	unsigned int groups;
 };
@@ -55,21 +55,21 @@ static void put_in(struct odd *o, size_t row, const struct group *g)
 	                         (g->value != NULL && !fold_is_same(o->group[i].value, g->value))))
 		i++;
 	if (i == GROUPS)
-		i--;   /* the last takes what is left */
+		i--;   /* the last group takes the overflow */
 	if (i == o->groups)
 		o->group[o->groups++] = *g;
 	o->of[row] = (uint8_t)(i + 1);
 }
 
-/* --- unlike the others ----------------------------------------------------------------------- */
+/* --- rows that look different ---------------------------------------------------------------- */
 
 static bool has_digit(const char *text)
 {
 	return strpbrk(text, "0123456789") != NULL;
 }
 
-/* What rows have in the column by which people are known: how many have something, a digit, several
- * words. */
+/* Statistics on the number or name column: how many cells are filled, contain a digit, or contain
+ * several words. */
 struct shape {
 	uint32_t column;
 	size_t rows, filled, digits, wordy;
@@ -83,7 +83,8 @@ static struct shape shape_of(const struct odd *o, size_t row, uint32_t column)
 	                       strchr(text, ' ') != NULL };
 }
 
-/* Where most rows have several cells, one that has a single one says nothing of the others. */
+/* True if the row counts towards the statistics. In a table with several columns, rows with only
+ * one filled cell do not. */
 static bool is_counted(const struct odd *o, size_t row)
 {
 	return o->row[row] == FATE_VOTER && (!o->is_wide || table_filled(o->t, row) > 1);
@@ -106,13 +107,13 @@ static struct shape look(const struct odd *o, uint32_t column)
 	return all;
 }
 
-/* Nearly all of the others, and at least two. */
+/* True if `some` is at least 90% of `all`, and `all` is at least 2. */
 static bool are_most(size_t some, size_t all)
 {
 	return all > 1 && 10 * some >= 9 * all;
 }
 
-/* Is this row unlike the others in this column? */
+/* True if this row's cell differs in form from nearly all other cells of the column. */
 static bool is_unlike(const struct odd *o, const struct shape *all, size_t row, bool are_names)
 {
 	struct shape one = shape_of(o, row, all->column), others = *all;
@@ -129,7 +130,7 @@ static bool is_unlike(const struct odd *o, const struct shape *all, size_t row, 
 	if (are_names)
 		return text[strlen(text) - 1] == ':' ||
 		       (one.digits > 0 && are_most(others.filled - others.digits, others.filled));
-	/* Of logins alone "ann" is one beside "bob7". */
+	/* In a single column of logins, "ann" next to "bob7" is not unusual. */
 	return (one.digits == 0 && (o->is_wide || strchr(text, ' ') != NULL) &&
 	        are_most(others.digits, others.filled)) ||
 	       (one.wordy > 0 && are_most(others.filled - others.wordy, others.filled));
@@ -146,8 +147,9 @@ static bool has_email(const struct odd *o, size_t row)
 }
 
 /*
- * Is this a member with empty cells?  An address is enough to tell, unless cards need a number.  So
- * is a full name in a list that has only names and addresses: emails.h then asks about the row.
+ * True if the row is a member with some empty cells. An email address is enough evidence, unless
+ * the cards need a number. So is a full name in a list that has only names and addresses; emails.c
+ * then handles the missing address.
  */
 static bool is_incomplete(const struct odd *o, size_t row, const struct shape *number,
                           const struct shape *name)
@@ -165,7 +167,8 @@ static bool is_incomplete(const struct odd *o, size_t row, const struct shape *n
 	       o->c->heading != SIZE_MAX && table_filled(o->t, o->c->heading) == 2;
 }
 
-/* No letter can be addressed to a row that has neither address, name nor number. */
+/* True if codes are sent by email and the row has no address, name or number, so that not even a
+ * letter could be addressed. */
 static bool is_anonymous(const struct odd *o, size_t row)
 {
 	for (unsigned int i = 0; i < o->c->names; i++)
@@ -176,8 +179,8 @@ static bool is_anonymous(const struct odd *o, size_t row)
 }
 
 /*
- * "Printed 1.12.2026 by Ida;Page 1 of 1", "B", "Former members": neither number nor name are like
- * those of the others.
+ * Finds rows whose number or name is unlike the others, such as a page footer ("Printed 1.12.2026
+ * by Ida;Page 1 of 1") or a subheading ("B", "Former members").
  */
 static void find_unlike(struct odd *o)
 {
@@ -192,7 +195,7 @@ static void find_unlike(struct odd *o)
 		              is_unlike(o, &number, i, false) &&
 		              (is_lone || has_odd_name || table_filled(o->t, i) == 1);
 
-		/* Without a known heading, the rows before the first address may be one. */
+		/* If no heading was recognised, the rows before the first address may be the heading. */
 		is_leading = is_leading && !has_email(o, i);
 		if ((is_odd && !is_incomplete(o, i, &number, &name)) || is_leading ||
 		    is_anonymous(o, i) || o->row[i] == FATE_UNDECIDED)
@@ -200,7 +203,7 @@ static void find_unlike(struct odd *o)
 	}
 }
 
-/* Do two rows have text, digits and nothing in the same columns? */
+/* True if two rows have empty cells, cells with digits and other text in the same columns. */
 static bool is_alike(const struct table *t, size_t row, size_t other)
 {
 	for (unsigned int i = 0; i < t->row[row].count; i++) {
@@ -236,8 +239,8 @@ static void find_above(struct odd *o)
 }
 
 /*
- * A list of names without a heading may have a title above it, and an empty line between them; or
- * one word, which is a heading in a language that nobody here knows, above names of two.
+ * Finds titles in a list of names without a heading: the first rows if an empty row follows them,
+ * or a single word above full names, which may be a heading in an unsupported language.
  */
 static void find_title(struct odd *o)
 {
@@ -258,7 +261,7 @@ static void find_title(struct odd *o)
 		put_in(o, i, &GROUP);
 }
 
-/* Does a row say whose its number is? */
+/* True if the row describes a person and is not just a number. */
 static bool is_somebody(const struct odd *o, size_t row)
 {
 	uint32_t name = o->c->at[COLUMN_NAME], district = o->c->at[COLUMN_DISTRICT];
@@ -269,7 +272,7 @@ static bool is_somebody(const struct odd *o, size_t row)
 	       table_text(o->t, row, name)[0] != '\0' || table_text(o->t, row, district)[0] != '\0';
 }
 
-/* Lists are often numbered ahead, further than they have people.  Each number would get a card. */
+/* Finds unused numbered rows at the end of the list, each of which would otherwise get a card. */
 static void find_ahead(struct odd *o)
 {
 	static const struct group GROUP = { .why = AHEAD };
@@ -287,7 +290,7 @@ static void find_ahead(struct odd *o)
 		put_in(o, i, &GROUP);
 }
 
-/* --- said by the list ------------------------------------------------------------------------ */
+/* --- rows that the list marks as non-voters -------------------------------------------------- */
 
 static const char *first_text(const struct table *t, size_t row)
 {
@@ -298,7 +301,7 @@ static const char *first_text(const struct table *t, size_t row)
 	return table_text(t, row, i);
 }
 
-/* Whoever stands below "Former members", until the next such row. */
+/* Finds the rows from a subheading such as "Former members" to the next unusual row. */
 static void find_below(struct odd *o)
 {
 	static const struct group GROUP = { .why = BELOW };
@@ -307,14 +310,15 @@ static void find_below(struct odd *o)
 	for (size_t i = o->c->first; i < o->t->rows; i++) {
 		if (o->of[i] != 0 && o->group[o->of[i] - 1].why == UNLIKE) {
 			is_below = heading_is_of_others(first_text(o->t, i));
-			o->of[i] = is_below ? 0 : o->of[i];   /* one question for all */
+			o->of[i] = is_below ? 0 : o->of[i];   /* the subheading joins their group */
 		}
 		if (is_below)
 			put_in(o, i, &GROUP);
 	}
 }
 
-/* "Entitled to vote": no, or nothing where others have yes. */
+/* In a yes/no column such as "Entitled to vote", finds the rows that say no or are empty, provided
+ * that some row says yes. */
 static void find_not_entitled(struct odd *o, uint32_t column)
 {
 	size_t yes = 0;
@@ -322,7 +326,7 @@ static void find_not_entitled(struct odd *o, uint32_t column)
 
 	for (size_t i = o->c->first; i < o->t->rows; i++) {
 		if (form_yes(&is_yes, table_text(o->t, i, column)) != ST_OK)
-			return;   /* it holds something else */
+			return;   /* not a yes/no column */
 		yes += is_yes;
 	}
 	for (size_t i = o->c->first; yes > 0 && i < o->t->rows; i++) {
@@ -334,7 +338,7 @@ static void find_not_entitled(struct odd *o, uint32_t column)
 	}
 }
 
-/* Such columns say few things, each of many people. */
+/* A cache entry for is_gone. Status columns repeat a few values many times. */
 struct known {
 	const char *text;
 	bool is_gone;
@@ -349,7 +353,8 @@ static bool is_gone(struct known known[static KNOWN], const char *text, bool is_
 	return k->is_gone;
 }
 
-/* "verstorben" in a column of states, of remarks, or without a heading that is known. */
+/* Finds rows with a value such as "deceased" in a column of statuses, comments or unknown
+ * content. */
 static void find_gone(struct odd *o, uint32_t column)
 {
 	struct known known[KNOWN] = { { .text = NULL } };
@@ -358,7 +363,7 @@ static void find_gone(struct odd *o, uint32_t column)
 
 	columns_look(&v, o->t, o->c->first, column);
 	if (!is_status && v.rows > MANY && 2 * v.filled > v.rows && 2 * v.distinct > v.filled)
-		return;   /* names, addresses */
+		return;   /* mostly distinct values, such as names or addresses */
 	for (size_t i = o->c->first; i < o->t->rows; i++) {
 		const struct group group = { .why = SAYS, .column = column,
 		                             .value = table_text(o->t, i, column) };
@@ -407,7 +412,8 @@ static void find_struck(struct odd *o)
 
 /* --- decided by an option -------------------------------------------------------------------- */
 
-/* "5", "5-9", "South!5", or several between commas. */
+/* True if word selects this row: "5", "5-9" (only with has_ranges), "South!5", or a comma-separated
+ * list of numbers and ranges. */
 static bool is_row(const struct table *t, size_t row, const char *word, bool has_ranges)
 {
 	char place[TABLE_PLACE_BYTES];
@@ -428,15 +434,15 @@ static bool is_row(const struct table *t, size_t row, const char *word, bool has
 	return false;
 }
 
-/* What stands behind --keep or --leave-out. */
+/* A parsed argument of --keep or --leave-out. */
 struct word {
 	const char *text;
-	uint32_t column;     /* COLUMNS_NONE: it names none */
-	const char *value;   /* NULL: whatever stands there */
+	uint32_t column;     /* COLUMNS_NONE if it names no column */
+	const char *value;   /* NULL matches any non-empty cell */
 };
 
-/* "Status=resigned"; "Left", where anything stands.  "B" alone is no column: it may stand above a
- * group of names. */
+/* Parses an argument such as "Status=resigned", or "Left" for any value in that column. A letter
+ * alone, such as "B", is not taken as a column, because it may be a subheading. */
 static struct word read_word(const struct odd *o, const char *text)
 {
 	struct word w = { .text = text, .column = COLUMNS_NONE };
@@ -472,7 +478,8 @@ static bool is_meant(const struct odd *o, const struct word *w, size_t row)
 	       is_row(o->t, row, w->text, g != NULL || (o->wish->source == WISH_KEYS && !is_aside));
 }
 
-/* A row that is already decided stays so.  A mistyped key would give codes to former members. */
+/* Applies the arguments of --keep or --leave-out to the rows that are not yet decided. An argument
+ * that matches nothing is reported, because a typing error could give codes to former members. */
 static void obey(struct odd *o, uint8_t *decided, const struct cli_list *words, enum wish_row what)
 {
 	char setting[WISH_TEXT_BYTES];
@@ -533,7 +540,8 @@ static void name_group(char out[static FINDING_BYTES], const struct odd *o, cons
 	               g->value == NULL ? "" : g->value);
 }
 
-/* Each row, or the first row with a status, is an error that says how to decide. */
+/* Records an error for each row of the group, or only for the first if a column's value defines the
+ * group. Where options are available, the error says which to use. */
 static void refuse(struct odd *o, unsigned int group)
 {
 	const struct group *g = &o->group[group];
@@ -589,7 +597,7 @@ static void find_all(struct odd *o)
 	find_struck(o);
 }
 
-/* Sets the fates, and leaves only the undecided rows in their groups. */
+/* Writes the decisions to v->fate, and leaves only the undecided rows in their groups. */
 static void apply(struct odd *o, const uint8_t *decided)
 {
 	for (size_t i = o->t->rows; i-- > 0;) {

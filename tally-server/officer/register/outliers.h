@@ -11,8 +11,9 @@
 #include "tally-server/officer/register/voters.h"
 
 /*
- * Starts from the fates that each row's own text implies, finds the doubtful rows, and applies the
- * organiser's decisions.  is_uniform: the format has no doubtful rows.  ST_NO_MEMORY.
+ * Finds the doubtful rows, starting from the initial classification in v->fate, and applies the
+ * organiser's decisions. Set is_uniform to skip the search, for a format that has only voters'
+ * rows. Fails only with ST_NO_MEMORY.
  */
 MUST_USE enum status outliers_decide(struct voters *v, const struct voters_wish *wish,
                                      bool is_uniform);

@@ -1,5 +1,6 @@
 /*
- * quantity.c: looks at all cells first, and then reads each by what they show together.
+ * quantity.c: infers a column's decimal separator from all its cells, and then parses each cell
+ * with it.
  */
 #include "tally-server/officer/register/quantity.h"
 
@@ -8,12 +9,12 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Digits, and the points and commas between them. */
+/* A number reduced to its digits, points and commas. */
 struct shape {
 	char text[QUANTITY_BYTES];
 	size_t len;
 	size_t points, commas;
-	size_t last;             /* where the last mark stands */
+	size_t last;             /* index of the last point or comma */
 };
 
 static bool is_digit(char c)
@@ -21,7 +22,8 @@ static bool is_digit(char c)
 	return c >= '0' && c <= '9';
 }
 
-/* Blanks and apostrophes between thousands say nothing else, so they go: "1 200", "1'200". */
+/* Returns the length of a space or apostrophe that separates thousands, as in "1 200" or "1'200",
+ * or 0 if there is none. */
 static size_t grouping(const char *at)
 {
 	size_t len = *at == ' ' || *at == '\'' ? 1 : strncmp(at, "\xe2\x80\x99", 3) == 0 ? 3 : 0;
@@ -51,7 +53,8 @@ static enum status read_shape(struct shape *s, const char *text)
 	return s->len > 0 && is_digit(s->text[0]) && is_digit(s->text[s->len - 1]) ? ST_OK : ST_RANGE;
 }
 
-/* What this text says of itself: the sign before its decimals; '\0': none; '?': either. */
+/* Returns the decimal separator that this number implies: '.' or ',', '\0' if it has none, or '?'
+ * if it is ambiguous, like "1,200". */
 static char mark_of(const struct shape *s)
 {
 	size_t behind = s->len - s->last - 1;
@@ -75,7 +78,7 @@ void quantity_look(struct quantity_marks *marks, const char *text)
 	marks->is_comma = marks->is_comma || mark == ',' || (mark == '\0' && s.points > 1);
 }
 
-/* Every group between marks of thousands has three digits. */
+/* True if the thousands separators, if any, divide the integer part into groups of three digits. */
 static bool is_grouped(const struct shape *s, char decimal)
 {
 	size_t digits = 0;
@@ -108,7 +111,8 @@ bool quantity_is_short(const char *text)
 	return more > 0 && text[2 + more] == '\0';
 }
 
-/* One digit stands before the mark, so a comma is no mark of thousands. */
+/* Converts scientific notation to a plain decimal. The mantissa has one integer digit, so a comma
+ * is always a decimal separator. */
 static enum status plain_of_short(char out[static QUANTITY_BYTES], const char *text)
 {
 	char value[VALUE_BYTES], point[VALUE_BYTES];

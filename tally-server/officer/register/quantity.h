@@ -1,8 +1,8 @@
 /*
- * quantity.h: weights as people write them: "12,5", "1.200", "1 200".
+ * quantity.h: parses weights in different regional formats: "12,5", "1.200", "1 200".
  *
- * Whether a point or a comma stands before decimals is seen in the whole column: "12,5" says it,
- * and "1,200" does not.  What no cell says is refused, never guessed.
+ * The decimal separator is inferred from the whole column: "12,5" reveals it, but "1,200" does not.
+ * A number that remains ambiguous is rejected.
  */
 #ifndef KALPIS_OFFICER_QUANTITY_H
 #define KALPIS_OFFICER_QUANTITY_H
@@ -14,18 +14,18 @@
 
 enum { QUANTITY_BYTES = 32 };
 
-/* "1,25E+03": how spreadsheets write what a narrow column does not hold. */
+/* True for scientific notation such as "1,25E+03", which spreadsheets use in narrow columns. */
 bool quantity_is_short(const char *text);
 
-/* What the cells that were looked at say. */
+/* The evidence about the decimal separator that quantity_look has collected. */
 struct quantity_marks {
-	bool is_point;       /* a point stands before decimals */
-	bool is_comma;       /* a comma does */
+	bool is_point;       /* some cell implies a decimal point */
+	bool is_comma;       /* some cell implies a decimal comma */
 };
 
 void quantity_look(struct quantity_marks *marks, const char *text);
-/* "12.5": a plain decimal without zeros at its end.  ST_RANGE: it is no number; ST_CONFLICT: it may
- * be two. */
+/* Converts text to a plain decimal such as "12.5", without trailing zeros after the point. Returns
+ * ST_RANGE if it is not a number, and ST_CONFLICT if it is ambiguous. */
 MUST_USE enum status quantity_plain(char out[static QUANTITY_BYTES], const char *text,
                                     const struct quantity_marks *marks);
 

@@ -1,5 +1,6 @@
 /*
- * register.c: reads row after row, once it is known what the columns are.
+ * register.c: classifies and reads the rows of a voter register, after detect.c has identified its
+ * columns.
  */
 #include "tally-server/officer/register/register.h"
 
@@ -23,18 +24,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { DOUBT_LEAST = 3 };        /* so many numbers say what a number looks like */
+enum { DOUBT_LEAST = 3 };        /* numbered rows that is_doubtful needs as evidence */
 enum { SPREADSHEET_DIGITS = 15 };
 
 struct reading {
 	struct voters *out;
 	const struct voters_wish *wish;
 	struct detect sense;
-	const struct table *t;       /* of sense */
-	struct columns columns;      /* the same */
+	const struct table *t;       /* the table chosen in `sense` */
+	struct columns columns;      /* a working copy of sense.columns */
 	struct districts districts;
 	struct quantity_marks marks;
-	size_t row;                  /* the one that is read */
+	size_t row;                  /* the current row */
 	size_t hidden, merged;
 	size_t unnumbered;
 };
@@ -46,7 +47,7 @@ static const char *text_of(const struct reading *r, enum column c)
 	return r->columns.at[c] == COLUMNS_NONE ? "" : table_text(r->t, r->row, r->columns.at[c]);
 }
 
-/* c: COLUMN_COUNT for the row as a whole. */
+/* Records an error for column c of the current row, or for the whole row if c is COLUMN_COUNT. */
 __attribute__((format(printf, 3, 4)))
 static void mistake(struct reading *r, enum column c, const char *format, ...)
 {
@@ -61,7 +62,8 @@ static void mistake(struct reading *r, enum column c, const char *format, ...)
 	findings_mistake(&r->out->found, r->t->row[r->row].number, place, "%s", words);
 }
 
-/* An error of the spreadsheet stands where something should, or an old value beside the new. */
+/* Records an error and returns true if the cell is partly crossed out or holds a spreadsheet error
+ * value. */
 static bool is_flawed(struct reading *r, enum column c)
 {
 	if (r->columns.at[c] == COLUMNS_NONE)
@@ -77,7 +79,8 @@ static bool is_flawed(struct reading *r, enum column c)
 	return true;
 }
 
-/* Of the style if there is one, else of the district. */
+/* Reads the ballot style from the style column if that is filled, and otherwise from the
+ * district. */
 static bool read_style(struct reading *r, struct voter *v)
 {
 	enum column c = text_of(r, COLUMN_STYLE)[0] != '\0' ? COLUMN_STYLE : COLUMN_DISTRICT;
@@ -150,8 +153,8 @@ static bool read_weight(struct reading *r, struct voter *v)
 	return false;
 }
 
-/* What the spreadsheet has made of a number cannot be undone: "3-12" a day, and zeros of all digits
- * behind the fifteenth. */
+/* Records an error and returns true if the spreadsheet has corrupted a voter number, by turning
+ * "3-12" into a date or by dropping digits, as it does beyond the fifteenth. */
 static bool is_spoilt(struct reading *r, const char *text)
 {
 	enum cell_kind kind = table_kind(r->t, r->row, r->columns.at[COLUMN_NUMBER]);
@@ -175,7 +178,7 @@ static bool read_number(struct reading *r, struct voter *v)
 	enum status st;
 
 	if (r->sense.is_belenios && table_text(r->t, r->row, 1)[0] != '\0')
-		text = table_text(r->t, r->row, 1);   /* the login, by which Belenios knows who it is */
+		text = table_text(r->t, r->row, 1);   /* Belenios identifies voters by login */
 	if (r->columns.at[COLUMN_NUMBER] == COLUMNS_NONE)
 		return true;
 	if (is_flawed(r, COLUMN_NUMBER))
@@ -208,8 +211,9 @@ static bool has_digit(const char *text)
 }
 
 /*
- * People are called Sum, Suma and Somme.  Beside "total" stand numbers and districts, or nothing;
- * beside a surname there is another name, in its cell or the next, or an email address.
+ * True if a word such as "Sum", "Suma" or "Somme" in column `at` is a surname. A row of totals has
+ * only numbers and districts beside the word, whereas a person has another name or an email
+ * address.
  */
 static bool is_person(const struct reading *r, unsigned int at)
 {
@@ -229,7 +233,8 @@ static bool is_person(const struct reading *r, unsigned int at)
 	return !is_counted && strchr(table_text(r->t, r->row, at), ' ') != NULL;
 }
 
-/* "Sum" where others have their number, and a name beside it: only the registrar knows. */
+/* True if the number column has a word such as "Sum" and another cell may be a name. The user must
+ * decide about such a row. */
 static bool is_sum_or_person(const struct reading *r)
 {
 	const struct columns *c = &r->columns;
@@ -244,7 +249,7 @@ static bool is_sum_or_person(const struct reading *r)
 	return is_named && remarks_is_total(text_of(r, COLUMN_NUMBER));
 }
 
-/* A row of sums: it says so, or it is the last one and holds but one number. */
+/* True for a row of totals: it is labelled as one, or it is the last row and has only a weight. */
 static bool is_row_of_sums(const struct reading *r)
 {
 	const struct table_row *row = &r->t->row[r->row];
@@ -263,7 +268,7 @@ static bool is_row_of_sums(const struct reading *r)
 	return filled == 1 && r->row + 1 == r->t->rows && at == r->columns.at[COLUMN_WEIGHT];
 }
 
-/* This row once more. */
+/* True if the current row has exactly the same cells as `row`. */
 static bool is_same(const struct reading *r, size_t row)
 {
 	if (row == SIZE_MAX || r->t->row[row].count != r->t->row[r->row].count)
@@ -274,7 +279,7 @@ static bool is_same(const struct reading *r, size_t row)
 	return true;
 }
 
-/* A page's heading, once more, or the last row of it. */
+/* True if the current row repeats the first or last row of the heading, as on a new page. */
 static bool is_heading(const struct reading *r)
 {
 	size_t heading = r->columns.heading;
@@ -282,7 +287,8 @@ static bool is_heading(const struct reading *r)
 	return heading != SIZE_MAX && (is_same(r, heading) || is_same(r, r->columns.first - 1));
 }
 
-/* Rows that continue the heading hold units, explanations, or the lower half of a merged cell. */
+/* Adds notes on the heading and its continuation rows, which hold units, explanations, or the lower
+ * half of a merged cell. */
 static void note_heading(struct reading *r)
 {
 	char text[REMARKS_BYTES], place[TABLE_PLACE_BYTES];
@@ -301,8 +307,8 @@ static void note_heading(struct reading *r)
 }
 
 /*
- * The first row below the heading says something else where all others have a number.  It may
- * explain the column, or be a voter who has none yet: only the registrar knows.
+ * True if this is the first row below the heading and has no digit where the others have a voter
+ * number. It may explain the column, or be a voter without a number, so the user must decide.
  */
 static bool is_doubtful(const struct reading *r)
 {
@@ -322,12 +328,12 @@ static bool is_doubtful(const struct reading *r)
 	return others >= DOUBT_LEAST;
 }
 
-/* Nothing in any column that says something of a voter. */
+/* True if the row is empty in every column that describes a voter. */
 static bool is_empty(const struct reading *r)
 {
 	const char *email = text_of(r, COLUMN_EMAIL);
 
-	/* Cards do not depend on addresses, so a remark in that column is nobody. */
+	/* Unless codes are sent by email, ignore text without '@' in the email column. */
 	if (r->wish->needs_emails ? email[0] != '\0' : strchr(email, '@') != NULL)
 		return false;
 	for (unsigned int c = 0; c < COLUMN_COUNT; c++)
@@ -339,14 +345,15 @@ static bool is_empty(const struct reading *r)
 	return true;
 }
 
-/* The fate that a row's own text implies. */
+/* Classifies the current row, before outliers and the user's decisions are considered. */
 static enum fate fate_of(const struct reading *r)
 {
 	const bool has_email = emails_is_address(text_of(r, COLUMN_EMAIL));
 
 	if (r->row < r->columns.first)
 		return r->row < r->columns.heading && !is_heading(r) ? FATE_TITLE : FATE_HEADING;
-	if (is_heading(r) || strncmp(table_text(r->t, r->row, 0), "sep=", 4) == 0)   /* joined files */
+	if (is_heading(r) || strncmp(table_text(r->t, r->row, 0), "sep=", 4) == 0)   /* concatenated CSV
+	                                                                              * files */
 		return FATE_HEADING;
 	if (r->t->row[r->row].count == 1 && remarks_is_comment(table_text(r->t, r->row, 0)))
 		return FATE_COMMENT;
@@ -374,8 +381,8 @@ static enum status read_row(struct reading *r, struct fault *fault)
 	return ST_OK;
 }
 
-/* "No;Name;;No;Name": a long list that was put side by side to fit a page.  Half of the voters
- * would be left out. */
+/* Reports an error if the headings repeat across the row, as in "No;Name;;No;Name". The list is
+ * then laid out side by side, and only the voters on the left would be read. */
 static void look_beside(struct reading *r)
 {
 	size_t heading = r->columns.heading;
@@ -402,7 +409,7 @@ static void look_beside(struct reading *r)
 	}
 }
 
-/* Where nobody has a number, only the whole row tells who is there twice. */
+/* Reports duplicate rows. Used when there are no voter numbers, so whole rows are compared. */
 static enum status look_for_twins(struct reading *r)
 {
 	struct numbers_key *people = alloc_zero(r->t->rows + 1, sizeof(*people));
@@ -437,7 +444,7 @@ static enum status look_for_twins(struct reading *r)
 	return ST_OK;
 }
 
-/* What only the whole column says. */
+/* Infers the decimal separator from the whole column of weights. */
 static void look_at_weights(struct reading *r)
 {
 	uint32_t weight = r->columns.at[COLUMN_WEIGHT];
@@ -448,8 +455,9 @@ static void look_at_weights(struct reading *r)
 }
 
 /*
- * In an election without weights a judo club's column "Weight" says something else.  Shares may
- * have been forgotten in the definition: only the organiser knows.
+ * Handles a weight column in an election without weights. It may mean something else, such as body
+ * weight, or the definition may lack weights by mistake. The column is ignored if wish->has_names
+ * is set; otherwise the user is asked, if possible.
  */
 static enum status drop_weights(struct reading *r)
 {
@@ -467,7 +475,7 @@ static enum status drop_weights(struct reading *r)
 	}
 	columns_title(title, r->t, &r->columns, weight);
 	if (!says_more || (!r->wish->has_names && !r->wish->may_ask))
-		return ST_OK;   /* whoever looks at the weights refuses them */
+		return ST_OK;   /* weights other than 1 are rejected later */
 	if (!r->wish->has_names) {
 		voters_new_question(r->out, VOTERS_WEIGHTS)->column = COLUMN_WEIGHT;
 		return ST_AGAIN;
@@ -479,8 +487,9 @@ static enum status drop_weights(struct reading *r)
 }
 
 /*
- * Where all voters have one ballot, a club's column of departments says nothing of it.  But if it
- * names the one district anywhere, whoever is of another has no vote here.
+ * Ignores the district column, such as a club's departments, if there is only one ballot style. The
+ * column is kept if it names the election's district anywhere, because people from other districts
+ * then have no vote.
  */
 static void drop_districts(struct reading *r)
 {
@@ -499,7 +508,8 @@ static void drop_districts(struct reading *r)
 	r->columns.at[COLUMN_DISTRICT] = COLUMNS_NONE;
 }
 
-/* Which columns are used: the registrar may have meant another. */
+/* Adds notes on the encoding and on the columns that were used, so that the user can spot a wrong
+ * choice. */
 static void say_columns(struct reading *r)
 {
 	static const struct {
@@ -536,7 +546,8 @@ static void say_columns(struct reading *r)
 
 		if (r->columns.at[column] == COLUMNS_NONE ||
 		    (column == COLUMN_NUMBER && r->wish->has_names) ||
-		    (column == COLUMN_NAME && r->columns.names > 1) ||   /* these were not guessed */
+		    (column == COLUMN_NAME && r->columns.names > 1) ||   /* several name columns are never
+		                                                          * guessed */
 		    ((column == COLUMN_EMAIL || column == COLUMN_NAME) && !r->wish->needs_emails))
 			continue;
 		columns_title(title, r->t, &r->columns, r->columns.at[column]);
@@ -566,7 +577,7 @@ static void say_rows(struct reading *r)
 		              r->merged);
 }
 
-/* Gives each row its fate.  ST_AGAIN: there are questions.  ST_NO_MEMORY. */
+/* Classifies every row. Returns ST_AGAIN if there are questions for the user, or ST_NO_MEMORY. */
 static enum status decide_rows(struct reading *r)
 {
 	struct voters *v = r->out;
@@ -616,7 +627,8 @@ static enum status read_sheet(struct reading *r, struct fault *fault)
 	return st;
 }
 
-/* The order is that of the released dialogue, which scripts rely on. */
+/* Adds the questions about the sheet or columns. Scripts that answer the prompts depend on this
+ * order. */
 static void ask_for_columns(struct voters *v, const struct detect *sense)
 {
 	static const enum column ORDER[] = {

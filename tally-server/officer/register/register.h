@@ -1,8 +1,7 @@
 /*
- * register.h: the register of voters as a town hall, club or company has it: a workbook, or a text
- * with a heading.
+ * register.h: reads a voter register in table form, from a workbook or a text file such as CSV.
  *
- * Invariant: every row gets one fate (fates.h).
+ * Invariant: every row is classified as exactly one enum fate (fates.h).
  */
 #ifndef KALPIS_OFFICER_REGISTER_H
 #define KALPIS_OFFICER_REGISTER_H
@@ -11,10 +10,12 @@
 #include "tally-server/officer/register/voters.h"
 
 /*
- * Adds the voters to out, which owns what they point to, and what was noticed to out->found.
- * ST_NOT_FOUND: it is a text without a heading, which is a list of lines.  Mistakes are no failure
- * here.  ST_STYLE: nobody knows which column is which; ST_FORMAT, ST_USAGE, ST_LIMIT,
- * ST_NO_MEMORY.  ST_AGAIN: out has questions.
+ * Adds the voters to out, which owns their strings. Notes and errors in rows go to out->found and
+ * do not fail the call.
+ *
+ * Returns ST_NOT_FOUND for a text file that should be read as "STYLE WEIGHT NOTE" lines, ST_STYLE
+ * if the columns are ambiguous, and ST_AGAIN if out has questions for the user. Other failures are
+ * ST_FORMAT, ST_USAGE, ST_LIMIT and ST_NO_MEMORY.
  */
 MUST_USE enum status register_read(struct voters *out, const struct manifest *m, const char *path,
                                    const struct voters_wish *wish, const void *bytes, size_t len,

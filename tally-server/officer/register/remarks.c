@@ -1,5 +1,5 @@
 /*
- * remarks.c: the words for totals and comments in each supported language.
+ * remarks.c: recognises totals and comments in a voter register, and quotes rows for messages.
  */
 #include "tally-server/officer/register/remarks.h"
 
@@ -13,7 +13,7 @@ static bool is_letter_or_digit(char c)
 	return (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z');
 }
 
-/* Does the text go on behind the word without a blank, as in "sum1" and "suma.garcia"? */
+/* True if the word is only the start of a longer token, as in "sum1" or "suma.garcia". */
 static bool goes_on(const char *text, const char *word)
 {
 	const char *end = strcasestr(text, word);
@@ -30,7 +30,8 @@ bool remarks_is_total(const char *text)
 {
 	static const char *const WORDS[] = {
 		"total", "totals", "sum", "summe", "gesamt", "gesamtsumme", "insgesamt", "somme", "suma",
-		"totale", "grand total", "ergebnis", "gesamtergebnis", "anzahl",   /* of German Excel */
+		"totale", "grand total", "ergebnis", "gesamtergebnis", "anzahl",   /* labels in German
+		                                                                    * Excel */
 		"subtotal", "zwischensumme", "ubertrag", "sous total", "a reporter", "suma y sigue",
 		"riporto", "totaal", "razem", "soma", "summa", "totalt"
 	};
@@ -69,7 +70,8 @@ void remarks_text(char out[static REMARKS_BYTES], const struct table *t, size_t 
 	if (len < REMARKS_BYTES)
 		return;
 	len = REMARKS_BYTES - 1;
-	while (len > 0 && ((unsigned char)out[len - 1] & 0xc0) == 0x80)   /* no half letter */
+	while (len > 0 && ((unsigned char)out[len - 1] & 0xc0) == 0x80)   /* do not cut a UTF-8
+	                                                                   * character */
 		len--;
 	out[len > 0 ? len - 1 : 0] = '\0';
 }

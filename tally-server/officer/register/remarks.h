@@ -1,7 +1,7 @@
 /*
  * remarks.h: recognises rows of a register that are totals or comments, not voters.
  *
- * Invariant: logins and numbers are neither, whatever word they begin with.
+ * A login or number that merely starts with such a word, like "sum1", does not count.
  */
 #ifndef KALPIS_OFFICER_REMARKS_H
 #define KALPIS_OFFICER_REMARKS_H
@@ -12,11 +12,11 @@
 
 enum { REMARKS_BYTES = 96 };
 
-/* "Total", "Summe: 12"; not "suma.garcia@example.org". */
+/* True for a label such as "Total" or "Summe: 12", but not for "suma.garcia@example.org". */
 bool remarks_is_total(const char *text);
-/* "# moved in May"; not "#101", which is a flat. */
+/* True for a comment such as "# moved in May", but not for a flat number such as "#101". */
 bool remarks_is_comment(const char *text);
-/* What stands in a row, for people who look for it; the end may be missing. */
+/* Joins a row's non-empty cells with commas, for a message. Long text is truncated. */
 void remarks_text(char out[static REMARKS_BYTES], const struct table *t, size_t row);
 
 #endif

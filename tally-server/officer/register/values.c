@@ -16,7 +16,7 @@ static unsigned int find_value(const struct values *all, const char *text)
 {
 	unsigned int i = 0;
 
-	/* Folding is slow, and nearly every cell matches exactly. */
+	/* Try exact matches first: they are the common case, and fold_is_same is slow. */
 	for (; i < all->count; i++)
 		if (strcmp(all->of[i].text, text) == 0)
 			return i;
@@ -60,7 +60,8 @@ const char *values_text(char out[static FINDING_BYTES], const struct values *all
 	return out;
 }
 
-/* The column of names does not count, because it may have been guessed. */
+/* True if the column already has a purpose. The name column does not count, because it may have
+ * been guessed. */
 static bool is_used(const struct columns *c, uint32_t column)
 {
 	for (unsigned int i = 0; i < COLUMN_COUNT; i++)
@@ -69,7 +70,8 @@ static bool is_used(const struct columns *c, uint32_t column)
 	return false;
 }
 
-/* A few words, each of which applies to several people. */
+/* True if the column looks like categories: a few distinct values without digits, used at least
+ * twice on average. */
 static bool holds_groups(const struct voters *v, uint32_t column)
 {
 	struct columns_values sample;
@@ -79,7 +81,7 @@ static bool holds_groups(const struct voters *v, uint32_t column)
 	       2 * sample.distinct <= sample.filled;
 }
 
-/* Returns whether the voters differ in this column. */
+/* Adds notes that list the column's values. Returns true if the voters have more than one value. */
 static bool note_column(struct voters *v, uint32_t column)
 {
 	char list[FINDING_BYTES / 2 + FINDING_BYTES], one[FINDING_BYTES], title[TABLE_PLACE_BYTES];

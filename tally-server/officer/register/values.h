@@ -15,12 +15,13 @@ struct values {
 		size_t voters, others;
 	} of[VALUES_MAX];       /* in order of appearance */
 	unsigned int count;
-	size_t rest;            /* rows whose value did not fit */
+	size_t rest;            /* rows not counted because `of` was full */
 };
 
-/* Of all rows that are not set aside.  Case and accents are ignored. */
+/* Counts the column's values, ignoring case and accents. Skips headings, totals and other rows for
+ * which fates_is_aside is true. */
 void values_count(struct values *out, const struct voters *v, uint32_t column);
-/* The value with its count: "Expired" (3, left out: 2).  Returns out. */
+/* Formats a value with its count, as in: "Expired" (3, left out: 2). Returns out. */
 const char *values_text(char out[static FINDING_BYTES], const struct values *all,
                         unsigned int index);
 /* Adds a note for each status column, and for other columns that sort people into a few groups. */

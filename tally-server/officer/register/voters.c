@@ -1,5 +1,5 @@
 /*
- * voters.c: brings registers and plain lists into one form, and judges that.
+ * voters.c: reads a table or a line-based list into struct voters, and validates weights and notes.
  */
 #include "tally-server/officer/register/voters.h"
 
@@ -32,7 +32,7 @@ enum status voters_check_note(const char *note)
 	return flaw == TEXT_FINE || flaw == TEXT_NOT_NFC ? ST_OK : ST_DENIED;
 }
 
-/* One line without its end, which is cut into its columns. */
+/* Parses a "STYLE WEIGHT NOTE" line in place. The line ending must have been removed. */
 static enum status parse(struct voter *out, const struct manifest *m, char *line)
 {
 	struct voters_line cells;
@@ -42,7 +42,7 @@ static enum status parse(struct voter *out, const struct manifest *m, char *line
 		return st == ST_LIMIT ? ST_ORDER : st;
 	out->note = cells.note;
 	out->style = manifest_find_style(m, cells.style);
-	if (out->style == MANIFEST_NONE)   /* a heading says in words what stands below it */
+	if (out->style == MANIFEST_NONE)   /* a weight without digits suggests a heading */
 		return strpbrk(cells.weight, "0123456789") == NULL && cells.weight[0] != '\0' ?
 		       ST_UNVERIFIED : ST_STYLE;
 	if ((st = voters_line_number(&out->weight, &out->decimals, cells.weight)) != ST_OK)
@@ -60,7 +60,7 @@ static enum status parse_issued(struct voter *out, const struct manifest *m, cha
 	return credential_fingerprint_parse(&out->print, line) != ST_OK ? ST_CODE : parse(out, m, rest);
 }
 
-/* Why these two refuse. */
+/* Returns the message for an error from parse or parse_issued. */
 static const char *flaw_of_line(enum status st)
 {
 	if (st == ST_CODE)
@@ -132,7 +132,7 @@ void voters_ask_about(struct voters *v, size_t row, struct voters_question *q)
 	v->question_of[row] = (uint8_t)(q - v->question + 1);
 }
 
-/* Ends the line at its end, as any system writes it; returns the next. */
+/* Terminates the line at its LF, CR or CRLF, and returns the start of the next line. */
 static char *cut_line(char *line)
 {
 	char *end = line + strcspn(line, "\r\n");
@@ -161,11 +161,13 @@ static enum status take_lines(struct voters *v, const struct manifest *m, line_p
 	for (; *line != '\0'; line = next) {
 		uint8_t *fate = &v->fate[v->rows++];
 		struct voter voter = { .line = (unsigned int)v->rows };
-		const bool is_joined = strncmp(line, "\xef\xbb\xbf", 3) == 0;   /* another file begins */
+		const bool is_joined = strncmp(line, "\xef\xbb\xbf", 3) == 0;   /* BOM of a concatenated
+		                                                                 * file */
 
 		next = cut_line(line);
 		line += is_joined ? 3 : 0;
-		if (line[0] == '#' || strncmp(line, "sep=", 4) == 0) {   /* Excel writes the latter */
+		if (line[0] == '#' || strncmp(line, "sep=", 4) == 0) {   /* "sep=" is Excel's delimiter
+		                                                          * hint */
 			*fate = line[0] == '#' ? FATE_COMMENT : FATE_HEADING;
 		} else if (line[0] == '\0' || (st = parse_line(&voter, m, line)) == ST_NOT_FOUND) {
 			*fate = FATE_EMPTY;
@@ -191,7 +193,7 @@ static enum status read_lines(struct voters *out, const struct manifest *m, cons
 	return st != ST_OK ? st : take_lines(out, m, parse_line, fault);
 }
 
-/* Nobody, or somebody wrong. */
+/* Fails if the list has errors or no voters. */
 static enum status judge(const struct voters *v, const char *path, struct fault *fault)
 {
 	enum status st = findings_judge(&v->found, path, fault);
@@ -210,8 +212,8 @@ static enum status judge(const struct voters *v, const char *path, struct fault 
 
 /* --- weights --------------------------------------------------------------------------------- */
 
-/* How many decimals weights have where they are shown (formats-files.md 2.4); 0 where contests
- * differ. */
+/* Returns the number of decimal places with which the election displays weights (formats-files.md
+ * 2.4), or 0 if the contests disagree. */
 static unsigned int shown_decimals(const struct manifest *m)
 {
 	unsigned int decimals = 0;
@@ -231,9 +233,9 @@ static unsigned int shown_decimals(const struct manifest *m)
 }
 
 /*
- * How many decimals all weights shall have: those of the election, if it says some.  If not, as
- * many as the list has: what counts is how weights compare.  "1.000" in a list of lines may be a
- * thousand.
+ * Returns the number of decimal places to which all weights are scaled: the election's, or else the
+ * largest in the list, since only the ratios matter. In a line-based list, more than two places are
+ * not counted, because "1.000" may mean a thousand.
  */
 static unsigned int wanted_decimals(const struct voters *v, const struct manifest *m)
 {
@@ -246,8 +248,9 @@ static unsigned int wanted_decimals(const struct voters *v, const struct manifes
 }
 
 /*
- * If any weight has a decimal mark, all are written with as many decimals.  In a register they
- * always are, since a spreadsheet keeps 12.00 as 12.
+ * Scales all weights to integers with the same number of implied decimal places. A line-based list
+ * is scaled only if some weight has decimals. A table always is, because a spreadsheet stores 12.00
+ * as 12.
  */
 static void scale(struct voters *v, const struct manifest *m)
 {
@@ -283,8 +286,8 @@ static void scale(struct voters *v, const struct manifest *m)
 }
 
 /*
- * A list without weights has register numbers in their place.  So a weight is refused where the
- * election has none, and where no line has a note: nobody would know whose card it is.
+ * Guards against voter numbers being read as weights. A weight other than 1 is rejected if the
+ * election has no weights, or if nothing else in the list identifies the voters.
  */
 static enum status check_weights(const struct voters *v, const struct manifest *m, const char *path,
                                  const struct voters_wish *wish, struct fault *fault)
@@ -314,7 +317,7 @@ static enum status check_weights(const struct voters *v, const struct manifest *
 	return ST_FORMAT;
 }
 
-/* In the encoding that the registrar named, or else as they are. */
+/* Reads a line-based list in the encoding that the user named, or else as UTF-8. */
 static enum status read_plain_lines(struct voters *out, const struct manifest *m, const char *path,
                                     const struct voters_wish *wish, const uint8_t *bytes,
                                     size_t len, struct fault *fault)
@@ -345,7 +348,7 @@ static void note_apart(struct voters *v, const struct manifest *m)
 	differencing_note(&v->found, m, heads);
 }
 
-/* Lines are what is left when it is no workbook and no column has a name. */
+/* Reads the file as a table, and falls back to "STYLE WEIGHT NOTE" lines if it is not one. */
 static enum status read_any(struct voters *out, const struct manifest *m, const char *path,
                             const struct voters_wish *wish, const uint8_t *bytes, size_t len,
                             struct fault *fault)
@@ -364,7 +367,7 @@ static enum status read_any(struct voters *out, const struct manifest *m, const 
 	of_lines = read_plain_lines(out, m, path, wish, bytes, len, fault);
 	if (st != ST_FORMAT || of_lines != ST_OK || out->count > 0 || len == 0)
 		return of_lines;
-	voters_free(out);   /* it is no list of lines either */
+	voters_free(out);   /* not a line-based list either: report the first error */
 	*fault = of_table;
 	return st;
 }
@@ -405,7 +408,7 @@ void voters_name(char out[static VOTERS_NAME_BYTES], const struct voters *v, con
 
 /* --- notes ----------------------------------------------------------------------------------- */
 
-/* The row of a voter as people find it. */
+/* Writes a voter's row or line number as the user sees it. */
 static void name_row(char out[static TABLE_PLACE_BYTES], const struct voters *v, size_t at)
 {
 	if (v->table != NULL)

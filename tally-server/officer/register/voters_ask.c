@@ -1,7 +1,7 @@
 /*
- * voters_ask.c: puts the questions of voters_parse to the organiser at the terminal, and offers a
- * menu that changes how a list is read.  Each answer goes into the wish, and the list is parsed
- * again.
+ * voters_ask.c: asks the organiser the questions from voters_parse at the terminal, and offers a
+ * menu that changes how a list is read. Each answer is stored in the settings (struct voters_wish),
+ * and the list is parsed again.
  */
 #include "tally-server/officer/register/voters.h"
 
@@ -29,7 +29,8 @@ struct dialogue {
 	uint8_t *row;                   /* owned */
 };
 
-/* Returns the answer's index.  Enter alone is not accepted. */
+/* Shows numbered answers and sets *out to the index of the chosen one. An empty answer is not
+ * accepted. */
 static enum status choose(unsigned int *out, const char *const *answers, unsigned int count,
                           const char *question)
 {
@@ -59,7 +60,7 @@ static enum status decide_row(struct dialogue *d, size_t row, enum wish_row what
 	return ST_OK;
 }
 
-/* Decisions about rows do not carry over to another reading of the table. */
+/* Discards the decisions about rows, which do not apply once the heading row changes. */
 static void forget_rows(struct dialogue *d)
 {
 	free(d->row);
@@ -261,7 +262,8 @@ static enum status ask(struct dialogue *d, const struct voters_question *q)
 
 /* --- the review ------------------------------------------------------------------------------ */
 
-/* The consent to missing and shared addresses concerned the rows that were shown then. */
+/* Discards the answers about missing and shared addresses, which covered only the rows shown at the
+ * time. */
 static void forget_addresses(struct dialogue *d)
 {
 	d->wish.without_address = d->wish.shared_address = WISH_UNSAID;
@@ -325,7 +327,7 @@ static enum status change_by_value(struct dialogue *d)
 	return st;
 }
 
-/* *row is SIZE_MAX if only Enter was pressed. */
+/* Asks for a row number and sets *row to its index, or to SIZE_MAX if none is given. */
 static enum status ask_row_number(size_t *row, const struct voters *v, const char *question)
 {
 	char line[TALK_LINE], place[TABLE_PLACE_BYTES];
@@ -375,7 +377,8 @@ static enum status change_heading(struct dialogue *d)
 	return st;
 }
 
-/* ST_AGAIN: something was changed.  ST_OK: the organiser has finished. */
+/* Shows the review menu once. Returns ST_AGAIN if the list must be parsed again, and ST_OK if the
+ * organiser has finished. */
 static enum status review(struct dialogue *d, const char *path, const struct fault *refusal)
 {
 	static const struct {
@@ -457,7 +460,7 @@ enum status voters_read(struct voters *out, const struct manifest *m, const char
 
 enum status voters_read_members(struct voters *out, const char *path, struct fault *fault)
 {
-	/* No line of a real list begins with this style's id. */
+	/* A dummy district and style, with an id that no real list uses. */
 	static const struct manifest_unit unit = { .id = "=", .name = { { "=" } },
 	                                           .parent = MANIFEST_NONE };
 	static const struct manifest_style style = { .id = "=" };

@@ -1,8 +1,8 @@
 /*
- * voters_line.c: cuts a line where its cells end.
+ * voters_line.c: splits a "STYLE WEIGHT NOTE" line into fields.
  *
- * Which sign stands between the columns is seen behind the first one.  Between blanks the note is
- * the rest of the line, as it stands there.
+ * The delimiter is the one that follows the first field. If it is white space, the note is the
+ * whole rest of the line.
  */
 #include "tally-server/officer/register/voters_line.h"
 
@@ -14,7 +14,7 @@
 
 static const char BLANKS[] = " \t";
 
-/* Without the blanks at its ends. */
+/* Removes leading and trailing spaces and tabs, in place. */
 static char *trim(char *text)
 {
 	size_t len;
@@ -27,8 +27,8 @@ static char *trim(char *text)
 }
 
 /*
- * The cell that text begins with, without quotation marks around it; two of them within it stand
- * for one.  *text moves behind the sign that ends the cell, and is NULL at the end of the line.
+ * Returns the first field of *text, unquoted in place as in CSV, where "" stands for one quotation
+ * mark. Advances *text past the delimiter, or sets it to NULL at the end of the line.
  */
 static char *cut_cell(char **text, const char *ends)
 {
@@ -51,7 +51,7 @@ static char *cut_cell(char **text, const char *ends)
 	return is_quoted ? cell : trim(cell);
 }
 
-/* What stands behind the first column. */
+/* Returns the delimiter after the first field: ';', ',', or otherwise ' '. */
 static char sign_of(const char *line)
 {
 	const char *at = line + strspn(line, BLANKS);
@@ -96,7 +96,7 @@ enum status voters_line_number(uint32_t *digits, unsigned int *decimals, const c
 	memcpy(plain, text, whole);
 	memcpy(plain + whole, text + whole + has_mark, len - whole - has_mark);
 	plain[len - has_mark] = '\0';
-	if (has_mark && plain[0] == '0' && whole == 1)   /* 0.5: a number has no other zero before it */
+	if (has_mark && plain[0] == '0' && whole == 1)   /* as in 0.5: drop the leading zeros */
 		memmove(plain, plain + strspn(plain, "0"), strlen(plain) - strspn(plain, "0") + 1);
 	if (number_decode(&value, plain, strlen(plain), LIMIT_WEIGHT) != ST_OK || value == 0)
 		return ST_RANGE;

@@ -1,6 +1,6 @@
 /*
- * voters_line.h: one line of a list of voters, as people type it and spreadsheets save it: columns
- * between blanks, tabs, semicolons or commas.
+ * voters_line.h: parses one "STYLE WEIGHT NOTE" line of a list of voters. Fields are separated by
+ * spaces, tabs, semicolons or commas.
  */
 #ifndef KALPIS_OFFICER_VOTERS_LINE_H
 #define KALPIS_OFFICER_VOTERS_LINE_H
@@ -9,17 +9,19 @@
 
 #include <stdint.h>
 
-/* Parts of the line that was cut; "" where there is none. */
+/* Pointers into the parsed line; "" for a missing field. */
 struct voters_line {
 	const char *style;
 	const char *weight;
 	const char *note;
 };
 
-/* Cuts line.  ST_NOT_FOUND: it is blank.  ST_LIMIT: it has more than three columns. */
+/* Splits line in place. Returns ST_NOT_FOUND if it is empty, and ST_LIMIT if it has more than three
+ * fields. */
 MUST_USE enum status voters_line_cut(struct voters_line *out, char *line);
 
-/* "12", "1.5" or "1,5": digits without the mark, and how many stand behind it.  ST_RANGE. */
+/* Parses a weight such as "12", "1.5" or "1,5" into its digits (15 for "1.5") and its number of
+ * decimal places. Returns ST_RANGE if it is malformed, zero or too large. */
 MUST_USE enum status voters_line_number(uint32_t *digits, unsigned int *decimals,
                                         const char *text);
 

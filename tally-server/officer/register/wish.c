@@ -1,5 +1,6 @@
 /*
- * wish.c: names a setting in the syntax of the organiser's own interface.
+ * wish.c: formats a setting for advice in messages, as a command-line option or a key of
+ * online.ini.
  */
 #include "tally-server/officer/register/wish.h"
 

@@ -1,6 +1,6 @@
 /*
- * wish.h: what the organiser has said about a list of voters, by options, by keys of online.ini or
- * by answering questions.  All zero means that nothing was said.
+ * wish.h: the organiser's settings ("wish") for reading a list of voters, which come from options,
+ * keys of online.ini or answers to prompts. A zeroed struct selects the defaults.
  */
 #ifndef KALPIS_OFFICER_WISH_H
 #define KALPIS_OFFICER_WISH_H
@@ -18,7 +18,7 @@ struct voters_wish {
 	const char *encoding;
 	struct columns_wish columns;
 	struct cli_list keep, leave_out;   /* rows, ranges, "Status=resigned", "struck", "unlike" */
-	const uint8_t *row;                /* an enum wish_row for each table row; overrides those */
+	const uint8_t *row;                /* an enum wish_row per row; overrides keep and leave_out */
 	const char *const *address;        /* a corrected email address for each table row, or NULL */
 	size_t rows;
 	enum wish_row without_address;     /* WISH_KEEP: such members get a printed letter */
@@ -26,17 +26,19 @@ struct voters_wish {
 	enum wish_source source;
 	bool may_repeat;                   /* two voters may have one number */
 	bool may_ask;                      /* doubts become questions instead of errors */
-	bool may_correct;                  /* errors need no new file, so they hold up no question */
+	bool may_correct;                  /* errors can be fixed in place, so ask questions despite
+	                                    * them */
 	bool has_names;                    /* a club's list: names can take the place of numbers */
 	bool needs_emails;                 /* codes will be mailed to the voters */
-	bool may_lack_email;               /* otherwise: a full name without an address is a voter */
+	bool may_lack_email;               /* without needs_emails: accept a full name with no
+	                                    * address */
 };
 
 enum { WISH_TEXT_BYTES = 256 };
 
 /*
- * A setting as the organiser would type it: `--leave-out "A b"`, or `leave_out = A b` and its
- * section.  name is the option's, without dashes in front.  Returns out.
+ * Formats a setting as the organiser would type it: `--leave-out "A b"`, or `leave_out = A b` and
+ * its section. name is the option's name without the leading dashes. Returns out.
  */
 const char *wish_setting(char out[static WISH_TEXT_BYTES], const struct voters_wish *wish,
                          const char *name, const char *value);
