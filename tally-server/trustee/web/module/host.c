@@ -1,8 +1,9 @@
 /*
- * host.c: files, randomness, time and secret memory, where a web page is the operating system.
+ * host.c: implements files, randomness, time and secret memory for the trustee's WebAssembly
+ * module, on top of the functions that the web page supplies.
  *
- * Functions that the shared files name but a trustee never reaches are not here.  web.mk lists
- * them, and the page supplies a trap for each.
+ * Functions that the shared sources reference but a trustee never calls are omitted. web.mk lists
+ * them, and the page supplies a stub for each that throws an error.
  */
 #include "tally-server/trustee/web/module/module.h"
 
@@ -24,7 +25,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Called by libsodium and Jansson, or in place of their functions and the C library's (web.mk). */
+/* These are called by libsodium or Jansson, or replace functions of those libraries or libc (see
+ * web.mk). */
 int sodium_init(void);
 void sodium_misuse(void);
 void randombytes_buf(void *out, size_t len);
@@ -129,13 +131,13 @@ uint64_t clock_unix_min(void)
 	return page_minutes();
 }
 
-/* The page knows the time zone, and replaces this (module.h). */
+/* Writes the time between two U+0001 characters, for the page to format in its time zone. */
 void clock_format_here(char out[static CLOCK_TEXT_BYTES], uint64_t unix_min)
 {
 	(void)snprintf(out, CLOCK_TEXT_BYTES, "\001%llu\001", (unsigned long long)unix_min);
 }
 
-/* The page chooses the language.  Each translation is kept once, for the life of the module. */
+/* Asks the page for a translation into its language. Results are interned and never freed. */
 const char *words_count(const char *language, const char *one, const char *many, unsigned long n)
 {
 	static struct kept {
@@ -194,7 +196,7 @@ void progress_end(struct progress *p)
 
 /* --- libraries ------------------------------------------------------------------------------- */
 
-/* Called by crypto_init.  Without a seed Jansson would ask for a clock. */
+/* Called by crypto_init. Seeds Jansson, which would otherwise read the clock for a seed. */
 int sodium_init(void)
 {
 	size_t seed;
@@ -214,7 +216,8 @@ void randombytes_buf(void *out, size_t len)
 	page_random(out, len);
 }
 
-/* A page cannot lock memory.  Secrets are still wiped: each block begins with its length. */
+/* A web page cannot lock memory. Each block starts with its length, so that page_secret_free can
+ * wipe it. */
 void *page_secret_alloc(size_t len)
 {
 	size_t *block = aligned_alloc(SECRET_ALIGN, (len / SECRET_ALIGN + 2) * SECRET_ALIGN);
@@ -242,7 +245,7 @@ int page_mlock(void *p, size_t len)
 	return 0;
 }
 
-/* There is one thread, and no comparison sorts. */
+/* Global state is safe here: there is one thread, and no comparison function calls qsort_r. */
 static int (*sort_compare)(const void *, const void *, void *);
 static void *sort_ctx;
 
@@ -259,14 +262,14 @@ void qsort_r(void *base, size_t count, size_t size,
 	qsort(base, count, size, compare_with_ctx);
 }
 
-/* As in crypto/sign_fast.c, whose tables the module leaves out. */
+/* A copy of the function in crypto/sign_fast.c, which is not linked, to leave out its tables. */
 bool sign_is_sound(const uint8_t key[static SIGN_KEY_BYTES], const uint8_t sig[static SIGN_BYTES],
                    const uint8_t again[static SIGN_BYTES], const void *p, size_t len)
 {
 	return mem_is_equal(sig, again, SIGN_BYTES) && sign_verify_bytes(key, sig, p, len) == ST_OK;
 }
 
-/* These add nothing unless the election is Belenios's, and the module loads no such manifest. */
+/* Stubs for data that only Belenios-compatible elections need. The module does not load those. */
 enum status dkg_coefexps_make(const struct dkg_params *p, struct dkg_deal *deal,
                               const struct dkg_self *self)
 {

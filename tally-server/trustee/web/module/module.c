@@ -1,5 +1,5 @@
 /*
- * module.c: the page's entry points into tally-trustee: see module.h.
+ * module.c: the functions that the trustee's page calls. They wrap the code of tally-trustee.
  */
 #include "tally-server/trustee/web/module/module.h"
 
@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The page asks the trustee before it calls anything that signs. */
+/* Skip confirmation prompts: the page obtains the trustee's consent before it signs anything. */
 struct trustee_options opt = { .key = "key", .yes = true };
 
 static struct keyfile key;
@@ -135,7 +135,7 @@ static void drop_line(enum consent_kind kind, const char *label, const char *tex
 	(void)kind, (void)label, (void)text;
 }
 
-/* The JSON of Facts in src/module.ts. */
+/* Writes the file "facts", as JSON that matches the interface Facts in src/module.ts. */
 static void write_facts(void)
 {
 	const struct election *e = visit.audit.election;
@@ -312,7 +312,7 @@ enum status module_try_key(void)
 	return visit.params == NULL ? ST_PHASE : visit_try_key(&visit);
 }
 
-/* p borrows from *file, which the caller frees. */
+/* Decodes and validates the file "proposal". p points into *file, which the caller frees. */
 static enum status judge_proposal(struct proposal *p, uint8_t **file)
 {
 	size_t len;
@@ -327,7 +327,7 @@ static enum status judge_proposal(struct proposal *p, uint8_t **file)
 	return p->tx[0] == TX_OPEN ? visit_try_key(&visit) : ST_OK;
 }
 
-/* After the prefix comes one line for each language. */
+/* Writes the file "detail": the prefix, followed by the text in each language, one per line. */
 static void write_texts(const char *prefix, const struct amend_texts *texts)
 {
 	static char all[32 + LIMIT_LANGUAGES * (LIMIT_REPORT_TEXT + 1)];

@@ -1,8 +1,9 @@
 /*
  * module.h: the interface between trustee.html and its WebAssembly module (src/module.ts).
  *
- * Data passes through named files, which the page keeps in memory.  Each function lists the files
- * that it reads and writes.  Papers for the service are appended to the file "papers".
+ * Data passes through named files, which the page keeps in memory. Below, "a" -> "b" means that a
+ * function reads the file "a" and writes "b". Results such as signatures and transactions are
+ * appended to the file "papers", for the page to upload or show.
  *
  * Invariant: the key is used only on a manifest or chain that has just been verified here.
  */
@@ -16,7 +17,7 @@
 
 /* --- supplied by the page -------------------------------------------------------------------- */
 
-/* -1 if there is no such file. */
+/* Returns the size of a file, or -1 if it does not exist. */
 long page_size(const char *name);
 void page_read(const char *name, void *out);
 void page_write(const char *name, const void *p, size_t len);
@@ -31,41 +32,49 @@ void page_translate(const char *one, const char *many, unsigned long n);
 
 /* Writes "status", the name of st, and "why", an English sentence about the last failure. */
 void module_explain(enum status st);
-/* "name", "language" -> "key", "words".  The new key is forgotten: only module_unlock gives one. */
+/* Generates a key: "name", "language" -> "key" (encrypted), "words" (its passphrase). The key is
+ * then wiped, so it must be loaded with module_unlock. */
 enum status module_make_key(void);
-/* "key", "words" -> "public".  On failure "unknown" numbers the first unknown word, or is 0. */
+/* Unlocks the key: "key", "words" -> "public". On failure, "unknown" holds the position of the
+ * first word that is not on the word list, or 0. */
 enum status module_unlock(void);
 /* "name", "address", "node" -> the trustee's public-key file. */
 enum status module_card(void);
-/* "manifest" -> "facts".  ST_ROLE: this key is not a trustee's. */
+/* Loads a manifest: "manifest" -> "facts". Returns ST_ROLE if the key is not one of its
+ * trustees'. */
 enum status module_read_manifest(void);
-/* Signs that manifest, and makes the first step of the ceremony. */
+/* Signs the loaded manifest, and performs the first step of the key ceremony. */
 enum status module_sign(void);
-/* "archive" -> "facts", "manifest".  If "fingerprint" exists, it must be that of the election. */
+/* Verifies an archive: "archive" -> "facts", "manifest". If the file "fingerprint" exists, the
+ * election must match it. */
 enum status module_read_chain(void);
-/* "archive" -> "facts".  Applies the blocks that follow the last chain, without certificates. */
+/* "archive" -> "facts". Applies the blocks that are new since the last chain was read, without
+ * checking their quorum certificates. */
 enum status module_follow_chain(void);
 
 /*
- * "language" -> the lines of consent.h for that manifest or chain, as papers.  Each is the kind's
- * digit, the label, a tab and the text.  The kind L begins the ballot in one language of the
- * manifest, and has its tag and the title.  A time is its minutes between two characters U+0001.
+ * Describes the loaded election in "language", by appending the lines of consent.h to "papers".
+ * Each line has a digit for its kind, the label, a tab and the text. A line of kind L starts the
+ * ballot in one language of the manifest; its label is the language tag and its text the title.
+ * Times are written as minutes since 1970 between two U+0001 characters.
  */
 enum status module_describe(void);
 
-/* The rest act on that chain. */
+/* Performs the due step of the key ceremony. This and the functions below use the loaded chain. */
 enum status module_ceremony(void);
-/* Does this key decrypt its share of the election key? */
+/* Checks that this key can decrypt the trustee's share of the election key. */
 enum status module_try_key(void);
-/* "proposal" -> "kind", and "detail": the closing time, the mixers, the reason to cancel, or the
- * kind, contest, option and text of a notice or decision, separated by spaces.  A reason or text
- * has one line for each language. */
+/* Validates a proposal: "proposal" -> "kind", "detail". Depending on the kind, the detail is the
+ * closing time, a bit mask of the trustees who mix, the number of delayed ballots, the reason to
+ * cancel, or the kind, contest, option and text of a notice or decision, separated by spaces. A
+ * reason or text has one line for each language. */
 enum status module_judge(void);
-/* "proposal" -> the approval. */
+/* Validates "proposal" again and signs an approval of it. */
 enum status module_approve(void);
-/* ST_EARLY: by the browser's clock, voting is not over. */
+/* Checks that decryption is allowed. Returns ST_EARLY if voting is not over by the browser's
+ * clock. */
 enum status module_may_decrypt(void);
-/* The decryption share, and a mix step for each list. */
+/* Makes whichever are due: the decryption share, and a mix step for each list of ranked ballots. */
 enum status module_decrypt(void);
 
 #endif

@@ -1,4 +1,5 @@
-/** What the trustee reads before agreeing. The module writes it: common/office/consent.h. */
+/** The description of an election that a trustee reads before agreeing
+ * (common/office/consent.h). */
 
 const KINDS = ["term", "contest", "note", "option", "option note", "group", "warning"] as const;
 
@@ -12,13 +13,13 @@ export interface Line {
 /** The same lines in each language of the page. */
 export type Description = Readonly<Record<string, readonly Line[] | undefined>>;
 
-/** As in the voting page's words.ts. */
+/** One language's translations, in the same format as in the voting page's words.ts. */
 export interface Catalogue {
   readonly plurals: string;
   readonly texts: Readonly<Record<string, readonly string[] | undefined>>;
 }
 
-/** The format is in module/module.h. */
+/** Parses a line from module_describe, whose format is documented in module/module.h. */
 export function readLine(bytes: Uint8Array): Line {
   const line = new TextDecoder().decode(bytes);
   const [label = "", text = ""] = line.slice(1).split("\t");

@@ -1,9 +1,9 @@
-/** The lines that trustees post in a conversation of their own: docs/spec/trustee-page.md §3. */
+/** Formats and compares the lines that trustees exchange by chat or email: trustee-page.md §3. */
 
-/** The fingerprint, or the digest of the sums. */
+/** The value that is compared: the election's fingerprint, or the digest of the encrypted tally. */
 export type Subject = "election" | "totals";
 
-/** `missing` lists trustees, from 1. */
+/** `missing` lists the trustees, numbered from 1, whose lines were not found. */
 export type Comparison =
   | { readonly outcome: "same" | "different" | "damaged" }
   | { readonly outcome: "missing"; readonly missing: readonly number[] };

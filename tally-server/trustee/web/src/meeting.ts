@@ -19,20 +19,20 @@ interface MeetingState extends State {
 }
 
 const POLL_MS = 200;
-/** If a task is still ours after this time, the meeting has lost our paper. */
+/** If a task is still assigned to us after this time, assume the upload was lost and repeat it. */
 const REPEAT_MS = 8000;
 /** The gateway restarts for each round, so a few failures mean nothing. */
 const QUIET_FAILURES = 15;
 const REQUEST_MS = 30_000;
 const [TRUSTEES, THRESHOLD, FEWEST_BALLOTS] = [3, 2, 3];
-/** These reveal nothing and destroy nothing. */
+/** Proposals that are approved without asking, because they reveal and destroy nothing. */
 const UNPROMPTED = ["open", "close", "end", "mixers"];
 const PROMPTED = ["cancel", "decision"];
 
 /** The meeting has moved on while the trustee was being asked. */
 class Outdated extends Error {}
 
-/** Stops unless the manifest has the rules of a meeting. */
+/** Returns the trustees' names and key digest. Throws unless the manifest has a meeting's rules. */
 function groupOf({ m, facts }: Election): Group {
   if (m.trustees.length !== TRUSTEES || m.threshold !== THRESHOLD) throw new Stop("other trustees");
   if (facts.smallestGroup < FEWEST_BALLOTS) throw new Stop("unsafe rules");
@@ -46,7 +46,7 @@ export class Meeting extends MeetingKey {
   private failures = 0;
   private group: Group | null = null;
   private shown: Screen | null = null;
-  /** The server takes only the same card again. */
+  /** The public-key file is cached, because the server accepts a repeat only if it is identical. */
   private card: { node: string; bytes: Uint8Array[] } | null = null;
   private readonly answers = new Map<string, boolean>();
 
@@ -93,7 +93,8 @@ export class Meeting extends MeetingKey {
 
   // --- following the meeting ---
 
-  /** Another trustee's share must not take the question away. */
+  /** Identifies the current step. While decrypting it ignores the block height, so that another
+   * trustee's share does not dismiss the prompt. */
   private stepOf(state: MeetingState): string {
     const task = this.taskIn(state);
     return [task, state.fingerprint, state.proposal, task === "decrypt" || state.height].join();
@@ -144,7 +145,7 @@ export class Meeting extends MeetingKey {
     }
   }
 
-  /** Files that were fetched one after another may belong to different steps. */
+  /** Rethrows an error unless it may stem from the meeting moving on between two downloads. */
   private async excuse(error: unknown, state: MeetingState): Promise<void> {
     if (error instanceof Outdated) return;
     if (!(error instanceof Refusal)) throw error;
@@ -165,12 +166,13 @@ export class Meeting extends MeetingKey {
     else if (task === "decrypt") await this.decrypt(module, election, archive, state);
   }
 
-  /** A refused upload leaves the task as it is, and the chair sees who is awaited. */
+  /** Refused uploads are ignored: the task stays open, and the chair sees which trustee is
+   * missing. */
   private async send(papers: Uint8Array[], path: "/card" | "/paper" = "/paper"): Promise<void> {
     for (const paper of papers) await this.server.upload(path, paper);
   }
 
-  /** Each round has new nodes, and so a new card with the same keys. */
+  /** Each round has new nodes, so it needs a new public-key file for the same trustee key. */
   private async sendCard(module: AsyncModule): Promise<void> {
     const { name, address, node } = await this.invited();
     if (this.card?.node !== node)
@@ -178,9 +180,9 @@ export class Meeting extends MeetingKey {
     await this.send(this.card.bytes, "/card");
   }
 
-  // --- what the key is used for ---
+  // --- operations that use the key ---
 
-  /** Asks once, and again if the browser has lost its markers. */
+  /** Checks the trustees against those stored in the browser. If none are stored, asks the user. */
   private async checkTrustees(election: Election, state: MeetingState): Promise<void> {
     const [place, group] = [`trustees ${this.publicKey}`, groupOf(election)];
     if ((await this.host.store.get(place)) === null) {
@@ -249,7 +251,8 @@ export class Meeting extends MeetingKey {
     await this.send(await module.approve(bytes));
   }
 
-  /** The marker is on disk before a share exists. It also records that the trustee agreed. */
+  /** Stores which tally is decrypted before making the share, so that a different one is refused
+   * later. The stored marker also records the trustee's consent. */
   private async decrypt(
     module: AsyncModule,
     election: Election,

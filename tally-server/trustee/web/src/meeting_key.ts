@@ -7,7 +7,7 @@ import type { Invitation } from "./server.ts";
 import { Unlocking } from "./unlocking.ts";
 
 export class MeetingKey extends Unlocking {
-  /** The encrypted key, once it is unlocked. */
+  /** The encrypted key file; null until it has been unlocked. */
   private file: Uint8Array | null = null;
 
   /** Once the key is unlocked, the page works in the background. */

@@ -1,15 +1,15 @@
-/** The WebAssembly module, which is tally-trustee's C: see module/module.h. It holds the key. */
+/** Wraps the WebAssembly build of tally-trustee, which holds the key: see module/module.h. */
 import { hex, text, unhex } from "verifier/bytes.ts";
 import { readLine } from "./consent.ts";
 import type { Catalogue, Description } from "./consent.ts";
 
 /** What the module found in a manifest or chain that it accepted. Hashes are in hexadecimal. */
 export interface Facts {
-  /** This key's trustee, from 1. */
+  /** The number of the trustee who owns this key, from 1. */
   readonly trustee: number;
   readonly phase: number;
   readonly fingerprint: string;
-  /** The block that ended voting, and the digest of the sums. Zeros until then. */
+  /** The id of the block that ended voting, and the digest of the encrypted tally; zeros before. */
   readonly end: string;
   readonly digest: string;
   readonly voters: number;
@@ -17,7 +17,7 @@ export interface Facts {
   readonly vacant: number;
   readonly late: number;
   readonly ballots: number;
-  /** Minutes since 1970. */
+  /** The closing time, in minutes since 1970. */
   readonly closes: number;
   /** The fewest ballots that the manifest allows to be decrypted together. */
   readonly smallestGroup: number;
@@ -35,7 +35,7 @@ export interface NewKey {
   readonly words: string;
 }
 
-/** The C refused. `status` is a name from crypto/status.c; `message` is in English. */
+/** An error from the C code. `status` is a name from crypto/status.c; `message` is in English. */
 export class Refusal extends Error {
   constructor(
     readonly status: string,
@@ -48,7 +48,7 @@ export class Refusal extends Error {
 export interface Environment {
   /** Milliseconds since 1970. */
   now(): number;
-  /** From 0 to 1. */
+  /** Reports progress as a fraction from 0 to 1. */
   progress(done: number): void;
 }
 
@@ -100,7 +100,7 @@ export class Module {
         for (let done = 0; done < length; done += RANDOM_BYTES)
           crypto.getRandomValues(this.view(at + done, Math.min(RANDOM_BYTES, length - done)));
       },
-      // At its start the C library asks for open folders. There are none.
+      // On start-up, wasi-libc asks for preopened directories. There are none.
       fd_prestat_get: () => BAD_DESCRIPTOR,
       page_minutes: () => Math.floor(environment.now() / 60_000),
       page_progress: (done: number, of: number) => environment.progress(done / Math.max(of, 1)),
@@ -126,7 +126,8 @@ export class Module {
     return new TextDecoder().decode(this.file(name));
   }
 
-  /** Returns the papers that the function made. An input of null removes that file. */
+  /** Calls module_NAME, and returns what it appended to "papers". A null input deletes that
+   * file. */
   private call(name: string, inputs: Inputs = {}): Uint8Array[] {
     for (const [file, value] of Object.entries(inputs)) {
       if (value === null) this.files.delete(file);
@@ -151,7 +152,7 @@ export class Module {
     return key;
   }
 
-  /** Returns the public signing key; or if the file stays shut, the first unknown word, or 0. */
+  /** Returns the public signing key, or on failure the position of the first unknown word, or 0. */
   unlock(key: Uint8Array, words: string): string | number {
     try {
       this.call("unlock", { key, words });
@@ -188,12 +189,12 @@ export class Module {
     return JSON.parse(this.text("facts")) as Facts;
   }
 
-  /** Of the last chain. */
+  /** Returns the manifest of the last chain that was read. */
   manifest(): Uint8Array {
     return this.file("manifest");
   }
 
-  /** Of the last manifest or chain, in English and in the languages of `catalogues`. */
+  /** Describes the loaded election, in English and in the languages of `catalogues`. */
   describe(catalogues: Readonly<Record<string, Catalogue | undefined>>): Description {
     const inLanguage = (language: string) => {
       this.catalogue = catalogues[language];
@@ -228,7 +229,7 @@ export class Module {
   }
 }
 
-/** The module, in a worker. */
+/** A Module that runs in a worker, so its methods return promises. */
 export type AsyncModule = {
   [K in keyof Module]: (...args: Parameters<Module[K]>) => Promise<ReturnType<Module[K]>>;
 } & { stop(): void };

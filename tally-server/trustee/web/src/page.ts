@@ -1,4 +1,4 @@
-/** The trustee's page: connects a Session to the browser. The token stays in the bookmark. */
+/** The trustee's page: connects a Session to the browser. The token stays in the URL. */
 import { el } from "vote/dom.ts";
 import { languageMenu } from "vote/language_menu.ts";
 import { language, say } from "vote/words.ts";
@@ -14,7 +14,7 @@ import type { Host } from "./unlocking.ts";
 import { viewOf } from "./view.ts";
 import { secondOpinion, startModule } from "./worker_client.ts";
 
-/** From build.js, by language. */
+/** The translations by language, inserted by build.js. */
 declare const CATALOGUES: Readonly<Record<string, Catalogue | undefined>>;
 
 const header = el("header");
@@ -63,13 +63,14 @@ async function askForLink(): Promise<Link> {
   let link = readLink(location.href);
   for (let isWrong = location.hash !== ""; link === null; isWrong = true)
     link = readLink(await new Promise<string>((answer) => show({ name: "link", isWrong, answer })));
-  // So that a bookmark of a saved copy works too.
+  // Put the link into the URL, so that a saved copy of the page can be bookmarked too.
   if (readLink(location.href) === null)
     history.replaceState(null, "", `#token=${link.token}&server=${link.server}`);
   return link;
 }
 
-/** A browser drops the lock when the page is hidden, and Safari grants it only after a tap. */
+/** Keeps the screen on. The wake lock is requested again on each tap or change of visibility,
+ * because browsers release it when the page is hidden and Safari grants it only after a tap. */
 function stayAwake(): void {
   if (!("wakeLock" in navigator)) return;
   let lock: Promise<WakeLockSentinel | null> = Promise.resolve(null);
@@ -82,7 +83,7 @@ function stayAwake(): void {
   request();
 }
 
-/** An old browser must not look like a server that does not answer. */
+/** Detects an old browser early, so that its failures are not mistaken for a server outage. */
 async function checkBrowser(): Promise<void> {
   try {
     AbortSignal.timeout(0);
@@ -117,7 +118,7 @@ async function start(): Promise<void> {
   await session.run();
 }
 
-// A browser's "Save page" may have kept a screen.
+// A copy from the browser's "Save page" may contain the screen that was shown at the time.
 for (const old of document.querySelectorAll("header, main")) old.remove();
 document.body.append(header, main);
 addEventListener("hashchange", () => location.reload());

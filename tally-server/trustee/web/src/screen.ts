@@ -10,9 +10,9 @@ import type { Objection } from "./server.ts";
 export interface Election {
   readonly m: Manifest;
   readonly facts: Facts;
-  /** As in Opinion. Only a chain has a roll. */
+  /** The largest weight on the roll divided by the smallest. Absent until a chain is read. */
   readonly weightRatio?: number;
-  /** Present where a screen shows it. */
+  /** Loaded only for the screens that show it. */
   readonly description?: Description;
 }
 
@@ -57,7 +57,7 @@ export type Asks<T> = { readonly answer: (value: T) => void };
 interface Compares {
   readonly election: Election;
   readonly line: string;
-  /** Of the last answer. */
+  /** The problem with the text that was pasted last, if any. */
   readonly problem: Comparison | null;
 }
 
@@ -82,13 +82,13 @@ export type Screen =
       readonly name: "ballot";
       readonly election: Election;
       readonly line: string;
-      /** This key has signed another version. */
+      /** This key has already signed an earlier version of the ballot. */
       readonly isChanged: boolean;
     } & Asks<boolean>)
   | ({ readonly name: "small group"; readonly election: Election } & Asks<boolean>)
-  /** The pasted conversation. Before a count, null is an objection. */
+  /** The answer is the pasted conversation. On the screen "count", null means an objection. */
   | ({ readonly name: "compare" | "count" } & Compares & Asks<string | null>)
-  /** The reason for an objection, or null to go back. */
+  /** The answer is the reason for the objection, or null to go back. */
   | ({
       readonly name: "object";
       readonly kind: Objection;

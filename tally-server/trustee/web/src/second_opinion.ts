@@ -10,14 +10,14 @@ import { Refusal } from "./module.ts";
 
 export interface Opinion {
   readonly manifest: Manifest;
-  /** As in Facts. */
+  /** The id of the block that ended voting, and the digest of the encrypted tally, as in Facts. */
   readonly end: string;
   readonly digest: string;
   /** The largest weight on the roll divided by the smallest, or 1 if there is no roll. */
   readonly weightRatio: number;
 }
 
-/** Accepts a chain that lacks nothing but its result. `engine` is the verifier's whole.wasm. */
+/** Verifies a chain, which may be unfinished. `engine` is the verifier's whole.wasm. */
 export async function secondOpinion(
   engine: Uint8Array<ArrayBuffer>,
   archive: Uint8Array,

@@ -19,7 +19,7 @@ export interface Invitation {
 
 export type Objection = "ballot" | "proposal" | "count" | "lost-key";
 
-/** A hint: nothing is signed or decrypted on its word. */
+/** The server's unverified status. It selects the next task, but never justifies signing. */
 export interface State {
   readonly phase: string;
   readonly height: number;
@@ -75,7 +75,7 @@ export class Server {
         const body = new Uint8Array(await response.arrayBuffer());
         if (response.status < 500 && response.status !== 429) return [response.status, body];
       } catch {
-        // The same as a server that is down.
+        // Treat a network error like a server error, and retry.
       }
       this.offline();
       await this.network.sleep(RETRY_MS);

@@ -1,4 +1,4 @@
-/** One visit of a trustee: with the key unlocked, does whatever is due. */
+/** One visit of a trustee to an online election: unlocks the key and performs the due tasks. */
 import { hex } from "verifier/bytes.ts";
 import { readManifest } from "verifier/manifest.ts";
 import type { Manifest } from "verifier/manifest.ts";
@@ -14,7 +14,7 @@ import type { Election, Reason, Screen } from "./screen.ts";
 import type { Invitation, Objection, State } from "./server.ts";
 import { POLL_MS, Unlocking } from "./unlocking.ts";
 
-/** If a task is still ours after this time, the service has lost or refused our paper. */
+/** If a task is still assigned to us after this time, assume the upload was lost and repeat it. */
 const REPEAT_MS = 60_000;
 const CONFIRMATION_STEP = 3;
 const PROPOSALS = "open extend cancel notice decision kiosk-closing end mixers".split(" ");
@@ -39,7 +39,8 @@ export function stopOf(error: unknown): Stop {
   return new Stop("failed", String(error));
 }
 
-/** No trustee may decrypt alone, one key may be lost, and the trustees' clocks must fix the end. */
+/** Requires that no trustee can decrypt alone, that one key can be lost, and, except in a
+ * rehearsal, that voting closes at a fixed time, which trustees can check by their own clocks. */
 function checkRules(m: Manifest): void {
   const hasFixedEnd = m.day.closesAutomatically || m.isRehearsal;
   if (m.threshold < 2 || m.threshold >= m.trustees.length || !hasFixedEnd)
@@ -54,7 +55,7 @@ function lineAbout(subject: Subject, { m, facts }: Election): string {
 export class Session extends Unlocking {
   election: Election | null = null;
   private hasCompared = false;
-  /** The server takes only the same bytes again. */
+  /** The public-key file is cached, because the server accepts a repeat only if it is identical. */
   private card: Uint8Array[] | null = null;
   /** The proposals that the trustee has agreed to. */
   private readonly approved = new Set<string>();
@@ -76,13 +77,14 @@ export class Session extends Unlocking {
 
   // --- verification ---
 
-  /** A key serves one election. */
+  /** Ties the key to this election, and stops if it is already tied to another. */
   private async bind({ facts }: Election): Promise<void> {
     const bound = await this.host.store.setOnce(`election ${this.publicKey}`, facts.fingerprint);
     if (bound !== facts.fingerprint) throw new Stop("other election");
   }
 
-  /** If the browser has forgotten the election, a valid chain shows that this key signed it. */
+  /** Downloads the chain and checks it with both verifiers. If the browser has no record of this
+   * key's election, a valid chain proves that the key signed its manifest. */
   private async verifyChain(module: AsyncModule): Promise<Election | null> {
     this.busy("checking");
     const archive = await this.server.get("/chain");
@@ -131,7 +133,8 @@ export class Session extends Unlocking {
     }
   }
 
-  /** The confirmation is sent only after this, so one on the chain shows an earlier comparison. */
+  /** Has the trustee compare the fingerprint with the others. The key confirmation is sent only
+   * afterwards, so a confirmation on the chain proves that the comparison was done. */
   private async compareElection(election: Election): Promise<void> {
     if (election.facts.hasConfirmed || this.hasCompared) return;
     const all = election.m.trustees.map((_, i) => i + 1);
@@ -163,7 +166,7 @@ export class Session extends Unlocking {
           continue;
         }
         last = { step, at: this.host.now() };
-        // Only a key that is part of the election gets this far.
+        // The key belongs to this election, so withdraw any report that it was lost.
         if (this.election !== null && this.objectionIn(state) === "lost-key")
           await this.server.object("none");
       }
@@ -219,7 +222,8 @@ export class Session extends Unlocking {
       throw new Declined(kind);
   }
 
-  /** Until this key has seen a chain, the organiser may replace the manifest. */
+  /** Shows the manifest and signs it. The organiser may replace it until this key has seen a
+   * chain. */
   private async sign(module: AsyncModule): Promise<void> {
     const { store } = this.host;
     const bytes = await this.server.get("/manifest");
@@ -264,7 +268,8 @@ export class Session extends Unlocking {
     await this.send(await module.approve(bytes));
   }
 
-  /** The marker is on disk before a share exists. It also records that the trustee agreed. */
+  /** Stores which tally is decrypted before making the share, so that a different one is refused
+   * later. The stored marker also records the trustee's consent. */
   private async decrypt(module: AsyncModule, election: Election): Promise<void> {
     const { store } = this.host;
     const { fingerprint, end, digest, trustee } = election.facts;

@@ -1,4 +1,4 @@
-/** What the browser remembers about a key: its election, and the sums that it has decrypted. */
+/** Persistent browser storage, for example of a key's election and the tally that it decrypted. */
 
 /** Values are public, and never change once they are stored. */
 export interface Store {

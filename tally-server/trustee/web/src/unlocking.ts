@@ -13,7 +13,7 @@ export interface Host extends Network {
   /** The translations, by language. */
   readonly catalogues: Readonly<Record<string, Catalogue | undefined>>;
   now(): number;
-  /** Of new secret words. */
+  /** The language in which to generate a new key's passphrase. */
   language(): string;
   startModule(progress: (done: number) => void): Promise<AsyncModule>;
   secondOpinion(archive: Uint8Array): Promise<Opinion>;
@@ -27,7 +27,8 @@ const KEY_FILE_MAGIC = text("KALPSEAL");
 const isKeyFile = (file: Uint8Array): boolean =>
   same(file.subarray(0, KEY_FILE_MAGIC.length), KEY_FILE_MAGIC);
 
-/** Cards are JSON, and papers are binary. Any other text could be a passphrase. */
+/** Allows JSON (a public-key file) and binary data, but no key file. Other text is refused, because
+ * it could be a passphrase. */
 function mayUpload(file: Uint8Array): boolean {
   const content = new TextDecoder().decode(file);
   return !isKeyFile(file) && (content.startsWith("{") || content.includes("\ufffd"));
@@ -69,7 +70,7 @@ export class Unlocking {
     return state.trustees[(this.invitation?.trustee ?? 0) - 1]?.objection;
   }
 
-  /** Ends when the trustee goes back, or when the server no longer asks what they objected to. */
+  /** Lets the trustee send an objection. Returns when they go back, or the server drops it. */
   protected async object(kind: Objection): Promise<void> {
     // Servers that state no threshold have three trustees.
     const { phase, threshold = 2 } = await this.server.state();
@@ -130,7 +131,8 @@ export class Unlocking {
     await this.ask<null>((answer) => ({ name: "key", key, answer }));
   }
 
-  /** A new key is usable only from the saved file, so that file is known to work. */
+  /** Makes or unlocks a key. A new key must be unlocked from its saved file, to prove that it
+   * works. */
   protected async unlock({ name }: Invitation): Promise<AsyncModule> {
     const mayMakeKey = this.taskIn(await this.server.state()) === "card";
     let choice: KeyChoice | SavedKey | "lost" = mayMakeKey

@@ -1,4 +1,4 @@
-/** Chooses the view of a screen, and has the views that only tell the trustee something. */
+/** Selects the view for each screen, and defines the views for progress, errors and status. */
 import { Phase } from "verifier/state.ts";
 import { browserAdvice } from "vote/browser.ts";
 import { band, button, el, field, heading, note, p } from "vote/dom.ts";
@@ -81,7 +81,7 @@ function explain(reason: Reason, callOthers: string): [string, string] {
   return texts[reason];
 }
 
-/** At a meeting there is no key file, and help is in the room. */
+/** The advice at a meeting, where the browser stores the key and the chair can help in person. */
 function explainAtMeeting(reason: Reason): [string, string] {
   const [title, advice] = explain(
     reason,

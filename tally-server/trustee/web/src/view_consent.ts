@@ -5,7 +5,7 @@ import { language, say } from "vote/words.ts";
 import type { Line } from "./consent.ts";
 import type { Election, Screen } from "./screen.ts";
 
-/** In the device's time zone, which is named, because the organiser may be in another one. */
+/** Formats a time in the device's time zone, and names the zone, as the organiser's may differ. */
 export function momentOf(minutes: number): string {
   const locale = navigator.languages.find((tag) => tag.split("-")[0] === language.page);
   return new Date(minutes * 60_000).toLocaleString(locale ?? language.page, {
@@ -18,7 +18,7 @@ export function momentOf(minutes: number): string {
   });
 }
 
-/** The module puts each time between two of these. */
+/** The module writes each time, in minutes since 1970, between two of these characters. */
 const TIME_MARK = "\u0001";
 
 const withTimes = (text: string): string =>
@@ -45,7 +45,7 @@ const untranslated = (text: string): HTMLElement => el("bdi", { translate: "no" 
 const row = ({ label, text }: Line): HTMLElement =>
   el("div", {}, el("dt", {}, untranslated(label)), el("dd", {}, untranslated(withTimes(text))));
 
-/** A manifest may have a tag that the browser refuses. */
+/** Returns a language's name, or its tag if the browser rejects the tag. */
 function nameOf(tag: string): string {
   try {
     return new Intl.DisplayNames([language.page], { type: "language" }).of(tag) ?? tag;
@@ -74,7 +74,7 @@ function ballotIn([first, ...lines]: Line[], isOnlyLanguage: boolean): HTMLEleme
   return section;
 }
 
-/** In every language, because voters may be shown any of them. */
+/** Renders the ballot in every language, because voters may be shown any of them. */
 export function ballots(election: Election): HTMLElement[] {
   const [, ...all] = sectionsOf(election);
   return all.map((lines) => ballotIn(lines, all.length === 1));
@@ -88,7 +88,7 @@ export const terms = (election: Election): Child[] => [
 export const groupWarnings = (election: Election): HTMLElement[] =>
   generalLines(election, "warning").map(({ text }) => el("p", { class: "notice" }, text));
 
-/** What a count decrypts. Empty until voting has ended. */
+/** Lists the groups of ballots that will be decrypted. Empty until voting has ended. */
 export function groups(election: Election): Child[] {
   const rows = generalLines(election, "group").map(row);
   if (rows.length === 0) return [];
@@ -100,7 +100,7 @@ export const agreeing = (label: string, answer: (agrees: boolean) => void): Chil
   button("decline", "plain", say("I do not agree"), () => answer(false)),
 ];
 
-/** The buttons are not those of the screen before, so that a double click cannot accept. */
+/** Here the main button declines, so a double click on the previous screen cannot accept. */
 export function smallGroupView({ election, answer }: Screen & { name: "small group" }): View {
   return {
     body: [
@@ -114,7 +114,7 @@ export function smallGroupView({ election, answer }: Screen & { name: "small gro
   };
 }
 
-/** What the server keeps of a reason is 512 bytes. */
+/** The server stores 512 bytes of a reason, and a character can take three. */
 const REASON_CHARACTERS = 170;
 
 function lostKeyBody(hasOpened: boolean, threshold: number): Child[] {

@@ -12,7 +12,7 @@ type Compares = Screen & { name: "compare" | "count" };
 export const listOf = (names: readonly string[]): string =>
   new Intl.ListFormat(language.page).format(names);
 
-/** Without a clipboard, as on plain HTTP, `shown` is at least selected. */
+/** A copy button. It also selects `shown`, for pages without clipboard access, as on plain HTTP. */
 function copyButton(id: string, label: string, shown: HTMLElement, copied: string): HTMLElement {
   const copy = button(id, "plain", label, async () => {
     getSelection()?.selectAllChildren(shown);
@@ -44,7 +44,7 @@ export function announcementCard({ m, facts }: Election): HTMLElement {
   );
 }
 
-/** Only `kalpis online --rehearse` has no closing time. */
+/** Tells the trustee how to send the line. Only a rehearsal has no automatic closing time. */
 function ownChannel({ m }: Election): HTMLElement {
   const real = say(
     "Use a group chat or an email thread of your own. Do not send it through the organiser.",
@@ -116,7 +116,7 @@ export function compareView(screen: Compares): View {
   };
 }
 
-/** Whoever makes the roll could choose weights that expose a vote, or decide the result. */
+/** Warns of unequal weights, which could be chosen to expose a vote or decide the result. */
 export function weightNotice({ weightRatio = 1 }: Election): Child {
   const text = say(
     "Some votes count up to %s times as much as others. The result may reveal how those people " +

@@ -7,7 +7,7 @@ import type { NewKey } from "./module.ts";
 import type { SavedKey, Screen, UnlockProblem } from "./screen.ts";
 import type { Invitation } from "./server.ts";
 
-/** More than any key file or paper. */
+/** An upper bound on the size of a key file or a file to upload. */
 const FILE_BYTES = 1 << 20;
 
 const bytesOf = async (file: File): Promise<Uint8Array> =>

@@ -60,7 +60,7 @@ export async function startModule(progress: (done: number) => void): Promise<Asy
   };
 }
 
-/** In a worker of its own, so that both verifiers run at once. */
+/** Runs the TypeScript verifier in its own worker, so that both verifiers can run in parallel. */
 export async function secondOpinion(archive: Uint8Array): Promise<Opinion> {
   const worker = newWorker();
   try {
