@@ -17,7 +17,7 @@
 enum {
 	POINT_BYTES = 32,
 	SCALAR_BYTES = 32,
-	/* A check code is a card's code that starts with this many zeros, which are not shown. */
+	/* A check code is a voting code whose first CHECK_ZEROS characters are zero and not shown. */
 	CHECK_ZEROS = CREDENTIAL_CODE_CHARS - PROVER_CHECK_CHARS
 };
 
@@ -69,7 +69,7 @@ enum status prover_style(uint16_t style, const struct ballotlayout_rule *rules, 
 	style_index = style;
 	ciphertexts_len = layout->ciphertexts_len;
 	opening = alloc_zero(ciphertexts_len, PROVER_OPENING_BYTES);
-	/* For a single ballot only the table of y pays for itself. */
+	/* For a single ballot, only the precomputed table for the public key y is worth building. */
 	return opening == NULL ? ST_NO_MEMORY : ballot_setup_new(&setup, &manifest, &key, 1);
 }
 
@@ -90,7 +90,7 @@ static void keep_opening(const struct ballot_locked *b)
 
 enum status prover_ballot(uint8_t *wire, const uint32_t *selections, size_t len)
 {
-	/* No rule opens the device commitment, so it is random. */
+	/* The device commitment is never opened for a remote ballot, so random bytes will do. */
 	uint8_t blinding[CREDENTIAL_BLINDING_BYTES], device[HASH256_BYTES], hedge[SCALAR_BYTES];
 	const struct ballot_intent intent = {
 		.style = style_index, .credential = &credential, .blinding = blinding, .device = device,
@@ -174,7 +174,8 @@ enum status prover_check_key(uint8_t name[static 32], size_t *wrong_at,
 	return st;
 }
 
-/* Encrypts or decrypts an opening.  It needs no tag, because a changed opening opens nothing. */
+/* Encrypts or decrypts an opening. It needs no authentication tag, because a modified opening does
+ * not reproduce the ballot's ciphertexts. */
 static void apply_pad(uint8_t *out, const uint8_t *in)
 {
 	uint8_t pad[HASH512_BYTES];

@@ -19,11 +19,11 @@
 #include <stdint.h>
 
 enum {
-	PROVER_CHECK_CHARS = 18,    /* of a check code: 80 random bits and two check characters */
+	PROVER_CHECK_CHARS = 18,    /* length of a check code: 80 random bits, 2 check characters */
 	PROVER_OPENING_BYTES = 36   /* per ciphertext: its randomness and its selection */
 };
 
-/* Imported: crypto.getRandomValues. */
+/* Supplied by the page, which calls crypto.getRandomValues. */
 void prover_random(void *out, size_t len);
 
 /* Derives the credential.  On failure *wrong_at is as for credential_code_parse. */
@@ -38,7 +38,8 @@ enum status prover_ballot(uint8_t *wire, const uint32_t *selections, size_t len)
 
 /* Draws a fresh check code. */
 void prover_check_code(char out[static PROVER_CHECK_CHARS]);
-/* Derives the name and the key of a sealed opening.  On failure *wrong_at is 1 to 18, or 0. */
+/* Derives the lookup name and the key of an encrypted opening from a typed check code. On failure,
+ * *wrong_at is the position (1 to 18) of the mistyped character, or 0 if it is unknown. */
 enum status prover_check_key(uint8_t name[static 32], size_t *wrong_at,
                              const uint8_t tracker[static 32], const char *typed, size_t typed_len);
 /* Encrypts the opening of the last ballot with the last check key. */

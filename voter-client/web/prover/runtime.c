@@ -12,7 +12,7 @@
 #include "crypto/rng.h"
 #include "voter-client/web/prover/libc.h"
 
-/* Pages that are never touched cost nothing. */
+/* The heap can be generous, because pages that are never touched use no physical memory. */
 enum { HEAP_BYTES = 16 << 20, HEAP_ALIGN = 64 };
 
 static _Alignas(HEAP_ALIGN) uint8_t heap[HEAP_BYTES];
