@@ -1,4 +1,5 @@
-/** What people report of each other, beside the verdict: protocol.md 10.3, 7.15. */
+/** Lists the evidence, complaints and incident reports on the bulletin board. They are shown with
+ * the verdict but do not affect it (protocol.md 10.3, 7.15). */
 import type { Audit } from "./audit.ts";
 import { Batches } from "./batch.ts";
 import { hex } from "./bytes.ts";
@@ -12,7 +13,7 @@ import type { Party } from "./signers.ts";
 import type { State } from "./state.ts";
 import { Kind } from "./tx.ts";
 
-/** As `voter-observer verify --json` has it. */
+/** One report, in the form that `voter-observer verify --json` prints. */
 export interface Saying {
   readonly height: number;
   readonly type: "evidence" | "complaint" | "incident" | "report";
@@ -27,7 +28,7 @@ export interface Saying {
 
 const CATEGORIES = ["", "equipment", "power", "network", "access", "papers", "security", "other"];
 
-/** People count nodes from 1, so that a node has the number of its trustee. */
+/** A party's name. Nodes are shown counting from 1, so that each has its trustee's number. */
 function name({ role, index }: Party): string {
   if (role === Role.officer) return "the officer";
   if (role === Role.registrar) return "the registrar";
@@ -49,7 +50,8 @@ function first(t: Told): Saying {
   return { ...said, type: "complaint", ...transaction };
 }
 
-/** The kind of evidence that is attached, if it holds and accuses whom the report is about. */
+/** The kind of the attached evidence, or null unless it is valid and accuses the party that the
+ * report names. */
 function proof(maths: Maths, s: State, r: Report, attachment: Uint8Array): string | null {
   try {
     const proves = (tx: Uint8Array): boolean =>

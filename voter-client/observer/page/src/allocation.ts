@@ -1,9 +1,9 @@
-/** The procedure that awards seats one at a time to the greatest claim: outcomes.md §2. */
+/** Awards seats one at a time to the option or list with the greatest claim (outcomes.md §2). */
 
 export interface Category {
   readonly options: readonly number[];
   readonly min: number;
-  /** Infinity: no cap. */
+  /** The most seats that the category may hold; Infinity if there is no cap. */
   readonly max: number;
 }
 
@@ -19,7 +19,8 @@ export interface Limits {
   readonly budget?: Budget | null;
 }
 
-/** The limit that an allocation exceeds; a number is the index of a category over its cap. */
+/** The limit that an allocation exceeds, or null. A number is the index of a category that is over
+ * its cap. */
 export type Exceeded = "outvoted" | "reserved" | "over-budget" | number | null;
 
 /** A fraction: numerator and denominator. */
@@ -28,7 +29,7 @@ export type Claim = readonly [bigint, bigint];
 export interface Allocation {
   readonly seats: readonly number[];
   readonly tied: readonly number[];
-  /** The projects whose cost ended the count. */
+  /** The projects that ended the count because they did not fit into the budget. */
   readonly overrun: readonly number[];
 }
 
@@ -37,7 +38,8 @@ export const sum = (numbers: readonly number[]): number => numbers.reduce((a, b)
 export const costOf = (limits: Limits, seats: readonly number[]): number =>
   sum(seats.map((n, i) => n * (limits.budget?.costs[i] ?? 0)));
 
-/** 2.2.  The budget comes last, so that a count which stops there can ignore it. */
+/** The first limit that these seats exceed (outcomes.md 2.2). The budget is checked last, so
+ * "over-budget" implies that all other limits are met. */
 export function exceeded(
   limits: Limits,
   sizes: readonly number[],
@@ -54,7 +56,7 @@ export function exceeded(
   return costOf(limits, seats) > (limits.budget?.amount ?? 0) ? "over-budget" : null;
 }
 
-/** 2.1.  sizes: the most seats that each item can take. */
+/** Runs the allocation (outcomes.md 2.1). `sizes` gives the most seats that each item can take. */
 export function allocate(
   limits: Limits,
   sizes: readonly number[],

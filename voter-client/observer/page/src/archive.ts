@@ -1,10 +1,10 @@
-/** The file as records: formats.md 6. */
+/** Reads an archive file as a sequence of records (formats.md 6). */
 import { same, text } from "./bytes.ts";
 import { demand } from "./fault.ts";
 import * as limits from "./limits.ts";
 import { wording } from "./say.ts";
 
-/** A file, or bytes. */
+/** Random access to an archive, which may be a file or a byte array. */
 export interface Source {
   readonly size: number;
   read(at: number, len: number): Promise<Uint8Array>;
@@ -54,7 +54,7 @@ export class Records {
     return this.piece.subarray(at - this.pieceAt, at - this.pieceAt + len);
   }
 
-  /** It begins as one; a copy may have broken off at once. */
+  /** Whether the file starts with the archive magic, or is cut off part-way through it. */
   async isArchive(): Promise<boolean> {
     const len = Math.min(this.source.size, MAGIC.length);
     return len > 0 && same(await this.take(0, len), MAGIC.subarray(0, len));
@@ -64,7 +64,7 @@ export class Records {
     return this.at === this.source.size;
   }
 
-  /** Null when the file stops here, between two records or within one. */
+  /** The next record, or null if the file ends before that record is complete. */
   async next(): Promise<Record | null> {
     const at = this.at;
     if (at + HEAD > this.source.size) return null;

@@ -1,4 +1,6 @@
-/** What stands behind the blocks: formats.md 5, 6, protocol.md 9.3 to 9.5, 7.15. */
+/** Verifies the records that follow the blocks in an archive: the trustees' signatures on the
+ * manifest, quorum certificates, cosignatures, and the texts and attachments of reports
+ * (formats.md 5, 6; protocol.md 9.3 to 9.5, 7.15). */
 import { compare, concat, hex, NOTHING, Reader, same, text } from "./bytes.ts";
 import type { Chain } from "./chain.ts";
 import { demand, refuse } from "./fault.ts";
@@ -10,7 +12,8 @@ import { wording } from "./say.ts";
 import { Signers } from "./signers.ts";
 import { readText } from "./text.ts";
 
-/** What nodes signed contradicts this chain, or another thing that they signed. */
+/** Thrown when a statement signed by nodes conflicts with this chain or with another such
+ * statement. */
 export class Contradiction extends Error {
   constructor(
     message: string,
@@ -25,9 +28,9 @@ const quorum = (m: Manifest): number => m.trustees.length - Math.floor((m.truste
 
 export class Behind {
   isFinal = false;
-  /** A quorum signed as final what stands up to this view. */
+  /** The highest view for which a finalisation certificate has been read. */
   finalView = 0n;
-  /** By head, end and result: which nodes vouch. */
+  /** The nodes that cosigned the end of voting (index 0) and the result (index 1). */
   readonly vouched: readonly [Set<number>, Set<number>] = [new Set(), new Set()];
   readonly texts = new Map<string, string>();
   readonly attachments = new Map<string, Uint8Array>();
@@ -46,7 +49,7 @@ export class Behind {
     this.signers = new Signers(maths, m);
   }
 
-  /** All trustees signed this manifest. */
+  /** Checks that every trustee signed the manifest. */
   constitution(bytes: Uint8Array): void {
     const trustees = this.m.trustees;
     demand(bytes.length === 64 * trustees.length,
@@ -63,8 +66,8 @@ export class Behind {
     });
   }
 
-  /** A certificate whose signatures hold, whatever it says; nodes: how many signed it.
-   * protocol.md 9.3. */
+  /** Parses a quorum certificate and verifies its signatures, without comparing it with the chain
+   * (protocol.md 9.3). `nodes` is the number of signers. */
   signed(bytes: Uint8Array): Vote & { readonly nodes: number } {
     const r = new Reader(bytes);
     const c = readVoted(r);
@@ -85,7 +88,7 @@ export class Behind {
     return { ...c, nodes: nodes.length };
   }
 
-  /** How many signatures it has. */
+  /** Verifies the next certificate record and returns its number of signatures. */
   certificate(bytes: Uint8Array): number {
     const { type, view, block, nodes } = this.signed(bytes);
     const { last } = this;
@@ -97,7 +100,7 @@ export class Behind {
     return nodes;
   }
 
-  /** protocol.md 9.5. */
+  /** Throws if a certificate conflicts with the chain, and records finality (protocol.md 9.5). */
   private compare(type: number, view: bigint, id: Uint8Array): void {
     if (type === Nullify) {
       this.nullified = view;
@@ -120,7 +123,7 @@ export class Behind {
     if (same(id, this.chain.tip.id)) this.isFinal = true;
   }
 
-  /** protocol.md 9.4 */
+  /** Verifies a node's cosignature on the end of voting or on the result (protocol.md 9.4). */
   cosignature(bytes: Uint8Array): void {
     const r = new Reader(bytes);
     const [head, node, time, size, root, signature] = [
@@ -151,7 +154,7 @@ export class Behind {
     this.vouched[head - 1]?.add(node);
   }
 
-  /** The words of a report. */
+  /** Checks a report's text against the hash in its transaction, and stores the text. */
   text(bytes: Uint8Array): void {
     const r = new Reader(bytes);
     const [report, random, words] = [r.hash(), r.take(32), r.opaque(2, 0, 512)];

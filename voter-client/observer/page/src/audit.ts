@@ -1,4 +1,4 @@
-/** Every check of a whole election, from its archive and fingerprint alone: protocol.md 10. */
+/** Verifies a whole election from its archive and its fingerprint alone (protocol.md 10). */
 import { Records, RecordKind } from "./archive.ts";
 import type { Record, Source } from "./archive.ts";
 import { Behind, Contradiction } from "./attachments.ts";
@@ -29,7 +29,7 @@ export class Audit {
   behind: Behind | null = null;
   private manifestBytes: Uint8Array = new Uint8Array(0);
   private waits: Promise<void> | null = null;
-  /** Where each ballot and test came from that was given to the prover. */
+  /** The position of each ballot and audited ballot that was passed to the proof checker. */
   private readonly given: { check: Check; height: number; at: number }[] = [];
   private record: Record | null = null;
   private height: number | null = null;
@@ -42,7 +42,7 @@ export class Audit {
     private readonly tell: (read: number) => void = () => undefined,
   ) {}
 
-  /** The check that decided, unless the verdict is yes. */
+  /** The check that failed, or else the first one that lacks data; null if there is neither. */
   get check(): Check | null {
     return this.failure?.check ?? CHECKS.find((c) => this.missing.has(c)) ?? null;
   }
@@ -84,7 +84,7 @@ export class Audit {
     return this;
   }
 
-  /** What the prover finds false came before. */
+  /** Records a failure. An invalid proof takes precedence, as it is earlier in the archive. */
   private async fail(fault: Fault): Promise<void> {
     const at = this.record?.at ?? 0;
     this.failure = { check: fault.check, why: fault.message, height: this.height, at };
@@ -105,7 +105,7 @@ export class Audit {
       return isIt && check === "manifest" ? "definition" : "changed";
     }
     if (height === null) {
-      // A block whose record says that it is something else is no foreign record.
+      // In an unfinished election, this may be a block whose record type was altered.
       return check === "complete" && !this.isOver ? "changed" : "foreign-record";
     }
     const tip = height > Number(this.chain.tip.height) ? this.chain.tip : null;
@@ -113,7 +113,7 @@ export class Audit {
     return isSigned ? "contradiction" : "changed";
   }
 
-  /** Throws when something of what was given to the prover does not hold. */
+  /** Waits for the pending proof checks, and throws if any proof is invalid. */
   private async proved(): Promise<void> {
     const bad = this.given.length === 0 ? -1 : await this.prover.end();
     const place = this.given[bad];
@@ -142,7 +142,7 @@ export class Audit {
       }
       this.order(kind, record.kind);
       kind = record.kind;
-      // Only elements are added up.
+      // The tally needs valid group elements, so finish checking the ballots first.
       if (isEnd(record)) await this.proved();
       this.take(record);
       if (this.waits !== null) await this.waits;
@@ -160,7 +160,7 @@ export class Audit {
     }
   }
 
-  /** Records of kind 6 and 7 stand between the cosignatures and the end. */
+  /** Checks the order of record kinds. Format 1 has no text or attachment records. */
   private order(before: number, now: number): void {
     const isFirst = (this.manifest?.format ?? 1) === 1;
     const later = isFirst ? RecordKind.cosignature : RecordKind.attachment;
@@ -214,7 +214,7 @@ export class Audit {
     if (check !== "complete") this.count(check, several ?? 1);
   }
 
-  /** Block 0, in the order of protocol.md 10.1. */
+  /** Verifies block 0 and its manifest, in the order that protocol.md 10.1 prescribes. */
   private first(block: Uint8Array): void {
     this.height = 0;
     const header = this.under("complete", () => {

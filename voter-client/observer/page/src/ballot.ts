@@ -1,17 +1,18 @@
-/** Ballots and tests as they stand on the chain: formats.md 3, protocol.md 7.7 and 7.9. */
+/** Parses the transactions of cast ballots and of audited ballots, which the code calls tests
+ * (formats.md 3; protocol.md 7.7, 7.9). */
 import { concat, isZero, NOTHING, Reader, u16 } from "./bytes.ts";
 import { refuse } from "./fault.ts";
 import type { Layout } from "./layout.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Maths } from "./maths.ts";
 
-/** What a ballot and a test have in common. */
+/** The fields that cast and audited ballots have in common. */
 export interface Body {
   readonly style: number;
   readonly layout: Layout;
   readonly commitment: Uint8Array;
   readonly device: Uint8Array;
-  /** Both empty where no ballot can be replaced. */
+  /** This field and `slipKey` are empty unless the election allows voting again. */
   readonly replacement: Uint8Array;
   readonly slipKey: Uint8Array;
   readonly ciphertexts: Uint8Array;
@@ -28,7 +29,8 @@ export interface Schnorr {
 export interface Ballot extends Body {
   readonly credential: Schnorr;
   readonly witness: Uint8Array;
-  /** The tracker that it replaces, and the signature that allows it. */
+  /** The tracker of the ballot that this one replaces, or null. `old` is the signature that
+   * authorises the replacement. */
   readonly replaced: Uint8Array | null;
   readonly old: Schnorr | null;
 }
@@ -69,7 +71,7 @@ const trackerOf = (maths: Maths, m: Manifest, b: Omit<Body, "tracker" | "layout"
     ),
   );
 
-/** payload: the transaction without its type. */
+/** Parses a cast ballot. `payload` is the transaction without its type byte. */
 export function readBallot(maths: Maths, m: Manifest, payload: Uint8Array): Ballot {
   const r = new Reader(payload);
   const style = r.u16();
@@ -87,7 +89,7 @@ export function readBallot(maths: Maths, m: Manifest, payload: Uint8Array): Ball
   const commitment = maths.h("cred", m.id, key, blinding);
   const replacement = m.revote ? maths.h("replaces", m.id, replaced, blinding) : NOTHING;
   const body = { style, commitment, device, replacement, slipKey, ciphertexts, proof };
-  // Written out, since this happens for every ballot, and copying objects is slow.
+  // The fields are listed one by one, because spreading `body` for every ballot is slow.
   return {
     style,
     layout,

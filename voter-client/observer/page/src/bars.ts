@@ -1,6 +1,7 @@
 /**
- * Checks that every bar is as long as the figure beside it says.  A reader in a hurry looks only at
- * the bars, so their lengths are measured as the browser draws them, after all style rules.
+ * Checks that the length of every chart bar matches the number printed next to it. A reader in a
+ * hurry looks only at the bars, so they are also measured as the browser draws them, with all CSS
+ * applied.
  */
 import { number } from "./say.ts";
 import type { Row } from "./shown.ts";
@@ -10,10 +11,10 @@ const SLACK_PX = 1.5;
 
 const digits = (text: string | null | undefined): number => Number((text ?? "").replace(/\D/g, ""));
 
-/** The parts of a bar that stand for votes; the outlined gap to the next option is not one. */
+/** The rectangles of a bar that represent votes, without the outlined gap to the next option. */
 const partsOf = (bar: Element): Element[] => [...bar.querySelectorAll("rect:not(.gap)")];
 
-/** In tenths of a percent, as the markup has it. */
+/** A bar's length according to its width attributes, in tenths of a percent. */
 const endOf = (bar: Element): number =>
   partsOf(bar)
     .map((r) => Math.round(10 * parseFloat(r.getAttribute("width") ?? "")))
@@ -40,7 +41,8 @@ function besidePercentage(bar: Element): Row[] {
 const besideChance = (bar: Element): Row[] =>
   differing(bar, 10 * digits(bar.parentElement?.querySelector("b")?.textContent));
 
-/** Bars of rounds are in proportion to the votes.  Both sides of the comparison were rounded. */
+/** Checks that the bars in a table of counting rounds are proportional to their votes, allowing for
+ * rounding. */
 function inRounds(table: Element): Row[] {
   const cells = [...table.querySelectorAll(".bar")].map((bar) => ({
     name: nameOf(bar),
@@ -61,7 +63,8 @@ function isVisible(part: Element): boolean {
   return visibility === "visible" && opacity === "1" && isFilled && clipPath === "none";
 }
 
-/** Is each part drawn where its attributes say, on a track as wide as the others of its column? */
+/** Reports a bar unless each of its rectangles is visible and drawn where its attributes say, and
+ * its track is as wide as the others in its column. */
 function asDrawn(bar: Element): Row[] {
   const cell = bar.closest("td");
   const track = bar.getBoundingClientRect();
@@ -86,7 +89,7 @@ function asDrawn(bar: Element): Row[] {
 
 const all = (selector: string): Element[] => [...document.querySelectorAll(selector)];
 
-/** The bars that contradict their figures. */
+/** The bars whose length contradicts the number next to them or their own markup. */
 export const falseBars = (): Row[] => [
   ...all(".bars .bar").flatMap(besidePercentage),
   ...all(".risk .bar").flatMap(besideChance),

@@ -1,4 +1,4 @@
-/** Numbers on slips, as people copy them: five bits a letter. */
+/** Crockford's base32, in which ballot numbers are printed on voters' slips. */
 export const LETTERS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 export function bytesOf(letters: string): Uint8Array {
@@ -15,7 +15,7 @@ export function bytesOf(letters: string): Uint8Array {
   return Uint8Array.from(out);
 }
 
-/** Of whole groups of five bits. */
+/** Encodes bytes as base32. Trailing bits that do not fill a 5-bit group are dropped. */
 export function lettersOf(bytes: Uint8Array): string {
   let out = "";
   let bits = 0;

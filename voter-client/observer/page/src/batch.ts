@@ -1,6 +1,7 @@
 /**
- * Many ballots at once: protocol-ballotproof.md 6.  Each equation gets a random factor that nobody
- * knew before; if their sum is the identity, all hold.  One alone is checked exactly.
+ * Batch verification of ballot proofs (protocol-ballotproof.md 6). Each equation is multiplied by a
+ * fresh random factor. If the sum is the identity, all equations hold with overwhelming
+ * probability. A single ballot is checked exactly, one equation at a time.
  */
 import { isZero } from "./bytes.ts";
 import { mod, Terms } from "./engine.ts";
@@ -10,7 +11,7 @@ import type { Maths } from "./maths.ts";
 import { Bases, states } from "./statement.ts";
 import type { Equation } from "./statement.ts";
 
-/** Random numbers of 128 bits, from a store that is filled again and again. */
+/** A source of random 128-bit factors, drawn from a buffer that is refilled when it runs out. */
 export class Factors {
   private readonly store = new BigUint64Array(2048);
   private at = this.store.length;
@@ -24,7 +25,7 @@ export class Factors {
   }
 }
 
-/** Equations that are added up as they come, so that nothing is kept but their terms. */
+/** Accumulates weighted equations into one multi-scalar multiplication. */
 class Sum {
   private readonly shared: bigint[] = [];
   private readonly terms = new Terms();
@@ -58,7 +59,7 @@ export class Batches {
     this.bases = new Bases(maths, y);
   }
 
-  /** What one says, or null when it cannot be so. */
+  /** The equations that a transaction must satisfy, or null if it is malformed. */
   private said(tx: Uint8Array): Equation[] | null {
     try {
       return states(this.maths, this.m, this.y, tx);
@@ -88,10 +89,11 @@ export class Batches {
     return sum.isZero();
   }
 
-  /** The first of these ballots and tests that does not hold, or -1. */
+  /** The index of the first invalid cast or audited ballot, found by bisection; -1 if all are
+   * valid. */
   firstFalse(txs: readonly Uint8Array[]): number {
     if (txs.length === 0 || this.hold(txs)) return -1;
-    let [low, high] = [0, txs.length]; // the first false one is at low or behind, below high
+    let [low, high] = [0, txs.length]; // the first invalid one is in [low, high)
     while (high - low > 1) {
       const middle = (low + high) >> 1;
       if (this.hold(txs.slice(low, middle))) low = middle;

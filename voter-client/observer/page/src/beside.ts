@@ -1,11 +1,11 @@
 /**
- * What was done by hand and what came late, which the verdict names from format 2 on: protocol.md
- * 10.3, 7.13.
+ * Collects irregularities that are reported with the verdict from format 2 on: manual corrections
+ * of the roll, late ballots and lost ballots (protocol.md 10.3, 7.13).
  */
 import type { Manifest } from "./manifest.ts";
 import type { State } from "./state.ts";
 
-/** As `voter-observer verify --json` has it. */
+/** The irregularities, in the form that `voter-observer verify --json` prints. */
 export interface Beside {
   readonly late: number;
   readonly corrections: readonly Correction[];
@@ -20,7 +20,8 @@ interface Correction {
   readonly changed_voted: number;
 }
 
-/** Ballots that a kiosk lists and the chain lacks, and whether trustees signed its closing. */
+/** For one kiosk: how many ballots its close-of-poll report lists that are missing from the chain,
+ * and whether trustees approved that report. */
 interface ListedBy {
   readonly kiosk: number;
   readonly lost: number;

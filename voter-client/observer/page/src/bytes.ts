@@ -1,4 +1,4 @@
-/** Bytes as they travel (formats.md 1): read to the end, against limits, in one encoding. */
+/** Byte-array helpers, and a bounds-checked reader for the binary encoding of formats.md 1. */
 import { refuse } from "./fault.ts";
 import { wording } from "./say.ts";
 
@@ -18,7 +18,7 @@ export function concat(...parts: readonly Uint8Array[]): Uint8Array {
   return out;
 }
 
-/** An unsigned number of so many bytes, big-endian. */
+/** Encodes an unsigned integer as `len` bytes, big-endian. */
 export function uint(value: number | bigint, len: number): Uint8Array {
   const out = new Uint8Array(len);
   if (typeof value === "bigint") {
@@ -34,7 +34,7 @@ export const u16 = (v: number): Uint8Array => uint(v, 2);
 export const u32 = (v: number): Uint8Array => uint(v, 4);
 export const u64 = (v: number | bigint): Uint8Array => uint(v, 8);
 
-/** protocol.md 2.1. */
+/** Prefixes `x` with its length as a u32 (protocol.md 2.1). */
 export const frame = (x: Uint8Array): Uint8Array => concat(u32(x.length), x);
 export function frames(fields: readonly Uint8Array[]): Uint8Array {
   let len = 0;
@@ -66,7 +66,7 @@ export function unhex(digits: string): Uint8Array {
   return out;
 }
 
-/** Negative, 0 or positive, as bytes ascend. */
+/** Compares lexicographically: negative if a < b, 0 if they are equal, positive if a > b. */
 export function compare(a: Uint8Array, b: Uint8Array): number {
   const len = Math.min(a.length, b.length);
   for (let i = 0; i < len; i++) {
@@ -84,7 +84,7 @@ export const isZero = (a: Uint8Array): boolean => a.every((b) => b === 0);
 export const ZERO32 = new Uint8Array(32);
 export const NOTHING = new Uint8Array(0);
 
-/** Reads from the front; whatever is too short is refused. */
+/** Reads big-endian fields in sequence, and throws Refused if the input is too short. */
 export class Reader {
   at = 0;
   constructor(readonly bytes: Uint8Array) {}
@@ -123,14 +123,14 @@ export class Reader {
     return this.take(32);
   }
 
-  /** opaque x<min..max>, whose length has so many bytes. */
+  /** Reads a byte string of `min` to `max` bytes, whose length prefix takes `lenBytes` bytes. */
   opaque(lenBytes: number, min: number, max: number): Uint8Array {
     const len = this.uint(lenBytes);
     if (len < min || len > max) refuse("a length is outside the allowed range");
     return this.take(len);
   }
 
-  /** 0 or 1. */
+  /** Reads a boolean byte, which must be 0 or 1. */
   flag(): boolean {
     const v = this.u8();
     if (v > 1) refuse("a flag is neither 0 nor 1");

@@ -1,4 +1,5 @@
-/** Cards, who the parties are: formats-files.md 4; their addresses: formats-wire.md 1. */
+/** Parses and verifies the public-key files ("cards") of officials and trustees
+ * (formats-files.md 4), including the nodes' addresses (formats-wire.md 1). */
 import { hex, isZero, NOTHING } from "./bytes.ts";
 import { demand, refuse } from "./fault.ts";
 import { canonical } from "./json.ts";
@@ -55,7 +56,7 @@ function address(value: string): { host: string; port: number } {
   return { host, port };
 }
 
-/** What every card has; the signature is over all the rest of it. */
+/** Checks the fields that every card has, and its self-signature over all other fields. */
 function signedCard(
   maths: Maths,
   value: Json,
@@ -109,7 +110,8 @@ export function readTrustee(maths: Maths, value: Json, where: string): Trustee {
   return { name: f.text("name"), signing, encryption, node, checkpoint, curve, more, ...place };
 }
 
-/** 3.4: no key comes twice, and the nodes share no port. */
+/** Checks that no key or trustee name occurs twice, and that nodes on the same host use disjoint
+ * port ranges (formats-files.md 3.4). */
 export function demandApart(trustees: readonly Trustee[], officials: readonly Official[]): void {
   const keys = [
     ...trustees.flatMap((t) => [t.signing, t.encryption, t.node, t.checkpoint, t.curve, ...t.more]),

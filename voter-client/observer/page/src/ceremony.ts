@@ -1,4 +1,6 @@
-/** The mathematics of the key ceremony: protocol-ceremony.md 2 to 8. */
+/** The cryptographic checks of the key ceremony, a distributed key generation. A "parcel" is an
+ * encrypted secret share. Section numbers refer to protocol-ceremony.md (2 to 8) unless another
+ * file is named. */
 import { hex, isZero, NOTHING, Reader, u8 } from "./bytes.ts";
 import { G, Q } from "./engine.ts";
 import { demand, refuse } from "./fault.ts";
@@ -27,18 +29,18 @@ export interface Complaint {
 
 export interface Keys {
   readonly y: Uint8Array;
-  /** By trustee; nothing of whoever has no part. */
+  /** The public key of each trustee's secret share. Excluded trustees have no entry. */
   readonly parts: ReadonlyMap<number, Uint8Array>;
 }
 
-/** Trustees in a set: bit i − 1 is trustee i. */
+/** Tests membership in a set of trustees, a bit mask in which bit i − 1 is trustee i. */
 export const has = (set: number, trustee: number): boolean => ((set >> (trustee - 1)) & 1) === 1;
 export const bit = (trustee: number): number => 1 << (trustee - 1);
 export const members = (set: number): number[] =>
   Array.from({ length: 13 }, (_, i) => i + 1).filter((t) => has(set, t));
 export const count = (set: number): number => members(set).length;
 
-/** λ_j at 0 over a set: 2.2. */
+/** The Lagrange coefficient λ_j for interpolating at 0 over `set` (section 2.2). */
 export function lambda(set: readonly number[], j: number): bigint {
   let [up, down] = [1n, 1n];
   for (const k of set) {
@@ -59,14 +61,14 @@ function inverse(x: bigint): bigint {
 }
 
 export class Ceremony {
-  /** round: R, in format 2. */
+  /** `round` is R, which binds every hash to one attempt at the ceremony. Format 1 has none. */
   constructor(
     private readonly maths: Maths,
     private readonly m: Manifest,
     private readonly round: readonly Uint8Array[] = [],
   ) {}
 
-  /** WHO(i) of 3.2. */
+  /** WHO(i) of section 3.2: the hash inputs that identify the election and the dealer. */
   private who(dealer: number): Uint8Array[] {
     return [
       SUITE,
@@ -95,7 +97,8 @@ export class Ceremony {
     return this.maths.h("dkg-commit", ...this.who(dealer), ...deal.c, deal.proof);
   }
 
-  /** 5.2, 5.5, and 5.4 within the deal. protocol.md 6.4. */
+  /** Checks a deal's group elements and proofs of knowledge, and that its one-time keys differ from
+   * each other (sections 5.2, 5.4, 5.5; protocol.md 6.4). */
   demandSound(dealer: number, deal: Deal): void {
     const es = deal.parcels.map((p) => p.e);
     demand(
@@ -126,7 +129,7 @@ export class Ceremony {
     }
   }
 
-  /** 7.1. */
+  /** Parses a trustee's complaints, which must be sorted by dealer (section 7.1). */
   readComplaints(message: Uint8Array): Complaint[] {
     const r = new Reader(message);
     const list = Array.from({ length: r.u8() }, () => ({
@@ -143,7 +146,8 @@ export class Ceremony {
     return list;
   }
 
-  /** 7.2. protocol.md 6.5. */
+  /** Verifies the proof that a complaint reveals the right decryption key for its parcel (section
+   * 7.2; protocol.md 6.5). */
   demandProved(by: number, complaint: Complaint, deal: Deal): void {
     const parcel = this.parcelOf(deal, by);
     const key = this.encryptionKey(by);
@@ -169,7 +173,7 @@ export class Ceremony {
     );
   }
 
-  /** 6.2: whether the share in the parcel that the complaint opens is good. */
+  /** Decrypts the disputed share and tests it against the dealer's commitments (section 6.2). */
   isGood(by: number, complaint: Complaint, deal: Deal): boolean {
     const parcel = this.parcelOf(deal, by);
     const pad = this.maths.x(
@@ -187,7 +191,8 @@ export class Ceremony {
     return zero !== null && isZero(zero);
   }
 
-  /** 8.2; null when a key is the identity. protocol.md 6.8. */
+  /** Computes the election public key and the public key of each trustee's share. Returns null if
+   * any of them is the identity (section 8.2; protocol.md 6.8). */
   keys(deals: ReadonlyMap<number, Deal>): Keys | null {
     const all = [...deals.values()];
     const y = this.maths.sum(...all.map((d) => [1n, d.c[0] as Uint8Array] as const)) as Uint8Array;
@@ -200,7 +205,7 @@ export class Ceremony {
     return [y, ...parts.values()].some(isZero) ? null : { y, parts };
   }
 
-  /** 8.4. */
+  /** The hash with which trustees confirm the transcript and the keys (section 8.4). */
   confirmation(transcript: Uint8Array, keys: Keys): Uint8Array {
     return this.maths.h(
       "dkg-confirm",

@@ -1,4 +1,4 @@
-/** Blocks, one after the other: protocol.md 7.3, 7.11, 7.14 and 10.1. */
+/** Verifies blocks in order and applies them to the state (protocol.md 7.3, 7.11, 7.14, 10.1). */
 import { Batches } from "./batch.ts";
 import { compare, concat, same, u16, u32, u64, u8, ZERO32 } from "./bytes.ts";
 import { demand } from "./fault.ts";
@@ -26,16 +26,16 @@ export interface Tip {
   readonly logSize: bigint;
 }
 
-/** What hears of each transaction that was applied. */
+/** A callback that receives each transaction after it has been applied. */
 export type Hear = (tx: Tx, height: number) => void;
 
-/** Runs an act; a fault in it comes under this name. */
+/** Runs `act`, and attributes any rule violation in it to the named check. */
 export type Under = <T>(check: Check, act: () => T, kind?: number) => T;
 
 const isVote = (tx: Tx): boolean => tx.kind === Kind.ballot || tx.kind === Kind.test;
 const tracker = (tx: Tx): Uint8Array => (tx.ballot ?? tx.test)?.tracker ?? ZERO32;
 
-/** 7.3: whether b may stand behind a. */
+/** Whether b may follow a in a block (protocol.md 7.3). */
 function ascends(a: Tx, b: Tx): boolean {
   if (isVote(a) !== isVote(b)) return isVote(b);
   return isVote(a)
@@ -47,12 +47,12 @@ export class Chain {
   readonly state: State;
   readonly log: Log;
   tip: Tip;
-  /** By view: the id of its block. */
+  /** Maps a consensus view to the id of its block. */
   readonly byView = new Map<bigint, Uint8Array>();
-  /** The log after `end` and after `result`, which nodes vouch for. */
+  /** The log's size and Merkle root after `end` and after `result`. Nodes cosign these. */
   readonly heads: { readonly size: bigint; readonly root: Uint8Array }[] = [];
 
-  /** Block 0 follows from the manifest, to the byte. */
+  /** Rebuilds block 0 from the manifest, and requires `block` to match it byte for byte. */
   constructor(
     private readonly maths: Maths,
     private readonly m: Manifest,

@@ -1,4 +1,4 @@
-/** How a check ended, in the words of site/check.c. */
+/** Translates the outcome of a check, using the same words as site/check.c. */
 import type { Outcome } from "./report.ts";
 import { say } from "./say.ts";
 

@@ -1,4 +1,4 @@
-/** Two archives of one election: does one continue the other, or do they part? */
+/** Compares two archives of one election, to find whether one extends the other or they fork. */
 import { RecordKind, Records } from "./archive.ts";
 import type { Source } from "./archive.ts";
 import type { Audit } from "./audit.ts";
@@ -7,12 +7,12 @@ import { HEADER, readHeader } from "./header.ts";
 
 export type Comparison =
   | { readonly kind: "parted"; readonly height: number }
-  /** They part, and in the archive of this number, from 1, no quorum signed that. */
+  /** The archives fork, but in `archive` (1 or 2) no quorum finalised the differing block. */
   | { readonly kind: "unsigned"; readonly height: number; readonly archive: number }
-  /** The archive of this number does not hold, or could not be read. */
+  /** `archive` (1 or 2) failed verification or could not be read. */
   | { readonly kind: "unsound"; readonly archive: number }
   | { readonly kind: "strangers" }
-  /** Whose blocks go on: 0 and 1 are the first and the second; -1: neither's. */
+  /** No fork. `by` is the longer archive (0 or 1), or -1 if both have the same length. */
   | {
       readonly kind: "continued";
       readonly by: -1 | 0 | 1;
@@ -25,7 +25,7 @@ async function headerOf(records: Records): Promise<Uint8Array | null> {
   return record?.kind === RecordKind.block ? record.bytes.slice(0, HEADER) : null;
 }
 
-/** An archive that was checked, and what the check said. */
+/** An archive together with the outcome of its verification. */
 export interface Side {
   readonly source: Source;
   readonly isSound: boolean;
@@ -40,7 +40,8 @@ export const sideOf = (source: Source, audit: Audit): Side => ({
   finalView: audit.behind?.finalView ?? 0n,
 });
 
-/** Anybody can write what no quorum signed: only where both sides are signed is it a proof. */
+/** Classifies a fork. It proves misconduct only if both blocks were finalised by a quorum, since
+ * anybody can write an unsigned block. */
 function part(height: number, headers: readonly Uint8Array[], sides: readonly Side[]): Comparison {
   const at = headers.findIndex(
     (h, i) => readHeader(new Reader(h)).view > (sides[i]?.finalView ?? 0n),
@@ -48,7 +49,8 @@ function part(height: number, headers: readonly Uint8Array[], sides: readonly Si
   return at < 0 ? { kind: "parted", height } : { kind: "unsigned", height, archive: at + 1 };
 }
 
-/** In an archive that holds, a header stands for its block and for all before it. */
+/** Compares headers only: in a valid archive, a header commits to its block and all earlier
+ * ones. */
 export async function compareArchives(first: Side, second: Side): Promise<Comparison> {
   const sides = [first, second];
   if (sides.every((s) => s.fingerprint !== "") && first.fingerprint !== second.fingerprint)

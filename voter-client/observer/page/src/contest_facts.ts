@@ -1,6 +1,7 @@
 /**
- * The facts of one contest: what results.c, rounds.c, pairs.c and districts.c in
- * voter-client/observer/site put into tables, and what common/audit/result_explain.c mentions.
+ * The facts (names, numbers and outcomes) that a result page may state about one contest. They
+ * correspond to the tables of results.c, rounds.c, pairs.c and districts.c in
+ * voter-client/observer/site, and to the explanations of common/audit/result_explain.c.
  */
 import { sum } from "./allocation.ts";
 import { exactly, inSentence, labelled, required } from "./fact.ts";
@@ -24,7 +25,7 @@ import type { Rules } from "./result_rules.ts";
 import type { Compared, Count, Result, Rounds } from "./results.ts";
 import { counted, number, say } from "./say.ts";
 
-/** One vote in the figures of an STV count. */
+/** One whole vote in the fixed-point arithmetic of an STV count. */
 const ONE = 100_000;
 const UNITS_NAMED = 6;
 
@@ -41,7 +42,7 @@ export const voteRows = (r: Result, c: Count): string[][] =>
     shareText(votes(c, i), wholeOf(r, c)),
   ]);
 
-/** The same for lists of candidates. */
+/** The rows of a table of party lists, with the same columns as voteRows(). */
 export function listRows(r: Result): string[][] {
   const lists = r.rules?.lists.length ? listsOf(r) : [];
   const whole = sum(lists.map((list) => Number(list.votes)));
@@ -118,7 +119,7 @@ function districtFacts(r: Result): Fact[] {
   return [inSentence("district-weight", r.isByWeight && (r.weightName ?? false)), ...tables];
 }
 
-/** Winners first, then by how long a candidate stayed in the count. */
+/** A sort key that ranks winners highest, then others by how long they stayed in the count. */
 function stayed(stages: readonly Stage[], option: number): number {
   const elected = stages.findIndex((s) => s.elected.includes(option));
   const out = stages.findIndex((s) => s.from === option);
@@ -172,7 +173,7 @@ function pairFacts(r: Result, { before }: Compared): Fact[] {
   ];
 }
 
-/** Of an elected option: did any ballot contribute to its seat? */
+/** Whether any ballot contributed to the seat of this elected option. */
 function hasSupport(r: Result, option: number): boolean {
   if (r.compared !== null) return r.compared.before[option]?.some((n) => n > 0) ?? false;
   const stage = r.rounds?.stages.find((s) => s.elected.includes(option));
@@ -234,7 +235,8 @@ function outcomeFacts(r: Result): Fact[] {
   ];
 }
 
-/** Their keys lack the contest's prefix.  isSure: the page says that every check passed. */
+/** All facts of a contest; the caller adds the contest's prefix to their keys. `isSure` is true if
+ * the page says that every check passed. */
 export const contestFacts = (r: Result, publishMin: number, isSure: boolean): Fact[] => [
   required(exactly("title", r.title)),
   row(r, "outcome", [headlineOf(r, isSure)]),

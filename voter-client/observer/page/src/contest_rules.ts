@@ -1,4 +1,5 @@
-/** The keys that format 4 adds to contests and options: outcomes.md §3 to §5, §7, §9. */
+/** Parses the JSON keys that format 4 adds to contests and options (outcomes.md §3 to §5, §7,
+ * §9). */
 import { sum } from "./allocation.ts";
 import type { Budget, Category } from "./allocation.ts";
 import { demand } from "./fault.ts";
@@ -20,9 +21,9 @@ export interface Details {
 export interface Option extends Details {
   readonly id: string;
   readonly name: Names;
-  /** 0 without a budget. */
+  /** The project's cost; 0 if the contest has no budget. */
   readonly cost: number;
-  /** Of a closed list; Infinity: none is given. */
+  /** The number of candidates on a closed party list; Infinity if it is not given. */
   readonly size: number;
 }
 
@@ -38,18 +39,20 @@ export interface ContestRules {
   readonly categories: readonly (Subset & Category)[];
   readonly budget: (Budget & { readonly unit: Names }) | null;
   readonly apportion: Apportion | null;
-  /** With panachage; closed lists are the options themselves. */
+  /** The party lists, if voters choose candidates (panachage). Empty for closed lists, where each
+   * option is a list. */
   readonly lists: readonly Subset[];
 }
 
-/** What the rules of a contest depend on. */
+/** The properties of a contest that are needed to parse its rules. */
 export interface Context {
   readonly languages: readonly string[];
   readonly options: readonly Option[];
   readonly seats: number;
-  /** The "needed" of a contest with votes, the "rule" of one that is compared, or "". */
+  /** The contest's "needed" key, or the "rule" key of a Schulze or Borda contest; otherwise "". */
   readonly decidedBy: string;
-  /** It is counted twice, or has placeholders for late names. */
+  /** True if the contest is counted both with and without weights, or has placeholder
+   * candidates. */
   readonly isOpenEnded: boolean;
 }
 
@@ -62,7 +65,7 @@ export const NO_RULES: ContestRules = {
   lists: [],
 };
 
-/** §9. */
+/** Parses the optional description and link (outcomes.md §9). */
 export function readDetails(f: Fields, languages: readonly string[]): Details {
   const link = f.has("link") ? f.text("link") : null;
   demand(link === null || (link.length <= 256 && LINK.test(link)), `${f.where}.link is no link`);
@@ -104,7 +107,7 @@ function readSubsets<T>(
   });
 }
 
-/** 3.1. */
+/** Parses the categories, each with a minimum or maximum number of seats (outcomes.md 3.1). */
 function readCategories(f: Fields, c: Context): ContestRules["categories"] {
   const all = readSubsets(f.each("categories", 1, 64), c, (one, members) => {
     demand(one.has("min") || one.has("max"), `${one.where} has no bound`);
@@ -120,7 +123,7 @@ function readCategories(f: Fields, c: Context): ContestRules["categories"] {
   return all;
 }
 
-/** 4.1. */
+/** Parses the budget, and checks that each project's cost fits into it (outcomes.md 4.1). */
 function readBudget(f: Fields, c: Context): ContestRules["budget"] {
   const budget = {
     amount: f.int("amount", 1, AMOUNT_MAX),
@@ -136,7 +139,7 @@ function readBudget(f: Fields, c: Context): ContestRules["budget"] {
   return budget;
 }
 
-/** 5.1, 5.3, 5.4. */
+/** Parses the apportionment method and the party lists (outcomes.md 5.1, 5.3, 5.4). */
 function readApportion(f: Fields, c: Context): Pick<ContestRules, "apportion" | "lists"> {
   const method = f.word("method", "dhondt", "sainte-lague", "hare");
   const isClosed = !f.has("lists");
@@ -158,7 +161,7 @@ function readApportion(f: Fields, c: Context): Pick<ContestRules, "apportion" | 
   return { apportion, lists };
 }
 
-/** 7.1. */
+/** The rule keys that this kind of contest may have (outcomes.md 7.1). */
 function allowedRules(f: Fields, c: Context): string[] {
   if (c.decidedBy === "") return [];
   if (c.decidedBy === "schulze" || c.decidedBy === "borda")
@@ -168,7 +171,7 @@ function allowedRules(f: Fields, c: Context): string[] {
   return f.has("apportion") ? ["apportion"] : ["min_votes", "categories", "budget"];
 }
 
-/** A rule that is not allowed stays unread, so that Fields.end refuses it. */
+/** Parses a contest's rules. Keys that are not allowed stay unread, so Fields.end rejects them. */
 export function readRules(f: Fields, c: Context): ContestRules {
   const uses = (key: string): boolean => f.has(key) && allowedRules(f, c).includes(key);
   const rules = {

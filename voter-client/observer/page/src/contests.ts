@@ -1,4 +1,4 @@
-/** Contests and styles: formats-files.md 2.4 to 2.7, 2.11, 2.12. */
+/** Parses the manifest's contests and ballot styles (formats-files.md 2.4 to 2.7, 2.11, 2.12). */
 import {
   NO_DETAILS,
   NO_RULES,
@@ -21,35 +21,35 @@ import type { Unit } from "./units.ts";
 
 export type Format = 1 | 2 | 3 | 4;
 
-/** The types of contests: does a voter give points? */
+/** Maps each contest type to whether voters award points in it. */
 export const TYPES = new Map([
   ["choose", false],
   ["score", true],
   ["ranked", false],
 ]);
 
-/** How the orders of voters are counted: ranked.md §2, §3. */
+/** The counting rules for ranked contests (ranked.md §2, §3). */
 export const RULES = new Set(["stv", "schulze", "borda"]);
 
 export interface Contest extends ContestRules, Details {
   readonly id: string;
   readonly title: Names;
   readonly options: readonly Option[];
-  /** So many of them have a name; behind them are places for names that come later. */
+  /** The number of named options. The remaining ones are placeholder candidates. */
   readonly sure: number;
-  /** How many things are counted: options, or rankings of them (ranked.md 5.1). */
+  /** The number of choices that are tallied: options, rankings or pairs (ranked.md 5.1). */
   readonly choices: number;
   readonly isRanked: boolean;
   /** Whether a ranking may have ties. */
   readonly mayBeEqual: boolean;
   /** Whether each voter's list starts at another option. */
   readonly isRotated: boolean;
-  /** If ballots are mixed, each holds `width` numbers below this; else 0. */
+  /** If ballots are shuffled, each holds `width` numbers below this bound. Otherwise 0. */
   readonly rankings: number;
   readonly width: number;
-  /** Of a ranked one: each ranking, or each two options, the empty one first. */
+  /** The rankings or ordered pairs that a ranked contest tallies, after an empty first entry. */
   readonly orders: readonly (readonly number[])[];
-  /** Where each two options are compared: by whose rule; "": they are not. */
+  /** The rule that evaluates pairwise comparisons of options, or "" if the contest has none. */
   readonly comparedBy: "" | "schulze" | "borda";
   readonly ranks: number;
   readonly seats: number;
@@ -62,7 +62,7 @@ export interface Contest extends ContestRules, Details {
   readonly tooSmall: "withhold" | "publish";
   readonly weightDecimals: number;
   readonly weightName: Names | null;
-  /** Who is elected; null: that is not for the counts to say. */
+  /** The rule that decides who is elected. Null for ranked contests and if none is defined. */
   readonly outcome: (Rule & { readonly isByLot: boolean }) | null;
 }
 
@@ -72,7 +72,7 @@ export interface Style {
   readonly layout: Layout;
 }
 
-/** formats-files.md 2.4. */
+/** Parses how votes are weighted and whether small counts are published (formats-files.md 2.4). */
 function readCount(f: Fields, format: Format, weights: boolean, languages: readonly string[]) {
   if (format === 1) {
     return { count: "weight", tooSmall: "withhold", weightDecimals: 0, weightName: null } as const;
@@ -89,7 +89,7 @@ function readCount(f: Fields, format: Format, weights: boolean, languages: reado
   };
 }
 
-/** formats-files.md 2.11: in which order options are shown, and who is elected. */
+/** Parses the rule for who is elected, and validates the "order" key (formats-files.md 2.11). */
 function readOutcome(
   f: Fields,
   arePoints: boolean,
@@ -112,7 +112,7 @@ function readOutcome(
   return { ...rule, of };
 }
 
-/** ranked.md §4. */
+/** Parses the keys of a ranked contest, and derives how its ballots are encoded (ranked.md §4). */
 function readOrders(
   f: Fields,
   options: number,
@@ -138,7 +138,7 @@ function readOrders(
   return { orders, comparedBy: "", ranks, rankings: 0, width: 0 };
 }
 
-/** formats-files.md 2.14. */
+/** Parses the options. Placeholder candidates must come last (formats-files.md 2.14). */
 function readOptions(
   f: Fields,
   format: Format,
@@ -262,11 +262,11 @@ export function readStyles(
   return styles;
 }
 
-/** How many sums one way of counting has. */
+/** The number of encrypted totals in one count (weighted or unweighted) of a contest. */
 export const slotsOf = (c: Contest): number =>
   c.rankings > 0 ? 0 : c.choices + Number(c.blank);
 
-/** ranked.md 2.8: whether a decryption seeds the lot that breaks this contest's ties. */
+/** Whether a decrypted value seeds the random tie-break of this contest (ranked.md 2.8). */
 export const decryptsLot = (format: Format, c: Contest): boolean =>
   format >= 4 && c.isRanked && c.comparedBy === "";
 
@@ -275,7 +275,8 @@ const rootOf = (units: readonly Unit[], at: number): number => {
   return at;
 };
 
-/** formats-files.md 2.6, 2.3: one root for all units of a contest. */
+/** Checks the limit on encrypted totals and, from format 2 on, that all districts of a contest have
+ * the same root district (formats-files.md 2.6, 2.3). */
 export function demandFew(
   format: Format,
   units: readonly Unit[],

@@ -1,4 +1,5 @@
-/** What programs outside the page use of it: its tests. */
+/** The entry point of the Node.js bundle. It re-exports the parts of the verifier that tests
+ * use. */
 export { sourceOf } from "./archive.ts";
 export { Audit } from "./audit.ts";
 export { falseBars } from "./bars.ts";

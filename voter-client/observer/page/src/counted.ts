@@ -8,7 +8,7 @@ import type { Result } from "./results.ts";
 import { number, say } from "./say.ts";
 import type { Comparison } from "./shown.ts";
 
-/** The first cell of each row is its heading. */
+/** Builds a table in which the first cell of each row is the row's heading. */
 export const table = (caption: string, rows: readonly (readonly string[])[]): HTMLElement =>
   make(
     "table",
@@ -54,7 +54,7 @@ function contest(r: Result, isSure: boolean): HTMLElement {
   );
 }
 
-/** The result, made from the archive alone; nothing if the archive has none. */
+/** Renders the result as computed from the archive alone. Empty if the archive has no result. */
 export function countedResult(r: Report): Child[] {
   const turnout = say("%s of %s", number(r.turnout.live), number(r.turnout.roll));
   if (r.results.length === 0) return [];

@@ -1,5 +1,5 @@
-/** What an archive tells of the day besides the result, as plain data: common/audit/told.c, and
- * day.c and slip.c in voter-client/observer/site. */
+/** Extracts turnout, kiosks, officials and times from a verified archive, as plain data. Its C
+ * counterparts are common/audit/told.c, and day.c and slip.c in voter-client/observer/site. */
 import type { Audit } from "./audit.ts";
 import { isolate } from "./bidi.ts";
 import { hex } from "./bytes.ts";
@@ -14,13 +14,13 @@ import { PUBLISHED } from "./tally.ts";
 export interface Booth {
   readonly number: number;
   readonly label: string;
-  /** As it signed them; null: it has not closed. */
+  /** The counts in the kiosk's signed close-of-poll report, or null if it has sent none. */
   readonly said: { readonly cast: number; readonly tested: number; readonly voided: number } | null;
 }
 
 export interface Helper {
   readonly name: string;
-  /** Of opening, closing and end. */
+  /** How many phase changes (open, close, end) this trustee signed. */
   readonly steps: number;
   readonly hasShared: boolean;
 }
@@ -29,30 +29,32 @@ export interface Day {
   readonly ballots: number;
   readonly live: number;
   readonly roll: number;
-  /** Of all voters, and of those whose ballots count; null: it may not be told. */
+  /** The total weight of all voters and of the counted ballots. Null if the election is unweighted,
+   * or if too few voted or abstained for it to be published. */
   readonly weight: { readonly all: number; readonly live: number } | null;
   readonly booths: readonly Booth[];
-  /** Hours since 1970, and the ballots that came in each. */
+  /** Pairs of an hour (counted from 1970) and the number of ballots received in it. */
   readonly hours: readonly (readonly [number, number])[];
   readonly trustees: readonly Helper[];
   readonly threshold: number;
   /** How many different hosts the nodes' addresses name. */
   readonly hosts: number;
-  /** How many of opening, closing and end need the trustees' signatures. */
+  /** How many phase changes (open, close, end) need the trustees' signatures. */
   readonly phases: number;
   readonly officer: string;
   readonly registrar: string;
-  /** In minutes since 1970. */
+  /** This time and the next two are in minutes since 1970. */
   readonly openTime: number;
   readonly closeTime: number;
   readonly endTime: number;
   readonly head: string;
-  /** What the page looks slips up in, and the keys of kiosks. */
+  /** The table in which the page looks up a slip's ballot number. `keys` lists the kiosks' signing
+   * keys. */
   readonly slips: string;
   readonly keys: string;
 }
 
-/** Styles whose ballots are in a count that is published. */
+/** The ballot styles that contribute to at least one published count. */
 function publishedStyles(m: Manifest, s: State): Set<number> {
   const groups = s.tally?.groups.filter((g) => g.fate === PUBLISHED) ?? [];
   const isIn = (contest: number, unit: number): boolean =>
@@ -67,7 +69,7 @@ function slipsOf(m: Manifest, s: State): string {
   const all: Record<Fate, string[]> = { counted: [], unpublished: [], replaced: [], tested: [] };
   for (const { number, style, fate } of s.votes?.numbers() ?? [])
     all[fate === "counted" && !published.has(style) ? "unpublished" : fate].push(lettersOf(number));
-  // Letters ascend as their bytes do.
+  // Sorting the base32 strings gives the same order as sorting the bytes.
   return Object.entries(all)
     .map(([fate, numbers]) => `${fate} ${numbers.sort().join("")}`)
     .join("\n")

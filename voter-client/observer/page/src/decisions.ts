@@ -1,9 +1,10 @@
-/** What became of each option once the signed decisions are applied: protocol.md 8.10. */
+/** Computes each option's status after the officials' signed decisions on the result, such as lots,
+ * declined seats and annulments (protocol.md 8.10). */
 import { WHOLE } from "./notices.ts";
 import type { Outcome } from "./outcome.ts";
 import type { Notice } from "./state.ts";
 
-/** As result_status_name in common/audit/result_query.c has them. */
+/** The same names as result_status_name() in common/audit/result_query.c. "level" means tied. */
 export type Status =
   | "undecided"
   | "elected"
@@ -21,13 +22,14 @@ export interface Settled {
   readonly isAnnulled: boolean;
 }
 
-/** What the count alone gives. */
+/** The outcome of the count, before any decisions are applied. */
 export interface Counted {
   readonly outcome: Outcome | null;
   readonly isWithdrawn: readonly boolean[];
   readonly named: number;
   readonly seats: number;
-  /** Under the rules of outcomes.md §3 to §5 the lots have already been applied. */
+  /** Set for contests with the rules of outcomes.md §3 to §5: the outcome with the lots already
+   * applied, and the options that they drew. */
   readonly byRules: { readonly settled: Outcome; readonly drawn: readonly number[] } | null;
 }
 
@@ -38,7 +40,7 @@ const ANNULLED = 3;
 export const annulsAll = ({ kind, contest }: Notice): boolean =>
   kind === ANNULLED && contest === WHOLE;
 
-/** The options that a contest's lots name, in their order. */
+/** The options that were drawn by lot in this contest, in the order of the decisions. */
 export const lotsOf = (contest: number, decisions: readonly Notice[]): number[] =>
   decisions.filter((d) => d.contest === contest && d.kind === LOT).map((d) => d.option);
 
@@ -52,7 +54,7 @@ function statusOf({ outcome, isWithdrawn, named, byRules }: Counted, option: num
   return outcome.elected.includes(option) ? "elected" : "not elected";
 }
 
-/** decisions: those of the whole election, in their order. */
+/** Applies the decisions to one contest. `decisions` lists those of all contests, in order. */
 export function settle(counted: Counted, contest: number, decisions: readonly Notice[]): Settled {
   const { isWithdrawn, outcome, seats, byRules } = counted;
   let status = isWithdrawn.map((_, i) => statusOf(counted, i));

@@ -1,4 +1,5 @@
-/** Shares and result: protocol.md 8.4, 8.6, protocol-ceremony.md 9 to 12. */
+/** Verifies decryption shares and the result (protocol.md 8.4, 8.6; protocol-ceremony.md 9 to
+ * 12). */
 import { isZero, Reader, u8 } from "./bytes.ts";
 import { has, lambda } from "./ceremony.ts";
 import { G } from "./engine.ts";
@@ -14,7 +15,8 @@ import type { Tally } from "./tally.ts";
 import { purposeOf } from "./tx.ts";
 import type { Tx } from "./tx.ts";
 
-/** D_k of a share that is proved: protocol-ceremony.md 10; refused otherwise. */
+/** Verifies a trustee's decryption share and returns its elements D_k, one for each ciphertext that
+ * is decrypted. Throws Refused if it is invalid (protocol-ceremony.md 10). */
 export function readShare(
   maths: Maths,
   s: State,
@@ -64,7 +66,8 @@ export function share(s: State, tx: Tx, r: Reader, at: Place): void {
   s.shared |= 1 << (trustee - 1);
 }
 
-/** For each place in the list that is decrypted, the terms of Σ λ_j·D_j. */
+/** Returns a function that gives the terms of Σ λ_j·D_j, the Lagrange combination of the decryption
+ * shares, for the ciphertext at a given index. */
 function combining(s: State): (opened: number) => (readonly [bigint, Uint8Array])[] {
   const set = [...s.shares.keys()].sort((a, b) => a - b).slice(0, s.m.threshold);
   const factors = set.map((j) => lambda(set, j));
@@ -72,7 +75,7 @@ function combining(s: State): (opened: number) => (readonly [bigint, Uint8Array]
     set.map((j, k) => [factors[k] as bigint, s.shares.get(j)?.[opened] as Uint8Array] as const);
 }
 
-/** 8.6: the m with g^m = β / Π D_j^λ_j. */
+/** Checks that each decrypted count m satisfies g^m = β / Π D_j^λ_j (protocol.md 8.6). */
 function demandCounts(maths: Maths, s: State, counts: readonly number[]): void {
   const tally = s.tally as Tally;
   const termsOf = combining(s);
@@ -119,7 +122,7 @@ export function finishResult(s: State, counts: readonly bigint[], at: Place): vo
   s.phase = Phase.final;
 }
 
-/** It follows from the shares: nobody signs it. */
+/** Applies the result transaction. It is unsigned, because the decryption shares determine it. */
 export function result(s: State, _: Tx, r: Reader, at: Place): void {
   const counts = readCounts(s, r);
   r.end();

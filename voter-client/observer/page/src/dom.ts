@@ -1,10 +1,10 @@
-/** Pieces of a page, made of elements alone: words are never markup. */
+/** Builds parts of the page from DOM nodes, so that text is never interpreted as HTML. */
 import { say } from "./say.ts";
 import type { Answer, Asked } from "./words.ts";
 
 export type Child = Node | string;
 
-/** An element with attributes. */
+/** Creates an element with the given attributes and children. */
 export function make(
   tag: string,
   attributes: Record<string, string>,
@@ -29,7 +29,7 @@ function mark(shape: string): Node {
   return svg;
 }
 
-/** Why a check failed.  What names a place in a definition is in English. */
+/** A paragraph that says why a check failed. It is marked as English if there is no translation. */
 function because(reason: string): HTMLElement {
   const own = say(reason);
   const sentence = `${own.charAt(0).toUpperCase()}${own.slice(1)}.`;
@@ -47,7 +47,8 @@ export function box(answer: Answer, ...more: Child[]): HTMLElement {
   );
 }
 
-/** The verdict at the top of the page, as site/verdict.c has it; kept: what stays of the old. */
+/** Builds the verdict banner at the top of the page, with the same markup as site/verdict.c. `kept`
+ * holds the nodes that are carried over from the previous banner. */
 export function band({ shape, title, lines }: Answer, asked: Asked, kept: Child[]): HTMLElement {
   const wide = asked.length === 0 ? "" : " wide";
   const questions = asked.map(([question, answer]) =>

@@ -1,23 +1,24 @@
 /**
- * What the protocol asks of mathematics.  There are two engines, which share no line: curve.c and
- * hash.c as WebAssembly, and @noble/curves.
+ * The hash and group operations that the verifier needs. There are two independent implementations:
+ * curve.c and hash.c compiled to WebAssembly, and @noble/curves.
  */
 
 export interface Engine {
   readonly name: string;
   sha256(data: Uint8Array): Uint8Array;
   sha512(data: Uint8Array): Uint8Array;
-  /** The sum of elements of ristretto255, encoded; null when one is no canonical element. */
+  /** Multi-scalar multiplication in ristretto255. Returns the encoded sum, or null if a point is
+   * not a canonical encoding. */
   sum(terms: Terms): Uint8Array | null;
   /** The element that RFC 9496 §4.3.4 derives from 64 bytes. */
   derive(uniform: Uint8Array): Uint8Array;
-  /** Whether a key of Ed25519 is canonical, in the prime-order subgroup, and not the identity. */
+  /** Whether an Ed25519 key is canonical, in the prime-order subgroup, and not the identity. */
   isKey(key: Uint8Array): boolean;
   /** The encoding of s·B − k·key on edwards25519; null when it is of small order. */
   edwards(s: bigint, k: bigint, key: Uint8Array): Uint8Array | null;
 }
 
-/** The order of both groups. */
+/** The order of ristretto255, and of the prime-order subgroup of edwards25519. */
 export const Q = 2n ** 252n + 27742317777372353535851937790883648493n;
 
 /** The generator of ristretto255, encoded. */
@@ -31,11 +32,11 @@ export const mod = (x: bigint): bigint => {
   return r < 0n ? r + Q : r;
 };
 
-/** One place for all numbers that are read: a ballot has a dozen. */
+/** A scratch buffer for number(), which avoids about a dozen allocations per ballot. */
 const read = new DataView(new ArrayBuffer(64));
 const readBytes = new Uint8Array(read.buffer);
 
-/** Little-endian, of 8, 32 or 64 bytes. */
+/** Decodes a little-endian integer of 8, 32 or 64 bytes. */
 export function number(bytes: Uint8Array): bigint {
   readBytes.set(bytes);
   let x = 0n;
@@ -53,7 +54,7 @@ export function little(x: bigint): Uint8Array {
 
 const SCALAR = 32;
 
-/** Σ scalar·element, packed as engines take it; scalars are numbers below q. */
+/** The terms of a sum Σ scalar·point, packed into byte arrays. Scalars must be below Q. */
 export class Terms {
   length = 0;
   points = new Uint8Array(8 * SCALAR);
@@ -70,7 +71,7 @@ export class Terms {
     const at = SCALAR * this.length++;
     if (at === this.points.length) this.grow();
     this.points.set(p, at);
-    // Of a longer number the lowest 64 bits are taken.
+    // setBigUint64 stores only the lowest 64 bits of x.
     for (let i = 0, x = k; i < SCALAR; i += 8, x >>= 64n) this.view.setBigUint64(at + i, x, true);
   }
 

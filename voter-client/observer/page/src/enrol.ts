@@ -1,5 +1,6 @@
 /**
- * Roll and kiosks, until the polls open; cards that are changed later: protocol.md 7.4 to 7.6.
+ * Applies the transactions that publish and correct the roll, admit kiosks, open the polls and
+ * replace voting cards (protocol.md 7.4 to 7.6).
  */
 import { isZero, same } from "./bytes.ts";
 import type { Reader } from "./bytes.ts";
@@ -16,7 +17,7 @@ import { purposeOf, readCosigned } from "./tx.ts";
 import type { Tx } from "./tx.ts";
 import { Votes } from "./votes.ts";
 
-/** The reason for a card change that fills a vacant place, counted from 0. */
+/** The zero-based reason code of a card change that gives a vacant roll entry to a late voter. */
 const ADDED = 3;
 
 export function roll(s: State, tx: Tx, r: Reader): void {
@@ -90,7 +91,7 @@ const changesOf = (s: State, style: number): Changes => {
   return changes;
 };
 
-/** protocol.md 5.5 */
+/** Checks the signatures of both the registrar and the officer (protocol.md 5.5). */
 function both(s: State, tx: Tx, r: Reader, y: Uint8Array): void {
   const body = tx.payload.subarray(0, r.at);
   s.signers.official(r, "registrar", purposeOf(tx.kind), body, y);

@@ -1,4 +1,5 @@
-/** What speaks against somebody, and what only against a copy: protocol.md 10.2. */
+/** Tells an invalid block that the nodes signed, which proves misconduct, from one that was merely
+ * altered in this copy of the archive (protocol.md 10.2). */
 import { Records, RecordKind } from "./archive.ts";
 import type { Record, Source } from "./archive.ts";
 import type { Behind } from "./attachments.ts";
@@ -9,11 +10,12 @@ import { HEADER, readHeader, readItems } from "./header.ts";
 import type { Maths } from "./maths.ts";
 import { Kind } from "./tx.ts";
 
-/** The block with `end`, which is alone in it. */
+/** Whether this record is the block with the `end` transaction, which never shares a block. */
 export const isEnd = ({ kind, bytes }: Record): boolean =>
   kind === RecordKind.block && bytes[HEADER + 4] === Kind.end;
 
-/** Whether this block is whole, and follows the last good one: who signed it signed all of it. */
+/** Whether this block directly follows `tip` and its body matches its header, so that a signature
+ * on the header covers all of it. */
 function isNext(maths: Maths, bytes: Uint8Array, tip: Tip): boolean {
   if (bytes.length < HEADER) return false;
   const h = readHeader(new Reader(bytes));
@@ -24,8 +26,8 @@ function isNext(maths: Maths, bytes: Uint8Array, tip: Tip): boolean {
 }
 
 /**
- * Did a quorum sign the refused block, which begins at this byte, or one that builds on it?
- * tip: the last good block, or null where the refused one was found to follow it.
+ * Whether a quorum signed the rejected block at byte offset `at`, or one of its descendants. `tip`
+ * is the last valid block, or null if the rejected block is already known to extend the chain.
  */
 export async function isSignedBehind(
   maths: Maths,
@@ -35,7 +37,7 @@ export async function isSignedBehind(
   behind: Behind,
 ): Promise<boolean> {
   const records = new Records(source);
-  /** By id: the view. */
+  /** Maps the ids of the rejected block and its descendants to their views. */
   const refused = new Map<string, bigint>();
   records.at = at;
   try {
@@ -51,7 +53,7 @@ export async function isSignedBehind(
       }
     }
   } catch (e) {
-    if (!(e instanceof Refused)) throw e; // what is false shows nothing
+    if (!(e instanceof Refused)) throw e; // an invalid record proves nothing
   }
   return false;
 }

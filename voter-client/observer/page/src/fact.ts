@@ -1,22 +1,23 @@
 /** A name, figure or outcome that this browser computed, and how a page must state it. */
 
 export interface Fact {
-  /** The page's data-fact attribute, after its data-of and a dot if it is about one contest. */
+  /** The element's data-fact attribute. For a contest, it is prefixed with data-of and a dot. */
   readonly key: string;
   readonly values: readonly string[];
-  /** True: the values occur in this order among any other words.  False: they are all the text. */
+  /** If true, the values must occur in this order within the text; if false, they are the whole
+   * text. */
   readonly isInSentence: boolean;
-  /** A page that leaves it out differs from the archive. */
+  /** If true, a page that omits this fact is reported as differing from the archive. */
   readonly isRequired?: boolean;
-  /** Another copy of the same election may have other values. */
+  /** If true, the values may differ between valid archives of the same election. */
   readonly isOfCopy?: boolean;
-  /** Other texts that are right too. */
+  /** Alternative texts that are also correct. */
   readonly or?: readonly string[];
-  /** What it is about, for the list of differences. */
+  /** The name under which the fact appears in the list of differences. */
   readonly label?: string;
 }
 
-/** false leaves a value out, so that a condition can be written as `isTold && value`. */
+/** A value of false is omitted, so an optional value can be written as `condition && value`. */
 export type Value = string | number | false | undefined;
 
 const textsOf = (values: readonly Value[]): string[] =>

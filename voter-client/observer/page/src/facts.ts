@@ -45,7 +45,8 @@ function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
   ];
 }
 
-/** The page was made with a fingerprint, and that was compared before anything else. */
+/** The facts about the checks. The fingerprint check counts as passed, because the page was built
+ * with a fingerprint and that has already been compared. */
 function checkFacts({ checks, copy }: Report): Fact[] {
   const all = checks.map((c) =>
     c.name === "fingerprint" ? ({ ...c, count: 1, outcome: "passed" } as const) : c,
@@ -63,11 +64,13 @@ function checkFacts({ checks, copy }: Report): Fact[] {
   ];
 }
 
-/** all: how many trustees did it. */
+/** The table cell that says whether a trustee performed a step. `all` is how many trustees did. */
 const did = (isDone: boolean, all: number): string =>
   isDone ? say("done") : all > 0 ? say("others did") : say("nobody did");
 
-/** A page must not hide that one server could read the votes. Older pages name no people. */
+/** The fact that says who holds the key. It is required only if a single server holds it in an
+ * online election, because that server could read the votes. Older pages do not name the
+ * holders. */
 function holdersFact(r: Report, threshold: number, trustees: readonly string[]): Fact {
   const { kind, names } = keyHolders(trustees, threshold);
   const all = kind !== "server" && kind !== "servers" && trustees.length;
@@ -103,7 +106,7 @@ function officialFacts(r: Report, d: Day): Fact[] {
   ];
 }
 
-/** name: as `voter-observer verify --json` has it, such as "the officer" or "trustee 3". */
+/** Translates a party's name from its JSON form, such as "the officer" or "trustee 3". */
 export function partyText(name: string): string {
   const [, who, index = ""] = /^(trustee|node|kiosk) (\d+)$/.exec(name) ?? [];
   if (who === "trustee") return say("Trustee %u", index);
@@ -112,7 +115,7 @@ export function partyText(name: string): string {
   return name === "the registrar" ? say("Registrar") : say("Election officer");
 }
 
-/** A proof names the accused first, and a claim its author. */
+/** The facts about reports. A proven report names the accused first, an unproven one its author. */
 function reportFacts({ sayings }: Report): Fact[] {
   const proofs = sayings.filter((s) => s.weight === "proof");
   const claims = sayings.filter((s) => s.weight === "claim");
@@ -128,7 +131,7 @@ function reportFacts({ sayings }: Report): Fact[] {
   ].map((fact) => ofCopy(required(fact)));
 }
 
-/** What does not affect the verdict: protocol.md 10.3. */
+/** The facts about irregularities, which do not affect the verdict (protocol.md 10.3). */
 function irregularityFacts({ figures, beside }: Report): Fact[] {
   const more = figures.length - MISMATCHES_LISTED;
   const { corrections = [], kiosks = [] } = beside ?? {};
@@ -146,10 +149,11 @@ function irregularityFacts({ figures, beside }: Report): Fact[] {
   ].map(required);
 }
 
-/** Keys that only some copies of an election have: a report's text or proof can be left out. */
+/** Keys of facts that only some archives of an election yield, as a report's text can be
+ * omitted. */
 export const KEYS_OF_COPY = ["report-text"];
 
-/** isSure: the page says that every check passed. */
+/** All facts of the election. `isSure` is true if the page says that every check passed. */
 export const factsOf = (r: Report, d: Day, isSure: boolean): Fact[] => [
   ...r.results.flatMap((one, i) =>
     [...contestFacts(one, r.publishMin, isSure), ...riskFacts(r.risk, one)].map((fact) => ({

@@ -1,4 +1,5 @@
-/** What is wrong, or missing, and under which of the seventeen names (protocol.md 10.1). */
+/** The names of the seventeen checks (protocol.md 10.1), and the errors that verification
+ * throws. */
 
 export const CHECKS = [
   "manifest",
@@ -21,10 +22,10 @@ export const CHECKS = [
 ] as const;
 export type Check = (typeof CHECKS)[number];
 
-/** A rule was broken; who called says under which name. */
+/** A rule was violated. The caller that catches this attributes it to one of the checks. */
 export class Refused extends Error {}
 
-/** Rules that this program does not know: neither yes nor no. */
+/** The archive uses rules that this verifier does not know, so it cannot give a verdict. */
 export class Unknown extends Error {}
 
 export function refuse(why: string): never {

@@ -1,11 +1,12 @@
 /**
- * What kiosks said of themselves at the close and does not fit the chain: protocol.md 7.10, 10.3.
- * It proves nothing, and is told beside the verdict: the sum of ballots first.
+ * Finds counts in the kiosks' close-of-poll reports that disagree with the chain
+ * (protocol.md 7.10, 10.3). A mismatch proves nothing, so it is reported without affecting the
+ * verdict. A mismatch in the total of ballots is listed first.
  */
 import { Phase } from "./state.ts";
 import type { State } from "./state.ts";
 
-/** As `voter-observer verify --json` has it. */
+/** One mismatch, in the form that `voter-observer verify --json` prints. */
 export interface Figure {
   readonly of: "ballots" | "closings" | "tests";
   readonly said: number;
@@ -14,7 +15,7 @@ export interface Figure {
 }
 
 export function figuresOf(s: State): Figure[] {
-  if (s.phase !== Phase.final) return []; // a kiosk may still say it
+  if (s.phase !== Phase.final) return []; // more reports may still arrive
   const kiosks = [...s.kiosks].sort(([a], [b]) => a - b);
   const said = kiosks.reduce((sum, [, k]) => sum + (k.closing?.cast ?? 0), 0);
   const found = s.votes?.ballots ?? 0;

@@ -1,4 +1,4 @@
-/** Format 1, where it differs from all others: protocol.md, Appendix B. */
+/** The rules in which format 1 differs from later formats (protocol.md, Appendix B). */
 import { hex, NOTHING, same, ZERO32 } from "./bytes.ts";
 import type { Reader } from "./bytes.ts";
 import { bit, Ceremony, count, has, members } from "./ceremony.ts";
@@ -18,7 +18,7 @@ import { Kind, purposeOf, readCosigned } from "./tx.ts";
 import type { Cosigned, Tx } from "./tx.ts";
 import { addUp, kioskOf } from "./voting.ts";
 
-/** B4 to B8. */
+/** The format 1 key ceremony: commit, deal, complain and confirm (protocol.md B4 to B8). */
 class Steps extends Making {
   private readonly used = new Set<string>();
   private dealt: Uint8Array = ZERO32;
@@ -35,7 +35,9 @@ class Steps extends Making {
     return this.phase >= 3 ? [this.dealt] : null;
   }
 
-  /** One that names the end of these complaints is false when it has not the hash that follows. */
+  /** Describes how to judge a ceremony message that is presented as evidence. A confirmation is
+   * invalid if it names the block that ended the complaints but has the wrong confirmation
+   * hash. */
   override trial(kind: number, trustee: number, message: Uint8Array): Trial {
     if (kind !== Kind.confirm) return super.trial(kind, trustee, message);
     demand(same(message.subarray(0, 32), this.complaintsEnd),
@@ -59,21 +61,21 @@ class Steps extends Making {
     return members(this.all);
   }
 
-  /** B6. */
+  /** Rejects a deal that reuses a one-time key from an earlier deal (protocol.md B6). */
   protected demandNew(deal: Deal): void {
     const es = deal.parcels.map((p) => hex(p.e));
     demand(!es.some((e) => this.used.has(e)), "a key contribution reuses a one-time key");
     for (const e of es) this.used.add(e);
   }
 
-  /** B8. */
+  /** Checks and records a trustee's confirmation of the keys (protocol.md B8). */
   confirm(trustee: number, block: Uint8Array, hash: Uint8Array): void {
     demand(same(block, this.complaintsEnd), "a trustee confirmed a different set of complaints");
     demand(same(hash, this.confirmation), "a trustee confirmed different keys");
     this.acted |= bit(trustee);
   }
 
-  /** B5. */
+  /** The confirm step may end only once a threshold of trustees has confirmed (protocol.md B5). */
   demandAdvance(): void {
     demand(this.phase !== 4 || count(this.acted) >= this.m.threshold,
       "too few trustees have confirmed the key",
@@ -125,7 +127,7 @@ function closing(s: State, tx: Tx, r: Reader): void {
   s.closings++;
 }
 
-/** By t trustees, over all that was read. */
+/** Reads and verifies the signatures of a threshold of trustees over the payload read so far. */
 function signed(s: State, tx: Tx, r: Reader): Cosigned {
   const by = readCosigned(r);
   r.end();
@@ -159,7 +161,7 @@ const RULES = new Map<number, Accepted>([
   [Kind.incident, [always, incident]],
 ]);
 
-/** B2, B3. */
+/** The election state under the rules of format 1 (protocol.md B2, B3). */
 export class FirstState extends State {
   override readonly old = RULES;
 

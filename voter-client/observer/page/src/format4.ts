@@ -8,9 +8,9 @@ import type { Fields, Names } from "./members.ts";
 import type { Entry } from "./roll.ts";
 import type { Votes } from "./votes.ts";
 
-/** Voting from voters' own devices. */
+/** The settings for voting from voters' own devices. */
 export interface Remote {
-  /** Origins, such as "https://vote.example.org". */
+  /** The gateways' web origins, such as "https://vote.example.org". */
   readonly gateways: readonly string[];
   /** Whom voters can contact. */
   readonly help: Names;
@@ -20,7 +20,7 @@ const GATEWAYS = 4;
 const ORIGIN_BYTES = 64;
 const ORIGIN = /^https?:\/\/[a-z0-9.-]+(:[1-9][0-9]{0,4})?$/;
 
-/** protocol.md 7.22. */
+/** Parses the manifest's "remote" object (protocol.md 7.22). */
 export function readRemote(f: Fields, languages: readonly string[]): Remote {
   const remote = f.inner("remote");
   const gateways = remote
@@ -41,18 +41,18 @@ export function readRemote(f: Fields, languages: readonly string[]): Remote {
   return { gateways, help };
 }
 
-/** protocol.md 7.23: whether the device with this label is a gateway. */
+/** Whether the device with this label is a gateway (protocol.md 7.23). */
 export const isGateway = (remote: Remote | null, label: string): boolean =>
   remote?.gateways.includes(label) ?? false;
 
-/** protocol.md 7.20: the credentials of the vacant places, in hexadecimal. */
+/** The credentials, in hex, of the roll entries reserved for late voters (protocol.md 7.20). */
 export function vacantKeys(maths: Maths, election: Uint8Array, count: number): ReadonlySet<string> {
   const keyOf = (i: number): Uint8Array =>
     maths.engine.derive(maths.x(64, "vacant", election, u32(i)));
   return new Set(Array.from({ length: count }, (_, i) => hex(keyOf(i))));
 }
 
-/** ranked.md 6.2: the live ballots in the order in which they are cut into lists. */
+/** The counted ballots, ordered for splitting into lists that are shuffled (ranked.md 6.2). */
 export function inMixOrder(
   maths: Maths,
   m: Manifest,

@@ -1,4 +1,5 @@
-/** Blocks, votes and certificates: formats.md 4 and 5, consensus.md 1.3 and 5. */
+/** Parses block headers, block bodies and consensus votes (formats.md 4, 5; consensus.md 1.3,
+ * 5). */
 import { isZero, NOTHING, Reader } from "./bytes.ts";
 import { demand } from "./fault.ts";
 import * as limits from "./limits.ts";
@@ -53,7 +54,8 @@ export function leaderOf(maths: Maths, m: Manifest, view: bigint): number {
   return Number((view - 1n + BigInt(first)) % BigInt(n));
 }
 
-/** The items of a body, as often as it says; a single one may be 4 bytes longer. */
+/** Splits a block body into exactly `count` transactions. A body with a single transaction may
+ * exceed the size limit by its 4-byte length prefix. */
 export function readItems(body: Uint8Array, count: number): Uint8Array[] {
   demand(
     count <= limits.BLOCK_ITEMS && body.length <= limits.BLOCK_BYTES + (count === 1 ? 4 : 0),
@@ -75,7 +77,7 @@ export interface Vote {
   readonly block: Uint8Array;
 }
 
-/** What a node signs in a vote, and in a certificate: its first 41 bytes. */
+/** Parses the 41 bytes that a node signs, with which both a vote and a certificate begin. */
 export function readVoted(r: Reader): Vote & { readonly body: Uint8Array } {
   const body = r.bytes.subarray(r.at, r.at + 41);
   const vote = { type: r.u8(), view: r.u64(), block: r.hash(), body };

@@ -1,6 +1,7 @@
 /**
- * JSON as formats-files.md 1 has it.  JSON.parse hides repeated keys and the form of numbers.
- * Whether something is canonical is found out by writing it again.
+ * A strict JSON parser and canonical serialiser (formats-files.md 1). JSON.parse is not used
+ * because it hides duplicate keys and the notation of numbers. To test whether a text is canonical,
+ * parse it, serialise it and compare.
  */
 import { text } from "./bytes.ts";
 import { refuse } from "./fault.ts";
@@ -119,7 +120,7 @@ export function parse(bytes: Uint8Array): Json {
   return value;
 }
 
-/** Keys ascend by their bytes, and so by their codes. */
+/** Compares keys by code point, which gives the same order as comparing their UTF-8 bytes. */
 const codes = (a: string, b: string): number => {
   const [x, y] = [Array.from(a), Array.from(b)];
   for (let i = 0; i < x.length && i < y.length; i++) {
@@ -129,7 +130,8 @@ const codes = (a: string, b: string): number => {
   return x.length - y.length;
 };
 
-/** 1.2: the digits of an escape are in upper case.  U+0000 and lone surrogates have no form. */
+/** Quotes a string canonically, with upper-case hex digits in escapes (formats-files.md 1.2).
+ * U+0000 and lone surrogates are rejected. */
 function quote(value: string): string {
   return JSON.stringify(value).replace(/\\(?:u(....)|.)/g, (whole, digits?: string) => {
     if (digits === undefined) return whole;

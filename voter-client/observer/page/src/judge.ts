@@ -1,5 +1,6 @@
 /**
- * Whether evidence shows what it says: formats-evidence.md 1, 2, protocol.md 7.15.
+ * Decides whether a piece of evidence proves the misbehaviour that it alleges
+ * (formats-evidence.md 1, 2; protocol.md 7.15).
  */
 import { compare, concat, hex, NOTHING, Reader, same } from "./bytes.ts";
 import { has } from "./ceremony.ts";
@@ -38,7 +39,7 @@ export interface Offence {
   readonly act: string;
 }
 
-/** Whoever proves ballots one by one: batch.ts. */
+/** Verifies the proofs of a single ballot transaction (see batch.ts). */
 export type Proves = (tx: Uint8Array) => boolean;
 
 interface Court {
@@ -138,7 +139,8 @@ function unsoundBlock(court: Court, r: Reader): Offence {
   return { kind: 2, accused: { role: Role.node, index: a.signer }, act: String(a.view) };
 }
 
-/** What a trustee signed is false where what was signed fixes all that it is judged by. */
+/** Evidence that a trustee signed an invalid ceremony message or decryption share. The signature
+ * must cover all the context that determines the message's validity. */
 function falseMessage({ maths, s }: Court, r: Reader): Offence {
   const tx = new Reader(r.opaque(4, 1, limits.TX_BYTES));
   const kind = tx.u8();
@@ -186,7 +188,7 @@ function shareOnTrial(maths: Maths, s: State, trustee: number, message: Uint8Arr
 
 const PATIENCE = 10n;
 
-/** A promise that was not kept: formats-evidence.md 2.5. */
+/** Evidence that a node broke its promise to include a ballot (formats-evidence.md 2.5). */
 function breach(court: Court, r: Reader): Offence {
   const { maths, s } = court;
   const promised = r.bytes.subarray(r.at, r.at + 41);
@@ -222,7 +224,8 @@ function twoFates({ s }: Court, r: Reader): Offence {
   return { kind: 5, accused: { role: Role.kiosk, index: kiosk }, act: hex(tracker) };
 }
 
-/** One Evidence of a kind that the chain may have; refused when it does not show what it says. */
+/** Returns the offence that the evidence proves. Throws Refused if it proves none, or is of a kind
+ * that cannot be submitted to the chain. */
 export function judge(maths: Maths, s: State, evidence: Uint8Array, proves: Proves): Offence {
   const court = { maths, s, proves };
   const r = new Reader(evidence);

@@ -1,13 +1,14 @@
-/** Who holds the key, according to the trustees' signed names: as common/office/key_holders.c. */
+/** Determines from the trustees' signed names whether people or servers hold the decryption key. It
+ * mirrors common/office/key_holders.c. */
 
 export interface KeyHolders {
   /** "server": one server can decrypt alone. "servers": each trustee is a different server. */
   readonly kind: "server" | "servers" | "mixed" | "people";
-  /** Host names for the first two kinds, and otherwise the trustees' names. */
+  /** Host names if `kind` is "server" or "servers"; otherwise the trustees' names. */
   readonly names: readonly string[];
 }
 
-/** "" unless the name is that of a server. */
+/** The host in a trustee name that starts with "server:", or "" for any other name. */
 export const hostOf = (name: string): string => /^server:([^/]*)/.exec(name)?.[1] ?? "";
 
 export function keyHolders(names: readonly string[], threshold: number): KeyHolders {

@@ -1,4 +1,5 @@
-/** How the joint key is made on the chain, in what all formats share: protocol.md 6. */
+/** The state machine of the key ceremony (distributed key generation), as far as all formats share
+ * it (protocol.md 6). */
 import { NOTHING, same, ZERO32 } from "./bytes.ts";
 import { bit, Ceremony, count, has } from "./ceremony.ts";
 import type { Complaint, Deal, Keys } from "./ceremony.ts";
@@ -19,10 +20,10 @@ export interface Said {
 export abstract class Making {
   phase = 1;
   excluded = 0;
-  /** Whose message of this step is on the chain. */
+  /** Bit mask of the trustees whose message for the current step is on the chain. */
   acted = 0;
   keys: Keys | null = null;
-  /** What the deals gave, whether it stands or not; only where there are rounds. */
+  /** The keys computed from the deals, before complaints are settled. Unused in format 1. */
   offered: Keys | null = null;
   transcript: Uint8Array = ZERO32;
   stepTime = 0;
@@ -36,16 +37,16 @@ export abstract class Making {
     protected readonly m: Manifest,
   ) {}
 
-  /** What stands behind the body in what is signed. */
+  /** The extra fields that follow the body in the signed text of a message of this kind. */
   abstract behind(kind: number): Uint8Array[];
   protected abstract readonly ceremony: Ceremony;
-  /** Who must say something in this step. */
+  /** Bit mask of the trustees who must send a message in the current step. */
   protected abstract awaited(): number;
   protected abstract receivers(): number[];
   protected abstract demandNew(deal: Deal): void;
   protected abstract finish(id: Uint8Array): void;
   abstract demandAdvance(): void;
-  /** What is signed besides, in a message of this kind; null when that is not known yet. */
+  /** The extra signed fields for judging evidence of this kind, or null if not yet known. */
   protected abstract stepOf(kind: number): Uint8Array[] | null;
 
   protected get all(): number {
@@ -108,12 +109,13 @@ export abstract class Making {
     return list.map((complaint) => ({ by: trustee, complaint }));
   }
 
-  /** Refuses a list that its trustee could not honestly have signed. */
+  /** Parses a list of complaints, and rejects one that an honest trustee could not have signed. */
   protected readHonest(trustee: number, message: Uint8Array): Said[] {
     return this.readList(trustee, message);
   }
 
-  /** Who is at fault in each complaint: protocol-ceremony.md 7.3. */
+  /** Bit mask of the trustees at fault: the dealer if the disputed share is invalid, otherwise the
+   * trustee who complained (protocol-ceremony.md 7.3). */
   protected judge(): number {
     return this.said.reduce(
       (faulty, { by, complaint }) =>
@@ -127,7 +129,7 @@ export abstract class Making {
     );
   }
 
-  /** What is needed to call a message of the ceremony false: formats-evidence.md 2.4. */
+  /** Describes how to judge a ceremony message presented as evidence (formats-evidence.md 2.4). */
   trial(kind: number, trustee: number, message: Uint8Array): Trial {
     const receivers = this.receivers();
     const behind = this.stepOf(kind) ?? refuse("the evidence cannot be judged yet");
@@ -149,7 +151,7 @@ export abstract class Making {
     };
   }
 
-  /** `transcript` takes in what the first three steps bring. protocol.md 6.6. */
+  /** Hashes a transaction of the first three steps into `transcript` (protocol.md 6.6). */
   hear(id: Uint8Array): void {
     this.transcript = this.maths.h("ceremony", this.transcript, id);
   }
@@ -158,7 +160,8 @@ export abstract class Making {
     this.advanced = true;
   }
 
-  /** After a block: has the step ended?  id: the block's. */
+  /** Called after each block, with its id. Ends the current step if all expected trustees have
+   * acted or an `advance` transaction was applied. */
   end(id: Uint8Array, time: number): void {
     if (this.stepTime === 0) this.stepTime = time;
     if (!this.advanced && (this.awaited() & ~this.acted) !== 0) return;

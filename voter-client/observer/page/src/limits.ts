@@ -1,6 +1,6 @@
 /**
- * The limits of formats.md 2, as common/base/limits.h and manifest_day.c name them.
- * tests/binaries/test_documents compares the figures.
+ * The limits of formats.md 2, named as in common/base/limits.h and manifest_day.c.
+ * tests/binaries/test_documents checks that the values agree.
  */
 export const TRUSTEES = 13;
 export const LANGUAGES = 8;

@@ -1,4 +1,4 @@
-/** The manifest, checked whole: formats-files.md 2, 3. */
+/** Parses and validates the election manifest (formats-files.md 2, 3). */
 import { same } from "./bytes.ts";
 import { demandApart, readOfficial, readTrustee } from "./card.ts";
 import type { Official, Trustee } from "./card.ts";
@@ -16,9 +16,9 @@ import type { Names } from "./members.ts";
 import { readUnits } from "./units.ts";
 import type { Unit } from "./units.ts";
 
-/** What format 1 does not have. */
+/** The polling-day settings that format 2 and later add. Format 1 gets defaults. */
 export interface Day {
-  /** By reason; from format 4 on there is a fourth, `added`. */
+  /** The most card changes allowed for each reason. Format 4 adds the fourth, `added`. */
   readonly cardChanges: readonly number[];
   readonly closesAutomatically: boolean;
   readonly finishMinutes: number;
@@ -48,14 +48,15 @@ export interface Manifest {
   readonly styles: readonly Style[];
   readonly day: Day;
   readonly remote: Remote | null;
-  /** The credentials of places that are kept for late voters, in hexadecimal. */
+  /** The credentials, in hex, of the roll entries that are reserved for late voters. */
   readonly vacantKeys: ReadonlySet<string>;
 }
 
 const MINUTES = 2 ** 32 - 1;
 const FORMATS: readonly Format[] = [1, 2, 3, 4];
 
-/** protocol.md 1.3, A1, B1, formats-files.md 3.1: what a program does not know comes first. */
+/** Returns the manifest's format. Throws Unknown for an unsupported format, engine or contest type,
+ * before the fields are validated (protocol.md 1.3, A1, B1; formats-files.md 3.1). */
 function demandKnown(root: Json): Format {
   const of = (value: Json | undefined, key: string): Json | undefined =>
     value instanceof Map ? value.get(key) : undefined;
@@ -146,7 +147,7 @@ export function readManifest(maths: Maths, bytes: Uint8Array): Manifest {
   const format = demandKnown(root);
   const f = Fields.of(root, "manifest");
   f.get("format");
-  // protocol.md 4.1, 4.2.
+  // This verifier does not support the Belenios groups (protocol.md 4.1, 4.2).
   const suite = f.get("suite");
   if (suite === "belenios-2048" || suite === "rfc3526-2048") {
     throw new Unknown("this is a Belenios election");

@@ -10,14 +10,14 @@ const NODE = u8(1);
 
 const purposes = new Map<string, Uint8Array>();
 
-/** Each is written once, since a ballot needs a dozen. */
+/** Encodes a domain-separation tag. Results are cached, as each ballot needs about a dozen. */
 function purposeOf(purpose: string): Uint8Array {
   const known = purposes.get(purpose) ?? text(PREFIX + purpose);
   purposes.set(purpose, known);
   return known;
 }
 
-/** A scalar, if its 32 bytes are its one encoding: protocol.md 2.5. */
+/** Decodes a scalar, or returns null if the encoding is not canonical (protocol.md 2.5). */
 export function scalar(bytes: Uint8Array): bigint | null {
   const k = number(bytes);
   return bytes.length === 32 && k < Q ? k : null;
@@ -32,7 +32,7 @@ export class Maths {
     return this.engine.sha256(concat(...parts));
   }
 
-  /** H of protocol.md 2.2. */
+  /** H of protocol.md 2.2: SHA-256 of a domain-separation tag and length-prefixed fields. */
   h(purpose: string, ...fields: readonly Uint8Array[]): Uint8Array {
     return this.engine.sha256(frames([purposeOf(purpose), ...fields]));
   }
@@ -41,7 +41,7 @@ export class Maths {
     return this.engine.sha512(frames([purposeOf(purpose), ...fields]));
   }
 
-  /** protocol.md 2.3: expand_message_xmd of RFC 9380 with SHA-512. */
+  /** expand_message_xmd of RFC 9380 with SHA-512 (protocol.md 2.3). */
   expand(message: Uint8Array, dst: Uint8Array, len: number): Uint8Array {
     const prime = concat(dst, u8(dst.length));
     const b0 = this.engine.sha512(concat(new Uint8Array(128), message, u16(len), u8(0), prime));
@@ -60,7 +60,7 @@ export class Maths {
     return concat(...out).subarray(0, len);
   }
 
-  /** X of protocol-ceremony.md 1.5. */
+  /** X of protocol-ceremony.md 1.5: expands length-prefixed fields to `len` bytes. */
   x(len: number, purpose: string, ...fields: readonly Uint8Array[]): Uint8Array {
     return this.expand(frames(fields), purposeOf(purpose), len);
   }
@@ -69,7 +69,7 @@ export class Maths {
     return mod(number(this.x(64, purpose, ...fields)));
   }
 
-  /** Nodes of RFC 6962. */
+  /** The leaf hash of an RFC 6962 Merkle tree; node() is the hash of an interior node. */
   leaf(data: Uint8Array): Uint8Array {
     return this.sha256(LEAF, data);
   }
@@ -84,17 +84,17 @@ export class Maths {
     return this.engine.sum(Terms.of(...terms));
   }
 
-  /** An element of the group, in its one encoding. */
+  /** Whether p is the canonical encoding of a group element. */
   isElement(p: Uint8Array): boolean {
     return p.length === 32 && this.sum([1n, p]) !== null;
   }
 
-  /** The same, and not the identity. */
+  /** Whether p is a canonical group element other than the identity. */
   isPublic(p: Uint8Array): boolean {
     return !isZero(p) && this.isElement(p);
   }
 
-  /** protocol.md 5.2. */
+  /** Verifies an Ed25519 signature (protocol.md 5.2). */
   signed(key: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
     const r = signature.subarray(0, 32);
     const s = scalar(signature.subarray(32));
@@ -104,13 +104,14 @@ export class Maths {
     return point !== null && same(point, r);
   }
 
-  /** The challenge of protocol.md 5.3. */
+  /** The challenge of a Schnorr signature over ristretto255 (protocol.md 5.3). */
   challenge(r: Uint8Array, key: Uint8Array, message: Uint8Array): bigint {
     const purpose = text("FROST-RISTRETTO255-SHA512-v1chal");
     return mod(number(this.engine.sha512(concat(purpose, r, key, message))));
   }
 
-  /** A proof of knowledge, c ‖ z: protocol-ceremony.md 1.6, protocol.md 2.4. */
+  /** Verifies a Schnorr proof c ‖ z of knowledge of the discrete logarithm of `a`
+   * (protocol-ceremony.md 1.6; protocol.md 2.4). */
   knows(purpose: string, context: Uint8Array, a: Uint8Array, proof: Uint8Array): boolean {
     const c = scalar(proof.subarray(0, 32));
     const z = scalar(proof.subarray(32));
@@ -119,7 +120,8 @@ export class Maths {
     return t !== null && c === this.h2s("pok", text(purpose), SUITE, context, G, a, t);
   }
 
-  /** A proof of equality, c ‖ s, for pairs C, D: protocol-ceremony.md 1.7. */
+  /** Verifies a batched Chaum–Pedersen proof c ‖ s that one secret x gives b = x·G and D = x·C for
+   * every pair (C, D) (protocol-ceremony.md 1.7). */
   equal(
     purpose: string,
     context: Uint8Array,
@@ -161,7 +163,7 @@ export class Maths {
 
 export type Pair = readonly [Uint8Array, Uint8Array];
 
-/** M of protocol.md 5.1: what a signature is about. */
+/** Builds the message M that a signature covers (protocol.md 5.1). */
 export const signedText = (
   purpose: string,
   suite: Uint8Array,

@@ -1,4 +1,4 @@
-/** The members of one JSON object, each asked for once; what nobody asked for is refused. */
+/** Typed access to the members of a JSON object. end() rejects any member that was not read. */
 import { unhex } from "./bytes.ts";
 import { demand, refuse } from "./fault.ts";
 import type { Json, Members } from "./json.ts";
@@ -58,7 +58,7 @@ export class Fields {
     return value;
   }
 
-  /** A text in every language. */
+  /** Reads an object that has one text for each of the election's languages. */
   names(key: string, languages: readonly string[]): Names {
     const inner = this.inner(key);
     const out = new Map(languages.map((l) => [l, inner.text(l)]));

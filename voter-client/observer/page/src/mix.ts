@@ -1,4 +1,6 @@
-/** Layers of mixing: protocol-mix.md, with its numbers.  All equations are added up to one sum. */
+/** Verifies one mix step ("layer"): a trustee's shuffle and partial decryption of ranked ballots.
+ * All equations are checked in one random linear combination. Symbols and the numbers of sections
+ * and equations refer to protocol-mix.md. */
 import { Factors } from "./batch.ts";
 import { isZero, Reader, u32, u8 } from "./bytes.ts";
 import { has, lambda } from "./ceremony.ts";
@@ -8,34 +10,34 @@ import * as limits from "./limits.ts";
 import { scalar, SUITE } from "./maths.ts";
 import type { Maths, Pair } from "./maths.ts";
 
-/** What is known of a layer before it is made. */
+/** The public inputs of a mix step. */
 export interface Statement {
   readonly election: Uint8Array;
   /** The id of the block that ended the election. */
   readonly end: Uint8Array;
   readonly y: Uint8Array;
-  /** Y_j of trustee j. */
+  /** Maps trustee j to Y_j, the public key of its secret share. */
   readonly parts: ReadonlyMap<number, Uint8Array>;
   readonly contest: number;
   readonly list: number;
   readonly turn: number;
-  /** Bit j − 1 is trustee j. */
+  /** The trustees who mix, as a bit mask in which bit j − 1 is trustee j. */
   readonly members: number;
   readonly layer: number;
-  /** Each number is below it. */
+  /** Every decrypted number must be less than this. */
   readonly bound: number;
-  /** w: how many ciphertexts a ballot has. */
+  /** The number w of ciphertexts in each ballot. */
   readonly width: number;
-  /** Those of the first ballot, then those of the second, and so on. */
+  /** The input ciphertexts: those of the first ballot, then those of the second, and so on. */
   readonly inputs: readonly Pair[];
 }
 
-/** The most ballots in a list. */
+/** The most ballots that may be shuffled together in one list. */
 export const listMax = (width: number): number => (width === 1 ? limits.MIX_LIST : 1024);
 
 export interface Layer {
   readonly outputs: readonly Pair[];
-  /** Of the last layer. */
+  /** The decrypted numbers after the last mix step; empty for earlier steps. */
   readonly numbers: readonly number[];
 }
 
@@ -48,7 +50,7 @@ interface Keys {
   readonly isLast: boolean;
 }
 
-/** 1: whose layer it is, and the keys before and after it. */
+/** Finds the trustee of this step, and the encryption keys before and after it (section 1). */
 function keysOf(maths: Maths, s: Statement): Keys {
   const members = [...s.parts.keys()].filter((j) => has(s.members, j)).sort((a, b) => a - b);
   const keys = [s.y];
@@ -76,7 +78,8 @@ const number = (r: Reader): bigint => scalar(r.take(32)) ?? refuse(
   "a trustee's decryption share has an invalid proof",
 );
 
-/** One row: the elements α′ β′ of each output, c ĉ t̂, and ŝ s′. */
+/** The proof data for one ballot: the output ciphertexts (α′, β′), the group elements c, ĉ and t̂,
+ * and the responses ŝ and s′. */
 class Row {
   readonly outputs: readonly Pair[];
   readonly c: Uint8Array;
@@ -95,7 +98,7 @@ class Row {
   }
 }
 
-/** Checks layers.  F_i are made once. */
+/** Verifies mix steps, and caches the generators F_i between them. */
 export class Mixer {
   private readonly factors = new Factors();
   private readonly bases: Uint8Array[] = [];
@@ -110,7 +113,7 @@ export class Mixer {
     return this.bases[i] as Uint8Array;
   }
 
-  /** 3: D. */
+  /** The digest D of the statement, the outputs and the commitments c (section 3). */
   private digest(s: Statement, keys: Keys, rows: readonly Row[]): Uint8Array {
     return this.maths.h64(
       "mix-1",
@@ -133,7 +136,7 @@ export class Mixer {
     );
   }
 
-  /** 4: refused unless it is a layer of this statement. */
+  /** Verifies a mix step and returns its outputs. Throws Refused if it is invalid (section 4). */
   check(s: Statement, data: Uint8Array): Layer {
     const keys = keysOf(this.maths, s);
     const len = s.inputs.length / s.width;
@@ -156,7 +159,8 @@ export class Mixer {
     return { outputs: rows.flatMap((row) => row.outputs), numbers };
   }
 
-  /** Equations (1) to (8), each moved to one side and weighed. */
+  /** The terms of equations (1) to (8), each rearranged to equal the identity and multiplied by a
+   * random factor. */
   private terms(
     s: Statement,
     keys: Keys,
@@ -175,13 +179,13 @@ export class Mixer {
     const terms = new Terms();
     const add = (k: bigint, p: Uint8Array): void => terms.add(mod(k), p);
     let ofG = w4 * s4 - w1 * s1 - w2 * s2 - w3 * s3 - w6 * s5;
-    let ofChain = 0n; // what a row says of the link before it
+    let ofChain = 0n; // this row's coefficient of its ĉ; the next row adds to it
     let [link, product] = [this.base(0), 1n];
     rows.forEach((row, i) => {
       const u = this.maths.h2s("mix-u", d, u32(i + 1));
       const w7 = this.factors.next();
       product = mod(product * u);
-      // 7.3: ciphertext k of a ballot enters (4) and (5) times z^k.
+      // Ciphertext k of a ballot enters (4) and (5) with the factor z^k (section 7.3).
       let [uz, sz] = [u, row.sU];
       row.outputs.forEach((output, k) => {
         const [alpha, beta] = s.inputs[i * s.width + k] as Pair;
@@ -197,7 +201,8 @@ export class Mixer {
       add(-w1 * x - w3 * row.sU, this.base(i + 1));
       add(w7, row.t);
       ofG -= w7 * row.sChain;
-      // The link before this row is complete; h, at first, gets a second term below.
+      // The previous ĉ now has its full coefficient. For the first row it is the generator h, which
+      // gets another term after the loop.
       add(ofChain - w7 * row.sU, link);
       [link, ofChain] = [row.chain, w7 * x];
     });

@@ -1,4 +1,5 @@
-/** Which ballots are mixed, by whom, and what they say then: ranked.md 6. */
+/** Tracks the shuffling of ranked ballots: which trustee's mix step ("layer") is due, and the
+ * rankings that are finally decrypted (ranked.md 6). */
 import { same, u32, u8 } from "./bytes.ts";
 import type { Reader } from "./bytes.ts";
 import { bit, has } from "./ceremony.ts";
@@ -17,7 +18,7 @@ export class Mixing {
   private turn = 0;
   private members: readonly number[] = [];
   private layers = 0;
-  /** Of each list what the last layer gave, or the ballots. */
+  /** For each list, the output of the latest mix step, or initially the encrypted ballots. */
   private made: readonly Layer[] = [];
   private next = new Map<Ballots, Layer>();
   private readonly mixer: Mixer;
@@ -32,7 +33,7 @@ export class Mixing {
     if (lists.length > 0) this.begin(trustees);
   }
 
-  /** The first t of these trustees are the members. */
+  /** Starts mixing from the beginning, with the first `threshold` of these trustees. */
   private begin(trustees: readonly number[]): void {
     this.members = trustees.slice(0, this.s.m.threshold);
     this.layers = 0;
@@ -44,7 +45,7 @@ export class Mixing {
     return this.lists.length === 0 || this.layers === this.s.m.threshold;
   }
 
-  /** 6.7. */
+  /** The fields that mixing contributes to the state hash (ranked.md 6.7). */
   get figures(): Uint8Array[] {
     return [u8(this.turn), u32(this.set), u8(this.layers)];
   }
@@ -53,14 +54,14 @@ export class Mixing {
     return this.members.reduce((set, j) => set | bit(j), 0);
   }
 
-  /** 6.5. */
+  /** Restarts mixing with a newly chosen set of trustees (ranked.md 6.5). */
   again(turn: number, trustees: readonly number[]): void {
     demand(!this.isDone && turn === this.turn + 1, "this shuffle is out of turn");
     this.turn = turn;
     this.begin(trustees);
   }
 
-  /** 6.4: who makes this layer. */
+  /** The trustee who must perform this step. Throws unless it is the next one (ranked.md 6.4). */
   memberOf(turn: number, layer: number): number {
     const isNext = !this.isDone && turn === this.turn && layer === this.layers;
     return (isNext ? this.members[layer] : undefined) ?? refuse("this shuffle is out of turn");
@@ -95,7 +96,7 @@ export class Mixing {
     this.layers++;
   }
 
-  /** What the ballots of a contest say; null for one that encodes no ranking (1.3). */
+  /** A contest's decrypted rankings, with null for a ballot that encodes none (ranked.md 1.3). */
   rankingsOf(contest: number): (number[] | null)[] {
     const { options, ranks, width } = this.s.m.contests[contest] as Contest;
     const numbers = this.lists.flatMap((x, i) =>
@@ -119,7 +120,7 @@ export function mixers(s: State, tx: Tx, r: Reader): void {
   s.signers.cosigned(s.making.excluded, purposeOf(tx.kind), tx.payload.subarray(0, by.at), by);
   const members = by.list.map((x) => x.trustee).filter((j) => named === null || has(named, j));
   if (named !== null) {
-    // ranked.md 6.5.
+    // Exactly `threshold` trustees must be named, and each must have signed (ranked.md 6.5).
     demand(members.reduce((set, j) => set | bit(j), 0) === named,
       "one of the trustees chosen to shuffle has not signed",
     );

@@ -1,9 +1,9 @@
-/** Days and hours as the page writes them: common/words/date.c, site/turnout.c. */
+/** Formats dates and times exactly as common/words/date.c and site/turnout.c do. */
 import { counted, say } from "./say.ts";
 
 const DAY = 24 * 60;
 
-/** minutes: since 1970. */
+/** Formats the UTC date of a time given in minutes since 1970. */
 export function dayText(minutes: number): string {
   const date = new Date(minutes * 60_000);
   const months = [
@@ -25,7 +25,7 @@ export function dayText(minutes: number): string {
   return say(counted("%lu %s %lu", "%lu %s %lu", day), day, month, date.getUTCFullYear());
 }
 
-/** In UTC. */
+/** Formats a time given in minutes since 1970 as a UTC date and time of day. */
 export function momentText(minutes: number): string {
   const [hour, minute] = [Math.floor(minutes / 60) % 24, minutes % 60].map((n) =>
     String(n).padStart(2, "0"),
@@ -33,11 +33,12 @@ export function momentText(minutes: number): string {
   return `${dayText(minutes)}, ${hour}:${minute}`;
 }
 
-/** The page has the day of the place where it was made, which this browser does not know. */
+/** The dates that this time can have from UTC−12 to UTC+14. The page shows the date in the
+ * publisher's time zone, which the browser does not know. */
 export const daysAround = (minutes: number): string[] =>
   [minutes, minutes - DAY / 2, minutes + (7 * DAY) / 12].map(dayText);
 
-/** From hour to hour; next: null where the last one is open. */
+/** Formats a range of hours, counted from 1970. `next` is its end, or null if it is open-ended. */
 export function hoursText(first: number, next: number | null): string {
   const [day, from] = [dayText(first * 60), first % 24];
   if (next === null) return say("%s, %02u:00, and later", day, from);

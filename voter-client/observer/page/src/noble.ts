@@ -1,4 +1,4 @@
-/** The second engine: @noble/curves, which others wrote.  It is slow, and runs anywhere. */
+/** The fallback Engine, built on the third-party @noble/curves. It is slow but runs everywhere. */
 import { ed25519, ristretto255, ristretto255_hasher } from "@noble/curves/ed25519.js";
 import { pippenger } from "@noble/curves/abstract/curve.js";
 import { sha256, sha512 } from "@noble/hashes/sha2.js";

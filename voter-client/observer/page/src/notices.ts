@@ -1,4 +1,5 @@
-/** What is said when something happens: protocol.md 7.15 to 7.17. */
+/** Applies notices, decisions on the result, cancellations and reports
+ * (protocol.md 7.15 to 7.17). */
 import { isZero, NOTHING } from "./bytes.ts";
 import type { Reader } from "./bytes.ts";
 import { demand, refuse } from "./fault.ts";
@@ -13,16 +14,16 @@ import { readText } from "./text.ts";
 import { purposeOf, readCosigned } from "./tx.ts";
 import type { Tx } from "./tx.ts";
 
-/** No option, or no contest, in particular. */
+/** The option or contest index of a notice that concerns a whole contest or the whole election. */
 export const WHOLE = 65535;
 export const WITHDRAWAL = 2;
 export const CalledOff = 3;
 const NAMED = 4;
 
-/** The texts of so many notices are kept, names among them. */
+/** Naming a placeholder candidate is allowed only while there are fewer notices than this. */
 export const NOTICES = 64;
 
-/** protocol.md 7.16: the names that spare options of a contest were given, the first one first. */
+/** The notices that named a contest's placeholder candidates, in order (protocol.md 7.16). */
 export const namesOf = (s: State, contest: number): Notice[] =>
   s.notices.filter((n) => n.kind === NAMED && n.contest === contest);
 
@@ -47,7 +48,8 @@ function demandOption(s: State, { contest, option }: Notice): void {
   demand(option === WHOLE || option < there.options.length, "there is no such option");
 }
 
-/** protocol.md 7.16 */
+/** Applies a notice: a correction, a withdrawal, a cancelled contest, or the name of a placeholder
+ * candidate (protocol.md 7.16). */
 export function notice(s: State, tx: Tx, r: Reader): void {
   const said = readNotice(s, tx, r, s.m.format > 2 ? NAMED : CalledOff, s.notices);
   demandOption(s, said);
@@ -97,7 +99,7 @@ export function cancel(s: State, tx: Tx, r: Reader, at: Place): void {
   s.phase = Phase.cancelled;
 }
 
-/** A party that exists: protocol.md 7.15. */
+/** Whether this party takes part in the election (protocol.md 7.15). */
 export const exists = (s: State, party: Party): boolean =>
   party.role === Role.kiosk ? s.kiosks.has(party.index) : keyOf(s.m, party) !== null;
 
@@ -115,7 +117,7 @@ export interface Report {
 const MAX_ATTACHMENT = 1 << 20;
 const MAX_REPORTS = 16;
 
-/** 7.5. */
+/** Applies a report, which holds only the hashes of its text and attachment (protocol.md 7.15). */
 export function report(s: State, tx: Tx, r: Reader, at: Place): void {
   const [by, about, number, text] = [readParty(r), readParty(r), r.u8(), r.hash().slice()];
   const [attachmentLen, attachment] = [r.u32(), r.hash().slice()];

@@ -1,4 +1,5 @@
-/** How likely tests of machines are to show a fraud: common/audit/odds.c, figure by figure. */
+/** The probability that ballot audits at kiosks detect fraud. The numbers must match those of
+ * common/audit/odds.c exactly. */
 export interface Machine {
   readonly ballots: number;
   readonly tests: number;
@@ -13,7 +14,8 @@ function power(base: number, times: number): number {
   return out;
 }
 
-/** Of 100 frauds that change so many ballots, how many are found. */
+/** The chance, in percent, that audits detect a fraud that alters `changed` ballots, if the fraud
+ * is spread over the machines so as to minimise that chance. */
 export function caught(machines: readonly Machine[], changed: number): number {
   const left = machines.reduce((sum, m) => sum - (m.tests === 0 ? m.ballots : 0), changed);
   if (left <= 0) return 0;
@@ -35,7 +37,8 @@ export function caught(machines: readonly Machine[], changed: number): number {
   }
 }
 
-/** Tests that find 95 of 100 such frauds; 0: not even as many as there are ballots. */
+/** The fewest audits that detect `changed` altered ballots with a chance of 95%. Returns 0 if even
+ * as many audits as ballots are too few. */
 export function wanted(ballots: number, changed: number): number {
   const missed = 1 - ENOUGH / 100;
   if (changed >= ballots) return 1;

@@ -1,4 +1,4 @@
-/** Who is elected by the rule that was signed before the vote: docs/spec/outcomes.md. */
+/** Determines who is elected, by the rule in the manifest (docs/spec/outcomes.md). */
 import { allocate, costOf, exceeded } from "./allocation.ts";
 import type { Claim, Limits } from "./allocation.ts";
 
@@ -11,19 +11,19 @@ export interface Way {
   readonly valid: bigint;
   readonly ballots: bigint;
   readonly roll: bigint;
-  /** Of the weights: with 2, a count of 100 is one vote. */
+  /** The decimal places of the weights. If it is 2, a count of 100 is one vote. */
   readonly decimals?: number;
 }
 
 export interface Apportion {
   readonly method: "dhondt" | "sainte-lague" | "hare";
-  /** In tenths. */
+  /** The first Sainte-Laguë divisor, in tenths. */
   readonly firstDivisor: number;
-  /** Per mille. */
+  /** The share of the votes that a list needs to get seats, in thousandths. */
   readonly threshold: number;
-  /** The candidates of each list; null: the options are the lists. */
+  /** The candidates of each list, or null if the options themselves are the lists. */
   readonly lists: readonly (readonly number[])[] | null;
-  /** Of each list; Infinity: unbounded. */
+  /** The most seats that each list can take; Infinity if there is no limit. */
   readonly sizes: readonly number[];
 }
 
@@ -35,7 +35,8 @@ export interface Rule extends Limits {
   readonly apportion?: Apportion | null;
 }
 
-/** §6.  A number is the index of the category whose cap was reached. */
+/** Why an option was or was not elected (outcomes.md §6). A number is the index of the category
+ * whose cap was reached. */
 export type Reason =
   | "undecided"
   | "elected"
@@ -52,25 +53,26 @@ export type Reason =
 export interface ListResult {
   readonly votes: bigint;
   readonly seats: number;
-  /** Those of its seats for which it has no candidate. */
+  /** How many of the list's seats stay empty because it has too few candidates. */
   readonly vacant: number;
   readonly reason: Reason;
 }
 
 export interface Outcome {
   readonly kind: "decided" | "no-quorum" | "depends";
-  /** The votes needed in each count, by the fewest and by the most cards that can be out. */
+  /** The votes needed in each count. `least` assumes the fewest voting cards that can have been
+   * issued, and `most` the most. */
   readonly least: readonly bigint[];
   readonly most: readonly bigint[];
   readonly elected: readonly number[];
-  /** Tied for a seat that therefore was not awarded. */
+  /** The options that are tied for a seat, which was therefore not awarded. */
   readonly level: readonly number[];
   readonly reasons: readonly Reason[];
   readonly spent: number;
   readonly lists: readonly ListResult[];
 }
 
-/** protocol.md 8.7. */
+/** The votes needed for each kind of majority of a given base (protocol.md 8.7). */
 const LEAST: Record<Needed, (base: bigint) => bigint> = {
   most: () => 1n,
   half: (base) => base / 2n + 1n,
@@ -88,7 +90,8 @@ const BASES: Record<Base, (way: Way) => readonly [bigint, bigint]> = {
 const larger = (a: bigint, b: bigint): bigint => (a > b ? a : b);
 const total = (numbers: readonly bigint[]): bigint => numbers.reduce((a, b) => a + b, 0n);
 
-/** §3, §4 and §6: the reason of each option.  Without limits this is protocol.md 8.8. */
+/** Awards seats to options and returns each option's Reason (outcomes.md §3, §4, §6). Without
+ * categories or a budget, this is the rule of protocol.md 8.8. */
 function seatOptions(
   limits: Limits,
   votes: readonly bigint[],
@@ -115,14 +118,14 @@ function seatOptions(
 const standing = (reason: Reason | undefined): number =>
   reason === "elected" ? 2 : Number(reason === "tied");
 
-/** 5.2. */
+/** A list's claim to its next seat, when it already has `held` seats (outcomes.md 5.2). */
 function claimOf(how: Apportion, votes: bigint, held: bigint, seats: bigint, all: bigint): Claim {
   if (how.method === "hare") return [votes * seats - held * all, 1n];
   if (how.method === "dhondt") return [votes, held + 1n];
   return [votes, held === 0n ? BigInt(how.firstDivisor) : 20n * held + 10n];
 }
 
-/** §5. */
+/** Apportions seats among party lists, and then among their candidates (outcomes.md §5). */
 function seatLists(
   seats: number,
   how: Apportion,
@@ -163,7 +166,7 @@ function seatLists(
   return { lists, reasons: how.lists === null ? lists.map((list) => list.reason) : reasons };
 }
 
-/** The outcome in which the options have these reasons. */
+/** Builds a decided Outcome from each option's Reason. */
 export function outcomeWith(limits: Limits, reasons: readonly Reason[]): Outcome {
   const having = (reason: Reason): number[] => reasons.flatMap((r, i) => (r === reason ? [i] : []));
   const seats = reasons.map((r) => Number(r === "elected"));
@@ -171,7 +174,8 @@ export function outcomeWith(limits: Limits, reasons: readonly Reason[]): Outcome
   return { kind: "decided", least: [], most: [], elected, level, reasons, spent, lists: [] };
 }
 
-/** ways: one, or unweighted and weighted; then an option must win in both (1.3). */
+/** Computes a contest's outcome. `ways` holds one count, or the unweighted and the weighted count,
+ * in which case an option must win in both (outcomes.md 1.3). */
 export function reckon(
   rule: Rule,
   ways: readonly Way[],
@@ -192,7 +196,7 @@ export function reckon(
   const { reasons, lists } = how
     ? seatLists(rule.seats, how, ways[0]?.votes ?? [], withdrawn)
     : { reasons: seatBy(least), lists: [] };
-  // protocol.md 8.9
+  // The outcome stays open if it depends on how many cards were issued (protocol.md 8.9).
   const depends = !how && seatBy(most).some((r, i) => standing(r) !== standing(reasons[i]));
   if (ballots < rule.quorum || depends) {
     const undecided = reasons.map((): Reason => "undecided");
@@ -209,7 +213,7 @@ export function reckon(
   return { ...outcome, elected: lists.flatMap((list, i) => (list.seats > 0 ? [i] : [])) };
 }
 
-/** The outcome by Schulze or Borda.  Places count from 1; 0: withdrawn. */
+/** The outcome by Schulze or Borda. Places count from 1, and 0 marks a withdrawn option. */
 export function fromPlaces(limits: Limits, places: readonly number[]): Outcome {
   const claims = places.map((place) => BigInt(places.length + 1 - place));
   const withdrawn = places.map((place) => place === 0);

@@ -1,4 +1,5 @@
-/** What the page carries packed by gzip, in base64, so that it is short and asks for nothing. */
+/** Decodes gzip data from base64. The page embeds its scripts and WebAssembly in this form, which
+ * keeps it small and avoids further requests. */
 export async function unpack(base64: string): Promise<Uint8Array<ArrayBuffer>> {
   const packed = Uint8Array.from(atob(base64), (c) => c.charCodeAt(0));
   const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip"));

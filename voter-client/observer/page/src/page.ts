@@ -1,4 +1,4 @@
-/** The script of the public page. */
+/** The entry point of the script on the public result page. */
 import { falseBars } from "./bars.ts";
 import { Kiosks } from "./paper.ts";
 import { learn } from "./say.ts";
@@ -7,7 +7,7 @@ import { ballotsOf, grouped, Lookup, slipOf } from "./slip.ts";
 import { Checker } from "./ui.ts";
 import { askSigned } from "./workers.ts";
 
-/** The form takes the place of the command that does the same. */
+/** Replaces the page's command-line instructions for looking up a ballot with a form. */
 function showLookup(): void {
   const place = document.getElementById("lookup");
   const ballots = document.getElementById("slips") as HTMLTemplateElement | null;
@@ -15,7 +15,8 @@ function showLookup(): void {
   const election = (document.getElementById("fingerprint")?.textContent ?? "").replace(/\s/g, "");
   if (place === null) return;
   if (ballots === null) {
-    // There are too many for a page: the command has the number that the address brought.
+    // The page has no ballot list, as there are too many ballots. Keep the command, and fill in the
+    // ballot number from the URL fragment.
     const number = slipOf(decodeURIComponent(location.hash))?.number;
     const word = [...place.querySelectorAll(".cmd span")].find((e) => e.textContent === "NUMBER");
     if (number !== undefined && word !== undefined) {

@@ -1,7 +1,8 @@
 /**
- * Reads the text of a page, and sorts it into the facts that it states and the prose around them.
+ * Reads the text of a page, and separates the facts that it states from the prose around them.
  *
- * It reads what people see, not a copy for programs: whoever forges a page forges what people see.
+ * It reads the visible text rather than a machine-readable copy, because a forger would change what
+ * people see.
  */
 
 export interface Passage {
@@ -10,7 +11,7 @@ export interface Passage {
 }
 
 export interface PageText {
-  /** By key, in the order of the page: the elements with the attribute data-fact. */
+  /** The text of the elements with a data-fact attribute, by key and in document order. */
   readonly facts: Map<string, Passage[]>;
   /** All other text, one passage for each paragraph, heading or cell. */
   readonly prose: Passage[];
@@ -22,7 +23,7 @@ const TEXT_NODE = 3;
 const UNSEEN = /^(script|style|template|noscript)$/i;
 const INLINE = /^(a|b|i|u|em|strong|span|small|mark|font)$/i;
 
-/** Narrow no-break spaces are kept, because they group the digits of a number. */
+/** Collapses white space, except for narrow no-break spaces, which group the digits of numbers. */
 export const tidy = (text: string): string => text.replace(/[^\S\u202f]+/g, " ").trim();
 
 export function readPage(root: Element): PageText {
@@ -38,7 +39,7 @@ export function readPage(root: Element): PageText {
     const scope = of ? `${of}.` : outerScope;
     if (key && !page.facts.has(scope + key)) page.facts.set(scope + key, []);
     const fact = key ? begin(page.facts.get(scope + key) ?? []) : outerFact;
-    // A name in another language has an element of its own, but is part of its sentence.
+    // An element with a lang attribute only wraps a name, so no space is added around it.
     const separate = (): void => {
       if (fact !== null && e.getAttribute("lang") === null) fact.text += " ";
       if (fact === null && !INLINE.test(e.nodeName)) begin(page.prose);
@@ -60,7 +61,7 @@ export function readPage(root: Element): PageText {
   return page;
 }
 
-/** Where value occurs as a whole word or number, at or after from; -1 if it does not. */
+/** The first index, from `from` on, at which `value` occurs as a whole word or number; else -1. */
 export function findWhole(text: string, value: string, from = 0): number {
   for (let at = text.indexOf(value, from); at >= 0; at = text.indexOf(value, at + 1)) {
     const end = at + value.length;
@@ -74,7 +75,7 @@ export function findWhole(text: string, value: string, from = 0): number {
   return -1;
 }
 
-/** The words around the values; null unless the text has them all, in this order. */
+/** The text with the values removed, or null unless it contains them all in this order. */
 export function wordsAround(text: string, values: readonly string[]): string | null {
   const words: string[] = [];
   let from = 0;

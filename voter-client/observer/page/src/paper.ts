@@ -1,6 +1,6 @@
 /**
- * A slip as it is printed: its QR code has the kiosk's signature (formats-kiosk.md 2.5), which is
- * checked with the keys of the kiosks that the page holds.
+ * Parses the QR code on a printed slip, and verifies the kiosk's signature in it against the kiosk
+ * keys embedded in the page (formats-kiosk.md 2.5).
  */
 import { concat, text, u8, unhex } from "./bytes.ts";
 import { signedText } from "./maths.ts";
@@ -12,14 +12,16 @@ import type { Answer } from "./words.ts";
 const NOTHING = new Uint8Array(0);
 const FATES = ["CAST", "TESTED", "VOID"];
 
-/** Bytes behind the number: 22 of the tracker, kiosk, sequence, election; openings; signature. */
+/** Offsets in the bytes after the ballot number. SIGNED ends the tracker's other 22 bytes, the
+ * kiosk number and the sequence number; ELECTION ends the election id. FATE and TOP are the total
+ * lengths for the slip's lower and upper half, each of which ends with a signature. */
 const SIGNED = 28;
 const ELECTION = SIGNED + 32;
 const FATE = ELECTION + 64;
 const TOP = FATE + 64;
 
 export interface Paper {
-  /** BALLOT in the upper half; in the lower half how it ended. */
+  /** "BALLOT" on the slip's upper half; "CAST", "TESTED" or "VOID" on its lower half. */
   readonly word: string;
   readonly kiosk: number;
   readonly purpose: string;
@@ -28,7 +30,7 @@ export interface Paper {
   readonly signature: Uint8Array;
 }
 
-/** null: the code is not whole, so that nothing but its number counts. */
+/** Parses a QR code. Returns null if it is malformed; then only the ballot number is used. */
 export function paperOf(word: string, number: Uint8Array, rest: Uint8Array): Paper | null {
   const fate = FATES.indexOf(word) + 1;
   if (rest.length !== (fate === 0 ? TOP : FATE) || (fate === 0 && word !== "BALLOT")) return null;
@@ -43,7 +45,8 @@ export function paperOf(word: string, number: Uint8Array, rest: Uint8Array): Pap
   };
 }
 
-/** The page's own list: the name of the group, then "7 KEY" for each kiosk. */
+/** The kiosk keys embedded in the page: a line with the cipher suite, then one line "NUMBER KEY"
+ * for each kiosk. */
 export class Kiosks {
   private readonly suite: string;
   private readonly keys: ReadonlyMap<number, string>;
@@ -73,12 +76,13 @@ export class Kiosks {
   }
 }
 
-/** Does the public record say something else than the slip that the machine signed? */
+/** Whether the ballot's status in the public record contradicts the one on the signed slip. */
 function isContradicted(word: string, found: Fate): boolean {
   return word === "VOID" || (word !== "BALLOT" && (word === "TESTED") !== (found === "tested"));
 }
 
-/** What a printed slip says besides its number; null: nothing against it, and nothing else. */
+/** The answer for a slip that has a bad signature, contradicts the record, or is void. Returns null
+ * if the ordinary answer for its ballot number applies. */
 export async function judge(
   paper: Paper,
   found: Fate | undefined,

@@ -1,4 +1,4 @@
-/** The words that a poster shows beside a fingerprint: common/text/wordlist.c. */
+/** The six words that stand for an election's fingerprint on a poster (common/text/wordlist.c). */
 import { Records } from "./archive.ts";
 import type { Source } from "./archive.ts";
 import { Reader } from "./bytes.ts";
@@ -6,13 +6,13 @@ import { Refused } from "./fault.ts";
 import { HEADER, readHeader, readItems } from "./header.ts";
 import type { Maths } from "./maths.ts";
 
-/** The list, with blanks between words: build.js puts it here. */
+/** The word list, separated by spaces. build.js substitutes it at build time. */
 declare const WORDLIST: string;
 
 const WORDS = 6;
 const BITS = 11n;
 
-/** Of a fingerprint its first 66 bits. */
+/** Encodes the first 66 bits of a fingerprint as six words. */
 export function posterWords(fingerprint: Uint8Array): string {
   const list = WORDLIST.toUpperCase().split(" ");
   const bits = fingerprint.subarray(0, 9).reduce((all, byte) => (all << 8n) | BigInt(byte), 0n);
@@ -22,7 +22,8 @@ export function posterWords(fingerprint: Uint8Array): string {
   }).join(" ");
 }
 
-/** The fingerprint of the archive, if these are its words; else one that no election has. */
+/** The archive's fingerprint if `words` are prefixes of its six words. Otherwise 32 zero bytes,
+ * which match no election. */
 export async function fingerprintOf(
   maths: Maths,
   source: Source,

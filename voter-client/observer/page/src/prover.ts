@@ -1,4 +1,5 @@
-/** Proves what the audit hands over, in this thread: a batch at a time. */
+/** Verifies ballot proofs in batches on the calling thread. Despite its name, a Prover only
+ * verifies. */
 import { Batches } from "./batch.ts";
 import { readManifest } from "./manifest.ts";
 import type { Maths } from "./maths.ts";

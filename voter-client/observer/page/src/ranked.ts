@@ -1,14 +1,14 @@
-/** Rankings as numbers, and how they are counted (ranked.md §1 to §3). */
+/** Encodes rankings as numbers, and counts them by STV, Schulze or Borda (ranked.md §1 to §3). */
 import { compare } from "./bytes.ts";
 
-/** A vote, in hundred-thousandths. */
+/** One whole vote. STV counts in units of 1/100,000 of a vote. */
 const ONE = 100000n;
 
-/** S(n, k): how many rankings there are of at most k of n options. */
+/** S(n, k): the number of rankings of at most k out of n options, including the empty one. */
 export const rankings = (options: number, ranks: number): number =>
   options === 0 || ranks === 0 ? 1 : 1 + options * rankings(options - 1, ranks - 1);
 
-/** The ranking that has this number: the option that is wanted most comes first. */
+/** Decodes a ranking from its number. The most preferred option comes first. */
 export function rankingOf(number: number, options: number, ranks: number): number[] {
   const left = Array.from({ length: options }, (_, i) => i);
   const out: number[] = [];
@@ -20,19 +20,20 @@ export function rankingOf(number: number, options: number, ranks: number): numbe
   return out;
 }
 
-/** The most rankings that one number can tell apart, and the ranks in one number beyond that. */
+/** Up to COUNT_MAX possible rankings fit into one number. If there are more, a ballot holds several
+ * numbers with DIGITS ranks each. */
 const COUNT_MAX = 1431655766;
 const DIGITS = 5;
 
-/** 1.2: how many numbers a mixed ballot holds. */
+/** How many numbers a shuffled ballot holds (ranked.md 1.2). */
 export const widthOf = (options: number, ranks: number): number =>
   rankings(options, ranks) <= COUNT_MAX ? 1 : Math.ceil(ranks / DIGITS);
 
-/** Each of them is below this. */
+/** The exclusive upper bound of each number on a shuffled ballot. */
 export const boundOf = (options: number, ranks: number): number =>
   widthOf(options, ranks) === 1 ? rankings(options, ranks) : (options + 1) ** DIGITS;
 
-/** The numbers on a mixed ballot with this ranking. */
+/** Encodes a ranking as the numbers on a shuffled ballot. */
 export function encodeRanking(
   ranking: readonly number[],
   options: number,
@@ -53,7 +54,7 @@ export function encodeRanking(
   return [steps.reduce((a, b) => a + b, 0)];
 }
 
-/** 1.3: the ranking on a mixed ballot; null if its numbers encode none. */
+/** Decodes the numbers on a shuffled ballot; null if they encode no ranking (ranked.md 1.3). */
 export function decodeRanking(
   numbers: readonly number[],
   options: number,
@@ -74,7 +75,7 @@ export function decodeRanking(
 export interface Stage {
   readonly votes: readonly bigint[];
   readonly lost: bigint;
-  /** Whose papers were passed on; null: the first stage. */
+  /** The option whose ballots were transferred in this stage; null in the first stage. */
   readonly from: number | null;
   readonly isSurplus: boolean;
   readonly byLot: boolean;
@@ -92,7 +93,8 @@ export interface Pile {
   readonly papers: bigint;
 }
 
-/** lot: what is drawn for an option where no stage tells it from others; the least is taken. */
+/** Counts by single transferable vote. A tie that no earlier stage resolves is broken by `lot`: the
+ * option with the smallest value is picked. */
 export function stv(
   piles: readonly Pile[],
   withdrawn: readonly boolean[],
@@ -159,7 +161,8 @@ export function stv(
 export type Pairs = readonly (readonly number[])[];
 const cell = (of: Pairs, i: number, j: number): number => of[i]?.[j] ?? 0;
 
-/** Places from 1, which equal options share; 0: withdrawn.  before[i][j]: who put i before j. */
+/** Each option's Schulze place, from 1; tied options share a place, and withdrawn ones get 0.
+ * before[i][j] is the number of voters who ranked i above j. */
 export function schulze(before: Pairs, withdrawn: readonly boolean[]): number[] {
   const all = withdrawn.flatMap((isOut, i) => (isOut ? [] : [i]));
   const way = before.map((row, i) => row.map((n, j) => (n > cell(before, j, i) ? n : 0)));

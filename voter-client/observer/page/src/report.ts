@@ -1,4 +1,4 @@
-/** What an audit found, as plain data: it goes from a worker to the page. */
+/** The findings of a verification, as plain data that a worker can post to the page. */
 import type { Source } from "./archive.ts";
 import type { Audit } from "./audit.ts";
 import { besideOf } from "./beside.ts";
@@ -39,31 +39,31 @@ export interface Report {
   readonly blocks: number;
   readonly ballots: number;
   readonly nodes: number;
-  /** How many nodes vouch for the end and for the result. */
+  /** How many nodes cosigned the end of voting, and how many the result. */
   readonly vouch: readonly [number, number];
   readonly results: readonly Result[];
   readonly decisions: readonly Said[];
   readonly isAnnulled: boolean;
-  /** The origins at which people could vote online. */
+  /** The web origins at which people could vote online. */
   readonly gateways: readonly string[];
   readonly late: { readonly places: number; readonly given: number; readonly voted: number };
   readonly turnout: { readonly live: number; readonly roll: number };
   readonly publishMin: number;
-  /** Six words, as the poster has them. */
+  /** The fingerprint as six words, as printed on the poster. */
   readonly words: string;
   readonly risk: Risk;
-  /** Of kiosks, where they do not fit the chain. */
+  /** The counts in kiosks' close-of-poll reports that disagree with the chain. */
   readonly figures: readonly Figure[];
-  /** Its units have the names that people read. */
+  /** Roll corrections and late or lost ballots, with districts given by display name. */
   readonly beside: Beside | null;
   readonly sayings: readonly Saying[];
-  /** Null: there is no result. */
+  /** Turnout, kiosks, officials and times; null if there is no result. */
   readonly day: Day | null;
   readonly copy: Copy;
   readonly engine: string;
 }
 
-/** Of the file: its bytes, and what tells it from other copies of the same election. */
+/** Identifies one copy of an election's archive by its size and a hash of its end. */
 export interface Copy {
   readonly size: number;
   readonly mark: string;
@@ -71,7 +71,8 @@ export interface Copy {
 
 const TAIL = 65536;
 
-/** Copies differ at their end: voter-client/observer/cmd_publish.c has the same. */
+/** Hashes only the last 64 KiB, because copies of one election differ at the end.
+ * voter-client/observer/cmd_publish.c computes the same value. */
 export async function copyOf(maths: Maths, source: Source): Promise<Copy> {
   const len = Math.min(source.size, TAIL);
   const tail = await source.read(source.size - len, len);
@@ -85,7 +86,7 @@ function outcomeOf(audit: Audit, check: Check, isOver: boolean): Outcome {
   return isThere ? "passed" : "not reached";
 }
 
-/** Nothing of an archive that does not hold. */
+/** The results and statistics in a report. An archive that fails gets NO_FIGURES instead. */
 function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
   const seed = state.lotSeed ?? state.signers.y;
   const lot: Lot = (...place) => maths.h("lot", m.id, seed, ...place.map(u32));
@@ -132,7 +133,7 @@ function named(m: Manifest, beside: Beside | null, language: string): Beside | n
   return { ...beside, corrections };
 }
 
-/** language: of the names. */
+/** Builds the report of a finished verification, with names in `language`. */
 export function reportOf(
   audit: Audit,
   maths: Maths,

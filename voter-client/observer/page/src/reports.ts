@@ -1,4 +1,4 @@
-/** Reports of format 1: protocol.md B10 to B12. */
+/** Applies format 1's evidence, complaints and incident reports (protocol.md B10 to B12). */
 import { hex, NOTHING } from "./bytes.ts";
 import type { Reader } from "./bytes.ts";
 import { demand, refuse } from "./fault.ts";
@@ -13,7 +13,8 @@ import { readText } from "./text.ts";
 import { Kind, purposeOf } from "./tx.ts";
 import type { Tx } from "./tx.ts";
 
-/** Offences of one kind by one accused; evidence of one kind, and all else, by one author. */
+/** The most reports of each type from one author. For evidence, the limit is per kind of
+ * offence. */
 const MAX_BY: Record<number, number> = {
   [Kind.evidence]: limits.EVIDENCE_BY,
   [Kind.complaint]: limits.COMPLAINTS,
@@ -24,11 +25,11 @@ export interface Told {
   readonly kind: number;
   readonly by: Party;
   readonly about: Party | null;
-  /** Of evidence: its kind; of an incident: its category. */
+  /** The kind of offence for evidence, the category for an incident, and 0 for a complaint. */
   readonly what: number;
   readonly text: string;
   readonly height: number;
-  /** Of a complaint, in hexadecimal. */
+  /** The id, in hex, of the transaction that a complaint refers to; otherwise "". */
   readonly transaction: string;
 }
 

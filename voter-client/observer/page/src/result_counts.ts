@@ -1,4 +1,4 @@
-/** The counts of one reporting group, as a result shows them. */
+/** Computes the displayed counts of one group of districts whose ballots are published together. */
 import { slotsOf } from "./contests.ts";
 import type { Contest } from "./contests.ts";
 import type { Manifest } from "./manifest.ts";
@@ -8,7 +8,8 @@ import type { State } from "./state.ts";
 import { PUBLISHED, ways } from "./tally.ts";
 import type { Group, Tally } from "./tally.ts";
 
-/** Both numbers would tell how few ballots lie between two groups. */
+/** Whether one group contains the other and has only a few more ballots, so that publishing both
+ * totals would reveal that small difference. */
 function areFewApart(m: Manifest, a: Group, b: Group): boolean {
   const [less, more] = a.ballots < b.ballots ? [a, b] : [b, a];
   const apart = more.ballots - less.ballots;
@@ -24,7 +25,8 @@ function mayTell(m: Manifest, tally: Tally, live: number, g: Group): boolean {
   );
 }
 
-/** How many ballots have each ranking: own are the counts of its sums, if it has any. */
+/** A contest's rankings with their numbers of ballots. They come from `own`, the decrypted totals,
+ * or from the shuffled ballots if the contest is mixed. */
 export function pilesOf(c: Contest, own: readonly number[], state: State, contest: number): Pile[] {
   if (c.rankings === 0)
     return c.orders.map((ranking, i) => ({ ranking, papers: BigInt(own[i] ?? 0) }));
@@ -32,7 +34,7 @@ export function pilesOf(c: Contest, own: readonly number[], state: State, contes
   return mixed.map((ranking) => ({ ranking: ranking ?? [], papers: 1n }));
 }
 
-/** Their first choices; before them those that name nobody. */
+/** Counts first choices. Index 0 counts the ballots that rank nobody. */
 function firstsOf(c: Contest, piles: readonly Pile[]): number[] {
   const votes = [0, ...c.options.map(() => 0)];
   for (const { ranking, papers } of piles) {

@@ -1,10 +1,10 @@
-/** Orders and margins of a result: common/audit/result_query.c and view.c. */
+/** Sort orders and margins of a result, as in common/audit/result_query.c and view.c. */
 import type { Count, Result } from "./results.ts";
 import type { Status } from "./decisions.ts";
 
 export const votes = (c: Count, option: number | undefined): number => c.votes[option ?? -1] ?? 0;
 
-/** A spare option without a name is shown only if somebody voted for it. */
+/** An unnamed placeholder candidate is shown only if somebody voted for it. */
 const isShown = (r: Result, c: Count, option: number): boolean =>
   option < r.named || votes(c, option) > 0;
 
@@ -12,7 +12,7 @@ const isShown = (r: Result, c: Count, option: number): boolean =>
 export const columnsOf = (r: Result, c: Count): number[] =>
   [...c.votes.keys()].filter((i) => isShown(r, c, i)).sort((a, b) => votes(c, b) - votes(c, a));
 
-/** The same without those that have withdrawn. */
+/** The options of columnsOf(), without the withdrawn ones. */
 export const orderOf = (r: Result, c: Count): number[] =>
   columnsOf(r, c).filter((i) => !r.isWithdrawn[i]);
 
@@ -25,18 +25,18 @@ export const rowsOf = (r: Result, c: Count): number[] => [
 export const withStatus = (r: Result, status: Status): number[] =>
   r.counts[0] === undefined ? [] : rowsOf(r, r.counts[0]).filter((i) => r.status[i] === status);
 
-/** What percentages are of; 0: it may not be shown. */
+/** The denominator of percentages, or 0 if no percentages may be shown. */
 export function wholeOf(r: Result, c: Count): number {
   if (r.compared !== null) return 0;
   if (r.arePoints || r.max === 1) return c.votes.reduce((all, v) => all + v, 0);
   return c.isTold ? c.power - c.blank : 0;
 }
 
-/** In tenths of a percent. */
+/** `count` as a share of `whole`, rounded to tenths of a percent. */
 export const partOf = (count: number, whole: number): number =>
   whole === 0 ? 0 : Math.floor((count * 1000) / whole + 0.5);
 
-/** The fewest ballots that would have had to be different for another outcome; 0: unknown. */
+/** The fewest ballots that would have to change to alter the outcome, or 0 if that is unknown. */
 export function narrowestOf(r: Result): number {
   const [c, other] = r.counts;
   if (c === undefined || other !== undefined || (c.isWeighted && c.power !== c.ballots)) return 0;

@@ -1,4 +1,5 @@
-/** Lots and statuses under categories, budgets and party lists: common/audit/result_rules.c. */
+/** Applies tie-breaking lots in contests with categories, budgets or party lists. It mirrors
+ * common/audit/result_rules.c. */
 import { sum } from "./allocation.ts";
 import type { ContestRules } from "./contest_rules.ts";
 import { fromPlaces } from "./outcome.ts";
@@ -9,7 +10,7 @@ export interface Rules extends ContestRules {
   readonly seats: number;
   readonly unit: string;
   readonly categoryNames: readonly string[];
-  /** Of closed lists, these are the names of the options. */
+  /** The names of the party lists. For closed lists, these are the options' names. */
   readonly listNames: readonly string[];
 }
 
@@ -19,7 +20,7 @@ export const hasRules = (c: ContestRules): boolean =>
 export const isEligible = (reason: Reason | undefined): boolean =>
   reason !== "withdrawn" && reason !== "too-few-votes";
 
-/** Runs the allocation again, with the drawn options ahead of their equals. */
+/** Runs the allocation again, ranking the options drawn by lot above those with equal votes. */
 function allocateAgain(
   rules: Rules,
   before: Outcome,
@@ -36,7 +37,7 @@ function allocateAgain(
   return { ...again, reasons };
 }
 
-/** The option's list gets the seat.  When none is left, the other tied lists have lost. */
+/** Gives a tied seat to the option's list. If it was the last seat, the other tied lists lose. */
 function giveSeat(rules: Rules, before: Outcome, option: number): Outcome {
   const isClosed = rules.lists.length === 0;
   const winner = isClosed ? option : rules.lists.findIndex((l) => l.options.includes(option));
@@ -53,7 +54,7 @@ function giveSeat(rules: Rules, before: Outcome, option: number): Outcome {
   return { ...before, lists, reasons };
 }
 
-/** outcomes.md 2.3.  lots: the options that the contest's lots name, in their order. */
+/** Breaks ties by lot (outcomes.md 2.3). `lots` lists the drawn options in the order drawn. */
 export function drawLots(
   rules: Rules,
   outcome: Outcome,

@@ -1,4 +1,4 @@
-/** The model of the result, as plain data: what common/audit/result.c computes in the programs. */
+/** Computes each contest's result as plain data. It mirrors common/audit/result.c. */
 import { isolate } from "./bidi.ts";
 import type { Contest } from "./contests.ts";
 import { lotsOf, settle, vacateLists } from "./decisions.ts";
@@ -17,20 +17,20 @@ import type { Notice, State } from "./state.ts";
 import { CALLED_OFF, PUBLISHED, ways } from "./tally.ts";
 import type { Tally } from "./tally.ts";
 
-/** One way of counting some ballots. */
+/** The unweighted or the weighted count of a set of ballots. */
 export interface Count {
   readonly isWeighted: boolean;
   readonly decimals: number;
   readonly votes: readonly number[];
   readonly blank: number;
   readonly ballots: number;
-  /** Of these ballots: their number, or their weight. */
+  /** The total weight of the ballots in a weighted count, and otherwise their number. */
   readonly power: number;
-  /** Power may be told. */
+  /** Whether `power` may be published without exposing a small group of voters. */
   readonly isTold: boolean;
 }
 
-/** A notice or a decision. */
+/** A notice, or a decision on the result, with its text in the page's language. */
 export interface Said {
   readonly contest: number;
   readonly kind: number;
@@ -39,16 +39,17 @@ export interface Said {
 }
 
 export interface Rounds extends Stv {
-  /** Ballots that skipped a withdrawn first choice, and ballots that ranked nobody else. */
+  /** The ballots whose first choice withdrew: `redirected` ones went to a later choice, and
+   * `onlyWithdrawn` ones had none. */
   readonly redirected: number;
   readonly onlyWithdrawn: number;
 }
 
-/** Names and texts in it are isolated for their writing direction. */
+/** One contest's result. Right-to-left names and texts are wrapped in Unicode bidi isolates. */
 export interface Result extends Settled {
   readonly title: string;
   readonly options: readonly string[];
-  /** So many of them have a name. */
+  /** The number of options that have a name. The rest are unused placeholders. */
   readonly named: number;
   readonly arePoints: boolean;
   readonly max: number;
@@ -61,43 +62,44 @@ export interface Result extends Settled {
   readonly isWithdrawn: readonly boolean[];
   readonly isCalledOff: boolean;
   readonly isWithheld: boolean;
-  /** All ballots together; none where some are not published. */
+  /** The totals over all groups; empty if any group is unpublished. */
   readonly counts: readonly Count[];
-  /** Groups that are counted apart; a group without counts was not opened. */
+  /** The groups of districts that are counted separately. An unpublished group has no counts. */
   readonly groups: readonly {
     readonly units: readonly string[];
     readonly counts: readonly Count[];
   }[];
   readonly rule: Contest["outcome"];
-  /** What the count alone gives, before decisions. */
+  /** The outcome of the count alone, before lots and other decisions. */
   readonly outcome: Outcome | null;
-  /** Categories, budget, lists and minimum of votes, and their outcome after the lots. */
+  /** The contest's categories, budget, lists and minimum of votes, if it has any. `settled` is the
+   * outcome under these rules after the lots. */
   readonly rules: Rules | null;
   readonly settled: Outcome | null;
   readonly invalidRankings: number;
-  /** Of a ranked contest whose counts are published. */
+  /** The STV stages; null unless this is an STV contest whose counts are published. */
   readonly rounds: Rounds | null;
   readonly seats: number;
-  /** Where each two options are compared. */
+  /** The pairwise comparisons of a Schulze or Borda contest; otherwise null. */
   readonly compared: Compared | null;
 }
 
 export interface Compared {
   readonly by: "schulze" | "borda";
-  /** [i][j]: who put i before j. */
+  /** before[i][j] is the number of voters who ranked option i above option j. */
   readonly before: Pairs;
-  /** Of each option, from 1; 0: it has withdrawn. */
+  /** Each option's place, counted from 1; 0 if it has withdrawn. */
   readonly place: readonly number[];
 }
 
-/** In the language of the page, or in the election's first. */
+/** A name in the page's language, or else in the election's first language. */
 export const nameIn = (language: string, names: Names): string =>
   isolate(names.get(language) ?? [...names.values()][0] ?? "");
 
 export const textIn = (m: Manifest, language: string, n: Notice): string =>
   isolate(n.texts[Math.max(0, m.languages.indexOf(language))] ?? "");
 
-/** Places on the roll that have the contest. */
+/** The number, or total weight, of the voters who may vote in this contest. */
 function rollOf(m: Manifest, state: State, contest: number, isWeighted: boolean): bigint {
   let sum = 0;
   for (const { style, weight } of state.voters)
@@ -124,7 +126,7 @@ function outcomeOf(
   return reckon(rule, all, BigInt(counts[0]?.ballots ?? 0), isWithdrawn);
 }
 
-/** What is drawn where no round tells options apart: ranked.md 2.7. */
+/** The value that breaks an STV tie which no earlier stage resolves (ranked.md 2.7). */
 export type Lot = (contest: number, stage: number, option: number) => Uint8Array;
 
 function roundsOf(
@@ -182,11 +184,12 @@ function comparedOf(
   return { by: c.comparedBy, before, place };
 }
 
-/** Nobody is elected if no ballot ranks anybody. */
+/** The outcome of a Schulze or Borda contest. Nobody is elected if no ballot ranks anybody. */
 const seated = (c: Contest, { before, place }: Compared): Outcome =>
   before.flat().every((n) => n === 0) ? decided(c, []) : fromPlaces(c, place);
 
-/** Under STV the votes of the first round; under Schulze and Borda, how many are placed lower. */
+/** The figure shown for each option of a ranked contest: under STV its first-stage votes, and under
+ * Schulze or Borda the number of options placed below it. */
 function byOption(c: Count, rounds: Rounds | null, compared: Compared | null): Count {
   const first = rounds?.stages[0]?.votes ?? [];
   const place = compared?.place ?? [];
@@ -243,7 +246,7 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
   const seats = c.outcome?.seats ?? c.seats;
   const shown = counts.map((count) => byOption(count, rounds, compared));
   const rules = rulesOf(c, language);
-  const hasBoth = c.count === "both"; // then a lot just elects its option, in settle()
+  const hasBoth = c.count === "both"; // if so, settle() applies the lots instead
   const lots = hasBoth ? [] : lotsOf(contest, state.decisions);
   const byRules = rules && outcome && drawLots(rules, outcome, shown[0]?.votes ?? [], lots);
   const counted = { outcome, isWithdrawn, named, seats, byRules: hasBoth ? null : byRules };

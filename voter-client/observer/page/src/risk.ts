@@ -1,4 +1,5 @@
-/** What the kiosk audits can show: common/audit/risk.c and site/risks.c. */
+/** How much fraud the ballot audits at kiosks could detect. It mirrors common/audit/risk.c and
+ * site/risks.c. */
 import { exactly, inSentence } from "./fact.ts";
 import type { Fact } from "./fact.ts";
 import { isGateway } from "./format4.ts";
@@ -11,12 +12,12 @@ import { number } from "./say.ts";
 import type { State } from "./state.ts";
 
 export interface Risk {
-  /** The last may hold the unaccounted ballots. */
+  /** One entry per closed kiosk, then one for the unaccounted ballots if there are any. */
   readonly machines: readonly Machine[];
   /** Ballots that no kiosk's close-of-poll report accounts for; they count as unaudited. */
   readonly unaccounted: number;
   readonly tests: number;
-  /** Without gateways. */
+  /** The number of kiosks, not counting gateways. */
   readonly kiosks: number;
   /** The fewest audits at one kiosk. */
   readonly least: number;
@@ -53,7 +54,7 @@ export const auditFacts = ({ tests, kiosks, least, unaccounted }: Risk): Fact[] 
   ),
 ];
 
-/** Their keys lack the contest's prefix. */
+/** The facts about one contest's audit coverage. The caller adds the contest's key prefix. */
 export function riskFacts({ machines }: Risk, r: Result): Fact[] {
   const title = exactly("risk-title", r.title);
   const changed = narrowestOf(r);

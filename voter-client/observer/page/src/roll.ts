@@ -1,4 +1,5 @@
-/** Who may vote: protocol.md 7.4, 7.6, formats-files.md 3.7, 6. */
+/** The roll: the public list of voters' credentials (protocol.md 7.4, 7.6; formats-files.md 3.7,
+ * 6). */
 import { compare, concat, hex, Reader, same, u16, u32, ZERO32 } from "./bytes.ts";
 import { demand } from "./fault.ts";
 import * as limits from "./limits.ts";
@@ -33,7 +34,7 @@ export class Roll {
     private readonly m: Manifest,
   ) {}
 
-  /** 1 to 4,096 whole entries; none is allowed where a change only strikes. */
+  /** Parses up to 4,096 entries. The list may be empty, as in a correction that only removes. */
   readEntries(bytes: Uint8Array): Entry[] {
     demand(
       bytes.length % ENTRY === 0 && bytes.length <= ENTRY * limits.ROLL_CHUNK,
@@ -93,7 +94,7 @@ export class Roll {
     }));
   }
 
-  /** The whole roll is checked, and stands. */
+  /** Validates a complete roll against its Merkle root, and makes it the current roll. */
   private set(entries: Entry[], root: Uint8Array): void {
     demand(
       entries.length >= 1 && entries.length <= limits.VOTERS,
@@ -122,14 +123,15 @@ export class Roll {
     Object.assign(this, { entries, weightSum, root: found, isComplete: true });
   }
 
-  /** The first 60 bits: formats-files.md 5.5. */
+  /** A credential's fingerprint: the first 60 bits of its hash (formats-files.md 5.5). */
   fingerprint(key: Uint8Array): Uint8Array {
     const out = this.maths.h("fingerprint", this.m.id, key).slice(0, 8);
     out[7] = (out[7] as number) & 0xf0;
     return out;
   }
 
-  /** protocol.md 7.4. */
+  /** Applies a correction that removes and adds voters (protocol.md 7.4). Returns the ballot styles
+   * of the removed entries, and the added entries. */
   change(
     root: Uint8Array,
     struck: Uint8Array,
@@ -170,7 +172,7 @@ export class Roll {
     return [styles, come];
   }
 
-  /** Whether the entry was enrolled as a vacant place: protocol.md 7.20. */
+  /** Whether the entry was enrolled as a placeholder for a late voter (protocol.md 7.20). */
   isVacant({ key }: Pick<Entry, "key">): boolean {
     return this.m.vacantKeys.size > 0 && this.m.vacantKeys.has(hex(key));
   }

@@ -1,4 +1,5 @@
-/** The ceremony in rounds: protocol.md 6; lists that come late: 6.9. */
+/** The key ceremony from format 2 on, which restarts in a new round when a dealer or complainant is
+ * excluded (protocol.md 6), and its extension for late lists of complaints (6.9). */
 import { hex, same, u32, u8, ZERO32 } from "./bytes.ts";
 import { Ceremony, count, members } from "./ceremony.ts";
 import type { Deal, Keys } from "./ceremony.ts";
@@ -7,16 +8,16 @@ import { ENROLMENT, FAILED, Making } from "./keygen.ts";
 import type { Said } from "./keygen.ts";
 import { Kind } from "./tx.ts";
 
-/** protocol.md 6.1 */
+/** A ceremony whose rounds have three steps: commit, deal and complain (protocol.md 6.1). */
 export class Rounds extends Making {
   round = 1;
-  /** R and S: the transcript when the round began, and when the step began. */
+  /** The transcript hash at the start of the round (R) and of the current step (S). */
   roundBegan: Uint8Array = ZERO32;
   stepBegan: Uint8Array = ZERO32;
   members = 0;
   protected ceremony = new Ceremony(this.maths, this.m, [ZERO32]);
   private readonly used = new Set<string>();
-  /** S of the last round's steps deal and complain, once they have begun. */
+  /** The value of S for this round's deal and complain steps; null until the step begins. */
   private dealing: Uint8Array | null = null;
   private complaining: Uint8Array | null = null;
 
@@ -37,7 +38,7 @@ export class Rounds extends Making {
     return members(this.members);
   }
 
-  /** protocol.md 6.4. */
+  /** Rejects a deal that reuses an earlier commitment or one-time key (protocol.md 6.4). */
   protected demandNew(deal: Deal): void {
     const all = [...deal.c, ...deal.parcels.map((p) => p.e)].map(hex);
     demand(!all.some((e) => this.used.has(e)),
@@ -46,7 +47,7 @@ export class Rounds extends Making {
     for (const e of all) this.used.add(e);
   }
 
-  /** 6.5: a list without complaints names the keys. */
+  /** An empty list of complaints must carry the hash that confirms the keys (protocol.md 6.5). */
   protected override readList(trustee: number, message: Uint8Array): Said[] {
     if (message[0] !== 0) return super.readList(trustee, message);
     const keys = this.ceremony.confirmation(this.complaining as Uint8Array, this.offered as Keys);
@@ -54,7 +55,8 @@ export class Rounds extends Making {
     return [];
   }
 
-  /** protocol.md 6.3. */
+  /** The complain step may end only after a complaint, or once a threshold of trustees has sent a
+   * list (protocol.md 6.3). */
   demandAdvance(): void {
     demand(
       this.phase !== 3 || this.said.length > 0 || count(this.acted) >= this.m.threshold,
@@ -85,7 +87,7 @@ export class Rounds extends Making {
     if (this.phase === 3) this.complaining = this.stepBegan;
   }
 
-  /** protocol.md 6.7. */
+  /** Starts a new round without the excluded trustees (protocol.md 6.7). */
   private again(): void {
     this.transcript = this.maths.h(
       "ceremony-round",
@@ -107,15 +109,15 @@ export class Rounds extends Making {
   }
 }
 
-/** protocol.md 6.9: whoever sent no list in its time may send it until the polls open. */
+/** Accepts a trustee's late list of complaints until the polls open (protocol.md 6.9). */
 export class LateLists extends Rounds {
-  /** 6.9. */
+  /** A late list is accepted only if all its complaints are justified (protocol.md 6.9). */
   protected override complain(trustee: number, message: Uint8Array): void {
     if (this.phase === ENROLMENT) this.readHonest(trustee, message);
     super.complain(trustee, message);
   }
 
-  /** 6.9, formats-evidence.md 2.4. */
+  /** Rejects a complaint about a valid share (protocol.md 6.9; formats-evidence.md 2.4). */
   protected override readHonest(trustee: number, message: Uint8Array): Said[] {
     const list = this.readList(trustee, message);
     const isFalse = ({ by, complaint }: Said): boolean =>

@@ -1,5 +1,6 @@
 /**
- * Which transaction is accepted when, and what it does: protocol.md 6, 7.
+ * The state-transition function: in which phases each kind of transaction is accepted, and which
+ * function applies it (protocol.md 6, 7).
  */
 import { NOTHING, Reader, same, ZERO32 } from "./bytes.ts";
 import { demand, refuse } from "./fault.ts";
@@ -15,15 +16,15 @@ import { mix, mixers } from "./mixing.ts";
 import { cancel, decision, notice, report } from "./notices.ts";
 import type { Maths } from "./maths.ts";
 
-/** What a transaction is judged by, besides the state. */
+/** The context, besides the state, in which a transaction is validated. */
 export interface Place {
   readonly maths: Maths;
-  /** Of its block, in minutes. */
+  /** The time of the transaction's block, in minutes since 1970. */
   readonly time: number;
   readonly height: number;
-  /** Who has a ballot in this block. */
+  /** The credentials, in hex, that already have a ballot in this block. */
   readonly voters: Set<string>;
-  /** Whether a ballot that is not on the chain proves what it must. */
+  /** Verifies the proofs of a ballot that is not on the chain, such as one inside evidence. */
   readonly proves: (tx: Uint8Array) => boolean;
 }
 
@@ -32,7 +33,7 @@ type Rule = (s: State, tx: Tx, r: Reader, at: Place) => void;
 /** The phases in which a kind of transaction is accepted, and its rule. */
 export type Accepted = readonly [readonly number[], Rule];
 
-/** By kind. */
+/** Indexed by transaction kind (Kind in tx.ts). */
 const RULES: readonly (Accepted | undefined)[] = [
   undefined,
   undefined,
@@ -69,12 +70,12 @@ export function range(first: number, last: number): number[] {
   return Array.from({ length: last - first + 1 }, (_, i) => first + i);
 }
 
-/** What it names is the block of the phase change before it: protocol.md 7.2. */
+/** Checks that a transaction refers to the block of the latest phase change (protocol.md 7.2). */
 export function demandAnchor(s: State, anchor: Uint8Array): void {
   demand(same(anchor, s.anchor), "the transaction refers to the wrong block");
 }
 
-/** protocol.md 7.1 */
+/** Validates a transaction and applies it to the state (protocol.md 7.1). */
 export function apply(s: State, tx: Tx, at: Place): void {
   const [phases, rule] =
     s.old.get(tx.kind) ?? RULES[tx.kind] ?? refuse("this type of transaction does not exist");
@@ -103,7 +104,8 @@ export function trustee(s: State, tx: Tx, r: Reader): void {
   s.making.hear(tx.id);
 }
 
-/** protocol.md 6.2, 6.3. */
+/** Applies `advance`, with which trustees end a ceremony step without waiting for the others
+ * (protocol.md 6.2, 6.3). */
 export function advance(s: State, tx: Tx, r: Reader, at: Place): void {
   const step = r.u8();
   demandAnchor(s, r.hash());
@@ -124,7 +126,7 @@ export function advance(s: State, tx: Tx, r: Reader, at: Place): void {
   s.making.advance();
 }
 
-/** After a block: a step of the ceremony may have ended, or a layer of mixing. */
+/** Called after each block, to finish a ceremony step or a mix step that the block completed. */
 export function endBlock(s: State, id: Uint8Array, time: number): void {
   s.mixing?.endBlock();
   if (!s.isMaking) return;

@@ -1,20 +1,21 @@
 /**
- * Words in the language of the page, and numbers as it writes them.
+ * Translates messages and formats numbers in the language of the page.
  *
- * The English text stands in the source and names its translations, as in the programs.  They are
- * in the same catalogues (common/words): `make page` lists the texts for these, and `publish` puts
- * the translations into a page that is not in English.
+ * As with gettext, the English text in the source is the key of its translations. These share the
+ * programs' catalogues (common/words): `make page` extracts the texts, and `publish` embeds the
+ * translations in any page that is not in English.
  */
 const known = new Map<string, string>();
 
-/** Sets the language.  The lines come in pairs: a text, and its translation. */
+/** Loads the translations from alternating lines: an English text, then its translation. */
 export function learn(lines: string): void {
   known.clear();
   const all = lines.trim().split("\n");
   for (let i = 0; i + 1 < all.length; i += 2) known.set(all[i] ?? "", all[i + 1] ?? "");
 }
 
-/** A text, written here as it stands; what follows goes to its places: %s, %u and %02u, or %2$s. */
+/** Translates `text` and fills in its placeholders (such as %s, %u, %02u or %2$s) from `places`.
+ * `text` should be a string literal, so that build.js can extract it. */
 export function say(text: string, ...places: readonly (string | number)[]): string {
   let next = 0;
   return (known.get(text) ?? text).replace(
@@ -27,19 +28,20 @@ export function say(text: string, ...places: readonly (string | number)[]): stri
   );
 }
 
-/** The form for n things, for say().  A language may have another one for none, and one for 1 where
- * English has not: script.c in voter-client/observer/site. */
+/** Picks the singular or plural text for n, to pass to say(). A language can override the form for
+ * a particular n, such as 0 or 1; see script.c in voter-client/observer/site. */
 export function counted(one: string, many: string, n: number): string {
   const own = `${n} ${many}`;
   return known.has(own) ? own : n === 1 ? one : many;
 }
 
-/** Marks a text that say() gets later.  Whoever reads it there may know no translation. */
+/** Marks a text for extraction without translating it, like gettext_noop. It reaches say()
+ * later. */
 export function wording(text: string): string {
   return text;
 }
 
-/** With decimals 1, 125 is 12.5. */
+/** Formats a fixed-point number with digit grouping: number(125, 1) gives "12.5". */
 export function number(n: number, decimals = 0): string {
   const point = say("0.5")[1] ?? ".";
   const digits = String(n).padStart(decimals + 1, "0");

@@ -1,8 +1,8 @@
 /**
  * Compares the names, figures and outcomes on this page with those that the browser computed.
  *
- * Wording is never compared, so it cannot make a page differ.  Prose that names a candidate or has
- * a digit where the browser computed none is "unconfirmed", and is not left under a green verdict.
+ * The wording around them is not compared. Prose that contains a candidate's name or a digit
+ * outside any computed fact is "unconfirmed", and is removed when the page is shown as verified.
  */
 import type { Day } from "./day.ts";
 import type { Fact } from "./fact.ts";
@@ -13,7 +13,7 @@ import type { PageText, Passage } from "./page_text.ts";
 import type { Report } from "./report.ts";
 import { say } from "./say.ts";
 
-/** A fact as it was counted, and as the page has it.  They are equal if the page agrees. */
+/** A fact as computed and as shown on the page. The two strings are equal if the page agrees. */
 export interface Row {
   readonly name: string;
   readonly counted: string;
@@ -22,22 +22,23 @@ export interface Row {
 
 export interface Comparison {
   /**
-   * "differs": the page has a result, and not the one that was counted.  "other decisions": it was
-   * made from a copy with more or fewer decisions, which may change who is elected.
+   * "differs": the page shows a result other than the computed one. "other decisions": the page was
+   * made from an archive with more or fewer decisions, which may change who is elected.
    */
   readonly page: "agrees" | "differs" | "another election" | "other decisions";
-  /** False: the page has none, so that there is nothing to compare. */
+  /** False if the page shows no result that could be compared. */
   readonly hasResult: boolean;
-  /** False: the page was made from another copy, and what may differ then was left out. */
+  /** False if the page was made from another copy of the archive. Facts that can differ between
+   * copies were then skipped. */
   readonly isCopy: boolean;
   readonly rows: readonly Row[];
   readonly unconfirmed: readonly Passage[];
 }
 
-/** Without invisible formatting characters, which could split a name. */
+/** Removes invisible formatting characters, which could be used to split a name. */
 const visible = (text: string): string => text.replace(/\p{Cf}/gu, "");
 
-/** A test for text that has a digit, an option's name, or the outcome of a motion. */
+/** Returns a predicate for text that contains a digit, an option's name or a motion's outcome. */
 function factDetector({ results }: Report): (text: string) => boolean {
   const names = results
     .flatMap((r) => [...r.options, ...(r.rules?.listNames ?? [])])
@@ -55,13 +56,14 @@ const together = (passages: readonly Passage[]): Passage => ({
   nodes: passages.flatMap((p) => p.nodes),
 });
 
-/** The page's words around the fact's values; null if it states something else. */
+/** The page's wording around the fact's values, or null if the page states something else. */
 function wordingOf(fact: Fact, shown: string): string | null {
   if (fact.isInSentence) return wordsAround(shown, fact.values.map(tidy));
   return [fact.values.join(" "), ...(fact.or ?? [])].map(tidy).includes(shown) ? "" : null;
 }
 
-/** The facts of one key, in order.  A single sentence may be spread over several elements. */
+/** Compares the facts of one key with the page's passages, in order. A single sentence may be
+ * spread over several elements. */
 function compareKey(
   facts: readonly Fact[],
   passages: readonly Passage[],
@@ -82,18 +84,19 @@ function compareKey(
   return { rows, unconfirmed };
 }
 
-/** Create it before the browser can translate the page, and before the script changes it. */
+/** A snapshot of the page's text. Create it before the browser's translation feature or this script
+ * can change the page. */
 export class Shown {
   private readonly text: PageText;
   private readonly copy: string;
   private readonly decisions: number;
   private readonly isSure: boolean;
   readonly hasResult: boolean;
-  /** Of the archive that the page was made from. */
+  /** The size of the archive that the page was made from. */
   readonly bytes: number;
   readonly fingerprint: string;
 
-  /** falseBars: the bars whose lengths contradict the figures beside them. */
+  /** `falseBars` lists the chart bars whose lengths contradict the numbers next to them. */
   constructor(
     root: Element,
     private readonly falseBars: readonly Row[],
@@ -116,7 +119,7 @@ export class Shown {
     const nothing = { hasResult: false, isCopy: true, rows: [], unconfirmed: [] };
     if (isOther) return { ...nothing, page: "another election" };
     if (!this.hasResult) return { ...nothing, page: "agrees" };
-    // Of a cancelled election no figure can be right.
+    // A cancelled election has no result, so a page that shows one is wrong.
     if (day === null && r.verdict === "yes")
       return { ...nothing, ...this.compareFacts(r, [], true), hasResult: true, page: "differs" };
     if (day === null) return { ...nothing, hasResult: true, page: "agrees" };
@@ -145,7 +148,7 @@ export class Shown {
     };
   }
 
-  /** The lists in which the page looks up ballot numbers, if it has them. */
+  /** Compares the page's embedded ballot numbers and kiosk keys, if any, with the archive. */
   private lookUp(day: Day): Row[] {
     const data = (id: string): string =>
       (this.text.byId.get(id) as HTMLTemplateElement | undefined)?.content.textContent.trim() ?? "";

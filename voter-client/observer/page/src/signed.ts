@@ -1,4 +1,4 @@
-/** The signature of one slip: a worker looks at it, so that the page needs no mathematics. */
+/** Verifies a slip's signature. It runs in a worker, so the page's script needs no curve code. */
 import { Maths } from "./maths.ts";
 import { noble } from "./noble.ts";
 

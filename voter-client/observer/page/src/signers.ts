@@ -1,4 +1,4 @@
-/** Who signed what: protocol.md 5, 7.15. */
+/** Verifies the signatures of trustees, officials and other parties (protocol.md 5, 7.15). */
 import { NOTHING, same } from "./bytes.ts";
 import type { Reader } from "./bytes.ts";
 import { has } from "./ceremony.ts";
@@ -24,7 +24,7 @@ export function readParty(r: Reader): Party {
   return party;
 }
 
-/** The key with which a party reports; null of whoever has none. */
+/** The key with which a party signs reports, or null if it has none in the manifest. */
 export function keyOf(m: Manifest, { role, index }: Party): Uint8Array | null {
   if (role === Role.trustee) return m.trustees[index - 1]?.signing ?? null;
   if (role === Role.node) return m.trustees[index]?.node ?? null;
@@ -34,7 +34,7 @@ export function keyOf(m: Manifest, { role, index }: Party): Uint8Array | null {
 }
 
 export class Signers {
-  /** The joint key, once it stands. */
+  /** The election public key; empty until the key ceremony has succeeded. */
   y: Uint8Array = NOTHING;
 
   constructor(
@@ -42,7 +42,8 @@ export class Signers {
     private readonly m: Manifest,
   ) {}
 
-  /** Of what is signed while the roll is made: protocol.md 5.1. */
+  /** The election key as covered by signatures during enrolment. It is empty from format 3 on
+   * (protocol.md 5.1). */
   get yOfRoll(): Uint8Array {
     return this.m.format >= 3 ? NOTHING : this.y;
   }
@@ -79,7 +80,7 @@ export class Signers {
     );
   }
 
-  /** protocol.md 5.4. */
+  /** Requires valid signatures by a threshold of trustees, none excluded (protocol.md 5.4). */
   cosigned(
     excluded: number,
     purpose: string,
@@ -97,7 +98,7 @@ export class Signers {
     });
   }
 
-  /** OfficialSignature: the official's, or the deputy's. */
+  /** Reads and verifies an OfficialSignature, made by the official or by the deputy. */
   official(
     r: Reader,
     role: "officer" | "registrar",
@@ -111,7 +112,7 @@ export class Signers {
   }
 }
 
-/** All keys that no kiosk may have: protocol.md 7.5. */
+/** Whether the manifest already uses this key, so that no kiosk may have it (protocol.md 7.5). */
 export const isKeyOfManifest = (m: Manifest, key: Uint8Array): boolean =>
   [
     ...m.trustees.flatMap((t) => [t.signing, t.node, t.checkpoint, t.curve]),

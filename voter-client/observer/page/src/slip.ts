@@ -1,9 +1,9 @@
 /**
- * What became of the ballot with the number on a slip.
+ * Looks up a ballot's status by the number on the voter's slip.
  *
- * The page holds the number of every ballot, in groups: 16 letters each, one behind the other.  A
- * number comes typed, from a photograph of the slip's QR code, or behind the page's address, where
- * that code has it (docs/spec/formats-kiosk.md, 2.5).
+ * The page embeds all ballot numbers, 16 characters each, concatenated into one string per status.
+ * The number is typed in, read from a photograph of the slip's QR code, or taken from the URL
+ * fragment when that code was scanned (docs/spec/formats-kiosk.md, 2.5).
  */
 import { bytesOf } from "./base32.ts";
 import { hex } from "./bytes.ts";
@@ -16,7 +16,7 @@ import type { Answer } from "./words.ts";
 
 const LENGTH = 16;
 
-/** Bytes before the election's id behind the number in a QR code. */
+/** The offset of the election id in the bytes that follow the ballot number in a QR code. */
 const BEFORE_ELECTION = 28;
 
 export type Fate = "counted" | "unpublished" | "replaced" | "tested";
@@ -25,17 +25,17 @@ export type Ballots = ReadonlyMap<Fate, string>;
 export interface Slip {
   readonly number: string;
   readonly election: string | null;
-  /** The whole code of a printed slip. */
+  /** The signed contents of a printed slip's QR code, or null if only the number is known. */
   readonly paper: Paper | null;
 }
 
-/** Lines "counted 3WMKP6HN79GNT5TM…". */
+/** Parses lines of a status and concatenated ballot numbers: "counted 3WMKP6HN79GNT5TM…". */
 export function ballotsOf(text: string): Ballots {
   const lines = text.trim().split("\n");
   return new Map(lines.map((line) => line.trim().split(" ")).map(([f, n]) => [f as Fate, n ?? ""]));
 }
 
-/** As people type it: small letters, blanks, and letters that look like digits. */
+/** Normalises typed input: upper case, no spaces or dashes, I and L as 1, and O as 0. */
 function tidy(typed: string): string {
   return typed
     .toUpperCase()
@@ -44,7 +44,7 @@ function tidy(typed: string): string {
     .replace(/O/g, "0");
 }
 
-/** The text of a QR code, or a number; null: it is neither. */
+/** Parses the text of a QR code or a typed ballot number. Returns null if it is neither. */
 export function slipOf(typed: string): Slip | null {
   const [, word, inside, rest] =
     /(?:^|#)\s*([A-Z]+)\.([^.#]+)\.([^.#]+)\s*$/i.exec(typed) ?? [];
@@ -61,7 +61,7 @@ export function slipOf(typed: string): Slip | null {
 
 export const grouped = (number: string): string => number.replace(/(.{4})(?=.)/g, "$1-");
 
-/** Numbers that differ in one letter, or in two that changed places. */
+/** Up to three numbers in `all` that differ from `number` in one character or by one swap. */
 function near(number: string, all: string): string[] {
   const out: string[] = [];
   for (let at = 0; at < all.length && out.length < 3; at += LENGTH) {
@@ -117,7 +117,7 @@ function answerFor(fate: Fate): Answer {
   }
 }
 
-/** The answer for a slip; election: the page's own, in hexadecimal digits. */
+/** The answer to show for a slip. `election` is the id of this page's election, in hex. */
 export async function fateOf(
   slip: Slip,
   ballots: Ballots,
@@ -162,7 +162,7 @@ export async function fateOf(
   };
 }
 
-/** Browsers that read QR codes have this; the others are not offered it. */
+/** The browser's BarcodeDetector. Where it is missing, the camera button is not shown. */
 interface Detector {
   detect(image: ImageBitmap): Promise<{ rawValue: string }[]>;
 }
@@ -187,7 +187,7 @@ export class Lookup {
     private readonly kiosks: Kiosks,
   ) {}
 
-  /** Were there polling stations, where kiosks print slips? */
+  /** Whether the election had polling stations, where kiosks print slips. */
   private get hasSlips(): boolean {
     return this.place.hasAttribute("data-slips");
   }
@@ -221,7 +221,7 @@ export class Lookup {
     this.follow();
   }
 
-  /** The page was opened by the QR code of a slip, or by that on a kiosk's screen. */
+  /** Looks up the ballot in the URL fragment, which comes from a QR code on a slip or kiosk. */
   private follow(): void {
     const code = decodeURIComponent(location.hash.slice(1));
     const slip = /\..+\.|^\w{4}(-\w{4}){3}$/.test(code) ? slipOf(code) : null;

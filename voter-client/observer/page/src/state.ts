@@ -1,4 +1,4 @@
-/** The state after each block, and its hash: protocol.md 7.12. */
+/** The state of the election after each block, and its hash (protocol.md 7.12). */
 import { hex, u32, u64, u8, ZERO32 } from "./bytes.ts";
 import type { Making } from "./keygen.ts";
 import type { Manifest } from "./manifest.ts";
@@ -48,14 +48,14 @@ export interface Notice {
   readonly texts: readonly string[];
 }
 
-/** What officials changed in a unit while the roll stood. */
+/** The roll entries of one district that were removed, added or given a new card. */
 export interface Changes {
   struck: number;
   added: number;
   changed: number[];
 }
 
-/** A running hash of transactions. */
+/** The names of the running hashes, each of which chains one category of transactions. */
 type Run = "cardChanges" | "kiosks" | "closings" | "notices" | "reports" | "layers";
 
 export class State {
@@ -69,31 +69,32 @@ export class State {
   shared = 0;
   shares = new Map<number, readonly Uint8Array[]>();
   counts: readonly number[] = [];
-  /** C of ranked.md 2.9, once there is a result; null where y seeds the lot. */
+  /** The decrypted element C that seeds STV tie-breaks (ranked.md 2.9). While it is null, the
+   * election public key is the seed. */
   lotSeed: Uint8Array | null = null;
   tests = 0;
   closings = 0;
   readonly kiosks = new Map<number, Kiosk>();
-  /** The blocks with `close` and `end`, and when the polls close. */
+  /** Block times in minutes since 1970. `closes`, below, is the scheduled closing time. */
   closeTime = 0;
   openTime = 0;
   end: { readonly id: Uint8Array; readonly height: number } | null = null;
   endTime = 0;
   closes: number;
   late = 0;
-  /** By tracker, in hexadecimal: the height at which a closing listed it. */
+  /** Maps a tracker (hex) to the height at which a close-of-poll report first listed it. */
   readonly listed = new Map<string, number>();
-  /** Blocks that could hold ballots. */
+  /** The blocks that could have contained ballots. */
   private readonly polls: { height: number; time: number; isInTime: boolean }[] = [];
-  /** Ballots by hour since 1970. */
+  /** The number of ballots received in each hour, counted from 1970. */
   readonly hours = new Map<number, number>();
-  /** How many of opening, closing and end each trustee signed. */
+  /** How many phase changes (open, close, end) each trustee signed. */
   readonly steps = new Map<number, number>();
   readonly notices: Notice[] = [];
   readonly decisions: Notice[] = [];
   readonly reports: Report[] = [];
   readonly told: Told[] = [];
-  /** What format 1 counts of reports: reports.ts. */
+  /** Counters that enforce format 1's limits on reports (see reports.ts). */
   readonly quotas = new Map<string, number>();
   readonly cardChanges = [0, 0, 0, 0];
   readonly byUnit = new Map<number, Changes>();
@@ -112,34 +113,37 @@ export class State {
     this.closes = m.day.closes;
   }
 
-  /** What an old format has in place of a rule: format1.ts, format2.ts. */
+  /** Transaction rules that an older format overrides (see format1.ts and format2.ts). */
   readonly old: ReadonlyMap<number, Accepted> = new Map();
 
-  /** protocol.md 7.13. */
+  /** Whether a ballot in a block with this time meets the deadline (protocol.md 7.13). */
   isInTime(time: number): boolean {
     if (this.closes === 0 && this.phase === Phase.open) return true;
     return time < (this.closes || this.closeTime) + this.m.day.finishMinutes;
   }
 
-  /** Trustees signed opening, closing or end. */
+  /** Records which trustees signed an `open`, `close` or `end` transaction. */
   stepped(by: Cosigned): void {
     for (const { trustee } of by.list) this.steps.set(trustee, (this.steps.get(trustee) ?? 0) + 1);
   }
 
-  /** protocol.md 7.13: is it time, or does no kiosk owe anything? */
+  /** Whether voting may end: the deadline for ballots has passed or, unless closing is automatic,
+   * no kiosk has anything outstanding (protocol.md 7.13). */
   mayEnd(time: number): boolean {
     if (this.m.day.closesAutomatically) return !this.isInTime(time); // protocol.md 7.19
     return !this.isInTime(time) || ![...this.kiosks.values()].some((k) => this.owes(k));
   }
 
-  /** protocol.md 7.21: the places that count in turnout and bases; vacant ones do not. */
+  /** The roll entries that count towards turnout and majorities: all except unused placeholders for
+   * late voters (protocol.md 7.21). */
   get voters(): readonly Entry[] {
     return this.roll.entries.filter(
       (entry, place) => !this.roll.isVacant(entry) || this.votes?.changed.has(place),
     );
   }
 
-  /** protocol.md 7.13: no closing, or a listed ballot that never came. */
+  /** Whether the kiosk's close-of-poll report, or a ballot listed in it, is still missing
+   * (protocol.md 7.13). */
   owes(kiosk: Kiosk): boolean {
     return (
       kiosk.closing === null ||
@@ -147,21 +151,22 @@ export class State {
     );
   }
 
-  /** A block that ends now, without anything that must be alone. */
+  /** Records a block that could have contained ballots, for couldHold(). The caller skips blocks
+   * whose transaction needs a block of its own. */
   hold(height: number, time: number): void {
     if (this.phase === Phase.open || this.phase === Phase.closed) {
       this.polls.push({ height, time, isInTime: this.isInTime(time) });
     }
   }
 
-  /** formats-evidence.md 2.5: whether a block could have held a ballot that was promised so long
-   * before. */
+  /** Whether a block with a time of `from` or later could have included this ballot
+   * (formats-evidence.md 2.5). */
   couldHold(tracker: Uint8Array, from: bigint): boolean {
     const listed = this.listed.get(hex(tracker)) ?? Infinity;
     return this.polls.some((b) => BigInt(b.time) >= from && (b.isInTime || b.height >= listed));
   }
 
-  /** Whether the state tells the present step of the ceremony. */
+  /** Whether the key ceremony can still change, so that its step is part of the state hash. */
   get isMaking(): boolean {
     return this.phase <= Phase.enrolment;
   }
@@ -170,7 +175,7 @@ export class State {
     this.runs.set(what, this.maths.h("run", this.runs.get(what) ?? ZERO32, id));
   }
 
-  /** Before a block is behind it; anchor: that of the block before. */
+  /** The state hash. Call it before `anchor` is updated for the current block. */
   hash(): Uint8Array {
     const { roll, votes, making } = this;
     const numbers = [

@@ -1,6 +1,7 @@
 /**
- * What a ballot or a test proves, as equations between elements: protocol-ballotproof.md 3 to 5
- * and 8, protocol.md 5.3.  Everything in them that is no equation is checked on the way.
+ * Turns the proofs and signatures of a cast or audited ballot into group equations for batch
+ * verification (protocol-ballotproof.md 3 to 5 and 8; protocol.md 5.3). Conditions that are not
+ * group equations are checked immediately.
  */
 import { isZero, u32, u8 } from "./bytes.ts";
 import { readBallot, readTest } from "./ballot.ts";
@@ -12,20 +13,21 @@ import type { Manifest } from "./manifest.ts";
 import { scalar, signedText, SUITE } from "./maths.ts";
 import type { Maths } from "./maths.ts";
 
-/** Places of the bases that all ballots share: g, y, h, G_1, G_2, … */
+/** Indices into the bases that all ballots share: g, y, h, G_1, G_2, … */
 const AT_G = 0;
 const AT_Y = 1;
 const AT_H = 2;
 
 type Elements = readonly (readonly [bigint, Uint8Array])[];
 
-/** The sum of k·base and k·element is the identity. */
+/** States that Σ k·base + Σ k·element is the identity. Bases are given by index. */
 export interface Equation {
   readonly bases: readonly (readonly [number, bigint])[];
   readonly elements: Elements;
 }
 
-/** The bases of an election; those of the proof are derived when a ballot needs them (3.1, 3.2). */
+/** An election's shared bases. The proof's generators are derived on first use
+ * (protocol-ballotproof.md 3.1, 3.2). */
 export class Bases {
   private readonly list: Uint8Array[];
 
@@ -63,13 +65,13 @@ function slices(bytes: Uint8Array): Uint8Array[] {
 
 type Six = [Uint8Array, Uint8Array, Uint8Array, Uint8Array, Uint8Array, Uint8Array];
 
-/** ctx of protocol.md 7.7. */
+/** The context hash `ctx`, which binds a proof to its election and ballot (protocol.md 7.7). */
 function contextOf(maths: Maths, m: Manifest, y: Uint8Array, b: Body): Uint8Array {
   const tied = [b.commitment, b.device, b.replacement, b.slipKey];
   return maths.h64("ballot-context", u8(1), SUITE, m.id, y, b.layout.digest, ...tied);
 }
 
-/** (1) of 5.2. */
+/** Checks the contest's linear constraints: equation (1) of protocol-ballotproof.md 5.2. */
 function demandRules({ constraints }: Layout, f: readonly bigint[], x: bigint): void {
   for (const { factors, sum } of constraints) {
     const found = factors.reduce((all, [k, u]) => all + BigInt(u) * (f[k] as bigint), 0n);
@@ -79,7 +81,8 @@ function demandRules({ constraints }: Layout, f: readonly bigint[], x: bigint): 
   }
 }
 
-/** (2) to (5) of 5.2; (1) and the zeros of 5.1 are checked here. */
+/** Returns equations (2) to (5) of protocol-ballotproof.md 5.2, after checking equation (1) and
+ * that the challenges are not zero (5.1). */
 function proved(maths: Maths, m: Manifest, y: Uint8Array, body: Body): Equation[] {
   const { layout } = body;
   const points = slices(body.ciphertexts);
@@ -120,7 +123,7 @@ function proved(maths: Maths, m: Manifest, y: Uint8Array, body: Body): Equation[
   ];
 }
 
-/** g^z = R · PK^c. */
+/** The verification equation of a Schnorr signature on the tracker: g^z = R · PK^c. */
 function signed(
   maths: Maths,
   m: Manifest,
@@ -142,7 +145,7 @@ function signed(
   };
 }
 
-/** It is an element: whoever adds up equations decodes all that is in them. */
+/** A term with coefficient 0, so that batch verification checks that the slip key decodes. */
 function slipKey(body: Body): Equation[] {
   if (body.slipKey.length === 0) return [];
   demand(!isZero(body.slipKey), "the slip's key is the identity element, which is not allowed");
@@ -158,7 +161,8 @@ export function statesBallot(maths: Maths, m: Manifest, y: Uint8Array, b: Ballot
   ];
 }
 
-/** Every ciphertext is (g^r, y^r·g^m): protocol.md 3.1. */
+/** The equations of an audited ballot: its proof, and that each ciphertext is (g^r, y^r·g^m) for
+ * the revealed r and m (protocol.md 3.1). */
 export function statesTest(maths: Maths, m: Manifest, y: Uint8Array, t: Test): Equation[] {
   const points = slices(t.ciphertexts);
   const opened = slices(t.randomness).flatMap((bytes, i): Equation[] => {
@@ -181,7 +185,8 @@ export function statesTest(maths: Maths, m: Manifest, y: Uint8Array, t: Test): E
 export const BALLOT = 10;
 export const TEST = 11;
 
-/** What a transaction says, type and all; refused when it cannot be so. */
+/** The equations of a cast or audited ballot. `tx` includes its type byte. Throws Refused if the
+ * transaction is malformed. */
 export function states(maths: Maths, m: Manifest, y: Uint8Array, tx: Uint8Array): Equation[] {
   const payload = tx.subarray(1);
   if (tx[0] === BALLOT) return statesBallot(maths, m, y, readBallot(maths, m, payload));

@@ -1,8 +1,8 @@
-/** What grows with the number of ballots: kept in typed arrays, some bytes for each thing. */
+/** Compact containers and Merkle trees for the data that grows with the number of ballots. */
 import { NOTHING, ZERO32 } from "./bytes.ts";
 import type { Maths } from "./maths.ts";
 
-/** Rows of one width, one behind the other. */
+/** A growable array of fixed-width byte rows, stored contiguously. */
 export class Rows {
   private bytes: Uint8Array;
   length = 0;
@@ -29,10 +29,10 @@ export class Rows {
   }
 }
 
-/** Different keys of one width; each has the number in which it came. */
+/** A hash set of fixed-width keys, which numbers them in order of insertion. */
 export class Keys {
   private readonly rows: Rows;
-  /** Open addressing: number + 1, or 0. */
+  /** An open-addressing table. Each slot holds a key's number + 1, or 0 if it is empty. */
   private table = new Uint32Array(256);
   private readonly salt = crypto.getRandomValues(new Int32Array(1))[0] as number;
 
@@ -48,7 +48,8 @@ export class Keys {
     return this.rows.at(n);
   }
 
-  /** Its first eight bytes, scrambled by what nobody could know who chose the keys. */
+  /** The slot that holds the key, or the empty slot where it belongs. The first eight bytes are
+   * hashed with a random salt, which makes it hard to choose keys that collide. */
   private slot(key: Uint8Array): number {
     const mask = this.table.length - 1;
     const word = (at: number): number =>
@@ -70,12 +71,12 @@ export class Keys {
     return true;
   }
 
-  /** Its number, or -1. */
+  /** Returns the key's number, or -1 if it is not in the set. */
   find(key: Uint8Array): number {
     return (this.table[this.slot(key)] as number) - 1;
   }
 
-  /** Its new number, or -1 when it is there. */
+  /** Adds the key and returns its number, or returns -1 if it is already in the set. */
   add(key: Uint8Array): number {
     const slot = this.slot(key);
     if (this.table[slot] !== 0) return -1;
@@ -89,7 +90,7 @@ export class Keys {
   }
 }
 
-/** The log: a tree of RFC 6962 to which leaves are added. */
+/** An append-only RFC 6962 Merkle tree, which keeps only the roots of its complete subtrees. */
 export class Log {
   size = 0;
   private peaks: { size: number; hash: Uint8Array }[] = [];
@@ -112,7 +113,7 @@ export class Log {
   }
 }
 
-/** A tree of RFC 6962 whose leaves change: level 0 has their hashes. */
+/** An RFC 6962 Merkle tree of fixed size whose leaves can change. Level 0 holds the leaf hashes. */
 export class Tree {
   private readonly levels: Rows[] = [];
   private readonly changed = new Set<number>();
@@ -134,7 +135,7 @@ export class Tree {
     }
   }
 
-  /** A node without a neighbour stands for itself one level above. */
+  /** The parent's hash. A node without a right sibling moves up a level unchanged. */
   private parent(rows: Rows, left: number): Uint8Array {
     return left + 1 < rows.length
       ? this.maths.node(rows.at(left), rows.at(left + 1))

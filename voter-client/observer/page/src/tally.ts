@@ -1,4 +1,4 @@
-/** What is added up, and which sums are opened: protocol.md 8. */
+/** Adds up the encrypted ballots, and decides which totals are decrypted (protocol.md 8). */
 import { u32, u64, u8, ZERO32 } from "./bytes.ts";
 import { decryptsLot, slotsOf } from "./contests.ts";
 import type { Contest } from "./contests.ts";
@@ -17,7 +17,7 @@ export const CALLED_OFF = 2;
 export interface Group {
   readonly contest: number;
   readonly unit: number;
-  /** All whose ballots it took in; ascending. */
+  /** The districts whose ballots the group contains, in ascending order. */
   readonly units: readonly number[];
   readonly ballots: number;
   readonly weight: number;
@@ -29,16 +29,16 @@ export interface Aggregate {
   readonly slot: number;
   readonly sum: Pair;
   readonly isOpened: boolean;
-  /** The largest count that it can have. */
+  /** The largest value that this total can decrypt to. */
   readonly bound: number;
 }
 
-/** Ballots of a contest that are mixed together: ranked.md 6.2. */
+/** A list of one contest's ballots that are shuffled together (ranked.md 6.2). */
 export interface Ballots {
   readonly contest: number;
   readonly list: number;
   readonly width: number;
-  /** `width` of them for each ballot. */
+  /** The ciphertexts, `width` for each ballot. */
   readonly pairs: readonly Pair[];
 }
 
@@ -51,11 +51,11 @@ interface Cell {
 
 const FLUSH = 4096;
 
-/** Whether the ciphertexts are counted as they are, or to the power of their voter's weight. */
+/** The counts that a contest has: unweighted ("heads"), weighted, or both. */
 export const ways = (c: Contest): readonly ("heads" | "weight")[] =>
   c.count === "both" ? ["heads", "weight"] : [c.count];
 
-/** One sum that grows, many terms at a time: protocol.md 3.2. */
+/** A running sum of weighted group elements, evaluated in batches (protocol.md 3.2). */
 class Sum {
   private terms = new Terms();
 
@@ -78,7 +78,7 @@ export class Tally {
   /** The pair (A, identity) that seeds the STV lot, if it is decrypted: ranked.md 2.8. */
   readonly lot: Pair | null;
   readonly digest: Uint8Array;
-  /** G of protocol-ceremony.md 9.2. */
+  /** The hash of everything to be decrypted, called G in protocol-ceremony.md 9.2. */
   readonly openedDigest: Uint8Array;
 
   constructor(
@@ -113,13 +113,13 @@ export class Tally {
     );
   }
 
-  /** What the trustees decrypt. */
+  /** The ciphertexts that the trustees decrypt. */
   get opened(): readonly Pair[] {
     const sums = this.aggregates.filter((a) => a.isOpened).map((a) => a.sum);
     return this.lot === null ? sums : [...sums, this.lot];
   }
 
-  /** protocol.md 8.1. */
+  /** The number and weight of a contest's ballots in each district (protocol.md 8.1). */
   private cells(contest: number, votes: Votes): Cell[] {
     const cells = new Map<number, Cell>();
     for (const s of this.m.styles) {
@@ -143,7 +143,7 @@ export class Tally {
     return depth;
   }
 
-  /** protocol.md 8.2, B9. */
+  /** Merges districts that are too small to publish into their parents (protocol.md 8.2, B9). */
   private groupsOf(contest: number, votes: Votes): Group[] {
     const cells = new Map(this.cells(contest, votes).map((c) => [c.unit, c]));
     const order = this.m.units.map((_, u) => u).sort((a, b) => this.depth(b) - this.depth(a));
@@ -168,7 +168,7 @@ export class Tally {
     }));
   }
 
-  /** protocol.md 8.2: what remains at the root joins the largest group that stands. */
+  /** Merges a too-small root group into the largest publishable group (protocol.md 8.2). */
   private withRemainder(cells: Cell[]): Cell[] {
     const standing = cells.filter((c) => c.ballots >= this.m.publishMin);
     const rest = cells.find((c) => c.ballots < this.m.publishMin);
@@ -183,7 +183,7 @@ export class Tally {
     return isSmall && this.m.contests[contest]?.tooSmall === "withhold" ? WITHHELD : PUBLISHED;
   }
 
-  /** All aggregates, in the order contest, group, slot (protocol.md 8.3). */
+  /** The encrypted totals, ordered by contest, group and slot (protocol.md 8.3). */
   private sums(votes: Votes): Aggregate[] {
     const sums = this.groups.map((g) => {
       const contest = this.m.contests[g.contest] as Contest;
@@ -226,7 +226,7 @@ export class Tally {
     );
   }
 
-  /** ranked.md 6.2: each list is as long as the others, or one longer. */
+  /** Splits a contest's ballots into lists whose sizes differ by at most 1 (ranked.md 6.2). */
   private listsOf(contest: number, votes: Votes): Ballots[] {
     const { width } = this.m.contests[contest] as Contest;
     const pairs: Pair[] = [];
@@ -261,7 +261,7 @@ export class Tally {
     return each * (ways(contest)[way] === "heads" ? g.ballots : g.weight);
   }
 
-  /** protocol.md 8.5. */
+  /** The hash of the tally, which becomes part of the state hash (protocol.md 8.5). */
   private digestOf(): Uint8Array {
     const units = (g: Group): Uint8Array[] =>
       this.m.format === 1 ? [] : [u32(g.units.length), ...g.units.map(u32)];

@@ -1,10 +1,11 @@
-/** Texts for people: formats-files.md 1.5.  A table says what is a character, not the browser. */
+/** Validates human-readable texts (formats-files.md 1.5). The allowed characters come from a fixed
+ * table, so they do not depend on the browser's Unicode version. */
 import { text as encode } from "./bytes.ts";
 import { CHARACTERS } from "./characters.ts";
 import { demand } from "./fault.ts";
 import * as limits from "./limits.ts";
 
-/** Even places: where characters begin; odd places: where they end. */
+/** Ranges of allowed code points: even indices hold starts, odd indices exclusive ends. */
 const EDGES = CHARACTERS.trim()
   .split(/\s+/)
   .reduce<number[]>((edges, run) => {
@@ -12,7 +13,7 @@ const EDGES = CHARACTERS.trim()
     return edges;
   }, []);
 
-/** What nobody sees, and what changes the direction of writing. */
+/** Invisible characters and bidirectional controls, which are not allowed. */
 const HIDDEN: readonly (readonly [number, number])[] = [
   [0xad, 0xad],
   [0x34f, 0x34f],
@@ -41,7 +42,7 @@ function isCharacter(code: number): boolean {
   return low % 2 === 1 && !HIDDEN.some(([first, last]) => first <= code && code <= last);
 }
 
-/** A text of 1.5, or it is refused; least: so many bytes it has. */
+/** Throws Refused unless `s` is a valid text of at least `least` bytes (formats-files.md 1.5). */
 export function demandText(s: string, least = 1): void {
   const len = encode(s).length;
   demand(len >= least && len <= limits.TEXT_BYTES, "a text is empty, or longer than 512 bytes");
@@ -53,7 +54,7 @@ export function demandText(s: string, least = 1): void {
   demand(s.normalize("NFC") === s, "a text is not in Unicode normal form C");
 }
 
-/** The same of bytes. */
+/** Decodes UTF-8 and validates the result with demandText(). */
 export function readText(bytes: Uint8Array, least = 1): string {
   let s = "";
   try {

@@ -1,6 +1,6 @@
 /**
- * The facts of site/reconciliation.c and turnout.c: what happened to the ballots, and at which
- * kiosks and in which hours people voted.
+ * The facts that site/reconciliation.c and turnout.c put on a page: what happened to the ballots,
+ * and at which kiosks and in which hours people voted.
  */
 import { sum } from "./allocation.ts";
 import type { Booth, Day } from "./day.ts";
@@ -12,13 +12,13 @@ import { partOf } from "./result_query.ts";
 import { auditFacts } from "./risk.ts";
 import { number, say } from "./say.ts";
 
-/** Kiosks or hours that share a row, so that it covers enough ballots. */
+/** Kiosks or hours that are merged into one table row, so that it covers enough ballots. */
 interface Row<T> {
   readonly of: readonly T[];
   readonly cast: number;
 }
 
-/** [] where all together are too few. */
+/** Merges adjacent rows until each has `least` ballots. Returns [] if there are too few in all. */
 function rowsOf<T>(all: readonly Row<T>[], least: number): Row<T>[] {
   const isEnough = (r: Row<T>): boolean => r.cast > 0 && r.cast >= least;
   const joined = (a: Row<T>, b: Row<T>): Row<T> => ({
@@ -61,7 +61,7 @@ function kioskFacts({ booths }: Day, least: number): Fact[] {
   ];
 }
 
-/** Later hours have the last place together. */
+/** The most hours that are listed. Later ballots are added to the last hour. */
 const HOURS = 24 * 31;
 
 function hourFacts({ hours }: Day, least: number): Fact[] {
@@ -82,7 +82,7 @@ function hourFacts({ hours }: Day, least: number): Fact[] {
   });
 }
 
-/** The steps from what the kiosks say that they encrypted to what they say was cast. */
+/** How many rows of the reconciliation table come from the kiosks' own reports. */
 const REPORTED_STEPS = 4;
 
 function reconciliationFacts(d: Day): Fact[] {
@@ -112,8 +112,8 @@ export function turnoutFacts(r: Report, d: Day): Fact[] {
   const figures = [number(d.live), number(d.roll), number(partOf(d.live, d.roll), 1)];
   const turnout = labelled(say("Turnout"), required(inSentence("turnout", ...figures)));
   return [
-    turnout, // beside the first contest
-    turnout, // below the reconciliation
+    turnout, // shown next to the first contest
+    turnout, // shown again below the reconciliation
     ...(d.weight === null
       ? []
       : [inSentence("weighted-turnout", number(partOf(d.weight.live, d.weight.all), 1))]),

@@ -1,4 +1,4 @@
-/** Transactions: formats.md 3. */
+/** The kinds of transactions, and their parsing (formats.md 3). */
 import { concat, u32, u8 } from "./bytes.ts";
 import type { Reader } from "./bytes.ts";
 import type { Check } from "./fault.ts";
@@ -38,7 +38,7 @@ export const Kind = {
   mix: 28,
 } as const;
 
-/** Under which name a fault of it comes, and with which purpose it is signed. */
+/** By kind: the check that an invalid transaction fails, and its domain-separation tag. */
 const KINDS: readonly (readonly [Check, string] | undefined)[] = [
   undefined,
   ["blocks", "genesis"],
@@ -74,7 +74,7 @@ const KINDS: readonly (readonly [Check, string] | undefined)[] = [
 const FIRST_OF_2 = Kind.rollChange;
 const ONLY_OF_1: readonly number[] = [Kind.evidence, Kind.complaint, Kind.incident];
 
-/** protocol.md 1.4, B2. */
+/** Whether this kind of transaction may follow block 0 in this election (protocol.md 1.4, B2). */
 export const isKnown = (m: Manifest, kind: number): boolean =>
   kind > Kind.genesis &&
   kind < (m.contests.some((c) => c.rankings > 0) ? KINDS.length : Kind.mixers) &&
@@ -82,7 +82,8 @@ export const isKnown = (m: Manifest, kind: number): boolean =>
 export const checkOf = (kind: number): Check => KINDS[kind]?.[0] ?? "blocks";
 export const purposeOf = (kind: number): string => KINDS[kind]?.[1] ?? "";
 
-/** Alone in their block: phase changes, which move the anchor. */
+/** The phase changes. Each needs a block of its own, which later transactions cite as their
+ * anchor. */
 const ALONE: readonly number[] = [
   Kind.advance,
   Kind.open,
@@ -97,7 +98,7 @@ export const isAlone = (kind: number): boolean =>
 
 export interface Tx {
   readonly kind: number;
-  /** With its type. */
+  /** The whole transaction, including its type byte. */
   readonly bytes: Uint8Array;
   readonly payload: Uint8Array;
   readonly id: Uint8Array;
@@ -126,7 +127,7 @@ export interface Signature {
 
 export interface Cosigned {
   readonly list: readonly Signature[];
-  /** Where it begins. */
+  /** The offset of the signature list in the payload. */
   readonly at: number;
 }
 

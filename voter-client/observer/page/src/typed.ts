@@ -1,16 +1,16 @@
-/** How people type what a poster has: the digits of a fingerprint, or its six words. */
+/** Parses a fingerprint that somebody typed from a poster, as hex digits or as six words. */
 import { unhex } from "./bytes.ts";
 
 export interface Typed {
   readonly fingerprint: Uint8Array | null;
-  /** The first letters of each word, by which it is known. */
+  /** The first four letters of each word, which are enough to identify it. */
   readonly words: readonly string[] | null;
 }
 
 const WORDS = 6;
 const KNOWN_BY = 4;
 
-/** A number: so many digits are no fingerprint. */
+/** Parses typed input. If it is not a fingerprint, returns the number of characters typed. */
 export function typedOf(text: string): Typed | number {
   const parts = text.toLowerCase().split(/[^\p{L}\p{N}]+/u).filter((part) => part !== "");
   const digits = parts.join("").replace(/o/g, "0").replace(/[il]/g, "1");

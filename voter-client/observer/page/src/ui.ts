@@ -1,4 +1,4 @@
-/** The form in which an archive is checked, and its answers: the place is brought by the page. */
+/** The form for verifying an archive in the browser, and the display of its results. */
 import { hex } from "./bytes.ts";
 import { checkOutcome } from "./checked.ts";
 import { countedResult, differences, table } from "./counted.ts";
@@ -39,7 +39,7 @@ function details(r: Report, compared: Comparison): Child[] {
   ];
 }
 
-/** Larger archives are checked only on request: phones pay for the download. */
+/** Larger archives are checked only on request, because mobile data can be expensive. */
 const UNASKED_BYTES = 20e6;
 const ARCHIVE = "election.kalpis";
 
@@ -105,7 +105,7 @@ export class Checker {
     this.place.replaceChildren(form, this.status);
   }
 
-  /** A page on a web server checks the archive beside it.  One opened as a file cannot read it. */
+  /** Fetches and checks the archive next to the page. A page opened as a file cannot do so. */
   async checkUnasked(): Promise<void> {
     const { hasResult, bytes, fingerprint } = this.page;
     const typed = typedOf(fingerprint);
@@ -116,7 +116,7 @@ export class Checker {
     const blob = await fetch(ARCHIVE, { method, cache: "no-store" })
       .then((response) => (response.ok ? response.blob() : null))
       .catch(() => null);
-    if (this.files.length > 0) return; // the reader was quicker
+    if (this.files.length > 0) return; // the reader has chosen a file meanwhile
     if (blob === null) showBand(unreachable());
     if (blob === null || method === "HEAD") return;
     this.start(await this.prepare(), [new File([blob], ARCHIVE)], typed, began);
@@ -125,7 +125,7 @@ export class Checker {
 
   private choose(files: FileList | null): void {
     const [first, second, ...others] = files ?? [];
-    this.prepare().catch(() => undefined); // whoever asks for an answer is told
+    this.prepare().catch(() => undefined); // check() reports any error later
     this.files = [first, second].filter((file) => file !== undefined);
     const names = this.files.map((f) => f.name).join(", ");
     const more = others.map((f) => f.name).join(", ");
@@ -165,7 +165,7 @@ export class Checker {
     }
   }
 
-  /** They get ready while a person still types. */
+  /** Starts the workers early, so that they load while the reader is still typing. */
   private prepare(): Promise<readonly Worker[]> {
     const provers = Math.min(Math.max(navigator.hardwareConcurrency - 1, 1), 8);
     this.ready ??= workerUrl().then((url) =>
@@ -174,7 +174,7 @@ export class Checker {
     return this.ready;
   }
 
-  /** One worker reads; the others, one for each other processor, prove. */
+  /** Starts a check. The first worker reads the archive, and the others verify proofs. */
   private start(
     workers: readonly Worker[],
     files: readonly File[],
@@ -182,7 +182,7 @@ export class Checker {
     began: number,
   ): void {
     const [reader, ...provers] = workers;
-    if (reader === undefined || this.ready === undefined) return; // asked twice at once
+    if (reader === undefined || this.ready === undefined) return; // double submission
     this.ready = undefined;
     this.isUnasked = false;
     this.end();
@@ -197,7 +197,7 @@ export class Checker {
     for (const worker of this.workers) worker.onerror = (event) => this.fail(event.message);
     const task = { files, typed, provers: ports };
     this.typed = typed.fingerprint === null ? "" : hex(typed.fingerprint);
-    // A page whose language has no words of ours is in English, and its names are not.
+    // An untranslated page is in English, but names still use the selected language.
     const own = document.querySelector<HTMLElement>(".languages [aria-current]")?.lang;
     const language = own ?? document.documentElement.lang;
     reader.postMessage({ ...task, language } satisfies Task, ports);
@@ -252,7 +252,7 @@ export class Checker {
   }
 }
 
-/** A small election is checked twice, with mathematics by two authors. */
+/** Says whether the second implementation, which rechecks small elections, agreed. */
 const twice = (isSame: boolean): Child =>
   isSame
     ? say("A second implementation of the mathematics gives the same result.")
@@ -273,7 +273,7 @@ function showCounted(r: Report): void {
   if (r.results.length > 0) document.getElementById("band")?.after(section);
 }
 
-/** A browser that has translated the page has replaced its text nodes. */
+/** Removes unconfirmed text, or its parent element if browser translation replaced the node. */
 function removeUnconfirmed({ unconfirmed }: Comparison): void {
   for (const { text, parent } of unconfirmed.flatMap((passage) => passage.nodes))
     if (text.isConnected) text.data = "";
@@ -281,8 +281,8 @@ function removeUnconfirmed({ unconfirmed }: Comparison): void {
 }
 
 /**
- * A file that the reader chose replaces the page's verdict only if it confirms or refutes the page.
- * The page's own archive always does.
+ * Replaces the page's verdict. A file chosen by the reader does so only if it confirms the page,
+ * refutes it, or has other decisions. The page's own archive (`isOwn`) always does.
  */
 function showVerdict(r: Report, answer: Answer, compared: Comparison, isOwn: boolean): void {
   const isForged = compared.page === "differs";

@@ -1,4 +1,5 @@
-/** The units for which results are published, and how they merge: formats-files.md 2.3. */
+/** Parses the districts ("units") for which results are published, and the tree along which small
+ * ones merge (formats-files.md 2.3). */
 import { demand } from "./fault.ts";
 import * as limits from "./limits.ts";
 import { demandDifferent } from "./members.ts";
@@ -7,7 +8,7 @@ import type { Fields, Names } from "./members.ts";
 export interface Unit {
   readonly id: string;
   readonly name: Names;
-  /** Its place in the list of units; -1 of a root. */
+  /** The index of the unit that this one merges into, or -1 for a root. */
   readonly parent: number;
 }
 

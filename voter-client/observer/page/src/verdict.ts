@@ -1,4 +1,4 @@
-/** What an audit is asked, and what it says: protocol.md 10.2. */
+/** The types for the inputs and the verdict of a verification (protocol.md 10.2). */
 import type { Contradiction } from "./attachments.ts";
 import type { Check, Refused } from "./fault.ts";
 
@@ -20,12 +20,12 @@ export interface Failure {
   readonly at: number;
 }
 
-/** Proves ballots and tests, many at a time, perhaps elsewhere. */
+/** Verifies the proofs of cast and audited ballots in batches, possibly in other threads. */
 export interface Prover {
   begin(manifest: Uint8Array, y: Uint8Array): void;
-  /** Takes one more; resolves when there is room for the next. */
+  /** Queues a transaction. If a promise is returned, await it before adding the next. */
   add(tx: Uint8Array): Promise<void> | null;
-  /** After all that was added: the first that does not hold, or −1. */
+  /** Waits for all queued checks. Gives the index of the first invalid transaction, or −1. */
   end(): Promise<number>;
 }
 
@@ -34,7 +34,7 @@ export interface Asked {
   readonly gamma: number;
 }
 
-/** A fault and its name. */
+/** A rule violation, together with the check that it fails. */
 export class Fault extends Error {
   constructor(
     readonly check: Check,

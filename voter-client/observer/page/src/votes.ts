@@ -1,4 +1,5 @@
-/** Who has voted, and with what: protocol.md 7.6 to 7.9. */
+/** Tracks credentials and their ballots (protocol.md 7.6 to 7.9). A "place" is an index into the
+ * roll, and a "live" ballot is one that has not been replaced. */
 import { isZero, same } from "./bytes.ts";
 import type { Ballot, Body } from "./ballot.ts";
 import { demand, refuse } from "./fault.ts";
@@ -7,17 +8,18 @@ import type { Maths } from "./maths.ts";
 import type { Entry, Roll } from "./roll.ts";
 import { Keys, Rows, Tree } from "./store.ts";
 
-/** The first 80 bits of a tracker stand on a slip. */
+/** The ballot number on a slip is the first 10 bytes (80 bits) of the tracker. */
 const SHORT = 10;
 
 export type Fate = "counted" | "replaced" | "tested";
 
 export class Votes {
-  /** Every credential that had a place; the first ones are those of the roll, in its order. */
+  /** Every credential ever valid: those of the roll in order, then those of replacement cards. */
   private readonly credentials = new Keys(32);
-  /** The place of those that came later. */
+  /** Maps the index of a replacement credential to its place. */
   private readonly placeOf = new Map<number, number>();
-  /** By place: the number of its present credential, of its live ballot or −1, of its ballots. */
+  /** Three arrays by place: the index of the current credential, the index of the live ballot (or
+   * −1), and the number of ballots cast. */
   private readonly present: Int32Array;
   private readonly live: Int32Array;
   private readonly cast: Uint8Array;
@@ -26,10 +28,10 @@ export class Votes {
   private readonly betas = new Rows(32);
   private readonly trackers = new Rows(32);
   private readonly slipKeys = new Rows(32);
-  /** By ballot: its first ciphertext, and the place of its voter. */
+  /** Two arrays by ballot: the index of its first ciphertext, and its voter's place. */
   private readonly first: number[] = [];
   private readonly voter: number[] = [];
-  /** By number on a slip: that of the ballot, or −1 of a test. */
+  /** For each entry of `short`, the index of its ballot, or −1 for an audited ballot. */
   private readonly ballotOf: number[] = [];
   private readonly fingerprints = new Map<string, number>();
   private readonly tree: Tree;
@@ -60,7 +62,7 @@ export class Votes {
     return this.roll.entries[place] ?? refuse("the voter list has no such entry");
   }
 
-  /** The place that a credential has now. */
+  /** The place of a credential. Throws if the credential is unknown or has been replaced. */
   private placeNow(credential: Uint8Array): number {
     const n = this.credentials.find(credential);
     const place = n < this.roll.entries.length ? n : (this.placeOf.get(n) as number);
@@ -70,7 +72,8 @@ export class Votes {
     return place;
   }
 
-  /** 7.7.6 and 7.9: what is on the chain comes only once. */
+  /** Stores a ballot's number and ciphertexts, which must all be new (protocol.md 7.7.6, 7.9).
+   * Returns the index of its first ciphertext. */
   private keep(body: Body, ballot: number): number {
     demand(this.short.add(body.tracker.subarray(0, SHORT)) >= 0,
       "the ballot's number is already in use",
@@ -91,7 +94,7 @@ export class Votes {
     this.keep(body, -1);
   }
 
-  /** protocol.md 7.8 */
+  /** Records a cast ballot, which may replace the voter's earlier one (protocol.md 7.8). */
   add(ballot: Ballot): void {
     const place = this.placeNow(ballot.credential.key);
     const before = this.live[place] as number;
@@ -128,7 +131,7 @@ export class Votes {
     return ballot >= 0 && same(this.trackers.at(ballot), tracker);
   }
 
-  /** Whether nothing on the chain kept this ballot away: formats-evidence.md 2.5. */
+  /** Whether nothing on the chain justified leaving this ballot out (formats-evidence.md 2.5). */
   couldTake(b: Ballot): boolean {
     const n = this.credentials.find(b.credential.key);
     const place = n < this.roll.entries.length ? n : (this.placeOf.get(n) as number);
@@ -149,7 +152,7 @@ export class Votes {
     );
   }
 
-  /** protocol.md 7.6. */
+  /** Replaces the credential of a voter who has not voted (protocol.md 7.6). */
   change(roll: Roll, place: number, oldKey: Uint8Array, newKey: Uint8Array): void {
     demand(
       place < this.present.length && this.cast[place] === 0,
@@ -173,7 +176,8 @@ export class Votes {
     return this.credentials.at(this.present[place] as number);
   }
 
-  /** None that `open` found, nor one that is on the roll now, has the new key's fingerprint. */
+  /** Requires the new key's fingerprint to differ from those of all credentials that were on the
+   * roll when the polls opened, or are on it now. */
   private demandFingerprint(roll: Roll, key: Uint8Array, place: number): void {
     if (this.fingerprints.size === 0) {
       for (const e of roll.entries) this.fingerprints.set(String(roll.fingerprint(e.key)), -1);
@@ -190,7 +194,7 @@ export class Votes {
     return (this.live[place] as number) >= 0;
   }
 
-  /** Every live ballot: its voter's entry, and where its ciphertexts are. */
+  /** Yields each live ballot's place, roll entry and index of its first ciphertext. */
   *counted(): Generator<{ place: number; entry: Entry; first: number }> {
     for (let place = 0; place < this.live.length; place++) {
       const n = this.live[place] as number;
@@ -198,7 +202,7 @@ export class Votes {
     }
   }
 
-  /** Every number on a slip, with what became of its ballot. */
+  /** Yields every ballot number, with the ballot's style and status. */
   *numbers(): Generator<{ number: Uint8Array; style: number; fate: Fate }> {
     for (let i = 0; i < this.short.length; i++) {
       const n = this.ballotOf[i] as number;

@@ -1,4 +1,5 @@
-/** The polls: protocol.md 7.7 to 7.10, 7.13. */
+/** Applies the transactions of the voting period: ballots, audits, closing the polls, the kiosks'
+ * close-of-poll reports, and the end of voting (protocol.md 7.7 to 7.10, 7.13). */
 import { hex, same } from "./bytes.ts";
 import type { Reader } from "./bytes.ts";
 import { has } from "./ceremony.ts";
@@ -17,7 +18,7 @@ import type { Cosigned, Tx } from "./tx.ts";
 import type { Ballot, Test } from "./ballot.ts";
 import type { Votes } from "./votes.ts";
 
-/** What it proves is checked with many others: batch.ts. */
+/** Applies a cast ballot. Its proofs and signatures are verified separately, in batch.ts. */
 export function ballot(s: State, tx: Tx, _: Reader, at: Place): void {
   const b = tx.ballot as Ballot;
   const isLate = s.phase === Phase.closed;
@@ -48,7 +49,8 @@ export function test(s: State, tx: Tx): void {
   s.tests++;
 }
 
-/** t trustees sign `close` and `end`, except where nodes submit them: protocol.md 7.18, 7.19. */
+/** `close` and `end` need the signatures of a threshold of trustees, unless nodes submit them
+ * automatically (protocol.md 7.18, 7.19). */
 function demandSigners(s: State, tx: Tx, by: Cosigned, isAutomatic: boolean): void {
   if (isAutomatic) demand(by.list.length === 0, "an automatic step must not have signatures");
   else s.signers.cosigned(s.making.excluded, purposeOf(tx.kind), tx.payload.subarray(0, by.at), by);

@@ -1,4 +1,4 @@
-/** What people read of a check: the words of voter-observer. */
+/** Turns a verification report into messages for the reader, worded as in voter-observer. */
 import type { Report } from "./report.ts";
 import { decisionsOf } from "./outcome_words.ts";
 import { counted, number, say } from "./say.ts";
@@ -11,11 +11,11 @@ export interface Answer {
   readonly shape: Shape;
   readonly title: string;
   readonly lines: readonly string[];
-  /** As the check says it: wording() marks what is translated. */
+  /** The technical reason for a failure, in English. It is translated for display if possible. */
   readonly reason?: string;
 }
 
-/** why: as a program says it. */
+/** The answer when the check could not finish. `why` is the technical error message. */
 export const unfinished = (why: string): Answer => ({
   shape: "unsure",
   title: say("This page could not finish."),
@@ -36,7 +36,7 @@ export const unreachable = (): Answer => ({
 
 export const grouped = (digits: string): string => digits.replace(/(.{4})(?=.)/g, "$1 ");
 
-/** Against whom it speaks: protocol.md 10.2. */
+/** Explains whether a failure lies with the election or with this copy (protocol.md 10.2). */
 function causeText(cause: Cause | null): string {
   if (cause === "contradiction") {
     return say(
@@ -53,7 +53,8 @@ function causeText(cause: Cause | null): string {
     : changed;
 }
 
-/** Red is for what no copying can cause: anybody can damage a file. */
+/** The answer for a damaged copy. It is "unsure" rather than "no", because anybody can damage a
+ * file and that says nothing about the election. */
 function damaged(r: Report, lines: readonly string[]): Answer {
   const title =
     r.cause === "older-copy"
@@ -64,7 +65,7 @@ function damaged(r: Report, lines: readonly string[]): Answer {
   return { shape: "unsure", title, lines: [only, check, ...lines], reason: r.failure?.why ?? "" };
 }
 
-/** Where a fingerprint was mistyped, if it is in few places. */
+/** Points out the mistyped groups of digits in a fingerprint, if there are at most four. */
 function mistyped(r: Report, typed: string): string[] {
   const [own, theirs] = [grouped(typed).split(" "), grouped(r.fingerprint).split(" ")];
   const places = own.flatMap((group, i) => (group === theirs[i] ? [] : [i]));
@@ -144,7 +145,7 @@ function unsure(r: Report): Answer {
   return { shape, title, lines };
 }
 
-/** typed: the fingerprint that was asked for, in digits; "": none. */
+/** The answer for a report. `typed` is the fingerprint that the reader gave, in hex, or "". */
 export function answerOf(r: Report, typed = ""): Answer {
   if (r.verdict === "no") return no(r, typed);
   if (r.verdict === "cannot tell") return unsure(r);
@@ -163,10 +164,10 @@ export function answerOf(r: Report, typed = ""): Answer {
   };
 }
 
-/** What people ask, and what they read then. */
+/** Pairs of a question and its answer, shown in the verdict banner. */
 export type Asked = readonly (readonly [string, string])[];
 
-/** The answer where the page shows what was counted, or something else. */
+/** The answer that combines the archive's verdict with the comparison of page and archive. */
 export function besidePage(
   r: Report,
   { page, hasResult, isCopy, unconfirmed }: Comparison,

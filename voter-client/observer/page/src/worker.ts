@@ -1,6 +1,6 @@
 /**
- * What runs beside the page, so that it stays awake: one worker reads the archive, others prove
- * what ballots say.  All run this script, which the page carries packed (packed.ts).
+ * The Web Worker script, which keeps the page responsive during verification. One worker reads the
+ * archive and the others verify ballot proofs. The page embeds this script compressed (packed.ts).
  */
 import type { Source } from "./archive.ts";
 import { Audit } from "./audit.ts";
@@ -22,14 +22,14 @@ import type { Typed } from "./typed.ts";
 import type { Asked, Prover } from "./verdict.ts";
 import { bestEngine } from "./wasm.ts";
 
-/** fused.wasm and whole.wasm: build.js puts them here. */
+/** fused.wasm and whole.wasm as gzip in base64. build.js substitutes them at build time. */
 declare const PACKED: readonly [string, string];
 
-/** What the page asks of the worker that reads. */
+/** The request that the page sends to the worker that reads the archives. */
 export interface Task {
   readonly files: readonly File[];
   readonly typed: Typed;
-  /** Of names. */
+  /** The language in which names are reported. */
   readonly language: string;
   readonly provers: readonly MessagePort[];
 }
@@ -43,7 +43,7 @@ export type Said =
     }
   | { readonly kind: "report"; readonly report: Report }
   | { readonly kind: "compared"; readonly comparison: Comparison }
-  /** What the second engine says of the archive of this number, from 0. */
+  /** Whether the second engine reached the same verdict on the archive at this index. */
   | { readonly kind: "again"; readonly archive: number; readonly isSame: boolean }
   | { readonly kind: "done" }
   | { readonly kind: "broken"; readonly why: string };
@@ -63,7 +63,7 @@ const sourceOfFile = (file: File): Source => ({
   read: async (at, len) => new Uint8Array(await file.slice(at, at + len).arrayBuffer()),
 });
 
-/** Batches that other workers prove; each has two at a time, and no more wait. */
+/** Sends batches to the proof workers in turn. Each has at most two batches outstanding. */
 class RemoteProver implements Prover {
   private waiting: Uint8Array[] = [];
   private given = 0;
@@ -120,7 +120,7 @@ function prove(port: MessagePort, maths: Maths): void {
   };
 }
 
-/** So many ballots are checked by both engines. */
+/** Archives with at most this many ballots are checked again with the second engine. */
 const FEW = 100;
 const TELL_MS = 100;
 
@@ -151,7 +151,7 @@ async function readOne(task: Task, file: File, maths: Maths, say: Say): Promise<
   return [report, sideOf(source, audit)];
 }
 
-/** Nobody waits for the second engine: it begins when all else is said. */
+/** Rechecks small archives with the slow second engine, after the results have been posted. */
 async function readAgain(task: Task, reports: readonly Report[], say: Say): Promise<void> {
   const maths = new Maths(noble);
   for (const [archive, { ballots, blocks, verdict }] of reports.entries()) {
@@ -183,7 +183,8 @@ async function read(task: Task, engine: Engine, say: Say): Promise<void> {
 const say: Say = (said) => postMessage(said);
 const engine = engineHere();
 
-/** A signature is one question; a prover gets its port; else it is the worker that reads. */
+/** The message selects this worker's role: check a slip's signature, verify proofs that arrive on a
+ * port (the message is null), or read the archives of a Task. */
 onmessage = ({ data, ports }: MessageEvent<Task | Signed | null>) => {
   const [port] = ports;
   if (data !== null && "signature" in data) {

@@ -1,13 +1,13 @@
-/** The workers of the page: all run one script, which it carries packed. */
+/** Starts the page's Web Workers, which all run one script that is embedded in the page. */
 import { unpack } from "./packed.ts";
 import type { Signed } from "./signed.ts";
 
-/** worker.ts, as build.js has made it. */
+/** The bundle of worker.ts as gzip in base64. build.js substitutes it at build time. */
 declare const PACKED: readonly [string];
 
 let made: Promise<string> | undefined;
 
-/** Where a worker finds its script. */
+/** A blob URL of the worker script, created on first use. */
 export const workerUrl = (): Promise<string> =>
   (made ??= unpack(PACKED[0]).then((script) =>
     URL.createObjectURL(new Blob([script], { type: "text/javascript" })),
