@@ -1,12 +1,12 @@
 /*
- * build.js: puts the page's modules into one file, by esbuild.
+ * build.js: bundles the page's modules with esbuild.
  *
  *   node build.js core OUT            the verifier, as a module for Node.js
- *   node build.js worker OUT GZ GZ    what checks archives, beside the page, with its WebAssembly
- *   node build.js page OUT GZ         the script of the public page, with that worker in it
- *   node build.js words OUT           what these scripts say, as C: for the catalogues
+ *   node build.js worker OUT GZ GZ    the Web Worker that verifies archives, with its WebAssembly
+ *   node build.js page OUT GZ         the script of the public page, with that worker embedded
+ *   node build.js words OUT           the scripts' messages as C strings, for xgettext
  *
- * The same source gives the same bytes.
+ * The output is reproducible: the same source gives the same bytes.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -20,8 +20,9 @@ const [, , what, outfile, ...modules] = process.argv;
 const joined = (literals) =>
   [...literals.matchAll(/"(?:[^"\\]|\\.)*"/g)].map(([s]) => JSON.parse(s)).join("");
 
-/** Every text that src/ gives to say(), and every reason for which something is refused: words that
- * begin small, as the last that is given to a function.  Once, in the order of its files. */
+/** The translatable messages in src/, without duplicates and in file order: the first argument of
+ * say() and wording(), and every error reason. A reason is a string of several words that starts
+ * in lower case and is the last argument of a call. */
 function texts() {
   const found = new Set();
   const call = /\b(?:say|wording)\(\s*((?:"(?:[^"\\]|\\.)*"[\s+]*)+)/g;
@@ -34,7 +35,7 @@ function texts() {
   return [...found];
 }
 
-/** What counted() has: a text for one, and a text for several. */
+/** The singular and plural form of every message that src/ passes to counted(). */
 function pairs() {
   const found = new Map();
   const call = /\bcounted\(\s*((?:"(?:[^"\\]|\\.)*"[\s+]*)+),\s*((?:"(?:[^"\\]|\\.)*"[\s+]*)+)/g;
@@ -45,13 +46,13 @@ function pairs() {
   return [...found];
 }
 
-/** The words of posters, as the programs have them. */
+/** The word list that spells out fingerprints on posters, read from the C source. */
 function wordlist() {
   const source = readFileSync(join(here, "../../../common/text/wordlist_english.c"), "utf8");
   return [...source.matchAll(/"([a-z]+)"/g)].map(([, word]) => word).join(" ");
 }
 
-/** A text as C has it, in lines that are short enough. */
+/** Formats a text as a C string literal, split into lines of at most 76 characters. */
 const literal = (text) =>
   (text.match(/.{1,76}(?: |$)/gu) ?? []).map((line) => JSON.stringify(line)).join("\n\t      ");
 
@@ -79,7 +80,7 @@ ${pairs()
 /* NOLINTEND(bugprone-suspicious-missing-comma) */
 `;
 
-/** In base64, files that were packed by gzip. */
+/** The gzip files named on the command line, as a JSON array of base64 strings. */
 const packed = () => JSON.stringify(modules.map((file) => readFileSync(file).toString("base64")));
 
 async function bundle() {

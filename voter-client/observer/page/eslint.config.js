@@ -1,4 +1,4 @@
-/* The strict rules of typescript-eslint, which know the types. */
+/* ESLint configuration: the strict, type-checked rules of typescript-eslint. */
 import ts from "typescript-eslint";
 
 export default ts.config(
@@ -11,7 +11,7 @@ export default ts.config(
       "max-lines-per-function": ["error", 70],
       "max-lines": ["error", 300],
       "@typescript-eslint/no-confusing-void-expression": ["error", { ignoreArrowShorthand: true }],
-      // Numbers in messages are meant.
+      // Messages interpolate numbers on purpose.
       "@typescript-eslint/restrict-template-expressions": ["error", { allowNumber: true }],
     },
   },

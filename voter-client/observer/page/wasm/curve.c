@@ -1,5 +1,6 @@
 /*
- * curve.c: see curve.h.  The encodings of both groups.
+ * curve.c: point encoding and decoding for ristretto255 and edwards25519, and the exported group
+ * operations that curve.h describes.
  */
 #include "voter-client/observer/page/wasm/curve.h"
 
@@ -9,7 +10,8 @@ static struct summand base;
 
 /* --- ristretto255 ---------------------------------------------------------------------------- */
 
-/* Below p - 1, and even.  p - 1 has y = 0, as no other number. */
+/* Whether the bytes encode an even number below p - 1. RFC 9496 rejects p - 1 because it is the
+ * only value that gives y = 0. */
 static bool is_encoding(const uint8_t bytes[static 32])
 {
 	int all = bytes[31] | 0x80;
@@ -19,7 +21,7 @@ static bool is_encoding(const uint8_t bytes[static 32])
 	return (bytes[0] & 1) == 0 && bytes[31] < 0x80 && (all != 0xff || bytes[0] < 0xec);
 }
 
-/* r = 1 / sqrt(v), either of the two.  Returns in which lanes there is one; 0 has none. */
+/* Sets r to either square root of 1/v. Returns the mask of lanes in which v is a nonzero square. */
 static unsigned inverse_root(struct fe *r, const struct fe *v)
 {
 	struct fe v2 = fe_sq(v), v3 = fe_mul(&v2, v), v6 = fe_sq(&v3), v7 = fe_mul(&v6, v);
@@ -31,7 +33,8 @@ static unsigned inverse_root(struct fe *r, const struct fe *v)
 	return is_flipped | fe_is_equal(&check, &one);
 }
 
-/* RFC 9496 4.3.1; x is made positive at its end, so the sign of the root does not matter. */
+/* Decodes one ristretto255 element per lane (RFC 9496 4.3.1). The sign of the inverse square root
+ * does not matter, because x is made non-negative afterwards. */
 static bool decode(struct summand *const out[static LANES],
                    const uint8_t *const bytes[static LANES])
 {
@@ -56,7 +59,7 @@ static bool decode(struct summand *const out[static LANES],
 	return fe_is_odd(&t) == 0;
 }
 
-/* 4.3.2 */
+/* Encodes a ristretto255 element (RFC 9496 4.3.2). */
 static void encode(uint8_t bytes[static 32], const struct point *p)
 {
 	struct fe zy = fe_add(&p->z, &p->y), z_y = fe_sub(&p->z, &p->y), tight = fe_tight(&zy);
@@ -117,7 +120,7 @@ bool curve_sum(uint8_t out[static 32], size_t count, const uint8_t *points, cons
 	return true;
 }
 
-/* MAP of 4.3.4 */
+/* The function MAP of RFC 9496 4.3.4, which maps 32 bytes to a point. */
 static struct point map(const uint8_t bytes[static 32])
 {
 	struct fe t = fe_from_one(bytes), tt = fe_sq(&t), r = fe_mul(&sqrt_m1, &tt);
@@ -155,7 +158,8 @@ void curve_derive(uint8_t out[static 32], const uint8_t uniform[static 64])
 
 /* --- edwards25519 ---------------------------------------------------------------------------- */
 
-/* RFC 8032 5.1.3; one encoding of each point.  -point is what is added. */
+/* Decodes a point (RFC 8032 5.1.3) and stores its negation. Non-canonical encodings are
+ * rejected. */
 static bool decode_edwards(struct summand *out, const uint8_t bytes[static 32])
 {
 	struct fe y = fe_from_one(bytes), yy = fe_sq(&y), u = fe_sub(&yy, &one), v = fe_mul(&yy, &d);
@@ -183,7 +187,7 @@ static bool is_identity(const struct point *p)
 	return fe_is_zero(&p->x) && fe_is_equal(&p->y, &p->z);
 }
 
-/* b * base - a * point; without b only the latter. */
+/* out = b * base - a * point, or -a * point if b is NULL. False if the point does not decode. */
 static bool multiple(struct point *out, const uint8_t *point, const uint8_t *a, const uint8_t *b,
                      void *room)
 {

@@ -1,17 +1,18 @@
 /*
- * field_fused.h: numbers modulo 2^255 - 19 for curve.c, two at a time, in doubles that are
- * multiplied and added at once.  Only browsers with relaxed SIMD can do it, where the processor
- * does not round between the two (fe_is_exact).
+ * field_fused.h: arithmetic modulo p = 2^255 - 19 on two SIMD lanes, using fused multiply-add (FMA)
+ * on doubles. It needs relaxed SIMD and a CPU with true FMA, which fe_is_exact() tests.
  *
- * Five limbs of 51 bits, each a whole number around 0.  The product of two has 102 bits: added to
- * 3 * 2^102 it keeps what is a multiple of 2^51, and what is missing comes from a second
- * multiplication, exactly.  Both are summed up as the integers that their bits are.
+ * An element has five signed 51-bit limbs, each an integer stored in a double. The product of two
+ * limbs has up to 102 bits. One FMA adds it to 3 * 2^102, which rounds it to a multiple of 2^51:
+ * the upper half. A second FMA gives the exact remainder: the lower half. The halves are
+ * accumulated per column by adding their bit patterns as integers.
  *
- * After a multiplication limbs are within 2^50 + 2^9: call that size 1.  Sums have the sum of the
- * sizes.  Factors may have sizes whose product is 3: products of limbs are then within 2^102, so
- * that the sum stays between 2^103 and 2^104, where doubles are multiples of 2^51.  Their lower
- * halves are within 2^50, the upper ones within 3 * 2^49 and a little.  The fullest column, the
- * first, has one lower half and 19 times 4 lower and 5 upper ones: within 2^58.
+ * Bounds, in absolute value: after a multiplication, limbs are at most 2^50 + 2^9. Call that size
+ * 1. Addition adds sizes. Two elements may be multiplied if the product of their sizes is at most
+ * 3. Limb products are then at most 2^102, so the first FMA's result lies between 2^103 and 2^104,
+ * where doubles are multiples of 2^51. Lower halves are at most 2^50, and upper halves slightly
+ * over 3 * 2^49. The largest column is the first, with one lower half plus 19 times (4 lower and 5
+ * upper halves), which is at most 2^58.
  */
 #ifndef KALPIS_PAGE_FIELD_FUSED_H
 #define KALPIS_PAGE_FIELD_FUSED_H
@@ -28,20 +29,20 @@ typedef uint16_t shorts __attribute__((vector_size(16)));
 
 typedef double limb;
 
-/* A number as it lies in memory. */
+/* One field element, as stored in memory. */
 struct number {
 	limb v[LIMBS];
 };
 
-/* As many as are worked on at a time. */
+/* One field element per lane, as used in computations. */
 struct fe {
 	doubles v[LIMBS];
 };
 
 #define FIELD_INLINE static inline __attribute__((always_inline))
 
-#define SPLIT 0x1.8p103                 /* its last bit is 2^51 */
-#define WHOLE 0x1.8p52                  /* its last bit is 1 */
+#define SPLIT 0x1.8p103                 /* its unit in the last place is 2^51 */
+#define WHOLE 0x1.8p52                  /* its unit in the last place is 1 */
 #define SPLIT_BITS ((uint64_t)0x4668 << 48)
 #define WHOLE_BITS ((uint64_t)0x4338 << 48)
 #define LIMB_MASK (((uint64_t)1 << BITS) - 1)
@@ -59,7 +60,7 @@ FIELD_INLINE doubles fused(doubles a, doubles b, doubles c)
 }
 #elif __has_builtin(__builtin_wasm_relaxed_madd_f64x2)
 #define fused __builtin_wasm_relaxed_madd_f64x2
-#else                                   /* as clang 14 calls it */
+#else                                   /* the builtin's name in clang 14 */
 #define fused __builtin_wasm_fma_f64x2
 #endif
 
@@ -102,7 +103,7 @@ FIELD_INLINE struct fe fe_sub(const struct fe *a, const struct fe *b)
 	return r;
 }
 
-/* Back to size 1, from 4 at most. */
+/* Propagates carries, which reduces an element of size at most 4 to size 1. */
 FIELD_INLINE struct fe fe_tight(const struct fe *a)
 {
 	doubles over[LIMBS];
@@ -118,7 +119,7 @@ FIELD_INLINE struct fe fe_tight(const struct fe *a)
 	return r;
 }
 
-/* b in lanes that `which` has, else a. */
+/* Selects b in the lanes whose bit is set in `which`, and a in the others. */
 FIELD_INLINE struct fe fe_pick(unsigned which, const struct fe *a, const struct fe *b)
 {
 	const integers mask = { -(uint64_t)(which & 1), -(uint64_t)(which >> 1) };
@@ -130,7 +131,7 @@ FIELD_INLINE struct fe fe_pick(unsigned which, const struct fe *a, const struct 
 	return r;
 }
 
-/* How many products column k has; of a square, where those that come twice are doubled before. */
+/* The number of limb products in column k. A square computes each symmetric pair only once. */
 FIELD_INLINE uint64_t products(int k, bool is_square)
 {
 	int count = k < 0 || k > 8 ? 0 : k < LIMBS ? k + 1 : 9 - k;
@@ -138,13 +139,13 @@ FIELD_INLINE uint64_t products(int k, bool is_square)
 	return (uint64_t)(is_square ? (count + 1) / 2 : count);
 }
 
-/* What the bits of the halves in column k have too much. */
+/* The total offset that the bit patterns of SPLIT and WHOLE add to column k. */
 FIELD_INLINE uint64_t excess(int k, bool is_square)
 {
 	return products(k, is_square) * WHOLE_BITS + products(k - 1, is_square) * SPLIT_BITS;
 }
 
-/* Adds a * b to columns k and k + 1. */
+/* Adds the lower half of a * b to column[0], and its upper half to column[1]. */
 FIELD_INLINE void add_product(integers *column, doubles a, doubles b)
 {
 	doubles upper = fused(a, b, all(SPLIT));
@@ -153,8 +154,8 @@ FIELD_INLINE void add_product(integers *column, doubles a, doubles b)
 	column[1] += (integers)upper;
 }
 
-/* Columns to limbs: 2^255 is 19.  2^58 keeps them positive, which is 2^7 too much in a carry; half
-   a limb is added, so that limbs lie around 0. */
+/* Reduces ten columns to five limbs, using 2^255 = 19 (mod p). A bias of 2^58 keeps the sums
+ * positive, and is removed from each carry as 2^7. A bias of 2^50 centres the limbs on 0. */
 FIELD_INLINE struct fe limbs_of(const integers column[static 10], bool is_square)
 {
 	integers sum[LIMBS];
@@ -172,7 +173,7 @@ FIELD_INLINE struct fe limbs_of(const integers column[static 10], bool is_square
 	for (int i = 0; i < LIMBS; i++) {
 		integers carry = sum[(i + 4) % LIMBS] >> BITS;
 
-		if (i == 0)                     /* it has 9 bits */
+		if (i == 0)                     /* the carry has 9 bits, so a 16-bit multiply is enough */
 			carry = (integers)((shorts)carry * 19);
 		carry += WHOLE_BITS - ((uint64_t)1 << 50) - ((uint64_t)(i == 0 ? 19 : 1) << 7);
 		r.v[i] = (doubles)((sum[i] & LIMB_MASK) + carry) - all(WHOLE);
@@ -207,7 +208,8 @@ FIELD_INLINE struct fe square(const struct fe *a)
 	return limbs_of(column, true);
 }
 
-/* Of size 1 a number is within p, and its first limb that is not 0 says on which side of 0. */
+/* Whether a lane is negative. An element of size 1 lies between -p and p, and has the sign of its
+ * most significant nonzero limb. */
 FIELD_INLINE bool is_below_0(const struct fe *tight, int lane)
 {
 	int i = LIMBS - 1;
@@ -217,7 +219,8 @@ FIELD_INLINE bool is_below_0(const struct fe *tight, int lane)
 	return tight->v[i][lane] < 0;
 }
 
-/* Lanes in which it is 0, and in which it is odd, as a number from 0 to p - 1. */
+/* This and fe_is_odd() return the mask of lanes whose value modulo p is zero or odd,
+ * respectively. */
 static inline unsigned fe_is_zero(const struct fe *a)
 {
 	struct fe tight = fe_tight(a);
@@ -238,7 +241,7 @@ static inline unsigned fe_is_odd(const struct fe *a)
 	       ((unsigned)(first[1] & 1) ^ is_below_0(&tight, 1)) << 1;
 }
 
-/* Limbs from 0 on, of the one form below p. */
+/* Writes the canonical value of one lane, from 0 to p - 1, as non-negative limbs. */
 static inline void fe_reduce(int64_t t[static LIMBS], const struct fe *a, int lane)
 {
 	struct fe tight = fe_tight(a);
@@ -252,8 +255,8 @@ static inline void fe_reduce(int64_t t[static LIMBS], const struct fe *a, int la
 	}
 }
 
-/* Whether browser and processor round once.  The product is 2^100 - 2^51 + 1; rounded before, it
-   has no 1. */
+/* Whether fused() rounds only once. (2^50 - 1)^2 is 2^100 - 2^51 + 1, and the final 1 is lost if
+ * the product is rounded before the addition. */
 static inline bool fe_is_exact(void)
 {
 	doubles a = all(0x1p50 - 1), rest = fused(a, a, all(0x1p51 - 0x1p100));

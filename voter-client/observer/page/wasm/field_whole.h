@@ -1,9 +1,10 @@
 /*
- * field_whole.h: numbers modulo 2^255 - 19 for curve.c, one at a time, in whole numbers.  Every
- * browser can do it.
+ * field_whole.h: arithmetic modulo p = 2^255 - 19 on one lane, using 64-bit integers. It works in
+ * every browser that has WebAssembly.
  *
- * Nine signed limbs of 29 bits; 2^261 = 64 * 19 (mod p).  After a multiplication a limb is within
- * 2^28 and a little; sums of up to three such numbers may be multiplied.
+ * An element has nine signed 29-bit limbs; 2^261 = 64 * 19 (mod p). After a multiplication, a
+ * limb's absolute value is at most slightly over 2^28. Sums of up to three such elements may be
+ * multiplied.
  */
 #ifndef KALPIS_PAGE_FIELD_WHOLE_H
 #define KALPIS_PAGE_FIELD_WHOLE_H
@@ -16,12 +17,12 @@ enum { LANES = 1, LIMBS = 9, BITS = 29, FOLD = 1216 };
 
 typedef int64_t limb;
 
-/* A number as it lies in memory. */
+/* One field element, as stored in memory. */
 struct number {
 	limb v[LIMBS];
 };
 
-/* As many as are worked on at a time. */
+/* One field element per lane, as used in computations. This implementation has one lane. */
 struct fe {
 	int64_t v[LIMBS];
 };
@@ -65,19 +66,19 @@ FIELD_INLINE struct fe fe_sub(const struct fe *a, const struct fe *b)
 	return r;
 }
 
-/* As after a multiplication.  There is room enough without. */
+/* Does nothing: unlike in field_fused.h, the limbs have enough headroom without a carry pass. */
 FIELD_INLINE struct fe fe_tight(const struct fe *a)
 {
 	return *a;
 }
 
-/* b in lanes that `which` has, else a. */
+/* Selects b if the lane's bit is set in `which`, and a otherwise. */
 FIELD_INLINE struct fe fe_pick(unsigned which, const struct fe *a, const struct fe *b)
 {
 	return which != 0 ? *b : *a;
 }
 
-/* What is above 29 bits of a column goes to the next one; what is above the last, to the first. */
+/* Carries from limb i into the next. The carry of the last limb wraps to the first, times FOLD. */
 FIELD_INLINE void carry(int64_t r[LIMBS], int i)
 {
 	int64_t over = (r[i] + ((int64_t)1 << (BITS - 1))) >> BITS;
@@ -86,7 +87,7 @@ FIELD_INLINE void carry(int64_t r[LIMBS], int i)
 	r[(i + 1) % LIMBS] += i == LIMBS - 1 ? FOLD * over : over;
 }
 
-/* Column k of a product. */
+/* Column k of the schoolbook product: the sum of a[i] * b[k - i]. */
 FIELD_INLINE int64_t column(const struct fe *a, const struct fe *b, int k)
 {
 	int64_t sum = 0;
@@ -97,7 +98,7 @@ FIELD_INLINE int64_t column(const struct fe *a, const struct fe *b, int k)
 	return sum;
 }
 
-/* Of a square, where most products come twice. */
+/* Column k of a square. Symmetric products are computed once and doubled. */
 FIELD_INLINE int64_t square_column(const struct fe *a, int k)
 {
 	int64_t sum = 0;
@@ -108,13 +109,14 @@ FIELD_INLINE int64_t square_column(const struct fe *a, int k)
 	return sum + sum + (k % 2 == 0 ? a->v[k / 2] * a->v[k / 2] : 0);
 }
 
-/* Column i + 9 is 1216 times column i, and more than 29 bits of it belong to the next. */
+/* The contribution of the upper columns to limb i: FOLD times the sum of the low 29 bits of column
+ * i + 9 (`upper`) and the high bits of column i + 8 (`before`). */
 FIELD_INLINE int64_t fold(int64_t upper, int64_t before)
 {
 	return FOLD * ((upper & (((int64_t)1 << BITS) - 1)) + (before >> BITS));
 }
 
-/* Two chains, so that neither waits for the other. */
+/* Propagates all carries in two interleaved chains, which the CPU can run in parallel. */
 FIELD_INLINE void carry_all(struct fe *r)
 {
 	static const int order[] = { 0, 4, 1, 5, 2, 6, 3, 7, 4, 8, 0 };
@@ -158,7 +160,7 @@ FIELD_INLINE struct fe square(const struct fe *a)
 	return r;
 }
 
-/* Limbs from 0 on: the one form below p. */
+/* Writes the canonical value, from 0 to p - 1, as non-negative limbs. */
 static inline void fe_reduce(int64_t t[static LIMBS], const struct fe *a, int lane)
 {
 	int64_t top = 0;
@@ -166,7 +168,8 @@ static inline void fe_reduce(int64_t t[static LIMBS], const struct fe *a, int la
 	(void)lane;
 	for (int i = 0; i < LIMBS; i++)
 		t[i] = a->v[i];
-	/* Three times around: below 2^255 + 19 and not negative; then p is taken away if it fits. */
+	/* Three carry passes bring the value into [0, 2^255 + 19). The fourth adds 19, to find out
+	 * whether p must be subtracted. */
 	for (int round = 0; round < 4; round++) {
 		t[0] += 19 * top + (round == 3 ? 19 : 0);
 		for (int i = 0; i < LIMBS - 1; i++) {
@@ -176,7 +179,7 @@ static inline void fe_reduce(int64_t t[static LIMBS], const struct fe *a, int la
 		top = t[LIMBS - 1] >> 23;
 		t[LIMBS - 1] &= (1 << 23) - 1;
 	}
-	/* top is 1 when a + 19 reached 2^255, that is a >= p; else 19 goes back. */
+	/* top is 1 if a + 19 reached 2^255, that is, if a >= p. Otherwise subtract the 19 again. */
 	if (top == 0) {
 		t[0] -= 19;
 		for (int i = 0; i < LIMBS - 1; i++) {
@@ -186,7 +189,7 @@ static inline void fe_reduce(int64_t t[static LIMBS], const struct fe *a, int la
 	}
 }
 
-/* Lanes in which it is 0, and in which it is odd. */
+/* This and fe_is_odd() return 1 if the value modulo p is zero or odd, respectively. */
 static inline unsigned fe_is_zero(const struct fe *a)
 {
 	int64_t t[LIMBS], any = 0;

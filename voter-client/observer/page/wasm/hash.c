@@ -1,9 +1,9 @@
 /*
- * hash.c: see hash.h.  One call hashes one message.
+ * hash.c: one-shot SHA-256 and SHA-512 (FIPS 180-4). Messages are padded in place.
  */
 #include "voter-client/observer/page/wasm/hash.h"
 
-/* SHA-256 takes the upper halves of both. */
+/* SHA-512's round constants and initial state. SHA-256 uses the upper 32 bits of each. */
 static uint64_t k[80], start[8];
 
 static uint64_t load(const uint8_t *bytes, size_t len)
@@ -81,7 +81,7 @@ static void block512(uint64_t state[static 8], const uint8_t *block)
 	state[4] += e, state[5] += f, state[6] += g, state[7] += h;
 }
 
-/* Returns the length with its padding: a whole number of blocks. */
+/* Pads the message in place and returns its new length, a multiple of the block size. */
 static size_t pad(uint8_t *data, size_t len, size_t block)
 {
 	size_t whole = (len + 1 + block / 8 + block - 1) / block * block;

@@ -1,5 +1,5 @@
 /*
- * number.c: what number.h does not do in place: powers, encodings and square roots.
+ * number.c: the field operations that are not inlined, such as powers, encodings and square roots.
  */
 #include "voter-client/observer/page/wasm/number.h"
 
@@ -18,7 +18,7 @@ struct fe fe_sq(const struct fe *a)
 	return square(a);
 }
 
-/* Most of the time is spent here, so the number stays in locals. */
+/* Squares repeatedly. This is the hottest loop, so `a` is passed by value to stay in locals. */
 struct fe fe_sq_times(struct fe a, int times)
 {
 	while (times-- > 0)
@@ -48,11 +48,11 @@ struct fe fe_pow(const struct fe *a)
 	static const int steps[] = { 5, 10, 20, 10, 50, 100, 50 };
 	struct fe x = fe_sq(a), y = fe_sq_times(x, 2), a11, powers[7], r;
 
-	y = fe_mul(&y, a);                      /* 9 */
-	a11 = fe_mul(&y, &x);                   /* 11 */
+	y = fe_mul(&y, a);                      /* a^9 */
+	a11 = fe_mul(&y, &x);                   /* a^11 */
 	x = fe_sq(&a11);
-	r = fe_mul(&x, &y);                     /* 2^5 - 1 */
-	for (int i = 0; i < 7; i++) {           /* 2^10, 2^20, 2^40, 2^50, 2^100, 2^200, 2^250 */
+	r = fe_mul(&x, &y);                     /* a^(2^5 - 1) */
+	for (int i = 0; i < 7; i++) {           /* a^(2^n - 1): n = 10, 20, 40, 50, 100, 200, 250 */
 		const struct fe *with = i == 3 ? &powers[1] : i == 6 ? &powers[4] : &r;
 
 		powers[i] = r;
@@ -133,7 +133,7 @@ unsigned fe_is_equal(const struct fe *a, const struct fe *b)
 	return fe_is_zero(&difference);
 }
 
-/* RFC 9496: the odd ones are negative. */
+/* RFC 9496 defines the odd field elements as negative. */
 struct fe fe_abs(const struct fe *a)
 {
 	struct fe minus = fe_neg(a);

@@ -1,5 +1,5 @@
 /*
- * point.c: additions and doublings that are right for every point.
+ * point.c: point addition and doubling on edwards25519, with complete formulas.
  */
 #include "voter-client/observer/page/wasm/point.h"
 
@@ -61,7 +61,8 @@ void store_summands(struct summand *const to[static LANES], const struct fe *x,
 	fe_scatter(at[2], &product);
 }
 
-/* e and g may have size 4, f and h 3 and 2 (field_fused.h). */
+/* The last step of addition and doubling: (e*f, g*h, f*g, e*h). The limbs of e and g may be up to 4
+ * times as large as those of a reduced element, f's 3 times and h's twice (see field_fused.h). */
 static struct point point_of(const struct fe *e, const struct fe *f, const struct fe *g,
                              const struct fe *h)
 {

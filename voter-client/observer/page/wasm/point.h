@@ -1,5 +1,6 @@
 /*
- * point.h: points of -x^2 + y^2 = 1 + d x^2 y^2, one in each lane.
+ * point.h: points on edwards25519, -x^2 + y^2 = 1 + d x^2 y^2. A struct point holds one point per
+ * SIMD lane.
  */
 #ifndef KALPIS_PAGE_POINT_H
 #define KALPIS_PAGE_POINT_H
@@ -7,15 +8,15 @@
 #include "voter-client/observer/page/wasm/number.h"
 
 struct point {
-	struct fe x, y, z, t;                   /* x*y = z*t */
+	struct fe x, y, z, t;                   /* extended coordinates: x*y = z*t */
 };
 
-/* One as it lies in memory. */
+/* A single point, as stored in memory. */
 struct spot {
 	struct number x, y, z, t;
 };
 
-/* A point with z = 1, as it is added: (y + x)/2, (y - x)/2, d*x*y. */
+/* An affine point, precomputed for mixed addition: (y + x)/2, (y - x)/2 and d*x*y. */
 struct summand {
 	struct number sum, difference, product;
 };
@@ -24,13 +25,14 @@ extern const struct spot IDENTITY;
 
 struct point gather(const struct spot *const from[static LANES]);
 void scatter(struct spot *const to[static LANES], const struct point *p);
-/* The same point in all lanes. */
+/* Copies one point into all lanes. */
 struct point everywhere(const struct spot *p);
 
 void store_summands(struct summand *const to[static LANES], const struct fe *x, const struct fe *y,
                     const struct fe *xy);
 
-/* to + s, or to - s in lanes that is_minus has; complete: there is no exception. */
+/* Adds s to `to` in each lane, or subtracts it in the lanes whose bit is set in `is_minus`. The
+ * formula is complete: it works for all points. */
 void add(struct spot *const to[static LANES], const struct summand *const s[static LANES],
          unsigned is_minus);
 void add_point(struct point *p, const struct point *q);

@@ -1,7 +1,7 @@
 /*
- * sum.c: see sum.h.  Pippenger's method: for each window of the scalars every summand goes to the
- * bucket of its digit.  Digits are signed, so half as many buckets do.  Each lane has a window and
- * buckets of its own.
+ * sum.c: multi-scalar multiplication by Pippenger's method. For each window of the scalars, every
+ * point is added to the bucket of its digit. Signed digits halve the number of buckets. Each SIMD
+ * lane handles its own window, with its own buckets.
  */
 #include "voter-client/observer/page/wasm/sum.h"
 
@@ -17,7 +17,7 @@ static int windows_of(int window)
 	return (SCALAR_BITS / window + LANES) / LANES * LANES;
 }
 
-/* Which window costs least: 2.5 additions for each bucket, one for each summand. */
+/* The cheapest window width, if a window costs 2.5 additions per bucket and one per point. */
 static int best_window(size_t count)
 {
 	int best = 2;
@@ -50,7 +50,7 @@ void write_digits(struct work *w, size_t i, const uint8_t scalar[static 32])
 	}
 }
 
-/* The sums of so many windows from `at` on, one in each lane. */
+/* Computes the sums of LANES consecutive windows, starting at `at`, one in each lane. */
 static struct point add_windows(struct work *w, int at)
 {
 	struct point above = everywhere(&IDENTITY), all = above;
@@ -77,7 +77,7 @@ static struct point add_windows(struct work *w, int at)
 		if (any != 0)
 			add(to, s, is_minus);
 	}
-	while (--top > 0) {                     /* bucket k counts k times */
+	while (--top > 0) {                     /* running sums weight bucket k by k */
 		const struct spot *from[LANES];
 		struct point bucket;
 
@@ -90,7 +90,8 @@ static struct point add_windows(struct work *w, int at)
 	return all;
 }
 
-/* How many windows have digits: few, where elements are added as they are. */
+/* The number of windows up to the highest nonzero digit, rounded up to a multiple of LANES. It is
+ * small when the scalars are small, as in a tally. */
 static int used(const struct work *w)
 {
 	size_t digits = (size_t)w->windows * w->count;
@@ -100,7 +101,7 @@ static int used(const struct work *w)
 	return digits == 0 ? 0 : (int)((digits - 1) / w->count) / LANES * LANES + LANES;
 }
 
-/* The sum of all lanes, each of which weighs 2^window times the one before. */
+/* Combines the lanes into one point, weighting lane i by 2^(i * window). */
 static struct point add_lanes(const struct point *p, int window)
 {
 	struct spot spots[LANES], *to[LANES];
@@ -134,7 +135,7 @@ struct point add_up(struct work *w)
 	return add_lanes(&sum, w->window);
 }
 
-/* In `room` stand the work, then buckets, summands and digits. */
+/* Lays out the scratch buffer `room`: the struct work, then buckets, summands and digits. */
 struct work *begin(void *room, size_t count)
 {
 	struct work *w = room;

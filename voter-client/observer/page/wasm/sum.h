@@ -1,5 +1,5 @@
 /*
- * sum.h: sums of multiples of points.
+ * sum.h: multi-scalar multiplication, the sum of scalar[i] * point[i].
  */
 #ifndef KALPIS_PAGE_SUM_H
 #define KALPIS_PAGE_SUM_H
@@ -9,19 +9,19 @@
 struct work {
 	size_t count;
 	int window, windows;
-	struct spot *buckets[LANES];            /* the first is for the digit 0, and not looked at */
+	struct spot *buckets[LANES];            /* bucket 0 takes zero digits and is ignored */
 	struct summand *summands;
-	int16_t *digits;                        /* window by window */
+	int16_t *digits;                        /* signed digits, ordered by window, then term */
 };
 
-/* How many bytes so many terms need, and the work that begins in them. */
+/* room_for() gives the scratch bytes that `count` terms need; begin() lays out a sum in them. */
 size_t room_for(size_t count);
 struct work *begin(void *room, size_t count);
 
-/* Whoever asks sets summands[i], and the scalar that belongs to it. */
+/* Sets the scalar of term i. The caller stores the term's point in summands[i]. */
 void write_digits(struct work *w, size_t i, const uint8_t scalar[static 32]);
 
-/* The sum, in all lanes. */
+/* Computes the sum, and returns it in all lanes. */
 struct point add_up(struct work *w);
 
 #endif
