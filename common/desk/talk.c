@@ -1,6 +1,6 @@
 /*
- * talk.c: wrapped lines with a sign in front, questions with short answers, and words that vanish
- * again.
+ * talk.c: prints wrapped and labelled messages, reads answers, and shows and reads secret words
+ * (talk.h).
  */
 #include "common/desk/talk.h"
 
@@ -19,7 +19,8 @@
 #include <termios.h>
 #include <unistd.h>
 
-enum { COLUMNS = 80, TRIES = 3, TEXT = 4 * LIMIT_TEXT_BYTES };   /* three texts, and our words */
+enum { COLUMNS = 80, TRIES = 3, TEXT = 4 * LIMIT_TEXT_BYTES };   /* three ballot texts plus a
+                                                                  * sentence */
 
 bool talk_is_there(void)
 {
@@ -36,7 +37,7 @@ const char *talk_word(const char *text)
 	return words_in(words_here(), text);
 }
 
-/* --- saying ---------------------------------------------------------------------------------- */
+/* --- output ---------------------------------------------------------------------------------- */
 
 static bool has_colours(void)
 {
@@ -59,7 +60,7 @@ static const struct {
 	[TALK_NEXT] = { WORDS("NEXT"), "\033[1m" },
 };
 
-/* Two blanks behind the longest sign of the language, so that all texts stand below each other. */
+/* The indent of labelled messages: the language's longest label plus two spaces. */
 static int margin(void)
 {
 	size_t most = 0;
@@ -73,7 +74,7 @@ static int margin(void)
 	return (int)most + 2;
 }
 
-/* The word at the left edge; how far the text stands from it. */
+/* Print the label at the left edge, and return the indent of the text. */
 static int put_sign(enum talk_sign sign)
 {
 	bool colours = has_colours();
@@ -90,8 +91,8 @@ static int put_sign(enum talk_sign sign)
 	return indent;
 }
 
-/* No line ends within "tally-officer" or "court.example.org": people type what they read.  Where
- * words have no blanks between them a line ends anywhere. */
+/* Move a line break out of an ASCII word such as "tally-officer" or "court.example.org", because
+ * people type what they read. Scripts without spaces may still break anywhere. */
 static void keep_whole(const char *text, size_t *take, size_t *skip)
 {
 	size_t blank = *take;
@@ -107,7 +108,7 @@ static void keep_whole(const char *text, size_t *take, size_t *skip)
 	*skip = 1;
 }
 
-/* All lines but the first begin so far from the edge; the last one does not end. */
+/* Print wrapped text, indenting all lines but the first, without a final newline. */
 static void put_lines(const char *text, int indent)
 {
 	size_t at = 0, len = strlen(text), take, skip;
@@ -148,7 +149,7 @@ enum status talk_interrupted(struct fault *fault)
 	return ST_DENIED;
 }
 
-/* A fault's text is a clause, and is shown as a sentence. */
+/* A fault's text is a clause, so capitalise it and add a full stop. */
 void talk_fault_to(void (*say)(enum talk_sign sign, const char *text), const struct fault *fault)
 {
 	char what[FAULT_TEXT_BYTES + 1];
@@ -156,7 +157,7 @@ void talk_fault_to(void (*say)(enum talk_sign sign, const char *text), const str
 	bool has_end = len > 0 && strchr(".!?", fault->what[len - 1]) != NULL;
 
 	(void)snprintf(what, sizeof(what), "%s%s", fault->what, has_end ? "" : ".");
-	/* The name of a file stays as it is. */
+	/* Do not capitalise a file name. */
 	if (what[0] >= 'a' && what[0] <= 'z' && strcspn(what, "./_") >= strcspn(what, " "))
 		what[0] = (char)(what[0] - 'a' + 'A');
 	say(TALK_STOP, what);
@@ -176,7 +177,7 @@ void talk_fault(const struct fault *fault)
 	talk_fault_to(say_text, fault);
 }
 
-/* --- asking ---------------------------------------------------------------------------------- */
+/* --- input ----------------------------------------------------------------------------------- */
 
 static void trim(char *line)
 {
@@ -188,7 +189,7 @@ static void trim(char *line)
 	line[len - from] = '\0';
 }
 
-/* What does not fit is no answer to the next question. */
+/* Discard the rest of an overlong line, so that it does not answer the next question. */
 static void drop_rest(const char *line)
 {
 	int c = strchr(line, '\n') == NULL ? 0 : '\n';
@@ -197,7 +198,8 @@ static void drop_rest(const char *line)
 		c = getchar();
 }
 
-/* Text pasted from a PDF has its accents apart from their letters.  File names stay as they are. */
+/* Normalise to NFC, because text pasted from a PDF may be decomposed. File names are not
+ * changed. */
 static void compose(char line[static TALK_LINE])
 {
 	char composed[3 * TALK_LINE];
@@ -220,7 +222,7 @@ static enum status ask_once(char answer[static TALK_LINE], const char *question)
 {
 	(void)fflush(stdout);
 	if (!input->keeps_typeahead)
-		(void)tcflush(STDIN_FILENO, TCIFLUSH);   /* typed before it was asked for */
+		(void)tcflush(STDIN_FILENO, TCIFLUSH);   /* discard type-ahead */
 	put_lines(question, 2);
 	printf(input->read == NULL ? " > " : "\n");
 	if (saved_answers_find(answer, question)) {
@@ -332,7 +334,7 @@ static enum status interpret_hidden(const struct passphrase *typed)
 	return input->interpret_hidden == NULL ? ST_OK : input->interpret_hidden(typed);
 }
 
-/* Only the word that is not known is typed again. */
+/* Ask again for only the word that was not recognised. */
 static enum status mend(struct passphrase *typed, unsigned int unknown)
 {
 	char prompt[64];
@@ -366,7 +368,7 @@ static void say_count(unsigned int words)
 		         words);
 }
 
-/* ST_FORMAT: only Enter was pressed; ST_AGAIN: not five words of the list. */
+/* ST_FORMAT: the user just pressed Enter. ST_AGAIN: the input is not five words from the list. */
 static enum status ask_words(struct passphrase *out, struct passphrase *typed)
 {
 	struct secret_line line;
@@ -400,7 +402,7 @@ enum status talk_secret(struct passphrase *out)
 	return st == ST_AGAIN ? ST_SEAL : st == ST_FORMAT ? ST_AGAIN : st;
 }
 
-/* What stood there is on paper by now. */
+/* Clear the screen and the scrollback, which may show secret words. */
 void talk_clear(void)
 {
 	if (has_colours())
@@ -408,7 +410,7 @@ void talk_clear(void)
 	(void)fflush(stdout);
 }
 
-/* Past the buffer of standard output, which is not wiped. */
+/* Write the words directly, bypassing stdout's buffer, which is never wiped. */
 static enum status show_words(const struct passphrase *made)
 {
 	char *text = mem_secret_alloc(TEXT);
@@ -469,7 +471,7 @@ enum status talk_new_secret(struct passphrase *out, const char *name)
 			st = ST_AGAIN;
 		}
 		wrong = st == ST_AGAIN ? wrong + 1 : 0;
-		is_shown = st != ST_FORMAT && wrong < TRIES;   /* then it is shown once more */
+		is_shown = st != ST_FORMAT && wrong < TRIES;   /* if not, show the words again */
 		wrong = is_shown ? wrong : 0;
 	}
 	mem_secret_free(typed);

@@ -1,11 +1,11 @@
 /*
- * talk.h: how a program speaks with somebody who has never used a terminal.
+ * talk.h: line-based dialogues for people who have never used a terminal.
  *
- * A line says OK, WAIT or STOP, then one thing.  The last line begins with NEXT.  Enter alone never
- * does harm.  What is typed before a question appears is thrown away unseen.  The five secret words
- * are the signature: there is no "yes" to type, so they cannot land in the wrong question.
+ * A message may have the label OK, WAIT or STOP, and the last one has NEXT. Just pressing Enter is
+ * always safe. Type-ahead is discarded. People consent by typing their five secret words, not
+ * "yes", so the words cannot end up as the answer to another question.
  *
- * Invariant: no line that somebody else wrote can look like one of the program's own.
+ * Invariant: text from other people can never look like one of the program's own lines.
  */
 #ifndef KALPIS_DESK_TALK_H
 #define KALPIS_DESK_TALK_H
@@ -17,50 +17,49 @@
 #include <stdbool.h>
 
 enum talk_sign {
-	TALK_PLAIN,       /* text from the left edge */
+	TALK_PLAIN,       /* no label and no indent */
 	TALK_OK,
 	TALK_WAIT,
 	TALK_STOP,
 	TALK_NEXT,
-	TALK_LIST         /* two blanks, then a thing of a list */
+	TALK_LIST         /* a list item, indented by two spaces */
 };
 
-/* A text of the longest kind; and more, so that whoever takes it sees when it is too long. */
+/* Longer than the longest valid text, so that the caller can detect an overlong answer. */
 enum { TALK_LINE = LIMIT_TEXT_BYTES + 64 };
 
-/* Is there somebody to speak with?  Both standard input and output are a terminal. */
+/* Whether both standard input and output are a terminal. */
 bool talk_is_there(void);
 
-/* Before anything is said: from now on people are spoken to in the language of this computer, and
- * told in it what goes wrong.  Without catalogues everything is in English. */
+/* Call first. Selects the user's language for messages and errors, or English without a
+ * catalogue. */
 void talk_begin(void);
 
-/* A text in the language of whoever sits here.  What is said and asked is translated; this is for
- * what stands in its places. */
+/* Translate a text. talk_say and talk_ask translate their formats; use this for their arguments. */
 __attribute__((format_arg(1)))
 const char *talk_word(const char *text);
 
-/* One thought, wrapped to 80 columns. */
+/* Translate and print one message, wrapped to 80 columns. */
 __attribute__((format(printf, 2, 3)))
 void talk_say(enum talk_sign sign, const char *format, ...);
 /* An empty line. */
 void talk_gap(void);
-/* Nothing that stood on the terminal is left, where a terminal can do that. */
+/* Clear the screen and the scrollback, if the terminal supports it. */
 void talk_clear(void);
 /* Sets the fault for Ctrl-C or Ctrl-D at a question.  Returns ST_DENIED. */
 enum status talk_interrupted(struct fault *fault);
-/* A refusal, as STOP and what to do. */
+/* Print an error with the label STOP, followed by its reason and remedy. */
 void talk_fault(const struct fault *fault);
-/* The same, sentence by sentence, through another output. */
+/* The same, but pass each sentence to `say`. */
 void talk_fault_to(void (*say)(enum talk_sign sign, const char *text), const struct fault *fault);
 
 /*
- * Ask, and read a line without the blanks at its ends; "" when only Enter was pressed.  ST_DENIED:
- * somebody gave up (Ctrl-C, Ctrl-D).
+ * Ask a question and read a line, trimmed of white space; "" if the user just pressed Enter.
+ * ST_DENIED: the user quit with Ctrl-C or Ctrl-D.
  */
 __attribute__((format(printf, 2, 3)))
 MUST_USE enum status talk_ask(char answer[static TALK_LINE], const char *format, ...);
-/* The same without showing the letters.  out->text ends with a NUL.  ST_AGAIN: only Enter. */
+/* The same without echo. out->text is NUL-terminated. ST_AGAIN: the user just pressed Enter. */
 MUST_USE enum status talk_ask_hidden(struct passphrase *out, const char *question);
 
 /* How a program changes the way talk_ask gets its answers. */
@@ -77,21 +76,23 @@ struct talk_input {
 /* input is borrowed. */
 void talk_set_input(const struct talk_input *input);
 
-/* Five words of the list: somebody was quick, and they were not asked for. */
+/* Whether the line is five words from the word list, that is, probably a passphrase typed too
+ * early. */
 bool talk_is_secret(const char *line);
 /*
- * A number as people type it: "2", "2.", "30 minutes" where unit is "m".  unit "": there is none.
- * False: it is none, or more than one.
+ * Parse a number as people type it: "2", "2.", or "30 minutes" if unit is "m". Use "" for no unit.
+ * Returns false unless there is exactly one number.
  */
 bool talk_number(unsigned long *out, const char *line, const char *unit);
-/* Asks until the answer is a number from 1 to count, or only Enter, which gives 0. */
+/* Ask until the answer is a number from 1 to count. Just pressing Enter gives 0. */
 MUST_USE enum status talk_choose(unsigned int *out, unsigned int count, const char *question);
 
-/* Five new words: shown, written down, typed from the paper.  ST_DENIED. */
+/* Generate and show five secret words, and have the user type them back. ST_DENIED: the user
+ * quit. */
 MUST_USE enum status talk_new_secret(struct passphrase *out, const char *name);
 /*
- * "To agree, type your five secret words."  ST_AGAIN: only Enter was pressed, nothing is agreed to.
- * ST_SEAL: three times they were not five words of the list.
+ * Read the five secret words. ST_AGAIN: the user declined by just pressing Enter. ST_SEAL: three
+ * attempts were not five words from the list.
  */
 MUST_USE enum status talk_secret(struct passphrase *out);
 
