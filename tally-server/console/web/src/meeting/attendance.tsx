@@ -1,9 +1,10 @@
 /** Who is here, who holds whose card, and what to do about a lost one. */
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
-import { Pick, Text } from "../fields.tsx";
+import { Text } from "../fields.tsx";
 import { useLoaded } from "../hooks.ts";
+import { Icon } from "../icons.tsx";
 import { mistake, problemOf } from "../refusal.ts";
 import type { Problem } from "../types.ts";
 import { Button, Failure, Inset, Note } from "../ui.tsx";
@@ -213,6 +214,8 @@ function remarkOn(m: Member, number: number, { members }: Meeting): string {
 
 type Presence = "here" | "proxy" | "away";
 
+const presenceOf = (m: Member): Presence => (m.is_absent ? "away" : m.proxy ? "proxy" : "here");
+
 /** With `isForCards`, it leaves out attendance, and offers only each member's card. */
 export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
   const { store } = p;
@@ -220,6 +223,7 @@ export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
   const [inner, setInner] = useState<{ make: typeof CardDialog; number: number } | null>(null);
   const [error, setError] = useState<Problem | null>(null);
   const { present, proxies, voters } = attendanceOf(meeting);
+  useEffect(() => store.tell(""), []);
   const everybody = meeting.members.map((_, i) => i + 1);
   const order = (what: Order): void => {
     setError(null);
@@ -230,6 +234,11 @@ export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
     else if (to === "here" && m.proxy) order({ order: "proxy", member: number, text: "" });
     else order({ order: to === "here" ? "present" : "absent", members: [number] });
   };
+  const choices = [
+    ["here", say("Here")],
+    ["proxy", say("Proxy")],
+    ["away", say("Away")],
+  ] as const;
   const row = (m: Member, number: number) => (
     <>
       <p class="grow">
@@ -243,18 +252,19 @@ export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
         {say("Card")}
       </Button>
       {!p.isForCards && (
-        <Pick<Presence>
-          at={`/member/${number}`}
-          look="bare"
-          label={m.name}
-          set={(to) => set(m, number, to)}
-          value={m.is_absent ? "away" : m.proxy ? "proxy" : "here"}
-          choices={[
-            ["here", say("Here")],
-            ["proxy", say("Proxy")],
-            ["away", say("Away")],
-          ]}
-        />
+        <div class="pick presence" role="group" aria-label={m.name}>
+          {choices.map(([to, label]) => (
+            <button
+              type="button"
+              key={to}
+              id={`${to}-${number}`}
+              aria-pressed={to === presenceOf(m)}
+              onClick={() => set(m, number, to)}>
+              <Icon shape="tick" />
+              {label}
+            </button>
+          ))}
+        </div>
       )}
     </>
   );
@@ -269,6 +279,9 @@ export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
         </p>
         <Failure error={error} />
         <MemberList meeting={meeting} row={row} />
+        <p role="status" class="strong">
+          {store.notice}
+        </p>
         {!p.isForCards && (
           <div class="ticks">
             {!meeting.vote && (

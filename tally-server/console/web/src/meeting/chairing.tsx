@@ -214,6 +214,7 @@ export function Chairing({
   const exclude = (members: number[]): void => setExcluded({ ...excluded, [key]: members });
   const desk: Desk = { store, meeting, show, order, select, without: excluded[key] ?? [], exclude };
   const scene = sceneOf(desk, page, shown);
+  useEffect(() => store.tell(""), [shown?.number, meeting.vote?.round]);
   const isStale = age > 0 || (meeting.is_down === true && store.election.phase !== "keys");
   return (
     <Page screen="chairing" title={title} crumb={title} status={<Status desk={desk} age={age} />}>
@@ -265,7 +266,7 @@ export function Chairing({
       </section>
       <Totals {...desk} />
       <Sidebar desk={desk} shown={shown} select={select} />
-      <Notices store={store} />
+      {!store.error && <Notices store={store} />}
     </Page>
   );
 }

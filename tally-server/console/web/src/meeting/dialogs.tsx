@@ -190,6 +190,28 @@ export function TrusteesDialog(p: DialogOf) {
   );
 }
 
+export function BeginDialog(p: DialogOf) {
+  const { meeting, draft } = p.store.election;
+  const { present, proxies, voters } = attendanceOf(meeting);
+  return (
+    <Dialog
+      {...p}
+      look="roomy"
+      title={say("Read this aloud")}
+      action={say("Begin the meeting")}
+      submit={() => give(p.store, { order: "begin" })}>
+      <blockquote class="inset tight" lang={draft.language}>
+        {meeting.trust.map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
+      </blockquote>
+      <p class="strong">
+        {say("%u present + %u by proxy = %u can vote", present, proxies, voters)}
+      </p>
+    </Dialog>
+  );
+}
+
 export function FinishDialog(p: DialogOf) {
   const { agenda } = p.store.election.meeting;
   const list = (heading: string, questions: readonly Question[]) =>

@@ -4,7 +4,7 @@ import { Button, Note } from "../ui.tsx";
 import { count, listOf, say } from "../words.ts";
 import { AgendaEditor } from "./agenda.tsx";
 import { AttendanceDialog, attendanceOf } from "./attendance.tsx";
-import { TrusteesDialog } from "./dialogs.tsx";
+import { BeginDialog, TrusteesDialog } from "./dialogs.tsx";
 import { nextQuestion } from "./orders.ts";
 import type { Action, Desk, Scene } from "./scene.ts";
 import { finishAction } from "./scenes.tsx";
@@ -70,10 +70,8 @@ function Preparations(desk: Desk) {
         </div>
       </li>
       <li>
-        <h2>{say("Read this aloud")}</h2>
-        <blockquote class="inset" lang={store.election.draft.language}>
-          {meeting.trust.join(" ")}
-        </blockquote>
+        <h2>{say("Who holds the key?")}</h2>
+        <p lang={store.election.draft.language}>{meeting.trust[0]}</p>
         {meeting.trustees.length > 0 && (
           <p>{say("The trustees are %s.", listOf(meeting.trustees))}</p>
         )}
@@ -91,7 +89,7 @@ function onward(desk: Desk): Action {
   if (meeting.holder === "phones" && meeting.trustees.length === 0)
     return [say("Set up the trustees' phones"), () => show((p) => <TrusteesDialog {...p} />)];
   if (store.election.phase === "ready")
-    return [say("Begin the meeting"), () => desk.order({ order: "begin" })];
+    return [say("Begin the meeting"), () => show((p) => <BeginDialog {...p} />)];
   if (next === undefined) return finishAction(desk);
   return [
     meeting.vote ? say("Back to the open vote") : say("Next question"),
@@ -131,7 +129,8 @@ export function busyScene({ meeting, order: give }: Desk, order: string): Scene 
     close: say("Counting…"),
     finish: say("Writing the minutes…"),
   };
-  const awaitsPhones = meeting.holder === "phones" && !["finish", "start", "restart"].includes(order);
+  const awaitsPhones =
+    meeting.holder === "phones" && !["finish", "start", "restart"].includes(order);
   return {
     key: "busy",
     sign: ["blue", "clock", say("Please wait")],
