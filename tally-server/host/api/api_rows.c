@@ -11,6 +11,7 @@
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/api/api_suspects.h"
 #include "tally-server/host/online/members_import.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/voters.h"
@@ -18,7 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { SAMPLE_ROWS = 3, DOUBT_SAMPLE_ROWS = 12, SHARED_DOUBTS_MAX = 50, CELL_BYTES = 200 };
+enum { SAMPLE_ROWS = 3, DOUBT_SAMPLE_ROWS = 12, SPLIT_DOUBTS_MAX = 50, CELL_BYTES = 200 };
 enum { SPARE_ROWS = 1000, FINAL_PASSES = 3, TOPIC_ERROR = VOTERS_SHARED_ADDRESS + 1 };
 
 static const char *const FATES[FATE_COUNT] = {
@@ -57,6 +58,7 @@ struct sorting {
 	enum status st;
 	struct fault fault;
 	bool is_final;            /* this pass has all decisions */
+	bool has_suspects;
 	bool is_open;             /* some doubt is */
 	json_t *doubts;           /* by their keys, in the order in which they were found */
 	size_t rows;              /* 0 until the table is known */
@@ -204,7 +206,7 @@ static json_t *doubt_about(struct sorting *s, const struct voters_question *q, s
 		                                              "or leave the member out"));
 	(void)emails_get(address, &s->v, row);
 	fold(key + snprintf(key, 8, "%u ", q->topic), address);
-	if (json_object_size(s->doubts) >= SHARED_DOUBTS_MAX && json_object_get(s->doubts, key) == NULL)
+	if (json_object_size(s->doubts) >= SPLIT_DOUBTS_MAX && json_object_get(s->doubts, key) == NULL)
 		return find_doubt(s, q->topic, "", fault_word("these rows also share their addresses"));
 	(void)snprintf(what, sizeof(what), fault_word("several rows have the address %s. Whoever reads "
 	               "that mailbox could vote for all of them"), address);
@@ -226,6 +228,23 @@ static void note_row_doubts(struct sorting *s)
 		else
 			open_doubt(s, doubt);
 	}
+}
+
+static void note_suspect(void *context, size_t row, const char *reason, const char *what)
+{
+	struct sorting *s = context;
+	const bool has_room = json_object_size(s->doubts) < SPLIT_DOUBTS_MAX;
+	char key[2 * FINDING_BYTES + 8];
+	json_t *doubt;
+
+	if ((s->row[row].topics >> VOTERS_ROWS & 1) != 0)
+		return;
+	(void)snprintf(key, sizeof(key), "%u %s", VOTERS_ROWS, what);
+	if (!has_room && json_object_get(s->doubts, key) == NULL)
+		what = fault_word("these rows are unusual too. May they vote?");
+	list_row(s, doubt = find_doubt(s, VOTERS_ROWS, what, what), VOTERS_ROWS, row);
+	api_put(doubt, "reason", json_string(reason));
+	s->has_suspects = true;
 }
 
 static void note_errors(struct sorting *s)
@@ -318,11 +337,18 @@ static void find_table(struct sorting *s)
 static void sort_rows(struct sorting *s)
 {
 	const bool has_choices = json_array_size(json_object_get(s->in->decisions, "rows")) > 0;
+	const bool asks_for_voters = s->st == ST_AGAIN && s->v.question[0].topic == VOTERS_ROWS;
 
-	note_row_doubts(s);
-	note_errors(s);
-	if (s->st == ST_AGAIN && s->v.question[0].topic == VOTERS_ROWS)
+	if (asks_for_voters)
+		note_row_doubts(s);
+	if (s->v.rows > 0)
+		api_suspects_find(&s->v, note_suspect, s);
+	if (asks_for_voters || s->has_suspects) {
 		parse_rows(s);
+	} else {
+		note_row_doubts(s);
+		note_errors(s);
+	}
 	s->is_final = true;
 	if (s->st != ST_OK || has_choices)
 		parse_rows(s);

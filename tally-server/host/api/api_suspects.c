@@ -1,0 +1,137 @@
+/*
+ * api_suspects.c: compares each row with the rest of its list.
+ */
+#include "tally-server/host/api/api_suspects.h"
+
+#include "common/text/fold.h"
+#include "common/text/text.h"
+#include "tally-server/host/api/api.h"
+#include "tally-server/officer/register/emails.h"
+#include "tally-server/officer/register/heading.h"
+#include "tally-server/officer/register/values.h"
+
+#include <string.h>
+
+/* A domain is common if so many rows have it.  A typing error has a COMMON_ROWS-th as many. */
+enum { COMMON_ROWS = 3, COMMON_DOMAINS_MAX = 100, VALUE_BYTES = 60 };
+
+struct search {
+	const struct voters *v;
+	api_suspects_report *report;
+	void *context;
+};
+
+/* In lower case.  False if the row is no person, or has no valid address. */
+static bool get_address(char out[static FOLD_BYTES], const struct voters *v, size_t row)
+{
+	char address[MAIL_ADDRESS_BYTES];
+
+	if (fates_is_aside(v->fate[row]) || !emails_get(address, v, row))
+		return false;
+	fold(out, address);
+	return strchr(out, '@') != NULL;
+}
+
+static void find_repeats(const struct search *s)
+{
+	char address[FOLD_BYTES], name[VOTERS_NAME_BYTES], folded[FOLD_BYTES], key[4 * FOLD_BYTES];
+	const struct voters *v = s->v;
+	json_t *seen = json_object();
+
+	for (size_t row = 0; row < v->rows; row++) {
+		if (v->question_of[row] != 0 && v->question[v->question_of[row] - 1].topic == VOTERS_ROWS)
+			continue;   /* it may be the former entry of somebody who joined again */
+		if (!get_address(address, v, row))
+			continue;
+		voters_name(name, v, &(struct voter){ .row = (uint32_t)row });
+		fold(folded, name);
+		(void)snprintf(key, sizeof(key), "%s\t%s\t%.200s", address, folded,
+		               table_text(v->table, row, v->columns.at[COLUMN_NUMBER]));
+		if (json_object_get(seen, key) != NULL)
+			s->report(s->context, row, "duplicate", fault_word("listed twice: an earlier row has "
+			          "the same name and address. Leave this one out to count the person once"));
+		(void)json_object_set_new_nocheck(seen, key, json_true());
+	}
+	json_decref(seen);
+}
+
+/* No list of words covers every former member, so each value but the most common is reported. */
+static void find_statuses(const struct search *s, uint32_t column)
+{
+	char title[TABLE_PLACE_BYTES], what[2 * FINDING_BYTES];
+	const struct voters *v = s->v;
+	unsigned int usual = 0;
+	struct values all;
+
+	values_count(&all, v, column);
+	for (unsigned int i = 1; i < all.count; i++)
+		if (all.of[i].voters > all.of[usual].voters)
+			usual = i;
+	columns_title(title, v->table, &v->columns, column);
+	for (size_t row = 0; row < v->rows; row++) {
+		const char *text = table_text(v->table, row, column);
+
+		if (fates_is_aside(v->fate[row]) || strcmp(text, all.of[usual].text) == 0 ||
+		    fold_is_same(text, all.of[usual].text))
+			continue;
+		(void)snprintf(what, sizeof(what), fault_word("the column \"%s\" says \"%.*s\", unlike in "
+		               "most rows. May they vote?"), title,
+		               (int)text_fit(text, strlen(text), VALUE_BYTES), text);
+		s->report(s->context, row, "status", what);
+	}
+}
+
+/* One character is wrong, missing or added, or two neighbours are swapped. */
+static bool is_one_slip(const char *a, const char *b)
+{
+	while (*a != '\0' && *a == *b)
+		a++, b++;
+	if (*a == '\0' || *b == '\0')
+		return strlen(a) + strlen(b) == 1;
+	return strcmp(a + 1, b + 1) == 0 || strcmp(a + 1, b) == 0 || strcmp(a, b + 1) == 0 ||
+	       (a[0] == b[1] && a[1] == b[0] && strcmp(a + 2, b + 2) == 0);
+}
+
+static void find_domains(const struct search *s)
+{
+	json_t *rows = json_object(), *common = json_object(), *count;
+	char address[FOLD_BYTES], what[2 * FINDING_BYTES];
+	const char *domain, *other;
+
+	for (size_t row = 0; row < s->v->rows; row++) {
+		if (!get_address(address, s->v, row))
+			continue;
+		domain = strchr(address, '@') + 1;
+		api_put(rows, domain, api_integer(api_number(rows, domain) + 1));
+		if (api_number(rows, domain) == COMMON_ROWS &&
+		    json_object_size(common) < COMMON_DOMAINS_MAX)
+			api_put(common, domain, json_true());
+	}
+	for (size_t row = 0; row < s->v->rows; row++) {
+		if (!get_address(address, s->v, row))
+			continue;
+		domain = strchr(address, '@') + 1;
+		json_object_foreach(common, other, count) {
+			if (!is_one_slip(domain, other) ||
+			    api_number(rows, other) < COMMON_ROWS * api_number(rows, domain))
+				continue;
+			(void)snprintf(what, sizeof(what), fault_word("the address ends in %s. Should that be "
+			               "%s?"), domain, other);
+			s->report(s->context, row, "domain", what);
+		}
+	}
+	json_decref(rows);
+	json_decref(common);
+}
+
+void api_suspects_find(const struct voters *v, api_suspects_report *report, void *context)
+{
+	const struct search s = { v, report, context };
+	const size_t heading = v->columns.heading;
+
+	find_repeats(&s);
+	for (uint32_t i = 0; heading != SIZE_MAX && i < v->table->row[heading].count; i++)
+		if (heading_is_status(table_text(v->table, heading, i)))
+			find_statuses(&s, i);
+	find_domains(&s);
+}
