@@ -4,6 +4,7 @@
  */
 #include "tally-server/host/api/api_copy.h"
 
+#include "common/base/alloc.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
 #include "tally-server/host/api/api_draft.h"
@@ -179,7 +180,8 @@ static enum status decode(uint8_t **bytes, size_t *len, const json_t *file, stru
 	const char *hex = api_text(file, "hex");
 
 	*len = strlen(hex) / 2;
-	if ((*bytes = calloc(*len + 1, 1)) == NULL || hex_decode(*bytes, *len, hex, 2 * *len) != ST_OK)
+	if ((*bytes = alloc_zero(*len + 1, 1)) == NULL ||
+	    hex_decode(*bytes, *len, hex, 2 * *len) != ST_OK)
 		return api_no_memory(fault);
 	return ST_OK;
 }

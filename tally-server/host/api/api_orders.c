@@ -43,6 +43,10 @@ static enum status start(struct api *a, struct fault *fault)
 	const enum status st = api_draft_start(a, fault);
 	const uint32_t opens = answer_time(a->o, ANSWER_OPENS);
 
+	if (opens == 0 && !online_has_people(a->o))
+		return confirm(a, st, WORDS("The election has started. Members are getting their email."),
+		               0,
+		               fault);
 	return confirm(a, st, online_has_people(a->o) ?
 	               WORDS("The key holders are being invited. Voting can open once they are "
 	                     "ready.") :
@@ -89,7 +93,9 @@ static enum status confirm_link(struct api *a, enum status st,
 		return confirm(a, st, WORDS("The link had not reached anybody, and is being sent again."),
 		               0, fault);
 	case REISSUE_FIRST_CARD:
-		return confirm(a, st, WORDS("The link goes out with the next batch."), outcome->due, fault);
+		return confirm(a, st, outcome->due <= clock_unix_min() ?
+		               WORDS("The link is being sent.") :
+		               WORDS("The link goes out with the next batch."), outcome->due, fault);
 	case REISSUE_NEW_CARD:
 		break;
 	}
@@ -115,6 +121,12 @@ static enum status add(struct api *a, struct reissue *r, struct fault *fault)
 		return st;
 	st = reissue_add(r, &outcome, api_text(a->body, "address"), api_text(a->body, "name"), like,
 	                 fault);
+	/* Asking again for a code that is waiting for its batch makes that request urgent. */
+	if (st == ST_OK && outcome.way == REISSUE_FIRST_CARD &&
+	    json_is_true(json_object_get(a->body, "now")) &&
+	    (reissue_refresh(r, fault) != ST_OK ||
+	     reissue_resend(r, &outcome, r->delivery.members.count - 1, "", true, fault) != ST_OK))
+		return ST_INTERNAL;   /* not a refusal, because the member has been added */
 	return st == ST_USAGE ? api_blame(a, "/like", st) : st == ST_LIMIT ? api_blame(a, "/name", st) :
 	       confirm_link(a, st, &outcome, fault);
 }

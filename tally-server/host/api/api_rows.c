@@ -401,6 +401,7 @@ static json_t *row_of(const struct sorting *s, size_t row)
 static void put_table(json_t *findings, const struct sorting *s)
 {
 	json_t *headings = json_array(), *columns = json_object(), *sample = json_array();
+	json_t *names = json_array();
 	const struct columns *c = &s->v.columns;
 	const unsigned int width = columns_width(s->v.table);
 	char title[TABLE_PLACE_BYTES];
@@ -412,11 +413,14 @@ static void put_table(json_t *findings, const struct sorting *s)
 	for (enum column i = 0; i < COLUMN_COUNT; i++)
 		api_put(columns, COLUMNS[i].key, c->at[i] == COLUMNS_NONE ? json_null() :
 		                                 api_integer(c->at[i]));
+	for (unsigned int i = 0; i < c->names; i++)
+		api_append(names, api_integer(c->name[i]));
 	for (size_t row = c->first; row < s->rows && row < c->first + SAMPLE_ROWS; row++)
 		api_append(sample, row_of(s, row));
 	api_put(findings, "sheet", api_string(s->v.table->name));
 	api_put(findings, "headings", headings);
 	api_put(findings, "columns", columns);
+	api_put(findings, "name_columns", names);
 	api_put(findings, "sample", sample);
 }
 
