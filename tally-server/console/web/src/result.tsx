@@ -45,10 +45,11 @@ function Band({ election }: { election: Election }) {
 }
 
 function Share({ store, url }: { store: Store; url: string }) {
+  const refused = say("Copying is blocked. Select the link, and copy it yourself.");
   const copy = () =>
     navigator.clipboard.writeText(url).then(
       () => store.tell(say("The link is copied.")),
-      () => store.tell(say("Copying is blocked. Select the link, and copy it yourself.")),
+      () => store.tell(refused),
     );
   return (
     <Card title={say("Share the result")}>
@@ -61,9 +62,9 @@ function Share({ store, url }: { store: Store; url: string }) {
         {say("Copy the link")}
       </Button>
       <Note>
-        {say("Anybody with the link can see the result and check the count. It names no voters.")}{" "}
-        {keySentence(store.election.draft.key)}
+        {say("Anybody with the link can see the result and check the count. It names no voters.")}
       </Note>
+      <Note>{keySentence(store.election.draft.key)}</Note>
     </Card>
   );
 }

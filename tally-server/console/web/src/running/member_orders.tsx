@@ -23,20 +23,23 @@ function Timing({
   isNow: boolean;
   setNow: (isNow: boolean) => void;
 }) {
-  const { state, zone } = store.election;
+  const { phase, state, zone } = store.election;
+  const later = [
+    say(
+      "Changes are made together, once a day and hourly on the last day, " +
+        "so that nobody can tell whose link it was.",
+    ),
+    state?.next_batch ? say("The next time is %s.", momentOf(state.next_batch, zone)) : "",
+  ].join(" ");
   const left = state?.replacements_left;
   return (
     <>
-      {state?.next_batch && (
+      {phase === "open" && (
         <div class="tight">
           <p>
             {isNow
               ? say("The change is made at once. Others may then guess whose link it was.")
-              : say(
-                  "The change is made on %s, together with all others, so that nobody can " +
-                    "tell whose link it was.",
-                  momentOf(state.next_batch, zone),
-                )}
+              : later}
           </p>
           <Tick at="/now" label={say("It is urgent: do not wait")} isOn={isNow} set={setNow} />
         </div>

@@ -212,7 +212,7 @@ export function StartDialog({
     <OrderDialog
       store={store}
       title={say("Start the election?")}
-      action={say("Start")}
+      action={say("Start the election")}
       order={() => ({ order: "start" })}
       close={close}>
       <p>
