@@ -38,7 +38,7 @@ class WebKitPhone(Voter, WebDriverKeys, Browser):
         proxy = f"127.0.0.1:{self.proxy.port}"
         self.url += "/" + self.post("", capabilities={"alwaysMatch": {"proxy": {
             "proxyType": "manual", "httpProxy": proxy, "sslProxy": proxy,
-            "noProxy": ["127.0.0.1"]}}})["sessionId"]
+            "noProxy": ["127.0.0.1", "localhost"]}}})["sessionId"]
 
     def __exit__(self, *_):
         with contextlib.suppress(ProcessLookupError):

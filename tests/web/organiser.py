@@ -1,0 +1,138 @@
+"""
+organiser.py: an organiser who uses the console by keyboard, against a real server.
+
+`look(state)` is called on every screen and dialog; each program decides what it checks there.
+"""
+import json
+import os
+import sys
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path[:0] = [os.path.join(HERE, "..", name) for name in ("demo", "e2e", "reference")]
+from accessibility import AXE, WEB                             # noqa: E402
+from gateway_cases import expect                               # noqa: E402
+from server_harness import MailSession, Server                 # noqa: E402
+
+KIM, REFUSED = "kim@example.org", "gone@example.org"
+
+
+class RefusingSession(MailSession):
+    """Knows no mailbox for one address."""
+
+    def handle(self):
+        self.wfile.write(b"220 test\r\n")
+        for line in self.rfile:
+            verb = line[:4].upper()
+            if verb == b"DATA":
+                self.wfile.write(b"354 go on\r\n")
+                self.receive()
+            is_refused = verb == b"RCPT" and REFUSED.encode() in line
+            self.wfile.write(b"550 5.1.1 no such user\r\n" if is_refused else b"250 ok\r\n")
+
+
+class Organiser:
+    """`actions` counts the buttons pressed and the fields filled in."""
+
+    def __init__(self, folder, make_browser):
+        self.server = Server(folder, has_caddy=True)
+        self.server.mailbox.RequestHandlerClass = RefusingSession
+        self.server.start()
+        try:
+            self.browser = make_browser()
+        except BaseException:
+            self.server.stop()
+            raise
+        self.actions = 0
+
+    def stop(self):
+        self.browser.__exit__(None, None, None)
+        self.server.stop()
+
+    def look(self, state):
+        """Runs axe-core on the page as it is."""
+        if not self.in_page("'axe' in window"):
+            with open(os.path.join(WEB, "node_modules/axe-core/axe.min.js"), encoding="utf-8") as f:
+                self.browser.inject(f.read())
+        expect(self.in_page(AXE), [], f"axe in {self.browser.name}, {state}")
+
+    def in_page(self, script):
+        return self.browser.in_page(script)
+
+    def value(self, ident):
+        return self.browser.run(f"document.getElementById('{ident}').value")
+
+    def focused(self):
+        return self.browser.run("document.activeElement.id")
+
+    def sees(self, text, selector="body"):
+        self.browser.wait(f"!!document.querySelector('{selector}')?.innerText"
+                          f".includes({json.dumps(text)})")
+
+    def reach(self, ident):
+        """Moves the focus with Tab, Shift+Tab, and within radio buttons the arrow key."""
+        self.browser.wait(f"document.getElementById('{ident}') !== null")
+        for _ in range(150):
+            way = self.browser.run(f"""((to, at) => to === at ? 'here' :
+                to.type === 'radio' && at.name === to.name ? 'down' :
+                to.compareDocumentPosition(at) & 4 ? 'back' : 'on')(
+                document.getElementById('{ident}'), document.activeElement)""")
+            if way == "here":
+                return
+            self.browser.key("ArrowDown" if way == "down" else "Tab", way == "back")
+        raise AssertionError(f"{self.browser.name}: the keyboard does not reach {ident}")
+
+    def press(self, ident, screen=None):
+        self.reach(ident)
+        self.browser.key("Enter" if self.browser.run("!!document.activeElement.href") else " ")
+        self.actions += 1
+        if screen is not None:
+            self.browser.until(screen)
+
+    def fill(self, ident, text):
+        self.reach(ident)
+        self.browser.run("document.activeElement.select()")
+        self.browser.type(text)
+        self.actions += 1
+
+    def paste(self, ident, text):
+        """Sends the event of a paste, because headless browsers share no clipboard."""
+        self.reach(ident)
+        self.in_page(f"""document.activeElement.dispatchEvent(Object.assign(
+            new Event('paste', {{ bubbles: true, cancelable: true }}),
+            {{ clipboardData: {{ getData: () => {json.dumps(text)} }} }}))""")
+        self.actions += 1
+
+    def open_dialog(self, ident, state):
+        self.press(ident)
+        self.browser.wait("document.querySelector('dialog[open]') !== null")
+        self.look(state)
+
+    def close_dialog(self, button="confirm"):
+        self.press(button)
+        self.browser.wait("document.querySelector('dialog') === null")
+        self.browser.wait("document.activeElement !== document.body")
+
+    def go(self, fragment, screen):
+        self.browser.run(f"location.assign('{fragment}')")
+        self.browser.until(screen)
+
+    def log_in(self, screen=None):
+        """From the login screen, through the mailbox."""
+        mailbox = self.server.mailbox
+        before = len(mailbox.texts(KIM, "#login="))
+        self.browser.until("login")
+        self.fill("f-address", KIM)
+        self.press("confirm", "link-sent")
+        self.look("link-sent")
+        text = self.server.wait_for("the link", lambda: mailbox.texts(KIM, "#login=")[before:])[0]
+        self.browser.load(next(word for word in text.split() if "#login=" in word), "link")
+        self.follow_clock()
+        self.look("link")
+        self.press("confirm", screen)
+
+    def follow_clock(self):
+        self.in_page(f"!!(Date.now = () => new Date().getTime() + {1000 * self.server.shift})")
+
+    def pass_minutes(self, minutes):
+        self.server.pass_minutes(minutes)
+        self.follow_clock()
