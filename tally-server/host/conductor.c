@@ -1,5 +1,6 @@
 /*
- * conductor.c: the step function: keys, manifest, genesis block, nodes, chain and roll.
+ * conductor.c: advances an election on this machine. Each step does whatever is due: it makes the
+ * keys, the manifest and the genesis block, starts the nodes, reads the chain and enrols voters.
  */
 #include "tally-server/host/conductor.h"
 
@@ -84,7 +85,7 @@ static enum status make_genesis(struct conductor *c, struct fault *fault)
 
 	if (dir_has(&c->dir.work, LAYOUT_GENESIS) || !have_all(c, TRUSTEE_SIGNATURE))
 		return ST_OK;
-	proposal_drop(c);   /* a meeting offers the manifest in the proposal's place */
+	proposal_drop(c);   /* a meeting publishes its manifest under the proposal's file name */
 	if ((st = officials_genesis(c, fault)) == ST_OK)
 		c->has_advanced = true;
 	return st;
@@ -205,7 +206,8 @@ void conductor_stop(struct conductor *c)
 
 /* --- enrolment and opening -------------------------------------------------------------------- */
 
-/* Every trustee has confirmed a share of the key, so the threshold leaves a spare one. */
+/* Is the election key ready? Every trustee must still take part after the key ceremony, so that
+ * more trustees hold a share than the threshold requires. */
 static bool is_key_ready(const struct conductor *c)
 {
 	const struct election *e = c->chain.election;
@@ -294,7 +296,7 @@ enum task conductor_task(const struct conductor *c, unsigned int trustee)
 	if (proposal_awaits(c, trustee))
 		return TASK_APPROVE;
 	if (due.act == DUE_MIX)
-		due.by &= (trustee_set)-due.by;   /* the lowest bit: mixers act in the order of numbers */
+		due.by &= (trustee_set)-due.by;   /* keep the lowest bit: mixers act in numerical order */
 	return (due.act == DUE_SHARE || due.act == DUE_MIX) && trustee_in(due.by, number) ?
 	       TASK_DECRYPT : TASK_WAIT;
 }

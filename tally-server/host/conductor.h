@@ -37,7 +37,7 @@ struct conductor_trustee {
 enum conductor_change {
 	CHANGED_UPLOADS,   /* a trustee's card, signature or approval was stored */
 	CHANGED_CHAIN,
-	CHANGED_PHASE      /* the chain too */
+	CHANGED_PHASE      /* the chain changed, and is in a new phase */
 };
 
 /* Each function must tolerate being called again after a failure or a crash. */
@@ -61,7 +61,7 @@ struct conductor {
 	bool has_devices;                     /* admit_devices has succeeded */
 	bool has_advanced;                    /* the last step changed something */
 
-	/* Settings.  The caller fills them in, and may change them between steps. */
+	/* Settings. The caller fills them in, and may change them between steps. */
 	struct election_dir dir;
 	unsigned int trustees, threshold;
 	struct conductor_trustee trustee[LIMIT_TRUSTEES];
@@ -71,25 +71,25 @@ struct conductor {
 	/* Unless NULL: the trustees on this machine follow the policy of `tally-trustee auto`, and
 	 * their keys are in this folder, which is relative to the working folder. */
 	const char *automatic;
-	bool is_meeting;                       /* they follow its policy for meetings */
-	unsigned int first_port;               /* of the nodes; 0: free ones are chosen */
+	bool is_meeting;                       /* automatic trustees use the policy for meetings */
+	unsigned int first_port;               /* the nodes' first port; 0: choose free ports */
 	unsigned int avoided_port;            /* a port that the nodes must not take; 0: none */
 	const char *officer, *registrar;      /* the names in their public-key files */
-	const char *minutes_reason;           /* recorded if a step's checklist has a red line */
+	const char *minutes_reason;           /* logged if a step goes ahead despite a failed check */
 	/* The file in dir.public from which trustees fetch the manifest.  NULL: no trustee uses the
 	 * gateway, and nothing is published. */
 	const char *manifest_name;
 	struct {
 		const char *kind, *title, *organiser, *language;
-	} invitation;                         /* online.md 3.3 */
-	uint64_t voting_export_ms;            /* while people vote, verify the chain at most so often */
+	} invitation;                         /* shown in the trustees' invitations (online.md 3.3) */
+	uint64_t voting_export_ms;            /* minimum time between chain exports during voting */
 	bool is_placeholder;                  /* stop after the genesis block */
 	bool is_held;                         /* submit no proposal */
 };
 
 /*
- * A part that fails does not hold up the others, because each checks what it needs; the first fault
- * is returned.  ST_AGAIN: the nodes are starting or busy.
+ * Does all the work that is due. If one stage fails, the others still run, because each checks its
+ * own preconditions; the first error is returned. ST_AGAIN: the nodes are starting or busy.
  */
 MUST_USE enum status conductor_step(struct conductor *c, struct fault *fault);
 /* Starts the nodes that are not running.  ST_AGAIN: one of them had stopped by itself. */
@@ -99,12 +99,13 @@ MUST_USE enum status conductor_refresh(struct conductor *c, struct fault *fault)
 /* Stops the nodes and frees the state.  The settings stay. */
 void conductor_stop(struct conductor *c);
 
-/* False while there is no chain. */
+/* Is the election in this phase? False while there is no chain. */
 bool conductor_is_in(const struct conductor *c, enum election_phase phase);
-/* The chain has ended, and is still exported from time to time for the nodes' cosignatures. */
+/* True if voting has ended, and the chain is still being exported again to collect the nodes'
+ * cosignatures. */
 bool conductor_awaits_cosignatures(const struct conductor *c);
 enum task conductor_task(const struct conductor *c, unsigned int trustee);
-/* As in online.md 4.3. */
+/* Returns the task's name in the trustees' protocol (online.md 4.3). */
 const char *conductor_task_name(enum task task);
 /* For the conductor's own modules: sets has_advanced, and calls the hook. */
 void conductor_note_change(struct conductor *c, enum conductor_change what);

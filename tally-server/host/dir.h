@@ -1,5 +1,5 @@
 /*
- * dir.h: a folder as a value, and the small files in which the host keeps its state.
+ * dir.h: paths within a folder, and access to the small files that hold kalpis-host's state.
  *
  * Names are relative to the folder and may contain "/".  Nothing here depends on the current
  * directory, apart from dir_open.  A file is always replaced atomically.
@@ -24,33 +24,34 @@ struct path {
 
 /* Resolves an existing folder to its absolute path. */
 MUST_USE enum status dir_open(struct dir *out, const char *path, struct fault *fault);
-/* The subfolder need not exist. */
+/* Returns the subfolder `name`, which need not exist. */
 struct dir dir_child(const struct dir *d, const char *name);
 /*
- * An absolute name is returned unchanged.  If the path is too long it is "", which no file
- * operation accepts.  dir_path(d, name).text is valid until the end of the full expression.
+ * Returns the absolute path of a file in d; an absolute name is returned unchanged. If the path is
+ * too long, the result is "", which no file operation accepts. dir_path(d, name).text is valid
+ * until the end of the full expression.
  */
 struct path dir_path(const struct dir *d, const char *name);
 
 bool dir_has(const struct dir *d, const char *name);
-/* False, and "", if the file is missing or too long. */
+/* Reads a text file into out. If it is missing or too long, returns false and sets out to "". */
 bool dir_get(const struct dir *d, char *out, size_t size, const char *name);
-/* 0 if the file is missing. */
+/* Returns the decimal number in a file, or 0 if the file is missing. */
 uint64_t dir_number(const struct dir *d, const char *name);
-/* As file_read and file_list. */
+/* These call file_read and file_list on a name in d. */
 MUST_USE enum status dir_read(const struct dir *d, const char *name, uint8_t **out, size_t *len,
                               size_t max);
 MUST_USE enum status dir_list(const struct dir *d, const char *name, struct file_names *out,
                               size_t max);
 
-/* Writes only if the contents differ. */
+/* Writes a file, unless it already has these contents. */
 MUST_USE enum status dir_write(const struct dir *d, struct fault *fault, const char *name,
                                const void *bytes, size_t len, enum file_access access);
-/* A private text file of less than 2 * DIR_TEXT bytes; ST_LIMIT if the text is longer. */
+/* Writes formatted text to a private file. ST_LIMIT: the text has 2 * DIR_TEXT bytes or more. */
 __attribute__((format(printf, 4, 5)))
 MUST_USE enum status dir_put(const struct dir *d, struct fault *fault, const char *name,
                              const char *format, ...);
-/* Records the time, in minutes since 1970. */
+/* Writes the current time to a file, in minutes since 1970. */
 MUST_USE enum status dir_mark(const struct dir *d, struct fault *fault, const char *name);
 /* Copies a file from another folder, and makes the copy readable by everybody. */
 MUST_USE enum status dir_publish(const struct dir *to, struct fault *fault, const char *name,
@@ -79,7 +80,7 @@ MUST_USE enum status draft_open(struct draft *draft, struct fault *fault);
 /* Writes the text as a file, and wipes and frees it even on failure. */
 MUST_USE enum status draft_save(struct draft *draft, const struct dir *d, const char *name,
                                 enum file_access access, struct fault *fault);
-/* A JSON string, or null for NULL. */
+/* Writes text as a JSON string, or writes null if text is NULL. */
 void put_json_text(FILE *f, const char *text);
 
 #endif

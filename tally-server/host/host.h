@@ -16,11 +16,11 @@ struct host_options {
 	bool yes, json, now;
 	const char *config;
 	const char *hosted;  /* the folder of the operator's settings (online/hosted.h), or NULL */
-	const char *words[4];   /* of `online`: a command and its arguments, then NULL */
+	const char *words[4];   /* the action of `online` and its arguments, then NULL */
 };
 extern struct host_options host_opt;
 
-/* Returns the exit code. */
+/* These run the commands `meeting` and `online`, and return the exit code. */
 int run_meeting(void);
 int run_online(void);
 

@@ -101,7 +101,7 @@ enum status invitations_publish(struct conductor *c, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	/* Until then the nodes' addresses may still change. */
+	/* The nodes' addresses may still change until all keys have been made. */
 	if (c->manifest_name == NULL || !dir_has(&c->dir.work, LAYOUT_KEYS_MADE))
 		return ST_OK;
 	for (unsigned int i = 0; st == ST_OK && i < c->trustees; i++)

@@ -8,12 +8,14 @@
 
 enum { INVITATION_ID = 65 };
 
-/* Writes the trustee's token into this folder, unless it has one. */
+/* Writes a random token for the trustee into dir, unless the token exists. */
 MUST_USE enum status invitation_make_token(const struct dir *dir, unsigned int trustee,
                                            struct fault *fault);
-/* The hash of the token (online.md 5.1).  False: there is no token yet. */
+/* Computes the invitation's id, the hash of its token (online.md 5.1). Returns false if there is no
+ * token yet. */
 bool invitation_id(char out[static INVITATION_ID], const struct dir *dir, unsigned int trustee);
-/* page is "" if the gateway serves it.  False: there is no token yet. */
+/* Builds the link that invites a trustee. `page` is the URL of trustee.html, or "" if the gateway
+ * at `origin` serves that page. Returns false if there is no token yet. */
 bool invitation_url(char out[static DIR_TEXT], const struct dir *dir, const char *page,
                     const char *origin, unsigned int trustee);
 

@@ -31,7 +31,7 @@ void layout_meeting(struct election_dir *out, const struct dir *home, const char
 
 struct layout_name layout_name(enum layout_file file, unsigned int index)
 {
-	/* Released versions number some of these from 0 and others from 1. */
+	/* Stored folders number some of these files from 0 and others from 1. */
 	static const struct {
 		const char *prefix, *suffix;
 		unsigned int first;

@@ -20,7 +20,7 @@ struct election_dir {
 	struct dir result;    /* online: served as /result/ */
 };
 
-/* Files in `work`. */
+/* Files in the working folder, election_dir.work. */
 #define LAYOUT_DEFINITION "definition.json"
 #define LAYOUT_MANIFEST   "manifest.json"
 #define LAYOUT_GENESIS    "genesis.kalpis"
@@ -30,8 +30,8 @@ struct election_dir {
 #define LAYOUT_CODES      "codes"             /* codes that the voters already have */
 #define LAYOUT_ROLL       "roll"              /* a folder: the voting cards and the roll */
 #define LAYOUT_LOG        "log"               /* the output of child programs */
-#define LAYOUT_MINUTES    "minutes.txt"       /* steps taken although a check failed */
-#define LAYOUT_AUTOMATIC  "trustee"           /* a folder: the keys that this server holds */
+#define LAYOUT_MINUTES    "minutes.txt"       /* logs steps taken despite a failed check */
+#define LAYOUT_AUTOMATIC  "trustee"           /* a folder: the automatic trustees' keys */
 #define LAYOUT_KEYS_MADE  "keys-made"         /* marks that nodes and officials have their keys */
 
 #define LAYOUT_OFFICER_KEY    "officer.key"
@@ -39,9 +39,9 @@ struct election_dir {
 #define LAYOUT_REGISTRAR_KEY  "registrar.key"
 #define LAYOUT_REGISTRAR_CARD "registrar.card"
 
-#define LAYOUT_PROPOSAL    "proposal"         /* also in `public` */
-#define LAYOUT_PROPOSED    "proposed"         /* when it was made */
-#define LAYOUT_PROPOSAL_TX "proposal.tx"      /* combined with its approvals */
+#define LAYOUT_PROPOSAL    "proposal"         /* the pending proposal; copied to `public` */
+#define LAYOUT_PROPOSED    "proposed"         /* the time when that proposal was made */
+#define LAYOUT_PROPOSAL_TX "proposal.tx"      /* the proposal combined with its approvals */
 
 /* Files in `work` that exist once for each trustee, or for each trustee's node. */
 enum layout_file {
@@ -52,7 +52,8 @@ enum layout_file {
 struct layout_name {
 	char text[48];
 };
-/* index counts from 0.  The text is valid until the end of the full expression. */
+/* Returns the name of such a file for the trustee `index`, counted from 0. The text is valid until
+ * the end of the full expression. */
 struct layout_name layout_name(enum layout_file file, unsigned int index);
 
 /* The election's fingerprint: the SHA-256 of LAYOUT_MANIFEST. */
@@ -62,7 +63,8 @@ MUST_USE enum status layout_fingerprint_hex(char out[static 65], const struct di
                                             struct fault *fault);
 
 void layout_online(struct election_dir *out, const struct dir *home);
-/* round is the subfolder's name, or "." for the meeting's folder itself. */
+/* Derives a meeting's folders. `round` names the working subfolder, or is "." for the meeting's
+ * folder itself. */
 void layout_meeting(struct election_dir *out, const struct dir *home, const char *round);
 
 #endif

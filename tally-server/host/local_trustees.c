@@ -74,7 +74,8 @@ static enum status make_card(const struct conductor *c, unsigned int trustee, st
 	                                       layout_name(TRUSTEE_CARD, trustee).text), fault);
 }
 
-/* One run can write several transactions: NAME, then NAME.2 and so on for the mix steps. */
+/* Returns the name of a trustee's nth transaction file. One run of tally-trustee can write several:
+ * NAME, then NAME.2 and so on for the mix steps. */
 static struct layout_name answer_name(unsigned int trustee, unsigned int number)
 {
 	struct layout_name name = layout_name(TRUSTEE_ANSWER, trustee);
@@ -107,7 +108,8 @@ static enum status act(const struct conductor *c, unsigned int trustee, enum tas
 	return ST_OK;
 }
 
-/* The first transactions are submitted together, because each submission waits for finality. */
+/* Submits the transactions that these trustees wrote. The first one of each trustee goes into a
+ * single batch, because every submission waits until it is final. */
 static enum status submit_answers(struct conductor *c, const unsigned int *trustees, size_t count,
                                   struct fault *fault)
 {
@@ -140,7 +142,8 @@ static bool is_needed(const struct conductor *c, enum task task, size_t answers)
 	return answers < due.need && !dir_has(&c->dir.work, LAYOUT_PROPOSAL);
 }
 
-/* While the operator has not answered, only the organiser's own requests can be approved. */
+/* True if the task must wait because the automatic trustee has asked the server's operator a
+ * question. Making the public-key file and approving proposals other than `open` never wait. */
 static bool awaits_operator(const struct conductor *c, enum task task)
 {
 	const char *step = task == TASK_APPROVE ? proposal_pending(c) : NULL;

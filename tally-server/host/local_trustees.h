@@ -7,12 +7,12 @@
 #include "tally-server/host/conductor.h"
 
 /*
- * Part of conductor_step: runs tally-trustee for each such trustee who has a task and is not
- * paused.  Only as many approve or decrypt as the threshold requires, lowest numbers first.
+ * Part of conductor_step: runs tally-trustee for each local trustee who has a task and is not
+ * paused. Only as many trustees approve or decrypt as the threshold requires, lowest numbers first.
  *
- * An automatic trustee applies its policy.  It is no failure if it waits, or asks the operator
- * (auto_record_pending).  Any other approves whatever is proposed, so the caller pauses it until
- * the person has agreed.
+ * An automatic trustee (`tally-trustee auto`) decides by its policy, and may wait or ask the
+ * server's operator (auto_record_pending); neither is an error. Any other local trustee approves
+ * whatever is proposed, so the caller must pause it until the key's owner has agreed.
  */
 MUST_USE enum status local_trustees_act(struct conductor *c, struct fault *fault);
 /* Erases the decryption keys of the automatic trustees, after the result. */

@@ -18,7 +18,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-/* The blocks of NODE_PORTS ports end below Linux's ephemeral ports. */
+/* Each node gets a range of NODE_PORTS ports. All ranges lie below Linux's ephemeral ports. */
 enum { PORT_FROM = 10240, PORT_BLOCKS = 702, PORT_TRIES = 20 };
 enum { STOP_MS = 10000, POLL_US = 20000, OUTPUT_BYTES = 4096 };
 

@@ -12,10 +12,11 @@
 
 enum { NODE_PORTS = 32, NODES_VALUE = 64, NODES_ADDRESS = 320 };
 
-/* The first of count * NODE_PORTS free ports, none of which is `avoided`.  They are chosen at
- * random, because the stopped nodes of another election may need theirs again. */
+/* Looks for count * NODE_PORTS consecutive free ports that do not include `avoided`, and returns
+ * the first. The range is random, because another election's stopped nodes may need their ports
+ * again. */
 unsigned int nodes_choose_ports(unsigned int count, unsigned int avoided);
-/* Writes a node's key unless it has one, its settings and its address. */
+/* Writes a node's settings and address, and generates its key if it has none. */
 MUST_USE enum status nodes_create(const struct dir *work, unsigned int index, const char *host,
                                   unsigned int port, struct fault *fault);
 
@@ -26,7 +27,8 @@ void nodes_stop(pid_t *pid, unsigned int count);
 /* Replaces the fault's message with the node's last error, if it logged one. */
 enum status nodes_explain(const struct dir *work, unsigned int index, struct fault *fault);
 
-/* A value of `tally-server status`, such as "phase".  "" if the node does not answer. */
+/* Reads one value from `tally-server status`, such as "phase". out is "" if the node does not
+ * answer. */
 void nodes_status(const struct dir *work, const char *key, char out[static NODES_VALUE]);
 /* Writes the chain to LAYOUT_ARCHIVE. */
 MUST_USE enum status nodes_export(const struct dir *work, struct fault *fault);

@@ -1,7 +1,9 @@
 /*
- * objection.c: stores each trustee's latest objection: see objection.h.
+ * objection.c: stores each trustee's latest objection, a message that they disagree with what they
+ * are asked to do or have lost their key.
  *
- * The file objection-N holds the upload, and objection-N.request the request that it answers.
+ * The file objection-N holds trustee N's message, and objection-N.request identifies the request to
+ * which they object.
  */
 #include "tally-server/host/objection.h"
 

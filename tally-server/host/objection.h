@@ -22,20 +22,22 @@ struct objection {
 };
 
 bool objection_is_paper(const uint8_t *bytes, size_t len);
-/* Keeps an upload that objection_is_paper accepts, in place of the trustee's earlier objection. */
+/* Stores an upload that objection_is_paper recognised, replacing the trustee's earlier
+ * objection. */
 MUST_USE enum status objection_take(const struct election_dir *dir, unsigned int trustee,
                                     const uint8_t *bytes, size_t len, struct fault *fault);
-/* False if the trustee has no objection. */
+/* Reads the trustee's objection. Returns false if there is none. */
 bool objection_find(struct objection *out, const struct election_dir *dir, unsigned int trustee);
 void objection_drop(const struct election_dir *dir, unsigned int trustee);
 
 /*
- * Ties a new objection to the request that the trustee has now, which `request` names, and drops
- * an objection to any other request.  A lost key is never dropped.
+ * Keeps an objection only while it is relevant. `request` identifies what the trustee is currently
+ * asked to do. A new objection is linked to that request, and one that is linked to another request
+ * is deleted. A report of a lost key is kept.
  */
 MUST_USE enum status objection_follow(const struct election_dir *dir, unsigned int trustee,
                                       const char *request, struct fault *fault);
-/* Writes the key "objection" of a trustee in /state, after a comma, if there is one. */
+/* If the trustee has an objection, writes a comma and the JSON member "objection" for /state. */
 void objection_put_json(FILE *f, const struct election_dir *dir, unsigned int trustee);
 
 #endif

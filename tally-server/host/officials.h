@@ -1,8 +1,8 @@
 /*
- * officials.h: what the conductor does as election officer and registrar, with the operations of
- * tally-server/officer/.  Their keys are in the working folder.
+ * officials.h: the tasks of the election officer and the registrar, which kalpis-host performs
+ * itself with the operations in tally-server/officer/. Both keys are in the working folder.
  *
- * File names are relative to that folder.  Functions that need the chain use c->chain as it is.
+ * File names are relative to that folder. These functions use c->chain without refreshing it.
  */
 #ifndef KALPIS_HOST_OFFICIALS_H
 #define KALPIS_HOST_OFFICIALS_H
@@ -11,7 +11,7 @@
 #include "tally-server/host/conductor.h"
 #include "tally-server/officer/operations/card_change.h"
 
-/* Parts of conductor_step. */
+/* Parts of conductor_step: these write the officials' keys, the manifest and the genesis block. */
 MUST_USE enum status officials_make_keys(const struct conductor *c, struct fault *fault);
 MUST_USE enum status officials_define(const struct conductor *c, struct fault *fault);
 MUST_USE enum status officials_genesis(const struct conductor *c, struct fault *fault);

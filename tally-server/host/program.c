@@ -42,8 +42,9 @@ static bool find_program(char out[static LIMIT_PATH_BYTES], const char *name)
 	return access(out, X_OK) == 0;
 }
 
-/* With NULL for input or log, the child keeps this process's.  secret and output are descriptors,
- * or -1. */
+/* Starts a child, and returns its process id or 0. If input or log is NULL, the child inherits that
+ * stream. `secret` is a descriptor with the passphrase and `output` one for the child's output;
+ * either may be -1. */
 static pid_t spawn(const struct dir *dir, const char *const argv[], const char *input,
                    const char *log, int secret, int output)
 {
@@ -74,7 +75,8 @@ static int await_exit(pid_t pid)
 	return ended == pid && WIFEXITED(how) ? WEXITSTATUS(how) : -1;
 }
 
-/* The read end of a pipe that holds the passphrase, which always fits into the pipe's buffer. */
+/* Returns the read end of a pipe that holds the passphrase, or -1. The passphrase always fits into
+ * the pipe's buffer. */
 static int secret_pipe(const struct passphrase *p)
 {
 	int end[2];
@@ -205,7 +207,7 @@ static void read_error(struct fault *out, const char *log, const char *program, 
 	(void)fclose(f);
 }
 
-/* The child has this process's language, so its message is shown as it is. */
+/* The child uses the same language as this process, so its message needs no translation. */
 enum status program_explain(const struct dir *dir, const char *log, const char *program, long from,
                             struct fault *fault)
 {

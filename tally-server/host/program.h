@@ -22,7 +22,8 @@
  */
 MUST_USE enum status program_run(const struct dir *dir, const struct passphrase *secret,
                                  const char *const argv[], struct fault *fault);
-/* The same; *code is the exit code, or -1 if there is none. */
+/* Like program_run, and sets *code to the exit code, or to -1 if the program did not exit
+ * normally. */
 MUST_USE enum status program_run_for_code(const struct dir *dir, int *code,
                                           const struct passphrase *secret, const char *const argv[],
                                           struct fault *fault);

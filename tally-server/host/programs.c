@@ -1,5 +1,5 @@
 /*
- * programs.c: checks the installation, and formats short names.
+ * programs.c: checks that the Kalpis programs are installed, and formats short strings.
  */
 #include "tally-server/host/programs.h"
 

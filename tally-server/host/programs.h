@@ -1,5 +1,5 @@
 /*
- * programs.h: what meetings and online elections share besides the conductor.
+ * programs.h: constants and small helpers for meetings and online elections.
  */
 #ifndef KALPIS_HOST_PROGRAMS_H
 #define KALPIS_HOST_PROGRAMS_H
@@ -9,9 +9,9 @@
 
 enum { HOST_NODES = 3, HOST_THRESHOLD = 2 };
 
-/* Are the programs for a meeting installed? */
+/* Checks that all programs needed for a meeting are installed. */
 MUST_USE enum status host_is_whole(struct fault *fault);
-/* A short name in one of 16 static buffers, which are reused in turn. */
+/* Formats a string of up to 63 bytes in one of 16 static buffers, which are reused in turn. */
 const char *host_name(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 #endif

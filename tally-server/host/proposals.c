@@ -1,5 +1,6 @@
 /*
- * proposals.c: drafts and publishes the pending proposal, and combines it with its approvals.
+ * proposals.c: drafts and publishes the pending proposal, a transaction that awaits the trustees'
+ * approval, and submits it once enough trustees have approved.
  */
 #include "tally-server/host/proposals.h"
 
@@ -34,7 +35,7 @@ const char *proposal_pending(const struct conductor *c)
 	return name;
 }
 
-/* The proposal goes last, so that no approval outlives it. */
+/* The proposal is removed last, so that a crash cannot leave approvals without their proposal. */
 void proposal_drop(const struct conductor *c)
 {
 	(void)dir_remove(&c->dir.public, LAYOUT_PROPOSAL);
@@ -138,7 +139,8 @@ enum status proposal_request(struct conductor *c, const struct proposal_request 
 
 /* --- approvals -------------------------------------------------------------------------------- */
 
-/* `mixers` is approved only by those who are to mix.  number counts from 1. */
+/* May this trustee, counted from 1, approve the proposal? A `mixers` proposal is approved only by
+ * the trustees that it names. */
 static bool is_signer(const struct proposal *p, unsigned int number)
 {
 	const trustee_set mixers = act_mixers_members(p);

@@ -1,7 +1,8 @@
 /*
- * proposals.h: the one proposal at a time that awaits the trustees' approval (online.md 4.4).
+ * proposals.h: the pending proposal, a transaction that awaits the trustees' approval (online.md
+ * 4.4). There is at most one at a time.
  *
- * conductor_step collects the approvals, and submits the proposal once it has enough.  A proposal
+ * conductor_step collects the approvals, and submits the proposal once it has enough. A proposal
  * that the chain no longer accepts stays until the caller drops or replaces it.
  */
 #ifndef KALPIS_HOST_PROPOSALS_H
@@ -12,22 +13,23 @@
 
 struct proposal_request {
 	enum tx_type type;
-	struct draft_wish wish;   /* of extend, cancel, notice and decision, without its texts */
-	const char *text;         /* of the last three; it is used for every language */
-	trustee_set mixers;       /* of `mixers`; 0: those whom the rules suggest */
+	struct draft_wish wish;   /* the details for extend, cancel, notice and decision */
+	const char *text;         /* the text for cancel, notice and decision, in every language */
+	trustee_set mixers;       /* the trustees for `mixers`; 0: those that the rules suggest */
 };
 
 /* Drafts a proposal on c->chain, and makes it the pending one.  The officer signs it if needed. */
 MUST_USE enum status proposal_request(struct conductor *c, const struct proposal_request *r,
                                       struct fault *fault);
-/* Makes an encoded proposal the pending one.  The caller has judged it. */
+/* Makes an encoded proposal the pending one. The caller must have validated it. */
 MUST_USE enum status proposal_adopt(struct conductor *c, const uint8_t *bytes, size_t len,
                                     struct fault *fault);
 void proposal_drop(const struct conductor *c);
 
-/* p borrows from *bytes, which the caller frees in any case.  False: there is none. */
+/* Reads the pending proposal, or returns false if there is none. p points into *bytes, which the
+ * caller frees in either case. */
 bool proposal_read(const struct conductor *c, struct proposal *p, uint8_t **bytes);
-/* The name of the pending proposal's type; NULL: there is none. */
+/* Returns the name of the pending proposal's type, or NULL if no proposal is pending. */
 const char *proposal_pending(const struct conductor *c);
 /* Is this trustee's approval still wanted? */
 bool proposal_awaits(const struct conductor *c, unsigned int trustee);

@@ -1,5 +1,6 @@
 /*
- * uploads.c: verifies the files in the inbox, and stores, submits or discards each.
+ * uploads.c: verifies the files that trustees have uploaded to the inbox folder, and stores,
+ * submits or discards each.
  */
 #include "tally-server/host/uploads.h"
 
@@ -38,9 +39,9 @@ uint8_t *uploads_read(size_t *len, const struct election_dir *dir, const char *n
 	return bytes;
 }
 
-/* --- cards ------------------------------------------------------------------------------------ */
+/* --- public-key files (cards) ----------------------------------------------------------------- */
 
-/* Overwrites bytes. */
+/* Parses a public-key file. This may modify `bytes`. */
 static bool read_card(struct card *out, uint8_t *bytes, size_t len)
 {
 	enum status st = card_select(bytes, &len, false);
@@ -74,7 +75,8 @@ static bool has_other_key(const struct conductor *c, unsigned int trustee, const
 	       !has_key_of(card, &c->dir.home, trustee);
 }
 
-/* Does it have the name, the node and the address of the invitation, and a key of its own? */
+/* Is the upload a valid public-key file for trustee i? Its name, node keys and address must match
+ * the invitation, and no other trustee may have the same signing key. */
 static bool is_invited(const struct conductor *c, unsigned int i, const uint8_t *upload, size_t len)
 {
 	char text[DIR_TEXT];
@@ -128,7 +130,7 @@ enum status uploads_take_cards(struct conductor *c, struct fault *fault)
 	return st;
 }
 
-/* --- papers ----------------------------------------------------------------------------------- */
+/* --- signatures, approvals, objections and transactions --------------------------------------- */
 
 static enum status take_signature(struct conductor *c, unsigned int trustee, const uint8_t *sig,
                                   struct fault *fault)
@@ -153,14 +155,16 @@ static enum status take_signature(struct conductor *c, unsigned int trustee, con
 	return st;
 }
 
-/* The node trusts its own operator, so ballots and the like must not get in this way. */
+/* Is this a type of transaction that trustees send? The node trusts local submissions, so other
+ * types, such as ballots, must not reach it through the inbox. */
 static bool is_from_trustee(uint8_t type)
 {
 	return type == TX_DKG_COMMIT || type == TX_DKG_DEAL || type == TX_DKG_COMPLAIN ||
 	       type == TX_SHARE || type == TX_MIX;
 }
 
-/* ST_OK: the paper is used or refused.  Otherwise it has to wait. */
+/* Handles one upload. ST_OK: it was used or rejected, and can be deleted. After any other status it
+ * stays in the inbox for the next step. */
 static enum status take_paper(struct conductor *c, bool *has_grown, unsigned int trustee,
                               const uint8_t *bytes, size_t len, struct fault *fault)
 {
@@ -176,7 +180,7 @@ static enum status take_paper(struct conductor *c, bool *has_grown, unsigned int
 		return ST_PHASE;
 	if (approval_decode(&approval, bytes, len) == ST_OK)
 		return proposal_take_approval(c, &approval, bytes, fault);
-	/* Offering a paper that is already on the chain takes seconds, so old ones are dropped. */
+	/* Resubmitting a transaction takes seconds, so those of other phases are discarded here. */
 	if (!is_from_trustee(bytes[0]) ||
 	    !check_is_of_phase(election_manifest(e), (enum tx_type)bytes[0], election_phase(e)))
 		return ST_OK;

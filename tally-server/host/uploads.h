@@ -8,16 +8,16 @@
 
 #include "tally-server/host/conductor.h"
 
-/* A file of the inbox.  The caller frees it.  NULL: it is missing, empty, too long or not a regular
- * file. */
+/* Reads a file from the inbox into a buffer that the caller frees. Returns NULL if it is missing,
+ * empty, too long or not a regular file. */
 uint8_t *uploads_read(size_t *len, const struct election_dir *dir, const char *name);
 
-/* Parts of conductor_step. */
+/* conductor_step calls the following two functions. */
 
-/* Keeps valid public-key files.  If the home folder has one of that trustee, as a meeting's does,
- * the key must be the same. */
+/* Stores the valid public-key files that trustees have uploaded. If the home folder already has a
+ * trustee's file, as at a meeting, the upload must contain the same signing key. */
 MUST_USE enum status uploads_take_cards(struct conductor *c, struct fault *fault);
-/* Keeps signatures, approvals and objections, and submits transactions. */
+/* Stores uploaded signatures, approvals and objections, and submits uploaded transactions. */
 MUST_USE enum status uploads_take_papers(struct conductor *c, struct fault *fault);
 
 #endif
