@@ -1,5 +1,6 @@
 /*
- * card_change.c: finds the keys of the old and the new card.
+ * card_change.c: drafts the transaction that replaces a voting card with a reserve card, after
+ * looking up the public keys of both cards.
  */
 #include "tally-server/officer/operations/card_change.h"
 
@@ -13,7 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Counts the cards with this note.  as_typed ignores case, accents and punctuation. */
+/* Counts the issued cards whose note equals `envelope`, and sets *print to the fingerprint of the
+ * last match. With as_typed, case, accents and punctuation are ignored. */
 static unsigned int count_notes(uint64_t *print, const struct voters *issued, const char *envelope,
                                 bool as_typed)
 {
@@ -32,7 +34,7 @@ static unsigned int count_notes(uint64_t *print, const struct voters *issued, co
 	return found;
 }
 
-/* The fingerprint of the card whose envelope had this note. */
+/* Finds the fingerprint of the card whose note in the list of issued cards is r->envelope. */
 static enum status find_envelope(uint64_t *print, const struct manifest *m,
                                  const struct card_change *r, struct fault *fault)
 {
@@ -81,7 +83,8 @@ static enum status find_old(const uint8_t **key, const struct roll *roll,
 	return st != ST_OK ? st : fault_set(fault, ST_ROLL, "the old card is not on the roll");
 }
 
-/* The key of a vacant place with the style r->style, borrowed from the roll. */
+/* Finds a roll entry that is still free for a late voter with the ballot style r->style. *key
+ * points into the roll. */
 static enum status find_vacant(const uint8_t **key, const struct roll *roll,
                                const struct card_change *r, struct fault *fault)
 {

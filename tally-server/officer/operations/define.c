@@ -36,8 +36,8 @@ enum status define_compile(struct manifest **out, char by[static REFUSAL_PATH_BY
 	return st;
 }
 
-/* Reads cards from the folder source in ctx.  For a card file that holds two cards, NAME is the one
- * without the keys for CometBFT, and NAME.cometbft the one with them. */
+/* Reads a public-key file (card) through the card_source in ctx. If the file NAME holds two cards,
+ * the name NAME selects the one without keys for CometBFT, and NAME.cometbft the one with them. */
 static enum status read_card(void *ctx, const char *name, uint8_t *out, size_t cap, size_t *len)
 {
 	static const char SUFFIX[] = ".cometbft";
@@ -126,7 +126,8 @@ static enum status read_signature(uint8_t sig[static TX_SIG_BYTES], const char *
 	                                               path);
 }
 
-/* The signer's index, or n if no trustee made this signature of this manifest. */
+/* Returns the signer's index, or m->trustees_len if sig is no trustee's signature of the
+ * manifest. */
 static unsigned int signer_of(const struct manifest *m, const uint8_t sig[static TX_SIG_BYTES])
 {
 	const struct signable msg = genesis_message(m);
@@ -137,7 +138,8 @@ static unsigned int signer_of(const struct manifest *m, const uint8_t sig[static
 	return i;
 }
 
-/* stray: a file that is none of their signatures; NULL: there is none. */
+/* Sets an error that lists the trustees who have not signed. `stray`, unless NULL, names a given
+ * file that is not a trustee's signature of this manifest. */
 static enum status name_missing(const struct manifest *m, trustee_set signed_by, const char *stray,
                                 struct fault *fault)
 {

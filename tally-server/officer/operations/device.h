@@ -14,7 +14,7 @@ struct device {
 	const char *label;
 };
 enum { DEVICE_BYTES = 1024 };
-/* The signed transaction. */
+/* Builds the transaction that admits the device, and signs it with the officer's key k. */
 MUST_USE enum status device_make(const struct election_params *params, const struct keyfile *k,
                                  const struct device *d, uint8_t tx[static DEVICE_BYTES],
                                  size_t *len, struct fault *fault);

@@ -25,7 +25,7 @@ struct enrolment {
 	const struct enrol_request *request;
 	struct sign_secret secret;
 	struct cards cards;
-	struct roll *roll;               /* every chunk names its root */
+	struct roll *roll;               /* every chunk includes this roll's Merkle root */
 };
 
 static enum status read_codes(struct cards *c, const char *path, size_t wanted, struct fault *fault)
@@ -179,7 +179,7 @@ static enum status write_roll(struct enrolment *en, struct fault *fault)
 	return st;
 }
 
-/* Reserve cards alone need no roll. */
+/* Writes the cards and the roll. No roll is written if only reserve cards are requested. */
 static enum status make_all(struct enrolment *en, const struct voters *voters, struct fault *fault)
 {
 	enum status st;

@@ -24,8 +24,9 @@ struct enrol_request {
 /* Does the election's phase allow this request?  enrol_make checks it too. */
 MUST_USE enum status enrol_check(const struct election *e, const struct enrol_request *r,
                                  struct fault *fault);
-/* Unless roll is NULL, *roll receives the new roll, or NULL if there are no voters.  The caller
- * frees it with roll_free, even on failure. */
+/* Creates the folder r->out with the cards and the roll, signed with the registrar's key k. Unless
+ * roll is NULL, *roll receives the new roll, or NULL if there are no voters. The caller frees it
+ * with roll_free, even on failure. */
 MUST_USE enum status enrol_make(struct roll **roll, const struct election *e,
                                 const struct enrol_request *r, const struct voters *voters,
                                 const struct keyfile *k, struct fault *fault);

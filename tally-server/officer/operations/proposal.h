@@ -12,8 +12,8 @@ MUST_USE enum status proposal_save(const struct proposal *p, const char *out, st
 MUST_USE enum status proposal_load(struct proposal *p, uint8_t **bytes, const char *path,
                                    struct fault *fault);
 
-/* Drafts a step whose content follows from the chain.  p->tx points to tx, which has
- * LIMIT_TX_BYTES. */
+/* Drafts a proposal whose content is determined by the chain, such as opening the polls. tx must
+ * have LIMIT_TX_BYTES bytes, and p->tx points to it. */
 MUST_USE enum status proposal_for_step(struct proposal *p, uint8_t *tx, const struct election *e,
                                        enum tx_type type, struct fault *fault);
 /* Sets the fault for a step that is not possible now.  Returns st. */
@@ -28,7 +28,7 @@ struct approvals {
 	const char *const *path;   /* borrowed */
 	size_t count;
 };
-/* count is at most LIMIT_TRUSTEES. */
+/* Reads `count` approval files, at most LIMIT_TRUSTEES. */
 MUST_USE enum status approvals_read(struct approvals *out, const char *const *paths, size_t count,
                                     struct fault *fault);
 /* Verifies all signatures, and writes the transaction to `out`.  `called` is the proposal's name in
