@@ -1,5 +1,6 @@
 /*
- * envelope.c: reads and writes envelopes on pipes and sockets, blocking or not.
+ * envelope.c: reads and writes envelopes, the framed form in which the server's processes pass HTTP
+ * requests and responses over pipes and sockets.
  */
 #include "common/http/envelope.h"
 
@@ -29,7 +30,8 @@ static enum status await(int fd, short event, uint64_t deadline_ms)
 	return ready > 0 ? ST_OK : ST_IO;
 }
 
-/* A blocking descriptor can hold up a write beyond the deadline. */
+/* Reads (POLLIN) or writes (POLLOUT) exactly len bytes. A write to a blocking descriptor can
+ * overrun the deadline. */
 static enum status transfer(int fd, short event, void *bytes, size_t len, uint64_t deadline_ms)
 {
 	for (uint8_t *at = bytes; len > 0;) {
@@ -149,7 +151,7 @@ unsigned int envelope_refuse(struct envelope *e, unsigned int status, const char
 	                          "what", what, "next", unless_empty(next), "field",
 	                          unless_empty(field));
 
-	if (error == NULL)   /* a text that was cut may not be UTF-8 */
+	if (error == NULL)   /* truncation may have left invalid UTF-8 */
 		error = json_pack("{si ss ss}", "status", (int)status, "code", code, "what", code);
 	return envelope_reply(e, status, error);
 }

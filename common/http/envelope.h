@@ -43,13 +43,13 @@ const char *envelope_text(const struct envelope *e, const char *key);
 uint64_t envelope_number(const struct envelope *e, const char *key);
 
 /*
- * These make e a response, and return status.  They keep the other keys of its head.  Without
- * memory, they leave a head without a status, which the receiver takes for a failure.
+ * These turn e into a response, and return status. They keep the other keys of its head. If memory
+ * runs out, the head has no status, which the receiver treats as a failure.
  */
 
-/* Takes the reference to value.  With NULL, there is no body. */
+/* Sets the body to the JSON `value`, and releases value. With NULL, there is no body. */
 unsigned int envelope_reply(struct envelope *e, unsigned int status, json_t *value);
-/* The API's Error.  next and field may be NULL or "". */
+/* Sets the body to the API's Error object. next and field may be NULL or "". */
 unsigned int envelope_refuse(struct envelope *e, unsigned int status, const char *code,
                              const char *what, const char *next, const char *field);
 

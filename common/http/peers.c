@@ -1,5 +1,6 @@
 /*
- * peers.c: tracks connections by age, and reads bounded bodies.
+ * peers.c: manages an HTTP server's connections on libmicrohttpd ("the library"). It limits the
+ * size of request bodies, and closes the oldest connections when resources run out.
  */
 #include "common/http/peers.h"
 
@@ -48,7 +49,8 @@ static void free_body(struct peers *p, struct peer *c)
 	c->renewed_len = 0;
 }
 
-/* The library sees the end of the stream, and closes the connection. */
+/* Shuts the socket down, so that the library sees the end of the stream and closes the
+ * connection. */
 static void disconnect(struct peers *p, struct peer *c)
 {
 	const union MHD_ConnectionInfo *info =
@@ -189,7 +191,7 @@ static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, 
 	*state = c;
 	p->requests++;
 	if (c->is_reused)
-		list_last(p, c);   /* the time that it was idle does not count */
+		list_last(p, c);   /* idle time between requests does not count */
 	return p->begin(p->ctx, c, path, method);
 }
 
@@ -252,7 +254,8 @@ int peers_descriptor(const struct peers *p)
 	return MHD_get_daemon_info(p->daemon, MHD_DAEMON_INFO_EPOLL_FD)->epoll_fd;
 }
 
-/* Each connection may also have a file open. */
+/* Raises the descriptor limit if possible, and returns how many connections it allows. Each
+ * connection may need a second descriptor for a file. */
 static size_t connections_allowed(void)
 {
 	const rlim_t wanted = 2 * (PEERS_MAX + PEERS_CLOSING_MAX) + OTHER_DESCRIPTORS;

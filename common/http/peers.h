@@ -15,9 +15,9 @@
 
 enum {
 	PEERS_MAX = 2000,
-	PEERS_CLOSING_MAX = 128,          /* were shut down, and still have a descriptor */
+	PEERS_CLOSING_MAX = 128,          /* connections that are shut down but not yet closed */
 	PEERS_REQUEST_MS = 15000,
-	PEERS_PROGRESS_BYTES = 48 << 10,  /* so much of a long upload restarts that deadline */
+	PEERS_PROGRESS_BYTES = 48 << 10,  /* an upload's deadline restarts after this many bytes */
 	PEERS_HEADER_BYTES = 8 << 10
 };
 
@@ -28,11 +28,11 @@ struct peer {
 	bool is_listed;            /* false: it is being closed, or is suspended */
 	bool is_reused;
 	bool is_downloading;       /* set by the caller: the response may take longer than a request */
-	bool is_uploading;         /* set by the caller: the same for the body, while it progresses */
-	bool was_suspended;        /* during this request */
+	bool is_uploading;         /* set by the caller: a long upload may extend the deadline */
+	bool was_suspended;        /* it was suspended during the current request */
 	uint64_t since_ms;
 	uint8_t *body;
-	size_t body_len;           /* received */
+	size_t body_len;           /* bytes received so far */
 	size_t body_size;          /* from Content-Length */
 	size_t renewed_len;        /* body_len when its deadline last started again */
 };
@@ -45,8 +45,8 @@ struct peers {
 	peers_handler *begin;      /* the headers are complete; a response here skips the body */
 	peers_handler *answer;     /* the body is complete; called again after peers_resume */
 	void *ctx;
-	size_t peer_size;          /* of the caller's state */
-	size_t bodies_max;         /* bytes of all requests together */
+	size_t peer_size;          /* the size of the caller's state for one connection */
+	size_t bodies_max;         /* the limit on the bytes of all request bodies together */
 
 	struct MHD_Daemon *daemon;
 	uint64_t now_ms;
@@ -57,9 +57,9 @@ struct peers {
 	uint64_t dropped;          /* connections that were closed to make room */
 };
 
-/* Takes the listening socket.  p must not move afterwards. */
+/* Starts the server, which takes ownership of the listening socket. p must not move afterwards. */
 MUST_USE enum status peers_start(struct peers *p, int listener);
-/* No connection may be suspended. */
+/* Stops the server. All suspended connections must have been resumed first. */
 void peers_stop(struct peers *p);
 
 /* Call peers_run when this descriptor is readable, when peers_has_work, and once a second. */
@@ -67,12 +67,13 @@ int peers_descriptor(const struct peers *p);
 bool peers_has_work(const struct peers *p);
 void peers_run(struct peers *p, uint64_t now_ms);
 
-/* For `begin`. */
+/* For the `begin` handler: do the request's headers exceed PEERS_HEADER_BYTES? */
 bool peers_has_long_header(const struct peer *c);
-/* For `begin`: makes room for the body.  ST_FORMAT: its length is invalid, or is needed and not
- * stated.  ST_LIMIT: it is above max.  ST_AGAIN: there is no memory. */
+/* For the `begin` handler: allocates the buffer for the body. ST_FORMAT: the length is invalid, or
+ * is required and missing. ST_LIMIT: the length exceeds max. ST_AGAIN: out of memory. */
 MUST_USE enum status peers_expect_body(struct peer *c, size_t max, bool needs_length);
-/* For `answer`: the connection and its body stay untouched until peers_resume frees the body. */
+/* For the `answer` handler: suspends the connection. It and its body stay valid until peers_resume,
+ * which frees the body. */
 void peers_suspend(struct peers *p, struct peer *c);
 void peers_resume(struct peers *p, struct peer *c);
 
@@ -80,7 +81,7 @@ struct peers_header {
 	const char *name, *value;   /* a NULL value is left out */
 };
 
-/* The bytes must outlive the response. */
+/* Creates a response without copying the bytes, which must outlive it. */
 struct MHD_Response *peers_constant(const void *bytes, size_t len);
 /* Adds the headers that every response has, and queues it.  Takes the response, which may be NULL
  * if it could not be made. */
