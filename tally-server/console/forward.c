@@ -1,5 +1,6 @@
 /*
- * forward.c: turns requests into envelopes, and envelopes into responses.
+ * forward.c: passes HTTP requests to the supervisor process as envelopes (common/http/envelope.h),
+ * and sends its answers back to the clients.
  */
 #include "tally-server/console/forward.h"
 
@@ -41,7 +42,8 @@ const char *forward_language(const struct peer *c)
 
 /* --- responses ------------------------------------------------------------------------------- */
 
-/* Frees e.  The library refuses header values with line breaks. */
+/* Sends e as the HTTP response, and frees e. libmicrohttpd rejects header values with line
+ * breaks. */
 static enum MHD_Result respond(struct peer *c, struct envelope *e)
 {
 	const unsigned int status = (unsigned int)envelope_number(e, "status");
@@ -93,7 +95,8 @@ static enum MHD_Result refuse_unavailable(struct peer *c)
 
 /* --- requests -------------------------------------------------------------------------------- */
 
-/* Leaves *query NULL if an argument is not text. */
+/* Adds a query argument to the JSON object in ctx. If it is not valid text, frees the object and
+ * sets it to NULL. */
 static enum MHD_Result add_argument(void *ctx, enum MHD_ValueKind kind, const char *key,
                                     size_t key_len, const char *value, size_t len)
 {
@@ -110,7 +113,8 @@ static enum MHD_Result add_argument(void *ctx, enum MHD_ValueKind kind, const ch
 	return MHD_NO;
 }
 
-/* NULL: some part is not UTF-8.  Caddy puts the client's address last in X-Forwarded-For. */
+/* Builds the envelope's JSON head, or returns NULL if part of the request is not UTF-8. Caddy puts
+ * the client's address last in X-Forwarded-For. */
 static json_t *make_head(const struct peer *c, const char *path, const char *method)
 {
 	const char *clients = header(c, "X-Forwarded-For"), *last = strrchr(clients, ' ');
@@ -134,7 +138,7 @@ static void *run_exchange(void *ctx)
 			envelope_free(&x->response);
 		(void)close(fd);
 	}
-	/* The pipe has room for the addresses of all threads. */
+	/* This write cannot block: the pipe can hold one pointer from every thread. */
 	if (write(x->forward->done[1], (void *)&ctx, sizeof(ctx)) != sizeof(ctx))
 		abort();
 	return NULL;

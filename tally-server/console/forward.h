@@ -18,18 +18,19 @@ struct exchange {
 
 struct forward {
 	struct peers *peers;
-	const char *supervisor;     /* its socket */
-	int done[2];                /* a pipe, on which each thread writes its exchange's address */
+	const char *supervisor;     /* the path of the supervisor's socket */
+	int done[2];                /* a pipe; each finished thread writes its exchange's address */
 };
 
 /* The first language of Accept-Language that Kalpis speaks. */
 const char *forward_language(const struct peer *c);
-/* For peers.answer. */
+/* Suspends the connection, and starts a thread that forwards its request. Call it from the `answer`
+ * handler of struct peers. */
 enum MHD_Result forward_answer(const struct forward *f, struct exchange *x, const char *path,
                                const char *method);
-/* Call it when done[0] is readable. */
+/* Sends the response of one finished thread. Call it when done[0] is readable. */
 void forward_collect(const struct forward *f);
-/* Responds with the API's Error. */
+/* Responds with the API's Error object. */
 enum MHD_Result forward_refuse(struct peer *c, unsigned int status, const char *code,
                                const char *what, const char *next);
 

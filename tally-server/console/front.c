@@ -1,5 +1,6 @@
 /*
- * front.c: chooses, by host name and path, between the console, the API and a finished election.
+ * front.c: the server's HTTP front end. It routes each request, by host name and path, to the
+ * console page, to the supervisor's API or to the static pages of a finished election.
  */
 #include "tally-server/console/front.h"
 
@@ -20,7 +21,7 @@
 enum { BODIES_BYTES = 128 << 20, NAME_BYTES = 64, IDLE_MS = 1000 };
 
 static const char NAME_LETTERS[] = "abcdefghijklmnopqrstuvwxyz0123456789-";
-static const char NO_FRAMES[] = "frame-ancestors 'none'";   /* the page states the rest */
+static const char NO_FRAMES[] = "frame-ancestors 'none'";   /* the page sets the rest of its CSP */
 
 extern const char front_page[];
 __asm__(".pushsection .rodata\n"
@@ -58,7 +59,7 @@ static enum MHD_Result send_missing(struct peer *c)
 	                 (struct peers_header){ 0 });
 }
 
-/* -1 if the site has no such folder. */
+/* Opens a folder of an election's published pages. Returns -1 if there is no such folder. */
 static int open_folder(const struct front *f, const char *site, const char *folder, size_t len)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -75,8 +76,8 @@ static bool has_page(const struct front *f, const char *site, const char *folder
 	return site[0] != '\0' && file_is_there(path);
 }
 
-/* Old voting links and invitations lead to the result or, without one, to the status.  The empty
- * fragment removes their secret from the address. */
+/* Redirects old voting links and invitations to the result page or, without one, to the status
+ * page. The empty fragment removes the link's secret from the browser's address bar. */
 static enum MHD_Result send_elsewhere(const struct front *f, struct peer *c, const char *site)
 {
 	if (has_page(f, site, "/result/"))
@@ -138,7 +139,8 @@ static void find_site(char out[static NAME_BYTES], const struct peer *c)
 	               len > 0 ? host : "");
 }
 
-/* A monitor may ask without the console's host name. */
+/* Is this an API request or a health check? Monitoring tools may request /health at any host
+ * name. */
 static bool is_for_supervisor(const struct peer *c, const char *path)
 {
 	char site[NAME_BYTES];

@@ -1,9 +1,9 @@
 /*
- * front.h: the server's HTTP front (docs/spec/server.md).
+ * front.h: the server's HTTP front end (docs/spec/server.md).
  *
- * At the host name `console` it serves the console's page, and passes API requests to the
- * supervisor.  At any other name it serves what is left of a finished election.  It decides nothing
- * about tokens or elections, and logs nothing about a request.
+ * At the host name `console` it serves the organisers' web page, and passes API requests to the
+ * supervisor process. At any other name it serves the static pages of a finished election. It makes
+ * no decisions about tokens or elections, and does not log requests.
  */
 #ifndef KALPIS_CONSOLE_FRONT_H
 #define KALPIS_CONSOLE_FRONT_H
