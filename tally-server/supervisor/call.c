@@ -1,5 +1,6 @@
 /*
- * call.c: opens what a request needs, and writes the responses that several handlers share.
+ * call.c: loads the settings and the database for one API request, parses its body, and builds the
+ * error responses that several handlers share.
  */
 #include "tally-server/supervisor/call.h"
 
@@ -37,9 +38,9 @@ void call_send(struct call *c)
 
 	if (c->socket < 0)
 		return;
-	(void)json_object_del(c->response.head, "facts");   /* it may have none */
+	(void)json_object_del(c->response.head, "facts");   /* internal state, not for the client */
 	st = envelope_write(&c->response, c->socket, clock_mono_ms() + SEND_MS);
-	(void)st;   /* if the front has gone, nobody is left to tell */
+	(void)st;   /* a failure means that the HTTP front end has gone */
 	(void)close(c->socket);
 	c->socket = -1;
 }

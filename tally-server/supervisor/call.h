@@ -1,5 +1,5 @@
 /*
- * call.h: one request to the supervisor, which a process of its own answers.
+ * call.h: the state of one API request to the supervisor. Each request has its own process.
  */
 #ifndef KALPIS_SUPERVISOR_CALL_H
 #define KALPIS_SUPERVISOR_CALL_H
@@ -19,37 +19,39 @@ struct call {
 	struct settings settings;
 	struct dir run;
 	struct store store;
-	int socket;                          /* to the front; -1 once the response was sent */
+	int socket;                          /* to the HTTP front end; -1 after the response */
 	struct envelope request, response;
 	const char *language;
 	json_t *json;                        /* the request's body, after call_parse */
-	char caller[MAIL_ADDRESS_BYTES];     /* "" without a token */
-	struct record election;              /* under /elections/N */
-	bool has_lock;                       /* of that election */
+	char caller[MAIL_ADDRESS_BYTES];     /* the user's email address; "" without a token */
+	struct record election;              /* the election that /elections/N refers to */
+	bool has_lock;                       /* this process holds that election's lock */
 	const char *path;                    /* what follows /elections/N */
 };
 
 /* A handler sets c->response, and returns its status. */
 typedef unsigned int call_handler(struct call *c);
 
-/* Call call_close afterwards, also after a failure. */
+/* Loads the settings and opens the database. Call call_close afterwards, even after a failure. */
 MUST_USE enum status call_open(struct call *c, const struct dir *home, const struct dir *run,
                                struct fault *fault);
 void call_close(struct call *c);
 /* Sends the response, unless that has been done. */
 void call_send(struct call *c);
 
-/* Parses the body with json_unpack's format.  Returns 0, or refuses the request. */
+/* Parses the body with json_unpack's format. Returns 0, or sets an error response and returns its
+ * HTTP status. */
 unsigned int call_parse(struct call *c, const char *format, ...);
-/* what and next are marked with WORDS, and are translated here.  next and field may be NULL. */
+/* Sets an error response, and returns status. `what` (the problem) and `next` (the advice) are
+ * marked with WORDS, and are translated here. next and field may be NULL. */
 unsigned int call_refuse(struct call *c, unsigned int status, const char *code, const char *what,
                          const char *next, const char *field);
-/* The same for a limit: `what` has one %u. */
+/* Sets an error response for an exceeded limit. `what` has one %u, which receives `limit`. */
 unsigned int call_refuse_limit(struct call *c, unsigned int status, const char *what,
                                uint64_t limit, const char *next, const char *field);
 unsigned int call_refuse_missing(struct call *c);
 unsigned int call_refuse_busy(struct call *c);
-/* Logs an event of the server's own, with the election's number and the status, and answers 500. */
+/* Logs an internal error with the election's id and st, and sets a response with status 500. */
 unsigned int call_fail(struct call *c, const char *event, enum status st);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * child.c: forks, confines and reaps children.
+ * child.c: starts the server's child processes, restricts their file access with Landlock, and
+ * stops and reaps them.
  */
 #include "tally-server/supervisor/child.h"
 
@@ -49,7 +50,8 @@ static void add_all(struct paths *p, const char *const *paths)
 		add(p, paths[i]);
 }
 
-/* Not the programs' subfolders, since a developer may keep a server's home folder among them. */
+/* Adds the files next to this program, and Kalpis's shared data. Other subfolders are left out,
+ * because a developer may keep a server's home folder there. */
 static void add_programs(struct paths *p)
 {
 	struct file_names names = { 0 };
@@ -127,7 +129,8 @@ int child_detach(int keep)
 	return keep >= first ? first : -1;
 }
 
-/* An election's programs may name members in their messages, so those stay in its folder. */
+/* Uses `work` as the home and temporary folder, and sends standard error to a log there. An
+ * election's messages may name members, so they must stay in its folder. */
 static bool enter(const struct dir *work)
 {
 	const int log = open(dir_path(work, "server.log").text,
@@ -163,7 +166,7 @@ pid_t child_start(const struct child *c)
 		_exit(NOT_STARTED);
 	}
 	if (pid > 0)
-		(void)setpgid(pid, pid);   /* whichever process comes first does it */
+		(void)setpgid(pid, pid);   /* the child does this too; either may run first */
 	return pid < 0 ? 0 : pid;
 }
 
@@ -194,14 +197,15 @@ void child_end(struct child_slot *slot)
 		slot->failures++;
 }
 
-/* A backup may have paused the group. */
+/* SIGCONT is needed because a backup may have paused the child's process group. */
 void child_stop(const struct child_slot *slot)
 {
 	if (slot->pid > 0 && kill(slot->pid, SIGTERM) == 0)
 		(void)kill(-slot->pid, SIGCONT);
 }
 
-/* Until a process is reaped, no other process group can have its number. */
+/* Kills the rest of an ended child's process group, then reaps the child. In this order, the
+ * group's id cannot have been reused. */
 static pid_t reap(idtype_t type, pid_t pid, int *how)
 {
 	siginfo_t ended = { .si_pid = 0 };

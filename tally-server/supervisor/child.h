@@ -12,13 +12,14 @@
 
 struct child {
 	const char *const *argv;          /* argv[0] is a program beside this one */
-	const char *const *write, *const *read;   /* as for sandbox_child; write NULL: not confined */
+	const char *const *write, *const *read;   /* permitted paths; write NULL: not confined */
 	bool has_tcp;
 	const struct dir *work;           /* for `server.log` and temporary files; NULL: our stderr */
 	int socket;                       /* its standard input and output; 0: /dev/null */
 };
 
-/* 0 if there is no new process.  One that cannot be confined exits without running the program. */
+/* Starts a child, and returns its process id or 0. A child that cannot be confined exits without
+ * running the program. */
 pid_t child_start(const struct child *c);
 /* Confines the calling process in the same way. */
 MUST_USE enum status child_confine(const char *const *write, const char *const *read, bool has_tcp);
@@ -27,16 +28,17 @@ MUST_USE enum status child_check(const struct dir *home, struct fault *fault);
 
 enum { CHILD_LONG_RUN_MS = 10000 };
 
-/* When a child that ended may be started again.  All zeros: it has never run. */
+/* A child that is restarted when it ends, with its restart delay. All zeros: it has never run. */
 struct child_slot {
 	pid_t pid;                        /* 0: it is not running */
 	uint64_t started_ms, not_before_ms;
-	unsigned int failures;            /* short runs in a row */
+	unsigned int failures;            /* consecutive runs shorter than CHILD_LONG_RUN_MS */
 };
 
 bool child_is_due(const struct child_slot *slot);
 void child_begin(struct child_slot *slot, pid_t pid);
-/* Its process has been reaped.  The pause doubles with each short run, up to 4 seconds. */
+/* Records that the child has been reaped. The restart delay doubles with each short run, up to 4
+ * seconds. */
 void child_end(struct child_slot *slot);
 /* Sends SIGTERM, if it is running. */
 void child_stop(const struct child_slot *slot);
@@ -45,12 +47,12 @@ pid_t child_reap(int *how);
 /* Waits for it to end, and kills it at the deadline. */
 void child_await(const struct child_slot *slot, uint64_t deadline_ms);
 
-/* SIGCHLD, SIGTERM and SIGINT are blocked, and make the returned descriptor readable. */
+/* Blocks SIGCHLD, SIGTERM and SIGINT, and returns a signalfd for them, or -1. */
 int child_watch(void);
 /* Empties that descriptor.  True: the process was asked to stop. */
 bool child_must_stop(int watch);
-/* For a fork that runs no other program: closes all other descriptors than `keep` and the standard
- * three, unblocks signals, and ends with the parent.  Returns keep's new number. */
+/* For a forked child: closes all descriptors except `keep` and the standard three, unblocks
+ * signals, and requests SIGTERM when the parent ends. Returns the new number of `keep`. */
 int child_detach(int keep);
 
 #endif

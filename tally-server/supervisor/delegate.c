@@ -1,5 +1,6 @@
 /*
- * delegate.c: writes an election's hosted settings, and starts its API process or its service.
+ * delegate.c: writes the server settings that one election needs, and starts kalpis-host for it,
+ * either to answer an API request or as the election's background service.
  */
 #include "tally-server/supervisor/delegate.h"
 
@@ -20,7 +21,8 @@ struct place {
 	char origin[SETTINGS_ORIGIN_BYTES], page[PAGE_BYTES];
 };
 
-/* A record that was loaded without the lock may be old, and must not replace newer settings. */
+/* Fills in the election's paths, and writes its settings file. is_current is false if r was loaded
+ * without the election's lock; r may then be outdated, so an existing file is kept. */
 static enum status prepare(struct place *p, const struct settings *s, const struct dir *run,
                            const struct record *r, bool is_current)
 {
@@ -104,7 +106,7 @@ void delegate_configure(const struct call *c)
 {
 	struct place p;
 
-	/* After a failure, the next change writes them or is refused. */
+	/* A failure is ignored: the next change writes the settings again, or is refused. */
 	(void)prepare(&p, &c->settings, &c->run, &c->election, true);
 }
 

@@ -10,7 +10,8 @@
 
 #include <sys/types.h>
 
-/* A request of request.h.  Everything is borrowed; query and body may be NULL. */
+/* A request to `kalpis-host api` (host/api/request.h). All fields are borrowed; query and body may
+ * be NULL. */
 struct delegate_request {
 	const char *method, *path;
 	json_t *query;
@@ -22,12 +23,14 @@ struct delegate_request {
  * has no TCP, and cannot read the mail password.
  */
 unsigned int delegate_ask(struct call *c, const struct record *r, struct delegate_request request);
-/* Rewrites the hosted settings of c->election, whose name may have changed. */
+/* Rewrites the settings file that kalpis-host reads for c->election, whose name may have
+ * changed. */
 void delegate_configure(const struct call *c);
-/* The facts of c->response, or NULL. */
+/* Returns the "facts" object of c->response, or NULL. In it, kalpis-host reports the election's
+ * summary and whether it needs a background service. */
 const json_t *delegate_facts(const struct call *c);
 
-/* Returns the service's process id, or 0. */
+/* Starts the election's background service. Returns its process id, or 0 on failure. */
 pid_t delegate_start_service(const struct settings *s, const struct dir *run,
                              const struct record *r);
 

@@ -1,5 +1,9 @@
 /*
- * elections.c: checks ownership and revisions, and keeps the records up to date.
+ * elections.c: handles API requests under /elections. It checks the caller's access and the
+ * election's revision, passes most requests on to kalpis-host, and updates the database.
+ *
+ * The "facts" in a response of kalpis-host are the election's summary and whether it needs a
+ * background service.
  */
 #include "tally-server/supervisor/elections.h"
 
@@ -27,7 +31,8 @@ static unsigned int ask_state(struct call *c, const struct record *r)
 	return delegate_ask(c, r, (struct delegate_request){ .method = "GET", .path = "" });
 }
 
-/* Completes a response about c->election.  Its revision must be no newer than its contents. */
+/* Adds the database's fields and the revision to a response about c->election. The revision is the
+ * one loaded with the request, so it is never newer than the response's contents. */
 static unsigned int complete(struct call *c, unsigned int status)
 {
 	const json_int_t revision = (json_int_t)c->election.revision;
@@ -57,7 +62,8 @@ static void end_change(struct call *c, bool has_changed, bool is_stale)
 	r->revision += has_changed;
 }
 
-/* Takes the election's lock until the process ends, and loads it.  Returns 0, or refuses. */
+/* Takes the election's lock until the process ends, and loads its record. Returns 0, or the HTTP
+ * status of an error response. */
 static unsigned int lock(struct call *c, uint64_t id)
 {
 	if (records_lock(&c->settings.home, id, LOCK_MS) < 0)
@@ -70,7 +76,8 @@ static unsigned int lock(struct call *c, uint64_t id)
 	return 0;
 }
 
-/* Only elections_settle takes the gateway away, because the pages must be published first. */
+/* Stores the facts after a change. The column `service` is never lowered here, as that would stop
+ * the gateway; elections_settle lowers it after publishing the election's static pages. */
 static void keep_facts(struct call *c, const json_t *facts)
 {
 	struct record *r = &c->election;
@@ -151,7 +158,8 @@ static unsigned int set_organisers(struct call *c)
 	return ask_state(c, &c->election);
 }
 
-/* The personal data goes first, so that it cannot outlast the row. */
+/* Deletes the election. Its folders go first, so that a crash cannot leave personal data that no
+ * database row refers to. */
 static void erase(struct call *c)
 {
 	const struct dir election = folders_of(&c->settings.home, FOLDERS_ELECTIONS, c->election.id);
@@ -170,7 +178,8 @@ static unsigned int discard(struct call *c)
 	return envelope_reply(&c->response, HTTP_NO_CONTENT, NULL);
 }
 
-/* Returns 0 and what the other election exports, or refuses. */
+/* Exports the election `id` into *out, for copying. Returns 0, or the HTTP status of an error
+ * response. */
 static unsigned int export_from(struct call *c, struct envelope *out, json_int_t id,
                                 const struct records_kind *kind, json_t *query)
 {
@@ -217,7 +226,8 @@ static unsigned int refuse_unlisted(struct call *c)
 	                   WORDS("Ask the operator to list you."), NULL);
 }
 
-/* A test runs a rehearsal, so it needs ports as a start does. */
+/* Handles POST /orders, an organiser's command to the election. "start" and "test" both run nodes,
+ * so ports are reserved for them first. */
 static unsigned int give_order(struct call *c)
 {
 	const char *order;
@@ -279,7 +289,8 @@ static unsigned int check_revision(struct call *c)
 	                   WORDS("Check what has changed, and then try again."), NULL);
 }
 
-/* After an interruption the record may be out of date, even about whether it has started. */
+/* Asks kalpis-host for the election's state. After an interrupted change the record may be
+ * outdated, even about whether the election has started. */
 static unsigned int refresh(struct call *c)
 {
 	const unsigned int status = ask_state(c, &c->election);
@@ -338,7 +349,8 @@ unsigned int elections_route(struct call *c)
 
 /* --- the list -------------------------------------------------------------------------------- */
 
-/* Running elections change by themselves.  When time runs out, the stored summaries serve. */
+/* Running elections change without requests, so their summaries are fetched again. After LIST_MS,
+ * the stored summaries are used for the rest. */
 unsigned int elections_list(struct call *c)
 {
 	const uint64_t deadline = clock_mono_ms() + LIST_MS;
@@ -360,7 +372,8 @@ unsigned int elections_list(struct call *c)
 	return envelope_reply(&c->response, HTTP_OK, json_pack("{so}", "elections", list));
 }
 
-/* It gets its organiser only when it is complete.  Returns 0, or refuses. */
+/* Creates a new election's row and folders; the caller adds the organiser once it is complete.
+ * Returns 0, or the HTTP status of an error response. */
 static unsigned int insert(struct call *c, const struct records_kind *kind)
 {
 	const uint64_t id = store_number(&c->store, "INSERT INTO elections (kind, creator, changed, "
@@ -376,7 +389,7 @@ static unsigned int insert(struct call *c, const struct records_kind *kind)
 		                         c->settings.elections_each_max,
 		                         WORDS("Delete a draft that you no longer need."), NULL);
 	names_derive(&c->store, &c->election, "", c->settings.name_max);
-	/* A folder that the store does not know is somebody else's. */
+	/* An existing folder that the database does not list must not be taken over. */
 	st = file_is_there(folder.path) ? ST_EXISTS :
 	                                  folders_make_election(&c->settings.home, id, NULL);
 	if (st == ST_OK)
@@ -430,7 +443,7 @@ unsigned int elections_create(struct call *c)
 	return status;
 }
 
-/* --- after the service ----------------------------------------------------------------------- */
+/* --- after an election's service has ended --------------------------------------------------- */
 
 enum status elections_settle(struct call *c, uint64_t id)
 {

@@ -12,13 +12,13 @@
 enum { ELECTIONS_ORGANISERS_MAX = 20 };
 
 call_handler elections_list, elections_create;
-/* Everything under /elections/N.  c->path begins with N. */
+/* Handles every request under /elections/N. c->path begins with N. */
 call_handler elections_route;
 
 /*
- * Asks for an election's facts after its service has ended or a change was interrupted, publishes
- * its pages if no gateway is needed any more, and gives back its ports.  Deletes a draft that
- * has expired.
+ * Updates an election's record from kalpis-host after its background service has ended or a change
+ * was interrupted. If the election no longer needs them, replaces its gateway with static pages and
+ * releases its ports. Deletes a draft that has expired.
  */
 MUST_USE enum status elections_settle(struct call *c, uint64_t id);
 

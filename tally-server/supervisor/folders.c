@@ -46,7 +46,8 @@ enum status folders_make(const struct dir *home, struct fault *fault)
 	return st != ST_OK ? st : make_all(home, PRIVATE, FILE_PRIVATE, fault);
 }
 
-/* A restore may have lost the group and the permissions, so they are set each time. */
+/* Lets the home folder's group, and thus the gateway, write to a subfolder. A restore may have lost
+ * the group and the permissions, so they are set each time. */
 static enum status share(const struct dir *election, const char *name, const struct dir *home,
                          struct fault *fault)
 {

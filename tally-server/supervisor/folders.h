@@ -1,26 +1,27 @@
 /*
- * folders.h: what lies where in the server's home folder (docs/spec/server.md).
+ * folders.h: the layout of the server's home folder (docs/spec/server.md).
  *
- * The web processes' user, if there is one, is in the home folder's group.
+ * If the web processes run as a separate user, that user is in the home folder's group.
  */
 #ifndef KALPIS_SUPERVISOR_FOLDERS_H
 #define KALPIS_SUPERVISOR_FOLDERS_H
 
 #include "tally-server/host/dir.h"
 
-#define FOLDERS_PRIVATE   "private"     /* the store and its locks */
+#define FOLDERS_PRIVATE   "private"     /* the database and lock files */
 #define FOLDERS_ELECTIONS "elections"   /* ID/: an election's home folder */
 #define FOLDERS_HOSTED    "hosted"      /* ID/: its service's settings */
 #define FOLDERS_RUNNING   "running"     /* ID: its service's process group */
 #define FOLDERS_MAIL      "mail"        /* the rate limit that all senders share */
-#define FOLDERS_SITES     "sites"       /* see sites.h */
-#define FOLDERS_FAILING   "running/failing"   /* exists while some service keeps ending */
+#define FOLDERS_SITES     "sites"       /* static pages of finished elections (sites.h) */
+#define FOLDERS_FAILING   "running/failing"   /* exists while a service keeps failing */
 #define FOLDERS_LOCK      "private/serve.lock"   /* the running supervisor holds it */
-#define FOLDERS_FRONT     "socket"      /* has only the next, so the front may have access */
+#define FOLDERS_FRONT     "socket"      /* holds only the socket; the front end may use it */
 #define FOLDERS_SOCKET    "socket/supervisor"
 #define FOLDERS_METRICS   "metrics.prom"
 
-/* In an election's home folder: what its gateway may read, and write.  They end with NULL. */
+/* The subfolders of an election's home folder that its gateway may read, and those that it may
+ * write. Both lists end with NULL. */
 extern const char *const FOLDERS_GATEWAY_READS[], *const FOLDERS_GATEWAY_WRITES[];
 
 /* HOME/parent/ID */

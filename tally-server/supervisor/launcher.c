@@ -1,5 +1,6 @@
 /*
- * launcher.c: starts, restarts and stops the front and the gateways.
+ * launcher.c: starts, restarts and stops the HTTP front end (kalpis-console) and the gateways of
+ * running elections, according to the list of host names that the supervisor writes.
  */
 #include "tally-server/supervisor/launcher.h"
 
@@ -33,13 +34,14 @@ struct launcher {
 	const struct dir *home, *run;
 	struct child_slot front;
 	struct gateway gateway[GATEWAYS_MAX];
-	struct stat list;      /* as it was last read */
+	struct stat list;      /* the list file's metadata when it was last read */
 	bool must_read;
 };
 
 /* --- the list -------------------------------------------------------------------------------- */
 
-/* A gateway replaces the link by its own socket. */
+/* Makes a host name's socket a symbolic link to the front end's socket. A gateway that starts later
+ * replaces the link with its own socket. */
 static void link_to_front(const struct launcher *l, const char *name)
 {
 	const struct path socket = folders_socket(l->run, name);
@@ -74,7 +76,8 @@ static void take_line(struct launcher *l, const char *name, uint64_t id)
 	}
 }
 
-/* Caddy obtains a certificate for every name that has a socket. */
+/* Removes the sockets of host names that are no longer listed, because Caddy obtains a certificate
+ * for every name that has a socket. */
 static void remove_unlisted(const struct launcher *l, const json_t *listed)
 {
 	struct file_names names = { 0 };

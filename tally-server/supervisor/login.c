@@ -1,8 +1,8 @@
 /*
- * login.c: mails links, and exchanges them for sessions.
+ * login.c: emails login links, and exchanges them for session tokens.
  *
- * Invariant: the response to a request for a link is sent before anything depends on whether the
- * address may log in.
+ * Invariant: a request for a link is answered before the address is looked up, so the response does
+ * not reveal who may log in.
  */
 #include "tally-server/supervisor/login.h"
 
@@ -15,8 +15,9 @@
 #include <string.h>
 #include <strings.h>
 
-/* Within a link's lifetime, so whoever is refused has a link that still works.  Strangers can make
- * up addresses in a listed domain, so mail to those who organise nothing has a limit of its own. */
+/* The first three limit the requests for links within one link's lifetime, so a user who hits
+ * PER_ADDRESS still has a recent link. Anybody can make up addresses in a permitted domain, so
+ * TO_NEWCOMERS limits all mail to addresses that organise no election. */
 enum { PER_ADDRESS = 5, PER_CLIENT = 60, TO_NEWCOMERS = 50, SENDERS_MAX = 16 };
 
 static const char *token_of(const struct call *c)
@@ -35,7 +36,8 @@ unsigned int login_check(struct call *c)
 	                   WORDS("Ask for a new login link."), NULL);
 }
 
-/* The mail server's reply may quote the address, so only its kind is logged. */
+/* Sends the message, and returns one word for the log. The mail server's reply is not logged,
+ * because it may quote the address. */
 static const char *send_mail(const struct call *c, const struct mail_message *message)
 {
 	static const char *const VERDICTS[] = {
@@ -53,7 +55,7 @@ static const char *send_mail(const struct call *c, const struct mail_message *me
 	return VERDICTS[result.verdict];
 }
 
-/* Returns the outcome, for the log. */
+/* Emails a login link if the address may log in. Returns the outcome, for the log. */
 static const char *send_link(struct call *c, const char *address)
 {
 	const struct settings *s = &c->settings;

@@ -8,7 +8,8 @@
 
 call_handler login_request, login_open_session, login_close_session;
 
-/* Sets c->caller from the request's token.  Returns 0, or refuses the request. */
+/* Sets c->caller from the request's token and returns 0, or sets an error response and returns
+ * 401. */
 unsigned int login_check(struct call *c);
 
 #endif

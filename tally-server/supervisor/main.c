@@ -15,7 +15,8 @@ static const char *run_option;
 static bool has_no_web;
 static struct dir home, run;
 
-/* The installed supervisor only names the folder of sockets, which belongs to the launcher. */
+/* Sets `home` and `run`, the folder of sockets. makes_run is false if the web processes run
+ * separately (`kalpis-server web`), because that folder then belongs to them. */
 static enum status find_folders(bool makes_run, struct fault *fault)
 {
 	const char *home_option = commands_options.home;

@@ -11,7 +11,7 @@ enum { SUFFIXES_MAX = 10000 };
 
 static const char LETTERS[] = "abcdefghijklmnopqrstuvwxyz0123456789";
 
-/* The server's own, and those that software or readers take for the operator's. */
+/* Names that the server uses itself, or that software or people would take for the operator's. */
 static const char *const RESERVED[] = {
 	"console", "signin", "mailbox", "partner", "partners", "server", "kalpis", "www", "api",
 	"admin", "login", "account", "help", "support", "status", "mail", "smtp", "imap", "pop", "mx",
@@ -19,7 +19,8 @@ static const char *const RESERVED[] = {
 	"localhost"
 };
 
-/* Two hyphens could make Punycode, which browsers show as other letters. */
+/* Consecutive hyphens are refused: they could form Punycode, which browsers show as other
+ * letters. */
 bool names_is_valid(const char *name, size_t max)
 {
 	for (const char *at = name; strspn(at, LETTERS) > 0; at++) {

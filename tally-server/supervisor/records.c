@@ -1,5 +1,6 @@
 /*
- * records.c: reads and describes elections' rows, leases ports, and takes locks.
+ * records.c: reads elections' rows in the database, builds their summaries for the API, reserves
+ * ports for their nodes, and provides locks between processes.
  */
 #include "tally-server/supervisor/records.h"
 
@@ -106,7 +107,7 @@ void records_keep_summary(struct store *store, const struct record *r, const jso
 {
 	char *text = json_dumps(json_object_get(facts, "summary"), JSON_COMPACT);
 
-	/* Most polls find nothing new, and then write nothing. */
+	/* The last condition avoids a write if the summary is unchanged, as it usually is. */
 	if (text != NULL && strlen(text) <= SUMMARY_BYTES)
 		store_run(store, "UPDATE elections SET summary = ?1, language = ?2 WHERE id = ?3 AND "
 		          "revision = ?4 AND (summary != ?1 OR language != ?2)", "ttnn", text, language,
@@ -146,7 +147,8 @@ static bool are_free(unsigned int first)
 	return is_free;
 }
 
-/* Earlier leases may come from another range of ports.  0: none is free. */
+/* Returns the first port of a free range, or 0. It tests for overlap, because existing leases may
+ * date from a different port setting. */
 static unsigned int find_ports(struct store *store, const struct settings *settings)
 {
 	for (unsigned int port = settings->first_port;

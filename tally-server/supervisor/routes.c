@@ -1,5 +1,5 @@
 /*
- * routes.c: the table of routes, and the small ones.
+ * routes.c: dispatches an API request to its handler, and answers /health and /server.
  */
 #include "tally-server/supervisor/routes.h"
 
@@ -28,7 +28,7 @@ static unsigned int describe_server(struct call *c)
 		"json_bytes", ENVELOPE_JSON_BYTES, "name_bytes", (json_int_t)s->name_max));
 }
 
-/* Getting here shows that the front, the supervisor, the settings and the store work. */
+/* Reaching this handler shows that the HTTP front end, supervisor, settings and database work. */
 static unsigned int check_health(struct call *c)
 {
 	const bool is_well = !dir_has(&c->settings.home, FOLDERS_FAILING);
@@ -69,7 +69,7 @@ static unsigned int follow(struct call *c, const struct route *route)
 	}
 	if ((status = login_check(c)) != 0)
 		return status;
-	/* One organiser's slow requests must leave processes for the others. */
+	/* Limit each organiser's concurrent requests, so that processes remain for other users. */
 	return records_lock_place(home, c->caller, REQUESTS_EACH_MAX) < 0 ? call_refuse_busy(c) :
 	                                                                    route->handler(c);
 }
@@ -99,7 +99,7 @@ static unsigned int dispatch(struct call *c)
 	return HTTP_WRONG_METHOD;
 }
 
-/* A path or a query could hold anything, so neither is logged. */
+/* The path and the query could contain personal data, so neither is logged. */
 static void log_change(const struct call *c, unsigned int status)
 {
 	struct log_line line;

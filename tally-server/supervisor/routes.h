@@ -9,10 +9,12 @@
 
 #include "tally-server/host/dir.h"
 
-/* What routes_answer returns: the first digit of the status, plus this if it was not a read. */
+/* routes_answer returns the first digit of the HTTP status, plus ROUTES_CHANGED if the request may
+ * have changed an election. */
 enum { ROUTES_CHANGED = 8 };
 
-/* For a new process, which must end afterwards. */
+/* Reads one request from the socket and answers it. Call it in a new process, which must then
+ * exit. */
 int routes_answer(int socket, const struct dir *home, const struct dir *run);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * serve.c: the supervisor's loop, and its metrics.
+ * serve.c: the supervisor's main loop, which forks a process for each API request, keeps the
+ * elections' services running and writes the metrics file.
  */
 #include "tally-server/supervisor/serve.h"
 
@@ -125,7 +126,8 @@ static enum status report(struct supervisor *s, struct fault *fault)
 	return write_metrics(s, running, failing, fault);
 }
 
-/* The launcher and the backup need the folders of all elections, and no client can reach them. */
+/* Starts the launcher of the web processes and the backup process when due. Neither is confined:
+ * they need the folders of all elections, and no client can connect to them. */
 static void start_helpers(struct supervisor *s)
 {
 	const char *home = s->services.home->path;
@@ -139,7 +141,8 @@ static void start_helpers(struct supervisor *s)
 			.argv = ARGV("kalpis-server", "backup", "--home", home, "--watch") }));
 }
 
-/* An error in server.ini may quote its line, so only the status is logged. */
+/* Updates services and metrics, and logs each new error once. The message of a configuration error
+ * is not logged, because it may quote a line of server.ini. */
 static void update(struct supervisor *s)
 {
 	struct fault fault = { 0 };

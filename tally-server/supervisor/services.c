@@ -1,5 +1,6 @@
 /*
- * services.c: compares the records with the running processes.
+ * services.c: starts and stops the elections' background services to match the database. After a
+ * service ends, a short-lived process, the "settler", updates the election's record.
  */
 #include "tally-server/supervisor/services.h"
 
@@ -49,7 +50,7 @@ enum status services_open(struct services *s, struct fault *fault)
 
 /* --- starting -------------------------------------------------------------------------------- */
 
-/* NULL: all entries are in use, so this election has to wait. */
+/* Finds or allocates the election's entry. NULL: all entries are in use, so it has to wait. */
 static struct services_entry *find_entry(struct services *s, uint64_t id)
 {
 	struct services_entry *unused = NULL;
@@ -113,7 +114,8 @@ static bool was_interrupted(const struct services *s, const struct record *r)
 	return lock >= 0 && close(lock) == 0;
 }
 
-/* An election that cannot be settled still gets its service, between the attempts. */
+/* Starts the election's settler or service if one is due. If the settler keeps failing, the service
+ * still runs between its attempts. */
 static void update_one(struct services *s, const struct settings *settings, const struct record *r)
 {
 	struct services_entry *e = find_entry(s, r->id);
@@ -137,7 +139,7 @@ static void update_one(struct services *s, const struct settings *settings, cons
 static json_t *read_demands(struct services *s, struct store *store)
 {
 	for (struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
-		if (e->has_ended)   /* a run counts unless it failed, or an order came meanwhile */
+		if (e->has_ended)   /* `ran` becomes 0 if the run failed or the election changed */
 			store_run(store, "UPDATE elections SET is_stale = 1, ran = ? * (revision = ?) WHERE "
 			          "id = ?", "nnn", e->started_s, e->revision, e->id);
 		e->has_ended = e->has_ended && store->st != ST_OK;

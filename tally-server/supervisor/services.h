@@ -1,8 +1,8 @@
 /*
- * services.h: keeps the elections' services running as the store demands.
+ * services.h: keeps each election's background service running when the database requires it.
  *
- * Nothing here waits for a child.  After a service has ended, another process settles its election
- * (elections.h), and only then is it started again.
+ * Only services_stop waits for children. After a service has ended, a "settler" process updates the
+ * election's record (elections_settle) before the service is started again.
  */
 #ifndef KALPIS_SUPERVISOR_SERVICES_H
 #define KALPIS_SUPERVISOR_SERVICES_H
@@ -15,10 +15,10 @@ enum { SERVICES_MAX = 512 };
 struct services_entry {
 	uint64_t id;                       /* 0: unused */
 	struct child_slot service, settler;
-	char name[SETTINGS_NAME_BYTES];    /* with which the service was started */
-	uint64_t revision;                 /* likewise; 0 after it failed */
+	char name[SETTINGS_NAME_BYTES];    /* the election's name when the service started */
+	uint64_t revision;                 /* its revision at that time; 0 if the service failed */
 	uint64_t started_s;
-	bool has_ended;                    /* the store does not know yet */
+	bool has_ended;                    /* the service's end is not yet in the database */
 	bool is_wanted;
 };
 
@@ -26,16 +26,16 @@ struct services {
 	const struct dir *home, *run;
 	struct services_entry entry[SERVICES_MAX];
 	uint64_t restarts;                 /* services that ended with an error */
-	bool has_backup;                   /* as the settings last said */
+	bool has_backup;                   /* the settings name a backup target */
 };
 
-/* Marks finished elections whose pages are missing, as after a restore. */
+/* Marks finished elections whose static pages are missing, as after a restore, for republishing. */
 MUST_USE enum status services_open(struct services *s, struct fault *fault);
 /* Starts and stops whatever is due.  Call it after each change, and about once a second. */
 MUST_USE enum status services_update(struct services *s, struct fault *fault);
-/* Takes note of a reaped child.  False: it was none of these. */
+/* Records the exit of a reaped child. Returns false if it was neither a service nor a settler. */
 bool services_take_exit(struct services *s, pid_t pid, int how);
-/* How many run, and how many keep failing. */
+/* Counts the running services, and the elections whose processes keep failing. */
 void services_count(const struct services *s, uint64_t *running, uint64_t *failing);
 void services_stop(struct services *s, uint64_t deadline_ms);
 

@@ -25,7 +25,7 @@ enum {
 
 extern const struct conf_key SETTINGS_KEYS[];
 
-/* The texts borrow from conf. */
+/* The strings point into conf. */
 struct settings {
 	struct conf conf;
 	struct dir home;
@@ -46,9 +46,10 @@ struct settings {
 	unsigned int first_port, last_port;
 };
 
-/* s must not move afterwards.  Call settings_free, also after a failure. */
+/* Reads server.ini in `home`. s must not move afterwards. Call settings_free, even after a
+ * failure. */
 MUST_USE enum status settings_load(struct settings *s, const char *home, struct fault *fault);
-/* The same for a text, which faults call `name`. */
+/* Like settings_load, but parses `text`. `name` is its file name in error messages. */
 MUST_USE enum status settings_parse(struct settings *s, const struct dir *home, const char *name,
                                     const char *text, size_t len, struct fault *fault);
 void settings_free(struct settings *s);
@@ -56,7 +57,7 @@ void settings_free(struct settings *s);
 /* "https://NAME.vote.example.org".  name has at most name_max bytes. */
 void settings_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct settings *s,
                      const char *name);
-/* Has the operator listed this address, or its domain? */
+/* May this address create elections? True if the setting `organisers` covers it. */
 bool settings_lists(const struct settings *s, const char *address);
 
 #endif

@@ -31,7 +31,8 @@ static struct dir site_of(const struct dir *home, const char *name)
 	return dir_child(&sites, name);
 }
 
-/* No confined process can make a symbolic link, so none can lead this copy to another file. */
+/* Makes the site's copy of a folder match the election's. Confined processes cannot create symbolic
+ * links, so they cannot trick this function into publishing another file. */
 static enum status mirror(const struct dir *site, const struct dir *election, const char *folder,
                           struct fault *fault)
 {
@@ -53,7 +54,7 @@ static enum status mirror(const struct dir *site, const struct dir *election, co
 	return st;
 }
 
-/* A meeting adds a folder for each vote, and keeps them all in one that its gateway can read. */
+/* Copies the result folder of each vote of a meeting from the election's folder `results`. */
 static enum status mirror_votes(const struct dir *site, const struct dir *election,
                                 struct fault *fault)
 {

@@ -1,5 +1,5 @@
 /*
- * store.c: the schema, and statements with bound parameters.
+ * store.c: the server's SQLite database: its schema, and queries with bound parameters.
  */
 #include "tally-server/supervisor/store.h"
 
@@ -53,7 +53,7 @@ enum status store_open(struct store *s, const struct dir *home, struct fault *fa
 
 void store_close(struct store *s)
 {
-	(void)sqlite3_close(s->db);   /* no statement outlives its call */
+	(void)sqlite3_close(s->db);   /* cannot fail: all statements are finalised */
 	s->db = NULL;
 }
 
@@ -87,7 +87,7 @@ static json_t *query(struct store *s, const char *sql, const char *types, va_lis
 		     sqlite3_bind_int64(statement, i + 1, (sqlite3_int64)va_arg(args, uint64_t));
 	while (rc == SQLITE_OK && (rc = sqlite3_step(statement)) == SQLITE_ROW)
 		rc = json_array_append_new(rows, read_row(statement)) == 0 ? SQLITE_OK : SQLITE_NOMEM;
-	(void)sqlite3_finalize(statement);   /* it repeats rc */
+	(void)sqlite3_finalize(statement);   /* any error is already in rc */
 	if (rc == SQLITE_DONE)
 		return rows;
 	s->st = ST_IO;
