@@ -322,7 +322,8 @@ static bool read_answer(unsigned int *answer, const json_t *order, const json_t 
 	if (json_is_integer(name) && (uint64_t)json_integer_value(name) < CHAIR_NAMES)
 		*answer = CHAIR_NAME + (unsigned int)json_integer_value(name);
 	while (*answer < CHAIR_NAME &&
-	       (ANSWERS[*answer] == NULL || strcmp(ANSWERS[*answer], web_folder_text(order, "answer"))))
+	       (ANSWERS[*answer] == NULL ||
+	        strcmp(ANSWERS[*answer], web_folder_text(order, "answer")) != 0))
 		if (++*answer == CHAIR_NAME)
 			return false;
 	return strcmp(web_folder_text(order, "order"), "answer") == 0 &&
