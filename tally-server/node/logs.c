@@ -3,6 +3,9 @@
  * pool.log with the transactions that the node has promised to include. It also gives the engine
  * its signer callbacks.
  *
+ * The memory file lies outside the data folder, and has a line for each election in which the
+ * node's key has signed (log/memory.h).
+ *
  * Invariant: the memory file lists an election only after all of its logs exist.
  */
 #include "tally-server/node/node.h"

@@ -121,7 +121,7 @@ const char *html_number(char out[static HTML_NUMBER], const struct site *s, uint
 void html_share(const struct site *s, const struct view *v, uint64_t count);
 /* Open a section with this id, up to its heading, which should be a complete sentence. */
 void html_section(const struct site *s, const char *id);
-/* Write a table's header from a NULL-terminated list. All columns but the first are numeric. */
+/* Write a table's header from a NULL-terminated list. All but the first are styled as numbers. */
 void html_columns(const struct site *s, const char *const *names);
 
 /* --- script.c: the verifier in the page ------------------------------------------------------ */
