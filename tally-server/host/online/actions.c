@@ -1,5 +1,6 @@
 /*
- * actions.c: checks each order against the files that the service wrote, and records it.
+ * actions.c: checks the organiser's commands for a running online election (remind, extend, cancel
+ * and so on), and records each in a file for the service to carry out.
  */
 #include "tally-server/host/online/actions.h"
 
@@ -13,7 +14,8 @@
 
 enum { STATE_BYTES_MAX = 1 << 20 };
 
-/* As the service last wrote it. */
+/* Returns the closing time that the service last wrote to status.json, in minutes since 1970, or 0
+ * if there is none. */
 static uint64_t read_closes(const struct online *o)
 {
 	static const char KEY[] = "\"closes\": ";
@@ -67,7 +69,7 @@ static enum status unlock(int lock, enum status st)
 	return st;
 }
 
-/* --- orders that need no approval ------------------------------------------------------------- */
+/* --- --- commands that need no approval by the trustees --- ----------------------------------- */
 
 enum status action_invite(const struct online *o, unsigned int trustee, struct fault *fault)
 {
@@ -240,7 +242,8 @@ enum status action_withdraw(const struct online *o, uint16_t contest, uint16_t o
 	return st;
 }
 
-/* With a budget there are no seats, and a tie means that not all of the tied options fit. */
+/* Checks that the tie's winners fit the free seats and leave at least one tied option out. A budget
+ * contest has no seats, so only the second condition applies to it. */
 static enum status check_seats(const struct amendments *list, const struct result_contest *c,
                                struct fault *fault)
 {

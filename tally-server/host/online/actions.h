@@ -1,9 +1,10 @@
 /*
- * actions.h: the organiser's orders that concern the whole election.  reissue.h has those that
- * concern a member.
+ * actions.h: the organiser's commands that concern a whole online election. reissue.h has those
+ * that concern one member.
  *
- * Each takes the election's lock, checks the order, and leaves files for the service.  None prints
- * or asks, so that a terminal and the console can both use them.
+ * Each function takes the election's lock, checks the command, and writes files that tell the
+ * service to carry it out. None prints or prompts, so the command line and the web console can both
+ * use them.
  */
 #ifndef KALPIS_HOST_ONLINE_ACTIONS_H
 #define KALPIS_HOST_ONLINE_ACTIONS_H
@@ -13,24 +14,27 @@
 /* Sends the invitation again, to the same address.  trustee counts from 0. */
 MUST_USE enum status action_invite(const struct online *o, unsigned int trustee,
                                    struct fault *fault);
-/* message may be "", and has the limits of answer_check_message. */
+/* Requests a reminder to all members. message may be "", and must pass answer_check_message. */
 MUST_USE enum status action_remind(const struct online *o, const char *message,
                                    struct fault *fault);
 MUST_USE enum status action_delete(const struct online *o, struct fault *fault);
 
 /*
- * The trustees must approve the following orders; unless they are people (online_has_people), they
- * do so at once.  Only a cancellation before the codes are sent needs no approval.
+ * The trustees must approve the following commands. If the server holds the keys (see
+ * online_has_people), approval is automatic. A cancellation needs no approval before the voting
+ * codes are sent, or once ONLINE_KEEP_DAYS have passed since voting closed.
  */
 
 /* closes is in minutes since 1970. */
 MUST_USE enum status action_extend(const struct online *o, uint32_t closes, struct fault *fault);
 MUST_USE enum status action_cancel(const struct online *o, bool *needs_approval, const char *reason,
                                    struct fault *fault);
-/* contest and option are indices into the manifest.  text is published; "" is a standard one. */
+/* Requests the withdrawal of a candidate. contest and option are indices into the manifest. text is
+ * the public statement; "" selects a standard statement. */
 MUST_USE enum status action_withdraw(const struct online *o, uint16_t contest, uint16_t option,
                                      const char *text, struct fault *fault);
-/* The winners must be tied, and no more than the seats that are left. */
+/* Requests that a tie be settled in favour of the winners. They must be tied, and must not
+ * outnumber the free seats. */
 MUST_USE enum status action_lot(const struct online *o, uint16_t contest, const uint16_t *winners,
                                 size_t count, const char *text, struct fault *fault);
 

@@ -1,6 +1,6 @@
 /*
- * amendments.c: stores the amendments, one on each line of the file `amendments`, and carries out
- * the first.
+ * amendments.c: stores the pending withdrawals of candidates and settlements of ties
+ * ("amendments"), one per line of the file `amendments`, and proposes the oldest to the trustees.
  */
 #include "tally-server/host/online/amendments.h"
 

@@ -1,5 +1,6 @@
 /*
- * answers.c: the organiser's settings, and the check of each: see online.h.
+ * answers.c: validates, saves and loads the settings of an online election. Each setting is the
+ * organiser's answer to one question of the setup.
  */
 #include "tally-server/host/online/setup.h"
 
@@ -137,7 +138,8 @@ static enum status confirm_mail(const struct online *o, struct fault *fault)
 	return fault_set(fault, ST_AGAIN, "that is not the number in the mail");
 }
 
-/* Any of the mail settings may be the wrong one. */
+/* Sends a test mail. If the test fails, any mail setting may be wrong, so all their questions are
+ * asked again. */
 static enum status apply_organiser(struct online *o, enum answer which, struct fault *fault)
 {
 	const enum status st = confirm_mail(o, fault);
@@ -169,9 +171,10 @@ static enum status apply_members(struct online *o, enum answer which, struct fau
 	st = setup_with_ballot(o, import_members, &source, fault);
 	o->reviews_members = false;
 	free(bytes);
-	if (st != ST_OK || !dir_has(&o->dir.work, "language"))   /* the first start writes it */
+	if (st != ST_OK || !dir_has(&o->dir.work, "language"))   /* `language` exists once the election
+	                                                          * has been started */
 		return st;
-	dir_empty(&o->dir.work, "changes");   /* they refer to positions in the old list */
+	dir_empty(&o->dir.work, "changes");   /* card changes refer to positions in the old list */
 	talk_say(TALK_WAIT, "This list replaces the old one. Repeat any add, remove or resend command "
 	         "that it does not reflect.");
 	return ST_OK;
@@ -191,7 +194,8 @@ static enum status check_minimum(struct online *o, enum answer which, struct fau
 	return st;
 }
 
-/* These zones have no daylight saving time, but most people who name them mean one that has. */
+/* For a zone without daylight saving time that people often name by mistake, returns the zone that
+ * they probably mean. Returns NULL for any other zone. */
 static const char *zone_meant(const char *zone)
 {
 	return strcmp(zone, "EST") == 0 ? "America/New_York" :
@@ -207,7 +211,8 @@ static enum status refuse_fixed_zone(const char *zone, struct fault *fault)
 	return ST_FORMAT;
 }
 
-/* A file may name such a zone for a time at which it makes no difference. */
+/* A configuration file may name a zone such as EST, but only if its UTC offset at the given time
+ * equals that of the zone which is probably meant (zone_meant). */
 static enum status check_daylight_saving(const struct online *o, uint32_t minutes,
                                          struct fault *fault)
 {
@@ -484,7 +489,9 @@ static bool is_printable(const char *text)
 	return flaw == TEXT_FINE || flaw == TEXT_NOT_NFC;
 }
 
-/* The other checks depend on the time, or have become stricter since an election was stored. */
+/* Checks whether a saved answer is safe to use in a file, a command line or the terminal. The
+ * remaining checks are not repeated, because they depend on the time or are stricter than when
+ * older elections were stored. */
 static bool is_safe(struct online *o, enum answer which)
 {
 	const bool needs_check = which == ANSWER_PORT || which == ANSWER_ADDRESS ||
@@ -584,7 +591,8 @@ enum status answer_save(struct online *o, enum answer which, struct fault *fault
 	return ST_OK;
 }
 
-/* A default that cannot be written only has to be typed again after an interruption. */
+/* A write error is ignored: at worst, the organiser has to type the answer again after an
+ * interruption. */
 void answer_reopen(struct online *o, enum answer which)
 {
 	const struct dir *work = &o->dir.work;

@@ -1,7 +1,8 @@
 /*
- * backup.c: packs, encrypts and transfers the work folder.
+ * backup.c: backs up an online election: packs its work folder, encrypts it and uploads it.
  *
- * The nodes are paused while it is packed, so it holds them as a power failure would leave them.
+ * The nodes are paused during packing, so the backup has their files as a power failure would leave
+ * them.
  */
 #include "tally-server/host/online/backup.h"
 
@@ -150,7 +151,8 @@ static enum status back_up(const struct online *o, struct fault *fault)
 	return dir_has(work, "opened") ? dir_mark(work, fault, "opening-backed-up") : ST_OK;
 }
 
-/* Earlier releases wrote no opening-backed-up, so the times are compared as well. */
+/* Earlier releases did not write the file `opening-backed-up`, so the time of the last backup is
+ * also compared with the opening time. */
 bool backup_holds_codes(const struct online *o)
 {
 	const struct dir *work = &o->dir.work;
@@ -162,7 +164,8 @@ bool backup_holds_codes(const struct online *o)
 
 enum status step_backup(struct online *o, struct fault *fault)
 {
-	enum status st = backup_take_recovery_key(o, fault);   /* earlier releases stored it */
+	enum status st = backup_take_recovery_key(o, fault);   /* earlier releases saved the whole
+	                                                        * recovery key */
 
 	if (backup_holds_codes(o) && o->backup_fault.st == ST_OK)
 		o->next_backup_ms = 0;

@@ -15,8 +15,8 @@ struct online;
 enum { BACKUP_RECOVERY_KEY_BYTES = SEALED_FILE_KEY_BYTES };
 
 MUST_USE enum status step_backup(struct online *o, struct fault *fault);
-/* True from the opening until a backup records it.  A server that is restored from an earlier
- * backup does not know that members could vote, so codes should wait meanwhile. */
+/* Returns true if the voting codes should be held back: voting has opened, but no backup records
+ * that yet. A server restored from an older backup would not know that members could vote. */
 bool backup_holds_codes(const struct online *o);
 
 /* Saves the public half of ANSWER_RECOVERY_KEY, and erases that answer from memory and disk.  Does

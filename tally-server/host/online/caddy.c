@@ -1,8 +1,10 @@
 /*
- * caddy.c: writes each site to a file of its own, and imports that from the Caddyfile.
+ * caddy.c: configures the Caddy web server. Each Kalpis site goes into a file of its own, which the
+ * Caddyfile imports.
  *
- * Caddy allows one block of global options, at the very beginning.  If the Caddyfile has none,
- * `kalpis online` puts one into its own file, and `kalpis server` moves it to the Caddyfile.
+ * Caddy allows only one block of global options, at the very beginning. If the Caddyfile has no
+ * such block, `kalpis online` puts one into its site file, and `kalpis server` moves it to the
+ * Caddyfile.
  */
 #include "tally-server/host/online/caddy.h"
 
@@ -109,8 +111,9 @@ static enum status run_caddy(const char *command, const char *name, struct fault
 }
 
 /*
- * Tries a Caddyfile with these texts in place of our imports; NULL leaves an import as it is.  A
- * Caddyfile may be valid only in its unit's environment.  Then only the syntax can be checked.
+ * Has Caddy check a trial Caddyfile in which the texts `online` and `server` replace our import
+ * lines; NULL leaves an import line as it is. If the existing Caddyfile does not validate, for
+ * example because it needs the environment of its systemd unit, only the syntax is checked.
  */
 static enum status try_sites(const char *caddyfile, const char *online, const char *server,
                              struct fault *fault)
@@ -137,7 +140,8 @@ static void warn_of_options(const char *caddyfile, const char *logger)
 		         "docs/run/Caddyfile, or Caddy may log voters' IP addresses.");
 }
 
-/* The gateway uses no cookies, and those of a parent domain could exceed its limit on headers. */
+/* Cookies are stripped from requests: the gateway uses none, and cookies of a parent domain could
+ * exceed its limit on header size. */
 enum status caddy_configure(const char *origin, const char *port, struct fault *fault)
 {
 	char site[SITE_BYTES], *text;
@@ -164,7 +168,8 @@ enum status caddy_configure(const char *origin, const char *port, struct fault *
 	return st;
 }
 
-/* Caddy has only one such setting, so another one must not be replaced silently. */
+/* Adds the global option on_demand_tls with the URL `ask`. Caddy allows that option only once, so
+ * this fails if the Caddyfile already sets it with a different URL. */
 static enum status add_on_demand(char **text, const char *ask, struct fault *fault)
 {
 	char option[SITE_BYTES];

@@ -1,9 +1,10 @@
 /*
- * changes.c: reads and writes the requests for card changes.
+ * changes.c: reads and writes the requests to change a member's voting card.
  *
- * A request's file has its time, its member, and flags for urgency, removal and hosting; earlier
- * releases wrote no flags.  All requests up to the number in `changes-done` are done.  An urgent
- * one that was done out of turn has the file `changes/done-N`.
+ * The file `changes/N` holds the time of request N, the member's number, and the flags is_urgent,
+ * is_removal and is_hosted; earlier releases wrote no flags. All requests up to the number in
+ * `changes-done` are done. A request that was done ahead of older ones is marked by the file
+ * `changes/done-N`.
  */
 #include "tally-server/host/online/changes.h"
 

@@ -14,8 +14,8 @@ struct change {
 	uint64_t asked;
 	size_t member;
 	bool is_urgent;        /* it does not wait for the next batch */
-	bool is_removal;       /* the new card's code is destroyed */
-	bool is_hosted;        /* its batches are five minutes apart */
+	bool is_removal;       /* removes the member: nobody gets the new card's code */
+	bool is_hosted;        /* `kalpis server` runs the election: batches every 5 minutes */
 };
 
 /* The requests that have not been carried out, oldest first. */
@@ -31,18 +31,20 @@ MUST_USE enum status changes_read(struct changes *out, const struct election_dir
 void changes_free(struct changes *list);
 /* NULL if the member has no request. */
 const struct change *changes_find(const struct changes *list, size_t member);
-/* Gives a new request its number.  list->at is not updated. */
+/* Writes a request to its file, and numbers it if it is new. list->at is not updated. */
 MUST_USE enum status changes_save(struct changes *list, const struct election_dir *dir,
                                   struct change *change, struct fault *fault);
-/* Marks a request as done, and destroys its reserve card. */
+/* Marks a request as done, and deletes the files of the replacement card that was made for it. */
 MUST_USE enum status changes_finish(const struct election_dir *dir, unsigned int number,
                                     struct fault *fault);
 
-/* Batches are daily, and hourly on the last day, so that the chain does not show whose request
- * changed which card.  A hosted election gives up most of that for a short wait.  In the last hour
- * nothing waits. */
+/* Returns the time at which a request is carried out. Requests are batched daily, and hourly on the
+ * last day, so that the public chain does not show whose request changed which card. A hosted
+ * election uses five-minute batches, which trades most of that privacy for a short wait. Urgent
+ * requests, and those of the last hour, are due at once. */
 uint64_t changes_due(const struct change *change, uint64_t closes);
-/* False for a late voter who has not been given a vacant place yet. */
+/* Returns whether the member has a voting card. A member who was added late has none until given
+ * one of the roll's vacant places. */
 bool changes_has_card(const struct election_dir *dir, size_t member);
 /* How many more codes the manifest allows to be replaced, after the requests in the list. */
 uint32_t changes_left(const struct changes *list, const struct election_dir *dir,

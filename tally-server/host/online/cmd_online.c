@@ -43,7 +43,8 @@ static void warn_if_stopped(const struct online *o)
 		         "systemctl start kalpis-online" : "kalpis online --home FOLDER serve");
 }
 
-/* The service wrote the file, and must not be able to control the organiser's terminal. */
+/* Prints the status file with control characters masked, because the service, which wrote it, must
+ * not be able to control the organiser's terminal. */
 static enum status show_status(const struct online *o, struct fault *fault)
 {
 	uint8_t *text;
@@ -179,7 +180,8 @@ static enum status run_action(struct online *o, const char *const *words, struct
 	if (is_action(words, "change") || is_action(words, "restore") || host_opt.config != NULL ||
 	    !dir_has(&o->dir.work, "started"))
 		return run_setup(o, words, fault);
-	if (!is_action(words, "replace") && !is_action(words, "letters"))   /* these name a file */
+	if (!is_action(words, "replace") && !is_action(words, "letters"))   /* these need root to open a
+	                                                                     * file */
 		home_drop_root();
 	return words[0] == NULL || is_action(words, "status") ? show_status(o, fault) :
 	       order_give(o, words, host_opt.now, host_opt.json, fault);
@@ -190,7 +192,7 @@ static enum status show_menu(struct online *o, struct fault *fault)
 	const bool may_change = !dir_has(&o->dir.work, "opened");
 	char line[TALK_LINE];
 
-	(void)show_status(o, fault);   /* it has said if the service is not running */
+	(void)show_status(o, fault);   /* it has already printed any warning */
 	if (talk_ask(line, "Type one of these commands, or press Enter: %s%s",
 	             may_change ? "change, " : "", order_names(o)) != ST_OK ||
 	    line[0] == '\0')

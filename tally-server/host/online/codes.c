@@ -1,8 +1,9 @@
 /*
- * codes.c: moves codes from the registrar's card files to the queue, and changes cards.
+ * codes.c: queues the members' voting codes for mailing when voting opens, replaces voting cards on
+ * request, and reports unsent codes at the close.
  *
- * The card for request N is made in the folder changes/reserve-N only when the request is served,
- * so a restored server never issues a code that somebody else got after the backup.
+ * The replacement card for request N is made in the folder changes/reserve-N only when the request
+ * is carried out, so a restored server never issues a code that somebody else got after the backup.
  */
 #include "tally-server/host/online/codes.h"
 
@@ -17,7 +18,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A large batch is spread over many rounds, so that commands need not wait for the lock. */
+/* CHANGES_MS limits the time spent on card changes in one round of the service, so that the
+ * organiser's commands do not wait long for the lock. */
 enum { CHANGES_MS = 3000, LIST_BYTES = QUEUE_TEXT_BYTES / 2 };
 
 /* --- the opening ------------------------------------------------------------------------------ */
@@ -92,7 +94,8 @@ static enum status queue_codes(const struct online *o, struct fault *fault)
 
 /* --- the close -------------------------------------------------------------------------------- */
 
-/* Queues one mail with as many unsent members as fit, beginning at *next, and advances *next. */
+/* Queues one mail to the organiser that lists members whose code was never sent. It lists as many
+ * as fit, beginning at index *next, and advances *next. */
 static enum status name_unsent(const struct online *o, const struct delivery *d, size_t *next,
                                struct fault *fault)
 {
@@ -113,7 +116,8 @@ static enum status name_unsent(const struct online *o, const struct delivery *d,
 	       outbox_tell_organiser(o, host_name("unsent-%zu", first), text, fault);
 }
 
-/* After a cancellation a missing code is of no consequence, so no mail is sent. */
+/* After the close, destroys the unsent codes and tells the organiser whose they were. After a
+ * cancellation a missing code does not matter, so no mail is sent. */
 static enum status account_for_codes(struct online *o, struct fault *fault)
 {
 	struct delivery d;
@@ -260,7 +264,8 @@ static enum status complete_removal(const struct online *o, size_t member, const
 	return queue_notice(&o->dir, host_name("removed-%zu", member), who->address, text, fault);
 }
 
-/* The card is on the roll.  Each action can be repeated after a crash. */
+/* Finishes a card change once the new card is on the roll: queues its code, or records the removal.
+ * Each action can be repeated after a crash. */
 static enum status complete(const struct online *o, const struct change *change,
                             const struct member *who, const struct print_card *card,
                             struct fault *fault)
@@ -302,7 +307,8 @@ static enum status serve(struct online *o, const struct change *change, const st
 	return tell_refusal(o, change, who, fault);
 }
 
-/* An interrupted `add` leaves a request without a member. */
+/* Carries out one request. It is dropped if its member is not on the list, which happens after an
+ * interrupted `add` command. */
 static enum status take_request(struct online *o, const struct change *change, struct fault *fault)
 {
 	struct card_files cards = { 0 };
@@ -328,7 +334,7 @@ enum status step_changes(struct online *o, struct fault *fault)
 
 	if (online_phase(o) != ONLINE_OPEN || !dir_has(&o->dir.work, "opened"))
 		return ST_OK;
-	/* A crash may have left the code of the last request. */
+	/* A crash may have left the last finished request's code on disk. */
 	dir_empty(&o->dir.work, RESERVE((unsigned int)dir_number(&o->dir.work, "changes-done"), ""));
 	st = changes_read(&list, &o->dir, fault);
 	for (size_t i = 0; st == ST_OK && i < list.count && online_phase(o) == ONLINE_OPEN; i++) {

@@ -1,7 +1,9 @@
 /*
- * delivery.c: derives the members' states from two folder listings.
+ * delivery.c: derives the delivery state of each member's voting code from the files in the folder
+ * `changes` and in the mail queue.
  *
- * A mark is the file `changes/STATE-N`.  Each source below overrides the ones before it.
+ * The marker file `changes/STATE-N` records a state of member N. derive() applies its sources in
+ * turn, and a later source overrides an earlier one.
  */
 #include "tally-server/host/online/delivery.h"
 
@@ -61,7 +63,7 @@ static size_t member_of(const struct delivery *d, const char *file, const char *
 	return *end == '\0' && member <= d->members.count ? member : 0;
 }
 
-/* Returns the number of such files. */
+/* Sets `state` for each member N who has a file "KIND-N". Returns the number of such files. */
 static size_t apply_files(struct delivery *d, const struct file_names *files, const char *kind,
                           enum delivery_state state)
 {
@@ -75,7 +77,8 @@ static size_t apply_files(struct delivery *d, const struct file_names *files, co
 	return count;
 }
 
-/* A late voter has a code once there is a card.  For anybody else a new card is a replacement. */
+/* Sets the initial states. A member who was added late counts as sent once a card has been issued;
+ * for an enrolled member, a newly issued card means that the code was replaced. */
 static void apply_cards(struct delivery *d, const struct election_dir *dir,
                         const struct file_names *files)
 {

@@ -1,9 +1,9 @@
 /*
- * delivery.h: what has become of each member's voting code.
+ * delivery.h: the delivery state of each member's voting code.
  *
- * Every member is in exactly one state, so the totals add up to the length of the list.  The state
- * is derived from the queue, the requests and a few marks; nothing here prints.  Members count from
- * 1, except as an index into an array.
+ * Every member is in exactly one state, so the totals add up to the number of members. The state is
+ * derived from the mail queue, the pending card changes and marker files. Members count from 1,
+ * except as an index into an array.
  */
 #ifndef KALPIS_HOST_ONLINE_DELIVERY_H
 #define KALPIS_HOST_ONLINE_DELIVERY_H
@@ -26,7 +26,7 @@ struct delivery {
 	struct changes changes;
 	enum delivery_state *state;          /* one for each member */
 	size_t total[DELIVERY_STATES];
-	size_t letters;                      /* how many of the waiting have a letter to be printed */
+	size_t letters;                      /* number of codes that wait to be printed */
 };
 
 /* Call delivery_free afterwards, also after a failure. */
@@ -36,7 +36,7 @@ void delivery_free(struct delivery *d);
 
 /* "waiting", "sent" and so on, as commands and JSON spell them. */
 const char *delivery_state_name(enum delivery_state state);
-/* Waiting or refused. */
+/* Returns true for DELIVERY_WAITING and DELIVERY_REFUSED. */
 bool delivery_is_unsent(enum delivery_state state);
 
 /*
@@ -47,7 +47,8 @@ bool delivery_is_unsent(enum delivery_state state);
 MUST_USE enum status delivery_mark(const struct election_dir *dir, size_t member,
                                    enum delivery_state state, struct fault *fault);
 bool delivery_is_removed(const struct election_dir *dir, size_t member);
-/* Before voting has opened: drops all requests, and keeps who was removed. */
+/* Deletes all requests for card changes and all recorded states, except that removed members stay
+ * removed. Call it only before voting has opened. */
 MUST_USE enum status delivery_reset(const struct election_dir *dir, struct fault *fault);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * dialogue.c: asks the questions of a setup that have no saved answer: see setup.h.
+ * dialogue.c: the interactive setup of an online election. It asks the organiser each question that
+ * has no saved answer.
  */
 #include "tally-server/host/online/setup.h"
 
@@ -12,7 +13,7 @@
 
 #include <string.h>
 
-/* The answers to the ballot's questions, until the ballot is complete. */
+/* This file keeps the organiser's answers about the ballot until the ballot is complete. */
 static const char UNFINISHED_BALLOT[] = "ballot-answers";
 
 enum status setup_ask_word(const char *question, const char *word, struct fault *fault)
@@ -38,7 +39,8 @@ static bool is_input_file(const char *path)
 	return is_file;
 }
 
-/* The number of choices does not imply the seats, and a yes-or-no question has none. */
+/* Asks for the ballot's questions, and for the number of seats of each unranked one. The seats
+ * cannot be derived from the number of choices, and a yes-or-no question has no seats. */
 static enum status ask_questions(struct form *f)
 {
 	enum status st = form_ask_again(f, FORM_PART_MORE, 0);
@@ -57,8 +59,9 @@ static enum status ask_questions(struct form *f)
 	return st;
 }
 
-/* ST_AGAIN: a saved answer names a form.  The service's user can write saved answers, so that file
- * must not be opened with root's rights. */
+/* Asks for the ballot, which is typed or given as a filled-in form. Returns ST_AGAIN if a replayed
+ * answer names a form: the service's user can write saved answers, so that file must not be opened
+ * with root's rights. */
 static enum status ask_ballot_once(struct online *o, bool is_replay, bool *is_interrupted,
                                    struct fault *fault)
 {
@@ -97,7 +100,7 @@ static enum status ask_ballot(struct online *o, struct fault *fault)
 		if (st != ST_OK && st != ST_AGAIN)
 			talk_fault(fault);
 	} while (st != ST_OK);
-	if (setup_has_form(o))   /* it decides which ballot each member gets */
+	if (setup_has_form(o))   /* a form decides which ballot each member gets */
 		answer_reopen(o, ANSWER_MEMBERS);
 	return ST_OK;
 }
@@ -139,7 +142,8 @@ static void introduce(const struct online *o, enum answer which)
 	}
 }
 
-/* Enter keeps the earlier answer if there is one, and "-" then stands for the usual one. */
+/* Reads one answer. Enter keeps the earlier answer, if there is one. Where the default is empty,
+ * "-" clears the earlier answer. */
 static enum status read_answer(char line[static TALK_LINE], enum answer which, const char *earlier)
 {
 	const struct question *q = &QUESTIONS[which];
@@ -183,8 +187,8 @@ static bool is_asked(const struct online *o, enum answer which)
 	return QUESTIONS[which].text != NULL;
 }
 
-/* A refused answer is explained, and stays unsaved.  Somebody is there to type the mail password
- * when a backup is restored, so backups leave it out. */
+/* Asks one question. An invalid answer is explained and not saved. In an interactive setup, backups
+ * omit the mail password, because the organiser can type it again after a restore. */
 static enum status ask(struct online *o, enum answer which, struct fault *fault)
 {
 	char line[TALK_LINE] = "";

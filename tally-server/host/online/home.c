@@ -1,5 +1,6 @@
 /*
- * home.c: creates and locks the home folder, and switches user ids.
+ * home.c: creates and locks an online election's home folder, and switches between root and the
+ * folder's owner.
  */
 #include "tally-server/host/online/home.h"
 
@@ -18,7 +19,7 @@
 
 enum { LOCK_TRIES = 6000, LOCK_PAUSE_US = 20000 };
 
-static uid_t owner;   /* 0: this process has no saved root to switch to */
+static uid_t owner;   /* the home folder's owner; 0 if this process cannot become root again */
 
 /* --- users ------------------------------------------------------------------------------------ */
 
@@ -67,7 +68,8 @@ enum status home_read_input(uint8_t **out, size_t *len, const char *path, size_t
 	return st;
 }
 
-/* The child may have been compromised by its input. */
+/* Copies the child's error report and sanitises it, because the child may have been compromised by
+ * the file that it parsed. */
 static enum status take_result(struct fault *out, const struct fault *shared)
 {
 	char *const texts[] = { out->what, out->why, out->next };

@@ -1,5 +1,6 @@
 /*
- * hosted.c: writes and reads the operator's settings, which are one value on each line.
+ * hosted.c: writes and reads the operator's settings for an election that `kalpis server` runs. The
+ * file has one line for each text setting, and a last line with the numbers.
  */
 #include "tally-server/host/online/hosted.h"
 

@@ -1,5 +1,6 @@
 /*
- * letters.c: one page for each member and language, with a QR code and the code to type.
+ * letters.c: makes a PDF of letters for members who get their voting code by post. Each member gets
+ * one page per language, with a QR code and the code to type.
  */
 #include "tally-server/host/online/letters.h"
 

@@ -10,14 +10,15 @@
 struct letters {
 	uint8_t *pdf;
 	size_t len;
-	size_t *index;   /* of the members, one for each letter */
+	size_t *index;   /* for each letter, the member's index in the list */
 	size_t count;
 };
 
 /*
- * One letter for each member without an address whose code is waiting, or, unless `only` is
- * SIZE_MAX, for the member with that index, whose code must not have been sent.  ST_NOT_FOUND:
- * there is none.  Call letters_free afterwards, also after a failure.
+ * Makes a PDF with one letter for each member who has no email address and an unsent code. If
+ * `only` is not SIZE_MAX, it makes just the letter of the member with that index, whose code must
+ * be unsent. Returns ST_NOT_FOUND if there is no letter to print. Call letters_free afterwards,
+ * also after a failure.
  */
 MUST_USE enum status letters_make(struct letters *out, const struct reissue *r, size_t only,
                                   struct fault *fault);

@@ -1,9 +1,10 @@
 /*
- * lost_links.c: the pages, the confirmation mail, and the request that its button makes.
+ * lost_links.c: lets a member replace a lost voting link. It publishes the web pages for that,
+ * mails a confirmation link, and requests a new code when the member confirms.
  *
- * A link that has been mailed is the file `links/HASH`, where HASH is that of its token.  It holds
- * the time, the member and the hash of the address.  The empty file `renew-HASH` in the public
- * folder tells the gateway that the link is valid.
+ * Each confirmation link is recorded in the file `links/HASH`, where HASH is the hash of its token.
+ * The file holds the time of mailing, the member's index and the hash of the email address. The
+ * empty file `renew-HASH` in the public folder tells the gateway that the link is valid.
  */
 #include "tally-server/host/online/lost_links.h"
 
@@ -20,7 +21,7 @@
 #include <strings.h>
 
 enum { TOKEN_BYTES = 16, INBOX_FILES_MAX = 4096, SHARING_MAX = 10 };
-enum { RENEWALS_MAX = 3 };   /* for each member, because the manifest limits them for all */
+enum { RENEWALS_MAX = 3 };   /* per member, as the manifest limits the total of replacements */
 
 #define ASKED     "lost-"
 #define CONFIRMED "renew-"
@@ -29,7 +30,7 @@ struct digest {
 	char text[2 * HASH256_BYTES + 1];
 };
 
-/* Of an address or a token, in lower case. */
+/* Returns the hex hash of an email address or a token, which is converted to lower case first. */
 static struct digest digest_of(const char *text)
 {
 	char lower[MAIL_ADDRESS_BYTES];
@@ -220,7 +221,7 @@ static enum status serve_requests(const struct reissue *r, const struct file_nam
 
 /* --- confirmations ---------------------------------------------------------------------------- */
 
-/* st is what reissue_resend returned. */
+/* Mails the member the outcome of the request. st is the status that reissue_resend returned. */
 static enum status tell_member(const struct reissue *r, size_t index, enum status st, uint64_t due,
                                struct fault *fault)
 {

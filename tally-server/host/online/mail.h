@@ -12,13 +12,15 @@
 
 /* Lines for the organiser's status: the members by state, the queue, and the replacements left. */
 void mail_status_text(FILE *f, const struct online *o);
-/* The same as the keys "members", "replacements_left" and "mail_paused", each after a comma. */
+/* Writes that status as the JSON keys "members", "replacements_left" and "mail_paused", each after
+ * a comma. */
 void mail_status_json(FILE *f, const struct online *o);
 /* One line with the number of members in each state. */
 void mail_status_totals(FILE *f, const struct delivery *d, const char *language);
 /* The same as a JSON object. */
 void mail_status_totals_json(FILE *f, const struct delivery *d);
-/* A sentence on how long so many mails take, and a warning if that is more than minutes_left. */
+/* Writes a sentence that says how long sending `count` mails takes, and adds a warning if that is
+ * more than minutes_left. */
 void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,
                           const char *language, size_t count, uint64_t minutes_left);
 

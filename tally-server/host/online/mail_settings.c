@@ -106,7 +106,8 @@ static enum status set(struct online *o, enum answer which, const char *value, s
 	return q->check == NULL ? ST_OK : q->check(o, which, fault);
 }
 
-/* The key is not repeated in the fault, because a misplaced password could be taken for it. */
+/* Looks up a mail setting by its key. The error message does not quote the key, because it could be
+ * a password that was typed in the wrong place. */
 static enum status find_key(enum answer *out, const char *key, struct fault *fault)
 {
 	for (*out = ANSWER_FROM; *out <= ANSWER_PER_DAY; ++*out)
@@ -212,7 +213,8 @@ static enum status test_and_save(struct online *o, const char *success, struct f
 	return st;
 }
 
-/* A limit can be lowered while the provider refuses everything, so it needs no test. */
+/* A change to a sending limit is saved without a test mail, so that a limit can be lowered while
+ * the provider refuses all mail. */
 enum status mail_settings_change(struct online *o, const char *key, const char *value,
                                  struct fault *fault)
 {

@@ -1,5 +1,6 @@
 /*
- * mail_status.c: describes the members' states and the mail queue.
+ * mail_status.c: reports, as text and as JSON, how many voting codes have been delivered and how
+ * much mail is still queued.
  */
 #include "tally-server/host/online/mail.h"
 

@@ -13,7 +13,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* The texts borrow from the list.  members_read sets none of them to NULL. */
+/* The strings point into the list's text. members_read sets none of them to NULL. */
 struct member {
 	const char *address;   /* "": the member gets a printed letter.  Members may share one. */
 	const char *style, *weight;
@@ -29,7 +29,8 @@ struct members {
 
 enum { MEMBERS_DESCRIPTION_BYTES = 768 };
 
-/* There is room for one more member.  Call members_free afterwards, also after a failure. */
+/* Reads the list, and allocates one spare entry so that a member can be appended. Call members_free
+ * afterwards, also after a failure. */
 MUST_USE enum status members_read(struct members *out, const struct election_dir *dir,
                                   struct fault *fault);
 MUST_USE enum status members_write(const struct members *m, const struct election_dir *dir,
@@ -41,8 +42,9 @@ void members_free(struct members *m);
 /* The index of the first member with this address or member number; m->count if there is none. */
 size_t members_find(const struct members *m, const char *who);
 /*
- * The one member whom the organiser means by an address, a member number, a name, or "#7" for line
- * 7.  ST_NOT_FOUND; ST_DUPLICATE if several fit, and the fault then says how to name each.
+ * Finds the member whom the organiser means by an address, a member number, a name, or "#7" for
+ * line 7. Returns ST_NOT_FOUND if nobody matches. Returns ST_DUPLICATE if several match; the error
+ * then says how to name each.
  */
 MUST_USE enum status members_identify(size_t *index, const struct members *m, const char *who,
                                       struct fault *fault);

@@ -76,7 +76,8 @@ static enum status read_selectors(struct cli_list *out, struct selectors *s, con
 	return ST_OK;
 }
 
-/* leave_out is NULL if the key has no such value. */
+/* Parses a setting that decides whether rows are kept or left out. keep and leave_out are the words
+ * for the two choices; leave_out is NULL if the setting does not offer that choice. */
 static enum status read_decision(enum wish_row *out, const struct conf *c, const char *key,
                                  const char *keep, const char *leave_out, struct fault *fault)
 {
@@ -144,7 +145,7 @@ static enum status store_members(const struct dir *dir, const struct voters *v,
 	return draft_save(&d, dir, "members", FILE_PRIVATE, fault);
 }
 
-/* The notes name members, so the file is private. */
+/* Saves the importer's notes on the list. They name members, so the file is private. */
 static enum status store_summary(const struct dir *dir, const struct findings *found,
                                  struct fault *fault)
 {

@@ -1,5 +1,6 @@
 /*
- * notices.c: invitations, reminders and the result, and the deletion of personal data.
+ * notices.c: an online election's automatic mails (invitations, reminders and the result), the
+ * publication of the result, and the deletion of personal data.
  */
 #include "tally-server/host/online/notices.h"
 
@@ -17,7 +18,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A trustee whose page is open acts within this time, and gets no mail. */
+/* A trustee is mailed about a task only after SUMMON_AFTER_MIN, because one who has the trustee
+ * page open acts sooner. */
 enum { SUMMON_AFTER_MIN = 10, TELL_ORGANISER_DAYS = 3 };
 enum { REMIND_FROM_MIN = 2 * DAY_MIN };   /* shorter elections get no reminder by themselves */
 enum { KEEP_MIN = ONLINE_KEEP_DAYS * DAY_MIN, NOTICE_MIN = ONLINE_NOTICE_DAYS * DAY_MIN };
@@ -42,8 +44,10 @@ enum status notices_invite(const struct online *o, unsigned int trustee, const c
 	return queue_notice(&o->dir, key, to, text, fault);
 }
 
-/* With a threshold of 2, `open` needs one signature besides that of the last trustee to confirm.
- * The last dealer has saved a visit by confirming at once, and is therefore asked first. */
+/* Returns true if trustee i should not be mailed yet. With a threshold of 2, opening the polls
+ * needs only one signature besides that of the last trustee to confirm the key ceremony. The
+ * trustee who dealt shares last could confirm in the same visit, and so has made one visit fewer;
+ * that trustee is asked first. */
 static bool is_spared(const struct online *o, unsigned int i, uint64_t since)
 {
 	const unsigned int dealer = (unsigned int)dir_number(&o->dir.work, "last-dealer");
@@ -65,7 +69,8 @@ static enum status note_last_dealer(const struct online *o, unsigned int i, stru
 	       dir_put(&o->dir.work, fault, "last-dealer", "%u", i + 1);
 }
 
-/* A format for the threshold. */
+/* Returns advice for the organiser about a trustee who does not respond. It is a printf format that
+ * may take the threshold as %u. */
 static const char *advice_on_silence(const struct online *o)
 {
 	if (!dir_has(&o->dir.work, "opened"))
@@ -76,7 +81,8 @@ static const char *advice_on_silence(const struct online *o)
 	return words_in(o->language, "Any %u trustees are enough.");
 }
 
-/* What is asked of a trustee, so that the mail can be judged without opening the page. */
+/* Writes the mail that tells a trustee what is asked, so that they know without opening the trustee
+ * page. */
 static void describe_turn(char out[static ONLINE_TEXT], const struct online *o, enum task task)
 {
 	const char *step = task == TASK_APPROVE ? proposal_pending(&o->conductor) : NULL;
@@ -324,7 +330,7 @@ static void advise_on_result(char *text, size_t size, const struct online *o)
 	delivery_free(&d);
 }
 
-/* Except those who get the same text as members. */
+/* Mails the text to the trustees, except those who already get it as members. */
 static enum status tell_trustees(const struct online *o, const char *key, const char *text,
                                  struct fault *fault)
 {
@@ -387,7 +393,8 @@ enum status step_result(struct online *o, struct fault *fault)
 
 /* --- deletion --------------------------------------------------------------------------------- */
 
-/* A backup server that is gone must not keep the data on this one. */
+/* Erases the remote backup. If that fails, the organiser is told and the deletion continues in the
+ * next round, so that an unreachable backup server cannot block it. */
 static enum status erase_backup(const struct online *o, struct fault *fault)
 {
 	char text[ONLINE_TEXT];
@@ -401,7 +408,7 @@ static enum status erase_backup(const struct online *o, struct fault *fault)
 	return outbox_tell_organiser(o, "backup-stays", text, fault);
 }
 
-/* `started` goes last, so that an interrupted deletion is completed. */
+/* The file `started` is removed last, so that the service resumes an interrupted deletion. */
 enum status delete_personal_data(struct online *o, struct fault *fault)
 {
 	struct file_names names;
@@ -433,15 +440,16 @@ enum status delete_personal_data(struct online *o, struct fault *fault)
 	return ST_OK;
 }
 
-/* The last mails get a day, as long as the mail server takes them.  The settlement of a tie that
- * was ordered in time gets as long as the trustees have to approve it. */
+/* Returns true if the deletion must be postponed: by up to a day while unsent mail is queued, and
+ * by up to the trustees' approval period while the settlement of a tie is pending. */
 static bool must_wait(const struct online *o, uint64_t due)
 {
 	return (clock_unix_min() < due + DAY_MIN && outbox_count_in(&o->dir).fresh > 0) ||
 	       (clock_unix_min() < due + PAPERS_WISH_MIN && amendments_are_pending(&o->dir));
 }
 
-/* The organiser is always told a week before. */
+/* Unless the organiser asked for the deletion, it comes at least a week after the mail that
+ * announces it. */
 uint64_t notices_deletion_time(const struct online *o)
 {
 	const uint64_t over = dir_number(&o->dir.work, "over"), kept = over + KEEP_MIN;
@@ -460,7 +468,7 @@ enum status step_delete(struct online *o, struct fault *fault)
 	if (dir_has(&o->dir.work, "delete-now") ||
 	    (queue_key_time(&o->dir, "deletion") != 0 && now >= due))
 		return must_wait(o, due) ? ST_OK : delete_personal_data(o, fault);
-	if (now + NOTICE_MIN + (o->hosted != NULL ? DAY_MIN : 0) < due)   /* it runs only daily */
+	if (now + NOTICE_MIN + (o->hosted != NULL ? DAY_MIN : 0) < due)   /* hosted: daily runs */
 		return ST_OK;
 	return outbox_tell_organiser(o, "deletion", words_in(o->language, "In one week the list of "
 	                             "members, the server's keys and the backup will be deleted. The "

@@ -1,5 +1,6 @@
 /*
- * objections.c: the organiser's mail and status text about an objection: see objections.h.
+ * objections.c: tells the organiser, by mail and in the status text, that a trustee does not agree
+ * to a step or has lost their key.
  */
 #include "tally-server/host/online/objections.h"
 
@@ -21,7 +22,7 @@ static const char *subject_of(enum objection_kind kind)
 	return TEXTS[kind];
 }
 
-/* A format for the threshold. */
+/* Returns advice for the organiser. It is a printf format that may take the threshold as %u. */
 static const char *advice_on(const struct online *o, enum objection_kind kind)
 {
 	if (kind == OBJECTION_BALLOT)

@@ -6,8 +6,9 @@
 
 #include "tally-server/host/online/online.h"
 
-/* Mails each objection, and drops those whose request is over.  It must run after the uploads were
- * taken and before the state is published, which tells the trustee that the organiser knows. */
+/* Mails each objection to the organiser, and drops objections to requests that are no longer
+ * pending. It must run after the trustees' uploads are read and before the state is published,
+ * because the published state tells the trustee that the organiser has been informed. */
 online_step step_objections;
 
 /* What the trustee, who counts from 0, objects to, and what the organiser can do.  False if there

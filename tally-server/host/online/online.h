@@ -1,11 +1,11 @@
 /*
  * online.h: `kalpis online`, an election that one server conducts by itself (docs/spec/online.md).
  *
- * The service keeps no state in memory that matters: each step looks at the files, the chain and
- * the clock, does what is due, and may be repeated.  The organiser's commands only leave files for
- * it.
+ * The service keeps no essential state in memory: each step looks at the files, the chain and the
+ * clock, does what is due, and may be repeated. The organiser's commands only write files for the
+ * service to act on.
  *
- * Invariant: whoever changes the work folder holds the lock of home_lock.
+ * Invariant: a process that changes the work folder holds the lock of home_lock.
  */
 #ifndef KALPIS_HOST_ONLINE_H
 #define KALPIS_HOST_ONLINE_H
@@ -41,7 +41,7 @@ enum { ONLINE_MESSAGE_BYTES = 2000, ONLINE_MESSAGE_LINES = 40 };
 #define ONLINE_MESSAGE "message"   /* the organiser's personal message */
 #define ONLINE_TIED    "tied"      /* the result has a tie that is not settled */
 
-/* In the order in which they are asked. */
+/* The election's settings, in the order in which the setup asks for them. */
 enum answer {
 	ANSWER_PORT, ANSWER_ADDRESS, ANSWER_FROM, ANSWER_SENDMAIL, ANSWER_MAIL_SERVER, ANSWER_MAIL_USER,
 	ANSWER_MAIL_PASSWORD, ANSWER_PER_MINUTE, ANSWER_PER_HOUR, ANSWER_PER_DAY, ANSWER_ORGANISER,
@@ -88,7 +88,7 @@ struct online {
 	enum status (*admit_kiosk)(struct online *o, struct fault *fault);
 
 	bool has_page;                       /* this process has published trustee.html */
-	uint64_t turnout_height;             /* at which turnout.h last wrote its files */
+	uint64_t turnout_height;             /* chain height when the turnout was last written */
 	bool needs_backup;
 	uint64_t next_backup_ms;
 	struct fault backup_fault;           /* of the last attempt */
@@ -110,7 +110,7 @@ void online_free(struct online *o);
 
 /* An election without HTTPS can only be a rehearsal. */
 bool online_is_rehearsal(const struct online *o);
-/* False: this server holds the keys. */
+/* Returns true if the trustees are people, and false if this server holds the keys. */
 bool online_has_people(const struct online *o);
 unsigned int online_trustees(const struct online *o);
 /* A majority of the trustees. */
@@ -118,11 +118,11 @@ unsigned int online_threshold(const struct online *o);
 /* In the election's time zone. */
 void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *o,
                         uint64_t minutes);
-/* Translates the text that fits the organiser's tool. */
+/* Returns the translation of `console` for a hosted election, and of `terminal` otherwise. */
 __attribute__((format_arg(2)))
 const char *online_advice(const struct online *o, const char *terminal, const char *console);
-/* Marks each line of a personal message, so that it cannot pass for the server's own text.
- * An empty message gives "". */
+/* Quotes the organiser's personal message with "> " before each line, so that it cannot pass for
+ * the server's own text. An empty message gives "". */
 void online_quote(char out[static ONLINE_TEXT], const struct online *o, const char *message);
 /* Verifies the last export of the chain, which may be slow.  Call audit_free in any case. */
 MUST_USE enum status online_verify(struct audit *out, const struct online *o, struct fault *fault);
@@ -135,14 +135,14 @@ struct question {
 	const char *key;
 	const char *usual;                   /* the default; NULL: an answer is required */
 	const char *text;                    /* NULL: only a configuration file sets it */
-	const char *enter;                   /* what the usual answer means, if it is "" */
+	const char *enter;                   /* describes the default in the prompt, if it is "" */
 	answer_check *check;                 /* may normalise o->answer, and has no other effect */
-	answer_check *apply;                 /* then tests a connection, or imports a file */
+	answer_check *apply;                 /* runs after check: tests a connection or reads a file */
 };
 extern const struct question QUESTIONS[ANSWERS];
 
-/* The service's user can write the saved answers, so any that reaches a configuration file, a
- * command line or the terminal is checked again.  An invalid one is not loaded, and sets
+/* Loads the saved answers. The service's user can write them, so any that reaches a configuration
+ * file, a command line or the terminal is checked again. An invalid answer is not loaded, and sets
  * o->damaged. */
 void answers_load(struct online *o);
 /* Checks an answer, and sets o->answer[which] if it is valid.  In a hosted election it refuses
@@ -169,8 +169,9 @@ MUST_USE enum status answer_moment(const struct online *o, uint32_t *minutes, co
                                    struct fault *fault);
 /* The opening or closing time in minutes since 1970; 0: it is empty or invalid. */
 uint32_t answer_time(const struct online *o, enum answer which);
-/* The two parts of "Ruth Okafor <ruth@example.org>".  trustee counts from 0.  False: it is no
- * person; a key that this server holds still has a name. */
+/* Splits a trustee's setting, such as "Ruth Okafor <ruth@example.org>", into name and address.
+ * trustee counts from 0. Returns false if the setting is malformed, or if this server holds the
+ * keys; in the latter case `name` still receives a generated name. */
 bool answer_trustee(const struct online *o, unsigned int trustee, char name[static TALK_LINE],
                     char address[static MAIL_ADDRESS_BYTES]);
 
@@ -210,9 +211,10 @@ void service_stop_nodes(struct online *o);
 
 enum online_phase online_phase(const struct online *o);
 enum task online_task(const struct online *o, unsigned int trustee);
-/* The closing time has passed, but no code was sent. */
+/* Returns true if the closing time passed before voting could open. */
 bool online_has_lapsed(const struct online *o);
-/* False at first, because most problems pass, such as nodes that are still starting. */
+/* Returns true once the current problem has lasted a few minutes. Most problems, such as nodes that
+ * are still starting, go away sooner. */
 bool online_problem_lasts(const struct online *o);
 /* The closing time with any extension, in minutes since 1970; 0: there is none. */
 uint64_t online_closes(const struct online *o);

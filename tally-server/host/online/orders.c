@@ -1,7 +1,9 @@
 /*
- * orders.c: the table of commands, and those that concern the whole election.
+ * orders.c: dispatches the organiser's terminal commands during an online election, and implements
+ * those that concern the whole election.
  *
- * actions.h makes the decisions.  No lock is held while a person or a mail server is awaited.
+ * The functions of actions.h check and record each command. No lock is held while waiting for a
+ * person or a mail server.
  */
 #include "tally-server/host/online/orders.h"
 
@@ -19,7 +21,7 @@
 
 struct order {
 	const char *name;
-	const char *question[2];   /* for its arguments; the second is optional */
+	const char *question[2];   /* prompts for the arguments; the second is optional */
 	order_fn *give;
 };
 
@@ -98,7 +100,7 @@ static enum status cancel(struct online *o, const struct order_call *call, struc
 	return ST_OK;
 }
 
-/* By name, or by the ids of question and candidate, as in "chair/ada". */
+/* Finds a candidate by name, or by the ids of question and candidate, as in "chair/ada". */
 static enum status find_candidate(struct amendment *out, const struct manifest *m,
                                   const char *typed, struct fault *fault)
 {
@@ -125,7 +127,8 @@ static enum status find_candidate(struct amendment *out, const struct manifest *
 	return ST_DUPLICATE;
 }
 
-/* format has the candidate's name and the question. */
+/* Finds the candidate and prints the choice. format takes the candidate's name and the question's
+ * title. */
 static enum status choose_candidate(struct amendment *out, const struct online *o,
                                     const char *typed, const char *format, struct fault *fault)
 {
@@ -166,7 +169,8 @@ static enum status lot(struct online *o, const struct order_call *call, struct f
 	return say_requested(o, action_lot(o, a.contest, &a.option, 1, call->argument[1], fault));
 }
 
-/* The organiser of `kalpis online` is also the operator.  The status shows the question. */
+/* Approves a step for which the automatic trustees need the operator's consent; `kalpis online
+ * status` shows their question. With `kalpis online`, the organiser is also the operator. */
 static enum status approve(struct online *o, const struct order_call *call, struct fault *fault)
 {
 	const enum status st = auto_record_answer(dir_path(&o->dir.work, LAYOUT_AUTOMATIC).text,

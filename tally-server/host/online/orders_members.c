@@ -1,8 +1,10 @@
 /*
- * orders_members.c: the commands that concern members, as a terminal shows them.
+ * orders_members.c: the organiser's terminal commands that concern members: members, add, resend,
+ * remove, replace and letters.
  *
- * reissue.h and delivery.h make the decisions.  A command that asks for confirmation reads the list
- * twice: for the question without the lock, and for the change with it.
+ * This file prompts and prints; the logic is in reissue.h and delivery.h. A command that asks for
+ * confirmation reads the member list twice: without the lock for the prompt, and with the lock for
+ * the change.
  */
 #include "tally-server/host/online/orders.h"
 
@@ -138,7 +140,7 @@ static void say_what_urgency_reveals(void)
 	         "from the public record whether and when that member votes, but not how.");
 }
 
-/* When the old code stops working, and how to make that sooner. */
+/* Tells the organiser when the old code stops working, and how to make that happen sooner. */
 static void say_change(const struct reissue *r, uint64_t due, bool is_urgent)
 {
 	char when[CLOCK_TEXT_BYTES];
@@ -249,7 +251,7 @@ enum status order_remove(struct online *o, const struct order_call *call, struct
 
 struct choice {
 	bool *is_chosen;
-	size_t count;   /* of the members when the choice was made */
+	size_t count;   /* the number of members when the choice was made */
 };
 
 static enum status choose_listed(struct choice *c, const struct members *m, char *text,
@@ -272,7 +274,8 @@ static enum status choose_listed(struct choice *c, const struct members *m, char
 	return st;
 }
 
-/* list is NULL for everybody to whom a code was mailed. */
+/* Selects the members who get a new code. If list is NULL, these are all who were mailed a code or
+ * await a new one, and have not voted. */
 static enum status choose(struct choice *c, const struct reissue *r, char *list,
                           struct fault *fault)
 {

@@ -1,8 +1,9 @@
 /*
- * outbox.c: chooses the next message, hands it to the sender, and records the result.
+ * outbox.c: sends an online election's queued mail. It chooses the next message, hands it to the
+ * sender process, and records whether the mail server accepted it.
  *
- * A result may arrive in a later round of the service, after a command has changed the queue.  It
- * is therefore applied to the message's file only if that file is unchanged.
+ * The sender's reply may arrive in a later round of the service, after a command has changed the
+ * queue. It is therefore applied to the message's file only if that file is unchanged.
  */
 #include "tally-server/host/online/online.h"
 
@@ -115,9 +116,10 @@ enum status outbox_tell_operator(const struct online *o, const char *key, const 
 	return queue_notice(&o->dir, key, operator_of(o), text, fault);
 }
 
-/* --- results ---------------------------------------------------------------------------------- */
+/* --- --- outcomes of delivery attempts --- ---------------------------------------------------- */
 
-/* The old address of a member is told as a precaution, and is often invalid. */
+/* Returns true for the notice to a member's previous address. It is only a precaution, and that
+ * address is often invalid, so a failure is not reported. */
 static bool is_optional(const struct queue_entry *e)
 {
 	return strncmp(e->name, "a-moved-", 8) == 0;
@@ -156,7 +158,9 @@ static bool is_unchanged(const struct online *o)
 	return is_same;
 }
 
-/* A message that has failed before says nothing new about the account, unless it is the probe. */
+/* Updates the count of consecutive failures, which pauses the queue. Another refusal of a message
+ * that has failed before says nothing about the mail account, so it counts only if the message was
+ * the trial message during a pause. */
 static void count_result(struct throttle *t, const struct queue_entry *e, enum smtp_verdict verdict)
 {
 	if (verdict == SMTP_UNAVAILABLE && t->sent[0] > 0)
@@ -200,7 +204,8 @@ struct throttle_limits outbox_limits(const struct online *o)
 	                                 .per_day = strtoull(o->answer[ANSWER_PER_DAY], NULL, 10) };
 }
 
-/* The attempt is on the disk before it begins, so that a crash cannot hide it. */
+/* Starts sending a message. The attempt is recorded on disk first, so that a crash cannot hide
+ * it. */
 static enum status begin(struct online *o, struct throttle *t, const struct queue_entry *e,
                          const struct queue_message *m, struct fault *fault)
 {
@@ -256,8 +261,9 @@ static bool calls_to_vote(const struct queue_entry *e)
 	       strncmp(e->name, "member-link-", 12) == 0;
 }
 
-/* Codes wait for a backup that records the opening, but a broken backup must not stop the election:
- * they wait for an hour, or a tenth of the voting period if that is shorter. */
+/* Returns whether codes and other invitations to vote may be mailed. They wait for a backup that
+ * records the opening. So that a broken backup cannot stop the election, they wait at most an hour,
+ * or a tenth of the voting period if that is shorter. */
 static bool may_call_to_vote(const struct online *o)
 {
 	const uint64_t opened = dir_number(&o->dir.work, "opened"), closes = online_closes(o);
@@ -268,8 +274,9 @@ static bool may_call_to_vote(const struct online *o)
 	        clock_unix_min() >= opened + (tenth < HOUR_MIN ? tenth : HOUR_MIN));
 }
 
-/* Urgent kinds come first, and fresh messages first within a kind.  A probe should test the account
- * and not a doubtful address, so during a pause all fresh messages come first. */
+/* Returns a message's priority; lower values are sent first. Urgent kinds come first, and untried
+ * messages first within a kind. During a pause all untried messages come first, so that the trial
+ * message tests the mail account and not a doubtful address. */
 static unsigned int rank(const struct queue_entry *e, bool is_paused)
 {
 	const unsigned int has_failed = e->stage != QUEUE_FRESH, kind = e->kind;
@@ -303,7 +310,8 @@ static enum status send_entry(struct online *o, struct throttle *t, const struct
 	return st == ST_OK ? finish(o, t, until_ms, fault) : st;
 }
 
-/* ST_QUOTA: the server's other elections have used up a limit for now. */
+/* Counts the message against the limits that all hosted elections share. Returns ST_QUOTA if a
+ * limit has been reached. */
 static enum status take_shared_turn(const struct online *o, const struct queue_entry *e,
                                     struct fault *fault)
 {
@@ -361,7 +369,7 @@ static bool is_unreported(struct queue_failure *failure, const struct online *o,
 	return failure->tries > 0 && !failure->is_reported;
 }
 
-/* Appends a recipient and the reason.  False: no room is left in this report. */
+/* Appends a refused recipient and the reason to the report. Returns false if the report is full. */
 static bool list_refusal(char list[static REPORT_BYTES], const struct online *o,
                          const struct members *m, const struct queue_entry *e, const char *reason)
 {
@@ -426,7 +434,8 @@ static enum status write_report(const struct online *o, struct queue *q, struct 
 	return st;
 }
 
-/* One report covers a whole mailing.  If the mailing takes long, there is one every six hours. */
+/* Reports refused mail to the organiser once all queued messages have been tried, or every six
+ * hours if that takes longer. */
 static enum status report_refusals(const struct online *o, struct queue *q, struct fault *fault)
 {
 	const uint64_t reported = dir_number(&o->dir.work, "refusals-reported");

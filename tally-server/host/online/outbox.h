@@ -18,7 +18,7 @@ struct online;
 struct outbox {
 	struct sender sender;
 	struct queue_entry entry;    /* the message in progress; its name is "" for an alarm */
-	uint8_t hash[32];            /* of its file */
+	uint8_t hash[32];            /* hash of that message's file */
 	bool was_unseen;             /* it is a code that had certainly reached nobody before */
 	uint64_t next_mail_ms;
 	uint64_t sent_ms;            /* when the last message was begun */
@@ -34,9 +34,11 @@ MUST_USE enum status outbox_tell_organiser(const struct online *o, const char *k
 /* The same for whoever runs the server, who is the organiser unless the election is hosted. */
 MUST_USE enum status outbox_tell_operator(const struct online *o, const char *key, const char *text,
                                           struct fault *fault);
-/* Mails the operator without writing to the disk, and without waiting for the result. */
+/* Sends an alarm: a mail to the operator that bypasses the queue on disk. Does not wait for the
+ * mail server's reply. */
 MUST_USE enum status outbox_alarm(struct online *o, const char *text, struct fault *fault);
-/* Mails the organiser with the settings in o->answer, and waits for the result. */
+/* Sends a test mail to the organiser with the settings in o->answer, and waits for the mail
+ * server's reply. */
 MUST_USE enum status outbox_test(const struct online *o, const char *text, struct fault *fault);
 /* Ends a pause and tries every failed message again, after the settings have changed. */
 MUST_USE enum status outbox_resume(const struct online *o, struct fault *fault);

@@ -1,5 +1,6 @@
 /*
- * papers.c: requests the proposals that are due, and drops those that have lapsed.
+ * papers.c: decides which transaction the online service proposes for the trustees' approval, and
+ * drops proposals that have expired or become invalid.
  */
 #include "tally-server/host/online/papers.h"
 
@@ -54,9 +55,10 @@ static enum status propose_wish(struct online *o, struct fault *fault)
 	return st;
 }
 
-/* A gateway that could not reach the nodes in time lists its ballots for the trustees to approve
- * (protocol.md 7.10).  They may refuse, so `end` is proposed in every other week.  The caller frees
- * the list.  NULL: there is none to propose. */
+/* Returns the gateway's list of late ballots as a proposal, or NULL if none is to be proposed. The
+ * caller frees it. A gateway that could not reach the nodes in time uploads this list for the
+ * trustees to approve (protocol.md 7.10). The trustees may refuse it, so the service alternates
+ * weekly between proposing the list and proposing the transaction `end`. */
 static uint8_t *read_late_list(size_t *len, const struct online *o)
 {
 	struct election *e = o->conductor.chain.election;

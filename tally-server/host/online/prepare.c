@@ -1,6 +1,6 @@
 /*
- * prepare.c: sets up the conductor for an online election, and gives it the members and the
- * gateway.
+ * prepare.c: configures the conductor, the component that takes an election from key generation to
+ * its result, for an online election. It supplies the list of voters and admits the gateway.
  */
 #include "tally-server/host/online/online.h"
 
@@ -22,7 +22,8 @@ bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsig
 	                      trustee);
 }
 
-/* Publishes trustee.html again after each start, because an upgrade may have changed it. */
+/* Publishes trustee.html again whenever the service starts, because an upgrade may have changed
+ * it. */
 enum status step_page(struct online *o, struct fault *fault)
 {
 	enum status st = ST_OK;
@@ -35,7 +36,8 @@ enum status step_page(struct online *o, struct fault *fault)
 
 /* --- the conductor's hooks -------------------------------------------------------------------- */
 
-/* Each card's note is the member's position in the list. */
+/* Writes the registrar's list of voters. The note on each voting card is the member's position in
+ * the member list. */
 static enum status list_voters(void *ctx, struct fault *fault)
 {
 	const struct online *o = ctx;

@@ -1,8 +1,9 @@
 /*
  * queue.c: names, writes and parses the files of the mail queue.
  *
- * Beside `outbox`, the folder `queued` has a file for each key that was queued, `failed-NAME` for a
- * message's last failure, and `seen-N` while member N's waiting code may have reached somebody.
+ * Messages are in the folder `outbox`. The folder `queued` holds three kinds of record: a file for
+ * each notice's key, so that the notice is queued only once; `failed-NAME` for a message's last
+ * failure; and `seen-N` if member N's queued code may already have reached somebody.
  */
 #include "tally-server/host/online/queue.h"
 
@@ -83,7 +84,8 @@ enum status queue_for_member(const struct election_dir *dir, const char *key, si
 
 /* --- codes ------------------------------------------------------------------------------------ */
 
-/* The files in which a code can wait: one for each stage, and then the letter. */
+/* Returns the name of a file in which a member's unsent code may be stored. An index below STAGES
+ * selects a stage of the mail queue, and STAGES selects the code for a printed letter. */
 static struct name code_file(size_t member, unsigned int index)
 {
 	return index < STAGES ? name_of("outbox/code-%zu%s", member, SUFFIXES[index]) :
@@ -173,7 +175,8 @@ enum status queue_code_set_unseen(const struct election_dir *dir, size_t member,
 
 /* --- the queue -------------------------------------------------------------------------------- */
 
-/* False for a temporary file. */
+/* Parses the name of a file in the queue. Returns false if it is not a message, such as a temporary
+ * file. */
 static bool parse_name(struct queue_entry *out, const char *file)
 {
 	const size_t len = strcspn(file, ".");

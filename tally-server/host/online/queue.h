@@ -47,20 +47,21 @@ struct queue_code {
 struct queue_message {
 	char bytes[QUEUE_TEXT_BYTES];
 	const char *to, *text;         /* point into bytes */
-	struct queue_code code;        /* of QUEUE_CODE */
+	struct queue_code code;        /* set only for QUEUE_CODE */
 	uint8_t hash[32];              /* of the file, to notice that it was replaced */
 };
 
 struct queue_failure {
-	unsigned int tries;            /* 0: none has failed */
+	unsigned int tries;            /* the number of failed attempts */
 	uint64_t retry_at;             /* in minutes since 1970 */
-	bool is_reported;              /* to the organiser */
+	bool is_reported;              /* the organiser has been told */
 	char reason[FAULT_TEXT_BYTES];
 };
 
 /* --- adding ----------------------------------------------------------------------------------- */
 
-/* To the organiser or a trustee.  A key is queued only once, and its prefix selects the subject. */
+/* Queues a mail to the organiser or a trustee. key identifies the mail: nothing is queued if it was
+ * used before, and its prefix selects the subject line. */
 MUST_USE enum status queue_notice(const struct election_dir *dir, const char *key, const char *to,
                                   const char *text, struct fault *fault);
 MUST_USE enum status queue_for_member(const struct election_dir *dir, const char *key,
@@ -73,7 +74,8 @@ MUST_USE enum status queue_key_mark(const struct election_dir *dir, const char *
 
 /* --- codes ------------------------------------------------------------------------------------ */
 
-/* Replaces the member's unsent code, if there is one.  If `to` is "", it waits for a letter. */
+/* Queues a member's voting code, replacing any unsent one. If `to` is "", the code is kept for a
+ * printed letter. */
 MUST_USE enum status queue_code_put(const struct election_dir *dir, size_t member, const char *to,
                                     const struct queue_code *code, struct fault *fault);
 /* The code that waits for a mail or a letter.  False: there is none. */
@@ -103,7 +105,8 @@ MUST_USE enum status queue_readdress(const struct election_dir *dir, size_t memb
 /* Makes every failed message fresh again. */
 MUST_USE enum status queue_retry_all(const struct election_dir *dir, struct fault *fault);
 
-/* name is an entry's.  The record of a code outlives queue_code_drop. */
+/* Reads the failure record of the queue entry with this name. queue_code_drop does not delete a
+ * code's failure record. */
 void queue_failure_get(struct queue_failure *out, const struct election_dir *dir, const char *name);
 /* Records the failure, and moves the entry to that stage. */
 MUST_USE enum status queue_failure_put(const struct election_dir *dir, struct queue_entry *e,

@@ -126,8 +126,8 @@ static enum status write_mailbox(const struct online *o, const struct file_names
 	return draft_save(&d, &o->dir.status, "mail.html", FILE_PUBLIC, fault);
 }
 
-/* The other trustees' lines (trustee-page.md 3.1), which real trustees send by themselves.  topic
- * is "election" or "totals". */
+/* Puts a mail into the user's mailbox with the fingerprint lines that the other trustees would send
+ * for comparison (trustee-page.md 3.1). topic is "election" or "totals". */
 static enum status send_lines(const struct online *o, size_t mail_count, const char *topic,
                               const uint8_t digest[static 32], struct fault *fault)
 {
@@ -175,7 +175,8 @@ static enum status send_due_lines(const struct online *o, size_t mail_count, str
 
 /* --- trustees --------------------------------------------------------------------------------- */
 
-/* The user is the first trustee, and the second one leaves the count to the user. */
+/* Gives the simulated trustees their key files. The user is the first trustee. The second trustee
+ * does not decrypt, so that the count needs the user. */
 static void cast_trustees(struct online *o)
 {
 	struct conductor_trustee *trustee = o->conductor.trustee;
@@ -244,7 +245,8 @@ static bool has_pressed_enter(const struct online *o)
 	       (poll(&input, 1, 0) == 1 && read(STDIN_FILENO, line, sizeof(line)) >= 0);
 }
 
-/* Once for each phase.  An earlier Enter must not close the polls, or end the rehearsal. */
+/* Tells the user what to do, once in each phase. Pending input is discarded, so that an earlier
+ * Enter cannot close the polls or end the rehearsal. */
 static enum status announce(const struct online *o, enum online_phase phase, struct fault *fault)
 {
 	const char *said = host_name("announced-%d", (int)phase);
@@ -349,7 +351,8 @@ enum status rehearse(struct online *o, struct fault *fault)
 	if (dir_has(&o->dir.work, "started") || o->is_saved[ANSWER_ADDRESS])
 		return fault_set(fault, ST_EXISTS, "this folder already has an election");
 	o->admit_kiosk = admit_kiosk;
-	/* The last port of a block is never a node's, whichever blocks the nodes get. */
+	/* Each node gets a range of NODE_PORTS ports and never uses the last one, so the gateway can
+	 * listen on that port whichever ranges the nodes get. */
 	if ((st = invent(o, nodes_choose_ports(1, 0) + NODE_PORTS - 1, fault)) == ST_OK)
 		st = service_run(o, play, fault);
 	return st == ST_AGAIN ? ST_OK : st;

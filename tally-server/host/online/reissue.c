@@ -1,5 +1,7 @@
 /*
- * reissue.c: finds out who has voted, and chooses between moving a code and changing a card.
+ * reissue.c: adds and removes members of an online election, and sends voting codes again. A code
+ * that reached nobody is redirected; otherwise the voting card is replaced, unless the member has
+ * voted.
  */
 #include "tally-server/host/online/reissue.h"
 
@@ -185,7 +187,8 @@ bool reissue_is_removed(const struct reissue *r, size_t index)
 	return r->delivery.state[index] == DELIVERY_REMOVED || (pending != NULL && pending->is_removal);
 }
 
-/* A removal that is waiting for its batch may be repeated, to make it urgent. */
+/* Checks that the member can be removed or get a new code. A removal that is still pending may be
+ * requested again, to make it urgent. */
 static enum status check_member(const struct reissue *r, size_t index, bool is_removal,
                                 struct fault *fault)
 {

@@ -1,8 +1,10 @@
 /*
- * reissue.h: the organiser's changes to single members: adding, sending a code again, removing.
+ * reissue.h: the organiser's changes to single members: adding one, sending a voting code again,
+ * and removing one.
  *
- * These functions decide, and leave files for the service.  They print nothing, so that a terminal
- * and a browser can both use them.  An index counts from 0.
+ * These functions check the change and write files for the service, which changes voting cards in
+ * batches. They print nothing, so the command line and the web console can both use them. A
+ * member's index counts from 0.
  */
 #ifndef KALPIS_HOST_ONLINE_REISSUE_H
 #define KALPIS_HOST_ONLINE_REISSUE_H
@@ -18,7 +20,7 @@ struct reissue {
 	uint32_t left;               /* how many more codes may be replaced */
 	uint64_t closes;             /* in minutes since 1970; 0: never */
 	int lock;                    /* -1: not held */
-	bool is_borrowed;            /* chain is the service's */
+	bool is_borrowed;            /* `chain` belongs to the service and is not freed */
 };
 
 enum reissue_way {
@@ -40,27 +42,31 @@ struct reissue_outcome {
 MUST_USE enum status reissue_begin(struct reissue *r, const struct online *o, struct fault *fault);
 /* Takes the election's lock and reads the members again.  Call it before any change below. */
 MUST_USE enum status reissue_lock(struct reissue *r, struct fault *fault);
-/* In place of both, for the service, which has the lock and the chain. */
+/* Replaces reissue_begin and reissue_lock in the service, which already holds the lock and the
+ * verified chain. */
 MUST_USE enum status reissue_borrow(struct reissue *r, const struct online *o, struct fault *fault);
 /* Reads the members and their states again. */
 MUST_USE enum status reissue_refresh(struct reissue *r, struct fault *fault);
 /* Also releases the lock. */
 void reissue_close(struct reissue *r);
 
-/* The new member has the lowest weight among those with the same ballot as the member `like`, who
- * may be "" if all ballots are the same.  A member with a name needs no address, and then gets a
- * letter. */
+/* Adds a member with the same ballot style as the member named by `like`, and with the lowest
+ * weight in that style. `like` may be "" if all members have the same style. If a name is given,
+ * the address may be ""; the member then gets a printed letter. */
 MUST_USE enum status reissue_add(struct reissue *r, struct reissue_outcome *out,
                                  const char *address, const char *name, const char *like,
                                  struct fault *fault);
-/* Also true while the removal waits for its batch. */
+/* Returns true if the member has been removed, or if the removal is pending. */
 bool reissue_is_removed(const struct reissue *r, size_t index);
 /* Whether reissue_resend would use up one of the replacements that are left. */
 bool reissue_needs_change(const struct reissue *r, size_t index);
-/* address is "" to keep it; if it changes, the old one is told.  ST_VOTED, ST_QUOTA. */
+/* Sends the member's code again, or requests a new one. address is the new email address, or "" to
+ * keep the old one; a replaced address gets a notice. Returns ST_VOTED if the member has voted, and
+ * ST_QUOTA if no more codes may be replaced. */
 MUST_USE enum status reissue_resend(struct reissue *r, struct reissue_outcome *out, size_t index,
                                     const char *address, bool is_urgent, struct fault *fault);
-/* ST_VOTED, ST_QUOTA. */
+/* Removes a member. Returns ST_VOTED if the member has voted, and ST_QUOTA if no more codes may be
+ * replaced. */
 MUST_USE enum status reissue_remove(struct reissue *r, struct reissue_outcome *out, size_t index,
                                     bool is_urgent, struct fault *fault);
 

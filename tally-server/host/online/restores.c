@@ -1,7 +1,9 @@
 /*
- * restores.c: records restores, files a report on the chain, and sends the notices.
+ * restores.c: after a restore from a backup, mails the organiser, and if votes may be lost, mails
+ * the members and files an incident report on the chain.
  *
- * The file `restores` has a line for each: the time of the backup, and the number of its effect.
+ * The file `restores` has one line per restore: the time of the backup, and its effect on the votes
+ * (enum effect).
  */
 #include "tally-server/host/online/restores.h"
 
@@ -62,7 +64,8 @@ void restores_describe(FILE *f, const struct online *o)
 		}
 }
 
-/* The effect is decided once, because it depends on the state directly after the restore. */
+/* Determines which votes the restore may have lost, and saves that. It is determined only once,
+ * because it depends on the state directly after the restore. */
 static enum status record(struct restore *r, const struct online *o, struct fault *fault)
 {
 	char list[ONLINE_TEXT], *at = list;
@@ -108,7 +111,8 @@ static const char *advice_to_members(const struct online *o, const struct restor
 	                "recorded. If it is not, please vote again.");
 }
 
-/* Members hear of it once they can vote again, or once it is clear that they cannot. */
+/* Members are told of the restore once they can vote again, or once it is clear that they
+ * cannot. */
 enum status step_restored(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;

@@ -1,7 +1,8 @@
 /*
- * review.c: shows the whole setup before the start, and lets the organiser correct any of it.
+ * review.c: shows all settings of an online election as a numbered list before it starts, and lets
+ * the organiser correct any of them.
  *
- * Line 1 is the ballot.  The texts of a typed ballot are numbered 1.1, 1.2 and so on.
+ * Line 1 is the ballot. The texts of a typed ballot are numbered 1.1, 1.2 and so on.
  */
 #include "tally-server/host/online/setup.h"
 
@@ -168,7 +169,8 @@ static enum status correct_name(struct plan *p, struct plan_contest *c, unsigned
 	return st;
 }
 
-/* The numbers are those of show_ballot.  ST_NOT_FOUND. */
+/* Asks for a correction of the ballot text that show_ballot numbered 1.number. Returns ST_NOT_FOUND
+ * if there is no such text. */
 static enum status correct_text(struct plan *p, unsigned long number)
 {
 	if (number <= 1)
@@ -239,8 +241,9 @@ static enum status correct(struct online *o, const char *line, struct fault *fau
 	return ST_OK;
 }
 
-/* Time has passed since some answers were given, others have changed, and any of them may have
- * been altered on disk. */
+/* Checks the answers again, and marks the first invalid one to be asked again; returns true if
+ * there is one. An answer can become invalid as time passes, when another answer changes, or by an
+ * edit on disk. */
 static bool reopen_invalid(struct online *o, struct fault *fault)
 {
 	for (enum answer a = 0; a < ANSWERS; a++)

@@ -1,5 +1,6 @@
 /*
- * sender.c: forks the child, and exchanges envelopes and results with it over a socket pair.
+ * sender.c: sends mail from a child process, so that a slow mail server never blocks the caller.
+ * Messages and their delivery results pass over a socket pair.
  */
 #include "tally-server/host/online/sender.h"
 
@@ -24,7 +25,8 @@
 #include <unistd.h>
 
 enum { CHILD_SOCKET = 3, IDLE_MS = 20000, QUIT_MS = 200 };
-/* Both must have passed, so that setting the calendar clock does not end a healthy attempt. */
+/* An attempt has stalled only after STALLED_S on the wall clock and STALLED_MS on the monotonic
+ * clock, so that a clock change does not end a healthy attempt. */
 enum { STALLED_S = 300, STALLED_MS = 5000 };
 
 static bool is_readable(int fd, uint64_t wait_ms)
@@ -34,7 +36,8 @@ static bool is_readable(int fd, uint64_t wait_ms)
 
 /* --- the child -------------------------------------------------------------------------------- */
 
-/* Programs disagree about the other exit codes, so none of them counts as a permanent error. */
+/* Interprets sendmail's exit code. Implementations disagree about most codes, so no code counts as
+ * a permanent error. */
 static enum smtp_verdict judge_exit(int code)
 {
 	if (code == 0)

@@ -37,7 +37,7 @@ MUST_USE enum status sender_give(struct sender *s, const struct sender_settings 
  * child that takes more than five minutes is killed, which yields a result too.
  */
 bool sender_take(struct sender *s, struct smtp_result *out, uint64_t wait_ms);
-/* A message in progress may or may not arrive. */
+/* Ends the child process. A message that it was sending may or may not arrive. */
 void sender_stop(struct sender *s);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * server_keys.c: passes questions to the operator, and erases the keys.
+ * server_keys.c: for an election whose keys this server holds, mails the operator when the
+ * automatic trustees need approval, and erases the decryption keys at the end.
  */
 #include "tally-server/host/online/server_keys.h"
 
@@ -38,8 +39,10 @@ static enum status ask_operator(const struct online *o, const struct auto_questi
 	return outbox_tell_organiser(o, host_name("waiting-%s", q->id), text, fault);
 }
 
-/* After a result the signing keys stay, for a tie.  Without one nothing more is signed, and an
- * election that the organiser abandoned has no chain that would let a trustee erase its key. */
+/* Erases the automatic trustees' keys. After a result, the signing keys are kept so that a tie
+ * can still be settled. Without a result nothing more is signed, so the whole key folder is
+ * emptied; this also covers an abandoned election, whose chain would never tell a trustee to
+ * erase its key. */
 static enum status erase(struct online *o, struct fault *fault)
 {
 	enum status st = ST_OK;

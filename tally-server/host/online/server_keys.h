@@ -11,7 +11,8 @@
  * election is over. */
 online_step step_server_keys;
 
-/* The question that the operator has not answered yet.  False: there is none. */
+/* Gets the automatic trustees' pending request for the operator's approval. Returns false if there
+ * is none. */
 bool server_keys_question(struct auto_question *out, const struct online *o);
 /* The election has decryption keys on this server that are still to be erased. */
 bool server_keys_remain(const struct online *o);

@@ -1,5 +1,6 @@
 /*
- * service.c: the loop that conducts an online election: see online.h.
+ * service.c: the main loop of the service that conducts an online election. Each round takes the
+ * lock, runs a list of repeatable steps, and then sleeps.
  */
 #include "tally-server/host/online/online.h"
 
@@ -36,7 +37,8 @@ static void on_signal(int number)
 	must_stop = 1;
 }
 
-/* The installed and the hosted service leave the gateway to a process of another user. */
+/* Configures the gateway and keeps it running. In an installed or hosted election it is only
+ * configured here, because it runs as another user. */
 static enum status step_gateway(struct online *o, struct fault *fault)
 {
 	const bool has_ended = o->gateway > 0 && waitpid(o->gateway, NULL, WNOHANG) != 0;
@@ -75,8 +77,9 @@ static enum status step_ordered(struct online *o, struct fault *fault)
 	return ST_OK;
 }
 
-/* The organiser of a hosted election cannot reach the server, but must know.  A lapse is the
- * organiser's own problem. */
+/* Mails a problem to the operator. The organiser of a hosted election has no access to the
+ * server, but is told as well. If the closing time passed before voting opened, only the
+ * organiser is told. */
 static enum status tell_problem(struct online *o, const char *key, const char *text,
                                 struct fault *fault)
 {
@@ -203,7 +206,8 @@ static bool must_wait_for_clock(const struct online *o)
 	       clock_mono_ms() < CLOCK_WAIT_MS && adjtimex(&state) == TIME_ERROR;
 }
 
-/* Before the start, the dialogue may hold the lock for hours, so the service does not wait. */
+/* Runs one round of the service. Before the election starts, the interactive setup may hold the
+ * lock for hours, so the round is then skipped if the lock is taken. */
 static void tick(struct online *o)
 {
 	const struct dir *work = &o->dir.work;
@@ -263,8 +267,9 @@ static uint64_t inbox_time_ns(const struct online *o)
 	       (uint64_t)inbox.st_mtim.tv_sec * 1000000000 + (uint64_t)inbox.st_mtim.tv_nsec;
 }
 
-/* An order ends a long pause at once.  So does an upload, but only after USUAL_MS, because anybody
- * can cause one.  inbox_ns is from before the round. */
+/* Sleeps until the next round. In a hosted election, a command from the organiser ends the sleep at
+ * once. So does an upload, but only after USUAL_MS, because anybody can upload. inbox_ns is the
+ * inbox's modification time before the last round. */
 static void pause_between(const struct online *o, uint64_t inbox_ns)
 {
 	const uint64_t length = pause_ms(o);

@@ -1,5 +1,6 @@
 /*
- * settings.c: sets up an election from online.ini: see setup.h.
+ * settings.c: sets up an online election from the configuration file online.ini, instead of by
+ * questions at the terminal.
  */
 #include "tally-server/host/online/setup.h"
 
@@ -129,7 +130,7 @@ static enum status read_ballot(struct online *o, const struct conf *c, struct fa
 	return setup_keep_form(o, form, fault);
 }
 
-/* --- everything ------------------------------------------------------------------------------- */
+/* --- --- the whole file --- ------------------------------------------------------------------- */
 
 static enum status check_trustees(const struct conf *c, struct fault *fault)
 {
@@ -150,7 +151,7 @@ static enum status check_trustees(const struct conf *c, struct fault *fault)
 
 static enum status apply(struct online *o, const struct conf *c, struct fault *fault)
 {
-	enum status st = dir_mark(&o->dir.work, fault, "agreed");   /* by --yes */
+	enum status st = dir_mark(&o->dir.work, fault, "agreed");   /* --yes counts as consent */
 
 	for (enum answer a = 0; a < ANSWERS; a++)
 		answer_forget(o, a);
@@ -170,7 +171,8 @@ static enum status apply(struct online *o, const struct conf *c, struct fault *f
 	return setup_warn(o, fault);
 }
 
-/* Nothing of a refused file stays, unless trustees already have keys for this setup. */
+/* If a setting is refused, the partial setup is deleted, unless the election's keys have already
+ * been made. */
 enum status setup_read(struct online *o, const char *path, struct fault *fault)
 {
 	struct settings *s = alloc_zero(1, sizeof(*s));

@@ -1,5 +1,6 @@
 /*
- * setup.c: starts, reopens, restores and discards a setup.
+ * setup.c: starts an online election once it is set up, returns it to the setup for changes,
+ * restores it from a backup, and deletes an unfinished setup.
  */
 #include "tally-server/host/online/setup.h"
 
@@ -24,7 +25,8 @@ static bool matches(const char *name, const char *const patterns[])
 	return false;
 }
 
-/* Removes the files and subfolders whose names match a pattern, or else all the others. */
+/* Removes the files and subfolders whose names match a pattern if is_match is true, and all the
+ * others if it is false. */
 static enum status remove_where(const struct dir *d, bool is_match, const char *const patterns[],
                                 struct fault *fault)
 {
@@ -84,7 +86,8 @@ static enum status write_definition(struct online *o, const void *argument, stru
 	return st;
 }
 
-/* What a trustee's key and link were made for.  The nodes' ports depend on their number. */
+/* Returns the settings that trustee i's key and link depend on: the number of trustees, which
+ * determines the nodes' ports, and the trustee's name and address. */
 static struct path describe_invited(const struct online *o, unsigned int i)
 {
 	struct path p;
@@ -121,7 +124,8 @@ static enum status replace_trustee(const struct online *o, unsigned int i, struc
 	return st;
 }
 
-/* The gateway serves the folder as /result-TIME/, and the status page links to it. */
+/* Renames the previous election's result folder to result-TIME. The gateway serves it as
+ * /result-TIME/, and the status page links to it. */
 static enum status archive_result(const struct online *o, struct fault *fault)
 {
 	const struct dir *home = &o->dir.home;
@@ -184,7 +188,7 @@ static enum status withdraw_manifest(const struct online *o, struct fault *fault
 	return st;
 }
 
-/* `started` goes last, so that an interrupted call can be repeated. */
+/* The file `started` is removed last, so that an interrupted call can be repeated. */
 enum status setup_reopen(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
@@ -271,7 +275,7 @@ bool setup_is_unfinished(const struct online *o)
 	        dir_has(work, SETUP_TOUCHED));
 }
 
-/* A backup is left alone: the destination may hold that of another election. */
+/* The remote backup is not erased, because it may belong to another election. */
 enum status setup_discard(struct online *o, struct fault *fault)
 {
 	enum status st = clear(o, ARGV("ssh-key*", "known-hosts", "reopened", SETUP_TOUCHED), fault);
@@ -287,7 +291,7 @@ enum status setup_expire(struct online *o, struct fault *fault)
 
 	if (!setup_is_unfinished(o))
 		return ST_OK;
-	if (touched == 0)   /* an earlier release began it */
+	if (touched == 0)   /* an earlier release began this setup */
 		return dir_mark(&o->dir.work, fault, SETUP_TOUCHED);
 	return clock_unix_min() < touched + (uint64_t)ONLINE_KEEP_DAYS * DAY_MIN ? ST_OK :
 	       setup_discard(o, fault);

@@ -24,8 +24,9 @@ MUST_USE enum status setup_read(struct online *o, const char *path, struct fault
 /* --- setup_ballot.c --------------------------------------------------------------------------- */
 
 /*
- * The ballot is either typed or a form.  A typed one is o->form, and is saved in the file `ballot`.
- * A form is saved as a copy, which only the jobs of setup_with_ballot parse; o->form is NULL then.
+ * The ballot is either typed in or read from a filled-in form (a spreadsheet). A typed ballot is
+ * held in o->form and saved in the file `ballot`. A form is copied to the work folder and parsed
+ * only in unprivileged child processes; o->form is then NULL in the parent.
  */
 
 /* Replaces o->form by a typed ballot without any text. */
@@ -45,7 +46,7 @@ MUST_USE enum status setup_complete(struct online *o, size_t members, struct fau
 
 /* A job sees the complete definition in o->form, with all answers that are known. */
 typedef enum status setup_job(struct online *o, const void *argument, struct fault *fault);
-/* Runs the job as home_run_unprivileged does. */
+/* Runs the job in a child process that has given up root (see home_run_unprivileged). */
 MUST_USE enum status setup_with_ballot(struct online *o, setup_job *job, const void *argument,
                                        struct fault *fault);
 /* Warns of whatever the form says that the answers override, and of trustees who are candidates. */
@@ -53,7 +54,8 @@ MUST_USE enum status setup_warn(struct online *o, struct fault *fault);
 
 /* --- setup.c ---------------------------------------------------------------------------------- */
 
-/* What plan_write made of a completed form, with its title, first language and late_voters. */
+/* An election definition as written by plan_write, with its title, its first language and the
+ * number of places for late voters. */
 struct setup_definition {
 	const char *text;
 	size_t len;

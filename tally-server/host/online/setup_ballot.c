@@ -34,7 +34,8 @@ static const char *time_of(struct online *o, enum answer which)
 	return minutes == 0 ? NULL : arena_text(&o->form->plan.arena, text);
 }
 
-/* Sets what is the same in every online election, or was asked before the ballot. */
+/* Adds the settings that all online elections share, and those that the setup asks for before the
+ * ballot. Then checks the definition. */
 static enum status complete(struct online *o, struct fault *fault)
 {
 	const char *organiser = o->answer[ANSWER_ORGANISER];
@@ -229,7 +230,8 @@ bool setup_has_form(const struct online *o)
 	return dir_has(&o->dir.work, FORM);
 }
 
-/* Only in an unprivileged child.  name receives the form's original path. */
+/* Parses the saved form into o->form. Call it only in an unprivileged child process. name receives
+ * the form's original path. */
 static enum status parse_form(struct online *o, char name[static LIMIT_PATH_BYTES],
                               struct fault *fault)
 {
@@ -277,7 +279,7 @@ enum status setup_keep_form(struct online *o, const char *path, struct fault *fa
 	return st;
 }
 
-/* --- either ----------------------------------------------------------------------------------- */
+/* --- --- functions for both kinds of ballot --- ----------------------------------------------- */
 
 void setup_forget_ballot(struct online *o)
 {

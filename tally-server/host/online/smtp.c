@@ -1,5 +1,6 @@
 /*
- * smtp.c: drives libcurl, and follows the session through its debug callback.
+ * smtp.c: sends mail by SMTP with libcurl, and follows the session through libcurl's debug
+ * callback.
  *
  * libcurl's error codes do not say which command failed or what the server replied, and both decide
  * whether to skip a recipient or to pause the queue.

@@ -10,7 +10,7 @@
 
 enum smtp_verdict {
 	SMTP_ACCEPTED,
-	SMTP_UNAVAILABLE,   /* the connection, the account or the sender failed: any message would */
+	SMTP_UNAVAILABLE,   /* connection, account or sender error: all messages would fail */
 	SMTP_DEFERRED,      /* this message failed, and may succeed later */
 	SMTP_REJECTED,      /* a permanent error, which may concern the message or the account */
 	SMTP_BAD_ADDRESS    /* a permanent error that concerns the recipient */
@@ -26,7 +26,7 @@ struct smtp_result {
 struct smtp_account {
 	const char *server;               /* "smtp.example.org", or with ":PORT"; the default is 587 */
 	const char *user, *password;      /* user "": no login */
-	const char *origin;               /* "https://vote.example.org", whose host EHLO names */
+	const char *origin;               /* "https://vote.example.org"; EHLO uses its host */
 };
 
 struct smtp;

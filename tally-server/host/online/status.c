@@ -54,7 +54,7 @@ enum online_phase online_phase(const struct online *o)
 		return ONLINE_CEREMONY;
 	case PHASE_ENROL:
 		if (trustee_count(election_left(e)) < online_trustees(o))
-			break;   /* with fewer trustees, lost keys could sooner prevent the count */
+			break;   /* a trustee was excluded: too little margin for lost keys */
 		return dir_has(&o->dir.work, "proposal.tx") ? ONLINE_READY : ONLINE_ENROLMENT;
 	case PHASE_OPEN:
 		return ONLINE_OPEN;
@@ -190,7 +190,8 @@ static void put_public_json(FILE *f, const struct online *o)
 	(void)fputs("}\n", f);
 }
 
-/* In minutes since 1970; 0: none is planned. */
+/* Returns the time of the next automatic reminder in minutes since 1970, or 0 if none is
+ * planned. */
 static uint64_t next_reminder(const struct online *o)
 {
 	const uint64_t opened = dir_number(&o->dir.work, "opened");
@@ -204,7 +205,7 @@ static uint64_t next_reminder(const struct online *o)
 	return 0;
 }
 
-/* Of the changes that are waiting; 0: there is none. */
+/* Returns the time at which the next pending card change is due, or 0 if none is pending. */
 static uint64_t next_batch(const struct online *o)
 {
 	struct changes list;
@@ -232,7 +233,7 @@ static void put_withdrawn(FILE *f, const struct election *e)
 	(void)fputc(']', f);
 }
 
-/* The organiser's orders that await the trustees' approval. */
+/* Writes the JSON list of the organiser's requests that await the trustees' approval. */
 static void put_requests(FILE *f, const struct online *o)
 {
 	const char *pending = proposal_pending(&o->conductor), *comma = "";
@@ -371,7 +372,8 @@ static void put_earlier_results(FILE *f, const struct online *o)
 	file_names_free(&names);
 }
 
-/* The reasons are for the organiser alone. */
+/* Lists the trustees who object on the public page. Their reasons are omitted, because only the
+ * organiser may see them. */
 static void put_objections(FILE *f, const struct online *o)
 {
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
@@ -386,7 +388,8 @@ static void put_objections(FILE *f, const struct online *o)
 		}
 }
 
-/* Only totals, so that everybody can see whether members were left without a code. */
+/* Writes how many codes are in each delivery state, without names, so that everybody can see
+ * whether members were left without a code. */
 static void put_codes(FILE *f, const struct online *o)
 {
 	struct delivery d;
@@ -460,7 +463,8 @@ enum status step_status(struct online *o, struct fault *fault)
 			outputs[i].put(d.f, o);
 			st = draft_save(&d, outputs[i].dir, outputs[i].name, FILE_PUBLIC, fault);
 		}
-	/* These must outlive the deletion of the work folder. */
+	/* Copy the state and the title to the home folder, so that they outlive the deletion of the
+	 * work folder. */
 	if (st == ST_OK && o->hosted != NULL && dir_has(&o->dir.work, "over"))
 		st = dir_publish(&o->dir.home, fault, "state.json", &o->dir.public, "state");
 	if (st == ST_OK && has_result(o))

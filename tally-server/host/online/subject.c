@@ -1,7 +1,8 @@
 /*
- * subject.c: finds a subject by the prefix of a message's name.
+ * subject.c: chooses a mail's subject line by the prefix of its name in the mail queue.
  *
- * The queue stores no subjects, so messages that an earlier release queued get theirs too.
+ * The queue does not store subject lines, so this also works for messages that an earlier release
+ * queued.
  */
 #include "tally-server/host/online/subject.h"
 

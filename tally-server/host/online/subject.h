@@ -8,7 +8,8 @@
 
 enum { SUBJECT_BYTES = 2 * TALK_LINE };
 
-/* What the message with this name in the queue is, followed by the election's title. */
+/* Writes the subject line for the queued message with this name, such as "Reminder to vote: TITLE",
+ * where TITLE is the election's title. An unknown name gives the title alone. */
 void subject_of(char out[static SUBJECT_BYTES], const struct online *o, const char *name);
 
 #endif

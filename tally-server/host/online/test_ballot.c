@@ -1,6 +1,7 @@
 /*
- * test_ballot.c: prepares a test in `test/next`, and lets the service take it over as
- * `test/current`, so that no command touches the files of running nodes.
+ * test_ballot.c: runs a short test election in which the organiser can try the ballot before the
+ * real election starts. The test is prepared in `test/next`, and the service renames that to
+ * `test/current`, so no command touches the files of running nodes.
  */
 #include "tally-server/host/online/test_ballot.h"
 
@@ -79,7 +80,8 @@ bool test_ballot_is_replaced(const struct dir *home)
 	       (dir_has(home, CURRENT) && dir_has(home, "private/started"));
 }
 
-/* The folder goes last, so that an interrupted call is repeated. */
+/* Deletes the current test. Its folder is removed last, so that the service repeats an interrupted
+ * deletion. */
 static enum status discard(struct online *o, struct fault *fault)
 {
 	enum status st;

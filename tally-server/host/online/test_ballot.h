@@ -13,10 +13,12 @@
 
 enum { TEST_BALLOT_MINUTES = 120, TEST_BALLOT_STYLES = 5 };
 
-/* In place of setup_complete.  It needs no members, times or key holders, and opens no file. */
+/* Completes o->form for a test, in place of setup_complete. It needs no members, times or key
+ * holders, and opens no file. */
 MUST_USE enum status test_ballot_complete(struct online *o, struct fault *fault);
-/* Takes the election's lock.  The zone, the organisation and the message are those of o, and need
- * not be saved.  The service must then run (hosted_need), and mails the link to the tester. */
+/* Prepares a test under the election's lock. The time zone, the organisation's name and the
+ * personal message are taken from o, and need not be saved. The service must then be run (see
+ * hosted_need); it mails the voting link to the tester. */
 MUST_USE enum status test_ballot_start(const struct online *o, const struct setup_definition *d,
                                        const char *tester, struct fault *fault);
 

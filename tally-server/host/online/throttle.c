@@ -1,8 +1,10 @@
 /*
- * throttle.c: sliding windows over counts per minute.
+ * throttle.c: limits the rate of outgoing mail with sliding windows over per-minute counts, and
+ * pauses sending after repeated failures.
  *
- * The file holds numbers: the time, the failures, the time of the next probe, and then an age in
- * minutes and a count for each minute in which mail was sent.
+ * The state file holds the time of saving, the number of consecutive failures, and the time of the
+ * next trial message during a pause. Then follow an age in minutes and a count for each minute in
+ * which mail was sent.
  */
 #include "common/base/clock.h"
 #include "tally-server/host/online/throttle.h"
@@ -127,8 +129,9 @@ bool throttle_is_paused(const struct throttle *t)
 	return t->failures >= FAILURES_TO_PAUSE;
 }
 
-/* Each limit lets a full batch through per window, and the rest goes at the next shorter limit's
- * pace.  A shorter limit may be the stricter one, so the largest of the estimates counts. */
+/* Each limit lets a full batch through per window, and the remainder is sent at the rate of the
+ * limit with the next shorter window. A limit with a shorter window may be the stricter one, so the
+ * estimate is made starting from each limit, and the largest is returned. */
 uint64_t throttle_estimate(const struct throttle_limits *limits, uint64_t count)
 {
 	const uint64_t batch[] = { members_share(limits->per_day), members_share(limits->per_hour),

@@ -31,8 +31,8 @@ MUST_USE enum status throttle_save(const struct throttle *t, const struct dir *d
 void throttle_advance(struct throttle *t, uint64_t now);
 
 /*
- * Applies the pause and the hourly and daily limits.  Mail to members leaves a tenth of each limit,
- * but at most ten messages, for mail to the organiser and the trustees.
+ * Returns whether the pause and the hourly and daily limits allow a message now. A tenth of each
+ * limit, but at most ten messages, is reserved for mail to the organiser and the trustees.
  */
 bool throttle_allows(const struct throttle *t, const struct throttle_limits *limits,
                      bool is_for_members);

@@ -1,5 +1,6 @@
 /*
- * turnout.c: appends to the record of turnout, and lists who has voted.
+ * turnout.c: writes two files for the web console of a hosted election: the turnout over time, and
+ * which members have voted.
  */
 #include "tally-server/host/online/turnout.h"
 
@@ -9,7 +10,9 @@
 
 enum { SHORT_INTERVAL_MIN = 10, RECORD_BYTES_MAX = 1 << 20 };
 
-/* A line of the current interval is replaced.  After a restore, so is any with more ballots. */
+/* Updates the file `turnout`, which has one line "TIME BALLOTS" per interval. The line of the
+ * current interval is replaced. Lines with more ballots than there are now, which can exist after a
+ * restore, are dropped. */
 static enum status record(const struct online *o, uint64_t ballots, struct fault *fault)
 {
 	const uint64_t opened = dir_number(&o->dir.work, "opened"), closes = online_closes(o);

@@ -1,5 +1,6 @@
 /*
- * web.c: configures the gateway, and installs the site: see online.h.
+ * web.c: writes the gateway's configuration for an online election, and sets up and tests its HTTPS
+ * site with Caddy and systemd.
  */
 #include "tally-server/host/online/online.h"
 
@@ -66,7 +67,8 @@ static enum status start_services(const struct online *o, struct fault *fault)
 	return st != ST_OK ? st : tool_run(&ROOT, fault, ARGV("systemctl", "restart", "caddy"));
 }
 
-/* Fetches a file with a random name, so that no other server can pass for this one. */
+/* Checks that the election's address leads to this server, by fetching a file with a random name
+ * that no other server can have. */
 static enum status probe(const struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;

@@ -37,8 +37,8 @@ void zone_leave(void)
 	clock_find_zone();
 }
 
-/* The folder also holds tables that are not zones, and under right/ zones that count leap
- * seconds. */
+/* The zoneinfo folder also holds tables that are not zones, and its subfolder right/ holds zones
+ * that count leap seconds. Both are refused. */
 bool zone_is_known(const char *name)
 {
 	static const struct dir ZONES = { "/usr/share/zoneinfo" };
