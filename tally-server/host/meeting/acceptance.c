@@ -1,7 +1,7 @@
 /*
- * acceptance.c: somebody who was elected accepts or declines the seat.
+ * acceptance.c: records that an elected candidate accepts or declines the seat.
  *
- * Invariant: the count never changes.  A refusal is published beside it, and is in the minutes.
+ * Invariant: the count never changes. A refusal is recorded separately, and appears in the minutes.
  */
 #include "tally-server/host/meeting/acceptance.h"
 
@@ -58,7 +58,8 @@ void here_join_names(char out[static HERE_SAID], const struct here_question *q, 
 
 /* --- declining ------------------------------------------------------------------------------- */
 
-/* The runners-up, as a set of names.  0 unless the votes single out exactly `seats` people. */
+/* Returns the runners-up who could fill `seats` seats, as a bit mask of options. Returns 0 unless
+ * the votes single out exactly that many people. */
 static uint32_t find_next(const struct here *h, const struct here_question *q, unsigned int seats)
 {
 	const struct here_question *office = here_office(h, q);
@@ -81,7 +82,8 @@ static uint32_t find_next(const struct here *h, const struct here_question *q, u
 	return count == seats ? next : 0;
 }
 
-/* One question for this seat and those of a waiting question, on the terms of the first vote. */
+/* Adds a new vote for `seats` open seats of q's office, under the rules of the office's first
+ * vote. */
 static void vote_again(struct here *h, const struct here_question *q, unsigned int seats)
 {
 	bool everybody[HERE_OPTIONS];
@@ -103,7 +105,7 @@ static void vote_again(struct here *h, const struct here_question *q, unsigned i
 		chair_say(TALK_PLAIN, "It is on the agenda. To name others, type change %u.", h->questions);
 }
 
-/* Restarts the nodes of that vote to add the decision to its archive. */
+/* Adds a candidate's refusal to the chain of the vote on q, after restarting that vote's nodes. */
 static enum status publish(struct here *h, const struct here_question *q, unsigned int who,
                            const char *text, struct fault *fault)
 {
@@ -134,7 +136,8 @@ static enum status publish(struct here *h, const struct here_question *q, unsign
 	return ST_OK;
 }
 
-/* The chain has no decision that seats a successor, so verifiers do not list one as elected. */
+/* Gives the declined seats to the runners-up in `next`. The chain cannot record this, so verifiers
+ * do not list the successors as elected. */
 static void seat_successors(struct here *h, struct here_question *q, uint32_t next)
 {
 	const char *remark = talk_word("The meeting filled this seat after the count, so the election "
@@ -190,7 +193,8 @@ static enum status give_up_seat(struct here *h, struct here_question *q, unsigne
 	return here_save(h, fault);
 }
 
-/* A candidate who is left alone has not won yet: the members vote yes or no. */
+/* Removes a candidate from a run-off. If only one remains, the members vote yes or no on that
+ * one. */
 static enum status leave_runoff(struct here *h, struct here_question *q, unsigned int who,
                                 struct fault *fault)
 {
@@ -235,7 +239,7 @@ enum status here_ask_who_declines(struct here *h, struct here_question *q, uint3
 
 /* --- accepting ------------------------------------------------------------------------------- */
 
-/* Those who hold a seat and have not accepted it yet. */
+/* Returns the bit mask of candidates who hold a seat and have not accepted it yet. */
 static uint32_t find_undecided(const struct here *h, const struct here_question *q)
 {
 	uint32_t undecided = here_elects(q) ? here_holders(q) : 0;

@@ -1,18 +1,20 @@
 /*
- * acceptance.h: those who are elected accept or decline, and a declined seat is filled again.
+ * acceptance.h: records whether elected candidates accept or decline, and refills a declined seat.
+ * A set of names is a bit mask, in which bit i stands for option i of the question.
  */
 #ifndef KALPIS_HOST_MEETING_ACCEPTANCE_H
 #define KALPIS_HOST_MEETING_ACCEPTANCE_H
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* Those who hold a seat through this question.  In a set of names, bit i stands for name i. */
+/* Returns the set of candidates who hold a seat that they won in this question. */
 uint32_t here_holders(const struct here_question *q);
-/* The same, or those who stand in it if it is a waiting run-off. */
+/* Returns the set of candidates who can decline: the seat holders or, if q is a run-off that awaits
+ * its vote, its candidates. */
 uint32_t here_may_decline(const struct here_question *q);
 void here_join_names(char out[static HERE_SAID], const struct here_question *q, uint32_t names);
-/* Records that a holder declines, and asks the chair how the seat is to be filled.  If q is a
- * waiting run-off, removes the candidate from it. */
+/* Records that a seat holder declines, and asks the chair how to fill the seat. If q is a run-off
+ * that awaits its vote, removes the candidate from it instead. */
 MUST_USE enum status here_decline(struct here *h, struct here_question *q, unsigned int who,
                                   struct fault *fault);
 /* Asks which of these names declines, then calls here_decline. */
@@ -21,8 +23,8 @@ MUST_USE enum status here_ask_who_declines(struct here *h, struct here_question 
 /* Records that these holders accept. */
 MUST_USE enum status here_accept(struct here *h, const struct here_question *q, uint32_t names,
                                  struct fault *fault);
-/* Asks whether those who were seated from event number `since` on accept, unless they have
- * answered. */
+/* Asks the chair whether the candidates elected at or after event number `since` accept their
+ * seats. Candidates who have already answered are skipped. */
 MUST_USE enum status here_ask_acceptance(struct here *h, unsigned int since, struct fault *fault);
 
 #endif

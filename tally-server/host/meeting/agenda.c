@@ -63,7 +63,7 @@ void here_subject(char out[static HERE_SUBJECT], const struct here_question *q)
 
 /* --- building a question ---------------------------------------------------------------------- */
 
-/* Compares the first word after any item number with a list of words between spaces. */
+/* Is the first word of `text`, after any item number, in the space-separated list `words`? */
 static bool begins_with(const char *text, const char *words)
 {
 	char folded[FOLD_BYTES], first[FOLD_BYTES + 2];
@@ -337,8 +337,8 @@ static unsigned int exchange(unsigned int number, unsigned int a, unsigned int b
 	return number == a ? b : number == b ? a : number;
 }
 
-/* A decided question keeps its number, which is part of its contest's id.  One that continues an
- * election must stay behind that election. */
+/* Only questions that await their first vote can move. A decided question's number is part of its
+ * contest id, and a run-off or repeated vote must stay after the election that it continues. */
 enum status here_swap_questions(struct here *h, struct here_question *a, struct here_question *b,
                                 struct fault *fault)
 {

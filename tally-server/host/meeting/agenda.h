@@ -7,20 +7,22 @@
 #include "tally-server/host/meeting/meeting.h"
 
 enum { HERE_MAJORITIES = 4, HERE_BASES = 4, HERE_COUNTS = 3 };
-/* Untranslated, by enum outcome_base and by enum here_count_by. */
+/* Untranslated descriptions, indexed by enum outcome_base and enum here_count_by respectively. */
 extern const char *const HERE_BASE_WORDS[HERE_BASES], *const HERE_COUNT_WORDS[HERE_COUNTS];
 
 /* The rule in words, such as "more than half of the votes cast".  Valid until the next call. */
 const char *here_rule(const struct here_question *q);
 /* The question's text, shortened and without the prefix of a run-off or a repeated vote. */
 void here_subject(char out[static HERE_SUBJECT], const struct here_question *q);
-/* Guesses from the first word: does it ask where, when or how much?  The chair sees the guess. */
+/* Guesses from its first word whether a question asks where, when or how much, so that its options
+ * are not people. The chair is shown the guess. */
 bool here_asks_for_things(const char *text);
 /* Is it a question that yes or no cannot answer, such as "Who shall chair?" */
 bool here_asks_for_names(const char *text);
-/* Returns the line itself if it does not begin with a bullet. */
+/* Returns the text after a leading bullet, or the whole line if it has none. */
 const char *here_skip_bullet(const char *line);
-/* Validates a name and appends it.  False: the chair has been told why not. */
+/* Validates an option's name and adds it to q. If it is invalid, tells the chair and returns
+ * false. */
 bool here_add_name(struct here_question *q, const char *name);
 /* Turns a question with at most one name into a vote of yes or no. */
 void here_make_motion(struct here_question *q);
@@ -28,14 +30,14 @@ void here_make_motion(struct here_question *q);
 void here_detect_motion(struct here_question *q);
 /* The majority that a question needs unless the chair says otherwise. */
 enum outcome_needed here_usual_majority(unsigned int seats);
-/* With lists or a budget, q->seats is how many names a member may choose. */
+/* True if q->seats means how many options a member may choose, as with party lists or a budget. */
 bool here_counts_choices(const struct here_question *q);
 void here_show_question(const struct here *h, const struct here_question *q);
 /* Repeats what the chair must not overlook in a question, after a listing that may be long. */
 void here_warn_about(const struct here *h, const struct here_question *q);
-/* NULL: the text is not the number of a question. */
+/* Returns the question with this typed number, or NULL if there is none. */
 struct here_question *here_find_question(struct here *h, const char *number);
-/* False: the agenda is full, and the chair has been told. */
+/* Can another question be added? If the agenda is full, tells the chair and returns false. */
 bool here_has_room(const struct here *h);
 /* Can the question be voted on?  If not, the chair has been told why. */
 bool here_check_question(const struct here *h, const struct here_question *q);

@@ -39,10 +39,10 @@ struct line {
 struct parser {
 	struct here *h;
 	struct here_question *q;   /* NULL before the first question */
-	struct line heading;       /* the line of q */
+	struct line heading;       /* the line on which q began */
 	unsigned int heading_number;
 	bool has_majority;         /* q has the setting `needed` */
-	unsigned int name_style;   /* of q's numbered names */
+	unsigned int name_style;   /* the marker style of q's numbered options */
 };
 
 /* --- lines ----------------------------------------------------------------------------------- */
@@ -57,7 +57,8 @@ static char *trim(char *text)
 	return text;
 }
 
-/* Replaces the line ends, spaces and invisible marks that editors produce.  None grows. */
+/* Normalises, in place, the line ends, spaces and invisible characters that editors produce. No
+ * replacement is longer than what it replaces. */
 static void normalise(char *text)
 {
 	static const struct { const char *from, *to; } PLAIN[] = {
@@ -110,7 +111,8 @@ static bool asks(const char *text)
 
 enum key { SEATS, QUORUM, NEEDED, OF, TIE, COUNT, BALLOT, NAMES, KEYS };
 
-/* The first word of each list is the documented one.  They are compared with fold_words. */
+/* Each string lists synonyms, separated by "|"; the first is the documented one. Input is
+ * normalised with fold_words before it is compared. */
 static const struct {
 	const char *words, *values[4];
 } SETTINGS[KEYS] = {
@@ -287,7 +289,8 @@ static enum role find_role(const struct parser *p, const struct line *l)
 	return heading->number > 0 && !l->follows_gap ? NAME : UNCLEAR;
 }
 
-/* ST_AGAIN: the line begins a question.  ST_FORMAT: it is refused, and the chair knows why. */
+/* Reads a line as an option or setting of the current question. ST_AGAIN: the line begins a new
+ * question instead. ST_FORMAT: it is invalid, and the chair has been told why. */
 static enum status read_detail(struct parser *p, const struct line *l)
 {
 	const char *name = here_skip_bullet(l->text), *value = "";

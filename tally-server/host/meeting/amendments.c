@@ -83,7 +83,7 @@ void here_record_rewording(struct here *h, const struct here_question *q, const 
 			quote(a->rules.details[0].description, q->text);
 }
 
-/* The motion's text before its last rewording; NULL if it has only had one. */
+/* Returns the motion's text before its last rewording, or NULL if it was never reworded. */
 static const char *find_earlier(const struct here *h, unsigned int number)
 {
 	for (unsigned int i = h->events; i-- > 0;)

@@ -8,16 +8,18 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* False: it is not a waiting motion, and the chair has been told. */
+/* Only a motion that awaits its vote can be amended. Otherwise tells the chair and returns
+ * false. */
 bool here_may_amend(const struct here_question *motion);
 /* wording is the motion's whole new text.  ST_AGAIN: the chair has been told why it is refused. */
 MUST_USE enum status here_add_amendment(struct here *h, const struct here_question *motion,
                                         const char *wording, struct fault *fault);
-/* False: an amendment comes first, and the chair has been told. */
+/* If an amendment to q is still undecided, tells the chair and returns false. */
 bool here_has_final_wording(const struct here *h, const struct here_question *q);
-/* Call it when q->text may have changed.  `before` is its earlier text. */
+/* Records a change of q->text for the minutes, if it differs from `before`, the earlier text. */
 void here_record_rewording(struct here *h, const struct here_question *q, const char *before);
-/* Call it when the outcome of any question has been recorded or corrected. */
+/* If q is an amendment, updates its motion's text to match the outcome. Call it whenever an outcome
+ * has been recorded or corrected. */
 void here_apply_amendment(struct here *h, const struct here_question *q);
 /* Is it a decided amendment whose motion has since been decided, dropped or reworded? */
 bool here_is_overtaken(const struct here *h, const struct here_question *q);

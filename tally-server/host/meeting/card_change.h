@@ -6,7 +6,7 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* Marks the cards that can vote in the open vote, and have not. */
+/* Sets is_missing for each card that is entitled to vote in the open vote and has not yet voted. */
 MUST_USE enum status here_find_missing(bool is_missing[static HERE_MEMBERS], const struct here *h,
                                        struct fault *fault);
 /* Replaces the code `old` with `code` on the open vote's roll.  ST_DUPLICATE: the old card has

@@ -78,7 +78,7 @@ static enum status draw(const struct here *h, const char *name, const char *stay
 	return st;
 }
 
-/* Includes the reserve cards that have been handed out. */
+/* Returns the number of reserve cards, including those that have been handed out. */
 static unsigned int count_reserves(const struct here *h)
 {
 	char *codes = NULL;
@@ -111,7 +111,8 @@ void here_card_link(char out[static CARD_LINK_BYTES], const struct here *h, cons
 
 /* --- printing --------------------------------------------------------------------------------- */
 
-/* The cards carry no fingerprint, because they are valid in every round. */
+/* Writes the cards' PDF. They show no election fingerprint, because they are valid in every
+ * round. */
 static enum status write_paper(struct here *h, const struct print_card *cards, unsigned int count,
                                struct fault *fault)
 {
@@ -198,7 +199,8 @@ enum status here_make_cards(struct here *h, struct fault *fault)
 	return here_save(h, fault);
 }
 
-/* Release 62f86bd deleted cards.pdf when the chair typed "begin", so the file marks this step. */
+/* Release 62f86bd deleted cards.pdf once the cards were handed out, so if the file still exists,
+ * that step is unfinished. */
 enum status here_resume_cards(const struct here *h, struct fault *fault)
 {
 	const struct chair_choices only_yes = { .allowed = 1 << CHAIR_YES };
@@ -249,8 +251,8 @@ enum status here_copy_codes(const struct here *h, struct fault *fault)
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the codes of the cards cannot be read");
 }
 
-/* Stores the reserve code that was taken last as card `at`, which may be a new card at the end.
- * If a vote is open, its roll is changed first. */
+/* Makes the most recently taken reserve code the code of card `at`, which may be a new card at the
+ * end. If a vote is open, its roll is changed first. */
 static enum status give_reserve(struct here *h, unsigned int at, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES], *codes = NULL, *reserve = NULL, *grown = NULL;
@@ -307,8 +309,8 @@ static enum status make_reserves(struct here *h, unsigned int count, struct faul
 	return st;
 }
 
-/* The card is marked as taken before it is used, so that a crash cannot give one code to two
- * people.  ST_AGAIN: none is left. */
+/* Takes the next reserve card. It is marked as taken before it is used, so that a crash cannot give
+ * one code to two people. ST_AGAIN: no reserve card is left. */
 static enum status take_reserve(struct here *h, struct fault *fault)
 {
 	const unsigned int count = count_reserves(h);

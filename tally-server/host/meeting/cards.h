@@ -8,7 +8,7 @@
 #include "tally-server/host/meeting/meeting.h"
 #include "tally-server/officer/cards/link.h"
 
-/* The code and the link are secret. */
+/* These return a card's voting code and the link that contains it. Both are secret. */
 MUST_USE enum status here_read_card_code(char out[static CREDENTIAL_CODE_TEXT],
                                          const struct here *h, unsigned int card,
                                          struct fault *fault);
@@ -17,8 +17,8 @@ void here_card_link(char out[static CARD_LINK_BYTES], const struct here *h, cons
 MUST_USE enum status here_print_cards(struct here *h, struct fault *fault);
 /* Generates the codes, the cards' file and the sign-in sheet, unless that is done already. */
 MUST_USE enum status here_make_cards(struct here *h, struct fault *fault);
-/* A meeting of release 62f86bd may have stopped before its cards were printed: offers them, and
- * deletes the codes once everybody has a card.  Does nothing in any other meeting. */
+/* Resumes a meeting that release 62f86bd stopped before its cards were printed: offers the cards
+ * for printing, and deletes the codes once everybody has one. Does nothing for other meetings. */
 MUST_USE enum status here_resume_cards(const struct here *h, struct fault *fault);
 /* Writes the codes of this round's roll into its working folder. */
 MUST_USE enum status here_copy_codes(const struct here *h, struct fault *fault);
@@ -30,7 +30,7 @@ MUST_USE enum status here_admit_member(struct here *h, const char *name, uint32_
 /* Blocks these cards from the next vote on, or unblocks them at once. */
 MUST_USE enum status here_set_absent(struct here *h, const bool is_named[static HERE_MEMBERS],
                                      bool is_absent, struct fault *fault);
-/* An empty name ends the proxy. */
+/* Records that `name` holds this card as a proxy. An empty name ends the proxy. */
 MUST_USE enum status here_set_proxy(struct here *h, unsigned int card, const char *name,
                                     struct fault *fault);
 /* Records how many valid cards have not been handed out. */

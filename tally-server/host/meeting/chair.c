@@ -1,5 +1,6 @@
 /*
- * chair.c: formats the logic's messages for the view, and checks the view's answers.
+ * chair.c: passes the meeting's messages and questions to the chair's user interface (the "view": a
+ * terminal or a browser), and checks the answers.
  */
 #include "tally-server/host/meeting/chair.h"
 

@@ -15,11 +15,12 @@
 
 struct here;
 
-/* CHAIR_NAME + i stands for name i of the choices. */
+/* The chair's possible answers. CHAIR_NAME + i selects chair_choices.name[i]. */
 enum { CHAIR_YES, CHAIR_NO, CHAIR_LATER, CHAIR_LOT, CHAIR_VOTE, CHAIR_NOT_PEOPLE, CHAIR_NAME };
 enum { CHAIR_NAMES = 32 - CHAIR_NAME, CHAIR_YES_OR_NO = 1 << CHAIR_YES | 1 << CHAIR_NO };
 
-/* The answers are YES and NO unless others are named. */
+/* The questions for the chair. The answers are CHAIR_YES and CHAIR_NO unless a comment names
+ * others. `subject`, `number` and `name` are fields of struct chair_choices. */
 enum chair_question {
 	ASK_NO_QUORUM,        /* Vote although too few members are present? */
 	ASK_CLOSE_EARLY,      /* Close the vote although some members have not voted? */
@@ -31,8 +32,8 @@ enum chair_question {
 	ASK_DRAWN,            /* Which name was drawn by lot? */
 	ASK_ACCEPTANCE,       /* Do `subject` accept the election in question `number`?  Also LATER
 	                       * and NOT_PEOPLE. */
-	ASK_WHO_DECLINES,     /* A name, or NO for nobody. */
-	ASK_SUCCESSOR,        /* YES seats `subject`, VOTE holds another vote, NO leaves it empty. */
+	ASK_WHO_DECLINES,     /* Who declines? A name, or NO for nobody. */
+	ASK_SUCCESSOR,        /* Refill a seat? YES: with `subject`; VOTE: by a new vote; NO: not. */
 	ASK_REPLACE_CARD,     /* Cancel card `number`, which belongs to `subject`? */
 	ASK_CARDS_OUT,        /* Does everybody have a card?  Only YES. */
 	ASK_END_MEETING,      /* End the meeting and delete the codes? */
@@ -50,32 +51,33 @@ struct chair_choices {
 	unsigned int number;
 };
 
-/* Texts are already translated.  A function that fails sets the fault. */
+/* The functions that a user interface provides. They receive translated texts, and set *fault when
+ * they fail. */
 struct chair_view {
-	/* An empty text separates paragraphs. */
+	/* Shows a message. An empty text separates paragraphs. */
 	void (*say)(enum talk_sign sign, const char *text);
-	/* A path or a command, which must not be wrapped. */
+	/* Shows a path or a command, without wrapping it. */
 	void (*show_verbatim)(const char *text);
-	/* One bar of a chart; the longest has 1000 permille. */
+	/* Shows one bar of a chart; the longest bar has 1000 permille. */
 	void (*show_bar)(const char *label, unsigned int permille, const char *figure);
-	/* The file with the voting cards, which the chair has to print. */
+	/* Offers the file with the voting cards for the chair to print. */
 	void (*show_cards)(const char *path);
 	/* Blocks until the chair answers.  ST_DENIED: the chair left without an answer. */
 	enum status (*ask)(unsigned int *answer, enum chair_question id, const struct chair_choices *c,
 	                   struct fault *fault);
 	/* Has the trustees unlock every key that is locked.  ST_AGAIN: one of them did not. */
 	enum status (*unlock_keys)(struct here *h, struct fault *fault);
-	/* Optional: the operation has been accepted, and will take a while. */
+	/* Optional: signals that the operation was accepted and will take a while. */
 	void (*begin_wait)(void);
 	/* Becomes readable when the chair wants to interrupt a wait. */
 	int descriptor;
 };
 
-/* Call it before anything else.  The view is borrowed. */
+/* Selects this process's view; call it first. The view is not copied. */
 void chair_use(const struct chair_view *view);
 const struct chair_view *chair_view(void);
 
-/* Translates the format. */
+/* Shows the chair a message, after translating the format. */
 __attribute__((format(printf, 2, 3)))
 void chair_say(enum talk_sign sign, const char *format, ...);
 void chair_gap(void);
@@ -84,10 +86,10 @@ void chair_wait(const char *text);
 /* Reports a failure after which the meeting continues. */
 void chair_report(const struct fault *fault);
 
-/* On success *answer is one of choices->allowed. */
+/* Asks the chair a question. On success *answer is one of choices->allowed. */
 MUST_USE enum status chair_ask(unsigned int *answer, enum chair_question id,
                                const struct chair_choices *choices, struct fault *fault);
-/* For a question without details.  ST_OK: yes.  ST_AGAIN: no. */
+/* Asks a yes-or-no question that needs no details. ST_OK: yes. ST_AGAIN: no. */
 MUST_USE enum status chair_confirm(enum chair_question id, struct fault *fault);
 
 #endif

@@ -58,8 +58,8 @@ static enum status make_folder(struct here *h, const char *home, struct fault *f
 	uint64_t now = clock_unix_s();
 	enum status st = ST_EXISTS;
 
-	/* The name has the time in seconds, so a meeting that is started again at once needs
-	 * another. */
+	/* The folder's name contains the time in seconds. If it is taken, the following seconds are
+	 * tried. */
 	for (unsigned int i = 0; i < TRIES && st == ST_EXISTS; i++) {
 		char name[32];
 
@@ -81,7 +81,8 @@ static enum status ask_title(struct here *h, struct fault *fault)
 	return st == ST_OK ? ST_OK : talk_interrupted(fault);
 }
 
-/* ST_DENIED: somebody objects. */
+/* Shows the warning about whom members must trust, and asks for consent. ST_DENIED: somebody
+ * objects. */
 static enum status warn(const struct here *h, struct fault *fault)
 {
 	bool is_agreed;
@@ -137,7 +138,8 @@ static enum status prepare_phones(struct here *h, struct fault *fault)
 	return h->origin[0] == '\0' || h->is_open ? ST_OK : here_serve_placeholder(h, fault);
 }
 
-/* Members and trustees.  Each can go back to the step before it. */
+/* Asks for the members and then the trustees. The chair can go back from each step to the previous
+ * one. */
 static enum status ask_people(struct here *h, struct fault *fault)
 {
 	for (;;) {
@@ -262,7 +264,8 @@ static uint32_t who_may_answer(const struct here_question *q, enum here_command 
 	return command == COMMAND_DECLINED ? here_may_decline(q) : here_holders(q);
 }
 
-/* NULL unless exactly one person fits. */
+/* Finds the candidate with the typed name who can accept or decline. Returns their question and
+ * sets *who, or returns NULL unless exactly one candidate matches. */
 static struct here_question *find_person(unsigned int *who, struct here *h,
                                          enum here_command command, const char *typed)
 {
@@ -359,7 +362,7 @@ static enum status run_command(struct here *h, enum here_command command, const 
 		else
 			talk_say(TALK_PLAIN, "Nothing was changed.");
 		st = here_restore(h, before, fault);
-		if (command == COMMAND_HAND)   /* its figures are posted before they are recorded */
+		if (command == COMMAND_HAND)   /* the projector may show figures that were undone */
 			here_post_outcomes(h, NULL);
 		return st;
 	}

@@ -63,7 +63,7 @@ static enum status find_folder(struct here *h, struct fault *fault)
 	if (h->papers[0] != '\0' && file_is_folder(h->papers))
 		return ST_OK;
 	(void)snprintf(title, sizeof(title), "%s %s", h->title, today());
-	if (make_folder(h->papers, h->from, title) != ST_OK &&   /* it may be read-only */
+	if (make_folder(h->papers, h->from, title) != ST_OK &&   /* h->from may be read-only */
 	    (st = make_folder(h->papers, h->evening, title)) != ST_OK)
 		return fault_set(fault, st, "the folder %s cannot be made", h->papers);
 	return here_save(h, fault);
@@ -99,7 +99,7 @@ static const char *printable(char *out, size_t size, const char *text)
 	return out;
 }
 
-/* The first member for whom m holds a proxy, or "". */
+/* Returns the name of the first member for whom m holds a proxy, or "". */
 static const char *also(const struct here *h, const struct here_member *m)
 {
 	for (unsigned int i = 0; i < h->members; i++)
@@ -161,7 +161,8 @@ static void copy_to_start_folder(const struct here *h, const struct dir *work)
 		                  work);
 }
 
-/* Relative to the take-home folder.  A server serves no subfolders, so there it is a sibling. */
+/* Returns the folder of a round's result page, relative to the take-home folder. The server does
+ * not serve nested folders, so on a server it is a sibling of the take-home folder. */
 static const char *page_folder(const struct here *h, unsigned int round)
 {
 	return host_name(h->is_hosted ? "../result-%u" : "vote-%u", round);
@@ -291,7 +292,7 @@ static enum status write_front_page(const struct here *h, const char *folder)
 	return st;
 }
 
-/* A one-page summary of the results and fingerprints, to print. */
+/* Writes a printable one-page summary of the results and the election fingerprints. */
 static enum status write_take_home(const struct here *h, const char *folder,
                                    uint8_t print[static HERE_QUESTIONS][32],
                                    const unsigned int *round, unsigned int count,
@@ -356,8 +357,8 @@ static void say_folder(const char *folder)
 	chair_view()->show_verbatim(command);
 }
 
-/* On a server, the take-home folder is the permanent page.  This removes what an interrupted
- * attempt has left. */
+/* On a server, the take-home folder is the public results page. This returns its path in `folder`,
+ * and empties it of anything that an interrupted attempt left. */
 static enum status clear_results(char folder[static LIMIT_PATH_BYTES], const struct here *h,
                                  struct fault *fault)
 {

@@ -1,5 +1,6 @@
 /*
- * documents.h: the files that a meeting leaves for people, and the end of the meeting.
+ * documents.h: writes a meeting's documents, such as the sign-in sheet and the minutes, and ends
+ * the meeting.
  */
 #ifndef KALPIS_HOST_MEETING_DOCUMENTS_H
 #define KALPIS_HOST_MEETING_DOCUMENTS_H

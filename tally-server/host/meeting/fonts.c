@@ -1,5 +1,6 @@
 /*
- * fonts.c: text with characters that no installed font has must not stop a document.
+ * fonts.c: detects and replaces characters that no installed font has, so that they cannot prevent
+ * a document from being printed.
  */
 #include "tally-server/host/meeting/fonts.h"
 

@@ -1,5 +1,5 @@
 /*
- * fonts.h: text that no installed font can print.
+ * fonts.h: detects and replaces characters that no installed font can print.
  */
 #ifndef KALPIS_HOST_MEETING_FONTS_H
 #define KALPIS_HOST_MEETING_FONTS_H
@@ -9,7 +9,7 @@
 /* Replaces each character that no installed font has with "?". */
 void here_make_printable(char *text);
 bool here_has_font(const char *text);
-/* Warns the chair if the text has such a character. */
+/* Warns the chair if the text has a character that no installed font can print. */
 void here_check_font(const char *text);
 
 #endif

@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-/* In English or in the language of the meeting. */
+/* These accept the word in English or in the language of the meeting. */
 bool here_is_word(const char *line, const char *word);
 bool here_is_yes(const char *line);
 bool here_is_no(const char *line);

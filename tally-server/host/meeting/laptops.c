@@ -84,7 +84,7 @@ enum status here_make_laptops(struct here *h, struct fault *fault)
 	return st;
 }
 
-/* The number of a laptop or the gateway that has not handed in its votes; 0: all have. */
+/* Returns the device number of a laptop or gateway whose close-of-poll report is missing, or 0. */
 static unsigned int find_late(const struct here *h, struct fault *fault)
 {
 	unsigned int late = h->origin[0] != '\0' ? HERE_GATEWAY : h->laptops;

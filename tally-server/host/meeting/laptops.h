@@ -1,12 +1,13 @@
 /*
- * laptops.h: the kiosks: this laptop, and further laptops in the room.
+ * laptops.h: sets up a meeting's voting kiosks: this laptop, and any further laptops in the room.
  */
 #ifndef KALPIS_HOST_MEETING_LAPTOPS_H
 #define KALPIS_HOST_MEETING_LAPTOPS_H
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* address: this laptop's IPv4 address.  ST_AGAIN: it is invalid, or there are too many laptops. */
+/* Sets the number of further laptops, and this laptop's IPv4 address. ST_AGAIN: the address is
+ * invalid, or there are too many laptops. */
 MUST_USE enum status here_set_laptops(struct here *h, unsigned int count, const char *address,
                                       struct fault *fault);
 /* Writes the settings of this laptop's kiosk, which has number 0, or of a further one. */

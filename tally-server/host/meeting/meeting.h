@@ -40,13 +40,13 @@
 #include <sys/types.h>
 
 enum { HERE_TRUSTEES = HOST_NODES, HERE_THRESHOLD = 2 };
-enum { HERE_SAID = 2000, HERE_SUBJECT = 81 };   /* an outcome can name a large board */
+enum { HERE_SAID = 2000, HERE_SUBJECT = 81 };   /* buffer sizes: an outcome, a short title */
 enum { HERE_VOTES_MIN = 3 };     /* fewer votes would reveal how people voted */
 enum { HERE_QUESTIONS = 60, HERE_MEMBERS = 2000, HERE_RESERVES = 5, HERE_LAPTOPS = 8 };
 #define HERE_CARDS "cards.pdf"
 #define HERE_PROJECTOR "projector.html"
 #define HERE_KEYS "trustee"              /* on a server: the automatic trustees' folder */
-#define HERE_RESULTS "results/result"   /* on a server: the permanent page */
+#define HERE_RESULTS "results/result"   /* on a server: the public results page */
 enum { HERE_EVENTS = 16384, HERE_GATEWAY = 1000 };   /* the gateway's device number */
 enum { HERE_LABEL = 164, HERE_QUORUM = 1000000, HERE_ROUNDS = 1000, HERE_DECIMALS = 18 };
 enum { HERE_SEALED = 2 * (96 + SEAL_OVERHEAD_BYTES) };
@@ -65,13 +65,14 @@ enum here_seat { HERE_NONE, HERE_ELECTED, HERE_DECLINED };
 
 struct here_question {
 	char text[HERE_TEXT];
-	char name[HERE_OPTIONS][HERE_NAME];          /* who or what can be chosen */
+	char name[HERE_OPTIONS][HERE_NAME];          /* the options: candidates or other choices */
 	unsigned int names;
 	bool is_motion;                              /* the names are yes and no */
-	char candidate[HERE_NAME];                   /* whom a motion elects; "": nobody */
-	bool has_things;                             /* the names are places, dates or the like */
-	unsigned int office;                         /* the question whose seats it fills, from 1;
-	                                              * 0: its own */
+	char candidate[HERE_NAME];                   /* the person that a motion elects, or "" */
+	bool has_things;                             /* the options are not people, but places, dates
+	                                              * etc. */
+	unsigned int office;                         /* the earlier question whose seats this one fills,
+	                                              * counted from 1; 0: it fills its own */
 	bool is_runoff;
 	unsigned int amends;                         /* the motion that it amends, from 1; 0: none */
 	char wording[HERE_TEXT];                     /* that motion's text if this is carried */
@@ -79,7 +80,7 @@ struct here_question {
 	unsigned int seats;
 	enum outcome_needed needed;
 	enum outcome_base base;
-	unsigned int quorum;                         /* ballots without which it is void; 0: none */
+	unsigned int quorum;                         /* the minimum number of ballots; 0: no quorum */
 	bool is_lot;                                 /* a tie is settled by lot, not by a run-off */
 	enum here_count_by by;
 	struct here_rules rules;
@@ -87,9 +88,9 @@ struct here_question {
 	unsigned int round;                          /* its last round; 0: none, or a show of hands */
 	unsigned int out;                            /* members present or represented at that vote */
 	char said[HERE_SAID];                        /* its outcome in words; "" until it has one */
-	unsigned int more[HERE_OPTIONS];             /* after the count: how many names had more votes;
-	                                              * HERE_OPTIONS if this one had no votes */
-	enum here_seat seat[HERE_OPTIONS];           /* after the count */
+	unsigned int more[HERE_OPTIONS];             /* for each option, how many others got more votes;
+	                                              * HERE_OPTIONS if it got none */
+	enum here_seat seat[HERE_OPTIONS];           /* each option's status after the count */
 	bool is_chosen;                              /* selected for the next vote */
 };
 
@@ -102,7 +103,9 @@ struct here_member {
 	bool is_blocked;                             /* was absent when that vote opened */
 };
 
-/* Each kind's comment lists the meaning of n[0], n[1] and n[2].  Cards and names count from 0. */
+/* The kinds of event that are recorded for the minutes. Each comment gives the meaning of n[0],
+ * n[1] and n[2] in struct here_event, then of its text. "Name" is an option's index, and "way of
+ * counting" tells a count by members from one by shares. Cards and names count from 0. */
 enum here_event_kind {
 	EVENT_NOTE,          /* text */
 	EVENT_OPENED,        /* round */
@@ -145,9 +148,10 @@ struct here_figures {
 struct hosted;
 
 struct here {
-	char from[LIMIT_PATH_BYTES];                 /* where the command was typed */
+	char from[LIMIT_PATH_BYTES];                 /* the directory where the command was typed */
 	char evening[LIMIT_PATH_BYTES];              /* the meeting's private folder */
-	struct election_dir dir;                     /* of the current round or placeholder */
+	struct election_dir dir;                     /* the current round's folders, or a
+	                                              * placeholder's */
 	char title[HERE_NAME];
 	char place[HERE_NAME], chair[HERE_NAME];     /* for the minutes; "": not given */
 	uint64_t begun_min, ended_min;               /* 0: not recorded */
@@ -156,7 +160,7 @@ struct here {
 	unsigned int since[HERE_TRUSTEES];           /* each trustee serves in the rounds after this */
 	struct here_member member[HERE_MEMBERS];
 	unsigned int members;                        /* also the number of cards, without reserves */
-	unsigned int decimals;                       /* of their shares */
+	unsigned int decimals;                       /* the decimal places of members' shares */
 	unsigned int reserves;                       /* cards that were taken from the reserve */
 	unsigned int laptops;                        /* further laptops that serve as kiosks */
 	char address[NETWORK_ADDRESS];               /* of this laptop in the room's network */
@@ -168,22 +172,24 @@ struct here {
 	struct here_event event[HERE_EVENTS];
 	unsigned int events;
 	bool has_attendance;                         /* the chair has said who is present */
-	bool is_committed;                           /* the present command cannot be undone */
+	bool is_committed;                           /* the running command can no longer be undone */
 	char origin[MANIFEST_ORIGIN_BYTES + 1];      /* where phones vote; "": they do not */
 	unsigned int gateway_port;
-	unsigned int listen_port;                    /* overrides it in this run, unless it is 0 */
-	bool has_phone_trustees;                     /* then key, words and sealed are empty */
-	char trustee_page[HERE_NAME];                /* where their page is; "": at the origin */
-	pid_t gateway;                               /* 0: does not run */
-	unsigned int round;                          /* the last one that began; 0: none */
-	bool is_open;                                /* it is not counted yet */
+	unsigned int listen_port;                    /* if not 0, overrides gateway_port in this run */
+	bool has_phone_trustees;                     /* keys are on phones; key, words and sealed are
+	                                              * empty */
+	char trustee_page[HERE_NAME];                /* the URL of the trustees' page; "": at origin */
+	pid_t gateway;                               /* the gateway's process; 0: not running */
+	unsigned int round;                          /* the latest round that began; 0: none */
+	bool is_open;                                /* that round has not been counted yet */
 	bool is_single;                              /* started by release 62f86bd: one round only */
 	struct passphrase *key;                      /* each trustee's meeting key; len 0: locked */
 	struct passphrase *words;                    /* each trustee's words, once they are typed */
 	struct conductor *conductor;                 /* of the current round */
 	int lock;                                    /* descriptor of the lock file; 0: not locked */
 	bool is_hosted;                              /* `kalpis server` runs it, for a browser */
-	const struct hosted *hosted;                 /* then set in the process that conducts it */
+	const struct hosted *hosted;                 /* the server's settings; set only in its
+	                                              * service */
 	bool is_rehearsal;                           /* made-up members vote automatically */
 };
 

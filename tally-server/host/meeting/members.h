@@ -11,21 +11,24 @@
  * brackets, or the whole name.  Case and accents do not matter. */
 enum here_match { MATCH_NONE, MATCH_PART, MATCH_WORDS, MATCH_EXACT };
 
-/* False: the list is full, or the label is empty. */
+/* Appends a member. Returns false if the list is full or the label is empty. */
 bool here_add_member(struct here *h, const char *label, unsigned int weight);
-/* The same for a row of a list, in which the name and the membership number may be "". */
+/* Like here_add_member, but builds the label from a name and a membership number, either of which
+ * may be "". */
 bool here_enter_member(struct here *h, const char *name, const char *number, unsigned int weight);
-/* Replaces the members with those in a file.  The view must show what was found: the notes
- * after a success, and the mistakes after a failure. */
+/* Replaces the members with those in a file. The caller must show *found to the chair: it holds
+ * notes after a success, and errors after a failure. */
 MUST_USE enum status here_read_members(struct here *h, struct findings *found, const char *path,
                                        struct fault *fault);
 /* Adds "Member 1", "Member 2" and so on, for a meeting without a list. */
 void here_number_members(struct here *h, unsigned int count);
-/* Only before the cards are made, because the following members get new numbers. */
+/* Removes a member. Call it only before the cards are made, because later members are
+ * renumbered. */
 void here_remove_member(struct here *h, unsigned int card);
 /* Gives every member one vote. */
 void here_ignore_shares(struct here *h);
-/* Scales the number to the decimals of the member list.  False: the chair has been told why not. */
+/* Parses a number of shares, scaled to the member list's decimal places. If it is invalid, tells
+ * the chair and returns false. */
 bool here_parse_shares(uint32_t *shares, const struct here *h, const char *text);
 enum here_match here_match_name(const char *name, const char *typed);
 /* Marks the members whose names match best, and returns how many they are. */
@@ -35,7 +38,8 @@ unsigned int here_match_members(bool is_match[static HERE_MEMBERS], const struct
 bool here_has_shares(const struct here *h);
 /* How many members are entitled to vote in this round. */
 unsigned int here_cards(const struct here *h);
-/* How many of them are present or represented: their cards are handed out and not blocked. */
+/* How many of those members are present or represented, with a card that is handed out and not
+ * blocked. */
 unsigned int here_out(const struct here *h);
 
 #endif

@@ -1,7 +1,7 @@
 /*
- * minutes.c: the minutes, replayed from the record of events, as text and as PDF.
+ * minutes.c: writes the minutes from the meeting's recorded events, as text and as PDF.
  *
- * Both are rendered from one outline: lines whose first character says what they are.
+ * Both are rendered from one outline, a text in which each line's first character gives its type.
  */
 #include "tally-server/host/meeting/minutes.h"
 
@@ -62,7 +62,8 @@ static void put_number(FILE *f, const char *label, uint64_t n, unsigned int deci
 
 /* --- one vote -------------------------------------------------------------------------------- */
 
-/* "19:20", or with the date if that is not the day of the minutes.  Valid for a few more calls. */
+/* Formats a time as "19:20", with the date if it is not the day of the minutes. The result is in
+ * one of host_name's rotating buffers. */
 static const char *format_time(const struct outline *o, uint64_t minute)
 {
 	char text[CLOCK_TEXT_BYTES];
@@ -84,7 +85,7 @@ static void put_heading(struct outline *o, const struct here_question *q)
 		put(o->f, TEXT, "%s", q->rules.details[0].description);
 }
 
-/* The event that opened the result's round.  For a show of hands, the result itself. */
+/* Returns the event that opened the result's round or, for a show of hands, the result itself. */
 static const struct here_event *find_opening(const struct here *h, const struct here_event *result)
 {
 	const struct here_event *opened = result;
@@ -106,7 +107,8 @@ static void put_times(const struct outline *o, const struct here_event *result)
 		put(o->f, TEXT, WORDS("Counted at %s."), format_time(o, result->minute));
 }
 
-/* Every proxy that was in force at some time between the opening of the vote and its result. */
+/* Lists every proxy that was in force at some time between the opening of the vote and its
+ * result. */
 static void put_proxies(FILE *f, const struct here *h, const struct here_event *result)
 {
 	const struct here_event *opened = find_opening(h, result);
@@ -220,7 +222,7 @@ static void put_result(struct outline *o, const struct here_event *result)
 
 /* --- the meeting ----------------------------------------------------------------------------- */
 
-/* False: the event has no sentence of its own. */
+/* Writes the sentence that describes an event. Returns false if the event needs no sentence. */
 static bool describe(char out[static 2 * HERE_TEXT], const struct outline *o,
                      const struct here_event *e)
 {
@@ -268,7 +270,7 @@ static bool has_attended(const struct here *h, unsigned int card)
 	return !h->member[card].is_absent;
 }
 
-/* If the chair began to enter it only after the first vote, nobody knows who was there before. */
+/* Is the attendance known? It is not if the chair first entered it after the first vote. */
 static bool knows_attendance(const struct here *h)
 {
 	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
@@ -277,7 +279,8 @@ static bool knows_attendance(const struct here *h)
 	return h->has_attendance;
 }
 
-/* The names are known only if the chair has said who is absent, and not just how many. */
+/* Writes the section on attendance. Names are known only if the chair has said who is absent, and
+ * not just how many. */
 static void put_attendees(FILE *f, const struct here *h)
 {
 	unsigned int attended = 0, listed = 0;
@@ -304,7 +307,8 @@ static void put_attendees(FILE *f, const struct here *h)
 	}
 }
 
-/* Earlier releases kept only the outcome of a vote. */
+/* Writes the item for a question without a result event. Earlier releases stored only the
+ * outcome. */
 static void put_unrecorded(struct outline *o, const struct here_question *q)
 {
 	FILE *f = o->f;
@@ -424,7 +428,8 @@ static void put_outline(struct outline *o, uint64_t now_min)
 	(void)fprintf(f, "%c\n", SIGNATURES);
 }
 
-/* If now_min is 0, only the offices.  The caller frees it.  NULL: out of memory. */
+/* Returns the outline, which the caller frees, or NULL if memory runs out. If now_min is 0, it
+ * contains only the list of elected people. */
 static char *make_outline(const struct here *h, uint64_t now_min)
 {
 	char *text = NULL;

@@ -6,11 +6,11 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* False: out of memory. */
+/* Writes the minutes as plain text. Returns false if memory runs out. */
 bool here_minutes_text(FILE *f, const struct here *h, uint64_t now_min);
-/* The minutes' list of those elected, as HTML.  False: out of memory. */
+/* Writes the list of elected people as HTML. Returns false if memory runs out. */
 bool here_offices_html(FILE *f, const struct here *h);
-/* The caller frees *out. */
+/* Renders the minutes as a PDF, which the caller frees. */
 MUST_USE enum status here_minutes_pdf(uint8_t **out, size_t *len, const struct here *h,
                                       uint64_t now_min, struct fault *fault);
 

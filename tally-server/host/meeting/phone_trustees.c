@@ -1,8 +1,8 @@
 /*
  * phone_trustees.c: trustees who keep their keys on their own phones (docs/spec/online.md §7).
  *
- * The meeting's folder holds their tokens, the cards that they registered with, and the gateway's
- * folders `public` and `inbox`.  Each round is conducted in its own folder, with conductor.h.
+ * The meeting's folder holds their tokens, their public-key files, and the gateway's folders
+ * `public` and `inbox`. Each round runs in its own folder (conductor.h).
  *
  * Invariant: no trustee has a task after here_release_phones.
  */
@@ -34,8 +34,8 @@ struct board {
 	enum task task[HERE_TRUSTEES];
 };
 
-/* The trustees' cards are copied to the meeting's folder once all three have compared their
- * keys. */
+/* The trustees' public-key files are copied to the meeting's folder once all three have compared
+ * their keys. */
 bool here_has_phone_keys(const struct here *h)
 {
 	return dir_has(&h->dir.home, layout_name(TRUSTEE_CARD, HERE_TRUSTEES - 1).text);
@@ -106,12 +106,12 @@ void here_dismiss_phones(const struct here *h)
 
 	if (h->has_phone_trustees && here_has_phone_keys(h) &&
 	    publish_state(h, &over, &ignored) == ST_OK)
-		(void)usleep(GOODBYE_MS * 1000);   /* the gateway stops next */
+		(void)usleep(GOODBYE_MS * 1000);   /* let phones see this before the gateway stops */
 }
 
 /* --- waiting --------------------------------------------------------------------------------- */
 
-/* ST_AGAIN: the trustee did not scan it. */
+/* Shows trustee i's invitation link. ST_AGAIN: the trustee did not scan it. */
 static enum status show_invitation(const struct here *h, unsigned int i, struct fault *fault)
 {
 	char link[DIR_TEXT];
@@ -126,7 +126,8 @@ static enum status show_invitation(const struct here *h, unsigned int i, struct 
 	return st == ST_OK && answer == CHAIR_NO ? ST_AGAIN : st;
 }
 
-/* Those who have a task.  Both mixers are asked at once, so that they can compare. */
+/* Sets each trustee's task in b, and returns the trustees who have one. Both trustees who mix
+ * ranked ballots get their task at once, so that they can compare what their phones show. */
 static trustee_set assign_tasks(struct board *b, const struct conductor *c)
 {
 	const struct election *e = c->chain.election;
@@ -158,7 +159,8 @@ static void name_awaited(const struct here *h, trustee_set awaited)
 	chair_say(TALK_WAIT, "%s %s", talk_word("Waiting for:"), names);
 }
 
-/* Names each trustee who objects, unless `named` has them.  Returns all who object. */
+/* Tells the chair about each objecting trustee who is not yet in `named`. Returns all who
+ * object. */
 static trustee_set name_objectors(const struct here *h, trustee_set named)
 {
 	struct objection objection;
@@ -175,7 +177,7 @@ static trustee_set name_objectors(const struct here *h, trustee_set named)
 	return objectors;
 }
 
-/* ST_AGAIN: the chair stops waiting. */
+/* Asks whether to keep waiting for the phones. ST_AGAIN: the chair stops waiting. */
 static enum status ask_chair(const struct here *h, struct fault *fault)
 {
 	const struct chair_choices choices = here_offer_trustees(h, CHAIR_YES_OR_NO);
@@ -200,7 +202,8 @@ static struct board current_board(const struct here *h)
 	                       .has_chain = true };
 }
 
-/* Most tasks need no tap and are done within NAME_AFTER_MS, so the chair hears nothing of them. */
+/* Phones finish most tasks by themselves within NAME_AFTER_MS, so the chair is only told of longer
+ * waits. */
 enum status here_await_phones(const struct here *h, struct phone_wait *w, struct fault *fault)
 {
 	struct pollfd chair = { .fd = chair_view()->descriptor, .events = POLLIN };
@@ -300,7 +303,8 @@ enum status here_use_phone_trustees(struct here *h, const char *page, struct fau
 	return here_save(h, fault);
 }
 
-/* The phones sign a placeholder election, and only after their owners have compared the keys. */
+/* To register, the phones sign a placeholder election that never opens. They do so only after their
+ * owners have compared the keys. */
 enum status here_enrol_phones(struct here *h, struct fault *fault)
 {
 	enum status st = ST_OK;
@@ -327,7 +331,8 @@ enum status here_enrol_phones(struct here *h, struct fault *fault)
 	return st;
 }
 
-/* A phone serves only the trustees that it was compared with, so all three start again. */
+/* A phone works only with the trustees whose keys it has compared, so all three must register
+ * again. */
 enum status here_forget_trustees(struct here *h, bool uses_computer, struct fault *fault)
 {
 	enum status st;

@@ -12,9 +12,10 @@ struct phone_wait {
 	bool has_advised;
 };
 
-/* Have the three phones compared their keys? */
+/* Have all three trustees registered their phones, and compared their keys? */
 bool here_has_phone_keys(const struct here *h);
-/* Publishes the trustees' page, the manifest, and a state without tasks. */
+/* Publishes the files that trustees' phones load: their page, the manifest, and a /state in which
+ * no trustee has a task. */
 MUST_USE enum status here_publish_for_phones(const struct here *h, struct fault *fault);
 /* Publishes the chain if it has changed, so that the phones can check ballots as they arrive. */
 void here_show_phones_the_ballots(const struct here *h, unsigned long ballots);
@@ -24,7 +25,7 @@ void here_dismiss_phones(const struct here *h);
  * the conductor.  ST_AGAIN: the chair stopped waiting. */
 MUST_USE enum status here_await_phones(const struct here *h, struct phone_wait *w,
                                        struct fault *fault);
-/* Withdraws all tasks. */
+/* Publishes a state in which no trustee has a task. */
 void here_release_phones(const struct here *h);
 /* Copies the trustees' tokens into a new round, and shows their QR codes unless the phones are
  * registered.  Does nothing if the keys are on this computer. */
@@ -33,12 +34,13 @@ MUST_USE enum status here_invite_phones(const struct here *h, struct fault *faul
 bool here_has_own_page(const struct here *h);
 /* Sets the fault for a meeting that has no address for phones.  Returns ST_USAGE. */
 enum status here_refuse_phone_trustees(struct fault *fault);
-/* Chooses keys on phones.  page is the address of the trustees' page, or "" if the gateway
- * serves it. */
+/* Records that the trustees keep their keys on phones. `page` is the URL of the trustees' page, or
+ * "" if the gateway serves it. */
 MUST_USE enum status here_use_phone_trustees(struct here *h, const char *page, struct fault *fault);
 /* Invites the three named trustees, and waits for their phones.  ST_AGAIN: the chair gave up. */
 MUST_USE enum status here_enrol_phones(struct here *h, struct fault *fault);
-/* Forgets all three.  uses_computer: their successors keep the keys on this computer. */
+/* Removes all three trustees. With uses_computer, the next trustees keep their keys on this
+ * computer. */
 MUST_USE enum status here_forget_trustees(struct here *h, bool uses_computer, struct fault *fault);
 
 #endif

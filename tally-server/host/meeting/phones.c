@@ -28,10 +28,10 @@
 #include <unistd.h>
 
 enum { DEFAULT_PORT = 8440, START_LOOKS = 300, LOOK_MS = 50, FETCHES = 3, FETCH_PAUSE_MS = 500 };
-enum { GOODBYE_S = 5 };   /* phones ask every three seconds */
+enum { GOODBYE_S = 5 };   /* phones poll every three seconds */
 enum { RESULTS_SHOWN = 20 };
 
-/* In the meeting's folder.  The gateway serves its file `meeting`. */
+/* A subfolder of the meeting's folder. The gateway serves the file `meeting` from it. */
 #define PHONES_FOLDER "phones"
 /* On a server the gateway runs as another user, so its key has a passphrase of its own. */
 #define GATEWAY_PASSPHRASE "gateway-pass"
@@ -156,7 +156,8 @@ static bool is_listening(const struct dir *work)
 	return has_port;
 }
 
-/* The server runs the gateway, which reloads when gateway.ini changes, so that is written last. */
+/* Writes the gateway's files on a server. gateway.ini comes last, because the gateway reloads when
+ * it changes. */
 static enum status configure_gateway(const struct here *h, const char *print, struct fault *fault)
 {
 	const struct dir *work = &h->dir.work, *to = &h->dir.gateway;

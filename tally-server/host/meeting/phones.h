@@ -10,12 +10,13 @@
 
 struct here;
 
-/* Are the votes marked as a rehearsal?  An address without HTTPS allows nothing else. */
+/* Are the votes marked as a rehearsal? They always are if the phones' address does not use
+ * HTTPS. */
 bool here_is_practice(const struct here *h);
 /* Publishes whether a round is open, and which rounds were cancelled.  Phones offer a ballot only
  * while this says that a round is open, so call it whenever the meeting is saved. */
 MUST_USE enum status here_tell_members(const struct here *h, struct fault *fault);
-/* Publishes that the meeting has ended, and waits until phones have had time to ask. */
+/* Publishes that the meeting has ended, and waits long enough for phones to poll that state. */
 void here_dismiss_members(const struct here *h);
 
 void here_stop_gateway(struct here *h);
@@ -23,12 +24,13 @@ void here_stop_gateway(struct here *h);
 MUST_USE enum status here_revive_gateway(struct here *h, struct fault *fault);
 /* Makes the gateway's key, admits it to the current round, and starts it. */
 MUST_USE enum status here_admit_gateway(struct here *h, struct fault *fault);
-/* Sets h->dir to a new folder, and defines an election there that never opens.  Its trustees are
- * the real ones on their phones, or made-up ones. */
+/* Sets h->dir to a new folder, and defines a placeholder election there that never opens. With
+ * is_real its trustees are the real ones on their phones; otherwise they are made up. */
 MUST_USE enum status here_define_placeholder(struct here *h, bool is_real, struct fault *fault);
 /* Serves the voting page while no round has run yet. */
 MUST_USE enum status here_serve_placeholder(struct here *h, struct fault *fault);
-/* Tests the address and keeps it.  After a failure the meeting has no address. */
+/* Tests and stores the public address at which phones vote. After a failure the meeting has
+ * none. */
 MUST_USE enum status here_use_phones(struct here *h, const char *address, struct fault *fault);
 
 #endif

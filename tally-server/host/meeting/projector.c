@@ -1,6 +1,6 @@
 /*
- * projector.c: posts what the room sees, as a web page and as a text file that a second terminal
- * window can show (terminal_screen.c).
+ * projector.c: writes what the projector shows at a meeting, both as a web page and as a text file
+ * that a second terminal window can display (terminal_screen.c).
  */
 #include "tally-server/host/meeting/projector.h"
 
@@ -73,8 +73,8 @@ static void put_html_section(FILE *f, char *page)
 	(void)fputs("</section>\n", f);
 }
 
-/* On a server the page fetches itself, because a reload that fails would never be repeated.  If
- * there is no answer, it says how old it is. */
+/* Writes the script with which the page updates itself on a server. It polls, because a failed
+ * reload would never be retried. If the server is silent, the page shows when it last answered. */
 static void put_polling(FILE *f)
 {
 	(void)fputs("let seen=Date.now(),last;setInterval(async()=>{try{"
@@ -88,7 +88,8 @@ static void put_polling(FILE *f)
 	            "},1000);onresize=fit", f);
 }
 
-/* All pages side by side, in the largest type that fits.  Without scripts, the size is a guess. */
+/* Writes all pages side by side as one HTML page, in the largest font that fits. Without
+ * JavaScript, the font size is an estimate. */
 static void put_html(FILE *f, const struct here *h, const struct qr *q, char *text)
 {
 	unsigned int lines = 6, columns;
@@ -151,7 +152,8 @@ struct qr here_make_qr(const char *digits)
 	return qr_text(&q, digits, QR_SPARES_7) == ST_OK ? q : (struct qr){ .side = 0 };
 }
 
-/* Closes f.  A view that cannot be written is removed, so that nobody sees an outdated one. */
+/* Closes the memory stream f, and saves its text. If the file cannot be written, it is removed, so
+ * that the projector does not show outdated contents. */
 static void save_view(FILE *f, char **text, const size_t *len, const char *folder, const char *name,
                       enum file_access access)
 {

@@ -1,5 +1,5 @@
 /*
- * projector.h: the pages that the room sees.
+ * projector.h: the pages that the projector shows to the people at a meeting.
  */
 #ifndef KALPIS_HOST_MEETING_PROJECTOR_H
 #define KALPIS_HOST_MEETING_PROJECTOR_H
@@ -11,18 +11,19 @@
 #define HERE_POSTED "projector"
 enum { HERE_NEW_PAGE = '\f', HERE_FULL_BAR = 1000 };
 
-/* Splits a line of a page in place.  False: it is text, not a bar. */
+/* Parses a chart's bar from a line of a page, in place. Returns false if the line is ordinary
+ * text. */
 bool here_read_bar(char *line, const char **name, unsigned int *permille, const char **figure);
 /* Writes one HTML element, with the text escaped. */
 void here_put_html(FILE *f, const char *tag, const char *text);
-/* Its side is 0 if the text cannot be encoded. */
+/* Encodes the text as a QR code. The result's `side` is 0 if it cannot be encoded. */
 struct qr here_make_qr(const char *text);
 /* Replaces what the projector shows.  Form feeds separate pages, and the first line of each is
  * its heading.  A bar is the line "\tNAME\tPERMILLE FIGURE". */
 void here_post(const struct here *h, const char *text);
-/* Posts the outcome of one question; with NULL, of all that are decided. */
+/* Shows the outcome of the question `only` or, if that is NULL, of all decided questions. */
 void here_post_outcomes(const struct here *h, const struct here_question *only);
-/* Posts the last page, which stays after the meeting. */
+/* Shows the final page, which remains after the meeting. */
 void here_post_end(const struct here *h);
 
 #endif

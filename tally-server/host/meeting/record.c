@@ -103,7 +103,7 @@ void here_write_events(const struct here *h, FILE *f)
 	}
 }
 
-/* The minutes use these numbers as indexes. */
+/* Checks a loaded event's numbers, because the minutes use them as array indexes. */
 static bool is_valid(const struct here *h, const struct here_event *e)
 {
 	const struct here_question *q = e->question == 0 ? NULL : &h->question[e->question - 1];

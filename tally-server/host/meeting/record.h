@@ -6,16 +6,17 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* Events are saved with the next here_save.  q may be NULL. */
+/* Appends an event with the numbers a, b and c, and returns it. q may be NULL. The next here_save
+ * stores it. */
 struct here_event *here_record(struct here *h, enum here_event_kind kind,
                                const struct here_question *q, uint64_t a, uint64_t b, uint64_t c);
-/* Is there too little room for another vote? */
+/* Is the list of events too full to record another vote? */
 bool here_record_is_full(const struct here *h);
 /* Records a sentence for the minutes.  The format is translated. */
 __attribute__((format(printf, 2, 3)))
 void here_note(struct here *h, const char *format, ...);
 void here_record_proxy(struct here *h, unsigned int card);
-/* A sentence of any length, as EVENT_DETAIL. */
+/* Records an explanation of q's result, of any length, as EVENT_DETAIL. */
 void here_record_detail(struct here *h, const struct here_question *q, const char *text);
 /* The event with which the first vote began; NULL if there is none. */
 const struct here_event *here_first_vote(const struct here *h);

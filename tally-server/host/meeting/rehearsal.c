@@ -36,7 +36,7 @@ void here_invent(struct here *h)
 	h->questions = 2;
 }
 
-/* What a made-up member types: the code, then a choice for each question. */
+/* Writes the kiosk input of a made-up member: the voting code, then a choice for each question. */
 static enum status write_keys(const struct here *h, const char *code, unsigned int member)
 {
 	char lines[KEYS_MAX];

@@ -33,7 +33,7 @@ struct counted {
 	unsigned int ways;
 	uint64_t ballots;
 	struct outcome outcome;
-	bool is_drawn[HERE_OPTIONS];             /* by lot */
+	bool is_drawn[HERE_OPTIONS];             /* the options that won by drawing lots */
 	uint32_t tied;                           /* the names that were tied before any lot */
 };
 
@@ -54,7 +54,7 @@ static void reckon(struct counted *c, const struct here *h, const struct here_qu
 		                                    .ballots = way->all, .roll = way->roll };
 		if (q->base != BASE_CARDS)
 			continue;
-		/* The base is the number of cards in use, as the chair entered it. */
+		/* The majority is based on the attendance that the chair entered. */
 		counts[w].roll = here_out(h) > way->all ? here_out(h) : way->all;
 		counts[w].ballots = counts[w].roll;
 	}
@@ -80,7 +80,8 @@ static void count(struct counted *out, const struct here *h, const struct here_q
 		reckon(out, h, q);
 }
 
-/* 0 if the rule has no threshold, or if its base is empty. */
+/* Returns the votes needed to win, or 0 if the rule has no threshold or the threshold is a share of
+ * zero votes. */
 static uint64_t votes_needed(const struct here_question *q, const struct counted *c,
                              unsigned int way)
 {
@@ -118,7 +119,8 @@ static void record_tie(struct here *h, const struct here_question *q, uint32_t t
 	here_record_detail(h, q, text);
 }
 
-/* The question is decided.  q->said must be final. */
+/* Marks the question as decided, and records its result. q->said, the outcome's text, must be
+ * final. */
 static void record(struct here *h, struct here_question *q, const struct counted *c)
 {
 	struct here_event *result;
@@ -155,7 +157,8 @@ static uint32_t tied_in_contest(const struct here_question *q, const struct resu
 	return tied;
 }
 
-/* The first round's figures are recorded as the votes. */
+/* Records the counting rounds of a ranked vote. The first round's figures are skipped, because they
+ * are already recorded as the options' votes. */
 static void record_rounds(struct here *h, const struct here_question *q,
                           const struct result_contest *c)
 {
@@ -197,7 +200,8 @@ static void record_rules(struct here *h, const struct here_question *q,
 	               (struct result_locale){ 0, words_spoken_here() });
 }
 
-/* For rankings and further rules, where the result model alone says who is elected. */
+/* Records the result of a ranked vote or of one with further rules, taking the winners from
+ * `contest`. */
 static enum status record_contest(struct here *h, struct here_question *q,
                                   const struct result_contest *contest, struct fault *fault)
 {
@@ -217,7 +221,8 @@ static enum status record_contest(struct here *h, struct here_question *q,
 
 /* --- announcing ------------------------------------------------------------------------------- */
 
-/* The text is in one of host_name's buffers, so use it at once. */
+/* Formats a number of votes. The text is in one of host_name's rotating buffers, so use it at
+ * once. */
 static const char *figure(const struct here_figures *w, uint64_t n)
 {
 	char text[DIGITS_TEXT];
@@ -254,7 +259,8 @@ static void say_motion(char *out, const struct here_question *q, const struct co
 	}
 }
 
-/* What follows the names of the winners; the whole sentence if there are none. */
+/* Returns the words that follow the winners' names, or the whole sentence if there are no
+ * winners. */
 static const char *verdict_words(const struct here_question *q, unsigned int winners)
 {
 	if (q->has_things)
@@ -305,7 +311,8 @@ static void say(struct here_question *q, const struct counted *c, bool is_by_han
 	               HERE_SAID - 40, text);
 }
 
-/* Here and below, a chart goes to the projector's text, or to the chair if room is NULL. */
+/* Here and below, output goes to `room`, the projector's stream, or to the chair if room is
+ * NULL. */
 static void put_caption(FILE *room, const char *text)
 {
 	if (room != NULL)
@@ -360,7 +367,8 @@ static void put_page(FILE *room, const struct here_question *q, const struct cou
 	(void)fprintf(room, "\n%s\f", q->said);
 }
 
-/* The room sees a result while the chair is asked about its run-off. */
+/* Shows one result on the projector, so that it is visible while the chair is asked about a
+ * run-off. */
 static void post_page(const struct here *h, const struct here_question *q, const struct counted *c)
 {
 	char *text = NULL;
@@ -488,7 +496,8 @@ static enum status ask_drawn(unsigned int *drawn, const struct here_question *q,
 	return st;
 }
 
-/* Publishes who was drawn.  A lot can lead to another tie, so only one is drawn at a time. */
+/* Asks which tied option was drawn by lot, and records it on the chain. One lot can lead to another
+ * tie, so success returns ST_AGAIN and the caller reads the result again. */
 static enum status draw_one(const struct here *h, const struct here_question *q, uint32_t tied,
                             struct fault *fault)
 {
@@ -500,7 +509,8 @@ static enum status draw_one(const struct here *h, const struct here_question *q,
 	return st == ST_OK ? ST_AGAIN : st;
 }
 
-/* ST_AGAIN: a lot was published, and the result must be read again. */
+/* Concludes a question with further rules. ST_AGAIN: a drawing of lots was added to the chain, so
+ * the result must be read again. */
 static enum status conclude_by_rules(struct here *h, struct here_question *q,
                                      const struct result_contest *c, FILE *room,
                                      struct fault *fault)
@@ -659,7 +669,8 @@ static enum status tell_room(struct here *h, const struct election *e, struct fa
 	return st;
 }
 
-/* ST_AGAIN: a lot was published meanwhile. */
+/* Verifies the round's archive and announces its results. ST_AGAIN: a drawing of lots was added to
+ * the chain, so the archive must be read again. */
 static enum status tell_archive(struct here *h, struct fault *fault)
 {
 	uint8_t print[32];

@@ -1,5 +1,6 @@
 /*
- * round.c: defines one round's election, and drives the conductor from its keys to its count.
+ * round.c: runs one round of a meeting, that is, one election on the questions that are opened
+ * together. It writes the definition, and calls conductor_step from key generation to the count.
  */
 #include "tally-server/host/meeting/round.h"
 
@@ -31,7 +32,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* The conductor gives up if nothing changes for this long, unless it waits for a phone. */
+/* A round fails if nothing changes for PATIENCE_MS, unless it is waiting for a trustee's phone. */
 enum { PATIENCE_MS = 60000, PAUSE_US = 50000 };
 
 /* --- the ballot ------------------------------------------------------------------------------- */
@@ -41,7 +42,8 @@ static bool is_on_ballot(const struct here_question *q, const struct here_questi
 	return only == NULL ? q->state == HERE_OPEN : q == only;
 }
 
-/* Format 3, which earlier releases can verify, unless phones or a rule need format 4. */
+/* Chooses the manifest format: 3, which earlier releases can verify, unless phones or a rule need
+ * 4. */
 static int format_of(const struct here *h, const struct here_question *only)
 {
 	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
@@ -51,7 +53,7 @@ static int format_of(const struct here *h, const struct here_question *only)
 	return MANIFEST_FORMAT_3;
 }
 
-/* By enum here_count_by, as they are spelled in a definition. */
+/* The definition's names for the values of enum here_count_by. */
 static const char *const COUNTS[] = { "heads", "weight", "both" };
 
 static void put_rule(FILE *f, const struct here *h, const struct here_question *q)
@@ -142,7 +144,7 @@ static enum status write_definition(const struct here *h, struct fault *fault)
 
 /* --- the conductor ---------------------------------------------------------------------------- */
 
-/* One line for each card, in the order of the codes. */
+/* Writes the voter list, with one line for each card that may vote, in the order of the codes. */
 static enum status list_voters(void *ctx, struct fault *fault)
 {
 	const struct here *h = ctx;
@@ -184,7 +186,7 @@ static enum status admit_devices(void *ctx, struct fault *fault)
 	return here_make_laptops(h, fault);
 }
 
-/* Their keys last for the whole meeting. */
+/* Configures the server's automatic trustees, whose keys last for the whole meeting. */
 static void use_automatic_trustees(struct conductor *c, const char *host)
 {
 	c->automatic = "../" HERE_KEYS;
@@ -222,7 +224,8 @@ void here_attach(struct here *h)
 	}
 	if (here_has_server_key(h))
 		use_automatic_trustees(c, here_host(h));
-	/* Rounds alternate between two sets of ports, because the gateway still calls the old ones. */
+	/* Rounds alternate between two port ranges, because the gateway still connects to the previous
+	 * one. */
 	if (h->hosted != NULL)
 		c->first_port = h->hosted->first_port + h->round % 2 * HERE_TRUSTEES * NODE_PORTS;
 	proposal_drop(c);   /* left by an interrupted command */
@@ -316,7 +319,8 @@ static enum status agree(const struct here *h, const struct proposal_request *r,
 
 /* --- opening ---------------------------------------------------------------------------------- */
 
-/* It opens the keys of nodes, officials and devices, none of which can decrypt a vote. */
+/* Writes the passphrase for the keys of nodes, officials and devices. None of those keys can
+ * decrypt a vote. */
 static enum status write_passphrase(const struct here *h, struct fault *fault)
 {
 	struct passphrase p;
@@ -358,7 +362,7 @@ static void mark(struct here *h, enum here_state from, enum here_state to)
 	}
 }
 
-/* The folder of an interrupted attempt is kept, but never used again. */
+/* Creates the next round's folder. Folders of interrupted attempts are kept and skipped. */
 static enum status make_folder(struct here *h, struct fault *fault)
 {
 	enum status st = ST_EXISTS;
@@ -414,7 +418,8 @@ static bool is_mixed(const struct here *h)
 	return has_mixed;
 }
 
-/* A lost phone is replaced by the third only if the chair says so.  *out stays 0 otherwise. */
+/* Asks the chair which trustee's phone is lost, and sets *out to the other trustees, who then mix
+ * the ballots. *out is unchanged if the chair names nobody. */
 static enum status ask_for_mixers(trustee_set *out, const struct here *h, struct fault *fault)
 {
 	const struct chair_choices choices = here_offer_trustees(h, 1 << CHAIR_NO);
@@ -426,7 +431,8 @@ static enum status ask_for_mixers(trustee_set *out, const struct here *h, struct
 	return st;
 }
 
-/* After an interruption, those who agree to count may not be those who began to mix. */
+/* Chooses the mixing trustees again. After an interruption, the trustees who agree to count may
+ * differ from those who began to mix. */
 static enum status restart_mixing(const struct here *h, const bool by[static HERE_TRUSTEES],
                                   struct fault *fault)
 {
@@ -479,7 +485,8 @@ enum status here_count(struct here *h, const bool by[static HERE_TRUSTEES], stru
 
 /* --- decisions and cancellation --------------------------------------------------------------- */
 
-/* The text is in the meeting's language; the sheet and the public page show it with the counts. */
+/* `text` is in the meeting's language. The result sheet and the public page show it with the
+ * counts. */
 enum status here_decide(const struct here *h, const char *kind, unsigned int question,
                         unsigned int name, const char *text, struct fault *fault)
 {
@@ -502,7 +509,8 @@ enum status here_decide(const struct here *h, const char *kind, unsigned int que
 	return st == ST_AGAIN ? fault_set(fault, ST_DENIED, "the trustees did not agree") : st;
 }
 
-/* With two phones lost, a round can be neither counted nor cancelled on its chain. */
+/* Abandons the round if the chair confirms. With two trustees' phones lost, it can be neither
+ * counted nor cancelled on its chain. */
 static enum status abandon(struct here *h, struct fault *fault)
 {
 	const enum status st = chair_confirm(ASK_ABANDON, fault);

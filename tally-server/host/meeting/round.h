@@ -17,8 +17,8 @@ MUST_USE enum status here_open(struct here *h, struct fault *fault);
 /* Closes the polls and decrypts the tally.  by: the trustees who agreed. */
 MUST_USE enum status here_count(struct here *h, const bool by[static HERE_TRUSTEES],
                                 struct fault *fault);
-/* Records a decision about one name on the chain of the counted round h->round.  kind is "lot"
- * or "declined"; question and name count from 0. */
+/* Records a decision about one option on the chain of round h->round, after its count. kind is
+ * "lot" or "declined"; question and name are indexes from 0. */
 MUST_USE enum status here_decide(const struct here *h, const char *kind, unsigned int question,
                                  unsigned int name, const char *text, struct fault *fault);
 /* Cancels the round without a count.  Its questions go back on the agenda. */

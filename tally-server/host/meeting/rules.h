@@ -28,8 +28,8 @@ struct here_details {
 	char link[MANIFEST_LINK_BYTES + 1];
 };
 
-/* All zero: there are none.  With a budget or lists, the question's own number of seats is how many
- * names a member may choose. */
+/* A question's further rules; all zeros means that it has none. With a budget or party lists,
+ * here_question.seats is how many options a member may choose. */
 struct here_rules {
 	uint32_t min_votes;
 	uint32_t budget, stops_at_overrun, cost[HERE_OPTIONS];
@@ -41,27 +41,30 @@ struct here_rules {
 	struct here_details details[1 + HERE_OPTIONS];   /* of the question, then of each name */
 };
 
-/* Do they change who wins? */
+/* Do these rules affect who wins? */
 bool here_rules_decide(const struct here_rules *r);
-/* Is any of them set, so that the election needs format 4? */
+/* Is any rule set? If so, the election needs manifest format 4. */
 bool here_rules_are_set(const struct here_rules *r);
-/* The contest's "seats". */
+/* Returns the value of "seats" for the contest's definition. */
 unsigned int here_rules_seats(const struct here_rules *r, unsigned int seats, unsigned int names);
 
-/* {"en": "TEXT (BESIDE)"} in the language of the meeting; beside may be NULL. */
+/* Writes the JSON object {"LANGUAGE": "text (beside)"} for the meeting's language. beside may be
+ * NULL. */
 void here_json_text(FILE *f, const char *text, const char *beside);
-/* Members of the contest's definition, and of an option's, each followed by a comma. */
+/* These write the rules as JSON members of a contest's or an option's definition, each followed by
+ * a comma. */
 void here_rules_define(FILE *f, const struct here_rules *r);
 void here_rules_define_option(FILE *f, const struct here_rules *r, unsigned int option);
 
-/* As lines of the meeting's saved state.  here_rules_read takes one line, and returns false if it
- * is malformed or not one of these. */
+/* These write and read the rules as lines of the meeting's state file. here_rules_read takes one
+ * line, and returns false if it is malformed or not a rule. */
 void here_rules_write(FILE *f, const struct here_rules *r);
 bool here_rules_read(struct here_rules *r, const char *word, const char *text);
 
 /* Can the question's rules be met together?  If not, the chair has been told why. */
 bool here_check_rules(const struct here *h, const struct here_question *q);
-/* A sentence for each rule.  False: they cannot be met, and the reason is shown instead. */
+/* Shows the chair a sentence for each rule. If the rules cannot be met, shows why and returns
+ * false. */
 bool here_show_rules(const struct here *h, const struct here_question *q);
 
 #endif

@@ -48,7 +48,8 @@ struct chair_choices here_offer_names(const struct here_question *q, uint32_t na
 	return choices;
 }
 
-/* How many of the office's candidates are in this state.  name: only this person, unless NULL. */
+/* Counts the office's candidates whose status is `seat`. If name is not NULL, only that person
+ * counts. */
 static unsigned int count_seats(const struct here *h, const struct here_question *office,
                                 enum here_seat seat, const char *name)
 {
@@ -164,7 +165,8 @@ struct here_question *here_derive(struct here *h, const struct here_question *fr
 	struct here_question *next = &h->question[h->questions];
 	char subject[HERE_SUBJECT];
 
-	/* Categories and lists would have to allow for those who keep their seats. */
+	/* Rules such as categories cannot be copied: they would have to count the seats already
+	 * filled. */
 	if (h->questions == HERE_QUESTIONS || here_rules_decide(&from->rules))
 		return NULL;
 	*next = (struct here_question){ .needed = from->needed, .base = from->base, .by = from->by,
@@ -195,7 +197,8 @@ bool here_has_plurality_runoff(const struct here_question *q)
 	return q->needed == NEEDED_HALF && q->base == BASE_VOTES && !q->is_motion && !q->is_ranked;
 }
 
-/* Those who are tied; without a tie, two candidates for each open seat and whoever ties them. */
+/* Drafts a run-off between the tied candidates or, without a tie, between the best two candidates
+ * for each open seat and anybody with as many votes. */
 static struct here_question *derive_runoff(struct here *h, const struct here_question *q,
                                            const struct outcome *o)
 {

@@ -19,7 +19,7 @@
 
 /* The state file of release 62f86bd: its one question, then a line for each trustee. */
 #define NOTE "not-over"
-/* Replaces the state while a finished meeting's secrets are being deleted. */
+/* The contents of the state file while a finished meeting's secrets are being deleted. */
 #define OVER "over\n"
 enum { KEPT_MAX = 1 << 24, EVENINGS_MAX = 4096 };
 
@@ -164,7 +164,7 @@ static bool read_is(struct here_question *q, const char *text)
 	return true;
 }
 
-/* Applies to the name that was read last. */
+/* Parses the seat status and rank of the option that was read last. */
 static bool read_seat(struct here_question *q, const char *text)
 {
 	static const unsigned int most[] = { HERE_DECLINED, HERE_OPTIONS };
@@ -337,7 +337,8 @@ void here_forget(struct here *h)
 	memset(h->since, 0, sizeof(h->since));
 }
 
-/* Earlier releases kept no record of events, and knew an office only by its title. */
+/* Upgrades the state of an earlier release, which recorded no events and identified an office only
+ * by its title. */
 static void upgrade(struct here *h)
 {
 	h->has_attendance = h->round > 0;
@@ -517,7 +518,7 @@ void here_end(const struct here *h)
 	char path[LIMIT_PATH_BYTES];
 	struct election_dir dir;
 
-	if (h->papers[0] != '\0')   /* before the state that names this folder is gone */
+	if (h->papers[0] != '\0')   /* do this first: only the state names this folder */
 		drop(h->papers, papers, 1);
 	if (file_join(path, sizeof(path), h->evening, HERE_STATE) != ST_OK ||
 	    file_write(path, OVER, strlen(OVER), FILE_REPLACE, FILE_PRIVATE) != ST_OK)

@@ -14,7 +14,7 @@
 char *here_piece(char **at, char mark);
 /* Writes the state as text. */
 void here_write(const struct here *h, FILE *f);
-/* The same as a string, which the caller frees.  NULL: out of memory. */
+/* Returns the state as a string, which the caller frees, or NULL if memory runs out. */
 char *here_text(const struct here *h);
 /* Stores the state in the meeting's folder, and publishes it for members' phones. */
 MUST_USE enum status here_save(const struct here *h, struct fault *fault);
@@ -31,7 +31,7 @@ MUST_USE bool here_read(struct here *h, char *text);
 MUST_USE enum status here_load(struct here *h);
 /* Loads the newest unfinished meeting in `home`.  False: there is none. */
 bool here_find(struct here *h, const char *home);
-/* The folders of a round; with 0, of the meeting itself. */
+/* Fills in the folders of a round or, if round is 0, of the meeting itself. */
 void here_locate(struct election_dir *out, const struct here *h, unsigned int round);
 /* Deletes the copies of voting codes in a round's folder. */
 void here_forget_codes(const struct dir *work);

@@ -193,7 +193,8 @@ static void refresh(void)
 	(void)fflush(stdout);
 }
 
-/* False at the end of input, and after the program was resumed. */
+/* Reads a byte, and refreshes the turnout while it waits. Returns false at the end of input, or if
+ * the program was resumed after Ctrl-Z. */
 static bool wait_for_byte(char *out)
 {
 	struct pollfd in = { .fd = chair_view()->descriptor, .events = POLLIN };
@@ -252,7 +253,8 @@ static void note_resumed(int signal_number)
 	was_resumed = 1;
 }
 
-/* After `fg` it returns an empty line, for which `interpret` has the question asked again. */
+/* Reads a line with libedit. After Ctrl-Z and `fg` the line is empty, and `interpret` then makes
+ * the prompt appear again. */
 static bool read_line(char out[static TALK_LINE])
 {
 	const locale_t before = uselocale(utf8);

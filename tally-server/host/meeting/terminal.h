@@ -7,18 +7,19 @@
 #include "tally-server/host/meeting/meeting.h"
 
 struct here_prompt {
-	bool may_go_back;      /* `back` ends a question with ST_DENIED: see here_went_back */
+	bool may_go_back;      /* typing `back` returns ST_DENIED; see here_went_back */
 	bool takes_lines;      /* several lines may be pasted at once */
 	uint32_t commands;     /* a bit for each command that `help` lists */
-	bool shows_turnout;    /* in front of the cursor: see here_follow */
+	bool shows_turnout;    /* the prompt shows the turnout; see here_follow */
 };
 enum here_back { BACK_NOT, BACK_STEP, BACK_UNDO };
 
-/* The answers that yes and no stand for from now on; NULL: none. */
+/* Sets the answers into which a typed "yes" or "no" is turned at later prompts; NULL: not
+ * replaced. */
 void here_yes_means(const char *yes, const char *no);
-/* For the questions that follow.  Returns the previous settings. */
+/* Sets the behaviour of the following prompts, and returns the previous settings. */
 struct here_prompt here_set_prompt(struct here_prompt now);
-/* Did the last question end because the chair went back?  It says so only once. */
+/* Did the last prompt end because the chair typed `back` or `undo`? The call resets this state. */
 enum here_back here_went_back(void);
 /* Handles `help` (ST_AGAIN) and `back` (ST_DENIED) at a hidden prompt.  ST_OK: it is neither. */
 MUST_USE enum status here_interpret_hidden(const struct passphrase *typed);

@@ -1,5 +1,6 @@
 /*
- * terminal_agenda.c: the dialogue that enters a question, and changes its numbered lines.
+ * terminal_agenda.c: the terminal dialogue for entering a question. It then shows the question's
+ * settings as numbered lines, each of which the chair can change.
  */
 #include "tally-server/host/meeting/terminal_agenda.h"
 
@@ -40,7 +41,8 @@ static bool read_names(struct here_question *q, char *line, char mark)
 	return q->names > before;
 }
 
-/* One name to a line.  A comma belongs to the name, except in "Yes, No, Abstain". */
+/* Asks for the options, one on each line. A comma is part of the name, except in a list such as
+ * "Yes, No, Abstain". */
 static enum status ask_name_lines(struct here_question *q)
 {
 	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = true,
@@ -92,7 +94,7 @@ static enum status ask_names(struct here_question *q)
 	q->base = BASE_VOTES;
 	/* The other rules referred to the old names. */
 	q->rules = (struct here_rules){ .details[0] = q->rules.details[0] };
-	if (q->names < 2 || !host_opt.plain)   /* --plain detects it after asking for the seats */
+	if (q->names < 2 || !host_opt.plain)   /* --plain detects a motion after asking for seats */
 		here_detect_motion(q);
 	if (q->is_motion || !host_opt.plain)
 		return ST_OK;

@@ -131,7 +131,8 @@ static enum status set_absent(struct here *h, const char *typed, bool is_absent,
 	       ST_OK;
 }
 
-/* "7 Kim Lee" or "Ann Bo: Kim Lee".  Without the holder's name, it is asked for. */
+/* Runs the command `proxy`, whose argument is like "7 Kim Lee" or "Ann Bo: Kim Lee". Asks for the
+ * proxy holder's name if it is missing. */
 static enum status name_proxy(struct here *h, const char *typed, struct fault *fault)
 {
 	const size_t len = strcspn(typed, typed[0] >= '0' && typed[0] <= '9' ? " :" : ":");

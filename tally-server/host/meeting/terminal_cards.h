@@ -9,12 +9,12 @@
 
 /* Parses the number of a card, or a member's name.  False: the chair has been told why not. */
 bool here_read_card(unsigned int *card, const struct here *h, const char *typed);
-/* The same for a list, such as "7 10-12" or "Ann Bo, Cem". */
+/* Like here_read_card, but parses a list, such as "7 10-12" or "Ann Bo, Cem". */
 bool here_read_cards(bool is_named[static HERE_MEMBERS], const struct here *h, const char *typed);
-/* One of CARD_COMMANDS. */
+/* Runs one of the commands in CARD_COMMANDS; `rest` is the text after the command's name. */
 MUST_USE enum status here_card_command(struct here *h, enum here_command command, const char *rest,
                                        struct fault *fault);
-/* The menu behind `cards` in --plain. */
+/* Runs the menu that the command `cards` opens with --plain. */
 MUST_USE enum status here_change_cards(struct here *h, struct fault *fault);
 
 #endif

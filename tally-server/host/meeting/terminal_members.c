@@ -58,7 +58,7 @@ static enum status ask_shares(struct here *h)
 	return st;
 }
 
-/* The number of members, typed in place of a file name.  0 if it is no number, or out of range. */
+/* Parses a number of members, typed in place of a file name. Returns 0 if it is invalid. */
 static unsigned int members_in(const char *line)
 {
 	uint64_t count;
@@ -99,7 +99,7 @@ static enum status ask_list(struct here *h, struct findings *notes)
 
 enum { LABEL_BYTES = HERE_LABEL + DIGITS_TEXT + HERE_NAME + 64 };
 
-/* The name, any shares, and whether the member is absent or represented. */
+/* Formats a member's name, any shares, and whether they are absent or represented. */
 static const char *describe(char out[static LABEL_BYTES], const struct here *h, bool has_shares,
                             const struct here_member *m)
 {
@@ -114,7 +114,7 @@ static const char *describe(char out[static LABEL_BYTES], const struct here *h, 
 	return out;
 }
 
-/* In as many columns as the longest name allows, to be read downwards. */
+/* Lists members in as many columns as the longest name allows, filling each column downwards. */
 static void show_page(const struct here *h, unsigned int from, unsigned int most)
 {
 	const unsigned int count = h->members - from < most ? h->members - from : most;
@@ -155,7 +155,8 @@ static enum status make_room(size_t *shown, size_t lines)
 	return is_full ? talk_ask(line, "When you have read this, press Enter") : ST_OK;
 }
 
-/* They follow the names, which may fill many screens, and precede the text to read aloud. */
+/* Shows the notes about the member list. They come after the names, which may fill many screens,
+ * and before the warning that the chair reads aloud. */
 static enum status show_notes(const struct here *h, const struct findings *notes)
 {
 	enum { WIDTH = 68, FONT_LINES = 4, PAUSE_LINES = 2, CONSENT_LINES = 15, PHONES_LINES = 4 };
@@ -196,7 +197,7 @@ static enum status add(struct here *h, const char *name)
 	return st;
 }
 
-/* The dialogue of --plain.  Each change is saved at once. */
+/* Lets the chair confirm or edit the member list with --plain. Each change is saved at once. */
 static enum status confirm(struct here *h, struct fault *fault)
 {
 	enum status st = here_save(h, fault);
@@ -242,7 +243,7 @@ static bool try_setting(struct here *h, setting *set, const char *address)
 	return false;
 }
 
-/* The shorter dialogue settles members, phones and consent at one prompt. */
+/* Without --plain, one prompt lets the chair edit the members, set up phones and record consent. */
 static enum status review(struct here *h, const struct findings *notes, struct fault *fault)
 {
 	enum { NOTHING, AGREED, OUT, ADD, PHONES, TRUSTEES };

@@ -1,5 +1,6 @@
 /*
- * terminal_rules.c: the dialogue behind a question's line "More rules".
+ * terminal_rules.c: the terminal dialogue that opens when the chair selects "More rules" for a
+ * question.
  */
 #include "tally-server/host/meeting/terminal_rules.h"
 
@@ -14,7 +15,7 @@
 
 /* --- answers --------------------------------------------------------------------------------- */
 
-/* An empty answer keeps *out, unless that is below min. */
+/* Asks for a number from min to max. An empty answer keeps *out, unless that is below min. */
 static enum status ask_number(uint32_t *out, uint32_t min, uint32_t max, const char *question)
 {
 	char line[TALK_LINE];
@@ -33,7 +34,7 @@ static enum status ask_number(uint32_t *out, uint32_t min, uint32_t max, const c
 	return st;
 }
 
-/* An empty answer gives 0. */
+/* Asks for a number with one decimal place, and stores it in tenths. An empty answer gives 0. */
 static enum status ask_tenths(uint32_t *out, uint32_t min, uint32_t max, const char *question)
 {
 	char line[TALK_LINE];
@@ -53,7 +54,7 @@ static void list_names(const struct here_question *q)
 		talk_say(TALK_LIST, "%u %s", i + 1, q->name[i]);
 }
 
-/* Parses "1 3, 4" into a set of names.  0: the text is invalid. */
+/* Parses option numbers such as "1 3, 4" into a bit mask. Returns 0 if the text is invalid. */
 static uint32_t read_members(const char *text, unsigned int names)
 {
 	uint32_t members = 0;
@@ -70,7 +71,8 @@ static uint32_t read_members(const char *text, unsigned int names)
 	return members;
 }
 
-/* Adds a group, unless its name is left empty.  taken: names that it must not have. */
+/* Asks for a category or party list, and adds it unless its name is left empty. `taken` is the bit
+ * mask of options that it must not contain. */
 static enum status ask_group(struct here_question *q, uint32_t taken, const char *question)
 {
 	struct here_group g = { .max = OUTCOME_UNBOUNDED };

@@ -1,5 +1,6 @@
 /*
- * terminal_rules.h: the dialogue behind a question's line "More rules".
+ * terminal_rules.h: the terminal dialogue that opens when the chair selects "More rules" for a
+ * question.
  */
 #ifndef KALPIS_HOST_MEETING_TERMINAL_RULES_H
 #define KALPIS_HOST_MEETING_TERMINAL_RULES_H

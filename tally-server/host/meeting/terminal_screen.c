@@ -156,7 +156,7 @@ static void show_page(const struct here *h, char *page, const struct qr *q)
 	free(text);
 }
 
-/* Shows page number `turn`, modulo the number of posted pages. */
+/* Shows the projector's page number `turn`, modulo the number of pages. */
 static void show_turn(const struct here *h, const char *posted, unsigned int turn)
 {
 	char *copy = strdup(posted), *at = copy, *page = NULL;
@@ -175,7 +175,7 @@ static void show_turn(const struct here *h, const char *posted, unsigned int tur
 	free(copy);
 }
 
-/* Until Enter is pressed, or the other window ends. */
+/* Runs until Enter is pressed, or the meeting's process in the other window ends. */
 enum status here_watch(struct here *h, struct fault *fault)
 {
 	struct pollfd in = { .fd = chair_view()->descriptor, .events = POLLIN };

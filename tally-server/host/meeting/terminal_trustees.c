@@ -128,7 +128,8 @@ enum status here_register_trustees(struct here *h, struct fault *fault)
 		         "They should not be candidates.");
 	while (i < HERE_TRUSTEES && st == ST_OK) {
 		h->trustee[i][0] = h->sealed[i][0] = '\0';
-		if ((st = here_save(h, fault)) != ST_OK)   /* after `back`, the old words must not count */
+		if ((st = here_save(h, fault)) != ST_OK)   /* after `back`, the old words must stop
+		                                            * working */
 			return st;
 		if ((st = ask_trustee(h, i, ASK[i])) != ST_OK && i > 0 &&
 		    here_went_back() != BACK_NOT) {
@@ -246,7 +247,8 @@ static enum status ask_one(const struct here *h, unsigned int i)
 	return st == ST_SEAL ? ST_AGAIN : st;
 }
 
-/* `back` means the same as only Enter: ST_AGAIN. */
+/* Asks a trustee for one secret word, or for all five if they are not in memory. ST_AGAIN: the
+ * trustee stopped, by typing `back` or an empty line. */
 static enum status ask_secret(struct here *h, unsigned int i)
 {
 	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = true });

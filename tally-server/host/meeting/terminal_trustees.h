@@ -10,7 +10,8 @@
 MUST_USE enum status here_ask_trustees(struct here *h, struct fault *fault);
 /* Gives five secret words to each trustee who has none yet. */
 MUST_USE enum status here_give_words(struct here *h, struct fault *fault);
-/* The shorter dialogue: each trustee types a name, then gets the words. */
+/* The dialogue without --plain: each trustee in turn types their name and gets their secret
+ * words. */
 MUST_USE enum status here_register_trustees(struct here *h, struct fault *fault);
 /* Registers the trustees' phones unless that is done; is_anew starts again with new trustees.
  * The chair may choose keys on this computer instead. */

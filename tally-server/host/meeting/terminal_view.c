@@ -1,8 +1,9 @@
 /*
- * terminal_view.c: the terminal as the chair's view (chair.h): the wording of each decision.
+ * terminal_view.c: the chair's user interface at a terminal (struct chair_view). It prints the
+ * meeting's messages, and words each question for the chair.
  *
- * --plain asks exactly the questions of earlier releases.  A decision that they did not have gets
- * the answer that matches their behaviour.
+ * For the sake of scripts, --plain asks exactly the questions of earlier releases. Newer questions
+ * are answered automatically, in the way that those releases behaved.
  */
 #include "tally-server/host/meeting/terminal_view.h"
 
@@ -59,15 +60,15 @@ static enum status ask_yes_or_no(unsigned int *answer, const char *question)
 	return st;
 }
 
-/* A confirmation that --plain leaves out. */
+/* Asks for confirmation. With --plain, the answer is yes without asking. */
 static enum status double_check(unsigned int *answer, const char *question)
 {
 	*answer = CHAIR_YES;
 	return host_opt.plain ? ST_OK : ask_yes_or_no(answer, question);
 }
 
-/* meaning has the answer for Enter, then one for each [word] of the question.  The question may
- * contain one %s, for the subject. */
+/* Asks a question whose keywords are in [brackets]. meaning[0] is the answer for Enter, and
+ * meaning[i] that for the ith keyword. The question may contain one %s, for the subject. */
 static enum status ask_menu(unsigned int *answer, const unsigned int *meaning, const char *question,
                             const char *subject)
 {
@@ -102,7 +103,7 @@ static enum status ask_opt_out(unsigned int *answer, const char *question)
 	return st;
 }
 
-/* Enter means CHAIR_NO. */
+/* Lets the chair choose a name from a numbered list. Enter means CHAIR_NO. */
 static enum status ask_name(unsigned int *answer, const struct chair_choices *c,
                             const char *question)
 {

@@ -1,5 +1,6 @@
 /*
- * terminal_view.h: the terminal as the chair's view.
+ * terminal_view.h: the chair's user interface at a terminal, an implementation of struct
+ * chair_view.
  */
 #ifndef KALPIS_HOST_MEETING_TERMINAL_VIEW_H
 #define KALPIS_HOST_MEETING_TERMINAL_VIEW_H

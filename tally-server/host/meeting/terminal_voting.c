@@ -42,8 +42,8 @@ static void follow_turnout(void *meeting)
 	here_follow_turnout(turnout, meeting);
 }
 
-/* Serves one voter after another, until somebody leaves the code screen or nobody comes.  --plain
- * returns after every visit without a ballot, because scripts expect the chair's menu then. */
+/* Runs the kiosk for one voter after another, until somebody leaves the code screen or nobody
+ * comes. With --plain it returns whenever a session casts no ballot, as scripts expect. */
 static enum status serve(struct here *h, struct fault *fault)
 {
 	unsigned long before, now = here_ballots(h);
@@ -126,7 +126,7 @@ static enum status ask(struct here *h, enum here_wish *wish, struct fault *fault
 	return command == COMMAND_END ? ST_OK : ST_AGAIN;
 }
 
-/* Until the chair ends or cancels the vote. */
+/* Runs the chair's prompt during an open vote, until the chair ends or cancels the vote. */
 static enum status attend(struct here *h, enum here_wish *wish, struct fault *fault)
 {
 	enum status st = here_resume_cards(h, fault);
@@ -146,7 +146,8 @@ static enum status attend(struct here *h, enum here_wish *wish, struct fault *fa
 	return st;
 }
 
-/* A ballot may arrive while the chair is asked, so the second check is needed. */
+/* Gets the trustees' consent to count or cancel. The chair alone may cancel a vote without ballots;
+ * that is checked twice, because a ballot may arrive while the chair is asked. */
 static enum status obtain_consent(struct here *h, bool by[static HERE_TRUSTEES],
                                   enum here_wish wish, struct fault *fault)
 {
@@ -223,7 +224,7 @@ static bool read_selection(struct here_selection *s, struct here *h, const char 
 	return true;
 }
 
-/* *last is the index of the last one. */
+/* Counts the selected questions, and sets *last to the index of the last one. */
 static unsigned int count_selected(unsigned int *last, const struct here_selection *s)
 {
 	unsigned int count = 0;
@@ -253,7 +254,7 @@ static void list_waiting(const struct here *h)
 		         here_number(h, first));
 }
 
-/* For `vote` without a number. */
+/* Selects the questions when the chair typed `vote` without a number. */
 static enum status ask_selection(struct here_selection *s, struct here *h)
 {
 	char line[TALK_LINE] = "";

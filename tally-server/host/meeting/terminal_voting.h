@@ -8,7 +8,8 @@
 
 /* Continues the open round from whatever stage it is in, until it is counted or cancelled. */
 MUST_USE enum status here_go_on(struct here *h, struct fault *fault);
-/* The command `vote`, from the selection to the result.  on: "4 5 without 7", "all" or "". */
+/* Runs the command `vote`, from selecting questions to the result. `on` is its argument, such as "4
+ * 5 without 7", "all" or "". */
 MUST_USE enum status here_hold_vote(struct here *h, const char *on, struct fault *fault);
 /* The command `hand`: asks for the figures of a show of hands, or for corrected ones. */
 MUST_USE enum status here_count_hands(struct here *h, const char *on, struct fault *fault);

@@ -9,22 +9,23 @@
 
 /* Do automatic trustees on the server hold the key? */
 bool here_has_server_key(const struct here *h);
-/* The host name in h->origin, in one of host_name's buffers. */
+/* Returns the host name from h->origin, in one of host_name's rotating buffers. */
 const char *here_host(const struct here *h);
-/* The text about trust that the chair of a meeting on a server reads aloud.  Its first sentence
- * says who holds the key.  NULL after the last. */
+/* Returns sentence `index` of the statement about trust that the chair reads aloud at a meeting on
+ * a server, or NULL after the last one. The first sentence says who holds the key. */
 const char *here_trust_sentence(const struct here *h, unsigned int index);
-/* Shows that text for a meeting on one computer. */
+/* Shows the statement about trust for a meeting on one computer. */
 void here_show_warning(const struct here *h);
 /* Choices for chair_ask: the trustees' names, and the answers in `also`. */
 struct chair_choices here_offer_trustees(const struct here *h, uint32_t also);
-/* Case and accents do not matter. */
+/* Is this the name of a trustee, ignoring case and accents? */
 bool here_is_trustee(const struct here *h, const char *name);
-/* Can names[index] join the names before it?  If not, the chair has been told why. */
+/* Is names[index] acceptable as a trustee, given the names before it? If not, tells the chair
+ * why. */
 bool here_may_name_trustee(const char *const names[], unsigned int index);
 /* Generates a trustee's key, and seals it with h->words[trustee].  The caller saves the meeting. */
 MUST_USE enum status here_seal_key(struct here *h, unsigned int trustee, struct fault *fault);
-/* Unseals it.  ST_SEAL: these are not the trustee's words. */
+/* Decrypts a trustee's key with their secret words. ST_SEAL: the words are wrong. */
 MUST_USE enum status here_open_key(struct here *h, unsigned int trustee,
                                    const struct passphrase *words);
 

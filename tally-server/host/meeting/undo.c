@@ -12,7 +12,7 @@
 
 enum { UNDO_STEPS = 20 };
 
-/* The meeting as it was saved before each of the last changes, the latest last. */
+/* The meeting's serialised state before each recent change, oldest first. */
 static char *earlier[UNDO_STEPS];
 static unsigned int steps;
 

@@ -9,8 +9,8 @@
 void here_forget_undo(void);
 /* Returns the state before a command.  here_keep_for_undo or here_restore frees it. */
 char *here_snapshot(struct here *h);
-/* After a command: keeps the snapshot if something changed, or forgets all if the change is
- * final. */
+/* Call it after a command. Keeps the snapshot `before` if the state changed, or clears the undo
+ * history if the change cannot be undone. */
 void here_keep_for_undo(struct here *h, char *before);
 /* Goes back to the snapshot, unless h->is_committed is set. */
 MUST_USE enum status here_restore(struct here *h, char *before, struct fault *fault);

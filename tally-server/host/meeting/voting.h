@@ -17,7 +17,8 @@ enum here_stage {
 	STAGE_OPEN, STAGE_CLOSED, STAGE_ENDED, STAGE_COUNTED, STAGE_CANCELLED, STAGE_UNKNOWN
 };
 
-/* Nobody is excluded, and exactly the absent members' cards are blocked. */
+/* Resets the next vote's roll: no member is excluded, and only absent members' cards are
+ * blocked. */
 void here_reset_roll(struct here *h);
 /* Prepares the next vote.  False: it cannot be held, and the chair has been told why. */
 bool here_select(struct here *h, const struct here_selection *s, bool is_by_hand);
@@ -30,7 +31,7 @@ bool here_needs_attendance(const struct here *h);
 MUST_USE enum status here_begin_vote(struct here *h, struct fault *fault);
 /* How many ballots the open vote has; 0 if the node does not answer. */
 unsigned long here_ballots(const struct here *h);
-/* "12 of 20 have voted.", and how that compares with the highest quorum. */
+/* Writes a text such as "12 of 20 have voted.", and whether the highest quorum is reached. */
 void here_describe_turnout(char out[static HERE_TEXT], const struct here *h, unsigned long count);
 /* Shows the turnout and the open questions on the projector. */
 void here_post_turnout(const struct here *h, unsigned long count);
@@ -38,13 +39,13 @@ void here_post_turnout(const struct here *h, unsigned long count);
 void here_follow_turnout(char out[static HERE_TEXT], const struct here *h);
 /* Are there more ballots than cards in use?  If so, the chair has been warned. */
 bool here_has_too_many(const struct here *h, unsigned long count);
-/* ST_AGAIN: the vote must stay open, or the chair prefers that. */
+/* May the vote be closed now? ST_AGAIN: it must stay open, or the chair chose to keep it open. */
 MUST_USE enum status here_may_close(const struct here *h, struct fault *fault);
 /* True if nobody has voted and enough keys are unlocked on this computer; `by` then names them. */
 bool here_may_cancel_alone(bool by[static HERE_TRUSTEES], const struct here *h);
 enum here_stage here_stage(const struct here *h);
 bool here_may_cancel(const struct here *h, enum here_stage stage);
-/* For a vote that was interrupted between its close and its count. */
+/* Asks whether to count or cancel a vote that was interrupted between its close and its count. */
 MUST_USE enum status here_ask_count(enum here_wish *wish, const struct here *h,
                                     enum here_stage stage, struct fault *fault);
 /* Counts the vote and announces its results, or cancels it.  by: the trustees who agreed. */

@@ -1,7 +1,8 @@
 /*
- * web_api.c: serves a meeting's view and files, and passes its orders on.
+ * web_api.c: answers API requests about a meeting. It serves the meeting's published state (the
+ * "view") and its files, and passes the chair's commands ("orders") to its service process.
  *
- * Reads come from files, so they never wait for the service.  Only the list of those who have not
+ * Reads come from files, so they never wait for the service. Only the list of members who have not
  * voted needs the chain, and is refused while the service is busy.
  */
 #include "tally-server/host/meeting/web_api.h"
@@ -28,10 +29,10 @@ struct call {
 	const struct envelope *request;
 	struct envelope *response;
 	const struct dir *home;
-	json_t *body;        /* NULL: it has none, or it is not JSON */
+	json_t *body;        /* NULL: the body is missing or is not JSON */
 	json_t *settings;
 	json_t *view;        /* NULL in a draft */
-	struct here *h;      /* not loaded */
+	struct here *h;      /* allocated, but not loaded from disk */
 };
 
 bool web_api_is_draft(const struct dir *home)
@@ -93,7 +94,8 @@ static json_t *list_downloads(const json_t *view)
 	       json_pack("[s, s]", "minutes.pdf", "minutes.txt") : json_array();
 }
 
-/* Adds the facts to the response, and returns the API's Election.  NULL: it cannot be read. */
+/* Returns the API's Election object, or NULL if it cannot be read. Also adds "facts", the summary
+ * that the supervisor stores, to the response's head. */
 static json_t *describe(const struct call *c)
 {
 	json_t *view = web_api_is_draft(c->home) ? describe_draft(c) :
@@ -133,7 +135,8 @@ static void get_meeting(struct call *c)
 
 /* --- the draft ------------------------------------------------------------------------------- */
 
-/* False: the response has been set. */
+/* Validates and stores the draft's settings. On failure, sets an error response and returns
+ * false. */
 static bool save_settings(struct call *c, json_t *given)
 {
 	json_t *settings = web_draft_settings(given, web_folder_text(c->settings, "language"));
@@ -172,7 +175,8 @@ static void order_in_draft(struct call *c, json_t *order)
 	web_draft_close(&d);
 }
 
-/* A copy has the questions that the chair wrote, without their run-offs and amendments. */
+/* Exports the settings and the agenda for a copy of the meeting, without run-offs, amendments and
+ * dropped questions. */
 static void export(struct call *c)
 {
 	json_t *election = describe(c), *agenda = json_array(), *item;
@@ -188,7 +192,8 @@ static void export(struct call *c)
 	json_decref(election);
 }
 
-/* A question that counts shares is refused if the copy has no member list any more. */
+/* Creates a draft, possibly from an export. A copied question that is counted by shares is refused
+ * if there is no member list. */
 static void create(struct call *c)
 {
 	json_t *copied = json_object_get(c->body, "settings"), *item;
@@ -211,7 +216,8 @@ static void create(struct call *c)
 
 /* --- orders ---------------------------------------------------------------------------------- */
 
-/* While the service is busy, only `help` and answers may interrupt it. */
+/* Sends an order to the service. While the service is busy, only `help` and answers to its prompt
+ * are accepted. */
 static void ask_service(struct call *c, json_t *order)
 {
 	const json_t *meeting = json_object_get(c->view, "meeting");

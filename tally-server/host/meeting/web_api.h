@@ -8,10 +8,11 @@
 #include "common/http/envelope.h"
 #include "tally-server/host/dir.h"
 
-/* Answers a request as host/api/request.h describes it, including the facts. */
+/* Answers a request (host/api/request.h). The response's head includes "facts", the summary of the
+ * meeting's state that the supervisor stores. */
 void web_api_answer(struct envelope *response, const struct envelope *request,
                     const struct dir *home);
-/* Adds the facts to the response to another handler's change. */
+/* Adds "facts" to the response after another handler, such as the member list's, made a change. */
 void web_api_add_facts(struct envelope *response, const struct envelope *request,
                        const struct dir *home);
 bool web_api_is_draft(const struct dir *home);

@@ -1,5 +1,7 @@
 /*
- * web_chair.c: collects the logic's messages, publishes the view, and asks the chair's browser.
+ * web_chair.c: the chair's user interface in a browser. It collects the meeting's messages,
+ * publishes its state as JSON (the "view"), and exchanges commands ("orders") and prompts with the
+ * API process.
  */
 #include "tally-server/host/meeting/web_chair.h"
 
@@ -31,7 +33,7 @@ static const char *const ANSWERS[CHAIR_NAME] = {
 	[CHAIR_YES] = "yes", [CHAIR_NO] = "no", [CHAIR_LOT] = "lot", [CHAIR_VOTE] = "vote",
 };
 
-/* The functions of a chair_view have no context. */
+/* This is global because the functions of a chair_view take no context argument. */
 static struct web_chair *current;
 
 /* --- the view -------------------------------------------------------------------------------- */
@@ -50,7 +52,8 @@ json_t *web_chair_qr(const char *text)
 	return rows;
 }
 
-/* The projector shows a result before it is recorded, while the chair decides how to go on. */
+/* Returns the projector's first page as JSON. It shows a result that is not recorded yet, while the
+ * chair decides how to go on. */
 static json_t *describe_room(const struct here *h)
 {
 	json_t *lines = json_array();
@@ -127,7 +130,8 @@ json_t *web_chair_describe(const struct web_chair *c)
 	                 "meeting", describe_meeting(c));
 }
 
-/* Takes the reference to value.  A failure is only logged, because the meeting can go on. */
+/* Writes a JSON file, and releases value. A failure is only logged, because the meeting can go
+ * on. */
 static void store(const struct web_chair *c, const char *name, json_t *value)
 {
 	struct fault fault;
@@ -145,7 +149,8 @@ void web_chair_publish(const struct web_chair *c)
 
 /* --- requests and replies -------------------------------------------------------------------- */
 
-/* A client that has stopped waiting has told the chair that the order failed. */
+/* An order is dropped if its client has disconnected, because that client has already told the
+ * chair that it failed. */
 json_t *web_chair_receive(struct web_chair *c, int wait_ms)
 {
 	struct envelope request;
@@ -264,7 +269,8 @@ void web_chair_end(struct web_chair *c, struct envelope *response, enum status s
 
 /* --- messages -------------------------------------------------------------------------------- */
 
-/* The lists of the terminal repeat what the view already has. */
+/* Adds a message for the browser. TALK_LIST lines are skipped, because the view has the same
+ * data. */
 static void say(enum talk_sign sign, const char *text)
 {
 	struct web_chair *c = current;
@@ -362,7 +368,8 @@ static enum status prompt(unsigned int *answer, const char *topic,
 	return ST_OK;
 }
 
-/* Confirmations are part of the order, so that the service never blocks while members vote. */
+/* Answers a question of the meeting's logic, or prompts the browser. Confirmations are sent with
+ * the order itself, so that the service never blocks while members vote. */
 static enum status ask(unsigned int *answer, enum chair_question id,
                        const struct chair_choices *choices, struct fault *fault)
 {
@@ -381,7 +388,7 @@ static enum status ask(unsigned int *answer, enum chair_question id,
 	case ASK_HANDS_RIGHT:
 	case ASK_REPLACE_CARD:
 	case ASK_END_MEETING:
-		return ST_OK;   /* the order says so */
+		return ST_OK;   /* sending the order was the confirmation */
 	case ASK_RUNOFF:
 		return prompt(answer, "run-off", choices);
 	case ASK_DRAWN:

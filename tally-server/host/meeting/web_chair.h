@@ -1,12 +1,12 @@
 /*
- * web_chair.h: the browser as the chair's view (chair.h).
+ * web_chair.h: the chair's user interface in a browser, an implementation of struct chair_view. An
+ * "order" is a command from the chair; the "view" is the meeting's state as JSON for the API.
  *
- * An order gets one reply.  A short order gets it when it is done.  A long one gets it as soon as
- * it is accepted, and the chair then follows it in the published view.  If the logic needs a
- * decision, the view publishes a prompt and blocks until the order `answer` arrives.
+ * Each order gets one reply. A short order gets it when it is done. A long one gets it as soon as
+ * it is accepted, and the browser then follows its progress in the view. If a decision is needed, a
+ * prompt is added to the view, and the process blocks until the order `answer` arrives.
  *
- * Invariant: the view is published before each reply, so a client never sees an older state than
- * its own order left.
+ * Invariant: the view is published before each reply, so a client always sees its order's effect.
  */
 #ifndef KALPIS_HOST_MEETING_WEB_CHAIR_H
 #define KALPIS_HOST_MEETING_WEB_CHAIR_H
@@ -19,35 +19,35 @@ struct web_chair {
 	int listener, client;              /* sockets; -1: none, as in a draft */
 	json_t *order;                     /* borrowed; NULL: none is being carried out */
 	json_t *messages, *prompt;
-	bool is_busy;                      /* the order has been answered, and is not done */
+	bool is_busy;                      /* the order has had its reply, but is still running */
 	bool has_warned;                   /* one of the messages reports a problem */
 	bool needs_confirmation;
-	unsigned long ballots;             /* of the open vote */
-	bool is_closed;                    /* it takes no more ballots */
-	char mailed[HERE_MEMBERS + 1];     /* see web_mail.h */
+	unsigned long ballots;             /* the number of ballots in the open vote */
+	bool is_closed;                    /* that vote accepts no more ballots */
+	char mailed[HERE_MEMBERS + 1];     /* each card's mail status; see web_mail.h */
 };
 
-/* Makes it this process's view.  Call web_chair_free afterwards. */
+/* Initialises c, and makes it this process's chair_view. Call web_chair_free afterwards. */
 void web_chair_use(struct web_chair *c, struct here *h, int listener);
 void web_chair_free(struct web_chair *c);
 
-/* The Summary's keys that change, and `meeting`. */
+/* Builds the view: the changing fields of the API's Summary, and the field `meeting`. */
 json_t *web_chair_describe(const struct web_chair *c);
-/* Stores that for the API.  Does nothing in a draft. */
+/* Writes the view to the file that the API serves. Does nothing before the meeting has started. */
 void web_chair_publish(const struct web_chair *c);
 /* The rows of a QR code, as strings of 0 and 1. */
 json_t *web_chair_qr(const char *text);
 
-/* Waits for a request, and sets c->client.  NULL: none came. */
+/* Waits up to wait_ms for an order, returns it and sets c->client. Returns NULL if none came. */
 json_t *web_chair_receive(struct web_chair *c, int wait_ms);
 /* Sends the response to c->client, if there is one, and frees it. */
 void web_chair_reply(struct web_chair *c, struct envelope *response);
 
-/* Forgets the messages of the order before. */
+/* Starts an order, and clears the previous order's messages. */
 void web_chair_begin(struct web_chair *c, json_t *order);
 /*
- * Makes the response to an order that ended with st.  ST_AGAIN: it was refused.  ST_FORMAT without
- * a message: it does not fit the schema.
+ * Builds the response to an order that ended with st. ST_AGAIN means that the order was refused,
+ * and ST_FORMAT without a message that it does not fit the API's schema.
  */
 void web_chair_end(struct web_chair *c, struct envelope *response, enum status st);
 /* The stored order, if it was interrupted before it changed the meeting.  NULL: there is none. */

@@ -1,6 +1,6 @@
 /*
- * web_draft.c: applies a draft's settings and member list to the meeting, finds its problems, and
- * starts it.
+ * web_draft.c: loads a meeting that has not started yet from its settings and member list, lists
+ * the problems that prevent its start, and starts it.
  */
 #include "tally-server/host/meeting/web_draft.h"
 
@@ -120,7 +120,7 @@ enum status web_draft_open(struct web_draft *d, struct here *h, json_t *settings
 	take_text(d, h->title, "title");
 	take_text(d, h->place, "place");
 	take_text(d, h->chair, "chair");
-	if (h->title[0] == '\0')   /* the rules of a question are checked in a manifest */
+	if (h->title[0] == '\0')   /* checking rules needs a manifest, which needs a title */
 		(void)snprintf(h->title, HERE_NAME, "?");
 	take_members(d, h);
 	review_agenda(d, h);
@@ -136,7 +136,8 @@ void web_draft_close(struct web_draft *d)
 
 /* --- orders ---------------------------------------------------------------------------------- */
 
-/* What was changed or dropped in a draft is not in the minutes. */
+/* Removes dropped questions and recorded events, so that edits to a draft stay out of the
+ * minutes. */
 static void forget_history(struct here *h)
 {
 	unsigned int kept = 0;
@@ -148,7 +149,8 @@ static void forget_history(struct here *h)
 	h->events = 0;
 }
 
-/* The view is written last, because it marks the start. */
+/* Starts the meeting. WEB_VIEW is written last, because its existence marks the meeting as
+ * started. */
 static enum status start(struct web_draft *d, struct fault *fault)
 {
 	const struct here *h = d->chair.h;

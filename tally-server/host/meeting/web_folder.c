@@ -1,5 +1,6 @@
 /*
- * web_folder.c: reads and writes the JSON files of a meeting on a server, and deletes its names.
+ * web_folder.c: reads and writes the JSON files of a meeting on a server, and deletes its personal
+ * data.
  */
 #include "tally-server/host/meeting/web_folder.h"
 
@@ -87,7 +88,7 @@ static bool is_kept(const char *name)
 	return false;
 }
 
-/* The view is changed last, because it says that the deletion is complete. */
+/* WEB_VIEW is updated last, because it records that the deletion is complete. */
 enum status web_folder_delete(const struct dir *home, struct fault *fault)
 {
 	json_t *view = web_folder_read(home, WEB_VIEW), *draft = web_folder_read(home, WEB_DRAFT);

@@ -35,7 +35,7 @@ static const char *const STATES[WORDS_MAX] = {
 
 /* --- reading --------------------------------------------------------------------------------- */
 
-/* -1: it is none of them. */
+/* Returns the index of `word` in `words`, or -1. */
 static int find_word(const char *const words[static WORDS_MAX], const char *word)
 {
 	for (int i = 0; i < WORDS_MAX; i++)

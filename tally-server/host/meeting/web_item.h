@@ -14,9 +14,9 @@
  * chair has been told what is wrong.
  */
 MUST_USE enum status web_item_read(struct here_question *q, json_t *item);
-/* What web_item_read takes, and the rule in words. */
+/* Returns q as an AgendaItem that web_item_read accepts, with its rule described in words. */
 json_t *web_item_describe(const struct here_question *q);
-/* The same with its state and result.  q is on the agenda. */
+/* Like web_item_describe, but adds the question's state and result. q must be on the agenda. */
 json_t *web_item_report(const struct here *h, const struct here_question *q);
 
 #endif

@@ -106,7 +106,8 @@ static enum status send_link(struct web_mail *m, const struct here *h, struct fa
 	return st;
 }
 
-/* The automatic trustee asks before it signs a vote whose shares could reveal somebody's choice. */
+/* Emails the server's operator if the automatic trustee awaits their approval, as it does for a
+ * vote whose weights could reveal somebody's choice. ST_NOT_FOUND: there is no new question. */
 static enum status ask_operator(struct web_mail *m, const struct here *h, struct fault *fault)
 {
 	struct auto_question q;
@@ -126,7 +127,8 @@ static enum status ask_operator(struct web_mail *m, const struct here *h, struct
 	return st;
 }
 
-/* The members take turns, so that one deferred message does not hold up the others. */
+/* Starts the next email. Cards are tried in rotation, so that one deferred email does not hold up
+ * the others. */
 static enum status send_next(struct web_mail *m, struct web_chair *c, struct fault *fault)
 {
 	enum status st = ask_operator(m, c->h, fault);
@@ -146,7 +148,7 @@ static enum status send_next(struct web_mail *m, struct web_chair *c, struct fau
 static void take_result(struct web_mail *m, struct web_chair *c, enum smtp_verdict verdict)
 {
 	const bool is_refused = verdict == SMTP_BAD_ADDRESS || verdict == SMTP_REJECTED;
-	struct fault ignored;   /* after a restart, the message would be sent again */
+	struct fault ignored;   /* at worst, the email is repeated after a restart */
 
 	if (verdict != SMTP_ACCEPTED && !is_refused)
 		m->paused_until_ms = clock_mono_ms() +
@@ -154,7 +156,7 @@ static void take_result(struct web_mail *m, struct web_chair *c, enum smtp_verdi
 	if (m->card == HERE_MEMBERS) {
 		if (verdict != SMTP_ACCEPTED && !is_refused)
 			m->asked[0] = '\0';
-	} else if (c->mailed[m->card] == SENDING) {   /* or the card was replaced meanwhile */
+	} else if (c->mailed[m->card] == SENDING) {   /* otherwise it was queued again meanwhile */
 		c->mailed[m->card] = verdict == SMTP_ACCEPTED ? SENT : is_refused ? REFUSED : WAITING;
 		(void)save(c, &ignored);
 	}

@@ -1,8 +1,8 @@
 /*
- * web_mail.h: mails each member the link of their card, without ever blocking the meeting.
+ * web_mail.h: emails each member the voting link of their card, without blocking the meeting.
  *
- * web_chair.mailed has one letter for each card, and is stored after each message, so a crash
- * repeats at most one.
+ * web_chair.mailed holds one status character for each card. It is saved after each email, so a
+ * crash causes at most one email to be sent twice.
  */
 #ifndef KALPIS_HOST_MEETING_WEB_MAIL_H
 #define KALPIS_HOST_MEETING_WEB_MAIL_H
@@ -13,20 +13,22 @@
 struct web_mail {
 	json_t *addresses;
 	struct sender sender;
-	unsigned int card;                  /* tried last; HERE_MEMBERS: a message to the operator */
+	unsigned int card;                  /* the card last tried; HERE_MEMBERS: mail to the
+	                                     * operator */
 	uint64_t paused_until_ms;
-	char asked[16];                     /* the automatic trustee's question that was mailed */
+	char asked[16];                     /* id of the last trustee question mailed to the operator */
 };
 
-/* The API's name for a letter of web_chair.mailed. */
+/* Returns the API's name for a status character of web_chair.mailed. */
 const char *web_mail_state(char letter);
 
-/* Call web_mail_stop afterwards. */
+/* Prepares m for sending. Call web_mail_stop afterwards. */
 void web_mail_start(struct web_mail *m, struct web_chair *c);
-/* Takes a result, or begins the next message.  True: call it again soon. */
+/* Records the outcome of the email in progress, if it has finished, and starts the next one.
+ * Returns true if it should be called again soon. */
 bool web_mail_step(struct web_mail *m, struct web_chair *c);
 void web_mail_stop(struct web_mail *m);
-/* Queues a member's link again.  ST_NOT_FOUND: the member gets none. */
+/* Queues a member's link to be sent again. ST_NOT_FOUND: this member gets no email. */
 MUST_USE enum status web_mail_again(struct web_chair *c, unsigned int card, struct fault *fault);
 
 #endif

@@ -1,8 +1,9 @@
 /*
- * web_orders.c: checks an order's keys and whether it fits the moment, and calls the logic.
+ * web_orders.c: carries out the commands ("orders") that the chair sends from a browser, after
+ * checking their JSON keys and that the meeting's current stage allows them.
  *
- * Each order returns ST_FORMAT without a message if a value is missing or out of range, and
- * ST_AGAIN if the chair has been told why it is refused.
+ * Each handler returns ST_FORMAT without a message if a value is missing or out of range, and
+ * ST_AGAIN if the chair has been told why the order is refused.
  */
 #include "tally-server/host/meeting/web_orders.h"
 
@@ -46,7 +47,7 @@ static const json_t *get(const struct web_chair *c, const char *key)
 	return json_object_get(c->order, key);
 }
 
-/* Marks the numbers of a list, which count from 1.  A missing list is empty. */
+/* Sets is_named[n - 1] for each number n in a JSON array. A missing array counts as empty. */
 static bool read_set(bool *is_named, const json_t *list, unsigned int most)
 {
 	unsigned int number;
@@ -182,7 +183,7 @@ static enum status replace_card(struct web_chair *c, struct fault *fault)
 	unsigned int card;
 	enum status st = read_card(&card, c) ? here_replace_card(c->h, card, fault) : ST_FORMAT;
 
-	/* A proxy's card must not go to the member as well. */
+	/* If a proxy holds the card, its new link must not also be emailed to the member. */
 	if (st != ST_OK || c->h->reserves == reserves || c->h->member[card].by[0] != '\0')
 		return st;
 	return (st = web_mail_again(c, card, fault)) == ST_NOT_FOUND ? ST_OK : st;
@@ -240,7 +241,8 @@ static enum status open_vote(struct web_chair *c, struct fault *fault)
 	return here_begin_vote(c->h, fault);
 }
 
-/* It continues from whatever stage an interrupted attempt has reached. */
+/* Counts or cancels the open vote, continuing from the stage that any interrupted attempt
+ * reached. */
 static enum status end_vote(struct web_chair *c, struct fault *fault)
 {
 	static const bool ALL[HERE_TRUSTEES] = { true, true, true };
@@ -367,12 +369,12 @@ static enum status finish(struct web_chair *c, struct fault *fault)
 	return here_finish(c->h, &is_over, fault);
 }
 
-/* --- the table ------------------------------------------------------------------------------- */
+/* --- the table of orders --------------------------------------------------------------------- */
 
 enum moment { DRAFT = 1, READY = 2, BETWEEN = 4, VOTING = 8, STARTED = READY | BETWEEN | VOTING };
 
 static const struct order {
-	const char *name, *keys;   /* keys: between spaces */
+	const char *name, *keys;   /* keys: the allowed JSON keys, between spaces */
 	unsigned int moments;
 	enum status (*run)(struct web_chair *c, struct fault *fault);
 } ORDERS[] = {
@@ -397,9 +399,9 @@ static const struct order {
 	{ "decline", " question name ", BETWEEN, answer_election },
 	{ "trustees", " names ", READY | BETWEEN, name_trustees },
 	{ "finish", "", READY | BETWEEN, finish },
-	{ "answer", " prompt answer name ", 0, NULL },   /* these fit only while another order runs */
+	{ "answer", " prompt answer name ", 0, NULL },   /* valid only while another order runs */
 	{ "help", "", 0, NULL },
-	{ "start", "", 0, NULL },                        /* these are the API's own */
+	{ "start", "", 0, NULL },                        /* the API process handles these */
 	{ "delete", "", 0, NULL },
 };
 
@@ -437,7 +439,8 @@ static enum status run(struct web_chair *c, const struct order *order, struct fa
 	return order->run(c, fault);
 }
 
-/* Much of the logic reports a refusal only by its message, and by changing nothing. */
+/* Many of the meeting's functions return ST_OK when they refuse: they only show a message and
+ * change nothing. So the state is compared before and after the order. */
 enum status web_orders_run(struct web_chair *c, struct envelope *response, json_t *order)
 {
 	const struct order *found = find_order(order);

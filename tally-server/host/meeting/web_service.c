@@ -1,9 +1,9 @@
 /*
- * web_service.c: prepares a meeting on a server, takes its orders one at a time, and follows the
- * turnout.
+ * web_service.c: the process that runs one meeting on a server. It carries out the chair's commands
+ * ("orders") one at a time, and publishes the meeting's state (the "view") and turnout.
  *
- * Invariant: the process may be killed at any moment.  The next one continues from the saved state,
- * the chain, and the order that was accepted last.
+ * Invariant: the process may be killed at any moment. Its successor continues from the saved state,
+ * the chain, and the last accepted order.
  */
 #include "tally-server/host/meeting/web_service.h"
 
@@ -38,9 +38,9 @@ enum { TICK_MS = 1000, MAIL_MS = 20, DAY_S = 86400 };
 
 /* --- starting -------------------------------------------------------------------------------- */
 
-/* Replaces the view of the process before, and then takes the lock that says that the view is
- * current.  It waits for it, because the API takes it for a moment to test it.  The descriptor stays
- * open until the process ends. */
+/* Replaces the view that the previous process left, then locks WEB_RUNNING until this process ends,
+ * to show that the view is current. The call waits for the lock, because the API process takes it
+ * briefly to test it. */
 static enum status announce(struct web_chair *c, struct fault *fault)
 {
 	const struct dir *home = &c->h->dir.home;
@@ -52,7 +52,7 @@ static enum status announce(struct web_chair *c, struct fault *fault)
 	return fd >= 0 && flock(fd, LOCK_EX) == 0 ? ST_OK : dir_refuse(home, fault, ST_IO, WEB_RUNNING);
 }
 
-/* The socket's absolute path may be too long. */
+/* This changes directory, because the absolute path may be too long for a socket address. */
 static enum status listen_for_orders(int *listener, const struct dir *home, struct fault *fault)
 {
 	return chdir(dir_path(home, WEB_FOLDER).text) == 0 &&
@@ -70,7 +70,7 @@ static enum status make_folders(const struct dir *home, struct fault *fault)
 	return st == ST_OK ? dir_make(home, fault, HERE_KEYS, FILE_PRIVATE) : st;
 }
 
-/* The passphrase of the automatic trustees' keys lies beside them. */
+/* Unlocks the automatic trustees' keys, whose passphrase is stored in the same folder. */
 static enum status unlock_keys(struct here *h, struct fault *fault)
 {
 	static const char NAME[] = HERE_KEYS "/" LAYOUT_PASSPHRASE;
@@ -108,7 +108,7 @@ static enum status prepare(struct here *h, struct fault *fault)
 
 /* --- the open vote --------------------------------------------------------------------------- */
 
-/* A node that does not answer reports no ballots, but the number never falls. */
+/* Updates the published turnout. A lower count is ignored, because a silent node is read as 0. */
 static void follow_vote(struct web_chair *c)
 {
 	struct fault ignored;   /* the next tick tries again */
@@ -156,7 +156,7 @@ static void list_missing(struct envelope *response, const struct here *h)
 
 /* --- orders ---------------------------------------------------------------------------------- */
 
-/* Takes the reference to the order.  ST_NOT_FOUND: the meeting has ended. */
+/* Carries out an order, and releases it. ST_NOT_FOUND: the meeting has ended. */
 static enum status carry_out(struct web_chair *c, json_t *order, struct fault *fault)
 {
 	struct envelope response = { 0 };
@@ -181,7 +181,8 @@ static enum status carry_out(struct web_chair *c, json_t *order, struct fault *f
 	return st;
 }
 
-/* A count that has begun is always completed. */
+/* Returns the order to resume after a restart, or NULL. A vote that is closed but not counted gets
+ * a `close` order if no other applies, so that its count is completed. */
 static json_t *find_unfinished(const struct web_chair *c)
 {
 	json_t *order = web_chair_interrupted(c);
@@ -222,7 +223,8 @@ static enum status serve(struct web_chair *c, struct fault *fault)
 
 /* --- after the end --------------------------------------------------------------------------- */
 
-/* The meeting's state is gone, so the last view is all that the console has. */
+/* Updates the view of a meeting that has ended. Its state file is gone, so the view is all that the
+ * console can show. */
 static enum status conclude(const struct dir *home, struct fault *fault)
 {
 	json_t *view = web_folder_read(home, WEB_VIEW), *meeting = json_object_get(view, "meeting");
