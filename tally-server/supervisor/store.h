@@ -24,10 +24,11 @@ struct store {
 
 /* Creates the database if necessary.  Call store_close afterwards, also after a failure. */
 MUST_USE enum status store_open(struct store *s, const struct dir *home, struct fault *fault);
-/* Rolls back an open transaction. */
+/* Closes the database, and rolls back any open transaction. */
 void store_close(struct store *s);
 
-/* `types` has a letter for each parameter: t for a const char *, n for a uint64_t. */
+/* These run an SQL statement. `types` has one character for each parameter: t for a const char *, n
+ * for a uint64_t. */
 
 /* An array with an object for each row, or NULL after a failure.  The caller releases it. */
 json_t *store_rows(struct store *s, const char *sql, const char *types, ...);

@@ -15,25 +15,28 @@ enum { TOKENS_TEXT_BYTES = 64 + 1, TOKENS_LINK_S = 15 * 60, TOKENS_SESSION_S = 2
 /* The store holds these numbers. */
 enum tokens_kind { TOKENS_LINK = 1, TOKENS_SESSION = 2, TOKENS_SCRIPT = 3 };
 
-/* The form in which an organiser's address is stored and compared.  False: it is no address. */
+/* Normalises an email address for storage and comparison. Returns false if it is invalid. */
 bool tokens_address(char out[static MAIL_ADDRESS_BYTES], const char *text);
 
-/* address comes from tokens_address.  Returns the token's number.  The caller wipes out. */
+/* Creates a token for an address that tokens_address normalised, and returns its id. The caller
+ * wipes `out`, which receives the secret. */
 uint64_t tokens_issue(struct store *store, char out[static TOKENS_TEXT_BYTES],
                       enum tokens_kind kind, const char *address, uint64_t lifetime_s);
-/* Whose valid session or script token is this? */
+/* Looks up the owner of a session or script token. Returns false if it is unknown or has
+ * expired. */
 bool tokens_find(struct store *store, char address[static MAIL_ADDRESS_BYTES], const char *token);
-/* Whose valid link is this?  It works only once. */
+/* Looks up the owner of a valid login link and deletes the link, so that it works only once. */
 bool tokens_redeem(struct store *store, char address[static MAIL_ADDRESS_BYTES], const char *link);
 void tokens_forget(struct store *store, const char *token);
 
 /* The valid script tokens, as store_rows with id, address, created and expires. */
 json_t *tokens_list(struct store *store);
-/* Revokes the token with this number, and every token and link of this address; 0 and "" are none.
- * Returns how many there were. */
+/* Revokes the token with this number, and every token and link of this address. Pass 0 or "" for
+ * the unused argument. Returns how many were revoked. */
 uint64_t tokens_revoke(struct store *store, uint64_t number, const char *address);
 
-/* Counts an attempt, unless `subject` has made max of this kind within TOKENS_LINK_S. */
+/* A rate limit: records an attempt and returns true, unless `subject` has already made `max`
+ * attempts of this kind within TOKENS_LINK_S seconds. */
 bool tokens_allow(struct store *store, const char *kind, const char *subject, uint64_t max);
 /* Deletes expired tokens and attempts. */
 void tokens_sweep(struct store *store);
