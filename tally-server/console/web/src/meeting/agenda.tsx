@@ -4,7 +4,8 @@ import { useAction } from "../hooks.ts";
 import { Icon } from "../icons.tsx";
 import { Button, Failure } from "../ui.tsx";
 import { say } from "../words.ts";
-import { DropDialog, ItemDialog, PasteDialog } from "./item_form.tsx";
+import { DropDialog, PasteDialog } from "./agenda_dialogs.tsx";
+import { ItemDialog } from "./item_form.tsx";
 import { awaitsAcceptance, give, listed, parentOf, termsOf } from "./orders.ts";
 import type { MeetingStore, ShowDialog } from "./orders.ts";
 import type { Meeting, Question } from "./types.ts";
@@ -72,8 +73,8 @@ export function AgendaEditor({ store, show }: { store: MeetingStore; show: ShowD
   );
 }
 
-function stateOf(q: Question): string {
-  if (q.state === "open") return say("Voting now");
+function stateOf(q: Question, { prompt }: Meeting): string {
+  if (q.state === "open") return prompt ? say("Your decision") : say("Voting now");
   if (q.state === "waiting") return q.rule;
   return awaitsAcceptance(q) ? say("Ask the winners whether they accept") : (q.outcome ?? "");
 }
@@ -100,7 +101,7 @@ export function AgendaList(p: { meeting: Meeting; shown: number; select: (n: num
                 {isDone ? <Icon shape="tick" /> : q.number}
               </span>
               <span class="grow">
-                <span>{q.text}</span> <span class="note">{stateOf(q)}</span>
+                <span>{q.text}</span> <span class="note">{stateOf(q, p.meeting)}</span>
               </span>
             </button>
           </li>

@@ -98,8 +98,12 @@ function useShown(store: MeetingStore, page: string) {
     phase === "open" ? (open ?? nextQuestion(meeting) ?? listed(meeting).at(-1)) : undefined;
   const shown = page === "0" || page === "agenda" ? undefined : (chosen ?? usual);
   const lastPhase = useRef(phase);
-  useEffect(() => void (open && select(open.number)), [open?.number]);
-  useEffect(() => void (shown && shown !== chosen && select(shown.number)), [shown?.number, page]);
+  useEffect(() => {
+    if (open) select(open.number);
+  }, [open?.number]);
+  useEffect(() => {
+    if (shown && shown !== chosen) select(shown.number);
+  }, [shown?.number, page]);
   useEffect(() => {
     if (lastPhase.current !== phase) select("");
     lastPhase.current = phase;
@@ -136,7 +140,9 @@ function Totals(desk: Desk) {
 }
 
 function Sidebar({ desk, shown, select }: { desk: Desk } & ReturnType<typeof useShown>) {
-  const added = (n: number): void => void (desk.meeting.vote ?? select(n));
+  const added = (n: number): void => {
+    if (!desk.meeting.vote) select(n);
+  };
   return (
     <nav class="agenda" aria-label={say("Agenda")}>
       <div class="line">
@@ -185,15 +191,30 @@ function Status({ desk, age }: { desk: Desk; age: number }) {
   );
 }
 
-export function Chairing({
-  store,
-  page,
-  show,
-}: {
+const Content = ({ scene }: { scene: Scene }) => (
+  <div class="scene" tabIndex={0} role="group" aria-labelledby="stage-title">
+    <p class="line wrap soft">
+      <Chip sign={scene.sign} /> {scene.line}
+    </p>
+    <h1 id="stage-title" tabIndex={-1} aria-live="polite">
+      {scene.title}
+    </h1>
+    {scene.body}
+    {scene.cue && (
+      <p class="inset">
+        <span class="note block">{say("You could say")}</span> {scene.cue}
+      </p>
+    )}
+  </div>
+);
+
+interface Props {
   store: MeetingStore;
   page: string;
   show: ShowDialog;
-}) {
+}
+
+export function Chairing({ store, page, show }: Props) {
   const { meeting, title } = store.election;
   const { shown, select } = useShown(store, page);
   const [excluded, setExcluded] = useState<Record<string, number[]>>({});
@@ -234,20 +255,7 @@ export function Chairing({
             />
           )}
         </div>
-        <div class="scene" tabIndex={0} role="group" aria-labelledby="stage-title">
-          <p class="line wrap soft">
-            <Chip sign={scene.sign} /> {scene.line}
-          </p>
-          <h1 id="stage-title" tabIndex={-1} aria-live="polite">
-            {scene.title}
-          </h1>
-          {scene.body}
-          {scene.cue && (
-            <p class="inset">
-              <span class="note block">{say("You could say")}</span> {scene.cue}
-            </p>
-          )}
-        </div>
+        <Content scene={scene} />
         <Remarks {...desk} />
         <Failure error={refusedIn.current === scene.key ? error : null} />
         <div class="actions">

@@ -134,7 +134,7 @@ export function ExcludeDialog(
       look="drawer"
       title={say("Who may not vote on this question?")}
       action={say("Save")}
-      submit={() => Promise.resolve(p.set(cards))}>
+      submit={() => Promise.resolve(cards).then(p.set)}>
       <Note>{say("For example the board, when the meeting approves its accounts.")}</Note>
       <MemberList
         meeting={p.store.election.meeting}
@@ -182,7 +182,8 @@ export function TrusteesDialog(p: DialogOf) {
           isOn={usesServer}
           set={setUsesServer}
           label={say(
-            "Let the server hold the key instead. Its operator could then read votes, so tell the members.",
+            "Let the server hold the key instead. Its operator could then read " +
+              "votes, so tell the members.",
           )}
         />
       )}
@@ -236,7 +237,8 @@ export function FinishDialog(p: DialogOf) {
       {list(say("A winner has not accepted yet:"), agenda.filter(awaitsAcceptance))}
       <p>
         {say(
-          "The cards stop working, the results are published, and nothing can be changed afterwards.",
+          "The cards stop working, the results are published, and nothing can be " +
+            "changed afterwards.",
         )}
       </p>
       <Button look="word" icon="download" act={() => p.store.download("minutes.pdf")}>

@@ -63,7 +63,8 @@ export function Finished({ store, show }: { store: MeetingStore; show: ShowDialo
         <Card title={say("Results for all members")}>
           <p>
             {say(
-              "This page stays online. Anybody can check each secret ballot there. It names no voters.",
+              "This page stays online. Anybody can check each secret ballot there. " +
+                "It names no voters.",
             )}
           </p>
           <a id="result-page" href={`${origin}/result/`} target="_blank" rel="noreferrer">

@@ -35,7 +35,8 @@ function Cards({ store, meeting }: Desk) {
       </div>
       <Note>
         {say(
-          "For members without a phone, open this address on a tablet. It forgets each card after the vote:",
+          "For members without a phone, open this address on a tablet. It forgets " +
+            "each card after the vote:",
         )}{" "}
         <a href={`${origin}/#shared`} target="_blank" rel="noreferrer">
           {origin}/#shared

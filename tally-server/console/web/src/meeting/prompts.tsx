@@ -9,7 +9,7 @@ import type { Answer, Prompt } from "./types.ts";
 
 type Parts = Pick<Scene, "title" | "body" | "cue" | "others" | "main">;
 
-function partsOf({ meeting, order }: Desk, prompt: Prompt): Parts {
+function toolsOf({ order }: Desk, prompt: Prompt) {
   const reply = (how: object) => () => order({ order: "answer", prompt: prompt.id, ...how });
   const action = (answer: Answer, label: string): Action => [label, reply({ answer })];
   const offer = (answer: Answer, label: string) =>
@@ -26,8 +26,15 @@ function partsOf({ meeting, order }: Desk, prompt: Prompt): Parts {
       )}
     </div>
   );
+  return { action, offer, names };
+}
+
+/** Null: the prompt is not about filling a seat. */
+function aboutSeats(desk: Desk, prompt: Prompt): Parts | null {
+  const { meeting } = desk;
+  const { action, offer, names } = toolsOf(desk, prompt);
   const room = <Room lines={meeting.room ?? []} />;
-  const { item, subject = "", qr = [] } = prompt;
+  const { item, subject = "" } = prompt;
   switch (prompt.topic) {
     case "run-off":
       return {
@@ -72,6 +79,16 @@ function partsOf({ meeting, order }: Desk, prompt: Prompt): Parts {
         main: hasNext ? action("yes", say("Give the seat to %s", subject)) : again,
       };
     }
+    default:
+      return null;
+  }
+}
+
+function aboutDevices(desk: Desk, prompt: Prompt): Parts {
+  const { meeting } = desk;
+  const { action, offer, names } = toolsOf(desk, prompt);
+  const { qr = [] } = prompt;
+  switch (prompt.topic) {
     case "without-device":
       return {
         title: say("Some ballots may still be on their way"),
@@ -108,7 +125,7 @@ function partsOf({ meeting, order }: Desk, prompt: Prompt): Parts {
         body: names((name) => say("Count without %s", name)),
         main: action("no", say("Nobody is missing")),
       };
-    case "abandon":
+    default:
       return {
         title: say("Give up this vote without the trustees?"),
         body: <p>{say("It will not be counted, and the minutes will say so.")}</p>,
@@ -121,5 +138,5 @@ function partsOf({ meeting, order }: Desk, prompt: Prompt): Parts {
 export const promptScene = (desk: Desk, prompt: Prompt): Scene => ({
   key: `prompt ${prompt.id}`,
   sign: ["wait", "info", say("Your decision")],
-  ...partsOf(desk, prompt),
+  ...(aboutSeats(desk, prompt) ?? aboutDevices(desk, prompt)),
 });

@@ -1,6 +1,6 @@
 /** A question's figures as bars, and the winners' answers. */
 import { Button, Chip, Meter } from "../ui.tsx";
-import type { Sign } from "../ui.tsx";
+import type { Parent, Sign } from "../ui.tsx";
 import { number, say } from "../words.ts";
 import { optionsOf } from "./orders.ts";
 import type { Count, Question, RoomLine, Seat } from "./types.ts";
@@ -12,29 +12,56 @@ function signOf(q: Question, seat: Seat | undefined): Sign | null {
   return seat === "won" && !q.is_motion ? ["yes", "tick", say("Chosen")] : null;
 }
 
-const Bar = (p: {
-  name: string;
-  votes: number;
-  whole: number;
-  mark?: number | undefined;
-  isPale: boolean;
-  sign?: Sign | null;
-}) => (
+const Bar = (
+  p: {
+    name: string;
+    votes: number;
+    whole: number;
+    mark?: number | undefined;
+    isPale: boolean;
+    sign?: Sign | null;
+  } & Parent,
+) => (
   <li>
     <bdi>{p.name}</bdi>
     <Meter part={p.votes} whole={p.whole} mark={p.mark} look={p.isPale ? "pale" : ""} />
     <b>{number(p.votes)}</b>
-    <span>{p.sign && <Chip sign={p.sign} />}</span>
+    <span class="line">
+      {p.sign && <Chip sign={p.sign} />}
+      {p.children}
+    </span>
   </li>
 );
 
-function Bars({ q, figures: c, isLast }: { q: Question; figures: Count; isLast: boolean }) {
+type Answer = (accepts: boolean, name: number) => void;
+
+const AnswerButtons = (p: { name: string; index: number; answer: Answer }) => (
+  <>
+    <Button
+      look="btn small"
+      id={`accept-${p.index}`}
+      label={say("%s accepts", p.name)}
+      act={() => p.answer(true, p.index)}>
+      {say("Accepts")}
+    </Button>
+    <Button
+      look="btn small"
+      id={`decline-${p.index}`}
+      label={say("%s declines", p.name)}
+      act={() => p.answer(false, p.index)}>
+      {say("Declines")}
+    </Button>
+  </>
+);
+
+function Bars(p: { q: Question; figures: Count; isLast: boolean; answer: Answer | undefined }) {
+  const { q, figures: c, isLast, answer } = p;
   const seats = q.result?.seats ?? [];
   const rest = c.blank ?? c.exhausted ?? 0;
   const whole = 1.1 * Math.max(...c.votes.map((n) => n ?? 0), rest, c.needed ?? 0);
   return (
     <>
-      <ul class="tally">
+      <ul class={answer ? "tally asking" : "tally"}>
         {optionsOf(q).map((name, i) => {
           const votes = c.votes[i] ?? null;
           return (
@@ -46,8 +73,11 @@ function Bars({ q, figures: c, isLast }: { q: Question; figures: Count; isLast: 
                 whole={whole}
                 isPale={seats[i] === "none"}
                 mark={q.is_motion && i > 0 ? undefined : c.needed}
-                sign={isLast ? signOf(q, seats[i]) : null}
-              />
+                sign={isLast ? signOf(q, seats[i]) : null}>
+                {answer && seats[i] === "elected" && (
+                  <AnswerButtons name={name} index={i} answer={answer} />
+                )}
+              </Bar>
             )
           );
         })}
@@ -67,8 +97,16 @@ function Bars({ q, figures: c, isLast }: { q: Question; figures: Count; isLast: 
   );
 }
 
-export function Figures({ question: q }: { question: Question }) {
+/** With `answer`, the winners are asked: beside their bars if each has exactly one, or above. */
+export function Figures({
+  question: q,
+  answer,
+}: {
+  question: Question;
+  answer?: Answer | undefined;
+}) {
   const { counts = [], details = [] } = q.result ?? {};
+  const asksBeside = counts.length === 1 && !q.is_motion;
   const caption = (i: number): string =>
     q.is_ranked
       ? say("Round %u", i + 1)
@@ -77,10 +115,16 @@ export function Figures({ question: q }: { question: Question }) {
         : say("By shares");
   return (
     <>
+      {answer && !asksBeside && <Acceptance question={q} answer={answer} />}
       {counts.map((figures, i) => (
         <div class="tight" key={i}>
           {counts.length > 1 && <h2>{caption(i)}</h2>}
-          <Bars q={q} figures={figures} isLast={i === counts.length - 1} />
+          <Bars
+            q={q}
+            figures={figures}
+            isLast={i === counts.length - 1}
+            answer={asksBeside ? answer : undefined}
+          />
         </div>
       ))}
       {details.length > 0 && <p>{details.join(" ")}</p>}
@@ -121,12 +165,13 @@ export function Room({ lines }: { lines: readonly RoomLine[] }) {
   );
 }
 
-/** A row for each winner who has not answered. */
-export function Acceptance(p: {
+function Acceptance({
+  question: { names, result },
+  answer,
+}: {
   question: Question;
-  answer: (accepts: boolean, name: number) => void;
+  answer: Answer;
 }) {
-  const { names, result } = p.question;
   return (
     <ul class="rows winners">
       {names.map(
@@ -134,20 +179,7 @@ export function Acceptance(p: {
           result?.seats[i] === "elected" && (
             <li key={i}>
               <b class="grow">{say("Does %s accept?", name)}</b>
-              <Button
-                look="btn small"
-                id={`accept-${i}`}
-                label={say("%s accepts", name)}
-                act={() => p.answer(true, i)}>
-                {say("Accepts")}
-              </Button>
-              <Button
-                look="btn small"
-                id={`decline-${i}`}
-                label={say("%s declines", name)}
-                act={() => p.answer(false, i)}>
-                {say("Declines")}
-              </Button>
+              <AnswerButtons name={name} index={i} answer={answer} />
             </li>
           ),
       )}

@@ -9,9 +9,10 @@ import {
   HandsDialog,
   MissingDialog,
 } from "./dialogs.tsx";
-import { AmendDialog, DropDialog, ItemDialog } from "./item_form.tsx";
+import { AmendDialog, DropDialog } from "./agenda_dialogs.tsx";
+import { ItemDialog } from "./item_form.tsx";
 import { amendmentOf, awaitsAcceptance, nextQuestion, termsOf } from "./orders.ts";
-import { Acceptance, Figures } from "./result.tsx";
+import { Figures } from "./result.tsx";
 import type { Action, Desk, Scene } from "./scene.ts";
 import type { Question, Vote } from "./types.ts";
 
@@ -160,7 +161,8 @@ export function votingScene({ meeting, show, order }: Desk, q: Question, vote: V
         title={say("Stop without counting?")}
         action={say("Stop the vote")}
         text={say(
-          "The ballots are never counted, and the question goes back on the agenda. The minutes record this.",
+          "The ballots are never counted, and the question goes back on the agenda. " +
+            "The minutes record this.",
         )}
         order={{ order: "stop", round }}
       />
@@ -230,8 +232,7 @@ export function resultScene(desk: Desk, q: Question): Scene {
     body: (
       <>
         <p class="outcome">{q.outcome}</p>
-        {awaitsAcceptance(q) && <Acceptance question={q} answer={answer} />}
-        <Figures question={q} />
+        <Figures question={q} answer={awaitsAcceptance(q) ? answer : undefined} />
         {takeBack.length > 0 && (
           <details>
             <summary>{say("Somebody declines after all")}</summary>

@@ -1,0 +1,156 @@
+/** The dialogs about one member: a proxy, the card, and joining the club. */
+import { useState } from "preact/hooks";
+import { Dialog } from "../dialog.tsx";
+import { Text } from "../fields.tsx";
+import { useLoaded } from "../hooks.ts";
+import { mistake, problemOf } from "../refusal.ts";
+import type { Problem } from "../types.ts";
+import { Button, Failure, Inset, Note } from "../ui.tsx";
+import { say } from "../words.ts";
+import { give, tidy } from "./orders.ts";
+import type { DialogOf } from "./orders.ts";
+import { Qr } from "./qr.tsx";
+import type { Member } from "./types.ts";
+
+/** For comparing names without case and accents. */
+export const fold = (text: string): string =>
+  text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
+
+interface AboutMember extends DialogOf {
+  readonly number: number;
+}
+
+const memberOf = (p: AboutMember) => p.store.election.meeting.members[p.number - 1] as Member;
+
+export function ProxyDialog(p: AboutMember) {
+  const [name, setName] = useState(memberOf(p).proxy);
+  const others = p.store.election.meeting.members.filter(
+    (m, i) => i + 1 !== p.number && !m.is_absent && !m.proxy && m.name !== name,
+  );
+  const matches = name.trim() ? others.filter((m) => fold(m.name).includes(fold(name.trim()))) : [];
+  const submit = async (): Promise<void> => {
+    if (tidy(name) === "") throw mistake("/text", say("Type the name."));
+    await give(p.store, { order: "proxy", member: p.number, text: tidy(name) });
+  };
+  return (
+    <Dialog
+      {...p}
+      title={say("Who votes for %s?", memberOf(p).name)}
+      submit={submit}
+      action={say("Record the proxy")}>
+      <Text at="/text" label={say("Name")} value={name} set={setName} />
+      <div class="line wrap">
+        {matches.slice(0, 4).map((m, i) => (
+          <Button key={i} look="btn small" act={() => setName(m.name)}>
+            {m.name}
+          </Button>
+        ))}
+      </div>
+      <Note>
+        {say(
+          "Give them card %u, on paper or from your screen. They vote once with each card.",
+          p.number,
+        )}
+      </Note>
+    </Dialog>
+  );
+}
+
+function ShownCard(p: AboutMember) {
+  const { value: card, error } = useLoaded(
+    () => p.store.get<{ code: string; link: string; qr: string[] }>(`/cards/${p.number}`),
+    [],
+  );
+  if (card === undefined) return <Failure error={error} />;
+  return (
+    <div class="tight shown-card">
+      <Qr rows={card.qr} label={say("QR code of the voting card")} />
+      <b>{card.code}</b>
+      <Note>{say("Let only this member, or their proxy, scan it.")}</Note>
+    </div>
+  );
+}
+
+export function CardDialog(p: AboutMember) {
+  const [step, setStep] = useState<"menu" | "shown" | "lost">("menu");
+  const [receipt, setReceipt] = useState("");
+  const [error, setError] = useState<Problem | null>(null);
+  const m = memberOf(p);
+  const order = async (name: string): Promise<void> => {
+    await give(p.store, { order: name, member: p.number });
+    setReceipt(p.store.notice);
+    p.store.tell("");
+  };
+  const mail = {
+    none: "",
+    waiting: say("The link is being emailed."),
+    sent: say("The link has been emailed."),
+    refused: say("The mail server refused this member's address."),
+  }[m.mail];
+  if (step === "lost")
+    return (
+      <Dialog
+        key={step}
+        title={say("Replace the card of %s?", m.name)}
+        isDangerous
+        action={say("Replace the card")}
+        close={() => setStep("menu")}
+        submit={() => order("lost")}>
+        <p>
+          {say("The old card and its link stop working at once. The member gets a reserve card.")}
+        </p>
+      </Dialog>
+    );
+  return (
+    <Dialog
+      key={step === "shown" ? "menu" : step}
+      close={p.close}
+      title={say("Card %u: %s", p.number, m.name)}>
+      <div role="status" class="tight">
+        {receipt && <Inset icon="tick">{receipt}</Inset>}
+        {mail && <p>{mail}</p>}
+      </div>
+      {step === "shown" ? (
+        <ShownCard {...p} />
+      ) : (
+        <div class="tight">
+          <Button id="show-card" act={() => setStep("shown")}>
+            {say("Show the card on this screen")}
+          </Button>
+          {m.mail !== "none" && (
+            <Button
+              id="mail-card"
+              isDimmed={m.mail === "waiting"}
+              act={() => order("mail").catch((failure: unknown) => setError(problemOf(failure)))}>
+              {say("Email the link again")}
+            </Button>
+          )}
+          <Button id="lost-card" act={() => setStep("lost")}>
+            {say("The card is lost: replace it")}
+          </Button>
+        </div>
+      )}
+      <Failure error={error} />
+    </Dialog>
+  );
+}
+
+export function NewMemberDialog(p: DialogOf) {
+  const [name, setName] = useState("");
+  const [shares, setShares] = useState("");
+  return (
+    <Dialog
+      {...p}
+      title={say("New member")}
+      action={say("Add this member")}
+      submit={() => give(p.store, { order: "member", text: tidy(name), shares: tidy(shares) })}>
+      <Note>
+        {say("Only for somebody who is not on the list. Mark a late arrival as here instead.")}
+      </Note>
+      <Text at="/text" label={say("Name")} value={name} set={setName} />
+      {p.store.election.meeting.has_shares && (
+        <Text at="/shares" label={say("Shares")} value={shares} set={setShares} />
+      )}
+    </Dialog>
+  );
+}
