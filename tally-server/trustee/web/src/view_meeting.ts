@@ -1,7 +1,6 @@
 /** The screens of a trustee's phone at a meeting. */
 import { Phase } from "verifier/state.ts";
 import { band, button, card, digitGrid, el, fact, heading, named, note, p } from "vote/dom.ts";
-import { } from "vote/dom.ts";
 import type { Child, View } from "vote/dom.ts";
 import { count, say } from "vote/words.ts";
 import type { Group, MeetingScreen } from "./meeting_screen.ts";
