@@ -1,5 +1,5 @@
 /*
- * rule_words.c: the rule of a contest, sentence by sentence.
+ * rule_words.c: builds the description of a contest's rule from translated sentences.
  */
 #include "common/define/rule_words.h"
 
@@ -64,7 +64,7 @@ const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_c
 {
 	out[0] = '\0';
 	if (c->outcome.budget.amount > 0)
-		return out;   /* rule_sentence says it all */
+		return out;   /* rule_sentence describes budgets */
 	if (c->outcome.apportion.method != METHOD_NONE) {
 		say(out, words_in(language, "Seats: %u."), (unsigned int)c->outcome.seats);
 		return out;
@@ -78,7 +78,7 @@ const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_c
 	return out;
 }
 
-/* What decides between equal ones, and how many must vote. */
+/* Adds the tie rule and the quorum. */
 static void say_limits(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
                        const char *l)
 {

@@ -1,5 +1,5 @@
 /*
- * pages.c: one page after the other, each with what must be typed or confirmed before the next.
+ * pages.c: prints the review screens of the guided workflow, and asks their questions.
  */
 #include "common/desk/pages.h"
 
@@ -111,7 +111,8 @@ static void show_words(const char *const word[static WORDLIST_POSTER], unsigned 
 	printf("\n\n");
 }
 
-/* Of one word that was typed, or of all six: the one in this place.  WORDLIST_NONE. */
+/* Returns the word list index of the typed word.  If all six words were typed, it takes the one at
+ * position `missing`.  Returns WORDLIST_NONE for any other input. */
 static unsigned int find_typed(const char *line, unsigned int missing)
 {
 	char folded[FOLD_BYTES];
@@ -132,7 +133,8 @@ static unsigned int number_of(const char *word)
 	return wordlist_find(WORDLIST_ENGLISH, word, strlen(word));
 }
 
-/* One that the screen shows: somebody has not understood, and the poster is not to blame. */
+/* True if the typed word is one of the five on the screen.  That is a misunderstanding, and no sign
+ * of a wrong poster. */
 static bool is_shown(const char *word[static WORDLIST_POSTER], unsigned int missing,
                      unsigned int typed)
 {
@@ -198,8 +200,8 @@ enum status pages_ready(const struct desk *d, enum tx_type step, bool *is_red)
 	return st;
 }
 
-/* Scripts of earlier releases answer with Enter whatever says "To go on, press Enter".  The secret
- * words are still to come, so Enter alone signs nothing. */
+/* Existing scripts press Enter at every prompt that says "To go on, press Enter", so Enter accepts.
+ * It signs nothing by itself, because the passphrase is asked for afterwards. */
 enum status pages_groups(const struct manifest *m, const struct tally *t)
 {
 	const struct consent consent = consent_of(m, 0);
@@ -234,7 +236,7 @@ static void show_count(const char *name, uint64_t count, unsigned int decimals)
 	         digits_text(text, words_here(), count, decimals));
 }
 
-/* Heads and weight stand apart, each under its own name. */
+/* The heading's suffix in a contest that has both an unweighted and a weighted count. */
 static const char *way_name(const struct manifest_contest *c, bool is_weighted)
 {
 	if (c->count != COUNT_BOTH)

@@ -1,33 +1,35 @@
 /*
- * pages.h: what somebody looks at before signing: the rules, the ballot as voters will read it in
- * each language, what is ready, and the result.
+ * pages.h: the screens that an official reviews before signing: the rules, the ballot in each
+ * language, the checklist, and the result.
  */
 #ifndef KALPIS_DESK_PAGES_H
 #define KALPIS_DESK_PAGES_H
 
 #include "common/desk/desk.h"
 
-/* Page by page; Enter turns it.  ST_DENIED: somebody gave up. */
+/* Shows the rules, and then the ballot in each language, one page at a time.  ST_DENIED: the user
+ * gave up. */
 MUST_USE enum status pages_ballot(const struct manifest *m);
 /*
- * One of the six words of the poster is missing, and is typed from it.  ST_ELECTION: twice another
- * word; ST_AGAIN: only Enter.
+ * Shows five of the six words on the election's poster, and asks for the sixth.  ST_ELECTION: a
+ * wrong word was typed twice.  ST_AGAIN: the answer was empty.
  */
 MUST_USE enum status pages_poster(const struct manifest *m);
-/* The same list as tally-officer's before this step, without ids.  *is_red: votes or a count would
- * be lost. */
+/* Shows the step's checklist (ready.h) in everyday words.  Sets *is_red if going on may lose votes
+ * or the result. */
 MUST_USE enum status pages_ready(const struct desk *d, enum tx_type step, bool *is_red);
-/* What an official brings forward (motion.h).  ST_FORMAT: it cannot be shown, so nobody signs. */
+/* Shows an official's proposal (motion.h).  ST_FORMAT: it cannot be shown, and must not be
+ * signed. */
 MUST_USE enum status pages_motion(const struct election *e, const struct proposal *p);
-/* What the votes of all voters weigh together before and after a correction; nothing where all
- * weigh the same. */
+/* Shows the total weight of all voters before and after a change of the roll.  Prints nothing
+ * unless the manifest allows unequal weights. */
 void pages_weights(const struct manifest *m, uint64_t now, uint64_t then);
 /* The groups of ballots that will be decrypted, or with t NULL those that may be (consent.h).  A
  * person at a terminal is asked about a small one.  ST_AGAIN: they refuse; ST_DENIED: no answer. */
 MUST_USE enum status pages_groups(const struct manifest *m, const struct tally *t);
-/* The counts that trustees sign, in an election of format 1. */
+/* Shows the counts in a proposed result.  Trustees sign the result only in format 1. */
 MUST_USE enum status pages_counts(const struct election *e, const struct proposal *p);
-/* What this laptop has counted; nothing before there is a result. */
+/* Shows the result on the verified chain, if there is one. */
 void pages_result(const struct election *e);
 
 #endif

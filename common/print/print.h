@@ -1,10 +1,9 @@
 /*
- * print.h: the result of an election on paper, as PDF; the papers before it are the officer's
- * (tally-server/officer/papers/papers.h).
+ * print.h: the result of an election as a PDF or a picture.  Documents for use before the result
+ * are in tally-server/officer/papers/papers.h.
  *
- * What voters read is in the languages of the election (common/words/).  The paper follows from the
- * archive alone, so all who print one have the same; only hours are those of the clocks where it is
- * printed.
+ * Texts are in one of the election's languages (common/words/).  For the same options, the output
+ * depends only on the archive and the local time zone.
  */
 #ifndef KALPIS_PRINT_PRINT_H
 #define KALPIS_PRINT_PRINT_H
@@ -18,14 +17,14 @@ struct print_wish {
 	enum pdf_kind kind;
 	enum pdf_size size;
 	uint16_t language;           /* index into the manifest's languages */
-	const char *link;            /* what the QR code holds, and where the public page is; NULL: the
-	                                fingerprint */
-	bool is_meeting;             /* leave out what concerns polling stations only */
+	const char *link;            /* URL of the result page, for the QR code; NULL: the code holds
+	                              * the fingerprint */
+	bool is_meeting;             /* omit what concerns only polling stations */
 };
 
 /*
- * The result, to be signed and pinned up.  *out is the caller's to free, and NULL after a failure,
- * of which *fault tells.  ST_INCOMPLETE: the archive has none that holds.
+ * Makes the result sheet, which officials sign and display.  The caller frees *out, which is NULL
+ * after a failure.  ST_INCOMPLETE: the archive has no verified result.
  */
 MUST_USE enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
                                  const struct chronicle *day, const struct print_wish *wish,

@@ -1,10 +1,10 @@
 /*
- * result.c: the result on paper: verdict, results, adding up, what could still be wrong, and lines
- * to sign on.
+ * result.c: the result sheet: verdict, results, reconciliation of ballots, remaining risks, and
+ * signature lines.
  *
- * Legible in grey: bars are dark or pale, never of a colour, and the figure stands beside each.
- * Contests stand below each other; where they would not fit, in two columns; and only where those
- * do not fit, on more pages.  A picture has one page: without what follows the results.
+ * It must be legible in greyscale, so bars are dark or pale and each has its number beside it.
+ * Contests use one column if they fit, otherwise two, and otherwise further pages.  A picture has
+ * only one page, and omits the reconciliation and the risks.
  */
 #include "common/print/result_impl.h"
 
@@ -39,7 +39,7 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 	pdf_set_y(p, y);
 }
 
-/* --- adding up ------------------------------------------------------------------------------- */
+/* --- reconciliation of ballots --------------------------------------------------------------- */
 
 struct fall {
 	struct pdf *p;
@@ -54,7 +54,7 @@ static double part(const struct fall *f, double wide, uint64_t n)
 	return f->whole == 0 ? 0 : wide * (double)n / (double)f->whole;
 }
 
-/* Each bar begins where the one above it ends. */
+/* Draws one row of a waterfall chart: a subtracted bar starts at the remaining total. */
 static void fall_row(struct fall *f, const char *name, enum step step, uint64_t count)
 {
 	static const char *const SIGN[] = { [STEP_FIRST] = "", [STEP_MINUS] = "−", [STEP_SUM] = "=" };
@@ -75,13 +75,13 @@ static void fall_row(struct fall *f, const char *name, enum step step, uint64_t 
 	pdf_set_y(f->p, y + high + 0.3);
 }
 
-/* Not with gateways: two of them may have reported the same ballot. */
+/* False with gateways, because two of them may have reported the same ballot. */
 static bool shows_kiosks(const struct result_sheet *s)
 {
 	return s->risk.has_stations && !s->risk.is_remote;
 }
 
-/* A kiosk that has not closed did not state its figures: nobody shows them as 0. */
+/* Draws the kiosks' figures, but only if all kiosks have reported: a missing report is not 0. */
 static void fall_stated(struct fall *f)
 {
 	const struct state_summary *sum = &f->s->result->sum;
@@ -129,9 +129,9 @@ static void say_adding(struct pdf *p, const struct result_sheet *s)
 	          share) + 1);
 }
 
-/* --- what could still be wrong --------------------------------------------------------------- */
+/* --- remaining risks ------------------------------------------------------------------------- */
 
-/* What else is on the record, and easily forgotten beside a result. */
+/* Lists the problem reports and mismatches on the chain, which readers might otherwise overlook. */
 static void say_reports(struct pdf *p, const struct result_sheet *s)
 {
 	unsigned int proofs = 0, claims = (unsigned int)s->a->reports_len;
@@ -197,7 +197,7 @@ static void say_risks(struct pdf *p, const struct result_sheet *s)
 	say_reports(p, s);
 }
 
-/* --- signed ---------------------------------------------------------------------------------- */
+/* --- signatures ------------------------------------------------------------------------------ */
 
 static size_t signers(const struct result_sheet *s, const char *names[static LIMIT_TRUSTEES + 3])
 {
@@ -254,7 +254,7 @@ static void say_soft(void *ctx, const char *text)
 	pdf_paragraph(ctx, &PDF_SOFT, text);
 }
 
-enum { REST_HIGH = 110 };          /* adding up and doubts, in millimetres */
+enum { REST_HIGH = 110 };          /* height of reconciliation and risks, in millimetres */
 
 static void draw(struct pdf *p, void *ctx)
 {

@@ -1,8 +1,8 @@
 /*
- * result_contests.c: the counts on the result sheet, contest by contest.
+ * result_contests.c: draws the counts of each contest on the result sheet.
  *
- * What a contest says stands above its counts, in the same words as on the public page.  All is
- * laid out before it is drawn, to see whether it fits: the same code does both.
+ * A contest's outcome is printed above its counts, in the same words as on the result page.  The
+ * same code first runs without drawing, to measure whether the layout fits.
  */
 #include "common/print/result_impl.h"
 
@@ -22,13 +22,13 @@ struct layout {
 	bool draws;
 	bool has_details;                  /* districts, rounds, pairs and notices, besides totals */
 	unsigned int columns, column;
-	unsigned int pages;                /* that were begun */
+	unsigned int pages;                /* page breaks so far */
 	double top, bottom, y;
-	unsigned int last_page;            /* whose columns end at last_bottom */
+	unsigned int last_page;            /* the page whose columns end at last_bottom */
 	double last_bottom;
-	double lowest;                     /* y below everything on this page */
-	const char *contest;               /* the title of the present one */
-	const struct result_contest *c;    /* the present one */
+	double lowest;                     /* the largest y reached on this page */
+	const char *contest;               /* the current contest's title */
+	const struct result_contest *c;    /* the current contest */
 };
 
 static const struct pdf_type NAME = { .points = 9 }, COUNT = { .points = 9, .side = PDF_END };
@@ -50,7 +50,7 @@ double result_say(struct pdf *p, double x, double y, double wide, const struct p
 	return pdf_write(p, x, y, wide, type, text);
 }
 
-/* --- room ------------------------------------------------------------------------------------ */
+/* --- columns and page breaks ----------------------------------------------------------------- */
 
 static double column_wide(const struct layout *l)
 {
@@ -82,13 +82,13 @@ static void next_column(struct layout *l)
 		l->pages++;
 		if (l->draws)
 			pdf_new_page(l->p);
-		l->top = l->lowest = pdf_left(l->p);      /* as far from the edge as on the sides */
+		l->top = l->lowest = pdf_left(l->p);      /* the top margin equals the left one */
 		l->bottom = l->pages == l->last_page ? l->last_bottom : pdf_bottom(l->p);
 	}
 	l->y = l->top;
 }
 
-/* The title stands again above what is left of a contest. */
+/* Starts a new column unless `high` fits into this one, and repeats the contest's title there. */
 static void need(struct layout *l, double high)
 {
 	if (l->y + high <= l->bottom)
@@ -118,7 +118,7 @@ static void caption_line(void *ctx, const char *text)
 
 /* --- rows ------------------------------------------------------------------------------------ */
 
-/* whole: what its share is of; 0 for no share and no bar. */
+/* `whole` is the base of the percentage; with 0, neither percentage nor bar is drawn. */
 static void row(struct layout *l, const char *name, uint64_t count, const struct view *v,
                 uint64_t whole, bool is_dark)
 {
@@ -133,7 +133,7 @@ static void row(struct layout *l, const char *name, uint64_t count, const struct
 	x = column_left(l);
 	put(l, x, name_wide, &NAME, name);
 	(void)pdf_measure(l->p, count_wide, &COUNT, "0");
-	down -= pdf_baseline(l->p);        /* figures stand on the baseline of the name */
+	down -= pdf_baseline(l->p);        /* aligns the numbers with the name's baseline */
 	l->y += down;
 	if (l->draws && count > 0 && whole > 0) {
 		double bar = bars * share / 1000.0;
@@ -199,7 +199,7 @@ static void caption(struct layout *l, const struct view *v, uint16_t group)
 
 /* --- tables of votes ------------------------------------------------------------------------- */
 
-/* The room that a table asks for: all of it, unless it is longer than half a page. */
+/* The height to reserve for a table: all of it, or only its start if it exceeds half a page. */
 static double table_high(struct layout *l, const struct manifest_contest *c)
 {
 	double high = 10;
@@ -314,7 +314,7 @@ static void round_cell(char out[static RESULT_TEXT], const struct layout *l, uns
 		(void)digits_text(out, tag, rounds_votes(r, column - 1, option), r->decimals);
 }
 
-/* Columns are headed by the numbers of the rows: names would not fit. */
+/* The column headings are the rows' numbers, because names would not fit. */
 static void pair_cell(char out[static RESULT_TEXT], const struct layout *l, unsigned int row,
                       unsigned int column)
 {
@@ -364,7 +364,7 @@ static void contest(struct layout *l, const struct result_contest *c)
 
 	l->c = c;
 	l->contest = NULL;
-	need(l, high + table_high(l, c->contest) + 1);     /* never a title alone */
+	need(l, high + table_high(l, c->contest) + 1);     /* keeps the title with its table */
 	put(l, column_left(l), column_wide(l), &TITLE, title);
 	go_down(l, high + 0.3);
 	l->contest = title;
@@ -382,7 +382,7 @@ static void contest(struct layout *l, const struct result_contest *c)
 	go_down(l, 2.5);
 }
 
-/* Returns how many pages it needs besides this one. */
+/* Lays out all contests, drawing them only if `draws`.  Returns the number of page breaks. */
 static unsigned int lay_out(struct layout *l, double bottom, bool draws)
 {
 	l->column = l->pages = 0;
@@ -395,7 +395,7 @@ static unsigned int lay_out(struct layout *l, double bottom, bool draws)
 	return l->pages;
 }
 
-/* The columns of the last page become equally long, so that there is room below them. */
+/* Shortens the columns of the last page until they are about equally long, to leave space below. */
 static void balance(struct layout *l, double *bottom)
 {
 	unsigned int pages = lay_out(l, *bottom, false);
@@ -411,7 +411,7 @@ static void balance(struct layout *l, double *bottom)
 	*last = full;
 }
 
-/* On one page, in one column or two. */
+/* True if everything fits on this page.  Sets l->columns to 1 if that is enough, otherwise to 2. */
 static bool fits(struct layout *l, double bottom)
 {
 	for (l->columns = 1; l->columns <= 2; l->columns++)
@@ -427,8 +427,9 @@ void result_contests(struct pdf *p, const struct result_sheet *s, double bottom)
 	                    .last_bottom = pdf_bottom(p) };
 
 	if (!fits(&l, bottom)) {
-		l.has_details = !s->is_picture;                       /* which has one page */
-		bottom = s->is_picture ? bottom : pdf_bottom(p);      /* what follows stands on the next */
+		l.has_details = !s->is_picture;                       /* a picture has only one page */
+		bottom = s->is_picture ? bottom : pdf_bottom(p);      /* later sections move to the next
+		                                                       * page */
 		(void)fits(&l, bottom);
 	}
 	if (l.columns > 1)

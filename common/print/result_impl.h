@@ -1,5 +1,5 @@
 /*
- * result_impl.h: what the two files of the result sheet share.
+ * result_impl.h: declarations that result.c and result_contests.c share.
  */
 #ifndef KALPIS_PRINT_RESULT_IMPL_H
 #define KALPIS_PRINT_RESULT_IMPL_H
@@ -13,18 +13,19 @@ struct result_sheet {
 	const struct manifest *m;
 	const struct chronicle *day;
 	uint16_t language;
-	const char *tag;               /* of the language */
-	const char *link;              /* where the public page is; NULL */
-	bool is_picture;               /* on one page */
+	const char *tag;               /* the language tag, such as "de" */
+	const char *link;              /* URL of the result page, or NULL */
+	bool is_picture;               /* the output is an image, so it has only one page */
 	struct risk risk;
 	struct result *result;
 };
 
-/* A formatted text at a place; returns how high it is. */
+/* Writes formatted text at (x, y), and returns its height. */
 __attribute__((format(printf, 6, 7)))
 double result_say(struct pdf *p, double x, double y, double wide, const struct pdf_type *type,
                  const char *format, ...);
-/* All contests, from here on: down to bottom on this page where they fit, else on more pages. */
+/* Draws all contests from the current position.  They end above `bottom` if they fit, and otherwise
+ * continue on further pages. */
 void result_contests(struct pdf *p, const struct result_sheet *s, double bottom);
 
 #endif
