@@ -342,7 +342,7 @@ static enum status spool_new(struct spool **out, const char *folder,
 	if (s == NULL)
 		return ST_NO_MEMORY;
 	s->owner = mem_secret_alloc(sizeof(*s->owner));
-	s->record = alloc_zero(SPOOL_RECORDS_MAX, sizeof(*s->record));
+	s->record = alloc_sparse(SPOOL_RECORDS_MAX, sizeof(*s->record));
 	if (s->owner == NULL || s->record == NULL)
 		return ST_NO_MEMORY;
 	*s->owner = *owner;
