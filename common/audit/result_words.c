@@ -217,6 +217,13 @@ static uint16_t find_most(const struct result_contest *c, unsigned int way,
 	return most;
 }
 
+/* The lead over the runner-up then says nothing about the outcome. */
+static bool needs_supermajority(const struct result_contest *c)
+{
+	return c->contest->outcome.needed == NEEDED_TWO_THIRDS ||
+	       c->contest->outcome.needed == NEEDED_THREE_QUARTERS;
+}
+
 static void say_lead(const struct draft *t)
 {
 	uint16_t order[LIMIT_OPTIONS] = { 0 }, len = result_order(t->c, 0, order);
@@ -279,6 +286,8 @@ static void say_motion_figures(const struct draft *t, uint16_t approval)
 
 	if (c->outcome.kind == OUTCOME_NO_QUORUM)
 		say(t, "%s", words_in(t->tag, "too few people voted"));
+	else if (needs_supermajority(c) && c->option[approval].status == RESULT_ELECTED)
+		say(t, "%s", words_in(t->tag, "the required majority was reached"));
 	else if (find_most(c, 0, most) != 1 || most[0] != approval ||
 	         c->outcome.reason[approval] != REASON_TOO_FEW_VOTES)
 		say_first(t);
@@ -393,7 +402,7 @@ const char *result_margin(char out[static RESULT_TEXT], const struct result_cont
 	unsigned int share;
 	uint64_t lead;
 
-	if (!find_cutoff(c, &last, &next))
+	if (needs_supermajority(c) || !find_cutoff(c, &last, &next))
 		return out;
 	lead = result_votes(c, 0, last) - result_votes(c, 0, next);
 	share = has_points ? 0 : view_share(&c->view[0], lead);

@@ -2,19 +2,25 @@
 import glob
 import os
 
-from trustee_stage import BUILD, CHAIR, Stage, read, write
+from trustee_stage import BUILD, CHAIR, Stage, contest, read, write
 from gateway_cases import expect
 
 HOST = "vote.example.org"
 CODES = {"yes": 0, "wait": 75, "ask": 3, "never": 1}
 ALL, TWO = range(3), range(2)
+# The stage's voters choose the options of the first contest in turn.
+MOTION = contest("fee", "Shall the fee rise?", ["Yes", "No"], type="choose", min=1, max=1,
+                 needed="two-thirds")
+BOARD = {**CHAIR, "seats": 2, "categories": [
+    {"id": "acme", "name": {"en": "Acme"}, "options": ["o0", "o1"], "max": 1}]}
 
 
 class ServerKeys(Stage):
     """One of its six voters has the weight 100.  The trustees have the nodes' clock."""
 
     def __init__(self, folder):
-        super().__init__(folder, [CHAIR], publish_min=4, weights_reveal="accepted", rehearsal=True)
+        super().__init__(folder, [MOTION, BOARD], publish_min=3, weights_reveal="accepted",
+                         rehearsal=True)
         self.definition["remote"] = {"gateways": [self.origin], "help": {"en": "Ask Kim."}}
         self.said, self.asked, self.other_tally = {}, None, None
         for i in ALL:
@@ -74,7 +80,7 @@ class ServerKeys(Stage):
 
 def small_groups_need_the_operators_approval_of_that_very_manifest(s):
     s.sign(0, answer="ask", clause="small-groups")
-    assert "only 4 ballots" in s.question(), s.question()
+    assert "only 3 ballots" in s.question(), s.question()
     s.reply("refused")
     s.sign(1, answer="never", clause="small-groups")
     s.reply("approved")
@@ -120,7 +126,7 @@ def the_count_waits_for_the_clock_and_asks_after_an_interruption(s):
 
 def an_approval_does_not_cover_a_second_restore_and_only_one_tally_is_decrypted(s):
     s.restore_nodes()
-    archive = end_voting(s, 5)
+    archive = end_voting(s, 3)
     s.auto(0, "decrypt", "--archive", archive, answer="ask", clause="interruption")
     s.reply("approved")
     s.submit(*[s.auto(i, "decrypt", "--archive", archive)[0] for i in TWO])
@@ -149,7 +155,9 @@ def the_result_page_says_that_the_server_held_the_key(s):
           s.fingerprint)
     page = read(s.path("result", "index.html")).decode()
     assert f"The server {HOST} holds the key. Its operator could read your vote." in page
-    assert "It takes the keys of 2 of" not in page.split("<script")[0]
+    text = page.split("<script")[0]
+    assert "Carried: the required majority was reached" in text and "percentage points" not in text
+    assert "It takes the keys of 2 of" not in text
 
 
 CASES = [small_groups_need_the_operators_approval_of_that_very_manifest,

@@ -9,6 +9,7 @@ import {
   categoryRules,
   details,
   lastPlace,
+  majority,
   noticesOf,
   progress,
   rule,
@@ -229,7 +230,7 @@ class QuestionView {
       c.budget === null
         ? null
         : p(say("The budget is %s.", amount(c.budget.amount, c.budget.unit))),
-      ...categoryRules(q).map((sentence) => p(sentence)),
+      ...[...majority(q), ...categoryRules(q)].map((sentence) => p(sentence)),
       el("p", { id: "rule" }, rule(q)),
       this.list,
       c.blank ? el("div", { class: "option apart" }, blank) : null,

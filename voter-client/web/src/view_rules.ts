@@ -32,6 +32,24 @@ export function categoryRules({ contest }: Question): string[] {
   });
 }
 
+/** The majority that is needed, in the words of rule_words.c. A meeting has it in the title. */
+export function majority({ contest: { outcome, title } }: Question): string[] {
+  if (outcome === null || outcome.needed === "most") return [];
+  const share = {
+    half: say("more than half"),
+    "two-thirds": say("two thirds"),
+    "three-quarters": say("three quarters"),
+  }[outcome.needed];
+  const base = {
+    votes: say("of the votes cast"),
+    ballots: say("of all ballots, including blank ones"),
+    cards: say("of the voting cards handed out"),
+    roll: say("of all eligible voters"),
+  }[outcome.of];
+  const isInTitle = textOf(title).includes(`${share} ${base}`);
+  return isInTitle ? [] : [say("The rule: %s%s%s.", share, " ", base)];
+}
+
 export function rule(q: Question): string {
   const { contest: c, max, eachMax } = q;
   if (c.mayBeEqual)

@@ -174,6 +174,9 @@ function firstText(r: Result, heads: Count): string {
 
 function motionText(r: Result, c: Count, approval: number): string {
   if (r.outcome?.kind === "no-quorum") return say("too few people voted");
+  const isSupermajority = ["two-thirds", "three-quarters"].includes(r.rule?.needed ?? "");
+  if (isSupermajority && r.status[approval] === "elected")
+    return say("the required majority was reached");
   const isLeading = mostOf(r, c).join() === String(approval);
   if (!isLeading || r.outcome?.reasons[approval] !== "too-few-votes") return firstText(r, c);
   if (r.hasBoth || !c.isTold) return say("the required majority was not reached");
