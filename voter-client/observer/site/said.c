@@ -249,6 +249,7 @@ const char *const site_said[] = {
 	WORDS("%s comes first in the unweighted count, %s in the weighted count"),
 	WORDS("Nobody received a vote"),
 	WORDS("too few people voted"),
+	WORDS("the required majority was reached"),
 	WORDS("the required majority was not reached"),
 	WORDS("Seats: %s"),
 	WORDS("No project is funded"),
