@@ -14,9 +14,11 @@ enum status sites_write_list(struct store *store, const struct dir *home, struct
 	json_t *rows = store_rows(store, "SELECT name, id * (service = ?1) AS id FROM elections WHERE "
 	                          "is_started OR service = ?1", "n", (uint64_t)RECORDS_ALWAYS);
 	struct draft d;
-	enum status st = rows == NULL ? fault_set(fault, ST_IO, "the store cannot be read") :
-	                 draft_open(&d, fault);
+	enum status st;
 
+	if (rows == NULL)
+		return fault_set(fault, ST_IO, "the store cannot be read");
+	st = draft_open(&d, fault);
 	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++)
 		(void)fprintf(d.f, "%s %llu\n", store_text_of(json_array_get(rows, i), "name"),
 		              (unsigned long long)store_number_of(json_array_get(rows, i), "id"));

@@ -107,9 +107,10 @@ bool auto_question_make(struct auto_question *out, const struct auto_run *run,
 	return true;
 }
 
+/* NOLINTBEGIN(bugprone-suspicious-missing-comma): each entry has its own index */
 static const char *const REASONS[AUTO_CLAUSES] = {
-	[AUTO_HOLDERS] = FAULT_TEXT("The manifest must name three keys of one server, with a threshold "
-	                            "of two."),
+	[AUTO_HOLDERS] =
+		FAULT_TEXT("The manifest must name three keys of one server, with a threshold of two."),
 	[AUTO_FORMAT] = FAULT_TEXT("The election must use ristretto255 and the built-in consensus "
 	                           "engine. Unless it is a meeting, it must close automatically."),
 	[AUTO_FRESH_KEY] = FAULT_TEXT("This key has already signed a different manifest."),
@@ -125,6 +126,7 @@ static const char *const REASONS[AUTO_CLAUSES] = {
 	[AUTO_WEIGHTS] = FAULT_TEXT("The voting weights could show how individual members voted."),
 	[AUTO_INTERRUPTION] = FAULT_TEXT("The server was interrupted around the end of voting."),
 };
+/* NOLINTEND(bugprone-suspicious-missing-comma) */
 
 void auto_explain(struct fault *fault, const struct auto_run *run, struct auto_verdict verdict)
 {

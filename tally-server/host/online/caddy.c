@@ -81,8 +81,10 @@ static enum status read_text(char **out, const char *name, struct fault *fault)
 
 static enum status write_text(const char *name, const char *text, struct fault *fault)
 {
-	if (text == NULL)
-		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if (text == NULL) {
+		(void)fault_set(fault, ST_NO_MEMORY, "not enough memory");
+		return ST_NO_MEMORY;
+	}
 	return dir_write(&ETC_CADDY, fault, name, text, strlen(text), FILE_PUBLIC);
 }
 

@@ -79,8 +79,10 @@ enum status setup_complete(struct online *o, size_t members, struct fault *fault
 enum status setup_new_ballot(struct online *o, struct fault *fault)
 {
 	form_free(o->form);
-	return (o->form = form_new()) != NULL ? ST_OK :
-	       fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if ((o->form = form_new()) != NULL)
+		return ST_OK;
+	(void)fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	return ST_NO_MEMORY;
 }
 
 /* --- a typed ballot --------------------------------------------------------------------------- */
@@ -240,8 +242,10 @@ static enum status parse_form(struct online *o, char name[static LIMIT_PATH_BYTE
 	enum status st = dir_read(&o->dir.work, FORM, &bytes, &len, BOOK_FILE_BYTES);
 
 	(void)dir_get(&o->dir.work, name, LIMIT_PATH_BYTES, FORM_NAME);
-	if (st != ST_OK)
-		return fault_set(fault, st, "%s cannot be read: %s", FORM, fault_reason(st));
+	if (st != ST_OK) {
+		(void)fault_set(fault, st, "%s cannot be read: %s", FORM, fault_reason(st));
+		return st;
+	}
 	if ((st = setup_new_ballot(o, fault)) == ST_OK)
 		st = form_read_bytes(o->form, name, bytes, len, fault);
 	free(bytes);

@@ -31,7 +31,7 @@ static const char *const NOT_OF_ELECTION[] = {
 };
 static const char *const NOT_OF_SERVER[] = {
 	FOLDERS_ELECTIONS, FOLDERS_RUNNING, FOLDERS_HOSTED, FOLDERS_SITES, FOLDERS_MAIL, FOLDERS_FRONT,
-	"*" FOLDERS_METRICS "*", PARTS_WORK, "run", "*.log", NULL
+	("*" FOLDERS_METRICS "*"), PARTS_WORK, "run", "*.log", NULL
 };
 
 struct backup {
