@@ -1,5 +1,6 @@
 /*
- * api.c: reads and writes the JSON of a request.
+ * api.c: helpers for the handlers of the web console's API: they read values from a JSON request,
+ * build JSON responses, and collect the election's problems.
  */
 #include "tally-server/host/api/api.h"
 
@@ -94,7 +95,8 @@ json_t *api_string(const char *text)
 	return value;
 }
 
-/* The phrases are in Latin letters, whose capitals are 0x20 lower, also from U+00E0 to U+00FE. */
+/* Capitalises the first letter by subtracting 0x20. That works for ASCII and for U+00E0 to U+00FE
+ * in UTF-8, which is enough because all translations use the Latin alphabet. */
 json_t *api_sentence(const char *phrase)
 {
 	unsigned char text[2 * FAULT_TEXT_BYTES];

@@ -1,8 +1,10 @@
 /*
- * api.h: one request to `kalpis-host api`, and what its handlers share (docs/spec/openapi.yaml).
+ * api.h: the state of one request to `kalpis-host api`, the back end of the web console, and the
+ * helpers that its handlers share. Capitalised names such as Error are schemas in
+ * docs/spec/openapi.yaml.
  *
- * The handlers translate between JSON and the functions that the terminal uses, and decide nothing
- * about an election themselves.  A GET takes no lock and verifies no chain.
+ * The handlers translate between JSON and the functions that the command line uses, and decide
+ * nothing about an election themselves. A GET takes no lock and verifies no chain.
  */
 #ifndef KALPIS_HOST_API_API_H
 #define KALPIS_HOST_API_API_H
@@ -16,11 +18,11 @@
 #define API_FORM      API_FOLDER "/form"
 #define API_FORM_NAME API_FOLDER "/form-name"
 #define API_LIST      API_FOLDER "/list"            /* the member list as it was uploaded */
-#define API_FINDINGS  API_FOLDER "/findings.json"   /* how it was read */
+#define API_FINDINGS  API_FOLDER "/findings.json"   /* the result of parsing that list */
 #define API_ROWS      API_FOLDER "/rows"
 #define API_LETTERS   API_FOLDER "/letters.pdf"
-/* Files in the home folder, which stay. */
-#define API_RECORD    "election.json"               /* the draft at the start, without its people */
+/* Files in the home folder, which are kept when the personal data is deleted. */
+#define API_RECORD    "election.json"               /* the draft as started, minus personal data */
 #define API_RESULT    "outcome.json"
 
 enum { API_FILE_BYTES = 256 << 20, API_FIELD_BYTES = 96 };
@@ -30,15 +32,16 @@ struct api {
 	struct online *o;
 	struct envelope request, response;
 	const char *language;          /* of the response */
-	bool is_meeting;               /* then o has no answers of its own */
+	bool is_meeting;               /* if so, o has no setup answers */
 	json_t *body;                  /* of the request, if its route has a schema */
 	json_t *draft;
-	json_t *record;                /* API_RECORD; NULL before the start */
+	json_t *record;                /* API_RECORD; NULL while the election is a draft */
 	json_t *problems;
 	char field[API_FIELD_BYTES];   /* the part of the request that a refusal concerns, or "" */
 };
 
-/* On success it has set the response.  A fault becomes the API's Error. */
+/* A handler sets a->response on success. On failure, the caller turns *fault into an Error
+ * response. */
 typedef enum status api_handler(struct api *a, struct fault *fault);
 
 /* --- reading JSON: a missing value or one of another type is "" or 0 -------------------------- */
@@ -53,18 +56,18 @@ MUST_USE enum status api_query_number(size_t *out, const struct api *a, const ch
 /* NULL if the file is missing or damaged. */
 json_t *api_load(const struct dir *d, const char *name);
 
-/* --- writing JSON.  These take the reference to value; without memory it is left out. --------- */
+/* --- --- writing JSON: api_put and api_append take over value, and omit it if memory runs out ---  */
 
 void api_put(json_t *object, const char *key, json_t *value);
 void api_append(json_t *array, json_t *value);
 json_t *api_integer(uint64_t number);
-/* Null for 0. */
+/* Returns a Unix time as a JSON number, or JSON null if it is 0. */
 json_t *api_time(uint64_t seconds);
-/* Whatever is not printable becomes "?". */
+/* Returns a JSON string in which each unprintable character is replaced by "?". */
 json_t *api_string(const char *text);
-/* A fault's phrase, with a capital letter and a full stop. */
+/* Returns an error message as a JSON string, with an initial capital and a full stop. */
 json_t *api_sentence(const char *phrase);
-/* Borrows value. */
+/* Writes value to a file as JSON. The caller keeps its reference. */
 MUST_USE enum status api_save(const struct dir *d, const char *name, const json_t *value,
                               struct fault *fault);
 
@@ -73,19 +76,24 @@ MUST_USE enum status api_save(const struct dir *d, const char *name, const json_
 /* Takes the reference to value.  ST_NO_MEMORY if it is NULL. */
 MUST_USE enum status api_reply(struct api *a, unsigned int status, json_t *value,
                                struct fault *fault);
-/* Notes which field is to blame if st is a refusal.  Returns st. */
+/* If st is an error other than ST_PHASE or ST_AGAIN, records the request field that caused it in
+ * a->field. Returns st. */
 enum status api_blame(struct api *a, const char *field, enum status st);
-/* {what, next} of a fault.  Advice that names a command is left out. */
+/* Returns the error as {what, next}: what happened, and what to do next. Advice that names a
+ * terminal command is left out. */
 json_t *api_explain(const struct fault *fault);
-/* Those that block the start stay in front.  field is "" after the start. */
+/* Adds a problem to a->problems. Problems that block the election's start are kept before the
+ * others. field names the draft's field, and is "" once the election has started. */
 void api_add_problem(struct api *a, const char *code, const char *field, bool blocks,
                      const struct fault *fault);
-/* Adds them in the same way, and releases the array. */
+/* Adds each problem in the array to a->problems, blocking ones first, and releases the array. */
 void api_merge_problems(struct api *a, json_t *problems);
 enum status api_no_memory(struct fault *fault);
-/* ST_QUOTA, with the operator's limit. */
+/* Returns ST_QUOTA, with an error message that states the operator's limit on the number of
+ * members. */
 enum status api_refuse_members(const struct api *a, struct fault *fault);
-/* ST_PHASE unless the election is a draft, or has started, as the request needs. */
+/* Returns ST_PHASE if needs_draft is true and the election has started, or if it is false and the
+ * election is still a draft. */
 MUST_USE enum status api_check_phase(const struct api *a, bool needs_draft, struct fault *fault);
 
 #endif

@@ -1,5 +1,7 @@
 /*
- * api_ballot.c: fills in a plan from JSON or from a form, and compiles it.
+ * api_ballot.c: builds an election definition from the questions typed into the web console, or
+ * from an uploaded spreadsheet form, and compiles it to a manifest. Each error is reported with the
+ * draft field that caused it.
  */
 #include "tally-server/host/api/api_ballot.h"
 
@@ -23,7 +25,7 @@ struct filling {
 	struct api *a;
 	uint64_t left_out;                     /* bit i: question i has a problem */
 	bool has_title;
-	uint8_t question_of[LIMIT_CONTESTS];   /* for each contest of the plan */
+	uint8_t question_of[LIMIT_CONTESTS];   /* the draft's question index for each contest */
 };
 
 static enum status complete(struct api *a, bool is_test, struct fault *fault)
@@ -32,7 +34,7 @@ static enum status complete(struct api *a, bool is_test, struct fault *fault)
 	       setup_complete(a->o, dir_number(&a->o->dir.work, "listed"), fault);
 }
 
-/* --- what has not been filled in -------------------------------------------------------------- */
+/* --- --- missing values --- ------------------------------------------------------------------- */
 
 static void add_missing(struct filling *f, size_t question, const char *part, const char *what)
 {
@@ -45,7 +47,7 @@ static void add_missing(struct filling *f, size_t question, const char *part, co
 	f->left_out |= 1ULL << question;
 }
 
-/* The index of the option's group; the number of groups if it is none of them. */
+/* Returns the index of the option's group, or the number of groups if the option is in no group. */
 static size_t group_of(const json_t *question, const json_t *option)
 {
 	const json_t *groups = json_object_get(question, "groups");
@@ -88,9 +90,10 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 		add_missing(f, index, "seats", FAULT_TEXT("say how many are elected"));
 }
 
-/* --- the plan --------------------------------------------------------------------------------- */
+/* --- --- filling in struct plan --- ----------------------------------------------------------- */
 
-/* One line in normal form C, without spaces at its ends.  NULL if nothing is left. */
+/* Copies a JSON string into the plan's arena as one line in Unicode NFC, with white space collapsed
+ * and trimmed. Returns NULL if the string is blank. */
 static const char *keep_text(struct plan *p, const json_t *object, const char *key)
 {
 	const char *typed = api_text(object, key);
@@ -129,7 +132,7 @@ static void fill_options(struct plan *p, struct plan_contest *c, const json_t *q
 	json_array_foreach(json_object_get(q, "options"), i, item) {
 		c->option[c->options].name.in[0] = keep_text(p, item, "name");
 		c->option[c->options++].details.description.in[0] = keep_text(p, item, "statement");
-		all->at[group_of(q, item)].has[i] = true;   /* the last entry is for those without one */
+		all->at[group_of(q, item)].has[i] = true;   /* no group: the spare last entry */
 	}
 }
 
@@ -183,7 +186,8 @@ static void fill_contest(struct api *a, const json_t *q)
 		return;
 	c->rules.quorum = api_number(a->draft, "quorum");
 	c->rules.min_votes = api_number(q, "min_votes");
-	/* The schema allows only valid words.  A base without a majority has no meaning. */
+	/* Errors are ignored: the schema allows only valid values, and majority_of has no meaning
+	 * without a majority. */
 	(void)!form_set_rule(a->o->form, index, "majority", majority, NULL);
 	(void)!form_set_rule(a->o->form, index, "majority_of", api_text(q, "majority_of"), NULL);
 }
@@ -210,7 +214,8 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 	return ST_OK;
 }
 
-/* A ranked question has no place for these rules, so the organiser must know that they are lost. */
+/* Warns the organiser of each rule that is set but will be ignored, because ranked questions do not
+ * support it. */
 static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
 {
 	const struct {
@@ -237,9 +242,10 @@ static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
 	api_add_problem(a, "ignored", "/quorum", false, &fault);
 }
 
-/* --- refusals --------------------------------------------------------------------------------- */
+/* --- --- errors from compiling the definition --- --------------------------------------------- */
 
-/* A key below a contest, and its field.  "#" is the key's index.  The first match counts. */
+/* Maps the key of a contest that failed to compile (a glob pattern) to the draft's field, and to
+ * advice. "#" stands for the array index in the key. The first match is used. */
 static const struct {
 	const char *key, *field, *remedy;
 } FIELDS[] = {
@@ -273,7 +279,7 @@ static void add_refusal(struct filling *f, size_t question, const char *key, str
 
 	if (strcmp(key, "max") == 0 && api_number(q, "choices") == 0 &&
 	    !api_is(q, "method", "points")) {
-		key = "seats";   /* from which it was derived */
+		key = "seats";   /* max was derived from the seats */
 		(void)fault_set(fault, ST_FORMAT, "there are more seats than names");
 	}
 	while (fnmatch(FIELDS[i].key, key, 0) != 0)
@@ -289,7 +295,8 @@ static void add_refusal(struct filling *f, size_t question, const char *key, str
 	f->left_out |= 1ULL << question;
 }
 
-/* Adds the problem, and leaves out what caused it.  False: that is not possible. */
+/* Reports a compilation error as a problem of the title or of one question, and omits that from the
+ * next attempt. Returns false if the error cannot be attributed to either. */
 static bool locate_refusal(struct filling *f, const struct fault *refusal)
 {
 	static const char CONTESTS[] = "contests[";
@@ -363,7 +370,8 @@ struct upload {
 	bool is_test;
 };
 
-/* In the reader.  Returns {refusal} if it is no form, or else {mistakes, notes, definition}. */
+/* Parses an uploaded form; runs in the sandboxed child process (api_reader.h). Returns {refusal} if
+ * the file is not a form, and otherwise {mistakes, notes, definition}. */
 static json_t *read_form(struct api *a, const void *argument)
 {
 	const struct upload *u = argument;
@@ -455,10 +463,11 @@ static enum status define_form(struct api_ballot *b, struct api *a, bool is_test
 	return st;
 }
 
-/* --- either ----------------------------------------------------------------------------------- */
+/* --- --- typed questions or a form --- -------------------------------------------------------- */
 
-/* The reader may have been subverted.  Compiling refuses a definition that names other files than
- * the stand-in cards, and the address and closing time are compared. */
+/* A malicious form may have compromised the child process that parsed it, so the definition is
+ * checked here. Compilation refuses one that names any file but the placeholder public-key files,
+ * and the voting address and closing time must match the settings. */
 enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
                             struct fault *fault)
 {

@@ -1,8 +1,8 @@
 /*
  * api_ballot.h: turns the draft's questions, or the uploaded form, into an election's definition.
  *
- * The plan and the manifest decide what is valid.  This module only finds the field that their
- * refusal concerns, and adds a remedy.
+ * The code that compiles definitions decides what is valid. This module only finds the draft field
+ * that an error concerns, and adds advice on how to correct it.
  */
 #ifndef KALPIS_HOST_API_API_BALLOT_H
 #define KALPIS_HOST_API_API_BALLOT_H
@@ -11,22 +11,24 @@
 
 struct api_ballot {
 	char *definition;
-	struct manifest *manifest;   /* with stand-in cards; NULL if there is no valid definition */
-	bool is_whole;               /* otherwise it leaves out, or stands in for, what has a problem */
+	struct manifest *manifest;   /* with placeholder keys; NULL if the definition is invalid */
+	bool is_whole;               /* false: faulty parts were omitted or replaced */
 };
 
-/* Uses the answers in a->o, and adds problems.  Call api_ballot_free afterwards, also after a
- * failure. */
+/* Builds the definition from the draft and the settings in a->o, and adds any problems to
+ * a->problems. Call api_ballot_free afterwards, also after a failure. */
 MUST_USE enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
                                      struct fault *fault);
 void api_ballot_free(struct api_ballot *b);
-/* Refuses a file that is no form at all.  Mistakes in a form are problems of the draft. */
+/* Fails if the file is not an election form at all. Mistakes within a form do not fail here; they
+ * are reported later as problems of the draft. */
 MUST_USE enum status api_ballot_check_form(struct api *a, const char *name, const uint8_t *bytes,
                                            size_t len, struct fault *fault);
 
-/* The API's Election.ballot. */
+/* Returns the questions and their options as JSON, for the field Election.ballot in
+ * openapi.yaml. */
 json_t *api_ballot_questions(const struct manifest *m);
-/* The ballot and its rules in sentences. */
+/* Returns a JSON array of text lines that describe the ballot and its rules. */
 json_t *api_ballot_lines(const struct manifest *m, const char *language);
 
 #endif

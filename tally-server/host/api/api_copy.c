@@ -1,6 +1,9 @@
 /*
- * api_copy.c: an export is {draft, form, list}.  The last two are {name, hex}, and the list also
- * has its decisions.
+ * api_copy.c: copies an election in the web console, by exporting it as JSON and importing that
+ * into a draft.
+ *
+ * An export is {draft, form, list}. The form and the member list are files, each given as {name,
+ * hex}. The list also has `decisions`: the organiser's choices on how to read it.
  */
 #include "tally-server/host/api/api_copy.h"
 
@@ -31,7 +34,7 @@ static json_t *file_of(const char *name, const void *bytes, size_t len)
 	return file;
 }
 
-/* NULL if it is not there. */
+/* Returns a file of the work folder as {name, hex}, or NULL if it cannot be read. */
 static json_t *stored_file(const struct api *a, const char *path, const char *name)
 {
 	uint8_t *bytes;
@@ -51,7 +54,9 @@ static void put_cell(FILE *f, const char *text)
 	(void)fputc('"', f);
 }
 
-/* The first column tells namesakes apart.  The organiser has already agreed to every row. */
+/* Writes the current members as CSV, and returns the import decisions for that file. The first
+ * column, a line number, distinguishes members with the same name. The decisions keep every row,
+ * because the organiser has already approved them. */
 static json_t *put_members(FILE *f, const struct api *a, const struct reissue *r)
 {
 	const bool is_uniform = json_is_true(json_object_get(a->record, "is_uniform"));
@@ -76,7 +81,8 @@ static json_t *put_members(FILE *f, const struct api *a, const struct reissue *r
 	                 "email", 2, "number", 3, "rows", "rows", rows, "choice", "keep");
 }
 
-/* After the start: the members as they are now, with corrected addresses. */
+/* Exports the current members of an election that has started, including any corrected
+ * addresses. */
 static enum status export_members(json_t *out, const struct api *a, struct fault *fault)
 {
 	struct reissue r = { .o = a->o };
@@ -106,7 +112,8 @@ static void export_upload(json_t *out, const struct api *a)
 	json_decref(findings);
 }
 
-/* typed is the question in the draft, or NULL if it came from a form. */
+/* Returns the questions of a run-off among the tied options of the result `counted`. typed is the
+ * same question in the draft, or NULL if it came from a form. */
 static json_t *run_off_of(const json_t *counted, const json_t *typed)
 {
 	json_t *options = json_array();
@@ -235,7 +242,7 @@ enum status api_copy_create(struct api *a, struct fault *fault)
 	enum status st;
 
 	api_put(a->draft, "language", json_string(a->language));
-	(void)json_object_update(a->draft, json_object_get(all, "draft"));   /* if there is one */
+	(void)json_object_update(a->draft, json_object_get(all, "draft"));   /* if copying */
 	api_put(a->draft, "contact", json_string(envelope_text(&a->request, "organiser")));
 	if ((st = api_schema_check(a, a->draft, API_DRAFT_KEYS, fault)) == ST_OK)
 		st = api_draft_save(a, fault);

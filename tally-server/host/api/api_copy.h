@@ -10,7 +10,8 @@
 #include "tally-server/host/api/api.h"
 
 api_handler api_copy_create, api_copy_export, api_copy_import;
-/* For a meeting: add the member list to the response to EXPORT, and take it from CREATE. */
+/* For a meeting: the first adds the member list to an EXPORT response, and the second imports the
+ * list from a CREATE request. */
 api_handler api_copy_export_list, api_copy_create_list;
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * api_draft.c: gives the draft's values to the checks of `kalpis online`, and collects problems.
+ * api_draft.c: handles the web console's requests for a draft election. It validates the draft with
+ * the checks of `kalpis online`, collects the problems, and starts the election.
  */
 #include "tally-server/host/api/api_draft.h"
 
@@ -18,7 +19,8 @@
 
 enum { FORM_BYTES_MAX = 2 << 20, FILE_NAME_BYTES = 200 };
 
-/* The answers that the draft sets.  The operator's are not among them. */
+/* Returns whether this setting comes from the organiser's draft, as opposed to the server's
+ * operator. */
 static bool is_from_draft(enum answer which)
 {
 	return which == ANSWER_ORGANISER || which == ANSWER_ORGANISATION || which == ANSWER_MINIMUM ||
@@ -46,7 +48,7 @@ enum status api_draft_save(struct api *a, struct fault *fault)
 	return st != ST_OK ? st : api_save(&a->o->dir.work, API_DRAFT, a->draft, fault);
 }
 
-/* --- answers ---------------------------------------------------------------------------------- */
+/* --- --- validating the settings --- ---------------------------------------------------------- */
 
 static void add_problem(struct api *a, const char *code, const char *field, const char *what)
 {
@@ -56,7 +58,9 @@ static void add_problem(struct api *a, const char *code, const char *field, cons
 	api_add_problem(a, code, field, true, &fault);
 }
 
-/* missing is NULL if the value may be empty.  remedy is for a check that gives none. */
+/* Validates one setting, and adds a problem if it is invalid. missing is the message for an empty
+ * value, or NULL if the value may be empty. remedy is the advice to show if the check itself gives
+ * none. */
 static void try_answer(struct api *a, enum answer which, const char *field, const char *value,
                        const char *missing, const char *remedy)
 {
@@ -86,7 +90,8 @@ static void answer_times(struct api *a)
 	           FAULT_TEXT("say when voting closes"), LATER);
 }
 
-/* The answer has the form NAME <ADDRESS>, so a name must not bring an address of its own. */
+/* Validates one key holder. The setting has the form NAME <ADDRESS>, so the name must not contain
+ * an address. */
 static void answer_person(struct api *a, unsigned int index, const json_t *person)
 {
 	const char *name = api_text(person, "name"), *typed = api_text(person, "address");
@@ -134,7 +139,8 @@ static void answer_key(struct api *a)
 	api_add_problem(a, "invalid", "/key/threshold", true, &fault);
 }
 
-/* The minimum is compared with the number of members, so it waits for the list. */
+/* Reports a missing or unfinished member list. The minimum number of votes is checked only once the
+ * list is complete, because it is compared with the number of members. */
 static void answer_members(struct api *a)
 {
 	const uint32_t minimum = api_number(a->draft, "minimum");
@@ -358,7 +364,7 @@ static enum status refuse_first_problem(struct api *a, struct fault *fault)
 	return api_blame(a, api_text(first, "field"), ST_FORMAT);
 }
 
-/* Only the ballot's problems matter. */
+/* Builds the ballot for a preview or a test. Problems with the other settings are discarded. */
 static enum status make_ballot(struct api_ballot *b, struct api *a, bool is_test,
                                struct fault *fault)
 {
@@ -387,7 +393,7 @@ enum status api_draft_preview(struct api *a, struct fault *fault)
 	return st;
 }
 
-/* --- the start -------------------------------------------------------------------------------- */
+/* --- --- starting the election --- ------------------------------------------------------------ */
 
 static struct setup_definition definition_of(const struct api_ballot *b)
 {
@@ -413,7 +419,8 @@ enum status api_draft_test(struct api *a, struct fault *fault)
 	return st;
 }
 
-/* The key holders' addresses and the personal message do not outlive the member list. */
+/* Saves the permanent record of the election. It omits the key holders' names and addresses and the
+ * personal message, which must be deleted with the member list. */
 static enum status save_record(struct api *a, json_t *record, const struct manifest *m,
                                struct fault *fault)
 {
@@ -427,7 +434,8 @@ static enum status save_record(struct api *a, json_t *record, const struct manif
 	return api_save(&a->o->dir.home, API_RECORD, record, fault);
 }
 
-/* The upload goes last.  It has columns that the election does not need. */
+/* Saves the settings and starts the election. Then deletes the uploaded member list, which may have
+ * columns that the election does not need. */
 static enum status start(struct api *a, const struct api_ballot *b, json_t *record,
                          struct fault *fault)
 {

@@ -1,5 +1,6 @@
 /*
- * api_files.c: serves the empty form, the letters, and the files of the published result.
+ * api_files.c: serves the web console's downloads: the empty election form, the printable letters
+ * with voting codes, and the files of the published result.
  */
 #include "tally-server/host/api/api_files.h"
 
@@ -69,7 +70,8 @@ void api_files_expire_letters(const struct api *a)
 
 /* --- downloads -------------------------------------------------------------------------------- */
 
-/* The page checks the archive beside it, also without the server. */
+/* Zips the result page together with the archive and the reports, so that the page can verify the
+ * archive without the server. */
 static enum status bundle(struct envelope *out, const struct dir *result)
 {
 	enum { PARTS = BUNDLE - REPORT + 1 };
@@ -82,7 +84,7 @@ static enum status bundle(struct envelope *out, const struct dir *result)
 		const char *name = FILE_OF[file].published;
 
 		if (!dir_has(result, name))
-			continue;   /* a cancelled election has no figures */
+			continue;   /* a cancelled election lacks some of these files */
 		st = dir_read(result, name, &bytes[count], &lens[count], API_FILE_BYTES);
 		members[count] = (struct zip_member){ name, (const char *)bytes[count] };
 		count++;

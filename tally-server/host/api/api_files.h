@@ -9,12 +9,13 @@
 #define API_FILES_PATH "/downloads/"
 
 api_handler api_files_get;
-/* The names of those that exist now. */
+/* Returns a JSON array with the names of the files that can be downloaded now. */
 json_t *api_files_list(const struct api *a);
 
 /*
- * The letters have codes that exist nowhere else.  They are kept until an hour after their first
- * download, and no new ones can be stored before that download: ST_PHASE.
+ * Stores the PDF of printable letters, whose voting codes exist nowhere else.
+ * api_files_expire_letters deletes it an hour after its first download. Returns ST_PHASE if an
+ * earlier PDF has not been downloaded yet.
  */
 MUST_USE enum status api_files_keep_letters(struct api *a, const uint8_t *pdf, size_t len,
                                             struct fault *fault);

@@ -1,5 +1,6 @@
 /*
- * api_list.c: passes a member list to the reader, checks its answer, and stores that.
+ * api_list.c: handles a member list that was uploaded to the web console. A sandboxed child process
+ * (api_reader.h) parses it, and this file checks and stores the child's output.
  */
 #include "tally-server/host/api/api_list.h"
 
@@ -13,7 +14,8 @@ enum { ROWS_SHOWN = 200, MEMBER_FIELDS = 5 };
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-/* Typed questions give everybody the same ballot, however unfinished they are. */
+/* Has the child process parse the list. Without an uploaded form, all members get the same ballot,
+ * so a manifest with a single ballot style is used, even if the questions are incomplete. */
 static enum status read_list(json_t **answer, struct api *a, struct api_rows_input *in,
                              struct fault *fault)
 {
@@ -61,7 +63,8 @@ static enum status judge(struct api *a, const json_t *answer, const struct api_r
 	return ST_OK;
 }
 
-/* The service puts these texts into mail.  Returns the number of lines; 0 if one is invalid. */
+/* Validates the member lines that the child process returned, because the service puts their texts
+ * into mail. Returns the number of lines, or 0 if any is invalid. */
 static size_t count_members(const char *text)
 {
 	char cell[MAIL_ADDRESS_BYTES], address[MAIL_ADDRESS_BYTES];
@@ -82,7 +85,8 @@ static size_t count_members(const char *text)
 	return fields % MEMBER_FIELDS == 0 ? fields / MEMBER_FIELDS : 0;
 }
 
-/* `listed` goes first and comes last, so an interruption leaves a list that cannot start. */
+/* Stores the list. The file `listed`, without which the election cannot start, is removed first and
+ * written last, so an interruption cannot leave a usable partial list. */
 static enum status store(struct api *a, const json_t *answer, const struct api_rows_input *in,
                          struct fault *fault)
 {
@@ -131,7 +135,8 @@ static enum status load_findings(json_t **out, const struct api *a, struct fault
 	       fault_set(fault, ST_NOT_FOUND, "there is no list of members yet");
 }
 
-/* decisions is NULL to keep those that are stored. */
+/* Parses the stored upload again with the organiser's decisions on how to read it. If decisions is
+ * NULL, the stored ones are used. */
 static enum status take_stored(struct api *a, json_t *decisions, bool is_change,
                                struct fault *fault)
 {
@@ -211,7 +216,8 @@ enum status api_list_findings(struct api *a, struct fault *fault)
 	return take_stored(a, NULL, false, fault);
 }
 
-/* The ids of a doubt's rows, as the keys of an object. */
+/* Returns the ids of the rows that a doubt (a question to the organiser) concerns, as the keys of a
+ * JSON object. */
 static json_t *rows_of(const json_t *doubt)
 {
 	json_t *set = json_object();

@@ -1,8 +1,9 @@
 /*
- * api_list.h: the member list of a draft: its upload, the decisions about it, and its rows.
+ * api_list.h: the API's handlers for a draft's member list. Parsing a list may raise questions for
+ * the organiser ("doubts"), who answers them with "decisions".
  *
- * Invariant: the files `members` and `listed` exist only while the list has no open doubt, and are
- * made from the current upload, decisions and ballot.
+ * Invariant: the files `members` and `listed` exist only while no doubt is open, and are made from
+ * the current upload, decisions and ballot.
  */
 #ifndef KALPIS_HOST_API_API_LIST_H
 #define KALPIS_HOST_API_API_LIST_H
@@ -12,13 +13,15 @@
 
 api_handler api_list_upload, api_list_findings, api_list_decide, api_list_rows;
 
-/* Reads and stores a list, and answers with the Findings.  It sets in->manifest itself. */
+/* Parses and stores a list, and responds with the Findings object (openapi.yaml). The caller need
+ * not set in->manifest. */
 MUST_USE enum status api_list_take(struct api *a, struct api_rows_input *in, struct fault *fault);
 /* Reads the stored list again, if there is one, because the ballot's styles may have changed. */
 MUST_USE enum status api_list_refresh(struct api *a, struct fault *fault);
 /*
- * For a meeting.  Each weight has been multiplied by ten for each decimal.  ST_NOT_FOUND: there is
- * no list; ST_INCOMPLETE: a doubt is open.  Call members_free afterwards, also after a failure.
+ * Reads a meeting's members. The weights are integers, scaled by 10 to the power of *decimals.
+ * Returns ST_NOT_FOUND if there is no list, and ST_INCOMPLETE if a doubt is open. Call members_free
+ * afterwards, also after a failure.
  */
 MUST_USE enum status api_list_members(struct members *out, unsigned int *decimals,
                                       const struct dir *home, struct fault *fault);

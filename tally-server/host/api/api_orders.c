@@ -1,5 +1,6 @@
 /*
- * api_orders.c: passes each order on, and says what happens next.
+ * api_orders.c: carries out the organiser's commands from the web console (POST /orders), and
+ * responds with a sentence on what happens next.
  */
 #include "tally-server/host/api/api_orders.h"
 
@@ -12,7 +13,8 @@
 
 #include <string.h>
 
-/* st is the order's outcome.  due is in minutes since 1970, or 0. */
+/* If st, the command's status, is ST_OK, responds with the sentence `what`. due is when the command
+ * takes effect, in minutes since 1970, or 0 for no stated time. */
 static enum status confirm(struct api *a, enum status st, const char *what, uint64_t due,
                            struct fault *fault)
 {
@@ -249,14 +251,14 @@ static enum status delete_data(struct api *a, struct fault *fault)
 	                     "Delete your own copies of the list, too."), 0, fault);
 }
 
-/* --- the table -------------------------------------------------------------------------------- */
+/* --- --- the table of commands --- ------------------------------------------------------------ */
 
 static const struct order {
 	const char *name;
 	api_handler *give;
 	member_order *give_member;
 	bool is_for_draft;
-	const char *needs[2];   /* keys for which 0 must not be assumed */
+	const char *needs[2];   /* required keys, which must not default to 0 */
 } ORDERS[] = {
 	{ "test", .give = test, .is_for_draft = true },
 	{ "start", .give = start, .is_for_draft = true },

@@ -1,5 +1,6 @@
 /*
- * api_orders.h: the API's orders.  online/actions.h and online/reissue.h decide on them.
+ * api_orders.h: the handler of POST /orders, by which the web console sends the organiser's
+ * commands, such as start, remind or cancel.
  */
 #ifndef KALPIS_HOST_API_API_ORDERS_H
 #define KALPIS_HOST_API_API_ORDERS_H

@@ -1,5 +1,6 @@
 /*
- * api_reader.c: forks the reader, confines it, and takes its answer from a pipe.
+ * api_reader.c: runs the parser of an uploaded file in a sandboxed child process, and reads its
+ * JSON output from a pipe.
  */
 #include "tally-server/host/api/api_reader.h"
 
@@ -17,7 +18,8 @@
 
 enum { CPU_SECONDS = 40, WALL_MS = 120000, MEMORY_BYTES = 1 << 30, UNCONFINED = 3 };
 
-/* There only in builds with AddressSanitizer, which reserves terabytes of addresses. */
+/* This symbol exists only in builds with AddressSanitizer, which reserves terabytes of address
+ * space, so memory cannot be limited there. */
 extern void __asan_init(void) __attribute__((weak));   /* NOLINT(bugprone-reserved-identifier) */
 
 static int compare_nothing(const void *a, const void *b)
@@ -25,7 +27,8 @@ static int compare_nothing(const void *a, const void *b)
 	return (a > b) - (a < b);
 }
 
-/* On first use, glibc loads converters from files, and asks for the size of the memory to sort. */
+/* Triggers glibc's lazy initialisation before the sandbox would forbid it: iconv loads its
+ * converters from files, and qsort queries the size of physical memory. */
 static void prepare_library(const char *encoding)
 {
 	static char items[4096];
@@ -34,7 +37,8 @@ static void prepare_library(const char *encoding)
 	qsort(items, 2, sizeof(items) / 2, compare_nothing);
 }
 
-/* Afterwards only standard output is open, and leads to the pipe. */
+/* Sandboxes this process and limits its CPU time and memory. Afterwards only standard output is
+ * open, and leads to the pipe. */
 static bool confine(int pipe)
 {
 	static const struct rlimit CPU = { CPU_SECONDS, CPU_SECONDS };

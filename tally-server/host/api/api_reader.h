@@ -1,10 +1,10 @@
 /*
- * api_reader.h: the confined child process that parses an upload.
+ * api_reader.h: the sandboxed child process that parses an uploaded file.
  *
- * It can read time zones but no other file, opens no socket, starts no program, and has bounded
- * time and memory.  Uploads are taken only before the start, and the API never loads the mail
- * password, so its memory holds no secret.  A file may still take control of it: treat its answer
- * as the organiser's input.
+ * The child can read time zones but no other file, opens no socket, starts no program, and has
+ * bounded time and memory. Uploads are accepted only before the election starts, and the API never
+ * loads the mail password, so the child's memory holds no secret. A malicious file may still take
+ * control of the child, so treat its output as untrusted input from the organiser.
  */
 #ifndef KALPIS_HOST_API_API_READER_H
 #define KALPIS_HOST_API_API_READER_H
@@ -14,8 +14,9 @@
 /* Returns a JSON object. */
 typedef json_t *api_reader_job(struct api *a, const void *argument);
 
-/* encoding is that of a text file, or "".  ST_LIMIT: the child exceeded a limit, or crashed.  The
- * caller releases *out. */
+/* Runs the job in the child, and stores its JSON output in *out, which the caller releases.
+ * encoding is the character encoding of an uploaded text file, or "". Returns ST_LIMIT if the child
+ * exceeded a limit or crashed. */
 MUST_USE enum status api_reader_run(json_t **out, struct api *a, api_reader_job *job,
                                     const void *argument, const char *encoding,
                                     struct fault *fault);

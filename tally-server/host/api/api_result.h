@@ -7,8 +7,9 @@
 #include "common/rules/election.h"
 #include "tally-server/host/layout.h"
 
-/* Stores the API's Result in every language, so that no request has to verify the chain.  The
- * service calls it whenever it publishes the result.  Does nothing unless the votes are counted. */
+/* Saves the Result object (openapi.yaml) in every language, so that no request has to verify the
+ * chain. The service calls it whenever it publishes the result. Does nothing unless the votes are
+ * counted. */
 MUST_USE enum status api_result_save(const struct election_dir *dir, const struct election *e,
                                      struct fault *fault);
 

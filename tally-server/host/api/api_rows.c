@@ -1,8 +1,10 @@
 /*
- * api_rows.c: parses a list several times, with more of the organiser's decisions each time.
+ * api_rows.c: parses an uploaded member list for the web console. It classifies each row (its
+ * "fate"), and collects questions for the organiser ("doubts"), who answers them with "decisions".
  *
- * voters_parse reports only what is undecided.  The first passes therefore withhold decisions, to
- * find the doubts that these have settled; only the last passes can leave a doubt open.
+ * voters_parse reports only unanswered questions, but the console also shows the answered ones. The
+ * list is therefore parsed several times: the first passes withhold the decisions, to find every
+ * doubt, and the final passes apply them, to find which doubts are still open.
  */
 #include "tally-server/host/api/api_rows.h"
 
@@ -54,16 +56,16 @@ struct sorting {
 	const struct api_rows_input *in;
 	struct voters_wish wish;
 	char heading[16];
-	struct voters v;          /* of the last pass */
+	struct voters v;          /* the output of the latest pass */
 	enum status st;
 	struct fault fault;
 	bool is_final;            /* this pass has all decisions */
 	bool has_suspects;
-	bool is_open;             /* some doubt is */
-	json_t *doubts;           /* by their keys, in the order in which they were found */
+	bool is_open;             /* at least one doubt is unanswered */
+	json_t *doubts;           /* a JSON object, in the order of discovery */
 	size_t rows;              /* 0 until the table is known */
 	struct row *row;
-	uint8_t *wanted;          /* wish.row */
+	uint8_t *wanted;          /* the array that wish.row points to */
 	const char **address;
 };
 
@@ -115,7 +117,8 @@ static bool number_rows(struct sorting *s)
 	return true;
 }
 
-/* A row that may not be a voter is left out until it is decided, so that the rest is checked. */
+/* Sets the parser's instruction for each row. A row that might not be a voter is left out until the
+ * organiser decides, so that the other rows can be checked. */
 static void wish_for_rows(struct sorting *s)
 {
 	for (size_t i = 0; i < s->rows; i++) {
@@ -142,7 +145,8 @@ static void wish_for_columns(struct sorting *s, const json_t *columns)
 
 /* --- doubts ----------------------------------------------------------------------------------- */
 
-/* detail tells it from others of its topic.  what is a fault's phrase. */
+/* Returns the doubt with this topic and detail, and creates it if necessary. detail distinguishes
+ * doubts of one topic, and `what` is the message for the organiser. */
 static json_t *find_doubt(struct sorting *s, unsigned int topic, const char *detail,
                           const char *what)
 {
@@ -165,7 +169,8 @@ static void open_doubt(struct sorting *s, json_t *doubt)
 	s->is_open = s->is_open || s->is_final;
 }
 
-/* Until the end, `sample` has indices. */
+/* Adds a row to a doubt. The doubt's `sample` holds row indices until findings_of replaces them by
+ * the rows' contents. */
 static void list_row(struct sorting *s, json_t *doubt, unsigned int topic, size_t row)
 {
 	if ((s->row[row].topics >> topic & 1) != 0)
@@ -213,7 +218,8 @@ static json_t *doubt_about(struct sorting *s, const struct voters_question *q, s
 	return find_doubt(s, q->topic, strchr(key, ' ') + 1, what);
 }
 
-/* Keeping a row with its address as it is consents to a letter, or to a shared mailbox. */
+/* Records the parser's questions about single rows. If the organiser keeps a row without giving a
+ * new address, that counts as consent to a printed letter or to a shared mailbox. */
 static void note_row_doubts(struct sorting *s)
 {
 	for (size_t row = 0; row < s->v.rows; row++) {
@@ -277,7 +283,8 @@ static void note_errors(struct sorting *s)
 			                         found->mistake[i].text));
 }
 
-/* The passes left these rows out. */
+/* Marks rows that might not be voters, and have no decision yet, as undecided, and opens their
+ * doubts. The parser cannot report them, because it was told to leave them out. */
 static void reopen_undecided(struct sorting *s)
 {
 	const json_t *number;
@@ -367,9 +374,10 @@ static void sort_rows(struct sorting *s)
 	}
 }
 
-/* --- the answer ------------------------------------------------------------------------------- */
+/* --- --- the JSON output --- ------------------------------------------------------------------ */
 
-/* Until the columns are known, no row has a fate. */
+/* Returns a row's classification, which is FATE_UNDECIDED until the columns have been
+ * identified. */
 static enum fate fate_of(const struct sorting *s, size_t row)
 {
 	return row < s->v.rows ? (enum fate)s->v.fate[row] : FATE_UNDECIDED;
@@ -445,7 +453,8 @@ static void put_totals(json_t *findings, const struct sorting *s)
 	api_put(findings, "letters", api_integer(letters));
 }
 
-/* While a doubt is open, the notes would describe a pass that left undecided rows out. */
+/* Builds the Findings object (openapi.yaml). The parser's notes are omitted while a doubt is open,
+ * because they would describe a pass that left out the undecided rows. */
 static json_t *findings_of(const struct sorting *s)
 {
 	json_t *findings = json_pack("{s[] s[] s[]}", "doubts", "notes", "sheets"), *doubt, *index;
@@ -503,7 +512,7 @@ json_t *api_rows_read(struct api *a, const void *argument)
 	                               .needs_emails = !a->is_meeting, .may_lack_email = a->is_meeting,
 	                               .may_correct = true };
 	find_table(&s);
-	if (s.v.table == NULL && s.st == ST_OK)   /* lines of style, weight and note */
+	if (s.v.table == NULL && s.st == ST_OK)   /* a plain voters file, which has no table */
 		(void)fault_set(&s.fault, ST_FORMAT, "the list of members cannot be read");
 	if (s.v.table == NULL && s.st != ST_AGAIN)
 		return json_pack("{so}", "refusal", api_explain(&s.fault));

@@ -1,7 +1,9 @@
 /*
- * api_rows.h: the reader's job for a member list: every row's fate, and the doubts about them.
+ * api_rows.h: parses a member list in the sandboxed child process. It classifies each row (its
+ * "fate"), and collects questions for the organiser ("doubts"). Capitalised names are schemas in
+ * docs/spec/openapi.yaml.
  *
- * A row's id is its number in the spreadsheet.  If several sheets are read as one list, the ids of
+ * A row's id is its number in the spreadsheet. If several sheets are read as one list, the ids of
  * each sheet continue after the last row of the one before.
  */
 #ifndef KALPIS_HOST_API_API_ROWS_H
@@ -13,7 +15,7 @@ struct api_rows_input {
 	const char *name;
 	const uint8_t *bytes;
 	size_t len;
-	json_t *decisions;                 /* the API's Decisions */
+	json_t *decisions;                 /* Decisions: the organiser's answers to doubts */
 	const struct manifest *manifest;   /* for its ballot styles, districts and weights */
 };
 

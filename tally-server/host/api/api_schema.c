@@ -1,5 +1,6 @@
 /*
- * api_schema.c: the tables of keys, and a walk over a JSON value that compares it with one.
+ * api_schema.c: validates the JSON body and the query of an API request against tables of the
+ * allowed keys, types and limits.
  */
 #include "tally-server/host/api/api_schema.h"
 
@@ -170,12 +171,13 @@ enum status api_schema_check_query(const struct api *a, struct fault *fault)
 /* An object or array whose members are being visited. */
 struct level {
 	json_t *value;
-	void *member;                  /* the next one of an object */
-	size_t index;                  /* of an array */
+	void *member;                  /* for an object: iterator at the next member */
+	size_t index;                  /* for an array: index of the next element */
 	char pattern[API_FIELD_BYTES], field[API_FIELD_BYTES];
 };
 
-/* False: there are no more. */
+/* Moves to the parent's next member, and describes it in *child. Returns false if there are no
+ * more. */
 static bool take_next(struct level *child, struct level *parent)
 {
 	char index[24];
@@ -208,7 +210,8 @@ static enum status check_level(struct api *a, const struct level *at, const stru
 	                 fault_set(fault, ST_FORMAT, "unknown key \"%s\"", at->field));
 }
 
-/* No table has a path of DEPTH_MAX parts, so the walk ends before the stack is full. */
+/* Every path in the tables has fewer than DEPTH_MAX components, so a deeper key is refused before
+ * the stack is full. */
 enum status api_schema_check(struct api *a, json_t *value, const struct api_key *keys,
                              struct fault *fault)
 {

@@ -11,18 +11,19 @@
 struct api_key {
 	const char *path;      /* a JSON pointer with "#" for each index; NULL ends a table */
 	json_type type;        /* JSON_TRUE: a boolean */
-	uint32_t max;          /* of a number, or of the characters or items */
+	uint32_t max;          /* largest number, string length or array size */
 	bool may_be_null;
-	const char *words;     /* the values of a string, between bars; NULL: any */
+	const char *words;     /* allowed strings, as in "|a|b|"; NULL: any */
 	const char *needs;     /* a key that an object must have */
 };
 
 extern const struct api_key API_DRAFT_KEYS[], API_DECISION_KEYS[], API_ORDER_KEYS[];
 
-/* ST_FORMAT, with a->field set. */
+/* Validates a JSON value against a table. On a mismatch it returns ST_FORMAT, and sets a->field to
+ * the offending field. */
 MUST_USE enum status api_schema_check(struct api *a, json_t *value, const struct api_key *keys,
                                       struct fault *fault);
-/* Checks the parameters that are texts or words.  ST_FORMAT. */
+/* Validates the query's string parameters. Returns ST_FORMAT if one is invalid. */
 MUST_USE enum status api_schema_check_query(const struct api *a, struct fault *fault);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * api_state.c: combines the record of the start with the service's status, and searches members.
+ * api_state.c: describes an election for the web console, from the record that was saved when it
+ * started and from the service's status file. It also searches the member list.
  */
 #include "tally-server/host/api/api_state.h"
 
@@ -106,7 +107,8 @@ static json_t *time_in(const json_t *status, const char *key)
 	return api_time((uint64_t)json_integer_value(json_object_get(status, key)));
 }
 
-/* Of the lines "MINUTES BALLOTS", the last of each hour. */
+/* Returns the turnout over time as [time, ballots] pairs. It reads the lines "MINUTES BALLOTS" of
+ * the file `turnout`, and keeps the first line and the last line of each hour. */
 static json_t *turnout_of(const struct api *a)
 {
 	json_t *points = json_array();
@@ -129,7 +131,8 @@ static json_t *turnout_of(const struct api *a)
 	return points;
 }
 
-/* Read from the folder, so that the organiser's last order shows at once. */
+/* Adds the counts of members by delivery state. They are read from the work folder, not from the
+ * status file, so that the organiser's latest command shows at once. */
 static void put_members(json_t *state, const struct api *a)
 {
 	const struct dir *work = &a->o->dir.work;
@@ -264,7 +267,8 @@ enum status api_state_get(struct api *a, struct fault *fault)
 
 /* --- searching -------------------------------------------------------------------------------- */
 
-/* Folding is slow, and most texts do not need it. */
+/* Returns whether text contains the search term, which has been normalised with fold(). That
+ * function is slow, so ASCII text is only compared without regard to case. */
 static bool contains(const char *text, const char *folded)
 {
 	char own[FOLD_BYTES];
@@ -307,7 +311,9 @@ static void add_votes(json_t *members, const struct api *a)
 	free(voted);
 }
 
-/* Only a narrow search says who has voted, so that this cannot simply be listed. */
+/* Returns one page of the matching members. Whether each has voted is included only for a search
+ * with at least SEARCH_MIN bytes and at most MEMBERS_SHOWN matches, so that nobody can simply list
+ * who has voted. */
 static json_t *search(const struct api *a, const struct delivery *d, size_t offset)
 {
 	const char *state = api_query(a, "delivery"), *typed = api_query(a, "q");

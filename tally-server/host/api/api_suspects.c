@@ -1,5 +1,6 @@
 /*
- * api_suspects.c: compares each row with the rest of its list.
+ * api_suspects.c: finds suspicious rows in a member list: duplicates, unusual membership statuses,
+ * and email domains that look mistyped.
  */
 #include "tally-server/host/api/api_suspects.h"
 
@@ -12,7 +13,8 @@
 
 #include <string.h>
 
-/* A domain is common if so many rows have it.  A typing error has a COMMON_ROWS-th as many. */
+/* A domain is common if at least COMMON_ROWS rows have it. A similar domain is reported as a typing
+ * error if the common one is at least COMMON_ROWS times as frequent. */
 enum { COMMON_ROWS = 3, COMMON_DOMAINS_MAX = 100, VALUE_BYTES = 60 };
 
 struct search {
@@ -21,7 +23,8 @@ struct search {
 	void *context;
 };
 
-/* In lower case.  False if the row is no person, or has no valid address. */
+/* Gets the row's email address in lower case. Returns false if the row is not a person or has no
+ * valid address. */
 static bool get_address(char out[static FOLD_BYTES], const struct voters *v, size_t row)
 {
 	char address[MAIL_ADDRESS_BYTES];
@@ -55,7 +58,8 @@ static void find_repeats(const struct search *s)
 	json_decref(seen);
 }
 
-/* No list of words covers every former member, so each value but the most common is reported. */
+/* Reports each row whose value in this status column differs from the most common value, because no
+ * list of words could recognise every kind of former member. */
 static void find_statuses(const struct search *s, uint32_t column)
 {
 	char title[TABLE_PLACE_BYTES], what[2 * FINDING_BYTES];
@@ -81,7 +85,8 @@ static void find_statuses(const struct search *s, uint32_t column)
 	}
 }
 
-/* One character is wrong, missing or added, or two neighbours are swapped. */
+/* Returns true if a and b differ by one typing error: a wrong, missing or added character, or two
+ * swapped neighbours. */
 static bool is_one_slip(const char *a, const char *b)
 {
 	while (*a != '\0' && *a == *b)

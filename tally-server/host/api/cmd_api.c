@@ -25,7 +25,7 @@ static const struct route {
 	const char *path;             /* one that ends in "/" matches everything below it */
 	api_handler *handle;
 	bool is_for_draft;
-	const struct api_key *keys;   /* of a JSON body */
+	const struct api_key *keys;   /* the schema of the JSON body, or NULL */
 } ROUTES[] = {
 	{ "GET", "", api_state_get, false, NULL },
 	{ "PUT", "/draft", api_draft_put, true, API_DRAFT_KEYS },
@@ -69,7 +69,8 @@ static bool is_about_list(const struct route *r)
 	       r->handle == api_copy_import;
 }
 
-/* A meeting has an election's member list, and answers everything else itself. */
+/* Handles a request for a meeting. Its member list is handled like an election's; web_api_answer
+ * handles all other requests. */
 static enum status handle_meeting(struct api *a, const struct route *r, struct fault *fault)
 {
 	const struct dir *home;
@@ -119,10 +120,11 @@ static enum status handle(struct api *a, struct fault *fault)
 	if (strcmp(r->method, "GET") == 0 || r->handle == api_copy_export ||
 	    json_object_get(a->response.head, "facts") != NULL)
 		return ST_OK;
-	return api_state_add_facts(a, fault) == ST_OK ? ST_OK : ST_INTERNAL;   /* it has changed */
+	return api_state_add_facts(a, fault) == ST_OK ? ST_OK : ST_INTERNAL;   /* too late to refuse */
 }
 
-/* A failure of the server is only logged, because its text may name files. */
+/* Turns an error into an HTTP error response. The details of an internal error are only logged,
+ * because they may name files. */
 static void refuse(struct api *a, enum status st, struct fault *fault)
 {
 	static const struct {
@@ -140,7 +142,7 @@ static void refuse(struct api *a, enum status st, struct fault *fault)
 	size_t i = 0;
 
 	if (st == ST_NOT_FOUND && a->field[0] != '\0')
-		st = ST_FORMAT;   /* the request exists, but not what its body names */
+		st = ST_FORMAT;   /* the route exists, but the body names something that does not */
 	while (CODES[i].st != ST_OK && CODES[i].st != st)
 		i++;
 	if (CODES[i].status == FAILED) {
@@ -164,7 +166,7 @@ int run_api(void)
 	if (st == ST_OK) {
 		const char *language = envelope_text(&a.request, "language");
 
-		(void)setenv("LC_ALL", words_has(language) ? language : "en", 1);   /* for faults */
+		(void)setenv("LC_ALL", words_has(language) ? language : "en", 1);   /* errors use it */
 		a.language = words_spoken_here();
 		if ((st = handle(&a, &fault)) != ST_OK)
 			refuse(&a, st, &fault);
