@@ -56,7 +56,7 @@ MUST_USE enum status api_query_number(size_t *out, const struct api *a, const ch
 /* NULL if the file is missing or damaged. */
 json_t *api_load(const struct dir *d, const char *name);
 
-/* --- --- writing JSON: api_put and api_append take over value, and omit it if memory runs out ---  */
+/* --- writing JSON: api_put and api_append take over value; out of memory, they omit it -------- */
 
 void api_put(json_t *object, const char *key, json_t *value);
 void api_append(json_t *array, json_t *value);

@@ -34,7 +34,7 @@ static enum status complete(struct api *a, bool is_test, struct fault *fault)
 	       setup_complete(a->o, dir_number(&a->o->dir.work, "listed"), fault);
 }
 
-/* --- --- missing values --- ------------------------------------------------------------------- */
+/* --- missing values --------------------------------------------------------------------------- */
 
 static void add_missing(struct filling *f, size_t question, const char *part, const char *what)
 {
@@ -90,7 +90,7 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 		add_missing(f, index, "seats", FAULT_TEXT("say how many are elected"));
 }
 
-/* --- --- filling in struct plan --- ----------------------------------------------------------- */
+/* --- filling in struct plan ------------------------------------------------------------------- */
 
 /* Copies a JSON string into the plan's arena as one line in Unicode NFC, with white space collapsed
  * and trimmed. Returns NULL if the string is blank. */
@@ -242,7 +242,7 @@ static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
 	api_add_problem(a, "ignored", "/quorum", false, &fault);
 }
 
-/* --- --- errors from compiling the definition --- --------------------------------------------- */
+/* --- errors from compiling the definition ----------------------------------------------------- */
 
 /* Maps the key of a contest that failed to compile (a glob pattern) to the draft's field, and to
  * advice. "#" stands for the array index in the key. The first match is used. */
@@ -463,7 +463,7 @@ static enum status define_form(struct api_ballot *b, struct api *a, bool is_test
 	return st;
 }
 
-/* --- --- typed questions or a form --- -------------------------------------------------------- */
+/* --- typed questions or a form ---------------------------------------------------------------- */
 
 /* A malicious form may have compromised the child process that parsed it, so the definition is
  * checked here. Compilation refuses one that names any file but the placeholder public-key files,

@@ -48,7 +48,7 @@ enum status api_draft_save(struct api *a, struct fault *fault)
 	return st != ST_OK ? st : api_save(&a->o->dir.work, API_DRAFT, a->draft, fault);
 }
 
-/* --- --- validating the settings --- ---------------------------------------------------------- */
+/* --- validating the settings ------------------------------------------------------------------ */
 
 static void add_problem(struct api *a, const char *code, const char *field, const char *what)
 {
@@ -393,7 +393,7 @@ enum status api_draft_preview(struct api *a, struct fault *fault)
 	return st;
 }
 
-/* --- --- starting the election --- ------------------------------------------------------------ */
+/* --- starting the election -------------------------------------------------------------------- */
 
 static struct setup_definition definition_of(const struct api_ballot *b)
 {

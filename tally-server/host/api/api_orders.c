@@ -251,7 +251,7 @@ static enum status delete_data(struct api *a, struct fault *fault)
 	                     "Delete your own copies of the list, too."), 0, fault);
 }
 
-/* --- --- the table of commands --- ------------------------------------------------------------ */
+/* --- the table of commands -------------------------------------------------------------------- */
 
 static const struct order {
 	const char *name;

@@ -374,7 +374,7 @@ static void sort_rows(struct sorting *s)
 	}
 }
 
-/* --- --- the JSON output --- ------------------------------------------------------------------ */
+/* --- the JSON output -------------------------------------------------------------------------- */
 
 /* Returns a row's classification, which is FATE_UNDECIDED until the columns have been
  * identified. */

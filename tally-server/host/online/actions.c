@@ -69,7 +69,7 @@ static enum status unlock(int lock, enum status st)
 	return st;
 }
 
-/* --- --- commands that need no approval by the trustees --- ----------------------------------- */
+/* --- commands that need no approval by the trustees ------------------------------------------- */
 
 enum status action_invite(const struct online *o, unsigned int trustee, struct fault *fault)
 {

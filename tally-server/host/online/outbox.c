@@ -116,7 +116,7 @@ enum status outbox_tell_operator(const struct online *o, const char *key, const 
 	return queue_notice(&o->dir, key, operator_of(o), text, fault);
 }
 
-/* --- --- outcomes of delivery attempts --- ---------------------------------------------------- */
+/* --- outcomes of delivery attempts ------------------------------------------------------------ */
 
 /* Returns true for the notice to a member's previous address. It is only a precaution, and that
  * address is often invalid, so a failure is not reported. */

@@ -130,7 +130,7 @@ static enum status read_ballot(struct online *o, const struct conf *c, struct fa
 	return setup_keep_form(o, form, fault);
 }
 
-/* --- --- the whole file --- ------------------------------------------------------------------- */
+/* --- the whole file --------------------------------------------------------------------------- */
 
 static enum status check_trustees(const struct conf *c, struct fault *fault)
 {

@@ -283,7 +283,7 @@ enum status setup_keep_form(struct online *o, const char *path, struct fault *fa
 	return st;
 }
 
-/* --- --- functions for both kinds of ballot --- ----------------------------------------------- */
+/* --- functions for both kinds of ballot ------------------------------------------------------- */
 
 void setup_forget_ballot(struct online *o)
 {
