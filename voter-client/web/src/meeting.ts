@@ -188,7 +188,7 @@ export class Meeting {
     if (turn === this.current?.turn) {
       const isOutdated = isOnRoll ? entry[2] !== CARD_UNUSED : isRefusal(entry, "roll");
       if (turn.outcome !== "not sent" || !isOutdated) return;
-      // The turn starts again, and finds out what has happened.
+      // Restart this card's turn, which fetches the meeting's current state.
       turn.outcome = null;
       this.endTurn();
     } else if (isOnRoll && turn === this.turnOf(code))

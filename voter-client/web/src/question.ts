@@ -12,7 +12,7 @@ export type State = "full" | "some" | "none" | "blank" | "counts as blank" | "to
 export class Question {
   /** Tick options, give points, or put options in order. Rankings with ties use points. */
   readonly kind: "choose" | "points" | "order";
-  /** The most for one option, and for all together. */
+  /** The highest value allowed for one option, and (`max`) for all options together. */
   readonly eachMax: number;
   readonly max: number;
   /** For each option of the contest: 1 if it is chosen, its points, or its rank from 1. */

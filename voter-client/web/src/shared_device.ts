@@ -9,7 +9,7 @@ const IDLE_MS = 60_000;
 const IDLE_RECEIPT_MS = 15_000;
 const CHECK_MS = 1000;
 
-/** It holds a card only during that card's turn. */
+/** A meeting on a shared tablet, which keeps a voting card only while its holder is voting. */
 export class SharedDevice extends Meeting {
   override readonly isShared = true;
   /** Why the last card has no receipt. */
@@ -56,11 +56,11 @@ export class SharedDevice extends Meeting {
     this.codes = [];
     this.show({ name: "loading" });
     this.resume();
-    // The reason for an unfinished turn stays until the next clearing.
+    // After an unfinished vote, keep the timer running so that its message is cleared too.
     if (!hadTurn) this.activeAt = null;
   }
 
-  /** The request for a code goes when the round closes. */
+  /** Always false, so that the screen that asks for a code is replaced when the round closes. */
   protected override isAskingForCard(): boolean {
     return false;
   }

@@ -46,7 +46,7 @@ function finish(s: Session, style: "go" | "plain" = "go"): HTMLElement {
 /** A download would stay on a shared device. */
 const saveIfOwn = (s: Session, receipt: Receipt): Child => (isShared(s) ? null : save(receipt));
 
-/** For screens with `inMeeting`, which has the button while cards are left. */
+/** The Finish button, after the last card. Before that, `inMeeting` shows its own button. */
 const finishIfLast = (s: Session, style: "go" | "plain" = "go"): Child =>
   cardsLeft(s) > 0 ? null : finish(s, style);
 

@@ -1,7 +1,7 @@
 /**
- * Outcomes in words: headlines, the labels beside names, and the kinds of decisions.  A page must
- * have exactly these, which common/audit/result_words.c and result_rule_words.c write.
- * Explanations are written only there.
+ * Puts outcomes into words: headlines, the labels next to names, and the kinds of decisions. The
+ * texts must match exactly what common/audit/result_words.c and result_rule_words.c write into a
+ * page. Longer explanations exist only in the C code.
  */
 import { sum } from "./allocation.ts";
 import { WHOLE } from "./notices.ts";
@@ -13,7 +13,7 @@ import { counted, number, say } from "./say.ts";
 
 const NAMES_MAX = 5;
 
-/** The names in a list, and how many more there are if it is too long to name them all. */
+/** The options' names. If there are too many, the first few followed by the number of the rest. */
 export function namesOf(r: Result, options: readonly number[]): (string | number)[] {
   const names = options.map((i) => r.options[i] ?? "");
   const first = names.slice(0, NAMES_MAX - 1);
@@ -49,13 +49,13 @@ const FOR = /^(yes|for|in favou?r|approve|ja|dafür|oui|pour|sí|a favor)$/;
 const AGAINST = /^(no|against|reject|nein|dagegen|non|contre|en contra)$/;
 const NEITHER = /^(abstain|abstention|enthaltung|abstención)$/;
 
-/** Only ASCII letters, as strcasecmp folds them. */
+/** Converts only ASCII letters to lower case, to match strcasecmp in the C code. */
 const lowerCase = (name: string): string => name.replace(/[A-Z]/g, (c) => c.toLowerCase());
 
 export const isAnswer = (name: string): boolean =>
   [FOR, AGAINST, NEITHER].some((answer) => answer.test(lowerCase(name)));
 
-/** The option that is for a motion; -1 if the contest is no motion. */
+/** The index of the "yes" option of a motion, or -1 if the contest is not a motion. */
 function approvalOf({ options, rule }: Result): number {
   const find = (answer: RegExp): number => options.findIndex((o) => answer.test(lowerCase(o)));
   const isMotion =
@@ -75,7 +75,7 @@ function whyLost(reason: Reason | undefined): string | undefined {
   return reason === "below-threshold" ? say("below the threshold") : undefined;
 }
 
-/** undefined: the usual label applies. */
+/** An option's label under budget, category or list rules; undefined if the usual label applies. */
 function rulesLabel(r: Result, option: number): string | undefined {
   const { rules, outcome } = r;
   const status = r.status[option];
@@ -104,7 +104,7 @@ export function labelOf(r: Result, option: number): string {
   }[r.status[option] ?? "unused"];
 }
 
-/** An option's cost, list and categories; of a closed list, its seats. */
+/** Describes an option: its seats if it is a closed list, and its list, cost and categories. */
 export function detailsOf(r: Result, option: number): string {
   const { rules } = r;
   if (rules === null) return "";
@@ -130,7 +130,7 @@ export function listLabel(r: Result, { seats, vacant, reason }: ListResult): str
   );
 }
 
-/** The options with most votes, whatever the rule says. */
+/** The options with the most votes, regardless of the rule for being elected. */
 function mostOf(r: Result, c: Count): number[] {
   const order = orderOf(r, c);
   const most = votes(c, order[0]);
@@ -225,7 +225,7 @@ function outcomeText(r: Result): string {
   return say("%s: %s", verdict, motionText(r, c, approval));
 }
 
-/** isSure: every check passed. */
+/** A contest's headline, which is marked provisional unless `isSure` (every check passed). */
 export const headlineOf = (r: Result, isSure: boolean): string =>
   isSure || r.counts.length === 0 ? outcomeText(r) : say("Provisional: %s", outcomeText(r));
 
