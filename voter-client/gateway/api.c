@@ -1,5 +1,6 @@
 /*
- * api.c: one function for each endpoint, and the HTTP status of each refusal.
+ * api.c: implements the gateway's data endpoints, which the voting page calls, and maps each error
+ * to an HTTP status.
  */
 #include "voter-client/gateway/api.h"
 

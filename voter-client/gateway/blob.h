@@ -14,7 +14,8 @@ struct blob {
 	uint8_t bytes[];
 };
 
-/* A copy of bytes, or len uninitialised bytes if bytes is NULL.  NULL: no memory. */
+/* Returns a new blob with a copy of bytes, or with len uninitialised bytes if bytes is NULL.
+ * Returns NULL if out of memory. */
 struct blob *blob_new(const void *bytes, size_t len);
 /* Both accept NULL. */
 struct blob *blob_ref(struct blob *b);

@@ -1,5 +1,6 @@
 /*
- * gateway.c: starts the kiosk back end (booth.h), passes each block to receipts.h and open_proof.h,
+ * gateway.c: the core of the gateway, which relays ballots from browsers to the nodes. It reuses
+ * the kiosk's storage and networking (booth.h), passes each block to receipts.h and open_proof.h,
  * and tracks whether voting is possible.
  */
 #include "voter-client/gateway/gateway.h"
@@ -44,8 +45,9 @@ static void on_head(void *ctx, const struct certified_head *head)
 	g->heads[0] = *head;
 }
 
-/* Passes on a certified head that is the tip or its child.  The chain view applies blocks only up
- * to one of the last two heads or its parent, so no older head is needed. */
+/* If one of the two stored certified block headers is the tip or its child, hands it to the
+ * receipts and to the proof that the polls opened. Blocks are applied only up to one of the last
+ * two certified headers or its parent, so no older header is needed. */
 static void match_heads(struct gateway *g, const struct block_header *tip)
 {
 	uint8_t tip_id[BLOCK_ID_BYTES], id[BLOCK_ID_BYTES];
@@ -166,7 +168,9 @@ static const char *state_name(enum gateway_state state)
 	return NAMES[state];
 }
 
-/* A device that was admitted as a kiosk must not relay: its ballots would count as audited. */
+/* Returns whether the chain admits this device as a gateway. A device that was admitted as a kiosk
+ * must not relay ballots from browsers, because they would appear to be covered by the kiosks'
+ * ballot audits. */
 static bool is_gateway_on_chain(const struct gateway *g)
 {
 	const struct election *e = gateway_election(g);

@@ -14,11 +14,11 @@
 
 /* Everything is borrowed for the life of the gateway. */
 struct gateway_config {
-	const struct manifest *manifest;     /* allows remote voting */
+	const struct manifest *manifest;     /* must allow remote voting */
 	const struct keyfile *key;
 	uint16_t number;                     /* the device number in its `device` transaction */
-	const char *folder;                  /* existing; for the spool and the close-of-poll report */
-	const char *inbox;                   /* also receives a report for trustees to sign; or NULL */
+	const char *folder;                  /* must exist; holds the spool and the closing report */
+	const char *inbox;                   /* trustees' inbox, for a report they must sign; or NULL */
 	const struct port *port;
 	uint64_t (*minute)(void);            /* minutes since 1970; NULL: the system's clock */
 };
@@ -49,13 +49,13 @@ struct gateway {
 	struct blob *manifest;
 	struct receipts *receipts;           /* this and open_proof are NULL if memory ran out */
 	struct open_proof *open_proof;
-	struct certified_head heads[2];      /* the newest that the nodes sent, and the one before */
+	struct certified_head heads[2];      /* the last two certified heads, newest first */
 	struct openings openings;
 
 	struct checker *checker;
 	struct false_proofs **false_proofs;  /* by roll index; NULL until there is one */
 	size_t false_proofs_len;
-	uint64_t refused;                    /* ballots rejected since the start */
+	uint64_t refused;                    /* ballots rejected since gateway_new */
 
 	struct closing *closing;             /* NULL until the polls close */
 	uint32_t closing_pending;            /* ballots that were pending when `closing` was created */
@@ -66,7 +66,8 @@ MUST_USE enum status gateway_new(struct gateway **out, const struct gateway_conf
                                  struct fault *fault);
 void gateway_free(struct gateway *g);
 
-/* Call it every 25 ms or so, and at once while gateway_has_work. */
+/* Does the periodic work. Call it about every 25 ms, and without delay while gateway_has_work
+ * returns true. */
 void gateway_tick(struct gateway *g, uint64_t now_ms);
 bool gateway_has_work(const struct gateway *g);
 /* The state after the last final block; NULL until the first certified block has been read. */

@@ -1,5 +1,6 @@
 /*
- * http.c: routes requests, and gathers ballots into batches.
+ * http.c: the gateway's HTTP server. It routes requests, and collects ballots that arrive together
+ * so that they are verified as a batch.
  */
 #include "voter-client/gateway/http.h"
 
@@ -32,7 +33,7 @@ struct request {
 	enum api_endpoint endpoint;
 	enum inbox_endpoint upload;
 	bool is_form;              /* a POST to one of the pages of lost_link.h */
-	enum status result;        /* of verifying its ballot */
+	enum status result;        /* the outcome of verifying this request's ballot */
 };
 
 struct http {
@@ -67,7 +68,8 @@ static enum MHD_Result redirect(struct peer *c, const char *location)
 	                     (struct peers_header){ "Location", location });
 }
 
-/* A browser would offer to save a refusal of the API's media type. */
+/* Sends a 404 as plain text. With the API's binary media type, a browser would offer to save the
+ * response as a file. */
 static enum MHD_Result send_missing_page(struct peer *c)
 {
 	const char *text = status_name(ST_NOT_FOUND);
@@ -76,8 +78,8 @@ static enum MHD_Result send_missing_page(struct peer *c)
 	                     DATA_POLICY, (struct peers_header){ 0 });
 }
 
-/* The folder is opened for each request, because publishing may replace it.  Pages of any origin
- * may read a shared file. */
+/* Sends a static file. The folder is opened for each request, because publishing may replace it. If
+ * is_shared is true, pages of any origin may read the file (CORS). */
 static enum MHD_Result send_file_as(struct peer *c, unsigned int code, const char *folder,
                                     const char *name, bool is_shared)
 {
@@ -147,8 +149,9 @@ static bool has_prefix(const char *text, const char *prefix)
 	return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
-/* Some mail programs percent-encode the "#" of a link, so that its fragment arrives in the path.
- * A trustee's token is handed back.  A voting code is not, because proxies log Location. */
+/* Returns true for a trustee's link whose "#" a mail program has percent-encoded, so that the
+ * fragment arrives in the path. The caller redirects to the repaired link. Links with a voting code
+ * are not repaired, because proxies log the Location header. */
 static bool has_fragment(const char *path)
 {
 	for (const char *p = path; *p != '\0'; p++)
@@ -196,7 +199,8 @@ static size_t body_max(const struct http *h, const struct request *c)
 	return c->endpoint == API_NONE ? 0 : api_body_max(h->site->gateway->c.manifest, c->endpoint);
 }
 
-/* The headers are complete.  A refusal here closes the connection without reading the body. */
+/* Called when a request's headers are complete. An error response here closes the connection
+ * without reading the body. */
 static enum MHD_Result begin_request(void *ctx, struct peer *peer, const char *path,
                                      const char *method)
 {

@@ -10,7 +10,8 @@
 #include "voter-client/gateway/gateway.h"
 #include "voter-client/gateway/inbox.h"
 
-/* What is served.  Borrowed until it is replaced. */
+/* The content that the server offers. It must stay valid until http_run is called with another
+ * site. */
 struct http_site {
 	struct gateway *gateway;         /* NULL: there is no election yet */
 	const char *policy;              /* the voting page's Content-Security-Policy */
@@ -21,8 +22,8 @@ struct http_site {
 
 struct http_figures {
 	uint64_t connections;
-	uint64_t requests;               /* since the start */
-	uint64_t dropped;                /* connections that were closed to make room */
+	uint64_t requests;               /* total since the server started */
+	uint64_t dropped;                /* connections closed to admit new ones */
 };
 
 struct http;

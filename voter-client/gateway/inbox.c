@@ -1,5 +1,6 @@
 /*
- * inbox.c: looks up the token, numbers the uploads, and stores each one atomically.
+ * inbox.c: accepts trustees' uploads for an online election. It checks the token from the trustee's
+ * invitation, numbers the uploads, and stores each one atomically.
  */
 #include "voter-client/gateway/inbox.h"
 

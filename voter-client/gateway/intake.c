@@ -1,5 +1,6 @@
 /*
- * intake.c: checks each ballot, cheapest checks first, then verifies and stores the batch.
+ * intake.c: accepts ballots from browsers. It runs the cheap checks on each ballot first, then
+ * verifies the proofs as a batch, and stores the valid ballots.
  */
 #include "voter-client/gateway/intake.h"
 
@@ -96,7 +97,8 @@ static enum status check_state(const struct gateway *g)
 	return ST_AGAIN;
 }
 
-/* ST_EXISTS: the same ballot was already accepted. */
+/* Checks that this voting card may cast a ballot now. Returns ST_EXISTS if the same ballot was
+ * already accepted. */
 static enum status check_card(const struct gateway *g, uint32_t voter, const struct ballot *b)
 {
 	struct ballot_record live;
@@ -127,7 +129,8 @@ static enum status check_signature(const struct election_params *p, const struct
 	       ST_OK : ST_SIGNATURE;
 }
 
-/* ST_OK: it was added to the batch. */
+/* Runs the checks that precede proof verification, and returns ST_OK if the ballot was added to the
+ * batch. */
 static enum status admit(const struct gateway *g, const struct election_params *p,
                          struct batch_of_ballots *batch, struct upload *u)
 {
@@ -148,7 +151,7 @@ static enum status admit(const struct gateway *g, const struct election_params *
 		return ST_AGAIN;
 	for (size_t i = 0; i < batch->len; i++)
 		if (batch->voter[i] == *voter)
-			return ST_AGAIN;   /* the answer depends on the other ballot of this card */
+			return ST_AGAIN;   /* retry once this card's other ballot is decided */
 	if ((st = check_signature(p, b)) != ST_OK)
 		return st;
 	batch->upload[batch->len++] = u;

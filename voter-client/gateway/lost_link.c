@@ -1,5 +1,7 @@
 /*
- * lost_link.c: turns a form or a confirmation into the name of an empty file in the inbox.
+ * lost_link.c: serves the pages on which a member asks for a new voting link. Each request or
+ * confirmation is passed to the election service as an empty file in the inbox, whose name holds
+ * the data.
  */
 #include "voter-client/gateway/lost_link.h"
 
@@ -50,7 +52,9 @@ static void decode_form_value(char *text)
 	*out = '\0';
 }
 
-/* The file is not synced, because anybody can send a request and ballots must not wait for it. */
+/* Records a request as the empty file "lost-HASH", with the hash of the email address. The file is
+ * not synced, because anybody can send a request, and ballots must not wait for the disk on that
+ * account. */
 static bool store_request(const struct inbox *in, const uint8_t *body, size_t len)
 {
 	char form[LOST_LINK_BODY_BYTES + 1] = "", id[2 * HASH256_BYTES + 1], path[LIMIT_PATH_BYTES];

@@ -1,5 +1,5 @@
 /*
- * metrics.c: the table of metrics, in Prometheus's text format.
+ * metrics.c: writes the gateway's metrics to a file in Prometheus's text format.
  */
 #include "voter-client/gateway/metrics.h"
 

@@ -1,5 +1,6 @@
 /*
- * node_port.c: distributes the requests for a node over its connections, round robin.
+ * node_port.c: the gateway's client for the nodes. It keeps several connections to each node, and
+ * uses them in turn.
  */
 #include "voter-client/gateway/node_port.h"
 

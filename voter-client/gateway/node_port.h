@@ -10,7 +10,8 @@
 
 #include "common/net/port.h"
 
-/* Like port_kiosk.  secret is the gateway's CURVE transport key. */
+/* Sets up the connections to all nodes of the manifest. secret is the gateway's CURVE transport
+ * key. */
 MUST_USE enum status node_port_open(struct port *out, const struct manifest *m,
                                     const uint8_t *secret, struct fault *fault);
 

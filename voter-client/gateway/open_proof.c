@@ -1,6 +1,7 @@
 /*
- * open_proof.c: stores and encodes the `open` transaction, the block headers from there to the
- * first quorum certificate, and the notices.
+ * open_proof.c: builds the proof with which a browser checks that the polls were opened. It
+ * consists of the `open` transaction, the block headers from there to the first quorum certificate,
+ * and the officials' notices.
  */
 #include "voter-client/gateway/open_proof.h"
 
@@ -15,7 +16,7 @@ enum {
 	FIXED_BYTES_MAX = 4096         /* lengths, counts and the certificate */
 };
 
-/* Large, but pages that are never written cost no memory. */
+/* These buffers are large, but memory pages that are never written use no RAM. */
 struct buffers {
 	uint8_t headers[HEADERS_MAX * BLOCK_HEADER_BYTES];
 	uint8_t notices[NOTICES_BYTES_MAX];
@@ -24,7 +25,7 @@ struct buffers {
 struct open_proof {
 	struct blob *open;                 /* the `open` transaction; NULL until it is seen */
 	bool is_open;
-	struct state_preimage state;       /* after its block */
+	struct state_preimage state;       /* the election's state after the block with `open` */
 	struct writer headers;
 	uint64_t height;                   /* of the last header */
 	bool is_certified;

@@ -21,8 +21,9 @@ void open_proof_add_header(struct open_proof *p, const struct block_header *h);
 void open_proof_certify(struct open_proof *p, const struct certified_head *head);
 
 /*
- * A new reference to the encoded OpenProof.  ST_PHASE: there is no `open` yet; ST_AGAIN: it is not
- * certified yet; ST_LIMIT: the proof would be too large; ST_NO_MEMORY.
+ * Stores a new reference to the encoded proof in *out. Returns ST_PHASE if the chain has no `open`
+ * transaction yet, ST_AGAIN if its block is not certified yet, ST_LIMIT if the proof would be too
+ * large, or ST_NO_MEMORY.
  */
 MUST_USE enum status open_proof_get(struct open_proof *p, struct blob **out);
 

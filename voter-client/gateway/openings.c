@@ -1,5 +1,6 @@
 /*
- * openings.c: decodes and verifies openings, and keeps them in an unsorted array.
+ * openings.c: verifies ballot openings and keeps them in memory. An opening is the encrypted data
+ * with which a voter checks a cast ballot on a second device, which fetches it by a 32-byte name.
  */
 #include "voter-client/gateway/openings.h"
 
@@ -74,7 +75,8 @@ static enum status verify(const struct election *e, uint32_t *voter, const uint8
 
 	if (st != ST_OK)
 		return st;
-	/* The tracker commits to the credential. */
+	/* The tracker commits to the credential, so a match shows that this credential cast the
+	 * ballot. */
 	if (election_find(e, ballot.body.tracker, &found) != ST_OK || found.fate != FATE_LIVE ||
 	    memcmp(found.tracker, ballot.body.tracker, sizeof(found.tracker)) != 0)
 		return ST_TRACKER;

@@ -1,5 +1,6 @@
 /*
- * openings.h: holds encrypted ballot openings for the check on a second device (remote.md §4).
+ * openings.h: holds ballot openings: the encrypted data with which a voter checks a cast ballot on
+ * a second device (remote.md §4). That device fetches an opening by its 32-byte name.
  *
  * Invariant: an opening is kept only if it is signed by the credential of a ballot on the chain;
  * there is at most one per ballot, and none reaches the disk.
@@ -27,14 +28,15 @@ void openings_free(struct openings *o);
 /* The length of the Opening of a ballot with this length and number of ciphertexts. */
 size_t openings_wire_len(size_t ballot_len, size_t ciphertexts);
 /*
- * Verify an Opening and keep a copy.  ST_FORMAT; ST_TRACKER: the ballot is not on the chain;
- * ST_SIGNATURE; ST_DUPLICATE: the name is taken; ST_AGAIN: no room.
+ * Verifies an encoded opening and keeps a copy. Returns ST_FORMAT if it is malformed, ST_TRACKER if
+ * its ballot is not on the chain, ST_SIGNATURE if its signature is invalid, ST_DUPLICATE if another
+ * voter's opening has its name, and ST_AGAIN if the store is full.
  */
 MUST_USE enum status openings_put(struct openings *o, const struct election *e,
                                   const uint8_t *bytes, size_t len, uint64_t now_ms);
-/* A new reference, or NULL. */
+/* Returns a new reference to the opening with this name, or NULL. */
 struct blob *openings_get(const struct openings *o, const uint8_t name[static 32]);
-/* Drop those that have been kept for OPENINGS_KEEP_MS. */
+/* Drops the openings that have been kept for OPENINGS_KEEP_MS. */
 void openings_expire(struct openings *o, uint64_t now_ms);
 
 #endif

@@ -1,5 +1,7 @@
 /*
- * receipts.c: an in-memory Merkle tree of the log, with the witness of each ballot.
+ * receipts.c: builds voters' receipts, which prove that a ballot is on the chain. It keeps a Merkle
+ * tree of all transactions in memory, with each ballot's witness (its credential, blinding value
+ * and signature).
  */
 #include "voter-client/gateway/receipts.h"
 
@@ -22,14 +24,15 @@ struct entry {
 
 struct receipts {
 	const struct manifest *m;
-	uint64_t size;                       /* leaves */
+	uint64_t size;                       /* the number of leaves */
 	uint64_t capacity;
 	struct entry *entry;
 	uint8_t (*node)[MERKLE_HASH_BYTES];  /* 2 * capacity, see node_index */
-	struct certified_head head;          /* log_size 0: none yet */
+	struct certified_head head;          /* the latest one; its log_size is 0 if none */
 };
 
-/* In-order numbering: a subtree's position does not depend on the size of the tree. */
+/* Returns a tree node's position in r->node. Nodes are numbered in order from left to right, so
+ * positions do not change as the tree grows. */
 static uint64_t node_index(unsigned int level, uint64_t index)
 {
 	return ((2 * index + 1) << level) - 1;

@@ -1,5 +1,6 @@
 /*
- * report.c: advances the close-of-poll report (closing.h), and writes and logs the outcome.
+ * report.c: drives the gateway's close-of-poll report (closing.h) to completion, and saves and logs
+ * the outcome.
  */
 #include "voter-client/gateway/report.h"
 

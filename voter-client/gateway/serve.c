@@ -1,5 +1,6 @@
 /*
- * serve.c: see serve.h.  One thread serves browsers and talks to the nodes.
+ * serve.c: the main loop of voter-gateway. One thread serves browsers, talks to the nodes, and
+ * reloads the configuration.
  */
 #include "voter-client/gateway/serve.h"
 
@@ -249,8 +250,8 @@ static void run_without_election(struct server *server)
 	log_flush();
 }
 
-/* Any request or message ends the wait.  A gateway on a Unix socket is one of many on its server,
- * so it looks at its timers less often while nobody needs it. */
+/* Returns how long to wait for events; any request or message ends the wait early. A gateway on a
+ * Unix socket is one of many on its server, so it wakes less often while it is idle. */
 static int wait_ms_of(const struct server *server)
 {
 	const struct gateway *g = server->instance->gateway;
@@ -302,8 +303,9 @@ static enum status listen_for_browsers(struct server *server, const struct gatew
 	return ST_CONFIG;
 }
 
-/* Only a restart recovers from a failed write.  Nobody watches the gateway of an online election,
- * so it ends as soon as the disk has room, and its supervisor starts it again. */
+/* Returns true if the gateway should exit in order to be restarted, which is the only recovery from
+ * a failed write. The gateway of an online election runs unattended, so it exits as soon as the
+ * disk has free space again, and its supervisor restarts it. */
 static bool needs_restart(const struct server *server)
 {
 	const struct instance *in = server->instance;

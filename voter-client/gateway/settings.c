@@ -1,5 +1,6 @@
 /*
- * settings.c: the table of configuration keys, and the files that they name.
+ * settings.c: loads the gateway's configuration file, gateway.ini, and the manifest and key that it
+ * names.
  */
 #include "voter-client/gateway/settings.h"
 

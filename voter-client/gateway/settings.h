@@ -16,9 +16,9 @@ struct gateway_settings {
 	struct manifest *manifest;
 	struct keyfile *key;                 /* secret memory */
 	uint16_t number;
-	bool may_discard;                    /* its waiting ballots do not hold up a reload */
-	char folder[LIMIT_PATH_BYTES];       /* of this election, inside `data`; it exists */
-	const char *address;                 /* these borrow from conf */
+	bool may_discard;                    /* a reload may abandon pending ballots */
+	char folder[LIMIT_PATH_BYTES];       /* this election's subfolder of `data`; it exists */
+	const char *address;                 /* this and the strings below point into conf */
 	uint16_t port;
 	const char *socket;                  /* "": none; likewise the next four */
 	const char *status_folder;

@@ -1,5 +1,6 @@
 /*
- * vote_page.c: embeds the page, and derives the header's policy from the page's own.
+ * vote_page.c: embeds the voting page in the program, and derives its Content-Security-Policy
+ * header from the page's <meta> tag.
  */
 #include "voter-client/gateway/vote_page.h"
 

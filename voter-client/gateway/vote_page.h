@@ -13,7 +13,9 @@ enum { VOTE_PAGE_POLICY_BYTES = 2048 };
 extern const char vote_page[];
 size_t vote_page_len(void);
 
-/* The header's value, from the policy in the page.  ST_FORMAT: the page has none. */
+/* Writes the Content-Security-Policy header's value: the page's own policy, with connections
+ * limited to this origin and the manifest's gateways, and with framing forbidden. Returns ST_FORMAT
+ * if the page has no policy. */
 MUST_USE enum status vote_page_policy(char out[static VOTE_PAGE_POLICY_BYTES],
                                       const struct manifest *m);
 
