@@ -1,5 +1,6 @@
 /*
- * backups.c: keeps a folder of encrypted parts current, and mirrors it to the destination.
+ * backups.c: backs up the server. It keeps a local folder of encrypted archives ("parts"), one for
+ * each election and one for the rest of the server, and mirrors it to the backup server.
  */
 #include "tally-server/supervisor/operator/backups.h"
 
@@ -18,14 +19,15 @@
 enum { EVERY_MS = 60000, LOOK_US = 500000, CONFIRM_MIN = 60, TELL_AFTER_MIN = 10, DAY_MIN = 1440 };
 enum { LOCK_TRIES = 6000, LOCK_PAUSE_US = 100000, PASSES = 3 };
 
-/* In the work folder: the name of the server's part that the destination has. */
+/* This file in the work folder names the server's part that was last uploaded. */
 static const char SENT[] = "sent";
-/* In an election's folder: docs/spec/online.md 6.3. */
+/* Files in an election's folder that record its opening and its backups (docs/spec/online.md
+ * 6.3). */
 static const char OPENED[] = "private/opened", OPENING_SAVED[] = "private/opening-backed-up";
 static const char SAVED[] = "private/backed-up";
 
-/* Whatever the web processes can write is left out, so that they cannot keep a backup from
- * succeeding.  The rest is logs, or is made again at each start. */
+/* The files that are not backed up: logs, files that are recreated at each start, and anything that
+ * the web processes can write, so that they cannot make a backup fail. */
 static const char *const NOT_OF_ELECTION[] = {
 	"gateway-data/*", "inbox/*", "test", "*.log", "*/log", "*/*.log", OPENING_SAVED, SAVED, NULL
 };
@@ -38,10 +40,10 @@ struct backup {
 	const struct settings *s;
 	struct parts parts;
 	struct file_names elections;
-	bool *had_opened;              /* for each election: its part records the opening */
+	bool *had_opened;              /* per election: voting had opened when it was packed */
 	char *index;
 	struct part_name server;
-	struct fault skipped;          /* the first election that could not be packed */
+	struct fault skipped;          /* the first error from packing an election */
 };
 
 struct offsite backups_destination(const struct settings *s, const struct dir *work)
@@ -148,7 +150,8 @@ static void remove_old_parts(const struct backup *b)
 
 /* --- sending ---------------------------------------------------------------------------------- */
 
-/* An empty server with a copy of another's settings would otherwise erase that one's backup. */
+/* Before the first upload, checks that the destination has no backup yet. A new server with a copy
+ * of another server's settings would otherwise erase that server's backup. */
 static enum status claim(const struct backup *b, const struct offsite *to, struct fault *fault)
 {
 	struct fault absence;
@@ -167,7 +170,8 @@ static enum status claim(const struct backup *b, const struct offsite *to, struc
 	return ST_EXISTS;
 }
 
-/* The server's part arrives only after the parts that it names, and old ones go only after it. */
+/* Uploads the elections' parts, then the server's part that lists them, and only then deletes old
+ * parts. So the destination always holds a complete backup. */
 static enum status send_parts(const struct backup *b, struct fault *fault)
 {
 	const struct offsite to = backups_destination(b->s, &b->parts.work);
@@ -183,7 +187,8 @@ static enum status send_parts(const struct backup *b, struct fault *fault)
 	return st == ST_OK ? dir_put(&b->parts.work, fault, SENT, "%s", b->server.text) : st;
 }
 
-/* An election that could not be packed counts as not having opened. */
+/* Records the backup in the folder of each running election whose voting had opened. An election
+ * that could not be packed is skipped. */
 static void tell_elections(struct backup *b, unsigned long long begun)
 {
 	const struct dir running = dir_child(&b->s->home, FOLDERS_RUNNING);
@@ -282,7 +287,8 @@ static bool do_codes_wait(const struct dir *home)
 	return is_waiting;
 }
 
-/* *tell_at is 0 while the backups succeed. */
+/* Logs a failed backup, and emails the operator once the time *tell_at has come. *tell_at is 0
+ * while backups succeed. */
 static void report(const struct settings *s, const struct fault *fault, uint64_t *tell_at)
 {
 	char text[DIR_TEXT];

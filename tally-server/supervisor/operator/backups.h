@@ -9,14 +9,15 @@
 #include "tally-server/host/backup/offsite.h"
 #include "tally-server/supervisor/settings.h"
 
-/* It borrows from both arguments.  work is the folder PARTS_WORK. */
+/* Describes the backup server for the offsite functions. The result points into both arguments;
+ * `work` is the folder PARTS_WORK. */
 struct offsite backups_destination(const struct settings *s, const struct dir *work);
 
 /* Packs what has changed, and brings the destination up to date.  Waits for a backup that is under
  * way.  An election that cannot be packed is an error, but does not hold up the others. */
 MUST_USE enum status backups_make(const struct settings *s, struct fault *fault);
-/* Makes a backup every minute, and at once when codes wait for one.  Mails the operator if they
- * keep failing.  It does not return. */
+/* Makes a backup every minute, and at once when an election waits for one before it sends voting
+ * codes. Emails the operator if backups keep failing. It does not return. */
 _Noreturn void backups_watch(const char *home);
 
 #endif

@@ -6,7 +6,7 @@
 
 #include "tally-server/supervisor/settings.h"
 
-/* Waits until the mail server has accepted or refused the message. */
+/* Emails the operator, and waits until the mail server has accepted or refused the message. */
 MUST_USE enum status notice_send(const struct settings *s, const char *subject, const char *text,
                                  struct fault *fault);
 

@@ -1,5 +1,6 @@
 /*
- * overview.c: reads the store, the backup's record and the trustees' questions.
+ * overview.c: prints the status of the server's elections and backups, and lets the operator answer
+ * the questions of automatic trustees.
  */
 #include "tally-server/supervisor/operator/overview.h"
 

@@ -1,6 +1,6 @@
 /*
- * overview.h: what the operator sees of the server, and the questions of its automatic trustees.
- * Texts from an election's folder are masked before they reach the terminal.
+ * overview.h: shows the operator the server's status, and the questions that automatic trustees
+ * have asked. Control characters in texts from an election's folder are masked for the terminal.
  */
 #ifndef KALPIS_OPERATOR_OVERVIEW_H
 #define KALPIS_OPERATOR_OVERVIEW_H

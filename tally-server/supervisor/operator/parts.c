@@ -1,5 +1,5 @@
 /*
- * parts.c: names, encrypts and unpacks the parts of a backup.
+ * parts.c: names, encrypts and unpacks the archives ("parts") that make up the server's backup.
  */
 #include "tally-server/supervisor/operator/parts.h"
 
@@ -18,7 +18,8 @@ enum { DIGEST_TEXT = 32 + 1, KEY_NAME_BYTES = 6 };
 
 static const char TAR[] = "part.tar", SEALED[] = "part.sealed";
 
-/* The name must not reveal the public key, with which the backup server could forge a backup. */
+/* The folder's name is a hash of the public key. It must not reveal the key itself, with which the
+ * backup server could forge a backup. */
 enum status parts_open(struct parts *out, const struct dir *home,
                        const uint8_t key[static SEALED_FILE_KEY_BYTES], struct fault *fault)
 {
@@ -57,7 +58,8 @@ uint64_t parts_minutes(const char *name)
 	return dot == NULL ? 0 : strtoull(dot + 1, NULL, 10) / 60;
 }
 
-/* Also flushes the file, because a part that has its name is never checked again. */
+/* Hashes a file and syncs it to disk, because a part is not checked again once it has its final
+ * name. */
 static enum status digest_file(char out[static DIGEST_TEXT], const struct dir *dir,
                                const char *name,
                                struct fault *fault)

@@ -1,9 +1,10 @@
 /*
- * parts.h: the files that make up the server's backup (docs/spec/server-backup.md).
+ * parts.h: the encrypted archives ("parts") that make up the server's backup
+ * (docs/spec/server-backup.md).
  *
- * Each election is one part, and everything else is the part "server", whose index names the
- * others.  A part never changes: its name ends with its digest, so the backup server can neither
- * alter one nor mix parts of different times.
+ * Each election is one part. Everything else is in the part "server", which also lists the others.
+ * A part's name ends with its digest, so the backup server can neither alter a part nor mix parts
+ * from different backups.
  */
 #ifndef KALPIS_OPERATOR_PARTS_H
 #define KALPIS_OPERATOR_PARTS_H
@@ -16,14 +17,14 @@
 #define PARTS_SERVER "server"
 
 /* Files in PARTS_WORK. */
-#define PARTS_SAVED   "saved"         /* when the destination was last found to be current */
+#define PARTS_SAVED   "saved"         /* when the remote backup was last up to date */
 #define PARTS_PROBLEM "problem"       /* why the last backup failed */
 
 enum { PARTS_NAME_BYTES = 128, PARTS_MAX = 1 << 20 };
 
 struct parts {
 	struct dir work;
-	char name[32];               /* of `folder`, here and at the destination; depends on the key */
+	char name[32];               /* the name of `folder`, also remotely; derived from the key */
 	struct dir folder;
 	uint8_t key[SEALED_FILE_KEY_BYTES];
 };
@@ -38,11 +39,12 @@ struct part_name {
 MUST_USE enum status parts_open(struct parts *out, const struct dir *home,
                                 const uint8_t key[static SEALED_FILE_KEY_BYTES],
                                 struct fault *fault);
-/* The newest part of this subject among the sorted names, or "". */
+/* Returns the newest part for this subject among the sorted names, or "" if there is none. */
 struct part_name parts_find(const struct file_names *names, const char *subject);
 uint64_t parts_minutes(const char *name);
 
-/* Makes a new part unless *name has the folder as it is now.  A failure leaves *name as it was. */
+/* Packs the folder of s into a new part and sets *name, unless the part *name is still up to date.
+ * A failure leaves *name unchanged. */
 MUST_USE enum status parts_update(const struct parts *p, struct part_name *name,
                                   const char *subject,
                                   const struct snapshot *s, struct fault *fault);

@@ -1,5 +1,6 @@
 /*
- * questions.c: each answer is checked by parsing the whole file as it would be saved.
+ * questions.c: the setup dialogue that writes server.ini. Each answer is validated by parsing the
+ * whole file as it would be saved.
  */
 #include "tally-server/supervisor/operator/questions.h"
 
@@ -43,7 +44,7 @@ static const struct {
 	[BACKUP] = { "backup", "target", WORDS("Where do backups go?") },
 };
 
-/* Stands in for the required answers that have not been given yet. */
+/* Placeholder settings, which keep the file valid until the required answers have been given. */
 static const char BLANK[] = "[server]\ndomain = localhost\noperator = -\ncontact = a@example.org\n"
                             "[mail]\nfrom = a@example.org\nserver = localhost\n";
 
@@ -71,7 +72,8 @@ static const char *value_of(const struct setup *u, enum step step)
 	return u->s.conf.value[index_of(ASKED[step].section, ASKED[step].key)].text;
 }
 
-/* The settings, with one value replaced unless `changed` is CONF_KEYS_MAX. */
+/* Writes server.ini. Unless `changed` is CONF_KEYS_MAX, the setting with that index gets
+ * new_value. */
 static void put_file(FILE *f, const struct settings *s, size_t changed, const char *new_value)
 {
 	(void)fputs("# The settings of kalpis server: see server.ini(5).\n", f);
@@ -118,7 +120,7 @@ static enum status set(struct setup *u, size_t index, const char *value, struct 
 		return fault_set(fault, ST_FORMAT, "this cannot be stored, because it has both kinds of "
 		                 "quotation marks");
 	if (st != ST_OK && (reason = strstr(fault->what, ": ")) != NULL) {
-		memmove(fault->what, reason + 2, strlen(reason + 2) + 1);   /* there is no file yet */
+		memmove(fault->what, reason + 2, strlen(reason + 2) + 1);   /* drop the file name */
 		fault->why[0] = '\0';
 	}
 	return st;

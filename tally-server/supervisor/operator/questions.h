@@ -7,8 +7,8 @@
 
 #include "tally-server/host/dir.h"
 
-/* path is a file like server.ini, and a new recovery key is then printed.  With NULL the operator
- * is asked, and the present settings are the defaults. */
+/* Reads the settings from `path`, a file like server.ini, and prints any new recovery key. If path
+ * is NULL, asks the operator instead, with the current settings as defaults. */
 MUST_USE enum status questions_answer(const struct dir *home, bool is_installed, const char *path,
                                       struct fault *fault);
 

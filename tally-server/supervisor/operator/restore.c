@@ -1,5 +1,6 @@
 /*
- * restore.c: downloads and unpacks the parts, and marks each election as restored.
+ * restore.c: restores a server: downloads and unpacks the archives ("parts") of its backup, and
+ * marks each election as restored.
  */
 #include "tally-server/supervisor/operator/restore.h"
 
@@ -15,7 +16,7 @@
 
 enum { INDEX_BYTES_MAX = PARTS_MAX * PARTS_NAME_BYTES };
 
-/* It exists while a restore is unfinished. */
+/* This path exists while a restore is unfinished. */
 static const char STAGE[] = PARTS_WORK "/restoring";
 
 enum status restore_check_empty(const struct dir *home, struct fault *fault)
@@ -53,7 +54,8 @@ static enum status download(const struct parts *p, struct part_name *server,
 	return ST_NOT_FOUND;
 }
 
-/* The service announces the restore when it finds the file `restored` (restores.h). */
+/* Unpacks one election, and creates its file `restored`. The election's service announces the
+ * restore when it finds that file (restores.h). */
 static enum status restore_election(const struct parts *p, const struct dir *elections,
                                     const char *name, const char *recovery_key, struct fault *fault)
 {

@@ -1,5 +1,5 @@
 /*
- * site.c: the text of Caddy's configuration, and the tests of the public address.
+ * site.c: writes Caddy's configuration for the server, and tests the server's public address.
  */
 #include "tally-server/supervisor/operator/site.h"
 
@@ -13,10 +13,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Caddy asks itself whether a name may have a certificate.  It can ask only over TCP. */
+/* Before it obtains a certificate on demand, Caddy asks this URL, which it serves itself, whether
+ * the host name is allowed. It cannot ask over a Unix socket. */
 #define ASK "http://127.0.0.1:8439"
 
-/* Browsers and curl resolve such names by themselves, and only Caddy itself can certify them. */
+/* Is the domain localhost or a name under it? Browsers and curl resolve such names without DNS, and
+ * only Caddy's own certificate authority can certify them. */
 static bool is_under_localhost(const struct settings *s)
 {
 	const char *last = strrchr(s->domain, '.');
@@ -24,7 +26,8 @@ static bool is_under_localhost(const struct settings *s)
 	return last == NULL || strcmp(last, ".localhost") == 0;
 }
 
-/* Sets {kalpis_name} to the first label, so that nothing else can become part of a path. */
+/* Writes a Caddy `map` that sets {kalpis_name} to the host name's first label. It accepts only
+ * letters, digits and hyphens, because the value becomes part of a file path. */
 static void put_name(FILE *f, const struct settings *s, const char *host)
 {
 	(void)fprintf(f, "\tmap %s {kalpis_name} {\n\t\t~^([a-z0-9-]+)[.]", host);

@@ -7,12 +7,12 @@
 
 #include "tally-server/supervisor/settings.h"
 
-/* Configures Caddy, starts it and both units, and waits until the console answers.  It uses
- * home_as_root. */
+/* Configures Caddy, starts it and the server's two systemd units, and waits until the console
+ * answers. It needs root, and uses home_as_root. */
 MUST_USE enum status site_install(const struct settings *s, struct fault *fault);
 /* For a server that is not installed: writes the file `Caddyfile` in its home folder. */
 MUST_USE enum status site_write(const struct settings *s, struct fault *fault);
-/* Does any name under the domain have an address? */
+/* Checks that host names under the server's domain resolve in DNS. */
 MUST_USE enum status site_check_dns(const struct settings *s, struct fault *fault);
 /* Asks for /health at the console's public address, again and again if is_patient. */
 MUST_USE enum status site_check_health(const struct settings *s, bool is_patient,

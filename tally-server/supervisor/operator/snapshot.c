@@ -1,6 +1,7 @@
 /*
- * snapshot.c: a copy is consistent if the folder's stamp is the same before and after it.  Only
- * when that fails are the folder's processes paused for the next attempt.
+ * snapshot.c: packs a folder that is in use into a consistent tar file. The copy is consistent if
+ * the folder's stamp, a digest of its files' metadata, is the same before and after packing. Only
+ * if it is not are the folder's processes paused for the next attempt.
  */
 #include "tally-server/supervisor/operator/snapshot.h"
 
@@ -53,7 +54,8 @@ static int by_name(const FTSENT **a, const FTSENT **b)
 	return strcmp((*a)->fts_name, (*b)->fts_name);
 }
 
-/* Links are not followed, and sockets are left out.  list may be NULL. */
+/* Computes the stamp, and writes the file names to `list` unless that is NULL. Symbolic links are
+ * not followed, and sockets are left out. */
 static enum status walk(const struct snapshot *s, char stamp[static SNAPSHOT_STAMP_TEXT],
                         FILE *list,
                         struct fault *fault)
@@ -95,7 +97,8 @@ struct pause {
 	int fd;
 };
 
-/* A child resumes the group when its pipe closes, even if this process has been killed. */
+/* Pauses a process group. A guard process resumes it when a pipe closes, which happens even if this
+ * process is killed. */
 static struct pause pause_group(pid_t group)
 {
 	struct pause p = { .guard = -1, .fd = -1 };

@@ -18,7 +18,8 @@ struct snapshot {
 	pid_t group;                   /* the process group that may be paused; 0: none */
 };
 
-/* A digest of the files' names, sizes and times, which changes whenever a file does. */
+/* Computes the folder's stamp: a digest of its files' names, sizes and times, which changes
+ * whenever a file does. */
 MUST_USE enum status snapshot_stamp(const struct snapshot *s,
                                     char stamp[static SNAPSHOT_STAMP_TEXT],
                                     struct fault *fault);
