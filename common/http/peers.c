@@ -271,7 +271,7 @@ static size_t connections_allowed(void)
 	       (limit.rlim_cur - OTHER_DESCRIPTORS) / 2 - PEERS_CLOSING_MAX;
 }
 
-enum status peers_start(struct peers *p, int listener)
+enum status peers_listen(struct peers *p, int listener)
 {
 	TAILQ_INIT(&p->list);
 	p->listed_max = connections_allowed();

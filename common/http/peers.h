@@ -58,7 +58,7 @@ struct peers {
 };
 
 /* Starts the server, which takes ownership of the listening socket. p must not move afterwards. */
-MUST_USE enum status peers_start(struct peers *p, int listener);
+MUST_USE enum status peers_listen(struct peers *p, int listener);
 /* Stops the server. All suspended connections must have been resumed first. */
 void peers_stop(struct peers *p);
 

@@ -209,7 +209,7 @@ enum status front_serve(const struct front_paths *paths, struct fault *fault)
 	enum status st = pipe2(f.forward.done, O_CLOEXEC) == 0 ?
 	                 unix_socket_listen(&listener, paths->socket) : ST_IO;
 
-	if (st != ST_OK || (st = peers_start(&f.peers, listener)) != ST_OK)
+	if (st != ST_OK || (st = peers_listen(&f.peers, listener)) != ST_OK)
 		return fault_set(fault, st, "cannot listen on %s: %s", paths->socket, fault_reason(st));
 	(void)signal(SIGPIPE, SIG_IGN);
 	json_object_seed(0);   /* before there are threads */

@@ -20,12 +20,12 @@ enum status call_open(struct call *c, const struct dir *home, const struct dir *
 
 	c->run = *run;
 	c->language = "en";
-	return st != ST_OK ? st : store_open(&c->store, home, fault);
+	return st != ST_OK ? st : store_connect(&c->store, home, fault);
 }
 
 void call_close(struct call *c)
 {
-	store_close(&c->store);
+	store_disconnect(&c->store);
 	settings_free(&c->settings);
 	envelope_free(&c->request);
 	envelope_free(&c->response);

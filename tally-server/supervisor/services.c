@@ -34,7 +34,7 @@ static void log_event(enum log_level level, const char *event, uint64_t id, int 
 enum status services_open(struct services *s, struct fault *fault)
 {
 	struct store store;
-	enum status st = store_open(&store, s->home, fault);
+	enum status st = store_connect(&store, s->home, fault);
 	json_t *rows = store_rows(&store, "SELECT id, name FROM elections WHERE is_started AND "
 	                          "service != ?", "n", (uint64_t)RECORDS_ALWAYS);
 
@@ -44,7 +44,7 @@ enum status services_open(struct services *s, struct fault *fault)
 			store_run(&store, "UPDATE elections SET is_stale = 1 WHERE id = ?", "n",
 			          store_number_of(json_array_get(rows, i), "id"));
 	json_decref(rows);
-	store_close(&store);
+	store_disconnect(&store);
 	return st;
 }
 
@@ -162,12 +162,12 @@ enum status services_update(struct services *s, struct fault *fault)
 	enum status st;
 
 	if ((st = settings_load(&settings, s->home->path, fault)) == ST_OK &&
-	    (st = store_open(&store, s->home, fault)) == ST_OK) {
+	    (st = store_connect(&store, s->home, fault)) == ST_OK) {
 		s->has_backup = settings.backup[0] != '\0';
 		rows = read_demands(s, &store);
 		st = sites_write_list(&store, s->home, fault);
 	}
-	store_close(&store);
+	store_disconnect(&store);
 	for (size_t i = 0; i < json_array_size(rows); i++)
 		if (records_parse(&r, json_array_get(rows, i)))
 			update_one(s, &settings, &r);

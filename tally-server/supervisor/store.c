@@ -29,7 +29,7 @@ static const char SCHEMA[] =
 	"CREATE INDEX IF NOT EXISTS organisers_by_election ON organisers (election);"
 	"PRAGMA user_version = 1; COMMIT;";
 
-enum status store_open(struct store *s, const struct dir *home, struct fault *fault)
+enum status store_connect(struct store *s, const struct dir *home, struct fault *fault)
 {
 	const struct path path = dir_path(home, STORE_FILE);
 	uint64_t version = 0;
@@ -51,7 +51,7 @@ enum status store_open(struct store *s, const struct dir *home, struct fault *fa
 	return s->st;
 }
 
-void store_close(struct store *s)
+void store_disconnect(struct store *s)
 {
 	(void)sqlite3_close(s->db);   /* cannot fail: all statements are finalised */
 	s->db = NULL;

@@ -22,10 +22,10 @@ struct store {
 	enum status st;
 };
 
-/* Creates the database if necessary.  Call store_close afterwards, also after a failure. */
-MUST_USE enum status store_open(struct store *s, const struct dir *home, struct fault *fault);
+/* Creates the database if necessary.  Call store_disconnect afterwards, also after a failure. */
+MUST_USE enum status store_connect(struct store *s, const struct dir *home, struct fault *fault);
 /* Closes the database, and rolls back any open transaction. */
-void store_close(struct store *s);
+void store_disconnect(struct store *s);
 
 /* These run an SQL statement. `types` has one character for each parameter: t for a const char *, n
  * for a uint64_t. */

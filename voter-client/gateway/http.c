@@ -295,7 +295,7 @@ static enum status start_on(struct http **out, int listener)
 			.begin = begin_request, .answer = answer_request, .ctx = h,
 			.peer_size = sizeof(struct request), .bodies_max = BODIES_BYTES,
 		};
-		st = peers_start(&h->peers, listener);
+		st = peers_listen(&h->peers, listener);
 	}
 	if (st == ST_OK)
 		*out = h;

@@ -233,7 +233,7 @@ static enum status run_in_home(struct online *o, struct fault *fault)
 		return fault_set(fault, ST_USAGE, "--hosted needs --home and the action serve");
 	if ((host_opt.hosted != NULL &&
 	     (st = online_use_hosted(o, host_opt.hosted, true, fault)) != ST_OK) ||
-	    (st = home_open(&o->dir, home, fault)) != ST_OK)
+	    (st = home_attach(&o->dir, home, fault)) != ST_OK)
 		return st;
 	answers_load(o);
 	if ((st = run_command(o, host_opt.words, fault)) == ST_OK && is_scratch) {

@@ -124,7 +124,7 @@ enum status home_make_folders(const struct election_dir *dir, struct fault *faul
 	return st;
 }
 
-enum status home_open(struct election_dir *out, const char *path, struct fault *fault)
+enum status home_attach(struct election_dir *out, const char *path, struct fault *fault)
 {
 	struct dir home;
 	enum status st;

@@ -12,7 +12,7 @@
 #include "tally-server/host/layout.h"
 
 /* Creates the folder and its subfolders if necessary, and switches to its owner. */
-MUST_USE enum status home_open(struct election_dir *out, const char *path, struct fault *fault);
+MUST_USE enum status home_attach(struct election_dir *out, const char *path, struct fault *fault);
 MUST_USE enum status home_make_folders(const struct election_dir *dir, struct fault *fault);
 /* Waits while the service or a command holds the lock.  Release it with file_unlock. */
 MUST_USE enum status home_lock(const struct election_dir *dir, int *lock, struct fault *fault);

@@ -33,7 +33,7 @@ enum status online_open(struct online **out, const char *home, const char *hoste
 	if (o == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if ((st = online_use_hosted(o, hosted_folder, false, fault)) == ST_OK &&
-	    (st = home_open(&o->dir, home, fault)) == ST_OK)
+	    (st = home_attach(&o->dir, home, fault)) == ST_OK)
 		answers_load(o);
 	return st;
 }

@@ -216,7 +216,7 @@ static enum status change_tokens(struct store *store, const struct settings *s, 
 static enum status manage_tokens(const struct settings *s, struct fault *fault)
 {
 	struct store store;
-	enum status st = store_open(&store, &s->home, fault);
+	enum status st = store_connect(&store, &s->home, fault);
 
 	if (st == ST_OK) {
 		if (opt->operand == NULL && opt->revoke == NULL)
@@ -226,7 +226,7 @@ static enum status manage_tokens(const struct settings *s, struct fault *fault)
 		if (store.st != ST_OK)
 			st = dir_refuse(&s->home, fault, store.st, STORE_FILE);
 	}
-	store_close(&store);
+	store_disconnect(&store);
 	return st;
 }
 

@@ -20,13 +20,13 @@ enum { BACKUP_LATE_MIN = 10, FREE_MB_MIN = 1024 };
 static enum status read_elections(json_t **rows, const struct settings *s, struct fault *fault)
 {
 	struct store store;
-	enum status st = store_open(&store, &s->home, fault);
+	enum status st = store_connect(&store, &s->home, fault);
 
 	*rows = store_rows(&store, "SELECT id, name, creator, is_started, service FROM elections ORDER "
 	                   "BY id", "");
 	if (st == ST_OK && (st = store.st) != ST_OK)
 		(void)fault_set(fault, st, "%s cannot be read: %s", STORE_FILE, fault_reason(st));
-	store_close(&store);
+	store_disconnect(&store);
 	return st;
 }
 
