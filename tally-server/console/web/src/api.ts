@@ -6,7 +6,7 @@ import type { Problem } from "./types.ts";
 import { language, say } from "./words.ts";
 
 const TIMEOUT_MS = 120_000;
-/** Changes wait for the poll before them, so a poll gives up early. */
+/** A poll has a short timeout, because changes are queued behind it. */
 const POLL_TIMEOUT_MS = 10_000;
 
 class Session extends Observable {
@@ -61,7 +61,7 @@ export async function send(
     throw noAnswer(0);
   });
   if (response.ok) return response;
-  // A used login link is refused in the same way, but says nothing about the token.
+  // A used login link also gets status 401, which does not mean that the token has expired.
   const isAboutToken = token !== null && token === session.token && path !== "/session";
   if (response.status === 401 && isAboutToken) session.set(null, true);
   const problem = (await response.json().catch(() => null)) as Problem | null;
@@ -78,7 +78,7 @@ export async function jsonOf<T>(response: Response): Promise<T> {
 export const call = async <T>(method: string, path: string, body?: unknown): Promise<T> =>
   jsonOf<T>(await send(method, path, body));
 
-/** Saves a file. A plain link would not carry the token. */
+/** Downloads a file from the API and saves it. A plain link would not send the login token. */
 export async function download(path: string, name: string): Promise<void> {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(await (await send("GET", path)).blob());

@@ -4,11 +4,12 @@ import { textKey } from "./text_key.ts";
 interface Packed {
   /** The keys of the English texts, separated by spaces. */
   readonly keys: string;
-  /** The tag, the plural table, and a line for each key, with tabs between its plural forms. */
+  /** For each language: its tag, its plural table, and its translations (one line for each key,
+   * with tabs between the plural forms). */
   readonly languages: readonly (readonly [string, string, string])[];
 }
 
-/** From build.js, as JSON. */
+/** The translations as JSON of type Packed. build.js defines this constant. */
 declare const PACKED: string;
 const packed = JSON.parse(PACKED) as Packed;
 

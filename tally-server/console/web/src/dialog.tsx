@@ -9,7 +9,7 @@ import { Button, Failure } from "./ui.tsx";
 import type { Parent } from "./ui.tsx";
 import { say } from "./words.ts";
 
-/** What keeps the ids of a form apart from those of the form around it. */
+/** A suffix for element ids, so that a nested form's ids differ from the outer form's. */
 const IdSuffix = createContext("");
 
 interface FormProps extends Parent {
@@ -86,8 +86,8 @@ export function Dialog(p: DialogProps) {
 }
 
 /**
- * Asks before a change. If somebody else changes the election meanwhile, the first attempt is
- * refused and says so.
+ * A dialog that confirms a change to the election. If somebody else changes the election while it
+ * is open, the first attempt is refused with a message that says so.
  */
 export function ChangeDialog<E extends Summary>(
   p: DialogProps & { store: Store<E>; send: (revision: number) => Promise<unknown> },
@@ -104,7 +104,8 @@ export function ChangeDialog<E extends Summary>(
   return <Dialog {...p} submit={submit} />;
 }
 
-/** Asks before an order. `order` may throw a mistake. */
+/** A dialog that confirms a command to the server (an "order" in the API). `order` builds the
+ * command, and may throw a Refusal if the input is invalid. */
 export const OrderDialog = <E extends Summary>(
   p: DialogProps & { store: Store<E>; order: () => object },
 ) => <ChangeDialog {...p} send={(revision) => p.store.order(p.order(), revision)} />;

@@ -111,7 +111,7 @@ export class Editor<
     else if (!wasSaved) keep(this.key, null);
   }
 
-  /** Takes over what has changed in the server's draft. */
+  /** Merges changes in the server's draft into the local draft. */
   private follow(): void {
     const theirs = this.store.election.draft;
     if (isSame(theirs, this.state.sent)) this.update({ base: theirs, sent: null });

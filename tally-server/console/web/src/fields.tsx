@@ -163,7 +163,7 @@ export function Select<T>(p: ChoiceProps<T>) {
   );
 }
 
-/** Several controls with one name, and the problems of the whole. */
+/** A fieldset of controls with one label. It shows the problems that concern the whole group. */
 export function Group({ at, label, look, children }: Labelled & Parent) {
   const { attributes, message } = useField(at);
   return (
@@ -233,7 +233,7 @@ export const Choice = (p: TickProps) => (
   </label>
 );
 
-/** A day and a time as "2027-03-15T12:00", or null while either is missing. */
+/** Inputs for a date and a time. The value is like "2027-03-15T12:00", or null if incomplete. */
 export function Moment(
   p: Labelled & { value: string | null | undefined; set: (local: string | null) => void },
 ) {

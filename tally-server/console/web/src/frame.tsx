@@ -1,4 +1,4 @@
-/** What surrounds every screen: the header, the title, notices, and the focus after a move. */
+/** The frame around every screen: header, title, notices, and the focus after navigation. */
 import { createContext } from "preact";
 import type { ComponentChildren } from "preact";
 import { useContext, useEffect, useLayoutEffect } from "preact/hooks";
@@ -11,7 +11,7 @@ import { Alert, Button } from "./ui.tsx";
 import type { Parent } from "./ui.tsx";
 import { chooseLanguage, clockOf, language, languageName, LANGUAGES, say } from "./words.ts";
 
-/** What /server said. Null before the login. */
+/** The response of the API's /server endpoint. Null before the login. */
 export const ServerContext = createContext<Server | null>(null);
 export const useServer = (): Server => useContext(ServerContext) as Server;
 
@@ -73,7 +73,7 @@ interface PageProps extends Parent {
   /** The election's title, if the screen belongs to one. */
   readonly crumb?: string | undefined;
   readonly status?: ComponentChildren;
-  /** What stands between the header and the content, and at the bottom of the window. */
+  /** `above` is shown between the header and the content, `below` at the bottom of the window. */
   readonly above?: ComponentChildren;
   readonly below?: ComponentChildren;
 }
@@ -116,7 +116,8 @@ export const titleOf = (election: Summary): string => election.title || say("Unt
 
 const NOTICE_MS = 15_000;
 
-/** A lost connection, receipts and other organisers' changes. The last two time out. */
+/** Reports a lost connection, the server's reply to a command, and other organisers' changes. The
+ * last two disappear after a while. */
 export function Notices<E extends Summary>({ store }: { store: Store<E> }) {
   useEffect(() => {
     const timer = setTimeout(() => store.tell(""), NOTICE_MS);

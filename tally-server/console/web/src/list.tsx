@@ -13,7 +13,7 @@ import { count, dateOf, DAY, language, momentOf, now, percent, say } from "./wor
 const POLL_MS = 15_000;
 const WARNING_DAYS = 90;
 
-/** Creates a draft as NewElection describes it, and opens it. */
+/** Creates a draft election and opens it. `wish` follows the API's NewElection schema. */
 export async function create(wish: {
   kind: string;
   copy_of?: number;

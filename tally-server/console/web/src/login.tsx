@@ -60,7 +60,8 @@ export function Login() {
   );
 }
 
-/** Only the button uses the link up, because mail scanners open links too. */
+/** The page that a login link opens. The single-use link is redeemed only when the button is
+ * pressed, because mail scanners open links too. */
 export function LoginLink({ secret }: { secret: string }) {
   const submit = async (): Promise<void> => {
     const answer = await call<{ token: string; address: string }>("POST", "/session", { secret });

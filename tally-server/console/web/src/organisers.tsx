@@ -1,4 +1,4 @@
-/** The people who can manage an election. */
+/** The dialog that adds and removes the organisers who can manage an election. */
 import { useState } from "preact/hooks";
 import { ChangeDialog } from "./dialog.tsx";
 import { Group, Text, Tick } from "./fields.tsx";

@@ -3,7 +3,7 @@ import type { Problem } from "./types.ts";
 import { say } from "./words.ts";
 
 export class Refusal extends Error {
-  /** @param status of the response; 0 if there was none */
+  /** @param status the HTTP status of the response; 0 if there was no response */
   constructor(
     readonly status: number,
     readonly problem: Problem,
@@ -15,7 +15,7 @@ export class Refusal extends Error {
 export const hasStatus = (error: unknown, status: number): boolean =>
   error instanceof Refusal && error.status === status;
 
-/** A mistake that the console finds before it sends anything. */
+/** Makes the error for invalid input that the console detects before it sends a request. */
 export const mistake = (field: string, what: string): Refusal =>
   new Refusal(422, { code: "invalid", field, what });
 

@@ -1,4 +1,4 @@
-/** Values that outlast the tab. If the browser refuses to store them, they last until a reload. */
+/** Keeps values in localStorage. If the browser refuses, they are kept in memory until a reload. */
 const fallback = new Map<string, unknown>();
 
 export function load(key: string): unknown {
@@ -9,7 +9,7 @@ export function load(key: string): unknown {
   }
 }
 
-/** Null removes the value. */
+/** Stores a value under `key`. Null removes the value. */
 export function keep(key: string, value: unknown): void {
   try {
     if (value === null) localStorage.removeItem(key);

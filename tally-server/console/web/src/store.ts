@@ -14,7 +14,7 @@ export class Store<E extends Summary = Election> extends Observable {
   updated = now();
   /** How often somebody else has changed the election while this tab has shown it. */
   foreignChanges = 0;
-  /** A message for the top of the page, such as the receipt of the last order. */
+  /** A message for the top of the page, such as the server's reply to the last command. */
   notice = "";
   revision: number;
   readonly path: string;
@@ -62,7 +62,7 @@ export class Store<E extends Summary = Election> extends Observable {
     return this.enqueue(() => this.changeNow<T>(method, path, body, revision));
   }
 
-  /** Gives an order, and shows its receipt. */
+  /** Sends a command (an "order" in the API), and shows the server's reply as a notice. */
   async order(order: object, revision?: number): Promise<void> {
     const { what, due } = await this.change<{ what: string; due?: number | null }>(
       "POST",

@@ -1,4 +1,4 @@
-/** Buttons, cards and signs of state. A state is always a word and a shape, not only a colour. */
+/** Buttons, cards and status badges. A status always has a word and an icon, not only a colour. */
 import type { ComponentChildren } from "preact";
 import { Icon } from "./icons.tsx";
 import type { Shape } from "./icons.tsx";
@@ -14,7 +14,7 @@ interface ButtonProps extends Parent {
   readonly look?: string;
   readonly icon?: Shape;
   readonly id?: string;
-  /** Without it, the button submits its form. */
+  /** The click handler. Without it, the button submits its form. */
   readonly act?: () => unknown;
   /** A dimmed button ignores clicks, but keeps the focus. */
   readonly isDimmed?: boolean;

@@ -22,7 +22,7 @@ export function languageName(tag: string): string {
   return name.charAt(0).toUpperCase() + name.slice(1);
 }
 
-/** The device's own regional formats, if they are of the console's language. */
+/** The device's regional locale if it matches the console's language, or else that language. */
 const locale = (): string =>
   navigator.languages.find((tag) => tag.startsWith(language.page)) ?? language.page;
 
@@ -42,7 +42,7 @@ function format(time: number, zone: string, options: Intl.DateTimeFormatOptions,
   try {
     return date.toLocaleString(tag, { ...options, timeZone: zone });
   } catch {
-    // The browser does not know the zone, so the time says which one it is in.
+    // The browser does not know the requested time zone, so use its own zone and name it.
     return date.toLocaleString(tag, { ...options, timeZoneName: "short" });
   }
 }

@@ -1,4 +1,4 @@
-/** The agenda: as a list to edit, and beside the stage during the meeting. */
+/** A meeting's agenda: as an editable list, and beside the main panel of the chair's screen. */
 import { useEffect, useRef } from "preact/hooks";
 import { useAction } from "../hooks.ts";
 import { Icon } from "../icons.tsx";

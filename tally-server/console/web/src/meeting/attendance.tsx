@@ -1,4 +1,4 @@
-/** Who is here, who holds whose card, and what to do about a lost one. */
+/** Attendance at a meeting: which members are present, their proxies, and lost voting cards. */
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
@@ -21,7 +21,7 @@ export function attendanceOf({ members }: Meeting) {
   return { present: voters.length - proxies, proxies, voters: voters.length };
 }
 
-/** A search box, and a row for each member that fits. `number` is that of the card. */
+/** A search box, and a row for each matching member. `number` is the member's card number. */
 export function MemberList(p: {
   meeting: Meeting;
   row: (m: Member, number: number) => ComponentChildren;
@@ -122,7 +122,7 @@ function ListActions(p: { meeting: Meeting; order: (order: Order) => void; add: 
   );
 }
 
-/** With `isForCards`, it leaves out attendance, and offers only each member's card. */
+/** The attendance dialog. With `isForCards`, it offers only each member's voting card. */
 export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
   const { store } = p;
   const { meeting } = store.election;

@@ -1,4 +1,4 @@
-/** The chair's screen: the agenda, the stage with its one main button, and the attendance. */
+/** The chair's screen: the agenda, the main panel ("stage") with its button, and attendance. */
 import { useEffect, useRef, useState } from "preact/hooks";
 import { linkTo, Notices, Page } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
@@ -31,7 +31,7 @@ function sceneOf(desk: Desk, page: string, q: Question | undefined): Scene {
   return q.state === "done" ? resultScene(desk, q) : waitingScene(desk, q);
 }
 
-/** The second half of a double tap must not act on whatever the first half brought up. */
+/** The main button. It ignores taps just after the scene changes, so a double tap acts once. */
 function MainButton({ scene, isBlocked }: { scene: Scene; isBlocked: boolean }) {
   const [settled, setSettled] = useState(scene.key);
   useEffect(() => {
@@ -48,7 +48,7 @@ function MainButton({ scene, isBlocked }: { scene: Scene; isBlocked: boolean }) 
   );
 }
 
-/** What went wrong in the last long order, or that its count was verified. */
+/** Shows what went wrong in the last long-running command, or that the count was verified. */
 function Remarks({ meeting, store }: Desk) {
   const { messages, busy, prompt, agenda } = meeting;
   const first = messages.findIndex((m) => m.tone === "wait" || m.tone === "stop");
@@ -88,7 +88,7 @@ function useAge(store: MeetingStore): number {
   return age >= STALE_S ? age : 0;
 }
 
-/** The address holds the question that is shown, so that a reload returns to it. */
+/** Keeps the number of the displayed question in the URL, so that a reload returns to it. */
 function useShown(store: MeetingStore, page: string) {
   const { meeting, phase, id } = store.election;
   const select = (n: number | string): void => location.replace(linkTo(id, String(n)));

@@ -27,7 +27,7 @@ export const ConfirmDialog = (
   </ChangeDialog>
 );
 
-/** The figures stay live while the chair decides. */
+/** Confirms closing a vote. The number of ballots keeps updating while the chair decides. */
 export function CloseDialog(p: DialogOf & { round: number; quorum: number }) {
   const { ballots = 0, voters = 0 } = p.store.election.meeting.vote ?? {};
   return (

@@ -42,7 +42,7 @@ const typedOf = (q: Item): Typed => ({
   names: q.names.join("\n"),
 });
 
-/** Leaves out the settings whose fields are hidden. */
+/** Converts the form's values to an agenda item, without the settings whose fields are hidden. */
 function itemOf(t: Typed): object {
   const names = t.kind === "motion" ? [] : t.names.split("\n").map(tidy).filter(Boolean);
   const isRanked = t.kind !== "motion" && t.is_ranked;

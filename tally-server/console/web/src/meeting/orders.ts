@@ -1,4 +1,5 @@
-/** Gives the chair's orders, and knows in which order the agenda is shown and voted on. */
+/** Sends the chair's commands ("orders") to the server, and sorts the agenda for display and
+ * voting. */
 import type { ComponentChildren } from "preact";
 import { hasStatus } from "../refusal.ts";
 import type { Store } from "../store.ts";
@@ -15,7 +16,8 @@ export interface DialogOf {
 /** Shows a dialog, which is rendered anew whenever the meeting changes. */
 export type ShowDialog = (make: (p: DialogOf) => ComponentChildren) => void;
 
-/** These mean the same whatever somebody else has changed, so a door clerk does not delay them. */
+/** Commands that are retried if somebody else, such as a door clerk, has changed the meeting
+ * meanwhile. Their meaning does not depend on such changes. */
 const REPEATABLE = ["present", "absent", "proxy", "close", "stop", "answer", "help"];
 
 export async function give(store: MeetingStore, order: Order, revision?: number): Promise<void> {
@@ -30,7 +32,7 @@ export const tidy = (text: string): string => text.normalize("NFC").replace(/\s+
 
 export const parentOf = (q: Question): number => q.follows || q.amends;
 
-/** Run-offs and amendments follow the question that they belong to. */
+/** The agenda in display order: run-offs and amendments follow their parent question. */
 export function listed({ agenda }: Meeting): Question[] {
   const kept = agenda.filter((q) => q.state !== "dropped");
   const place = (q: Question): number => parentOf(q) || q.number;
@@ -41,7 +43,8 @@ export function listed({ agenda }: Meeting): Question[] {
 export const amendmentOf = ({ agenda }: Meeting, motion: Question): Question | undefined =>
   agenda.find((q) => q.amends === motion.number && (q.state === "waiting" || q.state === "open"));
 
-/** What belongs to `after` comes first, and an amendment comes before its motion. */
+/** The next question to vote on. Questions related to `after` (run-offs, amendments, its parent)
+ * come first, and an amendment comes before its motion. */
 export function nextQuestion(meeting: Meeting, after?: Question): Question | undefined {
   const waiting = listed(meeting).filter((q) => q.state === "waiting");
   const family = after && (parentOf(after) || after.number);
@@ -55,7 +58,7 @@ export const optionsOf = (q: Item): readonly string[] =>
 export const awaitsAcceptance = (q: Question): boolean =>
   q.result?.seats.includes("elected") === true;
 
-/** The names and the rule, in one line. */
+/** Summarises a question's candidates and voting rule in one line. */
 export function termsOf(q: Item): string {
   const seats = q.has_things
     ? say("%u to be chosen", q.seats)

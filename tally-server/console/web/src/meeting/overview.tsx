@@ -1,4 +1,4 @@
-/** The scenes that belong to no question: the preparations, and waiting for the server. */
+/** Views of the chair's screen that concern no question: preparing, and waiting for the server. */
 import { OrganisersDialog } from "../organisers.tsx";
 import { Button, Note } from "../ui.tsx";
 import { count, listOf, say } from "../words.ts";
@@ -122,7 +122,7 @@ export const agendaScene = (desk: Desk): Scene => ({
       : [say("Back to the beginning"), () => desk.select(0)],
 });
 
-/** `order` is what the server is carrying out. */
+/** The view while the server is busy. `order` names the command that it is carrying out. */
 export function busyScene({ meeting, order: give }: Desk, order: string): Scene {
   const titles: Record<string, string> = {
     start: say("Making the cards…"),

@@ -1,4 +1,4 @@
-/** The scenes in which the meeting waits for a decision of the chair. */
+/** Views of the chair's screen in which the meeting waits for the chair to decide something. */
 import { Button, Inset, Note } from "../ui.tsx";
 import { listOf, say } from "../words.ts";
 import { termsOf } from "./orders.ts";
@@ -29,7 +29,7 @@ function toolsOf({ order }: Desk, prompt: Prompt) {
   return { action, offer, names };
 }
 
-/** Null: the prompt is not about filling a seat. */
+/** Builds the view for a prompt about filling a seat. Returns null for any other prompt. */
 function aboutSeats(desk: Desk, prompt: Prompt): Parts | null {
   const { meeting } = desk;
   const { action, offer, names } = toolsOf(desk, prompt);

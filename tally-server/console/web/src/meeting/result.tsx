@@ -97,7 +97,8 @@ function Bars(p: { q: Question; figures: Count; isLast: boolean; answer: Answer 
   );
 }
 
-/** With `answer`, the winners are asked: beside their bars if each has exactly one, or above. */
+/** Shows a question's counts as bars. With `answer`, it also asks whether each winner accepts:
+ * beside the bars if each winner has exactly one bar, and otherwise above them. */
 export function Figures({
   question: q,
   answer,

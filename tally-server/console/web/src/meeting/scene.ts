@@ -1,4 +1,5 @@
-/** What the stage shows at one moment. Its main button stays in the same place in every scene. */
+/** A scene is what the main panel ("stage") of the chair's screen shows at one moment. The main
+ * button stays in the same place in every scene. */
 import type { ComponentChildren } from "preact";
 import type { Sign } from "../ui.tsx";
 import type { MeetingStore, ShowDialog } from "./orders.ts";
@@ -23,7 +24,8 @@ export interface Desk {
   readonly store: MeetingStore;
   readonly meeting: Meeting;
   readonly show: ShowDialog;
-  /** Gives an order, and shows a refusal on the stage. `confirm` handles a request to confirm. */
+  /** Sends a command, and shows any error in the main panel. `confirm` is called if the server asks
+   * for confirmation. */
   readonly order: (order: Order, confirm?: (why: string) => void) => void;
   readonly select: (question: number) => void;
   /** The members who may not vote on the question that is shown. */

@@ -1,4 +1,4 @@
-/** The scenes of a question: before, during and after its vote. */
+/** What the chair's screen shows for a question before, during and after its vote. */
 import { Button, Chip, Inset, Meter } from "../ui.tsx";
 import { clockOf, listOf, say } from "../words.ts";
 import {

@@ -1,4 +1,4 @@
-/** The side of a running election: mail, key holders and backup. */
+/** The side panels on the page of a running election: mail, key holders and backup. */
 import { useServer } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
 import { catchOf } from "../setup/sentences.ts";

@@ -1,4 +1,4 @@
-/** The dialogs of orders that concern one member. */
+/** The dialogs for commands ("orders" in the API) that concern one member. */
 import { useState } from "preact/hooks";
 import { Dialog, OrderDialog } from "../dialog.tsx";
 import { Text, Tick } from "../fields.tsx";
@@ -13,7 +13,7 @@ import type { Ordering } from "./orders.tsx";
 export const nameOf = (member: Member): string =>
   member.name || member.address || `#${member.member}`;
 
-/** When a change to a link takes effect, and the choice not to wait. */
+/** Says when a change to a voting link takes effect, and offers to apply it without waiting. */
 function Timing({
   store,
   isNow,
@@ -128,7 +128,8 @@ function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
 export type Wish =
   { kind: "add"; member?: Member } | { kind: "resend" | "remove" | "letter"; member: Member };
 
-/** A long list does not say who has voted, so this asks about the one member. */
+/** The dialog that changes a member's voting link. It asks the server whether this member has
+ * voted, because a long member list omits that. */
 function LinkDialog({
   wish: { kind, member },
   ...p

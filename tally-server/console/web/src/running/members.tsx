@@ -1,4 +1,4 @@
-/** Finding a member of a running election, and acting on their link. */
+/** Searching for a member of a running election, and managing that member's voting link. */
 import { useState } from "preact/hooks";
 import { Select, Text } from "../fields.tsx";
 import { useLoaded } from "../hooks.ts";

@@ -1,4 +1,4 @@
-/** The dialogs of orders that concern the whole election. Each says what it will do. */
+/** The dialogs for commands ("orders" in the API) that concern the whole election. */
 import { useState } from "preact/hooks";
 import { ChangeDialog, OrderDialog } from "../dialog.tsx";
 import { Moment, Select, Text } from "../fields.tsx";
@@ -13,7 +13,7 @@ export interface Ordering {
   readonly close: () => void;
 }
 
-/** Says who must agree to an order, unless this server holds the key. */
+/** Says which trustees must approve a command. Shows nothing if this server holds the key. */
 export function Approval({ election: { state } }: { election: Election }) {
   if (!state?.trustees?.length) return null;
   return (
@@ -163,7 +163,8 @@ export function CancelDialog(p: Ordering) {
   );
 }
 
-/** For all members without an address, or for one whose mail was refused. */
+/** Downloads printable letters for all members without an email address, or for one member whose
+ * mail was refused. */
 export function LettersDialog({ member, ...p }: Ordering & { member?: number }) {
   const send = async (revision: number): Promise<void> => {
     await p.store.order({ order: "letters", member }, revision);

@@ -19,7 +19,8 @@ export const columnNames = (): Record<Column, string> => ({
 export const headingOf = (heading: string, index: number): string =>
   heading || say("Column %u", index + 1);
 
-/** Row numbers and columns mean something else in another sheet, so their decisions are dropped. */
+/** Selects the spreadsheet's sheet. Changing it discards the decisions about rows and columns,
+ * because they refer to the old sheet. */
 export const SheetChoice = ({
   findings,
   decisions,

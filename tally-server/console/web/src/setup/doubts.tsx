@@ -1,4 +1,5 @@
-/** The questions that the member list raises. None is answered in advance. */
+/** Asks the organiser about doubtful entries ("doubts") in the member list, such as duplicates. No
+ * answer is preselected. */
 import { useState } from "preact/hooks";
 import { idOf, Pick, Select, Text } from "../fields.tsx";
 import type { Choices } from "../fields.tsx";
@@ -34,7 +35,7 @@ function answersOf({ topic, reason }: Doubt, isOneRow: boolean): Choices<Answer>
   ];
 }
 
-/** Decides about some rows, and replaces earlier decisions about them. */
+/** A control for deciding about some rows. The choice replaces earlier decisions about them. */
 function RowChoice({
   doubt,
   at,
@@ -110,7 +111,8 @@ function whoIn({ sample = [], rows = [] }: Doubt): string {
   );
 }
 
-/** Next leads to the pointer /members, so the first open doubt has its id. */
+/** Shows one doubt. The first unanswered one gets the id of the field /members, because the Next
+ * button moves the focus there. */
 function OneDoubt(p: Asking & { index: number; isFirst: boolean }) {
   const { doubt, at } = p;
   const { rows = [], topic } = doubt;

@@ -14,7 +14,7 @@ function GroupEditor({ q, at, edit, index }: Editing & { index: number }) {
   const here = `${at}/groups/${index}`;
   const { attributes, message } = useField(here);
   const moveAll = (to: string) => options.map((o) => (o.group === name ? { ...o, group: to } : o));
-  // Candidates refer to their group by name, so the draft must never hold an empty or shared one.
+  // Candidates refer to their group by name, so group names must be non-empty and unique.
   const rename = (text: string): string | null => {
     if (text.trim() === "" || groups.some((other, i) => i !== index && other.name === text))
       return say("Give each group a name of its own.");

@@ -1,4 +1,4 @@
-/** Step 2: the member list, and what became of each of its rows. */
+/** Step 2 of the setup: importing the member list, and showing how each row was interpreted. */
 import { useEffect, useRef, useState } from "preact/hooks";
 import { call } from "../api.ts";
 import { FileButton, Text, useField } from "../fields.tsx";
@@ -15,7 +15,7 @@ import { Doubts } from "./doubts.tsx";
 import { Totals } from "./rows.tsx";
 import { useUpload } from "./upload.ts";
 
-/** What the parts of this step share. `decisions` includes those that are still being sent. */
+/** The props shared by this step's components. `decisions` includes those still being sent. */
 export interface Reading {
   readonly store: Store<Summary>;
   readonly findings: Findings;
@@ -23,7 +23,7 @@ export interface Reading {
   readonly decide: (changes: Decisions) => void;
 }
 
-/** Offers the list of the organiser's newest other election. */
+/** Offers to reuse the member list of the organiser's newest other election. */
 function EarlierList({ id, take }: { id: number; take: (other: number) => unknown }) {
   const { value } = useLoaded(() => call<{ elections: Summary[] }>("GET", "/elections"), []);
   const other = value?.elections.find((e) => e.id !== id && e.members && !e.is_deleted);
@@ -113,7 +113,8 @@ function Source(p: {
   );
 }
 
-/** `findings` is undefined while it loads, and null if there is no list. */
+/** Loads the server's analysis of the member list, and sends the organiser's decisions about it.
+ * `findings` is undefined while it loads, and null if there is no list. */
 function useFindings(store: Store<Summary>) {
   const [findings, setFindings] = useState<Findings | null>();
   const [error, setError] = useState<Problem | null>(null);

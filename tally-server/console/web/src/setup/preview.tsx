@@ -8,7 +8,7 @@ import { Button, Note } from "../ui.tsx";
 import { language, say } from "../words.ts";
 import { isRanked, methodOf, optionNames, pointsOf, seatsOf } from "./sentences.ts";
 
-/** The keys of the manifest's contest that the voting page needs to draw it. */
+/** Converts a draft question to a manifest contest, with the fields that the voting page draws. */
 function contestOf(q: Question, tag: string): Contest {
   const names = (text = "") => new Map([[tag, text || "…"]]);
   const details = (text = "") => ({ description: text ? names(text) : null, link: null });
@@ -65,7 +65,7 @@ export function Preview(p: { draft: Draft; current: number; show: (index: number
       answer,
       say("Question %u of %u", index + 1, questions.length),
     );
-    // Its headings belong below the console's.
+    // The preview's heading ranks below the console's own heading.
     fieldset.querySelector("h1")?.setAttribute("aria-level", "2");
     screen.current?.replaceChildren(fieldset, status);
     screen.current?.classList.toggle("bare", contest.options.length < 2);

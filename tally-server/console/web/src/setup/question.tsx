@@ -70,7 +70,7 @@ const Points = ({ q, at, edit }: Editing) => (
   />
 );
 
-/** A new method resets the settings that only the old one shows. */
+/** Selects the voting method. Changing it resets the settings that depend on the method. */
 function Methods({ q, at, edit }: Editing) {
   const choose = (method: Method): void =>
     edit({ method, choices: 0, majority: "most", min_votes: 0, allows_blank: true });
@@ -189,7 +189,7 @@ function MoreRules(p: Editing) {
   );
 }
 
-/** The children are the buttons that move and remove it. */
+/** The card that edits one question. The children are the buttons that move and remove it. */
 export function QuestionCard({
   q,
   index,

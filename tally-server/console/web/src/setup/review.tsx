@@ -1,4 +1,4 @@
-/** Step 4: everything that the start makes final, and the start itself. */
+/** Step 4 of the setup: reviewing the settings that become final, and starting the election. */
 import { useState } from "preact/hooks";
 import { ChangeDialog, OrderDialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
@@ -159,7 +159,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
   );
 }
 
-/** What the start sets in motion: pairs of a time and what happens then. */
+/** The schedule after the election is started: pairs of a time and what happens then. */
 function timeline(
   { opens, closes, key, zone }: Draft,
   { plan = {}, members = 0 }: Election,

@@ -1,4 +1,4 @@
-/** The totals of the member list, and all of its rows with what became of each. */
+/** The totals of the imported member list, and a table that shows how each row was interpreted. */
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
@@ -27,7 +27,7 @@ const cellText = (row: Row): string => (row.cells ?? []).filter(Boolean).join(" 
 export const rowText = (row: Row): string =>
   [row.name, row.address].filter(Boolean).join(", ") || cellText(row);
 
-/** Replaces what was decided about these rows. Null takes it back. */
+/** Replaces the organiser's decision about these rows. A null `decision` removes it. */
 export function withDecision(
   { rows: all = [] }: Decisions,
   rows: number[],

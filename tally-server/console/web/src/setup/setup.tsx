@@ -1,4 +1,4 @@
-/** A draft: the steps, the way from one to the next, and the state of saving. */
+/** The setup wizard for a draft election: its steps, navigation, and whether the draft is saved. */
 import { useEffect, useState } from "preact/hooks";
 import type { Editor } from "../editor.ts";
 import { focusField, Problems } from "../fields.tsx";
@@ -22,7 +22,7 @@ function problemsOf({ error, store }: Editor): Problem[] {
   return [...refusal, ...store.election.problems];
 }
 
-/** What stops the organiser at this step. Everything stops the start. */
+/** The problems that block this step. At the review step, those of all steps count. */
 const obstacles = (editor: Editor, step: Step): Problem[] =>
   problemsOf(editor).filter((p) => p.blocks && (step === "review" || stepOf(p) === step));
 
@@ -97,7 +97,7 @@ const nextLabel = (step: Step): string =>
     review: say("Start the election"),
   })[step];
 
-/** Fills in what the browser knows. Each value is shown in its step, and can be changed there. */
+/** Fills the draft with defaults that the browser knows. Each can be changed in its step. */
 function useDefaults(editor: Editor): void {
   const { address } = useServer();
   useEffect(() => {
@@ -112,7 +112,8 @@ function useDefaults(editor: Editor): void {
   }, []);
 }
 
-/** Next, and the way to a problem. Missing values count as mistakes only after a first attempt. */
+/** Handles the Next button, and jumping to a field that has a problem. Missing values are shown as
+ * errors only after the first attempt to go on. */
 function useProgress(editor: Editor, step: Step) {
   const [tried, setTried] = useState<readonly Step[]>([]);
   const [wanted, setWanted] = useState<{ step: Step; field: string } | null>(null);

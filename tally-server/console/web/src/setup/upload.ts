@@ -1,4 +1,4 @@
-/** Sends a file of the draft. */
+/** Uploads a file that belongs to a draft election, such as its member list. */
 import { useServer } from "../frame.tsx";
 import { mistake } from "../refusal.ts";
 import type { Store } from "../store.ts";
@@ -7,7 +7,8 @@ import { say } from "../words.ts";
 
 const MEGABYTE = 1 << 20;
 
-/** A file that is too large is refused here, because a browser may not show an early 413. */
+/** Returns an upload function. It checks the file size itself, because a browser may not report an
+ * HTTP 413 response that arrives during the upload. */
 export function useUpload<E extends Summary>(store: Store<E>, kind: string) {
   const { upload_bytes: limit = Infinity } = useServer().limits;
   return async <T>(file: Blob, name: string): Promise<T> => {
