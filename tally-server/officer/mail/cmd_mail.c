@@ -1,5 +1,6 @@
 /*
- * cmd_mail.c: selects the recipients, and sends each message that the journal lacks.
+ * cmd_mail.c: the command `tally-officer mail`, which emails voting codes or reminders to voters. A
+ * journal file records each attempt, so a repeated run sends only the missing messages.
  */
 #include "tally-server/officer/mail/mail.h"
 
@@ -29,7 +30,7 @@ struct mail_options mail_opt = { .sendmail = "/usr/sbin/sendmail", .per_minute =
 enum obstacle { OBSTACLE_NONE, OBSTACLE_NO_ADDRESS, OBSTACLE_BAD_ADDRESS, OBSTACLE_SHARED };
 
 struct recipient {
-	const struct print_card *card;      /* for a reminder only its note is set */
+	const struct print_card *card;      /* for a reminder, only note (the register number) is set */
 	char address[MAIL_ADDRESS_BYTES];
 	char key[MAIL_KEY_TEXT];
 	enum obstacle obstacle;
@@ -122,7 +123,7 @@ static int compare_addresses(const void *a, const void *b)
 	                  (*(struct recipient *const *)b)->address);
 }
 
-/* Checks for shared addresses, because whoever reads such a mailbox gets several votes. */
+/* Marks recipients who share an address, because whoever reads that mailbox gets several votes. */
 static enum status mark_shared(struct mailing *x)
 {
 	struct recipient **sorted = alloc_zero(x->cards.count, sizeof(struct recipient *));
@@ -190,7 +191,8 @@ static enum status deliver(struct mailing *x, struct recipient *r, enum mail_kin
 	return mail_journal_add(&x->journal, &entry, fault);
 }
 
-/* The first message goes to the sender, so that a wrong setup shows before a code is sent. */
+/* Sends a sample message to the sender's own address, so that a wrong mail setup is noticed before
+ * any voting code is sent. */
 static enum status send_sample(struct mailing *x, struct fault *fault)
 {
 	struct recipient sender = { .card = NULL };

@@ -1,5 +1,6 @@
 /*
- * holder.c: finds the card's place on the roll, and the voter who was enrolled there.
+ * holder.c: checks that a reserve voting card is mailed to the right voter. It finds the card's
+ * entry on the voter roll, and compares the recipient with the voter first enrolled in that entry.
  */
 #include "tally-server/officer/mail/holder.h"
 
@@ -14,7 +15,8 @@ static uint64_t print_of(const struct manifest *m, const uint8_t *key)
 	return credential_fingerprint(m->election_id, key, group_element_len(m->suite));
 }
 
-/* The entry that the card's place had when the polls opened.  False: the card has no place. */
+/* Finds the roll entry that now holds the card with this fingerprint, and returns the entry as it
+ * was when the polls opened.  Returns false if the card is not on the roll. */
 static bool find_first_entry(struct roll_entry *out, const struct roll *roll, const char *card)
 {
 	uint64_t print;

@@ -1,5 +1,6 @@
 /*
- * holder.h: checks that a reserve card is mailed to the voter to whom the chain gave it.
+ * holder.h: checks that a reserve voting card is mailed only to the voter to whom it was assigned
+ * on the blockchain.
  */
 #ifndef KALPIS_OFFICER_MAIL_HOLDER_H
 #define KALPIS_OFFICER_MAIL_HOLDER_H
@@ -8,8 +9,9 @@
 #include "tally-server/officer/papers/papers.h"
 
 /*
- * card->note is the recipient's register number.  Reads --archive and --issued.  The chain does not
- * name late voters, so such a card may go to anybody who was not enrolled, but to one person only.
+ * Checks that the card belongs to the recipient, whose register number is card->note.  Reads the
+ * files given by --archive and --issued.  The chain does not name voters who were added late, so a
+ * late voter's card may go to anybody who was not enrolled, but to one person only.
  */
 MUST_USE enum status holder_check(const struct manifest *m, const struct print_card *card,
                                   const struct mail_journal *journal, struct fault *fault);

@@ -1,5 +1,6 @@
 /*
- * journal.c: reads earlier attempts into a sorted list, and appends new ones.
+ * journal.c: the journal file of attempts to send mail to voters. Reads earlier attempts into a
+ * sorted list, and appends new ones.
  */
 #include "tally-server/officer/mail/journal.h"
 

@@ -23,7 +23,7 @@ enum mail_outcome {
 	MAIL_SENT
 };
 
-/* Its texts borrow from the journal. */
+/* One attempt to send a message.  In mail_journal.entries, the strings point into its `text`. */
 struct mail_entry {
 	enum mail_outcome outcome;
 	const char *kind;
@@ -35,7 +35,7 @@ struct mail_journal {
 	const char *path;               /* borrowed */
 	int fd;                         /* locked; -1: not open */
 	char *text;
-	struct mail_entry *entries;     /* of earlier runs: each key's best outcome, sorted */
+	struct mail_entry *entries;     /* from earlier runs: each key's best outcome, sorted by key */
 	size_t len;
 };
 
@@ -44,10 +44,11 @@ MUST_USE enum status mail_journal_open(struct mail_journal *j, const char *path,
                                        const struct manifest *m, struct fault *fault);
 void mail_journal_close(struct mail_journal *j);
 
-/* code is "" for a message without one. */
+/* Computes the key that identifies a message.  code is "" if the message has no voting code. */
 void mail_journal_key(char out[static MAIL_KEY_TEXT], const struct manifest *m, const char *kind,
                       const char *number, const char *code);
-/* Considers only the entries that existed when the journal was opened. */
+/* Returns the outcome for this key in earlier runs, or MAIL_UNTRIED.  Entries added since the
+ * journal was opened are not considered. */
 enum mail_outcome mail_journal_find(const struct mail_journal *j, const char *key);
 MUST_USE enum status mail_journal_add(struct mail_journal *j, const struct mail_entry *entry,
                                       struct fault *fault);

@@ -1,5 +1,6 @@
 /*
- * message.c: validates addresses, and encodes headers and body in every language.
+ * message.c: validates email addresses, and composes and encodes the mail to voters, with the text
+ * in each of the election's languages.
  */
 #include "tally-server/officer/mail/message.h"
 
@@ -26,7 +27,7 @@ enum {
 	LINE_BYTES = 8 * LIMIT_TEXT_BYTES,
 	CELL_BYTES = LIMIT_TEXT_BYTES + 64,
 	BODY_COLUMNS = 72,         /* an encoded line gets a soft break after this column */
-	SUBJECT_COLUMNS = 42       /* an encoded word ends at the next character after this */
+	SUBJECT_COLUMNS = 42       /* an encoded word ends at the next character after this column */
 };
 
 static const char DO_NOT_FORWARD[] = WORDS("Do not forward this message: it is your vote. Anyone "
@@ -54,7 +55,8 @@ static bool is_invisible(uint32_t code)
 	       (code >= 0x2066 && code <= 0x2069) || code == 0xfeff;
 }
 
-/* No-break spaces become spaces, and typographic quotes plain ones. */
+/* Copies a spreadsheet cell without its invisible characters.  No-break spaces become spaces, and
+ * typographic quotes become plain ones.  Returns false if the text is too long or invalid. */
 static bool copy_visible(char out[static CELL_BYTES], const char *cell)
 {
 	size_t len = strlen(cell), used = 0;
@@ -112,7 +114,7 @@ bool mail_address(char out[static MAIL_ADDRESS_BYTES], const char *cell)
 	       strchr(strchr(out, '@'), '\'') == NULL;
 }
 
-/* The address of a cell as it is sent, or "" if there is none. */
+/* Writes the cell's address with its domain in Punycode, or "" if the cell has no valid address. */
 static void wire_address(char out[static MAIL_ADDRESS_BYTES], const char *cell)
 {
 	char address[MAIL_ADDRESS_BYTES];
@@ -129,7 +131,7 @@ static void put(struct writer *w, const char *text)
 	writer_bytes(w, text, strlen(text));
 }
 
-/* Returns the number of columns. */
+/* Writes a byte as it is or as "=XX".  Returns the number of characters written. */
 static size_t put_byte(struct writer *w, unsigned char c, bool is_literal)
 {
 	char escape[4];
@@ -143,7 +145,7 @@ static size_t put_byte(struct writer *w, unsigned char c, bool is_literal)
 	return 3;
 }
 
-/* RFC 2045 6.7. */
+/* Writes one line in the quoted-printable encoding (RFC 2045 6.7). */
 static void put_quoted_printable(struct writer *w, const char *text)
 {
 	size_t column = 0;
@@ -179,7 +181,7 @@ static void line(const struct body *b, const char *format, ...)
 	mem_wipe(text, sizeof(text));
 }
 
-/* RFC 2047.  Each encoded word holds whole characters. */
+/* Writes header text as encoded words (RFC 2047), never splitting a UTF-8 character. */
 static void put_encoded_words(struct writer *w, const char *text, size_t len)
 {
 	size_t column = 0;
@@ -198,7 +200,7 @@ static void put_encoded_words(struct writer *w, const char *text, size_t len)
 	put(w, "?=\n");
 }
 
-/* cell is "Chess Club <vote@example.org>", or has no display name. */
+/* Writes the From header.  cell is like "Chess Club <vote@example.org>", or a bare address. */
 static void put_from(struct writer *w, const char *cell, const char *address)
 {
 	size_t len = strchr(cell, '<') == NULL ? 0 : strcspn(cell, "<");

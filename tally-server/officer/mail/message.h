@@ -14,25 +14,26 @@ enum { MAIL_ADDRESS_BYTES = 255, MAIL_MESSAGE_BYTES = 128 << 10 };
 
 enum mail_kind {
 	MAIL_CARD,
-	MAIL_SAMPLE,         /* what voters get, with a code that cannot vote */
-	MAIL_REMINDER,       /* no code */
+	MAIL_SAMPLE,         /* like MAIL_CARD, but with a placeholder for the code */
+	MAIL_REMINDER,       /* a reminder to vote, without the voting code */
 	MAIL_NOTICE          /* any subject and text */
 };
 
 struct mail_message {
-	const struct manifest *m;           /* has `remote`; not needed for MAIL_NOTICE */
+	const struct manifest *m;           /* must allow remote voting; unused for MAIL_NOTICE */
 	enum mail_kind kind;
 	const char *from;                   /* as mail_address takes it; a display name is kept */
 	const char *to;                     /* a bare address */
-	const struct print_card *card;      /* of MAIL_CARD */
-	const char *subject, *text;         /* of MAIL_NOTICE */
+	const struct print_card *card;      /* the voter's code; only for MAIL_CARD */
+	const char *subject, *text;         /* only for MAIL_NOTICE */
 	const char *holder;                 /* whose code it is; NULL or "": omitted */
 	const char *organisation;           /* NULL or "": omitted */
 	const char *note;                   /* lines above the instructions; NULL or "": none */
 	bool is_replacement;                /* the voter had another code before */
 	bool is_online;                     /* the election has no voting cards on paper */
-	bool is_code_apart;                 /* the link has no code */
-	uint64_t closes;                    /* in minutes, after `extend`; 0: the manifest's time */
+	bool is_code_apart;                 /* the voting code is left out of the link */
+	uint64_t closes;                    /* extended closing time in minutes; 0: as in the
+	                                     * manifest */
 	uint64_t unix_s;
 };
 
@@ -44,21 +45,24 @@ struct mail_envelope {
 };
 
 /*
- * The one address in a cell: "a@example.org", "Ann <a@example.org>" or "mailto:a@example.org".
- * Invisible characters, enclosing quotes and a trailing comma or semicolon are removed.  False:
- * there is not exactly one, it could be taken for something else, or its domain has no dot.
+ * Extracts the email address from a spreadsheet cell: "a@example.org", "Ann <a@example.org>" or
+ * "mailto:a@example.org".  Invisible characters, enclosing quotes and a trailing comma or semicolon
+ * are removed.  Returns false unless there is exactly one address, if a mail server could take it
+ * for a file or a program, or if its domain has no dot.
  */
 bool mail_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
-/* Also accepts a domain without a dot, as in root@localhost.  For addresses that a test mail
- * checks, and for stored ones. */
+/* Like mail_address, but also accepts a domain without a dot, as in root@localhost.  Use it for
+ * addresses that are verified by a test mail, and for addresses that are already stored. */
 bool mail_any_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
 
-/* Headers and body, with LF line ends as sendmail takes them.  The output may contain a code. */
+/* Writes the headers and the body, with LF line ends as sendmail expects.  The output may contain a
+ * secret voting code. */
 void mail_message_write(struct writer *w, const struct mail_message *message);
 /* The subject and the body of a MAIL_CARD, MAIL_SAMPLE or MAIL_REMINDER as its reader sees them. */
 void mail_message_preview(struct writer *w, const struct mail_message *message);
 
-/* Call mail_envelope_free afterwards, also after a failure.  It wipes the message. */
+/* Composes the message into a new envelope.  Call mail_envelope_free afterwards, also after a
+ * failure; it wipes the message from memory. */
 MUST_USE enum status mail_envelope_new(struct mail_envelope **out,
                                        const struct mail_message *message, struct fault *fault);
 void mail_envelope_free(struct mail_envelope *e);

@@ -1,5 +1,6 @@
 /*
- * punycode.c: the encoder of RFC 3492 §6.3, applied label by label.
+ * punycode.c: converts the domain of an email address to ASCII, by applying the Punycode encoder
+ * (RFC 3492 §6.3) to each label.
  */
 #include "tally-server/officer/mail/punycode.h"
 

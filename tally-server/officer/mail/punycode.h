@@ -13,7 +13,7 @@
  * long.
  */
 bool punycode_address(char *out, size_t size, const char *address);
-/* False: the address can be sent only with SMTPUTF8 (RFC 6531). */
+/* Whether text is all ASCII.  An address that is not needs SMTPUTF8 (RFC 6531) to be sent. */
 bool punycode_is_ascii(const char *text);
 
 #endif

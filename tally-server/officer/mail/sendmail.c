@@ -1,5 +1,6 @@
 /*
- * sendmail.c: stages the message in memory, starts the program and waits for it.
+ * sendmail.c: sends one email by running a sendmail-compatible program. The message is passed on
+ * standard input, from an in-memory file.
  */
 #include "tally-server/officer/mail/sendmail.h"
 
@@ -52,7 +53,7 @@ enum status sendmail_run(int *exit_code, const char *program, const struct mail_
 	pid_t pid = 0;
 	enum status st = ST_IO;
 
-	(void)signal(SIGCHLD, SIG_DFL);   /* if it was inherited as ignored, there is no exit code */
+	(void)signal(SIGCHLD, SIG_DFL);   /* an inherited SIG_IGN would discard the exit code */
 	if (fd >= 0 && pwrite(fd, e->bytes, e->len, 0) == (ssize_t)e->len &&
 	    (st = start(&pid, program, e, fd)) == ST_OK)
 		*exit_code = await(pid);

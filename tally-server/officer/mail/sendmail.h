@@ -13,7 +13,8 @@ enum { SENDMAIL_NO_EXIT = -1 };   /* the program died of a signal, or timed out 
  * program could not be started. */
 MUST_USE enum status sendmail_run(int *exit_code, const char *program,
                                   const struct mail_envelope *e, struct fault *fault);
-/* The same.  Exit code 0 is MAIL_SENT, 75 or none MAIL_DEFERRED, and any other MAIL_FAILED. */
+/* Composes the message and sends it with sendmail_run.  *out is MAIL_SENT for exit code 0,
+ * MAIL_DEFERRED for 75 (EX_TEMPFAIL) or SENDMAIL_NO_EXIT, and otherwise MAIL_FAILED. */
 MUST_USE enum status sendmail_send(enum mail_outcome *out, const char *program,
                                    const struct mail_message *message, struct fault *fault);
 
