@@ -1,5 +1,6 @@
 /*
- * auto.h: what the parts of `tally-trustee auto` share (docs/spec/auto-trustee.md).
+ * auto.h: declarations shared by the files of `tally-trustee auto`, the command with which a server
+ * acts as a trustee under a fixed policy (docs/spec/auto-trustee.md).
  */
 #ifndef KALPIS_TRUSTEE_AUTO_H
 #define KALPIS_TRUSTEE_AUTO_H
@@ -8,16 +9,18 @@
 
 /* One run of the command. */
 struct auto_run {
-	char folder[LIMIT_PATH_BYTES];   /* of the key */
+	char folder[LIMIT_PATH_BYTES];   /* the folder that contains the key file */
 	struct auto_facts facts;
 	struct auto_clock clock;         /* zero at a meeting, and for AUTO_SIGN */
-	uint32_t rare_below;             /* facts.rare_weights are shared by fewer voters than this */
+	uint32_t rare_below;             /* a weight is rare if fewer voters than this share it */
 };
 
-/* The question that a clause asks.  False if it is not one that asks. */
+/* Makes the question that the server's operator must answer for this clause of the policy.  Returns
+ * false if the clause is not one that the operator can approve. */
 bool auto_question_make(struct auto_question *out, const struct auto_run *run,
                         enum auto_clause clause);
-/* Explains any answer but AUTO_YES.  A fault that is already set gives the details. */
+/* Explains in *fault why the policy's answer is not AUTO_YES.  For an invalid proposal, *fault
+ * already holds the explanation and is left unchanged. */
 void auto_explain(struct fault *fault, const struct auto_run *run, struct auto_verdict verdict);
 
 #endif

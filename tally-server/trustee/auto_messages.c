@@ -1,5 +1,6 @@
 /*
- * auto_messages.c: what an automatic trustee tells and asks the operator.
+ * auto_messages.c: the messages of an automatic trustee (`tally-trustee auto`): the questions that
+ * the server's operator must approve, and the reasons for waiting or refusing.
  *
  * Invariant: a question contains no text that the organiser wrote.
  */
@@ -15,7 +16,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The ID covers all that an approval permits, so it cannot be used for anything else. */
+/* Computes a question's ID.  It is a hash of everything that the operator's approval permits, so
+ * the approval cannot be reused for anything else. */
 static void make_id(char out[static AUTO_ID_TEXT], const struct auto_run *run,
                     enum auto_clause clause)
 {
@@ -26,7 +28,7 @@ static void make_id(char out[static AUTO_ID_TEXT], const struct auto_run *run,
 	struct hash h;
 
 	writer_init(&w, subject, sizeof(subject));
-	/* The rounds of a meeting have the same keys. */
+	/* A meeting is identified by a trustee's key, which is the same in all of its rounds. */
 	writer_bytes(&w, run->facts.is_meeting ? m->trustees[0].sign_key : m->election_id, 32);
 	if (clause == AUTO_SMALL_GROUPS)
 		writer_u32(&w, terms_smallest_group(m));

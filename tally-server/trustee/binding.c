@@ -134,8 +134,9 @@ enum status bound_election(uint8_t out[static 32], struct fault *fault)
 }
 
 /*
- * An election stays marked as over, even if an older archive is read later.  A failure to write is
- * ignored: sign-genesis then asks before it reuses the key, instead of refusing.
+ * Records in KEY.election whether the election is running or over.  An election stays marked as
+ * over, even if an older archive is read later.  A failure to write is ignored: sign-genesis then
+ * asks before it reuses the key, instead of refusing.
  */
 void bind_phase(const struct audit *a)
 {

@@ -1,6 +1,7 @@
 /*
- * cmd_auto.c: the command `auto`: gathers the facts for auto_policy.h, and does the task if the
- * answer is yes (docs/spec/auto-trustee.md).
+ * cmd_auto.c: the command `tally-trustee auto`, with which a server acts as a trustee unattended.
+ * It collects the policy's inputs (struct auto_facts) from the manifest or the chain, and performs
+ * the requested task if the policy allows it (docs/spec/auto-trustee.md).
  *
  * Invariant: the policy judges the very manifest, chain and proposal that are then signed.
  */
@@ -25,13 +26,13 @@ static const char *const TASKS[AUTO_TASKS] = {
 };
 
 struct inputs {
-	struct visit visit;              /* for AUTO_SIGN, only the key */
+	struct visit visit;              /* key and verified chain; for AUTO_SIGN, only the key */
 	struct manifest *manifest;       /* for AUTO_SIGN */
 	struct proposal proposal;        /* for AUTO_APPROVE; borrows from proposal_file */
 	uint8_t *proposal_file;
 };
 
-/* --- facts ------------------------------------------------------------------------------------ */
+/* --- the policy's inputs ---------------------------------------------------------------------- */
 
 static enum status gather_manifest(struct auto_facts *f, struct inputs *in, struct fault *fault)
 {
@@ -47,7 +48,8 @@ static enum status gather_manifest(struct auto_facts *f, struct inputs *in, stru
 	return office_key(&in->visit.key, opt.key, KEYFILE_TRUSTEE, opt.passphrase_file, fault);
 }
 
-/* Before voting, twice as many voters must share a weight, since only about half may vote. */
+/* Counts the voters whose voting weight is so rare that the result could reveal their vote.  Before
+ * there is a tally, twice as many voters must share a weight, since only about half may vote. */
 static enum status gather_weights(struct auto_run *run, const struct election *e)
 {
 	const struct roll *roll = election_roll(e);
@@ -76,7 +78,8 @@ static enum status gather_weights(struct auto_run *run, const struct election *e
 	return st;
 }
 
-/* An invalid proposal is a fact, and leaves its explanation in fault. */
+/* Reads and checks the proposal.  An invalid proposal is not an error here: it is recorded in
+ * f->is_proposal_valid for the policy, and *fault holds the explanation. */
 static enum status gather_proposal(struct auto_facts *f, struct inputs *in, struct fault *fault)
 {
 	size_t len;
@@ -166,7 +169,7 @@ static enum status take_ceremony_step(const struct visit *v, struct fault *fault
 	return st;
 }
 
-/* Best effort: a file system may keep the old blocks, whatever is written over them. */
+/* Overwrites the old key file with zeros.  Best effort: a file system may keep the old data. */
 static void overwrite(int fd)
 {
 	static const uint8_t ZEROS[2048];

@@ -1,6 +1,6 @@
 /*
- * cmd_stick.c: the trustee's guided workflow.  It finds the step that is due, asks for consent, and
- * writes the result to the USB drive: see stick.h.
+ * cmd_stick.c: the trustee's guided workflow, in which files travel on a USB drive ("stick").  It
+ * finds the step that is due, asks for consent, and writes that step's output to the drive.
  */
 #include "tally-server/trustee/stick.h"
 
@@ -51,7 +51,8 @@ static void say_nothing_due(const struct desk *d)
 		stick_say_digest(d);
 }
 
-/* The public-key file includes the server's keys, so it must wait until they are on the drive. */
+/* Whether the trustee can do a step now.  The trustee's public-key file includes the server's keys,
+ * so it cannot be made until those are on the drive. */
 static bool can_act(const struct desk *d)
 {
 	return desk_awaits_step(d, &d->me) &&

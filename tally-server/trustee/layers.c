@@ -22,7 +22,8 @@ struct maker {
 	struct dlog_slot *slots;     /* NULL unless this is the last mixer */
 };
 
-/* One table serves all lists. */
+/* If this trustee is the last mixer, builds the discrete-logarithm table that decodes the
+ * plaintexts.  One table serves all lists of ballots. */
 static enum status make_table(struct maker *m)
 {
 	const struct election_params *p = m->v->params;

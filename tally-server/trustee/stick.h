@@ -37,15 +37,17 @@ MUST_USE enum status stick_motions(struct keyring *s, bool *was_due, bool *is_al
 /* Signs the proposal, and writes the approval to the drive. */
 MUST_USE enum status stick_approve(const struct keyring *s, const struct proposal *p,
                                    struct fault *fault);
-/* Whether this laptop may decrypt and mix now (decrypt_policy.h), with the reason if not. */
+/* Returns ST_OK if this laptop may decrypt and mix now.  Otherwise *fault gives the reason. */
 MUST_USE enum status stick_may_decrypt(const struct desk *d, struct fault *fault);
-/* A fingerprint or digest: all 64 digits, in two lines. */
+/* Prints all 64 hexadecimal digits of a fingerprint or digest, in two lines. */
 void stick_say_digits(const uint8_t hash[static 32]);
 /* Prints all 64 digits of the tally's digest, if there is a tally. */
 void stick_say_digest(const struct desk *d);
-/* A trustee has stalled the mixing: wait, or start a new turn (stick_remix.c). */
+/* When another trustee has stalled the mixing, asks whether to wait or to restart the mixing
+ * (stick_remix.c). */
 MUST_USE enum status stick_remix(struct keyring *s, struct fault *fault);
-/* A trustee has missed a step of the key ceremony: wait, or approve going on without them. */
+/* When another trustee has missed a step of the key ceremony, asks whether to wait or to approve
+ * going on without them. */
 MUST_USE enum status stick_without(struct keyring *s, struct fault *fault);
 
 /* Says how many more trustees must do this step.  `need` is the total. */

@@ -14,8 +14,9 @@
 
 enum { ADVANCE_BYTES = 256 };
 
-/* Fills a visit, as the single commands use it, from the workflow's chain and key.  The visit
- * borrows both; the caller wipes v->secret. */
+/* Fills the struct visit (key and verified chain) that the single commands work on.  It borrows
+ * both from the workflow; the caller wipes v->secret.  Fails if the key is bound to another
+ * election. */
 static enum status visit_of(const struct keyring *s, struct visit *v, struct fault *fault)
 {
 	const struct desk *d = s->desk;
@@ -25,7 +26,8 @@ static enum status visit_of(const struct keyring *s, struct visit *v, struct fau
 
 	*v = (struct visit){ .key = s->key, .audit = d->audit, .params = d->params };
 	if (spare_is_used(s->path) && bound_election(bound, &none) != ST_OK) {
-		/* A restored key has no record of its election, so the trustee checks the poster. */
+		/* A key restored from the spare copy is not bound to an election, so the trustee confirms
+		 * the fingerprint on the election's printed poster. */
 		if ((st = pages_poster(d->manifest)) != ST_OK ||
 		    (st = bind_election(d->manifest->election_id, fault)) != ST_OK)
 			return fault_set(fault, st == ST_AGAIN ? ST_DENIED : st,
@@ -56,7 +58,8 @@ static void say_findings(const struct manifest *m, const struct ceremony_finding
 		talk_say(TALK_OK, "Your laptop has made its contribution to the election key.");
 }
 
-/* The chain cannot tell that a key came from the spare, so its owner must tell the officer. */
+/* If this laptop uses the trustee's spare key, warns that it may be unable to decrypt.  The chain
+ * does not show that a spare key is in use, so the trustee must tell the officer. */
 static void say_spare_limit(const struct keyring *s)
 {
 	const struct desk *d = s->desk;
@@ -252,7 +255,7 @@ enum status stick_without(struct keyring *s, struct fault *fault)
 /* All digits are shown, because an attacker who forks the chain could make a short form collide. */
 void stick_say_digits(const uint8_t hash[static 32])
 {
-	enum { LINE = 39 };   /* half of them */
+	enum { LINE = 39 };   /* the length of 32 digits with their separators */
 	char digits[OFFICE_FINGERPRINT_TEXT];
 
 	office_fingerprint_format(digits, hash);
@@ -270,7 +273,9 @@ void stick_say_digest(const struct desk *d)
 	stick_say_digits(d->params->opened);
 }
 
-/* On a fork, a trustee who is told to compare needs the digits of those who are not. */
+/* Says how many servers cosigned the end of voting, and prints the tally's digest.  The digest is
+ * printed even if this trustee need not compare it, because after a fork another trustee may have
+ * to. */
 static void say_comparison(const struct desk *d)
 {
 	const struct decrypt_view view = share_view(&d->audit);
@@ -304,7 +309,8 @@ static enum status put_layer(void *ctx, const uint8_t *tx, size_t len, size_t i,
 	return desk_add(ctx, USB_FILE_TX, tx, len, fault);
 }
 
-/* Mixes after the mix steps that are still on the drive, which are verified and applied first. */
+/* Makes this trustee's mix steps.  Earlier trustees' steps that are on the drive but not yet on the
+ * chain are verified and applied first. */
 static enum status mix(struct desk *d, const struct visit *v, struct fault *fault)
 {
 	struct visit mine;

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-/* ST_AGAIN if the trustee does not agree. */
+/* Shows one proposal, and signs it if the trustee agrees.  Returns ST_AGAIN if not. */
 static enum status decide(struct keyring *s, const struct proposal *p, struct fault *fault)
 {
 	const struct desk *d = s->desk;
@@ -48,7 +48,7 @@ enum status stick_motions(struct keyring *s, bool *was_due, bool *is_all, struct
 		return st;
 	if (d->due.act != DUE_CLOSE || !desk_awaits_step(d, &d->me))
 		return ST_OK;
-	/* The polls are open, and the trustee came for a proposal, so closing is not assumed. */
+	/* The trustee came to approve a proposal, so ask before going on to close the polls. */
 	talk_gap();
 	st = answer_word(&closes, "The polls are still open. If they are to close now, type [close]. "
 	                 "Otherwise press Enter");

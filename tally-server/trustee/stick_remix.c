@@ -1,6 +1,6 @@
 /*
- * stick_remix.c: a trustee proposes or approves a new turn of mixing, because another has stalled:
- * see stick.h.
+ * stick_remix.c: the step of the guided workflow in which a trustee proposes or approves restarting
+ * the mixing (shuffling) of the ballots, because another trustee has stalled it.
  */
 #include "tally-server/trustee/stick.h"
 
@@ -43,7 +43,8 @@ static enum status approve(struct keyring *s, const struct proposal *p, struct f
 	return ST_OK;
 }
 
-/* Proposals that others have signed, and that name this trustee.  ST_AGAIN: none was approved. */
+/* Offers the proposals that other trustees have signed and that name this trustee as a mixer.
+ * Returns ST_AGAIN if the trustee approves none of them. */
 static enum status offer_waiting(struct keyring *s, struct fault *fault)
 {
 	const struct desk *d = s->desk;
@@ -65,7 +66,7 @@ static enum status offer_waiting(struct keyring *s, struct fault *fault)
 	return ST_AGAIN;
 }
 
-/* Offers *members, and lets the trustee type others. */
+/* Suggests *members as the new mixers, and lets the trustee type a different set. */
 static enum status choose_members(trustee_set *members, const struct desk *d, struct fault *fault)
 {
 	const struct manifest *m = d->manifest;

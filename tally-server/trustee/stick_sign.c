@@ -29,7 +29,8 @@ static enum status read_server(const struct usb_file *docket, struct pubfile *no
 	return st == ST_OK && node->is_kiosk ? ST_KEY : st;
 }
 
-/* The officer has corrected a name, or has put somebody else in this trustee's place. */
+/* Asks the trustee to confirm if the name on the drive differs from the name in the key: the
+ * officer may have corrected it, or replaced the trustee.  ST_AGAIN: it is somebody else. */
 static enum status confirm_name(const struct keyring *s)
 {
 	bool is_other = false;
