@@ -1,4 +1,4 @@
-/** What the gateways know of one voting card, and casting its ballot: docs/spec/remote.md §3. */
+/** Asks the gateways about one voting card, and casts its ballot (docs/spec/remote.md §3). */
 import { Reader } from "verifier/bytes.ts";
 import type { Manifest } from "verifier/manifest.ts";
 import { isRefusal, Refusal } from "./gateways.ts";
@@ -14,12 +14,12 @@ export interface Entry {
 
 /** How long a gateway has to bring a receipt before the next one gets the ballot as well. */
 const FALLBACK_MS = 5000;
-/** A gateway that took the ballot may have lost it. */
+/** The ballot is sent again after this time, because a gateway that took it may have lost it. */
 const RESEND_MS = 10_000;
 const POLL_MAX_MS = 3000;
 
 export class Card {
-  /** Set if a gateway refused the ballot because it knows the card by another style. */
+  /** The card's ballot style according to a gateway that refused the ballot for its style. */
   otherStyle: number | null = null;
 
   constructor(
@@ -36,7 +36,7 @@ export class Card {
     return voter;
   }
 
-  /** Throws unless the gateway has a valid receipt. */
+  /** Fetches and verifies the ballot's receipt. Throws unless the gateway has a valid one. */
   async receipt(origin: string, tracker: Uint8Array): Promise<Receipt> {
     const bytes = await this.gateways.ask(origin, "receipt", tracker);
     return verifyReceipt(this.m, this.credential, tracker, bytes);
@@ -94,7 +94,8 @@ export class Card {
     });
   }
 
-  /** `other` is the tracker of the card's earlier ballot. Throws if the gateway is unavailable. */
+  /** Sends the ballot to one gateway, and throws if that is unavailable. `other` is the tracker of
+   * the card's earlier ballot, if there is one. */
   private async send(
     origin: string,
     ballot: Uint8Array,
@@ -104,7 +105,7 @@ export class Card {
       return { isRefused: false, other: null };
     } catch (error) {
       if (!(error instanceof Refusal) || error.status >= 500) throw error;
-      // After the close the answer is "phase", even if the card has an earlier ballot.
+      // Once the polls have closed, the refusal is "phase" even if the card has voted before.
       if (!isRefusal(error, "voted", "duplicate", "phase", "style"))
         return { isRefused: true, other: null };
       const { style, tracker: other } = await this.voter(origin);

@@ -1,4 +1,4 @@
-/** The cards of a meeting, in sessionStorage. Nothing else is ever stored. */
+/** Keeps the codes of a meeting's voting cards in sessionStorage. The page stores nothing else. */
 const KEY = "kalpis-meeting";
 
 export interface Kept {
@@ -6,7 +6,7 @@ export interface Kept {
   readonly codes: readonly string[];
 }
 
-/** A browser may refuse storage. The cards then last until the page is reloaded. */
+/** Stores the codes. If the browser refuses, they last only until the page is reloaded. */
 export function keep(kept: Kept | null): void {
   try {
     if (kept === null || kept.codes.length === 0) sessionStorage.removeItem(KEY);

@@ -1,4 +1,5 @@
-/** The check on a second device: docs/spec/remote.md §4. */
+/** Lets a voter check a cast ballot on a second device (docs/spec/remote.md §4). The first device
+ * sends an Opening, the encrypted data that reveals the ballot's choices, through the gateways. */
 import { readBallot } from "verifier/ballot.ts";
 import { Reader, same } from "verifier/bytes.ts";
 import { demand, refuse } from "verifier/fault.ts";

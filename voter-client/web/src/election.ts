@@ -21,7 +21,7 @@ export const NoticeKind = { correction: 1, withdrawal: 2, calledOff: 3, name: 4 
 /** The option number of a notice about a whole contest. */
 export const WHOLE_CONTEST = 65535;
 
-/** The verified facts about the opening of the polls. */
+/** The verified contents of the `open` transaction, which opens the polls, and the notices. */
 export interface Opened {
   /** The election public key. */
   readonly y: Uint8Array;
@@ -39,7 +39,7 @@ export interface Phase {
   readonly closes: number;
 }
 
-/** The position of the notices' running hash among the fields of `rest`: protocol.md 7.12. */
+/** The index of the notices' running hash in the state's `rest` record (protocol.md 7.12). */
 const REST_NOTICES = 17;
 
 export function verifyManifest(bytes: Uint8Array, fingerprint: Uint8Array | null): RemoteManifest {
@@ -82,7 +82,7 @@ function verifyKey(m: Manifest, open: Uint8Array): Uint8Array {
   return y;
 }
 
-/** Reads headers that lead to a final one, and returns the first. */
+/** Verifies a chain of block headers that ends in a finalised one, and returns the first. */
 function verifyHeaders(m: Manifest, r: Reader): Header {
   const count = r.u16();
   demand(count >= 1 && count <= 2048, "there are too many headers, or none");

@@ -75,7 +75,8 @@ export class Gateways {
     this.origins = [...new Set([...this.origins, ...origins])];
   }
 
-  /** The answer's body, which is empty for 202. Throws Refusal for any other status but 200. */
+  /** Sends one request and returns the response body, which is empty for status 202. Throws Refusal
+   * for any status other than 200 and 202. */
   async ask(origin: string, path: keyof typeof ANSWER_MAX, body?: Uint8Array): Promise<Uint8Array> {
     const timeout = new AbortController();
     void this.host.sleep(TIMEOUT_MS).then(() => timeout.abort());
@@ -93,7 +94,8 @@ export class Gateways {
     throw new Refusal(response.status, reason);
   }
 
-  /** The first attempt that succeeds. The next gateway is tried after a failure or silence. */
+  /** Runs `attempt` on one gateway after another, and returns the first success. The next gateway
+   * is tried after a failure, or after PATIENCE_MS without an answer. */
   first<T>(attempt: (origin: string) => Promise<T>): Promise<T> {
     const origins = this.origins;
     const errors: unknown[] = [];

@@ -23,7 +23,8 @@ const ADDRESS = /^(https?:\/\/)?([a-z0-9.-]+(?::\d{1,5})?)(?:\/[^#]*)?(?:#(.*))?
 export const plainCode = (written: string): string =>
   written.toUpperCase().replace(/[- ]/g, "").replace(/O/g, "0").replace(/[IL]/g, "1");
 
-/** Returns null if the fingerprint is damaged, for example cut off by an email program. */
+/** Parses the part of a link after "#". Returns null if the election's fingerprint in it is
+ * damaged, for example cut off by an email program. */
 export function readFragment(origin: string, fragment: string): Link | null {
   const [code = "", written, ...more] = fragment.replace(/%20/g, " ").split(".");
   const isMeeting = written?.toLowerCase() === "meeting";

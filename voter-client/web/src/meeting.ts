@@ -27,7 +27,7 @@ export const POLL_MS = 3000;
 const OFFLINE_POLLS = 3;
 /** A value of CardState: docs/spec/remote.md 3.4. */
 const CARD_UNUSED = 0;
-/** Screens that stay when their round closes: a receipt may still come, or a check is running. */
+/** Screens kept after their round closes: a receipt may still come, or a check is running. */
 const OUTLASTING: readonly Screen["name"][] = [
   "sending",
   "unconfirmed",
@@ -40,7 +40,7 @@ const OUTLASTING: readonly Screen["name"][] = [
 
 export class Meeting {
   screen: Screen = { name: "loading" };
-  /** Turns that have ended, the latest first. They are lost on a reload. */
+  /** The finished turns (one card voting in one round), latest first. A reload loses them. */
   turns: readonly Turn[] = [];
   results: readonly Result[] = [];
   hasPage = false;
@@ -51,7 +51,7 @@ export class Meeting {
   private round: Uint8Array = new Uint8Array(32);
   protected isOpen = false;
   private cancelled: MeetingState["cancelled"] = [];
-  /** The numbers of the latest request, and of the latest one that was answered. */
+  /** The sequence numbers of the latest poll that was sent, and of the latest one answered. */
   private asked = 0;
   private answered = 0;
   private waitingContents = "";
@@ -118,14 +118,14 @@ export class Meeting {
     }
   }
 
-  /** The phone is back from sleep, in which the requests that were under way may have been lost. */
+  /** Called when the phone wakes from sleep, during which pending requests may have been lost. */
   wake(): void {
     if (this.isStopped) return;
     if (this.screen.name === "loading" && this.current?.turn.outcome === null) this.endTurn();
     void this.poll();
   }
 
-  /** Adds a card, or with `isOnly` replaces all. It can vote in a round that is already open. */
+  /** Adds a card; with `isOnly` it replaces all others. It can vote in an already open round. */
   async add(typed: string, isOnly = false): Promise<void> {
     const prover = await this.host.startProver().catch(() => null);
     const key = await prover?.card(new Uint8Array(32), typed);

@@ -1,4 +1,4 @@
-/** What the computer of a meeting publishes at /meeting: docs/spec/remote.md 1.4. */
+/** Fetches the state of a meeting from the gateway's /meeting path (docs/spec/remote.md 1.4). */
 import { POLLS } from "./election.ts";
 import type { Phase } from "./election.ts";
 import { Refusal } from "./gateways.ts";
@@ -21,7 +21,7 @@ export interface MeetingState {
 }
 
 export interface Snapshot {
-  /** null if the gateway does not publish it. */
+  /** The meeting's state; null if the gateway does not publish one. */
   readonly meeting: MeetingState | null;
   /** The gateway's present election; null if the meeting says that no round is open. */
   readonly round: { readonly id: Uint8Array; readonly polls: Phase["polls"] } | null;
@@ -51,7 +51,7 @@ export async function askMeetingState(
   }
 }
 
-/** null if the gateway does not answer. */
+/** Fetches the meeting's state and its current round. Null if the gateway does not answer. */
 export async function askSnapshot(gateways: Gateways, origin: string): Promise<Snapshot | null> {
   const said = await askMeetingState(gateways, origin);
   const meeting = typeof said === "string" ? null : said;

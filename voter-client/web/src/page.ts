@@ -1,4 +1,4 @@
-/** The voting page: connects a Tab to the browser. */
+/** The voting page's entry point: connects the page's logic (class Tab) to the browser's DOM. */
 import { keep, recall } from "./card_store.ts";
 import { el, named } from "./dom.ts";
 import { languageMenu } from "./language_menu.ts";
@@ -42,7 +42,7 @@ function steps(): HTMLElement[] {
   return [el("div", { class: "steps", "aria-hidden": "true" }, ...bars)];
 }
 
-/** With proxy cards: whose ballot this is. */
+/** If the voter holds several cards as a proxy, shows which card this ballot is for. */
 function whoseTurn(): HTMLElement[] {
   const turn = tab.session?.turn ?? null;
   if (turn === null || turn.cards === 1) return [];
@@ -106,7 +106,7 @@ function show(next: Screen): void {
   if (!main.contains(document.activeElement)) main.querySelector("h1")?.focus();
 }
 
-/** Takes the code out of the address at once. A new fragment starts afresh. */
+/** Starts afresh from the URL's fragment, and removes the voting code from the address bar. */
 function restart(): void {
   const fragment = location.hash.slice(1);
   if (fragment !== SHARED) history.replaceState(null, "", location.href.replace(/#.*/s, ""));

@@ -37,12 +37,12 @@ export class Polls {
     const m = await gateways.first(async (origin) =>
       verifyManifest(await gateways.ask(origin, "manifest"), link.fingerprint),
     );
-    // Nothing vouches for a manifest without a fingerprint, so it may not name other servers.
+    // A manifest that was not checked against a fingerprint may not add other gateways.
     if (link.fingerprint !== null) gateways.add(m.remote.gateways);
     return new Polls(m, gateways);
   }
 
-  /** Infinity without a closing time. */
+  /** The milliseconds until the polls close; Infinity if there is no closing time. */
   get msLeft(): number {
     const now = this.gateways.host.now() + this.offsetMs;
     return this.closes === 0 ? Infinity : this.closes * MINUTE_MS - now;

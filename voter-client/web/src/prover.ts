@@ -1,4 +1,5 @@
-/** The WebAssembly prover, prover/prover.h. One instance serves one voting card. */
+/** Wraps the WebAssembly module (prover/prover.h) that encrypts ballots and makes their proofs. One
+ * instance serves one voting card. */
 import { concat, text, u32, uint } from "verifier/bytes.ts";
 import type { Rule } from "verifier/layout.ts";
 import { roots } from "verifier/wasm.ts";
@@ -23,7 +24,7 @@ export interface Mistyped {
 }
 
 const CHECK_CHARS = 18;
-/** The bytes of an opening for each ciphertext. */
+/** The size of a ballot's opening (the data that reveals its choices), per ciphertext. */
 export const OPENING_BYTES = 36;
 
 /** Encodes numbers as a little-endian array of uint32_t, for WebAssembly. */
@@ -114,7 +115,8 @@ export class Prover {
     return { code, opening: concat(body, this.view(signature, 64)) };
   }
 
-  /** The name under which gateways keep an opening. `open` then uses this check code. */
+  /** Derives from a typed check code the name under which gateways store the ballot's opening. A
+   * later call of `open` uses the same check code. */
   checkName(tracker: Uint8Array, typed: string): Uint8Array | Mistyped {
     return this.fromCode(this.c.prover_check_key, tracker, typed);
   }

@@ -21,7 +21,7 @@ export function selectionsOf(q: Question): number[] {
   return [blank, ...pairs.map(([i = 0, j = 0]) => Number(blank === 0 && worth(i) > worth(j)))];
 }
 
-/** The answer that would give these selections, if any does. */
+/** Sets `q` to the answer that would give these selections, if there is such an answer. */
 function guess(q: Question, selections: readonly number[]): void {
   const c = q.contest;
   const named = (options: readonly number[]): number[] => options.filter((o) => o < q.names.length);

@@ -17,9 +17,9 @@ export interface SessionHost extends Host {
 
 const CONFIRM_MS = 10_000;
 const EARLY_POLL_MS = 15_000;
-/** How long the page asks for a receipt, and how long it can then open the ballot for a check. */
+/** How long the page waits for a receipt, and how long it then allows a check of the ballot. */
 const KEEP_MS = 30 * MINUTE_MS;
-/** How long gateways keep an opening. */
+/** How long gateways keep a ballot's opening, which a second device needs for its check. */
 const OPENING_MS = 10 * MINUTE_MS;
 
 /** Shows a screen, unless a later step has begun. Returns whether it did. */
@@ -38,7 +38,7 @@ export class Session {
   } | null = null;
   /** The card's public key in this election, once the code was accepted. */
   credential: Uint8Array | null = null;
-  /** Set once the voter has no working code, if the server offers such a page. */
+  /** The URL for requesting a new link. Set once the voter has no working code, if offered. */
   lostLinkPage: string | null = null;
   /** Repeats the step that failed. */
   retry: () => Promise<void> = () => this.load();
@@ -85,7 +85,7 @@ export class Session {
     }
   }
 
-  /** A meeting replaces lost cards in person. */
+  /** Looks up the page for requesting a new link. Not in a meeting, which does that in person. */
   private async findLostLinkPage(): Promise<void> {
     if (this.turn === null) this.lostLinkPage ??= (await this.polls?.lostLinkPage()) ?? null;
   }

@@ -40,7 +40,7 @@ export class SharedDevice extends Meeting {
     return super.add(typed, true);
   }
 
-  /** A ballot that is on its way is never abandoned. */
+  /** Whether the card should be forgotten for lack of input. Never while a ballot is being sent. */
   private get isIdle(): boolean {
     const { name } = this.screen;
     const limit = ["voted", "earlier", "used"].includes(name) ? IDLE_RECEIPT_MS : IDLE_MS;

@@ -111,7 +111,7 @@ function link(isWrong: boolean, open: (pasted: string) => void): View {
   };
 }
 
-/** Screens that need the election, or the card. A session shows them only when it has those. */
+/** Renders the screens that need the loaded election or the voter's card; otherwise null. */
 function ofElection(s: Session, screen: Screen): View | null {
   const { polls, voter } = s;
   if (polls === null) return null;

@@ -153,7 +153,7 @@ const ended = (meeting: Meeting): View => ({
   ],
 });
 
-/** No page can delete an address from the browser's list of visited pages. */
+/** The screen after "Forget my card". A page cannot delete its URL from the browser's history. */
 const forgotten = (): View => ({
   body: [
     heading(say("You can close this page")),

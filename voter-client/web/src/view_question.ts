@@ -23,7 +23,7 @@ const TYPED_POINTS = 10;
 class QuestionView {
   readonly status = el("p", { id: "status", role: "status" });
   private readonly list = el("div", { class: "options" });
-  /** Each brings one control up to date with the answer. */
+  /** Callbacks that each update one control to show the current answer. */
   private readonly updates: (() => void)[] = [];
 
   constructor(private readonly q: Question) {}

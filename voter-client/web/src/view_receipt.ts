@@ -43,7 +43,7 @@ function finish(s: Session, style: "go" | "plain" = "go"): HTMLElement {
   return button("finish", style, isShared(s) ? say("Next member") : label, () => s.finish());
 }
 
-/** A download would stay on a shared device. */
+/** The button that saves the receipt. Omitted on a shared device, where the file would remain. */
 const saveIfOwn = (s: Session, receipt: Receipt): Child => (isShared(s) ? null : save(receipt));
 
 /** The Finish button, after the last card. Before that, `inMeeting` shows its own button. */
