@@ -1,6 +1,7 @@
 /*
- * auto_policy.c: the clauses of docs/spec/auto-trustee.md §2, one function each.  A function is
- * true if its clause objects.
+ * auto_policy.c: decides whether an automatic trustee (a server that holds trustee keys) may sign
+ * or decrypt.  Each clause of docs/spec/auto-trustee.md §2 is one function, which returns true if
+ * the clause objects to the task.
  */
 #include "common/office/auto_policy.h"
 
@@ -20,7 +21,7 @@ static bool approves(const struct auto_facts *f, enum tx_type type)
 	return f->task == AUTO_APPROVE && f->proposal == type;
 }
 
-/* --- never ------------------------------------------------------------------------------------ */
+/* --- clauses that refuse the task ------------------------------------------------------------- */
 
 static bool has_other_holders(const struct auto_facts *f)
 {
@@ -69,7 +70,7 @@ static bool has_other_tally(const struct auto_facts *f)
 	return f->task == AUTO_DECRYPT && f->has_other_tally;
 }
 
-/* --- wait ------------------------------------------------------------------------------------- */
+/* --- clauses that make the trustee wait ------------------------------------------------------- */
 
 static bool is_not_due(const struct auto_facts *f)
 {
@@ -91,7 +92,7 @@ static bool lacks_cosignature(const struct auto_facts *f)
 	return f->task == AUTO_DECRYPT && f->cosigners < f->m->trustees_len;
 }
 
-/* --- ask -------------------------------------------------------------------------------------- */
+/* --- clauses that need the operator's approval ------------------------------------------------ */
 
 static bool allows_small_group(const struct auto_facts *f)
 {
@@ -99,7 +100,9 @@ static bool allows_small_group(const struct auto_facts *f)
 	       terms_smallest_group(f->m) < auto_policy_group_min(f->is_meeting);
 }
 
-/* Nobody knows who will attend a meeting, and its hall cannot wait: it is asked about at once. */
+/* Whether voting weights could reveal votes.  For a meeting the operator is asked already when
+ * the manifest is signed, because attendance is unknown and the meeting cannot wait for a reply
+ * later. */
 static bool has_rare_weights(const struct auto_facts *f)
 {
 	if (f->task == AUTO_SIGN)

@@ -12,7 +12,8 @@ enum auto_task { AUTO_SIGN, AUTO_CEREMONY, AUTO_APPROVE, AUTO_DECRYPT, AUTO_ERAS
 enum auto_answer { AUTO_YES, AUTO_WAIT, AUTO_ASK, AUTO_NEVER };
 enum auto_reply { AUTO_UNANSWERED, AUTO_APPROVED, AUTO_REFUSED };
 
-/* In the order in which they are tried.  auto_policy_clause_name gives the page's names. */
+/* The policy's clauses, in the order in which they are checked.  auto_policy_clause_name returns
+ * the names that the specification uses. */
 enum auto_clause {
 	AUTO_NO_CLAUSE,
 	AUTO_HOLDERS, AUTO_FORMAT, AUTO_FRESH_KEY, AUTO_EXCLUSION, AUTO_PROPOSAL_TYPE,
@@ -29,8 +30,8 @@ struct auto_facts {
 	bool has_signed_other;        /* this key has signed a different manifest */
 
 	/* From the chain; zero for AUTO_SIGN. */
-	bool is_due;                  /* it awaits this trustee's step; for AUTO_ERASE, it is over */
-	unsigned int excluded;        /* trustees */
+	bool is_due;                  /* this trustee's step is due; AUTO_ERASE: election is over */
+	unsigned int excluded;        /* the number of trustees excluded from the key ceremony */
 	unsigned int confirmed;       /* trustees who have checked their secret share */
 	unsigned int cosigners;       /* nodes that have cosigned `end` */
 	uint32_t rare_weights;        /* voters whose weight too few others share */
@@ -38,10 +39,10 @@ struct auto_facts {
 	bool is_proposal_valid;
 
 	/* From this server's clock and records. */
-	bool is_early;                /* the finish time has not come */
-	bool has_other_tally;         /* this key's marker names a different tally */
+	bool is_early;                /* by this clock, voting is not over yet */
+	bool has_other_tally;         /* this key was already used for a different tally */
 	bool is_interrupted;
-	enum auto_reply reply[AUTO_CLAUSES];   /* the operator's, to the clauses that ask */
+	enum auto_reply reply[AUTO_CLAUSES];   /* the operator's reply to each clause that asks */
 };
 
 struct auto_verdict {
@@ -53,7 +54,7 @@ struct auto_verdict auto_policy_decide(const struct auto_facts *f);
 
 /* The fewest ballots, and the fewest equal weights, that are decrypted without asking. */
 uint32_t auto_policy_group_min(bool is_meeting);
-/* Both are static. */
+/* Both functions return static strings. */
 const char *auto_policy_clause_name(enum auto_clause clause);
 const char *auto_policy_answer_name(enum auto_answer answer);
 

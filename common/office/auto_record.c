@@ -1,5 +1,6 @@
 /*
- * auto_record.c: reads and writes the files `clock`, `question` and `reply-ID`.
+ * auto_record.c: reads and writes the files that an automatic trustee keeps beside its key: `clock`
+ * (when the server was running), `question` (for the operator) and `reply-ID` (the answer).
  */
 #include "common/office/auto_record.h"
 
@@ -50,7 +51,8 @@ struct auto_clock auto_record_next(const struct auto_clock *last, const struct a
 	                    seen->now > last->finish;
 	struct auto_clock next = *seen;
 
-	/* Every copy of the disk that was made since has this tally, so a restore changes nothing. */
+	/* The same `end` block was recorded before.  Every backup made since then has the same tally,
+	 * so restoring one is harmless and no interruption is recorded. */
 	if (had_end && memcmp(last->end_block, seen->end_block, sizeof(last->end_block)) == 0)
 		return *last;
 	next.gap_from = is_gap || had_end ? last->now : last->gap_from;

@@ -15,16 +15,18 @@
 struct auto_clock {
 	uint64_t now;
 	uint64_t finish;                /* 0: not known yet */
-	uint8_t end_block[32];          /* zeros before `end` */
+	uint8_t end_block[32];          /* the id of the `end` block; zeros before `end` */
 	uint64_t gap_from, gap_to;      /* the last interruption; gap_to is 0 if there was none */
 };
 
-/* The record that follows `last`.  `seen` has the present time, finish time and `end`. */
+/* Computes the new clock record from the previous one, `last`, and notes any interruption.  `seen`
+ * holds the current time, the finish time and the `end` block. */
 struct auto_clock auto_record_next(const struct auto_clock *last, const struct auto_clock *seen);
-/* Call it at least once a minute.  It writes only if the record has changed. */
+/* Records that the server is running at `now`.  Call it at least once a minute.  It writes the file
+ * only if the record has changed. */
 MUST_USE enum status auto_record_tick(const char *folder, const struct election *e, uint64_t now,
                                       struct fault *fault);
-/* False if the record is missing or damaged. */
+/* Reads the clock record.  Returns false if it is missing or damaged. */
 bool auto_record_clock(struct auto_clock *out, const char *folder);
 
 /* --- questions for the operator --------------------------------------------------------------- */
@@ -36,14 +38,15 @@ struct auto_question {
 	char text[AUTO_QUESTION_TEXT];   /* paragraphs: the facts, and what an approval means */
 };
 
-/* Replaces any earlier question.  NULL withdraws it. */
+/* Stores a question for the operator, replacing any earlier one.  A NULL q withdraws it. */
 MUST_USE enum status auto_record_ask(const char *folder, const struct auto_question *q,
                                      struct fault *fault);
 /* The last question, whether or not it has been answered.  False if there is none. */
 bool auto_record_question(struct auto_question *out, const char *folder);
 /* The same, but false once it has been answered. */
 bool auto_record_pending(struct auto_question *out, const char *folder);
-/* Replaces any earlier reply.  ST_NOT_FOUND: id is not that of the last question. */
+/* Stores the operator's reply, replacing any earlier one.  ST_NOT_FOUND: id is not that of the last
+ * question. */
 MUST_USE enum status auto_record_answer(const char *folder, const char *id, bool is_approved,
                                         struct fault *fault);
 enum auto_reply auto_record_reply(const char *folder, const char id[static AUTO_ID_TEXT]);

@@ -1,5 +1,6 @@
 /*
- * consent.c: the lines that a trustee reads: see consent.h.
+ * consent.c: describes an election's rules, ballot and tally groups in lines of text, which a
+ * trustee reads before signing the manifest or decrypting.
  */
 #include "common/office/consent.h"
 
@@ -48,7 +49,7 @@ static void put_officials(const struct consent *c)
 		    day->card_changes[CARD_PROXY_WITHDRAWN - 1]);
 }
 
-/* With one unit and one style there is nothing to tell apart. */
+/* Lists the districts and ballot styles, unless the election has only one of each. */
 static void put_districts(const struct consent *c)
 {
 	const struct manifest *m = c->m;
@@ -128,7 +129,7 @@ static void put_weights(const struct consent *c, const struct manifest_contest *
 		                                     contest->weight_decimals), contest->weight_decimals);
 }
 
-/* Who votes on it, unless everybody does. */
+/* Lists the ballot styles that include this contest, unless all of them do. */
 static void put_voters(const struct consent *c, uint16_t contest)
 {
 	const struct manifest *m = c->m;
@@ -142,7 +143,8 @@ static void put_voters(const struct consent *c, uint16_t contest)
 			    unit_name(c, m->styles[s].unit).text, m->styles[s].id);
 }
 
-/* The prefixes keep the organiser's texts from passing for rules. */
+/* Shows a description and a link.  Each gets a prefix, so that the organiser's text cannot be
+ * mistaken for a rule. */
 static void put_details(const struct consent *c, enum consent_kind kind,
                         const struct manifest_details *details)
 {
@@ -159,7 +161,7 @@ static void put_option(const struct consent *c, const struct manifest_contest *c
 	char rules[RULE_SENTENCE_TEXT];
 
 	c->put(CONSENT_OPTION, "", option->name.in[c->names]);
-	/* Names that are swapped in another language are noticed only side by side. */
+	/* Show the translations side by side, so that names swapped in one language are noticed. */
 	for (uint16_t l = 1; c->names == 0 && l < c->m->languages_len; l++)
 		if (strcmp(option->name.in[l], option->name.in[0]) != 0)
 			put(c, CONSENT_OPTION_NOTE, "", "%s  %s", c->m->languages[l],

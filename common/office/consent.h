@@ -15,7 +15,7 @@
 /* A trustee confirms separately that a group of fewer ballots than this may be decrypted. */
 enum { CONSENT_GROUP_MIN = 5 };
 
-/* The trustee's page has the same numbers. */
+/* The kinds of line.  The trustee's web page relies on these numeric values. */
 enum consent_kind {
 	CONSENT_TERM = 0,          /* a rule of the whole election: label and text */
 	CONSENT_CONTEST = 1,       /* label: its title; text: how to vote */
@@ -30,8 +30,8 @@ enum consent_kind {
 struct consent {
 	void (*put)(enum consent_kind kind, const char *label, const char *text);
 	const struct manifest *m;
-	const char *language;      /* of our sentences */
-	uint16_t names;            /* index of the manifest's language for its own texts */
+	const char *language;      /* the language of the program's own sentences */
+	uint16_t names;            /* index of the language for the manifest's titles and names */
 };
 
 /* The rules of the whole election, apart from its title and the trustees' names. */

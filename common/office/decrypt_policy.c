@@ -1,5 +1,6 @@
 /*
- * decrypt_policy.c: computes the quorums that rule out two different tallies, and applies them.
+ * decrypt_policy.c: decides whether a trustee may decrypt.  It computes how many nodes or trustees
+ * must agree on the end of voting, so that a forked chain cannot get two tallies decrypted.
  */
 #include "common/office/decrypt_policy.h"
 

@@ -1,5 +1,6 @@
 /*
- * draft.c: builds each kind of proposal from the officer's arguments: see draft.h.
+ * draft.c: builds unsigned transactions (proposals) from the election officer's arguments: roll
+ * corrections, card replacements, extensions, notices, decisions and cancellation.
  */
 #include "common/office/draft.h"
 

@@ -12,7 +12,7 @@
 
 /* The officer's arguments, as typed; NULL if one was not given. */
 struct draft_wish {
-	const char *kind;            /* "withdrawal"; of a decision "lot" */
+	const char *kind;            /* such as "withdrawal" (a notice) or "lot" (a decision) */
 	const char *contest;         /* ids, as the manifest has them */
 	const char *option;
 	const char *closes;          /* "2026-11-03T21:00+01:00" */
@@ -21,7 +21,8 @@ struct draft_wish {
 	size_t texts_len;
 };
 
-/* type: extend, notice, decision or cancel.  p->tx points into tx afterwards. */
+/* Drafts a transaction of `type`, which is extend, notice, decision or cancel, into the buffer tx.
+ * Afterwards p->tx points into tx. */
 MUST_USE enum status draft_make(struct proposal *p, uint8_t *tx, size_t cap, enum tx_type type,
                                 const struct draft_wish *wish, struct election *e,
                                 struct fault *fault);

@@ -1,5 +1,6 @@
 /*
- * due.c: derives the next step from the phase, and from who has already acted: see due.h.
+ * due.c: derives an election's next step, and who must take it, from the election's phase and from
+ * which trustees have already acted.
  */
 #include "common/office/due.h"
 

@@ -1,5 +1,6 @@
 /*
- * expected_tally.c: applies the chain's grouping to cells that hold counts, but no ciphertexts.
+ * expected_tally.c: predicts which groups of ballots a tally would have.  It runs the chain's own
+ * grouping on ballot counts alone, without ciphertexts.
  */
 #include "common/office/expected_tally.h"
 

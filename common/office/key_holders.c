@@ -1,5 +1,6 @@
 /*
- * key_holders.c: reads host names out of the trustees' names.  The pages do the same, in
+ * key_holders.c: finds out which servers hold an election's key, from trustee names of the form
+ * "server:HOST/NUMBER".  The web pages do the same in
  * voter-client/observer/page/src/key_holders.ts.
  */
 #include "common/office/key_holders.h"
@@ -19,7 +20,7 @@ void key_holders_name(char out[static KEY_HOLDERS_NAME], const char *host, unsig
 	(void)snprintf(out, KEY_HOLDERS_NAME, KEY_HOLDERS_PREFIX "%s/%u", host, number);
 }
 
-/* "" unless the trustee is a server. */
+/* Returns the host in a trustee's name, or "" if the trustee is not a server. */
 static struct host host_of(const struct manifest *m, unsigned int trustee)
 {
 	const size_t prefix_len = strlen(KEY_HOLDERS_PREFIX);
@@ -46,7 +47,7 @@ static unsigned int count_keys(const struct manifest *m, const char *host)
 	return count;
 }
 
-/* The first of the servers with the most keys; "" if there is none. */
+/* Returns the server that holds the most keys (the first in a tie), or "" if there is none. */
 static struct host largest_host(const struct manifest *m)
 {
 	struct host largest = { "" };

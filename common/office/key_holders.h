@@ -20,7 +20,7 @@ enum {
 void key_holders_name(char out[static KEY_HOLDERS_NAME], const char *host, unsigned int number);
 /* The most keys that a single server holds; 0 if no trustee is a server. */
 unsigned int key_holders_on_one_server(const struct manifest *m);
-/* trustee counts from 0. */
+/* Whether the trustee's name marks it as a server.  trustee counts from 0. */
 bool key_holders_is_server(const struct manifest *m, unsigned int trustee);
 /* Says who can decrypt, for voters.  Returns out. */
 const char *key_holders_sentence(char out[static KEY_HOLDERS_TEXT], const struct manifest *m,

@@ -1,5 +1,6 @@
 /*
- * legible.c: checks the manifest's titles and names, and records the first missing character.
+ * legible.c: checks that a kiosk's screen can display the manifest's titles and names, and records
+ * the first character that it cannot.
  */
 #include "common/office/legible.h"
 

@@ -15,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { TRIES = 3, TEXT = 512, ABOVE = 6 };   /* lines from the first word to the prompt */
+enum { TRIES = 3, TEXT = 512, ABOVE = 6 };   /* ABOVE: lines from passphrase to prompt */
 
 static enum status refuse_none(struct fault *fault, enum status st, const char *file)
 {

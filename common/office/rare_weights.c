@@ -1,5 +1,6 @@
 /*
- * rare_weights.c: counts the voters who have each weight.
+ * rare_weights.c: counts the voters whose voting weight is so rare that a weighted total could
+ * reveal their vote.
  */
 #include "common/office/rare_weights.h"
 

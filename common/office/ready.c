@@ -1,5 +1,6 @@
 /*
- * ready.c: the checks of the checklist.  Each function adds its own lines: see ready.h.
+ * ready.c: builds the checklist that officials read before they open the polls, close them, or end
+ * voting.  Each say_* function checks one topic and adds its lines to the checklist.
  */
 #include "common/office/ready.h"
 
@@ -29,7 +30,7 @@ static void say(struct ready *r, enum ready_colour colour, const char *format, .
 	va_end(args);
 }
 
-/* Gives the last line its version in everyday words, without ids. */
+/* Adds a plain-language version, without ids, to the line that was added last. */
 __attribute__((format(printf, 2, 3)))
 static void in_words(struct ready *r, const char *format, ...)
 {
@@ -49,7 +50,7 @@ struct expected {
 	const struct manifest *m;
 	const struct roll *roll;
 	uint32_t by_style[LIMIT_STYLES];
-	const struct election *cast;     /* has the ballots; NULL: count everybody on the roll */
+	const struct election *cast;     /* the election whose cast ballots count; NULL: whole roll */
 };
 
 static void say_styles(struct ready *r, const struct expected *x)
@@ -130,7 +131,7 @@ static void say_withheld(struct ready *r, const struct expected *x, const struct
 		         m->units[g->unit].name.in[0]);
 }
 
-/* Units that are too small to be counted alone, even if everybody votes. */
+/* Reports units that are too small to be counted alone, and are therefore merged with others. */
 static void say_joined(struct ready *r, const struct expected *x, const struct tally *t,
                        uint16_t contest)
 {
@@ -163,7 +164,8 @@ static void say_joined(struct ready *r, const struct expected *x, const struct t
 	         m->units[t->groups[first->group].unit].name.in[0]);
 }
 
-/* Before voting, twice publish_min voters must share a weight, since only about half may vote. */
+/* Warns about voting weights so rare that they could reveal votes.  Before voting, twice
+ * publish_min voters must share a weight, since only about half may vote. */
 static enum status say_few(struct ready *r, const struct expected *x, const struct tally *t)
 {
 	const uint32_t enough = x->m->publish_min * (x->cast == NULL ? 2 : 1);
@@ -204,7 +206,8 @@ static void say_contests(struct ready *r, const struct expected *x, uint64_t cal
 	tally_free(t);
 }
 
-/* If bribed voters give 1, 2, 4, ... points to an unpopular option, its total shows who obeyed. */
+/* Warns about contests with many points per option: if bribed voters give 1, 2, 4, ... points to an
+ * unpopular option, its total shows who obeyed. */
 static void say_points(struct ready *r, const struct manifest *m)
 {
 	for (uint16_t i = 0; i < m->contests_len; i++) {
@@ -239,7 +242,8 @@ static void say_compared(struct ready *r, const struct manifest_contest *c, uint
 	         c->title.in[0], voters);
 }
 
-/* Format 3 cuts the mixing lists in roll order, which the registrar controls (protocol.md C3). */
+/* Warns that in format 3 the ballots are split into mixing lists in roll order, which the registrar
+ * controls (protocol.md C3). */
 static void say_lists(struct ready *r, const struct manifest *m, const struct manifest_contest *c,
                       uint32_t voters)
 {
@@ -261,7 +265,8 @@ static void say_long_rankings(struct ready *r, const struct manifest_contest *c)
 	         "for it in the result.", c->title.in[0]);
 }
 
-/* A vote buyer can demand a rare ranking, and then look for it in the result. */
+/* Warns about ranked contests in which a vote buyer could demand a rare ranking, and then look for
+ * it in the result. */
 static void say_orders(struct ready *r, const struct expected *x)
 {
 	for (uint16_t i = 0; i < x->m->contests_len; i++) {
@@ -287,7 +292,7 @@ static void say_orders(struct ready *r, const struct expected *x)
 	}
 }
 
-/* Placeholder candidates can be named only before the polls open. */
+/* Reports placeholder candidates without a name, who can be named only before the polls open. */
 static void say_free(struct ready *r, const struct election *e)
 {
 	const struct manifest *m = election_manifest(e);
@@ -308,7 +313,8 @@ static void say_free(struct ready *r, const struct election *e)
 	}
 }
 
-/* In format 3 the lot follows from the election key, which is known by now (protocol.md C4). */
+/* Warns that in format 3 the tie-breaking order follows from the election key, so whoever names a
+ * placeholder candidate already knows it (protocol.md C4). */
 static void say_known_lot(struct ready *r, const struct manifest *m)
 {
 	for (uint16_t i = 0; i < m->contests_len; i++) {
@@ -424,7 +430,7 @@ static void say_some(struct ready *r, const struct manifest *m, trustee_set sure
 	free(names);
 }
 
-/* These trustees have not confirmed that their secret share is valid. */
+/* Reports the trustees in `unheard`, who have not confirmed that their secret share is valid. */
 static void say_unheard(struct ready *r, const struct election *e, trustee_set unheard)
 {
 	char *names = list_names(r, election_manifest(e), unheard);
@@ -446,7 +452,8 @@ static void say_unheard(struct ready *r, const struct election *e, trustee_set u
 	free(names);
 }
 
-/* A spare key has no record of what the lost one decrypted (protocol.md 9.4). */
+/* Reports whether a trustee's spare (backup) key could decrypt.  Such a key has no record of what
+ * the lost key decrypted, so it needs enough cosigning nodes (protocol.md 9.4). */
 static void say_spare_keys(struct ready *r, const struct election *e)
 {
 	const unsigned int needed = decrypt_policy_cosigners(e);
@@ -592,7 +599,7 @@ static void say_tests_wanted(struct ready *r, uint32_t voters)
 	         "points %llu.", wide, middle, narrow);
 }
 
-/* One kiosk that nobody tested can hide any fraud. */
+/* Reports the ballot audits made, and kiosks without any, since one such kiosk can hide fraud. */
 static void say_tests_made(struct ready *r, const struct election *e)
 {
 	unsigned int untested = 0, first = 0;
@@ -649,7 +656,7 @@ static void say_early(struct ready *r, const struct election *e, enum tx_type st
 		in_words(r, "It is too early: this step cannot take effect before %s.", text);
 }
 
-/* Kiosks let no voter start after the closing time. */
+/* Reports the closing time, after which kiosks let no voter start. */
 static void say_hours(struct ready *r, const struct election *e, uint64_t closes)
 {
 	char text[CLOCK_TEXT_BYTES];
@@ -694,7 +701,7 @@ static void say_roll(struct ready *r, const struct roll *roll, uint64_t called_o
 	say_orders(r, &x);
 }
 
-/* The tally has no group for a contest without ballots, so say_contests misses it. */
+/* Reports contests without ballots.  They have no tally group, so say_contests misses them. */
 static void say_empty(struct ready *r, const struct expected *x, uint64_t called_off)
 {
 	const struct manifest *m = x->m;
@@ -754,7 +761,7 @@ enum status ready_make(struct ready *r, const struct election *e, enum tx_type s
 
 	*r = (struct ready){ .st = ST_OK };
 	election_day(e, &day);
-	/* A new round of the ceremony may come when the roll is there. */
+	/* A roll is not enough: the key ceremony may have restarted after it was submitted. */
 	if (!ready_has(step) || election_roll(e) == NULL || election_phase(e) < PHASE_ENROL)
 		return ST_PHASE;
 	say_early(r, e, step);

@@ -1,5 +1,6 @@
 /*
- * ready_lines.c: stores, prints and frees the lines of a checklist.
+ * ready_lines.c: stores, prints and frees the lines of the checklist that officials read before
+ * they open the polls, close them, or end voting.
  */
 #include "common/office/ready_lines.h"
 

@@ -1,5 +1,6 @@
 /*
- * reissue.c: finds the transaction in the archive and copies it.
+ * reissue.c: searches an archive for a transaction that is already on the chain and copies it out,
+ * and follows the replacements of a voting card.
  */
 #include "common/office/reissue.h"
 

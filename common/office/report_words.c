@@ -1,5 +1,6 @@
 /*
- * report_words.c: encodes a report's text file, and merges such files into an archive.
+ * report_words.c: encodes the file with a report's text and attachment, of which the chain holds
+ * only the hashes, and merges such files into an archive.
  */
 #include "common/office/report_words.h"
 
@@ -69,7 +70,7 @@ struct attaching {
 	struct archive_writer out;
 	struct report_words *papers;         /* sorted by report id */
 	size_t count;
-	bool *is_named;                      /* for each: does a report on the chain match? */
+	bool *is_named;                      /* per file: a report on the chain has its hashes */
 	struct attachment {
 		uint8_t hash[32];
 		size_t paper;

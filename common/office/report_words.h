@@ -27,14 +27,14 @@ struct report_words {
 	char text[LIMIT_REPORT_TEXT + 1];
 	const uint8_t *attachment;       /* borrowed; NULL when there is none */
 	size_t attachment_len;
-	const char *name;                /* of the file; not part of its contents */
+	const char *name;                /* the file's name, which is not encoded */
 };
 
 /* SHA-256 of `random` and `text`: the hash that is on the chain. */
 void report_words_hash(uint8_t out[static 32], const struct report_words *w);
 MUST_USE enum status report_words_encode(const struct report_words *w, uint8_t *out, size_t cap,
                                          size_t *len);
-/* ST_FORMAT, ST_LIMIT. */
+/* Decodes a file that report_words_encode wrote.  Fails with ST_FORMAT or ST_LIMIT. */
 MUST_USE enum status report_words_decode(struct report_words *out, const void *bytes, size_t len);
 
 /*

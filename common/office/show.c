@@ -1,5 +1,6 @@
 /*
- * show.c: one function for each kind of transaction that needs several signatures.
+ * show.c: prints a proposal (a transaction that needs several signatures) for the people who are
+ * about to sign it.  There is one function for each type of transaction.
  */
 #include "common/office/show.h"
 
@@ -116,7 +117,8 @@ static void show_step(const struct election *e, enum tx_type type)
 		below("no further ballots will be counted; ballots so far: %u", now.live);
 }
 
-/* Names the mixer who is late, earlier ones who were, and the next mixers (ranked.md 6.8). */
+/* Shows a proposal to restart the mixing: the trustee who is stalling it, those who stalled it
+ * earlier, and the new mixers (ranked.md 6.8). */
 static enum status show_mixers(const struct election *e, const struct tx *tx)
 {
 	const struct election_params *p = election_params(e);
@@ -141,7 +143,7 @@ static enum status show_mixers(const struct election *e, const struct tx *tx)
 	return ST_OK;
 }
 
-/* protocol.md 7.10. */
+/* Shows a proposal to accept a kiosk's late close-of-poll report (protocol.md 7.10). */
 static enum status show_closing(const struct manifest *m, const struct tx *tx)
 {
 	struct tx_closing c;

@@ -9,7 +9,8 @@
 
 enum { TRUSTEE_LIST_TEXT = LIMIT_TRUSTEES * (LIMIT_TEXT_BYTES + 2) };
 
-/* Their names, separated by semicolons, since a name may hold a comma.  Returns out. */
+/* Writes the names of the trustees in `set`, separated by semicolons, since a name may contain a
+ * comma.  Returns out. */
 const char *trustee_list_format(char out[static TRUSTEE_LIST_TEXT], const struct manifest *m,
                                 trustee_set set);
 
