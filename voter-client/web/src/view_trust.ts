@@ -1,4 +1,4 @@
-/** What the voter has to trust, and how to recognise the election. */
+/** Tells the voter who holds the election's key, and shows the election's fingerprint. */
 import { hex } from "verifier/bytes.ts";
 import { keyHolders } from "verifier/key_holders.ts";
 import type { KeyHolders } from "verifier/key_holders.ts";

@@ -20,7 +20,8 @@ export interface Sent {
   readonly tracker: Uint8Array;
 }
 
-/** `receipt` is null while the ballot that a gateway names is not confirmed. */
+/** Whether a card has voted: `tracker` identifies its ballot, and is null if it has none. `receipt`
+ * is null while that ballot is not confirmed. */
 export type Standing =
   | { readonly style: number; readonly tracker: null }
   | { readonly style: number; readonly tracker: Uint8Array; readonly receipt: Receipt | null };

@@ -77,7 +77,7 @@ export function count(one: string, many: string, n: number, ...args: Argument[])
   return format(template(one, many, n), [n, ...args]);
 }
 
-/** The device's own regional formats, if they are of the page's language. */
+/** The device's regional locale if it matches the page's language, or else that language. */
 const locale = (): string => match(navigator.languages, [language.page]) ?? language.page;
 
 /** A time of day, in the device's time zone. */

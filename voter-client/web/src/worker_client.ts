@@ -1,4 +1,4 @@
-/** The page's side of worker.ts. */
+/** Starts the web worker that runs the prover (ballot encryption), and forwards calls to it. */
 import type { AsyncProver } from "./prover.ts";
 import type { Reply, Request } from "./worker.ts";
 
