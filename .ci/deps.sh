@@ -5,7 +5,7 @@
 # deps.sh check GROUP...     exit 1 and say what is missing; install nothing
 # deps.sh list GROUP...      the packages, missing or not
 # Groups: build (the programs), test (make lint, make test), unit (tests in C), page (make page),
-# demo (make demo), fuzz (make fuzz), deb (make deb), try (tests of packages), emulate (tests on
+# demo (make demo), web (make demo-web), fuzz (make fuzz), deb (make deb), try (tests of packages), emulate (tests on
 # other processors), remote (tests/e2e/full_remote and full_online), online (make
 # install-online), full (the rest of make test-full), all.
 # tests/binaries/test_dependencies compares them with what the targets start.
@@ -85,6 +85,7 @@ packages() {
 	test  rsync              copies the backup of a stored online election
 	test  python3-aiosmtpd   mail servers on loopback
 	test  python3-yaml       reads the description of the server's API
+	test  caddy              gives the console and its elections their host names (test_console)
 	full  python3-venv       installs Schemathesis, which fuzzes that API
 	test  tzdata             times that daylight saving skips (test_online)
 	remote rsync             copies the backups of full_online
@@ -107,13 +108,14 @@ packages() {
 	emulate bochsbios        what starts it
 	demo  python3            drives the election of the demo
 	demo  poppler-utils      reads the printed papers, as its people do
+	web   caddy              gives each election of make demo-web its host name
 	fuzz  clang              libFuzzer's compiler
 	fuzz  libclang-rt-14-dev libFuzzer and its sanitizers
 	fuzz  libcmocka-dev      the tests that the fuzzers are as well
 	END
 	# The page's TypeScript brings its tools itself.  Who has npm has Node.js, from wherever.
 	if [ "$action" = list ] || ! command -v npm >/dev/null; then
-		for group in test page; do
+		for group in test page web; do
 			echo "$group nodejs runs the tools of the public page"
 			echo "$group npm installs them"
 		done

@@ -525,7 +525,8 @@ void conf_warn(const struct conf *c)
 	for (size_t i = 0; i < key_count(c); i++)
 		if (c->value[i].may_be_cut)
 			(void)fprintf(stderr, fault_word("%s: the end of this line, from # or ; on, is read as "
-			              "a comment. If it belongs to \"%s\", put the value in quotation marks.\n"),
+			              "a comment. If it belongs to \"%s\", put the value in quotation "
+			              "marks.\n"),
 			              c->value[i].origin, c->keys[i].name);
 }
 

@@ -16,7 +16,7 @@ import tempfile
 ROOT = os.path.abspath(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
 # What the first line of the README asks for, on a Debian without anything.
 BARE = ("apt", "git", "make")
-BUILTIN = {"kill", "time"}
+BUILTIN = {"kill", "time", "GET", "POST"}   # the last two are HTTP methods here, not programs
 # Of a Node.js that did not come from Debian these are not told apart.
 RENAMED = {"npm": "npm", "npx": "npm", "node": "nodejs"}
 RUNS = ("run", "Popen", "call", "check_call", "check_output", "execvp", "execlp", "said")

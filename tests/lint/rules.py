@@ -113,6 +113,7 @@ DOORS = [
                          "tests/e2e/late/unplugged.c"]),
     ("sound files", r"/(sndfile|sonic)\.h$", ["voter-client/kiosk/voice/speaker/clip.c"]),
     ("jansson", r"/jansson\.h$", ["tally-server/host/api/", "tally-server/supervisor/",
+                                  "tally-server/host/meeting/web_*",
                                   "tally-server/console/", "common/http/envelope.[ch]",
                                   "common/define/jnode.c", "common/define/jnode.h",
                                   "common/define/card.c", "common/define/definition.c",
@@ -220,6 +221,8 @@ FORMAT_READERS = "common/define/"
 # Folders whose memory may hold group elements, which ask for more than calloc's alignment.
 ALIGNED = ["common/belenios/", "common/define/", "common/ballot/", "common/rules/", "common/audit/",
            "common/office/", "tally-server/", "voter-client/"]
+# The prover has no C library, so this header declares the functions instead of calling them.
+LIBC_DECLARATIONS = "voter-client/web/prover/libc.h"
 
 # Floors that do not allocate, and the files that must.
 ALLOCATING = ["malloc", "calloc", "realloc", "reallocarray", "free", "aligned_alloc",

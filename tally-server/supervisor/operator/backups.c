@@ -4,6 +4,7 @@
  */
 #include "tally-server/supervisor/operator/backups.h"
 
+#include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/log.h"
@@ -102,7 +103,7 @@ static enum status pack_elections(struct backup *b, struct fault *fault)
 		return fault_set(fault, st, "%s cannot be read: %s", b->s->home.path, fault_reason(st));
 	b->server = parts_find(&old, PARTS_SERVER);
 	b->skipped = (struct fault){ 0 };
-	if ((b->had_opened = calloc(b->elections.count + 1, sizeof(bool))) == NULL) {
+	if ((b->had_opened = alloc_zero(b->elections.count + 1, sizeof(bool))) == NULL) {
 		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	} else if ((st = draft_open(&index, fault)) == ST_OK) {
 		for (size_t i = 0; i < b->elections.count; i++)

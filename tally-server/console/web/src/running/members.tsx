@@ -97,6 +97,19 @@ function useSearch(store: Store, text: string, filter: Filter) {
   return { value, error, offset, setOffset: (to: number) => setPage({ of: search, offset: to }) };
 }
 
+function Found({ value }: { value: ReturnType<typeof useSearch>["value"] }) {
+  return (
+    <p class="note" role="status">
+      {value && count("%u member found.", "%u members found.", value.total)}{" "}
+      {value?.members[0]?.has_voted === undefined &&
+        say(
+          "To see whether somebody has voted, search for that one person. " +
+            "There is no list of those who have not, so that nobody is put under pressure.",
+        )}
+    </p>
+  );
+}
+
 /** Lists nobody until the organiser searches or chooses a state of delivery. */
 export function Members({
   store,
@@ -139,14 +152,7 @@ export function Members({
           set={setFilter}
         />
       </div>
-      <p class="note" role="status">
-        {value && count("%u member found.", "%u members found.", value.total)}{" "}
-        {value?.members[0]?.has_voted === undefined &&
-          say(
-            "To see whether somebody has voted, search for that one person. " +
-              "There is no list of those who have not, so that nobody is put under pressure.",
-          )}
-      </p>
+      <Found value={value} />
       <Failure error={error} />
       {value && value.total > 0 && (
         <ul class="rows">

@@ -84,6 +84,24 @@ function MemberNotes({ election: { plan = {} } }: { election: Election }) {
   return <Note>{sentences.filter(Boolean).join(" ")}</Note>;
 }
 
+function LaterChanges({ vacant }: { vacant: number | undefined }) {
+  return (
+    <Inset icon="info">
+      {say(
+        "After the start you can still replace or block unused links, withdraw a candidate, " +
+          "extend or cancel.",
+      )}{" "}
+      {vacant
+        ? count(
+            "%u spare place is set aside for members whom you add later.",
+            "%u spare places are set aside for members whom you add later.",
+            vacant,
+          )
+        : ""}
+    </Inset>
+  );
+}
+
 function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const [isNaming, setNaming] = useState(false);
   const { id, form, plan, members = 0, origin } = store.election;
@@ -141,19 +159,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
           change={() => setNaming(true)}
         />
       </ul>
-      <Inset icon="info">
-        {say(
-          "After the start you can still replace or block unused links, withdraw a candidate, " +
-            "extend or cancel.",
-        )}{" "}
-        {plan?.vacant
-          ? count(
-              "%u spare place is set aside for members whom you add later.",
-              "%u spare places are set aside for members whom you add later.",
-              plan.vacant,
-            )
-          : ""}
-      </Inset>
+      <LaterChanges vacant={plan?.vacant} />
       {isNaming && <HostDialog store={store} close={() => setNaming(false)} />}
     </Card>
   );
