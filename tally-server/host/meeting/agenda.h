@@ -26,14 +26,16 @@ const char *here_skip_bullet(const char *line);
 bool here_add_name(struct here_question *q, const char *name);
 /* Turns a question with at most one name into a vote of yes or no. */
 void here_make_motion(struct here_question *q);
-/* Calls here_make_motion if there is at most one name, or only yes, no and an abstention. */
+/* Calls here_make_motion if q has at most one option, or if its options are one "yes", one "no" and
+ * any number of abstentions. Does nothing if q is already a motion. */
 void here_detect_motion(struct here_question *q);
 /* The majority that a question needs unless the chair says otherwise. */
 enum outcome_needed here_usual_majority(unsigned int seats);
 /* True if q->seats means how many options a member may choose, as with party lists or a budget. */
 bool here_counts_choices(const struct here_question *q);
 void here_show_question(const struct here *h, const struct here_question *q);
-/* Repeats what the chair must not overlook in a question, after a listing that may be long. */
+/* Warns the chair about unprintable characters, candidates who are also trustees, and a question
+ * that asks for names but has none. Call it after a long listing, so that the warnings are seen. */
 void here_warn_about(const struct here *h, const struct here_question *q);
 /* Returns the question with this typed number, or NULL if there is none. */
 struct here_question *here_find_question(struct here *h, const char *number);

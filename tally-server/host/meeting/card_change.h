@@ -6,7 +6,8 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* Sets is_missing for each card that is entitled to vote in the open vote and has not yet voted. */
+/* Sets is_missing for each card whose code is on the open vote's roll and has not been used to
+ * vote. */
 MUST_USE enum status here_find_missing(bool is_missing[static HERE_MEMBERS], const struct here *h,
                                        struct fault *fault);
 /* Replaces the code `old` with `code` on the open vote's roll.  ST_DUPLICATE: the old card has

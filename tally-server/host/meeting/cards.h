@@ -27,10 +27,13 @@ MUST_USE enum status here_replace_card(struct here *h, unsigned int card, struct
 /* Gives a new member a reserve card, which is valid from the next vote on. */
 MUST_USE enum status here_admit_member(struct here *h, const char *name, uint32_t shares,
                                        struct fault *fault);
-/* Blocks these cards from the next vote on, or unblocks them at once. */
+/* Marks the members in is_named as absent or present. An absent member's card is blocked from the
+ * next vote on, and a proxy for it ends. A present member's card is unblocked at once, unless the
+ * member is excluded from the open vote. */
 MUST_USE enum status here_set_absent(struct here *h, const bool is_named[static HERE_MEMBERS],
                                      bool is_absent, struct fault *fault);
-/* Records that `name` holds this card as a proxy. An empty name ends the proxy. */
+/* Records that `name` holds this card as a proxy, and marks the card's owner as present. An empty
+ * name ends the proxy. */
 MUST_USE enum status here_set_proxy(struct here *h, unsigned int card, const char *name,
                                     struct fault *fault);
 /* Records how many valid cards have not been handed out. */

@@ -65,7 +65,8 @@ struct chair_view {
 	/* Blocks until the chair answers.  ST_DENIED: the chair left without an answer. */
 	enum status (*ask)(unsigned int *answer, enum chair_question id, const struct chair_choices *c,
 	                   struct fault *fault);
-	/* Has the trustees unlock every key that is locked.  ST_AGAIN: one of them did not. */
+	/* Asks the trustees for the secret words of each meeting key that is locked. ST_AGAIN: a
+	 * trustee did not give them. */
 	enum status (*unlock_keys)(struct here *h, struct fault *fault);
 	/* Optional: signals that the operation was accepted and will take a while. */
 	void (*begin_wait)(void);

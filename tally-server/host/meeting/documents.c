@@ -1,7 +1,8 @@
 /*
- * documents.c: writes the sign-in sheet, the minutes, and the take-home folder with each round's
- * archive, result page and result sheet.  They go into a folder named after the meeting, in the
- * directory where the command was typed.
+ * documents.c: writes the sign-in sheet, the minutes, and the take-home folder with each counted
+ * round's archive, result page and result sheet. At a terminal they go into a folder named after
+ * the meeting, normally in the directory where the command was typed. On a server they stay in the
+ * meeting's own folder.
  */
 #include "tally-server/host/meeting/documents.h"
 

@@ -16,8 +16,8 @@ MUST_USE enum status here_paper(struct here *h, char out[static LIMIT_PATH_BYTES
                                 const uint8_t *bytes, size_t len, struct fault *fault);
 /* Writes the sign-in sheet. */
 MUST_USE enum status here_sign_in(struct here *h, struct fault *fault);
-/* Writes the minutes and the folder that members take home.  Then, if the chair confirms it, ends
- * the meeting and sets *is_over. */
+/* Writes the minutes and the folder that members take home. Then, if the chair confirms it or the
+ * meeting is a rehearsal, ends the meeting and sets *is_over. */
 MUST_USE enum status here_finish(struct here *h, bool *is_over, struct fault *fault);
 
 #endif

@@ -6,7 +6,8 @@
 
 #include <stdbool.h>
 
-/* These accept the word in English or in the language of the meeting. */
+/* here_is_word accepts `word` in English or in the meeting's language. here_is_yes and here_is_no
+ * also accept the German, French and Spanish words, and their first letters. */
 bool here_is_word(const char *line, const char *word);
 bool here_is_yes(const char *line);
 bool here_is_no(const char *line);

@@ -157,13 +157,13 @@ struct here {
 	uint64_t begun_min, ended_min;               /* 0: not recorded */
 	char trustee[HERE_TRUSTEES][HERE_NAME];
 	char sealed[HERE_TRUSTEES][HERE_SEALED];     /* the sealed meeting keys, in hex */
-	unsigned int since[HERE_TRUSTEES];           /* each trustee serves in the rounds after this */
+	unsigned int since[HERE_TRUSTEES];           /* trustee i serves in rounds after since[i] */
 	struct here_member member[HERE_MEMBERS];
 	unsigned int members;                        /* also the number of cards, without reserves */
 	unsigned int decimals;                       /* the decimal places of members' shares */
 	unsigned int reserves;                       /* cards that were taken from the reserve */
 	unsigned int laptops;                        /* further laptops that serve as kiosks */
-	char address[NETWORK_ADDRESS];               /* of this laptop in the room's network */
+	char address[NETWORK_ADDRESS];               /* this laptop's address in the room's network */
 	bool has_cards;                              /* the cards' file has been written */
 	char papers[LIMIT_PATH_BYTES];               /* the folder of the documents; "": none yet */
 	unsigned int table;                          /* valid cards that nobody has collected */
@@ -185,9 +185,9 @@ struct here {
 	bool is_single;                              /* started by release 62f86bd: one round only */
 	struct passphrase *key;                      /* each trustee's meeting key; len 0: locked */
 	struct passphrase *words;                    /* each trustee's words, once they are typed */
-	struct conductor *conductor;                 /* of the current round */
+	struct conductor *conductor;                 /* runs the current round's election */
 	int lock;                                    /* descriptor of the lock file; 0: not locked */
-	bool is_hosted;                              /* `kalpis server` runs it, for a browser */
+	bool is_hosted;                              /* the meeting runs in `kalpis server` */
 	const struct hosted *hosted;                 /* the server's settings; set only in its
 	                                              * service */
 	bool is_rehearsal;                           /* made-up members vote automatically */

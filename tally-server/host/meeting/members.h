@@ -38,8 +38,8 @@ unsigned int here_match_members(bool is_match[static HERE_MEMBERS], const struct
 bool here_has_shares(const struct here *h);
 /* How many members are entitled to vote in this round. */
 unsigned int here_cards(const struct here *h);
-/* How many of those members are present or represented, with a card that is handed out and not
- * blocked. */
+/* Returns how many of the members entitled to vote in this round are present or represented, with a
+ * card that is handed out and not blocked. */
 unsigned int here_out(const struct here *h);
 
 #endif

@@ -15,14 +15,16 @@ struct phone_wait {
 /* Have all three trustees registered their phones, and compared their keys? */
 bool here_has_phone_keys(const struct here *h);
 /* Publishes the files that trustees' phones load: their page, the manifest, and a /state in which
- * no trustee has a task. */
+ * no trustee has a task. Does nothing unless the trustees use phones. */
 MUST_USE enum status here_publish_for_phones(const struct here *h, struct fault *fault);
-/* Publishes the chain if it has changed, so that the phones can check ballots as they arrive. */
+/* Exports the round's chain again unless it already has `ballots` ballots, and publishes /state, so
+ * that trustees' phones can check ballots as they arrive. Does nothing unless they use phones. */
 void here_show_phones_the_ballots(const struct here *h, unsigned long ballots);
 /* Tells the trustees' phones that the meeting is over. */
 void here_dismiss_phones(const struct here *h);
-/* Publishes the trustees' tasks, and waits a moment if there is one.  Call it after each step of
- * the conductor.  ST_AGAIN: the chair stopped waiting. */
+/* Publishes the trustees' tasks, and waits a moment if any trustee has one. Call it after each call
+ * of conductor_step. Does nothing unless the trustees use phones. ST_AGAIN: the chair stopped
+ * waiting. */
 MUST_USE enum status here_await_phones(const struct here *h, struct phone_wait *w,
                                        struct fault *fault);
 /* Publishes a state in which no trustee has a task. */
@@ -30,7 +32,8 @@ void here_release_phones(const struct here *h);
 /* Copies the trustees' tokens into a new round, and shows their QR codes unless the phones are
  * registered.  Does nothing if the keys are on this computer. */
 MUST_USE enum status here_invite_phones(const struct here *h, struct fault *fault);
-/* Could whoever controls this computer or its address change the trustees' page? */
+/* Is the trustees' page served from the meeting's own address? Whoever controls this computer could
+ * then change the page. */
 bool here_has_own_page(const struct here *h);
 /* Sets the fault for a meeting that has no address for phones.  Returns ST_USAGE. */
 enum status here_refuse_phone_trustees(struct fault *fault);

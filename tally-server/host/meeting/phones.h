@@ -10,11 +10,12 @@
 
 struct here;
 
-/* Are the votes marked as a rehearsal? They always are if the phones' address does not use
- * HTTPS. */
+/* Are the votes marked as a rehearsal? They are if the meeting has made-up members, or if the
+ * address for phones begins with "http://". */
 bool here_is_practice(const struct here *h);
-/* Publishes whether a round is open, and which rounds were cancelled.  Phones offer a ballot only
- * while this says that a round is open, so call it whenever the meeting is saved. */
+/* Publishes whether a round is open, which rounds were cancelled, and the latest outcomes. Phones
+ * offer a ballot only while this state says that a round is open, so call this function whenever
+ * the meeting is saved. */
 MUST_USE enum status here_tell_members(const struct here *h, struct fault *fault);
 /* Publishes that the meeting has ended, and waits long enough for phones to poll that state. */
 void here_dismiss_members(const struct here *h);
@@ -22,7 +23,8 @@ void here_dismiss_members(const struct here *h);
 void here_stop_gateway(struct here *h);
 /* Starts the current round's gateway unless it is running. */
 MUST_USE enum status here_revive_gateway(struct here *h, struct fault *fault);
-/* Makes the gateway's key, admits it to the current round, and starts it. */
+/* Generates the gateway's signing key, admits the gateway to the current round, and starts it. On a
+ * server, it writes the configuration that the running gateway reloads. */
 MUST_USE enum status here_admit_gateway(struct here *h, struct fault *fault);
 /* Sets h->dir to a new folder, and defines a placeholder election there that never opens. With
  * is_real its trustees are the real ones on their phones; otherwise they are made up. */

@@ -7,7 +7,8 @@
 #include "common/paper/qr.h"
 #include "tally-server/host/meeting/meeting.h"
 
-/* This file in the meeting's folder holds the round's fingerprint on a line, then the pages. */
+/* This file in the meeting's folder holds a line with the open round's fingerprint, which is empty
+ * if no round is open, and then the pages. */
 #define HERE_POSTED "projector"
 enum { HERE_NEW_PAGE = '\f', HERE_FULL_BAR = 1000 };
 

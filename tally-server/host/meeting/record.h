@@ -6,11 +6,11 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* Appends an event with the numbers a, b and c, and returns it. q may be NULL. The next here_save
- * stores it. */
+/* Appends an event with the numbers a, b and c, and returns it. q may be NULL. If the record is
+ * full, the last event is overwritten. The next here_save stores the event. */
 struct here_event *here_record(struct here *h, enum here_event_kind kind,
                                const struct here_question *q, uint64_t a, uint64_t b, uint64_t c);
-/* Is the list of events too full to record another vote? */
+/* Is more than half of the space for events used? Callers then refuse further commands. */
 bool here_record_is_full(const struct here *h);
 /* Records a sentence for the minutes.  The format is translated. */
 __attribute__((format(printf, 2, 3)))

@@ -231,7 +231,7 @@ void here_attach(struct here *h)
 	proposal_drop(c);   /* left by an interrupted command */
 }
 
-/* The keys on this computer act only for the trustees who have agreed. */
+/* Pauses each trustee who has not agreed, so that their key on this computer is not used. */
 static void let_act(const struct here *h, const bool by[static HERE_TRUSTEES])
 {
 	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)

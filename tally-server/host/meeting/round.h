@@ -10,18 +10,20 @@
 void here_write_definition(FILE *f, const struct here *h, const struct here_question *only);
 /* Stops the previous round's nodes, and sets up the conductor for the round in h->dir. */
 void here_attach(struct here *h);
-/* Makes only the keys, the manifest and the genesis block, in h->dir. */
+/* Generates the officials' and nodes' keys, the manifest and the genesis block in h->dir, for a
+ * placeholder election that never opens. */
 MUST_USE enum status here_define(struct here *h, struct fault *fault);
 /* Starts a new round with the selected questions, and returns when its polls are open. */
 MUST_USE enum status here_open(struct here *h, struct fault *fault);
-/* Closes the polls and decrypts the tally.  by: the trustees who agreed. */
+/* Closes the polls and decrypts the tally. by[i] is true if trustee i agreed to this. */
 MUST_USE enum status here_count(struct here *h, const bool by[static HERE_TRUSTEES],
                                 struct fault *fault);
 /* Records a decision about one option on the chain of round h->round, after its count. kind is
  * "lot" or "declined"; question and name are indexes from 0. */
 MUST_USE enum status here_decide(const struct here *h, const char *kind, unsigned int question,
                                  unsigned int name, const char *text, struct fault *fault);
-/* Cancels the round without a count.  Its questions go back on the agenda. */
+/* Cancels the round without a count, and puts its questions back on the agenda. by[i] is true if
+ * trustee i agreed. If trustees on phones do not agree, the chair may abandon the round instead. */
 MUST_USE enum status here_cancel(struct here *h, const bool by[static HERE_TRUSTEES],
                                  struct fault *fault);
 

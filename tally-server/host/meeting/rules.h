@@ -41,7 +41,7 @@ struct here_rules {
 	struct here_details details[1 + HERE_OPTIONS];   /* of the question, then of each name */
 };
 
-/* Do these rules affect who wins? */
+/* Does r have a rule that affects who wins: a minimum of votes, a budget, lists or categories? */
 bool here_rules_decide(const struct here_rules *r);
 /* Is any rule set? If so, the election needs manifest format 4. */
 bool here_rules_are_set(const struct here_rules *r);

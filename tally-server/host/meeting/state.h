@@ -16,13 +16,14 @@ char *here_piece(char **at, char mark);
 void here_write(const struct here *h, FILE *f);
 /* Returns the state as a string, which the caller frees, or NULL if memory runs out. */
 char *here_text(const struct here *h);
-/* Stores the state in the meeting's folder, and publishes it for members' phones. */
+/* Stores the state in the meeting's folder, and calls here_tell_members to update what members'
+ * phones see. */
 MUST_USE enum status here_save(const struct here *h, struct fault *fault);
 /* Parses `count` numbers, each at most most[i], and advances *text.  False: one is missing or
  * too large. */
 bool here_read_numbers(unsigned int *out, const unsigned int *most, unsigned int count,
                        const char **text);
-/* Resets the stored part of the state. */
+/* Resets the fields of h that here_write stores, in memory only. */
 void here_forget(struct here *h);
 /* Parses what here_write wrote, and modifies the text.  False: it is malformed or inconsistent. */
 MUST_USE bool here_read(struct here *h, char *text);
@@ -38,7 +39,7 @@ void here_forget_codes(const struct dir *work);
 /* Deletes the state, the sealed keys, the codes and the cards' file.  If this is interrupted,
  * here_find completes it. */
 void here_end(const struct here *h);
-/* Locks the meeting for this process.  ST_AGAIN: another process has it. */
+/* Locks the meeting's folder for this process. ST_AGAIN: another process holds the lock. */
 MUST_USE enum status here_claim(struct here *h);
 
 #endif

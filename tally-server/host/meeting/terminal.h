@@ -21,12 +21,14 @@ void here_yes_means(const char *yes, const char *no);
 struct here_prompt here_set_prompt(struct here_prompt now);
 /* Did the last prompt end because the chair typed `back` or `undo`? The call resets this state. */
 enum here_back here_went_back(void);
-/* Handles `help` (ST_AGAIN) and `back` (ST_DENIED) at a hidden prompt.  ST_OK: it is neither. */
+/* Handles `help` (ST_AGAIN) and `back` (ST_DENIED, or ST_AGAIN where going back is not allowed) at
+ * a prompt with hidden input. ST_OK: the text is neither word, or --plain is in use. */
 MUST_USE enum status here_interpret_hidden(const struct passphrase *typed);
 /* Asks for printable text.  may_end: an empty answer is accepted too. */
 MUST_USE enum status here_ask_name(char *out, size_t size, bool may_end, const char *question);
 MUST_USE enum status here_confirm(bool *is_yes, const char *question);
-/* Until it is called with NULL, prompts keep the turnout of the open vote up to date. */
+/* Makes prompts keep the turnout of h's open vote up to date, if line editing is in use. NULL stops
+ * the updates. */
 void here_follow(const struct here *h);
 bool here_edits_lines(void);
 void here_start_input(void);

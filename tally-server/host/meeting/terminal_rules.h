@@ -7,7 +7,8 @@
 
 #include "tally-server/host/meeting/meeting.h"
 
-/* Asks for one more rule, or removes them all. */
+/* Asks the chair to add one rule to q or to remove all its rules. For a motion, it asks only for a
+ * description and a link. */
 MUST_USE enum status here_ask_rules(struct here_question *q);
 
 #endif

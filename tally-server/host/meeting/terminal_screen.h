@@ -8,7 +8,7 @@
 
 /* The height of the terminal; SIZE_MAX if it is not known. */
 size_t here_rows(void);
-/* The width of the terminal. */
+/* Returns the width of the terminal, or 80 if the width is unknown or below 40 columns. */
 size_t here_columns(void);
 /* Prints the text padded to `columns`, or cut with an ellipsis. */
 void here_put_label(FILE *f, const char *text, size_t columns);

@@ -7,7 +7,7 @@
 #include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/meeting.h"
 
-/* Do automatic trustees on the server hold the key? */
+/* Do automatic trustees on the server hold the election's decryption key? */
 bool here_has_server_key(const struct here *h);
 /* Returns the host name from h->origin, in one of host_name's rotating buffers. */
 const char *here_host(const struct here *h);
@@ -23,9 +23,11 @@ bool here_is_trustee(const struct here *h, const char *name);
 /* Is names[index] acceptable as a trustee, given the names before it? If not, tells the chair
  * why. */
 bool here_may_name_trustee(const char *const names[], unsigned int index);
-/* Generates a trustee's key, and seals it with h->words[trustee].  The caller saves the meeting. */
+/* Generates a trustee's meeting key, the passphrase of their key files, and seals it with
+ * h->words[trustee]. The caller saves the meeting. */
 MUST_USE enum status here_seal_key(struct here *h, unsigned int trustee, struct fault *fault);
-/* Decrypts a trustee's key with their secret words. ST_SEAL: the words are wrong. */
+/* Decrypts a trustee's meeting key into h->key with their secret words. ST_SEAL: the words are
+ * wrong. */
 MUST_USE enum status here_open_key(struct here *h, unsigned int trustee,
                                    const struct passphrase *words);
 

@@ -201,8 +201,8 @@ static void hash_state(char out[static 2 * HASH256_BYTES + 1], const struct here
 	free(bytes);
 }
 
-/* The order is stored before the chair is told that it was accepted.  If it cannot be stored, a
- * crash would only make the chair give it again. */
+/* Stores the running order, and then tells the chair that it was accepted. If the order cannot be
+ * stored, a crash would only make the chair give it again. */
 static void begin_wait(void)
 {
 	struct web_chair *c = current;

@@ -50,7 +50,8 @@ void web_chair_begin(struct web_chair *c, json_t *order);
  * and ST_FORMAT without a message that it does not fit the API's schema.
  */
 void web_chair_end(struct web_chair *c, struct envelope *response, enum status st);
-/* The stored order, if it was interrupted before it changed the meeting.  NULL: there is none. */
+/* Returns the stored order if it was interrupted before it changed the meeting's state file, or
+ * else NULL. The caller releases the order. */
 json_t *web_chair_interrupted(const struct web_chair *c);
 
 #endif

@@ -3,7 +3,7 @@
  *
  * It is an ordinary meeting's folder (state.h), with the gateway's folders of an online election
  * (layout.h) and a private subfolder for the chair's web interface. Only the API process writes to
- * it until the meeting starts, and only the meeting's service process afterwards.
+ * it until the meeting starts, and only the meeting's service process while the meeting runs.
  */
 #ifndef KALPIS_HOST_MEETING_WEB_FOLDER_H
 #define KALPIS_HOST_MEETING_WEB_FOLDER_H
@@ -42,7 +42,8 @@ MUST_USE enum status web_folder_load(struct here *h, struct fault *fault);
 
 /* Logs the fault, whose text may name files, and makes the response a failure. */
 void web_folder_fail(struct envelope *response, const struct fault *fault);
-/* Deletes everything but the public pages.  Repeat it after an interruption. */
+/* Deletes the meeting's files and member list. The public pages remain, and so does WEB_FOLDER,
+ * without the email addresses. Call it again after an interruption. */
 MUST_USE enum status web_folder_delete(const struct dir *home, struct fault *fault);
 
 #endif
