@@ -2,7 +2,8 @@
  * answer.h: reads keyword answers and file names in the guided workflows, tolerating the ways in
  * which people type them.
  *
- * Invariant: only Enter or an offered keyword answers a question.  Any other input repeats it.
+ * Invariant: only Enter or an offered keyword answers a question.  After any other input, the
+ * question is asked again.
  */
 #ifndef KALPIS_DESK_ANSWER_H
 #define KALPIS_DESK_ANSWER_H
@@ -26,9 +27,12 @@ MUST_USE enum status answer_menu(unsigned int *which, char rest[static TALK_LINE
                                  const char *question, ...);
 
 /* Asks whether voters choose candidates or rank them.  For ranking, it explains the count and the
- * risk of vote buying.  With fewer than 3 or more than `most` names, it does not ask. */
+ * risk of vote buying.  `names` is the number of candidates; with fewer than 3 or more than `most`,
+ * it sets *is_order to false without asking. */
 MUST_USE enum status answer_order(bool *is_order, unsigned int names, unsigned int most);
-/* Asks whether a ranked contest is counted by pairwise comparison, which publishes no rankings. */
+/* Asks whether a ranked contest is counted by pairwise comparison, which publishes no rankings.
+ * With more than PLAN_COMPARED_MAX candidates (`names`), it sets *is_compared to false without
+ * asking. */
 MUST_USE enum status answer_compared(bool *is_compared, unsigned int names);
 
 /*

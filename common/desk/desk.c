@@ -84,8 +84,8 @@ static bool is_current_approval(const struct desk *d, const struct usb_file *s)
 	       act_check(d->params, &a.proposal, &a.approval) == ST_OK;
 }
 
-/* A manifest signature is kept only while it matches the current manifest, which the officer can
- * change until all trustees have signed. */
+/* Is this trustee's signature on the manifest still needed?  It is kept until the chain exists,
+ * provided that it matches the current manifest, which the officer may have changed. */
 static bool is_current_signature(const struct desk *d, const struct usb_file *s)
 {
 	const struct signable m = genesis_message(d->manifest);
@@ -190,7 +190,7 @@ static enum status refuse_fork(const struct stick_chain *a, const struct stick_c
 	return ST_FORK;
 }
 
-/* Did the nodes sign this copy?  True if it verifies, or if it fails with contradictory
+/* Did the nodes sign this archive?  True if it verifies, or if it fails with contradictory
  * signatures. */
 static bool is_signed(const struct desk *d, const struct stick_chain *c)
 {
@@ -267,7 +267,8 @@ static bool is_renamed(const struct desk *d, enum desk_role role, unsigned int n
 	return p != NULL && card != NULL && strcmp(p->name, card->name) != 0;
 }
 
-/* Addresses and names can change until the chain exists.  The manifest must then be made again. */
+/* Is the manifest outdated, because a server's address or key or an official's name has changed?
+ * Such changes are possible until the chain exists, and the manifest must then be made again. */
 static bool is_outdated(const struct desk *d)
 {
 	const struct manifest *m = d->manifest;

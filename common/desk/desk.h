@@ -76,8 +76,9 @@ MUST_USE enum status desk_key_path(const struct desk *d, enum desk_role role, un
 bool desk_is_layer(const struct usb_file *s, struct tx *tx);
 /*
  * Each trustee mixes the previous trustee's output.  So that the drive need not visit a server in
- * between, desk_lay verifies the pending mix steps and applies them to the election's state as
- * *blocks tentative blocks.  Unusable steps are marked for deletion.  desk_lift undoes the blocks.
+ * between, desk_lay verifies the mix steps that are waiting on the drive and applies them to the
+ * election's state in tentative blocks, whose number it stores in *blocks.  Unusable steps are
+ * marked for deletion.  desk_lift undoes that many blocks.
  */
 MUST_USE enum status desk_lay(struct desk *d, unsigned int *blocks);
 void desk_lift(struct desk *d, unsigned int blocks);
@@ -88,12 +89,14 @@ void desk_lift(struct desk *d, unsigned int blocks);
 bool desk_awaits(const struct desk *d, const struct person *p);
 /* Like desk_awaits, but ignores officials' ad hoc proposals (motion.h). */
 bool desk_awaits_step(const struct desk *d, const struct person *p);
-/* Returns how many trustees other than the current user can still take part in decryption. */
+/* Returns how many trustees other than the current user, who must be a trustee, can still take part
+ * in decryption. */
 unsigned int desk_others(const struct desk *d);
 /* Returns how many more trustees must take the current step, if a threshold of them is enough for
  * it (such as opening the polls or decrypting).  Otherwise returns 0. */
 unsigned int desk_lacks(const struct desk *d);
-/* Can the other trustees complete the current step without the current user? */
+/* Can the other trustees complete the current step without the current user?  False if the user is
+ * not a trustee, or if the step is not one for which a threshold of trustees is enough. */
 bool desk_goes_on_without_me(const struct desk *d);
 /* Must this trustee still confirm their secret share before the polls open? */
 bool desk_awaits_list(const struct desk *d, const struct person *p);
@@ -101,7 +104,8 @@ bool desk_awaits_list(const struct desk *d, const struct person *p);
 unsigned int desk_mixer(const struct desk *d);
 /* Has a trustee approved restarting the mix without the trustee whose turn it is? */
 bool desk_remixes(const struct desk *d);
-/* Returns the person who should get the drive next, or NULL if nobody has anything to do. */
+/* Returns the person who should get the drive next.  Returns NULL if nobody has anything to do, or
+ * if the election is over and the drive stays with the officer. */
 const struct person *desk_next(const struct desk *d);
 /* Returns the current step, from 1 to DESK_STEPS, or DESK_STEPS + 1 if the election is over. */
 unsigned int desk_step(const struct desk *d);
@@ -113,7 +117,7 @@ bool desk_lacks_roll(const struct desk *d);
 /* Has the address or key of this trustee's server changed since the trustee's public-key file or
  * the manifest was made? */
 bool desk_has_moved(const struct desk *d, unsigned int trustee);
-/* Is there a transaction on the stick that the chain does not have yet? */
+/* Is there a transaction on the USB drive that the chain does not have yet? */
 bool desk_has_papers(const struct desk *d);
 /* Can a voting machine still be admitted to the election? */
 bool desk_takes_machines(const struct desk *d);

@@ -30,7 +30,8 @@ MUST_USE enum status keyring_who(struct keyring *s, const enum desk_role *roles,
                                  struct fault *fault);
 /* Sets the path of the key for s->desk->me, who is already identified. */
 MUST_USE enum status keyring_take(struct keyring *s, struct fault *fault);
-/* Like workflow_end.  Also wipes the key, unless s->flow.stays. */
+/* Like workflow_end.  Also wipes the key and the secret words from memory, unless the program goes
+ * on waiting for the drive to return (s->flow.stays). */
 int keyring_end(struct keyring *s, enum status st, struct fault *fault);
 /* Like workflow_again.  An unlocked key stays unlocked for four hours, for steps that need no
  * consent. */
@@ -38,8 +39,9 @@ MUST_USE enum status keyring_again(struct keyring *s, const struct workflow_opti
                                    struct fault *fault);
 
 bool keyring_has_key(const struct keyring *s);
-/* Generates five secret words and a key encrypted with them, and makes the spare copy.  suite is
- * the group of a trustee's key, or NULL for other roles. */
+/* Generates five secret words and a key encrypted with them, and offers to make the spare copy,
+ * except for a voting machine's key.  suite is the group of a trustee's key, or NULL for other
+ * roles. */
 MUST_USE enum status keyring_new_key(struct keyring *s, const struct group *suite,
                                      struct fault *fault);
 /*
@@ -52,7 +54,8 @@ MUST_USE enum status keyring_open(struct keyring *s, const char *what_for, struc
 /* --- the spare key (spare.c) ----------------------------------------------------------------- */
 
 MUST_USE enum status spare_make(const struct keyring *s, struct fault *fault);
-/* Compares the spare copy with the key, and writes it again if it is missing or damaged. */
+/* Compares the spare copy with the key on this laptop, and rewrites the copy if it is missing or
+ * damaged.  If there is no spare drive, it warns the user and still returns ST_OK. */
 MUST_USE enum status spare_test(const struct keyring *s, struct fault *fault);
 /* Restores the key from the spare drive to this laptop, after the original laptop was lost. Returns
  * ST_NOT_FOUND if the spare drive is lost too. */
@@ -63,8 +66,8 @@ MUST_USE enum status spare_take(const struct keyring *s, struct fault *fault);
  */
 MUST_USE enum status spare_put(const struct keyring *s, const void *bytes, size_t len,
                                struct fault *fault);
-/* Reads and decrypts that backup.  The caller frees *out.  Returns ST_NOT_FOUND if there is
- * none. */
+/* Reads and decrypts the backup that spare_put wrote.  The caller frees *out.  Returns ST_NOT_FOUND
+ * if there is no backup. */
 MUST_USE enum status spare_get(struct keyring *s, uint8_t **out, size_t *len, struct fault *fault);
 /* Was the key file at this path restored from a spare drive? */
 bool spare_is_used(const char *key);

@@ -15,8 +15,8 @@ void memo_apply(struct desk *d);
 /* Withdraws the current user's pending proposals, and the trustees' approvals of them. */
 MUST_USE enum status memo_take_back(struct desk *d, struct fault *fault);
 
-/* Are new voting cards waiting?  If so, the registrar needs the drive once the corrected roll is on
- * the chain. */
+/* Are new voting cards waiting to be printed?  If so, the registrar needs the drive once the
+ * corrected roll is on the chain. */
 bool memo_has_cards(const struct desk *d);
 MUST_USE enum status memo_set_cards(struct desk *d, bool has_cards, struct fault *fault);
 

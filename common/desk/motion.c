@@ -11,8 +11,8 @@
 
 /* --- reading proposals ----------------------------------------------------------------------- */
 
-/* The regular steps, such as opening the polls, are not motions: the trustees who sign them also
- * prepare them. */
+/* Is this a type of transaction that officials propose ad hoc?  The regular steps, such as opening
+ * the polls, are not motions: the trustees who sign those steps also prepare them. */
 static bool is_motion(enum tx_type type)
 {
 	return type == TX_NOTICE || type == TX_DECISION || type == TX_EXTEND || type == TX_CANCEL ||
@@ -60,8 +60,8 @@ static bool makes_roll(const struct desk *d, const uint8_t root[static 32])
 	return is_so;
 }
 
-/* Does this correction apply to the current roll, or to the result of another pending correction? A
- * large correction may be split into several that build on each other. */
+/* Does this roll correction apply to the current roll, or to the result of another pending
+ * correction?  A large correction may be split into several that build on each other. */
 static bool has_base(const struct desk *d, const struct proposal *p)
 {
 	const struct roll *roll = election_roll(d->audit.election);

@@ -13,14 +13,15 @@
 
 #include "common/desk/desk.h"
 
-/* Decodes the proposal in this file.  Returns true if the chain would accept it and it has not yet
+/* Decodes the proposal in this file.  Returns true if the chain would accept it, the officials'
+ * signatures on it are valid and include the registrar's where that is required, and it has not yet
  * been combined into a signed transaction. */
 bool motion_read(struct proposal *out, const struct desk *d, const struct stick_docket *s);
 /* Finds the first proposal that p must sign or, if p is a server, submit.  False if there is
  * none. */
 bool motion_for(struct proposal *out, const struct desk *d, const struct person *p);
 /* Like motion_for, but starts at file index *at and advances *at past the match.  Use it both to
- * list the proposals and to sign them, so that the two sets are the same. */
+ * list the proposals and to sign them, so that the user signs exactly those that were listed. */
 bool motion_next(struct proposal *out, const struct desk *d, const struct person *p, size_t *at);
 /* Finds a pending proposal by the official with this role. */
 bool motion_of(struct proposal *out, const struct desk *d, enum desk_role role);

@@ -133,8 +133,8 @@ static unsigned int number_of(const char *word)
 	return wordlist_find(WORDLIST_ENGLISH, word, strlen(word));
 }
 
-/* True if the typed word is one of the five on the screen.  That is a misunderstanding, and no sign
- * of a wrong poster. */
+/* True if the typed word is one of the five on the screen.  The user has then misunderstood the
+ * question, so the answer does not count as a sign of a wrong poster. */
 static bool is_shown(const char *word[static WORDLIST_POSTER], unsigned int missing,
                      unsigned int typed)
 {

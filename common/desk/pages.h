@@ -24,8 +24,9 @@ MUST_USE enum status pages_motion(const struct election *e, const struct proposa
 /* Shows the total weight of all voters before and after a change of the roll.  Prints nothing
  * unless the manifest allows unequal weights. */
 void pages_weights(const struct manifest *m, uint64_t now, uint64_t then);
-/* The groups of ballots that will be decrypted, or with t NULL those that may be (consent.h).  A
- * person at a terminal is asked about a small one.  ST_AGAIN: they refuse; ST_DENIED: no answer. */
+/* Shows the groups of ballots that will be decrypted or, if t is NULL, those that may be
+ * (consent.h).  If a group is so small that votes may be revealed, asks a user at a terminal to
+ * accept that.  Returns ST_AGAIN if they refuse, and ST_DENIED if they quit. */
 MUST_USE enum status pages_groups(const struct manifest *m, const struct tally *t);
 /* Shows the counts in a proposed result.  Trustees sign the result only in format 1. */
 MUST_USE enum status pages_counts(const struct election *e, const struct proposal *p);

@@ -56,8 +56,8 @@ const struct person *people_find(const struct people *p, enum desk_role role, un
  * plus PEOPLE_MACHINES, so machines 1, 65 and 129 share one entry. */
 const struct person *people_machine(const struct people *p, unsigned int number);
 
-/* people_slug converts a name for use in file names: at most 24 of a-z, 0-9 and hyphens.  The
- * result is "" if no character can be converted. */
+/* people_slug converts a name, up to its first comma, for use in file names: at most 24 characters
+ * out of a-z, 0-9 and hyphens.  The result is "" if no character can be converted. */
 enum { PEOPLE_SLUG = 25 };
 void people_slug(char out[static PEOPLE_SLUG], const char *name);
 

@@ -15,7 +15,8 @@ MUST_USE enum status pick_election_on(uint8_t out[static USB_FILE_DESK_BYTES], c
 MUST_USE enum status pick_election_at_home(uint8_t out[static USB_FILE_DESK_BYTES],
                                            const char *home);
 
-/* Like pick_election_at_home, but returns ST_NOT_FOUND if all of them are over. */
+/* Like pick_election_at_home, but picks only among unfinished elections.  Returns ST_NOT_FOUND if
+ * there is none. */
 MUST_USE enum status pick_election_unfinished(uint8_t out[static USB_FILE_DESK_BYTES],
                                               const char *home);
 

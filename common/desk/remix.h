@@ -11,10 +11,11 @@
 
 #include "common/desk/desk.h"
 
-/* Finds the next proposal, from file index *at on, that awaits this trustee.  *out points into
- * d. */
+/* Finds the next proposal, from file index *at on, that awaits this trustee's approval.  Finds none
+ * once any proposal has all the approvals that it needs.  *out points into d. */
 bool remix_next_for(struct proposal *out, const struct desk *d, unsigned int trustee, size_t *at);
-/* Does any proposal await this trustee? */
+/* Does any restart proposal await this trustee's approval?  False once one proposal has all the
+ * approvals that it needs. */
 bool remix_awaits(const struct desk *d, unsigned int trustee);
 /* Returns how many more approvals this proposal needs. */
 unsigned int remix_lacks(const struct desk *d, const struct proposal *p);
@@ -22,7 +23,8 @@ unsigned int remix_lacks(const struct desk *d, const struct proposal *p);
 bool remix_is_ready(const struct desk *d);
 /* Builds the transaction for a fully approved proposal.  Returns ST_THRESHOLD if there is none. */
 MUST_USE enum status remix_combine(const struct desk *d, uint8_t *tx, size_t cap, size_t *len);
-/* Suggests the members for a restart: this trustee and, if possible, nobody who has stalled. */
+/* Suggests the trustees who mix after a restart: this trustee and, if possible, only others who
+ * have not stalled. */
 trustee_set remix_suggest(const struct desk *d, unsigned int trustee);
 
 #endif

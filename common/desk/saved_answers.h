@@ -19,9 +19,10 @@ void saved_answers_end(void);
 /* Discards all saved answers, so that every question is asked again. */
 void saved_answers_forget(void);
 
-/* Looks for a saved answer to this question, searching forward from the last one used. */
+/* Looks for a saved answer to this question, searching forward from the last answer used. */
 bool saved_answers_find(char answer[static TALK_LINE], const char *question);
-/* Records an answer.  Does nothing unless saved_answers_begin was called. */
+/* Records an answer.  Does nothing unless saved_answers_begin was called, or if the answer looks
+ * like the user's secret words. */
 void saved_answers_add(const char *question, const char *answer);
 
 #endif

@@ -99,7 +99,8 @@ static bool is_same_slot(const struct usb_file *a, const struct usb_file *b)
 	       a->number == b->number;
 }
 
-/* Is the author's key on this laptop?  Then the file was made here, and this copy is the newest. */
+/* Is the key of the file's author on this laptop?  Then the file was made here, so the laptop's
+ * copy of it is at least as new as the drive's. */
 static bool is_own(const struct stick *s, const struct usb_file *is)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -207,7 +208,7 @@ static enum status take_file(struct stick *s, const char *path, bool on_stick)
 
 /* --- folders --------------------------------------------------------------------------------- */
 
-/* Reads the folder and its immediate subfolders. */
+/* Reads the folder and up to FOLDERS_MAX of its immediate subfolders, except the result folder. */
 static enum status read_place(struct stick *s, const char *folder, bool on_stick)
 {
 	char path[LIMIT_PATH_BYTES], inner[FOLDERS_MAX][LIMIT_PATH_BYTES / 8];

@@ -87,8 +87,9 @@ MUST_USE enum status stick_write(struct stick *s, const struct people *people,
                                  const struct stick_chain *chain, struct fault *fault);
 /* Copies the archive to the laptop and updates chain->path, so that the drive can be unplugged. */
 MUST_USE enum status stick_keep(struct stick *s, struct stick_chain *chain);
-/* Is the drive outdated, that is, does it lack something that it once had and the laptop still has?
- * chain is the newest archive, or NULL. */
+/* Is the drive outdated?  It is if it lacks a current workflow file that has been on a drive
+ * before, or if it has archives and all are shorter than chain.  chain is the newest archive, or
+ * NULL. */
 bool stick_is_older(const struct stick *s, const struct stick_chain *chain);
 /* Switches to the drive at folder, which may be the same one again, and reads its files.  They are
  * assumed to be no newer than what s already holds.  "" means no drive. */

@@ -1,7 +1,7 @@
 /*
  * stick_ahead.c: keeps a list of the workflow files that were created on this laptop but have not
- * reached the USB drive, because it was full, write-protected or unplugged.  When the two copies of
- * a file differ, a listed one wins over the drive's.
+ * reached the USB drive, because it was full, write-protected or unplugged.  When the laptop and
+ * the drive hold different versions of a file, the laptop's version wins if it is on this list.
  *
  * Invariant: a file is added to the list before it is written to the laptop's copy.
  */

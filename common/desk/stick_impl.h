@@ -29,7 +29,7 @@ MUST_USE enum status stick_read_back(const char *path, size_t skip,
 /* --- files not yet on the drive (stick_ahead.c) ---------------------------------------------- */
 
 MUST_USE enum status stick_ahead_read(struct stick *s);
-/* Is this complete, encoded workflow file on the list? */
+/* Is this complete, encoded workflow file on the list of files not yet written to the drive? */
 bool stick_is_ahead(const struct stick *s, const uint8_t *docket, size_t len);
 /* Saves the list in the laptop's copy. */
 MUST_USE enum status stick_ahead_write(const struct stick *s);

@@ -2,7 +2,8 @@
  * stick_write.c: writes the election's workflow files ("dockets") and newest archive to the
  * laptop's copy and to the USB drive, and deletes obsolete files.
  *
- * Invariant: a file is deleted only after its replacement has been read back from the same medium.
+ * Invariant: obsolete files are deleted from a medium only after all new files have been written to
+ * it and read back.
  */
 #include "common/desk/stick_impl.h"
 
@@ -223,8 +224,8 @@ static enum status write_place(struct stick *s, const struct people *people, con
 	return st;
 }
 
-/* Returns how many more megabytes the drive needs for everything to fit; 0 if it fits or is
- * unknown. */
+/* Returns how many more megabytes the drive needs for everything to fit.  Returns 0 if everything
+ * fits, or if the free space is unknown. */
 static uint64_t lacking(const struct stick *s, const struct stick_chain *chain)
 {
 	uint64_t needed = 0, room;

@@ -149,7 +149,7 @@ enum status talk_interrupted(struct fault *fault)
 	return ST_DENIED;
 }
 
-/* A fault's text is a clause, so capitalise it and add a full stop. */
+/* An error's text (fault->what) is a clause, so capitalise it and add a full stop. */
 void talk_fault_to(void (*say)(enum talk_sign sign, const char *text), const struct fault *fault)
 {
 	char what[FAULT_TEXT_BYTES + 1];

@@ -1,11 +1,13 @@
 /*
  * talk.h: line-based dialogues for people who have never used a terminal.
  *
- * A message may have the label OK, WAIT or STOP, and the last one has NEXT. Just pressing Enter is
- * always safe. Type-ahead is discarded. People consent by typing their five secret words, not
- * "yes", so the words cannot end up as the answer to another question.
+ * A message may have the label OK, WAIT or STOP; the message that tells the user what to do next
+ * has NEXT.  Just pressing Enter never signs anything.  By default, type-ahead is discarded. People
+ * consent by typing their five secret words, not "yes", so that an answer meant for another
+ * question cannot be taken as consent.
  *
- * Invariant: text from other people can never look like one of the program's own lines.
+ * Invariant: talk_say replaces control characters, so text from other people cannot inject line
+ * breaks or escape sequences to imitate the program's own lines.
  */
 #ifndef KALPIS_DESK_TALK_H
 #define KALPIS_DESK_TALK_H
@@ -59,21 +61,24 @@ void talk_fault_to(void (*say)(enum talk_sign sign, const char *text), const str
  */
 __attribute__((format(printf, 2, 3)))
 MUST_USE enum status talk_ask(char answer[static TALK_LINE], const char *format, ...);
-/* The same without echo. out->text is NUL-terminated. ST_AGAIN: the user just pressed Enter. */
+/* Like talk_ask, but the input is not echoed.  out->text is NUL-terminated.  Returns ST_AGAIN if
+ * the user just pressed Enter or the answer is too long. */
 MUST_USE enum status talk_ask_hidden(struct passphrase *out, const char *question);
 
 /* How a program changes the way talk_ask gets its answers. */
 struct talk_input {
-	/* Shows a prompt on a new line and reads the answer; false: end of input.  NULL: as usual. */
+	/* Shows a prompt on a new line and reads the answer; returns false at the end of input.  If
+	 * NULL, talk_ask reads from standard input. */
 	bool (*read)(char answer[static TALK_LINE]);
-	/* May change the answer.  ST_AGAIN: ask again; any other status is talk_ask's. */
+	/* May change the answer.  If it returns ST_AGAIN, the question is asked again; talk_ask returns
+	 * any other status.  May be NULL. */
 	enum status (*interpret)(char answer[static TALK_LINE]);
 	/* Sees the answer to "Secret words" first.  ST_OK: read it as the words; ST_AGAIN: ask again,
 	 * without counting an attempt; any other status is returned.  May be NULL. */
 	enum status (*interpret_hidden)(const struct passphrase *typed);
 	bool keeps_typeahead;
 };
-/* input is borrowed. */
+/* Sets the hooks through which questions get their answers.  input is borrowed, not copied. */
 void talk_set_input(const struct talk_input *input);
 
 /* Whether the line is five words from the word list, that is, probably a passphrase typed too

@@ -140,8 +140,8 @@ bool desk_goes_on_without_me(const struct desk *d)
 	return others >= desk_lacks(d);
 }
 
-/* An absent trustee must not block the election: once enough have approved opening the polls,
- * nobody is waited for. */
+/* An absent trustee must not block the election: once enough trustees have approved opening the
+ * polls, the workflow stops waiting for the others to confirm their secret shares. */
 bool desk_awaits_list(const struct desk *d, const struct person *p)
 {
 	if (d->due.act == DUE_OPEN && desk_count(d, TX_OPEN) >= d->due.need)
@@ -358,13 +358,15 @@ static bool is_skipped(const struct desk *d, const struct person *p)
 const struct person *desk_next(const struct desk *d)
 {
 	const struct people *all = &d->people;
-	/* Around voting, pending transactions go to the server first.  A new machine should not have to
-	 * wait until the polls close, and trustees should open the polls on the current roll. */
+	/* When the next step is to open or to close the polls, pending transactions go to server 1
+	 * first.  Otherwise a new voting machine would not be admitted until the polls close, and
+	 * trustees might approve opening the polls on an outdated roll. */
 	const struct person *carrier = people_find(all, DESK_SERVER, 1);
 	struct proposal motion;
 	bool is_urgent = d->has_chain && (d->due.act == DUE_OPEN || d->due.act == DUE_CLOSE) &&
 	                 (desk_has_papers(d) || motion_for(&motion, d, carrier));
-	/* A trustee who declined a proposal passes the drive on as if it did not exist. */
+	/* A trustee who still has a proposal to sign at this point has declined it.  The next person is
+	 * then chosen without regard to pending proposals. */
 	bool has_declined = d->me.role == DESK_TRUSTEE && motion_for(&motion, d, &d->me);
 	size_t from = 0;
 

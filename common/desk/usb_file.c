@@ -76,8 +76,8 @@ enum status usb_file_decode(struct usb_file *out, const void *bytes, size_t len)
 
 static enum tx_type type_of(const struct usb_file *s)
 {
-	/* Find the type byte.  In an approval it follows the length; in a proposal, the magic number,
-	 * election id and length. */
+	/* Find the byte that gives the transaction's type.  In an approval it follows the length field;
+	 * in a proposal it follows the magic number, election id and length field. */
 	size_t at = s->kind == USB_FILE_APPROVAL ? 4 : s->kind == USB_FILE_PROPOSAL ? 52 : 0;
 
 	return s->len > at && tx_is_known(s->bytes[at]) ? (enum tx_type)s->bytes[at] : TX_GENESIS;

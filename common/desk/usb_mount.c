@@ -173,7 +173,8 @@ static bool is_in(const char *medium, const char *folder, const char *const *not
 	return usb_mount_find(found, MOUNTS, folder, not_with) == ST_OK && has_folder(found, folder);
 }
 
-/* Counts the mounted drives, whatever they contain.  If medium is given, counts only that one. */
+/* Counts the mounted drives, whatever they contain.  If the path `medium` is given, returns 1 if
+ * that folder exists and 0 otherwise. */
 static unsigned int count_media(const char *medium)
 {
 	char *line = NULL, path[LIMIT_PATH_BYTES];

@@ -25,9 +25,9 @@ static const char *const RED[] = { "kalpis-spare", NULL };
 static void greet(const struct desk *d);
 
 /*
- * The drive holds no election.  If this laptop has an unfinished one, offers to make this drive the
- * replacement for a lost one.  Returns ST_NOT_FOUND if there is no such election, or if the officer
- * wants to start a new one.
+ * Handles a drive that holds no election.  If this laptop has an unfinished election, offers to
+ * make this drive the replacement for that election's lost drive.  Returns ST_NOT_FOUND if there is
+ * no such election, or if the officer wants to start a new one.
  */
 static enum status replace(struct workflow *m, struct fault *fault)
 {
@@ -227,8 +227,8 @@ const struct person *workflow_known(const struct desk *d, const enum desk_role *
 	return found;
 }
 
-/* Asks for a number and then for confirmation, because a typing error would create a key in
- * somebody else's name. */
+/* Asks the user for their number in the list and then for confirmation, because a typing error
+ * would create a key in somebody else's name. */
 static enum status pick_one(struct desk *d, const struct person *const *of, unsigned int count)
 {
 	unsigned int chosen;
@@ -449,8 +449,8 @@ static void say_where_to(const struct desk *d, const struct person *next)
 		talk_say(TALK_NEXT, "Unplug the white USB drive. Give it to %s.", next->name);
 }
 
-/* Tells the user what to do with the drive.  A user who did not agree keeps it, unless the other
- * trustees can continue without them. */
+/* Tells the user what to do with the drive.  A user who did not agree to sign keeps the drive,
+ * unless the other trustees can continue without them. */
 static void say_next(struct workflow *m, bool agreed)
 {
 	const struct desk *d = &m->desk;

@@ -50,15 +50,17 @@ void workflow_stage(char out[static WORKFLOW_STAGE], const struct desk *d);
 /* Was the election cancelled, or did its key ceremony fail? */
 bool workflow_is_abandoned(const struct desk *d);
 
-/* Prints who the election is waiting for, and how many of those trustees are enough. */
+/* Prints the first few people whom the election is waiting for.  If not all of the awaited trustees
+ * are needed, also prints how many are enough. */
 void workflow_awaited(const struct desk *d);
 /* Saves to the laptop and the drive now, before a step that must not be recorded on this laptop
  * alone.  If an auto-detected drive was unplugged, waits for it. */
 MUST_USE enum status workflow_save(struct workflow *m, struct fault *fault);
 /*
- * Saves everything and tells the user who gets the drive next.  st is the dialogue's result;
- * ST_AGAIN means that the user declined, which is not an error.  Closes m->desk and returns the
- * exit code.
+ * Reports any error.  If the user has been identified, also saves everything and tells them who
+ * gets the drive next.  st is the dialogue's result; ST_AGAIN means that the user declined, which
+ * is not an error.  Closes m->desk and returns the exit code, except that ST_USAGE is only
+ * reported.
  */
 int workflow_end(struct workflow *m, enum status st, struct fault *fault);
 /*
