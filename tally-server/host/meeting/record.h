@@ -10,7 +10,8 @@
  * full, the last event is overwritten. The next here_save stores the event. */
 struct here_event *here_record(struct here *h, enum here_event_kind kind,
                                const struct here_question *q, uint64_t a, uint64_t b, uint64_t c);
-/* Is more than half of the space for events used? Callers then refuse further commands. */
+/* Is more than half of the space for events used? Callers then accept only the commands that end an
+ * open vote or the meeting. */
 bool here_record_is_full(const struct here *h);
 /* Records a sentence for the minutes.  The format is translated. */
 __attribute__((format(printf, 2, 3)))

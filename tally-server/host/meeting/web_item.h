@@ -9,9 +9,9 @@
 #include <jansson.h>
 
 /*
- * Replaces the text, names and rules of q, and keeps its place among the other questions.  The
- * caller still has to validate it.  ST_FORMAT: the item does not fit the schema.  ST_AGAIN: the
- * chair has been told what is wrong.
+ * Replaces the text, names and rules of q with those of `item`. q keeps its state and its links to
+ * other questions. The caller still has to validate q. ST_FORMAT: the item does not fit the schema.
+ * ST_AGAIN: the chair has been told what is wrong.
  */
 MUST_USE enum status web_item_read(struct here_question *q, json_t *item);
 /* Returns q as an AgendaItem that web_item_read accepts, with its rule described in words. */

@@ -4,8 +4,9 @@
 #ifndef KALPIS_HOST_MEETING_WEB_SERVICE_H
 #define KALPIS_HOST_MEETING_WEB_SERVICE_H
 
-/* Runs the meeting in host_opt.home until it ends. For a meeting that has ended, it only deletes
- * the members' names once that is due. Returns the exit code. */
+/* Runs the meeting in host_opt.home until it ends. For a meeting that has ended, it only marks
+ * the published state as final, or deletes the personal data once that is due. Returns the exit
+ * code. */
 int run_chair(void);
 
 #endif
