@@ -206,8 +206,8 @@ void conductor_stop(struct conductor *c)
 
 /* --- enrolment and opening -------------------------------------------------------------------- */
 
-/* Is the election key ready? Every trustee must still take part after the key ceremony, so that
- * more trustees hold a share than the threshold requires. */
+/* Is the election's public key ready for use? This requires that the key ceremony has excluded no
+ * trustee, so that every trustee holds a secret share. */
 static bool is_key_ready(const struct conductor *c)
 {
 	const struct election *e = c->chain.election;

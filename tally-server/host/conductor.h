@@ -53,9 +53,10 @@ struct conductor_hooks {
 
 struct conductor {
 	/* State.  Callers may read it. */
-	struct audit chain;                   /* verified; chain.election is NULL until there is one */
+	struct audit chain;                   /* the verified chain; chain.election is NULL until the
+	                                       * first export */
 	char fingerprint[FINGERPRINT_HEX];    /* "" until there is a manifest */
-	char height[HEIGHT_TEXT];             /* at the last export; "" forces the next one */
+	char height[HEIGHT_TEXT];             /* chain height at the last export; "" forces one */
 	pid_t node[LIMIT_TRUSTEES];           /* 0: not running */
 	uint64_t grown_ms, exported_ms;
 	bool has_devices;                     /* admit_devices has succeeded */
@@ -84,7 +85,7 @@ struct conductor {
 	} invitation;                         /* shown in the trustees' invitations (online.md 3.3) */
 	uint64_t voting_export_ms;            /* minimum time between chain exports during voting */
 	bool is_placeholder;                  /* stop after the genesis block */
-	bool is_held;                         /* submit no proposal */
+	bool is_held;                         /* enrol nobody, and submit no proposal */
 };
 
 /*
@@ -92,22 +93,26 @@ struct conductor {
  * own preconditions; the first error is returned. ST_AGAIN: the nodes are starting or busy.
  */
 MUST_USE enum status conductor_step(struct conductor *c, struct fault *fault);
-/* Starts the nodes that are not running.  ST_AGAIN: one of them had stopped by itself. */
+/* Starts the nodes that are not running. Does nothing before the genesis block exists, or for a
+ * placeholder election. ST_AGAIN: a node had stopped by itself, and was started again. */
 MUST_USE enum status conductor_start_nodes(struct conductor *c, struct fault *fault);
-/* Exports and verifies the chain now. */
+/* Exports and verifies the chain now. Does nothing before the genesis block exists, or for a
+ * placeholder election. */
 MUST_USE enum status conductor_refresh(struct conductor *c, struct fault *fault);
-/* Stops the nodes and frees the state.  The settings stay. */
+/* Stops the nodes, and frees and resets the "State" fields that describe the chain and its devices.
+ * The "Settings" fields are kept. */
 void conductor_stop(struct conductor *c);
 
 /* Is the election in this phase? False while there is no chain. */
 bool conductor_is_in(const struct conductor *c, enum election_phase phase);
-/* True if voting has ended, and the chain is still being exported again to collect the nodes'
- * cosignatures. */
+/* True if the election has ended or was cancelled, and the chain is still being exported again to
+ * collect the nodes' cosignatures. */
 bool conductor_awaits_cosignatures(const struct conductor *c);
 enum task conductor_task(const struct conductor *c, unsigned int trustee);
 /* Returns the task's name in the trustees' protocol (online.md 4.3). */
 const char *conductor_task_name(enum task task);
-/* For the conductor's own modules: sets has_advanced, and calls the hook. */
+/* For the conductor's own modules: sets has_advanced, and calls the hook `changed` if there is
+ * one. */
 void conductor_note_change(struct conductor *c, enum conductor_change what);
 
 #endif

@@ -36,7 +36,8 @@ struct path dir_path(const struct dir *d, const char *name);
 bool dir_has(const struct dir *d, const char *name);
 /* Reads a text file into out. If it is missing or too long, returns false and sets out to "". */
 bool dir_get(const struct dir *d, char *out, size_t size, const char *name);
-/* Returns the decimal number in a file, or 0 if the file is missing. */
+/* Returns the decimal number in a file, or 0 if the file is missing or does not begin with a
+ * number. */
 uint64_t dir_number(const struct dir *d, const char *name);
 /* These call file_read and file_list on a name in d. */
 MUST_USE enum status dir_read(const struct dir *d, const char *name, uint8_t **out, size_t *len,
@@ -66,8 +67,8 @@ bool dir_remove(const struct dir *d, const char *name);
 /* Removes everything in a subfolder; with ".", everything in d. */
 void dir_empty(const struct dir *d, const char *name);
 
-/* Sets the fault for a file that cannot be written, with the cause that errno holds.  Call it
- * directly after the failure.  Returns st. */
+/* Sets the fault for a file that cannot be written. The cause is taken from errno if that matches
+ * st, so call this function directly after the failure. Returns st. */
 enum status dir_refuse(const struct dir *d, struct fault *fault, enum status st, const char *name);
 
 /* A text that is built in memory. */

@@ -20,7 +20,8 @@ bool invitation_url(char out[static DIR_TEXT], const struct dir *dir, const char
                     const char *origin, unsigned int trustee);
 
 MUST_USE enum status invitations_publish_page(const struct election_dir *dir, struct fault *fault);
-/* Part of conductor_step: writes what the gateway answers to /invitation. */
+/* Part of conductor_step: writes each trustee's invitation, which the gateway serves at
+ * /invitation. Does nothing until the nodes' keys exist, or if no trustee uses the gateway. */
 MUST_USE enum status invitations_publish(struct conductor *c, struct fault *fault);
 
 #endif

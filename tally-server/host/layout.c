@@ -31,7 +31,8 @@ void layout_meeting(struct election_dir *out, const struct dir *home, const char
 
 struct layout_name layout_name(enum layout_file file, unsigned int index)
 {
-	/* Stored folders number some of these files from 0 and others from 1. */
+	/* Some of these files are numbered from 0 and others from 1. The numbering must stay, so that
+	 * election folders written by earlier releases can still be opened. */
 	static const struct {
 		const char *prefix, *suffix;
 		unsigned int first;

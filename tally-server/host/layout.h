@@ -1,9 +1,9 @@
 /*
  * layout.h: where the host keeps the files of one election (docs/spec/online.md §5).
  *
- * An online election has a home folder, and works in its subfolder `private`.  A meeting's folder
- * is the home of all its rounds, and each round works in a subfolder of its own.  Stored folders
- * must keep this layout, because later releases continue them.
+ * An online election has a home folder, and works in its subfolder `private`. A meeting's folder is
+ * the home of all its rounds, and each round works in a subfolder of its own. This layout must not
+ * change, because a new release continues the elections that earlier releases left on disk.
  */
 #ifndef KALPIS_HOST_LAYOUT_H
 #define KALPIS_HOST_LAYOUT_H

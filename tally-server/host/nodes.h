@@ -13,8 +13,8 @@
 enum { NODE_PORTS = 32, NODES_VALUE = 64, NODES_ADDRESS = 320 };
 
 /* Looks for count * NODE_PORTS consecutive free ports that do not include `avoided`, and returns
- * the first. The range is random, because another election's stopped nodes may need their ports
- * again. */
+ * the first. If several tries find none, the ports returned may be in use. The range is random,
+ * because another election's stopped nodes may need their ports again. */
 unsigned int nodes_choose_ports(unsigned int count, unsigned int avoided);
 /* Writes a node's settings and address, and generates its key if it has none. */
 MUST_USE enum status nodes_create(const struct dir *work, unsigned int index, const char *host,
@@ -22,7 +22,8 @@ MUST_USE enum status nodes_create(const struct dir *work, unsigned int index, co
 
 MUST_USE enum status nodes_start(const struct dir *work, pid_t *pid, unsigned int index,
                                  struct fault *fault);
-/* Ends the processes, waits for them, and sets their ids to 0.  An id of 0 is skipped. */
+/* Sends SIGTERM to the processes, waits up to ten seconds, and sets the id of each process that has
+ * ended to 0. An id of 0 is skipped. */
 void nodes_stop(pid_t *pid, unsigned int count);
 /* Replaces the fault's message with the node's last error, if it logged one. */
 enum status nodes_explain(const struct dir *work, unsigned int index, struct fault *fault);

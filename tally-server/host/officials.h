@@ -1,6 +1,7 @@
 /*
  * officials.h: the tasks of the election officer and the registrar, which kalpis-host performs
- * itself with the operations in tally-server/officer/. Both keys are in the working folder.
+ * itself with the operations in tally-server/officer/. Both officials' signing keys are in the
+ * election's working folder (layout.h).
  *
  * File names are relative to that folder. These functions use c->chain without refreshing it.
  */
@@ -21,8 +22,9 @@ MUST_USE enum status officials_enrol(const struct conductor *c, struct fault *fa
 MUST_USE enum status officials_sign(const struct conductor *c, struct proposal *p,
                                     struct fault *fault);
 
-/* Admits a kiosk or a gateway, unless the chain has it.  keys is its public-key file.  The
- * transaction is kept as `tx`, and reused if that file exists. */
+/* Admits a kiosk or a gateway, unless the chain already has a device with this number. `keys` is
+ * the device's public-key file. The transaction is kept in the file `tx`, and reused if that file
+ * exists. */
 MUST_USE enum status officials_admit(const struct conductor *c, uint16_t number, const char *keys,
                                      const char *label, const char *tx, struct fault *fault);
 /* Makes reserve cards in the new folder `out`.  codes, unless NULL, is a file with their codes. */
@@ -32,7 +34,8 @@ MUST_USE enum status officials_reserve(const struct conductor *c, unsigned int c
  * ignored. */
 MUST_USE enum status officials_change_card(const struct conductor *c, struct card_change change,
                                            const char *tx, struct fault *fault);
-/* Writes the officer's report as `tx`, and its text as TX.words.  It does not submit it. */
+/* Writes the officer's report to the file `tx`, and the report's text to TX.words. The report is
+ * not submitted. */
 MUST_USE enum status officials_report(struct conductor *c, const struct report_wish *wish,
                                       const char *tx, struct fault *fault);
 

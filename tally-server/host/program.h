@@ -1,8 +1,9 @@
 /*
  * program.h: runs other programs as children, without a shell.
  *
- * A name without "/" is a Kalpis program in the folder of this one.  Each child runs in the folder
- * `dir`, and the names of its input and log are relative to that folder.
+ * A program name that does not begin with "/" names a Kalpis program in the same folder as the
+ * running executable. Each child runs in the folder `dir`, and the names of its input and log are
+ * relative to that folder.
  */
 #ifndef KALPIS_HOST_PROGRAM_H
 #define KALPIS_HOST_PROGRAM_H
@@ -35,7 +36,7 @@ int program_show_while(const struct dir *dir, const char *const argv[], void (*t
                        void *ctx);
 /* Runs a program, and replaces the file `output` with what it prints.  Returns as program_show. */
 int program_capture(const struct dir *dir, const char *output, const char *const argv[]);
-/* Runs a program, and keeps as much of what it prints as fits.  Returns as program_show. */
+/* Runs a program, and stores as much of its output in `output` as fits. Returns as program_show. */
 int program_read(const struct dir *dir, char *output, size_t size, const char *const argv[]);
 /* Starts a program in the background.  Returns its process id, or 0 if it cannot be started. */
 pid_t program_start(const struct dir *dir, const char *log, const char *const argv[]);

@@ -9,7 +9,8 @@
 
 enum { HOST_NODES = 3, HOST_THRESHOLD = 2 };
 
-/* Checks that all programs needed for a meeting are installed. */
+/* Checks that the Kalpis programs needed for a meeting on one computer are installed. The gateway,
+ * which only voting on phones needs, is not checked. */
 MUST_USE enum status host_is_whole(struct fault *fault);
 /* Formats a string of up to 63 bytes in one of 16 static buffers, which are reused in turn. */
 const char *host_name(const char *format, ...) __attribute__((format(printf, 1, 2)));

@@ -18,7 +18,8 @@ struct proposal_request {
 	trustee_set mixers;       /* the trustees for `mixers`; 0: those that the rules suggest */
 };
 
-/* Drafts a proposal on c->chain, and makes it the pending one.  The officer signs it if needed. */
+/* Drafts a proposal on c->chain, and makes it the pending one. An extension, cancellation, notice
+ * or decision also gets the officials' signatures that it needs. */
 MUST_USE enum status proposal_request(struct conductor *c, const struct proposal_request *r,
                                       struct fault *fault);
 /* Makes an encoded proposal the pending one. The caller must have validated it. */
@@ -34,11 +35,13 @@ const char *proposal_pending(const struct conductor *c);
 /* Is this trustee's approval still wanted? */
 bool proposal_awaits(const struct conductor *c, unsigned int trustee);
 bool proposal_is_approved(const struct conductor *c);
-/* Stores an approval of the pending proposal, and ignores any other. */
+/* Stores a trustee's valid approval of the pending proposal. Any other approval is ignored. */
 MUST_USE enum status proposal_take_approval(struct conductor *c, const struct approval *a,
                                             const uint8_t paper[static APPROVAL_BYTES],
                                             struct fault *fault);
-/* Part of conductor_step: publishes the proposal, and submits it once it is approved and due. */
+/* Part of conductor_step: publishes the pending proposal. Submits it once enough trustees have
+ * approved and the chain would accept it, unless c->is_held. `open` also waits for the opening
+ * time. */
 MUST_USE enum status proposal_carry(struct conductor *c, struct fault *fault);
 
 #endif

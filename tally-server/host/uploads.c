@@ -20,7 +20,7 @@
 
 enum { PAPER_BYTES_MAX = 1 << 20, INBOX_FILES_MAX = 4096, NUMBER_DIGITS = 8 };
 
-/* The gateway owns the inbox, so links and pipes are not followed. */
+/* The gateway can write to the inbox, so symbolic links and pipes in it are refused. */
 uint8_t *uploads_read(size_t *len, const struct election_dir *dir, const char *name)
 {
 	int fd = open(dir_path(&dir->inbox, name).text, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);

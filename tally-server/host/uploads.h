@@ -1,7 +1,8 @@
 /*
  * uploads.h: the files that trustees send through the gateway (docs/spec/online.md §5).
  *
- * Invariant: an upload is used only after it has been verified.
+ * Invariant: an upload changes the election only after it has been verified, here or by the nodes.
+ * Objections are stored unverified, because they only inform the organiser (objection.h).
  */
 #ifndef KALPIS_HOST_UPLOADS_H
 #define KALPIS_HOST_UPLOADS_H
