@@ -17,7 +17,8 @@ bool offsite_is_place(const char *place)
 	return place[0] == '/' || (place[0] != '-' && place[strcspn(place, ":/")] == ':');
 }
 
-/* The effect of PrivateTmp, ProtectHome and ProtectSystem. */
+/* Is the folder hidden from the service, or read-only for it, because of the systemd settings
+ * PrivateTmp, ProtectHome and ProtectSystem? */
 static bool is_hidden_from_service(const char *folder)
 {
 	static const char *const HIDDEN[] = {

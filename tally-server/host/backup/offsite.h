@@ -1,5 +1,6 @@
 /*
- * offsite.h: copies files to and from the place of the backups, with rsync over SSH.
+ * offsite.h: copies backups to and from their destination with rsync. The destination is a folder
+ * on another host, reached over SSH, or a local folder.
  */
 #ifndef KALPIS_HOST_BACKUP_OFFSITE_H
 #define KALPIS_HOST_BACKUP_OFFSITE_H
@@ -12,22 +13,24 @@ struct offsite {
 	unsigned int port;
 };
 
-/* Would rsync read it as a folder on another host, or as an absolute path? */
+/* Would rsync read `place` as a folder on another host, or as an absolute path? */
 bool offsite_is_place(const char *place);
 /* Refuses a local folder that the systemd units hide, or make read-only. */
 MUST_USE enum status offsite_check_visible(const char *place, struct fault *fault);
 
-/* The public SSH key, which is created if there is none. */
+/* Returns the public SSH key that is used to log in to the backup server. Generates the key pair in
+ * dir if there is none. */
 MUST_USE enum status offsite_ssh_key(const struct dir *dir, char out[static DIR_TEXT],
                                      struct fault *fault);
 
-/* Copies the file or folder `name`, which has that name on both sides.  options are rsync's, and
- * end with NULL.  ST_TIMEOUT: nothing answers at the port. */
+/* These copy the file or folder `name`, which has that name on both sides. `options` holds up to
+ * eight options for rsync, and ends with NULL. ST_TIMEOUT: ssh could not connect to the backup
+ * server. */
 MUST_USE enum status offsite_upload(const struct offsite *o, const char *name,
                                     const char *const options[], struct fault *fault);
 MUST_USE enum status offsite_download(const struct offsite *o, const char *name,
                                       const char *const options[], struct fault *fault);
-/* Writes a small file and reads it back. */
+/* Tests the destination by uploading a small file and downloading it again. */
 MUST_USE enum status offsite_test(const struct offsite *o, struct fault *fault);
 
 #endif

@@ -86,7 +86,8 @@ static enum status open_stream(FILE *out, FILE *in, const uint8_t *recovery_key)
 	return st;
 }
 
-/* Writes the file `name`, and closes in.  ST_SEAL sets no fault. */
+/* Encrypts or decrypts `in` to the file `name` with `stream`, and closes `in`. If the result is
+ * ST_SEAL, the caller must set the fault. */
 static enum status convert_file(const struct dir *dir, const char *name, FILE *in,
                                 enum status (*stream)(FILE *, FILE *, const uint8_t *),
                                 const uint8_t *key, struct fault *fault)
