@@ -1,9 +1,10 @@
 /*
  * audit_cache.c: caches how far an archive has been verified, and resumes from there.
  *
- * Invariant: the cache holds only the state that results from exactly these blocks, and the hashes
- * of the certificate batches whose signatures were valid.  The caller's fingerprint, the contents
- * of the certificates and all other signatures are checked on every run.
+ * Invariant: the cache holds only the state that results from the blocks whose hash it stores, and
+ * the hashes of the certificate batches whose signatures were valid. The election fingerprint that
+ * the caller gave, the contents of the certificates and the other signatures after the blocks are
+ * checked on every run.
  */
 #include "common/audit/audit_impl.h"
 

@@ -43,15 +43,18 @@ struct reading {
 };
 
 /*
- * Called after block 0.  If this program has already verified the same blocks, restores the cached
- * state and advances r past them.  Also loads the hashes of the certificate batches that were
- * valid.  Returns ST_OK whether or not the cache had an entry.  Implemented in audit_cache.c.
+ * Called after block 0. If the cache may be used and this program has already verified the same
+ * blocks, restores the cached state and advances r past them. It then also loads the hashes of the
+ * certificate batches that were valid. A missing cache entry is not an error. Implemented in
+ * audit_cache.c.
  */
 MUST_USE enum status audit_recall(struct reading *r);
-/* Called when all blocks have verified.  Starts to write the cache file for the next run. */
+/* Called when all blocks have verified. Starts to write the cache file for the next run, unless
+ * this audit cannot be cached or the newly verified blocks have fewer than r->o->memory_least
+ * bytes. */
 void audit_remember(struct reading *r);
-/* Called when the audit ends, even after a failure.  Appends the hashes of the valid certificate
- * batches and saves the cache file. */
+/* Called when the audit ends, even after a failure. If audit_remember started a cache file, appends
+ * the hashes of the valid certificate batches and saves the file. */
 void audit_remember_end(struct reading *r);
 
 #endif

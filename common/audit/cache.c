@@ -240,7 +240,8 @@ enum status cache_open(struct cache *m, const char *folder, enum cache_use use,
 
 /* --- writing --------------------------------------------------------------------------------- */
 
-/* If the folder is full, deletes its oldest file other than the key. */
+/* If the cache folder has CACHE_FILES_MAX files besides the key file, deletes the oldest of
+ * them. */
 static void evict_oldest(const char *folder)
 {
 	char path[LIMIT_PATH_BYTES], oldest[LIMIT_PATH_BYTES] = "";

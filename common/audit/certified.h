@@ -11,9 +11,9 @@
 #include "common/audit/readahead.h"
 
 /*
- * Reads on after the rejected block h, which must be the last record read.  Sets *out if there is a
- * valid quorum certificate for h or a descendant.  Other errors in the archive are ignored. Returns
- * ST_OK or ST_NO_MEMORY.
+ * Reads on after the rejected block h, which must be the last record read. Sets *out if there is a
+ * valid quorum certificate for h or a descendant. The search stops silently at the first unreadable
+ * record. Returns ST_OK or ST_NO_MEMORY.
  */
 MUST_USE enum status certified_read(bool *out, struct readahead *in, const struct committee *c,
                                     const struct block_header *h);

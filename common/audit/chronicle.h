@@ -20,7 +20,8 @@ struct chronicle {
 void chronicle_hear(struct chronicle *day, const struct audit *a, const struct tx *tx);
 /* Returns the translated label for an enum decision_kind, such as "Lot drawn". */
 const char *chronicle_decision_name(const char *language, uint8_t kind);
-/* Returns the translated label for an enum notice_kind, such as "Withdrawn". */
+/* Returns the translated label for an enum notice_kind, such as "Withdrawn"; "" for
+ * NOTICE_NAMED. */
 const char *chronicle_notice_name(const char *language, uint8_t kind);
 
 #endif

@@ -23,8 +23,9 @@ unsigned int odds_caught(const struct odds_machine *machines, size_t len, uint64
 
 enum { ODDS_ENOUGH = 95 };
 
-/* Returns how many audits, spread over the machines in proportion to their ballots, detect such a
- * fraud with 95% probability.  Returns 0 if even one audit per ballot would not be enough. */
+/* Returns how many audits, spread over the machines in proportion to their ballots, give a 95%
+ * probability of detecting that `changed` of the ballots were altered. Returns 0 if even one audit
+ * per ballot would not be enough. */
 uint64_t odds_tests(uint64_t ballots, uint64_t changed);
 
 #endif

@@ -1,9 +1,9 @@
 /*
  * outcome.h: who is elected, which projects are funded and how many seats each list gets, by the
- * rule that was signed before the vote (docs/spec/outcomes.md).  The chain does not record the
+ * rule that was signed before the vote (docs/spec/outcomes.md). The chain does not record the
  * outcome: every verifier computes it from the counts.
  *
- * Invariant: a function of its arguments, in integers.
+ * Invariant: the outcome depends only on the arguments, and is computed with integer arithmetic.
  */
 #ifndef KALPIS_AUDIT_OUTCOME_H
 #define KALPIS_AUDIT_OUTCOME_H
@@ -70,9 +70,9 @@ struct outcome {
 };
 
 /*
- * Computes the outcome of a contest.  counts has one entry, or two (unweighted, then weighted), in
- * which case an option must win in both.  ballots is compared with the quorum.  withdrawn has one
- * flag per option, or is NULL if none is withdrawn.
+ * Computes the outcome of a contest. counts has one entry, or two (unweighted, then weighted), in
+ * which case an option must win in both; party lists use only the first entry. ballots is compared
+ * with the quorum. withdrawn has one flag per option, or is NULL if none is withdrawn.
  */
 void outcome_reckon(struct outcome *out, const struct outcome_rule *rule,
                     const struct outcome_count *counts, unsigned int counts_len, uint64_t ballots,

@@ -132,8 +132,8 @@ static enum status store(struct stored *k, const struct archive_record *rec, uin
 	return ST_OK;
 }
 
-/* Reading ahead pays off only from enrolment until the polls have closed, when many transactions
- * are verified against the same snapshot. */
+/* Reading ahead pays off only from PHASE_ENROL to PHASE_CLOSED inclusive, when many transactions
+ * are verified against the same snapshot of the election's parameters. */
 static bool is_worth_it(const struct election *e)
 {
 	return e != NULL && election_phase(e) >= PHASE_ENROL && election_phase(e) <= PHASE_CLOSED;

@@ -28,10 +28,10 @@ MUST_USE enum status readahead_begin(struct readahead *a);
 MUST_USE enum status readahead_next(struct readahead *a, const struct election *e,
                                     struct archive_record *out);
 /*
- * Call readahead_skip after block 0.  If the first `blocks` blocks, including block 0, have the
- * given hash, it skips them and calls `each` (which may be NULL) for every skipped block.
- * Otherwise it skips nothing and returns ST_NOT_FOUND.  Returns ST_IO if seeking fails or the file
- * changes meanwhile.
+ * Call readahead_skip after block 0. If the first `blocks` blocks, including block 0, have the
+ * given hash, it skips them and calls `each` (which may be NULL) for every skipped block. If the
+ * hash differs, the file is not seekable or records are already buffered, it skips nothing and
+ * returns ST_NOT_FOUND. Returns ST_IO if seeking fails or the file changes meanwhile.
  */
 typedef void readahead_each(void *ctx, const struct archive_record *rec);
 MUST_USE enum status readahead_skip(struct readahead *a, uint64_t blocks,

@@ -130,25 +130,30 @@ MUST_USE enum status result_new(struct result **out, const struct election *e, b
 void result_free(struct result *r);
 
 uint64_t result_votes(const struct result_contest *c, unsigned int way, uint16_t option);
-/* The options that take part in the count, most votes first, then in ballot order.  Returns how
- * many; 0 if there is no total. */
+/* Lists the options that take part in the count, most votes first, then in ballot order. `way` is
+ * an index into c->view. Returns how many; 0 if there is no total. */
 uint16_t result_order(const struct result_contest *c, unsigned int way,
                       uint16_t out[static LIMIT_OPTIONS]);
-/* Lists the rows of a table of votes: those of result_order, then the withdrawn options. */
+/* Lists the rows of a table of votes: those of result_order, then the withdrawn options and any
+ * unused placeholder candidates that received votes. */
 uint16_t result_rows(const struct result_contest *c, unsigned int way,
                      uint16_t out[static LIMIT_OPTIONS]);
 /* Lists the options with this status, in the order of result_rows.  Returns how many. */
 uint16_t result_with_status(const struct result_contest *c, enum result_status status,
                             uint16_t out[static LIMIT_OPTIONS]);
-/* Should a chart highlight it?  True if elected or tied; without a rule, if it has most votes. */
+/* Should a chart highlight the option? True if it is elected or tied. In a contest without an
+ * outcome rule, true if it is RESULT_UNDECIDED, has votes, and no option in the count has more. */
 bool result_is_leading(const struct result_contest *c, unsigned int way, uint16_t option);
-/* The option that a slot counts votes for; MANIFEST_NONE for blank votes, rankings and pairs. */
+/* Returns the option that a slot counts votes for, or MANIFEST_NONE if the slot counts blank votes,
+ * a ranking or a pair. */
 uint16_t result_slot_option(const struct result_contest *c, uint16_t slot);
 /* Should the slot be displayed?  Not if it involves an unused placeholder candidate, unless the
  * slot is an option or ranking that received votes.  counts is a group's or the total; NULL if
  * unpublished. */
 bool result_shows_slot(const struct result_contest *c, const uint64_t *counts, uint16_t slot);
-/* Returns the fewest ballots that would have to change to alter the outcome; 0 if unknown. */
+/* Returns the fewest ballots that would have to change to alter the winners by closing a lead or
+ * crossing the required majority. The quorum is not considered. Returns 0 if the number is unknown,
+ * as in ranked or weighted contests and those for which result_has_rules holds. */
 uint64_t result_narrowest(const struct result_contest *c);
 /* Could the ballots of late voters have decided a contest?  True unless that can be ruled out. */
 bool result_may_depend_on_late(const struct result *r);

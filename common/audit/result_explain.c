@@ -322,7 +322,7 @@ static void paragraph_add(void *ctx, const char *fact, const char *text)
 	struct paragraph *p = ctx;
 	const size_t len = strlen(p->text);
 
-	(void)fact;   /* only the result page uses the keys */
+	(void)fact;   /* only the result page checks the facts in sentences */
 	(void)snprintf(p->text + len, sizeof(p->text) - len, "%s%s", len == 0 ? "" : " ", text);
 }
 

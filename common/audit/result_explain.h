@@ -1,10 +1,10 @@
 /*
  * result_explain.h: produces the explanations shown with a result, one sentence at a time.
  *
- * Only this module words them.  A sentence that contains names or numbers comes with a key, which
- * the result page's script uses to check those values
- * (voter-client/observer/page/src/contest_facts.ts).  A sentence can therefore be reworded freely,
- * as long as its names and numbers stay in the same order.
+ * A sentence that contains names or numbers comes with an identifier (`fact`), which the result
+ * page's script uses to check those values (voter-client/observer/page/src/contest_facts.ts). A
+ * sentence can therefore be reworded freely, as long as its names and numbers stay in the same
+ * order.
  */
 #ifndef KALPIS_AUDIT_RESULT_EXPLAIN_H
 #define KALPIS_AUDIT_RESULT_EXPLAIN_H
@@ -12,14 +12,14 @@
 #include "common/audit/result_words.h"
 
 struct result_sentences {
-	/* fact is the key for checking the sentence's names and numbers, or NULL if it has none. */
+	/* fact identifies the sentence for the page's script; NULL if it has no names or numbers. */
 	void (*sentence)(void *ctx, const char *fact, const char *text);
 	/* May also be called when the paragraph is empty. */
 	void (*end_paragraph)(void *ctx);
 	void *ctx;
 };
 
-/* The sentences of result_explain and result_remarks, with their keys. */
+/* These emit the sentences of result_explain and result_remarks, each with its identifier. */
 void result_explain_contest(const struct result_sentences *to, const struct result_contest *c,
                             struct result_locale l);
 void result_explain_election(const struct result_sentences *to, const struct result *r,

@@ -46,7 +46,8 @@ static void allocate_again(struct result_contest *c, const uint8_t *drawn)
 			c->settled.reason[i] = reason[i];
 }
 
-/* Gives a tied seat to the option's list.  If that was the last seat, the other ties are lost. */
+/* Gives a tied seat to the option's list. If that was the last seat, the other tied lists do not
+ * get one. */
 static void give_seat(struct result_contest *c, uint16_t option)
 {
 	const struct outcome_apportion *how = &c->contest->outcome.apportion;

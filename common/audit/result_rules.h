@@ -11,10 +11,10 @@
 
 /* --- the model (result_rules.c) -------------------------------------------------------------- */
 
-/* Does the contest use any of these rules? */
+/* Does the contest use categories, a budget, party lists or a minimum number of votes? */
 bool result_has_rules(const struct result_contest *c);
-/* Are lots applied by result_settle_rules?  Not if the contest has both an unweighted and a
- * weighted count: there a lot simply elects its option. */
+/* Are the contest's lots applied by result_settle_rules? True if result_has_rules holds, unless the
+ * contest has both an unweighted and a weighted count. Otherwise a lot simply elects its option. */
 bool result_rules_apply_lots(const struct result_contest *c);
 /* For result.c: applies the contest's lots to c->settled, and sets the options' statuses from
  * it. */
@@ -34,7 +34,8 @@ uint64_t result_spent(const struct result_contest *c);
 
 /* --- words (result_rule_words.c).  Functions return "" when there is nothing to say. ---------- */
 
-/* For a budget or lists: "2 projects are funded: 72,500 EUR of 100,000 EUR". */
+/* Returns the headline of a contest with a budget or party lists, such as "2 projects are funded:
+ * 72,500 EUR of 100,000 EUR". */
 const char *result_rules_headline(char out[static RESULT_TEXT], const struct result_contest *c,
                                   struct result_locale l);
 /* Returns the label that replaces the usual one beside an option's name, such as "funded" or "does

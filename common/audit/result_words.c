@@ -217,7 +217,8 @@ static uint16_t find_most(const struct result_contest *c, unsigned int way,
 	return most;
 }
 
-/* The lead over the runner-up then says nothing about the outcome. */
+/* Does the contest need two thirds or three quarters? The lead over the runner-up then says nothing
+ * about the outcome. */
 static bool needs_supermajority(const struct result_contest *c)
 {
 	return c->contest->outcome.needed == NEEDED_TWO_THIRDS ||

@@ -67,7 +67,7 @@ const char *result_round(char out[static RESULT_TEXT], const struct result_conte
  * round. */
 void result_explain(const struct result_lines *to, const struct result_contest *c,
                     struct result_locale l);
-/* The corrections and withdrawals of a contest: "Withdrawn (Ada Lovelace): ..." */
+/* Emits the contest's corrections, withdrawals and call-off: "Withdrawn (Ada Lovelace): ..." */
 void result_notices(const struct result_lines *to, const struct result_contest *c,
                     struct result_locale l);
 /* The decisions of the whole election: "Mayor. Lot drawn (Ada Lovelace): ..." */

@@ -103,7 +103,7 @@ void risk_look(struct risk_contest *out, const struct risk *r, const struct resu
 	out->kind = out->caught < ODDS_ENOUGH ? RISK_CLOSE : RISK_TESTED;
 }
 
-/* The tests follow the order of the conditions in result_narrowest. */
+/* The conditions below are the cases in which result_narrowest returns 0. */
 const char *risk_why(const struct result_contest *c)
 {
 	if (c->state == RESULT_CALLED_OFF)

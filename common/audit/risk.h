@@ -38,7 +38,7 @@ const char *risk_tests(char out[static RESULT_TEXT], const struct risk *r, const
 
 enum risk_kind {
 	RISK_UNKNOWN,                /* no estimate; risk_why gives the reason */
-	RISK_CLOSE,                  /* the probability of detecting such a fraud is below 95% */
+	RISK_CLOSE,                  /* the probability of detecting a decisive fraud is below 95% */
 	RISK_TESTED
 };
 
@@ -52,8 +52,8 @@ void risk_look(struct risk_contest *out, const struct risk *r, const struct resu
 /* Returns why there is no estimate, as a static English string for words_in to translate. */
 const char *risk_why(const struct result_contest *c);
 
-/* Explains why a gateway's ballot count may differ from the chain's.  Returns "" for any other
- * incident.  The string is static. */
+/* In an online election, explains why the reported number of ballots may differ from the chain's.
+ * Returns "" for any other incident or election. The string is static. */
 const char *risk_explain_mismatch(const struct manifest *m, const struct audit_incident *i,
                                   const char *tag);
 

@@ -56,7 +56,8 @@ struct stv_stage {
 struct stv {
 	uint32_t papers;             /* the number of ballots in the count */
 	uint64_t quota;
-	unsigned int stages_len;     /* 0 if no ballot ranked anybody; then nobody is elected */
+	unsigned int stages_len;     /* 0 if no ballot ranked an option that is not withdrawn; then
+	                              * nobody is elected */
 	struct stv_stage stage[STV_STAGES_MAX];
 	uint8_t elected_in[RANKING_OPTIONS_MAX];   /* the stage, from 1; 0 if not elected */
 };

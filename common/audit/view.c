@@ -43,7 +43,8 @@ static bool is_within(const struct election *e, uint16_t a, uint16_t b)
 	return true;
 }
 
-/* Is one group the other plus a few ballots?  Showing both sizes would reveal the difference. */
+/* Does one group contain the other, plus at least one but fewer than publish_min ballots? Showing
+ * both sizes would reveal that small difference. */
 static bool is_few_apart(const struct election *e, uint16_t a, uint16_t b)
 {
 	const struct tally_group *groups = election_tally(e)->groups;

@@ -39,21 +39,23 @@ enum { VIEW_COUNTS = 2 * (LIMIT_OPTIONS + 1) };
  * rest. */
 void view_begin_total(struct view *total, uint64_t *counts, const struct view *first);
 void view_add(struct view *total, uint64_t *counts, const struct view *v);
-/* Computes the total weight of the voters whose ballots count.  Returns false if it must not be
- * shown, because it or the rest of the roll covers fewer than publish_min people. */
+/* Computes the total weight of the voters whose ballots count. Returns false if the weight must not
+ * be shown: there is no roll, fewer than publish_min people voted, or at least one but fewer than
+ * publish_min did not vote. */
 bool view_voted_weight(const struct election *e, uint64_t *weight);
 /* Has the election ended without a published count for any contest on this counted ballot? */
 bool view_is_unpublished(const struct audit *of, const struct ballot_record *ballot);
-/* Lists a table's slots, except the blank count: most votes first, ties in ballot order.  Returns
- * how many. */
+/* Lists a table's slots, most votes first and ties in ballot order. Leaves out the blank count, and
+ * unnamed placeholder candidates without votes. Returns how many. */
 uint16_t view_order(const struct view *v, uint16_t out[static LIMIT_OPTIONS + 1]);
 /* Sets *of to the choices or points available on all non-blank ballots, and *left to those not
- * used.  Returns false if voters could not leave any unused, or if the numbers must not be
- * shown. */
+ * used. Returns false if the contest is ranked, voters could not leave any unused, or the numbers
+ * must not be shown. */
 bool view_unused(const struct view *v, uint64_t *left, uint64_t *of);
 /* Returns the index of the first option's count: 1 if the blank count precedes it, otherwise 0. */
 uint16_t view_first(const struct manifest_contest *c);
-/* These return count / whole in tenths of a percent, rounding halves up. */
+/* These return count / whole (or v->whole) in tenths of a percent, rounding halves up. They return
+ * 0 if the divisor is 0. */
 unsigned int view_part(uint64_t count, uint64_t whole);
 unsigned int view_share(const struct view *v, uint64_t count);
 
