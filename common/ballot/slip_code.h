@@ -20,11 +20,12 @@ enum {
 };
 
 struct slip_code {
-	bool is_fate;                  /* lower half: fate is set; before and blinding are not */
+	bool is_fate;                  /* true for the lower half, which has no before or blinding */
 	enum slip_fate fate;
 	struct slip_top top;
 	uint8_t election_id[32];
-	uint8_t before[32];            /* with blinding, opens the device commitment */
+	uint8_t before[32];            /* kiosk's previous chain hash; with blinding, it opens the
+	                                * device commitment */
 	uint8_t blinding[32];
 	uint8_t signature[SIGN_BYTES];
 };
@@ -37,8 +38,8 @@ void slip_code_write(char out[static SLIP_CODE_TEXT], const struct slip_code *c,
  * both halves, the lower one is returned.  Returns ST_FORMAT for any other input.
  */
 MUST_USE enum status slip_code_read(struct slip_code *out, const char *text, size_t len);
-/* Verifies that this kiosk signed the code for this election.  Fails with ST_ELECTION or
- * ST_SIGNATURE. */
+/* Verifies that the holder of kiosk_key signed this half of the slip for the election m. Fails with
+ * ST_ELECTION or ST_SIGNATURE. */
 MUST_USE enum status slip_code_check(const struct slip_code *c, const struct manifest *m,
                                      const uint8_t kiosk_key[static SIGN_KEY_BYTES]);
 
