@@ -66,7 +66,8 @@ static const char *unquote(char *value)
 	return NULL;
 }
 
-/* NULL: the value has no comment.  "#" at its very beginning is part of the value. */
+/* Returns the start of the value's trailing comment, or NULL if it has none. A "#" at the very
+ * beginning of the value is part of the value. */
 static char *find_comment(char *value)
 {
 	const char *first = value + blanks_before(value);
@@ -77,7 +78,8 @@ static char *find_comment(char *value)
 	return NULL;
 }
 
-/* As in "data #old" and "Draft #2". */
+/* Could this apparent comment be part of the value, as in the path "data #old" or the free text
+ * "Draft #2"? */
 static bool is_ambiguous(const char *comment, enum conf_kind kind)
 {
 	if (comment[0] != '#' || comment[1] == '\0' || is_blank(comment[1]))

@@ -20,7 +20,7 @@
 struct marshal {
 	FILE *file;            /* borrowed */
 	bool is_reading;
-	enum status st;        /* the first failure, or ST_OK */
+	enum status st;        /* ST_OK, or the failure that stopped the stream */
 	struct hash hash;      /* running hash of the bytes written */
 	uint64_t len;
 };

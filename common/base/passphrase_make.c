@@ -93,8 +93,8 @@ static bool parse_generated(struct passphrase *out, const struct passphrase *in)
 	return is_made;
 }
 
-/* A phrase of ordinary words may also decode as sixteen base32 characters.  So this also requires a
- * digit, and either groups of four or no separators at all. */
+/* Does p look like a generated passphrase? A phrase of ordinary words may also decode as sixteen
+ * base32 characters, so this also requires a digit, and either groups of four or no separators. */
 bool passphrase_is_made(const struct passphrase *p)
 {
 	bool is_grouped = p->len == MADE_TEXT, has_digit = false;
@@ -169,7 +169,8 @@ static int step(char one, char other)
 	return a == ' ' || b == ' ' ? 0 : found;
 }
 
-/* Counts the characters that do not merely continue such a sequence.  "abcdef" counts as 2. */
+/* Counts the characters that do not merely continue a run along the alphabet, the digits or a
+ * keyboard row. "abcdef" counts as 2. */
 static size_t count_fresh(const struct passphrase *p)
 {
 	size_t count = p->len < 2 ? p->len : 2;

@@ -37,8 +37,8 @@ bool secret_read(struct passphrase *out, struct secret_line *line, const struct 
  * replaces the whole line.  Returns false if the replacement is not possible. */
 bool secret_mend(struct passphrase *typed, unsigned int unknown, const struct passphrase *word);
 
-/* A passphrase_echo callback.  Shows the position of each recognised word, and "?" for each unknown
- * one. */
+/* A passphrase_echo callback. Shows the position of each recognised word, and "?" for each unknown
+ * word that is already followed by a separator. */
 void secret_echo(char out[static PASSPHRASE_ECHO], const struct passphrase *typed);
 
 #endif

@@ -2,8 +2,9 @@
  * sibling.h: starts another Kalpis program from the folder of the running executable, and talks to
  * it over a socket.
  *
- * Invariant: the child inherits only one end of the socket, as its standard input and output.  Its
- * standard error is /dev/null.  It exits when its input is closed.
+ * The child's standard input and output are one end of the socket, and its standard error is
+ * /dev/null. It inherits other descriptors only if they lack close-on-exec. The child program is
+ * expected to exit when its input is closed.
  */
 #ifndef KALPIS_BASE_SIBLING_H
 #define KALPIS_BASE_SIBLING_H

@@ -20,7 +20,7 @@ enum { SINK_BYTES = 64 << 10 };
 struct sink {
 	int fd;                       /* if negative, output is discarded */
 	bool failed;                  /* a write failed (e.g. EPIPE); output is now discarded */
-	uint64_t dropped;             /* lines dropped; the caller resets it after reporting */
+	uint64_t dropped;             /* dropped sink_put calls; the caller reports and resets it */
 	size_t len;
 	char waiting[SINK_BYTES];
 };
