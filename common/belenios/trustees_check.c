@@ -33,8 +33,8 @@ static bool has_lower_threshold(const struct bel_trustees *t, const struct bel_e
 	return group_is_identity(e->g, &sum);
 }
 
-/* Are trustees a and b in the same group with threshold 1?  Then their keys are legitimately
- * equal. */
+/* Are trustees a and b in the same threshold group, with a threshold of 1? Then their public keys
+ * are legitimately equal. */
 static bool may_share_key(const struct bel_trustees *t, size_t a, size_t b)
 {
 	for (size_t i = 0; i < t->items_len; i++) {
