@@ -35,7 +35,7 @@ static bool has_other_format(const struct auto_facts *f)
 		return true;
 	if (f->is_meeting)
 		return !manifest_keeps_hours(f->m);
-	return !f->m->day.closes_automatically;   /* which requires format 4 */
+	return !f->m->day.closes_automatically;   /* automatic closing requires format 4 */
 }
 
 static bool is_key_used(const struct auto_facts *f)

@@ -1,5 +1,6 @@
 /*
- * auto_policy.h: what an automatic trustee may sign or decrypt (docs/spec/auto-trustee.md §2).
+ * auto_policy.h: decides what an automatic trustee (a server that holds trustee keys) may sign or
+ * decrypt (docs/spec/auto-trustee.md §2).
  *
  * Invariant: the verdict depends only on the facts that are passed in.
  */
@@ -27,7 +28,7 @@ struct auto_facts {
 	enum auto_task task;
 	bool is_meeting;
 	const struct manifest *m;
-	bool has_signed_other;        /* this key has signed a different manifest */
+	bool has_signed_other;        /* this trustee key has signed a different manifest */
 
 	/* From the chain; zero for AUTO_SIGN. */
 	bool is_due;                  /* this trustee's step is due; AUTO_ERASE: election is over */
@@ -39,8 +40,8 @@ struct auto_facts {
 	bool is_proposal_valid;
 
 	/* From this server's clock and records. */
-	bool is_early;                /* by this clock, voting is not over yet */
-	bool has_other_tally;         /* this key was already used for a different tally */
+	bool is_early;                /* by this server's clock, voting is not over yet */
+	bool has_other_tally;         /* this trustee key was already used for a different tally */
 	bool is_interrupted;
 	enum auto_reply reply[AUTO_CLAUSES];   /* the operator's reply to each clause that asks */
 };
@@ -52,7 +53,9 @@ struct auto_verdict {
 
 struct auto_verdict auto_policy_decide(const struct auto_facts *f);
 
-/* The fewest ballots, and the fewest equal weights, that are decrypted without asking. */
+/* Returns the smallest size of a group of ballots, and the fewest voters sharing one weight,
+ * that need no approval from the operator. Before there is a tally, the caller doubles it for
+ * weights. */
 uint32_t auto_policy_group_min(bool is_meeting);
 /* Both functions return static strings. */
 const char *auto_policy_clause_name(enum auto_clause clause);

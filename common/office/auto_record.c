@@ -27,7 +27,7 @@ static bool load(void *out, size_t *len, size_t cap, const char *folder, const c
 	       file_read_into(path, out, len, cap) == ST_OK;
 }
 
-/* With bytes NULL, the file is removed. */
+/* Replaces the file `name` in `folder` with these bytes, or removes it if bytes is NULL. */
 static enum status save(const char *folder, const char *name, const void *bytes, size_t len,
                         struct fault *fault)
 {

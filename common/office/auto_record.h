@@ -11,10 +11,10 @@
 
 /* --- interruptions ---------------------------------------------------------------------------- */
 
-/* All times are minutes since 1970. */
+/* The record of when this server was last running. All times are minutes since 1970. */
 struct auto_clock {
 	uint64_t now;
-	uint64_t finish;                /* 0: not known yet */
+	uint64_t finish;                /* the election's finish time; 0 if not known yet */
 	uint8_t end_block[32];          /* the id of the `end` block; zeros before `end` */
 	uint64_t gap_from, gap_to;      /* the last interruption; gap_to is 0 if there was none */
 };
@@ -22,8 +22,8 @@ struct auto_clock {
 /* Computes the new clock record from the previous one, `last`, and notes any interruption.  `seen`
  * holds the current time, the finish time and the `end` block. */
 struct auto_clock auto_record_next(const struct auto_clock *last, const struct auto_clock *seen);
-/* Records that the server is running at `now`.  Call it at least once a minute.  It writes the file
- * only if the record has changed. */
+/* Records that the server is running at `now`. Call it at least once a minute. The clock file is
+ * written only if the record has changed. */
 MUST_USE enum status auto_record_tick(const char *folder, const struct election *e, uint64_t now,
                                       struct fault *fault);
 /* Reads the clock record.  Returns false if it is missing or damaged. */
@@ -41,9 +41,10 @@ struct auto_question {
 /* Stores a question for the operator, replacing any earlier one.  A NULL q withdraws it. */
 MUST_USE enum status auto_record_ask(const char *folder, const struct auto_question *q,
                                      struct fault *fault);
-/* The last question, whether or not it has been answered.  False if there is none. */
+/* Reads the stored question, whether or not it has been answered. Returns false if there is
+ * none. */
 bool auto_record_question(struct auto_question *out, const char *folder);
-/* The same, but false once it has been answered. */
+/* Like auto_record_question, but also returns false if the question has been answered. */
 bool auto_record_pending(struct auto_question *out, const char *folder);
 /* Stores the operator's reply, replacing any earlier one.  ST_NOT_FOUND: id is not that of the last
  * question. */

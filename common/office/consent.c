@@ -208,7 +208,7 @@ void consent_ballot(const struct consent *c)
 	for (uint16_t i = 0; i < m->contests_len; i++)
 		put_contest(c, i);
 	if (m->languages_len == 1)
-		return;   /* consent_terms has the other texts, but in one language only */
+		return;   /* consent_terms has already shown the texts below */
 	for (uint16_t u = 0; m->units_len > 1 && u < m->units_len; u++)
 		put(c, CONSENT_TERM, words_in(c->language, "District"), "%s", unit_name(c, u).text);
 	if (manifest_is_remote(m))

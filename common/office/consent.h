@@ -1,11 +1,12 @@
 /*
- * consent.h: what a trustee reads before signing a manifest or decrypting a tally.
+ * consent.h: the lines of text that a trustee reads before signing a manifest or decrypting a
+ * tally.
  *
- * tally-trustee's commands, its guided workflow and the trustee's page all show these lines, and
- * only lay them out.
+ * tally-trustee's commands, its guided workflow and the trustee's web page all show these same
+ * lines. They differ only in layout.
  *
- * Invariant: every key of a manifest changes a line, unless tests/web/test_trustee_consent lists it
- * with the reason why it need not.
+ * Invariant: changing any field of the manifest changes the displayed text, unless
+ * tests/web/test_trustee_consent lists that field with the reason why it need not be shown.
  */
 #ifndef KALPIS_OFFICE_CONSENT_H
 #define KALPIS_OFFICE_CONSENT_H
@@ -19,14 +20,15 @@ enum { CONSENT_GROUP_MIN = 5 };
 enum consent_kind {
 	CONSENT_TERM = 0,          /* a rule of the whole election: label and text */
 	CONSENT_CONTEST = 1,       /* label: its title; text: how to vote */
-	CONSENT_NOTE = 2,          /* about the last contest */
+	CONSENT_NOTE = 2,          /* a note on the preceding contest */
 	CONSENT_OPTION = 3,
-	CONSENT_OPTION_NOTE = 4,   /* about the last option */
+	CONSENT_OPTION_NOTE = 4,   /* a note on the preceding option */
 	CONSENT_GROUP = 5,         /* label: contest and unit; text: the number of ballots */
-	CONSENT_WARNING = 6        /* a group is below CONSENT_GROUP_MIN */
+	CONSENT_WARNING = 6        /* a group has fewer than CONSENT_GROUP_MIN ballots */
 };
 
-/* Where the lines go.  label is "" for kinds without one.  Both texts are valid during the call. */
+/* The manifest to describe, and the callback `put` that receives each line. label is "" for kinds
+ * of line without one. label and text are valid only during the call. */
 struct consent {
 	void (*put)(enum consent_kind kind, const char *label, const char *text);
 	const struct manifest *m;
@@ -34,15 +36,17 @@ struct consent {
 	uint16_t names;            /* index of the language for the manifest's titles and names */
 };
 
-/* The rules of the whole election, apart from its title and the trustees' names. */
+/* Emits the rules of the whole election. The title and the trustees' names are left out. */
 void consent_terms(const struct consent *c);
-/* Every contest with its rules and options, and the other texts that voters read. */
+/* Emits every contest with its rules and options. If the election has several languages, also emits
+ * the districts' names and the help text for voters, where it has them. */
 void consent_ballot(const struct consent *c);
 
 /*
- * The fewest ballots that are decrypted together.  If t is NULL, it is the fewest that the manifest
- * allows.  Otherwise every group of the tally is listed, and 0 means that none is decrypted.  A
- * warning is put if the number is small.
+ * Returns the size of the smallest group of ballots that is decrypted. If t is NULL, this is the
+ * smallest size that the manifest allows. Otherwise a line is emitted for every group of the tally
+ * t, and 0 means that no ballot is decrypted. Emits a warning if consent_is_small holds for the
+ * size.
  */
 uint32_t consent_groups(const struct consent *c, const struct tally *t);
 

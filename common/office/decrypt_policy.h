@@ -15,20 +15,24 @@ struct decrypt_view {
 	const struct election *election;
 	unsigned int cosigners;     /* nodes that have cosigned the log up to `end` */
 	bool is_spare_key;          /* restored from backup, without a record of past decryptions */
-	uint64_t minutes;           /* this computer's clock */
+	uint64_t minutes;           /* this computer's time, in minutes since 1970 */
 };
 
-/* The cosigning quorum, Gamma: if this many nodes cosign one `end` block, no other can get as many.
- * It may exceed the number of nodes. */
+/* Returns the cosigning quorum, Gamma. If this many nodes cosign one `end` block, no other `end`
+ * block can get as many, provided that fewer than t of the non-excluded trustees are dishonest. The
+ * quorum may exceed the number of nodes. */
 unsigned int decrypt_policy_cosigners(const struct election *e);
-/* The number of trustees, including this one, whose matching digests also rule out a fork. */
+/* Returns how many trustees, including this one, must see the same digest of the encrypted tally to
+ * rule out a fork without relying on cosignatures. */
 unsigned int decrypt_policy_confirmers(const struct election *e);
-/* Must a person compare the digest of the sums with the others before going on?  An automatic
- * trustee never does: it waits until all nodes have cosigned (auto_policy.h). */
+/* Must the trustee compare the digest of the encrypted tally with the other trustees before
+ * decrypting? An automatic trustee does not compare: it waits until all nodes have cosigned
+ * (auto_policy.h). */
 bool decrypt_policy_must_compare(const struct decrypt_view *v);
 /*
- * May this trustee decrypt and mix?  ST_ONCE: it has a spare key, and too few nodes have cosigned.
- * ST_EARLY: the election closed automatically, but by this clock voting is not over.
+ * May this trustee decrypt and mix? Returns ST_ONCE if the trustee uses a spare key and too few
+ * nodes have cosigned. Returns ST_EARLY if the election closes automatically and, by this
+ * computer's clock, its finish time is more than a minute away.
  */
 MUST_USE enum status decrypt_policy_check(const struct decrypt_view *v);
 /* May this trustee approve the step?  `mixers` is refused if the trustee could not mix

@@ -2,7 +2,8 @@
  * draft.h: builds the unsigned transactions whose content officials choose: roll corrections, card
  * replacements, extensions, notices, decisions and cancellation (protocol.md §7).
  *
- * Invariant: a drafted transaction would be valid if all required signers signed it now.
+ * Invariant: a transaction from draft_make or draft_card would be valid if all required signers
+ * signed it now. draft_roll checks its transaction only against the roll that it is given.
  */
 #ifndef KALPIS_OFFICE_DRAFT_H
 #define KALPIS_OFFICE_DRAFT_H
@@ -16,7 +17,7 @@ struct draft_wish {
 	const char *contest;         /* ids, as the manifest has them */
 	const char *option;
 	const char *closes;          /* "2026-11-03T21:00+01:00" */
-	const char *successor;       /* 64 digits */
+	const char *successor;       /* fingerprint of the replacement election: 64 hex digits */
 	const char *const *texts;    /* "en=...", one for each language */
 	size_t texts_len;
 };

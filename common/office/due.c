@@ -63,7 +63,7 @@ static void await_enrolment(struct due *out, const struct election *e,
 		out->need = 0;
 }
 
-/* The mixers of this turn whose mix step is not on the chain yet. */
+/* Returns the trustees who were chosen to mix and whose mix step is not on the chain yet. */
 static trustee_set find_mixers(const struct election *e)
 {
 	const struct election_params *p = election_params(e);

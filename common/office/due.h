@@ -14,12 +14,12 @@ enum due_act {
 	DUE_COMPLAIN,
 	DUE_CONFIRM,        /* only in format 1 and in Belenios elections */
 	DUE_ENROL,          /* the registrar submits the roll, the officer admits devices */
-	DUE_OPEN,           /* t trustees approve this step and the next two */
+	DUE_OPEN,           /* t trustees approve open, close and end; but see is_automatic */
 	DUE_CLOSE,
 	DUE_END,
 	DUE_MIX,            /* t trustees mix in turn; each also makes a decryption share */
 	DUE_SHARE,          /* t trustees make decryption shares */
-	DUE_RESULT,         /* the nodes submit it; in format 1, t trustees approve it */
+	DUE_RESULT,         /* the nodes submit the result, unless manifest_signs_result */
 	DUE_NOTHING,        /* the result is final */
 	DUE_FAILED          /* the ceremony failed, or the election was cancelled */
 };
@@ -38,7 +38,8 @@ struct due {
 
 void due_of(struct due *out, const struct election *e);
 
-/* The transaction that t trustees approve for this step; TX_GENESIS if there is none. */
+/* Returns the type of the transaction for DUE_OPEN, DUE_CLOSE, DUE_END or DUE_RESULT, and
+ * TX_GENESIS for any other step. */
 enum tx_type due_step(enum due_act act);
 
 unsigned int trustee_count(trustee_set set);

@@ -1,5 +1,6 @@
 /*
- * expected_tally.h: the groups that the tally would have with a given number of ballots.
+ * expected_tally.h: predicts how the tally would group a given number of ballots, and which of the
+ * groups would be too small to publish.
  */
 #ifndef KALPIS_OFFICE_EXPECTED_TALLY_H
 #define KALPIS_OFFICE_EXPECTED_TALLY_H

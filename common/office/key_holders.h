@@ -18,14 +18,15 @@ enum {
 
 /* The name of an automatic trustee: "server:HOST/NUMBER". */
 void key_holders_name(char out[static KEY_HOLDERS_NAME], const char *host, unsigned int number);
-/* The most keys that a single server holds; 0 if no trustee is a server. */
+/* Returns the largest number of trustee keys that one server holds; 0 if no trustee is a server. */
 unsigned int key_holders_on_one_server(const struct manifest *m);
 /* Whether the trustee's name marks it as a server.  trustee counts from 0. */
 bool key_holders_is_server(const struct manifest *m, unsigned int trustee);
-/* Says who can decrypt, for voters.  Returns out. */
+/* Writes a sentence that tells voters who can decrypt their ballots. Returns out. */
 const char *key_holders_sentence(char out[static KEY_HOLDERS_TEXT], const struct manifest *m,
                                  const char *language);
-/* The same for a server that holds the key, before there is a manifest. */
+/* Writes the sentence that tells voters that the server `host` can decrypt by itself. It needs no
+ * manifest. Returns out. */
 const char *key_holders_server_sentence(char out[static KEY_HOLDERS_TEXT], const char *host,
                                         const char *language);
 

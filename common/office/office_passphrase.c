@@ -1,10 +1,10 @@
 /*
- * office_passphrase.c: asks for the passphrase of a key file, or reads it from a file: see
- * office.h.
+ * office_passphrase.c: asks for the passphrase of a key file, or reads it from a file. The
+ * interface is in office.h.
  *
  * Invariant: a typed passphrase protects a new key only if it is the suggested one, or is strong
- * and was typed twice.  A weak passphrase in a file gets only a warning, because scripts written
- * for the first release use such files.
+ * and was typed twice. A weak passphrase in a file gets only a warning, unless it is blank, because
+ * scripts written for the first release use such files.
  */
 #include "common/office/office.h"
 

@@ -11,8 +11,9 @@
 
 /*
  * Sets out[c], for each contest c, to the number of voters whose weight is shared by fewer than
- * `enough` voters in their group of the tally t.  Only those who have voted in `cast` are counted,
- * or everybody on the roll if it is NULL.  Unweighted contests and withheld groups count as 0.
+ * `enough` voters in their group of the tally t. Only those who have voted in the election `cast`
+ * are counted, or everybody on the roll if `cast` is NULL. Unweighted contests, withheld groups and
+ * groups whose voters all have the same weight count as 0.
  */
 MUST_USE enum status rare_weights_count(uint32_t *out, const struct tally *t,
                                         const struct roll *roll,

@@ -398,8 +398,9 @@ static char *list_names(struct ready *r, const struct manifest *m, trustee_set s
 	return out;
 }
 
-/* With exactly t trustees left, one can block the tally without being identified.  Before format 3
- * this is only a note: a red line stops `propose`, and scripts of that time expect it to go on. */
+/* Warns that only t trustees (the decryption threshold) are left, so one of them can block the
+ * tally without being identified. Before format 3 the warning is only a note, because a READY_RED
+ * line stops `propose` and scripts written for those formats expect it to continue. */
 static void say_exactly(struct ready *r, const struct manifest *m, trustee_set sure)
 {
 	const enum ready_colour colour = manifest_has_late_lists(m) ? READY_RED : READY_NOTE;
@@ -720,8 +721,8 @@ static void say_empty(struct ready *r, const struct expected *x, uint64_t called
 	}
 }
 
-/* Who has voted, and what can be published.  While the polls are open, an archive is out of date as
- * soon as it has left the node. */
+/* Reports how many people have voted, and which results can be published. Before `close` it also
+ * gives the time of the archive's last block, because more ballots may have arrived since then. */
 static void say_cast(struct ready *r, const struct election *e, enum tx_type step,
                      uint64_t called_off)
 {

@@ -2,7 +2,8 @@
  * ready.h: the checklist that the officer and the trustees read before `open`, `close` and `end`.
  * It says what is in order, what they should know, and what would lose votes or the result.
  *
- * Invariant: the checklist depends only on the chain.
+ * Invariant: apart from the language and the time zone of its texts, the checklist of ready_make
+ * depends only on the chain.
  */
 #ifndef KALPIS_OFFICE_READY_H
 #define KALPIS_OFFICE_READY_H
@@ -18,7 +19,7 @@ enum ready_colour {
 struct ready_line {
 	enum ready_colour colour;
 	char *text;                 /* owned; for the command line, with ids */
-	char *plain;                /* owned; in everyday words, or NULL to omit the line there */
+	char *plain;                /* owned; in everyday words, or NULL if there is no such version */
 	unsigned int kiosk;         /* the kiosk that the line is about, or LIMIT_KIOSKS */
 	unsigned int not_closed;    /* the same, but only if that kiosk has not closed */
 };
@@ -33,9 +34,9 @@ struct ready {
 
 /* True for the steps that have a checklist: open, close and end. */
 bool ready_has(enum tx_type step);
-/* Call ready_free afterwards, even after a failure. */
+/* Builds the checklist for `step`. Call ready_free afterwards, even after a failure. */
 MUST_USE enum status ready_make(struct ready *r, const struct election *e, enum tx_type step);
-/* The lines about the roll, for a roll that is not on the chain yet. */
+/* Builds only the checklist's lines about the roll, for a roll that is not on the chain yet. */
 MUST_USE enum status ready_make_roll(struct ready *r, const struct roll *roll);
 /* Prints each line after "ok", "note" or "RED", and then "not-closed=NUMBER" for each kiosk that
  * has not closed. */

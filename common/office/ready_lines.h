@@ -12,7 +12,7 @@
 /* Append a line, unless an earlier call has failed. */
 __attribute__((format(printf, 3, 0)))
 void ready_lines_add(struct ready *r, enum ready_colour colour, const char *format, va_list args);
-/* Format a text into *out, which ready_free releases. NULL on failure. */
+/* Formats a text into a new string *out, for ready_free to release. *out is NULL on failure. */
 __attribute__((format(printf, 2, 0)))
 void ready_lines_write(struct ready *r, const char *format, va_list args, char **out);
 

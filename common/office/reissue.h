@@ -1,8 +1,9 @@
 /*
  * reissue.h: copies a transaction that is already on the chain out of an archive.
  *
- * Scripts written for earlier releases take steps that newer formats no longer have.  Such a step
- * outputs the transaction that made it unnecessary, and submitting that reports it as final.
+ * Scripts written for earlier releases run commands for steps that newer formats no longer have.
+ * Such a command outputs the existing transaction that made the step unnecessary. When the script
+ * submits that transaction, it is reported as already final.
  */
 #ifndef KALPIS_OFFICE_REISSUE_H
 #define KALPIS_OFFICE_REISSUE_H

@@ -70,13 +70,13 @@ struct attaching {
 	struct archive_writer out;
 	struct report_words *papers;         /* sorted by report id */
 	size_t count;
-	bool *is_named;                      /* per file: a report on the chain has its hashes */
+	bool *is_named;                      /* per file: its hashes match a report on the chain */
 	struct attachment {
 		uint8_t hash[32];
 		size_t paper;
 	} *attachments;                      /* sorted by hash */
 	size_t attachments_len;
-	size_t text_at, attachment_at;       /* the next ones to write */
+	size_t text_at, attachment_at;       /* indices of the next text and attachment to write */
 };
 
 static int compare_papers(const void *a, const void *b)

@@ -15,12 +15,13 @@ void show_text(const char *label, const struct manifest *m, const struct manifes
 struct roll_counts {
 	uint32_t struck[LIMIT_STYLES], added[LIMIT_STYLES];
 };
-/* ST_ROLL if the change removes somebody who is not on the roll. */
+/* Counts the voters that the roll change c removes and adds. Returns ST_ROLL if it removes somebody
+ * who is not on the roll. */
 MUST_USE enum status count_roll_change(struct roll_counts *out, const struct election *e,
                                        const struct amend_roll *c);
 
-/* Prints everything in a proposal that act_judge has accepted.  After a failure it has not been
- * shown, and must not be signed. */
+/* Prints what a proposal would do, and who has signed it. act_judge must have accepted the
+ * proposal. After a failure it has not been shown completely, and must not be signed. */
 MUST_USE enum status show_proposal(const struct election *e, const struct proposal *p);
 
 #endif

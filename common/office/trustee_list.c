@@ -39,7 +39,8 @@ static unsigned int find_by_name(const struct manifest *m, const char *item, siz
 	return matches == 1 ? found : 0;
 }
 
-/* Reads the item at the start of text, and sets *len to its length.  0: it names no trustee. */
+/* Parses the trustee's number or name at the start of text, and sets *len to its length. Returns
+ * the trustee's number, or 0 if the item does not identify exactly one trustee. */
 static unsigned int read_item(size_t *len, const struct manifest *m, const char *text)
 {
 	*len = strspn(text, "0123456789");

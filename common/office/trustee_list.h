@@ -15,8 +15,9 @@ const char *trustee_list_format(char out[static TRUSTEE_LIST_TEXT], const struct
                                 trustee_set set);
 
 /*
- * Reads "1 3 4", "1,3,4" or "Ruth, Jun, Lea".  A name may be shortened as long as it fits only one
- * trustee.  ST_USAGE, with the item that fits nobody or several.
+ * Parses a list such as "1 3 4", "1,3,4" or "Ruth, Jun, Lea". A name may be shortened as long as it
+ * matches only one trustee. If an item does not identify one trustee, returns ST_USAGE and quotes
+ * the item in the error.
  */
 MUST_USE enum status trustee_list_read(trustee_set *out, const struct manifest *m, const char *text,
                                        struct fault *fault);
