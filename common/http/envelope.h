@@ -17,9 +17,9 @@
 
 enum {
 	ENVELOPE_HEAD_BYTES = 256 << 10,
-	ENVELOPE_JSON_BYTES = 1 << 20,      /* the body of a request that is not an upload */
+	ENVELOPE_JSON_BYTES = 1 << 20,      /* body limit for a request that is not an upload */
 	ENVELOPE_UPLOAD_BYTES = 20 << 20,
-	ENVELOPE_BODY_BYTES = 256 << 20     /* the body of a response */
+	ENVELOPE_BODY_BYTES = 256 << 20     /* body limit for a response */
 };
 
 /* All zeros is an empty envelope.  It owns head and body. */
@@ -30,21 +30,25 @@ struct envelope {
 };
 
 /*
- * These block until deadline_ms of clock_mono_ms, or without limit if it is 0.  ST_AGAIN: the
- * deadline passed.  ST_IO: the other side has gone.  A failed read leaves out empty.
+ * These block until clock_mono_ms reaches deadline_ms, or without limit if deadline_ms is 0. A
+ * write to a blocking descriptor can overrun the deadline. They return ST_AGAIN if the deadline
+ * passed, and ST_IO on an I/O error or if the other process has gone. A failed read leaves *out
+ * empty.
  */
 MUST_USE enum status envelope_read(struct envelope *out, int fd, size_t body_max,
                                    uint64_t deadline_ms);
 MUST_USE enum status envelope_write(const struct envelope *e, int fd, uint64_t deadline_ms);
 void envelope_free(struct envelope *e);
 
-/* A value of the head; "" or 0 if it is missing or of another type. */
+/* These return the head's JSON member `key`, or "" or 0 if it is missing or of another type. A
+ * negative number is returned as 0. */
 const char *envelope_text(const struct envelope *e, const char *key);
 uint64_t envelope_number(const struct envelope *e, const char *key);
 
 /*
- * These turn e into a response, and return status. They keep the other keys of its head. If memory
- * runs out, the head has no status, which the receiver treats as a failure.
+ * These turn e into a response, and return status. They set "status" and "type" in its head, remove
+ * "filename", and keep the other members. If the body cannot be serialised, the head has no status,
+ * which the receiver treats as a failure.
  */
 
 /* Sets the body to the JSON `value`, and releases value. With NULL, there is no body. */

@@ -1,8 +1,10 @@
 /*
  * peers.h: the connections of an HTTP server on libmicrohttpd, which runs in the caller's loop.
  *
- * Invariant: connections, the time that a request may take and the memory for request bodies are
- * bounded; when a bound is reached, the connection that has waited longest is closed.
+ * Invariant: the number of connections and the memory for request bodies are bounded. At either
+ * bound, the oldest connections that use the resource are closed, except suspended ones. A
+ * connection is also closed after PEERS_REQUEST_MS, unless it is suspended or is a download or
+ * upload (see struct peer) that is making progress.
  */
 #ifndef KALPIS_HTTP_PEERS_H
 #define KALPIS_HTTP_PEERS_H
@@ -27,14 +29,14 @@ struct peer {
 	struct MHD_Connection *connection;
 	bool is_listed;            /* false: it is being closed, or is suspended */
 	bool is_reused;
-	bool is_downloading;       /* set by the caller: the response may take longer than a request */
+	bool is_downloading;       /* set by the caller: the response may exceed PEERS_REQUEST_MS */
 	bool is_uploading;         /* set by the caller: a long upload may extend the deadline */
 	bool was_suspended;        /* it was suspended during the current request */
 	uint64_t since_ms;
 	uint8_t *body;
 	size_t body_len;           /* bytes received so far */
 	size_t body_size;          /* from Content-Length */
-	size_t renewed_len;        /* body_len when its deadline last started again */
+	size_t renewed_len;        /* body_len when the upload's deadline was last restarted */
 };
 
 typedef enum MHD_Result peers_handler(void *ctx, struct peer *c, const char *path,
@@ -69,11 +71,12 @@ void peers_run(struct peers *p, uint64_t now_ms);
 
 /* For the `begin` handler: do the request's headers exceed PEERS_HEADER_BYTES? */
 bool peers_has_long_header(const struct peer *c);
-/* For the `begin` handler: allocates the buffer for the body. ST_FORMAT: the length is invalid, or
- * is required and missing. ST_LIMIT: the length exceeds max. ST_AGAIN: out of memory. */
+/* For the `begin` handler: allocates the buffer for the body. Returns ST_FORMAT if the request has
+ * a Transfer-Encoding, or its Content-Length is invalid, or is required and missing. Returns
+ * ST_LIMIT if the length exceeds max, and ST_AGAIN if memory runs out. */
 MUST_USE enum status peers_expect_body(struct peer *c, size_t max, bool needs_length);
-/* For the `answer` handler: suspends the connection. It and its body stay valid until peers_resume,
- * which frees the body. */
+/* For the `answer` handler: suspends the connection. The connection and its request body stay valid
+ * until peers_resume, which frees the body. */
 void peers_suspend(struct peers *p, struct peer *c);
 void peers_resume(struct peers *p, struct peer *c);
 
@@ -83,8 +86,9 @@ struct peers_header {
 
 /* Creates a response without copying the bytes, which must outlive it. */
 struct MHD_Response *peers_constant(const void *bytes, size_t len);
-/* Adds the headers that every response has, and queues it.  Takes the response, which may be NULL
- * if it could not be made. */
+/* Adds the standard headers and `extra` to the response, and queues the response. policy is the
+ * Content-Security-Policy. Takes ownership of the response, which may be NULL if creating it
+ * failed. */
 enum MHD_Result peers_respond(struct peer *c, unsigned int code, struct MHD_Response *response,
                               const char *type, const char *policy, struct peers_header extra);
 

@@ -28,7 +28,7 @@ static enum status open_socket(int *out, const char *path, bool is_listener)
 	if ((*out = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)) < 0)
 		return file_status(errno);
 	if (is_listener && lstat(path, &old) == 0 && (S_ISSOCK(old.st_mode) || S_ISLNK(old.st_mode)))
-		(void)unlink(path);   /* bind fails if it stays */
+		(void)unlink(path);   /* if this fails, bind reports the error */
 	if (is_listener ? bind(*out, address, sizeof(at)) == 0 && chmod(path, 0666) == 0 &&
 	                  listen(*out, BACKLOG) == 0 : connect(*out, address, sizeof(at)) == 0)
 		return ST_OK;
