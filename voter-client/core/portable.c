@@ -47,7 +47,7 @@ const void *fast_base(void)
 	return NULL;
 }
 
-/* The next four are never called, because fast_chosen returns NULL. */
+/* The next four functions are never called, because fast_chosen returns NULL. */
 size_t fast_sum_bytes(const struct fast_way *way, size_t len)
 {
 	(void)way, (void)len;
