@@ -26,7 +26,7 @@ struct api_reply {
 
 enum api_endpoint api_find(const char *path);
 bool api_is_post(enum api_endpoint endpoint);
-/* The length of the longest valid request body. */
+/* The length of the longest valid request body for this endpoint. */
 size_t api_body_max(const struct manifest *m, enum api_endpoint endpoint);
 
 struct api_reply api_answer(struct gateway *g, enum api_endpoint endpoint, const uint8_t *body,

@@ -17,7 +17,7 @@ struct blob {
 /* Returns a new blob with a copy of bytes, or with len uninitialised bytes if bytes is NULL.
  * Returns NULL if out of memory. */
 struct blob *blob_new(const void *bytes, size_t len);
-/* Both accept NULL. */
+/* blob_ref and blob_unref both accept NULL. */
 struct blob *blob_ref(struct blob *b);
 void blob_unref(struct blob *b);
 

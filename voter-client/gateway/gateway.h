@@ -12,7 +12,7 @@
 #include "voter-client/kiosk/booth/closing.h"
 #include "voter-client/kiosk/booth/relay.h"
 
-/* Everything is borrowed for the life of the gateway. */
+/* The pointers in this configuration are borrowed for the life of the gateway. */
 struct gateway_config {
 	const struct manifest *manifest;     /* must allow remote voting */
 	const struct keyfile *key;
@@ -53,7 +53,7 @@ struct gateway {
 	struct openings openings;
 
 	struct checker *checker;
-	struct false_proofs **false_proofs;  /* by roll index; NULL until there is one */
+	struct false_proofs **false_proofs;  /* invalid ballots, by roll index; NULL at first */
 	size_t false_proofs_len;
 	uint64_t refused;                    /* ballots rejected since gateway_new */
 
@@ -70,7 +70,8 @@ void gateway_free(struct gateway *g);
  * returns true. */
 void gateway_tick(struct gateway *g, uint64_t now_ms);
 bool gateway_has_work(const struct gateway *g);
-/* The state after the last final block; NULL until the first certified block has been read. */
+/* The election's state after the last applied block. Returns NULL until the first certified block
+ * has been read, or if memory ran out while the copy of the chain was reset. */
 const struct election *gateway_election(const struct gateway *g);
 
 #endif

@@ -116,7 +116,8 @@ static enum MHD_Result send_lost_link(const struct inbox *in, struct peer *c, co
 	       send_file_as(c, reply.code, in->public_folder, reply.page, false);
 }
 
-/* The first prefix_len bytes of path name the folder. */
+/* Serves a file of `folder`. The first prefix_len bytes of the URL path stand for that folder, and
+ * the rest names the file. */
 static enum MHD_Result send_from_folder(struct peer *c, const char *folder, const char *path,
                                         size_t prefix_len)
 {

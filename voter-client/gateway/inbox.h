@@ -21,7 +21,7 @@ struct inbox {
 };
 
 enum inbox_endpoint inbox_find(const struct inbox *in, const char *path);
-/* Is this path a file of the public folder that anybody may fetch? */
+/* Does this URL path name a file in the public folder that anybody may fetch? */
 bool inbox_is_public(const struct inbox *in, const char *path);
 size_t inbox_body_max(enum inbox_endpoint endpoint);
 struct api_reply inbox_answer(const struct inbox *in, enum inbox_endpoint endpoint,

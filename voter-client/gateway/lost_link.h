@@ -20,7 +20,8 @@ struct lost_link_reply {
 };
 
 bool lost_link_has_path(const struct inbox *in, const char *path);
-/* body is an HTML form of at most LOST_LINK_BODY_BYTES. */
+/* Answers a request for one of these pages. For a POST, body holds the submitted HTML form, of at
+ * most LOST_LINK_BODY_BYTES. */
 struct lost_link_reply lost_link_answer(const struct inbox *in, const char *path, bool is_post,
                                         const uint8_t *body, size_t len);
 

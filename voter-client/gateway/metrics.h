@@ -1,7 +1,7 @@
 /*
  * metrics.h: a gateway's metrics, as a text file for the Prometheus node exporter.
  *
- * Invariant: they say nothing about an individual voter.
+ * Invariant: the metrics are totals and states, and identify no voter.
  */
 #ifndef KALPIS_GATEWAY_METRICS_H
 #define KALPIS_GATEWAY_METRICS_H

@@ -17,7 +17,8 @@ void open_proof_free(struct open_proof *p);
 /* Add each block's transactions in order, then its header.  e is the state after the block. */
 void open_proof_add_tx(struct open_proof *p, const struct election *e, const struct tx *tx);
 void open_proof_add_header(struct open_proof *p, const struct block_header *h);
-/* Supplies the certificate.  head must be the last block that was added, or its child. */
+/* Supplies the quorum certificate of `head`, which must be the last block that was added, or its
+ * child. Only the first call after the `open` transaction has an effect. */
 void open_proof_certify(struct open_proof *p, const struct certified_head *head);
 
 /*

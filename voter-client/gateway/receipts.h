@@ -21,10 +21,11 @@ void receipts_free(struct receipts *r);
 
 /* Appends the chain's next transaction.  After a failure only receipts_free is allowed. */
 MUST_USE enum status receipts_append(struct receipts *r, const struct tx *tx);
-/* Later receipts refer to this head of the chain.  It is ignored unless its log size equals the
- * number of leaves so far. */
+/* Makes later receipts refer to this head of the chain. The head is ignored unless its log size
+ * equals the number of leaves so far. */
 void receipts_certify(struct receipts *r, const struct certified_head *head);
-/* The encoded receipt.  ST_AGAIN: no certified head covers the ballot yet; ST_NO_MEMORY. */
+/* Stores the ballot's encoded receipt in *out. Fails with ST_AGAIN if no certified head covers the
+ * ballot yet, or with ST_NO_MEMORY. */
 MUST_USE enum status receipts_make(struct receipts *r, struct blob **out,
                                    const struct ballot_record *ballot);
 

@@ -133,7 +133,8 @@ static void drop_instance(struct server *server)
 	server->settings = NULL;
 }
 
-/* Takes ownership of s.  After a failure the server is as it was. */
+/* Starts serving the election that s describes, and takes ownership of s. After a failure the
+ * server is unchanged. */
 static enum status switch_to(struct server *server, struct gateway_settings *s, struct fault *fault)
 {
 	struct instance *in = alloc_zero(1, sizeof(*in));

@@ -6,7 +6,8 @@
 
 #include "common/base/fault.h"
 
-/* Serve until SIGTERM or SIGINT.  SIGHUP reads the configuration again. */
+/* Serves until SIGTERM or SIGINT. SIGHUP reads the configuration again. Returns an error if the
+ * gateway cannot start, or if it must be restarted after a failed write. */
 MUST_USE enum status serve_gateway(const char *config, struct fault *fault);
 
 #endif
