@@ -97,7 +97,7 @@ static void say_printer(const struct desk *d)
 }
 
 /* Creates or opens the machine's key, writes its configuration, and puts its public keys on the USB
- * drive.  The key's five words are kept in an envelope until election day. */
+ * drive. The key's passphrase of five words is kept in an envelope until election day. */
 static enum status set_up(struct keyring *s, struct fault *fault)
 {
 	struct pubfile pub;

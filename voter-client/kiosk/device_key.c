@@ -1,5 +1,6 @@
 /*
- * device_key.c: generates and encrypts the key, then writes its public half.
+ * device_key.c: generates the key of a kiosk or gateway, saves it encrypted, and writes the
+ * public-key file.
  */
 #include "voter-client/kiosk/device_key.h"
 

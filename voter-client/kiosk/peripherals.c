@@ -1,5 +1,6 @@
 /*
- * peripherals.c: opens the parts that kiosk.ini names.
+ * peripherals.c: opens the kiosk's printer, event log and staff screen, if kiosk.ini configures
+ * them.
  */
 #include "voter-client/kiosk/peripherals.h"
 

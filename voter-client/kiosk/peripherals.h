@@ -1,6 +1,6 @@
 /*
- * peripherals.h: a running kiosk's optional parts: printer, event log and staff screen.  Each is
- * opened if kiosk.ini names it.
+ * peripherals.h: a running kiosk's optional parts: printer, event log and staff screen. Each is
+ * opened if kiosk.ini configures it, except that line mode has no staff screen.
  *
  * Invariant: peripherals_close releases whatever peripherals_open acquired, also after a failure.
  */

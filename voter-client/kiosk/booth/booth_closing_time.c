@@ -11,8 +11,8 @@
  */
 #include "voter-client/kiosk/booth/booth_impl.h"
 
-/* True if the deadline follows from the scheduled closing time, regardless of when `close` is
- * recorded (protocol.md 7.13). */
+/* True if the deadline for ballots follows from the scheduled closing time, regardless of when the
+ * `close` transaction is recorded (protocol.md 7.13). */
 static bool has_hours(const struct booth *b, const struct election_day *day)
 {
 	return manifest_keeps_hours(b->m) && day->closes != 0;

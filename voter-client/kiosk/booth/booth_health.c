@@ -47,7 +47,7 @@ void booth_health(const struct booth *b, struct booth_health *out)
 
 /* --- the self-test ---------------------------------------------------------------------------- */
 
-/* Kept in locked memory, as a real voter's data is. */
+/* The self-test's data. It is kept in locked memory, as a real voter's data is. */
 struct trial {
 	struct session session;
 	struct credential credential, slip;

@@ -12,7 +12,8 @@
 
 #include <assert.h>
 
-/* STEPS is the work per tick, which delays a key press by a few milliseconds at most. */
+/* STEPS is the number of precomputation steps per tick. They delay a key press by a few
+ * milliseconds at most. */
 enum { STEPS = 8, NAME_BYTES = 64 };
 
 static bool is_choosing(const struct session *s)

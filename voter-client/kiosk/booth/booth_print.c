@@ -222,7 +222,8 @@ static void finish(struct booth *b)
 		booth_locked(b);
 }
 
-/* The upper half could not be printed: removes the ballot's print jobs, and voids it. */
+/* Called when the slip's upper half could not be printed. Removes the ballot's print jobs, and
+ * voids the ballot. */
 static void give_up_lock(struct booth *b)
 {
 	size_t len = 0;
@@ -235,8 +236,9 @@ static void give_up_lock(struct booth *b)
 	booth_step(b, &(struct session_event){ .kind = EV_UNPRINTED });
 }
 
-/* A failed upper half voids the ballot.  Other jobs are retried, but only a few times, because
- * later jobs wait behind them. */
+/* Handles a failed print job. If it was the slip's upper half or secret code, the ballot is voided.
+ * The lower half of a voter who has left is abandoned. Other jobs are retried, but only a few
+ * times, because later jobs wait behind them. */
 static void fail(struct booth *b)
 {
 	struct print_job *job = &b->prints.job[0];

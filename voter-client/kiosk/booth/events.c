@@ -110,7 +110,7 @@ void events_tick(struct events *e)
 		return;
 	e->hour = hour;
 	if (count_visits(e) < EVENTS_CROWD)
-		return;   /* they are added to those of the next hour */
+		return;   /* too few visits: they are added to those of the next hour */
 	for (size_t i = 0; i < VISIT_KINDS; i++)
 		len += (size_t)snprintf(detail + len, sizeof(detail) - len, "%s%s=%u", i == 0 ? "" : " ",
 		                        VISITS[i], e->visits[i]);
@@ -158,8 +158,8 @@ static size_t read_lines(const char *text, size_t len, uint64_t *last)
 	return at;
 }
 
-/* Prevents truncating an unrelated file that was named by mistake.  After a power cut, a log may
- * consist of zeros. */
+/* Whether the file's text looks like an event log. This prevents truncating an unrelated file that
+ * was named by mistake. After a power cut, a log may consist of zeros. */
 static bool is_log(const char *text, size_t len)
 {
 	return len == 0 || text[0] == '\0' ||

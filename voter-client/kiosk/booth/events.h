@@ -1,12 +1,13 @@
 /*
  * events.h: the kiosk's event log, for technicians and auditors (formats-kiosk.md §4).
  *
- * Each line is an Event of NIST SP 1500-101, so the export only has to wrap the lines.  Voters'
+ * Each line is an Event of NIST SP 1500-101, so the export only has to wrap the lines. Voters'
  * actions are logged only as totals, each of which covers whole hours and at least EVENTS_CROWD
  * visits.
  *
  * Invariant: no line contains a choice, a code, a ballot number or a time finer than a minute, and
- * none shows when an individual voted.  A line is on disk when the call returns.
+ * none shows when an individual voted. A line is on disk when the call returns, unless the write
+ * failed; such a line is dropped without an error.
  */
 #ifndef KALPIS_BOOTH_EVENTS_H
 #define KALPIS_BOOTH_EVENTS_H
@@ -65,7 +66,8 @@ void events_close(struct events *e);
 void events_add(struct events *e, enum event_id id, enum event_role role, bool is_success,
                 const char *detail);
 void events_visit(struct events *e, enum event_visit visit);
-/* Call it regularly.  When a new hour begins, it logs the totals of visits if there are enough. */
+/* Call it regularly. When a new hour begins, it logs the totals of visits if at least EVENTS_CROWD
+ * visits have not been logged yet. */
 void events_tick(struct events *e);
 
 struct events_device {
@@ -73,7 +75,8 @@ struct events_device {
 	unsigned int kiosk;
 	uint64_t now_s;               /* since 1970 */
 };
-/* The whole file as an ElectionEventLog of NIST SP 1500-101, version 1, in JSON. */
+/* Writes the whole log file to `out` as an ElectionEventLog of NIST SP 1500-101, version 1, in
+ * JSON. */
 MUST_USE enum status events_export(FILE *out, const char *path, const struct events_device *d,
                                    struct fault *fault);
 

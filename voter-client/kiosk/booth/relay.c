@@ -1,5 +1,7 @@
 /*
- * relay.c: an index of waiting ballots, and a window of those being submitted.
+ * relay.c: stores a gateway's ballots and submits them to the nodes. It keeps an index of the
+ * ballots that are not on the chain yet, and a window of those that are being submitted. Overdue
+ * ballots are left to the booth (booth.h), which resubmits them.
  */
 #include "voter-client/kiosk/booth/relay.h"
 
@@ -41,7 +43,8 @@ static const struct spool_record *record(const struct relay *r, uint32_t sequenc
 	return spool_at(r->b->spool, sequence - 1);
 }
 
-/* Also finds the records of an earlier run, and those that a failed write left on the disk. */
+/* Adds the spool's new pending ballots to r->waiting. This includes the records of an earlier run,
+ * and those that a failed write left on the disk. */
 static void index_new_records(struct relay *r)
 {
 	while (r->indexed < spool_count(r->b->spool) && r->waiting_len < LIMIT_WAITING) {
@@ -81,7 +84,8 @@ void relay_free(struct relay *r)
 
 /* --- submitting ------------------------------------------------------------------------------ */
 
-/* True if the slot is free now. */
+/* Stops submitting this ballot once enough nodes have promised to include it. Returns true if its
+ * slot in r->flight can be reused. */
 static bool release(struct relay *r, uint32_t sequence)
 {
 	struct booth *b = r->b;
@@ -102,7 +106,8 @@ static bool evict_overdue(struct relay *r)
 	return r->may_evict;
 }
 
-/* The sequence number of the ballot that was submitted; 0 if there is none, or no room. */
+/* Submits the next pending ballot, and returns its sequence number. Returns 0 if there is no such
+ * ballot, or no free submission job. */
 static uint32_t submit_next(struct relay *r)
 {
 	struct booth *b = r->b;

@@ -24,7 +24,7 @@ MUST_USE enum status relay_new(struct relay **out, struct booth *b,
                                const struct chainview_observer *observer);
 void relay_free(struct relay *r);
 
-/* Use it in place of booth_tick. */
+/* Does the periodic work of the relay and the booth. Call it in place of booth_tick. */
 void relay_tick(struct relay *r, uint64_t now_ms);
 
 /* The number of further ballots that relay_store would take now. */

@@ -22,11 +22,13 @@ struct slip_print {
 	unsigned int copy;         /* 1 for the original, more for reprints */
 };
 
-/* The upper half. */
+/* Lays out the slip's upper half, which is printed when the ballot is locked. */
 void slip_paper_top(struct sheet *out, const struct slip *slip, const struct slip_print *p);
-/* The lower half; slip->half is SLIP_WAITING or SLIP_DECIDED. */
+/* Lays out the slip's lower half, which gives the ballot's status. slip->half must be SLIP_WAITING
+ * or SLIP_DECIDED. */
 void slip_paper_end(struct sheet *out, const struct slip *slip, const struct slip_print *p);
-/* The secret code for voting again, on a separate slip.  out is secret. */
+/* Lays out a separate slip with the secret code for voting again. The caller must treat *out as
+ * secret. */
 void slip_paper_secret(struct sheet *out, const uint8_t tracker[static 32],
                        const struct credential_code *code, const struct slip_print *p);
 

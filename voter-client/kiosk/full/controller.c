@@ -1,5 +1,7 @@
 /*
- * controller.c: passes each key to pace.h and press.h, and redraws.
+ * controller.c: turns key presses on the full-screen interface into session events, and redraws the
+ * screen. pace.h filters out held keys, and press.h gives each key its meaning. Barcode scans and
+ * single-switch scanning are handled here.
  */
 #include "voter-client/kiosk/full/controller.h"
 
@@ -278,7 +280,7 @@ static enum controller_wish begin_scan(struct controller *h, const struct sessio
 	return CONTROLLER_EVENT;
 }
 
-/* True for the remaining characters of an ignored scan, and for the Enter that ends it. */
+/* True for the remaining characters of an ignored barcode scan, and for the Enter that ends it. */
 static bool is_of_stray_scan(struct controller *h, const struct session *s, const struct press *key,
                              uint64_t now_ms)
 {

@@ -18,7 +18,7 @@ struct controller {
 	struct press_hand fingers;
 	uint16_t columns, rows;      /* of the terminal */
 	uint16_t reading;            /* current page of a text that precedes the choices */
-	bool listens;                /* audio is on, so that text's pages are skipped */
+	bool listens;                /* audio is on, so `reading` skips those pages */
 	uint32_t seconds_left;       /* as last drawn */
 	uint64_t scan_ms;            /* start of the single-switch scanning interval */
 	struct menu_item focus;      /* as last drawn */
@@ -50,8 +50,8 @@ enum controller_wish {
 void controller_init(struct controller *h);
 void controller_resize(struct controller *h, const struct session *s, uint16_t columns,
                        uint16_t rows);
-/* Draws the session.  Returns true if keys that are still unread must be discarded, because the
- * screen has changed. */
+/* Draws the session. Returns true if unread key presses must be discarded, which is so when a new
+ * screen has appeared and no barcode scan is in progress. */
 bool controller_show(struct controller *h, const struct session *s, uint64_t now_ms);
 /* Handles a key.  Before the next one, call controller_wait until it returns CONTROLLER_NOTHING. */
 enum controller_wish controller_press(struct controller *h, const struct session *s,

@@ -195,14 +195,14 @@ static bool is_at_foot(const struct drawing *d)
 	       !(d->s->at == AT_START && d->s->over == OVER_NONE);
 }
 
-/* The number of blank rows between items.  The small layout has none, unless there is room for
- * one. */
+/* The number of blank rows between items. The small layout has one only if all items still fit. */
 static uint16_t air_of(const struct drawing *d, uint16_t items, uint32_t rows, uint32_t room)
 {
 	return d->l.gap == 0 && rows + items - 1u <= room ? 1 : d->l.gap;
 }
 
-/* Cuts each item to `most` rows.  A taller one has been shown in full on an earlier page. */
+/* Draws the items from `first` up to, but not including, `last`, each cut to `most` rows. A taller
+ * item has been shown in full on an earlier page. */
 static void draw_items(struct drawing *d, uint16_t first, uint16_t last, bool is_tall,
                        uint16_t most, uint16_t air)
 {

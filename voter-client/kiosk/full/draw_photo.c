@@ -1,8 +1,8 @@
 /*
  * draw_photo.c: draws a QR code beside the text, with two modules per character cell (draw_impl.h).
  *
- * Invariant: the code is drawn completely or not at all.  It contains the address of the election's
- * page if there is room, and otherwise only the ballot number.
+ * Invariant: the QR code is drawn completely or not at all. It contains the address of the
+ * election's page if one is configured and fits, and otherwise only the ballot number.
  */
 #include "voter-client/kiosk/full/draw_impl.h"
 

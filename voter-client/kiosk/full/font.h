@@ -21,7 +21,7 @@ enum { FONT_SIZES = 4, FONT_USUAL = 1 };      /* sizes count from 0, the smalles
  * terminal understands UTF-8. */
 bool font_start(void);
 bool font_has_sizes(void);
-/* This changes the number of rows and columns. */
+/* Sets the font size, if the terminal allows it. This changes the number of rows and columns. */
 void font_set_size(uint8_t size);
 void font_stop(void);
 

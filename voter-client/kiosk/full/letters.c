@@ -10,7 +10,8 @@
 
 #include <string.h>
 
-/* Checks the text as it is drawn, because joined Arabic letters have code points of their own. */
+/* Whether the font has every character of the text; if not, *code is the missing one. The text is
+ * checked as it is drawn, because joined Arabic letters have code points of their own. */
 static bool shows(void *ctx, const char *text, uint32_t *code)
 {
 	char line[4 * BIDI_CODES];

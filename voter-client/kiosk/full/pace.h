@@ -35,7 +35,7 @@ struct pace {
 	uint16_t place;
 	bool from_review;
 	bool in_order;
-	bool is_new;                /* no pause and no focus key since it appeared */
+	bool is_new;                /* no pause or focus key since the screen appeared */
 	bool was_select;            /* the last key was a selection key */
 	struct press turn;          /* the last key, if it turns pages; else PRESS_OTHER */
 	uint64_t turn_ms;           /* when it arrived */

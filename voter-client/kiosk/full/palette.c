@@ -1,7 +1,8 @@
 /*
  * palette.c: a colour table for each contrast setting and terminal type.
  *
- * Each setting has eight colours, one for each use.  Their numbers depend on the terminal.
+ * Each setting has eight colours, one for each purpose in enum use. The colour numbers depend on
+ * the terminal.
  */
 #include "voter-client/kiosk/full/palette.h"
 

@@ -7,7 +7,7 @@
 #ifndef KALPIS_FULL_REPEAT_H
 #define KALPIS_FULL_REPEAT_H
 
-/* Does nothing without the capability, or on another terminal. */
+/* Sets a fast repeat rate. Does nothing without that capability, or outside the Linux console. */
 void repeat_start(void);
 /* Restores the previous rate. */
 void repeat_stop(void);

@@ -1,5 +1,6 @@
 /*
- * print_job.h: prints one document and waits for it. Commands use this; the booth never blocks.
+ * print_job.h: prints one document, and waits until it is printed. Command-line tools use this. The
+ * running kiosk does not, because it must not block.
  */
 #ifndef KALPIS_PRINTER_PRINT_JOB_H
 #define KALPIS_PRINTER_PRINT_JOB_H

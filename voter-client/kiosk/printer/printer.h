@@ -51,7 +51,7 @@ struct printer_config {
 /* Starts voter-printer, which is restarted whenever it ends. */
 MUST_USE enum status printer_start(struct printer *out, const struct printer_config *c,
                                    struct fault *fault);
-/* Can it take a slip now? */
+/* Can a printer with this status print a slip? */
 bool printer_can_print(enum printer_paper paper);
 
 #endif

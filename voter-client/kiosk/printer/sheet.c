@@ -1,5 +1,6 @@
 /*
- * sheet.c: appends one line for each item: its style, a tab and its text.
+ * sheet.c: builds a document for the printer. Each item is appended to the document's text as one
+ * line: the item's style, a tab and its text.
  */
 #include "voter-client/kiosk/printer/sheet.h"
 

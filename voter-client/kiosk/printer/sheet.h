@@ -13,12 +13,12 @@ enum { SHEET_BYTES = 12288 };
 
 struct sheet {
 	size_t len;
-	bool is_full;                /* an item did not fit, so it must not be printed */
+	bool is_full;                /* an item did not fit: the sheet must not be printed */
 	char text[SHEET_BYTES];
 };
 
-/* kind is "title", "head", "text", "small", "number", "code" or "line"; or "language", which sets
- * the language of the items that follow. */
+/* Appends an item. kind is "title", "head", "text", "small", "number", "code" or "line"; or
+ * "language", which sets the language of the items that follow. */
 __attribute__((format(printf, 3, 4)))
 void sheet_add(struct sheet *s, const char *kind, const char *format, ...);
 

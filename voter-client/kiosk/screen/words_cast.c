@@ -1,8 +1,8 @@
 /*
  * words_cast.c: the screens for the locked ballot, the ballot audit and the end of a visit.
  *
- * Invariant: "You have voted" is shown only if a ballot of this voter is on the chain, whether this
- * one or an earlier one.
+ * Invariant: "You have voted" is shown only if a ballot of this voter is on the chain, whether it
+ * was cast in this visit or an earlier one.
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
@@ -299,7 +299,7 @@ static const char *const WITHOUT_SLIP[END_COUNT] = {
 	[END_UNSURE] = WORDS("Write the number down and tell a poll worker now."),
 };
 
-/* For a card whose earlier ballot is on the chain and was not replaced. */
+/* The last screen for a voting card whose earlier ballot is on the chain and was not replaced. */
 static const struct ending EARLIER = {
 	SIGN_VOTED, WORDS("Your earlier vote counts"),
 	WORDS("You did not cast a new ballot today. Nothing has changed."),

@@ -9,7 +9,8 @@
 
 #include <string.h>
 
-/* `station` is marked for translation where it is used. */
+/* Pairs each sentence for a polling station with its replacement at a meeting. The `station` texts
+ * are marked for translation in the files that use them. */
 static const struct {
 	const char *station, *meeting;
 } SENTENCES[] = {

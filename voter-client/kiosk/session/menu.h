@@ -28,7 +28,7 @@ enum menu_kind {
 	MENU_ASK          /* the question; selecting it only shows a hint */
 };
 
-/* An item's position, which is the same on every screen. */
+/* The area of the screen in which an item is drawn. */
 enum menu_place {
 	PLACE_BODY,
 	PLACE_PAGES,      /* below a long list: Previous, More, Find */
@@ -41,8 +41,8 @@ enum menu_place {
 struct menu_item {
 	enum menu_kind kind;
 	enum menu_place place;
-	/* OPTION, NAME: the option; CONTEST: its index in the style; KEY: the character; LANGUAGE: its
-	 * index. */
+	/* For MENU_OPTION and MENU_NAME, the option's index; for MENU_CONTEST, the contest's index in
+	 * the ballot style; for MENU_KEY, the character; for MENU_LANGUAGE, the language's index. */
 	uint32_t slot;
 	enum session_command command;     /* COMMAND, FIELD */
 };

@@ -1,8 +1,8 @@
 /*
  * session_acts.c: handles the voter's input events (session.h).
  *
- * Invariant: an action either does what its label says, or changes nothing and shows a message that
- * explains why.
+ * Invariant: a refused choice leaves the ballot unchanged, and shows a message that explains why.
+ * Input that does not apply to the current screen may be ignored without a message.
  */
 #include "voter-client/kiosk/session/session_impl.h"
 
@@ -205,7 +205,7 @@ static void at_desk(struct session *s, const struct session_event *ev)
 		const struct menu_item *item = &m.item[session_focus(s)];
 
 		if (item->kind != MENU_KEY && item->command != CMD_ERASE)
-			s->repeats++;   /* speak it again: its contents may have changed */
+			s->repeats++;   /* read the screen aloud again: it may have changed */
 		goes_on = staff->act(staff->ctx, ev, item);
 	} else if (ev->kind == EV_TYPE || ev->kind == EV_ERASE || ev->kind == EV_LINE) {
 		goes_on = staff->act(staff->ctx, ev, NULL);

@@ -74,7 +74,7 @@ char session_normal_char(const struct session *s, char c)
 	return c == 'I' || c == 'L' ? '1' : c;
 }
 
-/* Keeps the most recent raw keys, so that a scanned code is found even after other input. */
+/* Keeps the most recent raw key presses, so that a scanned code is found even after other input. */
 static void keep_key(struct session *s, uint32_t c)
 {
 	if (s->keys_len == sizeof(s->keys))
@@ -167,7 +167,7 @@ bool session_read_code(struct session *s)
 	return true;
 }
 
-/* Only the last characters are compared, so scanning the card or typing the whole code also
+/* Only the code's last characters are compared, so scanning the card or typing the whole code also
  * works. */
 bool session_read_proof(struct session *s)
 {

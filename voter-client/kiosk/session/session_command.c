@@ -1,7 +1,8 @@
 /*
  * session_command.c: carries out the commands of the buttons (session.h).
  *
- * Invariant: a command that is not offered on the current screen has no effect.
+ * Invariant: a command is carried out only if is_offered accepts it on the current screen. Changes
+ * of the display and audio settings are exempt.
  */
 #include "voter-client/kiosk/session/session_impl.h"
 
@@ -90,7 +91,8 @@ static unsigned int find(struct session *s)
 	return 0;
 }
 
-/* The list changes its length, so the focus returns to the question. */
+/* Showing or hiding descriptions changes the list's length, so the focus returns to the
+ * question. */
 static unsigned int toggle_details(struct session *s)
 {
 	struct menu m;
@@ -142,8 +144,9 @@ static unsigned int open_it(struct session *s)
 	return EFFECT_TEST;
 }
 
-/* Asks for confirmation, because an audited ballot is published.  Belenios always asks, since its
- * ballots also name their credential. */
+/* Starts a ballot audit. An audited ballot is published, so this first asks for confirmation if the
+ * front end supports that. A Belenios election always asks, since its ballots also name their
+ * credential. */
 static unsigned int test(struct session *s)
 {
 	if (!s->c.can.confirms_test && !session_is_belenios(s))

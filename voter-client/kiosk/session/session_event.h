@@ -15,7 +15,7 @@
 
 enum session_command {
 	CMD_NONE = 0,
-	CMD_SUBMIT,      /* the typed code */
+	CMD_SUBMIT,      /* submits the typed code */
 	CMD_YES,         /* this is my ballot */
 	CMD_NO,
 	CMD_NEXT,        /* next contest; after the last: review */
@@ -45,14 +45,15 @@ enum session_command {
 	CMD_FIND,        /* by letter */
 	CMD_GO,          /* to the names with this letter */
 	CMD_ERASE,       /* Delete on the on-screen keyboard */
-	/* Help and settings, which are available on every screen. */
+	/* Help and settings. CMD_HELP, CMD_CLOSE and CMD_DETAILS work only where the menu offers them.
+	 * The others work regardless of the menu, if the kiosk supports the setting. */
 	CMD_HELP,
 	CMD_CLOSE,       /* closes an overlay */
-	CMD_LANGUAGE,    /* the next one */
-	CMD_SIZE,        /* the next one, cyclically */
+	CMD_LANGUAGE,    /* switches to the next language */
+	CMD_SIZE,        /* switches to the next text size, cyclically */
 	CMD_COLOURS,
 	CMD_SCAN,
-	CMD_VOICE,       /* on or off */
+	CMD_VOICE,       /* speech on or off */
 	CMD_HIDE,        /* screen on or off */
 	CMD_SLOWER,
 	CMD_FASTER,

@@ -57,7 +57,7 @@ unsigned int session_obey(struct session *s, uint32_t number);
 void session_go_to_name(struct session *s, uint32_t option);
 /* Goes to the only name with the initial s->letter, or lists the names if there are several. */
 void session_go_to_letter(struct session *s);
-/* The same for a typed letter.  Does nothing if no name has it. */
+/* Does the same as session_go_to_letter for a typed letter, unless no name has that initial. */
 void session_look_for_letter(struct session *s, uint32_t c);
 
 /* --- session_menu.c --------------------------------------------------------------------------- */
@@ -66,7 +66,7 @@ void session_look_for_letter(struct session *s, uint32_t c);
 uint16_t session_first_focus(const struct session *s);
 /* The first item with this command; the menu's length when there is none. */
 uint16_t session_find_command(const struct menu *m, enum session_command command);
-/* The first item in this place; 0 when there is none. */
+/* The first item in this area of the screen; 0 when there is none. */
 uint16_t session_find_place(const struct menu *m, enum menu_place place);
 void session_set_focus(struct session *s, uint32_t item, bool on_minus);
 void session_move_focus(struct session *s, bool forward);
@@ -94,8 +94,8 @@ bool session_read_proof(struct session *s);
 
 /* --- session_layout.c ------------------------------------------------------------------------ */
 
-/* Tries to decode the latest keys as a whole code under each pair of keyboard layouts.  On success,
- * the code replaces the typed text. */
+/* Tries to decode the latest key presses as a whole code, under each pair of keyboard layouts of
+ * the scanner and the kiosk. On success, the code replaces the typed text. */
 bool session_try_layouts(struct session *s);
 
 /* --- session_set.c ---------------------------------------------------------------------------- */

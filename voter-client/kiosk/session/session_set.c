@@ -1,5 +1,5 @@
 /*
- * session_set.c: the settings that a voter can change at any time (session.h).
+ * session_set.c: changes the voter's display and audio settings (session.h).
  *
  * Invariant: no setting changes a choice, the focus or typed text.
  */
@@ -54,7 +54,7 @@ static void next_scan(struct session *s)
 static void speak(struct session *s)
 {
 	s->set.speaks = !s->set.speaks;
-	s->set.is_hidden = s->set.is_hidden && s->set.speaks;   /* no audio, no blank screen */
+	s->set.is_hidden = s->set.is_hidden && s->set.speaks;   /* a blank screen requires audio */
 }
 
 static void hide(struct session *s)

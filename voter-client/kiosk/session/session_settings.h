@@ -1,6 +1,6 @@
 /*
- * session_settings.h: the display and audio settings that a voter can change at any time, and the
- * kiosk's capabilities.  No setting affects a choice.
+ * session_settings.h: the display and audio settings that a voter can change during a visit, and
+ * the kiosk's capabilities. No setting affects a choice.
  */
 #ifndef KALPIS_SESSION_SETTINGS_H
 #define KALPIS_SESSION_SETTINGS_H

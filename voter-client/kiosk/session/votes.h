@@ -18,12 +18,12 @@ enum votes_state {
 	VOTES_TOO_FEW      /* below the minimum, so the ballot cannot be locked */
 };
 
-/* Whether the voter gives points, or distinct ranks from 1.  A ranking with ties is entered as
- * points. */
+/* Whether the voter gives points (votes_in_points), or distinct ranks from 1 (votes_in_order). A
+ * ranking with ties is entered as points. */
 bool votes_in_points(const struct manifest_contest *c);
 bool votes_in_order(const struct manifest_contest *c);
-/* The maximum for one option, and for the whole contest.  Unnamed placeholder options do not
- * count. */
+/* The most choices or points allowed for one option, and for the whole contest. Unnamed placeholder
+ * options do not count. */
 uint32_t votes_each_max(const struct manifest_contest *c);
 uint32_t votes_max(const struct manifest_contest *c);
 
@@ -41,7 +41,7 @@ uint32_t votes_of(const struct session *s, uint16_t place, uint16_t option);
 /* The option with this rank, which must be in use. */
 uint16_t votes_at(const struct session *s, uint16_t place, uint32_t rank);
 bool votes_is_blank(const struct session *s, uint16_t place);
-/* Choices or points that were given. */
+/* The number of choices made, or of points given, in the contest. */
 uint32_t votes_total(const struct session *s, uint16_t place);
 enum votes_state votes_state(const struct session *s, uint16_t place);
 /* Writes the values to encrypt, starting with the blank flag if there is one, and returns their

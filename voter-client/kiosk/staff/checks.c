@@ -1,5 +1,6 @@
 /*
- * checks.c: one function for each part of the machine.
+ * checks.c: the checks of the kiosk's readiness report: paper, clock, network, registration,
+ * locking a ballot, disk, screen, keypad and sound.
  */
 #include "voter-client/kiosk/staff/checks.h"
 

@@ -39,15 +39,15 @@ struct checks {
 struct checks_config {
 	struct booth *booth;
 	const char *language;
-	const char *folder;              /* its disk is checked for free space */
-	const struct face *face;         /* for the checks of keys and sound */
+	const char *folder;              /* this folder's disk is checked for free space */
+	const struct face *face;         /* for the checks of keypad and sound */
 	uint16_t columns, rows;          /* of the screen */
 	const char *lacks;               /* a character of a name that cannot be displayed; or NULL */
 };
 
 /* The name of a check, in a language. */
 const char *checks_name(const char *language, enum check_id id);
-/* Runs all checks.  This takes as long as locking a ballot. */
+/* Runs all checks, including a trial of locking a ballot, which takes most of the time. */
 void checks_make(struct checks *out, const struct checks_config *c);
 /* Repeats all checks except the slow one of locking a ballot. */
 void checks_renew(struct checks *out, const struct checks_config *c);

@@ -1,6 +1,6 @@
 /*
- * pin.c: a PIN is right if it decrypts a small file.  Each wrong attempt doubles the delay before
- * the next.
+ * pin.c: checks the poll workers' PIN, which is right if it decrypts a small file. Each wrong
+ * attempt doubles the delay before the next, up to PIN_WAIT_MAX_S.
  */
 #include "voter-client/kiosk/staff/pin.h"
 

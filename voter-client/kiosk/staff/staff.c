@@ -48,7 +48,8 @@ static void look(struct staff *d)
 	events_add(d->c.events, EVENT_READY, ROLE_POLL_WORKER, d->checks.red == 0, NULL);
 }
 
-/* Refreshes the report every second, so that it reacts when keys are tried or paper is refilled. */
+/* Refreshes the readiness report every second, so that it reacts when keypad buttons are tried or
+ * paper is refilled. */
 static void look_again(struct staff *d)
 {
 	const struct checks_config c = config_of(d);

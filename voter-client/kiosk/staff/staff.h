@@ -1,11 +1,11 @@
 /*
- * staff.h: the staff screen, an overlay for poll workers (session.h: struct session_staff).  It
- * asks for a PIN or a card, and then shows the readiness report and the available actions.
+ * staff.h: the staff screen, an overlay for poll workers (session.h: struct session_staff). It asks
+ * for a PIN or a card, and then shows the readiness report and the available actions.
  *
- * An abandoned locked ballot can only be voided here.  Only its voter can cast it.
+ * A poll worker can void an abandoned locked ballot here, but only its voter can cast it.
  *
- * Invariant: the PIN is needed each time the screen is opened, and it never shows a choice or a
- * code.
+ * Invariant: the PIN is needed each time the screen is opened, and the screen never shows a voter's
+ * choice or code.
  */
 #ifndef KALPIS_STAFF_STAFF_H
 #define KALPIS_STAFF_STAFF_H
@@ -15,14 +15,14 @@
 
 struct staff;
 
-/* All borrowed. */
+/* All pointers are borrowed. */
 struct staff_config {
 	struct pin *pin;
 	struct events *events;
 	const struct keyfile *key;        /* the kiosk's, to sign its close-of-poll report */
-	const char *folder;               /* its disk is checked for free space */
-	const char *receipts;             /* where the closing list goes */
-	const struct face *face;          /* for the checks of keys and sound */
+	const char *folder;               /* this folder's disk is checked for free space */
+	const char *receipts;             /* the folder for the closing list */
+	const struct face *face;          /* for the checks of keypad and sound */
 	void (*size)(uint16_t *columns, uint16_t *rows);   /* of the screen */
 	const char *lacks;                /* a character of a name that cannot be displayed; or NULL */
 };

@@ -29,7 +29,8 @@ struct clips_piece {
 	size_t len;
 	const char *file;
 };
-/* Returns the first piece of a non-empty text.  Call it again with the rest. */
+/* Returns the first piece of a non-empty text that is either one recording or to be synthesised.
+ * Call it again with the rest of the text. */
 struct clips_piece clips_next(const struct clips *c, uint16_t language, const char *text);
 
 MUST_USE enum status clips_path(const struct clips *c, uint16_t language, const char *file,

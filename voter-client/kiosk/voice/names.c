@@ -1,5 +1,6 @@
 /*
- * names.c: names that are the same in every language are read in the election's first one.
+ * names.c: finds candidates' names that are spelt the same in every language, so that the voice of
+ * the election's first language reads them.
  */
 #include "voter-client/kiosk/voice/names.h"
 

@@ -1,8 +1,9 @@
 /*
  * names.h: chooses the voice that reads a name (kiosk.md, "By ear").
  *
- * An option that is spelt the same in all of the election's languages is taken for a proper name.
- * It is read by the voice of the first language, which gives the locally known pronunciation.
+ * In a contest with more than two options, an option that is spelt the same in all of the
+ * election's languages is taken for a proper name. It is read by the voice of the first language,
+ * which gives the locally known pronunciation.
  */
 #ifndef KALPIS_VOICE_NAMES_H
 #define KALPIS_VOICE_NAMES_H

@@ -139,7 +139,7 @@ static void command(struct spoken *t, const struct screen_item *item)
 		spoken_help(t);
 }
 
-/* Speaks the names that have the focused letter. */
+/* In the search by letter, speaks the names whose initial is the focused letter. */
 static void found(struct spoken *t)
 {
 	if (t->screen->lines_len > 0)
@@ -176,7 +176,7 @@ void spoken_focus(struct spoken *t)
 		break;
 	case MENU_KEY:
 		if (t->s->over == OVER_STAFF)
-			break;   /* a PIN, and a voter may have the headphones on */
+			break;   /* PIN digits stay silent: a voter may have the headphones on */
 		spoken_letter(letter, t->language, item->text, strlen(item->text));
 		spoken_text(t, letter);
 		if (t->s->over == OVER_FIND)

@@ -21,7 +21,7 @@ struct spoken {
 
 /* Speaks a text in the session's language, line by line.  NULL and "" are ignored. */
 void spoken_text(struct spoken *t, const char *text);
-/* The same with printf formatting. */
+/* Like spoken_text, with printf formatting. */
 __attribute__((format(printf, 2, 3)))
 void spoken_print(struct spoken *t, const char *format, ...);
 
@@ -30,11 +30,11 @@ void spoken_label(struct spoken *t, const char *text);
 
 /* How to select with the voter's input device, such as "press Enter". */
 const char *spoken_enter(const struct spoken *t);
-/* The keys that lead from the focus to an item: "press the up arrow". */
+/* Writes the instruction that leads from the focus to an item, such as "press the up arrow". */
 void spoken_key(struct spoken *t, char *out, size_t out_size, uint16_t item);
 /* Says how to reach or use a command's item. */
 void spoken_way(struct spoken *t, uint16_t item);
-/* The same for the focused item, and then for the screen's other main commands, the nearest
+/* Like spoken_way, for the focused item and then for the screen's other main commands, the nearest
  * first. */
 void spoken_ways(struct spoken *t);
 /* The index of a command's item, or items_len if there is none. */

@@ -42,7 +42,7 @@ static void lines(struct spoken *t)
 
 /* --- screens with their own spoken order ------------------------------------------------------ */
 
-/* The languages are the first items. */
+/* The languages are the menu's first items, so `item` is also the language's index. */
 void spoken_language(struct spoken *t, uint16_t item)
 {
 	const char *tag = t->s->c.manifest->languages[item], *own = t->language;
@@ -65,7 +65,7 @@ void spoken_help(struct spoken *t)
 		             words_in(t->language, "press F1"));
 }
 
-/* Each language in its own voice. */
+/* Speaks the start screen. Each language is offered in its own voice. */
 static void start(struct spoken *t)
 {
 	spoken_text(t, t->screen->election);

@@ -10,7 +10,8 @@
 
 /* --- the instruction for each command --------------------------------------------------------- */
 
-/* %s: "press Enter", "press the up arrow 2 times", "type cast". */
+/* In each instruction, %s stands for the action, such as "press Enter", "press the up arrow 2
+ * times" or "type cast". */
 static const char *const PURPOSE[CMD_COUNT] = {
 	[CMD_SUBMIT] = WORDS("To check the code, %s."),
 	[CMD_YES] = WORDS("If yes, %s."),

@@ -275,8 +275,8 @@ static void tell_settings(struct voice *v, const struct session_settings *set)
 
 /* --- calling for help ------------------------------------------------------------------------- */
 
-/* Sounds a chime and a loud request when a locked ballot is abandoned, or the voter asks for
- * help. */
+/* Sounds a chime and a loud request for a poll worker, when a locked ballot is abandoned or the
+ * voter asks for help. It is called only while the screens are not being read aloud. */
 static void call(struct voice *v, const struct session *s)
 {
 	const char *l = v->c.manifest->languages[s->c.first.language];
@@ -322,8 +322,8 @@ static void ask_for_headphones(struct voice *v, const struct session *s)
 	on_sentence(v, l, words_in(l, "Please plug in headphones."));
 }
 
-/* Stops speaking, and says so.  Otherwise a voter who muted it by mistake would think that the
- * kiosk has failed. */
+/* Stops speaking. If the same voter is still listening on headphones, it says so, because a voter
+ * who muted the speech by mistake would otherwise think that the kiosk has failed. */
 static void fall_silent(struct voice *v, const struct session *s)
 {
 	const char *l = v->c.manifest->languages[s->set.language];

@@ -10,7 +10,7 @@
 #include "common/base/fault.h"
 #include "voter-client/kiosk/screen/face.h"
 
-/* All borrowed. */
+/* All pointers are borrowed. */
 struct voice_config {
 	const struct manifest *manifest;
 	const char *card;          /* the ALSA output device */
@@ -31,7 +31,7 @@ struct face_sound voice_lacks(const struct voice *v);
 /* Calls `name` for each text without a recording.  Does nothing if no recordings are configured. */
 void voice_unrecorded(const struct voice *v,
                       void (*name)(void *ctx, const char *language, const char *text), void *ctx);
-/* Speaks a test sentence, and waits until it has been played. */
+/* Speaks a test sentence, and waits until it has been played, for at most 20 seconds. */
 void voice_try(struct voice *v, const char *language, const char *text);
 
 /* Wraps face so that it also speaks.  v and the original front end must outlive it. */

@@ -23,7 +23,7 @@ enum {
 	DRIVER_ROWS_MAX = 12000        /* 1.5 metres */
 };
 
-/* The printer's status.  It can print only in the first two. */
+/* The printer's status. It can print only with PAPER_GOOD or PAPER_LOW. */
 enum driver_paper {
 	PAPER_GOOD,
 	PAPER_LOW,          /* the paper is running out */
@@ -90,12 +90,12 @@ struct driver_config {
 	unsigned int speed;        /* baud, of a serial line */
 };
 
-/* receipt.c: ESC/POS. */
+/* receipt.c: opens a receipt printer that understands ESC/POS. */
 MUST_USE enum status receipt_open(struct driver_printer *out, const struct driver_config *c);
 /* Probes for a receipt printer.  ST_TIMEOUT if there is no valid ESC/POS reply; other errors are
  * those of line_open. */
 MUST_USE enum status receipt_answers(const struct driver_config *c);
-/* queue.c: cups:NAME, or an address ipp://... */
+/* queue.c: opens a CUPS queue (cups:NAME) or an IPP printer (ipp://...). */
 MUST_USE enum status queue_open(struct driver_printer *out, const char *device);
 
 /* --- find.c: discovery ------------------------------------------------------------------------ */
@@ -108,8 +108,8 @@ struct find_found {
 };
 typedef void find_fn(void *ctx, const struct find_found *found);
 
-/* Calls `tell` for each receipt printer on a local port, and then for each CUPS queue.  `devices`
- * is normally "/dev". */
+/* Calls `tell` for each receipt printer on a local port, and then for each CUPS queue. Unresponsive
+ * USB printers and busy ports are reported too. `devices` is normally "/dev". */
 void find_printers(const char *devices, find_fn *tell, void *ctx);
 /* queue.c: calls `tell` for each CUPS queue. */
 void queue_find(find_fn *tell, void *ctx);

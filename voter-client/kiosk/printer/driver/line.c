@@ -1,5 +1,6 @@
 /*
- * line.c: a device file, a serial line or a network port: see driver.h.
+ * line.c: reads and writes the connection to a receipt printer, which is a device file, a serial
+ * line or a TCP port (driver.h).
  */
 #include "voter-client/kiosk/printer/driver/driver.h"
 
@@ -57,7 +58,7 @@ static int wait_connected(int fd)
 	return -1;
 }
 
-/* HOST:PORT, or [ADDRESS]:PORT. */
+/* Connects to HOST:PORT or [ADDRESS]:PORT. Returns the socket, or -1. */
 static int dial(const char *where)
 {
 	const struct addrinfo hints = { .ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV };
@@ -139,7 +140,7 @@ size_t line_write(struct line *p, const uint8_t *bytes, size_t len, int wait_ms)
 	return done;
 }
 
-/* A USB printer may poll as readable without having any data. */
+/* This loops with pauses, because a USB printer may poll as readable without having any data. */
 int line_read(struct line *p, int wait_ms)
 {
 	uint64_t now_ms = clock_mono_ms(), until = now_ms + (uint64_t)wait_ms;

@@ -97,7 +97,8 @@ static const struct { const char *reason; enum driver_paper paper; } REASONS[] =
 	{ "media-low", PAPER_LOW },
 };
 
-/* Reasons have endings such as "-error" and "-report". */
+/* Maps an IPP printer-state reason to a status. Only the prefix is compared, because reasons have
+ * endings such as "-error" and "-report". */
 static enum driver_paper paper_of(const char *reason)
 {
 	for (size_t i = 0; i < sizeof(REASONS) / sizeof(REASONS[0]); i++)
@@ -264,7 +265,7 @@ static enum driver_paper wait_for(struct queue *q, int job, bool *is_out)
 	enum driver_paper paper = PAPER_GOOD;
 
 	for (;;) {
-		const ipp_jstate_t state = job_state(q, job);   /* it may have used the last sheet */
+		const ipp_jstate_t state = job_state(q, job);   /* it may finish as the paper runs out */
 		const enum driver_paper cause = paper > PAPER_LOW ? paper : q->warned_of;
 		const uint64_t waited = clock_mono_ms() - begun;
 

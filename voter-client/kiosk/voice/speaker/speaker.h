@@ -66,7 +66,7 @@ struct card;
 
 /* `device` is an ALSA device name.  ST_NOT_FOUND if it cannot be used. */
 MUST_USE enum status card_open(struct card **out, const char *device);
-/* False: the card is gone. */
+/* Plays the samples. Returns false if the sound card has failed or is gone. */
 bool card_play(struct card *c, const int16_t *samples, size_t count);
 /* Stops at once, and discards the buffered samples. */
 void card_drop(struct card *c);
