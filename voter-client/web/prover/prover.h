@@ -26,7 +26,8 @@ enum {
 /* Supplied by the page, which calls crypto.getRandomValues. */
 void prover_random(void *out, size_t len);
 
-/* Derives the credential.  On failure *wrong_at is as for credential_code_parse. */
+/* Derives the credential from a typed voting code, and writes its public key to `key`. On failure
+ * *wrong_at is as for credential_code_parse. */
 enum status prover_card(uint8_t key[static 32], size_t *wrong_at,
                         const uint8_t election_id[static 32], const char *typed, size_t typed_len);
 /* Prepares for ballots of one style under the election public key y. */
@@ -42,9 +43,10 @@ void prover_check_code(char out[static PROVER_CHECK_CHARS]);
  * *wrong_at is the position (1 to 18) of the mistyped character, or 0 if it is unknown. */
 enum status prover_check_key(uint8_t name[static 32], size_t *wrong_at,
                              const uint8_t tracker[static 32], const char *typed, size_t typed_len);
-/* Encrypts the opening of the last ballot with the last check key. */
+/* Encrypts the opening of the last ballot with the key from the last prover_check_key. */
 void prover_seal(uint8_t *sealed);
-/* Decrypts an opening with the last check key.  True if it reproduces the ciphertexts. */
+/* Decrypts an opening with the key from the last prover_check_key. Returns true if the opening
+ * reproduces the ciphertexts. */
 bool prover_open(uint32_t *selections, const uint8_t *sealed, const uint8_t *ciphertexts);
 /* The credential's signature over body, under the domain-separation tag "check". */
 enum status prover_sign(uint8_t signature[static 64], const uint8_t *body, size_t body_len);

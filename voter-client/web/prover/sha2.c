@@ -1,6 +1,6 @@
 /*
- * sha2.c: libsodium's incremental SHA-2 interface, on the compression functions of the public
- * page's verifier.  The host calls hash_begin first.
+ * sha2.c: libsodium's incremental SHA-2 interface, built on the compression functions of the public
+ * page's verifier. The page's script must call hash_begin first, to supply SHA-2's constants.
  */
 #include "voter-client/web/prover/libc.h"
 

@@ -12,7 +12,7 @@ export interface Entry {
   readonly tracker: Uint8Array | null;
 }
 
-/** How long a gateway has to bring a receipt before the next one gets the ballot as well. */
+/** How long one gateway has to supply a receipt before the next gateway gets the ballot too. */
 const FALLBACK_MS = 5000;
 /** The ballot is sent again after this time, because a gateway that took it may have lost it. */
 const RESEND_MS = 10_000;

@@ -13,7 +13,7 @@ import { OPENING_BYTES } from "./prover.ts";
 const TRIES = 6;
 const RETRY_MS = 1000;
 
-/** Sends an Opening to every gateway. Returns whether one of them took it. */
+/** Sends an Opening to every gateway. Returns whether at least one gateway accepted it. */
 export async function sendOpening(gateways: Gateways, opening: Uint8Array): Promise<boolean> {
   const { host, origins } = gateways;
   // A gateway that is a few seconds behind does not know the ballot yet.

@@ -24,7 +24,7 @@ const ANSWER_MAX = {
 };
 const REFUSAL_MAX = 1024;
 const TIMEOUT_MS = 30_000;
-/** How long a gateway may stay silent before the next one is asked as well. */
+/** How long a gateway may stay silent before the next gateway is asked as well. */
 export const PATIENCE_MS = 3000;
 
 /** A gateway refused a request. `reason` is never shown to the voter. */

@@ -69,7 +69,7 @@ export class Meeting {
     return this.current?.session ?? null;
   }
 
-  /** What the voter must know, whichever screen is shown. */
+  /** The warning to show above the current screen, if any. */
   get notice(): "offline" | "vote open" | null {
     if (this.isStopped) return null;
     if (this.asked - this.answered > OFFLINE_POLLS) return "offline";

@@ -14,7 +14,7 @@ export interface MeetingState {
   readonly state: "waiting" | "voting" | "ended";
   /** The fingerprints of the cancelled rounds, in hexadecimal. */
   readonly cancelled: readonly unknown[];
-  /** The latest first. */
+  /** The announced results, the latest first. */
   readonly results: readonly Result[];
   /** Whether /result/ has the meeting's permanent page. */
   readonly hasPage: boolean;
@@ -33,7 +33,8 @@ const STATES = ["waiting", "voting", "ended"] as const;
 const isResult = (said: Partial<Record<keyof Result, unknown>> | null): said is Result =>
   typeof said?.question === "string" && typeof said.outcome === "string";
 
-/** "none" if the gateway says that it serves no meeting; "unknown" without a usable answer. */
+/** Fetches the meeting's state. Returns "none" if the gateway says that it serves no meeting, and
+ * "unknown" without a usable answer. */
 export async function askMeetingState(
   gateways: Gateways,
   origin: string,

@@ -1,4 +1,4 @@
-/** One election as the gateways present it: its manifest, its status and its key. */
+/** One election as the gateways present it: its manifest, its status and its public key. */
 import { Refused, Unknown } from "verifier/fault.ts";
 import { readPhase, verifyManifest, verifyOpen } from "./election.ts";
 import type { Opened, Phase, RemoteManifest } from "./election.ts";
@@ -48,7 +48,8 @@ export class Polls {
     return this.closes === 0 ? Infinity : this.closes * MINUTE_MS - now;
   }
 
-  /** "open" if any gateway says so, since a single one may be behind or dishonest. */
+  /** The polls' status. It is "open" if any gateway says so, since a single gateway may be behind
+   * or dishonest. */
   async status(): Promise<Phase["polls"]> {
     const phase = await this.gateways
       .first(async (origin) => {

@@ -39,7 +39,7 @@ export class Prover {
 
   private constructor(private readonly c: Exports) {}
 
-  /** `more` has further imports, for a module that a test has instrumented. */
+  /** Instantiates the prover. `more` has further imports, for a module that a test instrumented. */
   static async start(module: WebAssembly.Module, more: WebAssembly.Imports = {}): Promise<Prover> {
     const env: WebAssembly.ModuleImports = {};
     for (const { name } of WebAssembly.Module.imports(module)) {
@@ -82,7 +82,7 @@ export class Prover {
     return status === 0 ? this.view(out, 32).slice() : { wrongAt: this.view(wrongAt, 1)[0] ?? 0 };
   }
 
-  /** The credential of a card's code. */
+  /** Derives the credential from a card's code, and returns its public key. */
   card(election: Uint8Array, typed: string): Uint8Array | Mistyped {
     return this.fromCode(this.c.prover_card, election, typed);
   }

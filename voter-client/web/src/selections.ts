@@ -5,7 +5,7 @@ import type { Question } from "./question.ts";
 const isSame = (a: readonly number[], b: readonly number[]): boolean =>
   a.length === b.length && a.every((n, i) => n === b[i]);
 
-/** What a ballot encrypts for one contest, with the blank flag first where there is one. */
+/** The numbers that a ballot encrypts for one contest. A blank flag, if any, comes first. */
 export function selectionsOf(q: Question): number[] {
   const c = q.contest;
   const blank = Number(q.state === "blank" || q.state === "counts as blank");

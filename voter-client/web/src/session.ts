@@ -119,7 +119,7 @@ export class Session {
     });
   }
 
-  /** Verifies the election's key and looks the card up. `typed` replaces the link's code. */
+  /** Verifies the election public key, and looks up the card. `typed` replaces the link's code. */
   start(typed = this.link.code): Promise<void> {
     return this.step(async (show, isOver) => {
       const { polls, prover } = this;
@@ -232,7 +232,7 @@ export class Session {
     );
   }
 
-  /** Starts a new ballot after gateways disagreed on the card's style. Only one can be valid. */
+  /** Starts a new ballot after gateways disagreed on the card's style. Only one ballot counts. */
   answerAgain(style: number): Promise<void> {
     const { voter } = this;
     if (voter === null) return Promise.resolve();
@@ -250,7 +250,8 @@ export class Session {
     this.go({ name: "voted", receipt, canCheck: this.sent !== null });
   }
 
-  /** On the first device: sends the encrypted opening. With both codes, it reveals the vote. */
+  /** On the first device: sends the encrypted opening to the gateways. The voting code and the
+   * check code together decrypt it, which reveals the vote. */
   offerCheck(receipt: Receipt): Promise<void> {
     const { voter, sent } = this;
     if (voter === null || sent === null) return Promise.resolve();

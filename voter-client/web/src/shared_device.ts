@@ -25,7 +25,7 @@ export class SharedDevice extends Meeting {
     }
   }
 
-  /** Somebody has used the device. */
+  /** Restarts the idle timer, because somebody has used the device. */
   touch(): void {
     this.activeAt = this.host.now();
   }

@@ -54,7 +54,7 @@ export class Tab {
     this.election = this.meeting = null;
   }
 
-  /** Somebody has used the device. */
+  /** Reports user input, which restarts the idle timer of a shared device. */
   touch(): void {
     if (this.meeting instanceof SharedDevice) this.meeting.touch();
   }

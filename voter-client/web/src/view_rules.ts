@@ -7,7 +7,8 @@ import { NoticeKind } from "./election.ts";
 import type { Question } from "./question.ts";
 import { count, language, say, textOf } from "./words.ts";
 
-/** A full ranking omits one option, whose last place is implied. "" for shorter rankings. */
+/** Tells the voter that a full ranking omits one option, whose last place is implied. Returns "" if
+ * the contest allows only shorter rankings. */
 export const lastPlace = (q: Question): string =>
   q.max === q.names.length - 1 ? say("The one that is left over comes last.") : "";
 
@@ -32,7 +33,8 @@ export function categoryRules({ contest }: Question): string[] {
   });
 }
 
-/** The majority that is needed, in the words of rule_words.c. A meeting has it in the title. */
+/** States the majority that is needed, in the words of rule_words.c, unless the contest's title
+ * already does, as at a meeting. */
 export function majority({ contest: { outcome, title } }: Question): string[] {
   if (outcome === null || outcome.needed === "most") return [];
   const share = {

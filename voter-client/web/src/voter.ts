@@ -45,7 +45,7 @@ export class Voter {
     this.card = new Card(polls.m, polls.gateways, credential);
   }
 
-  /** Whether the card has a ballot. Only a receipt proves that it has. */
+  /** Asks the gateways whether the card has a ballot. Only a receipt proves that it has one. */
   async standing(): Promise<Standing> {
     const { gateways } = this.polls;
     const { style, tracker } = await gateways.first((origin) => this.card.voter(origin));
@@ -76,13 +76,15 @@ export class Voter {
     for (const question of this.questions) question.clear();
   }
 
-  /** On the first device: a new check code, or null if no gateway took the opening. */
+  /** On the first device: sends the ballot's encrypted opening, and returns a new check code, or
+   * null if no gateway accepted the opening. */
   async offerCheck({ ballot, tracker }: Sent): Promise<string | null> {
     const { code, opening } = await this.prover.seal(ballot, tracker);
     return (await sendOpening(this.polls.gateways, opening)) ? code : null;
   }
 
-  /** On the second device: true if `questions` now hold what the receipt's ballot says. */
+  /** On the second device: fetches and decrypts the ballot's opening with the typed check code.
+   * Returns true if `questions` now hold the choices in that ballot. */
   async check({ tracker }: Receipt, typed: string): Promise<boolean | Mistyped> {
     const { m, gateways } = this.polls;
     const name = await this.prover.checkName(tracker, typed);

@@ -2,12 +2,13 @@
 import type { Names } from "verifier/members.ts";
 
 interface Catalogue {
-  /** The plural form of 0 to 199, one digit each. Larger numbers repeat 100 to 199. */
+  /** The index of the plural form for each number from 0 to 199, one digit each. Larger numbers
+   * repeat 100 to 199. */
   readonly plurals: string;
   readonly texts: Readonly<Record<string, readonly string[] | undefined>>;
 }
 
-/** From build.js, by language. */
+/** The translations by language, which build.js inserts. */
 declare const CATALOGUES: Readonly<Record<string, Catalogue | undefined>>;
 
 const SPOKEN = ["en", ...Object.keys(CATALOGUES)];
@@ -72,7 +73,7 @@ export function say(text: string, ...args: Argument[]): string {
   return format(template(text), args);
 }
 
-/** The same in the plural form for `n`, which is also the first argument. */
+/** Like `say`, with the plural form for `n`, which also fills the first placeholder. */
 export function count(one: string, many: string, n: number, ...args: Argument[]): string {
   return format(template(one, many, n), [n, ...args]);
 }
