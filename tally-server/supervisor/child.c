@@ -50,8 +50,9 @@ static void add_all(struct paths *p, const char *const *paths)
 		add(p, paths[i]);
 }
 
-/* Adds the files next to this program, and Kalpis's shared data. Other subfolders are left out,
- * because a developer may keep a server's home folder there. */
+/* Adds the files next to this program, and Kalpis's shared data, unless the program is under /usr,
+ * which SYSTEM covers. Other subfolders are left out, because a developer may keep a server's home
+ * folder there. */
 static void add_programs(struct paths *p)
 {
 	struct file_names names = { 0 };

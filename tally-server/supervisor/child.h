@@ -1,9 +1,10 @@
 /*
- * child.h: starts the server's programs, each confined to its own folders.
+ * child.h: starts the server's programs, and can confine each to its own folders.
  *
  * A child leads a process group, inherits no descriptor but the standard three, and gets SIGTERM
- * when its parent ends.  A confined one can also read the programs and the system's libraries, time
- * zones, fonts, certificates and resolver settings, and nothing else.
+ * when its parent ends. Besides its own folders, a confined child can read only the programs and
+ * the system paths listed in child.c, such as /usr, /proc, fonts, certificates and resolver
+ * settings.
  */
 #ifndef KALPIS_SUPERVISOR_CHILD_H
 #define KALPIS_SUPERVISOR_CHILD_H
@@ -15,15 +16,15 @@ struct child {
 	const char *const *write, *const *read;   /* permitted paths; write NULL: not confined */
 	bool has_tcp;
 	const struct dir *work;           /* for `server.log` and temporary files; NULL: our stderr */
-	int socket;                       /* its standard input and output; 0: /dev/null */
+	int socket;                       /* the child's stdin and stdout; 0: /dev/null */
 };
 
 /* Starts a child, and returns its process id or 0. A child that cannot be confined exits without
  * running the program. */
 pid_t child_start(const struct child *c);
-/* Confines the calling process in the same way. */
+/* Confines the calling process with Landlock, as child_start confines a child. */
 MUST_USE enum status child_confine(const char *const *write, const char *const *read, bool has_tcp);
-/* Fails unless the kernel can confine a child, so that it cannot read the home folder. */
+/* Checks that the kernel can confine a child, and that a confined child cannot read `home`. */
 MUST_USE enum status child_check(const struct dir *home, struct fault *fault);
 
 enum { CHILD_LONG_RUN_MS = 10000 };
@@ -40,19 +41,21 @@ void child_begin(struct child_slot *slot, pid_t pid);
 /* Records that the child has been reaped. The restart delay doubles with each short run, up to 4
  * seconds. */
 void child_end(struct child_slot *slot);
-/* Sends SIGTERM, if it is running. */
+/* Sends SIGTERM to the slot's child, if it is running. */
 void child_stop(const struct child_slot *slot);
 /* Reaps an ended child, after killing what is left of its process group.  0: none has ended. */
 pid_t child_reap(int *how);
-/* Waits for it to end, and kills it at the deadline. */
+/* Waits for the slot's child to end, and kills it at the deadline. */
 void child_await(const struct child_slot *slot, uint64_t deadline_ms);
 
 /* Blocks SIGCHLD, SIGTERM and SIGINT, and returns a signalfd for them, or -1. */
 int child_watch(void);
-/* Empties that descriptor.  True: the process was asked to stop. */
+/* Reads all pending signals from child_watch's descriptor. Returns true if SIGTERM or SIGINT was
+ * among them. */
 bool child_must_stop(int watch);
 /* For a forked child: closes all descriptors except `keep` and the standard three, unblocks
- * signals, and requests SIGTERM when the parent ends. Returns the new number of `keep`. */
+ * signals, and requests SIGTERM when the parent ends. Returns the new number of `keep`, or -1 if
+ * `keep` is below 3. */
 int child_detach(int keep);
 
 #endif

@@ -19,8 +19,8 @@ struct delegate_request {
 };
 
 /*
- * Replaces c->response by the answer of `kalpis-host api`, and returns its status.  That process
- * has no TCP, and cannot read the mail password.
+ * Sends a request about election r to `kalpis-host api`, replaces c->response by the answer, and
+ * returns its HTTP status. The kalpis-host process has no TCP, and cannot read the mail password.
  */
 unsigned int delegate_ask(struct call *c, const struct record *r, struct delegate_request request);
 /* Rewrites the settings file that kalpis-host reads for c->election, whose name may have

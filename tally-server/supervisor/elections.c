@@ -76,8 +76,9 @@ static unsigned int lock(struct call *c, uint64_t id)
 	return 0;
 }
 
-/* Stores the facts after a change. The column `service` is never lowered here, as that would stop
- * the gateway; elections_settle lowers it after publishing the election's static pages. */
+/* Stores kalpis-host's facts after a change. The column `service` is never lowered here, as that
+ * would stop the gateway; elections_settle lowers it after publishing the election's static
+ * pages. */
 static void keep_facts(struct call *c, const json_t *facts)
 {
 	struct record *r = &c->election;
@@ -226,8 +227,8 @@ static unsigned int refuse_unlisted(struct call *c)
 	                   WORDS("Ask the operator to list you."), NULL);
 }
 
-/* Handles POST /orders, an organiser's command to the election. "start" and "test" both run nodes,
- * so ports are reserved for them first. */
+/* Handles POST /orders, an organiser's command to the election. In a draft, "start" and "test" both
+ * run nodes, so ports are reserved for those nodes first. */
 static unsigned int give_order(struct call *c)
 {
 	const char *order;
@@ -273,7 +274,8 @@ static call_handler *find_change(const char *method, const char *path)
 	return pass_on;
 }
 
-/* Newer versions of Caddy append "-gzip" to the ETag of a response that they compress. */
+/* Compares If-Match with the election's revision. A suffix after "-" is ignored, because newer
+ * versions of Caddy append "-gzip" to the ETag of a response that they compress. */
 static unsigned int check_revision(struct call *c)
 {
 	const char *given = envelope_text(&c->request, "if_match");
@@ -349,8 +351,8 @@ unsigned int elections_route(struct call *c)
 
 /* --- the list -------------------------------------------------------------------------------- */
 
-/* Running elections change without requests, so their summaries are fetched again. After LIST_MS,
- * the stored summaries are used for the rest. */
+/* Running elections change without requests, so their summaries are fetched again, as are summaries
+ * stored in another language. After LIST_MS, the stored summaries are used for the rest. */
 unsigned int elections_list(struct call *c)
 {
 	const uint64_t deadline = clock_mono_ms() + LIST_MS;

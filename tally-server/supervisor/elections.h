@@ -17,8 +17,9 @@ call_handler elections_route;
 
 /*
  * Updates an election's record from kalpis-host after its background service has ended or a change
- * was interrupted. If the election no longer needs them, replaces its gateway with static pages and
- * releases its ports. Deletes a draft that has expired.
+ * was interrupted. If a started election no longer needs a permanent service, publishes its static
+ * pages in place of its gateway. Releases the election's ports once it no longer needs them, and
+ * deletes a draft that has expired.
  */
 MUST_USE enum status elections_settle(struct call *c, uint64_t id);
 

@@ -10,13 +10,13 @@
 
 #define FOLDERS_PRIVATE   "private"     /* the database and lock files */
 #define FOLDERS_ELECTIONS "elections"   /* ID/: an election's home folder */
-#define FOLDERS_HOSTED    "hosted"      /* ID/: its service's settings */
-#define FOLDERS_RUNNING   "running"     /* ID: its service's process group */
-#define FOLDERS_MAIL      "mail"        /* the rate limit that all senders share */
+#define FOLDERS_HOSTED    "hosted"      /* ID/: settings for an election's service */
+#define FOLDERS_RUNNING   "running"     /* file ID: that service's process group */
+#define FOLDERS_MAIL      "mail"        /* state of the shared rate limit on mail */
 #define FOLDERS_SITES     "sites"       /* static pages of finished elections (sites.h) */
 #define FOLDERS_FAILING   "running/failing"   /* exists while a service keeps failing */
 #define FOLDERS_LOCK      "private/serve.lock"   /* the running supervisor holds it */
-#define FOLDERS_FRONT     "socket"      /* holds only the socket; the front end may use it */
+#define FOLDERS_FRONT     "socket"      /* holds FOLDERS_SOCKET, for kalpis-console */
 #define FOLDERS_SOCKET    "socket/supervisor"
 #define FOLDERS_METRICS   "metrics.prom"
 
@@ -24,12 +24,12 @@
  * write. Both lists end with NULL. */
 extern const char *const FOLDERS_GATEWAY_READS[], *const FOLDERS_GATEWAY_WRITES[];
 
-/* HOME/parent/ID */
+/* Returns the folder HOME/parent/ID, where ID is an election's number. */
 struct dir folders_of(const struct dir *home, const char *parent, uint64_t id);
-/* RUN/name/http */
+/* Returns RUN/name/http, the Unix socket of the host name whose first label is `name`. */
 struct path folders_socket(const struct dir *run, const char *name);
 
-/* These create what is missing. */
+/* These create any missing folders: those of the server, and those of election `id`. */
 MUST_USE enum status folders_make(const struct dir *home, struct fault *fault);
 MUST_USE enum status folders_make_election(const struct dir *home, uint64_t id,
                                            struct fault *fault);

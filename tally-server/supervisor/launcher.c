@@ -38,7 +38,7 @@ struct launcher {
 	bool must_read;
 };
 
-/* --- the list -------------------------------------------------------------------------------- */
+/* --- the list of host names ------------------------------------------------------------------ */
 
 /* Makes a host name's socket a symbolic link to the front end's socket. A gateway that starts later
  * replaces the link with its own socket. */

@@ -15,9 +15,9 @@
 #include <string.h>
 #include <strings.h>
 
-/* The first three limit the requests for links within one link's lifetime, so a user who hits
- * PER_ADDRESS still has a recent link. Anybody can make up addresses in a permitted domain, so
- * TO_NEWCOMERS limits all mail to addresses that organise no election. */
+/* The first three constants limit the requests for login links within one link's lifetime, so a
+ * user who hits PER_ADDRESS still has a recent link. Anybody can make up addresses in a permitted
+ * domain, so TO_NEWCOMERS limits all mail to addresses that organise no election. */
 enum { PER_ADDRESS = 5, PER_CLIENT = 60, TO_NEWCOMERS = 50, SENDERS_MAX = 16 };
 
 static const char *token_of(const struct call *c)

@@ -26,7 +26,7 @@ struct records_kind {
 struct record {
 	uint64_t id, revision;
 	const struct records_kind *kind;
-	char creator[MAIL_ADDRESS_BYTES];   /* whose quotas it counts against */
+	char creator[MAIL_ADDRESS_BYTES];   /* the organiser whose quotas apply */
 	char name[SETTINGS_NAME_BYTES];
 	bool is_named;        /* an organiser chose the name; otherwise it follows the title */
 	bool is_changing;     /* a change has begun; if nobody holds the lock, it was interrupted */
@@ -39,20 +39,21 @@ struct record {
 	bool has_lease;
 };
 
-/* NULL if there is no such kind. */
+/* Looks up a kind of election by its name in the API. Returns NULL if there is no such kind. */
 const struct records_kind *records_kind(const char *name);
 /* Parses a row of `SELECT * FROM elections`. False: row is NULL, or its kind is unknown. */
 bool records_parse(struct record *out, const json_t *row);
 bool records_load(struct store *store, struct record *out, uint64_t id);
 bool records_is_organiser(struct store *store, uint64_t id, const char *address);
 
-/* The API's Summary, as it was last stored.  The caller releases it. */
+/* Returns the election's Summary object of the API, as it was last stored. The caller releases
+ * it. */
 json_t *records_summary(struct store *store, const struct settings *settings, uint64_t id);
 /* Adds the fields of the API's Summary that the supervisor owns, such as id, name and
  * organisers. */
 void records_describe(struct store *store, json_t *object, const struct settings *settings,
                       uint64_t id);
-/* Stores facts.summary, unless the election has changed since r was loaded. */
+/* Stores facts.summary, unless it exceeds 16 KiB or the election has changed since r was loaded. */
 void records_keep_summary(struct store *store, const struct record *r, const json_t *facts,
                           const char *language);
 enum records_service records_service(const json_t *facts);

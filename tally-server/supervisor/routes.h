@@ -1,8 +1,8 @@
 /*
- * routes.h: answers one request from the front (docs/spec/openapi.yaml).
+ * routes.h: answers one API request that the HTTP front end has passed on (docs/spec/openapi.yaml).
  *
- * Invariant: only routes that are marked public are reached without a valid token, and a process
- * that answers one of those has given up its access to the elections first.
+ * Invariant: only routes that are marked public are reached without a valid token. A process that
+ * answers a public route first gives up its access to the elections' folders.
  */
 #ifndef KALPIS_SUPERVISOR_ROUTES_H
 #define KALPIS_SUPERVISOR_ROUTES_H

@@ -1,15 +1,16 @@
 /*
- * serve.h: the supervisor (docs/spec/server.md).
+ * serve.h: the supervisor, the main process of kalpis-server (docs/spec/server.md).
  *
- * It has no TCP listener.  Its loop only accepts connections and starts processes; each request is
- * answered by a fork, so a slow one holds up no other.
+ * It listens on a Unix socket, not on TCP. Each API request is answered by a forked process, so a
+ * slow request does not block the main loop.
  */
 #ifndef KALPIS_SUPERVISOR_SERVE_H
 #define KALPIS_SUPERVISOR_SERVE_H
 
 #include "tally-server/host/dir.h"
 
-/* Runs until SIGTERM or SIGINT.  With has_web it also keeps the launcher running. */
+/* Runs until SIGTERM or SIGINT. With has_web it also keeps the launcher of the web processes
+ * running (launcher.h). */
 MUST_USE enum status serve_run(const struct dir *home, const struct dir *run, bool has_web,
                                struct fault *fault);
 

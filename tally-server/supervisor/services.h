@@ -2,7 +2,8 @@
  * services.h: keeps each election's background service running when the database requires it.
  *
  * Only services_stop waits for children. After a service has ended, a "settler" process updates the
- * election's record (elections_settle) before the service is started again.
+ * election's record (elections_settle) before the service is started again. If the settler keeps
+ * failing, the service runs between its attempts.
  */
 #ifndef KALPIS_SUPERVISOR_SERVICES_H
 #define KALPIS_SUPERVISOR_SERVICES_H

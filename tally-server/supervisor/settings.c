@@ -1,5 +1,5 @@
 /*
- * settings.c: the keys of server.ini, and the checks that involve more than their lengths.
+ * settings.c: defines the settings in server.ini, loads them, and validates their values.
  */
 #include "tally-server/supervisor/settings.h"
 

@@ -32,7 +32,7 @@ struct settings {
 	const char *domain;               /* "vote.example.org" or "localhost" */
 	bool is_local;                    /* localhost: plain HTTP, and only rehearsals */
 	unsigned int port;                /* in public addresses; 0: the scheme's own */
-	size_t name_max;                  /* the longest name that fits an origin */
+	size_t name_max;                  /* longest election name that fits an origin */
 	const char *operator_name, *contact;
 	const char *organisers;
 	const char *from;
@@ -54,7 +54,8 @@ MUST_USE enum status settings_parse(struct settings *s, const struct dir *home, 
                                     const char *text, size_t len, struct fault *fault);
 void settings_free(struct settings *s);
 
-/* "https://NAME.vote.example.org".  name has at most name_max bytes. */
+/* Writes an election's origin, such as "https://NAME.vote.example.org". `name` must have at most
+ * name_max bytes. */
 void settings_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct settings *s,
                      const char *name);
 /* May this address create elections? True if the setting `organisers` covers it. */

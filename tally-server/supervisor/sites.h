@@ -1,9 +1,10 @@
 /*
  * sites.h: what the supervisor tells the web processes, through the folder HOME/sites.
  *
- * The file SITES_LIST has a line "NAME ID" for each host name that is served.  With ID 0 the front
- * serves it from the folder NAME, which has copies of the election's public pages.  Otherwise that
- * election's gateway does.  So the front needs no access to any election's folder.
+ * The file SITES_LIST has a line "NAME ID" for each host name that is served. If ID is 0, the HTTP
+ * front end serves that name from HOME/sites/NAME, which has copies of the election's public pages.
+ * Otherwise the gateway of election ID serves it. So the front end needs no access to any
+ * election's folder.
  */
 #ifndef KALPIS_SUPERVISOR_SITES_H
 #define KALPIS_SUPERVISOR_SITES_H

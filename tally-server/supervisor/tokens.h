@@ -1,8 +1,9 @@
 /*
- * tokens.h: login links, sessions and scripts' tokens, and the rate limits of logging in.
+ * tokens.h: the tokens of login links, sessions and scripts, and the rate limits of logging in.
  *
- * Each is 256 random bits in hexadecimal.  The store has only its SHA-256, so neither a stolen
- * store nor the time of a look-up reveals one.  Failures are in store->st.
+ * Each token is 256 random bits in hexadecimal. The database has only its SHA-256 hash, so neither
+ * a stolen database nor the duration of a look-up reveals a token. Errors are reported in
+ * store->st.
  */
 #ifndef KALPIS_SUPERVISOR_TOKENS_H
 #define KALPIS_SUPERVISOR_TOKENS_H
@@ -12,7 +13,7 @@
 
 enum { TOKENS_TEXT_BYTES = 64 + 1, TOKENS_LINK_S = 15 * 60, TOKENS_SESSION_S = 24 * 3600 };
 
-/* The store holds these numbers. */
+/* The database stores these numbers, so they must not change. */
 enum tokens_kind { TOKENS_LINK = 1, TOKENS_SESSION = 2, TOKENS_SCRIPT = 3 };
 
 /* Normalises an email address for storage and comparison. Returns false if it is invalid. */

@@ -116,7 +116,8 @@ static enum status pack_elections(struct backup *b, struct fault *fault)
 	return st;
 }
 
-/* The database should describe the elections as they were packed, so they are packed again if it
+/* Packs the elections, then the rest of the server. The database should describe the elections as
+ * they were packed, so they are packed again, up to PASSES times in all, if the server's own files
  * changed meanwhile. */
 static enum status pack(struct backup *b, struct fault *fault)
 {
@@ -242,7 +243,8 @@ static enum status lock_work(const struct dir *work, int *lock, struct fault *fa
 	return st == ST_OK ? ST_OK : dir_refuse(work, fault, st, "lock");
 }
 
-/* With may_skip, the destination is contacted only once an hour while nothing changes. */
+/* Makes one backup. With may_skip, the backup server is contacted only once an hour, as long as
+ * nothing changes and the previous backup succeeded. */
 static enum status make(const struct settings *s, bool may_skip, struct fault *fault)
 {
 	struct backup b = { .s = s };

@@ -13,8 +13,9 @@
  * `work` is the folder PARTS_WORK. */
 struct offsite backups_destination(const struct settings *s, const struct dir *work);
 
-/* Packs what has changed, and brings the destination up to date.  Waits for a backup that is under
- * way.  An election that cannot be packed is an error, but does not hold up the others. */
+/* Packs what has changed, and brings the copy on the backup server up to date. If another backup is
+ * under way, first waits up to ten minutes for it. An election that cannot be packed is an error,
+ * but does not hold up the others. */
 MUST_USE enum status backups_make(const struct settings *s, struct fault *fault);
 /* Makes a backup every minute, and at once when an election waits for one before it sends voting
  * codes. Emails the operator if backups keep failing. It does not return. */

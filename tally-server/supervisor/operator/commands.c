@@ -1,5 +1,6 @@
 /*
- * commands.c: opens the home folder for each command, and talks to the operator.
+ * commands.c: the operator's commands of kalpis-server: setup, restore, backup, token, status and
+ * approve.
  */
 #include "tally-server/supervisor/operator/commands.h"
 
@@ -151,7 +152,7 @@ int commands_restore(void)
 	       finish(restore(&home, &fault), &fault);
 }
 
-/* --- the others ------------------------------------------------------------------------------- */
+/* --- the other commands ----------------------------------------------------------------------- */
 
 static enum status back_up(const struct settings *s, struct fault *fault)
 {

@@ -1,8 +1,8 @@
 /*
  * commands.h: the operator's commands of kalpis-server (docs/run/server.md).
  *
- * Started by root, each runs as the owner of the home folder.  Only `setup` and `restore` use root
- * again, to read the operator's file and to configure Caddy and systemd.
+ * If root starts a command, it runs as the owner of the home folder. Only `setup` and `restore`
+ * become root again, to read the file given with --config and to configure Caddy and systemd.
  */
 #ifndef KALPIS_OPERATOR_COMMANDS_H
 #define KALPIS_OPERATOR_COMMANDS_H

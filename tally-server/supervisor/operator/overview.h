@@ -7,11 +7,12 @@
 
 #include "tally-server/supervisor/settings.h"
 
-/* Prints the state.  *is_well is false if something needs the operator. */
+/* Prints the server's status. *is_well is false if something needs the operator's attention. */
 MUST_USE enum status overview_status(const struct settings *s, bool *is_well, struct fault *fault);
 
 enum overview_reply { OVERVIEW_ASK, OVERVIEW_YES, OVERVIEW_NO };
-/* Shows the question with this id and records the reply.  With id NULL it shows all open ones. */
+/* Shows the trustee's question with this id, and records the operator's reply. If id is NULL, shows
+ * all open questions instead. */
 MUST_USE enum status overview_approve(const struct settings *s, const char *id,
                                       enum overview_reply reply, struct fault *fault);
 

@@ -18,8 +18,8 @@ enum { DIGEST_TEXT = 32 + 1, KEY_NAME_BYTES = 6 };
 
 static const char TAR[] = "part.tar", SEALED[] = "part.sealed";
 
-/* The folder's name is a hash of the public key. It must not reveal the key itself, with which the
- * backup server could forge a backup. */
+/* The backup folder's name is a hash of the public key to which backups are encrypted. The name
+ * must not reveal that key, with which the backup server could forge a backup. */
 enum status parts_open(struct parts *out, const struct dir *home,
                        const uint8_t key[static SEALED_FILE_KEY_BYTES], struct fault *fault)
 {

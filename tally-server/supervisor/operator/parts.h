@@ -24,18 +24,19 @@ enum { PARTS_NAME_BYTES = 128, PARTS_MAX = 1 << 20 };
 
 struct parts {
 	struct dir work;
-	char name[32];               /* the name of `folder`, also remotely; derived from the key */
+	char name[32];               /* `folder`'s name, also remotely; a hash of `key` */
 	struct dir folder;
 	uint8_t key[SEALED_FILE_KEY_BYTES];
 };
 
-/* A part's name is SUBJECT.SECONDS.STAMP.DIGEST; the subject is an election's number, or
- * PARTS_SERVER. */
+/* A part's name is SUBJECT.SECONDS.STAMP.DIGEST: an election's number or PARTS_SERVER, the Unix
+ * time of packing, the packed folder's stamp (snapshot.h), and the hash of the encrypted file. */
 struct part_name {
 	char text[PARTS_NAME_BYTES];
 };
 
-/* Creates the work folder, and `folder` in it. */
+/* Fills in *out, and creates its folders `work` and `folder`. `key` is the public key to which
+ * backups are encrypted. */
 MUST_USE enum status parts_open(struct parts *out, const struct dir *home,
                                 const uint8_t key[static SEALED_FILE_KEY_BYTES],
                                 struct fault *fault);

@@ -55,7 +55,7 @@ struct setup {
 	bool is_given[STEPS];
 };
 
-/* --- the file --------------------------------------------------------------------------------- */
+/* --- reading and writing server.ini ----------------------------------------------------------- */
 
 static size_t index_of(const char *section, const char *key)
 {
@@ -154,7 +154,7 @@ static enum status read_file(struct setup *u, const char *path, bool is_input, s
 	return st;
 }
 
-/* --- the tests -------------------------------------------------------------------------------- */
+/* --- testing the domain, mail and backup settings --------------------------------------------- */
 
 static enum status test_domain(const struct setup *u, const char *earlier, struct fault *fault)
 {
@@ -256,7 +256,8 @@ static enum status ask(struct setup *u, enum step step, struct fault *fault)
 	return st;
 }
 
-/* The backup server's port is asked for only if the usual one does not answer. */
+/* Asks the setup's questions, and repeats those whose answer fails its test. The backup server's
+ * SSH port is asked for only after the backup test has timed out. */
 static enum status ask_all(struct setup *u, const char *domain, struct fault *fault)
 {
 	for (enum step step = DOMAIN; step < STEPS;) {

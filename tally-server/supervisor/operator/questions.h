@@ -1,6 +1,7 @@
 /*
- * questions.h: writes server.ini, from a dialogue or from a file, once the settings have passed
- * their tests.  It keeps the key of the backups that an earlier setup made.
+ * questions.h: writes server.ini, from a dialogue or from a file, once the domain, mail and backup
+ * settings have been tested. The backups' encryption key from an earlier setup is kept, unless the
+ * given file has a key of its own.
  */
 #ifndef KALPIS_OPERATOR_QUESTIONS_H
 #define KALPIS_OPERATOR_QUESTIONS_H

@@ -1,6 +1,6 @@
 /*
  * restore.c: restores a server: downloads and unpacks the archives ("parts") of its backup, and
- * marks each election as restored.
+ * marks each running election as restored.
  */
 #include "tally-server/supervisor/operator/restore.h"
 
@@ -54,8 +54,8 @@ static enum status download(const struct parts *p, struct part_name *server,
 	return ST_NOT_FOUND;
 }
 
-/* Unpacks one election, and creates its file `restored`. The election's service announces the
- * restore when it finds that file (restores.h). */
+/* Unpacks one election. If it has started and is not marked `resting`, also creates its file
+ * `restored`. The election's service announces the restore when it finds that file (restores.h). */
 static enum status restore_election(const struct parts *p, const struct dir *elections,
                                     const char *name, const char *recovery_key, struct fault *fault)
 {

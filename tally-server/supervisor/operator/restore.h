@@ -9,9 +9,11 @@
 
 #include "tally-server/host/backup/offsite.h"
 
-/* Refuses a folder that has settings or elections of its own. */
+/* Refuses a home folder that already has settings or elections. Elections left by an interrupted
+ * restore do not count. */
 MUST_USE enum status restore_check_empty(const struct dir *home, struct fault *fault);
-/* from->dir is the folder PARTS_WORK.  *minutes is when the backup last changed. */
+/* Restores the backup at `from` into `home`. from->dir must be the work folder PARTS_WORK. *minutes
+ * receives the time of the backup's last change, in minutes since 1970. */
 MUST_USE enum status restore_server(const struct dir *home, uint64_t *minutes,
                                     const struct offsite *from, const char *recovery_key,
                                     struct fault *fault);

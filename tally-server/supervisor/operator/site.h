@@ -1,6 +1,7 @@
 /*
- * site.h: Caddy in front of the server.  Its configuration does not change with the elections: it
- * forwards NAME.DOMAIN to the socket RUN/NAME/http, and obtains a certificate if that exists.
+ * site.h: sets up Caddy, the reverse proxy in front of the server. Its configuration does not
+ * change with the elections: Caddy forwards NAME.DOMAIN to the socket RUN/NAME/http, and obtains a
+ * TLS certificate for that name if the socket exists and DOMAIN is not localhost.
  */
 #ifndef KALPIS_OPERATOR_SITE_H
 #define KALPIS_OPERATOR_SITE_H
@@ -12,9 +13,10 @@
 MUST_USE enum status site_install(const struct settings *s, struct fault *fault);
 /* For a server that is not installed: writes the file `Caddyfile` in its home folder. */
 MUST_USE enum status site_write(const struct settings *s, struct fault *fault);
-/* Checks that host names under the server's domain resolve in DNS. */
+/* Checks that host names under the server's domain resolve in DNS. A domain under localhost passes
+ * without a lookup. */
 MUST_USE enum status site_check_dns(const struct settings *s, struct fault *fault);
-/* Asks for /health at the console's public address, again and again if is_patient. */
+/* Requests /health at the console's public address. If is_patient, retries for about 90 seconds. */
 MUST_USE enum status site_check_health(const struct settings *s, bool is_patient,
                                        struct fault *fault);
 

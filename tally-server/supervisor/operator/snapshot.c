@@ -1,7 +1,7 @@
 /*
  * snapshot.c: packs a folder that is in use into a consistent tar file. The copy is consistent if
- * the folder's stamp, a digest of its files' metadata, is the same before and after packing. Only
- * if it is not are the folder's processes paused for the next attempt.
+ * the folder's stamp, a digest of its files' metadata, is the same before and after packing. If the
+ * stamp has changed, the processes that use the folder are paused during the next attempt.
  */
 #include "tally-server/supervisor/operator/snapshot.h"
 

@@ -18,13 +18,13 @@ struct snapshot {
 	pid_t group;                   /* the process group that may be paused; 0: none */
 };
 
-/* Computes the folder's stamp: a digest of its files' names, sizes and times, which changes
- * whenever a file does. */
+/* Computes the folder's stamp: a digest of the names, sizes and modification times of its files,
+ * except those that match left_out. */
 MUST_USE enum status snapshot_stamp(const struct snapshot *s,
                                     char stamp[static SNAPSHOT_STAMP_TEXT],
                                     struct fault *fault);
-/* Writes the file `tar` in `work`, and gives the stamp of what it holds.  ST_AGAIN: the folder did
- * not stop changing. */
+/* Packs the folder into the file `tar` in `work`, and sets `stamp` to the folder's stamp as packed.
+ * ST_AGAIN: the folder did not stop changing. */
 MUST_USE enum status snapshot_pack(const struct snapshot *s, char stamp[static SNAPSHOT_STAMP_TEXT],
                                    const struct dir *work, const char *tar, struct fault *fault);
 
