@@ -177,7 +177,8 @@ enum MHD_Result forward_answer(const struct forward *f, struct exchange *x, cons
 	return MHD_YES;
 }
 
-/* The response is queued before the connection resumes, so the library frees it in any case. */
+/* The response is queued before the connection resumes, so that libmicrohttpd frees the response in
+ * any case. */
 void forward_collect(const struct forward *f)
 {
 	struct exchange *x;

@@ -22,7 +22,7 @@ struct forward {
 	int done[2];                /* a pipe; each finished thread writes its exchange's address */
 };
 
-/* The first language of Accept-Language that Kalpis speaks. */
+/* Returns the first language of Accept-Language for which Kalpis has translations, or else "en". */
 const char *forward_language(const struct peer *c);
 /* Suspends the connection, and starts a thread that forwards its request. Call it from the `answer`
  * handler of struct peers. */

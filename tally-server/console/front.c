@@ -111,7 +111,7 @@ static enum MHD_Result send_site(const struct front *f, struct peer *c, const ch
 	char location[NAME_BYTES];
 	int folder;
 
-	/* Trustees' pages and a meeting's phones poll these, from any origin. */
+	/* Trustees' pages and a meeting's phones poll the next two paths, from any origin. */
 	if (strcmp(path, "/state") == 0)
 		return send_file(c, open_folder(f, site, ".", 1), path, SHARED);
 	if (strcmp(path, "/meeting") == 0)

@@ -6,7 +6,7 @@ import type { Problem } from "./types.ts";
 import { language, say } from "./words.ts";
 
 const TIMEOUT_MS = 120_000;
-/** A poll has a short timeout, because changes are queued behind it. */
+/** A poll of an election has a short timeout, because changes are queued behind it. */
 const POLL_TIMEOUT_MS = 10_000;
 
 class Session extends Observable {

@@ -2,10 +2,10 @@
 import { textKey } from "./text_key.ts";
 
 interface Packed {
-  /** The keys of the English texts, separated by spaces. */
+  /** The hashes (textKey) of the English texts, separated by spaces. */
   readonly keys: string;
-  /** For each language: its tag, its plural table, and its translations (one line for each key,
-   * with tabs between the plural forms). */
+  /** For each language: its tag, its plural table, and its translations (one line for each hash in
+   * `keys`, with tabs between the plural forms). */
   readonly languages: readonly (readonly [string, string, string])[];
 }
 

@@ -86,8 +86,9 @@ export function Dialog(p: DialogProps) {
 }
 
 /**
- * A dialog that confirms a change to the election. If somebody else changes the election while it
- * is open, the first attempt is refused with a message that says so.
+ * A dialog that confirms a change to the election. `send` gets the revision at which the dialog was
+ * opened. If it passes that on, and somebody else has changed the election since, the first attempt
+ * is refused with a message that says so.
  */
 export function ChangeDialog<E extends Summary>(
   p: DialogProps & { store: Store<E>; send: (revision: number) => Promise<unknown> },

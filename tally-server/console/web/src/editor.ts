@@ -60,7 +60,7 @@ export class Editor<
     this.timer = setTimeout(() => void this.save(), SAVE_AFTER_MS);
   }
 
-  /** Settles the conflicts, with my version or with the other organiser's. */
+  /** Settles the conflicts: with this organiser's version if `isMine`, else with the other's. */
   resolve(isMine: boolean): void {
     const theirs = this.store.election.draft;
     const { merged, conflicts } = merge(this.state.base, this.draft, theirs);
@@ -78,7 +78,7 @@ export class Editor<
     this.store.notify();
   }
 
-  /** Returns whether the server now has the draft. */
+  /** Sends any unsaved edits, and returns whether the server now has the draft. */
   async save(): Promise<boolean> {
     clearTimeout(this.timer);
     await this.store.enqueue(async () => {

@@ -1,4 +1,4 @@
-/** The frame around every screen: header, title, notices, and the focus after navigation. */
+/** The frame around the screens: header, title, notices, and the focus after navigation. */
 import { createContext } from "preact";
 import type { ComponentChildren } from "preact";
 import { useContext, useEffect, useLayoutEffect } from "preact/hooks";

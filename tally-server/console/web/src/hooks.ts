@@ -61,7 +61,8 @@ export function useAction(): Action {
   return { run, ...state };
 }
 
-/** Loads again whenever `inputs` change. The old value stays until the newest request has ended. */
+/** Calls `load` at first, and again whenever `inputs` change. The old value stays until the newest
+ * request has succeeded. */
 export function useLoaded<T>(
   load: () => Promise<T>,
   inputs: readonly unknown[],

@@ -1,4 +1,4 @@
-/** The console's icons. They always accompany a word, so screen readers skip them. */
+/** The console's icons. Screen readers skip them, so each needs a visible text or an ARIA label. */
 const RING = "M12 2.5a9.5 9.5 0 1 0 .01 0";
 
 const SHAPES = {

@@ -1,4 +1,4 @@
-/** Logging in: asking for a link, and using it. */
+/** The login screens: one asks for a login link by email, and the other redeems that link. */
 import { useState } from "preact/hooks";
 import { call, session } from "./api.ts";
 import { Form } from "./dialog.tsx";
@@ -13,7 +13,7 @@ export function Login() {
   const [isSent, setSent] = useState(false);
   const submit = async (): Promise<void> => {
     await call("POST", "/login", { address: address.trim() });
-    // The link opens in a new tab, which continues where this one was.
+    // The login link opens in a new tab, which returns to the page that this tab was showing.
     keep("return", location.hash);
     setSent(true);
   };

@@ -20,8 +20,9 @@ function pick(base: unknown, mine: unknown, theirs: unknown): unknown {
 }
 
 /**
- * Lists are merged only if no position was changed by both. Their items are never merged, because
- * after a move or a removal the same position may hold a different question.
+ * Merges one field. Two changed lists are merged only if the organisers did not change the same
+ * position differently. The items themselves are never merged, because after a move or a removal
+ * the same position may hold a different question.
  */
 function mergeField(base: unknown, mine: unknown, theirs: unknown): unknown {
   const whole = pick(base, mine, theirs);
@@ -32,7 +33,8 @@ function mergeField(base: unknown, mine: unknown, theirs: unknown): unknown {
   return items.includes(CONFLICT) ? CONFLICT : items.filter((item) => item !== undefined);
 }
 
-/** `conflicts` names the fields that both changed. For those, `merged` has my value. */
+/** Merges two drafts that derive from `base`. `conflicts` names the fields whose changes cannot be
+ * combined. For those, `merged` has the value from `mine`. */
 export function merge<D extends object>(
   base: D,
   mine: D,

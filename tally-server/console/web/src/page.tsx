@@ -1,10 +1,10 @@
 /**
  * The console's entry point and routes. It talks only to the API (docs/spec/openapi.yaml), and
- * inserts every text as text.
+ * inserts strings as text, not as HTML.
  *
  *   #login=SECRET           the link from the login mail
- *   #/elections/N[/PAGE]    an election; PAGE is a step of its draft
- *   anything else           the list
+ *   #/elections/N[/PAGE]    an election; PAGE is a step of its draft, or a view of a meeting
+ *   anything else           the list of elections
  */
 import { render } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
@@ -46,7 +46,7 @@ function Online({ store, page }: { store: Store; page: string }) {
   const { phase } = store.election;
   useObserved(store);
   usePolling(() => store.poll().then(() => (editor.isSaved ? null : editor.save())), POLL_MS);
-  // The server's sentences follow the console's language.
+  // Reload the election when the console's language changes, because the server translates texts.
   useEffect(() => void store.poll(), [language.page]);
   if (phase === "draft") return <Setup editor={editor} page={page} />;
   return isOver(phase) ? <Finished store={store} /> : <Running editor={editor} />;
@@ -82,7 +82,7 @@ function Console() {
   return session.token === null ? <Login /> : <LoggedIn key={session.token} route={route} />;
 }
 
-// A file that is dropped beside its target must not replace the console.
+// A file dropped outside a drop zone must not make the browser leave the console to open it.
 for (const type of ["dragover", "drop"] as const)
   addEventListener(type, (event) => {
     if (event.dataTransfer?.types.includes("Files")) event.preventDefault();

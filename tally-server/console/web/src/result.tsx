@@ -26,7 +26,7 @@ function headline({ phase, result }: Election): string {
 
 function Band({ election }: { election: Election }) {
   const { phase, ballots = 0, members = 0, result } = election;
-  // A ranked question has no quorum of its own, so the draft's is compared too.
+  // A ranked question has no quorum of its own, so the turnout is also compared with the draft's.
   const isShort = phase === "final" && !election.form && ballots < (election.draft.quorum ?? 0);
   const lacksQuorum = isShort || result?.questions?.some((q) => q.has_quorum === false);
   const isGood = phase === "final" && !result?.is_withheld && !lacksQuorum;
@@ -141,7 +141,8 @@ function PersonalData({ store }: { store: Store }) {
   );
 }
 
-/** Names the members whose link was still waiting or refused when voting closed. */
+/** Names the members whose voting link was still unsent, or refused by the mail server, when voting
+ * closed. */
 function NeverReached({ store }: { store: Store }) {
   const { phase, is_deleted: isDeleted } = store.election;
   const list = (delivery: Delivery) =>

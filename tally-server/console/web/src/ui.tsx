@@ -36,7 +36,7 @@ export const Button = ({ look = "btn", icon, id, act, isDimmed, label, children 
   </button>
 );
 
-/** `beside` stands at the end of the heading's line. */
+/** A panel with an optional title. `beside` is shown at the end of the title's line, if any. */
 export const Card = (p: Parent & { title?: string; beside?: ComponentChildren; look?: string }) => (
   <section class={`card ${p.look ?? ""}`}>
     {p.title !== undefined && (

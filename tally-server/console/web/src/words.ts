@@ -56,7 +56,7 @@ export const dateOf = (time: number, zone = OWN_ZONE): string =>
 export const momentOf = (time: number, zone = OWN_ZONE): string =>
   format(time, zone, { weekday: "long", day: "numeric", month: "long", year: "numeric", ...CLOCK });
 
-/** "2027-03-15T12:00": what a clock in this zone shows. Swedish dates have the ISO order. */
+/** Formats a time in this zone like "2027-03-15T12:00". The Swedish locale gives the ISO order. */
 export function localTime(time: number, zone = OWN_ZONE): string {
   const day = { year: "numeric", month: "2-digit", day: "2-digit" } as const;
   const text = format(time, zone, { ...day, hour: "2-digit", minute: "2-digit" }, "sv");

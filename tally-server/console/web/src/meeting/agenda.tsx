@@ -16,7 +16,7 @@ export function AgendaEditor({ store, show }: { store: MeetingStore; show: ShowD
   const movable = listed(store.election.meeting).filter(
     (q) => q.state === "waiting" && !parentOf(q),
   );
-  // Rows are identified by their number, so the focus has to follow the question.
+  // Rows are identified by the question's number, which a move changes, so the focus must follow.
   const move = (q: Question, other: Question | undefined, way: "up" | "down") => (
     <Button
       look="icon"

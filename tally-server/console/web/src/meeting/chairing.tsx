@@ -77,7 +77,7 @@ function Remarks({ meeting, store }: Desk) {
   );
 }
 
-/** The age of the figures in seconds, or 0 while they are fresh. */
+/** The seconds since the meeting's state was last received, or 0 if that is below STALE_S. */
 function useAge(store: MeetingStore): number {
   const [, setTime] = useState(0);
   useEffect(() => {

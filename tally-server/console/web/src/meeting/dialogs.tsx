@@ -1,4 +1,4 @@
-/** The dialogs around a vote and the end of the meeting. */
+/** The chair's dialogs for beginning a meeting, holding its votes, and finishing it. */
 import { useState } from "preact/hooks";
 import { ChangeDialog, Dialog } from "../dialog.tsx";
 import { Numeric, Text, Tick } from "../fields.tsx";

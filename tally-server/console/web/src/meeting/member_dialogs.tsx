@@ -1,4 +1,4 @@
-/** The dialogs about one member: a proxy, the card, and joining the club. */
+/** The chair's dialogs that record a member's proxy, manage a voting card, and add a member. */
 import { useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
 import { Text } from "../fields.tsx";
@@ -12,7 +12,7 @@ import type { DialogOf } from "./orders.ts";
 import { Qr } from "./qr.tsx";
 import type { Member } from "./types.ts";
 
-/** For comparing names without case and accents. */
+/** Removes case and accents from a name, for comparison. */
 export const fold = (text: string): string =>
   text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 

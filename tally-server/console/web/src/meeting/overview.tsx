@@ -1,4 +1,5 @@
-/** Views of the chair's screen that concern no question: preparing, and waiting for the server. */
+/** Views of the chair's screen that concern no single question: preparing the meeting, editing its
+ * agenda, and waiting for the server. */
 import { OrganisersDialog } from "../organisers.tsx";
 import { Button, Note } from "../ui.tsx";
 import { count, listOf, say } from "../words.ts";

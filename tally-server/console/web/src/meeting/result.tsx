@@ -1,4 +1,4 @@
-/** A question's figures as bars, and the winners' answers. */
+/** Shows a question's vote counts as bars, and asks whether the winners accept their election. */
 import { Button, Chip, Meter } from "../ui.tsx";
 import type { Parent, Sign } from "../ui.tsx";
 import { number, say } from "../words.ts";
@@ -98,7 +98,7 @@ function Bars(p: { q: Question; figures: Count; isLast: boolean; answer: Answer 
 }
 
 /** Shows a question's counts as bars. With `answer`, it also asks whether each winner accepts:
- * beside the bars if each winner has exactly one bar, and otherwise above them. */
+ * beside the bars if there is one count and the question is no motion, otherwise above them. */
 export function Figures({
   question: q,
   answer,

@@ -1,4 +1,4 @@
-/** A meeting before its start: its name, its agenda, its members, and who holds the key. */
+/** The setup of a meeting: its name, agenda and members, and who holds the decryption key. */
 import { useEffect, useState } from "preact/hooks";
 import { ChangeDialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
@@ -139,7 +139,7 @@ function StartDialog(p: DialogOf) {
   );
 }
 
-/** Two organisers have changed the same setting. */
+/** Lets the organiser choose a version when two organisers have changed the same setting. */
 const Conflict = ({ editor }: { editor: MeetingEditor }) => (
   <section class="card warn" role="alert">
     <h2>

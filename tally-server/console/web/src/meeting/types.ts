@@ -1,4 +1,4 @@
-/** The meeting's schemas in docs/spec/openapi.yaml. Questions and members count from 1. */
+/** The meeting's schemas in docs/spec/openapi.yaml. Questions and members are numbered from 1. */
 import type { Problem, Summary } from "../types.ts";
 
 export interface MeetingDraft {
@@ -14,7 +14,7 @@ export interface MeetingDraft {
 export interface Item {
   readonly text: string;
   readonly description: string;
-  /** Empty in a motion, unless it elects its only candidate. */
+  /** The candidates or options. Empty in a motion, unless the motion elects a sole candidate. */
   readonly names: readonly string[];
   readonly seats: number;
   readonly needed: "most" | "half" | "two-thirds" | "three-quarters";

@@ -94,7 +94,7 @@ function RemoveDialog({ member, ...p }: Ordering & { member: Member }) {
   );
 }
 
-/** With `like`, the new member gets that member's ballot and weight. */
+/** The dialog that adds a member. With `like`, they get that member's ballot style and weight. */
 function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
   const [name, setName] = useState("");
   const [address, setAddress] = useState("");

@@ -110,7 +110,7 @@ function Found({ value }: { value: ReturnType<typeof useSearch>["value"] }) {
   );
 }
 
-/** Lists nobody until the organiser searches or chooses a state of delivery. */
+/** The member search. It lists nobody until the organiser types a search or chooses a filter. */
 export function Members({
   store,
   filter,

@@ -13,7 +13,8 @@ export interface Ordering {
   readonly close: () => void;
 }
 
-/** Says which trustees must approve a command. Shows nothing if this server holds the key. */
+/** Says how many trustees must approve a command. Shows nothing if the election has no human
+ * trustees, because the server holds the decryption key. */
 export function Approval({ election: { state } }: { election: Election }) {
   if (!state?.trustees?.length) return null;
   return (
@@ -78,7 +79,8 @@ export function ExtendDialog(p: Ordering) {
   );
 }
 
-/** The candidates who can still withdraw, each as "QUESTION OPTION" with a text. */
+/** The candidates who can still withdraw. Each is a pair: the question's and the option's index,
+ * separated by a space, and the text to show. */
 export function candidatesOf({
   ballot = [],
   draft,

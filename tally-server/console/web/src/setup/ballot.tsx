@@ -1,4 +1,4 @@
-/** Step 1: the questions, beside a preview. */
+/** Step 1 of the setup: editing the ballot's questions, beside a preview. */
 import { useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
@@ -18,7 +18,7 @@ export const newQuestion = (): Question => ({ kind: "people", text: "", options:
 const MAX_QUESTIONS = 64;
 const MAX_BALLOTS = 1_000_000;
 
-/** The spreadsheet form, which describes ballots that the editor cannot. */
+/** Downloads and uploads the spreadsheet form, for ballots that this editor cannot describe. */
 function SpreadsheetForm({ store }: { store: Store }) {
   const { run, error } = useAction();
   const upload = useUpload(store, "form");

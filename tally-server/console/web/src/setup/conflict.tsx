@@ -1,4 +1,5 @@
-/** Shows both versions of what two organisers changed at once, and lets this one choose. */
+/** Shows both versions of draft fields that two organisers changed, and lets the user choose
+ * one. */
 import type { Editor } from "../editor.ts";
 import type { Draft } from "../types.ts";
 import { Button } from "../ui.tsx";

@@ -1,4 +1,4 @@
-/** When voting opens and closes. */
+/** The part of the setup that sets when voting opens and closes. */
 import { useState } from "preact/hooks";
 import type { Editor } from "../editor.ts";
 import { Moment, Select } from "../fields.tsx";

@@ -1,4 +1,5 @@
-/** Step 3: who holds the key, and when voting is open. No key holder is chosen in advance. */
+/** Step 3 of the setup: who holds the election's decryption key, and when voting is open. No key
+ * holder is preselected. */
 import type { Editor } from "../editor.ts";
 import { Choice, focusField, Group, Text } from "../fields.tsx";
 import { useServer } from "../frame.tsx";

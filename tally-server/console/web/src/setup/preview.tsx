@@ -1,4 +1,4 @@
-/** A phone that shows one question of the draft, drawn by the voting page's own code. */
+/** A phone-shaped preview of one question of the draft, drawn by the voting page's own code. */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Contest } from "verifier/contests.ts";
 import { Question as Answer } from "vote/question.ts";

@@ -96,7 +96,7 @@ export function RowPages(p: {
   );
 }
 
-/** A member's row has a tick box, so that anybody can be left out. */
+/** Shows how a row was interpreted. A member's row gets a check box to leave that member out. */
 function RowFate({ row: { row, fate }, decisions, decide }: Reading & { row: Row }) {
   if (fate !== "voter" && fate !== "excluded") return <>{fateNames()[fate]}</>;
   const isOut = decisions.rows?.some((d) => d.choice === "leave-out" && d.rows.includes(row));

@@ -67,7 +67,7 @@ function groupSentences({ name = "", min, max }: Group): string[] {
   return [min ? reserved(min) : "", typeof max === "number" ? cap(max) : ""];
 }
 
-/** Describes every rule of a question in sentences. */
+/** Describes a question's voting rules in sentences. */
 export function ruleSentences(q: Question): string[] {
   const majority = majorityOf(q);
   const election = [
@@ -95,7 +95,7 @@ export const optionNames = (q: Question): string[] =>
     ? [say("Yes"), say("No")]
     : (q.options ?? []).map(({ name = "", group }) => (group ? `${name} (${group})` : name));
 
-/** The whole content of a question, as lines of text. */
+/** A question's wording, description, options, statements and rules, as lines of text. */
 export const questionLines = (q: Question): string[] =>
   [
     q.text ?? "",

@@ -1,4 +1,4 @@
-/** The four steps of a draft, and which of them shows a problem. */
+/** The four steps of the setup wizard, and the step to which each problem of a draft belongs. */
 import type { Problem } from "../types.ts";
 import { say } from "../words.ts";
 
