@@ -23,22 +23,22 @@ enum { ENGINE_KINDS = 32 };   /* a message with a smaller first byte is for the 
 
 /* --- callbacks into the node ------------------------------------------------------------------ */
 
-/* What the signer has recorded about the election, outside the data folder. */
+/* What the signer has recorded about the election, outside the node's data folder. */
 struct engine_past {
-	bool known;                       /* the key has been used, so the logs must exist */
+	bool known;                       /* the signing key was used, so logs must exist */
 	uint64_t log_instance;            /* how often the engine's log has been opened */
 };
 
 /* Called for each stored vote. Any result but ST_OK stops the replay. */
 typedef enum status engine_vote_fn(void *ctx, const struct vote *v);
 
-/* The signer, which alone holds the key and the log of votes (signer.h). */
+/* The signer, which alone holds the node's signing key and the log of votes (signer.h). */
 struct engine_signer {
 	void *ctx;
 	enum status (*past)(void *ctx, struct engine_past *out, struct fault *fault);
 	/*
-	 * Open the vote log, or with create, start one. This records that the key is in use, and that
-	 * the engine's log has been opened log_instance times.
+	 * Open the vote log, or with create, start one. This records that the signing key is in use,
+	 * and that the engine's log has been opened log_instance times.
 	 */
 	enum status (*open)(void *ctx, bool create, uint64_t log_instance, struct fault *fault);
 	/* Whether votes may have been lost. If so, nothing is signed until guard is called. */
@@ -69,7 +69,8 @@ struct engine_node {
 	                       struct fault *fault);
 	void (*accuse)(void *ctx, const struct consensus_evidence *e);
 	void (*blame)(void *ctx, uint8_t peer);   /* invalid signature or chain */
-	/* Only an external engine uses the next two. If NULL, it uses the manifest's addresses. */
+	/* Only an external engine uses `host` and `heard`. If `host` is NULL, the engine uses the
+	 * addresses in the manifest. */
 	/* Get a peer's numeric address without the port, or return false if it is unknown. On entry out
 	 * has the previous address, which is kept while it is still valid. */
 	bool (*host)(void *ctx, char out[static ADDRESS_HOST_MAX + 1], uint8_t peer);
@@ -130,7 +131,8 @@ MUST_USE enum status engine_message(struct engine *e, enum status *use, uint8_t 
 uint64_t engine_deadline(const struct engine *e);
 /* A fixed descriptor, or -1. Also call engine_tick when it is readable. */
 int engine_fd(const struct engine *e);
-/* Call periodically, between events, to compact logs that have grown. anew compacts all. */
+/* Call periodically, between events, to compact logs that have grown. With anew, the embedded
+ * engine rewrites its log whatever its size; the CometBFT engine ignores anew. */
 MUST_USE enum status engine_tidy(struct engine *e, bool anew);
 
 struct engine_info {
@@ -140,7 +142,8 @@ struct engine_info {
 	bool is_closed;                   /* guarded, or not yet in a view where it may vote */
 };
 void engine_info(const struct engine *e, struct engine_info *out);
-/* Get a certificate of a view near the last final one, for the archive; or ST_NOT_FOUND. */
+/* Get a certificate of a view near the last final one, for the archive; or ST_NOT_FOUND. The
+ * CometBFT engine keeps none, so it always returns ST_NOT_FOUND. */
 MUST_USE enum status engine_certificate(const struct engine *e, struct certificate *out,
                                         enum vote_type type, uint64_t view);
 

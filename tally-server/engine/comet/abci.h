@@ -89,7 +89,8 @@ struct abci_response {
  */
 MUST_USE enum status abci_request_read(struct abci_request *out, const uint8_t *bytes, size_t len);
 
-/* Encode a Response with its length prefix. ST_LIMIT: buf is too small (tx.len + 256 suffices). */
+/* Encode a Response with its length prefix. ST_LIMIT: buf is too small. It needs at most 256 bytes,
+ * plus the lengths of tx, text, app_hash and error, plus two bytes for each of txs. */
 MUST_USE enum status abci_response_write(uint8_t *buf, size_t cap, size_t *len,
                                          const struct abci_response *response);
 

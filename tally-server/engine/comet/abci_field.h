@@ -5,8 +5,8 @@
  * A field has a number and either a varint or bytes. Like CometBFT's encoders, we write fields in
  * ascending order and omit zero values.
  *
- * Invariant: a message has one canonical encoding, and any other is rejected. Unknown fields are
- * skipped.
+ * Invariant: the reader rejects non-minimal varints, fields out of order, and varint fields that
+ * are zero or repeated. Callers skip unknown fields.
  */
 #ifndef KALPIS_COMET_ABCI_FIELD_H
 #define KALPIS_COMET_ABCI_FIELD_H

@@ -117,8 +117,8 @@ static size_t build(struct comet *c, const struct abci_request *r)
 }
 
 /*
- * CometBFT takes a block's time from the votes for the previous block, so after an idle hour it is
- * an hour old. In that case propose an empty block first, which brings the time up to date.
+ * CometBFT takes a block's time from the votes for the previous block, so after an idle hour that
+ * time is an hour old. In that case propose an empty block first, which brings the time up to date.
  */
 static void prepare(struct comet *c, const struct socket_call *call)
 {
@@ -160,8 +160,8 @@ static void say_refused(const struct comet_block *b, enum status why)
 	log_end(&line);
 }
 
-/* We do not vote for a proposal whose time is too far ahead of our clock. If the others decide it,
- * this node still follows them. */
+/* We do not vote for a proposal whose time is too far ahead of our clock. If the other nodes decide
+ * that block, this node still accepts it. */
 static bool is_ahead(const struct comet *c, const struct abci_request *r)
 {
 	const int64_t ahead_s = r->time_s - (int64_t)c->cfg.node.wall_s(c->cfg.node.ctx);

@@ -245,7 +245,7 @@ void child_end(struct comet *c)
 	if (c->child.pid == 0)
 		return;
 	(void)kill(c->child.pid, SIGTERM);
-	/* It waits for open requests before it exits, so close its connections. */
+	/* CometBFT waits for its open requests before it exits, so close its connections. */
 	socket_hang_up(c->socket);
 	if (end.fd < 0 || poll(&end, 1, END_MS) <= 0)
 		(void)kill(c->child.pid, SIGKILL);

@@ -134,7 +134,8 @@ static inline uint64_t comet_now(const struct comet *c)
 
 /* The newest block, final or only decided, and its id. */
 const struct block_header *comet_top(const struct comet *c, uint8_t id[static BLOCK_ID_BYTES]);
-/* Whether a block is due now. *at is when one will be due, or CONSENSUS_NEVER. */
+/* Whether pending transactions call for a new block now. *at is when they will, or CONSENSUS_NEVER
+ * if there are none or COMET_BACKLOG blocks await a certificate. */
 bool comet_is_due(const struct comet *c, uint64_t *at);
 /* Whether even an empty block is needed: a node waits for one to resume voting, or a decided block
  * is stuck without a certificate. */
@@ -182,7 +183,8 @@ void home_id(char out[static HOME_ID_CHARS], const struct card *trustee);
 
 /* --- child.c ---------------------------------------------------------------------------------- */
 
-/* Reap the child if it has exited, and start it when a start is due. */
+/* Reap the CometBFT process if it has exited, and start it when a start is due. Does nothing if
+ * CometBFT is managed externally. */
 void child_look(struct comet *c, uint64_t now_ms);
 void child_ring(struct comet *c);
 /* Stop the child cleanly. The next child_look starts it again. */
@@ -195,7 +197,8 @@ void child_tidy(const struct comet *c);
 
 /* --- reach.c ---------------------------------------------------------------------------------- */
 
-/* Fill c->reach.host before a start. Returns false while name lookups are worth waiting for. */
+/* Fill c->reach.host before CometBFT starts. Returns false if a peer's address is still unknown and
+ * the initial wait for name lookups has not run out. */
 bool reach_prepare(struct comet *c, uint64_t now_ms);
 /* Restart CometBFT if a peer's address has changed, or if it has stalled. */
 void reach_look(struct comet *c, uint64_t now_ms);

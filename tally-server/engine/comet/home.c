@@ -327,8 +327,9 @@ static enum status write_openings(const struct comet *c, uint64_t openings)
 }
 
 /*
- * An older copy of the folder has fewer openings than the signer recorded. The "stranger" file is
- * written before the new count, because afterwards the older copy could no longer be detected.
+ * Count this opening of the folder, and write the genesis and key files. An older copy of the
+ * folder has fewer openings than the signer recorded. The "stranger" file is written before the new
+ * count, because afterwards the older copy could no longer be detected.
  */
 static enum status write_all(struct comet *c, const struct engine_past *past, uint64_t *openings)
 {

@@ -7,7 +7,7 @@
  *
  * All calls come from one thread, and none blocks.
  *
- * Invariant: each request gets one response, in request order.
+ * Invariant: unless its connection closes, each request gets one response, in request order.
  */
 #ifndef KALPIS_ENGINE_SOCKET_H
 #define KALPIS_ENGINE_SOCKET_H

@@ -91,7 +91,7 @@ static enum status sign_one(struct comet *c, struct comet_block *b)
 	log_number(&line, "view", b->header.view);
 	log_status(&line, each[1]);
 	log_end(&line);
-	/* It has signed another block in this view: CometBFT forked, or our logs disagree. */
+	/* The signer has signed another block in this view: CometBFT forked, or our logs disagree. */
 	return each[0] == ST_CONFLICT || each[1] == ST_CONFLICT || each[1] == ST_ORDER ? ST_FORK
 	                                                                              : ST_OK;
 }
