@@ -2,8 +2,8 @@
  * kiosk_slots.c: checks that the node has a connection slot for every kiosk (node.md 2.2), and
  * reports refused connections.
  *
- * The number of kiosks is saved in the file `kiosks` in the data folder, so that `doctor` can read
- * it while the node is stopped.
+ * The number of kiosks is saved in the file `kiosks` in the data folder, so that `tally-server
+ * doctor` can read it while the node is stopped.
  */
 #include "tally-server/node/node.h"
 

@@ -202,9 +202,10 @@ enum status logs_open(struct node *n, struct fault *fault)
 }
 
 /*
- * Rewrite the logs at each change of phase. Their records of abandoned blocks and of promises
- * reveal more about the order of voters than the chain does. A single node keeps its engine's log,
- * which has no abandoned blocks and is the only other copy of its chain.
+ * Compact the logs, and rewrite them at each change of the election's phase. Their records of
+ * abandoned blocks and of inclusion promises reveal more about the order of voters than the chain
+ * does. If the election has only one node, a change of phase leaves the engine's log alone: it has
+ * no abandoned blocks, and is the only other copy of the chain.
  */
 enum status logs_tidy(struct node *n)
 {

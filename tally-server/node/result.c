@@ -1,6 +1,7 @@
 /*
- * result.c: the unsigned transactions, which every node submits automatically: the result
- * (protocol.md 8.6) and, with automatic closing, `close` and `end` (7.18, 7.19).
+ * result.c: the unsigned transactions, which every node submits automatically: the result, unless
+ * the manifest requires it to be signed (protocol.md 8.6), and, with automatic closing, `close` and
+ * `end` (7.18, 7.19).
  *
  * All nodes compute the same transaction, so it does not matter whose copy reaches a block.
  */
@@ -12,8 +13,8 @@
 
 enum { LOOK_EVERY_MS = 2000 };
 
-/* The result is due once a threshold of decryption shares has arrived, or if there is nothing to
- * decrypt. */
+/* An unsigned result is due once voting has ended, any mixing is complete, and either a threshold
+ * of decryption shares has arrived or there is nothing to decrypt. */
 static bool is_result_due(const struct node *n)
 {
 	const struct tally *tally = election_tally(n->election);

@@ -3,7 +3,8 @@
  * consensus is waiting for take priority over newly received transactions.
  *
  * Batch verification costs a third as much per ballot. So under load, new ballots wait briefly to
- * form a batch. A single ballot never waits.
+ * form a batch. They do not wait if the mempool and the newest block each have fewer than
+ * GATHER_FROM transactions.
  */
 #include "tally-server/node/node.h"
 

@@ -2,8 +2,8 @@
  * cmd_backup.c: `tally-server backup` and `restore`, for the files of a node that no peer can
  * supply (node.md 2.6).
  *
- * Invariant: a restored node has no vote log, but knows that its key was used. It therefore asks
- * its peers how far it may have voted before it signs anything.
+ * Invariant: a restored node has no vote log, but knows that its signing key was used. It therefore
+ * asks its peers how far it may have voted before it signs anything.
  */
 #include "tally-server/node/command/commands.h"
 
@@ -26,7 +26,8 @@ struct part {
 	bool is_optional;
 };
 
-/* The key comes last, so that no node can start from an incomplete backup or restore. */
+/* The node's key file comes last, so that no node can start from an incomplete backup or
+ * restore. */
 static void list_parts(struct part parts[static PARTS], const struct settings *s)
 {
 	parts[0] = (struct part){ "genesis.kalpis", s->genesis, false, false };
@@ -130,8 +131,9 @@ static enum status refuse_data(const struct settings *s, struct fault *fault)
 }
 
 /*
- * The key may have voted after the backup was made. So write an impossibly high count of openings
- * into the memory file: the node then treats missing logs, and any old copy of them, as incomplete.
+ * The node may have voted after the backup was made. The memory file (log/memory.h) records how
+ * often its logs were opened, so write an impossibly high count there: the node then treats missing
+ * logs, and any old copy of them, as incomplete.
  */
 static enum status remember(const struct settings *s, struct fault *fault)
 {

@@ -40,7 +40,8 @@ static bool is_last(const struct desk *d)
 	return true;
 }
 
-/* Trustees work offline, so they see the turnout as it was at this moment. */
+/* Print the current turnout. Trustees work offline, so they will see the turnout as it was when
+ * this command last updated the USB drive. */
 static void say_turnout(const struct desk *d)
 {
 	const uint32_t minimum = terms_smallest_group(d->manifest);

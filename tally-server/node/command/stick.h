@@ -22,7 +22,8 @@ struct house {
 	char chain[LIMIT_PATH_BYTES];    /* the most recent export of the chain */
 };
 
-/* Create the server's key, and put it on the drive with its address (stick_start.c). */
+/* Create the server's key pair unless it exists, and put the public keys and the server's address
+ * on the USB drive (stick_start.c). */
 MUST_USE enum status house_key(const struct house *h, struct fault *fault);
 /* Ask for the server's public address, with the previous answer as default (stick_address.c). */
 MUST_USE enum status house_address(const struct house *h,
@@ -37,7 +38,8 @@ unsigned int house_find_port(const struct house *h);
  * user was told which.  ST_AGAIN: some other program holds them.
  */
 MUST_USE enum status house_clear_ports(const struct house *h, unsigned int base);
-/* Whether the server has peers and has reached the drive's chain height. If not, tell the user. */
+/* Whether the server has peers and has reached the chain height on the USB drive. If not, tell the
+ * user. Also true if no other server should be running yet. */
 bool house_hears(const struct house *h);
 /* Start the server for this election, unless it is already running. */
 MUST_USE enum status house_start(const struct house *h, struct fault *fault);

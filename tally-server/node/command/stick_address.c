@@ -18,8 +18,8 @@ enum { HOST = ADDRESS_HOST_MAX + 1 };
 
 /* --- the default address --------------------------------------------------------------------- */
 
-/* Use the host name. Other machines cannot resolve one without a dot, so then use the IP
- * address. */
+/* Get this computer's host name. Other machines cannot resolve a name without a dot, so in that
+ * case use the computer's IP address. */
 static void find_host(char out[static HOST])
 {
 	char number[NETWORK_ADDRESS];

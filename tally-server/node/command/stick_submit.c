@@ -79,7 +79,8 @@ static enum status combine(const struct desk *d, enum tx_type type, unsigned int
 
 /*
  * Whether to submit `open` now. Trustees may sign it days before the vote. Running the command
- * counts as consent, but a window that was left open asks first.
+ * counts as the operator's consent. But if the command has stayed running and the election has no
+ * opening time, the operator is asked first.
  */
 static bool may_open(struct cargo *c)
 {
@@ -169,14 +170,15 @@ static enum status pack_all(struct cargo *c)
 		if (!s->dockets[i].is_gone && s->dockets[i].is.kind == USB_FILE_TX &&
 		    !is_later(c->house->desk, &s->dockets[i].is))
 			st = pack(c, s->dockets[i].is.bytes, s->dockets[i].is.len, &s->dockets[i].is);
-	/* Submit individual contributions first, because the step would end without them. */
+	/* Submit individual contributions first, because the transaction that ends the current step
+	 * would leave them out. */
 	return st == ST_OK && c->count == 0 ? pack_step(c) : st;
 }
 
 /* --- submitting ------------------------------------------------------------------------------ */
 
-/* The author must be told of a rejection: they may have promised a voter a new card, for
- * example. */
+/* Report a rejected file. Its author must be told: they may have promised a voter a new voting
+ * card, for example. */
 static void say_refused(const struct person *by, enum status why)
 {
 	if (by == NULL)
