@@ -12,7 +12,8 @@
 #include "tally-server/log/memory.h"
 #include "tally-server/signer/signer.h"
 
-/* What the memory file records about a key in one election, read before the logs are opened. */
+/* What the memory file records about the signing key in one election, read before the logs are
+ * opened. */
 struct vote_log {
 	const char *memory;               /* path of the memory file; borrowed */
 	bool known;                       /* the key has been used, so the logs must exist */
@@ -20,7 +21,8 @@ struct vote_log {
 	struct wal_reach votes;           /* the vote log's last recorded position */
 };
 
-/* Fails as memory_read does. */
+/* Reads the election's entry from the memory file at the path `memory`. Errors are those of
+ * memory_read and memory_mark_read. */
 MUST_USE enum status vote_log_read(struct vote_log *out, const char *memory,
                                    const uint8_t election_id[static 32]);
 
@@ -33,8 +35,9 @@ struct vote_log_log {
 	uint64_t node_instance;           /* instance number of the node's own, already open log */
 };
 /*
- * Sets *older if the vote log or the node's log is an older copy. ST_AGAIN: another process has
- * locked the log. Other errors are those of signer_open and memory_write.
+ * Opens the vote log, and records the opening in the memory file. Sets *older if the vote log or
+ * the node's log is an older copy. ST_AGAIN: another process has locked the vote log. Other errors
+ * are those of signer_open and memory_write.
  */
 MUST_USE enum status vote_log_open(struct signer **out, struct wal_report *report, bool *older,
                                    const struct vote_log *past, const struct vote_log_log *log);
