@@ -11,12 +11,13 @@ int commands_help(void);
 /*
  * Does this command line name a subcommand that another program carries out? A subcommand's name
  * without arguments means the file of that name if there is one, so that adding a subcommand never
- * changes what `kalpis FILE` does.
+ * changes what `kalpis FILE` does. The exceptions are meeting, online, officer and trustee, which
+ * release 0.3.0 already accepted without arguments.
  */
 bool commands_is_forwarded(int argc, char *const *argv);
 /*
  * Replace this process by the program behind the forwarded subcommand argv[1], with the remaining
- * arguments. Returns an exit code only if that program is not installed.
+ * arguments. Returns an exit code only if that program cannot be started.
  */
 int commands_forward(char **argv);
 

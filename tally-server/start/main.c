@@ -121,7 +121,7 @@ static int start(const char *name, const struct workflow *m)
 {
 	char path[LIMIT_PATH_BYTES], stick[] = "stick", of[] = "--stick", home[] = "--home";
 	char root[LIMIT_PATH_BYTES], at[LIMIT_PATH_BYTES];
-	/* Pass --stick only if the user did: a detected drive may be remounted at another path. */
+	/* Pass --stick only if the user gave it: a detected drive may be remounted at another path. */
 	char *args[] = { path, stick, home, at, options.stick == NULL ? NULL : of, root, NULL };
 
 	memcpy(root, m->root, sizeof(root));
