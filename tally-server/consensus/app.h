@@ -30,14 +30,14 @@ enum {
 /* A summary of the application's mempool. */
 struct consensus_pending {
 	uint32_t count;
-	uint64_t oldest_ms;               /* arrival of the oldest, on the same clock as `now` */
+	uint64_t oldest_ms;               /* oldest transaction's arrival, on `now`'s clock */
 };
 
 /* Limits on the next block. */
 struct consensus_limits {
 	uint32_t items;                   /* 0: the block must be empty (R10, backpressure) */
 	uint32_t body_bytes;              /* limit for a block with more than one transaction */
-	bool is_stalled;                  /* the limit also holds back a single larger transaction */
+	bool is_stalled;                  /* body_bytes also limits a lone transaction */
 	uint32_t time_min;                /* the header's time; 0 for the application's clock */
 };
 
