@@ -1,5 +1,7 @@
 /*
- * notice.c: rewrites the monitor's public page after a change, and otherwise periodically.
+ * notice.c: writes the public page of `voter-follow --publish`. During the election, the page is
+ * rewritten after a change and otherwise periodically. At the end, voter-observer is run to replace
+ * it with the result page.
  */
 #include "voter-client/observer/follow/notice.h"
 
@@ -138,8 +140,8 @@ void notice_tick(struct notice *n, struct copy *c, const struct lookout_view *v,
 
 /* --- the result ------------------------------------------------------------------------------ */
 
-/* Run voter-observer, discarding its standard output. ST_OK: it wrote a page, whatever its
- * verdict. */
+/* Run voter-observer, discarding its standard output. Returns ST_OK if its exit code is a verdict
+ * (yes, no or cannot tell), since it writes a page for each of these. */
 static enum status run(const char *path, char *const args[])
 {
 	posix_spawn_file_actions_t files;

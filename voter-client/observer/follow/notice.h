@@ -2,9 +2,9 @@
  * notice.h: the public page of `voter-follow --publish`. It shows the live state during the
  * election, and is replaced by voter-observer's result page once the result is final.
  *
- * Invariant: a page is replaced atomically, at most every NOTICE_MS. While the local copy of the
- * chain is behind the nodes, the first page is delayed, so that it does not show an open election
- * as not yet begun.
+ * Invariant: the live page is replaced atomically, at most every NOTICE_MS. While the local copy of
+ * the chain is behind the nodes, the first page is delayed by up to NOTICE_STILL_MS, so that it
+ * does not show an open election as not yet begun.
  */
 #ifndef KALPIS_FOLLOW_NOTICE_H
 #define KALPIS_FOLLOW_NOTICE_H
@@ -20,7 +20,7 @@ struct notice {
 	const char *folder;          /* NULL without --publish */
 	struct lookout_view shown;
 	size_t reports;
-	struct site_step step[SITE_STEPS];   /* each change of turnout in this run */
+	struct site_step step[SITE_STEPS];   /* the first turnout changes of this run */
 	size_t steps;
 	uint64_t begun_ms;           /* when the nodes first answered, or 0 */
 	uint64_t written_ms;         /* last write in this run, or 0 */

@@ -60,7 +60,7 @@ unsigned int presence_share(const struct presence_node *n)
 uint64_t presence_turnout(struct presence *p, enum election_phase phase, uint64_t live,
                           uint32_t least, uint64_t unix_s)
 {
-	/* The clock has been set back since the last figure, so restart the interval. */
+	/* If the clock was set back since the turnout was last published, restart the interval. */
 	if (unix_s < p->turnout_at)
 		p->turnout_at = unix_s;
 	if (phase < PHASE_ENDED && (live < p->turnout + least || live == p->turnout ||

@@ -40,14 +40,15 @@ void presence_round(struct presence *p, uint32_t heard, uint64_t now_ms, uint64_
 unsigned int presence_share(const struct presence_node *n);
 
 /*
- * The turnout to publish. It changes only by `least` ballots or more, and at most every
- * PRESENCE_STEP_S, so that it does not reveal when a single ballot arrived. Once voting has ended,
- * it is exact.
+ * The turnout to publish, given that `live` ballots currently count. Until voting has ended, the
+ * figure changes only by `least` ballots or more, and at most every PRESENCE_STEP_S, so that it
+ * does not reveal when a single ballot arrived. After that, it is exact.
  */
 uint64_t presence_turnout(struct presence *p, enum election_phase phase, uint64_t live,
                           uint32_t least, uint64_t unix_s);
 
-/* A missing file gives an empty record. ST_FORMAT: the file is damaged. */
+/* Load the record from path. A missing file gives an empty record. ST_FORMAT: the file is
+ * damaged. */
 MUST_USE enum status presence_load(struct presence *p, const char *path, uint32_t nodes);
 MUST_USE enum status presence_save(const struct presence *p, const char *path);
 
