@@ -8,8 +8,8 @@
 
 #include <sys/socket.h>
 
-/* A non-blocking TCP socket.  An IPv6 address accepts only IPv6.  ST_EXISTS: the port is in use;
- * ST_DENIED: the port needs special rights. */
+/* Open a non-blocking, listening TCP socket. A socket on an IPv6 address accepts only IPv6.
+ * ST_EXISTS: the port is in use; ST_DENIED: the port needs special rights. */
 MUST_USE enum status listener_open(int *out, const struct sockaddr *address, socklen_t len);
 
 #endif

@@ -12,7 +12,8 @@
 enum { HEAD_BYTES = 4096 };
 
 const char static_file_strict_policy[] = "default-src 'none'; style-src 'unsafe-inline'";
-/* This directive has no effect in a <meta> element. */
+/* Appended to the policy in the HTTP header, because frame-ancestors has no effect in a <meta>
+ * element. */
 static const char FRAMED[] = "; frame-ancestors 'none'";
 
 /* --- which file ------------------------------------------------------------------------------ */
@@ -23,7 +24,8 @@ static bool is_plain(char c)
 	       c == '-' || c == '_' || c == '.';
 }
 
-/* The file name in the URL, or NULL if it is hidden or has characters that we do not serve. */
+/* The file name in the URL ("index.html" for "/"), or NULL if the name begins with a dot or has
+ * characters that we do not serve. */
 static const char *name_of(const char *url)
 {
 	const char *name = url + (url[0] == '/');
@@ -38,8 +40,8 @@ static const char *name_of(const char *url)
 	return name;
 }
 
-/* Returns -1 unless it is a regular file. Symbolic links are refused, as they could leave the
- * folder. */
+/* Open the file that the URL names. Returns -1 unless it is a regular file. Symbolic links are
+ * refused, as they could lead out of the folder. */
 static int open_file(int folder, const char *url, struct stat *info)
 {
 	const char *name = name_of(url);
@@ -70,7 +72,9 @@ static const char *type_of(const char *name)
 
 /* --- Content-Security-Policy ----------------------------------------------------------------- */
 
-/* Repeat the page's own policy in the HTTP header. Browsers enforce both, so they must agree. */
+/* Make the policy for the HTTP header: the one in the file's <meta> element, or else the strict
+ * default, followed by FRAMED. Browsers enforce both the header and the element, so the header must
+ * allow what the element allows. */
 static void read_policy(char out[static STATIC_FILE_POLICY_BYTES], int fd)
 {
 	static const char MARK[] = "\"Content-Security-Policy\" content=\"";

@@ -1,8 +1,9 @@
 /*
- * static_file.h: finds the file of a published folder that a URL names, with its media type and
- * Content-Security-Policy.  Used by voter-page and voter-gateway.
+ * static_file.h: opens the file that a URL names in a published folder, and determines its media
+ * type and Content-Security-Policy. Used by voter-page and voter-gateway.
  *
- * Invariant: only regular files directly in the folder are opened: no hidden file, no link.
+ * Invariant: only regular files directly in the folder are served. Hidden files and symbolic links
+ * are refused.
  */
 #ifndef KALPIS_SERVE_STATIC_FILE_H
 #define KALPIS_SERVE_STATIC_FILE_H
@@ -19,10 +20,11 @@ struct static_file {
 	char policy[STATIC_FILE_POLICY_BYTES];
 };
 
-/* The policy of a file that states none. */
+/* The Content-Security-Policy for a file that does not state its own. */
 extern const char static_file_strict_policy[];
 
-/* folder is a descriptor; url is "/NAME", or "/" for index.html.  False: there is no such file. */
+/* Open the file that url names: "/NAME", or "/" for index.html. folder is the directory's file
+ * descriptor. Returns false if the file is missing, cannot be opened or may not be served. */
 bool static_file_open(struct static_file *out, int folder, const char *url);
 
 #endif
