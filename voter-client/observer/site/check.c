@@ -70,7 +70,8 @@ void site_fingerprint(const struct site *s)
 	            words, print);
 }
 
-/* The text of the archive's link. An archive of the wrong election may itself be valid. */
+/* The sentence that links to the archive. An archive of the wrong election is not described as
+ * having failed a check, because it may itself be valid. */
 static const char *archive_text(const struct site *s)
 {
 	if (s->a->cause == CAUSE_STRANGER)

@@ -35,7 +35,8 @@ static void count_hour(struct site_day *day, uint64_t hour)
 	day->hour[at < SITE_HOURS ? at : SITE_HOURS - 1]++;
 }
 
-/* Gateways are left out: two of them may have relayed the same ballot. */
+/* Record a kiosk's admission or closing report. Gateways are left out, because two gateways may
+ * have relayed the same ballot. */
 static void hear_kiosk(struct site_day *day, const struct audit *a, const struct tx *tx)
 {
 	struct tx_device d;

@@ -29,7 +29,8 @@ static void draw_units(const struct site *s, uint16_t group)
 	}
 }
 
-/* The cell of the district's leading option is highlighted. */
+/* Write one option's share and count in one district. The cell is highlighted if the option has
+ * votes and no other option has more. */
 static void draw_cell(const struct site *s, const struct view *v, uint16_t slot)
 {
 	bool is_first = v->counts[slot] > 0;

@@ -8,7 +8,8 @@
 #include <stdarg.h>
 #include <string.h>
 
-/* Texts never contain control characters, so two of them can mark a link. */
+/* Texts never contain control characters, so two control characters can mark the beginning and end
+ * of a link inside a sentence. */
 enum { SENTENCE_BYTES = 4096, LINK_BEGINS = 1, LINK_ENDS = 2 };
 
 void html(const struct site *s, const char *markup)
@@ -96,7 +97,7 @@ void html_link(const struct site *s, const char *href, const char *text, ...)
 	char marked[SENTENCE_BYTES], sentence[SENTENCE_BYTES];
 	va_list args;
 
-	/* Mark the link before names are inserted, because they may contain brackets. */
+	/* Mark the link before names are inserted, because the names may contain brackets. */
 	(void)snprintf(marked, sizeof(marked), "%s", text);
 	for (char *p = marked; *p != '\0'; p++)
 		*p = *p == '[' ? LINK_BEGINS : *p == ']' ? LINK_ENDS : *p;

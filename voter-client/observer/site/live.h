@@ -27,7 +27,7 @@ enum { SITE_STEPS = 96 };        /* one day, at a step per quarter of an hour */
 struct site_live {
 	enum election_phase phase;
 	uint32_t closes;             /* minutes since 1970, or 0 if not set */
-	struct site_step step[SITE_STEPS];   /* each change of the turnout */
+	struct site_step step[SITE_STEPS];   /* the first changes of the turnout */
 	size_t steps;
 	uint64_t height;             /* of the newest final block */
 	uint64_t turnout;            /* the publishable figure, or 0 if none yet */
@@ -42,7 +42,8 @@ struct site_live {
 	} node[LIMIT_TRUSTEES];
 };
 
-/* Only the manifest and reports of *a are used. The caller frees *out. Error: ST_NO_MEMORY. */
+/* Render the live page in one of the manifest's languages. Only the manifest and reports of *a are
+ * used. The caller frees *out. Error: ST_NO_MEMORY. */
 MUST_USE enum status site_live_make(char **out, size_t *len, const struct audit *a,
                                     const struct site_live *live, uint16_t language);
 

@@ -20,8 +20,9 @@ static unsigned int size_of(trustee_set set)
 	return size;
 }
 
-/* One cell of a trustee's row. `all` is how many trustees took the step. Only a threshold is
- * needed, so a trustee who did not is shown neutrally, as "others did". */
+/* Write one cell of a trustee's row. `all` is how many trustees took the step. Only a threshold of
+ * trustees is needed, so a trustee who did not take it is shown neutrally, as "others did", unless
+ * nobody took it. */
 static void did(const struct site *s, const char *fact, bool yes, unsigned int all)
 {
 	html_format(s, "<td data-fact=\"%s\">", fact);
@@ -64,7 +65,9 @@ const char *site_one_host(const char *tag)
 	                "signatures are not independent confirmations.");
 }
 
-/* A server signs with its own key, whether or not the trustee whose name it bears took part. */
+/* Say how many servers cosigned the result, or warn that they all have one address. This is kept
+ * out of the trustees' table: a server signs with its own key, whether or not its trustee took
+ * part. */
 static void cosignatures(const struct site *s)
 {
 	const unsigned int count = audit_cosigners(s->a, COSIGNED_RESULT);

@@ -38,7 +38,8 @@ static void tag(const struct site *s, const char *name, const char *text)
 	html(s, "\">\n");
 }
 
-/* The length of the folder part of link, which may name the folder or the page in it. */
+/* The length of the folder part of the URL `link`, which may name either the published folder or a
+ * page in that folder. */
 static size_t folder_len(const char *link)
 {
 	const char *host = strstr(link, "://"), *last = strrchr(host == NULL ? link : host + 3, '/');

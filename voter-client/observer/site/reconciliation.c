@@ -18,7 +18,8 @@ struct fall {
 
 enum step { STEP_FIRST, STEP_MINUS, STEP_SUM, STEP_LAST };
 
-/* Device figures are omitted with remote voting: two gateways may report the same ballot. */
+/* Whether the chart has rows for the kiosks' own figures. They are omitted if there were no polling
+ * stations, and also with remote voting, because two gateways may report the same ballot. */
 static bool shows_kiosks(const struct site *s)
 {
 	return s->risk.has_stations && !s->risk.is_remote;
@@ -101,7 +102,8 @@ static void rows_stated(struct fall *f)
 		    d->cast - f->s->sum.ballots);
 }
 
-/* Check each kiosk separately, because in the total an excess and a shortfall could cancel out. */
+/* Whether all kiosks have reported and their reports match the chain. Each kiosk is checked
+ * separately, because in the total an excess and a shortfall could cancel out. */
 static bool is_accounted(const struct fall *f)
 {
 	const struct audit *a = f->s->a;

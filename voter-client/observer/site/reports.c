@@ -230,7 +230,8 @@ static void kiosk_by_hand(const struct site *s, unsigned int kiosk)
 	}
 }
 
-/* Facts that break no rule but matter in a dispute. page/src/beside.ts recomputes them. */
+/* List the corrections to the roll, late and missing ballots, and closing reports that trustees
+ * approved. These break no rule but matter in a dispute. page/src/beside.ts recomputes them. */
 static void by_hand(const struct site *s)
 {
 	struct election_day day;

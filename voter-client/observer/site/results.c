@@ -12,7 +12,8 @@
 
 #include <string.h>
 
-/* For struct result_lines, with the site as ctx. */
+/* Write one notice as a paragraph. This is a callback for struct result_lines, whose ctx is the
+ * struct site. */
 static void draw_notice(void *site, const char *text)
 {
 	html_paragraph(site, "notice", text);
@@ -46,7 +47,8 @@ void html_share(const struct site *s, const struct view *v, uint64_t count)
 	            html_number(text, s, count > 0 && share == 0 ? 1 : share, 1));
 }
 
-/* For the runner-up's row, the gap to the last winner in tenths of a percent; otherwise 0. */
+/* For the runner-up's row, the gap to the last winner in tenths of a percent. It is 0 for other
+ * rows, for a withdrawn option, and in contests with STV rounds or special allocation rules. */
 static unsigned int gap_of(const struct result_contest *c, unsigned int way, const uint16_t *rows,
                            uint16_t place)
 {
@@ -125,7 +127,8 @@ static void draw_lists(const struct site *s, const struct result_contest *c)
 	html(s, "</tbody></table>\n");
 }
 
-/* The note on what the percentages refer to, and the blank votes, which are not part of that. */
+/* Write the note below a table of votes: what the percentages are based on, and the number of blank
+ * votes, which are not included in that base. */
 static void draw_foot(const struct site *s, const struct view *v)
 {
 	char text[RESULT_TEXT], number[HTML_NUMBER];
@@ -165,8 +168,8 @@ static void draw_way(const struct site *s, const struct result_contest *c, unsig
 /* --- a narrow lead, magnified ---------------------------------------------------------------- */
 
 /*
- * For a close two-way race, magnify the range around 50 %. It uses thousandths of a percent,
- * because tenths are too coarse.
+ * For a close race between two options, draw a magnified bar of the range around 50 %. Shares are
+ * computed in thousandths of a percent, because tenths are too coarse.
  */
 static void draw_lens(const struct site *s, const struct result_contest *c)
 {

@@ -5,7 +5,9 @@
 
 #include "common/words/words.h"
 
-/* More audits would not have helped with ballots that no kiosk accounts for. */
+/* Say whether there were enough audits, or how many would have been needed. The second is omitted
+ * if some ballots are not accounted for by any kiosk, because more audits would not have covered
+ * those ballots. */
 static void draw_advice(const struct site *s, const struct risk_contest *d)
 {
 	char text[HTML_NUMBER];

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-/* NUL-terminated. */
+/* The text of verify.js, NUL-terminated. */
 extern const char site_verify[];
 
 __asm__(".pushsection .rodata\n"
@@ -32,8 +32,9 @@ void site_policy(const struct site *s)
 	            "style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n", print);
 }
 
-/* Some languages use the singular for 0, or have a singular where English has one form. Emit such a
- * form under the key "N plural-text", which `counted` in page/src/say.ts looks up. */
+/* Emit the special translation for the count n (0 or 1), if the language has one: some languages
+ * use the singular for 0, or have a singular where English has a single form. The entry's key is n
+ * followed by the English plural text, which `counted` in page/src/say.ts looks up. */
 static void other_form(const struct site *s, const char *one, const char *many, unsigned int n)
 {
 	const char *own = words_count(s->tag, one, many, n);

@@ -9,9 +9,11 @@
  * html_say. An unknown value is never shown as a number, and nothing is green unless every check
  * passed.
  *
- * Every name, figure and outcome is inside an element with the attribute data-fact, whose key the
- * page's script looks up in its own count (page/src/facts.ts). Within data-of="c2" the keys are
- * those of that contest. The script ignores the wording of all other text.
+ * Names, figures and outcomes that the page's script confirms are inside elements with the
+ * attribute data-fact. The script looks up that attribute's value, the key, in its own count
+ * (page/src/facts.ts). Within data-of="c2" the keys are those of that contest. The script does not
+ * compare the wording of other text, but once it has confirmed the page, it removes passages there
+ * that contain a digit or an option's name (page/src/shown.ts).
  */
 #ifndef KALPIS_OBSERVER_SITE_SITE_H
 #define KALPIS_OBSERVER_SITE_SITE_H
@@ -67,12 +69,14 @@ MUST_USE enum status site_make(char **out, size_t *len, const struct audit *a,
                                const struct result *r, struct site_day *day,
                                const struct site_copy *copy,
                                const struct site_publisher *publisher, uint16_t language);
-/* A page for a wall display, which reloads itself: the turnout while people vote, or the result. */
+/* Render a page for a wall display, which reloads itself. site_wall_make shows the turnout while
+ * people vote, and site_wall_result shows the result. The caller frees *out. */
 MUST_USE enum status site_wall_make(char **out, size_t *len, const struct audit *a,
                                     const struct site_live *live, uint16_t language);
 MUST_USE enum status site_wall_result(char **out, size_t *len, const struct result *r,
                                       uint16_t language);
-/* "contest-1": the name of a contest's picture, for site_name. */
+/* The stem of the file name of a contest's picture, to pass to site_name: "contest-1" for the first
+ * contest. */
 const char *site_picture(char out[static SITE_NAME / 2], uint16_t contest);
 
 /* Whether results.csv, results.xlsx, results.json and result.pdf are published, and linked. */
@@ -86,9 +90,11 @@ const char *site_name(char out[static SITE_NAME], const struct manifest *m, uint
 /* --- html.c: writing ------------------------------------------------------------------------- */
 
 struct result_locale site_locale(const struct site *s);
-/* Nothing if the text is empty.  fact may be NULL. */
+/* Write the text as a paragraph, or nothing if the text is empty. fact is the text's data-fact key,
+ * or NULL. */
 void html_paragraph(const struct site *s, const char *fact, const char *text);
-/* Writes sentences into paragraphs.  *state must outlive the result. */
+/* html_prose_begin returns callbacks that write sentences into paragraphs. *state must stay valid
+ * while those callbacks are used. */
 struct html_prose {
 	const struct site *s;
 	bool is_open;
@@ -100,12 +106,14 @@ __attribute__((format(printf, 2, 3)))
 void html_format(const struct site *s, const char *markup, ...);
 /* Write text, escaped. */
 void html_text(const struct site *s, const char *text);
-/* Write a manifest text, bidi-isolated, with a lang attribute if it differs from the page's. */
+/* Write a manifest text, escaped and bidi-isolated. It gets a lang attribute if its language
+ * differs from that of the page's own sentences. */
 void html_in(const struct site *s, const struct manifest_text *text);
 /* Format a translated sentence (from words_in or words_count), and write it escaped. */
 __attribute__((format(printf, 2, 3)))
 void html_say(const struct site *s, const char *text, ...);
-/* The same for a sentence whose names and figures the script checks under this key. */
+/* Like html_say, but the sentence is marked with the data-fact key `fact`, so that the page's
+ * script checks its names and figures. */
 __attribute__((format(printf, 3, 4)))
 void html_fact(const struct site *s, const char *fact, const char *text, ...);
 /* Like html_say, but the part [in brackets] becomes a link to href. */
@@ -117,20 +125,23 @@ void html_command(const struct site *s, const char *typed);
 enum { HTML_NUMBER = DIGITS_TEXT };
 const char *html_number(char out[static HTML_NUMBER], const struct site *s, uint64_t n,
                         unsigned int decimals);
-/* Write count as a percentage, like "12.5 %"; or nothing if the total is not published. */
+/* Write count as a percentage, like "12.5 %", or nothing if the view has no base for
+ * percentages. */
 void html_share(const struct site *s, const struct view *v, uint64_t count);
 /* Open a section with this id, up to its heading, which should be a complete sentence. */
 void html_section(const struct site *s, const char *id);
-/* Write a table's header from a NULL-terminated list. All but the first are styled as numbers. */
+/* Write a table's header from a NULL-terminated list of column names. All columns but the first are
+ * styled as numbers. */
 void html_columns(const struct site *s, const char *const *names);
 
 /* --- script.c: the verifier in the page ------------------------------------------------------ */
 
 /* The script's English messages, NULL-terminated. `make page` generates them in said.c. */
 extern const char *const site_said[];
-/* Its messages with singular and plural forms, NULL-terminated. */
+/* The script's messages that have singular and plural forms, NULL-terminated. */
 extern const char *const site_counted[][2];
-/* The Content-Security-Policy: only this script may run, and no other host may be contacted. */
+/* Write the Content-Security-Policy: only the embedded verifier may run, and no other host may be
+ * contacted. */
 void site_policy(const struct site *s);
 void site_script(const struct site *s);
 void site_checker(const struct site *s);
@@ -159,9 +170,10 @@ void site_slip(const struct site *s);
 void site_where(const struct site *s);
 /* A contest's results by district. */
 void site_districts(const struct site *s, const struct result_contest *c);
-/* What the checks cannot show. */
+/* The section on what the checks cannot show, such as whether the kiosks were honest. */
 void site_risks(const struct site *s);
-/* What the operator could have done, if people could vote online. */
+/* The section on how the operator of an online election could have cheated. Nothing is written
+ * unless people could vote online. */
 void site_trust(const struct site *s);
 void site_who(const struct site *s);
 /* How many different hosts the nodes' addresses name. */

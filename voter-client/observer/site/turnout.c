@@ -46,7 +46,8 @@ static void put(struct stretches *all, uint32_t least, const struct stretch *one
 	last->voided += one->voided;
 }
 
-/* Merge a too small last row into the one before. Returns false if the total is too small. */
+/* If the last row has fewer than `least` ballots, merge it into the row before. Also set all->most.
+ * Returns false if all rows together have too few ballots. */
 static bool settle(struct stretches *all, uint32_t least)
 {
 	struct stretch *last = all->len == 0 ? NULL : &all->row[all->len - 1];

@@ -1,8 +1,8 @@
 /*
  * verdict.c: the top of the result page, with the election's title and the verdict of the checks.
  *
- * With a result, the verdict is a narrow banner. After a failure or cancellation it fills the
- * screen and answers the obvious questions. page/src/words.ts has the same answers for the
+ * With a result, the verdict is a narrow banner. After a failure or cancellation the banner fills
+ * the screen and answers the obvious questions. page/src/words.ts has the messages for the
  * browser's own check.
  */
 #include "voter-client/observer/site/site.h"
@@ -100,7 +100,8 @@ void site_headline(const struct site *s)
 
 /* --- the explanation under the headline ------------------------------------------------------ */
 
-/* Only the publisher has checked so far.  The script replaces the band once the browser has. */
+/* Say that the checks passed on the publisher's computer. The page's script replaces the banner
+ * once the browser has checked the archive itself. */
 static void why_checked(const struct site *s)
 {
 	char text[RESULT_TEXT];
@@ -317,7 +318,7 @@ static void draw_band(const struct site *s)
 
 /* --- the title ------------------------------------------------------------------------------- */
 
-/* The same page in the other languages: links, so that no script is needed. */
+/* Write links to this page in the election's other languages, so that switching needs no script. */
 static void languages(const struct site *s)
 {
 	char name[SITE_NAME];

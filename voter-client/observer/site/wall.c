@@ -131,7 +131,7 @@ static void draw_foot(const struct site *s)
 	char words[WORDLIST_TEXT];
 
 	html(s, "</main>\n<footer><p>");
-	/* This page has no verifier, so it refers to the main page. */
+	/* The wall page has no verifier, so its footer says when or where to check the count. */
 	html_text(s, s->live != NULL ? words_in(s->tag, "After the election, anybody can check the "
 	                                "count.") :
 	          words_in(s->tag, "You can check this result yourself, on the election’s web page."));
