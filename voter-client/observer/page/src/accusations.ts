@@ -50,8 +50,8 @@ function first(t: Told): Saying {
   return { ...said, type: "complaint", ...transaction };
 }
 
-/** The kind of the attached evidence, or null unless it is valid and accuses the party that the
- * report names. */
+/** The kind of offence that a report's attached evidence proves. Null unless the evidence is valid
+ * and accuses the party that the report names. */
 function proof(maths: Maths, s: State, r: Report, attachment: Uint8Array): string | null {
   try {
     const proves = (tx: Uint8Array): boolean =>

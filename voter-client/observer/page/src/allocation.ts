@@ -23,7 +23,7 @@ export interface Limits {
  * its cap. */
 export type Exceeded = "outvoted" | "reserved" | "over-budget" | number | null;
 
-/** A fraction: numerator and denominator. */
+/** An item's claim to its next seat, as a fraction: numerator and denominator. */
 export type Claim = readonly [bigint, bigint];
 
 export interface Allocation {

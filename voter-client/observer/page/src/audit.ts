@@ -84,7 +84,7 @@ export class Audit {
     return this;
   }
 
-  /** Records a failure. An invalid proof takes precedence, as it is earlier in the archive. */
+  /** Records a failure, unless a queued proof is invalid: that comes earlier in the archive. */
   private async fail(fault: Fault): Promise<void> {
     const at = this.record?.at ?? 0;
     this.failure = { check: fault.check, why: fault.message, height: this.height, at };

@@ -1,7 +1,7 @@
 /**
- * Checks that the length of every chart bar matches the number printed next to it. A reader in a
- * hurry looks only at the bars, so they are also measured as the browser draws them, with all CSS
- * applied.
+ * Checks that the bars in the charts of votes, counting rounds and audit chances match the numbers
+ * printed next to them. A reader in a hurry looks only at the bars, so they are also measured as
+ * the browser draws them, with all CSS applied.
  */
 import { number } from "./say.ts";
 import type { Row } from "./shown.ts";

@@ -61,7 +61,7 @@ function inverse(x: bigint): bigint {
 }
 
 export class Ceremony {
-  /** `round` is R, which binds every hash to one attempt at the ceremony. Format 1 has none. */
+  /** `round` holds the hash R, which ties hashes to one ceremony round; empty in format 1. */
   constructor(
     private readonly maths: Maths,
     private readonly m: Manifest,

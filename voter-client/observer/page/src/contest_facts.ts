@@ -235,8 +235,8 @@ function outcomeFacts(r: Result): Fact[] {
   ];
 }
 
-/** All facts of a contest; the caller adds the contest's prefix to their keys. `isSure` is true if
- * the page says that every check passed. */
+/** All facts of a contest. The caller prefixes their data-fact keys with the contest's index, as in
+ * "c0.". `isSure` is true if the page says that every check passed. */
 export const contestFacts = (r: Result, publishMin: number, isSure: boolean): Fact[] => [
   required(exactly("title", r.title)),
   row(r, "outcome", [headlineOf(r, isSure)]),

@@ -42,7 +42,7 @@ export interface Contest extends ContestRules, Details {
   readonly isRanked: boolean;
   /** Whether a ranking may have ties. */
   readonly mayBeEqual: boolean;
-  /** Whether each voter's list starts at another option. */
+  /** Whether the list of options is rotated, so that its first option varies between voters. */
   readonly isRotated: boolean;
   /** If ballots are shuffled, each holds `width` numbers below this bound. Otherwise 0. */
   readonly rankings: number;

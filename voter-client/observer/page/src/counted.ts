@@ -1,4 +1,4 @@
-/** Shows what this browser counted, and where the page differs from it. */
+/** Shows the result that this browser counted, and where the published page differs from it. */
 import { listRows, voteRows } from "./contest_facts.ts";
 import { make } from "./dom.ts";
 import type { Child } from "./dom.ts";

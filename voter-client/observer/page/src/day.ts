@@ -29,8 +29,8 @@ export interface Day {
   readonly ballots: number;
   readonly live: number;
   readonly roll: number;
-  /** The total weight of all voters and of the counted ballots. Null if the election is unweighted,
-   * or if too few voted or abstained for it to be published. */
+  /** The total weight of all voters and of the counted ballots. Null if every voter has weight 1,
+   * or if so few people voted, or so few abstained, that the weights could identify them. */
   readonly weight: { readonly all: number; readonly live: number } | null;
   readonly booths: readonly Booth[];
   /** Pairs of an hour (counted from 1970) and the number of ballots received in it. */
@@ -48,8 +48,8 @@ export interface Day {
   readonly closeTime: number;
   readonly endTime: number;
   readonly head: string;
-  /** The table in which the page looks up a slip's ballot number. `keys` lists the kiosks' signing
-   * keys. */
+  /** `slips` is the table in which the page looks up a slip's ballot number. `keys` lists the
+   * kiosks' signing keys. */
   readonly slips: string;
   readonly keys: string;
 }

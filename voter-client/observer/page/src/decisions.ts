@@ -75,7 +75,8 @@ export function settle(counted: Counted, contest: number, decisions: readonly No
   return { status, byLot, isAnnulled };
 }
 
-/** A list that is annulled or declined loses its seats.  A closed list is itself an option. */
+/** Removes all party lists' seats if the contest is annulled. A closed list is itself an option, so
+ * it also loses its seats if that option is annulled or declined. */
 export function vacateLists(outcome: Outcome, areClosed: boolean, after: Settled): Outcome {
   const isRemoved = (i: number): boolean =>
     after.isAnnulled ||

@@ -29,7 +29,7 @@ function mark(shape: string): Node {
   return svg;
 }
 
-/** A paragraph that says why a check failed. It is marked as English if there is no translation. */
+/** A paragraph that says why a check failed. It gets lang="en" if the reason has no translation. */
 function because(reason: string): HTMLElement {
   const own = say(reason);
   const sentence = `${own.charAt(0).toUpperCase()}${own.slice(1)}.`;

@@ -45,8 +45,8 @@ function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
   ];
 }
 
-/** The facts about the checks. The fingerprint check counts as passed, because the page was built
- * with a fingerprint and that has already been compared. */
+/** The facts about the checks. The fingerprint check counts as passed here, even if the reader
+ * typed no fingerprint, because the page's fingerprint is compared with the archive separately. */
 function checkFacts({ checks, copy }: Report): Fact[] {
   const all = checks.map((c) =>
     c.name === "fingerprint" ? ({ ...c, count: 1, outcome: "passed" } as const) : c,
@@ -68,9 +68,9 @@ function checkFacts({ checks, copy }: Report): Fact[] {
 const did = (isDone: boolean, all: number): string =>
   isDone ? say("done") : all > 0 ? say("others did") : say("nobody did");
 
-/** The fact that says who holds the key. It is required only if a single server holds it in an
- * online election, because that server could read the votes. Older pages do not name the
- * holders. */
+/** The fact that says who holds the decryption key. It is required only if a single server can
+ * decrypt alone in an online election, because that server could read the votes. Pages made by
+ * older versions do not name the holders. */
 function holdersFact(r: Report, threshold: number, trustees: readonly string[]): Fact {
   const { kind, names } = keyHolders(trustees, threshold);
   const all = kind !== "server" && kind !== "servers" && trustees.length;
@@ -149,8 +149,8 @@ function irregularityFacts({ figures, beside }: Report): Fact[] {
   ].map(required);
 }
 
-/** Keys of facts that only some archives of an election yield, as a report's text can be
- * omitted. */
+/** The data-fact keys of facts that only some copies of an archive yield: a copy may omit the text
+ * of a report. */
 export const KEYS_OF_COPY = ["report-text"];
 
 /** All facts of the election. `isSure` is true if the page says that every check passed. */

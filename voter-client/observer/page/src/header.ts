@@ -77,7 +77,8 @@ export interface Vote {
   readonly block: Uint8Array;
 }
 
-/** Parses the 41 bytes that a node signs, with which both a vote and a certificate begin. */
+/** Parses the 41 bytes that a node signs when it votes: type, view and block id. Both a consensus
+ * vote and a quorum certificate begin with them. */
 export function readVoted(r: Reader): Vote & { readonly body: Uint8Array } {
   const body = r.bytes.subarray(r.at, r.at + 41);
   const vote = { type: r.u8(), view: r.u64(), block: r.hash(), body };

@@ -1,5 +1,5 @@
-/** The state machine of the key ceremony (distributed key generation), as far as all formats share
- * it (protocol.md 6). */
+/** The state machine of the key ceremony (distributed key generation): the part that all manifest
+ * formats share (protocol.md 6). format1.ts and rounds.ts complete it. */
 import { NOTHING, same, ZERO32 } from "./bytes.ts";
 import { bit, Ceremony, count, has } from "./ceremony.ts";
 import type { Complaint, Deal, Keys } from "./ceremony.ts";
@@ -23,7 +23,7 @@ export abstract class Making {
   /** Bit mask of the trustees whose message for the current step is on the chain. */
   acted = 0;
   keys: Keys | null = null;
-  /** The keys computed from the deals, before complaints are settled. Unused in format 1. */
+  /** The election's public keys as computed before complaints are settled. Unused in format 1. */
   offered: Keys | null = null;
   transcript: Uint8Array = ZERO32;
   stepTime = 0;
@@ -109,7 +109,8 @@ export abstract class Making {
     return list.map((complaint) => ({ by: trustee, complaint }));
   }
 
-  /** Parses a list of complaints, and rejects one that an honest trustee could not have signed. */
+  /** Parses a list of complaints, and rejects a list that an honest trustee could not have
+   * signed. */
   protected readHonest(trustee: number, message: Uint8Array): Said[] {
     return this.readList(trustee, message);
   }

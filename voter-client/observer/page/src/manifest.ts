@@ -18,7 +18,7 @@ import type { Unit } from "./units.ts";
 
 /** The polling-day settings that format 2 and later add. Format 1 gets defaults. */
 export interface Day {
-  /** The most card changes allowed for each reason. Format 4 adds the fourth, `added`. */
+  /** The most card changes for each reason: lost, proxy given, proxy withdrawn, and late voter. */
   readonly cardChanges: readonly number[];
   readonly closesAutomatically: boolean;
   readonly finishMinutes: number;

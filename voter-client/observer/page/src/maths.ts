@@ -10,7 +10,7 @@ const NODE = u8(1);
 
 const purposes = new Map<string, Uint8Array>();
 
-/** Encodes a domain-separation tag. Results are cached, as each ballot needs about a dozen. */
+/** Encodes a domain-separation tag. Results are cached, because every ballot needs several tags. */
 function purposeOf(purpose: string): Uint8Array {
   const known = purposes.get(purpose) ?? text(PREFIX + purpose);
   purposes.set(purpose, known);

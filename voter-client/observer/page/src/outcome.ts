@@ -60,8 +60,9 @@ export interface ListResult {
 
 export interface Outcome {
   readonly kind: "decided" | "no-quorum" | "depends";
-  /** The votes needed in each count. `least` assumes the fewest voting cards that can have been
-   * issued, and `most` the most. */
+  /** The votes needed to be elected, for each count (unweighted or weighted). They can depend on
+   * how many voting cards were issued: `least` assumes the fewest possible, and `most` the
+   * most. */
   readonly least: readonly bigint[];
   readonly most: readonly bigint[];
   readonly elected: readonly number[];

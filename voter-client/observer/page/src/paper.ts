@@ -30,7 +30,8 @@ export interface Paper {
   readonly signature: Uint8Array;
 }
 
-/** Parses a QR code. Returns null if it is malformed; then only the ballot number is used. */
+/** Parses a QR code's fields. Returns null if they are malformed, in which case the caller uses
+ * only the ballot number. */
 export function paperOf(word: string, number: Uint8Array, rest: Uint8Array): Paper | null {
   const fate = FATES.indexOf(word) + 1;
   if (rest.length !== (fate === 0 ? TOP : FATE) || (fate === 0 && word !== "BALLOT")) return null;
@@ -81,8 +82,8 @@ function isContradicted(word: string, found: Fate): boolean {
   return word === "VOID" || (word !== "BALLOT" && (word === "TESTED") !== (found === "tested"));
 }
 
-/** The answer for a slip that has a bad signature, contradicts the record, or is void. Returns null
- * if the ordinary answer for its ballot number applies. */
+/** The answer for a slip that has a bad signature, contradicts the public record, or is void.
+ * Returns null if the ordinary answer for its ballot number applies. */
 export async function judge(
   paper: Paper,
   found: Fate | undefined,

@@ -22,8 +22,8 @@ export function posterWords(fingerprint: Uint8Array): string {
   }).join(" ");
 }
 
-/** The archive's fingerprint if `words` are prefixes of its six words. Otherwise 32 zero bytes,
- * which match no election. */
+/** The archive's fingerprint, if each of `words` is a prefix of the corresponding one of the
+ * fingerprint's six words. Otherwise 32 zero bytes, which match no election. */
 export async function fingerprintOf(
   maths: Maths,
   source: Source,

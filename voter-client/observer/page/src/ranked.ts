@@ -20,8 +20,8 @@ export function rankingOf(number: number, options: number, ranks: number): numbe
   return out;
 }
 
-/** Up to COUNT_MAX possible rankings fit into one number. If there are more, a ballot holds several
- * numbers with DIGITS ranks each. */
+/** If a contest has at most COUNT_MAX possible rankings, a ballot encodes its ranking as one
+ * number. Otherwise it holds several numbers, each of which encodes DIGITS ranks. */
 const COUNT_MAX = 1431655766;
 const DIGITS = 5;
 

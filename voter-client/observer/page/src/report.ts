@@ -71,8 +71,8 @@ export interface Copy {
 
 const TAIL = 65536;
 
-/** Hashes only the last 64 KiB, because copies of one election differ at the end.
- * voter-client/observer/cmd_publish.c computes the same value. */
+/** Identifies a copy of an archive. Only the last 64 KiB are hashed, because copies of one election
+ * differ at the end. voter-client/observer/cmd_publish.c computes the same hash. */
 export async function copyOf(maths: Maths, source: Source): Promise<Copy> {
   const len = Math.min(source.size, TAIL);
   const tail = await source.read(source.size - len, len);

@@ -8,8 +8,8 @@ import type { State } from "./state.ts";
 import { PUBLISHED, ways } from "./tally.ts";
 import type { Group, Tally } from "./tally.ts";
 
-/** Whether one group contains the other and has only a few more ballots, so that publishing both
- * totals would reveal that small difference. */
+/** Whether one group contains the other's districts and has only a few more ballots, so that
+ * publishing both totals would reveal figures about those few voters. */
 function areFewApart(m: Manifest, a: Group, b: Group): boolean {
   const [less, more] = a.ballots < b.ballots ? [a, b] : [b, a];
   const apart = more.ballots - less.ballots;

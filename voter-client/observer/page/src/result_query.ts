@@ -4,7 +4,7 @@ import type { Status } from "./decisions.ts";
 
 export const votes = (c: Count, option: number | undefined): number => c.votes[option ?? -1] ?? 0;
 
-/** An unnamed placeholder candidate is shown only if somebody voted for it. */
+/** Whether an option is shown. An unnamed placeholder candidate is shown only if it has votes. */
 const isShown = (r: Result, c: Count, option: number): boolean =>
   option < r.named || votes(c, option) > 0;
 

@@ -246,7 +246,7 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
   const seats = c.outcome?.seats ?? c.seats;
   const shown = counts.map((count) => byOption(count, rounds, compared));
   const rules = rulesOf(c, language);
-  const hasBoth = c.count === "both"; // if so, settle() applies the lots instead
+  const hasBoth = c.count === "both"; // then settle() applies the lots, not drawLots()
   const lots = hasBoth ? [] : lotsOf(contest, state.decisions);
   const byRules = rules && outcome && drawLots(rules, outcome, shown[0]?.votes ?? [], lots);
   const counted = { outcome, isWithdrawn, named, seats, byRules: hasBoth ? null : byRules };

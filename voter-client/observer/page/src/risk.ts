@@ -12,7 +12,7 @@ import { number } from "./say.ts";
 import type { State } from "./state.ts";
 
 export interface Risk {
-  /** One entry per closed kiosk, then one for the unaccounted ballots if there are any. */
+  /** One entry per kiosk with a close-of-poll report, then one for any unaccounted ballots. */
   readonly machines: readonly Machine[];
   /** Ballots that no kiosk's close-of-poll report accounts for; they count as unaudited. */
   readonly unaccounted: number;
@@ -54,7 +54,8 @@ export const auditFacts = ({ tests, kiosks, least, unaccounted }: Risk): Fact[] 
   ),
 ];
 
-/** The facts about one contest's audit coverage. The caller adds the contest's key prefix. */
+/** The facts about one contest's audit coverage. The caller prefixes their data-fact keys with the
+ * contest's index. */
 export function riskFacts({ machines }: Risk, r: Result): Fact[] {
   const title = exactly("risk-title", r.title);
   const changed = narrowestOf(r);

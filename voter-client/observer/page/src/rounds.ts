@@ -47,7 +47,8 @@ export class Rounds extends Making {
     for (const e of all) this.used.add(e);
   }
 
-  /** An empty list of complaints must carry the hash that confirms the keys (protocol.md 6.5). */
+  /** An empty list of complaints must carry a hash that confirms the election's public keys
+   * (protocol.md 6.5). */
   protected override readList(trustee: number, message: Uint8Array): Said[] {
     if (message[0] !== 0) return super.readList(trustee, message);
     const keys = this.ceremony.confirmation(this.complaining as Uint8Array, this.offered as Keys);

@@ -1,9 +1,9 @@
 /**
  * Translates messages and formats numbers in the language of the page.
  *
- * As with gettext, the English text in the source is the key of its translations. These share the
- * programs' catalogues (common/words): `make page` extracts the texts, and `publish` embeds the
- * translations in any page that is not in English.
+ * As with gettext, the English text in the source is the key of its translations. The translations
+ * are kept in the programs' catalogues (common/words): `make page` extracts the texts, and
+ * `publish` embeds the translations in a page whose language has a catalogue and is not English.
  */
 const known = new Map<string, string>();
 
@@ -35,8 +35,8 @@ export function counted(one: string, many: string, n: number): string {
   return known.has(own) ? own : n === 1 ? one : many;
 }
 
-/** Marks a text for extraction without translating it, like gettext_noop. It reaches say()
- * later. */
+/** Marks a text for extraction without translating it, like gettext_noop. The text is passed to
+ * say() later. */
 export function wording(text: string): string {
   return text;
 }

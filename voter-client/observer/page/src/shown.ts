@@ -62,8 +62,8 @@ function wordingOf(fact: Fact, shown: string): string | null {
   return [fact.values.join(" "), ...(fact.or ?? [])].map(tidy).includes(shown) ? "" : null;
 }
 
-/** Compares the facts of one key with the page's passages, in order. A single sentence may be
- * spread over several elements. */
+/** Compares the facts that share one data-fact key with the page's passages for that key, in order.
+ * A single sentence may be spread over several elements. */
 function compareKey(
   facts: readonly Fact[],
   passages: readonly Passage[],
@@ -84,15 +84,15 @@ function compareKey(
   return { rows, unconfirmed };
 }
 
-/** A snapshot of the page's text. Create it before the browser's translation feature or this script
- * can change the page. */
+/** A snapshot of the page's text. Create the snapshot before the browser's translation feature or
+ * this script can change the page. */
 export class Shown {
   private readonly text: PageText;
   private readonly copy: string;
   private readonly decisions: number;
   private readonly isSure: boolean;
   readonly hasResult: boolean;
-  /** The size of the archive that the page was made from. */
+  /** The size in bytes of the archive that the page was made from. */
   readonly bytes: number;
   readonly fingerprint: string;
 

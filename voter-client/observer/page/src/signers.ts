@@ -42,8 +42,8 @@ export class Signers {
     private readonly m: Manifest,
   ) {}
 
-  /** The election key as covered by signatures during enrolment. It is empty from format 3 on
-   * (protocol.md 5.1). */
+  /** The election public key as it appears in the messages signed during enrolment. From format 3
+   * on, those messages omit the key, so this is empty (protocol.md 5.1). */
   get yOfRoll(): Uint8Array {
     return this.m.format >= 3 ? NOTHING : this.y;
   }
@@ -112,7 +112,8 @@ export class Signers {
   }
 }
 
-/** Whether the manifest already uses this key, so that no kiosk may have it (protocol.md 7.5). */
+/** Whether this is one of the manifest's signing or transport keys, which no kiosk may reuse
+ * (protocol.md 7.5). */
 export const isKeyOfManifest = (m: Manifest, key: Uint8Array): boolean =>
   [
     ...m.trustees.flatMap((t) => [t.signing, t.node, t.checkpoint, t.curve]),

@@ -48,7 +48,8 @@ export interface Notice {
   readonly texts: readonly string[];
 }
 
-/** The roll entries of one district that were removed, added or given a new card. */
+/** For one district: how many roll entries were removed and added, and the roll indices of the
+ * voters who were given a new card. */
 export interface Changes {
   struck: number;
   added: number;
@@ -151,8 +152,8 @@ export class State {
     );
   }
 
-  /** Records a block that could have contained ballots, for couldHold(). The caller skips blocks
-   * whose transaction needs a block of its own. */
+  /** Records a block that could have contained ballots, for couldHold(). The caller skips a block
+   * that holds a transaction which may not share its block. */
   hold(height: number, time: number): void {
     if (this.phase === Phase.open || this.phase === Phase.closed) {
       this.polls.push({ height, time, isInTime: this.isInTime(time) });

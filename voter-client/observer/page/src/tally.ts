@@ -75,7 +75,7 @@ export class Tally {
   readonly groups: readonly Group[];
   readonly aggregates: readonly Aggregate[];
   readonly lists: readonly Ballots[];
-  /** The pair (A, identity) that seeds the STV lot, if it is decrypted: ranked.md 2.8. */
+  /** The pair (A, identity) whose decryption seeds STV tie-breaks, or null (ranked.md 2.8). */
   readonly lot: Pair | null;
   readonly digest: Uint8Array;
   /** The hash of everything to be decrypted, called G in protocol-ceremony.md 9.2. */
@@ -143,7 +143,8 @@ export class Tally {
     return depth;
   }
 
-  /** Merges districts that are too small to publish into their parents (protocol.md 8.2, B9). */
+  /** Groups districts: small ones, and all in a ranked contest, merge into their parents
+   * (protocol.md 8.2, B9). */
   private groupsOf(contest: number, votes: Votes): Group[] {
     const cells = new Map(this.cells(contest, votes).map((c) => [c.unit, c]));
     const order = this.m.units.map((_, u) => u).sort((a, b) => this.depth(b) - this.depth(a));

@@ -1,5 +1,5 @@
-/** Validates human-readable texts (formats-files.md 1.5). The allowed characters come from a fixed
- * table, so they do not depend on the browser's Unicode version. */
+/** Validates human-readable texts (formats-files.md 1.5). The set of allowed characters comes from
+ * a fixed table, so it does not depend on the browser's Unicode version. */
 import { text as encode } from "./bytes.ts";
 import { CHARACTERS } from "./characters.ts";
 import { demand } from "./fault.ts";

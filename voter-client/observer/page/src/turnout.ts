@@ -61,7 +61,7 @@ function kioskFacts({ booths }: Day, least: number): Fact[] {
   ];
 }
 
-/** The most hours that are listed. Later ballots are added to the last hour. */
+/** The longest span, in hours, that the table covers. Later ballots are added to its last hour. */
 const HOURS = 24 * 31;
 
 function hourFacts({ hours }: Day, least: number): Fact[] {

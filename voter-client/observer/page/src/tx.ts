@@ -82,8 +82,8 @@ export const isKnown = (m: Manifest, kind: number): boolean =>
 export const checkOf = (kind: number): Check => KINDS[kind]?.[0] ?? "blocks";
 export const purposeOf = (kind: number): string => KINDS[kind]?.[1] ?? "";
 
-/** The phase changes. Each needs a block of its own, which later transactions cite as their
- * anchor. */
+/** The phase changes. Each needs a block of its own, and the next phase change cites that block's
+ * id as its anchor. */
 const ALONE: readonly number[] = [
   Kind.advance,
   Kind.open,

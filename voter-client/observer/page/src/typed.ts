@@ -10,7 +10,8 @@ export interface Typed {
 const WORDS = 6;
 const KNOWN_BY = 4;
 
-/** Parses typed input. If it is not a fingerprint, returns the number of characters typed. */
+/** Parses typed input; empty input gives two nulls. If the input is neither 64 hex digits nor six
+ * words, returns the number of letters and digits typed. */
 export function typedOf(text: string): Typed | number {
   const parts = text.toLowerCase().split(/[^\p{L}\p{N}]+/u).filter((part) => part !== "");
   const digits = parts.join("").replace(/o/g, "0").replace(/[il]/g, "1");

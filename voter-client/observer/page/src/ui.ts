@@ -105,7 +105,7 @@ export class Checker {
     this.place.replaceChildren(form, this.status);
   }
 
-  /** Fetches and checks the archive next to the page. A page opened as a file cannot do so. */
+  /** Fetches and checks the archive beside the page, if served over HTTP and small enough. */
   async checkUnasked(): Promise<void> {
     const { hasResult, bytes, fingerprint } = this.page;
     const typed = typedOf(fingerprint);
@@ -281,8 +281,8 @@ function removeUnconfirmed({ unconfirmed }: Comparison): void {
 }
 
 /**
- * Replaces the page's verdict. A file chosen by the reader does so only if it confirms the page,
- * refutes it, or has other decisions. The page's own archive (`isOwn`) always does.
+ * Replaces the page's verdict banner. For the page's own archive (`isOwn`) it always does; for a
+ * chosen file, only if the file confirms or refutes the page, or has other decisions.
  */
 function showVerdict(r: Report, answer: Answer, compared: Comparison, isOwn: boolean): void {
   const isForged = compared.page === "differs";

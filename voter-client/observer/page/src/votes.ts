@@ -176,8 +176,8 @@ export class Votes {
     return this.credentials.at(this.present[place] as number);
   }
 
-  /** Requires the new key's fingerprint to differ from those of all credentials that were on the
-   * roll when the polls opened, or are on it now. */
+  /** Requires a replacement credential's fingerprint to differ from those of all credentials that
+   * were on the roll when the polls opened, or are on the roll now. */
   private demandFingerprint(roll: Roll, key: Uint8Array, place: number): void {
     if (this.fingerprints.size === 0) {
       for (const e of roll.entries) this.fingerprints.set(String(roll.fingerprint(e.key)), -1);

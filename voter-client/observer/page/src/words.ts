@@ -65,7 +65,8 @@ function damaged(r: Report, lines: readonly string[]): Answer {
   return { shape: "unsure", title, lines: [only, check, ...lines], reason: r.failure?.why ?? "" };
 }
 
-/** Points out the mistyped groups of digits in a fingerprint, if there are at most four. */
+/** Lists the groups of digits in which the typed fingerprint differs from the archive's. If more
+ * than four groups differ, that is no typing mistake, and the list is empty. */
 function mistyped(r: Report, typed: string): string[] {
   const [own, theirs] = [grouped(typed).split(" "), grouped(r.fingerprint).split(" ")];
   const places = own.flatMap((group, i) => (group === theirs[i] ? [] : [i]));

@@ -120,7 +120,7 @@ function prove(port: MessagePort, maths: Maths): void {
   };
 }
 
-/** Archives with at most this many ballots are checked again with the second engine. */
+/** Archives of at most this many ballots and 1 MiB are checked again with the second engine. */
 const FEW = 100;
 const TELL_MS = 100;
 

@@ -61,8 +61,9 @@ void store_summands(struct summand *const to[static LANES], const struct fe *x,
 	fe_scatter(at[2], &product);
 }
 
-/* The last step of addition and doubling: (e*f, g*h, f*g, e*h). The limbs of e and g may be up to 4
- * times as large as those of a reduced element, f's 3 times and h's twice (see field_fused.h). */
+/* The last step of addition and doubling: (e*f, g*h, f*g, e*h). Compared with the limbs of a
+ * reduced element, those of e and g may be up to 4 times as large, those of f 3 times, and those of
+ * h twice (see field_fused.h). */
 static struct point point_of(const struct fe *e, const struct fe *f, const struct fe *g,
                              const struct fe *h)
 {
