@@ -13,7 +13,8 @@
 
 enum { TRIES = 3 };
 
-/* ST_CODE or ST_FORMAT: the code was mistyped. */
+/* Read the voting code from the given file, or prompt for it up to TRIES times. Returns ST_CODE or
+ * ST_FORMAT if the code was mistyped. */
 static enum status read_code(struct credential_code *out, struct fault *fault)
 {
 	struct passphrase *typed = mem_secret_alloc(sizeof(*typed));
@@ -41,8 +42,8 @@ static enum status read_code(struct credential_code *out, struct fault *fault)
 	return st;
 }
 
-/* Print the card's status. Returns CLI_UNSURE if it is unknown, or if no ballot has been cast and
- * voting has not ended. */
+/* Print the card's status. Returns CLI_UNSURE if cards cannot be looked up in this archive, or if
+ * the card has no ballot and voting has not ended. */
 static int tell_card(const struct audit *a, const struct credential_code *code)
 {
 	const struct manifest *m = a->manifest;
@@ -72,8 +73,8 @@ static int tell_card(const struct audit *a, const struct credential_code *code)
 	return CLI_YES;
 }
 
-/* There is no fingerprint to compare here, so the user must check the election's identity with
- * `verify`. */
+/* Verify one archive and print the card's status in it. This command takes no election fingerprint,
+ * so the user must check the election's identity with `verify`. */
 static int look(const struct credential_code *code, struct fault *fault)
 {
 	struct audit a;

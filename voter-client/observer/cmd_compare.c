@@ -30,7 +30,7 @@ struct way {
 	uint64_t blocks;             /* length of the longer archive */
 };
 
-/* Verify one archive. On failure, *fault says why it cannot be compared. */
+/* Verify one archive. On failure, *fault says why the archive cannot be compared. */
 static enum status check(struct side *s, const char *path, struct fault *fault)
 {
 	struct audit a;
@@ -49,7 +49,8 @@ static enum status check(struct side *s, const char *path, struct fault *fault)
 	return st;
 }
 
-/* Read the next block, if any. Comparing headers is enough, because each commits to its chain. */
+/* Read the next block, if any. Comparing block headers is enough, because a header commits to its
+ * block and to all earlier blocks. */
 static bool next_block(struct side *s)
 {
 	return archive_read_next(&s->in, &s->rec) == ST_OK && s->rec.kind == ARCHIVE_BLOCK;

@@ -2,8 +2,8 @@
  * cmd_find.c: `voter-observer find`, which looks up a ballot by its number, by the text of its
  * slip's QR code, or by the slip's file.
  *
- * Invariant: a slip without the kiosk's valid signature is never accepted, whatever the chain
- * holds.
+ * Invariant: a slip given as a QR code or a file is accepted only with the kiosk's valid signature,
+ * whatever the chain holds.
  */
 #include "voter-client/observer/observer.h"
 
@@ -66,7 +66,7 @@ static enum status read_paper(struct paper *p, struct fault *fault)
 	return ST_USAGE;
 }
 
-/* --- comparing it with the chain -------------------------------------------------------------- */
+/* --- comparing the input with the chain ------------------------------------------------------- */
 
 int tell_early(void)
 {
@@ -141,8 +141,8 @@ static void try_number(char out[static NEAR_TEXT], const struct audit *a,
 		(void)snprintf(out + len, NEAR_TEXT - len, "%s%s", len == 0 ? "" : " / ", text);
 }
 
-/* Suggest existing ballot numbers that differ by one letter or by swapping two, the usual typing
- * mistakes. The result page does the same. */
+/* Suggest existing ballot numbers that differ from `number` in one character or by a swap of two
+ * characters, the usual typing mistakes. The result page does the same. */
 static void find_near(char out[static NEAR_TEXT], const struct audit *a,
                       const uint8_t number[static BALLOT_PREFIX_BYTES])
 {

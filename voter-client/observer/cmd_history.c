@@ -203,7 +203,8 @@ static void hear_kiosk(const struct history *h, const struct tx *tx)
 		                                 c.kiosk);
 }
 
-/* Trustees' steps in the key ceremony, the mixing and the decryption. */
+/* Describe a trustee's decryption share or mix step, the trustees' decision to continue the key
+ * ceremony without those who did not respond, or a restart of the mixing. */
 static void hear_trustee(const struct history *h, const struct tx *tx)
 {
 	struct tx_trustee_message share;
@@ -230,8 +231,9 @@ static void hear_trustee(const struct history *h, const struct tx *tx)
 	}
 }
 
-/* Whether a transaction gets its own line. Ballots are summed by hour instead, and the key
- * ceremony's messages are covered by one line when the key is complete. */
+/* Whether a transaction gets its own line. The genesis and ballot audits get none. Cast ballots are
+ * summed by hour instead, and the key ceremony's messages are covered by one line when the election
+ * key is complete. */
 static bool is_told(enum tx_type type)
 {
 	switch (type) {

@@ -80,7 +80,8 @@ static enum status prepare(struct publication *p, struct fault *fault)
 	return ST_OK;
 }
 
-/* Hash the last 64 KiB to identify this copy. Copies of one election differ after their blocks. */
+/* Hash the last 64 KiB of the copied archive, to tell it from other copies. Copies of one election
+ * differ in the records that follow the blocks, at the end of the file. */
 static enum status mark(struct publication *p)
 {
 	static uint8_t tail[1 << 16];
@@ -182,8 +183,8 @@ static enum status clear_language(const struct publication *p, const char *tag, 
 	return st;
 }
 
-/* Make sure that no old result is served beside the new archive. The old page's links tell which
- * languages it had. */
+/* Remove the earlier page's files that this run will not overwrite, so that no old result is served
+ * beside the new archive. The links in the old index.html tell which languages it had. */
 static enum status clear(const struct publication *p, struct fault *fault)
 {
 	static const char LINK[] = "href=\"index.", END[] = ".html\"";

@@ -122,14 +122,15 @@ static enum status choose_format(enum format *out, struct fault *fault)
 	return ST_USAGE;
 }
 
-/* Whether individual rankings are published. Contests counted by pairwise comparison have only
- * totals. */
+/* Whether the contest's result consists of whole rankings, as under STV. Contests counted by
+ * pairwise comparison have only a total for each pair. */
 static bool has_orders(const struct manifest_contest *c)
 {
 	return manifest_is_ranked(c) && !manifest_is_compared(c);
 }
 
-/* The ranked contest that was named, or the only one. */
+/* Choose the STV contest for a BLT file: the one named with --contest, or else the election's only
+ * STV contest. */
 static enum status choose_contest(uint16_t *out, const struct manifest *m, struct fault *fault)
 {
 	unsigned int ranked = 0;

@@ -21,7 +21,8 @@ extern char **environ;
 
 enum { FILES_MAX = LIMIT_LANGUAGES * (LIMIT_CONTESTS + 8), PORT_BYTES = 16 };
 
-/* Wait for voter-page to exit, and forward termination signals to it. */
+/* Wait for voter-page to exit, and return its exit code. If a termination signal arrives meanwhile,
+ * send SIGTERM to voter-page. */
 static int wait_for(pid_t page, const sigset_t *signals)
 {
 	int which, how;
@@ -66,7 +67,7 @@ static int show(const char *folder)
 	return code;
 }
 
-/* --- an archive ------------------------------------------------------------------------------ */
+/* --- serving an archive or a folder ---------------------------------------------------------- */
 
 static void remove_folder(const char *folder)
 {
@@ -82,7 +83,8 @@ static void remove_folder(const char *folder)
 	(void)rmdir(folder);
 }
 
-/* Serve the page even if verification failed, because the page reports the failure. */
+/* Publish the archive into a temporary folder and serve that folder. The page is served even if
+ * verification failed, because the page reports the failure. */
 static int show_archive(void)
 {
 	char folder[LIMIT_PATH_BYTES], page[LIMIT_PATH_BYTES];
@@ -107,7 +109,7 @@ static int show_archive(void)
 	return code;
 }
 
-/* Serve a folder that `publish` wrote, and refuse any other. */
+/* Serve a folder that `publish` wrote. A folder without an index.html is refused. */
 static int show_folder(void)
 {
 	char page[LIMIT_PATH_BYTES];

@@ -74,7 +74,8 @@ static void print_selections(const struct manifest *m, const struct ballot_test 
 	              "evidence."));
 }
 
-/* A Belenios ballot includes its credential, so print the fingerprint of the card that was used. */
+/* In a Belenios election, a ballot includes its credential, so print the fingerprint of the voting
+ * card that was used. In other elections, print nothing. */
 static void print_card(const struct audit *a, const struct ballot_test *t)
 {
 	const struct election_params *p = election_params(a->election);
@@ -136,7 +137,8 @@ static enum status write_evidence(const struct audit *a, const uint8_t *wire, si
 	return st;
 }
 
-/* The file is of another kind, such as a slip or a receipt. That is no evidence against a kiosk. */
+/* Report that the given file is not the record of a ballot audit; it may be a slip or a receipt,
+ * for example. Such a file is no evidence against a kiosk. */
 static int refuse_paper(void)
 {
 	struct fault fault;
@@ -166,7 +168,7 @@ static int tell_test(const struct audit *a, const struct ballot_test *t)
 	return CLI_NO;
 }
 
-/* --- rotated names ---------------------------------------------------------------------------- */
+/* --- the order of names on one card's ballot -------------------------------------------------- */
 
 static void print_order(const struct audit *a, const struct roll_entry *card)
 {
@@ -263,7 +265,7 @@ int run_tested(void)
 		code = refuse_paper();
 	} else if (st == ST_PHASE && election_phase(a.election) == PHASE_CANCELLED) {
 		tell(words_in(tongue, "The election was cancelled, so no ballots are counted."));
-		code = CLI_UNSURE;   /* the state no longer has the key to check it with */
+		code = CLI_UNSURE;   /* the election key needed for the check is gone */
 	} else if ((st == ST_PHASE || st == ST_NOT_FOUND) && election_phase(a.election) < PHASE_ENDED) {
 		code = tell_early();   /* the kiosk may have been registered later */
 	} else {

@@ -3,11 +3,11 @@
  * over many chains, such as one per constituency (docs/run/polling-places.md).
  *
  * Contests are summed if they have the same id, options, counting method and number of decimals.
- * Turnout is summed only if all archives share a contest; otherwise the same people may have voted
- * several times. A rehearsal is never added to a real election.
+ * Turnout is summed only if all archives with a result share a contest; otherwise the same people
+ * may have voted several times. A rehearsal's contest is never added to a real election's contest.
  *
- * Invariant: the verdict is that of the worst archive. It is YES only if every election in the list
- * of fingerprints is present exactly once.
+ * Invariant: the verdict is that of the worst archive. It is YES only if a list of fingerprints was
+ * given, and every election in it is present exactly once.
  */
 #include "voter-client/observer/observer.h"
 
@@ -52,7 +52,7 @@ struct together {
 	unsigned int yes, no, unsure, final, cancelled;
 };
 
-/* --- the list --------------------------------------------------------------------------------- */
+/* --- the list of fingerprints ----------------------------------------------------------------- */
 
 /* The fingerprint's index in the list, or t->prints if it is not there. */
 static size_t find(const struct together *t, const uint8_t id[static PRINT_BYTES])
@@ -255,7 +255,8 @@ void tell_archive(const char *path, const struct audit *a, int code)
 	printf("\n");
 }
 
-/* Verify opt.archive and add it to the totals. On failure, *fault says why it has no verdict. */
+/* Verify opt.archive and, if it has a result and no check failed, add it to the totals. On failure,
+ * *fault says why the archive could not be processed. */
 static enum status take(struct together *t, struct fault *fault)
 {
 	uint8_t id[PRINT_BYTES];
@@ -303,7 +304,8 @@ static enum status take(struct together *t, struct fault *fault)
 
 /* --- the summary ------------------------------------------------------------------------------ */
 
-/* A note on how much of the contest is published. */
+/* The note that follows a contest's heading if some or all of its counts are unpublished; otherwise
+ * "". */
 static const char *state_of(const struct sum *s)
 {
 	if (!s->is_open)

@@ -108,7 +108,7 @@ static enum status ask_all(struct cards *c)
 }
 
 /* Read a line, keeping only printable ASCII. This drops byte order marks, CRs and typographic
- * dashes. */
+ * dashes. Returns the last byte read, or EOF. */
 static int read_line(struct passphrase *out, FILE *f)
 {
 	int byte;

@@ -107,7 +107,8 @@ static json_t *places(const struct result_contest *c)
 	return json_pack("{s:s, s:o}", "contest", c->contest->id, "places", all);
 }
 
-/* A closed list that holds a seat is elected even if it is also tied for another. */
+/* The ids of the options with this status. A closed party list that holds a seat counts as elected,
+ * even if it is also tied for another seat. */
 static json_t *ids_with(const struct result_contest *c, enum result_status status)
 {
 	const bool by_seats = status == RESULT_ELECTED && manifest_has_closed_lists(c->contest);

@@ -1,9 +1,10 @@
 /*
  * poster.c: parses an election's fingerprint, given as 64 hexadecimal digits or as six words.
  *
- * The words encode only 66 bits, so they are compared with those of the archive at hand. That
- * detects mistakes, and imitations of an existing election. Somebody who creates both elections can
- * find a collision in 2^33 tries, so only the digits protect against colluding officials.
+ * The six words encode only the first 66 bits of the fingerprint, so they are compared with the
+ * words of the given archive. That detects mistakes, and imitations of an existing election.
+ * Somebody who creates two elections can give them the same words in 2^33 tries, so only the 64
+ * digits protect against colluding officials.
  */
 #include "voter-client/observer/observer.h"
 

@@ -18,7 +18,8 @@ static struct result_locale locale_of(const struct manifest *m)
 	return (struct result_locale){ observer_names(m), tongue };
 }
 
-/* ctx is the label. Continuation lines are marked, so that a name cannot imitate a line of ours. */
+/* Print one line of text after the label in ctx. Continuation lines are marked, so that a name
+ * cannot imitate a line of the program's own output. */
 static void print_line(void *ctx, const char *text)
 {
 	cli_words(ctx, "%s", text);
@@ -31,7 +32,8 @@ static struct result_lines labelled(const char *label)
 
 /* --- figures --------------------------------------------------------------------------------- */
 
-/* A long name wraps; the figure stays in its column. */
+/* Print a name and a right-aligned figure. A long name wraps, and the figure stays in its
+ * column. */
 static void print_figure(const char *name, const char *figure)
 {
 	size_t left = strlen(name), take, skip;
@@ -47,7 +49,8 @@ static void print_figure(const char *name, const char *figure)
 	       "", figure);
 }
 
-/* Format a count like "12.5", with a point in every language, because scripts read it. */
+/* Format a count like "12.5". The decimal separator is a point in every language, because scripts
+ * read this output. */
 static const char *weight_text(char out[static WEIGHT_TEXT], uint64_t count, unsigned int decimals)
 {
 	uint64_t unit = 1, millionths;
@@ -92,7 +95,8 @@ static const char *caption_of(char out[static RESULT_TEXT], const struct result_
 	return result_caption(out, c, v, l);
 }
 
-/* Rankings and pairs that nobody chose are left out. */
+/* Print the counts of one view of a contest. In a ranked contest, entries with a count of 0 are
+ * left out. */
 static void print_counts(const struct result_contest *c, const struct view *v,
                          struct result_locale l)
 {

@@ -1,8 +1,8 @@
 /*
  * speak.c: selects the language of voter-observer's messages, and prints them with line wrapping.
  *
- * Invariant: messages are in English before observer_speak is called, and in the C locale, which
- * scripts rely on.
+ * Invariant: messages are in English until observer_speak is called. They stay in English with
+ * --json, and when the user's locale is C, which scripts rely on.
  */
 #include "voter-client/observer/observer.h"
 

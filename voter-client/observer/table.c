@@ -54,7 +54,8 @@ static void put_number(const struct table *t, bool is_known, uint64_t n, unsigne
 		put_text(t, "");
 }
 
-/* Names every unit whose ballots are in the row, so that a sum is not taken for a single unit. */
+/* Write a cell that lists every district whose ballots are in the row, by name or by id, so that a
+ * sum is not mistaken for the count of a single district. */
 static void put_units(struct table *t, const struct row *row, bool is_named)
 {
 	const struct manifest_unit *units = t->result->manifest->units;
@@ -131,7 +132,8 @@ static void set_status(struct row *row, uint16_t option)
 
 /* --- the counts as they were decrypted ------------------------------------------------------- */
 
-/* v is NULL if the counts are not published. */
+/* Write the row of one slot: an option, or the blank votes. v is NULL if the counts are not
+ * published. */
 static void put_slot(struct table *t, struct row row, const struct view *v, uint16_t slot)
 {
 	const struct result_contest *c = row.contest;
@@ -158,7 +160,7 @@ static void put_counts(struct table *t, const struct result_contest *c,
 	const struct view *views = g == NULL ? c->total : g->ways > 0 ? g->view : NULL;
 
 	for (unsigned int w = 0; w < (def->count == COUNT_BOTH ? 2 : 1); w++) {
-		/* If everybody has weight 1, readers know the weighted count as a head count. */
+		/* If every voter has weight 1, the weighted count is labelled as a head count. */
 		const bool by_weight = w == 1 || (def->count == COUNT_WEIGHT && t->result->is_weighted);
 		const struct row row = {
 			.contest = c, .group = g, .by = by_weight ? "weight" : "heads",
@@ -182,7 +184,8 @@ static struct row option_row(const struct table *t, const struct result_contest 
 	                     .has_count = true };
 }
 
-/* A candidate's status appears only in the round in which it was decided. */
+/* Write a candidate's row for one STV round. The candidate's status appears only in the round in
+ * which that status was decided. */
 static void put_candidate(struct table *t, const struct result_contest *c, unsigned int stage,
                           uint16_t option, const char *by)
 {

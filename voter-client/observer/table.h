@@ -2,8 +2,9 @@
  * table.h: exports the result as a table (`voter-observer results`).
  *
  * There is a row for each contest, group of districts, option and counting method. The totals of
- * contests with several groups follow, and then the rounds of ranked contests. table_write produces
- * the cells, and a struct sheet writes them in some file format.
+ * contests with several groups follow, and then the rows for STV rounds, Schulze or Borda places,
+ * party lists and budgets. table_write produces the cells, and a struct sheet writes them in some
+ * file format.
  *
  * Invariant: a count that was never decrypted is an empty cell, not 0.
  */
@@ -13,7 +14,8 @@
 #include "common/audit/chronicle.h"
 #include "common/audit/result.h"
 
-/* Takes cells from left to right, and rows from top to bottom. */
+/* A writer for one file format. It receives cells from left to right, and rows from top to
+ * bottom. */
 struct sheet {
 	void (*text)(struct sheet *s, const char *text);       /* "": an empty cell */
 	/* value / 10^decimals; decimals <= 6. */
@@ -35,7 +37,8 @@ MUST_USE enum status table_xlsx(uint8_t **out, size_t *len, const struct result 
 MUST_USE enum status table_nist(uint8_t **out, size_t *len, const struct result *r,
                                 const struct chronicle *day);
 
-/* An STV contest in BLT format, for other counting programs. ST_NOT_FOUND: it is not published. */
+/* An STV contest's rankings in BLT format, for other counting programs. The caller frees *out.
+ * Errors: ST_NOT_FOUND if the rankings are not published, and ST_NO_MEMORY. */
 MUST_USE enum status table_blt(uint8_t **out, size_t *len, const struct result_contest *c,
                                uint16_t language);
 

@@ -4,7 +4,8 @@
  * Text is quoted and numbers are not. The file starts with a byte order mark, without which Excel
  * assumes a legacy encoding.
  *
- * Invariant: no text cell begins like a formula.
+ * Invariant: a text that begins with =, +, - or @ gets a leading apostrophe, so that spreadsheets
+ * do not evaluate it as a formula.
  */
 #include "voter-client/observer/table.h"
 

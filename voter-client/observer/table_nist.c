@@ -1,9 +1,10 @@
 /*
- * table_nist.c: the result for programs of newsrooms and offices, as an election report of NIST SP
- * 1500-100, revision 2 (Election Results Reporting), in JSON.
+ * table_nist.c: exports the result for the software of newsrooms and election offices, as a JSON
+ * election report in the format of NIST SP 1500-100, revision 2 (Election Results Reporting).
  *
- * Names are given in every language.  A count that is not published is 0, with
- * IsSuppressedForPrivacy.  Nothing is called certified, because the archive does not say so.
+ * Names are given in each of the election's languages, where the format allows it. A count that is
+ * withheld for privacy is 0, with IsSuppressedForPrivacy. The result is never marked as certified,
+ * because the archive does not record certification.
  *
  * Invariant: the same archive gives the same bytes in the same time zone.
  */
@@ -71,7 +72,8 @@ static const char *unit_name(char out[static NAME_BYTES], const struct manifest 
 	return out;
 }
 
-/* The id of a group's reporting unit: one district or several, or all for MANIFEST_NONE. */
+/* The id of a group's reporting unit, which covers one district or several. If group is
+ * MANIFEST_NONE, the id of the unit that covers all districts. */
 static const char *place_name(char out[static NAME_BYTES], const struct report *r, uint16_t group)
 {
 	unsigned int units = 0;
@@ -134,7 +136,7 @@ static json_t *places(const struct report *r)
 
 /* --- counts ---------------------------------------------------------------------------------- */
 
-/* A weight may have decimals. */
+/* n / 10^decimals as a JSON number. Weighted counts may have decimal places. */
 static json_t *figure(uint64_t n, unsigned int decimals)
 {
 	double unit = 1;
@@ -168,7 +170,8 @@ static void add_views(json_t *list, const struct report *r, const struct view *v
 		                                        figure(view[w].counts[slot], view[w].decimals)));
 }
 
-/* The total first, then each group. */
+/* The VoteCounts of one slot (an option, or the blank votes): first the total, if the contest has
+ * several groups of districts, and then each group's count. */
 static json_t *slot_counts(const struct report *r, const struct result_contest *c, uint16_t slot)
 {
 	json_t *list = json_array(), *hidden;
@@ -203,7 +206,8 @@ static json_t *round_counts(const struct report *r, const struct result_contest 
 	return list;
 }
 
-/* Schulze and Borda give a candidate a place, and no number of votes. */
+/* An option's VoteCounts: by round for STV, its place for Schulze and Borda, which yield no number
+ * of votes, and otherwise by group of districts. */
 static json_t *option_counts(const struct report *r, const struct result_contest *c,
                              uint16_t option)
 {
@@ -215,7 +219,8 @@ static json_t *option_counts(const struct report *r, const struct result_contest
 	       json_pack("[o]", count(r, c->groups[0].index, "place", json_integer(c->place[option])));
 }
 
-/* Choices that voters could have made and did not, apart from blank ballots. */
+/* The undervotes of each group of districts: choices that voters could have made and did not, apart
+ * from blank ballots. */
 static json_t *undervotes(const struct report *r, const struct result_contest *c)
 {
 	json_t *list = json_array(), *one;
@@ -295,7 +300,8 @@ static json_t *selection(const char *type, const struct result_contest *c, const
 	return out;
 }
 
-/* Blank and exhausted votes are for no candidate, so they are selections of another type. */
+/* A contest's ContestSelection list. Blank and exhausted votes are for no candidate, so they have
+ * the type BallotMeasureSelection. */
 static json_t *selections(const struct report *r, const struct result_contest *c)
 {
 	const struct manifest_contest *def = c->contest;
@@ -355,7 +361,8 @@ static json_t *count_status(const struct result_contest *c)
 	return json_pack("[o]", one);
 }
 
-/* The archive does not say which options are people, so all are candidates here. */
+/* One contest as a CandidateContest. The archive does not say which options are people, so all
+ * options are reported as candidates. */
 static json_t *contest(const struct report *r, const struct result_contest *c)
 {
 	const struct manifest_contest *def = c->contest;
@@ -438,7 +445,8 @@ static void add_note(void *ctx, const char *text)
 	(void)fprintf(ctx, "%s\n", text);
 }
 
-/* The standard has no field for an annulment or other decision.  False: no memory. */
+/* Put the decisions on the result, and the notes on online voting and late voters, into Notes,
+ * because the standard has no field for them. Returns false if memory runs out. */
 static bool put_notes(json_t *to, const struct report *r)
 {
 	const struct result_locale l = { 0, r->m->languages[0] };
