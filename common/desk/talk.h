@@ -2,9 +2,9 @@
  * talk.h: line-based dialogues for people who have never used a terminal.
  *
  * A message may have the label OK, WAIT or STOP; the message that tells the user what to do next
- * has NEXT.  Just pressing Enter never signs anything.  By default, type-ahead is discarded. People
- * consent by typing their five secret words, not "yes", so that an answer meant for another
- * question cannot be taken as consent.
+ * has NEXT.  By default, type-ahead is discarded.  People consent by typing their five secret
+ * words, not by Enter or "yes", so that an answer meant for another question cannot be taken as
+ * consent.
  *
  * Invariant: talk_say replaces control characters, so text from other people cannot inject line
  * breaks or escape sequences to imitate the program's own lines.

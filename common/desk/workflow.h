@@ -57,10 +57,10 @@ void workflow_awaited(const struct desk *d);
  * alone.  If an auto-detected drive was unplugged, waits for it. */
 MUST_USE enum status workflow_save(struct workflow *m, struct fault *fault);
 /*
- * Reports any error.  If the user has been identified, also saves everything and tells them who
- * gets the drive next.  st is the dialogue's result; ST_AGAIN means that the user declined, which
- * is not an error.  Closes m->desk and returns the exit code, except that ST_USAGE is only
- * reported.
+ * Reports any error and returns the exit code.  Unless st is ST_USAGE, it also closes m->desk;
+ * before that, if the user has been identified, it saves everything and tells them who gets the
+ * drive next.  st is the dialogue's result; ST_AGAIN means that the user declined, which is not an
+ * error.
  */
 int workflow_end(struct workflow *m, enum status st, struct fault *fault);
 /*
