@@ -15,7 +15,7 @@ const char *const RULE_OVERRUN[] = { "skip", "stop", NULL };
 
 static const char *const SUBSET_KEYS[] = { "id", "name", "options", NULL };
 
-/* Loads an optional number.  If the key is missing, sets *out to `absent`. */
+/* Loads an optional number.  If the JSON key is missing, sets *out to `absent`. */
 static enum status load_optional(uint32_t *out, const struct jnode *at, const char *key,
                                  uint32_t min, uint32_t max, uint32_t absent)
 {

@@ -1,8 +1,9 @@
 /*
- * manifest_day.c: loads the manifest's settings for counting and weights, opening hours, card
- * changes, the consensus engine and access to the archive (formats-files.md §2).
+ * manifest_day.c: loads the manifest's settings for counting and weights, opening hours, changes of
+ * voting cards, the consensus engine and access to the archive (formats-files.md §2).
  *
- * Invariant: in format 1, every contest is counted by weight and `day` is all zero.
+ * Invariant: in format 1, every contest is counted by weight and the manifest's field `day` is all
+ * zero.
  */
 #include "common/define/manifest_load.h"
 
@@ -95,8 +96,9 @@ static uint16_t root_of(const struct manifest *m, uint16_t unit)
 	return unit;
 }
 
-/* All districts that vote on a contest must merge into one root.  Otherwise several groups of
- * ballots could each be too small to publish, with nothing left to merge them into. */
+/* Checks that all districts that vote on a contest merge, through "merge_into", into the same
+ * top-level district.  Otherwise several groups of ballots could each be too small to publish, with
+ * nothing left to merge them into. */
 static enum status check_one_root(const struct manifest *m, const struct jnode *root)
 {
 	struct jnode list = jnode_child(root, "contests");

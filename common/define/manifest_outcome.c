@@ -10,7 +10,7 @@ const char *const RULE_METHOD[] = { "stv", "schulze", "borda", NULL };
 const char *const RULE_NEEDED[] = { "most", "half", "two-thirds", "three-quarters", NULL };
 const char *const RULE_NEEDED_OF[] = { "votes", "ballots", "cards", "roll", NULL };
 
-/* Refuses the keys that are allowed only together with "needed". */
+/* Refuses the JSON keys that are allowed only together with "needed". */
 static enum status refuse_alone(const struct jnode *at)
 {
 	static const char *const beside[] = { "needed_of", "seats", "tie", "quorum" };

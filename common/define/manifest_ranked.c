@@ -2,9 +2,10 @@
  * manifest_ranked.c: loads ranked contests (docs/spec/ranked.md §4).
  *
  * A ballot encodes a ranking in one of three ways.  Schulze and Borda contests have one ciphertext
- * per ordered pair of options.  STV contests with few possible rankings have one ciphertext per
- * ranking, in index order; the empty ranking is the blank vote.  With more rankings, the ballot
- * encrypts the ranking as numbers, which the trustees mix.
+ * per ordered pair of options, and one for the blank vote.  Single transferable vote (STV) contests
+ * with few possible rankings have one ciphertext per ranking, in index order; the empty ranking is
+ * the blank vote.  With more rankings, the ballot encrypts the ranking as numbers, which the
+ * trustees mix.
  */
 #include "common/define/manifest_load.h"
 #include "common/define/ranking.h"

@@ -2,7 +2,8 @@
  * outcome_rule.h: the rule that turns the counts of a contest into seats, as the manifest states it
  * (docs/spec/outcomes.md).  common/audit/outcome.h applies it.
  *
- * All pointers are borrowed from the manifest.  A zeroed member means that the rule is not used.
+ * All pointers are borrowed from the manifest.  The optional rules (quorum, min_votes, categories,
+ * budget and apportion) are zero when they are not used.
  */
 #ifndef KALPIS_DEFINE_OUTCOME_RULE_H
 #define KALPIS_DEFINE_OUTCOME_RULE_H
@@ -26,11 +27,12 @@ enum {
 /* The share of the votes that an option needs. */
 enum outcome_needed { NEEDED_MOST, NEEDED_HALF, NEEDED_TWO_THIRDS, NEEDED_THREE_QUARTERS };
 
-/* The total that this share is a fraction of. */
+/* The total of which the share in enum outcome_needed is a fraction. */
 enum outcome_base {
 	BASE_VOTES,      /* ballots that are not blank */
 	BASE_BALLOTS,
-	BASE_CARDS,      /* voting cards issued: not public, but between ballots and roll size */
+	BASE_CARDS,      /* voting cards issued; this number is not public, but lies between the number
+	                  * of ballots and the size of the roll */
 	BASE_ROLL        /* voters on the roll who are eligible for the contest */
 };
 

@@ -124,7 +124,8 @@ static json_t *text_of(const struct plan *p, const struct manifest_text *t)
 	return out;
 }
 
-/* A placeholder for a late candidate. Its name is for readers of the definition. */
+/* Returns the JSON option for a late candidate's placeholder. Its name, "Free place N", is meant
+ * for readers of the definition. */
 static json_t *spare_of(const struct plan *p, unsigned int number)
 {
 	json_t *name = json_object();
@@ -238,8 +239,8 @@ static enum manifest_format format_for(json_t *definition)
 		const char *rule = json_string_value(json_object_get(json_array_get(contests, i), "rule"));
 
 		if (rule != NULL && strcmp(rule, RULE_METHOD[RULE_STV]) == 0)
-			return MANIFEST_FORMAT_4;   /* STV needs its tie-breaking and mixing (protocol.md C2,
-			                             * C4). */
+			return MANIFEST_FORMAT_4;   /* STV needs format 4's tie-breaking and mixing (protocol.md
+			                             * C2, C4). */
 	}
 	return load_find_format4_key(path, &(struct jnode){ .json = definition }) ? MANIFEST_FORMAT_4 :
 	                                                                           MANIFEST_FORMAT_3;
@@ -277,7 +278,8 @@ static json_t *write_all(const struct plan *p)
 	return out;
 }
 
-/* If memory runs out for a single key, that key is missing, and definition_compile reports it. */
+/* If memory runs out while one JSON member is built, that member is left out, and
+ * definition_compile later reports it if it is required. */
 enum status plan_write(char **out, size_t *len, const struct plan *p)
 {
 	json_t *all = write_all(p);

@@ -10,7 +10,8 @@
 #include "common/define/arena.h"
 #include "common/define/manifest.h"
 
-/* All texts are in the plan's arena. A language without a text gets the first one that exists. */
+/* All texts are stored in the plan's arena. Where a translation is missing, the text in the first
+ * language that has one is used. */
 struct plan_option {
 	char id[LIMIT_ID_BYTES + 1];
 	struct manifest_text name;
@@ -18,7 +19,8 @@ struct plan_option {
 	uint32_t cost, size;                   /* 0: not set */
 };
 
-/* The most options that can be ranked, compared in pairs, and ranked without a mix-net. */
+/* The most options that a contest can have if it is ranked, if it is counted by pairwise
+ * comparison, and if it is ranked but counted without a mix-net. */
 enum { PLAN_RANKED_MAX = 40, PLAN_COMPARED_MAX = 16, PLAN_UNMIXED_MAX = 4 };
 
 /* A category or a party list. */
@@ -55,7 +57,7 @@ struct plan_rules {
 struct plan_contest {
 	char id[LIMIT_ID_BYTES + 1];
 	struct manifest_text title;
-	uint32_t max;                          /* the most choices; if ranked, the seats */
+	uint32_t max;                          /* most options per voter; if ranked, number of seats */
 	bool has_no_blank;                     /* blank votes are not allowed */
 	bool is_ranked;                        /* voters rank the options */
 	bool is_compared;                      /* if ranked: Schulze; otherwise it is STV */
@@ -89,7 +91,7 @@ struct plan {
 	struct manifest_text title;
 	struct plan_contest contest[LIMIT_CONTESTS];
 	uint16_t contests;
-	struct plan_unit unit[LIMIT_UNITS];    /* small ones are merged into the first */
+	struct plan_unit unit[LIMIT_UNITS];    /* small districts are merged into the first */
 	uint16_t units;
 	struct plan_style style[LIMIT_STYLES];
 	uint16_t styles;
@@ -107,12 +109,13 @@ struct plan {
 	bool rehearsal, has_weights, may_change;
 	bool closes_automatically;
 	uint32_t late_voters;                  /* places on the roll kept for late voters */
-	uint32_t lost_codes;                   /* how many can be replaced; 0: the default */
+	uint32_t lost_codes;                   /* most replaceable voting codes; 0: the default */
 	struct manifest_remote remote;
 };
 
-/* Derives missing ids from names: "Ada Lovelace" becomes "ada-lovelace". A plan without units or
- * ballot styles gets one unit, and for each unit a style with all contests. */
+/* Fills in missing translations and defaults, and derives missing ids from names: "Ada Lovelace"
+ * becomes "ada-lovelace". A plan without units (districts) gets one. A plan without ballot styles
+ * gets one style per unit, with all contests. */
 void plan_complete(struct plan *p);
 /* Writes the definition as indented JSON of *len bytes, followed by a NUL. Call plan_complete
  * first. The caller frees *out. */

@@ -3,7 +3,8 @@
  */
 #include "common/define/plan_rules.h"
 
-/* If memory runs out, the key is missing, and definition_compile reports it. */
+/* Sets a member of a JSON object. If memory runs out, the member is left out, and
+ * definition_compile later reports it if it is required. */
 static void put(json_t *object, const char *key, json_t *value)
 {
 	(void)json_object_set_new(object, key, value);
@@ -15,7 +16,8 @@ static void put_number(json_t *object, const char *key, uint32_t value)
 		put(object, key, json_integer(value));
 }
 
-/* A language without the text gets the first one that exists. Returns NULL if there is none. */
+/* Returns a text's translations as a JSON object, or NULL if it has none. Where a translation is
+ * missing, the text in the first language that has one is used. */
 static json_t *text_of(const struct plan *p, const struct manifest_text *t)
 {
 	const char *first = NULL;
@@ -80,8 +82,9 @@ static json_t *apportion_of(const struct plan *p, const struct plan_contest *c)
 	return out;
 }
 
-/* Writes the rules that decide who wins. A contest with such a rule must state its seats, which
- * default to the number of options that a voter may choose. */
+/* Writes the rules that decide who wins. If the plan gives no number of seats, a contest with
+ * categories, a minimum of votes, a majority or a quorum gets as many seats as a voter may choose
+ * options, unless it has party lists or a budget. */
 static void put_outcome(json_t *contest, const struct plan *p, const struct plan_contest *c)
 {
 	const struct plan_rules *r = &c->rules;

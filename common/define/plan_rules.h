@@ -8,7 +8,8 @@
 #include "common/define/jnode.h"
 #include "common/define/plan.h"
 
-/* contest is the JSON that plan.c wrote for c, with its options. Unused rules add no key. */
+/* Adds the rules, descriptions and links of c to `contest`, the JSON object that plan.c wrote for
+ * c, which must already have its options. Unused rules add no JSON member. */
 void plan_rules_add(json_t *contest, const struct plan *p, const struct plan_contest *c);
 
 #endif

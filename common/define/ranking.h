@@ -29,7 +29,8 @@ struct ranking {
 
 /* All functions require 1 <= ranks <= options <= RANKING_OPTIONS_MAX. */
 
-/* Returns the number of rankings of at most `ranks` options, including the empty one. */
+/* Returns the number of rankings of at most `ranks` options, including the empty one, or
+ * RANKING_MANY if there are more than RANKING_COUNT_MAX. */
 uint32_t ranking_count(unsigned int options, unsigned int ranks);
 /* Decodes an index into a ranking.  Requires number < ranking_count < RANKING_MANY. */
 void ranking_read(struct ranking *out, uint32_t number, unsigned int options, unsigned int ranks);

@@ -44,8 +44,8 @@ static void take_added(struct merge *m)
 	m->added_left--;
 }
 
-/* Merges the sorted lists.  Returns ST_DUPLICATE if an added key is already on the roll, and
- * ST_ROLL if a key to be removed is not. */
+/* Merges the old roll with the sorted lists of additions and removals.  Returns ST_DUPLICATE if an
+ * added voter's public key is already on the roll, and ST_ROLL if a key to be removed is not. */
 static enum status merge_all(struct merge *m)
 {
 	for (uint32_t i = 0; i < m->old->count; i++) {
@@ -155,7 +155,8 @@ static const struct roll_card *find_key(const struct roll *r, const uint8_t *key
 	return NULL;
 }
 
-/* Finds the newest card with this key.  It counts only if it has not been replaced in turn. */
+/* Finds the newest replacement card with this public key.  Returns NULL if there is none, or if
+ * that card has itself been replaced. */
 const struct roll_card *roll_card_of(const struct roll *r, const uint8_t *key)
 {
 	size_t key_len = group_element_len(r->manifest->suite);
@@ -173,8 +174,8 @@ static int compare_u64(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* Is this fingerprint already in use?  It must identify one entry, so the fingerprints of replaced
- * original cards count too. */
+/* Is this credential fingerprint already in use?  A fingerprint must identify one roll entry, so
+ * the fingerprints of original cards count even after those cards have been replaced. */
 static bool is_print_taken(const struct roll *r, uint64_t print)
 {
 	for (const struct roll *x = r; x != NULL; x = x->older)

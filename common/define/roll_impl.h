@@ -6,7 +6,8 @@
 
 #include "common/define/roll.h"
 
-/* These return the current replacement card at a roll index or with a given key, or NULL. */
+/* These return the current replacement voting card at a roll index or with a given public key, or
+ * NULL. */
 const struct roll_card *roll_card_at(const struct roll *r, uint32_t place);
 const struct roll_card *roll_card_of(const struct roll *r, const uint8_t *key);
 /* Fills r's empty table of replacement cards from old's cards plus newest; r may refer to older
@@ -14,8 +15,8 @@ const struct roll_card *roll_card_of(const struct roll *r, const uint8_t *key);
  * roll.  Can fail with ST_NO_MEMORY. */
 MUST_USE enum status roll_take_cards(struct roll *r, const struct roll *old,
                                      const struct roll_card *newest);
-/* Builds the key-prefix index that roll_find uses.  Call it once all entries are present.  Can fail
- * with ST_NO_MEMORY. */
+/* Builds the index of public-key prefixes that roll_find uses.  Call it once all entries are
+ * present.  Can fail with ST_NO_MEMORY. */
 MUST_USE enum status roll_note_fronts(struct roll *r);
 
 #endif

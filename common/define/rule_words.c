@@ -82,7 +82,8 @@ const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_c
 static void say_limits(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
                        const char *l)
 {
-	/* The manifest says "again" also if nobody chose a rule. */
+	/* The manifest's "tie" is "again" both if a second vote was chosen and if no tie rule was
+	 * chosen, so this sentence does not promise a second vote. */
 	if (!c->is_tie_by_lot)
 		say(out, "%s", words_in(l, "The count does not settle a tie."));
 	else if (c->outcome.budget.amount > 0 || c->outcome.apportion.method != METHOD_NONE)

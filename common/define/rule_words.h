@@ -13,7 +13,8 @@ enum { RULE_WORDS_TEXT = 640, RULE_SENTENCE_TEXT = 2048 };
 extern const char *const RULE_NEEDED_WORDS[];
 
 /* Describes the rule: "The rule: more than half of the votes cast. Seats: 3."  Returns "" if the
- * contest has none. */
+ * contest has no rule or has a budget, and only the number of seats if it has party lists;
+ * rule_sentence describes budgets and lists. */
 const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
                        const char *language);
 /* Like rule_words, plus the other signed settings: the tie rule, the quorum and the order of the

@@ -1,5 +1,7 @@
 /*
- * terms.c: one row for each rule that concerns people.  Technical settings have no row.
+ * terms.c: builds the table of election-wide rules that officials read before they sign the
+ * manifest.  Its rows cover rules that affect voters or officials, such as the voting hours; most
+ * technical settings are left out.
  */
 #include "common/define/terms.h"
 

@@ -10,14 +10,14 @@
 enum { TERMS_MAX = 24, TERM_TEXT = 640 };
 
 struct term {
-	const char *what;            /* "Each voter" */
-	char text[TERM_TEXT];        /* "votes once" */
+	const char *what;            /* the label, such as "Each voter" */
+	char text[TERM_TEXT];        /* the rule, such as "votes once" */
 };
 
 /* The fewest ballots whose result the manifest allows to be decrypted, in any contest. */
 uint32_t terms_smallest_group(const struct manifest *m);
 
-/* Returns the number of rows. */
+/* Fills out with the rules of m, translated into `language`, and returns the number of rows. */
 size_t terms_make(struct term out[static TERMS_MAX], const struct manifest *m,
                   const char *language);
 
