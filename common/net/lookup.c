@@ -1,6 +1,6 @@
 /*
  * lookup.c: resolves host names in a helper process.  Each request carries its own reply socket and
- * is served by its own thread, so one slow lookup does not delay the others.
+ * is served by its own thread if one can be created, so one slow lookup does not delay the others.
  */
 #include "common/net/lookup.h"
 
@@ -94,8 +94,8 @@ static void run_helper(int from)
 {
 	static const char *const write[] = { "/dev/null", NULL };
 	static const char *const read[] = { "/", NULL };
-	static const int stopping[] = { SIGTERM, SIGINT, SIGHUP };   /* ignored: it exits with its
-	                                                              * parent */
+	static const int stopping[] = { SIGTERM, SIGINT, SIGHUP };   /* ignored: the helper exits when
+	                                                              * its parent does */
 	const struct sigaction ignore = { .sa_handler = SIG_IGN };
 	struct request *q;
 	enum status st;

@@ -5,7 +5,8 @@
  * /etc/resolv.conf or /etc/hosts while a node runs, the sandboxed process cannot read the new file.
  * So a helper process, forked before sandboxing, calls the system's resolver on its behalf.
  *
- * Invariant: the helper cannot write any file, and exits with the process that it serves.
+ * Invariant: the helper exits with the process that it serves.  Where the kernel supports Landlock,
+ * the helper can write to no file but /dev/null.
  */
 #ifndef KALPIS_NET_LOOKUP_H
 #define KALPIS_NET_LOOKUP_H
