@@ -266,7 +266,8 @@ static void draw_modules(cairo_t *cr, const struct qr *code)
 	cairo_fill(cr);
 }
 
-/* Draws a QR code as a one-bit image instead.  This halves the size of a file of voting cards. */
+/* Draws a QR code as a one-bit image rather than as rectangles.  This halves the size of a PDF of
+ * voting cards. */
 static void mask_modules(cairo_t *cr, const struct qr *code)
 {
 	cairo_surface_t *mask = cairo_image_surface_create(CAIRO_FORMAT_A1, code->side, code->side);

@@ -59,8 +59,8 @@ struct pdf;
 /*
  * Renders a document by calling draw.  With a footer, draw is called twice, first to count the
  * pages, and must draw the same both times.  The caller frees *out.  Returns ST_NOT_FOUND if no
- * installed font covers a text, ST_LIMIT if a text is too long for a QR code or an image needs a
- * second page, or ST_NO_MEMORY.
+ * installed font covers a text, ST_LIMIT if a text is too long for a QR code or for pdf_format or
+ * an image needs a second page, or ST_NO_MEMORY.
  */
 MUST_USE enum status pdf_make(uint8_t **out, size_t *len, const struct pdf_about *about,
                               void (*draw)(struct pdf *p, void *ctx), void *ctx,
@@ -73,7 +73,8 @@ void pdf_new_page(struct pdf *p);
 bool pdf_is_mirrored(const char *language);
 /* Switches the language, and so the direction, of what follows.  Call it at the top of a page. */
 void pdf_speak(struct pdf *p, const char *language);
-/* Starts a new page unless `high` millimetres are left on this one. */
+/* Starts a new page if fewer than `high` millimetres are left on this one, unless it is still
+ * empty. */
 void pdf_need(struct pdf *p, double high);
 void pdf_space(struct pdf *p, double high);
 /* Writes a heading.  Starts a new page if the heading would be left alone at the bottom. */
@@ -81,7 +82,8 @@ void pdf_heading(struct pdf *p, const char *text);
 void pdf_paragraph(struct pdf *p, const struct pdf_type *type, const char *text);
 __attribute__((format(printf, 3, 4)))
 void pdf_format(struct pdf *p, const struct pdf_type *type, const char *format, ...);
-/* Draws signature lines with a name under each: two per row, or three if there are many. */
+/* Draws signature lines with a name under each: two per row, or three if there are more than six
+ * names or two per row would not fit on the page. */
 void pdf_signatures(struct pdf *p, const char *const *names, size_t len);
 /* Returns the height of those signature lines, assuming that they fit on one page. */
 double pdf_signatures_high(struct pdf *p, const char *const *names, size_t len);

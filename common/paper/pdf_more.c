@@ -34,7 +34,7 @@ struct object {
 	size_t len;
 };
 
-/* Finds the object that the trailer refers to with this key, such as "/Root ". */
+/* Finds the object to which the PDF's trailer refers by the entry `word`, such as "/Root ". */
 static enum status find_object(struct object *out, const char *bytes, size_t len, const char *word)
 {
 	char begin[40];
