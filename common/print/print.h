@@ -30,7 +30,8 @@ MUST_USE enum status print_sheet(uint8_t **out, size_t *len, const struct audit 
                                  const struct chronicle *day, const struct print_wish *wish,
                                  struct fault *fault);
 
-/* One contest of a verified result as a picture to share: the headline and a chart. */
+/* Renders one contest of a verified result as a PNG image for sharing, with the headline and a bar
+ * chart.  The caller frees *out. */
 MUST_USE enum status print_picture(uint8_t **out, size_t *len, const struct result_contest *c,
                                    uint16_t language, struct fault *fault);
 

@@ -75,13 +75,15 @@ static void fall_row(struct fall *f, const char *name, enum step step, uint64_t 
 	pdf_set_y(f->p, y + high + 0.3);
 }
 
-/* False with gateways, because two of them may have reported the same ballot. */
+/* Does the sheet show the kiosks' own ballot counts?  Only if the election has polling stations and
+ * no online voting, because two gateways may have reported the same ballot. */
 static bool shows_kiosks(const struct result_sheet *s)
 {
 	return s->risk.has_stations && !s->risk.is_remote;
 }
 
-/* Draws the kiosks' figures, but only if all kiosks have reported: a missing report is not 0. */
+/* Draws the rows down to "In the public record".  The kiosks' counts are included only if all
+ * kiosks have sent their close-of-poll report, because a missing report must not count as 0. */
 static void fall_stated(struct fall *f)
 {
 	const struct state_summary *sum = &f->s->result->sum;

@@ -118,7 +118,8 @@ static void caption_line(void *ctx, const char *text)
 
 /* --- rows ------------------------------------------------------------------------------------ */
 
-/* `whole` is the base of the percentage; with 0, neither percentage nor bar is drawn. */
+/* Draws one row: a name, a bar, a count and a percentage.  `whole` is the base of the percentage;
+ * with 0, neither percentage nor bar is drawn. */
 static void row(struct layout *l, const char *name, uint64_t count, const struct view *v,
                 uint64_t whole, bool is_dark)
 {
@@ -176,7 +177,8 @@ static void name_units(FILE *f, const struct layout *l, uint16_t group)
 	(void)fputs(named > 0 ? ". " : "", f);
 }
 
-/* v is NULL for a group that is not published. */
+/* Writes the caption of one group of ballots: its districts and, where known, its number of
+ * ballots.  v is NULL for a group whose result is not published. */
 static void caption(struct layout *l, const struct view *v, uint16_t group)
 {
 	char text[RESULT_TEXT] = "", figures[RESULT_TEXT], number[DIGITS_TEXT];
@@ -226,7 +228,7 @@ static void total(struct layout *l, unsigned int way)
 	line(l, &CAPTION, result_shares(text, v, l->s->tag));
 }
 
-/* With panachage the lists come before their candidates. */
+/* In a contest with open lists (panachage), draws each list's total above the candidates' rows. */
 static void lists(struct layout *l)
 {
 	const struct result_contest *c = l->c;
@@ -314,7 +316,8 @@ static void round_cell(char out[static RESULT_TEXT], const struct layout *l, uns
 		(void)digits_text(out, tag, rounds_votes(r, column - 1, option), r->decimals);
 }
 
-/* The column headings are the rows' numbers, because names would not fit. */
+/* Writes one cell of the table of pairwise preferences.  Its column headings are the rows' numbers,
+ * because names would not fit. */
 static void pair_cell(char out[static RESULT_TEXT], const struct layout *l, unsigned int row,
                       unsigned int column)
 {
