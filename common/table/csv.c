@@ -267,7 +267,8 @@ enum status csv_read(struct table *t, uint32_t *bad_row, const char *text, size_
 			break;
 	free(c.plain);
 	table_end(t);
-	/* If at least half the rows are suspect, the multi-line cells are taken to be intentional. */
+	/* If several rows are suspect and they make up at least half of the table, the multi-line cells
+	 * are taken to be intentional. */
 	if (st != ST_OK || c.suspects == 0 || (c.suspects > 1 && 2 * (size_t)c.suspects >= t->rows))
 		return st;
 	*bad_row = c.first_suspect;

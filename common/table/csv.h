@@ -1,9 +1,9 @@
 /*
  * csv.h: reads CSV files, in the dialects that spreadsheets use in different countries.
  *
- * The delimiter is a semicolon, comma, tab or vertical bar.  It is detected, unless the first line
- * names it, as in "sep=;".  A quoted cell may contain delimiters, line breaks and doubled quotation
- * marks.
+ * The delimiter is detected among semicolon, comma, tab and vertical bar, unless the first line
+ * names one, as in "sep=;".  A quoted cell may contain delimiters, line breaks and doubled
+ * quotation marks.
  */
 #ifndef KALPIS_TABLE_CSV_H
 #define KALPIS_TABLE_CSV_H

@@ -19,8 +19,9 @@ struct encoding {
 
 /*
  * Converts bytes to UTF-8 in normal form C.  wanted is an iconv encoding name, or NULL to detect
- * the encoding.  *out is NUL-terminated, and the caller frees it.  Returns ST_FORMAT if the bytes
- * are not text in that encoding, ST_NOT_FOUND if the name is unknown, or ST_NO_MEMORY.
+ * the encoding; a byte order mark overrides it.  *out is NUL-terminated, and the caller frees it.
+ * Returns ST_FORMAT if the bytes are not text in that encoding, ST_NOT_FOUND if the name is
+ * unknown, or ST_NO_MEMORY.
  */
 MUST_USE enum status encoding_read(char **out, size_t *out_len, struct encoding *found,
                                    const void *bytes, size_t len, const char *wanted);

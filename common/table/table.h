@@ -100,7 +100,8 @@ MUST_USE enum status table_join(struct table *t, const struct table *from, size_
 /* Replaces a cell, which may be empty, with a plain text cell.  Can fail with ST_LIMIT. */
 MUST_USE enum status table_replace(struct table *t, size_t row, unsigned int column,
                                    const char *text);
-/* Changes the text of a non-empty cell, and keeps its type. */
+/* Changes the text of a non-empty cell, and keeps its type.  A blank text leaves the cell
+ * unchanged. */
 MUST_USE enum status table_rewrite(struct table *t, size_t row, unsigned int column,
                                    const char *text);
 void table_free(struct table *t);

@@ -46,7 +46,7 @@ enum xlsx_style {
 void xlsx_write_styled(struct xlsx_writer *w, enum xlsx_style style, const char *text);
 /* Writes a numeric cell with the value `value` / 10^decimals. */
 void xlsx_write_number(struct xlsx_writer *w, uint64_t value, unsigned int decimals);
-/* Prints such a number to any stream, for example as "12.50". */
+/* Prints `value` / 10^decimals to any stream, for example as "12.50". */
 void xlsx_write_decimal(FILE *out, uint64_t value, unsigned int decimals);
 void xlsx_write_row_end(struct xlsx_writer *w);
 /* Builds the file, and frees w's buffers even on failure (ST_NO_MEMORY).  The caller frees *out. */
