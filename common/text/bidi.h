@@ -2,7 +2,8 @@
  * bidi.h: keeps a right-to-left name from reordering the left-to-right sentence around it.
  *
  * Without isolation, "A is 2 votes ahead of B" is displayed with A and B swapped when both are in
- * Hebrew or Arabic.  page/src/bidi.ts produces the same text for the browser's comparison.
+ * Hebrew or Arabic.  The result page's bidi.ts must produce the same text, because the browser
+ * compares the page with the sentences that it computes itself.
  */
 #ifndef KALPIS_TEXT_BIDI_H
 #define KALPIS_TEXT_BIDI_H

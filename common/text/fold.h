@@ -18,7 +18,7 @@ enum { FOLD_BYTES = 256 };
 void fold(char out[static FOLD_BYTES], const char *text);
 /* Converts one code point to lower case, keeping its accent. */
 uint32_t fold_lower_case(uint32_t code);
-/* Are the texts equal after folding? */
+/* Are the texts equal after folding?  Only the first FOLD_BYTES - 1 bytes of each are compared. */
 bool fold_is_same(const char *one, const char *other);
 /* Folds text and keeps only its letters and digits, with one space between words: "Reg. No."
  * becomes "reg no".  Text in parentheses or square brackets is dropped. */

@@ -27,8 +27,8 @@ bool unicode_is_character(uint32_t code);
 bool unicode_is_nfc(const char *text, size_t len);
 /*
  * Copies text, composing letters with their combining marks as NFC does.  Everything else,
- * including invalid UTF-8, is copied unchanged.  Returns the number of bytes written, at most 3 *
- * len.
+ * including invalid UTF-8, is copied unchanged.  Returns the number of bytes written, which is at
+ * most three times len.
  */
 size_t unicode_compose(char *out, const char *text, size_t len);
 
