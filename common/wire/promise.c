@@ -34,7 +34,7 @@ enum status promise_read(struct reader *r, struct promise *p)
 	    (st = reader_u8(r, &p->node)) != ST_OK ||
 	    (st = reader_u64(r, &p->time_min)) != ST_OK)
 		return st;
-	/* Callers use this as an index to look up the signer's key. */
+	/* Callers use p->node as an index to look up the node's public key. */
 	if (p->node >= LIMIT_TRUSTEES)
 		return ST_LIMIT;
 	return reader_bytes(r, p->sig, sizeof(p->sig));
