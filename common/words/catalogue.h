@@ -1,11 +1,12 @@
 /*
  * catalogue.h: looks up messages in a compiled gettext catalogue (a .mo file).
  *
- * The C library's gettext cannot be used: it translates only while a real locale is selected, and
- * a minimal system has none (since glibc 2.39, C.UTF-8 no longer counts).
+ * The C library's gettext cannot be used: it translates only while a real locale is selected, and a
+ * minimal system has none (since glibc 2.39, C.UTF-8 no longer counts).
  *
- * The plural rule is not parsed. words.mk evaluates it for 0 to 199 and stores the results in the
- * header line "X-Plural-Table". Larger numbers take the form of 100 + n % 100.
+ * The catalogue's plural rule is not parsed. words.mk evaluates it for 0 to 199 and stores the
+ * results in the header line "X-Plural-Table". A larger number n uses the same plural form as 100 +
+ * n % 100.
  */
 #ifndef KALPIS_WORDS_CATALOGUE_H
 #define KALPIS_WORDS_CATALOGUE_H

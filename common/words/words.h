@@ -19,14 +19,15 @@
 
 /*
  * Finds and loads all catalogues, without changing the process's locale.  Call it before starting
- * threads and before sandbox_folders.  Returns ST_NOT_FOUND if there are none; everything is then
- * in English.
+ * threads and before sandbox_folders.  Returns ST_NOT_FOUND if the folder of catalogues is not
+ * found; everything is then in English.
  */
 enum status words_start(void);
 
 /* Is this language available?  English always is, and "de-CH" is if "de" is. */
 bool words_has(const char *language);
-/* Returns the tag of each available language, English first, and NULL after the last. */
+/* Returns the tag of the available language with this index, where English is 0, or NULL if the
+ * index is past the last language. */
 const char *words_language(size_t index);
 /* Returns a language's name for itself, such as "Français", or its tag if it is not available. */
 const char *words_name(const char *language);
