@@ -29,7 +29,7 @@ struct amend_both {
 
 struct amend_roll {
 	const uint8_t *root;              /* Merkle root of the roll before the change */
-	const uint8_t *struck;            /* the keys to remove, concatenated */
+	const uint8_t *struck;            /* voters' credentials to remove, concatenated */
 	size_t struck_len;                /* in bytes */
 	const uint8_t *added;             /* the entries to add, encoded as in roll.h */
 	size_t added_len;                 /* in bytes */
@@ -40,7 +40,7 @@ struct amend_roll {
 };
 
 struct amend_card {
-	uint32_t place;                   /* index on the roll */
+	uint32_t place;                   /* the voter's index on the roll */
 	const uint8_t *old_key;
 	size_t old_len;
 	const uint8_t *new_key;
@@ -51,7 +51,7 @@ struct amend_card {
 
 struct amend_extend {
 	const uint8_t *anchor;
-	uint32_t closes;                  /* minutes since 1970 */
+	uint32_t closes;                  /* new closing time, in minutes since 1970 */
 	struct tx_cosigned by;
 };
 
@@ -71,7 +71,7 @@ enum notice_kind {
 enum decision_kind { DECISION_LOT = 1, DECISION_DECLINED = 2, DECISION_ANNULLED = 3,
                      DECISION_OTHER = 4 };
 
-/* Notices and decisions have the same fields. */
+/* The payload of a notice or of a decision, which have the same fields. */
 struct amend_notice {
 	uint16_t number;
 	uint8_t kind;                     /* enum notice_kind or enum decision_kind */
@@ -95,14 +95,15 @@ struct amend_report {
 	struct report_party by;
 	bool is_about;                    /* false: the report names no party */
 	struct report_party about;
-	uint8_t number;                   /* below AMEND_REPORTS */
+	uint8_t number;                   /* the report's number, below AMEND_REPORTS */
 	const uint8_t *text;              /* SHA-256 of 32 random bytes and the text */
 	uint32_t attachment_len;
-	const uint8_t *attachment;        /* SHA-256 of the attachment */
+	const uint8_t *attachment;        /* SHA-256 of the attachment; zeros if there is none */
 	struct tx_signed sig;
 };
 
-/* `languages` is the number of languages in the manifest. */
+/* Each function decodes the payload of one type of transaction, without verifying its signatures.
+ * `languages` is the number of languages in the manifest. */
 MUST_USE enum status amend_roll_decode(struct amend_roll *out, const struct tx *tx);
 MUST_USE enum status amend_card_decode(struct amend_card *out, const struct tx *tx);
 MUST_USE enum status amend_extend_decode(struct amend_extend *out, const struct tx *tx);

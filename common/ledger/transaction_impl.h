@@ -8,9 +8,10 @@
 #include "common/ledger/transaction.h"
 
 struct reader tx_payload(const struct tx *tx);
-/* Reads the signature, which must be the last field.  The signed body is everything before it. */
+/* Reads a single signature, which must be the payload's last field.  The signed body is everything
+ * before it. */
 MUST_USE enum status tx_read_signed(struct reader *r, struct tx_signed *out);
-/* Reads the trustees' signatures, which must be the last field. */
+/* Reads the list of trustees' signatures, which must be the payload's last field. */
 MUST_USE enum status tx_read_cosigned(struct reader *r, struct tx_cosigned *out);
 
 #endif
