@@ -1,7 +1,9 @@
 /*
- * check_amend.c: checks the officials' transactions of amend.h against a snapshot (protocol.md §7).
+ * check_amend.c: checks the officials' transactions of amend.h against a snapshot of the election's
+ * state (protocol.md §7).
  *
- * Invariant: except in a draft, every transaction needs the signatures of those entitled to it.
+ * Invariant: a transaction passes only if the officials or trustees whom its type requires have
+ * signed it.  The exception is check_amend_draft, which checks a transaction before it is signed.
  */
 #include "common/rules/check_amend.h"
 
@@ -105,7 +107,7 @@ static enum status check_roll_change(const struct look *l)
 			return ST_ORDER;
 	for (size_t at = 0; at < msg.struck_len; at += key_len)
 		if (manifest_is_vacant_key(l->p->manifest, msg.struck + at))
-			return ST_ROLL;   /* `open` needs this key, which could not return (protocol.md 7.20) */
+			return ST_ROLL;   /* `open` needs the vacant places, and removal is final (7.20) */
 	if ((st = both_signed(l, &msg.by)) != ST_OK || msg.added_len == 0)
 		return st;
 	return roll_chunk_check(l->p->manifest, NULL, msg.added, msg.added_len);
@@ -124,7 +126,9 @@ static enum status check_card_change(const struct look *l)
 	if (msg.old_len != group_element_len(g) || msg.new_len != msg.old_len ||
 	    msg.reason < CARD_LOST || msg.reason > CARD_ADDED)
 		return ST_FORMAT;
-	/* protocol.md 7.21.  Earlier formats have no vacant places, and so no reason `added`. */
+	/* The reason must be `added` exactly if the old credential is that of a vacant place, which is
+	 * a roll entry reserved for a late voter (protocol.md 7.21).  Formats without vacant places
+	 * therefore reject this reason. */
 	if ((msg.reason == CARD_ADDED) != manifest_is_vacant_key(l->p->manifest, msg.old_key))
 		return ST_FORMAT;
 	if ((st = both_signed(l, &msg.by)) != ST_OK ||
@@ -148,7 +152,8 @@ static enum status check_extend(const struct look *l)
 	return cosigned(l, &msg.by);
 }
 
-/* The contest and the option must exist, or be AMEND_WHOLE. */
+/* Checks that the notice's contest and option exist.  Either may be AMEND_WHOLE, but if the contest
+ * is, the option must be too. */
 static enum status check_place(const struct manifest *m, const struct amend_notice *n)
 {
 	if (n->contest == AMEND_WHOLE)

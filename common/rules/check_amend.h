@@ -7,9 +7,11 @@
 
 #include "common/rules/check.h"
 
-/* Checks a roll-change, card-change, extend, notice, cancel, report or decision. */
+/* Checks a transaction of the type roll-change, card-change, extend, notice, cancel, report or
+ * decision.  ST_INTERNAL for any other type. */
 MUST_USE enum status check_amend(const struct election_params *p, const struct tx *tx);
-/* The same without verifying signatures, for a draft.  Do not use it for a report. */
+/* Like check_amend, but skips the signatures, for a transaction that has not been signed yet.  Do
+ * not use it for a report, whose signature it would still verify. */
 MUST_USE enum status check_amend_draft(const struct election_params *p, const struct tx *tx);
 /* Requires the signatures of at least t trustees, none of them excluded.  Every signature present
  * must be valid (protocol.md §7). */

@@ -1,5 +1,6 @@
 /*
- * mixing.c: chooses the mixers, and builds and verifies the statement of the next mix step.
+ * mixing.c: chooses the trustees who mix the ranked ballots, and builds and verifies the statement
+ * that the next mix step must prove.
  */
 #include "common/rules/mixing.h"
 
@@ -54,7 +55,8 @@ bool mixing_are_members(const struct election_params *p, trustee_set members)
 trustee_set mixing_choose(const struct election_params *p, trustee_set sure, unsigned int stalling)
 {
 	const trustee_set due = trustee_bit(stalling);
-	const trustee_set avoid[] = { p->mixing.stalled | due, due, 0 };   /* best choice first */
+	const trustee_set avoid[] = { p->mixing.stalled | due, due, 0 };   /* trustees to skip, by
+	                                                                    * pass */
 	trustee_set members = sure;
 
 	for (size_t k = 0; k < sizeof(avoid) / sizeof(avoid[0]); k++)

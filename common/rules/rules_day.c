@@ -2,8 +2,9 @@
  * rules_day.c: state transitions that format 2 added: roll corrections, late ballots, notices,
  * cancellation, decisions and reports (protocol.md §7).
  *
- * Invariant: a key that left the roll never returns, and each number of a notice, a decision or a
- * report is used once.
+ * Invariant: a voter's credential (a "key") that has left the roll never returns.  Each notice
+ * number and each decision number is used once.  A report number is used once for each pair of
+ * reporter and reported party.
  */
 #include "common/rules/state.h"
 
@@ -23,7 +24,7 @@ static void drop_roll(void *object)
 	roll_free(object);
 }
 
-/* Records that this key has left the roll. */
+/* Records that this credential has left the roll, so that it cannot be added again. */
 static enum status put_former(struct election *e, const uint8_t *key)
 {
 	uint8_t hash[HASH256_BYTES];
@@ -40,8 +41,8 @@ bool election_was_card(const struct election *e, const uint8_t *key)
 	return index_find(&e->former, hash) != NULL;
 }
 
-/* Counts the removed or added roll entries for each unit.  `keys` holds one record of `stride`
- * bytes per entry, which begins with the entry's key. */
+/* Counts the removed or added roll entries for each district ("unit").  `keys` holds one record of
+ * `stride` bytes per entry, which begins with the entry's credential. */
 static enum status count_units(struct election *e, const struct roll *roll, const uint8_t *keys,
                                size_t len, size_t stride, bool is_struck)
 {
@@ -198,10 +199,11 @@ enum status rule_waiting(struct election *e, const struct tx_closing *msg,
 		return ST_OK;
 	if (!is_in_time(e) && msg->by.count == 0)
 		return ST_THRESHOLD;
-	/* After `end` no ballot is accepted, whether it is listed or not. */
+	/* The trackers of the kiosk's waiting ballots are indexed only until the `end` transaction.
+	 * After it no ballot is accepted, whether a close-of-poll report lists it or not. */
 	for (size_t i = 0; e->now.phase == PHASE_CLOSED && i < msg->waiting_len; i++) {
 		st = index_put(&e->listed, e->journal, msg->waiting + i * TX_HASH_BYTES);
-		if (st != ST_OK && st != ST_DUPLICATE)   /* another kiosk may have listed it */
+		if (st != ST_OK && st != ST_DUPLICATE)   /* another kiosk listed this tracker */
 			return st;
 	}
 	return state_blob(e, &device->waiting, msg->waiting, msg->waiting_len * TX_HASH_BYTES);
@@ -262,8 +264,8 @@ enum status rule_owing(const struct election *e, const struct tx_end *msg)
 
 /* --- notices, decisions and reports ---------------------------------------------------------- */
 
-/* Appends to a list of len entries, for kiosks and the result.  The state hash does not cover the
- * list, but it covers the ids of these transactions. */
+/* Appends a notice or decision to a list of len entries, which is kept for kiosks and the result to
+ * show.  The state hash does not cover the list, but it covers the ids of these transactions. */
 static enum status keep_notice(struct election *e, struct state_notice **list, size_t len,
                                const struct amend_notice *msg)
 {
@@ -294,8 +296,8 @@ static enum status keep_notice(struct election *e, struct state_notice **list, s
 	return ST_OK;
 }
 
-/* A notice must name the next unnamed placeholder candidate, before the polls open and within the
- * limit on notices (protocol.md 7.16). */
+/* Checks a notice that names a placeholder candidate.  It must name the contest's next unnamed
+ * placeholder, before the polls open and within the limit on notices (protocol.md 7.16). */
 static enum status may_name(const struct election *e, const struct amend_notice *msg)
 {
 	if (e->now.phase >= PHASE_OPEN)

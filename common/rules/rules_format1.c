@@ -38,8 +38,8 @@ static enum status check_about(const struct election_params *p, const struct tx 
 
 	if (st != ST_OK)
 		return st;
-	return check_has_party(p->manifest, &t.about) ? ST_OK : ST_ROLE;   /* rule_complaint checks
-	                                                                    * kiosks */
+	return check_has_party(p->manifest, &t.about) ? ST_OK : ST_ROLE;   /* for a kiosk, see
+	                                                                    * rule_complaint */
 }
 
 enum status check_first_report(const struct election_params *p, const struct tx *tx)
@@ -57,8 +57,8 @@ enum status check_first_report(const struct election_params *p, const struct tx 
 	m = check_message(p, tx->type, sig.body, sig.body_len);
 	if ((st = sign_verify(key, sig.sig, &m)) != ST_OK)
 		return st;
-	/* The signature is verified first, so that strangers cannot trigger the costly evidence
-	 * check. */
+	/* The signature is verified first, so that unauthenticated senders cannot trigger the costly
+	 * check of the evidence. */
 	if (tx->type == TX_EVIDENCE)
 		return check_shown(p, tx);
 	return tx->type == TX_COMPLAINT ? check_about(p, tx) : ST_OK;

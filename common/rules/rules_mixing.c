@@ -1,9 +1,10 @@
 /*
  * rules_mixing.c: state transitions of the mixnet: which ballots are mixed, and by whom
- * (docs/spec/ranked.md 6).  A "layer" is one trustee's mix step.
+ * (docs/spec/ranked.md 6).  Ballots are mixed in lists.  A "layer" is one trustee's mix step, and a
+ * "turn" is one attempt by a chosen set of trustees to mix all lists.
  *
- * Invariant: a step takes effect only once it is on the chain for every list.  A new turn starts
- * again from the original ballots.
+ * Invariant: a trustee's mix step takes effect only once it is on the chain for every list.  A new
+ * turn starts again from the original ballots.
  */
 #include "common/rules/mixing.h"
 #include "common/rules/state.h"
@@ -23,7 +24,7 @@ static void drop_tally(void *object)
 	tally_free(object);
 }
 
-/* The ballots that count, in the order of the roll. */
+/* Sets out[i] to the ballot that counts for the voter at index i of the roll, if there is one. */
 static void list_ballots(const struct election *e, struct tally_ballot *out)
 {
 	const size_t key_len = group_element_len(e->m->suite);

@@ -1,12 +1,14 @@
 /*
- * rules_rounds.c: ends a step of the key ceremony, in formats that can repeat it (protocol.md §6).
+ * rules_rounds.c: ends a step of the key ceremony, in the formats that can repeat the ceremony
+ * (protocol.md §6).  Each attempt is called a round.
  *
  * A trustee who is excluded in the deal or complain step already holds secret shares.  That round
- * therefore yields no key, and the remaining trustees start another.  From format 3 on, a trustee
- * who was silent in the complain step may complain until `open`, with the same result (6.9).
+ * therefore yields no election key, and the remaining trustees start another round.  From format 3
+ * on, a trustee who was silent in the complain step may still complain until the `open`
+ * transaction, and an exclusion then also starts another round (6.9).
  *
- * Invariant: no holder of a share of the final key is excluded, and no published value reveals
- * such a share.
+ * Invariant: the ceremony excludes no holder of a share of the final election key, and no published
+ * value reveals such a share.
  */
 #include "common/rules/state.h"
 
@@ -38,7 +40,8 @@ static void begin_round(struct election *e)
 	now->phase = PHASE_COMMIT;
 }
 
-/* The public keys follow from the deals alone.  An empty list of complaints confirms them (6.5). */
+/* Ends the deal step.  The election public key and the trustees' public key shares follow from the
+ * deals alone.  A trustee confirms these keys by sending an empty list of complaints (6.5). */
 static enum status end_deals(struct election *e)
 {
 	enum status st = rule_read_deals(e);
@@ -96,8 +99,9 @@ void rounds_params(struct dkg_params *out, const struct state_now *now)
 
 	if (!out->rounds)
 		return;
-	/* During the commit step the members are not known yet, so every trustee who is not excluded
-	 * counts as one.  A commitment does not depend on the set. */
+	/* During the commit step the round's members are not known yet, so every trustee who is not
+	 * excluded counts as a member.  A trustee's commitment does not depend on the set of
+	 * members. */
 	out->members = now->phase == PHASE_COMMIT ? all & (trustee_set)~now->excluded : now->members;
 	memcpy(out->round_start, now->round_start, sizeof(out->round_start));
 }

@@ -1,6 +1,6 @@
 /*
  * rules_single.c: the single-round key ceremony of format 1 and of Belenios elections, in which
- * each trustee confirms the result in a last step (protocol.md B4 to B8).
+ * each trustee confirms the resulting public keys in a last step (protocol.md B4 to B8).
  */
 #include "common/rules/state.h"
 
@@ -27,7 +27,7 @@ enum status rule_confirm(struct election *e, const struct tx *tx)
 }
 
 /* Judges the complaints, excludes the dealers and complainers at fault, and computes the public
- * keys (protocol.md §6). */
+ * keys (protocol.md §6).  A Belenios election whose ceremony has failed gets no keys. */
 static enum status end_complaints(struct election *e)
 {
 	struct hash h;
@@ -51,7 +51,8 @@ static void drop_belenios(void *object)
 	bel_election_free(object);
 }
 
-/* The election public key is now fixed, so a Belenios election's description can be built. */
+/* Ends the confirm step.  The election public key is now fixed, so a Belenios election's
+ * description is built here, unless the ceremony has failed. */
 static enum status end_confirms(struct election *e)
 {
 	enum status st;

@@ -104,7 +104,8 @@ static void pass_devices(struct election *e, struct marshal *t)
 
 /* --- votes ----------------------------------------------------------------------------------- */
 
-/* When reading, the stored bytes of all ballots that count go into one allocation. */
+/* Writes or reads the stored bytes of each voter's ballot.  When reading, they all go into one
+ * allocation. */
 static void pass_kept(struct election *e, struct marshal *t)
 {
 	size_t len = 0, at = 0;
@@ -156,7 +157,7 @@ static void pass_sums(struct election *e, struct marshal *t)
 	}
 }
 
-/* One mix step's output, as one blob per list. */
+/* Writes or reads the output of one mix step, as one blob per list of ballots. */
 static struct params_blob *pass_layer(struct election *e, struct marshal *t,
                                       struct params_blob *made)
 {
@@ -185,7 +186,9 @@ static void drop_setup(void *object)
 	ballot_setup_free(object);
 }
 
-/* A final state's snapshot shares the tally of the previous snapshot, so that one is made first. */
+/* Recomputes the ballot setup, the tally (once voting has ended) and the snapshot.  In the final
+ * phase the snapshot shares the tally of the snapshot of PHASE_ENDED, which is therefore made
+ * first. */
 static enum status make_rest(struct election *e)
 {
 	enum election_phase phase = e->now.phase;
@@ -216,7 +219,8 @@ static void pass_result(struct election *e, struct marshal *t)
 
 /* --- the whole state ------------------------------------------------------------------------- */
 
-/* Pointers that were read from the cache are meaningless, so they are cleared. */
+/* Writes or reads struct state_now as raw memory.  Pointers that were read from the cache are
+ * meaningless, so each is cleared here or replaced when its data is read. */
 static void pass_now(struct election *e, struct marshal *t)
 {
 	struct state_now *now = &e->now;
@@ -286,7 +290,7 @@ static void pass_all(struct election *e, struct marshal *t)
 
 enum status election_write(const struct election *e, struct marshal *t)
 {
-	struct election *mine = (struct election *)(uintptr_t)e;   /* writing does not modify it */
+	struct election *mine = (struct election *)(uintptr_t)e;   /* writing does not modify *e */
 	uint8_t params[32];
 
 	assert(election_is_lasting(e));

@@ -1,6 +1,9 @@
 /*
- * state_preimage.h: the framed fields that the state hash covers (protocol.md 7.12), for a reader
- * who has a certified header but not the chain (remote.md 3.2).  Format 2 and later.
+ * state_preimage.h: the encoded fields from which the election's state hash is computed
+ * (protocol.md 7.12).  With them, a client that has a certified block header but not the chain can
+ * check the state against that header (remote.md 3.2).  Format 2 and later.
+ *
+ * The state hash covers some fields directly, and the others through an inner hash called `rest`.
  */
 #ifndef KALPIS_RULES_STATE_PREIMAGE_H
 #define KALPIS_RULES_STATE_PREIMAGE_H
@@ -10,9 +13,9 @@
 enum { STATE_PREIMAGE_BYTES = 1024 };
 
 struct state_preimage {
-	uint8_t fields[STATE_PREIMAGE_BYTES];   /* those before `rest` */
+	uint8_t fields[STATE_PREIMAGE_BYTES];   /* the fields that are hashed directly */
 	size_t fields_len;
-	uint8_t rest[STATE_PREIMAGE_BYTES];     /* those of `rest` */
+	uint8_t rest[STATE_PREIMAGE_BYTES];     /* the fields that are hashed into `rest` */
 	size_t rest_len;
 };
 

@@ -1,5 +1,7 @@
 /*
- * vouched.c: decodes each ballot once, and decompresses the points of several ballots in batches.
+ * vouched.c: decodes the transactions of blocks that a quorum has certified, without verifying them
+ * again.  Each ballot is decoded once, and the curve points of several ballots are decompressed in
+ * one batch.
  */
 #include "common/rules/vouched.h"
 
@@ -18,7 +20,7 @@ struct vouched {
 	struct verdict verdict[LIMIT_BLOCK_ITEMS];
 	struct choices *read[LIMIT_BLOCK_ITEMS];
 	size_t len, taken;
-	struct element *point[TOGETHER];         /* the batch that awaits decoding */
+	struct element *point[TOGETHER];         /* where the batch's decoded points will go */
 	const uint8_t *bytes[TOGETHER];
 	size_t points;
 };

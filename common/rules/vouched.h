@@ -1,9 +1,9 @@
 /*
  * vouched.h: decodes blocks that a quorum has certified, for the state-transition function, without
- * verifying their proofs and signatures again.
+ * verifying their proofs and signatures again.  A struct vouched holds a batch of decoded blocks.
  *
- * Invariant: a malformed transaction is refused here as a full check would refuse it, and the
- * state-transition function still applies all of its own rules.
+ * Invariant: a transaction that cannot be decoded is refused here, and the state-transition
+ * function still applies all of its own rules.  The other checks of check.c are skipped.
  */
 #ifndef KALPIS_RULES_VOUCHED_H
 #define KALPIS_RULES_VOUCHED_H
@@ -16,12 +16,13 @@ MUST_USE enum status vouched_new(struct vouched **out);
 void vouched_free(struct vouched *v);
 
 /*
- * Appends the transactions of one block.  An empty batch always has room for a whole block.  `body`
- * must stay valid until vouched_reset.  ST_AGAIN: the block does not fit, and nothing was added.
+ * Appends the transactions of one block to the batch.  An empty batch has room for any block within
+ * LIMIT_BLOCK_ITEMS.  `body` must stay valid until vouched_reset.  ST_AGAIN: the block does not fit
+ * beside the earlier ones, and nothing was added.
  */
 MUST_USE enum status vouched_add(struct vouched *v, const struct manifest *m, uint32_t n_items,
                                  const uint8_t *body, size_t body_len);
-/* Decodes the remaining points.  Call it after the last vouched_add. */
+/* Decodes the ballots' curve points that are still queued.  Call it after the last vouched_add. */
 MUST_USE enum status vouched_end(struct vouched *v, const struct manifest *m);
 /* Takes the next n_items transactions, for chain_accept_checked.  p is the snapshot of the state to
  * which they will be applied. */
