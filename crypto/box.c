@@ -1,5 +1,5 @@
 /*
- * box.c: wraps crypto_box_seal and crypto_box_seal_open.
+ * box.c: encrypts a short secret to a public key, and decrypts it, with libsodium's sealed boxes.
  */
 #include "crypto/box.h"
 
@@ -15,7 +15,7 @@ void box_public_key(uint8_t out[static BOX_KEY_BYTES], const uint8_t seed[static
 {
 	uint8_t secret[crypto_box_SECRETKEYBYTES];
 
-	(void)crypto_box_seed_keypair(out, secret, seed);   /* every seed gives a valid pair */
+	(void)crypto_box_seed_keypair(out, secret, seed);   /* every seed gives a valid key pair */
 	mem_wipe(secret, sizeof(secret));
 }
 

@@ -15,8 +15,8 @@
 #include <string.h>
 
 /*
- * Detects a generator that is stuck or repeats itself, as in a sandbox without getrandom or with a
- * stub from a test build.  It does not test the quality of the randomness.
+ * Detects a random number generator that is stuck or repeats itself, as in a sandbox without
+ * getrandom or with a stub from a test build.  It does not test the quality of the randomness.
  */
 static enum status rng_self_test(void)
 {

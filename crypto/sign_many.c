@@ -81,7 +81,8 @@ bool sign_many_add(struct sign_many *m, const uint8_t *const keys[], const uint8
 	return true;
 }
 
-/* A key without a table gets one now: sign_fast_note builds it at its second call. */
+/* Computes the left side for key i from its weighted sums.  If the key has no table, it calls
+ * sign_fast_note twice, which normally builds one. */
 static bool sum_of_key(struct fast_point *out, const struct sign_many *m, size_t i)
 {
 	if (sign_fast_sum(out, m->key[i], m->s[i], m->h[i]))

@@ -21,7 +21,7 @@ enum {
 	SIGN_MANY_KEYS = 16
 };
 
-/* Too large for the stack. */
+/* A batch of signatures.  It is too large for the stack. */
 struct sign_many {
 	size_t len, keys_len;
 	uint8_t key[SIGN_MANY_KEYS][SIGN_KEY_BYTES];
@@ -33,11 +33,12 @@ struct sign_many {
 };
 
 void sign_many_begin(struct sign_many *m);
-/* Adds signatures of one message, each by its own key.  False: there is no room, or one is
- * malformed, and nothing was added. */
+/* Adds signatures of one message, each by its own key.  False, with nothing added, if there is no
+ * room, a signature is malformed, or the selected arithmetic backend has no batch method. */
 MUST_USE bool sign_many_add(struct sign_many *m, const uint8_t *const keys[],
                             const uint8_t *const sigs[], size_t count, const struct signable *s);
-/* Are all added signatures valid?  Also false if the batch method cannot be used. */
+/* Are all added signatures valid?  Also false if the batch method cannot be used, for example with
+ * fewer than SIGN_MANY_MIN signatures or without AVX2. */
 MUST_USE bool sign_many_hold(struct sign_many *m);
 
 #endif

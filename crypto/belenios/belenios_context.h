@@ -1,8 +1,9 @@
 /*
  * belenios_context.h: two texts that newer versions of Belenios require a threshold trustee to sign
- * (belenios.md, "Versions"; protocol-ceremony.md 14.8).  The first is a certificate that includes
- * the trustee's index, the number of trustees and the threshold.  The second has all certificates
- * and the trustee's own polynomial commitments, which shows that all saw the same certificates.
+ * (belenios.md, "Versions"; protocol-ceremony.md 14.8).  The first is a certificate of the
+ * trustee's public keys that includes the trustee's index, the number of trustees and the
+ * threshold.  The second has all certificates and the trustee's own polynomial commitments; signing
+ * it shows that all trustees saw the same certificates.
  *
  * Invariant: each text depends only on its arguments, and equals Belenios's byte for byte.
  */

@@ -1,5 +1,6 @@
 /*
- * spelling.c: writes and parses elements in decimal or hexadecimal, depending on the group.
+ * spelling.c: writes and parses group elements as Belenios does: in hexadecimal for Ed25519, and in
+ * decimal for the other groups.
  */
 #include "crypto/belenios/spelling.h"
 

@@ -9,7 +9,7 @@
 
 #include "crypto/group/decimal.h"
 
-/* Returns the number of characters written, without the NUL. */
+/* Writes the element as text.  Returns the number of characters written, without the NUL. */
 size_t spelling_write_var(const struct group *g, char out[static DECIMAL_TEXT],
                           const struct element *a);
 /* Parses an element and checks its group membership.  ST_FORMAT or ST_ELEMENT on failure, and *out

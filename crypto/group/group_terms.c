@@ -1,9 +1,9 @@
 /*
- * group_terms.c: stores the terms of a large multi-scalar multiplication over public data
- * (group.h).
+ * group_terms.c: stores the terms (pairs of an element and a scalar) of a large multi-scalar
+ * multiplication over public data (group.h).
  *
- * The memory holds the group's own compact terms if it has such a form.  Otherwise it holds all
- * elements, followed by all scalars.
+ * If the group offers a compact form for this number of terms, the memory holds the terms in that
+ * form.  Otherwise it holds all elements, followed by all scalars.
  */
 #include "crypto/group/group_impl.h"
 #include "crypto/mem.h"
@@ -26,7 +26,7 @@ static void *own(const struct group_terms *t, size_t at)
 	return (unsigned char *)t->mem + at * t->each;
 }
 
-/* The size of one compact term; 0 if the group has no such form. */
+/* The size of one compact term; 0 if the group offers no compact form for `room` terms. */
 static size_t each(const struct group *g, size_t room)
 {
 	return g->term_bytes == NULL ? 0 : g->term_bytes(g, room);

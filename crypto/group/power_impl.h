@@ -1,5 +1,6 @@
 /*
- * power_impl.h: declarations shared by power.c and power_quad.c, and private to them.
+ * power_impl.h: private declarations shared by the two implementations of multi-exponentiation,
+ * power.c and power_quad.c (AVX2).
  *
  * Invariant: both implementations give the same results.  power_sums_var chooses between them.
  */

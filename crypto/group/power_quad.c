@@ -2,8 +2,8 @@
  * power_quad.c: the multi-exponentiations of power.h, with four multiplications in parallel
  * (quad.h).  Several results are computed in lockstep, to keep the four lanes busy.
  *
- * Invariant: a struct part's number is read only if is_there.  Otherwise it represents the
- * identity.
+ * Invariant: the number in a struct part is read only if is_there is set.  Otherwise the part is an
+ * empty product, which is 1.
  */
 #include "crypto/group/power_impl.h"
 
@@ -210,8 +210,8 @@ static void jobs_make(const struct group *g, struct room *r, const struct power_
 			job_add(r, g->modp->q, b);
 }
 
-/* Sets is_member for each base.  `jobs` holds base^q for the bases that need it, which is 1 for a
- * member of the subgroup. */
+/* Sets is_member for each base.  `jobs` holds base^q, where q is the subgroup's order, for each
+ * base for which is_chained is true.  That power is 1 exactly for members of the subgroup. */
 static void members_tell(struct quad *q, const struct group *g, struct power_base *bases,
                          size_t bases_len, struct job *jobs)
 {

@@ -1,8 +1,8 @@
 /*
  * quad.c: converts numbers to the floating-point limbs of quad.h, and queues their multiplications.
  *
- * Invariant: a prime is offered only if a test on this processor gave the same products as
- * group_modp_var.c.
+ * Invariant: quad_prime_of returns a prime's constants only if a self-test on this processor gave
+ * the same products as group_modp_var.c.
  */
 #include "crypto/group/quad.h"
 
@@ -188,8 +188,8 @@ static void make_above(struct quad_same *out, const struct modp *m, int cleared)
 	same_of(out, x);
 }
 
-/* group_modp.h uses the Montgomery radix 2^2048.  Here it is 2^2050, so conversion multiplies by
- * 4. */
+/* Precomputes the constants for a prime.  group_modp.h uses the Montgomery radix 2^2048.  Here the
+ * radix is 2^2050, so converting a number to this form multiplies it by 4. */
 static void make_prime(struct quad_prime *prime, const struct modp *m)
 {
 	const int64_t half = (int64_t)1 << (QUAD_BITS - 1);

@@ -52,10 +52,12 @@ struct quad_prime {
 	struct quad_number out_of;
 };
 
-/* NULL if this code does not support the prime or the processor, or if group_arithmetic_choose has
- * selected the portable code or the library. */
+/* The precomputed values for the group's prime.  NULL if this code does not support the prime or
+ * the processor, if quad_init's self-test has failed, or if the selected arithmetic backend is the
+ * portable code or the library. */
 const struct quad_prime *quad_prime_of(const struct group *g);
-/* Call it once, before any thread starts.  If its self-test fails, quad_prime_of returns NULL. */
+/* Precomputes the values for the supported primes.  Call it once, before any thread starts.  If its
+ * self-test fails, quad_prime_of returns NULL. */
 void quad_init(void);
 
 /*
@@ -79,7 +81,8 @@ void quad_end(struct quad *q);
 
 /* Converts a group element, or a number whose group membership has not been checked yet. */
 void quad_read(struct quad *q, struct quad_number *out, const struct element *a);
-/* Converts len numbers back to elements, and overwrites them.  The queue is empty afterwards. */
+/* Converts the len numbers a[i] back to elements.  This overwrites the a[i], and leaves the queue
+ * empty. */
 void quad_write(struct quad *q, struct element *const out[], struct quad_number *const a[],
                 size_t len);
 

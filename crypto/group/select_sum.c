@@ -1,5 +1,6 @@
 /*
- * select_sum.c: adds either the element or the identity to every sum.
+ * select_sum.c: sums elements in two groups that secret bits select, in constant time.  For each
+ * input, one sum gets the element and the other gets the identity.
  */
 #include "crypto/group/select_sum.h"
 

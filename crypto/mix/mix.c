@@ -85,8 +85,9 @@ uint8_t mix_trustee(uint32_t members, uint8_t layer)
 	return layer < members_of(who, members) ? who[layer] : 0;
 }
 
-/* Subtracts every member's key share from y, not only the earlier ones, so that each step detects
- * shares that do not add up to y. */
+/* Computes the step's trustee, and the public keys before and after the step.  It subtracts every
+ * member's Lagrange-weighted public key share from the election key y, not only those of earlier
+ * members, so that each step detects shares that do not add up to y. */
 enum status mix_place_of(struct mix_place *p, const struct mix_statement *s)
 {
 	struct scalar lambda[SHAMIR_MAX];

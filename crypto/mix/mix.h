@@ -84,8 +84,8 @@ size_t mix_verify_bytes(const struct group *g);
 /*
  * Verifies a step.  ST_LIMIT: len, width, members or layer is out of range.  ST_FORMAT: the length
  * is not mix_len.  ST_ELEMENT, ST_SCALAR: an encoding is invalid, possibly of an input.  ST_KEY:
- * the members' keys do not add up to y.  ST_RANGE: a number is not below the bound.  ST_PROOF: the
- * proof fails.
+ * the members' public key shares do not combine to the election key y, or do so before the last
+ * step.  ST_RANGE: a plaintext number is not below the bound.  ST_PROOF: the proof fails.
  */
 MUST_USE enum status mix_verify_var(const struct mix_statement *s, const uint8_t *layer,
                                     size_t layer_len, void *room);
@@ -96,21 +96,22 @@ void mix_outputs(uint8_t *out, const struct mix_statement *s, const uint8_t *lay
 uint32_t mix_number(const struct mix_statement *s, const uint8_t *layer, size_t i);
 
 /*
- * Makes a step of mix_len bytes.  x is the trustee's secret key share.  All nonces are derived from
- * x, the statement and fresh random bytes, so every call gives a different step.  `secrets` is
- * locked memory of mix_secret_bytes, which is wiped before the function returns.
+ * mix_prove makes a step of mix_len bytes.  x is the trustee's secret key share.  All nonces are
+ * derived from x, the statement and fresh random bytes, so every call gives a different step.
+ * `secrets` is locked memory of mix_secret_bytes, which is wiped before the function returns.
  *
- * The last step still lacks its numbers: call mix_find_numbers_var.  Verify all earlier steps
- * first, and verify the new one before publishing it.  The errors are those of mix_verify_var, and
- * ST_KEY if x is not this trustee's.  Constant time, apart from the permutation (mix_draw.c).
+ * The last step of a turn still lacks its plaintext numbers: call mix_find_numbers_var.  Verify all
+ * earlier steps first, and verify the new one before publishing it.  An invalid statement gives the
+ * same errors as in mix_verify_var; ST_KEY also means that x is not this trustee's.  Constant time,
+ * apart from the permutation (mix_draw.c).
  */
 size_t mix_secret_bytes(void);
 MUST_USE enum status mix_prove(uint8_t *layer, const struct mix_statement *s,
                                const struct scalar *x, void *secrets, void *room);
 
-/* Fills in the numbers of a last step, by solving discrete logarithms.  One table d, sized by
- * dlog_slots for the bound and the count of all numbers, serves all lists.  ST_RANGE: a number is
- * not below the bound. */
+/* Fills in the plaintext numbers of a turn's last step, by solving discrete logarithms.  One table
+ * d, sized by dlog_slots for the bound and the count of all numbers, serves all lists.  ST_RANGE: a
+ * number is not below the bound. */
 MUST_USE enum status mix_find_numbers_var(uint8_t *layer, const struct mix_statement *s,
                                           const struct dlog *d);
 

@@ -1,9 +1,9 @@
 /*
  * mix_draw.c: derives the nonces and the permutation of a mix step (protocol-mix.md 5).
  *
- * The permutation is the only exception to constant time in crypto/.  It decides which rows are
- * read and written, so an attacker who observes this machine's memory accesses may learn it.
- * Secrecy needs only one honest mixer who is not observed.
+ * Unlike the step's other secrets, the permutation is not handled in constant time.  It decides
+ * which rows are read and written, so an attacker who observes this machine's memory accesses may
+ * learn it.  Ballot secrecy needs only one honest mixer who is not observed.
  */
 #include "crypto/mem.h"
 #include "crypto/mix/mix_impl.h"
@@ -24,8 +24,9 @@ void mix_draw_from(struct mix_draw *from, const struct mix_statement *s, const s
 	transcript_scalar(&from->begun, x);
 	transcript_field(&from->begun, input, sizeof(input));
 	transcript_field(&from->begun, d, d_len);
-	/* Without fresh randomness, a fault in one run could reuse the nonces with a different
-	 * challenge, and the two responses would reveal x (protocol-mix.md 5.2). */
+	/* Without fresh randomness, a hardware fault in one run could reuse the nonces with a
+	 * different challenge, and the two responses would reveal the secret key share x
+	 * (protocol-mix.md 5.2). */
 	rng_bytes(fresh, sizeof(fresh));
 	transcript_field(&from->begun, fresh, sizeof(fresh));
 	mem_wipe(fresh, sizeof(fresh));

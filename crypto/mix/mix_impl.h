@@ -13,7 +13,7 @@
 
 enum { MIX_PART_BYTES = 32, MIX_ELEMENTS = 6, MIX_ANSWERS = 5 };
 
-/* The fields of a row, in their order. */
+/* The fields of a row, in their order.  An encoded mix step has one row for each ballot. */
 enum mix_part { MIX_ALPHA, MIX_BETA, MIX_C, MIX_CHAIN, MIX_T, MIX_S_CHAIN, MIX_S_U };
 
 /* Values that are derived from the statement. */
@@ -39,7 +39,8 @@ static inline size_t mix_row_bytes(const struct mix_statement *s)
 	return MIX_ROW_BYTES - MIX_CIPHERTEXT_BYTES + mix_ballot_bytes(s);
 }
 
-/* MIX_ALPHA and MIX_BETA are those of the row's first output; its other outputs follow them. */
+/* The byte offset of a row's field in the encoded step.  MIX_ALPHA and MIX_BETA locate the row's
+ * first output ciphertext; its other outputs follow that one. */
 static inline size_t mix_offset(const struct mix_statement *s, size_t row, enum mix_part part)
 {
 	return row * mix_row_bytes(s) + (size_t)part * MIX_PART_BYTES +

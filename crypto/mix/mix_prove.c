@@ -1,11 +1,13 @@
 /*
- * mix_prove.c: shuffles a list and proves the mix step (protocol-mix.md 5).
+ * mix_prove.c: shuffles a list of encrypted ballots and proves the mix step (protocol-mix.md 5).
+ * The encoded step has a "row" for each ballot, and a "head" with the rest of the proof.  D is the
+ * digest of the statement, the outputs and the commitments to the permutation.
  *
- * Nonces are derived again wherever they are needed (mix_draw.c), so only the permutation is
- * stored.  The commitment chain is tracked by its coefficients of g and h, so each link costs two
- * table-based multiplications.
+ * The rows' nonces are derived again wherever they are needed (mix_draw.c), so the permutation is
+ * the only secret that is kept for all rows.  The commitment chain is tracked by its coefficients
+ * of g and h, so each link costs two table-based multiplications.
  *
- * Constant time, apart from the permutation.
+ * Constant time in the secrets, apart from the permutation.
  */
 #include "crypto/mem.h"
 #include "crypto/mix/mix_impl.h"
@@ -35,7 +37,7 @@ struct secrets {
 
 /* Kept in the caller's workspace. */
 struct prover {
-	struct group_table after;            /* table of K' */
+	struct group_table after;            /* table of K', the public key after this step */
 	struct group_table h;
 	const struct mix_statement *s;
 	const struct group *g;

@@ -1,9 +1,10 @@
 /*
- * mix_verify.c: verifies a mix step (protocol-mix.md 4) with one multi-scalar multiplication.
+ * mix_verify.c: verifies a mix step (protocol-mix.md 4, whose equation numbers are used here).  The
+ * encoded step has a "row" for each ballot, and a "head" with the rest of the proof.
  *
- * Each equation is multiplied by a fresh secret 128-bit weight, and all are added.  Rows are
- * processed from last to first, because row i contributes to the factor of the previous row's link
- * in the commitment chain.
+ * Each equation is multiplied by a fresh secret 128-bit weight, and all are added into one
+ * multi-scalar multiplication, which is computed in chunks.  Rows are processed from last to first,
+ * because row i contributes to the factor of the previous row's link in the commitment chain.
  *
  * Not constant time: public data only.
  */
@@ -13,15 +14,16 @@
 
 #include <assert.h>
 
-/* A row's terms: C, CHAIN, T and F_i, then the other four for each of its w ciphertexts. */
+/* The points that each row adds to the sum: those of the first enum once, and those of the second
+ * for each of the row's ciphertexts. */
 enum { C, CHAIN, T, F, ROW_TERMS };
 enum { IN_ALPHA, IN_BETA, ALPHA, BETA, CIPHERTEXT_TERMS };
 
 enum {
 	EQUATIONS = 6,        /* equations (1) to (6); (7) holds per row, and (8) per number */
-	READ_AT_ONCE = 8,     /* ciphertexts, in whole rows */
+	READ_AT_ONCE = 8,     /* ciphertexts decoded at once, in whole rows */
 	READ_TERMS = READ_AT_ONCE * (ROW_TERMS + CIPHERTEXT_TERMS),
-	SUMMED_AT_ONCE = 4096,   /* terms */
+	SUMMED_AT_ONCE = 4096,   /* terms per chunk of the sum */
 	HEAD_TERMS = 10
 };
 _Static_assert((int)MIX_WIDTH_MAX <= (int)READ_AT_ONCE, "the widest row is read at once");

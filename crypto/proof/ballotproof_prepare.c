@@ -221,7 +221,7 @@ static void add_base(struct ballotproof_prepared *p, const struct ballotproof_se
 	mem_wipe(k, sizeof(*k));
 }
 
-/* The weight of one of the final points in the checksum. */
+/* The weight in the checksum of one of the points in p->rest, which come last. */
 static size_t weight_of(enum ballotproof_prepared_point which)
 {
 	return PREPARED_POINTS - (size_t)which;

@@ -27,9 +27,9 @@ enum ballotproof_prepared_point {
 enum { PREPARED_ALPHA, PREPARED_ZERO, PREPARED_ONE, PREPARED_ENCODINGS };
 
 struct ballotproof_prepared {
-	struct element y;                  /* the election key that it was made for */
+	struct element y;                  /* the election public key that was used */
 	uint8_t layout[HASH512_BYTES];
-	size_t len;                        /* its total size, in scalars */
+	size_t len;                        /* size of the struct and its arrays, in scalars */
 	bool is_ready;
 	bool is_wrong;                     /* a fault check has failed */
 	size_t done;                       /* ciphertexts, then bits, prepared so far */
@@ -49,7 +49,7 @@ struct ballotproof_prepared {
 	struct element squares;            /* Σ a_k²·G_k */
 	struct element check;              /* the expected checksum of all points */
 	struct element all_b;              /* r_B·h + Σ G_k: B, if all bits were 1 */
-	struct element all_c;              /* r_C·h + Σ a_k·G_k: C, if all were 0 */
+	struct element all_c;              /* r_C·h + Σ a_k·G_k: C, if all bits were 0 */
 
 	/* Filled in when the ballot is made. */
 	struct scalar rho;

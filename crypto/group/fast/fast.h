@@ -7,13 +7,14 @@
  * this at start-up, and falls back to libdecaf if it does not hold.
  *
  * A "way" is a backend: portable C, AVX2 or AVX-512 IFMA.  A "sum" is a multi-scalar
- * multiplication,
- * by Pippenger's bucket method, and a "term" is one of its point-scalar pairs.
+ * multiplication, by Pippenger's bucket method or, with few terms, by Straus's method.  A "term" is
+ * one of its point-scalar pairs.  A "window" is a run of a scalar's bits that forms one digit.
  *
  * tests/bounds/ proves the limb bounds that these files state.
  *
- * Only comb_make, comb_mul, the scalar functions and struct fast_secret are constant-time.  Use
- * everything else on public data only.
+ * These functions are constant-time: comb_make, comb_mul, fast_point_add_secret, those of struct
+ * fast_secret, and fast_scalar_* except for fast_scalar_mul_var and fast_scalar_center.  Use the
+ * others on public data only.
  */
 #ifndef KALPIS_GROUP_FAST_H
 #define KALPIS_GROUP_FAST_H
@@ -77,8 +78,9 @@ struct fast_way {
 	 * its scalar. */
 	void (*windows)(struct fast_point sums[FAST_WINDOWS], const struct fast_windows *w,
 	                size_t first);
-	/* *out = the sum of at most few_max terms, by Straus's method, which beats buckets at that
-	 * size.  few_max is 0 if the backend lacks it.  work has (len + 3) * FAST_FEW_BYTES bytes. */
+	/* *out = the sum of at most few_max terms, by Straus's method, which is faster than the bucket
+	 * method for so few.  few_max is 0 if the backend lacks this function.  work has (len + 3) *
+	 * FAST_FEW_BYTES bytes. */
 	void (*few)(struct fast_point *out, const struct fast_term *terms, size_t len, void *work);
 	size_t few_max;
 	/* Fixed-base multiplication in constant time.  comb_make builds a table of FAST_COMB_BYTES, and
@@ -112,7 +114,7 @@ struct fast_secret {
 	void (*sum_by_bit)(struct fast_point sums[4], const struct fast_point *a,
 	             const struct fast_point *b, const uint8_t *bits, size_t len);
 };
-/* NULL if the backend has none, so that libdecaf is used. */
+/* The backend's constant-time batch operations; NULL if it has none, so that libdecaf is used. */
 const struct fast_secret *fast_secret_of(const struct fast_way *way);
 void fast_sum_by_bit_avx2(struct fast_point sums[4], const struct fast_point *a,
                     const struct fast_point *b, const uint8_t *bits, size_t len);
@@ -121,9 +123,10 @@ void fast_sum_by_bit_avx2(struct fast_point sums[4], const struct fast_point *a,
  * everything. */
 const struct fast_way *fast_chosen(void);
 const struct fast_secret *fast_secret(void);
-/* The selected backend's table for the generator; NULL if it has none. */
+/* The selected backend's comb_mul table for the generator; NULL if it has none. */
 const void *fast_base(void);
-/* Only for fast_trial.c.  table is the generator's table, or NULL. */
+/* Records the selected backend, its batch operations and its table for the generator; each may be
+ * NULL.  Only fast_trial.c should call it. */
 void fast_choose(const struct fast_way *way, const struct fast_secret *by, const void *table);
 /* fast_init selects the fastest backend whose results agree with libdecaf's.  fast_take selects the
  * given one if its results agree. */
@@ -163,7 +166,8 @@ void fast_point_add_secret(struct fast_point *out, const struct fast_point *a,
                            const struct fast_point *b);
 void fast_point_sub(struct fast_point *out, const struct fast_point *a, const struct fast_point *b);
 void fast_point_dbl(struct fast_point *out, const struct fast_point *a);
-/* Implements group_tags_var. */
+/* Computes a 64-bit tag for each point.  Points that represent the same group element get the same
+ * tag, and other points almost never do. */
 void fast_point_tags(uint64_t *out, const struct fast_point *a, size_t len);
 
 /* Booth recoding (1951): a signed digit in -2^(bits - 1) .. 2^(bits - 1).  It depends only on the
@@ -175,7 +179,8 @@ static inline int32_t fast_digit(uint64_t bits_and_below, size_t bits)
 	return (int32_t)((v + 1) >> 1) - (int32_t)(v >> bits << bits);
 }
 
-/* Extracts `digits` digits, starting at digit `first`, with the bit below them: at most 64 bits. */
+/* Extracts from a term's scalar the bits of `digits` digits, starting at digit `first`, with the
+ * bit below them: at most 64 bits. */
 static inline uint64_t fast_digits(const struct fast_term *t, size_t first, size_t bits,
                                    size_t digits)
 {
@@ -191,11 +196,12 @@ static inline uint64_t fast_digits(const struct fast_term *t, size_t first, size
 	return v & (((uint64_t)2 << digits * bits) - 1);
 }
 
-/* Fills in the points of the terms, and leaves their scalars untouched. */
+/* Converts the points to the backend's form and stores them in the terms, whose scalars stay
+ * untouched.  With are_public, it saves work on points that already have z = 1. */
 void fast_put_points(const struct fast_way *way, struct fast_term *terms,
                      const struct fast_point *a, size_t len, bool are_public);
 /* Arithmetic modulo the group order, for reduced a and b.  Constant-time, except for the _var
- * function, which is faster for a short a. */
+ * function, which is faster if a has at most 128 bits. */
 void fast_scalar_mul(uint64_t out[4], const uint64_t a[4], const uint64_t b[4]);
 void fast_scalar_mul_var(uint64_t out[4], const uint64_t a[4], const uint64_t b[4]);
 void fast_scalar_add(uint64_t out[4], const uint64_t a[4], const uint64_t b[4]);

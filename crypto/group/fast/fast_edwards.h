@@ -1,7 +1,7 @@
 /*
  * fast_edwards.h: the curve arithmetic that verifies Ed25519 signatures (RFC 8032, 5.1).  This is a
  * different curve from that of fast.h.  There is portable code for single points, and AVX2 code for
- * keys that recur and for batches.
+ * public keys that are used repeatedly and for batches of signatures.
  *
  * Not constant time: public data only.
  */
@@ -54,17 +54,18 @@ static inline struct fast_term fast_edwards_digits(const uint64_t k[4])
 	return t;
 }
 
-/* --- keys that recur (fast_edwards_avx2.c) ---------------------------------------------------- */
+/* --- repeatedly used public keys (fast_edwards_avx2.c) ---------------------------------------- */
 
 /* limb[i][m] is m * 2^(5 i) times the point, as limbs of y - x, y + x, 2z and 2dt. */
 struct fast_edwards {
 	double limb[FAST_EDWARDS_DIGITS][FAST_EDWARDS_MULTIPLES][5][4];
 };
 
-/* Call this first, and only on a processor with AVX2 and FMA, that is, if fast_base is not NULL.
- * If it returns false, a known-answer test has failed, and the functions below must not be used. */
+/* Builds the generator's table and runs a known-answer test; false if the test fails.  It needs
+ * AVX2 and FMA, and fast_trial.c calls it when it selects such a backend.  Use the functions below
+ * only if fast_base() is not NULL, which implies that the test has passed. */
 bool fast_edwards_init(void);
-/* Builds a key's table.  False if fast_edwards_decode rejects the bytes. */
+/* Builds the table for an encoded public key.  False if fast_edwards_decode rejects the bytes. */
 bool fast_edwards_make(struct fast_edwards *out, const uint8_t bytes[static 32]);
 /* As fast_edwards_less, for the table's point.  False if the result has small order. */
 bool fast_edwards_sum(struct fast_point *out, const uint64_t s[4], const uint64_t h[4],

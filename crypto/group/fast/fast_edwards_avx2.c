@@ -1,5 +1,6 @@
 /*
- * fast_edwards_avx2.c: multiplies recurring Ed25519 keys by table lookups, with AVX2.
+ * fast_edwards_avx2.c: multiplies repeatedly used Ed25519 public keys by scalars, with precomputed
+ * tables and AVX2.
  *
  * A scalar has 52 signed 5-bit digits in -16..16 (fast_digit).  The table has a row of multiples
  * for each digit, so no doubling is needed.  Four digits are added at a time, one in each lane.

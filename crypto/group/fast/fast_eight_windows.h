@@ -138,7 +138,7 @@ static WORDS_CODE void eight_windows(struct fast_point sums[FAST_WINDOWS],
 	eight_give(sums, &sum);
 }
 
-/* Multiplying by 1 propagates the carries. */
+/* Stores a term's point.  Multiplying each coordinate by 1 propagates its carries. */
 static void eight_prepare(struct fast_term *out, const struct fast_number niels[3])
 {
 	for (size_t i = 0; i < 3; i++)

@@ -107,7 +107,7 @@ static inline void fast_add(struct fast_number *out, const struct fast_number *a
 	out->limb[4] = a->limb[4] + b->limb[4];
 }
 
-/* 2p is added, so that no limb falls below 0. */
+/* out = a - b.  2p is added, so that no limb falls below 0. */
 static inline void fast_sub(struct fast_number *out, const struct fast_number *a,
                             const struct fast_number *b)
 {

@@ -17,8 +17,8 @@
 #include <immintrin.h>
 #include <stddef.h>
 
-/* The longest loop barely fits into the micro-op cache.  Without this alignment it can run 50 %
- * slower. */
+/* The longest loop that uses this arithmetic barely fits into the micro-op cache.  Unless functions
+ * are aligned to 64 bytes, that loop can run 50 % slower. */
 #define LANES_CODE __attribute__((target("avx2,fma"), aligned(64)))
 #define LANES_INLINE inline __attribute__((target("avx2,fma"), always_inline))
 

@@ -32,7 +32,7 @@ static PAIR_INLINE __m128i pair_same(uint64_t v)
 	return _mm_set1_epi64x((long long)v);
 }
 
-/* Unrolled by hand, because a loop would make compilers keep the limbs in memory. */
+/* Copies ten limbs.  Unrolled by hand, because a loop would make compilers keep them in memory. */
 static PAIR_INLINE void pair_copy(__m128i *out, const __m128i *a)
 {
 	out[0] = a[0];
@@ -206,7 +206,7 @@ static PAIR_INLINE void pair_mul(struct pair *out, const struct pair *a, const s
 	pair_join_halves(out, even, odd, all);
 }
 
-/* Squares a half, with the formulas of fast_sqr. */
+/* Squares the even limbs, the odd limbs or their sums, with the formulas of fast_sqr. */
 static PAIR_INLINE void pair_sqr_half(__m128i c[5], const struct pair_half *half)
 {
 	const __m128i *a = half->limb;
@@ -279,7 +279,7 @@ static PAIR_INLINE void pair_add(struct pair *out, const struct pair *a, const s
 	out->limb[9] = _mm_add_epi64(a->limb[9], b->limb[9]);
 }
 
-/* Limb i of 2p is added, so that none falls below 0. */
+/* Returns a - b for limb i.  Limb i of 2p is added, so that the result does not fall below 0. */
 static PAIR_INLINE __m128i pair_less(__m128i a, __m128i b, size_t i)
 {
 	const uint64_t all = (uint64_t)1 << (i % 2 == 0 ? 26 : 25);

@@ -1,8 +1,9 @@
 /*
  * fast_scalar.c: arithmetic modulo the group order q = 2^252 + c (fast.h).
  *
- * Loops are unrolled by hand, because compilers would keep them.  Conditional steps use masks,
- * which also avoids mispredicted branches.
+ * The loops of addition and multiplication are unrolled by hand, because compilers would not unroll
+ * them.  Their conditional reductions use masks, for constant time and to avoid mispredicted
+ * branches.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -125,7 +126,8 @@ void fast_scalar_mul(uint64_t out[4], const uint64_t a[4], const uint64_t b[4])
 	multiply(out, a, b, false);
 }
 
-/* Skips two rows if a has at most 128 bits, as the weights of batch verification do. */
+/* Skips the products with a's upper two words if a has at most 128 bits, as the weights of batch
+ * verification do. */
 void fast_scalar_mul_var(uint64_t out[4], const uint64_t a[4], const uint64_t b[4])
 {
 	multiply(out, a, b, (a[2] | a[3]) == 0);

@@ -27,7 +27,8 @@ struct reading {
 	__m256d is_odd;            /* the sign bit: x must be odd */
 };
 
-/* Unused lanes repeat the first encoding.  False if some y is not below p. */
+/* Starts to decode up to four points, and sets *power = u v^7.  Unused lanes repeat the first
+ * encoding.  False if some y is not below p. */
 static LANES_CODE bool begin(struct reading *r, struct lanes *power, const uint8_t (*bytes)[BYTES],
                              size_t len)
 {
@@ -64,7 +65,8 @@ static LANES_CODE bool begin(struct reading *r, struct lanes *power, const uint8
 	return true;
 }
 
-/* power is (u v^7)^((p - 5) / 8).  False if some encoding is not a point, or has x = 0. */
+/* Computes the x coordinates from power = (u v^7)^((p - 5) / 8).  False if some encoding is not a
+ * point, or has x = 0. */
 static LANES_CODE bool find_x(struct lanes *x, const struct reading *r, const struct lanes *power)
 {
 	const struct lanes zero = { 0 };

@@ -16,7 +16,8 @@ enum {
 	BUCKET_COST = 2 * 9
 };
 
-/* For each class of length, the number of scalars and the bit length of the longest. */
+/* The scalars, grouped by bit length into SIZES classes: the number of scalars in each class, and
+ * the bit length of its longest. */
 struct shape {
 	size_t len[SIZES];
 	size_t bits[SIZES];

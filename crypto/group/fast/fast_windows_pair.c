@@ -53,7 +53,8 @@ struct parts {
 	struct pair e, f, g, h;
 };
 
-/* Takes a = (y - x)(y' - x'), b = (y + x)(y' + x'), c = 2dtt' and d = 2zz', or all four halved. */
+/* Computes e, f, g and h from a = (y - x)(y' - x'), b = (y + x)(y' + x'), c = 2dtt' and d = 2zz',
+ * or from these four values halved. */
 static PAIR_INLINE void take_parts(struct parts *out, const struct pair *a, const struct pair *b,
                                    const struct pair *c, const struct pair *d)
 {
@@ -162,7 +163,8 @@ static PAIR_INLINE void pick(struct picks *out, const struct fast_windows *w, si
 	}
 }
 
-/* Bucket 0 of each window is written but never read. */
+/* Adds each term's point to the bucket that its digit selects, in both windows.  Bucket 0 of each
+ * window, for the digit 0, is left out of the final sum. */
 static void fill(const struct fast_windows *w, size_t first)
 {
 	const size_t room = ((size_t)1 << (w->bits - 1)) + 1;
@@ -221,7 +223,7 @@ static void windows(struct fast_point sums[FAST_WINDOWS], const struct fast_wind
 static const struct fast_number HALF = { {
 	FAST_MASK - 8, FAST_MASK, FAST_MASK, FAST_MASK, FAST_MASK >> 1 } };
 
-/* Halves the three values, so that add_term need not double z. */
+/* Stores a term's y - x, y + x and 2dt, each halved, so that add_term need not double z. */
 static void prepare(struct fast_term *out, const struct fast_number niels[3])
 {
 	fast_mul(&out->point.number[0], &niels[0], &HALF);

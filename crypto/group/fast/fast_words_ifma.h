@@ -116,7 +116,7 @@ static WORDS_INLINE void words_store_two(uint64_t low[4], uint64_t high[4], stru
 	_mm256_storeu_si256((__m256i *)(void *)high, _mm512_extracti64x4_epi64(a.all, 1));
 }
 
-/* a0 b0 a2 b2 a4 b4 a6 b6, and a1 b1 a3 b3 a5 b5 a7 b7 */
+/* words_even gives a0 b0 a2 b2 a4 b4 a6 b6, and words_odd gives a1 b1 a3 b3 a5 b5 a7 b7. */
 static WORDS_INLINE struct words words_even(struct words a, struct words b)
 {
 	return (struct words){ _mm512_unpacklo_epi64(a.all, b.all) };
@@ -127,7 +127,7 @@ static WORDS_INLINE struct words words_odd(struct words a, struct words b)
 	return (struct words){ _mm512_unpackhi_epi64(a.all, b.all) };
 }
 
-/* a0 a1 a4 a5 b0 b1 b4 b5, and a2 a3 a6 a7 b2 b3 b6 b7 */
+/* The next two functions give a0 a1 a4 a5 b0 b1 b4 b5, and a2 a3 a6 a7 b2 b3 b6 b7. */
 static WORDS_INLINE struct words words_even_pairs(struct words a, struct words b)
 {
 	return (struct words){ _mm512_shuffle_i64x2(a.all, b.all, 0x88) };
@@ -138,7 +138,7 @@ static WORDS_INLINE struct words words_odd_pairs(struct words a, struct words b)
 	return (struct words){ _mm512_shuffle_i64x2(a.all, b.all, 0xdd) };
 }
 
-/* a0 a1 b0 b1 a2 a3 b2 b3, and a4 a5 b4 b5 a6 a7 b6 b7 */
+/* The next two functions give a0 a1 b0 b1 a2 a3 b2 b3, and a4 a5 b4 b5 a6 a7 b6 b7. */
 static WORDS_INLINE struct words words_lower_pairs(struct words a, struct words b)
 {
 	const __m512i from = _mm512_set_epi64(11, 10, 3, 2, 9, 8, 1, 0);
