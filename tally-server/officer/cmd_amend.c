@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Show what was drafted, sign it, write it. */
+/* Shows the drafted proposal, signs it as the officer or registrar, and writes it to opt.out. */
 static enum status finish(struct proposal *p, const struct election_params *params,
                           const struct audit *a, bool is_registrar, struct fault *fault)
 {

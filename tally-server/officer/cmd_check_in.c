@@ -48,7 +48,8 @@ static void say_found(const struct voters *v, const size_t *found, size_t count)
 		say_voter(count == 1 ? TALK_OK : TALK_LIST, v, &v->list[found[i]]);
 }
 
-/* A scanner's next line comes at once; a new prompt would discard it. */
+/* Reads the next line from an identity-document scanner, or returns false after SCANNER_MS. It
+ * shows no prompt, because a prompt would discard a line that has already arrived. */
 static bool read_next_line(char line[static TALK_LINE])
 {
 	struct pollfd keys = { .fd = STDIN_FILENO, .events = POLLIN };

@@ -22,14 +22,14 @@
 
 struct correcting {
 	const struct election_params *params;
-	const struct roll *roll;             /* on the chain */
+	const struct roll *roll;             /* the roll as it is on the chain */
 	struct voters issued;
 	struct voters voters;
 	struct correction what;
 	struct official by;
 	struct folder folder;
 	struct cards cards;
-	uint8_t *struck;                     /* keys to remove, in roll order */
+	uint8_t *struck;                     /* cancelled cards' public keys, in roll order */
 	size_t parts;
 	const struct correct_ask *ask;       /* the USB workflow's own dialogue, or NULL */
 };
@@ -142,8 +142,9 @@ static enum status check_time(const struct correcting *c, struct fault *fault)
 }
 
 /*
- * Refuse a list in which no entry matches. It is probably the wrong list, or its weights were
- * scaled differently, and a cancelled card cannot be restored.
+ * Refuse a corrected list that keeps none of the issued cards, unless at most FEW were issued. It
+ * is probably the wrong list, or its weights were scaled differently, and a cancelled card cannot
+ * be restored.
  */
 static enum status check_kept(const struct correcting *c, struct fault *fault)
 {

@@ -21,9 +21,9 @@ struct differencing {
 
 /*
  * Find the pairs of contests that expose a small group. voters is the number of voters per ballot
- * style, or NULL. With it, small means under twice publish_min, because at normal turnout fewer
- * than publish_min would vote. Without it, small means a single district. Returns the number of
- * pairs, and stores the first ones in out.
+ * style, or NULL. If voters is given, small means under twice publish_min, because at normal
+ * turnout fewer than publish_min would vote. If it is NULL, small means a single district. Returns
+ * the number of pairs, and stores the first DIFFERENCING_SHOWN in out.
  */
 size_t differencing_find(struct differencing out[static DIFFERENCING_SHOWN],
                          const struct manifest *m, const size_t *voters);

@@ -1,5 +1,6 @@
 /*
- * minutes.c: checks the reason, and appends an entry to the file.
+ * minutes.c: appends an entry to the minutes file, which records the officer's reason for proposing
+ * a step although its readiness checklist showed a problem (a red line).
  */
 #include "tally-server/officer/minutes.h"
 

@@ -23,7 +23,7 @@ struct official {
 MUST_USE enum status official_open(struct official *o, const struct manifest *m,
                                    const struct key_source *key, bool is_registrar,
                                    struct fault *fault);
-/* The same with a key that is open already. */
+/* Like official_open, for a key file that has already been decrypted. */
 MUST_USE enum status official_take(struct official *o, const struct manifest *m,
                                    const struct keyfile *k, bool is_registrar,
                                    struct fault *fault);
@@ -32,11 +32,12 @@ void official_forget(struct official *o);
 void official_sign(const struct official *o, const struct election_params *params,
                    struct proposal *p);
 
-/* An official's public-key file. */
+/* Writes to out the contents of an official's public-key file ("card"), signed with k. */
 MUST_USE enum status official_card(enum card_role role, const char *name, const struct keyfile *k,
                                    uint8_t out[static CARD_BYTES_MAX], size_t *len,
                                    struct fault *fault);
-/* Creates the key, and writes its public-key file to `card`.  A key without that file is reused. */
+/* Creates a signing key, and writes its public-key file to `card`.  If the secret key file exists
+ * but `card` does not, the existing key is reused. */
 MUST_USE enum status official_keygen(enum card_role role, const char *name,
                                      const struct key_source *key, const char *card,
                                      struct fault *fault);

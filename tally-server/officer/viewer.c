@@ -25,8 +25,9 @@ static bool has_desktop(void)
 	return (x != NULL && x[0] != '\0') || (wayland != NULL && wayland[0] != '\0');
 }
 
-/* xdg-open usually exits once the window is open, but on some desktops only when it is closed. So
- * still running after three seconds counts as success. */
+/* Returns true if the xdg-open process fails within three seconds. It usually exits once the
+ * viewer's window is open, but on some desktops only when the window is closed, so a process that
+ * is still running counts as success. */
 static bool has_failed(pid_t pid)
 {
 	int how = 0;

@@ -1,5 +1,6 @@
 /*
- * bulk.c: writes without syncing, and syncs the file system once at the end.
+ * bulk.c: writes the many files of a batch of voting cards without syncing each one, and syncs the
+ * file system once at the end.
  */
 #include "tally-server/officer/cards/bulk.h"
 

@@ -20,7 +20,7 @@ struct card_files {
  */
 MUST_USE enum status card_files_read(struct card_files *out, const struct manifest *m,
                                      const char *folder, struct fault *fault);
-/* Wipes the codes. */
+/* Wipes the voting codes from memory, and frees the list. */
 void card_files_free(struct card_files *c);
 
 #endif

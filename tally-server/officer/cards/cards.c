@@ -345,7 +345,8 @@ void cards_free(struct cards *c)
 	*c = (struct cards){ 0 };
 }
 
-/* Parse a line "NUMBER FINGERPRINT KEY". ST_NOT_FOUND: it has another number. */
+/* Parse a line "NUMBER FINGERPRINT KEY" of the list of reserve cards. Returns ST_NOT_FOUND if the
+ * line is for another card number. */
 static enum status read_reserve(uint8_t *key, size_t key_len, const char *line, size_t len,
                                 unsigned int number)
 {

@@ -79,7 +79,8 @@ struct card_face {
 /* Parse the card at *at and advance past it. ST_NOT_FOUND: end of text. ST_FORMAT: not a card. */
 MUST_USE enum status cards_next(struct card_face *out, const char **at);
 
-/* Find a reserve card's key in the text of the reserve list, or return ST_NOT_FOUND. */
+/* Find a reserve card's public key in the text of the reserve list. Returns ST_NOT_FOUND if the
+ * card is not listed, and ST_FORMAT for a malformed line. */
 MUST_USE enum status cards_find_reserve(uint8_t *key, size_t key_len, const char *list,
                                         unsigned int number);
 

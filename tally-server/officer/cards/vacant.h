@@ -9,7 +9,8 @@
 /*
  * Appends an entry for each vacant place to c->entries, which must hold at least one voter.  Every
  * ballot style with voters gets a place if there are enough, and the rest are shared in proportion.
- * A place has the lowest weight of its style, since officials could misuse it.  ST_NO_MEMORY.
+ * A place gets the lowest weight of any voter with its style, since officials could misuse the
+ * place.  Fails only with ST_NO_MEMORY.
  */
 MUST_USE enum status vacant_add(struct cards *c);
 

@@ -18,10 +18,10 @@ enum { FORM_MACHINES = 64 };
 
 enum { FORM_PATH_BYTES = 64 };
 
-/* The spreadsheet cell from which a key of the election definition was read. */
+/* The spreadsheet cell from which a JSON field of the election definition was read. */
 struct form_origin {
 	const struct form_origin *next;
-	char path[FORM_PATH_BYTES];          /* the key, such as "contests[0].budget" */
+	char path[FORM_PATH_BYTES];          /* the field, such as "contests[0].budget" */
 	char sheet[TABLE_PLACE_BYTES], cell[TABLE_PLACE_BYTES];
 	uint32_t row;
 };
@@ -45,7 +45,7 @@ struct form {
 	bool is_file;            /* read from a file, so corrections are made in that file */
 	char file[LIMIT_PATH_BYTES];   /* if set, form_ask_name reads this file without asking */
 	bool has_machines;       /* also ask about servers and voting machines */
-	bool has_keys;           /* keys exist, so trustees can only be renamed */
+	bool has_keys;           /* signing keys exist: trustees can only be renamed */
 	const struct form_origin *origins;   /* linked list, allocated in the plan's arena */
 	struct findings found;
 };
@@ -64,8 +64,8 @@ MUST_USE enum status form_check(const struct form *f, const char *path, struct f
  * "officer.card"), and the plan's ids and default values. */
 void form_complete(struct form *f);
 void form_free(struct form *f);
-/* Returns the cell from which this key of the definition, or its nearest parent key, was read.
- * Returns NULL if there is none. */
+/* Returns the cell from which the definition's JSON field `path`, or its nearest parent field, was
+ * read. Returns NULL if no such cell was recorded. */
 const struct form_origin *form_origin_of(const struct form *f, const char *path);
 
 /* Generates an empty form in this language, as an .xlsx workbook. The caller frees *out. */

@@ -310,9 +310,9 @@ static enum status correct_trustees(struct form *f, const struct list *trustees)
 }
 
 /*
- * Used once keys exist, when the list of trustees can no longer be replaced and its prompt is
- * skipped. Records "keep the list" as the answer to that prompt, so that the saved answers can
- * still be replayed for an election without keys.
+ * Used once the officials have made their keys, when the list of trustees can no longer be replaced
+ * and its prompt is skipped. Records "keep the list" as the answer to that prompt, so that the
+ * saved answers can still be replayed for an election in which no keys have been made.
  *
  * Returns true if the saved answers hold a new list for the prompt. That list was typed before the
  * keys were made, and is already in use.

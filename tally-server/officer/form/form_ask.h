@@ -30,13 +30,14 @@ MUST_USE enum status form_confirm(struct form *f, bool *is_right);
 
 /*
  * Sets one rule of a contest.  key is "majority", "majority_of" (after "majority"), "quorum",
- * "seats", "min_votes" or "tie".  An empty value changes nothing.  ST_FORMAT; form_try checks
- * whether the rules are valid together.
+ * "seats", "min_votes" or "tie".  An empty value changes nothing.  Returns ST_USAGE for another
+ * key, and ST_FORMAT for an invalid value or for any rule but "seats" in a ranked contest. form_try
+ * checks whether the rules are valid together.
  */
 MUST_USE enum status form_set_rule(struct form *f, uint16_t contest, const char *key,
                                    const char *value, struct fault *fault);
-/* Lets the user choose a contest and set the rules listed for form_set_rule. Call form_complete
- * first. Returns ST_DENIED if the user aborts. */
+/* Lets the user choose a contest and set those rules listed for form_set_rule that apply to it.
+ * Call form_complete first. Returns ST_DENIED if the user aborts. */
 MUST_USE enum status form_ask_rules(struct form *f);
 /* Prints all rules of a contest, after form_complete. */
 void form_say_rules(const struct form *f, uint16_t contest);
@@ -48,7 +49,7 @@ bool form_tenths(uint32_t *out, const char *text, uint32_t min, uint32_t max);
 /* Validates the form as `tally-officer check` would, using temporary keys in place of the
  * officials' public-key files. */
 MUST_USE enum status form_try(const struct form *f, struct fault *fault);
-/* Like form_try, but on failure why names the key of the definition that was rejected. */
+/* Like form_try, but on failure `why` names the JSON field of the definition that was rejected. */
 MUST_USE enum status form_try_key(struct refusal *why, const struct form *f);
 /* Like form_try, but on success *out is the manifest with the temporary keys. The caller frees
  * it. */

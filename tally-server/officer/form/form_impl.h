@@ -77,7 +77,7 @@ const char *form_next(char out[static FOLD_BYTES], const char **at);
 uint16_t form_language_of(const struct plan *p, const char *folded);
 /* True if the normalised text is this question, with or without a suffix such as " in german". */
 bool form_asks(const char *folded, const char *question);
-/* Searches the first ten rows for this heading, and sets *row to the row that has it. */
+/* Searches the first ten rows for this heading. If one has it, sets *row and returns true. */
 bool form_has_heading(const struct table *t, const char *word, size_t *row);
 /* Returns the index of the column with this heading, or TABLE_COLUMNS_MAX if there is none. */
 unsigned int form_column_of(const struct table *t, size_t heading, const char *word);

@@ -2,9 +2,9 @@
  * form_rules.c: reads the sheet "Rules" of an election form, and the related columns of the sheet
  * "Ballot": descriptions, links, costs, lists and categories.
  *
- * Most conflicts between rules are detected later, when the definition is compiled into a manifest.
- * The source cell of each key of the definition is recorded, so that form_try.c can name the cell
- * in such an error.
+ * Most conflicts between rules are detected later, when the election definition (a JSON document)
+ * is compiled into a manifest. For each JSON key that this file sets from a rule, the source cell
+ * is recorded, so that form_try.c can name the cell in such an error.
  */
 #include "tally-server/officer/form/form_impl.h"
 

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Each language tag with the language's names in several languages, in lower case without
+/* Language tags, each with the language's names in several languages, in lower case without
  * accents. */
 static const char *const LANGUAGES[][2] = {
 	{ "en", "|english|englisch|anglais|ingles|" },

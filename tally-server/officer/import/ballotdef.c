@@ -50,7 +50,8 @@ static bool find(struct jnode *out, const struct jnode *list, const char *id)
 
 /* --- texts ----------------------------------------------------------------------------------- */
 
-/* The index of a language, or LIMIT_LANGUAGES. With is_new (the title), an unknown one is added. */
+/* Returns the index of the language with this tag, or LIMIT_LANGUAGES if the plan lacks it. With
+ * is_new, which is set for the election's title, a missing language is added if there is space. */
 static uint16_t language_at(struct reading *r, const char *tag, bool is_new)
 {
 	struct plan *p = r->p;
@@ -89,7 +90,7 @@ static enum status read_words(char out[static LIMIT_TEXT_BYTES + 1], const struc
 	return st == ST_OK && len == 0 ? jnode_refuse(at, ST_FORMAT, "this text is empty") : st;
 }
 
-/* An InternationalizedText. */
+/* Reads a NIST InternationalizedText, which is a list of translations, into out. */
 static enum status read_text(struct reading *r, struct manifest_text *out, const struct jnode *at,
                              bool is_new)
 {
@@ -141,7 +142,7 @@ static enum status add_full_text(struct reading *r, struct plan_contest *c, cons
 		full = summary;
 	if (full.json == NULL)
 		return ST_OK;
-	full.why = NULL;   /* a text that is too long is counted, not rejected */
+	full.why = NULL;   /* an unusable text is counted, not rejected */
 	st = read_text(r, &more, &full, false);
 	for (uint16_t i = 0; st == ST_OK && i < r->p->languages; i++) {
 		if (more.in[i] == NULL || c->title.in[i] == NULL)
@@ -160,7 +161,8 @@ static enum status add_full_text(struct reading *r, struct plan_contest *c, cons
 
 /* --- candidates ------------------------------------------------------------------------------ */
 
-/* "Ada Lovelace" or, of a ticket, "Ada Lovelace / Alan Turing". */
+/* Appends a candidate to an option's name, which becomes "Ada Lovelace" or, if several candidates
+ * run together on a ticket, "Ada Lovelace / Alan Turing". */
 static enum status add_candidate(struct reading *r, struct manifest_text *name,
                                  const struct jnode *at)
 {

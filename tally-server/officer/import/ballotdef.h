@@ -20,9 +20,10 @@ struct ballotdef_facts {
 };
 
 /*
- * *p must be empty, except for the names of officials' key files. Errors: ST_FORMAT, ST_LIMIT,
- * ST_NO_MEMORY; ST_VERSION for another version of the standard; ST_DEFINITION for an unsupported
- * kind of contest or counting method.
+ * Reads the JSON text into the plan *p, which must be empty except for the names of officials' key
+ * files. Errors: ST_FORMAT, ST_LIMIT, ST_NO_MEMORY; ST_VERSION for another version of the standard;
+ * ST_DEFINITION for content that Kalpis cannot represent, such as an unsupported counting method or
+ * several elections in one file.
  */
 MUST_USE enum status ballotdef_read(struct plan *p, struct ballotdef_facts *facts,
                                     struct refusal *why, const void *text, size_t len);

@@ -55,7 +55,8 @@ static int compare_notes(const void *a, const void *b)
 	return strcmp(((const struct print_card *)a)->note, ((const struct print_card *)b)->note);
 }
 
-/* Lists each voter who was sent a code once, from the journal: the codes may have been deleted. */
+/* Lists the recipients of a reminder: each voter who was sent a code, once. They are taken from the
+ * journal, because the card files may have been deleted. */
 static enum status list_reminded(struct mailing *x, struct fault *fault)
 {
 	struct card_files *cards = &x->cards;
@@ -191,8 +192,9 @@ static enum status deliver(struct mailing *x, struct recipient *r, enum mail_kin
 	return mail_journal_add(&x->journal, &entry, fault);
 }
 
-/* Sends a sample message to the sender's own address, so that a wrong mail setup is noticed before
- * any voting code is sent. */
+/* Sends a sample message to the sender's own address, so that a wrong mail setup is noticed
+ * before any voter is written to. Without --sample, it is skipped if the journal shows that it
+ * was sent. */
 static enum status send_sample(struct mailing *x, struct fault *fault)
 {
 	struct recipient sender = { .card = NULL };

@@ -11,7 +11,8 @@
 /*
  * Checks that the card belongs to the recipient, whose register number is card->note.  Reads the
  * files given by --archive and --issued.  The chain does not name voters who were added late, so a
- * late voter's card may go to anybody who was not enrolled, but to one person only.
+ * late voter's card may go to anybody who was not enrolled.  It is refused if the journal shows a
+ * sent or deferred message with this card to somebody else.
  */
 MUST_USE enum status holder_check(const struct manifest *m, const struct print_card *card,
                                   const struct mail_journal *journal, struct fault *fault);

@@ -52,7 +52,7 @@ void mail_journal_key(char out[static MAIL_KEY_TEXT], const struct manifest *m, 
 enum mail_outcome mail_journal_find(const struct mail_journal *j, const char *key);
 MUST_USE enum status mail_journal_add(struct mail_journal *j, const struct mail_entry *entry,
                                       struct fault *fault);
-/* Returns "sent", "deferred" or "failed". */
+/* Returns "untried", "failed", "deferred" or "sent". */
 const char *mail_outcome_name(enum mail_outcome outcome);
 
 #endif

@@ -1,7 +1,8 @@
 /*
  * mail.h: tally-officer mail, with which the registrar sends voting codes and reminders.
  *
- * It needs no key and links no network library: a sendmail program delivers the messages.
+ * The command needs no signing key and links no network library: a sendmail program delivers the
+ * messages.
  */
 #ifndef KALPIS_OFFICER_MAIL_H
 #define KALPIS_OFFICER_MAIL_H

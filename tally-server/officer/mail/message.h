@@ -2,7 +2,7 @@
  * message.h: the plain-text mail that brings a voting code, a reminder or a notice (RFC 5322).
  *
  * Invariant: titles and other texts of the manifest are encoded, so they cannot add a header; an
- * address is used only after mail_address accepted it.
+ * address is used only after mail_any_address has accepted it.
  */
 #ifndef KALPIS_OFFICER_MAIL_MESSAGE_H
 #define KALPIS_OFFICER_MAIL_MESSAGE_H
@@ -22,7 +22,7 @@ enum mail_kind {
 struct mail_message {
 	const struct manifest *m;           /* must allow remote voting; unused for MAIL_NOTICE */
 	enum mail_kind kind;
-	const char *from;                   /* as mail_address takes it; a display name is kept */
+	const char *from;                   /* as for mail_any_address; a display name is kept */
 	const char *to;                     /* a bare address */
 	const struct print_card *card;      /* the voter's code; only for MAIL_CARD */
 	const char *subject, *text;         /* only for MAIL_NOTICE */

@@ -9,11 +9,11 @@
 
 /*
  * Copies the address, with each non-ASCII label of its domain in lower case and as "xn--...".  The
- * local part stays as it is.  False: the address is not UTF-8, or a label or the result is too
- * long.
+ * local part stays as it is.  Returns false if the address has no '@', if its domain is not UTF-8,
+ * or if an encoded label or the result is too long.
  */
 bool punycode_address(char *out, size_t size, const char *address);
-/* Whether text is all ASCII.  An address that is not needs SMTPUTF8 (RFC 6531) to be sent. */
+/* Whether text is all ASCII.  An address with other characters needs SMTPUTF8 (RFC 6531). */
 bool punycode_is_ascii(const char *text);
 
 #endif

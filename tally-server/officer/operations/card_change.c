@@ -54,7 +54,7 @@ static enum status find_envelope(uint64_t *print, const struct manifest *m,
 	return ST_NOT_FOUND;
 }
 
-/* The key of the old card, borrowed from the roll. */
+/* Finds the public key of the card that is to be replaced. *key points into the roll. */
 static enum status find_old(const uint8_t **key, const struct roll *roll,
                             const struct card_change *r, struct fault *fault)
 {

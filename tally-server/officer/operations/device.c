@@ -1,5 +1,5 @@
 /*
- * device.c: builds and signs the transaction that admits a device.
+ * device.c: builds and signs the transaction that admits a kiosk or gateway to the election.
  */
 #include "tally-server/officer/operations/device.h"
 

@@ -7,7 +7,7 @@
 #include "common/wire/pubfile.h"
 #include "tally-server/officer/official.h"
 
-/* A kiosk that is to be admitted. */
+/* A kiosk or gateway that is to be admitted. */
 struct device {
 	uint16_t number;
 	struct pubfile keys;
@@ -18,8 +18,8 @@ enum { DEVICE_BYTES = 1024 };
 MUST_USE enum status device_make(const struct election_params *params, const struct keyfile *k,
                                  const struct device *d, uint8_t tx[static DEVICE_BYTES],
                                  size_t *len, struct fault *fault);
-/* Checks that the chain would accept the device, and writes the transaction to `out`.  keys is the
- * device's public-key file. */
+/* Checks that the election's phase allows an admission and that the number is unused, and writes
+ * the signed transaction to `out`.  keys is the path of the device's public-key file. */
 MUST_USE enum status device_admit(const struct election *e, uint16_t number, const char *keys,
                                   const char *label, const struct key_source *officer,
                                   const char *out, struct fault *fault);

@@ -21,7 +21,8 @@ struct enrol_request {
 	bool shows_progress;     /* on standard error, if that is a terminal */
 };
 
-/* Does the election's phase allow this request?  enrol_make checks it too. */
+/* Checks that the election allows this request: its phase must fit, reserve cards must be usable,
+ * and a voter list needs an election without a roll.  enrol_make checks this too. */
 MUST_USE enum status enrol_check(const struct election *e, const struct enrol_request *r,
                                  struct fault *fault);
 /* Creates the folder r->out with the cards and the roll, signed with the registrar's key k. Unless

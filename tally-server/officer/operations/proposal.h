@@ -8,7 +8,7 @@
 #include "common/office/act.h"
 
 MUST_USE enum status proposal_save(const struct proposal *p, const char *out, struct fault *fault);
-/* p borrows from *bytes, which the caller frees even on failure. */
+/* Reads a proposal file.  p points into *bytes, which the caller frees even on failure. */
 MUST_USE enum status proposal_load(struct proposal *p, uint8_t **bytes, const char *path,
                                    struct fault *fault);
 
@@ -19,7 +19,8 @@ MUST_USE enum status proposal_for_step(struct proposal *p, uint8_t *tx, const st
 /* Sets the fault for a step that is not possible now.  Returns st. */
 enum status proposal_refuse_step(const struct election *e, enum tx_type type, enum status st,
                                  struct fault *fault);
-/* Replaces the members of a `mixers` proposal that proposal_for_step drafted. */
+/* Replaces the trustees who are to mix the ranked ballots, in a `mixers` proposal that
+ * proposal_for_step drafted. */
 MUST_USE enum status proposal_name_mixers(struct proposal *p, uint8_t *tx, const struct election *e,
                                           trustee_set members, struct fault *fault);
 

@@ -2,11 +2,12 @@
  * papers.h: the PDF documents that officials hand out, sign, post and keep. The result's document
  * is in common/print/print.h.
  *
- * Documents for voters use all of the election's languages. Those that officials sign use the first
+ * Sample ballots use all of the election's languages; posters and voting cards use those that have
+ * a translation, and cards only as many as fit. Documents that officials sign use the first
  * language that has a translation, and checklists are in English.
  *
- * Invariant: the same inputs give the same document for everybody. The caller frees *out. After a
- * failure it is NULL, and *fault has the reason.
+ * Invariant: the same inputs give the same document, except that times are in the local time zone.
+ * The caller frees *out. After a failure *fault has the reason.
  */
 #ifndef KALPIS_OFFICER_PAPERS_H
 #define KALPIS_OFFICER_PAPERS_H
@@ -40,9 +41,9 @@ MUST_USE enum status print_cards(uint8_t **out, size_t *len, const struct manife
                                  struct fault *fault);
 
 /*
- * The same for a print shop, as two files that different people handle: anonymous double-sided
- * cards, and addresses. Both have the card numbers, in the same order. Anybody with both files
- * could vote, and see who voted.
+ * Like print_cards, but for a print shop, as two files that different people handle: anonymous
+ * double-sided cards (print_codes), and addresses (print_addresses). Both have the card numbers, in
+ * the same order. Anybody with both files could vote, and see who voted.
  */
 MUST_USE enum status print_codes(uint8_t **out, size_t *len, const struct manifest *m,
                                  const struct print_card *cards, size_t count, enum pdf_size size,
@@ -70,8 +71,8 @@ struct print_evening {
 	size_t people_len;
 	const struct print_answer *said;
 	size_t said_len;
-	uint8_t (*print)[32];                  /* the fingerprint of each vote */
-	const unsigned int *round;             /* the number of each vote */
+	uint8_t (*print)[32];                  /* each voting round's election fingerprint */
+	const unsigned int *round;             /* the number of each voting round */
 	size_t prints_len;
 };
 /* The attendance sheet, which members sign when they receive their card. */

@@ -48,7 +48,8 @@ static void say_rule(struct pdf *p, const struct manifest_contest *c, const char
 	}
 }
 
-/* One row, so that no line separates a name from its cost, list or description. */
+/* Prints an option as one table row, so that no ruled line separates its name from its cost, list
+ * or description. */
 static void say_option(struct pdf *p, const char *box, const char *name, const char *facts,
                        const struct manifest_details *d, uint16_t language)
 {

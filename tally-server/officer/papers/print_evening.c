@@ -10,7 +10,7 @@
 
 #include <stdio.h>
 
-enum { QR_PRINTS = 30,       /* the most that fit a QR code readable on paper */
+enum { QR_PRINTS = 30,       /* most fingerprints that fit a readable QR code */
        PRINT_HIGH = 14 };    /* height in mm of one vote's three lines */
 
 /* --- the attendance sheet -------------------------------------------------------------------- */

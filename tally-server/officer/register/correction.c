@@ -29,8 +29,8 @@ static int compare_pointers(const void *a, const void *b)
 	return order != 0 ? order : (x->line > y->line) - (x->line < y->line);
 }
 
-/* Returns pointers to the voters, sorted by style, weight and note, or NULL if memory runs out. The
- * caller frees the array. */
+/* Returns pointers to the voters, sorted by style, weight, note and line number, or NULL if memory
+ * runs out. The caller frees the array. */
 static const struct voter **sorted(const struct voters *v)
 {
 	const size_t size = sizeof(v->list);   /* NOLINT(bugprone-sizeof-expression): of a pointer */

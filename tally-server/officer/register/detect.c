@@ -1,5 +1,6 @@
 /*
- * detect.c: chooses the sheet, the heading row and the columns, and reports what is ambiguous.
+ * detect.c: chooses the sheet, the heading row and the columns of a file that lists voters, and
+ * reports what is ambiguous.
  */
 #include "tally-server/officer/register/detect.h"
 
@@ -523,7 +524,7 @@ static bool is_by_sheet(const struct choosing *c)
 	return t->rows > 0;
 }
 
-/* Applies the organiser's answers. */
+/* Applies the columns that the organiser chose at a prompt. */
 static void take_chosen(struct choosing *c)
 {
 	const struct columns_wish *wish = &c->wish.columns;

@@ -64,8 +64,10 @@ static bool is_mostly_addresses(const struct table *t, size_t first, uint32_t co
 }
 
 /*
- * A column that is headed plainly "Email" wins, even if it is empty and another one is full.
- * Without one, there must be exactly one column of addresses that is not marked as somebody else's.
+ * Chooses the column of the voters' own addresses. If a column is headed plainly "Email", no other
+ * is considered: the result is COLUMNS_NONE if that column has no address, or if two such columns
+ * differ. Without such a heading, there must be exactly one column of addresses, not counting
+ * copies, that is not marked as somebody else's.
  */
 uint32_t emails_column(const struct table *t, const struct columns *c)
 {
@@ -235,7 +237,8 @@ static enum status check_shared(struct voters *v, const struct voters_wish *wish
 	return ST_OK;
 }
 
-/* Asks no questions if the list has errors that require a corrected file anyway. */
+/* Asks no questions if the list has errors that require a corrected file anyway, unless
+ * wish->may_correct says that errors can be fixed in place. */
 enum status emails_check(struct voters *v, const struct voters_wish *wish)
 {
 	bool may_ask;

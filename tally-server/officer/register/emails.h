@@ -2,7 +2,7 @@
  * emails.h: the email addresses in a list of voters: which column has them, and which are missing,
  * damaged or shared.
  *
- * Invariant: an address is taken only from the one column that the notes name.
+ * Invariant: addresses are taken from one column only, v->columns.at[COLUMN_EMAIL].
  */
 #ifndef KALPIS_OFFICER_EMAILS_H
 #define KALPIS_OFFICER_EMAILS_H
@@ -25,8 +25,9 @@ bool emails_get(char out[static MAIL_ADDRESS_BYTES], const struct voters *v, siz
 
 /*
  * Checks the addresses of the rows that are still classified as voters, and may reclassify them
- * (v->fate). With wish->needs_emails a problem becomes an error or a question; otherwise it becomes
- * a note. Fails only with ST_NO_MEMORY.
+ * (v->fate). With wish->needs_emails, a problem becomes an error or a question, unless the settings
+ * already say how to treat missing or shared addresses. Without it, invalid and shared addresses
+ * get a note, and missing ones are ignored. Fails only with ST_NO_MEMORY.
  */
 MUST_USE enum status emails_check(struct voters *v, const struct voters_wish *wish);
 

@@ -13,12 +13,13 @@
 /*
  * Returns the number of matching voters, and writes the first `most` of their indices in v->list to
  * out. An exact match of the number on a voter's envelope returns only that voter. Otherwise each
- * typed word must be the start of a word in the voter's row.
+ * typed word must be the start of a word in the voter's row or envelope note; a typed word that
+ * begins with a digit must match a whole word.
  */
 size_t find_voters(size_t *out, size_t most, const struct voters *v, const char *typed);
-/* Like find_voters, for an identity document. Its names must appear as whole words in the voter's
- * name, and its date of birth must not contradict the register. *namesakes counts the voters with
- * that name but another date of birth. */
+/* Like find_voters, for an identity document. Its names must appear in the voter's name (see
+ * mrz_has_name), and its date of birth must not contradict the register. *namesakes counts the
+ * voters with that name but another date of birth. */
 size_t find_by_document(size_t *out, size_t most, size_t *namesakes, const struct voters *v,
                         const struct mrz *document);
 

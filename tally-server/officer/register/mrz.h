@@ -27,8 +27,9 @@ struct mrz {
 bool mrz_read(struct mrz *z, const char *line);
 
 /*
- * Does this name, as a register writes it, contain the family name and the given name as whole
- * words?  Letters are transliterated as in ICAO 9303 part 3, section 6.
+ * Does this name, as a register writes it, contain the document's family name and given name as
+ * whole words?  A given name that may be truncated need only start a word, and a missing one is
+ * ignored.  Letters are transliterated as in ICAO 9303 part 3, section 6.
  */
 bool mrz_has_name(const struct mrz *z, const char *name);
 /* True if the date in text contradicts the document's date of birth; false if either is unknown.

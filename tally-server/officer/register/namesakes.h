@@ -10,8 +10,9 @@
 
 /*
  * Adds notes on voters with the same name, in any word order, and the same date of birth. If the
- * list has neither dates of birth nor voter numbers, the name alone is compared. A row without a
- * name is compared by email address. Fails only with ST_NO_MEMORY.
+ * list has no dates of birth, the name alone is compared, unless the list has voter numbers, in
+ * which case nothing is compared. A row without a name is compared by email address. Fails only
+ * with ST_NO_MEMORY.
  */
 MUST_USE enum status namesakes_note(struct voters *v);
 

@@ -413,7 +413,7 @@ static void find_struck(struct odd *o)
 /* --- decided by an option -------------------------------------------------------------------- */
 
 /* True if word selects this row: "5", "5-9" (only with has_ranges), "South!5", or a comma-separated
- * list of numbers and ranges. */
+ * list of numbers and ranges. Lists and ranges do not work if several sheets were joined. */
 static bool is_row(const struct table *t, size_t row, const char *word, bool has_ranges)
 {
 	char place[TABLE_PLACE_BYTES];
@@ -460,8 +460,10 @@ static struct word read_word(const struct odd *o, const char *text)
 }
 
 /*
- * "struck" and "unlike" mean all rows of their kind.  A single number means that row, whatever it
- * is.  A range after --keep or --leave-out means only the doubtful rows in it.
+ * True if this argument of --keep or --leave-out selects the row.  "struck" and "unlike" select all
+ * rows of their kind.  A single number selects that row, unless it is a heading.  A range selects
+ * only the doubtful rows in it, except in online.ini (WISH_KEYS), where it also selects the
+ * ordinary voters' rows.
  */
 static bool is_meant(const struct odd *o, const struct word *w, size_t row)
 {

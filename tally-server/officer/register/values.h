@@ -24,7 +24,8 @@ void values_count(struct values *out, const struct voters *v, uint32_t column);
 /* Formats a value with its count, as in: "Expired" (3, left out: 2). Returns out. */
 const char *values_text(char out[static FINDING_BYTES], const struct values *all,
                         unsigned int index);
-/* Adds a note for each status column, and for other columns that sort people into a few groups. */
+/* Adds notes that list the values of each status column, and of up to three other columns that sort
+ * people into a few groups. Columns that are already used for a purpose are skipped. */
 void values_note(struct voters *v, const struct voters_wish *wish);
 
 #endif

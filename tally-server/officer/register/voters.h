@@ -96,7 +96,8 @@ MUST_USE enum status voters_read_members(struct voters *out, const char *path, s
 enum { VOTERS_NAME_BYTES = 256 };
 void voters_name(char out[static VOTERS_NAME_BYTES], const struct voters *v,
                  const struct voter *of);
-/* Returns ST_DUPLICATE, naming both lines, if two voters have the same note. */
+/* Returns ST_DUPLICATE, naming both lines, if two voters have the same non-empty note. Notes are
+ * compared as voter numbers are (numbers_fold). */
 MUST_USE enum status voters_check_notes(struct voters *v, const char *path,
                                         const struct voters_wish *wish, struct fault *fault);
 /* Reads a list of issued cards (issued.txt). */

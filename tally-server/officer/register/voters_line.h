@@ -17,7 +17,7 @@ struct voters_line {
 };
 
 /* Splits line in place. Returns ST_NOT_FOUND if it is empty, and ST_LIMIT if it has more than three
- * fields. */
+ * fields separated by commas or semicolons. With spaces, the note is the rest of the line. */
 MUST_USE enum status voters_line_cut(struct voters_line *out, char *line);
 
 /* Parses a weight such as "12", "1.5" or "1,5" into its digits (15 for "1.5") and its number of

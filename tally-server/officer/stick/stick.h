@@ -29,12 +29,13 @@ MUST_USE enum status stick_change(struct keyring *s, bool *changes, struct fault
 
 /* Once all public keys are on the drive: compile the manifest, and write the documents to print. */
 MUST_USE enum status stick_define(struct keyring *s, struct fault *fault);
-/* Write the poster and sample ballots again if this drive lacks them, as a replacement drive
- * does. */
+/* Write the poster, the schedule and the sample ballots again if this drive lacks the poster, as a
+ * replacement drive does. */
 MUST_USE enum status stick_papers(const struct desk *d, struct fault *fault);
 /* Make the roll and the voting cards from the registrar's list. */
 MUST_USE enum status stick_enrol(struct keyring *s, struct fault *fault);
-/* Print and then delete the cards that are still on the registrar's computer. */
+/* Offer to print the voting cards that are still on the registrar's computer, and delete them once
+ * the user confirms the printout. A correction's cards wait until it is on the chain. */
 MUST_USE enum status stick_cards(struct keyring *s, struct fault *fault);
 /* Ask for the voter list until one can be read. ST_AGAIN: the user just pressed Enter. */
 MUST_USE enum status stick_ask_list(struct voters *v, const struct manifest *m,
@@ -45,8 +46,8 @@ uint64_t stick_weights(const struct voters *v);
 
 /* --- stick_roll.c ---------------------------------------------------------------------------- */
 
-/* The nth folder of cards and lists (1 for the first roll, then one per correction), and the number
- * of such folders. */
+/* stick_folder gives the path of the registrar's nth folder of cards and lists (1 for the first
+ * roll, then one per correction). stick_folders returns the number of such folders. */
 MUST_USE enum status stick_folder(char out[static LIMIT_PATH_BYTES], const struct desk *d,
                                   unsigned int nth);
 unsigned int stick_folders(const struct desk *d);
@@ -71,7 +72,8 @@ MUST_USE enum status stick_countersign(struct keyring *s, bool *was_due, struct 
 
 /* Register the voting machines whose keys are on the drive, and then the gateways. */
 MUST_USE enum status stick_admit(struct keyring *s, struct fault *fault);
-/* Asks for the keys of each gateway that is not admitted yet; each can be put off. */
+/* Asks for the public-key file of each gateway that is not admitted yet, if devices can be admitted
+ * now. The officer can postpone each one. */
 MUST_USE enum status stick_admit_gateways(struct keyring *s, bool *has_admitted,
                                           struct fault *fault);
 /* Whether the result's PDF is already on the drive. */

@@ -73,7 +73,8 @@ static enum status write_all(char **people, size_t *len, const struct form *form
 	return fclose(f) == 0 ? ST_OK : ST_NO_MEMORY;
 }
 
-/* Keys belong to places in the list, so a form may correct names but not rearrange trustees. */
+/* Each trustee's signing key is tied to a position in the list of trustees, so a form may correct
+ * names but not rearrange trustees. */
 static enum status check_trustees(const struct form *f, const struct people *known,
                                   struct fault *fault)
 {
@@ -93,7 +94,8 @@ static enum status check_trustees(const struct form *f, const struct people *kno
 	return ST_FORMAT;
 }
 
-/* Keys already exist, so keep the previous person in each role that the form leaves empty. */
+/* The officials have already made their keys, so keep the previous person in each role that the
+ * form leaves empty. */
 static void keep_people(struct form *f, const struct people *known)
 {
 	const bool has_trustees = f->trustees > 0, has_machines = f->machines > 0;
@@ -235,7 +237,8 @@ enum status stick_change(struct keyring *s, bool *changes, struct fault *fault)
 
 /* --- starting again -------------------------------------------------------------------------- */
 
-/* The answers file of the most recent election on this laptop that was cancelled or failed. */
+/* Finds the saved answers of the most recent election on this laptop that has any. Returns true
+ * only if that election was cancelled or failed. */
 static bool find_abandoned(char path[static LIMIT_PATH_BYTES],
                            char label[static PICK_ELECTION_TITLE], const char *home)
 {

@@ -34,7 +34,8 @@ static bool find_device(struct params_device *out, const struct desk *d, unsigne
 	return false;
 }
 
-/* Also counts those that were admitted under other numbers, by `tally-officer device`. */
+/* Counts the gateways that are admitted or whose admission is still on the drive, including those
+ * admitted under other numbers by `tally-officer device`. */
 static unsigned int count_gateways(const struct desk *d)
 {
 	struct params_device device;
@@ -68,7 +69,8 @@ static bool read_keys(struct pubfile *out, const char *path)
 	return is_read;
 }
 
-/* ST_AGAIN: the user just pressed Enter. */
+/* Asks for a gateway's public-key file until a usable one is given. Returns ST_AGAIN if the user
+ * just presses Enter. */
 static enum status ask_keys(struct pubfile *out, const struct desk *d, struct fault *fault)
 {
 	char path[TALK_LINE];

@@ -2,8 +2,9 @@
  * stick_page.c: puts the final archive on the USB drive under the name that the manuals use,
  * election.kalpis, together with the result page.
  *
- * voter-observer makes the page.  It is a separate package, so the archive is also written without
- * it.  Neither failure stops the workflow, because the numbered archive on the drive is complete.
+ * voter-observer makes the page.  That program is a separate package, so the archive is copied even
+ * if it is missing.  Failing to make the page or the copy does not stop the workflow, because the
+ * drive already holds the complete archive under a numbered file name.
  */
 #include "tally-server/officer/stick/stick.h"
 

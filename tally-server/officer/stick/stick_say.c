@@ -70,7 +70,8 @@ static bool is_its_time(const struct desk *d, const struct topic *t)
 	       (!is_naming(t) || (is_free && d->params->phase < PHASE_OPEN));
 }
 
-/* *out is NULL if the user chooses none. */
+/* Lets the officer choose among the topics that are possible now. *out is NULL if there are none,
+ * or if the officer chooses none. */
 static enum status choose_topic(const struct topic **out, const struct desk *d)
 {
 	const struct topic *of[TOPICS_LEN];
