@@ -28,7 +28,8 @@ static void make_id(char out[static AUTO_ID_TEXT], const struct auto_run *run,
 	struct hash h;
 
 	writer_init(&w, subject, sizeof(subject));
-	/* A meeting is identified by a trustee's key, which is the same in all of its rounds. */
+	/* A meeting is identified by its first trustee's public signing key, which is the same in all
+	 * of the meeting's voting rounds. */
 	writer_bytes(&w, run->facts.is_meeting ? m->trustees[0].sign_key : m->election_id, 32);
 	if (clause == AUTO_SMALL_GROUPS)
 		writer_u32(&w, terms_smallest_group(m));

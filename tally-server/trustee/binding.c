@@ -1,10 +1,11 @@
 /*
- * binding.c: the file KEY.election, which binds a key to one election (formats.md §9).
+ * binding.c: the file KEY.election, which binds a trustee's key file KEY to one election
+ * (formats.md §9).
  *
- * Its first line is the fingerprint.  The optional second line says whether the election is running
- * or over, according to the archives that this trustee has seen.
+ * Its first line is the election's fingerprint.  The optional second line says whether the election
+ * is running or over, according to the archives that this trustee has seen.
  *
- * Invariant: a key that is bound to a running election cannot be bound to another.
+ * Invariant: bind_ask refuses another election while this file says that its election is running.
  */
 #include "tally-server/trustee/trustee.h"
 
@@ -34,7 +35,7 @@ static enum status binding_path(char out[static LIMIT_PATH_BYTES], struct fault 
 	       fault_set(fault, ST_LIMIT, "the key file's name is too long") : ST_OK;
 }
 
-/* ST_NOT_FOUND when the key is not bound. */
+/* Reads KEY.election.  Returns ST_NOT_FOUND if the trustee's key is not bound to an election. */
 static enum status binding_read(struct binding *out, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];

@@ -198,7 +198,7 @@ static enum status erase(const struct auto_run *run, struct fault *fault)
 		(void)close(old);
 	office_forget(key);
 	office_forget(p);
-	/* An interrupted write may have left a copy of a key under a temporary name. */
+	/* An interrupted write may have left a copy of a secret key file under a temporary name. */
 	if (st == ST_OK && (st = file_sweep(run->folder)) != ST_OK)
 		(void)fault_set(fault, st, "%s cannot be written: %s", run->folder, fault_reason(st));
 	return st == ST_OK ? auto_record_ask(run->folder, NULL, fault) : st;

@@ -60,7 +60,7 @@ static bool can_act(const struct desk *d)
 	        stick_find(&d->stick, USB_FILE_SERVER, DESK_SERVER, d->me.number) != NULL);
 }
 
-/* Has this trustee already published a key? */
+/* Has this trustee already put a public key on the drive or into the manifest? */
 static bool had_key(const struct desk *d)
 {
 	return d->manifest != NULL ||
@@ -116,7 +116,7 @@ int run_stick(void)
 
 		if (st == ST_OK && (st = keyring_who(&s, roles, &fault)) == ST_OK) {
 			opt.key = s.path;
-			opt.yes = true;   /* typing the secret words is the confirmation */
+			opt.yes = true;   /* typing the passphrase is the confirmation */
 			st = serve(&s, &fault);
 		}
 		code = keyring_end(&s, st, &fault);

@@ -1,10 +1,11 @@
 /*
  * stick.h: the steps of tally-trustee's guided workflow, which works through a USB drive.
  *
- * Each step uses the same functions as the single commands, writes its output to the drive, and
+ * Each step uses the same functions as the scriptable commands, writes its output to the drive, and
  * explains it to the trustee.
  *
- * Invariant: nothing is signed before it was shown and the trustee has typed the secret words.
+ * Invariant: a manifest, an approval or a decryption is signed only after it was described to the
+ * trustee, who agrees by typing the passphrase ("secret words").
  */
 #ifndef KALPIS_TRUSTEE_STICK_H
 #define KALPIS_TRUSTEE_STICK_H
@@ -24,13 +25,14 @@ MUST_USE enum status stick_sign(struct keyring *s, struct fault *fault);
 /* --- on the chain (stick_day.c) -------------------------------------------------------------- */
 
 MUST_USE enum status stick_ceremony(struct keyring *s, struct fault *fault);
-/* Approves `open`, `close` or `end`, or in format 1 the result. */
+/* Asks the trustee to approve opening the polls, closing them or ending the voting, or, in an
+ * election of format 1, the result. */
 MUST_USE enum status stick_agree(struct keyring *s, enum tx_type type, struct fault *fault);
 MUST_USE enum status stick_share(struct keyring *s, struct fault *fault);
 /*
- * Shows the officials' other proposals, and approves those that the trustee agrees to
- * (stick_motion.c).  *was_due is set if there was one, and *is_all if the trustee wants to do
- * nothing more now.
+ * Shows the officials' proposals other than phase changes, such as notices and extensions, and
+ * approves those that the trustee agrees to (stick_motion.c).  *was_due is set if there was such a
+ * proposal, and *is_all if the trustee then declines to go on to closing the polls.
  */
 MUST_USE enum status stick_motions(struct keyring *s, bool *was_due, bool *is_all,
                                    struct fault *fault);
@@ -47,10 +49,12 @@ void stick_say_digest(const struct desk *d);
  * (stick_remix.c). */
 MUST_USE enum status stick_remix(struct keyring *s, struct fault *fault);
 /* When another trustee has missed a step of the key ceremony, asks whether to wait or to approve
- * going on without them. */
+ * going on without them.  Does nothing before the step's waiting time is over, or in a Belenios
+ * election. */
 MUST_USE enum status stick_without(struct keyring *s, struct fault *fault);
 
-/* Says how many more trustees must do this step.  `need` is the total. */
+/* Says how many more trustees (`missing`) must do this step.  `need` is how many it takes in
+ * all. */
 void stick_say_missing(const struct desk *d, unsigned int need, unsigned int missing);
 
 #endif

@@ -14,9 +14,9 @@
 
 enum { ADVANCE_BYTES = 256 };
 
-/* Fills the struct visit (key and verified chain) that the single commands work on.  It borrows
- * both from the workflow; the caller wipes v->secret.  Fails if the key is bound to another
- * election. */
+/* Fills the struct visit (the trustee's key and the verified chain) that the scriptable commands
+ * work on.  It borrows both from the workflow; the caller wipes v->secret.  Fails if the key is
+ * bound to another election. */
 static enum status visit_of(const struct keyring *s, struct visit *v, struct fault *fault)
 {
 	const struct desk *d = s->desk;
@@ -123,7 +123,8 @@ static enum status propose(const struct desk *d, enum tx_type type, struct propo
 	return act_propose(d->audit.election, type, tx, LIMIT_TX_BYTES, &p->tx_len);
 }
 
-/* Before approving `open`, the key is tested, so that every approver can decrypt later. */
+/* Signs an approval of the proposal.  Before approving the opening of the polls, checks that the
+ * trustee's key can decrypt their share of the election key, which the count will need. */
 enum status stick_approve(const struct keyring *s, const struct proposal *p, struct fault *fault)
 {
 	size_t cap = p->tx_len + APPROVAL_BYTES + 16, len;
@@ -252,7 +253,8 @@ enum status stick_without(struct keyring *s, struct fault *fault)
 
 /* --- the count ------------------------------------------------------------------------------- */
 
-/* All digits are shown, because an attacker who forks the chain could make a short form collide. */
+/* Prints all digits of the hash, because an attacker who forks the chain could make a shortened
+ * hash collide. */
 void stick_say_digits(const uint8_t hash[static 32])
 {
 	enum { LINE = 39 };   /* the length of 32 digits with their separators */
@@ -332,7 +334,8 @@ static enum status mix(struct desk *d, const struct visit *v, struct fault *faul
 	return st;
 }
 
-/* Makes the decryption share and the mix steps.  The key is then tied to this tally. */
+/* Makes whichever are due: the decryption share and the mix steps.  The trustee's key is then tied
+ * to this tally. */
 static enum status open_all(struct desk *d, const struct visit *v, struct fault *fault)
 {
 	uint8_t *tx = NULL;

@@ -25,7 +25,8 @@ static void say_members(const struct desk *d, trustee_set members)
 	         trustee_list_format(names, d->manifest, members));
 }
 
-/* Asks for the secret words, and approves.  ST_AGAIN: the trustee pressed only Enter. */
+/* Asks for the trustee's passphrase, and approves the proposal.  Returns ST_AGAIN if the trustee
+ * declines by pressing only Enter. */
 static enum status approve(struct keyring *s, const struct proposal *p, struct fault *fault)
 {
 	const struct desk *d = s->desk;

@@ -29,8 +29,9 @@ static enum status read_server(const struct usb_file *docket, struct pubfile *no
 	return st == ST_OK && node->is_kiosk ? ST_KEY : st;
 }
 
-/* Asks the trustee to confirm if the name on the drive differs from the name in the key: the
- * officer may have corrected it, or replaced the trustee.  ST_AGAIN: it is somebody else. */
+/* Asks the trustee to confirm if their name on the drive differs from the name in their key file:
+ * the officer may have corrected it, or replaced the trustee.  Returns ST_AGAIN if the trustee says
+ * that the new name is somebody else's. */
 static enum status confirm_name(const struct keyring *s)
 {
 	bool is_other = false;
@@ -72,7 +73,8 @@ enum status stick_card(struct keyring *s, struct fault *fault)
 
 /* --- signing --------------------------------------------------------------------------------- */
 
-/* The key ceremony's commitment needs only the manifest, so it is made along with the signature. */
+/* Makes the trustee's commitment, the first step of the key ceremony.  It needs only the manifest,
+ * so it is made when the manifest is signed. */
 static enum status commit(struct keyring *s, struct fault *fault)
 {
 	struct ceremony_findings found;
@@ -97,7 +99,8 @@ static enum status commit(struct keyring *s, struct fault *fault)
 	return st;
 }
 
-/* Collects and checks all signatures, in the trustees' order.  ST_AGAIN: some are missing. */
+/* Collects and checks the trustees' signatures of the manifest, in the trustees' order.  Returns
+ * ST_AGAIN if some are missing. */
 static enum status collect(const struct desk *d, uint8_t (*sigs)[TX_SIG_BYTES], struct fault *fault)
 {
 	unsigned int trustee;

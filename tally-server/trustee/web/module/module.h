@@ -5,7 +5,8 @@
  * function reads the file "a" and writes "b". Results such as signatures and transactions are
  * appended to the file "papers", for the page to upload or show.
  *
- * Invariant: the key is used only on a manifest or chain that has just been verified here.
+ * Invariant: apart from making its own public-key file (module_card), the trustee's key signs and
+ * decrypts only for the manifest or chain that this module accepted last.
  */
 #ifndef KALPIS_TRUSTEE_MODULE_H
 #define KALPIS_TRUSTEE_MODULE_H

@@ -21,9 +21,10 @@ const normalise = (pasted: string): string =>
     .toLowerCase();
 
 /**
- * Every line about `subject` must have `digits`, and each trustee in `required` must have one.
- * A line that is cut off could hide a difference, unless that trustee also has a whole one.
- * Lines with digits in `replaced` are about an earlier version of the ballot, and are skipped.
+ * Compares the trustees' lines in a pasted conversation with our own `digits`. Every line about
+ * `subject` must have these digits, and each trustee in `required` must have sent a line. A line
+ * that is cut off could hide a difference, unless that trustee also has a whole one. Lines with
+ * digits in `replaced` are about an earlier version of the ballot, and are skipped.
  */
 export function compare(
   pasted: string,

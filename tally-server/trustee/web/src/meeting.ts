@@ -21,7 +21,7 @@ interface MeetingState extends State {
 const POLL_MS = 200;
 /** If a task is still assigned to us after this time, assume the upload was lost and repeat it. */
 const REPEAT_MS = 8000;
-/** The gateway restarts for each round, so a few failures mean nothing. */
+/** The gateway restarts for each round, so "offline" is shown only after this many failures. */
 const QUIET_FAILURES = 15;
 const REQUEST_MS = 30_000;
 const [TRUSTEES, THRESHOLD, FEWEST_BALLOTS] = [3, 2, 3];
@@ -68,7 +68,7 @@ export class Meeting extends MeetingKey {
     },
   );
 
-  /** Ends on the screen "meeting over" or "stop", and has then forgotten the key. */
+  /** Serves the meeting until the screen "meeting over" or "stop", then drops the unlocked key. */
   async run(): Promise<void> {
     try {
       this.invitation = await this.invited();

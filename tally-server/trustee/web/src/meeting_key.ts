@@ -10,7 +10,7 @@ export class MeetingKey extends Unlocking {
   /** The encrypted key file; null until it has been unlocked. */
   private file: Uint8Array | null = null;
 
-  /** Once the key is unlocked, the page works in the background. */
+  /** Shows progress only until the key is unlocked; later work leaves the screen as it is. */
   protected override busy(work: Work, done: number | null = null): void {
     if (this.file === null) super.busy(work, done);
   }
@@ -33,7 +33,7 @@ export class MeetingKey extends Unlocking {
     return key.file;
   }
 
-  /** `askForKey` is called again after each failure. */
+  /** Unlocks the key that `askForKey` supplies, and calls it again after each failure. */
   private async unlockWith(
     askForKey: (problem: UnlockProblem | null, typed: string) => Promise<SavedKey>,
   ): Promise<AsyncModule> {
@@ -49,7 +49,7 @@ export class MeetingKey extends Unlocking {
     }
   }
 
-  /** Returns null if the trustee wants a new key. */
+  /** Asks for the passphrase. Returns null if the trustee wants a new key instead. */
   private askForWords(
     isNew: boolean,
     problem: UnlockProblem | null,
@@ -58,7 +58,7 @@ export class MeetingKey extends Unlocking {
     return this.ask((answer) => ({ name: "type words", isNew, problem, typed, answer }));
   }
 
-  /** The key is stored once its owner has typed the words correctly. */
+  /** Makes a key, and stores it in the browser once the trustee has retyped its passphrase. */
   private async join(name: string): Promise<AsyncModule> {
     await this.ask<null>((answer) => ({ name: "join", answer }));
     let file = await this.newKey(name);
@@ -72,7 +72,8 @@ export class MeetingKey extends Unlocking {
     return module;
   }
 
-  /** A key from a file is stored later, when a manifest has shown that it is the right one. */
+  /** Unlocks the key that the browser stores, or else makes one or asks for the saved key file. A
+   * key from a file is stored later, when a manifest has shown that it is the right one. */
   protected async unlockStoredKey({ name }: Invitation): Promise<AsyncModule> {
     const stored = await this.host.store.get(this.place);
     if (stored !== null)

@@ -34,7 +34,7 @@ export type MeetingScreen =
       readonly name: "round";
       readonly election: Election | null;
       readonly group: Group | null;
-      /** The others may still be comparing `group`. */
+      /** The other trustees may still be comparing the digits of `group`. */
       readonly isComparing: boolean;
       /** The chair has been told that this trustee does not agree. */
       readonly hasObjected: boolean;

@@ -6,11 +6,12 @@ import type { MeetingScreen } from "./meeting_screen.ts";
 import type { Facts, NewKey, Proposal } from "./module.ts";
 import type { Objection } from "./server.ts";
 
-/** A manifest, and perhaps a chain, that both verifiers accepted. */
+/** A manifest that the WebAssembly module accepted, or a chain that it verified. */
 export interface Election {
   readonly m: Manifest;
   readonly facts: Facts;
-  /** The largest weight on the roll divided by the smallest. Absent until a chain is read. */
+  /** The largest weight on the roll divided by the smallest. Absent until the TypeScript verifier
+   * has read a chain. */
   readonly weightRatio?: number;
   /** Loaded only for the screens that show it. */
   readonly description?: Description;

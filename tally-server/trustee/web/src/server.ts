@@ -29,7 +29,7 @@ export interface State {
   readonly trustees: readonly {
     readonly name: string;
     readonly task: string;
-    /** Present once the organiser or the chair has been told of it. */
+    /** The trustee's objection, once the organiser or the chair has been told of it. */
     readonly objection?: Objection;
   }[];
 }
@@ -82,7 +82,7 @@ export class Server {
     }
   }
 
-  /** Returns null if the server does not have it yet. */
+  /** Downloads a file. Returns null unless the status is 200, as when it does not exist yet. */
   async get(path: "/state" | "/manifest" | "/chain" | "/proposal"): Promise<Uint8Array | null> {
     const [status, body] = await this.request(path, {});
     return status === 200 ? body : null;

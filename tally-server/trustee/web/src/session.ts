@@ -60,7 +60,7 @@ export class Session extends Unlocking {
   /** The proposals that the trustee has agreed to. */
   private readonly approved = new Set<string>();
 
-  /** Ends on the screen "done" or "stop", and has then forgotten the key. */
+  /** Performs the tasks until the screen "done" or "stop", then drops the unlocked key. */
   async run(): Promise<void> {
     try {
       this.busy("loading");

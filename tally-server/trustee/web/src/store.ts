@@ -1,6 +1,7 @@
 /** Persistent browser storage, for example of a key's election and the tally that it decrypted. */
 
-/** Values are public, and never change once they are stored. */
+/** Values are not secret, except for a meeting trustee's key file, which is encrypted. A value
+ * never changes once it is stored. */
 export interface Store {
   get(name: string): Promise<string | null>;
   /** Stores `value` on disk unless there is one already, and returns the stored one. */

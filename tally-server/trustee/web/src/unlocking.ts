@@ -1,4 +1,4 @@
-/** The first part of a visit: the trustee makes a key, or unlocks one. */
+/** The first part of a trustee's session on this page: making a key, or unlocking one. */
 import { same, text } from "verifier/bytes.ts";
 import type { Catalogue } from "./consent.ts";
 import type { AsyncModule } from "./module.ts";
@@ -95,12 +95,12 @@ export class Unlocking {
     }
   }
 
-  /** `election` must be the one that the module read last. */
+  /** Adds the description to `election`, which must be the one that the module read last. */
   protected async described(module: AsyncModule, election: Election): Promise<Election> {
     return { ...election, description: await module.describe(this.host.catalogues) };
   }
 
-  /** Discards the previous module, with all of its memory. */
+  /** Starts a new WebAssembly module, and discards the previous one with all of its memory. */
   protected async restart(): Promise<AsyncModule> {
     this.module?.stop();
     this.module = await this.host.startModule((done) => this.busy(this.work, done));
@@ -172,7 +172,7 @@ export class Unlocking {
     return mustBeUnused && (await this.boundElection()) !== null ? "used key" : null;
   }
 
-  /** Uploads what tally-trustee wrote. A key file or its words are never sent. */
+  /** Uploads the files that tally-trustee wrote, except those that mayUpload refuses. */
   private async carryFiles(): Promise<never> {
     let statuses: number[] = [];
     for (;;) {

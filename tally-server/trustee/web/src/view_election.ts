@@ -1,4 +1,4 @@
-/** The screens on which the trustee agrees to something. All that they show has been verified. */
+/** The screens on which a trustee reviews the ballot, a proposal or the count, and agrees to it. */
 import { button, card, digitGrid, el, fact, heading, named, note, p, quoted } from "vote/dom.ts";
 import type { Child, View } from "vote/dom.ts";
 import { count, language, say, textOf } from "vote/words.ts";
@@ -27,7 +27,8 @@ export function lineCard(title: string, line: string, ...more: Child[]): HTMLEle
   return card("", title, ...more, shown, copyButton("copy", say("Copy this line"), shown, line));
 }
 
-/** The organiser writes the voters' links, so only a trustee can tell them the true fingerprint. */
+/** A message with the election's fingerprint, for the trustee to send to the voters. The organiser
+ * writes the voters' links, so the fingerprint must reach them from somebody else. */
 export function announcementCard({ m, facts }: Election): HTMLElement {
   const request = say(
     "Before you vote in “%s”, check that the voting page shows this election fingerprint:",
