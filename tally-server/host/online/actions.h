@@ -2,19 +2,20 @@
  * actions.h: the organiser's commands that concern a whole online election. reissue.h has those
  * that concern one member.
  *
- * Each function takes the election's lock, checks the command, and writes files that tell the
- * service to carry it out. None prints or prompts, so the command line and the web console can both
- * use them.
+ * Each command function takes the election's lock, checks the command, and writes files that tell
+ * the service to carry it out; the action_check functions only check. None prints or prompts, so
+ * the command line and the web console can both use them.
  */
 #ifndef KALPIS_HOST_ONLINE_ACTIONS_H
 #define KALPIS_HOST_ONLINE_ACTIONS_H
 
 #include "tally-server/host/online/online.h"
 
-/* Sends the invitation again, to the same address.  trustee counts from 0. */
+/* Queues a trustee's invitation again, to the same address. trustee counts from 0. */
 MUST_USE enum status action_invite(const struct online *o, unsigned int trustee,
                                    struct fault *fault);
-/* Requests a reminder to all members. message may be "", and must pass answer_check_message. */
+/* Requests a reminder to every member who has an email address and was not removed. message may be
+ * "", and must pass answer_check_message. */
 MUST_USE enum status action_remind(const struct online *o, const char *message,
                                    struct fault *fault);
 MUST_USE enum status action_delete(const struct online *o, struct fault *fault);
@@ -33,8 +34,8 @@ MUST_USE enum status action_cancel(const struct online *o, bool *needs_approval,
  * the public statement; "" selects a standard statement. */
 MUST_USE enum status action_withdraw(const struct online *o, uint16_t contest, uint16_t option,
                                      const char *text, struct fault *fault);
-/* Requests that a tie be settled in favour of the winners. They must be tied, and must not
- * outnumber the free seats. */
+/* Requests that a tie be settled in favour of the winners. They must be tied, must leave at least
+ * one tied option out, and must not outnumber the free seats. */
 MUST_USE enum status action_lot(const struct online *o, uint16_t contest, const uint16_t *winners,
                                 size_t count, const char *text, struct fault *fault);
 

@@ -106,8 +106,9 @@ enum status backup_erase(const struct online *o, struct fault *fault)
 
 /* --- backup and restore ----------------------------------------------------------------------- */
 
-/* Leaves out what a restored server does not need.  msmtprc is an earlier release's copy of the
- * mail password. */
+/* Packs the work folder into BACKUP_TAR, without the files that a restored server does not need.
+ * The mail password is left out if the organiser chose that. msmtprc is an earlier release's copy
+ * of that password. */
 static enum status run_tar(const struct online *o, struct fault *fault)
 {
 	const bool keeps_password = o->answer[ANSWER_MAIL_USER][0] != '\0' &&

@@ -51,7 +51,7 @@ static void splice_text(char **text, const char *at, size_t len, const char *ins
 	free(old);
 }
 
-/* Does nothing if there is no such line. */
+/* Replaces a line of the allocated text. Does nothing if there is no such line. */
 static void replace_line(char **text, const char *line, const char *replacement)
 {
 	const char *at = *text == NULL ? NULL : find_line(*text, line);

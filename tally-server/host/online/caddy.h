@@ -12,7 +12,8 @@
  * need a certificate. */
 #define CADDY_QUIET_LOGGERS "http.log.error http.handlers.reverse_proxy tls.on_demand"
 
-/* Needs root.  origin and port are written as they are, so the caller must have checked them. */
+/* Adds the site of `kalpis online`, which forwards `origin` to the gateway on the local `port`.
+ * Needs root. origin and port are written as they are, so the caller must have checked them. */
 MUST_USE enum status caddy_configure(const char *origin, const char *port, struct fault *fault);
 /*
  * Adds the sites of `kalpis server`, and lets Caddy obtain a certificate for any name that the URL

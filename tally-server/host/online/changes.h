@@ -25,11 +25,12 @@ struct changes {
 	unsigned int next;     /* the first unused number */
 };
 
-/* Call changes_free afterwards, also after a failure. */
+/* Reads the requests that have not been carried out. Call changes_free afterwards, also after a
+ * failure. */
 MUST_USE enum status changes_read(struct changes *out, const struct election_dir *dir,
                                   struct fault *fault);
 void changes_free(struct changes *list);
-/* NULL if the member has no request. */
+/* Returns the member's latest request in the list, or NULL if there is none. */
 const struct change *changes_find(const struct changes *list, size_t member);
 /* Writes a request to its file, and numbers it if it is new. list->at is not updated. */
 MUST_USE enum status changes_save(struct changes *list, const struct election_dir *dir,

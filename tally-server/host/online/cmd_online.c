@@ -118,7 +118,8 @@ static enum status restore(struct online *o, const char *file, struct fault *fau
 	return st;
 }
 
-/* The caller holds the lock. */
+/* Runs a command that sets up, changes, restores or discards the election's setup. The caller holds
+ * the election's lock (home_lock). */
 static enum status run_setup_action(struct online *o, const char *const *words, struct fault *fault)
 {
 	enum status st;

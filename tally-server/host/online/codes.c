@@ -138,7 +138,8 @@ static enum status account_for_codes(struct online *o, struct fault *fault)
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, "codes-accounted") : st;
 }
 
-/* From the opening on, a code exists only in the queue, until the mail server has accepted it. */
+/* From the opening on, a code is stored only in the mail queue, until the mail server has accepted
+ * it or its letter has been printed. */
 enum status step_codes(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;

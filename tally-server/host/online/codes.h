@@ -6,10 +6,11 @@
 
 #include "tally-server/host/online/online.h"
 
-/* Queues the codes at the opening.  At the close it destroys those that are unsent, and names their
- * members to the organiser. */
+/* Queues the voting codes when voting opens. When voting ends, destroys the unsent codes and,
+ * unless the election was cancelled or failed, tells the organiser whose they were. */
 online_step step_codes;
-/* Carries out the requests of changes.h that are due. */
+/* While voting is open, carries out the requests to change a voting card (changes.h) that are
+ * due. */
 online_step step_changes;
 
 /* The fingerprint of the card at this place of the roll. */

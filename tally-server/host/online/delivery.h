@@ -29,7 +29,8 @@ struct delivery {
 	size_t letters;                      /* number of codes that wait to be printed */
 };
 
-/* Call delivery_free afterwards, also after a failure. */
+/* Reads the members, the pending card changes and each member's delivery state. Call delivery_free
+ * afterwards, also after a failure. */
 MUST_USE enum status delivery_read(struct delivery *out, const struct election_dir *dir,
                                    struct fault *fault);
 void delivery_free(struct delivery *d);

@@ -1,10 +1,12 @@
 /*
  * home.h: the home folder of an online election: its owner, its lock, and the use of root.
  *
- * A process that root started runs as the folder's owner.  Only the setup keeps root as its saved
- * user id, to read the organiser's files and to configure Caddy and systemd.
+ * A process that root started runs as the folder's owner. It keeps root as its saved user id only
+ * while it may have to open the organiser's files or configure Caddy and systemd: in the setup, and
+ * in the commands `replace` and `letters`.
  *
- * Invariant: no spreadsheet is parsed by a process that can become root again.
+ * Invariant: no spreadsheet is parsed by a process that can become root again, unless root itself
+ * owns the folder.
  */
 #ifndef KALPIS_HOST_ONLINE_HOME_H
 #define KALPIS_HOST_ONLINE_HOME_H
@@ -14,10 +16,11 @@
 /* Creates the folder and its subfolders if necessary, and switches to its owner. */
 MUST_USE enum status home_attach(struct election_dir *out, const char *path, struct fault *fault);
 MUST_USE enum status home_make_folders(const struct election_dir *dir, struct fault *fault);
-/* Waits while the service or a command holds the lock.  Release it with file_unlock. */
+/* Takes the election's lock, and waits up to two minutes while the service or a command holds it.
+ * ST_AGAIN: it is still held. Release it with file_unlock. */
 MUST_USE enum status home_lock(const struct election_dir *dir, int *lock, struct fault *fault);
 
-/* If root runs this process, switches to the owner of the folder. */
+/* If root runs this process and another user owns the folder, switches to that user. */
 MUST_USE enum status home_become_owner(const struct dir *home, struct fault *fault);
 /* Switches to root and back.  Does nothing if the process has no saved root. */
 void home_as_root(bool is_root);

@@ -32,7 +32,7 @@ struct hosted {
 	char *storage;                    /* owns the strings after hosted_read */
 };
 
-/* The folder must exist. */
+/* Writes the settings and the mail password to their files in `folder`, which must exist. */
 MUST_USE enum status hosted_write(const struct hosted *h, const struct dir *folder,
                                   struct fault *fault);
 /* Reads the settings. The mail password is "" unless needs_password is true. Call hosted_free
@@ -49,7 +49,8 @@ enum hosted_need {
 	HOSTED_ALWAYS    /* with its gateway, until it exits with 0 */
 };
 
-/* The service writes this file in the work folder when it has stopped the nodes for good. */
+/* The service writes this file in the work folder when it has stopped the nodes after the election.
+ * They start again only after a restore, or to record how a tie was settled. */
 #define HOSTED_RESTING "resting"
 
 /* Returns true if the nodes have been stopped, and the service only has to send mail and delete the

@@ -22,7 +22,8 @@ struct letters {
  */
 MUST_USE enum status letters_make(struct letters *out, const struct reissue *r, size_t only,
                                   struct fault *fault);
-/* Marks the members as printed and destroys their codes.  Call it once the PDF is safe. */
+/* Marks the letters' members as printed, and deletes their codes from the queue. Call it only once
+ * the PDF has been stored, because the PDF is then the only copy of those codes. */
 MUST_USE enum status letters_confirm(const struct letters *l, const struct election_dir *dir,
                                      struct fault *fault);
 void letters_free(struct letters *l);

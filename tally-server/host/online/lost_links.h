@@ -11,7 +11,8 @@
 
 #include "tally-server/host/online/online.h"
 
-/* Publishes the pages while voting is open, and serves the requests in the inbox. */
+/* While members can vote, publishes the pages for requesting a new link, and serves the requests in
+ * the inbox. At other times, and in a test ballot, requests are discarded. */
 online_step step_lost_links;
 
 bool lost_links_are_offered(const struct online *o);

@@ -17,7 +17,7 @@ void mail_status_text(FILE *f, const struct online *o);
 void mail_status_json(FILE *f, const struct online *o);
 /* One line with the number of members in each state. */
 void mail_status_totals(FILE *f, const struct delivery *d, const char *language);
-/* The same as a JSON object. */
+/* Writes the number of members in each state as a JSON object. */
 void mail_status_totals_json(FILE *f, const struct delivery *d);
 /* Writes a sentence that says how long sending `count` mails takes, and adds a warning if that is
  * more than minutes_left. */
@@ -26,7 +26,8 @@ void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,
 
 /* --- mail_settings.c -------------------------------------------------------------------------- */
 
-/* Says what the organiser needs to know before this question, if it concerns mail. */
+/* Prints advice that the organiser needs before answering the setup question `which`, if that
+ * question concerns mail. */
 void mail_settings_introduce(const struct online *o, enum answer which);
 /* Says how long it will take to mail the codes. */
 void mail_settings_estimate(const struct online *o);
@@ -40,12 +41,14 @@ MUST_USE enum status mail_preview(const struct online *o, const struct manifest 
 
 /*
  * Changes one setting or, if key is "", those that are typed at the terminal or given as lines of
- * KEY = VALUE on standard input.  Nothing is saved unless a test mail is accepted.  The caller must
- * not hold the election's lock, because the test may take minutes.
+ * KEY = VALUE on standard input. Nothing is saved unless a test mail is accepted, except that a
+ * sending limit named by `key` needs no test. The caller must not hold the election's lock, because
+ * the test may take minutes.
  */
 MUST_USE enum status mail_settings_change(struct online *o, const char *key, const char *value,
                                           struct fault *fault);
-/* The same for the password alone, which is typed or is the first line of standard input. */
+/* Changes the mail password, if a test mail is accepted. The password is typed at the terminal, or
+ * is the first line of standard input. */
 MUST_USE enum status mail_settings_password(struct online *o, struct fault *fault);
 
 #endif

@@ -51,7 +51,8 @@ MUST_USE enum status members_identify(size_t *index, const struct members *m, co
 /* "Dino Eck [4] <dino@example.org>", without the parts that are unknown.  Returns out. */
 const char *members_describe(char out[static MEMBERS_DESCRIPTION_BYTES], const struct member *who);
 
-/* How many late voters can be added to a list of this size. */
+/* Returns the number of places on the roll that are kept for late voters, for a list of `count`
+ * members. */
 uint32_t members_vacant(size_t count);
 
 #endif

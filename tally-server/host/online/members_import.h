@@ -26,9 +26,10 @@ struct members_source {
 };
 
 /*
- * Prints how the list was read, or every error in it.  On success it has written the files
- * `members`, `listed` and `listed-summary`; on failure they are unchanged.  ST_DENIED: the
- * organiser interrupted a question.
+ * Parses and stores the organiser's member list. Unless source->is_review is set, prints how the
+ * list was read, or the errors in it. On success it has written the files `members`, `listed` and
+ * `listed-summary`; a list that is refused leaves them unchanged. ST_DENIED: the organiser
+ * interrupted a question.
  */
 MUST_USE enum status members_import_list(const struct election_dir *dir, const struct form *form,
                                          const struct members_source *source, struct fault *fault);

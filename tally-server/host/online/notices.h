@@ -9,10 +9,13 @@
 
 online_step step_summon, step_remind, step_result, step_delete;
 
-/* Queues a trustee's invitation, once for each key.  Does nothing until the link exists. */
+/* Queues a trustee's invitation. `key` identifies the mail, and nothing is queued if that
+ * identifier was used before. Does nothing until the link exists, or if the trustees are not
+ * people. */
 MUST_USE enum status notices_invite(const struct online *o, unsigned int trustee, const char *key,
                                     struct fault *fault);
-/* Queues a text for each member who has an address and was not removed, once for each key. */
+/* Queues a text for each member who has an address and was not removed. `key` identifies the
+ * mailing, and nothing is queued if that identifier was used before. */
 MUST_USE enum status notices_tell_members(const struct online *o, const char *key, const char *text,
                                           struct fault *fault);
 /* The times of the automatic reminders, in minutes since 1970.  Returns how many there are. */

@@ -68,7 +68,7 @@ struct online {
 	struct hosted *hosted;               /* NULL unless `kalpis server` runs the election */
 	char answer[ANSWERS][TALK_LINE];
 	bool is_saved[ANSWERS];              /* otherwise the answer is only a default, or "" */
-	const char *damaged;                 /* the key of a saved answer that is invalid, or NULL */
+	const char *damaged;                 /* the name of an invalid saved answer, or NULL */
 	char title[TALK_LINE];
 	char language[16];
 	char message[ONLINE_MESSAGE_BYTES + 1];
@@ -91,7 +91,7 @@ struct online {
 	uint64_t turnout_height;             /* chain height when the turnout was last written */
 	bool needs_backup;
 	uint64_t next_backup_ms;
-	struct fault backup_fault;           /* of the last attempt */
+	struct fault backup_fault;           /* the error of the last backup attempt */
 	struct outbox outbox;
 	struct fault problem;
 	uint64_t problem_since;              /* in minutes since 1970; 0: there is no problem */
@@ -103,19 +103,20 @@ struct online {
  * afterwards, also after a failure. */
 MUST_USE enum status online_open(struct online **out, const char *home, const char *hosted_folder,
                                  struct fault *fault);
-/* Sets o->hosted.  It takes effect with the next answers_load. */
+/* Reads the operator's settings from `folder` into o->hosted. They replace the corresponding
+ * answers at the next answers_load. */
 MUST_USE enum status online_use_hosted(struct online *o, const char *folder, bool needs_password,
                                        struct fault *fault);
 void online_free(struct online *o);
 
-/* An election without HTTPS can only be a rehearsal. */
+/* Is the election's address plain HTTP? Such an election is always marked as a rehearsal. */
 bool online_is_rehearsal(const struct online *o);
 /* Returns true if the trustees are people, and false if this server holds the keys. */
 bool online_has_people(const struct online *o);
 unsigned int online_trustees(const struct online *o);
-/* A majority of the trustees. */
+/* Returns how many trustees are needed to approve a step or to count: a majority of them. */
 unsigned int online_threshold(const struct online *o);
-/* In the election's time zone. */
+/* Formats a time, given in minutes since 1970, in the election's time zone. */
 void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *o,
                         uint64_t minutes);
 /* Returns the translation of `console` for a hosted election, and of `terminal` otherwise. */
@@ -149,8 +150,9 @@ void answers_load(struct online *o);
  * whatever the operator decides. */
 MUST_USE enum status answer_try(struct online *o, enum answer which, const char *value,
                                 struct fault *fault);
-/* Checks, applies and saves an answer.  One that is valid but cannot be applied becomes the
- * default; otherwise a failure leaves o->answer as it was.  A hosted election applies nothing. */
+/* Checks an answer, runs its question's `apply` function, and saves it. An answer that is valid but
+ * fails in `apply` becomes the question's default; an invalid one leaves o->answer as it was. A
+ * hosted election skips `apply`. */
 MUST_USE enum status answer_give(struct online *o, enum answer which, const char *value,
                                  struct fault *fault);
 /* Saves o->answer[which] as it is. */
@@ -159,7 +161,7 @@ MUST_USE enum status answer_save(struct online *o, enum answer which, struct fau
 void answer_reopen(struct online *o, enum answer which);
 bool answer_is_reopened(const struct online *o, enum answer which);
 void answer_forget(struct online *o, enum answer which);
-/* A personal message may be empty, and may have several lines. */
+/* Checks the organiser's personal message, which may be empty and may have several lines. */
 MUST_USE enum status answer_check_message(const char *text, struct fault *fault);
 MUST_USE enum status answer_give_message(struct online *o, const char *text, struct fault *fault);
 /* Asks for a password without showing it (dialogue.c).  "": only Enter was pressed. */
@@ -201,10 +203,11 @@ bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsig
 
 /* --- service.c -------------------------------------------------------------------------------- */
 
-/* Runs until SIGTERM or SIGINT, or until a hosted election has nothing left to do.  between, unless
- * NULL, is called after each round, and ends the loop with anything but ST_OK. */
+/* Runs the service until SIGTERM or SIGINT, or until a hosted election has nothing left to do.
+ * `between`, unless NULL, is called after each round of steps, and ends the loop if it returns
+ * anything but ST_OK. */
 MUST_USE enum status service_run(struct online *o, online_step *between, struct fault *fault);
-/* Also frees the verified chain that is in memory. */
+/* Stops the nodes, and frees the verified chain that is in memory. */
 void service_stop_nodes(struct online *o);
 
 /* --- status.c --------------------------------------------------------------------------------- */

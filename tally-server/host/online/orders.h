@@ -10,7 +10,8 @@
 MUST_USE enum status order_check_name(const char *name, struct fault *fault);
 /* The commands that a menu should offer, separated by commas. */
 const char *order_names(const struct online *o);
-/* words: the command and its arguments, ending with NULL.  Missing ones are asked for.  The caller
+/* Runs one of the organiser's commands. `words` is the command and its arguments, ending with NULL.
+ * If no argument is given and somebody is at the terminal, the arguments are asked for. The caller
  * must not hold the election's lock. */
 MUST_USE enum status order_give(struct online *o, const char *const *words, bool is_urgent,
                                 bool is_json, struct fault *fault);
@@ -27,7 +28,7 @@ struct order_call {
 typedef enum status order_fn(struct online *o, const struct order_call *call, struct fault *fault);
 order_fn order_members, order_add, order_resend, order_replace, order_remove, order_letters;
 
-/* At a terminal, asks the organiser to type the word. */
+/* Asks the organiser to confirm by typing `word`. Succeeds without asking unless o->is_asking. */
 MUST_USE enum status order_confirm(const struct online *o, const char *word, struct fault *fault);
 
 #endif

@@ -24,14 +24,17 @@ struct outbox {
 	uint64_t sent_ms;            /* when the last message was begun */
 };
 
-/* Sends for about two seconds at most.  While the queue is paused, it returns a fault. */
+/* Sends the queued messages that are due, for about two seconds at most. Returns an error while the
+ * queue is paused. */
 MUST_USE enum status step_send(struct online *o, struct fault *fault);
 void outbox_stop(struct online *o);
 
-/* Queues a message, once for each key.  subject.c lists the prefixes of keys. */
+/* Queues a mail to the organiser. `key` identifies the mail, and nothing is queued if that
+ * identifier was used before. Its prefix selects the subject line (subject.c). */
 MUST_USE enum status outbox_tell_organiser(const struct online *o, const char *key,
                                            const char *text, struct fault *fault);
-/* The same for whoever runs the server, who is the organiser unless the election is hosted. */
+/* Like outbox_tell_organiser, but mails the server's operator, who is the organiser unless the
+ * election is hosted. */
 MUST_USE enum status outbox_tell_operator(const struct online *o, const char *key, const char *text,
                                           struct fault *fault);
 /* Sends an alarm: a mail to the operator that bypasses the queue on disk. Does not wait for the

@@ -11,7 +11,8 @@ enum { PAPERS_WISH_MIN = 3 * DAY_MIN };
 
 online_step step_propose;
 
-/* Tells the organiser, once for each id, that a request was not carried out. */
+/* Tells the organiser that the request `command` was not carried out, because too few trustees
+ * approved it in time. At most one mail is queued for each id. */
 MUST_USE enum status papers_tell_lapse(const struct online *o, const char *command, const char *id,
                                        struct fault *fault);
 

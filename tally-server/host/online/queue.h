@@ -2,11 +2,13 @@
  * queue.h: the files of the messages and letters that have not been sent yet.
  *
  * A message is a file in the folder `outbox`: the recipient on the first line, and then a text, or
- * a code with its details.  Its name is "a-KEY" for the organiser or a trustee, "code-N" for member
- * N's code, and "member-KEY-N" for any other mail to that member.  A failed attempt adds the suffix
- * ".later" or ".refused".  The code of a member without an address waits in `changes/letter-N`.
+ * a voting code with its details. Its name is "code-N" for member N's code, "member-KEY-N" for
+ * other mail that follows member N's address, and "a-KEY" for mail to a fixed address, such as the
+ * organiser's or a trustee's. KEY is a text that identifies the mail. A failed attempt adds the
+ * suffix ".later" or ".refused". The code of a member without an address waits in
+ * `changes/letter-N`.
  *
- * Members count from 1.  The caller holds the election's lock.
+ * Members count from 1. A caller that changes the queue holds the election's lock.
  */
 #ifndef KALPIS_HOST_ONLINE_QUEUE_H
 #define KALPIS_HOST_ONLINE_QUEUE_H
@@ -60,14 +62,15 @@ struct queue_failure {
 
 /* --- adding ----------------------------------------------------------------------------------- */
 
-/* Queues a mail to the organiser or a trustee. key identifies the mail: nothing is queued if it was
- * used before, and its prefix selects the subject line. */
+/* Queues a mail to a fixed address, usually the organiser's or a trustee's. key identifies the
+ * mail: nothing is queued if it was used before, and its prefix selects the subject line. */
 MUST_USE enum status queue_notice(const struct election_dir *dir, const char *key, const char *to,
                                   const char *text, struct fault *fault);
 MUST_USE enum status queue_for_member(const struct election_dir *dir, const char *key,
                                       size_t member, const char *to, const char *text,
                                       struct fault *fault);
-/* When the key was queued, in minutes since 1970; 0 if it was not. */
+/* Returns when the mail identified by `key` was queued, in minutes since 1970, or 0 if it was
+ * not. */
 uint64_t queue_key_time(const struct election_dir *dir, const char *key);
 MUST_USE enum status queue_key_mark(const struct election_dir *dir, const char *key,
                                     struct fault *fault);
@@ -91,11 +94,11 @@ MUST_USE enum status queue_code_set_unseen(const struct election_dir *dir, size_
 
 /* --- the queue -------------------------------------------------------------------------------- */
 
-/* Sorted by name.  Call queue_free afterwards, also after a failure. */
+/* Lists the queued messages, sorted by name. Call queue_free afterwards, also after a failure. */
 MUST_USE enum status queue_list(struct queue *out, const struct election_dir *dir,
                                 struct fault *fault);
 void queue_free(struct queue *q);
-/* False: the file is gone or damaged. */
+/* Reads a queued message. Returns false if its file is gone or damaged. */
 bool queue_read(struct queue_message *out, const struct election_dir *dir,
                 const struct queue_entry *e);
 void queue_remove(const struct election_dir *dir, const struct queue_entry *e);

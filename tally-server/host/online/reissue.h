@@ -47,7 +47,7 @@ MUST_USE enum status reissue_lock(struct reissue *r, struct fault *fault);
 MUST_USE enum status reissue_borrow(struct reissue *r, const struct online *o, struct fault *fault);
 /* Reads the members and their states again. */
 MUST_USE enum status reissue_refresh(struct reissue *r, struct fault *fault);
-/* Also releases the lock. */
+/* Frees r, and releases the election's lock if reissue_lock took it. */
 void reissue_close(struct reissue *r);
 
 /* Adds a member with the same ballot style as the member named by `like`, and with the lowest

@@ -29,7 +29,8 @@ struct sender {
 	uint64_t given_s, given_ms;       /* when, by the calendar and by the monotonic clock */
 };
 
-/* The sender must not be busy.  Starts a child if none is running with these settings. */
+/* Hands a message to the child for sending, and starts a child if none is running with these
+ * settings. The sender must not be busy. */
 MUST_USE enum status sender_give(struct sender *s, const struct sender_settings *settings,
                                  const struct mail_envelope *e, struct fault *fault);
 /*

@@ -1,5 +1,6 @@
 /*
- * server_keys.h: the service's part when this server holds the keys (docs/spec/auto-trustee.md).
+ * server_keys.h: the service's tasks when this server, not a group of people, holds the election's
+ * decryption keys (docs/spec/auto-trustee.md).
  */
 #ifndef KALPIS_HOST_ONLINE_SERVER_KEYS_H
 #define KALPIS_HOST_ONLINE_SERVER_KEYS_H

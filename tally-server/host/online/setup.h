@@ -1,8 +1,8 @@
 /*
  * setup.h: sets up an online election, from a dialogue, a configuration file or a backup.
  *
- * The caller holds the lock of home_lock.  The service ignores the folder until the file `started`
- * exists.
+ * A caller that changes the work folder holds the lock of home_lock. The service does not conduct
+ * the election until the file `started` exists.
  */
 #ifndef KALPIS_HOST_ONLINE_SETUP_H
 #define KALPIS_HOST_ONLINE_SETUP_H
@@ -40,8 +40,9 @@ bool setup_load_ballot(struct online *o);
 bool setup_has_form(const struct online *o);
 void setup_forget_ballot(struct online *o);
 
-/* Completes o->form with o->answer, for a list of so many members, and checks it.  It opens no file
- * but that of the time zone.  An answer that is missing leaves its default. */
+/* Completes the definition in o->form with the settings in o->answer, for a list of `members`
+ * members, and checks it. It opens no file but that of the time zone. A missing answer leaves its
+ * default. */
 MUST_USE enum status setup_complete(struct online *o, size_t members, struct fault *fault);
 
 /* A job sees the complete definition in o->form, with all answers that are known. */
@@ -69,8 +70,8 @@ MUST_USE enum status setup_save_definition(const struct dir *work, const struct 
  * the files `members` and `listed` written. */
 MUST_USE enum status setup_start_with(struct online *o, const struct setup_definition *d,
                                       struct fault *fault);
-/* Takes an election whose voting has not opened back to its setup, with all answers.  The trustees'
- * keys stay valid unless the key ceremony has begun. */
+/* Takes an election whose voting has not opened back to its setup, with all answers. Trustees who
+ * are people keep their keys, unless the genesis block exists or the election was cancelled. */
 MUST_USE enum status setup_reopen(struct online *o, struct fault *fault);
 /* Restores the election from a backup file. */
 MUST_USE enum status setup_restore(struct online *o, const char *path, struct fault *fault);

@@ -24,7 +24,8 @@ struct throttle {
 	uint32_t sent[THROTTLE_MINUTES];    /* sent[i]: how many were sent i minutes before now */
 };
 
-/* A missing file means that nothing has been sent. */
+/* Loads the state from dir, and advances it to `now`. A missing file means that nothing has been
+ * sent. */
 void throttle_load(struct throttle *t, const struct dir *dir, uint64_t now);
 MUST_USE enum status throttle_save(const struct throttle *t, const struct dir *dir,
                                    struct fault *fault);

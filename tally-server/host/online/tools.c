@@ -1,5 +1,6 @@
 /*
- * tools.c: runs system programs without a shell: see tools.h.
+ * tools.c: runs system programs, such as rsync and Caddy, without a shell, and captures their
+ * output.
  */
 #include "tally-server/host/online/tools.h"
 

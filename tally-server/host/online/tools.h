@@ -9,7 +9,7 @@
 /* Runs a program from the PATH to its end, in this folder and without a terminal.  ST_IO: it
  * failed, and the fault has the beginning of its output. */
 MUST_USE enum status tool_run(const struct dir *dir, struct fault *fault, const char *const argv[]);
-/* The same; output receives as much of its output as fits. */
+/* Like tool_run, and stores as much of the program's output in `output` as fits. */
 MUST_USE enum status tool_capture(const struct dir *dir, char *output, size_t size,
                                   struct fault *fault, const char *const argv[]);
 

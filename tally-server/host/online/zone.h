@@ -1,8 +1,8 @@
 /*
  * zone.h: applies an election's time zone to one piece of work.
  *
- * The C library takes a zone only from the variable TZ.  It is set between the two calls below and
- * at no other time, so neither other code nor a child program depends on the election's zone.
+ * The C library takes a zone only from the variable TZ. zone_enter sets TZ and zone_leave restores
+ * it, so code and child programs outside such a pair of calls do not depend on the election's zone.
  */
 #ifndef KALPIS_HOST_ONLINE_ZONE_H
 #define KALPIS_HOST_ONLINE_ZONE_H
