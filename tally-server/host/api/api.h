@@ -40,7 +40,7 @@ struct api {
 	char field[API_FIELD_BYTES];   /* the part of the request that a refusal concerns, or "" */
 };
 
-/* A handler sets a->response on success. On failure, the caller turns *fault into an Error
+/* A route's handler sets a->response on success. On failure, the caller turns *fault into an Error
  * response. */
 typedef enum status api_handler(struct api *a, struct fault *fault);
 
@@ -50,10 +50,11 @@ const char *api_text(const json_t *object, const char *key);
 uint32_t api_number(const json_t *object, const char *key);
 bool api_is(const json_t *object, const char *key, const char *text);
 const char *api_query(const struct api *a, const char *key);
-/* *out is unchanged if the parameter is missing. */
+/* Parses the query parameter `key` as a number. *out is unchanged if the parameter is missing. */
 MUST_USE enum status api_query_number(size_t *out, const struct api *a, const char *key,
                                       struct fault *fault);
-/* NULL if the file is missing or damaged. */
+/* Reads a JSON file, and returns a value that the caller releases, or NULL if the file is missing
+ * or damaged. */
 json_t *api_load(const struct dir *d, const char *name);
 
 /* --- writing JSON: api_put and api_append take over value; out of memory, they omit it -------- */
@@ -65,7 +66,8 @@ json_t *api_integer(uint64_t number);
 json_t *api_time(uint64_t seconds);
 /* Returns a JSON string in which each unprintable character is replaced by "?". */
 json_t *api_string(const char *text);
-/* Returns an error message as a JSON string, with an initial capital and a full stop. */
+/* Returns an error message as a JSON string that ends with punctuation. Its first letter is
+ * capitalised, unless the first word is an address or a file name. */
 json_t *api_sentence(const char *phrase);
 /* Writes value to a file as JSON. The caller keeps its reference. */
 MUST_USE enum status api_save(const struct dir *d, const char *name, const json_t *value,
@@ -73,7 +75,8 @@ MUST_USE enum status api_save(const struct dir *d, const char *name, const json_
 
 /* --- answering -------------------------------------------------------------------------------- */
 
-/* Takes the reference to value.  ST_NO_MEMORY if it is NULL. */
+/* Sets the response to this HTTP status with `value` as its body, and takes over the reference to
+ * value. ST_NO_MEMORY if value is NULL. */
 MUST_USE enum status api_reply(struct api *a, unsigned int status, json_t *value,
                                struct fault *fault);
 /* If st is an error other than ST_PHASE or ST_AGAIN, records the request field that caused it in

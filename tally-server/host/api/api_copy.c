@@ -181,7 +181,7 @@ enum status api_copy_export(struct api *a, struct fault *fault)
 
 /* --- importing -------------------------------------------------------------------------------- */
 
-/* The caller frees *bytes. */
+/* Decodes the contents of an exported file, {name, hex}. The caller frees *bytes. */
 static enum status decode(uint8_t **bytes, size_t *len, const json_t *file, struct fault *fault)
 {
 	const char *hex = api_text(file, "hex");

@@ -11,7 +11,7 @@
 
 #include "tally-server/host/api/api.h"
 
-/* Returns a JSON object. */
+/* A job parses an upload in the child process, and returns a JSON object. */
 typedef json_t *api_reader_job(struct api *a, const void *argument);
 
 /* Runs the job in the child, and stores its JSON output in *out, which the caller releases.

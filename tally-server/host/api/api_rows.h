@@ -20,11 +20,12 @@ struct api_rows_input {
 };
 
 /*
- * Takes a struct api_rows_input.  Returns {refusal} if the file has no table, or else:
+ * Parses the member list in a struct api_rows_input. Returns {refusal} if the file has no table,
+ * and only findings.voters if it has far more rows than the server allows. Otherwise it returns:
  *
- *	findings   the API's Findings, without `file` and `decisions`
- *	rows       a line "ID FATE JSON" for each row that is not empty, with the API's Row
- *	members    the stored list (online/members.h); only if no doubt is open
+ * - findings: the API's Findings, without `file` and `decisions`
+ * - rows: a line "ID FATE JSON" for each row that is not empty, with the API's Row
+ * - members: the stored list (online/members.h); only if no doubt is open
  */
 api_reader_job api_rows_read;
 

@@ -4,7 +4,7 @@
 #ifndef KALPIS_HOST_API_CMD_API_H
 #define KALPIS_HOST_API_CMD_API_H
 
-/* Returns the exit code. */
+/* Answers the one request on standard input, and returns the exit code. */
 int run_api(void);
 
 #endif
