@@ -19,8 +19,8 @@ static double power(double base, uint64_t times)
 	return out;
 }
 
-/* Would the attacker use this machine, if the machines used keep `honest` unaltered ballots per
- * audit? */
+/* Whether the attacker would alter ballots on this machine. `honest` is the number of unaltered
+ * ballots per audit that the attacker leaves on each machine that is used. */
 static bool is_used(const struct odds_machine *m, double honest)
 {
 	return m->tests > 0 && (double)m->ballots > (double)m->tests * honest;

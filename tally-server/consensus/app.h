@@ -45,8 +45,8 @@ enum consensus_verdict { CONSENSUS_VALID, CONSENSUS_INVALID, CONSENSUS_WAIT };
 
 /*
  * The application and its block store. The consensus state machine calls these during a step, and
- * they must not call back into it. Pointers that they return stay valid until end_loans is called:
- * at the end of the step, or after a message or record has been encoded.
+ * they must not call back into it. Pointers that they return stay valid until end_loans is called,
+ * which happens before the next step or the next encoding of a message or record.
  */
 struct consensus_app {
 	void *ctx;

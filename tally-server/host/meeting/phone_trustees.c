@@ -83,7 +83,8 @@ enum status here_publish_for_phones(const struct here *h, struct fault *fault)
 	return publish_state(h, &idle, fault);
 }
 
-/* An export may lack the newest ballots that a node has reported, so the caller tries again. */
+/* Publishes the chain for the trustees' phones, exporting it again if it does not have `ballots`
+ * ballots. An export may lag behind the node's count, so call this repeatedly. */
 void here_show_phones_the_ballots(const struct here *h, unsigned long ballots)
 {
 	const struct board b = { .phase = "meeting", .has_chain = true };
