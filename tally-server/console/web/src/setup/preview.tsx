@@ -8,6 +8,15 @@ import { Button, Note } from "../ui.tsx";
 import { language, say } from "../words.ts";
 import { isRanked, methodOf, optionNames, pointsOf, seatsOf } from "./sentences.ts";
 
+/** The question's majority, which the voting page states above the options. */
+function outcomeOf(q: Question): Contest["outcome"] {
+  const outcome: Partial<NonNullable<Contest["outcome"]>> = {
+    needed: q.majority ?? (q.kind === "motion" ? "half" : "most"),
+    of: q.majority_of === "members" ? "roll" : (q.majority_of ?? "votes"),
+  };
+  return isRanked(q) ? null : (outcome as Contest["outcome"]);
+}
+
 /** Converts a draft question to a manifest contest, with the fields that the voting page draws. */
 function contestOf(q: Question, tag: string): Contest {
   const names = (text = "") => new Map([[tag, text || "…"]]);
@@ -42,6 +51,7 @@ function contestOf(q: Question, tag: string): Contest {
     min: 1,
     max: isMotion ? 1 : q.choices || (arePoints ? given.length * eachMax : seatsOf(q)),
     blank: q.allows_blank ?? true,
+    outcome: outcomeOf(q),
     budget: null,
     lists: [],
   };
