@@ -3,6 +3,7 @@
  */
 #include "common/net/resolve.h"
 
+#include "common/base/address_filter.h"
 #include "common/wire/address.h"
 
 #include <assert.h>
@@ -21,6 +22,7 @@ struct resolve {
 	bool is_numeric;
 	bool is_looking;     /* a lookup is under way */
 	bool is_abandoned;   /* the owner has left */
+	bool is_reported;    /* the log says that the address filter rejects the host */
 	struct lookup_result known[LOOKUP_MAX];
 	size_t known_count;
 };
@@ -95,11 +97,19 @@ enum status resolve_open(struct resolve **out, const char *host, uint16_t port)
 
 size_t resolve_get(struct resolve *r, struct lookup_result out[static LOOKUP_MAX])
 {
-	size_t count;
+	const char *exceptions = getenv(ADDRESS_FILTER_VARIABLE);
+	size_t count = 0;
 
 	pthread_mutex_lock(&r->lock);
-	count = r->known_count;
-	memcpy(out, r->known, count * sizeof(out[0]));
+	for (size_t i = 0; i < r->known_count; i++)
+		if (exceptions == NULL ||
+		    address_filter_allows(exceptions, r->host, (struct sockaddr *)&r->known[i].addr))
+			out[count++] = r->known[i];
+	if (count == 0 && r->known_count > 0 && !r->is_reported) {
+		r->is_reported = true;
+		/* log.h is not thread-safe. */
+		(void)fprintf(stderr, "warn net address-not-public host=%s\n", r->host);
+	}
 	pthread_mutex_unlock(&r->lock);
 	return count;
 }

@@ -21,7 +21,8 @@ struct resolve;
 MUST_USE enum status resolve_open(struct resolve **out, const char *host, uint16_t port);
 void resolve_close(struct resolve *r);
 
-/* Copy what is known; 0 when nothing is.  Any thread. */
+/* Copy what is known and passes the address filter, if that is on (address_filter.h); 0 when
+ * nothing does.  Any thread. */
 size_t resolve_get(struct resolve *r, struct lookup_result out[static LOOKUP_MAX]);
 
 /* Look the name up again, unless that is under way or the host is numeric. */
