@@ -25,6 +25,10 @@ static bool approves(const struct auto_facts *f, enum tx_type type)
 
 static bool has_other_holders(const struct auto_facts *f)
 {
+	const unsigned int n = f->m->trustees_len;
+
+	if (f->offer != NULL)
+		return n != f->offer->count || n < 2 || f->m->threshold != (n == 2 ? 2 : 3);
 	return f->m->trustees_len != SERVER_KEYS || f->m->threshold != SERVER_THRESHOLD ||
 	       key_holders_on_one_server(f->m) != SERVER_KEYS;
 }

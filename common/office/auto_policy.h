@@ -7,6 +7,7 @@
 #ifndef KALPIS_OFFICE_AUTO_POLICY_H
 #define KALPIS_OFFICE_AUTO_POLICY_H
 
+#include "common/office/auto_offer.h"
 #include "common/rules/election.h"
 
 enum auto_task { AUTO_SIGN, AUTO_CEREMONY, AUTO_APPROVE, AUTO_DECRYPT, AUTO_ERASE, AUTO_TASKS };
@@ -28,6 +29,7 @@ struct auto_facts {
 	enum auto_task task;
 	bool is_meeting;
 	const struct manifest *m;
+	const struct auto_offer *offer;   /* NULL unless partner servers share the key */
 	bool has_signed_other;        /* this trustee key has signed a different manifest */
 
 	/* From the chain; zero for AUTO_SIGN. */

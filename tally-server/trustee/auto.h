@@ -10,6 +10,7 @@
 /* One run of the command. */
 struct auto_run {
 	char folder[LIMIT_PATH_BYTES];   /* the folder that contains the key file */
+	struct auto_offer offer;         /* with --offer */
 	struct auto_facts facts;
 	struct auto_clock clock;         /* zero at a meeting, and for AUTO_SIGN */
 	uint32_t rare_below;             /* a weight is rare if fewer voters than this share it */

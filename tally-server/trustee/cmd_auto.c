@@ -137,9 +137,12 @@ static enum status gather_chain(struct auto_run *run, struct inputs *in, struct 
 static enum status gather(struct auto_run *run, struct inputs *in, struct fault *fault)
 {
 	struct auto_question q;
-	const enum status st = run->facts.task == AUTO_SIGN ? gather_manifest(&run->facts, in, fault) :
-	                       gather_chain(run, in, fault);
+	enum status st = opt.offer == NULL ? ST_OK : auto_offer_load(&run->offer, opt.offer, fault);
 
+	run->facts.offer = opt.offer == NULL ? NULL : &run->offer;
+	if (st == ST_OK)
+		st = run->facts.task == AUTO_SIGN ? gather_manifest(&run->facts, in, fault) :
+		                                    gather_chain(run, in, fault);
 	for (enum auto_clause c = AUTO_HOLDERS; st == ST_OK && c < AUTO_CLAUSES; c++)
 		if (auto_question_make(&q, run, c))
 			run->facts.reply[c] = auto_record_reply(run->folder, q.id);
@@ -272,6 +275,8 @@ static enum status read_options(struct auto_run *run, struct fault *fault)
 		return fault_set(fault, ST_USAGE, "this task needs %s", missing_option(task));
 	if (opt.fingerprint != NULL && !opt.is_meeting)
 		return fault_set(fault, ST_USAGE, "--fingerprint needs --meeting");
+	if (opt.offer != NULL && opt.is_meeting)
+		return fault_set(fault, ST_USAGE, "--offer cannot be used with --meeting");
 	run->facts.task = task;
 	run->facts.is_meeting = opt.is_meeting;
 	(void)snprintf(run->folder, sizeof(run->folder), "%.*s.",

@@ -84,6 +84,8 @@ static const struct cli_option AUTO[] = {
 	  "the key is used for all rounds of a meeting", 0, 0, false },
 	{ "fingerprint", 'f', CLI_TEXT, &opt.fingerprint, "HEX", "with --meeting: the fingerprint of "
 	  "an earlier round", 0, 0, false },
+	{ "offer", 'O', CLI_TEXT, &opt.offer, "FILE", "with partner servers: the offer and each "
+	  "server's public keys", 0, 0, false },
 	{ "manifest", 'm', CLI_TEXT, &opt.manifest, "FILE", "manifest.json, for the task sign", 0, 0,
 	  false },
 	{ "archive", 'a', CLI_TEXT, &opt.archive, "FILE", "the current archive, for all other tasks",

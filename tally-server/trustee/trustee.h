@@ -32,6 +32,7 @@ struct trustee_options {
 	const char *file;
 	const char *out;
 	const char *task;
+	const char *offer;
 	struct report_wish report;
 	struct workflow_options flow;
 	bool is_meeting;
