@@ -37,6 +37,7 @@ ANSWERS = [
     ("To look at the new ballot, type new", "new"),
 ]
 QUIET_S = 60
+QUESTIONS_MAX = 2000   # in one visit
 
 
 # A desk asks in one line, and in further ones that are indented; the voting machine says more
@@ -111,12 +112,13 @@ class Person:
         at this question.  The exit code; None when the plug was pulled.
         """
         pid, fd = self.begin(env)
-        asked = 0
+        asked, left = 0, QUESTIONS_MAX
         while not self.waits():
-            if not select.select([fd], [], [], self.quiet_s)[0]:
+            if left == 0 or not select.select([fd], [], [], self.quiet_s)[0]:
                 os.kill(pid, signal.SIGKILL)
                 os.waitpid(pid, 0)
-                raise Stuck(f"{self.name}: nothing more comes:\n{self.screen}")
+                why = "nothing more comes" if left else "the questions do not end"
+                raise Stuck(f"{self.name}: {why}:\n{self.screen}")
             try:
                 more = os.read(fd, 65536)
             except OSError:
@@ -126,7 +128,7 @@ class Person:
             if question:
                 self.look()
                 asked = len(self.screen)
-                nth -= 1
+                nth, left = nth - 1, left - 1
                 asks = " ".join(question[1].split())
                 is_off = nth == 0 or (stop_at and stop_at in asks)
                 text = None if is_off else self.answer(asks)
