@@ -1,0 +1,67 @@
+/*
+ * https.h: the server's HTTPS client, for partner servers and identity providers.
+ *
+ * Invariant: it connects only to listed hosts, and only at addresses that the address filter allows
+ * after name resolution. It uses no proxy, follows no redirect, and limits size and time. Plain
+ * HTTP is allowed only for `localhost` and names under it.
+ */
+#ifndef KALPIS_HOST_HTTPS_H
+#define KALPIS_HOST_HTTPS_H
+
+#include "common/base/fault.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum { HTTPS_TYPE_BYTES = 64, HTTPS_PENDING_MAX = 32 };
+
+/* The strings are borrowed until https_free. */
+struct https_policy {
+	/* Separated by spaces: "HOST" or "*.DOMAIN", with ":PORT" if URLs have one. The star stands
+	 * for exactly one label. */
+	const char *hosts;
+	const char *exceptions;    /* the operator's exceptions to the address filter, or "" */
+	const char *authorities;   /* a file of CA certificates; NULL: SSL_CERT_FILE, or the system's */
+};
+
+/* The caller sets the members up to timeout_ms, and leaves the others 0. */
+struct https_request {
+	const char *url;
+	const char *const *headers;   /* "Name: value", ending with NULL; may be NULL */
+	const char *body;             /* makes it a POST, of a form unless `headers` say otherwise */
+	size_t max_bytes;             /* of the response's body */
+	unsigned int timeout_ms;      /* for everything, including name resolution */
+
+	/*
+	 * ST_OK: a response arrived, with any status. ST_AGAIN: the request is under way. Otherwise
+	 * `fault` explains it. ST_DENIED: the host is not listed, or the filter refused its address.
+	 * ST_NOT_FOUND: the name is not in the DNS. ST_SIGNATURE: TLS failed. ST_LIMIT: the response is
+	 * too long. ST_TIMEOUT; ST_IO: any other failure.
+	 */
+	enum status st;
+	struct fault fault;
+	unsigned int status;
+	char type[HTTPS_TYPE_BYTES];  /* the media type, in lower case and without parameters */
+	char *response;               /* with ST_OK, a NUL follows its `len` bytes */
+	size_t len;
+};
+
+/* Keeps connections open between requests. It must not be used on both sides of a fork. */
+struct https;
+
+/* Returns NULL if memory runs out. */
+struct https *https_new(const struct https_policy *policy);
+/* Abandons pending requests. h may be NULL. */
+void https_free(struct https *h);
+
+/* Starts a request, which must not move while it is pending. Its strings are copied. */
+void https_start(struct https *h, struct https_request *r);
+/* Works on all pending requests until none is left or wait_ms have passed, and returns whether none
+ * is left. With 0, it does not block. */
+bool https_wait(struct https *h, unsigned int wait_ms);
+/* Makes one request with a client of its own, and returns r->st. */
+MUST_USE enum status https_fetch(const struct https_policy *policy, struct https_request *r);
+/* Wipes and frees the response of a request that is not pending. */
+void https_release(struct https_request *r);
+
+#endif
