@@ -106,7 +106,7 @@ DOORS = [
                                            "tests/unit/common/test_store_guards.c"]),
     ("ncurses", r"/(n?curses|panel|term|menu|form)\.h$", ["voter-client/kiosk/full/tty.c"]),
     ("libedit", r"/histedit\.h$", ["tally-server/host/meeting/terminal.c"]),
-    ("curl", r"/curl/", ["tally-server/host/online/smtp*.c"]),
+    ("curl", r"/curl/", ["tally-server/host/online/smtp*.c", "tally-server/host/https.c"]),
     ("espeak", r"/espeak-ng/", ["voter-client/kiosk/voice/speaker/speech.c"]),
     ("alsa", r"/alsa/", ["voter-client/kiosk/voice/speaker/card.c",
                          "voter-client/kiosk/voice/speaker/jack.c",
