@@ -125,11 +125,22 @@ static bool add_headers(struct transfer *t)
 	return curl_easy_setopt(t->curl, CURLOPT_HTTPHEADER, t->headers) == CURLE_OK;
 }
 
+/* The system's certificates are taken from their folder, because parsing the bundle is slow. */
+static bool set_authorities(CURL *c, const char *pinned)
+{
+	struct curl_blob blob = { (void *)(uintptr_t)pinned, pinned == NULL ? 0 : strlen(pinned),
+	                          CURL_BLOB_COPY };
+
+	return curl_easy_setopt(c, CURLOPT_CAINFO, pinned == NULL ? getenv("SSL_CERT_FILE") : NULL) ==
+	       CURLE_OK &&
+	       curl_easy_setopt(c, CURLOPT_CAPATH, pinned == NULL ? "/etc/ssl/certs" : NULL) ==
+	       CURLE_OK &&
+	       (pinned == NULL || curl_easy_setopt(c, CURLOPT_CAINFO_BLOB, &blob) == CURLE_OK);
+}
+
 /* With CURLOPT_QUICK_EXIT, a timeout does not wait for the system's resolver. */
 static bool configure(struct transfer *t)
 {
-	const char *pinned = t->policy->authorities;
-	const char *authorities = pinned != NULL ? pinned : getenv("SSL_CERT_FILE");
 	CURL *c = t->curl;
 
 	return curl_easy_setopt(c, CURLOPT_URL, t->r->url) == CURLE_OK &&
@@ -137,8 +148,7 @@ static bool configure(struct transfer *t)
 	       curl_easy_setopt(c, CURLOPT_PROXY, "") == CURLE_OK &&
 	       curl_easy_setopt(c, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) == CURLE_OK &&
 	       curl_easy_setopt(c, CURLOPT_USERAGENT, "Kalpis") == CURLE_OK &&
-	       (authorities == NULL || curl_easy_setopt(c, CURLOPT_CAINFO, authorities) == CURLE_OK) &&
-	       (pinned == NULL || curl_easy_setopt(c, CURLOPT_CAPATH, NULL) == CURLE_OK) &&
+	       set_authorities(c, t->policy->authorities) &&
 	       curl_easy_setopt(c, CURLOPT_NOSIGNAL, 1L) == CURLE_OK &&
 	       curl_easy_setopt(c, CURLOPT_QUICK_EXIT, 1L) == CURLE_OK && t->r->timeout_ms > 0 &&
 	       curl_easy_setopt(c, CURLOPT_TIMEOUT_MS, (long)t->r->timeout_ms) == CURLE_OK &&

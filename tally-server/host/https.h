@@ -21,7 +21,7 @@ struct https_policy {
 	 * for exactly one label. */
 	const char *hosts;
 	const char *exceptions;    /* the operator's exceptions to the address filter, or "" */
-	const char *authorities;   /* a file of CA certificates; NULL: SSL_CERT_FILE, or the system's */
+	const char *authorities;   /* CA certificates as PEM; NULL: the system's, and SSL_CERT_FILE */
 };
 
 /* The caller sets the members up to timeout_ms, and leaves the others 0. */

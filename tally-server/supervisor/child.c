@@ -14,11 +14,12 @@
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/signalfd.h>
+#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 enum { PATHS_MAX = 256, PROGRAMS_MAX = 128, NOT_STARTED = 127, AWAIT_US = 10000 };
-enum { PAUSE_FIRST_MS = 250, DOUBLINGS_MAX = 4 };
+enum { PAUSE_FIRST_MS = 250, DOUBLINGS_MAX = 4, EXIT_MS = 2000 };
 enum { CHECK_PASSED, CHECK_NO_LANDLOCK, CHECK_READABLE };
 
 static const char *const SYSTEM[] = {
@@ -169,6 +170,26 @@ pid_t child_start(const struct child *c)
 	if (pid > 0)
 		(void)setpgid(pid, pid);   /* the child does this too; either may run first */
 	return pid < 0 ? 0 : pid;
+}
+
+enum status child_ask(struct envelope *response, const struct envelope *request, struct child c,
+                      uint64_t deadline_ms)
+{
+	struct child_slot slot = { 0 };
+	enum status st = ST_IO;
+	int ends[2];
+
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
+		return ST_IO;
+	c.socket = ends[1];
+	slot.pid = child_start(&c);
+	(void)close(ends[1]);
+	if (slot.pid != 0 && fcntl(ends[0], F_SETFL, O_NONBLOCK) == 0 &&
+	    (st = envelope_write(request, ends[0], deadline_ms)) == ST_OK)
+		st = envelope_read(response, ends[0], ENVELOPE_BODY_BYTES, deadline_ms);
+	(void)close(ends[0]);
+	child_await(&slot, clock_mono_ms() + EXIT_MS);
+	return st;
 }
 
 /* --- restarting and stopping ----------------------------------------------------------------- */

@@ -9,6 +9,7 @@
 #ifndef KALPIS_SUPERVISOR_CHILD_H
 #define KALPIS_SUPERVISOR_CHILD_H
 
+#include "common/http/envelope.h"
 #include "tally-server/host/program.h"
 
 struct child {
@@ -22,6 +23,10 @@ struct child {
 /* Starts a child, and returns its process id or 0. A child that cannot be confined exits without
  * running the program. */
 pid_t child_start(const struct child *c);
+/* Starts a child, sends it the request on its standard input, reads its response, and reaps it.
+ * c.socket is ignored. */
+MUST_USE enum status child_ask(struct envelope *response, const struct envelope *request,
+                               struct child c, uint64_t deadline_ms);
 /* Confines the calling process with Landlock, as child_start confines a child. */
 MUST_USE enum status child_confine(const char *const *write, const char *const *read, bool has_tcp);
 /* Checks that the kernel can confine a child, and that a confined child cannot read `home`. */
