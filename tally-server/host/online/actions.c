@@ -119,6 +119,41 @@ enum status action_delete(const struct online *o, struct fault *fault)
 	return unlock(lock, st);
 }
 
+static enum status replace_partner(struct online *o, const char *old, const char *with,
+                                   struct fault *fault)
+{
+	char hosts[TALK_LINE] = "", host[OFFER_ORIGIN];
+	bool is_found = false;
+	enum status st;
+
+	if (has_ended(o) || dir_has(&o->dir.work, "opened"))
+		return fault_set(fault, ST_PHASE, "a partner can only be replaced before voting opens");
+	for (unsigned int i = 1; online_has_partners(o) && i < online_trustees(o); i++) {
+		const size_t len = strlen(hosts);
+
+		online_server_host(host, o, i);
+		is_found = is_found || strcmp(host, old) == 0;
+		(void)snprintf(hosts + len, sizeof(hosts) - len, "%s%.*s", i == 1 ? "" : " ", OFFER_ORIGIN,
+		               strcmp(host, old) == 0 ? with : host);
+	}
+	if (!is_found || with[0] == '\0' || strchr(with, ' ') != NULL)
+		return fault_set(fault, ST_NOT_FOUND, "name one of the election's partners, and the server "
+		                 "that replaces it");
+	if ((st = answer_try(o, ANSWER_PARTNERS, hosts, fault)) != ST_OK ||
+	    (st = dir_mark(&o->dir.work, fault, OFFER_RENEW)) != ST_OK)
+		return st;
+	return answer_save(o, ANSWER_PARTNERS, fault);
+}
+
+enum status action_replace_partner(struct online *o, const char *old, const char *with,
+                                   struct fault *fault)
+{
+	int lock;
+	const enum status st = action_lock(o, &lock, fault);
+
+	return st != ST_OK ? st : unlock(lock, replace_partner(o, old, with, fault));
+}
+
 /* --- extending and cancelling ----------------------------------------------------------------- */
 
 static enum status check_text(const char *text, struct fault *fault)

@@ -39,6 +39,11 @@ MUST_USE enum status action_withdraw(const struct online *o, uint16_t contest, u
 MUST_USE enum status action_lot(const struct online *o, uint16_t contest, const uint16_t *winners,
                                 size_t count, const char *text, struct fault *fault);
 
+/* Before voting opens: replaces the partner `old` by `with`, which may be the same host.  All
+ * servers then make new keys (partners.md 5.1). */
+MUST_USE enum status action_replace_partner(struct online *o, const char *old, const char *with,
+                                            struct fault *fault);
+
 /* Takes the election's lock, and tells the service that something may change. */
 MUST_USE enum status action_lock(const struct online *o, int *lock, struct fault *fault);
 MUST_USE enum status action_check_not_closed(const struct online *o, struct fault *fault);

@@ -18,6 +18,7 @@
 #include "tally-server/host/backup/offsite.h"
 #include "tally-server/host/online/members_import.h"
 #include "tally-server/host/online/members.h"
+#include "tally-server/host/partner_list.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -313,6 +314,8 @@ bool answer_trustee(const struct online *o, unsigned int trustee, char name[stat
 
 		origin = slash == NULL ? origin : slash + 1;
 		(void)snprintf(host, sizeof(host), "%.*s", (int)strcspn(origin, ":"), origin);
+		if (online_has_partners(o))
+			online_server_host(host, o, trustee);
 		key_holders_name(name, host, trustee + 1);
 		address[0] = '\0';
 		return false;
@@ -327,11 +330,31 @@ bool answer_trustee(const struct online *o, unsigned int trustee, char name[stat
 static enum status check_key_holders(struct online *o, enum answer which, struct fault *fault)
 {
 	make_lower_case(o->answer[which]);
-	if (strcmp(o->answer[which], "people") == 0 || strcmp(o->answer[which], "server") == 0)
+	if (strcmp(o->answer[which], "people") == 0 || strcmp(o->answer[which], "server") == 0 ||
+	    (o->hosted != NULL && online_has_partners(o)))
 		return ST_OK;
 	(void)fault_set(fault, ST_FORMAT, "\"%s\" does not say who holds the key", o->answer[which]);
 	fault_next(fault, "Use one of these: %s", "people, server");
 	return ST_FORMAT;
+}
+
+/* The answer has the partners' hosts, separated by spaces. */
+static enum status check_partners(struct online *o, enum answer which, struct fault *fault)
+{
+	struct partner_list list;
+	struct offer offer;
+	enum status st;
+
+	if (o->hosted == NULL || !online_has_partners(o))
+		return o->hosted != NULL || o->answer[which][0] == '\0' ? ST_OK :
+		       fault_set(fault, ST_FORMAT, "only kalpis server can have partners");
+	partner_list_read(&list, &o->hosted->folder);
+	st = offer_name_servers(&offer, o->answer[ANSWER_ADDRESS], o->answer[which], fault);
+	for (unsigned int i = 1; st == ST_OK && i < offer.count; i++)
+		if (!partner_list_has(&list, offer.servers[i].host))
+			st = fault_set(fault, ST_NOT_FOUND, "%s is not one of this server's partners",
+			               offer.servers[i].host);
+	return st;
 }
 
 static enum status check_organisation(struct online *o, enum answer which, struct fault *fault)
@@ -448,6 +471,7 @@ const struct question QUESTIONS[ANSWERS] = {
 	[ANSWER_CLOSES] = { "closes", NULL, WORDS("Voting closes"), .check = check_time },
 	[ANSWER_KEY_HOLDERS] = { "key_holders", "people", WORDS("Who holds the key, people or server?"),
 	                         .check = check_key_holders },
+	[ANSWER_PARTNERS] = { "partners", "", .check = check_partners },
 	[ANSWER_TRUSTEE_1] = { "trustee1", NULL, WORDS("First trustee"), .check = check_trustee },
 	[ANSWER_TRUSTEE_2] = { "trustee2", NULL, WORDS("Second trustee"), .check = check_trustee },
 	[ANSWER_TRUSTEE_3] = { "trustee3", NULL, WORDS("Third trustee"), .check = check_trustee },
@@ -548,6 +572,27 @@ static void load_operators_answer(struct online *o, enum answer which)
 	o->is_saved[which] = true;
 }
 
+/* A partner has no organiser and no answers of its own, and takes them from the offer. */
+static void load_offer(struct online *o)
+{
+	const struct offer *offer = &o->offer;
+
+	o->own = 0;
+	if (!offer_read(&o->offer, &o->dir.work) || o->hosted == NULL)
+		return;
+	for (unsigned int i = 1; i < offer->count; i++)
+		if (strcmp(offer->servers[i].origin, o->hosted->origin) == 0)
+			o->own = i;
+	if (o->own == 0)
+		return;
+	(void)snprintf(o->answer[ANSWER_KEY_HOLDERS], TALK_LINE, "partners");
+	(void)snprintf(o->answer[ANSWER_ORGANISER], TALK_LINE, "%s", o->hosted->operator_address);
+	(void)snprintf(o->answer[ANSWER_ZONE], TALK_LINE, "%s", offer->zone);
+	clock_format(o->answer[ANSWER_CLOSES], 60ULL * offer->closes, 1);
+	if (offer->opens != 0)
+		clock_format(o->answer[ANSWER_OPENS], 60ULL * offer->opens, 1);
+}
+
 void answers_load(struct online *o)
 {
 	static const char TAG_CHARACTERS[] = HOST_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
@@ -559,6 +604,7 @@ void answers_load(struct online *o)
 			load_operators_answer(o, a);
 		else
 			load_answer(o, a);
+	load_offer(o);
 	if (!dir_get(&o->dir.work, o->message, sizeof(o->message), ONLINE_MESSAGE) ||
 	    answer_check_message(o->message, NULL) != ST_OK)
 		o->message[0] = '\0';

@@ -54,7 +54,7 @@ enum status hosted_read(struct hosted *out, const struct dir *folder, bool needs
 	char *rest = alloc_zero(STORAGE_BYTES, 1);
 	const char **texts[TEXTS];
 
-	*out = (struct hosted){ .storage = rest };
+	*out = (struct hosted){ .folder = *folder, .storage = rest };
 	if (rest == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	out->mail.password = rest + SETTINGS_BYTES;

@@ -57,13 +57,48 @@ bool online_is_rehearsal(const struct online *o)
 
 bool online_has_people(const struct online *o)
 {
-	return strcmp(o->answer[ANSWER_KEY_HOLDERS], "server") != 0;
+	return strcmp(o->answer[ANSWER_KEY_HOLDERS], "server") != 0 && !online_has_partners(o);
+}
+
+bool online_has_partners(const struct online *o)
+{
+	return strcmp(o->answer[ANSWER_KEY_HOLDERS], "partners") == 0;
+}
+
+void online_server_host(char out[static OFFER_ORIGIN], const struct online *o, unsigned int server)
+{
+	const char *dot = strchr(o->answer[ANSWER_ADDRESS], '.'), *host = o->answer[ANSWER_PARTNERS];
+
+	if (o->offer.count > 0)
+		host = server < o->offer.count ? o->offer.servers[server].host : "";
+	else if (server == 0)
+		host = dot == NULL ? "" : dot + 1;
+	for (unsigned int i = 1; o->offer.count == 0 && i < server; i++) {
+		host += strcspn(host, " ");
+		host += strspn(host, " ");
+	}
+	(void)snprintf(out, OFFER_ORIGIN, "%.*s", (int)strcspn(host, " "), host);
+}
+
+static unsigned int count_servers(const struct online *o)
+{
+	char host[OFFER_ORIGIN];
+	unsigned int count = 2;
+
+	for (; count < OFFER_SERVERS_MAX; count++) {
+		online_server_host(host, o, count);
+		if (host[0] == '\0')
+			break;
+	}
+	return count;
 }
 
 unsigned int online_trustees(const struct online *o)
 {
 	unsigned int count = ONLINE_TRUSTEES_MIN;
 
+	if (online_has_partners(o))
+		return count_servers(o);
 	while (online_has_people(o) && count < ONLINE_TRUSTEES_MAX &&
 	       o->answer[ANSWER_TRUSTEE_1 + count][0] != '\0')
 		count++;
@@ -72,7 +107,9 @@ unsigned int online_trustees(const struct online *o)
 
 unsigned int online_threshold(const struct online *o)
 {
-	return online_trustees(o) / 2 + 1;
+	const unsigned int count = online_trustees(o);
+
+	return online_has_partners(o) && count == 3 ? count : count / 2 + 1;
 }
 
 void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *o, uint64_t minutes)

@@ -24,6 +24,7 @@
 #include "tally-server/host/online/outbox.h"
 #include "tally-server/host/online/tools.h"
 #include "tally-server/host/online/zone.h"
+#include "tally-server/host/partners/offer.h"
 #include "tally-server/host/programs.h"
 #include "tally-server/host/proposals.h"
 #include "tally-server/officer/form/form.h"
@@ -46,7 +47,8 @@ enum answer {
 	ANSWER_PORT, ANSWER_ADDRESS, ANSWER_FROM, ANSWER_SENDMAIL, ANSWER_MAIL_SERVER, ANSWER_MAIL_USER,
 	ANSWER_MAIL_PASSWORD, ANSWER_PER_MINUTE, ANSWER_PER_HOUR, ANSWER_PER_DAY, ANSWER_ORGANISER,
 	ANSWER_ORGANISATION, ANSWER_MEMBERS, ANSWER_MINIMUM, ANSWER_ZONE, ANSWER_OPENS, ANSWER_CLOSES,
-	ANSWER_KEY_HOLDERS, ANSWER_TRUSTEE_1, ANSWER_TRUSTEE_2, ANSWER_TRUSTEE_3, ANSWER_TRUSTEE_4,
+	ANSWER_KEY_HOLDERS, ANSWER_PARTNERS,
+	ANSWER_TRUSTEE_1, ANSWER_TRUSTEE_2, ANSWER_TRUSTEE_3, ANSWER_TRUSTEE_4,
 	ANSWER_TRUSTEE_5, ANSWER_TRUSTEE_6, ANSWER_TRUSTEE_7, ANSWER_PAGE,
 	ANSWER_RECOVERY_KEY, ANSWER_BACKUP_PORT, ANSWER_BACKUP, ANSWER_BACKUP_PASSWORD,
 	ANSWERS
@@ -58,6 +60,7 @@ enum online_phase {
 };
 
 struct conf;
+struct partners;
 
 struct online {
 	struct election_dir dir;
@@ -72,6 +75,11 @@ struct online {
 	char title[TALK_LINE];
 	char language[16];
 	char message[ONLINE_MESSAGE_BYTES + 1];
+
+	/* Only with partners, once home has made the offer; otherwise offer.count is 0. */
+	struct offer offer;
+	unsigned int own;                    /* this server's index in the offer; 0: it is home */
+	struct partners *partners;           /* the service's state (partners.h), or NULL */
 
 	/* Only during the setup. */
 	struct form *form;
@@ -111,10 +119,15 @@ void online_free(struct online *o);
 
 /* Is the election's address plain HTTP? Such an election is always marked as a rehearsal. */
 bool online_is_rehearsal(const struct online *o);
-/* Returns true if the trustees are people, and false if this server holds the keys. */
+/* Returns true if the trustees are people, and false if servers hold the keys. */
 bool online_has_people(const struct online *o);
+/* Returns true if several servers hold the keys (docs/spec/partners.md). */
+bool online_has_partners(const struct online *o);
+/* With partners: writes the host of this server, counted from 0, or "" if there is none. */
+void online_server_host(char out[static OFFER_ORIGIN], const struct online *o, unsigned int server);
 unsigned int online_trustees(const struct online *o);
-/* Returns how many trustees are needed to approve a step or to count: a majority of them. */
+/* Returns how many trustees are needed to approve a step or to count: a majority of them, or
+ * all three servers of an election with two partners. */
 unsigned int online_threshold(const struct online *o);
 /* Formats a time, given in minutes since 1970, in the election's time zone. */
 void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *o,
@@ -172,7 +185,7 @@ MUST_USE enum status answer_moment(const struct online *o, uint32_t *minutes, co
 /* The opening or closing time in minutes since 1970; 0: it is empty or invalid. */
 uint32_t answer_time(const struct online *o, enum answer which);
 /* Splits a trustee's setting, such as "Ruth Okafor <ruth@example.org>", into name and address.
- * trustee counts from 0. Returns false if the setting is malformed, or if this server holds the
+ * trustee counts from 0. Returns false if the setting is malformed, or if servers hold the
  * keys; in the latter case `name` still receives a generated name. */
 bool answer_trustee(const struct online *o, unsigned int trustee, char name[static TALK_LINE],
                     char address[static MAIL_ADDRESS_BYTES]);
