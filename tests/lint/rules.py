@@ -113,6 +113,7 @@ DOORS = [
                          "tests/e2e/late/unplugged.c"]),
     ("sound files", r"/(sndfile|sonic)\.h$", ["voter-client/kiosk/voice/speaker/clip.c"]),
     ("jansson", r"/jansson\.h$", ["tally-server/host/api/", "tally-server/supervisor/",
+                                  "tally-server/host/partners/", "tally-server/signin/",
                                   "tally-server/host/meeting/web_*",
                                   "tally-server/console/", "common/http/envelope.[ch]",
                                   "common/define/jnode.c", "common/define/jnode.h",
