@@ -13,6 +13,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/nodes.h"
 #include "tally-server/host/online/delivery.h"
+#include "tally-server/host/online/sign_in.h"
 #include "tally-server/officer/cards/card_files.h"
 
 #include <stdlib.h>
@@ -24,6 +25,11 @@ enum { CHANGES_MS = 3000, LIST_BYTES = QUEUE_TEXT_BYTES / 2 };
 
 /* --- the opening ------------------------------------------------------------------------------ */
 
+static bool gets_letter(const struct member *who)
+{
+	return who->address[0] == '\0' && !members_signs_in(who);
+}
+
 static enum status issue(const struct online *o, size_t member, const struct member *who,
                          const struct print_card *card, bool is_replacement, struct fault *fault)
 {
@@ -31,7 +37,8 @@ static enum status issue(const struct online *o, size_t member, const struct mem
 	enum status st;
 
 	memcpy(code.holder, who->name, text_fit(who->name, strlen(who->name), sizeof(code.holder) - 1));
-	st = queue_code_put(&o->dir, member, who->address, &code, fault);
+	st = members_signs_in(who) ? sign_in_invite(o, member, who, is_replacement, fault) :
+	                             queue_code_put(&o->dir, member, who->address, &code, fault);
 	mem_wipe(&code, sizeof(code));
 	return st;
 }
@@ -51,6 +58,12 @@ static enum status announce_opening(const struct online *o, struct fault *fault)
 
 	if (o->is_test)
 		return ST_OK;
+	if (sign_in_is_used(&o->dir)) {
+		(void)snprintf(text, sizeof(text), words_in(o->language, "Voting is open. Please announce "
+		               "this address, at which members sign in to vote:\n\n%s"),
+		               sign_in_url(o).text);
+		return outbox_tell_organiser(o, "opened", text, fault);
+	}
 	if (o->hosted != NULL)
 		return outbox_tell_organiser(o, "opened", words_in(o->language, "Voting is open, and the "
 		                             "members' links are being sent."), fault);
@@ -75,6 +88,8 @@ static enum status queue_codes(const struct online *o, struct fault *fault)
 	if (st == ST_OK)
 		st = card_files_read(&cards, o->conductor.chain.manifest,
 		                     dir_path(&o->dir.work, LAYOUT_ROLL).text, fault);
+	if (st == ST_OK)
+		st = sign_in_store_all(o, &m, &cards, fault);
 	for (size_t i = 0; st == ST_OK && i < cards.count; i++) {
 		const size_t member = strtoul(cards.list[i].note, NULL, 10);
 
@@ -82,7 +97,7 @@ static enum status queue_codes(const struct online *o, struct fault *fault)
 			st = fault_set(fault, ST_FORMAT, "the list of members cannot be read");
 		} else if (!delivery_is_removed(&o->dir, member)) {
 			st = issue(o, member, &m.at[member - 1], &cards.list[i], false, fault);
-			has_letters = has_letters || m.at[member - 1].address[0] == '\0';
+			has_letters = has_letters || gets_letter(&m.at[member - 1]);
 		}
 	}
 	card_files_free(&cards);
@@ -139,7 +154,7 @@ static enum status account_for_codes(struct online *o, struct fault *fault)
 }
 
 /* From the opening on, a code is stored only in the mail queue, until the mail server has accepted
- * it or its letter has been printed. */
+ * it or its letter has been printed. The codes of members who sign in are kept (sign_in.h). */
 enum status step_codes(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
@@ -282,8 +297,10 @@ static enum status complete(const struct online *o, const struct change *change,
 	                 delivery_mark(&o->dir, member, had_code ? DELIVERY_REPLACED : DELIVERY_SENT,
 	                               fault);
 
+	if (st == ST_OK)
+		st = sign_in_store(o, member, who, change->is_removal ? NULL : card, fault);
 	if (st == ST_OK && !change->is_removal &&
-	    (st = issue(o, member, who, card, had_code, fault)) == ST_OK && who->address[0] == '\0')
+	    (st = issue(o, member, who, card, had_code, fault)) == ST_OK && gets_letter(who))
 		st = ask_for_letters(o, host_name("letters-%llu", (unsigned long long)
 		                                  changes_due(change, online_closes(o))), fault);
 	return st != ST_OK ? st :

@@ -16,10 +16,10 @@
 
 enum { FILES_MAX = 1 << 22 };
 
-static const char *const NAMES[DELIVERY_STATES] = {
+static const char *const NAMES[DELIVERY_SIGN_IN + 1] = {
 	[DELIVERY_WAITING] = "waiting", [DELIVERY_SENT] = "sent", [DELIVERY_REFUSED] = "refused",
 	[DELIVERY_PRINTED] = "printed", [DELIVERY_REPLACED] = "replaced",
-	[DELIVERY_REMOVED] = "removed",
+	[DELIVERY_REMOVED] = "removed", [DELIVERY_SIGN_IN] = "sign-in",
 };
 
 const char *delivery_state_name(enum delivery_state state)
@@ -117,8 +117,12 @@ static void derive(struct delivery *d, const struct election_dir *dir,
 	d->letters = apply_files(d, files, "letter", DELIVERY_WAITING);
 	apply_pending(d, q);
 	(void)apply_files(d, files, NAMES[DELIVERY_REMOVED], DELIVERY_REMOVED);
-	for (size_t i = 0; i < d->members.count; i++)
+	for (size_t i = 0; i < d->members.count; i++) {
+		if (members_signs_in(&d->members.at[i]) &&
+		    (d->state[i] == DELIVERY_SENT || d->state[i] == DELIVERY_REPLACED))
+			d->state[i] = DELIVERY_SIGN_IN;
 		d->total[d->state[i]]++;
+	}
 }
 
 enum status delivery_read(struct delivery *out, const struct election_dir *dir, struct fault *fault)

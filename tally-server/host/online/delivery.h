@@ -18,14 +18,15 @@ enum delivery_state {
 	DELIVERY_PRINTED,    /* the code is in a letter */
 	DELIVERY_REPLACED,   /* the mail server accepted a new code, and the first is invalid */
 	DELIVERY_REMOVED,    /* the member has no valid code, and gets none */
-	DELIVERY_STATES
+	DELIVERY_STATES,     /* the number of states that every election has */
+	DELIVERY_SIGN_IN = DELIVERY_STATES   /* the code is stored for a member who signs in */
 };
 
 struct delivery {
 	struct members members;
 	struct changes changes;
 	enum delivery_state *state;          /* one for each member */
-	size_t total[DELIVERY_STATES];
+	size_t total[DELIVERY_SIGN_IN + 1];
 	size_t letters;                      /* number of codes that wait to be printed */
 };
 

@@ -14,6 +14,7 @@
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/host/online/reissue.h"
+#include "tally-server/host/online/sign_in.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -88,6 +89,8 @@ static void put_page(FILE *f, const struct online *o, const struct page *p)
 	const char *l = o->language;
 
 	put_html_head(f, l, o->title);
+	if (p == &PAGES[PAGES_LEN - 1])
+		sign_in_put_link(f, o);
 	(void)fprintf(f, "<h2>%s</h2>\n<p>%s</p>", words_in(l, p->heading), words_in(l, p->text));
 	if (p->button != NULL) {
 		(void)fputs("<form method=\"post\">", f);
@@ -179,7 +182,8 @@ static enum status mail_links(const struct reissue *r, size_t first, const char 
 	              "this address. If that was you, open this page within a day and press its "
 	              "button:"));
 	for (size_t i = first, count = 0; st == ST_OK && i < m->count && count < SHARING_MAX; i++)
-		if (strcasecmp(m->at[i].address, to) == 0 && !reissue_is_removed(r, i)) {
+		if (strcasecmp(m->at[i].address, to) == 0 && !reissue_is_removed(r, i) &&
+		    !members_signs_in(&m->at[i])) {
 			st = make_link(d.f, o, i, &m->at[i], fault);
 			count++;
 		}
@@ -194,6 +198,23 @@ static enum status mail_links(const struct reissue *r, size_t first, const char 
 		mem_wipe(d.text, d.len);
 	free(d.text);
 	return st;
+}
+
+/* A member who signs in needs no new code, and gets the invitation again. */
+static enum status serve_request(const struct reissue *r, size_t index, const char *name,
+                                 struct fault *fault)
+{
+	const struct member *who = &r->delivery.members.at[index];
+	char key[QUEUE_NAME_BYTES];
+	enum status st;
+
+	(void)snprintf(key, sizeof(key), "lost-signin-%zu", index + 1);
+	if (clock_unix_min() < queue_key_time(&r->o->dir, members_signs_in(who) ? key : name) + DAY_MIN)
+		return ST_OK;
+	if (!members_signs_in(who))
+		return mail_links(r, index, name, fault);
+	st = sign_in_invite(r->o, index + 1, who, false, fault);
+	return st == ST_OK ? queue_key_mark(&r->o->dir, key, fault) : st;
 }
 
 static int compare_names(const void *name, const void *entry)
@@ -212,9 +233,8 @@ static enum status serve_requests(const struct reissue *r, const struct file_nam
 
 		if (m->at[i].address[0] != '\0' &&
 		    bsearch(name.text, (const void *)inbox->name, inbox->count, sizeof(inbox->name[0]),
-		            compare_names) != NULL && !reissue_is_removed(r, i) &&
-		    clock_unix_min() >= queue_key_time(&r->o->dir, name.text) + DAY_MIN)
-			st = mail_links(r, i, name.text, fault);
+		            compare_names) != NULL && !reissue_is_removed(r, i))
+			st = serve_request(r, i, name.text, fault);
 	}
 	return st;
 }
@@ -246,7 +266,7 @@ static enum status tell_member(const struct reissue *r, size_t index, enum statu
 	                        text, fault);
 }
 
-/* The link is void if the organiser has changed the member's address since it was mailed. */
+/* The link is void if the member has got another address, or an identifier, since it was mailed. */
 static enum status confirm(struct reissue *r, const char *token, struct fault *fault)
 {
 	const struct dir *work = &r->o->dir.work;
@@ -261,6 +281,7 @@ static enum status confirm(struct reissue *r, const char *token, struct fault *f
 	mailed = strtoull(at, &at, 10);
 	index = strtoul(at, &at, 10);
 	if (clock_unix_min() >= mailed + DAY_MIN || index >= r->delivery.members.count ||
+	    members_signs_in(&r->delivery.members.at[index]) ||
 	    strcmp(at + (*at == ' '), digest_of(r->delivery.members.at[index].address).text) != 0) {
 		drop_link(r->o, d.text);
 		return ST_OK;

@@ -38,17 +38,26 @@ enum status members_read(struct members *out, const struct election_dir *dir, st
 		m->style = strsep(&line, "\t");
 		m->weight = strsep(&line, "\t");
 		m->label = strsep(&line, "\t");
-		m->name = line == NULL ? "" : line;
+		m->name = line == NULL ? "" : strsep(&line, "\t");
+		m->identifier = line == NULL ? "" : line;
 		if (m->label == NULL)
 			st = ST_FORMAT;
 	}
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the list of members cannot be read");
 }
 
+bool members_signs_in(const struct member *who)
+{
+	return who->identifier != NULL && who->identifier[0] != '\0';
+}
+
 void members_put(FILE *f, const struct member *who)
 {
-	(void)fprintf(f, "%s\t%s\t%s\t%s\t%s\n", who->address, who->style, who->weight, who->label,
+	(void)fprintf(f, "%s\t%s\t%s\t%s\t%s", who->address, who->style, who->weight, who->label,
 	              who->name == NULL ? "" : who->name);
+	if (members_signs_in(who))
+		(void)fprintf(f, "\t%s", who->identifier);
+	(void)fputc('\n', f);
 }
 
 enum status members_write(const struct members *m, const struct election_dir *dir,
@@ -95,6 +104,8 @@ const char *members_describe(char out[static MEMBERS_DESCRIPTION_BYTES], const s
 		if (parts[i][1] != NULL && parts[i][1][0] != '\0' && len < MEMBERS_DESCRIPTION_BYTES)
 			len += (size_t)snprintf(out + len, MEMBERS_DESCRIPTION_BYTES - len, "%s%s%s%s",
 			                        len > 0 ? " " : "", parts[i][0], parts[i][1], parts[i][2]);
+	if (len == 0 && members_signs_in(who))
+		(void)snprintf(out, MEMBERS_DESCRIPTION_BYTES, "%s", who->identifier);
 	return out;
 }
 

@@ -2,8 +2,9 @@
  * members.h: the stored list of an online election's members.
  *
  * The file `members` has one line per member: address, ballot style, weight, member number and
- * name, separated by tabs.  Files of earlier releases have no names.  A member's card carries only
- * the number of that line, so lines are never removed or reordered.
+ * name, separated by tabs.  Files of earlier releases have no names.  A member who signs in has a
+ * sixth field, the identifier.  A member's card carries only the number of that line, so lines are
+ * never removed or reordered.
  */
 #ifndef KALPIS_HOST_ONLINE_MEMBERS_H
 #define KALPIS_HOST_ONLINE_MEMBERS_H
@@ -19,6 +20,7 @@ struct member {
 	const char *style, *weight;
 	const char *label;     /* the member number in the organiser's list, or "" */
 	const char *name;      /* "" if unknown; members_write also accepts NULL */
+	const char *identifier;   /* identifier.h; "" or NULL: the code is mailed or printed */
 };
 
 struct members {
@@ -39,6 +41,7 @@ MUST_USE enum status members_write(const struct members *m, const struct electio
 void members_put(FILE *f, const struct member *who);
 void members_free(struct members *m);
 
+bool members_signs_in(const struct member *who);
 /* The index of the first member with this address or member number; m->count if there is none. */
 size_t members_find(const struct members *m, const char *who);
 /*
@@ -48,7 +51,8 @@ size_t members_find(const struct members *m, const char *who);
  */
 MUST_USE enum status members_identify(size_t *index, const struct members *m, const char *who,
                                       struct fault *fault);
-/* "Dino Eck [4] <dino@example.org>", without the parts that are unknown.  Returns out. */
+/* "Dino Eck [4] <dino@example.org>", without the parts that are unknown, or the identifier if all
+ * are.  Returns out. */
 const char *members_describe(char out[static MEMBERS_DESCRIPTION_BYTES], const struct member *who);
 
 /* Returns the number of places on the roll that are kept for late voters, for a list of `count`

@@ -12,6 +12,8 @@
 #include "crypto/mem.h"
 #include "tally-server/host/online/actions.h"
 #include "tally-server/host/online/codes.h"
+#include "tally-server/host/online/identifier.h"
+#include "tally-server/host/online/sign_in.h"
 #include "tally-server/officer/register/voters.h"
 
 #include <stdlib.h>
@@ -163,6 +165,25 @@ static enum status check_address(char out[static MAIL_ADDRESS_BYTES], const stru
 	return ST_OK;
 }
 
+enum status reissue_check_identifier(char *out, const struct reissue *r, const char *typed,
+                                     size_t own, struct fault *fault)
+{
+	const struct members *m = &r->delivery.members;
+	struct identifier_rule rule;
+	enum status st = sign_in_load_rule(&rule, &r->o->dir, fault);
+
+	if (st == ST_OK && rule.provider == NULL && typed[0] != '\0')
+		st = fault_set(fault, ST_FORMAT, "members do not sign in to this election");
+	if (st == ST_OK && (st = sign_in_read_identifier(out, &rule, typed, fault)) == ST_NOT_FOUND)
+		st = ST_FORMAT;
+	identifier_rule_free(&rule);
+	for (size_t i = 0; st == ST_OK && out[0] != '\0' && i < m->count; i++)
+		if (i != own && strcmp(m->at[i].identifier, out) == 0 &&
+		    r->delivery.state[i] != DELIVERY_REMOVED)
+			st = fault_set(fault, ST_DUPLICATE, "another member has the identifier %s", out);
+	return st;
+}
+
 static enum reissue_way way_of(const struct reissue *r, size_t index)
 {
 	const struct election_dir *dir = &r->o->dir;
@@ -189,8 +210,8 @@ bool reissue_is_removed(const struct reissue *r, size_t index)
 
 /* Checks that the member can be removed or get a new code. A removal that is still pending may be
  * requested again, to make it urgent. */
-static enum status check_member(const struct reissue *r, size_t index, bool is_removal,
-                                struct fault *fault)
+static enum status check_member(const struct reissue *r, size_t index, enum reissue_way way,
+                                bool is_removal, struct fault *fault)
 {
 	char who[MEMBERS_DESCRIPTION_BYTES];
 
@@ -202,7 +223,8 @@ static enum status check_member(const struct reissue *r, size_t index, bool is_r
 		fault_why(fault, "A vote cannot be taken back, and a new code would allow a second one.");
 		return ST_VOTED;
 	}
-	if (r->left > 0 || !reissue_needs_change(r, index))
+	if (r->left > 0 || way != REISSUE_NEW_CARD ||
+	    changes_find(&r->delivery.changes, index + 1) != NULL)
 		return ST_OK;
 	return fault_set(fault, ST_QUOTA, "no more than %d codes can be replaced",
 	                 (int)r->chain.manifest->day.card_changes[CARD_LOST - 1]);
@@ -253,9 +275,10 @@ static enum status find_model(size_t *model, const struct members *m, const char
 }
 
 /* The request is saved before the member, so an interruption leaves nobody without a code. */
-enum status reissue_add(struct reissue *r, struct reissue_outcome *out, const char *address,
-                        const char *name, const char *like, struct fault *fault)
+enum status reissue_add_member(struct reissue *r, struct reissue_outcome *out,
+                               const struct member *who, const char *like, struct fault *fault)
 {
+	const char *address = who->address, *name = who->name;
 	const struct dir *work = &r->o->dir.work;
 	const uint64_t enrolled = dir_number(work, "enrolled");
 	struct members *m = &r->delivery.members;
@@ -269,20 +292,27 @@ enum status reissue_add(struct reissue *r, struct reissue_outcome *out, const ch
 		return st == ST_LIMIT ? fault_set(fault, st, "the answer is too long") :
 		                        fault_set(fault, st, "the answer contains a control character");
 	if ((st = find_model(&model, m, like, fault)) != ST_OK ||
-	    ((address[0] != '\0' || name[0] == '\0') &&
+	    ((address[0] != '\0' || (name[0] == '\0' && !members_signs_in(who))) &&
 	     (st = check_address(clean, r, address, SIZE_MAX, fault)) != ST_OK))
 		return st;
 	if (enrolled != 0 && m->count - enrolled >= dir_number(work, "vacant"))
 		return fault_set(fault, ST_QUOTA, "all places for late voters have been given out");
 	m->at[m->count++] = (struct member){ .address = clean, .style = m->at[model].style,
 	                                     .weight = m->at[model].weight, .label = "",
-	                                     .name = name };
+	                                     .name = name, .identifier = who->identifier };
 	if (enrolled != 0)
 		st = request(r, out, (struct change){ .member = m->count }, fault);
 	if (st == ST_OK && (st = members_write(m, &r->o->dir, fault)) == ST_OK)
 		st = count_listed(r, r->delivery.total[DELIVERY_REMOVED], fault);
 	m->count--;   /* the address is local to this function */
 	return st;
+}
+
+enum status reissue_add(struct reissue *r, struct reissue_outcome *out, const char *address,
+                        const char *name, const char *like, struct fault *fault)
+{
+	return reissue_add_member(r, out, &(struct member){ .address = address, .name = name }, like,
+	                          fault);
 }
 
 static enum status tell_old_address(const struct reissue *r, size_t index, struct fault *fault)
@@ -305,17 +335,22 @@ static enum status tell_old_address(const struct reissue *r, size_t index, struc
 	return queue_notice(&o->dir, key, who->address, text, fault);
 }
 
-static enum status change_address(struct reissue *r, size_t index, const char *address,
-                                  struct fault *fault)
+/* address is "" and identifier is NULL if they stay as they are. */
+static enum status change_details(struct reissue *r, size_t index, const char *address,
+                                  const char *identifier, struct fault *fault)
 {
 	struct member *who = &r->delivery.members.at[index];
-	const char *old = who->address;
-	enum status st = strcasecmp(old, address) == 0 ? ST_OK : tell_old_address(r, index, fault);
+	const struct member old = *who;
+	const bool has_address = address[0] != '\0';
+	enum status st = !has_address || strcasecmp(old.address, address) == 0 ? ST_OK :
+	                 tell_old_address(r, index, fault);
 
-	who->address = address;
-	if (st == ST_OK && (st = members_write(&r->delivery.members, &r->o->dir, fault)) == ST_OK)
+	who->address = has_address ? address : old.address;
+	who->identifier = identifier != NULL ? identifier : old.identifier;
+	if (st == ST_OK && (st = members_write(&r->delivery.members, &r->o->dir, fault)) == ST_OK &&
+	    has_address)
 		st = queue_readdress(&r->o->dir, index + 1, address, fault);
-	who->address = old;
+	*who = old;
 	return st;
 }
 
@@ -333,12 +368,21 @@ static enum status redirect(const struct reissue *r, size_t index, const char *t
 enum status reissue_resend(struct reissue *r, struct reissue_outcome *out, size_t index,
                            const char *address, bool is_urgent, struct fault *fault)
 {
+	return reissue_change(r, out, index, address, NULL, is_urgent, fault);
+}
+
+enum status reissue_change(struct reissue *r, struct reissue_outcome *out, size_t index,
+                           const char *address, const char *identifier, bool is_urgent,
+                           struct fault *fault)
+{
 	const bool has_address = address[0] != '\0';
 	char clean[MAIL_ADDRESS_BYTES] = "";
 	enum status st;
 
 	*out = (struct reissue_outcome){ .way = way_of(r, index) };
-	if ((st = check_member(r, index, false, fault)) != ST_OK ||
+	if (out->way == REISSUE_UNSEEN && identifier != NULL && identifier[0] != '\0')
+		out->way = REISSUE_NEW_CARD;
+	if ((st = check_member(r, index, out->way, false, fault)) != ST_OK ||
 	    (has_address && (st = check_address(clean, r, address, index, fault)) != ST_OK))
 		return st;
 	if (out->way == REISSUE_NEW_CARD || out->way == REISSUE_FIRST_CARD) {
@@ -347,7 +391,8 @@ enum status reissue_resend(struct reissue *r, struct reissue_outcome *out, size_
 			return st;
 		queue_code_drop(&r->o->dir, index + 1);
 	}
-	if (has_address && (st = change_address(r, index, clean, fault)) != ST_OK)
+	if ((has_address || identifier != NULL) &&
+	    (st = change_details(r, index, clean, identifier, fault)) != ST_OK)
 		return st;
 	return out->way != REISSUE_UNSEEN ? ST_OK :
 	       redirect(r, index, has_address ? clean : r->delivery.members.at[index].address, fault);
@@ -357,7 +402,7 @@ enum status reissue_remove(struct reissue *r, struct reissue_outcome *out, size_
                            bool is_urgent, struct fault *fault)
 {
 	const struct election_dir *dir = &r->o->dir;
-	enum status st = check_member(r, index, true, fault);
+	enum status st = check_member(r, index, way_of(r, index), true, fault);
 
 	*out = (struct reissue_outcome){ .way = way_of(r, index) };
 	if (st != ST_OK)

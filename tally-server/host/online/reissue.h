@@ -50,9 +50,18 @@ MUST_USE enum status reissue_refresh(struct reissue *r, struct fault *fault);
 /* Frees r, and releases the election's lock if reissue_lock took it. */
 void reissue_close(struct reissue *r);
 
-/* Adds a member with the same ballot style as the member named by `like`, and with the lowest
- * weight in that style. `like` may be "" if all members have the same style. If a name is given,
- * the address may be ""; the member then gets a printed letter. */
+/* Checks an identifier that the organiser typed for the member with index `own`, or for a new one
+ * if that is SIZE_MAX. It may be "". out has IDENTIFIER_BYTES. */
+MUST_USE enum status reissue_check_identifier(char *out, const struct reissue *r, const char *typed,
+                                              size_t own, struct fault *fault);
+
+/* Adds a member with the address, name and checked identifier of `who`. The member gets the same
+ * ballot style as the one named by `like`, and the lowest weight in that style. `like` may be "" if
+ * all members have the same style. With a name or an identifier, the address may be "". */
+MUST_USE enum status reissue_add_member(struct reissue *r, struct reissue_outcome *out,
+                                        const struct member *who, const char *like,
+                                        struct fault *fault);
+/* The same for a member without an identifier. */
 MUST_USE enum status reissue_add(struct reissue *r, struct reissue_outcome *out,
                                  const char *address, const char *name, const char *like,
                                  struct fault *fault);
@@ -65,6 +74,11 @@ bool reissue_needs_change(const struct reissue *r, size_t index);
  * ST_QUOTA if no more codes may be replaced. */
 MUST_USE enum status reissue_resend(struct reissue *r, struct reissue_outcome *out, size_t index,
                                     const char *address, bool is_urgent, struct fault *fault);
+/* Like reissue_resend, but also sets a checked identifier, unless that is NULL. Once voting has
+ * opened, a member who signs in always gets a new card, so that the change is publicly counted. */
+MUST_USE enum status reissue_change(struct reissue *r, struct reissue_outcome *out, size_t index,
+                                    const char *address, const char *identifier, bool is_urgent,
+                                    struct fault *fault);
 /* Removes a member. Returns ST_VOTED if the member has voted, and ST_QUOTA if no more codes may be
  * replaced. */
 MUST_USE enum status reissue_remove(struct reissue *r, struct reissue_outcome *out, size_t index,
