@@ -297,7 +297,8 @@ static void explain_late(const struct result_sentences *to, const struct result 
 	    digits_text(voted, tag, r->late.voted, 0));
 	if (r->late.voted > 0 && r->contests_len > 0)
 		say(to, NULL, "%s", result_may_depend_on_late(r) ?
-		    words_in(tag, "Late voters may have decided an outcome.") :
+		    words_in(tag, "Their votes count like any others. They may have changed an outcome, "
+		             "because a result is close or its rule gives no simple margin.") :
 		    words_in(tag, "Late voters were too few to change any outcome."));
 }
 

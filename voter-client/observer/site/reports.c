@@ -250,7 +250,11 @@ static void by_hand(const struct site *s)
 	html(s, "</li>\n");
 	for (unsigned int k = 0; k < LIMIT_KIOSKS; k++)
 		kiosk_by_hand(s, k);
-	html(s, "</ul></div>\n");
+	html(s, "</ul>");
+	if (s->result != NULL && s->result->late.given > 0)
+		html_paragraph(s, NULL, words_in(s->tag, "A code that is given to a late voter counts here "
+		                                 "as a replaced code, not as an addition."));
+	html(s, "</div>\n");
 }
 
 static void sentence(const struct site *s, size_t proofs, size_t claims)

@@ -235,6 +235,13 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 
 /* --- all contests ---------------------------------------------------------------------------- */
 
+void site_words_label(const struct site *s)
+{
+	html_text(s, manifest_is_remote(s->m) ?
+	          words_in(s->tag, "These words identify the election:") :
+	          words_in(s->tag, "Is this your election? It was announced with these words:"));
+}
+
 static void draw_others(const struct site *s)
 {
 	char live[HTML_NUMBER], roll[HTML_NUMBER], share[HTML_NUMBER], text[RESULT_TEXT];
@@ -256,7 +263,7 @@ static void draw_others(const struct site *s)
 	          html_number(live, s, s->sum.live, 0), html_number(roll, s, s->sum.voters, 0),
 	          html_number(share, s, view_part(s->sum.live, s->sum.voters), 1));
 	html(s, "</b></a></li>\n</ul>\n<p class=\"poster\"><small>");
-	html_text(s, words_in(s->tag, "Is this your election? It was announced with these words:"));
+	site_words_label(s);
 	html(s, "</small> <b data-fact=\"words\">");
 	wordlist_text(text, s->m->election_id);
 	html_text(s, text);

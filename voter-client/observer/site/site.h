@@ -166,6 +166,8 @@ void site_rounds(const struct site *s, const struct result_contest *c);
 void site_pairs(const struct site *s, const struct result_contest *c);
 /* Officials' decisions after the count, such as a lot. They never change the counts. */
 void site_decisions(const struct site *s);
+/* The sentence that introduces the six words of the fingerprint. */
+void site_words_label(const struct site *s);
 void site_slip(const struct site *s);
 void site_where(const struct site *s);
 /* A contest's results by district. */

@@ -136,7 +136,7 @@ static void draw_foot(const struct site *s)
 	                                "count.") :
 	          words_in(s->tag, "You can check this result yourself, on the election’s web page."));
 	html(s, "<br>");
-	html_text(s, words_in(s->tag, "Is this your election? It was announced with these words:"));
+	site_words_label(s);
 	wordlist_text(words, s->m->election_id);
 	html_format(s, "</p><b>%s</b></footer>\n</body>\n</html>\n", words);
 }
