@@ -30,6 +30,8 @@ enum status auto_offer_save(const struct auto_offer *offer, const char *path, st
 		writer_u8(&w, s->is_listed);
 		writer_vec16(&w, s->card, s->card_len);
 		writer_bytes(&w, s->gateway_key, sizeof(s->gateway_key));
+		writer_bytes(&w, s->gateway_curve_key, sizeof(s->gateway_curve_key));
+		writer_u8(&w, s->has_ballots);
 	}
 	if ((st = writer_end(&w, &len)) == ST_OK)
 		st = file_write(path, bytes, len, FILE_REPLACE, FILE_PRIVATE);
@@ -47,18 +49,26 @@ static bool read_field(struct reader *r, void *out, size_t *len, size_t cap)
 	return true;
 }
 
+static bool read_flag(struct reader *r, bool *out)
+{
+	uint8_t flag = 0;
+	const bool is_read = reader_u8(r, &flag) == ST_OK;
+
+	*out = flag == 1;
+	return is_read && flag <= 1;
+}
+
 /* *s is zero on entry, which terminates its strings. */
 static bool read_server(struct reader *r, struct auto_server *s)
 {
-	uint8_t is_listed;
 	size_t len;
 
-	if (!read_field(r, s->host, &len, sizeof(s->host) - 1) ||
-	    !read_field(r, s->origin, &len, sizeof(s->origin) - 1) || reader_u8(r, &is_listed) != ST_OK)
-		return false;
-	s->is_listed = is_listed == 1;
-	return read_field(r, s->card, &s->card_len, sizeof(s->card)) &&
-	       reader_bytes(r, s->gateway_key, sizeof(s->gateway_key)) == ST_OK;
+	return read_field(r, s->host, &len, sizeof(s->host) - 1) &&
+	       read_field(r, s->origin, &len, sizeof(s->origin) - 1) && read_flag(r, &s->is_listed) &&
+	       read_field(r, s->card, &s->card_len, sizeof(s->card)) &&
+	       reader_bytes(r, s->gateway_key, sizeof(s->gateway_key)) == ST_OK &&
+	       reader_bytes(r, s->gateway_curve_key, sizeof(s->gateway_curve_key)) == ST_OK &&
+	       read_flag(r, &s->has_ballots);
 }
 
 static bool decode(struct auto_offer *out, struct reader *r)

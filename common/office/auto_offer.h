@@ -19,13 +19,15 @@ struct auto_server {
 	uint8_t card[CARD_BYTES_MAX];             /* from its /peer: the trustee's card file */
 	size_t card_len;
 	uint8_t gateway_key[CARD_KEY_BYTES];      /* from its /peer: the gateway's Ed25519 key */
+	uint8_t gateway_curve_key[CARD_KEY_BYTES];
+	bool has_ballots;                         /* its latest /peer reports undelivered ballots */
 };
 
 struct auto_offer {
 	struct auto_server servers[AUTO_SERVERS_MAX];   /* in the manifest's order, home first */
 	unsigned int count;
 	unsigned int self;                        /* this server's index; fill it from its own files */
-	uint32_t members;                         /* as offered */
+	uint32_t members;                         /* as offered; the roll may have fewer */
 	uint32_t closes;                          /* as offered; minutes since 1970 */
 };
 

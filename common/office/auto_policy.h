@@ -18,11 +18,41 @@ enum auto_reply { AUTO_UNANSWERED, AUTO_APPROVED, AUTO_REFUSED };
  * the names that the specification uses. */
 enum auto_clause {
 	AUTO_NO_CLAUSE,
-	AUTO_HOLDERS, AUTO_FORMAT, AUTO_FRESH_KEY, AUTO_EXCLUSION, AUTO_PROPOSAL_TYPE,
-	AUTO_PROPOSAL_VALID, AUTO_ONE_TALLY,
-	AUTO_DUE, AUTO_CONFIRMED, AUTO_FINISH_TIME, AUTO_COSIGNED,
-	AUTO_SMALL_GROUPS, AUTO_WEIGHTS, AUTO_INTERRUPTION,
-	AUTO_CLAUSES
+	AUTO_HOLDERS, AUTO_FORMAT, AUTO_LISTED, AUTO_PEERS, AUTO_ADDRESSES, AUTO_OFFER, AUTO_SETTINGS,
+	AUTO_GROUP_SIZE, AUTO_FRESH_KEY, AUTO_EXCLUSION, AUTO_PROPOSAL_TYPE, AUTO_PROPOSAL_VALID,
+	AUTO_FOREIGN_LIST, AUTO_ONE_TALLY,
+	AUTO_DUE, AUTO_CONFIRMED, AUTO_ROLL, AUTO_GATEWAYS, AUTO_HOME_FIRST, AUTO_FINISH_TIME,
+	AUTO_GRACE, AUTO_COSIGNED, AUTO_RESTORE_WINDOW, AUTO_MIX_TURN,
+	AUTO_SMALL_GROUPS, AUTO_DISTRICTS, AUTO_DURATION, AUTO_WEIGHTS, AUTO_EXTEND, AUTO_CANCEL,
+	AUTO_ANNOUNCEMENT, AUTO_LATE_LIST, AUTO_DROPS_BALLOTS, AUTO_MISSING_COSIGNER, AUTO_INTERRUPTION,
+	AUTO_CLAUSES,
+	AUTO_FIRST_QUESTION = AUTO_SMALL_GROUPS   /* this clause and the later ones ask */
+};
+
+enum { AUTO_GAP_MINUTES = 5 };    /* the longest pause that is not an interruption */
+
+/* The facts that matter only with partners.  Times are minutes since 1970.  In a set, server i is
+ * trustee i + 1. */
+struct auto_partner_facts {
+	struct card cards[AUTO_SERVERS_MAX];   /* the offer's cards; zero if one is invalid */
+
+	/* From the chain; zero for AUTO_SIGN. */
+	bool has_opened;
+	uint32_t voters, devices;
+	uint64_t closes, finish;      /* after any extension */
+	trustee_set admitted;         /* servers whose gateway is admitted with both of its keys */
+	trustee_set owing;            /* of these, those that owe a report or ballots */
+	trustee_set incomplete;       /* of these, those whose report lists a missing ballot */
+	trustee_set cosigned;         /* servers whose node has cosigned `end` */
+
+	/* From the proposal. */
+	bool is_requested;            /* home's trustee has approved it */
+	uint64_t new_closes;          /* `extend` */
+	unsigned int reporter;        /* `kiosk-closing`: the gateway's server, from 1; 0: no server's */
+	bool has_usual_mixers;        /* `mixers`: the members are those of mixing_suggest */
+
+	/* From this server's clock and its record (struct auto_clock). */
+	uint64_t now, signed_at, end_seen, mix_since;
 };
 
 struct auto_facts {
@@ -46,6 +76,8 @@ struct auto_facts {
 	bool has_other_tally;         /* this trustee key was already used for a different tally */
 	bool is_interrupted;
 	enum auto_reply reply[AUTO_CLAUSES];   /* the operator's reply to each clause that asks */
+
+	struct auto_partner_facts partners;
 };
 
 struct auto_verdict {
@@ -59,6 +91,11 @@ struct auto_verdict auto_policy_decide(const struct auto_facts *f);
  * that need no approval from the operator. Before there is a tally, the caller doubles it for
  * weights. */
 uint32_t auto_policy_group_min(bool is_meeting);
+/* With partners: the servers whose ballots an `end` may lose, although they are known to have some
+ * or, in the case of this server, may have some. */
+trustee_set auto_policy_dropped(const struct auto_facts *f);
+/* With partners: the servers whose node has not cosigned `end`. */
+trustee_set auto_policy_silent(const struct auto_facts *f);
 /* Both functions return static strings. */
 const char *auto_policy_clause_name(enum auto_clause clause);
 const char *auto_policy_answer_name(enum auto_answer answer);

@@ -13,7 +13,8 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { GAP_MINUTES = 5, CLOCK_BYTES = 16 + 4 * 8 + 32, REPLY_NAME = 32 };
+enum { CLOCK_BYTES = 16 + 7 * 8 + 32, REPLY_NAME = 32 };
+enum { SHORT_CLOCK_BYTES = CLOCK_BYTES - 3 * 8 };   /* an older record, which ends at gap_to */
 
 static const char CLOCK[] = "clock", QUESTION[] = "question";
 static const char CLOCK_MAGIC[16] = "kalpis-clock-01\n";
@@ -44,19 +45,27 @@ static enum status save(const char *folder, const char *name, const void *bytes,
 
 /* --- interruptions ---------------------------------------------------------------------------- */
 
-struct auto_clock auto_record_next(const struct auto_clock *last, const struct auto_clock *seen)
+struct auto_clock auto_record_next(const struct auto_clock *last, const struct auto_clock *seen,
+                                   bool is_strict)
 {
 	const bool had_end = !mem_is_zero(last->end_block, sizeof(last->end_block));
-	const bool is_gap = seen->now > last->now + GAP_MINUTES && last->finish != 0 &&
-	                    seen->now > last->finish;
+	const bool is_gap = seen->now > last->now + AUTO_GAP_MINUTES &&
+	                    ((is_strict && last->now != 0) ||
+	                     (last->finish != 0 && seen->now > last->finish));
 	struct auto_clock next = *seen;
 
 	/* The same `end` block was recorded before.  Every backup made since then has the same tally,
 	 * so restoring one is harmless and no interruption is recorded. */
-	if (had_end && memcmp(last->end_block, seen->end_block, sizeof(last->end_block)) == 0)
-		return *last;
+	if (had_end && memcmp(last->end_block, seen->end_block, sizeof(last->end_block)) == 0) {
+		next = *last;
+		next.mix_step = seen->mix_step;
+		next.mix_since = last->mix_step == seen->mix_step ? last->mix_since : seen->now;
+		return next;
+	}
 	next.gap_from = is_gap || had_end ? last->now : last->gap_from;
 	next.gap_to = is_gap || had_end ? seen->now : last->gap_to;
+	next.signed_at = last->signed_at;
+	next.mix_since = seen->now;
 	return next;
 }
 
@@ -68,11 +77,14 @@ bool auto_record_clock(struct auto_clock *out, const char *folder)
 
 	if (!load(bytes, &len, sizeof(bytes), folder, CLOCK))
 		return false;
-	reader_init(&r, bytes, len);
+	memset(bytes + len, 0, sizeof(bytes) - len);
+	reader_init(&r, bytes, len == SHORT_CLOCK_BYTES ? sizeof(bytes) : len);
 	return reader_magic(&r, CLOCK_MAGIC, sizeof(CLOCK_MAGIC)) == ST_OK &&
 	       reader_u64(&r, &out->now) == ST_OK && reader_u64(&r, &out->finish) == ST_OK &&
 	       reader_bytes(&r, out->end_block, sizeof(out->end_block)) == ST_OK &&
-	       reader_u64(&r, &out->gap_from) == ST_OK && reader_u64(&r, &out->gap_to) == ST_OK;
+	       reader_u64(&r, &out->gap_from) == ST_OK && reader_u64(&r, &out->gap_to) == ST_OK &&
+	       reader_u64(&r, &out->signed_at) == ST_OK && reader_u64(&r, &out->mix_step) == ST_OK &&
+	       reader_u64(&r, &out->mix_since) == ST_OK;
 }
 
 static enum status save_clock(const char *folder, const struct auto_clock *c, struct fault *fault)
@@ -87,7 +99,20 @@ static enum status save_clock(const char *folder, const struct auto_clock *c, st
 	writer_bytes(&w, c->end_block, sizeof(c->end_block));
 	writer_u64(&w, c->gap_from);
 	writer_u64(&w, c->gap_to);
+	writer_u64(&w, c->signed_at);
+	writer_u64(&w, c->mix_step);
+	writer_u64(&w, c->mix_since);
 	return save(folder, CLOCK, bytes, sizeof(bytes), fault);
+}
+
+enum status auto_record_begin(const char *folder, const struct manifest *m, uint64_t now,
+                              struct fault *fault)
+{
+	const struct auto_clock first = { .finish = (uint64_t)m->day.closes + m->day.finish_minutes,
+	                                  .signed_at = now };
+	struct auto_clock last;
+
+	return auto_record_clock(&last, folder) ? ST_OK : save_clock(folder, &first, fault);
 }
 
 enum status auto_record_tick(const char *folder, const struct election *e, uint64_t now,
@@ -98,11 +123,13 @@ enum status auto_record_tick(const char *folder, const struct election *e, uint6
 
 	if (election_end_height(e) != 0)
 		memcpy(seen.end_block, params->end_block, sizeof(seen.end_block));
+	seen.mix_step = (uint64_t)params->mixing.turn << 8 | params->mixing.layers;
 	params_unref(params);
 	/* Without a record, nothing shows that this server has been running. */
 	if (!auto_record_clock(&last, folder))
 		last = (struct auto_clock){ .finish = seen.finish };
-	next = auto_record_next(&last, &seen);
+	/* With two nodes, no third one notices that both went back to an earlier block. */
+	next = auto_record_next(&last, &seen, election_manifest(e)->trustees_len == 2);
 	return memcmp(&next, &last, sizeof(next)) == 0 ? ST_OK : save_clock(folder, &next, fault);
 }
 

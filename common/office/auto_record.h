@@ -13,15 +13,22 @@
 
 /* The record of when this server was last running. All times are minutes since 1970. */
 struct auto_clock {
-	uint64_t now;
+	uint64_t now;                   /* stays at the minute in which `end` was first seen */
 	uint64_t finish;                /* the election's finish time; 0 if not known yet */
 	uint8_t end_block[32];          /* the id of the `end` block; zeros before `end` */
 	uint64_t gap_from, gap_to;      /* the last interruption; gap_to is 0 if there was none */
+	uint64_t signed_at;             /* when the manifest was signed; 0 if that is not recorded */
+	uint64_t mix_step, mix_since;   /* the mixing's turn and step, and when they were first seen */
 };
 
 /* Computes the new clock record from the previous one, `last`, and notes any interruption.  `seen`
- * holds the current time, the finish time and the `end` block. */
-struct auto_clock auto_record_next(const struct auto_clock *last, const struct auto_clock *seen);
+ * holds the current time, the finish time, the `end` block and the mix step.  With is_strict, a gap
+ * before the finish time is an interruption too. */
+struct auto_clock auto_record_next(const struct auto_clock *last, const struct auto_clock *seen,
+                                   bool is_strict);
+/* Writes the first record, from the manifest that is signed at `now`, unless there is one. */
+MUST_USE enum status auto_record_begin(const char *folder, const struct manifest *m, uint64_t now,
+                                       struct fault *fault);
 /* Records that the server is running at `now`. Call it at least once a minute. The clock file is
  * written only if the record has changed. */
 MUST_USE enum status auto_record_tick(const char *folder, const struct election *e, uint64_t now,
@@ -31,7 +38,7 @@ bool auto_record_clock(struct auto_clock *out, const char *folder);
 
 /* --- questions for the operator --------------------------------------------------------------- */
 
-enum { AUTO_ID_BYTES = 6, AUTO_ID_TEXT = 2 * AUTO_ID_BYTES + 1, AUTO_QUESTION_TEXT = 2048 };
+enum { AUTO_ID_BYTES = 6, AUTO_ID_TEXT = 2 * AUTO_ID_BYTES + 1, AUTO_QUESTION_TEXT = 8192 };
 
 struct auto_question {
 	char id[AUTO_ID_TEXT];

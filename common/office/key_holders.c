@@ -71,6 +71,52 @@ unsigned int key_holders_on_one_server(const struct manifest *m)
 	return host.text[0] == '\0' ? 0 : count_keys(m, host.text);
 }
 
+bool key_holders_are_partners(const struct manifest *m)
+{
+	return m->threshold > 1 && key_holders_on_one_server(m) == 1 && count_keys(m, "") == 0;
+}
+
+static const char *list_names(char out[static KEY_HOLDERS_LIST], const struct manifest *m,
+                              unsigned int set, bool as_hosts)
+{
+	out[0] = '\0';
+	for (unsigned int i = 0; i < m->trustees_len; i++)
+		if ((set >> i & 1u) != 0)
+			(void)snprintf(out + strlen(out), KEY_HOLDERS_LIST - strlen(out), "%s%s",
+			               out[0] == '\0' ? "" : ", ",
+			               bidi_isolate(as_hosts ? host_of(m, i).text : m->trustees[i].name).text);
+	return out;
+}
+
+const char *key_holders_hosts(char out[static KEY_HOLDERS_LIST], const struct manifest *m,
+                              unsigned int set)
+{
+	return list_names(out, m, set, true);
+}
+
+const char *key_holders_home_sentence(char out[static KEY_HOLDERS_TEXT], const struct manifest *m,
+                                      const char *language)
+{
+	(void)snprintf(out, KEY_HOLDERS_TEXT, words_in(language, "The organiser’s server, %s, made the "
+	               "list of voters and their codes. The other servers did not check them. It could "
+	               "have invented voters, used the codes of people who had not voted, or read a "
+	               "vote by counting it only with ballots of its own."),
+	               bidi_isolate(host_of(m, 0).text).text);
+	return out;
+}
+
+const char *key_holders_cosigners_sentence(char out[static KEY_HOLDERS_TEXT],
+                                           const struct manifest *m, unsigned int set,
+                                           const char *language)
+{
+	char hosts[KEY_HOLDERS_LIST];
+
+	(void)snprintf(out, KEY_HOLDERS_TEXT,
+	               words_in(language, "The record with this result was signed by: %s."),
+	               key_holders_hosts(hosts, m, set));
+	return out;
+}
+
 const char *key_holders_server_sentence(char out[static KEY_HOLDERS_TEXT], const char *host,
                                         const char *language)
 {
@@ -84,13 +130,10 @@ const char *key_holders_sentence(char out[static KEY_HOLDERS_TEXT], const struct
                                  const char *language)
 {
 	const unsigned int most = key_holders_on_one_server(m);
-	const bool are_servers = most == 1 && count_keys(m, "") == 0;
-	char names[KEY_HOLDERS_TEXT - 512] = "";
+	const bool are_servers = key_holders_are_partners(m);
+	char names[KEY_HOLDERS_LIST];
 
-	for (unsigned int i = 0; i < m->trustees_len; i++)
-		(void)snprintf(names + strlen(names), sizeof(names) - strlen(names), "%s%s",
-		               i == 0 ? "" : ", ",
-		               bidi_isolate(are_servers ? host_of(m, i).text : m->trustees[i].name).text);
+	(void)list_names(names, m, ~0u, are_servers);
 	if (most >= m->threshold)
 		return key_holders_server_sentence(out, largest_host(m).text, language);
 	if (are_servers)

@@ -13,7 +13,8 @@
 
 enum {
 	KEY_HOLDERS_NAME = LIMIT_TEXT_BYTES + 1,
-	KEY_HOLDERS_TEXT = 512 + LIMIT_TRUSTEES * (LIMIT_TEXT_BYTES + 16)
+	KEY_HOLDERS_LIST = LIMIT_TRUSTEES * (LIMIT_TEXT_BYTES + 16),
+	KEY_HOLDERS_TEXT = 512 + KEY_HOLDERS_LIST
 };
 
 /* The name of an automatic trustee: "server:HOST/NUMBER". */
@@ -22,6 +23,19 @@ void key_holders_name(char out[static KEY_HOLDERS_NAME], const char *host, unsig
 unsigned int key_holders_on_one_server(const struct manifest *m);
 /* Whether the trustee's name marks it as a server.  trustee counts from 0. */
 bool key_holders_is_server(const struct manifest *m, unsigned int trustee);
+/* True if there are several trustees, and each is a different server.  The first is home. */
+bool key_holders_are_partners(const struct manifest *m);
+/* Writes the hosts of the servers in `set`, separated by commas.  Bit i is trustee i.  Returns
+ * out. */
+const char *key_holders_hosts(char out[static KEY_HOLDERS_LIST], const struct manifest *m,
+                              unsigned int set);
+/* With partners: writes what home could do despite them.  Returns out. */
+const char *key_holders_home_sentence(char out[static KEY_HOLDERS_TEXT], const struct manifest *m,
+                                      const char *language);
+/* With partners: writes which servers cosigned the result.  Returns out. */
+const char *key_holders_cosigners_sentence(char out[static KEY_HOLDERS_TEXT],
+                                           const struct manifest *m, unsigned int set,
+                                           const char *language);
 /* Writes a sentence that tells voters who can decrypt their ballots. Returns out. */
 const char *key_holders_sentence(char out[static KEY_HOLDERS_TEXT], const struct manifest *m,
                                  const char *language);

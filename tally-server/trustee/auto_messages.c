@@ -2,7 +2,7 @@
  * auto_messages.c: the messages of an automatic trustee (`tally-trustee auto`): the questions that
  * the server's operator must approve, and the reasons for waiting or refusing.
  *
- * Invariant: a question contains no text that the organiser wrote.
+ * Invariant: a question marks any text that the organiser wrote as a quotation.
  */
 #include "tally-server/trustee/auto.h"
 
@@ -16,10 +16,12 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Computes a question's ID.  It is a hash of everything that the operator's approval permits, so
- * the approval cannot be reused for anything else. */
-static void make_id(char out[static AUTO_ID_TEXT], const struct auto_run *run,
-                    enum auto_clause clause)
+enum { FACTS_TEXT = 512 };
+
+/* The ID is a hash of everything that the operator's approval permits, so the approval cannot be
+ * reused for anything else. */
+void auto_question_id(char out[static AUTO_ID_TEXT], const struct auto_run *run,
+                      enum auto_clause clause)
 {
 	const struct manifest *m = run->facts.m;
 	const char *name = auto_policy_clause_name(clause);
@@ -37,9 +39,18 @@ static void make_id(char out[static AUTO_ID_TEXT], const struct auto_run *run,
 		writer_u64(&w, run->clock.gap_to);
 		writer_bytes(&w, run->clock.end_block, sizeof(run->clock.end_block));
 	}
+	if (clause == AUTO_DROPS_BALLOTS && run->facts.offer != NULL)
+		writer_u32(&w, auto_policy_dropped(&run->facts));
+	if (clause == AUTO_MISSING_COSIGNER) {
+		writer_u32(&w, auto_policy_silent(&run->facts));
+		writer_bytes(&w, run->clock.end_block, sizeof(run->clock.end_block));
+	}
 	hash256_purpose(&h, "auto-question");
 	hash_field(&h, name, strlen(name));
 	hash_field(&h, subject, sizeof(subject));
+	if (run->wire != NULL && (clause == AUTO_EXTEND || clause == AUTO_CANCEL ||
+	                          clause == AUTO_ANNOUNCEMENT || clause == AUTO_LATE_LIST))
+		hash_field(&h, run->proposal.tx, run->proposal.tx_len);
 	hash256_final(&h, digest);
 	hex_encode(out, digest, AUTO_ID_BYTES);
 }
@@ -85,57 +96,91 @@ static void describe_interruption(char *out, size_t cap, const struct auto_clock
 		               "between %s and %s. Voting ended at %s."), from, to, finish);
 }
 
-bool auto_question_make(struct auto_question *out, const struct auto_run *run,
-                        enum auto_clause clause)
+static const char *advise_on_interruption(const struct auto_run *run)
+{
+	if (run->facts.offer != NULL)
+		return words_in(words_here(), "If it was restored from a snapshot, ballots may have been "
+			"dropped, or the votes may already have been counted once. Two different counts can "
+			"show how individual members voted. Approve only if you know that nothing was "
+			"restored. Ask your hosting provider, and do not rely on the organiser.");
+	return words_in(words_here(), "If it was restored from a backup or a snapshot, the votes "
+		"may already have been counted once. Two different counts can show how individual "
+		"members voted. Approve only if nothing was restored, or if you and the organiser are "
+		"sure that no result was published or mailed.");
+}
+
+enum status auto_question_make(struct auto_question *out, const struct auto_run *run,
+                               enum auto_clause clause, struct fault *fault)
 {
 	const char *advice = words_in(words_here(), "The result could then show how individual members "
 		"voted. Approve only if the organiser confirms that the members know and accept this.");
-	char facts[AUTO_QUESTION_TEXT / 4];
+	char facts[FACTS_TEXT];
 
+	auto_question_id(out->id, run, clause);
 	if (clause == AUTO_SMALL_GROUPS) {
 		describe_groups(facts, sizeof(facts), run);
 	} else if (clause == AUTO_WEIGHTS) {
 		describe_weights(facts, sizeof(facts), run);
 	} else if (clause == AUTO_INTERRUPTION) {
 		describe_interruption(facts, sizeof(facts), &run->clock);
-		advice = words_in(words_here(), "If it was restored from a backup or a snapshot, the votes "
-			"may already have been counted once. Two different counts can show how individual "
-			"members voted. Approve only if nothing was restored, or if you and the organiser are "
-			"sure that no result was published or mailed.");
+		advice = advise_on_interruption(run);
 	} else {
-		return false;
+		return auto_partners_describe(out->text, run, clause) ? ST_OK :
+		       fault_set(fault, ST_LIMIT, "the proposal is too long to be shown to the operator");
 	}
-	make_id(out->id, run, clause);
 	(void)snprintf(out->text, sizeof(out->text), "%s\n\n%s\n", facts, advice);
-	return true;
+	return ST_OK;
 }
 
 /* NOLINTBEGIN(bugprone-suspicious-missing-comma): each entry has its own index */
 static const char *const REASONS[AUTO_CLAUSES] = {
-	[AUTO_HOLDERS] =
-		FAULT_TEXT("The manifest must name three keys of one server, with a threshold of two."),
+	[AUTO_HOLDERS] = FAULT_TEXT("The manifest must name three keys of one server with a threshold "
+	                            "of two, or one key of each server in the offer."),
 	[AUTO_FORMAT] = FAULT_TEXT("The election must use ristretto255 and the built-in consensus "
 	                           "engine. Unless it is a meeting, it must close automatically."),
+	[AUTO_LISTED] = FAULT_TEXT("The offer names a server that the operator has not listed."),
+	[AUTO_PEERS] = FAULT_TEXT("The manifest does not have the keys that the servers published."),
+	[AUTO_ADDRESSES] = FAULT_TEXT("The manifest does not have the servers' own addresses."),
+	[AUTO_OFFER] = FAULT_TEXT("The closing time differs from the offer, or has passed."),
+	[AUTO_SETTINGS] = FAULT_TEXT("The manifest has settings that partners do not accept."),
+	[AUTO_GROUP_SIZE] = FAULT_TEXT("The rules allow a result for very few ballots."),
 	[AUTO_FRESH_KEY] = FAULT_TEXT("This key has already signed a different manifest."),
 	[AUTO_EXCLUSION] = FAULT_TEXT("A trustee was excluded from the key ceremony."),
 	[AUTO_PROPOSAL_TYPE] = FAULT_TEXT("Automatic trustees do not sign proposals of this type."),
+	[AUTO_FOREIGN_LIST] = FAULT_TEXT("The late ballots do not come from one of the servers."),
 	[AUTO_ONE_TALLY] = FAULT_TEXT("This key has already been used for different totals in this "
 	                              "election."),
 	[AUTO_DUE] = FAULT_TEXT("This step is not due."),
 	[AUTO_CONFIRMED] = FAULT_TEXT("Not all trustees have confirmed the election key."),
+	[AUTO_ROLL] = FAULT_TEXT("The roll has more voters than the offer."),
+	[AUTO_GATEWAYS] = FAULT_TEXT("The admitted devices are not exactly the servers' gateways."),
+	[AUTO_HOME_FIRST] = FAULT_TEXT("The organiser's server has not approved this proposal."),
 	[AUTO_FINISH_TIME] = FAULT_TEXT("By this server's clock, voting is not over."),
+	[AUTO_GRACE] = FAULT_TEXT("A server may still have ballots, and has a day to deliver them."),
 	[AUTO_COSIGNED] = FAULT_TEXT("Not all nodes have cosigned the end of voting."),
+	[AUTO_RESTORE_WINDOW] = FAULT_TEXT("The count begins six minutes after the end of voting."),
+	[AUTO_MIX_TURN] = FAULT_TEXT("Only a server whose mix step is an hour overdue is replaced, and "
+	                             "only if another can take its place."),
 	[AUTO_SMALL_GROUPS] = FAULT_TEXT("The rules allow a result for very few ballots."),
+	[AUTO_DISTRICTS] = FAULT_TEXT("The election has districts or voting weights."),
+	[AUTO_DURATION] = FAULT_TEXT("Voting closes in more than 60 days."),
 	[AUTO_WEIGHTS] = FAULT_TEXT("The voting weights could show how individual members voted."),
+	[AUTO_EXTEND] = FAULT_TEXT("The extension comes after the closing time, or exceeds a week."),
+	[AUTO_CANCEL] = FAULT_TEXT("More than a quarter of the voting period has passed."),
+	[AUTO_ANNOUNCEMENT] = FAULT_TEXT("A server cannot judge a notice or a decision."),
+	[AUTO_LATE_LIST] = FAULT_TEXT("A server cannot tell whether late ballots were cast in time."),
+	[AUTO_DROPS_BALLOTS] = FAULT_TEXT("Ending the election now would lose a server's ballots."),
+	[AUTO_MISSING_COSIGNER] = FAULT_TEXT("Not all nodes have cosigned the end of voting."),
 	[AUTO_INTERRUPTION] = FAULT_TEXT("The server was interrupted around the end of voting."),
 };
 /* NOLINTEND(bugprone-suspicious-missing-comma) */
 
 void auto_explain(struct fault *fault, const struct auto_run *run, struct auto_verdict verdict)
 {
-	struct auto_question q;
-	const bool asks = auto_question_make(&q, run, verdict.clause);
+	const bool asks = verdict.clause >= AUTO_FIRST_QUESTION;
+	char id[AUTO_ID_TEXT];
 
+	auto_question_id(id, run, verdict.clause);
 	if (verdict.clause == AUTO_PROPOSAL_VALID)
 		return;
 	if (verdict.answer == AUTO_WAIT)
@@ -148,7 +193,7 @@ void auto_explain(struct fault *fault, const struct auto_run *run, struct auto_v
 		(void)fault_set(fault, ST_DENIED, "the automatic trustee refuses this step");
 	fault_why(fault, "%s", fault_word(REASONS[verdict.clause]));
 	if (asks)
-		fault_next(fault, "The operator can review it with: kalpis server approve %s", q.id);
+		fault_next(fault, "The operator can review it with: kalpis server approve %s", id);
 	else if (verdict.answer == AUTO_WAIT)
 		fault_next(fault, "Run this again with a newer archive.");
 }

@@ -12,7 +12,6 @@
 #include "common/office/expected_tally.h"
 #include "common/office/rare_weights.h"
 #include "crypto/mem.h"
-#include "tally-server/trustee/trustee.h"
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -25,27 +24,21 @@ static const char *const TASKS[AUTO_TASKS] = {
 	[AUTO_DECRYPT] = "decrypt", [AUTO_ERASE] = "erase",
 };
 
-struct inputs {
-	struct visit visit;              /* key and verified chain; for AUTO_SIGN, only the key */
-	struct manifest *manifest;       /* for AUTO_SIGN */
-	struct proposal proposal;        /* for AUTO_APPROVE; borrows from proposal_file */
-	uint8_t *proposal_file;
-};
-
 /* --- the policy's inputs ---------------------------------------------------------------------- */
 
-static enum status gather_manifest(struct auto_facts *f, struct inputs *in, struct fault *fault)
+static enum status gather_manifest(struct auto_run *run, struct fault *fault)
 {
+	struct auto_facts *f = &run->facts;
 	uint8_t bound[32];
-	enum status st = manifest_read(&in->manifest, fault);
+	enum status st = manifest_read(&run->manifest, fault);
 
 	if (st != ST_OK)
 		return st;
-	f->m = in->manifest;
+	f->m = run->manifest;
 	st = bound_election(bound, NULL);
 	f->has_signed_other = st != ST_NOT_FOUND &&
 	                      (st != ST_OK || memcmp(bound, f->m->election_id, sizeof(bound)) != 0);
-	return office_key(&in->visit.key, opt.key, KEYFILE_TRUSTEE, opt.passphrase_file, fault);
+	return office_key(&run->visit.key, opt.key, KEYFILE_TRUSTEE, opt.passphrase_file, fault);
 }
 
 /* Counts the voters whose voting weight is so rare that the result could reveal their vote.  Before
@@ -80,17 +73,18 @@ static enum status gather_weights(struct auto_run *run, const struct election *e
 
 /* Reads and checks the proposal.  An invalid proposal is not an error here: it is recorded in
  * f->is_proposal_valid for the policy, and *fault holds the explanation. */
-static enum status gather_proposal(struct auto_facts *f, struct inputs *in, struct fault *fault)
+static enum status gather_proposal(struct auto_run *run, struct fault *fault)
 {
+	struct auto_facts *f = &run->facts;
 	size_t len;
-	enum status st = office_read(&in->proposal_file, &len, opt.file, PROPOSAL_BYTES_MAX, fault);
+	enum status st = office_read(&run->proposal_file, &len, opt.file, PROPOSAL_BYTES_MAX, fault);
 
 	if (st != ST_OK)
 		return st;
-	if ((st = proposal_decode(&in->proposal, in->proposal_file, len)) != ST_OK)
+	if ((st = proposal_decode(&run->proposal, run->proposal_file, len)) != ST_OK)
 		return fault_set(fault, st, "%s is not a proposal", opt.file);
-	f->proposal = (enum tx_type)in->proposal.tx[0];
-	st = approval_judge(&in->visit, &in->proposal, fault);
+	f->proposal = (enum tx_type)run->proposal.tx[0];
+	st = approval_judge(&run->visit, &run->proposal, fault);
 	f->is_proposal_valid = st == ST_OK || (st == ST_EARLY && f->proposal == TX_MIXERS);
 	return status_is_trouble(st) ? st : ST_OK;
 }
@@ -107,12 +101,12 @@ static bool is_due(enum auto_task task, const struct visit *v)
 	return trustee_in(due.act <= DUE_CONFIRM ? due.by : due.lists, v->index);
 }
 
-static enum status gather_chain(struct auto_run *run, struct inputs *in, struct fault *fault)
+static enum status gather_chain(struct auto_run *run, struct fault *fault)
 {
 	struct auto_facts *f = &run->facts;
-	const struct visit *v = &in->visit;
+	const struct visit *v = &run->visit;
 	struct decrypt_view view;
-	enum status st = visit_begin(&in->visit, false, fault);
+	enum status st = visit_begin(&run->visit, false, fault);
 
 	if (st != ST_OK)
 		return st;
@@ -131,31 +125,36 @@ static enum status gather_chain(struct auto_run *run, struct inputs *in, struct 
 	}
 	if ((st = gather_weights(run, view.election)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
-	return f->task == AUTO_APPROVE ? gather_proposal(f, in, fault) : ST_OK;
+	return f->task == AUTO_APPROVE ? gather_proposal(run, fault) : ST_OK;
 }
 
-static enum status gather(struct auto_run *run, struct inputs *in, struct fault *fault)
+static enum status gather(struct auto_run *run, struct fault *fault)
 {
-	struct auto_question q;
+	char id[AUTO_ID_TEXT];
 	enum status st = opt.offer == NULL ? ST_OK : auto_offer_load(&run->offer, opt.offer, fault);
 
 	run->facts.offer = opt.offer == NULL ? NULL : &run->offer;
 	if (st == ST_OK)
-		st = run->facts.task == AUTO_SIGN ? gather_manifest(&run->facts, in, fault) :
-		                                    gather_chain(run, in, fault);
-	for (enum auto_clause c = AUTO_HOLDERS; st == ST_OK && c < AUTO_CLAUSES; c++)
-		if (auto_question_make(&q, run, c))
-			run->facts.reply[c] = auto_record_reply(run->folder, q.id);
+		st = run->facts.task == AUTO_SIGN ? gather_manifest(run, fault) : gather_chain(run, fault);
+	if (st == ST_OK && opt.offer != NULL)
+		st = auto_partners_gather(run, fault);
+	for (enum auto_clause c = AUTO_FIRST_QUESTION; st == ST_OK && c < AUTO_CLAUSES; c++) {
+		auto_question_id(id, run, c);
+		run->facts.reply[c] = auto_record_reply(run->folder, id);
+	}
 	return st;
 }
 
 /* --- tasks ------------------------------------------------------------------------------------ */
 
-static enum status sign(const struct inputs *in, struct fault *fault)
+static enum status sign(const struct auto_run *run, struct fault *fault)
 {
 	uint8_t sig[SIGN_BYTES];
-	const enum status st = manifest_sign(in->manifest, in->visit.key, sig, fault);
+	enum status st = opt.offer == NULL ? ST_OK :
+	                 auto_record_begin(run->folder, run->manifest, run->facts.partners.now, fault);
 
+	if (st == ST_OK)
+		st = manifest_sign(run->manifest, run->visit.key, sig, fault);
 	return st == ST_OK ? office_write(opt.out, sig, sizeof(sig), fault) : st;
 }
 
@@ -207,19 +206,19 @@ static enum status erase(const struct auto_run *run, struct fault *fault)
 	return st == ST_OK ? auto_record_ask(run->folder, NULL, fault) : st;
 }
 
-static enum status perform(const struct auto_run *run, struct inputs *in, struct fault *fault)
+static enum status perform(const struct auto_run *run, struct fault *fault)
 {
 	unsigned int written;
 
 	switch (run->facts.task) {
 	case AUTO_SIGN:
-		return sign(in, fault);
+		return sign(run, fault);
 	case AUTO_CEREMONY:
-		return take_ceremony_step(&in->visit, fault);
+		return take_ceremony_step(&run->visit, fault);
 	case AUTO_APPROVE:
-		return approval_write(&in->visit, &in->proposal, fault);
+		return approval_write(&run->visit, &run->proposal, fault);
 	case AUTO_DECRYPT:
-		return share_write(&in->visit, &written, fault);
+		return share_write(&run->visit, &written, fault);
 	case AUTO_ERASE:
 	case AUTO_TASKS:
 		break;
@@ -229,17 +228,22 @@ static enum status perform(const struct auto_run *run, struct inputs *in, struct
 
 /* --- the command ------------------------------------------------------------------------------ */
 
-static int decide(const struct auto_run *run, struct inputs *in, struct fault *fault)
+static int decide(const struct auto_run *run, struct fault *fault)
 {
 	const struct auto_verdict verdict = auto_policy_decide(&run->facts);
 	struct auto_question q;
 
 	printf("answer=%s\n", auto_policy_answer_name(verdict.answer));
+	/* With partners a question can lapse, for example when a missing cosignature arrives. */
+	if (verdict.answer == AUTO_YES && opt.offer != NULL &&
+	    auto_record_ask(run->folder, NULL, fault) != ST_OK)
+		return cli_fault(fault);
 	if (verdict.answer == AUTO_YES)
-		return perform(run, in, fault) == ST_OK ? cli_done(CLI_YES) : cli_fault(fault);
+		return perform(run, fault) == ST_OK ? cli_done(CLI_YES) : cli_fault(fault);
 	printf("clause=%s\n", auto_policy_clause_name(verdict.clause));
-	if (auto_question_make(&q, run, verdict.clause)) {
-		if (auto_record_ask(run->folder, &q, fault) != ST_OK)
+	if (verdict.clause >= AUTO_FIRST_QUESTION) {
+		if (auto_question_make(&q, run, verdict.clause, fault) != ST_OK ||
+		    auto_record_ask(run->folder, &q, fault) != ST_OK)
 			return cli_fault(fault);
 		printf("question=%s\n", q.id);
 	}
@@ -288,15 +292,15 @@ int run_auto(void)
 {
 	struct fault fault = { 0 };
 	struct auto_run run = { .rare_below = 0 };
-	struct inputs in = { .manifest = NULL };
 	int code;
 
 	if (read_options(&run, &fault) != ST_OK)
 		return cli_misuse(&fault);
 	opt.yes = true;
-	code = gather(&run, &in, &fault) == ST_OK ? decide(&run, &in, &fault) : cli_fault(&fault);
-	visit_end(&in.visit);
-	manifest_free(in.manifest);
-	free(in.proposal_file);
+	code = gather(&run, &fault) == ST_OK ? decide(&run, &fault) : cli_fault(&fault);
+	visit_end(&run.visit);
+	manifest_free(run.manifest);
+	free(run.proposal_file);
+	free(run.wire);
 	return code;
 }

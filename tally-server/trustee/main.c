@@ -92,6 +92,8 @@ static const struct cli_option AUTO[] = {
 	  0, 0, false },
 	{ "proposal", 'P', CLI_TEXT, &opt.file, "FILE", "the proposal, for the task approve", 0, 0,
 	  false },
+	{ "request", 'R', CLI_TEXT, &opt.request, "FILE", "with --offer: the home server's approval "
+	  "of the proposal", 0, 0, false },
 	{ "out", 'o', CLI_TEXT, &opt.out, "FILE", "the file to write", 0, 0, false },
 	OPT_END
 };

@@ -33,6 +33,7 @@ struct trustee_options {
 	const char *out;
 	const char *task;
 	const char *offer;
+	const char *request;
 	struct report_wish report;
 	struct workflow_options flow;
 	bool is_meeting;
