@@ -22,7 +22,7 @@ STORED = """Promise.all([indexedDB.databases(), caches.keys()]).then((all) =>
 def speak(phone, language):
     phone.run(f"""((menu) => {{ menu.value = '{language}'; menu.dispatchEvent(new Event('change'));
         }})(document.getElementById('language'))""")
-    expect(phone.run("document.documentElement.lang"), language, "the language")
+    phone.wait(f"document.documentElement.lang === '{language}'")
 
 
 def save_pictures(phone, state):

@@ -1,7 +1,8 @@
 /*
- * build.js: bundles the console into one page.  The same sources give the same bytes.
+ * build.js: bundles the console into console.html, and its translations into catalogues.txt.  The
+ * same sources give the same bytes.
  *
- *   node build.js OUT STYLE.css... LANGUAGE.po...
+ *   node build.js FOLDER STYLE.css... LANGUAGE.po...
  */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -11,23 +12,20 @@ import { transform } from "esbuild";
 import { bundle, readCatalogue } from "../../../voter-client/web/bundle.js";
 
 const folder = dirname(fileURLToPath(import.meta.url));
-const [, , outfile, ...inputs] = process.argv;
+const [, , out, ...inputs] = process.argv;
 const read = (path) => readFileSync(path, "utf8");
 
-/** The catalogues in the form of Packed in src/catalogues.ts. */
-async function packCatalogues(paths) {
+/** A line for each language: its tag, a space, and JSON of the type Packed in src/catalogues.ts. */
+async function pack(catalogues) {
   const source = await bundle(folder, "text_key.ts", { format: "esm" });
   const { textKey } = await import(`data:text/javascript,${encodeURIComponent(source)}`);
-  const catalogues = paths.map((path) => [basename(path, ".po"), readCatalogue(path)]);
-  const english = [...new Set(catalogues.flatMap(([, c]) => Object.keys(c.texts)))];
-  const keys = english.map(textKey);
-  if (new Set(keys).size < keys.length) throw new Error("Two texts have one key; reword one.");
-  const languages = catalogues.map(([tag, { plurals, texts }]) => [
-    tag,
-    plurals,
-    english.map((text) => texts[text]?.join("\t") ?? "").join("\n"),
-  ]);
-  return { keys: keys.join(" "), languages };
+  const lineOf = ([tag, { plurals, texts }]) => {
+    const keys = Object.keys(texts).map(textKey);
+    if (new Set(keys).size < keys.length) throw new Error("Two texts have one key; reword one.");
+    const lines = Object.values(texts).map((forms) => forms.join("\t"));
+    return `${tag} ${JSON.stringify({ plurals, keys: keys.join(" "), texts: lines.join("\n") })}\n`;
+  };
+  return catalogues.map(lineOf).join("");
 }
 
 /** The voting page's colours apply everywhere, and its other rules inside the preview. */
@@ -50,11 +48,11 @@ const withoutVerifier = {
 };
 
 const withEnding = (ending) => inputs.filter((path) => path.endsWith(ending));
-const packed = await packCatalogues(withEnding(".po"));
+const catalogues = withEnding(".po").map((path) => [basename(path, ".po"), readCatalogue(path)]);
 const script = await bundle(folder, "page.tsx", {
   format: "iife",
   minify: true,
-  define: { PACKED: JSON.stringify(JSON.stringify(packed)) },
+  define: { TRANSLATED: JSON.stringify(catalogues.map(([tag]) => tag).join(" ")) },
   inject: ["src/catalogues.ts"],
   plugins: [withoutVerifier],
 });
@@ -65,13 +63,14 @@ const policy =
   "connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; " +
   "require-trusted-types-for 'script'";
 const NO_SCRIPT = "The console needs JavaScript.";
-const noScript = withEnding(".po")
-  .map((path) => [basename(path, ".po"), readCatalogue(path).texts[NO_SCRIPT]?.[0]])
+const noScript = catalogues
+  .map(([tag, { texts }]) => [tag, texts[NO_SCRIPT]?.[0]])
   .filter(([, text]) => text)
   .map(([tag, text]) => `<p lang="${tag}">${text}</p>`);
 
+writeFileSync(join(out, "catalogues.txt"), await pack(catalogues));
 writeFileSync(
-  outfile,
+  join(out, "console.html"),
   `<!doctype html>
 <html lang="en">
 <head>

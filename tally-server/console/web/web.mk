@@ -1,5 +1,5 @@
-# The organiser's console, built/console.html, which kalpis-console embeds.  The page is committed,
-# so `make` does not need Node.js.  It uses the public page's npm tools.
+# The organiser's console and its translations, which kalpis-console embeds.  They are committed in
+# built/, so `make` does not need Node.js.  It uses the public page's npm tools.
 CONSOLE_WEB := tally-server/console/web
 CONSOLE_OUT := $(BUILD)/console-web
 CONSOLE_TOOLS := $(CONSOLE_WEB)/node_modules
@@ -28,10 +28,10 @@ $(CONSOLE_PO): $(CONSOLE_OUT)/%.po: $(BUILD)/$(WORDS_IN)/%.mo $(CONSOLE_OUT)/wor
 $(CONSOLE_OUT)/console.html: $(CONSOLE_TS) $(CONSOLE_CSS) $(CONSOLE_WEB)/build.js $(WEB_SRC) \
                              $(WEB)/style.css $(CONSOLE_PO) | $(CONSOLE_TOOLS) $(WEB_TOOLS)
 	$(if $(V),,@echo "  page  $@")
-	$(Q)node $(CONSOLE_WEB)/build.js $@ $(CONSOLE_CSS) $(CONSOLE_PO)
+	$(Q)node $(CONSOLE_WEB)/build.js $(@D) $(CONSOLE_CSS) $(CONSOLE_PO)
 PAGE_BUILT += $(CONSOLE_OUT)/console.html
 
 .PHONY: console-page
 console-page: $(CONSOLE_OUT)/console.html   ## after changing the console or its translations: rebuild console.html
-	$(Q)install -D -m 0644 $< $(CONSOLE_WEB)/built/console.html
+	$(Q)install -D -m 0644 -t $(CONSOLE_WEB)/built $< $(<D)/catalogues.txt
 page: console-page

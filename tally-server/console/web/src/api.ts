@@ -29,7 +29,7 @@ addEventListener("storage", (event) => {
   if (event.key === "token") session.notify();
 });
 
-const noAnswer = (status: number): Refusal =>
+export const noAnswer = (status: number): Refusal =>
   new Refusal(status, {
     code: "offline",
     what: say("The server does not answer."),

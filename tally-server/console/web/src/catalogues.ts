@@ -1,27 +1,27 @@
-/** Unpacks the translations into the form that the voting page's words.ts reads. */
+/** Loads a translation when it is needed, into the form that the voting page's words.ts reads. */
 import { textKey } from "./text_key.ts";
 
 interface Packed {
+  readonly plurals: string;
   /** The hashes (textKey) of the English texts, separated by spaces. */
   readonly keys: string;
-  /** For each language: its tag, its plural table, and its translations (one line for each hash in
-   * `keys`, with tabs between the plural forms). */
-  readonly languages: readonly (readonly [string, string, string])[];
+  /** One line for each hash, with tabs between the plural forms. */
+  readonly texts: string;
 }
 
-/** The translations as JSON of type Packed. build.js defines this constant. */
-declare const PACKED: string;
-const packed = JSON.parse(PACKED) as Packed;
+/** The tags of the languages besides English, separated by spaces. build.js defines it. */
+declare const TRANSLATED: string;
 
-const positions = new Map(packed.keys.split(" ").map((key, i) => [key, i]));
-
-export const CATALOGUES = Object.fromEntries(
-  packed.languages.map(([tag, plurals, text]) => {
-    const lines = text.split("\n");
-    const get = (_: object, english: string): string[] | undefined => {
-      const line = lines[positions.get(textKey(english)) ?? -1];
-      return line ? line.split("\t") : undefined;
-    };
-    return [tag, { plurals, texts: new Proxy({}, { get }) }];
-  }),
+export const CATALOGUES: Record<string, object | undefined> = Object.fromEntries(
+  TRANSLATED.split(" ").map((tag) => [tag, undefined]),
 );
+
+export async function loadCatalogue(tag: string): Promise<void> {
+  if (!Object.hasOwn(CATALOGUES, tag) || CATALOGUES[tag]) return;
+  const response = await fetch(`/words/${tag}`);
+  const { plurals, keys, texts } = (await response.json()) as Packed;
+  const lines = texts.split("\n");
+  const byKey = new Map(keys.split(" ").map((key, i) => [key, lines[i]?.split("\t")]));
+  const get = (_: object, english: string) => byKey.get(textKey(english));
+  CATALOGUES[tag] = { plurals, texts: new Proxy({}, { get }) };
+}

@@ -1,13 +1,14 @@
 /** The frame around the screens: header, title, notices, and the focus after navigation. */
 import { createContext } from "preact";
 import type { ComponentChildren } from "preact";
-import { useContext, useEffect, useLayoutEffect } from "preact/hooks";
-import { call, session } from "./api.ts";
+import { useContext, useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { call, noAnswer, session } from "./api.ts";
 import { Icon } from "./icons.tsx";
+import { problemOf } from "./refusal.ts";
 import { keep } from "./storage.ts";
 import type { Store } from "./store.ts";
-import type { Server, Summary } from "./types.ts";
-import { Alert, Button } from "./ui.tsx";
+import type { Problem, Server, Summary } from "./types.ts";
+import { Alert, Button, Failure } from "./ui.tsx";
 import type { Parent } from "./ui.tsx";
 import { chooseLanguage, clockOf, language, languageName, LANGUAGES, say } from "./words.ts";
 
@@ -26,12 +27,36 @@ async function logOut(): Promise<void> {
   session.set(null);
 }
 
+function LanguageMenu() {
+  const [error, setError] = useState<Problem | null>(null);
+  const choose = (tag: string) =>
+    chooseLanguage(tag).then(
+      () => {
+        setError(null);
+        session.notify();
+      },
+      () => setError(problemOf(noAnswer(0))),
+    );
+  return (
+    <>
+      <Failure error={error} />
+      <select
+        id="language"
+        aria-label={say("Language")}
+        value={language.page}
+        onChange={(event) => void choose(event.currentTarget.value)}>
+        {LANGUAGES.map((tag) => (
+          <option key={tag} value={tag} lang={tag}>
+            {languageName(tag)}
+          </option>
+        ))}
+      </select>
+    </>
+  );
+}
+
 function Header({ crumb, status }: Pick<PageProps, "crumb" | "status">) {
   const server = useContext(ServerContext);
-  const onChange = (event: Event): void => {
-    chooseLanguage((event.target as HTMLSelectElement).value);
-    session.notify();
-  };
   return (
     <header class="top">
       <a class="brand" href="#/">
@@ -50,13 +75,7 @@ function Header({ crumb, status }: Pick<PageProps, "crumb" | "status">) {
         )}
       </span>
       {status}
-      <select id="language" aria-label={say("Language")} value={language.page} onChange={onChange}>
-        {LANGUAGES.map((tag) => (
-          <option key={tag} value={tag} lang={tag}>
-            {languageName(tag)}
-          </option>
-        ))}
-      </select>
+      <LanguageMenu />
       {server && (
         <Button id="log-out" look="word" act={logOut}>
           {say("Log out")}

@@ -21,7 +21,7 @@ import { Setup } from "./setup/setup.tsx";
 import { Store } from "./store.ts";
 import type { Election, Problem, Server } from "./types.ts";
 import { Button, Failure, isOver } from "./ui.tsx";
-import { language, say } from "./words.ts";
+import { language, say, startLanguage } from "./words.ts";
 
 const POLL_MS = 4000;
 
@@ -87,4 +87,6 @@ for (const type of ["dragover", "drop"] as const)
   addEventListener(type, (event) => {
     if (event.dataTransfer?.types.includes("Files")) event.preventDefault();
   });
-render(<Console />, document.getElementById("console") as HTMLElement);
+void startLanguage().then(() =>
+  render(<Console />, document.getElementById("console") as HTMLElement),
+);

@@ -1,20 +1,29 @@
 /** The console's language, and dates and lists in it. Times are seconds since 1970. */
 import { count, language, say } from "vote/words.ts";
+import { loadCatalogue } from "./catalogues.ts";
 import { keep, load } from "./storage.ts";
 
 export { count, language, say };
 
 export const LANGUAGES = language.offered;
 
-export function speak(tag: string): void {
+let wanted = "";
+
+/** Changes the language once its texts have arrived, unless another was chosen meanwhile. */
+async function speak(tag: string): Promise<void> {
+  await loadCatalogue((wanted = tag));
+  if (wanted !== tag) return;
   language.chosen = tag;
   document.documentElement.lang = language.page;
 }
-speak((load("language") as string | null) ?? language.page);
 
-export function chooseLanguage(tag: string): void {
-  speak(tag);
-  keep("language", tag);
+/** Begins in the language that was chosen last, or the browser's, or if that fails in English. */
+export const startLanguage = (): Promise<void> =>
+  speak((load("language") as string | null) ?? language.page).catch(() => speak("en"));
+
+export async function chooseLanguage(tag: string): Promise<void> {
+  await speak(tag);
+  keep("language", language.page);
 }
 
 export function languageName(tag: string): string {
