@@ -5,6 +5,7 @@
  */
 #include "common/base/file.h"
 
+#include "common/base/broker.h"
 #include "common/base/crash.h"
 #include "common/base/fault.h"
 #include "crypto/rng.h"
@@ -86,7 +87,7 @@ static enum status read_up_to(int fd, uint8_t *buf, size_t *len, size_t size)
 
 static enum status open_for_reading(int *fd, const char *path)
 {
-	*fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY);
+	*fd = broker_open(path, O_RDONLY | O_NOCTTY);
 	return *fd < 0 ? file_status(errno) : ST_OK;
 }
 
@@ -215,7 +216,7 @@ enum status file_temp(int *fd, char temp[static LIMIT_PATH_BYTES], const char *p
 		len = snprintf(temp, LIMIT_PATH_BYTES, "%s.%08x%08x%s", path, tag[0], tag[1], TEMP_END);
 		if (len < 0 || len >= LIMIT_PATH_BYTES)
 			return ST_LIMIT;
-		*fd = open(temp, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
+		*fd = broker_open(temp, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW);
 		if (*fd >= 0)
 			return ST_OK;
 		if (errno != EEXIST)
@@ -245,8 +246,8 @@ static enum status take_free_name(const char *temp, const char *path)
 static enum status take_name(const char *temp, const char *path, enum file_mode mode)
 {
 	if (mode == FILE_REPLACE)
-		return rename(temp, path) == 0 ? ST_OK : file_status(errno);
-	if (renameat2(AT_FDCWD, temp, AT_FDCWD, path, RENAME_NOREPLACE) == 0)
+		return broker_rename(temp, path, 0) == 0 ? ST_OK : file_status(errno);
+	if (broker_rename(temp, path, RENAME_NOREPLACE) == 0)
 		return ST_OK;
 	if (errno != EINVAL && errno != ENOSYS)
 		return file_status(errno);
@@ -306,7 +307,7 @@ static enum status look_there(const char *path, bool *done, const void *p, size_
 		return ST_OK;
 	if (mode == FILE_NEW)
 		return ST_EXISTS;
-	fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NOCTTY | O_NONBLOCK);
+	fd = broker_open(path, O_RDONLY | O_NOFOLLOW | O_NOCTTY | O_NONBLOCK);
 	if (fd < 0)
 		return ST_EXISTS;
 	*done = holds(fd, p, len);
@@ -401,7 +402,7 @@ enum status file_make_folder(const char *path, enum file_access access)
 
 	if (st != ST_OK)
 		return st;
-	if (mkdir(path, 0700) != 0)
+	if (broker_mkdir(path) != 0)
 		return file_status(errno);
 	if (bits != 0700 && chmod(path, bits) != 0)
 		return file_status(errno);
@@ -497,7 +498,7 @@ void file_names_free(struct file_names *names)
 
 enum status file_lock(int *lock, const char *path)
 {
-	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	int fd = broker_open(path, O_RDWR | O_CREAT | O_NOFOLLOW);
 
 	*lock = -1;
 	if (fd < 0)

@@ -32,6 +32,10 @@ MUST_USE enum status sandbox_folders(const char *const *write, const char *const
  * processes (6.12), and no Unix sockets of other processes outside `write` (Landlock 9).
  */
 MUST_USE enum status sandbox_child(const char *const *write, const char *const *read, bool has_tcp);
+/* The same without TCP. Below `folder`, the process can also list, delete and reach sockets, but
+ * needs a broker (broker.h) to open, create or rename anything. */
+MUST_USE enum status sandbox_brokered(const char *const *write, const char *const *read,
+                                      const char *folder);
 
 /*
  * From now on the process keeps files and answers on descriptors that are open: whatever else it

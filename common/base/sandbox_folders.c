@@ -32,6 +32,8 @@ static const uint64_t OF_FILES = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_
 	LANDLOCK_ACCESS_FS_EXECUTE | TRUNCATE | RESOLVE_UNIX;
 static const uint64_t NOT_FOR_CHILDREN = LANDLOCK_ACCESS_FS_EXECUTE | LANDLOCK_ACCESS_FS_MAKE_SYM |
 	LANDLOCK_ACCESS_FS_MAKE_CHAR | LANDLOCK_ACCESS_FS_MAKE_BLOCK;
+static const uint64_t BROKERED = LANDLOCK_ACCESS_FS_READ_DIR | LANDLOCK_ACCESS_FS_REMOVE_FILE |
+	LANDLOCK_ACCESS_FS_REMOVE_DIR | RESOLVE_UNIX;
 
 /* Everything that this version can forbid. */
 static uint64_t all_rights(long version)
@@ -76,7 +78,7 @@ static long find_version(void)
 }
 
 static enum status enforce(const struct ruleset *handled, const char *const *write,
-                           uint64_t write_rights, const char *const *read)
+                           uint64_t write_rights, const char *const *read, const char *brokered)
 {
 	const long rules = syscall(SYS_landlock_create_ruleset, handled, sizeof(*handled), 0);
 	enum status st;
@@ -85,6 +87,8 @@ static enum status enforce(const struct ruleset *handled, const char *const *wri
 		return ST_DENIED;
 	if ((st = allow_all((int)rules, write, write_rights)) == ST_OK &&
 	    (st = allow_all((int)rules, read, READ)) == ST_OK &&
+	    (brokered == NULL ||
+	     (st = allow((int)rules, brokered, handled->files & BROKERED)) == ST_OK) &&
 	    (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 ||
 	     syscall(SYS_landlock_restrict_self, (int)rules, 0) != 0))
 		st = ST_DENIED;
@@ -97,10 +101,11 @@ enum status sandbox_folders(const char *const *write, const char *const *read)
 	const long version = find_version();
 	const struct ruleset handled = { .files = all_rights(version) };
 
-	return version < 1 ? ST_NOT_FOUND : enforce(&handled, write, handled.files, read);
+	return version < 1 ? ST_NOT_FOUND : enforce(&handled, write, handled.files, read, NULL);
 }
 
-enum status sandbox_child(const char *const *write, const char *const *read, bool has_tcp)
+static enum status confine_child(const char *const *write, const char *const *read,
+                                 const char *brokered, bool has_tcp)
 {
 	const long version = find_version();
 	const struct ruleset handled = {
@@ -110,5 +115,15 @@ enum status sandbox_child(const char *const *write, const char *const *read, boo
 	};
 
 	return version < 1 ? ST_NOT_FOUND :
-	       enforce(&handled, write, handled.files & ~NOT_FOR_CHILDREN, read);
+	       enforce(&handled, write, handled.files & ~NOT_FOR_CHILDREN, read, brokered);
+}
+
+enum status sandbox_child(const char *const *write, const char *const *read, bool has_tcp)
+{
+	return confine_child(write, read, NULL, has_tcp);
+}
+
+enum status sandbox_brokered(const char *const *write, const char *const *read, const char *folder)
+{
+	return confine_child(write, read, folder, false);
 }

@@ -1,0 +1,81 @@
+/*
+ * key_guard.c: decides which files of an election's folder its API process may use.
+ *
+ * Invariant: a guarded name is never opened, created, or either side of a rename. So the API
+ * process cannot give a key another name, under which it or the service would read the key later.
+ */
+#include "tally-server/supervisor/key_guard.h"
+
+#include "common/base/broker.h"
+#include "common/base/sandbox.h"
+#include "tally-server/host/layout.h"
+#include "tally-server/host/program.h"
+
+#include <fnmatch.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+/* These apply to every part of a path, and cover the temporary files of the same names. */
+static const char *const GUARDED[] = {
+	"*.key*", LAYOUT_PASSPHRASE "*",
+	"server-*",         /* the nodes' folders and settings */
+	"gateway*",         /* its folders and passphrase */
+	"*.ini*",           /* settings name files and programs for the service to use */
+	LAYOUT_AUTOMATIC,   /* also holds the operator's approvals */
+	"public",           /* has the page in which trustees unlock their keys */
+	".*",               /* "..", and the service's record of verified archives */
+};
+
+static bool is_guarded(const char *name)
+{
+	for (size_t i = 0; i < sizeof(GUARDED) / sizeof(GUARDED[0]); i++)
+		if (fnmatch(GUARDED[i], name, FNM_CASEFOLD) == 0)
+			return true;
+	return false;
+}
+
+static bool allows(const char *path, const void *context)
+{
+	const struct dir *folder = context;
+	const size_t len = strlen(folder->path);
+	struct path copy;
+	char *rest = copy.text;
+
+	if (strncmp(path, folder->path, len) != 0 || path[len] != '/')
+		return false;
+	(void)snprintf(copy.text, sizeof(copy.text), "%s", path + len + 1);
+	for (const char *name; (name = strsep(&rest, "/")) != NULL;)
+		if (is_guarded(name)) {
+			(void)fprintf(stderr, "kalpis-server: the API process may not use %s\n", path);
+			return false;
+		}
+	return true;
+}
+
+bool key_guard_fork(const char *folder)
+{
+	struct dir resolved;
+	int ends[2];
+	pid_t pid;
+
+	if (dir_open(&resolved, folder, NULL) != ST_OK ||
+	    socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends) != 0 || (pid = fork()) < 0)
+		return false;
+	if (pid == 0) {
+		if (close(ends[0]) != 0 || dup2(ends[1], BROKER_SOCKET) < 0)
+			return false;
+		closefrom(BROKER_SOCKET + 1);
+		return prctl(PR_SET_PDEATHSIG, SIGTERM) == 0;
+	}
+	(void)close(ends[1]);
+	(void)close(STDIN_FILENO);   /* the broker never sees the request */
+	(void)close(STDOUT_FILENO);
+	if (sandbox_child(ARGV(resolved.path), ARGV(NULL), false) == ST_OK)
+		broker_serve(ends[0], allows, &resolved);
+	(void)close(ends[0]);
+	_exit(waitpid(pid, NULL, 0) != pid);
+}
