@@ -79,7 +79,8 @@ enum status consensus_init(struct consensus **out, void *memory, size_t memory_l
 	c->slots = (struct slot *)(void *)(at += rounded(sizeof(*c)));
 	c->tail.block = (struct block *)(void *)(at + rounded(cfg->views * sizeof(struct slot)));
 	for (uint32_t i = 0; i < cfg->views; i++)
-		c->slots[i].view = 0;
+		if (c->slots[i].view != 0)   /* a page of zeros takes no memory until it is written */
+			c->slots[i].view = 0;
 	c->leader_base = committee_leader(&cfg->committee, 1);
 	c->rng = cfg->seed;
 	c->tip = *tip;

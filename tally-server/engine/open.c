@@ -138,6 +138,7 @@ static enum status replay_tip(struct kalpis *e)
 static enum status make_core(struct kalpis *e)
 {
 	struct consensus_config cfg;
+	uint8_t *aligned;
 	size_t bytes;
 
 	consensus_defaults(&cfg, e->cfg.delta_ms);
@@ -153,10 +154,10 @@ static enum status make_core(struct kalpis *e)
 	cfg.batch_wait_ms = e->cfg.batch_wait_ms;
 	cfg.app = e->cfg.app;
 	bytes = consensus_bytes(&cfg);
-	if (e->core_memory == NULL && (e->core_memory = aligned_alloc(64, bytes)) == NULL)
+	if (e->core_memory == NULL && (e->core_memory = alloc_sparse(bytes + ALLOC_ALIGN, 1)) == NULL)
 		return ST_NO_MEMORY;
-	return consensus_init(&e->core, e->core_memory, bytes, &cfg,
-	                      e->cfg.node.tip(e->cfg.node.ctx));
+	aligned = (uint8_t *)e->core_memory + -(uintptr_t)e->core_memory % ALLOC_ALIGN;
+	return consensus_init(&e->core, aligned, bytes, &cfg, e->cfg.node.tip(e->cfg.node.ctx));
 }
 
 /* *sense: what the logs say.  Anything but ST_OK as the return value: they cannot be read. */
