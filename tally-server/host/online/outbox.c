@@ -19,6 +19,7 @@
 
 enum { START_WITHIN_MS = 1500, ROUND_MS = 2000, TEST_POLL_MS = 1000 };
 enum { RETRY_FIRST_MIN = 5, RETRY_MAX_MIN = 6 * HOUR_MIN, REJECTIONS_MAX = 3 };
+enum { MESSAGES_PER_MS = 2, LISTED_MAX_MS = 10000, SENDER_IDLE_MS = 20000 };
 enum { REPORT_BYTES = QUEUE_TEXT_BYTES / 2 };
 
 /* --- one message ------------------------------------------------------------------------------ */
@@ -95,6 +96,7 @@ void outbox_stop(struct online *o)
 {
 	sender_stop(&o->outbox.sender);
 	o->outbox.entry.name[0] = '\0';
+	queue_free(&o->outbox.listed);
 }
 
 enum status outbox_tell_organiser(const struct online *o, const char *key, const char *text,
@@ -258,13 +260,11 @@ static bool calls_to_vote(const struct queue_entry *e)
 {
 	return e->kind == QUEUE_CODE || strncmp(e->name, "member-remind-", 14) == 0 ||
 	       strncmp(e->name, "member-extended-", 16) == 0 ||
-	       strncmp(e->name, "member-link-", 12) == 0;
+	       strncmp(e->name, "member-link-", 12) == 0 ||
+	       strncmp(e->name, "member-signin-", 14) == 0;
 }
 
-/* Returns whether codes and other invitations to vote may be mailed. They wait for a backup that
- * records the opening. So that a broken backup cannot stop the election, they wait at most an hour,
- * or a tenth of the voting period if that is shorter. */
-static bool may_call_to_vote(const struct online *o)
+bool outbox_may_call_to_vote(const struct online *o)
 {
 	const uint64_t opened = dir_number(&o->dir.work, "opened"), closes = online_closes(o);
 	const uint64_t tenth = closes > opened ? (closes - opened) / 10 : HOUR_MIN;
@@ -325,21 +325,23 @@ static enum status take_shared_turn(const struct online *o, const struct queue_e
 	       throttle_take(&shared, &o->hosted->limits, e->kind != QUEUE_OFFICIAL, fault);
 }
 
-static enum status send_due(struct online *o, struct throttle *t, const struct queue *q,
-                            struct fault *fault)
+/* Sends from o->outbox.listed. A message is tried at most once for each listing. */
+static enum status send_due(struct online *o, struct throttle *t, struct fault *fault)
 {
+	const struct queue *q = &o->outbox.listed;
 	const struct throttle_limits limits = outbox_limits(o);
 	const uint64_t begun_ms = clock_mono_ms();
-	const bool is_paused = throttle_is_paused(t), may_call = may_call_to_vote(o);
+	const bool is_paused = throttle_is_paused(t), may_call = outbox_may_call_to_vote(o);
 	enum status st = ST_OK;
 
 	if (o->outbox.next_mail_ms + ROUND_MS < begun_ms)
 		o->outbox.next_mail_ms = begun_ms - ROUND_MS;
 	for (unsigned int turn = 0; turn < 2 * QUEUE_KINDS; turn++)
 		for (size_t i = 0; i < q->count; i++) {
-			const struct queue_entry *e = &q->at[i];
+			struct queue_entry *e = &q->at[i];
 
-			if (rank(e, is_paused) != turn || (calls_to_vote(e) && !may_call))
+			if (e->stage == QUEUE_REFUSED || rank(e, is_paused) != turn ||
+			    (!may_call && calls_to_vote(e)))
 				continue;
 			throttle_advance(t, clock_unix_min());
 			if (st != ST_OK || o->outbox.sender.is_busy ||
@@ -354,6 +356,7 @@ static enum status send_due(struct online *o, struct throttle *t, const struct q
 				return ST_OK;
 			if (st == ST_OK)
 				st = send_entry(o, t, e, begun_ms + ROUND_MS, fault);
+			e->stage = QUEUE_REFUSED;   /* only in the list */
 		}
 	return st;
 }
@@ -490,23 +493,42 @@ static size_t drop_outdated(const struct online *o, const struct queue *q)
 enum status step_send(struct online *o, struct fault *fault)
 {
 	const bool is_idle = !o->outbox.sender.is_busy;
-	struct queue q = { .at = NULL };
+	struct queue *q = &o->outbox.listed;
 	struct throttle t;
 	enum status st;
 
+	if (is_idle && clock_mono_ms() >= o->outbox.sent_ms + SENDER_IDLE_MS)
+		sender_stop(&o->outbox.sender);
+	queue_free(q);
+	o->outbox.listed_ms = clock_mono_ms();
 	throttle_load(&t, &o->dir.work, clock_unix_min());
-	if ((st = finish(o, &t, 0, fault)) != ST_OK || (st = queue_list(&q, &o->dir, fault)) != ST_OK ||
-	    (q.count == 0 && is_idle && t.failures == 0))
-		goto out;
-	if (drop_outdated(o, &q) == 0)
+	if ((st = finish(o, &t, 0, fault)) != ST_OK || (st = queue_list(q, &o->dir, fault)) != ST_OK ||
+	    (q->count == 0 && is_idle && t.failures == 0))
+		return st;
+	if (drop_outdated(o, q) == 0)
 		t.failures = 0;
 	if (!throttle_is_paused(&t) && !o->outbox.sender.is_busy)
-		st = report_refusals(o, &q, fault);
-	if (st == ST_OK && (st = send_due(o, &t, &q, fault)) == ST_OK)
+		st = report_refusals(o, q, fault);
+	if (st == ST_OK && (st = send_due(o, &t, fault)) == ST_OK)
 		st = throttle_save(&t, &o->dir.work, fault);
-out:
-	queue_free(&q);
 	return st == ST_OK && throttle_is_paused(&t) ? report_pause(o, fault) : st;
+}
+
+/* A failure is left to the whole round, which meets it again and reports it. */
+bool outbox_continue(struct online *o)
+{
+	const uint64_t age_ms = clock_mono_ms() - o->outbox.listed_ms;
+	struct throttle t;
+	struct fault fault;
+
+	if (age_ms >= o->outbox.listed.count / MESSAGES_PER_MS || age_ms >= LISTED_MAX_MS ||
+	    o->problem_since != 0 || dir_has(&o->dir.work, "ordered") ||
+	    (online_phase(o) == ONLINE_OPEN &&
+	     (!outbox_may_call_to_vote(o) || clock_unix_min() >= online_closes(o))))
+		return false;
+	throttle_load(&t, &o->dir.work, clock_unix_min());
+	return finish(o, &t, 0, &fault) == ST_OK && send_due(o, &t, &fault) == ST_OK &&
+	       throttle_save(&t, &o->dir.work, &fault) == ST_OK && !throttle_is_paused(&t);
 }
 
 enum status outbox_resume(const struct online *o, struct fault *fault)
@@ -520,17 +542,20 @@ enum status outbox_resume(const struct online *o, struct fault *fault)
 	return st == ST_OK ? queue_retry_all(&o->dir, fault) : st;
 }
 
+static void count_entry(const struct queue_entry *e, void *context)
+{
+	struct outbox_count *count = context;
+
+	++*(e->stage == QUEUE_FRESH ? &count->fresh : &count->refused);
+}
+
 struct outbox_count outbox_count_in(const struct election_dir *dir)
 {
 	struct outbox_count count = { 0 };
 	struct throttle t;
-	struct queue q;
 
 	throttle_load(&t, &dir->work, clock_unix_min());
-	if (queue_list(&q, dir, NULL) == ST_OK && !throttle_is_paused(&t))
-		for (size_t i = 0; i < q.count; i++)
-			count.fresh += q.at[i].stage == QUEUE_FRESH;
-	count.refused = q.count - count.fresh;
-	queue_free(&q);
-	return count;
+	if (queue_scan(dir, count_entry, &count, NULL) != ST_OK || !throttle_is_paused(&t))
+		return count;
+	return (struct outbox_count){ .refused = count.fresh + count.refused };
 }

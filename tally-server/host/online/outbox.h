@@ -22,12 +22,24 @@ struct outbox {
 	bool was_unseen;             /* it is a code that had certainly reached nobody before */
 	uint64_t next_mail_ms;
 	uint64_t sent_ms;            /* when the last message was begun */
+	struct queue listed;         /* the queue as step_send found it; see outbox_continue */
+	uint64_t listed_ms;
 };
 
 /* Sends the queued messages that are due, for about two seconds at most. Returns an error while the
  * queue is paused. */
 MUST_USE enum status step_send(struct online *o, struct fault *fault);
+/*
+ * A whole round of the service reads the queue several times, so a mailing's cost would grow with
+ * the square of its length. This function goes on sending from step_send's list instead, for a time
+ * in proportion to that list, and at most ten seconds. False: a whole round is due.
+ */
+bool outbox_continue(struct online *o);
 void outbox_stop(struct online *o);
+/* Returns whether codes and other invitations to vote may be mailed. They wait for a backup that
+ * records the opening. So that a broken backup cannot stop the election, they wait at most an hour,
+ * or a tenth of the voting period if that is shorter. */
+bool outbox_may_call_to_vote(const struct online *o);
 
 /* Queues a mail to the organiser. `key` identifies the mail, and nothing is queued if that
  * identifier was used before. Its prefix selects the subject line (subject.c). */

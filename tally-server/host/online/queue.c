@@ -10,12 +10,18 @@
 #include "common/base/alloc.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
+#include "tally-server/officer/cards/bulk.h"
 
+#include <dirent.h>
+#include <errno.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
 enum { FILES_MAX = 1 << 22, CODE_FILE_BYTES = 1024, STAGES = QUEUE_REFUSED + 1 };
+/* Syncing the whole file system also waits for other programs' files, so a small mailing does
+ * without it. */
+enum { SYNCED_SINGLY = 50 };
 
 static const char *const SUFFIXES[STAGES] = { "", ".later", ".refused" };
 
@@ -42,6 +48,38 @@ static struct name file_of(const struct queue_entry *e)
 
 /* --- adding ----------------------------------------------------------------------------------- */
 
+static struct {
+	bool is_open;
+	size_t count;
+} mailing;
+
+void queue_begin_mailing(void)
+{
+	mailing.is_open = true;
+	mailing.count = 0;
+}
+
+enum status queue_end_mailing(const struct election_dir *dir, enum status st, struct fault *fault)
+{
+	const enum status synced = mailing.count > SYNCED_SINGLY ? bulk_sync(dir->work.path) : ST_OK;
+
+	mailing.is_open = false;
+	return st != ST_OK || synced == ST_OK ? st : dir_refuse(&dir->work, fault, synced, "outbox");
+}
+
+static enum status put_file(const struct dir *work, const char *file, const char *bytes, size_t len,
+                            struct fault *fault)
+{
+	static const char TEMP[] = "queued/mailing";
+	enum status st;
+
+	if (!mailing.is_open || ++mailing.count <= SYNCED_SINGLY)
+		return dir_write(work, fault, file, bytes, len, FILE_PRIVATE);
+	(void)dir_remove(work, TEMP);   /* a crash may have left it */
+	st = bulk_write(dir_path(work, TEMP).text, bytes, len, FILE_PRIVATE);
+	return st == ST_OK ? dir_rename(work, fault, TEMP, file) : dir_refuse(work, fault, st, file);
+}
+
 static enum status put_message(const struct election_dir *dir, const char *file, const char *to,
                                const char *text, struct fault *fault)
 {
@@ -49,9 +87,9 @@ static enum status put_message(const struct election_dir *dir, const char *file,
 	const size_t len = (size_t)snprintf(bytes, sizeof(bytes), "%s\n%s", to, text);
 	const enum status st = len >= sizeof(bytes) ?
 	                       fault_set(fault, ST_LIMIT, "the message is too long") :
-	                       dir_write(&dir->work, fault, file, bytes, len, FILE_PRIVATE);
+	                       put_file(&dir->work, file, bytes, len, fault);
 
-	mem_wipe(bytes, sizeof(bytes));
+	mem_wipe(bytes, len < sizeof(bytes) ? len : sizeof(bytes));
 	return st;
 }
 
@@ -119,10 +157,13 @@ enum status queue_code_put(const struct election_dir *dir, size_t member, const 
                            const struct queue_code *code, struct fault *fault)
 {
 	const unsigned int kept = to[0] == '\0' ? STAGES : QUEUE_FRESH;
-	const enum status st = dir_put(&dir->work, fault, code_file(member, kept).text,
-	                               "%s\n%s\n%s\n%s\n%s", to, code->card.code, code->card.print,
-	                               code->holder, code->is_replacement ? "new" : "");
+	char text[CODE_FILE_BYTES];
+	enum status st;
 
+	(void)snprintf(text, sizeof(text), "%s\n%s\n%s\n%s", code->card.code, code->card.print,
+	               code->holder, code->is_replacement ? "new" : "");
+	st = put_message(dir, code_file(member, kept).text, to, text, fault);
+	mem_wipe(text, sizeof(text));
 	if (st != ST_OK)
 		return st;
 	for (unsigned int i = 0; i <= STAGES; i++)
@@ -182,9 +223,10 @@ static bool parse_name(struct queue_entry *out, const char *file)
 	const size_t len = strcspn(file, ".");
 	const char *dash;
 
-	(void)snprintf(out->name, sizeof(out->name), "%.*s", (int)len, file);
-	if (len >= sizeof(out->name) || (dash = strrchr(out->name, '-')) == NULL)
+	if (len >= sizeof(out->name) || (dash = memrchr(file, '-', len)) == NULL)
 		return false;
+	memcpy(out->name, file, len);
+	out->name[len] = '\0';
 	out->kind = strncmp(file, "code-", 5) == 0 ? QUEUE_CODE :
 	            strncmp(file, "member-", 7) == 0 ? QUEUE_MEMBER : QUEUE_OFFICIAL;
 	out->member = out->kind == QUEUE_OFFICIAL ? 0 : strtoul(dash + 1, NULL, 10);
@@ -194,6 +236,27 @@ static bool parse_name(struct queue_entry *out, const char *file)
 			return true;
 		}
 	return false;
+}
+
+enum status queue_scan(const struct election_dir *dir, queue_visitor *visit, void *context,
+                       struct fault *fault)
+{
+	DIR *folder = opendir(dir_path(&dir->work, "outbox").text);
+	const struct dirent *file;
+	struct queue_entry e;
+	int error = errno;
+
+	for (errno = 0; folder != NULL && (file = readdir(folder)) != NULL; errno = 0)
+		if (parse_name(&e, file->d_name))
+			visit(&e, context);
+	if (folder != NULL) {
+		error = errno;
+		(void)closedir(folder);
+	}
+	if (error == 0 || error == ENOENT)
+		return ST_OK;
+	return fault_set(fault, file_status(error), "%s cannot be read: %s", "outbox",
+	                 fault_reason(file_status(error)));
 }
 
 enum status queue_list(struct queue *out, const struct election_dir *dir, struct fault *fault)

@@ -69,6 +69,12 @@ MUST_USE enum status queue_notice(const struct election_dir *dir, const char *ke
 MUST_USE enum status queue_for_member(const struct election_dir *dir, const char *key,
                                       size_t member, const char *to, const char *text,
                                       struct fault *fault);
+/* Between these two calls, messages and codes are queued without waiting for the disk each time.
+ * The second takes and returns the status so far. Only if it returns ST_OK have all reached the
+ * disk; until that is recorded, the caller must queue them again after a crash. */
+void queue_begin_mailing(void);
+MUST_USE enum status queue_end_mailing(const struct election_dir *dir, enum status st,
+                                       struct fault *fault);
 /* Returns when the mail identified by `key` was queued, in minutes since 1970, or 0 if it was
  * not. */
 uint64_t queue_key_time(const struct election_dir *dir, const char *key);
@@ -94,6 +100,10 @@ MUST_USE enum status queue_code_set_unseen(const struct election_dir *dir, size_
 
 /* --- the queue -------------------------------------------------------------------------------- */
 
+typedef void queue_visitor(const struct queue_entry *e, void *context);
+/* Calls `visit` for each queued message, in no particular order. */
+MUST_USE enum status queue_scan(const struct election_dir *dir, queue_visitor *visit, void *context,
+                                struct fault *fault);
 /* Lists the queued messages, sorted by name. Call queue_free afterwards, also after a failure. */
 MUST_USE enum status queue_list(struct queue *out, const struct election_dir *dir,
                                 struct fault *fault);
