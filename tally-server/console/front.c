@@ -111,8 +111,8 @@ static enum MHD_Result send_site(const struct front *f, struct peer *c, const ch
 	char location[NAME_BYTES];
 	int folder;
 
-	/* Trustees' pages and a meeting's phones poll the next two paths, from any origin. */
-	if (strcmp(path, "/state") == 0)
+	/* Trustees' pages, partners and a meeting's phones poll the next paths, from any origin. */
+	if (strcmp(path, "/state") == 0 || strcmp(path, "/peer") == 0)
 		return send_file(c, open_folder(f, site, ".", 1), path, SHARED);
 	if (strcmp(path, "/meeting") == 0)
 		return send_file(c, open_folder(f, site, "status", strlen("status")), path, SHARED);
@@ -139,15 +139,17 @@ static void find_site(char out[static NAME_BYTES], const struct peer *c)
 	               len > 0 ? host : "");
 }
 
-/* Is this an API request or a health check? Monitoring tools may request /health at any host
- * name. */
+/* Is this a request to the API, one from a partner server, or a health check? Monitoring tools may
+ * request /health at any host name. */
 static bool is_for_supervisor(const struct peer *c, const char *path)
 {
 	char site[NAME_BYTES];
 
 	find_site(site, c);
 	return strcmp(path, "/health") == 0 ||
-	       (strcmp(site, "console") == 0 && strncmp(path, "/api/", strlen("/api/")) == 0);
+	       (strcmp(site, "console") == 0 &&
+	        (strncmp(path, "/api/", strlen("/api/")) == 0 || strcmp(path, "/offers") == 0 ||
+	         strcmp(path, "/pairing") == 0));
 }
 
 static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const char *method)

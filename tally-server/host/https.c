@@ -103,9 +103,11 @@ static size_t on_data(char *bytes, size_t size, size_t count, void *context)
 {
 	struct https_request *r = context;
 
-	if (size * count > r->max_bytes - r->len)
+	if (size * count > r->max_bytes - r->len ||
+	    (r->file != NULL && fwrite(bytes, size, count, r->file) != count))
 		return 0;
-	memcpy(r->response + r->len, bytes, size * count);
+	if (r->file == NULL)
+		memcpy(r->response + r->len, bytes, size * count);
 	r->len += size * count;
 	return size * count;
 }
@@ -252,7 +254,7 @@ void https_start(struct https *h, struct https_request *r)
 	t->r = r;
 	h->pending++;
 	r->st = ST_AGAIN;
-	if ((r->response = alloc_zero(r->max_bytes + 1, 1)) == NULL ||
+	if ((r->file == NULL && (r->response = alloc_zero(r->max_bytes + 1, 1)) == NULL) ||
 	    (t->curl = curl_easy_init()) == NULL || !configure(t) ||
 	    curl_multi_add_handle(h->multi, t->curl) != CURLM_OK) {
 		r->st = explain(t, CURLE_FAILED_INIT, &r->fault);

@@ -12,6 +12,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <stdio.h>
 
 enum { HTTPS_TYPE_BYTES = 64, HTTPS_PENDING_MAX = 32 };
 
@@ -29,6 +30,7 @@ struct https_request {
 	const char *url;
 	const char *const *headers;   /* "Name: value", ending with NULL; may be NULL */
 	const char *body;             /* makes it a POST, of a form unless `headers` say otherwise */
+	FILE *file;                   /* if not NULL, it receives the body in place of `response` */
 	size_t max_bytes;             /* of the response's body */
 	unsigned int timeout_ms;      /* for everything, including name resolution */
 

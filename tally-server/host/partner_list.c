@@ -36,7 +36,7 @@ enum status partner_list_write(const struct partner_list *list, const struct dir
 	(void)fprintf(d.f, "%s\n%s\n", list->self, list->exceptions);
 	for (size_t i = 0; i < list->count; i++)
 		(void)fprintf(d.f, "%s\n", list->host[i]);
-	return draft_save(&d, folder, PARTNER_LIST_FILE, FILE_PRIVATE, fault);
+	return draft_save(&d, folder, PARTNER_LIST_FILE, FILE_PUBLIC, fault);
 }
 
 bool partner_list_has(const struct partner_list *list, const char *host)

@@ -4,6 +4,7 @@
  */
 #include "tally-server/supervisor/child.h"
 
+#include "common/base/address_filter.h"
 #include "common/base/clock.h"
 #include "common/base/sandbox.h"
 #include "common/base/sibling.h"
@@ -154,6 +155,7 @@ static void run(const struct child *c, pid_t parent)
 	if (getppid() == parent && setpgid(0, 0) == 0 && chdir("/") == 0 &&
 	    unsetenv("NOTIFY_SOCKET") == 0 && unsetenv("LANGUAGE") == 0 &&
 	    setenv("LC_ALL", "C.UTF-8", 1) == 0 && sibling_path(path, c->argv[0]) == ST_OK &&
+	    (c->filter == NULL || setenv(ADDRESS_FILTER_VARIABLE, c->filter, 1) == 0) &&
 	    (c->write == NULL || child_confine(c->write, c->read, c->has_tcp) == ST_OK) &&
 	    (c->work == NULL || enter(c->work)))
 		(void)execv(path, (char *const *)(uintptr_t)c->argv);

@@ -9,12 +9,9 @@
 #include "tally-server/host/online/hosted.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/partners.h"
 
-#include <fcntl.h>
-#include <sys/socket.h>
-#include <unistd.h>
-
-enum { EXIT_MS = 2000, PAGE_BYTES = SETTINGS_ORIGIN_BYTES + 48 };
+enum { PAGE_BYTES = SETTINGS_ORIGIN_BYTES + 48 };
 
 struct place {
 	struct dir home, work, hosted, throttle;
@@ -42,6 +39,8 @@ static enum status prepare(struct place *p, const struct settings *s, const stru
 	if ((!file_is_folder(p->hosted.path) || !file_is_folder(p->work.path)) &&
 	    (st = folders_make_election(&s->home, r->id, &fault)) != ST_OK)
 		return st;
+	if ((st = partners_copy(s, &p->hosted, &fault)) != ST_OK)
+		return st;
 	if (!is_current && dir_has(&p->hosted, HOSTED_SETTINGS))
 		return ST_OK;
 	return hosted_write(&(struct hosted){
@@ -55,26 +54,12 @@ static enum status prepare(struct place *p, const struct settings *s, const stru
 static enum status exchange(struct envelope *response, const struct envelope *request,
                             const struct place *p)
 {
-	const uint64_t deadline = clock_mono_ms() + UINT64_C(1000) * REQUEST_SECONDS;
-	const struct path settings = dir_path(&p->hosted, HOSTED_SETTINGS);
-	struct child_slot slot = { 0 };
-	enum status st = ST_IO;
-	int ends[2];
-
-	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
-		return ST_IO;
-	slot.pid = child_start(&(struct child){
+	return child_ask(response, request, (struct child){
 		.argv = ARGV("kalpis-host", "api", "--home", p->home.path, "--hosted", p->hosted.path),
-		.write = ARGV(p->home.path), .read = ARGV(settings.text), .work = &p->work,
-		.socket = ends[1],
-	});
-	(void)close(ends[1]);
-	if (slot.pid != 0 && fcntl(ends[0], F_SETFL, O_NONBLOCK) == 0 &&
-	    (st = envelope_write(request, ends[0], deadline)) == ST_OK)
-		st = envelope_read(response, ends[0], ENVELOPE_BODY_BYTES, deadline);
-	(void)close(ends[0]);
-	child_await(&slot, clock_mono_ms() + EXIT_MS);
-	return st;
+		.write = ARGV(p->home.path), .work = &p->work,
+		.read = ARGV(dir_path(&p->hosted, HOSTED_SETTINGS).text,
+		             dir_path(&p->hosted, PARTNER_LIST_FILE).text),
+	}, clock_mono_ms() + UINT64_C(1000) * REQUEST_SECONDS);
 }
 
 unsigned int delegate_ask(struct call *c, const struct record *r, struct delegate_request request)

@@ -9,9 +9,11 @@
 
 #include "common/base/clock.h"
 #include "common/text/number.h"
+#include "tally-server/host/online/hosted.h"
 #include "tally-server/supervisor/delegate.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/names.h"
+#include "tally-server/supervisor/offers.h"
 #include "tally-server/supervisor/sites.h"
 #include "tally-server/supervisor/tokens.h"
 
@@ -447,6 +449,22 @@ unsigned int elections_create(struct call *c)
 
 /* --- after an election's service has ended --------------------------------------------------- */
 
+/* A partner's election has no API, so this sets the facts from the presence of its files. */
+static unsigned int refresh_partner(struct call *c)
+{
+	const struct dir folder = folders_of(&c->settings.home, FOLDERS_ELECTIONS, c->election.id);
+	const enum status st = c->election.is_started ? offers_unpack(c, NULL) : ST_OK;
+	struct election_dir dir;
+
+	if (st != ST_OK)
+		return call_fail(c, "folder-failed", st);
+	layout_online(&dir, &folder);
+	c->response.head = json_pack("{s{ss sb}}", "facts", "service",
+	                             hosted_need(&dir) == HOSTED_ALWAYS ? "always" : "daily",
+	                             "keeps_ports", hosted_needs_ports(&dir));
+	return 0;
+}
+
 enum status elections_settle(struct call *c, uint64_t id)
 {
 	struct record *r = &c->election;
@@ -455,13 +473,13 @@ enum status elections_settle(struct call *c, uint64_t id)
 	struct fault fault;
 	bool has_lease;
 
-	if (lock(c, id) != 0 || refresh(c) != 0)
+	if (lock(c, id) != 0 || (r->kind == &RECORDS_PARTNER ? refresh_partner(c) : refresh(c)) != 0)
 		return ST_AGAIN;
 	if (r->has_expired && !r->is_started) {
 		erase(c);
 		return c->store.st;
 	}
-	facts = delegate_facts(c);
+	facts = json_object_get(c->response.head, "facts");
 	service = records_service(facts);
 	has_lease = r->has_lease && (service == RECORDS_ALWAYS ||
 	                             json_is_true(json_object_get(facts, "keeps_ports")));

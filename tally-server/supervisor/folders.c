@@ -40,7 +40,7 @@ enum status folders_make(const struct dir *home, struct fault *fault)
 {
 	static const char *const PUBLIC[] = { FOLDERS_ELECTIONS, FOLDERS_SITES, FOLDERS_FRONT, NULL };
 	static const char *const PRIVATE[] = { FOLDERS_PRIVATE, FOLDERS_HOSTED, FOLDERS_RUNNING,
-	                                       FOLDERS_MAIL, NULL };
+	                                       FOLDERS_MAIL, FOLDERS_PARTNERS, NULL };
 	const enum status st = make_all(home, PUBLIC, FILE_PUBLIC, fault);
 
 	return st != ST_OK ? st : make_all(home, PRIVATE, FILE_PRIVATE, fault);

@@ -13,6 +13,7 @@
 #define FOLDERS_HOSTED    "hosted"      /* ID/: settings for an election's service */
 #define FOLDERS_RUNNING   "running"     /* file ID: that service's process group */
 #define FOLDERS_MAIL      "mail"        /* state of the shared rate limit on mail */
+#define FOLDERS_PARTNERS  "partners"    /* the listed servers (partners.h) */
 #define FOLDERS_SITES     "sites"       /* static pages of finished elections (sites.h) */
 #define FOLDERS_FAILING   "running/failing"   /* exists while a service keeps failing */
 #define FOLDERS_LOCK      "private/serve.lock"   /* the running supervisor holds it */

@@ -7,6 +7,8 @@
 #include "common/base/clock.h"
 #include "common/base/log.h"
 #include "common/base/notify.h"
+#include "tally-server/host/partner_list.h"
+#include "tally-server/host/partners/offer.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/names.h"
@@ -27,6 +29,7 @@ struct gateway {
 	uint64_t id;   /* 0: unused */
 	char name[SETTINGS_NAME_BYTES];
 	bool is_listed;
+	bool is_filtered;   /* it was started with the address filter */
 	struct child_slot slot;
 };
 
@@ -145,21 +148,37 @@ static void join_all(const char **out, struct path *storage, const struct dir *f
 	}
 }
 
+static bool has_partners(const struct launcher *l, const struct gateway *g)
+{
+	const struct dir election = folders_of(l->home, FOLDERS_ELECTIONS, g->id);
+
+	return dir_has(&election, "public/" OFFER_FILE);
+}
+
+/* Partners choose their nodes' addresses, so the gateway then gets the address filter. This
+ * server's own node may have a private address. */
 static void start_gateway(const struct launcher *l, struct gateway *g)
 {
 	const struct dir election = folders_of(l->home, FOLDERS_ELECTIONS, g->id);
 	const struct path config = dir_path(&election, "gateway/gateway.ini");
 	const struct path sockets = dir_path(l->run, g->name);
 	const char *write[FOLDERS_MAX] = { sockets.text }, *read[FOLDERS_MAX] = { NULL };
+	const struct dir sites = dir_child(l->home, FOLDERS_SITES);
+	char filter[PARTNER_LIST_EXCEPTIONS_BYTES + PARTNER_LIST_HOST_BYTES];
 	struct path storage[2][FOLDERS_MAX];
+	struct partner_list list;
 
 	if (!file_is_there(config.text))
 		return;
+	g->is_filtered = has_partners(l, g);
+	partner_list_read(&list, &sites);
+	(void)snprintf(filter, sizeof(filter), "%s %s", list.exceptions,
+	               partner_list_node_host(list.self).text);
 	join_all(write + 1, storage[0], &election, FOLDERS_GATEWAY_WRITES);
 	join_all(read, storage[1], &election, FOLDERS_GATEWAY_READS);
 	child_begin(&g->slot, child_start(&(struct child){
 		.argv = ARGV("voter-gateway", "--config", config.text), .write = write, .read = read,
-		.has_tcp = true,
+		.has_tcp = true, .filter = g->is_filtered ? filter : NULL,
 	}));
 }
 
@@ -194,7 +213,7 @@ static void update(struct launcher *l)
 	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++) {
 		if (g->is_listed && child_is_due(&g->slot))
 			start_gateway(l, g);
-		if (!g->is_listed)
+		if (!g->is_listed || (!g->is_filtered && has_partners(l, g)))
 			child_stop(&g->slot);
 		if (!g->is_listed && g->id != 0 && g->slot.pid == 0) {
 			g->id = 0;

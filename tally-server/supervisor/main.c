@@ -6,6 +6,7 @@
 #include "common/base/sandbox.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/supervisor/fetcher.h"
 #include "tally-server/supervisor/launcher.h"
 #include "tally-server/supervisor/operator/commands.h"
 #include "tally-server/supervisor/serve.h"
@@ -13,6 +14,7 @@
 
 static const char *run_option;
 static bool has_no_web;
+static uint64_t election;
 static struct dir home, run;
 
 /* Sets `home` and `run`, the folder of sockets. makes_run is false if the web processes run
@@ -46,6 +48,17 @@ static int run_web(void)
 
 	return find_folders(true, &fault) == ST_OK && launcher_run(&home, &run, &fault) == ST_OK ?
 	       CLI_YES : cli_fault(&fault);
+}
+
+static int run_fetch(void)
+{
+	struct fault fault = { 0 };
+
+	if (election == 0)
+		return cli_exit_code(fetcher_answer());
+	if (find_folders(false, &fault) != ST_OK)
+		return cli_fault(&fault);
+	fetcher_run(&home, election);
 }
 
 #define HOME_OPTION { "home", 'H', CLI_TEXT, &commands_options.home, "FOLDER", \
@@ -108,6 +121,13 @@ static const struct cli_operand AN_ID[] = {
 static const struct cli_operand A_PLACE[] = {
 	{ "PLACE", CLI_TEXT, &commands_options.operand, 0, 0, false }, { 0 }
 };
+static const struct cli_operand AN_ACTION[] = {
+	{ "ACTION", CLI_TEXT, &commands_options.operand, 0, 0, false },
+	{ "NAME", CLI_LIST, &commands_options.words, 0, COMMANDS_WORDS_MAX, false }, { 0 }
+};
+static const struct cli_operand A_NUMBER[] = {
+	{ "NUMBER", CLI_NUMBER, &election, 1, INT64_MAX, true }, { 0 }
+};
 
 static const struct cli_command COMMANDS[] = {
 	{ "setup", "set up the server, or change its settings", NULL, SETUP, NULL, commands_setup },
@@ -117,6 +137,15 @@ static const struct cli_command COMMANDS[] = {
 	  "Without ADDRESS, it lists the valid tokens.", TOKEN, AN_ADDRESS, commands_token },
 	{ "approve", "answer a question that an election's automatic trustee has asked",
 	  "Without ID, it shows the open questions.", APPROVE, AN_ID, commands_approve },
+	{ "partner", "list the servers with which this one shares elections' keys",
+	  "ACTION is one of these:\n"
+	  "  add HOST...     list servers, and test HTTPS, ports and clocks both ways\n"
+	  "  check           repeat these tests for all listed servers\n"
+	  "  list            show the servers, and the elections shared with each\n"
+	  "  remove HOST...  take servers off the list\n"
+	  "  withdraw NAME   leave another server's election before voting opens\n"
+	  "The exit code is 1 if a test failed, and 3 if one could not be run yet.", STATUS, AN_ACTION,
+	  commands_partner },
 	{ "backup", "bring the backup up to date now", NULL, BACKUP, NULL, commands_backup },
 	{ "restore", "continue a lost server on this one",
 	  "PLACE is where the backups went: USER@HOST:FOLDER, or an absolute path. The recovery key "
@@ -124,6 +153,8 @@ static const struct cli_command COMMANDS[] = {
 	{ "serve", "run the server", "SIGTERM stops it and all elections; they continue when it is "
 	  "started again.", SERVE, NULL, run_serve },
 	{ "web", "run only the console and the gateways", NULL, SERVE + 1, NULL, run_web },
+	{ "fetch", "make requests to partners; the server does this by itself", NULL, STATUS, A_NUMBER,
+	  run_fetch },
 	{ NULL, NULL, NULL, NULL, NULL, NULL }
 };
 

@@ -21,6 +21,8 @@ static const struct records_kind KINDS[] = {
 	{ "meeting", "chair", NULL },
 };
 
+const struct records_kind RECORDS_PARTNER = { "partner", "online", "serve" };
+
 const struct records_kind *records_kind(const char *name)
 {
 	for (size_t i = 0; i < sizeof(KINDS) / sizeof(KINDS[0]); i++)
@@ -31,9 +33,11 @@ const struct records_kind *records_kind(const char *name)
 
 bool records_parse(struct record *out, const json_t *row)
 {
+	const char *kind = store_text_of(row, "kind");
+
 	*out = (struct record){
 		.id = store_number_of(row, "id"), .revision = store_number_of(row, "revision"),
-		.kind = records_kind(store_text_of(row, "kind")),
+		.kind = strcmp(kind, RECORDS_PARTNER.name) == 0 ? &RECORDS_PARTNER : records_kind(kind),
 		.is_named = store_number_of(row, "is_named") != 0,
 		.is_changing = store_number_of(row, "is_changing") != 0,
 		.is_stale = store_number_of(row, "is_stale") != 0,
@@ -130,11 +134,12 @@ bool records_is_draft(const json_t *facts)
 
 /* --- ports ----------------------------------------------------------------------------------- */
 
+/* No node uses the last port of a lease, so it is left to the pairing test (pairing.c). */
 static bool are_free(unsigned int first)
 {
 	bool is_free = true;
 
-	for (unsigned int port = first; is_free && port < first + SETTINGS_LEASE_PORTS; port++) {
+	for (unsigned int port = first; is_free && port < first + SETTINGS_LEASE_PORTS - 1; port++) {
 		const struct sockaddr_in at = { .sin_family = AF_INET, .sin_port = htons((uint16_t)port),
 		                                .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
 		const int on = 1, fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -170,7 +175,8 @@ enum status records_lease(struct store *store, struct record *r, const struct se
 	if (r->has_lease)
 		return ST_OK;
 	store_run(store, "BEGIN IMMEDIATE", "");
-	if (store_number(store, RUNNING, "t", r->creator) >= settings->running_each_max)
+	if (store_number(store, RUNNING, "t", r->creator) >=
+	    (r->kind == &RECORDS_PARTNER ? settings->running_partner_max : settings->running_each_max))
 		st = ST_QUOTA;
 	else if (store_number(store, RUNNING, "t", "") >= settings->running_max ||
 	         (port = find_ports(store, settings)) == 0)

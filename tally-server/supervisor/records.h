@@ -39,6 +39,10 @@ struct record {
 	bool has_lease;
 };
 
+/* Another server's election, in which this one is a partner. It has no organisers here, and its
+ * creator is the host of its home. */
+extern const struct records_kind RECORDS_PARTNER;
+
 /* Looks up a kind of election by its name in the API. Returns NULL if there is no such kind. */
 const struct records_kind *records_kind(const char *name);
 /* Parses a row of `SELECT * FROM elections`. False: row is NULL, or its kind is unknown. */

@@ -9,6 +9,9 @@
 #include "tally-server/supervisor/elections.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/login.h"
+#include "tally-server/supervisor/offers.h"
+#include "tally-server/supervisor/pairing.h"
+#include "tally-server/supervisor/partners.h"
 
 #include <string.h>
 
@@ -19,9 +22,10 @@ static unsigned int describe_server(struct call *c)
 	const struct settings *s = &c->settings;
 
 	return envelope_reply(&c->response, HTTP_OK, json_pack(
-		"{ss sb ss ss ss ss sb s{sI sI sI si si si sI}}", "address", c->caller,
+		"{ss sb ss ss ss ss sb so s{sI sI sI si si si sI}}", "address", c->caller,
 		"may_create", settings_lists(s, c->caller), "operator", s->operator_name,
 		"contact", s->contact, "domain", s->domain, "from", s->from, "is_rehearsal", s->is_local,
+		"partners", partners_describe(s),
 		"limits", "elections", (json_int_t)s->elections_each_max,
 		"running", (json_int_t)s->running_each_max, "members", (json_int_t)s->members_max,
 		"organisers", ELECTIONS_ORGANISERS_MAX, "upload_bytes", ENVELOPE_UPLOAD_BYTES,
@@ -44,6 +48,8 @@ static const struct route {
 } ROUTES[] = {
 	{ "GET", "/health", check_health, true },
 	{ "HEAD", "/health", check_health, true },
+	{ "POST", "/offers", offers_receive, true },
+	{ "POST", "/pairing", pairing_answer, true },
 	{ "POST", "/api/v1/login", login_request, true },
 	{ "POST", "/api/v1/session", login_open_session, true },
 	{ "DELETE", "/api/v1/session", login_close_session, false },
@@ -64,7 +70,8 @@ static unsigned int follow(struct call *c, const struct route *route)
 
 	if (route->is_public) {
 		st = child_confine(ARGV(dir_path(home, FOLDERS_PRIVATE).text,
-		                        dir_path(home, FOLDERS_MAIL).text), NULL, true);
+		                        dir_path(home, FOLDERS_MAIL).text),
+		                   ARGV(dir_path(home, FOLDERS_PARTNERS).text), true);
 		return st == ST_OK ? route->handler(c) : call_fail(c, "confining-failed", st);
 	}
 	if ((status = login_check(c)) != 0)

@@ -8,7 +8,9 @@
 #include "common/base/log.h"
 #include "tally-server/supervisor/delegate.h"
 #include "tally-server/supervisor/elections.h"
+#include "tally-server/supervisor/fetcher.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/partners.h"
 #include "tally-server/supervisor/sites.h"
 #include "tally-server/supervisor/tokens.h"
 
@@ -156,6 +158,7 @@ static json_t *read_demands(struct services *s, struct store *store)
 enum status services_update(struct services *s, struct fault *fault)
 {
 	static struct settings settings;
+	const struct dir sites = dir_child(s->home, FOLDERS_SITES);
 	struct store store = { 0 };
 	json_t *rows = NULL;
 	struct record r;
@@ -165,7 +168,8 @@ enum status services_update(struct services *s, struct fault *fault)
 	    (st = store_connect(&store, s->home, fault)) == ST_OK) {
 		s->has_backup = settings.backup[0] != '\0';
 		rows = read_demands(s, &store);
-		st = sites_write_list(&store, s->home, fault);
+		if ((st = partners_copy(&settings, &sites, fault)) == ST_OK)
+			st = sites_write_list(&store, s->home, fault);
 	}
 	store_disconnect(&store);
 	for (size_t i = 0; i < json_array_size(rows); i++)
@@ -174,7 +178,11 @@ enum status services_update(struct services *s, struct fault *fault)
 	for (struct services_entry *e = s->entry; rows != NULL && e < s->entry + SERVICES_MAX; e++) {
 		if (!e->is_wanted)
 			child_stop(&e->service);   /* a draft was deleted during its test */
-		if (!e->is_wanted && e->service.pid == 0 && e->settler.pid == 0)
+		if (e->service.pid == 0)
+			child_stop(&e->fetcher);
+		else if (child_is_due(&e->fetcher) && fetcher_is_needed(s->home, e->id))
+			child_begin(&e->fetcher, fetcher_start(s->home, e->id));
+		if (!e->is_wanted && e->service.pid == 0 && e->settler.pid == 0 && e->fetcher.pid == 0)
 			e->id = 0;
 	}
 	json_decref(rows);
@@ -191,6 +199,12 @@ bool services_take_exit(struct services *s, pid_t pid, int how)
 			child_end(&e->settler);
 			if (how == 0)
 				e->settler = (struct child_slot){ 0 };
+			return true;
+		}
+		if (e->fetcher.pid == pid) {
+			child_end(&e->fetcher);
+			if (!WIFSIGNALED(how) || WTERMSIG(how) != SIGTERM)
+				log_event(LOG_LEVEL_WARN, "fetcher-ended", e->id, how);
 			return true;
 		}
 		if (e->service.pid == pid) {
@@ -221,9 +235,13 @@ void services_count(const struct services *s, uint64_t *running, uint64_t *faili
 
 void services_stop(struct services *s, uint64_t deadline_ms)
 {
-	for (size_t i = 0; i < SERVICES_MAX; i++)
+	for (size_t i = 0; i < SERVICES_MAX; i++) {
 		child_stop(&s->entry[i].service);
-	for (size_t i = 0; i < SERVICES_MAX; i++)
+		child_stop(&s->entry[i].fetcher);
+	}
+	for (size_t i = 0; i < SERVICES_MAX; i++) {
 		child_await(&s->entry[i].service, deadline_ms);
+		child_await(&s->entry[i].fetcher, deadline_ms);
+	}
 	dir_empty(s->home, FOLDERS_RUNNING);
 }

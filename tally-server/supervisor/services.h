@@ -15,7 +15,7 @@ enum { SERVICES_MAX = 512 };
 
 struct services_entry {
 	uint64_t id;                       /* 0: unused */
-	struct child_slot service, settler;
+	struct child_slot service, settler, fetcher;
 	char name[SETTINGS_NAME_BYTES];    /* the election's name when the service started */
 	uint64_t revision;                 /* its revision at that time; 0 if the service failed */
 	uint64_t started_s;
@@ -34,7 +34,7 @@ struct services {
 MUST_USE enum status services_open(struct services *s, struct fault *fault);
 /* Starts and stops whatever is due.  Call it after each change, and about once a second. */
 MUST_USE enum status services_update(struct services *s, struct fault *fault);
-/* Records the exit of a reaped child. Returns false if it was neither a service nor a settler. */
+/* Records the exit of a reaped child. Returns false if it does not belong to an election. */
 bool services_take_exit(struct services *s, pid_t pid, int how);
 /* Counts the running services, and the elections whose processes keep failing. */
 void services_count(const struct services *s, uint64_t *running, uint64_t *failing);

@@ -3,8 +3,10 @@
  */
 #include "tally-server/supervisor/settings.h"
 
+#include "common/base/address_filter.h"
 #include "common/text/hex.h"
 #include "tally-server/host/backup/offsite.h"
+#include "tally-server/host/partner_list.h"
 
 #include <string.h>
 #include <strings.h>
@@ -38,6 +40,10 @@ const struct conf_key SETTINGS_KEYS[] = {
 	{ "limits", "members", CONF_NUMBER, "100000", 1, LIMIT_VOTERS, "members in one election" },
 	{ "ports", "first", CONF_NUMBER, "20000", 1024, 65535, "the first port for the nodes" },
 	{ "ports", "last", CONF_NUMBER, "32767", 1024, 65535, "the last; an election takes 224" },
+	{ "partners", "running_each", CONF_NUMBER, "5", 0, 250,
+	  "running elections of one other server in which this one is a partner" },
+	{ "partners", "exceptions", CONF_TEXT, "", 0, PARTNER_LIST_EXCEPTIONS_BYTES - 1,
+	  "private addresses, networks and names at which partners may be contacted" },
 	{ NULL, NULL, CONF_TEXT, NULL, 0, 0, NULL }
 };
 
@@ -98,6 +104,7 @@ static enum status check_domain(struct settings *s, struct fault *fault)
 	if (s->name_max >= SETTINGS_NAME_BYTES)
 		s->name_max = SETTINGS_NAME_BYTES - 1;
 	settings_origin(s->console, s, "console");
+	s->host = strchr(s->console, '.') + 1;
 	return ST_OK;
 }
 
@@ -126,6 +133,9 @@ static enum status check(struct settings *s, struct fault *fault)
 	if (s->first_port + SETTINGS_LEASE_PORTS - 1 > s->last_port)
 		return refuse(s, "ports", "last", FAULT_TEXT("there are too few ports for one election"),
 		              fault);
+	if (!address_filter_is_valid(s->exceptions))
+		return refuse(s, "partners", "exceptions", FAULT_TEXT("give addresses like 10.0.0.7 or "
+		              "networks like 10.0.0.0/24, separated by spaces"), fault);
 	return check_domain(s, fault);
 }
 
@@ -152,6 +162,8 @@ static enum status take_values(struct settings *s, struct fault *fault)
 	s->members_max = conf_number(c, "limits", "members");
 	s->first_port = (unsigned int)conf_number(c, "ports", "first");
 	s->last_port = (unsigned int)conf_number(c, "ports", "last");
+	s->running_partner_max = conf_number(c, "partners", "running_each");
+	s->exceptions = conf_text(c, "partners", "exceptions");
 	return check(s, fault);
 }
 

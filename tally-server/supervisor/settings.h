@@ -25,7 +25,7 @@ enum {
 
 extern const struct conf_key SETTINGS_KEYS[];
 
-/* The strings point into conf. */
+/* The strings point into conf or `console`. */
 struct settings {
 	struct conf conf;
 	struct dir home;
@@ -42,7 +42,10 @@ struct settings {
 	bool has_backup_key;
 	uint8_t backup_key[BOX_KEY_BYTES];
 	char console[SETTINGS_ORIGIN_BYTES];
+	const char *host;                 /* the domain with any port, as partners list it */
+	const char *exceptions;           /* for common/base/address_filter.h */
 	uint64_t running_max, running_each_max, elections_each_max, members_max;
+	uint64_t running_partner_max;
 	unsigned int first_port, last_port;
 };
 

@@ -84,7 +84,9 @@ enum status sites_publish(const struct dir *home, const struct record *r, struct
 	    (st = folders_make_election(home, r->id, fault)) != ST_OK ||
 	    (st = mirror(&site, &election, "result", fault)) != ST_OK ||
 	    (st = mirror_votes(&site, &election, fault)) != ST_OK ||
-	    (st = mirror(&site, &election, "status", fault)) != ST_OK)
+	    (st = mirror(&site, &election, "status", fault)) != ST_OK ||
+	    (dir_has(&election, "public/peer") &&
+	     (st = dir_publish(&site, fault, "peer", &election, "public/peer")) != ST_OK))
 		return st;
 	return dir_has(&election, "public/state") ?
 	       dir_publish(&site, fault, "state", &election, "public/state") : ST_OK;

@@ -5,6 +5,9 @@
  * front end serves that name from HOME/sites/NAME, which has copies of the election's public pages.
  * Otherwise the gateway of election ID serves it. So the front end needs no access to any
  * election's folder.
+ *
+ * The folder also has the list of partners (host/partner_list.h), for the gateways and fetchers. No
+ * election can have that file's name.
  */
 #ifndef KALPIS_SUPERVISOR_SITES_H
 #define KALPIS_SUPERVISOR_SITES_H

@@ -8,6 +8,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/log.h"
+#include "tally-server/host/partners/wanted.h"
 #include "tally-server/host/program.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/notice.h"
@@ -31,6 +32,12 @@ static const char SAVED[] = "private/backed-up";
  * the web processes can write, so that they cannot make a backup fail. */
 static const char *const NOT_OF_ELECTION[] = {
 	"gateway-data/*", "inbox/*", "test", "*.log", "*/log", "*/*.log", OPENING_SAVED, SAVED, NULL
+};
+/* With partners, a restored server must be unable to decrypt or to sign from an old state
+ * (docs/spec/partners.md 5.4). The other files are written again every minute. */
+static const char *const NOT_WITH_PARTNERS[] = {
+	("private/" LAYOUT_AUTOMATIC), "private/server-*/data", WANTED_FOLDER, "public/peer",
+	"private/awaited-*", NULL
 };
 static const char *const NOT_OF_SERVER[] = {
 	FOLDERS_ELECTIONS, FOLDERS_RUNNING, FOLDERS_HOSTED, FOLDERS_SITES, FOLDERS_MAIL, FOLDERS_FRONT,
@@ -77,7 +84,8 @@ static void pack_election(struct backup *b, size_t i, const struct file_names *o
 	const char *id = b->elections.name[i];
 	const struct dir running = dir_child(&b->s->home, FOLDERS_RUNNING);
 	const struct snapshot snapshot = { election_folder(&b->s->home, id), NOT_OF_ELECTION,
-	                                   (pid_t)dir_number(&running, id) };
+	                                   (pid_t)dir_number(&running, id), NOT_WITH_PARTNERS,
+	                                   "private/" OFFER_FILE };
 	const bool has_opened = dir_has(&snapshot.folder, OPENED);
 	struct part_name name = parts_find(old, id);
 	struct fault fault = { 0 };
@@ -121,7 +129,7 @@ static enum status pack_elections(struct backup *b, struct fault *fault)
  * changed meanwhile. */
 static enum status pack(struct backup *b, struct fault *fault)
 {
-	const struct snapshot server = { b->s->home, NOT_OF_SERVER, 0 };
+	const struct snapshot server = { .folder = b->s->home, .left_out = NOT_OF_SERVER };
 	char before[SNAPSHOT_STAMP_TEXT] = "", after[SNAPSHOT_STAMP_TEXT];
 	enum status st = snapshot_stamp(&server, after, fault);
 

@@ -1,6 +1,6 @@
 /*
- * commands.c: the operator's commands of kalpis-server: setup, restore, backup, token, status and
- * approve.
+ * commands.c: the operator's commands of kalpis-server: setup, restore, backup, token, status,
+ * approve and partner.
  */
 #include "tally-server/supervisor/operator/commands.h"
 
@@ -11,6 +11,7 @@
 #include "tally-server/host/online/online.h"
 #include "tally-server/supervisor/operator/backups.h"
 #include "tally-server/supervisor/operator/overview.h"
+#include "tally-server/supervisor/operator/partner_commands.h"
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/operator/questions.h"
 #include "tally-server/supervisor/operator/restore.h"
@@ -23,7 +24,9 @@
 
 enum { DAY_S = 24 * 3600 };
 
-struct commands_options commands_options = { .days = 365, .port = 22 };
+static const char *words[COMMANDS_WORDS_MAX];
+struct commands_options commands_options = { .days = 365, .port = 22,
+                                             .words = { words, 0, COMMANDS_WORDS_MAX } };
 static const struct commands_options *const opt = &commands_options;
 
 static int finish(enum status st, const struct fault *fault)
@@ -264,4 +267,21 @@ int commands_approve(void)
 	    (opt->operand != NULL && !opt->yes && !opt->no && !talk_is_there()))
 		return misuse(FAULT_TEXT("give the question's ID, and either --yes or --no"));
 	return with_settings(approve);
+}
+
+static enum cli_exit verdict;
+
+static enum status manage_partners(const struct settings *s, struct fault *fault)
+{
+	return partner_commands_run(s, &verdict, opt->operand, &opt->words, fault);
+}
+
+int commands_partner(void)
+{
+	int code;
+
+	if (!partner_commands_is_valid(opt->operand, opt->words.count))
+		return misuse(FAULT_TEXT("give one of these: add HOST, check, list, remove HOST, withdraw "
+		                         "NAME"));
+	return (code = with_settings(manage_partners)) == CLI_YES ? (int)verdict : code;
 }

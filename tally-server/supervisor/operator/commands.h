@@ -7,12 +7,14 @@
 #ifndef KALPIS_OPERATOR_COMMANDS_H
 #define KALPIS_OPERATOR_COMMANDS_H
 
-#include <stdbool.h>
-#include <stdint.h>
+#include "common/base/cli.h"
+
+enum { COMMANDS_WORDS_MAX = 32 };
 
 struct commands_options {
 	const char *home;        /* NULL: the installed server */
 	const char *operand;     /* NULL: none was given */
+	struct cli_list words;   /* further operands */
 	const char *config, *revoke;
 	uint64_t days, port;
 	bool watch, yes, no;
@@ -24,6 +26,7 @@ int commands_setup(void);
 int commands_token(void);
 int commands_status(void);
 int commands_approve(void);
+int commands_partner(void);
 int commands_backup(void);
 int commands_restore(void);
 

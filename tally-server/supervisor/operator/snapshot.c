@@ -27,9 +27,9 @@ enum { SETTLE_US = 25000 };
 
 static const char LIST[] = "snapshot-files";
 
-static bool is_left_out(const struct snapshot *s, const char *name)
+static bool matches(const char *const *patterns, const char *name)
 {
-	for (const char *const *pattern = s->left_out; *pattern != NULL; pattern++)
+	for (const char *const *pattern = patterns; pattern != NULL && *pattern != NULL; pattern++)
 		if (fnmatch(*pattern, name, FNM_PATHNAME) == 0)
 			return true;
 	return false;
@@ -71,7 +71,8 @@ static enum status walk(const struct snapshot *s, char stamp[static SNAPSHOT_STA
 		const char *name = e->fts_level == 0 ? "." : e->fts_path + strlen(root.path) + 1;
 		const int kind = e->fts_info;
 
-		if (is_left_out(s, name))
+		if (matches(s->left_out, name) ||
+		    (matches(s->left_out_if_marked, name) && dir_has(&s->folder, s->marker)))
 			(void)fts_set(tree, e, FTS_SKIP);
 		else if (kind == FTS_F || kind == FTS_D || kind == FTS_SL)
 			add_entry(&h, list, name, e->fts_statp);

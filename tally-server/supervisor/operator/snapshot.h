@@ -16,6 +16,9 @@ struct snapshot {
 	struct dir folder;
 	const char *const *left_out;   /* patterns of fnmatch for relative paths; ends with NULL */
 	pid_t group;                   /* the process group that may be paused; 0: none */
+	/* More patterns, which apply while the file `marker` exists. A file that is only ever written
+	 * after the marker is thus never packed. Both may be NULL. */
+	const char *const *left_out_if_marked, *marker;
 };
 
 /* Computes the folder's stamp: a digest of the names, sizes and modification times of its files,
