@@ -4,4 +4,5 @@ CONSOLE_SRC := $(addprefix tally-server/console/,main.c front.c forward.c) \
 $(eval $(call program,kalpis-console,$(CONSOLE_SRC),$(OFFLINE_AR),-lmicrohttpd -ljansson -pthread $(SIGNER_LIBS)))
 
 # The assembler includes the page, which -MMD does not see.
-$(call obj,tally-server/console/front.c): tally-server/console/web/built/console.html
+$(call obj,tally-server/console/front.c): \
+	$(addprefix tally-server/console/web/built/,console.html catalogues.txt)

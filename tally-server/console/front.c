@@ -23,9 +23,12 @@ enum { BODIES_BYTES = 128 << 20, NAME_BYTES = 64, IDLE_MS = 1000 };
 static const char NAME_LETTERS[] = "abcdefghijklmnopqrstuvwxyz0123456789-";
 static const char NO_FRAMES[] = "frame-ancestors 'none'";   /* the page sets the rest of its CSP */
 
-extern const char front_page[];
+extern const char front_page[], front_catalogues[];
 __asm__(".pushsection .rodata\n"
-        ".global front_page\n"
+        ".global front_page, front_catalogues\n"
+        "front_catalogues:\n"
+        ".incbin \"tally-server/console/web/built/catalogues.txt\"\n"
+        ".byte 0\n"
         "front_page:\n"
         ".incbin \"tally-server/console/web/built/console.html\"\n"
         ".byte 0\n"
@@ -57,6 +60,21 @@ static enum MHD_Result send_missing(struct peer *c)
 	                 words_in(forward_language(c), "There is no page at this address. If the "
 	                          "election has only just started, try again in a minute."),
 	                 (struct peers_header){ 0 });
+}
+
+/* Sends the console's translation into one language. Each has a line: its tag, a space and JSON. */
+static enum MHD_Result send_catalogue(struct peer *c, const char *tag)
+{
+	const size_t len = strlen(tag);
+
+	for (const char *line = front_catalogues, *end; (end = strchr(line, '\n')) != NULL;
+	     line = end + 1)
+		if (strcspn(line, " ") == len && strncmp(line, tag, len) == 0)
+			return peers_respond(c, MHD_HTTP_OK,
+			                     peers_constant(line + len, (size_t)(end - line) - len),
+			                     "application/json", static_file_strict_policy,
+			                     (struct peers_header){ 0 });
+	return send_missing(c);
 }
 
 /* Opens a folder of an election's published pages. Returns -1 if there is no such folder. */
@@ -193,6 +211,8 @@ static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const
 	find_site(site, c);
 	if (strcmp(site, "console") != 0)
 		return send_site(f, c, site, path);
+	if (strncmp(path, "/words/", strlen("/words/")) == 0)
+		return send_catalogue(c, path + strlen("/words/"));
 	if (strcmp(path, "/") != 0)
 		return redirect(c, "/");
 	return peers_respond(c, MHD_HTTP_OK, peers_constant(front_page, strlen(front_page)),
