@@ -74,6 +74,7 @@ static void add_programs(struct paths *p)
 
 enum status child_confine(const char *const *write, const char *const *read, bool has_tcp)
 {
+	static struct paths programs;   /* kept, because a confined process cannot list them again */
 	const char *certificates = getenv("SSL_CERT_FILE");
 	struct paths w = { .count = 0 }, r = { .count = 0 };
 	enum status st;
@@ -82,10 +83,12 @@ enum status child_confine(const char *const *write, const char *const *read, boo
 	add_all(&w, write);
 	add_all(&r, SYSTEM);
 	add_all(&r, read);
-	add_programs(&r);
+	if (programs.count == 0)
+		add_programs(&programs);
+	add_all(&r, (const char *const *)programs.at);
 	if (certificates != NULL)
 		add(&r, certificates);
-	st = w.is_incomplete || r.is_incomplete ? ST_LIMIT :
+	st = w.is_incomplete || r.is_incomplete || programs.is_incomplete ? ST_LIMIT :
 	     sandbox_child((const char *const *)w.at, (const char *const *)r.at, has_tcp);
 	for (size_t i = 0; i < PATHS_MAX; i++) {
 		free(w.at[i]);

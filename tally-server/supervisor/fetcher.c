@@ -228,6 +228,7 @@ enum status fetcher_ask(const struct settings *s, struct https_request *r, const
 {
 	struct envelope request = { 0 }, response = { 0 };
 	struct partner_list list;
+	struct log_line line;
 	enum status st;
 
 	partners_load(&list, s);
@@ -238,7 +239,9 @@ enum status fetcher_ask(const struct settings *s, struct https_request *r, const
 		.argv = ARGV("kalpis-server", "fetch"), .write = ARGV("/dev/null"), .has_tcp = true,
 	}, clock_mono_ms() + r->timeout_ms + START_MS);
 	if (st != ST_OK || response.len > r->max_bytes) {
-		r->st = fault_set(&r->fault, ST_IO, "a server cannot be started");
+		r->st = fault_set(&r->fault, ST_IO, "%s", fault_reason(ST_INTERNAL));
+		log_begin(&line, LOG_LEVEL_ERROR, "fetcher-ended");
+		log_end(&line);
 	} else if ((r->st = (enum status)envelope_number(&response, "st")) != ST_OK) {
 		(void)fault_set(&r->fault, r->st, "%s", envelope_text(&response, "what"));
 	} else {
