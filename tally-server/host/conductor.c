@@ -4,6 +4,7 @@
  */
 #include "tally-server/host/conductor.h"
 
+#include "common/base/address_filter.h"
 #include "common/base/clock.h"
 #include "common/office/due.h"
 #include "common/office/office.h"
@@ -16,6 +17,7 @@
 #include "tally-server/host/proposals.h"
 #include "tally-server/host/uploads.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 
@@ -27,6 +29,22 @@ void conductor_note_change(struct conductor *c, enum conductor_change what)
 	c->has_advanced = true;
 	if (c->hooks != NULL && c->hooks->changed != NULL)
 		c->hooks->changed(c->ctx, what);
+}
+
+static unsigned int count_nodes(const struct conductor *c)
+{
+	return c->has_partners ? 1 : c->trustees;
+}
+
+unsigned int conductor_node_of(const struct conductor *c, unsigned int trustee)
+{
+	return c->has_partners ? 0 : trustee;
+}
+
+/* Are the officer and the registrar on this machine? */
+static bool has_officials(const struct conductor *c)
+{
+	return c->own == 0;
 }
 
 /* --- keys, manifest and genesis block --------------------------------------------------------- */
@@ -41,12 +59,13 @@ static enum status make_keys(struct conductor *c, struct fault *fault)
 		return ST_OK;
 	first_port = c->first_port != 0 ? c->first_port :
 	             nodes_choose_ports(c->trustees, c->avoided_port);
-	for (unsigned int i = 0; st == ST_OK && i < c->trustees; i++) {
-		st = nodes_create(work, i, c->node_host, first_port + i * NODE_PORTS, fault);
+	for (unsigned int i = 0; st == ST_OK && i < count_nodes(c); i++) {
+		st = nodes_create(work, i, c->node_host, first_port + i * NODE_PORTS,
+		                  c->has_partners && strcmp(c->node_host, NODES_LOOPBACK) != 0, fault);
 		if (st == ST_OK && c->manifest_name != NULL && c->automatic == NULL)
 			st = invitation_make_token(work, i, fault);
 	}
-	if (st != ST_OK || (st = officials_make_keys(c, fault)) != ST_OK)
+	if (st != ST_OK || (has_officials(c) && (st = officials_make_keys(c, fault)) != ST_OK))
 		return st;
 	c->has_advanced = true;
 	return dir_mark(work, fault, LAYOUT_KEYS_MADE);
@@ -68,7 +87,7 @@ static enum status define(struct conductor *c, struct fault *fault)
 	if (c->fingerprint[0] != '\0')
 		return ST_OK;
 	if (!dir_has(work, LAYOUT_MANIFEST)) {
-		if (!have_all(c, TRUSTEE_CARD))
+		if (!has_officials(c) || !have_all(c, TRUSTEE_CARD))
 			return ST_OK;
 		st = officials_define(c, fault);
 	}
@@ -95,14 +114,28 @@ static enum status make_genesis(struct conductor *c, struct fault *fault)
 
 static bool needs_nodes(const struct conductor *c)
 {
-	return !c->is_placeholder && dir_has(&c->dir.work, LAYOUT_GENESIS);
+	return !c->is_placeholder && dir_has(&c->dir.work, LAYOUT_GENESIS) &&
+	       !dir_has(&c->dir.work, LAYOUT_NO_NODE);
+}
+
+/* Only the node gets the filter, because the other programs reach it at a loopback address. */
+static enum status start_node(struct conductor *c, unsigned int index, struct fault *fault)
+{
+	enum status st;
+
+	if (c->address_filter != NULL && setenv(ADDRESS_FILTER_VARIABLE, c->address_filter, 1) != 0)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	st = nodes_start(&c->dir.work, &c->node[index], index, fault);
+	if (c->address_filter != NULL)
+		(void)unsetenv(ADDRESS_FILTER_VARIABLE);
+	return st;
 }
 
 enum status conductor_start_nodes(struct conductor *c, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	for (unsigned int i = 0; i < c->trustees && needs_nodes(c); i++) {
+	for (unsigned int i = 0; i < count_nodes(c) && needs_nodes(c); i++) {
 		enum status started;
 
 		if (c->node[i] > 0 && waitpid(c->node[i], NULL, WNOHANG) == 0)
@@ -111,7 +144,7 @@ enum status conductor_start_nodes(struct conductor *c, struct fault *fault)
 			(void)fault_set(fault, ST_AGAIN, "node %u stopped, and is being started again", i + 1);
 			st = nodes_explain(&c->dir.work, i, fault);
 		}
-		if ((started = nodes_start(&c->dir.work, &c->node[i], i, fault)) != ST_OK)
+		if ((started = start_node(c, i, fault)) != ST_OK)
 			return started;
 	}
 	return st;
@@ -143,7 +176,7 @@ static bool is_export_due(struct conductor *c, const char *height)
 	return strcmp(phase, "open") != 0;
 }
 
-static enum status verify_export(struct conductor *c, struct fault *fault)
+static enum status verify_archive(struct conductor *c, struct fault *fault)
 {
 	const struct dir *work = &c->dir.work;
 	uint8_t fingerprint[32];
@@ -151,8 +184,7 @@ static enum status verify_export(struct conductor *c, struct fault *fault)
 	bool is_same_phase;
 	enum status st;
 
-	if ((st = nodes_export(work, fault)) != ST_OK ||
-	    (st = layout_fingerprint(fingerprint, work, fault)) != ST_OK)
+	if ((st = layout_fingerprint(fingerprint, work, fault)) != ST_OK)
 		return st;
 	st = office_archive(&read, dir_path(work, LAYOUT_ARCHIVE).text, fingerprint, fault);
 	if (st == ST_OK && c->manifest_name != NULL)
@@ -176,13 +208,16 @@ static enum status read_chain(struct conductor *c, struct fault *fault)
 
 	_Static_assert(sizeof(height) == sizeof(c->height), "copied below");
 	if (!needs_nodes(c))
-		return ST_OK;
+		return c->chain.election == NULL && dir_has(&c->dir.work, LAYOUT_NO_NODE) &&
+		       dir_has(&c->dir.work, LAYOUT_ARCHIVE) ? verify_archive(c, fault) : ST_OK;
 	nodes_status(&c->dir.work, "height", height);
-	if (height[0] == '\0')
+	if (height[0] == '\0' ||
+	    strtoull(height, NULL, 10) < dir_number(&c->dir.work, LAYOUT_HEIGHT_MIN))
 		return fault_set(fault, ST_AGAIN, "the nodes do not answer");
 	if (!is_export_due(c, height))
 		return ST_OK;
-	if ((st = verify_export(c, fault)) != ST_OK)
+	if ((st = nodes_export(&c->dir.work, fault)) != ST_OK ||
+	    (st = verify_archive(c, fault)) != ST_OK)
 		return st;
 	memcpy(c->height, height, sizeof(height));
 	c->exported_ms = clock_mono_ms();
@@ -201,6 +236,7 @@ void conductor_stop(struct conductor *c)
 	audit_free(&c->chain);
 	memset(&c->chain, 0, sizeof(c->chain));
 	c->fingerprint[0] = c->height[0] = '\0';
+	c->verdict = (struct conductor_verdict){ .answer = AUTO_YES };
 	c->has_devices = false;
 }
 
@@ -220,7 +256,7 @@ static enum status enrol(struct conductor *c, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	if (!is_key_ready(c) || c->has_devices || c->is_held)
+	if (!has_officials(c) || !is_key_ready(c) || c->has_devices || c->is_held)
 		return ST_OK;
 	if (election_roll(c->chain.election) == NULL) {
 		if (!dir_has(&c->dir.work, LAYOUT_ROLL))
@@ -284,6 +320,7 @@ enum task conductor_task(const struct conductor *c, unsigned int trustee)
 	const struct dir *work = &c->dir.work;
 	const unsigned int number = trustee + 1;
 	struct due due;
+	bool may_decrypt;
 
 	if (!dir_has(work, LAYOUT_MANIFEST))
 		return dir_has(work, layout_name(TRUSTEE_CARD, trustee).text) ? TASK_WAIT : TASK_CARD;
@@ -293,10 +330,11 @@ enum task conductor_task(const struct conductor *c, unsigned int trustee)
 	due_of(&due, c->chain.election);
 	if (trustee_in(due.act <= DUE_CONFIRM ? due.by : due.lists, number))
 		return TASK_CEREMONY;
-	if (proposal_awaits(c, trustee))
-		return TASK_APPROVE;
 	if (due.act == DUE_MIX)
 		due.by &= (trustee_set)-due.by;   /* keep the lowest bit: mixers act in numerical order */
-	return (due.act == DUE_SHARE || due.act == DUE_MIX) && trustee_in(due.by, number) ?
-	       TASK_DECRYPT : TASK_WAIT;
+	may_decrypt = (due.act == DUE_SHARE || due.act == DUE_MIX) && trustee_in(due.by, number);
+	/* A server may never approve the proposal, so that must not keep it from its own step. */
+	if (proposal_awaits(c, trustee) && !(may_decrypt && c->has_partners))
+		return TASK_APPROVE;
+	return may_decrypt ? TASK_DECRYPT : TASK_WAIT;
 }

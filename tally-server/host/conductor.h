@@ -7,6 +7,10 @@
  * and LAYOUT_PASSPHRASE first.  It decides how trustees are reached and how codes are delivered,
  * and it requests every proposal other than `open` (proposals.h).
  *
+ * With partner servers, each server runs a conductor for one trustee and its node.  The caller
+ * then stores the other trustees' public-key files, signatures and approvals, and on a partner also
+ * the manifest and the proposals.
+ *
  * Nodes and trustees are separate processes.  Nothing here prints or depends on the current
  * directory.  Trustees are indexed from 0; file names and sets of trustees count them from 1.
  */
@@ -15,6 +19,7 @@
 
 #include "common/audit/audit.h"
 #include "common/base/passphrase.h"
+#include "common/office/auto_policy.h"
 #include "tally-server/host/layout.h"
 
 #include <sys/types.h>
@@ -32,6 +37,14 @@ struct conductor_trustee {
 	char key[TRUSTEE_KEY_NAME];
 	const struct passphrase *passphrase;   /* of that key; NULL: LAYOUT_PASSPHRASE */
 	bool is_paused;                        /* this machine must not use the key now */
+};
+
+/* With partners: the automatic trustee's answer about its current task. */
+struct conductor_verdict {
+	enum auto_answer answer;               /* AUTO_YES also if it has no task */
+	char clause[32];
+	char reason[FAULT_TEXT_BYTES];
+	uint8_t subject[32], inputs[32];       /* digests of the task, and of all that it depends on */
 };
 
 enum conductor_change {
@@ -59,6 +72,7 @@ struct conductor {
 	char height[HEIGHT_TEXT];             /* chain height at the last export; "" forces one */
 	pid_t node[LIMIT_TRUSTEES];           /* 0: not running */
 	uint64_t grown_ms, exported_ms;
+	struct conductor_verdict verdict;
 	bool has_devices;                     /* admit_devices has succeeded */
 	bool has_advanced;                    /* the last step changed something */
 
@@ -68,7 +82,10 @@ struct conductor {
 	struct conductor_trustee trustee[LIMIT_TRUSTEES];
 	const struct conductor_hooks *hooks;
 	void *ctx;
-	const char *node_host;                /* the address at which the nodes listen */
+	const char *node_host;                /* the address at which the nodes are reached */
+	bool has_partners;
+	unsigned int own;                     /* with partners: this server's trustee; home's is 0 */
+	const char *address_filter;           /* unless NULL: the nodes' ADDRESS_FILTER_VARIABLE */
 	/* Unless NULL: the trustees on this machine follow the policy of `tally-trustee auto`, and
 	 * their keys are in this folder, which is relative to the working folder. */
 	const char *automatic;
@@ -103,6 +120,8 @@ MUST_USE enum status conductor_refresh(struct conductor *c, struct fault *fault)
  * The "Settings" fields are kept. */
 void conductor_stop(struct conductor *c);
 
+/* Returns the index under which this machine keeps the trustee's node. */
+unsigned int conductor_node_of(const struct conductor *c, unsigned int trustee);
 /* Is the election in this phase? False while there is no chain. */
 bool conductor_is_in(const struct conductor *c, enum election_phase phase);
 /* True if the election has ended or was cancelled, and the chain is still being exported again to

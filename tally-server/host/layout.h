@@ -34,6 +34,11 @@ struct election_dir {
 #define LAYOUT_AUTOMATIC  "trustee"           /* a folder: the automatic trustees' keys */
 #define LAYOUT_KEYS_MADE  "keys-made"         /* marks that nodes and officials have their keys */
 
+/* Only with partner servers (docs/spec/partners.md). */
+#define LAYOUT_AUTOMATIC_OFFER LAYOUT_AUTOMATIC "/offer"   /* common/office/auto_offer.h */
+#define LAYOUT_NO_NODE    "no-node"           /* the chain is LAYOUT_ARCHIVE, and no node runs */
+#define LAYOUT_HEIGHT_MIN "height-min"        /* below this height the node is still recovering */
+
 #define LAYOUT_OFFICER_KEY    "officer.key"
 #define LAYOUT_OFFICER_CARD   "officer.card"
 #define LAYOUT_REGISTRAR_KEY  "registrar.key"

@@ -7,22 +7,51 @@
 #include "common/base/clock.h"
 #include "common/office/auto_record.h"
 #include "common/office/due.h"
+#include "crypto/hash.h"
+#include "crypto/mem.h"
 #include "tally-server/host/nodes.h"
 #include "tally-server/host/program.h"
 #include "tally-server/host/proposals.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 enum { EXPORT_AGAIN_MS = 5000 };
 
+#define OUTPUT "verdict"   /* with partners: what the automatic trustee printed last */
+
+/* Runs `tally-trustee auto` for an election with partners, and keeps its answer.  Every answer but
+ * yes gives ST_AGAIN. */
+static enum status run_for_verdict(struct conductor *c, const char *const argv[],
+                                   struct fault *fault)
+{
+	struct conductor_verdict *v = &c->verdict;
+	const int code = program_capture(&c->dir.work, OUTPUT, argv);
+	char output[DIR_TEXT];
+	const char *clause = dir_get(&c->dir.work, output, sizeof(output), OUTPUT) ?
+	                     strstr(output, "clause=") : NULL;
+
+	v->answer = clause == NULL ? AUTO_YES : code == CLI_TEMPORARY ? AUTO_WAIT :
+	            code == CLI_UNSURE ? AUTO_ASK : AUTO_NEVER;
+	clause = clause == NULL ? "" : clause + strlen("clause=");
+	(void)snprintf(v->clause, sizeof(v->clause), "%.*s", (int)strcspn(clause, "\n"), clause);
+	if (code == CLI_YES)
+		return ST_OK;
+	(void)fault_set(fault, ST_IO, "%s %s did not work", argv[0], argv[1]);
+	(void)program_explain(&c->dir.work, OUTPUT, argv[0], 0, fault);
+	memcpy(v->reason, fault->what, sizeof(v->reason));
+	return v->answer == AUTO_YES ? ST_IO : ST_AGAIN;
+}
+
 /* Runs a command of tally-trustee with this trustee's key.  `more` has at most eight arguments.
  * ST_AGAIN: an automatic trustee waits, or has asked the operator. */
-static enum status run_as(const struct conductor *c, unsigned int trustee, const char *command,
+static enum status run_as(struct conductor *c, unsigned int trustee, const char *command,
                           const char *const more[], struct fault *fault)
 {
 	const struct conductor_trustee *t = &c->trustee[trustee];
 	const bool is_automatic = strcmp(command, "auto") == 0;
-	const char *argv[16] = { "tally-trustee", command, "--key", t->key };
+	const struct layout_name request = layout_name(TRUSTEE_APPROVAL, 0);
+	const char *argv[20] = { "tally-trustee", command, "--key", t->key };
 	size_t count = 4;
 	enum status st;
 	int code;
@@ -31,13 +60,21 @@ static enum status run_as(const struct conductor *c, unsigned int trustee, const
 		argv[count++] = "--passphrase-file=" LAYOUT_PASSPHRASE;
 	if (is_automatic && c->is_meeting)
 		argv[count++] = "--meeting";
+	if (is_automatic && c->has_partners)
+		argv[count++] = "--offer=" LAYOUT_AUTOMATIC_OFFER;
+	if (is_automatic && c->own != 0 && dir_has(&c->dir.work, request.text)) {
+		argv[count++] = "--request";
+		argv[count++] = request.text;
+	}
 	for (size_t i = 0; more[i] != NULL; i++)
 		argv[count++] = more[i];
+	if (is_automatic && c->has_partners)
+		return run_for_verdict(c, argv, fault);
 	st = program_run_for_code(&c->dir.work, &code, t->passphrase, argv, fault);
 	return is_automatic && (code == CLI_TEMPORARY || code == CLI_UNSURE) ? ST_AGAIN : st;
 }
 
-static enum status run_task(const struct conductor *c, unsigned int trustee, enum task task,
+static enum status run_task(struct conductor *c, unsigned int trustee, enum task task,
                             const char *out, struct fault *fault)
 {
 	const char *name = conductor_task_name(task);
@@ -55,22 +92,23 @@ static enum status run_task(const struct conductor *c, unsigned int trustee, enu
 	              fault);
 }
 
-static enum status make_card(const struct conductor *c, unsigned int trustee, struct fault *fault)
+static enum status make_card(struct conductor *c, unsigned int trustee, struct fault *fault)
 {
 	const struct dir *work = &c->dir.work;
+	const unsigned int node = conductor_node_of(c, trustee);
 	char address[NODES_ADDRESS], name[TRUSTEE_NAME_BYTES + 8];
 	enum status st = ST_OK;
 
 	if (!dir_has(work, LAYOUT_KEYS_MADE))
 		return ST_OK;
-	(void)dir_get(work, address, sizeof(address), layout_name(NODE_ADDRESS, trustee).text);
+	(void)dir_get(work, address, sizeof(address), layout_name(NODE_ADDRESS, node).text);
 	(void)snprintf(name, sizeof(name), "--name=%s", c->trustee[trustee].name);
 	if (!dir_has(work, c->trustee[trustee].key))
 		st = run_as(c, trustee, "keygen", ARGV(NULL), fault);
 	if (st != ST_OK)
 		return st;
 	return run_as(c, trustee, "card", ARGV(name, "--address", address, "--node",
-	                                       layout_name(NODE_PUBLIC_KEYS, trustee).text, "--out",
+	                                       layout_name(NODE_PUBLIC_KEYS, node).text, "--out",
 	                                       layout_name(TRUSTEE_CARD, trustee).text), fault);
 }
 
@@ -86,7 +124,7 @@ static struct layout_name answer_name(unsigned int trustee, unsigned int number)
 	return name;
 }
 
-static enum status act(const struct conductor *c, unsigned int trustee, enum task task,
+static enum status act(struct conductor *c, unsigned int trustee, enum task task,
                        struct fault *fault)
 {
 	switch (task) {
@@ -139,7 +177,7 @@ static bool is_needed(const struct conductor *c, enum task task, size_t answers)
 		return task != TASK_WAIT;
 	due_of(&due, c->chain.election);
 	/* A pending proposal may cancel the count, or name other mixers. */
-	return answers < due.need && !dir_has(&c->dir.work, LAYOUT_PROPOSAL);
+	return answers < due.need && (c->has_partners || !dir_has(&c->dir.work, LAYOUT_PROPOSAL));
 }
 
 /* True if the task must wait because the automatic trustee has asked the server's operator a
@@ -154,6 +192,75 @@ static bool awaits_operator(const struct conductor *c, enum task task)
 	       auto_record_pending(&q, dir_path(&c->dir.work, c->automatic).text);
 }
 
+static void hash_file(struct hash *h, const struct conductor *c, const char *name)
+{
+	uint8_t *bytes = NULL;
+	size_t len;
+
+	if (dir_read(&c->dir.work, name, &bytes, &len, PROPOSAL_BYTES_MAX) == ST_OK)
+		hash_field(h, bytes, len);
+	free(bytes);
+}
+
+/*
+ * With partners, a trustee may wait for days, and its question may become moot.  So it is asked
+ * again once a minute, or when anything changes that its answer depends on.  The answer and the
+ * question are withdrawn when the task changes.  *is_unchanged: asking again is pointless.
+ */
+static enum status follow_verdict(struct conductor *c, bool *is_unchanged, enum task task,
+                                  struct fault *fault)
+{
+	const struct path folder = dir_path(&c->dir.work, c->automatic);
+	struct conductor_verdict *v = &c->verdict, next = { .answer = AUTO_YES };
+	const bool is_first = mem_is_zero(v->subject, sizeof(v->subject));
+	struct auto_question q;
+	char state[2 * HEIGHT_TEXT];
+	struct hash h;
+
+	hash256_purpose(&h, "task");
+	hash_field_text(&h, conductor_task_name(task));
+	if (task == TASK_APPROVE)
+		hash_file(&h, c, LAYOUT_PROPOSAL);
+	hash256_final(&h, next.subject);
+	(void)snprintf(state, sizeof(state), "%llu %llu %x %d", (unsigned long long)clock_unix_min(),
+	               (unsigned long long)c->chain.blocks, c->chain.cosigned[COSIGNED_END - 1],
+	               auto_record_pending(&q, folder.text));
+	hash256_purpose(&h, "inputs");
+	hash_field_text(&h, state);
+	hash_file(&h, c, LAYOUT_AUTOMATIC_OFFER);
+	hash_file(&h, c, layout_name(TRUSTEE_APPROVAL, 0).text);
+	hash256_final(&h, next.inputs);
+	*is_unchanged = false;
+	if (memcmp(next.subject, v->subject, sizeof(v->subject)) != 0) {
+		*v = next;
+		return is_first && task != TASK_WAIT ? ST_OK : auto_record_ask(folder.text, NULL, fault);
+	}
+	*is_unchanged = v->answer != AUTO_YES && memcmp(next.inputs, v->inputs, sizeof(v->inputs)) == 0;
+	memcpy(v->inputs, next.inputs, sizeof(v->inputs));
+	return ST_OK;
+}
+
+/* Sets *task to what this machine has the trustee do now. */
+static enum status choose_task(struct conductor *c, enum task *task, unsigned int trustee,
+                               size_t answers, struct fault *fault)
+{
+	bool must_wait = false;
+	enum status st = ST_OK;
+
+	*task = TASK_WAIT;
+	if (c->trustee[trustee].key[0] == '\0')
+		return ST_OK;
+	if (!c->trustee[trustee].is_paused && is_needed(c, conductor_task(c, trustee), answers))
+		*task = conductor_task(c, trustee);
+	if (c->has_partners)
+		st = follow_verdict(c, &must_wait, *task, fault);
+	else
+		must_wait = awaits_operator(c, *task);
+	if (must_wait)
+		*task = TASK_WAIT;
+	return st;
+}
+
 enum status local_trustees_act(struct conductor *c, struct fault *fault)
 {
 	unsigned int answered[LIMIT_TRUSTEES];
@@ -164,17 +271,16 @@ enum status local_trustees_act(struct conductor *c, struct fault *fault)
 		st = auto_record_tick(dir_path(&c->dir.work, c->automatic).text, c->chain.election,
 		                      clock_unix_min(), fault);
 	for (unsigned int i = 0; st == ST_OK && i < c->trustees; i++) {
-		const bool may_act = c->trustee[i].key[0] != '\0' && !c->trustee[i].is_paused;
-		const enum task task = may_act ? conductor_task(c, i) : TASK_WAIT;
+		enum task task;
 
-		if (!is_needed(c, task, count) || awaits_operator(c, task))
+		if ((st = choose_task(c, &task, i, count, fault)) != ST_OK || task == TASK_WAIT)
 			continue;
 		if ((st = act(c, i, task, fault)) == ST_OK) {
 			if (task == TASK_CEREMONY || task == TASK_DECRYPT)
 				answered[count++] = i;
 			conductor_note_change(c, CHANGED_UPLOADS);
 		} else if (st == ST_AGAIN && task == TASK_DECRYPT &&
-		           clock_mono_ms() >= c->exported_ms + EXPORT_AGAIN_MS) {
+		           (c->has_partners || clock_mono_ms() >= c->exported_ms + EXPORT_AGAIN_MS)) {
 			c->height[0] = '\0';   /* a cosignature may be missing from the last export */
 		}
 	}
@@ -183,7 +289,7 @@ enum status local_trustees_act(struct conductor *c, struct fault *fault)
 	return count == 0 ? ST_OK : submit_answers(c, answered, count, fault);
 }
 
-enum status local_trustees_erase(const struct conductor *c, struct fault *fault)
+enum status local_trustees_erase(struct conductor *c, struct fault *fault)
 {
 	enum status st = ST_OK;
 

@@ -16,6 +16,6 @@
  */
 MUST_USE enum status local_trustees_act(struct conductor *c, struct fault *fault);
 /* Erases the decryption keys of the automatic trustees, after the result. */
-MUST_USE enum status local_trustees_erase(const struct conductor *c, struct fault *fault);
+MUST_USE enum status local_trustees_erase(struct conductor *c, struct fault *fault);
 
 #endif

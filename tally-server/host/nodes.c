@@ -58,7 +58,7 @@ unsigned int nodes_choose_ports(unsigned int count, unsigned int avoided)
 }
 
 enum status nodes_create(const struct dir *work, unsigned int index, const char *host,
-                         unsigned int port, struct fault *fault)
+                         unsigned int port, bool is_public, struct fault *fault)
 {
 	const struct layout_name folder = layout_name(NODE_FOLDER, index);
 	enum status st = ST_OK;
@@ -70,7 +70,7 @@ enum status nodes_create(const struct dir *work, unsigned int index, const char 
 		st = dir_put(work, fault, layout_name(NODE_SETTINGS, index).text,
 		             "[node]\nkey = %s/node.key\npassphrase_file = " LAYOUT_PASSPHRASE "\n"
 		             "genesis = " LAYOUT_GENESIS "\ndata = %s/data\n[net]\nbind = %s\n",
-		             folder.text, folder.text, host);
+		             folder.text, folder.text, is_public ? "*" : host);
 	if (st != ST_OK)
 		return st;
 	return dir_put(work, fault, layout_name(NODE_ADDRESS, index).text, "%s:%u", host, port);

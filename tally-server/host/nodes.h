@@ -12,13 +12,16 @@
 
 enum { NODE_PORTS = 32, NODES_VALUE = 64, NODES_ADDRESS = 320 };
 
+#define NODES_LOOPBACK "127.0.0.1"
+
 /* Looks for count * NODE_PORTS consecutive free ports that do not include `avoided`, and returns
  * the first. If several tries find none, the ports returned may be in use. The range is random,
  * because another election's stopped nodes may need their ports again. */
 unsigned int nodes_choose_ports(unsigned int count, unsigned int avoided);
-/* Writes a node's settings and address, and generates its key if it has none. */
+/* Writes a node's settings and address, and generates its key if it has none.  A public node listens
+ * on all interfaces, and any other only at `host`. */
 MUST_USE enum status nodes_create(const struct dir *work, unsigned int index, const char *host,
-                                  unsigned int port, struct fault *fault);
+                                  unsigned int port, bool is_public, struct fault *fault);
 
 MUST_USE enum status nodes_start(const struct dir *work, pid_t *pid, unsigned int index,
                                  struct fault *fault);

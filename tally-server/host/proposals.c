@@ -213,10 +213,16 @@ static enum status combine(const struct conductor *c, const struct proposal *p, 
 static enum status submit(struct conductor *c, const struct proposal *p, struct fault *fault)
 {
 	enum status st = combine(c, p, fault);
+	struct fault ignored;
 
-	if (st != ST_OK || (p->tx[0] == TX_OPEN && clock_unix_min() < c->chain.manifest->day.opens) ||
-	    (st = nodes_submit(&c->dir.work, LAYOUT_PROPOSAL_TX, fault)) != ST_OK ||
-	    (st = conductor_refresh(c, fault)) != ST_OK)
+	if (st != ST_OK || (p->tx[0] == TX_OPEN && clock_unix_min() < c->chain.manifest->day.opens))
+		return st;
+	st = nodes_submit(&c->dir.work, LAYOUT_PROPOSAL_TX, fault);
+	/* Another server may have been first, with other trustees' approvals. */
+	if (st != ST_OK && c->has_partners && conductor_refresh(c, &ignored) == ST_OK &&
+	    act_judge(c->chain.election, p) != ST_OK)
+		st = ST_OK;
+	if (st != ST_OK || (st = conductor_refresh(c, fault)) != ST_OK)
 		return st;
 	proposal_drop(c);
 	return ST_OK;

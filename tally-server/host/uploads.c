@@ -49,6 +49,21 @@ static bool read_card(struct card *out, uint8_t *bytes, size_t len)
 	return (st == ST_OK || st == ST_NOT_FOUND) && card_read(out, NULL, bytes, len) == ST_OK;
 }
 
+static bool read_trustee(struct card *out, const uint8_t *upload, size_t len)
+{
+	uint8_t bytes[CARD_BYTES_MAX];
+
+	return len <= sizeof(bytes) && read_card(out, memcpy(bytes, upload, len), len) &&
+	       out->role == CARD_TRUSTEE && out->suite == group_ristretto255();
+}
+
+bool uploads_is_card(const uint8_t *bytes, size_t len)
+{
+	struct card card;
+
+	return read_trustee(&card, bytes, len);
+}
+
 static bool has_key_of(const struct card *card, const struct dir *dir, unsigned int trustee)
 {
 	uint8_t bytes[CARD_BYTES_MAX];
@@ -80,14 +95,11 @@ static bool has_other_key(const struct conductor *c, unsigned int trustee, const
 static bool is_invited(const struct conductor *c, unsigned int i, const uint8_t *upload, size_t len)
 {
 	char text[DIR_TEXT];
-	uint8_t bytes[CARD_BYTES_MAX];
 	struct address address;
 	struct pubfile node;
 	struct card card;
 
-	return len <= sizeof(bytes) && read_card(&card, memcpy(bytes, upload, len), len) &&
-	       card.role == CARD_TRUSTEE && card.suite == group_ristretto255() &&
-	       strcmp(card.name, c->trustee[i].name) == 0 &&
+	return read_trustee(&card, upload, len) && strcmp(card.name, c->trustee[i].name) == 0 &&
 	       dir_get(&c->dir.work, text, sizeof(text), layout_name(NODE_PUBLIC_KEYS, i).text) &&
 	       pubfile_parse(&node, text, strlen(text)) == ST_OK &&
 	       memcmp(card.node_key, node.signing, CARD_KEY_BYTES) == 0 &&
@@ -132,8 +144,8 @@ enum status uploads_take_cards(struct conductor *c, struct fault *fault)
 
 /* --- signatures, approvals, objections and transactions --------------------------------------- */
 
-static enum status take_signature(struct conductor *c, unsigned int trustee, const uint8_t *sig,
-                                  struct fault *fault)
+enum status uploads_take_signature(struct conductor *c, unsigned int trustee,
+                                   const uint8_t sig[static SIGN_BYTES], struct fault *fault)
 {
 	struct manifest *m = NULL;
 	uint8_t *bytes;
@@ -141,7 +153,7 @@ static enum status take_signature(struct conductor *c, unsigned int trustee, con
 	enum status st = ST_OK;
 
 	if (dir_read(&c->dir.work, LAYOUT_MANIFEST, &bytes, &len, LIMIT_MANIFEST_BYTES) == ST_OK &&
-	    manifest_load(&m, NULL, bytes, len) == ST_OK) {
+	    manifest_load(&m, NULL, bytes, len) == ST_OK && trustee < m->trustees_len) {
 		const struct signable message = genesis_message(m);
 
 		if (sign_verify(m->trustees[trustee].sign_key, sig, &message) == ST_OK) {
@@ -175,7 +187,7 @@ static enum status take_paper(struct conductor *c, bool *has_grown, unsigned int
 	if (objection_is_paper(bytes, len))
 		return objection_take(&c->dir, trustee, bytes, len, fault);
 	if (len == SIGN_BYTES)
-		return take_signature(c, trustee, bytes, fault);
+		return uploads_take_signature(c, trustee, bytes, fault);
 	if (e == NULL)
 		return ST_PHASE;
 	if (approval_decode(&approval, bytes, len) == ST_OK)

@@ -13,6 +13,13 @@
  * empty, too long or not a regular file. */
 uint8_t *uploads_read(size_t *len, const struct election_dir *dir, const char *name);
 
+/* Is this a trustee's valid public-key file? */
+bool uploads_is_card(const uint8_t *bytes, size_t len);
+/* Stores a trustee's signature of the manifest.  An invalid one is ignored. */
+MUST_USE enum status uploads_take_signature(struct conductor *c, unsigned int trustee,
+                                            const uint8_t sig[static SIGN_BYTES],
+                                            struct fault *fault);
+
 /* conductor_step calls the following two functions. */
 
 /* Stores the valid public-key files that trustees have uploaded. If the home folder already has a

@@ -13,6 +13,7 @@
 #include "tally-server/host/online/amendments.h"
 #include "tally-server/host/online/delivery.h"
 #include "tally-server/host/online/papers.h"
+#include "tally-server/host/partners/wanted.h"
 #include "tally-server/host/program.h"
 
 #include <stdlib.h>
@@ -276,6 +277,7 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
                                   struct fault *fault)
 {
 	const char *page = o->answer[ANSWER_PAGE];
+	const char *options[3] = { "--one-operator", page[0] == '\0' ? NULL : "--trustee-page", page };
 	enum status st;
 
 	(void)snprintf(link, ONLINE_TEXT, "%s/result/", o->answer[ANSWER_ADDRESS]);
@@ -284,8 +286,8 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
 	zone_enter(o->answer[ANSWER_ZONE]);   /* for the date on the page */
 	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace",
 	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o),
-	                 o->dir.result.path, "--one-operator",
-	                 page[0] == '\0' ? NULL : "--trustee-page", page), fault);
+	                 o->dir.result.path, online_has_partners(o) ? NULL : options[0], options[1],
+	                 options[2]), fault);
 	zone_leave();
 	if (st == ST_OK)
 		st = note_tie(o, fault);
@@ -380,6 +382,8 @@ enum status step_result(struct online *o, struct fault *fault)
 		st = publish_result(o, link, fault);
 	if (st != ST_OK || dir_has(&o->dir.work, "over"))
 		return st;
+	if (o->own != 0)   /* a partner has nobody to tell */
+		return dir_mark(&o->dir.work, fault, "over");
 	describe_end(text, sizeof(text), o, link);
 	if (dir_has(&o->dir.work, "opened"))
 		st = notices_tell_members(o, phase == ONLINE_FINAL ? "result" : "cancelled", text, fault);
@@ -420,6 +424,7 @@ enum status delete_personal_data(struct online *o, struct fault *fault)
 	outbox_stop(o);
 	dir_empty(&o->dir.inbox, ".");
 	dir_empty(&o->dir.public, ".");
+	dir_empty(&o->dir.home, WANTED_FOLDER);
 	(void)dir_remove(&o->dir.work, "enrolled");
 	if ((o->hosted != NULL || o->answer[ANSWER_PORT][0] != '\0') &&
 	    (st = web_configure(o, fault)) != ST_OK)
@@ -465,6 +470,8 @@ enum status step_delete(struct online *o, struct fault *fault)
 
 	if (due == 0)
 		return ST_OK;
+	if (o->own != 0)   /* a partner has no personal data, so it announces nothing */
+		return now < due ? ST_OK : delete_personal_data(o, fault);
 	if (dir_has(&o->dir.work, "delete-now") ||
 	    (queue_key_time(&o->dir, "deletion") != 0 && now >= due))
 		return must_wait(o, due) ? ST_OK : delete_personal_data(o, fault);

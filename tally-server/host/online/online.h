@@ -32,13 +32,15 @@
 
 #include <stdio.h>
 
-enum { ONLINE_TRUSTEES_MIN = 3, ONLINE_TRUSTEES_MAX = 7, ONLINE_GATEWAY = 1 };
+enum { ONLINE_TRUSTEES_MIN = 3, ONLINE_TRUSTEES_MAX = 7 };
+enum { ONLINE_GATEWAY = 1 };   /* the device number; a partner adds its index */
 enum { HOUR_MIN = 60, DAY_MIN = 24 * HOUR_MIN };
 enum { ONLINE_KEEP_DAYS = 30, ONLINE_NOTICE_DAYS = 7 };
 enum { ONLINE_TEXT = DIR_TEXT, ONLINE_FILES_MAX = 1 << 20 };
 enum { ONLINE_MESSAGE_BYTES = 2000, ONLINE_MESSAGE_LINES = 40 };
 
 /* Files in the work folder. */
+#define ONLINE_GATEWAY_KEYS "gateway/gateway.pub"
 #define ONLINE_MESSAGE "message"   /* the organiser's personal message */
 #define ONLINE_TIED    "tied"      /* the result has a tie that is not settled */
 
@@ -212,6 +214,8 @@ online_step step_status;                                         /* status.c */
 online_step step_answers;                                        /* answers.c */
 online_step step_disk;                                           /* service.c */
 
+/* Writes the registrar's list of voters, unless it exists. */
+online_step online_list_voters;
 bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsigned int trustee);
 
 /* --- service.c -------------------------------------------------------------------------------- */
@@ -226,6 +230,7 @@ void service_stop_nodes(struct online *o);
 /* --- status.c --------------------------------------------------------------------------------- */
 
 enum online_phase online_phase(const struct online *o);
+const char *online_phase_name(enum online_phase phase);
 enum task online_task(const struct online *o, unsigned int trustee);
 /* Returns true if the closing time passed before voting could open. */
 bool online_has_lapsed(const struct online *o);

@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
+#include "tally-server/host/partners/partners.h"
 #include "tally-server/host/uploads.h"
 
 #include <stdlib.h>
@@ -55,6 +56,11 @@ static enum status propose_wish(struct online *o, struct fault *fault)
 	return st;
 }
 
+bool papers_is_late_lists_turn(uint64_t since)
+{
+	return (clock_unix_min() - since + HOUR_MIN) / LATE_LIST_TURN_MIN % 2 == 0;
+}
+
 /* Returns the gateway's list of late ballots as a proposal, or NULL if none is to be proposed. The
  * caller frees it. A gateway that could not reach the nodes in time uploads this list for the
  * trustees to approve (protocol.md 7.10). The trustees may refuse it, so the service alternates
@@ -65,8 +71,7 @@ static uint8_t *read_late_list(size_t *len, const struct online *o)
 	uint8_t *bytes = NULL;
 	struct proposal p;
 
-	if (online_phase(o) == ONLINE_CLOSED &&
-	    (clock_unix_min() - election_time(e) + HOUR_MIN) / LATE_LIST_TURN_MIN % 2 == 0)
+	if (online_phase(o) == ONLINE_CLOSED && papers_is_late_lists_turn(election_time(e)))
 		bytes = uploads_read(len, &o->dir,
 		                     host_name("closing-%u.proposal", ONLINE_GATEWAY));
 	if (bytes != NULL && proposal_decode(&p, bytes, *len) == ST_OK &&
@@ -110,11 +115,25 @@ static enum status drop_if_stale(const struct online *o, bool has_late_list, str
 	else if (!proposal_is_approved(&o->conductor))
 		is_good = is_good && has_late_list == (type == TX_KIOSK_CLOSING);
 	if (!is_good && is_wish && online_phase(o) != ONLINE_CANCELLED &&
-	    !(proposal_is_approved(&o->conductor) && online_phase(o) == ONLINE_OPEN))
+	    !(proposal_is_approved(&o->conductor) && online_phase(o) == ONLINE_OPEN) &&
+	    !(type == TX_EXTEND && online_closes(o) == dir_number(&o->dir.work, "extend-until")))
 		st = tell_lapse(o, tx_type_name(type), fault);
 	if (!is_good && st == ST_OK)
 		proposal_drop(&o->conductor);
 	return st;
+}
+
+/* Only home has requests that can lapse.  All servers derive the other proposals alike. */
+static enum status propose_with_partners(struct online *o, struct fault *fault)
+{
+	struct proposal p;
+	uint8_t *bytes;
+	const bool has_request = proposal_read(&o->conductor, &p, &bytes) && o->own == 0 &&
+	                         agreement_is_request((enum tx_type)p.tx[0]);
+	const enum status st = has_request ? drop_if_stale(o, false, fault) : ST_OK;
+
+	free(bytes);
+	return st == ST_OK ? agreement_follow(o, fault) : st;
 }
 
 enum status step_propose(struct online *o, struct fault *fault)
@@ -126,10 +145,12 @@ enum status step_propose(struct online *o, struct fault *fault)
 	size_t len = 0;
 	enum status st;
 
-	if (o->conductor.chain.election == NULL || (is_over && !dir_has(work, LAYOUT_PROPOSAL)))
+	if (o->conductor.chain.election == NULL)
 		return ST_OK;
 	if (!is_over && (st = propose_wish(o, fault)) != ST_OK)
 		return st;
+	if (online_has_partners(o))
+		return o->partners == NULL ? ST_OK : propose_with_partners(o, fault);
 	late_list = read_late_list(&len, o);
 	st = dir_has(work, LAYOUT_PROPOSAL) ? drop_if_stale(o, late_list != NULL, fault) : ST_OK;
 	if (st == ST_OK && !is_over && !dir_has(work, LAYOUT_PROPOSAL)) {

@@ -11,6 +11,9 @@ enum { PAPERS_WISH_MIN = 3 * DAY_MIN };
 
 online_step step_propose;
 
+/* Is a gateway's list of late ballots proposed this week, or `end`?  The weeks count from `since`. */
+bool papers_is_late_lists_turn(uint64_t since);
+
 /* Tells the organiser that the request `command` was not carried out, because too few trustees
  * approved it in time. At most one mail is queued for each id. */
 MUST_USE enum status papers_tell_lapse(const struct online *o, const char *command, const char *id,

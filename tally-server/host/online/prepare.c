@@ -8,12 +8,11 @@
 #include "tally-server/host/invitations.h"
 #include "tally-server/host/online/delivery.h"
 #include "tally-server/host/online/test_ballot.h"
+#include "tally-server/host/partners/partners.h"
 
 #include <stdlib.h>
 
 enum { VOTING_EXPORT_MS = 30000 };
-
-#define GATEWAY_KEYS "gateway/gateway.pub"
 
 bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsigned int trustee)
 {
@@ -36,11 +35,9 @@ enum status step_page(struct online *o, struct fault *fault)
 
 /* --- the conductor's hooks -------------------------------------------------------------------- */
 
-/* Writes the registrar's list of voters. The note on each voting card is the member's position in
- * the member list. */
-static enum status list_voters(void *ctx, struct fault *fault)
+/* The note on each voting card is the member's position in the member list. */
+enum status online_list_voters(struct online *o, struct fault *fault)
 {
-	const struct online *o = ctx;
 	struct members m;
 	struct draft d;
 	enum status st;
@@ -61,12 +58,21 @@ static enum status list_voters(void *ctx, struct fault *fault)
 	return st;
 }
 
+static enum status list_voters(void *ctx, struct fault *fault)
+{
+	return online_list_voters(ctx, fault);
+}
+
 static enum status admit_devices(void *ctx, struct fault *fault)
 {
 	struct online *o = ctx;
-	const enum status st = officials_admit(&o->conductor, ONLINE_GATEWAY, GATEWAY_KEYS,
-	                                       o->answer[ANSWER_ADDRESS], "gateway.tx", fault);
+	enum status st = officials_admit(&o->conductor, ONLINE_GATEWAY, ONLINE_GATEWAY_KEYS,
+	                                 o->answer[ANSWER_ADDRESS], "gateway.tx", fault);
 
+	for (unsigned int i = 1; st == ST_OK && i < o->offer.count; i++)
+		st = officials_admit(&o->conductor, (uint16_t)(ONLINE_GATEWAY + i),
+		                     exchange_gateway_keys(o, i).text, o->offer.servers[i].origin,
+		                     host_name("gateway-%u.tx", i + 1), fault);
 	return st == ST_OK && o->admit_kiosk != NULL ? o->admit_kiosk(o, fault) : st;
 }
 
@@ -82,6 +88,20 @@ static void note_change(void *ctx, enum conductor_change what)
 }
 
 /* --- the step --------------------------------------------------------------------------------- */
+
+static void configure_partners(struct online *o)
+{
+	struct conductor *c = &o->conductor;
+
+	for (unsigned int i = 0; i < c->trustees; i++)
+		(void)snprintf(c->trustee[i].key, sizeof(c->trustee[i].key), "%s",
+		               i == o->own && partners_has_key(o) ? PARTNERS_KEY : "");
+	c->node_host = o->partners->node_host.text;
+	c->address_filter = o->partners->address_filter;
+	c->minutes_reason = "An online election with partner servers";
+	if (partners_has_withdrawal(o) && online_phase(o) < ONLINE_OPEN)
+		c->is_held = c->trustee[o->own].is_paused = true;
+}
 
 static void configure(struct online *o)
 {
@@ -108,7 +128,9 @@ static void configure(struct online *o)
 	c->first_port = o->hosted == NULL ? 0 : o->hosted->first_port;
 	c->hooks = &HOOKS;
 	c->ctx = o;
-	c->node_host = "127.0.0.1";
+	c->has_partners = o->partners != NULL;
+	c->own = o->own;
+	c->node_host = NODES_LOOPBACK;
 	c->avoided_port = (unsigned int)strtoul(o->answer[ANSWER_PORT], NULL, 10);
 	c->officer = words_in(o->language, "Organiser");
 	c->registrar = words_in(o->language, "Election server");
@@ -120,18 +142,29 @@ static void configure(struct online *o)
 	c->invitation.language = o->language;
 	c->voting_export_ms = online_is_rehearsal(o) ? 0 : VOTING_EXPORT_MS;
 	c->is_held = phase == ONLINE_CANCELLED || phase == ONLINE_FAILED || online_has_lapsed(o);
+	if (c->has_partners)
+		configure_partners(o);
 }
 
 enum status step_conduct(struct online *o, struct fault *fault)
 {
-	enum status st = ST_OK;
+	struct fault own = { 0 };
+	enum status st = online_has_partners(o) ? partners_prepare(o, fault) : ST_OK, taken = ST_OK;
 
+	if (st != ST_OK)
+		return st;
 	configure(o);
 	if (!online_has_people(o))
 		st = dir_make(&o->dir.work, fault, LAYOUT_AUTOMATIC, FILE_PRIVATE);
 	if (st == ST_OK && !dir_has(&o->dir.work, LAYOUT_KEYS_MADE) &&
-	    !dir_has(&o->dir.work, GATEWAY_KEYS))
+	    !dir_has(&o->dir.work, ONLINE_GATEWAY_KEYS))
 		st = program_run(&o->dir.work, NULL, ARGV("voter-gateway", "keygen", "--out", "gateway",
 		                                          "--passphrase-file", "gateway-pass"), fault);
-	return st == ST_OK ? conductor_step(&o->conductor, fault) : st;
+	if (st != ST_OK)
+		return st;
+	if (o->partners != NULL)
+		taken = exchange_take(o, &own);
+	if ((st = conductor_step(&o->conductor, fault)) == ST_OK && (st = taken) != ST_OK)
+		*fault = own;
+	return st;
 }

@@ -121,7 +121,7 @@ enum status step_restored(struct online *o, struct fault *fault)
 	char fact[ONLINE_TEXT], text[2 * ONLINE_TEXT], key[KEY_BYTES];
 	enum status st;
 
-	if (r.made == 0 ||
+	if (r.made == 0 || online_has_partners(o) ||   /* partners.c handles that restore */
 	    (o->conductor.chain.election == NULL && dir_has(work, LAYOUT_GENESIS) && !is_over))
 		return ST_OK;
 	if ((st = record(&r, o, fault)) != ST_OK)

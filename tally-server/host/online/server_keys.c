@@ -1,5 +1,5 @@
 /*
- * server_keys.c: for an election whose keys this server holds, mails the operator when the
+ * server_keys.c: if this server holds keys, alone or with partners, mails the operator when the
  * automatic trustees need approval, and erases the decryption keys at the end.
  */
 #include "tally-server/host/online/server_keys.h"
@@ -11,7 +11,8 @@ static const char ERASED[] = "keys-erased";
 
 bool server_keys_question(struct auto_question *out, const struct online *o)
 {
-	return !online_has_people(o) && online_phase(o) < ONLINE_FINAL &&
+	return !online_has_people(o) &&
+	       (online_phase(o) < ONLINE_FINAL || (online_has_partners(o) && !server_keys_remain(o))) &&
 	       auto_record_pending(out, dir_path(&o->dir.work, LAYOUT_AUTOMATIC).text);
 }
 
@@ -31,7 +32,7 @@ static enum status ask_operator(const struct online *o, const struct auto_questi
 	               "%s"), o->answer[ANSWER_ADDRESS], q->text,
 	               o->hosted == NULL ? "online" : "server", q->id);
 	st = outbox_tell_operator(o, host_name("question-%s", q->id), text, fault);
-	if (st != ST_OK || o->hosted == NULL)
+	if (st != ST_OK || o->hosted == NULL || o->own != 0)
 		return st;
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election cannot go on until the "
 	               "server's operator (%s) approves it. The operator was asked this:\n\n%s"),

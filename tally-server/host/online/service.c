@@ -16,6 +16,8 @@
 #include "tally-server/host/online/setup.h"
 #include "tally-server/host/online/test_ballot.h"
 #include "tally-server/host/online/turnout.h"
+#include "tally-server/host/partners/awaited.h"
+#include "tally-server/host/partners/partners.h"
 
 #include <signal.h>
 #include <string.h>
@@ -88,7 +90,7 @@ static enum status tell_problem(struct online *o, const char *key, const char *t
 
 	if (o->hosted == NULL || !online_has_lapsed(o))
 		st = outbox_tell_operator(o, key, text, fault);
-	if (st != ST_OK || o->hosted == NULL)
+	if (st != ST_OK || o->hosted == NULL || o->own != 0)
 		return st;
 	(void)snprintf(notice, sizeof(notice), words_in(o->language, "The election has a problem: %s\n"
 	               "%s"), o->problem.what, online_has_lapsed(o) ? o->problem.next :
@@ -132,11 +134,13 @@ static enum status step_rest(struct online *o, struct fault *fault)
 	if (o->hosted == NULL || over == 0 || dir_has(work, "restored") || server_keys_remain(o) ||
 	    amendments_are_pending(&o->dir) || conductor_awaits_cosignatures(&o->conductor) ||
 	    (o->conductor.chain.election == NULL && !dir_has(work, "abandoned")) || is_mailing(o) ||
-	    (o->problem_since != 0 && clock_unix_min() < over + DAY_MIN))
+	    (o->problem_since != 0 && clock_unix_min() < over + DAY_MIN) || partners_need_node(o))
 		return ST_OK;
 	if ((st = step_status(o, fault)) == ST_OK &&
-	    (st = dir_mark(work, fault, HOSTED_RESTING)) == ST_OK)
+	    (st = dir_mark(work, fault, HOSTED_RESTING)) == ST_OK) {
+		st = step_exchange(o, fault);
 		service_stop_nodes(o);
+	}
 	return st;
 }
 
@@ -153,10 +157,16 @@ static void log_problem(struct fault problem)
 
 /* The backup comes before the mail, so that codes which were sent can be restored. */
 static online_step *const STEPS[] = {
-	step_disk, step_answers, step_ordered, step_page, step_conduct, step_propose, step_gateway,
+	step_disk, step_answers, step_ordered, step_page, step_conduct, step_partners, step_propose,
+	step_exchange, step_awaited, step_gateway,
 	step_codes, step_restored, step_lost_links, step_changes, step_remind, step_result,
 	step_server_keys, step_amendments, step_objections, step_summon, step_problem, step_turnout,
 	step_status, step_backup, step_send, step_rest, step_delete, NULL
+};
+static online_step *const PARTNER_STEPS[] = {
+	step_disk, step_ordered, step_conduct, step_partners, step_propose, step_exchange, step_awaited,
+	step_gateway, step_result, step_server_keys, step_problem, step_status, step_send, step_rest,
+	step_delete, NULL
 };
 static online_step *const TEST_STEPS[] = {
 	step_conduct, step_gateway, step_codes, step_status, step_send, NULL
@@ -167,7 +177,8 @@ static online_step *const RESTING_STEPS[] = { step_ordered, step_send, step_dele
 static void take_steps(struct online *o)
 {
 	const bool is_resting = hosted_is_resting(&o->dir);
-	online_step *const *steps = o->is_test ? TEST_STEPS : is_resting ? RESTING_STEPS : STEPS;
+	online_step *const *steps = o->is_test ? TEST_STEPS : is_resting ? RESTING_STEPS :
+	                            o->own != 0 ? PARTNER_STEPS : STEPS;
 	struct fault first = { 0 };
 
 	if (!is_resting)
@@ -252,24 +263,31 @@ static uint64_t pause_ms(const struct online *o)
 		return BUSY_MS;
 	if (c->has_advanced || (has_new_problem && c->chain.election == NULL))
 		return GLANCE_MS;
-	if (has_new_problem || o->outbox.sender.is_busy || backup_holds_codes(o) ||
+	if (has_new_problem || exchange_is_urgent(o) || o->outbox.sender.is_busy || backup_holds_codes(o) ||
 	    clock_mono_ms() < o->outbox.sent_ms + MAILING_MS || conductor_awaits_cosignatures(c) ||
 	    (online_phase(o) == ONLINE_CLOSED && clock_unix_min() < online_closes(o) + TELL_AFTER_MIN))
 		return USUAL_MS;
 	return IDLE_MS;
 }
 
+static uint64_t change_time_ns(const char *path)
+{
+	struct stat info;
+
+	return stat(path, &info) != 0 ? 0 :
+	       (uint64_t)info.st_mtim.tv_sec * 1000000000 + (uint64_t)info.st_mtim.tv_nsec;
+}
+
+/* Returns a number that changes with every upload, and with every file from another server. */
 static uint64_t inbox_time_ns(const struct online *o)
 {
-	struct stat inbox;
-
-	return stat(o->dir.inbox.path, &inbox) != 0 ? 0 :
-	       (uint64_t)inbox.st_mtim.tv_sec * 1000000000 + (uint64_t)inbox.st_mtim.tv_nsec;
+	return change_time_ns(o->dir.inbox.path) +
+	       change_time_ns(dir_path(&o->dir.home, WANTED_FOLDER).text);
 }
 
 /* Sleeps until the next round. In a hosted election, a command from the organiser ends the sleep at
- * once. So does an upload, but only after USUAL_MS, because anybody can upload. inbox_ns is the
- * inbox's modification time before the last round. */
+ * once. So does an upload, but only after USUAL_MS, because anybody can upload. inbox_ns is
+ * inbox_time_ns before the last round. */
 static void pause_between(const struct online *o, uint64_t inbox_ns)
 {
 	const uint64_t length = pause_ms(o);
@@ -316,6 +334,7 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 	if (o->gateway > 0 && kill(o->gateway, SIGTERM) == 0)
 		(void)waitpid(o->gateway, NULL, 0);
 	service_stop_nodes(o);
+	partners_free(o);
 	outbox_stop(o);
 	file_unlock(lock);
 	return st;

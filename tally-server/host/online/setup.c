@@ -46,6 +46,11 @@ static enum status remove_where(const struct dir *d, bool is_match, const char *
 	return st;
 }
 
+enum status setup_remove(const struct dir *d, const char *const patterns[], struct fault *fault)
+{
+	return remove_where(d, true, patterns, fault);
+}
+
 /* Empties the work folder, apart from these files, and whatever the gateway shows to trustees. */
 static enum status clear(struct online *o, const char *const kept[], struct fault *fault)
 {
@@ -171,8 +176,8 @@ static enum status withdraw_manifest(const struct online *o, struct fault *fault
 {
 	const struct dir *work = &o->dir.work;
 	char name[32];
-	enum status st = remove_where(work, true, ARGV(LAYOUT_MANIFEST, "trustee-?.sig", "awaited-?",
-	                                               "refusals", "last-refusal"), fault);
+	enum status st = setup_remove(work, ARGV(LAYOUT_MANIFEST, "trustee-?.sig", "awaited-?",
+	                                         "refusals", "last-refusal"), fault);
 
 	(void)dir_remove(&o->dir.public, "manifest");
 	(void)dir_remove(&o->dir.public, "state");

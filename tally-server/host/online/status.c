@@ -15,6 +15,7 @@
 #include "tally-server/host/online/objections.h"
 #include "tally-server/host/online/restores.h"
 #include "tally-server/host/online/server_keys.h"
+#include "tally-server/host/partners/awaited.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -70,6 +71,11 @@ enum online_phase online_phase(const struct online *o)
 		break;
 	}
 	return ONLINE_FAILED;
+}
+
+const char *online_phase_name(enum online_phase phase)
+{
+	return PHASES[phase].name;
 }
 
 static const char *describe_phase(const struct online *o)
@@ -155,6 +161,11 @@ static struct turnout turnout_of(const struct online *o)
 	return (struct turnout){ s.voters, s.roll_count - s.voters, s.live };
 }
 
+static bool offers_lost_links(const struct online *o)
+{
+	return o->own == 0 && lost_links_are_offered(o);
+}
+
 static void put_state(FILE *f, const struct online *o)
 {
 	const struct election *e = o->conductor.chain.election;
@@ -180,8 +191,9 @@ static void put_state(FILE *f, const struct online *o)
 		(void)fputc('}', f);
 	}
 	(void)fprintf(f, "], \"key_holders\": \"%s\", \"lost_link\": %s",
-	              online_has_people(o) ? "people" : "server",
-	              lost_links_are_offered(o) ? "true" : "false");
+	              online_has_people(o) ? "people" : o->answer[ANSWER_KEY_HOLDERS],
+	              offers_lost_links(o) ? "true" : "false");
+	awaited_put_json(f, o);
 }
 
 static void put_public_json(FILE *f, const struct online *o)
@@ -306,6 +318,7 @@ static void put_summary(FILE *f, const struct online *o, void (*put_text)(FILE *
 			put_text(f, name);
 			(void)fputc('\n', f);
 		}
+	awaited_put_lines(f, o, put_text);
 }
 
 static void put_plain_text(FILE *f, const char *text)
@@ -417,7 +430,7 @@ static void put_page(FILE *f, const struct online *o)
 	if (online_phase(o) == ONLINE_OPEN)
 		(void)fprintf(f, "<p><a class=\"go\" href=\"/\">%s</a>\n",
 		              words_in(language, "Go to the voting page"));
-	if (lost_links_are_offered(o))
+	if (offers_lost_links(o))
 		(void)fprintf(f, "<p><a href=\"/lost\">%s</a>\n",
 		              words_in(language, "Have you lost your voting link?"));
 	if (has_result(o))

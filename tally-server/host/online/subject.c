@@ -32,6 +32,7 @@ static const struct {
 	{ "a-refusals", WORDS("Some mails were refused") },
 	{ "a-refused-", WORDS("Your request was not carried out") },
 	{ "a-removed-", WORDS("You were removed from the list of voters") },
+	{ "a-server-", WORDS("One of the election's servers needs attention") },
 	{ "a-test", WORDS("Test of the mail settings") },
 	{ "a-turn-", WORDS("Your turn as a trustee") },
 	{ "a-unsent-", WORDS("Some members never got a code") },

@@ -15,7 +15,7 @@ static bool is_admitted(const struct online *o)
 	struct params_device device;
 
 	return o->conductor.chain.election != NULL &&
-	       election_device(o->conductor.chain.election, ONLINE_GATEWAY, &device) == ST_OK;
+	       election_device(o->conductor.chain.election, ONLINE_GATEWAY + o->own, &device) == ST_OK;
 }
 
 /* The gateway reloads when gateway.ini changes, so that file is written last. */
@@ -28,7 +28,8 @@ enum status web_configure(struct online *o, struct fault *fault)
 
 	if (o->hosted == NULL && o->answer[ANSWER_PORT][0] == '\0')
 		return step_answers(o, fault);
-	if (!has_election && dir_has(work, "enrolled") && dir_has(gateway, "gateway.ini"))
+	if (!has_election && dir_has(work, o->own == 0 ? "enrolled" : LAYOUT_GENESIS) &&
+	    !dir_has(work, "deleting") && dir_has(gateway, "gateway.ini"))
 		return ST_OK;   /* keep the settings until the chain has been read after a restart */
 	if (o->hosted != NULL && (st = dir_make(&o->dir.result, fault, ".", FILE_PUBLIC)) != ST_OK)
 		return st;   /* a confined gateway can only read folders that existed at its start */
@@ -41,7 +42,7 @@ enum status web_configure(struct online *o, struct fault *fault)
 	if (st != ST_OK || (st = draft_open(&d, fault)) != ST_OK)
 		return st;
 	(void)fprintf(d.f, "[gateway]\nnumber = %u\nmanifest = manifest.json\nfingerprint = ",
-	              ONLINE_GATEWAY);
+	              ONLINE_GATEWAY + o->own);
 	if (has_election)
 		(void)fputs(o->conductor.fingerprint, d.f);
 	else

@@ -1,0 +1,24 @@
+/*
+ * awaited.h: which servers an election with partners is waiting for, and why
+ * (docs/spec/partners.md §6).  Without partners, these functions do nothing.
+ */
+#ifndef KALPIS_HOST_PARTNERS_AWAITED_H
+#define KALPIS_HOST_PARTNERS_AWAITED_H
+
+#include "tally-server/host/online/online.h"
+
+/* Mails the organiser about a server that holds up the election or has failed.  A partner mails its
+ * own operator instead, if home cannot, or if its own trustee refuses. */
+online_step step_awaited;
+
+/* Writes a comma and the JSON members "role" and "servers". */
+void awaited_put_json(FILE *f, const struct online *o);
+/* Writes a line about each server that is not ready. */
+void awaited_put_lines(FILE *f, const struct online *o, void (*put_text)(FILE *, const char *));
+/* Writes the sentence about a server in this state, or "" if it is ready or the state is unknown. */
+void awaited_sentence(char out[static TALK_LINE], const char *language, const char *host,
+                      const char *state, const char *clause);
+/* Returns the value of `trustee` in this server's /peer. */
+const char *awaited_own_trustee(const struct online *o);
+
+#endif

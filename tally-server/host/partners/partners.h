@@ -1,0 +1,67 @@
+/*
+ * partners.h: what the service of an online election does in addition if it shares the election
+ * with other servers, as their home or as a partner (docs/spec/partners.md).
+ *
+ * Invariant: nothing from another server changes the election before it has been verified against
+ * this server's own offer, manifest or chain.
+ */
+#ifndef KALPIS_HOST_PARTNERS_PARTNERS_H
+#define KALPIS_HOST_PARTNERS_PARTNERS_H
+
+#include "tally-server/host/online/online.h"
+#include "tally-server/host/partner_list.h"
+#include "tally-server/host/partners/peer.h"
+
+#define PARTNERS_KEY LAYOUT_AUTOMATIC "/1.key"   /* this server's one trustee key */
+
+/* The service's state in memory.  It is rebuilt from the files at the start of each round. */
+struct partners {
+	struct dir fetched;
+	struct peer_state peer[OFFER_SERVERS_MAX];   /* this server's own entry stays empty */
+	struct partner_name node_host;
+	char address_filter[PARTNER_LIST_EXCEPTIONS_BYTES + PARTNER_LIST_HOST_BYTES + 1];
+	uint64_t awake_since, last_round;   /* minutes since 1970: it has run without a gap */
+	uint64_t archive_tried;             /* the minute in which a fetched archive was last checked */
+	uint64_t advanced_ms;               /* when the election last advanced here */
+};
+
+/* --- partners.c: the election's beginning and end ---------------------------------------------- */
+
+/* Runs before the conductor: makes or renews the offer, prepares a restored server, and reads the
+ * other servers' documents into o->partners.  The conductor must not run if it fails. */
+online_step partners_prepare;
+void partners_free(struct online *o);
+/* Notes that voting has opened, gives up an election that will not be held, and takes the result
+ * from another server if this node cannot get it. */
+online_step step_partners;
+
+/* False after a restore, and once the keys of an abandoned election have been erased. */
+bool partners_has_key(const struct online *o);
+bool partners_is_silent(const struct online *o, unsigned int server);
+bool partners_has_withdrawal(const struct online *o);
+/* True while another server may need this node to catch up, or to record how a tie was settled. */
+bool partners_need_node(const struct online *o);
+/* True if this server wants that server's archive (partners.md 4.5). */
+bool partners_want_archive(const struct online *o, unsigned int server);
+
+/* --- exchange.c: what the servers give each other --------------------------------------------- */
+
+/* Stores the other servers' public keys and signatures, and home's manifest. */
+online_step exchange_take;
+/* Writes this server's /peer, and what the fetcher is to get. */
+online_step step_exchange;
+/* True if the other servers are expected to act within seconds. */
+bool exchange_is_urgent(const struct online *o);
+/* Returns the name of a server's gateway's public-key file in the work folder. */
+struct layout_name exchange_gateway_keys(const struct online *o, unsigned int server);
+
+/* --- agreement.c: proposals and their approvals (partners.md 4.3) ----------------------------- */
+
+/* Makes the right proposal the pending one, and stores the other servers' approvals of it. */
+online_step agreement_follow;
+/* Adds `request`, `late`, `approved` and `approvals` to this server's /peer. */
+MUST_USE enum status agreement_put(json_t *doc, const struct online *o, struct fault *fault);
+/* True for the proposals that only home makes. */
+bool agreement_is_request(enum tx_type type);
+
+#endif
