@@ -68,7 +68,7 @@ class Partner(Server):
         self.configure({"server": {"operator": OPERATORS[index]},
                         "partners": {"exceptions": "127.0.0.1"}})
         if self.network:
-            self.host = f"vote.{'abcde'[index]}.test"
+            self.host = f"vote.{'abcde'[index]}.example"
             self.console, self.port = f"https://console.{self.host}", 443
             self.network.domains[self.host] = self.network.address(self.number)
             self.env["SSL_CERT_FILE"] = group.authorities
