@@ -24,7 +24,8 @@ static const char *const JSON[] = { "Content-Type: application/json", NULL };
 /* One file of one server. */
 struct job {
 	struct https_request r;
-	bool is_busy, has_failed;
+	bool is_busy;
+	enum status last;       /* the outcome of the previous request */
 	uint64_t began_ms;
 	unsigned int pause_s;   /* the least time between requests, beyond the service's interval */
 };
@@ -144,21 +145,21 @@ static void release(struct fetcher *f, unsigned int server, enum wanted_kind kin
 }
 
 /* Offers and archives cost the other server more than a poll, so they are repeated ever more
- * slowly. Only the first of several failures in a row is logged. */
+ * slowly. A failure that repeats is logged once. */
 static void finish(struct fetcher *f, unsigned int server, enum wanted_kind kind)
 {
 	struct job *j = &f->job[server][kind];
 	const enum status st = save(f, server, kind);
 	struct log_line line;
 
-	if (st != ST_OK && !j->has_failed) {
+	if (st != ST_OK && st != j->last) {
 		log_begin(&line, LOG_LEVEL_WARN, "fetch-failed");
 		log_number(&line, "election", f->id);
 		log_text(&line, "file", wanted_name(server, kind).text);
 		log_status(&line, st);
 		log_end(&line);
 	}
-	j->has_failed = st != ST_OK;
+	j->last = st;
 	j->pause_s += (kind == WANTED_ANSWER || kind == WANTED_ARCHIVE) && j->pause_s < SLOW_S;
 	release(f, server, kind);
 }
