@@ -1,6 +1,6 @@
 /*
  * web_voters.mjs: simulated members vote through the gateway, with the voting page's own logic and
- * prover.  Every address is reached on loopback.
+ * prover.  Names under localhost are reached on loopback.
  *
  * Standard input is a JSON list of voting links.  For each one a line of JSON is printed: `error`,
  * or after a verified receipt `votes`, a list of [contest, title, option, name, number].  A ranking
@@ -20,7 +20,8 @@ const waiting = JSON.parse(readFileSync(0, "utf8")).reverse();
 const fetchHere = (url, { method, body, signal }) =>
   new Promise((resolve, reject) => {
     const { protocol, host, hostname, port, pathname } = new URL(url);
-    const options = { host: "127.0.0.1", port, path: pathname, method, signal, agent: false };
+    const address = hostname.endsWith("localhost") ? "127.0.0.1" : hostname;
+    const options = { host: address, port, path: pathname, method, signal, agent: false };
     (protocol === "https:" ? https : http)
       .request({ ...options, servername: hostname, headers: { host } }, (answer) => {
         const { statusCode: status } = answer;
