@@ -285,6 +285,10 @@ paths:
       description: Empty rows are counted in `totals`, but not listed. After the start, 409.
       parameters:
         - {name: fate, in: query, schema: {$ref: "#/components/schemas/Fate"}}
+        - name: access
+          in: query
+          description: Only the members who get their ballot in this way.
+          schema: {type: string, enum: [sign-in, link, letter]}
         - name: doubt
           in: query
           description: Only the rows of this entry of `doubts`, counted from 0.
@@ -324,11 +328,11 @@ paths:
       summary: Search the members
       description: >-
         Whether somebody has voted is given only for a search of at least three characters that
-        finds at most 50 members.
+        finds at most three members.
       parameters:
         - name: q
           in: query
-          description: Part of a name, an address or a member number.
+          description: Words that each occur in the name, address, member number or identifier.
           schema: {type: string, maxLength: 200}
         - {name: delivery, in: query, schema: {$ref: "#/components/schemas/Delivery"}}
         - $ref: "#/components/parameters/Offset"
@@ -454,6 +458,7 @@ components:
     Text: {type: string, maxLength: 512, description: One line of at most 512 bytes.}
     LongText: {type: string, maxLength: 2000}
     Address: {type: string, maxLength: 254, examples: [kim@example.org]}
+    Host: {type: string, maxLength: 64, examples: [vote.example.org]}
     Time: {type: [integer, "null"]}
     LocalTime:
       type: [string, "null"]
@@ -514,6 +519,18 @@ components:
         domain: {type: string, description: What follows the name in an election's address.}
         from: {type: string, description: The sender of all mail.}
         is_rehearsal: {type: boolean, description: "On localhost, every election is a rehearsal."}
+        partners:
+          type: array
+          description: The servers that can share the key.
+          items:
+            type: object
+            properties:
+              host: {$ref: "#/components/schemas/Host"}
+              operator: {type: string, description: As that server names its operator.}
+        providers:
+          type: array
+          description: The identity providers with which the caller's members can sign in.
+          items: {$ref: "#/components/schemas/Provider"}
         limits:
           type: object
           properties:
@@ -524,6 +541,18 @@ components:
             upload_bytes: {type: integer}
             json_bytes: {type: integer}
             name_bytes: {type: integer}
+
+    Provider:
+      type: object
+      required: [name, label, matches]
+      properties:
+        name: {type: string}
+        label: {type: string, description: Its name for people.}
+        host: {type: string, description: The issuer's.}
+        matches: {type: string, enum: [email, other], description: What identifies a member.}
+        domains: {type: string, description: 'Of the addresses, separated by spaces, or "*".'}
+        pattern: {type: string, description: A regular expression for identifiers.}
+        example: {type: string}
 
     # --- elections ---
     NewElection:
@@ -614,6 +643,13 @@ components:
                 properties:
                   text: {type: string}
                   options: {type: array, items: {type: string}}
+            sign_in:
+              type: object
+              description: Present if members sign in, until the personal data is deleted.
+              properties:
+                label: {type: string, description: The provider's.}
+                url: {type: string, description: The one address to announce.}
+                signed_in: {type: integer, description: How many members have done so.}
             plan: {$ref: "#/components/schemas/Plan"}
             state: {$ref: "#/components/schemas/State"}
             result: {$ref: "#/components/schemas/Result"}
@@ -639,6 +675,12 @@ components:
           maximum: 1000000
           description: With fewer ballots, no result is published. 0 is the default.
         key: {$ref: "#/components/schemas/Key"}
+        provider:
+          type: [string, "null"]
+          maxLength: 64
+          description: >-
+            The name of a Provider with which members sign in. Without one, all get a link or a
+            letter. Changing it reads the member list again.
         zone: {type: string, maxLength: 64, examples: [Europe/London]}
         opens: {$ref: "#/components/schemas/LocalTime"}   # null: as soon as possible
         closes: {$ref: "#/components/schemas/LocalTime"}
@@ -697,7 +739,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        holder: {type: [string, "null"], enum: [server, people, null], default: null}
+        holder: {type: [string, "null"], enum: [server, people, partners, null], default: null}
+        partners: {type: array, maxItems: 3, items: {$ref: "#/components/schemas/Host"}}
         people:
           type: array
           maxItems: 7
@@ -718,6 +761,7 @@ components:
       properties:
         rows_left_out: {type: integer}
         letters: {type: integer, description: Members who get a printed letter.}
+        sign_in: {type: integer, description: Members who sign in.}
         vacant: {type: integer, description: How many members can be added after the start.}
         minimum: {type: integer}
         mail_minutes: {type: integer, description: About how long it takes to mail all members.}
@@ -746,6 +790,7 @@ components:
         weight: {$ref: "#/components/schemas/Column"}
         district: {$ref: "#/components/schemas/Column"}
         style: {$ref: "#/components/schemas/Column"}
+        identifier: {$ref: "#/components/schemas/Column"}   # for sign-in; may also have another use
     Column: {type: [integer, "null"], minimum: 0, maximum: 255}
     Decisions:
       type: object
@@ -756,6 +801,11 @@ components:
         encoding: {type: string, maxLength: 32}
         heading_row: {type: integer, minimum: 0, maximum: 1000, description: 0 is none.}
         columns: {$ref: "#/components/schemas/Columns"}
+        name_columns:
+          type: array
+          maxItems: 4
+          description: The parts of the name, in place of `columns.name`.
+          items: {type: integer, minimum: 0, maximum: 255}
         rows:
           type: array
           maxItems: 10000
@@ -767,10 +817,11 @@ components:
               rows: {type: array, items: {type: integer, minimum: 1, maximum: 2000000}}
               choice:
                 type: string
-                enum: [keep, leave-out, address]
+                enum: [keep, leave-out, address, link]
                 description: >-
                   `keep` gives a member without an address a letter, and each of those who share an
-                  address a link. `address` keeps the row with a corrected address.
+                  address a link. `address` keeps the row with a corrected address. `link` keeps it
+                  without its identifier, so that the member gets a link or a letter.
               address: {$ref: "#/components/schemas/Address"}
     Row:
       type: object
@@ -780,6 +831,7 @@ components:
         fate: {$ref: "#/components/schemas/Fate"}
         name: {type: string}
         address: {type: string}
+        identifier: {type: string}
         cells: {type: array, items: {type: string}}
     Rows:
       type: object
@@ -801,6 +853,7 @@ components:
         rows: {type: integer, description: The sum of `totals`.}
         voters: {type: integer}
         letters: {type: integer}
+        sign_in: {type: integer, description: Voters who sign in; present once the column is chosen.}
         totals:
           type: object
           description: How many rows have each fate.
@@ -817,7 +870,7 @@ components:
       properties:
         topic:
           type: string
-          enum: [sheet, column, weights, rows, no-address, shared-address, error]
+          enum: [sheet, column, weights, rows, no-address, shared-address, identifier, error]
         reason:
           type: string
           enum: [status, duplicate, domain]
@@ -830,7 +883,7 @@ components:
         sample: {type: array, items: {$ref: "#/components/schemas/Row"}}
 
     # --- after the start ---
-    Delivery: {type: string, enum: [waiting, sent, refused, printed, replaced, removed]}
+    Delivery: {type: string, enum: [waiting, sent, refused, printed, replaced, removed, sign-in]}
     Members:
       type: object
       required: [total, members]
@@ -846,6 +899,7 @@ components:
               name: {type: string}
               address: {type: string}
               label: {type: string, description: The member number in the organiser's list.}
+              identifier: {type: string, description: Present if the member signs in.}
               delivery: {$ref: "#/components/schemas/Delivery"}
               reason: {type: string, description: Why the mail was refused.}
               has_voted: {type: boolean}
@@ -872,12 +926,24 @@ components:
         threshold: {type: integer}
         trustees:
           type: array
-          description: Empty if this server holds the key.
+          description: Empty unless people hold the key.
           items:
             type: object
             properties:
               name: {type: string}
               task: {type: string, description: As in online.md 4.3.}
+        servers:
+          type: array
+          description: With partners. This server comes first.
+          items:
+            type: object
+            properties:
+              host: {$ref: "#/components/schemas/Host"}
+              origin: {type: string}
+              state: {type: string, description: As in partners.md §6.}
+              clause: {type: string}
+              since: {type: integer, description: Its last sign of life; 0 is none.}
+              text: {type: string, description: The state in a sentence.}
         proposal:
           type: object
           description: Present while a request waits for the key holders.
@@ -895,6 +961,7 @@ components:
       description: Present once the votes are counted.
       properties:
         url: {type: string}
+        urls: {type: array, items: {type: string}, description: "With partners, each server's."}
         is_withheld: {type: boolean, description: Too few voted for a result to be published.}
         questions:
           type: array
@@ -927,12 +994,13 @@ components:
         |---|---|---|
         | `test` | | mails the caller a test ballot, which is not counted |
         | `start` | | freezes the draft, and starts the election |
-        | `add` | `address`, `name`, `like`, `now` | adds a member; without an address, they get a letter |
-        | `resend` | `member`, `address`, `now` | replaces an unused link |
+        | `add` | `address`, `name`, `identifier`, `like`, `now` | adds a member; without an address or identifier, they get a letter |
+        | `resend` | `member`, `address`, `identifier`, `now` | replaces an unused code; with the identifier "", the member gets a link or a letter |
         | `remove` | `member`, `now` | invalidates an unused link |
         | `letters` | `member` | makes `letters.pdf` for all without an address, or for this member |
         | `remind` | `message` | reminds all members |
         | `remind-trustee` | `trustee` | mails a key holder their link again |
+        | `replace-partner` | `partner`, `with` | before voting opens, starts the setup again with another or the same server |
         | `extend` | `closes` | proposes a later closing time |
         | `withdraw` | `question`, `option`, `reason` | proposes to withdraw a candidate |
         | `lot` | `question`, `winners`, `reason` | proposes to record a lot that was drawn |
@@ -941,12 +1009,15 @@ components:
       properties:
         order:
           type: string
-          enum: [test, start, add, resend, remove, letters, remind, remind-trustee, extend,
-                 withdraw, lot, cancel, delete]
+          enum: [test, start, add, resend, remove, letters, remind, remind-trustee,
+                 replace-partner, extend, withdraw, lot, cancel, delete]
         member: {type: integer, minimum: 1}
         like: {type: integer, minimum: 1, description: A member who has the same ballot.}
         address: {$ref: "#/components/schemas/Address"}
         name: {$ref: "#/components/schemas/Text"}
+        identifier: {type: string, maxLength: 255}
+        partner: {$ref: "#/components/schemas/Host"}
+        with: {$ref: "#/components/schemas/Host"}
         now: {type: boolean, description: Do not wait for the next batch.}
         message: {$ref: "#/components/schemas/LongText"}
         trustee: {type: integer, minimum: 0}

@@ -13,8 +13,10 @@
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_list.h"
 #include "tally-server/host/api/api_schema.h"
+#include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/online/reissue.h"
+#include "tally-server/host/online/sign_in.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -60,25 +62,30 @@ static void put_cell(FILE *f, const char *text)
 static json_t *put_members(FILE *f, const struct api *a, const struct reissue *r)
 {
 	const bool is_uniform = json_is_true(json_object_get(a->record, "is_uniform"));
+	const bool signs_in = sign_in_is_used(&a->o->dir);
 	json_t *rows = json_array();
 
-	(void)fputs(is_uniform ? "Line,Name,Email,Member number\n" :
-	            "Line,Name,Email,Member number,Style,Weight\n", f);
+	(void)fprintf(f, "Line,Name,Email,Member number%s%s\n", signs_in ? ",Sign-in" : "",
+	              is_uniform ? "" : ",Style,Weight");
 	for (size_t i = 0; i < r->delivery.members.count; i++) {
 		const struct member *who = &r->delivery.members.at[i];
 		const char *const cells[] = { who->name, who->address, who->label,
-		                              is_uniform ? NULL : who->style, who->weight, NULL };
+		                              signs_in ? who->identifier : NULL,
+		                              is_uniform ? NULL : who->style,
+		                              is_uniform ? NULL : who->weight };
 
 		if (reissue_is_removed(r, i))
 			continue;
 		(void)fprintf(f, "%zu", i + 1);
-		for (size_t k = 0; cells[k] != NULL; k++)
-			put_cell(f, cells[k]);
+		for (size_t k = 0; k < sizeof(cells) / sizeof(cells[0]); k++)
+			if (cells[k] != NULL)
+				put_cell(f, cells[k]);
 		(void)fputc('\n', f);
 		api_append(rows, api_integer(json_array_size(rows) + 2));
 	}
-	return json_pack("{si s{si si si} s[{so ss}]}", "heading_row", 1, "columns", "name", 1,
-	                 "email", 2, "number", 3, "rows", "rows", rows, "choice", "keep");
+	return json_pack("{si s{si si si so*} s[{so ss}]}", "heading_row", 1, "columns", "name", 1,
+	                 "email", 2, "number", 3, "identifier", signs_in ? json_integer(4) : NULL,
+	                 "rows", "rows", rows, "choice", "keep");
 }
 
 /* Exports the current members of an election that has started, including any corrected
@@ -246,6 +253,8 @@ enum status api_copy_create(struct api *a, struct fault *fault)
 	api_put(a->draft, "contact", json_string(envelope_text(&a->request, "organiser")));
 	if ((st = api_schema_check(a, a->draft, API_DRAFT_KEYS, fault)) == ST_OK)
 		st = api_draft_save(a, fault);
+	if (st == ST_OK)
+		st = api_sign_in_follow(a, fault);
 	if (st == ST_OK && form != NULL)
 		st = import_form(a, form, fault);
 	if (st == ST_OK && list != NULL)

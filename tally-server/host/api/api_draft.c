@@ -9,15 +9,17 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/host/api/api_list.h"
+#include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/online/mail.h"
 #include "tally-server/host/online/notices.h"
 #include "tally-server/host/online/test_ballot.h"
+#include "tally-server/host/partner_list.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-enum { FORM_BYTES_MAX = 2 << 20, FILE_NAME_BYTES = 200 };
+enum { FORM_BYTES_MAX = 2 << 20, FILE_NAME_BYTES = 200, PARTNER_DAYS = 60 };
 
 /* Returns whether this setting comes from the organiser's draft, as opposed to the server's
  * operator. */
@@ -25,7 +27,7 @@ static bool is_from_draft(enum answer which)
 {
 	return which == ANSWER_ORGANISER || which == ANSWER_ORGANISATION || which == ANSWER_MINIMUM ||
 	       which == ANSWER_ZONE || which == ANSWER_OPENS || which == ANSWER_CLOSES ||
-	       which == ANSWER_KEY_HOLDERS ||
+	       which == ANSWER_KEY_HOLDERS || which == ANSWER_PARTNERS ||
 	       (which >= ANSWER_TRUSTEE_1 && which < ANSWER_TRUSTEE_1 + ONLINE_TRUSTEES_MAX);
 }
 
@@ -36,6 +38,9 @@ void api_draft_load(struct api *a)
 	a->draft = api_load(&dir->work, API_DRAFT);
 	if (a->draft == NULL || dir_has(&dir->work, "started"))
 		a->record = api_load(&dir->home, API_RECORD);
+	if (a->o->own != 0 || api_is(a->request.head, "kind", "partner"))   /* it has no draft */
+		a->record = json_pack("{so ss so s{}}", "title", api_string(a->o->title), "phase", "keys",
+		                      "members", api_integer(a->o->offer.members), "draft");
 	if (a->draft == NULL)
 		a->draft = a->record != NULL ? json_incref(json_object_get(a->record, "draft")) :
 		           json_object();
@@ -116,6 +121,24 @@ static void answer_person(struct api *a, unsigned int index, const json_t *perso
 	}
 }
 
+static void answer_partners(struct api *a, const json_t *partners)
+{
+	char hosts[TALK_LINE] = "";
+	const json_t *partner;
+	size_t i;
+
+	json_array_foreach(partners, i, partner) {
+		const char *host = json_string_value(partner);
+		const size_t len = strlen(hosts);
+
+		(void)snprintf(hosts + len, sizeof(hosts) - len, "%s%s", i == 0 ? "" : " ",
+		               partner_list_is_host(host) ? host : "?");
+	}
+	try_answer(a, ANSWER_PARTNERS, "/key/partners", hosts,
+	           FAULT_TEXT("choose one to three partners"),
+	           FAULT_TEXT("Choose other partners, or another key holder."));
+}
+
 static void answer_key(struct api *a)
 {
 	const json_t *key = json_object_get(a->draft, "key"), *person;
@@ -126,6 +149,8 @@ static void answer_key(struct api *a)
 
 	if (api_is(key, "holder", ""))
 		add_problem(a, "missing", "/key/holder", FAULT_TEXT("choose who holds the key"));
+	if (api_is(key, "holder", "partners"))
+		answer_partners(a, json_object_get(key, "partners"));
 	if (!api_is(key, "holder", "people"))
 		return;
 	if (json_array_size(people) < ONLINE_TRUSTEES_MIN)
@@ -173,6 +198,7 @@ void api_draft_answer(struct api *a)
 	           FAULT_TEXT("give an email address to which members can write"), NULL);
 	try_answer(a, ANSWER_KEY_HOLDERS, "/key/holder", api_text(json_object_get(d, "key"), "holder"),
 	           NULL, NULL);
+	api_sign_in_check(a);
 	answer_members(a);
 	answer_key(a);
 	answer_times(a);
@@ -211,6 +237,21 @@ static void warn_of_ballot(struct api *a, const struct manifest *m)
 		api_add_problem(a, "invalid", "/quorum", true, &fault);
 }
 
+/* Partners accept other elections only with their operators' approval (auto-trustee.md). */
+static void warn_of_approval(struct api *a, const struct manifest *m)
+{
+	struct fault fault;
+
+	(void)fault_set(&fault, ST_FORMAT, "each partner's operator must approve this election by "
+	                "hand, which can take days");
+	fault_next(&fault, "They are asked about districts, weights, and closing times more than %d "
+	           "days away.", PARTNER_DAYS);
+	if (online_has_partners(a->o) &&
+	    (m->styles_len > 1 || m->units_len > 1 || m->weights_reveal ||
+	     answer_time(a->o, ANSWER_CLOSES) > clock_unix_min() + (uint64_t)PARTNER_DAYS * DAY_MIN))
+		api_add_problem(a, "approval", "/key/partners", false, &fault);
+}
+
 static json_t *plan_of(struct api *a)
 {
 	const struct online *o = a->o;
@@ -239,6 +280,8 @@ static json_t *plan_of(struct api *a)
 	                                                QUESTIONS[ANSWER_MINIMUM].usual, NULL, 10)),
 	                 "mail_minutes", api_integer(minutes), "reminders", reminders, "keep_days",
 	                 ONLINE_KEEP_DAYS);
+	if (members > 0 && json_object_get(findings, "sign_in") != NULL)
+		api_put(plan, "sign_in", api_integer(api_number(findings, "sign_in")));
 	json_decref(findings);
 	return plan;
 }
@@ -256,8 +299,10 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 		"closes", api_time(60ULL * answer_time(o, ANSWER_CLOSES)), "members",
 		api_integer(dir_number(&o->dir.work, "listed")), "ballots", 0);
 
-	if (b->manifest != NULL)
+	if (b->manifest != NULL) {
 		warn_of_ballot(a, b->manifest);
+		warn_of_approval(a, b->manifest);
+	}
 	api_put(out, "plan", plan_of(a));
 	if (b->is_whole)
 		api_put(out, "ballot", api_ballot_questions(b->manifest));
@@ -300,7 +345,9 @@ enum status api_draft_put(struct api *a, struct fault *fault)
 
 	json_decref(a->draft);
 	a->draft = json_incref(a->body);
-	return (st = api_draft_save(a, fault)) == ST_OK ? api_state_get(a, fault) : st;
+	if ((st = api_draft_save(a, fault)) != ST_OK || (st = api_sign_in_follow(a, fault)) != ST_OK)
+		return st;
+	return api_state_get(a, fault);
 }
 
 const char *api_draft_file_name(const struct api *a)
@@ -391,6 +438,22 @@ enum status api_draft_preview(struct api *a, struct fault *fault)
 	free(text);
 	api_ballot_free(&b);
 	return st;
+}
+
+enum status api_draft_replace_partner(struct api *a, const char *old, const char *with,
+                                      struct fault *fault)
+{
+	json_t *key = json_object_get(a->draft, "key"), *partner;
+	enum status st;
+	size_t i;
+
+	json_array_foreach(json_object_get(key, "partners"), i, partner)
+		if (strcmp(json_string_value(partner), old) == 0)
+			(void)json_string_set(partner, with);
+	api_put(json_object_get(json_object_get(a->record, "draft"), "key"), "partners",
+	        json_incref(json_object_get(key, "partners")));
+	st = api_draft_save(a, fault);
+	return st == ST_OK ? api_save(&a->o->dir.home, API_RECORD, a->record, fault) : st;
 }
 
 /* --- starting the election -------------------------------------------------------------------- */

@@ -27,6 +27,9 @@ MUST_USE enum status api_draft_describe(json_t **out, struct api *a, struct faul
 /* Stores a form that api_ballot_check_form has accepted. */
 MUST_USE enum status api_draft_keep_form(struct api *a, const char *name, const uint8_t *bytes,
                                          size_t len, struct fault *fault);
+/* Changes a partner in the stored draft and record, after action_replace_partner. */
+MUST_USE enum status api_draft_replace_partner(struct api *a, const char *old, const char *with,
+                                               struct fault *fault);
 /* Returns the uploaded file's name, for messages. The next call may overwrite the string. */
 const char *api_draft_file_name(const struct api *a);
 

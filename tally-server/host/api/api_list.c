@@ -6,11 +6,12 @@
 
 #include "common/text/text.h"
 #include "tally-server/host/api/api_draft.h"
+#include "tally-server/host/online/sign_in.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-enum { ROWS_SHOWN = 200, MEMBER_FIELDS = 5 };
+enum { ROWS_SHOWN = 200, MEMBER_FIELDS = 5 };   /* and the identifier, if there is one */
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
@@ -36,9 +37,10 @@ static enum status read_list(json_t **answer, struct api *a, struct api_rows_inp
 		(void)json_array_clear(a->problems);
 	}
 	in->manifest = b.manifest != NULL ? b.manifest : &uniform;
-	if (st == ST_OK)
+	if (st == ST_OK && (st = sign_in_load_rule(&in->rule, &a->o->dir, fault)) == ST_OK)
 		st = api_reader_run(answer, a, api_rows_read, in, api_text(in->decisions, "encoding"),
 		                    fault);
+	identifier_rule_free(&in->rule);
 	in->manifest = NULL;
 	api_ballot_free(&b);
 	return st;
@@ -68,21 +70,27 @@ static enum status judge(struct api *a, const json_t *answer, const struct api_r
 static size_t count_members(const char *text)
 {
 	char cell[MAIL_ADDRESS_BYTES], address[MAIL_ADDRESS_BYTES];
-	size_t fields = 0, len;
+	size_t lines = 0, next = 0, len;
 
-	for (; *text != '\0'; text += len + 1, fields++) {
+	for (; *text != '\0'; text += len + 1) {
 		const enum text_flaw flaw = text_flaw(text, len = strcspn(text, "\t\n"), NULL);
+		const size_t field = next++;
 
-		if (text[len] != ((fields + 1) % MEMBER_FIELDS == 0 ? '\n' : '\t') ||
-		    (flaw != TEXT_FINE && flaw != TEXT_NOT_NFC) || len > LIMIT_TEXT_BYTES)
+		if ((text[len] == '\n' ? next < MEMBER_FIELDS : text[len] != '\t' || next > MEMBER_FIELDS) ||
+		    (flaw != TEXT_FINE && flaw != TEXT_NOT_NFC) ||
+		    len > (field == MEMBER_FIELDS ? IDENTIFIER_BYTES - 1 : LIMIT_TEXT_BYTES))
 			return 0;
-		if (fields % MEMBER_FIELDS != 0 || len == 0)
+		if (text[len] == '\n') {
+			lines++;
+			next = 0;
+		}
+		if (field != 0 || len == 0)
 			continue;
 		(void)snprintf(cell, sizeof(cell), "%.*s", (int)len, text);
 		if (!mail_address(address, cell) || strlen(address) != len)
 			return 0;
 	}
-	return fields % MEMBER_FIELDS == 0 ? fields / MEMBER_FIELDS : 0;
+	return next == 0 ? lines : 0;
 }
 
 /* Stores the list. The file `listed`, without which the election cannot start, is removed first and
@@ -135,6 +143,24 @@ static enum status load_findings(json_t **out, const struct api *a, struct fault
 	       fault_set(fault, ST_NOT_FOUND, "there is no list of members yet");
 }
 
+/* Responds with findings that have no members, and the refusal as their only doubt. */
+static enum status keep_refusal(struct api *a, json_t *findings, bool is_change,
+                                struct fault *fault)
+{
+	json_t *doubt = api_explain(fault);
+	enum status st = ST_OK;
+
+	(void)json_object_update_new(doubt, json_pack("{ss sb}", "topic", "error", "is_open", true));
+	(void)json_object_del(findings, "sign_in");
+	(void)json_object_update_new(findings, json_pack(
+		"{s[o] s[] s{so} si si ss}", "doubts", doubt, "notes", "totals", "undecided",
+		api_integer(api_number(findings, "rows")), "voters", 0, "letters", 0, "language",
+		a->language));
+	if (is_change)
+		st = api_save(&a->o->dir.work, API_FINDINGS, findings, fault);
+	return st == ST_OK ? api_reply(a, API_OK, json_incref(findings), fault) : st;
+}
+
 /* Parses the stored upload again with the organiser's decisions on how to read it. If decisions is
  * NULL, the stored ones are used. */
 static enum status take_stored(struct api *a, json_t *decisions, bool is_change,
@@ -154,12 +180,13 @@ static enum status take_stored(struct api *a, json_t *decisions, bool is_change,
 		in.decisions = json_object_get(findings, "decisions");
 	if (st == ST_OK)
 		st = take(a, &in, is_change, fault);
+	if (st == ST_FORMAT && decisions == NULL)
+		st = keep_refusal(a, findings, is_change, fault);
 	free(bytes);
 	json_decref(findings);
 	return st;
 }
 
-/* A list that does not fit the new ballot at all must be uploaded again. */
 enum status api_list_refresh(struct api *a, struct fault *fault)
 {
 	enum status st;
@@ -229,15 +256,17 @@ static json_t *rows_of(const json_t *doubt)
 	return set;
 }
 
-static json_t *select_rows(char *text, const char *fate, const json_t *only, size_t offset)
+static json_t *select_rows(char *text, const struct api *a, const json_t *only, size_t offset)
 {
+	const char *fate = api_query(a, "fate"), *access = api_query(a, "access");
 	json_t *rows = json_array();
 	size_t total = 0;
 
 	for (char *line; (line = strsep(&text, "\n")) != NULL;) {
-		const char *id = strsep(&line, " "), *own = strsep(&line, " ");
+		const char *id = strsep(&line, " "), *own = strsep(&line, " "), *way = strsep(&line, " ");
 
 		if (line == NULL || (fate[0] != '\0' && strcmp(fate, own) != 0) ||
+		    (access[0] != '\0' && strcmp(access, way) != 0) ||
 		    (only != NULL && json_object_get(only, id) == NULL))
 			continue;
 		if (total++ >= offset && json_array_size(rows) < ROWS_SHOWN)
@@ -261,8 +290,7 @@ enum status api_list_rows(struct api *a, struct fault *fault)
 	if (doubt != SIZE_MAX)
 		only = rows_of(json_array_get(json_object_get(findings, "doubts"), doubt));
 	if (st == ST_OK)
-		st = api_reply(a, API_OK, select_rows((char *)text, api_query(a, "fate"), only, offset),
-		               fault);
+		st = api_reply(a, API_OK, select_rows((char *)text, a, only, offset), fault);
 	free(text);
 	json_decref(only);
 	json_decref(findings);

@@ -14,10 +14,10 @@
 api_handler api_list_upload, api_list_findings, api_list_decide, api_list_rows;
 
 /* Parses and stores a list, and responds with the Findings object (openapi.yaml). The caller need
- * not set in->manifest. */
+ * not set in->manifest or in->rule. */
 MUST_USE enum status api_list_take(struct api *a, struct api_rows_input *in, struct fault *fault);
-/* Parses the stored member list again, if there is one, because the ballot's styles may have
- * changed. A list that no longer parses is not an error, but must be uploaded again. */
+/* Parses the stored member list again, if there is one, because the ballot's styles or the
+ * provider have changed. A list that no longer parses is not an error, but gets a doubt. */
 MUST_USE enum status api_list_refresh(struct api *a, struct fault *fault);
 /*
  * Reads a meeting's members. The weights are integers, scaled by 10 to the power of *decimals.

@@ -9,6 +9,7 @@
 #include "tally-server/host/api/api_files.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/online/actions.h"
+#include "tally-server/host/online/identifier.h"
 #include "tally-server/host/online/letters.h"
 
 #include <string.h>
@@ -28,6 +29,7 @@ static enum status confirm_request(struct api *a, enum status st, struct fault *
 {
 	return confirm(a, st, online_has_people(a->o) ?
 	               WORDS("The key holders are being asked by email to agree.") :
+	               online_has_partners(a->o) ? WORDS("The partners are being asked to agree.") :
 	               WORDS("The change is being made now."), 0, fault);
 }
 
@@ -45,6 +47,9 @@ static enum status start(struct api *a, struct fault *fault)
 	const enum status st = api_draft_start(a, fault);
 	const uint32_t opens = answer_time(a->o, ANSWER_OPENS);
 
+	if (online_has_partners(a->o))
+		return confirm(a, st, WORDS("The partners are being asked. Voting can open once they are "
+		                            "ready."), opens, fault);
 	if (opens == 0 && !online_has_people(a->o))
 		return confirm(a, st, WORDS("The election has started. Members are getting their email."),
 		               0,
@@ -82,12 +87,24 @@ static enum status find_member(size_t *index, struct api *a, const struct reissu
 	                 fault_set(fault, ST_NOT_FOUND, "there is no such member"));
 }
 
-static enum status confirm_link(struct api *a, enum status st,
+static enum status check_identifier(char out[static IDENTIFIER_BYTES], struct api *a,
+                                    const struct reissue *r, size_t own, struct fault *fault)
+{
+	return api_blame(a, "/identifier",
+	                 reissue_check_identifier(out, r, api_text(a->body, "identifier"), own, fault));
+}
+
+static enum status confirm_link(struct api *a, enum status st, bool signs_in,
                                 const struct reissue_outcome *outcome, struct fault *fault)
 {
 	if (st != ST_OK)
 		return st == ST_FORMAT || st == ST_DUPLICATE ? api_blame(a, "/address", st) :
 		       st == ST_NOT_FOUND ? api_blame(a, "/member", st) : st;
+	if (signs_in && outcome->way != REISSUE_UNSEEN)
+		return confirm(a, st, outcome->way == REISSUE_AT_OPENING ?
+		               WORDS("The member can sign in when voting opens.") :
+		               WORDS("The member can sign in as soon as the change is made."),
+		               outcome->due, fault);
 	switch (outcome->way) {
 	case REISSUE_AT_OPENING:
 		return confirm(a, st, WORDS("The link will be sent when voting opens."), 0, fault);
@@ -109,7 +126,9 @@ static enum status confirm_link(struct api *a, enum status st,
 
 static enum status add(struct api *a, struct reissue *r, struct fault *fault)
 {
-	char like[32] = "";
+	char like[32] = "", identifier[IDENTIFIER_BYTES];
+	const struct member who = { .address = api_text(a->body, "address"),
+	                            .name = api_text(a->body, "name"), .identifier = identifier };
 	struct reissue_outcome outcome;
 	size_t index;
 	enum status st = ST_OK;
@@ -119,10 +138,9 @@ static enum status add(struct api *a, struct reissue *r, struct fault *fault)
 		(void)snprintf(like, sizeof(like), "#%zu", index + 1);
 	if (st == ST_OK && r->delivery.members.count >= envelope_number(&a->request, "members_max"))
 		st = api_refuse_members(a, fault);
-	if (st != ST_OK)
+	if (st != ST_OK || (st = check_identifier(identifier, a, r, SIZE_MAX, fault)) != ST_OK)
 		return st;
-	st = reissue_add(r, &outcome, api_text(a->body, "address"), api_text(a->body, "name"), like,
-	                 fault);
+	st = reissue_add_member(r, &outcome, &who, like, fault);
 	/* Asking again for a code that is waiting for its batch makes that request urgent. */
 	if (st == ST_OK && outcome.way == REISSUE_FIRST_CARD &&
 	    json_is_true(json_object_get(a->body, "now")) &&
@@ -130,20 +148,25 @@ static enum status add(struct api *a, struct reissue *r, struct fault *fault)
 	     reissue_resend(r, &outcome, r->delivery.members.count - 1, "", true, fault) != ST_OK))
 		return ST_INTERNAL;   /* not a refusal, because the member has been added */
 	return st == ST_USAGE ? api_blame(a, "/like", st) : st == ST_LIMIT ? api_blame(a, "/name", st) :
-	       confirm_link(a, st, &outcome, fault);
+	       confirm_link(a, st, members_signs_in(&who), &outcome, fault);
 }
 
 static enum status resend(struct api *a, struct reissue *r, struct fault *fault)
 {
+	const bool is_given = json_object_get(a->body, "identifier") != NULL;
+	char identifier[IDENTIFIER_BYTES];
 	struct reissue_outcome outcome;
+	bool signs_in;
 	size_t index;
 	enum status st = find_member(&index, a, r, "member", fault);
 
-	if (st != ST_OK)
+	if (st != ST_OK || (st = check_identifier(identifier, a, r, index, fault)) != ST_OK)
 		return st;
-	st = reissue_resend(r, &outcome, index, api_text(a->body, "address"),
-	                    json_is_true(json_object_get(a->body, "now")), fault);
-	return confirm_link(a, st, &outcome, fault);
+	signs_in = is_given ? identifier[0] != '\0' : members_signs_in(&r->delivery.members.at[index]);
+	st = reissue_change(r, &outcome, index, api_text(a->body, "address"),
+	                    is_given ? identifier : NULL, json_is_true(json_object_get(a->body, "now")),
+	                    fault);
+	return confirm_link(a, st, signs_in, &outcome, fault);
 }
 
 static enum status remove_member(struct api *a, struct reissue *r, struct fault *fault)
@@ -197,6 +220,17 @@ static enum status remind_trustee(struct api *a, struct fault *fault)
 
 	return confirm(a, api_blame(a, "/trustee", st), WORDS("The invitation is being sent again."), 0,
 	               fault);
+}
+
+static enum status replace_partner(struct api *a, struct fault *fault)
+{
+	const char *old = api_text(a->body, "partner"), *with = api_text(a->body, "with");
+	enum status st = api_blame(a, "/with", action_replace_partner(a->o, old, with, fault));
+
+	if (st == ST_OK && api_draft_replace_partner(a, old, with, fault) != ST_OK)
+		return ST_INTERNAL;   /* not a refusal, because the partner has been replaced */
+	return confirm(a, st, WORDS("The partners are being asked. Voting can open once they are "
+	                            "ready."), 0, fault);
 }
 
 static enum status extend(struct api *a, struct fault *fault)
@@ -268,6 +302,7 @@ static const struct order {
 	{ "letters", .give_member = print_letters },
 	{ "remind", .give = remind },
 	{ "remind-trustee", .give = remind_trustee, .needs = { "trustee" } },
+	{ "replace-partner", .give = replace_partner, .needs = { "partner", "with" } },
 	{ "extend", .give = extend },
 	{ "withdraw", .give = withdraw, .needs = { "question", "option" } },
 	{ "lot", .give = record_lot, .needs = { "question" } },

@@ -13,6 +13,7 @@
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_suspects.h"
 #include "tally-server/host/online/members_import.h"
 #include "tally-server/officer/register/emails.h"
@@ -22,7 +23,8 @@
 #include <string.h>
 
 enum { SAMPLE_ROWS = 3, DOUBT_SAMPLE_ROWS = 12, SPLIT_DOUBTS_MAX = 50, CELL_BYTES = 200 };
-enum { SPARE_ROWS = 1000, FINAL_PASSES = 3, TOPIC_ERROR = VOTERS_SHARED_ADDRESS + 1 };
+enum { SPARE_ROWS = 1000, FINAL_PASSES = 3 };
+enum { TOPIC_ERROR = VOTERS_SHARED_ADDRESS + 1, TOPIC_IDENTIFIER };
 
 static const char *const FATES[FATE_COUNT] = {
 	[FATE_VOTER] = "voter", [FATE_HEADING] = "heading", [FATE_EMPTY] = "empty",
@@ -33,7 +35,8 @@ static const char *const FATES[FATE_COUNT] = {
 static const char *const TOPICS[] = {
 	[VOTERS_SHEET] = "sheet", [VOTERS_COLUMN] = "column", [VOTERS_WEIGHTS] = "weights",
 	[VOTERS_ROWS] = "rows", [VOTERS_NO_ADDRESS] = "no-address",
-	[VOTERS_SHARED_ADDRESS] = "shared-address", [TOPIC_ERROR] = "error"
+	[VOTERS_SHARED_ADDRESS] = "shared-address", [TOPIC_ERROR] = "error",
+	[TOPIC_IDENTIFIER] = "identifier"
 };
 static const struct {
 	const char *key, *question;
@@ -50,6 +53,7 @@ struct row {
 	uint32_t id;
 	uint8_t choice;     /* an enum wish_row */
 	uint8_t topics;     /* bit t: a doubt of topic t lists it */
+	bool wants_link;    /* the member does not sign in, whatever the row says */
 };
 
 struct sorting {
@@ -67,6 +71,8 @@ struct sorting {
 	struct row *row;
 	uint8_t *wanted;          /* the array that wish.row points to */
 	const char **address;
+	uint32_t identifier_column;   /* COLUMNS_NONE: no sign-in, or not chosen yet */
+	char **identifier;        /* for each row; NULL unless that member signs in */
 };
 
 /* --- decisions -------------------------------------------------------------------------------- */
@@ -90,6 +96,7 @@ static void take_decision(struct sorting *s, const json_t *decision)
 		if (row == NULL)
 			continue;
 		row->choice = api_is(decision, "choice", "leave-out") ? WISH_LEAVE_OUT : WISH_KEEP;
+		row->wants_link = api_is(decision, "choice", "link");
 		s->address[row - s->row] = api_is(decision, "choice", "address") ?
 		                           api_text(decision, "address") : NULL;
 	}
@@ -105,7 +112,8 @@ static bool number_rows(struct sorting *s)
 	s->row = alloc_zero(t->rows + 1, sizeof(*s->row));
 	s->wanted = alloc_zero(t->rows + 1, 1);
 	s->address = alloc_zero(t->rows + 1, sizeof(*s->address));
-	if (s->row == NULL || s->wanted == NULL || s->address == NULL)
+	s->identifier = alloc_zero(t->rows + 1, sizeof(*s->identifier));
+	if (s->row == NULL || s->wanted == NULL || s->address == NULL || s->identifier == NULL)
 		return false;
 	for (s->rows = 0; s->rows < t->rows; s->rows++) {
 		if (s->rows > 0 && t->row[s->rows].sheet != t->row[s->rows - 1].sheet)
@@ -140,6 +148,19 @@ static void wish_for_columns(struct sorting *s, const json_t *columns)
 		s->wish.columns.is_chosen[c] = chosen != NULL;
 		s->wish.columns.chosen[c] = json_is_integer(chosen) ? (uint32_t)json_integer_value(chosen) :
 		                            COLUMNS_NONE;
+	}
+}
+
+static void wish_for_names(struct sorting *s, const json_t *parts)
+{
+	struct columns_wish *wish = &s->wish.columns;
+	const json_t *part;
+	size_t i;
+
+	json_array_foreach(parts, i, part) {
+		*(i == 0 ? &wish->chosen[COLUMN_NAME] : &wish->more_name[wish->more_names++]) =
+			(uint32_t)json_integer_value(part);
+		wish->is_chosen[COLUMN_NAME] = true;
 	}
 }
 
@@ -305,6 +326,83 @@ static void reopen_undecided(struct sorting *s)
 		}
 }
 
+/* --- signing in ------------------------------------------------------------------------------- */
+
+/* An invalid identifier counts, because it gets a doubt of its own. So does any row while the
+ * column is not chosen, so that nobody is asked about addresses that may not be needed. */
+static bool signs_in(const void *context, const struct table *t, size_t row)
+{
+	const struct sorting *s = context;
+	char identifier[IDENTIFIER_BYTES];
+
+	if (s->identifier_column == COLUMNS_NONE)
+		return true;
+	return !(row < s->rows && s->row[row].wants_link && s->is_final) &&
+	       (api_sign_in_read_cell(identifier, &s->in->rule, t, row, s->identifier_column, NULL) !=
+	        ST_OK || identifier[0] != '\0');
+}
+
+static void note_identifier(struct sorting *s, size_t row, bool is_open, const char *what,
+                            const struct fault *why)
+{
+	json_t *doubt = find_doubt(s, TOPIC_IDENTIFIER, what, what);
+
+	list_row(s, doubt, TOPIC_IDENTIFIER, row);
+	if (!is_open)
+		return;
+	if (json_object_get(doubt, "next") == NULL && why != NULL)
+		api_put(doubt, "next", api_sentence(why->what));
+	open_doubt(s, doubt);
+	s->v.fate[row] = FATE_UNDECIDED;
+}
+
+/* After the last pass, takes each member's identifier, and asks about invalid and repeated ones. */
+static bool take_identifiers(struct sorting *s)
+{
+	json_t *taken = json_object();
+	char identifier[IDENTIFIER_BYTES];
+	struct fault fault;
+
+	for (size_t row = 0; row < s->v.rows; row++) {
+		const bool is_wanted = s->v.fate[row] == FATE_VOTER && !s->row[row].wants_link;
+
+		if (s->v.fate[row] != FATE_VOTER &&
+		    (s->v.fate[row] != FATE_EXCLUDED || s->row[row].topics != 0))
+			continue;
+		if (api_sign_in_read_cell(identifier, &s->in->rule, s->v.table, row, s->identifier_column,
+		                          &fault) != ST_OK)
+			note_identifier(s, row, is_wanted, fault_word("these members could not sign in, "
+			                "because their identifier is not valid"), &fault);
+		else if (json_object_get(taken, identifier) != NULL)
+			note_identifier(s, row, is_wanted, fault_word("an earlier row has the same identifier, "
+			                "and each account can vote only once"), NULL);
+		else if (is_wanted && identifier[0] != '\0' &&
+		         ((s->identifier[row] = strdup(identifier)) == NULL ||
+		          json_object_set_new_nocheck(taken, identifier, json_true()) != 0))
+			return false;
+	}
+	return taken != NULL;
+}
+
+static void ask_for_identifiers(struct sorting *s)
+{
+	const json_t *chosen = json_object_get(json_object_get(s->in->decisions, "columns"),
+	                                       "identifier");
+	char what[2 * TALK_LINE];
+	json_t *doubt;
+
+	(void)snprintf(what, sizeof(what), fault_word("In which column is the identifier by which %s "
+	               "knows each member?"), api_text(s->in->rule.provider, "label"));
+	doubt = find_doubt(s, VOTERS_COLUMN, "identifier", what);
+	api_put(doubt, "column", json_string("identifier"));
+	api_put(doubt, "is_open", json_boolean(!json_is_integer(chosen)));
+	s->is_open = !json_is_integer(chosen);
+	if (json_is_integer(chosen))
+		s->identifier_column = (uint32_t)json_integer_value(chosen);
+	s->wish.signs_in = signs_in;
+	s->wish.context = s;
+}
+
 /* --- passes ----------------------------------------------------------------------------------- */
 
 static void parse(struct sorting *s)
@@ -338,6 +436,7 @@ static void find_table(struct sorting *s)
 	if (json_object_size(columns) > 0)
 		parse(s);
 	wish_for_columns(s, columns);
+	wish_for_names(s, json_object_get(d, "name_columns"));
 	parse(s);
 }
 
@@ -383,6 +482,18 @@ static enum fate fate_of(const struct sorting *s, size_t row)
 	return row < s->v.rows ? (enum fate)s->v.fate[row] : FATE_UNDECIDED;
 }
 
+/* Returns how a row's member gets the ballot, or "none" for any other row. */
+static const char *access_of(const struct sorting *s, size_t row)
+{
+	char address[MAIL_ADDRESS_BYTES];
+
+	if (fate_of(s, row) != FATE_VOTER ||
+	    (s->wish.signs_in != NULL && s->identifier_column == COLUMNS_NONE))
+		return "none";
+	return s->identifier[row] != NULL ? "sign-in" :
+	       emails_get(address, &s->v, row) ? "link" : "letter";
+}
+
 static json_t *cell_of(const struct table *t, size_t row, unsigned int column)
 {
 	const char *text = table_text(t, row, column);
@@ -401,9 +512,11 @@ static json_t *row_of(const struct sorting *s, size_t row)
 	voters_name(name, &s->v, &(struct voter){ .row = (uint32_t)row });
 	for (unsigned int i = 0; i < t->row[row].count; i++)
 		api_append(cells, cell_of(t, row, i));
-	return json_pack("{so ss so so so}", "row", api_integer(s->row[row].id), "fate",
+	return json_pack("{so ss so so so* so}", "row", api_integer(s->row[row].id), "fate",
 	                 FATES[fate_of(s, row)], "name", api_string(name), "address",
-	                 cell_of(t, row, s->v.columns.at[COLUMN_EMAIL]), "cells", cells);
+	                 cell_of(t, row, s->v.columns.at[COLUMN_EMAIL]), "identifier",
+	                 s->identifier_column == COLUMNS_NONE ? NULL :
+	                 cell_of(t, row, s->identifier_column), "cells", cells);
 }
 
 static void put_table(json_t *findings, const struct sorting *s)
@@ -421,6 +534,9 @@ static void put_table(json_t *findings, const struct sorting *s)
 	for (enum column i = 0; i < COLUMN_COUNT; i++)
 		api_put(columns, COLUMNS[i].key, c->at[i] == COLUMNS_NONE ? json_null() :
 		                                 api_integer(c->at[i]));
+	if (s->wish.signs_in != NULL)
+		api_put(columns, "identifier", s->identifier_column == COLUMNS_NONE ? json_null() :
+		                               api_integer(s->identifier_column));
 	for (unsigned int i = 0; i < c->names; i++)
 		api_append(names, api_integer(c->name[i]));
 	for (size_t row = c->first; row < s->rows && row < c->first + SAMPLE_ROWS; row++)
@@ -434,8 +550,7 @@ static void put_table(json_t *findings, const struct sorting *s)
 
 static void put_totals(json_t *findings, const struct sorting *s)
 {
-	char address[MAIL_ADDRESS_BYTES];
-	size_t count[FATE_COUNT], rows = 0, letters = 0;
+	size_t count[FATE_COUNT], rows = 0, letters = 0, signing_in = 0;
 	json_t *totals = json_object();
 
 	fates_count(count, &s->v);
@@ -444,8 +559,14 @@ static void put_totals(json_t *findings, const struct sorting *s)
 		api_put(totals, FATES[fate], api_integer(count[fate]));
 		rows += count[fate];
 	}
-	for (size_t row = 0; row < s->v.rows; row++)
-		letters += s->v.fate[row] == FATE_VOTER && !emails_get(address, &s->v, row);
+	for (size_t row = 0; row < s->v.rows; row++) {
+		const char *access = access_of(s, row);
+
+		letters += strcmp(access, "letter") == 0;
+		signing_in += strcmp(access, "sign-in") == 0;
+	}
+	if (s->identifier_column != COLUMNS_NONE)
+		api_put(findings, "sign_in", api_integer(signing_in));
 	api_put(findings, "totals", totals);
 	api_put(findings, "rows", api_integer(rows));
 	api_put(findings, "voters", api_integer(count[FATE_VOTER]));
@@ -487,13 +608,13 @@ static json_t *answer_of(const struct sorting *s)
 	for (size_t i = 0; i < s->rows; i++) {
 		json_t *row = row_of(s, i);
 
-		(void)fprintf(rows.f, "%u %s ", s->row[i].id, FATES[fate_of(s, i)]);
+		(void)fprintf(rows.f, "%u %s %s ", s->row[i].id, FATES[fate_of(s, i)], access_of(s, i));
 		if (json_dumpf(row, rows.f, JSON_COMPACT) != 0 || fputc('\n', rows.f) == EOF)
 			return NULL;
 		json_decref(row);
 	}
 	if (!s->is_open)
-		members_import_put(members.f, &s->v, s->in->manifest);
+		members_import_put(members.f, &s->v, s->in->manifest, s->identifier);
 	if (fclose(rows.f) != 0 || fclose(members.f) != 0)
 		return NULL;
 	return json_pack("{so ss ss*}", "findings", findings_of(s), "rows", rows.text, "members",
@@ -511,6 +632,9 @@ json_t *api_rows_read(struct api *a, const void *argument)
 	s.wish = (struct voters_wish){ .source = WISH_DIALOGUE, .may_ask = true, .has_names = true,
 	                               .needs_emails = !a->is_meeting, .may_lack_email = a->is_meeting,
 	                               .may_correct = true };
+	s.identifier_column = COLUMNS_NONE;
+	if (s.in->rule.provider != NULL)
+		ask_for_identifiers(&s);
 	find_table(&s);
 	if (s.v.table == NULL && s.st == ST_OK)   /* a plain voters file, which has no table */
 		(void)fault_set(&s.fault, ST_FORMAT, "the list of members cannot be read");
@@ -521,5 +645,7 @@ json_t *api_rows_read(struct api *a, const void *argument)
 	if (s.v.table != NULL && !number_rows(&s))
 		return NULL;
 	sort_rows(&s);
+	if (s.identifier_column != COLUMNS_NONE && !take_identifiers(&s))
+		return NULL;
 	return answer_of(&s);
 }

@@ -10,6 +10,7 @@
 #define KALPIS_HOST_API_API_ROWS_H
 
 #include "tally-server/host/api/api_reader.h"
+#include "tally-server/host/online/identifier.h"
 
 struct api_rows_input {
 	const char *name;
@@ -17,6 +18,7 @@ struct api_rows_input {
 	size_t len;
 	json_t *decisions;                 /* Decisions: the organiser's answers to doubts */
 	const struct manifest *manifest;   /* for its ballot styles, districts and weights */
+	struct identifier_rule rule;       /* of the provider, if members sign in */
 };
 
 /*
@@ -24,7 +26,7 @@ struct api_rows_input {
  * and only findings.voters if it has far more rows than the server allows. Otherwise it returns:
  *
  * - findings: the API's Findings, without `file` and `decisions`
- * - rows: a line "ID FATE JSON" for each row that is not empty, with the API's Row
+ * - rows: a line "ID FATE ACCESS JSON" for each row that is not empty, with the API's Row
  * - members: the stored list (online/members.h); only if no doubt is open
  */
 api_reader_job api_rows_read;

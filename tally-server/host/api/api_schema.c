@@ -5,6 +5,8 @@
 #include "tally-server/host/api/api_schema.h"
 
 #include "common/table/limit.h"
+#include "tally-server/host/online/identifier.h"
+#include "tally-server/officer/register/columns.h"
 
 #include <string.h>
 
@@ -54,12 +56,15 @@ const struct api_key API_DRAFT_KEYS[] = {
 	NUMBER("/minimum", LIMIT_VOTERS),
 	OBJECT("/key", NULL),
 	{ .path = "/key/holder", .type = JSON_STRING, .max = SHORT_TEXT, .may_be_null = true,
-	  .words = "|server|people|" },
+	  .words = "|server|people|partners|" },
+	ARRAY("/key/partners", OFFER_SERVERS_MAX - 1),
+	STRING("/key/partners/#", SHORT_TEXT),
 	ARRAY("/key/people", ONLINE_TRUSTEES_MAX),
 	OBJECT("/key/people/#", NULL),
 	STRING("/key/people/#/name", LIMIT_TEXT_BYTES),
 	STRING("/key/people/#/address", ADDRESS),
 	NUMBER("/key/threshold", ONLINE_TRUSTEES_MAX),
+	OR_NULL("/provider", JSON_STRING, SHORT_TEXT),
 	STRING("/zone", SHORT_TEXT),
 	OR_NULL("/opens", JSON_STRING, SHORT_TEXT),
 	OR_NULL("/closes", JSON_STRING, SHORT_TEXT),
@@ -78,11 +83,14 @@ const struct api_key API_DECISION_KEYS[] = {
 	OR_NULL("/columns/weight", JSON_INTEGER, TABLE_COLUMNS_MAX - 1),
 	OR_NULL("/columns/district", JSON_INTEGER, TABLE_COLUMNS_MAX - 1),
 	OR_NULL("/columns/style", JSON_INTEGER, TABLE_COLUMNS_MAX - 1),
+	OR_NULL("/columns/identifier", JSON_INTEGER, TABLE_COLUMNS_MAX - 1),
+	ARRAY("/name_columns", COLUMNS_PARTS),
+	NUMBER("/name_columns/#", TABLE_COLUMNS_MAX - 1),
 	ARRAY("/rows", DECISIONS_MAX),
 	OBJECT("/rows/#", "choice"),
 	ARRAY("/rows/#/rows", ROW_MAX),
 	NUMBER("/rows/#/rows/#", ROW_MAX),
-	WORD("/rows/#/choice", "|keep|leave-out|address|"),
+	WORD("/rows/#/choice", "|keep|leave-out|address|link|"),
 	STRING("/rows/#/address", ADDRESS),
 	{ .path = NULL }
 };
@@ -94,6 +102,9 @@ const struct api_key API_ORDER_KEYS[] = {
 	NUMBER("/like", UINT32_MAX),
 	STRING("/address", ADDRESS),
 	STRING("/name", LIMIT_TEXT_BYTES),
+	STRING("/identifier", IDENTIFIER_BYTES - 1),
+	STRING("/partner", SHORT_TEXT),
+	STRING("/with", SHORT_TEXT),
 	BOOLEAN("/now"),
 	STRING("/message", LONG_TEXT),
 	NUMBER("/trustee", ONLINE_TRUSTEES_MAX - 1),
@@ -110,7 +121,8 @@ static const struct api_key QUERY_KEYS[] = {
 	STRING("q", QUERY_TEXT),
 	STRING("name", QUERY_TEXT),
 	WORD("fate", "|voter|heading|empty|title|comment|totals|no-person|excluded|undecided|error|"),
-	WORD("delivery", "|waiting|sent|refused|printed|replaced|removed|"),
+	WORD("delivery", "|waiting|sent|refused|printed|replaced|removed|sign-in|"),
+	WORD("access", "|sign-in|link|letter|"),
 	{ .path = NULL }
 };
 

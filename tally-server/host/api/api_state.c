@@ -8,12 +8,15 @@
 #include "common/words/words.h"
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_files.h"
+#include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/online/delivery.h"
+#include "tally-server/host/online/sign_in.h"
+#include "tally-server/host/partners/awaited.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-enum { MEMBERS_SHOWN = 50, SEARCH_MIN = 3 };
+enum { MEMBERS_SHOWN = 50, SEARCH_MIN = 3, VOTED_SHOWN = 3 };
 
 bool api_state_is_deleted(const struct api *a)
 {
@@ -61,6 +64,28 @@ static void add_trustee_problems(struct api *a, const json_t *trustees, bool is_
 	}
 }
 
+/* Is this server's state one that needs somebody? */
+static bool is_stuck(const json_t *server)
+{
+	return !api_is(server, "state", "ready") && !api_is(server, "state", "working") &&
+	       !api_is(server, "state", "offered");
+}
+
+static void add_server_problems(struct api *a, const json_t *status)
+{
+	const bool can_replace = !dir_has(&a->o->dir.work, "opened");
+	const json_t *server;
+	size_t i;
+
+	json_array_foreach(json_object_get(status, "servers"), i, server)
+		if (is_stuck(server) && !api_is(status, "phase", "final") &&
+		    !api_is(status, "phase", "cancelled") && !api_is(status, "phase", "failed"))
+			add_problem(a, "partner", api_text(server, "text"), can_replace && i > 0 ?
+			            fault_word("You can wait, or replace this partner.") :
+			            fault_word("If this lasts, ask this server's operator to get in touch with "
+			                       "them."));
+}
+
 static void add_problems(struct api *a, const json_t *status, const json_t *state)
 {
 	const uint32_t refused = api_number(json_object_get(state, "mail"), "refused");
@@ -74,7 +99,8 @@ static void add_problems(struct api *a, const json_t *status, const json_t *stat
 	else if (json_is_true(json_object_get(status, "problem_lasts")))
 		add_problem(a, "service", words_in(a->language, api_text(status, "problem")),
 		            words_in(a->language, api_text(status, "problem_next")));
-	if (!api_is(status, "question", ""))
+	add_server_problems(a, status);
+	if (!api_is(status, "question", "") && !online_has_partners(a->o))
 		add_problem(a, "operator", fault_word("the server's operator must approve the next step"),
 		            fault_word("The operator is asked by email. If it takes long, get in touch."));
 	add_trustee_problems(a, json_object_get(state, "trustees"), true);
@@ -142,8 +168,9 @@ static void put_members(json_t *state, const struct api *a)
 	if (delivery_read(&d, &a->o->dir, NULL) == ST_OK) {
 		json_t *mail = json_object();
 
-		for (enum delivery_state s = 0; s < DELIVERY_STATES; s++)
-			api_put(mail, delivery_state_name(s), api_integer(d.total[s]));
+		for (enum delivery_state s = 0; s <= DELIVERY_SIGN_IN; s++)
+			if (s != DELIVERY_SIGN_IN || sign_in_is_used(&a->o->dir))
+				api_put(mail, delivery_state_name(s), api_integer(d.total[s]));
 		api_put(state, "mail", mail);
 		api_put(state, "letters", api_integer(d.letters));
 		api_put(state, "vacant", api_integer(dir_number(work, "vacant") -
@@ -168,6 +195,9 @@ static void put_trustees(json_t *state, const json_t *status)
 			if (api_is(t, "task", "approve"))
 				api_append(waiting, json_string(api_text(t, "name")));
 		agreed = json_array_size(waiting) == 0 ? 0 : count - json_array_size(waiting);
+		json_array_foreach(json_object_get(status, "servers"), i, t)
+			if (!api_is(t, "state", "ready"))
+				api_append(waiting, json_string(api_text(t, "host")));
 		proposal = json_pack("{ss so so}", "kind", api_text(request, "kind"), "needed",
 		                     api_integer(count > 0 && agreed < threshold ? threshold - agreed : 0),
 		                     "waiting_for", waiting);
@@ -185,12 +215,37 @@ static json_t *state_of(const struct api *a, const json_t *status)
 		reminded == 0 ? json_array() : json_pack("[I]", reminded), "turnout", turnout_of(a),
 		"is_mail_paused", json_is_true(json_object_get(status, "mail_paused")));
 
-	copy_keys(state, status, ARGV("fingerprint", "threshold", "withdrawn"));
+	copy_keys(state, status, ARGV("fingerprint", "threshold", "withdrawn", "servers"));
 	api_put(state, "replacements_left", api_integer(api_number(status, "replacements_left")));
 	put_trustees(state, status);
 	if (!api_state_is_deleted(a))
 		put_members(state, a);
 	return state;
+}
+
+static json_t *result_urls(const json_t *servers)
+{
+	json_t *urls = json_array();
+	const json_t *server;
+	size_t i;
+
+	json_array_foreach(servers, i, server)
+		api_append(urls, json_sprintf("%s/result/", api_text(server, "origin")));
+	return urls;
+}
+
+/* The service describes the servers in the election's language. */
+static void translate_servers(json_t *servers, const char *language)
+{
+	char text[TALK_LINE];
+	json_t *server;
+	size_t i;
+
+	json_array_foreach(servers, i, server) {
+		awaited_sentence(text, language, api_text(server, "host"), api_text(server, "state"),
+		                 api_text(server, "clause"));
+		api_put(server, "text", api_sentence(text));
+	}
 }
 
 static json_t *describe_started(struct api *a)
@@ -200,6 +255,7 @@ static json_t *describe_started(struct api *a)
 
 	if (status == NULL)
 		status = api_load(&dir->home, "state.json");
+	translate_servers(json_object_get(status, "servers"), a->language);
 	state = state_of(a, status);
 	copy_keys(out, a->record, ARGV("title", "organisation", "phase", "zone", "opens", "closes",
 	                               "members", "ballots", "plan", "ballot", "form"));
@@ -212,6 +268,9 @@ static json_t *describe_started(struct api *a)
 		api_put(out, "result", result);
 	else if (api_is(out, "phase", "final"))
 		api_put(out, "phase", json_string("counting"));   /* until the result is published */
+	if (json_array_size(json_object_get(state, "servers")) > 0)
+		api_put(json_object_get(out, "result"), "urls",
+		        result_urls(json_object_get(state, "servers")));
 	api_put(out, "deletes", time_in(status, "deletion"));
 	api_put(out, "is_deleted", json_boolean(api_state_is_deleted(a)));
 	add_problems(a, status, state);
@@ -261,6 +320,7 @@ enum status api_state_get(struct api *a, struct fault *fault)
 		return st;
 	api_put(election, "draft", json_incref(a->draft));
 	api_put(election, "problems", json_incref(a->problems));
+	api_put(election, "sign_in", api_sign_in_describe(a));
 	api_put(election, "downloads", api_files_list(a));
 	return api_reply(a, API_OK, election, fault);
 }
@@ -282,6 +342,21 @@ static bool contains(const char *text, const char *folded)
 	return strstr(own, folded) != NULL;
 }
 
+/* Returns whether each word of the search occurs somewhere in the member's details. */
+static bool matches(const struct member *who, const char *words)
+{
+	char word[FOLD_BYTES];
+
+	for (size_t len; *(words += strspn(words, " ")) != '\0'; words += len) {
+		memcpy(word, words, len = strcspn(words, " "));
+		word[len] = '\0';
+		if (!contains(who->address, word) && !contains(who->label, word) &&
+		    !contains(who->name, word) && !contains(who->identifier, word))
+			return false;
+	}
+	return true;
+}
+
 static json_t *member_of(const struct api *a, const struct delivery *d, size_t i)
 {
 	const struct member *who = &d->members.at[i];
@@ -289,10 +364,11 @@ static json_t *member_of(const struct api *a, const struct delivery *d, size_t i
 
 	if (d->state[i] == DELIVERY_REFUSED)
 		queue_failure_get(&failure, &a->o->dir, host_name("code-%zu", i + 1));
-	return json_pack("{so so so so ss so*}", "member", api_integer(i + 1), "name",
+	return json_pack("{so so so so ss so* so*}", "member", api_integer(i + 1), "name",
 	                 api_string(who->name), "address", api_string(who->address), "label",
 	                 api_string(who->label), "delivery", delivery_state_name(d->state[i]), "reason",
-	                 failure.tries > 0 ? api_string(failure.reason) : NULL);
+	                 failure.tries > 0 ? api_string(failure.reason) : NULL, "identifier",
+	                 members_signs_in(who) ? api_string(who->identifier) : NULL);
 }
 
 static void add_votes(json_t *members, const struct api *a)
@@ -312,7 +388,7 @@ static void add_votes(json_t *members, const struct api *a)
 }
 
 /* Returns one page of the matching members. Whether each has voted is included only for a search
- * with at least SEARCH_MIN bytes and at most MEMBERS_SHOWN matches, so that nobody can simply list
+ * with at least SEARCH_MIN bytes and at most VOTED_SHOWN matches, so that nobody can simply list
  * who has voted. */
 static json_t *search(const struct api *a, const struct delivery *d, size_t offset)
 {
@@ -328,13 +404,12 @@ static json_t *search(const struct api *a, const struct delivery *d, size_t offs
 		const struct member *who = &d->members.at[i];
 
 		if ((state[0] != '\0' && strcmp(state, delivery_state_name(d->state[i])) != 0) ||
-		    !(len == 0 || contains(who->address, q) || contains(who->label, q) ||
-		      contains(who->name, q)))
+		    !matches(who, q))
 			continue;
 		if (total++ >= offset && json_array_size(members) < MEMBERS_SHOWN)
 			api_append(members, member_of(a, d, i));
 	}
-	if (len >= SEARCH_MIN && total <= MEMBERS_SHOWN)
+	if (len >= SEARCH_MIN && total <= VOTED_SHOWN)
 		add_votes(members, a);
 	return json_pack("{so so}", "total", api_integer(total), "members", members);
 }

@@ -97,10 +97,37 @@ static bool is_one_slip(const char *a, const char *b)
 	       (a[0] == b[1] && a[1] == b[0] && strcmp(a + 2, b + 2) == 0);
 }
 
+static void suggest_domain(const struct search *s, size_t row, const char *domain, const char *other)
+{
+	char what[2 * FINDING_BYTES];
+
+	(void)snprintf(what, sizeof(what), fault_word("the address ends in %s. Should that be %s?"),
+	               domain, other);
+	s->report(s->context, row, "domain", what);
+}
+
+/* Returns the large mail provider that this domain is a typing error for, or NULL. */
+static const char *provider_meant(const char *domain)
+{
+	static const char *const KNOWN[] = {
+		"gmail.com", "googlemail.com", "hotmail.com", "outlook.com", "yahoo.com", "icloud.com",
+		"t-online.de", "orange.fr", "mail.com", "ymail.com", "email.com"
+	};
+	const char *meant = NULL;
+
+	for (size_t i = sizeof(KNOWN) / sizeof(KNOWN[0]); i > 0; i--) {
+		if (strcmp(domain, KNOWN[i - 1]) == 0)
+			return NULL;
+		if (is_one_slip(domain, KNOWN[i - 1]))
+			meant = KNOWN[i - 1];
+	}
+	return meant;
+}
+
 static void find_domains(const struct search *s)
 {
 	json_t *rows = json_object(), *common = json_object(), *count;
-	char address[FOLD_BYTES], what[2 * FINDING_BYTES];
+	char address[FOLD_BYTES];
 	const char *domain, *other;
 
 	for (size_t row = 0; row < s->v->rows; row++) {
@@ -116,14 +143,12 @@ static void find_domains(const struct search *s)
 		if (!get_address(address, s->v, row))
 			continue;
 		domain = strchr(address, '@') + 1;
-		json_object_foreach(common, other, count) {
-			if (!is_one_slip(domain, other) ||
-			    api_number(rows, other) < COMMON_ROWS * api_number(rows, domain))
-				continue;
-			(void)snprintf(what, sizeof(what), fault_word("the address ends in %s. Should that be "
-			               "%s?"), domain, other);
-			s->report(s->context, row, "domain", what);
-		}
+		json_object_foreach(common, other, count)
+			if (is_one_slip(domain, other) &&
+			    api_number(rows, other) >= COMMON_ROWS * api_number(rows, domain))
+				suggest_domain(s, row, domain, other);
+		if (api_number(rows, domain) < COMMON_ROWS && (other = provider_meant(domain)) != NULL)
+			suggest_domain(s, row, domain, other);
 	}
 	json_decref(rows);
 	json_decref(common);

@@ -119,7 +119,8 @@ static enum status read_settings(struct settings *s, const struct conf *c, struc
 
 /* --- storing --------------------------------------------------------------------------------- */
 
-void members_import_put(FILE *f, const struct voters *v, const struct manifest *m)
+void members_import_put(FILE *f, const struct voters *v, const struct manifest *m,
+                        char *const *identifiers)
 {
 	char address[MAIL_ADDRESS_BYTES], name[VOTERS_NAME_BYTES], weight[16];
 
@@ -129,7 +130,9 @@ void members_import_put(FILE *f, const struct voters *v, const struct manifest *
 		voters_name(name, v, at);
 		text_mask(name);
 		members_put(f, &(struct member){ .address = address, .style = m->styles[at->style].id,
-		                                 .weight = weight, .label = at->note, .name = name });
+		                                 .weight = weight, .label = at->note, .name = name,
+		                                 .identifier = identifiers == NULL ? NULL :
+		                                               identifiers[at->row] });
 	}
 }
 
@@ -141,7 +144,7 @@ static enum status store_members(const struct dir *dir, const struct voters *v,
 
 	if (st != ST_OK)
 		return st;
-	members_import_put(d.f, v, m);
+	members_import_put(d.f, v, m, NULL);
 	return draft_save(&d, dir, "members", FILE_PRIVATE, fault);
 }
 

@@ -33,8 +33,9 @@ struct members_source {
  */
 MUST_USE enum status members_import_list(const struct election_dir *dir, const struct form *form,
                                          const struct members_source *source, struct fault *fault);
-/* Writes the lines of the file `members`. */
-void members_import_put(FILE *f, const struct voters *v, const struct manifest *m);
+/* Writes the lines of the file `members`. identifiers is NULL, or has an entry for each row. */
+void members_import_put(FILE *f, const struct voters *v, const struct manifest *m,
+                        char *const *identifiers);
 /* Prints the totals and the address column of the last import, for the review before the start. */
 void members_import_show(const struct election_dir *dir);
 

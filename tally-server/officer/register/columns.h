@@ -32,6 +32,8 @@ struct columns_wish {
 	const char *heading;               /* row number of the headings, "none", or NULL */
 	bool is_chosen[COLUMN_COUNT];      /* chosen at a prompt; overrides `named` */
 	uint32_t chosen[COLUMN_COUNT];     /* column index from 0, or COLUMNS_NONE */
+	uint32_t more_name[COLUMNS_PARTS - 1];   /* further parts of the chosen name */
+	unsigned int more_names;
 };
 
 struct columns {

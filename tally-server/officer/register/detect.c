@@ -542,6 +542,8 @@ static void take_chosen(struct choosing *c)
 	if (wish->is_chosen[COLUMN_NAME]) {
 		of->name[0] = of->at[COLUMN_NAME];
 		of->names = of->name[0] != COLUMNS_NONE;
+		for (unsigned int i = 0; of->names > 0 && i < wish->more_names; i++)
+			of->name[of->names++] = wish->more_name[i];
 	}
 	if (has_chosen)
 		find_heading(c);
@@ -560,8 +562,11 @@ static enum status complete(struct choosing *c)
 	if (wish->needs_emails && of->first == c->s->t->rows)
 		return ST_OK;   /* there are no voters, which the caller reports */
 	needs[COLUMN_EMAIL] = wish->needs_emails && !is_said(c, COLUMN_EMAIL);
-	if (needs[COLUMN_EMAIL] && refuse_emails(c) == ST_FORMAT)
-		return ST_FORMAT;
+	if (needs[COLUMN_EMAIL] && refuse_emails(c) == ST_FORMAT) {
+		if (wish->signs_in == NULL)
+			return ST_FORMAT;
+		needs[COLUMN_EMAIL] = false;
+	}
 	if (!c->s->is_belenios) {
 		needs[COLUMN_DISTRICT] = m->styles_len > 1 && (of->rival != COLUMNS_NONE ||
 		                         (!is_said(c, COLUMN_DISTRICT) && !is_said(c, COLUMN_STYLE)));
@@ -580,10 +585,10 @@ static enum status complete(struct choosing *c)
 		is_asked = is_asked || needs[i];
 	if (wish->may_ask && is_asked)
 		return ST_AGAIN;
-	if (wish->needs_emails && !has_emails)
+	if (wish->needs_emails && !has_emails && wish->signs_in == NULL)
 		return refuse_emails(c);
 	if (of->at[COLUMN_NUMBER] == COLUMNS_NONE && of->names == 0 && !has_emails &&
-	    of->heading == SIZE_MAX)
+	    of->heading == SIZE_MAX && wish->signs_in == NULL)
 		return refuse(c);
 	if (needs[COLUMN_DISTRICT] || (wish->columns.is_chosen[COLUMN_DISTRICT] && m->styles_len > 1 &&
 	                               of->at[COLUMN_DISTRICT] == COLUMNS_NONE))

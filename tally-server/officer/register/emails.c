@@ -160,7 +160,8 @@ static void check_missing(struct voters *v, const struct voters_wish *wish, bool
 	(void)wish_setting(letter, wish, "without-address", "letter");
 	(void)wish_setting(leave_out, wish, "without-address", "leave-out");
 	for (size_t row = 0; row < v->rows; row++) {
-		if (v->fate[row] != FATE_VOTER || emails_get(address, v, row))
+		if (v->fate[row] != FATE_VOTER || emails_get(address, v, row) ||
+		    wish_signs_in(wish, v->table, row))
 			continue;
 		remarks_text(text, v->table, row);
 		table_row_place(place, v->table, row);
@@ -219,7 +220,8 @@ static enum status check_shared(struct voters *v, const struct voters_wish *wish
 	if (keys == NULL)
 		return ST_NO_MEMORY;
 	for (size_t row = 0; row < v->rows; row++) {
-		if (v->fate[row] != FATE_VOTER || !emails_get(address, v, row))
+		if (v->fate[row] != FATE_VOTER || !emails_get(address, v, row) ||
+		    wish_signs_in(wish, v->table, row))
 			continue;
 		for (char *at = address; *at != '\0'; at++)
 			*at = (char)tolower((unsigned char)*at);
@@ -243,7 +245,7 @@ enum status emails_check(struct voters *v, const struct voters_wish *wish)
 {
 	bool may_ask;
 
-	if (v->columns.at[COLUMN_EMAIL] == COLUMNS_NONE)
+	if (v->columns.at[COLUMN_EMAIL] == COLUMNS_NONE && wish->signs_in == NULL)
 		return ST_OK;
 	check_damaged(v, wish);
 	may_ask = wish->may_ask && (v->found.mistakes == 0 || wish->may_correct);

@@ -153,6 +153,15 @@ static bool read_weight(struct reading *r, struct voter *v)
 	return false;
 }
 
+bool register_is_spoilt(const struct table *t, size_t row, uint32_t column)
+{
+	const enum cell_kind kind = table_kind(t, row, column);
+	const char *text = table_text(t, row, column);
+
+	return kind == CELL_DAY || kind == CELL_TIME || quantity_is_short(text) ||
+	       (kind == CELL_NUMBER && strlen(text + strspn(text, "0")) > SPREADSHEET_DIGITS);
+}
+
 /* Records an error and returns true if the spreadsheet has corrupted a voter number, by turning
  * "3-12" into a date or by dropping digits, as it does beyond the fifteenth. */
 static bool is_spoilt(struct reading *r, const char *text)
@@ -164,8 +173,7 @@ static bool is_spoilt(struct reading *r, const char *text)
 		        "the column as text and type the number again", text);
 		return true;
 	}
-	if (!quantity_is_short(text) &&
-	    (kind != CELL_NUMBER || strlen(text + strspn(text, "0")) <= SPREADSHEET_DIGITS))
+	if (!register_is_spoilt(r->t, r->row, r->columns.at[COLUMN_NUMBER]))
 		return false;
 	mistake(r, COLUMN_NUMBER, "the spreadsheet has dropped the last digits of this number: %s.  "
 	        "Format the column as text and save the file again", text);
@@ -333,6 +341,8 @@ static bool is_empty(const struct reading *r)
 {
 	const char *email = text_of(r, COLUMN_EMAIL);
 
+	if (wish_signs_in(r->wish, r->t, r->row))
+		return false;
 	/* Unless codes are sent by email, ignore text without '@' in the email column. */
 	if (r->wish->needs_emails ? email[0] != '\0' : strchr(email, '@') != NULL)
 		return false;

@@ -20,5 +20,7 @@
 MUST_USE enum status register_read(struct voters *out, const struct manifest *m, const char *path,
                                    const struct voters_wish *wish, const void *bytes, size_t len,
                                    struct fault *fault);
+/* True if a spreadsheet has turned this cell into a date or time, or has dropped digits of it. */
+bool register_is_spoilt(const struct table *t, size_t row, uint32_t column);
 
 #endif

@@ -32,7 +32,15 @@ struct voters_wish {
 	bool needs_emails;                 /* codes will be mailed to the voters */
 	bool may_lack_email;               /* without needs_emails: accept a full name with no
 	                                    * address */
+	/* Unless NULL: says which rows are of members who sign in, and so need no address. */
+	bool (*signs_in)(const void *context, const struct table *t, size_t row);
+	const void *context;
 };
+
+static inline bool wish_signs_in(const struct voters_wish *wish, const struct table *t, size_t row)
+{
+	return wish->signs_in != NULL && wish->signs_in(wish->context, t, row);
+}
 
 enum { WISH_TEXT_BYTES = 256 };
 
