@@ -206,11 +206,12 @@ BANNED = {
     "tempnam": "file_write", "asctime": "strftime", "ctime": "strftime",
     "localtime": "gmtime_r", "gmtime": "gmtime_r",
 }
-# Code that is linked at run time escapes the link lines.
-BANNED.update({name: "link it, so that the link line shows it" for name in ("dlopen", "dlsym")})
 # Only tests jump: cmocka wants <setjmp.h>.
 BANNED_PRODUCT = {name: "an outcome is an enum status" for name in
                   ("setjmp", "sigsetjmp", "longjmp", "siglongjmp", "abort_handler_s")}
+# Code that is linked at run time escapes the link lines.
+BANNED_PRODUCT.update({name: "link it, so that the link line shows it"
+                       for name in ("dlopen", "dlsym")})
 
 # Values of enums that grow: the product asks for them in a switch, whose gaps the compiler names.
 SWITCHED = r"[=!]=\s*CONTEST_[A-Z]+\b"
