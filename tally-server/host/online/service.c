@@ -286,9 +286,9 @@ static uint64_t inbox_time_ns(const struct online *o)
 }
 
 /* Sleeps until the next round. In a hosted election, a command from the organiser ends the sleep at
- * once. So does an upload, but only after USUAL_MS, because anybody can upload. inbox_ns is
- * inbox_time_ns before the last round. */
-static void pause_between(const struct online *o, uint64_t inbox_ns)
+ * once, and so does a jump of the clock. An upload ends it only after USUAL_MS, because anybody can
+ * upload. The last two arguments are from before the last round. */
+static void pause_between(const struct online *o, uint64_t inbox_ns, uint64_t began_min)
 {
 	const uint64_t length = pause_ms(o);
 
@@ -296,6 +296,7 @@ static void pause_between(const struct online *o, uint64_t inbox_ns)
 		(void)usleep((useconds_t)(1000 * (length < GLANCE_MS ? length : GLANCE_MS)));
 		if (o->hosted != NULL &&
 		    (dir_has(&o->dir.work, "ordered") || test_ballot_is_replaced(&o->dir.home) ||
+		     clock_unix_min() > began_min + 1 ||
 		     (slept + GLANCE_MS >= USUAL_MS && inbox_time_ns(o) != inbox_ns)))
 			return;
 	}
@@ -322,14 +323,14 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 	program_end_with_parent(SIGKILL);   /* a backup may have paused the nodes */
 	o->needs_backup = true;
 	while (st == ST_OK && must_stop == 0) {
-		const uint64_t inbox_ns = inbox_time_ns(o);
+		const uint64_t inbox_ns = inbox_time_ns(o), began_min = clock_unix_min();
 
 		tick(o);
 		if (has_finished(o))
 			break;
 		if (between != NULL && must_stop == 0)
 			st = between(o, fault);
-		pause_between(o, inbox_ns);
+		pause_between(o, inbox_ns, began_min);
 	}
 	if (o->gateway > 0 && kill(o->gateway, SIGTERM) == 0)
 		(void)waitpid(o->gateway, NULL, 0);

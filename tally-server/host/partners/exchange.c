@@ -206,7 +206,7 @@ static json_t *describe_self(const struct online *o)
 
 	return json_pack(
 		"{ss si sI ss sI sb ss ss ss* so* so* so*}", "offer", o->offer.digest,
-		"server", (int)o->own + 1, "time", 60 * (json_int_t)clock_unix_min(),
+		"server", (int)o->own + 1, "time", 60 * (json_int_t)o->partners->last_round,
 		"phase", is_withdrawn ? PEER_WITHDRAWN : online_phase_name(online_phase(o)),
 		"height", (json_int_t)(c->chain.election == NULL ? 0 : election_height(c->chain.election)),
 		"node", !is_withdrawn && !dir_has(work, LAYOUT_NO_NODE) && !dir_has(work, HOSTED_RESTING),
