@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/dir.h"
 
+#include "common/base/broker.h"
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "crypto/mem.h"
@@ -175,7 +176,7 @@ enum status dir_make(const struct dir *d, struct fault *fault, const char *name,
 
 enum status dir_rename(const struct dir *d, struct fault *fault, const char *from, const char *to)
 {
-	if (rename(dir_path(d, from).text, dir_path(d, to).text) == 0)
+	if (broker_rename(dir_path(d, from).text, dir_path(d, to).text, 0) == 0)
 		return ST_OK;
 	return dir_refuse(d, fault, file_status(errno), to);
 }

@@ -169,9 +169,11 @@ enum status notices_tell_members(const struct online *o, const char *key, const 
 	if (queue_key_time(&o->dir, key) != 0)
 		return ST_OK;
 	st = delivery_read(&d, &o->dir, fault);
+	queue_begin_mailing();
 	for (size_t i = 0; st == ST_OK && i < d.members.count; i++)
 		if (d.members.at[i].address[0] != '\0' && d.state[i] != DELIVERY_REMOVED)
 			st = queue_for_member(&o->dir, key, i + 1, d.members.at[i].address, text, fault);
+	st = queue_end_mailing(&o->dir, st, fault);
 	delivery_free(&d);
 	return st == ST_OK ? queue_key_mark(&o->dir, key, fault) : st;
 }

@@ -241,7 +241,7 @@ static void tick(struct online *o)
 		st = setup_expire(o, &fault);
 	else if (dir_has(work, "started") && dir_has(work, "deleting"))
 		st = delete_personal_data(o, &fault);
-	else if (dir_has(work, "started") && st == ST_OK)
+	else if (dir_has(work, "started") && st == ST_OK && !outbox_continue(o))
 		take_steps(o);
 	if (st != ST_OK)
 		log_problem(fault);

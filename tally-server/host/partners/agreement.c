@@ -8,6 +8,7 @@
  */
 #include "tally-server/host/partners/partners.h"
 
+#include "tally-server/host/api/api.h"
 #include "tally-server/host/online/papers.h"
 #include "tally-server/host/uploads.h"
 #include "tally-server/officer/operations/proposal.h"
@@ -61,7 +62,7 @@ static bool take(struct choice *out, const struct online *o, const json_t *value
 
 static json_t *load_kept(const struct online *o)
 {
-	json_t *kept = json_load_file(dir_path(&o->dir.work, KEPT_FILE).text, 0, NULL);
+	json_t *kept = api_load(&o->dir.work, KEPT_FILE);
 
 	return kept != NULL ? kept : json_pack("{s[] s[]}", "approved", "approvals");
 }

@@ -8,6 +8,7 @@
 #include "common/base/alloc.h"
 #include "common/office/office.h"
 #include "common/words/words.h"
+#include "tally-server/host/api/api.h"
 #include "tally-server/host/online/setup.h"
 
 #include <stdlib.h>
@@ -22,7 +23,7 @@ enum { SILENT_MIN = 5, GIVE_UP_MIN = 3 * DAY_MIN, KEEP_MIN = ONLINE_KEEP_DAYS * 
 static enum status complete_definition(const struct dir *work, const struct offer *offer,
                                        struct fault *fault)
 {
-	json_t *root = json_load_file(dir_path(work, LAYOUT_DEFINITION).text, 0, NULL);
+	json_t *root = api_load(work, LAYOUT_DEFINITION);
 	json_t *origins = json_array();
 	char *text = NULL;
 	enum status st;
