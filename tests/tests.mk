@@ -275,6 +275,14 @@ mixing-mutants: $(BUILD)/tests/unit/common/test_mixing_turns   ## disable each s
 		--ar "$(LIBTEST) $(LIBPAPER) $(LIBCOMMON) $(LIBCRYPTO)" --libs "$(ALL_LIBS) -lcmocka" \
 		--build $(BUILD)
 
+.PHONY: policy-mutants
+policy-mutants: $(BUILD)/tests/unit/common/test_auto_policy   ## mutation tests: remove each clause of the automatic trustee's policy, and expect a test to fail
+	$(Q)$< >/dev/null 2>&1
+	$(Q)python3 tests/unit/policy_mutants.py --cc "$(CC)" --cflags "$(CPPFLAGS_ALL) $(CFLAGS_ALL) -O0" \
+		--ldflags "$(LDFLAGS_ALL)" --main $(BUILD)/obj/tests/unit/common/test_auto_policy.o \
+		--ar "$(LIBTEST) $(LIBPAPER) $(LIBCOMMON) $(LIBCRYPTO)" --libs "$(ALL_LIBS) -lcmocka" \
+		--build $(BUILD)
+
 .PHONY: day-mutants
 day-mutants: $(BUILD)/tests/unit/client/test_day_end   ## mutation tests: disable each safeguard against lost ballots, and expect a simulated day to fail
 	$(Q)WORLDS=400 python3 tests/unit/day_mutants.py --cc "$(CC)" \

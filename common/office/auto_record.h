@@ -38,7 +38,7 @@ bool auto_record_clock(struct auto_clock *out, const char *folder);
 
 /* --- questions for the operator --------------------------------------------------------------- */
 
-enum { AUTO_ID_BYTES = 6, AUTO_ID_TEXT = 2 * AUTO_ID_BYTES + 1, AUTO_QUESTION_TEXT = 2048 };
+enum { AUTO_ID_BYTES = 6, AUTO_ID_TEXT = 2 * AUTO_ID_BYTES + 1, AUTO_QUESTION_TEXT = 4096 };
 
 struct auto_question {
 	char id[AUTO_ID_TEXT];

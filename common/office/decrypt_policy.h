@@ -26,8 +26,8 @@ unsigned int decrypt_policy_cosigners(const struct election *e);
  * rule out a fork without relying on cosignatures. */
 unsigned int decrypt_policy_confirmers(const struct election *e);
 /* Must the trustee compare the digest of the encrypted tally with the other trustees before
- * decrypting? An automatic trustee does not compare: it waits until all nodes have cosigned
- * (auto_policy.h). */
+ * decrypting? An automatic trustee does not compare: it waits until all nodes have cosigned,
+ * or asks its operator (auto_policy.h). */
 bool decrypt_policy_must_compare(const struct decrypt_view *v);
 /*
  * May this trustee decrypt and mix? Returns ST_ONCE if the trustee uses a spare key and too few
