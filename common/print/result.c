@@ -9,6 +9,7 @@
 #include "common/print/result_impl.h"
 
 #include "common/office/key_holders.h"
+#include "common/office/sign_in_name.h"
 #include "common/text/wordlist.h"
 #include "common/words/date.h"
 #include "common/words/digits.h"
@@ -175,10 +176,17 @@ static void say_odds(struct pdf *p, const struct result_sheet *s)
 
 static void say_key(struct pdf *p, const struct result_sheet *s)
 {
+	const trustee_set cosigners = s->a->cosigned[COSIGNED_RESULT - 1];
 	char text[KEY_HOLDERS_TEXT];
 
 	if (s->risk.is_remote || key_holders_on_one_server(s->m) > 0)
 		pdf_paragraph(p, &PDF_TEXT, key_holders_sentence(text, s->m, s->tag));
+	if (key_holders_are_partners(s->m) && cosigners != 0)
+		pdf_paragraph(p, &PDF_TEXT, key_holders_cosigners_sentence(text, s->m, cosigners, s->tag));
+	if (key_holders_are_partners(s->m))
+		pdf_paragraph(p, &PDF_TEXT, key_holders_home_sentence(text, s->m, s->tag));
+	if (sign_in_name_sentence(text, s->m, s->tag) != NULL)
+		pdf_paragraph(p, &PDF_TEXT, text);
 	if (s->risk.is_remote)
 		pdf_paragraph(p, &PDF_TEXT, words_in(s->tag, "Whoever supplied the voting page could have "
 		                                     "read or changed votes."));

@@ -7,6 +7,7 @@
 #include "voter-client/observer/site/site.h"
 
 #include "common/office/key_holders.h"
+#include "common/office/sign_in_name.h"
 #include "common/words/words.h"
 
 #include <string.h>
@@ -52,9 +53,7 @@ static void holders(const struct site *s)
 	char text[KEY_HOLDERS_TEXT];
 
 	begin_recorded(s);
-	html(s, "<span data-fact=\"holders\">");
-	html_text(s, key_holders_sentence(text, s->m, s->tag));
-	html(s, "</span>");
+	html_fact(s, "holders", "%s", key_holders_sentence(text, s->m, s->tag));
 }
 
 static void server_key(const struct site *s)
@@ -64,6 +63,29 @@ static void server_key(const struct site *s)
 	                    "later. The server should erase the key after the count, but nobody else "
 	                    "can check that. The safeguard is to let several people hold the key."));
 	holders(s);
+	end_item(s, NULL);
+}
+
+static void shared_key(const struct site *s)
+{
+	begin_item(s, words_in(s->tag, "The key"),
+	           words_in(s->tag, "If enough servers worked together, or somebody copied their parts "
+	                    "of the key, each vote could be read, even years later. The servers should "
+	                    "erase them after the count, but nobody else can check that."));
+	holders(s);
+	html(s, " ");
+	html_text(s, words_in(s->tag, "It does not show who runs them. One person can own several of "
+	                      "these names."));
+	end_item(s, NULL);
+}
+
+/* An item whose whole text is a fact, because it names a host. */
+static void named_risk(const struct site *s, const char *title, const char *fact, const char *risk)
+{
+	html(s, "<li><h3>");
+	html_text(s, title);
+	html(s, "</h3>\n<p>");
+	html_fact(s, fact, "%s", risk);
 	end_item(s, NULL);
 }
 
@@ -152,23 +174,60 @@ static void servers(const struct site *s)
 	end_item(s, words_in(s->tag, "This safeguard was not used. The operator ran all the servers."));
 }
 
+static void shared_box(const struct site *s)
+{
+	const trustee_set cosigners = s->a->cosigned[COSIGNED_RESULT - 1];
+	char text[KEY_HOLDERS_TEXT];
+
+	begin_item(s, words_in(s->tag, "The ballot box"),
+	           words_in(s->tag, "Each server kept a copy of the ballots. A server could have lost "
+	                    "a ballot before its voter got a receipt. Dropping a ballot with a receipt "
+	                    "takes several servers."));
+	begin_recorded(s);
+	if (cosigners == 0)
+		html_text(s, words_in(s->tag, "This copy has no cosignatures of the result. They are "
+		                      "optional."));
+	else
+		html_fact(s, "cosigners", "%s",
+		          key_holders_cosigners_sentence(text, s->m, cosigners, s->tag));
+	end_item(s, NULL);
+}
+
 void site_trust(const struct site *s)
 {
+	const bool has_partners = key_holders_are_partners(s->m);
+	char text[KEY_HOLDERS_TEXT];
+
 	if (s->m->remote.gateways_len == 0)
 		return;
 	html_section(s, "trust");
 	html_text(s, words_in(s->tag, "Whom you have to trust in an online election"));
 	html(s, "</h2>\n");
-	html_paragraph(s, NULL, words_in(s->tag, "Anybody can check the count. But an operator who "
-	               "runs the whole election alone could cheat in these ways and still pass the "
-	               "checks. This list does not mean that anybody did."));
+	html_paragraph(s, NULL, has_partners ?
+	               words_in(s->tag, "Anybody can check the count. But those who run the servers "
+	                        "could cheat in these ways and still pass the checks. This list does "
+	                        "not mean that anybody did.") :
+	               words_in(s->tag, "Anybody can check the count. But an operator who runs the "
+	                        "whole election alone could cheat in these ways and still pass the "
+	                        "checks. This list does not mean that anybody did."));
 	html(s, "</header>\n<ol class=\"doubts\">\n");
 	if (key_holders_on_one_server(s->m) >= s->m->threshold)
 		server_key(s);
+	else if (has_partners)
+		shared_key(s);
 	else
 		keys(s);
-	codes(s);
+	if (has_partners)
+		named_risk(s, words_in(s->tag, "The voting codes"), "home",
+		           key_holders_home_sentence(text, s->m, s->tag));
+	else
+		codes(s);
+	if (sign_in_name_sentence(text, s->m, s->tag) != NULL)
+		named_risk(s, words_in(s->tag, "Signing in"), "sign-in", text);
 	website(s);
-	servers(s);
+	if (has_partners)
+		shared_box(s);
+	else
+		servers(s);
 	html(s, "</ol></section>\n");
 }

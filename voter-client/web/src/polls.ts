@@ -19,6 +19,17 @@ class NotOpen extends Error {
   }
 }
 
+/** What the election's own server offers to a member without a working code. It is not signed. */
+export interface Offers {
+  readonly lostLinkPage: string | null;
+  readonly signIn: { readonly name: string; readonly address: string } | null;
+}
+
+interface State {
+  readonly lost_link?: unknown;
+  readonly sign_in?: { readonly name?: unknown; readonly address?: unknown } | null;
+}
+
 export class Polls {
   /** The closing time in minutes since 1970, which officials may have extended; 0 if none. */
   closes: number;
@@ -28,6 +39,8 @@ export class Polls {
   private constructor(
     readonly m: RemoteManifest,
     readonly gateways: Gateways,
+    /** The origin in the voter's link. */
+    readonly origin: string,
   ) {
     this.closes = m.day.closes;
   }
@@ -39,7 +52,7 @@ export class Polls {
     );
     // A manifest that was not checked against a fingerprint may not add other gateways.
     if (link.fingerprint !== null) gateways.add(m.remote.gateways);
-    return new Polls(m, gateways);
+    return new Polls(m, gateways, link.origin);
   }
 
   /** The milliseconds until the polls close; Infinity if there is no closing time. */
@@ -67,17 +80,22 @@ export class Polls {
     return phase.polls;
   }
 
-  /** Where a member can ask for a new link, if the election's own server offers that now. */
-  async lostLinkPage(): Promise<string | null> {
+  /** Where a member can sign in or ask for a new link, if the election's own server says so. */
+  async offers(): Promise<Offers | null> {
     const { gateways } = this;
     const origin = this.m.remote.gateways.find((one) => gateways.origins.includes(one));
     if (origin === undefined) return null;
     const asking = gateways
       .ask(origin, "state")
-      .then((bytes) => JSON.parse(new TextDecoder().decode(bytes)) as { lost_link?: unknown })
+      .then((bytes) => JSON.parse(new TextDecoder().decode(bytes)) as State | null)
       .catch(() => null);
     const state = await Promise.race([asking, gateways.host.sleep(PATIENCE_MS).then(() => null)]);
-    return state?.lost_link === true ? `${origin}/lost` : null;
+    const { name, address } = state?.sign_in ?? {};
+    const isLink = typeof address === "string" && /^https?:\/\//.test(address);
+    return {
+      lostLinkPage: state?.lost_link === true ? `${origin}/lost` : null,
+      signIn: isLink && typeof name === "string" ? { name, address } : null,
+    };
   }
 
   opened(): Promise<Opened> {

@@ -4,6 +4,7 @@ import { Failures, isRefusal, PATIENCE_MS } from "./gateways.ts";
 import type { Host } from "./gateways.ts";
 import type { Link } from "./link.ts";
 import { isFalseData, MINUTE_MS, Polls } from "./polls.ts";
+import type { Offers } from "./polls.ts";
 import type { AsyncProver } from "./prover.ts";
 import type { Receipt } from "./receipt.ts";
 import type { Screen } from "./screen.ts";
@@ -40,6 +41,8 @@ export class Session {
   credential: Uint8Array | null = null;
   /** The URL for requesting a new link. Set once the voter has no working code, if offered. */
   lostLinkPage: string | null = null;
+  /** Where members sign in. Set in the same way. */
+  signIn: Offers["signIn"] = null;
   /** Repeats the step that failed. */
   retry: () => Promise<void> = () => this.load();
   private link: Link;
@@ -77,7 +80,7 @@ export class Session {
       const isUnknown = error instanceof Failures && error.errors.some((e) => isRefusal(e, "roll"));
       // After an unknown card the voter may want to type another code.
       if (!isOver()) this.retry = () => (isUnknown ? this.load() : this.step(work));
-      if (isUnknown) await this.findLostLinkPage();
+      if (isUnknown) await this.findOffers();
       if (!(error instanceof Failures)) show({ name: "failed" });
       else if (isFalseData(error)) show({ name: "wrong election" });
       else if (isUnknown) show({ name: "unknown card" });
@@ -85,9 +88,12 @@ export class Session {
     }
   }
 
-  /** Looks up the page for requesting a new link. Not in a meeting, which does that in person. */
-  private async findLostLinkPage(): Promise<void> {
-    if (this.turn === null) this.lostLinkPage ??= (await this.polls?.lostLinkPage()) ?? null;
+  /** Looks up the pages for signing in and for a new link. A meeting does that in person. */
+  private async findOffers(): Promise<void> {
+    if (this.turn !== null || this.lostLinkPage !== null) return;
+    const offers = await this.polls?.offers();
+    this.lostLinkPage = offers?.lostLinkPage ?? null;
+    this.signIn = offers?.signIn ?? null;
   }
 
   /** Loads the election. The card's code is not used yet, since a link scanner may be running. */
@@ -112,7 +118,7 @@ export class Session {
         status = await this.polls.status();
       }
       this.isClosed = status === "closed";
-      if (status === "open" && this.link.code === "") await this.findLostLinkPage();
+      if (status === "open" && this.link.code === "") await this.findOffers();
       if (status === "cancelled") show({ name: "cancelled" });
       else if (this.isClosed) show({ name: "closed", card: "unchecked" });
       else show({ name: "welcome", needsCode: this.link.code === "", mistyped: null });
@@ -127,7 +133,7 @@ export class Session {
       const credential = await prover.card(polls.m.id, typed);
       if ("wrongAt" in credential) {
         const isAsked = this.screen.name !== "closed" || typed !== "";
-        if (!this.isClosed) await this.findLostLinkPage();
+        if (!this.isClosed) await this.findOffers();
         show({ name: "welcome", needsCode: true, mistyped: isAsked ? credential : null });
         return;
       }

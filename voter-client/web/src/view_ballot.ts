@@ -14,7 +14,7 @@ import { inGroups } from "./receipt.ts";
 import type { Session } from "./session.ts";
 import { questionView } from "./view_question.ts";
 import { tooFew } from "./view_rules.ts";
-import { foldedIdentity, identity, secrecy } from "./view_trust.ts";
+import { foldedIdentity, identity, outageAdvice, secrecy, signInRisk } from "./view_trust.ts";
 import type { Voter } from "./voter.ts";
 import { count, dateOf, say, textOf, timeOf } from "./words.ts";
 
@@ -33,6 +33,12 @@ const meetingTrust = (m: Manifest): Child[] => [
 export function lostLink({ lostLinkPage: href }: Session): Child {
   if (href === null) return null;
   return p(el("a", { id: "lost", href, rel: "noreferrer" }, say("I cannot find my link")));
+}
+
+function signInLink({ signIn }: Session): Child {
+  if (signIn === null) return null;
+  const link = { id: "sign-in", href: signIn.address, rel: "noreferrer" };
+  return p(el("a", link, say("Sign in with %s", signIn.name)));
 }
 
 export function plainHttp(origin: string): Child {
@@ -65,11 +71,14 @@ export function welcome(
     body: [
       heading(named(polls.m.title)),
       s.isOpen ? closingTime(polls) : null,
+      needsCode ? signInLink(s) : null,
       needsCode ? code.element : null,
       needsCode ? lostLink(s) : null,
       ...warnings(polls),
       secrecy(polls.m),
+      signInRisk(polls.m),
       identity(polls.m),
+      outageAdvice(polls),
     ],
     foot: [button("start", "go", say("Start"), needsCode ? code.submit : () => s.start())],
   };

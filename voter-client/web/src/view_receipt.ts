@@ -8,6 +8,7 @@ import { ballotNumber, inGroups } from "./receipt.ts";
 import type { Receipt } from "./receipt.ts";
 import type { Session } from "./session.ts";
 import { firstCounts, mistake, summary } from "./view_ballot.ts";
+import { otherAddresses } from "./view_trust.ts";
 import { count, say, timeOf } from "./words.ts";
 
 /** Whom to contact, from the signed manifest. */
@@ -168,11 +169,17 @@ export function earlier(s: Session, receipt: Receipt): View {
 }
 
 export function checkCode(s: Session, receipt: Receipt, code: string | null, until: number): View {
+  // A page from another server can detect that this one changed the vote.
+  const others = s.polls && otherAddresses(s.polls);
+  const where =
+    others === null
+      ? say("On the other device, open this page with the same voting code.")
+      : say("On the other device, open one of these addresses with the same voting code:");
   const steps = (shown: string): Child[] => [
     el(
       "ol",
       {},
-      el("li", {}, say("On the other device, open this page with the same voting code.")),
+      el("li", {}, where, others),
       el("li", {}, say("Type this check code there by %s.", timeOf(until))),
     ),
     el("p", { class: "code", id: "code", translate: "no" }, inGroups(shown, 6)),

@@ -1,10 +1,12 @@
-/** Tells the voter who holds the election's key, and shows the election's fingerprint. */
+/** Tells the voter who holds the election's key and the voting codes, at which other addresses the
+ * election runs, and its fingerprint. */
 import { hex } from "verifier/bytes.ts";
-import { keyHolders } from "verifier/key_holders.ts";
+import { keyHolders, signInHost } from "verifier/key_holders.ts";
 import type { KeyHolders } from "verifier/key_holders.ts";
 import type { Manifest } from "verifier/manifest.ts";
 import { card, digitGrid, el, note, p } from "./dom.ts";
 import type { Child } from "./dom.ts";
+import type { Polls } from "./polls.ts";
 import { say } from "./words.ts";
 
 const holdersOf = ({ trustees, threshold }: Manifest): KeyHolders =>
@@ -27,12 +29,59 @@ function holdersText(m: Manifest): string {
     : say("Decrypting needs %u of these %u trustees: %s.", m.threshold, names.length, list);
 }
 
+/** With partners, the first server is the organiser's. They cannot check its list or its links. */
+function homeText(m: Manifest): Child {
+  const { kind, names } = holdersOf(m);
+  if (kind !== "servers") return null;
+  return p(
+    say(
+      "This page cannot check who runs them. The organiser’s server, %s, made the voting codes. " +
+        "It could use yours before you do, or read your vote by sending you a false link.",
+      names[0] ?? "",
+    ),
+  );
+}
+
+export function signInRisk(m: Manifest): Child {
+  const host = signInHost(m.registrar.name);
+  if (host === "") return null;
+  return card(
+    "",
+    say("Who could vote in your place?"),
+    p(
+      say(
+        "Members can sign in at %s. Whoever runs that service could vote for members who have " +
+          "not voted, but cannot read votes. The election server keeps these members’ voting " +
+          "codes until their data is deleted.",
+        host,
+      ),
+    ),
+  );
+}
+
+/** The election's addresses other than this page's, as a list. They carry no voting code. */
+export function otherAddresses({ m, origin }: Polls): Child {
+  const { gateways } = m.remote;
+  const item = (other: string): Child => el("li", {}, other.replace("https://", ""));
+  if (gateways.length < 2) return null;
+  const others = gateways.filter((one) => one !== origin);
+  return el("ul", { id: "addresses", translate: "no" }, ...others.map(item));
+}
+
+export function outageAdvice(polls: Polls): Child {
+  const list = otherAddresses(polls);
+  const advice = say("You can vote with the same voting code at these addresses:");
+  const title = el("summary", {}, say("If this website does not work"));
+  return list && el("details", {}, title, p(advice), list);
+}
+
 export const secrecy = (m: Manifest): Child =>
   card(
     "",
     say("Who could read your vote?"),
     p(say("Your choices are encrypted on this device before they are sent.")),
     el("p", { id: "holders" }, holdersText(m)),
+    homeText(m),
     p(say("Whoever supplies this page could read or change your vote.")),
   );
 

@@ -23,6 +23,8 @@ export interface Helper {
   /** How many phase changes (open, close, end) this trustee signed. */
   readonly steps: number;
   readonly hasShared: boolean;
+  /** Whether this copy of the archive has its node's cosignature of the result. */
+  readonly hasCosigned: boolean;
 }
 
 export interface Day {
@@ -86,7 +88,7 @@ function weightOf(m: Manifest, s: State): Day["weight"] {
   return all !== roll && isTold ? { all, live: sum } : null;
 }
 
-export function dayOf(m: Manifest, s: State, { chain }: Audit): Day {
+export function dayOf(m: Manifest, s: State, { chain, behind }: Audit): Day {
   const kiosks = [...s.kiosks].sort(([a], [b]) => a - b);
   return {
     ballots: s.votes?.ballots ?? 0,
@@ -101,6 +103,7 @@ export function dayOf(m: Manifest, s: State, { chain }: Audit): Day {
       name,
       steps: s.steps.get(i + 1) ?? 0,
       hasShared: has(s.shared, i + 1),
+      hasCosigned: behind?.vouched[1].has(i) ?? false,
     })),
     threshold: m.threshold,
     hosts: new Set(m.trustees.map((t) => t.host)).size,

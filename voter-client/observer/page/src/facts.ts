@@ -11,7 +11,7 @@ import { contestFacts } from "./contest_facts.ts";
 import type { Day } from "./day.ts";
 import { exactly, inSentence, labelled, ofCopy, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
-import { hostOf, keyHolders } from "./key_holders.ts";
+import { hostOf, keyHolders, signInHost } from "./key_holders.ts";
 import { daysAround } from "./moment.ts";
 import { decisionsOf, headlineOf } from "./outcome_words.ts";
 import type { Report } from "./report.ts";
@@ -68,14 +68,27 @@ function checkFacts({ checks, copy }: Report): Fact[] {
 const did = (isDone: boolean, all: number): string =>
   isDone ? say("done") : all > 0 ? say("others did") : say("nobody did");
 
-/** The fact that says who holds the decryption key. It is required only if a single server can
- * decrypt alone in an online election, because that server could read the votes. Pages made by
- * older versions do not name the holders. */
-function holdersFact(r: Report, threshold: number, trustees: readonly string[]): Fact {
-  const { kind, names } = keyHolders(trustees, threshold);
+/** The facts about who holds the decryption key, and who could use the voting codes. They are
+ * required only in an online election, and the holders only if they are servers: pages made by
+ * older versions do not name people who hold the key. */
+function trustFacts(r: Report, { threshold, trustees, registrar }: Day): Fact[] {
+  const { kind, names } = keyHolders(
+    trustees.map((t) => t.name),
+    threshold,
+  );
+  const shown = names.map(isolate);
   const all = kind !== "server" && kind !== "servers" && trustees.length;
-  const fact = inSentence("holders", kind !== "server" && threshold, all, ...names.map(isolate));
-  return kind === "server" && r.gateways.length > 0 ? required(fact) : fact;
+  const holders = inSentence("holders", kind !== "server" && threshold, all, ...shown);
+  if (r.gateways.length === 0) return [holders];
+  const provider = signInHost(registrar);
+  const cosigners = shown.filter((_, i) => trustees[i]?.hasCosigned);
+  return [
+    all === false ? required(holders) : holders,
+    ...(provider === "" ? [] : [required(inSentence("sign-in", isolate(provider)))]),
+    ...(kind === "servers"
+      ? [required(inSentence("home", shown[0])), ofCopy(inSentence("cosigners", ...cosigners))]
+      : []),
+  ];
 }
 
 function officialFacts(r: Report, d: Day): Fact[] {
@@ -87,7 +100,7 @@ function officialFacts(r: Report, d: Day): Fact[] {
     steps === 0 || steps === d.phases ? did(steps > 0, 1) : say("%d of 3", steps);
   return [
     inSentence("threshold", d.threshold, trustees.length),
-    holdersFact(r, d.threshold, names),
+    ...trustFacts(r, d),
     ...trustees
       .flatMap(({ name, steps, hasShared }) => [
         exactly("trustee", name),

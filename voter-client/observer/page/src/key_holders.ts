@@ -11,6 +11,10 @@ export interface KeyHolders {
 /** The host in a trustee name that starts with "server:", or "" for any other name. */
 export const hostOf = (name: string): string => /^server:([^/]*)/.exec(name)?.[1] ?? "";
 
+/** The host of the sign-in provider in the registrar's name, or "": common/office/sign_in_name.c. */
+export const signInHost = (registrar: string): string =>
+  / \(OpenID Connect: ([^)]*)/.exec(registrar)?.[1] ?? "";
+
 export function keyHolders(names: readonly string[], threshold: number): KeyHolders {
   const hosts = names.map(hostOf).filter((host) => host !== "");
   const keys = hosts.map((host) => hosts.filter((other) => other === host).length);
