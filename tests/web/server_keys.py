@@ -34,10 +34,15 @@ class ServerKeys(Stage):
     def key(self, i):
         return ["--key", self.path("keys", f"t{i}.key"), *self.secret()]
 
+    def keys_folder(self):
+        return self.path("keys")
+
+    def clock(self, is_behind):
+        return ["env", f"LD_PRELOAD={BUILD}/tests/e2e/late.so"] if is_behind else []
+
     def auto(self, i, task, *more, answer="yes", clause=None, is_behind=None):
         """Returns the files that it wrote."""
-        is_behind = self.is_behind if is_behind is None else is_behind
-        clock = ["env", f"LD_PRELOAD={BUILD}/tests/e2e/late.so"] if is_behind else []
+        clock = self.clock(self.is_behind if is_behind is None else is_behind)
         out = self.paper(task)
         done = self.run(*clock, self.program("tally-trustee"), "auto", *self.key(i), task, *more,
                         "--out", out, ok=(CODES[answer],))
@@ -48,10 +53,11 @@ class ServerKeys(Stage):
         return written
 
     def question(self):
-        return read(self.path("keys", "question")).decode()
+        return read(os.path.join(self.keys_folder(), "question")).decode()
 
     def reply(self, word):
-        write(self.path("keys", f"reply-{self.said['question']}"), f"{word}\n".encode())
+        write(os.path.join(self.keys_folder(), f"reply-{self.said['question']}"),
+              f"{word}\n".encode())
 
     def sign(self, i, **verdict):
         return self.auto(i, "sign", "--manifest", self.path("manifest.json"), **verdict)
