@@ -90,6 +90,7 @@ static enum status queue_codes(const struct online *o, struct fault *fault)
 		                     dir_path(&o->dir.work, LAYOUT_ROLL).text, fault);
 	if (st == ST_OK)
 		st = sign_in_store_all(o, &m, &cards, fault);
+	queue_begin_mailing();
 	for (size_t i = 0; st == ST_OK && i < cards.count; i++) {
 		const size_t member = strtoul(cards.list[i].note, NULL, 10);
 
@@ -100,6 +101,7 @@ static enum status queue_codes(const struct online *o, struct fault *fault)
 			has_letters = has_letters || gets_letter(&m.at[member - 1]);
 		}
 	}
+	st = queue_end_mailing(&o->dir, st, fault);
 	card_files_free(&cards);
 	members_free(&m);
 	if (st == ST_OK && (st = announce_opening(o, fault)) == ST_OK && has_letters)

@@ -92,30 +92,34 @@ static void apply_cards(struct delivery *d, const struct election_dir *dir,
 			d->state[member - 1] = member <= enrolled ? DELIVERY_REPLACED : DELIVERY_SENT;
 }
 
-static void apply_pending(struct delivery *d, const struct queue *q)
+static void apply_queued(const struct queue_entry *e, void *context)
 {
-	for (size_t i = 0; i < q->count; i++) {
-		const struct queue_entry *e = &q->at[i];
+	struct delivery *d = context;
 
-		if (e->kind == QUEUE_CODE && e->member >= 1 && e->member <= d->members.count)
-			d->state[e->member - 1] = e->stage == QUEUE_FRESH ? DELIVERY_WAITING : DELIVERY_REFUSED;
-	}
+	if (e->kind == QUEUE_CODE && e->member >= 1 && e->member <= d->members.count)
+		d->state[e->member - 1] = e->stage == QUEUE_FRESH ? DELIVERY_WAITING : DELIVERY_REFUSED;
+}
+
+static void apply_pending(struct delivery *d)
+{
 	for (const struct change *c = d->changes.at; c < d->changes.at + d->changes.count; c++)
 		if (!c->is_removal && c->member >= 1 && c->member <= d->members.count)
 			d->state[c->member - 1] = DELIVERY_WAITING;
 }
 
-static void derive(struct delivery *d, const struct election_dir *dir,
-                   const struct file_names *files, const struct queue *q)
+static enum status derive(struct delivery *d, const struct election_dir *dir,
+                          const struct file_names *files, struct fault *fault)
 {
 	static const enum delivery_state MARKED[] = { DELIVERY_REPLACED, DELIVERY_PRINTED,
 	                                              DELIVERY_WAITING, DELIVERY_REFUSED };
+	enum status st;
 
 	apply_cards(d, dir, files);
 	for (size_t i = 0; i < sizeof(MARKED) / sizeof(MARKED[0]); i++)
 		(void)apply_files(d, files, NAMES[MARKED[i]], MARKED[i]);
 	d->letters = apply_files(d, files, "letter", DELIVERY_WAITING);
-	apply_pending(d, q);
+	st = queue_scan(dir, apply_queued, d, fault);
+	apply_pending(d);
 	(void)apply_files(d, files, NAMES[DELIVERY_REMOVED], DELIVERY_REMOVED);
 	for (size_t i = 0; i < d->members.count; i++) {
 		if (members_signs_in(&d->members.at[i]) &&
@@ -123,12 +127,12 @@ static void derive(struct delivery *d, const struct election_dir *dir,
 			d->state[i] = DELIVERY_SIGN_IN;
 		d->total[d->state[i]]++;
 	}
+	return st;
 }
 
 enum status delivery_read(struct delivery *out, const struct election_dir *dir, struct fault *fault)
 {
 	struct file_names files;
-	struct queue q = { .at = NULL };
 	enum status st;
 
 	*out = (struct delivery){ .state = NULL };
@@ -139,9 +143,7 @@ enum status delivery_read(struct delivery *out, const struct election_dir *dir, 
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if ((st = dir_list(&dir->work, "changes", &files, FILES_MAX)) != ST_OK)
 		return fault_set(fault, st, "%s cannot be read: %s", "changes", fault_reason(st));
-	if ((st = queue_list(&q, dir, fault)) == ST_OK)
-		derive(out, dir, &files, &q);
-	queue_free(&q);
+	st = derive(out, dir, &files, fault);
 	file_names_free(&files);
 	return st;
 }
