@@ -13,6 +13,7 @@
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tally-server/host/html.h"
 #include "tally-server/host/online/reissue.h"
 #include "tally-server/host/online/sign_in.h"
 
@@ -88,7 +89,7 @@ static void put_page(FILE *f, const struct online *o, const struct page *p)
 {
 	const char *l = o->language;
 
-	put_html_head(f, l, o->title);
+	html_put_head(f, l, o->title);
 	if (p == &PAGES[PAGES_LEN - 1])
 		sign_in_put_link(f, o);
 	(void)fprintf(f, "<h2>%s</h2>\n<p>%s</p>", words_in(l, p->heading), words_in(l, p->text));
@@ -102,7 +103,7 @@ static void put_page(FILE *f, const struct online *o, const struct page *p)
 		(void)fprintf(f, "<button class=\"go\">%s</button></form>\n", words_in(l, p->button));
 	}
 	(void)fprintf(f, "<footer><p>%s ", words_in(l, "If you need help, write to:"));
-	put_html_text(f, o->answer[ANSWER_ORGANISER]);
+	html_put_text(f, o->answer[ANSWER_ORGANISER]);
 	(void)fputs("</footer></html>\n", f);
 }
 

@@ -6,8 +6,10 @@
 
 #include "common/base/alloc.h"
 #include "common/office/key_holders.h"
+#include "common/office/sign_in_name.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/html.h"
 #include "tally-server/host/online/code_store.h"
 #include "tally-server/host/online/delivery.h"
 #include "tally-server/host/online/identifier.h"
@@ -231,6 +233,30 @@ enum status sign_in_invite(const struct online *o, size_t member, const struct m
 	return queue_draft(o, "signin", member, who->address, &d, fault);
 }
 
+void sign_in_word_reminder(char text[static ONLINE_TEXT], const struct online *o,
+                           const char *closes)
+{
+	char name[TALK_LINE];
+
+	if (sign_in_label(name, &o->dir))
+		(void)snprintf(text, ONLINE_TEXT, words_in(o->language, "Voting closes on %s. This "
+		               "reminder goes to all members. If you have not voted yet, sign in with %s "
+		               "here:\n\n%s\n\nIf you got a personal voting link, use that instead, or ask "
+		               "for a new one here:\n\n%s/lost\n\nHelp: %s"), closes, name,
+		               sign_in_url(o).text, o->answer[ANSWER_ADDRESS], o->answer[ANSWER_ORGANISER]);
+}
+
+const char *sign_in_registrar(const struct online *o, const char *name)
+{
+	static char text[SIGN_IN_NAME_TEXT];
+	json_t *provider = load_provider(&o->dir);
+
+	if (provider != NULL)
+		name = sign_in_name_make(text, name, identifier_field(provider, "host"));
+	json_decref(provider);
+	return name;
+}
+
 void sign_in_put_link(FILE *f, const struct online *o)
 {
 	char name[TALK_LINE], text[2 * TALK_LINE];
@@ -239,7 +265,7 @@ void sign_in_put_link(FILE *f, const struct online *o)
 		return;
 	(void)snprintf(text, sizeof(text), words_in(o->language, "Sign in with %s"), name);
 	(void)fprintf(f, "<p><a class=\"go\" href=\"%s\">", sign_in_url(o).text);
-	put_html_text(f, text);
+	html_put_text(f, text);
 	(void)fputs("</a>\n", f);
 }
 
@@ -263,7 +289,7 @@ static const char *phase_of(const struct online *o)
 		return "cancelled";
 	if (online_phase(o) > ONLINE_OPEN && dir_has(&o->dir.work, "opened"))
 		return "closed";
-	return dir_has(&o->dir.work, "opened") && !backup_holds_codes(o) ? "open" : "waiting";
+	return outbox_may_call_to_vote(o) ? "open" : "waiting";
 }
 
 static enum status describe_election(const struct online *o, struct fault *fault)

@@ -1,0 +1,34 @@
+/*
+ * outcome.h: how a sign-in ends. The names appear on the pages and in the log, and kalpis-signin(1)
+ * explains them.
+ */
+#ifndef KALPIS_SIGNIN_OUTCOME_H
+#define KALPIS_SIGNIN_OUTCOME_H
+
+enum outcome {
+	OUTCOME_FAILED,   /* of this server */
+	OUTCOME_OK, OUTCOME_TESTED, OUTCOME_BUSY, OUTCOME_NO_ELECTION, OUTCOME_NO_PROVIDER,
+	OUTCOME_NOT_OPEN,
+	/* The callback. */
+	OUTCOME_NO_COOKIE, OUTCOME_PAGE_EXPIRED, OUTCOME_WRONG_STATE, OUTCOME_OTHER_ELECTION,
+	OUTCOME_OTHER_PROVIDER, OUTCOME_CANCELLED, OUTCOME_PROVIDER_ERROR,
+	/* The requests to the provider. */
+	OUTCOME_PROVIDER_DOWN, OUTCOME_CLIENT_REFUSED, OUTCOME_CODE_REFUSED, OUTCOME_MALFORMED,
+	/* The token. */
+	OUTCOME_WRONG_ALGORITHM, OUTCOME_WRONG_SIGNATURE, OUTCOME_WRONG_ISSUER, OUTCOME_WRONG_AUDIENCE,
+	OUTCOME_WRONG_NONCE, OUTCOME_TOKEN_EXPIRED, OUTCOME_TOKEN_EARLY, OUTCOME_WRONG_SUBJECT,
+	/* The account. */
+	OUTCOME_LOW_ASSURANCE, OUTCOME_WRONG_CLAIM, OUTCOME_MISSING_CLAIM, OUTCOME_UNVERIFIED,
+	OUTCOME_NOT_LISTED, OUTCOME_SECOND_ACCOUNT, OUTCOME_SECOND_MEMBER, OUTCOME_REPLAYED,
+	OUTCOMES
+};
+
+const char *outcome_name(enum outcome outcome);
+/* OUTCOME_FAILED if there is no such name. */
+enum outcome outcome_named(const char *name);
+/* Tells the member what happened and what to do. The texts are untranslated; `text` may have one %s
+ * for the provider's name. */
+const char *outcome_heading(enum outcome outcome);
+const char *outcome_text(enum outcome outcome);
+
+#endif
