@@ -10,6 +10,7 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/html.h"
+#include "tally-server/host/api/api.h"
 #include "tally-server/host/online/code_store.h"
 #include "tally-server/host/online/delivery.h"
 #include "tally-server/host/online/identifier.h"
@@ -67,7 +68,7 @@ static json_t *load_provider(const struct election_dir *dir)
 {
 	const struct dir folder = folder_of(dir);
 
-	return sign_in_is_used(dir) ? json_load_file(dir_path(&folder, PROVIDER).text, 0, NULL) : NULL;
+	return sign_in_is_used(dir) ? api_load(&folder, PROVIDER) : NULL;
 }
 
 bool sign_in_label(char out[static TALK_LINE], const struct election_dir *dir)
