@@ -6,8 +6,10 @@
 #include "tally-server/host/meeting/acceptance.h"
 
 #include "common/text/text.h"
+#include "common/words/words.h"
 #include "tally-server/host/meeting/agenda.h"
 #include "tally-server/host/meeting/chair.h"
+#include "tally-server/host/meeting/outcomes.h"
 #include "tally-server/host/meeting/projector.h"
 #include "tally-server/host/meeting/record.h"
 #include "tally-server/host/meeting/recovery.h"
@@ -140,18 +142,13 @@ static enum status publish(struct here *h, const struct here_question *q, unsign
  * do not list the successors as elected. */
 static void seat_successors(struct here *h, struct here_question *q, uint32_t next)
 {
-	const char *remark = talk_word("The meeting filled this seat after the count, so the election "
-	                               "file does not list the successor as elected.");
-	const size_t len = strlen(q->said);
-
 	for (unsigned int i = 0; i < q->names; i++)
 		if (has(next, i))
 			here_give_seat(h, q, i, SEATED_AS_NEXT);
 	if (q->round == 0)
 		return;
-	here_note(h, "%s", remark);
-	if (strstr(q->said, remark) == NULL && len + 1 + strlen(remark) < HERE_SAID)
-		(void)snprintf(q->said + len, HERE_SAID - len, " %s", remark);
+	here_note(h, "%s", here_successor_remark());
+	chair_say(TALK_PLAIN, "%s", here_successor_remark());
 }
 
 static enum status give_up_seat(struct here *h, struct here_question *q, unsigned int who,
@@ -163,8 +160,7 @@ static enum status give_up_seat(struct here *h, struct here_question *q, unsigne
 	char names[HERE_SAID], text[HERE_TEXT];
 	const struct chair_choices choices = {
 		.allowed = 1u << CHAIR_VOTE | (next != 0 ? CHAIR_YES_OR_NO : 1u << CHAIR_NO),
-		.subject = names };
-	const size_t len = strlen(q->said);
+		.subject = names, .number = seats };
 	unsigned int answer;
 	enum status st;
 
@@ -173,18 +169,16 @@ static enum status give_up_seat(struct here *h, struct here_question *q, unsigne
 	if ((st = chair_ask(&answer, ASK_SUCCESSOR, &choices, fault)) != ST_OK)
 		return st;
 	(void)snprintf(text, sizeof(text), answer == CHAIR_YES ?
-	               talk_word("%s. The seat goes to %s.") : answer == CHAIR_VOTE ?
-	               talk_word("%s. There is another vote.") :
-	               talk_word("%s. The seat stays empty."), here_person(q, who), names);
+	               words_count(words_here(), "The seat goes to %s.", "The open seats go to %s.",
+	                           seats) : answer == CHAIR_VOTE ?
+	               talk_word("There is another vote.") : talk_word("The seat stays empty."), names);
 	if (q->round > 0 && (st = publish(h, q, who, text, fault)) != ST_OK)
 		return st == ST_AGAIN ? ST_OK : st;
 	q->seat[who] = HERE_DECLINED;
 	here_record(h, EVENT_DECLINED, q, who, 0, 0);
-	(void)snprintf(q->said + len, HERE_SAID - len, "%s %s: %s",
-	               len > 0 && q->said[len - 1] == '.' ? "" : ".", talk_word("Declined"), text);
+	chair_say(TALK_OK, "Declined: %s. %s", here_person(q, who), text);
 	if (answer == CHAIR_YES)
 		seat_successors(h, q, next);
-	chair_say(TALK_OK, "%s", q->said);
 	here_post_outcomes(h, q);
 	if (answer == CHAIR_YES)
 		here_drop_waiting(h, q);
@@ -206,6 +200,7 @@ static enum status leave_runoff(struct here *h, struct here_question *q, unsigne
 	for (unsigned int i = 0; i < HERE_OPTIONS; i++)
 		stands[i] = i != who;
 	here_note(h, "%s withdrew from the run-off.", here_person(q, who));
+	chair_say(TALK_OK, "%s withdrew from the run-off.", here_person(q, who));
 	if ((rest = here_derive(h, q, stands, q->seats, true)) == NULL)
 		return here_drop_question(h, q, fault);
 	*q = *rest;

@@ -12,6 +12,7 @@
 #include "tally-server/host/meeting/fonts.h"
 #include "tally-server/host/meeting/keywords.h"
 #include "tally-server/host/meeting/members.h"
+#include "tally-server/host/meeting/outcomes.h"
 #include "tally-server/host/meeting/record.h"
 #include "tally-server/host/meeting/rules.h"
 #include "tally-server/host/meeting/seats.h"
@@ -383,7 +384,7 @@ void here_list(const struct here *h)
 		if (q->state == HERE_DROPPED)
 			continue;
 		chair_say(TALK_LIST, "%u %s", i + 1, q->text);
-		chair_say(TALK_LIST, "    %s", q->said[0] != '\0' ? q->said :
+		chair_say(TALK_LIST, "    %s", q->said[0] != '\0' ? here_outcome(h, q) :
 		          talk_word("not voted on yet"));
 	}
 }

@@ -354,7 +354,8 @@ enum status here_replace_card(struct here *h, unsigned int card, struct fault *f
 	}
 	if (st != ST_OK)
 		return st;
-	here_note(h, "Reserve card %u took the place of card %u.", h->reserves, at);
+	here_note(h, "Reserve card %u took the place of card %u, of %s.", h->reserves, at,
+	          h->member[card].label);
 	chair_say(TALK_OK, "Reserve card %u takes the place of card %u, of %s. The old card no "
 	                   "longer works.", h->reserves, at, h->member[card].label);
 	return here_save(h, fault);

@@ -33,7 +33,8 @@ enum chair_question {
 	ASK_ACCEPTANCE,       /* Do `subject` accept the election in question `number`?  Also LATER
 	                       * and NOT_PEOPLE. */
 	ASK_WHO_DECLINES,     /* Who declines? A name, or NO for nobody. */
-	ASK_SUCCESSOR,        /* Refill a seat? YES: with `subject`; VOTE: by a new vote; NO: not. */
+	ASK_SUCCESSOR,        /* Fill `number` seats? YES: with `subject`; VOTE: by a new vote; NO:
+	                       * the declined one stays empty. */
 	ASK_REPLACE_CARD,     /* Cancel card `number`, which belongs to `subject`? */
 	ASK_CARDS_OUT,        /* Does everybody have a card?  Only YES. */
 	ASK_END_MEETING,      /* End the meeting and delete the codes? */

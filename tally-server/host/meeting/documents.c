@@ -17,6 +17,7 @@
 #include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/fonts.h"
 #include "tally-server/host/meeting/minutes.h"
+#include "tally-server/host/meeting/outcomes.h"
 #include "tally-server/host/meeting/phone_trustees.h"
 #include "tally-server/host/meeting/phones.h"
 #include "tally-server/host/meeting/projector.h"
@@ -257,6 +258,8 @@ static void put_links(FILE *f, const struct here *h, const char *folder, unsigne
 
 static enum status write_front_page(const struct here *h, const char *folder)
 {
+	const struct here_question *q[HERE_QUESTIONS];
+	const unsigned int count = here_list_decided(q, h);
 	char path[LIMIT_PATH_BYTES], *text = NULL;
 	size_t len = 0;
 	FILE *f = open_memstream(&text, &len);
@@ -277,14 +280,16 @@ static enum status write_front_page(const struct here *h, const char *folder)
 	here_put_html(f, "p", talk_word("These are the results of the meeting. You can check each "
 	              "secret ballot yourself: open it, and compare its fingerprint with the one that "
 	              "was shown in the room. A show of hands cannot be checked this way."));
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
-		if (q->state == HERE_DONE) {
-			here_put_html(f, "h2", q->text);
-			here_put_html(f, "p", q->said);
-			if (q->round > 0)
-				put_links(f, h, folder, q->round);
-		}
 	is_whole = here_offices_html(f, h);
+	for (unsigned int i = 0; i < count; i++) {
+		(void)fputs(i == 0 ? "<hr>\n" : "", f);
+		here_put_html(f, "h2", q[i]->text);
+		here_put_html(f, "p", here_outcome(h, q[i]));
+		if (q[i]->round > 0 && here_successors(h, q[i]) != 0)
+			here_put_html(f, "p", here_successor_remark());
+		if (q[i]->round > 0)
+			put_links(f, h, folder, q[i]->round);
+	}
 	st = fclose(f) == 0 && is_whole ? file_join(path, sizeof(path), folder, "index.html") :
 	     ST_NO_MEMORY;
 	if (st == ST_OK)
@@ -299,6 +304,8 @@ static enum status write_take_home(const struct here *h, const char *folder,
                                    const unsigned int *round, unsigned int count,
                                    struct fault *fault)
 {
+	const struct here_question *q[HERE_QUESTIONS];
+	const unsigned int decided = here_list_decided(q, h);
 	struct print_answer said[HERE_QUESTIONS];
 	static char text[HERE_QUESTIONS][HERE_TEXT], answer[HERE_QUESTIONS][HERE_SAID];
 	char title[HERE_NAME];
@@ -310,11 +317,10 @@ static enum status write_take_home(const struct here *h, const char *folder,
 	size_t len;
 	enum status st;
 
-	for (unsigned int i = 0; i < h->questions; i++)
-		if (h->question[i].state == HERE_DONE)
-			said[e.said_len++] = (struct print_answer){
-				printable(text[i], HERE_TEXT, h->question[i].text),
-				printable(answer[i], HERE_SAID, h->question[i].said) };
+	for (unsigned int i = 0; i < decided; i++)
+		said[e.said_len++] = (struct print_answer){
+			printable(text[i], HERE_TEXT, q[i]->text),
+			printable(answer[i], HERE_SAID, here_outcome(h, q[i])) };
 	if ((st = print_take_home(&bytes, &len, &e, PDF_A4, fault)) != ST_OK)
 		return st;
 	if ((st = file_join(path, sizeof(path), folder, "take-home.pdf")) == ST_OK)

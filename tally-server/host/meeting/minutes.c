@@ -13,6 +13,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/meeting/agenda.h"
 #include "tally-server/host/meeting/fonts.h"
+#include "tally-server/host/meeting/outcomes.h"
 #include "tally-server/host/meeting/phones.h"
 #include "tally-server/host/meeting/projector.h"
 #include "tally-server/host/meeting/record.h"
@@ -216,6 +217,9 @@ static void put_result(struct outline *o, const struct here_event *result)
 			put(f, TEXT, "%s", e->text);
 	if (is_void)
 		put(f, STRONG, WORDS("These figures were wrong. They are corrected below."));
+	else if (here_decliners(q) != 0)
+		put(f, STRONG, WORDS("Before the refusal that is recorded below: %.*s"), (int)result->n[2],
+		    q->said);
 	else
 		put(f, STRONG, "%.*s", (int)result->n[2], q->said);
 }
@@ -270,6 +274,19 @@ static bool has_attended(const struct here *h, unsigned int card)
 	return !h->member[card].is_absent;
 }
 
+/* Did a proxy hold the member's card at the end, or at the count of some vote? */
+static bool was_represented(const struct here *h, unsigned int card)
+{
+	bool is_held = false;
+
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_PROXY && e->n[0] == card)
+			is_held = e->text[0] != '\0';
+		else if (e->kind == EVENT_RESULT && is_held)
+			break;
+	return is_held;
+}
+
 /* Is the attendance known? It is not if the chair first entered it after the first vote. */
 static bool knows_attendance(const struct here *h)
 {
@@ -302,8 +319,9 @@ static void put_attendees(FILE *f, const struct here *h)
 			continue;
 		if (listed++ % NAMES_PER_LINE == 0)
 			(void)fputc(TEXT, f);
-		(void)fprintf(f, "%s%s", h->member[i].label, listed == attended ? "\n" :
-		              listed % NAMES_PER_LINE == 0 ? ";\n" : "; ");
+		(void)fprintf(f, was_represented(h, i) ? talk_word("%s (by proxy)") : "%s",
+		              h->member[i].label);
+		(void)fputs(listed == attended ? "\n" : listed % NAMES_PER_LINE == 0 ? ";\n" : "; ", f);
 	}
 }
 
@@ -368,7 +386,10 @@ static void put_unvoted(FILE *f, const struct here *h, enum here_state state, co
 			continue;
 		if (count++ == 0)
 			put(f, HEADING, "%s", heading);
-		put(f, TEXT, "%s", q->text);
+		if (q->office != 0 && here_open_seats(h, here_office(h, q)) == 0)
+			put(f, TEXT, WORDS("%s (not needed, because all seats were filled)"), q->text);
+		else
+			put(f, TEXT, "%s", q->text);
 	}
 }
 
@@ -407,7 +428,8 @@ static void put_outline(struct outline *o, uint64_t now_min)
 		put(f, TEXT, WORDS("The first vote was at %s."), format_time(o, first->minute));
 	put(f, TEXT, WORDS("These minutes were written on %s."), now);
 	if (here_has_server_key(h))
-		put(f, TEXT, "%s", here_trust_sentence(h, 0));
+		put(f, TEXT, WORDS("The server %s held the key, so its operator could have read how "
+		                   "members voted."), here_host(h));
 	else
 		put(f, TEXT, WORDS("The trustees at the end of the meeting were %s, %s and %s."),
 		    h->trustee[0], h->trustee[1], h->trustee[2]);

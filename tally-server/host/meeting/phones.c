@@ -15,6 +15,7 @@
 #include "tally-server/host/layout.h"
 #include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/meeting.h"
+#include "tally-server/host/meeting/outcomes.h"
 #include "tally-server/host/meeting/phone_trustees.h"
 #include "tally-server/host/meeting/round.h"
 #include "tally-server/host/meeting/state.h"
@@ -84,19 +85,14 @@ static void put_cancelled(FILE *f, const struct here *h, const struct dir *home)
 /* The outcomes, newest first, as the items of a JSON array. */
 static void put_results(FILE *f, const struct here *h)
 {
-	bool is_listed[HERE_QUESTIONS] = { false };
-	unsigned int count = 0;
+	const struct here_question *q[HERE_QUESTIONS];
+	const unsigned int count = here_list_decided(q, h);
 
-	for (unsigned int i = h->events; i-- > 0 && count < RESULTS_SHOWN;) {
-		const struct here_event *e = &h->event[i];
-
-		if (e->kind != EVENT_RESULT || is_listed[e->question - 1])
-			continue;
-		is_listed[e->question - 1] = true;
-		(void)fputs(count++ > 0 ? ", {\"question\": " : "{\"question\": ", f);
-		put_json_text(f, h->question[e->question - 1].text);
+	for (unsigned int i = 1; i <= count && i <= RESULTS_SHOWN; i++) {
+		(void)fputs(i > 1 ? ", {\"question\": " : "{\"question\": ", f);
+		put_json_text(f, q[count - i]->text);
 		(void)fputs(", \"outcome\": ", f);
-		put_json_text(f, h->question[e->question - 1].said);
+		put_json_text(f, here_outcome(h, q[count - i]));
 		(void)fputc('}', f);
 	}
 }
@@ -128,11 +124,13 @@ enum status here_tell_members(const struct here *h, struct fault *fault)
 	return publish(h, h->is_open ? "voting" : "waiting", fault);
 }
 
+/* A server's gateway outlasts the meeting, so only a laptop waits for the phones to ask. */
 void here_dismiss_members(const struct here *h)
 {
 	struct fault ignored;   /* phones then report that the meeting does not answer */
 
-	if ((h->gateway > 0 || h->is_hosted) && publish(h, "ended", &ignored) == ST_OK)
+	if ((h->gateway > 0 || h->is_hosted) && publish(h, "ended", &ignored) == ST_OK &&
+	    !h->is_hosted)
 		(void)sleep(GOODBYE_S);
 }
 

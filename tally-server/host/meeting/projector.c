@@ -10,6 +10,7 @@
 #include "common/text/hex.h"
 #include "common/words/words.h"
 #include "crypto/rng.h"
+#include "tally-server/host/meeting/outcomes.h"
 #include "tally-server/host/meeting/state.h"
 
 #include <stdio.h>
@@ -113,7 +114,7 @@ static void put_html(FILE *f, const struct here *h, const struct qr *q, char *te
 	              "margin:3vmin 4vmin;display:grid;grid-template-columns:1fr auto;gap:0 4vmin}"
 	              "h1{grid-column:1/3;font-size:4vmin;color:#555}h2{font-size:1.15em;margin:0}"
 	              "main{columns:%u}section{break-inside:avoid;padding-bottom:.8em}p{margin:.3em 0}"
-	              "div{display:grid;grid-template-columns:3fr 4fr 2.5fr;gap:.5em;"
+	              "div{display:grid;grid-template-columns:3fr 3fr 6.5em;gap:.5em;"
 	              "align-items:center}"
 	              "i{height:.75em;background:#174f86}aside{width:36vmin;font-size:3vmin}"
 	              "footer{position:fixed;inset:auto 0 0;padding:2vmin 4vmin;font-size:4vmin;"
@@ -166,7 +167,7 @@ static void save_view(FILE *f, char **text, const size_t *len, const char *folde
 	free(*text);
 }
 
-void here_post(const struct here *h, const char *text)
+static void post(const struct here *h, const char *text, bool has_fingerprint)
 {
 	char digits[65] = "", *all = NULL, *copy = strdup(text);
 	uint8_t print[32];
@@ -175,7 +176,7 @@ void here_post(const struct here *h, const char *text)
 	size_t len = 0;
 	FILE *f;
 
-	if (h->is_open && layout_fingerprint(print, &h->dir.work, &ignored) == ST_OK)
+	if (has_fingerprint && layout_fingerprint(print, &h->dir.work, &ignored) == ST_OK)
 		for (size_t i = 0; i < sizeof(print); i++)      /* upper case gives a smaller QR code */
 			(void)snprintf(digits + 2 * i, 3, "%02X", print[i]);
 	q = here_make_qr(digits);
@@ -193,8 +194,20 @@ void here_post(const struct here *h, const char *text)
 	free(copy);
 }
 
+void here_post(const struct here *h, const char *text)
+{
+	post(h, text, h->is_open);
+}
+
+void here_post_question(const struct here *h, const char *text)
+{
+	post(h, text, h->is_open && h->origin[0] == '\0');
+}
+
 static void post_outcomes(const struct here *h, const struct here_question *only, const char *first)
 {
+	const struct here_question *q[HERE_QUESTIONS];
+	const unsigned int count = here_list_decided(q, h);
 	char *text = NULL;
 	size_t len = 0;
 	FILE *f = open_memstream(&text, &len);
@@ -203,9 +216,9 @@ static void post_outcomes(const struct here *h, const struct here_question *only
 		return;
 	if (first != NULL)
 		(void)fprintf(f, "%s%c", first, HERE_NEW_PAGE);
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
-		if (q->state == HERE_DONE && (only == NULL || q == only))
-			(void)fprintf(f, "%s\n\n%s%c", q->text, q->said, HERE_NEW_PAGE);
+	for (unsigned int i = 0; i < count; i++)
+		if (only == NULL || q[i] == only)
+			(void)fprintf(f, "%s\n\n%s%c", q[i]->text, here_outcome(h, q[i]), HERE_NEW_PAGE);
 	if (fclose(f) == 0)
 		here_post(h, len > 0 ? text : talk_word("Waiting for the first vote."));
 	free(text);

@@ -167,13 +167,13 @@ void here_post_turnout(const struct here *h, unsigned long count)
 	here_show_phones_the_ballots(h, count);
 	here_describe_turnout(turnout, h, count);
 	(void)fputs(turnout, f);
-	if (h->origin[0] != '\0')   /* or members would scan the projector's QR code */
+	if (h->origin[0] != '\0' && count < here_out(h))
 		(void)fprintf(f, "\n%s", talk_word("To vote on your phone, scan your own card."));
 	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
 		if (q->state == HERE_OPEN)
 			put_question(f, q);
 	if (fclose(f) == 0)
-		here_post(h, text);
+		here_post_question(h, text);
 	free(text);
 }
 

@@ -9,6 +9,7 @@
 #include "tally-server/host/meeting/agenda.h"
 #include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/hands.h"
+#include "tally-server/host/meeting/outcomes.h"
 #include "tally-server/host/meeting/record.h"
 #include "tally-server/host/meeting/seats.h"
 
@@ -203,7 +204,7 @@ json_t *web_item_report(const struct here *h, const struct here_question *q)
 		"state", STATES[q->state], "follows", (int)q->office, "is_run_off", q->is_runoff, "amends",
 		(int)q->amends, "earlier", earlier, "allows_hands",
 		is_done ? here_may_correct(h, q) : !here_needs_ballot(q), "round", (int)q->round,
-		"outcome", is_done ? q->said : NULL, "result",
+		"outcome", is_done ? here_outcome(h, q) : NULL, "result",
 		is_done && result != NULL ? report_result(h, result) : NULL));
 	return item;
 }

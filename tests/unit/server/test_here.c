@@ -458,7 +458,8 @@ static void the_projector_follows_undo_and_refusals(void **state)
 	}
 	play(TIE "|no||", 0);
 	read_projector();
-	shows("The seat goes to Q, R.");
+	shows("Elected: Q, R. Declined: P. Moved up after the count: Q, R.");
+	never_shows("still open");
 }
 
 #define TWO_QUESTIONS SHORT_START("12") "Board|P; Q; R||2||new|Fee?|||"
@@ -554,8 +555,8 @@ static void the_minutes_give_every_round_of_a_ranking(void **state)
 static void a_successor_is_told_apart_from_the_count(void **state)
 {
 	play(PLAIN_START("12") "Board|P, Q, R||2||vote|||end||||declined 1|3||finish|over|", 10);
-	shows("The seat goes to|does not list the successor as elected|Minutes of the votes|"
-	      "took a seat as the next|does not list the successor as elected");
+	shows("The open seats go to|does not list those who moved up|Minutes of the votes|"
+	      "Before the refusal|took a seat as the next|does not list those who moved up");
 }
 
 static void the_projector_says_that_the_meeting_is_over(void **state)
