@@ -109,14 +109,14 @@ static json_t *describe_meeting(const struct web_chair *c)
 	for (unsigned int i = 0; i < HERE_TRUSTEES && h->has_phone_trustees && here_has_phone_keys(h);
 	     i++)
 		(void)json_array_append_new(trustees, json_string(h->trustee[i]));
-	return json_pack("{s:o, s:o, s:b, s:o, s:s, s:o, s:o*, s:s*, s:O, s:O*, s:o*}", "agenda",
+	return json_pack("{s:o, s:o, s:b, s:o, s:s, s:o, s:o*, s:s*, s:O, s:O*, s:o*, s:O*}", "agenda",
 	                 agenda, "members", describe_members(c), "has_shares", here_has_shares(h),
 	                 "trust", trust, "holder", h->has_phone_trustees ? "phones" : "server",
 	                 "trustees", trustees, "vote", vote, "busy",
 	                 !c->is_busy ? NULL : c->order == NULL ? "restart" :
 	                 web_folder_text(c->order, "order"), "messages",
 	                 c->messages, "prompt", c->prompt, "room",
-	                 c->prompt != NULL ? describe_room(h) : NULL);
+	                 c->prompt != NULL ? describe_room(h) : NULL, "undo", c->undo_text);
 }
 
 json_t *web_chair_describe(const struct web_chair *c)
@@ -267,6 +267,20 @@ void web_chair_end(struct web_chair *c, struct envelope *response, enum status s
 	c->is_busy = false;
 }
 
+void web_chair_offer_undo(struct web_chair *c, char *before, const struct here_question *q)
+{
+	const json_t *message;
+	size_t i;
+
+	free(c->undo_state);
+	json_decref(c->undo_text);
+	c->undo_state = before;
+	c->undo_text = before == NULL ? NULL : json_pack("[s]", q->text);
+	json_array_foreach(before == NULL ? NULL : c->messages, i, message)
+		if (strcmp(web_folder_text(message, "tone"), "ok") == 0)
+			(void)json_array_append(c->undo_text, json_object_get(message, "text"));
+}
+
 /* --- messages -------------------------------------------------------------------------------- */
 
 /* Adds a message for the browser. TALK_LIST lines are skipped, because the view has the same
@@ -313,8 +327,9 @@ static json_t *make_prompt(const struct web_chair *c, const char *topic,
 	for (unsigned int i = 0; i < CHAIR_NAMES && choices->name[i] != NULL; i++)
 		(void)json_array_append_new(names, is_link || (choices->allowed >> CHAIR_NAME >> i & 1) ?
 		                                   json_string(choices->name[i]) : json_null());
-	return json_pack("{s:I, s:s, s:o, s:o, s:s*, s:o*, s:o*}", "id", (json_int_t)id, "topic", topic,
-	                 "answers", answers, "names", names, "subject", choices->subject, "qr",
+	return json_pack("{s:I, s:s, s:o, s:o, s:s*, s:i, s:o*, s:o*}", "id", (json_int_t)id, "topic",
+	                 topic, "answers", answers, "names", names, "subject", choices->subject,
+	                 "seats", (int)choices->number, "qr",
 	                 is_link ? web_chair_qr(choices->subject) : NULL, "item",
 	                 is_runoff ? web_item_describe(&c->h->question[c->h->questions]) : NULL);
 }
@@ -436,6 +451,7 @@ void web_chair_use(struct web_chair *c, struct here *h, int listener)
 
 void web_chair_free(struct web_chair *c)
 {
+	web_chair_offer_undo(c, NULL, NULL);
 	json_decref(c->messages);
 	current = NULL;
 }

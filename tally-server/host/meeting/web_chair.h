@@ -22,6 +22,8 @@ struct web_chair {
 	bool is_busy;                      /* the order has had its reply, but is still running */
 	bool has_warned;                   /* one of the messages reports a problem */
 	bool needs_confirmation;
+	char *undo_state;                  /* the meeting before the last change; NULL: that is final */
+	json_t *undo_text;                 /* describes that change */
 	unsigned long ballots;             /* the number of ballots in the open vote */
 	bool is_closed;                    /* that vote accepts no more ballots */
 	char mailed[HERE_MEMBERS + 1];     /* each card's mail status; see web_mail.h */
@@ -30,6 +32,10 @@ struct web_chair {
 /* Initialises c, and makes it this process's chair_view. Call web_chair_free afterwards. */
 void web_chair_use(struct web_chair *c, struct here *h, int listener);
 void web_chair_free(struct web_chair *c);
+
+/* Offers to undo the running order, which concerned q. Takes ownership of `before`, the state from
+ * here_snapshot. If that is NULL, nothing can be undone. */
+void web_chair_offer_undo(struct web_chair *c, char *before, const struct here_question *q);
 
 /* Builds the view: the changing fields of the API's Summary, and the field `meeting`. */
 json_t *web_chair_describe(const struct web_chair *c);

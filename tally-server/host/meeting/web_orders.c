@@ -22,6 +22,7 @@
 #include "tally-server/host/meeting/record.h"
 #include "tally-server/host/meeting/state.h"
 #include "tally-server/host/meeting/trustees.h"
+#include "tally-server/host/meeting/undo.h"
 #include "tally-server/host/meeting/voting.h"
 #include "tally-server/host/meeting/web_folder.h"
 #include "tally-server/host/meeting/web_item.h"
@@ -316,6 +317,17 @@ static enum status answer_election(struct web_chair *c, struct fault *fault)
 	return accepts ? here_accept(c->h, q, 1u << name, fault) : here_decline(c->h, q, name, fault);
 }
 
+static enum status undo(struct web_chair *c, struct fault *fault)
+{
+	char *before = c->undo_state;
+
+	if (before == NULL)
+		return refuse_outdated();
+	c->undo_state = NULL;
+	chair_say(TALK_OK, "The last change was taken back.");
+	return here_restore(c->h, before, fault);
+}
+
 /* --- trustees and the end -------------------------------------------------------------------- */
 
 static enum status use_server_key(struct here *h, struct fault *fault)
@@ -397,6 +409,7 @@ static const struct order {
 	{ "hands", " question votes blank voters without ", BETWEEN, count_hands },
 	{ "accept", " question name ", BETWEEN | VOTING, answer_election },
 	{ "decline", " question name ", BETWEEN, answer_election },
+	{ "undo", "", STARTED, undo },
 	{ "trustees", " names ", READY | BETWEEN, name_trustees },
 	{ "finish", "", READY | BETWEEN, finish },
 	{ "answer", " prompt answer name ", 0, NULL },   /* valid only while another order runs */
@@ -439,6 +452,13 @@ static enum status run(struct web_chair *c, const struct order *order, struct fa
 	return order->run(c, fault);
 }
 
+/* The chair can reverse the other orders by hand, unless they changed a card or a chain. */
+static bool may_undo(const struct web_chair *c, const struct order *order)
+{
+	return !c->h->is_committed &&
+	       (order->run == drop || order->run == count_hands || order->run == answer_election);
+}
+
 /* Many of the meeting's functions return ST_OK when they refuse: they only show a message and
  * change nothing. So the state is compared before and after the order. */
 enum status web_orders_run(struct web_chair *c, struct envelope *response, json_t *order)
@@ -446,19 +466,26 @@ enum status web_orders_run(struct web_chair *c, struct envelope *response, json_
 	const struct order *found = find_order(order);
 	struct fault fault = { 0 };
 	char *before, *after;
+	bool is_same;
 	enum status st;
 
 	if (!c->h->is_open)
 		here_reset_roll(c->h);
 	web_chair_begin(c, order);
-	before = here_text(c->h);
+	before = here_snapshot(c->h);
 	st = found == NULL ? ST_FORMAT : run(c, found, &fault);
 	if (!c->h->is_open)
 		here_reset_roll(c->h);
 	after = here_text(c->h);
-	if (st == ST_OK && c->has_warned && before != NULL && after != NULL &&
-	    strcmp(before, after) == 0)
+	is_same = before != NULL && after != NULL && strcmp(before, after) == 0;
+	if (st == ST_OK && c->has_warned && is_same)
 		st = ST_AGAIN;
+	if (st == ST_OK && !is_same && may_undo(c, found)) {
+		web_chair_offer_undo(c, before, find_question(c, "question"));
+		before = NULL;
+	} else if (!is_same || c->h->is_committed) {
+		web_chair_offer_undo(c, NULL, NULL);
+	}
 	if (st != ST_OK && fault.what[0] != '\0' && (st != ST_AGAIN || !c->has_warned))
 		chair_report(&fault);
 	free(before);

@@ -98,7 +98,7 @@ export function AgendaList(p: { meeting: Meeting; shown: number; select: (n: num
               ref={q.number === p.shown ? current : null}
               aria-current={q.number === p.shown}>
               <span class={isDone ? "disc done" : "disc"}>
-                {isDone ? <Icon shape="tick" /> : q.number}
+                {isDone ? <Icon shape="tick" /> : !parentOf(q) && q.number}
               </span>
               <span class="grow">
                 <span>{q.text}</span> <span class="note">{stateOf(q, p.meeting)}</span>

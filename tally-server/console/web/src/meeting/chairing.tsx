@@ -4,10 +4,12 @@ import { linkTo, Notices, Page } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
 import { Icon } from "../icons.tsx";
 import { Refusal } from "../refusal.ts";
+import { keep, load } from "../storage.ts";
 import { Alert, Button, Chip, Failure } from "../ui.tsx";
 import { now, say } from "../words.ts";
 import { AgendaList } from "./agenda.tsx";
 import { AttendanceDialog, attendanceOf } from "./attendance.tsx";
+import { UndoDialog } from "./dialogs.tsx";
 import { ItemDialog } from "./item_form.tsx";
 import { give, listed, nextQuestion } from "./orders.ts";
 import type { MeetingStore, ShowDialog } from "./orders.ts";
@@ -111,6 +113,19 @@ function useShown(store: MeetingStore, page: string) {
   return { shown, select };
 }
 
+/** The members who may not vote on a question. The server learns of them only when the vote opens,
+ * so the browser stores them, under the question's first wording: its number can change. */
+function useExcluded(store: MeetingStore, q: Question | undefined) {
+  const place = `excluded ${store.election.id}`;
+  const key = q?.earlier[0] ?? q?.text ?? "";
+  const all = (load(place) ?? {}) as Record<string, unknown>;
+  const exclude = (members: number[]): void => {
+    keep(place, { ...all, [key]: members });
+    store.tell("");
+  };
+  return { without: Array.isArray(all[key]) ? (all[key] as number[]) : [], exclude };
+}
+
 function Totals(desk: Desk) {
   const { present, proxies, voters } = attendanceOf(desk.meeting);
   const figures = [
@@ -158,6 +173,11 @@ function Sidebar({ desk, shown, select }: { desk: Desk } & ReturnType<typeof use
         act={() => desk.show((p) => <ItemDialog {...p} added={added} />)}>
         {say("Motion from the floor")}
       </Button>
+      {desk.meeting.undo && !desk.meeting.busy && (
+        <Button look="word" id="undo" act={() => desk.show((p) => <UndoDialog {...p} />)}>
+          {say("Undo the last step")}
+        </Button>
+      )}
       <Button look="word" id="preparations" act={() => select(0)}>
         {say("Cards, tablet and key")}
       </Button>
@@ -217,7 +237,7 @@ interface Props {
 export function Chairing({ store, page, show }: Props) {
   const { meeting, title } = store.election;
   const { shown, select } = useShown(store, page);
-  const [excluded, setExcluded] = useState<Record<string, number[]>>({});
+  const excluded = useExcluded(store, shown);
   const { run, isBusy, error } = useAction();
   const refusedIn = useRef("");
   const age = useAge(store);
@@ -231,9 +251,7 @@ export function Chairing({ store, page, show }: Props) {
       }),
     );
   };
-  const key = shown?.text ?? "";
-  const exclude = (members: number[]): void => setExcluded({ ...excluded, [key]: members });
-  const desk: Desk = { store, meeting, show, order, select, without: excluded[key] ?? [], exclude };
+  const desk: Desk = { store, meeting, show, order, select, ...excluded };
   const scene = sceneOf(desk, page, shown);
   useEffect(() => store.tell(""), [shown?.number, meeting.vote?.round]);
   const isStale = age > 0 || (meeting.is_down === true && store.election.phase !== "keys");

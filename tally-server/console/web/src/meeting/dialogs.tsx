@@ -27,6 +27,16 @@ export const ConfirmDialog = (
   </ChangeDialog>
 );
 
+export const UndoDialog = (p: DialogOf) => (
+  <ChangeDialog
+    {...p}
+    title={say("Undo the last step")}
+    action={say("Undo this")}
+    send={(revision) => give(p.store, { order: "undo" }, revision)}>
+    {p.store.election.meeting.undo?.map((text, i) => <p key={i}>{text}</p>)}
+  </ChangeDialog>
+);
+
 /** Confirms closing a vote. The number of ballots keeps updating while the chair decides. */
 export function CloseDialog(p: DialogOf & { round: number; quorum: number }) {
   const { ballots = 0, voters = 0 } = p.store.election.meeting.vote ?? {};

@@ -72,7 +72,7 @@ export function Finished({ store, show }: { store: MeetingStore; show: ShowDialo
           </a>
         </Card>
       </div>
-      {listed(meeting).map(
+      {listed(meeting, true).map(
         (q) =>
           q.state === "done" && (
             <Card key={q.number} title={q.text}>

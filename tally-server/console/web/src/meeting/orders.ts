@@ -32,11 +32,13 @@ export const tidy = (text: string): string => text.normalize("NFC").replace(/\s+
 
 export const parentOf = (q: Question): number => q.follows || q.amends;
 
-/** The agenda in display order: run-offs and amendments follow their parent question. */
-export function listed({ agenda }: Meeting): Question[] {
+/** The agenda in display order: run-offs and amendments follow their parent question. With
+ * `isAsHeld`, amendments come before their motion. */
+export function listed({ agenda }: Meeting, isAsHeld = false): Question[] {
   const kept = agenda.filter((q) => q.state !== "dropped");
   const place = (q: Question): number => parentOf(q) || q.number;
-  const depth = (q: Question): number => (parentOf(q) ? q.number : 0);
+  const depth = (q: Question): number =>
+    isAsHeld && q.amends ? q.number - agenda.length - 1 : parentOf(q) && q.number;
   return kept.sort((a, b) => place(a) - place(b) || depth(a) - depth(b));
 }
 

@@ -41,8 +41,15 @@ function aboutSeats(desk: Desk, prompt: Prompt): Parts | null {
         title: say("A run-off is needed"),
         body: (
           <>
+            <Inset icon="info">
+              <b class="block">{item && say("Run-off: %s", termsOf(item))}</b>
+              {!prompt.answers.includes("lot") &&
+                say(
+                  "Lots can be drawn if the run-off is tied. Before it opens, you can ask " +
+                    "anybody who is already elected whether they accept.",
+                )}
+            </Inset>
             {room}
-            {item && <Inset icon="info">{say("Run-off: %s", termsOf(item))}</Inset>}
           </>
         ),
         cue: say(
@@ -66,17 +73,30 @@ function aboutSeats(desk: Desk, prompt: Prompt): Parts | null {
     case "successor": {
       const hasNext = prompt.answers.includes("yes");
       const again = action("vote", say("Hold another vote"));
+      const give =
+        prompt.seats > 1 ? say("Give the seats to %s", subject) : say("Give the seat to %s", subject);
       return {
         title: say("How shall the seat be filled?"),
         body: (
-          <p>
-            {hasNext
-              ? say("Next by votes: %s. Follow what your statutes say.", subject)
-              : say("The votes do not single out a successor.")}
-          </p>
+          <>
+            {prompt.seats > 1 && (
+              <Inset icon="info">
+                {say(
+                  "%u seats are now open, because another vote was still to be held. That vote " +
+                    "is taken off the agenda, unless you leave the declined seat empty.",
+                  prompt.seats,
+                )}
+              </Inset>
+            )}
+            <p>
+              {hasNext
+                ? say("Next by votes: %s. Follow what your statutes say.", subject)
+                : say("The votes do not single out a successor.")}
+            </p>
+          </>
         ),
         others: [hasNext && again, offer("no", say("Leave the seat empty"))],
-        main: hasNext ? action("yes", say("Give the seat to %s", subject)) : again,
+        main: hasNext ? action("yes", give) : again,
       };
     }
     default:

@@ -83,7 +83,7 @@ function Bars(p: { q: Question; figures: Count; isLast: boolean; answer: Answer 
         })}
         {(c.blank !== undefined || rest > 0) && (
           <Bar
-            name={c.blank === undefined ? say("No further choice") : say("Abstentions")}
+            name={c.blank === undefined ? say("No further choice") : say("Blank (abstentions)")}
             votes={rest}
             whole={whole}
             isPale

@@ -43,7 +43,7 @@ function withdrawals({ show }: Desk, q: Question): Action[] {
           isDangerous
           title={say("%s withdraws", name)}
           action={say("Record this")}
-          text={say("This cannot be undone.")}
+          text={q.text}
           order={{ order: "decline", question: q.number, name: i }}
         />
       )),
@@ -211,7 +211,9 @@ export function resultScene(desk: Desk, q: Question): Scene {
         isDangerous
         title={say("%s declines", q.names[name] ?? "")}
         action={say("Record this")}
-        text={say("Next, you decide how the seat is filled. This cannot be undone.")}
+        text={`${say("Next, you decide how the seat is filled.")} ${
+          q.round ? say("This cannot be undone.") : ""
+        }`}
         order={{ order: "decline", question: q.number, name }}
       />
     ));

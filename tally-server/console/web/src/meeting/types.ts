@@ -79,6 +79,7 @@ export interface Prompt {
   readonly answers: readonly Answer[];
   readonly names: readonly (string | null)[];
   readonly subject?: string;
+  readonly seats: number;
   readonly qr?: readonly string[];
   readonly item?: Item;
 }
@@ -109,6 +110,7 @@ export interface Meeting {
   readonly is_down?: boolean;
   readonly prompt?: Prompt;
   readonly room?: readonly RoomLine[];
+  readonly undo?: readonly string[];
 }
 
 export interface MeetingElection extends Summary {
