@@ -21,6 +21,7 @@ NAMES = """Hannah Abbott, Yusuf Aydin, Nora Bell, Farah Bose, Colin Byrne, Mei C
     Tina Walsh, Lea Winter, Max Young"""
 MEMBERS = [name.strip() for name in NAMES.split(",")]
 CARELESS = "Colin Byrne"   # has lost his card
+USER = "Lea Winter"        # the hall leaves this card to whoever tries the demo
 AGENDA = """Who shall chair the club?
 - Nora Bell
 - Ivan Costa
@@ -58,10 +59,15 @@ td, th { padding: 0 1.5rem 0 0; text-align: start; vertical-align: top; }
 log in with the link that arrives on <a href="/" target="_blank">the demo's first page</a>, and
 choose "New meeting". Every member who is marked as here then votes as soon as you open a secret
 ballot. In a show of hands, make up the figures.
+<p><strong>You are Lea Winter, and nobody else votes with your card.</strong> To vote yourself, open
+the link that is mailed to her (under "Mail to other people" on the first page), or type her card's
+code on the shared tablet. Add your own vote to the ballots below. To keep the tie for the board,
+vote for both Zoe Park and Karl Vogel, or for neither. Members whom you add during the meeting do
+not vote by themselves either.
 <h2>What happens this evening</h2>
 <ul><li>Farah Bose and Max Young are not there when the meeting begins. Farah Bose arrives later.
 <li>Yusuf Aydin is ill, and has given Hannah Abbott his proxy.
-<li>Colin Byrne has lost his card, and cannot vote until he has a new one.
+<li>Colin Byrne has lost his card, and votes as soon as you have replaced it.
 <li>Omar Eze does not accept his election to the board. Everybody else accepts.
 <li>A member proposes to amend the motion on the fee, from 60 to 50 euros.</ul>
 <details><summary>The member list, to paste</summary>
@@ -135,7 +141,7 @@ class Hall:
             meeting = json.load(f)["meeting"]
         with open(os.path.join(folder, "codes"), encoding="ascii") as f:
             codes = f.read().split()
-        first = self.first_codes.setdefault(folder, codes)
+        first = self.first_codes.setdefault(folder, codes[:len(meeting["members"])])
         vote, self.members[folder] = meeting.get("vote"), meeting["members"]
         if vote is None or vote["is_closed"] or "busy" in meeting:
             return
@@ -143,8 +149,8 @@ class Hall:
             origin = json.load(f)["remote"]["gateways"][0]
         now = self.rounds.setdefault((folder, vote["round"]), Round(
             origin, [q for q in meeting["agenda"] if q["state"] == "open"]))
-        cards = [card for card, (m, code) in enumerate(zip(meeting["members"], codes))
-                 if not m["is_absent"] and card not in now.ballots and
+        cards = [card for card, (m, code) in enumerate(zip(meeting["members"], codes[:len(first)]))
+                 if not m["is_absent"] and m["name"] != USER and card not in now.ballots and
                  now.failures.get(code, 0) < 3 and not (m["name"] == CARELESS and code in first)]
         choices = [[choose(q, len(now.ballots) + k) for q in now.questions]
                    for k in range(len(cards))]
