@@ -54,6 +54,8 @@ export class Meeting {
   /** The sequence numbers of the latest poll that was sent, and of the latest one answered. */
   private asked = 0;
   private answered = 0;
+  /** The last turn that was restarted because its card had voted elsewhere. */
+  private overtaken: Turn | null = null;
   private waitingContents = "";
   protected isStopped = false;
 
@@ -190,6 +192,7 @@ export class Meeting {
       if (turn.outcome !== "not sent" || !isOutdated) return;
       // Restart this card's turn, which fetches the meeting's current state.
       turn.outcome = null;
+      this.overtaken = isOnRoll ? turn : null;
       this.endTurn();
     } else if (isOnRoll && turn === this.turnOf(code))
       this.turns = this.turns.filter((other) => other !== turn);
@@ -237,8 +240,10 @@ export class Meeting {
       card: this.codes.indexOf(code),
       cards: this.codes.length,
       isShared: this.isShared,
+      wasOvertaken: this.overtaken?.code === code && this.overtaken.round === round,
       left: () => this.cardsToVote.length,
     };
+    this.overtaken = null;
     this.current = { turn, session };
     void session.load();
   }

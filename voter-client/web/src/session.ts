@@ -35,6 +35,8 @@ export class Session {
     readonly card: number;
     readonly cards: number;
     readonly isShared: boolean;
+    /** The card voted elsewhere while its ballot was being filled in here. */
+    readonly wasOvertaken: boolean;
     left(): number;
   } | null = null;
   /** The card's public key in this election, once the code was accepted. */

@@ -215,6 +215,9 @@ export function used(s: Session, receipt: Receipt, mistyped: Mistyped | null): V
   return {
     body: [
       heading(s.turn === null ? say("This code has been used") : say("This card has voted")),
+      s.turn?.wasOvertaken === true
+        ? card("warn", say("Anything that you have just chosen on this page was not sent."))
+        : null,
       ...inMeeting(s),
       number(receipt.tracker),
       p(
