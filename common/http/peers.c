@@ -164,7 +164,7 @@ static enum MHD_Result receive(struct peers *p, struct peer *c, const char *byte
 	for (struct peer *old = TAILQ_FIRST(&p->list); old != NULL && p->body_bytes > p->bodies_max;
 	     old = next) {
 		next = TAILQ_NEXT(old, link);
-		if (old->body_len > 0) {
+		if (old->body_len > p->bodies_max / PEERS_MAX) {
 			disconnect(p, old);
 			p->dropped++;
 		}

@@ -2,9 +2,9 @@
  * peers.h: the connections of an HTTP server on libmicrohttpd, which runs in the caller's loop.
  *
  * Invariant: the number of connections and the memory for request bodies are bounded. At either
- * bound, the oldest connections that use the resource are closed, except suspended ones. A
- * connection is also closed after PEERS_REQUEST_MS, unless it is suspended or is a download or
- * upload (see struct peer) that is making progress.
+ * bound, the oldest connections that use the resource are closed, except suspended ones and those
+ * within an equal share of the memory. A connection is also closed after PEERS_REQUEST_MS, unless
+ * it is suspended or is a download or upload (see struct peer) that is making progress.
  */
 #ifndef KALPIS_HTTP_PEERS_H
 #define KALPIS_HTTP_PEERS_H

@@ -78,6 +78,12 @@ static unsigned int lock(struct call *c, uint64_t id)
 	return 0;
 }
 
+/* The mail with a test ballot links to the draft's host name, so a new title must not change it. */
+static bool is_being_tested(const struct record *r)
+{
+	return !r->is_started && r->service == RECORDS_ALWAYS;
+}
+
 /* Stores kalpis-host's facts after a change. The column `service` is never lowered here, as that
  * would stop the gateway; elections_settle lowers it after publishing the election's static
  * pages. */
@@ -88,7 +94,7 @@ static void keep_facts(struct call *c, const json_t *facts)
 
 	records_keep_summary(&c->store, r, facts, c->language);
 	r->is_started = r->is_started || !records_is_draft(facts);
-	if (!r->is_started && !r->is_named)
+	if (!r->is_started && !r->is_named && !is_being_tested(r))
 		names_derive(&c->store, r, store_text_of(json_object_get(facts, "summary"), "title"),
 		             c->settings.name_max);
 	store_run(&c->store, "UPDATE elections SET is_started = ?1, ran = 0, changed = ?2, "

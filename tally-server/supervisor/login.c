@@ -14,11 +14,17 @@
 
 #include <string.h>
 #include <strings.h>
+#include <unistd.h>
 
 /* The first three constants limit the requests for login links within one link's lifetime, so a
  * user who hits PER_ADDRESS still has a recent link. Anybody can make up addresses in a permitted
  * domain, so TO_NEWCOMERS limits all mail to addresses that organise no election. */
 enum { PER_ADDRESS = 5, PER_CLIENT = 60, TO_NEWCOMERS = 50, SENDERS_MAX = 16 };
+/* Anybody can ask for links, so they get only a part of the mail account's hourly and daily limits:
+ * a quarter for organisers, and a twentieth for other addresses. */
+enum { ORGANISERS_DIVISOR = 4, NEWCOMERS_DIVISOR = 20 };
+/* Together longer than the minute that a mailing may have used up. */
+enum { QUOTA_TRIES = 140, QUOTA_PAUSE_US = 500000 };
 
 static const char *token_of(const struct call *c)
 {
@@ -55,11 +61,34 @@ static const char *send_mail(const struct call *c, const struct mail_message *me
 	return VERDICTS[result.verdict];
 }
 
+/* Counts one link against the login mail's part of the limits, and then against the limits of all
+ * mail. Returns false if one has been reached. */
+static bool take_quota(const struct settings *s, bool is_known)
+{
+	const char *name = is_known ? "organisers" : "newcomers";
+	const uint64_t divisor = is_known ? ORGANISERS_DIVISOR : NEWCOMERS_DIVISOR;
+	const struct dir shared = dir_child(&s->home, FOLDERS_MAIL), own = dir_child(&shared, name);
+	const struct throttle_limits part = {
+		.per_hour = (s->mail_limits.per_hour + divisor - 1) / divisor,
+		.per_day = (s->mail_limits.per_day + divisor - 1) / divisor
+	};
+	enum status st;
+
+	if (dir_make(&shared, NULL, name, FILE_PRIVATE) != ST_OK ||
+	    throttle_take(&own, &part, false, NULL) != ST_OK)
+		return false;
+	st = throttle_take(&shared, &s->mail_limits, false, NULL);
+	for (unsigned int i = 0; st == ST_QUOTA && i < QUOTA_TRIES; i++) {
+		(void)usleep(QUOTA_PAUSE_US);
+		st = throttle_take(&shared, &s->mail_limits, false, NULL);
+	}
+	return st == ST_OK;
+}
+
 /* Emails a login link if the address may log in. Returns the outcome, for the log. */
 static const char *send_link(struct call *c, const char *address)
 {
 	const struct settings *s = &c->settings;
-	const struct dir throttle = dir_child(&s->home, FOLDERS_MAIL);
 	const bool is_known = store_number(&c->store, "SELECT 1 FROM organisers WHERE address = ?", "t",
 	                                   address) != 0;
 	char secret[TOKENS_TEXT_BYTES], link[2 * TOKENS_TEXT_BYTES + 16], text[DIR_TEXT];
@@ -68,8 +97,7 @@ static const char *send_link(struct call *c, const char *address)
 	if (!is_known && !settings_lists(s, address))
 		return "not-listed";
 	if ((!is_known && !tokens_allow(&c->store, "newcomers", "", TO_NEWCOMERS)) ||
-	    records_lock_place(&s->home, "login mail", SENDERS_MAX) < 0 ||
-	    throttle_take(&throttle, &s->mail_limits, false, NULL) != ST_OK)
+	    records_lock_place(&s->home, "login mail", SENDERS_MAX) < 0 || !take_quota(s, is_known))
 		return "over-limit";
 	if (tokens_issue(&c->store, secret, TOKENS_LINK, address, TOKENS_LINK_S) != 0) {
 		(void)snprintf(link, sizeof(link), "%s/#login=%s", s->console, secret);

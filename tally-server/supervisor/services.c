@@ -127,8 +127,10 @@ static void update_one(struct services *s, const struct settings *settings, cons
 	if (e == NULL)
 		return;
 	e->is_wanted = true;
-	if (e->service.pid != 0 && strcmp(e->name, r->name) != 0)
-		child_stop(&e->service);   /* a draft was renamed during its test */
+	if (e->service.pid != 0 && strcmp(e->name, r->name) != 0) {
+		child_stop(&e->service);   /* a draft was renamed during its test, which is no failure */
+		e->service.failures = 0;
+	}
 	if (e->service.pid != 0 || e->settler.pid != 0)
 		return;
 	if (child_is_due(&e->settler) && (r->is_stale || r->has_expired || was_interrupted(s, r)))

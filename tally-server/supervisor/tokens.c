@@ -31,7 +31,8 @@ static struct digest digest_of(const char *kind, const char *text)
 
 bool tokens_address(char out[static MAIL_ADDRESS_BYTES], const char *text)
 {
-	if (!mail_address(out, text))
+	/* Some mail servers deliver eve%b.org@a.org and b.org!eve@a.org to the domain b.org. */
+	if (!mail_address(out, text) || strpbrk(out, "%!") != NULL)
 		return false;
 	for (char *at = out; *at != '\0'; at++)
 		if (*at >= 'A' && *at <= 'Z')
