@@ -27,6 +27,8 @@ packages() {
 	build libncurses-dev     the kiosk's screen
 	build libedit-dev        line editing at meetings
 	build libcurl4-openssl-dev SMTP for the mail of online elections
+	build libcjose-dev       verifies the ID tokens of members who sign in
+	build libssl-dev         reads the client's private key for the same
 	build libunistring-dev   names in every script: width, where lines break
 	build libsqlite3-dev     the block store
 	build libjansson-dev     election definitions and reports in JSON
@@ -102,6 +104,8 @@ packages() {
 	try   debootstrap        a bare Debian to install them in
 	try   systemd-container  boots it (full_online_packages)
 	full  libreoffice-calc-nogui opens the result's workbook (full_spreadsheet)
+	full  default-jre-headless runs Keycloak (full_sign_in)
+	full  maven              downloads it
 	full  qemu-system-x86    boots the packages (full_packages_boot)
 	emulate bochs            a processor with AVX-512 IFMA (full_ifma)
 	emulate bochs-term       its screen, on a terminal
