@@ -9,9 +9,11 @@ import re
 import subprocess
 import sys
 import time
+import traceback
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "demo"))
 from gateway_cases import BUILD, expect        # noqa: E402
+from partner_harness import Partners           # noqa: E402
 from server_elections import member_list       # noqa: E402
 from web_people import VOTING_LINK, vote       # noqa: E402
 
@@ -20,6 +22,24 @@ STV = {"kind": "people", "text": "Who shall sit on the board?", "method": "stv",
 FINISH_S, DAY_S = 5 * 60, 86400
 STEP_MINUTES = 3   # a trustee takes more than five for an interruption
 QUIET_S = 6
+
+
+def run_scenarios(scenarios, **servers):
+    """Runs the scenarios whose names contain an argument, or all.  Each gets new servers."""
+    chosen = [s for s in scenarios if any(word in s.__name__ for word in sys.argv[1:] or [""])]
+    failed = 0
+    for scenario in chosen:
+        begun = time.monotonic()
+        try:
+            with Partners(**servers) as p:
+                scenario(p)
+            print(f"[       OK ] {scenario.__name__} ({time.monotonic() - begun:.0f} s)", flush=True)
+        except Exception as error:
+            traceback.print_exc()
+            print(f"[  FAILED  ] {scenario.__name__}: {error}", flush=True)
+            failed += 1
+    print(f"{len(chosen) - failed} passed, {failed} failed")
+    return int(failed > 0 or not chosen)
 
 
 class SharedElection:
