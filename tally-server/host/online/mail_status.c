@@ -16,6 +16,10 @@ void mail_status_totals(FILE *f, const struct delivery *d, const char *language)
 	              d->total[DELIVERY_WAITING], d->total[DELIVERY_SENT], d->total[DELIVERY_REFUSED],
 	              d->total[DELIVERY_PRINTED], d->total[DELIVERY_REPLACED],
 	              d->total[DELIVERY_REMOVED]);
+	if (d->total[DELIVERY_SIGN_IN] > 0)
+		(void)fprintf(f, words_count(language, "%zu member gets the code by signing in.\n",
+		              "%zu members get their codes by signing in.\n", d->total[DELIVERY_SIGN_IN]),
+		              d->total[DELIVERY_SIGN_IN]);
 }
 
 void mail_status_totals_json(FILE *f, const struct delivery *d)

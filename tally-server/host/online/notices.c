@@ -13,11 +13,13 @@
 #include "tally-server/host/online/amendments.h"
 #include "tally-server/host/online/delivery.h"
 #include "tally-server/host/online/papers.h"
+#include "tally-server/host/online/sign_in.h"
 #include "tally-server/host/partners/wanted.h"
 #include "tally-server/host/program.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 /* A trustee is mailed about a task only after SUMMON_AFTER_MIN, because one who has the trustee
  * page open acts sooner. */
@@ -160,6 +162,18 @@ enum status step_summon(struct online *o, struct fault *fault)
 
 /* --- members ---------------------------------------------------------------------------------- */
 
+/* A reminder refers to the code, so it is not for a member who has yet to get one.  The organiser
+ * gets the result in a mail of their own. */
+static bool is_told(const struct online *o, const char *key, const struct member *who,
+                    enum delivery_state state)
+{
+	if (strncmp(key, "remind-", 7) == 0 && state == DELIVERY_WAITING)
+		return false;
+	if (strcmp(key, "result") == 0 && strcasecmp(who->address, o->answer[ANSWER_ORGANISER]) == 0)
+		return false;
+	return who->address[0] != '\0' && state != DELIVERY_REMOVED;
+}
+
 enum status notices_tell_members(const struct online *o, const char *key, const char *text,
                                  struct fault *fault)
 {
@@ -171,7 +185,7 @@ enum status notices_tell_members(const struct online *o, const char *key, const 
 	st = delivery_read(&d, &o->dir, fault);
 	queue_begin_mailing();
 	for (size_t i = 0; st == ST_OK && i < d.members.count; i++)
-		if (d.members.at[i].address[0] != '\0' && d.state[i] != DELIVERY_REMOVED)
+		if (is_told(o, key, &d.members.at[i], d.state[i]))
 			st = queue_for_member(&o->dir, key, i + 1, d.members.at[i].address, text, fault);
 	st = queue_end_mailing(&o->dir, st, fault);
 	delivery_free(&d);
@@ -220,6 +234,7 @@ static enum status remind(const struct online *o, const char *key, const char *m
 	               "goes to all members.\n\nIf you cannot find that mail, look in your spam "
 	               "folder, or ask for a new link here:\n\n%s/lost\n\nHelp: %s"), when,
 	               o->answer[ANSWER_ADDRESS], o->answer[ANSWER_ORGANISER]);
+	sign_in_word_reminder(facts, o, when);
 	(void)snprintf(text, sizeof(text), "%s%s%s", note, note[0] == '\0' ? "" : "\n", facts);
 	st = notices_tell_members(o, key, text, fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, "reminded") : st;

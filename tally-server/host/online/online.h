@@ -239,7 +239,5 @@ bool online_has_lapsed(const struct online *o);
 bool online_problem_lasts(const struct online *o);
 /* The closing time with any extension, in minutes since 1970; 0: there is none. */
 uint64_t online_closes(const struct online *o);
-void put_html_text(FILE *f, const char *text);
-void put_html_head(FILE *f, const char *language, const char *title);
 
 #endif

@@ -7,6 +7,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/invitations.h"
 #include "tally-server/host/online/delivery.h"
+#include "tally-server/host/online/sign_in.h"
 #include "tally-server/host/online/test_ballot.h"
 #include "tally-server/host/partners/partners.h"
 
@@ -133,7 +134,7 @@ static void configure(struct online *o)
 	c->node_host = NODES_LOOPBACK;
 	c->avoided_port = (unsigned int)strtoul(o->answer[ANSWER_PORT], NULL, 10);
 	c->officer = words_in(o->language, "Organiser");
-	c->registrar = words_in(o->language, "Election server");
+	c->registrar = sign_in_registrar(o, words_in(o->language, "Election server"));
 	c->minutes_reason = "An online election on one server";
 	c->manifest_name = "manifest";
 	c->invitation.kind = "online";

@@ -9,6 +9,7 @@
 #include "common/office/office.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
+#include "tally-server/host/html.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -80,7 +81,7 @@ static void put_subject(FILE *f, char *header)
 				*space = ' ';
 			decode_quoted_printable(word);
 		}
-		put_html_text(f, word);
+		html_put_text(f, word);
 		if (!is_encoded && word[0] != '\0')
 			(void)fputc(' ', f);
 	}
@@ -94,13 +95,13 @@ static void put_mail(FILE *f, char *header, char *body)
 	(void)fputs("<p>", f);
 	for (char *line; (line = strsep(&body, "\n")) != NULL; (void)fputc('\n', f)) {
 		if (strncmp(line, "http://", 7) != 0) {
-			put_html_text(f, line);
+			html_put_text(f, line);
 			continue;
 		}
 		(void)fputs("<a target=\"_blank\" href=\"", f);
-		put_html_text(f, line);
+		html_put_text(f, line);
 		(void)fputs("\">", f);
-		put_html_text(f, line);
+		html_put_text(f, line);
 		(void)fputs("</a>", f);
 	}
 	(void)fputs("</section>\n", f);
@@ -116,7 +117,7 @@ static enum status write_mailbox(const struct online *o, const struct file_names
 
 	if (st != ST_OK)
 		return st;
-	put_html_head(d.f, o->language, talk_word("Your mailbox"));
+	html_put_head(d.f, o->language, talk_word("Your mailbox"));
 	(void)fprintf(d.f, "<p>%s\n<p><a class=\"go\" href=\"mail.html\">%s</a>\n", talk_word(
 	              "In this rehearsal you are a trustee and a voter. New mail appears at the top. "
 	              "Keep the trustee's page open in its own tab."), talk_word("Check for new mail"));

@@ -14,6 +14,7 @@
 #include "tally-server/host/online/papers.h"
 #include "tally-server/host/online/server_keys.h"
 #include "tally-server/host/online/setup.h"
+#include "tally-server/host/online/sign_in.h"
 #include "tally-server/host/online/test_ballot.h"
 #include "tally-server/host/online/turnout.h"
 #include "tally-server/host/partners/awaited.h"
@@ -158,8 +159,8 @@ static void log_problem(struct fault problem)
 /* The backup comes before the mail, so that codes which were sent can be restored. */
 static online_step *const STEPS[] = {
 	step_disk, step_answers, step_ordered, step_page, step_conduct, step_partners, step_propose,
-	step_exchange, step_awaited, step_gateway,
-	step_codes, step_restored, step_lost_links, step_changes, step_remind, step_result,
+	step_exchange, step_awaited, step_gateway, step_codes, step_restored, step_lost_links,
+	step_changes, step_sign_in, step_remind, step_result,
 	step_server_keys, step_amendments, step_objections, step_summon, step_problem, step_turnout,
 	step_status, step_backup, step_send, step_rest, step_delete, NULL
 };

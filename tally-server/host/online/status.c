@@ -7,6 +7,7 @@
 #include "common/ledger/amend.h"
 #include "common/office/key_holders.h"
 #include "common/words/words.h"
+#include "tally-server/host/html.h"
 #include "tally-server/host/objection.h"
 #include "tally-server/host/online/amendments.h"
 #include "tally-server/host/online/lost_links.h"
@@ -15,6 +16,7 @@
 #include "tally-server/host/online/objections.h"
 #include "tally-server/host/online/restores.h"
 #include "tally-server/host/online/server_keys.h"
+#include "tally-server/host/online/sign_in.h"
 #include "tally-server/host/partners/awaited.h"
 
 #include <stdlib.h>
@@ -118,32 +120,6 @@ uint64_t online_closes(const struct online *o)
 	return day.closes;
 }
 
-/* --- escaping --------------------------------------------------------------------------------- */
-
-void put_html_text(FILE *f, const char *text)
-{
-	for (const unsigned char *p = (const unsigned char *)text; *p != '\0'; p++)
-		(void)fprintf(f, strchr("<>&\"'", *p) != NULL ? "&#%d;" : "%c", *p);
-}
-
-void put_html_head(FILE *f, const char *language, const char *title)
-{
-	(void)fprintf(f, "<!DOCTYPE html>\n<html lang=\"%s\"><meta charset=\"utf-8\">\n"
-	              "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
-	              "<style>:root{color-scheme:light dark}body{font:1.15rem/1.5 system-ui,sans-serif;"
-	              "max-width:38rem;margin:2rem auto;padding:0 1rem;overflow-wrap:anywhere}"
-	              "h1{font-size:1.7rem;line-height:1.2}h2{font-size:1.3rem}p{white-space:pre-line}"
-	              "section,footer{border-top:1px solid #888;margin-top:2rem}footer{font-size:1rem}"
-	              ".go{display:inline-block;padding:.7rem 1.3rem;border-radius:.4rem;"
-	              "background:#14508c;color:#fff;font:inherit;font-weight:600;border:0}"
-	              "input{display:block;box-sizing:border-box;width:100%%;padding:.6rem;"
-	              "font:inherit}</style>\n<title>", language);
-	put_html_text(f, title);
-	(void)fputs("</title>\n<h1>", f);
-	put_html_text(f, title);
-	(void)fputs("</h1>\n", f);
-}
-
 /* --- outputs ---------------------------------------------------------------------------------- */
 
 struct turnout {
@@ -194,6 +170,7 @@ static void put_state(FILE *f, const struct online *o)
 	              online_has_people(o) ? "people" : o->answer[ANSWER_KEY_HOLDERS],
 	              offers_lost_links(o) ? "true" : "false");
 	awaited_put_json(f, o);
+	sign_in_put_json(f, o);
 }
 
 static void put_public_json(FILE *f, const struct online *o)
@@ -377,7 +354,7 @@ static void put_earlier_results(FILE *f, const struct online *o)
 		is_first = false;
 		(void)dir_get(home, title, sizeof(title), names.name[i]);
 		(void)fprintf(f, "<p><a href=\"/%s/\">", folder);
-		put_html_text(f, title[0] != '\0' ? title : words_in(o->language, "An earlier election"));
+		html_put_text(f, title[0] != '\0' ? title : words_in(o->language, "An earlier election"));
 		(void)fputs("</a>", f);
 	}
 	if (!is_first)
@@ -396,7 +373,7 @@ static void put_objections(FILE *f, const struct online *o)
 		if (objection_find(&objection, &o->dir, i) && objection.kind != OBJECTION_LOST_KEY &&
 		    answer_trustee(o, i, name, address)) {
 			(void)fprintf(f, "%s ", words_in(o->language, "Does not agree:"));
-			put_html_text(f, name);
+			html_put_text(f, name);
 			(void)fputc('\n', f);
 		}
 }
@@ -420,13 +397,15 @@ static void put_page(FILE *f, const struct online *o)
 	const char *language = o->language;
 	char holders[KEY_HOLDERS_TEXT];
 
-	put_html_head(f, language, o->title);
+	html_put_head(f, language, o->title);
 	(void)fprintf(f, "<h2>%s</h2>\n<p>", describe_phase(o));
-	put_summary(f, o, put_html_text);
+	put_summary(f, o, html_put_text);
 	put_objections(f, o);
 	put_codes(f, o);
 	(void)fputs("<p>", f);
 	restores_describe(f, o);
+	if (online_phase(o) == ONLINE_OPEN)
+		sign_in_put_link(f, o);
 	if (online_phase(o) == ONLINE_OPEN)
 		(void)fprintf(f, "<p><a class=\"go\" href=\"/\">%s</a>\n",
 		              words_in(language, "Go to the voting page"));
@@ -442,7 +421,7 @@ static void put_page(FILE *f, const struct online *o)
 	              "the published count."));
 	if (m != NULL) {
 		(void)fputs("<p>", f);
-		put_html_text(f, key_holders_sentence(holders, m, language));
+		html_put_text(f, key_holders_sentence(holders, m, language));
 	}
 	if (online_has_people(o) && o->answer[ANSWER_PAGE][0] == '\0')
 		(void)fprintf(f, "<p>%s\n", words_in(language, "If this server hosts the trustees' page, "

@@ -46,6 +46,8 @@ static const struct {
 	{ "member-renewal-", WORDS("Your request for a new voting link") },
 	{ "member-restored-", WORDS("The election server was restored") },
 	{ "member-result-", WORDS("The result") },
+	{ "member-signedin-", WORDS("You have signed in") },
+	{ "member-signin-", WORDS("Sign in to vote") },
 	{ "member-withdrawn-", WORDS("A candidate has withdrawn") },
 };
 
