@@ -290,8 +290,8 @@ static enum status listen_for_browsers(struct server *server, const struct gatew
 
 	if (st == ST_OK)
 		return ST_OK;
-	if (s->socket[0] != '\0')
-		return fault_set(fault, ST_CONFIG, "the gateway cannot listen on %s: %s", s->socket,
+	if (s->socket[0] != '\0')   /* the path has the election's name, which no log may show */
+		return fault_set(fault, ST_CONFIG, "the gateway cannot listen on its socket: %s",
 		                 fault_reason(st));
 	(void)fault_set(fault, ST_CONFIG, "the gateway cannot listen on %s, port %u", s->address,
 	                s->port);

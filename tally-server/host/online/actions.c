@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { STATE_BYTES_MAX = 1 << 20 };
+enum { STATE_BYTES_MAX = 1 << 20, REMIND_AGAIN_MIN = 6 * HOUR_MIN };
 
 /* Returns the closing time that the service last wrote to status.json, in minutes since 1970, or 0
  * if there is none. */
@@ -90,6 +90,20 @@ enum status action_invite(const struct online *o, unsigned int trustee, struct f
 	return unlock(lock, notices_invite(o, trustee, key, fault));
 }
 
+/* The elections of a server share its mail limits, so no organiser may use them up. */
+static enum status check_reminder_is_due(const struct online *o, struct fault *fault)
+{
+	const uint64_t next = dir_number(&o->dir.work, "remind") + REMIND_AGAIN_MIN;
+	char when[CLOCK_TEXT_BYTES];
+
+	if (o->hosted == NULL || clock_unix_min() >= next)
+		return ST_OK;
+	online_format_time(when, o, next);
+	(void)fault_set(fault, ST_PHASE, "you have just sent a reminder");
+	fault_next(fault, "You can send the next one from %s.", when);
+	return ST_PHASE;
+}
+
 enum status action_remind(const struct online *o, const char *message, struct fault *fault)
 {
 	enum status st = answer_check_message(message, fault);
@@ -98,6 +112,7 @@ enum status action_remind(const struct online *o, const char *message, struct fa
 	if (st != ST_OK || (st = action_lock(o, &lock, fault)) != ST_OK)
 		return st;
 	if ((st = action_check_open(o, fault)) == ST_OK &&
+	    (st = check_reminder_is_due(o, fault)) == ST_OK &&
 	    (st = dir_put(&o->dir.work, fault, "remind-message", "%s", message)) == ST_OK)
 		st = dir_mark(&o->dir.work, fault, "remind");
 	return unlock(lock, st);

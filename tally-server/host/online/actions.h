@@ -15,7 +15,7 @@
 MUST_USE enum status action_invite(const struct online *o, unsigned int trustee,
                                    struct fault *fault);
 /* Requests a reminder to every member who has an email address and was not removed. message may be
- * "", and must pass answer_check_message. */
+ * "", and must pass answer_check_message. A hosted election allows one in six hours. */
 MUST_USE enum status action_remind(const struct online *o, const char *message,
                                    struct fault *fault);
 MUST_USE enum status action_delete(const struct online *o, struct fault *fault);
