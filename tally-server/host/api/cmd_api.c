@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/api/cmd_api.h"
 
+#include "common/base/broker.h"
 #include "common/base/cli.h"
 #include "common/words/words.h"
 #include "tally-server/host/api/api_copy.h"
@@ -166,6 +167,7 @@ int run_api(void)
 	if (st == ST_OK) {
 		const char *language = envelope_text(&a.request, "language");
 
+		broker_attach();
 		(void)setenv("LC_ALL", words_has(language) ? language : "en", 1);   /* errors use it */
 		a.language = words_spoken_here();
 		if ((st = handle(&a, &fault)) != ST_OK)
