@@ -1152,9 +1152,11 @@ components:
             answers: {type: array, items: {type: string, enum: ["yes", "no", lot, vote]}}
             names: {type: array, items: {type: [string, "null"]}}
             subject: {type: string}
+            seats: {type: integer, description: How many seats a successor prompt concerns.}
             qr: {type: array, items: {type: string}}
             item: {$ref: "#/components/schemas/AgendaItem"}
         room: {type: array, items: {type: object}, description: The projector's lines.}
+        undo: {type: array, items: {type: string}, description: What `undo` would take back.}
     MeetingCard:
       type: object
       required: [code, link, qr]
@@ -1189,6 +1191,7 @@ components:
         | `close`, `stop` | `round` | counts or cancels it |
         | `hands` | `question`, `votes`, `blank`, `voters`, `without` | records a show of hands |
         | `accept`, `decline` | `question`, `name` | records a winner's answer, or a withdrawal from a run-off |
+        | `undo` | | takes back the last change, if it was a `drop`, `hands`, `accept` or `decline` that is on no chain |
         | `answer` | `prompt`, and `answer` or `name` | answers the prompt |
         | `help` | | interrupts the wait for the key holders' phones |
         | `trustees` | `names` | names three new key holders; with none, this server holds the key |
@@ -1199,7 +1202,7 @@ components:
           type: string
           enum: [add, agenda, change, drop, swap, start, begin, present, absent, proxy, lost, member,
                  mail, amend, open, close, stop, hands, accept, decline, answer, help, trustees,
-                 finish, delete]
+                 undo, finish, delete]
         confirmed: {type: boolean}
         item: {$ref: "#/components/schemas/AgendaItem"}
         text: {type: string, maxLength: 65536}
