@@ -4,7 +4,8 @@
  *
  * Standard input is a JSON list of voting links.  For each one a line of JSON is printed: `error`,
  * or after a verified receipt `votes`, a list of [contest, title, option, name, number].  A ranking
- * is reported as its first choice.  SEED chooses the votes.
+ * is reported as its first choice.  `receipt_ms` runs from sending the ballot to that receipt.
+ * SEED chooses the votes.
  */
 import { readFileSync } from "node:fs";
 import http from "node:http";
@@ -54,11 +55,16 @@ function answer(q) {
 }
 
 async function vote(link) {
+  let sent;
+  const timedFetch = (url, options) => {
+    if (url.endsWith("/ballot")) sent ??= Date.now();
+    return fetchHere(url, options);
+  };
   const session = new page.Session(
     {
       now: () => Date.now(),
       sleep: (ms) => setTimeout(ms),
-      fetch: fetchHere,
+      fetch: timedFetch,
       startProver: () => page.Prover.start(module),
       show: () => undefined,
     },
@@ -79,16 +85,13 @@ async function vote(link) {
   session.go({ name: "review" });
   void session.cast();
   await until("voted");
-  return votes;
+  return { votes, receipt_ms: Date.now() - sent };
 }
 
 await Promise.all(
   Array.from({ length: AT_ONCE }, async () => {
     for (let link; (link = waiting.pop()) !== undefined; ) {
-      const outcome = await vote(link).then(
-        (votes) => ({ votes }),
-        (error) => ({ error: error.message }),
-      );
+      const outcome = await vote(link).catch((error) => ({ error: error.message }));
       console.log(JSON.stringify({ link, ...outcome }));
     }
   }),
