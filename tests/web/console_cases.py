@@ -111,7 +111,7 @@ def no_key_holder_is_preselected(o):
 def the_start_is_at_most_30_actions_from_the_login(o):
     o.fill("f-message", "It takes two minutes. Thank you! Kim")
     o.sees("Thank you! Kim", "#mail")
-    o.sees('At most 1 seat goes to the group "Racing".')
+    o.sees('At most 1 seat goes to the category "Racing".')
     o.look("review")
     o.press("test")
     wait_mail(o.server, KIM, "Thank you! Kim")

@@ -77,7 +77,7 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 			            FAULT_TEXT("write a name, or remove this line"));
 		if (!api_is(item, "group", "") && group_of(q, item) == json_array_size(groups))
 			add_missing(f, index, host_name("options/%zu/group", i),
-			            FAULT_TEXT("choose one of this question's groups"));
+			            FAULT_TEXT("choose one of this question's categories"));
 	}
 	json_array_foreach(groups, i, item)
 		if (names_is_blank(api_text(item, "name")))
@@ -85,7 +85,7 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 			            FAULT_TEXT("write a name, or remove this line"));
 		else if (api_number(item, "min") == 0 && !json_is_integer(json_object_get(item, "max")))
 			add_missing(f, index, host_name("groups/%zu/max", i),
-			            FAULT_TEXT("give the fewest or the most seats for this group"));
+			            FAULT_TEXT("give the fewest or the most seats for this category"));
 	if (json_object_get(q, "seats") != NULL && api_number(q, "seats") == 0)
 		add_missing(f, index, "seats", FAULT_TEXT("say how many are elected"));
 }
@@ -262,11 +262,12 @@ static const struct {
 	{ "min_votes", "min_votes", NULL },
 	{ "categories?*].name*", "groups/#/name", NULL },
 	{ "categories?*].options", "groups/#/name",
-	  FAULT_TEXT("Put at least one name into this group, or remove it.") },
-	{ "categories?*].min", "groups/#/min", FAULT_TEXT("Reserve fewer seats for this group.") },
+	  FAULT_TEXT("Put at least one name into this category, or remove it.") },
+	{ "categories?*].min", "groups/#/min",
+	  FAULT_TEXT("Reserve fewer seats for this category.") },
 	{ "categories?*].max", "groups/#/max", FAULT_TEXT("Add more seats, or lower this number.") },
 	{ "categories*", "groups",
-	  FAULT_TEXT("Remove the groups, or choose another counting method.") },
+	  FAULT_TEXT("Remove the categories, or choose another counting method.") },
 	{ "*", "method", FAULT_TEXT("Change the number of names, or the counting method.") },
 };
 

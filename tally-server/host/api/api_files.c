@@ -59,13 +59,24 @@ enum status api_files_keep_letters(struct api *a, const uint8_t *pdf, size_t len
 	return dir_write(work, fault, API_LETTERS, pdf, len, FILE_PRIVATE);
 }
 
+static bool have_letters_expired(const struct dir *work)
+{
+	const uint64_t fetched = dir_number(work, LETTERS_FETCHED);
+
+	return fetched != 0 && clock_unix_min() >= fetched + HOUR_MIN && dir_has(work, API_LETTERS);
+}
+
+/* It checks again under the lock, because an order may be writing new letters. */
 void api_files_expire_letters(const struct api *a)
 {
 	const struct dir *work = &a->o->dir.work;
-	const uint64_t fetched = dir_number(work, LETTERS_FETCHED);
+	int lock;
 
-	if (fetched != 0 && clock_unix_min() >= fetched + HOUR_MIN)
+	if (!have_letters_expired(work) || home_lock(&a->o->dir, &lock, NULL) != ST_OK)
+		return;
+	if (have_letters_expired(work))
 		(void)dir_remove(work, API_LETTERS);
+	file_unlock(lock);
 }
 
 /* --- downloads -------------------------------------------------------------------------------- */

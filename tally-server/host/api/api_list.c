@@ -230,17 +230,23 @@ enum status api_list_decide(struct api *a, struct fault *fault)
 	return take_stored(a, a->body, true, fault);
 }
 
+/* Another language needs the list to be parsed again. Reads may run in parallel, so only one does
+ * that at a time, and the others get the stored language. */
 enum status api_list_findings(struct api *a, struct fault *fault)
 {
 	json_t *findings;
-	const enum status st = load_findings(&findings, a, fault);
+	enum status st = load_findings(&findings, a, fault);
+	int lock;
 
 	if (st != ST_OK)
 		return st;
-	if (api_is(findings, "language", a->language))
+	if (api_is(findings, "language", a->language) ||
+	    file_lock(&lock, dir_path(&a->o->dir.work, API_FOLDER "/reader.lock").text) != ST_OK)
 		return api_reply(a, API_OK, findings, fault);
 	json_decref(findings);
-	return take_stored(a, NULL, false, fault);
+	st = take_stored(a, NULL, false, fault);
+	file_unlock(lock);
+	return st;
 }
 
 /* Returns the ids of the rows that a doubt (a question to the organiser) concerns, as the keys of a

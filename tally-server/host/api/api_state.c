@@ -82,8 +82,7 @@ static void add_server_problems(struct api *a, const json_t *status)
 		    !api_is(status, "phase", "cancelled") && !api_is(status, "phase", "failed"))
 			add_problem(a, "partner", api_text(server, "text"), can_replace && i > 0 ?
 			            fault_word("You can wait, or replace this partner.") :
-			            fault_word("If this lasts, ask this server's operator to get in touch with "
-			                       "them."));
+			            fault_word("If this lasts, tell the server's operator."));
 }
 
 static void add_problems(struct api *a, const json_t *status, const json_t *state)

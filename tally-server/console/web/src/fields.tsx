@@ -200,6 +200,7 @@ interface TickProps extends Parent {
   readonly at: string;
   readonly label: ComponentChildren;
   readonly isOn: boolean;
+  readonly isDisabled?: boolean;
   readonly set: (isOn: boolean) => void;
   /** The pointer of a radio button's group. Without it, this is a check box. */
   readonly group?: string;
@@ -211,6 +212,7 @@ const Box = (p: TickProps) => (
     name={p.group}
     id={idOf(p.at)}
     checked={p.isOn}
+    disabled={p.isDisabled}
     onChange={(event) => p.set(event.currentTarget.checked)}
   />
 );

@@ -120,7 +120,8 @@ export function OutcomeCard(p: Counted) {
   const isMotion = kind === "motion";
   const options = optionsOf(p.outcome);
   const votes = options.map((option) => option.votes ?? 0);
-  const whole = Math.max(needed ?? 0, ...(isMotion ? [votes.reduce((a, b) => a + b, 0)] : votes));
+  const cast = votes.reduce((a, b) => a + b, 0);
+  const whole = Math.max(needed ?? 0, ...(isMotion ? [cast] : votes));
   const rank = (o: (typeof options)[number]): number =>
     ["tied", "elected"].indexOf(o.outcome ?? "");
   if (!isMotion)
@@ -130,6 +131,10 @@ export function OutcomeCard(p: Counted) {
     );
   const notes = [
     needed && lines.length === 0 && count("%u vote was needed.", "%u votes were needed.", needed),
+    isMotion &&
+      needed &&
+      (draft.questions?.[p.index]?.majority_of ?? "votes") === "votes" &&
+      say("The majority is counted out of the %u votes for Yes or No.", cast),
     blank && count("%u ballot was blank.", "%u ballots were blank.", blank),
   ];
   return (

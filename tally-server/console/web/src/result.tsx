@@ -1,5 +1,6 @@
 /** An election that is over: its result, its files, and the deletion of personal data. */
 import { useState } from "preact/hooks";
+import { Address, CopyButton } from "./address.tsx";
 import { OrderDialog } from "./dialog.tsx";
 import { Notices, Page, titleOf, useServer } from "./frame.tsx";
 import { useAction, useLoaded } from "./hooks.ts";
@@ -45,26 +46,23 @@ function Band({ election }: { election: Election }) {
 }
 
 function Share({ store, url }: { store: Store; url: string }) {
-  const refused = say("Copying is blocked. Select the link, and copy it yourself.");
-  const copy = () =>
-    navigator.clipboard.writeText(url).then(
-      () => store.tell(say("The link is copied.")),
-      () => store.tell(refused),
-    );
+  const others = store.election.result?.urls?.slice(1) ?? [];
   return (
     <Card title={say("Share the result")}>
-      {/^https?:\/\//.test(url) && (
-        <a id="result-link" href={url} target="_blank" rel="noopener noreferrer">
-          {url}
-        </a>
-      )}
-      <Button id="copy-link" look="btn go" icon="copy" act={copy}>
-        {say("Copy the link")}
-      </Button>
+      <Address id="result-link" url={url} />
+      <CopyButton store={store} url={url} />
       <Note>
         {say("Anybody with the link can see the result and check the count. It names no voters.")}
       </Note>
       <Note>{keySentence(store.election.draft.key)}</Note>
+      {others.length > 0 && (
+        <div class="tight rule" id="other-results">
+          <p>{say("Each partner checks the count, and publishes the result itself:")}</p>
+          {others.map((other) => (
+            <Address key={other} url={other} />
+          ))}
+        </div>
+      )}
     </Card>
   );
 }

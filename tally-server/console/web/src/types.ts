@@ -17,6 +17,16 @@ export interface Server {
   readonly domain: string;
   readonly is_rehearsal?: boolean;
   readonly limits: { readonly upload_bytes?: number };
+  readonly partners?: readonly { readonly host: string; readonly operator?: string }[];
+  readonly providers?: readonly Provider[];
+}
+
+export interface Provider {
+  readonly name: string;
+  readonly label: string;
+  readonly matches: "email" | "other";
+  readonly domains?: string;
+  readonly example?: string;
 }
 
 export type Phase =
@@ -59,6 +69,7 @@ export interface Election extends Summary {
   readonly problems: readonly Problem[];
   readonly form?: { readonly name?: string; readonly lines?: readonly string[] };
   readonly ballot?: readonly { readonly text: string; readonly options: readonly string[] }[];
+  readonly sign_in?: { readonly label: string; readonly url: string; readonly signed_in: number };
   readonly plan?: Plan;
   readonly state?: State;
   readonly result?: Result;
@@ -75,6 +86,7 @@ export interface Draft {
   quorum?: number;
   minimum?: number;
   key?: Key;
+  provider?: string | null;
   zone?: string;
   opens?: string | null;
   closes?: string | null;
@@ -112,7 +124,8 @@ export interface Group {
 }
 
 export interface Key {
-  holder?: "server" | "people" | null;
+  holder?: "server" | "people" | "partners" | null;
+  partners?: string[];
   people?: { name?: string; address?: string }[];
   threshold?: number;
 }
@@ -120,6 +133,7 @@ export interface Key {
 export interface Plan {
   readonly rows_left_out?: number;
   readonly letters?: number;
+  readonly sign_in?: number;
   readonly vacant?: number;
   readonly minimum?: number;
   readonly mail_minutes?: number;
@@ -138,12 +152,12 @@ export type Fate =
   | "excluded"
   | "undecided"
   | "error";
-export type Column = "email" | "name" | "number" | "weight" | "district" | "style";
+export type Column = "email" | "name" | "number" | "weight" | "district" | "style" | "identifier";
 export type Columns = Partial<Record<Column, number | null>>;
 
 export interface RowDecision {
   rows: number[];
-  choice: "keep" | "leave-out" | "address";
+  choice: "keep" | "leave-out" | "address" | "link";
   address?: string;
 }
 
@@ -152,6 +166,7 @@ export interface Decisions {
   encoding?: string | undefined;
   heading_row?: number | undefined;
   columns?: Columns;
+  name_columns?: number[];
   rows?: RowDecision[];
 }
 
@@ -160,12 +175,20 @@ export interface Row {
   readonly fate: Fate;
   readonly name?: string;
   readonly address?: string;
+  readonly identifier?: string;
   readonly cells?: readonly string[];
 }
 
 export interface Doubt {
   readonly topic:
-    "sheet" | "column" | "weights" | "rows" | "no-address" | "shared-address" | "error";
+    | "sheet"
+    | "column"
+    | "weights"
+    | "rows"
+    | "no-address"
+    | "shared-address"
+    | "identifier"
+    | "error";
   readonly reason?: "status" | "duplicate" | "domain";
   readonly what: string;
   readonly next?: string;
@@ -186,19 +209,22 @@ export interface Findings {
   readonly rows: number;
   readonly voters: number;
   readonly letters?: number;
+  readonly sign_in?: number;
   readonly totals: Partial<Record<Fate, number>>;
   readonly doubts: readonly Doubt[];
   readonly notes?: readonly string[];
   readonly decisions: Decisions;
 }
 
-export type Delivery = "waiting" | "sent" | "refused" | "printed" | "replaced" | "removed";
+export type Delivery =
+  "waiting" | "sent" | "refused" | "printed" | "replaced" | "removed" | "sign-in";
 
 export interface Member {
   readonly member: number;
   readonly name: string;
   readonly address: string;
   readonly label?: string;
+  readonly identifier?: string;
   readonly delivery: Delivery;
   readonly reason?: string;
   readonly has_voted?: boolean;
@@ -219,6 +245,11 @@ export interface State {
   readonly letters?: number;
   readonly threshold?: number;
   readonly trustees?: readonly { readonly name: string; readonly task: string }[];
+  readonly servers?: readonly {
+    readonly host: string;
+    readonly state: string;
+    readonly since?: number;
+  }[];
   readonly proposal?: {
     readonly kind: string;
     readonly needed: number;
@@ -230,6 +261,7 @@ export interface State {
 
 export interface Result {
   readonly url?: string;
+  readonly urls?: readonly string[];
   readonly is_withheld?: boolean;
   readonly questions?: readonly Outcome[];
 }

@@ -51,6 +51,18 @@ export const Card = (p: Parent & { title?: string; beside?: ComponentChildren; l
 
 export const Note = ({ children }: Parent) => <p class="note">{children}</p>;
 
+/** What a choice gives and what it risks, with equal weight. */
+export const Tradeoff = ({ gain, risk }: { gain: string; risk: string }) => (
+  <>
+    <span>
+      <b class="block good">{say("What you gain")}</b> {gain}
+    </span>
+    <span>
+      <b class="block bad">{say("The catch")}</b> {risk}
+    </span>
+  </>
+);
+
 export const Inset = ({
   icon,
   isWarning,
@@ -113,6 +125,9 @@ export function phaseSign(phase: Phase): Sign {
 }
 
 export const isOver = (phase: Phase): boolean => ["final", "cancelled", "failed"].includes(phase);
+
+export const isBeforeVoting = (phase: Phase): boolean =>
+  !isOver(phase) && !["open", "closed", "counting"].includes(phase);
 
 export const share = (part: number, whole: number): string =>
   `${Math.max(0, Math.min(100, (100 * part) / (whole || 1)))}%`;

@@ -1,15 +1,33 @@
-/** The side panels on the page of a running election: mail, key holders and backup. */
+/** The side panels on the page of a running election: sign-in, mail, key holders and backup. */
+import { Address, CopyButton } from "../address.tsx";
 import { useServer } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
 import { catchOf } from "../setup/sentences.ts";
 import type { Store } from "../store.ts";
 import type { Delivery, Election } from "../types.ts";
-import { Button, Card, Chip, Failure, Inset, Note } from "../ui.tsx";
+import { Button, Card, Chip, Failure, Inset, isBeforeVoting, Note } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
-import { momentOf, number, say } from "../words.ts";
+import { count, momentOf, number, say } from "../words.ts";
 import { deliverySigns } from "./members.tsx";
+import { Servers } from "./servers.tsx";
 
 const ALWAYS_SHOWN: readonly Delivery[] = ["sent", "waiting", "refused"];
+
+export function SignIn({ store }: { store: Store }) {
+  const { sign_in: signIn, phase } = store.election;
+  if (signIn === undefined) return null;
+  return (
+    <Card title={say("Announce this address")}>
+      <Address id="sign-in-link" url={signIn.url} />
+      <CopyButton store={store} url={signIn.url} />
+      <Note>
+        {say("It is the same for all members. They sign in there with %s.", signIn.label)}{" "}
+        {!isBeforeVoting(phase) &&
+          count("%u member has signed in.", "%u members have signed in.", signIn.signed_in)}
+      </Note>
+    </Card>
+  );
+}
 
 export function Emails({ store, show }: { store: Store; show: (delivery: Delivery) => void }) {
   const { run, error } = useAction();
@@ -71,10 +89,12 @@ function taskSign(task: string): Sign {
 export function KeyHolders({ store }: { store: Store }) {
   const { run, error } = useAction();
   const { trustees = [], threshold = 0 } = store.election.state ?? {};
-  if (store.election.draft.key?.holder === "server")
+  const { key } = store.election.draft;
+  if (key?.holder === "partners") return <Servers store={store} />;
+  if (key?.holder === "server")
     return (
       <Card title={say("This server holds the key.")}>
-        <Note>{catchOf("server")}</Note>
+        <Note>{catchOf(key)}</Note>
       </Card>
     );
   return (
@@ -112,7 +132,9 @@ export function Backup({ election: { state, zone } }: { election: Election }) {
           say("The last copy was made on %s.", momentOf(time, zone))
         ) : (
           <>
-            {say("There is no copy yet. If this server is lost, so are the votes.")}{" "}
+            {state?.servers?.length
+              ? say("There is no copy yet. The partners have the ballots, but not the member list.")
+              : say("There is no copy yet. If this server is lost, so are the votes.")}{" "}
             {say("If this stays so, tell the operator: %s", contact || operator)}
           </>
         )}

@@ -11,7 +11,7 @@ import { LettersDialog } from "./orders.tsx";
 import type { Ordering } from "./orders.tsx";
 
 export const nameOf = (member: Member): string =>
-  member.name || member.address || `#${member.member}`;
+  member.name || member.address || member.identifier || `#${member.member}`;
 
 /** Says when a change to a voting link takes effect, and offers to apply it without waiting. */
 function Timing({
@@ -26,8 +26,8 @@ function Timing({
   const { phase, state, zone } = store.election;
   const later = [
     say(
-      "Changes are made together, once a day and hourly on the last day, " +
-        "so that nobody can tell whose link it was.",
+      "Changes are made together every five minutes, and at once in the last hour, so that " +
+        "members need not wait long.",
     ),
     state?.next_batch ? say("The next time is %s.", momentOf(state.next_batch, zone)) : "",
   ].join(" ");
@@ -36,39 +36,70 @@ function Timing({
     <>
       {phase === "open" && (
         <div class="tight">
-          <p>
-            {isNow
-              ? say("The change is made at once. Others may then guess whose link it was.")
-              : later}
-          </p>
+          <p>{isNow ? say("The change is made at once.") : later}</p>
           <Tick at="/now" label={say("It is urgent: do not wait")} isOn={isNow} set={setNow} />
         </div>
       )}
       <Note>
         {say("Everybody can see how many links were changed.")}{" "}
+        {phase === "open" &&
+          say(
+            "Somebody who knows when you asked can usually see whether this member then votes, " +
+              "but not how.",
+          )}{" "}
         {left !== undefined && count("%u more can be changed.", "%u more can be changed.", left)}
       </Note>
     </>
   );
 }
 
+/** Shown only in an election with sign-in. */
+const Identifier = (p: { store: Store; value: string; set: (text: string) => void }) =>
+  p.store.election.sign_in ? (
+    <Text
+      at="/identifier"
+      label={say("Identifier at %s", p.store.election.sign_in.label)}
+      hint={say("(without one, the member gets a link or a letter)")}
+      mode="search"
+      value={p.value}
+      set={p.set}
+    />
+  ) : null;
+
 function ResendDialog({ member, ...p }: Ordering & { member: Member }) {
   const [address, setAddress] = useState(member.address);
   const [isNow, setNow] = useState(false);
   const changed = address.trim() === member.address ? {} : { address: address.trim() };
-  const order = () => ({ order: "resend", member: member.member, now: isNow, ...changed });
+  const [identifier, setIdentifier] = useState(member.identifier ?? "");
+  const order = () => ({
+    order: "resend",
+    member: member.member,
+    now: isNow,
+    ...changed,
+    ...(p.store.election.sign_in && { identifier }),
+  });
   return (
     <OrderDialog
       {...p}
-      title={say("Send %s a new link?", nameOf(member))}
-      action={say("Send new link")}
+      title={
+        member.identifier
+          ? say("Change how %s signs in?", nameOf(member))
+          : say("Send %s a new link?", nameOf(member))
+      }
+      action={identifier.trim() ? say("Change the sign-in") : say("Send new link")}
       order={order}>
+      <Identifier store={p.store} value={identifier} set={setIdentifier} />
       <Text at="/address" label={say("Email")} mode="email" value={address} set={setAddress} />
       <p>
-        {say(
-          "The old link stops working. " +
-            "If it has been used by then, that vote counts, and no new link is sent.",
-        )}
+        {member.identifier
+          ? say(
+              "Anybody who has signed in as this member must sign in again. " +
+                "If they have voted by then, that vote counts.",
+            )
+          : say(
+              "The old link stops working. " +
+                "If it has been used by then, that vote counts, and no new link is sent.",
+            )}
       </p>
       <Timing store={p.store} isNow={isNow} setNow={setNow} />
     </OrderDialog>
@@ -99,20 +130,23 @@ function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
   const [name, setName] = useState("");
   const [address, setAddress] = useState("");
   const [isNow, setNow] = useState(false);
+  const [identifier, setIdentifier] = useState("");
   const vacant = p.store.election.state?.vacant ?? 0;
   const order = () => ({
     order: "add",
     now: isNow,
     name: name.trim(),
     ...(address.trim() && { address: address.trim() }),
+    ...(identifier && { identifier }),
     ...(like && { like: like.member }),
   });
   return (
     <OrderDialog {...p} title={say("Add a member")} action={say("Add the member")} order={order}>
       <Text at="/name" label={say("Name")} value={name} set={setName} />
+      <Identifier store={p.store} value={identifier} set={setIdentifier} />
       <Text
         at="/address"
-        hint={say("(without one, you print a letter)")}
+        hint={identifier ? say("(optional)") : say("(without one, you print a letter)")}
         label={say("Email")}
         mode="email"
         value={address}
@@ -120,7 +154,10 @@ function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
       />
       {like && <p>{say("They get the same ballot as %s.", nameOf(like))}</p>}
       <Timing store={p.store} isNow={isNow} setNow={setNow} />
-      <Note>{count("You can add %u more member.", "You can add %u more members.", vacant)}</Note>
+      <Note>
+        {count("You can add %u more member.", "You can add %u more members.", vacant)}{" "}
+        {say("If the result is close, it says that added members could have decided it.")}
+      </Note>
     </OrderDialog>
   );
 }
@@ -134,7 +171,7 @@ function LinkDialog({
   wish: { kind, member },
   ...p
 }: Ordering & { wish: Wish & { member: Member } }) {
-  const query = encodeURIComponent(member.address || member.name);
+  const query = encodeURIComponent(member.identifier ?? `${member.address} ${member.name}`.slice(0, 200));
   const { value } = useLoaded(() => p.store.get<{ members: Member[] }>(`/members?q=${query}`), []);
   if (value?.members.some((found) => found.member === member.member && found.has_voted))
     return (

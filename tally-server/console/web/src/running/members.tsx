@@ -16,6 +16,7 @@ const PAGE_SIZE = 50;
 
 export const deliverySigns = (): Record<Delivery, Sign> => ({
   sent: ["", "mail", say("Email sent")],
+  "sign-in": ["", "person", say("Can sign in")],
   waiting: ["blue", "clock", say("Waiting")],
   refused: ["no", "warning", say("Email refused")],
   printed: ["", "printer", say("Letter printed")],
@@ -41,12 +42,14 @@ function MemberRow({
       {text}
     </Button>
   );
+  const isDetail = (text?: string) => text && text !== nameOf(m);
+  const resend = m.identifier ? say("Change the sign-in") : say("Resend");
   const canChange = ask !== null && !m.has_voted && m.delivery !== "removed";
   return (
     <li class="member">
       <div>
         <b>{nameOf(m)}</b>
-        <Note>{[m.name && m.address, m.label].filter(Boolean).join(" · ")}</Note>
+        <Note>{[...new Set([m.address, m.identifier, m.label])].filter(isDetail).join(" · ")}</Note>
         {m.reason && <Note>{m.reason}</Note>}
       </div>
       <div class="tight">
@@ -61,7 +64,7 @@ function MemberRow({
       </div>
       <div class="ticks">
         {canChange &&
-          action("resend", m.delivery === "refused" ? say("Correct the address") : say("Resend"))}
+          action("resend", m.delivery === "refused" ? say("Correct the address") : resend)}
         {canChange && m.delivery === "refused" && action("letter", say("Print a letter"))}
         {canChange && action("remove", say("Remove"))}
         {ask && hasStyles && action("add", say("Add a member with this ballot"))}
@@ -103,8 +106,8 @@ function Found({ value }: { value: ReturnType<typeof useSearch>["value"] }) {
       {value && count("%u member found.", "%u members found.", value.total)}{" "}
       {value?.members[0]?.has_voted === undefined &&
         say(
-          "To see whether somebody has voted, search for that one person. " +
-            "There is no list of those who have not, so that nobody is put under pressure.",
+          "Whether somebody has voted is shown only if a search finds at most three members. " +
+            "Use it to help a member, and not to put anybody under pressure.",
         )}
     </p>
   );
@@ -125,9 +128,9 @@ export function Members({
   const { phase, form } = store.election;
   const { value, error, offset, setOffset } = useSearch(store, text, filter);
   const ask = phase === "closed" || phase === "counting" ? null : setWish;
-  const states = Object.entries(deliverySigns()).map(
-    ([name, sign]) => [name as Filter, sign[2]] as const,
-  );
+  const states = Object.entries(deliverySigns())
+    .filter(([name]) => name !== "sign-in" || store.election.sign_in)
+    .map(([name, sign]) => [name as Filter, sign[2]] as const);
   const add = ask && (
     <Button id="add-member" look="btn small" icon="plus" act={() => ask({ kind: "add" })}>
       {say("Add a member")}

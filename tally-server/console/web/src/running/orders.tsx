@@ -13,9 +13,18 @@ export interface Ordering {
   readonly close: () => void;
 }
 
-/** Says how many trustees must approve a command. Shows nothing if the election has no human
- * trustees, because the server holds the decryption key. */
+/** Says who must approve a command. Shows nothing if this server alone holds the key. */
 export function Approval({ election: { state } }: { election: Election }) {
+  if (state?.servers?.length)
+    return (
+      <Inset icon="server">
+        {say(
+          "The partners must agree. They accept extensions of up to seven days in all, and a " +
+            "cancellation in the first quarter of the voting time. About anything else they " +
+            "ask their operators, which can take days.",
+        )}
+      </Inset>
+    );
   if (!state?.trustees?.length) return null;
   return (
     <Inset icon="people">

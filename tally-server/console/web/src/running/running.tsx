@@ -10,7 +10,7 @@ import type { Delivery, Draft, Election } from "../types.ts";
 import { Alert, Button, Card, Chip, Note, phaseSign } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { count, listOf, momentOf, now, number, percent, say, zoneName } from "../words.ts";
-import { Backup, Emails, KeyHolders } from "./cards.tsx";
+import { Backup, Emails, KeyHolders, SignIn } from "./cards.tsx";
 import { Chart } from "./chart.tsx";
 import { Members } from "./members.tsx";
 import type { Filter } from "./members.tsx";
@@ -211,6 +211,7 @@ export function Running({ editor }: { editor: Editor }) {
           <Members store={store} filter={filter} setFilter={setFilter} />
         </div>
         <div class="stack">
+          <SignIn store={store} />
           <Emails store={store} show={show} />
           <KeyHolders store={store} />
           <Backup election={election} />

@@ -6,6 +6,7 @@ import { say } from "../words.ts";
 import type { Reading } from "./members.tsx";
 
 const ENCODINGS = ["UTF-8", "WINDOWS-1252", "WINDOWS-1250", "MACINTOSH"];
+const MAX_NAME_PARTS = 4;
 
 export const columnNames = (): Record<Column, string> => ({
   name: say("Name"),
@@ -14,6 +15,7 @@ export const columnNames = (): Record<Column, string> => ({
   weight: say("Voting weight"),
   district: say("District"),
   style: say("Kind of ballot"),
+  identifier: say("Identifier for signing in"),
 });
 
 export const headingOf = (heading: string, index: number): string =>
@@ -33,7 +35,7 @@ export const SheetChoice = ({
     label={say("Sheet")}
     value={decisions.sheet ?? (isOpen ? null : findings.sheet)}
     choices={(findings.sheets ?? []).map((name) => [name, name])}
-    set={(sheet) => decide({ sheet, columns: {}, rows: [] })}
+    set={(sheet) => decide({ sheet, columns: {}, name_columns: [], rows: [] })}
   />
 );
 
@@ -64,14 +66,29 @@ export function ColumnChoice(p: Reading) {
   const { findings, decisions, decide } = p;
   const { headings = [], sample = [], sheets = [] } = findings;
   const columns: Columns = { ...findings.columns, ...decisions.columns };
-  const uses = Object.entries(columnNames()) as [Column, string][];
+  const names = decisions.name_columns?.length ? decisions.name_columns : findings.name_columns;
+  // The identifier's column may have another use too, so it is chosen among the doubts.
+  const uses = (Object.entries(columnNames()) as [Column, string][]).filter(
+    ([use]) => use !== "identifier",
+  );
   const useOf = (index: number): Column | "" =>
-    uses.find(([use]) => columns[use] === index)?.[0] ??
-    (findings.name_columns?.includes(index) ? "name" : "");
+    names?.includes(index) ? "name" : (uses.find(([use]) => columns[use] === index)?.[0] ?? "");
+  const signsIn = (index: number): boolean =>
+    findings.sign_in !== undefined && columns.identifier === index;
   const set = (index: number, use: Column | ""): void => {
     const old = useOf(index);
+    const parts = headings
+      .flatMap((_, i) => ((i === index ? use : useOf(i)) === "name" ? [i] : []))
+      .slice(0, MAX_NAME_PARTS);
+    const isName = old === "name" || use === "name";
     decide({
-      columns: { ...decisions.columns, ...(old && { [old]: null }), ...(use && { [use]: index }) },
+      columns: {
+        ...decisions.columns,
+        ...(old && { [old]: null }),
+        ...(use && { [use]: index }),
+        ...(isName && { name: parts[0] ?? null }),
+      },
+      ...(isName && { name_columns: parts }),
     });
   };
   return (
@@ -83,12 +100,12 @@ export function ColumnChoice(p: Reading) {
           <thead>
             <tr>
               {headings.map((heading, i) => (
-                <th key={i} class={useOf(i) ? "" : "off"}>
+                <th key={i} class={useOf(i) || signsIn(i) ? "" : "off"}>
                   <Select<Column | "">
                     at={`/columns/${i}`}
                     label={headingOf(heading, i)}
                     value={useOf(i)}
-                    choices={[...uses, ["", say("Not used")]]}
+                    choices={[...uses, ["", signsIn(i) ? say("Sign-in") : say("Not used")]]}
                     set={(use) => set(i, use)}
                   />
                 </th>
@@ -99,7 +116,7 @@ export function ColumnChoice(p: Reading) {
             {sample.map(({ row, cells }) => (
               <tr key={row}>
                 {headings.map((_, i) => (
-                  <td key={i} class={useOf(i) ? "" : "soft"}>
+                  <td key={i} class={useOf(i) || signsIn(i) ? "" : "soft"}>
                     {cells?.[i]}
                   </td>
                 ))}
@@ -108,6 +125,7 @@ export function ColumnChoice(p: Reading) {
           </tbody>
         </table>
       </div>
+      <Note>{say("If the name is in several columns, set each of them to Name.")}</Note>
       <Corrections {...p} />
     </>
   );

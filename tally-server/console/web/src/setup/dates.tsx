@@ -5,6 +5,7 @@ import { Moment, Select } from "../fields.tsx";
 import { useServer } from "../frame.tsx";
 import { Button, Card, Note } from "../ui.tsx";
 import { count, DAY, localMomentOf, localTime, now, OWN_ZONE, say, zoneName } from "../words.ts";
+import { soonOf } from "./sentences.ts";
 
 const ZONES = Intl.supportedValuesOf("timeZone");
 const REHEARSAL_MINUTES = 30;
@@ -45,10 +46,7 @@ export function Dates({ editor }: { editor: Editor }) {
     setWantsDay(isOn);
     editor.edit({ opens: isOn ? `${localTime(now() + DAY, zone).slice(0, 10)}T12:00` : null });
   };
-  const soon =
-    key?.holder === "people"
-      ? say("As soon as the key holders are ready")
-      : say("As soon as I press Start");
+  const soon = soonOf(key) ?? say("As soon as I press Start");
   return (
     <Card title={say("When is voting open?")}>
       <div class="three apart">

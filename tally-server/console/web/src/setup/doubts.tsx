@@ -14,7 +14,12 @@ import { RowPages, rowText, withDecision } from "./rows.tsx";
 type Answer = RowDecision["choice"];
 type Asking = Reading & { doubt: Doubt; at: string };
 
-function answersOf({ topic, reason }: Doubt, isOneRow: boolean): Choices<Answer> {
+function answersOf({ topic, reason }: Doubt, canCorrect: boolean): Choices<Answer> {
+  if (topic === "identifier")
+    return [
+      ["link", say("Send a link or letter instead")],
+      ["leave-out", say("Leave out")],
+    ];
   if (reason === "duplicate")
     return [
       ["leave-out", say("Same person: count once")],
@@ -28,7 +33,7 @@ function answersOf({ topic, reason }: Doubt, isOneRow: boolean): Choices<Answer>
   const address = topic === "no-address" ? say("Add an address") : say("Change the address");
   return [
     ...(keep === undefined ? [] : [["keep", keep] as const]),
-    ...(isOneRow && (topic !== "rows" || reason === "domain")
+    ...(canCorrect && (topic !== "rows" || reason === "domain")
       ? [["address", address] as const]
       : []),
     ["leave-out", say("Leave out")],
@@ -41,9 +46,11 @@ function RowChoice({
   at,
   rows,
   label,
+  address = "",
+  findings,
   decisions,
   decide,
-}: Asking & { rows: number[]; label: string }) {
+}: Asking & { rows: number[]; label: string; address: string | undefined }) {
   const these = new Set(rows);
   const all = decisions.rows ?? [];
   const made = all.filter((decision) => decision.rows.some((row) => these.has(row)));
@@ -54,7 +61,7 @@ function RowChoice({
   const store = (decision: Omit<RowDecision, "rows"> | null): void =>
     decide(withDecision(decisions, rows, decision));
   const choose = (choice: Answer): void => {
-    setTyped(choice === "address" ? "" : null);
+    setTyped(choice === "address" ? address : null);
     store(choice === "address" ? null : { choice });
   };
   const commit = (): void => {
@@ -68,7 +75,7 @@ function RowChoice({
         label={label}
         look="bare"
         value={answer}
-        choices={answersOf(doubt, rows.length === 1)}
+        choices={answersOf(doubt, rows.length === 1 && findings.columns?.email !== null)}
         set={choose}
       />
       {answer === "address" && (
@@ -95,9 +102,12 @@ function ColumnAnswer({ doubt, at, findings, decisions, decide }: Asking) {
       at={at}
       label={columnNames()[column]}
       value={chosen ?? (chosen === null ? -1 : null)}
-      choices={[...headings, [-1, say("No column")]]}
+      choices={column === "identifier" ? headings : [...headings, [-1, say("No column")]]}
       set={(index) =>
-        decide({ columns: { ...decisions.columns, [column]: index < 0 ? null : index } })
+        decide({
+          columns: { ...decisions.columns, [column]: index < 0 ? null : index },
+          ...(column === "name" && { name_columns: [] }),
+        })
       }
     />
   );
@@ -124,7 +134,13 @@ function OneDoubt(p: Asking & { index: number; isFirst: boolean }) {
       <p>
         {rowText(row)} <span class="note">{say("row %u", row.row)}</span>
       </p>
-      <RowChoice {...p} at={`${at}/${row.row}`} rows={[row.row]} label={rowText(row)} />
+      <RowChoice
+        {...p}
+        at={`${at}/${row.row}`}
+        rows={[row.row]}
+        label={rowText(row)}
+        address={row.address}
+      />
     </li>
   );
   return (
@@ -143,7 +159,9 @@ function OneDoubt(p: Asking & { index: number; isFirst: boolean }) {
       </div>
       {topic === "sheet" && <SheetChoice {...p} isOpen={doubt.is_open} />}
       {isAboutColumn && <ColumnAnswer {...p} />}
-      {isAboutRows && <RowChoice {...p} rows={rows} label={doubt.what} />}
+      {isAboutRows && (
+        <RowChoice {...p} rows={rows} label={doubt.what} address={doubt.sample?.[0]?.address} />
+      )}
       {isSplit && (
         <RowPages
           store={p.store}

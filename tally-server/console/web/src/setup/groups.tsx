@@ -17,7 +17,7 @@ function GroupEditor({ q, at, edit, index }: Editing & { index: number }) {
   // Candidates refer to their group by name, so group names must be non-empty and unique.
   const rename = (text: string): string | null => {
     if (text.trim() === "" || groups.some((other, i) => i !== index && other.name === text))
-      return say("Give each group a name of its own.");
+      return say("Give each category a name of its own.");
     edit({ groups: withItem(groups, index, { name: text }), options: moveAll(text) });
     return null;
   };
@@ -30,8 +30,7 @@ function GroupEditor({ q, at, edit, index }: Editing & { index: number }) {
       <div class="line wrap top-aligned">
         <Text
           at={`${here}/name`}
-          label={say("Name of the group")}
-          hint={say("(a category on the ballot)")}
+          label={say("Name of the category")}
           look="grow"
           value={name}
           set={rename}
@@ -74,7 +73,7 @@ export function Groups(p: Editing) {
   const { groups = [] } = p.q;
   const { attributes, message } = useField(`${p.at}/groups`);
   const add = (): void => {
-    const names = [...groups, null].map((_, i) => say("Group %u", i + 1));
+    const names = [...groups, null].map((_, i) => say("Category %u", i + 1));
     const name = names.find((free) => groups.every((group) => group.name !== free)) ?? "";
     p.edit({ groups: [...groups, { name, min: 0, max: null }] });
     setTimeout(() => {
@@ -90,7 +89,7 @@ export function Groups(p: Editing) {
       {message}
       {groups.length < MAX_GROUPS && (
         <Button id={idOf(`${p.at}/groups/add`)} look="word" icon="plus" act={add}>
-          {say("Cap or reserve seats for a group")}
+          {say("Cap or reserve seats for a category")}
         </Button>
       )}
     </div>

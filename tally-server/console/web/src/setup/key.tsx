@@ -6,10 +6,11 @@ import { useServer } from "../frame.tsx";
 import { Icon } from "../icons.tsx";
 import type { Shape } from "../icons.tsx";
 import type { Key } from "../types.ts";
-import { Button, Card, Chip, Inset, Note } from "../ui.tsx";
+import { Button, Card, Chip, Inset, Note, Tradeoff } from "../ui.tsx";
 import { count, say } from "../words.ts";
 import { Dates } from "./dates.tsx";
-import { catchOf, thresholdOf } from "./sentences.ts";
+import { Partners } from "./partners.tsx";
+import { catchOf, MAX_PARTNERS, thresholdOf } from "./sentences.ts";
 import { withItem } from "./steps.ts";
 
 const MIN_PEOPLE = 3;
@@ -46,21 +47,48 @@ const offers = (): Offer[] => [
         "That takes most of the people you choose.",
     ),
   },
+  {
+    holder: "partners",
+    name: say("Partner servers"),
+    art: ["server", "server", "server"],
+    wait: say("A few minutes"),
+    gain: say(
+      "No single server can open the stored ballots or drop one, and nobody has a key to " +
+        "look after.",
+    ),
+  },
 ];
 
 function Holder({ value, edit }: Keying) {
   const nobody = Array.from({ length: MIN_PEOPLE }, () => ({ name: "", address: "" }));
+  const hosts = (useServer().partners ?? []).map(({ host }) => host);
+  const partners = value.partners?.length ? value.partners : hosts;
+  const isRecommended = partners.length >= MAX_PARTNERS;
+  const shown = offers().filter(
+    ({ holder }) => holder !== "partners" || hosts.length > 0 || value.holder === holder,
+  );
   const choose = (holder: Offer["holder"]): void =>
-    edit(holder === "people" && !value.people?.length ? { holder, people: nobody } : { holder });
+    edit({
+      holder,
+      ...(holder === "people" && !value.people?.length && { people: nobody }),
+      ...(holder === "partners" && partners.length <= MAX_PARTNERS && { partners }),
+    });
   return (
     <Group at="/key/holder" label={say("Who holds the key?")} look="bare">
       <div class="offers">
-        {offers().map(({ holder, name, art, wait, gain }) => (
+        {shown.map(({ holder, name, art, wait, gain }) => (
           <Choice
             key={holder}
             at={`/key/holder/${holder}`}
             group="/key/holder"
-            label={name}
+            label={
+              <>
+                {name}{" "}
+                {holder === "partners" && isRecommended && (
+                  <Chip sign={["yes", "tick", say("Recommended")]} />
+                )}
+              </>
+            }
             isOn={value.holder === holder}
             set={() => choose(holder)}>
             <span class="line art">
@@ -71,12 +99,7 @@ function Holder({ value, edit }: Keying) {
               </span>
               <Chip sign={["", "clock", wait]} />
             </span>
-            <span>
-              <b class="block good">{say("What you gain")}</b> {gain}
-            </span>
-            <span>
-              <b class="block bad">{say("The catch")}</b> {catchOf(holder)}
-            </span>
+            <Tradeoff gain={gain} risk={catchOf({ holder, partners })} />
           </Choice>
         ))}
       </div>
@@ -161,7 +184,7 @@ export const OperatorTrust = () => (
         "links, so they could read or change votes, or vote for absent members.",
       useServer().operator,
     )}{" "}
-    {say("If people hold the key, the operator could read votes only by falsifying that page.")}
+    {say("If the key is shared, the operator could read votes only by falsifying that page.")}
   </Inset>
 );
 
@@ -179,6 +202,7 @@ export function KeyAndDates({ editor }: { editor: Editor }) {
         </p>
         <Holder {...keying} />
         {value.holder === "people" && <People {...keying} />}
+        {value.holder === "partners" && <Partners {...keying} />}
         <OperatorTrust />
       </Card>
       <Dates editor={editor} />

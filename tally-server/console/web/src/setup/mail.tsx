@@ -32,6 +32,14 @@ export function Mail({ editor }: { editor: Editor }) {
         value={draft.contact}
         set={(contact) => editor.edit({ contact })}
       />
+      {store.election.sign_in && (
+        <Note>
+          {say(
+            "Members who sign in get your message with the sign-in address, if the list has " +
+              "their email address. The others get this:",
+          )}
+        </Note>
+      )}
       {preview.value && (
         <div class="mail" id="mail" lang={draft.language}>
           <p>

@@ -7,7 +7,7 @@ import { useAction, useLoaded } from "../hooks.ts";
 import { Icon } from "../icons.tsx";
 import { hasStatus, mistake, problemOf } from "../refusal.ts";
 import type { Store } from "../store.ts";
-import type { Decisions, Findings, Problem, Summary } from "../types.ts";
+import type { Decisions, Election, Findings, Problem, Summary } from "../types.ts";
 import { Button, Card, Failure, Note } from "../ui.tsx";
 import { count, language, say } from "../words.ts";
 import { ColumnChoice } from "./columns.tsx";
@@ -22,6 +22,9 @@ export interface Reading {
   readonly decisions: Decisions;
   readonly decide: (changes: Decisions) => void;
 }
+
+/** The identity provider with which the server has read the list, if any. */
+const providerOf = ({ election }: Store<Summary>) => (election as Election).sign_in?.label;
 
 /** Offers to reuse the member list of the organiser's newest other election. */
 function EarlierList({ id, take }: { id: number; take: (other: number) => unknown }) {
@@ -73,6 +76,7 @@ function Source(p: {
       <p>
         {say("Use the list you already have. Columns that are not needed can stay in.")}{" "}
         {p.store.election.kind === "election" &&
+          !providerOf(p.store) &&
           say("Each member gets a link by email, or else a printed letter.")}
       </p>
       <div class="two">
@@ -127,7 +131,7 @@ function useFindings(store: Store<Summary>) {
         if (hasStatus(failure, 404) || hasStatus(failure, 409)) setFindings(null);
         else setError(problemOf(failure));
       });
-  }, [store.foreignChanges, language.page]);
+  }, [store.foreignChanges, language.page, providerOf(store)]);
   const decide = (changes: Decisions): void => {
     const decisions = { ...(newest.current ?? findings?.decisions), ...changes };
     const seen = store.foreignChanges;

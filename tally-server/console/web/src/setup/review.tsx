@@ -11,7 +11,7 @@ import { Button, Card, Inset, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { count, dayOf, listOf, localMomentOf, say, zoneName } from "../words.ts";
 import { Mail } from "./mail.tsx";
-import { catchOf, keySentence, optionNames, ruleSentences } from "./sentences.ts";
+import { catchOf, keySentence, optionNames, ruleSentences, signInCatch, soonOf } from "./sentences.ts";
 import type { Step } from "./steps.ts";
 
 const Fact = (
@@ -65,8 +65,9 @@ const period = ({ opens, closes }: Draft): string => {
 };
 
 function MemberNotes({ election: { plan = {} } }: { election: Election }) {
-  const { letters, rows_left_out: out, keep_days: days } = plan;
+  const { letters, sign_in: signing, rows_left_out: out, keep_days: days } = plan;
   const sentences = [
+    signing && count("%u of them signs in.", "%u of them sign in.", signing),
     letters &&
       count(
         "%u of them gets a letter, which you print after the start.",
@@ -104,7 +105,7 @@ function LaterChanges({ vacant }: { vacant: number | undefined }) {
 
 function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const [isNaming, setNaming] = useState(false);
-  const { id, form, plan, members = 0, origin } = store.election;
+  const { id, form, plan, members = 0, origin, sign_in: signIn } = store.election;
   const to = (step: Step) => () => go(linkTo(id, step));
   const quorum = draft.quorum
     ? count("%u member must vote", "%u members must vote", draft.quorum)
@@ -144,8 +145,14 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
           change={to("members")}>
           <MemberNotes election={store.election} />
         </Fact>
+        {signIn && (
+          <Fact label={say("Sign-in")} value={signIn.label} change={to("members")}>
+            <p>{signInCatch(signIn.label)}</p>
+            <Note>{say("After the start, announce this address: %s", signIn.url)}</Note>
+          </Fact>
+        )}
         <Fact label={say("Key")} value={keySentence(draft.key)} change={to("key")}>
-          {draft.key?.holder && <p>{catchOf(draft.key.holder)}</p>}
+          <p>{catchOf(draft.key)}</p>
         </Fact>
         <Fact label={say("Dates")} value={period(draft)} change={to("key")}>
           <Note>
@@ -171,19 +178,18 @@ function timeline(
   { plan = {}, members = 0 }: Election,
 ): string[][] {
   const byPeople = key?.holder === "people";
-  const mails = count(
-    "%u member is emailed a link.",
-    "%u members are emailed their links.",
-    members - (plan.letters ?? 0),
-  );
+  const { letters = 0, sign_in: signing = 0 } = plan;
+  const links = members - letters - signing;
+  const mails = [
+    signing && count("%u member can sign in.", "%u members can sign in.", signing),
+    links && count("%u member is emailed a link.", "%u members are emailed their links.", links),
+  ]
+    .filter(Boolean)
+    .join(" ");
   const duration = plan.mail_minutes
     ? count("That takes about %u minute.", "That takes about %u minutes.", plan.mail_minutes)
     : "";
-  const opening = opens
-    ? localMomentOf(opens)
-    : byPeople
-      ? say("As soon as the key holders are ready")
-      : say("Now");
+  const opening = opens ? localMomentOf(opens) : (soonOf(key) ?? say("Now"));
   const reminders = plan.reminders?.map((time) => dayOf(time, zone)) ?? [];
   return [
     byPeople
@@ -194,6 +200,9 @@ function timeline(
               "Voting cannot open until all have done so.",
           ),
         ]
+      : [],
+    key?.holder === "partners"
+      ? [say("Now"), say("The partners are asked, and the servers make the key together.")]
       : [],
     [opening, `${say("Voting opens.")} ${mails} ${duration}`],
     reminders.length > 0 ? [listOf([...new Set(reminders)]), say("Members are reminded.")] : [],
@@ -225,8 +234,9 @@ export function StartDialog({
         <b class="block">{when}</b> {what}
       </p>
       <p>
-        {keySentence(draft.key)} {draft.key?.holder && catchOf(draft.key.holder)}
+        {keySentence(draft.key)} {catchOf(draft.key)}
       </p>
+      {store.election.sign_in && <p>{signInCatch(store.election.sign_in.label)}</p>}
       <p>{say("After this, the ballot can no longer be changed.")}</p>
     </OrderDialog>
   );

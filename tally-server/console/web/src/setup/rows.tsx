@@ -25,7 +25,7 @@ const fateNames = (): Record<Fate, string> => ({
 
 const cellText = (row: Row): string => (row.cells ?? []).filter(Boolean).join(" · ");
 export const rowText = (row: Row): string =>
-  [row.name, row.address].filter(Boolean).join(", ") || cellText(row);
+  [...new Set([row.name, row.address, row.identifier])].filter(Boolean).join(", ") || cellText(row);
 
 /** Replaces the organiser's decision about these rows. A null `decision` removes it. */
 export function withDecision(
@@ -140,15 +140,43 @@ const RowTable = ({ rows, ...reading }: Reading & { rows: Row[] }) => (
   </div>
 );
 
+/** Some rows of the list: their title, and the API's query for them. */
+type Selection = readonly [string, string];
+
+/** How many of the members sign in, and how the others get their ballot. */
+function Ways({ findings, show }: Reading & { show: (rows: Selection) => void }) {
+  const { voters, letters = 0, sign_in: signing = 0 } = findings;
+  const ways = [
+    ["sign-in", say("By signing in"), signing],
+    ["link", say("With a link by email"), voters - signing - letters],
+    ["letter", say("By letter"), letters],
+  ] as const;
+  return (
+    <ul class="rows sum plain inset" id="ways">
+      {ways.map(([way, name, n]) => (
+        <li key={way}>
+          <Button id={`rows-${way}`} look="link" act={() => show([name, `access=${way}`])}>
+            {name}
+          </Button>
+          <b>{number(n)}</b>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 export function Totals(reading: Reading) {
   const { store, findings } = reading;
-  const [shown, setShown] = useState<Fate | "all" | null>(null);
+  const [shown, setShown] = useState<Selection | null>(null);
   const names = { all: say("Rows in your list"), ...fateNames() };
   const totals = { all: findings.rows, ...findings.totals, voter: findings.voters };
   const listed = (Object.keys(names) as (Fate | "all")[]).filter(
     (fate) => fate === "voter" || totals[fate],
   );
-  const letters = store.election.kind === "election" ? (findings.letters ?? 0) : 0;
+  const show = (fate: Fate | "all") => () =>
+    setShown([names[fate], fate === "all" ? "" : `fate=${fate}`]);
+  const signsIn = findings.sign_in !== undefined;
+  const letters = store.election.kind === "election" && !signsIn ? (findings.letters ?? 0) : 0;
   return (
     <Card>
       <h2 id="voters">{count("%u member can vote", "%u members can vote", findings.voters)}</h2>
@@ -158,7 +186,7 @@ export function Totals(reading: Reading) {
             {fate === "empty" ? (
               names[fate]
             ) : (
-              <Button id={`rows-${fate}`} look="link" act={() => setShown(fate)}>
+              <Button id={`rows-${fate}`} look="link" act={show(fate)}>
                 {names[fate]}
               </Button>
             )}
@@ -169,7 +197,8 @@ export function Totals(reading: Reading) {
           </li>
         ))}
       </ul>
-      <Button id="leave-out" act={() => setShown("voter")}>
+      {signsIn && <Ways {...reading} show={setShown} />}
+      <Button id="leave-out" act={show("voter")}>
         {say("Check the members, or leave somebody out")}
       </Button>
       {letters > 0 && (
@@ -182,10 +211,10 @@ export function Totals(reading: Reading) {
         </Note>
       )}
       {shown && (
-        <Dialog title={names[shown]} look="wide" close={() => setShown(null)}>
+        <Dialog title={shown[0]} look="wide" close={() => setShown(null)}>
           <RowPages
             store={store}
-            query={shown === "all" ? "" : `fate=${shown}`}
+            query={shown[1]}
             draw={(rows) => <RowTable {...reading} rows={rows} />}
           />
         </Dialog>

@@ -52,15 +52,15 @@ export const baseName = (base: Question["majority_of"] = "votes"): string =>
 function groupSentences({ name = "", min, max }: Group): string[] {
   const reserved = (n: number): string =>
     count(
-      'At least %u seat goes to the group "%s".',
-      'At least %u seats go to the group "%s".',
+      'At least %u seat goes to the category "%s".',
+      'At least %u seats go to the category "%s".',
       n,
       name,
     );
   const cap = (n: number): string =>
     count(
-      'At most %u seat goes to the group "%s".',
-      'At most %u seats go to the group "%s".',
+      'At most %u seat goes to the category "%s".',
+      'At most %u seats go to the category "%s".',
       n,
       name,
     );
@@ -108,20 +108,54 @@ export const questionLines = (q: Question): string[] =>
 export const thresholdOf = (key: Key | undefined): number =>
   key?.threshold || Math.floor((key?.people?.length ?? 0) / 2) + 1;
 
+export const MAX_PARTNERS = 3;
+
 export function keySentence(key: Key | undefined): string {
   const names = (key?.people ?? []).map((person) => person.name || "?");
+  const hosts = key?.partners ?? [];
   if (key?.holder === "server") return say("This server holds the key.");
   if (key?.holder === "people")
     return say("Counting needs %u of these people: %s.", thresholdOf(key), listOf(names));
+  if (key?.holder === "partners" && hosts.length > 0)
+    return say(
+      "Counting needs %u of these servers: %s.",
+      Math.min(hosts.length + 1, MAX_PARTNERS),
+      listOf([say("this one"), ...hosts]),
+    );
   return say("Not chosen yet");
 }
 
-export const catchOf = (holder: NonNullable<Key["holder"]>): string =>
-  ({
-    server: say(
+export function catchOf({ holder, partners = [] }: Key = {}): string {
+  if (holder === "server")
+    return say(
       "Whoever runs this server, or gets a copy of its disk, could read how each member voted.",
-    ),
-    people: say(
+    );
+  if (holder === "people")
+    return say(
       "Each must visit a web page a few times, and if too many lose their keys there is no result.",
-    ),
-  })[holder];
+    );
+  if (holder !== "partners") return "";
+  return partners.length < MAX_PARTNERS
+    ? say(
+        "While one server is down nobody can vote, and losing one means voting again. " +
+          "All the servers together could read every vote.",
+      )
+    : say(
+        "If two of the four servers are lost, there is no result. " +
+          "Three together could read every vote.",
+      );
+}
+
+export const signInCatch = (label: string): string =>
+  say(
+    "Whoever runs %s could vote in the place of members who do not vote, can keep members out, " +
+      "and sees who signs in and when. They cannot read votes.",
+    label,
+  );
+
+/** When voting opens, if no day is set. */
+export const soonOf = (key: Key | undefined): string | undefined =>
+  ({
+    people: say("As soon as the key holders are ready"),
+    partners: say("As soon as the partners are ready"),
+  })[key?.holder as string];

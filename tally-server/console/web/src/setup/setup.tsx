@@ -7,6 +7,7 @@ import { Icon } from "../icons.tsx";
 import type { Draft, Problem } from "../types.ts";
 import { Button } from "../ui.tsx";
 import { language, OWN_ZONE, say } from "../words.ts";
+import { Access } from "./access.tsx";
 import { Ballot, newQuestion } from "./ballot.tsx";
 import { Conflict } from "./conflict.tsx";
 import { KeyAndDates } from "./key.tsx";
@@ -179,6 +180,7 @@ export function Setup({ editor, page }: { editor: Editor; page: string }) {
       {shown.length > 0 && <ProblemList problems={shown} show={show} />}
       <Problems.Provider value={atFields}>
         {step === "ballot" && <Ballot editor={editor} />}
+        {step === "members" && <Access editor={editor} />}
         {step === "members" && <Members store={editor.store} />}
         {step === "key" && <KeyAndDates editor={editor} />}
         {step === "review" && <Review editor={editor} />}

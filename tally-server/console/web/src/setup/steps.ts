@@ -7,7 +7,7 @@ export type Step = (typeof STEPS)[number];
 
 const FIELDS: Record<Step, readonly string[]> = {
   ballot: ["title", "organisation", "language", "questions", "quorum", "minimum", "form"],
-  members: ["members"],
+  members: ["members", "provider"],
   key: ["key", "opens", "closes", "zone"],
   review: [],
 };
