@@ -47,10 +47,9 @@ class SharedElection:
 
     def __init__(self, p, members, partners=None, hours=2, title="Board 2027", **draft):
         self.p, self.servers = p, [p[0], *(partners or p[1:])]
-        self.prefix = f"e{len(p[0].mailbox.messages)}."
         self.unused = list(range(1, members + 1))
         self.ballots, self.votes, self.approvals = 0, collections.Counter(), []
-        self.api = p.prepare(title, member_list(self.prefix, members), partners=partners,
+        self.api = p.prepare(title, member_list("member", members), partners=partners,
                              days=hours / 24, **{"minimum": 5, **draft})
         self.origins = {}
 
@@ -97,7 +96,7 @@ class SharedElection:
         """Each member's links, one for each server."""
         found = {}
         for message in list(self.p[0].mailbox.messages):
-            if to := re.search(re.escape(self.prefix) + r"(\d+)@", str(message["To"])):
+            if to := re.search(r"member(\d+)@", str(message["To"])):
                 links = [m[0] for m in VOTING_LINK.finditer(message.get_content())]
                 found.update({int(to[1]): links} if links else {})
         return found

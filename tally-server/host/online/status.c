@@ -391,6 +391,20 @@ static void put_codes(FILE *f, const struct online *o)
 	delivery_free(&d);
 }
 
+static void put_trust(FILE *f, const struct online *o)
+{
+	if (o->offer.count == 0)
+		(void)fputs(words_in(o->language, "Whoever controls this server could vote for absent "
+		            "members, or serve a page that reads votes. Anybody can check the published "
+		            "count."), f);
+	else
+		(void)fprintf(f, words_in(o->language, "Whoever controls %s could vote for members who "
+		              "have not voted yet. Each of the election's servers could serve a page that "
+		              "reads votes. Anybody can check the published count."),
+		              o->offer.servers[0].host);
+	(void)fputc('\n', f);
+}
+
 static void put_page(FILE *f, const struct online *o)
 {
 	const struct manifest *m = o->conductor.chain.manifest;
@@ -416,9 +430,8 @@ static void put_page(FILE *f, const struct online *o)
 		(void)fprintf(f, "<p><a class=\"go\" href=\"/result/\">%s</a>\n",
 		              words_in(language, "See and check the result"));
 	put_earlier_results(f, o);
-	(void)fprintf(f, "<footer><p>%s\n", words_in(language, "Whoever controls this server could "
-	              "vote for absent members, or serve a page that reads votes. Anybody can check "
-	              "the published count."));
+	(void)fputs("<footer><p>", f);
+	put_trust(f, o);
 	if (m != NULL) {
 		(void)fputs("<p>", f);
 		html_put_text(f, key_holders_sentence(holders, m, language));

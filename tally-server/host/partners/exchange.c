@@ -171,15 +171,7 @@ bool exchange_is_urgent(const struct online *o)
 	       (online_phase(o) != ONLINE_OPEN || dir_has(&o->dir.work, LAYOUT_PROPOSAL));
 }
 
-static bool has_accepted(const struct online *o, unsigned int server)
-{
-	char answer[PEER_WORD];
-
-	(void)dir_get(&o->partners->fetched, answer, sizeof(answer),
-	              wanted_name(server, WANTED_ANSWER).text);
-	return o->partners->peer[server].doc != NULL || strcmp(answer, WANTED_ACCEPTED) == 0;
-}
-
+/* The offer is posted until the partner's /peer names it. */
 static enum status write_wanted(const struct online *o, struct fault *fault)
 {
 	struct wanted w = { .interval_s = exchange_is_urgent(o) ? URGENT_S : USUAL_S };
@@ -191,8 +183,8 @@ static enum status write_wanted(const struct online *o, struct fault *fault)
 	for (unsigned int i = 0; i < o->offer.count; i++) {
 		w.is_wanted[i][WANTED_PEER] = i != o->own;
 		w.is_wanted[i][WANTED_ARCHIVE] = partners_want_archive(o, i);
-		w.is_wanted[i][WANTED_ANSWER] = o->own == 0 && i != 0 && !has_accepted(o, i) &&
-		                                online_phase(o) == ONLINE_KEYS;
+		w.is_wanted[i][WANTED_ANSWER] = o->own == 0 && i != 0 && online_phase(o) == ONLINE_KEYS &&
+		                                o->partners->peer[i].doc == NULL;
 	}
 	w.is_wanted[0][WANTED_MANIFEST] = wants_manifest(o);
 	return wanted_write(&w, &o->dir.public, fault);

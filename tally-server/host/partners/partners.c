@@ -188,7 +188,8 @@ void partners_free(struct online *o)
 bool partners_has_key(const struct online *o)
 {
 	return dir_has(&o->dir.work, PARTNERS_KEY) ||
-	       !dir_has(&o->dir.work, layout_name(TRUSTEE_CARD, o->own).text);
+	       (!dir_has(&o->dir.work, layout_name(TRUSTEE_CARD, o->own).text) &&
+	        !dir_has(&o->dir.work, LAYOUT_NO_NODE));
 }
 
 /* After a gap in this service, the fetched documents are old even if their servers are running. */
