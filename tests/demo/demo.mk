@@ -4,7 +4,7 @@
 #     make demo ENGINE=cometbft
 # It runs the programs in build/cheap/, which differ only in protecting its throwaway key files with
 # a lower Argon2id cost.  At full cost, unlocking them would take half of the time.
-.PHONY: demo demo-kiosk demo-web
+.PHONY: demo demo-kiosk demo-web demo-partners
 demo:   ## a whole election on this machine, from keys to the observer's verdict
 	$(Q).ci/deps.sh install build demo unit
 	$(Q)+$(SUBMAKE) all $(CHEAP)
@@ -19,6 +19,11 @@ demo-web:   ## a whole server on localhost: hold an election in your browser, wi
 	$(Q).ci/deps.sh install build demo web
 	$(Q)+$(SUBMAKE) $(SERVER_AIDS)
 	$(Q)BUILD=$(BUILD) python3 -B tests/demo/web.py
+
+demo-partners:   ## four servers on localhost hold an election and lose one; LOSE=1 to 4 says which
+	$(Q).ci/deps.sh install build demo web
+	$(Q)+$(SUBMAKE) $(SERVER_AIDS)
+	$(Q)BUILD=$(BUILD) python3 -B tests/demo/partners.py
 
 # What tests/e2e/server_harness.py and the simulated voters run.
 SERVER_AIDS = $(WORDS_MO) $(WEB_OUT)/core.mjs $(BUILD)/tests/e2e/shifted.so \
