@@ -84,7 +84,7 @@ class Partner(Server):
 
     def spawn(self, words, log, **how):
         with self.inside():
-            return super().spawn(words, log, start_new_session=True, **how)
+            return super().spawn(words, log, **how)
 
     def operate(self, name, *words, codes=(0,), typed=""):
         """Runs `kalpis server NAME`, and returns what it printed, as one line."""
