@@ -10,6 +10,7 @@
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/partners.h"
+#include "tally-server/supervisor/signin/providers.h"
 
 enum { PAGE_BYTES = SETTINGS_ORIGIN_BYTES + 48 };
 
@@ -72,11 +73,12 @@ unsigned int delegate_ask(struct call *c, const struct record *r, struct delegat
 	envelope_free(&c->response);
 	if (st != ST_OK)
 		return call_fail(c, "folder-failed", st);
-	e.head = json_pack("{ss ss so ss ss ss ss ss sI}", "method", request.method,
+	e.head = json_pack("{ss ss so ss ss ss ss ss so sI}", "method", request.method,
 	                   "path", request.path,
 	                   "query", request.query == NULL ? json_object() : json_incref(request.query),
 	                   "kind", r->kind->name, "organiser", c->caller, "language", c->language,
 	                   "origin", p.origin, "console", p.page,
+	                   "providers", providers_offered(&c->settings, r->creator),
 	                   "members_max", (json_int_t)c->settings.members_max);
 	st = exchange(&c->response, &e, &p);
 	json_decref(e.head);

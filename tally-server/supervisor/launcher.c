@@ -23,7 +23,7 @@
 enum { GATEWAYS_MAX = 512, SITES_MAX = 1 << 20, LIST_BYTES = 64 << 20, FOLDERS_MAX = 8 };
 enum { TICK_MS = 250, STOP_MS = 10000 };
 
-static const char FRONT[] = "console", TO_FRONT[] = "../console/http";
+static const char FRONT[] = "console", TO_FRONT[] = "../console/http", SIGN_IN[] = "signin";
 
 struct gateway {
 	uint64_t id;   /* 0: unused */
@@ -35,7 +35,7 @@ struct gateway {
 
 struct launcher {
 	const struct dir *home, *run;
-	struct child_slot front;
+	struct child_slot front, sign_in;
 	struct gateway gateway[GATEWAYS_MAX];
 	struct stat list;      /* the list file's metadata when it was last read */
 	bool must_read;
@@ -139,6 +139,15 @@ static pid_t start_front(const struct launcher *l)
 	});
 }
 
+static pid_t start_sign_in(const struct launcher *l)
+{
+	return child_start(&(struct child){
+		.argv = ARGV("kalpis-signin", "front", "--socket", folders_socket(l->run, SIGN_IN).text,
+		             "--supervisor", dir_path(l->home, FOLDERS_SOCKET).text),
+		.write = ARGV(dir_path(l->run, SIGN_IN).text, dir_path(l->home, FOLDERS_FRONT).text),
+	});
+}
+
 static void join_all(const char **out, struct path *storage, const struct dir *folder,
                      const char *const *names)
 {
@@ -187,7 +196,10 @@ static void take_exit(struct launcher *l, pid_t pid, int how)
 	struct log_line line;
 
 	log_begin(&line, how == 0 ? LOG_LEVEL_INFO : LOG_LEVEL_WARN,
-	          pid == l->front.pid ? "front-ended" : "gateway-ended");
+	          pid == l->front.pid ? "front-ended" :
+	          pid == l->sign_in.pid ? "sign-in-ended" : "gateway-ended");
+	if (pid == l->sign_in.pid)
+		child_end(&l->sign_in);
 	if (pid == l->front.pid)
 		child_end(&l->front);
 	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++)
@@ -210,6 +222,8 @@ static void update(struct launcher *l)
 	read_list(l);
 	if (child_is_due(&l->front) && dir_has(l->home, FOLDERS_SOCKET))
 		child_begin(&l->front, start_front(l));
+	if (child_is_due(&l->sign_in) && dir_has(l->home, FOLDERS_SOCKET))
+		child_begin(&l->sign_in, start_sign_in(l));
 	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++) {
 		if (g->is_listed && child_is_due(&g->slot))
 			start_gateway(l, g);
@@ -233,7 +247,8 @@ enum status launcher_run(const struct dir *home, const struct dir *run, struct f
 	l.home = home;
 	l.run = run;
 	if ((st = child_check(home, fault)) != ST_OK ||
-	    (st = dir_make(run, fault, FRONT, FILE_PUBLIC)) != ST_OK)
+	    (st = dir_make(run, fault, FRONT, FILE_PUBLIC)) != ST_OK ||
+	    (st = dir_make(run, fault, SIGN_IN, FILE_PUBLIC)) != ST_OK)
 		return st;
 	if ((st = file_lock(&lock, dir_path(run, ".lock").text)) != ST_OK)
 		return fault_set(fault, st, "a server is already running in %s", run->path);
@@ -249,9 +264,11 @@ enum status launcher_run(const struct dir *home, const struct dir *run, struct f
 	}
 	deadline = clock_mono_ms() + STOP_MS;
 	child_stop(&l.front);
+	child_stop(&l.sign_in);
 	for (size_t i = 0; i < GATEWAYS_MAX; i++)
 		child_stop(&l.gateway[i].slot);
 	child_await(&l.front, deadline);
+	child_await(&l.sign_in, deadline);
 	for (size_t i = 0; i < GATEWAYS_MAX; i++)
 		child_await(&l.gateway[i].slot, deadline);
 	return ST_OK;

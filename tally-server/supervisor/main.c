@@ -11,6 +11,7 @@
 #include "tally-server/supervisor/operator/commands.h"
 #include "tally-server/supervisor/serve.h"
 #include "tally-server/supervisor/settings.h"
+#include "tally-server/supervisor/signin/command.h"
 
 static const char *run_option;
 static bool has_no_web;
@@ -146,6 +147,10 @@ static const struct cli_command COMMANDS[] = {
 	  "  withdraw NAME   leave another server's election before voting opens\n"
 	  "The exit code is 1 if a test failed, and 3 if one could not be run yet.", STATUS, AN_ACTION,
 	  commands_partner },
+	{ "provider", "add, change or remove a login with which members can sign in",
+	  "Without NAME, it lists the providers. The client secret is asked for, or is the first line "
+	  "of standard input. A LIST is separated by spaces.", COMMAND_PROVIDER_OPTIONS,
+	  COMMAND_PROVIDER_OPERANDS, commands_provider },
 	{ "backup", "bring the backup up to date now", NULL, BACKUP, NULL, commands_backup },
 	{ "restore", "continue a lost server on this one",
 	  "PLACE is where the backups went: USER@HOST:FOLDER, or an absolute path. The recovery key "

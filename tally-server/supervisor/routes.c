@@ -12,6 +12,8 @@
 #include "tally-server/supervisor/offers.h"
 #include "tally-server/supervisor/pairing.h"
 #include "tally-server/supervisor/partners.h"
+#include "tally-server/supervisor/signin/providers.h"
+#include "tally-server/supervisor/signin/relay.h"
 
 #include <string.h>
 
@@ -22,10 +24,10 @@ static unsigned int describe_server(struct call *c)
 	const struct settings *s = &c->settings;
 
 	return envelope_reply(&c->response, HTTP_OK, json_pack(
-		"{ss sb ss ss ss ss sb so s{sI sI sI si si si sI}}", "address", c->caller,
+		"{ss sb ss ss ss ss sb so so s{sI sI sI si si si sI}}", "address", c->caller,
 		"may_create", settings_lists(s, c->caller), "operator", s->operator_name,
 		"contact", s->contact, "domain", s->domain, "from", s->from, "is_rehearsal", s->is_local,
-		"partners", partners_describe(s),
+		"partners", partners_describe(s), "providers", providers_offered(s, c->caller),
 		"limits", "elections", (json_int_t)s->elections_each_max,
 		"running", (json_int_t)s->running_each_max, "members", (json_int_t)s->members_max,
 		"organisers", ELECTIONS_ORGANISERS_MAX, "upload_bytes", ENVELOPE_UPLOAD_BYTES,
@@ -50,6 +52,8 @@ static const struct route {
 	{ "HEAD", "/health", check_health, true },
 	{ "POST", "/offers", offers_receive, true },
 	{ "POST", "/pairing", pairing_answer, true },
+	{ "GET", RELAY_PATH, relay_answer, true },
+	{ "POST", RELAY_PATH, relay_answer, true },
 	{ "POST", "/api/v1/login", login_request, true },
 	{ "POST", "/api/v1/session", login_open_session, true },
 	{ "DELETE", "/api/v1/session", login_close_session, false },
@@ -68,6 +72,8 @@ static unsigned int follow(struct call *c, const struct route *route)
 	unsigned int status;
 	enum status st;
 
+	if (route->handler == relay_answer)   /* it must be able to confine a worker */
+		return relay_answer(c);
 	if (route->is_public) {
 		st = child_confine(ARGV(dir_path(home, FOLDERS_PRIVATE).text,
 		                        dir_path(home, FOLDERS_MAIL).text),

@@ -28,7 +28,7 @@ demo-partners:   ## four servers on localhost hold an election and lose one; LOS
 # What tests/e2e/server_harness.py and the simulated voters run.
 SERVER_AIDS = $(WORDS_MO) $(WEB_OUT)/core.mjs $(BUILD)/tests/e2e/shifted.so \
               $(addprefix $(BUILD)/cheap/,kalpis-server kalpis-console kalpis-host voter-gateway \
-                voter-observer tally-server tally-signer tally-officer tally-trustee)
+                kalpis-signin voter-observer tally-server tally-signer tally-officer tally-trustee)
 
 .PHONY: bench-server
 bench-server:   ## the server's figures with their goals; PARTS="start idle search console meeting" selects

@@ -32,7 +32,7 @@ import ports
 from gateway_cases import BUILD, expect
 
 PROGRAMS = ["kalpis-server", "kalpis-console", "kalpis-host", "voter-gateway", "voter-observer",
-            "tally-server", "tally-signer", "tally-officer", "tally-trustee"]
+            "kalpis-signin", "tally-server", "tally-signer", "tally-officer", "tally-trustee"]
 LEASE_PORTS, PATIENCE_S = 224, 300
 CADDYFILE = """{
     admin off

@@ -13,6 +13,7 @@
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/notice.h"
 #include "tally-server/supervisor/operator/parts.h"
+#include "tally-server/supervisor/signin/providers.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -41,7 +42,7 @@ static const char *const NOT_WITH_PARTNERS[] = {
 };
 static const char *const NOT_OF_SERVER[] = {
 	FOLDERS_ELECTIONS, FOLDERS_RUNNING, FOLDERS_HOSTED, FOLDERS_SITES, FOLDERS_MAIL, FOLDERS_FRONT,
-	("*" FOLDERS_METRICS "*"), PARTS_WORK, "run", "*.log", NULL
+	("*" FOLDERS_METRICS "*"), PARTS_WORK, PROVIDERS_TESTS, "run", "*.log", NULL
 };
 
 struct backup {

@@ -16,6 +16,7 @@
 #include "tally-server/supervisor/operator/questions.h"
 #include "tally-server/supervisor/operator/restore.h"
 #include "tally-server/supervisor/operator/site.h"
+#include "tally-server/supervisor/signin/command.h"
 #include "tally-server/supervisor/tokens.h"
 
 #include <string.h>
@@ -267,6 +268,15 @@ int commands_approve(void)
 	    (opt->operand != NULL && !opt->yes && !opt->no && !talk_is_there()))
 		return misuse(FAULT_TEXT("give the question's ID, and either --yes or --no"));
 	return with_settings(approve);
+}
+
+int commands_provider(void)
+{
+	struct fault fault = { 0 };
+	struct dir home;
+
+	return open_home(&home, false, &fault) != ST_OK ? cli_fault(&fault) :
+	       finish(command_provider(&home, &fault), &fault);
 }
 
 static enum cli_exit verdict;

@@ -27,6 +27,7 @@ int commands_token(void);
 int commands_status(void);
 int commands_approve(void);
 int commands_partner(void);
+int commands_provider(void);
 int commands_backup(void);
 int commands_restore(void);
 

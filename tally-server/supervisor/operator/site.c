@@ -42,14 +42,18 @@ static void put_missing(FILE *f, const char *run)
 	              "\n\t}\n\trespond @missing \"There is no election at this address.\" 404\n", run);
 }
 
-/* Only the console learns the client's address, to limit logins.  Nothing uses cookies, and those
- * of a parent domain could exceed the limit on headers. */
+/* Only the console learns the client's address, to limit logins.  Only the sign-in front gets
+ * cookies, and only its own if it has set one, because those of a parent domain could exceed the
+ * limit on headers. */
 static void put_proxy(FILE *f, const char *matcher, const char *run, bool is_console)
 {
-	(void)fprintf(f, "\treverse_proxy %s\"unix/%s/%s/http\" {\n%s\t\theader_up -Cookie\n"
+	const char *cookies = strcmp(matcher, "@signin ") != 0 ? "-Cookie" :
+	                      "Cookie \"^(?:.*; )?((?:__Host-)?kalpis-signin=[^;]*).*$\" \"$1\"";
+
+	(void)fprintf(f, "\treverse_proxy %s\"unix/%s/%s/http\" {\n%s\t\theader_up %s\n"
 	              "\t\ttransport http {\n\t\t\tkeepalive 10s\n\t\t}\n\t}\n", matcher, run,
 	              is_console ? "console" : "{kalpis_name}",
-	              is_console ? "" : "\t\theader_up -X-Forwarded-For\n");
+	              is_console ? "" : "\t\theader_up -X-Forwarded-For\n", cookies);
 }
 
 static void put_sites(FILE *f, const struct settings *s, const char *run)
@@ -68,6 +72,8 @@ static void put_sites(FILE *f, const struct settings *s, const char *run)
 	put_missing(f, run);
 	(void)fprintf(f, "\t@console host console.%s\n", s->domain);
 	put_proxy(f, "@console ", run, true);
+	(void)fprintf(f, "\t@signin host signin.%s\n", s->domain);
+	put_proxy(f, "@signin ", run, false);
 	put_proxy(f, "", run, false);
 	(void)fputs("}\n", f);
 	if (s->is_local)
