@@ -210,6 +210,7 @@ enum MHD_Result peers_respond(struct peer *c, unsigned int code, struct MHD_Resp
 		{ "Referrer-Policy", "no-referrer" },
 		{ "X-Content-Type-Options", "nosniff" },
 		{ "Cache-Control", "no-store" },
+		{ "Connection", c->must_close ? "close" : NULL },
 		extra,
 	};
 	enum MHD_Result result = MHD_YES;

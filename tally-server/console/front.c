@@ -170,15 +170,19 @@ static bool is_for_supervisor(const struct peer *c, const char *path)
 	         strcmp(path, "/pairing") == 0));
 }
 
+/* A gateway may take over an election's socket at any moment. Connections for such a name are not
+ * kept, because the proxy would go on using them in place of the gateway. */
 static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const char *method)
 {
 	const char *language = forward_language(c);
 	const bool is_upload = strcmp(method, "PUT") == 0 && strstr(path, "/files/") != NULL;
 	const size_t max = is_upload ? ENVELOPE_UPLOAD_BYTES : ENVELOPE_JSON_BYTES;
-	char what[FAULT_TEXT_BYTES];
+	char what[FAULT_TEXT_BYTES], site[NAME_BYTES];
 	enum status st;
 
 	(void)ctx;
+	find_site(site, c);
+	c->must_close = strcmp(site, "console") != 0;
 	if (!is_for_supervisor(c, path) &&
 	    (path[0] != '/' || (strcmp(method, "GET") != 0 && strcmp(method, "HEAD") != 0)))
 		return send_missing(c);
