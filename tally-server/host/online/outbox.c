@@ -160,6 +160,12 @@ static bool is_unchanged(const struct online *o)
 	return is_same;
 }
 
+/* The folder of the limits that all hosted elections share. */
+static struct dir shared_folder(const struct online *o)
+{
+	return dir_child(&o->dir.home, o->hosted->throttle_folder);
+}
+
 /* Updates the count of consecutive failures, which pauses the queue. Another refusal of a message
  * that has failed before says nothing about the mail account, so it counts only if the message was
  * the trial message during a pause. */
@@ -185,6 +191,11 @@ static enum status record(struct online *o, struct throttle *t, const struct smt
 	o->needs_backup = o->needs_backup || result->verdict != SMTP_UNAVAILABLE;
 	if (!is_accepted)
 		st = dir_put(&o->dir.work, fault, "last-refusal", "%s", result->reason);
+	if (st == ST_OK && o->hosted != NULL && result->verdict == SMTP_UNAVAILABLE) {
+		const struct dir shared = shared_folder(o);
+
+		st = throttle_give_back(&shared, fault);
+	}
 	if (st != ST_OK || !is_unchanged(o))
 		return st;
 	if (is_accepted)
@@ -316,13 +327,20 @@ static enum status take_shared_turn(const struct online *o, const struct queue_e
                                     struct fault *fault)
 {
 	struct dir shared;
-	enum status st;
 
 	if (o->hosted == NULL)
 		return ST_OK;
-	st = dir_open(&shared, o->hosted->throttle_folder, fault);
-	return st != ST_OK ? st :
-	       throttle_take(&shared, &o->hosted->limits, e->kind != QUEUE_OFFICIAL, fault);
+	shared = shared_folder(o);
+	return throttle_take(&shared, &o->hosted->limits, e->kind != QUEUE_OFFICIAL, fault);
+}
+
+bool outbox_is_limited(const struct online *o)
+{
+	const struct dir shared = shared_folder(o);
+	struct throttle t;
+
+	throttle_load(&t, &shared, clock_unix_min());
+	return !throttle_allows(&t, &o->hosted->limits, true) && outbox_count_in(&o->dir).fresh > 0;
 }
 
 /* Sends from o->outbox.listed. A message is tried at most once for each listing. */

@@ -88,18 +88,25 @@ bool throttle_allows(const struct throttle *t, const struct throttle_limits *lim
 	       has_room(t, THROTTLE_MINUTES, limits->per_day, is_for_members);
 }
 
-enum status throttle_take(const struct dir *shared, const struct throttle_limits *limits,
-                          bool is_for_members, struct fault *fault)
+static enum status lock_shared(int *lock, const struct dir *shared)
 {
 	const struct path path = dir_path(shared, "lock");
-	struct throttle t;
-	int lock;
-	enum status st = file_lock(&lock, path.text);
+	enum status st = file_lock(lock, path.text);
 
 	for (int i = 0; st == ST_AGAIN && i < LOCK_TRIES; i++) {
 		(void)usleep(LOCK_PAUSE_US);
-		st = file_lock(&lock, path.text);
+		st = file_lock(lock, path.text);
 	}
+	return st;
+}
+
+enum status throttle_take(const struct dir *shared, const struct throttle_limits *limits,
+                          bool is_for_members, struct fault *fault)
+{
+	struct throttle t;
+	int lock;
+	enum status st = lock_shared(&lock, shared);
+
 	if (st != ST_OK)
 		return st == ST_AGAIN ? ST_QUOTA : dir_refuse(shared, fault, st, "lock");
 	throttle_load(&t, shared, clock_unix_min());
@@ -110,6 +117,25 @@ enum status throttle_take(const struct dir *shared, const struct throttle_limits
 	} else {
 		st = ST_QUOTA;
 	}
+	file_unlock(lock);
+	return st;
+}
+
+enum status throttle_give_back(const struct dir *shared, struct fault *fault)
+{
+	struct throttle t;
+	int lock;
+	enum status st = lock_shared(&lock, shared);
+
+	if (st != ST_OK)
+		return dir_refuse(shared, fault, st, "lock");
+	throttle_load(&t, shared, clock_unix_min());
+	for (size_t age = 0; age < HOUR_WINDOW; age++)
+		if (t.sent[age] > 0) {
+			t.sent[age]--;
+			break;
+		}
+	st = throttle_save(&t, shared, fault);
 	file_unlock(lock);
 	return st;
 }

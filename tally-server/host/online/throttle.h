@@ -45,6 +45,8 @@ bool throttle_is_paused(const struct throttle *t);
  * ST_QUOTA: a limit has been reached, and nothing was counted. */
 MUST_USE enum status throttle_take(const struct dir *shared, const struct throttle_limits *limits,
                                    bool is_for_members, struct fault *fault);
+/* Undoes throttle_take, for a message that never reached the mail server. */
+MUST_USE enum status throttle_give_back(const struct dir *shared, struct fault *fault);
 /* About how many minutes it takes to send so many messages to members. */
 uint64_t throttle_estimate(const struct throttle_limits *limits, uint64_t count);
 
