@@ -98,6 +98,11 @@ static void add_problems(struct api *a, const json_t *status, const json_t *stat
 	else if (json_is_true(json_object_get(status, "problem_lasts")))
 		add_problem(a, "service", words_in(a->language, api_text(status, "problem")),
 		            words_in(a->language, api_text(status, "problem_next")));
+	if (json_is_true(json_object_get(status, "mail_limited")))
+		add_problem(a, "mail-limit",
+		            fault_word("emails are waiting, because this server has reached its limit"),
+		            fault_word("They are sent as soon as the limit allows. If that is too late, "
+		                       "ask the server's operator to raise it."));
 	add_server_problems(a, status);
 	if (!api_is(status, "question", "") && !online_has_partners(a->o))
 		add_problem(a, "operator", fault_word("the server's operator must approve the next step"),
