@@ -42,18 +42,19 @@ static void put_missing(FILE *f, const char *run)
 	              "\n\t}\n\trespond @missing \"There is no election at this address.\" 404\n", run);
 }
 
-/* Only the console learns the client's address, to limit logins.  Only the sign-in front gets
- * cookies, and only its own if it has set one, because those of a parent domain could exceed the
- * limit on headers. */
+/* Only the console and the sign-in front learn the client's address, to limit requests.  Only the
+ * latter gets cookies, and only its own if it has set one, because those of a parent domain could
+ * exceed the limit on headers. */
 static void put_proxy(FILE *f, const char *matcher, const char *run, bool is_console)
 {
-	const char *cookies = strcmp(matcher, "@signin ") != 0 ? "-Cookie" :
+	const bool is_sign_in = strcmp(matcher, "@signin ") == 0;
+	const char *cookies = !is_sign_in ? "-Cookie" :
 	                      "Cookie \"^(?:.*; )?((?:__Host-)?kalpis-signin=[^;]*).*$\" \"$1\"";
 
 	(void)fprintf(f, "\treverse_proxy %s\"unix/%s/%s/http\" {\n%s\t\theader_up %s\n"
 	              "\t\ttransport http {\n\t\t\tkeepalive 10s\n\t\t}\n\t}\n", matcher, run,
 	              is_console ? "console" : "{kalpis_name}",
-	              is_console ? "" : "\t\theader_up -X-Forwarded-For\n", cookies);
+	              is_console || is_sign_in ? "" : "\t\theader_up -X-Forwarded-For\n", cookies);
 }
 
 static void put_sites(FILE *f, const struct settings *s, const char *run)
