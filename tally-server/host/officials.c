@@ -92,7 +92,7 @@ static enum status make_roll(const struct conductor *c, struct fault *fault)
 	const struct path out = dir_path(work, LAYOUT_ROLL);
 	const struct enrol_request r = {
 		.out = out.text, .list_name = list.text,
-		.codes = file_is_there(codes.text) ? codes.text : NULL,
+		.codes = file_is_there(codes.text) ? codes.text : NULL, .is_one_file = !c->is_meeting,
 	};
 	const struct voters_wish wish = { .sheet = NULL };
 	struct voters voters = { 0 };

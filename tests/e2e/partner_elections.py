@@ -179,7 +179,7 @@ class SharedElection:
             for question in s.questions():
                 s.wait_for("the mail with the question", lambda: s.operator_mail(question) or
                            question not in s.questions())
-                s.operate("approve", question, "--yes", codes=(0, 1))   # it may have become moot
+                s.operate("approve", question, "--yes", codes=(0, 66))   # it may be moot by now
                 self.approvals.append(s.host)
 
     def wait_quiet(self):

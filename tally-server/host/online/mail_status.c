@@ -129,5 +129,7 @@ void mail_status_json(FILE *f, const struct online *o)
 	else
 		(void)fputs("null", f);
 	(void)fprintf(f, ", \"mail_paused\": %s", is_paused(o) ? "true" : "false");
+	if (o->hosted != NULL && outbox_is_limited(o))
+		(void)fputs(", \"mail_limited\": true", f);
 	delivery_free(&d);
 }
