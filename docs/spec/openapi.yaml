@@ -1155,6 +1155,7 @@ components:
             seats: {type: integer, description: How many seats a successor prompt concerns.}
             qr: {type: array, items: {type: string}}
             item: {$ref: "#/components/schemas/AgendaItem"}
+        finishes: {type: integer, description: When the server finishes it unless an order comes.}
         room: {type: array, items: {type: object}, description: The projector's lines.}
         undo: {type: array, items: {type: string}, description: What `undo` would take back.}
     MeetingCard:

@@ -265,6 +265,61 @@ enum status api_copy_create(struct api *a, struct fault *fault)
 
 /* --- meetings --------------------------------------------------------------------------------- */
 
+/* Writes a meeting's members in the form of put_members. Weights are scaled by 10^decimals. */
+static json_t *put_meeting(FILE *f, const struct members *m, unsigned int decimals)
+{
+	json_t *rows = json_array();
+	bool has_shares = decimals > 0;
+	unsigned long unit = 1;
+
+	for (unsigned int i = 0; i < decimals; i++)
+		unit *= 10;
+	for (size_t i = 0; i < m->count; i++)
+		has_shares = has_shares || strcmp(m->at[i].weight, "1") != 0;
+	(void)fprintf(f, "Line,Name,Email,Member number%s\n", has_shares ? ",Shares" : "");
+	for (size_t i = 0; i < m->count; i++) {
+		const unsigned long weight = strtoul(m->at[i].weight, NULL, 10);
+
+		(void)fprintf(f, "%zu", i + 1);
+		put_cell(f, m->at[i].name);
+		put_cell(f, m->at[i].address);
+		put_cell(f, m->at[i].label);
+		if (has_shares)
+			(void)fprintf(f, ",%lu", weight / unit);
+		if (decimals > 0)
+			(void)fprintf(f, ".%0*lu", (int)decimals, weight % unit);
+		(void)fputc('\n', f);
+		api_append(rows, api_integer(i + 2));
+	}
+	return json_pack("{si s{si si so so*} s[{so ss}]}", "heading_row", 1, "columns", "name", 1,
+	                 "email", 2, "number",
+	                 m->count > 0 && m->at[0].label[0] != '\0' ? json_integer(3) : json_null(),
+	                 "weight", has_shares ? json_integer(4) : NULL, "rows", "rows", rows, "choice",
+	                 "keep");
+}
+
+/* Exports the members of a meeting whose upload was deleted at its start, unless they are deleted
+ * too. */
+static void export_meeting(json_t *out, const struct api *a)
+{
+	json_t *decisions, *list = NULL;
+	struct members m;
+	struct fault ignored;
+	struct draft text;
+	unsigned int decimals;
+
+	if (api_list_members(&m, &decimals, &a->o->dir.home, &ignored) == ST_OK &&
+	    draft_open(&text, &ignored) == ST_OK) {
+		decisions = put_meeting(text.f, &m, decimals);
+		if (fclose(text.f) == 0)
+			list = file_of(api_text(json_object_get(out, "settings"), "title"), text.text, text.len);
+		api_put(list, "decisions", decisions);
+		api_put(out, "list", list);
+		free(text.text);
+	}
+	members_free(&m);
+}
+
 enum status api_copy_export_list(struct api *a, struct fault *fault)
 {
 	json_t *out;
@@ -272,7 +327,10 @@ enum status api_copy_export_list(struct api *a, struct fault *fault)
 	if (envelope_number(&a->response, "status") != API_OK)
 		return ST_OK;
 	out = json_loadb((const char *)a->response.body, a->response.len, 0, NULL);
-	export_upload(out, a);
+	if (dir_has(&a->o->dir.work, API_LIST))
+		export_upload(out, a);
+	else
+		export_meeting(out, a);
 	return api_reply(a, API_OK, out, fault);
 }
 
