@@ -160,6 +160,7 @@ enum status here_print_cards(struct here *h, struct fault *fault)
 
 			c->number = count;
 			c->style = MANIFEST_NONE;
+			c->is_for_phone_only = h->is_hosted;
 			memcpy(c->code, codes + (size_t)i * LINE, LINE - 1);
 			(void)snprintf(c->note, sizeof(c->note), "%s %u", f == 0 ? talk_word("Card") :
 			               talk_word("Reserve"), i + 1);

@@ -460,7 +460,8 @@ static bool may_undo(const struct web_chair *c, const struct order *order)
 }
 
 /* Many of the meeting's functions return ST_OK when they refuse: they only show a message and
- * change nothing. So the state is compared before and after the order. */
+ * change nothing. So the state is compared before and after the order. The meeting's end is no
+ * part of that state. */
 enum status web_orders_run(struct web_chair *c, struct envelope *response, json_t *order)
 {
 	const struct order *found = find_order(order);
@@ -478,7 +479,7 @@ enum status web_orders_run(struct web_chair *c, struct envelope *response, json_
 		here_reset_roll(c->h);
 	after = here_text(c->h);
 	is_same = before != NULL && after != NULL && strcmp(before, after) == 0;
-	if (st == ST_OK && c->has_warned && is_same)
+	if (st == ST_OK && c->has_warned && is_same && c->h->ended_min == 0)
 		st = ST_AGAIN;
 	if (st == ST_OK && !is_same && may_undo(c, found)) {
 		web_chair_offer_undo(c, before, find_question(c, "question"));

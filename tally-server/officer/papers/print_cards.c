@@ -152,8 +152,9 @@ static void write_for_phone(struct pdf *p, const struct print_pile *pile,
 	write_labelled_qr(p, x - quiet, y, side, words_in(tag, "Scan to vote"), link);
 	write_about(p, m, c, !pile->has_backs, x + side, y, wide - side);
 	y += side + 4;
-	write_labelled_qr(p, x + wide - kiosk + quiet, y, kiosk, words_in(tag, "Voting machine"),
-	                  c->code);
+	if (!c->is_for_phone_only)
+		write_labelled_qr(p, x + wide - kiosk + quiet, y, kiosk, words_in(tag, "Voting machine"),
+		                  c->code);
 	y += pdf_write(p, x, y, wide - kiosk, &SMALL, words_in(tag, "Your voting code"));
 	y = write_code(p, x, y, wide - kiosk, c->code) + 2;
 	if (m->remote.gateways_len > 1) {
