@@ -124,7 +124,7 @@ enum status here_tell_members(const struct here *h, struct fault *fault)
 	return publish(h, h->is_open ? "voting" : "waiting", fault);
 }
 
-/* A server's gateway outlasts the meeting, so only a laptop waits for the phones to ask. */
+/* A server goes on serving this state, so only a laptop waits for the phones to ask. */
 void here_dismiss_members(const struct here *h)
 {
 	struct fault ignored;   /* phones then report that the meeting does not answer */

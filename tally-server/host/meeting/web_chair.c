@@ -28,6 +28,7 @@
 #include <unistd.h>
 
 enum { MESSAGES_MAX = 200, TRANSFER_MS = 5000, FILE_BYTES = 1 << 24, PROMPT_POLL_MS = 1000 };
+enum { GRACE_S = 3600 };
 
 static const char *const ANSWERS[CHAIR_NAME] = {
 	[CHAIR_YES] = "yes", [CHAIR_NO] = "no", [CHAIR_LOT] = "lot", [CHAIR_VOTE] = "vote",
@@ -109,14 +110,16 @@ static json_t *describe_meeting(const struct web_chair *c)
 	for (unsigned int i = 0; i < HERE_TRUSTEES && h->has_phone_trustees && here_has_phone_keys(h);
 	     i++)
 		(void)json_array_append_new(trustees, json_string(h->trustee[i]));
-	return json_pack("{s:o, s:o, s:b, s:o, s:s, s:o, s:o*, s:s*, s:O, s:O*, s:o*, s:O*}", "agenda",
-	                 agenda, "members", describe_members(c), "has_shares", here_has_shares(h),
-	                 "trust", trust, "holder", h->has_phone_trustees ? "phones" : "server",
-	                 "trustees", trustees, "vote", vote, "busy",
+	return json_pack("{s:o, s:o, s:b, s:o, s:s, s:o, s:o*, s:s*, s:O, s:O*, s:o*, s:O*, s:I}",
+	                 "agenda", agenda, "members", describe_members(c), "has_shares",
+	                 here_has_shares(h), "trust", trust, "holder",
+	                 h->has_phone_trustees ? "phones" : "server", "trustees", trustees, "vote",
+	                 vote, "busy",
 	                 !c->is_busy ? NULL : c->order == NULL ? "restart" :
 	                 web_folder_text(c->order, "order"), "messages",
 	                 c->messages, "prompt", c->prompt, "room",
-	                 c->prompt != NULL ? describe_room(h) : NULL, "undo", c->undo_text);
+	                 c->prompt != NULL ? describe_room(h) : NULL, "undo", c->undo_text,
+	                 "finishes", (json_int_t)c->finishes_s);
 }
 
 json_t *web_chair_describe(const struct web_chair *c)
@@ -149,6 +152,15 @@ void web_chair_publish(const struct web_chair *c)
 
 /* --- requests and replies -------------------------------------------------------------------- */
 
+void web_chair_finish_at(struct web_chair *c, uint64_t unix_s)
+{
+	const uint64_t now_s = clock_unix_s();
+
+	c->finishes_s = unix_s;
+	store(c, WEB_FINISHES, json_pack("[I]", (json_int_t)unix_s));
+	(void)alarm((unsigned int)(unix_s > now_s ? unix_s - now_s : 0) + GRACE_S);
+}
+
 /* An order is dropped if its client has disconnected, because that client has already told the
  * chair that it failed. */
 json_t *web_chair_receive(struct web_chair *c, int wait_ms)
@@ -166,6 +178,8 @@ json_t *web_chair_receive(struct web_chair *c, int wait_ms)
 	if (order == NULL) {
 		(void)close(c->client);
 		c->client = -1;
+	} else if (strcmp(web_folder_text(order, "order"), WEB_MISSING) != 0) {
+		web_chair_finish_at(c, clock_unix_s() + (uint64_t)WEB_IDLE_DAYS * WEB_DAY_S);
 	}
 	return order;
 }

@@ -24,6 +24,7 @@ struct web_chair {
 	bool needs_confirmation;
 	char *undo_state;                  /* the meeting before the last change; NULL: that is final */
 	json_t *undo_text;                 /* describes that change */
+	uint64_t finishes_s;               /* when the meeting ends if no order comes; 0: a draft */
 	unsigned long ballots;             /* the number of ballots in the open vote */
 	bool is_closed;                    /* that vote accepts no more ballots */
 	char mailed[HERE_MEMBERS + 1];     /* each card's mail status; see web_mail.h */
@@ -44,6 +45,9 @@ void web_chair_publish(const struct web_chair *c);
 /* The rows of a QR code, as strings of 0 and 1. */
 json_t *web_chair_qr(const char *text);
 
+/* Sets and stores c->finishes_s. A process that is still blocked then, by a prompt or by a
+ * trustee's phone, is ended by SIGALRM, so that its successor finishes the meeting. */
+void web_chair_finish_at(struct web_chair *c, uint64_t unix_s);
 /* Waits up to wait_ms for an order, returns it and sets c->client. Returns NULL if none came. */
 json_t *web_chair_receive(struct web_chair *c, int wait_ms);
 /* Sends the response to c->client, if there is one, and frees it. */

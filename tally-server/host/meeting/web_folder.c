@@ -6,6 +6,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
+#include "tally-server/host/api/api.h"
 #include "tally-server/host/meeting/state.h"
 
 #include <stdlib.h>
@@ -69,6 +70,17 @@ enum status web_folder_load(struct here *h, struct fault *fault)
 	here_locate(&h->dir, h, h->round);
 	memcpy(h->papers, dir_path(&h->dir.home, WEB_PAPERS).text, sizeof(h->papers));
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be read", h->evening);
+}
+
+/* The findings quote cells. api_list_members needs only their number of decimals. */
+enum status web_folder_forget_upload(const struct here *h, struct fault *fault)
+{
+	struct election_dir dir;
+
+	layout_online(&dir, &h->dir.home);
+	(void)dir_remove(&dir.work, API_LIST);
+	(void)dir_remove(&dir.work, API_ROWS);
+	return dir_put(&dir.work, fault, API_FINDINGS, "{\"decimals\": %u}", h->decimals);
 }
 
 void web_folder_fail(struct envelope *response, const struct fault *fault)

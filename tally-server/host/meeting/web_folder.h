@@ -18,6 +18,7 @@
 #define WEB_ADDRESSES WEB_FOLDER "/addresses"   /* email addresses by card; "": send no mail */
 #define WEB_MAILED    WEB_FOLDER "/mailed"      /* one mail status character for each card */
 #define WEB_PENDING   WEB_FOLDER "/pending"     /* the chair's command that is in progress */
+#define WEB_FINISHES  WEB_FOLDER "/finishes"    /* when the meeting ends if no command comes */
 #define WEB_VIEW      WEB_FOLDER "/view"        /* the state for the API, once the meeting starts */
 #define WEB_RUNNING   WEB_FOLDER "/running"     /* locked by the service */
 #define WEB_SOCKET    "socket"                  /* in WEB_FOLDER: the service's command socket */
@@ -25,6 +26,8 @@
 #define WEB_MISSING   "missing"                 /* a command: list who has not voted yet */
 
 enum { WEB_KEEP_DAYS = 90 };   /* members' names are deleted this long after the meeting */
+enum { WEB_IDLE_DAYS = 90 };   /* a meeting is finished this long after the last command */
+enum { WEB_DAY_S = 86400 };
 
 /* Reads a JSON file. Returns NULL if it is missing or malformed. */
 json_t *web_folder_read(const struct dir *home, const char *name);
@@ -39,6 +42,9 @@ void web_folder_speak(const json_t *draft);
 struct here *web_folder_new(const struct dir *home);
 /* Loads the meeting with here_load, and sets h->dir. */
 MUST_USE enum status web_folder_load(struct here *h, struct fault *fault);
+
+/* Deletes the uploaded member list, which may have columns that the meeting does not need. */
+MUST_USE enum status web_folder_forget_upload(const struct here *h, struct fault *fault);
 
 /* Logs the fault, whose text may name files, and makes the response a failure. */
 void web_folder_fail(struct envelope *response, const struct fault *fault);

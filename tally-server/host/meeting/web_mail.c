@@ -15,7 +15,7 @@
 #include <string.h>
 
 enum { NONE = '-', WAITING = 'w', SENDING = 'b', SENT = 's', REFUSED = 'r' };
-enum { FAILURE_PAUSE_MS = 60000, LIMIT_PAUSE_MS = 5000, TEXT_BYTES = 8192 };
+enum { RETRY_S = 60, DOUBLINGS_MAX = 6, ATTEMPTS_MAX = 6, LIMIT_PAUSE_S = 5, TEXT_BYTES = 8192 };
 
 const char *web_mail_state(char letter)
 {
@@ -115,7 +115,7 @@ static enum status ask_operator(struct web_mail *m, const struct here *h, struct
 	enum status st;
 
 	if (!auto_record_pending(&q, dir_path(&h->dir.home, HERE_KEYS).text) ||
-	    strcmp(q.id, m->asked) == 0)
+	    strcmp(q.id, m->asked) == 0 || clock_unix_s() < m->retry[HERE_MEMBERS].due_s)
 		return ST_NOT_FOUND;
 	m->card = HERE_MEMBERS;
 	(void)snprintf(text, sizeof(text), "%s\n%s\n\n%s\n\n    kalpis server approve %s\n", h->title,
@@ -131,12 +131,13 @@ static enum status ask_operator(struct web_mail *m, const struct here *h, struct
  * the others. */
 static enum status send_next(struct web_mail *m, struct web_chair *c, struct fault *fault)
 {
+	const uint64_t now_s = clock_unix_s();
 	enum status st = ask_operator(m, c->h, fault);
 
 	for (unsigned int i = 1; i <= HERE_MEMBERS && st == ST_NOT_FOUND; i++) {
 		const unsigned int card = m->card == HERE_MEMBERS ? i - 1 : (m->card + i) % HERE_MEMBERS;
 
-		if (c->mailed[card] != WAITING)
+		if (c->mailed[card] != WAITING || now_s < m->retry[card].due_s)
 			continue;
 		m->card = card;
 		if ((st = send_link(m, c->h, fault)) == ST_OK || st == ST_FORMAT)
@@ -145,14 +146,33 @@ static enum status send_next(struct web_mail *m, struct web_chair *c, struct fau
 	return st;
 }
 
+/* Counts a failure, and returns when to try again: after one minute, two, four, and so on. */
+static uint64_t back_off(unsigned int *count)
+{
+	const uint64_t wait_s = (uint64_t)RETRY_S << (*count < DOUBLINGS_MAX ? *count : DOUBLINGS_MAX);
+
+	++*count;
+	return clock_unix_s() + wait_s;
+}
+
+/* Every attempt uses up the server's shared limit, so an email that is deferred too often counts as
+ * refused. */
 static void take_result(struct web_mail *m, struct web_chair *c, enum smtp_verdict verdict)
 {
-	const bool is_refused = verdict == SMTP_BAD_ADDRESS || verdict == SMTP_REJECTED;
+	struct web_mail_retry *retry = &m->retry[m->card];
+	const bool is_refused = verdict == SMTP_BAD_ADDRESS || verdict == SMTP_REJECTED ||
+	                        (verdict == SMTP_DEFERRED && retry->deferrals + 1 == ATTEMPTS_MAX);
 	struct fault ignored;   /* at worst, the email is repeated after a restart */
 
-	if (verdict != SMTP_ACCEPTED && !is_refused)
-		m->paused_until_ms = clock_mono_ms() +
-		                     (verdict == SMTP_DEFERRED ? LIMIT_PAUSE_MS : FAILURE_PAUSE_MS);
+	if (verdict == SMTP_ACCEPTED || is_refused) {
+		*retry = (struct web_mail_retry){ .deferrals = 0 };
+		m->failures = 0;
+	} else if (verdict == SMTP_DEFERRED) {
+		retry->due_s = back_off(&retry->deferrals);
+		m->paused_until_s = clock_unix_s() + LIMIT_PAUSE_S;
+	} else {
+		m->paused_until_s = back_off(&m->failures);
+	}
 	if (m->card == HERE_MEMBERS) {
 		if (verdict != SMTP_ACCEPTED && !is_refused)
 			m->asked[0] = '\0';
@@ -173,9 +193,9 @@ bool web_mail_step(struct web_mail *m, struct web_chair *c)
 			return true;
 		take_result(m, c, result.verdict);
 	}
-	if (!c->h->has_cards || clock_mono_ms() < m->paused_until_ms)
+	if (!c->h->has_cards || clock_unix_s() < m->paused_until_s)
 		return false;
 	if ((st = send_next(m, c, &ignored)) != ST_OK && st != ST_NOT_FOUND && st != ST_FORMAT)
-		m->paused_until_ms = clock_mono_ms() + LIMIT_PAUSE_MS;
+		m->paused_until_s = clock_unix_s() + LIMIT_PAUSE_S;
 	return st == ST_OK;
 }

@@ -18,6 +18,7 @@
 #include "tally-server/host/meeting/phone_trustees.h"
 #include "tally-server/host/meeting/phones.h"
 #include "tally-server/host/meeting/projector.h"
+#include "tally-server/host/meeting/record.h"
 #include "tally-server/host/meeting/recovery.h"
 #include "tally-server/host/meeting/state.h"
 #include "tally-server/host/meeting/voting.h"
@@ -34,7 +35,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-enum { TICK_MS = 1000, MAIL_MS = 20, DAY_S = 86400 };
+enum { TICK_MS = 1000, MAIL_MS = 20 };
 
 /* --- starting -------------------------------------------------------------------------------- */
 
@@ -96,7 +97,8 @@ static enum status prepare(struct here *h, struct fault *fault)
 	enum status st = make_folders(&h->dir.home, fault);
 
 	(void)snprintf(h->origin, sizeof(h->origin), "%s", h->hosted->origin);
-	if (st != ST_OK || (st = unlock_keys(h, fault)) != ST_OK || h->is_open)
+	if (st != ST_OK || (st = web_folder_forget_upload(h, fault)) != ST_OK ||
+	    (st = unlock_keys(h, fault)) != ST_OK || h->is_open)
 		return st;
 	if ((!dir_has(&h->dir.gateway, "gateway.ini") &&
 	     (st = here_serve_placeholder(h, fault)) != ST_OK) ||
@@ -195,6 +197,39 @@ static json_t *find_unfinished(const struct web_chair *c)
 	       json_pack("{s:s, s:i}", "order", "close", "round", (int)c->h->round);
 }
 
+static bool is_abandoned(const struct web_chair *c)
+{
+	return clock_unix_s() >= c->finishes_s;
+}
+
+/* Returns the order that finishes an abandoned meeting. An open vote is given up, because ending it
+ * may need the chair or the trustees. If finishing fails, it is tried again after a day. */
+static json_t *give_up(struct web_chair *c)
+{
+	struct here *h = c->h;
+
+	conductor_stop(h->conductor);
+	here_note(h, "The chair did nothing for %d days, so the server finished the meeting.",
+	          WEB_IDLE_DAYS);
+	if (h->is_open)
+		here_note(h, "Secret ballot %u was not completed, and has no result.", h->round);
+	for (struct here_question *q = h->question; q < h->question + h->questions; q++)
+		q->state = q->state == HERE_OPEN ? HERE_READY : q->state;
+	h->is_open = false;
+	c->finishes_s = clock_unix_s() + WEB_DAY_S;
+	(void)alarm(WEB_DAY_S);
+	return json_pack("{s:s}", "order", "finish");
+}
+
+static void load_deadline(struct web_chair *c)
+{
+	json_t *stored = web_folder_read(&c->h->dir.home, WEB_FINISHES);
+
+	web_chair_finish_at(c, stored != NULL ? (uint64_t)json_integer_value(json_array_get(stored, 0)) :
+	                    clock_unix_s() + (uint64_t)WEB_IDLE_DAYS * WEB_DAY_S);
+	json_decref(stored);
+}
+
 static enum status serve(struct web_chair *c, struct fault *fault)
 {
 	uint64_t tick_ms = 0;
@@ -203,18 +238,22 @@ static enum status serve(struct web_chair *c, struct fault *fault)
 	enum status st;
 
 	web_mail_start(&mail, c);
+	load_deadline(c);
 	if ((st = announce(c, fault)) == ST_OK && (st = prepare(c->h, fault)) == ST_OK &&
-	    (st = resume_vote(c, fault)) == ST_OK && (order = find_unfinished(c)) != NULL)
+	    !is_abandoned(c) && (st = resume_vote(c, fault)) == ST_OK &&
+	    (order = find_unfinished(c)) != NULL)
 		st = carry_out(c, order, fault);
 	if (st == ST_OK)
 		(void)dir_remove(&c->h->dir.home, WEB_PENDING);
 	while (st == ST_OK) {
-		if (clock_mono_ms() >= tick_ms) {
+		if (!is_abandoned(c) && clock_mono_ms() >= tick_ms) {
 			follow_vote(c);
 			web_chair_publish(c);
 			tick_ms = clock_mono_ms() + TICK_MS;
 		}
-		if ((order = web_chair_receive(c, web_mail_step(&mail, c) ? MAIL_MS : TICK_MS)) != NULL)
+		order = is_abandoned(c) ? give_up(c) :
+		        web_chair_receive(c, web_mail_step(&mail, c) ? MAIL_MS : TICK_MS);
+		if (order != NULL)
 			st = carry_out(c, order, fault);
 	}
 	web_mail_stop(&mail);
@@ -237,10 +276,11 @@ static enum status conclude(const struct dir *home, struct fault *fault)
 	} else if (strcmp(web_folder_text(view, "phase"), "final") != 0) {
 		dir_empty(home, HERE_KEYS);
 		(void)json_object_del(meeting, "busy");
+		(void)json_object_del(meeting, "undo");
 		(void)json_object_set_new(meeting, "messages", json_array());
 		(void)json_object_update_new(view, json_pack(
 			"{s:s, s:I, s:I}", "phase", "final", "closes", now, "deletes",
-			now + (json_int_t)WEB_KEEP_DAYS * DAY_S));
+			now + (json_int_t)WEB_KEEP_DAYS * WEB_DAY_S));
 		st = web_folder_write(home, WEB_VIEW, view, fault);
 	} else if (deletes != 0 && now >= deletes) {
 		st = web_folder_delete(home, fault);

@@ -2,7 +2,7 @@
  * agenda, and waiting for the server. */
 import { OrganisersDialog } from "../organisers.tsx";
 import { Button, Note } from "../ui.tsx";
-import { count, listOf, say } from "../words.ts";
+import { count, dateOf, listOf, say } from "../words.ts";
 import { AgendaEditor } from "./agenda.tsx";
 import { AttendanceDialog, attendanceOf } from "./attendance.tsx";
 import { BeginDialog, TrusteesDialog } from "./dialogs.tsx";
@@ -107,7 +107,17 @@ export function preparationScene(desk: Desk): Scene {
     sign: ["blue", "people", hasBegun ? say("In session") : say("Not begun yet")],
     line: count("%u member", "%u members", desk.meeting.members.length),
     title: hasBegun ? say("Cards, tablet and key") : say("Before you begin"),
-    body: <Preparations {...desk} />,
+    body: (
+      <>
+        <Preparations {...desk} />
+        <Note>
+          {say(
+            "If you change nothing until %s, the server finishes this meeting.",
+            dateOf(desk.meeting.finishes, desk.store.election.zone),
+          )}
+        </Note>
+      </>
+    ),
     main,
   };
 }

@@ -110,6 +110,7 @@ export interface Meeting {
   readonly is_down?: boolean;
   readonly prompt?: Prompt;
   readonly room?: readonly RoomLine[];
+  readonly finishes: number;
   readonly undo?: readonly string[];
 }
 
