@@ -1,6 +1,7 @@
 """
 api_cases.py: drafts, member lists and votes for the tests of the server's API.
 """
+import json
 import os
 import re
 import subprocess
@@ -48,6 +49,14 @@ def member_list(count, stem="member"):
 def workbook(s, **sheets):
     excel(s.path("upload.xlsx"), [Sheet(name, rows) for name, rows in sheets.items()])
     return read(s.path("upload.xlsx"))
+
+
+def add_provider(s, **changes):
+    """An identity provider that nobody contacts, as the operator's command would store it."""
+    os.makedirs(s.path("home", "providers"), exist_ok=True)
+    with open(s.path("home", "providers", "staff"), "w") as f:
+        json.dump({"name": "staff", "label": "Wend Staff Login", "issuer": "http://localhost:1",
+                   "claim": "sub", "pattern": "S[0-9]{3}", "example": "S123", **changes}, f)
 
 
 def blocked(election):

@@ -175,7 +175,7 @@ static bool is_anonymous(const struct odd *o, size_t row)
 		if (table_text(o->t, row, o->c->name[i])[0] != '\0')
 			return false;
 	return o->wish->needs_emails && strchr(cell(o, row, COLUMN_EMAIL), '@') == NULL &&
-	       cell(o, row, COLUMN_NUMBER)[0] == '\0';
+	       cell(o, row, COLUMN_NUMBER)[0] == '\0' && !wish_signs_in(o->wish, o->t, row);
 }
 
 /*
@@ -196,7 +196,8 @@ static void find_unlike(struct odd *o)
 		              (is_lone || has_odd_name || table_filled(o->t, i) == 1);
 
 		/* If no heading was recognised, the rows before the first address may be the heading. */
-		is_leading = is_leading && !has_email(o, i);
+		is_leading = is_leading && !has_email(o, i) &&
+		             (i == o->c->first || !wish_signs_in(o->wish, o->t, i));
 		if ((is_odd && !is_incomplete(o, i, &number, &name)) || is_leading ||
 		    is_anonymous(o, i) || o->row[i] == FATE_UNDECIDED)
 			put_in(o, i, &GROUP);
