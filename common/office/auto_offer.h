@@ -20,7 +20,7 @@ struct auto_server {
 	size_t card_len;
 	uint8_t gateway_key[CARD_KEY_BYTES];      /* from its /peer: the gateway's Ed25519 key */
 	uint8_t gateway_curve_key[CARD_KEY_BYTES];
-	bool has_ballots;                         /* its latest /peer reports undelivered ballots */
+	bool has_ballots;                         /* its gateway may have undelivered ballots */
 };
 
 struct auto_offer {

@@ -91,8 +91,7 @@ struct auto_verdict auto_policy_decide(const struct auto_facts *f);
  * that need no approval from the operator. Before there is a tally, the caller doubles it for
  * weights. */
 uint32_t auto_policy_group_min(bool is_meeting);
-/* With partners: the servers whose ballots an `end` may lose, although they are known to have some
- * or, in the case of this server, may have some. */
+/* With partners: the servers that still owe and may have ballots, which an `end` would lose. */
 trustee_set auto_policy_dropped(const struct auto_facts *f);
 /* With partners: the servers whose node has not cosigned `end`. */
 trustee_set auto_policy_silent(const struct auto_facts *f);

@@ -1,8 +1,10 @@
 /*
  * test_auto_policy.c: each clause of docs/spec/auto-trustee.md, and the sentences about the key.
  */
+#include "common/base/file.h"
 #include "common/office/auto_record.h"
 #include "common/office/key_holders.h"
+#include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 
 #include <stdio.h>
@@ -545,6 +547,22 @@ static void the_record_keeps_when_the_end_and_each_mix_step_were_first_seen(void
 	assert_int_equal(last.gap_to, 0);
 }
 
+static void a_record_of_the_earlier_length_is_read(void **state)
+{
+	uint8_t bytes[80] = "kalpis-clock-01\n";
+	const char *folder = scratch_folder(), *path = scratch_path("clock");
+	struct auto_clock c;
+
+	bytes[79] = 7;
+	assert_int_equal(file_write(path, bytes, sizeof(bytes), FILE_REPLACE, FILE_PRIVATE), ST_OK);
+	assert_true(auto_record_clock(&c, folder));
+	assert_int_equal(c.gap_to, 7);
+	assert_int_equal(c.signed_at, 0);
+	assert_int_equal(file_write(path, bytes, 79, FILE_REPLACE, FILE_PRIVATE), ST_OK);
+	assert_false(auto_record_clock(&c, folder));
+	scratch_remove();
+}
+
 static uint64_t gap_to(struct auto_clock last, uint64_t now, uint64_t finish, uint8_t end)
 {
 	const struct auto_clock seen = { .now = now, .finish = finish, .end_block = { end } };
@@ -624,6 +642,7 @@ int main(void)
 		cmocka_unit_test(only_the_server_whose_mix_step_is_overdue_is_replaced),
 		cmocka_unit_test(with_one_partner_a_gap_during_voting_interrupts_too),
 		cmocka_unit_test(the_record_keeps_when_the_end_and_each_mix_step_were_first_seen),
+		cmocka_unit_test(a_record_of_the_earlier_length_is_read),
 		cmocka_unit_test(a_gap_over_five_minutes_that_ends_after_the_recorded_finish_interrupts),
 		cmocka_unit_test(the_sentence_follows_the_signed_names),
 	};
