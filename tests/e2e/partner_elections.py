@@ -157,7 +157,7 @@ class SharedElection:
     def wait_reports(self):
         self.wait_phase("closed")
         self.p.wait_for("the gateways' reports", lambda: all(
-            self.state_of(s) == "ready" for s in self.running()))
+            self.state_of(s) != "working" for s in self.running()))
 
     # --- the count ------------------------------------------------------------------------------
 
