@@ -15,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { HOST_BYTES = 256 + 8 };
+enum { HOST_BYTES = 256 + 8, CONNECT_S = 20 };
 
 struct transfer {
 	const struct https_policy *policy;
@@ -154,6 +154,7 @@ static bool configure(struct transfer *t)
 	       curl_easy_setopt(c, CURLOPT_NOSIGNAL, 1L) == CURLE_OK &&
 	       curl_easy_setopt(c, CURLOPT_QUICK_EXIT, 1L) == CURLE_OK && t->r->timeout_ms > 0 &&
 	       curl_easy_setopt(c, CURLOPT_TIMEOUT_MS, (long)t->r->timeout_ms) == CURLE_OK &&
+	       curl_easy_setopt(c, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_S) == CURLE_OK &&
 	       curl_easy_setopt(c, CURLOPT_ERRORBUFFER, t->error) == CURLE_OK &&
 	       curl_easy_setopt(c, CURLOPT_OPENSOCKETFUNCTION, on_socket) == CURLE_OK &&
 	       curl_easy_setopt(c, CURLOPT_OPENSOCKETDATA, t) == CURLE_OK &&

@@ -461,12 +461,14 @@ static unsigned int refresh_partner(struct call *c)
 	const struct dir folder = folders_of(&c->settings.home, FOLDERS_ELECTIONS, c->election.id);
 	const enum status st = c->election.is_started ? offers_unpack(c, NULL) : ST_OK;
 	struct election_dir dir;
+	enum hosted_need need;
 
 	if (st != ST_OK)
 		return call_fail(c, "folder-failed", st);
 	layout_online(&dir, &folder);
-	c->response.head = json_pack("{s{ss sb}}", "facts", "service",
-	                             hosted_need(&dir) == HOSTED_ALWAYS ? "always" : "daily",
+	need = hosted_need(&dir);
+	c->response.head = json_pack("{s{ss sb}}", "facts", "service", need == HOSTED_ALWAYS ?
+	                             "always" : need == HOSTED_DAILY ? "daily" : "never",
 	                             "keeps_ports", hosted_needs_ports(&dir));
 	return 0;
 }

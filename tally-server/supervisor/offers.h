@@ -12,7 +12,8 @@
 /* POST /offers. It cannot write to elections' folders, so it keeps an accepted offer in the
  * database, as the election's summary. */
 call_handler offers_receive;
-/* Creates the folder of c->election from its accepted offer, unless that has been done. */
+/* Creates the folder of c->election from its accepted offer. The revision then becomes 2, so that
+ * this happens only once, even after the folder has been emptied. */
 MUST_USE enum status offers_unpack(struct call *c, struct fault *fault);
 
 #endif

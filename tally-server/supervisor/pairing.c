@@ -19,7 +19,7 @@
 #include <sys/time.h>
 #include <unistd.h>
 
-enum { REQUEST_MS = 20000, BOTH_MS = 90000, CONNECT_S = 5, LISTEN_S = 20, ANSWER_BYTES = 8192 };
+enum { REQUEST_MS = 30000, BOTH_MS = 100000, CONNECT_S = 5, LISTEN_S = 20, ANSWER_BYTES = 8192 };
 enum { TESTS_PER_CLIENT = 120, TESTS_AT_ONCE = 16, ADDRESSES_MAX = 4, BACKLOG = 16 };
 
 static const char *const PROBLEMS[PAIRING_PROBLEMS] = {
