@@ -209,10 +209,10 @@ void child_begin(struct child_slot *slot, pid_t pid)
 	slot->pid = pid;
 	slot->started_ms = clock_mono_ms();
 	if (pid == 0)
-		child_end(slot);
+		child_note_end(slot);
 }
 
-void child_end(struct child_slot *slot)
+void child_note_end(struct child_slot *slot)
 {
 	const uint64_t now = clock_mono_ms();
 

@@ -46,7 +46,7 @@ bool child_is_due(const struct child_slot *slot);
 void child_begin(struct child_slot *slot, pid_t pid);
 /* Records that the child has been reaped. The restart delay doubles with each short run, up to 4
  * seconds. */
-void child_end(struct child_slot *slot);
+void child_note_end(struct child_slot *slot);
 /* Sends SIGTERM to the slot's child, if it is running. */
 void child_stop(const struct child_slot *slot);
 /* Reaps an ended child, after killing what is left of its process group.  0: none has ended. */

@@ -199,12 +199,12 @@ static void take_exit(struct launcher *l, pid_t pid, int how)
 	          pid == l->front.pid ? "front-ended" :
 	          pid == l->sign_in.pid ? "sign-in-ended" : "gateway-ended");
 	if (pid == l->sign_in.pid)
-		child_end(&l->sign_in);
+		child_note_end(&l->sign_in);
 	if (pid == l->front.pid)
-		child_end(&l->front);
+		child_note_end(&l->front);
 	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++)
 		if (g->slot.pid == pid) {
-			child_end(&g->slot);
+			child_note_end(&g->slot);
 			link_to_front(l, g->name);
 			log_number(&line, "election", g->id);
 		}

@@ -40,7 +40,8 @@ static int run_serve(void)
 	struct fault fault = { 0 };
 
 	return find_folders(!has_no_web, &fault) == ST_OK &&
-	       serve_run(&home, &run, !has_no_web, &fault) == ST_OK ? CLI_YES : cli_fault(&fault);
+	       serve_supervise(&home, &run, !has_no_web, &fault) == ST_OK ?
+	       CLI_YES : cli_fault(&fault);
 }
 
 static int run_web(void)

@@ -61,7 +61,7 @@ static void take_exit(struct supervisor *s, pid_t pid, int how)
 
 	if (pid == s->web.pid || pid == s->backup.pid) {
 		log_exit(pid == s->web.pid ? "launcher-ended" : "backup-ended", how);
-		child_end(pid == s->web.pid ? &s->web : &s->backup);
+		child_note_end(pid == s->web.pid ? &s->web : &s->backup);
 	} else if (services_take_exit(&s->services, pid, how)) {
 		s->update_ms = 0;
 	} else if (s->workers > 0) {
@@ -199,8 +199,8 @@ static enum status check_settings(const struct dir *home, const struct dir *run,
 	return st;
 }
 
-enum status serve_run(const struct dir *home, const struct dir *run, bool has_web,
-                      struct fault *fault)
+enum status serve_supervise(const struct dir *home, const struct dir *run, bool has_web,
+                            struct fault *fault)
 {
 	static struct supervisor s;
 	const struct path socket = dir_path(home, FOLDERS_SOCKET);

@@ -11,7 +11,7 @@
 
 /* Runs until SIGTERM or SIGINT. With has_web it also keeps the launcher of the web processes
  * running (launcher.h). */
-MUST_USE enum status serve_run(const struct dir *home, const struct dir *run, bool has_web,
-                               struct fault *fault);
+MUST_USE enum status serve_supervise(const struct dir *home, const struct dir *run, bool has_web,
+                                     struct fault *fault);
 
 #endif

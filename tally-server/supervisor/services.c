@@ -198,19 +198,19 @@ bool services_take_exit(struct services *s, pid_t pid, int how)
 {
 	for (struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
 		if (e->settler.pid == pid) {
-			child_end(&e->settler);
+			child_note_end(&e->settler);
 			if (how == 0)
 				e->settler = (struct child_slot){ 0 };
 			return true;
 		}
 		if (e->fetcher.pid == pid) {
-			child_end(&e->fetcher);
+			child_note_end(&e->fetcher);
 			if (!WIFSIGNALED(how) || WTERMSIG(how) != SIGTERM)
 				log_event(LOG_LEVEL_WARN, "fetcher-ended", e->id, how);
 			return true;
 		}
 		if (e->service.pid == pid) {
-			child_end(&e->service);
+			child_note_end(&e->service);
 			e->has_ended = true;
 			e->revision = how == 0 ? e->revision : 0;
 			s->restarts += how != 0;
