@@ -10,6 +10,7 @@
 #include "crypto/rng.h"
 #include "tally-server/host/online/home.h"
 #include "tally-server/host/online/mail.h"
+#include "tally-server/host/online/test_mail.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/backups.h"
 #include "tally-server/supervisor/operator/notice.h"
@@ -23,7 +24,7 @@ enum step {
 	DOMAIN, OPERATOR, ORGANISERS, FROM, SERVER, USER, PASSWORD, PER_HOUR, PER_DAY, CONTACT,
 	BACKUP_PORT, BACKUP, STEPS
 };
-enum { CODE_TRIES = 3, KEY_TEXT = 2 * SEALED_FILE_KEY_BYTES + 1 };
+enum { KEY_TEXT = 2 * SEALED_FILE_KEY_BYTES + 1 };
 
 static const struct {
 	const char *section, *key, *text;
@@ -174,23 +175,11 @@ static enum status test_domain(const struct setup *u, const char *earlier, struc
 
 static enum status test_mail(const struct setup *u, struct fault *fault)
 {
-	char text[DIR_TEXT], number[16], typed[TALK_LINE];
-	uint32_t random;
-	enum status st;
+	const struct test_mail mail = test_mail_make();
+	const enum status st = notice_send(&u->s, talk_word("Test of the election server"), mail.text,
+	                                   fault);
 
-	rng_bytes(&random, sizeof(random));
-	(void)snprintf(number, sizeof(number), "%06u", random % 1000000);
-	(void)snprintf(text, sizeof(text), talk_word("Kalpis can send mail. Your test number is %s."),
-	               number);
-	st = notice_send(&u->s, talk_word("Test of the election server"), text, fault);
-	for (int i = 0; st == ST_OK && u->is_asking && i < CODE_TRIES; i++) {
-		if (talk_ask(typed, "Type the number that was just mailed to you") != ST_OK)
-			return ST_DENIED;
-		if (strcmp(typed, number) == 0)
-			return ST_OK;
-	}
-	return st == ST_OK && u->is_asking ?
-	       fault_set(fault, ST_AGAIN, "that is not the number in the mail") : st;
+	return st == ST_OK && u->is_asking ? test_mail_confirm(&mail, fault) : st;
 }
 
 static enum status test_backup(const struct setup *u, struct fault *fault)
