@@ -14,17 +14,17 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "crypto/rng.h"
 #include "tally-server/host/backup/offsite.h"
 #include "tally-server/host/online/members_import.h"
 #include "tally-server/host/online/members.h"
+#include "tally-server/host/online/test_mail.h"
 #include "tally-server/host/partner_list.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-enum { ORIGIN_BYTES_MAX = 64, NUMBER_MAX = 65535, NAME_BYTES_MAX = 100, CODE_TRIES = 3 };
+enum { ORIGIN_BYTES_MAX = 64, NUMBER_MAX = 65535, NAME_BYTES_MAX = 100 };
 enum { MAILS_MAX = 1000000, SERVER_MINIMUM = 5 };
 
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789.-"
@@ -120,23 +120,12 @@ static enum status check_mail_server(struct online *o, enum answer which, struct
 
 static enum status confirm_mail(const struct online *o, struct fault *fault)
 {
-	char text[ONLINE_TEXT], number[16], typed[TALK_LINE];
-	uint32_t random;
-	enum status st;
+	const struct test_mail mail = test_mail_make();
+	enum status st = outbox_test(o, mail.text, fault);
 
-	rng_bytes(&random, sizeof(random));
-	(void)snprintf(number, sizeof(number), "%06u", random % 1000000);
-	(void)snprintf(text, sizeof(text), talk_word("Kalpis can send mail. Your test number is %s."),
-	               number);
-	if ((st = outbox_test(o, text, fault)) != ST_OK || !o->is_asking)
+	if (st != ST_OK || !o->is_asking)
 		return st;
-	for (int i = 0; i < CODE_TRIES; i++) {
-		if (talk_ask(typed, "Type the number that was just mailed to you") != ST_OK)
-			return talk_interrupted(fault);
-		if (strcmp(typed, number) == 0)
-			return ST_OK;
-	}
-	return fault_set(fault, ST_AGAIN, "that is not the number in the mail");
+	return (st = test_mail_confirm(&mail, fault)) == ST_DENIED ? talk_interrupted(fault) : st;
 }
 
 /* Sends a test mail. If the test fails, any mail setting may be wrong, so all their questions are
