@@ -164,12 +164,14 @@ $(E2E_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(LIBTEST) $(LIBSERVER) $(
 	$(if $(V),,@echo "  link  $@")
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $< $(LIBTEST) $(LIBSERVER) $(ONLINE_AR) $(ONLINE_LIBS) -lcmocka
 
-# Libraries for LD_PRELOAD that replace a process's clock, ports or sound card.
+# Libraries for LD_PRELOAD that replace a process's clock, ports or sound card, or test its
+# confinement.
 LATE := $(patsubst tests/e2e/late/%.c,$(BUILD)/tests/e2e/%.so,$(wildcard tests/e2e/late/*.c))
 $(LATE): $(BUILD)/tests/e2e/%.so: tests/e2e/late/%.c
 	@mkdir -p $(@D)
 	$(if $(V),,@echo "  link  $@")
-	$(Q)$(CC) $(CFLAGS_ALL) -fPIC -shared -o $@ $<
+	$(Q)$(CC) $(CFLAGS_ALL) -I. -fPIC -shared -o $@ $<
+$(BUILD)/tests/e2e/key_probe.so: common/base/broker.c
 
 define cheap
 $(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(PARTS_$(1))

@@ -4,6 +4,7 @@
 #include "common/office/office.h"
 
 #include "common/audit/cache.h"
+#include "common/base/broker.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/text/hex.h"
@@ -54,7 +55,7 @@ enum status office_open(FILE **out, const char *path, const char *from, struct f
 {
 	enum status st;
 
-	*out = fopen(path, "rbe");
+	*out = broker_fopen(path);
 	if (*out == NULL) {
 		st = file_status(errno);
 		(void)fault_set(fault, ST_NOT_FOUND, "%s cannot be opened", path);
