@@ -88,7 +88,7 @@ static bool is_listed(const char *list, const char *host,
 
 	while (next_entry(entry, &list))
 		if (parse_network(&n, entry) ? contains(&n, address) :
-		                               host != NULL && is_name(entry) && strcasecmp(entry, host) == 0)
+		    host != NULL && is_name(entry) && strcasecmp(entry, host) == 0)
 			return true;
 	return false;
 }

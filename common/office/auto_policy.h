@@ -48,7 +48,7 @@ struct auto_partner_facts {
 	/* From the proposal. */
 	bool is_requested;            /* home's trustee has approved it */
 	uint64_t new_closes;          /* `extend` */
-	unsigned int reporter;        /* `kiosk-closing`: the gateway's server, from 1; 0: no server's */
+	unsigned int reporter;        /* `kiosk-closing`: the gateway's server, from 1, or 0 */
 	bool has_usual_mixers;        /* `mixers`: the members are those of mixing_suggest */
 
 	/* From this server's clock and its record (struct auto_clock). */

@@ -114,6 +114,7 @@ static bool cancellation(FILE *out, const struct auto_run *run)
 
 static bool announcement(FILE *out, const struct auto_run *run)
 {
+	/* NOLINTBEGIN(bugprone-suspicious-missing-comma): each entry has its own index */
 	static const char *const NOTICES[] = {
 		[NOTICE_CORRECTION] = WORDS("The organiser wants to show voters a correction."),
 		[NOTICE_WITHDRAWAL] = WORDS("The organiser wants to withdraw an option, so that it cannot "
@@ -128,6 +129,7 @@ static bool announcement(FILE *out, const struct auto_run *run)
 		[DECISION_ANNULLED] = WORDS("The organiser wants to annul a result."),
 		[DECISION_OTHER] = WORDS("The organiser wants to add a ruling to the result."),
 	};
+	/* NOLINTEND(bugprone-suspicious-missing-comma) */
 	const struct manifest *m = run->facts.m;
 	struct amend_notice n;
 

@@ -161,7 +161,7 @@ class Home(Election):
                    for i, s in enumerate(self.partners, 1)])
         self.start_own_node()
         self.p.wait_for("the key", self.take_ceremony_step)
-        voters = self.write("keys/voters", b"".join(b"all 1 %d\n" % (i + 1) for i in range(MEMBERS)))
+        voters = self.write("keys/voters", b"".join(b"all 1 %d\n" % i for i in range(MEMBERS)))
         roll = self.officer("enrol", "--key", self.path("keys", "registrar.key"), *self.secret(),
                             "--voters", voters)
         self.submit(*glob.glob(f"{roll}/*.tx"))

@@ -53,7 +53,8 @@ class PartnerKeys(ServerKeys):
 
     def offer(self, own):
         """The file of common/office/auto_offer.c."""
-        data = b"kalpis-offer-01\n" + struct.pack(">IIBB", MEMBERS, self.definition["closes"], own, 3)
+        data = struct.pack(">16sIIBB", b"kalpis-offer-01\n", MEMBERS, self.definition["closes"],
+                           own, len(HOSTS))
         for i in ALL:
             keys = read(self.gateway(i)).decode().split()
             data += (vector(HOSTS[i].encode()) + vector(self.origins[i].encode()) + b"\1" +

@@ -261,8 +261,10 @@ static void join(unsigned int n, enum auto_task task, enum tx_type proposal)
 	m.trustees_len = m.remote.gateways_len = (uint16_t)n;
 	m.threshold = n == 2 ? 2 : 3;
 	m.batch_min = m.units_len = m.styles_len = 1;
-	m.day = (struct manifest_day){ .closes = CLOSES, .finish_minutes = 5,
-	                               .card_changes = { 600, 0, 0, 60 }, .closes_automatically = true };
+	m.day = (struct manifest_day){
+		.closes = CLOSES, .finish_minutes = 5, .card_changes = { 600, 0, 0, 60 },
+		.closes_automatically = true,
+	};
 	f.confirmed = f.cosigners = n;
 	f.offer = &offer;
 }
@@ -420,7 +422,7 @@ static void late_or_long_extensions_and_late_cancellations_are_asked_about(void 
 	f.partners.now = SIGNED + DAY - 1;
 	expect_yes();
 	f.partners.now++;
-	f.partners.closes += 7 * DAY;
+	f.partners.closes = f.partners.new_closes;
 	expect_question(AUTO_CANCEL);
 	f.partners.has_opened = false;
 	expect_yes();

@@ -11,7 +11,7 @@ export interface KeyHolders {
 /** The host in a trustee name that starts with "server:", or "" for any other name. */
 export const hostOf = (name: string): string => /^server:([^/]*)/.exec(name)?.[1] ?? "";
 
-/** The host of the sign-in provider in the registrar's name, or "": common/office/sign_in_name.c. */
+/** The sign-in provider's host in the registrar's name, or "": common/office/sign_in_name.c. */
 export const signInHost = (registrar: string): string =>
   / \(OpenID Connect: ([^)]*)/.exec(registrar)?.[1] ?? "";
 
