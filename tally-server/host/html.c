@@ -24,7 +24,7 @@ void html_put_head(FILE *f, const char *language, const char *title)
 	              "input{display:block;box-sizing:border-box;width:100%%;padding:.6rem;"
 	              "font:inherit}</style>\n<title>", language);
 	html_put_text(f, title);
-	(void)fputs("</title>\n<h1>", f);
+	(void)fputs("</title>\n<header><h1>", f);
 	html_put_text(f, title);
-	(void)fputs("</h1>\n", f);
+	(void)fputs("</h1></header>\n", f);
 }

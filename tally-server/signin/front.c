@@ -1,6 +1,7 @@
 /*
  * front.c: the sign-in front's loop. Requests wait in a queue, so that a crowd neither overloads
- * the supervisor nor is turned away, and a slow provider holds up only its own members.
+ * the supervisor nor is turned away. No provider and no client can fill the queue, and a client
+ * with many requests does not delay the others.
  */
 #include "tally-server/signin/front.h"
 
@@ -17,7 +18,8 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { ACTIVE_MAX = 48, ACTIVE_EACH_MAX = 12, QUEUE_MAX = PEERS_MAX * 3 / 4 };
+enum { ACTIVE_MAX = 48, ACTIVE_EACH_MAX = 12 };
+enum { QUEUE_MAX = PEERS_MAX * 3 / 4, QUEUE_PROVIDER_MAX = 1000, QUEUE_CLIENT_MAX = 500 };
 enum { QUEUE_MS = 180000, ANSWER_MS = WORKER_TOTAL_MS + 10000, TRANSFER_MS = 5000, IDLE_MS = 1000 };
 enum { DAY_S = 24 * 3600 };
 
@@ -98,13 +100,28 @@ static void finish(struct front *f, struct waiter *w, struct envelope *answer)
 	peers_resume(&f->peers, &w->peer);
 }
 
-static bool has_room(const struct front *f, const struct waiter *w)
+static bool has_room(const struct front *f, const struct visit *v, bool may_repeat_client)
 {
 	size_t alike = 0;
 
-	for (size_t i = 0; i < f->active_count; i++)
-		alike += strcmp(f->active[i]->visit.provider, w->visit.provider) == 0;
+	for (size_t i = 0; i < f->active_count; i++) {
+		if (!may_repeat_client && strcmp(f->active[i]->visit.client, v->client) == 0)
+			return false;
+		alike += strcmp(f->active[i]->visit.provider, v->provider) == 0;
+	}
 	return f->active_count < ACTIVE_MAX && alike < ACTIVE_EACH_MAX;
+}
+
+static bool may_wait(const struct front *f, const struct visit *v)
+{
+	size_t provider = 0, client = 0;
+
+	for (const struct waiter *w = TAILQ_FIRST(&f->queue); w != NULL; w = TAILQ_NEXT(w, link)) {
+		provider += strcmp(w->visit.provider, v->provider) == 0;
+		client += strcmp(w->visit.client, v->client) == 0;
+	}
+	return f->peers.suspended < QUEUE_MAX && provider < QUEUE_PROVIDER_MAX &&
+	       client < QUEUE_CLIENT_MAX;
 }
 
 /* A request is small enough for the socket's buffer, so writing it does not block. */
@@ -114,7 +131,8 @@ static enum status ask(struct front *f, struct waiter *w)
 
 	if (st != ST_OK)
 		return st;
-	if ((st = envelope_write(&w->visit.request, w->socket, clock_mono_ms() + TRANSFER_MS)) != ST_OK) {
+	st = envelope_write(&w->visit.request, w->socket, clock_mono_ms() + TRANSFER_MS);
+	if (st != ST_OK) {
 		(void)close(w->socket);
 		return st;
 	}
@@ -123,13 +141,14 @@ static enum status ask(struct front *f, struct waiter *w)
 	return ST_OK;
 }
 
-static void serve_queue(struct front *f)
+static void serve_queue(struct front *f, bool may_repeat_client)
 {
 	const uint64_t now_ms = clock_mono_ms();
 
 	for (struct waiter *w = TAILQ_FIRST(&f->queue), *next; w != NULL; w = next) {
 		const bool is_late = now_ms >= w->deadline_ms;
-		const enum status st = !is_late && has_room(f, w) ? ask(f, w) : ST_AGAIN;
+		const enum status st = !is_late && has_room(f, &w->visit, may_repeat_client) ? ask(f, w) :
+		                       ST_AGAIN;
 
 		next = TAILQ_NEXT(w, link);
 		if (st == ST_AGAIN && !is_late)
@@ -180,7 +199,7 @@ static enum MHD_Result on_request(void *ctx, struct peer *c, const char *path, c
 	if (c->was_suspended)
 		return MHD_NO;
 	visit_read(&w->visit, c, path);
-	if (f->peers.suspended >= QUEUE_MAX)
+	if (!may_wait(f, &w->visit))
 		w->visit.outcome = OUTCOME_BUSY;
 	if (w->visit.request.head == NULL || w->visit.outcome == OUTCOME_BUSY)
 		return respond(f, w, &(struct envelope){ 0 });
@@ -222,7 +241,8 @@ enum status front_run(const char *socket, const char *supervisor, struct fault *
 		(void)poll(ready, f.active_count + 1, peers_has_work(&f.peers) ? 0 : IDLE_MS);
 		collect(&f, ready);
 		peers_run(&f.peers, clock_mono_ms());
-		serve_queue(&f);
+		serve_queue(&f, false);
+		serve_queue(&f, true);
 		log_flush();
 	}
 	log_counts(&f);

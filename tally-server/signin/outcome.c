@@ -101,6 +101,7 @@ static const struct {
 	[OUTCOME_TOKEN_EXPIRED] = { "token-expired", &UNTRUSTED },
 	[OUTCOME_TOKEN_EARLY] = { "token-early", &UNTRUSTED },
 	[OUTCOME_WRONG_SUBJECT] = { "wrong-subject", &UNTRUSTED },
+	[OUTCOME_OLD_LOGIN] = { "old-login", &UNTRUSTED },
 	[OUTCOME_LOW_ASSURANCE] = { "low-assurance", &LOW_ASSURANCE },
 	[OUTCOME_WRONG_CLAIM] = { "wrong-claim", &WRONG_CLAIM },
 	[OUTCOME_MISSING_CLAIM] = { "missing-claim", &MISSING_CLAIM },

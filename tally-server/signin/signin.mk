@@ -4,3 +4,5 @@ SIGNIN_SRC := $(filter-out %/main.c,$(wildcard tally-server/signin/*.c)) \
 	$(addprefix tally-server/host/,dir.c html.c https.c online/code_store.c online/identifier.c)
 SIGNIN_LIBS := -lcjose -lcrypto -lcurl -lmicrohttpd -ljansson -pthread $(SIGNER_LIBS)
 $(eval $(call program,kalpis-signin,tally-server/signin/main.c $(SIGNIN_SRC),$(OFFLINE_AR),$(SIGNIN_LIBS)))
+
+$(BUILD)/tests/fuzz/fuzz_sign_in $(BUILD)/libfuzzer/fuzz_sign_in: ALL_LIBS += -lcjose -lcrypto

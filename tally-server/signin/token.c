@@ -139,10 +139,11 @@ static bool has_accepted(const json_t *claim, const char *accepted)
 }
 
 enum outcome token_check_claims(const json_t *claims, const json_t *provider, const char *nonce,
-                                uint64_t now_s)
+                                uint64_t began_s, uint64_t now_s)
 {
 	const char *subject = identifier_field(claims, "sub"), *key;
 	const char *levels = identifier_field(provider, "acr");
+	const char *max_age = identifier_field(json_object_get(provider, "query"), "max_age");
 	json_t *required = json_object_get(provider, "required"), *values;
 	enum outcome outcome;
 
@@ -153,6 +154,9 @@ enum outcome token_check_claims(const json_t *claims, const json_t *provider, co
 		return OUTCOME_WRONG_NONCE;
 	if (subject[0] == '\0' || strlen(subject) > SUBJECT_BYTES)
 		return OUTCOME_MALFORMED;
+	if (max_age[0] != '\0' && json_number_value(json_object_get(claims, "auth_time")) +
+	                          strtod(max_age, NULL) + SKEW_S < (double)began_s)
+		return OUTCOME_OLD_LOGIN;
 	if (levels[0] != '\0' && !is_accepted(json_object_get(claims, "acr"), levels))
 		return OUTCOME_LOW_ASSURANCE;
 	json_object_foreach(required, key, values)
@@ -196,6 +200,7 @@ static cjose_jwk_t *read_key(const char *pem)
 	return jwk;
 }
 
+/* The assertion is dated back, in case the provider's clock is slow. */
 json_t *token_assert_client(const json_t *provider, uint64_t now_s)
 {
 	const char *client = identifier_field(provider, "client-id"), *compact;
@@ -212,7 +217,7 @@ json_t *token_assert_client(const json_t *provider, uint64_t now_s)
 	hex_encode(id, random, sizeof(random));
 	claims = json_pack("{ss ss ss ss sI sI}", "iss", client, "sub", client, "aud",
 	                   identifier_field(provider, "token_endpoint"), "jti", id, "iat",
-	                   (json_int_t)now_s, "exp", (json_int_t)now_s + ASSERTION_S);
+	                   (json_int_t)now_s - SKEW_S / 2, "exp", (json_int_t)now_s + ASSERTION_S);
 	payload = json_dumps(claims, JSON_COMPACT);
 	if (key != NULL && header != NULL && payload != NULL &&
 	    (jws = cjose_jws_sign(key, header, (uint8_t *)payload, strlen(payload), &error)) != NULL &&

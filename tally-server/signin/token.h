@@ -1,6 +1,6 @@
 /*
- * token.h: checks ID tokens as in OpenID Connect Core 3.1.3.7, and signs client assertions. libcjose
- * does all of JOSE. Nothing here reads a file, a socket or the clock.
+ * token.h: checks ID tokens as in OpenID Connect Core 3.1.3.7, and signs client assertions.
+ * libcjose does all of JOSE. Nothing here reads a file, a socket or the clock.
  *
  * `provider` has the operator's settings (tally-server/supervisor/signin/providers.h).
  */
@@ -20,9 +20,9 @@ enum outcome token_verify(json_t **claims, const char *token, const json_t *keys
 /* Checks the issuer and the audience. */
 enum outcome token_check_parties(const json_t *claims, const json_t *provider);
 /* Checks an ID token's parties, times, nonce and subject, and the values that the operator
- * requires. */
+ * requires. If the request had max_age, the login must not be older than that was at began_s. */
 enum outcome token_check_claims(const json_t *claims, const json_t *provider, const char *nonce,
-                                uint64_t now_s);
+                                uint64_t began_s, uint64_t now_s);
 /* Returns a new string with the assertion for private_key_jwt, or NULL if the key is unusable. */
 json_t *token_assert_client(const json_t *provider, uint64_t now_s);
 

@@ -16,7 +16,8 @@
 
 enum { PAGE_BYTES = 32 << 10, COOKIE_BYTES = 512 };
 
-static const char POLICY[] = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
+static const char POLICY[] =
+	"default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
 static const char START[] = "/start/", CALLBACK[] = "/callback/";
 
 /* The prefix keeps the elections' host names from setting this cookie. It needs HTTPS. */
@@ -39,15 +40,15 @@ static const char *argument(const struct peer *c, const char *key)
 	return value_of(c, MHD_GET_ARGUMENT_KIND, key);
 }
 
-/* TARA reports a cancellation as user_cancel. */
-static enum outcome read_error(struct visit *v, const char *error)
+/* Caddy puts the client's address last. One customer can use all of an IPv6 /64. */
+static void read_client(struct visit *v, const char *clients)
 {
-	(void)snprintf(v->error, sizeof(v->error), "%.*s",
-	               (int)strspn(error, "abcdefghijklmnopqrstuvwxyz_"), error);
-	if (identifier_is_among("access_denied user_cancel", error))
-		return OUTCOME_CANCELLED;
-	return identifier_is_among("server_error temporarily_unavailable", error) ?
-	       OUTCOME_PROVIDER_DOWN : OUTCOME_PROVIDER_ERROR;
+	const char *last = strrchr(clients, ' ') == NULL ? clients : strrchr(clients, ' ') + 1;
+	size_t len = 0;
+
+	for (unsigned int colons = 0; last[len] != '\0' && colons < 4; len++)
+		colons += last[len] == ':';
+	(void)snprintf(v->client, sizeof(v->client), "%.*s", (int)len, last);
 }
 
 /* Returns what a worker needs, or NULL if the callback is refused. A callback that does not match
@@ -55,6 +56,7 @@ static enum outcome read_error(struct visit *v, const char *error)
 static json_t *read_callback(struct visit *v, const struct peer *c, const char *provider)
 {
 	const char *state = argument(c, "state"), *issuer = argument(c, "iss");
+	const char *error = argument(c, "error");
 	json_t *callback = NULL;
 	struct attempt a;
 
@@ -63,14 +65,15 @@ static json_t *read_callback(struct visit *v, const struct peer *c, const char *
 	v->ends_attempt = v->outcome == OUTCOME_OK || v->outcome == OUTCOME_PAGE_EXPIRED;
 	if (!attempt_read_name(v->name, state, '.'))
 		memcpy(v->name, a.name, sizeof(v->name));
-	if (v->outcome == OUTCOME_OK && (argument(c, "error")[0] != '\0' ||
-	                                 argument(c, "code")[0] == '\0'))
-		v->outcome = read_error(v, argument(c, "error"));
+	if (v->outcome == OUTCOME_OK)
+		(void)snprintf(v->error, sizeof(v->error), "%.*s",
+		               (int)strspn(error, "abcdefghijklmnopqrstuvwxyz_"), error);
 	if (v->outcome == OUTCOME_OK && !attempt_read_name(v->provider, provider, '\0'))
 		v->outcome = OUTCOME_OTHER_PROVIDER;
 	if (v->outcome == OUTCOME_OK &&
-	    (callback = json_pack("{ss ss* ss ss sI}", "code", argument(c, "code"), "iss",
-	                          issuer[0] == '\0' ? NULL : issuer, "nonce", a.nonce, "verifier",
+	    (callback = json_pack("{ss ss* ss ss ss ss sI}", "code", argument(c, "code"), "iss",
+	                          issuer[0] == '\0' ? NULL : issuer, "error", error, "description",
+	                          argument(c, "error_description"), "nonce", a.nonce, "verifier",
 	                          a.verifier, "began", (json_int_t)a.began_s)) == NULL)
 		v->outcome = OUTCOME_MALFORMED;
 	mem_wipe(&a, sizeof(a));
@@ -82,24 +85,28 @@ static void read_typed_name(struct visit *v, const char *typed)
 {
 	char lower[ATTEMPT_NAME_BYTES + 1] = "";
 
-	for (size_t i = 0; i + 1 < sizeof(lower) && typed[i] != '\0' && strcmp(typed + i, "/") != 0; i++)
+	for (size_t i = 0; i + 1 < sizeof(lower) && typed[i] != '\0' &&
+	     strcmp(typed + i, "/") != 0; i++)
 		lower[i] = (char)(typed[i] >= 'A' && typed[i] <= 'Z' ? typed[i] - 'A' + 'a' : typed[i]);
 	(void)attempt_read_name(v->name, lower, '\0');
 }
 
+/* A link from another website to /start/ would replace the cookie, so it gets the welcome page. */
 void visit_read(struct visit *out, const struct peer *c, const char *path)
 {
 	const char *host = value_of(c, MHD_HEADER_KIND, "Host");
 	json_t *callback = NULL;
 
 	*out = (struct visit){ .outcome = OUTCOME_OK };
+	read_client(out, value_of(c, MHD_HEADER_KIND, "X-Forwarded-For"));
 	out->is_local = strcmp(host, "signin.localhost") == 0 ||
 	                strncmp(host, "signin.localhost:", strlen("signin.localhost:")) == 0;
 	if (strncmp(path, CALLBACK, strlen(CALLBACK)) == 0 && path[strlen(CALLBACK)] != '\0') {
 		out->kind = VISIT_CALLBACK;
 		callback = read_callback(out, c, path + strlen(CALLBACK));
 	} else if (strncmp(path, START, strlen(START)) == 0 && path[strlen(START)] != '\0') {
-		out->kind = VISIT_START;
+		out->kind = strcmp(value_of(c, MHD_HEADER_KIND, "Sec-Fetch-Site"), "cross-site") == 0 ?
+		            VISIT_WELCOME : VISIT_START;
 		(void)attempt_read_name(out->name, path + strlen(START), '\0');
 	} else if (path[0] == '/') {
 		read_typed_name(out, path + 1);
@@ -122,7 +129,7 @@ static void free_text(void *text)
 	free(text);
 }
 
-/* Returns an unbuffered stream into a new text of PAGE_BYTES, so that free_text wipes every copy. */
+/* Returns an unbuffered stream into a new text of PAGE_BYTES, so that there is no other copy. */
 static FILE *open_text(char **text)
 {
 	FILE *f = (*text = alloc_zero(PAGE_BYTES, 1)) == NULL ? NULL :
@@ -265,6 +272,8 @@ enum MHD_Result visit_respond(struct visit *v, struct peer *c, const struct enve
 		queued = send_page(v, c, &p);
 	json_decref(result);
 	json_decref(election);
+	if (v->request.body != NULL)
+		mem_wipe(v->request.body, v->request.len);
 	envelope_free(&v->request);
 	return queued;
 }

@@ -22,6 +22,7 @@ struct visit {
 	char name[ATTEMPT_NAME_BYTES];       /* of the election; "" if it is unknown */
 	char provider[ATTEMPT_NAME_BYTES];   /* in the path of a callback that needs a worker, or "" */
 	char error[ATTEMPT_NAME_BYTES];      /* the provider's error code, or "" */
+	char client[ATTEMPT_NAME_BYTES];     /* its network address, or the prefix of an IPv6 one */
 	enum outcome outcome;                /* OUTCOME_OK until something is refused */
 	bool is_local;                       /* plain HTTP on localhost */
 	bool ends_attempt;                   /* the cookie is to be deleted */

@@ -29,6 +29,7 @@ struct worker {
 	struct identifier_rule rule;
 	struct dir folder;
 	struct https *client;
+	uint64_t began_s;
 	bool is_test;
 	char identifier[IDENTIFIER_BYTES];
 	char detail[FAULT_TEXT_BYTES];   /* for the operator's test */
@@ -114,6 +115,7 @@ static bool authenticate(FILE *form, json_t **header, struct worker *w)
 	return true;
 }
 
+/* login.gov describes an expired code in a sentence, and not as invalid_grant. */
 static enum outcome redeem(struct worker *w)
 {
 	struct https_request r = { .url = NULL };
@@ -134,8 +136,9 @@ static enum outcome redeem(struct worker *w)
 		outcome = fetch(w, &r, "token_endpoint", header, form.text);
 	w->tokens = parse(&r);
 	if (outcome == OUTCOME_OK && r.status != 200)
-		outcome = strcmp(identifier_field(w->tokens, "error"), "invalid_grant") == 0 ?
-		          OUTCOME_CODE_REFUSED : OUTCOME_CLIENT_REFUSED;
+		outcome = r.status != 400 || identifier_is_among("invalid_client unauthorized_client",
+		                                                 identifier_field(w->tokens, "error")) ?
+		          OUTCOME_CLIENT_REFUSED : OUTCOME_CODE_REFUSED;
 	https_release(&r);
 	json_decref(header);
 	free(form.text);
@@ -278,8 +281,7 @@ static enum outcome release(const struct worker *w)
 {
 	const struct code_store_login login = {
 		.identifier = w->identifier, .subject = identifier_field(w->claims, "sub"),
-		.nonce = identifier_field(w->claims, "nonce"),
-		.began_s = (uint64_t)json_integer_value(json_object_get(w->callback, "began"))
+		.nonce = identifier_field(w->claims, "nonce"), .began_s = w->began_s
 	};
 	struct stored_code code;
 	const enum status st = code_store_release(&code, &w->folder, &login);
@@ -302,6 +304,21 @@ static bool is_from_provider(const struct worker *w)
 	return strcmp(identifier_field(w->callback, "iss"), setting(w, "issuer")) == 0;
 }
 
+/* TARA reports a cancellation as user_cancel. */
+static enum outcome read_error(struct worker *w)
+{
+	const char *error = identifier_field(w->callback, "error");
+
+	if (error[0] == '\0' && identifier_field(w->callback, "code")[0] != '\0')
+		return OUTCOME_OK;
+	(void)snprintf(w->detail, sizeof(w->detail), "%.60s: %.400s", error,
+	               identifier_field(w->callback, "description"));
+	if (identifier_is_among("access_denied user_cancel", error))
+		return OUTCOME_CANCELLED;
+	return identifier_is_among("server_error temporarily_unavailable", error) ?
+	       OUTCOME_PROVIDER_DOWN : OUTCOME_PROVIDER_ERROR;
+}
+
 static enum outcome sign_in(struct worker *w)
 {
 	enum outcome outcome;
@@ -310,11 +327,11 @@ static enum outcome sign_in(struct worker *w)
 		return OUTCOME_NOT_OPEN;
 	if (!is_from_provider(w))
 		return OUTCOME_OTHER_PROVIDER;
-	if ((outcome = redeem(w)) != OUTCOME_OK ||
+	if ((outcome = read_error(w)) != OUTCOME_OK || (outcome = redeem(w)) != OUTCOME_OK ||
 	    (outcome = verify(&w->claims, w, identifier_field(w->tokens, "id_token"))) != OUTCOME_OK)
 		return outcome;
 	outcome = token_check_claims(w->claims, w->provider, identifier_field(w->callback, "nonce"),
-	                             clock_unix_s());
+	                             w->began_s, clock_unix_s());
 	if (outcome == OUTCOME_WRONG_CLAIM)
 		name_account(w, "");
 	if (outcome != OUTCOME_OK || (outcome = identify(w)) != OUTCOME_OK)
@@ -345,12 +362,14 @@ enum status worker_run(void)
 	static struct worker w;
 	enum status st = envelope_read(&request, STDIN_FILENO, ENVELOPE_JSON_BYTES, 0);
 
-	if (st != ST_OK || (st = dir_open(&w.folder, envelope_text(&request, "folder"), NULL)) != ST_OK ||
+	if (st != ST_OK ||
+	    (st = dir_open(&w.folder, envelope_text(&request, "folder"), NULL)) != ST_OK ||
 	    (st = identifier_rule_init(&w.rule, json_object_get(request.head, "rule"), NULL)) != ST_OK)
 		return st;
 	w.provider = json_object_get(request.head, "provider");
 	w.is_test = json_is_true(json_object_get(request.head, "is_test"));
 	w.callback = json_loadb((const char *)request.body, request.len, 0, NULL);
+	w.began_s = (uint64_t)json_integer_value(json_object_get(w.callback, "began"));
 	w.election = json_load_file(dir_path(&w.folder, CODE_STORE_ELECTION).text, 0, NULL);
 	w.answer = json_object();
 	w.client = https_new(&(struct https_policy){ setting(&w, "hosts"), setting(&w, "exceptions"),

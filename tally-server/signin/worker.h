@@ -3,7 +3,8 @@
  *
  * It reads one envelope from standard input, and writes one to standard output. The request's head
  * comes from the supervisor: provider, rule (identifier.h), folder (code_store.h) and is_test. Its
- * body is JSON from the front: code, iss (if the callback had one), nonce, verifier and began.
+ * body is JSON from the front: the callback's code, iss (if it had one), error and description, and
+ * the attempt's nonce, verifier and began.
  *
  * The answer's body is JSON: outcome, and if known the account's name for the member to read. After
  * a success it also has the links and the code's fingerprint, `print`.

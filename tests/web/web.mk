@@ -14,3 +14,10 @@ $(KIOSK_ANSWERS): $(BUILD)/obj/tests/web/kiosk_answers.o \
 .PHONY: bench-vote-page
 bench-vote-page: $(WEB_BUILT) | $(BUILD)/.has-test   ## measure the voting page: its size, and one ballot in Chromium
 	$(Q)BUILD=$(BUILD) tests/bench/vote_page
+
+# The OpenID provider of test_sign_in_browser.
+OIDC_TOOLS := tests/web/oidc/node_modules/.package-lock.json
+PAGE_BUILT += $(OIDC_TOOLS)
+$(OIDC_TOOLS): tests/web/oidc/package-lock.json | $(BUILD)/.has-page
+	$(if $(V),,@echo "  npm   $(<D)")
+	$(Q)cd $(<D) && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error

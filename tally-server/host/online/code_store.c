@@ -120,6 +120,23 @@ enum status code_store_replace(const struct dir *folder, size_t member,
 	return st;
 }
 
+static struct path withheld_file(uint64_t member)
+{
+	struct path name;
+
+	(void)snprintf(name.text, sizeof(name.text), "withheld-%llu", (unsigned long long)member);
+	return name;
+}
+
+enum status code_store_withhold(const struct dir *folder, size_t member, bool is_withheld,
+                                struct fault *fault)
+{
+	if (is_withheld)
+		return dir_mark(folder, fault, withheld_file(member).text);
+	(void)dir_remove(folder, withheld_file(member).text);
+	return ST_OK;
+}
+
 /* --- accounts --------------------------------------------------------------------------------- */
 
 enum status code_store_accounts(struct stored_account **out, size_t *count,
@@ -188,7 +205,7 @@ static enum status bind_account(const struct dir *folder, const struct codes *co
 	return st;
 }
 
-/* While a change of identifiers is pending, two codes can have the same one. The older is used. */
+/* After a refused card change, two codes can have the same identifier. The older is used. */
 enum status code_store_release(struct stored_code *out, const struct dir *folder,
                                const struct code_store_login *login)
 {
@@ -199,7 +216,8 @@ enum status code_store_release(struct stored_code *out, const struct dir *folder
 	enum status st = map_codes(&codes, folder);
 
 	digest(wanted, "sign-in/identifier", login->identifier);
-	while (i < codes.count && !mem_is_equal(codes.at[i].identifier, wanted, sizeof(wanted)))
+	while (i < codes.count && (!mem_is_equal(codes.at[i].identifier, wanted, sizeof(wanted)) ||
+	       dir_has(folder, withheld_file(code_store_number(codes.at[i].member)).text)))
 		i++;
 	if (i < codes.count) {
 		digest(account.account, "sign-in/account", login->subject);

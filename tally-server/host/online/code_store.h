@@ -45,6 +45,11 @@ MUST_USE enum status code_store_write(const struct dir *folder, const struct sto
 MUST_USE enum status code_store_replace(const struct dir *folder, size_t member,
                                         const struct stored_code *code, struct fault *fault);
 
+/* While a member's code is withheld, it is treated as if it were not stored. The API calls this, so
+ * it does not touch the codes. */
+MUST_USE enum status code_store_withhold(const struct dir *folder, size_t member, bool is_withheld,
+                                         struct fault *fault);
+
 /* One successful authentication at the provider. */
 struct code_store_login {
 	const char *identifier, *subject, *nonce;

@@ -324,7 +324,8 @@ static enum status serve(struct online *o, const struct change *change, const st
 		return complete(o, change, who, card, fault);
 	if (st != ST_DENIED || online_phase(o) != ONLINE_OPEN)
 		return fault_set(fault, ST_AGAIN, "the nodes do not answer");
-	return tell_refusal(o, change, who, fault);
+	st = sign_in_withhold(&o->dir, change->member, false, fault);
+	return st == ST_OK ? tell_refusal(o, change, who, fault) : st;
 }
 
 /* Carries out one request. It is dropped if its member is not on the list, which happens after an

@@ -391,6 +391,10 @@ enum status reissue_change(struct reissue *r, struct reissue_outcome *out, size_
 			return st;
 		queue_code_drop(&r->o->dir, index + 1);
 	}
+	if (out->way == REISSUE_NEW_CARD && identifier != NULL &&
+	    strcmp(identifier, r->delivery.members.at[index].identifier) != 0 &&
+	    (st = sign_in_withhold(&r->o->dir, index + 1, true, fault)) != ST_OK)
+		return st;
 	if ((has_address || identifier != NULL) &&
 	    (st = change_details(r, index, clean, identifier, fault)) != ST_OK)
 		return st;
@@ -412,7 +416,7 @@ enum status reissue_remove(struct reissue *r, struct reissue_outcome *out, size_
 		                                      .is_removal = true }, fault);
 	else if ((st = delivery_mark(dir, index + 1, DELIVERY_REMOVED, fault)) == ST_OK)
 		st = count_listed(r, r->delivery.total[DELIVERY_REMOVED] + 1, fault);
-	if (st != ST_OK)
+	if (st != ST_OK || (st = sign_in_withhold(dir, index + 1, true, fault)) != ST_OK)
 		return st;
 	queue_code_drop(dir, index + 1);
 	return queue_readdress(dir, index + 1, "", fault);

@@ -9,8 +9,8 @@
 #include "common/office/sign_in_name.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tally-server/host/html.h"
 #include "tally-server/host/api/api.h"
+#include "tally-server/host/html.h"
 #include "tally-server/host/online/code_store.h"
 #include "tally-server/host/online/delivery.h"
 #include "tally-server/host/online/identifier.h"
@@ -29,17 +29,6 @@ static struct dir folder_of(const struct election_dir *dir)
 	return dir_child(&dir->work, CODE_STORE_FOLDER);
 }
 
-static enum status save(const struct dir *folder, const char *name, const json_t *value,
-                        struct fault *fault)
-{
-	char *text = json_dumps(value, JSON_COMPACT);
-	const enum status st = text == NULL ? fault_set(fault, ST_NO_MEMORY, "not enough memory") :
-	                       dir_write(folder, fault, name, text, strlen(text), FILE_PRIVATE);
-
-	free(text);
-	return st;
-}
-
 /* --- the choice ------------------------------------------------------------------------------- */
 
 enum status sign_in_choose(const struct election_dir *dir, const json_t *provider,
@@ -54,7 +43,7 @@ enum status sign_in_choose(const struct election_dir *dir, const json_t *provide
 		return ST_OK;
 	}
 	if ((st = dir_make(&folder, fault, ".", FILE_PRIVATE)) != ST_OK ||
-	    (st = save(&folder, PROVIDER, provider, fault)) != ST_OK)
+	    (st = api_save(&folder, PROVIDER, provider, fault)) != ST_OK)
 		return st;
 	return dir_put(&folder, fault, CODE_STORE_PROVIDER, "%s", identifier_field(provider, "name"));
 }
@@ -191,7 +180,15 @@ enum status sign_in_store(const struct online *o, size_t member, const struct me
 		code_store_fill(&code, member, who->identifier, card->code, card->print);
 	st = code_store_replace(&folder, member, has_code ? &code : NULL, fault);
 	mem_wipe(&code, sizeof(code));
-	return st;
+	return st == ST_OK ? code_store_withhold(&folder, member, false, fault) : st;
+}
+
+enum status sign_in_withhold(const struct election_dir *dir, size_t member, bool is_withheld,
+                             struct fault *fault)
+{
+	const struct dir folder = folder_of(dir);
+
+	return sign_in_is_used(dir) ? code_store_withhold(&folder, member, is_withheld, fault) : ST_OK;
 }
 
 /* --- mail and pages --------------------------------------------------------------------------- */
@@ -313,7 +310,7 @@ static enum status describe_election(const struct online *o, struct fault *fault
 	                     o->answer[ANSWER_ORGANISATION], "contact", o->answer[ANSWER_ORGANISER],
 	                     "language", o->language, "phase", phase_of(o), "opens", opens, "closes",
 	                     closes, "links", links);
-	st = save(&folder, CODE_STORE_ELECTION, election, fault);
+	st = api_save(&folder, CODE_STORE_ELECTION, election, fault);
 	json_decref(election);
 	return st;
 }

@@ -46,6 +46,9 @@ MUST_USE enum status sign_in_store_all(const struct online *o, const struct memb
  * identifier. card is NULL for a removal. */
 MUST_USE enum status sign_in_store(const struct online *o, size_t member, const struct member *who,
                                    const struct print_card *card, struct fault *fault);
+/* Stops or resumes the release of a member's stored code. sign_in_store resumes it too. */
+MUST_USE enum status sign_in_withhold(const struct election_dir *dir, size_t member,
+                                      bool is_withheld, struct fault *fault);
 /* Mails the address of the sign-in page to a member who has an email address. */
 MUST_USE enum status sign_in_invite(const struct online *o, size_t member, const struct member *who,
                                     bool is_replacement, struct fault *fault);

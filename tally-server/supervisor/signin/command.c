@@ -19,6 +19,7 @@
 #include "tally-server/supervisor/operator/commands.h"
 #include "tally-server/supervisor/signin/profiles.h"
 
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -27,7 +28,7 @@ enum { PEM_BYTES = 64 << 10, TEST_NAME_BYTES = 16, POLL_US = 100000 };
 
 /* The options up to STORED are kept under their own names; those from FILES on name a file, whose
  * contents are kept. */
-enum { FILES = 16, STORED = 18 };
+enum { FILES = 17, STORED = 19 };
 static const char *given[STORED], *profile;
 static bool has_new_secret, has_no_test, is_removal;
 
@@ -51,8 +52,9 @@ const struct cli_option COMMAND_PROVIDER_OPTIONS[] = {
 	SETTING(13, "algorithm", "NAME", "of the ID token's signature: RS256 or ES256"),
 	SETTING(14, "pkce", "yes|no", "whether to use PKCE"),
 	SETTING(15, "key-id", "ID", "for private_key_jwt: the key's kid, if the provider needs it"),
-	SETTING(16, "key", "FILE", "for private_key_jwt: the RSA private key, in PEM"),
-	SETTING(17, "ca", "FILE", "the only root certificates to trust for this provider, in PEM"),
+	SETTING(16, "assigned", "CLAIM", "confirms that only administrators can set this claim"),
+	SETTING(17, "key", "FILE", "for private_key_jwt: the RSA private key, in PEM"),
+	SETTING(18, "ca", "FILE", "the only root certificates to trust for this provider, in PEM"),
 	{ "profile", 0, CLI_TEXT, &profile, "NAME", "start from the defaults for: " PROFILES_NAMES, 0,
 	  0, false },
 	{ "new-secret", 0, CLI_FLAG, &has_new_secret, NULL, "replace the client secret", 0, 0, false },
@@ -150,14 +152,13 @@ static enum status ask_credentials(json_t *p, struct fault *fault)
 	       ask_secret(p, fault) : st;
 }
 
-/* Refuses a change that would lock out the members of a running election. */
+/* Refuses a change that would lock members out, or give their codes to another issuer. */
 static enum status check_unused(const struct settings *s, const char *name, struct fault *fault)
 {
 	char used[PROVIDERS_NAME_MAX + 2];
 	struct store store;
 	enum status st = store_connect(&store, &s->home, fault);
-	json_t *rows = store_rows(&store, "SELECT id, name FROM elections WHERE is_started AND "
-	                          "service = ?", "n", (uint64_t)RECORDS_ALWAYS), *row;
+	json_t *rows = store_rows(&store, "SELECT id, name FROM elections WHERE is_started", ""), *row;
 	size_t i;
 
 	if (st == ST_OK && rows == NULL)
@@ -170,7 +171,8 @@ static enum status check_unused(const struct settings *s, const char *name, stru
 			continue;
 		st = fault_set(fault, ST_PHASE, "the members of the election %s sign in with this provider",
 		               store_text_of(row, "name"));
-		fault_next(fault, "Wait until it is over, or add the new settings under another name.");
+		fault_next(fault, "Wait until its members' data is deleted, or add the new settings under "
+		           "another name.");
 	}
 	json_decref(rows);
 	store_disconnect(&store);
@@ -179,9 +181,12 @@ static enum status check_unused(const struct settings *s, const char *name, stru
 
 static bool identifies_alike(const json_t *a, const json_t *b)
 {
-	return json_equal(json_object_get(a, "issuer"), json_object_get(b, "issuer")) &&
-	       json_equal(json_object_get(a, "claim"), json_object_get(b, "claim")) &&
-	       json_equal(json_object_get(a, "client-id"), json_object_get(b, "client-id"));
+	static const char *const FIXED[] = { "issuer", "client-id", "claim", "domains", "pattern" };
+
+	for (size_t i = 0; i < sizeof(FIXED) / sizeof(FIXED[0]); i++)
+		if (strcmp(identifier_field(a, FIXED[i]), identifier_field(b, FIXED[i])) != 0)
+			return false;
+	return true;
 }
 
 /* --- the test sign-in ------------------------------------------------------------------------- */
@@ -231,6 +236,29 @@ static enum status open_test(const struct dir *folder, const json_t *p, const st
 	return st;
 }
 
+static volatile sig_atomic_t is_interrupted;
+
+static void on_signal(int number)
+{
+	is_interrupted = number;
+}
+
+/* The test's folder has the client secret, so a signal must not skip its removal. */
+static json_t *await_result(const struct dir *folder)
+{
+	const struct sigaction action = { .sa_handler = on_signal };
+	json_t *result = NULL;
+
+	(void)sigaction(SIGINT, &action, NULL);
+	(void)sigaction(SIGTERM, &action, NULL);
+	(void)sigaction(SIGHUP, &action, NULL);
+	while (is_interrupted == 0 && clock_unix_s() < dir_number(folder, "expires") &&
+	       (result = json_load_file(dir_path(folder, WORKER_TEST_RESULT).text, 0, NULL)) == NULL)
+		(void)usleep(POLL_US);
+	folders_remove(folder);
+	return result;
+}
+
 /* Only one test runs at a time, so it can delete what an interrupted one has left. */
 static enum status test(const json_t *p, const struct settings *s, struct fault *fault)
 {
@@ -238,7 +266,7 @@ static enum status test(const json_t *p, const struct settings *s, struct fault 
 	char name[sizeof(PROVIDERS_TEST_PREFIX) + (size_t)2 * TEST_NAME_BYTES] = PROVIDERS_TEST_PREFIX;
 	char origin[SETTINGS_ORIGIN_BYTES];
 	uint8_t random[TEST_NAME_BYTES];
-	json_t *result = NULL;
+	json_t *result;
 	struct dir folder;
 	enum status st;
 
@@ -254,12 +282,13 @@ static enum status test(const json_t *p, const struct settings *s, struct fault 
 	         "be running.");
 	printf("%s/%s\n", origin, name);
 	(void)fflush(stdout);
-	while (clock_unix_s() < dir_number(&folder, "expires") &&
-	       (result = json_load_file(dir_path(&folder, WORKER_TEST_RESULT).text, 0, NULL)) == NULL)
-		(void)usleep(POLL_US);
-	folders_remove(&folder);
-	st = result != NULL ? judge_test(result, p, fault) :
-	     fault_set(fault, ST_TIMEOUT, "nobody signed in, so nothing was saved");
+	result = await_result(&folder);
+	if (result == NULL) {
+		(void)fault_set(fault, ST_TIMEOUT, "nobody signed in, so nothing was saved");
+		fault_next(fault, "If the page said no-cookie, first run: %s", "sudo kalpis server setup");
+		return ST_TIMEOUT;
+	}
+	st = judge_test(result, p, fault);
 	json_decref(result);
 	return st;
 }
@@ -280,9 +309,9 @@ static enum status configure(json_t *p, const json_t *old, const struct settings
 	talk_say(TALK_OK, "The provider was found. Register this redirect address with it:");
 	printf("%s\n", providers_redirect(s, name).text);
 	if ((st = ask_credentials(p, fault)) != ST_OK ||
+	    (!has_no_test && (st = test(p, s, fault)) != ST_OK) ||
 	    (old != NULL && !identifies_alike(p, old) &&
 	     (st = check_unused(s, name, fault)) != ST_OK) ||
-	    (!has_no_test && (st = test(p, s, fault)) != ST_OK) ||
 	    (st = save(&folder, name, p, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "Organisers can now choose sign-in with %s.", identifier_field(p, "label"));
@@ -296,6 +325,7 @@ static enum status remove_provider(const struct settings *s, const char *name, s
 
 	if (st != ST_OK)
 		return st;
+	dir_empty(&s->home, PROVIDERS_TESTS);
 	if (!dir_remove(&folder, name))
 		return fault_set(fault, ST_NOT_FOUND, "there is no such provider");
 	talk_say(TALK_OK, "The provider was removed.");
@@ -306,7 +336,7 @@ static enum status change(const struct settings *s, const char *name, json_t *op
                           struct fault *fault)
 {
 	json_t *old = providers_load(s, name);
-	json_t *p = profile == NULL && old != NULL ? json_deep_copy(old) :
+	json_t *p = old != NULL ? json_deep_copy(old) :
 	            profiles_new(profile == NULL ? "generic" : profile);
 	enum status st;
 
@@ -315,6 +345,10 @@ static enum status change(const struct settings *s, const char *name, json_t *op
 		               "digits and hyphens");
 	} else if (is_removal) {
 		st = remove_provider(s, name, fault);
+	} else if (old != NULL && profile != NULL &&
+	           strcmp(profile, identifier_field(old, "profile")) != 0) {
+		st = fault_set(fault, ST_USAGE, "a provider's profile cannot be changed");
+		fault_next(fault, "Remove the provider first, or choose another name.");
 	} else if (p == NULL || json_object_update(p, options) != 0) {
 		st = fault_set(fault, ST_USAGE, "the option --%s is missing or invalid", "profile");
 		fault_next(fault, "Use one of these: %s", PROFILES_NAMES);

@@ -18,7 +18,7 @@ static const struct profile {
 } PROFILES[] = {
 	{ "generic", {
 		{ "claim", "email" }, { "auth", "client_secret_basic" }, { "algorithm", "RS256" },
-		{ "pkce", "yes" }, { "parameters", "prompt=login" } } },
+		{ "pkce", "yes" }, { "parameters", "prompt=login max_age=60" } } },
 	{ "google", {
 		{ "label", "Google" }, { "issuer", "https://accounts.google.com" },
 		{ "auth", "client_secret_post" }, { "parameters", "prompt=select_account hd=*" } } },
@@ -117,7 +117,7 @@ static enum status derive(json_t *p, struct fault *fault)
 	(void)json_object_set_new(p, "required", required);
 	if (!add_pairs(query, identifier_field(p, "parameters"), "response_type response_mode "
 	               "client_id redirect_uri scope state nonce code_challenge code_challenge_method "
-	               "acr_values max_age request request_uri"))
+	               "request request_uri"))
 		return refuse("parameters", FAULT_TEXT("Give words like prompt=login, except for the "
 		              "parameters that Kalpis sets itself."), fault);
 	if (!add_pairs(required, identifier_field(p, "require"), "acr"))
@@ -126,6 +126,9 @@ static enum status derive(json_t *p, struct fault *fault)
 		put(required, "hd", identifier_field(p, "domains"));
 	if (scope[0] != '\0' && !identifier_is_among(scope, "openid"))
 		return refuse("scope", FAULT_TEXT("The scope must include openid."), fault);
+	if (has(p, "profile", "tara") && strchr(scope, ' ') != NULL && has(required, "amr", ""))
+		return refuse("require", FAULT_TEXT("A scope can be changed by the member, so require the "
+		              "methods too, like amr=idcard."), fault);
 	put(query, "scope", scope[0] != '\0' ? scope : has(p, "claim", "email") ? "openid email" :
 	                    has(p, "claim", "sub") ? "openid" : "openid profile");
 	return ST_OK;
@@ -157,6 +160,24 @@ static bool are_domains(const json_t *p)
 	       domains[strspn(domains, "abcdefghijklmnopqrstuvwxyz0123456789.- ")] == '\0';
 }
 
+/* Whoever can edit the matching claim can take an absent member's ballot. Microsoft says that its
+ * user names and addresses must not be used for authorisation. */
+static enum status check_claim(const json_t *p, struct fault *fault)
+{
+	const char *claim = identifier_field(p, "claim");
+
+	if (claim[0] == '\0' || strcmp(claim, "phone_number") == 0 || (has(p, "profile", "entra") &&
+	    identifier_is_among("email preferred_username upn unique_name name", claim)))
+		return refuse("claim", FAULT_TEXT("Name a claim that identifies a member and never "
+		              "changes."), fault);
+	if (identifier_is_among("email sub oid", claim) || has(p, "assigned", claim))
+		return ST_OK;
+	(void)fault_set(fault, ST_USAGE, "whoever can edit their own %s could vote as another member",
+	                claim);
+	fault_next(fault, "If only administrators can set it, confirm that with --assigned %s.", claim);
+	return ST_USAGE;
+}
+
 enum status profiles_check(json_t *p, const struct settings *s, struct fault *fault)
 {
 	const char *label = identifier_field(p, "label"), *issuer = identifier_field(p, "issuer");
@@ -172,8 +193,8 @@ enum status profiles_check(json_t *p, const struct settings *s, struct fault *fa
 	if (label[0] == '\0' || text_check(label, strlen(label), LABEL_BYTES) != ST_OK)
 		return refuse("label", FAULT_TEXT("Give the name by which members know this login."),
 		              fault);
-	if (has(p, "claim", ""))
-		return refuse("claim", FAULT_TEXT("Name the claim that identifies a member."), fault);
+	if ((st = check_claim(p, fault)) != ST_OK)
+		return st;
 	if ((has(p, "claim", "email") || has(p, "profile", "google")) && !are_domains(p))
 		return refuse("domains", FAULT_TEXT("Give the domains whose addresses this provider "
 		              "manages, in lower case and separated by spaces."), fault);

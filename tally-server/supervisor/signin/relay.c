@@ -60,7 +60,7 @@ static bool find_election(struct target *t, struct call *c)
 	return true;
 }
 
-/* The first of the accepted assurance levels is the one that is requested. */
+/* Unless the operator's parameters say otherwise, the first accepted level is requested. */
 static json_t *describe(const json_t *p)
 {
 	const char *acr = identifier_field(p, "acr");
@@ -70,7 +70,7 @@ static json_t *describe(const json_t *p)
 	put(query, "response_type", "code");
 	put(query, "client_id", identifier_field(p, "client-id"));
 	put(query, "redirect_uri", identifier_field(p, "redirect"));
-	if (acr[0] != '\0')
+	if (acr[0] != '\0' && json_object_get(query, "acr_values") == NULL)
 		(void)json_object_set_new(query, "acr_values", json_stringn(acr, strcspn(acr, " ")));
 	return json_pack("{ss ss ss ss so}", "name", identifier_field(p, "name"), "label",
 	                 identifier_field(p, "label"), "endpoint",
