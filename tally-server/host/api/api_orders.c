@@ -25,12 +25,14 @@ static enum status confirm(struct api *a, enum status st, const char *what, uint
 	                                            "due", api_time(60 * due)), fault);
 }
 
-static enum status confirm_request(struct api *a, enum status st, struct fault *fault)
+/* `alone` is the sentence for an election whose key this server holds. */
+static enum status confirm_request(struct api *a, enum status st, const char *alone,
+                                   struct fault *fault)
 {
 	return confirm(a, st, online_has_people(a->o) ?
 	               WORDS("The key holders are being asked by email to agree.") :
 	               online_has_partners(a->o) ? WORDS("The partners are being asked to agree.") :
-	               WORDS("The change is being made now."), 0, fault);
+	               alone, 0, fault);
 }
 
 /* --- before the start ------------------------------------------------------------------------- */
@@ -181,7 +183,8 @@ static enum status remove_member(struct api *a, struct reissue *r, struct fault 
 		return st == ST_NOT_FOUND ? api_blame(a, "/member", st) : st;
 	if (outcome.way != REISSUE_NEW_CARD)
 		return confirm(a, st, WORDS("The member was removed before getting a code."), 0, fault);
-	return confirm(a, st, outcome.due <= clock_unix_min() ? WORDS("The change is being made now.") :
+	return confirm(a, st, outcome.due <= clock_unix_min() ?
+	               WORDS("The member's link stops working in a moment.") :
 	               WORDS("The link stops working with the next batch. A vote cast before then "
 	                     "counts."), outcome.due, fault);
 }
@@ -240,7 +243,9 @@ static enum status extend(struct api *a, struct fault *fault)
 
 	if (st == ST_OK)
 		st = action_extend(a->o, closes, fault);
-	return confirm_request(a, api_blame(a, "/closes", st), fault);
+	return confirm_request(a, api_blame(a, "/closes", st),
+	                       WORDS("Voting is being extended. The new time appears in a moment."),
+	                       fault);
 }
 
 static enum status withdraw(struct api *a, struct fault *fault)
@@ -250,7 +255,8 @@ static enum status withdraw(struct api *a, struct fault *fault)
 	                                       api_text(a->body, "reason"), fault);
 	const char *field = st == ST_FORMAT || st == ST_LIMIT ? "/reason" : "/option";
 
-	return confirm_request(a, api_blame(a, field, st), fault);
+	return confirm_request(a, api_blame(a, field, st),
+	                       WORDS("The candidate is being marked as withdrawn."), fault);
 }
 
 static enum status record_lot(struct api *a, struct fault *fault)
@@ -263,7 +269,8 @@ static enum status record_lot(struct api *a, struct fault *fault)
 		winners[i] = (uint16_t)json_integer_value(json_array_get(list, i));
 	st = action_lot(a->o, (uint16_t)api_number(a->body, "question"), winners, json_array_size(list),
 	                api_text(a->body, "reason"), fault);
-	return confirm_request(a, api_blame(a, "/winners", st == ST_QUOTA ? ST_LIMIT : st), fault);
+	return confirm_request(a, api_blame(a, "/winners", st == ST_QUOTA ? ST_LIMIT : st),
+	                       WORDS("The lot is being recorded in the result."), fault);
 }
 
 static enum status cancel(struct api *a, struct fault *fault)
@@ -273,7 +280,8 @@ static enum status cancel(struct api *a, struct fault *fault)
 	const enum status st = api_blame(a, "/reason",
 	                                 action_cancel(a->o, &needs_approval, reason, fault));
 
-	return needs_approval ? confirm_request(a, st, fault) :
+	return needs_approval ?
+	       confirm_request(a, st, WORDS("The election is being cancelled."), fault) :
 	       confirm(a, st, WORDS("This election was cancelled. No votes will be counted."), 0,
 	               fault);
 }

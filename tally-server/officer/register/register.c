@@ -556,6 +556,7 @@ static void say_columns(struct reading *r)
 
 		if (r->columns.at[column] == COLUMNS_NONE ||
 		    (column == COLUMN_NUMBER && r->wish->has_names) ||
+		    (column == COLUMN_EMAIL && r->wish->signs_in != NULL) ||
 		    (column == COLUMN_NAME && r->columns.names > 1) ||   /* several name columns are never
 		                                                          * guessed */
 		    ((column == COLUMN_EMAIL || column == COLUMN_NAME) && !r->wish->needs_emails))

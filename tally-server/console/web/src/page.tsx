@@ -47,7 +47,7 @@ function Online({ store, page }: { store: Store; page: string }) {
   useObserved(store);
   usePolling(() => store.poll().then(() => (editor.isSaved ? null : editor.save())), POLL_MS);
   // Reload the election when the console's language changes, because the server translates texts.
-  useEffect(() => void store.poll(), [language.page]);
+  useEffect(() => void store.reload(), [language.page]);
   if (phase === "draft") return <Setup editor={editor} page={page} />;
   return isOver(phase) ? <Finished store={store} /> : <Running editor={editor} />;
 }

@@ -47,10 +47,15 @@ export class Store<E extends Summary = Election> extends Observable {
     return result;
   }
 
+  /** Unlike a poll, this is never skipped because another request is under way. */
+  reload(): Promise<void> {
+    return this.enqueue(() => this.refresh());
+  }
+
   async poll(): Promise<void> {
     if (this.isPolling) return;
     this.isPolling = true;
-    await this.enqueue(() => this.refresh());
+    await this.reload();
     this.isPolling = false;
   }
 

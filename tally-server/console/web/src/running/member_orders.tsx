@@ -18,8 +18,11 @@ function Timing({
   store,
   isNow,
   setNow,
+  left = store.election.state?.replacements_left ?? null,
 }: {
   store: Store;
+  /** How many more changes are allowed; null if the dialog says that itself. */
+  left?: number | null;
   isNow: boolean;
   setNow: (isNow: boolean) => void;
 }) {
@@ -31,7 +34,6 @@ function Timing({
     ),
     state?.next_batch ? say("The next time is %s.", momentOf(state.next_batch, zone)) : "",
   ].join(" ");
-  const left = state?.replacements_left;
   return (
     <>
       {phase === "open" && (
@@ -47,7 +49,7 @@ function Timing({
             "Somebody who knows when you asked can usually see whether this member then votes, " +
               "but not how.",
           )}{" "}
-        {left !== undefined && count("%u more can be changed.", "%u more can be changed.", left)}
+        {left !== null && count("%u more can be changed.", "%u more can be changed.", left)}
       </Note>
     </>
   );
@@ -153,7 +155,7 @@ function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
         set={setAddress}
       />
       {like && <p>{say("They get the same ballot as %s.", nameOf(like))}</p>}
-      <Timing store={p.store} isNow={isNow} setNow={setNow} />
+      <Timing store={p.store} isNow={isNow} setNow={setNow} left={null} />
       <Note>
         {count("You can add %u more member.", "You can add %u more members.", vacant)}{" "}
         {say("If the result is close, it says that added members could have decided it.")}

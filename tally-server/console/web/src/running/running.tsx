@@ -207,13 +207,14 @@ export function Running({ editor }: { editor: Editor }) {
       <Alerts election={election} open={setDialog} show={show} />
       <div class="split">
         <div class="stack">
+          {!isOpen && <KeyHolders store={store} />}
           {(isOpen || isClosed(election)) && <Turnout election={election} />}
           <Members store={store} filter={filter} setFilter={setFilter} />
         </div>
         <div class="stack">
           <SignIn store={store} />
           <Emails store={store} show={show} />
-          <KeyHolders store={store} />
+          {isOpen && <KeyHolders store={store} />}
           <Backup election={election} />
           <Plans election={election} open={setDialog} />
         </div>

@@ -65,6 +65,7 @@ function SpreadsheetForm({ store }: { store: Store }) {
   return (
     <Card title={say("The ballot comes from %s", form.name ?? "")}>
       <div class="lines">
+        {form.lines?.length ? <h3>{store.election.title}</h3> : null}
         {form.lines?.map((line, i) => (
           <p key={i}>{line}</p>
         ))}
@@ -186,12 +187,14 @@ export function Ballot({ editor }: { editor: Editor }) {
     <div class={hasForm ? "stack" : "split"}>
       <div class="stack">
         <Card>
-          <Text
-            at="/title"
-            label={say("Name of the election")}
-            value={draft.title}
-            set={(title) => editor.edit({ title })}
-          />
+          {!hasForm && (
+            <Text
+              at="/title"
+              label={say("Name of the election")}
+              value={draft.title}
+              set={(title) => editor.edit({ title })}
+            />
+          )}
           <div class="two">
             <Text
               at="/organisation"

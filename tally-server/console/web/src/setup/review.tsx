@@ -105,7 +105,7 @@ function LaterChanges({ vacant }: { vacant: number | undefined }) {
 
 function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const [isNaming, setNaming] = useState(false);
-  const { id, form, plan, members = 0, origin, sign_in: signIn } = store.election;
+  const { id, title, form, plan, members = 0, origin, sign_in: signIn } = store.election;
   const to = (step: Step) => () => go(linkTo(id, step));
   const quorum = draft.quorum
     ? count("%u member must vote", "%u members must vote", draft.quorum)
@@ -116,7 +116,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
   return (
     <Card title={say("You cannot change these after the start")}>
       <ul class="rows facts">
-        <Fact label={say("Name")} value={draft.title} change={to("ballot")}>
+        <Fact label={say("Name")} value={form ? title : draft.title} change={to("ballot")}>
           <Note>{draft.organisation}</Note>
         </Fact>
         {form ? (

@@ -152,6 +152,7 @@ export function Setup({ editor, page }: { editor: Editor; page: string }) {
   const step = STEPS.find((name) => name === page) ?? "ballot";
   const { hasTried, show, next, back, isStarting, setStarting } = useProgress(editor, step);
   useDefaults(editor);
+  const { election } = editor.store;
   const all = problemsOf(editor);
   const atFields = hasTried ? all : all.filter((p) => p.code !== "missing");
   const listed = step === "review" ? all : all.filter((p) => hasTried && stepOf(p) === step);
@@ -171,7 +172,7 @@ export function Setup({ editor, page }: { editor: Editor; page: string }) {
     <Page
       screen={step}
       title={stepName(step)}
-      crumb={editor.draft.title ?? ""}
+      crumb={(election.form ? election : editor.draft).title ?? ""}
       status={<Saving editor={editor} />}
       above={<StepBar editor={editor} step={step} />}
       below={foot}>
