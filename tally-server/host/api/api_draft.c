@@ -355,8 +355,6 @@ const char *api_draft_file_name(const struct api *a)
 	static char name[FILE_NAME_BYTES + 1];
 	const char *given = api_query(a, "name");
 
-	if (given[0] == '\0')
-		return words_in(a->language, "Your list");
 	(void)snprintf(name, sizeof(name), "%.*s", (int)text_fit(given, strlen(given), FILE_NAME_BYTES),
 	               given);
 	text_mask(name);

@@ -30,7 +30,7 @@ MUST_USE enum status api_draft_keep_form(struct api *a, const char *name, const 
 /* Changes a partner in the stored draft and record, after action_replace_partner. */
 MUST_USE enum status api_draft_replace_partner(struct api *a, const char *old, const char *with,
                                                struct fault *fault);
-/* Returns the uploaded file's name, for messages. The next call may overwrite the string. */
+/* Returns the uploaded file's name, or "". The next call may overwrite the string. */
 const char *api_draft_file_name(const struct api *a);
 
 #endif

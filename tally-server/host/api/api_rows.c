@@ -408,8 +408,8 @@ static void ask_for_identifiers(struct sorting *s)
 static void parse(struct sorting *s)
 {
 	voters_free(&s->v);
-	s->st = voters_parse(&s->v, s->in->manifest, s->in->name, s->in->bytes, s->in->len, &s->wish,
-	                     &s->fault);
+	s->st = voters_parse(&s->v, s->in->manifest, s->in->name[0] != '\0' ? s->in->name :
+	                     fault_word("Your list"), s->in->bytes, s->in->len, &s->wish, &s->fault);
 	note_table_doubts(s);
 }
 

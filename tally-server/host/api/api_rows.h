@@ -13,7 +13,7 @@
 #include "tally-server/host/online/identifier.h"
 
 struct api_rows_input {
-	const char *name;
+	const char *name;                  /* of the file; "" for pasted rows */
 	const uint8_t *bytes;
 	size_t len;
 	json_t *decisions;                 /* Decisions: the organiser's answers to doubts */
