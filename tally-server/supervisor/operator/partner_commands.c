@@ -111,11 +111,12 @@ static bool lies_under(const char *host, const char *parent)
 	return len > tail && host[len - tail - 1] == '.' && strcmp(host + len - tail, parent) == 0;
 }
 
-/* A host under another could be taken over by an election's name there. */
+/* A host under another could be taken over by an election's name there. Servers on localhost use
+ * plain HTTP, and cannot be mixed with others. */
 static enum status check_host(const struct task *t, const char *host, struct fault *fault)
 {
 	if (!partner_list_is_host(host) || strncmp(host, "console.", strlen("console.")) == 0 ||
-	    partner_list_origin(host, "console").text[strlen("http")] != t->s->console[strlen("http")]) {
+	    strncmp(partner_list_origin(host, "console").text, t->s->console, strlen("https")) != 0) {
 		(void)fault_set(fault, ST_FORMAT, "\"%s\" is not a valid server address", host);
 		fault_next(fault, "Give the other server's domain in lower case. This server's is %s.",
 		           t->s->host);
