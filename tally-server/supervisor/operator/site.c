@@ -49,7 +49,7 @@ static void put_proxy(FILE *f, const char *matcher, const char *run, bool is_con
 {
 	const bool is_sign_in = strcmp(matcher, "@signin ") == 0;
 	const char *cookies = !is_sign_in ? "-Cookie" :
-	                      "Cookie \"^(?:.*; )?((?:__Host-)?kalpis-signin=[^;]*).*$\" \"$1\"";
+	                      "Cookie \"^(?:.*; )?(__Host-kalpis-signin=[^;]*).*$\" \"$1\"";
 
 	(void)fprintf(f, "\treverse_proxy %s\"unix/%s/%s/http\" {\n%s\t\theader_up %s\n"
 	              "\t\ttransport http {\n\t\t\tkeepalive 10s\n\t\t}\n\t}\n", matcher, run,
