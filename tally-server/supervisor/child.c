@@ -8,6 +8,7 @@
 #include "common/base/clock.h"
 #include "common/base/sandbox.h"
 #include "common/base/sibling.h"
+#include "tally-server/supervisor/key_guard.h"
 
 #include <fcntl.h>
 #include <signal.h>
@@ -72,7 +73,7 @@ static void add_programs(struct paths *p)
 	file_names_free(&names);
 }
 
-enum status child_confine(const char *const *write, const char *const *read, bool has_tcp)
+static enum status confine(const struct child *c)
 {
 	static struct paths programs;   /* kept, because a confined process cannot list them again */
 	const char *certificates = getenv("SSL_CERT_FILE");
@@ -80,21 +81,28 @@ enum status child_confine(const char *const *write, const char *const *read, boo
 	enum status st;
 
 	add(&w, "/dev/null");
-	add_all(&w, write);
+	add_all(&w, c->write);
 	add_all(&r, SYSTEM);
-	add_all(&r, read);
+	add_all(&r, c->read);
 	if (programs.count == 0)
 		add_programs(&programs);
 	add_all(&r, (const char *const *)programs.at);
 	if (certificates != NULL)
 		add(&r, certificates);
 	st = w.is_incomplete || r.is_incomplete || programs.is_incomplete ? ST_LIMIT :
-	     sandbox_child((const char *const *)w.at, (const char *const *)r.at, has_tcp);
+	     c->brokered != NULL ?
+	     sandbox_brokered((const char *const *)w.at, (const char *const *)r.at, c->brokered) :
+	     sandbox_child((const char *const *)w.at, (const char *const *)r.at, c->has_tcp);
 	for (size_t i = 0; i < PATHS_MAX; i++) {
 		free(w.at[i]);
 		free(r.at[i]);
 	}
 	return st;
+}
+
+enum status child_confine(const char *const *write, const char *const *read, bool has_tcp)
+{
+	return confine(&(struct child){ .write = write, .read = read, .has_tcp = has_tcp });
 }
 
 enum status child_check(const struct dir *home, struct fault *fault)
@@ -159,8 +167,9 @@ static void run(const struct child *c, pid_t parent)
 	    unsetenv("NOTIFY_SOCKET") == 0 && unsetenv("LANGUAGE") == 0 &&
 	    setenv("LC_ALL", "C.UTF-8", 1) == 0 && sibling_path(path, c->argv[0]) == ST_OK &&
 	    (c->filter == NULL || setenv(ADDRESS_FILTER_VARIABLE, c->filter, 1) == 0) &&
-	    (c->write == NULL || child_confine(c->write, c->read, c->has_tcp) == ST_OK) &&
-	    (c->work == NULL || enter(c->work)))
+	    (c->work == NULL || enter(c->work)) &&
+	    (c->brokered == NULL || key_guard_fork(c->brokered)) &&
+	    (c->write == NULL || confine(c) == ST_OK))
 		(void)execv(path, (char *const *)(uintptr_t)c->argv);
 }
 

@@ -15,6 +15,7 @@
 struct child {
 	const char *const *argv;          /* argv[0] is a program beside this one */
 	const char *const *write, *const *read;   /* permitted paths; write NULL: not confined */
+	const char *brokered;             /* unless NULL: a folder to use through key_guard.h */
 	bool has_tcp;
 	const struct dir *work;           /* for `server.log` and temporary files; NULL: our stderr */
 	const char *filter;               /* exceptions to the address filter; NULL: no filter */

@@ -57,9 +57,10 @@ static enum status exchange(struct envelope *response, const struct envelope *re
 {
 	return child_ask(response, request, (struct child){
 		.argv = ARGV("kalpis-host", "api", "--home", p->home.path, "--hosted", p->hosted.path),
-		.write = ARGV(p->home.path), .work = &p->work,
+		.write = ARGV(NULL), .brokered = p->home.path, .work = &p->work,
 		.read = ARGV(dir_path(&p->hosted, HOSTED_SETTINGS).text,
-		             dir_path(&p->hosted, PARTNER_LIST_FILE).text),
+		             dir_path(&p->hosted, PARTNER_LIST_FILE).text,
+		             dir_path(&p->work, ".local/state/kalpis").text),   /* audit/cache.h */
 	}, clock_mono_ms() + UINT64_C(1000) * REQUEST_SECONDS);
 }
 

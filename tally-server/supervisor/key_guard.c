@@ -9,9 +9,9 @@
 #include "common/base/broker.h"
 #include "common/base/sandbox.h"
 #include "tally-server/host/layout.h"
+#include "tally-server/host/online/code_store.h"
 #include "tally-server/host/program.h"
 
-#include <fnmatch.h>
 #include <signal.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -19,37 +19,30 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-/* These apply to every part of a path, and cover the temporary files of the same names. */
+/* A path below the folder is refused if it contains one of these, once "/" has been appended. That
+ * covers the temporary files of the same names. */
 static const char *const GUARDED[] = {
-	"*.key*", LAYOUT_PASSPHRASE "*",
-	"server-*",         /* the nodes' folders and settings */
-	"gateway*",         /* its folders and passphrase */
-	"*.ini*",           /* settings name files and programs for the service to use */
-	LAYOUT_AUTOMATIC,   /* also holds the operator's approvals */
-	"public",           /* has the page in which trustees unlock their keys */
-	".*",               /* "..", and the service's record of verified archives */
+	".key", "/" LAYOUT_PASSPHRASE,
+	"/server-",                     /* the nodes' folders and settings */
+	"/gateway",                     /* its folders and passphrase */
+	".ini",                         /* settings name files and programs for the service to use */
+	"/" LAYOUT_AUTOMATIC "/",       /* also holds the operator's approvals */
+	"/" CODE_STORE_FOLDER "/codes",
+	"/public/",                     /* has the page in which trustees unlock their keys */
+	"/.", "//",                     /* other spellings, and the record of verified archives */
 };
-
-static bool is_guarded(const char *name)
-{
-	for (size_t i = 0; i < sizeof(GUARDED) / sizeof(GUARDED[0]); i++)
-		if (fnmatch(GUARDED[i], name, FNM_CASEFOLD) == 0)
-			return true;
-	return false;
-}
 
 static bool allows(const char *path, const void *context)
 {
 	const struct dir *folder = context;
 	const size_t len = strlen(folder->path);
-	struct path copy;
-	char *rest = copy.text;
+	char below[LIMIT_PATH_BYTES + 1];
 
 	if (strncmp(path, folder->path, len) != 0 || path[len] != '/')
 		return false;
-	(void)snprintf(copy.text, sizeof(copy.text), "%s", path + len + 1);
-	for (const char *name; (name = strsep(&rest, "/")) != NULL;)
-		if (is_guarded(name)) {
+	(void)snprintf(below, sizeof(below), "%s/", path + len);
+	for (size_t i = 0; i < sizeof(GUARDED) / sizeof(GUARDED[0]); i++)
+		if (strcasestr(below, GUARDED[i]) != NULL) {
 			(void)fprintf(stderr, "kalpis-server: the API process may not use %s\n", path);
 			return false;
 		}
