@@ -12,6 +12,7 @@ import time
 import traceback
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "demo"))
+import ports                                   # noqa: E402
 from gateway_cases import BUILD, expect        # noqa: E402
 from partner_harness import Partners           # noqa: E402
 from server_elections import member_list       # noqa: E402
@@ -38,6 +39,8 @@ def run_scenarios(scenarios, **servers):
             traceback.print_exc()
             print(f"[  FAILED  ] {scenario.__name__}: {error}", flush=True)
             failed += 1
+        while ports.HELD:
+            ports.HELD.pop().close()
     print(f"{len(chosen) - failed} passed, {failed} failed")
     return int(failed > 0 or not chosen)
 
@@ -51,7 +54,7 @@ class SharedElection:
         self.ballots, self.votes, self.approvals = 0, collections.Counter(), []
         self.api = p.prepare(title, member_list("member", members), partners=partners,
                              days=hours / 24, **{"minimum": 5, **draft})
-        self.origins = {}
+        self.origins, self.refused_clause = {}, None
 
     def start(self):
         self.api.order("start")
@@ -174,12 +177,16 @@ class SharedElection:
                "questions to the operators")
 
     def approve(self):
-        """Every operator approves what they were asked by mail."""
+        """Every operator approves what they were asked by mail, except for `refused_clause`."""
         for s in self.running():
             for question in s.questions():
                 s.wait_for("the mail with the question", lambda: s.operator_mail(question) or
                            question not in s.questions())
-                s.operate("approve", question, "--yes", codes=(0, 66))   # it may be moot by now
+                s.wait_for("its clause", lambda: question not in s.questions() or
+                           self.document(s, "/peer").get("trustee") == "asks")
+                is_refused = self.document(s, "/peer").get("clause") == self.refused_clause
+                s.operate("approve", question, "--no" if is_refused else "--yes",
+                          codes=(0, 66))   # it may be moot by now
                 self.approvals.append(s.host)
 
     def wait_quiet(self):

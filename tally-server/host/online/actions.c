@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { STATE_BYTES_MAX = 1 << 20, REMIND_AGAIN_MIN = 6 * HOUR_MIN };
+enum { STATE_BYTES_MAX = 1 << 20, REMIND_AGAIN_MIN = 6 * HOUR_MIN, OPENING_MIN = 5 };
 
 /* Returns the closing time that the service last wrote to status.json, in minutes since 1970, or 0
  * if there is none. */
@@ -134,6 +134,17 @@ enum status action_delete(const struct online *o, struct fault *fault)
 	return unlock(lock, st);
 }
 
+/* Once home has approved `open`, the partners may submit it at any moment from the opening time. */
+static bool is_opening(const struct online *o)
+{
+	const uint64_t now = clock_unix_min(), opens = answer_time(o, ANSWER_OPENS);
+
+	return dir_has(&o->dir.work, layout_name(TRUSTEE_APPROVAL, 0).text) &&
+	       now + OPENING_MIN >= opens &&
+	       (now < opens + OPENING_MIN ||
+	        now < dir_number(&o->dir.work, LAYOUT_PROPOSED) + OPENING_MIN);
+}
+
 static enum status replace_partner(struct online *o, const char *old, const char *with,
                                    struct fault *fault)
 {
@@ -143,6 +154,9 @@ static enum status replace_partner(struct online *o, const char *old, const char
 
 	if (has_ended(o) || dir_has(&o->dir.work, "opened"))
 		return fault_set(fault, ST_PHASE, "a partner can only be replaced before voting opens");
+	if (is_opening(o))
+		return fault_set(fault, ST_PHASE, "voting is about to open; if it does not, try again in ten "
+		                 "minutes");
 	for (unsigned int i = 1; online_has_partners(o) && i < online_trustees(o); i++) {
 		const size_t len = strlen(hosts);
 

@@ -13,7 +13,6 @@
 #include <string.h>
 
 enum { MIXER_PATIENCE_MIN = 2 * DAY_MIN };
-enum { LATE_LIST_TURN_MIN = 7 * DAY_MIN };
 
 enum status papers_tell_lapse(const struct online *o, const char *command, const char *id,
                               struct fault *fault)
@@ -58,7 +57,7 @@ static enum status propose_wish(struct online *o, struct fault *fault)
 
 bool papers_is_late_lists_turn(uint64_t since)
 {
-	return (clock_unix_min() - since + HOUR_MIN) / LATE_LIST_TURN_MIN % 2 == 0;
+	return (clock_unix_min() - since + HOUR_MIN) / PAPERS_LATE_LIST_TURN_MIN % 2 == 0;
 }
 
 /* Returns the gateway's list of late ballots as a proposal, or NULL if none is to be proposed. The

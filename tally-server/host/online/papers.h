@@ -8,10 +8,11 @@
 
 /* How long the trustees have to approve a request of the organiser. */
 enum { PAPERS_WISH_MIN = 3 * DAY_MIN };
+enum { PAPERS_LATE_LIST_TURN_MIN = 7 * DAY_MIN };
 
 online_step step_propose;
 
-/* Is a gateway's list of late ballots proposed this week, or `end`?  The weeks count from `since`. */
+/* Is a gateway's list of late ballots proposed this week, or `end`?  Weeks count from `since`. */
 bool papers_is_late_lists_turn(uint64_t since);
 
 /* Tells the organiser that the request `command` was not carried out, because too few trustees

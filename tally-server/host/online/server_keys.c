@@ -7,6 +7,8 @@
 #include "common/words/words.h"
 #include "tally-server/host/local_trustees.h"
 
+enum { QUESTIONS_PER_DAY = 10 };
+
 static const char ERASED[] = "keys-erased";
 
 bool server_keys_question(struct auto_question *out, const struct online *o)
@@ -21,12 +23,32 @@ bool server_keys_remain(const struct online *o)
 	return !online_has_people(o) && !dir_has(&o->dir.work, ERASED);
 }
 
+/* Other servers can cause any number of questions, and must not use up this server's mail limits.
+ * Returns the key under which the next question is counted, or NULL if today's are used up. */
+static const char *next_allowance(const struct online *o)
+{
+	for (unsigned int i = 0; i < QUESTIONS_PER_DAY; i++) {
+		const char *key = host_name("asked-%llu-%u", (unsigned long long)clock_unix_min() / DAY_MIN,
+		                            i);
+
+		if (queue_key_time(&o->dir, key) == 0)
+			return key;
+	}
+	return NULL;
+}
+
 static enum status ask_operator(const struct online *o, const struct auto_question *q,
                                 struct fault *fault)
 {
-	char text[ONLINE_TEXT];
+	char text[ONLINE_TEXT + AUTO_QUESTION_TEXT];
 	enum status st;
 
+	if (online_has_partners(o) && queue_key_time(&o->dir, host_name("question-%s", q->id)) == 0) {
+		if (next_allowance(o) == NULL)
+			return ST_OK;
+		if ((st = queue_key_mark(&o->dir, next_allowance(o), fault)) != ST_OK)
+			return st;
+	}
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election at %s is waiting for "
 	               "your approval.\n\n%s\n\nTo approve, run this on the server: kalpis %s approve "
 	               "%s"), o->answer[ANSWER_ADDRESS], q->text,

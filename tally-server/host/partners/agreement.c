@@ -2,12 +2,13 @@
  * agreement.c: makes all servers hold the same pending proposal, and passes its approvals between
  * them (docs/spec/partners.md 4.3).
  *
- * Invariant: a partner goes on publishing each `extend` and `cancel` that its trustee has approved,
- * with home's approval, for as long as the chain would accept it.  So home never holds t approvals
- * that the partners cannot see.
+ * Invariant: a partner goes on publishing each of the organiser's requests that its trustee has
+ * approved, with home's approval, for as long as the chain would accept it.  So home never holds t
+ * approvals that the partners cannot see.
  */
 #include "tally-server/host/partners/partners.h"
 
+#include "common/office/auto_record.h"
 #include "tally-server/host/api/api.h"
 #include "tally-server/host/online/papers.h"
 #include "tally-server/host/uploads.h"
@@ -17,6 +18,7 @@
 #include <string.h>
 
 #define KEPT_FILE "approved.json"   /* the members `approved` and `approvals` of /peer */
+#define REFUSED_FILE "late-refused"   /* its member `refused` */
 
 enum { KEPT_MAX = 8, APPROVALS_MAX = 2 * KEPT_MAX + 1 };
 
@@ -31,7 +33,7 @@ typedef bool type_test(enum tx_type type);
 
 static bool is_kept(enum tx_type type)
 {
-	return type == TX_EXTEND || type == TX_CANCEL;
+	return type == TX_EXTEND || type == TX_CANCEL || type == TX_NOTICE || type == TX_DECISION;
 }
 
 static bool is_late_list(enum tx_type type)
@@ -41,7 +43,15 @@ static bool is_late_list(enum tx_type type)
 
 bool agreement_is_request(enum tx_type type)
 {
-	return type == TX_OPEN || type == TX_NOTICE || type == TX_DECISION || is_kept(type);
+	return type == TX_OPEN || is_kept(type);
+}
+
+/* Empties a choice, and returns false. */
+static bool discard(struct choice *c)
+{
+	free(c->bytes);
+	c->bytes = NULL;
+	return false;
 }
 
 /* Decodes a proposal from its JSON string.  Returns false, and leaves `out` empty, unless it has a
@@ -55,9 +65,7 @@ static bool take(struct choice *out, const struct online *o, const json_t *value
 	    is_wanted((enum tx_type)out->p.tx[0]) &&
 	    act_judge(o->conductor.chain.election, &out->p) == ST_OK)
 		return true;
-	free(out->bytes);
-	out->bytes = NULL;
-	return false;
+	return discard(out);
 }
 
 static json_t *load_kept(const struct online *o)
@@ -147,7 +155,48 @@ static bool choose_approved(struct choice *out, const struct online *o, const js
 			    trustee_count(find_approvals(o, kept, &out->p).signers) >= online_threshold(o))
 				return true;
 	}
-	return take(out, o, NULL, is_kept);
+	return discard(out);
+}
+
+/* Returns the number of the device whose late list this is, or 0 for any other proposal. */
+static unsigned int device_of(const struct online *o, const struct proposal *p)
+{
+	const struct manifest *m = o->conductor.chain.manifest;
+	struct tx_closing closing;
+	uint8_t *wire = NULL;
+	struct tx tx;
+	const bool is_read = p->tx[0] == TX_KIOSK_CLOSING && act_unsigned(&tx, &wire, m, p) == ST_OK &&
+	                     tx_closing_decode(&closing, &tx, m->format) == ST_OK;
+
+	free(wire);
+	return is_read ? closing.kiosk : 0;
+}
+
+/* Have so many trustees refused this server's late list that it cannot get t approvals?  Refusals
+ * count only in the first week, so that operators can change their minds. */
+static bool is_refused(const struct online *o, unsigned int server)
+{
+	const uint64_t finish = election_finish_time(o->conductor.chain.election);
+	unsigned int refusals = 0;
+
+	for (unsigned int i = 0; i < o->offer.count; i++)
+		refusals += trustee_in((trustee_set)(i == o->own ? dir_number(&o->dir.work, REFUSED_FILE) :
+		                                     o->partners->peer[i].refused), server + 1);
+	return refusals > online_trustees(o) - online_threshold(o) &&
+	       clock_unix_min() < finish + PAPERS_LATE_LIST_TURN_MIN;
+}
+
+static enum status note_refusal(const struct online *o, struct fault *fault)
+{
+	struct proposal p;
+	uint8_t *bytes;
+	const unsigned int device = proposal_read(&o->conductor, &p, &bytes) ? device_of(o, &p) : 0;
+
+	free(bytes);
+	if (device == 0 || device > o->offer.count || o->conductor.verdict.answer != AUTO_NEVER)
+		return ST_OK;
+	return dir_put(&o->dir.work, fault, REFUSED_FILE, "%u",
+	               (unsigned int)dir_number(&o->dir.work, REFUSED_FILE) | 1U << (device - 1));
 }
 
 static bool choose_late_list(struct choice *out, const struct online *o)
@@ -157,23 +206,27 @@ static bool choose_late_list(struct choice *out, const struct online *o)
 
 	for (unsigned int i = 0; !is_found && i < o->offer.count; i++)
 		is_found = take(out, o, i == o->own ? own :
-		                json_object_get(o->partners->peer[i].doc, "late"), is_late_list);
+		                json_object_get(o->partners->peer[i].doc, "late"), is_late_list) &&
+		           device_of(o, &out->p) == ONLINE_GATEWAY + i && !is_refused(o, i);
 	json_decref(own);
-	return is_found;
+	return is_found || discard(out);
 }
 
-/* Returns the step that every server derives from the chain, or TX_GENESIS if none is due. */
+/* Returns the step that every server derives from the chain, or TX_GENESIS if none is due.  The
+ * time of the last block is no measure of progress, because any node can cause empty blocks. */
 static enum tx_type due_step_now(const struct online *o)
 {
 	const struct election *e = o->conductor.chain.election;
 	const uint64_t now = clock_unix_min();
+	struct auto_clock clock;
 	struct due due;
 
 	due_of(&due, e);
 	if (due.act == DUE_END && !due.is_automatic && now >= election_finish_time(e) + HOUR_MIN)
 		return TX_END;
 	return due.act == DUE_MIX && online_trustees(o) > online_threshold(o) &&
-	       now >= election_time(e) + HOUR_MIN ? TX_MIXERS : TX_GENESIS;
+	       auto_record_clock(&clock, dir_path(&o->dir.work, LAYOUT_AUTOMATIC).text) &&
+	       now >= clock.mix_since + HOUR_MIN ? TX_MIXERS : TX_GENESIS;
 }
 
 static bool choose_step(struct choice *out, const struct online *o)
@@ -188,7 +241,7 @@ static bool choose_step(struct choice *out, const struct online *o)
 		proposal_decode(&out->p, out->bytes, out->len) == ST_OK;
 
 	free(tx);
-	return is_made || take(out, o, NULL, is_kept);
+	return is_made || discard(out);
 }
 
 static bool has_value(const json_t *list, const json_t *value)
@@ -207,7 +260,7 @@ static void choose_request(struct choice *out, const struct online *o, const jso
 
 	if (take(out, o, request, agreement_is_request) && is_kept((enum tx_type)out->p.tx[0]) &&
 	    json_array_size(list) >= KEPT_MAX && !has_value(list, request))
-		(void)take(out, o, NULL, is_kept);
+		(void)discard(out);
 	json_decref(request);
 }
 
@@ -298,7 +351,7 @@ enum status agreement_follow(struct online *o, struct fault *fault)
 	json_t *kept;
 	enum status st = keep(&kept, o, fault);
 
-	if (st == ST_OK)
+	if (st == ST_OK && (st = note_refusal(o, fault)) == ST_OK)
 		choose(&c, o, kept);
 	if (st == ST_OK && c.bytes == NULL)
 		proposal_drop(&o->conductor);
@@ -330,6 +383,8 @@ enum status agreement_put(json_t *doc, const struct online *o, struct fault *fau
 	(void)json_array_append_new(json_object_get(kept, "approvals"), approval);
 	(void)json_object_update(doc, kept);
 	(void)json_object_set_new(doc, "late", own_late_list(o));
+	(void)json_object_set_new(doc, "refused",
+	                          json_integer((json_int_t)dir_number(&o->dir.work, REFUSED_FILE)));
 	free(c.bytes);
 	json_decref(pending);
 	json_decref(kept);

@@ -50,6 +50,20 @@ const char *awaited_own_trustee(const struct online *o)
 	return partners_has_key(o) ? NAMES[o->conductor.verdict.answer] : STATES[NO_KEY].name;
 }
 
+static const char *trustee_of(const struct online *o, unsigned int i)
+{
+	return i == o->own ? awaited_own_trustee(o) : o->partners->peer[i].trustee;
+}
+
+/* A trustee that waits before `open` lacks something from home, such as the right roll. */
+static bool is_enrolment_owing(const struct online *o)
+{
+	for (unsigned int i = 0; i < o->offer.count; i++)
+		if (strcmp(trustee_of(o, i), "waits") == 0)
+			return true;
+	return !dir_has(&o->dir.work, LAYOUT_PROPOSAL);
+}
+
 /* Does the chain await something from this server's gateway, node or officials? */
 static bool is_owing(const struct online *o, unsigned int i)
 {
@@ -60,7 +74,7 @@ static bool is_owing(const struct online *o, unsigned int i)
 		return election_is_owing(chain->election, i + 1);
 	if (phase == ONLINE_COUNTING)
 		return !trustee_in(chain->cosigned[COSIGNED_END - 1], i + 1);
-	return i == 0 && phase == ONLINE_ENROLMENT && !dir_has(&o->dir.work, LAYOUT_PROPOSAL);
+	return i == 0 && phase == ONLINE_ENROLMENT && is_enrolment_owing(o);
 }
 
 static enum state state_before_answer(struct server *out, const struct online *o, unsigned int i)
@@ -76,7 +90,7 @@ static enum state state_before_answer(struct server *out, const struct online *o
 static enum state state_of(struct server *out, const struct online *o, unsigned int i)
 {
 	const struct peer_state *peer = &o->partners->peer[i];
-	const char *trustee = i == o->own ? awaited_own_trustee(o) : peer->trustee;
+	const char *trustee = trustee_of(o, i);
 
 	if (online_phase(o) >= ONLINE_FINAL && !dir_has(&o->dir.work, LAYOUT_PROPOSAL))
 		return READY;
@@ -168,11 +182,14 @@ static const char *advice(const struct online *o, enum state state)
 static enum status tell(const struct online *o, unsigned int i, const struct server *s,
                         unsigned long long since, struct fault *fault)
 {
+	const unsigned long long lasted = clock_unix_min() - since;
 	const bool is_own = i == o->own;
 	char text[ONLINE_TEXT], key[64];
 
-	(void)snprintf(key, sizeof(key), "server-%u-%s-%llu-%llu", i + 1, STATES[s->state].name, since,
-	               s->state == NO_KEY ? 0 : (clock_unix_min() - since) / TELL_AGAIN_MIN);
+	/* A state that comes and goes is mailed once a day. */
+	(void)snprintf(key, sizeof(key), "server-%.6s-%u-%s-%llu-%llu", o->offer.id, i + 1,
+	               STATES[s->state].name, since / DAY_MIN,
+	               s->state == NO_KEY ? 0 : lasted / TELL_AGAIN_MIN);
 	(void)snprintf(text, sizeof(text), "%s %s\n\n%s/status/", s->text,
 	               is_own && s->state == REFUSES ? o->conductor.verdict.reason :
 	               advice(o, s->state), o->answer[ANSWER_ADDRESS]);
@@ -181,7 +198,8 @@ static enum status tell(const struct online *o, unsigned int i, const struct ser
 	if (o->own == 0)
 		return outbox_tell_organiser(o, key, text, fault);
 	return (is_own && s->state == REFUSES) ||
-	       (dir_has(&o->dir.work, "opened") && partners_is_silent(o, 0)) ?
+	       (dir_has(&o->dir.work, "opened") &&
+	        (partners_is_silent(o, 0) || (lasted >= TELL_AGAIN_MIN && s->state != NO_KEY))) ?
 	       outbox_tell_operator(o, key, text, fault) : ST_OK;
 }
 

@@ -8,7 +8,7 @@
 #include "tally-server/host/online/online.h"
 
 /* Mails the organiser about a server that holds up the election or has failed.  A partner mails its
- * own operator instead, if home cannot, or if its own trustee refuses. */
+ * own operator instead, if home is silent, if that lasts days, or if its own trustee refuses. */
 online_step step_awaited;
 
 /* Writes a comma and the JSON members "role" and "servers". */

@@ -13,8 +13,10 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 enum { SILENT_MIN = 5, GIVE_UP_MIN = 3 * DAY_MIN, KEEP_MIN = ONLINE_KEEP_DAYS * DAY_MIN };
+enum { BUDGET_BYTES = 256 << 20, BUDGET_MEMBER_BYTES = 256 << 10 };
 
 /* --- the offer -------------------------------------------------------------------------------- */
 
@@ -195,10 +197,10 @@ bool partners_has_key(const struct online *o)
 /* After a gap in this service, the fetched documents are old even if their servers are running. */
 bool partners_is_silent(const struct online *o, unsigned int server)
 {
-	const struct partners *p = o->partners;
+	const uint64_t now = clock_unix_min(), time = o->partners->peer[server].time;
 
-	return server != o->own && clock_unix_min() >= p->peer[server].time + SILENT_MIN &&
-	       clock_unix_min() >= p->awake_since + SILENT_MIN;
+	return server != o->own && (now >= time + SILENT_MIN || time > now + SILENT_MIN) &&
+	       now >= o->partners->awake_since + SILENT_MIN;
 }
 
 static bool is_in(const struct peer_state *peer, enum online_phase first, enum online_phase last)
@@ -293,35 +295,58 @@ bool partners_want_archive(const struct online *o, unsigned int server)
 
 	return is_in(peer, ONLINE_FINAL, ONLINE_CANCELLED) && peer->height > own_height(o) &&
 	       (!peer->has_node || dir_has(&o->dir.work, LAYOUT_NO_NODE)) &&
-	       o->conductor.fingerprint[0] != '\0' && o->partners->archive_tried != clock_unix_min();
+	       o->conductor.fingerprint[0] != '\0' &&
+	       clock_unix_min() >= o->partners->archive[server].next;
 }
 
-/* The archive is moved out of the fetcher's reach before it is verified.  One that does not verify
- * is ignored, and another is tried a minute later. */
+/* The archive gets a name that the fetcher does not use, so that it cannot change after it was
+ * verified.  One that does not verify is ignored. */
 static enum status take_archive(struct online *o, unsigned int server, struct fault *fault)
 {
-	static const char OTHER[] = "other.kalpis";
-	const struct dir *work = &o->dir.work, *fetched = &o->partners->fetched;
+	struct partners *p = o->partners;
+	const struct dir *work = &o->dir.work;
 	struct audit read = { .election = NULL };
 	uint8_t fingerprint[32];
 	enum status st;
 
-	if ((st = dir_publish(work, fault, OTHER, fetched,
-	                      wanted_name(server, WANTED_ARCHIVE).text)) != ST_OK ||
+	if ((st = dir_rename(&p->fetched, fault, wanted_name(server, WANTED_ARCHIVE).text,
+	                     LAYOUT_ARCHIVE)) != ST_OK ||
 	    (st = layout_fingerprint(fingerprint, work, fault)) != ST_OK)
 		return st;
-	(void)dir_remove(fetched, wanted_name(server, WANTED_ARCHIVE).text);
-	if (office_archive(&read, dir_path(work, OTHER).text, fingerprint, fault) != ST_OK ||
+	if (office_archive(&read, dir_path(&p->fetched, LAYOUT_ARCHIVE).text, fingerprint,
+	                   fault) != ST_OK ||
 	    read.verdict != AUDIT_GOOD || election_height(read.election) <= own_height(o)) {
-		o->partners->archive_tried = clock_unix_min();
+		p->archive[server].pause = 2 * p->archive[server].pause + 1;
+		p->archive[server].next = clock_unix_min() + p->archive[server].pause;
 	} else if ((st = dir_mark(work, fault, LAYOUT_NO_NODE)) == ST_OK &&
-	           (st = dir_rename(work, fault, OTHER, LAYOUT_ARCHIVE)) == ST_OK) {
+	           (st = dir_publish(work, fault, LAYOUT_ARCHIVE, &p->fetched,
+	                             LAYOUT_ARCHIVE)) == ST_OK) {
 		service_stop_nodes(o);
 		st = conductor_refresh(&o->conductor, fault);
 	}
 	audit_free(&read);
-	(void)dir_remove(work, OTHER);
+	(void)dir_remove(&p->fetched, LAYOUT_ARCHIVE);
 	return st;
+}
+
+/* --- the step --------------------------------------------------------------------------------- */
+
+/* A partner that stopped by itself would give home a veto, so it only tells its operator. */
+static enum status watch_size(const struct online *o, struct fault *fault)
+{
+	const uint64_t budget = BUDGET_BYTES + (uint64_t)o->offer.members * BUDGET_MEMBER_BYTES;
+	char text[ONLINE_TEXT];
+	struct stat archive;
+
+	if (stat(dir_path(&o->dir.work, LAYOUT_ARCHIVE).text, &archive) != 0 ||
+	    (uint64_t)archive.st_size <= budget)
+		return ST_OK;
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The record of the election at %s has "
+	               "grown to %llu MB, which is more than its size explains. Please watch this "
+	               "server's free disk space, and ask that server's operator."),
+	               o->offer.servers[0].origin, (unsigned long long)archive.st_size >> 20);
+	return outbox_tell_operator(o, host_name("problem-size-%llu", (unsigned long long)
+	                                         ((uint64_t)archive.st_size / budget)), text, fault);
 }
 
 enum status step_partners(struct online *o, struct fault *fault)
@@ -334,5 +359,7 @@ enum status step_partners(struct online *o, struct fault *fault)
 		if (partners_want_archive(o, i) &&
 		    dir_has(&o->partners->fetched, wanted_name(i, WANTED_ARCHIVE).text))
 			st = take_archive(o, i, fault);
-	return st == ST_OK && o->own != 0 ? follow_home(o, fault) : st;
+	if (st != ST_OK || o->own == 0 || (st = follow_home(o, fault)) != ST_OK)
+		return st;
+	return watch_size(o, fault);
 }

@@ -21,11 +21,13 @@ struct partners {
 	struct partner_name node_host;
 	char address_filter[PARTNER_LIST_EXCEPTIONS_BYTES + PARTNER_LIST_HOST_BYTES + 1];
 	uint64_t awake_since, last_round;   /* minutes since 1970: it has run without a gap */
-	uint64_t archive_tried;             /* the minute in which a fetched archive was last checked */
+	struct {
+		uint64_t next, pause;           /* minutes; the pause doubles with each bad archive */
+	} archive[OFFER_SERVERS_MAX];
 	uint64_t advanced_ms;               /* when the election last advanced here */
 };
 
-/* --- partners.c: the election's beginning and end ---------------------------------------------- */
+/* --- partners.c: the election's beginning and end --------------------------------------------- */
 
 /* Runs before the conductor: makes or renews the offer, prepares a restored server, and reads the
  * other servers' documents into o->partners.  The conductor must not run if it fails. */
@@ -59,7 +61,7 @@ struct layout_name exchange_gateway_keys(const struct online *o, unsigned int se
 
 /* Makes the right proposal the pending one, and stores the other servers' approvals of it. */
 online_step agreement_follow;
-/* Adds `request`, `late`, `approved` and `approvals` to this server's /peer. */
+/* Adds `request`, `approved`, `approvals`, `late` and `refused` to this server's /peer. */
 MUST_USE enum status agreement_put(json_t *doc, const struct online *o, struct fault *fault);
 /* True for the proposals that only home makes. */
 bool agreement_is_request(enum tx_type type);

@@ -49,6 +49,7 @@ void peer_read(struct peer_state *p, const struct dir *fetched, const struct off
 	p->has_node = json_is_true(json_object_get(doc, "node"));
 	p->time = number_of(doc, "time") / 60;
 	p->height = number_of(doc, "height");
+	p->refused = number_of(doc, "refused");
 	peer_take_word(p->phase, text_of(doc, "phase"));
 	peer_take_word(p->trustee, text_of(doc, "trustee"));
 	peer_take_word(p->clause, text_of(doc, "clause"));
