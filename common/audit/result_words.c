@@ -504,17 +504,31 @@ static void say_winners(const struct draft *t, unsigned int stage, bool has_quot
 		                   "%s are the last candidates left.", len), names);
 }
 
+static void say_transfer(const struct draft *t, const struct stv_stage *s)
+{
+	if (s->from != STV_NOBODY)
+		say(t, s->is_surplus ?
+		    words_in(t->l.tag, "The surplus votes of %s go to the next choices.") :
+		    words_in(t->l.tag, "%s is eliminated."), name(t, s->from).text);
+	if (s->from != STV_NOBODY && s->by_lot)
+		say(t, "%s", words_in(t->l.tag, "There was a tie, so this was decided by lot."));
+}
+
+const char *result_transfer(char out[static RESULT_TEXT], const struct result_contest *c,
+                            unsigned int stage, struct result_locale l)
+{
+	const struct draft t = begin(out, c, l);
+
+	say_transfer(&t, &c->rounds.count.stage[stage]);
+	return out;
+}
+
 const char *result_round(char out[static RESULT_TEXT], const struct result_contest *c,
                          unsigned int stage, struct result_locale l)
 {
-	const struct stv_stage *s = &c->rounds.count.stage[stage];
 	const struct draft t = begin(out, c, l);
 
-	if (s->from != STV_NOBODY)
-		say(&t, s->is_surplus ? words_in(l.tag, "The surplus votes of %s go to the next choices.") :
-		    words_in(l.tag, "%s is eliminated."), name(&t, s->from).text);
-	if (s->from != STV_NOBODY && s->by_lot)
-		say(&t, "%s", words_in(l.tag, "There was a tie, so this was decided by lot."));
+	say_transfer(&t, &c->rounds.count.stage[stage]);
 	say_winners(&t, stage, true);
 	say_winners(&t, stage, false);
 	return out;

@@ -58,6 +58,9 @@ const char *result_caption(char out[static RESULT_TEXT], const struct result_con
                            const struct view *v, struct result_locale l);
 /* States the base of a table's percentages: "Percentages are of 5,897 ballots." */
 const char *result_shares(char out[static RESULT_TEXT], const struct view *v, const char *tag);
+/* The first half of result_round: whose votes are transferred before this stage. */
+const char *result_transfer(char out[static RESULT_TEXT], const struct result_contest *c,
+                            unsigned int stage, struct result_locale l);
 /* Describes one STV round: "Alan Turing is eliminated. Ada Lovelace reaches the quota and is
  * elected."  stage counts from 0. */
 const char *result_round(char out[static RESULT_TEXT], const struct result_contest *c,

@@ -63,7 +63,8 @@ ballot. In a show of hands, make up the figures.
 the link that is mailed to her (under "Mail to other people" on the first page), or type her card's
 code on the shared tablet. Add your own vote to the ballots below. To keep the tie for the board,
 vote for both Zoe Park and Karl Vogel, or for neither. Members whom you add during the meeting do
-not vote by themselves either.
+not vote by themselves either. Because the demo has no HTTPS, its pages warn of the connection and
+call the meeting a rehearsal.
 <h2>What happens this evening</h2>
 <ul><li>Farah Bose and Max Young are not there when the meeting begins. Farah Bose arrives later.
 <li>Yusuf Aydin is ill, and has given Hannah Abbott his proxy.

@@ -145,10 +145,23 @@ static void seat_successors(struct here *h, struct here_question *q, uint32_t ne
 	for (unsigned int i = 0; i < q->names; i++)
 		if (has(next, i))
 			here_give_seat(h, q, i, SEATED_AS_NEXT);
-	if (q->round == 0)
-		return;
-	here_note(h, "%s", here_successor_remark());
-	chair_say(TALK_PLAIN, "%s", here_successor_remark());
+	if (q->round > 0)
+		chair_say(TALK_PLAIN, "%s", here_successor_remark());
+}
+
+/* Verifiers show the count and this text, so it also says who holds the seats, if that fits. */
+static void add_holders(char text[static HERE_TEXT], const struct here *h,
+                        const struct here_question *q, unsigned int who, uint32_t next)
+{
+	const size_t len = strlen(text);
+	char holders[HERE_HOLDERS];
+
+	here_name_holders(holders, h, q, next, 1u << who);
+	text[len] = ' ';
+	if (len + 1 + (size_t)snprintf(text + len + 1, HERE_TEXT - len - 1,
+	                               talk_word("With this decision, the meeting has elected %s."),
+	                               holders) >= HERE_TEXT)
+		text[len] = '\0';
 }
 
 static enum status give_up_seat(struct here *h, struct here_question *q, unsigned int who,
@@ -172,6 +185,8 @@ static enum status give_up_seat(struct here *h, struct here_question *q, unsigne
 	               words_count(words_here(), "The seat goes to %s.", "The open seats go to %s.",
 	                           seats) : answer == CHAIR_VOTE ?
 	               talk_word("There is another vote.") : talk_word("The seat stays empty."), names);
+	if (answer == CHAIR_YES && here_office(h, q)->seats > 1)
+		add_holders(text, h, q, who, next);
 	if (q->round > 0 && (st = publish(h, q, who, text, fault)) != ST_OK)
 		return st == ST_AGAIN ? ST_OK : st;
 	q->seat[who] = HERE_DECLINED;

@@ -28,7 +28,8 @@ enum chair_question {
 	ASK_COUNT,            /* Voting has ended: count?  NO, if it is offered, cancels. */
 	ASK_WITHOUT_DEVICE,   /* Count without a laptop or gateway that has not reported? */
 	ASK_HANDS_RIGHT,      /* Are the figures of the show of hands right? */
-	ASK_RUNOFF,           /* Put the run-off on the agenda?  LOT may be offered instead. */
+	ASK_RUNOFF,           /* Put the run-off on the agenda?  LOT may be offered instead.  `number`
+	                       * seats are already filled. */
 	ASK_DRAWN,            /* Which name was drawn by lot? */
 	ASK_ACCEPTANCE,       /* Do `subject` accept the election in question `number`?  Also LATER
 	                       * and NOT_PEOPLE. */

@@ -27,7 +27,7 @@
 #include <string.h>
 
 enum line { TITLE = 'T', HEADING = 'H', TEXT = 'P', STRONG = 'B', ROW = 'R', SIGNATURES = 'S' };
-enum { LABEL_COLUMNS = 44, NAMES_PER_LINE = 12, DATE = 10, DATE_AND_TIME = 16 };
+enum { LABEL_COLUMNS = 44, NAMES_BYTES = 1800, DATE = 10, DATE_AND_TIME = 16 };
 
 /* Items are numbered in the order in which they happened, which is not that of the agenda. */
 struct outline {
@@ -148,7 +148,7 @@ static void put_figure(FILE *f, const struct here *h, const struct here_event *e
 	const unsigned int decimals = is_shares ? h->decimals : 0;
 
 	if (e->kind == EVENT_TOTAL) {
-		put_number(f, talk_word("Abstentions"), e->n[0], decimals);
+		put_number(f, talk_word("Blank (abstentions)"), e->n[0], decimals);
 		if (e->n[2] > 0)
 			put_number(f, talk_word("Votes needed"), e->n[2], decimals);
 		return;
@@ -185,6 +185,18 @@ static bool is_corrected(const struct here *h, const struct here_event *result)
 	return false;
 }
 
+/* The bold line is the outcome that stands, and not the count that a refusal has overtaken. */
+static void put_refusal(FILE *f, const struct here *h, const struct here_event *result)
+{
+	const struct here_question *q = &h->question[result->question - 1];
+
+	put(f, TEXT, WORDS("Before the refusal that is recorded below: %.*s"), (int)result->n[2],
+	    q->said);
+	put(f, STRONG, "%s", here_outcome(h, q));
+	if (q->round > 0 && here_successors(h, q) != 0)
+		put(f, TEXT, "%s", here_successor_remark());
+}
+
 static void put_result(struct outline *o, const struct here_event *result)
 {
 	FILE *f = o->f;
@@ -218,8 +230,7 @@ static void put_result(struct outline *o, const struct here_event *result)
 	if (is_void)
 		put(f, STRONG, WORDS("These figures were wrong. They are corrected below."));
 	else if (here_decliners(q) != 0)
-		put(f, STRONG, WORDS("Before the refusal that is recorded below: %.*s"), (int)result->n[2],
-		    q->said);
+		put_refusal(f, h, result);
 	else
 		put(f, STRONG, "%.*s", (int)result->n[2], q->said);
 }
@@ -265,13 +276,18 @@ static void put_event(struct outline *o, const struct here_event *e)
 		    e->minute == 0 ? "" : " – ", text);
 }
 
-/* Was the member present or represented at some time from the first vote on? */
-static bool has_attended(const struct here *h, unsigned int card)
+/* Did the member arrive or leave after the first vote began? */
+static bool has_moved(const struct here *h, unsigned int card)
 {
 	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
 		if (e->kind == EVENT_PRESENCE && e->n[0] == card)
 			return true;
-	return !h->member[card].is_absent;
+	return false;
+}
+
+static bool has_attended(const struct here *h, unsigned int card)
+{
+	return !h->member[card].is_absent || has_moved(h, card);
 }
 
 /* Did a proxy hold the member's card at the end, or at the count of some vote? */
@@ -301,6 +317,7 @@ static bool knows_attendance(const struct here *h)
 static void put_attendees(FILE *f, const struct here *h)
 {
 	unsigned int attended = 0, listed = 0;
+	int len = 0;   /* of the paragraph, which must fit the buffer in `draw` */
 
 	for (unsigned int i = 0; i < h->members; i++)
 		attended += has_attended(h, i);
@@ -317,11 +334,12 @@ static void put_attendees(FILE *f, const struct here *h)
 	for (unsigned int i = 0; i < h->members; i++) {
 		if (!has_attended(h, i))
 			continue;
-		if (listed++ % NAMES_PER_LINE == 0)
+		if (len == 0)
 			(void)fputc(TEXT, f);
-		(void)fprintf(f, was_represented(h, i) ? talk_word("%s (by proxy)") : "%s",
-		              h->member[i].label);
-		(void)fputs(listed == attended ? "\n" : listed % NAMES_PER_LINE == 0 ? ";\n" : "; ", f);
+		len += 2 + fprintf(f, was_represented(h, i) ? talk_word("%s (by proxy)") : has_moved(h, i) ?
+		                   talk_word("%s (part of the time)") : "%s", h->member[i].label);
+		len = len < NAMES_BYTES ? len : 0;
+		(void)fputs(++listed == attended ? "\n" : len == 0 ? ";\n" : "; ", f);
 	}
 }
 
@@ -382,14 +400,13 @@ static void put_unvoted(FILE *f, const struct here *h, enum here_state state, co
 	unsigned int count = 0;
 
 	for (const struct here_question *q = h->question; q < h->question + h->questions; q++) {
-		if (q->state != state)
+		/* A run-off that a refusal made needless was never a matter for the members. */
+		if (q->state != state || (state == HERE_DROPPED && q->office != 0 && q->round == 0 &&
+		                          here_open_seats(h, here_office(h, q)) == 0))
 			continue;
 		if (count++ == 0)
 			put(f, HEADING, "%s", heading);
-		if (q->office != 0 && here_open_seats(h, here_office(h, q)) == 0)
-			put(f, TEXT, WORDS("%s (not needed, because all seats were filled)"), q->text);
-		else
-			put(f, TEXT, "%s", q->text);
+		put(f, TEXT, "%s", q->text);
 	}
 }
 
@@ -512,14 +529,14 @@ bool here_offices_html(FILE *f, const struct here *h)
  * after it, so that they can be kept on one page.  Longer ones are split. */
 static double measure_block(const char *at)
 {
-	const double line_mm = 7, most_mm = 150;
+	const double line_mm = 7, most_mm = 250;
 	const bool is_section = *at == HEADING;
 	double mm = 2 * line_mm;
 
 	at += strcspn(at, "\n") + 1;
 	for (; *at != '\0' && (is_section ? *at != HEADING : *at == ROW); at += strcspn(at, "\n") + 1)
 		mm += *at == SIGNATURES ? 3 * line_mm : line_mm;
-	return mm < most_mm ? mm : 4 * line_mm;
+	return mm < most_mm ? mm : most_mm / 2;
 }
 
 static void draw(struct pdf *p, void *outline)

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-enum { NAMES_BYTES = 2 * HERE_SAID, OUTCOME_BYTES = 5 * HERE_SAID };
+enum { OUTCOME_BYTES = 5 * HERE_SAID };
 
 /* Returns the position of q's last result in the record, from 1. Earlier releases recorded none. */
 static unsigned int find_result(const struct here *h, const struct here_question *q)
@@ -83,22 +83,33 @@ static void append(char *text, size_t size, const char *between, const char *for
 	(void)snprintf(text + len, size - len, format, names);
 }
 
+void here_name_holders(char out[static HERE_HOLDERS], const struct here *h,
+                       const struct here_question *q, uint32_t joining, uint32_t leaving)
+{
+	char names[HERE_SAID];
+
+	out[0] = '\0';
+	for (const struct here_question *v = h->question; v < h->question + h->questions; v++)
+		if (here_office(h, v) == here_office(h, q)) {
+			here_join_names(names, v, v == q ? (here_holders(v) | joining) & ~leaving :
+			                                   here_holders(v));
+			append(out, HERE_HOLDERS, ", ", "%s", names);
+		}
+}
+
 const char *here_outcome(const struct here *h, const struct here_question *q)
 {
 	static char text[OUTCOME_BYTES];
 	const struct here_question *office = here_office(h, q);
 	const unsigned int open = here_open_seats(h, office);
-	char holders[NAMES_BYTES] = "", names[HERE_SAID];
+	char holders[HERE_HOLDERS], names[HERE_SAID];
 	bool has_later_winners = false;
 
-	for (const struct here_question *v = office; v < h->question + h->questions; v++)
-		if (here_office(h, v) == office) {
-			here_join_names(names, v, here_holders(v));
-			append(holders, sizeof(holders), ", ", "%s", names);
-			has_later_winners = has_later_winners || (v > q && names[0] != '\0');
-		}
+	for (const struct here_question *v = q + 1; v < h->question + h->questions; v++)
+		has_later_winners |= here_office(h, v) == office && here_holders(v) != 0;
 	if (!has_later_winners && here_decliners(q) == 0)
 		return q->said;
+	here_name_holders(holders, h, q, 0, 0);
 	text[0] = '\0';
 	append(text, sizeof(text), " ", has_later_winners ?
 	       talk_word("Elected after a further vote: %s.") : talk_word("Elected: %s."), holders);

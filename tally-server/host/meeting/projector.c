@@ -8,6 +8,7 @@
 #include "common/desk/talk.h"
 #include "common/paper/qr.h"
 #include "common/text/hex.h"
+#include "common/text/wordlist.h"
 #include "common/words/words.h"
 #include "crypto/rng.h"
 #include "tally-server/host/meeting/outcomes.h"
@@ -42,7 +43,7 @@ void here_put_html(FILE *f, const char *tag, const char *text)
 
 static void put_html_square(FILE *f, const struct qr *q)
 {
-	(void)fprintf(f, "<aside><svg aria-hidden=true viewBox=\"-4 -4 %d %d\"><path d=\"", q->side + 8,
+	(void)fprintf(f, "<svg aria-hidden=true viewBox=\"-4 -4 %d %d\"><path d=\"", q->side + 8,
 	              q->side + 8);
 	for (int y = 0; y < q->side; y++)
 		for (int x = 0; x < q->side; x++)
@@ -51,6 +52,20 @@ static void put_html_square(FILE *f, const struct qr *q)
 	(void)fputs("\"/></svg>", f);
 	here_put_html(f, "p", talk_word("This QR code is the fingerprint of this vote. To check the "
 	              "count later, take a photo of it."));
+}
+
+/* The result page shows the same words, so members can compare them by eye. */
+static void put_html_fingerprint(FILE *f, const uint8_t print[static 32], const struct qr *q)
+{
+	char words[WORDLIST_TEXT];
+
+	wordlist_text(words, print);
+	(void)fputs("<aside>", f);
+	if (q->side > 0)
+		put_html_square(f, q);
+	else
+		here_put_html(f, "p", talk_word("The fingerprint of this vote, in words:"));
+	here_put_html(f, "b", words);
 	(void)fputs("</aside>\n", f);
 }
 
@@ -90,8 +105,9 @@ static void put_polling(FILE *f)
 }
 
 /* Writes all pages side by side as one HTML page, in the largest font that fits. Without
- * JavaScript, the font size is an estimate. */
-static void put_html(FILE *f, const struct here *h, const struct qr *q, char *text)
+ * JavaScript, the font size is an estimate. print is NULL if no round is open. */
+static void put_html(FILE *f, const struct here *h, const uint8_t *print, const struct qr *q,
+                     char *text)
 {
 	unsigned int lines = 6, columns;
 	uint8_t random[16];
@@ -114,7 +130,7 @@ static void put_html(FILE *f, const struct here *h, const struct qr *q, char *te
 	              "margin:3vmin 4vmin;display:grid;grid-template-columns:1fr auto;gap:0 4vmin}"
 	              "h1{grid-column:1/3;font-size:4vmin;color:#555}h2{font-size:1.15em;margin:0}"
 	              "main{columns:%u}section{break-inside:avoid;padding-bottom:.8em}p{margin:.3em 0}"
-	              "div{display:grid;grid-template-columns:3fr 3fr 6.5em;gap:.5em;"
+	              "div{display:grid;grid-template-columns:4fr 3fr 6em;gap:.5em;"
 	              "align-items:center}"
 	              "i{height:.75em;background:#174f86}aside{width:36vmin;font-size:3vmin}"
 	              "footer{position:fixed;inset:auto 0 0;padding:2vmin 4vmin;font-size:4vmin;"
@@ -127,8 +143,8 @@ static void put_html(FILE *f, const struct here *h, const struct qr *q, char *te
 		if (page[0] != '\0')
 			put_html_section(f, page);
 	(void)fputs("</main>\n", f);
-	if (q->side > 0)
-		put_html_square(f, q);
+	if (print != NULL)
+		put_html_fingerprint(f, print, q);
 	if (h->is_hosted) {
 		(void)fputs("<footer hidden>", f);
 		here_put_html(f, "span", talk_word("No connection. Last updated:"));
@@ -167,7 +183,7 @@ static void save_view(FILE *f, char **text, const size_t *len, const char *folde
 	free(*text);
 }
 
-static void post(const struct here *h, const char *text, bool has_fingerprint)
+static void post(const struct here *h, const char *text, bool has_square)
 {
 	char digits[65] = "", *all = NULL, *copy = strdup(text);
 	uint8_t print[32];
@@ -176,16 +192,16 @@ static void post(const struct here *h, const char *text, bool has_fingerprint)
 	size_t len = 0;
 	FILE *f;
 
-	if (has_fingerprint && layout_fingerprint(print, &h->dir.work, &ignored) == ST_OK)
+	if (h->is_open && layout_fingerprint(print, &h->dir.work, &ignored) == ST_OK)
 		for (size_t i = 0; i < sizeof(print); i++)      /* upper case gives a smaller QR code */
 			(void)snprintf(digits + 2 * i, 3, "%02X", print[i]);
-	q = here_make_qr(digits);
+	q = has_square ? here_make_qr(digits) : (struct qr){ .side = 0 };
 	if ((f = open_memstream(&all, &len)) != NULL) {
 		(void)fprintf(f, "%s\n%s", digits, text);
 		save_view(f, &all, &len, h->evening, HERE_POSTED, FILE_PRIVATE);
 	}
 	if (copy != NULL && (f = open_memstream(&all, &len)) != NULL) {
-		put_html(f, h, &q, copy);
+		put_html(f, h, digits[0] != '\0' ? print : NULL, &q, copy);
 		if (h->is_hosted)
 			save_view(f, &all, &len, h->dir.status.path, "index.html", FILE_PUBLIC);
 		else
@@ -196,12 +212,12 @@ static void post(const struct here *h, const char *text, bool has_fingerprint)
 
 void here_post(const struct here *h, const char *text)
 {
-	post(h, text, h->is_open);
+	post(h, text, true);
 }
 
 void here_post_question(const struct here *h, const char *text)
 {
-	post(h, text, h->is_open && h->origin[0] == '\0');
+	post(h, text, h->origin[0] == '\0');
 }
 
 static void post_outcomes(const struct here *h, const struct here_question *only, const char *first)

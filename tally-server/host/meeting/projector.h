@@ -8,7 +8,7 @@
 #include "tally-server/host/meeting/meeting.h"
 
 /* This file in the meeting's folder holds a line with the open round's fingerprint, which is empty
- * if none is shown, and then the pages. */
+ * if no round is open, and then the pages. */
 #define HERE_POSTED "projector"
 enum { HERE_NEW_PAGE = '\f', HERE_FULL_BAR = 1000 };
 
@@ -22,8 +22,8 @@ struct qr here_make_qr(const char *text);
 /* Replaces what the projector shows.  Form feeds separate pages, and the first line of each is
  * its heading.  A bar is the line "\tNAME\tPERMILLE FIGURE". */
 void here_post(const struct here *h, const char *text);
-/* Like here_post, while members vote. If they use phones, the fingerprint's QR code is left out
- * until the result, because they would scan it instead of their cards. */
+/* Like here_post, while members vote. If they use phones, the web page has no QR code until the
+ * result, because they would scan it instead of their cards. */
 void here_post_question(const struct here *h, const char *text);
 /* Shows the outcome of the question `only` or, if that is NULL, of all decided questions. */
 void here_post_outcomes(const struct here *h, const struct here_question *only);

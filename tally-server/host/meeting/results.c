@@ -157,25 +157,38 @@ static uint32_t tied_in_contest(const struct here_question *q, const struct resu
 	return tied;
 }
 
+/* Explains a counting round. Places, dates and the like are not said to be elected. */
+static const char *explain_round(char out[static RESULT_TEXT], const struct here_question *q,
+                                 const struct result_contest *c, unsigned int stage)
+{
+	const struct result_locale l = { 0, words_spoken_here() };
+
+	return q->has_things ? result_transfer(out, c, stage, l) : result_round(out, c, stage, l);
+}
+
 /* Records the counting rounds of a ranked vote. The first round's figures are skipped, because they
  * are already recorded as the options' votes. */
 static void record_rounds(struct here *h, const struct here_question *q,
                           const struct result_contest *c)
 {
 	const struct rounds *r = &c->rounds;
-	char text[RESULT_TEXT];
+	char text[RESULT_TEXT], transfer[RESULT_TEXT];
 
 	for (unsigned int s = 0; s < r->count.stages_len; s++) {
-		char *votes = s == 0 ? NULL : here_record(h, EVENT_ROUND, q, s + 1, r->decimals,
-		                                          rounds_exhausted(r, s))->text;
+		const char *winners = explain_round(text, q, c, s);
+		char *votes = NULL;
 		size_t len = 0;
 
+		here_record_detail(h, q, result_transfer(transfer, c, s,
+		                                         (struct result_locale){ 0, words_spoken_here() }));
+		winners += strlen(transfer);
+		if (s > 0)
+			votes = here_record(h, EVENT_ROUND, q, s + 1, r->decimals, rounds_exhausted(r, s))->text;
 		for (unsigned int i = 0; votes != NULL && i < q->names && len < HERE_TEXT; i++)
 			len += (size_t)snprintf(votes + len, HERE_TEXT - len, "%s ",
 			                        rounds_is_over(r, s + 1, i) ? "-" :
 			                        host_name("%llu", (unsigned long long)rounds_votes(r, s, i)));
-		here_record_detail(h, q, result_round(text, c, s,
-		                                      (struct result_locale){ 0, words_spoken_here() }));
+		here_record_detail(h, q, winners + strspn(winners, " "));
 	}
 }
 
@@ -406,7 +419,6 @@ static void put_round(FILE *room, const struct here_question *q, const struct ro
 /* Each counting round gets its own page on the projector. */
 static void show_rounds(const struct here_question *q, const struct result_contest *c, FILE *room)
 {
-	const struct result_locale l = { 0, words_spoken_here() };
 	const struct rounds *r = &c->rounds;
 	char text[RESULT_TEXT];
 
@@ -414,7 +426,7 @@ static void show_rounds(const struct here_question *q, const struct result_conte
 	chair_say(TALK_PLAIN, "%s (%s)", q->text, here_rule(q));
 	for (unsigned int s = 0; s < r->count.stages_len; s++) {
 		put_round(NULL, q, r, s);
-		if (result_round(text, c, s, l)[0] != '\0')
+		if (explain_round(text, q, c, s)[0] != '\0')
 			chair_say(TALK_LIST, "%s", text);
 		(void)fprintf(room, "%s\n(%s)\n\n", q->text, here_rule(q));
 		put_round(room, q, r, s);

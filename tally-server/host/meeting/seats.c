@@ -224,7 +224,7 @@ static struct here_question *derive_runoff(struct here *h, const struct here_que
 enum status here_offer_runoff(struct here *h, const struct here_question *q,
                               const struct outcome *o, bool *wants_lot, struct fault *fault)
 {
-	struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO };
+	struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO, .number = o->elected };
 	const struct here_question *next;
 	unsigned int answer;
 	enum status st;

@@ -397,7 +397,7 @@ static void the_minutes_tell_each_vote_as_it_was(void **state)
 	     "cards|proxy 4||cards|proxy 1 Ben|finish|over|", 3);
 	shows("Minutes of the votes|Amy Stone held the card of Ben as a proxy.|Paul Novak was not "
 	      "allowed|entitled to vote 4 Present or represented 4 Took part in the vote 3 Quorum "
-	      "(reached) 3 Votes Yes 1 No 1 Abstentions 1 Votes needed 2 Not carried");
+	      "(reached) 3 Votes Yes 1 No 1 Blank (abstentions) 1 Votes needed 2 Not carried");
 	never_shows("Ben held");
 	shows("stored in vote-1.kalpis.|Fingerprint: ");
 	play(PLAIN_START("12") "Fee?|||finish|over|", 0);
@@ -537,7 +537,7 @@ static void the_minutes_are_complete_and_in_order(void **state)
 	play(TWO_QUESTIONS "absent 11-12|hand 1|5|3|3|0|6|yes||yes|present 11|hand 3|4|2|0|yes|yes|"
 	     "change 2|1|Fee of 40?||hand 2|6|1|0|yes|new|Sell?|||drop 4|finish|yes|", 0);
 	shows("The first vote was at |Attendance Members 12 Present or represented 11 Member 1;|"
-	      "Member 11 1. Board|Counted at |Seats 2|Tied: Q, R.|"
+	      "Member 11 (part of the time) 1. Board|Counted at |Seats 2|Tied: Q, R.|"
 	      " – P accepted the election (item 1).| – Member 11 was marked present.|"
 	      "2. Run-off: Board|Seats 1|Q accepted the election (item 2).|"
 	      "3. Fee of 40? Earlier wording: Fee?|Taken off the agenda Sell?");
@@ -548,15 +548,20 @@ static void the_minutes_are_complete_and_in_order(void **state)
 static void the_minutes_give_every_round_of_a_ranking(void **state)
 {
 	play(PLAIN_START("12") "Chair|P, Q, R|order|||vote|||end|||finish|over|", 10);
-	shows("Minutes of the votes|First choices|Round 2 Q 2 R 3 Exhausted 2|is eliminated|"
-	      "Round 3 R 3");
+	shows("Minutes of the votes|First choices|is eliminated|Round 2 Q 2 R 3 Exhausted 2|"
+	      "is eliminated. Round 3 R 3|is the last candidate left");
+	play(PLAIN_START("12") "Where?|P, Q, R|order|||vote|||end|||finish|over|", 10);
+	shows("Minutes of the votes|is eliminated. Round 3 R 3|is chosen");
+	never_shows("is the last candidate left");
 }
 
 static void a_successor_is_told_apart_from_the_count(void **state)
 {
 	play(PLAIN_START("12") "Board|P, Q, R||2||vote|||end||||declined 1|3||finish|over|", 10);
-	shows("The open seats go to|does not list those who moved up|Minutes of the votes|"
-	      "Before the refusal|took a seat as the next|does not list those who moved up");
+	shows("The open seats go to P, Q. With this decision, the meeting has elected P, Q.|"
+	      "does not list those who moved up|Minutes of the votes|Before the refusal|"
+	      "Elected: P, Q. Declined: R.|does not list those who moved up|took a seat as the next");
+	never_shows("Taken off the agenda");
 }
 
 static void the_projector_says_that_the_meeting_is_over(void **state)

@@ -165,7 +165,7 @@ static void replay(const struct here *h, const char *minutes)
 			require_row(vote.section, q->name[e->n[0]], e->n[2]);
 		} else if (e->kind == EVENT_TOTAL) {
 			require(e->n[0] <= vote.ballots, "too many abstained", vote.section);
-			require_row(vote.section, "Abstentions", e->n[0]);
+			require_row(vote.section, "Blank (abstentions)", e->n[0]);
 		} else if (e->kind == EVENT_SEATED) {
 			seat[number][e->n[0]] = HELD;
 			if (e->n[1] == SEATED_BY_VOTE)

@@ -35,6 +35,7 @@ function aboutSeats(desk: Desk, prompt: Prompt): Parts | null {
   const { action, offer, names } = toolsOf(desk, prompt);
   const room = <Room lines={meeting.room ?? []} />;
   const { item, subject = "" } = prompt;
+  const hasWinners = prompt.seats > 0 && item?.has_things === false;
   switch (prompt.topic) {
     case "run-off":
       return {
@@ -43,21 +44,27 @@ function aboutSeats(desk: Desk, prompt: Prompt): Parts | null {
           <>
             <Inset icon="info">
               <b class="block">{item && say("Run-off: %s", termsOf(item))}</b>
-              {!prompt.answers.includes("lot") &&
-                say(
-                  "Lots can be drawn if the run-off is tied. Before it opens, you can ask " +
-                    "anybody who is already elected whether they accept.",
-                )}
+              {hasWinners &&
+                `${say(
+                  "First ask those who are elected whether they accept. If somebody declines, " +
+                    "you may not need the run-off.",
+                )} `}
+              {!prompt.answers.includes("lot") && say("Lots can be drawn if the run-off is tied.")}
             </Inset>
             {room}
           </>
         ),
-        cue: say(
-          "This vote has not decided everything. We will now choose between %s.",
-          listOf(item?.names ?? []),
-        ),
+        cue:
+          !hasWinners &&
+          say(
+            "This vote has not decided everything. We will now choose between %s.",
+            listOf(item?.names ?? []),
+          ),
         others: [offer("lot", say("Draw lots instead")), offer("no", say("Hold no run-off"))],
-        main: action("yes", say("Put the run-off on the agenda")),
+        main: action(
+          "yes",
+          hasWinners ? say("Go on, and ask the winners") : say("Put the run-off on the agenda"),
+        ),
       };
     case "drawn":
       return {
