@@ -56,8 +56,8 @@ MODULE_CC = clang --target=wasm32-wasi -std=gnu17 -mbulk-memory -ftls-model=loca
             -ffile-prefix-map=$(BUILD)/= -I. \
             $(addprefix -isystem ,$(SODIUM)/include $(JANSSON) $(DECAF_INCLUDE:%=$(DECAF)/%))
 # Replaced by functions in module/host.c.
-MODULE_RENAMED := -Dfopen=page_fopen -Dsodium_malloc=page_secret_alloc \
-                  -Dsodium_free=page_secret_free -Dsodium_mlock=page_mlock
+MODULE_RENAMED := -Dsodium_malloc=page_secret_alloc -Dsodium_free=page_secret_free \
+                  -Dsodium_mlock=page_mlock
 MODULE_OBJ := $(MODULE_SRC:%.c=$(TRUSTEE_OUT)/obj/%.o) $(DECAF_SRC:%.c=$(DECAF)/%.o) \
               $(SODIUM_SRC:%=$(SODIUM)/%.o) $(JANSSON_SRC:%=$(JANSSON)/%.o)
 

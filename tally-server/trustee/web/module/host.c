@@ -9,6 +9,7 @@
 
 #include "common/audit/cache.h"
 #include "common/base/alloc.h"
+#include "common/base/broker.h"
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/base/crash.h"
@@ -34,7 +35,6 @@ void json_object_seed(size_t seed);
 void *page_secret_alloc(size_t len);
 void page_secret_free(void *p);
 int page_mlock(void *p, size_t len);
-FILE *page_fopen(const char *path, const char *mode);
 
 enum { ARCHIVE_BYTES_MAX = 1 << 30, TRANSLATION_BYTES_MAX = 4096, SECRET_ALIGN = 64 };
 
@@ -83,12 +83,11 @@ enum status file_write(const char *path, const void *p, size_t len, enum file_mo
 }
 
 /* Only the archive is read as a stream, so one copy at a time is enough. */
-FILE *page_fopen(const char *path, const char *mode)
+FILE *broker_fopen(const char *path)
 {
 	static uint8_t *bytes;
 	size_t len;
 
-	(void)mode;
 	free(bytes);
 	return file_read(path, &bytes, &len, ARCHIVE_BYTES_MAX) == ST_OK ? fmemopen(bytes, len, "rb") :
 	                                                                   NULL;
