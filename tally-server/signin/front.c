@@ -19,7 +19,8 @@
 #include <unistd.h>
 
 enum { ACTIVE_MAX = 48, ACTIVE_EACH_MAX = 12 };
-enum { QUEUE_MAX = PEERS_MAX * 3 / 4, QUEUE_PROVIDER_MAX = 1000, QUEUE_CLIENT_MAX = 500 };
+enum { QUEUE_MAX = PEERS_MAX * 3 / 4, QUEUE_PROVIDER_MAX = 1200, QUEUE_REPEAT_MAX = 1000 };
+enum { QUEUE_CLIENT_MAX = 500 };
 enum { QUEUE_MS = 180000, ANSWER_MS = WORKER_TOTAL_MS + 10000, TRANSFER_MS = 5000, IDLE_MS = 1000 };
 enum { DAY_S = 24 * 3600 };
 
@@ -38,6 +39,7 @@ struct front {
 	struct waiter *active[ACTIVE_MAX];
 	size_t active_count;
 	uint64_t day, count[OUTCOMES];
+	bool has_warned[OUTCOMES];
 };
 
 static volatile sig_atomic_t must_stop;
@@ -61,6 +63,7 @@ static void log_counts(struct front *f)
 			log_number(&line, outcome_name(outcome), f->count[outcome]);
 		total += f->count[outcome];
 		f->count[outcome] = 0;
+		f->has_warned[outcome] = false;
 	}
 	if (total > 0)
 		log_end(&line);
@@ -68,14 +71,16 @@ static void log_counts(struct front *f)
 }
 
 /* What only the operator can repair, such as an expired client secret, is logged once a day without
- * waiting for the counts. */
+ * waiting for the counts. An error in the callback is not, because anybody can send one. */
 static void count(struct front *f, const struct visit *v)
 {
 	struct log_line line;
 
-	if (v->kind != VISIT_CALLBACK || f->count[v->outcome]++ > 0 ||
+	f->count[v->outcome] += v->kind == VISIT_CALLBACK;
+	if (f->has_warned[v->outcome] || v->error[0] != '\0' ||
 	    (v->outcome != OUTCOME_CLIENT_REFUSED && v->outcome != OUTCOME_PROVIDER_DOWN))
 		return;
+	f->has_warned[v->outcome] = true;
 	log_begin(&line, LOG_LEVEL_WARN, outcome_name(v->outcome));
 	log_end(&line);
 }
@@ -112,6 +117,7 @@ static bool has_room(const struct front *f, const struct visit *v, bool may_repe
 	return f->active_count < ACTIVE_MAX && alike < ACTIVE_EACH_MAX;
 }
 
+/* The last places are kept for clients that have no request in the queue. */
 static bool may_wait(const struct front *f, const struct visit *v)
 {
 	size_t provider = 0, client = 0;
@@ -120,8 +126,8 @@ static bool may_wait(const struct front *f, const struct visit *v)
 		provider += strcmp(w->visit.provider, v->provider) == 0;
 		client += strcmp(w->visit.client, v->client) == 0;
 	}
-	return f->peers.suspended < QUEUE_MAX && provider < QUEUE_PROVIDER_MAX &&
-	       client < QUEUE_CLIENT_MAX;
+	return f->peers.suspended < (client == 0 ? QUEUE_MAX : QUEUE_REPEAT_MAX) &&
+	       provider < QUEUE_PROVIDER_MAX && client < QUEUE_CLIENT_MAX;
 }
 
 /* A request is small enough for the socket's buffer, so writing it does not block. */

@@ -14,7 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { SKEW_S = 60, AGE_MAX_S = 20 * 60, ASSERTION_S = 60, SUBJECT_BYTES = 300 };
+enum { SKEW_S = 60, AGE_MAX_S = 20 * 60, RETURN_S = 4 * 60, ASSERTION_S = 60 };
+enum { SUBJECT_BYTES = 300 };
 enum { RSA_BITS_MIN = 2048, RSA_BYTES_MAX = 1024, RSA_PARTS = 8, KEYS_MAX = 100, ID_BYTES = 16 };
 
 static bool has(const json_t *object, const char *key, const char *value)
@@ -73,11 +74,13 @@ static enum outcome verify(json_t **claims, cjose_jws_t *jws, const json_t *keys
 	return OUTCOME_MALFORMED;
 }
 
+/* libcjose aborts on misplaced padding, which a compact JWS never has. */
 enum outcome token_verify(json_t **claims, const char *token, const json_t *keys,
                           const json_t *provider)
 {
 	cjose_err error;
-	cjose_jws_t *jws = cjose_jws_import(token, strlen(token), &error);
+	cjose_jws_t *jws = strchr(token, '=') != NULL ? NULL :
+	                   cjose_jws_import(token, strlen(token), &error);
 	enum outcome outcome = OUTCOME_MALFORMED;
 
 	*claims = NULL;
@@ -138,6 +141,14 @@ static bool has_accepted(const json_t *claim, const char *accepted)
 	return is_accepted(claim, accepted);
 }
 
+/* The visitor chooses when an attempt begins, so the time since the login is limited too. */
+static bool is_old_login(const json_t *claims, double max_age, uint64_t began_s, uint64_t now_s)
+{
+	const double limit = json_number_value(json_object_get(claims, "auth_time")) + max_age;
+
+	return limit + SKEW_S < (double)began_s || limit + RETURN_S < (double)now_s;
+}
+
 enum outcome token_check_claims(const json_t *claims, const json_t *provider, const char *nonce,
                                 uint64_t began_s, uint64_t now_s)
 {
@@ -154,8 +165,7 @@ enum outcome token_check_claims(const json_t *claims, const json_t *provider, co
 		return OUTCOME_WRONG_NONCE;
 	if (subject[0] == '\0' || strlen(subject) > SUBJECT_BYTES)
 		return OUTCOME_MALFORMED;
-	if (max_age[0] != '\0' && json_number_value(json_object_get(claims, "auth_time")) +
-	                          strtod(max_age, NULL) + SKEW_S < (double)began_s)
+	if (max_age[0] != '\0' && is_old_login(claims, strtod(max_age, NULL), began_s, now_s))
 		return OUTCOME_OLD_LOGIN;
 	if (levels[0] != '\0' && !is_accepted(json_object_get(claims, "acr"), levels))
 		return OUTCOME_LOW_ASSURANCE;

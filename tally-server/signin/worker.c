@@ -17,6 +17,7 @@
 #include <cjose/base64.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 enum { ANSWER_BYTES = 512 << 10, KEYS_KEPT_S = 300 };
@@ -181,8 +182,9 @@ static enum outcome add_user_info(struct worker *w)
 {
 	json_t *header = json_sprintf("Authorization: Bearer %s",
 	                              identifier_field(w->tokens, "access_token")), *info = NULL;
-	struct https_request r;
-	enum outcome outcome = fetch(w, &r, "userinfo_endpoint", header, NULL);
+	struct https_request r = { .url = NULL };
+	enum outcome outcome = strcasecmp(identifier_field(w->tokens, "token_type"), "Bearer") != 0 ?
+	                       OUTCOME_MALFORMED : fetch(w, &r, "userinfo_endpoint", header, NULL);
 
 	if (outcome == OUTCOME_OK && r.status != 200)
 		outcome = OUTCOME_MISSING_CLAIM;

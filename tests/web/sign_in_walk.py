@@ -160,7 +160,7 @@ def members_sign_in_and_vote_in_each_election(w):
         w.open_ballot(wait_open(run.e).url, "cleo")
         w.cast(0)
         vote(w.s, run.e.get()["origin"],
-             {code_of(w.s, f"guest{i}@{run.name}.example"): 1 for i in range(4)})
+             {code_of(w.s, f"guest{i}@{run.name}.example"): i for i in range(4)})
 
 
 def signing_in_on_another_device_shows_the_receipt(w):
@@ -191,7 +191,7 @@ def the_results_are_right_and_name_no_member(w):
     close(w.s, *(run.e for run in RUNS))
     for run in RUNS:
         options = run.e.get()["result"]["questions"][0]["options"]
-        expect([option["votes"] for option in options], [1, 4, 0], f"the result of {run.name}")
+        expect([option["votes"] for option in options], [3, 1, 1], f"the result of {run.name}")
         w.sees(w.s.fetch(run.e.get()["origin"] + "/result/").body.decode(), f"localhost:{w.port}")
     w.browser.visit(RUNS[0].e.url)
     w.look("closed")

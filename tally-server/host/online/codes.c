@@ -147,7 +147,8 @@ static enum status account_for_codes(struct online *o, struct fault *fault)
 			queue_code_drop(&o->dir, i + 1);
 	}
 	for (size_t i = 0; st == ST_OK && i < d.changes.count; i++)
-		st = changes_finish(&o->dir, d.changes.at[i].number, fault);
+		if ((st = sign_in_withhold(&o->dir, d.changes.at[i].member, false, fault)) == ST_OK)
+			st = changes_finish(&o->dir, d.changes.at[i].number, fault);
 	for (size_t next = 0; st == ST_OK && next < d.members.count && online_phase(o) <= ONLINE_FINAL;)
 		st = name_unsent(o, &d, &next, fault);
 	delivery_free(&d);

@@ -306,6 +306,9 @@ static enum status configure(json_t *p, const json_t *old, const struct settings
 	    (st = profiles_check(p, s, fault)) != ST_OK ||
 	    (st = profiles_discover(p, s, fault)) != ST_OK)
 		return st;
+	if (old != NULL && check_unused(s, name, NULL) == ST_PHASE)
+		talk_say(TALK_WAIT, "An election uses this provider. Changed settings apply to its members "
+		         "at once.");
 	talk_say(TALK_OK, "The provider was found. Register this redirect address with it:");
 	printf("%s\n", providers_redirect(s, name).text);
 	if ((st = ask_credentials(p, fault)) != ST_OK ||
