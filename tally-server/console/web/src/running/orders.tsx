@@ -19,9 +19,10 @@ export function Approval({ election: { state } }: { election: Election }) {
     return (
       <Inset icon="server">
         {say(
-          "The partners must agree. They accept extensions of up to seven days in all, and a " +
-            "cancellation in the first quarter of the voting time. About anything else they " +
-            "ask their operators, which can take days.",
+          "The partners must agree. They accept extensions of up to seven days in all. " +
+            "If there are three partners, they also accept a cancellation in the first quarter " +
+            "of the voting time. About anything else they ask their operators, which can take " +
+            "days.",
         )}
       </Inset>
     );
