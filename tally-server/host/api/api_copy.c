@@ -312,7 +312,8 @@ static void export_meeting(json_t *out, const struct api *a)
 	    draft_open(&text, &ignored) == ST_OK) {
 		decisions = put_meeting(text.f, &m, decimals);
 		if (fclose(text.f) == 0)
-			list = file_of(api_text(json_object_get(out, "settings"), "title"), text.text, text.len);
+			list = file_of(api_text(json_object_get(out, "settings"), "title"), text.text,
+			               text.len);
 		api_put(list, "decisions", decisions);
 		api_put(out, "list", list);
 		free(text.text);

@@ -76,7 +76,8 @@ static size_t count_members(const char *text)
 		const enum text_flaw flaw = text_flaw(text, len = strcspn(text, "\t\n"), NULL);
 		const size_t field = next++;
 
-		if ((text[len] == '\n' ? next < MEMBER_FIELDS : text[len] != '\t' || next > MEMBER_FIELDS) ||
+		if ((text[len] == '\n' ? next < MEMBER_FIELDS :
+		     text[len] != '\t' || next > MEMBER_FIELDS) ||
 		    (flaw != TEXT_FINE && flaw != TEXT_NOT_NFC) ||
 		    len > (field == MEMBER_FIELDS ? IDENTIFIER_BYTES - 1 : LIMIT_TEXT_BYTES))
 			return 0;

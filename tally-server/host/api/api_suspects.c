@@ -97,7 +97,8 @@ static bool is_one_slip(const char *a, const char *b)
 	       (a[0] == b[1] && a[1] == b[0] && strcmp(a + 2, b + 2) == 0);
 }
 
-static void suggest_domain(const struct search *s, size_t row, const char *domain, const char *other)
+static void suggest_domain(const struct search *s, size_t row, const char *domain,
+                           const char *other)
 {
 	char what[2 * FINDING_BYTES];
 

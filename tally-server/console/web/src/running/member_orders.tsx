@@ -10,6 +10,8 @@ import { count, momentOf, say } from "../words.ts";
 import { LettersDialog } from "./orders.tsx";
 import type { Ordering } from "./orders.tsx";
 
+const MAX_SEARCH = 200;
+
 export const nameOf = (member: Member): string =>
   member.name || member.address || member.identifier || `#${member.member}`;
 
@@ -173,7 +175,8 @@ function LinkDialog({
   wish: { kind, member },
   ...p
 }: Ordering & { wish: Wish & { member: Member } }) {
-  const query = encodeURIComponent(member.identifier ?? `${member.address} ${member.name}`.slice(0, 200));
+  const words = member.identifier ?? `${member.address} ${member.name}`;
+  const query = encodeURIComponent([...words].slice(0, MAX_SEARCH).join(""));
   const { value } = useLoaded(() => p.store.get<{ members: Member[] }>(`/members?q=${query}`), []);
   if (value?.members.some((found) => found.member === member.member && found.has_voted))
     return (

@@ -11,7 +11,14 @@ import { Button, Card, Inset, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { count, dayOf, listOf, localMomentOf, say, zoneName } from "../words.ts";
 import { Mail } from "./mail.tsx";
-import { catchOf, keySentence, optionNames, ruleSentences, signInCatch, soonOf } from "./sentences.ts";
+import {
+  catchOf,
+  keySentence,
+  optionNames,
+  ruleSentences,
+  signInCatch,
+  soonOf,
+} from "./sentences.ts";
 import type { Step } from "./steps.ts";
 
 const Fact = (

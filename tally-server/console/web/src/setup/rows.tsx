@@ -140,25 +140,31 @@ const RowTable = ({ rows, ...reading }: Reading & { rows: Row[] }) => (
   </div>
 );
 
-/** Some rows of the list: their title, and the API's query for them. */
-type Selection = readonly [string, string];
+const wayNames = () => ({
+  "sign-in": say("By signing in"),
+  link: say("With a link by email"),
+  letter: say("By letter"),
+});
+type Way = keyof ReturnType<typeof wayNames>;
+
+/** Which rows of the list a dialog shows. */
+type Selection = Fate | Way | "all";
+
+const queryOf = (rows: Selection): string =>
+  rows === "all" ? "" : `${rows in wayNames() ? "access" : "fate"}=${rows}`;
 
 /** How many of the members sign in, and how the others get their ballot. */
 function Ways({ findings, show }: Reading & { show: (rows: Selection) => void }) {
   const { voters, letters = 0, sign_in: signing = 0 } = findings;
-  const ways = [
-    ["sign-in", say("By signing in"), signing],
-    ["link", say("With a link by email"), voters - signing - letters],
-    ["letter", say("By letter"), letters],
-  ] as const;
+  const totals = { "sign-in": signing, link: voters - signing - letters, letter: letters };
   return (
     <ul class="rows sum plain inset" id="ways">
-      {ways.map(([way, name, n]) => (
+      {(Object.keys(totals) as Way[]).map((way) => (
         <li key={way}>
-          <Button id={`rows-${way}`} look="link" act={() => show([name, `access=${way}`])}>
-            {name}
+          <Button id={`rows-${way}`} look="link" act={() => show(way)}>
+            {wayNames()[way]}
           </Button>
-          <b>{number(n)}</b>
+          <b>{number(totals[way])}</b>
         </li>
       ))}
     </ul>
@@ -173,8 +179,6 @@ export function Totals(reading: Reading) {
   const listed = (Object.keys(names) as (Fate | "all")[]).filter(
     (fate) => fate === "voter" || totals[fate],
   );
-  const show = (fate: Fate | "all") => () =>
-    setShown([names[fate], fate === "all" ? "" : `fate=${fate}`]);
   const signsIn = findings.sign_in !== undefined;
   const letters = store.election.kind === "election" && !signsIn ? (findings.letters ?? 0) : 0;
   return (
@@ -186,7 +190,7 @@ export function Totals(reading: Reading) {
             {fate === "empty" ? (
               names[fate]
             ) : (
-              <Button id={`rows-${fate}`} look="link" act={show(fate)}>
+              <Button id={`rows-${fate}`} look="link" act={() => setShown(fate)}>
                 {names[fate]}
               </Button>
             )}
@@ -198,7 +202,7 @@ export function Totals(reading: Reading) {
         ))}
       </ul>
       {signsIn && <Ways {...reading} show={setShown} />}
-      <Button id="leave-out" act={show("voter")}>
+      <Button id="leave-out" act={() => setShown("voter")}>
         {say("Check the members, or leave somebody out")}
       </Button>
       {letters > 0 && (
@@ -211,10 +215,10 @@ export function Totals(reading: Reading) {
         </Note>
       )}
       {shown && (
-        <Dialog title={shown[0]} look="wide" close={() => setShown(null)}>
+        <Dialog title={{ ...names, ...wayNames() }[shown]} look="wide" close={() => setShown(null)}>
           <RowPages
             store={store}
-            query={shown[1]}
+            query={queryOf(shown)}
             draw={(rows) => <RowTable {...reading} rows={rows} />}
           />
         </Dialog>
