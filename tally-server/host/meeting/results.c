@@ -183,7 +183,8 @@ static void record_rounds(struct here *h, const struct here_question *q,
 		                                         (struct result_locale){ 0, words_spoken_here() }));
 		winners += strlen(transfer);
 		if (s > 0)
-			votes = here_record(h, EVENT_ROUND, q, s + 1, r->decimals, rounds_exhausted(r, s))->text;
+			votes = here_record(h, EVENT_ROUND, q, s + 1, r->decimals,
+			                    rounds_exhausted(r, s))->text;
 		for (unsigned int i = 0; votes != NULL && i < q->names && len < HERE_TEXT; i++)
 			len += (size_t)snprintf(votes + len, HERE_TEXT - len, "%s ",
 			                        rounds_is_over(r, s + 1, i) ? "-" :

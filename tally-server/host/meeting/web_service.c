@@ -224,9 +224,9 @@ static json_t *give_up(struct web_chair *c)
 static void load_deadline(struct web_chair *c)
 {
 	json_t *stored = web_folder_read(&c->h->dir.home, WEB_FINISHES);
+	const uint64_t at_s = (uint64_t)json_integer_value(json_array_get(stored, 0));
 
-	web_chair_finish_at(c, stored != NULL ? (uint64_t)json_integer_value(json_array_get(stored, 0)) :
-	                    clock_unix_s() + (uint64_t)WEB_IDLE_DAYS * WEB_DAY_S);
+	web_chair_finish_at(c, at_s != 0 ? at_s : clock_unix_s() + (uint64_t)WEB_IDLE_DAYS * WEB_DAY_S);
 	json_decref(stored);
 }
 

@@ -29,12 +29,44 @@ function toolsOf({ order }: Desk, prompt: Prompt) {
   return { action, offer, names };
 }
 
+function aboutSuccessor(desk: Desk, prompt: Prompt): Parts {
+  const { action, offer } = toolsOf(desk, prompt);
+  const { subject = "" } = prompt;
+  const hasNext = prompt.answers.includes("yes");
+  const again = action("vote", say("Hold another vote"));
+  const give =
+    prompt.seats > 1 ? say("Give the seats to %s", subject) : say("Give the seat to %s", subject);
+  return {
+    title: say("How shall the seat be filled?"),
+    body: (
+      <>
+        {prompt.seats > 1 && (
+          <Inset icon="info">
+            {say(
+              "%u seats are now open, because another vote was still to be held. That vote " +
+                "is taken off the agenda, unless you leave the declined seat empty.",
+              prompt.seats,
+            )}
+          </Inset>
+        )}
+        <p>
+          {hasNext
+            ? say("Next by votes: %s. Follow what your statutes say.", subject)
+            : say("The votes do not single out a successor.")}
+        </p>
+      </>
+    ),
+    others: [hasNext && again, offer("no", say("Leave the seat empty"))],
+    main: hasNext ? action("yes", give) : again,
+  };
+}
+
 /** Builds the view for a prompt about filling a seat. Returns null for any other prompt. */
 function aboutSeats(desk: Desk, prompt: Prompt): Parts | null {
   const { meeting } = desk;
   const { action, offer, names } = toolsOf(desk, prompt);
   const room = <Room lines={meeting.room ?? []} />;
-  const { item, subject = "" } = prompt;
+  const { item } = prompt;
   const hasWinners = prompt.seats > 0 && item?.has_things === false;
   switch (prompt.topic) {
     case "run-off":
@@ -77,35 +109,8 @@ function aboutSeats(desk: Desk, prompt: Prompt): Parts | null {
           </>
         ),
       };
-    case "successor": {
-      const hasNext = prompt.answers.includes("yes");
-      const again = action("vote", say("Hold another vote"));
-      const give =
-        prompt.seats > 1 ? say("Give the seats to %s", subject) : say("Give the seat to %s", subject);
-      return {
-        title: say("How shall the seat be filled?"),
-        body: (
-          <>
-            {prompt.seats > 1 && (
-              <Inset icon="info">
-                {say(
-                  "%u seats are now open, because another vote was still to be held. That vote " +
-                    "is taken off the agenda, unless you leave the declined seat empty.",
-                  prompt.seats,
-                )}
-              </Inset>
-            )}
-            <p>
-              {hasNext
-                ? say("Next by votes: %s. Follow what your statutes say.", subject)
-                : say("The votes do not single out a successor.")}
-            </p>
-          </>
-        ),
-        others: [hasNext && again, offer("no", say("Leave the seat empty"))],
-        main: hasNext ? action("yes", give) : again,
-      };
-    }
+    case "successor":
+      return aboutSuccessor(desk, prompt);
     default:
       return null;
   }
