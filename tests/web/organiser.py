@@ -31,22 +31,24 @@ class RefusingSession(MailSession):
 
 
 class Organiser:
-    """`actions` counts the buttons pressed and the fields filled in."""
+    """`actions` counts the buttons pressed and the fields filled in.  `group` may be the Partners
+    whose first server the organiser uses."""
 
-    def __init__(self, folder, make_browser):
-        self.server = Server(folder, has_caddy=True)
+    def __init__(self, folder, make_browser, group=None):
+        self.server = group[0] if group else Server(folder, has_caddy=True)
+        self.group = group or self.server
         self.server.mailbox.RequestHandlerClass = RefusingSession
-        self.server.start()
+        self.group.start()
         try:
             self.browser = make_browser()
         except BaseException:
-            self.server.stop()
+            self.group.stop()
             raise
         self.actions = 0
 
     def stop(self):
         self.browser.__exit__(None, None, None)
-        self.server.stop()
+        self.group.stop()
 
     def look(self, state):
         """Runs axe-core on the page as it is."""
@@ -69,16 +71,19 @@ class Organiser:
                           f".includes({json.dumps(text)})")
 
     def reach(self, ident):
-        """Moves the focus with Tab, Shift+Tab, and within radio buttons the arrow key."""
+        """Moves the focus with Tab, Shift+Tab, and within radio buttons the arrow keys."""
         self.browser.wait(f"document.getElementById('{ident}') !== null")
         for _ in range(150):
-            way = self.browser.run(f"""((to, at) => to === at ? 'here' :
-                to.type === 'radio' && at.name === to.name ? 'down' :
-                to.compareDocumentPosition(at) & 4 ? 'back' : 'on')(
+            is_there, is_radio, is_past = self.browser.run(f"""((to, at) => [to === at,
+                to.type === 'radio' && at.name === to.name,
+                !!(to.compareDocumentPosition(at) & 4)])(
                 document.getElementById('{ident}'), document.activeElement)""")
-            if way == "here":
+            if is_there:
                 return
-            self.browser.key("ArrowDown" if way == "down" else "Tab", way == "back")
+            if is_radio:
+                self.browser.key("ArrowUp" if is_past else "ArrowDown")
+            else:
+                self.browser.key("Tab", is_past)
         raise AssertionError(f"{self.browser.name}: the keyboard does not reach {ident}")
 
     def press(self, ident, screen=None):
@@ -92,6 +97,14 @@ class Organiser:
         self.reach(ident)
         self.browser.run("document.activeElement.select()")
         self.browser.type(text)
+        self.actions += 1
+
+    def select(self, ident, text):
+        """Chooses a menu's entry by typing its beginning."""
+        self.reach(ident)
+        self.browser.spell(text.split()[0])
+        self.browser.wait(f"document.getElementById('{ident}').selectedOptions[0].text"
+                          f".startsWith({json.dumps(text)})")
         self.actions += 1
 
     def paste(self, ident, text):
@@ -134,5 +147,5 @@ class Organiser:
         self.in_page(f"!!(Date.now = () => new Date().getTime() + {1000 * self.server.shift})")
 
     def pass_minutes(self, minutes):
-        self.server.pass_minutes(minutes)
+        self.group.pass_minutes(minutes)
         self.follow_clock()

@@ -14,7 +14,7 @@ WIDTH, HEIGHT = 390, 844
 PATIENCE = 120   # seconds
 # The DevTools protocol's key code and text, and WebDriver's character.
 KEYS = {"Tab": (9, "", "\ue004"), "Enter": (13, "\r", "\ue007"), " ": (32, " ", " "),
-        "ArrowDown": (40, "", "\ue015")}
+        "ArrowUp": (38, "", "\ue013"), "ArrowDown": (40, "", "\ue015")}
 SHIFT = "\ue008"
 SCREEN = "document.querySelector('main')?.dataset.screen"
 
@@ -159,6 +159,12 @@ class ChromiumPhone(Voter, Chromium):
             self.say("Input.dispatchKeyEvent", type=kind, key=key, text=text,
                      windowsVirtualKeyCode=code, modifiers=8 * is_shifted)
 
+    def spell(self, text):
+        """Presses each character's key, whereas `type` inserts the whole text."""
+        for character in text:
+            for kind in ("keyDown", "keyUp"):
+                self.say("Input.dispatchKeyEvent", type=kind, key=character, text=character)
+
     def go_back(self):
         history = self.say("Page.getNavigationHistory")
         self.say("Page.navigateToHistoryEntry",
@@ -181,6 +187,8 @@ class WebDriverKeys:
 
     def type(self, text):
         self.press_all([(kind, c) for c in text for kind in ("keyDown", "keyUp")])
+
+    spell = type
 
 
 class FirefoxPhone(Voter, WebDriverKeys, Firefox):

@@ -58,5 +58,9 @@ class WebKitPhone(Voter, WebDriverKeys, Browser):
     def run(self, script):
         return self.post("/execute/sync", script=f"return ({script})", args=[])
 
+    def choose(self, selector, paths):
+        found = self.post("/element", using="css selector", value=selector)
+        self.post(f"/element/{next(iter(found.values()))}/value", text="\n".join(paths))
+
     def perform(self, actions):
         self.post("/actions", actions=actions)
