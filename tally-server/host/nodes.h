@@ -18,8 +18,8 @@ enum { NODE_PORTS = 32, NODES_VALUE = 64, NODES_ADDRESS = 320 };
  * the first. If several tries find none, the ports returned may be in use. The range is random,
  * because another election's stopped nodes may need their ports again. */
 unsigned int nodes_choose_ports(unsigned int count, unsigned int avoided);
-/* Writes a node's settings and address, and generates its key if it has none.  A public node listens
- * on all interfaces, and any other only at `host`. */
+/* Writes a node's settings and address, and generates its key if it has none.  A public node
+ * listens on all interfaces, and any other only at `host`. */
 MUST_USE enum status nodes_create(const struct dir *work, unsigned int index, const char *host,
                                   unsigned int port, bool is_public, struct fault *fault);
 

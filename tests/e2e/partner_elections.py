@@ -34,7 +34,8 @@ def run_scenarios(scenarios, **servers):
         try:
             with Partners(**servers) as p:
                 scenario(p)
-            print(f"[       OK ] {scenario.__name__} ({time.monotonic() - begun:.0f} s)", flush=True)
+            print(f"[       OK ] {scenario.__name__} ({time.monotonic() - begun:.0f} s)",
+                  flush=True)
         except Exception as error:
             traceback.print_exc()
             print(f"[  FAILED  ] {scenario.__name__}: {error}", flush=True)
@@ -55,6 +56,7 @@ class SharedElection:
         self.api = p.prepare(title, member_list("member", members), partners=partners,
                              days=hours / 24, **{"minimum": 5, **draft})
         self.origins, self.refused_clause = {}, None
+        self.mailed, self.mails_read = {}, 0
 
     def start(self):
         self.api.order("start")
@@ -97,8 +99,9 @@ class SharedElection:
 
     def links(self):
         """Each member's links, one for each server."""
-        found = {}
-        for message in list(self.p[0].mailbox.messages):
+        found = self.mailed
+        for message in self.p[0].mailbox.messages[self.mails_read:]:
+            self.mails_read += 1
             if to := re.search(r"member(\d+)@", str(message["To"])):
                 links = [m[0] for m in VOTING_LINK.finditer(message.get_content())]
                 found.update({int(to[1]): links} if links else {})

@@ -155,8 +155,8 @@ static enum status replace_partner(struct online *o, const char *old, const char
 	if (has_ended(o) || dir_has(&o->dir.work, "opened"))
 		return fault_set(fault, ST_PHASE, "a partner can only be replaced before voting opens");
 	if (is_opening(o))
-		return fault_set(fault, ST_PHASE, "voting is about to open; if it does not, try again in ten "
-		                 "minutes");
+		return fault_set(fault, ST_PHASE, "voting is about to open; if it does not, try again in "
+		                 "ten minutes");
 	for (unsigned int i = 1; online_has_partners(o) && i < online_trustees(o); i++) {
 		const size_t len = strlen(hosts);
 

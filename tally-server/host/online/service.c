@@ -264,8 +264,9 @@ static uint64_t pause_ms(const struct online *o)
 		return BUSY_MS;
 	if (c->has_advanced || (has_new_problem && c->chain.election == NULL))
 		return GLANCE_MS;
-	if (has_new_problem || exchange_is_urgent(o) || o->outbox.sender.is_busy || backup_holds_codes(o) ||
+	if (has_new_problem || o->outbox.sender.is_busy || backup_holds_codes(o) ||
 	    clock_mono_ms() < o->outbox.sent_ms + MAILING_MS || conductor_awaits_cosignatures(c) ||
+	    exchange_is_urgent(o) ||
 	    (online_phase(o) == ONLINE_CLOSED && clock_unix_min() < online_closes(o) + TELL_AFTER_MIN))
 		return USUAL_MS;
 	return IDLE_MS;

@@ -81,7 +81,8 @@ static enum state state_before_answer(struct server *out, const struct online *o
 {
 	char answer[PEER_WORD];
 
-	(void)dir_get(&o->partners->fetched, answer, sizeof(answer), wanted_name(i, WANTED_ANSWER).text);
+	(void)dir_get(&o->partners->fetched, answer, sizeof(answer),
+	              wanted_name(i, WANTED_ANSWER).text);
 	peer_take_word(out->clause, strcmp(answer, WANTED_ACCEPTED) == 0 ? "" : answer);
 	return out->clause[0] != '\0' ? DECLINED : online_phase(o) == ONLINE_KEYS ? OFFERED :
 	       partners_is_silent(o, i) ? SILENT : READY;
@@ -166,7 +167,8 @@ static const char *advice(const struct online *o, enum state state)
 	const char *l = o->language;
 
 	if (state == ASKS)
-		return words_in(l, "That operator was asked by email. Please get in touch if it is urgent.");
+		return words_in(l, "That operator was asked by email. Please get in touch if it is "
+		                "urgent.");
 	if (!dir_has(&o->dir.work, "opened"))
 		return words_in(l, "Voting cannot open before all servers are ready. Ask that server's "
 		                "operator, or replace a partner to start the setup again.");
@@ -174,7 +176,8 @@ static const char *advice(const struct online *o, enum state state)
 		return words_in(l, "Please get in touch with that server's operator.");
 	if (online_trustees(o) > online_threshold(o))
 		return words_in(l, "Voting and the count need three of the four servers. With only three, "
-		                "their operators may have to approve the count, a day after voting closes.");
+		                "their operators may have to approve the count, a day after voting "
+		                "closes.");
 	return words_in(l, "Voting and the count need every server. Please get in touch with that "
 	                "server's operator. If its data is lost, the election must be repeated.");
 }

@@ -15,7 +15,7 @@ online_step step_awaited;
 void awaited_put_json(FILE *f, const struct online *o);
 /* Writes a line about each server that is not ready. */
 void awaited_put_lines(FILE *f, const struct online *o, void (*put_text)(FILE *, const char *));
-/* Writes the sentence about a server in this state, or "" if it is ready or the state is unknown. */
+/* Writes the sentence about a server in this state; "" for "ready" or an unknown state. */
 void awaited_sentence(char out[static TALK_LINE], const char *language, const char *host,
                       const char *state, const char *clause);
 /* Returns the value of `trustee` in this server's /peer. */

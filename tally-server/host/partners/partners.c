@@ -35,8 +35,8 @@ static enum status complete_definition(const struct dir *work, const struct offe
 	if (json_object_set_new(json_object_get(root, "remote"), "gateways", origins) == 0 &&
 	    json_object_set_new(root, "tests_per_kiosk", json_integer(1)) == 0)
 		text = json_dumps(root, JSON_INDENT(1));
-	st = text != NULL ? dir_write(work, fault, LAYOUT_DEFINITION, text, strlen(text), FILE_PRIVATE) :
-	     fault_set(fault, ST_FORMAT, "the ballot cannot be read");
+	st = text == NULL ? fault_set(fault, ST_FORMAT, "the ballot cannot be read") :
+	     dir_write(work, fault, LAYOUT_DEFINITION, text, strlen(text), FILE_PRIVATE);
 	free(text);
 	json_decref(root);
 	return st;
@@ -75,8 +75,9 @@ static enum status discard_offer(struct online *o, struct fault *fault)
 	dir_empty(&o->partners->fetched, ".");
 	st = setup_remove(&o->dir.work, ARGV(OFFER_FILE, LAYOUT_MANIFEST, LAYOUT_GENESIS,
 	                  LAYOUT_ARCHIVE, LAYOUT_VOTERS, LAYOUT_ROLL, LAYOUT_AUTOMATIC,
-	                  LAYOUT_KEYS_MADE, LAYOUT_NO_NODE, LAYOUT_HEIGHT_MIN, "enrolled", "trustee-?.*",
-	                  "server-0*", "gateway*", "proposal*", "approval-?", "awaited-?"), fault);
+	                  LAYOUT_KEYS_MADE, LAYOUT_NO_NODE, LAYOUT_HEIGHT_MIN, "enrolled",
+	                  "trustee-?.*", "server-0*", "gateway*", "proposal*", "approval-?",
+	                  "awaited-?"), fault);
 	if (st != ST_OK || (st = web_configure(o, fault)) != ST_OK)
 		return st;
 	(void)dir_remove(&o->dir.work, OFFER_RENEW);
