@@ -1152,7 +1152,7 @@ components:
             answers: {type: array, items: {type: string, enum: ["yes", "no", lot, vote]}}
             names: {type: array, items: {type: [string, "null"]}}
             subject: {type: string}
-            seats: {type: integer, description: How many seats a successor prompt concerns.}
+            seats: {type: integer, description: "Seats to fill by a successor; for a run-off, those already filled."}
             qr: {type: array, items: {type: string}}
             item: {$ref: "#/components/schemas/AgendaItem"}
         finishes: {type: integer, description: When the server finishes it unless an order comes.}
