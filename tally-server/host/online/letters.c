@@ -13,7 +13,7 @@
 
 #include <stdlib.h>
 
-enum { QR_MM = 50, TOP_MM = 25, GAP_MM = 5 };
+enum { QR_MM = 50, SMALL_QR_MM = 35, TOP_MM = 25, GAP_MM = 5 };
 
 struct job {
 	const struct reissue *r;
@@ -27,18 +27,25 @@ static const struct pdf_type CODE = { .points = 20, .is_bold = true, .is_code = 
 static void draw_code(struct pdf *p, const struct manifest *m, const char *tag,
                       const struct print_card *card)
 {
+	const bool has_partner = m->remote.gateways_len > 1;
+	const int qr_mm = has_partner ? SMALL_QR_MM : QR_MM;   /* leaves room for a second address */
 	char link[CARD_LINK_BYTES];
 
 	pdf_paragraph(p, &BODY, words_in(tag, "To vote, scan this QR code with a phone's camera:"));
 	card_link(link, m, 0, card->code);
-	pdf_qr(p, pdf_left(p), pdf_y(p), QR_MM, link);
+	pdf_qr(p, pdf_left(p), pdf_y(p), qr_mm, link);
 	mem_wipe(link, sizeof(link));
-	pdf_space(p, QR_MM + 2);
+	pdf_space(p, qr_mm + 2);
 	pdf_paragraph(p, &BODY,
 	              words_in(tag, "Or open this address in a browser, and type your code:"));
 	pdf_paragraph(p, &BOLD, m->remote.gateways[0]);
 	pdf_paragraph(p, &CODE, card->code);
 	pdf_format(p, &PDF_SOFT, words_in(tag, "Fingerprint of your code: %s"), card->print);
+	if (!has_partner)
+		return;
+	pdf_paragraph(p, &PDF_SOFT, words_in(tag, "If that page does not load, or to check your vote "
+	                                     "on another device, use another address:"));
+	pdf_paragraph(p, &BODY, m->remote.gateways[1]);
 }
 
 /* The code is below the upper third, so a folded letter shows only the name. */
