@@ -21,7 +21,9 @@ enum status auto_offer_save(const struct auto_offer *offer, const char *path, st
 	writer_init(&w, bytes, sizeof(bytes));
 	writer_bytes(&w, MAGIC, sizeof(MAGIC));
 	writer_u32(&w, offer->members);
+	writer_u32(&w, offer->opens);
 	writer_u32(&w, offer->closes);
+	writer_vec16(&w, offer->title, strlen(offer->title));
 	writer_u8(&w, (uint8_t)offer->self);
 	writer_u8(&w, (uint8_t)offer->count);
 	for (const struct auto_server *s = offer->servers; s < offer->servers + offer->count; s++) {
@@ -74,9 +76,11 @@ static bool read_server(struct reader *r, struct auto_server *s)
 static bool decode(struct auto_offer *out, struct reader *r)
 {
 	uint8_t self, count;
+	size_t len;
 
 	if (reader_magic(r, MAGIC, sizeof(MAGIC)) != ST_OK || reader_u32(r, &out->members) != ST_OK ||
-	    reader_u32(r, &out->closes) != ST_OK || reader_u8(r, &self) != ST_OK ||
+	    reader_u32(r, &out->opens) != ST_OK || reader_u32(r, &out->closes) != ST_OK ||
+	    !read_field(r, out->title, &len, sizeof(out->title) - 1) || reader_u8(r, &self) != ST_OK ||
 	    reader_u8(r, &count) != ST_OK || count > AUTO_SERVERS_MAX || self >= count)
 		return false;
 	out->self = self;

@@ -28,7 +28,8 @@ struct auto_offer {
 	unsigned int count;
 	unsigned int self;                        /* this server's index; fill it from its own files */
 	uint32_t members;                         /* as offered; the roll may have fewer */
-	uint32_t closes;                          /* as offered; minutes since 1970 */
+	uint32_t opens, closes;                   /* as offered; minutes since 1970; opens may be 0 */
+	char title[LIMIT_TEXT_BYTES + 1];         /* as offered, and mailed to the operator */
 };
 
 /* Writes the file, replacing an earlier one. */

@@ -16,8 +16,8 @@
 enum { SERVER_KEYS = 3, SERVER_THRESHOLD = 2, MEETING_GROUP_MIN = 3 };
 /* What a partner accepts in a manifest (auto-trustee.md 6.2). */
 enum {
-	FINISH_MINUTES = 5, BATCH_WAIT_MS_MAX = 500, TESTS_MAX = 200, LOST_ALLOWED = 100,
-	VACANT_ALLOWED = 5, MEMBERS_PER_VACANT = 10
+	FINISH_MINUTES = 5, BATCH_WAIT_MS_MAX = 500, TESTS_MAX = 1, LOST_ALLOWED = 100,
+	VACANT_ALLOWED = 5, MEMBERS_PER_VACANT = 10, PORT_MIN = 1024
 };
 /* In minutes. */
 enum {
@@ -139,6 +139,15 @@ static bool has_other_cards(const struct auto_facts *f)
 	return false;
 }
 
+static bool is_node_of(const struct address *node, const char *host)
+{
+	char name[sizeof("console.") + ADDRESS_HOST_MAX];
+
+	(void)snprintf(name, sizeof(name), "console.%.*s", (int)strcspn(host, ":"), host);
+	return node->base >= PORT_MIN &&
+	       strcmp(node->host, strcmp(name, "console.localhost") == 0 ? "127.0.0.1" : name) == 0;
+}
+
 /* Nodes and gateways connect to the nodes' addresses, and voters' browsers to the origins. */
 static bool has_other_addresses(const struct auto_facts *f)
 {
@@ -148,12 +157,9 @@ static bool has_other_addresses(const struct auto_facts *f)
 		return true;
 	for (unsigned int i = 0; i < f->offer->count; i++) {
 		const struct auto_server *s = &f->offer->servers[i];
-		const char *node = f->m->trustees[i].address.host;
-		char domain[sizeof(s->host)];
 
-		(void)snprintf(domain, sizeof(domain), "%.*s", (int)strcspn(s->host, ":"), s->host);
 		if (strcmp(f->m->remote.gateways[i], s->origin) != 0 ||
-		    !is_within(strcmp(node, "127.0.0.1") == 0 ? "localhost" : node, domain))
+		    !is_node_of(&f->m->trustees[i].address, s->host))
 			return true;
 	}
 	return false;
@@ -162,7 +168,8 @@ static bool has_other_addresses(const struct auto_facts *f)
 static bool differs_from_offer(const struct auto_facts *f)
 {
 	return signs_jointly(f) &&
-	       (f->m->day.closes != f->offer->closes || f->m->day.closes <= f->partners.now);
+	       (strcmp(f->m->title.in[0], f->offer->title) != 0 || f->m->day.opens != f->offer->opens ||
+	        f->m->day.closes != f->offer->closes || f->m->day.closes <= f->partners.now);
 }
 
 static bool has_unusual_settings(const struct auto_facts *f)
@@ -251,17 +258,6 @@ static bool has_other_devices(const struct auto_facts *f)
 	                                        trustee_count(f->partners.admitted) != f->offer->count);
 }
 
-static bool is_announcement(const struct auto_facts *f)
-{
-	return is_partner(f) && (approves(f, TX_NOTICE) || approves(f, TX_DECISION));
-}
-
-static bool lacks_request(const struct auto_facts *f)
-{
-	return is_partner(f) && !f->partners.is_requested &&
-	       (approves(f, TX_EXTEND) || approves(f, TX_CANCEL) || is_announcement(f));
-}
-
 static bool is_early(const struct auto_facts *f)
 {
 	return (f->task == AUTO_DECRYPT || approves(f, TX_MIXERS) || approves_jointly(f, TX_END)) &&
@@ -324,21 +320,41 @@ static bool has_rare_weights(const struct auto_facts *f)
 	return (f->task == AUTO_DECRYPT || approves(f, TX_OPEN)) && f->rare_weights > 0;
 }
 
+/* A restored home has no key with which to sign its requests. */
+static bool lacks_request(const struct auto_facts *f)
+{
+	return is_partner(f) && !f->partners.is_requested &&
+	       (approves(f, TX_EXTEND) || approves(f, TX_CANCEL) || approves(f, TX_NOTICE) ||
+	        approves(f, TX_DECISION));
+}
+
+/* The question about an unsigned request already shows all of it, so no second one is asked. */
+static bool is_signed_request(const struct auto_facts *f, enum tx_type type)
+{
+	return is_partner(f) && f->partners.is_requested && approves(f, type);
+}
+
 static bool is_unusual_extension(const struct auto_facts *f)
 {
-	return is_partner(f) && approves(f, TX_EXTEND) &&
+	return is_signed_request(f, TX_EXTEND) &&
 	       (f->partners.now >= f->partners.closes ||
 	        f->partners.new_closes > (uint64_t)f->m->day.closes + EXTENSION_MAX);
 }
 
-/* Voting began no earlier than `opens`, nor before this trustee signed the manifest. */
+/* Voting began no earlier than `opens`, nor before this trustee signed the manifest.  If every
+ * server is needed, home can keep an early cancellation off the chain until it is losing. */
 static bool is_late_cancellation(const struct auto_facts *f)
 {
 	const struct auto_partner_facts *p = &f->partners;
 	const uint64_t began = f->m->day.opens > p->signed_at ? f->m->day.opens : p->signed_at;
 
-	return is_partner(f) && approves(f, TX_CANCEL) && p->has_opened &&
-	       4 * p->now >= 3 * began + f->m->day.closes;
+	return is_signed_request(f, TX_CANCEL) && p->has_opened &&
+	       (f->m->threshold == f->m->trustees_len || 4 * p->now >= 3 * began + f->m->day.closes);
+}
+
+static bool is_announcement(const struct auto_facts *f)
+{
+	return is_signed_request(f, TX_NOTICE) || is_signed_request(f, TX_DECISION);
 }
 
 static bool is_late_list(const struct auto_facts *f)
@@ -387,7 +403,6 @@ static const struct clause {
 	[AUTO_CONFIRMED] = { "confirmed", AUTO_WAIT, lacks_confirmation },
 	[AUTO_ROLL] = { "roll", AUTO_WAIT, has_larger_roll },
 	[AUTO_GATEWAYS] = { "gateways", AUTO_WAIT, has_other_devices },
-	[AUTO_HOME_FIRST] = { "home-first", AUTO_WAIT, lacks_request },
 	[AUTO_FINISH_TIME] = { "finish-time", AUTO_WAIT, is_early },
 	[AUTO_GRACE] = { "grace", AUTO_WAIT, is_in_grace },
 	[AUTO_COSIGNED] = { "cosigned", AUTO_WAIT, lacks_cosignature },
@@ -397,6 +412,7 @@ static const struct clause {
 	[AUTO_DISTRICTS] = { "districts", AUTO_ASK, has_districts },
 	[AUTO_DURATION] = { "duration", AUTO_ASK, is_long },
 	[AUTO_WEIGHTS] = { "weights", AUTO_ASK, has_rare_weights },
+	[AUTO_HOME_FIRST] = { "home-first", AUTO_ASK, lacks_request },
 	[AUTO_EXTEND] = { "extend", AUTO_ASK, is_unusual_extension },
 	[AUTO_CANCEL] = { "cancel", AUTO_ASK, is_late_cancellation },
 	[AUTO_ANNOUNCEMENT] = { "announcement", AUTO_ASK, is_announcement },

@@ -13,8 +13,8 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { CLOCK_BYTES = 16 + 7 * 8 + 32, REPLY_NAME = 32 };
-enum { SHORT_CLOCK_BYTES = CLOCK_BYTES - 3 * 8 };   /* an older record, which ends at gap_to */
+enum { CLOCK_BYTES = 16 + 8 * 8 + 32, REPLY_NAME = 32 };
+enum { SHORT_CLOCK_BYTES = CLOCK_BYTES - 4 * 8 };   /* an older record, which ends at gap_to */
 
 static const char CLOCK[] = "clock", QUESTION[] = "question";
 static const char CLOCK_MAGIC[16] = "kalpis-clock-01\n";
@@ -62,8 +62,11 @@ struct auto_clock auto_record_next(const struct auto_clock *last, const struct a
 		next.mix_since = last->mix_step == seen->mix_step ? last->mix_since : seen->now;
 		return next;
 	}
-	next.gap_from = is_gap || had_end ? last->now : last->gap_from;
+	/* A later, harmless gap must not hide an earlier one from the operator. */
+	next.gap_from = (is_gap || had_end) && last->gap_to == 0 ? last->now : last->gap_from;
 	next.gap_to = is_gap || had_end ? seen->now : last->gap_to;
+	/* An older record has no count. */
+	next.gaps = (last->gaps == 0 ? last->gap_to != 0 : last->gaps) + (is_gap || had_end);
 	next.signed_at = last->signed_at;
 	next.mix_since = seen->now;
 	return next;
@@ -84,7 +87,7 @@ bool auto_record_clock(struct auto_clock *out, const char *folder)
 	       reader_bytes(&r, out->end_block, sizeof(out->end_block)) == ST_OK &&
 	       reader_u64(&r, &out->gap_from) == ST_OK && reader_u64(&r, &out->gap_to) == ST_OK &&
 	       reader_u64(&r, &out->signed_at) == ST_OK && reader_u64(&r, &out->mix_step) == ST_OK &&
-	       reader_u64(&r, &out->mix_since) == ST_OK;
+	       reader_u64(&r, &out->mix_since) == ST_OK && reader_u64(&r, &out->gaps) == ST_OK;
 }
 
 static enum status save_clock(const char *folder, const struct auto_clock *c, struct fault *fault)
@@ -102,6 +105,7 @@ static enum status save_clock(const char *folder, const struct auto_clock *c, st
 	writer_u64(&w, c->signed_at);
 	writer_u64(&w, c->mix_step);
 	writer_u64(&w, c->mix_since);
+	writer_u64(&w, c->gaps);
 	return save(folder, CLOCK, bytes, sizeof(bytes), fault);
 }
 

@@ -16,9 +16,10 @@ struct auto_clock {
 	uint64_t now;                   /* stays at the minute in which `end` was first seen */
 	uint64_t finish;                /* the election's finish time; 0 if not known yet */
 	uint8_t end_block[32];          /* the id of the `end` block; zeros before `end` */
-	uint64_t gap_from, gap_to;      /* the last interruption; gap_to is 0 if there was none */
+	uint64_t gap_from, gap_to;      /* from the first interruption to the last; gap_to 0: none */
 	uint64_t signed_at;             /* when the manifest was signed; 0 if that is not recorded */
 	uint64_t mix_step, mix_since;   /* the mixing's turn and step, and when they were first seen */
+	uint64_t gaps;                  /* the number of interruptions */
 };
 
 /* Computes the new clock record from the previous one, `last`, and notes any interruption.  `seen`
@@ -38,7 +39,9 @@ bool auto_record_clock(struct auto_clock *out, const char *folder);
 
 /* --- questions for the operator --------------------------------------------------------------- */
 
-enum { AUTO_ID_BYTES = 6, AUTO_ID_TEXT = 2 * AUTO_ID_BYTES + 1, AUTO_QUESTION_TEXT = 4096 };
+enum { AUTO_ID_BYTES = 6, AUTO_ID_TEXT = 2 * AUTO_ID_BYTES + 1 };
+/* Holds the longest notice in every language, two titles, and the sentences around them. */
+enum { AUTO_QUESTION_TEXT = (LIMIT_LANGUAGES + 7) * LIMIT_TEXT_BYTES };
 
 struct auto_question {
 	char id[AUTO_ID_TEXT];

@@ -16,7 +16,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { FACTS_TEXT = 512 };
+enum { FACTS_TEXT = 1024 };
 
 /* The ID is a hash of everything that the operator's approval permits, so the approval cannot be
  * reused for anything else. */
@@ -48,8 +48,7 @@ void auto_question_id(char out[static AUTO_ID_TEXT], const struct auto_run *run,
 	hash256_purpose(&h, "auto-question");
 	hash_field(&h, name, strlen(name));
 	hash_field(&h, subject, sizeof(subject));
-	if (run->wire != NULL && (clause == AUTO_EXTEND || clause == AUTO_CANCEL ||
-	                          clause == AUTO_ANNOUNCEMENT || clause == AUTO_LATE_LIST))
+	if (run->wire != NULL && clause >= AUTO_HOME_FIRST && clause <= AUTO_LATE_LIST)
 		hash_field(&h, run->proposal.tx, run->proposal.tx_len);
 	hash256_final(&h, digest);
 	hex_encode(out, digest, AUTO_ID_BYTES);
@@ -91,6 +90,11 @@ static void describe_interruption(char *out, size_t cap, const struct auto_clock
 	if (c->gap_from == 0)
 		(void)snprintf(out, cap, words_in(words_here(), "This server has no record of running "
 		               "before %s. Voting ended at %s."), to, finish);
+	else if (c->gaps > 1)
+		(void)snprintf(out, cap, words_in(words_here(), "This server has no record of running "
+		               "during %u separate periods. The first began at %s, and the last ended at "
+		               "%s. Voting ended at %s. You must be able to explain every period."),
+		               (unsigned int)c->gaps, from, to, finish);
 	else
 		(void)snprintf(out, cap, words_in(words_here(), "This server has no record of running "
 		               "between %s and %s. Voting ended at %s."), from, to, finish);
@@ -141,7 +145,8 @@ static const char *const REASONS[AUTO_CLAUSES] = {
 	[AUTO_LISTED] = FAULT_TEXT("The offer names a server that the operator has not listed."),
 	[AUTO_PEERS] = FAULT_TEXT("The manifest does not have the keys that the servers published."),
 	[AUTO_ADDRESSES] = FAULT_TEXT("The manifest does not have the servers' own addresses."),
-	[AUTO_OFFER] = FAULT_TEXT("The closing time differs from the offer, or has passed."),
+	[AUTO_OFFER] = FAULT_TEXT("The title or the voting period differs from the offer, or the "
+	                          "closing time has passed."),
 	[AUTO_SETTINGS] = FAULT_TEXT("The manifest has settings that partners do not accept."),
 	[AUTO_GROUP_SIZE] = FAULT_TEXT("The rules allow a result for very few ballots."),
 	[AUTO_FRESH_KEY] = FAULT_TEXT("This key has already signed a different manifest."),
@@ -154,7 +159,6 @@ static const char *const REASONS[AUTO_CLAUSES] = {
 	[AUTO_CONFIRMED] = FAULT_TEXT("Not all trustees have confirmed the election key."),
 	[AUTO_ROLL] = FAULT_TEXT("The roll has more voters than the offer."),
 	[AUTO_GATEWAYS] = FAULT_TEXT("The admitted devices are not exactly the servers' gateways."),
-	[AUTO_HOME_FIRST] = FAULT_TEXT("The organiser's server has not approved this proposal."),
 	[AUTO_FINISH_TIME] = FAULT_TEXT("By this server's clock, voting is not over."),
 	[AUTO_GRACE] = FAULT_TEXT("A server may still have ballots, and has a day to deliver them."),
 	[AUTO_COSIGNED] = FAULT_TEXT("Not all nodes have cosigned the end of voting."),
@@ -165,8 +169,9 @@ static const char *const REASONS[AUTO_CLAUSES] = {
 	[AUTO_DISTRICTS] = FAULT_TEXT("The election has districts or voting weights."),
 	[AUTO_DURATION] = FAULT_TEXT("Voting closes in more than 60 days."),
 	[AUTO_WEIGHTS] = FAULT_TEXT("The voting weights could show how individual members voted."),
+	[AUTO_HOME_FIRST] = FAULT_TEXT("The organiser's server has not approved this proposal."),
 	[AUTO_EXTEND] = FAULT_TEXT("The extension comes after the closing time, or exceeds a week."),
-	[AUTO_CANCEL] = FAULT_TEXT("More than a quarter of the voting period has passed."),
+	[AUTO_CANCEL] = FAULT_TEXT("The organiser may already know who has voted."),
 	[AUTO_ANNOUNCEMENT] = FAULT_TEXT("A server cannot judge a notice or a decision."),
 	[AUTO_LATE_LIST] = FAULT_TEXT("A server cannot tell whether late ballots were cast in time."),
 	[AUTO_DROPS_BALLOTS] = FAULT_TEXT("Ending the election now would lose a server's ballots."),

@@ -2,8 +2,8 @@
  * auto_partners.c: collects the facts that an automatic trustee needs when partner servers share
  * the key (docs/spec/auto-trustee.md §6).
  *
- * Invariant: a device is a server's gateway only if both of its keys are those of that server's
- * /peer.  Its number and label, which home chooses, decide nothing.
+ * Invariant: a device is a server's gateway only if it has that server's number, under which alone
+ * the gateway runs, and both of its keys are those of that server's /peer.
  */
 #include "tally-server/trustee/auto.h"
 
@@ -29,18 +29,15 @@ static void read_cards(struct auto_partner_facts *p, struct auto_offer *offer)
 /* Returns the number, from 1, of the server whose gateway this device is; 0 if there is none. */
 static unsigned int server_of(const struct auto_run *run, unsigned int device)
 {
+	const struct auto_server *s;
 	struct params_device d;
 
-	if (election_device(run->visit.audit.election, device, &d) != ST_OK || !d.is_gateway)
+	if (device == 0 || device > run->offer.count ||
+	    election_device(run->visit.audit.election, device, &d) != ST_OK || !d.is_gateway)
 		return 0;
-	for (unsigned int i = 0; i < run->offer.count; i++) {
-		const struct auto_server *s = &run->offer.servers[i];
-
-		if (memcmp(d.sign_key, s->gateway_key, CARD_KEY_BYTES) == 0 &&
-		    memcmp(d.curve_key, s->gateway_curve_key, CARD_KEY_BYTES) == 0)
-			return i + 1;
-	}
-	return 0;
+	s = &run->offer.servers[device - 1];
+	return memcmp(d.sign_key, s->gateway_key, CARD_KEY_BYTES) == 0 &&
+	       memcmp(d.curve_key, s->gateway_curve_key, CARD_KEY_BYTES) == 0 ? device : 0;
 }
 
 static void read_chain(struct auto_partner_facts *p, const struct auto_run *run)

@@ -2,6 +2,8 @@
  * auto_questions.c: the questions that an automatic trustee asks its operator only when partner
  * servers share the key.  Each gives the facts, and then says what an approval does and when to
  * give it (docs/spec/auto-trustee.md 6.4).
+ *
+ * Invariant: the organiser's own text comes last, so that it cannot push a warning out of sight.
  */
 #include "tally-server/trustee/auto.h"
 
@@ -82,17 +84,35 @@ static void duration(FILE *out, const struct auto_run *run)
 	          moment(run->facts.m->day.closes).text);
 }
 
+/* An approved request stays valid.  Home can keep it off the chain if every server is needed, or
+ * withhold its own signature if it has not yet given it. */
+static void warn_of_later_use(FILE *out, const struct auto_run *run)
+{
+	if (!run->facts.partners.is_requested)
+		paragraph(out, words_in(words_here(), "The server %s has not signed this request. If it "
+		          "still has its key, it could keep your approval and use it later. Approve only "
+		          "if its operator confirms that it was restored from a backup."),
+		          run->offer.servers[0].host);
+	else if (run->facts.m->threshold == run->facts.m->trustees_len)
+		paragraph(out, "%s", words_in(words_here(), "You cannot take an approval back. The "
+		          "organiser's server could delay its effect, and decide later whether to use "
+		          "it."));
+}
+
 static void extension(FILE *out, const struct auto_run *run)
 {
 	const struct auto_partner_facts *p = &run->facts.partners;
 
 	paragraph(out, words_in(words_here(), "The organiser wants to move the closing time from %s to "
-	          "%s. At first it was %s."), moment(p->closes).text, moment(p->new_closes).text,
-	          moment(run->facts.m->day.closes).text);
+	          "%s."), moment(p->closes).text, moment(p->new_closes).text);
+	if (p->closes != run->facts.m->day.closes)
+		paragraph(out, words_in(words_here(), "Voting was already extended. At first it was to "
+		          "close at %s."), moment(run->facts.m->day.closes).text);
 	turnout(out, run);
 	paragraph(out, "%s", words_in(words_here(), "The organiser can see who has voted, and could "
 	          "use more time to favour one side. Approve only if you know a good reason, such as "
 	          "an outage."));
+	warn_of_later_use(out, run);
 }
 
 static bool cancellation(FILE *out, const struct auto_run *run)
@@ -105,10 +125,11 @@ static bool cancellation(FILE *out, const struct auto_run *run)
 	          "closes at %s. No vote would ever be counted."),
 	          moment(run->facts.partners.closes).text);
 	turnout(out, run);
-	quote(out, run->facts.m, &c.texts);
 	paragraph(out, "%s", words_in(words_here(), "The organiser can see who has voted, and could be "
 	          "trying to avoid a defeat. Approve only if somebody else in that organisation "
 	          "confirms the request."));
+	warn_of_later_use(out, run);
+	quote(out, run->facts.m, &c.texts);
 	return true;
 }
 
@@ -145,9 +166,10 @@ static bool announcement(FILE *out, const struct auto_run *run)
 	if (n.option != AMEND_WHOLE)
 		paragraph(out, words_in(words_here(), "This concerns the option “%s”."),
 		          bidi_isolate(m->contests[n.contest].options[n.option].name.in[0]).text);
-	quote(out, m, &n.texts);
 	paragraph(out, "%s", words_in(words_here(), "This can change who is elected. Approve only if "
 	          "those affected, or somebody else in that organisation, confirm it."));
+	warn_of_later_use(out, run);
+	quote(out, m, &n.texts);
 	return true;
 }
 
@@ -185,21 +207,34 @@ static void dropped_ballots(FILE *out, const struct auto_run *run)
 
 static void missing_cosigner(FILE *out, const struct auto_run *run)
 {
-	char host[KEY_HOLDERS_LIST], digest[OFFICE_FINGERPRINT_TEXT];
+	char host[KEY_HOLDERS_LIST], digest[OFFICE_FINGERPRINT_TEXT], name[MANIFEST_ORIGIN_BYTES + 1];
+	const char *label;
+	unsigned int silent = 0;
 
-	office_fingerprint_format(digest, run->visit.params->opened);
+	while (silent + 1 < run->offer.count && trustee_in(run->facts.partners.cosigned, silent + 1))
+		silent++;
+	/* On each server, the election is named after the first label of its origin. */
+	label = strrchr(run->offer.servers[silent].origin, '/');
+	label = label == NULL ? "" : label + 1;
+	(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(label, "."), label);
+	office_fingerprint_format(digest, run->clock.end_block);
 	paragraph(out, words_in(words_here(), "The server %s has not confirmed how voting ended. On "
-	          "this server the encrypted totals have the fingerprint %s."),
+	          "this server the end of voting has the fingerprint %s."),
 	          key_holders_hosts(host, run->facts.m, auto_policy_silent(&run->facts)), digest);
 	turnout(out, run);
 	paragraph(out, "%s", words_in(words_here(), "Two dishonest servers could show that server a "
 	          "different ending, and two different counts can show how individual members voted. "
 	          "Contact its operator yourself. Approve only if that server is lost, or if its "
 	          "operator has the same fingerprint or none, and will approve no other."));
+	paragraph(out, words_in(words_here(), "That operator finds the fingerprint under the election "
+	          "%s with: sudo kalpis server status"), name);
 }
 
 static bool describe(FILE *out, const struct auto_run *run, enum auto_clause clause)
 {
+	if (clause == AUTO_HOME_FIRST)
+		clause = run->tx.type == TX_EXTEND ? AUTO_EXTEND :
+		         run->tx.type == TX_CANCEL ? AUTO_CANCEL : AUTO_ANNOUNCEMENT;
 	if (clause == AUTO_CANCEL)
 		return cancellation(out, run);
 	if (clause == AUTO_ANNOUNCEMENT)

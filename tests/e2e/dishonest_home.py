@@ -35,6 +35,7 @@ class Home(Election):
             "format": 4, "title": {"en": self.offer["title"]}, "languages": ["en"],
             "threshold": min(3, 1 + len(partners)), "publish_min": 5, "rehearsal": True,
             "closing": "automatic", "closes": self.closes, "finish_minutes": 5,
+            "tests_per_kiosk": 1,
             "contests": [MOTION], "units": [{"id": "all", "name": {"en": "All"}}],
             "styles": [{"id": "all", "unit": "all", "contests": ["fee"]}],
             "remote": {"gateways": self.offer["servers"], "help": {"en": "Ask Kim."}}})

@@ -76,7 +76,9 @@ static bool describe_offer(struct auto_offer *out, const struct online *o)
 	struct partner_list list;
 
 	*out = (struct auto_offer){ .count = o->offer.count, .self = o->own,
-	                            .members = o->offer.members, .closes = o->offer.closes };
+	                            .members = o->offer.members, .opens = o->offer.opens,
+	                            .closes = o->offer.closes };
+	memcpy(out->title, o->offer.title, sizeof(out->title));
 	partner_list_read(&list, &o->hosted->folder);
 	for (unsigned int i = 0; i < out->count; i++)
 		if (!describe_server(&out->servers[i], o, &list, i))

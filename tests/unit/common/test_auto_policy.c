@@ -237,7 +237,8 @@ static void join(unsigned int n, enum auto_task task, enum tx_type proposal)
 	const trustee_set all = (trustee_set)((1u << n) - 1);
 
 	begin(task, proposal);
-	offer = (struct auto_offer){ .count = n, .self = 1, .members = 600, .closes = CLOSES };
+	offer = (struct auto_offer){ .count = n, .self = 1, .members = 600, .closes = CLOSES,
+	                             .title = "Board" };
 	f.partners = (struct auto_partner_facts){
 		.has_opened = true, .voters = 600, .devices = n, .closes = CLOSES, .finish = FINISH,
 		.admitted = all, .cosigned = all, .is_requested = true, .new_closes = CLOSES + 7 * DAY,
@@ -255,12 +256,14 @@ static void join(unsigned int n, enum auto_task task, enum tx_type proposal)
 		cards[i] = (struct card){ .sign_key = { (uint8_t)(i + 1) } };
 		key_holders_name(cards[i].name, s->host, i + 1);
 		(void)snprintf(cards[i].address.host, sizeof(s->host), "console.%c.example", 'a' + i);
+		cards[i].address.base = 1024;
 		f.partners.cards[i] = cards[i];
 		m.remote.gateways[i] = s->origin;
 	}
 	m.trustees_len = m.remote.gateways_len = (uint16_t)n;
 	m.threshold = n == 2 ? 2 : 3;
-	m.batch_min = m.units_len = m.styles_len = 1;
+	m.title.in[0] = "Board";
+	m.batch_min = m.tests_per_kiosk = m.units_len = m.styles_len = 1;
 	m.day = (struct manifest_day){
 		.closes = CLOSES, .finish_minutes = 5, .card_changes = { 600, 0, 0, 60 },
 		.closes_automatically = true,
@@ -309,7 +312,9 @@ static void the_manifest_has_the_keys_that_the_servers_published(void **state)
 
 static void nodes_and_origins_are_at_their_own_servers(void **state)
 {
-	static const char *const ELSEWHERE[] = { "b.example", "nota.example", "127.0.0.1" };
+	static const char *const ELSEWHERE[] = {
+		"console.b.example", "a.example", "x.a.example", "x.console.a.example", "127.0.0.1",
+	};
 
 	for (size_t i = 0; i < sizeof(ELSEWHERE) / sizeof(ELSEWHERE[0]); i++) {
 		join_yes(2, AUTO_SIGN, TX_GENESIS);
@@ -318,6 +323,9 @@ static void nodes_and_origins_are_at_their_own_servers(void **state)
 		expect(AUTO_NEVER, AUTO_ADDRESSES);
 	}
 	join_yes(2, AUTO_SIGN, TX_GENESIS);
+	f.partners.cards[0].address.base = cards[0].address.base = 1023;
+	expect(AUTO_NEVER, AUTO_ADDRESSES);
+	join_yes(2, AUTO_SIGN, TX_GENESIS);
 	m.remote.gateways[1] = "https://other.a.example";
 	expect(AUTO_NEVER, AUTO_ADDRESSES);
 	join_yes(2, AUTO_SIGN, TX_GENESIS);
@@ -325,8 +333,14 @@ static void nodes_and_origins_are_at_their_own_servers(void **state)
 	expect(AUTO_NEVER, AUTO_ADDRESSES);
 }
 
-static void voting_closes_as_offered_and_in_the_future(void **state)
+static void title_and_times_are_as_offered_and_voting_closes_in_the_future(void **state)
 {
+	join_yes(4, AUTO_SIGN, TX_GENESIS);
+	m.title.in[0] = "Board 2027";
+	expect(AUTO_NEVER, AUTO_OFFER);
+	join_yes(4, AUTO_SIGN, TX_GENESIS);
+	m.day.opens = SIGNED;
+	expect(AUTO_NEVER, AUTO_OFFER);
 	join_yes(4, AUTO_SIGN, TX_GENESIS);
 	m.day.closes--;
 	expect(AUTO_NEVER, AUTO_OFFER);
@@ -339,7 +353,7 @@ static void settings_are_those_of_an_online_election(void **state)
 {
 	const struct { uint32_t *field, value; } CHANGES[] = {
 		{ &m.day.finish_minutes, 0 }, { &m.day.finish_minutes, 6 }, { &m.batch_min, 2 },
-		{ &m.batch_wait_ms, 501 }, { &m.tests_per_kiosk, 201 }, { &m.day.card_changes[0], 601 },
+		{ &m.batch_wait_ms, 501 }, { &m.tests_per_kiosk, 2 }, { &m.day.card_changes[0], 601 },
 		{ &m.day.card_changes[1], 1 }, { &m.day.card_changes[2], 1 },
 		{ &m.day.card_changes[3], 61 },
 	};
@@ -396,14 +410,16 @@ static void open_waits_for_the_offered_roll_and_exactly_the_servers_gateways(voi
 	expect(AUTO_WAIT, AUTO_GATEWAYS);
 }
 
-static void only_home_can_make_a_request(void **state)
+static void a_request_that_home_has_not_signed_is_asked_about_once(void **state)
 {
 	static const enum tx_type REQUESTS[] = { TX_EXTEND, TX_CANCEL, TX_NOTICE, TX_DECISION };
 
 	for (size_t i = 0; i < sizeof(REQUESTS) / sizeof(REQUESTS[0]); i++) {
 		join(4, AUTO_APPROVE, REQUESTS[i]);
 		f.partners.is_requested = false;
-		expect(AUTO_WAIT, AUTO_HOME_FIRST);
+		expect_question(AUTO_HOME_FIRST);
+		f.partners.now = CLOSES;
+		expect_question(AUTO_HOME_FIRST);
 		offer.self = 0;
 		expect_yes();
 	}
@@ -426,6 +442,16 @@ static void late_or_long_extensions_and_late_cancellations_are_asked_about(void 
 	expect_question(AUTO_CANCEL);
 	f.partners.has_opened = false;
 	expect_yes();
+}
+
+static void below_four_servers_every_cancellation_after_the_opening_is_asked_about(void **state)
+{
+	for (unsigned int n = 2; n <= 3; n++) {
+		join(n, AUTO_APPROVE, TX_CANCEL);
+		expect_question(AUTO_CANCEL);
+		f.partners.has_opened = false;
+		expect_yes();
+	}
 }
 
 static void notices_decisions_and_late_lists_are_always_asked_about(void **state)
@@ -535,6 +561,19 @@ static void with_one_partner_a_gap_during_voting_interrupts_too(void **state)
 	assert_int_equal(auto_record_next(&first, &seen, true).gap_to, seen.now);
 }
 
+static void a_later_gap_does_not_hide_an_earlier_one(void **state)
+{
+	struct auto_clock last = { .now = SIGNED, .finish = FINISH }, seen = last;
+
+	for (unsigned int i = 0; i < 4; i++) {
+		seen.now += i % 2 == 0 ? 10 : 1;
+		last = auto_record_next(&last, &seen, true);
+	}
+	assert_int_equal(last.gap_from, SIGNED);
+	assert_int_equal(last.gap_to, SIGNED + 21);
+	assert_int_equal(last.gaps, 2);
+}
+
 static void the_record_keeps_when_the_end_and_each_mix_step_were_first_seen(void **state)
 {
 	struct auto_clock seen = { .now = FINISH, .finish = FINISH, .end_block = { 1 } };
@@ -629,13 +668,14 @@ int main(void)
 		cmocka_unit_test(every_server_is_listed),
 		cmocka_unit_test(the_manifest_has_the_keys_that_the_servers_published),
 		cmocka_unit_test(nodes_and_origins_are_at_their_own_servers),
-		cmocka_unit_test(voting_closes_as_offered_and_in_the_future),
+		cmocka_unit_test(title_and_times_are_as_offered_and_voting_closes_in_the_future),
 		cmocka_unit_test(settings_are_those_of_an_online_election),
 		cmocka_unit_test(no_operator_can_allow_partners_a_small_group),
 		cmocka_unit_test(partners_ask_about_districts_weights_and_long_elections),
 		cmocka_unit_test(open_waits_for_the_offered_roll_and_exactly_the_servers_gateways),
-		cmocka_unit_test(only_home_can_make_a_request),
+		cmocka_unit_test(a_request_that_home_has_not_signed_is_asked_about_once),
 		cmocka_unit_test(late_or_long_extensions_and_late_cancellations_are_asked_about),
+		cmocka_unit_test(below_four_servers_every_cancellation_after_the_opening_is_asked_about),
 		cmocka_unit_test(notices_decisions_and_late_lists_are_always_asked_about),
 		cmocka_unit_test(a_silent_gateway_is_given_up_after_a_day_and_a_foreign_device_at_once),
 		cmocka_unit_test(an_end_that_drops_known_ballots_is_asked_about),
@@ -643,6 +683,7 @@ int main(void)
 		cmocka_unit_test(below_four_servers_the_count_waits_until_a_restore_would_be_noticed),
 		cmocka_unit_test(only_the_server_whose_mix_step_is_overdue_is_replaced),
 		cmocka_unit_test(with_one_partner_a_gap_during_voting_interrupts_too),
+		cmocka_unit_test(a_later_gap_does_not_hide_an_earlier_one),
 		cmocka_unit_test(the_record_keeps_when_the_end_and_each_mix_step_were_first_seen),
 		cmocka_unit_test(a_record_of_the_earlier_length_is_read),
 		cmocka_unit_test(a_gap_over_five_minutes_that_ends_after_the_recorded_finish_interrupts),
