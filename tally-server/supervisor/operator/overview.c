@@ -6,7 +6,9 @@
 
 #include "common/base/clock.h"
 #include "common/office/auto_record.h"
+#include "common/office/office.h"
 #include "common/text/text.h"
+#include "crypto/mem.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/operator/site.h"
@@ -102,6 +104,19 @@ static bool show_disk(const struct settings *s)
 	return mb >= FREE_MB_MIN;
 }
 
+/* Partners' operators compare this before they approve a count without one server. */
+static void show_end(const struct dir *trustee)
+{
+	char digest[OFFICE_FINGERPRINT_TEXT];
+	struct auto_clock c;
+
+	if (!dir_has(trustee, "offer") || !auto_record_clock(&c, trustee->path) ||
+	    mem_is_zero(c.end_block, sizeof(c.end_block)))
+		return;
+	office_fingerprint_format(digest, c.end_block);
+	talk_say(TALK_PLAIN, "The end of voting has the fingerprint %s.", digest);
+}
+
 static bool show_elections(const struct settings *s, const json_t *rows)
 {
 	struct auto_question q;
@@ -111,13 +126,15 @@ static bool show_elections(const struct settings *s, const json_t *rows)
 		talk_say(TALK_PLAIN, "There are no elections yet.");
 	for (size_t i = 0; i < json_array_size(rows); i++) {
 		const json_t *row = json_array_get(rows, i);
+		const struct dir trustee = trustee_folder(s, row);
 		const char *state = store_number_of(row, "is_started") == 0 ? talk_word("draft") :
 		                    store_number_of(row, "service") == RECORDS_ALWAYS ?
 		                    talk_word("running") : talk_word("finished");
 
 		printf("%4llu  %-10s %-28s %s\n", (unsigned long long)store_number_of(row, "id"), state,
 		       store_text_of(row, "name"), store_text_of(row, "creator"));
-		if (auto_record_pending(&q, trustee_folder(s, row).path)) {
+		show_end(&trustee);
+		if (auto_record_pending(&q, trustee.path)) {
 			talk_say(TALK_STOP, "This election is waiting for you. Run: sudo kalpis server approve "
 			         "%s", q.id);
 			is_well = false;
