@@ -176,7 +176,7 @@ export function Setup({ editor, page }: { editor: Editor; page: string }) {
       status={<Saving editor={editor} />}
       above={<StepBar editor={editor} step={step} />}
       below={foot}>
-      <Head {...headingOf(step)} />
+      <Head {...headingOf(step)} {...(step === "ballot" && election.form && { line: "" })} />
       <Conflict editor={editor} />
       {shown.length > 0 && <ProblemList problems={shown} show={show} />}
       <Problems.Provider value={atFields}>
