@@ -3,6 +3,7 @@
  */
 #include "tally-server/trustee/web/module/module.h"
 
+#include "common/base/broker.h"
 #include "common/base/file.h"
 #include "common/base/secret.h"
 #include "common/define/rule_words.h"
@@ -244,7 +245,7 @@ static enum status apply_new_blocks(struct audit *a, struct archive_reader *in)
 enum status module_follow_chain(void)
 {
 	struct archive_reader in = { .file = NULL };
-	FILE *file = visit.params == NULL ? NULL : fopen("archive", "rb");
+	FILE *file = visit.params == NULL ? NULL : broker_fopen("archive");
 	enum status st = file == NULL ? ST_NOT_FOUND : archive_read_begin(&in, file);
 
 	if (st == ST_OK)
