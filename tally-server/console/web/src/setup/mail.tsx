@@ -4,14 +4,14 @@ import { Text } from "../fields.tsx";
 import { useServer } from "../frame.tsx";
 import { useAction, useLoaded } from "../hooks.ts";
 import { Button, Card, Failure, Note } from "../ui.tsx";
-import { say } from "../words.ts";
+import { language, say } from "../words.ts";
 
 export function Mail({ editor }: { editor: Editor }) {
   const { draft, store } = editor;
   const { run, isBusy, error } = useAction();
   const preview = useLoaded(
     () => store.get<{ from: string; subject: string; text: string }>("/preview"),
-    [store.election.revision],
+    [store.election.revision, language.page],
   );
   const test = () => run(() => editor.save().then(() => store.order({ order: "test" })));
   return (
