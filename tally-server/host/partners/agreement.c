@@ -14,6 +14,7 @@
 #include "tally-server/host/uploads.h"
 #include "tally-server/officer/operations/proposal.h"
 
+#include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -11,6 +11,7 @@
 #include "tally-server/host/api/api.h"
 #include "tally-server/host/online/setup.h"
 
+#include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>

@@ -62,7 +62,8 @@ struct layout_name exchange_gateway_keys(const struct online *o, unsigned int se
 /* Makes the right proposal the pending one, and stores the other servers' approvals of it. */
 online_step agreement_follow;
 /* Adds `request`, `approved`, `approvals`, `late` and `refused` to this server's /peer. */
-MUST_USE enum status agreement_put(json_t *doc, const struct online *o, struct fault *fault);
+MUST_USE enum status agreement_put(struct json_t *doc, const struct online *o,
+                                   struct fault *fault);
 /* True for the proposals that only home makes. */
 bool agreement_is_request(enum tx_type type);
 

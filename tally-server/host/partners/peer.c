@@ -5,6 +5,7 @@
 
 #include "common/text/hex.h"
 
+#include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -8,7 +8,7 @@
 
 #include "tally-server/host/partners/wanted.h"
 
-#include <jansson.h>
+struct json_t;
 
 #define PEER_FILE      "peer"        /* this server's own document, in the public folder */
 #define PEER_WITHDRAWN "withdrawn"   /* the phase of a server that has given up the election */
@@ -16,7 +16,7 @@
 enum { PEER_WORD = 32 };
 
 struct peer_state {
-	json_t *doc;               /* NULL: there is none for this offer, and the rest is zero */
+	struct json_t *doc;        /* NULL: there is none for this offer, and the rest is zero */
 	bool has_other_offer;      /* the server's document is about another offer */
 	bool has_node;
 	uint64_t time;             /* minutes since 1970 */
@@ -34,10 +34,10 @@ void peer_take_word(char out[static PEER_WORD], const char *text);
 
 /* Decodes a file from its hexadecimal JSON string into a buffer that the caller frees.  Returns
  * NULL if `value` is anything else, or is empty. */
-uint8_t *peer_decode(size_t *len, const json_t *value);
+uint8_t *peer_decode(size_t *len, const struct json_t *value);
 /* Returns NULL if `bytes` is NULL, or if memory ran out. */
-json_t *peer_encode(const uint8_t *bytes, size_t len);
+struct json_t *peer_encode(const uint8_t *bytes, size_t len);
 /* Returns NULL if the file cannot be read. */
-json_t *peer_encode_file(const struct dir *d, const char *name);
+struct json_t *peer_encode_file(const struct dir *d, const char *name);
 
 #endif
