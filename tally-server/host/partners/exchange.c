@@ -11,6 +11,7 @@
 #include "tally-server/host/partners/awaited.h"
 #include "tally-server/host/uploads.h"
 
+#include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
 
