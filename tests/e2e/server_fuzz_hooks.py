@@ -14,7 +14,8 @@ revision = os.environ["REVISION"]
 def before_call(context, case, **_):
     if re.fullmatch("[1-9][0-9]*", str((case.path_parameters or {}).get("id"))):
         case.path_parameters["id"] = int(os.environ["ELECTION"])
-    if re.fullmatch('"[0-9]{1,15}"', str((case.headers or {}).get("If-Match"))):
+    # In its coverage phase, Schemathesis sends its valid revision without the quotes.
+    if re.fullmatch('"[0-9]{1,15}"|0', str((case.headers or {}).get("If-Match"))):
         case.headers["If-Match"] = revision
 
 
