@@ -201,15 +201,24 @@ static enum status verify_archive(struct conductor *c, struct fault *fault)
 	return ST_OK;
 }
 
+/* A restored server knows the chain of its backup, even if its node never recovers. */
+static enum status read_last_export(struct conductor *c, struct fault *fault)
+{
+	const struct dir *work = &c->dir.work;
+
+	return c->chain.election == NULL && dir_has(work, LAYOUT_ARCHIVE) &&
+	       (dir_has(work, LAYOUT_NO_NODE) || dir_has(work, LAYOUT_HEIGHT_MIN)) ?
+	       verify_archive(c, fault) : ST_OK;
+}
+
 static enum status read_chain(struct conductor *c, struct fault *fault)
 {
 	char height[NODES_VALUE];
 	enum status st;
 
 	_Static_assert(sizeof(height) == sizeof(c->height), "copied below");
-	if (!needs_nodes(c))
-		return c->chain.election == NULL && dir_has(&c->dir.work, LAYOUT_NO_NODE) &&
-		       dir_has(&c->dir.work, LAYOUT_ARCHIVE) ? verify_archive(c, fault) : ST_OK;
+	if ((st = read_last_export(c, fault)) != ST_OK || !needs_nodes(c))
+		return st;
 	nodes_status(&c->dir.work, "height", height);
 	if (height[0] == '\0' ||
 	    strtoull(height, NULL, 10) < dir_number(&c->dir.work, LAYOUT_HEIGHT_MIN))
