@@ -462,8 +462,10 @@ components:
     Time: {type: [integer, "null"]}
     LocalTime:
       type: [string, "null"]
-      description: A time in the election's zone.
-      pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}$"
+      description: >-
+        A time in the election's zone, as YYYY-MM-DDTHH:MM. Any other text gives a problem in a
+        draft, and is refused in an order.
+      maxLength: 64
     Kind: {type: string, enum: [election, meeting]}
 
     Error:
@@ -811,10 +813,10 @@ components:
           maxItems: 10000
           items:
             type: object
-            required: [rows, choice]
+            required: [choice]
             additionalProperties: false
             properties:
-              rows: {type: array, items: {type: integer, minimum: 1, maximum: 2000000}}
+              rows: {type: array, items: {type: integer, minimum: 0, maximum: 2000000}}
               choice:
                 type: string
                 enum: [keep, leave-out, address, link]
