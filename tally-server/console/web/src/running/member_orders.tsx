@@ -176,7 +176,7 @@ function LinkDialog({
   ...p
 }: Ordering & { wish: Wish & { member: Member } }) {
   const words = member.identifier ?? `${member.address} ${member.name}`;
-  const query = encodeURIComponent([...words].slice(0, MAX_SEARCH).join(""));
+  const query = encodeURIComponent(Array.from(words).slice(0, MAX_SEARCH).join(""));
   const { value } = useLoaded(() => p.store.get<{ members: Member[] }>(`/members?q=${query}`), []);
   if (value?.members.some((found) => found.member === member.member && found.has_voted))
     return (

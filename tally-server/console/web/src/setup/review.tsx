@@ -2,14 +2,13 @@
 import { useState } from "preact/hooks";
 import { ChangeDialog, OrderDialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
-import { Text } from "../fields.tsx";
-import { go, linkTo, useServer } from "../frame.tsx";
+import { go, linkTo } from "../frame.tsx";
 import { OrganisersDialog } from "../organisers.tsx";
-import type { Store } from "../store.ts";
 import type { Draft, Election } from "../types.ts";
 import { Button, Card, Inset, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { count, dayOf, listOf, localMomentOf, say, zoneName } from "../words.ts";
+import { HostDialog } from "./host_dialog.tsx";
 import { Mail } from "./mail.tsx";
 import {
   catchOf,
@@ -39,30 +38,6 @@ const Fact = (
     </Button>
   </li>
 );
-
-function HostDialog({ store, close }: { store: Store; close: () => void }) {
-  const [name, setName] = useState(store.election.name);
-  const send = (revision: number) => store.change("PUT", "/name", { name: name.trim() }, revision);
-  return (
-    <ChangeDialog
-      store={store}
-      title={say("Change the web address")}
-      action={say("Save")}
-      send={send}
-      close={close}>
-      <Text
-        at="/name"
-        label={say("The part before .%s", useServer().domain)}
-        mode="search"
-        value={name}
-        set={setName}
-      />
-      <Note>
-        {say("Use small letters, digits and hyphens. Members see this address in their link.")}
-      </Note>
-    </ChangeDialog>
-  );
-}
 
 const period = ({ opens, closes }: Draft): string => {
   if (!closes) return "";
