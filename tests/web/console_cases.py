@@ -154,7 +154,11 @@ def the_result_is_shown_after_a_new_login(o):
     expect(rows, [*([name, CHOICES.count(i)] for i, name in enumerate(CANDIDATES)),
                   ["Yes", 9], ["No", 3]], "the result")
     o.sees("Passed")
-    o.sees(o.unreached)
+    # The clock skips the batch with the late member's link, unless the run took that long anyway.
+    is_reached = bool(o.server.mailbox.texts("late@example.org", "voting code:"))
+    if not is_reached:
+        o.sees(o.unreached)
+    expect("never got a link" in o.browser.text(), not is_reached, "the warning about links")
     o.look("result")
 
 
@@ -250,7 +254,7 @@ def the_orders_of_a_running_election_are_carried_out(o):
     o.fill("f-name", "Lee Late")
     o.fill("f-address", "late@example.org")
     o.close_dialog()
-    o.unreached = "Lee Late"   # the clock skips the batch with this link
+    o.unreached = "Lee Late"
     o.open_dialog("letters", "letters")
     o.close_dialog()
     o.sees("Letter printed", ".sum")
