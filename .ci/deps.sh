@@ -1,5 +1,5 @@
 #!/bin/sh
-# deps.sh: the Debian 12 packages that Kalpis needs, each with its reason.
+# deps.sh: the Debian packages that Kalpis needs, each with its reason.
 #
 # deps.sh install GROUP...   install what is missing; silent when nothing is
 # deps.sh check GROUP...     exit 1 and say what is missing; install nothing
@@ -104,7 +104,7 @@ packages() {
 	try   debootstrap        a bare Debian to install them in
 	try   systemd-container  boots it (full_online_packages)
 	full  libreoffice-calc-nogui opens the result's workbook (full_spreadsheet)
-	full  default-jre-headless runs Keycloak (full_sign_in)
+	full  default-jre-headless runs Keycloak (full_sign_in_keycloak)
 	full  maven              downloads it
 	full  qemu-system-x86    boots the packages (full_packages_boot)
 	emulate bochs            a processor with AVX-512 IFMA (full_ifma)
@@ -114,7 +114,7 @@ packages() {
 	demo  poppler-utils      reads the printed papers, as its people do
 	web   caddy              gives each election of make demo-web its host name
 	fuzz  clang              libFuzzer's compiler
-	fuzz  libclang-rt-14-dev libFuzzer and its sanitizers
+	fuzz  libclang-rt-dev    libFuzzer and its sanitizers
 	fuzz  libcmocka-dev      the tests that the fuzzers are as well
 	END
 	# The page's TypeScript brings its tools itself.  Who has npm has Node.js, from wherever.
