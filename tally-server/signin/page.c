@@ -12,7 +12,7 @@
 
 static bool is_in(const struct page *p, const char *phases)
 {
-	return identifier_is_among(phases, identifier_field(p->election, "phase"));
+	return identifier_is_among(phases, json_text(p->election, "phase"));
 }
 
 /* Translates a text, and writes it with `value` in place of its %s. */
@@ -39,8 +39,8 @@ static void put_element(FILE *f, const struct page *p, const char *tag, const ch
 static void put_if_known(FILE *f, const struct page *p, const char *text, const json_t *object,
                          const char *key)
 {
-	if (identifier_field(object, key)[0] != '\0')
-		put_element(f, p, "p", text, identifier_field(object, key));
+	if (json_text(object, key)[0] != '\0')
+		put_element(f, p, "p", text, json_text(object, key));
 }
 
 static void put_link(FILE *f, const struct page *p, bool is_button, const char *url,
@@ -71,7 +71,7 @@ static void put_status_link(FILE *f, const struct page *p)
 
 static void put_head(FILE *f, const struct page *p)
 {
-	const char *title = identifier_field(p->election, "title");
+	const char *title = json_text(p->election, "title");
 
 	html_put_head(f, p->language, title[0] != '\0' ? title : "Kalpis");
 	(void)fputs("<main>", f);
@@ -81,10 +81,10 @@ static void put_head(FILE *f, const struct page *p)
 static void put_footer(FILE *f, const struct page *p)
 {
 	(void)fputs("</main><footer>", f);
-	if (identifier_field(p->election, "contact")[0] == '\0')
+	if (json_text(p->election, "contact")[0] == '\0')
 		return;
 	(void)fprintf(f, "<p>%s ", words_in(p->language, "If you need help, write to:"));
-	html_put_text(f, identifier_field(p->election, "contact"));
+	html_put_text(f, json_text(p->election, "contact"));
 	(void)fputs("</p>\n", f);
 }
 

@@ -20,7 +20,7 @@ enum { RSA_BITS_MIN = 2048, RSA_BYTES_MAX = 1024, RSA_PARTS = 8, KEYS_MAX = 100,
 
 static bool has(const json_t *object, const char *key, const char *value)
 {
-	return strcmp(identifier_field(object, key), value) == 0;
+	return strcmp(json_text(object, key), value) == 0;
 }
 
 static bool has_if_present(const json_t *object, const char *key, const char *value)
@@ -32,7 +32,7 @@ static bool has_if_present(const json_t *object, const char *key, const char *va
 
 static bool is_signed_by(cjose_jws_t *jws, json_t *key, const char *algorithm)
 {
-	const char *id = identifier_field(cjose_jws_get_protected(jws), "kid");
+	const char *id = json_text(cjose_jws_get_protected(jws), "kid");
 	const bool is_rsa = strcmp(algorithm, "RS256") == 0;
 	cjose_jwk_t *jwk;
 	cjose_err error;
@@ -86,7 +86,7 @@ enum outcome token_verify(json_t **claims, const char *token, const json_t *keys
 	*claims = NULL;
 	if (jws != NULL)
 		outcome = verify(claims, jws, json_object_get(keys, "keys"),
-		                 identifier_field(provider, "algorithm"));
+		                 json_text(provider, "algorithm"));
 	cjose_jws_release(jws);
 	return outcome;
 }
@@ -97,8 +97,8 @@ enum outcome token_verify(json_t **claims, const char *token, const json_t *keys
  * trusted. */
 enum outcome token_check_parties(const json_t *claims, const json_t *provider)
 {
-	const char *issuer = identifier_field(provider, "issuer");
-	const char *client = identifier_field(provider, "client-id");
+	const char *issuer = json_text(provider, "issuer");
+	const char *client = json_text(provider, "client-id");
 	const json_t *audience = json_object_get(claims, "aud");
 
 	if (!has(claims, "iss", issuer) && !(strcmp(issuer, "https://accounts.google.com") == 0 &&
@@ -152,9 +152,9 @@ static bool is_old_login(const json_t *claims, double max_age, uint64_t began_s,
 enum outcome token_check_claims(const json_t *claims, const json_t *provider, const char *nonce,
                                 uint64_t began_s, uint64_t now_s)
 {
-	const char *subject = identifier_field(claims, "sub"), *key;
-	const char *levels = identifier_field(provider, "acr");
-	const char *max_age = identifier_field(json_object_get(provider, "query"), "max_age");
+	const char *subject = json_text(claims, "sub"), *key;
+	const char *levels = json_text(provider, "acr");
+	const char *max_age = json_text(json_object_get(provider, "query"), "max_age");
 	json_t *required = json_object_get(provider, "required"), *values;
 	enum outcome outcome;
 
@@ -170,7 +170,7 @@ enum outcome token_check_claims(const json_t *claims, const json_t *provider, co
 	if (levels[0] != '\0' && !is_accepted(json_object_get(claims, "acr"), levels))
 		return OUTCOME_LOW_ASSURANCE;
 	json_object_foreach(required, key, values)
-		if (!has_accepted(json_object_get(claims, key), identifier_field(required, key)))
+		if (!has_accepted(json_object_get(claims, key), json_text(required, key)))
 			return OUTCOME_WRONG_CLAIM;
 	return OUTCOME_OK;
 }
@@ -213,10 +213,10 @@ static cjose_jwk_t *read_key(const char *pem)
 /* The assertion is dated back, in case the provider's clock is slow. */
 json_t *token_assert_client(const json_t *provider, uint64_t now_s)
 {
-	const char *client = identifier_field(provider, "client-id"), *compact;
-	cjose_jwk_t *key = read_key(identifier_field(provider, "key"));
+	const char *client = json_text(provider, "client-id"), *compact;
+	cjose_jwk_t *key = read_key(json_text(provider, "key"));
 	json_t *header = json_pack("{ss ss*}", "alg", "RS256", "kid", has(provider, "key-id", "") ?
-	                           NULL : identifier_field(provider, "key-id"));
+	                           NULL : json_text(provider, "key-id"));
 	json_t *claims, *assertion = NULL;
 	char id[2 * ID_BYTES + 1], *payload;
 	uint8_t random[ID_BYTES];
@@ -226,7 +226,7 @@ json_t *token_assert_client(const json_t *provider, uint64_t now_s)
 	rng_bytes(random, sizeof(random));
 	hex_encode(id, random, sizeof(random));
 	claims = json_pack("{ss ss ss ss sI sI}", "iss", client, "sub", client, "aud",
-	                   identifier_field(provider, "token_endpoint"), "jti", id, "iat",
+	                   json_text(provider, "token_endpoint"), "jti", id, "iat",
 	                   (json_int_t)now_s - SKEW_S / 2, "exp", (json_int_t)now_s + ASSERTION_S);
 	payload = json_dumps(claims, JSON_COMPACT);
 	if (key != NULL && header != NULL && payload != NULL &&

@@ -173,7 +173,7 @@ static enum MHD_Result redirect(const struct visit *v, struct peer *c, const cha
 
 static enum MHD_Result start(const struct visit *v, struct peer *c, const json_t *provider)
 {
-	const char *endpoint = identifier_field(provider, "endpoint"), *key;
+	const char *endpoint = json_text(provider, "endpoint"), *key;
 	json_t *query = json_object_get(provider, "query"), *value;
 	enum MHD_Result result;
 	struct attempt a;
@@ -184,12 +184,12 @@ static enum MHD_Result start(const struct visit *v, struct peer *c, const json_t
 		return MHD_NO;
 	(void)fprintf(f, "%s%cstate=%s", endpoint, strchr(endpoint, '?') == NULL ? '?' : '&', a.state);
 	attempt_put_parameter(f, "nonce", a.nonce);
-	if (strcmp(identifier_field(provider, "pkce"), "yes") == 0) {
+	if (strcmp(json_text(provider, "pkce"), "yes") == 0) {
 		attempt_put_parameter(f, "code_challenge", a.challenge);
 		attempt_put_parameter(f, "code_challenge_method", "S256");
 	}
 	json_object_foreach(query, key, value)
-		attempt_put_parameter(f, key, identifier_field(query, key));
+		attempt_put_parameter(f, key, json_text(query, key));
 	result = fclose(f) == 0 ? redirect(v, c, url, a.cookie) : MHD_NO;
 	free_text(url);
 	mem_wipe(&a, sizeof(a));
@@ -240,8 +240,8 @@ static enum outcome decide(const struct visit *v, const struct envelope *answer,
 		return OUTCOME_NO_PROVIDER;
 	if (v->kind != VISIT_CALLBACK || v->outcome != OUTCOME_OK)
 		return v->outcome;
-	return strcmp(identifier_field(provider, "name"), v->provider) != 0 ? OUTCOME_OTHER_PROVIDER :
-	       outcome_named(identifier_field(result, "outcome"));
+	return strcmp(json_text(provider, "name"), v->provider) != 0 ? OUTCOME_OTHER_PROVIDER :
+	       outcome_named(json_text(result, "outcome"));
 }
 
 /* An election without sign-in, or whose personal data has been deleted, has only its own pages. */
@@ -251,10 +251,10 @@ enum MHD_Result visit_respond(struct visit *v, struct peer *c, const struct enve
 	json_t *election = json_loads(envelope_text(answer, "election"), 0, NULL);
 	json_t *result = answer->len == 0 ? NULL :
 	                 json_loadb((const char *)answer->body, answer->len, 0, NULL);
-	const char *language = identifier_field(election, "language");
+	const char *language = json_text(election, "language");
 	struct page p = {
 		.language = forward_language(c), .name = v->name, .origin = envelope_text(answer, "origin"),
-		.provider = identifier_field(provider, "label"), .error = v->error, .election = election,
+		.provider = json_text(provider, "label"), .error = v->error, .election = election,
 		.answer = result
 	};
 	enum MHD_Result queued;
@@ -266,7 +266,7 @@ enum MHD_Result visit_respond(struct visit *v, struct peer *c, const struct enve
 	if (v->outcome == OUTCOME_NO_ELECTION && p.origin[0] != '\0')
 		queued = redirect(v, c, p.origin, NULL);
 	else if (v->kind == VISIT_START && v->outcome == OUTCOME_OK &&
-	         identifier_is_among("open closed test", identifier_field(election, "phase")))
+	         identifier_is_among("open closed test", json_text(election, "phase")))
 		queued = start(v, c, provider);
 	else
 		queued = send_page(v, c, &p);

@@ -38,7 +38,7 @@ struct worker {
 
 static const char *setting(const struct worker *w, const char *key)
 {
-	return identifier_field(w->provider, key);
+	return json_text(w->provider, key);
 }
 
 /* --- requests to the provider ----------------------------------------------------------------- */
@@ -128,17 +128,17 @@ static enum outcome redeem(struct worker *w)
 	if (draft_open(&form, NULL) != ST_OK)
 		return OUTCOME_FAILED;
 	(void)fputs("grant_type=authorization_code", form.f);
-	attempt_put_parameter(form.f, "code", identifier_field(w->callback, "code"));
+	attempt_put_parameter(form.f, "code", json_text(w->callback, "code"));
 	attempt_put_parameter(form.f, "redirect_uri", setting(w, "redirect"));
 	if (strcmp(setting(w, "pkce"), "yes") == 0)
-		attempt_put_parameter(form.f, "code_verifier", identifier_field(w->callback, "verifier"));
+		attempt_put_parameter(form.f, "code_verifier", json_text(w->callback, "verifier"));
 	is_ready = authenticate(form.f, &header, w);
 	if (fclose(form.f) == 0 && is_ready)
 		outcome = fetch(w, &r, "token_endpoint", header, form.text);
 	w->tokens = parse(&r);
 	if (outcome == OUTCOME_OK && r.status != 200)
 		outcome = r.status != 400 || identifier_is_among("invalid_client unauthorized_client",
-		                                                 identifier_field(w->tokens, "error")) ?
+		                                                 json_text(w->tokens, "error")) ?
 		          OUTCOME_CLIENT_REFUSED : OUTCOME_CODE_REFUSED;
 	https_release(&r);
 	json_decref(header);
@@ -181,9 +181,9 @@ static enum outcome verify(json_t **claims, struct worker *w, const char *token)
 static enum outcome add_user_info(struct worker *w)
 {
 	json_t *header = json_sprintf("Authorization: Bearer %s",
-	                              identifier_field(w->tokens, "access_token")), *info = NULL;
+	                              json_text(w->tokens, "access_token")), *info = NULL;
 	struct https_request r = { .url = NULL };
-	enum outcome outcome = strcasecmp(identifier_field(w->tokens, "token_type"), "Bearer") != 0 ?
+	enum outcome outcome = strcasecmp(json_text(w->tokens, "token_type"), "Bearer") != 0 ?
 	                       OUTCOME_MALFORMED : fetch(w, &r, "userinfo_endpoint", header, NULL);
 
 	if (outcome == OUTCOME_OK && r.status != 200)
@@ -216,11 +216,11 @@ static enum outcome add_user_info(struct worker *w)
  * user name is added. */
 static void name_account(const struct worker *w, const char *identifier)
 {
-	const char *user = identifier_field(w->claims, "preferred_username");
+	const char *user = json_text(w->claims, "preferred_username");
 	char text[2 * IDENTIFIER_BYTES + 4];
 
 	if (user[0] == '\0')
-		user = identifier_field(w->claims, "email");
+		user = json_text(w->claims, "email");
 	if (user[0] == '\0' || identifier[0] == '\0' || w->rule.is_email ||
 	    strcmp(user, identifier) == 0)
 		(void)snprintf(text, sizeof(text), "%s", identifier[0] != '\0' ? identifier : user);
@@ -244,7 +244,7 @@ static enum outcome identify(struct worker *w)
 	(void)snprintf(number, sizeof(number), "%lld",
 	               json_integer_value(json_object_get(w->claims, claim)));
 	text = json_is_integer(json_object_get(w->claims, claim)) ? number :
-	       identifier_field(w->claims, claim);
+	       json_text(w->claims, claim);
 	name_account(w, text);
 	if (text[0] == '\0')
 		return OUTCOME_MISSING_CLAIM;
@@ -282,8 +282,8 @@ static void put_links(const struct worker *w, const struct stored_code *stored)
 static enum outcome release(const struct worker *w)
 {
 	const struct code_store_login login = {
-		.identifier = w->identifier, .subject = identifier_field(w->claims, "sub"),
-		.nonce = identifier_field(w->claims, "nonce"), .began_s = w->began_s
+		.identifier = w->identifier, .subject = json_text(w->claims, "sub"),
+		.nonce = json_text(w->claims, "nonce"), .began_s = w->began_s
 	};
 	struct stored_code code;
 	const enum status st = code_store_release(&code, &w->folder, &login);
@@ -303,18 +303,18 @@ static bool is_from_provider(const struct worker *w)
 {
 	if (json_object_get(w->callback, "iss") == NULL)
 		return strcmp(setting(w, "sends-issuer"), "yes") != 0;
-	return strcmp(identifier_field(w->callback, "iss"), setting(w, "issuer")) == 0;
+	return strcmp(json_text(w->callback, "iss"), setting(w, "issuer")) == 0;
 }
 
 /* TARA reports a cancellation as user_cancel. */
 static enum outcome read_error(struct worker *w)
 {
-	const char *error = identifier_field(w->callback, "error");
+	const char *error = json_text(w->callback, "error");
 
-	if (error[0] == '\0' && identifier_field(w->callback, "code")[0] != '\0')
+	if (error[0] == '\0' && json_text(w->callback, "code")[0] != '\0')
 		return OUTCOME_OK;
 	(void)snprintf(w->detail, sizeof(w->detail), "%.60s: %.400s", error,
-	               identifier_field(w->callback, "description"));
+	               json_text(w->callback, "description"));
 	if (identifier_is_among("access_denied user_cancel", error))
 		return OUTCOME_CANCELLED;
 	return identifier_is_among("server_error temporarily_unavailable", error) ?
@@ -325,14 +325,14 @@ static enum outcome sign_in(struct worker *w)
 {
 	enum outcome outcome;
 
-	if (!w->is_test && !identifier_is_among("open closed", identifier_field(w->election, "phase")))
+	if (!w->is_test && !identifier_is_among("open closed", json_text(w->election, "phase")))
 		return OUTCOME_NOT_OPEN;
 	if (!is_from_provider(w))
 		return OUTCOME_OTHER_PROVIDER;
 	if ((outcome = read_error(w)) != OUTCOME_OK || (outcome = redeem(w)) != OUTCOME_OK ||
-	    (outcome = verify(&w->claims, w, identifier_field(w->tokens, "id_token"))) != OUTCOME_OK)
+	    (outcome = verify(&w->claims, w, json_text(w->tokens, "id_token"))) != OUTCOME_OK)
 		return outcome;
-	outcome = token_check_claims(w->claims, w->provider, identifier_field(w->callback, "nonce"),
+	outcome = token_check_claims(w->claims, w->provider, json_text(w->callback, "nonce"),
 	                             w->began_s, clock_unix_s());
 	if (outcome == OUTCOME_WRONG_CLAIM)
 		name_account(w, "");
@@ -348,7 +348,7 @@ static enum status report_test(struct worker *w)
 	enum status st = ST_NO_MEMORY;
 
 	text_mask(w->detail);
-	result = json_pack("{ss ss ss sO*}", "outcome", identifier_field(w->answer, "outcome"),
+	result = json_pack("{ss ss ss sO*}", "outcome", json_text(w->answer, "outcome"),
 	                   "identifier", w->identifier, "detail", w->detail, "claims", w->claims);
 	if ((text = json_dumps(result, JSON_COMPACT)) != NULL)
 		st = dir_write(&w->folder, NULL, WORKER_TEST_RESULT, text, strlen(text), FILE_PRIVATE);

@@ -16,7 +16,7 @@ enum { SEND_MS = 60000 };
 enum status call_open(struct call *c, const struct dir *home, const struct dir *run,
                       struct fault *fault)
 {
-	const enum status st = settings_load(&c->settings, home->path, fault);
+	const enum status st = settings_read(&c->settings, home->path, fault);
 
 	c->run = *run;
 	c->language = "en";
@@ -26,7 +26,7 @@ enum status call_open(struct call *c, const struct dir *home, const struct dir *
 void call_close(struct call *c)
 {
 	store_disconnect(&c->store);
-	settings_free(&c->settings);
+	settings_release(&c->settings);
 	envelope_free(&c->request);
 	envelope_free(&c->response);
 	json_decref(c->json);

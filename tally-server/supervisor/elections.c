@@ -95,7 +95,7 @@ static void keep_facts(struct call *c, const json_t *facts)
 	records_keep_summary(&c->store, r, facts, c->language);
 	r->is_started = r->is_started || !records_is_draft(facts);
 	if (!r->is_started && !r->is_named && !is_being_tested(r))
-		names_derive(&c->store, r, store_text_of(json_object_get(facts, "summary"), "title"),
+		names_derive(&c->store, r, json_text(json_object_get(facts, "summary"), "title"),
 		             c->settings.name_max);
 	store_run(&c->store, "UPDATE elections SET is_started = ?1, ran = 0, changed = ?2, "
 	          "changed_by = ?3, is_stale = is_stale OR (?1 AND ?4 != ?5), "
@@ -369,7 +369,7 @@ unsigned int elections_list(struct call *c)
 	struct record r;
 
 	for (size_t i = 0; i < json_array_size(rows); i++) {
-		const char *language = store_text_of(json_array_get(rows, i), "language");
+		const char *language = json_text(json_array_get(rows, i), "language");
 
 		if (!records_parse(&r, json_array_get(rows, i)))
 			continue;

@@ -162,7 +162,7 @@ enum status offers_unpack(struct call *c, struct fault *fault)
 	if (c->election.revision > 1)
 		return ST_OK;
 	rows = store_rows(&c->store, "SELECT summary FROM elections WHERE id = ?", "n", c->election.id);
-	text = store_text_of(json_array_get(rows, 0), "summary");
+	text = json_text(json_array_get(rows, 0), "summary");
 	if ((st = folders_make_election(&c->settings.home, c->election.id, fault)) == ST_OK)
 		st = offer_accept(&folder, (const uint8_t *)text, strlen(text), fault);
 	if (st == ST_OK)

@@ -33,7 +33,7 @@ const struct records_kind *records_kind(const char *name)
 
 bool records_parse(struct record *out, const json_t *row)
 {
-	const char *kind = store_text_of(row, "kind");
+	const char *kind = json_text(row, "kind");
 
 	*out = (struct record){
 		.id = store_number_of(row, "id"), .revision = store_number_of(row, "revision"),
@@ -48,8 +48,8 @@ bool records_parse(struct record *out, const json_t *row)
 	};
 	out->has_expired = !out->is_started &&
 	                   store_number_of(row, "changed") + RECORDS_DRAFT_S <= clock_unix_s();
-	(void)snprintf(out->creator, sizeof(out->creator), "%s", store_text_of(row, "creator"));
-	(void)snprintf(out->name, sizeof(out->name), "%s", store_text_of(row, "name"));
+	(void)snprintf(out->creator, sizeof(out->creator), "%s", json_text(row, "creator"));
+	(void)snprintf(out->name, sizeof(out->name), "%s", json_text(row, "name"));
 	return out->kind != NULL;
 }
 
@@ -79,12 +79,12 @@ void records_describe(struct store *store, json_t *object, const struct settings
 	                            "rowid", "n", id), *organisers = json_array();
 	char origin[SETTINGS_ORIGIN_BYTES];
 
-	settings_origin(origin, settings, store_text_of(json_array_get(rows, 0), "name"));
+	settings_origin(origin, settings, json_text(json_array_get(rows, 0), "name"));
 	/* These fail only without memory, or if the election has just been deleted. */
 	for (size_t i = 0; i < json_array_size(people); i++)
 		(void)json_array_append(organisers, json_object_get(json_array_get(people, i), "address"));
 	(void)json_object_update(object, json_array_get(rows, 0));
-	if (strcmp(store_text_of(object, "phase"), "draft") == 0)
+	if (strcmp(json_text(object, "phase"), "draft") == 0)
 		(void)json_object_set_new(object, "deletes", json_integer(
 			(json_int_t)store_number_of(object, "changed") + RECORDS_DRAFT_S));
 	(void)json_object_set_new(object, "origin", json_string(origin));
@@ -96,7 +96,7 @@ void records_describe(struct store *store, json_t *object, const struct settings
 json_t *records_summary(struct store *store, const struct settings *settings, uint64_t id)
 {
 	json_t *rows = store_rows(store, "SELECT summary FROM elections WHERE id = ?", "n", id);
-	json_t *stored = json_loads(store_text_of(json_array_get(rows, 0), "summary"), 0, NULL);
+	json_t *stored = json_loads(json_text(json_array_get(rows, 0), "summary"), 0, NULL);
 	json_t *summary = json_pack("{ss ss}", "title", "", "phase", "draft");
 
 	(void)json_object_update(summary, stored);   /* a new election has none yet */
@@ -121,7 +121,7 @@ void records_keep_summary(struct store *store, const struct record *r, const jso
 
 enum records_service records_service(const json_t *facts)
 {
-	const char *service = store_text_of(facts, "service");
+	const char *service = json_text(facts, "service");
 
 	return strcmp(service, "always") == 0 ? RECORDS_ALWAYS :
 	       strcmp(service, "daily") == 0 ? RECORDS_DAILY : RECORDS_NEVER;
@@ -129,7 +129,7 @@ enum records_service records_service(const json_t *facts)
 
 bool records_is_draft(const json_t *facts)
 {
-	return strcmp(store_text_of(json_object_get(facts, "summary"), "phase"), "draft") == 0;
+	return strcmp(json_text(json_object_get(facts, "summary"), "phase"), "draft") == 0;
 }
 
 /* --- ports ----------------------------------------------------------------------------------- */

@@ -186,7 +186,7 @@ static enum status check_settings(const struct dir *home, const struct dir *run,
                                   struct fault *fault)
 {
 	static struct settings settings;
-	enum status st = settings_load(&settings, home->path, fault);
+	enum status st = settings_read(&settings, home->path, fault);
 
 	if (st == ST_OK)
 		conf_warn(&settings.conf);
@@ -195,7 +195,7 @@ static enum status check_settings(const struct dir *home, const struct dir *run,
 		st = fault_set(fault, ST_CONFIG, "the path %s is too long for sockets", run->path);
 		fault_next(fault, "Name a shorter one with --run.");
 	}
-	settings_free(&settings);
+	settings_release(&settings);
 	return st;
 }
 

@@ -42,7 +42,7 @@ enum status services_open(struct services *s, struct fault *fault)
 
 	dir_empty(s->home, FOLDERS_RUNNING);
 	for (size_t i = 0; i < json_array_size(rows); i++)
-		if (!sites_is_published(s->home, store_text_of(json_array_get(rows, i), "name")))
+		if (!sites_is_published(s->home, json_text(json_array_get(rows, i), "name")))
 			store_run(&store, "UPDATE elections SET is_stale = 1 WHERE id = ?", "n",
 			          store_number_of(json_array_get(rows, i), "id"));
 	json_decref(rows);
@@ -166,7 +166,7 @@ enum status services_update(struct services *s, struct fault *fault)
 	struct record r;
 	enum status st;
 
-	if ((st = settings_load(&settings, s->home->path, fault)) == ST_OK &&
+	if ((st = settings_read(&settings, s->home->path, fault)) == ST_OK &&
 	    (st = store_connect(&store, s->home, fault)) == ST_OK) {
 		s->has_backup = settings.backup[0] != '\0';
 		rows = read_demands(s, &store);
@@ -188,7 +188,7 @@ enum status services_update(struct services *s, struct fault *fault)
 			e->id = 0;
 	}
 	json_decref(rows);
-	settings_free(&settings);
+	settings_release(&settings);
 	return st;
 }
 

@@ -167,7 +167,7 @@ static enum status take_values(struct settings *s, struct fault *fault)
 	return check(s, fault);
 }
 
-enum status settings_load(struct settings *s, const char *home, struct fault *fault)
+enum status settings_read(struct settings *s, const char *home, struct fault *fault)
 {
 	struct path path;
 	enum status st;
@@ -196,7 +196,7 @@ enum status settings_parse(struct settings *s, const struct dir *home, const cha
 	return st == ST_OK ? take_values(s, fault) : st;
 }
 
-void settings_free(struct settings *s)
+void settings_release(struct settings *s)
 {
 	conf_free(&s->conf);
 }

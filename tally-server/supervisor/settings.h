@@ -49,13 +49,13 @@ struct settings {
 	unsigned int first_port, last_port;
 };
 
-/* Reads server.ini in `home`. s must not move afterwards. Call settings_free, even after a
+/* Reads server.ini in `home`. s must not move afterwards. Call settings_release, even after a
  * failure. */
-MUST_USE enum status settings_load(struct settings *s, const char *home, struct fault *fault);
-/* Like settings_load, but parses `text`. `name` is its file name in error messages. */
+MUST_USE enum status settings_read(struct settings *s, const char *home, struct fault *fault);
+/* Like settings_read, but parses `text`. `name` is its file name in error messages. */
 MUST_USE enum status settings_parse(struct settings *s, const struct dir *home, const char *name,
                                     const char *text, size_t len, struct fault *fault);
-void settings_free(struct settings *s);
+void settings_release(struct settings *s);
 
 /* Writes an election's origin, such as "https://NAME.vote.example.org". `name` must have at most
  * name_max bytes. */

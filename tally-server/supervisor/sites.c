@@ -20,7 +20,7 @@ enum status sites_write_list(struct store *store, const struct dir *home, struct
 		return fault_set(fault, ST_IO, "the store cannot be read");
 	st = draft_open(&d, fault);
 	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++)
-		(void)fprintf(d.f, "%s %llu\n", store_text_of(json_array_get(rows, i), "name"),
+		(void)fprintf(d.f, "%s %llu\n", json_text(json_array_get(rows, i), "name"),
 		              (unsigned long long)store_number_of(json_array_get(rows, i), "id"));
 	json_decref(rows);
 	return st != ST_OK ? st : draft_save(&d, home, SITES_LIST, FILE_PUBLIC, fault);

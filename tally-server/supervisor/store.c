@@ -130,13 +130,6 @@ void store_run(struct store *s, const char *sql, const char *types, ...)
 	va_end(args);
 }
 
-const char *store_text_of(const json_t *row, const char *column)
-{
-	const char *text = json_string_value(json_object_get(row, column));
-
-	return text == NULL ? "" : text;
-}
-
 uint64_t store_number_of(const json_t *row, const char *column)
 {
 	return (uint64_t)json_integer_value(json_object_get(row, column));

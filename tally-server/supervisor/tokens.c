@@ -61,7 +61,7 @@ static bool find(struct store *store, char address[static MAIL_ADDRESS_BYTES], c
 	                          (uint64_t)TOKENS_LINK);
 
 	(void)snprintf(address, MAIL_ADDRESS_BYTES, "%s",
-	               store_text_of(json_array_get(rows, 0), "address"));
+	               json_text(json_array_get(rows, 0), "address"));
 	json_decref(rows);
 	return address[0] != '\0';
 }

@@ -42,9 +42,9 @@ static void try_claims(const char *text)
 		must(strcasecmp(identifier, text) == 0 &&
 		     strcmp(strchr(identifier, '@'), "@example.org") == 0);
 	if (token_check_claims(claims, provider, "n", NOW_S, NOW_S) == OUTCOME_OK)
-		must(strcmp(identifier_field(claims, "iss"), "i") == 0 &&
-		     strcmp(identifier_field(claims, "nonce"), "n") == 0 &&
-		     strcmp(identifier_field(claims, "acr"), "high") == 0);
+		must(strcmp(json_text(claims, "iss"), "i") == 0 &&
+		     strcmp(json_text(claims, "nonce"), "n") == 0 &&
+		     strcmp(json_text(claims, "acr"), "high") == 0);
 	must(token_verify(&verified, text, NULL, provider) != OUTCOME_OK && verified == NULL);
 	identifier_rule_free(&rule);
 	json_decref(claims);

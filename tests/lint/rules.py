@@ -114,6 +114,7 @@ DOORS = [
     ("sound files", r"/(sndfile|sonic)\.h$", ["voter-client/kiosk/voice/speaker/clip.c"]),
     ("jansson", r"/jansson\.h$", ["tally-server/host/api/", "tally-server/supervisor/",
                                   "tally-server/host/partners/", "tally-server/signin/",
+                                  "tally-server/host/json.[ch]",
                                   "tally-server/host/online/identifier.[ch]",
                                   "tally-server/host/online/sign_in.c",
                                   "tally-server/host/online/reissue.c",

@@ -12,13 +12,6 @@
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-const char *api_text(const json_t *object, const char *key)
-{
-	const char *text = json_string_value(json_object_get(object, key));
-
-	return text == NULL ? "" : text;
-}
-
 uint32_t api_number(const json_t *object, const char *key)
 {
 	const json_int_t number = json_integer_value(json_object_get(object, key));
@@ -28,12 +21,12 @@ uint32_t api_number(const json_t *object, const char *key)
 
 bool api_is(const json_t *object, const char *key, const char *text)
 {
-	return strcmp(api_text(object, key), text) == 0;
+	return strcmp(json_text(object, key), text) == 0;
 }
 
 const char *api_query(const struct api *a, const char *key)
 {
-	return api_text(json_object_get(a->request.head, "query"), key);
+	return json_text(json_object_get(a->request.head, "query"), key);
 }
 
 enum status api_query_number(size_t *out, const struct api *a, const char *key, struct fault *fault)
@@ -47,17 +40,6 @@ enum status api_query_number(size_t *out, const struct api *a, const char *key, 
 		return fault_set(fault, ST_FORMAT, "the parameter \"%s\" is not valid", key);
 	*out = (size_t)number;
 	return ST_OK;
-}
-
-json_t *api_load(const struct dir *d, const char *name)
-{
-	uint8_t *bytes;
-	size_t len;
-	json_t *value = dir_read(d, name, &bytes, &len, API_FILE_BYTES) != ST_OK ? NULL :
-	                json_loadb((const char *)bytes, len, 0, NULL);
-
-	free(bytes);
-	return value;
 }
 
 /* --- writing ---------------------------------------------------------------------------------- */
@@ -110,17 +92,6 @@ json_t *api_sentence(const char *phrase)
 	else if (text[0] == 0xc3 && text[1] >= 0xa0 && text[1] <= 0xbe)
 		text[1] -= 0x20;
 	return api_string((const char *)text);
-}
-
-enum status api_save(const struct dir *d, const char *name, const json_t *value,
-                     struct fault *fault)
-{
-	char *text = json_dumps(value, JSON_COMPACT);
-	const enum status st = text == NULL ? api_no_memory(fault) :
-	                       dir_write(d, fault, name, text, strlen(text), FILE_PRIVATE);
-
-	free(text);
-	return st;
 }
 
 /* --- answering -------------------------------------------------------------------------------- */

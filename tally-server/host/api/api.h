@@ -10,6 +10,7 @@
 #define KALPIS_HOST_API_API_H
 
 #include "tally-server/host/api/request.h"
+#include "tally-server/host/json.h"
 #include "tally-server/host/online/online.h"
 
 /* Files in the work folder, which are deleted with the other personal data. */
@@ -44,18 +45,14 @@ struct api {
  * response. */
 typedef enum status api_handler(struct api *a, struct fault *fault);
 
-/* --- reading JSON: a missing value or one of another type is "" or 0 -------------------------- */
+/* --- reading JSON: a missing value or one of another type is 0 -------------------------------- */
 
-const char *api_text(const json_t *object, const char *key);
 uint32_t api_number(const json_t *object, const char *key);
 bool api_is(const json_t *object, const char *key, const char *text);
 const char *api_query(const struct api *a, const char *key);
 /* Parses the query parameter `key` as a number. *out is unchanged if the parameter is missing. */
 MUST_USE enum status api_query_number(size_t *out, const struct api *a, const char *key,
                                       struct fault *fault);
-/* Reads a JSON file, and returns a value that the caller releases, or NULL if the file is missing
- * or damaged. */
-json_t *api_load(const struct dir *d, const char *name);
 
 /* --- writing JSON: api_put and api_append take over value; out of memory, they omit it -------- */
 
@@ -69,9 +66,6 @@ json_t *api_string(const char *text);
 /* Returns an error message as a JSON string that ends with punctuation. Its first letter is
  * capitalised, unless the first word is an address or a file name. */
 json_t *api_sentence(const char *phrase);
-/* Writes value to a file as JSON. The caller keeps its reference. */
-MUST_USE enum status api_save(const struct dir *d, const char *name, const json_t *value,
-                              struct fault *fault);
 
 /* --- answering -------------------------------------------------------------------------------- */
 

@@ -54,7 +54,7 @@ static size_t group_of(const json_t *question, const json_t *option)
 	size_t i = 0;
 
 	while (i < json_array_size(groups) &&
-	       !api_is(json_array_get(groups, i), "name", api_text(option, "group")))
+	       !api_is(json_array_get(groups, i), "name", json_text(option, "group")))
 		i++;
 	return i;
 }
@@ -65,14 +65,14 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 	const json_t *item;
 	size_t i;
 
-	if (names_is_blank(api_text(q, "text")))
+	if (names_is_blank(json_text(q, "text")))
 		add_missing(f, index, "text", FAULT_TEXT("write the question"));
 	if (api_is(q, "kind", "motion"))
 		return;
 	if (json_array_size(options) == 0)
 		add_missing(f, index, "options", FAULT_TEXT("add the names to choose from"));
 	json_array_foreach(options, i, item) {
-		if (names_is_blank(api_text(item, "name")))
+		if (names_is_blank(json_text(item, "name")))
 			add_missing(f, index, host_name("options/%zu/name", i),
 			            FAULT_TEXT("write a name, or remove this line"));
 		if (!api_is(item, "group", "") && group_of(q, item) == json_array_size(groups))
@@ -80,7 +80,7 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 			            FAULT_TEXT("choose one of this question's categories"));
 	}
 	json_array_foreach(groups, i, item)
-		if (names_is_blank(api_text(item, "name")))
+		if (names_is_blank(json_text(item, "name")))
 			add_missing(f, index, host_name("groups/%zu/name", i),
 			            FAULT_TEXT("write a name, or remove this line"));
 		else if (api_number(item, "min") == 0 && !json_is_integer(json_object_get(item, "max")))
@@ -96,7 +96,7 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
  * and trimmed. Returns NULL if the string is blank. */
 static const char *keep_text(struct plan *p, const json_t *object, const char *key)
 {
-	const char *typed = api_text(object, key);
+	const char *typed = json_text(object, key);
 	char *text = arena_alloc(&p->arena, 3 * strlen(typed) + 1, 1);
 	size_t kept = 0;
 
@@ -168,7 +168,7 @@ static void fill_contest(struct api *a, const json_t *q)
 	struct plan_contest *c = &p->contest[p->contests++];
 	const bool is_motion = api_is(q, "kind", "motion");
 	const char *majority = is_motion && api_is(q, "majority", "") ? "half" :
-	                       api_text(q, "majority");
+	                       json_text(q, "majority");
 	const uint16_t index = p->contests - 1;
 
 	c->title.in[0] = keep_text(p, q, "text");
@@ -189,7 +189,7 @@ static void fill_contest(struct api *a, const json_t *q)
 	/* Errors are ignored: the schema allows only valid values, and majority_of has no meaning
 	 * without a majority. */
 	(void)!form_set_rule(a->o->form, index, "majority", majority, NULL);
-	(void)!form_set_rule(a->o->form, index, "majority_of", api_text(q, "majority_of"), NULL);
+	(void)!form_set_rule(a->o->form, index, "majority_of", json_text(q, "majority_of"), NULL);
 }
 
 static enum status fill_plan(struct filling *f, struct fault *fault)
@@ -331,7 +331,7 @@ static enum status define_questions(struct api_ballot *b, struct api *a, bool is
                                     struct fault *fault)
 {
 	const json_t *questions = json_object_get(a->draft, "questions"), *q;
-	struct filling f = { .a = a, .has_title = !names_is_blank(api_text(a->draft, "title")) };
+	struct filling f = { .a = a, .has_title = !names_is_blank(json_text(a->draft, "title")) };
 	struct fault problem;
 	size_t i, len;
 
@@ -407,7 +407,7 @@ static enum status ask_reader(json_t **answer, struct api *a, const struct uploa
 
 	if (refusal == NULL)
 		return st;
-	(void)fault_set(fault, ST_FORMAT, "%s", api_text(refusal, "what"));
+	(void)fault_set(fault, ST_FORMAT, "%s", json_text(refusal, "what"));
 	fault_next(fault, "Download the empty form, fill it in, and upload that.");
 	return ST_FORMAT;
 }
@@ -457,7 +457,7 @@ static enum status define_form(struct api_ballot *b, struct api *a, bool is_test
 	add_findings(a, json_object_get(answer, "mistakes"), true);
 	add_findings(a, json_object_get(answer, "notes"), false);
 	if ((b->is_whole = !api_is(answer, "definition", "")) &&
-	    (b->definition = strdup(api_text(answer, "definition"))) == NULL)
+	    (b->definition = strdup(json_text(answer, "definition"))) == NULL)
 		st = api_no_memory(fault);
 	json_decref(answer);
 	free(bytes);

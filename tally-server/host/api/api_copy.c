@@ -100,7 +100,7 @@ static enum status export_members(json_t *out, const struct api *a, struct fault
 	if (st == ST_OK && (st = draft_open(&text, fault)) == ST_OK) {
 		decisions = put_members(text.f, a, &r);
 		if (fclose(text.f) == 0)
-			list = file_of(api_text(a->record, "title"), text.text, text.len);
+			list = file_of(json_text(a->record, "title"), text.text, text.len);
 		api_put(list, "decisions", decisions);
 		api_put(out, "list", list);
 		free(text.text);
@@ -111,8 +111,8 @@ static enum status export_members(json_t *out, const struct api *a, struct fault
 
 static void export_upload(json_t *out, const struct api *a)
 {
-	json_t *findings = api_load(&a->o->dir.work, API_FINDINGS);
-	json_t *list = stored_file(a, API_LIST, api_text(findings, "file"));
+	json_t *findings = json_read(&a->o->dir.work, API_FINDINGS);
+	json_t *list = stored_file(a, API_LIST, json_text(findings, "file"));
 
 	api_put(list, "decisions", json_incref(json_object_get(findings, "decisions")));
 	api_put(out, "list", list);
@@ -131,11 +131,11 @@ static json_t *run_off_of(const json_t *counted, const json_t *typed)
 		const json_t *own = json_array_get(json_object_get(typed, "options"), i);
 
 		if (api_is(option, "outcome", "tied"))
-			api_append(options, json_pack("{ss ss}", "name", api_text(option, "name"), "statement",
-			                              api_text(own, "statement")));
+			api_append(options, json_pack("{ss ss}", "name", json_text(option, "name"), "statement",
+			                              json_text(own, "statement")));
 	}
 	return json_pack("[{ss ss so so}]", "kind", api_is(typed, "kind", "options") ? "options" :
-	                 "people", "text", api_text(counted, "text"), "seats",
+	                 "people", "text", json_text(counted, "text"), "seats",
 	                 api_integer(api_number(counted, "tied_seats")), "options", options);
 }
 
@@ -154,8 +154,8 @@ static enum status export_run_off(json_t *draft, struct api *a, size_t index, st
 		fault_next(fault, "Copy the whole election, and upload a form with the tied names.");
 	} else {
 		api_put(draft, "questions", run_off_of(counted, typed));
-		api_put(draft, "title", json_sprintf(words_in(api_text(draft, "language"), "Run-off: %s"),
-		                                     api_text(a->record, "title")));
+		api_put(draft, "title", json_sprintf(words_in(json_text(draft, "language"), "Run-off: %s"),
+		                                     json_text(a->record, "title")));
 	}
 	json_decref(result);
 	return st;
@@ -191,7 +191,7 @@ enum status api_copy_export(struct api *a, struct fault *fault)
 /* Decodes the contents of an exported file, {name, hex}. The caller frees *bytes. */
 static enum status decode(uint8_t **bytes, size_t *len, const json_t *file, struct fault *fault)
 {
-	const char *hex = api_text(file, "hex");
+	const char *hex = json_text(file, "hex");
 
 	*len = strlen(hex) / 2;
 	if ((*bytes = alloc_zero(*len + 1, 1)) == NULL ||
@@ -202,7 +202,7 @@ static enum status decode(uint8_t **bytes, size_t *len, const json_t *file, stru
 
 static enum status import_list(struct api *a, const json_t *list, struct fault *fault)
 {
-	struct api_rows_input in = { .name = api_text(list, "name"),
+	struct api_rows_input in = { .name = json_text(list, "name"),
 	                             .decisions = json_object_get(list, "decisions") };
 	uint8_t *bytes;
 	enum status st = decode(&bytes, &in.len, list, fault);
@@ -221,7 +221,7 @@ static enum status import_form(struct api *a, const json_t *form, struct fault *
 	enum status st = decode(&bytes, &len, form, fault);
 
 	if (st == ST_OK)
-		st = api_draft_keep_form(a, api_text(form, "name"), bytes, len, fault);
+		st = api_draft_keep_form(a, json_text(form, "name"), bytes, len, fault);
 	free(bytes);
 	return st;
 }
@@ -312,7 +312,7 @@ static void export_meeting(json_t *out, const struct api *a)
 	    draft_open(&text, &ignored) == ST_OK) {
 		decisions = put_meeting(text.f, &m, decimals);
 		if (fclose(text.f) == 0)
-			list = file_of(api_text(json_object_get(out, "settings"), "title"), text.text,
+			list = file_of(json_text(json_object_get(out, "settings"), "title"), text.text,
 			               text.len);
 		api_put(list, "decisions", decisions);
 		api_put(out, "list", list);

@@ -35,9 +35,9 @@ void api_draft_load(struct api *a)
 {
 	const struct election_dir *dir = &a->o->dir;
 
-	a->draft = api_load(&dir->work, API_DRAFT);
+	a->draft = json_read(&dir->work, API_DRAFT);
 	if (a->draft == NULL || dir_has(&dir->work, "started"))
-		a->record = api_load(&dir->home, API_RECORD);
+		a->record = json_read(&dir->home, API_RECORD);
 	if (a->o->own != 0 || api_is(a->request.head, "kind", "partner"))   /* it has no draft */
 		a->record = json_pack("{so ss so s{}}", "title", api_string(a->o->title), "phase", "keys",
 		                      "members", api_integer(a->o->offer.members), "draft");
@@ -50,7 +50,7 @@ enum status api_draft_save(struct api *a, struct fault *fault)
 {
 	const enum status st = dir_make(&a->o->dir.work, fault, API_FOLDER, FILE_PRIVATE);
 
-	return st != ST_OK ? st : api_save(&a->o->dir.work, API_DRAFT, a->draft, fault);
+	return st != ST_OK ? st : json_save(&a->o->dir.work, API_DRAFT, a->draft, fault);
 }
 
 /* --- validating the settings ------------------------------------------------------------------ */
@@ -88,10 +88,10 @@ static void answer_times(struct api *a)
 	static const char LATER[] = FAULT_TEXT("Choose a later day or time.");
 	const json_t *d = a->draft;
 
-	try_answer(a, ANSWER_ZONE, "/zone", api_text(d, "zone"),
+	try_answer(a, ANSWER_ZONE, "/zone", json_text(d, "zone"),
 	           FAULT_TEXT("choose your time zone"), NULL);
-	try_answer(a, ANSWER_OPENS, "/opens", api_text(d, "opens"), NULL, LATER);
-	try_answer(a, ANSWER_CLOSES, "/closes", api_text(d, "closes"),
+	try_answer(a, ANSWER_OPENS, "/opens", json_text(d, "opens"), NULL, LATER);
+	try_answer(a, ANSWER_CLOSES, "/closes", json_text(d, "closes"),
 	           FAULT_TEXT("say when voting closes"), LATER);
 }
 
@@ -99,7 +99,7 @@ static void answer_times(struct api *a)
  * an address. */
 static void answer_person(struct api *a, unsigned int index, const json_t *person)
 {
-	const char *name = api_text(person, "name"), *typed = api_text(person, "address");
+	const char *name = json_text(person, "name"), *typed = json_text(person, "address");
 	char field[2][API_FIELD_BYTES], address[MAIL_ADDRESS_BYTES], text[8 * TALK_LINE];
 	const bool has_name = !names_is_blank(name) && strpbrk(name, "<>@\"") == NULL;
 	struct fault fault;
@@ -184,7 +184,7 @@ static void answer_members(struct api *a)
 void api_draft_answer(struct api *a)
 {
 	const json_t *d = a->draft;
-	const char *message = api_text(d, "message");
+	const char *message = json_text(d, "message");
 	struct online *o = a->o;
 	struct fault fault;
 
@@ -192,11 +192,11 @@ void api_draft_answer(struct api *a)
 		if (is_from_draft(which))
 			o->answer[which][0] = '\0';   /* an interrupted start may have saved it */
 	(void)snprintf(o->language, sizeof(o->language), "%s",
-	               api_is(d, "language", "") ? "en" : api_text(d, "language"));
-	try_answer(a, ANSWER_ORGANISATION, "/organisation", api_text(d, "organisation"), NULL, NULL);
-	try_answer(a, ANSWER_ORGANISER, "/contact", api_text(d, "contact"),
+	               api_is(d, "language", "") ? "en" : json_text(d, "language"));
+	try_answer(a, ANSWER_ORGANISATION, "/organisation", json_text(d, "organisation"), NULL, NULL);
+	try_answer(a, ANSWER_ORGANISER, "/contact", json_text(d, "contact"),
 	           FAULT_TEXT("give an email address to which members can write"), NULL);
-	try_answer(a, ANSWER_KEY_HOLDERS, "/key/holder", api_text(json_object_get(d, "key"), "holder"),
+	try_answer(a, ANSWER_KEY_HOLDERS, "/key/holder", json_text(json_object_get(d, "key"), "holder"),
 	           NULL, NULL);
 	api_sign_in_check(a);
 	answer_members(a);
@@ -259,7 +259,7 @@ static json_t *plan_of(struct api *a)
 	const uint64_t members = dir_number(&o->dir.work, "listed");
 	const uint64_t opens = answer_time(o, ANSWER_OPENS), closes = answer_time(o, ANSWER_CLOSES);
 	const uint64_t from = opens != 0 ? opens : clock_unix_min();
-	json_t *findings = api_load(&o->dir.work, API_FINDINGS), *reminders = json_array(), *plan;
+	json_t *findings = json_read(&o->dir.work, API_FINDINGS), *reminders = json_array(), *plan;
 	const uint32_t letters = members == 0 ? 0 : api_number(findings, "letters");
 	const uint64_t minutes = throttle_estimate(&limits, members - letters);
 	const char *minimum = o->answer[ANSWER_MINIMUM];
@@ -293,7 +293,7 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 	char name[TALK_LINE];
 	json_t *out = json_pack(
 		"{so so ss so so so so si}", "title",
-		api_string(b->is_whole ? b->manifest->title.in[0] : api_text(a->draft, "title")),
+		api_string(b->is_whole ? b->manifest->title.in[0] : json_text(a->draft, "title")),
 		"organisation", api_string(o->answer[ANSWER_ORGANISATION]), "phase", "draft", "zone",
 		api_string(o->answer[ANSWER_ZONE]), "opens", api_time(60ULL * answer_time(o, ANSWER_OPENS)),
 		"closes", api_time(60ULL * answer_time(o, ANSWER_CLOSES)), "members",
@@ -404,9 +404,9 @@ static enum status refuse_first_problem(struct api *a, struct fault *fault)
 {
 	const json_t *first = json_array_get(a->problems, 0);
 
-	(void)fault_set(fault, ST_FORMAT, "%s", api_text(first, "what"));
-	fault_next(fault, "%s", api_text(first, "next"));
-	return api_blame(a, api_text(first, "field"), ST_FORMAT);
+	(void)fault_set(fault, ST_FORMAT, "%s", json_text(first, "what"));
+	fault_next(fault, "%s", json_text(first, "next"));
+	return api_blame(a, json_text(first, "field"), ST_FORMAT);
 }
 
 /* Builds the ballot for a preview or a test. Problems with the other settings are discarded. */
@@ -451,7 +451,7 @@ enum status api_draft_replace_partner(struct api *a, const char *old, const char
 	api_put(json_object_get(json_object_get(a->record, "draft"), "key"), "partners",
 	        json_incref(json_object_get(key, "partners")));
 	st = api_draft_save(a, fault);
-	return st == ST_OK ? api_save(&a->o->dir.home, API_RECORD, a->record, fault) : st;
+	return st == ST_OK ? json_save(&a->o->dir.home, API_RECORD, a->record, fault) : st;
 }
 
 /* --- starting the election -------------------------------------------------------------------- */
@@ -492,7 +492,7 @@ static enum status save_record(struct api *a, json_t *record, const struct manif
 	api_put(record, "draft", draft);
 	api_put(record, "phase", json_string("keys"));
 	api_put(record, "is_uniform", json_boolean(m->styles_len == 1 && !m->weights_reveal));
-	return api_save(&a->o->dir.home, API_RECORD, record, fault);
+	return json_save(&a->o->dir.home, API_RECORD, record, fault);
 }
 
 /* Saves the settings and starts the election. Then deletes the uploaded member list, which may have
@@ -501,7 +501,7 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
                          struct fault *fault)
 {
 	const struct setup_definition d = definition_of(b);
-	enum status st = answer_give_message(a->o, api_text(a->draft, "message"), fault);
+	enum status st = answer_give_message(a->o, json_text(a->draft, "message"), fault);
 
 	for (enum answer which = 0; st == ST_OK && which < ANSWERS; which++)
 		if (is_from_draft(which))

@@ -38,7 +38,7 @@ static enum status read_list(json_t **answer, struct api *a, struct api_rows_inp
 	}
 	in->manifest = b.manifest != NULL ? b.manifest : &uniform;
 	if (st == ST_OK && (st = sign_in_load_rule(&in->rule, &a->o->dir, fault)) == ST_OK)
-		st = api_reader_run(answer, a, api_rows_read, in, api_text(in->decisions, "encoding"),
+		st = api_reader_run(answer, a, api_rows_read, in, json_text(in->decisions, "encoding"),
 		                    fault);
 	identifier_rule_free(&in->rule);
 	in->manifest = NULL;
@@ -53,8 +53,8 @@ static enum status judge(struct api *a, const json_t *answer, const struct api_r
 	json_t *findings = json_object_get(answer, "findings");
 
 	if (!json_is_object(findings)) {
-		(void)fault_set(fault, ST_FORMAT, "%s", api_text(refusal, "what"));
-		fault_next(fault, "%s", api_text(refusal, "next"));
+		(void)fault_set(fault, ST_FORMAT, "%s", json_text(refusal, "what"));
+		fault_next(fault, "%s", json_text(refusal, "next"));
 		return ST_FORMAT;
 	}
 	if (api_number(findings, "voters") > api_number(a->request.head, "members_max"))
@@ -101,7 +101,7 @@ static enum status store(struct api *a, const json_t *answer, const struct api_r
 {
 	const struct dir *work = &a->o->dir.work;
 	const json_t *findings = json_object_get(answer, "findings");
-	const char *rows = api_text(answer, "rows"), *members = api_text(answer, "members");
+	const char *rows = json_text(answer, "rows"), *members = json_text(answer, "members");
 	const size_t count = count_members(members);
 	enum status st;
 
@@ -113,7 +113,7 @@ static enum status store(struct api *a, const json_t *answer, const struct api_r
 	    (st = dir_make(work, fault, API_FOLDER, FILE_PRIVATE)) != ST_OK ||
 	    (st = dir_write(work, fault, API_LIST, in->bytes, in->len, FILE_PRIVATE)) != ST_OK ||
 	    (st = dir_write(work, fault, API_ROWS, rows, strlen(rows), FILE_PRIVATE)) != ST_OK ||
-	    (st = api_save(work, API_FINDINGS, findings, fault)) != ST_OK || count == 0 ||
+	    (st = json_save(work, API_FINDINGS, findings, fault)) != ST_OK || count == 0 ||
 	    (st = dir_write(work, fault, "members", members, strlen(members), FILE_PRIVATE)) != ST_OK)
 		return st;
 	return dir_put(work, fault, "listed", "%zu", count);
@@ -140,7 +140,7 @@ enum status api_list_take(struct api *a, struct api_rows_input *in, struct fault
 
 static enum status load_findings(json_t **out, const struct api *a, struct fault *fault)
 {
-	return (*out = api_load(&a->o->dir.work, API_FINDINGS)) != NULL ? ST_OK :
+	return (*out = json_read(&a->o->dir.work, API_FINDINGS)) != NULL ? ST_OK :
 	       fault_set(fault, ST_NOT_FOUND, "there is no list of members yet");
 }
 
@@ -158,7 +158,7 @@ static enum status keep_refusal(struct api *a, json_t *findings, bool is_change,
 		api_integer(api_number(findings, "rows")), "voters", 0, "letters", 0, "language",
 		a->language));
 	if (is_change)
-		st = api_save(&a->o->dir.work, API_FINDINGS, findings, fault);
+		st = json_save(&a->o->dir.work, API_FINDINGS, findings, fault);
 	return st == ST_OK ? api_reply(a, API_OK, json_incref(findings), fault) : st;
 }
 
@@ -176,7 +176,7 @@ static enum status take_stored(struct api *a, json_t *decisions, bool is_change,
 	    dir_read(&a->o->dir.work, API_LIST, &bytes, &in.len, API_FILE_BYTES) != ST_OK)
 		st = fault_set(fault, ST_IO, "the list of members cannot be read");
 	in.bytes = bytes;
-	in.name = api_text(findings, "file");
+	in.name = json_text(findings, "file");
 	if (decisions == NULL)
 		in.decisions = json_object_get(findings, "decisions");
 	if (st == ST_OK)
@@ -206,7 +206,7 @@ enum status api_list_members(struct members *out, unsigned int *decimals, const 
 
 	*out = (struct members){ .text = NULL };
 	layout_online(&dir, home);
-	if ((findings = api_load(&dir.work, API_FINDINGS)) == NULL)
+	if ((findings = json_read(&dir.work, API_FINDINGS)) == NULL)
 		return fault_set(fault, ST_NOT_FOUND, "add the list of members");
 	*decimals = api_number(findings, "decimals");
 	json_decref(findings);

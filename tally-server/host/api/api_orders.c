@@ -93,7 +93,8 @@ static enum status check_identifier(char out[static IDENTIFIER_BYTES], struct ap
                                     const struct reissue *r, size_t own, struct fault *fault)
 {
 	return api_blame(a, "/identifier",
-	                 reissue_check_identifier(out, r, api_text(a->body, "identifier"), own, fault));
+	                 reissue_check_identifier(out, r, json_text(a->body, "identifier"), own,
+	                                          fault));
 }
 
 static enum status confirm_link(struct api *a, enum status st, bool signs_in,
@@ -129,8 +130,8 @@ static enum status confirm_link(struct api *a, enum status st, bool signs_in,
 static enum status add(struct api *a, struct reissue *r, struct fault *fault)
 {
 	char like[32] = "", identifier[IDENTIFIER_BYTES];
-	const struct member who = { .address = api_text(a->body, "address"),
-	                            .name = api_text(a->body, "name"), .identifier = identifier };
+	const struct member who = { .address = json_text(a->body, "address"),
+	                            .name = json_text(a->body, "name"), .identifier = identifier };
 	struct reissue_outcome outcome;
 	size_t index;
 	enum status st = ST_OK;
@@ -165,7 +166,7 @@ static enum status resend(struct api *a, struct reissue *r, struct fault *fault)
 	if (st != ST_OK || (st = check_identifier(identifier, a, r, index, fault)) != ST_OK)
 		return st;
 	signs_in = is_given ? identifier[0] != '\0' : members_signs_in(&r->delivery.members.at[index]);
-	st = reissue_change(r, &outcome, index, api_text(a->body, "address"),
+	st = reissue_change(r, &outcome, index, json_text(a->body, "address"),
 	                    is_given ? identifier : NULL, json_is_true(json_object_get(a->body, "now")),
 	                    fault);
 	return confirm_link(a, st, signs_in, &outcome, fault);
@@ -211,7 +212,7 @@ static enum status print_letters(struct api *a, struct reissue *r, struct fault 
 
 static enum status remind(struct api *a, struct fault *fault)
 {
-	const enum status st = action_remind(a->o, api_text(a->body, "message"), fault);
+	const enum status st = action_remind(a->o, json_text(a->body, "message"), fault);
 
 	return confirm(a, api_blame(a, "/message", st), WORDS("All members will get a reminder."), 0,
 	               fault);
@@ -227,7 +228,7 @@ static enum status remind_trustee(struct api *a, struct fault *fault)
 
 static enum status replace_partner(struct api *a, struct fault *fault)
 {
-	const char *old = api_text(a->body, "partner"), *with = api_text(a->body, "with");
+	const char *old = json_text(a->body, "partner"), *with = json_text(a->body, "with");
 	enum status st = api_blame(a, "/with", action_replace_partner(a->o, old, with, fault));
 
 	if (st == ST_OK && api_draft_replace_partner(a, old, with, fault) != ST_OK)
@@ -239,7 +240,7 @@ static enum status replace_partner(struct api *a, struct fault *fault)
 static enum status extend(struct api *a, struct fault *fault)
 {
 	uint32_t closes;
-	enum status st = answer_moment(a->o, &closes, api_text(a->body, "closes"), fault);
+	enum status st = answer_moment(a->o, &closes, json_text(a->body, "closes"), fault);
 
 	if (st == ST_OK)
 		st = action_extend(a->o, closes, fault);
@@ -252,7 +253,7 @@ static enum status withdraw(struct api *a, struct fault *fault)
 {
 	const enum status st = action_withdraw(a->o, (uint16_t)api_number(a->body, "question"),
 	                                       (uint16_t)api_number(a->body, "option"),
-	                                       api_text(a->body, "reason"), fault);
+	                                       json_text(a->body, "reason"), fault);
 	const char *field = st == ST_FORMAT || st == ST_LIMIT ? "/reason" : "/option";
 
 	return confirm_request(a, api_blame(a, field, st),
@@ -268,7 +269,7 @@ static enum status record_lot(struct api *a, struct fault *fault)
 	for (size_t i = 0; i < json_array_size(list); i++)
 		winners[i] = (uint16_t)json_integer_value(json_array_get(list, i));
 	st = action_lot(a->o, (uint16_t)api_number(a->body, "question"), winners, json_array_size(list),
-	                api_text(a->body, "reason"), fault);
+	                json_text(a->body, "reason"), fault);
 	return confirm_request(a, api_blame(a, "/winners", st == ST_QUOTA ? ST_LIMIT : st),
 	                       WORDS("The lot is being recorded in the result."), fault);
 }
@@ -276,7 +277,7 @@ static enum status record_lot(struct api *a, struct fault *fault)
 static enum status cancel(struct api *a, struct fault *fault)
 {
 	bool needs_approval;
-	const char *reason = api_text(a->body, "reason");
+	const char *reason = json_text(a->body, "reason");
 	const enum status st = api_blame(a, "/reason",
 	                                 action_cancel(a->o, &needs_approval, reason, fault));
 

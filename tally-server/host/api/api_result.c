@@ -82,7 +82,7 @@ enum status api_result_save(const struct election_dir *dir, const struct electio
 	all = json_object();
 	for (size_t i = 0; (language = words_language(i)) != NULL; i++)
 		api_put(all, language, result_of(r, language));
-	st = api_save(&dir->home, API_RESULT, all, fault);
+	st = json_save(&dir->home, API_RESULT, all, fault);
 	json_decref(all);
 	result_free(r);
 	return st;

@@ -98,7 +98,7 @@ static void take_decision(struct sorting *s, const json_t *decision)
 		row->choice = api_is(decision, "choice", "leave-out") ? WISH_LEAVE_OUT : WISH_KEEP;
 		row->wants_link = api_is(decision, "choice", "link");
 		s->address[row - s->row] = api_is(decision, "choice", "address") ?
-		                           api_text(decision, "address") : NULL;
+		                           json_text(decision, "address") : NULL;
 	}
 }
 
@@ -392,7 +392,7 @@ static void ask_for_identifiers(struct sorting *s)
 	json_t *doubt;
 
 	(void)snprintf(what, sizeof(what), fault_word("In which column is the identifier by which %s "
-	               "knows each member?"), api_text(s->in->rule.provider, "label"));
+	               "knows each member?"), json_text(s->in->rule.provider, "label"));
 	doubt = find_doubt(s, VOTERS_COLUMN, "identifier", what);
 	api_put(doubt, "column", json_string("identifier"));
 	api_put(doubt, "is_open", json_boolean(!json_is_integer(chosen)));
@@ -425,10 +425,10 @@ static void find_table(struct sorting *s)
 {
 	const json_t *d = s->in->decisions, *columns = json_object_get(d, "columns");
 
-	s->wish.encoding = api_is(d, "encoding", "") ? NULL : api_text(d, "encoding");
+	s->wish.encoding = api_is(d, "encoding", "") ? NULL : json_text(d, "encoding");
 	if (!api_is(d, "sheet", "")) {
 		parse(s);
-		s->wish.sheet = api_text(d, "sheet");
+		s->wish.sheet = json_text(d, "sheet");
 	}
 	(void)snprintf(s->heading, sizeof(s->heading), "%u", api_number(d, "heading_row"));
 	if (json_object_get(d, "heading_row") != NULL)

@@ -14,7 +14,7 @@ static const json_t *offered(const struct api *a)
 	size_t i;
 
 	json_array_foreach(json_object_get(a->request.head, "providers"), i, provider)
-		if (api_is(provider, "name", api_text(a->draft, "provider")))
+		if (api_is(provider, "name", json_text(a->draft, "provider")))
 			return provider;
 	return NULL;
 }
@@ -55,7 +55,7 @@ void api_sign_in_check(struct api *a)
 	}
 	if (!is_wanted || !dir_has(&a->o->dir.work, "listed"))
 		return;
-	findings = api_load(&a->o->dir.work, API_FINDINGS);
+	findings = json_read(&a->o->dir.work, API_FINDINGS);
 	(void)fault_set(&fault, ST_FORMAT, "nobody on the list can sign in");
 	fault_next(&fault, "Choose another column for signing in, or send links by email.");
 	if (api_number(findings, "sign_in") == 0)

@@ -26,7 +26,7 @@ bool api_state_is_deleted(const struct api *a)
 
 json_t *api_state_result(const struct api *a)
 {
-	json_t *all = api_load(&a->o->dir.home, API_RESULT);
+	json_t *all = json_read(&a->o->dir.home, API_RESULT);
 	json_t *result = json_incref(json_object_get(all, a->language));
 
 	json_decref(all);
@@ -57,7 +57,7 @@ static void add_trustee_problems(struct api *a, const json_t *trustees, bool is_
 			continue;
 		(void)snprintf(what, sizeof(what), is_objection ?
 		               fault_word("%s does not agree, or cannot go on") :
-		               fault_word("it is %s's turn as a key holder"), api_text(t, "name"));
+		               fault_word("it is %s's turn as a key holder"), json_text(t, "name"));
 		add_problem(a, is_objection ? "objection" : "waiting", what, is_objection ?
 		            fault_word("The details are in an email to you. Please get in touch.") :
 		            fault_word("Key holders are asked by email. If it takes long, get in touch."));
@@ -80,7 +80,7 @@ static void add_server_problems(struct api *a, const json_t *status)
 	json_array_foreach(json_object_get(status, "servers"), i, server)
 		if (is_stuck(server) && !api_is(status, "phase", "final") &&
 		    !api_is(status, "phase", "cancelled") && !api_is(status, "phase", "failed"))
-			add_problem(a, "partner", api_text(server, "text"), can_replace && i > 0 ?
+			add_problem(a, "partner", json_text(server, "text"), can_replace && i > 0 ?
 			            fault_word("You can wait, or replace this partner.") :
 			            fault_word("If this lasts, tell the server's operator."));
 }
@@ -96,8 +96,8 @@ static void add_problems(struct api *a, const json_t *status, const json_t *stat
 		add_problem(a, "mail-paused", fault_word("emails cannot be sent at the moment"),
 		            fault_word("They are tried again. If this lasts, tell the server's operator."));
 	else if (json_is_true(json_object_get(status, "problem_lasts")))
-		add_problem(a, "service", words_in(a->language, api_text(status, "problem")),
-		            words_in(a->language, api_text(status, "problem_next")));
+		add_problem(a, "service", words_in(a->language, json_text(status, "problem")),
+		            words_in(a->language, json_text(status, "problem_next")));
 	if (json_is_true(json_object_get(status, "mail_limited")))
 		add_problem(a, "mail-limit",
 		            fault_word("emails are waiting, because this server has reached its limit"),
@@ -197,12 +197,12 @@ static void put_trustees(json_t *state, const json_t *status)
 		waiting = json_array();
 		json_array_foreach(trustees, i, t)
 			if (api_is(t, "task", "approve"))
-				api_append(waiting, json_string(api_text(t, "name")));
+				api_append(waiting, json_string(json_text(t, "name")));
 		agreed = json_array_size(waiting) == 0 ? 0 : count - json_array_size(waiting);
 		json_array_foreach(json_object_get(status, "servers"), i, t)
 			if (!api_is(t, "state", "ready"))
-				api_append(waiting, json_string(api_text(t, "host")));
-		proposal = json_pack("{ss so so}", "kind", api_text(request, "kind"), "needed",
+				api_append(waiting, json_string(json_text(t, "host")));
+		proposal = json_pack("{ss so so}", "kind", json_text(request, "kind"), "needed",
 		                     api_integer(count > 0 && agreed < threshold ? threshold - agreed : 0),
 		                     "waiting_for", waiting);
 		api_put(state, "proposal", proposal);
@@ -234,7 +234,7 @@ static json_t *result_urls(const json_t *servers)
 	size_t i;
 
 	json_array_foreach(servers, i, server)
-		api_append(urls, json_sprintf("%s/result/", api_text(server, "origin")));
+		api_append(urls, json_sprintf("%s/result/", json_text(server, "origin")));
 	return urls;
 }
 
@@ -246,8 +246,8 @@ static void translate_servers(json_t *servers, const char *language)
 	size_t i;
 
 	json_array_foreach(servers, i, server) {
-		awaited_sentence(text, language, api_text(server, "host"), api_text(server, "state"),
-		                 api_text(server, "clause"));
+		awaited_sentence(text, language, json_text(server, "host"), json_text(server, "state"),
+		                 json_text(server, "clause"));
 		api_put(server, "text", api_sentence(text));
 	}
 }
@@ -255,10 +255,10 @@ static void translate_servers(json_t *servers, const char *language)
 static json_t *describe_started(struct api *a)
 {
 	const struct election_dir *dir = &a->o->dir;
-	json_t *status = api_load(&dir->work, "status.json"), *out = json_object(), *state, *result;
+	json_t *status = json_read(&dir->work, "status.json"), *out = json_object(), *state, *result;
 
 	if (status == NULL)
-		status = api_load(&dir->home, "state.json");
+		status = json_read(&dir->home, "state.json");
 	translate_servers(json_object_get(status, "servers"), a->language);
 	state = state_of(a, status);
 	copy_keys(out, a->record, ARGV("title", "organisation", "phase", "zone", "opens", "closes",

@@ -152,8 +152,8 @@ static void refuse(struct api *a, enum status st, struct fault *fault)
 		fault_next(fault, "Try again. If this lasts, tell the server's operator.");
 	}
 	words = api_explain(fault);
-	(void)envelope_refuse(&a->response, CODES[i].status, CODES[i].code, api_text(words, "what"),
-	                      api_text(words, "next"), json_string_value(field));
+	(void)envelope_refuse(&a->response, CODES[i].status, CODES[i].code, json_text(words, "what"),
+	                      json_text(words, "next"), json_string_value(field));
 	json_decref(words);
 	json_decref(field);
 }

@@ -42,7 +42,7 @@ bool web_api_is_draft(const struct dir *home)
 
 static bool is_in(const json_t *view, const char *phase)
 {
-	return strcmp(web_folder_text(view, "phase"), phase) == 0;
+	return strcmp(json_text(view, "phase"), phase) == 0;
 }
 
 static void refuse(const struct call *c, unsigned int status, const char *code, const char *what)
@@ -99,7 +99,7 @@ static json_t *list_downloads(const json_t *view)
 static json_t *describe(const struct call *c)
 {
 	json_t *view = web_api_is_draft(c->home) ? describe_draft(c) :
-	               web_folder_read(c->home, WEB_VIEW), *summary;
+	               json_read(c->home, WEB_VIEW), *summary;
 	const bool is_active = !is_in(view, "draft") && !is_in(view, "final");
 
 	if (view == NULL)
@@ -139,7 +139,7 @@ static void get_meeting(struct call *c)
  * false. */
 static bool save_settings(struct call *c, json_t *given)
 {
-	json_t *settings = web_draft_settings(given, web_folder_text(c->settings, "language"));
+	json_t *settings = web_draft_settings(given, json_text(c->settings, "language"));
 	struct fault fault;
 
 	if (settings == NULL) {
@@ -149,7 +149,7 @@ static bool save_settings(struct call *c, json_t *given)
 	json_decref(c->settings);
 	web_folder_speak(c->settings = settings);
 	if (dir_make(c->home, &fault, WEB_FOLDER, FILE_PRIVATE) == ST_OK &&
-	    web_folder_write(c->home, WEB_DRAFT, settings, &fault) == ST_OK)
+	    json_save(c->home, WEB_DRAFT, settings, &fault) == ST_OK)
 		return true;
 	web_folder_fail(c->response, &fault);
 	return false;
@@ -185,7 +185,7 @@ static void export(struct call *c)
 	json_array_foreach(json_object_get(json_object_get(election, "meeting"), "agenda"), i, item)
 		if (json_integer_value(json_object_get(item, "follows")) == 0 &&
 		    json_integer_value(json_object_get(item, "amends")) == 0 &&
-		    strcmp(web_folder_text(item, "state"), "dropped") != 0)
+		    strcmp(json_text(item, "state"), "dropped") != 0)
 			(void)json_array_append(agenda, item);
 	(void)envelope_reply(c->response, 200, json_pack("{s:O, s:o}", "settings", c->settings,
 	                                                 "agenda", agenda));
@@ -223,7 +223,7 @@ static void ask_service(struct call *c, json_t *order)
 	const json_t *meeting = json_object_get(c->view, "meeting");
 	const bool is_busy = json_object_get(meeting, "busy") != NULL &&
 	                     json_object_get(meeting, "prompt") == NULL &&
-	                     strcmp(web_folder_text(order, "order"), "help") != 0;
+	                     strcmp(json_text(order, "order"), "help") != 0;
 	const uint64_t deadline_ms = clock_mono_ms() + ORDER_MS;
 	const struct envelope request = { .head = order };
 	struct envelope reply = { 0 };
@@ -246,7 +246,7 @@ static void ask_service(struct call *c, json_t *order)
 
 static void give_order(struct call *c)
 {
-	const char *name = web_folder_text(c->body, "order");
+	const char *name = json_text(c->body, "order");
 	struct fault fault;
 
 	if (name[0] == '\0' || strcmp(name, WEB_MISSING) == 0 || c->request->len > ENVELOPE_HEAD_BYTES)
@@ -374,7 +374,7 @@ static void run(struct envelope *response, const struct envelope *request, const
 	struct call c = {
 		.request = request, .response = response, .home = home, .h = web_folder_new(home),
 		.body = json_loadb((const char *)request->body, request->len, JSON_REJECT_DUPLICATES, NULL),
-		.settings = web_folder_read(home, WEB_DRAFT), .view = web_folder_read(home, WEB_VIEW),
+		.settings = json_read(home, WEB_DRAFT), .view = json_read(home, WEB_VIEW),
 	};
 	struct fault fault;
 

@@ -116,7 +116,7 @@ static json_t *describe_meeting(const struct web_chair *c)
 	                 h->has_phone_trustees ? "phones" : "server", "trustees", trustees, "vote",
 	                 vote, "busy",
 	                 !c->is_busy ? NULL : c->order == NULL ? "restart" :
-	                 web_folder_text(c->order, "order"), "messages",
+	                 json_text(c->order, "order"), "messages",
 	                 c->messages, "prompt", c->prompt, "room",
 	                 c->prompt != NULL ? describe_room(h) : NULL, "undo", c->undo_text,
 	                 "finishes", (json_int_t)c->finishes_s);
@@ -139,7 +139,7 @@ static void store(const struct web_chair *c, const char *name, json_t *value)
 {
 	struct fault fault;
 
-	if (web_folder_write(&c->h->dir.home, name, value, &fault) != ST_OK)
+	if (json_save(&c->h->dir.home, name, value, &fault) != ST_OK)
 		(void)fprintf(stderr, "kalpis-host: %s\n", fault.what);
 	json_decref(value);
 }
@@ -178,7 +178,7 @@ json_t *web_chair_receive(struct web_chair *c, int wait_ms)
 	if (order == NULL) {
 		(void)close(c->client);
 		c->client = -1;
-	} else if (strcmp(web_folder_text(order, "order"), WEB_MISSING) != 0) {
+	} else if (strcmp(json_text(order, "order"), WEB_MISSING) != 0) {
 		web_chair_finish_at(c, clock_unix_s() + (uint64_t)WEB_IDLE_DAYS * WEB_DAY_S);
 	}
 	return order;
@@ -232,11 +232,11 @@ static void begin_wait(void)
 
 json_t *web_chair_interrupted(const struct web_chair *c)
 {
-	json_t *pending = web_folder_read(&c->h->dir.home, WEB_PENDING), *order = NULL;
+	json_t *pending = json_read(&c->h->dir.home, WEB_PENDING), *order = NULL;
 	char state[2 * HASH256_BYTES + 1];
 
 	hash_state(state, c->h);
-	if (strcmp(web_folder_text(pending, "state"), state) == 0)
+	if (strcmp(json_text(pending, "state"), state) == 0)
 		order = json_incref(json_object_get(pending, "order"));
 	json_decref(pending);
 	return order;
@@ -255,7 +255,7 @@ void web_chair_end(struct web_chair *c, struct envelope *response, enum status s
 	size_t len = 0;
 
 	for (size_t i = 0; i < json_array_size(c->messages); i++) {
-		const char *text = web_folder_text(json_array_get(c->messages, i), "text");
+		const char *text = json_text(json_array_get(c->messages, i), "text");
 
 		if (len + 1 + strlen(text) < sizeof(what))
 			len += (size_t)snprintf(what + len, sizeof(what) - len, "%s%s", len > 0 ? " " : "",
@@ -291,7 +291,7 @@ void web_chair_offer_undo(struct web_chair *c, char *before, const struct here_q
 	c->undo_state = before;
 	c->undo_text = before == NULL ? NULL : json_pack("[s]", q->text);
 	json_array_foreach(before == NULL ? NULL : c->messages, i, message)
-		if (strcmp(web_folder_text(message, "tone"), "ok") == 0)
+		if (strcmp(json_text(message, "tone"), "ok") == 0)
 			(void)json_array_append(c->undo_text, json_object_get(message, "text"));
 }
 
@@ -358,10 +358,10 @@ static bool read_answer(unsigned int *answer, const json_t *order, const json_t 
 		*answer = CHAIR_NAME + (unsigned int)json_integer_value(name);
 	while (*answer < CHAIR_NAME &&
 	       (ANSWERS[*answer] == NULL ||
-	        strcmp(ANSWERS[*answer], web_folder_text(order, "answer")) != 0))
+	        strcmp(ANSWERS[*answer], json_text(order, "answer")) != 0))
 		if (++*answer == CHAIR_NAME)
 			return false;
-	return strcmp(web_folder_text(order, "order"), "answer") == 0 &&
+	return strcmp(json_text(order, "order"), "answer") == 0 &&
 	       json_equal(json_object_get(order, "prompt"), json_object_get(prompt, "id")) &&
 	       (allowed >> *answer & 1) != 0;
 }
@@ -379,7 +379,7 @@ static enum status prompt(unsigned int *answer, const char *topic,
 		struct envelope response = { 0 };
 
 		is_answered = order != NULL && read_answer(answer, order, c->prompt, choices->allowed);
-		if (strcmp(web_folder_text(order, "order"), "help") == 0) {
+		if (strcmp(json_text(order, "order"), "help") == 0) {
 			acknowledge(c);
 		} else if (!is_answered) {
 			(void)envelope_refuse(&response, 409, "prompt",

@@ -45,7 +45,7 @@ static void add_problem(struct web_draft *d, const char *code, const char *field
 
 static void take_text(struct web_draft *d, char out[static HERE_NAME], const char *key)
 {
-	const char *text = web_folder_text(d->settings, key);
+	const char *text = json_text(d->settings, key);
 	const bool is_valid = text_check(text, strlen(text), HERE_NAME - 1) == ST_OK;
 	char what[HERE_TEXT];
 
@@ -97,8 +97,8 @@ static void review_agenda(struct web_draft *d, struct here *h)
 		if (q->is_motion)
 			here_make_motion(q);
 		if (q->by != HERE_HEADS && !here_check_question(h, q))
-			add_problem(d, "invalid", "/agenda", web_folder_text(json_array_get(messages, 0),
-			                                                     "text"));
+			add_problem(d, "invalid", "/agenda", json_text(json_array_get(messages, 0),
+			                                               "text"));
 		(void)json_array_clear(messages);
 	}
 }
@@ -114,8 +114,8 @@ enum status web_draft_open(struct web_draft *d, struct here *h, json_t *settings
 	if (st != ST_OK && st != ST_NOT_FOUND)
 		return st;
 	h->is_hosted = true;
-	h->has_phone_trustees = strcmp(web_folder_text(settings, "holder"), "phones") == 0;
-	if (web_folder_text(settings, "title")[0] == '\0')
+	h->has_phone_trustees = strcmp(json_text(settings, "holder"), "phones") == 0;
+	if (json_text(settings, "title")[0] == '\0')
 		add_problem(d, "missing", "/title", talk_word("Give the meeting a name."));
 	take_text(d, h->title, "title");
 	take_text(d, h->place, "place");
@@ -158,8 +158,8 @@ static enum status start(struct web_draft *d, struct fault *fault)
 	enum status st;
 
 	if ((st = here_save(h, fault)) == ST_OK &&
-	    (st = web_folder_write(&h->dir.home, WEB_ADDRESSES, d->addresses, fault)) == ST_OK)
-		st = web_folder_write(&h->dir.home, WEB_VIEW, view, fault);
+	    (st = json_save(&h->dir.home, WEB_ADDRESSES, d->addresses, fault)) == ST_OK)
+		st = json_save(&h->dir.home, WEB_VIEW, view, fault);
 	json_decref(view);
 	return st;
 }
@@ -170,15 +170,15 @@ void web_draft_order(struct web_draft *d, struct envelope *response, json_t *ord
 	struct fault fault = { 0 };
 	enum status st = ST_OK;
 
-	if (strcmp(web_folder_text(order, "order"), "start") != 0 || json_object_size(order) > 1) {
+	if (strcmp(json_text(order, "order"), "start") != 0 || json_object_size(order) > 1) {
 		if (web_orders_run(&d->chair, response, order) == ST_OK) {
 			forget_history(d->chair.h);
 			st = here_save(d->chair.h, &fault);
 		}
 	} else if (problem != NULL) {
-		(void)envelope_refuse(response, 422, web_folder_text(problem, "code"),
-		                      web_folder_text(problem, "what"), NULL,
-		                      web_folder_text(problem, "field"));
+		(void)envelope_refuse(response, 422, json_text(problem, "code"),
+		                      json_text(problem, "what"), NULL,
+		                      json_text(problem, "field"));
 	} else if ((st = start(d, &fault)) == ST_OK) {
 		(void)envelope_reply(response, 202, json_pack("{s:s}", "what", ""));
 	}

@@ -12,41 +12,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { JSON_BYTES = 16 << 20, ENTRIES_MAX = 4 * HERE_ROUNDS };
-
-json_t *web_folder_read(const struct dir *home, const char *name)
-{
-	uint8_t *bytes = NULL;
-	size_t len;
-	json_t *value = dir_read(home, name, &bytes, &len, JSON_BYTES) != ST_OK ? NULL :
-	                json_loadb((const char *)bytes, len, 0, NULL);
-
-	free(bytes);
-	return value;
-}
-
-enum status web_folder_write(const struct dir *home, const char *name, const json_t *value,
-                             struct fault *fault)
-{
-	char *text = value == NULL ? NULL : json_dumps(value, JSON_COMPACT);
-	const enum status st = text == NULL ? fault_set(fault, ST_NO_MEMORY, "not enough memory") :
-	                       dir_write(home, fault, name, text, strlen(text), FILE_PRIVATE);
-
-	free(text);
-	return st;
-}
-
-const char *web_folder_text(const json_t *object, const char *key)
-{
-	const char *text = json_string_value(json_object_get(object, key));
-
-	return text == NULL ? "" : text;
-}
+enum { ENTRIES_MAX = 4 * HERE_ROUNDS };
 
 void web_folder_speak(const json_t *draft)
 {
-	(void)setenv("LC_ALL", web_folder_text(draft, "language"), 1);
-	(void)setenv("TZ", web_folder_text(draft, "zone"), 1);
+	(void)setenv("LC_ALL", json_text(draft, "language"), 1);
+	(void)setenv("TZ", json_text(draft, "zone"), 1);
 	clock_find_zone();
 }
 
@@ -103,7 +74,7 @@ static bool is_kept(const char *name)
 /* WEB_VIEW is updated last, because it records that the deletion is complete. */
 enum status web_folder_delete(const struct dir *home, struct fault *fault)
 {
-	json_t *view = web_folder_read(home, WEB_VIEW), *draft = web_folder_read(home, WEB_DRAFT);
+	json_t *view = json_read(home, WEB_VIEW), *draft = json_read(home, WEB_DRAFT);
 	struct file_names names;
 	enum status st = dir_list(home, ".", &names, ENTRIES_MAX);
 
@@ -120,8 +91,8 @@ enum status web_folder_delete(const struct dir *home, struct fault *fault)
 		(void)json_object_set_new(json_object_get(view, "meeting"), "messages", json_array());
 		(void)json_object_set_new(view, "is_deleted", json_true());
 		(void)json_object_del(view, "deletes");
-		if ((st = web_folder_write(home, WEB_DRAFT, draft, fault)) == ST_OK)
-			st = web_folder_write(home, WEB_VIEW, view, fault);
+		if ((st = json_save(home, WEB_DRAFT, draft, fault)) == ST_OK)
+			st = json_save(home, WEB_VIEW, view, fault);
 	}
 	json_decref(view);
 	json_decref(draft);

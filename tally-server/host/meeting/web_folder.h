@@ -9,6 +9,7 @@
 #define KALPIS_HOST_MEETING_WEB_FOLDER_H
 
 #include "common/http/envelope.h"
+#include "tally-server/host/json.h"
 #include "tally-server/host/meeting/meeting.h"
 
 #include <jansson.h>
@@ -28,13 +29,6 @@
 enum { WEB_KEEP_DAYS = 90 };   /* members' names are deleted this long after the meeting */
 enum { WEB_IDLE_DAYS = 90 };   /* a meeting is finished this long after the last command */
 enum { WEB_DAY_S = 86400 };
-
-/* Reads a JSON file. Returns NULL if it is missing or malformed. */
-json_t *web_folder_read(const struct dir *home, const char *name);
-MUST_USE enum status web_folder_write(const struct dir *home, const char *name, const json_t *value,
-                                      struct fault *fault);
-/* Returns a string member of a JSON object, or "" if it is missing or not a string. */
-const char *web_folder_text(const json_t *object, const char *key);
 
 /* From now on, this process uses the draft's language and time zone. */
 void web_folder_speak(const json_t *draft);

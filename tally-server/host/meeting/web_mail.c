@@ -37,7 +37,7 @@ static const char *address_of(const struct web_mail *m, unsigned int card)
 
 void web_mail_start(struct web_mail *m, struct web_chair *c)
 {
-	*m = (struct web_mail){ .addresses = web_folder_read(&c->h->dir.home, WEB_ADDRESSES),
+	*m = (struct web_mail){ .addresses = json_read(&c->h->dir.home, WEB_ADDRESSES),
 	                        .card = HERE_MEMBERS };
 	(void)dir_get(&c->h->dir.home, c->mailed, sizeof(c->mailed), WEB_MAILED);
 	for (unsigned int i = 0; i < json_array_size(m->addresses) && i < HERE_MEMBERS; i++)

@@ -154,14 +154,14 @@ static enum status amend(struct web_chair *c, struct fault *fault)
 	const struct here_question *q = find_question(c, "question");
 
 	return q == NULL ? ST_FORMAT :
-	       here_add_amendment(c->h, q, web_folder_text(c->order, "text"), fault);
+	       here_add_amendment(c->h, q, json_text(c->order, "text"), fault);
 }
 
 /* --- members --------------------------------------------------------------------------------- */
 
 static enum status set_absent(struct web_chair *c, struct fault *fault)
 {
-	const bool is_absent = strcmp(web_folder_text(c->order, "order"), "absent") == 0;
+	const bool is_absent = strcmp(json_text(c->order, "order"), "absent") == 0;
 	bool is_named[HERE_MEMBERS] = { false };
 
 	return read_set(is_named, get(c, "members"), c->h->members) ?
@@ -192,11 +192,11 @@ static enum status replace_card(struct web_chair *c, struct fault *fault)
 
 static enum status admit(struct web_chair *c, struct fault *fault)
 {
-	const char *name = web_folder_text(c->order, "text");
+	const char *name = json_text(c->order, "text");
 	uint32_t shares = 1;
 
 	if (!is_name(name) || (here_has_shares(c->h) &&
-	                       !here_parse_shares(&shares, c->h, web_folder_text(c->order, "shares"))))
+	                       !here_parse_shares(&shares, c->h, json_text(c->order, "shares"))))
 		return ST_AGAIN;
 	return here_admit_member(c->h, name, shares, fault);
 }
@@ -250,7 +250,7 @@ static enum status end_vote(struct web_chair *c, struct fault *fault)
 	struct here *h = c->h;
 	const enum here_stage stage = here_stage(h);
 	const bool cancels = stage == STAGE_CANCELLED ||
-	                     strcmp(web_folder_text(c->order, "order"), "stop") == 0;
+	                     strcmp(json_text(c->order, "order"), "stop") == 0;
 	unsigned int round;
 	enum status st;
 
@@ -306,7 +306,7 @@ static enum status count_hands(struct web_chair *c, struct fault *fault)
 
 static enum status answer_election(struct web_chair *c, struct fault *fault)
 {
-	const bool accepts = strcmp(web_folder_text(c->order, "order"), "accept") == 0;
+	const bool accepts = strcmp(json_text(c->order, "order"), "accept") == 0;
 	struct here_question *q = find_question(c, "question");
 	unsigned int name;
 
@@ -425,7 +425,7 @@ static const struct order *find_order(json_t *order)
 	json_t *value;
 
 	for (size_t i = 0; i < sizeof(ORDERS) / sizeof(ORDERS[0]); i++)
-		if (strcmp(ORDERS[i].name, web_folder_text(order, "order")) == 0)
+		if (strcmp(ORDERS[i].name, json_text(order, "order")) == 0)
 			found = &ORDERS[i];
 	json_object_foreach(order, key, value)
 		if (found == NULL || strchr(key, ' ') != NULL ||

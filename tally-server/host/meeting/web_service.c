@@ -165,7 +165,7 @@ static enum status carry_out(struct web_chair *c, json_t *order, struct fault *f
 	struct here *h = c->h;
 	enum status st = ST_OK;
 
-	if (strcmp(web_folder_text(order, "order"), WEB_MISSING) == 0)
+	if (strcmp(json_text(order, "order"), WEB_MISSING) == 0)
 		list_missing(&response, h);
 	else
 		st = web_orders_run(c, &response, order);
@@ -189,7 +189,7 @@ static json_t *find_unfinished(const struct web_chair *c)
 {
 	json_t *order = web_chair_interrupted(c);
 
-	if (order != NULL && (!c->is_closed || strcmp(web_folder_text(order, "order"), "stop") != 0 ||
+	if (order != NULL && (!c->is_closed || strcmp(json_text(order, "order"), "stop") != 0 ||
 	                      here_may_cancel(c->h, here_stage(c->h))))
 		return order;
 	json_decref(order);
@@ -223,7 +223,7 @@ static json_t *give_up(struct web_chair *c)
 
 static void load_deadline(struct web_chair *c)
 {
-	json_t *stored = web_folder_read(&c->h->dir.home, WEB_FINISHES);
+	json_t *stored = json_read(&c->h->dir.home, WEB_FINISHES);
 	const uint64_t at_s = (uint64_t)json_integer_value(json_array_get(stored, 0));
 
 	web_chair_finish_at(c, at_s != 0 ? at_s : clock_unix_s() + (uint64_t)WEB_IDLE_DAYS * WEB_DAY_S);
@@ -266,14 +266,14 @@ static enum status serve(struct web_chair *c, struct fault *fault)
  * console can show. */
 static enum status conclude(const struct dir *home, struct fault *fault)
 {
-	json_t *view = web_folder_read(home, WEB_VIEW), *meeting = json_object_get(view, "meeting");
+	json_t *view = json_read(home, WEB_VIEW), *meeting = json_object_get(view, "meeting");
 	const json_int_t now = (json_int_t)clock_unix_s();
 	const json_int_t deletes = json_integer_value(json_object_get(view, "deletes"));
 	enum status st = ST_OK;
 
 	if (!dir_has(home, HERE_RESULTS) || view == NULL) {
 		st = fault_set(fault, ST_NOT_FOUND, "the folder %s cannot be read", home->path);
-	} else if (strcmp(web_folder_text(view, "phase"), "final") != 0) {
+	} else if (strcmp(json_text(view, "phase"), "final") != 0) {
 		dir_empty(home, HERE_KEYS);
 		(void)json_object_del(meeting, "busy");
 		(void)json_object_del(meeting, "undo");
@@ -281,7 +281,7 @@ static enum status conclude(const struct dir *home, struct fault *fault)
 		(void)json_object_update_new(view, json_pack(
 			"{s:s, s:I, s:I}", "phase", "final", "closes", now, "deletes",
 			now + (json_int_t)WEB_KEEP_DAYS * WEB_DAY_S));
-		st = web_folder_write(home, WEB_VIEW, view, fault);
+		st = json_save(home, WEB_VIEW, view, fault);
 	} else if (deletes != 0 && now >= deletes) {
 		st = web_folder_delete(home, fault);
 	}
@@ -291,7 +291,7 @@ static enum status conclude(const struct dir *home, struct fault *fault)
 
 static enum status hold(struct here *h, const struct dir *home, struct fault *fault)
 {
-	json_t *draft = web_folder_read(home, WEB_DRAFT);
+	json_t *draft = json_read(home, WEB_DRAFT);
 	struct web_chair c;
 	int listener = -1;
 	enum status st;

@@ -8,13 +8,6 @@
 #include <stdio.h>
 #include <string.h>
 
-const char *identifier_field(const json_t *object, const char *key)
-{
-	const char *text = json_string_value(json_object_get(object, key));
-
-	return text == NULL ? "" : text;
-}
-
 bool identifier_is_among(const char *list, const char *word)
 {
 	for (size_t len; *(list += strspn(list, " ")) != '\0'; list += len)
@@ -25,11 +18,11 @@ bool identifier_is_among(const char *list, const char *word)
 
 enum status identifier_rule_init(struct identifier_rule *out, json_t *provider, struct fault *fault)
 {
-	const char *pattern = identifier_field(provider, "pattern");
+	const char *pattern = json_text(provider, "pattern");
 
 	*out = (struct identifier_rule){
 		.provider = json_incref(provider),
-		.is_email = strcmp(identifier_field(provider, "matches"), "email") == 0
+		.is_email = strcmp(json_text(provider, "matches"), "email") == 0
 	};
 	if (pattern[0] == '\0')
 		return ST_OK;
@@ -63,9 +56,9 @@ static bool is_well_formed(const struct identifier_rule *rule, const char *text)
 enum status identifier_check(char out[static IDENTIFIER_BYTES], const struct identifier_rule *rule,
                              const char *text, struct fault *fault)
 {
-	const char *label = identifier_field(rule->provider, "label");
-	const char *domains = identifier_field(rule->provider, "domains");
-	const char *example = identifier_field(rule->provider, "example");
+	const char *label = json_text(rule->provider, "label");
+	const char *domains = json_text(rule->provider, "domains");
+	const char *example = json_text(rule->provider, "example");
 
 	out[0] = '\0';
 	if (!is_well_formed(rule, text))

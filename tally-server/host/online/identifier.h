@@ -9,6 +9,7 @@
 #define KALPIS_HOST_ONLINE_IDENTIFIER_H
 
 #include "common/base/fault.h"
+#include "tally-server/host/json.h"
 
 #include <jansson.h>
 #include <regex.h>
@@ -37,8 +38,6 @@ MUST_USE enum status identifier_check(char out[static IDENTIFIER_BYTES],
                                       const struct identifier_rule *rule, const char *text,
                                       struct fault *fault);
 
-/* The string under `key` in a JSON object, or "" if there is none. */
-const char *identifier_field(const json_t *object, const char *key);
 /* Whether `word` is one of the space-separated words of `list`. */
 bool identifier_is_among(const char *list, const char *word);
 

@@ -43,9 +43,9 @@ enum status sign_in_choose(const struct election_dir *dir, const json_t *provide
 		return ST_OK;
 	}
 	if ((st = dir_make(&folder, fault, ".", FILE_PRIVATE)) != ST_OK ||
-	    (st = api_save(&folder, PROVIDER, provider, fault)) != ST_OK)
+	    (st = json_save(&folder, PROVIDER, provider, fault)) != ST_OK)
 		return st;
-	return dir_put(&folder, fault, CODE_STORE_PROVIDER, "%s", identifier_field(provider, "name"));
+	return dir_put(&folder, fault, CODE_STORE_PROVIDER, "%s", json_text(provider, "name"));
 }
 
 bool sign_in_is_used(const struct election_dir *dir)
@@ -57,14 +57,14 @@ static json_t *load_provider(const struct election_dir *dir)
 {
 	const struct dir folder = folder_of(dir);
 
-	return sign_in_is_used(dir) ? api_load(&folder, PROVIDER) : NULL;
+	return sign_in_is_used(dir) ? json_read(&folder, PROVIDER) : NULL;
 }
 
 bool sign_in_label(char out[static TALK_LINE], const struct election_dir *dir)
 {
 	json_t *provider = load_provider(dir);
 
-	(void)snprintf(out, TALK_LINE, "%s", identifier_field(provider, "label"));
+	(void)snprintf(out, TALK_LINE, "%s", json_text(provider, "label"));
 	json_decref(provider);
 	return sign_in_is_used(dir);
 }
@@ -250,7 +250,7 @@ const char *sign_in_registrar(const struct online *o, const char *name)
 	json_t *provider = load_provider(&o->dir);
 
 	if (provider != NULL)
-		name = sign_in_name_make(text, name, identifier_field(provider, "host"));
+		name = sign_in_name_make(text, name, json_text(provider, "host"));
 	json_decref(provider);
 	return name;
 }
@@ -310,7 +310,7 @@ static enum status describe_election(const struct online *o, struct fault *fault
 	                     o->answer[ANSWER_ORGANISATION], "contact", o->answer[ANSWER_ORGANISER],
 	                     "language", o->language, "phase", phase_of(o), "opens", opens, "closes",
 	                     closes, "links", links);
-	st = api_save(&folder, CODE_STORE_ELECTION, election, fault);
+	st = json_save(&folder, CODE_STORE_ELECTION, election, fault);
 	json_decref(election);
 	return st;
 }

@@ -71,7 +71,7 @@ static bool take(struct choice *out, const struct online *o, const json_t *value
 
 static json_t *load_kept(const struct online *o)
 {
-	json_t *kept = api_load(&o->dir.work, KEPT_FILE);
+	json_t *kept = json_read(&o->dir.work, KEPT_FILE);
 
 	return kept != NULL ? kept : json_pack("{s[] s[]}", "approved", "approvals");
 }

@@ -26,7 +26,7 @@ enum { BUDGET_BYTES = 256 << 20, BUDGET_MEMBER_BYTES = 256 << 10 };
 static enum status complete_definition(const struct dir *work, const struct offer *offer,
                                        struct fault *fault)
 {
-	json_t *root = api_load(work, LAYOUT_DEFINITION);
+	json_t *root = json_read(work, LAYOUT_DEFINITION);
 	json_t *origins = json_array();
 	char *text = NULL;
 	enum status st;

@@ -330,7 +330,7 @@ _Noreturn void backups_watch(const char *home)
 		uint64_t next_ms;
 		bool may_hurry = false;
 
-		if (settings_load(&s, home, &fault) == ST_OK && s.backup[0] != '\0') {
+		if (settings_read(&s, home, &fault) == ST_OK && s.backup[0] != '\0') {
 			const bool was_waiting = do_codes_wait(&s.home);
 
 			if (make(&s, true, &fault) == ST_OK)
@@ -343,6 +343,6 @@ _Noreturn void backups_watch(const char *home)
 		do
 			(void)usleep(LOOK_US);
 		while (clock_mono_ms() < next_ms && !(may_hurry && do_codes_wait(&s.home)));
-		settings_free(&s);
+		settings_release(&s);
 	}
 }

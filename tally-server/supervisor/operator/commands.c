@@ -59,9 +59,9 @@ static int with_settings(enum status (*command)(const struct settings *, struct 
 	enum status st = open_home(&home, false, &fault);
 
 	home_drop_root();
-	if (st == ST_OK && (st = settings_load(&s, home.path, &fault)) == ST_OK)
+	if (st == ST_OK && (st = settings_read(&s, home.path, &fault)) == ST_OK)
 		st = command(&s, &fault);
-	settings_free(&s);
+	settings_release(&s);
 	return finish(st, &fault);
 }
 
@@ -78,7 +78,7 @@ static int misuse(const char *what)
 static enum status start_site(const struct dir *home, struct fault *fault)
 {
 	static struct settings s;
-	enum status st = settings_load(&s, home->path, fault);
+	enum status st = settings_read(&s, home->path, fault);
 
 	if (st == ST_OK)
 		st = opt->home == NULL ? site_install(&s, fault) : site_write(&s, fault);
@@ -89,7 +89,7 @@ static enum status start_site(const struct dir *home, struct fault *fault)
 	}
 	if (st == ST_OK)
 		talk_say(TALK_NEXT, "Organisers log in at %s", s.console);
-	settings_free(&s);
+	settings_release(&s);
 	return st;
 }
 
@@ -184,7 +184,7 @@ static void list_tokens(struct store *store)
 
 		clock_format(expires, store_number_of(row, "expires"), true);
 		printf("number=%llu address=%s expires=%s\n",
-		       (unsigned long long)store_number_of(row, "id"), store_text_of(row, "address"),
+		       (unsigned long long)store_number_of(row, "id"), json_text(row, "address"),
 		       expires);
 	}
 	json_decref(rows);

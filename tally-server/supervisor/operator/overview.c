@@ -132,7 +132,7 @@ static bool show_elections(const struct settings *s, const json_t *rows)
 		                    talk_word("running") : talk_word("finished");
 
 		printf("%4llu  %-10s %-28s %s\n", (unsigned long long)store_number_of(row, "id"), state,
-		       store_text_of(row, "name"), store_text_of(row, "creator"));
+		       json_text(row, "name"), json_text(row, "creator"));
 		show_end(&trustee);
 		if (auto_record_pending(&q, trustee.path)) {
 			talk_say(TALK_STOP, "This election is waiting for you. Run: sudo kalpis server approve "
@@ -192,7 +192,7 @@ enum status overview_approve(const struct settings *s, const char *id, enum over
 			continue;
 		is_found = true;
 		talk_say(TALK_WAIT, "Question %s, about the election %s by %s:", q.id,
-		         store_text_of(row, "name"), store_text_of(row, "creator"));
+		         json_text(row, "name"), json_text(row, "creator"));
 		say_lines(TALK_PLAIN, q.text);
 		if (id != NULL)
 			st = answer(folder.path, id, reply, fault);

@@ -166,7 +166,7 @@ static const char *shared_with(const struct task *t, size_t index, const char *h
 	struct offer offer;
 
 	return offer_read(&offer, &public) && offer_find(&offer, host) < offer.count ?
-	       store_text_of(row, "name") : NULL;
+	       json_text(row, "name") : NULL;
 }
 
 static enum status show(struct task *t, const char *host, struct fault *fault)

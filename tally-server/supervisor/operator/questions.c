@@ -96,10 +96,10 @@ static enum status replace_settings(struct setup *u, const char *name, const cha
 	struct settings trial;
 	const enum status st = settings_parse(&trial, &u->home, name, text, len, fault);
 
-	settings_free(&trial);
+	settings_release(&trial);
 	if (st != ST_OK)
 		return st;
-	settings_free(&u->s);
+	settings_release(&u->s);
 	return settings_parse(&u->s, &u->home, name, text, len, fault);
 }
 
@@ -348,6 +348,6 @@ enum status questions_answer(const struct dir *home, bool is_installed, const ch
 	struct setup u = { .home = *home, .is_installed = is_installed, .is_asking = path == NULL };
 	const enum status st = set_up(&u, path, fault);
 
-	settings_free(&u.s);
+	settings_release(&u.s);
 	return st;
 }

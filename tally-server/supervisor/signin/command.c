@@ -132,7 +132,7 @@ static enum status ask_credentials(json_t *p, struct fault *fault)
 	char line[TALK_LINE] = "";
 	enum status st = ST_OK;
 
-	if (identifier_field(p, "client-id")[0] == '\0') {
+	if (json_text(p, "client-id")[0] == '\0') {
 		if (!talk_is_there() || talk_ask(line, "The client ID that the provider gave you") !=
 		    ST_OK || line[0] == '\0') {
 			(void)fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
@@ -141,14 +141,14 @@ static enum status ask_credentials(json_t *p, struct fault *fault)
 		}
 		st = put(p, "client-id", line, fault);
 	}
-	if (st == ST_OK && strcmp(identifier_field(p, "auth"), "private_key_jwt") == 0) {
-		if (strstr(identifier_field(p, "key"), "PRIVATE KEY") != NULL)
+	if (st == ST_OK && strcmp(json_text(p, "auth"), "private_key_jwt") == 0) {
+		if (strstr(json_text(p, "key"), "PRIVATE KEY") != NULL)
 			return ST_OK;
 		(void)fault_set(fault, ST_USAGE, "the option --%s is missing or invalid", "key");
 		fault_next(fault, "Give a file with an RSA private key in PEM, without a passphrase.");
 		return ST_USAGE;
 	}
-	return st == ST_OK && (has_new_secret || identifier_field(p, "secret")[0] == '\0') ?
+	return st == ST_OK && (has_new_secret || json_text(p, "secret")[0] == '\0') ?
 	       ask_secret(p, fault) : st;
 }
 
@@ -170,7 +170,7 @@ static enum status check_unused(const struct settings *s, const char *name, stru
 		             CODE_STORE_PROVIDER) || strcmp(used, name) != 0)
 			continue;
 		st = fault_set(fault, ST_PHASE, "the members of the election %s sign in with this provider",
-		               store_text_of(row, "name"));
+		               json_text(row, "name"));
 		fault_next(fault, "Wait until its members' data is deleted, or add the new settings under "
 		           "another name.");
 	}
@@ -184,7 +184,7 @@ static bool identifies_alike(const json_t *a, const json_t *b)
 	static const char *const FIXED[] = { "issuer", "client-id", "claim", "domains", "pattern" };
 
 	for (size_t i = 0; i < sizeof(FIXED) / sizeof(FIXED[0]); i++)
-		if (strcmp(identifier_field(a, FIXED[i]), identifier_field(b, FIXED[i])) != 0)
+		if (strcmp(json_text(a, FIXED[i]), json_text(b, FIXED[i])) != 0)
 			return false;
 	return true;
 }
@@ -207,14 +207,14 @@ static enum status judge_test(const json_t *result, const json_t *p, struct faul
 		printf("  %s\n", line);
 		free(text);
 	}
-	if (strcmp(identifier_field(result, "outcome"), "tested") == 0) {
+	if (strcmp(json_text(result, "outcome"), "tested") == 0) {
 		talk_say(TALK_OK, "The sign-in works. In a list of members, this account is %s",
-		         identifier_field(result, "identifier"));
+		         json_text(result, "identifier"));
 		return ST_OK;
 	}
 	(void)fault_set(fault, ST_CONFIG, "the test sign-in with %s failed: %s",
-	                identifier_field(p, "label"), identifier_field(result, "outcome"));
-	fault_why(fault, "%s", identifier_field(result, "detail"));
+	                json_text(p, "label"), json_text(result, "outcome"));
+	fault_why(fault, "%s", json_text(result, "detail"));
 	fault_next(fault, "Nothing was saved. The manual page kalpis-signin(1) explains each reason.");
 	return ST_CONFIG;
 }
@@ -317,7 +317,7 @@ static enum status configure(json_t *p, const json_t *old, const struct settings
 	     (st = check_unused(s, name, fault)) != ST_OK) ||
 	    (st = save(&folder, name, p, fault)) != ST_OK)
 		return st;
-	talk_say(TALK_OK, "Organisers can now choose sign-in with %s.", identifier_field(p, "label"));
+	talk_say(TALK_OK, "Organisers can now choose sign-in with %s.", json_text(p, "label"));
 	return ST_OK;
 }
 
@@ -349,7 +349,7 @@ static enum status change(const struct settings *s, const char *name, json_t *op
 	} else if (is_removal) {
 		st = remove_provider(s, name, fault);
 	} else if (old != NULL && profile != NULL &&
-	           strcmp(profile, identifier_field(old, "profile")) != 0) {
+	           strcmp(profile, json_text(old, "profile")) != 0) {
 		st = fault_set(fault, ST_USAGE, "a provider's profile cannot be changed");
 		fault_next(fault, "Remove the provider first, or choose another name.");
 	} else if (p == NULL || json_object_update(p, options) != 0) {
@@ -369,9 +369,9 @@ static void list(const struct settings *s)
 	size_t i;
 
 	json_array_foreach(all, i, p)
-		printf("name=%s host=%s redirect=%s label=%s\n", identifier_field(p, "name"),
-		       identifier_field(p, "host"), providers_redirect(s, identifier_field(p, "name")).text,
-		       identifier_field(p, "label"));
+		printf("name=%s host=%s redirect=%s label=%s\n", json_text(p, "name"),
+		       json_text(p, "host"), providers_redirect(s, json_text(p, "name")).text,
+		       json_text(p, "label"));
 	json_decref(all);
 }
 
@@ -382,7 +382,7 @@ enum status command_provider(const struct dir *home, struct fault *fault)
 	enum status st = read_options(options, fault);
 
 	home_drop_root();
-	if (st == ST_OK && (st = settings_load(&s, home->path, fault)) == ST_OK) {
+	if (st == ST_OK && (st = settings_read(&s, home->path, fault)) == ST_OK) {
 		if (commands_options.operand != NULL || json_object_size(options) > 0 || profile != NULL ||
 		    is_removal || has_new_secret)
 			st = change(&s, commands_options.operand == NULL ? "" : commands_options.operand,
@@ -390,7 +390,7 @@ enum status command_provider(const struct dir *home, struct fault *fault)
 		else
 			list(&s);
 	}
-	settings_free(&s);
+	settings_release(&s);
 	json_decref(options);
 	return st;
 }

@@ -44,7 +44,7 @@ static void put(json_t *object, const char *key, const char *text)
 
 static bool has(const json_t *object, const char *key, const char *value)
 {
-	return strcmp(identifier_field(object, key), value) == 0;
+	return strcmp(json_text(object, key), value) == 0;
 }
 
 static json_t *apply(json_t *provider, const struct profile *p)
@@ -99,7 +99,7 @@ static bool add_pairs(json_t *out, const char *text, const char *reserved)
 		(void)snprintf(key, sizeof(key), "%.*s", (int)key_len, text);
 		if (key_len == 0 || key_len + 1 >= len || identifier_is_among(reserved, key))
 			return false;
-		old = identifier_field(out, key);
+		old = json_text(out, key);
 		(void)json_object_set_new(out, key, json_sprintf("%s%s%.*s", old, old[0] == '\0' ? "" : " ",
 		                          (int)(len - key_len - 1), text + key_len + 1));
 	}
@@ -110,20 +110,20 @@ static bool add_pairs(json_t *out, const char *text, const char *reserved)
  * that the domain's administrator manages the account. */
 static enum status derive(json_t *p, struct fault *fault)
 {
-	const char *scope = identifier_field(p, "scope");
+	const char *scope = json_text(p, "scope");
 	json_t *query = json_object(), *required = json_object();
 
 	(void)json_object_set_new(p, "query", query);
 	(void)json_object_set_new(p, "required", required);
-	if (!add_pairs(query, identifier_field(p, "parameters"), "response_type response_mode "
+	if (!add_pairs(query, json_text(p, "parameters"), "response_type response_mode "
 	               "client_id redirect_uri scope state nonce code_challenge code_challenge_method "
 	               "request request_uri"))
 		return refuse("parameters", FAULT_TEXT("Give words like prompt=login, except for the "
 		              "parameters that Kalpis sets itself."), fault);
-	if (!add_pairs(required, identifier_field(p, "require"), "acr"))
+	if (!add_pairs(required, json_text(p, "require"), "acr"))
 		return refuse("require", FAULT_TEXT("Give words like groups=staff."), fault);
 	if (has(p, "profile", "google"))
-		put(required, "hd", identifier_field(p, "domains"));
+		put(required, "hd", json_text(p, "domains"));
 	if (scope[0] != '\0' && !identifier_is_among(scope, "openid"))
 		return refuse("scope", FAULT_TEXT("The scope must include openid."), fault);
 	if (has(p, "profile", "tara") && strchr(scope, ' ') != NULL && has(required, "amr", ""))
@@ -142,7 +142,7 @@ static enum status check_choices(const json_t *p, struct fault *fault)
 	};
 
 	for (size_t i = 0; i < sizeof(CHOICES) / sizeof(CHOICES[0]); i++)
-		if (!identifier_is_among(CHOICES[i][1], identifier_field(p, CHOICES[i][0]))) {
+		if (!identifier_is_among(CHOICES[i][1], json_text(p, CHOICES[i][0]))) {
 			(void)refuse(CHOICES[i][0], "", fault);
 			fault_next(fault, "Use one of these: %s", CHOICES[i][1]);
 			return ST_USAGE;
@@ -152,7 +152,7 @@ static enum status check_choices(const json_t *p, struct fault *fault)
 
 static bool are_domains(const json_t *p)
 {
-	const char *domains = identifier_field(p, "domains");
+	const char *domains = json_text(p, "domains");
 
 	if (strcmp(domains, "*") == 0)
 		return !has(p, "profile", "google");
@@ -164,7 +164,7 @@ static bool are_domains(const json_t *p)
  * user names and addresses must not be used for authorisation. */
 static enum status check_claim(const json_t *p, struct fault *fault)
 {
-	const char *claim = identifier_field(p, "claim");
+	const char *claim = json_text(p, "claim");
 
 	if (claim[0] == '\0' || strcmp(claim, "phone_number") == 0 || (has(p, "profile", "entra") &&
 	    identifier_is_among("email preferred_username upn unique_name name", claim)))
@@ -180,8 +180,8 @@ static enum status check_claim(const json_t *p, struct fault *fault)
 
 enum status profiles_check(json_t *p, const struct settings *s, struct fault *fault)
 {
-	const char *label = identifier_field(p, "label"), *issuer = identifier_field(p, "issuer");
-	const char *organisers = identifier_field(p, "organisers");
+	const char *label = json_text(p, "label"), *issuer = json_text(p, "issuer");
+	const char *organisers = json_text(p, "organisers");
 	struct identifier_rule rule;
 	enum status st;
 
@@ -237,13 +237,13 @@ static enum status take_endpoints(json_t *p, const json_t *document, const struc
 
 	put(p, "hosts", "");
 	for (size_t i = 0; i < COUNT; i++) {
-		const char *url = identifier_field(document, ENDPOINTS[i]);
+		const char *url = json_text(document, ENDPOINTS[i]);
 
 		if (!is_secure(url, s) && (i != OPTIONAL || url[0] != '\0'))
 			return fault_set(fault, ST_CONFIG, "the provider gives no HTTPS address as %s",
 			                 ENDPOINTS[i]);
 		put(p, ENDPOINTS[i], url);
-		(void)json_object_set_new(p, "hosts", json_sprintf("%s %s", identifier_field(p, "hosts"),
+		(void)json_object_set_new(p, "hosts", json_sprintf("%s %s", json_text(p, "hosts"),
 		                                                   providers_host(url, true).text));
 	}
 	put(p, "sends-issuer", json_is_true(json_object_get(document,
@@ -256,18 +256,18 @@ static enum status take_document(json_t *p, const json_t *document, const struct
 {
 	enum status st;
 
-	if (!has(document, "issuer", identifier_field(p, "issuer"))) {
+	if (!has(document, "issuer", json_text(p, "issuer"))) {
 		(void)fault_set(fault, ST_CONFIG, "the provider calls itself \"%s\"",
-		                identifier_field(document, "issuer"));
+		                json_text(document, "issuer"));
 		fault_next(fault, "If that is the provider that you mean, give exactly this as --issuer.");
 		return ST_CONFIG;
 	}
 	if ((st = check_support(document, "response_types_supported", "code", "issuer",
 	                        fault)) != ST_OK ||
 	    (st = check_support(document, "id_token_signing_alg_values_supported",
-	                        identifier_field(p, "algorithm"), "algorithm", fault)) != ST_OK ||
+	                        json_text(p, "algorithm"), "algorithm", fault)) != ST_OK ||
 	    (st = check_support(document, "token_endpoint_auth_methods_supported",
-	                        identifier_field(p, "auth"), "auth", fault)) != ST_OK ||
+	                        json_text(p, "auth"), "auth", fault)) != ST_OK ||
 	    (has(p, "pkce", "yes") && (st = check_support(document, "code_challenge_methods_supported",
 	                                                  "S256", "pkce", fault)) != ST_OK))
 		return st;
@@ -278,10 +278,10 @@ static enum status take_document(json_t *p, const json_t *document, const struct
  * may not. */
 enum status profiles_discover(json_t *p, const struct settings *s, struct fault *fault)
 {
-	const char *issuer = identifier_field(p, "issuer");
+	const char *issuer = json_text(p, "issuer");
 	const struct path host = providers_host(issuer, true), name = providers_host(issuer, false);
 	const struct https_policy policy = { host.text, name.text, has(p, "ca", "") ? NULL :
-	                                     identifier_field(p, "ca") };
+	                                     json_text(p, "ca") };
 	struct path url;
 	struct https_request r = { .url = url.text, .max_bytes = DOCUMENT_BYTES,
 	                           .timeout_ms = DISCOVERY_MS };

@@ -19,13 +19,13 @@ json_t *providers_load(const struct settings *s, const char *name)
 json_t *providers_describe(const json_t *provider)
 {
 	static const char *const COPIED[] = { "name", "label", "domains", "pattern", "example" };
-	const bool is_email = strcmp(identifier_field(provider, "claim"), "email") == 0;
+	const bool is_email = strcmp(json_text(provider, "claim"), "email") == 0;
 	json_t *out = json_pack("{ss ss}", "matches", is_email ? "email" : "other", "host",
-	                        providers_host(identifier_field(provider, "issuer"), true).text);
+	                        providers_host(json_text(provider, "issuer"), true).text);
 
 	for (size_t i = 0; i < sizeof(COPIED) / sizeof(COPIED[0]); i++)
 		(void)json_object_set_new(out, COPIED[i],
-		                          json_string(identifier_field(provider, COPIED[i])));
+		                          json_string(json_text(provider, COPIED[i])));
 	return out;
 }
 
@@ -38,7 +38,7 @@ json_t *providers_offered(const struct settings *s, const char *organiser)
 		return list;
 	for (size_t i = 0; i < names.count; i++) {
 		json_t *provider = providers_load(s, names.name[i]);
-		const char *permitted = identifier_field(provider, "organisers");
+		const char *permitted = json_text(provider, "organisers");
 
 		if (provider != NULL &&
 		    (organiser == NULL || permitted[0] == '\0' ||

@@ -63,19 +63,19 @@ static bool find_election(struct target *t, struct call *c)
 /* Unless the operator's parameters say otherwise, the first accepted level is requested. */
 static json_t *describe(const json_t *p)
 {
-	const char *acr = identifier_field(p, "acr");
+	const char *acr = json_text(p, "acr");
 	json_t *query = json_object();
 
 	(void)json_object_update(query, json_object_get(p, "query"));
 	put(query, "response_type", "code");
-	put(query, "client_id", identifier_field(p, "client-id"));
-	put(query, "redirect_uri", identifier_field(p, "redirect"));
+	put(query, "client_id", json_text(p, "client-id"));
+	put(query, "redirect_uri", json_text(p, "redirect"));
 	if (acr[0] != '\0' && json_object_get(query, "acr_values") == NULL)
 		(void)json_object_set_new(query, "acr_values", json_stringn(acr, strcspn(acr, " ")));
-	return json_pack("{ss ss ss ss so}", "name", identifier_field(p, "name"), "label",
-	                 identifier_field(p, "label"), "endpoint",
-	                 identifier_field(p, "authorization_endpoint"), "pkce",
-	                 identifier_field(p, "pkce"), "query", query);
+	return json_pack("{ss ss ss ss so}", "name", json_text(p, "name"), "label",
+	                 json_text(p, "label"), "endpoint",
+	                 json_text(p, "authorization_endpoint"), "pkce",
+	                 json_text(p, "pkce"), "query", query);
 }
 
 static enum status run_worker(struct call *c, const struct target *t)
@@ -116,7 +116,7 @@ unsigned int relay_answer(struct call *c)
 	}
 	if (t.provider == NULL)
 		return status;
-	name = identifier_field(t.provider, "name");
+	name = json_text(t.provider, "name");
 	put(t.provider, "redirect", providers_redirect(&c->settings, name).text);
 	(void)json_object_set_new(c->response.head, "provider", describe(t.provider));
 	if (strcmp(envelope_text(&c->request, "method"), "POST") == 0 &&
