@@ -118,7 +118,7 @@ DOORS = [
                                   "tally-server/host/online/identifier.[ch]",
                                   "tally-server/host/online/sign_in.c",
                                   "tally-server/host/online/reissue.c",
-                                  "tests/fuzz/fuzz_sign_in.c",
+                                  "tests/fuzz/fuzz_sign_in.c", "tests/fuzz/fuzz_server.c",
                                   "tally-server/host/meeting/web_*",
                                   "tally-server/console/", "common/http/envelope.[ch]",
                                   "common/define/jnode.c", "common/define/jnode.h",
