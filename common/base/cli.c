@@ -153,7 +153,6 @@ struct parse {
 	char abbreviation[OPTIONS_MAX][OPTION_NAME_BYTES];   /* see keep_abbreviations */
 	bool seen[OPTIONS_MAX];
 	size_t operand;                            /* the next one to fill */
-	bool operand_seen;                         /* the last of them has a word already */
 	char usage[256];                           /* "FILE [OUT]" */
 	const char *advice;                        /* before the command's --help; may be NULL */
 	int code;                                  /* GOES_ON, or what to exit with */
@@ -250,10 +249,8 @@ static error_t take_operand(struct parse *p, const char *word)
 		return misuse(p, "unexpected argument \"%s\"", word);
 	}
 	o = &p->command->operands[p->operand];
-	if (o->kind == CLI_LIST) {
-		p->operand_seen = true;
+	if (o->kind == CLI_LIST)
 		return take_word(p, o->name, o->into, word);
-	}
 	p->operand++;
 	if (o->kind == CLI_NUMBER)
 		return take_number(p, o->name, o->into, word, o->min, o->max);

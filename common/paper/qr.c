@@ -53,19 +53,6 @@ enum status qr_text(struct qr *out, const char *text, enum qr_level level)
 	return take(out, made, errno);
 }
 
-enum status qr_bytes(struct qr *out, const uint8_t *bytes, size_t len, enum qr_level level)
-{
-	QRcode *made;
-
-	if (len == 0)
-		return ST_FORMAT;
-	if (len > QR_BYTES_MAX)
-		return ST_LIMIT;
-	errno = 0;
-	made = QRcode_encodeData((int)len, bytes, 0, level_of(level));
-	return take(out, made, errno);
-}
-
 bool qr_is_dark(const struct qr *code, int column, int row)
 {
 	size_t i;

@@ -1,5 +1,5 @@
 /*
- * qr.h: encodes text or bytes as a QR code's matrix of modules (its black and white squares).
+ * qr.h: encodes text as a QR code's matrix of modules (its black and white squares).
  *
  * This is the only module that uses libqrencode.  Callers do the drawing.  They must draw dark on
  * light, and leave a quiet zone of QR_QUIET light modules on every side.
@@ -37,9 +37,6 @@ struct qr {
  * is empty; *out is then unchanged.
  */
 MUST_USE enum status qr_text(struct qr *out, const char *text, enum qr_level level);
-/* Like qr_text, for binary data.  Not every phone's scanner passes binary data on unchanged. */
-MUST_USE enum status qr_bytes(struct qr *out, const uint8_t *bytes, size_t len,
-                              enum qr_level level);
 
 /* Is the module in this column and row dark?  Those outside the code are light. */
 bool qr_is_dark(const struct qr *code, int column, int row);

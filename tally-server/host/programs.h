@@ -7,7 +7,7 @@
 #include "tally-server/host/nodes.h"
 #include "tally-server/host/program.h"
 
-enum { HOST_NODES = 3, HOST_THRESHOLD = 2 };
+enum { HOST_NODES = 3 };
 
 /* Checks that the Kalpis programs needed for a meeting on one computer are installed. The gateway,
  * which only voting on phones needs, is not checked. */

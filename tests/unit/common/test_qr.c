@@ -44,15 +44,14 @@ static void capitals_take_less_room_and_safety_takes_more(void **state)
 
 static void a_code_holds_2953_bytes_and_not_one_more(void **state)
 {
-	static uint8_t bytes[2954];
+	static char text[2955];
 	struct qr code, before;
 
-	memset(bytes, 0xa5, sizeof(bytes));
-	assert_int_equal(qr_bytes(&code, bytes, 2953, QR_SPARES_7), ST_OK);
+	memset(text, 'a', 2954);
+	assert_int_equal(qr_text(&code, text + 1, QR_SPARES_7), ST_OK);
 	assert_int_equal(code.side, QR_SIDE_MAX);
 	before = code;
-	assert_int_equal(qr_bytes(&code, bytes, 2954, QR_SPARES_7), ST_LIMIT);
-	assert_int_equal(qr_bytes(&code, bytes, 0, QR_SPARES_7), ST_FORMAT);
+	assert_int_equal(qr_text(&code, text, QR_SPARES_7), ST_LIMIT);
 	assert_int_equal(qr_text(&code, "", QR_SPARES_7), ST_FORMAT);
 	assert_memory_equal(&code, &before, sizeof(code));
 }
