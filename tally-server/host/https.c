@@ -15,13 +15,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { HOST_BYTES = 256 + 8, CONNECT_S = 20 };
+enum { HOST_BYTES = 256 + 8, CONNECT_S = 20, HEADER_BYTES = 64 << 10 };
 
 struct transfer {
 	const struct https_policy *policy;
 	struct https_request *r;   /* NULL: unused */
 	CURL *curl;
 	struct curl_slist *headers;
+	size_t header_len;         /* of the response, with its trailers */
 	char host[HOST_BYTES];
 	char refused[INET6_ADDRSTRLEN];   /* an address that the filter refused */
 	char error[CURL_ERROR_SIZE];
@@ -112,6 +113,17 @@ static size_t on_data(char *bytes, size_t size, size_t count, void *context)
 	return size * count;
 }
 
+/* libcurl keeps every header line in memory, and version 7.88 accepts any number of trailers. */
+/* NOLINTNEXTLINE(readability-non-const-parameter): libcurl prescribes the type. */
+static size_t on_header(char *line, size_t size, size_t count, void *context)
+{
+	struct transfer *t = context;
+
+	(void)line;
+	t->header_len += size * count;
+	return t->header_len > HEADER_BYTES ? 0 : size * count;
+}
+
 /* --- one transfer ----------------------------------------------------------------------------- */
 
 static bool add_headers(struct transfer *t)
@@ -160,6 +172,8 @@ static bool configure(struct transfer *t)
 	       curl_easy_setopt(c, CURLOPT_OPENSOCKETDATA, t) == CURLE_OK &&
 	       curl_easy_setopt(c, CURLOPT_WRITEFUNCTION, on_data) == CURLE_OK &&
 	       curl_easy_setopt(c, CURLOPT_WRITEDATA, t->r) == CURLE_OK &&
+	       curl_easy_setopt(c, CURLOPT_HEADERFUNCTION, on_header) == CURLE_OK &&
+	       curl_easy_setopt(c, CURLOPT_HEADERDATA, t) == CURLE_OK &&
 	       (t->r->body == NULL ||
 	        curl_easy_setopt(c, CURLOPT_COPYPOSTFIELDS, t->r->body) == CURLE_OK) && add_headers(t);
 }
