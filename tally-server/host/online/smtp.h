@@ -36,7 +36,7 @@ struct smtp *smtp_new(const struct smtp_account *account);
 /*
  * Sends one message, and stores the outcome in *out. Port 465 uses TLS from the start, and any
  * other requires STARTTLS, unless the server is given as 127.0.0.1:PORT. The certificate is checked
- * against the system's authorities, or those in the file $SSL_CERT_FILE.
+ * against the system's authorities, and those in the file $SSL_CERT_FILE.
  */
 void smtp_send(struct smtp *s, struct smtp_result *out, const struct mail_envelope *e);
 void smtp_free(struct smtp *s);
