@@ -22,13 +22,8 @@ static const char IMPORT[] = "import " SITE "\n", SERVER_IMPORT[] = "import " SE
 static const struct dir ETC_CADDY = { "/etc/caddy" };
 
 /* Any local user could reconfigure Caddy through its admin API on TCP, but `systemctl reload` needs
- * the API, so it listens on a socket that only Caddy's user can write.  The time-outs are the
- * gateway's own. */
-static const char OPTIONS[] =
-	"{\n\tadmin unix//var/lib/caddy/admin.sock\n"
-	"\tservers {\n\t\ttimeouts {\n\t\t\tread_header 15s\n\t\t\tread_body 6m\n"
-	"\t\t\tidle 60s\n\t\t}\n\t\tmax_header_size 64KiB\n\t}\n"
-	"\tlog {\n\t\texclude " CADDY_QUIET_LOGGERS "\n\t}\n}\n\n";
+ * the API, so it listens on a socket that only Caddy's user can write. */
+static const char OPTIONS[] = "{\n\tadmin unix//var/lib/caddy/admin.sock\n" CADDY_OPTIONS "}\n\n";
 
 enum { CADDYFILE_BYTES_MAX = 1 << 20, SITE_BYTES = 4096, OUTPUT_BYTES = 64 << 10 };
 

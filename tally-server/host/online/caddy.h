@@ -8,9 +8,13 @@
 
 #include "common/base/fault.h"
 
-/* These loggers would record a voter's IP address: when a request fails, or when it is the first to
+/* Global options. Caddy would wait for a request without limit, so it gets the gateway's time-outs.
+ * The loggers would record a voter's IP address: when a request fails, or when it is the first to
  * need a certificate. */
-#define CADDY_QUIET_LOGGERS "http.log.error http.handlers.reverse_proxy tls.on_demand"
+#define CADDY_OPTIONS \
+	"\tservers {\n\t\ttimeouts {\n\t\t\tread_header 15s\n\t\t\tread_body 6m\n" \
+	"\t\t\tidle 60s\n\t\t}\n\t\tmax_header_size 64KiB\n\t}\n" \
+	"\tlog {\n\t\texclude http.log.error http.handlers.reverse_proxy tls.on_demand\n\t}\n"
 
 /* Adds the site of `kalpis online`, which forwards `origin` to the gateway on the local `port`.
  * Needs root. origin and port are written as they are, so the caller must have checked them. */

@@ -16,6 +16,8 @@
 /* Before it obtains a certificate on demand, Caddy asks this URL, which it serves itself, whether
  * the host name is allowed. It cannot ask over a Unix socket. */
 #define ASK "http://127.0.0.1:8439"
+/* The arguments of `header_up` that remove every other cookie. */
+#define ONLY_COOKIE(name) "Cookie \"^(?:(?:.*; )?(" name "=[^;]*))?.*$\" \"$1\""
 
 /* Is the domain localhost or a name under it? Browsers and curl resolve such names without DNS, and
  * only Caddy's own certificate authority can certify them. */
@@ -36,20 +38,24 @@ static void put_name(FILE *f, const struct settings *s, const char *host)
 	(void)fputs("$ \"${1}\"\n\t\tdefault _\n\t}\n", f);
 }
 
+/* Looks for the socket's folder, because the `file` matcher of newer versions of Caddy finds no
+ * sockets. */
 static void put_missing(FILE *f, const char *run)
 {
-	(void)fprintf(f, "\t@missing not file {\n\t\troot \"%s\"\n\t\ttry_files /{kalpis_name}/http"
+	(void)fprintf(f, "\t@missing not file {\n\t\troot \"%s\"\n\t\ttry_files /{kalpis_name}/"
 	              "\n\t}\n\trespond @missing \"There is no election at this address.\" 404\n", run);
 }
 
 /* Only the console and the sign-in front learn the client's address, to limit requests.  Only the
- * latter gets cookies, and only its own if it has set one, because those of a parent domain could
- * exceed the limit on headers. */
-static void put_proxy(FILE *f, const char *matcher, const char *run, bool is_console)
+ * latter gets a cookie, and only its own, because those of a parent domain could exceed the limit
+ * on headers. */
+static void put_proxy(FILE *f, const struct settings *s, const char *matcher, const char *run)
 {
+	const bool is_console = strcmp(matcher, "@console ") == 0;
 	const bool is_sign_in = strcmp(matcher, "@signin ") == 0;
 	const char *cookies = !is_sign_in ? "-Cookie" :
-	                      "Cookie \"^(?:.*; )?(__Host-kalpis-signin=[^;]*).*$\" \"$1\"";
+	                      s->is_local ? ONLY_COOKIE("kalpis-signin") :
+	                                    ONLY_COOKIE("__Host-kalpis-signin");
 
 	(void)fprintf(f, "\treverse_proxy %s\"unix/%s/%s/http\" {\n%s\t\theader_up %s\n"
 	              "\t\ttransport http {\n\t\t\tkeepalive 10s\n\t\t}\n\t}\n", matcher, run,
@@ -72,10 +78,10 @@ static void put_sites(FILE *f, const struct settings *s, const char *run)
 	put_name(f, s, "{host}");
 	put_missing(f, run);
 	(void)fprintf(f, "\t@console host console.%s\n", s->domain);
-	put_proxy(f, "@console ", run, true);
+	put_proxy(f, s, "@console ", run);
 	(void)fprintf(f, "\t@signin host signin.%s\n", s->domain);
-	put_proxy(f, "@signin ", run, false);
-	put_proxy(f, "", run, false);
+	put_proxy(f, s, "@signin ", run);
+	put_proxy(f, s, "", run);
 	(void)fputs("}\n", f);
 	if (s->is_local)
 		return;
@@ -92,7 +98,7 @@ enum status site_write(const struct settings *s, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
-	(void)fprintf(d.f, "{\n\tadmin off\n\tlog {\n\t\texclude " CADDY_QUIET_LOGGERS "\n\t}\n%s}\n",
+	(void)fprintf(d.f, "{\n\tadmin off\n" CADDY_OPTIONS "%s}\n",
 	              s->is_local ? "" : "\ton_demand_tls {\n\t\task " ASK "\n\t}\n");
 	put_sites(d.f, s, dir_path(&s->home, "run").text);
 	return draft_save(&d, &s->home, "Caddyfile", FILE_PRIVATE, fault);
