@@ -195,6 +195,19 @@ static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, 
 	return p->begin(p->ctx, c, path, method);
 }
 
+/* Decodes a path or a query argument. A NUL would hide the rest of it from the handlers, so it
+ * becomes a byte that is invalid in UTF-8. */
+static size_t on_unescape(void *ctx, struct MHD_Connection *connection, char *text)
+{
+	const size_t len = MHD_http_unescape(text);
+
+	(void)ctx, (void)connection;
+	for (size_t i = 0; i < len; i++)
+		if (text[i] == '\0')
+			text[i] = '\xff';
+	return len;
+}
+
 struct MHD_Response *peers_constant(const void *bytes, size_t len)
 {
 	return MHD_create_response_from_buffer(len, (void *)(uintptr_t)bytes, MHD_RESPMEM_PERSISTENT);
@@ -281,6 +294,7 @@ enum status peers_listen(struct peers *p, int listener)
 		MHD_OPTION_LISTEN_SOCKET, listener,
 		MHD_OPTION_NOTIFY_CONNECTION, on_connection, p,
 		MHD_OPTION_NOTIFY_COMPLETED, on_completed, p,
+		MHD_OPTION_UNESCAPE_CALLBACK, on_unescape, NULL,
 		MHD_OPTION_CONNECTION_LIMIT, (unsigned int)(p->listed_max + PEERS_CLOSING_MAX),
 		MHD_OPTION_CONNECTION_TIMEOUT, (unsigned int)(PEERS_REQUEST_MS / 1000),
 		MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)POOL_BYTES,

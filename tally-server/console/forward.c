@@ -8,6 +8,7 @@
 #include "common/http/unix_socket.h"
 #include "common/words/words.h"
 
+#include <arpa/inet.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -38,6 +39,19 @@ const char *forward_language(const struct peer *c)
 				return tag;
 	}
 	return "en";
+}
+
+/* Caddy puts the client's address last in X-Forwarded-For. */
+void forward_client(char out[static FORWARD_CLIENT_BYTES], const struct peer *c)
+{
+	const char *clients = header(c, "X-Forwarded-For"), *space = strrchr(clients, ' ');
+	struct in6_addr address;
+
+	(void)snprintf(out, FORWARD_CLIENT_BYTES, "%s", space == NULL ? clients : space + 1);
+	if (inet_pton(AF_INET6, out, &address) != 1 || IN6_IS_ADDR_V4MAPPED(&address))
+		return;
+	memset(address.s6_addr + sizeof(address) / 2, 0, sizeof(address) / 2);
+	(void)inet_ntop(AF_INET6, &address, out, FORWARD_CLIENT_BYTES);
 }
 
 /* --- responses ------------------------------------------------------------------------------- */
@@ -98,32 +112,29 @@ static enum MHD_Result refuse_unavailable(struct peer *c)
 /* Adds a query argument to the JSON object in ctx. If it is not valid text, frees the object and
  * sets it to NULL. */
 static enum MHD_Result add_argument(void *ctx, enum MHD_ValueKind kind, const char *key,
-                                    size_t key_len, const char *value, size_t len)
+                                    const char *value)
 {
 	json_t **query = ctx;
 
 	(void)kind;
-	if (value == NULL)
-		value = "";
-	if (strlen(key) == key_len && strlen(value) == len &&
-	    json_object_set_new(*query, key, json_string(value)) == 0)
+	if (json_object_set_new(*query, key, json_string(value == NULL ? "" : value)) == 0)
 		return MHD_YES;
 	json_decref(*query);
 	*query = NULL;
 	return MHD_NO;
 }
 
-/* Builds the envelope's JSON head, or returns NULL if part of the request is not UTF-8. Caddy puts
- * the client's address last in X-Forwarded-For. */
+/* Builds the envelope's JSON head, or returns NULL if part of the request is not UTF-8. */
 static json_t *make_head(const struct peer *c, const char *path, const char *method)
 {
-	const char *clients = header(c, "X-Forwarded-For"), *last = strrchr(clients, ' ');
+	char client[FORWARD_CLIENT_BYTES];
 	json_t *query = json_object();
 
-	(void)MHD_get_connection_values_n(c->connection, MHD_GET_ARGUMENT_KIND, add_argument, &query);
+	forward_client(client, c);
+	(void)MHD_get_connection_values(c->connection, MHD_GET_ARGUMENT_KIND, add_argument, &query);
 	return json_pack("{ss ss so ss ss ss ss}", "method", method, "path", path, "query", query,
 	                 "authorization", header(c, "Authorization"), "if_match", header(c, "If-Match"),
-	                 "language", forward_language(c), "client", last == NULL ? clients : last + 1);
+	                 "language", forward_language(c), "client", client);
 }
 
 static void *run_exchange(void *ctx)

@@ -9,6 +9,8 @@
 #include "common/http/envelope.h"
 #include "common/http/peers.h"
 
+enum { FORWARD_CLIENT_BYTES = 64 };
+
 struct exchange {
 	struct peer peer;
 	const struct forward *forward;
@@ -24,6 +26,9 @@ struct forward {
 
 /* Returns the first language of Accept-Language for which Kalpis has translations, or else "en". */
 const char *forward_language(const struct peer *c);
+/* Names the client for rate limits: by its address, or for IPv6 by its /64 network, because one
+ * customer can use all of that. */
+void forward_client(char out[static FORWARD_CLIENT_BYTES], const struct peer *c);
 /* Suspends the connection, and starts a thread that forwards its request. Call it from the `answer`
  * handler of struct peers. */
 enum MHD_Result forward_answer(const struct forward *f, struct exchange *x, const char *path,

@@ -7,7 +7,6 @@
 #include "common/base/clock.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tally-server/console/forward.h"
 #include "tally-server/host/online/identifier.h"
 #include "tally-server/signin/page.h"
 
@@ -38,17 +37,6 @@ static const char *value_of(const struct peer *c, enum MHD_ValueKind kind, const
 static const char *argument(const struct peer *c, const char *key)
 {
 	return value_of(c, MHD_GET_ARGUMENT_KIND, key);
-}
-
-/* Caddy puts the client's address last. One customer can use all of an IPv6 /64. */
-static void read_client(struct visit *v, const char *clients)
-{
-	const char *last = strrchr(clients, ' ') == NULL ? clients : strrchr(clients, ' ') + 1;
-	size_t len = 0;
-
-	for (unsigned int colons = 0; last[len] != '\0' && colons < 4; len++)
-		colons += last[len] == ':';
-	(void)snprintf(v->client, sizeof(v->client), "%.*s", (int)len, last);
 }
 
 /* Returns what a worker needs, or NULL if the callback is refused. A callback that does not match
@@ -98,7 +86,7 @@ void visit_read(struct visit *out, const struct peer *c, const char *path)
 	json_t *callback = NULL;
 
 	*out = (struct visit){ .outcome = OUTCOME_OK };
-	read_client(out, value_of(c, MHD_HEADER_KIND, "X-Forwarded-For"));
+	forward_client(out->client, c);
 	out->is_local = strcmp(host, "signin.localhost") == 0 ||
 	                strncmp(host, "signin.localhost:", strlen("signin.localhost:")) == 0;
 	if (strncmp(path, CALLBACK, strlen(CALLBACK)) == 0 && path[strlen(CALLBACK)] != '\0') {

@@ -11,8 +11,7 @@
 #ifndef KALPIS_SIGNIN_VISIT_H
 #define KALPIS_SIGNIN_VISIT_H
 
-#include "common/http/envelope.h"
-#include "common/http/peers.h"
+#include "tally-server/console/forward.h"
 #include "tally-server/signin/attempt.h"
 
 enum visit_kind { VISIT_WELCOME, VISIT_START, VISIT_CALLBACK };
@@ -22,7 +21,7 @@ struct visit {
 	char name[ATTEMPT_NAME_BYTES];       /* of the election; "" if it is unknown */
 	char provider[ATTEMPT_NAME_BYTES];   /* in the path of a callback that needs a worker, or "" */
 	char error[ATTEMPT_NAME_BYTES];      /* the provider's error code, or "" */
-	char client[ATTEMPT_NAME_BYTES];     /* its network address, or the prefix of an IPv6 one */
+	char client[FORWARD_CLIENT_BYTES];   /* its network address, or the prefix of an IPv6 one */
 	enum outcome outcome;                /* OUTCOME_OK until something is refused */
 	bool is_local;                       /* plain HTTP on localhost */
 	bool ends_attempt;                   /* the cookie is to be deleted */
