@@ -31,7 +31,10 @@ export function Form({ action, submit, isDangerous, close, children }: FormProps
   const onSubmit = (event: Event): void => {
     event.preventDefault();
     event.stopPropagation();
-    if (submit) void run(() => submit().then(close));
+    // A field that refuses its text still has its earlier value, which must not be sent.
+    const refused = (event.currentTarget as Element).querySelector<HTMLElement>("[data-refused]");
+    if (refused) refused.focus();
+    else if (submit) void run(() => submit().then(close));
   };
   return (
     <form class="stack" noValidate onSubmit={onSubmit}>

@@ -19,9 +19,9 @@ export const useServer = (): Server => useContext(ServerContext) as Server;
 export const linkTo = (id: number, page = ""): string => `#/elections/${id}${page && `/${page}`}`;
 export const go = (link: string): void => location.assign(link);
 
-async function logOut(): Promise<void> {
-  // Even if the server does not answer, this browser forgets the token.
-  await call("DELETE", "/session").catch(() => null);
+function logOut(): void {
+  // The browser forgets the token at once, even if the server does not answer.
+  call("DELETE", "/session").catch(() => null);
   keep("address", null);
   go("#/");
   session.set(null);

@@ -22,12 +22,14 @@ function pick(base: unknown, mine: unknown, theirs: unknown): unknown {
 /**
  * Merges one field. Two changed lists are merged only if the organisers did not change the same
  * position differently. The items themselves are never merged, because after a move or a removal
- * the same position may hold a different question.
+ * the same position may hold a different question. Two removals are a conflict, because they would
+ * shorten the list only once.
  */
 function mergeField(base: unknown, mine: unknown, theirs: unknown): unknown {
   const whole = pick(base, mine, theirs);
   if (whole !== CONFLICT || !Array.isArray(mine) || !Array.isArray(theirs)) return whole;
   const before: unknown[] = Array.isArray(base) ? base : [];
+  if (Math.max(mine.length, theirs.length) < before.length) return CONFLICT;
   const length = Math.max(mine.length, theirs.length, before.length);
   const items = Array.from({ length }, (_, i) => pick(before[i], mine[i], theirs[i]));
   return items.includes(CONFLICT) ? CONFLICT : items.filter((item) => item !== undefined);

@@ -141,7 +141,8 @@ export function OutcomeCard(p: Counted) {
     <Card title={text}>
       <ul class="tally">
         {options.map(({ name, votes: n, place, label, outcome, at }) => {
-          const sign = signOf(outcome, kind, at);
+          // A motion whose figures are withheld has neither passed nor failed.
+          const sign = isMotion && n === null ? null : signOf(outcome, kind, at);
           return (
             <li key={at}>
               <span class={sign?.[0] ? "strong" : ""}>{name}</span>

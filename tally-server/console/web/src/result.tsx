@@ -145,13 +145,14 @@ function NeverReached({ store }: { store: Store }) {
   const { phase, is_deleted: isDeleted } = store.election;
   const list = (delivery: Delivery) =>
     store.get<{ total: number; members: Member[] }>(`/members?delivery=${delivery}`);
-  const { value = [] } = useLoaded(
+  const { value = [], error } = useLoaded(
     () => Promise.all([list("waiting"), list("refused")]),
     [isDeleted],
   );
   const members = value.flatMap((part) => part.members);
   const total = value.reduce((sum, part) => sum + part.total, 0);
-  if (total === 0 || phase !== "final") return null;
+  if (phase !== "final") return null;
+  if (total === 0) return <Failure error={error} />;
   return (
     <Card
       look="warn"

@@ -4,7 +4,7 @@ import { ChangeDialog, Dialog } from "../dialog.tsx";
 import { Text } from "../fields.tsx";
 import { Inset, Note } from "../ui.tsx";
 import { say } from "../words.ts";
-import { give, tidy } from "./orders.ts";
+import { give, numberOf, tidy } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
 import type { Question } from "./types.ts";
 
@@ -46,7 +46,8 @@ export function PasteDialog(p: DialogOf) {
 export function AmendDialog(p: DialogOf & { motion: Question; added: (n: number) => void }) {
   const [text, setText] = useState(p.motion.text);
   const send = async (revision: number): Promise<void> => {
-    await give(p.store, { order: "amend", question: p.motion.number, text: tidy(text) }, revision);
+    const question = numberOf(p.store, p.motion);
+    await give(p.store, { order: "amend", question, text: tidy(text) }, revision);
     p.added(p.store.election.meeting.agenda.length);
   };
   return (
@@ -80,7 +81,9 @@ export const DropDialog = (p: DialogOf & { question: Question }) => (
     isDangerous
     title={say("Take this off the agenda?")}
     action={say("Remove")}
-    send={(revision) => give(p.store, { order: "drop", question: p.question.number }, revision)}>
+    send={(revision) =>
+      give(p.store, { order: "drop", question: numberOf(p.store, p.question) }, revision)
+    }>
     <p>{p.question.text}</p>
   </ChangeDialog>
 );

@@ -2,12 +2,12 @@
 import { useState } from "preact/hooks";
 import { ChangeDialog, Dialog } from "../dialog.tsx";
 import { Numeric, Text, Tick } from "../fields.tsx";
-import { useLoaded } from "../hooks.ts";
+import { useAction, useLoaded } from "../hooks.ts";
 import { mistake } from "../refusal.ts";
 import { Button, Failure, Inset, Note } from "../ui.tsx";
 import { count, say } from "../words.ts";
 import { attendanceOf, MemberList } from "./attendance.tsx";
-import { awaitsAcceptance, give, optionsOf, tidy } from "./orders.ts";
+import { awaitsAcceptance, give, numberOf, optionsOf, tidy } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
 import type { Order, Question } from "./types.ts";
 
@@ -16,13 +16,17 @@ export const ConfirmDialog = (
     title: string;
     text: string;
     action: string;
-    order: Order;
+    /** A function is called when the chair confirms, and may throw a Refusal. */
+    order: Order | (() => Order);
     isDangerous?: boolean;
   },
 ) => (
   <ChangeDialog
     {...p}
-    send={(revision) => give(p.store, { ...p.order, confirmed: true }, revision)}>
+    send={(revision) => {
+      const order = typeof p.order === "function" ? p.order() : p.order;
+      return give(p.store, { ...order, confirmed: true }, revision);
+    }}>
     <p>{p.text}</p>
   </ChangeDialog>
 );
@@ -98,7 +102,7 @@ export function HandsDialog(p: DialogOf & { question: Question; without: readonl
     const options = optionsOf(q).length;
     const order = {
       order: "hands",
-      question: q.number,
+      question: numberOf(p.store, q),
       without: p.without,
       confirmed: q.state === "done",
     };
@@ -225,6 +229,7 @@ export function BeginDialog(p: DialogOf) {
 
 export function FinishDialog(p: DialogOf) {
   const { agenda } = p.store.election.meeting;
+  const { run, error } = useAction();
   const list = (heading: string, questions: readonly Question[]) =>
     questions.length > 0 && (
       <Inset icon="warning" isWarning>
@@ -251,9 +256,10 @@ export function FinishDialog(p: DialogOf) {
             "changed afterwards.",
         )}
       </p>
-      <Button look="word" icon="download" act={() => p.store.download("minutes.pdf")}>
+      <Button look="word" icon="download" act={() => run(() => p.store.download("minutes.pdf"))}>
         {say("Read the draft minutes")}
       </Button>
+      <Failure error={error} />
     </ChangeDialog>
   );
 }

@@ -5,7 +5,7 @@ import { Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
 import { mistake } from "../refusal.ts";
 import { Note } from "../ui.tsx";
 import { say } from "../words.ts";
-import { give, tidy } from "./orders.ts";
+import { give, numberOf, tidy } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
 import type { Item, Question } from "./types.ts";
 
@@ -193,7 +193,7 @@ export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: numb
   const send = async (revision: number): Promise<void> => {
     const item = itemOf(typed);
     if (question)
-      return give(store, { order: "change", question: question.number, item }, revision);
+      return give(store, { order: "change", question: numberOf(store, question), item }, revision);
     await give(store, { order: "add", item });
     p.added?.(store.election.meeting.agenda.length);
   };

@@ -1,7 +1,7 @@
 /** Sends the chair's commands ("orders") to the server, and sorts the agenda for display and
  * voting. */
 import type { ComponentChildren } from "preact";
-import { hasStatus } from "../refusal.ts";
+import { hasStatus, mistake } from "../refusal.ts";
 import type { Store } from "../store.ts";
 import { count, listOf, say } from "../words.ts";
 import type { Item, Meeting, MeetingElection, Order, Question } from "./types.ts";
@@ -25,6 +25,16 @@ export async function give(store: MeetingStore, order: Order, revision?: number)
     if (!hasStatus(error, 412) || !REPEATABLE.includes(order.order)) throw error;
     return store.order(order);
   });
+}
+
+/** The number of a question that a dialog has shown since it was opened. Throws a Refusal if the
+ * number now belongs to another question or wording. */
+export function numberOf(store: MeetingStore, q: Question): number {
+  if (store.election.meeting.agenda[q.number - 1]?.text === q.text) return q.number;
+  throw mistake(
+    "",
+    say("Somebody has moved or changed this question. Go back, and choose it again."),
+  );
 }
 
 /** Text as the server takes it: one line, in Unicode's composed form. */

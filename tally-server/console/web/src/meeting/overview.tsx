@@ -1,7 +1,8 @@
 /** Views of the chair's screen that concern no single question: preparing the meeting, editing its
  * agenda, and waiting for the server. */
+import { useAction } from "../hooks.ts";
 import { OrganisersDialog } from "../organisers.tsx";
-import { Button, Note } from "../ui.tsx";
+import { Button, Failure, Note } from "../ui.tsx";
 import { count, dateOf, listOf, say } from "../words.ts";
 import { AgendaEditor } from "./agenda.tsx";
 import { AttendanceDialog, attendanceOf } from "./attendance.tsx";
@@ -13,6 +14,8 @@ import { finishAction } from "./scenes.tsx";
 function Cards({ store, meeting }: Desk) {
   const mails = (state: string): number => meeting.members.filter((m) => m.mail === state).length;
   const { origin } = store.election;
+  const { run, error } = useAction();
+  const get = (file: string) => () => run(() => store.download(file));
   return (
     <>
       {mails("none") < meeting.members.length && (
@@ -27,13 +30,14 @@ function Cards({ store, meeting }: Desk) {
         </p>
       )}
       <div class="ticks">
-        <Button look="word" icon="printer" id="cards" act={() => store.download("cards.pdf")}>
+        <Button look="word" icon="printer" id="cards" act={get("cards.pdf")}>
           {say("Cards to print")}
         </Button>
-        <Button look="word" icon="printer" act={() => store.download("sign-in.pdf")}>
+        <Button look="word" icon="printer" act={get("sign-in.pdf")}>
           {say("Sign-in sheet")}
         </Button>
       </div>
+      <Failure error={error} />
       <Note>
         {say(
           "For members without a phone, open this address on a tablet. It forgets " +

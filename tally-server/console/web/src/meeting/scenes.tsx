@@ -11,7 +11,7 @@ import {
 } from "./dialogs.tsx";
 import { AmendDialog, DropDialog } from "./agenda_dialogs.tsx";
 import { ItemDialog } from "./item_form.tsx";
-import { amendmentOf, awaitsAcceptance, nextQuestion, termsOf } from "./orders.ts";
+import { amendmentOf, awaitsAcceptance, nextQuestion, numberOf, termsOf } from "./orders.ts";
 import { Figures } from "./result.tsx";
 import type { Action, Desk, Scene } from "./scene.ts";
 import type { Question, Vote } from "./types.ts";
@@ -53,7 +53,7 @@ function withdrawals({ show }: Desk, q: Question): Action[] {
 function openAction(desk: Desk, q: Question): Action {
   const { meeting, store, show, without } = desk;
   const other = meeting.agenda.find((a) => a.state === "open") ?? amendmentOf(meeting, q);
-  const order = { order: "open", questions: [q.number], without };
+  const order = () => ({ order: "open", questions: [numberOf(store, q)], without });
   const confirm = (text: string) =>
     show((p) => (
       <ConfirmDialog
@@ -65,7 +65,8 @@ function openAction(desk: Desk, q: Question): Action {
       />
     ));
   if (store.election.phase !== "open") return [say("Back to the beginning"), () => desk.select(0)];
-  if (other === undefined) return [say("Open the secret ballot"), () => desk.order(order, confirm)];
+  if (other === undefined)
+    return [say("Open the secret ballot"), () => desk.order(order(), confirm)];
   return [
     meeting.vote ? say("Back to the open vote") : say("Go to the amendment"),
     () => desk.select(other.number),

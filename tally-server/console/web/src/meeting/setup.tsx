@@ -4,6 +4,7 @@ import { ChangeDialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
 import { Choice, focusField, Group, Problems, Select, Text, Tick, useField } from "../fields.tsx";
 import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
+import { DraftActions } from "../setup/draft_actions.tsx";
 import { Members } from "../setup/members.tsx";
 import { Button, Card, Failure, Note } from "../ui.tsx";
 import { count, languageName, LANGUAGES, OWN_ZONE, say, zoneName } from "../words.ts";
@@ -112,6 +113,7 @@ function CardsAndKey({ editor }: { editor: MeetingEditor }) {
           )}
         </Note>
       </Card>
+      <DraftActions editor={editor} />
     </>
   );
 }

@@ -1,13 +1,13 @@
 /** Step 4 of the setup: reviewing the settings that become final, and starting the election. */
 import { useState } from "preact/hooks";
-import { ChangeDialog, OrderDialog } from "../dialog.tsx";
+import { OrderDialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
 import { go, linkTo } from "../frame.tsx";
-import { OrganisersDialog } from "../organisers.tsx";
-import type { Draft, Election } from "../types.ts";
+import type { Draft, Election, Question } from "../types.ts";
 import { Button, Card, Inset, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
-import { count, dayOf, listOf, localMomentOf, say, zoneName } from "../words.ts";
+import { count, dayOf, languageName, listOf, localMomentOf, say, zoneName } from "../words.ts";
+import { DraftActions } from "./draft_actions.tsx";
 import { HostDialog } from "./host_dialog.tsx";
 import { Mail } from "./mail.tsx";
 import {
@@ -85,6 +85,28 @@ function LaterChanges({ vacant }: { vacant: number | undefined }) {
   );
 }
 
+const Labelled = (p: { parts: (string | undefined)[] }) => (
+  <Note>{p.parts.filter(Boolean).join(": ")}</Note>
+);
+
+const QuestionDetails = ({ q }: { q: Question }) => (
+  <>
+    {q.description && <p>{q.description}</p>}
+    <p>{optionNames(q).join(", ")}</p>
+    {q.kind !== "motion" &&
+      q.options?.map((o, i) => o.statement && <Labelled key={i} parts={[o.name, o.statement]} />)}
+    <Note>{ruleSentences(q).join(" ")}</Note>
+  </>
+);
+
+const KeyDetails = ({ draft: { key } }: { draft: Draft }) => (
+  <>
+    {key?.holder === "people" &&
+      key.people?.map((p, i) => <Labelled key={i} parts={[p.name, p.address]} />)}
+    <p>{catchOf(key)}</p>
+  </>
+);
+
 function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const [isNaming, setNaming] = useState(false);
   const { id, title, form, plan, members = 0, origin, sign_in: signIn } = store.election;
@@ -100,6 +122,9 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
       <ul class="rows facts">
         <Fact label={say("Name")} value={form ? title : draft.title} change={to("ballot")}>
           <Note>{draft.organisation}</Note>
+          <Note>
+            {say("Language of the ballot and emails")}: {languageName(draft.language || "en")}
+          </Note>
         </Fact>
         {form ? (
           <Fact label={say("Ballot")} value={form.name} change={to("ballot")}>
@@ -112,8 +137,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
           <>
             {draft.questions?.map((q, i) => (
               <Fact key={i} label={say("Question %u", i + 1)} value={q.text} change={to("ballot")}>
-                <p>{optionNames(q).join(", ")}</p>
-                <Note>{ruleSentences(q).join(" ")}</Note>
+                <QuestionDetails q={q} />
               </Fact>
             ))}
             <Fact label={say("Quorum")} value={quorum} change={to("ballot")}>
@@ -134,7 +158,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
           </Fact>
         )}
         <Fact label={say("Key")} value={keySentence(draft.key)} change={to("key")}>
-          <p>{catchOf(draft.key)}</p>
+          <KeyDetails draft={draft} />
         </Fact>
         <Fact label={say("Dates")} value={period(draft)} change={to("key")}>
           <Note>
@@ -226,13 +250,6 @@ export function StartDialog({
 
 export function Review({ editor }: { editor: Editor }) {
   const { draft, store } = editor;
-  const [dialog, setDialog] = useState("");
-  const close = (): void => setDialog("");
-  const discard = async (revision: number): Promise<void> => {
-    await store.change("DELETE", "", undefined, revision);
-    editor.discard();
-    go("#/");
-  };
   return (
     <>
       <div class="two apart">
@@ -248,31 +265,7 @@ export function Review({ editor }: { editor: Editor }) {
           ))}
         </ol>
       </Card>
-      <div class="ticks">
-        <Button id="organisers" look="word" icon="people" act={() => setDialog("organisers")}>
-          {say("Add or remove organisers")}
-        </Button>
-        <Button id="discard" look="word bad" icon="bin" act={() => setDialog("discard")}>
-          {say("Delete this draft")}
-        </Button>
-      </div>
-      {dialog === "organisers" && <OrganisersDialog store={store} close={close} />}
-      {dialog === "discard" && (
-        <ChangeDialog
-          store={store}
-          title={say("Delete this draft?")}
-          action={say("Delete this draft")}
-          isDangerous
-          send={discard}
-          close={close}>
-          <p>
-            {say(
-              "The ballot and the member list are deleted, for all organisers. " +
-                "This cannot be undone.",
-            )}
-          </p>
-        </ChangeDialog>
-      )}
+      <DraftActions editor={editor} />
     </>
   );
 }
