@@ -12,7 +12,10 @@
 #include "tally-server/supervisor/partners.h"
 #include "tally-server/supervisor/signin/providers.h"
 
+#include <unistd.h>
+
 enum { PAGE_BYTES = SETTINGS_ORIGIN_BYTES + 48 };
+enum { DRAFTS_AT_ONCE = 2, TURN_MS = 120000, TURN_PAUSE_US = 50000 };
 
 struct place {
 	struct dir home, work, hosted, throttle;
@@ -64,14 +67,13 @@ static enum status exchange(struct envelope *response, const struct envelope *re
 	}, clock_mono_ms() + UINT64_C(1000) * REQUEST_SECONDS);
 }
 
-unsigned int delegate_ask(struct call *c, const struct record *r, struct delegate_request request)
+static unsigned int ask(struct call *c, const struct record *r, struct delegate_request request)
 {
 	struct envelope e = request.body == NULL ? (struct envelope){ 0 } : *request.body;
 	struct place p;
 	enum status st = prepare(&p, &c->settings, &c->run, r, c->has_lock && r == &c->election);
 	uint64_t status;
 
-	envelope_free(&c->response);
 	if (st != ST_OK)
 		return call_fail(c, "folder-failed", st);
 	e.head = json_pack("{ss ss so ss ss ss ss ss so sI}", "method", request.method,
@@ -88,6 +90,32 @@ unsigned int delegate_ask(struct call *c, const struct record *r, struct delegat
 		return (unsigned int)status;
 	envelope_free(&c->response);
 	return call_fail(c, "api-failed", st == ST_OK ? ST_FORMAT : st);
+}
+
+/* Any request about a draft may parse an upload, which can take 1 GiB (docs/spec/api.md 2.1).  The
+ * places are the creator's, because an organiser can add any number of others.  Running out of time
+ * is no 4xx, because the caller may already have made a change. */
+unsigned int delegate_ask(struct call *c, const struct record *r, struct delegate_request request)
+{
+	const uint64_t deadline = clock_mono_ms() + TURN_MS;
+	char subject[sizeof("drafts of ") + sizeof(r->creator)];
+	unsigned int status;
+	int place;
+
+	envelope_free(&c->response);
+	if (r->is_started || c->caller[0] == '\0')
+		return ask(c, r, request);
+	(void)snprintf(subject, sizeof(subject), "drafts of %s", r->creator);
+	while ((place = records_lock_place(&c->settings.home, subject, DRAFTS_AT_ONCE)) < 0) {
+		if (clock_mono_ms() >= deadline)
+			return call_refuse(c, HTTP_UNAVAILABLE, "busy",
+			                   WORDS("Earlier requests are still being handled."),
+			                   WORDS("Try again in a minute."), NULL);
+		(void)usleep(TURN_PAUSE_US);
+	}
+	status = ask(c, r, request);
+	(void)close(place);
+	return status;
 }
 
 void delegate_configure(const struct call *c)

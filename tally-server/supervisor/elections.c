@@ -256,8 +256,9 @@ static unsigned int give_order(struct call *c)
 	if ((st = records_lease(&c->store, &c->election, &c->settings)) == ST_QUOTA)
 		return call_refuse_limit(c, HTTP_FORBIDDEN, WORDS("You have reached your limit of running "
 		                         "elections and tests, which is %u."), c->settings.running_each_max,
-		                         WORDS("Wait until one has ended, or ask the server's operator."),
-		                         NULL);
+		                         WORDS("Wait until one has ended, or ask the server's operator. An "
+		                               "election with a tie counts until you record a lot or "
+		                               "delete its member list."), NULL);
 	if (st != ST_OK)
 		return call_refuse(c, HTTP_FORBIDDEN, "server-full",
 		                   WORDS("The server is running as many elections as it can."),

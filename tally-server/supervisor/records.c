@@ -167,18 +167,19 @@ static unsigned int find_ports(struct store *store, const struct settings *setti
 
 enum status records_lease(struct store *store, struct record *r, const struct settings *settings)
 {
-	static const char RUNNING[] = "SELECT count(*) FROM elections WHERE has_lease AND "
-	                              "service != 1 AND ? IN (creator, '')";
+	/* An election that waits for a tie to be settled has ports, but no processes. */
+	static const char OWN[] = "SELECT count(*) FROM elections WHERE has_lease AND creator = ?";
+	static const char RUNNING[] = "SELECT count(*) FROM elections WHERE has_lease AND service != 1";
 	enum status st = ST_OK;
 	unsigned int port = 0;
 
 	if (r->has_lease)
 		return ST_OK;
 	store_run(store, "BEGIN IMMEDIATE", "");
-	if (store_number(store, RUNNING, "t", r->creator) >=
+	if (store_number(store, OWN, "t", r->creator) >=
 	    (r->kind == &RECORDS_PARTNER ? settings->running_partner_max : settings->running_each_max))
 		st = ST_QUOTA;
-	else if (store_number(store, RUNNING, "t", "") >= settings->running_max ||
+	else if (store_number(store, RUNNING, "") >= settings->running_max ||
 	         (port = find_ports(store, settings)) == 0)
 		st = ST_AGAIN;
 	else
