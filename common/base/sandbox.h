@@ -27,9 +27,10 @@ MUST_USE enum status sandbox_start_for_sendmail(void);
  */
 MUST_USE enum status sandbox_folders(const char *const *write, const char *const *read);
 /*
- * The same for a child of the server, which also cannot run what it writes, or make symbolic links
- * and devices.  Newer kernels enforce more: TCP only with has_tcp (Linux 6.7), no signals to other
- * processes (6.12), and no Unix sockets of other processes outside `write` (Landlock 9).
+ * The same for a child of the server, with sandbox_child_calls. It also cannot pass what it writes
+ * to execve, or make symbolic links, named pipes and devices. Newer kernels enforce more: no
+ * signals to other processes (Linux 6.12), and no Unix sockets of other processes outside `write`
+ * (Landlock 9). A rule for a file lapses when another file takes its name.
  */
 MUST_USE enum status sandbox_child(const char *const *write, const char *const *read, bool has_tcp);
 /* The same without TCP. Below `folder`, the process can also list, delete and reach sockets, but
@@ -43,5 +44,10 @@ MUST_USE enum status sandbox_brokered(const char *const *write, const char *cons
  * ends it with SIGSYS.  Nothing in builds with AddressSanitizer, which asks for more.  ST_DENIED.
  */
 MUST_USE enum status sandbox_calls(void);
+/*
+ * Refuses what Debian 12's Landlock still allows: truncating a file that the process cannot open
+ * for writing, typing on an inherited terminal, and, without has_tcp, making a TCP socket.
+ */
+MUST_USE enum status sandbox_child_calls(bool has_tcp);
 
 #endif

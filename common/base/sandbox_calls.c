@@ -7,13 +7,17 @@
  */
 #include "common/base/sandbox.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <linux/audit.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 
 #if defined(__x86_64__)
@@ -88,17 +92,78 @@ static void make(struct filter *f)
 	put(f, end, SECCOMP_RET_KILL_PROCESS, 0, 0);
 }
 
-enum status sandbox_calls(void)
+static enum status install(struct filter *f)
 {
-	struct filter f = { .len = 0 };
-	struct sock_fprog program;
+	const struct sock_fprog program = { .len = f->len, .filter = f->code };
 
-	if (__asan_init != NULL)
-		return ST_OK;
-	make(&f);
-	program = (struct sock_fprog){ .len = f.len, .filter = f.code };
 	if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 ||
 	    prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) != 0)
 		return ST_DENIED;
 	return ST_OK;
+}
+
+enum status sandbox_calls(void)
+{
+	struct filter f = { .len = 0 };
+
+	if (__asan_init != NULL)
+		return ST_OK;
+	make(&f);
+	return install(&f);
+}
+
+/* --- the server's children -------------------------------------------------------------------- */
+
+enum { X32_CALLS = 0x40000000, SOCKET_TYPE_MASK = 0xf };
+
+/* A rule applies to a call if the bits `mask` of one argument equal `value`. The first rule that
+ * applies makes the call fail with `error`, or allows it if that is 0. */
+static const struct rule {
+	uint32_t call, error, argument, mask, value;
+} REFUSED[] = {
+	{ SYS_truncate, EACCES, 0, 0, 0 },
+	{ SYS_openat, EACCES, 2, O_TRUNC | O_ACCMODE, O_TRUNC | O_RDONLY },
+	{ SYS_openat, EACCES, 2, O_TRUNC | O_ACCMODE, O_TRUNC | O_ACCMODE },   /* needs no right */
+#ifdef SYS_open
+	{ SYS_open, EACCES, 1, O_TRUNC | O_ACCMODE, O_TRUNC | O_RDONLY },
+	{ SYS_open, EACCES, 1, O_TRUNC | O_ACCMODE, O_TRUNC | O_ACCMODE },
+#endif
+	{ SYS_openat2, ENOSYS, 0, 0, 0 },   /* a filter cannot see the arguments of these two */
+	{ SYS_io_uring_setup, ENOSYS, 0, 0, 0 },
+	{ SYS_ioctl, EACCES, 1, UINT32_MAX, TIOCSTI },
+	{ SYS_ioctl, EACCES, 1, UINT32_MAX, TIOCLINUX },
+};
+static const struct rule NO_TCP[] = {
+	{ SYS_socket, 0, 0, UINT32_MAX, AF_UNIX },
+	{ SYS_socket, EACCES, 1, SOCKET_TYPE_MASK, SOCK_STREAM },
+};
+
+_Static_assert(FILTER_MAX >= 6 + 6 * (sizeof(REFUSED) + sizeof(NO_TCP)) / sizeof(struct rule),
+               "six instructions for each rule, and six more");
+
+static void add_rule(struct filter *f, const struct rule *r)
+{
+	load(f, offsetof(struct seccomp_data, nr));
+	put(f, BPF_JMP | BPF_JEQ | BPF_K, r->call, 0, 4);
+	load(f, offsetof(struct seccomp_data, args) + r->argument * sizeof(uint64_t));
+	put(f, BPF_ALU | BPF_AND | BPF_K, r->mask, 0, 0);
+	put(f, BPF_JMP | BPF_JEQ | BPF_K, r->value, 0, 1);
+	put(f, BPF_RET | BPF_K, r->error != 0 ? SECCOMP_RET_ERRNO | r->error : SECCOMP_RET_ALLOW, 0, 0);
+}
+
+enum status sandbox_child_calls(bool has_tcp)
+{
+	struct filter f = { .len = 0 };
+
+	load(&f, offsetof(struct seccomp_data, arch));
+	put(&f, BPF_JMP | BPF_JEQ | BPF_K, ARCH, 0, 2);
+	load(&f, offsetof(struct seccomp_data, nr));
+	put(&f, BPF_JMP | BPF_JGE | BPF_K, X32_CALLS, 0, 1);
+	put(&f, BPF_RET | BPF_K, SECCOMP_RET_KILL_PROCESS, 0, 0);
+	for (size_t i = 0; i < sizeof(REFUSED) / sizeof(REFUSED[0]); i++)
+		add_rule(&f, &REFUSED[i]);
+	for (size_t i = 0; !has_tcp && i < sizeof(NO_TCP) / sizeof(NO_TCP[0]); i++)
+		add_rule(&f, &NO_TCP[i]);
+	put(&f, BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
+	return install(&f);
 }

@@ -18,8 +18,8 @@
 /* Of a later kernel than the headers. */
 #define TRUNCATE     (UINT64_C(1) << 14)
 #define RESOLVE_UNIX (UINT64_C(1) << 16)
-enum { TCP_BIND_AND_CONNECT = 3, SCOPE_SOCKETS_AND_SIGNALS = 3 };
-enum { VERSION_TCP = 4, VERSION_SCOPES = 6, VERSION_UNIX = 9 };
+enum { SCOPE_SOCKETS_AND_SIGNALS = 3 };
+enum { VERSION_SCOPES = 6, VERSION_UNIX = 9 };
 
 /* struct landlock_ruleset_attr.  An older kernel accepts it if the later members are 0. */
 struct ruleset {
@@ -31,7 +31,7 @@ static const uint64_t READ = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_R
 static const uint64_t OF_FILES = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE |
 	LANDLOCK_ACCESS_FS_EXECUTE | TRUNCATE | RESOLVE_UNIX;
 static const uint64_t NOT_FOR_CHILDREN = LANDLOCK_ACCESS_FS_EXECUTE | LANDLOCK_ACCESS_FS_MAKE_SYM |
-	LANDLOCK_ACCESS_FS_MAKE_CHAR | LANDLOCK_ACCESS_FS_MAKE_BLOCK;
+	LANDLOCK_ACCESS_FS_MAKE_FIFO | LANDLOCK_ACCESS_FS_MAKE_CHAR | LANDLOCK_ACCESS_FS_MAKE_BLOCK;
 static const uint64_t BROKERED = LANDLOCK_ACCESS_FS_READ_DIR | LANDLOCK_ACCESS_FS_REMOVE_FILE |
 	LANDLOCK_ACCESS_FS_REMOVE_DIR | RESOLVE_UNIX;
 
@@ -110,12 +110,12 @@ static enum status confine_child(const char *const *write, const char *const *re
 	const long version = find_version();
 	const struct ruleset handled = {
 		.files = all_rights(version) | (version >= VERSION_UNIX ? RESOLVE_UNIX : 0),
-		.network = version >= VERSION_TCP && !has_tcp ? TCP_BIND_AND_CONNECT : 0,
 		.scopes = version >= VERSION_SCOPES ? SCOPE_SOCKETS_AND_SIGNALS : 0,
 	};
+	const enum status st = version < 1 ? ST_NOT_FOUND :
+		enforce(&handled, write, handled.files & ~NOT_FOR_CHILDREN, read, brokered);
 
-	return version < 1 ? ST_NOT_FOUND :
-	       enforce(&handled, write, handled.files & ~NOT_FOR_CHILDREN, read, brokered);
+	return st == ST_OK ? sandbox_child_calls(has_tcp) : st;
 }
 
 enum status sandbox_child(const char *const *write, const char *const *read, bool has_tcp)
