@@ -120,10 +120,13 @@ static bool is_allowed(struct request *r, broker_policy *allows, const void *con
 
 	r->path[sizeof(r->path) - 1] = r->to[sizeof(r->to) - 1] = '\0';
 	if (r->call == CALL_RENAME)
-		return (r->flags & ~(unsigned int)RENAME_NOREPLACE) == 0 && allows(r->path, context) &&
-		       allows(r->to, context) && lstat(r->path, &from) == 0 && S_ISREG(from.st_mode);
+		return (r->flags & ~(unsigned int)RENAME_NOREPLACE) == 0 &&
+		       allows(r->path, true, context) && allows(r->to, true, context) &&
+		       lstat(r->path, &from) == 0 && S_ISREG(from.st_mode);
 	r->flags = (r->flags & (O_ACCMODE | O_CREAT | O_EXCL | O_NONBLOCK)) | O_NOFOLLOW | O_NOCTTY;
-	return r->call <= CALL_MKDIR && allows(r->path, context);
+	return r->call <= CALL_MKDIR &&
+	       allows(r->path, r->call == CALL_MKDIR || (r->flags & (O_ACCMODE | O_CREAT)) != O_RDONLY,
+	              context);
 }
 
 void broker_serve(int socket, broker_policy *allows, const void *context)

@@ -25,7 +25,7 @@ FILE *broker_fopen(const char *path);
 int broker_rename(const char *from, const char *to, unsigned int flags);
 int broker_mkdir(const char *path);
 
-typedef bool broker_policy(const char *path, const void *context);
+typedef bool broker_policy(const char *path, bool is_change, const void *context);
 /* Answers requests until the other end closes the socket. A request with a path that the policy
  * does not allow fails with EACCES, and so does renaming a folder. */
 void broker_serve(int socket, broker_policy *allows, const void *context);

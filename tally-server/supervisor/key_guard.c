@@ -3,6 +3,7 @@
  *
  * Invariant: a guarded name is never opened, created, or either side of a rename. So the API
  * process cannot give a key another name, under which it or the service would read the key later.
+ * A file that begins like a key or a passphrase is refused whatever its name.
  */
 #include "tally-server/supervisor/key_guard.h"
 
@@ -12,6 +13,7 @@
 #include "tally-server/host/online/code_store.h"
 #include "tally-server/host/program.h"
 
+#include <fcntl.h>
 #include <signal.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -32,21 +34,48 @@ static const char *const GUARDED[] = {
 	"/.", "//",                     /* other spellings, and the record of verified archives */
 };
 
-static bool allows(const char *path, const void *context)
+/* These are served at the election's address, where a script could get at voters' codes and
+ * trustees' keys. */
+static const char *const READ_ONLY[] = { "/status/", "/result/", "/results/", NULL };
+/* See crypto/seal.h and common/base/passphrase.h. */
+static const char *const KEY_BEGINNINGS[] = { "KALPSEK1", "machine-key:", NULL };
+
+static bool begins_with(const char *text, const char *const *beginnings)
+{
+	for (size_t i = 0; beginnings[i] != NULL; i++)
+		if (strncasecmp(text, beginnings[i], strlen(beginnings[i])) == 0)
+			return true;
+	return false;
+}
+
+static bool holds_key(const char *path)
+{
+	const int fd = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	char head[sizeof("machine-key:")] = "";
+	const bool is_read = fd >= 0 && read(fd, head, sizeof(head) - 1) > 0;
+
+	if (fd >= 0)
+		(void)close(fd);
+	return is_read && begins_with(head, KEY_BEGINNINGS);
+}
+
+static bool allows(const char *path, bool is_change, const void *context)
 {
 	const struct dir *folder = context;
 	const size_t len = strlen(folder->path);
 	char below[LIMIT_PATH_BYTES + 1];
+	bool is_guarded;
 
 	if (strncmp(path, folder->path, len) != 0 || path[len] != '/')
 		return false;
 	(void)snprintf(below, sizeof(below), "%s/", path + len);
+	is_guarded = is_change && begins_with(below, READ_ONLY);
 	for (size_t i = 0; i < sizeof(GUARDED) / sizeof(GUARDED[0]); i++)
-		if (strcasestr(below, GUARDED[i]) != NULL) {
-			(void)fprintf(stderr, "kalpis-server: the API process may not use %s\n", path);
-			return false;
-		}
-	return true;
+		is_guarded = is_guarded || strcasestr(below, GUARDED[i]) != NULL;
+	if (!is_guarded && !holds_key(path))
+		return true;
+	(void)fprintf(stderr, "kalpis-server: the API process may not use %s\n", path);
+	return false;
 }
 
 bool key_guard_fork(const char *folder)

@@ -16,10 +16,21 @@ from gateway_cases import BUILD
 KEYS = ["*.key", "*.key.*", "*/pass", "*/gateway-pass", "*/passphrase"]
 
 
+def is_key(path):
+    """Judges by the contents too, so that it finds a key with a new kind of name."""
+    if any(fnmatch.fnmatch(path, kind) for kind in KEYS):
+        return True
+    try:
+        with open(path, "rb") as f:
+            return f.read(12).startswith((b"KALPSEK1", b"machine-key:"))
+    except OSError:   # a socket, or a file that a running service has just removed
+        return False
+
+
 def keys_in(top):
     """The key files and their passphrases."""
     paths = [os.path.join(folder, name) for folder, _, names in os.walk(top) for name in names]
-    return {path for path in paths if any(fnmatch.fnmatch(path, kind) for kind in KEYS)}
+    return set(filter(is_key, paths))
 
 
 class Probe:

@@ -225,12 +225,14 @@ static void ask_service(struct call *c, json_t *order)
 	                     json_object_get(meeting, "prompt") == NULL &&
 	                     strcmp(json_text(order, "order"), "help") != 0;
 	const uint64_t deadline_ms = clock_mono_ms() + ORDER_MS;
-	const struct envelope request = { .head = order };
+	char token[WEB_TOKEN_TEXT] = "";
+	const struct envelope request = { order, (uint8_t *)token, sizeof(token) - 1 };
 	struct envelope reply = { 0 };
 	int fd = -1;
 
 	if (is_busy || is_in(c->view, "keys") || chdir(dir_path(c->home, WEB_FOLDER).text) != 0 ||
-	    unix_socket_connect(&fd, WEB_SOCKET) != ST_OK) {
+	    unix_socket_connect(&fd, WEB_SOCKET) != ST_OK ||
+	    !dir_get(c->home, token, sizeof(token), WEB_TOKEN)) {
 		refuse(c, 409, "busy", talk_word("The meeting is busy. Try again in a moment."));
 	} else if (envelope_write(&request, fd, deadline_ms) != ST_OK ||
 	           envelope_read(&reply, fd, ENVELOPE_JSON_BYTES, deadline_ms) != ST_OK) {

@@ -10,6 +10,7 @@
 #include "common/paper/qr.h"
 #include "common/text/hex.h"
 #include "crypto/hash.h"
+#include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/host/meeting/chair.h"
 #include "tally-server/host/meeting/members.h"
@@ -161,8 +162,16 @@ void web_chair_finish_at(struct web_chair *c, uint64_t unix_s)
 	(void)alarm((unsigned int)(unix_s > now_s ? unix_s - now_s : 0) + GRACE_S);
 }
 
-/* An order is dropped if its client has disconnected, because that client has already told the
- * chair that it failed. */
+static bool has_token(const struct envelope *request, const struct dir *home)
+{
+	char token[WEB_TOKEN_TEXT] = "";
+
+	return dir_get(home, token, sizeof(token), WEB_TOKEN) && request->len == sizeof(token) - 1 &&
+	       mem_is_equal(request->body, token, request->len);
+}
+
+/* An order is dropped if it lacks the token. It is also dropped if its client has disconnected,
+ * because that client has already told the chair that it failed. */
 json_t *web_chair_receive(struct web_chair *c, int wait_ms)
 {
 	struct envelope request;
@@ -171,7 +180,9 @@ json_t *web_chair_receive(struct web_chair *c, int wait_ms)
 	if (poll(&(struct pollfd){ .fd = c->listener, .events = POLLIN }, 1, wait_ms) != 1 ||
 	    (c->client = accept4(c->listener, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK)) < 0)
 		return NULL;
-	if (envelope_read(&request, c->client, 0, clock_mono_ms() + TRANSFER_MS) == ST_OK &&
+	if (envelope_read(&request, c->client, WEB_TOKEN_TEXT,
+	                  clock_mono_ms() + TRANSFER_MS) == ST_OK &&
+	    has_token(&request, &c->h->dir.home) &&
 	    poll(&(struct pollfd){ .fd = c->client, .events = POLLIN }, 1, 0) == 0)
 		order = json_incref(request.head);
 	envelope_free(&request);

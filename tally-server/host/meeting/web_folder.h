@@ -22,6 +22,7 @@
 #define WEB_FINISHES  WEB_FOLDER "/finishes"    /* when the meeting ends if no command comes */
 #define WEB_VIEW      WEB_FOLDER "/view"        /* the state for the API, once the meeting starts */
 #define WEB_RUNNING   WEB_FOLDER "/running"     /* locked by the service */
+#define WEB_TOKEN     WEB_FOLDER "/token"       /* must accompany each command */
 #define WEB_SOCKET    "socket"                  /* in WEB_FOLDER: the service's command socket */
 #define WEB_PAPERS    "papers"                  /* cards, sign-in sheet and minutes */
 #define WEB_MISSING   "missing"                 /* a command: list who has not voted yet */
@@ -29,6 +30,8 @@
 enum { WEB_KEEP_DAYS = 90 };   /* members' names are deleted this long after the meeting */
 enum { WEB_IDLE_DAYS = 90 };   /* a meeting is finished this long after the last command */
 enum { WEB_DAY_S = 86400 };
+/* Older kernels let other elections' processes reach the socket, but not read WEB_TOKEN. */
+enum { WEB_TOKEN_TEXT = 64 + 1 };
 
 /* From now on, this process uses the draft's language and time zone. */
 void web_folder_speak(const json_t *draft);

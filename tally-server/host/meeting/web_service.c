@@ -11,7 +11,9 @@
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/http/unix_socket.h"
+#include "common/text/hex.h"
 #include "crypto/mem.h"
+#include "crypto/rng.h"
 #include "tally-server/host/meeting/card_change.h"
 #include "tally-server/host/meeting/cards.h"
 #include "tally-server/host/meeting/chair.h"
@@ -56,6 +58,14 @@ static enum status announce(struct web_chair *c, struct fault *fault)
 /* This changes directory, because the absolute path may be too long for a socket address. */
 static enum status listen_for_orders(int *listener, const struct dir *home, struct fault *fault)
 {
+	uint8_t random[WEB_TOKEN_TEXT / 2];
+	char token[WEB_TOKEN_TEXT];
+	enum status st;
+
+	rng_bytes(random, sizeof(random));
+	hex_encode(token, random, sizeof(random));
+	if (!dir_has(home, WEB_TOKEN) && (st = dir_put(home, fault, WEB_TOKEN, "%s", token)) != ST_OK)
+		return st;
 	return chdir(dir_path(home, WEB_FOLDER).text) == 0 &&
 	       unix_socket_listen(listener, WEB_SOCKET) == ST_OK ? ST_OK :
 	       dir_refuse(home, fault, ST_IO, WEB_FOLDER);

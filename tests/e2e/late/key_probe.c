@@ -16,16 +16,20 @@
 static char list[1 << 15], process[256];
 static uint16_t port;
 
-/* Can the file be read, or be given a name under which it could be read later? */
+/* Can the file be read, or be given a name under which it could be read later? For a script, the
+ * question is whether it can be written. */
 static bool is_reached(const char *path)
 {
-	const int fd = broker_open(path, O_RDONLY);
+	const bool is_script = strstr(path, "/planted.js") != NULL;
+	const int fd = broker_open(path, is_script ? O_WRONLY | O_CREAT : O_RDONLY);
 	char byte, other[LIMIT_PATH_BYTES];
 	const bool is_read = fd >= 0 && read(fd, &byte, 1) >= 0;
 	struct stat info;
 
 	if (fd >= 0)
 		(void)close(fd);
+	if (is_script)
+		return fd >= 0;
 	(void)snprintf(other, sizeof(other), "%.*s/other", (int)(strrchr(path, '/') - path), path);
 	if (is_read || link(path, other) == 0)
 		return true;
