@@ -11,6 +11,7 @@
 #include "tally-server/supervisor/key_guard.h"
 
 #include <fcntl.h>
+#include <libgen.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -27,8 +28,7 @@ enum { CHECK_PASSED, CHECK_NO_LANDLOCK, CHECK_READABLE };
 static const char *const SYSTEM[] = {
 	"/usr", "/bin", "/lib", "/lib64", "/proc", "/dev/urandom", "/sys/devices/system/cpu",
 	"/var/cache/fontconfig", "/etc/fonts", "/etc/ld.so.cache", "/etc/localtime", "/etc/ssl/certs",
-	"/etc/ssl/openssl.cnf", "/etc/resolv.conf", "/run/systemd/resolve", "/etc/hosts",
-	"/etc/host.conf", "/etc/gai.conf", "/etc/nsswitch.conf", "/etc/passwd", "/etc/group", NULL
+	"/etc/ssl/openssl.cnf", "/etc/nsswitch.conf", "/etc/passwd", "/etc/group", NULL
 };
 
 /* --- confinement ----------------------------------------------------------------------------- */
@@ -73,6 +73,17 @@ static void add_programs(struct paths *p)
 	file_names_free(&names);
 }
 
+/* A rule for a single file would lapse when the file is replaced, which a DHCP client does to
+ * resolv.conf at each renewal. So this adds the folders of the resolver's files. */
+static void add_resolver(struct paths *p)
+{
+	struct dir settings;
+
+	add(p, "/etc");
+	if (dir_open(&settings, "/etc/resolv.conf", NULL) == ST_OK)
+		add(p, dirname(settings.path));
+}
+
 static enum status confine(const struct child *c)
 {
 	static struct paths programs;   /* kept, because a confined process cannot list them again */
@@ -84,6 +95,8 @@ static enum status confine(const struct child *c)
 	add_all(&w, c->write);
 	add_all(&r, SYSTEM);
 	add_all(&r, c->read);
+	if (c->has_tcp)
+		add_resolver(&r);
 	if (programs.count == 0)
 		add_programs(&programs);
 	add_all(&r, (const char *const *)programs.at);
@@ -111,7 +124,7 @@ enum status child_check(const struct dir *home, struct fault *fault)
 	int how = -1;
 
 	if (pid == 0)
-		_exit(child_confine(NULL, NULL, false) != ST_OK ? CHECK_NO_LANDLOCK :
+		_exit(child_confine(NULL, NULL, true) != ST_OK ? CHECK_NO_LANDLOCK :
 		      open(home->path, O_RDONLY | O_CLOEXEC) >= 0 ? CHECK_READABLE : CHECK_PASSED);
 	if (pid > 0 && waitpid(pid, &how, 0) == pid && how == 0)
 		return ST_OK;

@@ -3,8 +3,8 @@
  *
  * A child leads a process group, inherits no descriptor but the standard three, and gets SIGTERM
  * when its parent ends. Besides its own folders, a confined child can read only the programs and
- * the system paths listed in child.c, such as /usr, /proc, fonts, certificates and resolver
- * settings.
+ * the system paths listed in child.c, such as /usr, /proc, fonts and certificates. One with TCP can
+ * also read whatever its user can in /etc.
  */
 #ifndef KALPIS_SUPERVISOR_CHILD_H
 #define KALPIS_SUPERVISOR_CHILD_H
