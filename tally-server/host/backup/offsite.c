@@ -17,27 +17,29 @@ bool offsite_is_place(const char *place)
 	return place[0] == '/' || (place[0] != '-' && place[strcspn(place, ":/")] == ':');
 }
 
-/* Is the folder hidden from the service, or read-only for it, because of the systemd settings
- * PrivateTmp, ProtectHome and ProtectSystem? */
-static bool is_hidden_from_service(const char *folder)
+static bool is_below(const char *folder, const char *const *tops)
 {
-	static const char *const HIDDEN[] = {
-		"/home", "/root", "/run/user", "/tmp", "/var/tmp", "/usr", "/boot", "/efi", "/etc"
-	};
 	struct dir real;
 
 	if (dir_open(&real, folder, NULL) == ST_OK)
 		folder = real.path;
-	for (size_t i = 0; i < sizeof(HIDDEN) / sizeof(HIDDEN[0]); i++)
-		if (strncmp(folder, HIDDEN[i], strlen(HIDDEN[i])) == 0 &&
-		    strchr("/", folder[strlen(HIDDEN[i])]) != NULL)
+	for (size_t i = 0; tops[i] != NULL; i++)
+		if (strncmp(folder, tops[i], strlen(tops[i])) == 0 &&
+		    strchr("/", folder[strlen(tops[i])]) != NULL)
 			return true;
 	return false;
 }
 
-enum status offsite_check_visible(const char *place, struct fault *fault)
+enum status offsite_check_visible(const char *place, bool is_server, struct fault *fault)
 {
-	if (place[0] != '/' || !is_hidden_from_service(place))
+	/* From PrivateTmp, ProtectHome and ProtectSystem in kalpis-online.service. */
+	static const char *const HIDDEN[] = {
+		"/home", "/root", "/run/user", "/tmp", "/var/tmp", "/usr", "/boot", "/efi", "/etc", NULL
+	};
+	/* From ReadWritePaths in kalpis-server.service. */
+	static const char *const WRITABLE[] = { "/mnt", "/srv", NULL };
+
+	if (place[0] != '/' || (is_server ? is_below(place, WRITABLE) : !is_below(place, HIDDEN)))
 		return ST_OK;
 	(void)fault_set(fault, ST_FORMAT, "the service is not allowed to write to %s", place);
 	fault_next(fault, "Give a folder on another server, or one under /mnt or /srv.");

@@ -418,7 +418,7 @@ static enum status apply_backup(struct online *o, enum answer which, struct faul
 
 	if (strcmp(place, "none") == 0)
 		return ST_OK;
-	st = o->is_system ? offsite_check_visible(place, fault) : ST_OK;
+	st = o->is_system ? offsite_check_visible(place, false, fault) : ST_OK;
 	return st == ST_OK ? backup_test(o, fault) : st;
 }
 

@@ -165,15 +165,19 @@ static void remove_old_parts(const struct backup *b)
  * of another server's settings would otherwise erase that server's backup. */
 static enum status claim(const struct backup *b, const struct offsite *to, struct fault *fault)
 {
-	struct fault absence;
+	struct fault listing = { 0 };
 	enum status st;
 
 	if (dir_has(&b->parts.work, SENT) || dir_has(&b->parts.work, PARTS_SAVED))
 		return ST_OK;
 	if ((st = offsite_test(to, fault)) != ST_OK)
 		return st;
-	if (offsite_download(to, b->parts.name, ARGV("--list-only"), &absence) != ST_OK)
-		return dir_put(&b->parts.work, fault, SENT, "%s", "");
+	if ((st = offsite_download(to, b->parts.name, ARGV("--list-only"), &listing)) != ST_OK) {
+		if (strstr(listing.what, "No such file") != NULL)
+			return dir_put(&b->parts.work, fault, SENT, "%s", "");
+		*fault = listing;
+		return st;
+	}
 	(void)fault_set(fault, ST_EXISTS, "%s already holds another server's backup with this key",
 	                to->place);
 	fault_next(fault, "To continue that server here, use kalpis server restore. Otherwise move the "

@@ -58,20 +58,22 @@ uint64_t parts_minutes(const char *name)
 	return dot == NULL ? 0 : strtoull(dot + 1, NULL, 10) / 60;
 }
 
-/* Hashes a file and syncs it to disk, because a part is not checked again once it has its final
- * name. */
-static enum status digest_file(char out[static DIGEST_TEXT], const struct dir *dir,
-                               const char *name,
+/* Computes the last field of a part's name from the file at `path` and the first `name_len` bytes
+ * of that name. The backup server lacks the key, so it cannot rename a part. Also syncs the file to
+ * disk, because a part is not checked again once it has its final name. */
+static enum status digest_file(char out[static DIGEST_TEXT], const struct parts *p,
+                               struct path path, const char *name, size_t name_len,
                                struct fault *fault)
 {
-	const struct path path = dir_path(dir, name);
 	const int fd = open(path.text, O_RDONLY | O_CLOEXEC);
 	uint8_t buffer[1 << 16], digest[HASH256_BYTES];
 	ssize_t len = -1;
 	struct hash h;
 	int error;
 
-	hash256_init(&h);
+	hash256_purpose(&h, "backup-part");
+	hash_field(&h, p->key, sizeof(p->key));
+	hash_field(&h, name, name_len);
 	while (fd >= 0 && (len = read(fd, buffer, sizeof(buffer))) > 0)
 		hash_update(&h, buffer, (size_t)len);
 	error = len == 0 && fsync(fd) == 0 ? 0 : errno;
@@ -87,19 +89,21 @@ enum status parts_update(const struct parts *p, struct part_name *name, const ch
                          const struct snapshot *s, struct fault *fault)
 {
 	const unsigned long long begun = clock_unix_s();
-	char stamp[SNAPSHOT_STAMP_TEXT], digest[DIGEST_TEXT];
-	struct part_name made;
+	char stamp[SNAPSHOT_STAMP_TEXT];
+	struct part_name made = { "" };
 	enum status st = snapshot_stamp(s, stamp, fault);
 
 	if (st != ST_OK || strstr(name->text, stamp) != NULL)
 		return st;
 	if ((st = snapshot_pack(s, stamp, &p->work, TAR, fault)) == ST_OK &&
-	    (st = sealed_file_write(&p->work, SEALED, TAR, p->key, fault)) == ST_OK &&
-	    (st = digest_file(digest, &p->work, SEALED, fault)) == ST_OK) {
-		(void)snprintf(made.text, sizeof(made.text), "%.20s.%llu.%s.%s", subject, begun, stamp,
-		               digest);
-		st = dir_rename(&p->work, fault, SEALED, dir_path(&p->folder, made.text).text);
+	    (st = sealed_file_write(&p->work, SEALED, TAR, p->key, fault)) == ST_OK) {
+		const size_t len = (size_t)snprintf(made.text, sizeof(made.text), "%.20s.%llu.%s.", subject,
+		                                    begun, stamp);
+
+		st = digest_file(made.text + len, p, dir_path(&p->work, SEALED), made.text, len, fault);
 	}
+	if (st == ST_OK)
+		st = dir_rename(&p->work, fault, SEALED, dir_path(&p->folder, made.text).text);
 	(void)dir_remove(&p->work, TAR);
 	(void)dir_remove(&p->work, SEALED);
 	if (st == ST_OK)
@@ -110,14 +114,15 @@ enum status parts_update(const struct parts *p, struct part_name *name, const ch
 enum status parts_unpack(const struct parts *p, const char *name, const struct dir *to,
                          const char *recovery_key, struct fault *fault)
 {
+	const struct path path = dir_path(&p->folder, name);
 	const char *expected = strrchr(name, '.');
 	char digest[DIGEST_TEXT];
 	FILE *in = NULL;
 	enum status st = ST_SEAL;
 
-	if (expected != NULL && digest_file(digest, &p->folder, name, NULL) == ST_OK &&
-	    strcmp(digest, expected + 1) == 0 &&
-	    (in = fopen(dir_path(&p->folder, name).text, "re")) != NULL)
+	if (expected != NULL &&
+	    digest_file(digest, p, path, name, (size_t)(expected + 1 - name), NULL) == ST_OK &&
+	    strcmp(digest, expected + 1) == 0 && (in = fopen(path.text, "re")) != NULL)
 		st = sealed_file_read(&p->work, TAR, in, recovery_key, fault);
 	if (st == ST_SEAL) {
 		(void)fault_set(fault, st, "the file %s of the backup is missing or damaged", name);

@@ -3,8 +3,8 @@
  * (docs/spec/server-backup.md).
  *
  * Each election is one part. Everything else is in the part "server", which also lists the others.
- * A part's name ends with its digest, so the backup server can neither alter a part nor mix parts
- * from different backups.
+ * A part's name ends with its digest, so the backup server can neither alter or rename a part nor
+ * mix parts from different backups.
  */
 #ifndef KALPIS_OPERATOR_PARTS_H
 #define KALPIS_OPERATOR_PARTS_H
@@ -30,7 +30,8 @@ struct parts {
 };
 
 /* A part's name is SUBJECT.SECONDS.STAMP.DIGEST: an election's number or PARTS_SERVER, the Unix
- * time of packing, the packed folder's stamp (snapshot.h), and the hash of the encrypted file. */
+ * time of packing, the packed folder's stamp (snapshot.h), and a keyed hash of these three and the
+ * encrypted file. */
 struct part_name {
 	char text[PARTS_NAME_BYTES];
 };

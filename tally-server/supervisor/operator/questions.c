@@ -191,7 +191,7 @@ static enum status test_backup(const struct setup *u, struct fault *fault)
 		talk_say(TALK_WAIT, "Without backups, every election is lost if this server's disk is.");
 		return ST_OK;
 	}
-	if (u->is_installed && (st = offsite_check_visible(to.place, fault)) != ST_OK)
+	if (u->is_installed && (st = offsite_check_visible(to.place, true, fault)) != ST_OK)
 		return st;
 	if ((st = offsite_test(&to, fault)) == ST_OK)
 		talk_say(TALK_OK, "A test file was written there and read back.");
