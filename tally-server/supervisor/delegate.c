@@ -61,8 +61,7 @@ static enum status exchange(struct envelope *response, const struct envelope *re
 	return child_ask(response, request, (struct child){
 		.argv = ARGV("kalpis-host", "api", "--home", p->home.path, "--hosted", p->hosted.path),
 		.write = ARGV(NULL), .brokered = p->home.path, .work = &p->work,
-		.read = ARGV(dir_path(&p->hosted, HOSTED_SETTINGS).text,
-		             dir_path(&p->hosted, PARTNER_LIST_FILE).text,
+		.read = ARGV(p->hosted.path,
 		             dir_path(&p->work, ".local/state/kalpis").text),   /* audit/cache.h */
 	}, clock_mono_ms() + UINT64_C(1000) * REQUEST_SECONDS);
 }
@@ -144,7 +143,7 @@ pid_t delegate_start_service(const struct settings *s, const struct dir *run,
 	return child_start(&(struct child){
 		.argv = ARGV("kalpis-host", r->kind->command, "--home", p.home.path, "--hosted",
 		             p.hosted.path, r->kind->action),
-		.write = ARGV(p.home.path, p.throttle.path), .read = ARGV(p.hosted.path), .has_tcp = true,
-		.work = &p.work,
+		.write = ARGV(p.home.path, p.throttle.path), .has_tcp = true, .work = &p.work,
+		.read = ARGV(p.hosted.path, dir_path(&p.hosted, HOSTED_PASSWORD).text),
 	});
 }

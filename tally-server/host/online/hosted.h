@@ -13,9 +13,10 @@
 #include "tally-server/host/online/smtp.h"
 #include "tally-server/host/online/throttle.h"
 
-/* Files in the settings folder.  Only the service needs to read the second. */
+/* Paths from the settings folder. The password lies outside it, because the API process can read
+ * the whole folder. */
 #define HOSTED_SETTINGS "settings"
-#define HOSTED_PASSWORD "mail-password"
+#define HOSTED_PASSWORD "../mail-password"
 
 /* Every text is one line, and none is NULL. */
 struct hosted {
@@ -33,7 +34,7 @@ struct hosted {
 	char *storage;                    /* owns the strings after hosted_read */
 };
 
-/* Writes the settings and the mail password to their files in `folder`, which must exist. */
+/* Writes the settings and the mail password to their files. `folder` must exist. */
 MUST_USE enum status hosted_write(const struct hosted *h, const struct dir *folder,
                                   struct fault *fault);
 /* Reads the settings. The mail password is "" unless needs_password is true. Call hosted_free
