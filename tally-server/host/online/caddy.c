@@ -11,9 +11,12 @@
 #include "common/desk/talk.h"
 #include "tally-server/host/online/tools.h"
 
+#include <errno.h>
 #include <pwd.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #define SITE "/etc/caddy/kalpis-online.caddy"
 #define SERVER_SITE "/etc/caddy/kalpis-server.caddy"
@@ -74,13 +77,35 @@ static enum status read_text(char **out, const char *name, struct fault *fault)
 	                                       dir_path(&ETC_CADDY, name).text, fault_reason(st));
 }
 
-static enum status write_text(const char *name, const char *text, struct fault *fault)
+static enum status write_text(const char *name, const char *text, enum file_access access,
+                              struct fault *fault)
 {
 	if (text == NULL) {
 		(void)fault_set(fault, ST_NO_MEMORY, "not enough memory");
 		return ST_NO_MEMORY;
 	}
-	return dir_write(&ETC_CADDY, fault, name, text, strlen(text), FILE_PUBLIC);
+	return dir_write(&ETC_CADDY, fault, name, text, strlen(text), access);
+}
+
+/* Writes TRIAL with the Caddyfile's owner and permissions, because the text may hold secrets. */
+static enum status write_trial(const char *text, struct fault *fault)
+{
+	const struct path trial = dir_path(&ETC_CADDY, TRIAL);
+	const enum status st = write_text(TRIAL, text, FILE_PRIVATE, fault);
+	struct stat old;
+
+	if (st != ST_OK || (stat(dir_path(&ETC_CADDY, CADDYFILE).text, &old) == 0 &&
+	                    chown(trial.text, old.st_uid, old.st_gid) == 0 &&
+	                    chmod(trial.text, old.st_mode & ACCESSPERMS) == 0))
+		return st;
+	return dir_refuse(&ETC_CADDY, fault, file_status(errno), TRIAL);
+}
+
+static enum status write_caddyfile(const char *text, struct fault *fault)
+{
+	const enum status st = write_trial(text, fault);
+
+	return st == ST_OK ? dir_rename(&ETC_CADDY, fault, TRIAL, CADDYFILE) : st;
 }
 
 /* Validation creates the log files that a configuration names, so it runs as Caddy's user.  Caddy
@@ -123,7 +148,7 @@ static enum status try_sites(const char *caddyfile, const char *online, const ch
 		replace_line(&trial, IMPORT, online);
 	if (server != NULL)
 		replace_line(&trial, SERVER_IMPORT, server);
-	if ((st = write_text(TRIAL, trial, fault)) == ST_OK)
+	if ((st = write_trial(trial, fault)) == ST_OK)
 		st = run_caddy(command, TRIAL, fault);
 	(void)dir_remove(&ETC_CADDY, TRIAL);
 	free(trial);
@@ -158,8 +183,8 @@ enum status caddy_configure(const char *origin, const char *port, struct fault *
 	else if (find_line(text, IMPORT) == NULL)
 		splice_text(&text, text, 0, IMPORT);
 	if ((st = try_sites(text, site, NULL, fault)) == ST_OK &&
-	    (st = write_text(SITE, site, fault)) == ST_OK &&
-	    (st = write_text(CADDYFILE, text, fault)) == ST_OK)
+	    (st = write_text(SITE, site, FILE_PUBLIC, fault)) == ST_OK &&
+	    (st = write_caddyfile(text, fault)) == ST_OK)
 		warn_of_options(text, "http.log.error");
 	free(text);
 	return st;
@@ -204,9 +229,9 @@ enum status caddy_configure_server(const char *sites, const char *ask, struct fa
 		if (text != NULL && find_line(text, SERVER_IMPORT) == NULL)
 			append_line(&text, SERVER_IMPORT);
 		if ((st = try_sites(text, online, sites, fault)) == ST_OK &&
-		    (st = write_text(SERVER_SITE, sites, fault)) == ST_OK &&
-		    (online == NULL || (st = write_text(SITE, online, fault)) == ST_OK) &&
-		    (st = write_text(CADDYFILE, text, fault)) == ST_OK)
+		    (st = write_text(SERVER_SITE, sites, FILE_PUBLIC, fault)) == ST_OK &&
+		    (online == NULL || (st = write_text(SITE, online, FILE_PUBLIC, fault)) == ST_OK) &&
+		    (st = write_caddyfile(text, fault)) == ST_OK)
 			warn_of_options(text, "tls.on_demand");
 	}
 	free(text);
