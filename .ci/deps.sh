@@ -113,6 +113,7 @@ packages() {
 	demo  python3            drives the election of the demo
 	demo  poppler-utils      reads the printed papers, as its people do
 	web   caddy              gives each election of make demo-web its host name
+	web   iproute2           delays between the partner servers of make bench-server
 	fuzz  clang              libFuzzer's compiler
 	fuzz  libclang-rt-dev    libFuzzer and its sanitizers
 	fuzz  libcmocka-dev      the tests that the fuzzers are as well

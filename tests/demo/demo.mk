@@ -32,6 +32,6 @@ SERVER_AIDS = $(WORDS_MO) $(WEB_OUT)/core.mjs $(BUILD)/tests/e2e/shifted.so \
 
 .PHONY: bench-server
 bench-server:   ## the server's figures with their goals; PARTS="start idle search console meeting partners signin" selects
-	$(Q).ci/deps.sh install build demo >&2
+	$(Q).ci/deps.sh install build demo web >&2
 	$(Q)+$(SUBMAKE) $(SERVER_AIDS) >&2
 	$(Q)BUILD=$(BUILD) tests/bench/server $(PARTS)
