@@ -234,8 +234,9 @@ static int decide(const struct auto_run *run, struct fault *fault)
 	struct auto_question q;
 
 	printf("answer=%s\n", auto_policy_answer_name(verdict.answer));
-	/* With partners a question can lapse, for example when a missing cosignature arrives. */
-	if (verdict.answer == AUTO_YES && opt.offer != NULL &&
+	/* With partners a question can lapse, for example when a missing cosignature arrives.  No
+	 * approval makes a key decrypt a second tally, so that refusal also withdraws it. */
+	if (((verdict.answer == AUTO_YES && opt.offer != NULL) || verdict.clause == AUTO_ONE_TALLY) &&
 	    auto_record_ask(run->folder, NULL, fault) != ST_OK)
 		return cli_fault(fault);
 	if (verdict.answer == AUTO_YES)
