@@ -66,6 +66,7 @@ def the_preview_follows_the_ballot_and_keeps_text_as_text(o):
     o.press(f"{Q}-groups-0-options-0")
     o.press(f"{Q}-groups-0-options-3")
     o.sees("Choose 1 to 2.", ".phone")
+    o.sees("There are 2 seats to fill.", ".phone")
     o.sees("At most 1 from the category", ".phone")
     o.press("add-motion")
     o.browser.wait("document.activeElement.id === 'f-questions-1-text'")

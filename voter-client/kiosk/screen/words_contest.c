@@ -257,6 +257,21 @@ static void say_details(const struct session *s, struct screen *out)
 	out->ask = both(out, out->ask, text);
 }
 
+/* A budget has no seats, and the instruction for a strict ranking already gives their number. */
+static void say_seats(const struct session *s, struct screen *out)
+{
+	const struct manifest_contest *c = votes_contest(s, s->place);
+	const unsigned int seats = c->outcome.seats;
+
+	if (seats < 2 || c->outcome.budget.amount > 0 || (manifest_is_ranked(c) && !c->may_be_equal))
+		return;
+	if (out->ask_brief == NULL)
+		out->ask_brief = out->ask;
+	out->ask = both(out, out->ask,
+	                screen_print(out, words_count(screen_language(s), "There is %u seat to fill.",
+	                                              "There are %u seats to fill.", seats), seats));
+}
+
 /* Caps and reserved seats can decide whether a vote for a candidate has any effect. */
 static void say_categories(const struct session *s, struct screen *out)
 {
@@ -278,6 +293,7 @@ void words_contest(const struct session *s, struct screen *out)
 
 	out->title = screen_text(s, &c->title);
 	out->ask = rule(s, c, out);
+	say_seats(s, out);
 	if (s->in_order) {
 		out->ask = words_in(screen_language(s), "Is this your order? + moves a name up, - moves "
 		                                        "it down.");

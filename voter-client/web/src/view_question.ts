@@ -13,6 +13,7 @@ import {
   noticesOf,
   progress,
   rule,
+  seatsToFill,
   tooFew,
 } from "./view_rules.ts";
 import { count, say, textOf } from "./words.ts";
@@ -230,7 +231,7 @@ class QuestionView {
       c.budget === null
         ? null
         : p(say("The budget is %s.", amount(c.budget.amount, c.budget.unit))),
-      ...[...majority(q), ...categoryRules(q)].map((sentence) => p(sentence)),
+      ...[...seatsToFill(q), ...majority(q), ...categoryRules(q)].map((sentence) => p(sentence)),
       el("p", { id: "rule" }, rule(q)),
       this.list,
       c.blank ? el("div", { class: "option apart" }, blank) : null,

@@ -12,6 +12,13 @@ import { count, language, say, textOf } from "./words.ts";
 export const lastPlace = (q: Question): string =>
   q.max === q.names.length - 1 ? say("The one that is left over comes last.") : "";
 
+/** States the number of seats if there are several. A budget has no seats. */
+export function seatsToFill({ contest }: Question): string[] {
+  const seats = contest.outcome?.seats ?? contest.seats;
+  if (seats < 2 || contest.budget !== null) return [];
+  return [count("There is %u seat to fill.", "There are %u seats to fill.", seats)];
+}
+
 /** The contest's caps and reserved seats, in the words of rule_sentences.c. */
 export function categoryRules({ contest }: Question): string[] {
   return contest.categories.flatMap(({ name, min, max }) => {

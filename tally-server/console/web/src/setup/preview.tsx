@@ -50,6 +50,7 @@ function contestOf(q: Question, tag: string): Contest {
     eachMax,
     min: 1,
     max: isMotion ? 1 : q.choices || (arePoints ? given.length * eachMax : seatsOf(q)),
+    seats: isMotion ? 1 : seatsOf(q),
     blank: q.allows_blank ?? true,
     outcome: outcomeOf(q),
     budget: null,
