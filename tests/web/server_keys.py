@@ -137,7 +137,9 @@ def an_approval_does_not_cover_a_second_restore_and_only_one_tally_is_decrypted(
     s.reply("approved")
     s.submit(*[s.auto(i, "decrypt", "--archive", archive)[0] for i in TWO])
     s.in_phase("final")
+    os.remove(os.path.join(s.keys_folder(), f"reply-{s.question().split()[0]}"))   # open again
     s.auto(1, "decrypt", "--archive", s.other_tally, answer="never", clause="one-tally")
+    expect(os.path.exists(os.path.join(s.keys_folder(), "question")), False, "the open question")
     expect(s.verify(s.final_archive())["verdict"], "yes", "the verdict")
 
 
@@ -164,6 +166,7 @@ def the_result_page_says_that_the_server_held_the_key(s):
     text = page.split("<script")[0]
     assert "Carried: the required majority was reached" in text and "percentage points" not in text
     assert "It takes the keys of 2 of" not in text
+    assert "named after this server are not people" in text
 
 
 CASES = [small_groups_need_the_operators_approval_of_that_very_manifest,

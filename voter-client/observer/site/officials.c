@@ -113,9 +113,10 @@ void site_who(const struct site *s)
 		WORDS("Trustee"), WORDS("Signed the rules"), WORDS("Signed each phase"),
 		WORDS("Helped to decrypt"),
 	};
+	const bool has_server_key = key_holders_on_one_server(s->m) >= s->m->threshold;
 
 	html_section(s, "who");
-	if (key_holders_on_one_server(s->m) >= s->m->threshold)
+	if (has_server_key)
 		html_text(s, words_in(s->tag, "One server alone could decrypt any ballot."));
 	else if (s->m->threshold > 1)
 		html_fact(s, "threshold", words_in(s->tag, "It takes the keys of %u of the %u trustees to "
@@ -123,7 +124,12 @@ void site_who(const struct site *s)
 		          s->m->threshold, s->m->trustees_len);
 	else
 		html_say(s, words_in(s->tag, "One trustee alone could decrypt any ballot."));
-	html(s, "</h2>\n<p>");
+	html(s, "</h2>\n");
+	if (has_server_key)
+		html_paragraph(s, NULL, words_in(s->tag, "The trustees that are named after this server "
+		                                 "are not people, and do not check each other. They are "
+		                                 "keys that the server holds and uses automatically."));
+	html(s, "<p>");
 	html_text(s, manifest_has_mixed(s->m) ?
 	          words_in(s->tag, "The public record shows that they decrypted only the totals, and "
 	                           "rankings that had been shuffled to hide who cast them.") :
