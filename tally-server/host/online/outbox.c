@@ -227,7 +227,8 @@ static enum status begin(struct online *o, struct throttle *t, const struct queu
 		.note = note,
 		.kind = e->kind == QUEUE_CODE ? MAIL_CARD : MAIL_NOTICE, .m = o->conductor.chain.manifest,
 		.to = m->to, .text = m->text, .card = &m->code.card, .holder = m->code.holder,
-		.is_replacement = m->code.is_replacement, .is_online = true, .closes = online_closes(o)
+		.is_replacement = m->code.is_replacement, .is_online = true, .closes = online_closes(o),
+		.is_test = o->is_test
 	};
 	struct smtp_result failure = { .verdict = SMTP_UNAVAILABLE };
 	struct fault cause;

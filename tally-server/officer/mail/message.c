@@ -228,6 +228,7 @@ static void make_subject(char out[static LINE_BYTES], const struct mail_message 
 	const char *tag = m->languages[0];
 
 	(void)snprintf(out, LINE_BYTES,
+	               message->is_test ? words_in(tag, "Your test ballot: %s") :
 	               message->kind == MAIL_CARD ? words_in(tag, "Your voting code: %s") :
 	               message->kind == MAIL_SAMPLE ? words_in(tag, "Sample of the voters' mail: %s") :
 	               words_in(tag, "Reminder to vote: %s"), m->title.in[0]);

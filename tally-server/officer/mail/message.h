@@ -30,6 +30,7 @@ struct mail_message {
 	const char *organisation;           /* NULL or "": omitted */
 	const char *note;                   /* lines above the instructions; NULL or "": none */
 	bool is_replacement;                /* the voter had another code before */
+	bool is_test;                       /* the code is for the organiser's test ballot */
 	bool is_online;                     /* the election has no voting cards on paper */
 	bool is_code_apart;                 /* the voting code is left out of the link */
 	uint64_t closes;                    /* extended closing time in minutes; 0: as in the
