@@ -4,12 +4,16 @@
 #include "tally-server/host/officials.h"
 
 #include "common/base/crash.h"
+#include "common/text/text.h"
 #include "tally-server/host/nodes.h"
 #include "tally-server/officer/official.h"
 #include "tally-server/officer/operations/define.h"
 #include "tally-server/officer/operations/device.h"
 #include "tally-server/officer/operations/enrol.h"
 #include "tally-server/officer/operations/proposal.h"
+
+#include <stdio.h>
+#include <string.h>
 
 enum { CARD_CHANGE_BYTES = 1024, CHUNK_NAME_BYTES = 32 };
 
@@ -25,6 +29,15 @@ static enum status written(enum status st)
 }
 
 /* --- before the chain ------------------------------------------------------------------------- */
+
+const char *officials_officer_name(const char *name, const char *role)
+{
+	static char text[LIMIT_TEXT_BYTES + 2];
+
+	(void)snprintf(text, sizeof(text), "%s (%s)", name, role);
+	return name[0] != '\0' && text_check(text, strlen(text), LIMIT_TEXT_BYTES) == ST_OK ? text :
+	                                                                                      role;
+}
 
 enum status officials_make_keys(const struct conductor *c, struct fault *fault)
 {

@@ -12,6 +12,10 @@
 #include "tally-server/host/conductor.h"
 #include "tally-server/officer/operations/card_change.h"
 
+/* Returns "NAME (ROLE)", valid until the next call, for the officer's public-key file.  Returns
+ * role alone if name is empty, or is not a text that a manifest accepts. */
+const char *officials_officer_name(const char *name, const char *role);
+
 /* Parts of conductor_step: these write the officials' keys, the manifest and the genesis block. */
 MUST_USE enum status officials_make_keys(const struct conductor *c, struct fault *fault);
 MUST_USE enum status officials_define(const struct conductor *c, struct fault *fault);

@@ -208,7 +208,8 @@ void here_attach(struct here *h)
 	*c = (struct conductor){
 		.dir = h->dir, .trustees = HERE_TRUSTEES, .threshold = HERE_THRESHOLD, .hooks = &HOOKS,
 		.ctx = h, .node_host = h->laptops > 0 ? h->address : "127.0.0.1",
-		.avoided_port = h->gateway_port, .officer = talk_word("Chair of the meeting"),
+		.avoided_port = h->gateway_port,
+		.officer = officials_officer_name(h->chair, talk_word("Chair of the meeting")),
 		.registrar = talk_word("Keeper of the minutes"), .minutes_reason = "Meeting",
 		.manifest_name = h->has_phone_trustees ? LAYOUT_PROPOSAL : NULL,   /* online.md 7.2 */
 		.invitation = { "meeting", h->title, "", words_spoken_here() },

@@ -6,6 +6,7 @@
 
 #include "common/words/words.h"
 #include "tally-server/host/invitations.h"
+#include "tally-server/host/officials.h"
 #include "tally-server/host/online/delivery.h"
 #include "tally-server/host/online/sign_in.h"
 #include "tally-server/host/online/test_ballot.h"
@@ -133,7 +134,8 @@ static void configure(struct online *o)
 	c->own = o->own;
 	c->node_host = NODES_LOOPBACK;
 	c->avoided_port = (unsigned int)strtoul(o->answer[ANSWER_PORT], NULL, 10);
-	c->officer = words_in(o->language, "Organiser");
+	c->officer = officials_officer_name(o->answer[ANSWER_ORGANISATION],
+	                                    words_in(o->language, "Organiser"));
 	c->registrar = sign_in_registrar(o, words_in(o->language, "Election server"));
 	c->minutes_reason = "An online election on one server";
 	c->manifest_name = "manifest";
