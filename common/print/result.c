@@ -30,7 +30,12 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 	piece_rehearsal(p, s->m, s->tag);
 	y = pdf_y(p);
 	y += pdf_fit(p, x, y, wide, 17, &PDF_TITLE, s->m->title.in[s->language]);
-	y += result_say(p, x, y, wide, &PDF_SOFT, words_in(s->tag, "Result of %s"), day) + 3;
+	y += result_say(p, x, y, wide, &PDF_SOFT, words_in(s->tag, "Result of %s"), day);
+	if (s->risk.is_remote)
+		y += result_say(p, x, y, wide, &PDF_SOFT, words_in(s->tag, "%s: %s"),
+		                words_in(s->tag, "Election officer"),
+		                bidi_isolate(s->m->officer->name).text);
+	y += 3;
 	pdf_mark(p, x, y + 0.5, mark, s->result->is_annulled ? PDF_NEITHER : PDF_YES);
 	y += pdf_write(p, x + mark + 4, y, wide - mark - 4, &VERDICT, s->result->is_annulled ?
 	               words_in(s->tag, "This election was annulled.") :
@@ -130,6 +135,13 @@ static void say_adding(struct pdf *p, const struct result_sheet *s)
 	pdf_set_y(p, pdf_y(p) + result_say(p, pdf_left(p), pdf_y(p) + 0.5, pdf_wide(p), &PDF_SOFT,
 	          words_in(s->tag, "Turnout: %s of %s eligible voters, %s %%"), live, roll,
 	          share) + 1);
+	if (s->unreached > 0)
+		pdf_format(p, &PDF_STRONG, words_count(s->tag,
+		           "The publisher states that %u member never got a voting code, or a new one that "
+		           "was requested. This report is public, so it gives no name.",
+		           "The publisher states that %u members never got a voting code, or a new one "
+		           "that was requested. This report is public, so it gives no names.",
+		           s->unreached), s->unreached);
 }
 
 /* --- remaining risks ------------------------------------------------------------------------- */
@@ -292,7 +304,7 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 {
 	struct result_sheet s = { .a = a, .m = a->manifest, .day = day, .language = wish->language,
 		.tag = a->manifest->languages[wish->language], .link = wish->link,
-		.is_picture = wish->kind != PDF_PAGES };
+		.is_picture = wish->kind != PDF_PAGES, .unreached = wish->unreached };
 	char foot[PIECE_FOOT];
 	enum status st;
 

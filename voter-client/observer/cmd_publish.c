@@ -232,7 +232,8 @@ static enum status put_named(struct publication *p, uint16_t language, const cha
 static enum status put_tables(struct publication *p, uint16_t language, struct fault *fault)
 {
 	const struct print_wish wish = { .size = PDF_A4, .language = language,
-	                                 .link = opt.link, .is_meeting = opt.is_meeting };
+	                                 .link = opt.link, .is_meeting = opt.is_meeting,
+	                                 .unreached = (uint32_t)opt.unreached };
 	uint8_t *bytes;
 	size_t len;
 	enum status st;

@@ -117,6 +117,8 @@ static const struct cli_option PUBLISH[] = {
 	  "say that one operator made the codes and ran all the servers", 0, 0, false },
 	{ "trustee-page", 'T', CLI_TEXT, &opt.trustee_page, "ADDRESS",
 	  "say that the trustees were invited to use the page at this address", 0, 0, false },
+	{ "unreached", 'U', CLI_NUMBER, &opt.unreached, "N",
+	  "say on the result sheet that N members never got a voting code", 0, UINT32_MAX, false },
 	OPT_END
 };
 

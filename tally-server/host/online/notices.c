@@ -290,18 +290,31 @@ static enum status note_tie(const struct online *o, struct fault *fault)
 	return st;
 }
 
+/* Counts the members whose code, or new code, was never sent. */
+static size_t count_unreached(const struct online *o)
+{
+	struct delivery d;
+	const size_t count = delivery_read(&d, &o->dir, NULL) != ST_OK ? 0 :
+	                     d.total[DELIVERY_WAITING] + d.total[DELIVERY_REFUSED];
+
+	delivery_free(&d);
+	return count;
+}
+
 static enum status publish_result(const struct online *o, char link[static ONLINE_TEXT],
                                   struct fault *fault)
 {
 	const char *page = o->answer[ANSWER_PAGE];
 	const char *options[3] = { "--one-operator", page[0] == '\0' ? NULL : "--trustee-page", page };
+	char unreached[40];
 	enum status st;
 
 	(void)snprintf(link, ONLINE_TEXT, "%s/result/", o->answer[ANSWER_ADDRESS]);
 	if (dir_has(&o->dir.work, "result-current"))
 		return ST_OK;
+	(void)snprintf(unreached, sizeof(unreached), "--unreached=%zu", count_unreached(o));
 	zone_enter(o->answer[ANSWER_ZONE]);   /* for the date on the page */
-	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace",
+	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace", unreached,
 	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o),
 	                 o->dir.result.path, online_has_partners(o) ? NULL : options[0], options[1],
 	                 options[2]), fault);
@@ -324,7 +337,6 @@ static void append(char *text, size_t size, const char *paragraph)
 static void advise_on_result(char *text, size_t size, const struct online *o)
 {
 	bool is_withheld = false;
-	struct delivery d;
 	struct result *r;
 
 	if (online_phase(o) != ONLINE_FINAL ||
@@ -341,12 +353,10 @@ static void advise_on_result(char *text, size_t size, const struct online *o)
 		       "To record the winner and tell the members, run within 30 days: kalpis online lot "
 		       "NAME"), WORDS("There is a tie. Settle it as your bylaws say, and record the winner "
 		       "within 30 days. The members are then told.")));
-	if (delivery_read(&d, &o->dir, NULL) == ST_OK &&
-	    d.total[DELIVERY_WAITING] + d.total[DELIVERY_REFUSED] > 0)
+	if (count_unreached(o) > 0)
 		append(text, size, online_advice(o, WORDS("Some members never got a code. To list them, "
 		       "run: kalpis online members unsent"), WORDS("Some members never got a code. The "
 		       "list of members shows who they are.")));
-	delivery_free(&d);
 }
 
 /* Mails the text to the trustees, except those who already get it as members. */
