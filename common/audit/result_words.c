@@ -325,12 +325,14 @@ static void say_no_winner(const struct draft *t)
 		say(t, "%s", words_in(t->tag, "Nobody is elected"));
 }
 
-/* States who has won and who is still tied. */
+/* States who has won and who is tied. A refusal frees a seat, which its decision may give to those
+ * who were tied, so the tie is then stated only as a fact about the count. */
 static void say_seats(const struct draft *t)
 {
 	uint16_t those[LIMIT_OPTIONS], len = result_with_status(t->c, RESULT_ELECTED, those);
 	char names[RESULT_TEXT], won[RESULT_TEXT], tied[RESULT_TEXT];
 	const struct draft winners = begin(won, t->c, t->l), tie = begin(tied, t->c, t->l);
+	uint16_t declined[LIMIT_OPTIONS];
 
 	if (result_rules_headline(won, t->c, t->l)[0] == '\0' && len > 0)
 		say(&winners, words_count(t->tag, "%s is elected", "%s are elected", len),
@@ -338,6 +340,8 @@ static void say_seats(const struct draft *t)
 	len = result_with_status(t->c, RESULT_TIED, those);
 	if (len == 1)
 		say(&tie, words_in(t->tag, "%s awaits a decision on a tie"), name(t, those[0]).text);
+	else if (len > 1 && result_with_status(t->c, RESULT_DECLINED, declined) > 0)
+		say(&tie, words_in(t->tag, "%s were tied in the count"), list(names, t, those, len));
 	else if (len > 1)
 		say(&tie, words_count(t->tag, "%s is tied", "%s are tied", len),
 		    list(names, t, those, len));

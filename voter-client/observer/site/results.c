@@ -196,6 +196,20 @@ static void draw_lens(const struct site *s, const struct result_contest *c)
 
 /* --- a contest ------------------------------------------------------------------------------- */
 
+/* The chain names a successor only in the text of a decision, so the headline cannot. */
+static void draw_refusal(const struct site *s, const struct result_contest *c)
+{
+	uint16_t declined[LIMIT_OPTIONS];
+
+	if (!s->publisher.is_meeting || result_with_status(c, RESULT_DECLINED, declined) == 0)
+		return;
+	html(s, "<div class=\"notices\">");
+	html_paragraph(s, NULL, words_in(s->tag, "This is only the count. A seat was declined "
+	                                 "afterwards, and the meeting decided what to do next. Its "
+	                                 "decision is at the top of this page."));
+	html(s, "</div>\n");
+}
+
 /* The first contest is shown larger. */
 static void draw_contest(const struct site *s, const struct result_contest *c)
 {
@@ -214,6 +228,7 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	            len > 60 ? " class=\"long\"" : "");
 	html_text(s, text);
 	html_format(s, "</%s>\n", level);
+	draw_refusal(s, c);
 	html_paragraph(s, "margin", result_margin(text, c, l));
 	draw_lists(s, c);
 	for (unsigned int way = 0; way < c->ways; way++)

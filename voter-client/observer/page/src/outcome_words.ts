@@ -157,6 +157,14 @@ function tiedText(r: Result, those: readonly number[]): string {
   return those.length === 0 ? "" : say(form, listed(r, those));
 }
 
+/** After a refusal, a decision may have seated those who were tied. */
+function seatTieText(r: Result): string {
+  const tied = withStatus(r, "level");
+  return tied.length > 1 && withStatus(r, "declined").length > 0
+    ? say("%s were tied in the count", listed(r, tied))
+    : tiedText(r, tied);
+}
+
 function firstText(r: Result, heads: Count): string {
   const [, weight] = r.counts;
   const most = mostOf(r, heads);
@@ -219,8 +227,7 @@ function outcomeText(r: Result): string {
   if (r.outcome === null) return firstText(r, c);
   if (r.outcome.kind === "depends") return say("The count alone does not decide the outcome");
   const approval = approvalOf(r);
-  if (approval < 0)
-    return joined(". ", winnersText(r), tiedText(r, withStatus(r, "level"))) || noWinnerText(r);
+  if (approval < 0) return joined(". ", winnersText(r), seatTieText(r)) || noWinnerText(r);
   const verdict = r.status[approval] === "elected" ? say("Carried") : say("Not carried");
   return say("%s: %s", verdict, motionText(r, c, approval));
 }
