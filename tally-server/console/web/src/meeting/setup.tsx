@@ -131,6 +131,7 @@ function StartDialog(p: DialogOf) {
         {draft.sends_links ? say("The links are emailed now.") : say("Nobody is emailed.")}
       </p>
       <p>{say("Members will vote at %s", origin)}</p>
+      <p>{say("The public result pages will name the chair.")}</p>
       <p>
         {say(
           "After this, the name, place, chair and language are fixed. You can still add members " +
