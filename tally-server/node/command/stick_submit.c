@@ -20,6 +20,7 @@
 
 enum { ROUNDS = 3 + LIMIT_TRUSTEES };   /* each mix step needs its own round */
 enum { MACHINES_MIN = 1, WAIT_S = 60, RESULT_MS = 60000, LOOK_EVERY_MS = 50, NAME = 32 };
+enum { COSIGNATURES_MS = 20000, EXPORT_EVERY_MS = 250 };
 
 /* A batch of transaction files to submit. */
 struct cargo {
@@ -240,6 +241,13 @@ static enum status deliver(struct cargo *c, struct fault *fault)
 	return st;
 }
 
+static enum status take_chain(const struct house *h, struct fault *fault)
+{
+	const enum status st = export_file(h->chain, fault);
+
+	return st == ST_OK ? desk_take_chain(h->desk, h->chain, fault) : st;
+}
+
 /* Wait for the result, which the nodes publish automatically after the last decryption share. */
 static void await_result(void)
 {
@@ -290,8 +298,7 @@ static enum status await_machines(const struct house *h, struct fault *fault)
 		(void)usleep(LOOK_EVERY_MS * 1000);
 		if (status_ask(&now, &none) != ST_OK || now.height <= d->chain.height)
 			continue;
-		if ((st = export_file(h->chain, fault)) == ST_OK)
-			st = desk_take_chain(d, h->chain, fault);
+		st = take_chain(h, fault);
 		left = st == ST_OK ? not_closed(d, false) : left;
 	}
 	if (st == ST_OK && left > 0) {
@@ -311,19 +318,41 @@ static enum status await_machines(const struct house *h, struct fault *fault)
 
 static enum status fetch(const struct house *h, struct fault *fault)
 {
-	enum status st = export_file(h->chain, fault);
+	enum status st = take_chain(h, fault);
 
-	if (st == ST_OK && (st = desk_take_chain(h->desk, h->chain, fault)) == ST_OK &&
-	    h->desk->due.act == DUE_RESULT && h->desk->due.need == 0) {
+	if (st == ST_OK && h->desk->due.act == DUE_RESULT && h->desk->due.need == 0) {
 		await_result();
-		if ((st = export_file(h->chain, fault)) == ST_OK)
-			st = desk_take_chain(h->desk, h->chain, fault);
+		st = take_chain(h, fault);
 	}
 	return st == ST_OK && h->desk->due.act == DUE_END ? await_machines(h, fault) : st;
 }
 
+/* Nodes cosign the end of voting and the result only after the block is final (protocol.md 9.4), so
+ * the first export lacks cosignatures. Wait for those of all connected nodes: without them,
+ * trustees must compare digests, and a spare key cannot decrypt. */
+static enum status await_cosignatures(const struct house *h, struct fault *fault)
+{
+	const struct audit *a = &h->desk->audit;
+	const enum election_phase phase = election_phase(a->election);
+	const enum cosigned_head head = phase == PHASE_FINAL ? COSIGNED_RESULT : COSIGNED_END;
+	const uint64_t begun = clock_mono_ms();
+	struct fault none = { 0 };
+	struct node_status now;
+	enum status st = ST_OK;
+
+	if (phase != PHASE_ENDED && phase != PHASE_FINAL)
+		return ST_OK;
+	while (st == ST_OK && clock_mono_ms() - begun < COSIGNATURES_MS &&
+	       status_ask(&now, &none) == ST_OK && audit_cosigners(a, head) < now.peers + 1) {
+		(void)usleep(EXPORT_EVERY_MS * 1000);
+		st = take_chain(h, fault);
+	}
+	return st;
+}
+
 enum status house_submit(const struct house *h, struct fault *fault)
 {
+	const enum election_phase before = election_phase(h->desk->audit.election);
 	struct cargo c = { .house = h, .cap = h->desk->stick.count + 1 };
 	enum status st = ST_OK;
 
@@ -346,5 +375,7 @@ enum status house_submit(const struct house *h, struct fault *fault)
 	}
 	free(c.path);
 	free(c.by);
+	if (st == ST_OK && election_phase(h->desk->audit.election) != before)
+		st = await_cosignatures(h, fault);
 	return st;
 }
