@@ -61,17 +61,22 @@ static const struct part *choose_without(struct workflow *m)
 	return part == NULL ? &PARTS[0] : part;
 }
 
-/* Whether the same person has a second role, such as a trustee who also runs the server. */
-static bool has_two_tasks(const struct desk *d, const struct part *known)
+static bool has_role(const struct desk *d, const struct person *me, const struct part *part)
 {
-	const struct person *me = workflow_known(d, known->roles);
+	for (unsigned int k = 0; part->roles[k] != 0; k++)
+		for (size_t p = 0; p < d->people.count; p++)
+			if (d->people.list[p].role == part->roles[k] &&
+			    strcmp(d->people.list[p].name, me->name) == 0)
+				return true;
+	return false;
+}
 
+/* Whether the same person has a second role, such as a trustee who also runs the server. */
+static bool has_two_tasks(const struct desk *d, const struct person *me, const struct part *known)
+{
 	for (size_t i = 0; i < PARTS_LEN; i++)
-		for (unsigned int k = 0; &PARTS[i] != known && PARTS[i].roles[k] != 0; k++)
-			for (size_t p = 0; p < d->people.count; p++)
-				if (d->people.list[p].role == PARTS[i].roles[k] &&
-				    strcmp(d->people.list[p].name, me->name) == 0)
-					return true;
+		if (&PARTS[i] != known && has_role(d, me, &PARTS[i]))
+			return true;
 	return false;
 }
 
@@ -79,15 +84,17 @@ static bool has_two_tasks(const struct desk *d, const struct part *known)
 static const struct part *choose(const struct desk *d)
 {
 	const struct part *known = find_known(d);
+	const struct person *me = known == NULL ? NULL : workflow_known(d, known->roles);
 	unsigned int chosen = 0;
 
-	if (known != NULL && !has_two_tasks(d, known))
+	if (me != NULL && !has_two_tasks(d, me, known))
 		return known;
 	talk_say(TALK_PLAIN, known == NULL ?
 	         WORDS("%s. This computer does not know you yet. What is your role?") :
 	         WORDS("%s. You have two roles. Which one do you need now?"), d->people.title);
 	for (unsigned int i = 0; i < PARTS_LEN; i++)
-		talk_say(TALK_LIST, "%u  %s", i + 1, talk_word(PARTS[i].who));
+		if (me == NULL || has_role(d, me, &PARTS[i]))
+			talk_say(TALK_LIST, "%u  %s", i + 1, talk_word(PARTS[i].who));
 	if (talk_choose(&chosen, PARTS_LEN, "Type the number. If it is none of these, press Enter") !=
 	    ST_OK || chosen == 0) {
 		const struct person *officer = people_find(&d->people, DESK_OFFICER, 1);
