@@ -191,14 +191,18 @@ static enum status run_action(struct online *o, const char *const *words, struct
 static enum status show_menu(struct online *o, struct fault *fault)
 {
 	const bool may_change = !dir_has(&o->dir.work, "opened");
+	const bool may_approve = !online_has_people(o) && !dir_has(&o->dir.work, "over");
 	char line[TALK_LINE];
 
 	(void)show_status(o, fault);   /* it has already printed any warning */
-	if (talk_ask(line, "Type one of these commands, or press Enter: %s%s",
-	             may_change ? "change, " : "", order_names(o)) != ST_OK ||
-	    line[0] == '\0')
-		return ST_OK;
-	return run_action(o, ARGV(line), fault);
+	while (talk_ask(line, "Type one of these commands, or press Enter: %s%s%s",
+	                may_change ? "change, " : "", may_approve ? "approve, " : "",
+	                order_names(o)) == ST_OK && line[0] != '\0') {
+		if (strchr(line, ' ') == NULL)
+			return run_action(o, ARGV(line), fault);
+		talk_say(TALK_PLAIN, "Type only the command. It then asks for the details.");
+	}
+	return ST_OK;
 }
 
 static enum status run_command(struct online *o, const char *const *words, struct fault *fault)

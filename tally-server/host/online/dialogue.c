@@ -125,6 +125,8 @@ static void introduce(const struct online *o, enum answer which)
 	char key[ONLINE_TEXT];
 
 	mail_settings_introduce(o, which);
+	if (which == ANSWER_OPENS || which == ANSWER_CLOSES)
+		talk_say(TALK_PLAIN, "Give a date and a time, like 2027-03-01 12:00.");
 	if (which == ANSWER_TRUSTEE_1)
 		talk_say(TALK_PLAIN, "Name three trustees who are not candidates, each like Ruth Okafor "
 		         "<ruth@example.org>. You can add up to four more before the start. A majority "

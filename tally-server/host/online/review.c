@@ -269,8 +269,11 @@ static enum status review(struct online *o, struct fault *fault)
 	talk_say(TALK_PLAIN, "For a majority such as two thirds, a quorum or the number of seats, type "
 	         "rules. To change how the member list is read, type members.");
 	while (st == ST_NOT_FOUND) {
-		if (talk_ask(line, "To change a line, type its number. To invite the trustees, type "
-		             "start") != ST_OK)
+		if (talk_ask(line, online_has_people(o) ?
+		             WORDS("To change a line, type its number. To invite the trustees, type "
+		                   "start") :
+		             WORDS("To change a line, type its number. If all is right, type start")) !=
+		    ST_OK)
 			return talk_interrupted(fault);
 		if (strcmp(line, "start") == 0)
 			return reopen_invalid(o, fault) ? ST_AGAIN : ST_OK;
