@@ -609,11 +609,14 @@ static void say_tests_made(struct ready *r, const struct election *e)
 
 	election_summary(e, &sum);
 	for (unsigned int k = LIMIT_KIOSKS; k-- > 0;) {
-		if (election_device(e, k, &device) != ST_OK || election_kiosk_tests(e, k) > 0)
+		if (election_device(e, k, &device) != ST_OK || device.is_gateway ||
+		    election_kiosk_tests(e, k) > 0)
 			continue;
 		first = k;
 		untested++;
 	}
+	if (untested == 0 && sum.tests == 0)
+		return;   /* there are only gateways, which cannot be audited */
 	if (untested == 0) {
 		say(r, READY_GOOD, "every kiosk was tested; tests in all: %u", sum.tests);
 		in_words(r,

@@ -354,6 +354,35 @@ static void tests_of_machines_are_asked_for(void **state)
 	done();
 }
 
+static void nobody_is_asked_to_test_a_gateway(void **state)
+{
+	static const char REMOTE[] =
+		"{\"format\":4,\"title\":{\"en\":\"Club\"},\"languages\":[\"en\"],\"threshold\":3,"
+		"\"trustees\":[\"t1.card\",\"t2.card\",\"t3.card\",\"t4.card\"],"
+		"\"registrar\":\"registrar.card\",\"officer\":\"officer.card\","
+		"\"remote\":{\"gateways\":[\"https://vote.example.org\"],\"help\":{\"en\":\"Ask.\"}},"
+		"\"units\":[{\"id\":\"all\",\"name\":{\"en\":\"All\"}}],"
+		"\"styles\":[{\"id\":\"all\",\"unit\":\"all\",\"contests\":[\"chair\"]}],"
+		"\"contests\":[{\"id\":\"chair\",\"type\":\"choose\",\"max\":1,"
+		"\"title\":{\"en\":\"Chair\"},\"options\":[{\"id\":\"ada\",\"name\":{\"en\":\"Ada\"}},"
+		"{\"id\":\"ben\",\"name\":{\"en\":\"Ben\"}}]}]}";
+	static struct town town;
+
+	t = &town;
+	town_new(t, 4, REMOTE);
+	town_ceremony(t, town_everyone(t));
+	town_block_one(t, town_roll(t, (const uint16_t[3]){ 0 }, (const uint32_t[]){ 1, 1, 1 }, 3));
+	town_block_one(t, town_labelled_device(t, 7, "https://vote.example.org"));
+	look(TX_CLOSE);
+	assert_int_equal(lines(READY_NOTE, "untested") + lines(READY_GOOD, "was tested"), 0);
+	sign_keygen(&t->kiosk, t->kiosk_key);   /* each device needs its own key */
+	town_block_one(t, town_labelled_device(t, 8, "Town hall"));
+	look(TX_CLOSE);
+	assert_int_equal(lines(READY_NOTE, "untested kiosks: 1, starting with kiosk 8"), 1);
+	ready_free(&list);
+	town_free(t);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -372,6 +401,7 @@ int main(void)
 		cmocka_unit_test(what_was_cast_decides_what_is_published),
 		cmocka_unit_test(a_kiosk_that_owes_something_is_red),
 		cmocka_unit_test(tests_of_machines_are_asked_for),
+		cmocka_unit_test(nobody_is_asked_to_test_a_gateway),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
