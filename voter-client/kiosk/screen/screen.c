@@ -61,10 +61,19 @@ void screen_append(struct screen *s, const char *separator, const char *text)
 	(void)screen_print(s, "%s%s", separator, text);
 }
 
+const char *screen_separator(const struct session *s, const struct manifest_contest *c)
+{
+	for (uint16_t i = 0; i < c->options_len; i++)
+		if (strchr(screen_text(s, &c->options[i].name), ',') != NULL)
+			return "; ";
+	return ", ";
+}
+
 /* "1 Ada, 2 Ben" */
 static void append_order(struct screen *out, const struct session *s,
                          const struct manifest_contest *c, const uint32_t *value)
 {
+	const char *separator = screen_separator(s, c);
 	uint8_t at[LIMIT_OPTIONS];
 	char place[8];
 	bool is_first = true;
@@ -74,7 +83,7 @@ static void append_order(struct screen *out, const struct session *s,
 		for (uint16_t i = 0; i < c->options_len; i++) {
 			if (at[i] != rank)
 				continue;
-			(void)snprintf(place, sizeof(place), "%s%u ", is_first ? "" : ", ", rank);
+			(void)snprintf(place, sizeof(place), "%s%u ", is_first ? "" : separator, rank);
 			screen_append(out, place, screen_text(s, &c->options[i].name));
 			is_first = false;
 		}
@@ -89,6 +98,7 @@ const char *screen_choices(struct screen *out, const struct session *s, uint16_t
 	const uint32_t *option = value + first;
 	const char *text = screen_print(out, "%s", "");
 	const bool is_order = manifest_is_compared(c) || manifest_is_mixed(c);
+	const char *separator = screen_separator(s, c);
 	char points[32];
 
 	if (is_order)
@@ -96,7 +106,7 @@ const char *screen_choices(struct screen *out, const struct session *s, uint16_t
 	for (uint16_t i = 0; !is_order && i + first < c->ciphertexts_len; i++) {
 		if (option[i] == 0)
 			continue;
-		screen_append(out, text[0] == '\0' ? "" : ", ", screen_text(s, &c->choices[i].name));
+		screen_append(out, text[0] == '\0' ? "" : separator, screen_text(s, &c->choices[i].name));
 		if (manifest_has_points(c)) {
 			(void)snprintf(points, sizeof(points), "%u", option[i]);
 			screen_append(out, words_in(screen_language(s), ": "), points);

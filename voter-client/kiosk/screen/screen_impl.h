@@ -20,8 +20,10 @@ void screen_append(struct screen *s, const char *separator, const char *text);
 void screen_say(struct screen *s, enum line_role role, const char *text);
 void screen_fact(struct screen *s, const char *name, const char *value);
 
-/* The names of what is chosen in a contest, with commas between; NULL when nothing is.  value: what
- * is encrypted of it. */
+/* What separates the contest's names in a list: a comma, or a semicolon if any name has a comma. */
+const char *screen_separator(const struct session *s, const struct manifest_contest *c);
+/* The names of what is chosen in a contest, as a list; NULL when nothing is.  value: what is
+ * encrypted of it. */
 const char *screen_choices(struct screen *out, const struct session *s, uint16_t place,
                            const uint32_t *value);
 /* The same as it stands now. */
