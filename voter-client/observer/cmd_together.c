@@ -394,8 +394,11 @@ static int tell_all(const struct together *t)
 	}
 	if (opt.list == NULL || missing > 0 || t->unsure > 0)
 		return tell_unsure(t, missing);
-	tell(words_in(tongue, "YES: all %zu elections on the list are here, and all checks "
-	              "passed."), t->prints);
+	if (t->prints == 1)
+		tell(words_in(tongue, "YES: all checks passed for the only election on the list."));
+	else
+		tell(words_in(tongue, "YES: all %zu elections on the list are here, and all checks "
+		              "passed."), t->prints);
 	return CLI_YES;
 }
 

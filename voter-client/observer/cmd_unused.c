@@ -153,7 +153,10 @@ static int tell_all(const struct cards *c)
 		     c->count);
 		return CLI_NO;
 	}
-	tell(words_in(tongue, "Nobody has voted with any of the %zu cards."), c->count);
+	if (c->count == 1)
+		tell(words_in(tongue, "Nobody has voted with this card."));
+	else
+		tell(words_in(tongue, "Nobody has voted with any of the %zu cards."), c->count);
 	return c->twice + c->unknown > 0 ? CLI_UNSURE : CLI_YES;
 }
 
@@ -183,6 +186,10 @@ static int look(const struct audit *a, struct fault *fault)
 		st = read_all(&c, fault);
 	else if (st == ST_OK && (st = ask_all(&c)) != ST_OK)
 		(void)fault_set(fault, st, "not all cards were read");
+	if (st == ST_NOT_FOUND && opt.file == NULL) {
+		fault_why(fault, "There is no terminal on which to ask for the codes.");
+		fault_next(fault, "Run this in a terminal, or give --codes FILE.");
+	}
 	mem_secret_free(c.typed);
 	mem_secret_free(c.code);
 	free(c.seen);

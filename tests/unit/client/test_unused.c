@@ -109,6 +109,8 @@ static void an_honest_evening_is_one_sentence(void **state)
 
 	assert_int_equal(ask(PHASE_ENDED, (const int[]){ 0, 3, 4, -1 }, said), CLI_YES);
 	assert_non_null(strstr(said, "Nobody has voted with any of the 3 cards."));
+	assert_int_equal(ask(PHASE_ENDED, (const int[]){ 0, -1 }, said), CLI_YES);
+	assert_non_null(strstr(said, "Nobody has voted with this card."));
 }
 
 static void copies_and_cards_of_nobody_are_found(void **state)
