@@ -102,7 +102,8 @@ $(BUILD)/tests/unit/server/test_hours: TEST_AR := -Wl,--wrap=link_broadcast,--wr
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 # Replaces the node and the operator's answers.
 $(BUILD)/tests/unit/server/test_stick_open: TEST_AR := -Wl,--wrap=submit_files,--wrap=export_file \
-	-Wl,--wrap=desk_take_chain,--wrap=answer_word \
+	-Wl,--wrap=desk_take_chain,--wrap=answer_word,--wrap=status_ask \
+	-Wl,--wrap=usleep,--wrap=clock_mono_ms \
 	$(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 $(BUILD)/tests/unit/server/test_stick_cards: TEST_AR := -Wl,--wrap=keyring_open,--wrap=spare_put \
 	-Wl,--wrap=workflow_save,--wrap=viewer_show,--wrap=answer_word \

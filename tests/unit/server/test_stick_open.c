@@ -1,11 +1,13 @@
 /*
  * test_stick_open.c: trustees have agreed to open the polls, and the stick is at a server: are they
- * opened at once, at their hour, or when somebody says so?
+ * opened at once, at their hour, or when somebody says so?  And once voting has ended, does the
+ * stick get the nodes' cosignatures?
  *
  * Linked with --wrap: the node and whoever sits here are the test's.
  */
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "common/wire/message.h"
 #include "tally-server/node/command/stick.h"
 #include "tests/unit/lib/acts.h"
 #include "tests/unit/lib/scratch.h"
@@ -23,6 +25,29 @@ struct server_options opt = { .files = { .word = word, .max = SUBMIT_FILES_MAX }
 static bool refuses;                /* the node: a paper that somebody brought */
 static bool says_open;              /* whoever sits here */
 static unsigned int asked, handed;  /* how often; what the node got */
+static struct town *ending;         /* if set, the next export has `end` */
+static trustee_set cosigning;       /* the nodes that cosign it, one more in each later export */
+static uint64_t now_ms;
+
+uint64_t __wrap_clock_mono_ms(void);
+uint64_t __wrap_clock_mono_ms(void)
+{
+	return now_ms;
+}
+
+int __wrap_usleep(useconds_t us);
+int __wrap_usleep(useconds_t us)
+{
+	now_ms += us / 1000;
+	return 0;
+}
+
+enum status __wrap_status_ask(struct node_status *out, struct fault *fault);
+enum status __wrap_status_ask(struct node_status *out, struct fault *fault)
+{
+	*out = (struct node_status){ .phase = PHASE_ENDED, .peers = TRUSTEES - 1 };
+	return ST_OK;
+}
 
 enum status __wrap_answer_word(bool *is_typed, const char *question, ...);
 enum status __wrap_answer_word(bool *is_typed, const char *question, ...)
@@ -61,9 +86,16 @@ enum status __wrap_export_file(const char *path, struct fault *fault)
 enum status __wrap_desk_take_chain(struct desk *d, const char *path, struct fault *fault);
 enum status __wrap_desk_take_chain(struct desk *d, const char *path, struct fault *fault)
 {
-	(void)d;
+	trustee_set *cosigned = &d->audit.cosigned[COSIGNED_END - 1];
+
 	(void)path;
 	(void)fault;
+	if (ending != NULL) {
+		acts_step(ending, TX_END);
+		ending = NULL;
+	} else {
+		*cosigned = (trustee_set)((2u * *cosigned + 1u) & cosigning);
+	}
 	return ST_OK;
 }
 
@@ -186,6 +218,29 @@ static void who_brought_a_paper_that_is_refused_is_named(void **state)
 	scratch_remove();
 }
 
+/* Returns how many cosignatures of the end of voting are on the stick after the visit. */
+static unsigned int visit_at_the_end(trustee_set nodes)
+{
+	struct town *t = acts_town(ACTS_TOWN, PHASE_CLOSED, 4, 4);
+	struct desk d = { .has_chain = true, .manifest = t->m, .audit.election = t->e,
+	                  .due.act = DUE_SHARE };
+	const struct house h = { .desk = &d };
+	struct fault fault = { 0 };
+
+	t->minutes += HOUR;
+	ending = t;
+	cosigning = nodes;
+	assert_int_equal(house_submit(&h, &fault), ST_OK);
+	acts_town_free(t);
+	return audit_cosigners(&d.audit, COSIGNED_END);
+}
+
+static void cosignatures_are_awaited_but_not_for_ever(void **state)
+{
+	assert_int_equal(visit_at_the_end(0x7), TRUSTEES);
+	assert_int_equal(visit_at_the_end(0x3), TRUSTEES - 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -193,6 +248,7 @@ int main(void)
 		cmocka_unit_test(before_its_hour_the_nodes_get_it_if_they_keep_it),
 		cmocka_unit_test(at_its_hour_nobody_is_asked),
 		cmocka_unit_test(who_brought_a_paper_that_is_refused_is_named),
+		cmocka_unit_test(cosignatures_are_awaited_but_not_for_ever),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
