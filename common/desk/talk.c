@@ -108,6 +108,20 @@ static void keep_whole(const char *text, size_t *take, size_t *skip)
 	*skip = 1;
 }
 
+/* Give an SSH key, which ends a text, a line of its own: authorized_keys accepts only one line. */
+static void keep_ssh_key(const char *text, size_t *take, size_t *skip)
+{
+	const char *key = strstr(text, "ssh-ed25519 ");
+
+	if (key == text) {
+		*take = strlen(text);
+		*skip = 0;
+	} else if (key != NULL && key[-1] == ' ' && key < text + *take) {
+		*take = (size_t)(key - 1 - text);
+		*skip = 1;
+	}
+}
+
 /* Print wrapped text, indenting all lines but the first, without a final newline. */
 static void put_lines(const char *text, int indent)
 {
@@ -117,6 +131,7 @@ static void put_lines(const char *text, int indent)
 		text_wrap(text + at, len - at, (size_t)(COLUMNS - 1 - indent), &take, &skip);
 		if (at + take < len)
 			keep_whole(text + at, &take, &skip);
+		keep_ssh_key(text + at, &take, &skip);
 		printf("%s%*s%.*s", at > 0 ? "\n" : "", at > 0 ? indent : 0, "", (int)take, text + at);
 		at += take + skip;
 	} while (at < len);

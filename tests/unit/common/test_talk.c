@@ -122,12 +122,22 @@ static void a_text_that_a_ballot_carries_is_taken_whole(void **state)
 	assert_true(answered(2 * LIMIT_TEXT_BYTES - 1) > LIMIT_TEXT_BYTES);   /* and is refused */
 }
 
+static void an_ssh_key_stays_on_one_line(void **state)
+{
+#define KEY "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDx/NAl+ZPkOSNf+hQfDjyfBOzShDkCpNk6DTLwUN14j name"
+	listen();
+	talk_say(TALK_PLAIN, "Allow this SSH key on the backup server: %s", KEY);
+	hear();
+	assert_string_equal(said, "Allow this SSH key on the backup server:\n" KEY "\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_pasted_accent_is_joined_to_its_letter),
 		cmocka_unit_test(signs_and_reasons_are_in_the_official_s_language),
 		cmocka_unit_test(no_line_ends_within_what_people_type),
+		cmocka_unit_test(an_ssh_key_stays_on_one_line),
 		cmocka_unit_test(a_text_that_a_ballot_carries_is_taken_whole),
 	};
 
