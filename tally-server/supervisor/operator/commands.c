@@ -9,6 +9,7 @@
 #include "common/text/number.h"
 #include "crypto/mem.h"
 #include "tally-server/host/online/online.h"
+#include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/operator/backups.h"
 #include "tally-server/supervisor/operator/overview.h"
 #include "tally-server/supervisor/operator/partner_commands.h"
@@ -101,7 +102,7 @@ int commands_setup(void)
 
 	if (st == ST_OK && opt->config == NULL && !talk_is_there())
 		return misuse(FAULT_TEXT("run the setup in a terminal, or give --config FILE"));
-	if (st != ST_OK ||
+	if (st != ST_OK || (st = child_check(&home, &fault)) != ST_OK ||
 	    (st = questions_answer(&home, opt->home == NULL, opt->config, &fault)) != ST_OK)
 		return finish(st, &fault);
 	talk_say(TALK_OK, "The settings are saved.");
@@ -128,6 +129,7 @@ static enum status restore(const struct dir *home, struct fault *fault)
 	enum status st;
 
 	if ((st = restore_check_empty(home, fault)) != ST_OK ||
+	    (opt->home == NULL && (st = child_check(home, fault)) != ST_OK) ||
 	    (st = dir_make(&work, fault, ".", FILE_PRIVATE)) != ST_OK ||
 	    (from.place[0] != '/' && (st = offsite_ssh_key(&work, key, fault)) != ST_OK))
 		return st;
@@ -137,8 +139,12 @@ static enum status restore(const struct dir *home, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	clock_format_here(when, minutes);
-	talk_say(TALK_OK, "The server is restored as it was on %s. Never start the old server again.",
-	         when);
+	talk_say(TALK_OK, "The server is restored as it was on %s.", when);
+	if (opt->home != NULL)
+		talk_say(TALK_PLAIN, "If you are only testing the backup, start nothing, and delete this "
+		         "folder. Otherwise, never start the old server again.");
+	else
+		talk_say(TALK_PLAIN, "Never start the old server again.");
 	if ((st = start_site(home, fault)) != ST_OK)
 		fault_why(fault, "The restore itself is complete. Afterwards, run kalpis server setup and "
 		          "keep every answer.");
