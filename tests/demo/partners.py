@@ -6,6 +6,7 @@ The servers are the real ones, but their clock can be moved.  LOSE is the server
 (the election's home, and the default) to 4.  VOTERS may be set.
 """
 import os
+import re
 import signal
 import sys
 import textwrap
@@ -32,7 +33,8 @@ class Demo(SharedElection):
                 say(f"{s.host}$ kalpis server approve {question} --yes", "    ")
                 said = s.operate("approve", question, "--yes", codes=(0, MOOT))
                 if s is self.running()[0]:
-                    say(said, "        ")
+                    for paragraph in re.split(" (?=OK )", said):
+                        say(paragraph, "        ")
                 self.approvals.append(s.host)
 
     def vote(self, count, through=None):
