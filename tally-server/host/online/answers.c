@@ -172,12 +172,19 @@ static enum status apply_members(struct online *o, enum answer which, struct fau
 
 static enum status check_minimum(struct online *o, enum answer which, struct fault *fault)
 {
+	const bool is_automatic = o->hosted != NULL && !online_has_people(o);
+	const uint64_t listed = dir_number(&o->dir.work, "listed");
 	enum status st = check_number(o, which, fault);
 
-	if (st == ST_OK && strtoull(o->answer[which], NULL, 10) > dir_number(&o->dir.work, "listed"))
+	if (st == ST_OK && is_automatic && listed < SERVER_MINIMUM) {
+		(void)fault_set(fault, ST_FORMAT, "with fewer than %d members, the result could reveal "
+		                "single votes", SERVER_MINIMUM);
+		fault_next(fault, "Add members, or let people hold the key.");
+		return ST_FORMAT;
+	}
+	if (st == ST_OK && strtoull(o->answer[which], NULL, 10) > listed)
 		return fault_set(fault, ST_FORMAT, "the minimum is larger than the number of members");
-	if (st == ST_OK && o->hosted != NULL && !online_has_people(o) &&
-	    strtoull(o->answer[which], NULL, 10) < SERVER_MINIMUM)
+	if (st == ST_OK && is_automatic && strtoull(o->answer[which], NULL, 10) < SERVER_MINIMUM)
 		return fault_set(fault, ST_FORMAT, "if this server holds the key, the minimum must be at "
 		                 "least %d, so that the result does not reveal single votes",
 		                 SERVER_MINIMUM);
