@@ -237,9 +237,9 @@ static enum status begin(struct online *o, struct throttle *t, const struct queu
 	online_quote(note, o, o->message);
 	if (o->is_test)
 		(void)snprintf(note + strlen(note), sizeof(note) - strlen(note), "%s\n",
-		               words_in(o->language, "This is your test ballot. It works for two hours, "
-		                        "and is never counted. The members' mail will have your own dates "
-		                        "and key holders."));
+		               words_in(o->language, "This is your test ballot. It works for two hours, or "
+		                        "until you start the election, and is never counted. The members' "
+		                        "mail will have your own dates and key holders."));
 	o->outbox.entry = *e;
 	memcpy(o->outbox.hash, m->hash, sizeof(m->hash));
 	o->outbox.was_unseen = e->kind == QUEUE_CODE && queue_code_is_unseen(&o->dir, e->member);
