@@ -168,6 +168,18 @@ static void forty_candidates_are_all_ranked(void **state)
 	manifest_free(m);
 }
 
+static void names_with_a_comma_are_separated_by_semicolons(void **state)
+{
+	begin(EN("title", "Board") ",\"type\":\"choose\",\"max\":2,\"options\":["
+	      NAMED("bell", "Bell, Nora") "}," NAMED("ivan", "Ivan") "}," NAMED("amy", "Amy") "}]",
+	      80, 24);
+	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+	go(CMD_NEXT);
+	assert_string_equal(screen()->item[0].detail, "Bell, Nora; Ivan");
+	manifest_free(m);
+}
+
 static int setup(void **state)
 {
 	return test_start(state) == 0 && sitter_make(&p) ? 0 : -1;
@@ -187,6 +199,7 @@ int main(void)
 		cmocka_unit_test(a_cap_and_the_category_of_each_candidate_are_shown),
 		cmocka_unit_test(the_budget_screens_are_as_approved),
 		cmocka_unit_test(forty_candidates_are_all_ranked),
+		cmocka_unit_test(names_with_a_comma_are_separated_by_semicolons),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);
