@@ -274,7 +274,7 @@ class Server:
         self.stop()
         if error is not None:
             print(f"folder {self.folder} is kept")
-        elif self.owns_folder:
+        elif self.owns_folder and not os.environ.get("KEEP"):
             shutil.rmtree(self.folder)
 
     def log(self):
