@@ -12,7 +12,8 @@ static const struct {
 	const char *command, *options;
 } RELEASED[] = {
 	{ "kalpis start", "help home stick window" },
-	{ "kalpis-host meeting", "address agenda help home listen plain rehearse" },
+	{ "kalpis-host meeting",
+	  "address agenda help home listen phone-trustees plain rehearse trustee-page" },
 	{ "kalpis-host online", "config help home json rehearse yes" },
 	{ "tally-officer change-card",
 	  "archive card envelope fingerprint help issued key old out passphrase-file reason reserve | "
@@ -41,8 +42,8 @@ static const struct {
 	  "ballot-definition credential-authority" },
 	{ "tally-officer keygen", "help key name out passphrase-file role" },
 	{ "tally-officer mail",
-	  "card cards code-apart encoding envelope from help journal manifest number-column "
-	  "per-minute remind same-addresses sample sendmail sheet voters" },
+	  "archive card cards code-apart encoding envelope from help issued journal manifest "
+	  "number-column per-minute remind same-addresses sample sendmail sheet voters" },
 	{ "tally-officer new", "form help out" },
 	{ "tally-officer notice",
 	  "archive contest fingerprint help key kind option out passphrase-file" },
@@ -105,7 +106,7 @@ static const struct {
 	{ "voter-observer export", "belenios fingerprint help jobs replace" },
 	{ "voter-observer find", "archive fingerprint help" },
 	{ "voter-observer history", "fingerprint help" },
-	{ "voter-observer publish", "fingerprint help replace | link" },
+	{ "voter-observer publish", "fingerprint help replace | link | one-operator trustee-page" },
 	{ "voter-observer receipt", "archive fingerprint help tlog-proof | counted-proof" },
 	{ "voter-observer results", "fingerprint format help language out | contest" },
 	{ "voter-observer serve", "fingerprint help port" },
