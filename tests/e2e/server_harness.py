@@ -290,13 +290,14 @@ class Server:
             f.write(struct.pack("q", self.shift))
 
     def wait_for(self, what, condition):
-        """Returns the first true value.  A socket that is not there yet counts as false."""
+        """Returns the first true value.  A socket that is not there yet counts as false, and so
+        does a response that is cut off because a gateway stops."""
         deadline, pause = time.monotonic() + PATIENCE_S, 0.02
         while time.monotonic() < deadline:
             try:
                 if value := condition():
                     return value
-            except (ConnectionError, FileNotFoundError):
+            except (ConnectionError, FileNotFoundError, http.client.IncompleteRead):
                 pass
             time.sleep(pause)
             pause = min(1.5 * pause, 0.5)
