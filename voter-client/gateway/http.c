@@ -70,12 +70,12 @@ static enum MHD_Result redirect(struct peer *c, const char *location)
 
 /* Sends a 404 as plain text. With the API's binary media type, a browser would offer to save the
  * response as a file. */
-static enum MHD_Result send_missing_page(struct peer *c)
+static enum MHD_Result send_missing_page(struct peer *c, struct peers_header header)
 {
 	const char *text = status_name(ST_NOT_FOUND);
 
 	return peers_respond(c, MHD_HTTP_NOT_FOUND, peers_constant(text, strlen(text)), "text/plain",
-	                     DATA_POLICY, (struct peers_header){ 0 });
+	                     DATA_POLICY, header);
 }
 
 /* Sends a static file. The folder is opened for each request, because publishing may replace it. If
@@ -91,7 +91,8 @@ static enum MHD_Result send_file_as(struct peer *c, unsigned int code, const cha
 	if (dir >= 0)
 		(void)close(dir);
 	if (!is_found)
-		return is_shared ? send_reply(c, api_refusal(ST_NOT_FOUND)) : send_missing_page(c);
+		return is_shared ? send_reply(c, api_refusal(ST_NOT_FOUND)) :
+		                   send_missing_page(c, (struct peers_header){ 0 });
 	if ((response = MHD_create_response_from_fd64(file.size, file.fd)) == NULL)
 		(void)close(file.fd);
 	c->is_downloading = true;
@@ -130,7 +131,8 @@ static enum MHD_Result send_from_folder(struct peer *c, const char *folder, cons
 }
 
 /* The result of an earlier election is in a folder beside the current one, whose name has a suffix
- * "-NUMBER", and is served as /result-NUMBER/. */
+ * "-NUMBER", and is served as /result-NUMBER/. Without a result, browsers go on to the status page,
+ * but the response is a 404, because a script would take a redirect for success. */
 static enum MHD_Result send_result(const struct http_site *site, struct peer *c, const char *path)
 {
 	const char *suffix = path + strlen(RESULT);
@@ -141,7 +143,7 @@ static enum MHD_Result send_result(const struct http_site *site, struct peer *c,
 	(void)snprintf(folder, sizeof(folder), "%s%.*s", site->result_folder, (int)len, suffix);
 	if (site->status_folder[0] != '\0' && strcmp(suffix + len, "/") == 0 &&
 	    (file_join(page, sizeof(page), folder, "index.html") != ST_OK || !file_is_there(page)))
-		return redirect(c, "/status/");
+		return send_missing_page(c, (struct peers_header){ "Refresh", "0; url=/status/" });
 	return send_from_folder(c, folder, path, strlen(RESULT) + len);
 }
 
