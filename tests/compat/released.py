@@ -33,6 +33,16 @@ def unpacked(release):
             os.chdir(before)
 
 
+def build(commit, folder, *targets):
+    """Makes these targets of a commit in this repository's history.  Returns its build folder."""
+    source = subprocess.run(["git", "-C", os.path.join(HERE, "..", ".."), "archive", commit],
+                            stdout=subprocess.PIPE, check=True).stdout
+    os.makedirs(folder, exist_ok=True)
+    subprocess.run(["tar", "-x", "-C", folder], input=source, check=True)
+    subprocess.run(["make", "-s", "-C", folder, "BUILD=build", *targets], check=True)
+    return os.path.join(folder, "build")
+
+
 def demo(release, programs="cheap", **settings):
     """
     A whole election.  programs: a folder below the build; key files of the cheap ones cost little
