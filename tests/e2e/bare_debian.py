@@ -4,8 +4,10 @@ bare_debian.py: a minimal Debian in a folder (.ci/bare.sh), booted with systemd-
 RELEASE names the Debian release; the default is this machine's.
 """
 import ctypes
+import glob
 import os
 import platform
+import shutil
 import subprocess
 import sys
 import time
@@ -31,6 +33,18 @@ def require_root():
         print("[  SKIPPED ] only root can make a bare Debian\n0 passed, 0 failed, 1 skipped")
         sys.exit(0)
     sh(".ci/deps.sh install remote try >&2")
+
+
+def make_deb(folder):
+    """Arguments of make that build the packages for RELEASE into this folder."""
+    return ["deb", f"DEB={folder}", f"RELEASE={'' if RELEASE == THIS_RELEASE else RELEASE}"]
+
+
+def packages(folder):
+    """The folder that DEBS names, or else this one, with newly built packages."""
+    if not os.environ.get("DEBS"):
+        subprocess.run(["env", "-u", "BUILD", "make", *make_deb(folder)], check=True)
+    return os.environ.get("DEBS") or folder
 
 
 def isolate(hosts):
@@ -63,6 +77,13 @@ class Debian:
     def prepare(self, command):
         """Before isolate(), so that apt can download."""
         sh(f".ci/bare.sh in {self.root} sh -c '{command}' >/dev/null")
+
+    def copy_packages(self, debs, names, to):
+        """Those of the folder `debs` that are built for this Debian."""
+        version = read(self.path("etc/debian_version")).decode().split(".")[0]
+        os.makedirs(self.path(to), exist_ok=True)
+        for name in names:
+            shutil.copy(*glob.glob(f"{debs}/kalpis-{name}_*+deb{version}_*.deb"), self.path(to))
 
     def boot(self, *options):
         """It shares this process's network, and gets a control group below this process's."""

@@ -6,16 +6,31 @@ Voters and trustees reach it through Caddy.  The mail server runs outside, on th
 import http.client
 import importlib.machinery
 import os
+import re
+import shutil
 import ssl
 import subprocess
 
 from bare_debian import AUTHORITY, NAME, PATIENCE, isolate
-from gateway_cases import HERE, expect
+from gateway_cases import BUILD, HERE, expect
 
 story = importlib.machinery.SourceFileLoader("full_online", f"{HERE}/full_online").load_module()
 
 HOME = "var/lib/kalpis-online"
 UNITS = "kalpis-online kalpis-online-gateway caddy"
+PACKAGES = ("common", "trustee", "node", "gateway", "observer", "online")
+CLOCK = ["LD_PRELOAD=/opt/shifted.so", "SHIFTED_CLOCK=/opt/clock"]
+
+
+def install_packages(debian, debs):
+    """Makes the Debian, whose services use the clock that Packaged binds into it."""
+    debian.make()
+    debian.copy_packages(debs, PACKAGES, "root")
+    debian.prepare("apt-get install -y --no-install-recommends /root/*.deb")
+    shutil.copy(os.path.join(BUILD, "tests/e2e/shifted.so"), debian.path("opt"))
+    for unit in ("kalpis-online", "kalpis-online-gateway"):
+        debian.write(f"etc/systemd/system/{unit}.service.d/clock.conf",
+                     f"[Service]\nEnvironment={' '.join(CLOCK)}\n")
 
 
 class Systemd:
@@ -67,3 +82,25 @@ class Installed(story.Site):
             self.trust = ssl.create_default_context(
                 cafile=self.debian.path(f"{AUTHORITY}/root.crt"))
         return http.client.HTTPSConnection(NAME, timeout=60, context=self.trust)
+
+
+class Packaged(Installed):
+    """For a Debian from install_packages."""
+
+    def __init__(self, folder, debian):
+        super().__init__(folder, debian)
+        self.variables = CLOCK
+        os.chmod(self.path("clock"), 0o644)
+        del self.settings["port"]
+        self.settings["address"] = NAME
+
+    def start(self, **_):
+        self.debian.boot(f"--bind={self.folder}", f"--bind-ro={self.path('clock')}:/opt/clock")
+
+    def authority(self):
+        return self.debian.path(AUTHORITY)
+
+    def allow_ssh_key(self):
+        """The first setup stops, and prints the key for the backup server."""
+        said = self.set_up(ok=range(1, 100)).stderr
+        self.write("allowed", " ".join(re.search(r"ssh-ed25519\s+\S+", said)[0].split()) + "\n")
