@@ -244,6 +244,7 @@ const char *const site_said[] = {
 	WORDS("declined"),
 	WORDS("annulled"),
 	WORDS("%s awaits a decision on a tie"),
+	WORDS("%s were tied in the count"),
 	WORDS("Nobody comes first in both counts"),
 	WORDS("%s comes first in both the unweighted and the weighted count"),
 	WORDS("%s comes first in the unweighted count, %s in the weighted count"),
