@@ -7,6 +7,7 @@ has one is down.
 prints the first port of so many blocks, and holds them until nobody reads its output any more: for
 tests/e2e/town.bash.  tests/unit/lib/links.c does the same in C.
 """
+import contextlib
 import random
 import select
 import socket
@@ -26,7 +27,13 @@ def hold(base):
     except OSError:
         s.close()
         return False
-    HELD.append(s)
+    # Meetings and online elections know nothing of these names, but skip a block whose last port
+    # is bound.  No node uses that port, and SO_REUSEADDR leaves it usable by the test's own server.
+    last = socket.socket(socket.AF_INET, socket.SOCK_STREAM)
+    last.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    with contextlib.suppress(OSError):
+        last.bind(("127.0.0.1", base + 31))
+    HELD.extend((s, last))
     return True
 
 
