@@ -38,9 +38,10 @@ new() {   # release, folder
 	mv "$2.new" "$2"
 }
 
+# The shell stays process 1, because make in that role spins forever when it is told to stop.
 inside() {   # folder, command...
 	unshare --mount --pid --ipc --fork --kill-child sh -c 'mount -t proc proc "$0/proc" &&
-		mount --rbind /dev "$0/dev" && exec chroot "$0" "$@"' "$1" env -i HOME=/root LC_ALL=C.UTF-8 \
+		mount --rbind /dev "$0/dev" && chroot "$0" "$@"; exit' "$1" env -i HOME=/root LC_ALL=C.UTF-8 \
 		PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive "${@:2}"
 }
 
