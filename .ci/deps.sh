@@ -118,6 +118,12 @@ packages() {
 	fuzz  libclang-rt-dev    libFuzzer and its sanitizers
 	fuzz  libcmocka-dev      the tests that the fuzzers are as well
 	END
+	# Debian 12 has these names in tzdata.
+	if dpkg --compare-versions "$(dpkg-query -W -f='${Version}' base-files 2>/dev/null)" ge 13 2>/dev/null; then
+		for group in online test web; do
+			echo "$group tzdata-legacy names of time zones that browsers still use, such as Asia/Calcutta"
+		done
+	fi
 	# The page's TypeScript brings its tools itself.  Who has npm has Node.js, from wherever.
 	if [ "$action" = list ] || ! command -v npm >/dev/null; then
 		for group in test page web; do
