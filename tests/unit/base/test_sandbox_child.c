@@ -21,7 +21,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { NOT_CONFINED = 255, ARGUMENTS = 6, OLD_LANDLOCK = 2 };
+enum { NOT_CONFINED = 255, ARGUMENTS = 5, OLD_LANDLOCK = 2 };
 
 static char own[SCRATCH_PATH_BYTES], foreign[SCRATCH_PATH_BYTES], given[SCRATCH_PATH_BYTES];
 static int terminal;
@@ -38,7 +38,7 @@ long syscall(long number, ...)   /* NOLINT(readability-inconsistent-declaration-
 		a[i] = va_arg(args, long);
 	va_end(args);
 	return number == SYS_landlock_create_ruleset && a[0] == 0 ? OLD_LANDLOCK :
-	       real(number, a[0], a[1], a[2], a[3], a[4], a[5]);
+	       real(number, a[0], a[1], a[2], a[3], a[4]);
 }
 
 /* Makes an attempt in a confined child. Returns 0 if it succeeds, and otherwise its errno. */
