@@ -110,6 +110,7 @@ packages() {
 	emulate bochs            a processor with AVX-512 IFMA (full_ifma)
 	emulate bochs-term       its screen, on a terminal
 	emulate bochsbios        what starts it
+	emulate vgabios          its video BIOS, which apt leaves out where QEMU is installed
 	demo  python3            drives the election of the demo
 	demo  poppler-utils      reads the printed papers, as its people do
 	web   caddy              gives each election of make demo-web its host name
