@@ -248,7 +248,7 @@ static void hold(struct press key)
 }
 
 /* One voter, who enters as everybody does, and then presses anything. */
-static void one_voter(struct manifest *m)
+static void one_voter(struct manifest *m, bool may_listen)
 {
 	static const uint16_t size[][2] = { { 40, 12 }, { 80, 24 }, { 120, 33 }, { 160, 45 } };
 	size_t k = prng_below(&r, 4);
@@ -256,7 +256,7 @@ static void one_voter(struct manifest *m)
 
 	sitter_begin(&p, m, size[k][0], size[k][1], false);
 	sitter_enter(&p);
-	listens = getenv("KEYS") != NULL && k < 2;
+	listens = may_listen && k < 2;
 	p.s->c.can.voice = p.s->set.speaks = listens;
 	listen(true);
 	w = (struct watch){ .at = AT_COUNT };
@@ -297,8 +297,16 @@ static void the_focus_stays_on_the_screen(void **state)
 {
 	r.state = 4663993727511864163u;
 	for (size_t i = 0; keys < KEYS_SHORT; i++)
-		one_voter(elections[i % elections_len]);
+		one_voter(elections[i % elections_len], false);
 	keys = made = ends[0] = ends[1] = 0;
+}
+
+/* With this seed, the voter turns speech off while More has the focus on the review screen. */
+static void the_focus_stays_on_the_screen_when_speech_is_turned_off(void **state)
+{
+	r.state = 15499527953017365623u;
+	one_voter(elections[0], true);
+	keys = made = ends[0] = ends[1] = sentences = 0;
 }
 
 static void no_keys_at_all_choose_for_anybody(void **state)
@@ -308,7 +316,7 @@ static void no_keys_at_all_choose_for_anybody(void **state)
 
 	prng_seed(&r, "keys");
 	for (size_t i = 0; keys < all; i++)
-		one_voter(elections[i % elections_len]);
+		one_voter(elections[i % elections_len], wanted != NULL);
 	print_message("%llu keys, %llu choices, %llu ends with a ballot on the chain, %llu without\n",
 	              (unsigned long long)keys, (unsigned long long)made, (unsigned long long)ends[1],
 	              (unsigned long long)ends[0]);
@@ -483,6 +491,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_focus_stays_on_the_screen),
+		cmocka_unit_test(the_focus_stays_on_the_screen_when_speech_is_turned_off),
 		cmocka_unit_test(no_keys_at_all_choose_for_anybody),
 		cmocka_unit_test(a_steady_rhythm_loses_nothing),
 	};
