@@ -34,7 +34,7 @@ enum status api_query_number(size_t *out, const struct api *a, const char *key, 
 	const char *text = api_query(a, key);
 	uint64_t number;
 
-	if (text[0] == '\0')
+	if (json_object_get(json_object_get(a->request.head, "query"), key) == NULL)
 		return ST_OK;
 	if (number_decode(&number, text, strlen(text), UINT32_MAX) != ST_OK)
 		return fault_set(fault, ST_FORMAT, "the parameter \"%s\" is not valid", key);
