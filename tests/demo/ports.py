@@ -37,6 +37,16 @@ def hold(base):
     return True
 
 
+def hold_all(bases):
+    """All of the blocks, or none of them."""
+    before = len(HELD)
+    if all(hold(base) for base in bases):
+        return True
+    while len(HELD) > before:
+        HELD.pop().close()
+    return False
+
+
 def is_free(base):
     sockets = []
     try:

@@ -167,7 +167,7 @@ def hold_ports(count):
     """The first of so many ports in a row, which no other test takes."""
     for _ in range(400):
         first = random.SystemRandom().randrange(10240, 32768 - count, 32)
-        if all(ports.hold(base) for base in range(first, first + count, 32)):
+        if ports.hold_all(range(first, first + count, 32)):
             return first
     raise OSError("no free range of ports on loopback")
 
