@@ -112,18 +112,16 @@ static enum status publish(struct here *h, const struct here_question *q, unsign
                            const char *text, struct fault *fault)
 {
 	const unsigned int last = h->round;
-	unsigned int stayed = 0, open = 0;
-	enum status st = ST_OK;
+	unsigned int stayed = 0;
+	enum status st;
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++) {
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
 		stayed += h->since[i] < q->round;
-		open += h->since[i] < q->round && h->key[i].len > 0;
-	}
 	if (stayed < HERE_THRESHOLD || q->is_motion) {   /* a motion's ballot has only Yes and No */
 		chair_say(TALK_PLAIN, "This is recorded in the minutes, but not in the file of that vote.");
 		return ST_OK;
 	}
-	if (open < HERE_THRESHOLD && (st = chair_view()->unlock_keys(h, fault)) != ST_OK)
+	if ((st = here_unlock_for_decision(h, q->round, fault)) != ST_OK)
 		return st;
 	chair_wait(talk_word("Please wait a moment."));
 	h->is_committed = true;

@@ -511,13 +511,15 @@ static enum status ask_drawn(unsigned int *drawn, const struct here_question *q,
 
 /* Asks which tied option was drawn by lot, and records it on the chain. One lot can lead to another
  * tie, so success returns ST_AGAIN and the caller reads the result again. */
-static enum status draw_one(const struct here *h, const struct here_question *q, uint32_t tied,
+static enum status draw_one(struct here *h, const struct here_question *q, uint32_t tied,
                             struct fault *fault)
 {
 	unsigned int drawn;
-	enum status st = ask_drawn(&drawn, q, tied, fault);
+	enum status st = here_unlock_for_decision(h, h->round, fault);
 
-	if (st == ST_OK)
+	if (st == ST_AGAIN)
+		return fault_set(fault, ST_DENIED, "the trustees did not agree");
+	if (st == ST_OK && (st = ask_drawn(&drawn, q, tied, fault)) == ST_OK)
 		st = here_decide(h, "lot", (unsigned int)(q - h->question), drawn, q->name[drawn], fault);
 	return st == ST_OK ? ST_AGAIN : st;
 }
@@ -574,16 +576,21 @@ static enum status draw_lot(const struct here *h, const struct here_question *q,
 }
 
 /* Records each lot on the chain, so that it is in the archive that members check. */
-static void publish_lot(const struct here *h, const struct here_question *q,
-                        const struct counted *c)
+static void publish_lot(struct here *h, const struct here_question *q, const struct counted *c)
 {
 	struct fault fault;
 
-	for (unsigned int i = 0; i < q->names; i++)
-		if (c->is_drawn[i] &&
-		    here_decide(h, "lot", (unsigned int)(q - h->question), i, q->name[i],
-		                &fault) != ST_OK)
+	for (unsigned int i = 0; i < q->names; i++) {
+		if (!c->is_drawn[i])
+			continue;
+		if (here_unlock_for_decision(h, h->round, &fault) != ST_OK) {
+			chair_say(TALK_PLAIN, "This is recorded in the minutes, but not in the file of that "
+			          "vote.");
+			return;
+		}
+		if (here_decide(h, "lot", (unsigned int)(q - h->question), i, q->name[i], &fault) != ST_OK)
 			chair_report(&fault);   /* the minutes still record it */
+	}
 }
 
 /* --- secret ballots --------------------------------------------------------------------------- */

@@ -486,6 +486,22 @@ enum status here_count(struct here *h, const bool by[static HERE_TRUSTEES], stru
 
 /* --- decisions and cancellation --------------------------------------------------------------- */
 
+static bool can_decide(const struct here *h, unsigned int round)
+{
+	unsigned int unlocked = 0;
+
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		unlocked += h->since[i] < round && h->key[i].len > 0;
+	return unlocked >= HERE_THRESHOLD;
+}
+
+enum status here_unlock_for_decision(struct here *h, unsigned int round, struct fault *fault)
+{
+	const enum status st = can_decide(h, round) ? ST_OK : chair_view()->unlock_keys(h, fault);
+
+	return st == ST_AGAIN && can_decide(h, round) ? ST_OK : st;
+}
+
 /* `text` is in the meeting's language. The result sheet and the public page show it with the
  * counts. */
 enum status here_decide(const struct here *h, const char *kind, unsigned int question,

@@ -18,6 +18,10 @@ MUST_USE enum status here_open(struct here *h, struct fault *fault);
 /* Closes the polls and decrypts the tally. by[i] is true if trustee i agreed to this. */
 MUST_USE enum status here_count(struct here *h, const bool by[static HERE_TRUSTEES],
                                 struct fault *fault);
+/* Has the trustees unlock their keys if too few are unlocked for a decision on this round, which
+ * happens after a restart. ST_AGAIN: too few trustees gave their words. */
+MUST_USE enum status here_unlock_for_decision(struct here *h, unsigned int round,
+                                              struct fault *fault);
 /* Records a decision about one option on the chain of round h->round, after its count. kind is
  * "lot" or "declined"; question and name are indexes from 0. */
 MUST_USE enum status here_decide(const struct here *h, const char *kind, unsigned int question,

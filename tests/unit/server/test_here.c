@@ -195,6 +195,28 @@ static void begin_with_a_tie(void)
 	assert_int_equal(unlink(scratch_path("screen")), 0);
 }
 
+/* The number selects the dialogue, and whether the meeting begins with a tie. */
+static void hold_random_meeting(struct prng *r, unsigned long number)
+{
+	const uint64_t seed = r->state;
+
+	make_place();
+	if (number % 4 >= 2)
+		begin_with_a_tie();
+	host_opt.plain = number % 2 == 0;
+	for (size_t life = 1 + prng_below(r, LIVES); life > 0; life--)
+		(void)live(prng_u64(r));
+	host_opt.plain = true;
+	printf("evening %lu: SEED=%llu\n", number, (unsigned long long)seed);
+	it_comes_to_an_end(prng_u64(r));
+}
+
+/* With this seed, the program is restarted between a count and the drawing of lots. */
+static void a_lot_after_a_restart_is_published(void **state)
+{
+	hold_random_meeting(&(struct prng){ .state = 17710350855895897541u }, 2);
+}
+
 static void whatever_is_typed_and_whenever_it_ends_no_vote_is_lost(void **state)
 {
 	const char *evenings = getenv("EVENINGS");
@@ -204,17 +226,7 @@ static void whatever_is_typed_and_whenever_it_ends_no_vote_is_lost(void **state)
 
 	prng_seed(&r, "test_here");
 	for (unsigned long i = 0; i < most; i++) {
-		uint64_t seed = r.state;
-
-		make_place();
-		if (i % 4 >= 2)
-			begin_with_a_tie();
-		host_opt.plain = i % 2 == 0;
-		for (size_t life = 1 + prng_below(&r, LIVES); life > 0; life--)
-			(void)live(prng_u64(&r));
-		host_opt.plain = true;
-		printf("evening %lu: SEED=%llu\n", i, (unsigned long long)seed);
-		it_comes_to_an_end(prng_u64(&r));
+		hold_random_meeting(&r, i);
 		votes += counted;
 		note_coverage();
 	}
@@ -652,6 +664,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(at_any_step_of_the_count_the_power_may_fail),
+		cmocka_unit_test(a_lot_after_a_restart_is_published),
 		cmocka_unit_test(a_new_member_has_as_many_shares_as_are_said),
 		cmocka_unit_test(a_refusal_during_a_runoff_leaves_one_question),
 		cmocka_unit_test(successors_are_next_by_votes_and_hold_no_seat),
