@@ -66,9 +66,10 @@ class Walk:
 
     def is_provider_up(self):
         expect(self.provider.poll(), None, "the provider's exit code")
+        address = self.issuer.replace("localhost", "127.0.0.1")   # a bare Debian has no /etc/hosts
         try:
             return urllib.request.build_opener(urllib.request.ProxyHandler({})).open(
-                self.issuer + "/.well-known/openid-configuration").read()
+                address + "/.well-known/openid-configuration").read()
         except OSError:
             return None
 
