@@ -195,6 +195,8 @@ static void find_unlike(struct odd *o)
 		              is_unlike(o, &number, i, false) &&
 		              (is_lone || has_odd_name || table_filled(o->t, i) == 1);
 
+		/* Where many members lack a number, a footer is recognised by its text alone. */
+		is_odd = is_odd || (o->wish->needs_emails && is_lone && has_odd_name);
 		/* If no heading was recognised, the rows before the first address may be the heading. */
 		is_leading = is_leading && !has_email(o, i) &&
 		             (i == o->c->first || !wish_signs_in(o->wish, o->t, i));
