@@ -118,7 +118,7 @@ static enum status publish(struct here *h, const struct here_question *q, unsign
 	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
 		stayed += h->since[i] < q->round;
 	if (stayed < HERE_THRESHOLD || q->is_motion) {   /* a motion's ballot has only Yes and No */
-		chair_say(TALK_PLAIN, "This is recorded in the minutes, but not in the file of that vote.");
+		here_say_decision_unpublished();
 		return ST_OK;
 	}
 	if ((st = here_unlock_for_decision(h, q->round, fault)) != ST_OK)

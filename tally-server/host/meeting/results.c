@@ -584,8 +584,7 @@ static void publish_lot(struct here *h, const struct here_question *q, const str
 		if (!c->is_drawn[i])
 			continue;
 		if (here_unlock_for_decision(h, h->round, &fault) != ST_OK) {
-			chair_say(TALK_PLAIN, "This is recorded in the minutes, but not in the file of that "
-			          "vote.");
+			here_say_decision_unpublished();
 			return;
 		}
 		if (here_decide(h, "lot", (unsigned int)(q - h->question), i, q->name[i], &fault) != ST_OK)

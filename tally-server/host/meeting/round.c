@@ -486,12 +486,17 @@ enum status here_count(struct here *h, const bool by[static HERE_TRUSTEES], stru
 
 /* --- decisions and cancellation --------------------------------------------------------------- */
 
+static bool can_sign(const struct here *h, unsigned int trustee, unsigned int round)
+{
+	return h->since[trustee] < round && h->key[trustee].len > 0;
+}
+
 static bool can_decide(const struct here *h, unsigned int round)
 {
 	unsigned int unlocked = 0;
 
 	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
-		unlocked += h->since[i] < round && h->key[i].len > 0;
+		unlocked += can_sign(h, i, round);
 	return unlocked >= HERE_THRESHOLD;
 }
 
@@ -500,6 +505,11 @@ enum status here_unlock_for_decision(struct here *h, unsigned int round, struct 
 	const enum status st = can_decide(h, round) ? ST_OK : chair_view()->unlock_keys(h, fault);
 
 	return st == ST_AGAIN && can_decide(h, round) ? ST_OK : st;
+}
+
+void here_say_decision_unpublished(void)
+{
+	chair_say(TALK_PLAIN, "This is recorded in the minutes, but not in the file of that vote.");
 }
 
 /* `text` is in the meeting's language. The result sheet and the public page show it with the
@@ -518,7 +528,7 @@ enum status here_decide(const struct here *h, const char *kind, unsigned int que
 	(void)snprintf(contest, sizeof(contest), "r%u-%u", h->round, question + 1);
 	(void)snprintf(option, sizeof(option), "a%u", name + 1);
 	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
-		by[i] = h->key[i].len > 0 && h->since[i] < h->round;
+		by[i] = can_sign(h, i, h->round);
 	let_act(h, by);
 	if (h->has_phone_trustees)
 		chair_say(TALK_PLAIN, "Two trustees must agree to this on their phones.");

@@ -22,6 +22,7 @@ MUST_USE enum status here_count(struct here *h, const bool by[static HERE_TRUSTE
  * happens after a restart. ST_AGAIN: too few trustees gave their words. */
 MUST_USE enum status here_unlock_for_decision(struct here *h, unsigned int round,
                                               struct fault *fault);
+void here_say_decision_unpublished(void);
 /* Records a decision about one option on the chain of round h->round, after its count. kind is
  * "lot" or "declined"; question and name are indexes from 0. */
 MUST_USE enum status here_decide(const struct here *h, const char *kind, unsigned int question,

@@ -320,8 +320,9 @@ enum status here_agree(struct here *h, bool by[static HERE_TRUSTEES], enum here_
 	return ST_AGAIN;
 }
 
-enum status here_need_all(struct here *h, struct fault *fault)
+static enum status unlock_keys(struct here *h, bool asks_everybody, struct fault *fault)
 {
+	bool is_any_missing = false;
 	enum status st = ST_OK;
 
 	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++) {
@@ -335,9 +336,25 @@ enum status here_need_all(struct here *h, struct fault *fault)
 		st = talk_ask(line, "%s, please come to it and press Enter", h->trustee[i]);
 		if (st == ST_OK)
 			st = ask_secret(h, i);
+		if (st == ST_AGAIN && asks_everybody) {
+			is_any_missing = true;
+			st = ST_OK;
+		}
 	}
+	if (st == ST_OK && is_any_missing)
+		st = ST_AGAIN;
 	if (st == ST_AGAIN)
 		talk_say(TALK_WAIT, "For another vote the laptop needs the words of all three. If one of "
 		                    "them has left, type three.");
 	return st == ST_OK || st == ST_AGAIN ? st : fault_set(fault, st, "nothing was done yet");
+}
+
+enum status here_need_all(struct here *h, struct fault *fault)
+{
+	return unlock_keys(h, false, fault);
+}
+
+enum status here_unlock_available(struct here *h, struct fault *fault)
+{
+	return unlock_keys(h, true, fault);
 }

@@ -27,5 +27,7 @@ MUST_USE enum status here_agree(struct here *h, bool by[static HERE_TRUSTEES], e
 /* Asks for the secret words of each trustee whose key is locked, as after a restart. Does nothing
  * if the trustees use phones. ST_AGAIN: a trustee did not give the words. */
 MUST_USE enum status here_need_all(struct here *h, struct fault *fault);
+/* Like here_need_all, but goes on to the next trustee if one does not give the words. */
+MUST_USE enum status here_unlock_available(struct here *h, struct fault *fault);
 
 #endif

@@ -302,5 +302,5 @@ static enum status ask(unsigned int *answer, enum chair_question id, const struc
 
 const struct chair_view HERE_TERMINAL = {
 	.say = say, .show_verbatim = show_verbatim, .show_bar = show_bar, .show_cards = show_cards,
-	.ask = ask, .unlock_keys = here_need_all, .descriptor = STDIN_FILENO,
+	.ask = ask, .unlock_keys = here_unlock_available, .descriptor = STDIN_FILENO,
 };

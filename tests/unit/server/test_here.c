@@ -511,6 +511,25 @@ static void winners_are_asked_after_a_restart(void **state)
 	never_shows("laptop was off");
 }
 
+/* P declines after a restart, and the first `absent` trustees give no words. */
+static void decline_after_a_restart(unsigned int absent)
+{
+	play(PLAIN_START("5") "Chair|P, Q||||vote|||end|||", 5);
+	club.refusals = absent;
+	play_again("|no|empty||||", 5);
+	club.refusals = 0;
+}
+
+static void two_trustees_can_publish_a_decision_after_a_restart(void **state)
+{
+	decline_after_a_restart(1);
+	shows("Lea Winter, please come|Paul Novak, please come|Amy Stone, please come|"
+	      "Please wait a moment|Declined: P.");
+	decline_after_a_restart(2);
+	shows("Amy Stone, please come|type three");
+	never_shows("Declined: P.");
+}
+
 static void a_venue_is_not_asked_to_accept(void **state)
 {
 	play(SHORT_START("12") "Where do we dine?|Boathouse; Mill||||hand 1|5|3|0|yes|finish|yes|", 0);
@@ -679,6 +698,7 @@ int main(void)
 		cmocka_unit_test(a_bare_vote_asks_which_questions_and_lists_the_runoff_first),
 		cmocka_unit_test(a_vote_without_ballots_is_cancelled_without_trustees),
 		cmocka_unit_test(winners_are_asked_after_a_restart),
+		cmocka_unit_test(two_trustees_can_publish_a_decision_after_a_restart),
 		cmocka_unit_test(a_venue_is_not_asked_to_accept),
 		cmocka_unit_test(commands_take_names),
 		cmocka_unit_test(a_tied_candidate_who_is_left_alone_needs_a_vote),

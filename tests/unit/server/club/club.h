@@ -30,6 +30,7 @@ struct club {
 	const char *types;        /* the answer to every question; NULL: what people say */
 	const char *script;       /* answers, each ending with "|", then Ctrl-D; NULL: none */
 	unsigned int voters;      /* with a script: so many vote in each round */
+	unsigned int refusals;    /* so many prompts for secret words get only Enter */
 };
 extern struct club club;
 

@@ -357,6 +357,10 @@ enum status __wrap_passphrase_ask_echo(struct passphrase *out, int tty, const ch
 	}
 	seen = screen_len;
 	(void)fputc('\n', stdout);
+	if (club.refusals > 0) {
+		club.refusals--;
+		return ST_FORMAT;
+	}
 	if (!club.is_calm && prng_below(&club.r, 8) == 0)
 		out->len -= out->len > 3 ? 3 : 0;
 	else if (!club.is_calm && prng_below(&club.r, 8) == 0)
