@@ -85,7 +85,8 @@ static struct lost_link_reply answer_token(const struct inbox *in, const char *t
 	char id[2 * HASH256_BYTES + 1], path[LIMIT_PATH_BYTES];
 
 	hash_text(id, token, strlen(token));
-	if (!has_file(in->public_folder, "renew-", id) || has_file(in->folder, "renew-", token))
+	/* The service removes the public file first, so in this order a used link is always noticed. */
+	if (has_file(in->folder, "renew-", token) || !has_file(in->public_folder, "renew-", id))
 		return (struct lost_link_reply){ 404, "lost-expired.html" };
 	if (!is_post)
 		return (struct lost_link_reply){ 200, "lost-confirm.html" };
