@@ -9,6 +9,7 @@
 #include "crypto/mem.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <ftw.h>
 #include <limits.h>
 #include <stdarg.h>
@@ -85,9 +86,26 @@ enum status dir_read(const struct dir *d, const char *name, uint8_t **out, size_
 	return file_read(dir_path(d, name).text, out, len, max);
 }
 
-enum status dir_list(const struct dir *d, const char *name, struct file_names *out, size_t max)
+enum status dir_list_all(const struct dir *d, const char *name, struct file_names *out, size_t max)
 {
 	return file_list(out, dir_path(d, name).text, max);
+}
+
+enum status dir_list(const struct dir *d, const char *name, struct file_names *out, size_t max)
+{
+	const enum status st = dir_list_all(d, name, out, max);
+	size_t kept = 0;
+
+	if (st != ST_OK)
+		return st;
+	for (size_t i = 0; i < out->count; i++)
+		if (fnmatch("*.tmp", out->name[i], 0) == 0)
+			free(out->name[i]);
+		else
+			out->name[kept++] = out->name[i];
+	out->name[kept] = NULL;
+	out->count = kept;
+	return ST_OK;
 }
 
 /* --- writing ---------------------------------------------------------------------------------- */

@@ -42,6 +42,10 @@ uint64_t dir_number(const struct dir *d, const char *name);
 /* These call file_read and file_list on a name in d. */
 MUST_USE enum status dir_read(const struct dir *d, const char *name, uint8_t **out, size_t *len,
                               size_t max);
+MUST_USE enum status dir_list_all(const struct dir *d, const char *name, struct file_names *out,
+                                  size_t max);
+/* Omits the temporary files of file_write, which another process may still be writing. Code that
+ * erases data must use dir_list_all. */
 MUST_USE enum status dir_list(const struct dir *d, const char *name, struct file_names *out,
                               size_t max);
 

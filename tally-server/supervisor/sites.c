@@ -43,7 +43,7 @@ static enum status mirror(const struct dir *site, const struct dir *election, co
 	enum status st = dir_make(&to, fault, ".", FILE_PUBLIC);
 
 	if (st == ST_OK && ((st = dir_list(&from, ".", &names, FILES_MAX)) != ST_OK ||
-	                    (st = dir_list(&to, ".", &old, FILES_MAX)) != ST_OK))
+	                    (st = dir_list_all(&to, ".", &old, FILES_MAX)) != ST_OK))
 		(void)fault_set(fault, st, "%s cannot be read: %s", from.path, fault_reason(st));
 	for (size_t i = 0; st == ST_OK && i < names.count; i++)
 		if (names.name[i][0] != '.' && !file_is_folder(dir_path(&from, names.name[i]).text))

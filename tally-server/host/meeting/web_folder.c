@@ -76,7 +76,7 @@ enum status web_folder_delete(const struct dir *home, struct fault *fault)
 {
 	json_t *view = json_read(home, WEB_VIEW), *draft = json_read(home, WEB_DRAFT);
 	struct file_names names;
-	enum status st = dir_list(home, ".", &names, ENTRIES_MAX);
+	enum status st = dir_list_all(home, ".", &names, ENTRIES_MAX);
 
 	if (st != ST_OK)
 		st = fault_set(fault, st, "the folder %s cannot be read", home->path);

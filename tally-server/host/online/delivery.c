@@ -160,7 +160,7 @@ enum status delivery_reset(const struct election_dir *dir, struct fault *fault)
 {
 	const char *kept = NAMES[DELIVERY_REMOVED];
 	struct file_names files;
-	const enum status st = dir_list(&dir->work, "changes", &files, FILES_MAX);
+	const enum status st = dir_list_all(&dir->work, "changes", &files, FILES_MAX);
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "%s cannot be read: %s", "changes", fault_reason(st));

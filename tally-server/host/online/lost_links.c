@@ -154,7 +154,7 @@ static void drop_old_links(const struct online *o)
 {
 	struct file_names links;
 
-	if (dir_list(&o->dir.work, "links", &links, ONLINE_FILES_MAX) != ST_OK)
+	if (dir_list_all(&o->dir.work, "links", &links, ONLINE_FILES_MAX) != ST_OK)
 		return;
 	for (size_t i = 0; i < links.count; i++) {
 		char record[128];

@@ -458,7 +458,7 @@ enum status delete_personal_data(struct online *o, struct fault *fault)
 		return st;
 	(void)dir_remove(&o->dir.gateway, "gateway.key");
 	(void)dir_remove(&o->dir.gateway, "passphrase");
-	if ((st = dir_list(&o->dir.work, ".", &names, ONLINE_FILES_MAX)) != ST_OK)
+	if ((st = dir_list_all(&o->dir.work, ".", &names, ONLINE_FILES_MAX)) != ST_OK)
 		return fault_set(fault, st, "the list of members cannot be read");
 	for (size_t i = 0; i < names.count; i++)
 		if (strcmp(names.name[i], "started") != 0 && strcmp(names.name[i], "deleting") != 0) {

@@ -31,7 +31,7 @@ static enum status remove_where(const struct dir *d, bool is_match, const char *
                                 struct fault *fault)
 {
 	struct file_names names;
-	enum status st = dir_list(d, ".", &names, ONLINE_FILES_MAX);
+	enum status st = dir_list_all(d, ".", &names, ONLINE_FILES_MAX);
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "%s cannot be read: %s", d->path, fault_reason(st));

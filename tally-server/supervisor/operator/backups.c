@@ -151,7 +151,7 @@ static void remove_old_parts(const struct backup *b)
 {
 	struct file_names names;
 
-	if (b->index == NULL || dir_list(&b->parts.folder, ".", &names, PARTS_MAX) != ST_OK)
+	if (b->index == NULL || dir_list_all(&b->parts.folder, ".", &names, PARTS_MAX) != ST_OK)
 		return;
 	for (size_t i = 0; i < names.count; i++)
 		if (strcmp(names.name[i], b->server.text) != 0 && strstr(b->index, names.name[i]) == NULL)

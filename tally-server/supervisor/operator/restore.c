@@ -93,7 +93,7 @@ static enum status restore_elections(const struct parts *p, const struct dir *st
 static enum status move_in(const struct dir *home, const struct dir *stage, struct fault *fault)
 {
 	struct file_names names = { 0 };
-	enum status st = dir_list(stage, ".", &names, PARTS_MAX);
+	enum status st = dir_list_all(stage, ".", &names, PARTS_MAX);
 
 	for (size_t i = 0; st == ST_OK && i < names.count; i++) {
 		if (strcmp(names.name[i], SETTINGS_FILE) == 0)
