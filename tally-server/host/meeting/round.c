@@ -23,6 +23,7 @@
 #include "tally-server/host/meeting/rules.h"
 #include "tally-server/host/meeting/state.h"
 #include "tally-server/host/meeting/trustees.h"
+#include "tally-server/host/meeting/voting.h"
 #include "tally-server/host/officials.h"
 #include "tally-server/host/online/hosted.h"
 #include "tally-server/host/proposals.h"
@@ -479,8 +480,7 @@ enum status here_count(struct here *h, const bool by[static HERE_TRUSTEES], stru
 	    (is_resumed && is_mixed(h) && (st = restart_mixing(h, by, fault)) != ST_OK))
 		return st;
 	if (h->has_phone_trustees && !is_in(h, "final"))
-		chair_say(TALK_PLAIN, "Announce how many have voted. Two trustees then compare their "
-		          "phones, and tap to count.");
+		here_announce_count(h);
 	return advance(h, is_final, fault);
 }
 

@@ -272,6 +272,23 @@ enum status here_ask_count(enum here_wish *wish, const struct here *h, enum here
 	return st;
 }
 
+static const char *counting_notice(void)
+{
+	return talk_word("The votes are being counted and checked.");
+}
+
+void here_announce_count(const struct here *h)
+{
+	char turnout[HERE_TEXT], text[2 * HERE_TEXT];
+
+	here_describe_turnout(turnout, h, here_ballots(h));
+	(void)snprintf(text, sizeof(text), "%s\n%s", turnout, counting_notice());
+	here_post_question(h, text);
+	chair_say(TALK_PLAIN, "%s", turnout);
+	chair_wait(talk_word("Announce how many have voted. Two trustees then compare their phones, "
+	                     "and tap to count."));
+}
+
 enum status here_end_vote(struct here *h, enum here_wish wish, const bool by[static HERE_TRUSTEES],
                           struct fault *fault)
 {
@@ -282,6 +299,6 @@ enum status here_end_vote(struct here *h, enum here_wish wish, const bool by[sta
 			chair_say(TALK_OK, "The vote was cancelled. Its questions are back on the agenda.");
 		return st;
 	}
-	chair_wait(talk_word("The votes are being counted and checked."));
+	chair_wait(counting_notice());
 	return (st = here_count(h, by, fault)) == ST_OK ? here_tell(h, fault) : st;
 }
