@@ -80,7 +80,7 @@ packages() {
 	online systemd           runs the service and the gateway
 	online caddy             TLS in front of the gateway
 	online rsync             copies backups
-	online openssh-client    to another server
+	online openssh-client    sends backups to another server
 	online curl              tests that the address leads to this server
 	online ca-certificates   lets curl and libcurl check certificates
 	online tzdata            the organiser's time zone

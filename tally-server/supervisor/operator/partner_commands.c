@@ -190,7 +190,8 @@ static enum status remove_host(struct task *t, const char *host, struct fault *f
 		if (shared_with(t, i, host) != NULL) {
 			(void)fault_set(fault, ST_PHASE, "the election %s still needs %s",
 			                shared_with(t, i, host), host);
-			fault_next(fault, "Wait until it has ended, or withdraw from it.");
+			fault_next(fault, "Wait until it has ended. Before voting opens, a partner can also "
+			           "withdraw.");
 			return ST_PHASE;
 		}
 	if (!dir_remove(&t->folder, host))
