@@ -23,7 +23,6 @@
 #include "tally-server/host/meeting/rules.h"
 #include "tally-server/host/meeting/state.h"
 #include "tally-server/host/meeting/trustees.h"
-#include "tally-server/host/meeting/voting.h"
 #include "tally-server/host/officials.h"
 #include "tally-server/host/online/hosted.h"
 #include "tally-server/host/proposals.h"
@@ -260,6 +259,11 @@ static bool is_final(const struct conductor *c)
 	return conductor_is_in(c, PHASE_FINAL);
 }
 
+static bool has_ended(const struct conductor *c)
+{
+	return conductor_is_in(c, PHASE_ENDED) || is_final(c);
+}
+
 static bool awaits_operator(const struct here *h, struct fault *fault)
 {
 	struct auto_question q;
@@ -470,7 +474,8 @@ static enum status end_voting(const struct here *h, struct fault *fault)
 	return st == ST_OK ? agree(h, &(struct proposal_request){ .type = TX_END }, fault) : st;
 }
 
-enum status here_count(struct here *h, const bool by[static HERE_TRUSTEES], struct fault *fault)
+enum status here_prepare_count(const struct here *h, const bool by[static HERE_TRUSTEES],
+                               struct fault *fault)
 {
 	const bool is_resumed = is_in(h, "ended");
 	enum status st;
@@ -479,8 +484,11 @@ enum status here_count(struct here *h, const bool by[static HERE_TRUSTEES], stru
 	if ((st = end_voting(h, fault)) != ST_OK ||
 	    (is_resumed && is_mixed(h) && (st = restart_mixing(h, by, fault)) != ST_OK))
 		return st;
-	if (h->has_phone_trustees && !is_in(h, "final"))
-		here_announce_count(h);
+	return h->has_phone_trustees ? advance(h, has_ended, fault) : ST_OK;
+}
+
+enum status here_count(const struct here *h, struct fault *fault)
+{
 	return advance(h, is_final, fault);
 }
 

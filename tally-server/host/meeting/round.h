@@ -15,9 +15,12 @@ void here_attach(struct here *h);
 MUST_USE enum status here_define(struct here *h, struct fault *fault);
 /* Starts a new round with the selected questions, and returns when its polls are open. */
 MUST_USE enum status here_open(struct here *h, struct fault *fault);
-/* Closes the polls and decrypts the tally. by[i] is true if trustee i agreed to this. */
-MUST_USE enum status here_count(struct here *h, const bool by[static HERE_TRUSTEES],
-                                struct fault *fault);
+/* Closes the polls and fixes the list of ballots. by[i] is true if trustee i agreed to the count.
+ * With trustees on phones, the conductor's chain then holds every ballot. */
+MUST_USE enum status here_prepare_count(const struct here *h, const bool by[static HERE_TRUSTEES],
+                                        struct fault *fault);
+/* Decrypts the tally. Call it after here_prepare_count. */
+MUST_USE enum status here_count(const struct here *h, struct fault *fault);
 /* Has the trustees unlock their keys if too few are unlocked for a decision on this round, which
  * happens after a restart. ST_AGAIN: too few trustees gave their words. */
 MUST_USE enum status here_unlock_for_decision(struct here *h, unsigned int round,

@@ -277,11 +277,15 @@ static const char *counting_notice(void)
 	return talk_word("The votes are being counted and checked.");
 }
 
-void here_announce_count(const struct here *h)
+/* Gives the chair and the projector the final turnout, which the trustees compare with their phones
+ * before they count. It comes from the verified chain, because a silent node would read as 0. */
+static void announce_count(const struct here *h)
 {
 	char turnout[HERE_TEXT], text[2 * HERE_TEXT];
+	struct state_summary ended;
 
-	here_describe_turnout(turnout, h, here_ballots(h));
+	election_summary(h->conductor->chain.election, &ended);
+	here_describe_turnout(turnout, h, ended.live);
 	(void)snprintf(text, sizeof(text), "%s\n%s", turnout, counting_notice());
 	here_post_question(h, text);
 	chair_say(TALK_PLAIN, "%s", turnout);
@@ -300,5 +304,9 @@ enum status here_end_vote(struct here *h, enum here_wish wish, const bool by[sta
 		return st;
 	}
 	chair_wait(counting_notice());
-	return (st = here_count(h, by, fault)) == ST_OK ? here_tell(h, fault) : st;
+	if ((st = here_prepare_count(h, by, fault)) != ST_OK)
+		return st;
+	if (h->has_phone_trustees && conductor_is_in(h->conductor, PHASE_ENDED))
+		announce_count(h);
+	return (st = here_count(h, fault)) == ST_OK ? here_tell(h, fault) : st;
 }

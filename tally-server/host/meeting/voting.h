@@ -37,9 +37,6 @@ unsigned long here_ballots(const struct here *h);
 void here_describe_turnout(char out[static HERE_TEXT], const struct here *h, unsigned long count);
 /* Shows the turnout and the open questions on the projector. */
 void here_post_turnout(const struct here *h, unsigned long count);
-/* Gives the chair and the projector the final turnout, which the trustees compare with their phones
- * before they count. */
-void here_announce_count(const struct here *h);
 /* Writes the present turnout to `out`, and shows it on the projector if it has changed. Call it
  * about once a second. */
 void here_follow_turnout(char out[static HERE_TEXT], const struct here *h);
