@@ -16,6 +16,9 @@ import tarfile
 import tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path.append(os.path.join(HERE, "..", "demo"))
+from node_heights import wait_before_exports   # noqa: E402
+
 BUILD = os.path.abspath(os.environ.get("BUILD", "build"))
 
 
@@ -88,5 +91,6 @@ def manual(release, **renamed):
                 want = want.replace(old, new)
             return unseen(want, got)
         page.unseen = still_unseen
+        wait_before_exports(page.Town)
         os.environ["BUILD"] = BUILD
         return [] if page.main() == 0 else ["the page above does not run as it stands"]

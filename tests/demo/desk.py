@@ -351,7 +351,12 @@ class Place:
                 os.kill(pid, signal.SIGTERM)
             except OSError:
                 pass
-        until = time.monotonic() + 60
-        while self.servers() and time.monotonic() < until:
-            time.sleep(0.1)
+        self.servers_exit()
         shutil.rmtree(self.root, ignore_errors=True)
+
+    def servers_exit(self, below=""):
+        """Waits for these servers, which release their ports a moment before they exit."""
+        until = time.monotonic() + 60
+        while self.servers(below) and time.monotonic() < until:
+            time.sleep(0.1)
+        return not self.servers(below)

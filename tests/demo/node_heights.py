@@ -1,0 +1,39 @@
+"""
+node_heights.py: makes the tests of the manual wait until the nodes have the same blocks.
+
+`submit --wait` returns when one node has the block. A person is then slower than the other nodes,
+but a script could export an archive from a node that is still a block behind.
+"""
+import glob
+import os
+import re
+import subprocess
+import time
+
+PATIENCE_S = 60
+
+
+def heights(town):
+    """The heights of the nodes that answer."""
+    found = set()
+    for folder in glob.glob(os.path.join(town.folder, "*-node")):
+        status = subprocess.run(["tally-server", "status", "--config", "node.ini"], cwd=folder,
+                                env={**os.environ, "PATH": town.path}, capture_output=True,
+                                text=True, timeout=PATIENCE_S, check=False)
+        found.update(re.findall(r"^height=(\d+)$", status.stdout, re.M))
+    return found
+
+
+def wait_before_exports(town_class):
+    """Wraps Town.run of test_operating, in today's version or that of an earlier release."""
+    run = town_class.run
+
+    def run_when_level(town, block, k):
+        deadline = time.monotonic() + PATIENCE_S
+        while "tally-server export" in block.text and len(found := heights(town)) > 1:
+            if time.monotonic() > deadline:
+                raise OSError(f"{block.where}: the nodes stay at the heights {sorted(found)}")
+            time.sleep(0.1)
+        run(town, block, k)
+    town_class.run = run_when_level
+    return town_class
