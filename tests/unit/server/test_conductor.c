@@ -8,6 +8,7 @@
 #include "common/base/clock.h"
 #include "common/base/sibling.h"
 #include "crypto/mem.h"
+#include "tally-server/host/nodes.h"
 #include "tally-server/host/officials.h"
 #include "tally-server/host/program.h"
 #include "tally-server/host/proposals.h"
@@ -175,6 +176,9 @@ static void one_process_conducts_two_elections(void **state)
 
 	set_up(small, "small", 3, 2);
 	set_up(large, "large", 5, 3);
+	/* As on a server, the ports are assigned. Ranges chosen separately could overlap. */
+	small->first_port = nodes_choose_ports(small->trustees + large->trustees, 0);
+	large->first_port = small->first_port + small->trustees * NODE_PORTS;
 	reach(ELECTIONS, PHASE_OPEN);
 	assert_int_equal(large->chain.manifest->trustees_len, 5);
 	assert_int_equal(large->chain.manifest->threshold, 3);
