@@ -124,7 +124,8 @@ $(eval $(call program,tally-signer,tally-server/signer/main.c $(SIGNER_KEY),$(OF
 $(eval $(call program,tally-trustee,tally-server/trustee/main.c $(filter-out tally-server/trustee/main.c,$(wildcard tally-server/trustee/*.c)),$(OFFLINE_AR),$(OFFLINE_LIBS)))
 $(eval $(call program,tally-officer,tally-server/officer/main.c $(filter-out tally-server/officer/main.c,$(wildcard tally-server/officer/*.c tally-server/officer/*/*.c)),$(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(PAPER_LIBS)))
 # Meetings and online elections.  It reads voter lists and prints cards with the officer's code.
-HOST_SRC := $(filter-out %/main.c,$(wildcard tally-server/host/*.c tally-server/host/*/*.c))
+HOST_SRC := $(filter-out %/main.c,$(wildcard tally-server/host/*.c tally-server/host/*/*.c \
+            tally-server/host/*/*/*.c))
 LIBOFFICER := $(BUILD)/lib/libkofficer.a
 $(LIBOFFICER): $(call obj,$(filter-out %/main.c,$(wildcard tally-server/officer/*.c tally-server/officer/*/*.c)))
 $(eval $(call program,kalpis-host,tally-server/host/main.c $(HOST_SRC),$(LIBOFFICER) $(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(PAPER_LIBS) -ledit -lcurl))

@@ -40,7 +40,7 @@ FUZZERS  := $(patsubst tests/fuzz/%.c,$(BUILD)/libfuzzer/%,$(FUZZ_SRC))
 
 # Code under test that lives in a program rather than in an archive.
 SERVER_PARTS := $(call obj,$(filter-out %/main.c tally-server/supervisor/% tally-server/console/%, \
-                $(wildcard tally-server/*/*.c tally-server/*/*/*.c)))
+                $(wildcard tally-server/*/*.c tally-server/*/*/*.c tally-server/host/*/*/*.c)))
 CLIENT_PARTS := $(call obj,$(filter-out %/main.c voter-client/core/% voter-client/web/%, \
                 $(wildcard voter-client/*/*.c voter-client/*/*/*.c)))
 # Install cmocka and valgrind before the first test is compiled.

@@ -9,6 +9,7 @@ WORDS_POT := $(BUILD)/words.pot
 # read them. A running node's log stays in English.
 WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk common/office common/table \
 	tally-server/officer tally-server/officer/* tally-server/host tally-server/host/* \
+	tally-server/host/*/* \
 	tally-server/supervisor tally-server/supervisor/* tally-server/trustee voter-client/kiosk \
 	voter-client/observer voter-client/observer/belenios voter-client/observer/sighting))) \
 	$(addprefix common/,base/cli.c base/fault.c base/file.c base/filetype.c base/file_version.c audit/audit.c \

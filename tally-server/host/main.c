@@ -7,8 +7,8 @@
 #include "crypto/mem.h"
 #include "tally-server/host/api/cmd_api.h"
 #include "tally-server/host/host.h"
-#include "tally-server/host/meeting/meeting.h"
-#include "tally-server/host/meeting/web_service.h"
+#include "tally-server/host/meeting/logic/meeting.h"
+#include "tally-server/host/meeting/web/web_service.h"
 
 #include <string.h>
 

@@ -4,8 +4,8 @@
 #include "tally-server/signin/page.h"
 
 #include "common/words/words.h"
+#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/html.h"
-#include "tally-server/host/online/identifier.h"
 
 #include <stdbool.h>
 #include <string.h>

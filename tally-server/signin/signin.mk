@@ -2,7 +2,7 @@
 SIGNIN_SRC := $(filter-out %/main.c,$(wildcard tally-server/signin/*.c)) \
 	tally-server/console/forward.c \
 	$(addprefix tally-server/host/,dir.c html.c https.c json.c) \
-	$(addprefix tally-server/host/online/,code_store.c identifier.c)
+	$(addprefix tally-server/host/accounts/,code_store.c identifier.c)
 SIGNIN_LIBS := -lcjose -lcrypto -lcurl -lmicrohttpd -ljansson -pthread $(SIGNER_LIBS)
 $(eval $(call program,kalpis-signin,tally-server/signin/main.c $(SIGNIN_SRC),$(OFFLINE_AR),$(SIGNIN_LIBS)))
 

@@ -6,7 +6,7 @@
 #include "common/text/hex.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
-#include "tally-server/host/online/identifier.h"
+#include "tally-server/host/accounts/identifier.h"
 
 #include <cjose/cjose.h>
 #include <openssl/core_names.h>

@@ -7,7 +7,7 @@
 #include "common/base/clock.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tally-server/host/online/identifier.h"
+#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/signin/page.h"
 
 #include <stdlib.h>

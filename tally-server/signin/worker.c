@@ -8,9 +8,9 @@
 #include "common/http/envelope.h"
 #include "common/text/text.h"
 #include "crypto/mem.h"
+#include "tally-server/host/accounts/code_store.h"
+#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/https.h"
-#include "tally-server/host/online/code_store.h"
-#include "tally-server/host/online/identifier.h"
 #include "tally-server/signin/attempt.h"
 #include "tally-server/signin/token.h"
 

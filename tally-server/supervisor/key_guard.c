@@ -9,8 +9,8 @@
 
 #include "common/base/broker.h"
 #include "common/base/sandbox.h"
+#include "tally-server/host/accounts/code_store.h"
 #include "tally-server/host/layout.h"
-#include "tally-server/host/online/code_store.h"
 #include "tally-server/host/program.h"
 
 #include <fcntl.h>

@@ -10,8 +10,8 @@
 #include "common/base/conf.h"
 #include "crypto/box.h"
 #include "tally-server/host/dir.h"
-#include "tally-server/host/online/smtp.h"
-#include "tally-server/host/online/throttle.h"
+#include "tally-server/host/mail/smtp.h"
+#include "tally-server/host/mail/throttle.h"
 
 #define SETTINGS_HOME "/var/lib/kalpis-server"
 #define SETTINGS_RUN  "/run/kalpis-server"

@@ -5,11 +5,11 @@
  * Every question that is added can be shown and voted on, and the saved meeting can be read again.
  */
 #include "crypto/mem.h"
-#include "tally-server/host/meeting/agenda.h"
-#include "tally-server/host/meeting/agenda_file.h"
-#include "tally-server/host/meeting/chair.h"
-#include "tally-server/host/meeting/state.h"
-#include "tally-server/host/meeting/terminal_view.h"
+#include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/agenda_file.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/terminal/terminal_view.h"
 #include "tests/fuzz/printable.h"
 #include "tests/unit/lib/scratch.h"
 

@@ -3,9 +3,9 @@
  *
  * Shown: what is read can be shown and voted on, and is the same when it is written and read again.
  */
-#include "tally-server/host/meeting/agenda.h"
-#include "tally-server/host/meeting/members.h"
-#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/state.h"
 #include "tests/unit/lib/must.h"
 
 #include <string.h>

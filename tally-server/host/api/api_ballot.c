@@ -10,7 +10,7 @@
 #include "common/text/unicode.h"
 #include "common/words/words.h"
 #include "tally-server/host/api/api_reader.h"
-#include "tally-server/host/online/test_ballot.h"
+#include "tally-server/host/online/service/test_ballot.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <fnmatch.h>

@@ -15,8 +15,8 @@
 #include "tally-server/host/api/api_schema.h"
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
-#include "tally-server/host/online/reissue.h"
-#include "tally-server/host/online/sign_in.h"
+#include "tally-server/host/online/members/reissue.h"
+#include "tally-server/host/online/members/sign_in.h"
 
 #include <stdlib.h>
 #include <string.h>

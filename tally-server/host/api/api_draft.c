@@ -11,9 +11,9 @@
 #include "tally-server/host/api/api_list.h"
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
-#include "tally-server/host/online/mail.h"
-#include "tally-server/host/online/notices.h"
-#include "tally-server/host/online/test_ballot.h"
+#include "tally-server/host/online/mail/mail.h"
+#include "tally-server/host/online/mail/notices.h"
+#include "tally-server/host/online/service/test_ballot.h"
 #include "tally-server/host/partner_list.h"
 
 #include <stdlib.h>

@@ -5,12 +5,12 @@
 #include "tally-server/host/api/api_orders.h"
 
 #include "common/words/words.h"
+#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_files.h"
 #include "tally-server/host/api/api_state.h"
-#include "tally-server/host/online/actions.h"
-#include "tally-server/host/online/identifier.h"
-#include "tally-server/host/online/letters.h"
+#include "tally-server/host/online/members/letters.h"
+#include "tally-server/host/online/service/actions.h"
 
 #include <string.h>
 

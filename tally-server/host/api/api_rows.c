@@ -15,7 +15,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_suspects.h"
-#include "tally-server/host/online/members_import.h"
+#include "tally-server/host/online/members/members_import.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/voters.h"
 

@@ -9,8 +9,8 @@
 #ifndef KALPIS_HOST_API_API_ROWS_H
 #define KALPIS_HOST_API_API_ROWS_H
 
+#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/api/api_reader.h"
-#include "tally-server/host/online/identifier.h"
 
 struct api_rows_input {
 	const char *name;                  /* of the file; "" for pasted rows */

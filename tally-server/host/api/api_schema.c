@@ -5,7 +5,7 @@
 #include "tally-server/host/api/api_schema.h"
 
 #include "common/table/limit.h"
-#include "tally-server/host/online/identifier.h"
+#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/officer/register/columns.h"
 
 #include <string.h>

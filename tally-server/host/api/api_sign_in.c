@@ -4,7 +4,7 @@
 #include "tally-server/host/api/api_sign_in.h"
 
 #include "tally-server/host/api/api_list.h"
-#include "tally-server/host/online/sign_in.h"
+#include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/officer/register/register.h"
 
 /* Returns the draft's provider as the operator offers it, or NULL. */

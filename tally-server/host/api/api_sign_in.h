@@ -9,8 +9,8 @@
 #define KALPIS_HOST_API_API_SIGN_IN_H
 
 #include "common/table/table.h"
+#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/api/api.h"
-#include "tally-server/host/online/identifier.h"
 
 /* Stores the draft's provider, and reads the member list again, if the provider has changed. */
 MUST_USE enum status api_sign_in_follow(struct api *a, struct fault *fault);

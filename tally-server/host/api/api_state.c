@@ -9,8 +9,8 @@
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_files.h"
 #include "tally-server/host/api/api_sign_in.h"
-#include "tally-server/host/online/delivery.h"
-#include "tally-server/host/online/sign_in.h"
+#include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/partners/awaited.h"
 
 #include <stdlib.h>

@@ -13,7 +13,7 @@
 #include "tally-server/host/api/api_orders.h"
 #include "tally-server/host/api/api_schema.h"
 #include "tally-server/host/api/api_state.h"
-#include "tally-server/host/meeting/web_api.h"
+#include "tally-server/host/meeting/web/web_api.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -5,7 +5,7 @@
 
 #include "common/desk/talk.h"
 #include "common/words/words.h"
-#include "tally-server/host/online/tools.h"
+#include "tally-server/host/system/tools.h"
 
 #include <string.h>
 

@@ -6,8 +6,8 @@
 
 #include "common/base/alloc.h"
 #include "crypto/mem.h"
-#include "tally-server/host/online/amendments.h"
-#include "tally-server/host/online/test_ballot.h"
+#include "tally-server/host/online/service/amendments.h"
+#include "tally-server/host/online/service/test_ballot.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -10,8 +10,8 @@
 #define KALPIS_HOST_ONLINE_HOSTED_H
 
 #include "tally-server/host/layout.h"
-#include "tally-server/host/online/smtp.h"
-#include "tally-server/host/online/throttle.h"
+#include "tally-server/host/mail/smtp.h"
+#include "tally-server/host/mail/throttle.h"
 
 /* Paths from the settings folder. The password lies outside it, because the API process can read
  * the whole folder. */

@@ -10,7 +10,7 @@
 
 #include "common/office/auto_record.h"
 #include "tally-server/host/api/api.h"
-#include "tally-server/host/online/papers.h"
+#include "tally-server/host/online/service/papers.h"
 #include "tally-server/host/uploads.h"
 #include "tally-server/officer/operations/proposal.h"
 

@@ -8,7 +8,7 @@
 #include "common/text/text.h"
 #include "crypto/hash.h"
 #include "crypto/rng.h"
-#include "tally-server/host/online/home.h"
+#include "tally-server/host/system/home.h"
 
 #include <jansson.h>
 #include <stdlib.h>

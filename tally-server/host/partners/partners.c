@@ -9,7 +9,7 @@
 #include "common/office/office.h"
 #include "common/words/words.h"
 #include "tally-server/host/api/api.h"
-#include "tally-server/host/online/setup.h"
+#include "tally-server/host/online/setup/setup.h"
 
 #include <jansson.h>
 #include <stdlib.h>

@@ -6,7 +6,7 @@
 #include "common/base/clock.h"
 #include "common/text/hex.h"
 #include "crypto/hash.h"
-#include "tally-server/host/online/tools.h"
+#include "tally-server/host/system/tools.h"
 
 #include <errno.h>
 #include <fcntl.h>

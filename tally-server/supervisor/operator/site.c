@@ -5,9 +5,9 @@
 
 #include "common/base/clock.h"
 #include "common/desk/talk.h"
-#include "tally-server/host/online/caddy.h"
-#include "tally-server/host/online/home.h"
-#include "tally-server/host/online/tools.h"
+#include "tally-server/host/system/caddy.h"
+#include "tally-server/host/system/home.h"
+#include "tally-server/host/system/tools.h"
 
 #include <netdb.h>
 #include <stdlib.h>

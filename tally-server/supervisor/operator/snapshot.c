@@ -8,7 +8,7 @@
 #include "common/base/crash.h"
 #include "common/text/hex.h"
 #include "crypto/hash.h"
-#include "tally-server/host/online/tools.h"
+#include "tally-server/host/system/tools.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -5,8 +5,8 @@
 #include "tally-server/supervisor/signin/profiles.h"
 
 #include "common/text/text.h"
+#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/https.h"
-#include "tally-server/host/online/identifier.h"
 
 #include <string.h>
 

@@ -5,8 +5,8 @@
 #include "tally-server/supervisor/signin/relay.h"
 
 #include "common/base/clock.h"
-#include "tally-server/host/online/code_store.h"
-#include "tally-server/host/online/identifier.h"
+#include "tally-server/host/accounts/code_store.h"
+#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/signin/worker.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/folders.h"

@@ -4,8 +4,8 @@
  */
 #include "tests/unit/server/club/club.h"
 
-#include "tally-server/host/meeting/minutes.h"
-#include "tally-server/host/meeting/state.h"
+#include "tally-server/host/meeting/logic/minutes.h"
+#include "tally-server/host/meeting/logic/state.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,0 +1,44 @@
+/*
+ * identifier.h: the text by which an identity provider knows a member, such as an email address or
+ * a national number (docs/spec/sign-in.md §3).
+ *
+ * The member list and the provider's claim both pass through identifier_check, and are then
+ * compared byte by byte. Nothing here opens a file.
+ */
+#ifndef KALPIS_HOST_ACCOUNTS_IDENTIFIER_H
+#define KALPIS_HOST_ACCOUNTS_IDENTIFIER_H
+
+#include "common/base/fault.h"
+#include "tally-server/host/json.h"
+
+#include <jansson.h>
+#include <regex.h>
+#include <stdbool.h>
+
+enum { IDENTIFIER_BYTES = 256 };
+
+struct identifier_rule {
+	json_t *provider;   /* the API's Provider object; NULL: the election has no sign-in */
+	bool is_email, has_pattern;
+	regex_t pattern;
+};
+
+/* Keeps a reference to the provider. ST_FORMAT: its pattern is invalid. Call identifier_rule_free
+ * afterwards, also after a failure. */
+MUST_USE enum status identifier_rule_init(struct identifier_rule *out, json_t *provider,
+                                          struct fault *fault);
+void identifier_rule_free(struct identifier_rule *rule);
+
+/*
+ * Checks an identifier, and copies it. In an email address, ASCII letters become lower case;
+ * nothing else is changed. ST_NOT_FOUND: it is an address outside the provider's domains.
+ * ST_FORMAT: it is invalid. After a failure, out is "".
+ */
+MUST_USE enum status identifier_check(char out[static IDENTIFIER_BYTES],
+                                      const struct identifier_rule *rule, const char *text,
+                                      struct fault *fault);
+
+/* Whether `word` is one of the space-separated words of `list`. */
+bool identifier_is_among(const char *list, const char *word);
+
+#endif

@@ -1,0 +1,390 @@
+/*
+ * agenda.c: builds, validates and shows the questions of a meeting.
+ */
+#include "tally-server/host/meeting/logic/agenda.h"
+
+#include "common/define/rule_words.h"
+#include "common/text/fold.h"
+#include "common/text/number.h"
+#include "common/text/text.h"
+#include "tally-server/host/meeting/logic/amendments.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/fonts.h"
+#include "tally-server/host/meeting/logic/keywords.h"
+#include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/outcomes.h"
+#include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/rules.h"
+#include "tally-server/host/meeting/logic/seats.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/logic/trustees.h"
+
+#include <stdio.h>
+#include <string.h>
+
+const char *const HERE_BASE_WORDS[HERE_BASES] = {
+	[BASE_VOTES] = WORDS("of the votes cast"),
+	[BASE_BALLOTS] = WORDS("of all ballots, blank ones too"),
+	[BASE_CARDS] = WORDS("of those present"), [BASE_ROLL] = WORDS("of all members"),
+};
+
+const char *const HERE_COUNT_WORDS[HERE_COUNTS] = {
+	[HERE_HEADS] = WORDS("by heads"), [HERE_SHARES] = WORDS("by shares"),
+	[HERE_BOTH] = WORDS("by heads and by shares: both must agree"),
+};
+
+const char *here_rule(const struct here_question *q)
+{
+	static char text[HERE_NAME];
+
+	if (q->is_ranked)
+		return talk_word("by first and next choices");
+	if (q->rules.method != METHOD_NONE)
+		return talk_word("seats in proportion to votes");
+	if (q->needed == NEEDED_MOST)
+		return talk_word(RULE_NEEDED_WORDS[NEEDED_MOST]);
+	(void)snprintf(text, sizeof(text), "%s %s", talk_word(RULE_NEEDED_WORDS[q->needed]),
+	               talk_word(HERE_BASE_WORDS[q->base]));
+	return text;
+}
+
+void here_subject(char out[static HERE_SUBJECT], const struct here_question *q)
+{
+	const char *text = q->text;
+	char before[2][HERE_NAME];
+
+	(void)snprintf(before[0], HERE_NAME, talk_word("Run-off: %.*s"), 0, "");
+	(void)snprintf(before[1], HERE_NAME, talk_word("Another vote: %.*s"), 0, "");
+	for (unsigned int i = 0; i < 2; i++)
+		if (strncmp(text, before[i], strlen(before[i])) == 0)
+			text += strlen(before[i]);
+	(void)snprintf(out, HERE_SUBJECT, "%.*s", (int)text_fit(text, strlen(text), HERE_SUBJECT - 1),
+	               text);
+}
+
+/* --- building a question ---------------------------------------------------------------------- */
+
+/* Is the first word of `text`, after any item number, in the space-separated list `words`? */
+static bool begins_with(const char *text, const char *words)
+{
+	char folded[FOLD_BYTES], first[FOLD_BYTES + 2];
+	const char *word = folded;
+
+	fold_words(folded, strncmp(text, "¿", strlen("¿")) == 0 ? text + strlen("¿") : text);
+	word += strspn(word, "0123456789 ");
+	(void)snprintf(first, sizeof(first), " %.*s ", (int)strcspn(word, " "), word);
+	return strstr(words, first) != NULL;
+}
+
+bool here_asks_for_things(const char *text)
+{
+	return begins_with(text, " where when how wo wohin wann wie ou quand combien donde adonde "
+	                         "cuando cuanto ");
+}
+
+bool here_asks_for_names(const char *text)
+{
+	return strchr(text, '?') != NULL &&
+	       (here_asks_for_things(text) ||
+	        begins_with(text, " who whom which what wer wen was welche welcher welches qui quel "
+	                          "quelle quien quienes cual "));
+}
+
+const char *here_skip_bullet(const char *line)
+{
+	/* U+F0B7 and U+F0A7 are the bullets of Word's symbol fonts. */
+	static const char *const BULLETS[] = { "-", "*", "+ ", "•", "◦", "‣", "⁃", "·", "▪", "■", "●",
+	                                       "○", "–", "—", "−", "‐", "‑", "\uf0b7", "\uf0a7" };
+
+	for (size_t i = 0; i < sizeof(BULLETS) / sizeof(BULLETS[0]); i++) {
+		const size_t len = strlen(BULLETS[i]);
+
+		if (strncmp(line, BULLETS[i], len) == 0)
+			return line + len + strspn(line + len, " \t");
+	}
+	return line;
+}
+
+/* Names that differ only in case or accents count as duplicates. */
+static bool is_named(const struct here_question *q, const char *name)
+{
+	for (unsigned int i = 0; i < q->names; i++)
+		if (fold_is_same(q->name[i], name)) {
+			chair_say(TALK_WAIT, "%s is listed twice.", name);
+			return true;
+		}
+	return false;
+}
+
+bool here_add_name(struct here_question *q, const char *name)
+{
+	const size_t len = strlen(name);
+
+	if (len == 0)
+		return true;
+	if (text_flaw(name, len, NULL) != TEXT_FINE) {
+		chair_say(TALK_WAIT, "Name %u contains a character that cannot be shown. Type it again "
+		          "instead of pasting it.", q->names + 1);
+		return false;
+	}
+	if (q->names == HERE_OPTIONS || len >= HERE_NAME) {
+		chair_say(TALK_WAIT, "A question can have at most %d names, each of at most %d characters.",
+		          HERE_OPTIONS, HERE_NAME - 1);
+		return false;
+	}
+	if (is_named(q, name))
+		return false;
+	memcpy(q->name[q->names++], name, len + 1);
+	return true;
+}
+
+/* Appends the only candidate's name to the question, if it fits. */
+static void put_name(struct here_question *q)
+{
+	char text[HERE_TEXT];
+	int len = snprintf(text, sizeof(text), "%s %s", q->text, q->candidate);
+
+	if (strstr(q->text, q->candidate) == NULL && len > 0 && (size_t)len < sizeof(text))
+		memcpy(q->text, text, (size_t)len + 1);
+}
+
+void here_make_motion(struct here_question *q)
+{
+	if (q->names == 1) {
+		memcpy(q->candidate, q->name[0], HERE_NAME);
+		put_name(q);
+	}
+	q->is_motion = true;
+	q->is_ranked = false;
+	q->names = 2;
+	(void)snprintf(q->name[0], HERE_NAME, "%s", talk_word("Yes"));
+	(void)snprintf(q->name[1], HERE_NAME, "%s", talk_word("No"));
+}
+
+static bool is_abstention(const char *name)
+{
+	return here_is_word(name, WORDS("Abstain")) || here_is_word(name, WORDS("Abstention")) ||
+	       here_is_word(name, WORDS("Abstentions")) || here_is_word(name, WORDS("Blank"));
+}
+
+void here_detect_motion(struct here_question *q)
+{
+	unsigned int yes = 0, no = 0, blank = 0;
+
+	for (unsigned int i = 0; i < q->names; i++) {
+		const bool is_word = strlen(q->name[i]) > 1;   /* "J" and "N" may be options */
+
+		yes += is_word && here_is_yes(q->name[i]);
+		no += is_word && here_is_no(q->name[i]);
+		blank += is_abstention(q->name[i]);
+	}
+	if (q->is_motion || (q->names > 1 && (yes != 1 || no != 1 || 2 + blank != q->names)))
+		return;
+	if (q->names == 1)
+		chair_say(TALK_PLAIN, "With only one candidate, members vote yes or no on %s.", q->name[0]);
+	else if (q->names > 1)
+		q->seats = 1;
+	here_make_motion(q);
+}
+
+enum outcome_needed here_usual_majority(unsigned int seats)
+{
+	return seats > 1 ? NEEDED_MOST : NEEDED_HALF;
+}
+
+bool here_counts_choices(const struct here_question *q)
+{
+	return q->rules.method != METHOD_NONE || q->rules.budget > 0;
+}
+
+/* --- showing a question ----------------------------------------------------------------------- */
+
+static const char *tie_rule(const struct here_question *q)
+{
+	if (q->is_lot)
+		return talk_word("drawing lots");
+	return here_has_plurality_runoff(q) ? talk_word("a run-off, in which most votes win") :
+	       talk_word("a run-off");
+}
+
+void here_show_question(const struct here *h, const struct here_question *q)
+{
+	chair_gap();
+	chair_say(TALK_LIST, "1 %s: %s", talk_word("Question"), q->text);
+	if (q->is_motion)
+		chair_say(TALK_LIST, "2 %s: %s", talk_word("Answers"), talk_word("yes, no, or a blank "
+		                                                                 "vote"));
+	else
+		chair_say(TALK_LIST, "2 %s:", q->has_things ? talk_word("Options (not people)") :
+		          talk_word("Names"));
+	for (unsigned int i = 0; !q->is_motion && i < q->names; i++)
+		chair_say(TALK_LIST, "    %s%s", q->name[i], here_is_trustee(h, q->name[i]) ?
+		          talk_word(" (is also a trustee!)") : "");
+	if (!q->is_motion)
+		chair_say(TALK_LIST, "3 %s: %u", here_counts_choices(q) ?
+		          talk_word("Choices per member") : talk_word("Seats"), q->seats);
+	chair_say(TALK_LIST, "4 %s: %s", talk_word("Needed"), here_rule(q));
+	if (q->is_ranked) {
+		/* The ballot has one rank fewer than names (ranked.md 4.1). */
+		chair_say(TALK_LIST, "    %s", talk_word("If a member ranks all names but one, that one is "
+		                                         "last."));
+		return;
+	}
+	if (q->quorum == 0)
+		chair_say(TALK_LIST, "5 %s: %s", talk_word("Quorum"), talk_word("not required"));
+	else
+		chair_say(TALK_LIST, "5 %s: %u", talk_word("Quorum"), q->quorum);
+	if (!q->is_motion)
+		chair_say(TALK_LIST, "6 %s: %s", talk_word("In case of a tie"), tie_rule(q));
+	if (here_has_shares(h))
+		chair_say(TALK_LIST, "7 %s: %s", talk_word("Counted"), talk_word(HERE_COUNT_WORDS[q->by]));
+}
+
+void here_warn_about(const struct here *h, const struct here_question *q)
+{
+	here_check_font(q->text);
+	for (unsigned int i = 0; i < q->names; i++) {
+		here_check_font(q->name[i]);
+		if (here_is_trustee(h, here_person(q, i)))
+			chair_say(TALK_WAIT, "%s is both a candidate and a trustee.", here_person(q, i));
+	}
+	if (q->is_motion && q->candidate[0] == '\0' && here_asks_for_names(q->text))
+		chair_say(TALK_WAIT, "\"%s\" has no names, so members can only vote yes or no.", q->text);
+}
+
+/* --- the agenda ------------------------------------------------------------------------------- */
+
+struct here_question *here_find_question(struct here *h, const char *number)
+{
+	uint64_t at;
+
+	return number_decode(&at, number, strlen(number), h->questions) == ST_OK && at > 0 ?
+	       &h->question[at - 1] : NULL;
+}
+
+bool here_has_room(const struct here *h)
+{
+	if (h->questions == HERE_QUESTIONS)
+		chair_say(TALK_WAIT, "A meeting can have at most %d questions.", HERE_QUESTIONS);
+	return h->questions < HERE_QUESTIONS;
+}
+
+bool here_check_question(const struct here *h, const struct here_question *q)
+{
+	if (q->text[0] == '\0' || text_check(q->text, strlen(q->text), HERE_TEXT - 1) != ST_OK)
+		chair_say(TALK_WAIT, "Please type ordinary text of at most %zu characters.",
+		          (size_t)HERE_TEXT - 1);
+	else if (q->names < 2 || q->seats == 0 ||
+	         q->seats + q->is_ranked > (q->is_motion ? 1 : q->names))
+		chair_say(TALK_WAIT, "\"%s\" has too few names for its number of seats.", q->text);
+	else if ((q->by != HERE_HEADS && (!here_has_shares(h) || q->base == BASE_CARDS)) ||
+	         (q->is_ranked && (q->quorum > 0 || q->by != HERE_HEADS)) ||
+	         (q->needed == NEEDED_MOST && q->base != BASE_VOTES))
+		chair_say(TALK_WAIT, "The settings of \"%s\" cannot be used together or with this list of "
+		          "members.", q->text);
+	else
+		return here_check_rules(h, q);
+	return false;
+}
+
+enum status here_add_question(struct here *h, const struct here_question *draft,
+                              struct fault *fault)
+{
+	struct here_question *q = &h->question[h->questions];
+
+	if (!here_has_room(h) || !here_check_question(h, draft))
+		return ST_AGAIN;
+	*q = *draft;
+	h->questions++;
+	here_join_office(h, q);
+	if (here_fits_office(h, q))
+		return here_save(h, fault);
+	h->questions--;
+	chair_say(TALK_PLAIN, "The agenda was not changed.");
+	return ST_AGAIN;
+}
+
+enum status here_change_question(struct here *h, struct here_question *q,
+                                 const struct here_question *changed, struct fault *fault)
+{
+	static struct here_question before;
+
+	before = *q;
+	*q = *changed;
+	if (q->amends != 0 && (!q->is_motion || strcmp(before.text, q->text) != 0)) {
+		chair_say(TALK_WAIT, "The wording of an amendment cannot be changed. Drop it, and add "
+		          "another.");
+	} else if (here_check_question(h, q) && here_fits_office(h, q)) {
+		here_record_rewording(h, q, before.text);
+		return here_save(h, fault);
+	}
+	*q = before;
+	chair_say(TALK_PLAIN, "The agenda was not changed.");
+	return ST_OK;
+}
+
+enum status here_drop_question(struct here *h, struct here_question *q, struct fault *fault)
+{
+	q->state = HERE_DROPPED;
+	for (struct here_question *other = h->question; other < h->question + h->questions; other++)
+		if (other->amends == here_number(h, q) && other->state == HERE_READY)
+			other->state = HERE_DROPPED;
+	chair_say(TALK_OK, "Question %u was taken off the agenda.", here_number(h, q));
+	return here_save(h, fault);
+}
+
+static unsigned int exchange(unsigned int number, unsigned int a, unsigned int b)
+{
+	return number == a ? b : number == b ? a : number;
+}
+
+/* Only questions that await their first vote can move. A decided question's number is part of its
+ * contest id, and a run-off or repeated vote must stay after the election that it continues. */
+enum status here_swap_questions(struct here *h, struct here_question *a, struct here_question *b,
+                                struct fault *fault)
+{
+	static struct here_question kept;
+	const unsigned int first = here_number(h, a), second = here_number(h, b);
+
+	if (a->state != HERE_READY || b->state != HERE_READY || a->office != 0 || b->office != 0) {
+		chair_say(TALK_WAIT, "Only questions that are waiting for their first vote can be moved.");
+		return ST_AGAIN;
+	}
+	kept = *a;
+	*a = *b;
+	*b = kept;
+	for (struct here_question *q = h->question; q < h->question + h->questions; q++)
+		q->amends = exchange(q->amends, first, second);
+	for (struct here_event *e = h->event; e < h->event + h->events; e++)
+		e->question = exchange(e->question, first, second);
+	return here_save(h, fault);
+}
+
+unsigned int here_number(const struct here *h, const struct here_question *q)
+{
+	return (unsigned int)(q - h->question) + 1;
+}
+
+unsigned int here_ready(const struct here *h)
+{
+	unsigned int count = 0;
+
+	for (unsigned int i = 0; i < h->questions; i++)
+		count += h->question[i].state == HERE_READY;
+	return count;
+}
+
+void here_list(const struct here *h)
+{
+	chair_gap();
+	chair_say(TALK_PLAIN, "%s: %u of %u cards are in use.", h->title, here_out(h), h->members);
+	for (unsigned int i = 0; i < h->questions; i++) {
+		const struct here_question *q = &h->question[i];
+
+		if (q->state == HERE_DROPPED)
+			continue;
+		chair_say(TALK_LIST, "%u %s", i + 1, q->text);
+		chair_say(TALK_LIST, "    %s", q->said[0] != '\0' ? here_outcome(h, q) :
+		          talk_word("not voted on yet"));
+	}
+}

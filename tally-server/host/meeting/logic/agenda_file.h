@@ -1,0 +1,15 @@
+/*
+ * agenda_file.h: reads an agenda from a text file.
+ */
+#ifndef KALPIS_HOST_MEETING_LOGIC_AGENDA_FILE_H
+#define KALPIS_HOST_MEETING_LOGIC_AGENDA_FILE_H
+
+#include "tally-server/host/meeting/logic/meeting.h"
+
+/* Appends the file's questions.  If it is refused, the chair is told why, nothing is added, and
+ * the result is still ST_OK. */
+MUST_USE enum status here_read_agenda(struct here *h, const char *path, struct fault *fault);
+/* Like here_read_agenda, but parses UTF-8 text, which it modifies. */
+MUST_USE enum status here_paste_agenda(struct here *h, char *text, struct fault *fault);
+
+#endif

@@ -1,0 +1,28 @@
+/*
+ * amendments.h: an amendment is a motion of its own, which rewords another motion if it is carried.
+ *
+ * Invariant: a motion is not voted on while one of its amendments is undecided.
+ */
+#ifndef KALPIS_HOST_MEETING_LOGIC_AMENDMENTS_H
+#define KALPIS_HOST_MEETING_LOGIC_AMENDMENTS_H
+
+#include "tally-server/host/meeting/logic/meeting.h"
+
+/* Returns true for a motion that awaits its vote, elects nobody, and is not itself an amendment.
+ * Otherwise tells the chair and returns false. */
+bool here_may_amend(const struct here_question *motion);
+/* wording is the motion's whole new text.  ST_AGAIN: the chair has been told why it is refused. */
+MUST_USE enum status here_add_amendment(struct here *h, const struct here_question *motion,
+                                        const char *wording, struct fault *fault);
+/* If an amendment to q is still undecided, tells the chair and returns false. */
+bool here_has_final_wording(const struct here *h, const struct here_question *q);
+/* Records a change of q->text for the minutes, if it differs from `before`, the earlier text. */
+void here_record_rewording(struct here *h, const struct here_question *q, const char *before);
+/* If q is an amendment whose motion still awaits its vote, updates the motion's text to match q's
+ * outcome. Call it whenever an outcome has been recorded or corrected. */
+void here_apply_amendment(struct here *h, const struct here_question *q);
+/* Is q, which must be decided, an amendment whose motion has since been opened, decided, dropped or
+ * reworded? */
+bool here_is_overtaken(const struct here *h, const struct here_question *q);
+
+#endif

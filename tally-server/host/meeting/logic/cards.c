@@ -1,0 +1,474 @@
+/*
+ * cards.c: each member has one code for all votes of the meeting.  Reserve codes serve for lost
+ * cards and new members.
+ *
+ * The file `codes` has one line for each card, in the order of their numbers.  When a card is
+ * lost, its line is replaced by a reserve code.
+ */
+#include "tally-server/host/meeting/logic/cards.h"
+
+#include "common/base/alloc.h"
+#include "common/base/file.h"
+#include "common/define/credential.h"
+#include "common/text/text.h"
+#include "common/words/words.h"
+#include "crypto/mem.h"
+#include "tally-server/host/meeting/logic/card_change.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/documents.h"
+#include "tally-server/host/meeting/logic/fonts.h"
+#include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/phones.h"
+#include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/officer/papers/papers.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define BLOCKED "codes-blocked"
+enum { LINE = CREDENTIAL_CODE_TEXT, CODES_MAX = 2 * HERE_MEMBERS * LINE };
+
+/* --- codes ----------------------------------------------------------------------------------- */
+
+static enum status read_codes(const struct here *h, const char *name, char **out, size_t *len)
+{
+	char path[LIMIT_PATH_BYTES];
+	uint8_t *text;
+	enum status st = file_join(path, sizeof(path), h->evening, name);
+
+	if (st != ST_OK || (st = file_read(path, &text, len, CODES_MAX)) != ST_OK)
+		return st;
+	*out = (char *)text;
+	return ST_OK;
+}
+
+static void free_codes(char *codes, size_t len)
+{
+	if (codes != NULL)
+		mem_wipe(codes, len);
+	free(codes);
+}
+
+/* Writes a file of `count` codes: the first `staying` are copied from `stay`, and the rest are
+ * new. */
+static enum status draw(const struct here *h, const char *name, const char *stay,
+                        unsigned int staying, unsigned int count)
+{
+	char path[LIMIT_PATH_BYTES];
+	char *text = mem_secret_alloc((size_t)count * LINE + 1);
+	enum status st = text == NULL ? ST_NO_MEMORY : file_join(path, sizeof(path), h->evening, name);
+
+	if (st == ST_OK && staying > 0)
+		memcpy(text, stay, (size_t)staying * LINE);
+	for (unsigned int i = staying; i < count && st == ST_OK; i++) {
+		struct credential_code code;
+
+		credential_code_generate(&code);
+		credential_code_format(text + (size_t)i * LINE, &code);
+		mem_wipe(&code, sizeof(code));
+		text[(size_t)(i + 1) * LINE - 1] = '\n';
+	}
+	if (st == ST_OK)
+		st = file_write(path, text, (size_t)count * LINE, FILE_REPLACE, FILE_PRIVATE);
+	mem_secret_free(text);
+	return st;
+}
+
+/* Returns the number of reserve cards, including those that have been handed out. */
+static unsigned int count_reserves(const struct here *h)
+{
+	char *codes = NULL;
+	size_t len = 0;
+
+	if (read_codes(h, "reserve-codes", &codes, &len) == ST_OK)
+		mem_wipe(codes, len);
+	free(codes);
+	return (unsigned int)(len / LINE);
+}
+
+enum status here_read_card_code(char out[static CREDENTIAL_CODE_TEXT], const struct here *h,
+                                unsigned int card, struct fault *fault)
+{
+	char *codes = NULL;
+	size_t len = 0;
+	const bool is_read = read_codes(h, "codes", &codes, &len) == ST_OK &&
+	                     len >= (size_t)(card + 1) * LINE;
+
+	if (is_read)
+		(void)snprintf(out, LINE, "%.*s", LINE - 1, codes + (size_t)card * LINE);
+	free_codes(codes, len);
+	return is_read ? ST_OK : fault_set(fault, ST_IO, "the codes of the cards cannot be read");
+}
+
+void here_card_link(char out[static CARD_LINK_BYTES], const struct here *h, const char *code)
+{
+	card_link(out, &(struct manifest){ .remote.gateways = { h->origin } }, 0, code);
+}
+
+/* --- printing --------------------------------------------------------------------------------- */
+
+/* Writes the cards' PDF. They show no election fingerprint, because they are valid in every
+ * round. */
+static enum status write_paper(struct here *h, const struct print_card *cards, unsigned int count,
+                               struct fault *fault)
+{
+	char title[HERE_NAME];
+	struct manifest m = { .title = { .in = { title } }, .languages = { words_spoken_here() },
+	                      .languages_len = 1, .rehearsal = here_is_practice(h) };
+	char path[LIMIT_PATH_BYTES];
+	uint8_t *bytes;
+	size_t len;
+	enum status st;
+
+	memcpy(title, h->title, sizeof(title));
+	here_make_printable(title);
+	if (h->origin[0] != '\0') {
+		m.format = MANIFEST_FORMAT_4;
+		m.remote.gateways[m.remote.gateways_len++] = h->origin;
+		m.remote.help.in[0] = talk_word("Ask the chair of the meeting.");
+	}
+	if ((st = print_cards(&bytes, &len, &m, cards, count, PDF_A4, fault)) != ST_OK)
+		return st;
+	st = here_paper(h, path, HERE_CARDS, bytes, len, fault);
+	mem_wipe(bytes, len);
+	free(bytes);
+	if (st == ST_OK && !h->is_rehearsal)
+		chair_view()->show_cards(path);
+	return st;
+}
+
+enum status here_print_cards(struct here *h, struct fault *fault)
+{
+	static const char *const files[] = { "codes", "reserve-codes" };
+	const unsigned int reserves = count_reserves(h);
+	struct print_card *cards = alloc_zero(h->members + reserves, sizeof(*cards));
+	unsigned int count = 0;
+	enum status st = cards == NULL ? ST_NO_MEMORY : ST_OK;
+
+	for (unsigned int f = 0; f < 2 && st == ST_OK; f++) {
+		unsigned int most = f == 0 ? h->members : reserves;
+		char *codes = NULL;
+		size_t len = 0;
+
+		st = read_codes(h, files[f], &codes, &len);
+		for (unsigned int i = 0; codes != NULL && i < most && (size_t)(i + 1) * LINE <= len; i++) {
+			struct print_card *c = &cards[count++];
+
+			c->number = count;
+			c->style = MANIFEST_NONE;
+			c->is_for_phone_only = h->is_hosted;
+			memcpy(c->code, codes + (size_t)i * LINE, LINE - 1);
+			(void)snprintf(c->note, sizeof(c->note), "%s %u", f == 0 ? talk_word("Card") :
+			               talk_word("Reserve"), i + 1);
+			if (f == 0 && h->is_hosted)
+				(void)snprintf(c->note, sizeof(c->note), "%s %u: %s", talk_word("Card"), i + 1,
+				               h->member[i].label);
+			here_make_printable(c->note);
+		}
+		free_codes(codes, len);
+	}
+	st = st == ST_OK ? write_paper(h, cards, count, fault) :
+	     fault_set(fault, st, "the codes of the cards cannot be read");
+	if (cards != NULL)
+		mem_wipe(cards, (h->members + reserves) * sizeof(*cards));
+	free(cards);
+	return st;
+}
+
+enum status here_make_cards(struct here *h, struct fault *fault)
+{
+	enum status st;
+
+	if (h->has_cards)
+		return ST_OK;
+	if ((st = draw(h, "codes", NULL, 0, h->members)) != ST_OK ||
+	    (st = draw(h, "reserve-codes", NULL, 0, HERE_RESERVES)) != ST_OK)
+		return dir_refuse(&h->dir.home, fault, st, "codes");
+	if ((st = here_print_cards(h, fault)) != ST_OK || (st = here_sign_in(h, fault)) != ST_OK)
+		return st;
+	h->has_cards = true;
+	if (!h->is_rehearsal && !h->is_hosted)
+		chair_say(TALK_PLAIN, "Print the cards and cut them apart. Card 1 is for the first member "
+		          "on your list. Members keep their card for all votes, and you keep the %d "
+		          "reserve cards. The same folder has a sign-in sheet, and projector.html for the "
+		          "projector.", HERE_RESERVES);
+	here_post_outcomes(h, NULL);
+	return here_save(h, fault);
+}
+
+/* Release 62f86bd deleted cards.pdf once the cards were handed out, so if the file still exists,
+ * that step is unfinished. */
+enum status here_resume_cards(const struct here *h, struct fault *fault)
+{
+	const struct chair_choices only_yes = { .allowed = 1 << CHAIR_YES };
+	char path[LIMIT_PATH_BYTES];
+	unsigned int answer;
+	enum status st;
+
+	if (!h->is_single || file_join(path, sizeof(path), h->evening, HERE_CARDS) != ST_OK ||
+	    !file_is_there(path))
+		return ST_OK;
+	chair_view()->show_cards(path);
+	chair_say(TALK_PLAIN, "Cut the cards apart. Give one to each member, and tick off the name on "
+	                      "your list.");
+	if ((st = chair_ask(&answer, ASK_CARDS_OUT, &only_yes, fault)) != ST_OK)
+		return st;
+	here_forget_codes(&h->dir.work);
+	(void)unlink(path);   /* here_end tries again */
+	return ST_OK;
+}
+
+/* --- the roll --------------------------------------------------------------------------------- */
+
+/* An absent member stays on the roll, which is the base for a majority of all members, but with
+ * a random code that is on no card. */
+enum status here_copy_codes(const struct here *h, struct fault *fault)
+{
+	char *codes = NULL, *blocked = NULL;
+	size_t len = 0, blocked_len = 0, used = 0;
+	enum status st = read_codes(h, "codes", &codes, &len);
+
+	if (st == ST_OK && (st = draw(h, BLOCKED, NULL, 0, h->members)) == ST_OK)
+		st = read_codes(h, BLOCKED, &blocked, &blocked_len);
+	for (unsigned int i = 0; i < h->members && st == ST_OK; i++) {
+		const char *from = h->member[i].is_blocked ? blocked : codes;
+
+		if ((size_t)(i + 1) * LINE > len || (size_t)(i + 1) * LINE > blocked_len)
+			st = ST_INCOMPLETE;
+		else if (!h->member[i].is_apart) {
+			memmove(codes + used, from + (size_t)i * LINE, LINE);
+			used += LINE;
+		}
+	}
+	if (st == ST_OK)
+		st = file_write(dir_path(&h->dir.work, LAYOUT_CODES).text, codes, used, FILE_REPLACE,
+		                FILE_PRIVATE);
+	free_codes(codes, len);
+	free_codes(blocked, blocked_len);
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "the codes of the cards cannot be read");
+}
+
+/* Makes the most recently taken reserve code the code of card `at`, which may be a new card at the
+ * end. If a vote is open, its roll is changed first. */
+static enum status give_reserve(struct here *h, unsigned int at, struct fault *fault)
+{
+	char path[LIMIT_PATH_BYTES], *codes = NULL, *reserve = NULL, *grown = NULL;
+	size_t len = 0, reserve_len = 0, whole = (size_t)(at + 1) * LINE;
+	enum status st = read_codes(h, "codes", &codes, &len);
+
+	if (st == ST_OK)
+		st = read_codes(h, "reserve-codes", &reserve, &reserve_len);
+	if (st == ST_OK && reserve_len < (size_t)h->reserves * LINE)
+		st = ST_INCOMPLETE;
+	if (st == ST_OK && (grown = realloc(codes, (len > whole ? len : whole) + 1)) == NULL)
+		st = ST_NO_MEMORY;
+	if (st != ST_OK)
+		(void)fault_set(fault, st, "the codes of the cards cannot be read");
+	if (st == ST_OK) {
+		const char *code = reserve + (size_t)(h->reserves - 1) * LINE;
+
+		codes = grown;
+		if (h->is_open && at < h->members && !h->member[at].is_apart && !h->member[at].is_blocked)
+			st = here_swap(h, codes + (size_t)at * LINE, code, fault);
+		memcpy(codes + (size_t)at * LINE, code, LINE);
+		len = len > whole ? len : whole;
+		if (st == ST_OK && (st = file_join(path, sizeof(path), h->evening, "codes")) == ST_OK &&
+		    (st = file_write(path, codes, len, FILE_REPLACE, FILE_PRIVATE)) != ST_OK)
+			(void)fault_set(fault, st, "the folder %s cannot be written", h->evening);
+		mem_wipe(codes, len);
+		mem_wipe(reserve, reserve_len);
+	}
+	free(codes);
+	free(reserve);
+	return st;
+}
+
+/* --- lost cards, new members and attendance --------------------------------------------------- */
+
+/* Appends more reserve cards to the existing `count`, and writes the cards' file again. */
+static enum status make_reserves(struct here *h, unsigned int count, struct fault *fault)
+{
+	char *codes = NULL;
+	size_t len = 0;
+	enum status st = read_codes(h, "reserve-codes", &codes, &len);
+
+	if (st == ST_OK)
+		st = draw(h, "reserve-codes", codes, count, count + HERE_RESERVES);
+	if (st != ST_OK) {
+		(void)fault_set(fault, st, "the folder %s cannot be written", h->evening);
+	} else {
+		chair_say(TALK_PLAIN, "The reserve cards ran out, so %d more were added at the end of the "
+		                      "file. Print only those: all other cards stay valid.", HERE_RESERVES);
+		if ((st = here_print_cards(h, fault)) != ST_OK)   /* unprinted codes must not be used */
+			(void)draw(h, "reserve-codes", codes, count, count);
+	}
+	free_codes(codes, len);
+	return st;
+}
+
+/* Takes the next reserve card. It is marked as taken before it is used, so that a crash cannot give
+ * one code to two people. ST_AGAIN: no reserve card is left. */
+static enum status take_reserve(struct here *h, struct fault *fault)
+{
+	const unsigned int count = count_reserves(h);
+	enum status st = ST_OK;
+
+	if (h->reserves + HERE_RESERVES > HERE_MEMBERS) {
+		chair_say(TALK_WAIT, "There is no reserve card left.");
+		return ST_AGAIN;
+	}
+	if (h->reserves >= count && (st = make_reserves(h, count, fault)) != ST_OK)
+		return st;
+	h->is_committed = true;
+	h->reserves++;
+	return here_save(h, fault);
+}
+
+enum status here_replace_card(struct here *h, unsigned int card, struct fault *fault)
+{
+	const unsigned int at = card + 1;
+	const struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO, .number = at,
+	                                       .subject = h->member[card].label };
+	unsigned int answer;
+	enum status st = chair_ask(&answer, ASK_REPLACE_CARD, &choices, fault);
+
+	if (st != ST_OK || answer == CHAIR_NO)
+		return st;
+	if ((st = take_reserve(h, fault)) != ST_OK)
+		return st == ST_AGAIN ? ST_OK : st;
+	st = give_reserve(h, card, fault);
+	if (st == ST_DUPLICATE) {
+		if (h->is_hosted)
+			chair_say(TALK_WAIT, "Card %u has voted in this vote already. If its owner voted, "
+			          "replace it after the count. If not, somebody else knows the code: stop the "
+			          "vote without counting, and then replace the card.", at);
+		else
+			chair_say(TALK_WAIT, "Card %u has voted in this vote already. If its owner has not, "
+			          "somebody else knows the code: cancel the vote with stop, then type lost %u "
+			          "again.", at, at);
+		h->reserves--;
+		return here_save(h, fault);
+	}
+	if (st != ST_OK)
+		return st;
+	here_note(h, "Reserve card %u took the place of card %u, of %s.", h->reserves, at,
+	          h->member[card].label);
+	chair_say(TALK_OK, "Reserve card %u takes the place of card %u, of %s. The old card no "
+	                   "longer works.", h->reserves, at, h->member[card].label);
+	return here_save(h, fault);
+}
+
+static void copy_name(char out[static HERE_NAME], const char *name)
+{
+	(void)snprintf(out, HERE_NAME, "%.*s", (int)text_fit(name, strlen(name), HERE_NAME - 1), name);
+	text_mask(out);
+}
+
+enum status here_admit_member(struct here *h, const char *typed, uint32_t shares,
+                              struct fault *fault)
+{
+	char name[HERE_NAME];
+	enum status st;
+
+	copy_name(name, typed);
+	here_check_font(name);
+	if (h->members == HERE_MEMBERS)
+		chair_say(TALK_WAIT, "A meeting can have at most %d members.", HERE_MEMBERS);
+	if (name[0] == '\0' || h->members == HERE_MEMBERS)
+		return ST_OK;
+	if ((st = take_reserve(h, fault)) != ST_OK)
+		return st == ST_AGAIN ? ST_OK : st;
+	if ((st = give_reserve(h, h->members, fault)) != ST_OK || !here_add_member(h, name, shares))
+		return st;
+	h->member[h->members - 1].is_apart = h->is_open;
+	here_note(h, "%s became a member, and got reserve card %u.", name, h->reserves);
+	chair_say(TALK_OK, "Reserve card %u is for %s, number %u, from the next vote on.", h->reserves,
+	          name, h->members);
+	return here_save(h, fault);
+}
+
+/* Replaces an absent member's random code on the open vote's roll with their own. */
+static enum status unblock(const struct here *h, unsigned int card, struct fault *fault)
+{
+	const size_t at = (size_t)card * LINE;
+	char *own = NULL, *blocked = NULL;
+	size_t len = 0, blocked_len = 0;
+	enum status st;
+
+	if (read_codes(h, "codes", &own, &len) != ST_OK || len < at + LINE ||
+	    read_codes(h, BLOCKED, &blocked, &blocked_len) != ST_OK || blocked_len < at + LINE)
+		st = fault_set(fault, ST_IO, "the codes of the cards cannot be read");
+	else
+		st = here_swap(h, blocked + at, own + at, fault);
+	free_codes(own, len);
+	free_codes(blocked, blocked_len);
+	return st;
+}
+
+/* A member who leaves during a vote keeps the right to take part in that vote. */
+static enum status mark_absent(struct here *h, unsigned int card, bool is_absent,
+                               struct fault *fault)
+{
+	struct here_member *m = &h->member[card];
+	enum status st;
+
+	if (h->is_open && m->is_blocked && !m->is_apart && !is_absent &&
+	    (st = unblock(h, card, fault)) != ST_OK)
+		return st;
+	if (m->is_absent != is_absent && here_first_vote(h) != NULL)
+		here_record(h, EVENT_PRESENCE, NULL, card, is_absent, 0);
+	m->is_absent = is_absent;
+	m->is_blocked = is_absent && (m->is_blocked || !h->is_open);
+	if (is_absent && m->by[0] != '\0') {
+		m->by[0] = '\0';
+		here_record_proxy(h, card);
+	}
+	return ST_OK;
+}
+
+enum status here_set_absent(struct here *h, const bool is_named[static HERE_MEMBERS],
+                            bool is_absent, struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	h->has_attendance = true;
+	for (unsigned int i = 0; i < h->members && st == ST_OK; i++)
+		if (is_named[i] && (st = mark_absent(h, i, is_absent, fault)) == ST_OK)
+			chair_say(TALK_LIST, "%u %s: %s", i + 1, h->member[i].label,
+			          is_absent ? talk_word("absent") : talk_word("present"));
+	if (is_absent && h->is_open)
+		chair_say(TALK_PLAIN, "Their cards are blocked from the next vote on.");
+	return st == ST_OK ? here_save(h, fault) : st;
+}
+
+enum status here_set_proxy(struct here *h, unsigned int card, const char *name, struct fault *fault)
+{
+	struct here_member *m = &h->member[card];
+	enum status st;
+
+	if (name[0] != '\0' && m->by[0] == '\0' && !m->is_absent && h->table > 0)
+		chair_say(TALK_PLAIN, "The card now counts as handed out. If it already was, type "
+		          "table %u.", h->table--);
+	if (name[0] != '\0' && (st = mark_absent(h, card, false, fault)) != ST_OK)
+		return st;
+	copy_name(m->by, name);
+	here_check_font(m->by);
+	here_record_proxy(h, card);
+	if (name[0] != '\0')
+		chair_say(TALK_OK, "%s also gets card %u, and votes once with each card. Keep the signed "
+		                   "authorisation from %s.", m->by, card + 1, m->label);
+	else
+		chair_say(TALK_OK, "%s has card %u.", m->label, card + 1);
+	return here_save(h, fault);
+}
+
+enum status here_set_uncollected(struct here *h, unsigned int count, struct fault *fault)
+{
+	h->table = count < h->members ? count : h->members;
+	h->has_attendance = true;
+	return here_save(h, fault);
+}

@@ -1,0 +1,433 @@
+/*
+ * documents.c: writes the sign-in sheet, the minutes, and the take-home folder with each counted
+ * round's archive, result page and result sheet. At a terminal they go into a folder named after
+ * the meeting, normally in the directory where the command was typed. On a server they stay in the
+ * meeting's own folder.
+ */
+#include "tally-server/host/meeting/logic/documents.h"
+
+#include "common/base/alloc.h"
+#include "common/base/cli.h"
+#include "common/base/clock.h"
+#include "common/base/file.h"
+#include "common/text/fold.h"
+#include "common/text/hex.h"
+#include "common/words/words.h"
+#include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/fonts.h"
+#include "tally-server/host/meeting/logic/minutes.h"
+#include "tally-server/host/meeting/logic/outcomes.h"
+#include "tally-server/host/meeting/logic/phone_trustees.h"
+#include "tally-server/host/meeting/logic/phones.h"
+#include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/officer/papers/papers.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PRINTS "fingerprints.txt"
+enum { TRIES = 60, COPY_BYTES = 1 << 30, DAY = 10 };
+
+/* Creates a folder such as "Spring meeting 2026-03-14", with a number appended if the name is
+ * taken. */
+static enum status make_folder(char out[static LIMIT_PATH_BYTES], const char *in, const char *title)
+{
+	char name[HERE_NAME + 32];
+	enum status st = ST_EXISTS;
+
+	for (unsigned int i = 1; i <= TRIES && st == ST_EXISTS; i++) {
+		(void)snprintf(name, sizeof(name), i == 1 ? "%s" : "%s (%u)", title, i);
+		for (char *at = name; (at = strpbrk(at, "/\\:*?\"<>|")) != NULL;)
+			*at = '-';
+		if ((st = file_join(out, LIMIT_PATH_BYTES, in, name)) == ST_OK)
+			st = file_make_folder(out, FILE_PUBLIC);
+	}
+	return st;
+}
+
+static const char *today(void)
+{
+	char now[CLOCK_TEXT_BYTES];
+
+	clock_format_here(now, clock_unix_min());
+	return host_name("%.*s", DAY, now);
+}
+
+/* Creates h->papers, unless it still exists. */
+static enum status find_folder(struct here *h, struct fault *fault)
+{
+	char title[HERE_NAME + 16];
+	enum status st;
+
+	if (h->papers[0] != '\0' && file_is_folder(h->papers))
+		return ST_OK;
+	(void)snprintf(title, sizeof(title), "%s %s", h->title, today());
+	if (make_folder(h->papers, h->from, title) != ST_OK &&   /* h->from may be read-only */
+	    (st = make_folder(h->papers, h->evening, title)) != ST_OK)
+		return fault_set(fault, st, "the folder %s cannot be made", h->papers);
+	return here_save(h, fault);
+}
+
+enum status here_folder(struct here *h, char out[static LIMIT_PATH_BYTES], const char *name,
+                        struct fault *fault)
+{
+	enum status st = find_folder(h, fault);
+
+	if (st != ST_OK)
+		return st;
+	st = make_folder(out, h->papers, name);
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be made", out);
+}
+
+enum status here_paper(struct here *h, char out[static LIMIT_PATH_BYTES], const char *name,
+                       const uint8_t *bytes, size_t len, struct fault *fault)
+{
+	enum status st = find_folder(h, fault);
+
+	if (st != ST_OK)
+		return st;
+	if ((st = file_join(out, LIMIT_PATH_BYTES, h->papers, name)) == ST_OK)
+		st = file_write(out, bytes, len, FILE_REPLACE, FILE_PRIVATE);
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be written", h->papers);
+}
+
+static const char *printable(char *out, size_t size, const char *text)
+{
+	(void)snprintf(out, size, "%s", text);
+	here_make_printable(out);
+	return out;
+}
+
+/* Returns the name of the first member for whom m holds a proxy, or "". */
+static const char *also(const struct here *h, const struct here_member *m)
+{
+	for (unsigned int i = 0; i < h->members; i++)
+		if (h->member[i].by[0] != '\0' && fold_is_same(h->member[i].by, m->label))
+			return h->member[i].label;
+	return "";
+}
+
+enum status here_sign_in(struct here *h, struct fault *fault)
+{
+	struct print_person *people = alloc_zero(h->members, sizeof(*people));
+	char (*names)[HERE_LABEL] = alloc_zero((size_t)2 * h->members, sizeof(*names));
+	char title[HERE_NAME];
+	struct print_evening e = { .title = printable(title, sizeof(title), h->title), .people = people,
+	                           .tag = words_spoken_here(), .people_len = h->members };
+	char path[LIMIT_PATH_BYTES];
+	uint8_t *bytes = NULL;
+	size_t len;
+	enum status st;
+
+	if (people == NULL || names == NULL) {
+		free(people);
+		free(names);
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	}
+	for (size_t i = 0; i < h->members; i++) {
+		people[i].name = printable(names[2 * i], HERE_LABEL, h->member[i].label);
+		people[i].also = printable(names[2 * i + 1], HERE_LABEL, also(h, &h->member[i]));
+	}
+	if ((st = print_sign_in(&bytes, &len, &e, PDF_A4, fault)) == ST_OK)
+		st = here_paper(h, path, "sign-in.pdf", bytes, len, fault);
+	free(bytes);
+	free(names);
+	free(people);
+	return st;
+}
+
+static enum status copy_archive(const char *folder, const char *name, const struct dir *work)
+{
+	char path[LIMIT_PATH_BYTES];
+	uint8_t *bytes = NULL;
+	size_t len;
+	enum status st = file_join(path, sizeof(path), folder, name);
+
+	if (st == ST_OK && (st = dir_read(work, LAYOUT_ARCHIVE, &bytes, &len, COPY_BYTES)) == ST_OK)
+		st = file_write(path, bytes, len, FILE_SAME, FILE_PUBLIC);
+	free(bytes);
+	return st;
+}
+
+/* Scripts look for election.kalpis (then election-2.kalpis, ...) where the command was typed.  That
+ * folder may be read-only, which is no failure: the take-home folder has the same archive. */
+static void copy_to_start_folder(const struct here *h, const struct dir *work)
+{
+	enum status st = ST_EXISTS;
+
+	for (unsigned int i = 1; i <= HERE_ROUNDS && st == ST_EXISTS; i++)
+		st = copy_archive(h->from, i == 1 ? "election.kalpis" : host_name("election-%u.kalpis", i),
+		                  work);
+}
+
+/* Returns the folder of a round's result page, relative to the take-home folder. The server does
+ * not serve nested folders, so on a server it is a sibling of the take-home folder. */
+static const char *page_folder(const struct here *h, unsigned int round)
+{
+	return host_name(h->is_hosted ? "../result-%u" : "vote-%u", round);
+}
+
+/* Copies one round's archive, and makes its page and result sheet.  The archive has everything, so
+ * a page or a sheet that cannot be made is only reported. */
+static enum status publish(const struct here *h, const char *folder, unsigned int round,
+                           uint8_t print[static 32], struct fault *fault)
+{
+	char text[65], page[LIMIT_PATH_BYTES], sheet[LIMIT_PATH_BYTES];
+	struct election_dir dir;
+	enum status st;
+
+	here_locate(&dir, h, round);
+	if ((st = layout_fingerprint(print, &dir.work, fault)) != ST_OK)
+		return st;
+	hex_encode(text, print, 32);
+	if (file_join(page, sizeof(page), folder, page_folder(h, round)) == ST_OK)
+		(void)program_show(&dir.work, "/dev/null",
+		                   ARGV("voter-observer", "publish", "--meeting", "--fingerprint", text,
+		                        LAYOUT_ARCHIVE, page));
+	if (file_join(sheet, sizeof(sheet), folder, host_name("vote-%u.pdf", round)) != ST_OK ||
+	    program_show(&dir.work, "/dev/null",
+	                 ARGV("voter-observer", "sheet", "--meeting", "--fingerprint", text, "--out",
+	                      sheet, LAYOUT_ARCHIVE)) != 0)
+		chair_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
+	if (!h->is_rehearsal && !h->is_hosted)
+		copy_to_start_folder(h, &dir.work);
+	st = copy_archive(folder, host_name("vote-%u.kalpis", round), &dir.work);
+	return st == ST_OK ? ST_OK : dir_refuse(&dir.home, fault, st, folder);
+}
+
+static const char *minutes_name(unsigned int number, const char *extension)
+{
+	return number == 1 ? host_name("minutes.%s", extension) :
+	       host_name("minutes-%u.%s", number, extension);
+}
+
+/* The minutes name members, so they stay outside the take-home folder.  Earlier minutes may have
+ * been edited, and are kept.  The text file is enough, so a failure of the PDF is only reported. */
+static enum status write_minutes(struct here *h, struct fault *fault)
+{
+	const uint64_t now_min = clock_unix_min();
+	char path[LIMIT_PATH_BYTES], *text = NULL;
+	unsigned int number = 0;
+	uint8_t *pdf = NULL;
+	size_t len = 0;
+	FILE *f = open_memstream(&text, &len);
+	enum status st = ST_NO_MEMORY;
+
+	if (f != NULL) {
+		const bool is_whole = here_minutes_text(f, h, now_min);
+
+		st = fclose(f) == 0 && is_whole ? ST_EXISTS : ST_NO_MEMORY;
+	}
+	while (st == ST_EXISTS && number < HERE_ROUNDS)
+		if ((st = file_join(path, sizeof(path), h->papers, minutes_name(++number, "txt"))) == ST_OK)
+			st = file_write(path, text, len, FILE_NEW, FILE_PRIVATE);
+	free(text);
+	if (st != ST_OK)
+		return fault_set(fault, st, "the folder %s cannot be written", h->papers);
+	if (here_minutes_pdf(&pdf, &len, h, now_min, fault) != ST_OK ||
+	    here_paper(h, path, minutes_name(number, "pdf"), pdf, len, fault) != ST_OK)
+		chair_report(fault);
+	free(pdf);
+	return ST_OK;
+}
+
+static void put_links(FILE *f, const struct here *h, const char *folder, unsigned int round)
+{
+	static const struct { const char *ending, *text; } LINKS[] = {
+		{ "/index.html", WORDS("See the figures and check this vote") },
+		{ ".pdf", WORDS("Result sheet") }, { ".kalpis", WORDS("Election file") },
+	};
+	char path[LIMIT_PATH_BYTES];
+
+	(void)fputs("<ul>", f);
+	for (size_t i = 0; i < sizeof(LINKS) / sizeof(LINKS[0]); i++) {
+		const char *name = i == 0 ? host_name("%s%s", page_folder(h, round), LINKS[i].ending) :
+		                   host_name("vote-%u%s", round, LINKS[i].ending);
+
+		if (file_join(path, sizeof(path), folder, name) != ST_OK || !file_is_there(path))
+			continue;
+		(void)fprintf(f, "<li><a href=\"%s\">", name);
+		here_put_html(f, "span", talk_word(LINKS[i].text));
+		(void)fputs("</a>", f);
+	}
+	(void)fputs("</ul>\n", f);
+}
+
+static enum status write_front_page(const struct here *h, const char *folder)
+{
+	const struct here_question *q[HERE_QUESTIONS];
+	const unsigned int count = here_list_decided(q, h);
+	char path[LIMIT_PATH_BYTES], *text = NULL;
+	size_t len = 0;
+	FILE *f = open_memstream(&text, &len);
+	bool is_whole;
+	enum status st;
+
+	if (f == NULL)
+		return ST_NO_MEMORY;
+	(void)fprintf(f, "<!doctype html>\n<html lang=%s><meta charset=utf-8><meta name=viewport "
+	              "content=\"width=device-width\"><style>body{font:18px/1.5 sans-serif;"
+	              "max-width:42em;margin:2em auto;padding:0 1em}"
+	              "h2{font-size:1.15em;margin:1.4em 0 0}h3{font-size:1em}"
+	              "h3,p,ul{margin:.4em 0}</style>\n",
+	              words_spoken_here());
+	here_put_html(f, "title", h->title);
+	here_put_html(f, "h1", h->title);
+	here_put_html(f, "p", today());
+	here_put_html(f, "p", talk_word("These are the results of the meeting. You can check each "
+	              "secret ballot yourself: open it, and compare its fingerprint with the one that "
+	              "was shown in the room. A show of hands cannot be checked this way."));
+	is_whole = here_offices_html(f, h);
+	for (unsigned int i = 0; i < count; i++) {
+		(void)fputs(i == 0 ? "<hr>\n" : "", f);
+		here_put_html(f, "h2", q[i]->text);
+		here_put_html(f, "p", here_outcome(h, q[i]));
+		if (q[i]->round > 0 && here_successors(h, q[i]) != 0)
+			here_put_html(f, "p", here_successor_remark());
+		if (q[i]->round > 0)
+			put_links(f, h, folder, q[i]->round);
+	}
+	st = fclose(f) == 0 && is_whole ? file_join(path, sizeof(path), folder, "index.html") :
+	     ST_NO_MEMORY;
+	if (st == ST_OK)
+		st = file_write(path, text, len, FILE_NEW, FILE_PUBLIC);
+	free(text);
+	return st;
+}
+
+/* Writes a printable one-page summary of the results and the election fingerprints. */
+static enum status write_take_home(const struct here *h, const char *folder,
+                                   uint8_t print[static HERE_QUESTIONS][32],
+                                   const unsigned int *round, unsigned int count,
+                                   struct fault *fault)
+{
+	const struct here_question *q[HERE_QUESTIONS];
+	const unsigned int decided = here_list_decided(q, h);
+	struct print_answer said[HERE_QUESTIONS];
+	static char text[HERE_QUESTIONS][HERE_TEXT], answer[HERE_QUESTIONS][HERE_SAID];
+	char title[HERE_NAME];
+	struct print_evening e = { .title = printable(title, sizeof(title), h->title), .day = today(),
+	                           .tag = words_spoken_here(), .said = said, .print = print,
+	                           .round = round, .prints_len = count };
+	char path[LIMIT_PATH_BYTES];
+	uint8_t *bytes = NULL;
+	size_t len;
+	enum status st;
+
+	for (unsigned int i = 0; i < decided; i++)
+		said[e.said_len++] = (struct print_answer){
+			printable(text[i], HERE_TEXT, q[i]->text),
+			printable(answer[i], HERE_SAID, here_outcome(h, q[i])) };
+	if ((st = print_take_home(&bytes, &len, &e, PDF_A4, fault)) != ST_OK)
+		return st;
+	if ((st = file_join(path, sizeof(path), folder, "take-home.pdf")) == ST_OK)
+		st = file_write(path, bytes, len, FILE_NEW, FILE_PUBLIC);
+	free(bytes);
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be written", folder);
+}
+
+static bool was_counted(const struct here *h, unsigned int round)
+{
+	for (unsigned int i = 0; i < h->questions; i++)
+		if (h->question[i].state == HERE_DONE && h->question[i].round == round)
+			return true;
+	return false;
+}
+
+static enum status write_prints(const char *folder, uint8_t (*print)[32], unsigned int count)
+{
+	char path[LIMIT_PATH_BYTES], text[HERE_QUESTIONS * 65 + 1] = "";
+	enum status st = file_join(path, sizeof(path), folder, PRINTS);
+
+	for (unsigned int i = 0; i < count; i++) {
+		hex_encode(text + (size_t)i * 65, print[i], 32);
+		memcpy(text + (size_t)i * 65 + 64, "\n", 2);
+	}
+	return st == ST_OK ? file_write(path, text, strlen(text), FILE_NEW, FILE_PUBLIC) : st;
+}
+
+static void say_folder(const char *folder)
+{
+	char typed[CLI_TYPED_BYTES], command[2 * CLI_TYPED_BYTES + 80];
+
+	chair_say(TALK_OK, "This folder is for all members. It has the results and every secret "
+	                   "ballot, without the names of voters. The minutes to sign are next to it.");
+	chair_view()->show_verbatim(folder);
+	chair_say(TALK_PLAIN, "Anybody can open index.html there and check the votes in the browser. "
+	                      "With Kalpis, one command checks them all:");
+	(void)cli_typed(typed, folder);
+	(void)snprintf(command, sizeof(command), "voter-observer verify %s/vote-*.kalpis "
+	               "--fingerprints %s/" PRINTS, typed, typed);
+	chair_view()->show_verbatim(command);
+}
+
+/* On a server, the take-home folder is the public results page. This returns its path in `folder`,
+ * and empties it of anything that an interrupted attempt left. */
+static enum status clear_results(char folder[static LIMIT_PATH_BYTES], const struct here *h,
+                                 struct fault *fault)
+{
+	const struct dir papers = dir_child(&h->dir.home, h->papers);
+
+	memcpy(folder, dir_path(&h->dir.home, HERE_RESULTS).text, LIMIT_PATH_BYTES);
+	(void)dir_remove(&papers, minutes_name(1, "txt"));
+	dir_empty(&h->dir.home, "results");
+	return dir_make(&h->dir.home, fault, HERE_RESULTS, FILE_PUBLIC);
+}
+
+/* Writes the minutes, and the folder that members take home. */
+static enum status publish_all(struct here *h, struct fault *fault)
+{
+	uint8_t print[HERE_QUESTIONS][32];
+	unsigned int round[HERE_QUESTIONS], count = 0;
+	char folder[LIMIT_PATH_BYTES];
+	enum status st = h->is_hosted ? clear_results(folder, h, fault) :
+	                 here_folder(h, folder, talk_word("To take home"), fault);
+
+	if (st == ST_OK)
+		st = write_minutes(h, fault);
+	for (unsigned int i = 1; i <= h->round && count < HERE_QUESTIONS && st == ST_OK; i++)
+		if (was_counted(h, i)) {
+			round[count] = i;
+			st = publish(h, folder, i, print[count++], fault);
+		}
+	if (st != ST_OK)
+		return st;
+	if (write_take_home(h, folder, print, round, count, fault) != ST_OK)
+		chair_report(fault);
+	if ((st = write_prints(folder, print, count)) != ST_OK ||
+	    (st = write_front_page(h, folder)) != ST_OK)
+		return dir_refuse(&h->dir.home, fault, st, folder);
+	if (h->is_hosted)
+		return ST_OK;
+	if (count > 0) {
+		say_folder(folder);
+	} else {
+		chair_say(TALK_OK, "The minutes to sign are in this folder:");
+		chair_view()->show_verbatim(h->papers);
+	}
+	return ST_OK;
+}
+
+enum status here_finish(struct here *h, bool *is_over, struct fault *fault)
+{
+	enum status st = publish_all(h, fault);
+
+	h->is_committed = true;
+	if (st != ST_OK)
+		return st;
+	if (here_ready(h) > 0)
+		chair_say(TALK_WAIT, words_count(words_here(), "%u question has not been voted on.",
+		                                 "%u questions have not been voted on.", here_ready(h)),
+		          here_ready(h));
+	if (!h->is_rehearsal && (st = chair_confirm(ASK_END_MEETING, fault)) != ST_OK)
+		return st == ST_AGAIN ? ST_OK : st;
+	*is_over = true;
+	here_post_end(h);
+	here_dismiss_members(h);
+	here_dismiss_phones(h);
+	here_end(h);
+	return ST_OK;
+}

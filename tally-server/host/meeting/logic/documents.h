@@ -1,0 +1,23 @@
+/*
+ * documents.h: writes a meeting's documents, such as the sign-in sheet and the minutes, and ends
+ * the meeting.
+ */
+#ifndef KALPIS_HOST_MEETING_LOGIC_DOCUMENTS_H
+#define KALPIS_HOST_MEETING_LOGIC_DOCUMENTS_H
+
+#include "tally-server/host/meeting/logic/meeting.h"
+
+/* Creates a subfolder of h->papers, the folder with the meeting's documents, and returns its
+ * path. */
+MUST_USE enum status here_folder(struct here *h, char out[static LIMIT_PATH_BYTES],
+                                 const char *name, struct fault *fault);
+/* Writes a file into h->papers, which is created if necessary, and returns the file's path. */
+MUST_USE enum status here_paper(struct here *h, char out[static LIMIT_PATH_BYTES], const char *name,
+                                const uint8_t *bytes, size_t len, struct fault *fault);
+/* Writes the sign-in sheet. */
+MUST_USE enum status here_sign_in(struct here *h, struct fault *fault);
+/* Writes the minutes and the folder that members take home. Then, if the chair confirms it or the
+ * meeting is a rehearsal, ends the meeting and sets *is_over. */
+MUST_USE enum status here_finish(struct here *h, bool *is_over, struct fault *fault);
+
+#endif

@@ -1,0 +1,76 @@
+/*
+ * hands.c: the chair enters a show of hands.  Impossible figures are refused.
+ */
+#include "tally-server/host/meeting/logic/hands.h"
+
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/results.h"
+#include "tally-server/host/meeting/logic/rules.h"
+#include "tally-server/host/meeting/logic/seats.h"
+
+#include <string.h>
+
+static bool is_possible(const struct here *h, const struct here_question *q,
+                        const struct here_figures *f)
+{
+	const uint64_t voters = f->all < f->blank ? 0 : f->all - f->blank;
+	uint64_t sum = 0, largest = 0;
+
+	for (unsigned int i = 0; i < q->names; i++) {
+		sum += f->votes[i];
+		largest = f->votes[i] > largest ? f->votes[i] : largest;
+	}
+	if (f->all > here_out(h))
+		chair_say(TALK_WAIT, "These figures need %u voters, but only %u can vote.",
+		          (unsigned int)f->all, here_out(h));
+	else if (f->blank > f->all || largest > voters || sum > voters * q->seats || sum < voters)
+		chair_say(TALK_WAIT, "These figures do not add up. Each of the %u who took part either "
+		          "abstains or votes for 1 to %u different names.", (unsigned int)f->all, q->seats);
+	else
+		return true;
+	chair_say(TALK_PLAIN, "Nothing was recorded. Count again, or correct the attendance.");
+	return false;
+}
+
+bool here_needs_ballot(const struct here_question *q)
+{
+	return q->is_ranked || here_rules_decide(&q->rules) || q->by != HERE_HEADS;
+}
+
+bool here_allows_hands(const struct here_question *q)
+{
+	if (!here_needs_ballot(q))
+		return true;
+	if (q->is_ranked)
+		chair_say(TALK_PLAIN, "A ranking needs a secret ballot. For a show of hands, change line 4 "
+		          "of the question.");
+	else if (here_rules_decide(&q->rules))
+		chair_say(TALK_PLAIN, "These rules need a secret ballot. For a show of hands, remove them "
+		                      "in line 8.");
+	else
+		chair_say(TALK_PLAIN, "Counting by shares needs a secret ballot. For a show of hands, "
+		          "change line 7 of the question.");
+	return false;
+}
+
+enum status here_enter_hands(struct here *h, struct here_question *q,
+                             const struct here_figures *figures, struct fault *fault)
+{
+	struct here_figures f = *figures;
+	enum status st;
+
+	if (!here_allows_hands(q) || !is_possible(h, q, &f))
+		return ST_OK;
+	for (unsigned int i = 0; i < q->names; i++)
+		chair_say(TALK_LIST, "%s: %u", q->name[i], (unsigned int)f.votes[i]);
+	chair_say(TALK_LIST, "%s: %u", talk_word("Abstentions"), (unsigned int)f.blank);
+	if ((st = chair_confirm(ASK_HANDS_RIGHT, fault)) != ST_OK)
+		return st == ST_AGAIN ? ST_OK : st;
+	if (q->state == HERE_DONE)
+		here_drop_waiting(h, q);
+	memset(q->seat, 0, sizeof(q->seat));
+	q->round = 0;      /* it may have had a secret ballot that was cancelled */
+	f.roll = here_cards(h);
+	return here_tell_hands(h, q, &f, fault);
+}

@@ -1,0 +1,16 @@
+/*
+ * hands.h: votes by a show of hands.
+ */
+#ifndef KALPIS_HOST_MEETING_LOGIC_HANDS_H
+#define KALPIS_HOST_MEETING_LOGIC_HANDS_H
+
+#include "tally-server/host/meeting/logic/meeting.h"
+
+bool here_needs_ballot(const struct here_question *q);
+/* False: the question needs a secret ballot, and the chair has been told why. */
+bool here_allows_hands(const struct here_question *q);
+/* Records or corrects a show of hands, if the figures are possible and the chair confirms them. */
+MUST_USE enum status here_enter_hands(struct here *h, struct here_question *q,
+                                      const struct here_figures *figures, struct fault *fault);
+
+#endif

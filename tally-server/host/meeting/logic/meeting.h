@@ -1,0 +1,204 @@
+/*
+ * meeting.h: the state of a meeting that runs on one computer, together with its officials,
+ * trustees, nodes and kiosk (docs/run/meeting.md).
+ *
+ * Questions that are opened together form a round.  Each round is an ordinary election in a
+ * folder of its own, run by the conductor.  The members' codes and the trustees' secret words
+ * stay the same in all rounds.
+ *
+ * Each trustee's key files are encrypted with a meeting key, which is kept in locked memory and
+ * passed to child programs through a pipe.  It is also stored, sealed with the trustee's five
+ * words, so that the count survives a restart.  Trustees may keep their keys on their phones
+ * instead.
+ *
+ * cmd_meeting.c and the files terminal*.c are the terminal's view (chair.h), and the files web_*.c
+ * are the browser's, on a server (docs/run/chair.md).  The other files hold the logic, and never
+ * include them.  The logic's exported names begin with here_, after the command's earlier name.
+ *
+ * Invariant: no file holds the words or an unsealed meeting key.  Each answer is on disk before
+ * the next question.
+ */
+#ifndef KALPIS_HOST_MEETING_LOGIC_MEETING_H
+#define KALPIS_HOST_MEETING_LOGIC_MEETING_H
+
+#include "common/audit/audit.h"
+#include "common/audit/outcome.h"
+#include "common/base/fault.h"
+#include "common/base/limits.h"
+#include "common/base/passphrase.h"
+#include "common/desk/network.h"
+#include "common/desk/talk.h"
+#include "crypto/seal.h"
+#include "tally-server/host/conductor.h"
+#include "tally-server/host/host.h"
+#include "tally-server/host/meeting/logic/rules.h"
+#include "tally-server/host/programs.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <sys/types.h>
+
+enum { HERE_TRUSTEES = HOST_NODES, HERE_THRESHOLD = 2 };
+enum { HERE_SAID = 2000, HERE_SUBJECT = 81 };   /* buffer sizes: an outcome, a short title */
+enum { HERE_VOTES_MIN = 3 };     /* fewer votes would reveal how people voted */
+enum { HERE_QUESTIONS = 60, HERE_MEMBERS = 2000, HERE_RESERVES = 5, HERE_LAPTOPS = 8 };
+#define HERE_CARDS "cards.pdf"
+#define HERE_PROJECTOR "projector.html"
+#define HERE_KEYS "trustee"              /* on a server: the automatic trustees' folder */
+#define HERE_RESULTS "results/result"   /* on a server: the public results page */
+enum { HERE_EVENTS = 16384, HERE_GATEWAY = 1000 };   /* the gateway's device number */
+enum { HERE_LABEL = 164, HERE_QUORUM = 1000000, HERE_ROUNDS = 1000, HERE_DECIMALS = 18 };
+enum { HERE_SEALED = 2 * (96 + SEAL_OVERHEAD_BYTES) };
+
+enum here_state {
+	HERE_READY,        /* to be voted on */
+	HERE_OPEN,         /* its round is open */
+	HERE_DONE,
+	HERE_DROPPED
+};
+
+/* One vote per member, votes weighted by shares, or both counts, which must agree. */
+enum here_count_by { HERE_HEADS, HERE_SHARES, HERE_BOTH };
+
+enum here_seat { HERE_NONE, HERE_ELECTED, HERE_DECLINED };
+
+struct here_question {
+	char text[HERE_TEXT];
+	char name[HERE_OPTIONS][HERE_NAME];          /* the options: candidates or other choices */
+	unsigned int names;
+	bool is_motion;                              /* the names are yes and no */
+	char candidate[HERE_NAME];                   /* the person that a motion elects, or "" */
+	bool has_things;                             /* the options are not people, but places, dates
+	                                              * etc. */
+	unsigned int office;                         /* the earlier question whose seats this one fills,
+	                                              * counted from 1; 0: it fills its own */
+	bool is_runoff;
+	unsigned int amends;                         /* the motion that it amends, from 1; 0: none */
+	char wording[HERE_TEXT];                     /* that motion's text if this is carried */
+	bool is_ranked;                              /* members put the names in order */
+	unsigned int seats;
+	enum outcome_needed needed;
+	enum outcome_base base;
+	unsigned int quorum;                         /* the minimum number of ballots; 0: no quorum */
+	bool is_lot;                                 /* a tie is settled by lot, not by a run-off */
+	enum here_count_by by;
+	struct here_rules rules;
+	enum here_state state;
+	unsigned int round;                          /* its last round; 0: none, or a show of hands */
+	unsigned int out;                            /* members present or represented at that vote */
+	char said[HERE_SAID];                        /* its outcome in words; "" until it has one */
+	unsigned int more[HERE_OPTIONS];             /* for each option, how many others got more votes;
+	                                              * HERE_OPTIONS if it got none */
+	enum here_seat seat[HERE_OPTIONS];           /* each option's status after the count */
+	bool is_chosen;                              /* selected for the next vote */
+};
+
+struct here_member {
+	char label[HERE_LABEL];                      /* name or number from the member list */
+	char by[HERE_NAME];                          /* the holder of their proxy; "": none */
+	unsigned int weight;                         /* shares; 1 where the list has none */
+	bool is_apart;                               /* barred from the current vote */
+	bool is_absent;
+	bool is_blocked;                             /* was absent when that vote opened */
+};
+
+/* The kinds of event that are recorded for the minutes. Each comment gives the meaning of n[0],
+ * n[1] and n[2] in struct here_event, then of its text. "Name" is an option's index, and "way of
+ * counting" tells a count by members from one by shares. Cards and names count from 0. */
+enum here_event_kind {
+	EVENT_NOTE,          /* text */
+	EVENT_OPENED,        /* round */
+	EVENT_CANCELLED,     /* round */
+	EVENT_PROXY,         /* card; text: who holds it from now on, "": its owner */
+	EVENT_RESULT,        /* round (0: by hand), ballots, length of `said`; text: the round's
+	                      * fingerprint.  The next four kinds follow it. */
+	EVENT_EXCLUDED,      /* card */
+	EVENT_ATTENDANCE,    /* members entitled to vote, those present (0: not counted) */
+	EVENT_VOTES,         /* name, way of counting, votes */
+	EVENT_TOTAL,         /* abstentions, way of counting, votes needed (0: most votes win) */
+	EVENT_SEATED,        /* name, enum here_seated */
+	EVENT_ACCEPTED,      /* name */
+	EVENT_DECLINED,      /* name */
+	EVENT_ROUND,         /* round of a ranked count, decimals, exhausted votes; text: each name's
+	                      * votes, or "-" if it is out.  It belongs to the result before it. */
+	EVENT_DETAIL,        /* text: a sentence that explains the result before it */
+	EVENT_REWORDED,      /* text: the question's previous wording */
+	EVENT_PRESENCE,      /* card, 1 if it is marked absent; only from the first vote on */
+	EVENT_KINDS
+};
+enum here_seated { SEATED_BY_VOTE, SEATED_AS_NEXT };
+
+struct here_event {
+	enum here_event_kind kind;
+	unsigned int question;                       /* from 1; 0: none */
+	uint64_t n[3];
+	uint64_t minute;                             /* since 1970; 0: recorded without a time */
+	char text[HERE_TEXT];
+};
+
+/* A question's figures, counted either by members or by shares. */
+struct here_figures {
+	uint64_t votes[HERE_OPTIONS];
+	uint64_t blank, all, roll, largest;          /* abstentions, turnout, electorate, longest bar */
+	bool is_shares;
+	unsigned int decimals;
+};
+
+struct hosted;
+
+struct here {
+	char from[LIMIT_PATH_BYTES];                 /* the directory where the command was typed */
+	char evening[LIMIT_PATH_BYTES];              /* the meeting's private folder */
+	struct election_dir dir;                     /* the current round's folders, or a
+	                                              * placeholder's */
+	char title[HERE_NAME];
+	char place[HERE_NAME], chair[HERE_NAME];     /* for the minutes; "": not given */
+	uint64_t begun_min, ended_min;               /* 0: not recorded */
+	char trustee[HERE_TRUSTEES][HERE_NAME];
+	char sealed[HERE_TRUSTEES][HERE_SEALED];     /* the sealed meeting keys, in hex */
+	unsigned int since[HERE_TRUSTEES];           /* trustee i serves in rounds after since[i] */
+	struct here_member member[HERE_MEMBERS];
+	unsigned int members;                        /* also the number of cards, without reserves */
+	unsigned int decimals;                       /* the decimal places of members' shares */
+	unsigned int reserves;                       /* cards that were taken from the reserve */
+	unsigned int laptops;                        /* further laptops that serve as kiosks */
+	char address[NETWORK_ADDRESS];               /* this laptop's address in the room's network */
+	bool has_cards;                              /* the cards' file has been written */
+	char papers[LIMIT_PATH_BYTES];               /* the folder of the documents; "": none yet */
+	unsigned int table;                          /* valid cards that nobody has collected */
+	struct here_question question[HERE_QUESTIONS];
+	unsigned int questions;
+	struct here_event event[HERE_EVENTS];
+	unsigned int events;
+	bool has_attendance;                         /* the chair has said who is present */
+	bool is_committed;                           /* the running command can no longer be undone */
+	char origin[MANIFEST_ORIGIN_BYTES + 1];      /* where phones vote; "": they do not */
+	unsigned int gateway_port;
+	unsigned int listen_port;                    /* if not 0, overrides gateway_port in this run */
+	bool has_phone_trustees;                     /* keys are on phones; key, words and sealed are
+	                                              * empty */
+	char trustee_page[HERE_NAME];                /* the URL of the trustees' page; "": at origin */
+	pid_t gateway;                               /* the gateway's process; 0: not running */
+	unsigned int round;                          /* the latest round that began; 0: none */
+	bool is_open;                                /* that round has not been counted yet */
+	bool is_single;                              /* started by release 62f86bd: one round only */
+	struct passphrase *key;                      /* each trustee's meeting key; len 0: locked */
+	struct passphrase *words;                    /* each trustee's words, once they are typed */
+	struct conductor *conductor;                 /* runs the current round's election */
+	int lock;                                    /* descriptor of the lock file; 0: not locked */
+	bool is_hosted;                              /* the meeting runs in `kalpis server` */
+	const struct hosted *hosted;                 /* the server's settings; set only in its
+	                                              * service */
+	bool is_rehearsal;                           /* made-up members vote automatically */
+};
+
+struct meeting_options {
+	const char *agenda, *phones;                 /* NULL: not given */
+	const char *trustee_page;                    /* "": not given */
+	bool phone_trustees;
+	uint64_t port;                               /* 0: not given */
+};
+extern struct meeting_options meeting_opt;
+
+#endif

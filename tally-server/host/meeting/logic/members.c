@@ -1,0 +1,173 @@
+/*
+ * members.c: loads and edits the member list, and counts the cards in use.
+ */
+#include "tally-server/host/meeting/logic/members.h"
+
+#include "common/text/fold.h"
+#include "common/text/text.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/officer/officer.h"
+#include "tally-server/officer/register/emails.h"
+#include "tally-server/officer/register/voters_line.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+bool here_add_member(struct here *h, const char *label, unsigned int weight)
+{
+	struct here_member *m = &h->member[h->members];
+	const size_t len = strlen(label), take = text_fit(label, len, HERE_LABEL - 4);
+
+	if (h->members == HERE_MEMBERS || label[0] == '\0')
+		return false;
+	*m = (struct here_member){ .weight = weight };
+	(void)snprintf(m->label, HERE_LABEL, "%.*s%s", (int)take, label, take < len ? "…" : "");
+	text_mask(m->label);
+	h->members++;
+	return true;
+}
+
+/* --- reading --------------------------------------------------------------------------------- */
+
+/* A membership number follows the name, so that it is not taken for the number of the card. */
+bool here_enter_member(struct here *h, const char *name, const char *number, unsigned int weight)
+{
+	char label[VOTERS_NAME_BYTES + VOTERS_NOTE_MAX + 4];
+
+	(void)snprintf(label, sizeof(label), number[0] == '\0' || name[0] == '\0' ? "%s%s" : "%s [%s]",
+	               name, number);
+	if (label[0] == '\0')
+		(void)snprintf(label, sizeof(label), "%s %u", talk_word("Member"), h->members + 1);
+	return here_add_member(h, label, weight);
+}
+
+static enum status take_voters(struct here *h, const struct voters *v)
+{
+	for (size_t i = 0; i < v->count; i++) {
+		const char *note = v->list[i].note;
+		char name[VOTERS_NAME_BYTES];
+
+		voters_name(name, v, &v->list[i]);
+		if (name[0] == '\0' && note[0] == '\0' && v->table != NULL)
+			(void)emails_get(name, v, v->list[i].row);   /* "" if the row has no address */
+		if (!here_enter_member(h, name, note, v->list[i].weight))
+			return ST_LIMIT;
+		h->decimals = v->list[i].decimals;
+	}
+	return ST_OK;
+}
+
+enum status here_read_members(struct here *h, struct findings *found, const char *path,
+                              struct fault *fault)
+{
+	struct voters v;
+	enum status st = voters_read_members(&v, path, fault);
+
+	h->members = 0;
+	if (st == ST_OK && (st = take_voters(h, &v)) != ST_OK)
+		(void)fault_set(fault, st, "A meeting can have at most %d members.", HERE_MEMBERS);
+	else if (st == ST_OK && h->members < HERE_VOTES_MIN)
+		st = fault_set(fault, ST_RANGE, "This list has fewer than %d members.", HERE_VOTES_MIN);
+	*found = v.found;
+	voters_free(&v);
+	return st;
+}
+
+/* --- editing, searching and counting ---------------------------------------------------------- */
+
+void here_number_members(struct here *h, unsigned int count)
+{
+	for (unsigned int i = 1; i <= count; i++)
+		(void)here_add_member(h, host_name("%s %u", talk_word("Member"), i), 1);
+}
+
+void here_remove_member(struct here *h, unsigned int card)
+{
+	chair_say(TALK_OK, "%s gets no card.", h->member[card].label);
+	h->members--;
+	memmove(&h->member[card], &h->member[card + 1], (h->members - card) * sizeof(h->member[0]));
+}
+
+void here_ignore_shares(struct here *h)
+{
+	h->decimals = 0;
+	for (unsigned int i = 0; i < h->members; i++)
+		h->member[i].weight = 1;
+}
+
+bool here_parse_shares(uint32_t *shares, const struct here *h, const char *text)
+{
+	unsigned int decimals;
+
+	if (voters_line_number(shares, &decimals, text) == ST_OK && decimals <= h->decimals) {
+		for (; decimals < h->decimals && *shares <= LIMIT_WEIGHT; decimals++)
+			*shares *= 10;
+		if (*shares <= LIMIT_WEIGHT)
+			return true;
+	}
+	chair_say(TALK_PLAIN, "Type the number in the same form as in the list of members.");
+	return false;
+}
+
+enum here_match here_match_name(const char *name, const char *typed)
+{
+	char folded[FOLD_BYTES], words[FOLD_BYTES], padded[FOLD_BYTES + 2], *at = words;
+
+	fold_words(folded, name);
+	fold_words(words, typed);
+	if (words[0] == '\0')
+		return MATCH_NONE;
+	if (strcmp(folded, words) == 0)
+		return fold_is_same(name, typed) ? MATCH_EXACT : MATCH_WORDS;
+	(void)snprintf(padded, sizeof(padded), " %s ", folded);
+	for (const char *word = here_piece(&at, ' '); word != NULL; word = here_piece(&at, ' ')) {
+		(void)snprintf(folded, sizeof(folded), " %.*s ", FOLD_BYTES - 3, word);
+		if (strstr(padded, folded) == NULL)
+			return MATCH_NONE;
+	}
+	return MATCH_PART;
+}
+
+unsigned int here_match_members(bool is_match[static HERE_MEMBERS], const struct here *h,
+                                const char *typed)
+{
+	enum here_match best = MATCH_PART;
+	unsigned int count = 0;
+
+	for (unsigned int i = 0; i < h->members; i++) {
+		const enum here_match match = here_match_name(h->member[i].label, typed);
+
+		best = match > best ? match : best;
+	}
+	for (unsigned int i = 0; i < h->members; i++)
+		count += is_match[i] = here_match_name(h->member[i].label, typed) == best;
+	return count;
+}
+
+bool here_has_shares(const struct here *h)
+{
+	for (unsigned int i = 0; i < h->members; i++)
+		if (h->member[i].weight != 1)
+			return true;
+	return false;
+}
+
+unsigned int here_cards(const struct here *h)
+{
+	unsigned int apart = 0;
+
+	for (unsigned int i = 0; i < h->members; i++)
+		apart += h->member[i].is_apart;
+	return h->members - apart;
+}
+
+unsigned int here_out(const struct here *h)
+{
+	unsigned int all = 0;
+
+	for (unsigned int i = 0; i < h->members; i++)
+		all += !h->member[i].is_apart && !h->member[i].is_blocked;
+	return h->table > all ? 0 : all - h->table;
+}

@@ -1,0 +1,589 @@
+/*
+ * minutes.c: writes the minutes from the meeting's recorded events, as text and as PDF.
+ *
+ * Both are rendered from one outline, a text in which each line's first character gives its type.
+ */
+#include "tally-server/host/meeting/logic/minutes.h"
+
+#include "common/base/clock.h"
+#include "common/paper/pdf.h"
+#include "common/text/number.h"
+#include "common/text/text.h"
+#include "common/words/digits.h"
+#include "common/words/words.h"
+#include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/fonts.h"
+#include "tally-server/host/meeting/logic/outcomes.h"
+#include "tally-server/host/meeting/logic/phones.h"
+#include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/rules.h"
+#include "tally-server/host/meeting/logic/seats.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/logic/trustees.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum line { TITLE = 'T', HEADING = 'H', TEXT = 'P', STRONG = 'B', ROW = 'R', SIGNATURES = 'S' };
+enum { LABEL_COLUMNS = 44, NAMES_BYTES = 1800, DATE = 10, DATE_AND_TIME = 16 };
+
+/* Items are numbered in the order in which they happened, which is not that of the agenda. */
+struct outline {
+	FILE *f;
+	const struct here *h;
+	char day[CLOCK_TEXT_BYTES];
+	unsigned int items, item[HERE_QUESTIONS];   /* items so far; last item of each question */
+};
+
+__attribute__((format(printf, 3, 4)))
+static void put(FILE *f, enum line kind, const char *format, ...)
+{
+	va_list args;
+
+	(void)fputc((int)kind, f);
+	va_start(args, format);
+	(void)vfprintf(f, talk_word(format), args);
+	va_end(args);
+	(void)fputc('\n', f);
+}
+
+static void put_row(FILE *f, const char *label, const char *value)
+{
+	(void)fprintf(f, "%c%s\t%s\n", ROW, label, value);
+}
+
+static void put_number(FILE *f, const char *label, uint64_t n, unsigned int decimals)
+{
+	char text[DIGITS_TEXT];
+
+	put_row(f, label, digits_text(text, words_spoken_here(), n, decimals));
+}
+
+/* --- one vote -------------------------------------------------------------------------------- */
+
+/* Formats a time as "19:20", with the date if it is not the day of the minutes. The result is in
+ * one of host_name's rotating buffers. */
+static const char *format_time(const struct outline *o, uint64_t minute)
+{
+	char text[CLOCK_TEXT_BYTES];
+
+	clock_format_here(text, minute);
+	text[DATE_AND_TIME] = '\0';
+	return host_name("%s", strncmp(text, o->day, DATE) == 0 ? text + DATE + 1 : text);
+}
+
+static void put_heading(struct outline *o, const struct here_question *q)
+{
+	const struct here *h = o->h;
+
+	put(o->f, HEADING, "%u. %s", o->item[q - h->question] = ++o->items, q->text);
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_REWORDED && e->question == here_number(h, q))
+			put(o->f, TEXT, WORDS("Earlier wording: %s"), e->text);
+	if (q->amends != 0)
+		put(o->f, TEXT, "%s", q->rules.details[0].description);
+}
+
+/* Returns the event that opened the result's round or, for a show of hands, the result itself. */
+static const struct here_event *find_opening(const struct here *h, const struct here_event *result)
+{
+	const struct here_event *opened = result;
+
+	for (const struct here_event *e = h->event; e < result; e++)
+		if (e->kind == EVENT_OPENED && e->n[0] == result->n[0])
+			opened = e;
+	return opened;
+}
+
+static void put_times(const struct outline *o, const struct here_event *result)
+{
+	const struct here_event *opened = find_opening(o->h, result);
+
+	if (opened != result && opened->minute != 0)
+		put(o->f, TEXT, WORDS("Opened at %s, counted at %s."), format_time(o, opened->minute),
+		    format_time(o, result->minute));
+	else if (result->minute != 0)
+		put(o->f, TEXT, WORDS("Counted at %s."), format_time(o, result->minute));
+}
+
+/* Lists every proxy that was in force at some time between the opening of the vote and its
+ * result. */
+static void put_proxies(FILE *f, const struct here *h, const struct here_event *result)
+{
+	const struct here_event *opened = find_opening(h, result);
+
+	for (const struct here_event *e = h->event; e < result; e++) {
+		bool is_in_force = e->kind == EVENT_PROXY && e->text[0] != '\0';
+
+		for (const struct here_event *later = e + 1; is_in_force && later < opened; later++)
+			is_in_force = later->kind != EVENT_PROXY || later->n[0] != e->n[0];
+		if (is_in_force)
+			put(f, TEXT, WORDS("%s held the card of %s as a proxy."), e->text,
+			    h->member[e->n[0]].label);
+	}
+}
+
+static void put_attendance(FILE *f, const struct here_question *q, const struct here_event *e,
+                           uint64_t ballots)
+{
+	if (!q->is_motion && !q->has_things && q->rules.budget == 0)
+		put_number(f, talk_word("Seats"), here_rules_seats(&q->rules, q->seats, q->names), 0);
+	put_number(f, talk_word("Members entitled to vote"), e->n[0], 0);
+	if (e->n[1] > 0)
+		put_number(f, talk_word("Present or represented"), e->n[1], 0);
+	put_number(f, talk_word("Took part in the vote"), ballots, 0);
+	if (q->quorum == 0)
+		put_row(f, talk_word("Quorum"), talk_word("not required"));
+	else
+		put_number(f, ballots >= q->quorum ? talk_word("Quorum (reached)") :
+		           talk_word("Quorum (not reached)"), q->quorum, 0);
+}
+
+static void put_figure(FILE *f, const struct here *h, const struct here_event *e)
+{
+	const struct here_question *q = &h->question[e->question - 1];
+	const bool is_shares = q->by == HERE_SHARES || e->n[1] == 1;
+	const unsigned int decimals = is_shares ? h->decimals : 0;
+
+	if (e->kind == EVENT_TOTAL) {
+		put_number(f, talk_word("Blank (abstentions)"), e->n[0], decimals);
+		if (e->n[2] > 0)
+			put_number(f, talk_word("Votes needed"), e->n[2], decimals);
+		return;
+	}
+	if (e->n[0] == 0)
+		put(f, STRONG, "%s", q->is_ranked ? talk_word("First choices") : is_shares ?
+		    talk_word("Votes, weighted by shares") : talk_word("Votes"));
+	put_number(f, q->name[e->n[0]], e->n[2], decimals);
+}
+
+static void put_round(FILE *f, const struct here_question *q, const struct here_event *e)
+{
+	const unsigned int decimals = (unsigned int)e->n[1];
+	const char *at = e->text;
+
+	put(f, STRONG, WORDS("Round %u"), (unsigned int)e->n[0]);
+	for (unsigned int i = 0; i < q->names; i++) {
+		const size_t len = strcspn(at, " ");
+		uint64_t votes;
+
+		if (number_decode(&votes, at, len, UINT64_MAX) == ST_OK)
+			put_number(f, q->name[i], votes, decimals);
+		at += len + (at[len] == ' ');
+	}
+	if (e->n[2] > 0)
+		put_number(f, talk_word("Exhausted"), e->n[2], decimals);
+}
+
+static bool is_corrected(const struct here *h, const struct here_event *result)
+{
+	for (const struct here_event *e = result + 1; e < h->event + h->events; e++)
+		if (e->kind == EVENT_RESULT && e->question == result->question)
+			return true;
+	return false;
+}
+
+/* The bold line is the outcome that stands, and not the count that a refusal has overtaken. */
+static void put_refusal(FILE *f, const struct here *h, const struct here_event *result)
+{
+	const struct here_question *q = &h->question[result->question - 1];
+
+	put(f, TEXT, WORDS("Before the refusal that is recorded below: %.*s"), (int)result->n[2],
+	    q->said);
+	put(f, STRONG, "%s", here_outcome(h, q));
+	if (q->round > 0 && here_successors(h, q) != 0)
+		put(f, TEXT, "%s", here_successor_remark());
+}
+
+static void put_result(struct outline *o, const struct here_event *result)
+{
+	FILE *f = o->f;
+	const struct here *h = o->h;
+	const struct here_question *q = &h->question[result->question - 1];
+	const struct here_event *e = result + 1, *end = h->event + h->events;
+	const bool is_void = is_corrected(h, result);
+
+	put_heading(o, q);
+	if (result->n[0] == 0)
+		put(f, TEXT, WORDS("Show of hands. Rule: %s."), here_rule(q));
+	else
+		put(f, TEXT, WORDS("Secret ballot, stored in vote-%u.kalpis. Rule: %s."),
+		    (unsigned int)result->n[0], here_rule(q));
+	if (result->text[0] != '\0')
+		put(f, TEXT, WORDS("Fingerprint: %s"), result->text);
+	put_times(o, result);
+	put_proxies(f, h, result);
+	for (; e < end && e->question == result->question && e->kind != EVENT_RESULT; e++)
+		if (e->kind == EVENT_EXCLUDED)
+			put(f, TEXT, WORDS("%s was not allowed to vote on this question, and is not counted "
+			                   "among the members entitled to vote."), h->member[e->n[0]].label);
+		else if (e->kind == EVENT_ATTENDANCE)
+			put_attendance(f, q, e, result->n[1]);
+		else if (e->kind == EVENT_VOTES || e->kind == EVENT_TOTAL)
+			put_figure(f, h, e);
+		else if (e->kind == EVENT_ROUND)
+			put_round(f, q, e);
+		else if (e->kind == EVENT_DETAIL)
+			put(f, TEXT, "%s", e->text);
+	if (is_void)
+		put(f, STRONG, WORDS("These figures were wrong. They are corrected below."));
+	else if (here_decliners(q) != 0)
+		put_refusal(f, h, result);
+	else
+		put(f, STRONG, "%.*s", (int)result->n[2], q->said);
+}
+
+/* --- the meeting ----------------------------------------------------------------------------- */
+
+/* Writes the sentence that describes an event. Returns false if the event needs no sentence. */
+static bool describe(char out[static 2 * HERE_TEXT], const struct outline *o,
+                     const struct here_event *e)
+{
+	const unsigned int index = e->question == 0 ? 0 : e->question - 1, n = (unsigned int)e->n[0];
+	const size_t size = (size_t)2 * HERE_TEXT;
+	const char *format = NULL;
+
+	out[0] = '\0';
+	if (e->kind == EVENT_NOTE)
+		(void)snprintf(out, size, "%s", e->text);
+	else if (e->kind == EVENT_CANCELLED)
+		(void)snprintf(out, size, talk_word("Secret ballot %u was cancelled without being "
+		                                    "counted."), n);
+	else if (e->kind == EVENT_PRESENCE)
+		(void)snprintf(out, size, e->n[1] != 0 ? talk_word("%s was marked absent.") :
+		               talk_word("%s was marked present."), o->h->member[n].label);
+	else if (e->kind == EVENT_ACCEPTED)
+		format = talk_word("%s accepted the election (item %u).");
+	else if (e->kind == EVENT_DECLINED)
+		format = talk_word("%s declined the election (item %u).");
+	else if (e->kind == EVENT_SEATED && e->n[1] == SEATED_AS_NEXT)
+		format = talk_word("%s took a seat as the next by votes (item %u).");
+	if (format != NULL)
+		(void)snprintf(out, size, format, here_person(&o->h->question[index], n), o->item[index]);
+	return out[0] != '\0';
+}
+
+static void put_event(struct outline *o, const struct here_event *e)
+{
+	char text[2 * HERE_TEXT];
+
+	if (e->kind == EVENT_RESULT)
+		put_result(o, e);
+	else if (describe(text, o, e))
+		put(o->f, TEXT, "%s%s%s", e->minute == 0 ? "" : format_time(o, e->minute),
+		    e->minute == 0 ? "" : " – ", text);
+}
+
+/* Did the member arrive or leave after the first vote began? */
+static bool has_moved(const struct here *h, unsigned int card)
+{
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_PRESENCE && e->n[0] == card)
+			return true;
+	return false;
+}
+
+static bool has_attended(const struct here *h, unsigned int card)
+{
+	return !h->member[card].is_absent || has_moved(h, card);
+}
+
+/* Did a proxy hold the member's card at the end, or at the count of some vote? */
+static bool was_represented(const struct here *h, unsigned int card)
+{
+	bool is_held = false;
+
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_PROXY && e->n[0] == card)
+			is_held = e->text[0] != '\0';
+		else if (e->kind == EVENT_RESULT && is_held)
+			break;
+	return is_held;
+}
+
+/* Is the attendance known? It is not if the chair first entered it after the first vote. */
+static bool knows_attendance(const struct here *h)
+{
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_ATTENDANCE)
+			return e->n[1] > 0;
+	return h->has_attendance;
+}
+
+/* Writes the section on attendance. Names are known only if the chair has said who is absent, and
+ * not just how many. */
+static void put_attendees(FILE *f, const struct here *h)
+{
+	unsigned int attended = 0, listed = 0;
+	int len = 0;   /* of the paragraph, which must fit the buffer in `draw` */
+
+	for (unsigned int i = 0; i < h->members; i++)
+		attended += has_attended(h, i);
+	put(f, HEADING, WORDS("Attendance"));
+	put_number(f, talk_word("Members"), h->members, 0);
+	if (knows_attendance(h))
+		put_number(f, talk_word("Present or represented"),
+		           attended > h->table ? attended - h->table : 0, 0);
+	if (!knows_attendance(h) || h->table > 0) {
+		put(f, TEXT, WORDS("The names of those present were not entered. They are on the sign-in "
+		                   "sheet."));
+		return;
+	}
+	for (unsigned int i = 0; i < h->members; i++) {
+		if (!has_attended(h, i))
+			continue;
+		if (len == 0)
+			(void)fputc(TEXT, f);
+		len += 2 + fprintf(f, was_represented(h, i) ? talk_word("%s (by proxy)") : has_moved(h, i) ?
+		                   talk_word("%s (part of the time)") : "%s", h->member[i].label);
+		len = len < NAMES_BYTES ? len : 0;
+		(void)fputs(++listed == attended ? "\n" : len == 0 ? ";\n" : "; ", f);
+	}
+}
+
+/* Writes the item for a question without a result event. Earlier releases stored only the
+ * outcome. */
+static void put_unrecorded(struct outline *o, const struct here_question *q)
+{
+	FILE *f = o->f;
+	const struct here *h = o->h;
+
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_RESULT && e->question == here_number(h, q))
+			return;
+	put_heading(o, q);
+	if (h->is_single) {
+		put(f, TEXT, "vote-1.kalpis");
+		return;
+	}
+	if (q->round == 0)
+		put(f, TEXT, WORDS("Show of hands. Rule: %s."), here_rule(q));
+	else
+		put(f, TEXT, WORDS("Secret ballot, stored in vote-%u.kalpis. Rule: %s."), q->round,
+		    here_rule(q));
+	put_number(f, talk_word("Present or represented"), q->out, 0);
+	put(f, STRONG, "%s", q->said);
+}
+
+static void put_office(FILE *f, const struct here *h, const struct here_question *office)
+{
+	const unsigned int open = here_open_seats(h, office);
+
+	put(f, STRONG, "%s", office->text);
+	for (const struct here_question *q = office; q < h->question + h->questions; q++)
+		for (unsigned int i = 0; here_office(h, q) == office && i < q->names; i++)
+			if (q->seat[i] == HERE_ELECTED && here_person(q, i)[0] != '\0')
+				put_row(f, here_person(q, i), here_has_accepted(h, q, i) ? talk_word("accepted") :
+				        talk_word("acceptance not recorded"));
+	if (open > 0)
+		put(f, TEXT, words_count(words_here(), "%u seat remains open.", "%u seats remain open.",
+		                         open), open);
+}
+
+static void put_offices(FILE *f, const struct here *h)
+{
+	unsigned int offices = 0;
+
+	for (const struct here_question *q = h->question; q < h->question + h->questions; q++) {
+		if (h->is_single || q->state != HERE_DONE || q->office != 0 || !here_elects(q))
+			continue;
+		if (offices++ == 0)
+			put(f, HEADING, WORDS("Elected at the end of the meeting"));
+		put_office(f, h, q);
+	}
+}
+
+static void put_unvoted(FILE *f, const struct here *h, enum here_state state, const char *heading)
+{
+	unsigned int count = 0;
+
+	for (const struct here_question *q = h->question; q < h->question + h->questions; q++) {
+		/* A run-off that a refusal made needless was never a matter for the members. */
+		if (q->state != state || (state == HERE_DROPPED && q->office != 0 && q->round == 0 &&
+		                          here_open_seats(h, here_office(h, q)) == 0))
+			continue;
+		if (count++ == 0)
+			put(f, HEADING, "%s", heading);
+		put(f, TEXT, "%s", q->text);
+	}
+}
+
+static void put_occasion(const struct outline *o)
+{
+	const struct here *h = o->h;
+
+	if (h->is_hosted && here_is_practice(h))
+		put(o->f, STRONG, WORDS("REHEARSAL: this is not an election."));
+	if (h->place[0] != '\0')
+		put(o->f, TEXT, WORDS("Place: %s"), h->place);
+	if (h->chair[0] != '\0')
+		put(o->f, TEXT, WORDS("Chair: %s"), h->chair);
+	if (h->ended_min != 0)
+		put(o->f, TEXT, WORDS("The meeting began at %s, and ended at %s."),
+		    format_time(o, h->begun_min), format_time(o, h->ended_min));
+	else if (h->is_hosted)
+		put(o->f, STRONG, WORDS("DRAFT: the meeting has not ended yet."));
+}
+
+static void put_outline(struct outline *o, uint64_t now_min)
+{
+	FILE *f = o->f;
+	const struct here *h = o->h;
+	const struct here_event *first = here_first_vote(h);
+	const bool has_start = first != NULL && first->minute != 0;
+	char now[CLOCK_TEXT_BYTES];
+
+	clock_format_here(now, now_min);
+	clock_format_here(o->day, has_start ? first->minute : now_min);
+	o->day[DATE] = '\0';
+	put(f, TITLE, "%s", h->title);
+	put(f, TEXT, WORDS("Minutes of the votes, %s"), o->day);
+	put_occasion(o);
+	if (has_start)
+		put(f, TEXT, WORDS("The first vote was at %s."), format_time(o, first->minute));
+	put(f, TEXT, WORDS("These minutes were written on %s."), now);
+	if (here_has_server_key(h))
+		put(f, TEXT, WORDS("The server %s held the key, so its operator could have read how "
+		                   "members voted."), here_host(h));
+	else
+		put(f, TEXT, WORDS("The trustees at the end of the meeting were %s, %s and %s."),
+		    h->trustee[0], h->trustee[1], h->trustee[2]);
+	if (h->origin[0] != '\0')
+		put(f, TEXT, WORDS("Members could vote on their own phones, at %s."), h->origin);
+	if (h->ended_min != 0)
+		put(f, TEXT, WORDS("Anybody can check the secret ballots at %s/result/"), h->origin);
+	if (!h->is_single)
+		put_attendees(f, h);
+	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->state == HERE_DONE)
+			put_unrecorded(o, q);
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+		put_event(o, e);
+	put_unvoted(f, h, HERE_READY, talk_word("On the agenda, but not voted on"));
+	put_unvoted(f, h, HERE_DROPPED, talk_word("Taken off the agenda"));
+	put_offices(f, h);
+	(void)fprintf(f, "%c\n", SIGNATURES);
+}
+
+/* Returns the outline, which the caller frees, or NULL if memory runs out. If now_min is 0, it
+ * contains only the list of elected people. */
+static char *make_outline(const struct here *h, uint64_t now_min)
+{
+	char *text = NULL;
+	size_t len = 0;
+	FILE *f = open_memstream(&text, &len);
+
+	if (f == NULL)
+		return NULL;
+	if (now_min == 0)
+		put_offices(f, h);
+	else
+		put_outline(&(struct outline){ .f = f, .h = h }, now_min);
+	if (fclose(f) == 0)
+		return text;
+	free(text);
+	return NULL;
+}
+
+/* --- rendering ------------------------------------------------------------------------------- */
+
+bool here_minutes_text(FILE *f, const struct here *h, uint64_t now_min)
+{
+	char *outline = make_outline(h, now_min), *at = outline, *line;
+
+	while ((line = here_piece(&at, '\n')) != NULL && line[0] != '\0') {
+		char *value = line + 1, *label = here_piece(&value, '\t');
+		const size_t wide = text_width(label, strlen(label));
+
+		if (line[0] == SIGNATURES)
+			(void)fprintf(f, "\n%s  ____________________\n\n%s  ____________________\n",
+			              talk_word("Chair of the meeting"), talk_word("Keeper of the minutes"));
+		else if (line[0] == ROW)
+			(void)fprintf(f, "     %s%*s  %s\n", label,
+			              wide < LABEL_COLUMNS ? (int)(LABEL_COLUMNS - wide) : 0, "", value);
+		else
+			(void)fprintf(f, "%s%s\n", line[0] == HEADING ? "\n" : line[0] == TITLE ? "" : "   ",
+			              label);
+	}
+	free(outline);
+	return line != NULL;
+}
+
+bool here_offices_html(FILE *f, const struct here *h)
+{
+	char *outline = make_outline(h, 0), *at = outline, *line;
+
+	while ((line = here_piece(&at, '\n')) != NULL && line[0] != '\0') {
+		char *value = line + 1;
+
+		here_put_html(f, line[0] == HEADING ? "h2" : line[0] == STRONG ? "h3" : "p",
+		              here_piece(&value, '\t'));
+	}
+	free(outline);
+	return line != NULL;
+}
+
+/* Estimates the height of a heading with its section, or of a caption with its table and the line
+ * after it, so that they can be kept on one page.  Longer ones are split. */
+static double measure_block(const char *at)
+{
+	const double line_mm = 7, most_mm = 250;
+	const bool is_section = *at == HEADING;
+	double mm = 2 * line_mm;
+
+	at += strcspn(at, "\n") + 1;
+	for (; *at != '\0' && (is_section ? *at != HEADING : *at == ROW); at += strcspn(at, "\n") + 1)
+		mm += *at == SIGNATURES ? 3 * line_mm : line_mm;
+	return mm < most_mm ? mm : most_mm / 2;
+}
+
+static void draw(struct pdf *p, void *outline)
+{
+	static const struct pdf_column COLUMNS[] = { { 0, PDF_BEGIN, NULL }, { 60, PDF_END, NULL } };
+	const char *const signers[] = { talk_word("Chair of the meeting"),
+	                                talk_word("Keeper of the minutes") };
+	char before = TITLE;
+
+	for (const char *at = outline; *at != '\0'; before = *at, at += strcspn(at, "\n") + 1) {
+		char line[HERE_SAID + HERE_TEXT], *value = line, *label;
+
+		(void)snprintf(line, sizeof(line), "%.*s", (int)strcspn(at + 1, "\n"), at + 1);
+		label = here_piece(&value, '\t');
+		here_make_printable(label);
+		if (*at == HEADING || (*at == STRONG && at[strcspn(at, "\n") + 1] == ROW))
+			pdf_need(p, measure_block(at));
+		if (*at == ROW && before != ROW)
+			pdf_table(p, COLUMNS, 2);
+		if (*at != ROW && before == ROW)
+			pdf_space(p, 2);
+		if (*at == ROW)
+			pdf_row(p, &PDF_TEXT, (const char *[]){ label, value });
+		else if (*at == HEADING)
+			pdf_heading(p, label);
+		else if (*at == SIGNATURES)
+			pdf_signatures(p, signers, 2);
+		else
+			pdf_paragraph(p, *at == TITLE ? &PDF_TITLE : *at == STRONG ? &PDF_STRONG : &PDF_TEXT,
+			              label);
+	}
+}
+
+enum status here_minutes_pdf(uint8_t **out, size_t *len, const struct here *h, uint64_t now_min,
+                             struct fault *fault)
+{
+	char *outline = make_outline(h, now_min), title[HERE_NAME];
+	enum status st;
+
+	*out = NULL;
+	if (outline == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	memcpy(title, h->title, sizeof(title));
+	here_make_printable(title);
+	st = pdf_make(out, len, &(struct pdf_about){ .size = PDF_A4, .title = title, .foot = title,
+	                                             .language = words_spoken_here() },
+	              draw, outline, fault);
+	free(outline);
+	return st;
+}

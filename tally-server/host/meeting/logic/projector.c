@@ -1,0 +1,251 @@
+/*
+ * projector.c: writes what the projector shows at a meeting, both as a web page and as a text file
+ * that a second terminal window can display (terminal_screen.c).
+ */
+#include "tally-server/host/meeting/logic/projector.h"
+
+#include "common/base/file.h"
+#include "common/desk/talk.h"
+#include "common/paper/qr.h"
+#include "common/text/hex.h"
+#include "common/text/wordlist.h"
+#include "common/words/words.h"
+#include "crypto/rng.h"
+#include "tally-server/host/meeting/logic/outcomes.h"
+#include "tally-server/host/meeting/logic/state.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+bool here_read_bar(char *line, const char **name, unsigned int *permille, const char **figure)
+{
+	static const unsigned int most = HERE_FULL_BAR;
+	char *rest = line + 1;
+
+	if (line[0] != '\t')
+		return false;
+	*name = here_piece(&rest, '\t');
+	*figure = rest;
+	return rest != NULL && here_read_numbers(permille, &most, 1, figure);
+}
+
+/* --- the web page ---------------------------------------------------------------------------- */
+
+void here_put_html(FILE *f, const char *tag, const char *text)
+{
+	(void)fprintf(f, "<%s dir=auto>", tag);
+	for (; *text != '\0'; text++)
+		(void)fprintf(f, strchr("<>&\"", *text) != NULL ? "&#%d;" : "%c", *text);
+	(void)fprintf(f, "</%s>\n", tag);
+}
+
+static void put_html_square(FILE *f, const struct qr *q)
+{
+	(void)fprintf(f, "<svg aria-hidden=true viewBox=\"-4 -4 %d %d\"><path d=\"", q->side + 8,
+	              q->side + 8);
+	for (int y = 0; y < q->side; y++)
+		for (int x = 0; x < q->side; x++)
+			if (qr_is_dark(q, x, y))
+				(void)fprintf(f, "M%d %dh1v1h-1z", x, y);
+	(void)fputs("\"/></svg>", f);
+	here_put_html(f, "p", talk_word("This QR code is the fingerprint of this vote. To check the "
+	              "count later, take a photo of it."));
+}
+
+/* The result page shows the same words, so members can compare them by eye. */
+static void put_html_fingerprint(FILE *f, const uint8_t print[static 32], const struct qr *q)
+{
+	char words[WORDLIST_TEXT];
+
+	wordlist_text(words, print);
+	(void)fputs("<aside>", f);
+	if (q->side > 0)
+		put_html_square(f, q);
+	else
+		here_put_html(f, "p", talk_word("The fingerprint of this vote, in words:"));
+	here_put_html(f, "b", words);
+	(void)fputs("</aside>\n", f);
+}
+
+static void put_html_section(FILE *f, char *page)
+{
+	const char *name, *figure;
+	unsigned int permille;
+
+	(void)fputs("<section>", f);
+	here_put_html(f, "h2", here_piece(&page, '\n'));
+	for (char *line = here_piece(&page, '\n'); line != NULL; line = here_piece(&page, '\n'))
+		if (here_read_bar(line, &name, &permille, &figure)) {
+			(void)fputs("<div>", f);
+			here_put_html(f, "span", name);
+			(void)fprintf(f, "<i style=\"width:%u%%\"></i>", permille / 10);
+			here_put_html(f, "b", figure);
+			(void)fputs("</div>", f);
+		} else if (line[0] != '\0') {
+			here_put_html(f, "p", line);
+		}
+	(void)fputs("</section>\n", f);
+}
+
+/* Writes the script with which the page updates itself on a server. It polls, because a failed
+ * reload would never be retried. If the server is silent, the page shows when it last answered. */
+static void put_polling(FILE *f)
+{
+	(void)fputs("let seen=Date.now(),last;setInterval(async()=>{try{"
+	            "const r=await fetch(location.href,{signal:AbortSignal.timeout(5000)});"
+	            "if(!r.ok)throw r;const t=await r.text();seen=Date.now();"
+	            "if(t!=last){last=t;const n=new DOMParser().parseFromString(t,'text/html');"
+	            "document.querySelector('style').replaceWith(n.querySelector('style'));"
+	            "document.body.replaceWith(n.body);fit()}}catch{}"
+	            "const o=document.querySelector('footer'),old=Date.now()-seen>6000;"
+	            "o.hidden=!old;o.lastElementChild.textContent=new Date(seen).toLocaleTimeString()"
+	            "},1000);onresize=fit", f);
+}
+
+/* Writes all pages side by side as one HTML page, in the largest font that fits. Without
+ * JavaScript, the font size is an estimate. print is NULL if no round is open. */
+static void put_html(FILE *f, const struct here *h, const uint8_t *print, const struct qr *q,
+                     char *text)
+{
+	unsigned int lines = 6, columns;
+	uint8_t random[16];
+	char nonce[2 * sizeof(random) + 1] = "";
+
+	for (const char *c = text; *c != '\0'; c++)
+		lines += *c == '\n' ? 1u : *c == HERE_NEW_PAGE ? 2u : 0u;
+	columns = lines > 70 ? 3 : lines > 28 ? 2 : 1;
+	(void)fprintf(f, "<!doctype html>\n<html lang=%s><meta charset=utf-8>", words_spoken_here());
+	if (h->is_hosted) {
+		rng_bytes(random, sizeof(random));
+		hex_encode(nonce, random, sizeof(random));
+		(void)fprintf(f, "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src "
+		              "'none'; style-src 'unsafe-inline'; connect-src 'self'; script-src "
+		              "'nonce-%s'\">", nonce);
+	} else {
+		(void)fputs("<meta http-equiv=refresh content=2>", f);
+	}
+	(void)fprintf(f, "<style>body{font:%uvmin/1.25 sans-serif;"
+	              "margin:3vmin 4vmin;display:grid;grid-template-columns:1fr auto;gap:0 4vmin}"
+	              "h1{grid-column:1/3;font-size:4vmin;color:#555}h2{font-size:1.15em;margin:0}"
+	              "main{columns:%u}section{break-inside:avoid;padding-bottom:.8em}p{margin:.3em 0}"
+	              "div{display:grid;grid-template-columns:4fr 3fr 6em;gap:.5em;"
+	              "align-items:center}"
+	              "i{height:.75em;background:#174f86}aside{width:36vmin;font-size:3vmin}"
+	              "footer{position:fixed;inset:auto 0 0;padding:2vmin 4vmin;font-size:4vmin;"
+	              "background:#fde68a}svg{shape-rendering:crispEdges}</style>\n",
+	              1 + (lines < 14 ? 5 : 60 * columns / (lines + 4 * columns * columns)), columns);
+	here_put_html(f, "title", h->title);
+	here_put_html(f, "h1", h->title);
+	(void)fputs("<main>", f);
+	for (char *page; (page = here_piece(&text, HERE_NEW_PAGE)) != NULL;)
+		if (page[0] != '\0')
+			put_html_section(f, page);
+	(void)fputs("</main>\n", f);
+	if (print != NULL)
+		put_html_fingerprint(f, print, q);
+	if (h->is_hosted) {
+		(void)fputs("<footer hidden>", f);
+		here_put_html(f, "span", talk_word("No connection. Last updated:"));
+		(void)fputs("<b></b></footer>", f);
+	}
+	(void)fprintf(f, "<script nonce=\"%s\">function fit(){"
+	              "for(let s=9,d=document.documentElement;s>1;s-=.25){"
+	              "document.body.style.fontSize=s+'vmin';"
+	              "if(d.scrollHeight<=d.clientHeight&&d.scrollWidth<=d.clientWidth)break}}fit();",
+	              nonce);
+	if (h->is_hosted)
+		put_polling(f);
+	(void)fputs("</script>\n", f);
+}
+
+/* --- posting --------------------------------------------------------------------------------- */
+
+struct qr here_make_qr(const char *digits)
+{
+	struct qr q = { .side = 0 };
+
+	return qr_text(&q, digits, QR_SPARES_7) == ST_OK ? q : (struct qr){ .side = 0 };
+}
+
+/* Closes the memory stream f, and saves its text. If the file cannot be written, it is removed, so
+ * that the projector does not show outdated contents. */
+static void save_view(FILE *f, char **text, const size_t *len, const char *folder, const char *name,
+                      enum file_access access)
+{
+	char path[LIMIT_PATH_BYTES];
+
+	if (fclose(f) == 0 && folder[0] != '\0' &&
+	    file_join(path, sizeof(path), folder, name) == ST_OK &&
+	    file_write(path, *text, *len, FILE_REPLACE, access) != ST_OK)
+		(void)unlink(path);
+	free(*text);
+}
+
+static void post(const struct here *h, const char *text, bool has_square)
+{
+	char digits[65] = "", *all = NULL, *copy = strdup(text);
+	uint8_t print[32];
+	struct fault ignored;
+	struct qr q;
+	size_t len = 0;
+	FILE *f;
+
+	if (h->is_open && layout_fingerprint(print, &h->dir.work, &ignored) == ST_OK)
+		for (size_t i = 0; i < sizeof(print); i++)      /* upper case gives a smaller QR code */
+			(void)snprintf(digits + 2 * i, 3, "%02X", print[i]);
+	q = has_square ? here_make_qr(digits) : (struct qr){ .side = 0 };
+	if ((f = open_memstream(&all, &len)) != NULL) {
+		(void)fprintf(f, "%s\n%s", digits, text);
+		save_view(f, &all, &len, h->evening, HERE_POSTED, FILE_PRIVATE);
+	}
+	if (copy != NULL && (f = open_memstream(&all, &len)) != NULL) {
+		put_html(f, h, digits[0] != '\0' ? print : NULL, &q, copy);
+		if (h->is_hosted)
+			save_view(f, &all, &len, h->dir.status.path, "index.html", FILE_PUBLIC);
+		else
+			save_view(f, &all, &len, h->papers, HERE_PROJECTOR, FILE_PRIVATE);
+	}
+	free(copy);
+}
+
+void here_post(const struct here *h, const char *text)
+{
+	post(h, text, true);
+}
+
+void here_post_question(const struct here *h, const char *text)
+{
+	post(h, text, h->origin[0] == '\0');
+}
+
+static void post_outcomes(const struct here *h, const struct here_question *only, const char *first)
+{
+	const struct here_question *q[HERE_QUESTIONS];
+	const unsigned int count = here_list_decided(q, h);
+	char *text = NULL;
+	size_t len = 0;
+	FILE *f = open_memstream(&text, &len);
+
+	if (f == NULL)
+		return;
+	if (first != NULL)
+		(void)fprintf(f, "%s%c", first, HERE_NEW_PAGE);
+	for (unsigned int i = 0; i < count; i++)
+		if (only == NULL || q[i] == only)
+			(void)fprintf(f, "%s\n\n%s%c", q[i]->text, here_outcome(h, q[i]), HERE_NEW_PAGE);
+	if (fclose(f) == 0)
+		here_post(h, len > 0 ? text : talk_word("Waiting for the first vote."));
+	free(text);
+}
+
+void here_post_outcomes(const struct here *h, const struct here_question *only)
+{
+	post_outcomes(h, only, NULL);
+}
+
+void here_post_end(const struct here *h)
+{
+	post_outcomes(h, NULL, talk_word("The meeting is over."));
+}

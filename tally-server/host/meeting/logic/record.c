@@ -1,0 +1,162 @@
+/*
+ * record.c: the record of what happened at a meeting, from which the minutes are written.
+ */
+#include "tally-server/host/meeting/logic/record.h"
+
+#include "common/base/clock.h"
+#include "common/text/number.h"
+#include "common/text/text.h"
+#include "tally-server/host/meeting/logic/state.h"
+
+#include <stdarg.h>
+#include <string.h>
+
+static const char *const NAMES[EVENT_KINDS] = {
+	[EVENT_NOTE] = "note", [EVENT_OPENED] = "opened", [EVENT_CANCELLED] = "cancelled",
+	[EVENT_PROXY] = "proxy", [EVENT_RESULT] = "result", [EVENT_ATTENDANCE] = "attendance",
+	[EVENT_EXCLUDED] = "excluded", [EVENT_VOTES] = "votes", [EVENT_TOTAL] = "total",
+	[EVENT_SEATED] = "seated", [EVENT_ACCEPTED] = "accepted", [EVENT_DECLINED] = "declined",
+	[EVENT_ROUND] = "round", [EVENT_DETAIL] = "detail", [EVENT_REWORDED] = "reworded",
+	[EVENT_PRESENCE] = "presence",
+};
+
+/* A full record overwrites its last event.  The main prompt refuses commands long before that
+ * (here_record_is_full). */
+struct here_event *here_record(struct here *h, enum here_event_kind kind,
+                               const struct here_question *q, uint64_t a, uint64_t b, uint64_t c)
+{
+	struct here_event *e = &h->event[h->events < HERE_EVENTS ? h->events++ : HERE_EVENTS - 1];
+
+	*e = (struct here_event){ .kind = kind, .n = { a, b, c }, .minute = clock_unix_min(),
+	                          .question = q == NULL ? 0 : (unsigned int)(q - h->question) + 1 };
+	return e;
+}
+
+bool here_record_is_full(const struct here *h)
+{
+	return h->events > HERE_EVENTS / 2;
+}
+
+void here_note(struct here *h, const char *format, ...)
+{
+	char text[2 * HERE_TEXT];
+	va_list args;
+
+	va_start(args, format);
+	(void)vsnprintf(text, sizeof(text), talk_word(format), args);
+	va_end(args);
+	memcpy(here_record(h, EVENT_NOTE, NULL, 0, 0, 0)->text, text,
+	       text_fit(text, strlen(text), HERE_TEXT - 1));
+}
+
+void here_record_proxy(struct here *h, unsigned int card)
+{
+	memcpy(here_record(h, EVENT_PROXY, NULL, card, 0, 0)->text, h->member[card].by, HERE_NAME);
+}
+
+void here_record_detail(struct here *h, const struct here_question *q, const char *text)
+{
+	size_t take, skip;
+
+	for (size_t left = strlen(text); left > 0; text += take + skip, left -= take + skip) {
+		take = text_fit(text, left, HERE_TEXT - 1);
+		skip = 0;
+		for (size_t space = take; take < left && space > 0 && skip == 0; space--)
+			if (text[space] == ' ') {
+				take = space;
+				skip = 1;
+			}
+		if (take == 0)
+			return;
+		memcpy(here_record(h, EVENT_DETAIL, q, 0, 0, 0)->text, text, take);
+	}
+}
+
+const struct here_event *here_first_vote(const struct here *h)
+{
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_OPENED || e->kind == EVENT_RESULT)
+			return e;
+	return NULL;
+}
+
+bool here_has_accepted(const struct here *h, const struct here_question *q, unsigned int name)
+{
+	for (const struct here_event *e = h->event + h->events; e-- > h->event;)
+		if (e->question == (unsigned int)(q - h->question) + 1 && e->n[0] == name &&
+		    (e->kind == EVENT_ACCEPTED || e->kind == EVENT_SEATED))
+			return e->kind == EVENT_ACCEPTED;
+	return false;
+}
+
+/* --- the saved state ------------------------------------------------------------------------- */
+
+void here_write_events(const struct here *h, FILE *f)
+{
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++) {
+		(void)fprintf(f, "event %s %u %llu %llu %llu %s\n", NAMES[e->kind], e->question,
+		              (unsigned long long)e->n[0], (unsigned long long)e->n[1],
+		              (unsigned long long)e->n[2], e->text);
+		/* An event without this line has the time of the one before it. */
+		if (e->minute != (e == h->event ? 0 : e[-1].minute))
+			(void)fprintf(f, "at %llu\n", (unsigned long long)e->minute);
+	}
+}
+
+/* Checks a loaded event's numbers, because the minutes use them as array indexes. */
+static bool is_valid(const struct here *h, const struct here_event *e)
+{
+	const struct here_question *q = e->question == 0 ? NULL : &h->question[e->question - 1];
+
+	switch (e->kind) {
+	case EVENT_NOTE:
+	case EVENT_OPENED:
+	case EVENT_CANCELLED:
+		return true;
+	case EVENT_PROXY:
+	case EVENT_EXCLUDED:
+	case EVENT_PRESENCE:
+		return e->n[0] < h->members;
+	case EVENT_RESULT:
+		return q != NULL && e->n[2] < HERE_SAID;
+	case EVENT_ATTENDANCE:
+	case EVENT_TOTAL:
+	case EVENT_DETAIL:
+	case EVENT_REWORDED:
+		return q != NULL;
+	case EVENT_ROUND:
+		return q != NULL && e->n[1] <= HERE_DECIMALS;
+	case EVENT_VOTES:
+	case EVENT_SEATED:
+	case EVENT_ACCEPTED:
+	case EVENT_DECLINED:
+		return q != NULL && e->n[0] < q->names;
+	case EVENT_KINDS:
+		break;
+	}
+	return false;
+}
+
+bool here_read_event(struct here *h, const char *text)
+{
+	struct here_event e = { .kind = EVENT_NOTE };
+	size_t len = strcspn(text, " ");
+
+	while (e.kind < EVENT_KINDS &&
+	       (strlen(NAMES[e.kind]) != len || strncmp(text, NAMES[e.kind], len) != 0))
+		e.kind++;
+	text += len + (text[len] == ' ');
+	if (h->events == HERE_EVENTS || !here_read_numbers(&e.question, &h->questions, 1, &text))
+		return false;
+	for (unsigned int i = 0; i < 3; i++) {
+		len = strcspn(text, " ");
+		if (number_decode(&e.n[i], text, len, UINT64_MAX) != ST_OK)
+			return false;
+		text += len + (text[len] == ' ');
+	}
+	if (snprintf(e.text, HERE_TEXT, "%s", text) >= HERE_TEXT || !is_valid(h, &e))
+		return false;
+	e.minute = h->events == 0 ? 0 : h->event[h->events - 1].minute;
+	h->event[h->events++] = e;
+	return true;
+}

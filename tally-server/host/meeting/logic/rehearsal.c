@@ -1,0 +1,77 @@
+/*
+ * rehearsal.c: invents the members and questions of a rehearsal, and casts their ballots at the
+ * kiosk.
+ */
+#include "tally-server/host/meeting/logic/rehearsal.h"
+
+#include "common/base/file.h"
+#include "common/define/credential.h"
+#include "crypto/mem.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/members.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { MADE_UP = 12, CODES_MAX = HERE_MEMBERS * CREDENTIAL_CODE_TEXT, KEYS_MAX = 4096 };
+
+void here_invent(struct here *h)
+{
+	static const char *const names[] = { "Lea Winter", "Paul Novak", "Amy Stone" };
+	struct here_question *who = &h->question[0], *fee = &h->question[1];
+
+	here_number_members(h, MADE_UP);
+	(void)snprintf(h->title, HERE_NAME, "%s", talk_word("Rehearsal"));
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		(void)snprintf(h->trustee[i], HERE_NAME, "%s", names[i]);
+	*who = (struct here_question){ .names = 2, .seats = 1, .needed = NEEDED_HALF };
+	(void)snprintf(who->text, HERE_TEXT, "%s", talk_word("Who shall chair the club?"));
+	(void)snprintf(who->name[0], HERE_NAME, "Nora Bell");
+	(void)snprintf(who->name[1], HERE_NAME, "Ivan Costa");
+	*fee = (struct here_question){ .names = 2, .seats = 1, .needed = NEEDED_TWO_THIRDS,
+	                               .is_motion = true };
+	(void)snprintf(fee->text, HERE_TEXT, "%s", talk_word("Shall the fee stay as it is?"));
+	(void)snprintf(fee->name[0], HERE_NAME, "%s", talk_word("Yes"));
+	(void)snprintf(fee->name[1], HERE_NAME, "%s", talk_word("No"));
+	h->questions = 2;
+}
+
+/* Writes the kiosk input of a made-up member: the voting code, then a choice for each question. */
+static enum status write_keys(const struct here *h, const char *code, unsigned int member)
+{
+	char lines[KEYS_MAX];
+	size_t len = (size_t)snprintf(lines, sizeof(lines), "%.*s\n", CREDENTIAL_CODE_TEXT - 1, code);
+	enum status st;
+
+	for (unsigned int i = 0; i < h->questions && len < sizeof(lines) - 64; i++)
+		if (h->question[i].state == HERE_OPEN)
+			len += (size_t)snprintf(lines + len, sizeof(lines) - len, "%u\nnext\n",
+			                        member % 3 == 2 ? 2u : 1u);
+	len += (size_t)snprintf(lines + len, sizeof(lines) - len, "lock\ncast\n");
+	st = file_write(dir_path(&h->dir.work, "keys").text, lines, len, FILE_REPLACE, FILE_PRIVATE);
+	mem_wipe(lines, sizeof(lines));
+	return st;
+}
+
+enum status here_vote_by_itself(struct here *h, struct fault *fault)
+{
+	uint8_t *codes;
+	size_t len;
+	enum status st = dir_read(&h->dir.home, "codes", &codes, &len, CODES_MAX);
+
+	if (st != ST_OK)
+		return fault_set(fault, st, "a made-up member could not vote");
+	for (unsigned int i = 0; i < h->members && st == ST_OK; i++) {
+		const char *code = (const char *)codes + (size_t)i * CREDENTIAL_CODE_TEXT;
+
+		if ((st = write_keys(h, code, i)) == ST_OK &&
+		    program_show(&h->dir.work, "keys", ARGV("voter-client", "serve", "--config",
+		                                            "machine.ini", "--once", "--plain")) != 0)
+			st = ST_IO;
+		chair_say(TALK_OK, "Member %u has voted.", i + 1);
+	}
+	(void)dir_remove(&h->dir.work, "keys");
+	mem_wipe(codes, len);
+	free(codes);
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "a made-up member could not vote");
+}

@@ -1,0 +1,577 @@
+/*
+ * round.c: runs one round of a meeting, that is, one election on the questions that are opened
+ * together. It writes the definition, and calls conductor_step from key generation to the count.
+ */
+#include "tally-server/host/meeting/logic/round.h"
+
+#include "common/base/clock.h"
+#include "common/base/file.h"
+#include "common/define/rule_words.h"
+#include "common/office/auto_record.h"
+#include "common/office/key_holders.h"
+#include "common/words/words.h"
+#include "crypto/mem.h"
+#include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/cards.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/laptops.h"
+#include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/phone_trustees.h"
+#include "tally-server/host/meeting/logic/phones.h"
+#include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/rules.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/logic/trustees.h"
+#include "tally-server/host/officials.h"
+#include "tally-server/host/online/hosted.h"
+#include "tally-server/host/proposals.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+/* A round fails if nothing changes for PATIENCE_MS, unless it is waiting for a trustee's phone. */
+enum { PATIENCE_MS = 60000, PAUSE_US = 50000 };
+
+/* --- the ballot ------------------------------------------------------------------------------- */
+
+static bool is_on_ballot(const struct here_question *q, const struct here_question *only)
+{
+	return only == NULL ? q->state == HERE_OPEN : q == only;
+}
+
+/* Chooses the manifest format: 3, which earlier releases can verify, unless phones or a rule need
+ * 4. */
+static int format_of(const struct here *h, const struct here_question *only)
+{
+	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
+		if (is_on_ballot(q, only) &&
+		    (q->is_ranked || here_rules_are_set(&q->rules) || h->origin[0] != '\0'))
+			return MANIFEST_FORMAT_4;
+	return MANIFEST_FORMAT_3;
+}
+
+/* The definition's names for the values of enum here_count_by. */
+static const char *const COUNTS[] = { "heads", "weight", "both" };
+
+static void put_rule(FILE *f, const struct here *h, const struct here_question *q)
+{
+	if (q->is_ranked) {
+		(void)fprintf(f, "\"type\": \"ranked\", \"rule\": \"stv\", \"seats\": %u, ", q->seats);
+		return;
+	}
+	(void)fprintf(f, "\"type\": \"choose\", \"min\": 1, \"max\": %u, \"blank\": true, "
+	              "\"count\": \"%s\", \"needed\": \"%s\", \"seats\": %u, \"tie\": \"%s\", ",
+	              q->seats, COUNTS[q->by], RULE_NEEDED[q->needed],
+	              here_rules_seats(&q->rules, q->seats, q->names), q->is_lot ? "lot" : "again");
+	if (q->needed != NEEDED_MOST)
+		(void)fprintf(f, "\"needed_of\": \"%s\", ", RULE_NEEDED_OF[q->base]);
+	if (q->quorum > 0)
+		(void)fprintf(f, "\"quorum\": %u, ", q->quorum);
+	if (q->by != HERE_HEADS)
+		(void)fprintf(f, "\"weight_decimals\": %u, ", h->decimals);
+}
+
+/* The title includes the required majority, so that the trustees sign it before the vote. */
+static void put_question(FILE *f, const struct here *h, unsigned int i)
+{
+	const struct here_question *q = &h->question[i];
+
+	(void)fprintf(f, "{\"id\": \"r%u-%u\", ", h->round, i + 1);
+	put_rule(f, h, q);
+	here_rules_define(f, &q->rules);
+	(void)fputs("\"title\": ", f);
+	here_json_text(f, q->text, here_rule(q));
+	(void)fprintf(f, ", \"options\": [");
+	for (unsigned int k = 0; k < q->names; k++) {
+		(void)fprintf(f, "%s{\"id\": \"a%u\", ", k > 0 ? ", " : "", k + 1);
+		here_rules_define_option(f, &q->rules, k);
+		(void)fputs("\"name\": ", f);
+		here_json_text(f, q->name[k], NULL);
+		(void)fprintf(f, "}");
+	}
+	(void)fprintf(f, "]}");
+}
+
+void here_write_definition(FILE *f, const struct here *h, const struct here_question *only)
+{
+	const char *mark = "";
+
+	(void)fprintf(f, "{ \"format\": %d, \"title\": ", format_of(h, only));
+	here_json_text(f, h->title, NULL);
+	if (h->origin[0] != '\0' && only == NULL) {
+		(void)fprintf(f, ", \"remote\": {\"gateways\": [\"%s\"], \"help\": ", h->origin);
+		here_json_text(f, talk_word("Ask the chair of the meeting."), NULL);
+		(void)fputc('}', f);
+	}
+	(void)fprintf(f, ", \"languages\": [\"%s\"], \"threshold\": %d,%s\n"
+	        "  \"trustees\": [\"trustee-1.card\", \"trustee-2.card\", \"trustee-3.card\"],\n"
+	        "  \"registrar\": \"registrar.card\", \"officer\": \"officer.card\",\n"
+	        "  \"publish_min\": %d, \"finish_minutes\": 0,%s\n"
+	        "  \"units\": [{\"id\": \"all\", \"name\": {\"%s\": \"%s\"}}],\n"
+	        "  \"styles\": [{\"id\": \"all\", \"unit\": \"all\", \"contests\": [",
+	        words_spoken_here(), HERE_THRESHOLD, here_is_practice(h) ? " \"rehearsal\": true," : "",
+	        HERE_VOTES_MIN, here_has_shares(h) ? " \"weights_reveal\": \"accepted\"," : "",
+	        words_spoken_here(), talk_word("Members"));
+	for (unsigned int i = 0; i < h->questions; i++)
+		if (is_on_ballot(&h->question[i], only)) {
+			(void)fprintf(f, "%s\"r%u-%u\"", mark, h->round, i + 1);
+			mark = ", ";
+		}
+	(void)fprintf(f, "]}],\n  \"contests\": [");
+	mark = "";
+	for (unsigned int i = 0; i < h->questions; i++)
+		if (is_on_ballot(&h->question[i], only)) {
+			(void)fputs(mark, f);
+			put_question(f, h, i);
+			mark = ",\n    ";
+		}
+	(void)fprintf(f, "] }\n");
+}
+
+static enum status write_definition(const struct here *h, struct fault *fault)
+{
+	struct draft d;
+	enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	here_write_definition(d.f, h, NULL);
+	return draft_save(&d, &h->dir.work, LAYOUT_DEFINITION, FILE_PRIVATE, fault);
+}
+
+/* --- the conductor ---------------------------------------------------------------------------- */
+
+/* Writes the voter list, with one line for each card that may vote, in the order of the codes. */
+static enum status list_voters(void *ctx, struct fault *fault)
+{
+	const struct here *h = ctx;
+	struct draft d;
+	enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	for (unsigned int i = 0; i < h->members; i++)
+		if (!h->member[i].is_apart)
+			(void)fprintf(d.f, "all %u %s %u\n", h->member[i].weight, talk_word("Card"), i + 1);
+	st = draft_save(&d, &h->dir.work, LAYOUT_VOTERS, FILE_PRIVATE, fault);
+	return st == ST_OK ? here_copy_codes(h, fault) : st;
+}
+
+static enum status admit_kiosk(const struct here *h, struct fault *fault)
+{
+	const struct dir *work = &h->dir.work;
+	enum status st;
+
+	if ((st = program_run(work, NULL, ARGV("voter-client", "keygen", "--out", "machine",
+	                                       "--passphrase-file", LAYOUT_PASSPHRASE), fault)) !=
+	    ST_OK || (st = officials_admit(h->conductor, 0, "machine/kiosk.pub",
+	                                   talk_word("This laptop"), "machine.tx", fault)) != ST_OK)
+		return st;
+	return here_configure_kiosk(h, work, 0, fault);
+}
+
+/* A failure ends this attempt to open the round, and the next attempt has a new folder. */
+static enum status admit_devices(void *ctx, struct fault *fault)
+{
+	struct here *h = ctx;
+	enum status st;
+
+	here_forget_codes(&h->dir.work);   /* the roll is on the chain */
+	if ((!h->is_hosted && (st = admit_kiosk(h, fault)) != ST_OK) ||
+	    (st = here_admit_gateway(h, fault)) != ST_OK)
+		return st;
+	return here_make_laptops(h, fault);
+}
+
+/* Configures the server's automatic trustees, whose keys last for the whole meeting. */
+static void use_automatic_trustees(struct conductor *c, const char *host)
+{
+	c->automatic = "../" HERE_KEYS;
+	c->is_meeting = true;
+	for (unsigned int i = 0; i < c->trustees; i++) {
+		struct conductor_trustee *t = &c->trustee[i];
+
+		key_holders_name(t->name, host, i + 1);
+		(void)snprintf(t->key, sizeof(t->key), "%s/%u.key", c->automatic, i + 1);
+	}
+}
+
+void here_attach(struct here *h)
+{
+	static const struct conductor_hooks HOOKS = { list_voters, admit_devices, NULL };
+	struct conductor *c = h->conductor;
+
+	conductor_stop(c);
+	*c = (struct conductor){
+		.dir = h->dir, .trustees = HERE_TRUSTEES, .threshold = HERE_THRESHOLD, .hooks = &HOOKS,
+		.ctx = h, .node_host = h->laptops > 0 ? h->address : "127.0.0.1",
+		.avoided_port = h->gateway_port,
+		.officer = officials_officer_name(h->chair, talk_word("Chair of the meeting")),
+		.registrar = talk_word("Keeper of the minutes"), .minutes_reason = "Meeting",
+		.manifest_name = h->has_phone_trustees ? LAYOUT_PROPOSAL : NULL,   /* online.md 7.2 */
+		.invitation = { "meeting", h->title, "", words_spoken_here() },
+	};
+	for (unsigned int i = 0; i < c->trustees; i++) {
+		struct conductor_trustee *t = &c->trustee[i];
+
+		(void)snprintf(t->name, sizeof(t->name), "%s", h->trustee[i]);
+		if (!h->has_phone_trustees)
+			(void)snprintf(t->key, sizeof(t->key), "%.*s", TRUSTEE_KEY_NAME - 1,
+			               layout_name(TRUSTEE_KEY, i).text);
+		t->passphrase = &h->key[i];
+	}
+	if (here_has_server_key(h))
+		use_automatic_trustees(c, here_host(h));
+	/* Rounds alternate between two port ranges, because the gateway still connects to the previous
+	 * one. */
+	if (h->hosted != NULL)
+		c->first_port = h->hosted->first_port + h->round % 2 * HERE_TRUSTEES * NODE_PORTS;
+	proposal_drop(c);   /* left by an interrupted command */
+}
+
+/* Pauses each trustee who has not agreed, so that their key on this computer is not used. */
+static void let_act(const struct here *h, const bool by[static HERE_TRUSTEES])
+{
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		h->conductor->trustee[i].is_paused = !by[i];
+}
+
+static bool has_genesis(const struct conductor *c)
+{
+	return dir_has(&c->dir.work, LAYOUT_GENESIS);
+}
+
+static bool is_open(const struct conductor *c)
+{
+	return conductor_is_in(c, PHASE_OPEN);
+}
+
+static bool is_carried(const struct conductor *c)
+{
+	return !dir_has(&c->dir.work, LAYOUT_PROPOSAL);
+}
+
+static bool is_final(const struct conductor *c)
+{
+	return conductor_is_in(c, PHASE_FINAL);
+}
+
+static bool has_ended(const struct conductor *c)
+{
+	return conductor_is_in(c, PHASE_ENDED) || is_final(c);
+}
+
+static bool awaits_operator(const struct here *h, struct fault *fault)
+{
+	struct auto_question q;
+
+	if (h->is_open || !here_has_server_key(h) ||
+	    !auto_record_pending(&q, dir_path(&h->dir.home, HERE_KEYS).text))
+		return false;
+	(void)fault_set(fault, ST_DENIED, "the server's operator must approve this vote first");
+	fault_why(fault, "The members have different shares, so a result could reveal how somebody "
+	          "voted.");
+	fault_next(fault, "The operator is being asked by email. Open the vote again after the "
+	           "approval, or let three trustees hold the key.");
+	return true;
+}
+
+/* Repeats the conductor's step until the goal is reached.  ST_AGAIN: the chair stopped waiting for
+ * the trustees' phones. */
+static enum status advance(const struct here *h, bool (*is_reached)(const struct conductor *),
+                           struct fault *fault)
+{
+	struct conductor *c = h->conductor;
+	struct phone_wait phones = { .begun_ms = clock_mono_ms() };
+	uint64_t changed_ms = phones.begun_ms;
+	enum status st;
+
+	while ((st = conductor_step(c, fault)) == ST_OK || st == ST_AGAIN) {
+		if (is_reached(c)) {
+			st = ST_OK;
+			break;
+		}
+		st = awaits_operator(h, fault) ? ST_DENIED : here_await_phones(h, &phones, fault);
+		if (st != ST_OK)
+			break;
+		if (c->has_advanced || phones.awaited != 0) {
+			changed_ms = clock_mono_ms();
+		} else if (clock_mono_ms() - changed_ms < PATIENCE_MS) {
+			(void)usleep(PAUSE_US);
+		} else {
+			(void)fault_set(fault, ST_TIMEOUT, "the servers of this laptop do not go on");
+			st = nodes_explain(&h->dir.work, 0, fault);
+			break;
+		}
+	}
+	proposal_drop(c);
+	here_release_phones(h);
+	return st;
+}
+
+static enum status agree(const struct here *h, const struct proposal_request *r,
+                         struct fault *fault)
+{
+	enum status st;
+
+	if ((st = conductor_refresh(h->conductor, fault)) != ST_OK ||
+	    (st = proposal_request(h->conductor, r, fault)) != ST_OK)
+		return st == ST_AGAIN ? fault->st = ST_IO : st;
+	return advance(h, is_carried, fault);
+}
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+/* Writes the passphrase for the keys of nodes, officials and devices. None of those keys can
+ * decrypt a vote. */
+static enum status write_passphrase(const struct here *h, struct fault *fault)
+{
+	struct passphrase p;
+	enum status st;
+
+	passphrase_make_key(&p);
+	st = dir_write(&h->dir.work, fault, LAYOUT_PASSPHRASE, p.text, p.len, FILE_PRIVATE);
+	mem_wipe(&p, sizeof(p));
+	return st;
+}
+
+static enum status begin(struct here *h, bool is_placeholder, struct fault *fault)
+{
+	enum status st;
+
+	here_attach(h);
+	h->conductor->is_placeholder = is_placeholder;
+	if ((st = write_passphrase(h, fault)) != ST_OK || (st = write_definition(h, fault)) != ST_OK ||
+	    (st = here_invite_phones(h, fault)) != ST_OK)
+		return st;
+	return advance(h, is_placeholder ? has_genesis : is_open, fault);
+}
+
+enum status here_define(struct here *h, struct fault *fault)
+{
+	return begin(h, true, fault);
+}
+
+/* Changes the state of the selected questions, or of those in the current round. */
+static void mark(struct here *h, enum here_state from, enum here_state to)
+{
+	for (unsigned int i = 0; i < h->questions; i++) {
+		struct here_question *q = &h->question[i];
+
+		if (q->state == from && (from == HERE_READY ? q->is_chosen : q->round == h->round)) {
+			q->state = to;
+			q->round = h->round;
+		}
+	}
+}
+
+/* Creates the next round's folder. Folders of interrupted attempts are kept and skipped. */
+static enum status make_folder(struct here *h, struct fault *fault)
+{
+	enum status st = ST_EXISTS;
+
+	while (h->round < HERE_ROUNDS && st == ST_EXISTS) {
+		here_locate(&h->dir, h, ++h->round);
+		st = file_make_folder(h->dir.work.path, FILE_PRIVATE);
+	}
+	return st == ST_OK ? ST_OK : dir_refuse(&h->dir.work, fault, st, ".");
+}
+
+enum status here_open(struct here *h, struct fault *fault)
+{
+	unsigned int before = h->round;
+	enum status st = make_folder(h, fault);
+
+	if (st == ST_OK) {
+		mark(h, HERE_READY, HERE_OPEN);
+		if ((st = begin(h, false, fault)) == ST_OK) {
+			h->is_open = true;
+			here_record(h, EVENT_OPENED, NULL, h->round, 0, 0);
+			return here_save(h, fault);
+		}
+		conductor_stop(h->conductor);
+		mark(h, HERE_OPEN, HERE_READY);
+	}
+	h->round = before;
+	return st;
+}
+
+/* --- the count -------------------------------------------------------------------------------- */
+
+static bool is_in(const struct here *h, const char *phase)
+{
+	char now[NODES_VALUE];
+
+	nodes_status(&h->dir.work, "phase", now);
+	return strcmp(now, phase) == 0;
+}
+
+static bool is_mixed(const struct here *h)
+{
+	uint8_t *bytes = NULL;
+	struct manifest *m = NULL;
+	size_t len;
+	const bool has_mixed = !h->is_single &&
+	                       dir_read(&h->dir.work, LAYOUT_MANIFEST, &bytes, &len,
+	                                LIMIT_MANIFEST_BYTES) == ST_OK &&
+	                       manifest_load(&m, NULL, bytes, len) == ST_OK && manifest_has_mixed(m);
+
+	manifest_free(m);
+	free(bytes);
+	return has_mixed;
+}
+
+/* Asks the chair which trustee's phone is lost, and sets *out to the other trustees, who then mix
+ * the ballots. *out is unchanged if the chair names nobody. */
+static enum status ask_for_mixers(trustee_set *out, const struct here *h, struct fault *fault)
+{
+	const struct chair_choices choices = here_offer_trustees(h, 1 << CHAIR_NO);
+	unsigned int lost;
+	const enum status st = chair_ask(&lost, ASK_MISSING_TRUSTEE, &choices, fault);
+
+	if (st == ST_OK && lost != CHAIR_NO)
+		*out = (trustee_set)(((1U << HERE_TRUSTEES) - 1) & ~(1U << (lost - CHAIR_NAME)));
+	return st;
+}
+
+/* Chooses the mixing trustees again. After an interruption, the trustees who agree to count may
+ * differ from those who began to mix. */
+static enum status restart_mixing(const struct here *h, const bool by[static HERE_TRUSTEES],
+                                  struct fault *fault)
+{
+	struct proposal_request r = { .type = TX_MIXERS };
+	enum status st = ST_OK;
+
+	if (h->has_phone_trustees)
+		st = ask_for_mixers(&r.mixers, h, fault);
+	else
+		for (unsigned int i = 0, count = 0; i < HERE_TRUSTEES && count < HERE_THRESHOLD; i++) {
+			r.mixers |= by[i] ? trustee_bit(i + 1) : 0;
+			count += by[i];
+		}
+	if (st == ST_OK && r.mixers != 0)
+		st = agree(h, &r, fault);
+	/* With too few votes nothing is mixed, and the nodes may have published the result. */
+	return st != ST_OK && is_in(h, "final") ? ST_OK : st;
+}
+
+static enum status end_voting(const struct here *h, struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	if (is_in(h, "open"))
+		st = agree(h, &(struct proposal_request){ .type = TX_CLOSE }, fault);
+	if (st != ST_OK || !is_in(h, "closed"))
+		return st;
+	if (!h->is_hosted)
+		st = program_run(&h->dir.work, NULL,
+		                 ARGV("voter-client", "close", "--config", "machine.ini"), fault);
+	if (st == ST_OK && (h->laptops > 0 || h->origin[0] != '\0'))
+		st = here_await_laptops(h, fault);
+	return st == ST_OK ? agree(h, &(struct proposal_request){ .type = TX_END }, fault) : st;
+}
+
+enum status here_prepare_count(const struct here *h, const bool by[static HERE_TRUSTEES],
+                               struct fault *fault)
+{
+	const bool is_resumed = is_in(h, "ended");
+	enum status st;
+
+	let_act(h, by);
+	if ((st = end_voting(h, fault)) != ST_OK ||
+	    (is_resumed && is_mixed(h) && (st = restart_mixing(h, by, fault)) != ST_OK))
+		return st;
+	return h->has_phone_trustees ? advance(h, has_ended, fault) : ST_OK;
+}
+
+enum status here_count(const struct here *h, struct fault *fault)
+{
+	return advance(h, is_final, fault);
+}
+
+/* --- decisions and cancellation --------------------------------------------------------------- */
+
+static bool can_sign(const struct here *h, unsigned int trustee, unsigned int round)
+{
+	return h->since[trustee] < round && h->key[trustee].len > 0;
+}
+
+static bool can_decide(const struct here *h, unsigned int round)
+{
+	unsigned int unlocked = 0;
+
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		unlocked += can_sign(h, i, round);
+	return unlocked >= HERE_THRESHOLD;
+}
+
+enum status here_unlock_for_decision(struct here *h, unsigned int round, struct fault *fault)
+{
+	const enum status st = can_decide(h, round) ? ST_OK : chair_view()->unlock_keys(h, fault);
+
+	return st == ST_AGAIN && can_decide(h, round) ? ST_OK : st;
+}
+
+void here_say_decision_unpublished(void)
+{
+	chair_say(TALK_PLAIN, "This is recorded in the minutes, but not in the file of that vote.");
+}
+
+/* `text` is in the meeting's language. The result sheet and the public page show it with the
+ * counts. */
+enum status here_decide(const struct here *h, const char *kind, unsigned int question,
+                        unsigned int name, const char *text, struct fault *fault)
+{
+	char contest[32], option[16];
+	const struct proposal_request r = {
+		.type = TX_DECISION, .wish = { .kind = kind, .contest = contest, .option = option },
+		.text = text,
+	};
+	bool by[HERE_TRUSTEES];
+	enum status st;
+
+	(void)snprintf(contest, sizeof(contest), "r%u-%u", h->round, question + 1);
+	(void)snprintf(option, sizeof(option), "a%u", name + 1);
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		by[i] = can_sign(h, i, h->round);
+	let_act(h, by);
+	if (h->has_phone_trustees)
+		chair_say(TALK_PLAIN, "Two trustees must agree to this on their phones.");
+	st = agree(h, &r, fault);
+	return st == ST_AGAIN ? fault_set(fault, ST_DENIED, "the trustees did not agree") : st;
+}
+
+/* Abandons the round if the chair confirms. With two trustees' phones lost, it can be neither
+ * counted nor cancelled on its chain. */
+static enum status abandon(struct here *h, struct fault *fault)
+{
+	const enum status st = chair_confirm(ASK_ABANDON, fault);
+
+	if (st == ST_OK)
+		here_note(h, "The chair gave up a vote without the trustees' agreement.");
+	return st;
+}
+
+enum status here_cancel(struct here *h, const bool by[static HERE_TRUSTEES], struct fault *fault)
+{
+	const struct proposal_request r = {
+		.type = TX_CANCEL, .text = talk_word("This vote was stopped, and nothing was counted."),
+	};
+	enum status st = ST_OK;
+
+	let_act(h, by);
+	if (is_in(h, "open") || is_in(h, "closed"))
+		st = agree(h, &r, fault);
+	if (h->has_phone_trustees && (st == ST_AGAIN || (st == ST_OK && is_in(h, "ended"))))
+		st = abandon(h, fault);
+	if (st != ST_OK)
+		return st;
+	mark(h, HERE_OPEN, HERE_READY);
+	h->is_open = false;
+	here_record(h, EVENT_CANCELLED, NULL, h->round, 0, 0);
+	here_post(h, r.text);
+	return here_save(h, fault);
+}

@@ -1,0 +1,542 @@
+/*
+ * state.c: the meeting's state is one file, which is replaced atomically after every change, so
+ * that the meeting can resume after a crash.  Each line has a keyword and its values.
+ */
+#include "tally-server/host/meeting/logic/state.h"
+
+#include "common/base/file.h"
+#include "common/text/number.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/phones.h"
+#include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/rules.h"
+#include "tally-server/host/meeting/logic/seats.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+/* The state file of release 62f86bd: its one question, then a line for each trustee. */
+#define NOTE "not-over"
+/* The contents of the state file while a finished meeting's secrets are being deleted. */
+#define OVER "over\n"
+enum { KEPT_MAX = 1 << 24, EVENINGS_MAX = 4096 };
+
+char *here_piece(char **at, char mark)
+{
+	char *piece = *at, *end = piece == NULL ? NULL : strchr(piece, mark);
+
+	if (end != NULL)
+		*end++ = '\0';
+	*at = end;
+	return piece;
+}
+
+/* --- writing --------------------------------------------------------------------------------- */
+
+static void put_member(FILE *f, const struct here_member *m)
+{
+	(void)fprintf(f, "member %u %u %s\n", m->weight, m->is_apart, m->label);
+	if (m->by[0] != '\0')
+		(void)fprintf(f, "by %s\n", m->by);
+	if (m->is_absent || m->is_blocked)
+		(void)fprintf(f, "absent %u %u\n", m->is_absent, m->is_blocked);
+}
+
+static void put_question(FILE *f, const struct here_question *q)
+{
+	(void)fprintf(f, "question %s\nis %u %u %u %u %u %u %u %u %u %u\n", q->text, q->state, q->round,
+	              q->seats, q->needed, q->base, q->is_ranked ? 2u : q->is_motion, q->quorum,
+	              q->is_lot, q->by, q->out);
+	for (unsigned int i = 0; i < q->names; i++) {
+		(void)fprintf(f, "name %s\n", q->name[i]);
+		if (q->state == HERE_DONE)
+			(void)fprintf(f, "seat %u %u\n", q->seat[i], q->more[i]);
+	}
+	if (q->office != 0 || q->candidate[0] != '\0')
+		(void)fprintf(f, "office %u %u %s\n", q->office, q->is_runoff, q->candidate);
+	if (q->amends != 0)
+		(void)fprintf(f, "amends %u %s\n", q->amends, q->wording);
+	if (q->has_things)
+		(void)fputs("things\n", f);
+	here_rules_write(f, &q->rules);
+	if (q->said[0] != '\0')
+		(void)fprintf(f, "said %s\n", q->said);
+}
+
+void here_write(const struct here *h, FILE *f)
+{
+	(void)fprintf(f, "title %s\n", h->title);
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		(void)fprintf(f, "trustee %s\nsealed %s\nsince %u\n", h->trustee[i], h->sealed[i],
+		              h->since[i]);
+	(void)fprintf(f, "cards %u %u %u %u\nround %u %u\npapers %s\n", h->reserves, h->table,
+	              h->decimals, h->has_cards, h->round, h->is_open, h->papers);
+	(void)fprintf(f, "record %u %u %s\n", h->has_attendance, h->gateway_port, h->origin);
+	if (h->has_phone_trustees)
+		(void)fprintf(f, "trustee-page %s\n", h->trustee_page);
+	if (h->is_hosted)
+		(void)fprintf(f, "hosted %llu\nplace %s\nchair %s\n", (unsigned long long)h->begun_min,
+		              h->place, h->chair);
+	if (h->laptops > 0)
+		(void)fprintf(f, "laptops %u %s\n", h->laptops, h->address);
+	for (unsigned int i = 0; i < h->members; i++)
+		put_member(f, &h->member[i]);
+	for (unsigned int i = 0; i < h->questions; i++)
+		put_question(f, &h->question[i]);
+	here_write_events(h, f);
+}
+
+char *here_text(const struct here *h)
+{
+	char *text = NULL;
+	size_t len = 0;
+	FILE *f = open_memstream(&text, &len);
+
+	if (f == NULL)
+		return NULL;
+	here_write(h, f);
+	if (fclose(f) == 0)
+		return text;
+	free(text);
+	return NULL;
+}
+
+enum status here_save(const struct here *h, struct fault *fault)
+{
+	struct election_dir dir;
+	struct draft d;
+	enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	here_locate(&dir, h, 0);
+	here_write(h, d.f);
+	st = draft_save(&d, &dir.home, HERE_STATE, FILE_PRIVATE, fault);
+	return st == ST_OK ? here_tell_members(h, fault) : st;
+}
+
+/* --- reading --------------------------------------------------------------------------------- */
+
+bool here_read_numbers(unsigned int *out, const unsigned int *most, unsigned int count,
+                       const char **text)
+{
+	for (unsigned int i = 0; i < count; i++) {
+		size_t len = strcspn(*text, " ");
+		uint64_t n;
+
+		if (number_decode(&n, *text, len, most[i]) != ST_OK)
+			return false;
+		out[i] = (unsigned int)n;
+		*text += len + ((*text)[len] == ' ');
+	}
+	return true;
+}
+
+/* False: it does not fit. */
+static bool copy(char *out, size_t size, const char *text)
+{
+	return snprintf(out, size, "%s", text) < (int)size;
+}
+
+static bool read_is(struct here_question *q, const char *text)
+{
+	static const unsigned int most[] = {
+		HERE_DROPPED, HERE_ROUNDS, HERE_OPTIONS, NEEDED_THREE_QUARTERS, BASE_ROLL, 2, HERE_QUORUM,
+		1, HERE_BOTH, HERE_MEMBERS
+	};
+	unsigned int n[10];
+
+	if (!here_read_numbers(n, most, 10, &text) || *text != '\0')
+		return false;
+	q->state = (enum here_state)n[0];
+	q->round = n[1];
+	q->seats = n[2];
+	q->needed = (enum outcome_needed)n[3];
+	q->base = (enum outcome_base)n[4];
+	q->is_motion = n[5] == 1;
+	q->is_ranked = n[5] == 2;
+	q->quorum = n[6];
+	q->is_lot = n[7] != 0;
+	q->by = (enum here_count_by)n[8];
+	q->out = n[9];
+	return true;
+}
+
+/* Parses the seat status and rank of the option that was read last. */
+static bool read_seat(struct here_question *q, const char *text)
+{
+	static const unsigned int most[] = { HERE_DECLINED, HERE_OPTIONS };
+	unsigned int n[2];
+
+	if (q->names == 0 || !here_read_numbers(n, most, 2, &text))
+		return false;
+	q->seat[q->names - 1] = (enum here_seat)n[0];
+	q->more[q->names - 1] = n[1];
+	return *text == '\0';
+}
+
+static bool read_office(struct here_question *q, unsigned int earlier, const char *text)
+{
+	const unsigned int most[] = { earlier, 1 };
+	unsigned int n[2];
+
+	if (!here_read_numbers(n, most, 2, &text))
+		return false;
+	q->office = n[0];
+	q->is_runoff = n[1] != 0;
+	return copy(q->candidate, HERE_NAME, text);
+}
+
+static bool read_question(struct here *h, const char *word, const char *text)
+{
+	struct here_question *q = h->questions == 0 ? NULL : &h->question[h->questions - 1];
+
+	if (strcmp(word, "question") == 0 && h->questions < HERE_QUESTIONS) {
+		q = &h->question[h->questions++];
+		*q = (struct here_question){ .names = 0 };
+		return copy(q->text, sizeof(q->text), text);
+	}
+	if (q != NULL && strcmp(word, "is") == 0)
+		return read_is(q, text);
+	if (q != NULL && strcmp(word, "things") == 0)
+		return q->has_things = true;
+	if (q != NULL && strcmp(word, "office") == 0)
+		return read_office(q, h->questions - 1, text);
+	if (q != NULL && strcmp(word, "amends") == 0)
+		return here_read_numbers(&q->amends, &(const unsigned int){ HERE_QUESTIONS }, 1, &text) &&
+		       copy(q->wording, HERE_TEXT, text);
+	if (q != NULL && strcmp(word, "seat") == 0)
+		return read_seat(q, text);
+	if (q != NULL && strcmp(word, "name") == 0 && q->names < HERE_OPTIONS)
+		return copy(q->name[q->names++], HERE_NAME, text);
+	if (q != NULL && strcmp(word, "said") == 0)
+		return copy(q->said, sizeof(q->said), text);
+	return q != NULL && here_rules_read(&q->rules, word, text);
+}
+
+static bool read_member(struct here *h, const char *word, const char *text)
+{
+	static const unsigned int most[] = { LIMIT_WEIGHT, 1 };
+	struct here_member *m = &h->member[h->members];
+	unsigned int n[2];
+
+	if (strcmp(word, "by") == 0)
+		return h->members > 0 && copy(m[-1].by, HERE_NAME, text);
+	if (strcmp(word, "absent") == 0) {
+		if (h->members == 0 || !here_read_numbers(n, (const unsigned int[]){ 1, 1 }, 2, &text))
+			return false;
+		m[-1].is_absent = n[0] != 0;
+		m[-1].is_blocked = n[1] != 0;
+		return true;
+	}
+	if (h->members == HERE_MEMBERS || !here_read_numbers(n, most, 2, &text))
+		return false;
+	*m = (struct here_member){ .weight = n[0], .is_apart = n[1] != 0 };
+	h->members++;
+	return n[0] > 0 && copy(m->label, HERE_LABEL, text);
+}
+
+static bool read_record(struct here *h, const char *text)
+{
+	static const unsigned int most[] = { 1, UINT16_MAX };
+	unsigned int n[2];
+
+	if (!here_read_numbers(n, most, 2, &text))
+		return false;
+	h->has_attendance = n[0] != 0;
+	h->gateway_port = n[1];
+	return copy(h->origin, sizeof(h->origin), text);
+}
+
+static bool read_line(struct here *h, unsigned int *trustees, const char *word, const char *text)
+{
+	static const unsigned int cards[] = { HERE_MEMBERS, HERE_MEMBERS, HERE_DECIMALS, 1 };
+	static const unsigned int laptops = HERE_LAPTOPS;
+	static const unsigned int round[] = { HERE_ROUNDS, 1 };
+	unsigned int n[4];
+
+	if (strcmp(word, "laptops") == 0) {
+		if (!here_read_numbers(&h->laptops, &laptops, 1, &text))
+			return false;
+		return copy(h->address, sizeof(h->address), text);
+	}
+	if (strcmp(word, "trustee-page") == 0)
+		return h->has_phone_trustees = copy(h->trustee_page, sizeof(h->trustee_page), text);
+	if (strcmp(word, "hosted") == 0)
+		return h->is_hosted = number_decode(&h->begun_min, text, strlen(text), UINT32_MAX) == ST_OK;
+	if (strcmp(word, "place") == 0)
+		return copy(h->place, sizeof(h->place), text);
+	if (strcmp(word, "chair") == 0)
+		return copy(h->chair, sizeof(h->chair), text);
+	if (strcmp(word, "papers") == 0)
+		return copy(h->papers, sizeof(h->papers), text);
+	if (strcmp(word, "title") == 0)
+		return copy(h->title, sizeof(h->title), text);
+	if (strcmp(word, "trustee") == 0)
+		return *trustees < HERE_TRUSTEES && copy(h->trustee[(*trustees)++], HERE_NAME, text);
+	if (strcmp(word, "sealed") == 0)
+		return *trustees > 0 && copy(h->sealed[*trustees - 1], HERE_SEALED, text);
+	if (strcmp(word, "since") == 0)
+		return *trustees > 0 && here_read_numbers(&h->since[*trustees - 1], round, 1, &text);
+	if (strcmp(word, "member") == 0 || strcmp(word, "by") == 0 || strcmp(word, "absent") == 0)
+		return read_member(h, word, text);
+	if (strcmp(word, "note") == 0)
+		return copy(here_record(h, EVENT_NOTE, NULL, 0, 0, 0)->text, HERE_TEXT, text);
+	if (strcmp(word, "event") == 0)
+		return here_read_event(h, text);
+	if (strcmp(word, "at") == 0)
+		return h->events > 0 && number_decode(&h->event[h->events - 1].minute, text, strlen(text),
+		                                      UINT32_MAX) == ST_OK;
+	if (strcmp(word, "record") == 0)
+		return read_record(h, text);
+	if (strcmp(word, "cards") == 0) {
+		if (!here_read_numbers(n, cards, 4, &text))
+			return false;
+		h->reserves = n[0];
+		h->table = n[1];
+		h->decimals = n[2];
+		h->has_cards = n[3] != 0;
+		return *text == '\0';
+	}
+	if (strcmp(word, "round") == 0) {
+		if (!here_read_numbers(n, round, 2, &text))
+			return false;
+		h->round = n[0];
+		h->is_open = n[1] != 0;
+		return *text == '\0';
+	}
+	return read_question(h, word, text);
+}
+
+/* Checks the invariants on which the other modules rely. */
+static bool is_sound(const struct here *h)
+{
+	for (unsigned int i = 0; i < h->questions; i++) {
+		const struct here_question *q = &h->question[i];
+
+		if (q->names < 2 || q->seats == 0 || q->seats > q->names || q->round > h->round ||
+		    (q->is_motion && q->names != 2) || (q->is_ranked && q->seats == q->names) ||
+		    q->amends > h->questions)
+			return false;
+	}
+	return h->table <= h->members && (!h->is_open || h->round > 0);
+}
+
+void here_forget(struct here *h)
+{
+	h->laptops = h->gateway_port = 0;
+	h->members = h->reserves = h->table = h->decimals = h->questions = h->events = h->round = 0;
+	h->is_open = h->is_single = h->has_cards = h->has_attendance = h->has_phone_trustees = false;
+	h->is_hosted = false;
+	h->begun_min = h->ended_min = 0;
+	h->title[0] = h->place[0] = h->chair[0] = h->papers[0] = h->origin[0] = '\0';
+	memset(h->trustee, 0, sizeof(h->trustee));
+	memset(h->sealed, 0, sizeof(h->sealed));
+	memset(h->since, 0, sizeof(h->since));
+}
+
+/* Upgrades the state of an earlier release, which recorded no events and identified an office only
+ * by its title. */
+static void upgrade(struct here *h)
+{
+	h->has_attendance = h->round > 0;
+	for (unsigned int i = 0; i < h->questions; i++)
+		here_join_office(h, &h->question[i]);
+	for (unsigned int i = 0; i < h->members; i++)
+		if (h->member[i].by[0] != '\0') {
+			here_record_proxy(h, i);
+			here_note(h, "%s held the card of %s as a proxy.", h->member[i].by, h->member[i].label);
+		}
+	if (h->is_open)
+		here_record(h, EVENT_OPENED, NULL, h->round, 0, 0);
+	for (unsigned int i = 0; i < h->events; i++)
+		h->event[i].minute = 0;
+}
+
+bool here_read(struct here *h, char *text)
+{
+	const bool has_record = strstr(text, "\nrecord ") != NULL;
+	unsigned int trustees = 0;
+
+	here_forget(h);
+	for (char *line = here_piece(&text, '\n'); line != NULL; line = here_piece(&text, '\n')) {
+		size_t len = strcspn(line, " ");
+		const char *behind = line[len] == ' ' ? line + len + 1 : "";
+
+		if (line[0] == '\0')
+			continue;
+		line[len] = '\0';
+		if (!read_line(h, &trustees, line, behind))
+			return false;
+	}
+	if (trustees != HERE_TRUSTEES || !is_sound(h))
+		return false;
+	if (!has_record)
+		upgrade(h);
+	return true;
+}
+
+/* Reads the file NOTE.  It was written only once the vote was open. */
+static bool read_note(struct here *h, char *text)
+{
+	char *line[1 + HERE_TRUSTEES];
+
+	for (unsigned int i = 0; i < 1 + HERE_TRUSTEES; i++)
+		if ((line[i] = here_piece(&text, '\n')) == NULL)
+			return false;
+	here_forget(h);
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		(void)copy(h->trustee[i], HERE_NAME, line[i + 1]);   /* a longer name is truncated */
+	(void)copy(h->title, sizeof(h->title), line[0]);
+	h->question[0] = (struct here_question){ .state = HERE_OPEN, .round = 1, .seats = 1 };
+	(void)copy(h->question[0].text, sizeof(h->question[0].text), line[0]);
+	h->questions = h->round = 1;
+	h->is_open = h->is_single = true;
+	return true;
+}
+
+static bool read_file(struct here *h, const char *name, bool (*read)(struct here *h, char *text))
+{
+	char path[LIMIT_PATH_BYTES];
+	uint8_t *text;
+	size_t len;
+	bool is_read;
+
+	if (file_join(path, sizeof(path), h->evening, name) != ST_OK ||
+	    file_read(path, &text, &len, KEPT_MAX) != ST_OK)
+		return false;
+	is_read = read(h, (char *)text);
+	free(text);
+	return is_read;
+}
+
+enum status here_load(struct here *h)
+{
+	char path[LIMIT_PATH_BYTES];
+	uint8_t *text = NULL;
+	size_t len;
+	bool is_over;
+	enum status st;
+
+	if (read_file(h, HERE_STATE, here_read) || read_file(h, NOTE, read_note))
+		return ST_OK;
+	if ((st = file_join(path, sizeof(path), h->evening, HERE_STATE)) != ST_OK ||
+	    (st = file_read(path, &text, &len, KEPT_MAX)) != ST_OK)
+		return st;
+	is_over = strcmp((char *)text, OVER) == 0;
+	free(text);
+	if (is_over)
+		here_end(h);
+	return is_over ? ST_NOT_FOUND : ST_FORMAT;
+}
+
+static bool is_going_on(struct here *h)
+{
+	const enum status st = here_load(h);
+
+	if (st == ST_FORMAT)
+		chair_say(TALK_WAIT, "An unfinished meeting cannot be read, and was left unchanged: %s",
+		          h->evening);
+	return st == ST_OK;
+}
+
+bool here_find(struct here *h, const char *home)
+{
+	struct file_names names;
+	bool is_found = false;
+
+	if (file_list(&names, home, EVENINGS_MAX) != ST_OK)
+		return false;
+	for (size_t i = names.count; i > 0 && !is_found; i--)   /* the newest sorts last */
+		is_found = strncmp(names.name[i - 1], "evening-", 8) == 0 &&
+		           file_join(h->evening, sizeof(h->evening), home, names.name[i - 1]) == ST_OK &&
+		           is_going_on(h);
+	file_names_free(&names);
+	if (!is_found)
+		here_forget(h);
+	return is_found;
+}
+
+/* --- folders --------------------------------------------------------------------------------- */
+
+void here_locate(struct election_dir *out, const struct here *h, unsigned int round)
+{
+	struct dir home;
+	char name[32] = ".";
+
+	memcpy(home.path, h->evening, sizeof(home.path));
+	if (!h->is_single && round > 0)
+		(void)snprintf(name, sizeof(name), "round-%u", round);
+	layout_meeting(out, &home, name);
+}
+
+/* Deletes the files whose names have one of these prefixes, which includes their temporary
+ * files. */
+static void drop(const char *folder, const char *const *begin, size_t count)
+{
+	char path[LIMIT_PATH_BYTES];
+	struct file_names names;
+
+	if (file_list(&names, folder, LIMIT_VOTERS) != ST_OK)
+		return;
+	for (size_t k = 0; k < names.count; k++)
+		for (size_t i = 0; i < count; i++)
+			if (strncmp(names.name[k], begin[i], strlen(begin[i])) == 0 &&
+			    file_join(path, sizeof(path), folder, names.name[k]) == ST_OK)
+				(void)unlink(path);
+	file_names_free(&names);
+}
+
+/* The registrar writes cards beside the roll, in a folder whose name may end in ".part". */
+void here_forget_codes(const struct dir *work)
+{
+	static const char *const copies[] = { "codes", "keys" };
+	static const char *const lists[] = { "issued", "reserve" }, *const all[] = { "" };
+	struct file_names names;
+
+	drop(work->path, copies, 2);
+	if (dir_list(work, ".", &names, EVENINGS_MAX) != ST_OK)
+		return;
+	for (size_t i = 0; i < names.count; i++) {
+		const struct dir roll = dir_child(work, names.name[i]);
+
+		if (strncmp(names.name[i], "roll", 4) != 0 && strncmp(names.name[i], "spare", 5) != 0)
+			continue;
+		drop(roll.path, lists, 2);
+		drop(dir_path(&roll, "cards").text, all, 1);
+	}
+	file_names_free(&names);
+}
+
+/* The chains are kept, because they contain no voters' names. */
+void here_end(const struct here *h)
+{
+	static const char *const secret[] = { "codes", "reserve-codes", "cards.pdf", NOTE };
+	static const char *const papers[] = { HERE_CARDS };
+	char path[LIMIT_PATH_BYTES];
+	struct election_dir dir;
+
+	if (h->papers[0] != '\0')   /* do this first: only the state names this folder */
+		drop(h->papers, papers, 1);
+	if (file_join(path, sizeof(path), h->evening, HERE_STATE) != ST_OK ||
+	    file_write(path, OVER, strlen(OVER), FILE_REPLACE, FILE_PRIVATE) != ST_OK)
+		return;
+	for (unsigned int round = 1; round <= (h->is_single ? 1 : HERE_ROUNDS); round++) {
+		here_locate(&dir, h, round);
+		here_forget_codes(&dir.work);
+	}
+	drop(h->evening, secret, sizeof(secret) / sizeof(secret[0]));
+	(void)unlink(path);
+}
+
+enum status here_claim(struct here *h)
+{
+	char path[LIMIT_PATH_BYTES];
+	enum status st = file_join(path, sizeof(path), h->evening, "lock");
+
+	if (h->lock > 0)
+		return ST_OK;
+	return st == ST_OK ? file_lock(&h->lock, path) : st;
+}

@@ -1,0 +1,312 @@
+/*
+ * voting.c: selects the questions and voters of a vote, follows its turnout, and ends it.
+ */
+#include "tally-server/host/meeting/logic/voting.h"
+
+#include "common/text/bidi.h"
+#include "common/words/words.h"
+#include "tally-server/host/meeting/logic/amendments.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/phone_trustees.h"
+#include "tally-server/host/meeting/logic/phones.h"
+#include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/results.h"
+#include "tally-server/host/meeting/logic/round.h"
+#include "tally-server/host/meeting/logic/seats.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* --- selecting -------------------------------------------------------------------------------- */
+
+void here_reset_roll(struct here *h)
+{
+	for (unsigned int i = 0; i < h->members; i++) {
+		h->member[i].is_apart = false;
+		h->member[i].is_blocked = h->member[i].is_absent;
+	}
+}
+
+bool here_select(struct here *h, const struct here_selection *s, bool is_by_hand)
+{
+	here_reset_roll(h);
+	for (unsigned int i = 0; i < h->questions; i++) {
+		struct here_question *q = &h->question[i];
+
+		q->is_chosen = s->question[i];
+		if (q->is_chosen && q->state == HERE_READY &&
+		    (!here_fits_office(h, q) || !here_has_final_wording(h, q)))
+			return false;
+		if (q->is_chosen && q->state != HERE_READY && !(is_by_hand && here_may_correct(h, q))) {
+			chair_say(TALK_PLAIN, "No question with the number \"%s\" is waiting for a vote.",
+			          host_name("%u", i + 1));
+			return false;
+		}
+	}
+	for (unsigned int i = 0; i < h->members; i++)
+		if ((h->member[i].is_apart = s->excluded[i]))
+			chair_say(TALK_PLAIN, "Card %u does not vote this time: %s.", i + 1,
+			          h->member[i].label);
+	if (is_by_hand || here_count_unblocked(h) >= HERE_VOTES_MIN)
+		return true;
+	chair_say(TALK_WAIT, "At least %d members must vote.", HERE_VOTES_MIN);
+	return false;
+}
+
+/* --- attendance and opening ------------------------------------------------------------------- */
+
+unsigned int here_count_unblocked(const struct here *h)
+{
+	unsigned int count = 0;
+
+	for (unsigned int i = 0; i < h->members; i++)
+		count += !h->member[i].is_apart && !h->member[i].is_blocked;
+	return count;
+}
+
+bool here_needs_attendance(const struct here *h)
+{
+	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->is_chosen && (q->base == BASE_CARDS || (q->quorum > 0 && !h->has_attendance)))
+			return true;
+	return false;
+}
+
+/* ST_AGAIN: too few are present, and the chair prefers to wait. */
+static enum status check_quorum(struct here *h, struct fault *fault)
+{
+	bool has_quorum = true;
+	enum status st;
+
+	for (unsigned int i = 0; i < h->questions; i++) {
+		const struct here_question *q = &h->question[i];
+
+		if (!q->is_chosen || q->quorum <= here_out(h))
+			continue;
+		chair_say(TALK_WAIT, "No quorum: question %u needs %u ballots, but only %u cards are in "
+		          "use.", i + 1, q->quorum, here_out(h));
+		has_quorum = false;
+	}
+	if (has_quorum)
+		return ST_OK;
+	if ((st = chair_confirm(ASK_NO_QUORUM, fault)) != ST_OK)
+		return st;
+	here_note(h, "A vote began without a quorum: only %u cards were in use.", here_out(h));
+	return ST_OK;
+}
+
+enum status here_begin_vote(struct here *h, struct fault *fault)
+{
+	enum status st = check_quorum(h, fault);
+
+	if (st != ST_OK)
+		return st;
+	h->is_committed = true;
+	chair_wait(talk_word("Preparing the vote. This takes a few seconds."));
+	if ((st = here_open(h, fault)) != ST_AGAIN || !h->has_phone_trustees)
+		return st;
+	if (h->is_hosted)
+		chair_say(TALK_WAIT, "The vote did not begin, because it needs the phones of all three "
+		          "trustees. Open it again, or change who holds the key.");
+	else
+		chair_say(TALK_WAIT, "The vote did not begin, because it needs the phones of all three "
+		          "trustees. To try again, type vote. If a phone is lost, type three.");
+	return (st = here_serve_placeholder(h, fault)) == ST_OK ? ST_AGAIN : st;
+}
+
+/* --- turnout --------------------------------------------------------------------------------- */
+
+unsigned long here_ballots(const struct here *h)
+{
+	char ballots[NODES_VALUE];
+
+	nodes_status(&h->dir.work, "ballots", ballots);
+	return strtoul(ballots, NULL, 10);
+}
+
+void here_describe_turnout(char out[static HERE_TEXT], const struct here *h, unsigned long count)
+{
+	unsigned int quorum = 0;
+	size_t len;
+
+	for (unsigned int i = 0; i < h->questions; i++)
+		if (h->question[i].state == HERE_OPEN && h->question[i].quorum > quorum)
+			quorum = h->question[i].quorum;
+	if (h->is_single)   /* the number of cards was not stored */
+		(void)snprintf(out, HERE_TEXT, words_count(words_here(), "%lu member has voted.",
+		                                           "%lu members have voted.", count), count);
+	else
+		(void)snprintf(out, HERE_TEXT, talk_word("%lu of %u have voted."), count, here_out(h));
+	len = strlen(out);
+	if (quorum > 0) {
+		out[len++] = ' ';
+		(void)snprintf(out + len, HERE_TEXT - len, count >= quorum ?
+		               talk_word("Quorum of %u reached.") : talk_word("Quorum of %u not reached."),
+		               quorum);
+	}
+}
+
+static void put_question(FILE *f, const struct here_question *q)
+{
+	(void)fprintf(f, "\n\n%s", q->text);
+	for (unsigned int i = 0; i < q->names && !q->is_motion; i++)
+		(void)fprintf(f, "%s%s", i == 0 ? "\n" : " · ", bidi_isolate(q->name[i]).text);
+}
+
+void here_post_turnout(const struct here *h, unsigned long count)
+{
+	char turnout[HERE_TEXT], *text = NULL;
+	size_t len = 0;
+	FILE *f = h->is_single ? NULL : open_memstream(&text, &len);
+
+	if (f == NULL)
+		return;
+	here_show_phones_the_ballots(h, count);
+	here_describe_turnout(turnout, h, count);
+	(void)fputs(turnout, f);
+	if (h->origin[0] != '\0' && count < here_out(h))
+		(void)fprintf(f, "\n%s", talk_word("To vote on your phone, scan your own card."));
+	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->state == HERE_OPEN)
+			put_question(f, q);
+	if (fclose(f) == 0)
+		here_post_question(h, text);
+	free(text);
+}
+
+void here_follow_turnout(char out[static HERE_TEXT], const struct here *h)
+{
+	static unsigned long posted;
+	const unsigned long count = here_ballots(h);
+
+	here_describe_turnout(out, h, count);
+	if (count != posted)
+		here_post_turnout(h, posted = count);
+	else
+		here_show_phones_the_ballots(h, count);
+}
+
+bool here_has_too_many(const struct here *h, unsigned long count)
+{
+	if (count <= here_out(h) || h->is_single)
+		return false;
+	chair_say(TALK_STOP, "There are more votes than the %u cards that were handed out. If members "
+	          "arrived late, correct the number of cards on the table. Otherwise somebody has "
+	          "voted with a card that is not theirs: cancel the vote with stop.", here_out(h));
+	return true;
+}
+
+/* --- closing --------------------------------------------------------------------------------- */
+
+enum status here_may_close(const struct here *h, struct fault *fault)
+{
+	const unsigned long count = here_ballots(h);
+	char turnout[HERE_TEXT];
+
+	if (count < HERE_VOTES_MIN) {
+		chair_say(TALK_WAIT, h->is_hosted ?
+		          WORDS("With fewer than %d votes there is no result, because it would show how "
+		                "people voted. Wait for more members, or stop without counting.") :
+		          WORDS("With fewer than %d votes there is no result, because it would show how "
+		                "people voted. Wait for more members, or cancel the vote with stop."),
+		          HERE_VOTES_MIN);
+		return ST_AGAIN;
+	}
+	if (here_has_too_many(h, count))
+		return ST_AGAIN;
+	if (count == here_out(h))
+		return ST_OK;
+	here_describe_turnout(turnout, h, count);
+	chair_say(TALK_WAIT, "%s", turnout);
+	return chair_confirm(ASK_CLOSE_EARLY, fault);
+}
+
+bool here_may_cancel_alone(bool by[static HERE_TRUSTEES], const struct here *h)
+{
+	unsigned int unlocked = 0;
+	char ballots[NODES_VALUE];
+
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		unlocked += by[i] = h->key[i].len > 0;
+	nodes_status(&h->dir.work, "ballots", ballots);
+	/* Another laptop may hold ballots that it could not send. */
+	return unlocked >= HERE_THRESHOLD && !h->has_phone_trustees && h->laptops == 0 &&
+	       strcmp(ballots, "0") == 0;
+}
+
+enum here_stage here_stage(const struct here *h)
+{
+	static const char *const PHASES[] = {
+		[STAGE_OPEN] = "open", [STAGE_CLOSED] = "closed", [STAGE_ENDED] = "ended",
+		[STAGE_COUNTED] = "final", [STAGE_CANCELLED] = "cancelled",
+	};
+	enum here_stage stage = STAGE_OPEN;
+	char phase[NODES_VALUE];
+
+	nodes_status(&h->dir.work, "phase", phase);
+	while (stage < STAGE_UNKNOWN && strcmp(phase, PHASES[stage]) != 0)
+		stage++;
+	return stage;
+}
+
+/* Once the list of ballots is final, the chain cannot cancel the vote.  With trustees on phones the
+ * chair may still have to give it up. */
+bool here_may_cancel(const struct here *h, enum here_stage stage)
+{
+	return stage == STAGE_ENDED ? h->has_phone_trustees : stage != STAGE_COUNTED;
+}
+
+enum status here_ask_count(enum here_wish *wish, const struct here *h, enum here_stage stage,
+                           struct fault *fault)
+{
+	const bool may_cancel = here_may_cancel(h, stage);
+	const struct chair_choices choices = { .allowed = may_cancel ? CHAIR_YES_OR_NO :
+	                                                               1 << CHAIR_YES };
+	unsigned int answer;
+	const enum status st = chair_ask(&answer, ASK_COUNT, &choices, fault);
+
+	*wish = st == ST_OK && answer == CHAIR_NO ? HERE_CANCEL : HERE_COUNT;
+	return st;
+}
+
+static const char *counting_notice(void)
+{
+	return talk_word("The votes are being counted and checked.");
+}
+
+/* Gives the chair and the projector the final turnout, which the trustees compare with their phones
+ * before they count. It comes from the verified chain, because a silent node would read as 0. */
+static void announce_count(const struct here *h)
+{
+	char turnout[HERE_TEXT], text[2 * HERE_TEXT];
+	struct state_summary ended;
+
+	election_summary(h->conductor->chain.election, &ended);
+	here_describe_turnout(turnout, h, ended.live);
+	(void)snprintf(text, sizeof(text), "%s\n%s", turnout, counting_notice());
+	here_post_question(h, text);
+	chair_say(TALK_PLAIN, "%s", turnout);
+	chair_wait(talk_word("Announce how many have voted. Two trustees then compare their phones, "
+	                     "and tap to count."));
+}
+
+enum status here_end_vote(struct here *h, enum here_wish wish, const bool by[static HERE_TRUSTEES],
+                          struct fault *fault)
+{
+	enum status st;
+
+	if (wish == HERE_CANCEL) {
+		if ((st = here_cancel(h, by, fault)) == ST_OK)
+			chair_say(TALK_OK, "The vote was cancelled. Its questions are back on the agenda.");
+		return st;
+	}
+	chair_wait(counting_notice());
+	if ((st = here_prepare_count(h, by, fault)) != ST_OK)
+		return st;
+	if (h->has_phone_trustees && conductor_is_in(h->conductor, PHASE_ENDED))
+		announce_count(h);
+	return (st = here_count(h, fault)) == ST_OK ? here_tell(h, fault) : st;
+}

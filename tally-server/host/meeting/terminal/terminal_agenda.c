@@ -1,0 +1,411 @@
+/*
+ * terminal_agenda.c: the terminal dialogue for entering a question. It then shows the question's
+ * settings as numbered lines, each of which the chair can change.
+ */
+#include "tally-server/host/meeting/terminal/terminal_agenda.h"
+
+#include "common/base/file.h"
+#include "common/define/rule_words.h"
+#include "common/desk/answer.h"
+#include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/agenda_file.h"
+#include "tally-server/host/meeting/logic/amendments.h"
+#include "tally-server/host/meeting/logic/keywords.h"
+#include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/rules.h"
+#include "tally-server/host/meeting/logic/seats.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/terminal/terminal.h"
+#include "tally-server/host/meeting/terminal/terminal_commands.h"
+#include "tally-server/host/meeting/terminal/terminal_rules.h"
+
+#include <string.h>
+
+enum { RULES_LINE = 8, LINES = 9 };
+enum { ORDER_ASKED_MAX = 5 };   /* with more names, ranking is offered only under "More rules" */
+
+/* Adds the names in a line, all or none. */
+static bool read_names(struct here_question *q, char *line, char mark)
+{
+	const unsigned int before = q->names;
+
+	for (char *name = here_piece(&line, mark); name != NULL; name = here_piece(&line, mark)) {
+		name += strspn(name, " ");
+		for (size_t len = strlen(name); len > 0 && name[len - 1] == ' '; len--)
+			name[len - 1] = '\0';
+		if (!here_add_name(q, name[0] == '-' && name[1] != ' ' ? name : here_skip_bullet(name))) {
+			q->names = before;
+			return false;
+		}
+	}
+	return q->names > before;
+}
+
+/* Asks for the options, one on each line. A comma is part of the name, except in a list such as
+ * "Yes, No, Abstain". */
+static enum status ask_name_lines(struct here_question *q)
+{
+	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = true,
+	                                                                        .takes_lines = true });
+	char line[TALK_LINE], first[TALK_LINE];
+	enum status st;
+
+	for (;;) {
+		st = q->names == 0 ?
+		     talk_ask(line, "For a vote of yes or no, press Enter. Otherwise type the first name") :
+		     talk_ask(line, "Name %u, or Enter if there are no more", q->names + 1);
+		if (st != ST_OK && q->names > 0 && here_went_back() != BACK_NOT) {
+			talk_say(TALK_PLAIN, "%s was removed.", q->name[--q->names]);
+			continue;
+		}
+		if (st != ST_OK || line[0] == '\0')
+			break;
+		(void)snprintf(first, sizeof(first), "%.*s", (int)strcspn(line, ","), line);
+		(void)read_names(q, line, here_is_yes(first) || here_is_no(first) ? ',' : ';');
+	}
+	(void)here_set_prompt(before);
+	return st;
+}
+
+static enum status ask_name_list(struct here_question *q)
+{
+	char line[TALK_LINE];
+	enum status st;
+
+	do
+		st = talk_ask(line, "Who or what can be chosen? Names with commas between them, or with "
+		              "semicolons if a name has a comma. For yes or no press only Enter");
+	while (st == ST_OK && line[0] != '\0' &&
+	       !read_names(q, line, strchr(line, ';') != NULL ? ';' : ','));
+	return st;
+}
+
+static enum status ask_names(struct here_question *q)
+{
+	enum status st;
+
+	q->names = 0;
+	q->is_motion = q->is_ranked = false;
+	q->candidate[0] = '\0';
+	if ((st = host_opt.plain ? ask_name_list(q) : ask_name_lines(q)) != ST_OK)
+		return st;
+	q->seats = 1;
+	q->needed = NEEDED_HALF;
+	q->base = BASE_VOTES;
+	/* The other rules referred to the old names. */
+	q->rules = (struct here_rules){ .details[0] = q->rules.details[0] };
+	if (q->names < 2 || !host_opt.plain)   /* --plain detects a motion after asking for seats */
+		here_detect_motion(q);
+	if (q->is_motion || !host_opt.plain)
+		return ST_OK;
+	if (q->names > ORDER_ASKED_MAX)
+		talk_say(TALK_PLAIN, "Members choose names. To let them put the names in order, change "
+		         "line 8 afterwards.");
+	return answer_order(&q->is_ranked, q->names, ORDER_ASKED_MAX);
+}
+
+static enum status ask_seats(struct here_question *q)
+{
+	const unsigned int most = q->names - q->is_ranked;   /* a ranking needs more names than seats */
+	char line[TALK_LINE];
+	unsigned long seats;
+	enum status st;
+
+	if (q->is_motion)
+		return ST_OK;
+	for (;;) {
+		st = here_counts_choices(q) ?
+		     talk_ask(line, "How many of them may a member choose? For one press Enter") :
+		     talk_ask(line, "How many of them are to be elected? For one press Enter");
+		if (st != ST_OK)
+			return st;
+		if (line[0] == '\0' || (talk_number(&seats, line, "") && seats > 0 && seats <= most))
+			break;
+		talk_say(TALK_PLAIN, "There are %u names: type a number from 1 to %u.", q->names, most);
+	}
+	q->seats = line[0] == '\0' ? 1 : (unsigned int)seats;
+	here_detect_motion(q);
+	q->needed = here_counts_choices(q) ? NEEDED_MOST : here_usual_majority(q->seats);
+	return ST_OK;
+}
+
+static enum status choose(unsigned int *out, const char *const *names, unsigned int count,
+                          const char *question)
+{
+	unsigned int which;
+	enum status st;
+
+	for (unsigned int i = 0; i < count; i++)
+		talk_say(TALK_LIST, "%u %s", i + 1, talk_word(names[i]));
+	if ((st = talk_choose(&which, count, question)) == ST_OK && which > 0)
+		*out = which - 1;
+	return st;
+}
+
+static enum status ask_rule(struct here_question *q)
+{
+	unsigned int needed = q->needed, base = q->base;
+	enum status st = choose(&needed, RULE_NEEDED_WORDS, HERE_MAJORITIES,
+	                        WORDS("Which majority is needed?"));
+
+	if (st == ST_OK && needed != NEEDED_MOST)
+		st = choose(&base, HERE_BASE_WORDS, HERE_BASES,
+		            WORDS("What is this majority calculated from?"));
+	q->needed = (enum outcome_needed)needed;
+	q->base = needed == NEEDED_MOST ? BASE_VOTES : (enum outcome_base)base;
+	return st;
+}
+
+static enum status ask_quorum(struct here_question *q)
+{
+	char line[TALK_LINE];
+	unsigned long quorum = 0;
+	enum status st;
+
+	do
+		st = talk_ask(line, "How many members must take part for the vote to be valid? For no "
+		                    "quorum, press Enter");
+	while (st == ST_OK && line[0] != '\0' && (!talk_number(&quorum, line, "") ||
+	                                          quorum > HERE_MEMBERS));
+	q->quorum = (unsigned int)quorum;
+	return st;
+}
+
+static enum status ask_tie(struct here_question *q)
+{
+	static const char *const TIE[] = { WORDS("a run-off"), WORDS("drawing lots") };
+	unsigned int is_lot = q->is_lot;
+	enum status st = q->is_motion ? ST_OK :
+	                 choose(&is_lot, TIE, 2, WORDS("What decides between people who are tied for "
+	                                               "the last seat?"));
+
+	q->is_lot = is_lot != 0;
+	return st;
+}
+
+static const char *const KINDS[] = { WORDS("people, who are asked whether they accept"),
+                                     WORDS("places, dates or other things") };
+
+static enum status ask_kind(struct here_question *q)
+{
+	unsigned int has_things = q->has_things;
+	const enum status st = choose(&has_things, KINDS, 2, WORDS("What are the names?"));
+
+	q->has_things = has_things != 0;
+	return st;
+}
+
+static enum status ask_way(const struct here *h, struct here_question *q)
+{
+	unsigned int by = q->by;
+	enum status st = !here_has_shares(h) ? ST_OK :
+	                 choose(&by, HERE_COUNT_WORDS, HERE_COUNTS,
+	                        WORDS("How are the votes counted?"));
+
+	q->by = (enum here_count_by)by;
+	return st;
+}
+
+/* Resets the settings that a change has made meaningless.  True: the majority's base changed,
+ * because the shares of uncollected cards are not known. */
+static bool settle(struct here_question *q)
+{
+	if (q->is_ranked) {
+		q->by = HERE_HEADS;
+		q->quorum = 0;
+	}
+	if (q->needed == NEEDED_MOST)
+		q->base = BASE_VOTES;
+	if (q->by == HERE_HEADS || q->base != BASE_CARDS)
+		return false;
+	q->base = BASE_BALLOTS;
+	return true;
+}
+
+static enum status ask_line(const struct here *h, struct here_question *q, unsigned int line)
+{
+	enum status st;
+
+	if (line == RULES_LINE)
+		return here_ask_rules(q);
+	if (line == LINES)
+		return ask_kind(q);
+	if (q->is_ranked && line > 4)   /* a ranking has no lines 5 to 7 */
+		return ST_OK;
+	switch (line) {
+	case 1:
+		return here_ask_name(q->text, sizeof(q->text), false, WORDS("What do you vote on?"));
+	case 2:
+		return (st = ask_names(q)) == ST_OK ? ask_seats(q) : st;
+	case 3:
+		return ask_seats(q);
+	case 4:
+		return q->is_ranked ? answer_order(&q->is_ranked, q->names, HERE_OPTIONS) :
+		                       ask_rule(q);
+	case 5:
+		return ask_quorum(q);
+	case 6:
+		return ask_tie(q);
+	default:
+		return ask_way(h, q);
+	}
+}
+
+/* *line is the number of the line to change, or 0 if the chair accepts the question. */
+static enum status ask_change(unsigned int *line, bool *votes_now)
+{
+	const bool may_vote = votes_now != NULL && !host_opt.plain;
+	char typed[TALK_LINE];
+	unsigned long number = 0;
+	enum status st;
+
+	for (;;) {
+		st = may_vote ? talk_ask(typed, "To vote on this now, type vote. To keep it for later, "
+		                         "press Enter. To change a line, type its number") :
+		     talk_ask(typed, "If all is right, press Enter. To change a line, type its number");
+		*line = 0;
+		if (st != ST_OK || typed[0] == '\0' || here_is_yes(typed))
+			return st;
+		if (may_vote && (*votes_now = here_is_command(typed, COMMAND_VOTE)))
+			return ST_OK;
+		if (talk_number(&number, typed, "") && number >= 1 && number <= LINES)
+			break;
+		talk_say(TALK_PLAIN, "Please type a number from 1 to %u, or just press Enter.",
+		         (unsigned int)LINES);
+	}
+	*line = (unsigned int)number;
+	return ST_OK;
+}
+
+/* Going back from a line leaves that line as it was. */
+static enum status confirm(const struct here *h, struct here_question *q, bool *votes_now)
+{
+	static struct here_question before;
+	unsigned int line = 0;
+	bool is_sound, has_lost_base = false;
+	enum status st;
+
+	do {
+		here_show_question(h, q);
+		talk_say(TALK_LIST, "8 %s%s", talk_word("More rules"),
+		         here_rules_are_set(&q->rules) ? ":" : "");
+		is_sound = here_show_rules(h, q);
+		if (q->has_things || (here_elects(q) && !host_opt.plain))
+			talk_say(TALK_LIST, "9 %s: %s", talk_word("The names are"),
+			         talk_word(KINDS[q->has_things]));
+		here_warn_about(h, q);
+		if (has_lost_base)
+			talk_say(TALK_WAIT, "The shares of those present are not known, so the majority is "
+			                    "calculated from all ballots instead.");
+		if (!is_sound)
+			talk_say(TALK_WAIT, "Change a line, or remove the rules in line 8.");
+		before = *q;
+		st = ask_change(&line, is_sound ? votes_now : NULL);
+		if (st == ST_OK && line > 0 && (st = ask_line(h, q, line)) != ST_OK &&
+		    here_went_back() != BACK_NOT) {
+			*q = before;
+			st = ST_OK;
+		}
+		has_lost_base = settle(q);
+	} while (st == ST_OK && (line > 0 || !is_sound));
+	return st;
+}
+
+static bool is_agenda_file(const struct here *h, const char *typed)
+{
+	char path[TALK_LINE];
+
+	(void)snprintf(path, sizeof(path), "%s", typed);
+	answer_file(path, h->from);
+	return !host_opt.plain && strchr(typed, '.') != NULL && file_is_there(path) &&
+	       !file_is_folder(path);
+}
+
+/* Each step can go back to the one before it.  ST_AGAIN: no question was typed. */
+static enum status ask_question(struct here *h, struct here_question *q, bool *votes_now)
+{
+	enum { TEXT, NAMES, SEATS, CONFIRM, DONE } step = TEXT;
+	enum status st = ST_OK;
+
+	while (st == ST_OK && step != DONE) {
+		if (step == TEXT)
+			st = here_ask_name(q->text, sizeof(q->text), true, host_opt.plain ?
+			                   WORDS("What do you vote on?") :
+			                   WORDS("Type the question, or drag an agenda file into this window"));
+		else
+			st = step == NAMES ? ask_names(q) : step == SEATS ? ask_seats(q) :
+			     confirm(h, q, votes_now);
+		if (st == ST_OK && step == TEXT && (q->text[0] == '\0' || is_agenda_file(h, q->text)))
+			return ST_AGAIN;
+		if (st == ST_OK && step == TEXT)
+			q->has_things = here_asks_for_things(q->text);
+		if (st == ST_OK) {
+			step++;
+		} else if (step != TEXT && here_went_back() != BACK_NOT) {
+			step = step == CONFIRM && q->is_motion ? TEXT : step - 1;
+			st = ST_OK;
+		}
+	}
+	return st;
+}
+
+
+enum status here_new(struct here *h, bool *votes_now, struct fault *fault)
+{
+	static struct here_question q;
+	enum status st;
+
+	if (!here_has_room(h))
+		return ST_OK;
+	q = (struct here_question){ .state = HERE_READY };
+	if ((st = ask_question(h, &q, votes_now)) == ST_AGAIN)
+		return q.text[0] == '\0' ? ST_OK : here_load_agenda(h, q.text, fault);
+	if (st != ST_OK)
+		return talk_interrupted(fault);
+	if ((st = here_add_question(h, &q, fault)) == ST_AGAIN && votes_now != NULL)
+		*votes_now = false;
+	return st == ST_AGAIN ? ST_OK : st;
+}
+
+enum status here_load_agenda(struct here *h, const char *typed, struct fault *fault)
+{
+	char path[TALK_LINE];
+
+	(void)snprintf(path, sizeof(path), "%s", typed);
+	answer_file(path, h->from);
+	return here_read_agenda(h, path, fault);
+}
+
+enum status here_ask_amendment(struct here *h, const char *number, struct fault *fault)
+{
+	const struct here_question *motion = here_find_question(h, number);
+	char wording[HERE_TEXT];
+	enum status st;
+
+	if (motion == NULL)
+		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
+	if (motion == NULL || !here_may_amend(motion))
+		return ST_OK;
+	talk_say(TALK_LIST, "%s", motion->text);
+	if (here_ask_name(wording, sizeof(wording), false,
+	                  WORDS("Type the whole motion as it would read after the amendment")) != ST_OK)
+		return talk_interrupted(fault);
+	return (st = here_add_amendment(h, motion, wording, fault)) == ST_AGAIN ? ST_OK : st;
+}
+
+enum status here_alter(struct here *h, enum here_change how, const char *number,
+                       struct fault *fault)
+{
+	static struct here_question changed;
+	struct here_question *q = here_find_question(h, number);
+
+	if (q == NULL || q->state != HERE_READY) {
+		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
+		return ST_OK;
+	}
+	if (how == HERE_DROP)
+		return here_drop_question(h, q, fault);
+	changed = *q;
+	return confirm(h, &changed, NULL) == ST_OK ? here_change_question(h, q, &changed, fault) :
+	       talk_interrupted(fault);
+}

@@ -1,0 +1,21 @@
+/*
+ * terminal_agenda.h: the commands `new`, `agenda`, `change`, `amend` and `drop`.
+ */
+#ifndef KALPIS_HOST_MEETING_TERMINAL_TERMINAL_AGENDA_H
+#define KALPIS_HOST_MEETING_TERMINAL_TERMINAL_AGENDA_H
+
+#include "tally-server/host/meeting/logic/meeting.h"
+
+enum here_change { HERE_CHANGE, HERE_DROP };
+
+/* The command `new`.  Sets *votes_now, unless it is NULL, if the chair wants to vote at once. */
+MUST_USE enum status here_new(struct here *h, bool *votes_now, struct fault *fault);
+/* The command `agenda`.  typed: a file name, as it was typed or dragged into the window. */
+MUST_USE enum status here_load_agenda(struct here *h, const char *typed, struct fault *fault);
+/* The command `amend`, with the motion's number as it was typed. */
+MUST_USE enum status here_ask_amendment(struct here *h, const char *number, struct fault *fault);
+/* The commands `change` and `drop`, with the question's number as it was typed. */
+MUST_USE enum status here_alter(struct here *h, enum here_change how, const char *number,
+                                struct fault *fault);
+
+#endif

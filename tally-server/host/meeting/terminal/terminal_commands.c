@@ -1,0 +1,96 @@
+/*
+ * terminal_commands.c: the chair's commands and their help.
+ */
+#include "tally-server/host/meeting/terminal/terminal_commands.h"
+
+#include "common/desk/answer.h"
+#include "common/text/fold.h"
+#include "crypto/mem.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/terminal/terminal.h"
+
+#include <string.h>
+
+enum { WORD = 64 };
+
+/* Translators: the word in brackets is typed by the chair.  It must be a single word. */
+static const char *const HELP[COMMAND_KINDS] = {
+	[COMMAND_VOTE] = WORDS("[vote]: open a secret ballot; or: vote all, vote 4, vote 4 without 7"),
+	[COMMAND_END] = WORDS("[end]: close the vote and count it"),
+	[COMMAND_STOP] = WORDS("[stop]: cancel the vote without counting it"),
+	[COMMAND_HAND] = WORDS("[hand] 4: enter or correct a show of hands on question 4"),
+	[COMMAND_NEW] = WORDS("[new]: add a question"),
+	[COMMAND_AGENDA] = WORDS("[agenda] FILE: add the questions in a text file"),
+	[COMMAND_CHANGE] = WORDS("[change] 4: edit question 4"),
+	[COMMAND_AMEND] = WORDS("[amend] 4: add an amendment to motion 4"),
+	[COMMAND_DROP] = WORDS("[drop] 4: take question 4 off the agenda"),
+	[COMMAND_ACCEPTED] = WORDS("[accepted] 4: those elected in question 4 accept"),
+	[COMMAND_DECLINED] = WORDS("[declined] 4: somebody elected in question 4 declines"),
+	[COMMAND_ABSENT] = WORDS("[absent] 7 10-12: these members are not here; block their cards"),
+	[COMMAND_PRESENT] = WORDS("[present] 7: this member has arrived; unblock the card"),
+	[COMMAND_TABLE] = WORDS("[table] 5: five more cards have not been handed out"),
+	[COMMAND_PROXY] = WORDS("[proxy] 7 NAME: this person votes with card 7"),
+	[COMMAND_LOST] = WORDS("[lost] 7: replace card 7 with a reserve card"),
+	[COMMAND_MEMBER] = WORDS("[member] NAME: give a new member a reserve card"),
+	[COMMAND_PRINT] = WORDS("[print]: make the file with the cards again"),
+	[COMMAND_CARDS] = WORDS("[cards]: show who has which card"),
+	[COMMAND_THREE] = WORDS("[three]: replace one of the three trustees"),
+	[COMMAND_LAPTOPS] = WORDS("[laptops]: vote on additional laptops"),
+	[COMMAND_FINISH] = WORDS("[finish]: write the minutes and end the meeting"),
+};
+
+static bool is_command(const char *typed, const char *help)
+{
+	char word[WORD];
+
+	help += help[0] == '[';
+	(void)snprintf(word, sizeof(word), "%.*s", (int)strcspn(help, "]"), help);
+	return fold_is_same(typed, word);
+}
+
+bool here_is_command(const char *word, enum here_command command)
+{
+	return is_command(word, HELP[command]) || is_command(word, talk_word(HELP[command]));
+}
+
+void here_list_commands(uint32_t commands)
+{
+	for (unsigned int i = COMMAND_VOTE; i < COMMAND_KINDS; i++) {
+		const char *help = talk_word(HELP[i]), *end = strchr(help, ']');
+
+		if ((commands >> i & 1) != 0 && end != NULL)
+			talk_say(TALK_LIST, "%.*s%s", (int)(end - help - 1), help + 1, end + 1);
+	}
+	talk_say(TALK_LIST, "A name works in place of a number: lost Ann Bo");
+	if ((commands >> COMMAND_FINISH & 1) != 0)
+		talk_say(TALK_LIST, "undo: take back the last change. Enter: show the agenda");
+}
+
+enum status here_ask_command(enum here_command *out, char rest[static TALK_LINE],
+                             struct here_prompt prompt, const char *question)
+{
+	const struct here_prompt before = here_set_prompt(prompt);
+	char line[TALK_LINE];
+	enum status st = ST_OK;
+
+	*out = COMMAND_NONE;
+	while (*out == COMMAND_NONE && (st = talk_ask(line, "%s", question)) == ST_OK &&
+	       line[0] != '\0') {
+		char *behind = line, *word;
+
+		if (talk_is_secret(line)) {
+			mem_wipe(line, sizeof(line));
+			talk_clear();
+			continue;
+		}
+		word = here_piece(&behind, ' ');
+		(void)snprintf(rest, TALK_LINE, "%s", behind == NULL ? "" : behind + strspn(behind, " "));
+		for (unsigned int i = COMMAND_VOTE; i < COMMAND_KINDS; i++)
+			if ((prompt.commands >> i & 1) != 0 && here_is_command(word, (enum here_command)i))
+				*out = (enum here_command)i;
+		if (*out == COMMAND_NONE)
+			talk_say(TALK_PLAIN, "\"%s\" is not a command here. For a list, type help.", word);
+	}
+	(void)here_set_prompt(before);
+	return st;
+}

@@ -1,0 +1,14 @@
+/*
+ * terminal_rules.h: the terminal dialogue that opens when the chair selects "More rules" for a
+ * question.
+ */
+#ifndef KALPIS_HOST_MEETING_TERMINAL_TERMINAL_RULES_H
+#define KALPIS_HOST_MEETING_TERMINAL_TERMINAL_RULES_H
+
+#include "tally-server/host/meeting/logic/meeting.h"
+
+/* Asks the chair to add one rule to q or to remove all its rules. For a motion, it asks only for a
+ * description and a link. */
+MUST_USE enum status here_ask_rules(struct here_question *q);
+
+#endif

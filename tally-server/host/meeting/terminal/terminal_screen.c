@@ -1,0 +1,207 @@
+/*
+ * terminal_screen.c: labels, bars and QR codes as text, and the projector's view in a second
+ * terminal window, which lays out the posted pages for its own size.
+ */
+#include "tally-server/host/meeting/terminal/terminal_screen.h"
+
+#include "common/base/file.h"
+#include "common/text/bidi.h"
+#include "common/text/text.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/state.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+
+enum { ROOM_MAX = 1 << 20, LOOK_MS = 1000, QUIET = 2, TURN = 8, NARROWEST = 40 };
+enum { FIGURE_COLUMNS = 18 };
+
+static struct winsize window(void)
+{
+	struct winsize w;
+
+	if (ioctl(fileno(stdout), TIOCGWINSZ, &w) != 0 || w.ws_col < NARROWEST)
+		w = (struct winsize){ .ws_col = 80, .ws_row = 24 };
+	return w;
+}
+
+size_t here_rows(void)
+{
+	struct winsize w;
+
+	return ioctl(fileno(stdout), TIOCGWINSZ, &w) == 0 && w.ws_row > 0 ? w.ws_row : SIZE_MAX;
+}
+
+size_t here_columns(void)
+{
+	return window().ws_col;
+}
+
+void here_put_label(FILE *f, const char *text, size_t columns)
+{
+	const size_t all = strlen(text);
+	const bool is_cut = text_width(text, all) > columns;
+	char part[HERE_TEXT];
+	size_t len = is_cut ? 0 : all;
+
+	while (len < all && text_width(text, len + text_next(text + len, all - len)) < columns)
+		len += text_next(text + len, all - len);
+	(void)snprintf(part, sizeof(part), "%.*s%s", (int)len, text, is_cut ? "…" : "");
+	(void)fprintf(f, "%s%*s", bidi_isolate(part).text,
+	              (int)(columns - text_width(text, len) - is_cut), "");
+}
+
+static void put_wrapped(FILE *f, const char *text, size_t columns, int indent)
+{
+	size_t len = strlen(text), take, skip;
+
+	do {
+		text_wrap(text, len, columns - (size_t)indent, &take, &skip);
+		(void)fprintf(f, "%*s%.*s\n", indent, "", (int)take, text);
+		text += take + skip;
+		len -= take + skip;
+	} while (len > 0);
+}
+
+void here_put_bar(FILE *f, size_t columns, const char *name, unsigned int permille,
+                  const char *figure)
+{
+	const size_t label = columns * 3 / 8, bar = columns - label - FIGURE_COLUMNS - 4;
+	const bool is_long = text_width(name, strlen(name)) > label;
+
+	if (is_long)   /* two names may differ only at the end, so none is cut */
+		put_wrapped(f, name, columns, 2);
+	(void)fputs("  ", f);
+	here_put_label(f, is_long ? "" : name, label);
+	(void)fputc(' ', f);
+	for (size_t i = 0; i < bar * permille / HERE_FULL_BAR; i++)
+		(void)fputs("▄", f);     /* half as high as a line, so that bars stand apart */
+	(void)fprintf(f, " %s\n", figure);
+}
+
+/* --- the second window ----------------------------------------------------------------------- */
+
+/* Prints one line of a QR code, which holds two rows.  It draws the light modules, because most
+ * terminals are dark. */
+static void put_square(const struct qr *q, int line)
+{
+	static const char *const HALF[] = { "█", "▀", "▄", " " };
+	int side = (int)q->side, y = 2 * line - QUIET;
+
+	for (int x = -QUIET; side > 0 && y < side + QUIET && x < side + QUIET; x++)
+		(void)fputs(HALF[2 * qr_is_dark(q, x, y) + qr_is_dark(q, x, y + 1)], stdout);
+}
+
+void here_show_square(const char *text)
+{
+	const struct qr q = here_make_qr(text);
+
+	for (int line = 0; 2 * line < q.side + 2 * QUIET; line++) {
+		(void)fputs("\033[97;40m", stdout);   /* white on black, whatever the terminal's colours */
+		put_square(&q, line);
+		(void)fputs("\033[m\n", stdout);
+	}
+}
+
+static void lay_out(FILE *f, const struct here *h, char *page, size_t columns, bool has_square)
+{
+	const char *name, *figure;
+	unsigned int permille;
+
+	put_wrapped(f, h->title, columns, 0);
+	(void)fputc('\n', f);
+	for (char *line = here_piece(&page, '\n'); line != NULL; line = here_piece(&page, '\n'))
+		if (here_read_bar(line, &name, &permille, &figure))
+			here_put_bar(f, columns, name, permille, figure);
+		else
+			put_wrapped(f, line, columns, 0);
+	(void)fputc('\n', f);
+	if (has_square)
+		put_wrapped(f, talk_word("This QR code is the fingerprint of this vote. To check the count "
+		            "later, take a photo of it."), columns, 0);
+}
+
+/* Shows the text on the left and the QR code on the right, centred vertically. */
+static void show_page(const struct here *h, char *page, const struct qr *q)
+{
+	const struct winsize w = window();
+	const size_t square = q->side == 0 ? 0 : q->side + (size_t)2 * QUIET + 2;
+	const size_t columns = w.ws_col < square + NARROWEST ? NARROWEST : w.ws_col - square - 2;
+	char *text = NULL, *at;
+	size_t len = 0, lines = 0;
+	FILE *f = open_memstream(&text, &len);
+
+	if (f == NULL)
+		return;
+	lay_out(f, h, page, columns, q->side > 0);
+	at = fclose(f) == 0 ? text : NULL;
+	for (size_t i = 0; at != NULL && i < len; i++)
+		lines += text[i] == '\n';
+	lines = lines > square / 2 ? lines : square / 2;
+	talk_clear();
+	for (size_t i = lines + 2; i < w.ws_row; i += 2)
+		putchar('\n');
+	for (size_t i = 0; i < lines; i++) {
+		const char *line = at == NULL ? "" : here_piece(&at, '\n');
+		const size_t wide = text_width(line, strlen(line));
+
+		printf("%s%*s", line, wide > columns ? 0 : (int)(columns + 1 - wide), "");
+		put_square(q, (int)i);
+		putchar('\n');
+	}
+	(void)fflush(stdout);
+	free(text);
+}
+
+/* Shows the projector's page number `turn`, modulo the number of pages. */
+static void show_turn(const struct here *h, const char *posted, unsigned int turn)
+{
+	char *copy = strdup(posted), *at = copy, *page = NULL;
+	const char *digits = here_piece(&at, '\n');
+	unsigned int pages = 0;
+
+	for (const char *c = at; c != NULL && *c != '\0'; c++)
+		pages += *c == HERE_NEW_PAGE || c[1] == '\0';
+	for (unsigned int i = 0; pages > 0 && i <= turn % pages; i++)
+		page = here_piece(&at, HERE_NEW_PAGE);
+	if (page != NULL) {
+		const struct qr q = here_make_qr(digits);
+
+		show_page(h, page, &q);
+	}
+	free(copy);
+}
+
+/* Runs until Enter is pressed, or the meeting's process in the other window ends. */
+enum status here_watch(struct here *h, struct fault *fault)
+{
+	struct pollfd in = { .fd = chair_view()->descriptor, .events = POLLIN };
+	char path[LIMIT_PATH_BYTES], *shown = NULL;
+	enum status st = file_join(path, sizeof(path), h->evening, HERE_POSTED);
+
+	talk_say(TALK_PLAIN, "The meeting is running in another window. This window is for the "
+	                     "projector. To close it, press Enter.");
+	(void)fflush(stdout);
+	for (unsigned int look = 1; st == ST_OK && poll(&in, 1, LOOK_MS) == 0; look++) {
+		uint8_t *now = NULL;
+		size_t len;
+
+		if (file_read(path, &now, &len, ROOM_MAX) == ST_OK &&
+		    (shown == NULL || strcmp(shown, (const char *)now) != 0)) {
+			free(shown);
+			shown = (char *)now;
+			look = 0;
+		} else {
+			free(now);
+		}
+		if (shown != NULL && look % TURN == 0)
+			show_turn(h, shown, look / TURN);
+		if (here_claim(h) == ST_OK)
+			break;
+	}
+	free(shown);
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder's name is too long");
+}

@@ -1,0 +1,187 @@
+/*
+ * web_draft.c: loads a meeting that has not started yet from its settings and member list, lists
+ * the problems that prevent its start, and starts it.
+ */
+#include "tally-server/host/meeting/web/web_draft.h"
+
+#include "common/text/text.h"
+#include "common/words/words.h"
+#include "tally-server/host/api/api_list.h"
+#include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/web/web_folder.h"
+#include "tally-server/host/meeting/web/web_orders.h"
+#include "tally-server/host/system/zone.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+json_t *web_draft_settings(json_t *given, const char *language)
+{
+	const char *title = "", *place = "", *chair = "", *zone = "UTC", *holder = "server";
+	int sends_links = 1;
+
+	if (json_unpack(given, "{s?s, s?s, s?s, s?s, s?s, s?s, s?b !}", "title", &title, "place",
+	                &place, "chair", &chair, "language", &language, "zone", &zone, "holder",
+	                &holder, "sends_links", &sends_links) != 0 ||
+	    strlen(language) != 2 || !words_has(language) || !zone_is_known(zone) ||
+	    (strcmp(holder, "server") != 0 && strcmp(holder, "phones") != 0) ||
+	    strlen(title) > LIMIT_TEXT_BYTES || strlen(place) > LIMIT_TEXT_BYTES ||
+	    strlen(chair) > LIMIT_TEXT_BYTES)
+		return NULL;
+	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:b}", "title", title, "place", place, "chair",
+	                 chair, "language", language, "zone", zone, "holder", holder, "sends_links",
+	                 sends_links);
+}
+
+/* --- loading --------------------------------------------------------------------------------- */
+
+static void add_problem(struct web_draft *d, const char *code, const char *field, const char *what)
+{
+	(void)json_array_append_new(d->problems, json_pack("{s:s, s:s, s:s, s:b}", "code", code,
+	                                                   "field", field, "what", what, "blocks", 1));
+}
+
+static void take_text(struct web_draft *d, char out[static HERE_NAME], const char *key)
+{
+	const char *text = json_text(d->settings, key);
+	const bool is_valid = text_check(text, strlen(text), HERE_NAME - 1) == ST_OK;
+	char what[HERE_TEXT];
+
+	(void)snprintf(out, HERE_NAME, "%s", is_valid ? text : "");
+	(void)snprintf(what, sizeof(what), talk_word("Please type ordinary text of at most %zu "
+	                                             "characters."), (size_t)HERE_NAME - 1);
+	if (!is_valid)
+		add_problem(d, "invalid", host_name("/%s", key), what);
+}
+
+static void take_members(struct web_draft *d, struct here *h)
+{
+	const bool sends_links = json_is_true(json_object_get(d->settings, "sends_links"));
+	struct members list = { .count = 0 };
+	struct fault fault;
+	const enum status st = api_list_members(&list, &h->decimals, &h->dir.home, &fault);
+	char what[HERE_TEXT] = "";
+
+	h->members = 0;
+	for (size_t i = 0; st == ST_OK && list.count <= HERE_MEMBERS && i < list.count; i++) {
+		const struct member *m = &list.at[i];
+		const bool is_unnamed = m->name[0] == '\0' && m->label[0] == '\0';
+
+		(void)here_enter_member(h, is_unnamed ? m->address : m->name, m->label,
+		                        (unsigned int)strtoul(m->weight, NULL, 10));
+		(void)json_array_append_new(d->addresses, json_string(sends_links ? m->address : ""));
+	}
+	if (st != ST_OK)
+		(void)snprintf(what, sizeof(what), "%s", st == ST_INCOMPLETE ?
+		               talk_word("Answer the open questions about the member list.") :
+		               talk_word("Add the list of members."));
+	else if (list.count > HERE_MEMBERS)
+		(void)snprintf(what, sizeof(what), talk_word("A meeting can have at most %d members."),
+		               HERE_MEMBERS);
+	else if (list.count < HERE_VOTES_MIN)
+		(void)snprintf(what, sizeof(what), talk_word("This list has fewer than %d members."),
+		               HERE_VOTES_MIN);
+	if (what[0] != '\0')
+		add_problem(d, "no-members", "/members", what);
+	members_free(&list);
+}
+
+/* The language and the member list may have changed since a question was added. */
+static void review_agenda(struct web_draft *d, struct here *h)
+{
+	json_t *messages = d->chair.messages;
+
+	for (struct here_question *q = h->question; q < h->question + h->questions; q++) {
+		if (q->is_motion)
+			here_make_motion(q);
+		if (q->by != HERE_HEADS && !here_check_question(h, q))
+			add_problem(d, "invalid", "/agenda", json_text(json_array_get(messages, 0),
+			                                               "text"));
+		(void)json_array_clear(messages);
+	}
+}
+
+enum status web_draft_open(struct web_draft *d, struct here *h, json_t *settings,
+                           struct fault *fault)
+{
+	const enum status st = web_folder_load(h, fault);
+
+	*d = (struct web_draft){ .settings = settings, .problems = json_array(),
+	                         .addresses = json_array() };
+	web_chair_use(&d->chair, h, -1);
+	if (st != ST_OK && st != ST_NOT_FOUND)
+		return st;
+	h->is_hosted = true;
+	h->has_phone_trustees = strcmp(json_text(settings, "holder"), "phones") == 0;
+	if (json_text(settings, "title")[0] == '\0')
+		add_problem(d, "missing", "/title", talk_word("Give the meeting a name."));
+	take_text(d, h->title, "title");
+	take_text(d, h->place, "place");
+	take_text(d, h->chair, "chair");
+	if (h->title[0] == '\0')   /* checking rules needs a manifest, which needs a title */
+		(void)snprintf(h->title, HERE_NAME, "?");
+	take_members(d, h);
+	review_agenda(d, h);
+	return ST_OK;
+}
+
+void web_draft_close(struct web_draft *d)
+{
+	web_chair_free(&d->chair);
+	json_decref(d->problems);
+	json_decref(d->addresses);
+}
+
+/* --- orders ---------------------------------------------------------------------------------- */
+
+/* Removes dropped questions and recorded events, so that edits to a draft stay out of the
+ * minutes. */
+static void forget_history(struct here *h)
+{
+	unsigned int kept = 0;
+
+	for (unsigned int i = 0; i < h->questions; i++)
+		if (h->question[i].state != HERE_DROPPED && kept++ != i)
+			h->question[kept - 1] = h->question[i];
+	h->questions = kept;
+	h->events = 0;
+}
+
+/* Starts the meeting. WEB_VIEW is written last, because its existence marks the meeting as
+ * started. */
+static enum status start(struct web_draft *d, struct fault *fault)
+{
+	const struct here *h = d->chair.h;
+	json_t *view = web_chair_describe(&d->chair);
+	enum status st;
+
+	if ((st = here_save(h, fault)) == ST_OK &&
+	    (st = json_save(&h->dir.home, WEB_ADDRESSES, d->addresses, fault)) == ST_OK)
+		st = json_save(&h->dir.home, WEB_VIEW, view, fault);
+	json_decref(view);
+	return st;
+}
+
+void web_draft_order(struct web_draft *d, struct envelope *response, json_t *order)
+{
+	const json_t *problem = json_array_get(d->problems, 0);
+	struct fault fault = { 0 };
+	enum status st = ST_OK;
+
+	if (strcmp(json_text(order, "order"), "start") != 0 || json_object_size(order) > 1) {
+		if (web_orders_run(&d->chair, response, order) == ST_OK) {
+			forget_history(d->chair.h);
+			st = here_save(d->chair.h, &fault);
+		}
+	} else if (problem != NULL) {
+		(void)envelope_refuse(response, 422, json_text(problem, "code"),
+		                      json_text(problem, "what"), NULL,
+		                      json_text(problem, "field"));
+	} else if ((st = start(d, &fault)) == ST_OK) {
+		(void)envelope_reply(response, 202, json_pack("{s:s}", "what", ""));
+	}
+	if (st != ST_OK)
+		web_folder_fail(response, &fault);
+}

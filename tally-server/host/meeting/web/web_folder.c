@@ -1,0 +1,100 @@
+/*
+ * web_folder.c: reads and writes the JSON files of a meeting on a server, and deletes its personal
+ * data.
+ */
+#include "tally-server/host/meeting/web/web_folder.h"
+
+#include "common/base/alloc.h"
+#include "common/base/clock.h"
+#include "tally-server/host/api/api.h"
+#include "tally-server/host/meeting/logic/state.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { ENTRIES_MAX = 4 * HERE_ROUNDS };
+
+void web_folder_speak(const json_t *draft)
+{
+	(void)setenv("LC_ALL", json_text(draft, "language"), 1);
+	(void)setenv("TZ", json_text(draft, "zone"), 1);
+	clock_find_zone();
+}
+
+struct here *web_folder_new(const struct dir *home)
+{
+	struct here *h = alloc_zero(1, sizeof(*h));
+
+	if (h == NULL)
+		return NULL;
+	memcpy(h->evening, home->path, sizeof(h->evening));
+	h->is_hosted = true;
+	here_locate(&h->dir, h, 0);
+	return h;
+}
+
+/* The stored path of the documents is replaced, because a backup may be restored elsewhere. */
+enum status web_folder_load(struct here *h, struct fault *fault)
+{
+	const enum status st = here_load(h);
+
+	here_locate(&h->dir, h, h->round);
+	memcpy(h->papers, dir_path(&h->dir.home, WEB_PAPERS).text, sizeof(h->papers));
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be read", h->evening);
+}
+
+/* The findings quote cells. api_list_members needs only their number of decimals. */
+enum status web_folder_forget_upload(const struct here *h, struct fault *fault)
+{
+	struct election_dir dir;
+
+	layout_online(&dir, &h->dir.home);
+	(void)dir_remove(&dir.work, API_LIST);
+	(void)dir_remove(&dir.work, API_ROWS);
+	return dir_put(&dir.work, fault, API_FINDINGS, "{\"decimals\": %u}", h->decimals);
+}
+
+void web_folder_fail(struct envelope *response, const struct fault *fault)
+{
+	(void)fprintf(stderr, "kalpis-host: %s\n", fault->what);
+	(void)envelope_refuse(response, 500, "failed", talk_word("The server could not do this."),
+	                      talk_word("Try again. If this lasts, tell the server's operator."), NULL);
+}
+
+static bool is_kept(const char *name)
+{
+	static const char *const KEPT[] = { WEB_FOLDER, "status", "results" };
+
+	for (size_t i = 0; i < sizeof(KEPT) / sizeof(KEPT[0]); i++)
+		if (strcmp(name, KEPT[i]) == 0)
+			return true;
+	return false;
+}
+
+/* WEB_VIEW is updated last, because it records that the deletion is complete. */
+enum status web_folder_delete(const struct dir *home, struct fault *fault)
+{
+	json_t *view = json_read(home, WEB_VIEW), *draft = json_read(home, WEB_DRAFT);
+	struct file_names names;
+	enum status st = dir_list_all(home, ".", &names, ENTRIES_MAX);
+
+	if (st != ST_OK)
+		st = fault_set(fault, st, "the folder %s cannot be read", home->path);
+	for (size_t i = 0; st == ST_OK && i < names.count; i++)
+		if (!is_kept(names.name[i]) && !dir_remove(home, names.name[i]))
+			dir_empty(home, names.name[i]);
+	if (st == ST_OK) {
+		file_names_free(&names);
+		(void)dir_remove(home, WEB_ADDRESSES);
+		(void)json_object_del(draft, "chair");
+		(void)json_object_set_new(json_object_get(view, "meeting"), "members", json_array());
+		(void)json_object_set_new(json_object_get(view, "meeting"), "messages", json_array());
+		(void)json_object_set_new(view, "is_deleted", json_true());
+		(void)json_object_del(view, "deletes");
+		if ((st = json_save(home, WEB_DRAFT, draft, fault)) == ST_OK)
+			st = json_save(home, WEB_VIEW, view, fault);
+	}
+	json_decref(view);
+	json_decref(draft);
+	return st;
+}

@@ -1,0 +1,210 @@
+/*
+ * web_item.c: converts questions from and to JSON, and collects a result from the record of events.
+ */
+#include "tally-server/host/meeting/web/web_item.h"
+
+#include "common/text/number.h"
+#include "common/text/text.h"
+#include "tally-server/host/meeting/logic/acceptance.h"
+#include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/hands.h"
+#include "tally-server/host/meeting/logic/outcomes.h"
+#include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/seats.h"
+
+#include <string.h>
+
+enum { WORDS_MAX = 4 };
+
+static const char *const NEEDED[WORDS_MAX] = {
+	[NEEDED_MOST] = "most", [NEEDED_HALF] = "half", [NEEDED_TWO_THIRDS] = "two-thirds",
+	[NEEDED_THREE_QUARTERS] = "three-quarters",
+};
+static const char *const BASES[WORDS_MAX] = {
+	[BASE_VOTES] = "votes", [BASE_BALLOTS] = "ballots", [BASE_CARDS] = "present",
+	[BASE_ROLL] = "members",
+};
+static const char *const COUNTS[WORDS_MAX] = {
+	[HERE_HEADS] = "heads", [HERE_SHARES] = "shares", [HERE_BOTH] = "both",
+};
+static const char *const TIES[WORDS_MAX] = { "run-off", "lot" };
+static const char *const STATES[WORDS_MAX] = {
+	[HERE_READY] = "waiting", [HERE_OPEN] = "open", [HERE_DONE] = "done",
+	[HERE_DROPPED] = "dropped",
+};
+
+/* --- reading --------------------------------------------------------------------------------- */
+
+/* Returns the index of `word` in `words`, or -1. */
+static int find_word(const char *const words[static WORDS_MAX], const char *word)
+{
+	for (int i = 0; i < WORDS_MAX; i++)
+		if (words[i] != NULL && strcmp(words[i], word) == 0)
+			return i;
+	return -1;
+}
+
+static bool copy_text(char out[static HERE_TEXT], const char *text)
+{
+	if (text_check(text, strlen(text), HERE_TEXT - 1) != ST_OK) {
+		chair_say(TALK_WAIT, "Please type ordinary text of at most %zu characters.",
+		          (size_t)HERE_TEXT - 1);
+		return false;
+	}
+	memcpy(out, text, strlen(text) + 1);
+	return true;
+}
+
+static enum status read_names(struct here_question *q, const json_t *names)
+{
+	q->names = 0;
+	q->is_motion = false;
+	q->candidate[0] = '\0';
+	for (size_t i = 0; i < json_array_size(names); i++) {
+		const char *name = json_string_value(json_array_get(names, i));
+
+		if (name == NULL)
+			return ST_FORMAT;
+		if (!here_add_name(q, name))
+			return ST_AGAIN;
+	}
+	here_detect_motion(q);
+	return ST_OK;
+}
+
+enum status web_item_read(struct here_question *q, json_t *item)
+{
+	const char *text, *description = "", *needed = NULL, *base = "votes", *tie = "run-off";
+	const char *by = "heads";
+	json_int_t seats = 1, quorum = 0;
+	int is_ranked = 0, has_things = -1;
+	json_t *names = NULL;
+
+	if (json_unpack(item, "{s:s, s?s, s?o, s?I, s?s, s?s, s?I, s?s, s?s, s?b, s?b}", "text", &text,
+	                "description", &description, "names", &names, "seats", &seats, "needed",
+	                &needed, "of", &base, "quorum", &quorum, "tie", &tie, "count", &by, "is_ranked",
+	                &is_ranked, "has_things", &has_things) != 0)
+		return ST_FORMAT;
+	if (needed == NULL)
+		needed = NEEDED[here_usual_majority((unsigned int)seats)];
+	if ((names != NULL && !json_is_array(names)) || seats < 1 || seats > HERE_OPTIONS ||
+	    quorum < 0 || quorum > HERE_MEMBERS || find_word(NEEDED, needed) < 0 ||
+	    find_word(BASES, base) < 0 || find_word(TIES, tie) < 0 || find_word(COUNTS, by) < 0)
+		return ST_FORMAT;
+	if (!copy_text(q->text, text) ||
+	    (q->amends == 0 && !copy_text(q->rules.details[0].description, description)))
+		return ST_AGAIN;
+	q->seats = (unsigned int)seats;
+	q->quorum = (unsigned int)quorum;
+	q->needed = (enum outcome_needed)find_word(NEEDED, needed);
+	q->base = (enum outcome_base)find_word(BASES, base);
+	q->by = (enum here_count_by)find_word(COUNTS, by);
+	q->is_lot = find_word(TIES, tie) == 1;
+	q->is_ranked = is_ranked != 0;
+	q->has_things = has_things < 0 ? here_asks_for_things(text) : has_things != 0;
+	return read_names(q, names);
+}
+
+/* --- writing --------------------------------------------------------------------------------- */
+
+json_t *web_item_describe(const struct here_question *q)
+{
+	json_t *names = json_array();
+
+	for (unsigned int i = 0; i < q->names; i++)
+		if (here_person(q, i)[0] != '\0')
+			(void)json_array_append_new(names, json_string(here_person(q, i)));
+	return json_pack("{s:s, s:s, s:o, s:i, s:s, s:s, s:i, s:s, s:s, s:b, s:b, s:b, s:s}", "text",
+	                 q->text, "description", q->rules.details[0].description, "names", names,
+	                 "seats", (int)q->seats, "needed", NEEDED[q->needed], "of", BASES[q->base],
+	                 "quorum", (int)q->quorum, "tie", TIES[q->is_lot], "count", COUNTS[q->by],
+	                 "is_ranked", q->is_ranked, "has_things", q->has_things, "is_motion",
+	                 q->is_motion, "rule", here_rule(q));
+}
+
+static json_t *figure(uint64_t n, uint64_t decimals)
+{
+	double value = (double)n;
+
+	for (uint64_t i = 0; i < decimals; i++)
+		value /= 10;
+	return decimals == 0 ? json_integer((json_int_t)n) : json_real(value);
+}
+
+static json_t *report_round(const struct here_question *q, const struct here_event *e)
+{
+	json_t *votes = json_array();
+	const char *at = e->text;
+
+	for (unsigned int i = 0; i < q->names; i++) {
+		const size_t len = strcspn(at, " ");
+		uint64_t n;
+
+		(void)json_array_append_new(votes, number_decode(&n, at, len, UINT64_MAX) == ST_OK ?
+		                                   figure(n, e->n[1]) : json_null());
+		at += len + (at[len] == ' ');
+	}
+	return json_pack("{s:o, s:o}", "votes", votes, "exhausted", figure(e->n[2], e->n[1]));
+}
+
+static json_t *report_seats(const struct here *h, const struct here_question *q)
+{
+	json_t *seats = json_array();
+
+	for (unsigned int i = 0; i < q->names; i++)
+		(void)json_array_append_new(seats, json_string(
+			q->seat[i] == HERE_NONE ? "none" : q->seat[i] == HERE_DECLINED ? "declined" :
+			(here_holders(q) >> i & 1) == 0 ? "won" :
+			here_has_accepted(h, q, i) ? "accepted" : "elected"));
+	return seats;
+}
+
+static json_t *report_result(const struct here *h, const struct here_event *result)
+{
+	const struct here_question *q = &h->question[result->question - 1];
+	json_t *counts = json_array(), *details = json_array(), *votes = json_array();
+
+	for (const struct here_event *e = result + 1;
+	     e < h->event + h->events && e->question == result->question; e++) {
+		const unsigned int decimals = q->by == HERE_SHARES || e->n[1] == 1 ? h->decimals : 0;
+
+		if (e->kind == EVENT_VOTES) {
+			(void)json_array_append_new(votes, figure(e->n[2], decimals));
+		} else if (e->kind == EVENT_TOTAL) {
+			(void)json_array_append_new(counts, json_pack("{s:o, s:o, s:o}", "votes", votes,
+			                                              "blank", figure(e->n[0], decimals),
+			                                              "needed", figure(e->n[2], decimals)));
+			votes = json_array();
+		} else if (e->kind == EVENT_ROUND) {
+			(void)json_array_append_new(counts, report_round(q, e));
+		} else if (e->kind == EVENT_DETAIL) {
+			(void)json_array_append_new(details, json_string(e->text));
+		}
+	}
+	json_decref(votes);
+	return json_pack("{s:I, s:I, s:o, s:o, s:o}", "ballots", (json_int_t)result->n[1], "minute",
+	                 (json_int_t)result->minute, "counts", counts, "details", details, "seats",
+	                 report_seats(h, q));
+}
+
+json_t *web_item_report(const struct here *h, const struct here_question *q)
+{
+	const bool is_done = q->state == HERE_DONE;
+	const struct here_event *result = NULL;
+	json_t *item = web_item_describe(q), *earlier = json_array();
+
+	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+		if (e->question == here_number(h, q) && e->kind == EVENT_RESULT)
+			result = e;
+		else if (e->question == here_number(h, q) && e->kind == EVENT_REWORDED)
+			(void)json_array_append_new(earlier, json_string(e->text));
+	(void)json_object_update_new(item, json_pack(
+		"{s:i, s:s, s:i, s:b, s:i, s:o, s:b, s:i, s:s*, s:o*}", "number", (int)here_number(h, q),
+		"state", STATES[q->state], "follows", (int)q->office, "is_run_off", q->is_runoff, "amends",
+		(int)q->amends, "earlier", earlier, "allows_hands",
+		is_done ? here_may_correct(h, q) : !here_needs_ballot(q), "round", (int)q->round,
+		"outcome", is_done ? here_outcome(h, q) : NULL, "result",
+		is_done && result != NULL ? report_result(h, result) : NULL));
+	return item;
+}

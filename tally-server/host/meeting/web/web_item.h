@@ -1,0 +1,22 @@
+/*
+ * web_item.h: a question as the API's AgendaItem (docs/spec/openapi.yaml).
+ */
+#ifndef KALPIS_HOST_MEETING_WEB_WEB_ITEM_H
+#define KALPIS_HOST_MEETING_WEB_WEB_ITEM_H
+
+#include "tally-server/host/meeting/logic/meeting.h"
+
+#include <jansson.h>
+
+/*
+ * Replaces the text, names and rules of q with those of `item`. q keeps its state and its links to
+ * other questions. The caller still has to validate q. ST_FORMAT: the item does not fit the schema.
+ * ST_AGAIN: the chair has been told what is wrong.
+ */
+MUST_USE enum status web_item_read(struct here_question *q, json_t *item);
+/* Returns q as an AgendaItem that web_item_read accepts, with its rule described in words. */
+json_t *web_item_describe(const struct here_question *q);
+/* Like web_item_describe, but adds the question's state and result. q must be on the agenda. */
+json_t *web_item_report(const struct here *h, const struct here_question *q);
+
+#endif

@@ -1,0 +1,201 @@
+/*
+ * web_mail.c: writes and sends a meeting's messages, within the server's shared rate limit.
+ */
+#include "tally-server/host/meeting/web/web_mail.h"
+
+#include "common/base/clock.h"
+#include "common/office/auto_record.h"
+#include "crypto/mem.h"
+#include "tally-server/host/meeting/logic/cards.h"
+#include "tally-server/host/meeting/logic/phones.h"
+#include "tally-server/host/meeting/logic/trustees.h"
+#include "tally-server/host/meeting/web/web_folder.h"
+#include "tally-server/host/online/hosted.h"
+
+#include <string.h>
+
+enum { NONE = '-', WAITING = 'w', SENDING = 'b', SENT = 's', REFUSED = 'r' };
+enum { RETRY_S = 60, DOUBLINGS_MAX = 6, ATTEMPTS_MAX = 6, LIMIT_PAUSE_S = 5, TEXT_BYTES = 8192 };
+
+const char *web_mail_state(char letter)
+{
+	return letter == WAITING || letter == SENDING ? "waiting" : letter == SENT ? "sent" :
+	       letter == REFUSED ? "refused" : "none";
+}
+
+static enum status save(const struct web_chair *c, struct fault *fault)
+{
+	return dir_put(&c->h->dir.home, fault, WEB_MAILED, "%s", c->mailed);
+}
+
+static const char *address_of(const struct web_mail *m, unsigned int card)
+{
+	const char *address = json_string_value(json_array_get(m->addresses, card));
+
+	return address == NULL ? "" : address;
+}
+
+void web_mail_start(struct web_mail *m, struct web_chair *c)
+{
+	*m = (struct web_mail){ .addresses = json_read(&c->h->dir.home, WEB_ADDRESSES),
+	                        .card = HERE_MEMBERS };
+	(void)dir_get(&c->h->dir.home, c->mailed, sizeof(c->mailed), WEB_MAILED);
+	for (unsigned int i = 0; i < json_array_size(m->addresses) && i < HERE_MEMBERS; i++)
+		if (c->mailed[i] == '\0' || c->mailed[i] == SENDING)
+			c->mailed[i] = address_of(m, i)[0] == '\0' ? NONE : WAITING;
+}
+
+void web_mail_stop(struct web_mail *m)
+{
+	sender_stop(&m->sender);
+	json_decref(m->addresses);
+}
+
+enum status web_mail_again(struct web_chair *c, unsigned int card, struct fault *fault)
+{
+	if (c->mailed[card] == NONE || c->mailed[card] == '\0')
+		return ST_NOT_FOUND;
+	c->mailed[card] = WAITING;
+	return save(c, fault);
+}
+
+static enum status give(struct web_mail *m, const struct here *h, const char *to,
+                        const char *subject, const char *text, struct fault *fault)
+{
+	struct sender_settings settings = { .account = h->hosted->mail, .sendmail = "",
+	                                    .dir = &h->dir.home };
+	const struct mail_message message = { .kind = MAIL_NOTICE, .from = h->hosted->from, .to = to,
+	                                      .subject = subject, .text = text,
+	                                      .unix_s = clock_unix_s() };
+	struct mail_envelope *e = NULL;
+	struct dir shared;
+	enum status st;
+
+	settings.account.origin = h->origin;
+	if ((st = dir_open(&shared, h->hosted->throttle_folder, fault)) == ST_OK &&
+	    (st = mail_envelope_new(&e, &message, fault)) == ST_OK &&
+	    (st = throttle_take(&shared, &h->hosted->limits, m->card < HERE_MEMBERS, fault)) == ST_OK)
+		st = sender_give(&m->sender, &settings, e, fault);
+	mail_envelope_free(e);
+	return st;
+}
+
+static enum status send_link(struct web_mail *m, const struct here *h, struct fault *fault)
+{
+	char code[CREDENTIAL_CODE_TEXT], link[CARD_LINK_BYTES], subject[HERE_TEXT], text[TEXT_BYTES];
+	enum status st = here_read_card_code(code, h, m->card, fault);
+	size_t len = 0;
+
+	if (st != ST_OK)
+		return st;
+	here_card_link(link, h, code);
+	(void)snprintf(subject, sizeof(subject), talk_word("Your voting card: %s"), h->title);
+	if (here_is_practice(h))
+		len = (size_t)snprintf(text, sizeof(text), "%s\n\n",
+		                       talk_word("REHEARSAL: this is not an election."));
+	(void)snprintf(text + len, sizeof(text) - len,
+	               talk_word("%s\n\nThis is the voting card of %s. Do not forward it: anybody who "
+	                         "has it can vote with it.\n\nOpen this link during the meeting, in "
+	                         "the hall or at home. Each ballot appears when the chair opens the "
+	                         "vote:\n%s\n\nTo vote on another device, type this code: %s\n\n%s\n"),
+	               h->title, h->member[m->card].label, link, code, here_trust_sentence(h, 0));
+	st = give(m, h, address_of(m, m->card), subject, text, fault);
+	mem_wipe(code, sizeof(code));
+	mem_wipe(link, sizeof(link));
+	mem_wipe(text, sizeof(text));
+	return st;
+}
+
+/* Emails the server's operator if the automatic trustee awaits their approval, as it does for a
+ * vote whose weights could reveal somebody's choice. ST_NOT_FOUND: there is no new question. */
+static enum status ask_operator(struct web_mail *m, const struct here *h, struct fault *fault)
+{
+	struct auto_question q;
+	char text[TEXT_BYTES];
+	enum status st;
+
+	if (!auto_record_pending(&q, dir_path(&h->dir.home, HERE_KEYS).text) ||
+	    strcmp(q.id, m->asked) == 0 || clock_unix_s() < m->retry[HERE_MEMBERS].due_s)
+		return ST_NOT_FOUND;
+	m->card = HERE_MEMBERS;
+	(void)snprintf(text, sizeof(text), "%s\n%s\n\n%s\n\n    kalpis server approve %s\n", h->title,
+	               h->origin, q.text, q.id);
+	st = give(m, h, h->hosted->operator_address, talk_word("A meeting waits for your approval"),
+	          text, fault);
+	if (st == ST_OK)
+		(void)snprintf(m->asked, sizeof(m->asked), "%s", q.id);
+	return st;
+}
+
+/* Starts the next email. Cards are tried in rotation, so that one deferred email does not hold up
+ * the others. */
+static enum status send_next(struct web_mail *m, struct web_chair *c, struct fault *fault)
+{
+	const uint64_t now_s = clock_unix_s();
+	enum status st = ask_operator(m, c->h, fault);
+
+	for (unsigned int i = 1; i <= HERE_MEMBERS && st == ST_NOT_FOUND; i++) {
+		const unsigned int card = m->card == HERE_MEMBERS ? i - 1 : (m->card + i) % HERE_MEMBERS;
+
+		if (c->mailed[card] != WAITING || now_s < m->retry[card].due_s)
+			continue;
+		m->card = card;
+		if ((st = send_link(m, c->h, fault)) == ST_OK || st == ST_FORMAT)
+			c->mailed[card] = st == ST_OK ? SENDING : REFUSED;
+	}
+	return st;
+}
+
+/* Counts a failure, and returns when to try again: after one minute, two, four, and so on. */
+static uint64_t back_off(unsigned int *count)
+{
+	const uint64_t wait_s = (uint64_t)RETRY_S << (*count < DOUBLINGS_MAX ? *count : DOUBLINGS_MAX);
+
+	++*count;
+	return clock_unix_s() + wait_s;
+}
+
+/* Every attempt uses up the server's shared limit, so an email that is deferred too often counts as
+ * refused. */
+static void take_result(struct web_mail *m, struct web_chair *c, enum smtp_verdict verdict)
+{
+	struct web_mail_retry *retry = &m->retry[m->card];
+	const bool is_refused = verdict == SMTP_BAD_ADDRESS || verdict == SMTP_REJECTED ||
+	                        (verdict == SMTP_DEFERRED && retry->deferrals + 1 == ATTEMPTS_MAX);
+	struct fault ignored;   /* at worst, the email is repeated after a restart */
+
+	if (verdict == SMTP_ACCEPTED || is_refused) {
+		*retry = (struct web_mail_retry){ .deferrals = 0 };
+		m->failures = 0;
+	} else if (verdict == SMTP_DEFERRED) {
+		retry->due_s = back_off(&retry->deferrals);
+		m->paused_until_s = clock_unix_s() + LIMIT_PAUSE_S;
+	} else {
+		m->paused_until_s = back_off(&m->failures);
+	}
+	if (m->card == HERE_MEMBERS) {
+		if (verdict != SMTP_ACCEPTED && !is_refused)
+			m->asked[0] = '\0';
+	} else if (c->mailed[m->card] == SENDING) {   /* otherwise it was queued again meanwhile */
+		c->mailed[m->card] = verdict == SMTP_ACCEPTED ? SENT : is_refused ? REFUSED : WAITING;
+		(void)save(c, &ignored);
+	}
+}
+
+bool web_mail_step(struct web_mail *m, struct web_chair *c)
+{
+	struct smtp_result result;
+	struct fault ignored;   /* the chair sees that the links are still waiting */
+	enum status st;
+
+	if (m->sender.is_busy) {
+		if (!sender_take(&m->sender, &result, 0))
+			return true;
+		take_result(m, c, result.verdict);
+	}
+	if (!c->h->has_cards || clock_unix_s() < m->paused_until_s)
+		return false;
+	if ((st = send_next(m, c, &ignored)) != ST_OK && st != ST_NOT_FOUND && st != ST_FORMAT)
+		m->paused_until_s = clock_unix_s() + LIMIT_PAUSE_S;
+	return st == ST_OK;
+}

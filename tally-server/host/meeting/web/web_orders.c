@@ -1,0 +1,496 @@
+/*
+ * web_orders.c: carries out the commands ("orders") that the chair sends from a browser, after
+ * checking their JSON keys and that the meeting's current stage allows them.
+ *
+ * Each handler returns ST_FORMAT without a message if a value is missing or out of range, and
+ * ST_AGAIN if the chair has been told why the order is refused.
+ */
+#include "tally-server/host/meeting/web/web_orders.h"
+
+#include "common/base/clock.h"
+#include "common/text/text.h"
+#include "tally-server/host/meeting/logic/acceptance.h"
+#include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/agenda_file.h"
+#include "tally-server/host/meeting/logic/amendments.h"
+#include "tally-server/host/meeting/logic/cards.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/documents.h"
+#include "tally-server/host/meeting/logic/hands.h"
+#include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/phone_trustees.h"
+#include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/logic/trustees.h"
+#include "tally-server/host/meeting/logic/undo.h"
+#include "tally-server/host/meeting/logic/voting.h"
+#include "tally-server/host/meeting/web/web_folder.h"
+#include "tally-server/host/meeting/web/web_item.h"
+#include "tally-server/host/meeting/web/web_mail.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { PASTED_BYTES = 1 << 16 };
+
+/* --- values ---------------------------------------------------------------------------------- */
+
+static bool read_number(unsigned int *out, const json_t *value, unsigned int least,
+                        unsigned int most)
+{
+	*out = (unsigned int)json_integer_value(value);
+	return json_is_integer(value) && json_integer_value(value) >= least &&
+	       json_integer_value(value) <= most;
+}
+
+static const json_t *get(const struct web_chair *c, const char *key)
+{
+	return json_object_get(c->order, key);
+}
+
+/* Sets is_named[n - 1] for each number n in a JSON array. A missing array counts as empty. */
+static bool read_set(bool *is_named, const json_t *list, unsigned int most)
+{
+	unsigned int number;
+
+	for (size_t i = 0; i < json_array_size(list); i++) {
+		if (!read_number(&number, json_array_get(list, i), 1, most))
+			return false;
+		is_named[number - 1] = true;
+	}
+	return list == NULL || json_is_array(list);
+}
+
+static struct here_question *find_question(const struct web_chair *c, const char *key)
+{
+	unsigned int number;
+
+	return read_number(&number, get(c, key), 1, c->h->questions) ? &c->h->question[number - 1] :
+	       NULL;
+}
+
+static bool read_card(unsigned int *card, const struct web_chair *c)
+{
+	const bool is_valid = read_number(card, get(c, "member"), 1, c->h->members);
+
+	--*card;
+	return is_valid;
+}
+
+static enum status refuse(const char *text)
+{
+	chair_say(TALK_WAIT, "%s", text);
+	return ST_AGAIN;
+}
+
+static enum status refuse_outdated(void)
+{
+	return refuse(talk_word("This has already been done, or is no longer possible."));
+}
+
+static bool is_name(const char *name)
+{
+	if (name[0] != '\0' && text_check(name, strlen(name), HERE_NAME - 1) == ST_OK)
+		return true;
+	chair_say(TALK_WAIT, "Please type ordinary text of at most %zu characters.",
+	          (size_t)HERE_NAME - 1);
+	return false;
+}
+
+/* --- the agenda ------------------------------------------------------------------------------ */
+
+static enum status add(struct web_chair *c, struct fault *fault)
+{
+	static struct here_question q;
+	enum status st;
+
+	q = (struct here_question){ .state = HERE_READY };
+	if ((st = web_item_read(&q, json_object_get(c->order, "item"))) == ST_OK &&
+	    (st = here_add_question(c->h, &q, fault)) == ST_OK)
+		here_warn_about(c->h, &q);
+	return st;
+}
+
+static enum status paste(struct web_chair *c, struct fault *fault)
+{
+	const char *given = json_string_value(get(c, "text"));
+	char *text = given == NULL || strlen(given) > PASTED_BYTES ? NULL : strdup(given);
+	const enum status st = text == NULL ? ST_FORMAT : here_paste_agenda(c->h, text, fault);
+
+	free(text);
+	return st;
+}
+
+static enum status change(struct web_chair *c, struct fault *fault)
+{
+	static struct here_question changed;
+	struct here_question *q = find_question(c, "question");
+	enum status st;
+
+	if (q == NULL || q->state != HERE_READY)
+		return q == NULL ? ST_FORMAT : refuse_outdated();
+	changed = *q;
+	st = web_item_read(&changed, json_object_get(c->order, "item"));
+	return st == ST_OK ? here_change_question(c->h, q, &changed, fault) : st;
+}
+
+static enum status drop(struct web_chair *c, struct fault *fault)
+{
+	struct here_question *q = find_question(c, "question");
+
+	return q == NULL ? ST_FORMAT : q->state != HERE_READY ? refuse_outdated() :
+	       here_drop_question(c->h, q, fault);
+}
+
+static enum status swap(struct web_chair *c, struct fault *fault)
+{
+	struct here_question *a = find_question(c, "question"), *b = find_question(c, "with");
+
+	return a == NULL || b == NULL ? ST_FORMAT : here_swap_questions(c->h, a, b, fault);
+}
+
+static enum status amend(struct web_chair *c, struct fault *fault)
+{
+	const struct here_question *q = find_question(c, "question");
+
+	return q == NULL ? ST_FORMAT :
+	       here_add_amendment(c->h, q, json_text(c->order, "text"), fault);
+}
+
+/* --- members --------------------------------------------------------------------------------- */
+
+static enum status set_absent(struct web_chair *c, struct fault *fault)
+{
+	const bool is_absent = strcmp(json_text(c->order, "order"), "absent") == 0;
+	bool is_named[HERE_MEMBERS] = { false };
+
+	return read_set(is_named, get(c, "members"), c->h->members) ?
+	       here_set_absent(c->h, is_named, is_absent, fault) : ST_FORMAT;
+}
+
+static enum status set_proxy(struct web_chair *c, struct fault *fault)
+{
+	const char *name = json_string_value(get(c, "text"));
+	unsigned int card;
+
+	if (!read_card(&card, c) || name == NULL)
+		return ST_FORMAT;
+	return name[0] == '\0' || is_name(name) ? here_set_proxy(c->h, card, name, fault) : ST_AGAIN;
+}
+
+static enum status replace_card(struct web_chair *c, struct fault *fault)
+{
+	const unsigned int reserves = c->h->reserves;
+	unsigned int card;
+	enum status st = read_card(&card, c) ? here_replace_card(c->h, card, fault) : ST_FORMAT;
+
+	/* If a proxy holds the card, its new link must not also be emailed to the member. */
+	if (st != ST_OK || c->h->reserves == reserves || c->h->member[card].by[0] != '\0')
+		return st;
+	return (st = web_mail_again(c, card, fault)) == ST_NOT_FOUND ? ST_OK : st;
+}
+
+static enum status admit(struct web_chair *c, struct fault *fault)
+{
+	const char *name = json_text(c->order, "text");
+	uint32_t shares = 1;
+
+	if (!is_name(name) || (here_has_shares(c->h) &&
+	                       !here_parse_shares(&shares, c->h, json_text(c->order, "shares"))))
+		return ST_AGAIN;
+	return here_admit_member(c->h, name, shares, fault);
+}
+
+static enum status mail(struct web_chair *c, struct fault *fault)
+{
+	unsigned int card;
+	const enum status st = read_card(&card, c) ? web_mail_again(c, card, fault) : ST_FORMAT;
+
+	return st == ST_NOT_FOUND ? refuse(talk_word("This member gets no link by email.")) : st;
+}
+
+/* --- votes ----------------------------------------------------------------------------------- */
+
+static bool has_keys(const struct here *h)
+{
+	if (!h->has_phone_trustees || here_has_phone_keys(h))
+		return true;
+	(void)refuse(talk_word("First set up the phones of the three trustees."));
+	return false;
+}
+
+static enum status begin(struct web_chair *c, struct fault *fault)
+{
+	if (!has_keys(c->h))
+		return ST_AGAIN;
+	c->h->begun_min = clock_unix_min();
+	return here_set_uncollected(c->h, 0, fault);
+}
+
+static enum status open_vote(struct web_chair *c, struct fault *fault)
+{
+	struct here_selection s = { .question = { false } };
+
+	if (json_array_size(get(c, "questions")) == 0 ||
+	    !read_set(s.question, get(c, "questions"), c->h->questions) ||
+	    !read_set(s.excluded, get(c, "without"), c->h->members))
+		return ST_FORMAT;
+	if (!has_keys(c->h) || !here_select(c->h, &s, false))
+		return ST_AGAIN;
+	c->ballots = 0;
+	c->is_closed = false;
+	return here_begin_vote(c->h, fault);
+}
+
+/* Counts or cancels the open vote, continuing from the stage that any interrupted attempt
+ * reached. */
+static enum status end_vote(struct web_chair *c, struct fault *fault)
+{
+	static const bool ALL[HERE_TRUSTEES] = { true, true, true };
+	struct here *h = c->h;
+	const enum here_stage stage = here_stage(h);
+	const bool cancels = stage == STAGE_CANCELLED ||
+	                     strcmp(json_text(c->order, "order"), "stop") == 0;
+	unsigned int round;
+	enum status st;
+
+	if (!read_number(&round, get(c, "round"), 1, HERE_ROUNDS))
+		return ST_FORMAT;
+	if (round != h->round || (cancels && !here_may_cancel(h, stage)))
+		return refuse_outdated();
+	if (stage == STAGE_UNKNOWN)
+		return refuse(talk_word("The meeting is busy. Try again in a moment."));
+	if (!cancels && stage == STAGE_OPEN && (st = here_may_close(h, fault)) != ST_OK)
+		return st;
+	if (cancels)
+		chair_wait(h->has_phone_trustees ?
+		           talk_word("Two trustees must agree to this on their phones.") :
+		           talk_word("Please wait a moment."));
+	st = here_end_vote(h, cancels ? HERE_CANCEL : HERE_COUNT, ALL, fault);
+	if (h->is_open)
+		c->is_closed = here_stage(h) != STAGE_OPEN;
+	else
+		conductor_stop(h->conductor);
+	return st;
+}
+
+static enum status count_hands(struct web_chair *c, struct fault *fault)
+{
+	struct here_question *q = find_question(c, "question");
+	struct here_selection s = { .question = { false } };
+	struct here_figures f = { .all = 0 };
+	unsigned int n;
+
+	if (q == NULL || json_array_size(get(c, "votes")) != q->names ||
+	    !read_set(s.excluded, get(c, "without"), c->h->members) ||
+	    !read_number(&n, get(c, "blank"), 0, HERE_MEMBERS))
+		return ST_FORMAT;
+	f.all = f.blank = n;
+	for (unsigned int i = 0; i < q->names; i++) {
+		if (!read_number(&n, json_array_get(get(c, "votes"), i), 0, HERE_MEMBERS))
+			return ST_FORMAT;
+		f.all += f.votes[i] = n;
+	}
+	if (q->seats > 1 && !read_number(&n, get(c, "voters"), 0, HERE_MEMBERS))
+		return ST_FORMAT;
+	f.all = q->seats > 1 ? n : f.all;
+	if (q->state == HERE_DONE && !json_is_true(get(c, "confirmed"))) {
+		c->needs_confirmation = true;
+		chair_say(TALK_PLAIN, "You are correcting this result: %s", q->said);
+		return ST_AGAIN;
+	}
+	s.question[q - c->h->question] = true;
+	return here_select(c->h, &s, true) && here_allows_hands(q) ?
+	       here_enter_hands(c->h, q, &f, fault) : ST_AGAIN;
+}
+
+static enum status answer_election(struct web_chair *c, struct fault *fault)
+{
+	const bool accepts = strcmp(json_text(c->order, "order"), "accept") == 0;
+	struct here_question *q = find_question(c, "question");
+	unsigned int name;
+
+	if (q == NULL || !read_number(&name, get(c, "name"), 0, q->names - 1))
+		return ST_FORMAT;
+	if (((accepts ? here_holders(q) : here_may_decline(q)) >> name & 1) == 0)
+		return refuse_outdated();
+	return accepts ? here_accept(c->h, q, 1u << name, fault) : here_decline(c->h, q, name, fault);
+}
+
+static enum status undo(struct web_chair *c, struct fault *fault)
+{
+	char *before = c->undo_state;
+
+	if (before == NULL)
+		return refuse_outdated();
+	c->undo_state = NULL;
+	chair_say(TALK_OK, "The last change was taken back.");
+	return here_restore(c->h, before, fault);
+}
+
+/* --- trustees and the end -------------------------------------------------------------------- */
+
+static enum status use_server_key(struct here *h, struct fault *fault)
+{
+	enum status st;
+
+	if (!h->has_phone_trustees)
+		return refuse_outdated();
+	chair_wait(talk_word("Please wait a moment."));
+	if ((st = here_forget_trustees(h, true, fault)) == ST_OK)
+		chair_say(TALK_OK, "%s", here_trust_sentence(h, 0));
+	return st;
+}
+
+static enum status name_trustees(struct web_chair *c, struct fault *fault)
+{
+	const json_t *names = get(c, "names");
+	struct here *h = c->h;
+	const char *name[HERE_TRUSTEES];
+	enum status st;
+
+	if (json_is_array(names) && json_array_size(names) == 0)
+		return use_server_key(h, fault);
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++) {
+		if ((name[i] = json_string_value(json_array_get(names, i))) == NULL ||
+		    json_array_size(names) != HERE_TRUSTEES)
+			return ST_FORMAT;
+		if (!is_name(name[i]) || !here_may_name_trustee(name, i))
+			return ST_AGAIN;
+	}
+	chair_wait(talk_word("Please wait a moment."));
+	if (!h->has_phone_trustees && here_first_vote(h) != NULL)
+		here_note(h, "Until here, the server held the key.");
+	h->has_phone_trustees = true;
+	if ((st = here_forget_trustees(h, false, fault)) != ST_OK)
+		return st;
+	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		memcpy(h->trustee[i], name[i], strlen(name[i]) + 1);
+	return here_enrol_phones(h, fault);
+}
+
+static enum status finish(struct web_chair *c, struct fault *fault)
+{
+	bool is_over;
+
+	chair_wait(talk_word("The minutes and the result pages are being written."));
+	c->h->ended_min = clock_unix_min();
+	if (c->h->begun_min == 0)
+		c->h->begun_min = c->h->ended_min;
+	web_chair_publish(c);
+	return here_finish(c->h, &is_over, fault);
+}
+
+/* --- the table of orders --------------------------------------------------------------------- */
+
+enum moment { DRAFT = 1, READY = 2, BETWEEN = 4, VOTING = 8, STARTED = READY | BETWEEN | VOTING };
+
+static const struct order {
+	const char *name, *keys;   /* keys: the allowed JSON keys, between spaces */
+	unsigned int moments;
+	enum status (*run)(struct web_chair *c, struct fault *fault);
+} ORDERS[] = {
+	{ "add", " item ", DRAFT | STARTED, add },
+	{ "agenda", " text ", DRAFT | STARTED, paste },
+	{ "change", " question item ", DRAFT | STARTED, change },
+	{ "drop", " question ", DRAFT | STARTED, drop },
+	{ "swap", " question with ", DRAFT | STARTED, swap },
+	{ "amend", " question text ", STARTED, amend },
+	{ "present", " members ", STARTED, set_absent },
+	{ "absent", " members ", STARTED, set_absent },
+	{ "proxy", " member text ", STARTED, set_proxy },
+	{ "lost", " member ", STARTED, replace_card },
+	{ "member", " text shares ", STARTED, admit },
+	{ "mail", " member ", STARTED, mail },
+	{ "begin", "", READY, begin },
+	{ "open", " questions without ", BETWEEN, open_vote },
+	{ "close", " round ", VOTING, end_vote },
+	{ "stop", " round ", VOTING, end_vote },
+	{ "hands", " question votes blank voters without ", BETWEEN, count_hands },
+	{ "accept", " question name ", BETWEEN | VOTING, answer_election },
+	{ "decline", " question name ", BETWEEN, answer_election },
+	{ "undo", "", STARTED, undo },
+	{ "trustees", " names ", READY | BETWEEN, name_trustees },
+	{ "finish", "", READY | BETWEEN, finish },
+	{ "answer", " prompt answer name ", 0, NULL },   /* valid only while another order runs */
+	{ "help", "", 0, NULL },
+	{ "start", "", 0, NULL },                        /* the API process handles these */
+	{ "delete", "", 0, NULL },
+};
+
+static const struct order *find_order(json_t *order)
+{
+	const struct order *found = NULL;
+	const char *key;
+	json_t *value;
+
+	for (size_t i = 0; i < sizeof(ORDERS) / sizeof(ORDERS[0]); i++)
+		if (strcmp(ORDERS[i].name, json_text(order, "order")) == 0)
+			found = &ORDERS[i];
+	json_object_foreach(order, key, value)
+		if (found == NULL || strchr(key, ' ') != NULL ||
+		    (strcmp(key, "order") != 0 && (strcmp(key, "confirmed") != 0 || !json_is_boolean(value))
+		     && strstr(found->keys, host_name(" %s ", key)) == NULL))
+			return NULL;
+	return found;
+}
+
+static enum status run(struct web_chair *c, const struct order *order, struct fault *fault)
+{
+	struct here *h = c->h;
+	const enum moment now = c->listener < 0 ? DRAFT : h->begun_min == 0 ? READY :
+	                        h->is_open ? VOTING : BETWEEN;
+
+	if ((order->moments & now) == 0 && now < BETWEEN && (order->moments & ~(now * 2 - 1)) != 0)
+		return refuse(talk_word("The meeting has not begun yet."));
+	if ((order->moments & now) == 0)
+		return now == VOTING && order->run != open_vote && (order->moments & BETWEEN) != 0 ?
+		       refuse(talk_word("Close or stop the open vote first.")) : refuse_outdated();
+	if (here_record_is_full(h) && order->run != finish && order->run != end_vote)
+		return refuse(talk_word("The record of this meeting is full. Finish it, and start another "
+		                        "meeting."));
+	return order->run(c, fault);
+}
+
+/* The chair can reverse the other orders by hand, unless they changed a card or a chain. */
+static bool may_undo(const struct web_chair *c, const struct order *order)
+{
+	return !c->h->is_committed &&
+	       (order->run == drop || order->run == count_hands || order->run == answer_election);
+}
+
+/* Many of the meeting's functions return ST_OK when they refuse: they only show a message and
+ * change nothing. So the state is compared before and after the order. The meeting's end is no
+ * part of that state. */
+enum status web_orders_run(struct web_chair *c, struct envelope *response, json_t *order)
+{
+	const struct order *found = find_order(order);
+	struct fault fault = { 0 };
+	char *before, *after;
+	bool is_same;
+	enum status st;
+
+	if (!c->h->is_open)
+		here_reset_roll(c->h);
+	web_chair_begin(c, order);
+	before = here_snapshot(c->h);
+	st = found == NULL ? ST_FORMAT : run(c, found, &fault);
+	if (!c->h->is_open)
+		here_reset_roll(c->h);
+	after = here_text(c->h);
+	is_same = before != NULL && after != NULL && strcmp(before, after) == 0;
+	if (st == ST_OK && c->has_warned && is_same && c->h->ended_min == 0)
+		st = ST_AGAIN;
+	if (st == ST_OK && !is_same && may_undo(c, found)) {
+		web_chair_offer_undo(c, before, find_question(c, "question"));
+		before = NULL;
+	} else if (!is_same || c->h->is_committed) {
+		web_chair_offer_undo(c, NULL, NULL);
+	}
+	if (st != ST_OK && fault.what[0] != '\0' && (st != ST_AGAIN || !c->has_warned))
+		chair_report(&fault);
+	free(before);
+	free(after);
+	web_chair_end(c, response, st);
+	return st;
+}

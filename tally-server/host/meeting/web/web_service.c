@@ -1,0 +1,352 @@
+/*
+ * web_service.c: the process that runs one meeting on a server. It carries out the chair's commands
+ * ("orders") one at a time, and publishes the meeting's state (the "view") and turnout.
+ *
+ * Invariant: the process may be killed at any moment. Its successor continues from the saved state,
+ * the chain, and the last accepted order.
+ */
+#include "tally-server/host/meeting/web/web_service.h"
+
+#include "common/base/cli.h"
+#include "common/base/clock.h"
+#include "common/base/file.h"
+#include "common/http/unix_socket.h"
+#include "common/text/hex.h"
+#include "crypto/mem.h"
+#include "crypto/rng.h"
+#include "tally-server/host/meeting/logic/card_change.h"
+#include "tally-server/host/meeting/logic/cards.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/phone_trustees.h"
+#include "tally-server/host/meeting/logic/phones.h"
+#include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/recovery.h"
+#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/logic/voting.h"
+#include "tally-server/host/meeting/web/web_folder.h"
+#include "tally-server/host/meeting/web/web_mail.h"
+#include "tally-server/host/meeting/web/web_orders.h"
+#include "tally-server/host/online/hosted.h"
+#include "tally-server/host/program.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+enum { TICK_MS = 1000, MAIL_MS = 20 };
+
+/* --- starting -------------------------------------------------------------------------------- */
+
+/* Replaces the view that the previous process left, then locks WEB_RUNNING until this process ends,
+ * to show that the view is current. The call waits for the lock, because the API process takes it
+ * briefly to test it. */
+static enum status announce(struct web_chair *c, struct fault *fault)
+{
+	const struct dir *home = &c->h->dir.home;
+	const int fd = open(dir_path(home, WEB_RUNNING).text, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+
+	c->is_busy = true;
+	web_chair_publish(c);
+	c->is_busy = false;
+	return fd >= 0 && flock(fd, LOCK_EX) == 0 ? ST_OK : dir_refuse(home, fault, ST_IO, WEB_RUNNING);
+}
+
+/* This changes directory, because the absolute path may be too long for a socket address. */
+static enum status listen_for_orders(int *listener, const struct dir *home, struct fault *fault)
+{
+	uint8_t random[WEB_TOKEN_TEXT / 2];
+	char token[WEB_TOKEN_TEXT];
+	enum status st;
+
+	rng_bytes(random, sizeof(random));
+	hex_encode(token, random, sizeof(random));
+	if (!dir_has(home, WEB_TOKEN) && (st = dir_put(home, fault, WEB_TOKEN, "%s", token)) != ST_OK)
+		return st;
+	return chdir(dir_path(home, WEB_FOLDER).text) == 0 &&
+	       unix_socket_listen(listener, WEB_SOCKET) == ST_OK ? ST_OK :
+	       dir_refuse(home, fault, ST_IO, WEB_FOLDER);
+}
+
+static enum status make_folders(const struct dir *home, struct fault *fault)
+{
+	static const char *const SERVED[] = { "gateway", "public", "status", "results" };
+	enum status st = dir_make(home, fault, WEB_PAPERS, FILE_PRIVATE);
+
+	for (size_t i = 0; i < sizeof(SERVED) / sizeof(SERVED[0]) && st == ST_OK; i++)
+		st = dir_make(home, fault, SERVED[i], FILE_PUBLIC);
+	return st == ST_OK ? dir_make(home, fault, HERE_KEYS, FILE_PRIVATE) : st;
+}
+
+/* Unlocks the automatic trustees' keys, whose passphrase is stored in the same folder. */
+static enum status unlock_keys(struct here *h, struct fault *fault)
+{
+	static const char NAME[] = HERE_KEYS "/" LAYOUT_PASSPHRASE;
+	const struct dir *home = &h->dir.home;
+	enum status st;
+
+	if (dir_has(home, NAME)) {
+		st = file_read_into(dir_path(home, NAME).text, h->key->text, &h->key->len,
+		                    sizeof(h->key->text));
+		if (st != ST_OK)
+			(void)fault_set(fault, ST_IO, "the folder %s cannot be read", home->path);
+	} else {
+		passphrase_make_key(h->key);
+		st = dir_write(home, fault, NAME, h->key->text, h->key->len, FILE_PRIVATE);
+	}
+	for (unsigned int i = 1; i < HERE_TRUSTEES; i++)
+		h->key[i] = h->key[0];
+	return st;
+}
+
+static enum status prepare(struct here *h, struct fault *fault)
+{
+	enum status st = make_folders(&h->dir.home, fault);
+
+	(void)snprintf(h->origin, sizeof(h->origin), "%s", h->hosted->origin);
+	if (st != ST_OK || (st = web_folder_forget_upload(h, fault)) != ST_OK ||
+	    (st = unlock_keys(h, fault)) != ST_OK || h->is_open)
+		return st;
+	if ((!dir_has(&h->dir.gateway, "gateway.ini") &&
+	     (st = here_serve_placeholder(h, fault)) != ST_OK) ||
+	    (st = here_make_cards(h, fault)) != ST_OK)
+		return st;
+	here_post_outcomes(h, NULL);
+	return here_tell_members(h, fault);
+}
+
+/* --- the open vote --------------------------------------------------------------------------- */
+
+/* Updates the published turnout. A lower count is ignored, because a silent node is read as 0. */
+static void follow_vote(struct web_chair *c)
+{
+	struct fault ignored;   /* the next tick tries again */
+	unsigned long count;
+
+	if (!c->h->is_open || here_revive(c->h, &ignored) != ST_OK)
+		return;
+	count = here_ballots(c->h);
+	if (count > c->ballots)
+		here_post_turnout(c->h, c->ballots = count);
+	else
+		here_show_phones_the_ballots(c->h, c->ballots);
+}
+
+static enum status resume_vote(struct web_chair *c, struct fault *fault)
+{
+	enum status st;
+
+	if (!c->h->is_open)
+		return ST_OK;
+	if ((st = here_restart(c->h, fault)) != ST_OK || (st = here_tell_members(c->h, fault)) != ST_OK)
+		return st;
+	c->is_closed = here_stage(c->h) != STAGE_OPEN;
+	here_post_turnout(c->h, c->ballots = here_ballots(c->h));
+	return ST_OK;
+}
+
+static void list_missing(struct envelope *response, const struct here *h)
+{
+	bool is_missing[HERE_MEMBERS] = { false };
+	struct fault fault = { 0 };
+	json_t *members;
+
+	if (h->is_open && here_find_missing(is_missing, h, &fault) != ST_OK) {
+		(void)envelope_refuse(response, 503, "busy",
+		                      talk_word("The meeting is busy. Try again in a moment."), NULL, NULL);
+		return;
+	}
+	members = json_array();
+	for (unsigned int i = 0; i < h->members; i++)
+		if (is_missing[i])
+			(void)json_array_append_new(members, json_integer(i + 1));
+	(void)envelope_reply(response, 200, json_pack("{s:o}", "members", members));
+}
+
+/* --- orders ---------------------------------------------------------------------------------- */
+
+/* Carries out an order, and releases it. ST_NOT_FOUND: the meeting has ended. */
+static enum status carry_out(struct web_chair *c, json_t *order, struct fault *fault)
+{
+	struct envelope response = { 0 };
+	struct here *h = c->h;
+	enum status st = ST_OK;
+
+	if (strcmp(json_text(order, "order"), WEB_MISSING) == 0)
+		list_missing(&response, h);
+	else
+		st = web_orders_run(c, &response, order);
+	json_decref(order);
+	if (st == ST_OK && h->ended_min != 0) {
+		envelope_free(&response);   /* the order was answered when it began */
+		return ST_NOT_FOUND;
+	}
+	st = st == ST_OK || st == ST_AGAIN ? ST_OK : web_folder_load(h, fault);
+	if (st == ST_OK && h->is_open && !c->is_closed)
+		here_post_turnout(h, c->ballots);
+	if (st == ST_OK)
+		web_chair_reply(c, &response);
+	envelope_free(&response);
+	return st;
+}
+
+/* Returns the order to resume after a restart, or NULL. A vote that is closed but not counted gets
+ * a `close` order if no other applies, so that its count is completed. */
+static json_t *find_unfinished(const struct web_chair *c)
+{
+	json_t *order = web_chair_interrupted(c);
+
+	if (order != NULL && (!c->is_closed || strcmp(json_text(order, "order"), "stop") != 0 ||
+	                      here_may_cancel(c->h, here_stage(c->h))))
+		return order;
+	json_decref(order);
+	return !c->h->is_open || !c->is_closed ? NULL :
+	       json_pack("{s:s, s:i}", "order", "close", "round", (int)c->h->round);
+}
+
+static bool is_abandoned(const struct web_chair *c)
+{
+	return clock_unix_s() >= c->finishes_s;
+}
+
+/* Returns the order that finishes an abandoned meeting. An open vote is given up, because ending it
+ * may need the chair or the trustees. If finishing fails, it is tried again after a day. */
+static json_t *give_up(struct web_chair *c)
+{
+	struct here *h = c->h;
+
+	conductor_stop(h->conductor);
+	here_note(h, "The chair did nothing for %d days, so the server finished the meeting.",
+	          WEB_IDLE_DAYS);
+	if (h->is_open)
+		here_note(h, "Secret ballot %u was not completed, and has no result.", h->round);
+	for (struct here_question *q = h->question; q < h->question + h->questions; q++)
+		q->state = q->state == HERE_OPEN ? HERE_READY : q->state;
+	h->is_open = false;
+	c->finishes_s = clock_unix_s() + WEB_DAY_S;
+	(void)alarm(WEB_DAY_S);
+	return json_pack("{s:s}", "order", "finish");
+}
+
+static void load_deadline(struct web_chair *c)
+{
+	json_t *stored = json_read(&c->h->dir.home, WEB_FINISHES);
+	const uint64_t at_s = (uint64_t)json_integer_value(json_array_get(stored, 0));
+
+	web_chair_finish_at(c, at_s != 0 ? at_s : clock_unix_s() + (uint64_t)WEB_IDLE_DAYS * WEB_DAY_S);
+	json_decref(stored);
+}
+
+static enum status serve(struct web_chair *c, struct fault *fault)
+{
+	uint64_t tick_ms = 0;
+	struct web_mail mail;
+	json_t *order;
+	enum status st;
+
+	web_mail_start(&mail, c);
+	load_deadline(c);
+	if ((st = announce(c, fault)) == ST_OK && (st = prepare(c->h, fault)) == ST_OK &&
+	    !is_abandoned(c) && (st = resume_vote(c, fault)) == ST_OK &&
+	    (order = find_unfinished(c)) != NULL)
+		st = carry_out(c, order, fault);
+	if (st == ST_OK)
+		(void)dir_remove(&c->h->dir.home, WEB_PENDING);
+	while (st == ST_OK) {
+		if (!is_abandoned(c) && clock_mono_ms() >= tick_ms) {
+			follow_vote(c);
+			web_chair_publish(c);
+			tick_ms = clock_mono_ms() + TICK_MS;
+		}
+		order = is_abandoned(c) ? give_up(c) :
+		        web_chair_receive(c, web_mail_step(&mail, c) ? MAIL_MS : TICK_MS);
+		if (order != NULL)
+			st = carry_out(c, order, fault);
+	}
+	web_mail_stop(&mail);
+	return st;
+}
+
+/* --- after the end --------------------------------------------------------------------------- */
+
+/* Updates the view of a meeting that has ended. Its state file is gone, so the view is all that the
+ * console can show. */
+static enum status conclude(const struct dir *home, struct fault *fault)
+{
+	json_t *view = json_read(home, WEB_VIEW), *meeting = json_object_get(view, "meeting");
+	const json_int_t now = (json_int_t)clock_unix_s();
+	const json_int_t deletes = json_integer_value(json_object_get(view, "deletes"));
+	enum status st = ST_OK;
+
+	if (!dir_has(home, HERE_RESULTS) || view == NULL) {
+		st = fault_set(fault, ST_NOT_FOUND, "the folder %s cannot be read", home->path);
+	} else if (strcmp(json_text(view, "phase"), "final") != 0) {
+		dir_empty(home, HERE_KEYS);
+		(void)json_object_del(meeting, "busy");
+		(void)json_object_del(meeting, "undo");
+		(void)json_object_set_new(meeting, "messages", json_array());
+		(void)json_object_update_new(view, json_pack(
+			"{s:s, s:I, s:I}", "phase", "final", "closes", now, "deletes",
+			now + (json_int_t)WEB_KEEP_DAYS * WEB_DAY_S));
+		st = json_save(home, WEB_VIEW, view, fault);
+	} else if (deletes != 0 && now >= deletes) {
+		st = web_folder_delete(home, fault);
+	}
+	json_decref(view);
+	return st;
+}
+
+static enum status hold(struct here *h, const struct dir *home, struct fault *fault)
+{
+	json_t *draft = json_read(home, WEB_DRAFT);
+	struct web_chair c;
+	int listener = -1;
+	enum status st;
+
+	web_folder_speak(draft);
+	json_decref(draft);
+	if ((st = here_claim(h)) != ST_OK)
+		return dir_refuse(home, fault, st, "lock");
+	if ((st = web_folder_load(h, fault)) == ST_OK &&
+	    (st = listen_for_orders(&listener, home, fault)) == ST_OK) {
+		web_chair_use(&c, h, listener);
+		st = serve(&c, fault);
+		web_chair_free(&c);
+		(void)close(listener);
+	}
+	return st == ST_NOT_FOUND && !dir_has(home, HERE_STATE) ? conclude(home, fault) : st;
+}
+
+int run_chair(void)
+{
+	struct passphrase *keys = mem_secret_alloc(HERE_TRUSTEES * sizeof(*keys));
+	struct conductor conductor = { .trustees = 0 };
+	struct hosted hosted = { .storage = NULL };
+	struct fault fault = { 0 };
+	struct dir home, settings;
+	struct here *h = NULL;
+	enum status st;
+
+	(void)signal(SIGPIPE, SIG_IGN);
+	program_end_with_parent(SIGKILL);
+	if ((st = dir_open(&home, host_opt.home, &fault)) == ST_OK &&
+	    (st = dir_open(&settings, host_opt.hosted, &fault)) == ST_OK &&
+	    (st = hosted_read(&hosted, &settings, true, &fault)) == ST_OK) {
+		if (keys != NULL && (h = web_folder_new(&home)) != NULL) {
+			h->key = keys;
+			h->conductor = &conductor;
+			h->hosted = &hosted;
+			st = hold(h, &home, &fault);
+		} else {
+			st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
+		}
+	}
+	conductor_stop(&conductor);
+	hosted_free(&hosted);
+	mem_secret_free(keys);
+	free(h);
+	return st == ST_OK ? cli_done(CLI_YES) : cli_fault(&fault);
+}

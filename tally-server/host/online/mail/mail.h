@@ -1,0 +1,54 @@
+/*
+ * mail.h: what the organiser sees of an online election's mail, and the commands that change its
+ * settings.
+ */
+#ifndef KALPIS_HOST_ONLINE_MAIL_MAIL_H
+#define KALPIS_HOST_ONLINE_MAIL_MAIL_H
+
+#include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/online/online.h"
+
+/* --- mail_status.c ---------------------------------------------------------------------------- */
+
+/* Lines for the organiser's status: the members by state, the queue, and the replacements left. */
+void mail_status_text(FILE *f, const struct online *o);
+/* Writes that status as the JSON keys "members", "replacements_left" and "mail_paused", each after
+ * a comma. */
+void mail_status_json(FILE *f, const struct online *o);
+/* One line with the number of members in each state. */
+void mail_status_totals(FILE *f, const struct delivery *d, const char *language);
+/* Writes the number of members in each state as a JSON object. */
+void mail_status_totals_json(FILE *f, const struct delivery *d);
+/* Writes a sentence that says how long sending `count` mails takes, and adds a warning if that is
+ * more than minutes_left. */
+void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,
+                          const char *language, size_t count, uint64_t minutes_left);
+
+/* --- mail_settings.c -------------------------------------------------------------------------- */
+
+/* Prints advice that the organiser needs before answering the setup question `which`, if that
+ * question concerns mail. */
+void mail_settings_introduce(const struct online *o, enum answer which);
+/* Says how long it will take to mail the codes. */
+void mail_settings_estimate(const struct online *o);
+/* The subject, an empty line and the body of the mail that members will get, with a code that
+ * cannot vote.  The caller frees *out. */
+MUST_USE enum status mail_sample(char **out, const struct online *o, const struct manifest *m,
+                                 struct fault *fault);
+/* Prints that sample. */
+MUST_USE enum status mail_preview(const struct online *o, const struct manifest *m,
+                                  struct fault *fault);
+
+/*
+ * Changes one setting or, if key is "", those that are typed at the terminal or given as lines of
+ * KEY = VALUE on standard input. Nothing is saved unless a test mail is accepted, except that a
+ * sending limit named by `key` needs no test. The caller must not hold the election's lock, because
+ * the test may take minutes.
+ */
+MUST_USE enum status mail_settings_change(struct online *o, const char *key, const char *value,
+                                          struct fault *fault);
+/* Changes the mail password, if a test mail is accepted. The password is typed at the terminal, or
+ * is the first line of standard input. */
+MUST_USE enum status mail_settings_password(struct online *o, struct fault *fault);
+
+#endif

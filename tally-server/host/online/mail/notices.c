@@ -1,0 +1,511 @@
+/*
+ * notices.c: an online election's automatic mails (invitations, reminders and the result), the
+ * publication of the result, and the deletion of personal data.
+ */
+#include "tally-server/host/online/mail/notices.h"
+
+#include "common/audit/result.h"
+#include "common/base/clock.h"
+#include "common/base/crash.h"
+#include "common/words/words.h"
+#include "tally-server/host/api/api_result.h"
+#include "tally-server/host/objection.h"
+#include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/online/service/amendments.h"
+#include "tally-server/host/online/service/papers.h"
+#include "tally-server/host/partners/wanted.h"
+#include "tally-server/host/program.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+/* A trustee is mailed about a task only after SUMMON_AFTER_MIN, because one who has the trustee
+ * page open acts sooner. */
+enum { SUMMON_AFTER_MIN = 10, TELL_ORGANISER_DAYS = 3 };
+enum { REMIND_FROM_MIN = 2 * DAY_MIN };   /* shorter elections get no reminder by themselves */
+enum { KEEP_MIN = ONLINE_KEEP_DAYS * DAY_MIN, NOTICE_MIN = ONLINE_NOTICE_DAYS * DAY_MIN };
+
+/* --- trustees --------------------------------------------------------------------------------- */
+
+enum status notices_invite(const struct online *o, unsigned int trustee, const char *key,
+                           struct fault *fault)
+{
+	char link[ONLINE_TEXT], text[2 * ONLINE_TEXT], name[TALK_LINE], to[MAIL_ADDRESS_BYTES];
+
+	if (!answer_trustee(o, trustee, name, to) || !invitation_link(link, o, trustee))
+		return ST_OK;
+	(void)snprintf(text, sizeof(text), words_in(o->language, "%s asks you to be one of %u "
+	               "trustees of this election. Any %u of you can count the votes. Please begin "
+	               "today, and bookmark this page:\n\n%s\n\nCheck with the organiser that the "
+	               "address is right. Whoever runs that website could forge the page, steal the "
+	               "trustees' keys and read each vote. For more safety, get the file trustee.html "
+	               "from the Kalpis project, not from the organiser. Open that file, and paste the "
+	               "link into it instead of clicking the link."),
+	               o->answer[ANSWER_ORGANISER], online_trustees(o), online_threshold(o), link);
+	return queue_notice(&o->dir, key, to, text, fault);
+}
+
+/* Returns true if trustee i should not be mailed yet. With a threshold of 2, opening the polls
+ * needs only one signature besides that of the last trustee to confirm the key ceremony. The
+ * trustee who dealt shares last could confirm in the same visit, and so has made one visit fewer;
+ * that trustee is asked first. */
+static bool is_spared(const struct online *o, unsigned int i, uint64_t since)
+{
+	const unsigned int dealer = (unsigned int)dir_number(&o->dir.work, "last-dealer");
+	const uint64_t now = clock_unix_min(), opens = answer_time(o, ANSWER_OPENS);
+
+	return online_phase(o) == ONLINE_ENROLMENT && online_threshold(o) == 2 && dealer != 0 &&
+	       dealer != i + 1 && online_task(o, dealer - 1) == TASK_APPROVE &&
+	       now < since + DAY_MIN && (opens == 0 || now + DAY_MIN < opens);
+}
+
+static enum status note_last_dealer(const struct online *o, unsigned int i, struct fault *fault)
+{
+	struct due due;
+
+	if (online_phase(o) != ONLINE_CEREMONY)
+		return ST_OK;
+	due_of(&due, o->conductor.chain.election);
+	return due.act != DUE_DEAL || due.need != 1 ? ST_OK :
+	       dir_put(&o->dir.work, fault, "last-dealer", "%u", i + 1);
+}
+
+/* Returns advice for the organiser about a trustee who does not respond. It is a printf format that
+ * may take the threshold as %u. */
+static const char *advice_on_silence(const struct online *o)
+{
+	if (!dir_has(&o->dir.work, "opened"))
+		return online_advice(o, WORDS("Voting cannot open before all trustees are ready. To "
+		                     "replace a trustee, run: kalpis online change"), WORDS("Voting cannot "
+		                     "open before all trustees are ready. To replace a trustee, cancel "
+		                     "this election and start a copy of it."));
+	return words_in(o->language, "Any %u trustees are enough.");
+}
+
+/* Writes the mail that tells a trustee what is asked, so that they know without opening the trustee
+ * page. */
+static void describe_turn(char out[static ONLINE_TEXT], const struct online *o, enum task task)
+{
+	const char *step = task == TASK_APPROVE ? proposal_pending(&o->conductor) : NULL;
+	const char *l = o->language;
+	char reason[TALK_LINE], request[2 * TALK_LINE] = "";
+
+	if (step != NULL && strcmp(step, "cancel") == 0 &&
+	    dir_get(&o->dir.work, reason, sizeof(reason), "cancel-reason"))
+		(void)snprintf(request, sizeof(request), words_in(l, "The organiser asks you to cancel the "
+		               "election. The reason given is: %s"), reason);
+	else if (step != NULL && strcmp(step, "extend") == 0)
+		(void)snprintf(request, sizeof(request), "%s",
+		               words_in(l, "The organiser asks you to extend the voting period."));
+	else if (step != NULL && strcmp(step, "notice") == 0)
+		(void)snprintf(request, sizeof(request), "%s",
+		               words_in(l, "The organiser asks you to confirm a candidate's withdrawal."));
+	else if (step != NULL && strcmp(step, "decision") == 0)
+		(void)snprintf(request, sizeof(request), "%s",
+		               words_in(l, "The organiser asks you to confirm how a tie was settled."));
+	else if (task == TASK_DECRYPT)
+		(void)snprintf(request, sizeof(request), "%s", words_in(l, "Voting has closed."));
+	(void)snprintf(out, ONLINE_TEXT, "%s%s%s", request, request[0] == '\0' ? "" : "\n\n",
+	               words_in(l, "It is your turn as a trustee. Open the page from your invitation. "
+	                        "Never send anybody your key file or your words."));
+}
+
+static enum status summon(const struct online *o, unsigned int i, struct fault *fault)
+{
+	const enum task task = online_task(o, i);
+	const uint64_t opens = answer_time(o, ANSWER_OPENS);
+	char name[TALK_LINE], to[MAIL_ADDRESS_BYTES], file[32], text[ONLINE_TEXT], advice[TALK_LINE];
+	unsigned long long since, days;
+	struct objection objection;
+	enum status st;
+
+	(void)answer_trustee(o, i, name, to);
+	(void)snprintf(file, sizeof(file), "awaited-%u", i + 1);
+	if (task == TASK_WAIT || task == TASK_DONE) {
+		(void)dir_remove(&o->dir.work, file);
+		return ST_OK;
+	}
+	if ((st = notices_invite(o, i, host_name("invitation-%u", i + 1), fault)) != ST_OK ||
+	    (st = note_last_dealer(o, i, fault)) != ST_OK || !dir_has(&o->dir.work, file))
+		return st == ST_OK ? dir_mark(&o->dir.work, fault, file) : st;
+	since = dir_number(&o->dir.work, file);
+	if (clock_unix_min() < since + (task == TASK_CARD ? DAY_MIN : SUMMON_AFTER_MIN) ||
+	    is_spared(o, i, since))
+		return ST_OK;
+	days = (clock_unix_min() - since) / DAY_MIN;
+	describe_turn(text, o, task);
+	if (!objection_find(&objection, &o->dir, i))
+		st = queue_notice(&o->dir, host_name("turn-%u-%llu-%llu", i + 1, since, days), to, text,
+		                  fault);
+	if (st != ST_OK || (days < TELL_ORGANISER_DAYS && (dir_has(&o->dir.work, "opened") ||
+	                                                   opens == 0 || clock_unix_min() < opens)))
+		return st;
+	(void)snprintf(advice, sizeof(advice), advice_on_silence(o), online_threshold(o));
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The election is waiting for %s (%s). "
+	               "Please get in touch. %s"), name, to, advice);
+	return outbox_tell_organiser(o, host_name("late-%u-%llu-%llu", i + 1, since,
+	                                          days / TELL_ORGANISER_DAYS), text, fault);
+}
+
+enum status step_summon(struct online *o, struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	if (o->conductor.chain.election == NULL && dir_has(&o->dir.work, LAYOUT_GENESIS))
+		return ST_OK;   /* the tasks are not known until the nodes answer */
+	for (unsigned int i = 0; st == ST_OK && online_has_people(o) && i < online_trustees(o); i++)
+		st = summon(o, i, fault);
+	return st;
+}
+
+/* --- members ---------------------------------------------------------------------------------- */
+
+/* A reminder refers to the code, so it is not for a member who has yet to get one.  The organiser
+ * gets the result in a mail of their own. */
+static bool is_told(const struct online *o, const char *key, const struct member *who,
+                    enum delivery_state state)
+{
+	if (strncmp(key, "remind-", 7) == 0 && state == DELIVERY_WAITING)
+		return false;
+	if (strcmp(key, "result") == 0 && strcasecmp(who->address, o->answer[ANSWER_ORGANISER]) == 0)
+		return false;
+	return who->address[0] != '\0' && state != DELIVERY_REMOVED;
+}
+
+enum status notices_tell_members(const struct online *o, const char *key, const char *text,
+                                 struct fault *fault)
+{
+	struct delivery d;
+	enum status st;
+
+	if (queue_key_time(&o->dir, key) != 0)
+		return ST_OK;
+	st = delivery_read(&d, &o->dir, fault);
+	queue_begin_mailing();
+	for (size_t i = 0; st == ST_OK && i < d.members.count; i++)
+		if (is_told(o, key, &d.members.at[i], d.state[i]))
+			st = queue_for_member(&o->dir, key, i + 1, d.members.at[i].address, text, fault);
+	st = queue_end_mailing(&o->dir, st, fault);
+	delivery_free(&d);
+	return st == ST_OK ? queue_key_mark(&o->dir, key, fault) : st;
+}
+
+static enum status announce_extension(const struct online *o, struct fault *fault)
+{
+	const unsigned long long closes = online_closes(o);
+	char when[CLOCK_TEXT_BYTES], text[ONLINE_TEXT], key[64];
+
+	if (closes == o->conductor.chain.manifest->day.closes)
+		return ST_OK;
+	online_format_time(when, o, closes);
+	(void)snprintf(key, sizeof(key), "extended-%llu", closes);
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The voting period was extended. "
+	               "Voting now closes on %s. Your voting code stays the same, and a vote that you "
+	               "have already cast still counts."), when);
+	return notices_tell_members(o, key, text, fault);
+}
+
+size_t notices_reminders(uint64_t out[static 2], uint64_t opens, uint64_t closes)
+{
+	size_t count = 0;
+
+	if (closes < opens + REMIND_FROM_MIN)
+		return 0;
+	if (opens + (closes - opens) / 2 < closes - DAY_MIN)
+		out[count++] = opens + (closes - opens) / 2;
+	out[count++] = closes - DAY_MIN;
+	return count;
+}
+
+static enum status remind(const struct online *o, const char *key, const char *message,
+                          struct fault *fault)
+{
+	char when[CLOCK_TEXT_BYTES], note[ONLINE_TEXT], facts[ONLINE_TEXT], text[2 * ONLINE_TEXT + 2];
+	enum status st;
+
+	if (queue_key_time(&o->dir, key) != 0)
+		return ST_OK;
+	online_format_time(when, o, online_closes(o));
+	online_quote(note, o, message);
+	(void)snprintf(facts, sizeof(facts), words_in(o->language, "Voting closes on %s. If you have "
+	               "not voted yet, use the link in the mail with your voting code. This reminder "
+	               "goes to all members.\n\nIf you cannot find that mail, look in your spam "
+	               "folder, or ask for a new link here:\n\n%s/lost\n\nHelp: %s"), when,
+	               o->answer[ANSWER_ADDRESS], o->answer[ANSWER_ORGANISER]);
+	sign_in_word_reminder(facts, o, when);
+	(void)snprintf(text, sizeof(text), "%s%s%s", note, note[0] == '\0' ? "" : "\n", facts);
+	st = notices_tell_members(o, key, text, fault);
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, "reminded") : st;
+}
+
+enum status step_remind(struct online *o, struct fault *fault)
+{
+	const unsigned long long now = clock_unix_min(), opened = dir_number(&o->dir.work, "opened");
+	const unsigned long long closes = online_closes(o), asked = dir_number(&o->dir.work, "remind");
+	char key[64], message[ONLINE_MESSAGE_BYTES + 1];
+	uint64_t times[2];
+	enum status st;
+
+	if (online_phase(o) != ONLINE_OPEN || opened == 0 || closes <= now)
+		return ST_OK;
+	if ((st = announce_extension(o, fault)) != ST_OK)
+		return st;
+	(void)snprintf(key, sizeof(key), "remind-%llu", asked);
+	if (asked != 0 && queue_key_time(&o->dir, key) == 0) {
+		(void)dir_get(&o->dir.work, message, sizeof(message), "remind-message");
+		return remind(o, key, message, fault);
+	}
+	if (notices_reminders(times, opened, closes) == 0 || now < times[0])
+		return ST_OK;
+	(void)snprintf(key, sizeof(key), "remind-last-day-%llu", closes);
+	return remind(o, closes - now > DAY_MIN ? "remind-half-time" : key, "", fault);
+}
+
+/* --- the result ------------------------------------------------------------------------------- */
+
+static bool has_tie(const struct result *r)
+{
+	uint16_t tied[LIMIT_OPTIONS];
+
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
+		if (c->state != RESULT_WITHHELD && result_with_status(c, RESULT_TIED, tied) > 0)
+			return true;
+	return false;
+}
+
+static enum status note_tie(const struct online *o, struct fault *fault)
+{
+	struct result *r;
+	enum status st = result_new(&r, o->conductor.chain.election, false);
+
+	if (st != ST_OK)
+		return fault_set(fault, st, "not enough memory");
+	if (has_tie(r))
+		st = dir_put(&o->dir.work, fault, ONLINE_TIED, "%s", "");
+	else
+		(void)dir_remove(&o->dir.work, ONLINE_TIED);
+	result_free(r);
+	return st;
+}
+
+/* Counts the members whose code, or new code, was never sent. */
+static size_t count_unreached(const struct online *o)
+{
+	struct delivery d;
+	const size_t count = delivery_read(&d, &o->dir, NULL) != ST_OK ? 0 :
+	                     d.total[DELIVERY_WAITING] + d.total[DELIVERY_REFUSED];
+
+	delivery_free(&d);
+	return count;
+}
+
+static enum status publish_result(const struct online *o, char link[static ONLINE_TEXT],
+                                  struct fault *fault)
+{
+	const char *page = o->answer[ANSWER_PAGE];
+	const char *options[3] = { "--one-operator", page[0] == '\0' ? NULL : "--trustee-page", page };
+	char unreached[40];
+	enum status st;
+
+	(void)snprintf(link, ONLINE_TEXT, "%s/result/", o->answer[ANSWER_ADDRESS]);
+	if (dir_has(&o->dir.work, "result-current"))
+		return ST_OK;
+	(void)snprintf(unreached, sizeof(unreached), "--unreached=%zu", count_unreached(o));
+	zone_enter(o->answer[ANSWER_ZONE]);   /* for the date on the page */
+	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace", unreached,
+	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o),
+	                 o->dir.result.path, online_has_partners(o) ? NULL : options[0], options[1],
+	                 options[2]), fault);
+	zone_leave();
+	if (st == ST_OK)
+		st = note_tie(o, fault);
+	if (st == ST_OK && o->hosted != NULL)
+		st = api_result_save(&o->dir, o->conductor.chain.election, fault);
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, "result-current") : st;
+}
+
+static void append(char *text, size_t size, const char *paragraph)
+{
+	const size_t len = strlen(text);
+
+	(void)snprintf(text + len, size - len, "\n\n%s", paragraph);
+}
+
+/* Appends what the organiser has to do about the result. */
+static void advise_on_result(char *text, size_t size, const struct online *o)
+{
+	bool is_withheld = false;
+	struct result *r;
+
+	if (online_phase(o) != ONLINE_FINAL ||
+	    result_new(&r, o->conductor.chain.election, false) != ST_OK)
+		return;
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
+		is_withheld = is_withheld || c->state == RESULT_WITHHELD;
+	result_free(r);
+	if (is_withheld)
+		append(text, size, words_in(o->language, "Too few members voted, so a result is withheld "
+		                            "to keep their votes secret."));
+	if (dir_has(&o->dir.work, ONLINE_TIED))
+		append(text, size, online_advice(o, WORDS("There is a tie. Settle it as your bylaws say. "
+		       "To record the winner and tell the members, run within 30 days: kalpis online lot "
+		       "NAME"), WORDS("There is a tie. Settle it as your bylaws say, and record the winner "
+		       "within 30 days. The members are then told.")));
+	if (count_unreached(o) > 0)
+		append(text, size, online_advice(o, WORDS("Some members never got a code. To list them, "
+		       "run: kalpis online members unsent"), WORDS("Some members never got a code. The "
+		       "list of members shows who they are.")));
+}
+
+/* Mails the text to the trustees, except those who already get it as members. */
+static enum status tell_trustees(const struct online *o, const char *key, const char *text,
+                                 struct fault *fault)
+{
+	char name[TALK_LINE], to[MAIL_ADDRESS_BYTES];
+	struct members m;
+	enum status st = members_read(&m, &o->dir, fault);
+
+	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++)
+		if (answer_trustee(o, i, name, to) &&
+		    (!dir_has(&o->dir.work, "opened") || members_find(&m, to) == m.count))
+			st = queue_notice(&o->dir, host_name("%s-%u", key, i + 1), to, text, fault);
+	members_free(&m);
+	return st;
+}
+
+static void describe_end(char *text, size_t size, const struct online *o, const char *link)
+{
+	char reason[TALK_LINE], sentence[2 * TALK_LINE];
+
+	if (online_phase(o) == ONLINE_FINAL) {
+		(void)snprintf(text, size, words_in(o->language, "The votes have been counted. You can see "
+		               "and check the result here:\n\n%s"), link);
+		return;
+	}
+	(void)snprintf(text, size, "%s",
+	               words_in(o->language, "This election was cancelled. No votes will be counted."));
+	if (online_phase(o) == ONLINE_CANCELLED &&
+	    dir_get(&o->dir.work, reason, sizeof(reason), "cancel-reason")) {
+		(void)snprintf(sentence, sizeof(sentence),
+		               words_in(o->language, "The organiser's reason is: %s"), reason);
+		append(text, size, sentence);
+	}
+	append(text, size, link);
+}
+
+/* A cancellation that trustees signed is published like a result, so that it can be verified. */
+enum status step_result(struct online *o, struct fault *fault)
+{
+	const enum online_phase phase = online_phase(o);
+	const char *key = phase == ONLINE_FINAL ? "over" : "cancelled-official";
+	char link[ONLINE_TEXT] = "", text[2 * ONLINE_TEXT];
+	enum status st = ST_OK;
+
+	if (phase < ONLINE_FINAL)
+		return ST_OK;
+	if (phase != ONLINE_FAILED && !dir_has(&o->dir.work, "abandoned"))
+		st = publish_result(o, link, fault);
+	if (st != ST_OK || dir_has(&o->dir.work, "over"))
+		return st;
+	if (o->own != 0)   /* a partner has nobody to tell */
+		return dir_mark(&o->dir.work, fault, "over");
+	describe_end(text, sizeof(text), o, link);
+	if (dir_has(&o->dir.work, "opened"))
+		st = notices_tell_members(o, phase == ONLINE_FINAL ? "result" : "cancelled", text, fault);
+	if (st == ST_OK)
+		st = tell_trustees(o, key, text, fault);
+	advise_on_result(text, sizeof(text), o);
+	if (st == ST_OK)
+		st = outbox_tell_organiser(o, key, text, fault);
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, "over") : st;
+}
+
+/* --- deletion --------------------------------------------------------------------------------- */
+
+/* Erases the remote backup. If that fails, the organiser is told and the deletion continues in the
+ * next round, so that an unreachable backup server cannot block it. */
+static enum status erase_backup(const struct online *o, struct fault *fault)
+{
+	char text[ONLINE_TEXT];
+	struct fault failure;
+
+	if (backup_erase(o, &failure) == ST_OK || queue_key_time(&o->dir, "backup-stays") != 0)
+		return dir_mark(&o->dir.work, fault, "deleting");
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The backup could not be deleted. "
+	               "Please delete the file kalpis-backup in %s yourself, or destroy the recovery "
+	               "key."), o->answer[ANSWER_BACKUP]);
+	return outbox_tell_organiser(o, "backup-stays", text, fault);
+}
+
+/* The file `started` is removed last, so that the service resumes an interrupted deletion. */
+enum status delete_personal_data(struct online *o, struct fault *fault)
+{
+	struct file_names names;
+	enum status st = dir_has(&o->dir.work, "deleting") ? ST_OK : erase_backup(o, fault);
+
+	if (st != ST_OK || !dir_has(&o->dir.work, "deleting"))
+		return st;
+	service_stop_nodes(o);
+	outbox_stop(o);
+	dir_empty(&o->dir.inbox, ".");
+	dir_empty(&o->dir.public, ".");
+	dir_empty(&o->dir.home, WANTED_FOLDER);
+	(void)dir_remove(&o->dir.work, "enrolled");
+	if ((o->hosted != NULL || o->answer[ANSWER_PORT][0] != '\0') &&
+	    (st = web_configure(o, fault)) != ST_OK)
+		return st;
+	(void)dir_remove(&o->dir.gateway, "gateway.key");
+	(void)dir_remove(&o->dir.gateway, "passphrase");
+	if ((st = dir_list_all(&o->dir.work, ".", &names, ONLINE_FILES_MAX)) != ST_OK)
+		return fault_set(fault, st, "the list of members cannot be read");
+	for (size_t i = 0; i < names.count; i++)
+		if (strcmp(names.name[i], "started") != 0 && strcmp(names.name[i], "deleting") != 0) {
+			dir_empty(&o->dir.work, names.name[i]);
+			(void)remove(dir_path(&o->dir.work, names.name[i]).text);
+			crash_point("online-deleted");
+		}
+	file_names_free(&names);
+	(void)dir_remove(&o->dir.work, "started");
+	(void)dir_remove(&o->dir.work, "deleting");
+	return ST_OK;
+}
+
+/* Returns true if the deletion must be postponed: by up to a day while unsent mail is queued, and
+ * by up to the trustees' approval period while the settlement of a tie is pending. */
+static bool must_wait(const struct online *o, uint64_t due)
+{
+	return (clock_unix_min() < due + DAY_MIN && outbox_count_in(&o->dir).fresh > 0) ||
+	       (clock_unix_min() < due + PAPERS_WISH_MIN && amendments_are_pending(&o->dir));
+}
+
+/* Unless the organiser asked for the deletion, it comes at least a week after the mail that
+ * announces it. */
+uint64_t notices_deletion_time(const struct online *o)
+{
+	const uint64_t over = dir_number(&o->dir.work, "over"), kept = over + KEEP_MIN;
+	const uint64_t noticed = queue_key_time(&o->dir, "deletion") + NOTICE_MIN;
+	const uint64_t ordered = dir_number(&o->dir.work, "delete-now");
+
+	return over == 0 ? 0 : ordered != 0 ? ordered : noticed > kept ? noticed : kept;
+}
+
+enum status step_delete(struct online *o, struct fault *fault)
+{
+	const uint64_t due = notices_deletion_time(o), now = clock_unix_min();
+
+	if (due == 0)
+		return ST_OK;
+	if (o->own != 0)   /* a partner has no personal data, so it announces nothing */
+		return now < due ? ST_OK : delete_personal_data(o, fault);
+	if (dir_has(&o->dir.work, "delete-now") ||
+	    (queue_key_time(&o->dir, "deletion") != 0 && now >= due))
+		return must_wait(o, due) ? ST_OK : delete_personal_data(o, fault);
+	if (now + NOTICE_MIN + (o->hosted != NULL ? DAY_MIN : 0) < due)   /* hosted: daily runs */
+		return ST_OK;
+	return outbox_tell_organiser(o, "deletion", words_in(o->language, "In one week the list of "
+	                             "members, the server's keys and the backup will be deleted. The "
+	                             "result stays online. Delete your own copies of the list, too."),
+	                             fault);
+}

@@ -1,0 +1,63 @@
+/*
+ * subject.c: chooses a mail's subject line by the prefix of its name in the mail queue.
+ *
+ * The queue does not store subject lines, so this also works for messages that an earlier release
+ * queued.
+ */
+#include "tally-server/host/online/mail/subject.h"
+
+#include "common/words/words.h"
+
+#include <string.h>
+
+static const struct {
+	const char *prefix, *text;
+} SUBJECTS[] = {
+	{ "a-backup-stays", WORDS("Please delete the backup") },
+	{ "a-cancelled", WORDS("The election was cancelled") },
+	{ "a-deletion", WORDS("The members' data will be deleted") },
+	{ "a-invitation-", WORDS("Invitation to be a trustee") },
+	{ "a-lapsed-", WORDS("Your request was not carried out") },
+	{ "a-late-", WORDS("A trustee has not responded") },
+	{ "a-letter", WORDS("Please print and post the letters") },
+	{ "a-lost-key-", WORDS("A trustee has lost their key") },
+	{ "a-lot-", WORDS("A tie was settled") },
+	{ "a-moved-", WORDS("Your email address was changed") },
+	{ "a-objection-", WORDS("A trustee does not agree") },
+	{ "a-opened", WORDS("Voting is open") },
+	{ "a-over", WORDS("The result") },
+	{ "a-own-restored-", WORDS("The election server was restored") },
+	{ "a-problem-", WORDS("The election server needs you") },
+	{ "a-question-", WORDS("Your approval is needed") },
+	{ "a-refusals", WORDS("Some mails were refused") },
+	{ "a-refused-", WORDS("Your request was not carried out") },
+	{ "a-removed-", WORDS("You were removed from the list of voters") },
+	{ "a-server-", WORDS("One of the election's servers needs attention") },
+	{ "a-test", WORDS("Test of the mail settings") },
+	{ "a-turn-", WORDS("Your turn as a trustee") },
+	{ "a-unsent-", WORDS("Some members never got a code") },
+	{ "a-waiting-", WORDS("The election is waiting for the server's operator") },
+	{ "a-withdrawn-", WORDS("A candidate has withdrawn") },
+	{ "member-cancelled-", WORDS("The election was cancelled") },
+	{ "member-extended-", WORDS("Voting was extended") },
+	{ "member-link-", WORDS("Did you ask for a new voting link?") },
+	{ "member-lot-", WORDS("A tie was settled") },
+	{ "member-remind-", WORDS("Reminder to vote") },
+	{ "member-renewal-", WORDS("Your request for a new voting link") },
+	{ "member-restored-", WORDS("The election server was restored") },
+	{ "member-result-", WORDS("The result") },
+	{ "member-signedin-", WORDS("You have signed in") },
+	{ "member-signin-", WORDS("Sign in to vote") },
+	{ "member-withdrawn-", WORDS("A candidate has withdrawn") },
+};
+
+void subject_of(char out[static SUBJECT_BYTES], const struct online *o, const char *name)
+{
+	const char *title = o->title[0] != '\0' ? o->title : "Kalpis";
+
+	(void)snprintf(out, SUBJECT_BYTES, "%s", title);
+	for (size_t i = 0; i < sizeof(SUBJECTS) / sizeof(SUBJECTS[0]); i++)
+		if (strncmp(name, SUBJECTS[i].prefix, strlen(SUBJECTS[i].prefix)) == 0)
+			(void)snprintf(out, SUBJECT_BYTES, "%s: %s", words_in(o->language, SUBJECTS[i].text),
+			               title);
+}

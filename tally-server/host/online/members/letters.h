@@ -1,0 +1,31 @@
+/*
+ * letters.h: printable letters with the voting codes of members who get no mail.
+ */
+#ifndef KALPIS_HOST_ONLINE_MEMBERS_LETTERS_H
+#define KALPIS_HOST_ONLINE_MEMBERS_LETTERS_H
+
+#include "tally-server/host/online/members/reissue.h"
+
+/* Whoever has the PDF can vote in these members' place. */
+struct letters {
+	uint8_t *pdf;
+	size_t len;
+	size_t *index;   /* for each letter, the member's index in the list */
+	size_t count;
+};
+
+/*
+ * Makes a PDF with one letter for each member who has no email address and an unsent code. If
+ * `only` is not SIZE_MAX, it makes just the letter of the member with that index, whose code must
+ * be unsent. Returns ST_NOT_FOUND if there is no letter to print. Call letters_free afterwards,
+ * also after a failure.
+ */
+MUST_USE enum status letters_make(struct letters *out, const struct reissue *r, size_t only,
+                                  struct fault *fault);
+/* Marks the letters' members as printed, and deletes their codes from the queue. Call it only once
+ * the PDF has been stored, because the PDF is then the only copy of those codes. */
+MUST_USE enum status letters_confirm(const struct letters *l, const struct election_dir *dir,
+                                     struct fault *fault);
+void letters_free(struct letters *l);
+
+#endif

@@ -1,0 +1,72 @@
+/*
+ * turnout.c: writes two files for the web console of a hosted election: the turnout over time, and
+ * which members have voted.
+ */
+#include "tally-server/host/online/members/turnout.h"
+
+#include "tally-server/host/online/members/reissue.h"
+
+#include <stdlib.h>
+
+enum { SHORT_INTERVAL_MIN = 10, RECORD_BYTES_MAX = 1 << 20 };
+
+/* Updates the file `turnout`, which has one line "TIME BALLOTS" per interval. The line of the
+ * current interval is replaced. Lines with more ballots than there are now, which can exist after a
+ * restore, are dropped. */
+static enum status record(const struct online *o, uint64_t ballots, struct fault *fault)
+{
+	const uint64_t opened = dir_number(&o->dir.work, "opened"), closes = online_closes(o);
+	const uint64_t step = closes < opened + DAY_MIN ? SHORT_INTERVAL_MIN : HOUR_MIN;
+	const uint64_t now = clock_unix_min(), interval = (now < closes ? now : closes) / step * step;
+	unsigned long long last = 0;
+	uint8_t *old;
+	size_t len;
+	struct draft d;
+	const enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	if (dir_read(&o->dir.home, "turnout", &old, &len, RECORD_BYTES_MAX) == ST_OK)
+		for (char *at = (char *)old;;) {
+			const unsigned long long time = strtoull(at, &at, 10), count = strtoull(at, &at, 10);
+
+			if (time == 0 || time >= interval || count > ballots)
+				break;
+			(void)fprintf(d.f, "%llu %llu\n", time, last = count);
+		}
+	free(old);
+	if (ballots >= last + TURNOUT_STEP)
+		(void)fprintf(d.f, "%llu %llu\n", (unsigned long long)interval,
+		              (unsigned long long)ballots);
+	return draft_save(&d, &o->dir.home, "turnout", FILE_PRIVATE, fault);
+}
+
+static enum status list_voters(const struct online *o, struct fault *fault)
+{
+	struct reissue r;
+	struct draft d;
+	enum status st = reissue_borrow(&r, o, fault);
+
+	if (st == ST_OK && (st = draft_open(&d, fault)) == ST_OK) {
+		for (size_t i = 0; i < r.delivery.members.count; i++)
+			(void)fputc(r.has_voted[i] ? '1' : '0', d.f);
+		st = draft_save(&d, &o->dir.work, "voted", FILE_PRIVATE, fault);
+	}
+	reissue_close(&r);
+	return st;
+}
+
+enum status step_turnout(struct online *o, struct fault *fault)
+{
+	const struct election *e = o->conductor.chain.election;
+	struct state_summary s;
+	enum status st;
+
+	if (o->hosted == NULL || e == NULL || !dir_has(&o->dir.work, "opened") ||
+	    election_height(e) == o->turnout_height)
+		return ST_OK;
+	election_summary(e, &s);
+	if ((st = record(o, s.live, fault)) == ST_OK && (st = list_voters(o, fault)) == ST_OK)
+		o->turnout_height = election_height(e);
+	return st;
+}

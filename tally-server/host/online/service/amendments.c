@@ -1,0 +1,151 @@
+/*
+ * amendments.c: stores the pending withdrawals of candidates and settlements of ties
+ * ("amendments"), one per line of the file `amendments`, and proposes the oldest to the trustees.
+ */
+#include "tally-server/host/online/service/amendments.h"
+
+#include "common/ledger/amend.h"
+#include "common/words/words.h"
+#include "tally-server/host/online/mail/notices.h"
+#include "tally-server/host/online/service/papers.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static const char NAME[] = "amendments";
+
+void amendments_read(struct amendments *out, const struct election_dir *dir)
+{
+	char text[AMENDMENTS_MAX * TALK_LINE], *rest = text, *line;
+
+	(void)dir_get(&dir->work, text, sizeof(text), NAME);
+	for (out->count = 0; out->count < AMENDMENTS_MAX && (line = strsep(&rest, "\n")) != NULL &&
+	                     rest != NULL; out->count++) {
+		struct amendment *a = &out->at[out->count];
+
+		a->type = strtoul(line, &line, 10) == TX_DECISION ? TX_DECISION : TX_NOTICE;
+		a->contest = (uint16_t)strtoul(line, &line, 10);
+		a->option = (uint16_t)strtoul(line, &line, 10);
+		a->asked = strtoull(line, &line, 10);
+		(void)snprintf(a->text, sizeof(a->text), "%s", line + (line[0] == ' '));
+	}
+}
+
+enum status amendments_write(const struct amendments *list, const struct election_dir *dir,
+                             struct fault *fault)
+{
+	struct draft d;
+	enum status st;
+
+	if (list->count == 0) {
+		(void)dir_remove(&dir->work, NAME);
+		return ST_OK;
+	}
+	if ((st = draft_open(&d, fault)) != ST_OK)
+		return st;
+	for (const struct amendment *a = list->at; a < list->at + list->count; a++)
+		(void)fprintf(d.f, "%d %u %u %llu %s\n", (int)a->type, a->contest, a->option,
+		              (unsigned long long)a->asked, a->text);
+	return draft_save(&d, &dir->work, NAME, FILE_PRIVATE, fault);
+}
+
+bool amendments_are_pending(const struct election_dir *dir)
+{
+	return dir_has(&dir->work, NAME);
+}
+
+bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t option)
+{
+	return contest < r->contests_len && option < r->contests[contest].contest->options_len &&
+	       r->contests[contest].option[option].status == RESULT_TIED;
+}
+
+/* --- the step --------------------------------------------------------------------------------- */
+
+static bool is_on_chain(const struct election *e, const struct amendment *a)
+{
+	const bool is_lot = a->type == TX_DECISION;
+	struct election_notice n;
+
+	for (size_t i = 0; (is_lot ? election_decision_at : election_notice_at)(e, i, 0, &n); i++)
+		if (n.kind == (is_lot ? (int)DECISION_LOT : (int)NOTICE_WITHDRAWAL) &&
+		    n.contest == a->contest && n.option == a->option)
+			return true;
+	return false;
+}
+
+static bool has_lapsed(const struct online *o, const struct amendment *a)
+{
+	struct result *r = NULL;
+	bool is_possible = online_phase(o) == (a->type == TX_NOTICE ? ONLINE_OPEN : ONLINE_FINAL);
+
+	if (is_possible && a->type == TX_DECISION &&
+	    result_new(&r, o->conductor.chain.election, false) == ST_OK)
+		is_possible = amendments_is_tied(r, a->contest, a->option);
+	result_free(r);
+	return !is_possible || clock_unix_min() >= a->asked + PAPERS_WISH_MIN;
+}
+
+static enum status announce(const struct online *o, const struct amendment *a, struct fault *fault)
+{
+	const struct manifest_contest *c = &o->conductor.chain.manifest->contests[a->contest];
+	const char *name = c->options[a->option].name.in[0];
+	char key[64], text[ONLINE_TEXT];
+	enum status st;
+
+	(void)snprintf(key, sizeof(key), "%s-%u-%u", a->type == TX_NOTICE ? "withdrawn" : "lot",
+	               a->contest, a->option);
+	if (a->type == TX_NOTICE)
+		(void)snprintf(text, sizeof(text), words_in(o->language, "%s has withdrawn from \"%s\" and "
+		               "cannot be elected. Votes that were already cast cannot be changed.\n\nThe "
+		               "organiser's statement is: %s"), name, c->title.in[0], a->text);
+	else
+		(void)snprintf(text, sizeof(text), words_in(o->language, "The tie in \"%s\" was settled in "
+		               "favour of %s.\n\nThe organiser's statement is: %s\n\n%s/result/"),
+		               c->title.in[0], name, a->text, o->answer[ANSWER_ADDRESS]);
+	st = notices_tell_members(o, key, text, fault);
+	return st == ST_OK ? outbox_tell_organiser(o, key, text, fault) : st;
+}
+
+static enum status propose(struct online *o, const struct amendment *a, struct fault *fault)
+{
+	const struct manifest_contest *c = &o->conductor.chain.manifest->contests[a->contest];
+	const struct proposal_request r = {
+		.type = a->type, .text = a->text,
+		.wish = { .kind = a->type == TX_NOTICE ? "withdrawal" : "lot", .contest = c->id,
+		          .option = c->options[a->option].id }
+	};
+
+	return proposal_request(&o->conductor, &r, fault);
+}
+
+enum status step_amendments(struct online *o, struct fault *fault)
+{
+	const struct manifest *m = o->conductor.chain.manifest;
+	struct amendments list;
+	const struct amendment *a = list.at;
+	const char *pending;
+	enum status st;
+
+	amendments_read(&list, &o->dir);
+	if (list.count == 0 || o->conductor.chain.election == NULL)
+		return ST_OK;
+	if (a->contest >= m->contests_len || a->option >= m->contests[a->contest].options_len)
+		return fault_set(fault, ST_FORMAT, "%s cannot be read: %s", NAME, fault_reason(ST_FORMAT));
+	pending = proposal_pending(&o->conductor);
+	if (is_on_chain(o->conductor.chain.election, a))
+		st = announce(o, a, fault);
+	else if (has_lapsed(o, a))
+		st = papers_tell_lapse(o, a->type == TX_NOTICE ? "withdraw" : "lot",
+		                       host_name("%llu-%u-%u", (unsigned long long)a->asked, a->contest,
+		                                 a->option), fault);
+	else
+		return pending == NULL ? propose(o, a, fault) : ST_OK;
+	if (st != ST_OK)
+		return st;
+	if (pending != NULL && strcmp(pending, tx_type_name(a->type)) == 0)
+		proposal_drop(&o->conductor);
+	memmove(list.at, list.at + 1, --list.count * sizeof(list.at[0]));
+	o->conductor.has_advanced = true;
+	return amendments_write(&list, &o->dir, fault);
+}

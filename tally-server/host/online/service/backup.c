@@ -1,0 +1,196 @@
+/*
+ * backup.c: backs up an online election: packs its work folder, encrypts it and uploads it.
+ *
+ * The nodes are paused during packing, so the backup has their files as a power failure would leave
+ * them.
+ */
+#include "tally-server/host/online/service/backup.h"
+
+#include "common/base/clock.h"
+#include "common/base/crash.h"
+#include "crypto/mem.h"
+#include "tally-server/host/backup/offsite.h"
+#include "tally-server/host/online/online.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { BACKUP_EVERY_MS = 60000 };
+
+#define BACKUP "kalpis-backup"
+#define PUBLIC_KEY "backup-key.pub"
+
+/* --- encryption ------------------------------------------------------------------------------- */
+
+enum status backup_take_recovery_key(struct online *o, struct fault *fault)
+{
+	char *typed = o->answer[ANSWER_RECOVERY_KEY];
+	uint8_t key[SEALED_FILE_KEY_BYTES];
+	enum status st;
+
+	if (typed[0] == '\0')
+		return ST_OK;
+	st = sealed_file_public_key(key, typed, fault);
+	mem_wipe(typed, TALK_LINE);
+	if (st == ST_OK)
+		st = dir_write(&o->dir.work, fault, PUBLIC_KEY, key, sizeof(key), FILE_PRIVATE);
+	return st == ST_OK ? answer_save(o, ANSWER_RECOVERY_KEY, fault) : st;
+}
+
+static enum status encrypt(const struct online *o, struct fault *fault)
+{
+	const struct path key_path = dir_path(&o->dir.work, PUBLIC_KEY);
+	uint8_t key[SEALED_FILE_KEY_BYTES] = { 0 };
+	size_t len;
+	const enum status st = file_read_into(key_path.text, key, &len, sizeof(key));
+
+	if (st != ST_OK || len != sizeof(key))
+		return fault_set(fault, ST_KEY, "%s cannot be read: %s", key_path.text,
+		                 fault_reason(st == ST_OK ? ST_KEY : st));
+	return sealed_file_write(&o->dir.work, BACKUP, BACKUP_TAR, key, fault);
+}
+
+enum status backup_decrypt(const struct online *o, FILE *in, const char *recovery_key,
+                           struct fault *fault)
+{
+	return sealed_file_read(&o->dir.work, BACKUP_TAR, in, recovery_key, fault);
+}
+
+/* --- the destination -------------------------------------------------------------------------- */
+
+enum status backup_ssh_key(const struct online *o, char out[static DIR_TEXT], struct fault *fault)
+{
+	return offsite_ssh_key(&o->dir.work, out, fault);
+}
+
+static struct offsite destination(const struct online *o)
+{
+	return (struct offsite){ &o->dir.work, o->answer[ANSWER_BACKUP],
+	                         (unsigned int)strtoul(o->answer[ANSWER_BACKUP_PORT], NULL, 10) };
+}
+
+static enum status upload(const struct online *o, struct fault *fault)
+{
+	const struct offsite to = destination(o);
+
+	return offsite_upload(&to, BACKUP, ARGV("--ignore-times"), fault);
+}
+
+static bool has_destination(const struct online *o)
+{
+	return o->answer[ANSWER_BACKUP][0] != '\0' && strcmp(o->answer[ANSWER_BACKUP], "none") != 0;
+}
+
+enum status backup_test(const struct online *o, struct fault *fault)
+{
+	const struct offsite to = destination(o);
+	const enum status st = offsite_test(&to, fault);
+
+	if (st == ST_OK)
+		talk_say(TALK_OK, "A test file was written there and read back.");
+	return st;
+}
+
+enum status backup_erase(const struct online *o, struct fault *fault)
+{
+	enum status st;
+
+	if (!has_destination(o))
+		return ST_OK;
+	st = dir_put(&o->dir.work, fault, BACKUP, "%s", "");
+	return st == ST_OK ? upload(o, fault) : st;
+}
+
+/* --- backup and restore ----------------------------------------------------------------------- */
+
+/* Packs the work folder into BACKUP_TAR, without the files that a restored server does not need.
+ * The mail password is left out if the organiser chose that. msmtprc is an earlier release's copy
+ * of that password. */
+static enum status run_tar(const struct online *o, struct fault *fault)
+{
+	const bool keeps_password = o->answer[ANSWER_MAIL_USER][0] != '\0' &&
+	                            strcmp(o->answer[ANSWER_BACKUP_PASSWORD], "no") != 0;
+
+	return tool_run(&o->dir.work, fault,
+	                ARGV("tar", "-cf", BACKUP_TAR, "--exclude", BACKUP_TAR, "--exclude", BACKUP,
+	                     "--exclude=./started", "--exclude=./log", "--exclude=./server-?.log",
+	                     "--exclude=./msmtprc",
+	                     keeps_password ? "--" : "--exclude=./answers/mail_password", "."));
+}
+
+static enum status pack(const struct online *o, struct fault *fault)
+{
+	enum status st = dir_mark(&o->dir.work, fault, "packed");
+	siginfo_t stopped;
+
+	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
+		if (o->conductor.node[i] > 0 && kill(o->conductor.node[i], SIGSTOP) == 0)
+			(void)waitid(P_PID, (id_t)o->conductor.node[i], &stopped, WSTOPPED | WEXITED | WNOWAIT);
+	if (st == ST_OK && (st = dir_put(&o->dir.work, fault, BACKUP_TAR, "%s", "")) == ST_OK)
+		st = run_tar(o, fault);
+	crash_point("online-packed");
+	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
+		if (o->conductor.node[i] > 0)
+			(void)kill(o->conductor.node[i], SIGCONT);
+	return st;
+}
+
+static enum status back_up(const struct online *o, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work;
+	enum status st = pack(o, fault);
+
+	if (st == ST_OK)
+		st = encrypt(o, fault);
+	(void)dir_remove(work, BACKUP_TAR);
+	if (st != ST_OK || (st = upload(o, fault)) != ST_OK ||
+	    (st = dir_mark(work, fault, "backed-up")) != ST_OK)
+		return st;
+	return dir_has(work, "opened") ? dir_mark(work, fault, "opening-backed-up") : ST_OK;
+}
+
+/* Earlier releases did not write the file `opening-backed-up`, so the time of the last backup is
+ * also compared with the opening time. */
+bool backup_holds_codes(const struct online *o)
+{
+	const struct dir *work = &o->dir.work;
+
+	return (o->hosted != NULL ? o->hosted->has_backup && !o->is_test : has_destination(o)) &&
+	       dir_has(work, "opened") && !dir_has(work, "opening-backed-up") &&
+	       dir_number(work, "backed-up") <= dir_number(work, "opened");
+}
+
+enum status step_backup(struct online *o, struct fault *fault)
+{
+	enum status st = backup_take_recovery_key(o, fault);   /* earlier releases saved the whole
+	                                                        * recovery key */
+
+	if (backup_holds_codes(o) && o->backup_fault.st == ST_OK)
+		o->next_backup_ms = 0;
+	if (st != ST_OK || !has_destination(o) || !(o->needs_backup || backup_holds_codes(o)))
+		return st;
+	if (clock_mono_ms() < o->next_backup_ms) {
+		*fault = o->backup_fault;
+		return fault->st;
+	}
+	st = back_up(o, fault);
+	o->next_backup_ms = clock_mono_ms() + BACKUP_EVERY_MS;
+	o->needs_backup = st != ST_OK;
+	o->backup_fault = st == ST_OK ? (struct fault){ 0 } : *fault;
+	return st;
+}
+
+enum status backup_unpack(const struct online *o, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work;
+	const enum status st = tool_run(work, fault, ARGV("tar", "-xf", BACKUP_TAR, "--no-same-owner"));
+
+	(void)dir_remove(work, BACKUP_TAR);
+	(void)dir_remove(work, "result-current");
+	sync();
+	return st != ST_OK ? st :
+	       dir_put(work, fault, "restored", "%llu", (unsigned long long)dir_number(work, "packed"));
+}

@@ -1,0 +1,173 @@
+/*
+ * prepare.c: configures the conductor, the component that takes an election from key generation to
+ * its result, for an online election. It supplies the list of voters and admits the gateway.
+ */
+#include "tally-server/host/online/online.h"
+
+#include "common/words/words.h"
+#include "tally-server/host/invitations.h"
+#include "tally-server/host/officials.h"
+#include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/online/service/test_ballot.h"
+#include "tally-server/host/partners/partners.h"
+
+#include <stdlib.h>
+
+enum { VOTING_EXPORT_MS = 30000 };
+
+bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsigned int trustee)
+{
+	return dir_has(&o->dir.work, LAYOUT_KEYS_MADE) &&
+	       invitation_url(out, &o->dir.work, o->answer[ANSWER_PAGE], o->answer[ANSWER_ADDRESS],
+	                      trustee);
+}
+
+/* Publishes trustee.html again whenever the service starts, because an upgrade may have changed
+ * it. */
+enum status step_page(struct online *o, struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	if (!o->has_page || !dir_has(&o->dir.public, "trustee.html"))
+		st = invitations_publish_page(&o->dir, fault);
+	o->has_page = st == ST_OK;
+	return st;
+}
+
+/* --- the conductor's hooks -------------------------------------------------------------------- */
+
+/* The note on each voting card is the member's position in the member list. */
+enum status online_list_voters(struct online *o, struct fault *fault)
+{
+	struct members m;
+	struct draft d;
+	enum status st;
+
+	if (dir_has(&o->dir.work, LAYOUT_VOTERS))
+		return ST_OK;
+	if (o->is_test && (st = test_ballot_write_members(o, fault)) != ST_OK)
+		return st;
+	if ((st = members_read(&m, &o->dir, fault)) == ST_OK &&
+	    (st = dir_put(&o->dir.work, fault, "enrolled", "%zu", m.count)) == ST_OK &&
+	    (st = draft_open(&d, fault)) == ST_OK) {
+		for (size_t i = 0; i < m.count; i++)
+			if (!delivery_is_removed(&o->dir, i + 1))
+				(void)fprintf(d.f, "%s %s %zu\n", m.at[i].style, m.at[i].weight, i + 1);
+		st = draft_save(&d, &o->dir.work, LAYOUT_VOTERS, FILE_PRIVATE, fault);
+	}
+	members_free(&m);
+	return st;
+}
+
+static enum status list_voters(void *ctx, struct fault *fault)
+{
+	return online_list_voters(ctx, fault);
+}
+
+static enum status admit_devices(void *ctx, struct fault *fault)
+{
+	struct online *o = ctx;
+	enum status st = officials_admit(&o->conductor, ONLINE_GATEWAY, ONLINE_GATEWAY_KEYS,
+	                                 o->answer[ANSWER_ADDRESS], "gateway.tx", fault);
+
+	for (unsigned int i = 1; st == ST_OK && i < o->offer.count; i++)
+		st = officials_admit(&o->conductor, (uint16_t)(ONLINE_GATEWAY + i),
+		                     exchange_gateway_keys(o, i).text, o->offer.servers[i].origin,
+		                     host_name("gateway-%u.tx", i + 1), fault);
+	return st == ST_OK && o->admit_kiosk != NULL ? o->admit_kiosk(o, fault) : st;
+}
+
+static void note_change(void *ctx, enum conductor_change what)
+{
+	struct online *o = ctx;
+
+	o->needs_backup = true;
+	if (what == CHANGED_PHASE)
+		o->next_backup_ms = 0;
+	if (what != CHANGED_UPLOADS)
+		(void)dir_remove(&o->dir.work, "result-current");
+}
+
+/* --- the step --------------------------------------------------------------------------------- */
+
+static void configure_partners(struct online *o)
+{
+	struct conductor *c = &o->conductor;
+
+	for (unsigned int i = 0; i < c->trustees; i++)
+		(void)snprintf(c->trustee[i].key, sizeof(c->trustee[i].key), "%s",
+		               i == o->own && partners_has_key(o) ? PARTNERS_KEY : "");
+	c->node_host = o->partners->node_host.text;
+	c->address_filter = o->partners->address_filter;
+	c->minutes_reason = "An online election with partner servers";
+	if (partners_has_withdrawal(o) && online_phase(o) < ONLINE_OPEN)
+		c->is_held = c->trustee[o->own].is_paused = true;
+}
+
+static void configure(struct online *o)
+{
+	static const struct conductor_hooks HOOKS = { list_voters, admit_devices, note_change };
+	const enum online_phase phase = online_phase(o);
+	struct conductor *c = &o->conductor;
+	char email[MAIL_ADDRESS_BYTES];
+
+	c->dir = o->dir;
+	c->trustees = online_trustees(o);
+	c->threshold = online_threshold(o);
+	for (unsigned int i = 0; i < c->trustees; i++) {
+		struct conductor_trustee *t = &c->trustee[i];
+
+		(void)answer_trustee(o, i, t->name, email);
+		if (!online_has_people(o))
+			(void)snprintf(t->key, sizeof(t->key), LAYOUT_AUTOMATIC "/%u.key", i + 1);
+		else if (o->admit_kiosk == NULL)
+			t->key[0] = '\0';
+		if (o->admit_kiosk == NULL)
+			t->is_paused = phase == ONLINE_CANCELLED || phase == ONLINE_FAILED;
+	}
+	c->automatic = online_has_people(o) || o->is_test ? NULL : LAYOUT_AUTOMATIC;
+	c->first_port = o->hosted == NULL ? 0 : o->hosted->first_port;
+	c->hooks = &HOOKS;
+	c->ctx = o;
+	c->has_partners = o->partners != NULL;
+	c->own = o->own;
+	c->node_host = NODES_LOOPBACK;
+	c->avoided_port = (unsigned int)strtoul(o->answer[ANSWER_PORT], NULL, 10);
+	c->officer = officials_officer_name(o->answer[ANSWER_ORGANISATION],
+	                                    words_in(o->language, "Organiser"));
+	c->registrar = sign_in_registrar(o, words_in(o->language, "Election server"));
+	c->minutes_reason = "An online election on one server";
+	c->manifest_name = "manifest";
+	c->invitation.kind = "online";
+	c->invitation.title = o->title;
+	c->invitation.organiser = o->answer[ANSWER_ORGANISER];
+	c->invitation.language = o->language;
+	c->voting_export_ms = online_is_rehearsal(o) ? 0 : VOTING_EXPORT_MS;
+	c->is_held = phase == ONLINE_CANCELLED || phase == ONLINE_FAILED || online_has_lapsed(o);
+	if (c->has_partners)
+		configure_partners(o);
+}
+
+enum status step_conduct(struct online *o, struct fault *fault)
+{
+	struct fault own = { 0 };
+	enum status st = online_has_partners(o) ? partners_prepare(o, fault) : ST_OK, taken = ST_OK;
+
+	if (st != ST_OK)
+		return st;
+	configure(o);
+	if (!online_has_people(o))
+		st = dir_make(&o->dir.work, fault, LAYOUT_AUTOMATIC, FILE_PRIVATE);
+	if (st == ST_OK && !dir_has(&o->dir.work, LAYOUT_KEYS_MADE) &&
+	    !dir_has(&o->dir.work, ONLINE_GATEWAY_KEYS))
+		st = program_run(&o->dir.work, NULL, ARGV("voter-gateway", "keygen", "--out", "gateway",
+		                                          "--passphrase-file", "gateway-pass"), fault);
+	if (st != ST_OK)
+		return st;
+	if (o->partners != NULL)
+		taken = exchange_take(o, &own);
+	if ((st = conductor_step(&o->conductor, fault)) == ST_OK && (st = taken) != ST_OK)
+		*fault = own;
+	return st;
+}

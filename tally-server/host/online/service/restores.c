@@ -1,0 +1,165 @@
+/*
+ * restores.c: after a restore from a backup, mails the organiser, and if votes may be lost, mails
+ * the members and files an incident report on the chain.
+ *
+ * The file `restores` has one line per restore: the time of the backup, and its effect on the votes
+ * (enum effect).
+ */
+#include "tally-server/host/online/service/restores.h"
+
+#include "common/base/clock.h"
+#include "common/words/words.h"
+#include "tally-server/host/nodes.h"
+#include "tally-server/host/online/mail/notices.h"
+#include "tally-server/host/program.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { REPORTS_MAX = 16, KEY_BYTES = 64 };
+
+enum effect {
+	EFFECT_NONE,        /* nobody can have voted since the backup */
+	EFFECT_SOME_VOTES,  /* the backup is from after the opening */
+	EFFECT_ALL_VOTES    /* the backup is older, and the lost server may have opened the polls */
+};
+
+struct restore {
+	unsigned long long made;
+	enum effect effect;
+};
+
+static const char ATTACHED[] = "election-with-reports.kalpis";
+
+static bool read_next(struct restore *out, char **at)
+{
+	out->made = strtoull(*at, at, 10);
+	out->effect = (enum effect)strtoul(*at, at, 10);
+	return out->made != 0;
+}
+
+static void describe(char out[static ONLINE_TEXT], const struct online *o, const struct restore *r)
+{
+	char when[CLOCK_TEXT_BYTES];
+
+	online_format_time(when, o, r->made);
+	(void)snprintf(out, ONLINE_TEXT, r->effect == EFFECT_NONE ?
+	               words_in(o->language, "The election server was restored from a backup made on "
+	                        "%s. No vote was lost.") :
+	               words_in(o->language, "The election server was restored from a backup made on "
+	                        "%s. Votes cast between then and the restore may have been lost."),
+	               when);
+}
+
+void restores_describe(FILE *f, const struct online *o)
+{
+	char list[ONLINE_TEXT], *at = list, text[ONLINE_TEXT];
+	struct restore r;
+
+	(void)dir_get(&o->dir.work, list, sizeof(list), "restores");
+	while (read_next(&r, &at))
+		if (r.effect != EFFECT_NONE) {
+			describe(text, o, &r);
+			(void)fprintf(f, "%s\n", text);
+		}
+}
+
+/* Determines which votes the restore may have lost, and saves that. It is determined only once,
+ * because it depends on the state directly after the restore. */
+static enum status record(struct restore *r, const struct online *o, struct fault *fault)
+{
+	char list[ONLINE_TEXT], *at = list;
+	struct restore known;
+
+	(void)dir_get(&o->dir.work, list, sizeof(list), "restores");
+	while (read_next(&known, &at))
+		if (known.made == r->made) {
+			r->effect = known.effect;
+			return ST_OK;
+		}
+	if (online_phase(o) >= ONLINE_FINAL)
+		r->effect = EFFECT_NONE;
+	else if (dir_has(&o->dir.work, "opened"))
+		r->effect = EFFECT_SOME_VOTES;
+	else
+		r->effect = clock_unix_min() < answer_time(o, ANSWER_OPENS) ? EFFECT_NONE :
+		                                                              EFFECT_ALL_VOTES;
+	return dir_put(&o->dir.work, fault, "restores", "%s%llu %d\n", list, r->made, (int)r->effect);
+}
+
+static enum status file_report(struct online *o, const char *key, const char *text,
+                               struct fault *fault)
+{
+	const struct report_wish wish = { .category = "equipment", .text = text };
+	char tx[KEY_BYTES + 4];
+	enum status st = ST_OK;
+
+	(void)snprintf(tx, sizeof(tx), "%s.tx", key);
+	if (!dir_has(&o->dir.work, tx))
+		st = officials_report(&o->conductor, &wish, tx, fault);
+	return st == ST_OK ? nodes_submit(&o->dir.work, tx, fault) : st;
+}
+
+static const char *advice_to_members(const struct online *o, const struct restore *r)
+{
+	if (online_phase(o) != ONLINE_OPEN || clock_unix_min() >= online_closes(o))
+		return words_in(o->language, "Voting has closed.");
+	if (r->effect == EFFECT_ALL_VOTES)
+		return words_in(o->language, "If you had already voted, your vote is lost. Please vote "
+		                "again, with the code in the newest mail.");
+	return words_in(o->language, "Open your voting link again: it shows whether your vote is "
+	                "recorded. If it is not, please vote again.");
+}
+
+/* Members are told of the restore once they can vote again, or once it is clear that they
+ * cannot. */
+enum status step_restored(struct online *o, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work;
+	struct restore r = { .made = dir_number(work, "restored") };
+	const bool has_opened = dir_has(work, "opened"), is_over = online_phase(o) >= ONLINE_FINAL;
+	char fact[ONLINE_TEXT], text[2 * ONLINE_TEXT], key[KEY_BYTES];
+	enum status st;
+
+	if (r.made == 0 || online_has_partners(o) ||   /* partners.c handles that restore */
+	    (o->conductor.chain.election == NULL && dir_has(work, LAYOUT_GENESIS) && !is_over))
+		return ST_OK;
+	if ((st = record(&r, o, fault)) != ST_OK)
+		return st;
+	describe(fact, o, &r);
+	(void)snprintf(key, sizeof(key), "restored-%llu", r.made);
+	(void)snprintf(text, sizeof(text), "%s\n\n%s", fact,
+	               words_in(o->language, "Repeat the commands that you gave after that time."));
+	if ((st = outbox_tell_organiser(o, host_name("own-%s", key), text, fault)) != ST_OK ||
+	    (r.effect != EFFECT_NONE && !has_opened && !is_over && !online_has_lapsed(o)))
+		return st;
+	(void)snprintf(text, sizeof(text), "%s %s", fact, advice_to_members(o, &r));
+	if (r.effect != EFFECT_NONE && (st = notices_tell_members(o, key, text, fault)) == ST_OK &&
+	    has_opened && !is_over)
+		st = file_report(o, key, fact, fault);
+	if (st == ST_OK)
+		(void)dir_remove(work, "restored");
+	return st;
+}
+
+/* A report whose text cannot be attached must not keep the result from being published. */
+const char *restores_attach(const struct online *o)
+{
+	const char *argv[REPORTS_MAX + 6] = { "voter-observer", "attach", "--out", ATTACHED,
+	                                      LAYOUT_ARCHIVE };
+	struct file_names files;
+	struct fault fault = { 0 };
+	size_t count = 0;
+	bool is_attached;
+
+	if (dir_list(&o->dir.work, ".", &files, ONLINE_FILES_MAX) != ST_OK)
+		return LAYOUT_ARCHIVE;
+	for (size_t i = 0; i < files.count && count < REPORTS_MAX; i++)
+		if (strncmp(files.name[i], "restored-", 9) == 0 &&
+		    strcmp(files.name[i] + strlen(files.name[i]) - 6, ".words") == 0)
+			argv[5 + count++] = files.name[i];
+	(void)dir_remove(&o->dir.work, ATTACHED);
+	is_attached = count > 0 && program_run(&o->dir.work, NULL, argv, &fault) == ST_OK;
+	file_names_free(&files);
+	return is_attached ? ATTACHED : LAYOUT_ARCHIVE;
+}

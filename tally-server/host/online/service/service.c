@@ -1,0 +1,344 @@
+/*
+ * service.c: the main loop of the service that conducts an online election. Each round takes the
+ * lock, runs a list of repeatable steps, and then sleeps.
+ */
+#include "tally-server/host/online/online.h"
+
+#include "common/base/clock.h"
+#include "common/words/words.h"
+#include "tally-server/host/online/mail/notices.h"
+#include "tally-server/host/online/mail/objections.h"
+#include "tally-server/host/online/members/codes.h"
+#include "tally-server/host/online/members/lost_links.h"
+#include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/online/members/turnout.h"
+#include "tally-server/host/online/service/amendments.h"
+#include "tally-server/host/online/service/papers.h"
+#include "tally-server/host/online/service/server_keys.h"
+#include "tally-server/host/online/service/test_ballot.h"
+#include "tally-server/host/online/setup/setup.h"
+#include "tally-server/host/partners/awaited.h"
+#include "tally-server/host/partners/partners.h"
+
+#include <signal.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <sys/timex.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { BUSY_MS = 20, REHEARSAL_MS = 150, USUAL_MS = 1000, IDLE_MS = 10000, GLANCE_MS = 250 };
+enum { TELL_AFTER_MIN = 10, MAILING_MS = 5000 };
+enum { FREE_BYTES_MIN = 200 << 20, CLOCK_WAIT_MS = 180000 };
+
+static volatile sig_atomic_t must_stop;
+
+static void on_signal(int number)
+{
+	(void)number;
+	must_stop = 1;
+}
+
+/* Configures the gateway and keeps it running. In an installed or hosted election it is only
+ * configured here, because it runs as another user. */
+static enum status step_gateway(struct online *o, struct fault *fault)
+{
+	const bool has_ended = o->gateway > 0 && waitpid(o->gateway, NULL, WNOHANG) != 0;
+	enum status st = web_configure(o, fault);
+
+	if (has_ended)
+		o->gateway = 0;
+	if (st != ST_OK || o->is_system || o->hosted != NULL || o->gateway > 0)
+		return st;
+	o->gateway = program_start(&o->dir.home, "gateway.log",
+	                           ARGV("voter-gateway", "--config", "gateway/gateway.ini"));
+	if (!has_ended)
+		return ST_OK;
+	(void)fault_set(fault, ST_IO, "the gateway stopped, and is being started again");
+	return program_explain(&o->dir.home, "gateway.log", "voter-gateway", 0, fault);
+}
+
+enum status step_disk(struct online *o, struct fault *fault)
+{
+	struct statvfs disk;
+
+	if (statvfs(o->dir.work.path, &disk) != 0 ||
+	    (uint64_t)disk.f_bavail * disk.f_frsize >= FREE_BYTES_MIN)
+		return ST_OK;
+	(void)fault_set(fault, ST_IO, "the server's disk is almost full");
+	fault_next(fault, "Free at least 200 MB, but delete none of the election's files.");
+	return ST_IO;
+}
+
+/* The organiser's commands create the file `ordered` when they change something. */
+static enum status step_ordered(struct online *o, struct fault *fault)
+{
+	(void)fault;
+	if (dir_remove(&o->dir.work, "ordered"))
+		o->needs_backup = true;
+	return ST_OK;
+}
+
+/* Mails a problem to the operator. The organiser of a hosted election has no access to the
+ * server, but is told as well. If the closing time passed before voting opened, only the
+ * organiser is told. */
+static enum status tell_problem(struct online *o, const char *key, const char *text,
+                                struct fault *fault)
+{
+	char notice[ONLINE_TEXT];
+	enum status st = ST_OK;
+
+	if (o->hosted == NULL || !online_has_lapsed(o))
+		st = outbox_tell_operator(o, key, text, fault);
+	if (st != ST_OK || o->hosted == NULL || o->own != 0)
+		return st;
+	(void)snprintf(notice, sizeof(notice), words_in(o->language, "The election has a problem: %s\n"
+	               "%s"), o->problem.what, online_has_lapsed(o) ? o->problem.next :
+	               words_in(o->language, "The server's operator has been told."));
+	return outbox_tell_organiser(o, host_name("%s-organiser", key), notice, fault);
+}
+
+/* Sends mail only if a problem lasts, because most are transient, such as nodes that are still
+ * starting. */
+static enum status step_problem(struct online *o, struct fault *fault)
+{
+	const unsigned long long now = clock_unix_min(), since = o->problem_since;
+	char text[ONLINE_TEXT], key[64];
+
+	if (since == 0 || now < since + TELL_AFTER_MIN)
+		return ST_OK;
+	(void)snprintf(text, sizeof(text), online_advice(o, WORDS("The election server needs you: %s\n"
+	               "%s\n\nOn the server, run: kalpis online"), WORDS("The election server needs "
+	               "you: %s\n%s\n\nOn the server, run: kalpis server status")), o->problem.what,
+	               o->problem.next);
+	(void)snprintf(key, sizeof(key), "problem-%llu-%llu", since, (now - since) / DAY_MIN);
+	if (tell_problem(o, key, text, fault) == ST_OK)
+		return ST_OK;
+	o->problem_since = now + DAY_MIN;   /* it cannot be queued: send it directly, once a day */
+	return outbox_alarm(o, text, fault);
+}
+
+static bool is_mailing(const struct online *o)
+{
+	return o->outbox.sender.is_busy || outbox_count_in(&o->dir).fresh > 0;
+}
+
+/* Stops the nodes of a hosted election once the result is final and mailed.  A mail account that
+ * fails delays that by a day. */
+static enum status step_rest(struct online *o, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work;
+	const uint64_t over = dir_number(work, "over");
+	enum status st;
+
+	if (o->hosted == NULL || over == 0 || dir_has(work, "restored") || server_keys_remain(o) ||
+	    amendments_are_pending(&o->dir) || conductor_awaits_cosignatures(&o->conductor) ||
+	    (o->conductor.chain.election == NULL && !dir_has(work, "abandoned")) || is_mailing(o) ||
+	    (o->problem_since != 0 && clock_unix_min() < over + DAY_MIN) || partners_need_node(o))
+		return ST_OK;
+	if ((st = step_status(o, fault)) == ST_OK &&
+	    (st = dir_mark(work, fault, HOSTED_RESTING)) == ST_OK) {
+		st = step_exchange(o, fault);
+		service_stop_nodes(o);
+	}
+	return st;
+}
+
+/* A mail server's reply may name a member, and the log outlives the deletion of personal data. */
+static void log_problem(struct fault problem)
+{
+	char *rest = problem.what;
+
+	(void)fputs("kalpis-host:", stderr);
+	for (const char *word; (word = strsep(&rest, " ")) != NULL;)
+		(void)fprintf(stderr, " %s", strchr(word, '@') != NULL ? "[address]" : word);
+	(void)fputc('\n', stderr);
+}
+
+/* The backup comes before the mail, so that codes which were sent can be restored. */
+static online_step *const STEPS[] = {
+	step_disk, step_answers, step_ordered, step_page, step_conduct, step_partners, step_propose,
+	step_exchange, step_awaited, step_gateway, step_codes, step_restored, step_lost_links,
+	step_changes, step_sign_in, step_remind, step_result, step_server_keys, step_amendments,
+	step_objections, step_summon, step_problem, step_turnout, step_status, step_backup, step_send,
+	step_rest, step_delete, NULL
+};
+static online_step *const PARTNER_STEPS[] = {
+	step_disk, step_ordered, step_conduct, step_partners, step_propose, step_exchange, step_awaited,
+	step_gateway, step_result, step_server_keys, step_problem, step_status, step_send, step_rest,
+	step_delete, NULL
+};
+static online_step *const TEST_STEPS[] = {
+	step_conduct, step_gateway, step_codes, step_status, step_send, NULL
+};
+static online_step *const RESTING_STEPS[] = { step_ordered, step_send, step_delete, NULL };
+
+/* A step that fails does not hold up the others: each checks what it needs. */
+static void take_steps(struct online *o)
+{
+	const bool is_resting = hosted_is_resting(&o->dir);
+	online_step *const *steps = o->is_test ? TEST_STEPS : is_resting ? RESTING_STEPS :
+	                            o->own != 0 ? PARTNER_STEPS : STEPS;
+	struct fault first = { 0 };
+
+	if (!is_resting)
+		(void)dir_remove(&o->dir.work, HOSTED_RESTING);
+	for (size_t i = 0; steps[i] != NULL && must_stop == 0; i++) {
+		struct fault fault = { 0 };
+		enum status st = steps[i](o, &fault);
+
+		if (st != ST_OK && first.st == ST_OK) {
+			first = fault;
+			first.st = st;
+		}
+	}
+	if (first.st != ST_OK && strcmp(first.what, o->problem.what) != 0 && o->admit_kiosk == NULL)
+		log_problem(first);
+	o->problem = first;
+	if (first.st == ST_OK)
+		o->problem_since = 0;
+	else if (o->problem_since == 0)
+		o->problem_since = clock_unix_min();
+}
+
+void service_stop_nodes(struct online *o)
+{
+	conductor_stop(&o->conductor);
+	o->turnout_height = 0;
+}
+
+/* A wrong clock could open or close the polls, which cannot be undone.  The wait is limited to the
+ * first minutes after a boot, because some servers never synchronise their clock. */
+static bool must_wait_for_clock(const struct online *o)
+{
+	struct timex state = { .modes = 0 };
+
+	return (o->is_system || (o->hosted != NULL && !online_is_rehearsal(o))) &&
+	       clock_mono_ms() < CLOCK_WAIT_MS && adjtimex(&state) == TIME_ERROR;
+}
+
+/* Runs one round of the service. Before the election starts, the interactive setup may hold the
+ * lock for hours, so the round is then skipped if the lock is taken. */
+static void tick(struct online *o)
+{
+	const struct dir *work = &o->dir.work;
+	struct fault fault = { 0 };
+	enum status st = ST_OK;
+	int lock;
+
+	if (must_wait_for_clock(o) ||
+	    (o->hosted != NULL || dir_has(work, "started") ? home_lock(&o->dir, &lock, &fault) :
+	     file_lock(&lock, dir_path(&o->dir.home, "step.lock").text)) != ST_OK)
+		return;
+	if (o->hosted != NULL)
+		st = test_ballot_follow(o, &fault);
+	answers_load(o);
+	if (dir_remove(work, "reopened")) {
+		service_stop_nodes(o);
+		outbox_stop(o);
+	}
+	if (!dir_has(work, "started") && o->hosted == NULL)
+		st = setup_expire(o, &fault);
+	else if (dir_has(work, "started") && dir_has(work, "deleting"))
+		st = delete_personal_data(o, &fault);
+	else if (dir_has(work, "started") && st == ST_OK && !outbox_continue(o))
+		take_steps(o);
+	if (st != ST_OK)
+		log_problem(fault);
+	file_unlock(lock);
+}
+
+/* --- between rounds --------------------------------------------------------------------------- */
+
+static uint64_t pause_ms(const struct online *o)
+{
+	const struct conductor *c = &o->conductor;
+	const bool has_new_problem = o->problem_since != 0 && !online_problem_lasts(o);
+
+	if (o->hosted == NULL)
+		return online_is_rehearsal(o) ? REHEARSAL_MS : USUAL_MS;
+	if ((c->has_advanced && c->fingerprint[0] != '\0') ||
+	    (clock_mono_ms() < o->outbox.sent_ms + GLANCE_MS &&
+	     o->outbox.next_mail_ms < clock_mono_ms()))
+		return BUSY_MS;
+	if (c->has_advanced || (has_new_problem && c->chain.election == NULL))
+		return GLANCE_MS;
+	if (has_new_problem || o->outbox.sender.is_busy || backup_holds_codes(o) ||
+	    clock_mono_ms() < o->outbox.sent_ms + MAILING_MS || conductor_awaits_cosignatures(c) ||
+	    exchange_is_urgent(o) ||
+	    (online_phase(o) == ONLINE_CLOSED && clock_unix_min() < online_closes(o) + TELL_AFTER_MIN))
+		return USUAL_MS;
+	return IDLE_MS;
+}
+
+static uint64_t change_time_ns(const char *path)
+{
+	struct stat info;
+
+	return stat(path, &info) != 0 ? 0 :
+	       (uint64_t)info.st_mtim.tv_sec * 1000000000 + (uint64_t)info.st_mtim.tv_nsec;
+}
+
+/* Returns a number that changes with every upload, and with every file from another server. */
+static uint64_t inbox_time_ns(const struct online *o)
+{
+	return change_time_ns(o->dir.inbox.path) +
+	       change_time_ns(dir_path(&o->dir.home, WANTED_FOLDER).text);
+}
+
+/* Sleeps until the next round. In a hosted election, a command from the organiser ends the sleep at
+ * once, and so does a jump of the clock. An upload ends it only after USUAL_MS, because anybody can
+ * upload. The last two arguments are from before the last round. */
+static void pause_between(const struct online *o, uint64_t inbox_ns, uint64_t began_min)
+{
+	const uint64_t length = pause_ms(o);
+
+	for (uint64_t slept = 0; slept < length && must_stop == 0; slept += GLANCE_MS) {
+		(void)usleep((useconds_t)(1000 * (length < GLANCE_MS ? length : GLANCE_MS)));
+		if (o->hosted != NULL &&
+		    (dir_has(&o->dir.work, "ordered") || test_ballot_is_replaced(&o->dir.home) ||
+		     clock_unix_min() > began_min + 1 ||
+		     (slept + GLANCE_MS >= USUAL_MS && inbox_time_ns(o) != inbox_ns)))
+			return;
+	}
+}
+
+static bool has_finished(const struct online *o)
+{
+	struct election_dir own;
+
+	layout_online(&own, &o->dir.home);
+	return o->hosted != NULL && hosted_need(&own) != HOSTED_ALWAYS && !is_mailing(o);
+}
+
+enum status service_run(struct online *o, online_step *between, struct fault *fault)
+{
+	const struct sigaction action = { .sa_handler = on_signal, .sa_flags = SA_RESTART };
+	int lock;
+	enum status st = file_lock(&lock, dir_path(&o->dir.home, "service.lock").text);
+
+	if (st != ST_OK)
+		return fault_set(fault, st, "the service is already running");
+	(void)sigaction(SIGTERM, &action, NULL);
+	(void)sigaction(SIGINT, &action, NULL);
+	program_end_with_parent(SIGKILL);   /* a backup may have paused the nodes */
+	o->needs_backup = true;
+	while (st == ST_OK && must_stop == 0) {
+		const uint64_t inbox_ns = inbox_time_ns(o), began_min = clock_unix_min();
+
+		tick(o);
+		if (has_finished(o))
+			break;
+		if (between != NULL && must_stop == 0)
+			st = between(o, fault);
+		pause_between(o, inbox_ns, began_min);
+	}
+	if (o->gateway > 0 && kill(o->gateway, SIGTERM) == 0)
+		(void)waitpid(o->gateway, NULL, 0);
+	service_stop_nodes(o);
+	partners_free(o);
+	outbox_stop(o);
+	file_unlock(lock);
+	return st;
+}

@@ -1,0 +1,478 @@
+/*
+ * status.c: the state of the election, for trustees' programs, members and the organiser.
+ */
+#include "tally-server/host/online/online.h"
+
+#include "common/base/clock.h"
+#include "common/ledger/amend.h"
+#include "common/office/key_holders.h"
+#include "common/words/words.h"
+#include "tally-server/host/html.h"
+#include "tally-server/host/objection.h"
+#include "tally-server/host/online/mail/mail.h"
+#include "tally-server/host/online/mail/notices.h"
+#include "tally-server/host/online/mail/objections.h"
+#include "tally-server/host/online/members/lost_links.h"
+#include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/online/service/amendments.h"
+#include "tally-server/host/online/service/restores.h"
+#include "tally-server/host/online/service/server_keys.h"
+#include "tally-server/host/partners/awaited.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { TRANSIENT_MIN = 2 };
+
+static const struct {
+	const char *name, *text;
+} PHASES[] = {
+	[ONLINE_KEYS] = { "keys", WORDS("The trustees are making their keys.") },
+	[ONLINE_SIGNING] = { "signing", WORDS("The trustees are checking the ballot.") },
+	[ONLINE_CEREMONY] = { "ceremony", WORDS("The trustees are making their keys.") },
+	[ONLINE_ENROLMENT] = { "enrolment", WORDS("The trustees are checking the ballot.") },
+	[ONLINE_READY] = { "ready", WORDS("Everything is ready for voting.") },
+	[ONLINE_OPEN] = { "open", WORDS("Voting is open.") },
+	[ONLINE_CLOSED] = { "closed", WORDS("Voting has closed.") },
+	[ONLINE_COUNTING] = { "counting", WORDS("The trustees are counting the votes.") },
+	[ONLINE_FINAL] = { "final", WORDS("The votes have been counted.") },
+	[ONLINE_CANCELLED] = { "cancelled", WORDS("This election was cancelled. No votes will be "
+	                                          "counted.") },
+	[ONLINE_FAILED] = { "failed", WORDS("This election was cancelled. No votes will be counted.") },
+};
+
+enum online_phase online_phase(const struct online *o)
+{
+	const struct election *e = o->conductor.chain.election;
+
+	if (dir_has(&o->dir.work, "abandoned"))
+		return ONLINE_CANCELLED;
+	if (e == NULL)
+		return o->conductor.fingerprint[0] == '\0' ? ONLINE_KEYS : ONLINE_SIGNING;
+	switch (election_phase(e)) {
+	case PHASE_COMMIT:
+	case PHASE_DEAL:
+	case PHASE_COMPLAIN:
+	case PHASE_CONFIRM:
+		return ONLINE_CEREMONY;
+	case PHASE_ENROL:
+		if (trustee_count(election_left(e)) < online_trustees(o))
+			break;   /* a trustee was excluded: too little margin for lost keys */
+		return dir_has(&o->dir.work, "proposal.tx") ? ONLINE_READY : ONLINE_ENROLMENT;
+	case PHASE_OPEN:
+		return ONLINE_OPEN;
+	case PHASE_CLOSED:
+		return ONLINE_CLOSED;
+	case PHASE_ENDED:
+		return ONLINE_COUNTING;
+	case PHASE_FINAL:
+		return ONLINE_FINAL;
+	case PHASE_CANCELLED:
+		return ONLINE_CANCELLED;
+	case PHASE_FAILED:
+		break;
+	}
+	return ONLINE_FAILED;
+}
+
+const char *online_phase_name(enum online_phase phase)
+{
+	return PHASES[phase].name;
+}
+
+static const char *describe_phase(const struct online *o)
+{
+	const enum online_phase phase = online_phase(o);
+
+	if (!online_has_people(o) && phase < ONLINE_READY)
+		return words_in(o->language, "The election is being prepared.");
+	if (!online_has_people(o) && phase == ONLINE_COUNTING)
+		return words_in(o->language, "The votes are being counted.");
+	return words_in(o->language, PHASES[phase].text);
+}
+
+bool online_has_lapsed(const struct online *o)
+{
+	return !dir_has(&o->dir.work, "opened") && online_phase(o) < ONLINE_FINAL &&
+	       online_closes(o) != 0 && clock_unix_min() >= online_closes(o);
+}
+
+bool online_problem_lasts(const struct online *o)
+{
+	return o->problem_since != 0 && clock_unix_min() >= o->problem_since + TRANSIENT_MIN;
+}
+
+enum task online_task(const struct online *o, unsigned int trustee)
+{
+	if (online_phase(o) >= ONLINE_FINAL)
+		return online_phase(o) == ONLINE_FINAL && proposal_awaits(&o->conductor, trustee) ?
+		       TASK_APPROVE : TASK_DONE;
+	return online_has_lapsed(o) ? TASK_WAIT : conductor_task(&o->conductor, trustee);
+}
+
+uint64_t online_closes(const struct online *o)
+{
+	struct election_day day;
+
+	if (o->conductor.chain.election == NULL)
+		return answer_time(o, ANSWER_CLOSES);
+	election_day(o->conductor.chain.election, &day);
+	return day.closes;
+}
+
+/* --- outputs ---------------------------------------------------------------------------------- */
+
+struct turnout {
+	unsigned long long voters, vacant, ballots;
+};
+
+static struct turnout turnout_of(const struct online *o)
+{
+	struct state_summary s;
+
+	if (o->conductor.chain.election == NULL || election_roll(o->conductor.chain.election) == NULL)
+		return (struct turnout){ dir_number(&o->dir.work, "listed"),
+		                         dir_number(&o->dir.work, "vacant"), 0 };
+	election_summary(o->conductor.chain.election, &s);
+	return (struct turnout){ s.voters, s.roll_count - s.voters, s.live };
+}
+
+static bool offers_lost_links(const struct online *o)
+{
+	return o->own == 0 && lost_links_are_offered(o);
+}
+
+static void put_state(FILE *f, const struct online *o)
+{
+	const struct election *e = o->conductor.chain.election;
+	const struct turnout t = turnout_of(o);
+	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
+
+	(void)fputs("{\"title\": ", f);
+	put_json_text(f, o->title);
+	(void)fprintf(f, ", \"phase\": \"%s\", \"fingerprint\": ", PHASES[online_phase(o)].name);
+	put_json_text(f, o->conductor.fingerprint[0] == '\0' ? NULL : o->conductor.fingerprint);
+	(void)fprintf(f, ", \"height\": %llu, \"opens\": %llu, \"closes\": %llu, \"voters\": %llu, "
+	              "\"vacant\": %llu, \"ballots\": %llu, \"threshold\": %u, \"proposal\": ",
+	              e == NULL ? 0ULL : election_height(e), 60ULL * answer_time(o, ANSWER_OPENS),
+	              60ULL * online_closes(o), t.voters, t.vacant, t.ballots, online_threshold(o));
+	put_json_text(f, proposal_pending(&o->conductor));
+	(void)fputs(", \"trustees\": [", f);
+	for (unsigned int i = 0; i < online_trustees(o); i++) {
+		(void)answer_trustee(o, i, name, address);
+		(void)fputs(i == 0 ? "{\"name\": " : ", {\"name\": ", f);
+		put_json_text(f, name);
+		(void)fprintf(f, ", \"task\": \"%s\"", conductor_task_name(online_task(o, i)));
+		objection_put_json(f, &o->dir, i);
+		(void)fputc('}', f);
+	}
+	(void)fprintf(f, "], \"key_holders\": \"%s\", \"lost_link\": %s",
+	              online_has_people(o) ? "people" : o->answer[ANSWER_KEY_HOLDERS],
+	              offers_lost_links(o) ? "true" : "false");
+	awaited_put_json(f, o);
+	sign_in_put_json(f, o);
+}
+
+static void put_public_json(FILE *f, const struct online *o)
+{
+	put_state(f, o);
+	(void)fputs("}\n", f);
+}
+
+/* Returns the time of the next automatic reminder in minutes since 1970, or 0 if none is
+ * planned. */
+static uint64_t next_reminder(const struct online *o)
+{
+	const uint64_t opened = dir_number(&o->dir.work, "opened");
+	uint64_t times[2];
+	const size_t count = opened == 0 || online_phase(o) != ONLINE_OPEN ? 0 :
+	                     notices_reminders(times, opened, online_closes(o));
+
+	for (size_t i = 0; i < count; i++)
+		if (times[i] > clock_unix_min())
+			return times[i];
+	return 0;
+}
+
+/* Returns the time at which the next pending card change is due, or 0 if none is pending. */
+static uint64_t next_batch(const struct online *o)
+{
+	struct changes list;
+	uint64_t first = 0;
+
+	if (changes_read(&list, &o->dir, NULL) == ST_OK)
+		for (size_t i = 0; i < list.count; i++)
+			if (first == 0 || changes_due(&list.at[i], online_closes(o)) < first)
+				first = changes_due(&list.at[i], online_closes(o));
+	changes_free(&list);
+	return first;
+}
+
+static void put_withdrawn(FILE *f, const struct election *e)
+{
+	struct election_notice n;
+	const char *comma = "";
+
+	(void)fputs(", \"withdrawn\": [", f);
+	for (size_t i = 0; e != NULL && election_notice_at(e, i, 0, &n); i++)
+		if (n.kind == NOTICE_WITHDRAWAL) {
+			(void)fprintf(f, "%s[%u, %u]", comma, n.contest, n.option);
+			comma = ", ";
+		}
+	(void)fputc(']', f);
+}
+
+/* Writes the JSON list of the organiser's requests that await the trustees' approval. */
+static void put_requests(FILE *f, const struct online *o)
+{
+	const char *pending = proposal_pending(&o->conductor), *comma = "";
+	struct amendments list;
+
+	(void)fputs(", \"requests\": [", f);
+	if (pending != NULL && (strcmp(pending, "extend") == 0 || strcmp(pending, "cancel") == 0)) {
+		(void)fprintf(f, "{\"kind\": \"%s\", \"closes\": %llu}", pending, pending[0] == 'c' ? 0 :
+		              60ULL * dir_number(&o->dir.work, "extend-until"));
+		comma = ", ";
+	}
+	amendments_read(&list, &o->dir);
+	for (const struct amendment *a = list.at; a < list.at + list.count; a++, comma = ", ")
+		(void)fprintf(f, "%s{\"kind\": \"%s\", \"contest\": %u, \"option\": %u}", comma,
+		              a->type == TX_NOTICE ? "withdraw" : "lot", a->contest, a->option);
+	(void)fputc(']', f);
+}
+
+static void put_private_json(FILE *f, const struct online *o)
+{
+	const struct outbox_count mails = outbox_count_in(&o->dir);
+	struct auto_question q;
+
+	put_state(f, o);
+	(void)fprintf(f, ", \"backup\": %llu, \"mails_waiting\": %zu, \"mails_refused\": %zu",
+	              60ULL * dir_number(&o->dir.work, "backed-up"), mails.fresh + mails.refused,
+	              mails.refused);
+	mail_status_json(f, o);
+	(void)fprintf(f, ", \"reminded\": %llu, \"next_reminder\": %llu, \"next_batch\": %llu, "
+	              "\"deletion\": %llu, \"tied\": %s", 60ULL * dir_number(&o->dir.work, "reminded"),
+	              60ULL * next_reminder(o), 60ULL * next_batch(o), 60ULL * notices_deletion_time(o),
+	              dir_has(&o->dir.work, ONLINE_TIED) ? "true" : "false");
+	put_withdrawn(f, o->conductor.chain.election);
+	put_requests(f, o);
+	(void)fputs(", \"question\": ", f);
+	put_json_text(f, server_keys_question(&q, o) ? q.text : NULL);
+	(void)fprintf(f, ", \"problem_lasts\": %s", online_problem_lasts(o) ? "true" : "false");
+	(void)fputs(", \"problem_next\": ", f);
+	put_json_text(f, o->problem_since == 0 ? NULL : o->problem.next);
+	(void)fputs(", \"problem\": ", f);
+	put_json_text(f, o->problem_since == 0 ? NULL : o->problem.what);
+	(void)fputs("}\n", f);
+}
+
+static void put_time(FILE *f, const struct online *o, const char *format, uint64_t minutes)
+{
+	char when[CLOCK_TEXT_BYTES];
+
+	online_format_time(when, o, minutes);
+	if (minutes != 0)
+		(void)fprintf(f, "%s %s\n", format, when);
+}
+
+static void put_summary(FILE *f, const struct online *o, void (*put_text)(FILE *, const char *))
+{
+	const enum online_phase phase = online_phase(o);
+	const struct turnout t = turnout_of(o);
+	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
+
+	if (phase < ONLINE_OPEN)
+		put_time(f, o, words_in(o->language, "Opening time:"), answer_time(o, ANSWER_OPENS));
+	if (phase <= ONLINE_OPEN)
+		put_time(f, o, words_in(o->language, "Closing time:"), online_closes(o));
+	if (phase >= ONLINE_OPEN && phase <= ONLINE_FINAL)
+		(void)fprintf(f, words_in(o->language, "Turnout: %llu of %llu\n"), t.ballots, t.voters);
+	for (unsigned int i = 0; i < online_trustees(o); i++)
+		if (online_task(o, i) != TASK_WAIT && online_task(o, i) != TASK_DONE &&
+		    answer_trustee(o, i, name, address)) {
+			(void)fprintf(f, "%s ", words_in(o->language, "Waiting for:"));
+			put_text(f, name);
+			(void)fputc('\n', f);
+		}
+	awaited_put_lines(f, o, put_text);
+}
+
+static void put_plain_text(FILE *f, const char *text)
+{
+	(void)fputs(text, f);
+}
+
+static void put_private_text(FILE *f, const struct online *o)
+{
+	struct auto_question q;
+	char text[ONLINE_TEXT];
+
+	(void)fprintf(f, "%s\n%s\n", o->title, describe_phase(o));
+	put_summary(f, o, put_plain_text);
+	restores_describe(f, o);
+	for (unsigned int i = 0; i < online_trustees(o); i++)
+		if (objections_describe(text, o, i))
+			(void)fprintf(f, "%s\n", text);
+	if (server_keys_question(&q, o))
+		(void)fprintf(f, words_in(o->language, "%s\nTo approve, run: kalpis online approve %s\n"),
+		              q.text, q.id);
+	put_time(f, o, words_in(o->language, "Last backup:"),
+	         dir_number(&o->dir.work, "backed-up"));
+	if (backup_holds_codes(o) && o->backup_fault.st != ST_OK)
+		(void)fprintf(f, "%s\n", words_in(o->language, "There is no backup of the opening yet. The "
+		                                               "codes wait for one, for an hour at most."));
+	mail_status_text(f, o);
+	if (o->problem_since != 0)
+		(void)fprintf(f, "STOP  %s\n%s\n", o->problem.what, o->problem.next);
+}
+
+static bool has_result(const struct online *o)
+{
+	return dir_has(&o->dir.work, "over") && dir_has(&o->dir.result, "index.html");
+}
+
+/* The folder result-TIME is listed if result-TIME.title exists.  The newest comes first. */
+static void put_earlier_results(FILE *f, const struct online *o)
+{
+	const struct dir *home = &o->dir.home;
+	char folder[32], title[TALK_LINE], *end;
+	struct file_names names;
+	bool is_first = true;
+
+	if (dir_list(home, ".", &names, ONLINE_FILES_MAX) != ST_OK)
+		return;
+	for (size_t i = names.count; i-- > 0;) {
+		if (strncmp(names.name[i], "result-", 7) != 0)
+			continue;
+		(void)snprintf(folder, sizeof(folder), "result-%llu",
+		               strtoull(names.name[i] + 7, &end, 10));
+		if (strcmp(end, ".title") != 0 || !dir_has(home, folder))
+			continue;
+		if (is_first)
+			(void)fprintf(f, "<section><h2>%s</h2>\n", words_in(o->language, "Earlier results"));
+		is_first = false;
+		(void)dir_get(home, title, sizeof(title), names.name[i]);
+		(void)fprintf(f, "<p><a href=\"/%s/\">", folder);
+		html_put_text(f, title[0] != '\0' ? title : words_in(o->language, "An earlier election"));
+		(void)fputs("</a>", f);
+	}
+	if (!is_first)
+		(void)fputs("</section>\n", f);
+	file_names_free(&names);
+}
+
+/* Lists the trustees who object on the public page. Their reasons are omitted, because only the
+ * organiser may see them. */
+static void put_objections(FILE *f, const struct online *o)
+{
+	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
+	struct objection objection;
+
+	for (unsigned int i = 0; i < online_trustees(o); i++)
+		if (objection_find(&objection, &o->dir, i) && objection.kind != OBJECTION_LOST_KEY &&
+		    answer_trustee(o, i, name, address)) {
+			(void)fprintf(f, "%s ", words_in(o->language, "Does not agree:"));
+			html_put_text(f, name);
+			(void)fputc('\n', f);
+		}
+}
+
+/* Writes how many codes are in each delivery state, without names, so that everybody can see
+ * whether members were left without a code. */
+static void put_codes(FILE *f, const struct online *o)
+{
+	struct delivery d;
+
+	if (!dir_has(&o->dir.work, "opened"))
+		return;
+	if (delivery_read(&d, &o->dir, NULL) == ST_OK)
+		mail_status_totals(f, &d, o->language);
+	delivery_free(&d);
+}
+
+static void put_trust(FILE *f, const struct online *o)
+{
+	if (o->offer.count == 0)
+		(void)fputs(words_in(o->language, "Whoever controls this server could vote for absent "
+		            "members, or serve a page that reads votes. Anybody can check the published "
+		            "count."), f);
+	else
+		(void)fprintf(f, words_in(o->language, "Whoever controls %s could vote for members who "
+		              "have not voted yet. Each of the election's servers could serve a page that "
+		              "reads votes. Anybody can check the published count."),
+		              o->offer.servers[0].host);
+	(void)fputc('\n', f);
+}
+
+static void put_page(FILE *f, const struct online *o)
+{
+	const struct manifest *m = o->conductor.chain.manifest;
+	const char *language = o->language;
+	char holders[KEY_HOLDERS_TEXT];
+
+	html_put_head(f, language, o->title);
+	(void)fprintf(f, "<h2>%s</h2>\n<p>", describe_phase(o));
+	put_summary(f, o, html_put_text);
+	put_objections(f, o);
+	put_codes(f, o);
+	(void)fputs("<p>", f);
+	restores_describe(f, o);
+	if (online_phase(o) == ONLINE_OPEN)
+		sign_in_put_link(f, o);
+	if (online_phase(o) == ONLINE_OPEN)
+		(void)fprintf(f, "<p><a class=\"go\" href=\"/\">%s</a>\n",
+		              words_in(language, "Go to the voting page"));
+	if (offers_lost_links(o))
+		(void)fprintf(f, "<p><a href=\"/lost\">%s</a>\n",
+		              words_in(language, "Have you lost your voting link?"));
+	if (has_result(o))
+		(void)fprintf(f, "<p><a class=\"go\" href=\"/result/\">%s</a>\n",
+		              words_in(language, "See and check the result"));
+	put_earlier_results(f, o);
+	(void)fputs("<footer><p>", f);
+	put_trust(f, o);
+	if (m != NULL) {
+		(void)fputs("<p>", f);
+		html_put_text(f, key_holders_sentence(holders, m, language));
+	}
+	if (online_has_people(o) && o->answer[ANSWER_PAGE][0] == '\0')
+		(void)fprintf(f, "<p>%s\n", words_in(language, "If this server hosts the trustees' page, "
+		              "its operator could replace the page and steal their keys. It is safer if "
+		              "somebody else hosts it."));
+	if (o->conductor.fingerprint[0] != '\0')
+		(void)fprintf(f, "<p>%s\n", words_in(language, "Fingerprint"));
+	for (size_t i = 0; o->conductor.fingerprint[i] != '\0'; i += 4)
+		(void)fprintf(f, "<code>%.4s</code> ", o->conductor.fingerprint + i);
+	(void)fputs("</footer></html>\n", f);
+}
+
+enum status step_status(struct online *o, struct fault *fault)
+{
+	const struct {
+		const struct dir *dir;
+		const char *name;
+		void (*put)(FILE *f, const struct online *o);
+	} outputs[] = {
+		{ &o->dir.public, "state", put_public_json }, { &o->dir.status, "index.html", put_page },
+		{ &o->dir.work, "status.json", put_private_json },
+		{ &o->dir.work, "status.txt", put_private_text },
+	};
+	enum status st = ST_OK;
+	struct draft d;
+
+	if (o->conductor.chain.election == NULL && dir_has(&o->dir.work, LAYOUT_ARCHIVE))
+		return ST_OK;   /* after a restart, the old state stays until the nodes answer */
+	for (size_t i = 0; st == ST_OK && i < sizeof(outputs) / sizeof(outputs[0]); i++)
+		if ((st = draft_open(&d, fault)) == ST_OK) {
+			outputs[i].put(d.f, o);
+			st = draft_save(&d, outputs[i].dir, outputs[i].name, FILE_PUBLIC, fault);
+		}
+	/* Copy the state and the title to the home folder, so that they outlive the deletion of the
+	 * work folder. */
+	if (st == ST_OK && o->hosted != NULL && dir_has(&o->dir.work, "over"))
+		st = dir_publish(&o->dir.home, fault, "state.json", &o->dir.public, "state");
+	if (st == ST_OK && has_result(o))
+		st = dir_put(&o->dir.home, fault, "result.title", "%s", o->title);
+	return st;
+}

@@ -1,0 +1,131 @@
+/*
+ * test_ballot.c: runs a short test election in which the organiser can try the ballot before the
+ * real election starts. The test is prepared in `test/next`, and the service renames that to
+ * `test/current`, so no command touches the files of running nodes.
+ */
+#include "tally-server/host/online/service/test_ballot.h"
+
+#include "tally-server/host/online/members/members.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#define NEXT    "test/next"
+#define CURRENT "test/current"
+
+/* The test is deleted well before it would close. */
+enum { CLOSES_AFTER_MIN = 2 * TEST_BALLOT_MINUTES, PLACES = 100 };
+
+enum status test_ballot_complete(struct online *o, struct fault *fault)
+{
+	o->is_test = true;
+	(void)snprintf(o->answer[ANSWER_KEY_HOLDERS], TALK_LINE, "server");
+	o->answer[ANSWER_OPENS][0] = o->answer[ANSWER_MINIMUM][0] = '\0';
+	clock_format(o->answer[ANSWER_CLOSES], 60 * (clock_unix_min() + CLOSES_AFTER_MIN), 1);
+	return setup_complete(o, PLACES, fault);
+}
+
+static enum status prepare(const struct online *o, const struct election_dir *dir,
+                           const struct setup_definition *d, const char *tester,
+                           struct fault *fault)
+{
+	const char *const answers[ANSWERS] = {
+		[ANSWER_ORGANISER] = tester, [ANSWER_KEY_HOLDERS] = "server",
+		[ANSWER_ZONE] = o->answer[ANSWER_ZONE],
+		[ANSWER_ORGANISATION] = o->answer[ANSWER_ORGANISATION]
+	};
+	enum status st = dir_make(&dir->home, fault, "test", FILE_PRIVATE);
+
+	dir_empty(&dir->work, ".");
+	if (st == ST_OK)
+		st = home_make_folders(dir, fault);
+	for (enum answer a = 0; st == ST_OK && a < ANSWERS; a++)
+		if (answers[a] != NULL)
+			st = dir_put(&dir->work, fault, host_name("answers/%s", QUESTIONS[a].key), "%s",
+			             answers[a]);
+	if (st != ST_OK ||
+	    (st = dir_put(&dir->work, fault, ONLINE_MESSAGE, "%s", o->message)) != ST_OK ||
+	    (st = setup_save_definition(&dir->work, d, fault)) != ST_OK)
+		return st;
+	return dir_mark(&dir->work, fault, "started");
+}
+
+enum status test_ballot_start(const struct online *o, const struct setup_definition *d,
+                              const char *tester, struct fault *fault)
+{
+	struct election_dir dir = o->dir;
+	int lock;
+	enum status st = home_lock(&o->dir, &lock, fault);
+
+	if (st != ST_OK)
+		return st;
+	dir.work = dir_child(&dir.home, NEXT);
+	st = dir_has(&o->dir.work, "started") ?
+	     fault_set(fault, ST_PHASE, "a test ballot can only be sent before the start") :
+	     prepare(o, &dir, d, tester, fault);
+	file_unlock(lock);
+	return st;
+}
+
+/* --- the service ------------------------------------------------------------------------------ */
+
+bool test_ballot_exists(const struct dir *home)
+{
+	return dir_has(home, CURRENT) || dir_has(home, NEXT "/started");
+}
+
+bool test_ballot_is_replaced(const struct dir *home)
+{
+	return dir_has(home, NEXT "/started") ||
+	       (dir_has(home, CURRENT) && dir_has(home, "private/started"));
+}
+
+/* Deletes the current test. Its folder is removed last, so that the service repeats an interrupted
+ * deletion. */
+static enum status discard(struct online *o, struct fault *fault)
+{
+	enum status st;
+
+	service_stop_nodes(o);
+	outbox_stop(o);
+	dir_empty(&o->dir.public, ".");
+	dir_empty(&o->dir.status, ".");
+	dir_empty(&o->dir.home, CURRENT);
+	o->dir.work = dir_child(&o->dir.home, CURRENT);
+	if ((st = web_configure(o, fault)) == ST_OK)
+		(void)rmdir(o->dir.work.path);
+	return st;
+}
+
+enum status test_ballot_follow(struct online *o, struct fault *fault)
+{
+	const struct dir home = o->dir.home;
+	const uint64_t ends = dir_number(&home, CURRENT "/started") + TEST_BALLOT_MINUTES;
+	enum status st = ST_OK;
+
+	if (dir_has(&home, CURRENT) && (test_ballot_is_replaced(&home) || clock_unix_min() >= ends))
+		st = discard(o, fault);
+	if (dir_has(&home, "private/started"))
+		dir_empty(&home, "test");
+	else if (st == ST_OK && dir_has(&home, NEXT "/started"))
+		st = dir_rename(&home, fault, NEXT, CURRENT);
+	layout_online(&o->dir, &home);
+	if ((o->is_test = dir_has(&home, CURRENT)))
+		o->dir.work = dir_child(&home, CURRENT);
+	return st;
+}
+
+enum status test_ballot_write_members(const struct online *o, struct fault *fault)
+{
+	const struct manifest *m = o->conductor.chain.manifest;
+	struct draft d;
+	const enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	for (uint16_t i = 0; i < m->styles_len && i < TEST_BALLOT_STYLES; i++)
+		members_put(d.f, &(struct member){ .address = o->answer[ANSWER_ORGANISER],
+		                                   .style = m->styles[i].id, .weight = "1", .label = "",
+		                                   .name = m->styles_len > 1 ? m->styles[i].id : "" });
+	return draft_save(&d, &o->dir.work, "members", FILE_PRIVATE, fault);
+}

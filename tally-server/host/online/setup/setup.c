@@ -1,0 +1,303 @@
+/*
+ * setup.c: starts an online election once it is set up, returns it to the setup for changes,
+ * restores it from a backup, and deletes an unfinished setup.
+ */
+#include "tally-server/host/online/setup/setup.h"
+
+#include "common/base/clock.h"
+#include "crypto/mem.h"
+#include "tally-server/host/invitations.h"
+#include "tally-server/host/objection.h"
+#include "tally-server/host/online/members/delivery.h"
+
+#include <errno.h>
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* --- removing files --------------------------------------------------------------------------- */
+
+static bool matches(const char *name, const char *const patterns[])
+{
+	for (size_t i = 0; patterns[i] != NULL; i++)
+		if (fnmatch(patterns[i], name, 0) == 0)
+			return true;
+	return false;
+}
+
+/* Removes the files and subfolders whose names match a pattern if is_match is true, and all the
+ * others if it is false. */
+static enum status remove_where(const struct dir *d, bool is_match, const char *const patterns[],
+                                struct fault *fault)
+{
+	struct file_names names;
+	enum status st = dir_list_all(d, ".", &names, ONLINE_FILES_MAX);
+
+	if (st != ST_OK)
+		return fault_set(fault, st, "%s cannot be read: %s", d->path, fault_reason(st));
+	for (size_t i = 0; st == ST_OK && i < names.count; i++) {
+		if (matches(names.name[i], patterns) != is_match)
+			continue;
+		dir_empty(d, names.name[i]);
+		if (remove(dir_path(d, names.name[i]).text) != 0)
+			st = dir_refuse(d, fault, file_status(errno), names.name[i]);
+	}
+	file_names_free(&names);
+	return st;
+}
+
+enum status setup_remove(const struct dir *d, const char *const patterns[], struct fault *fault)
+{
+	return remove_where(d, true, patterns, fault);
+}
+
+/* Empties the work folder, apart from these files, and whatever the gateway shows to trustees. */
+static enum status clear(struct online *o, const char *const kept[], struct fault *fault)
+{
+	enum status st = remove_where(&o->dir.work, false, kept, fault);
+
+	dir_empty(&o->dir.inbox, ".");
+	dir_empty(&o->dir.public, ".");
+	return st == ST_OK ? home_make_folders(&o->dir, fault) : st;
+}
+
+/* --- the start -------------------------------------------------------------------------------- */
+
+enum status setup_save_definition(const struct dir *work, const struct setup_definition *d,
+                                  struct fault *fault)
+{
+	enum status st = dir_write(work, fault, LAYOUT_DEFINITION, d->text, d->len, FILE_PRIVATE);
+
+	if (st != ST_OK || (st = dir_put(work, fault, "title", "%s", d->title)) != ST_OK ||
+	    (st = dir_put(work, fault, "language", "%s", d->language)) != ST_OK)
+		return st;
+	return dir_put(work, fault, "vacant", "%u", d->vacant);
+}
+
+static enum status write_definition(struct online *o, const void *argument, struct fault *fault)
+{
+	const struct plan *p = &o->form->plan;
+	struct setup_definition d = { .title = p->title.in[0], .language = p->language[0],
+	                              .vacant = p->late_voters };
+	char *text;
+	enum status st = plan_write(&text, &d.len, p);
+
+	(void)argument;
+	if (st != ST_OK)
+		return fault_set(fault, st, "not enough memory");
+	d.text = text;
+	st = setup_save_definition(&o->dir.work, &d, fault);
+	free(text);
+	return st;
+}
+
+/* Returns the settings that trustee i's key and link depend on: the number of trustees, which
+ * determines the nodes' ports, and the trustee's name and address. */
+static struct path describe_invited(const struct online *o, unsigned int i)
+{
+	struct path p;
+
+	(void)snprintf(p.text, sizeof(p.text), "%u %s", online_trustees(o),
+	               online_has_people(o) ? o->answer[ANSWER_TRUSTEE_1 + i] : "");
+	return p;
+}
+
+/* After setup_reopen, a trustee for whom anything has changed needs a new key and link. */
+static enum status replace_trustee(const struct online *o, unsigned int i, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work;
+	char name[32], invited[2 * TALK_LINE], id[65], file[96];
+	enum status st = ST_OK;
+
+	(void)snprintf(name, sizeof(name), "invited-%u", i + 1);
+	if (!dir_get(work, invited, sizeof(invited), name))
+		return ST_OK;
+	if (strtoul(invited, NULL, 10) != online_trustees(o))
+		(void)dir_remove(work, LAYOUT_KEYS_MADE);
+	if (strcmp(invited, describe_invited(o, i).text) != 0 && invitation_id(id, work, i)) {
+		(void)snprintf(file, sizeof(file), "invitation-%s", id);
+		(void)dir_remove(&o->dir.public, file);
+		(void)snprintf(file, sizeof(file), "%s.card", id);
+		(void)dir_remove(&o->dir.inbox, file);
+		(void)dir_remove(work, layout_name(TRUSTEE_CARD, i).text);
+		(void)dir_remove(work, layout_name(TRUSTEE_TOKEN, i).text);
+	}
+	if (online_has_people(o) && i < online_trustees(o))
+		st = invitation_make_token(work, i, fault);
+	if (st == ST_OK)
+		(void)dir_remove(work, name);
+	return st;
+}
+
+/* Renames the previous election's result folder to result-TIME. The gateway serves it as
+ * /result-TIME/, and the status page links to it. */
+static enum status archive_result(const struct online *o, struct fault *fault)
+{
+	const struct dir *home = &o->dir.home;
+	char folder[32], label[48], title[TALK_LINE];
+	enum status st;
+
+	if (!dir_has(&o->dir.result, "."))
+		return ST_OK;
+	(void)snprintf(folder, sizeof(folder), "result-%llu", (unsigned long long)clock_unix_s());
+	(void)snprintf(label, sizeof(label), "%s.title", folder);
+	(void)dir_get(home, title, sizeof(title), "result.title");
+	if ((st = dir_put(home, fault, label, "%s", title)) == ST_OK &&
+	    (st = dir_rename(home, fault, "result", folder)) == ST_OK)
+		(void)dir_remove(home, "result.title");
+	return st;
+}
+
+enum status setup_start(struct online *o, struct fault *fault)
+{
+	enum status st = backup_take_recovery_key(o, fault);
+
+	if (st == ST_OK)
+		st = setup_with_ballot(o, write_definition, NULL, fault);
+	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES_MAX; i++)
+		st = replace_trustee(o, i, fault);
+	if (st == ST_OK)
+		st = archive_result(o, fault);
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, "started") : st;
+}
+
+enum status setup_start_with(struct online *o, const struct setup_definition *d,
+                             struct fault *fault)
+{
+	const enum status st = setup_save_definition(&o->dir.work, d, fault);
+
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, "started") : st;
+}
+
+/* --- back to the setup ------------------------------------------------------------------------ */
+
+/* No node has run yet, so only the manifest and what refers to it must go. */
+static enum status withdraw_manifest(const struct online *o, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work;
+	char name[32];
+	enum status st = setup_remove(work, ARGV(LAYOUT_MANIFEST, "trustee-?.sig", "awaited-?",
+	                                         "refusals", "last-refusal"), fault);
+
+	(void)dir_remove(&o->dir.public, "manifest");
+	(void)dir_remove(&o->dir.public, "state");
+	dir_empty(work, "outbox");
+	dir_empty(work, "queued");
+	if (st == ST_OK)
+		st = remove_where(&o->dir.inbox, false, ARGV("*.card"), fault);
+	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++) {
+		objection_drop(&o->dir, i);
+		(void)snprintf(name, sizeof(name), "invited-%u", i + 1);
+		st = dir_put(work, fault, name, "%s", describe_invited(o, i).text);
+	}
+	return st;
+}
+
+/* The file `started` is removed last, so that an interrupted call can be repeated. */
+enum status setup_reopen(struct online *o, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work;
+	const bool keeps_keys = online_has_people(o) && !dir_has(work, LAYOUT_GENESIS) &&
+	                        !dir_has(work, "abandoned");
+	enum status st = ST_OK;
+
+	if (dir_has(work, "opened") || dir_has(work, "restored") || dir_has(work, "deleting")) {
+		(void)fault_set(fault, ST_PHASE, "the setup cannot be changed once voting may have opened");
+		fault_next(fault, "To see what you can still do, run: kalpis online");
+		return ST_PHASE;
+	}
+	if (!keeps_keys && online_has_people(o))
+		talk_say(TALK_WAIT, "Your answers are kept, but the trustees will have to start again with "
+		         "a new invitation.");
+	if (!keeps_keys && o->is_asking)
+		st = setup_ask_word(talk_word("To go on, type"), "change", fault);
+	if (st == ST_OK)
+		st = dir_mark(work, fault, "reopened");
+	if (st == ST_OK)
+		st = keeps_keys ? withdraw_manifest(o, fault) :
+		     clear(o, ARGV("started", "reopened", "agreed", "answers", "ballot*", "members",
+		                   "listed*", "language", "ssh-key*", "known-hosts", "backup-key.pub",
+		                   "mail-throttle", "changes", ONLINE_MESSAGE), fault);
+	if (st != ST_OK || (st = delivery_reset(&o->dir, fault)) != ST_OK ||
+	    (st = web_configure(o, fault)) != ST_OK)
+		return st;
+	(void)dir_remove(&o->dir.status, "index.html");
+	(void)dir_remove(work, "started");
+	return ST_OK;
+}
+
+/* --- restoring -------------------------------------------------------------------------------- */
+
+static enum status decrypt_backup(const struct online *o, const char *path, struct fault *fault)
+{
+	char key[TALK_LINE] = "";
+	enum status st;
+	FILE *in;
+	int error;
+
+	home_as_root(true);
+	in = fopen(path, "re");
+	error = errno;
+	home_as_root(false);
+	if (in == NULL)
+		return fault_set(fault, file_status(error), "%s cannot be read: %s", path, strerror(error));
+	if (o->is_asking ? talk_ask(key, "Paste the recovery key from where you keep it") != ST_OK :
+	                   fgets(key, sizeof(key), stdin) == NULL) {
+		(void)fclose(in);
+		return talk_interrupted(fault);
+	}
+	key[strcspn(key, "\r\n")] = '\0';
+	st = backup_decrypt(o, in, key, fault);
+	mem_wipe(key, sizeof(key));
+	return st;
+}
+
+enum status setup_restore(struct online *o, const char *path, struct fault *fault)
+{
+	enum status st;
+
+	if ((st = decrypt_backup(o, path, fault)) != ST_OK ||
+	    (st = remove_where(&o->dir.work, false, ARGV(BACKUP_TAR), fault)) != ST_OK ||
+	    (st = backup_unpack(o, fault)) != ST_OK)
+		return st;
+	answers_load(o);
+	if ((st = step_answers(o, fault)) != ST_OK ||
+	    (st = backup_take_recovery_key(o, fault)) != ST_OK ||
+	    (st = web_configure(o, fault)) != ST_OK ||
+	    (o->is_system && (st = web_install(o, fault)) != ST_OK))
+		return st;
+	return dir_mark(&o->dir.work, fault, "started");
+}
+
+/* --- an unfinished setup ---------------------------------------------------------------------- */
+
+bool setup_is_unfinished(const struct online *o)
+{
+	const struct dir *work = &o->dir.work;
+
+	return !dir_has(work, "started") &&
+	       (dir_has(work, "answers/port") || dir_has(work, "members") ||
+	        dir_has(work, SETUP_TOUCHED));
+}
+
+/* The remote backup is not erased, because it may belong to another election. */
+enum status setup_discard(struct online *o, struct fault *fault)
+{
+	enum status st = clear(o, ARGV("ssh-key*", "known-hosts", "reopened", SETUP_TOUCHED), fault);
+
+	if (st == ST_OK)
+		(void)dir_remove(&o->dir.work, SETUP_TOUCHED);
+	return st;
+}
+
+enum status setup_expire(struct online *o, struct fault *fault)
+{
+	const uint64_t touched = dir_number(&o->dir.work, SETUP_TOUCHED);
+
+	if (!setup_is_unfinished(o))
+		return ST_OK;
+	if (touched == 0)   /* an earlier release began this setup */
+		return dir_mark(&o->dir.work, fault, SETUP_TOUCHED);
+	return clock_unix_min() < touched + (uint64_t)ONLINE_KEEP_DAYS * DAY_MIN ? ST_OK :
+	       setup_discard(o, fault);
+}

@@ -1,0 +1,89 @@
+/*
+ * setup.h: sets up an online election, from a dialogue, a configuration file or a backup.
+ *
+ * A caller that changes the work folder holds the lock of home_lock. The service does not conduct
+ * the election until the file `started` exists.
+ */
+#ifndef KALPIS_HOST_ONLINE_SETUP_SETUP_H
+#define KALPIS_HOST_ONLINE_SETUP_SETUP_H
+
+#include "common/base/conf.h"
+#include "tally-server/host/online/online.h"
+
+/* --- dialogue.c, review.c, settings.c --------------------------------------------------------- */
+
+/* Asks for what is missing, lets the organiser check everything, and starts the election. */
+MUST_USE enum status setup_ask(struct online *o, struct fault *fault);
+/* Asks every question that has no saved answer. */
+MUST_USE enum status setup_ask_missing(struct online *o, struct fault *fault);
+/* Asks until the organiser types exactly this word. */
+MUST_USE enum status setup_ask_word(const char *question, const char *word, struct fault *fault);
+/* Reads online.ini, and starts the election. */
+MUST_USE enum status setup_read(struct online *o, const char *path, struct fault *fault);
+
+/* --- setup_ballot.c --------------------------------------------------------------------------- */
+
+/*
+ * The ballot is either typed in or read from a filled-in form (a spreadsheet). A typed ballot is
+ * held in o->form and saved in the file `ballot`. A form is copied to the work folder and parsed
+ * only in unprivileged child processes; o->form is then NULL in the parent.
+ */
+
+/* Replaces o->form by a typed ballot without any text. */
+MUST_USE enum status setup_new_ballot(struct online *o, struct fault *fault);
+/* Checks and saves o->form after it was filled in or changed. */
+MUST_USE enum status setup_keep_ballot(struct online *o, struct fault *fault);
+/* Reads, checks and saves a form. */
+MUST_USE enum status setup_keep_form(struct online *o, const char *path, struct fault *fault);
+/* Loads the saved ballot.  False: there is no valid one. */
+bool setup_load_ballot(struct online *o);
+bool setup_has_form(const struct online *o);
+void setup_forget_ballot(struct online *o);
+
+/* Completes the definition in o->form with the settings in o->answer, for a list of `members`
+ * members, and checks it. It opens no file but that of the time zone. A missing answer leaves its
+ * default. */
+MUST_USE enum status setup_complete(struct online *o, size_t members, struct fault *fault);
+
+/* A job sees the complete definition in o->form, with all answers that are known. */
+typedef enum status setup_job(struct online *o, const void *argument, struct fault *fault);
+/* Runs the job in a child process that has given up root (see home_run_unprivileged). */
+MUST_USE enum status setup_with_ballot(struct online *o, setup_job *job, const void *argument,
+                                       struct fault *fault);
+/* Warns of whatever the form says that the answers override, and of trustees who are candidates. */
+MUST_USE enum status setup_warn(struct online *o, struct fault *fault);
+
+/* --- setup.c ---------------------------------------------------------------------------------- */
+
+/* An election definition as written by plan_write, with its title, its first language and the
+ * number of places for late voters. */
+struct setup_definition {
+	const char *text;
+	size_t len;
+	const char *title, *language;
+	uint32_t vacant;
+};
+
+/* Removes the files and subfolders whose names match one of the shell patterns. */
+MUST_USE enum status setup_remove(const struct dir *d, const char *const patterns[],
+                                  struct fault *fault);
+MUST_USE enum status setup_save_definition(const struct dir *work, const struct setup_definition *d,
+                                           struct fault *fault);
+/* As setup_start, for a definition that was made elsewhere.  The answers must have been saved, and
+ * the files `members` and `listed` written. */
+MUST_USE enum status setup_start_with(struct online *o, const struct setup_definition *d,
+                                      struct fault *fault);
+/* Takes an election whose voting has not opened back to its setup, with all answers. Trustees who
+ * are people keep their keys, unless the genesis block exists or the election was cancelled. */
+MUST_USE enum status setup_reopen(struct online *o, struct fault *fault);
+/* Restores the election from a backup file. */
+MUST_USE enum status setup_restore(struct online *o, const char *path, struct fault *fault);
+/* Is there a setup that was begun and not started? */
+bool setup_is_unfinished(const struct online *o);
+/* Deletes an unfinished setup.  The SSH key stays, because a backup server may already allow it. */
+MUST_USE enum status setup_discard(struct online *o, struct fault *fault);
+/* Deletes an unfinished setup that nobody has touched for ONLINE_KEEP_DAYS. */
+MUST_USE enum status setup_expire(struct online *o, struct fault *fault);
+#define SETUP_TOUCHED "setup-touched"
+
+#endif

@@ -1,0 +1,108 @@
+/*
+ * web.c: writes the gateway's configuration for an online election, and sets up and tests its HTTPS
+ * site with Caddy and systemd.
+ */
+#include "tally-server/host/online/online.h"
+
+#include "common/text/hex.h"
+#include "crypto/rng.h"
+#include "tally-server/host/system/caddy.h"
+
+#include <string.h>
+
+static bool is_admitted(const struct online *o)
+{
+	struct params_device device;
+
+	return o->conductor.chain.election != NULL &&
+	       election_device(o->conductor.chain.election, ONLINE_GATEWAY + o->own, &device) == ST_OK;
+}
+
+/* The gateway reloads when gateway.ini changes, so that file is written last. */
+enum status web_configure(struct online *o, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work, *gateway = &o->dir.gateway;
+	const bool has_election = is_admitted(o);
+	struct draft d;
+	enum status st = ST_OK;
+
+	if (o->hosted == NULL && o->answer[ANSWER_PORT][0] == '\0')
+		return step_answers(o, fault);
+	if (!has_election && dir_has(work, o->own == 0 ? "enrolled" : LAYOUT_GENESIS) &&
+	    !dir_has(work, "deleting") && dir_has(gateway, "gateway.ini"))
+		return ST_OK;   /* keep the settings until the chain has been read after a restart */
+	if (o->hosted != NULL && (st = dir_make(&o->dir.result, fault, ".", FILE_PUBLIC)) != ST_OK)
+		return st;   /* a confined gateway can only read folders that existed at its start */
+	if (!has_election)
+		(void)dir_remove(gateway, LAYOUT_MANIFEST);
+	else if ((st = dir_publish(gateway, fault, "gateway.key", work,
+	                           "gateway/gateway.key")) == ST_OK &&
+	         (st = dir_publish(gateway, fault, "passphrase", work, "gateway-pass")) == ST_OK)
+		st = dir_publish(gateway, fault, LAYOUT_MANIFEST, work, LAYOUT_MANIFEST);
+	if (st != ST_OK || (st = draft_open(&d, fault)) != ST_OK)
+		return st;
+	(void)fprintf(d.f, "[gateway]\nnumber = %u\nmanifest = manifest.json\nfingerprint = ",
+	              ONLINE_GATEWAY + o->own);
+	if (has_election)
+		(void)fputs(o->conductor.fingerprint, d.f);
+	else
+		(void)fprintf(d.f, "%064d", 0);
+	if (o->is_test)
+		(void)fputs("\ndiscard_waiting = 1", d.f);
+	(void)fprintf(d.f, "\ndata = %s\n[http]\n%s = %s\nstatus = ../status\n"
+	              "result = ../result\n[trustees]\npublic = ../public\ninbox = ../inbox\n",
+	              o->is_system ? "/var/lib/kalpis-online-gateway/data" : "../gateway-data",
+	              o->hosted == NULL ? "port" : "socket",
+	              o->hosted == NULL ? o->answer[ANSWER_PORT] : o->hosted->socket);
+	return draft_save(&d, gateway, "gateway.ini", FILE_PUBLIC, fault);
+}
+
+static enum status start_services(const struct online *o, struct fault *fault)
+{
+	static const struct dir ROOT = { "/" };
+	enum status st = caddy_configure(o->answer[ANSWER_ADDRESS], o->answer[ANSWER_PORT], fault);
+
+	if (st == ST_OK)
+		st = tool_run(&ROOT, fault, ARGV("systemctl", "enable", "--now", "kalpis-online",
+		                                 "kalpis-online-gateway", "caddy"));
+	return st != ST_OK ? st : tool_run(&ROOT, fault, ARGV("systemctl", "restart", "caddy"));
+}
+
+/* Checks that the election's address leads to this server, by fetching a file with a random name
+ * that no other server can have. */
+static enum status probe(const struct online *o, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work;
+	char name[17], url[ONLINE_TEXT], got[sizeof(name)];
+	uint8_t random[8];
+	enum status st;
+
+	rng_bytes(random, sizeof(random));
+	hex_encode(name, random, sizeof(random));
+	(void)snprintf(url, sizeof(url), "%s/status/%s", o->answer[ANSWER_ADDRESS], name);
+	if ((st = dir_write(&o->dir.status, fault, name, name, strlen(name), FILE_PUBLIC)) != ST_OK)
+		return st;
+	talk_say(TALK_WAIT, "Testing HTTPS. This can take a minute.");
+	st = tool_run(work, fault, ARGV("curl", "-fsS", "--max-time", "10", "--retry", "12",
+	                                "--retry-delay", "4", "--retry-max-time", "60",
+	                                "--retry-all-errors", "-o", "probe", url));
+	(void)dir_remove(&o->dir.status, name);
+	if (st == ST_OK && (!dir_get(work, got, sizeof(got), "probe") || strcmp(got, name) != 0))
+		st = fault_set(fault, ST_CONFIG, "another server answers at this address");
+	(void)dir_remove(work, "probe");
+	if (st == ST_OK)
+		talk_say(TALK_OK, "HTTPS works.");
+	else
+		fault_next(fault, "Point the name at this server in the DNS, and open ports 80 and 443.");
+	return st;
+}
+
+enum status web_install(struct online *o, struct fault *fault)
+{
+	enum status st;
+
+	home_as_root(true);
+	st = start_services(o, fault);
+	home_as_root(false);
+	return st == ST_OK ? probe(o, fault) : st;
+}

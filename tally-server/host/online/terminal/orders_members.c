@@ -1,0 +1,442 @@
+/*
+ * orders_members.c: the organiser's terminal commands that concern members: members, add, resend,
+ * remove, replace and letters.
+ *
+ * This file prompts and prints; the logic is in reissue.h and delivery.h. A command that asks for
+ * confirmation reads the member list twice: without the lock for the prompt, and with the lock for
+ * the change.
+ */
+#include "tally-server/host/online/terminal/orders.h"
+
+#include "common/base/alloc.h"
+#include "common/base/clock.h"
+#include "common/text/text.h"
+#include "common/words/words.h"
+#include "tally-server/host/online/mail/mail.h"
+#include "tally-server/host/online/members/letters.h"
+#include "tally-server/host/online/service/actions.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { LIST_BYTES_MAX = 16 << 20 };
+
+/* --- members ---------------------------------------------------------------------------------- */
+
+static bool is_listed(enum delivery_state state, const char *filter)
+{
+	return strcmp(filter, "all") == 0 || strcmp(filter, delivery_state_name(state)) == 0 ||
+	       (strcmp(filter, "unsent") == 0 && delivery_is_unsent(state));
+}
+
+static void put_member(const struct online *o, const struct delivery *d, size_t i, bool is_json)
+{
+	const struct member *who = &d->members.at[i];
+	const char *state = delivery_state_name(d->state[i]);
+	struct queue_failure failure = { .tries = 0 };
+	char text[MEMBERS_DESCRIPTION_BYTES];
+
+	if (d->state[i] == DELIVERY_REFUSED)
+		queue_failure_get(&failure, &o->dir, host_name("code-%zu", i + 1));
+	if (!is_json) {
+		(void)members_describe(text, who);
+		text_mask(text);
+		text_mask(failure.reason);
+		printf("%-8s  %s%s%s\n", state, text, failure.tries > 0 ? ": " : "", failure.reason);
+		return;
+	}
+	printf("{\"line\": %zu, \"number\": ", i + 1);
+	put_json_text(stdout, who->label);
+	printf(", \"name\": ");
+	put_json_text(stdout, who->name);
+	printf(", \"address\": ");
+	put_json_text(stdout, who->address);
+	printf(", \"state\": \"%s\", \"reason\": ", state);
+	put_json_text(stdout, failure.tries > 0 ? failure.reason : NULL);
+	printf("}");
+}
+
+static void put_members(const struct online *o, const struct delivery *d, const char *filter,
+                        bool is_json)
+{
+	size_t shown = 0;
+
+	if (is_json)
+		printf("{\"members\": [");
+	for (size_t i = 0; i < d->members.count; i++) {
+		if (!is_listed(d->state[i], filter))
+			continue;
+		if (is_json && shown++ > 0)
+			printf(", ");
+		put_member(o, d, i, is_json);
+	}
+	if (!is_json) {
+		mail_status_totals(stdout, d, words_here());
+		return;
+	}
+	printf("], \"totals\": ");
+	mail_status_totals_json(stdout, d);
+	printf("}\n");
+}
+
+enum status order_members(struct online *o, const struct order_call *call, struct fault *fault)
+{
+	const char *filter = call->argument[0][0] == '\0' ? "all" : call->argument[0];
+	enum delivery_state state = 0;
+	struct delivery d;
+	enum status st;
+	int lock;
+
+	while (state < DELIVERY_STATES && !is_listed(state, filter))
+		state++;
+	if (state == DELIVERY_STATES) {
+		(void)fault_set(fault, ST_USAGE, "\"%s\" is not a state of a member's code", filter);
+		fault_next(fault, "Use one of these: %s",
+		           "waiting, sent, refused, printed, replaced, removed, unsent, all");
+		return ST_USAGE;
+	}
+	if ((st = home_lock(&o->dir, &lock, fault)) != ST_OK)
+		return st;
+	st = delivery_read(&d, &o->dir, fault);
+	file_unlock(lock);
+	if (st == ST_OK)
+		put_members(o, &d, filter, call->is_json);
+	delivery_free(&d);
+	return st;
+}
+
+/* --- what the commands share ------------------------------------------------------------------ */
+
+static enum status end(struct reissue *r, enum status st)
+{
+	reissue_close(r);
+	return st;
+}
+
+enum status order_confirm(const struct online *o, const char *word, struct fault *fault)
+{
+	char line[TALK_LINE];
+
+	if (!o->is_asking)
+		return ST_OK;
+	if (talk_ask(line, "%s %s", talk_word("To go on, type"), word) != ST_OK)
+		return talk_interrupted(fault);
+	return strcmp(line, word) == 0 ? ST_OK :
+	       fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
+}
+
+static void say_left(const struct reissue *r)
+{
+	talk_say(TALK_PLAIN, words_count(words_here(), "%u more code can be replaced.",
+	                                 "%u more codes can be replaced.", r->left), r->left);
+}
+
+static void say_what_urgency_reveals(void)
+{
+	talk_say(TALK_PLAIN, "If a code is changed at once, anybody who knows when you did it can tell "
+	         "from the public record whether and when that member votes, but not how.");
+}
+
+/* Tells the organiser when the old code stops working, and how to make that happen sooner. */
+static void say_change(const struct reissue *r, uint64_t due, bool is_urgent)
+{
+	char when[CLOCK_TEXT_BYTES];
+
+	online_format_time(when, r->o, due);
+	if (due <= clock_unix_min())
+		talk_say(TALK_OK, "The change is being made now.");
+	else
+		talk_say(TALK_WAIT, "The change will be made on %s. Until then the old code still works, "
+		         "for whoever has it. To make it at once, repeat the command with --now.", when);
+	if (is_urgent || due > clock_unix_min())
+		say_what_urgency_reveals();
+	say_left(r);
+}
+
+static void say_first_code(const struct online *o, const struct reissue_outcome *outcome)
+{
+	char when[CLOCK_TEXT_BYTES];
+
+	online_format_time(when, o, outcome->due);
+	if (outcome->way == REISSUE_AT_OPENING)
+		talk_say(TALK_OK, "The code will be sent when voting opens.");
+	else
+		talk_say(TALK_OK, "The new code will be sent on %s, or when voting opens.", when);
+}
+
+/* --- add, resend and remove ------------------------------------------------------------------- */
+
+enum status order_add(struct online *o, const struct order_call *call, struct fault *fault)
+{
+	struct reissue_outcome outcome;
+	struct reissue r;
+	enum status st;
+
+	if ((st = reissue_begin(&r, o, fault)) == ST_OK && (st = reissue_lock(&r, fault)) == ST_OK &&
+	    (st = reissue_add(&r, &outcome, call->argument[0], "", call->argument[1],
+	                      fault)) == ST_OK)
+		say_first_code(o, &outcome);
+	return end(&r, st);
+}
+
+static void say_resent(const struct reissue *r, size_t index, const char *address,
+                       const struct reissue_outcome *outcome, bool is_urgent)
+{
+	const struct member *who = &r->delivery.members.at[index];
+	const char *to = address[0] != '\0' ? address : who->address;
+	char name[MEMBERS_DESCRIPTION_BYTES];
+
+	(void)members_describe(name, who);
+	if (to[0] == '\0')
+		talk_say(TALK_OK, "The code of %s goes into a letter, which you print with: kalpis online "
+		         "letters letters.pdf", name);
+	else
+		talk_say(TALK_OK, "The code of %s goes to %s.", name, to);
+	if (who->address[0] != '\0' && strcmp(to, who->address) != 0)
+		talk_say(TALK_PLAIN, "The old address is told of the change.");
+	if (outcome->way == REISSUE_NEW_CARD)
+		say_change(r, outcome->due, is_urgent);
+	else if (outcome->way == REISSUE_UNSEEN)
+		talk_say(TALK_OK, "The code had not reached anybody, so it need not be replaced.");
+	else
+		say_first_code(r->o, outcome);
+}
+
+enum status order_resend(struct online *o, const struct order_call *call, struct fault *fault)
+{
+	struct reissue_outcome outcome;
+	struct reissue r;
+	size_t index;
+	enum status st;
+
+	if ((st = reissue_begin(&r, o, fault)) == ST_OK && (st = reissue_lock(&r, fault)) == ST_OK &&
+	    (st = members_identify(&index, &r.delivery.members, call->argument[0], fault)) == ST_OK &&
+	    (st = reissue_resend(&r, &outcome, index, call->argument[1], call->is_urgent,
+	                         fault)) == ST_OK)
+		say_resent(&r, index, call->argument[1], &outcome, call->is_urgent);
+	return end(&r, st);
+}
+
+enum status order_remove(struct online *o, const struct order_call *call, struct fault *fault)
+{
+	char name[MEMBERS_DESCRIPTION_BYTES];
+	struct reissue_outcome outcome;
+	struct reissue r;
+	size_t index;
+	enum status st;
+
+	if ((st = reissue_begin(&r, o, fault)) != ST_OK ||
+	    (st = members_identify(&index, &r.delivery.members, call->argument[0], fault)) != ST_OK)
+		return end(&r, st);
+	talk_say(TALK_PLAIN, "%s will not be able to vote.",
+	         members_describe(name, &r.delivery.members.at[index]));
+	if ((st = order_confirm(o, "remove", fault)) != ST_OK ||
+	    (st = reissue_lock(&r, fault)) != ST_OK ||
+	    (st = reissue_remove(&r, &outcome, index, call->is_urgent, fault)) != ST_OK)
+		return end(&r, st);
+	if (outcome.way == REISSUE_NEW_CARD)
+		say_change(&r, outcome.due, call->is_urgent);
+	else
+		talk_say(TALK_OK, "The member was removed before getting a code.");
+	if (outcome.way != REISSUE_FIRST_CARD && dir_has(&o->dir.work, "enrolled"))
+		talk_say(TALK_PLAIN, "The published number of voters is already fixed, and still includes "
+		         "this member.");
+	return end(&r, ST_OK);
+}
+
+/* --- replace ---------------------------------------------------------------------------------- */
+
+struct choice {
+	bool *is_chosen;
+	size_t count;   /* the number of members when the choice was made */
+};
+
+static enum status choose_listed(struct choice *c, const struct members *m, char *text,
+                                 struct fault *fault)
+{
+	size_t index;
+	enum status st = ST_OK;
+
+	if (strncmp(text, "\xef\xbb\xbf", 3) == 0)   /* a byte order mark */
+		text += 3;
+	while (st == ST_OK && text != NULL) {
+		char *line = strsep(&text, "\r\n");
+		size_t len = strlen(line += strspn(line, " \t"));
+
+		while (len > 0 && (line[len - 1] == ' ' || line[len - 1] == '\t'))
+			line[--len] = '\0';
+		if (len > 0 && (st = members_identify(&index, m, line, fault)) == ST_OK)
+			c->is_chosen[index] = true;
+	}
+	return st;
+}
+
+/* Selects the members who get a new code. If list is NULL, these are all who were mailed a code or
+ * await a new one, and have not voted. */
+static enum status choose(struct choice *c, const struct reissue *r, char *list,
+                          struct fault *fault)
+{
+	const struct delivery *d = &r->delivery;
+
+	c->count = d->members.count;
+	if ((c->is_chosen = alloc_zero(c->count + 1, sizeof(bool))) == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if (list != NULL)
+		return choose_listed(c, &d->members, list, fault);
+	for (size_t i = 0; i < c->count; i++) {
+		const struct change *pending = changes_find(&d->changes, i + 1);
+
+		c->is_chosen[i] = !r->has_voted[i] && (pending != NULL ? !pending->is_removal :
+		                  d->state[i] == DELIVERY_SENT || d->state[i] == DELIVERY_REPLACED);
+	}
+	return ST_OK;
+}
+
+static bool is_skipped(const struct reissue *r, size_t index)
+{
+	return r->has_voted[index] || reissue_is_removed(r, index);
+}
+
+/* Either all requests fit into the manifest's limit, or none is made. */
+static enum status check_choice(size_t *chosen, const struct choice *c, const struct reissue *r,
+                                struct fault *fault)
+{
+	size_t needed = 0;
+
+	*chosen = 0;
+	for (size_t i = 0; i < c->count; i++)
+		if (c->is_chosen[i] && !is_skipped(r, i)) {
+			++*chosen;
+			needed += reissue_needs_change(r, i);
+		}
+	if (*chosen == 0)
+		return fault_set(fault, ST_NOT_FOUND, "none of these members has an unused code");
+	if (needed <= r->left)
+		return ST_OK;
+	(void)fault_set(fault, ST_QUOTA, "the election's rules do not allow so many replacements "
+	                "(needed: %zu, left: %u)", needed, r->left);
+	fault_next(fault, "Nothing was changed. Name fewer members, or cancel the election and set it "
+	           "up again.");
+	return ST_QUOTA;
+}
+
+static enum status replace_chosen(struct reissue *r, const struct choice *c, bool is_urgent,
+                                  struct fault *fault)
+{
+	char name[MEMBERS_DESCRIPTION_BYTES];
+	struct reissue_outcome outcome;
+	uint64_t due = 0;
+	size_t chosen;
+	enum status st = check_choice(&chosen, c, r, fault);
+
+	for (size_t i = 0; st == ST_OK && i < c->count; i++)
+		if (c->is_chosen[i] && is_skipped(r, i))
+			talk_say(TALK_WAIT, "%s has voted or was removed, and gets no new code.",
+			         members_describe(name, &r->delivery.members.at[i]));
+		else if (c->is_chosen[i] &&
+		         (st = reissue_resend(r, &outcome, i, "", is_urgent, fault)) == ST_OK)
+			due = outcome.due > due ? outcome.due : due;
+	if (st == ST_OK)
+		say_change(r, due, is_urgent);
+	return st;
+}
+
+static enum status read_list(char **out, const struct online *o, const char *typed,
+                             struct fault *fault)
+{
+	uint8_t *bytes = NULL;
+	size_t len;
+	enum status st = ST_OK;
+
+	if (strcmp(typed, "all") != 0)
+		st = home_read_input(&bytes, &len, dir_path(&o->from, typed).text, LIST_BYTES_MAX, fault);
+	home_drop_root();
+	*out = (char *)bytes;
+	return st;
+}
+
+enum status order_replace(struct online *o, const struct order_call *call, struct fault *fault)
+{
+	struct reissue r = { .o = NULL };
+	struct choice c = { .is_chosen = NULL };
+	char text[ONLINE_TEXT], *list = NULL;
+	size_t chosen;
+	enum status st;
+
+	if ((st = action_check_open(o, fault)) == ST_OK &&
+	    (st = read_list(&list, o, call->argument[0], fault)) == ST_OK &&
+	    (st = reissue_begin(&r, o, fault)) == ST_OK &&
+	    (st = choose(&c, &r, list, fault)) == ST_OK &&
+	    (st = check_choice(&chosen, &c, &r, fault)) == ST_OK) {
+		mail_status_estimate(text, o, words_here(), chosen, r.closes > clock_unix_min() ?
+		                     r.closes - clock_unix_min() : UINT64_MAX);
+		talk_say(TALK_PLAIN, words_count(words_here(), "%zu member who has not voted gets a new "
+		         "code. %s", "%zu members who have not voted get a new code. %s", chosen), chosen,
+		         text);
+		if ((st = order_confirm(o, "replace", fault)) == ST_OK &&
+		    (st = reissue_lock(&r, fault)) == ST_OK)
+			st = replace_chosen(&r, &c, call->is_urgent, fault);
+	}
+	free(c.is_chosen);
+	free(list);
+	return end(&r, st);
+}
+
+/* --- letters ---------------------------------------------------------------------------------- */
+
+static enum status cannot_write(const char *typed, struct fault *fault)
+{
+	const int error = errno;
+
+	return fault_set(fault, file_status(error), "%s cannot be written: %s", typed, strerror(error));
+}
+
+static enum status print_letters(struct reissue *r, int fd, const struct order_call *call,
+                                 struct fault *fault)
+{
+	struct letters l = { .pdf = NULL };
+	size_t only = SIZE_MAX;
+	enum status st = reissue_lock(r, fault);
+
+	if (st == ST_OK && call->argument[1][0] != '\0')
+		st = members_identify(&only, &r->delivery.members, call->argument[1], fault);
+	if (st == ST_OK && (st = letters_make(&l, r, only, fault)) == ST_OK)
+		st = write(fd, l.pdf, l.len) == (ssize_t)l.len && fsync(fd) == 0 ?
+		     letters_confirm(&l, &r->o->dir, fault) : cannot_write(call->argument[0], fault);
+	if (st == ST_OK) {
+		talk_say(TALK_OK, words_count(words_here(), "%zu letter is in %s.",
+		                              "%zu letters are in %s.", l.count),
+		         l.count, call->argument[0]);
+		talk_say(TALK_NEXT, "Print the file, post the letters in sealed envelopes, and then delete "
+		         "the file. Whoever reads it can vote in these members' place.");
+	}
+	letters_free(&l);
+	return st;
+}
+
+/* The file is created with the rights of whoever ran the command, and never replaces another. */
+enum status order_letters(struct online *o, const struct order_call *call, struct fault *fault)
+{
+	const struct path path = dir_path(&o->from, call->argument[0]);
+	struct reissue r;
+	enum status st = action_check_open(o, fault);
+	int fd;
+
+	if (st != ST_OK)
+		return st;
+	home_as_root(true);
+	if ((fd = open(path.text, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600)) < 0)
+		st = cannot_write(call->argument[0], fault);
+	home_drop_root();
+	if (st != ST_OK)
+		return st;
+	if ((st = reissue_begin(&r, o, fault)) == ST_OK)
+		st = print_letters(&r, fd, call, fault);
+	if (lseek(fd, 0, SEEK_CUR) == 0)
+		(void)unlink(path.text);
+	(void)close(fd);
+	return end(&r, st);
+}

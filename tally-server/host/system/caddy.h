@@ -1,0 +1,29 @@
+/*
+ * caddy.h: adds Kalpis's sites to the Caddyfile of this machine.
+ *
+ * Invariant: Caddy's files change only after Caddy has accepted the new configuration.
+ */
+#ifndef KALPIS_HOST_SYSTEM_CADDY_H
+#define KALPIS_HOST_SYSTEM_CADDY_H
+
+#include "common/base/fault.h"
+
+/* Global options. Caddy would wait for a request without limit, so it gets the gateway's time-outs.
+ * The loggers would record a voter's IP address: when a request fails, or when it is the first to
+ * need a certificate. */
+#define CADDY_OPTIONS \
+	"\tservers {\n\t\ttimeouts {\n\t\t\tread_header 15s\n\t\t\tread_body 6m\n" \
+	"\t\t\tidle 60s\n\t\t}\n\t\tmax_header_size 64KiB\n\t}\n" \
+	"\tlog {\n\t\texclude http.log.error http.handlers.reverse_proxy tls.on_demand\n\t}\n"
+
+/* Adds the site of `kalpis online`, which forwards `origin` to the gateway on the local `port`.
+ * Needs root. origin and port are written as they are, so the caller must have checked them. */
+MUST_USE enum status caddy_configure(const char *origin, const char *port, struct fault *fault);
+/*
+ * Adds the sites of `kalpis server`, and lets Caddy obtain a certificate for any name that the URL
+ * `ask` approves.  Needs root.  The site of `kalpis online` may be added before or afterwards.
+ */
+MUST_USE enum status caddy_configure_server(const char *sites, const char *ask,
+                                            struct fault *fault);
+
+#endif

@@ -1,0 +1,154 @@
+/*
+ * home.c: creates and locks an online election's home folder, and switches between root and the
+ * folder's owner.
+ */
+#include "tally-server/host/system/home.h"
+
+#include "common/office/office.h"
+#include "common/text/text.h"
+
+#include <errno.h>
+#include <grp.h>
+#include <pwd.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { LOCK_TRIES = 6000, LOCK_PAUSE_US = 20000 };
+
+static uid_t owner;   /* the home folder's owner; 0 if this process cannot become root again */
+
+/* --- users ------------------------------------------------------------------------------------ */
+
+/* Root stays only as the saved user id, which execve resets. */
+void home_as_root(bool is_root)
+{
+	const uid_t user = is_root ? 0 : owner;
+
+	if (owner != 0 && setresuid(user, user, 0) != 0)
+		abort();
+}
+
+void home_drop_root(void)
+{
+	if (owner != 0 && setresuid(owner, owner, owner) != 0)
+		abort();
+	owner = 0;
+}
+
+enum status home_become_owner(const struct dir *home, struct fault *fault)
+{
+	const struct passwd *user;
+	struct stat folder;
+
+	if (geteuid() != 0 || stat(home->path, &folder) != 0 || folder.st_uid == 0)
+		return ST_OK;
+	if ((user = getpwuid(folder.st_uid)) == NULL ||
+	    initgroups(user->pw_name, user->pw_gid) != 0 || setgid(user->pw_gid) != 0) {
+		(void)fault_set(fault, ST_DENIED, "cannot switch to the user who owns %s", home->path);
+		fault_next(fault, "Check the folder's owner and the disk.");
+		return ST_DENIED;
+	}
+	owner = folder.st_uid;
+	home_as_root(false);
+	return ST_OK;
+}
+
+enum status home_read_input(uint8_t **out, size_t *len, const char *path, size_t max,
+                            struct fault *fault)
+{
+	enum status st;
+
+	home_as_root(true);
+	st = office_read(out, len, path, max, fault);
+	home_as_root(false);
+	return st;
+}
+
+/* Copies the child's error report and sanitises it, because the child may have been compromised by
+ * the file that it parsed. */
+static enum status take_result(struct fault *out, const struct fault *shared)
+{
+	char *const texts[] = { out->what, out->why, out->next };
+
+	*out = *shared;
+	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
+		texts[i][FAULT_TEXT_BYTES - 1] = '\0';
+		text_mask(texts[i]);
+	}
+	if ((unsigned int)out->st >= ST_COUNT)
+		out->st = ST_INTERNAL;
+	return out->st;
+}
+
+enum status home_run_unprivileged(home_job *job, void *context, struct fault *fault)
+{
+	struct fault *shared = mmap(NULL, sizeof(*shared), PROT_READ | PROT_WRITE,
+	                            MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	enum status st;
+	int how = -1;
+	pid_t pid;
+
+	if (shared == MAP_FAILED)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	(void)fflush(NULL);
+	if ((pid = fork()) == 0) {
+		home_drop_root();
+		shared->st = job(context, shared);
+		(void)fflush(NULL);
+		_exit(0);
+	}
+	if (pid > 0 && waitpid(pid, &how, 0) == pid && how == 0)
+		st = take_result(fault, shared);
+	else
+		st = fault_set(fault, ST_IO, "the process that reads the file ended unexpectedly");
+	(void)munmap(shared, sizeof(*shared));
+	return st;
+}
+
+/* --- the folder ------------------------------------------------------------------------------- */
+
+enum status home_make_folders(const struct election_dir *dir, struct fault *fault)
+{
+	static const char *const PRIVATE[] = { ".", "answers", "outbox", "queued", "changes" };
+	const struct dir *const public[] = { &dir->gateway, &dir->public, &dir->status, &dir->inbox };
+	enum status st = ST_OK;
+
+	for (size_t i = 0; st == ST_OK && i < sizeof(public) / sizeof(public[0]); i++)
+		st = dir_make(public[i], fault, ".", FILE_PUBLIC);
+	for (size_t i = 0; st == ST_OK && i < sizeof(PRIVATE) / sizeof(PRIVATE[0]); i++)
+		st = dir_make(&dir->work, fault, PRIVATE[i], FILE_PRIVATE);
+	return st;
+}
+
+enum status home_attach(struct election_dir *out, const char *path, struct fault *fault)
+{
+	struct dir home;
+	enum status st;
+
+	if (mkdir(path, 0700) != 0 && errno != EEXIST)
+		return fault_set(fault, file_status(errno), "%s cannot be written: %s", path,
+		                 strerror(errno));
+	if ((st = dir_open(&home, path, fault)) != ST_OK ||
+	    (st = home_become_owner(&home, fault)) != ST_OK)
+		return st;
+	layout_online(out, &home);
+	return home_make_folders(out, fault);
+}
+
+enum status home_lock(const struct election_dir *dir, int *lock, struct fault *fault)
+{
+	const struct path path = dir_path(&dir->home, "step.lock");
+	enum status st = file_lock(lock, path.text);
+
+	for (int i = 0; st == ST_AGAIN && i < LOCK_TRIES; i++) {
+		(void)usleep(LOCK_PAUSE_US);
+		st = file_lock(lock, path.text);
+	}
+	if (st == ST_AGAIN)
+		return fault_set(fault, st, "the service is busy; try again in a minute");
+	return st == ST_OK ? ST_OK : dir_refuse(&dir->home, fault, st, "step.lock");
+}

@@ -1,0 +1,16 @@
+/*
+ * tools.h: runs system programs, such as rsync and Caddy, without a shell.
+ */
+#ifndef KALPIS_HOST_SYSTEM_TOOLS_H
+#define KALPIS_HOST_SYSTEM_TOOLS_H
+
+#include "tally-server/host/program.h"
+
+/* Runs a program from the PATH to its end, in this folder and without a terminal.  ST_IO: it
+ * failed, and the fault has the beginning of its output. */
+MUST_USE enum status tool_run(const struct dir *dir, struct fault *fault, const char *const argv[]);
+/* Like tool_run, and stores as much of the program's output in `output` as fits. */
+MUST_USE enum status tool_capture(const struct dir *dir, char *output, size_t size,
+                                  struct fault *fault, const char *const argv[]);
+
+#endif
