@@ -206,7 +206,7 @@ test-unit: test-build   ## build and run the unit tests and the replay of the fu
 	$(Q)BUILD=$(BUILD) tests/run $(TESTS) $(REPLAYS)
 
 # $(call chosen,PROGRAMS,PREFIX): those that ONLY names, or all.  A name may lack its prefix, and
-# may begin with folders: here, test_here and e2e/test_here.
+# may begin with folders: mix, test_mix and e2e/test_mix.
 chosen = $(if $(ONLY),$(foreach n,$(ONLY),$(or $(filter $(n) %/$(n) %/$(2)$(n),$(1)), \
          $(error no test is named $(n); see the files $(2)* in the folders of tests/))),$(1))
 # $(call needed_by,PROGRAMS): what they need built.  A script gets everything except the unit tests
@@ -221,7 +221,7 @@ RUN_TESTS := env -u ONLY -u MAKEFLAGS BUILD=$(BUILD) tests/run
 QUICK_CHOSEN = $(call chosen,$(LONGEST) $(filter-out $(LONGEST) $(if $(ONLY),,$(VARIANTS)), \
                $(TEST_SCRIPTS) $(TESTS)) $(REPLAYS),test_)
 
-test:   ## build and run the tests; ONLY="online here" selects programs, and CASE=NAME one case
+test:   ## build and run the tests; ONLY="online mix" selects programs, and CASE=NAME one case
 	$(Q).ci/deps.sh install build test
 	$(Q)$(GET_BELENIOS_2)
 	$(Q)+$(SUBMAKE) $(call needed_by,$(QUICK_CHOSEN))

@@ -21,29 +21,29 @@ const uint32_t fuzz_runs = 1000;
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len);
 
-static void check_question(const struct here_question *q)
+static void check_question(const struct meeting_question *q)
 {
-	must(q->seats >= 1 && q->seats <= q->names && here_rule(q)[0] != '\0');
+	must(q->seats >= 1 && q->seats <= q->names && meeting_majority_text(q)[0] != '\0');
 	must_be_printable(q->text);
 	for (unsigned int i = 0; i < q->names; i++)
 		must_be_printable(q->name[i]);
 }
 
-static void read_agenda(struct here *h, const uint8_t *data, size_t len)
+static void read_agenda(struct meeting *h, const uint8_t *data, size_t len)
 {
 	FILE *const terminal = stdout, *f = fopen(scratch_path("agenda"), "w");
 	struct fault fault;
 
 	must(f != NULL && fwrite(data, 1, len, f) == len && fclose(f) == 0);
 	must((stdout = fopen("/dev/null", "w")) != NULL);
-	must_ok(here_read_agenda(h, scratch_path("agenda"), &fault));
+	must_ok(meeting_read_agenda(h, scratch_path("agenda"), &fault));
 	must(fclose(stdout) == 0);
 	stdout = terminal;
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
-	static struct here h, again;
+	static struct meeting h, again;
 	static bool has_started;
 	char meeting[256], *saved;
 
@@ -52,16 +52,16 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	if (!has_started)
 		must(crypto_init() == ST_OK && atexit(scratch_remove) == 0);
 	has_started = true;
-	chair_use(&HERE_TERMINAL);
+	chair_use(&MEETING_TERMINAL);
 	(void)snprintf(meeting, sizeof(meeting), "title Club\ntrustee Lea\ntrustee Paul\ntrustee Amy\n"
 	               "member %d 0 Ada\nmember 1 0 Ben\n", 1 + data[0] % 2);
-	must(here_read(&h, meeting));
-	(void)snprintf(h.evening, sizeof(h.evening), "%s", scratch_folder());
+	must(meeting_parse_state(&h, meeting));
+	(void)snprintf(h.folder, sizeof(h.folder), "%s", scratch_folder());
 	read_agenda(&h, data + 1, len - 1);
 	for (unsigned int i = 0; i < h.questions; i++)
 		check_question(&h.question[i]);
-	must((saved = here_text(&h)) != NULL);
-	must(here_read(&again, saved) && again.questions == h.questions);
+	must((saved = meeting_state_text(&h)) != NULL);
+	must(meeting_parse_state(&again, saved) && again.questions == h.questions);
 	free(saved);
 	return 0;
 }

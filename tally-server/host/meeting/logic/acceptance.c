@@ -26,24 +26,25 @@ static bool has(uint32_t names, unsigned int name)
 	return (names >> name & 1) != 0;
 }
 
-uint32_t here_holders(const struct here_question *q)
+uint32_t meeting_seat_holders(const struct meeting_question *q)
 {
 	uint32_t holders = 0;
 
 	for (unsigned int i = 0; i < q->names && !q->has_things; i++)
-		if (q->seat[i] == HERE_ELECTED && here_person(q, i)[0] != '\0')
+		if (q->seat[i] == MEETING_ELECTED && meeting_person(q, i)[0] != '\0')
 			holders |= 1u << i;
 	return holders;
 }
 
-uint32_t here_may_decline(const struct here_question *q)
+uint32_t meeting_may_decline(const struct meeting_question *q)
 {
-	if (q->is_runoff && q->state == HERE_READY && !q->has_things)
+	if (q->is_runoff && q->state == MEETING_READY && !q->has_things)
 		return q->is_motion ? 1 : (1u << q->names) - 1;
-	return here_holders(q);
+	return meeting_seat_holders(q);
 }
 
-void here_join_names(char out[static HERE_SAID], const struct here_question *q, uint32_t names)
+void meeting_join_names(char out[static MEETING_OUTCOME_BYTES], const struct meeting_question *q,
+                        uint32_t names)
 {
 	const char *between = ", ";
 	size_t len = 0;
@@ -52,31 +53,33 @@ void here_join_names(char out[static HERE_SAID], const struct here_question *q, 
 	for (unsigned int i = 0; i < q->names; i++)
 		if (strchr(q->name[i], ',') != NULL)
 			between = "; ";
-	for (unsigned int i = 0; i < q->names && len < HERE_SAID - 2 * HERE_NAME; i++)
+	for (unsigned int i = 0; i < q->names && len < MEETING_OUTCOME_BYTES - 2 * MEETING_NAME; i++)
 		if (has(names, i))
-			len += (size_t)snprintf(out + len, HERE_SAID - len, "%s%s", len > 0 ? between : "",
-			                        here_person(q, i));
+			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s%s",
+			                        len > 0 ? between : "", meeting_person(q, i));
 }
 
 /* --- declining ------------------------------------------------------------------------------- */
 
 /* Returns the runners-up who could fill `seats` seats, as a bit mask of options. Returns 0 unless
  * the votes single out exactly that many people. */
-static uint32_t find_next(const struct here *h, const struct here_question *q, unsigned int seats)
+static uint32_t find_next(const struct meeting *h, const struct meeting_question *q,
+                          unsigned int seats)
 {
-	const struct here_question *office = here_office(h, q);
+	const struct meeting_question *office = meeting_office(h, q);
 	unsigned int count = 0;
 	uint32_t next = 0;
 
-	if (q->is_motion || q->is_ranked || q->by == HERE_BOTH || q->needed != NEEDED_MOST ||
-	    here_rules_decide(&q->rules))
+	if (q->is_motion || q->is_ranked || q->by == MEETING_BOTH || q->needed != NEEDED_MOST ||
+	    meeting_rules_decide(&q->rules))
 		return 0;
 	for (unsigned int i = 0; i < q->names; i++) {
 		unsigned int ahead = 0;
 
 		for (unsigned int k = 0; k < q->names; k++)
-			ahead += q->more[k] < q->more[i] && here_may_stand(h, office, q->name[k]);
-		if (q->more[i] < HERE_OPTIONS && ahead < seats && here_may_stand(h, office, q->name[i])) {
+			ahead += q->more[k] < q->more[i] && meeting_may_stand(h, office, q->name[k]);
+		if (q->more[i] < MEETING_OPTIONS && ahead < seats &&
+		    meeting_may_stand(h, office, q->name[i])) {
 			next |= 1u << i;
 			count++;
 		}
@@ -86,51 +89,52 @@ static uint32_t find_next(const struct here *h, const struct here_question *q, u
 
 /* Adds a new vote for `seats` open seats of q's office, under the rules of the office's first
  * vote. */
-static void vote_again(struct here *h, const struct here_question *q, unsigned int seats)
+static void vote_again(struct meeting *h, const struct meeting_question *q, unsigned int seats)
 {
-	bool everybody[HERE_OPTIONS];
-	const struct here_question *next;
+	bool everybody[MEETING_OPTIONS];
+	const struct meeting_question *next;
 
-	for (unsigned int i = 0; i < HERE_OPTIONS; i++)
+	for (unsigned int i = 0; i < MEETING_OPTIONS; i++)
 		everybody[i] = true;
-	if ((next = here_derive(h, here_office(h, q), everybody, seats, false)) == NULL) {
+	if ((next = meeting_add_follow_up(h, meeting_office(h, q), everybody, seats, false)) == NULL) {
 		if (h->is_hosted)
 			chair_say(TALK_WAIT, "To fill the seat, add the same question again, with new names.");
 		else
 			chair_say(TALK_PLAIN, "To fill the seat, type new and use the same question.");
 		return;
 	}
-	here_drop_waiting(h, q);
+	meeting_drop_waiting(h, q);
 	h->questions++;
-	here_show_question(h, next);
+	meeting_show_question(h, next);
 	if (!h->is_hosted)
 		chair_say(TALK_PLAIN, "It is on the agenda. To name others, type change %u.", h->questions);
 }
 
 /* Adds a candidate's refusal to the chain of the vote on q, after restarting that vote's nodes. */
-static enum status publish(struct here *h, const struct here_question *q, unsigned int who,
+static enum status publish(struct meeting *h, const struct meeting_question *q, unsigned int who,
                            const char *text, struct fault *fault)
 {
 	const unsigned int last = h->round;
 	unsigned int stayed = 0;
 	enum status st;
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		stayed += h->since[i] < q->round;
-	if (stayed < HERE_THRESHOLD || q->is_motion) {   /* a motion's ballot has only Yes and No */
-		here_say_decision_unpublished();
+	if (stayed < MEETING_THRESHOLD || q->is_motion) {   /* a motion's ballot has only Yes and No */
+		meeting_say_decision_unpublished();
 		return ST_OK;
 	}
-	if ((st = here_unlock_for_decision(h, q->round, fault)) != ST_OK)
+	if ((st = meeting_unlock_for_decision(h, q->round, fault)) != ST_OK)
 		return st;
 	chair_wait(talk_word("Please wait a moment."));
 	h->is_committed = true;
 	h->round = q->round;
-	if ((st = here_restart(h, fault)) == ST_OK)
-		st = here_decide(h, "declined", (unsigned int)(q - h->question), who, text, fault);
+	if ((st = meeting_start_nodes(h, fault)) == ST_OK)
+		st = meeting_publish_decision(h, "declined", (unsigned int)(q - h->question), who, text,
+		                              fault);
 	conductor_stop(h->conductor);
 	h->round = last;
-	here_locate(&h->dir, h, last);
+	meeting_locate(&h->dir, h, last);
 	if (st != ST_OK)
 		chair_report(fault);   /* the minutes still record it */
 	return ST_OK;
@@ -138,186 +142,188 @@ static enum status publish(struct here *h, const struct here_question *q, unsign
 
 /* Gives the declined seats to the runners-up in `next`. The chain cannot record this, so verifiers
  * do not list the successors as elected. */
-static void seat_successors(struct here *h, struct here_question *q, uint32_t next)
+static void seat_successors(struct meeting *h, struct meeting_question *q, uint32_t next)
 {
 	for (unsigned int i = 0; i < q->names; i++)
 		if (has(next, i))
-			here_give_seat(h, q, i, SEATED_AS_NEXT);
+			meeting_give_seat(h, q, i, SEATED_AS_NEXT);
 	if (q->round > 0)
-		chair_say(TALK_PLAIN, "%s", here_successor_remark());
+		chair_say(TALK_PLAIN, "%s", meeting_successor_remark());
 }
 
 /* Verifiers show the count and this text, so it also says who holds the seats, if that fits. */
-static void add_holders(char text[static HERE_TEXT], const struct here *h,
-                        const struct here_question *q, unsigned int who, uint32_t next)
+static void add_holders(char text[static MEETING_TEXT], const struct meeting *h,
+                        const struct meeting_question *q, unsigned int who, uint32_t next)
 {
 	const size_t len = strlen(text);
-	char holders[HERE_HOLDERS];
+	char holders[MEETING_HOLDERS];
 
-	here_name_holders(holders, h, q, next, 1u << who);
+	meeting_name_holders(holders, h, q, next, 1u << who);
 	text[len] = ' ';
-	if (len + 1 + (size_t)snprintf(text + len + 1, HERE_TEXT - len - 1,
+	if (len + 1 + (size_t)snprintf(text + len + 1, MEETING_TEXT - len - 1,
 	                               talk_word("With this decision, the meeting has elected %s."),
-	                               holders) >= HERE_TEXT)
+	                               holders) >= MEETING_TEXT)
 		text[len] = '\0';
 }
 
-static enum status give_up_seat(struct here *h, struct here_question *q, unsigned int who,
+static enum status give_up_seat(struct meeting *h, struct meeting_question *q, unsigned int who,
                                 struct fault *fault)
 {
-	const unsigned int waiting = here_waiting(h, here_office(h, q), q);
+	const unsigned int waiting = meeting_waiting(h, meeting_office(h, q), q);
 	const unsigned int seats = 1 + (waiting == 0 ? 0 : h->question[waiting - 1].seats);
 	const uint32_t next = find_next(h, q, seats);
-	char names[HERE_SAID], text[HERE_TEXT];
+	char names[MEETING_OUTCOME_BYTES], text[MEETING_TEXT];
 	const struct chair_choices choices = {
 		.allowed = 1u << CHAIR_VOTE | (next != 0 ? CHAIR_YES_OR_NO : 1u << CHAIR_NO),
 		.subject = names, .number = seats };
 	unsigned int answer;
 	enum status st;
 
-	here_join_names(names, q, next);
-	names[text_fit(names, strlen(names), HERE_TEXT / 2)] = '\0';
+	meeting_join_names(names, q, next);
+	names[text_fit(names, strlen(names), MEETING_TEXT / 2)] = '\0';
 	if ((st = chair_ask(&answer, ASK_SUCCESSOR, &choices, fault)) != ST_OK)
 		return st;
 	(void)snprintf(text, sizeof(text), answer == CHAIR_YES ?
 	               words_count(words_here(), "The seat goes to %s.", "The open seats go to %s.",
 	                           seats) : answer == CHAIR_VOTE ?
 	               talk_word("There is another vote.") : talk_word("The seat stays empty."), names);
-	if (answer == CHAIR_YES && here_office(h, q)->seats > 1)
+	if (answer == CHAIR_YES && meeting_office(h, q)->seats > 1)
 		add_holders(text, h, q, who, next);
 	if (q->round > 0 && (st = publish(h, q, who, text, fault)) != ST_OK)
 		return st == ST_AGAIN ? ST_OK : st;
-	q->seat[who] = HERE_DECLINED;
-	here_record(h, EVENT_DECLINED, q, who, 0, 0);
-	chair_say(TALK_OK, "Declined: %s. %s", here_person(q, who), text);
+	q->seat[who] = MEETING_DECLINED;
+	meeting_record(h, EVENT_DECLINED, q, who, 0, 0);
+	chair_say(TALK_OK, "Declined: %s. %s", meeting_person(q, who), text);
 	if (answer == CHAIR_YES)
 		seat_successors(h, q, next);
-	here_post_outcomes(h, q);
+	meeting_project_outcomes(h, q);
 	if (answer == CHAIR_YES)
-		here_drop_waiting(h, q);
+		meeting_drop_waiting(h, q);
 	else if (answer == CHAIR_VOTE)
 		vote_again(h, q, seats);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
 /* Removes a candidate from a run-off. If only one remains, the members vote yes or no on that
  * one. */
-static enum status leave_runoff(struct here *h, struct here_question *q, unsigned int who,
+static enum status leave_runoff(struct meeting *h, struct meeting_question *q, unsigned int who,
                                 struct fault *fault)
 {
-	bool stands[HERE_OPTIONS];
-	const struct here_question *rest;
+	bool stands[MEETING_OPTIONS];
+	const struct meeting_question *rest;
 
-	if (!here_has_room(h))   /* here_derive drafts in the next free place */
+	if (!meeting_has_room(h))   /* meeting_add_follow_up drafts in the next free place */
 		return ST_OK;
-	for (unsigned int i = 0; i < HERE_OPTIONS; i++)
+	for (unsigned int i = 0; i < MEETING_OPTIONS; i++)
 		stands[i] = i != who;
-	here_note(h, "%s withdrew from the run-off.", here_person(q, who));
-	chair_say(TALK_OK, "%s withdrew from the run-off.", here_person(q, who));
-	if ((rest = here_derive(h, q, stands, q->seats, true)) == NULL)
-		return here_drop_question(h, q, fault);
+	meeting_note(h, "%s withdrew from the run-off.", meeting_person(q, who));
+	chair_say(TALK_OK, "%s withdrew from the run-off.", meeting_person(q, who));
+	if ((rest = meeting_add_follow_up(h, q, stands, q->seats, true)) == NULL)
+		return meeting_drop_question(h, q, fault);
 	*q = *rest;
 	if (q->is_motion && q->needed == NEEDED_MOST)
 		q->needed = NEEDED_HALF;
-	here_show_question(h, q);
+	meeting_show_question(h, q);
 	if (q->is_motion)
 		chair_say(TALK_WAIT, "Only %s is left, and is not elected yet. Members vote yes or no.",
 		          q->candidate);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
-enum status here_decline(struct here *h, struct here_question *q, unsigned int who,
-                         struct fault *fault)
+enum status meeting_decline(struct meeting *h, struct meeting_question *q, unsigned int who,
+                            struct fault *fault)
 {
-	return q->state == HERE_READY ? leave_runoff(h, q, who, fault) : give_up_seat(h, q, who, fault);
+	return q->state == MEETING_READY ? leave_runoff(h, q, who, fault) :
+	                                   give_up_seat(h, q, who, fault);
 }
 
-enum status here_ask_who_declines(struct here *h, struct here_question *q, uint32_t names,
-                                  struct fault *fault)
+enum status meeting_ask_who_declines(struct meeting *h, struct meeting_question *q, uint32_t names,
+                                     struct fault *fault)
 {
-	struct chair_choices choices = here_offer_names(q, names);
+	struct chair_choices choices = meeting_offer_names(q, names);
 	unsigned int answer;
 	enum status st;
 
 	choices.allowed |= 1 << CHAIR_NO;
 	if ((st = chair_ask(&answer, ASK_WHO_DECLINES, &choices, fault)) != ST_OK || answer == CHAIR_NO)
 		return st;
-	return here_decline(h, q, answer - CHAIR_NAME, fault);
+	return meeting_decline(h, q, answer - CHAIR_NAME, fault);
 }
 
 /* --- accepting ------------------------------------------------------------------------------- */
 
 /* Returns the bit mask of candidates who hold a seat and have not accepted it yet. */
-static uint32_t find_undecided(const struct here *h, const struct here_question *q)
+static uint32_t find_undecided(const struct meeting *h, const struct meeting_question *q)
 {
-	uint32_t undecided = here_elects(q) ? here_holders(q) : 0;
+	uint32_t undecided = meeting_elects(q) ? meeting_seat_holders(q) : 0;
 
 	for (unsigned int i = 0; i < q->names; i++)
-		if (here_has_accepted(h, q, i))
+		if (meeting_has_accepted(h, q, i))
 			undecided &= ~(1u << i);
 	return undecided;
 }
 
-enum status here_accept(struct here *h, const struct here_question *q, uint32_t names,
-                        struct fault *fault)
+enum status meeting_accept(struct meeting *h, const struct meeting_question *q, uint32_t names,
+                           struct fault *fault)
 {
 	names &= find_undecided(h, q);
 	for (unsigned int i = 0; i < q->names; i++)
 		if (has(names, i)) {
-			here_record(h, EVENT_ACCEPTED, q, i, 0, 0);
-			chair_say(TALK_OK, "%s has accepted.", here_person(q, i));
+			meeting_record(h, EVENT_ACCEPTED, q, i, 0, 0);
+			chair_say(TALK_OK, "%s has accepted.", meeting_person(q, i));
 		}
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
-static enum status refuse(struct here *h, struct here_question *q, struct fault *fault)
+static enum status refuse(struct meeting *h, struct meeting_question *q, struct fault *fault)
 {
 	for (unsigned int i = 0; i < q->names; i++)
-		if (here_holders(q) == 1u << i)
-			return here_decline(h, q, i, fault);
-	return here_ask_who_declines(h, q, here_holders(q), fault);
+		if (meeting_seat_holders(q) == 1u << i)
+			return meeting_decline(h, q, i, fault);
+	return meeting_ask_who_declines(h, q, meeting_seat_holders(q), fault);
 }
 
-static enum status mark_as_things(struct here *h, const struct here_question *office,
+static enum status mark_as_things(struct meeting *h, const struct meeting_question *office,
                                   struct fault *fault)
 {
-	for (struct here_question *q = h->question; q < h->question + h->questions; q++)
-		q->has_things = q->has_things || here_office(h, q) == office;
-	return here_save(h, fault);
+	for (struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		q->has_things = q->has_things || meeting_office(h, q) == office;
+	return meeting_save(h, fault);
 }
 
-static enum status ask_acceptance(struct here *h, struct here_question *q, struct fault *fault)
+static enum status ask_acceptance(struct meeting *h, struct meeting_question *q,
+                                  struct fault *fault)
 {
-	char names[HERE_SAID];
+	char names[MEETING_OUTCOME_BYTES];
 	const struct chair_choices choices = {
 		.allowed = CHAIR_YES_OR_NO | 1 << CHAIR_LATER | 1 << CHAIR_NOT_PEOPLE, .subject = names,
-		.number = here_number(h, q) };
+		.number = meeting_question_number(h, q) };
 	unsigned int answer = CHAIR_YES;
 	enum status st = ST_OK;
 
 	while (st == ST_OK && answer != CHAIR_LATER && find_undecided(h, q) != 0) {
-		here_join_names(names, q, find_undecided(h, q));
+		meeting_join_names(names, q, find_undecided(h, q));
 		if ((st = chair_ask(&answer, ASK_ACCEPTANCE, &choices, fault)) != ST_OK)
 			break;
 		if (answer == CHAIR_YES)
-			st = here_accept(h, q, here_holders(q), fault);
+			st = meeting_accept(h, q, meeting_seat_holders(q), fault);
 		else if (answer == CHAIR_NO)
 			st = refuse(h, q, fault);
 		else if (answer == CHAIR_NOT_PEOPLE)
-			st = mark_as_things(h, here_office(h, q), fault);
+			st = mark_as_things(h, meeting_office(h, q), fault);
 	}
 	return st;
 }
 
-enum status here_ask_acceptance(struct here *h, unsigned int since, struct fault *fault)
+enum status meeting_ask_acceptance(struct meeting *h, unsigned int since, struct fault *fault)
 {
-	bool is_new[HERE_QUESTIONS] = { false };
+	bool is_new[MEETING_QUESTIONS] = { false };
 	enum status st = ST_OK;
 
 	for (unsigned int i = since; i < h->events; i++)
 		if (h->event[i].kind == EVENT_SEATED)
 			is_new[h->event[i].question - 1] = true;
-	for (unsigned int i = 0; i < HERE_QUESTIONS && st == ST_OK; i++)
+	for (unsigned int i = 0; i < MEETING_QUESTIONS && st == ST_OK; i++)
 		if (is_new[i])
 			st = ask_acceptance(h, &h->question[i], fault);
 	return st;

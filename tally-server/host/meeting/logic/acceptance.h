@@ -8,23 +8,25 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 
 /* Returns the set of candidates who hold a seat that they won in this question. */
-uint32_t here_holders(const struct here_question *q);
+uint32_t meeting_seat_holders(const struct meeting_question *q);
 /* Returns the set of candidates who can decline: the seat holders or, if q is a run-off that awaits
  * its vote, its candidates. The set is empty if q's options are not people (q->has_things). */
-uint32_t here_may_decline(const struct here_question *q);
-void here_join_names(char out[static HERE_SAID], const struct here_question *q, uint32_t names);
+uint32_t meeting_may_decline(const struct meeting_question *q);
+void meeting_join_names(char out[static MEETING_OUTCOME_BYTES], const struct meeting_question *q,
+                        uint32_t names);
 /* Records that a seat holder declines, and asks the chair how to fill the seat. If q is a run-off
  * that awaits its vote, removes the candidate from it instead. */
-MUST_USE enum status here_decline(struct here *h, struct here_question *q, unsigned int who,
-                                  struct fault *fault);
-/* Asks which of these names declines, then calls here_decline. */
-MUST_USE enum status here_ask_who_declines(struct here *h, struct here_question *q, uint32_t names,
-                                           struct fault *fault);
+MUST_USE enum status meeting_decline(struct meeting *h, struct meeting_question *q,
+                                     unsigned int who, struct fault *fault);
+/* Asks which of these names declines, then calls meeting_decline. */
+MUST_USE enum status meeting_ask_who_declines(struct meeting *h, struct meeting_question *q,
+                                              uint32_t names, struct fault *fault);
 /* Records that these holders accept. */
-MUST_USE enum status here_accept(struct here *h, const struct here_question *q, uint32_t names,
-                                 struct fault *fault);
+MUST_USE enum status meeting_accept(struct meeting *h, const struct meeting_question *q,
+                                    uint32_t names, struct fault *fault);
 /* Asks the chair about each question in which somebody got a seat at or after event index `since`:
  * do its seat holders accept? Candidates who have already answered are skipped. */
-MUST_USE enum status here_ask_acceptance(struct here *h, unsigned int since, struct fault *fault);
+MUST_USE enum status meeting_ask_acceptance(struct meeting *h, unsigned int since,
+                                            struct fault *fault);
 
 #endif

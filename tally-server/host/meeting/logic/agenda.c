@@ -22,20 +22,20 @@
 #include <stdio.h>
 #include <string.h>
 
-const char *const HERE_BASE_WORDS[HERE_BASES] = {
+const char *const MEETING_BASE_WORDS[MEETING_BASES] = {
 	[BASE_VOTES] = WORDS("of the votes cast"),
 	[BASE_BALLOTS] = WORDS("of all ballots, blank ones too"),
 	[BASE_CARDS] = WORDS("of those present"), [BASE_ROLL] = WORDS("of all members"),
 };
 
-const char *const HERE_COUNT_WORDS[HERE_COUNTS] = {
-	[HERE_HEADS] = WORDS("by heads"), [HERE_SHARES] = WORDS("by shares"),
-	[HERE_BOTH] = WORDS("by heads and by shares: both must agree"),
+const char *const MEETING_COUNT_WORDS[MEETING_COUNTS] = {
+	[MEETING_HEADS] = WORDS("by heads"), [MEETING_SHARES] = WORDS("by shares"),
+	[MEETING_BOTH] = WORDS("by heads and by shares: both must agree"),
 };
 
-const char *here_rule(const struct here_question *q)
+const char *meeting_majority_text(const struct meeting_question *q)
 {
-	static char text[HERE_NAME];
+	static char text[MEETING_NAME];
 
 	if (q->is_ranked)
 		return talk_word("by first and next choices");
@@ -44,22 +44,22 @@ const char *here_rule(const struct here_question *q)
 	if (q->needed == NEEDED_MOST)
 		return talk_word(RULE_NEEDED_WORDS[NEEDED_MOST]);
 	(void)snprintf(text, sizeof(text), "%s %s", talk_word(RULE_NEEDED_WORDS[q->needed]),
-	               talk_word(HERE_BASE_WORDS[q->base]));
+	               talk_word(MEETING_BASE_WORDS[q->base]));
 	return text;
 }
 
-void here_subject(char out[static HERE_SUBJECT], const struct here_question *q)
+void meeting_subject(char out[static MEETING_SUBJECT], const struct meeting_question *q)
 {
 	const char *text = q->text;
-	char before[2][HERE_NAME];
+	char before[2][MEETING_NAME];
 
-	(void)snprintf(before[0], HERE_NAME, talk_word("Run-off: %.*s"), 0, "");
-	(void)snprintf(before[1], HERE_NAME, talk_word("Another vote: %.*s"), 0, "");
+	(void)snprintf(before[0], MEETING_NAME, talk_word("Run-off: %.*s"), 0, "");
+	(void)snprintf(before[1], MEETING_NAME, talk_word("Another vote: %.*s"), 0, "");
 	for (unsigned int i = 0; i < 2; i++)
 		if (strncmp(text, before[i], strlen(before[i])) == 0)
 			text += strlen(before[i]);
-	(void)snprintf(out, HERE_SUBJECT, "%.*s", (int)text_fit(text, strlen(text), HERE_SUBJECT - 1),
-	               text);
+	(void)snprintf(out, MEETING_SUBJECT, "%.*s",
+	               (int)text_fit(text, strlen(text), MEETING_SUBJECT - 1), text);
 }
 
 /* --- building a question ---------------------------------------------------------------------- */
@@ -76,21 +76,21 @@ static bool begins_with(const char *text, const char *words)
 	return strstr(words, first) != NULL;
 }
 
-bool here_asks_for_things(const char *text)
+bool meeting_asks_for_things(const char *text)
 {
 	return begins_with(text, " where when how wo wohin wann wie ou quand combien donde adonde "
 	                         "cuando cuanto ");
 }
 
-bool here_asks_for_names(const char *text)
+bool meeting_asks_for_names(const char *text)
 {
 	return strchr(text, '?') != NULL &&
-	       (here_asks_for_things(text) ||
+	       (meeting_asks_for_things(text) ||
 	        begins_with(text, " who whom which what wer wen was welche welcher welches qui quel "
 	                          "quelle quien quienes cual "));
 }
 
-const char *here_skip_bullet(const char *line)
+const char *meeting_skip_bullet(const char *line)
 {
 	/* U+F0B7 and U+F0A7 are the bullets of Word's symbol fonts. */
 	static const char *const BULLETS[] = { "-", "*", "+ ", "•", "◦", "‣", "⁃", "·", "▪", "■", "●",
@@ -106,7 +106,7 @@ const char *here_skip_bullet(const char *line)
 }
 
 /* Names that differ only in case or accents count as duplicates. */
-static bool is_named(const struct here_question *q, const char *name)
+static bool is_named(const struct meeting_question *q, const char *name)
 {
 	for (unsigned int i = 0; i < q->names; i++)
 		if (fold_is_same(q->name[i], name)) {
@@ -116,7 +116,7 @@ static bool is_named(const struct here_question *q, const char *name)
 	return false;
 }
 
-bool here_add_name(struct here_question *q, const char *name)
+bool meeting_add_name(struct meeting_question *q, const char *name)
 {
 	const size_t len = strlen(name);
 
@@ -127,9 +127,9 @@ bool here_add_name(struct here_question *q, const char *name)
 		          "instead of pasting it.", q->names + 1);
 		return false;
 	}
-	if (q->names == HERE_OPTIONS || len >= HERE_NAME) {
+	if (q->names == MEETING_OPTIONS || len >= MEETING_NAME) {
 		chair_say(TALK_WAIT, "A question can have at most %d names, each of at most %d characters.",
-		          HERE_OPTIONS, HERE_NAME - 1);
+		          MEETING_OPTIONS, MEETING_NAME - 1);
 		return false;
 	}
 	if (is_named(q, name))
@@ -139,43 +139,43 @@ bool here_add_name(struct here_question *q, const char *name)
 }
 
 /* Appends the only candidate's name to the question, if it fits. */
-static void put_name(struct here_question *q)
+static void put_name(struct meeting_question *q)
 {
-	char text[HERE_TEXT];
+	char text[MEETING_TEXT];
 	int len = snprintf(text, sizeof(text), "%s %s", q->text, q->candidate);
 
 	if (strstr(q->text, q->candidate) == NULL && len > 0 && (size_t)len < sizeof(text))
 		memcpy(q->text, text, (size_t)len + 1);
 }
 
-void here_make_motion(struct here_question *q)
+void meeting_make_motion(struct meeting_question *q)
 {
 	if (q->names == 1) {
-		memcpy(q->candidate, q->name[0], HERE_NAME);
+		memcpy(q->candidate, q->name[0], MEETING_NAME);
 		put_name(q);
 	}
 	q->is_motion = true;
 	q->is_ranked = false;
 	q->names = 2;
-	(void)snprintf(q->name[0], HERE_NAME, "%s", talk_word("Yes"));
-	(void)snprintf(q->name[1], HERE_NAME, "%s", talk_word("No"));
+	(void)snprintf(q->name[0], MEETING_NAME, "%s", talk_word("Yes"));
+	(void)snprintf(q->name[1], MEETING_NAME, "%s", talk_word("No"));
 }
 
 static bool is_abstention(const char *name)
 {
-	return here_is_word(name, WORDS("Abstain")) || here_is_word(name, WORDS("Abstention")) ||
-	       here_is_word(name, WORDS("Abstentions")) || here_is_word(name, WORDS("Blank"));
+	return meeting_is_word(name, WORDS("Abstain")) || meeting_is_word(name, WORDS("Abstention")) ||
+	       meeting_is_word(name, WORDS("Abstentions")) || meeting_is_word(name, WORDS("Blank"));
 }
 
-void here_detect_motion(struct here_question *q)
+void meeting_detect_motion(struct meeting_question *q)
 {
 	unsigned int yes = 0, no = 0, blank = 0;
 
 	for (unsigned int i = 0; i < q->names; i++) {
 		const bool is_word = strlen(q->name[i]) > 1;   /* "J" and "N" may be options */
 
-		yes += is_word && here_is_yes(q->name[i]);
-		no += is_word && here_is_no(q->name[i]);
+		yes += is_word && meeting_is_yes(q->name[i]);
+		no += is_word && meeting_is_no(q->name[i]);
 		blank += is_abstention(q->name[i]);
 	}
 	if (q->is_motion || (q->names > 1 && (yes != 1 || no != 1 || 2 + blank != q->names)))
@@ -184,30 +184,30 @@ void here_detect_motion(struct here_question *q)
 		chair_say(TALK_PLAIN, "With only one candidate, members vote yes or no on %s.", q->name[0]);
 	else if (q->names > 1)
 		q->seats = 1;
-	here_make_motion(q);
+	meeting_make_motion(q);
 }
 
-enum outcome_needed here_usual_majority(unsigned int seats)
+enum outcome_needed meeting_usual_majority(unsigned int seats)
 {
 	return seats > 1 ? NEEDED_MOST : NEEDED_HALF;
 }
 
-bool here_counts_choices(const struct here_question *q)
+bool meeting_counts_choices(const struct meeting_question *q)
 {
 	return q->rules.method != METHOD_NONE || q->rules.budget > 0;
 }
 
 /* --- showing a question ----------------------------------------------------------------------- */
 
-static const char *tie_rule(const struct here_question *q)
+static const char *tie_rule(const struct meeting_question *q)
 {
 	if (q->is_lot)
 		return talk_word("drawing lots");
-	return here_has_plurality_runoff(q) ? talk_word("a run-off, in which most votes win") :
+	return meeting_has_plurality_runoff(q) ? talk_word("a run-off, in which most votes win") :
 	       talk_word("a run-off");
 }
 
-void here_show_question(const struct here *h, const struct here_question *q)
+void meeting_show_question(const struct meeting *h, const struct meeting_question *q)
 {
 	chair_gap();
 	chair_say(TALK_LIST, "1 %s: %s", talk_word("Question"), q->text);
@@ -218,12 +218,12 @@ void here_show_question(const struct here *h, const struct here_question *q)
 		chair_say(TALK_LIST, "2 %s:", q->has_things ? talk_word("Options (not people)") :
 		          talk_word("Names"));
 	for (unsigned int i = 0; !q->is_motion && i < q->names; i++)
-		chair_say(TALK_LIST, "    %s%s", q->name[i], here_is_trustee(h, q->name[i]) ?
+		chair_say(TALK_LIST, "    %s%s", q->name[i], meeting_is_trustee(h, q->name[i]) ?
 		          talk_word(" (is also a trustee!)") : "");
 	if (!q->is_motion)
-		chair_say(TALK_LIST, "3 %s: %u", here_counts_choices(q) ?
+		chair_say(TALK_LIST, "3 %s: %u", meeting_counts_choices(q) ?
 		          talk_word("Choices per member") : talk_word("Seats"), q->seats);
-	chair_say(TALK_LIST, "4 %s: %s", talk_word("Needed"), here_rule(q));
+	chair_say(TALK_LIST, "4 %s: %s", talk_word("Needed"), meeting_majority_text(q));
 	if (q->is_ranked) {
 		/* The ballot has one rank fewer than names (ranked.md 4.1). */
 		chair_say(TALK_LIST, "    %s", talk_word("If a member ranks all names but one, that one is "
@@ -236,25 +236,26 @@ void here_show_question(const struct here *h, const struct here_question *q)
 		chair_say(TALK_LIST, "5 %s: %u", talk_word("Quorum"), q->quorum);
 	if (!q->is_motion)
 		chair_say(TALK_LIST, "6 %s: %s", talk_word("In case of a tie"), tie_rule(q));
-	if (here_has_shares(h))
-		chair_say(TALK_LIST, "7 %s: %s", talk_word("Counted"), talk_word(HERE_COUNT_WORDS[q->by]));
+	if (meeting_has_shares(h))
+		chair_say(TALK_LIST, "7 %s: %s", talk_word("Counted"),
+		          talk_word(MEETING_COUNT_WORDS[q->by]));
 }
 
-void here_warn_about(const struct here *h, const struct here_question *q)
+void meeting_warn_about(const struct meeting *h, const struct meeting_question *q)
 {
-	here_check_font(q->text);
+	meeting_check_font(q->text);
 	for (unsigned int i = 0; i < q->names; i++) {
-		here_check_font(q->name[i]);
-		if (here_is_trustee(h, here_person(q, i)))
-			chair_say(TALK_WAIT, "%s is both a candidate and a trustee.", here_person(q, i));
+		meeting_check_font(q->name[i]);
+		if (meeting_is_trustee(h, meeting_person(q, i)))
+			chair_say(TALK_WAIT, "%s is both a candidate and a trustee.", meeting_person(q, i));
 	}
-	if (q->is_motion && q->candidate[0] == '\0' && here_asks_for_names(q->text))
+	if (q->is_motion && q->candidate[0] == '\0' && meeting_asks_for_names(q->text))
 		chair_say(TALK_WAIT, "\"%s\" has no names, so members can only vote yes or no.", q->text);
 }
 
 /* --- the agenda ------------------------------------------------------------------------------- */
 
-struct here_question *here_find_question(struct here *h, const char *number)
+struct meeting_question *meeting_find_question(struct meeting *h, const char *number)
 {
 	uint64_t at;
 
@@ -262,75 +263,76 @@ struct here_question *here_find_question(struct here *h, const char *number)
 	       &h->question[at - 1] : NULL;
 }
 
-bool here_has_room(const struct here *h)
+bool meeting_has_room(const struct meeting *h)
 {
-	if (h->questions == HERE_QUESTIONS)
-		chair_say(TALK_WAIT, "A meeting can have at most %d questions.", HERE_QUESTIONS);
-	return h->questions < HERE_QUESTIONS;
+	if (h->questions == MEETING_QUESTIONS)
+		chair_say(TALK_WAIT, "A meeting can have at most %d questions.", MEETING_QUESTIONS);
+	return h->questions < MEETING_QUESTIONS;
 }
 
-bool here_check_question(const struct here *h, const struct here_question *q)
+bool meeting_check_question(const struct meeting *h, const struct meeting_question *q)
 {
-	if (q->text[0] == '\0' || text_check(q->text, strlen(q->text), HERE_TEXT - 1) != ST_OK)
+	if (q->text[0] == '\0' || text_check(q->text, strlen(q->text), MEETING_TEXT - 1) != ST_OK)
 		chair_say(TALK_WAIT, "Please type ordinary text of at most %zu characters.",
-		          (size_t)HERE_TEXT - 1);
+		          (size_t)MEETING_TEXT - 1);
 	else if (q->names < 2 || q->seats == 0 ||
 	         q->seats + q->is_ranked > (q->is_motion ? 1 : q->names))
 		chair_say(TALK_WAIT, "\"%s\" has too few names for its number of seats.", q->text);
-	else if ((q->by != HERE_HEADS && (!here_has_shares(h) || q->base == BASE_CARDS)) ||
-	         (q->is_ranked && (q->quorum > 0 || q->by != HERE_HEADS)) ||
+	else if ((q->by != MEETING_HEADS && (!meeting_has_shares(h) || q->base == BASE_CARDS)) ||
+	         (q->is_ranked && (q->quorum > 0 || q->by != MEETING_HEADS)) ||
 	         (q->needed == NEEDED_MOST && q->base != BASE_VOTES))
 		chair_say(TALK_WAIT, "The settings of \"%s\" cannot be used together or with this list of "
 		          "members.", q->text);
 	else
-		return here_check_rules(h, q);
+		return meeting_check_rules(h, q);
 	return false;
 }
 
-enum status here_add_question(struct here *h, const struct here_question *draft,
-                              struct fault *fault)
+enum status meeting_add_question(struct meeting *h, const struct meeting_question *draft,
+                                 struct fault *fault)
 {
-	struct here_question *q = &h->question[h->questions];
+	struct meeting_question *q = &h->question[h->questions];
 
-	if (!here_has_room(h) || !here_check_question(h, draft))
+	if (!meeting_has_room(h) || !meeting_check_question(h, draft))
 		return ST_AGAIN;
 	*q = *draft;
 	h->questions++;
-	here_join_office(h, q);
-	if (here_fits_office(h, q))
-		return here_save(h, fault);
+	meeting_join_office(h, q);
+	if (meeting_fits_office(h, q))
+		return meeting_save(h, fault);
 	h->questions--;
 	chair_say(TALK_PLAIN, "The agenda was not changed.");
 	return ST_AGAIN;
 }
 
-enum status here_change_question(struct here *h, struct here_question *q,
-                                 const struct here_question *changed, struct fault *fault)
+enum status meeting_change_question(struct meeting *h, struct meeting_question *q,
+                                    const struct meeting_question *changed, struct fault *fault)
 {
-	static struct here_question before;
+	static struct meeting_question before;
 
 	before = *q;
 	*q = *changed;
 	if (q->amends != 0 && (!q->is_motion || strcmp(before.text, q->text) != 0)) {
 		chair_say(TALK_WAIT, "The wording of an amendment cannot be changed. Drop it, and add "
 		          "another.");
-	} else if (here_check_question(h, q) && here_fits_office(h, q)) {
-		here_record_rewording(h, q, before.text);
-		return here_save(h, fault);
+	} else if (meeting_check_question(h, q) && meeting_fits_office(h, q)) {
+		meeting_record_rewording(h, q, before.text);
+		return meeting_save(h, fault);
 	}
 	*q = before;
 	chair_say(TALK_PLAIN, "The agenda was not changed.");
 	return ST_OK;
 }
 
-enum status here_drop_question(struct here *h, struct here_question *q, struct fault *fault)
+enum status meeting_drop_question(struct meeting *h, struct meeting_question *q,
+                                  struct fault *fault)
 {
-	q->state = HERE_DROPPED;
-	for (struct here_question *other = h->question; other < h->question + h->questions; other++)
-		if (other->amends == here_number(h, q) && other->state == HERE_READY)
-			other->state = HERE_DROPPED;
-	chair_say(TALK_OK, "Question %u was taken off the agenda.", here_number(h, q));
-	return here_save(h, fault);
+	q->state = MEETING_DROPPED;
+	for (struct meeting_question *other = h->question; other < h->question + h->questions; other++)
+		if (other->amends == meeting_question_number(h, q) && other->state == MEETING_READY)
+			other->state = MEETING_DROPPED;
+	chair_say(TALK_OK, "Question %u was taken off the agenda.", meeting_question_number(h, q));
+	return meeting_save(h, fault);
 }
 
 static unsigned int exchange(unsigned int number, unsigned int a, unsigned int b)
@@ -340,51 +342,54 @@ static unsigned int exchange(unsigned int number, unsigned int a, unsigned int b
 
 /* Only questions that await their first vote can move. A decided question's number is part of its
  * contest id, and a run-off or repeated vote must stay after the election that it continues. */
-enum status here_swap_questions(struct here *h, struct here_question *a, struct here_question *b,
-                                struct fault *fault)
+enum status meeting_swap_questions(struct meeting *h, struct meeting_question *a,
+                                   struct meeting_question *b, struct fault *fault)
 {
-	static struct here_question kept;
-	const unsigned int first = here_number(h, a), second = here_number(h, b);
+	static struct meeting_question kept;
+	const unsigned int first = meeting_question_number(h, a),
+					   second = meeting_question_number(h, b);
 
-	if (a->state != HERE_READY || b->state != HERE_READY || a->office != 0 || b->office != 0) {
+	if (a->state != MEETING_READY || b->state != MEETING_READY || a->office != 0 ||
+	    b->office != 0) {
 		chair_say(TALK_WAIT, "Only questions that are waiting for their first vote can be moved.");
 		return ST_AGAIN;
 	}
 	kept = *a;
 	*a = *b;
 	*b = kept;
-	for (struct here_question *q = h->question; q < h->question + h->questions; q++)
+	for (struct meeting_question *q = h->question; q < h->question + h->questions; q++)
 		q->amends = exchange(q->amends, first, second);
-	for (struct here_event *e = h->event; e < h->event + h->events; e++)
+	for (struct meeting_event *e = h->event; e < h->event + h->events; e++)
 		e->question = exchange(e->question, first, second);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
-unsigned int here_number(const struct here *h, const struct here_question *q)
+unsigned int meeting_question_number(const struct meeting *h, const struct meeting_question *q)
 {
 	return (unsigned int)(q - h->question) + 1;
 }
 
-unsigned int here_ready(const struct here *h)
+unsigned int meeting_ready_count(const struct meeting *h)
 {
 	unsigned int count = 0;
 
 	for (unsigned int i = 0; i < h->questions; i++)
-		count += h->question[i].state == HERE_READY;
+		count += h->question[i].state == MEETING_READY;
 	return count;
 }
 
-void here_list(const struct here *h)
+void meeting_show_agenda(const struct meeting *h)
 {
 	chair_gap();
-	chair_say(TALK_PLAIN, "%s: %u of %u cards are in use.", h->title, here_out(h), h->members);
+	chair_say(TALK_PLAIN, "%s: %u of %u cards are in use.", h->title, meeting_present_count(h),
+	          h->members);
 	for (unsigned int i = 0; i < h->questions; i++) {
-		const struct here_question *q = &h->question[i];
+		const struct meeting_question *q = &h->question[i];
 
-		if (q->state == HERE_DROPPED)
+		if (q->state == MEETING_DROPPED)
 			continue;
 		chair_say(TALK_LIST, "%u %s", i + 1, q->text);
-		chair_say(TALK_LIST, "    %s", q->said[0] != '\0' ? here_outcome(h, q) :
+		chair_say(TALK_LIST, "    %s", q->said[0] != '\0' ? meeting_outcome(h, q) :
 		          talk_word("not voted on yet"));
 	}
 }

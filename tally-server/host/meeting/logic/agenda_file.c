@@ -37,8 +37,8 @@ struct line {
 };
 
 struct parser {
-	struct here *h;
-	struct here_question *q;   /* NULL before the first question */
+	struct meeting *h;
+	struct meeting_question *q;   /* NULL before the first question */
 	struct line heading;       /* the line on which q began */
 	unsigned int heading_number;
 	bool has_majority;         /* q has the setting `needed` */
@@ -170,7 +170,7 @@ static enum key find_key(const char *word)
 
 static void list_values(enum key key, const char *value)
 {
-	char list[HERE_NAME] = "";
+	char list[MEETING_NAME] = "";
 	size_t len = 0;
 
 	for (int i = 0; i < 4 && SETTINGS[key].values[i] != NULL; i++)
@@ -179,7 +179,7 @@ static void list_values(enum key key, const char *value)
 		                        SETTINGS[key].values[i]);
 	if (len == 0)
 		chair_say(TALK_WAIT, "Type a whole number from %u to %u, with digits only.", 0u,
-		          (unsigned int)HERE_MEMBERS);
+		          (unsigned int)MEETING_MEMBERS);
 	else
 		chair_say(TALK_WAIT, "The value \"%.60s\" is not known. Use one of these: %s.", value,
 		          list);
@@ -189,10 +189,10 @@ static bool apply_setting(struct parser *p, enum key key, const char *value)
 {
 	static const enum outcome_base BASES[] = { BASE_VOTES, BASE_BALLOTS, BASE_CARDS, BASE_ROLL };
 	const int choice = find_value(key, value);
-	struct here_question *q = p->q;
+	struct meeting_question *q = p->q;
 	unsigned long number = 0;
 
-	if (key <= QUORUM ? !talk_number(&number, value, "") || number > HERE_MEMBERS : choice < 0) {
+	if (key <= QUORUM ? !talk_number(&number, value, "") || number > MEETING_MEMBERS : choice < 0) {
 		list_values(key, value);
 		return false;
 	}
@@ -208,7 +208,7 @@ static bool apply_setting(struct parser *p, enum key key, const char *value)
 	else if (key == TIE)
 		q->is_lot = choice == 1;
 	else if (key == COUNT)
-		q->by = (enum here_count_by)choice;
+		q->by = (enum meeting_count_by)choice;
 	else if (key == BALLOT)
 		q->is_ranked = choice == 1;
 	else
@@ -234,34 +234,34 @@ static bool resembles_setting(const struct line *l, const char *key, const char 
 /* False: the question contradicts itself, and the chair has been told how. */
 static bool end_question(struct parser *p)
 {
-	struct here_question *q = p->q;
+	struct meeting_question *q = p->q;
 
 	if (q == NULL)
 		return true;
-	here_detect_motion(q);
+	meeting_detect_motion(q);
 	if (q->is_ranked && p->has_majority) {
 		chair_say(TALK_WAIT, "The settings of \"%s\" cannot be used together or with this list of "
 		          "members.", q->text);
 		return false;
 	}
 	if (!p->has_majority)
-		q->needed = here_usual_majority(q->seats);
-	return here_check_question(p->h, q);
+		q->needed = meeting_usual_majority(q->seats);
+	return meeting_check_question(p->h, q);
 }
 
 static bool begin_question(struct parser *p, const struct line *l, unsigned int number)
 {
-	struct here *h = p->h;
+	struct meeting *h = p->h;
 
-	if (!here_has_room(h))
+	if (!meeting_has_room(h))
 		return false;
-	if (text_check(l->text, strlen(l->text), HERE_TEXT - 1) != ST_OK) {
+	if (text_check(l->text, strlen(l->text), MEETING_TEXT - 1) != ST_OK) {
 		chair_say(TALK_WAIT, "Save the agenda as plain text (UTF-8), with at most %d characters in "
-		          "a line.", HERE_TEXT - 1);
+		          "a line.", MEETING_TEXT - 1);
 		return false;
 	}
 	*p = (struct parser){ h, &h->question[h->questions++], *l, number, false, 0 };
-	*p->q = (struct here_question){ .seats = 1, .has_things = here_asks_for_things(l->text) };
+	*p->q = (struct meeting_question){ .seats = 1, .has_things = meeting_asks_for_things(l->text) };
 	memcpy(p->q->text, l->text, strlen(l->text) + 1);
 	return true;
 }
@@ -277,14 +277,14 @@ static enum role find_role(const struct parser *p, const struct line *l)
 		return QUESTION;
 	if (m->number == 0)
 		return !l->follows_gap && (l->indent > p->heading.indent ||
-		                           (p->q->names == 0 && here_asks_for_names(p->q->text))) ?
+		                           (p->q->names == 0 && meeting_asks_for_names(p->q->text))) ?
 		       UNCLEAR : QUESTION;
 	if (m->number != p->q->names + 1 || (p->q->names > 0 && m->style != p->name_style))
 		return l->follows_gap || (heading->number > 0 && m->style == heading->style) ? QUESTION :
 		       UNCLEAR;
 	if (m->number == heading->number + 1 && heading->number > 0 && m->style == heading->style)
 		return l->follows_gap ? QUESTION : UNCLEAR;
-	if (p->q->names > 0 || l->indent > p->heading.indent || here_asks_for_names(p->q->text))
+	if (p->q->names > 0 || l->indent > p->heading.indent || meeting_asks_for_names(p->q->text))
 		return NAME;
 	return heading->number > 0 && !l->follows_gap ? NAME : UNCLEAR;
 }
@@ -293,7 +293,7 @@ static enum role find_role(const struct parser *p, const struct line *l)
  * question instead. ST_FORMAT: it is invalid, and the chair has been told why. */
 static enum status read_detail(struct parser *p, const struct line *l)
 {
-	const char *name = here_skip_bullet(l->text), *value = "";
+	const char *name = meeting_skip_bullet(l->text), *value = "";
 	char word[KEY_BYTES] = "";
 	const bool is_pair = !asks(name) && split(word, &value, name);
 	const enum key key = is_pair ? find_key(word) : KEYS;
@@ -307,10 +307,10 @@ static enum status read_detail(struct parser *p, const struct line *l)
 	if (key < KEYS)
 		return apply_setting(p, key, value) ? ST_OK : ST_FORMAT;
 	if (name != l->text)
-		return here_add_name(p->q, name) ? ST_OK : ST_FORMAT;
+		return meeting_add_name(p->q, name) ? ST_OK : ST_FORMAT;
 	if ((role = find_role(p, l)) == NAME) {
 		p->name_style = l->marker.style;
-		return here_add_name(p->q, l->marker.rest) ? ST_OK : ST_FORMAT;
+		return meeting_add_name(p->q, l->marker.rest) ? ST_OK : ST_FORMAT;
 	}
 	if (p->q != NULL && is_pair && resembles_setting(l, word, value))
 		chair_say(TALK_WAIT, "\"%s\" is not a setting. The settings are: %s. If the line is a "
@@ -325,13 +325,14 @@ static enum status read_detail(struct parser *p, const struct line *l)
 }
 
 /* Returns the number of the line that was refused, or 0. */
-static unsigned int read_lines(struct here *h, char *text)
+static unsigned int read_lines(struct meeting *h, char *text)
 {
 	struct parser p = { .h = h };
 	unsigned int number = 0;
 	bool follows_gap = true;
 
-	for (char *raw = here_piece(&text, '\n'); raw != NULL; raw = here_piece(&text, '\n')) {
+	for (char *raw = meeting_next_field(&text, '\n'); raw != NULL;
+	     raw = meeting_next_field(&text, '\n')) {
 		struct line l = { .indent = strspn(raw, " "), .follows_gap = follows_gap };
 		enum status st;
 
@@ -349,15 +350,15 @@ static unsigned int read_lines(struct here *h, char *text)
 }
 
 /* The warnings come last, so that the questions do not push them off the screen. */
-static void show_added(struct here *h, unsigned int first, const struct encoding *encoding)
+static void show_added(struct meeting *h, unsigned int first, const struct encoding *encoding)
 {
 	for (unsigned int i = first; i < h->questions; i++) {
-		here_join_office(h, &h->question[i]);
-		here_show_question(h, &h->question[i]);
+		meeting_join_office(h, &h->question[i]);
+		meeting_show_question(h, &h->question[i]);
 	}
 	chair_gap();
 	for (unsigned int i = first; i < h->questions; i++)
-		here_warn_about(h, &h->question[i]);
+		meeting_warn_about(h, &h->question[i]);
 	if (encoding->is_guess)
 		chair_say(TALK_WAIT, "The agenda was read as Western European text. If \"%s\" is spelled "
 		          "wrongly, type undo, and save the file as UTF-8.", encoding->sample);
@@ -366,7 +367,7 @@ static void show_added(struct here *h, unsigned int first, const struct encoding
 	                      h->questions - first), h->questions - first);
 }
 
-static enum status add_text(struct here *h, char *text, const struct encoding *encoding,
+static enum status add_text(struct meeting *h, char *text, const struct encoding *encoding,
                             struct fault *fault)
 {
 	const unsigned int before = h->questions;
@@ -379,15 +380,15 @@ static enum status add_text(struct here *h, char *text, const struct encoding *e
 		return ST_OK;
 	}
 	show_added(h, before, encoding);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
-enum status here_paste_agenda(struct here *h, char *text, struct fault *fault)
+enum status meeting_paste_agenda(struct meeting *h, char *text, struct fault *fault)
 {
 	return add_text(h, text, &(struct encoding){ .is_guess = false }, fault);
 }
 
-enum status here_read_agenda(struct here *h, const char *path, struct fault *fault)
+enum status meeting_read_agenda(struct meeting *h, const char *path, struct fault *fault)
 {
 	struct encoding encoding;
 	uint8_t *bytes = NULL;

@@ -8,8 +8,8 @@
 
 /* Appends the file's questions.  If it is refused, the chair is told why, nothing is added, and
  * the result is still ST_OK. */
-MUST_USE enum status here_read_agenda(struct here *h, const char *path, struct fault *fault);
-/* Like here_read_agenda, but parses UTF-8 text, which it modifies. */
-MUST_USE enum status here_paste_agenda(struct here *h, char *text, struct fault *fault);
+MUST_USE enum status meeting_read_agenda(struct meeting *h, const char *path, struct fault *fault);
+/* Like meeting_read_agenda, but parses UTF-8 text, which it modifies. */
+MUST_USE enum status meeting_paste_agenda(struct meeting *h, char *text, struct fault *fault);
 
 #endif

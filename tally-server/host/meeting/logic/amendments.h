@@ -10,19 +10,20 @@
 
 /* Returns true for a motion that awaits its vote, elects nobody, and is not itself an amendment.
  * Otherwise tells the chair and returns false. */
-bool here_may_amend(const struct here_question *motion);
+bool meeting_may_amend(const struct meeting_question *motion);
 /* wording is the motion's whole new text.  ST_AGAIN: the chair has been told why it is refused. */
-MUST_USE enum status here_add_amendment(struct here *h, const struct here_question *motion,
-                                        const char *wording, struct fault *fault);
+MUST_USE enum status meeting_add_amendment(struct meeting *h, const struct meeting_question *motion,
+                                           const char *wording, struct fault *fault);
 /* If an amendment to q is still undecided, tells the chair and returns false. */
-bool here_has_final_wording(const struct here *h, const struct here_question *q);
+bool meeting_has_final_wording(const struct meeting *h, const struct meeting_question *q);
 /* Records a change of q->text for the minutes, if it differs from `before`, the earlier text. */
-void here_record_rewording(struct here *h, const struct here_question *q, const char *before);
+void meeting_record_rewording(struct meeting *h, const struct meeting_question *q,
+                              const char *before);
 /* If q is an amendment whose motion still awaits its vote, updates the motion's text to match q's
  * outcome. Call it whenever an outcome has been recorded or corrected. */
-void here_apply_amendment(struct here *h, const struct here_question *q);
+void meeting_apply_amendment(struct meeting *h, const struct meeting_question *q);
 /* Is q, which must be decided, an amendment whose motion has since been opened, decided, dropped or
  * reworded? */
-bool here_is_overtaken(const struct here *h, const struct here_question *q);
+bool meeting_is_overtaken(const struct meeting *h, const struct meeting_question *q);
 
 #endif

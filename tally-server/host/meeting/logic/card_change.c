@@ -51,8 +51,8 @@ static enum status look(char old[static CREDENTIAL_FINGERPRINT_TEXT], const stru
 	return st;
 }
 
-enum status here_find_missing(bool is_missing[static HERE_MEMBERS], const struct here *h,
-                              struct fault *fault)
+enum status meeting_find_missing(bool is_missing[static MEETING_MEMBERS], const struct meeting *h,
+                                 struct fault *fault)
 {
 	const struct audit *a = &h->conductor->chain;
 	enum status st = conductor_refresh(h->conductor, fault);
@@ -63,7 +63,7 @@ enum status here_find_missing(bool is_missing[static HERE_MEMBERS], const struct
 		struct credential c;
 		uint32_t place = ROLL_NONE;
 
-		if ((st = here_read_card_code(code, h, i, fault)) == ST_OK &&
+		if ((st = meeting_read_card_code(code, h, i, fault)) == ST_OK &&
 		    key_of(&c, a->manifest, code) == ST_OK)
 			place = roll_find(election_roll(a->election), c.key_bytes);
 		is_missing[i] = place != ROLL_NONE &&
@@ -74,7 +74,7 @@ enum status here_find_missing(bool is_missing[static HERE_MEMBERS], const struct
 	return st;
 }
 
-static enum status change(const struct here *h, const char *old, const char *code,
+static enum status change(const struct meeting *h, const char *old, const char *code,
                           struct fault *fault)
 {
 	char out[32], reserve[64], tx[64];
@@ -89,11 +89,12 @@ static enum status change(const struct here *h, const char *old, const char *cod
 	(void)snprintf(tx, sizeof(tx), "%s.tx", out);
 	if (st == ST_OK && (st = officials_reserve(h->conductor, 1, LAYOUT_CODES, out, fault)) == ST_OK)
 		st = officials_change_card(h->conductor, change, tx, fault);
-	here_forget_codes(&h->dir.work);
+	meeting_forget_codes(&h->dir.work);
 	return st == ST_OK ? nodes_submit(&h->dir.work, tx, fault) : st;
 }
 
-enum status here_swap(const struct here *h, const char *old, const char *code, struct fault *fault)
+enum status meeting_swap_card(const struct meeting *h, const char *old, const char *code,
+                              struct fault *fault)
 {
 	char old_print[CREDENTIAL_FINGERPRINT_TEXT] = "";
 	enum status st = conductor_refresh(h->conductor, fault);

@@ -8,11 +8,11 @@
 
 /* Sets is_missing for each card whose code is on the open vote's roll and has not been used to
  * vote. */
-MUST_USE enum status here_find_missing(bool is_missing[static HERE_MEMBERS], const struct here *h,
-                                       struct fault *fault);
+MUST_USE enum status meeting_find_missing(bool is_missing[static MEETING_MEMBERS],
+                                          const struct meeting *h, struct fault *fault);
 /* Replaces the code `old` with `code` on the open vote's roll.  ST_DUPLICATE: the old card has
  * voted. */
-MUST_USE enum status here_swap(const struct here *h, const char *old, const char *code,
-                               struct fault *fault);
+MUST_USE enum status meeting_swap_card(const struct meeting *h, const char *old, const char *code,
+                                       struct fault *fault);
 
 #endif

@@ -30,15 +30,15 @@
 #include <unistd.h>
 
 #define BLOCKED "codes-blocked"
-enum { LINE = CREDENTIAL_CODE_TEXT, CODES_MAX = 2 * HERE_MEMBERS * LINE };
+enum { LINE = CREDENTIAL_CODE_TEXT, CODES_MAX = 2 * MEETING_MEMBERS * LINE };
 
 /* --- codes ----------------------------------------------------------------------------------- */
 
-static enum status read_codes(const struct here *h, const char *name, char **out, size_t *len)
+static enum status read_codes(const struct meeting *h, const char *name, char **out, size_t *len)
 {
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *text;
-	enum status st = file_join(path, sizeof(path), h->evening, name);
+	enum status st = file_join(path, sizeof(path), h->folder, name);
 
 	if (st != ST_OK || (st = file_read(path, &text, len, CODES_MAX)) != ST_OK)
 		return st;
@@ -55,12 +55,12 @@ static void free_codes(char *codes, size_t len)
 
 /* Writes a file of `count` codes: the first `staying` are copied from `stay`, and the rest are
  * new. */
-static enum status draw(const struct here *h, const char *name, const char *stay,
+static enum status draw(const struct meeting *h, const char *name, const char *stay,
                         unsigned int staying, unsigned int count)
 {
 	char path[LIMIT_PATH_BYTES];
 	char *text = mem_secret_alloc((size_t)count * LINE + 1);
-	enum status st = text == NULL ? ST_NO_MEMORY : file_join(path, sizeof(path), h->evening, name);
+	enum status st = text == NULL ? ST_NO_MEMORY : file_join(path, sizeof(path), h->folder, name);
 
 	if (st == ST_OK && staying > 0)
 		memcpy(text, stay, (size_t)staying * LINE);
@@ -79,7 +79,7 @@ static enum status draw(const struct here *h, const char *name, const char *stay
 }
 
 /* Returns the number of reserve cards, including those that have been handed out. */
-static unsigned int count_reserves(const struct here *h)
+static unsigned int count_reserves(const struct meeting *h)
 {
 	char *codes = NULL;
 	size_t len = 0;
@@ -90,8 +90,8 @@ static unsigned int count_reserves(const struct here *h)
 	return (unsigned int)(len / LINE);
 }
 
-enum status here_read_card_code(char out[static CREDENTIAL_CODE_TEXT], const struct here *h,
-                                unsigned int card, struct fault *fault)
+enum status meeting_read_card_code(char out[static CREDENTIAL_CODE_TEXT], const struct meeting *h,
+                                   unsigned int card, struct fault *fault)
 {
 	char *codes = NULL;
 	size_t len = 0;
@@ -104,7 +104,7 @@ enum status here_read_card_code(char out[static CREDENTIAL_CODE_TEXT], const str
 	return is_read ? ST_OK : fault_set(fault, ST_IO, "the codes of the cards cannot be read");
 }
 
-void here_card_link(char out[static CARD_LINK_BYTES], const struct here *h, const char *code)
+void meeting_card_link(char out[static CARD_LINK_BYTES], const struct meeting *h, const char *code)
 {
 	card_link(out, &(struct manifest){ .remote.gateways = { h->origin } }, 0, code);
 }
@@ -113,19 +113,19 @@ void here_card_link(char out[static CARD_LINK_BYTES], const struct here *h, cons
 
 /* Writes the cards' PDF. They show no election fingerprint, because they are valid in every
  * round. */
-static enum status write_paper(struct here *h, const struct print_card *cards, unsigned int count,
-                               struct fault *fault)
+static enum status write_paper(struct meeting *h, const struct print_card *cards,
+                               unsigned int count, struct fault *fault)
 {
-	char title[HERE_NAME];
+	char title[MEETING_NAME];
 	struct manifest m = { .title = { .in = { title } }, .languages = { words_spoken_here() },
-	                      .languages_len = 1, .rehearsal = here_is_practice(h) };
+	                      .languages_len = 1, .rehearsal = meeting_is_practice(h) };
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *bytes;
 	size_t len;
 	enum status st;
 
 	memcpy(title, h->title, sizeof(title));
-	here_make_printable(title);
+	meeting_make_printable(title);
 	if (h->origin[0] != '\0') {
 		m.format = MANIFEST_FORMAT_4;
 		m.remote.gateways[m.remote.gateways_len++] = h->origin;
@@ -133,7 +133,7 @@ static enum status write_paper(struct here *h, const struct print_card *cards, u
 	}
 	if ((st = print_cards(&bytes, &len, &m, cards, count, PDF_A4, fault)) != ST_OK)
 		return st;
-	st = here_paper(h, path, HERE_CARDS, bytes, len, fault);
+	st = meeting_write_document(h, path, MEETING_CARDS, bytes, len, fault);
 	mem_wipe(bytes, len);
 	free(bytes);
 	if (st == ST_OK && !h->is_rehearsal)
@@ -141,7 +141,7 @@ static enum status write_paper(struct here *h, const struct print_card *cards, u
 	return st;
 }
 
-enum status here_print_cards(struct here *h, struct fault *fault)
+enum status meeting_print_cards(struct meeting *h, struct fault *fault)
 {
 	static const char *const files[] = { "codes", "reserve-codes" };
 	const unsigned int reserves = count_reserves(h);
@@ -167,7 +167,7 @@ enum status here_print_cards(struct here *h, struct fault *fault)
 			if (f == 0 && h->is_hosted)
 				(void)snprintf(c->note, sizeof(c->note), "%s %u: %s", talk_word("Card"), i + 1,
 				               h->member[i].label);
-			here_make_printable(c->note);
+			meeting_make_printable(c->note);
 		}
 		free_codes(codes, len);
 	}
@@ -179,37 +179,37 @@ enum status here_print_cards(struct here *h, struct fault *fault)
 	return st;
 }
 
-enum status here_make_cards(struct here *h, struct fault *fault)
+enum status meeting_make_cards(struct meeting *h, struct fault *fault)
 {
 	enum status st;
 
 	if (h->has_cards)
 		return ST_OK;
 	if ((st = draw(h, "codes", NULL, 0, h->members)) != ST_OK ||
-	    (st = draw(h, "reserve-codes", NULL, 0, HERE_RESERVES)) != ST_OK)
+	    (st = draw(h, "reserve-codes", NULL, 0, MEETING_RESERVES)) != ST_OK)
 		return dir_refuse(&h->dir.home, fault, st, "codes");
-	if ((st = here_print_cards(h, fault)) != ST_OK || (st = here_sign_in(h, fault)) != ST_OK)
+	if ((st = meeting_print_cards(h, fault)) != ST_OK || (st = meeting_sign_in(h, fault)) != ST_OK)
 		return st;
 	h->has_cards = true;
 	if (!h->is_rehearsal && !h->is_hosted)
 		chair_say(TALK_PLAIN, "Print the cards and cut them apart. Card 1 is for the first member "
 		          "on your list. Members keep their card for all votes, and you keep the %d "
 		          "reserve cards. The same folder has a sign-in sheet, and projector.html for the "
-		          "projector.", HERE_RESERVES);
-	here_post_outcomes(h, NULL);
-	return here_save(h, fault);
+		          "projector.", MEETING_RESERVES);
+	meeting_project_outcomes(h, NULL);
+	return meeting_save(h, fault);
 }
 
 /* Release 62f86bd deleted cards.pdf once the cards were handed out, so if the file still exists,
  * that step is unfinished. */
-enum status here_resume_cards(const struct here *h, struct fault *fault)
+enum status meeting_resume_cards(const struct meeting *h, struct fault *fault)
 {
 	const struct chair_choices only_yes = { .allowed = 1 << CHAIR_YES };
 	char path[LIMIT_PATH_BYTES];
 	unsigned int answer;
 	enum status st;
 
-	if (!h->is_single || file_join(path, sizeof(path), h->evening, HERE_CARDS) != ST_OK ||
+	if (!h->is_single || file_join(path, sizeof(path), h->folder, MEETING_CARDS) != ST_OK ||
 	    !file_is_there(path))
 		return ST_OK;
 	chair_view()->show_cards(path);
@@ -217,8 +217,8 @@ enum status here_resume_cards(const struct here *h, struct fault *fault)
 	                      "your list.");
 	if ((st = chair_ask(&answer, ASK_CARDS_OUT, &only_yes, fault)) != ST_OK)
 		return st;
-	here_forget_codes(&h->dir.work);
-	(void)unlink(path);   /* here_end tries again */
+	meeting_forget_codes(&h->dir.work);
+	(void)unlink(path);   /* meeting_delete_state tries again */
 	return ST_OK;
 }
 
@@ -226,7 +226,7 @@ enum status here_resume_cards(const struct here *h, struct fault *fault)
 
 /* An absent member stays on the roll, which is the base for a majority of all members, but with
  * a random code that is on no card. */
-enum status here_copy_codes(const struct here *h, struct fault *fault)
+enum status meeting_copy_codes(const struct meeting *h, struct fault *fault)
 {
 	char *codes = NULL, *blocked = NULL;
 	size_t len = 0, blocked_len = 0, used = 0;
@@ -239,7 +239,7 @@ enum status here_copy_codes(const struct here *h, struct fault *fault)
 
 		if ((size_t)(i + 1) * LINE > len || (size_t)(i + 1) * LINE > blocked_len)
 			st = ST_INCOMPLETE;
-		else if (!h->member[i].is_apart) {
+		else if (!h->member[i].is_excluded) {
 			memmove(codes + used, from + (size_t)i * LINE, LINE);
 			used += LINE;
 		}
@@ -254,7 +254,7 @@ enum status here_copy_codes(const struct here *h, struct fault *fault)
 
 /* Makes the most recently taken reserve code the code of card `at`, which may be a new card at the
  * end. If a vote is open, its roll is changed first. */
-static enum status give_reserve(struct here *h, unsigned int at, struct fault *fault)
+static enum status give_reserve(struct meeting *h, unsigned int at, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES], *codes = NULL, *reserve = NULL, *grown = NULL;
 	size_t len = 0, reserve_len = 0, whole = (size_t)(at + 1) * LINE;
@@ -272,13 +272,14 @@ static enum status give_reserve(struct here *h, unsigned int at, struct fault *f
 		const char *code = reserve + (size_t)(h->reserves - 1) * LINE;
 
 		codes = grown;
-		if (h->is_open && at < h->members && !h->member[at].is_apart && !h->member[at].is_blocked)
-			st = here_swap(h, codes + (size_t)at * LINE, code, fault);
+		if (h->is_open && at < h->members && !h->member[at].is_excluded &&
+		    !h->member[at].is_blocked)
+			st = meeting_swap_card(h, codes + (size_t)at * LINE, code, fault);
 		memcpy(codes + (size_t)at * LINE, code, LINE);
 		len = len > whole ? len : whole;
-		if (st == ST_OK && (st = file_join(path, sizeof(path), h->evening, "codes")) == ST_OK &&
+		if (st == ST_OK && (st = file_join(path, sizeof(path), h->folder, "codes")) == ST_OK &&
 		    (st = file_write(path, codes, len, FILE_REPLACE, FILE_PRIVATE)) != ST_OK)
-			(void)fault_set(fault, st, "the folder %s cannot be written", h->evening);
+			(void)fault_set(fault, st, "the folder %s cannot be written", h->folder);
 		mem_wipe(codes, len);
 		mem_wipe(reserve, reserve_len);
 	}
@@ -290,20 +291,22 @@ static enum status give_reserve(struct here *h, unsigned int at, struct fault *f
 /* --- lost cards, new members and attendance --------------------------------------------------- */
 
 /* Appends more reserve cards to the existing `count`, and writes the cards' file again. */
-static enum status make_reserves(struct here *h, unsigned int count, struct fault *fault)
+static enum status make_reserves(struct meeting *h, unsigned int count, struct fault *fault)
 {
 	char *codes = NULL;
 	size_t len = 0;
 	enum status st = read_codes(h, "reserve-codes", &codes, &len);
 
 	if (st == ST_OK)
-		st = draw(h, "reserve-codes", codes, count, count + HERE_RESERVES);
+		st = draw(h, "reserve-codes", codes, count, count + MEETING_RESERVES);
 	if (st != ST_OK) {
-		(void)fault_set(fault, st, "the folder %s cannot be written", h->evening);
+		(void)fault_set(fault, st, "the folder %s cannot be written", h->folder);
 	} else {
-		chair_say(TALK_PLAIN, "The reserve cards ran out, so %d more were added at the end of the "
-		                      "file. Print only those: all other cards stay valid.", HERE_RESERVES);
-		if ((st = here_print_cards(h, fault)) != ST_OK)   /* unprinted codes must not be used */
+		chair_say(TALK_PLAIN,
+		          "The reserve cards ran out, so %d more were added at the end of the "
+		          "file. Print only those: all other cards stay valid.",
+		          MEETING_RESERVES);
+		if ((st = meeting_print_cards(h, fault)) != ST_OK)   /* unprinted codes must not be used */
 			(void)draw(h, "reserve-codes", codes, count, count);
 	}
 	free_codes(codes, len);
@@ -312,12 +315,12 @@ static enum status make_reserves(struct here *h, unsigned int count, struct faul
 
 /* Takes the next reserve card. It is marked as taken before it is used, so that a crash cannot give
  * one code to two people. ST_AGAIN: no reserve card is left. */
-static enum status take_reserve(struct here *h, struct fault *fault)
+static enum status take_reserve(struct meeting *h, struct fault *fault)
 {
 	const unsigned int count = count_reserves(h);
 	enum status st = ST_OK;
 
-	if (h->reserves + HERE_RESERVES > HERE_MEMBERS) {
+	if (h->reserves + MEETING_RESERVES > MEETING_MEMBERS) {
 		chair_say(TALK_WAIT, "There is no reserve card left.");
 		return ST_AGAIN;
 	}
@@ -325,10 +328,10 @@ static enum status take_reserve(struct here *h, struct fault *fault)
 		return st;
 	h->is_committed = true;
 	h->reserves++;
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
-enum status here_replace_card(struct here *h, unsigned int card, struct fault *fault)
+enum status meeting_replace_card(struct meeting *h, unsigned int card, struct fault *fault)
 {
 	const unsigned int at = card + 1;
 	const struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO, .number = at,
@@ -351,48 +354,49 @@ enum status here_replace_card(struct here *h, unsigned int card, struct fault *f
 			          "somebody else knows the code: cancel the vote with stop, then type lost %u "
 			          "again.", at, at);
 		h->reserves--;
-		return here_save(h, fault);
+		return meeting_save(h, fault);
 	}
 	if (st != ST_OK)
 		return st;
-	here_note(h, "Reserve card %u took the place of card %u, of %s.", h->reserves, at,
-	          h->member[card].label);
+	meeting_note(h, "Reserve card %u took the place of card %u, of %s.", h->reserves, at,
+	             h->member[card].label);
 	chair_say(TALK_OK, "Reserve card %u takes the place of card %u, of %s. The old card no "
 	                   "longer works.", h->reserves, at, h->member[card].label);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
-static void copy_name(char out[static HERE_NAME], const char *name)
+static void copy_name(char out[static MEETING_NAME], const char *name)
 {
-	(void)snprintf(out, HERE_NAME, "%.*s", (int)text_fit(name, strlen(name), HERE_NAME - 1), name);
+	(void)snprintf(out, MEETING_NAME, "%.*s", (int)text_fit(name, strlen(name), MEETING_NAME - 1),
+	               name);
 	text_mask(out);
 }
 
-enum status here_admit_member(struct here *h, const char *typed, uint32_t shares,
-                              struct fault *fault)
+enum status meeting_admit_member(struct meeting *h, const char *typed, uint32_t shares,
+                                 struct fault *fault)
 {
-	char name[HERE_NAME];
+	char name[MEETING_NAME];
 	enum status st;
 
 	copy_name(name, typed);
-	here_check_font(name);
-	if (h->members == HERE_MEMBERS)
-		chair_say(TALK_WAIT, "A meeting can have at most %d members.", HERE_MEMBERS);
-	if (name[0] == '\0' || h->members == HERE_MEMBERS)
+	meeting_check_font(name);
+	if (h->members == MEETING_MEMBERS)
+		chair_say(TALK_WAIT, "A meeting can have at most %d members.", MEETING_MEMBERS);
+	if (name[0] == '\0' || h->members == MEETING_MEMBERS)
 		return ST_OK;
 	if ((st = take_reserve(h, fault)) != ST_OK)
 		return st == ST_AGAIN ? ST_OK : st;
-	if ((st = give_reserve(h, h->members, fault)) != ST_OK || !here_add_member(h, name, shares))
+	if ((st = give_reserve(h, h->members, fault)) != ST_OK || !meeting_add_member(h, name, shares))
 		return st;
-	h->member[h->members - 1].is_apart = h->is_open;
-	here_note(h, "%s became a member, and got reserve card %u.", name, h->reserves);
+	h->member[h->members - 1].is_excluded = h->is_open;
+	meeting_note(h, "%s became a member, and got reserve card %u.", name, h->reserves);
 	chair_say(TALK_OK, "Reserve card %u is for %s, number %u, from the next vote on.", h->reserves,
 	          name, h->members);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
 /* Replaces an absent member's random code on the open vote's roll with their own. */
-static enum status unblock(const struct here *h, unsigned int card, struct fault *fault)
+static enum status unblock(const struct meeting *h, unsigned int card, struct fault *fault)
 {
 	const size_t at = (size_t)card * LINE;
 	char *own = NULL, *blocked = NULL;
@@ -403,35 +407,35 @@ static enum status unblock(const struct here *h, unsigned int card, struct fault
 	    read_codes(h, BLOCKED, &blocked, &blocked_len) != ST_OK || blocked_len < at + LINE)
 		st = fault_set(fault, ST_IO, "the codes of the cards cannot be read");
 	else
-		st = here_swap(h, blocked + at, own + at, fault);
+		st = meeting_swap_card(h, blocked + at, own + at, fault);
 	free_codes(own, len);
 	free_codes(blocked, blocked_len);
 	return st;
 }
 
 /* A member who leaves during a vote keeps the right to take part in that vote. */
-static enum status mark_absent(struct here *h, unsigned int card, bool is_absent,
+static enum status mark_absent(struct meeting *h, unsigned int card, bool is_absent,
                                struct fault *fault)
 {
-	struct here_member *m = &h->member[card];
+	struct meeting_member *m = &h->member[card];
 	enum status st;
 
-	if (h->is_open && m->is_blocked && !m->is_apart && !is_absent &&
+	if (h->is_open && m->is_blocked && !m->is_excluded && !is_absent &&
 	    (st = unblock(h, card, fault)) != ST_OK)
 		return st;
-	if (m->is_absent != is_absent && here_first_vote(h) != NULL)
-		here_record(h, EVENT_PRESENCE, NULL, card, is_absent, 0);
+	if (m->is_absent != is_absent && meeting_first_vote(h) != NULL)
+		meeting_record(h, EVENT_PRESENCE, NULL, card, is_absent, 0);
 	m->is_absent = is_absent;
 	m->is_blocked = is_absent && (m->is_blocked || !h->is_open);
 	if (is_absent && m->by[0] != '\0') {
 		m->by[0] = '\0';
-		here_record_proxy(h, card);
+		meeting_record_proxy(h, card);
 	}
 	return ST_OK;
 }
 
-enum status here_set_absent(struct here *h, const bool is_named[static HERE_MEMBERS],
-                            bool is_absent, struct fault *fault)
+enum status meeting_set_absent(struct meeting *h, const bool is_named[static MEETING_MEMBERS],
+                               bool is_absent, struct fault *fault)
 {
 	enum status st = ST_OK;
 
@@ -442,12 +446,13 @@ enum status here_set_absent(struct here *h, const bool is_named[static HERE_MEMB
 			          is_absent ? talk_word("absent") : talk_word("present"));
 	if (is_absent && h->is_open)
 		chair_say(TALK_PLAIN, "Their cards are blocked from the next vote on.");
-	return st == ST_OK ? here_save(h, fault) : st;
+	return st == ST_OK ? meeting_save(h, fault) : st;
 }
 
-enum status here_set_proxy(struct here *h, unsigned int card, const char *name, struct fault *fault)
+enum status meeting_set_proxy(struct meeting *h, unsigned int card, const char *name,
+                              struct fault *fault)
 {
-	struct here_member *m = &h->member[card];
+	struct meeting_member *m = &h->member[card];
 	enum status st;
 
 	if (name[0] != '\0' && m->by[0] == '\0' && !m->is_absent && h->table > 0)
@@ -456,19 +461,19 @@ enum status here_set_proxy(struct here *h, unsigned int card, const char *name, 
 	if (name[0] != '\0' && (st = mark_absent(h, card, false, fault)) != ST_OK)
 		return st;
 	copy_name(m->by, name);
-	here_check_font(m->by);
-	here_record_proxy(h, card);
+	meeting_check_font(m->by);
+	meeting_record_proxy(h, card);
 	if (name[0] != '\0')
 		chair_say(TALK_OK, "%s also gets card %u, and votes once with each card. Keep the signed "
 		                   "authorisation from %s.", m->by, card + 1, m->label);
 	else
 		chair_say(TALK_OK, "%s has card %u.", m->label, card + 1);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
-enum status here_set_uncollected(struct here *h, unsigned int count, struct fault *fault)
+enum status meeting_set_uncollected(struct meeting *h, unsigned int count, struct fault *fault)
 {
 	h->table = count < h->members ? count : h->members;
 	h->has_attendance = true;
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }

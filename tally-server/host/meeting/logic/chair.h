@@ -13,7 +13,7 @@
 
 #include <stdint.h>
 
-struct here;
+struct meeting;
 
 /* The chair's possible answers. CHAIR_NAME + i selects chair_choices.name[i]. */
 enum { CHAIR_YES, CHAIR_NO, CHAIR_LATER, CHAIR_LOT, CHAIR_VOTE, CHAIR_NOT_PEOPLE, CHAIR_NAME };
@@ -69,7 +69,7 @@ struct chair_view {
 	                   struct fault *fault);
 	/* Asks the trustees for the secret words of each meeting key that is locked. ST_AGAIN: a
 	 * trustee did not give them. */
-	enum status (*unlock_keys)(struct here *h, struct fault *fault);
+	enum status (*unlock_keys)(struct meeting *h, struct fault *fault);
 	/* Optional: signals that the operation was accepted and will take a while. */
 	void (*begin_wait)(void);
 	/* Becomes readable when the chair wants to interrupt a wait. */

@@ -35,7 +35,7 @@ enum { TRIES = 60, COPY_BYTES = 1 << 30, DAY = 10 };
  * taken. */
 static enum status make_folder(char out[static LIMIT_PATH_BYTES], const char *in, const char *title)
 {
-	char name[HERE_NAME + 32];
+	char name[MEETING_NAME + 32];
 	enum status st = ST_EXISTS;
 
 	for (unsigned int i = 1; i <= TRIES && st == ST_EXISTS; i++) {
@@ -57,22 +57,22 @@ static const char *today(void)
 }
 
 /* Creates h->papers, unless it still exists. */
-static enum status find_folder(struct here *h, struct fault *fault)
+static enum status find_folder(struct meeting *h, struct fault *fault)
 {
-	char title[HERE_NAME + 16];
+	char title[MEETING_NAME + 16];
 	enum status st;
 
 	if (h->papers[0] != '\0' && file_is_folder(h->papers))
 		return ST_OK;
 	(void)snprintf(title, sizeof(title), "%s %s", h->title, today());
 	if (make_folder(h->papers, h->from, title) != ST_OK &&   /* h->from may be read-only */
-	    (st = make_folder(h->papers, h->evening, title)) != ST_OK)
+	    (st = make_folder(h->papers, h->folder, title)) != ST_OK)
 		return fault_set(fault, st, "the folder %s cannot be made", h->papers);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
-enum status here_folder(struct here *h, char out[static LIMIT_PATH_BYTES], const char *name,
-                        struct fault *fault)
+enum status meeting_folder(struct meeting *h, char out[static LIMIT_PATH_BYTES], const char *name,
+                           struct fault *fault)
 {
 	enum status st = find_folder(h, fault);
 
@@ -82,8 +82,9 @@ enum status here_folder(struct here *h, char out[static LIMIT_PATH_BYTES], const
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be made", out);
 }
 
-enum status here_paper(struct here *h, char out[static LIMIT_PATH_BYTES], const char *name,
-                       const uint8_t *bytes, size_t len, struct fault *fault)
+enum status meeting_write_document(struct meeting *h, char out[static LIMIT_PATH_BYTES],
+                                   const char *name, const uint8_t *bytes, size_t len,
+                                   struct fault *fault)
 {
 	enum status st = find_folder(h, fault);
 
@@ -97,12 +98,12 @@ enum status here_paper(struct here *h, char out[static LIMIT_PATH_BYTES], const 
 static const char *printable(char *out, size_t size, const char *text)
 {
 	(void)snprintf(out, size, "%s", text);
-	here_make_printable(out);
+	meeting_make_printable(out);
 	return out;
 }
 
 /* Returns the name of the first member for whom m holds a proxy, or "". */
-static const char *also(const struct here *h, const struct here_member *m)
+static const char *also(const struct meeting *h, const struct meeting_member *m)
 {
 	for (unsigned int i = 0; i < h->members; i++)
 		if (h->member[i].by[0] != '\0' && fold_is_same(h->member[i].by, m->label))
@@ -110,11 +111,11 @@ static const char *also(const struct here *h, const struct here_member *m)
 	return "";
 }
 
-enum status here_sign_in(struct here *h, struct fault *fault)
+enum status meeting_sign_in(struct meeting *h, struct fault *fault)
 {
 	struct print_person *people = alloc_zero(h->members, sizeof(*people));
-	char (*names)[HERE_LABEL] = alloc_zero((size_t)2 * h->members, sizeof(*names));
-	char title[HERE_NAME];
+	char (*names)[MEETING_LABEL] = alloc_zero((size_t)2 * h->members, sizeof(*names));
+	char title[MEETING_NAME];
 	struct print_evening e = { .title = printable(title, sizeof(title), h->title), .people = people,
 	                           .tag = words_spoken_here(), .people_len = h->members };
 	char path[LIMIT_PATH_BYTES];
@@ -128,11 +129,11 @@ enum status here_sign_in(struct here *h, struct fault *fault)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	}
 	for (size_t i = 0; i < h->members; i++) {
-		people[i].name = printable(names[2 * i], HERE_LABEL, h->member[i].label);
-		people[i].also = printable(names[2 * i + 1], HERE_LABEL, also(h, &h->member[i]));
+		people[i].name = printable(names[2 * i], MEETING_LABEL, h->member[i].label);
+		people[i].also = printable(names[2 * i + 1], MEETING_LABEL, also(h, &h->member[i]));
 	}
 	if ((st = print_sign_in(&bytes, &len, &e, PDF_A4, fault)) == ST_OK)
-		st = here_paper(h, path, "sign-in.pdf", bytes, len, fault);
+		st = meeting_write_document(h, path, "sign-in.pdf", bytes, len, fault);
 	free(bytes);
 	free(names);
 	free(people);
@@ -154,32 +155,32 @@ static enum status copy_archive(const char *folder, const char *name, const stru
 
 /* Scripts look for election.kalpis (then election-2.kalpis, ...) where the command was typed.  That
  * folder may be read-only, which is no failure: the take-home folder has the same archive. */
-static void copy_to_start_folder(const struct here *h, const struct dir *work)
+static void copy_to_start_folder(const struct meeting *h, const struct dir *work)
 {
 	enum status st = ST_EXISTS;
 
-	for (unsigned int i = 1; i <= HERE_ROUNDS && st == ST_EXISTS; i++)
+	for (unsigned int i = 1; i <= MEETING_ROUNDS && st == ST_EXISTS; i++)
 		st = copy_archive(h->from, i == 1 ? "election.kalpis" : host_name("election-%u.kalpis", i),
 		                  work);
 }
 
 /* Returns the folder of a round's result page, relative to the take-home folder. The server does
  * not serve nested folders, so on a server it is a sibling of the take-home folder. */
-static const char *page_folder(const struct here *h, unsigned int round)
+static const char *page_folder(const struct meeting *h, unsigned int round)
 {
 	return host_name(h->is_hosted ? "../result-%u" : "vote-%u", round);
 }
 
 /* Copies one round's archive, and makes its page and result sheet.  The archive has everything, so
  * a page or a sheet that cannot be made is only reported. */
-static enum status publish(const struct here *h, const char *folder, unsigned int round,
+static enum status publish(const struct meeting *h, const char *folder, unsigned int round,
                            uint8_t print[static 32], struct fault *fault)
 {
 	char text[65], page[LIMIT_PATH_BYTES], sheet[LIMIT_PATH_BYTES];
 	struct election_dir dir;
 	enum status st;
 
-	here_locate(&dir, h, round);
+	meeting_locate(&dir, h, round);
 	if ((st = layout_fingerprint(print, &dir.work, fault)) != ST_OK)
 		return st;
 	hex_encode(text, print, 32);
@@ -206,7 +207,7 @@ static const char *minutes_name(unsigned int number, const char *extension)
 
 /* The minutes name members, so they stay outside the take-home folder.  Earlier minutes may have
  * been edited, and are kept.  The text file is enough, so a failure of the PDF is only reported. */
-static enum status write_minutes(struct here *h, struct fault *fault)
+static enum status write_minutes(struct meeting *h, struct fault *fault)
 {
 	const uint64_t now_min = clock_unix_min();
 	char path[LIMIT_PATH_BYTES], *text = NULL;
@@ -217,24 +218,24 @@ static enum status write_minutes(struct here *h, struct fault *fault)
 	enum status st = ST_NO_MEMORY;
 
 	if (f != NULL) {
-		const bool is_whole = here_minutes_text(f, h, now_min);
+		const bool is_whole = meeting_minutes_text(f, h, now_min);
 
 		st = fclose(f) == 0 && is_whole ? ST_EXISTS : ST_NO_MEMORY;
 	}
-	while (st == ST_EXISTS && number < HERE_ROUNDS)
+	while (st == ST_EXISTS && number < MEETING_ROUNDS)
 		if ((st = file_join(path, sizeof(path), h->papers, minutes_name(++number, "txt"))) == ST_OK)
 			st = file_write(path, text, len, FILE_NEW, FILE_PRIVATE);
 	free(text);
 	if (st != ST_OK)
 		return fault_set(fault, st, "the folder %s cannot be written", h->papers);
-	if (here_minutes_pdf(&pdf, &len, h, now_min, fault) != ST_OK ||
-	    here_paper(h, path, minutes_name(number, "pdf"), pdf, len, fault) != ST_OK)
+	if (meeting_minutes_pdf(&pdf, &len, h, now_min, fault) != ST_OK ||
+	    meeting_write_document(h, path, minutes_name(number, "pdf"), pdf, len, fault) != ST_OK)
 		chair_report(fault);
 	free(pdf);
 	return ST_OK;
 }
 
-static void put_links(FILE *f, const struct here *h, const char *folder, unsigned int round)
+static void put_links(FILE *f, const struct meeting *h, const char *folder, unsigned int round)
 {
 	static const struct { const char *ending, *text; } LINKS[] = {
 		{ "/index.html", WORDS("See the figures and check this vote") },
@@ -250,16 +251,16 @@ static void put_links(FILE *f, const struct here *h, const char *folder, unsigne
 		if (file_join(path, sizeof(path), folder, name) != ST_OK || !file_is_there(path))
 			continue;
 		(void)fprintf(f, "<li><a href=\"%s\">", name);
-		here_put_html(f, "span", talk_word(LINKS[i].text));
+		meeting_put_html(f, "span", talk_word(LINKS[i].text));
 		(void)fputs("</a>", f);
 	}
 	(void)fputs("</ul>\n", f);
 }
 
-static enum status write_front_page(const struct here *h, const char *folder)
+static enum status write_front_page(const struct meeting *h, const char *folder)
 {
-	const struct here_question *q[HERE_QUESTIONS];
-	const unsigned int count = here_list_decided(q, h);
+	const struct meeting_question *q[MEETING_QUESTIONS];
+	const unsigned int count = meeting_list_decided(q, h);
 	char path[LIMIT_PATH_BYTES], *text = NULL;
 	size_t len = 0;
 	FILE *f = open_memstream(&text, &len);
@@ -274,19 +275,21 @@ static enum status write_front_page(const struct here *h, const char *folder)
 	              "h2{font-size:1.15em;margin:1.4em 0 0}h3{font-size:1em}"
 	              "h3,p,ul{margin:.4em 0}</style>\n",
 	              words_spoken_here());
-	here_put_html(f, "title", h->title);
-	here_put_html(f, "h1", h->title);
-	here_put_html(f, "p", today());
-	here_put_html(f, "p", talk_word("These are the results of the meeting. You can check each "
+	meeting_put_html(f, "title", h->title);
+	meeting_put_html(f, "h1", h->title);
+	meeting_put_html(f, "p", today());
+	meeting_put_html(
+		f, "p",
+		talk_word("These are the results of the meeting. You can check each "
 	              "secret ballot yourself: open it, and compare its fingerprint with the one that "
 	              "was shown in the room. A show of hands cannot be checked this way."));
-	is_whole = here_offices_html(f, h);
+	is_whole = meeting_offices_html(f, h);
 	for (unsigned int i = 0; i < count; i++) {
 		(void)fputs(i == 0 ? "<hr>\n" : "", f);
-		here_put_html(f, "h2", q[i]->text);
-		here_put_html(f, "p", here_outcome(h, q[i]));
-		if (q[i]->round > 0 && here_successors(h, q[i]) != 0)
-			here_put_html(f, "p", here_successor_remark());
+		meeting_put_html(f, "h2", q[i]->text);
+		meeting_put_html(f, "p", meeting_outcome(h, q[i]));
+		if (q[i]->round > 0 && meeting_successors(h, q[i]) != 0)
+			meeting_put_html(f, "p", meeting_successor_remark());
 		if (q[i]->round > 0)
 			put_links(f, h, folder, q[i]->round);
 	}
@@ -299,16 +302,17 @@ static enum status write_front_page(const struct here *h, const char *folder)
 }
 
 /* Writes a printable one-page summary of the results and the election fingerprints. */
-static enum status write_take_home(const struct here *h, const char *folder,
-                                   uint8_t print[static HERE_QUESTIONS][32],
+static enum status write_take_home(const struct meeting *h, const char *folder,
+                                   uint8_t print[static MEETING_QUESTIONS][32],
                                    const unsigned int *round, unsigned int count,
                                    struct fault *fault)
 {
-	const struct here_question *q[HERE_QUESTIONS];
-	const unsigned int decided = here_list_decided(q, h);
-	struct print_answer said[HERE_QUESTIONS];
-	static char text[HERE_QUESTIONS][HERE_TEXT], answer[HERE_QUESTIONS][HERE_SAID];
-	char title[HERE_NAME];
+	const struct meeting_question *q[MEETING_QUESTIONS];
+	const unsigned int decided = meeting_list_decided(q, h);
+	struct print_answer said[MEETING_QUESTIONS];
+	static char text[MEETING_QUESTIONS][MEETING_TEXT],
+		answer[MEETING_QUESTIONS][MEETING_OUTCOME_BYTES];
+	char title[MEETING_NAME];
 	struct print_evening e = { .title = printable(title, sizeof(title), h->title), .day = today(),
 	                           .tag = words_spoken_here(), .said = said, .print = print,
 	                           .round = round, .prints_len = count };
@@ -319,8 +323,8 @@ static enum status write_take_home(const struct here *h, const char *folder,
 
 	for (unsigned int i = 0; i < decided; i++)
 		said[e.said_len++] = (struct print_answer){
-			printable(text[i], HERE_TEXT, q[i]->text),
-			printable(answer[i], HERE_SAID, here_outcome(h, q[i])) };
+			printable(text[i], MEETING_TEXT, q[i]->text),
+			printable(answer[i], MEETING_OUTCOME_BYTES, meeting_outcome(h, q[i])) };
 	if ((st = print_take_home(&bytes, &len, &e, PDF_A4, fault)) != ST_OK)
 		return st;
 	if ((st = file_join(path, sizeof(path), folder, "take-home.pdf")) == ST_OK)
@@ -329,17 +333,17 @@ static enum status write_take_home(const struct here *h, const char *folder,
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be written", folder);
 }
 
-static bool was_counted(const struct here *h, unsigned int round)
+static bool was_counted(const struct meeting *h, unsigned int round)
 {
 	for (unsigned int i = 0; i < h->questions; i++)
-		if (h->question[i].state == HERE_DONE && h->question[i].round == round)
+		if (h->question[i].state == MEETING_DONE && h->question[i].round == round)
 			return true;
 	return false;
 }
 
 static enum status write_prints(const char *folder, uint8_t (*print)[32], unsigned int count)
 {
-	char path[LIMIT_PATH_BYTES], text[HERE_QUESTIONS * 65 + 1] = "";
+	char path[LIMIT_PATH_BYTES], text[MEETING_QUESTIONS * 65 + 1] = "";
 	enum status st = file_join(path, sizeof(path), folder, PRINTS);
 
 	for (unsigned int i = 0; i < count; i++) {
@@ -366,29 +370,29 @@ static void say_folder(const char *folder)
 
 /* On a server, the take-home folder is the public results page. This returns its path in `folder`,
  * and empties it of anything that an interrupted attempt left. */
-static enum status clear_results(char folder[static LIMIT_PATH_BYTES], const struct here *h,
+static enum status clear_results(char folder[static LIMIT_PATH_BYTES], const struct meeting *h,
                                  struct fault *fault)
 {
 	const struct dir papers = dir_child(&h->dir.home, h->papers);
 
-	memcpy(folder, dir_path(&h->dir.home, HERE_RESULTS).text, LIMIT_PATH_BYTES);
+	memcpy(folder, dir_path(&h->dir.home, MEETING_RESULTS).text, LIMIT_PATH_BYTES);
 	(void)dir_remove(&papers, minutes_name(1, "txt"));
 	dir_empty(&h->dir.home, "results");
-	return dir_make(&h->dir.home, fault, HERE_RESULTS, FILE_PUBLIC);
+	return dir_make(&h->dir.home, fault, MEETING_RESULTS, FILE_PUBLIC);
 }
 
 /* Writes the minutes, and the folder that members take home. */
-static enum status publish_all(struct here *h, struct fault *fault)
+static enum status publish_all(struct meeting *h, struct fault *fault)
 {
-	uint8_t print[HERE_QUESTIONS][32];
-	unsigned int round[HERE_QUESTIONS], count = 0;
+	uint8_t print[MEETING_QUESTIONS][32];
+	unsigned int round[MEETING_QUESTIONS], count = 0;
 	char folder[LIMIT_PATH_BYTES];
 	enum status st = h->is_hosted ? clear_results(folder, h, fault) :
-	                 here_folder(h, folder, talk_word("To take home"), fault);
+	                 meeting_folder(h, folder, talk_word("To take home"), fault);
 
 	if (st == ST_OK)
 		st = write_minutes(h, fault);
-	for (unsigned int i = 1; i <= h->round && count < HERE_QUESTIONS && st == ST_OK; i++)
+	for (unsigned int i = 1; i <= h->round && count < MEETING_QUESTIONS && st == ST_OK; i++)
 		if (was_counted(h, i)) {
 			round[count] = i;
 			st = publish(h, folder, i, print[count++], fault);
@@ -411,23 +415,24 @@ static enum status publish_all(struct here *h, struct fault *fault)
 	return ST_OK;
 }
 
-enum status here_finish(struct here *h, bool *is_over, struct fault *fault)
+enum status meeting_finish(struct meeting *h, bool *is_over, struct fault *fault)
 {
 	enum status st = publish_all(h, fault);
 
 	h->is_committed = true;
 	if (st != ST_OK)
 		return st;
-	if (here_ready(h) > 0)
-		chair_say(TALK_WAIT, words_count(words_here(), "%u question has not been voted on.",
-		                                 "%u questions have not been voted on.", here_ready(h)),
-		          here_ready(h));
+	if (meeting_ready_count(h) > 0)
+		chair_say(TALK_WAIT,
+		          words_count(words_here(), "%u question has not been voted on.",
+		                      "%u questions have not been voted on.", meeting_ready_count(h)),
+		          meeting_ready_count(h));
 	if (!h->is_rehearsal && (st = chair_confirm(ASK_END_MEETING, fault)) != ST_OK)
 		return st == ST_AGAIN ? ST_OK : st;
 	*is_over = true;
-	here_post_end(h);
-	here_dismiss_members(h);
-	here_dismiss_phones(h);
-	here_end(h);
+	meeting_project_end(h);
+	meeting_dismiss_members(h);
+	meeting_dismiss_phones(h);
+	meeting_delete_state(h);
 	return ST_OK;
 }

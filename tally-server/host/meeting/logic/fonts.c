@@ -37,7 +37,7 @@ static bool has_font(const char *text, size_t len)
 	return st != ST_NOT_FOUND;
 }
 
-void here_make_printable(char *text)
+void meeting_make_printable(char *text)
 {
 	size_t left = strlen(text), len;
 	char *to = text;
@@ -54,14 +54,14 @@ void here_make_printable(char *text)
 	*to = '\0';
 }
 
-bool here_has_font(const char *text)
+bool meeting_has_font(const char *text)
 {
 	return has_font(text, strlen(text));
 }
 
-void here_check_font(const char *text)
+void meeting_check_font(const char *text)
 {
-	if (!here_has_font(text))
+	if (!meeting_has_font(text))
 		chair_say(TALK_WAIT, "This computer has no font for part of \"%s\", so printed documents "
 		          "will show a question mark there. Spell it differently, or install the font (for "
 		          "example fonts-noto-cjk).", text);

@@ -7,9 +7,9 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 
 /* Replaces each character that no installed font has with "?". */
-void here_make_printable(char *text);
-bool here_has_font(const char *text);
+void meeting_make_printable(char *text);
+bool meeting_has_font(const char *text);
 /* Warns the chair if the text has a character that no installed font can print. */
-void here_check_font(const char *text);
+void meeting_check_font(const char *text);
 
 #endif

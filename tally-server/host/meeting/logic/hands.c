@@ -11,8 +11,8 @@
 
 #include <string.h>
 
-static bool is_possible(const struct here *h, const struct here_question *q,
-                        const struct here_figures *f)
+static bool is_possible(const struct meeting *h, const struct meeting_question *q,
+                        const struct meeting_figures *f)
 {
 	const uint64_t voters = f->all < f->blank ? 0 : f->all - f->blank;
 	uint64_t sum = 0, largest = 0;
@@ -21,9 +21,9 @@ static bool is_possible(const struct here *h, const struct here_question *q,
 		sum += f->votes[i];
 		largest = f->votes[i] > largest ? f->votes[i] : largest;
 	}
-	if (f->all > here_out(h))
+	if (f->all > meeting_present_count(h))
 		chair_say(TALK_WAIT, "These figures need %u voters, but only %u can vote.",
-		          (unsigned int)f->all, here_out(h));
+		          (unsigned int)f->all, meeting_present_count(h));
 	else if (f->blank > f->all || largest > voters || sum > voters * q->seats || sum < voters)
 		chair_say(TALK_WAIT, "These figures do not add up. Each of the %u who took part either "
 		          "abstains or votes for 1 to %u different names.", (unsigned int)f->all, q->seats);
@@ -33,19 +33,19 @@ static bool is_possible(const struct here *h, const struct here_question *q,
 	return false;
 }
 
-bool here_needs_ballot(const struct here_question *q)
+bool meeting_needs_ballot(const struct meeting_question *q)
 {
-	return q->is_ranked || here_rules_decide(&q->rules) || q->by != HERE_HEADS;
+	return q->is_ranked || meeting_rules_decide(&q->rules) || q->by != MEETING_HEADS;
 }
 
-bool here_allows_hands(const struct here_question *q)
+bool meeting_allows_hands(const struct meeting_question *q)
 {
-	if (!here_needs_ballot(q))
+	if (!meeting_needs_ballot(q))
 		return true;
 	if (q->is_ranked)
 		chair_say(TALK_PLAIN, "A ranking needs a secret ballot. For a show of hands, change line 4 "
 		          "of the question.");
-	else if (here_rules_decide(&q->rules))
+	else if (meeting_rules_decide(&q->rules))
 		chair_say(TALK_PLAIN, "These rules need a secret ballot. For a show of hands, remove them "
 		                      "in line 8.");
 	else
@@ -54,23 +54,23 @@ bool here_allows_hands(const struct here_question *q)
 	return false;
 }
 
-enum status here_enter_hands(struct here *h, struct here_question *q,
-                             const struct here_figures *figures, struct fault *fault)
+enum status meeting_enter_hands(struct meeting *h, struct meeting_question *q,
+                                const struct meeting_figures *figures, struct fault *fault)
 {
-	struct here_figures f = *figures;
+	struct meeting_figures f = *figures;
 	enum status st;
 
-	if (!here_allows_hands(q) || !is_possible(h, q, &f))
+	if (!meeting_allows_hands(q) || !is_possible(h, q, &f))
 		return ST_OK;
 	for (unsigned int i = 0; i < q->names; i++)
 		chair_say(TALK_LIST, "%s: %u", q->name[i], (unsigned int)f.votes[i]);
 	chair_say(TALK_LIST, "%s: %u", talk_word("Abstentions"), (unsigned int)f.blank);
 	if ((st = chair_confirm(ASK_HANDS_RIGHT, fault)) != ST_OK)
 		return st == ST_AGAIN ? ST_OK : st;
-	if (q->state == HERE_DONE)
-		here_drop_waiting(h, q);
+	if (q->state == MEETING_DONE)
+		meeting_drop_waiting(h, q);
 	memset(q->seat, 0, sizeof(q->seat));
 	q->round = 0;      /* it may have had a secret ballot that was cancelled */
-	f.roll = here_cards(h);
-	return here_tell_hands(h, q, &f, fault);
+	f.roll = meeting_entitled_count(h);
+	return meeting_announce_hands(h, q, &f, fault);
 }

@@ -6,11 +6,12 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-bool here_needs_ballot(const struct here_question *q);
+bool meeting_needs_ballot(const struct meeting_question *q);
 /* False: the question needs a secret ballot, and the chair has been told why. */
-bool here_allows_hands(const struct here_question *q);
+bool meeting_allows_hands(const struct meeting_question *q);
 /* Records or corrects a show of hands, if the figures are possible and the chair confirms them. */
-MUST_USE enum status here_enter_hands(struct here *h, struct here_question *q,
-                                      const struct here_figures *figures, struct fault *fault);
+MUST_USE enum status meeting_enter_hands(struct meeting *h, struct meeting_question *q,
+                                         const struct meeting_figures *figures,
+                                         struct fault *fault);
 
 #endif

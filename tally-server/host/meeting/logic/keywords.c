@@ -6,7 +6,7 @@
 #include "common/desk/talk.h"
 #include "common/text/fold.h"
 
-bool here_is_word(const char *line, const char *word)
+bool meeting_is_word(const char *line, const char *word)
 {
 	return fold_is_same(line, word) || fold_is_same(line, talk_word(word));
 }
@@ -18,14 +18,14 @@ static bool is_among(const char *line, const char *const *words)
 	return *words != NULL;
 }
 
-bool here_is_yes(const char *line)
+bool meeting_is_yes(const char *line)
 {
-	return here_is_word(line, WORDS("Yes")) ||
+	return meeting_is_word(line, WORDS("Yes")) ||
 	       is_among(line, (const char *[]){ "y", "ja", "j", "sí", "si", "s", "oui", "o", NULL });
 }
 
-bool here_is_no(const char *line)
+bool meeting_is_no(const char *line)
 {
-	return here_is_word(line, WORDS("No")) ||
+	return meeting_is_word(line, WORDS("No")) ||
 	       is_among(line, (const char *[]){ "n", "nein", "non", NULL });
 }

@@ -6,10 +6,10 @@
 
 #include <stdbool.h>
 
-/* here_is_word accepts `word` in English or in the meeting's language. here_is_yes and here_is_no
- * also accept the German, French and Spanish words, and their first letters. */
-bool here_is_word(const char *line, const char *word);
-bool here_is_yes(const char *line);
-bool here_is_no(const char *line);
+/* meeting_is_word accepts `word` in English or in the meeting's language. meeting_is_yes and
+ * meeting_is_no also accept the German, French and Spanish words, and their first letters. */
+bool meeting_is_word(const char *line, const char *word);
+bool meeting_is_yes(const char *line);
+bool meeting_is_no(const char *line);
 
 #endif

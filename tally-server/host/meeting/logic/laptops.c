@@ -16,20 +16,20 @@
 
 enum { LOOKS = 60, LOOK_MS = 400 };
 
-enum status here_set_laptops(struct here *h, unsigned int count, const char *address,
-                             struct fault *fault)
+enum status meeting_set_laptops(struct meeting *h, unsigned int count, const char *address,
+                                struct fault *fault)
 {
 	struct in_addr ignored;
 
-	if (count > HERE_LAPTOPS || (count > 0 && inet_pton(AF_INET, address, &ignored) != 1))
+	if (count > MEETING_LAPTOPS || (count > 0 && inet_pton(AF_INET, address, &ignored) != 1))
 		return ST_AGAIN;
 	h->laptops = count;
 	(void)snprintf(h->address, sizeof(h->address), "%.*s", NETWORK_ADDRESS - 1, address);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
-enum status here_configure_kiosk(const struct here *h, const struct dir *folder,
-                                 unsigned int number, struct fault *fault)
+enum status meeting_configure_kiosk(const struct meeting *h, const struct dir *folder,
+                                    unsigned int number, struct fault *fault)
 {
 	return dir_put(folder, fault, "machine.ini",
 	               "[kiosk]\nnumber = %u\nmanifest = " LAYOUT_MANIFEST "\nfingerprint = %s\n"
@@ -39,7 +39,7 @@ enum status here_configure_kiosk(const struct here *h, const struct dir *folder,
 }
 
 /* The passphrase is stored beside the key, so that the kiosk starts without a prompt. */
-static enum status make_key(const struct here *h, const struct dir *folder, unsigned int number,
+static enum status make_key(const struct meeting *h, const struct dir *folder, unsigned int number,
                             struct fault *fault)
 {
 	struct passphrase p;
@@ -62,16 +62,18 @@ static enum status make_key(const struct here *h, const struct dir *folder, unsi
 	                       host_name("%s %u", talk_word("Laptop"), number + 1), tx, fault);
 }
 
-enum status here_make_laptops(struct here *h, struct fault *fault)
+enum status meeting_make_laptops(struct meeting *h, struct fault *fault)
 {
 	enum status st = ST_OK;
 
 	for (unsigned int i = 1; i <= h->laptops && st == ST_OK; i++) {
 		struct dir folder;
 
-		st = here_folder(h, folder.path, host_name("%s %u, %s %u", talk_word("Vote"), h->round,
-		                                           talk_word("machine"), i), fault);
-		if (st == ST_OK && (st = here_configure_kiosk(h, &folder, i, fault)) == ST_OK &&
+		st = meeting_folder(h, folder.path,
+		                    host_name("%s %u, %s %u", talk_word("Vote"), h->round,
+		                              talk_word("machine"), i),
+		                    fault);
+		if (st == ST_OK && (st = meeting_configure_kiosk(h, &folder, i, fault)) == ST_OK &&
 		    (st = dir_publish(&folder, fault, LAYOUT_MANIFEST, &h->dir.work, LAYOUT_MANIFEST)) ==
 		    ST_OK && (st = make_key(h, &folder, i, fault)) == ST_OK)
 			chair_view()->show_verbatim(folder.path);
@@ -85,18 +87,18 @@ enum status here_make_laptops(struct here *h, struct fault *fault)
 }
 
 /* Returns the device number of a laptop or gateway whose close-of-poll report is missing, or 0. */
-static unsigned int find_late(const struct here *h, struct fault *fault)
+static unsigned int find_late(const struct meeting *h, struct fault *fault)
 {
-	unsigned int late = h->origin[0] != '\0' ? HERE_GATEWAY : h->laptops;
+	unsigned int late = h->origin[0] != '\0' ? MEETING_GATEWAY : h->laptops;
 
 	if (conductor_refresh(h->conductor, fault) != ST_OK)
 		return late;
 	while (late > 0 && election_has_closed(h->conductor->chain.election, late))
-		late = late == HERE_GATEWAY ? h->laptops : late - 1;
+		late = late == MEETING_GATEWAY ? h->laptops : late - 1;
 	return late;
 }
 
-enum status here_await_laptops(const struct here *h, struct fault *fault)
+enum status meeting_await_laptops(const struct meeting *h, struct fault *fault)
 {
 	enum status st;
 
@@ -110,7 +112,7 @@ enum status here_await_laptops(const struct here *h, struct fault *fault)
 		}
 		if (late == 0)
 			return ST_OK;
-		if (late == HERE_GATEWAY)
+		if (late == MEETING_GATEWAY)
 			chair_say(TALK_WAIT, "The server for phones has not handed in its votes yet.");
 		else
 			chair_say(TALK_WAIT, "Laptop %u has not handed in its votes. Is it switched on and "

@@ -8,15 +8,15 @@
 
 /* Sets the number of further laptops, and this laptop's IPv4 address. ST_AGAIN: the address is
  * invalid, or there are too many laptops. */
-MUST_USE enum status here_set_laptops(struct here *h, unsigned int count, const char *address,
-                                      struct fault *fault);
+MUST_USE enum status meeting_set_laptops(struct meeting *h, unsigned int count, const char *address,
+                                         struct fault *fault);
 /* Writes the settings of this laptop's kiosk, which has number 0, or of a further one. */
-MUST_USE enum status here_configure_kiosk(const struct here *h, const struct dir *folder,
-                                          unsigned int number, struct fault *fault);
+MUST_USE enum status meeting_configure_kiosk(const struct meeting *h, const struct dir *folder,
+                                             unsigned int number, struct fault *fault);
 /* Admits each further laptop to the round, and writes its folder into h->papers. */
-MUST_USE enum status here_make_laptops(struct here *h, struct fault *fault);
+MUST_USE enum status meeting_make_laptops(struct meeting *h, struct fault *fault);
 /* After the close, waits until the further laptops and the gateway have sent their closing
  * reports, or the chair decides to count without them. */
-MUST_USE enum status here_await_laptops(const struct here *h, struct fault *fault);
+MUST_USE enum status meeting_await_laptops(const struct meeting *h, struct fault *fault);
 
 #endif

@@ -11,9 +11,8 @@
  * words, so that the count survives a restart.  Trustees may keep their keys on their phones
  * instead.
  *
- * cmd_meeting.c and the files terminal*.c are the terminal's view (chair.h), and the files web_*.c
- * are the browser's, on a server (docs/run/chair.md).  The other files hold the logic, and never
- * include them.  The logic's exported names begin with here_, after the command's earlier name.
+ * The folder terminal/ has the terminal's view (chair.h), and web/ has the browser's, on a server
+ * (docs/run/chair.md).  The logic never includes either.
  *
  * Invariant: no file holds the words or an unsealed meeting key.  Each answer is on disk before
  * the next question.
@@ -39,74 +38,75 @@
 #include <stdio.h>
 #include <sys/types.h>
 
-enum { HERE_TRUSTEES = HOST_NODES, HERE_THRESHOLD = 2 };
-enum { HERE_SAID = 2000, HERE_SUBJECT = 81 };   /* buffer sizes: an outcome, a short title */
-enum { HERE_VOTES_MIN = 3 };     /* fewer votes would reveal how people voted */
-enum { HERE_QUESTIONS = 60, HERE_MEMBERS = 2000, HERE_RESERVES = 5, HERE_LAPTOPS = 8 };
-#define HERE_CARDS "cards.pdf"
-#define HERE_PROJECTOR "projector.html"
-#define HERE_KEYS "trustee"              /* on a server: the automatic trustees' folder */
-#define HERE_RESULTS "results/result"   /* on a server: the public results page */
-enum { HERE_EVENTS = 16384, HERE_GATEWAY = 1000 };   /* the gateway's device number */
-enum { HERE_LABEL = 164, HERE_QUORUM = 1000000, HERE_ROUNDS = 1000, HERE_DECIMALS = 18 };
-enum { HERE_SEALED = 2 * (96 + SEAL_OVERHEAD_BYTES) };
+enum { MEETING_TRUSTEES = HOST_NODES, MEETING_THRESHOLD = 2 };
+enum { MEETING_OUTCOME_BYTES = 2000, MEETING_SUBJECT = 81 };   /* an outcome, a short title */
+enum { MEETING_VOTES_MIN = 3 };  /* fewer votes would reveal how people voted */
+enum { MEETING_QUESTIONS = 60, MEETING_MEMBERS = 2000, MEETING_RESERVES = 5, MEETING_LAPTOPS = 8 };
+#define MEETING_CARDS "cards.pdf"
+#define MEETING_PROJECTOR "projector.html"
+#define MEETING_KEYS "trustee"           /* on a server: the automatic trustees' folder */
+#define MEETING_RESULTS "results/result"   /* on a server: the public results page */
+enum { MEETING_EVENTS = 16384, MEETING_GATEWAY = 1000 };   /* the gateway's device number */
+enum { MEETING_LABEL = 164, MEETING_QUORUM = 1000000, MEETING_ROUNDS = 1000 };
+enum { MEETING_DECIMALS = 18 };
+enum { MEETING_SEALED = 2 * (96 + SEAL_OVERHEAD_BYTES) };
 
-enum here_state {
-	HERE_READY,        /* to be voted on */
-	HERE_OPEN,         /* its round is open */
-	HERE_DONE,
-	HERE_DROPPED
+enum meeting_question_state {
+	MEETING_READY,     /* to be voted on */
+	MEETING_OPEN,      /* its round is open */
+	MEETING_DONE,
+	MEETING_DROPPED
 };
 
 /* One vote per member, votes weighted by shares, or both counts, which must agree. */
-enum here_count_by { HERE_HEADS, HERE_SHARES, HERE_BOTH };
+enum meeting_count_by { MEETING_HEADS, MEETING_SHARES, MEETING_BOTH };
 
-enum here_seat { HERE_NONE, HERE_ELECTED, HERE_DECLINED };
+enum meeting_seat { MEETING_NO_SEAT, MEETING_ELECTED, MEETING_DECLINED };
 
-struct here_question {
-	char text[HERE_TEXT];
-	char name[HERE_OPTIONS][HERE_NAME];          /* the options: candidates or other choices */
+struct meeting_question {
+	char text[MEETING_TEXT];
+	char name[MEETING_OPTIONS][MEETING_NAME];    /* the options: candidates or other choices */
 	unsigned int names;
 	bool is_motion;                              /* the names are yes and no */
-	char candidate[HERE_NAME];                   /* the person that a motion elects, or "" */
+	char candidate[MEETING_NAME];                /* the person that a motion elects, or "" */
 	bool has_things;                             /* the options are not people, but places, dates
 	                                              * etc. */
 	unsigned int office;                         /* the earlier question whose seats this one fills,
 	                                              * counted from 1; 0: it fills its own */
 	bool is_runoff;
 	unsigned int amends;                         /* the motion that it amends, from 1; 0: none */
-	char wording[HERE_TEXT];                     /* that motion's text if this is carried */
+	char wording[MEETING_TEXT];                  /* that motion's text if this is carried */
 	bool is_ranked;                              /* members put the names in order */
 	unsigned int seats;
 	enum outcome_needed needed;
 	enum outcome_base base;
 	unsigned int quorum;                         /* the minimum number of ballots; 0: no quorum */
 	bool is_lot;                                 /* a tie is settled by lot, not by a run-off */
-	enum here_count_by by;
-	struct here_rules rules;
-	enum here_state state;
+	enum meeting_count_by by;
+	struct meeting_rules rules;
+	enum meeting_question_state state;
 	unsigned int round;                          /* its last round; 0: none, or a show of hands */
 	unsigned int out;                            /* members present or represented at that vote */
-	char said[HERE_SAID];                        /* its outcome in words; "" until it has one */
-	unsigned int more[HERE_OPTIONS];             /* for each option, how many others got more votes;
-	                                              * HERE_OPTIONS if it got none */
-	enum here_seat seat[HERE_OPTIONS];           /* each option's status after the count */
+	char said[MEETING_OUTCOME_BYTES];            /* its outcome in words; "" until it has one */
+	unsigned int more[MEETING_OPTIONS];          /* for each option, how many others got more votes;
+	                                              * MEETING_OPTIONS if it got none */
+	enum meeting_seat seat[MEETING_OPTIONS];     /* each option's status after the count */
 	bool is_chosen;                              /* selected for the next vote */
 };
 
-struct here_member {
-	char label[HERE_LABEL];                      /* name or number from the member list */
-	char by[HERE_NAME];                          /* the holder of their proxy; "": none */
+struct meeting_member {
+	char label[MEETING_LABEL];                   /* name or number from the member list */
+	char by[MEETING_NAME];                       /* the holder of their proxy; "": none */
 	unsigned int weight;                         /* shares; 1 where the list has none */
-	bool is_apart;                               /* barred from the current vote */
+	bool is_excluded;                            /* barred from the current vote */
 	bool is_absent;
 	bool is_blocked;                             /* was absent when that vote opened */
 };
 
 /* The kinds of event that are recorded for the minutes. Each comment gives the meaning of n[0],
- * n[1] and n[2] in struct here_event, then of its text. "Name" is an option's index, and "way of
+ * n[1] and n[2] in struct meeting_event, then of its text. "Name" is an option's index, and "way of
  * counting" tells a count by members from one by shares. Cards and names count from 0. */
-enum here_event_kind {
+enum meeting_event_kind {
 	EVENT_NOTE,          /* text */
 	EVENT_OPENED,        /* round */
 	EVENT_CANCELLED,     /* round */
@@ -117,7 +117,7 @@ enum here_event_kind {
 	EVENT_ATTENDANCE,    /* members entitled to vote, those present (0: not counted) */
 	EVENT_VOTES,         /* name, way of counting, votes */
 	EVENT_TOTAL,         /* abstentions, way of counting, votes needed (0: most votes win) */
-	EVENT_SEATED,        /* name, enum here_seated */
+	EVENT_SEATED,        /* name, enum meeting_seated */
 	EVENT_ACCEPTED,      /* name */
 	EVENT_DECLINED,      /* name */
 	EVENT_ROUND,         /* round of a ranked count, decimals, exhausted votes; text: each name's
@@ -127,19 +127,19 @@ enum here_event_kind {
 	EVENT_PRESENCE,      /* card, 1 if it is marked absent; only from the first vote on */
 	EVENT_KINDS
 };
-enum here_seated { SEATED_BY_VOTE, SEATED_AS_NEXT };
+enum meeting_seated { SEATED_BY_VOTE, SEATED_AS_NEXT };
 
-struct here_event {
-	enum here_event_kind kind;
+struct meeting_event {
+	enum meeting_event_kind kind;
 	unsigned int question;                       /* from 1; 0: none */
 	uint64_t n[3];
 	uint64_t minute;                             /* since 1970; 0: recorded without a time */
-	char text[HERE_TEXT];
+	char text[MEETING_TEXT];
 };
 
 /* A question's figures, counted either by members or by shares. */
-struct here_figures {
-	uint64_t votes[HERE_OPTIONS];
+struct meeting_figures {
+	uint64_t votes[MEETING_OPTIONS];
 	uint64_t blank, all, roll, largest;          /* abstentions, turnout, electorate, longest bar */
 	bool is_shares;
 	unsigned int decimals;
@@ -147,18 +147,18 @@ struct here_figures {
 
 struct hosted;
 
-struct here {
+struct meeting {
 	char from[LIMIT_PATH_BYTES];                 /* the directory where the command was typed */
-	char evening[LIMIT_PATH_BYTES];              /* the meeting's private folder */
+	char folder[LIMIT_PATH_BYTES];               /* the meeting's private folder */
 	struct election_dir dir;                     /* the current round's folders, or a
 	                                              * placeholder's */
-	char title[HERE_NAME];
-	char place[HERE_NAME], chair[HERE_NAME];     /* for the minutes; "": not given */
+	char title[MEETING_NAME];
+	char place[MEETING_NAME], chair[MEETING_NAME]; /* for the minutes; "": not given */
 	uint64_t begun_min, ended_min;               /* 0: not recorded */
-	char trustee[HERE_TRUSTEES][HERE_NAME];
-	char sealed[HERE_TRUSTEES][HERE_SEALED];     /* the sealed meeting keys, in hex */
-	unsigned int since[HERE_TRUSTEES];           /* trustee i serves in rounds after since[i] */
-	struct here_member member[HERE_MEMBERS];
+	char trustee[MEETING_TRUSTEES][MEETING_NAME];
+	char sealed[MEETING_TRUSTEES][MEETING_SEALED]; /* the sealed meeting keys, in hex */
+	unsigned int since[MEETING_TRUSTEES];        /* trustee i serves in rounds after since[i] */
+	struct meeting_member member[MEETING_MEMBERS];
 	unsigned int members;                        /* also the number of cards, without reserves */
 	unsigned int decimals;                       /* the decimal places of members' shares */
 	unsigned int reserves;                       /* cards that were taken from the reserve */
@@ -167,9 +167,9 @@ struct here {
 	bool has_cards;                              /* the cards' file has been written */
 	char papers[LIMIT_PATH_BYTES];               /* the folder of the documents; "": none yet */
 	unsigned int table;                          /* valid cards that nobody has collected */
-	struct here_question question[HERE_QUESTIONS];
+	struct meeting_question question[MEETING_QUESTIONS];
 	unsigned int questions;
-	struct here_event event[HERE_EVENTS];
+	struct meeting_event event[MEETING_EVENTS];
 	unsigned int events;
 	bool has_attendance;                         /* the chair has said who is present */
 	bool is_committed;                           /* the running command can no longer be undone */
@@ -178,7 +178,7 @@ struct here {
 	unsigned int listen_port;                    /* if not 0, overrides gateway_port in this run */
 	bool has_phone_trustees;                     /* keys are on phones; key, words and sealed are
 	                                              * empty */
-	char trustee_page[HERE_NAME];                /* the URL of the trustees' page; "": at origin */
+	char trustee_page[MEETING_NAME];             /* the URL of the trustees' page; "": at origin */
 	pid_t gateway;                               /* the gateway's process; 0: not running */
 	unsigned int round;                          /* the latest round that began; 0: none */
 	bool is_open;                                /* that round has not been counted yet */

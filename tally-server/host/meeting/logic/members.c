@@ -15,15 +15,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-bool here_add_member(struct here *h, const char *label, unsigned int weight)
+bool meeting_add_member(struct meeting *h, const char *label, unsigned int weight)
 {
-	struct here_member *m = &h->member[h->members];
-	const size_t len = strlen(label), take = text_fit(label, len, HERE_LABEL - 4);
+	struct meeting_member *m = &h->member[h->members];
+	const size_t len = strlen(label), take = text_fit(label, len, MEETING_LABEL - 4);
 
-	if (h->members == HERE_MEMBERS || label[0] == '\0')
+	if (h->members == MEETING_MEMBERS || label[0] == '\0')
 		return false;
-	*m = (struct here_member){ .weight = weight };
-	(void)snprintf(m->label, HERE_LABEL, "%.*s%s", (int)take, label, take < len ? "…" : "");
+	*m = (struct meeting_member){ .weight = weight };
+	(void)snprintf(m->label, MEETING_LABEL, "%.*s%s", (int)take, label, take < len ? "…" : "");
 	text_mask(m->label);
 	h->members++;
 	return true;
@@ -32,7 +32,8 @@ bool here_add_member(struct here *h, const char *label, unsigned int weight)
 /* --- reading --------------------------------------------------------------------------------- */
 
 /* A membership number follows the name, so that it is not taken for the number of the card. */
-bool here_enter_member(struct here *h, const char *name, const char *number, unsigned int weight)
+bool meeting_enter_member(struct meeting *h, const char *name, const char *number,
+                          unsigned int weight)
 {
 	char label[VOTERS_NAME_BYTES + VOTERS_NOTE_MAX + 4];
 
@@ -40,10 +41,10 @@ bool here_enter_member(struct here *h, const char *name, const char *number, uns
 	               name, number);
 	if (label[0] == '\0')
 		(void)snprintf(label, sizeof(label), "%s %u", talk_word("Member"), h->members + 1);
-	return here_add_member(h, label, weight);
+	return meeting_add_member(h, label, weight);
 }
 
-static enum status take_voters(struct here *h, const struct voters *v)
+static enum status take_voters(struct meeting *h, const struct voters *v)
 {
 	for (size_t i = 0; i < v->count; i++) {
 		const char *note = v->list[i].note;
@@ -52,24 +53,24 @@ static enum status take_voters(struct here *h, const struct voters *v)
 		voters_name(name, v, &v->list[i]);
 		if (name[0] == '\0' && note[0] == '\0' && v->table != NULL)
 			(void)emails_get(name, v, v->list[i].row);   /* "" if the row has no address */
-		if (!here_enter_member(h, name, note, v->list[i].weight))
+		if (!meeting_enter_member(h, name, note, v->list[i].weight))
 			return ST_LIMIT;
 		h->decimals = v->list[i].decimals;
 	}
 	return ST_OK;
 }
 
-enum status here_read_members(struct here *h, struct findings *found, const char *path,
-                              struct fault *fault)
+enum status meeting_read_members(struct meeting *h, struct findings *found, const char *path,
+                                 struct fault *fault)
 {
 	struct voters v;
 	enum status st = voters_read_members(&v, path, fault);
 
 	h->members = 0;
 	if (st == ST_OK && (st = take_voters(h, &v)) != ST_OK)
-		(void)fault_set(fault, st, "A meeting can have at most %d members.", HERE_MEMBERS);
-	else if (st == ST_OK && h->members < HERE_VOTES_MIN)
-		st = fault_set(fault, ST_RANGE, "This list has fewer than %d members.", HERE_VOTES_MIN);
+		(void)fault_set(fault, st, "A meeting can have at most %d members.", MEETING_MEMBERS);
+	else if (st == ST_OK && h->members < MEETING_VOTES_MIN)
+		st = fault_set(fault, ST_RANGE, "This list has fewer than %d members.", MEETING_VOTES_MIN);
 	*found = v.found;
 	voters_free(&v);
 	return st;
@@ -77,27 +78,27 @@ enum status here_read_members(struct here *h, struct findings *found, const char
 
 /* --- editing, searching and counting ---------------------------------------------------------- */
 
-void here_number_members(struct here *h, unsigned int count)
+void meeting_number_members(struct meeting *h, unsigned int count)
 {
 	for (unsigned int i = 1; i <= count; i++)
-		(void)here_add_member(h, host_name("%s %u", talk_word("Member"), i), 1);
+		(void)meeting_add_member(h, host_name("%s %u", talk_word("Member"), i), 1);
 }
 
-void here_remove_member(struct here *h, unsigned int card)
+void meeting_remove_member(struct meeting *h, unsigned int card)
 {
 	chair_say(TALK_OK, "%s gets no card.", h->member[card].label);
 	h->members--;
 	memmove(&h->member[card], &h->member[card + 1], (h->members - card) * sizeof(h->member[0]));
 }
 
-void here_ignore_shares(struct here *h)
+void meeting_ignore_shares(struct meeting *h)
 {
 	h->decimals = 0;
 	for (unsigned int i = 0; i < h->members; i++)
 		h->member[i].weight = 1;
 }
 
-bool here_parse_shares(uint32_t *shares, const struct here *h, const char *text)
+bool meeting_parse_shares(uint32_t *shares, const struct meeting *h, const char *text)
 {
 	unsigned int decimals;
 
@@ -111,7 +112,7 @@ bool here_parse_shares(uint32_t *shares, const struct here *h, const char *text)
 	return false;
 }
 
-enum here_match here_match_name(const char *name, const char *typed)
+enum meeting_match meeting_match_name(const char *name, const char *typed)
 {
 	char folded[FOLD_BYTES], words[FOLD_BYTES], padded[FOLD_BYTES + 2], *at = words;
 
@@ -122,7 +123,8 @@ enum here_match here_match_name(const char *name, const char *typed)
 	if (strcmp(folded, words) == 0)
 		return fold_is_same(name, typed) ? MATCH_EXACT : MATCH_WORDS;
 	(void)snprintf(padded, sizeof(padded), " %s ", folded);
-	for (const char *word = here_piece(&at, ' '); word != NULL; word = here_piece(&at, ' ')) {
+	for (const char *word = meeting_next_field(&at, ' '); word != NULL;
+	     word = meeting_next_field(&at, ' ')) {
 		(void)snprintf(folded, sizeof(folded), " %.*s ", FOLD_BYTES - 3, word);
 		if (strstr(padded, folded) == NULL)
 			return MATCH_NONE;
@@ -130,23 +132,23 @@ enum here_match here_match_name(const char *name, const char *typed)
 	return MATCH_PART;
 }
 
-unsigned int here_match_members(bool is_match[static HERE_MEMBERS], const struct here *h,
-                                const char *typed)
+unsigned int meeting_match_members(bool is_match[static MEETING_MEMBERS], const struct meeting *h,
+                                   const char *typed)
 {
-	enum here_match best = MATCH_PART;
+	enum meeting_match best = MATCH_PART;
 	unsigned int count = 0;
 
 	for (unsigned int i = 0; i < h->members; i++) {
-		const enum here_match match = here_match_name(h->member[i].label, typed);
+		const enum meeting_match match = meeting_match_name(h->member[i].label, typed);
 
 		best = match > best ? match : best;
 	}
 	for (unsigned int i = 0; i < h->members; i++)
-		count += is_match[i] = here_match_name(h->member[i].label, typed) == best;
+		count += is_match[i] = meeting_match_name(h->member[i].label, typed) == best;
 	return count;
 }
 
-bool here_has_shares(const struct here *h)
+bool meeting_has_shares(const struct meeting *h)
 {
 	for (unsigned int i = 0; i < h->members; i++)
 		if (h->member[i].weight != 1)
@@ -154,20 +156,20 @@ bool here_has_shares(const struct here *h)
 	return false;
 }
 
-unsigned int here_cards(const struct here *h)
+unsigned int meeting_entitled_count(const struct meeting *h)
 {
 	unsigned int apart = 0;
 
 	for (unsigned int i = 0; i < h->members; i++)
-		apart += h->member[i].is_apart;
+		apart += h->member[i].is_excluded;
 	return h->members - apart;
 }
 
-unsigned int here_out(const struct here *h)
+unsigned int meeting_present_count(const struct meeting *h)
 {
 	unsigned int all = 0;
 
 	for (unsigned int i = 0; i < h->members; i++)
-		all += !h->member[i].is_apart && !h->member[i].is_blocked;
+		all += !h->member[i].is_excluded && !h->member[i].is_blocked;
 	return h->table > all ? 0 : all - h->table;
 }

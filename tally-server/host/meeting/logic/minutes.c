@@ -32,9 +32,9 @@ enum { LABEL_COLUMNS = 44, NAMES_BYTES = 1800, DATE = 10, DATE_AND_TIME = 16 };
 /* Items are numbered in the order in which they happened, which is not that of the agenda. */
 struct outline {
 	FILE *f;
-	const struct here *h;
+	const struct meeting *h;
 	char day[CLOCK_TEXT_BYTES];
-	unsigned int items, item[HERE_QUESTIONS];   /* items so far; last item of each question */
+	unsigned int items, item[MEETING_QUESTIONS];   /* items so far; last item of each question */
 };
 
 __attribute__((format(printf, 3, 4)))
@@ -74,32 +74,33 @@ static const char *format_time(const struct outline *o, uint64_t minute)
 	return host_name("%s", strncmp(text, o->day, DATE) == 0 ? text + DATE + 1 : text);
 }
 
-static void put_heading(struct outline *o, const struct here_question *q)
+static void put_heading(struct outline *o, const struct meeting_question *q)
 {
-	const struct here *h = o->h;
+	const struct meeting *h = o->h;
 
 	put(o->f, HEADING, "%u. %s", o->item[q - h->question] = ++o->items, q->text);
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
-		if (e->kind == EVENT_REWORDED && e->question == here_number(h, q))
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_REWORDED && e->question == meeting_question_number(h, q))
 			put(o->f, TEXT, WORDS("Earlier wording: %s"), e->text);
 	if (q->amends != 0)
 		put(o->f, TEXT, "%s", q->rules.details[0].description);
 }
 
 /* Returns the event that opened the result's round or, for a show of hands, the result itself. */
-static const struct here_event *find_opening(const struct here *h, const struct here_event *result)
+static const struct meeting_event *find_opening(const struct meeting *h,
+                                                const struct meeting_event *result)
 {
-	const struct here_event *opened = result;
+	const struct meeting_event *opened = result;
 
-	for (const struct here_event *e = h->event; e < result; e++)
+	for (const struct meeting_event *e = h->event; e < result; e++)
 		if (e->kind == EVENT_OPENED && e->n[0] == result->n[0])
 			opened = e;
 	return opened;
 }
 
-static void put_times(const struct outline *o, const struct here_event *result)
+static void put_times(const struct outline *o, const struct meeting_event *result)
 {
-	const struct here_event *opened = find_opening(o->h, result);
+	const struct meeting_event *opened = find_opening(o->h, result);
 
 	if (opened != result && opened->minute != 0)
 		put(o->f, TEXT, WORDS("Opened at %s, counted at %s."), format_time(o, opened->minute),
@@ -110,14 +111,14 @@ static void put_times(const struct outline *o, const struct here_event *result)
 
 /* Lists every proxy that was in force at some time between the opening of the vote and its
  * result. */
-static void put_proxies(FILE *f, const struct here *h, const struct here_event *result)
+static void put_proxies(FILE *f, const struct meeting *h, const struct meeting_event *result)
 {
-	const struct here_event *opened = find_opening(h, result);
+	const struct meeting_event *opened = find_opening(h, result);
 
-	for (const struct here_event *e = h->event; e < result; e++) {
+	for (const struct meeting_event *e = h->event; e < result; e++) {
 		bool is_in_force = e->kind == EVENT_PROXY && e->text[0] != '\0';
 
-		for (const struct here_event *later = e + 1; is_in_force && later < opened; later++)
+		for (const struct meeting_event *later = e + 1; is_in_force && later < opened; later++)
 			is_in_force = later->kind != EVENT_PROXY || later->n[0] != e->n[0];
 		if (is_in_force)
 			put(f, TEXT, WORDS("%s held the card of %s as a proxy."), e->text,
@@ -125,11 +126,11 @@ static void put_proxies(FILE *f, const struct here *h, const struct here_event *
 	}
 }
 
-static void put_attendance(FILE *f, const struct here_question *q, const struct here_event *e,
+static void put_attendance(FILE *f, const struct meeting_question *q, const struct meeting_event *e,
                            uint64_t ballots)
 {
 	if (!q->is_motion && !q->has_things && q->rules.budget == 0)
-		put_number(f, talk_word("Seats"), here_rules_seats(&q->rules, q->seats, q->names), 0);
+		put_number(f, talk_word("Seats"), meeting_rules_seats(&q->rules, q->seats, q->names), 0);
 	put_number(f, talk_word("Members entitled to vote"), e->n[0], 0);
 	if (e->n[1] > 0)
 		put_number(f, talk_word("Present or represented"), e->n[1], 0);
@@ -141,10 +142,10 @@ static void put_attendance(FILE *f, const struct here_question *q, const struct 
 		           talk_word("Quorum (not reached)"), q->quorum, 0);
 }
 
-static void put_figure(FILE *f, const struct here *h, const struct here_event *e)
+static void put_figure(FILE *f, const struct meeting *h, const struct meeting_event *e)
 {
-	const struct here_question *q = &h->question[e->question - 1];
-	const bool is_shares = q->by == HERE_SHARES || e->n[1] == 1;
+	const struct meeting_question *q = &h->question[e->question - 1];
+	const bool is_shares = q->by == MEETING_SHARES || e->n[1] == 1;
 	const unsigned int decimals = is_shares ? h->decimals : 0;
 
 	if (e->kind == EVENT_TOTAL) {
@@ -159,7 +160,7 @@ static void put_figure(FILE *f, const struct here *h, const struct here_event *e
 	put_number(f, q->name[e->n[0]], e->n[2], decimals);
 }
 
-static void put_round(FILE *f, const struct here_question *q, const struct here_event *e)
+static void put_round(FILE *f, const struct meeting_question *q, const struct meeting_event *e)
 {
 	const unsigned int decimals = (unsigned int)e->n[1];
 	const char *at = e->text;
@@ -177,40 +178,40 @@ static void put_round(FILE *f, const struct here_question *q, const struct here_
 		put_number(f, talk_word("Exhausted"), e->n[2], decimals);
 }
 
-static bool is_corrected(const struct here *h, const struct here_event *result)
+static bool is_corrected(const struct meeting *h, const struct meeting_event *result)
 {
-	for (const struct here_event *e = result + 1; e < h->event + h->events; e++)
+	for (const struct meeting_event *e = result + 1; e < h->event + h->events; e++)
 		if (e->kind == EVENT_RESULT && e->question == result->question)
 			return true;
 	return false;
 }
 
 /* The bold line is the outcome that stands, and not the count that a refusal has overtaken. */
-static void put_refusal(FILE *f, const struct here *h, const struct here_event *result)
+static void put_refusal(FILE *f, const struct meeting *h, const struct meeting_event *result)
 {
-	const struct here_question *q = &h->question[result->question - 1];
+	const struct meeting_question *q = &h->question[result->question - 1];
 
 	put(f, TEXT, WORDS("Before the refusal that is recorded below: %.*s"), (int)result->n[2],
 	    q->said);
-	put(f, STRONG, "%s", here_outcome(h, q));
-	if (q->round > 0 && here_successors(h, q) != 0)
-		put(f, TEXT, "%s", here_successor_remark());
+	put(f, STRONG, "%s", meeting_outcome(h, q));
+	if (q->round > 0 && meeting_successors(h, q) != 0)
+		put(f, TEXT, "%s", meeting_successor_remark());
 }
 
-static void put_result(struct outline *o, const struct here_event *result)
+static void put_result(struct outline *o, const struct meeting_event *result)
 {
 	FILE *f = o->f;
-	const struct here *h = o->h;
-	const struct here_question *q = &h->question[result->question - 1];
-	const struct here_event *e = result + 1, *end = h->event + h->events;
+	const struct meeting *h = o->h;
+	const struct meeting_question *q = &h->question[result->question - 1];
+	const struct meeting_event *e = result + 1, *end = h->event + h->events;
 	const bool is_void = is_corrected(h, result);
 
 	put_heading(o, q);
 	if (result->n[0] == 0)
-		put(f, TEXT, WORDS("Show of hands. Rule: %s."), here_rule(q));
+		put(f, TEXT, WORDS("Show of hands. Rule: %s."), meeting_majority_text(q));
 	else
 		put(f, TEXT, WORDS("Secret ballot, stored in vote-%u.kalpis. Rule: %s."),
-		    (unsigned int)result->n[0], here_rule(q));
+		    (unsigned int)result->n[0], meeting_majority_text(q));
 	if (result->text[0] != '\0')
 		put(f, TEXT, WORDS("Fingerprint: %s"), result->text);
 	put_times(o, result);
@@ -229,7 +230,7 @@ static void put_result(struct outline *o, const struct here_event *result)
 			put(f, TEXT, "%s", e->text);
 	if (is_void)
 		put(f, STRONG, WORDS("These figures were wrong. They are corrected below."));
-	else if (here_decliners(q) != 0)
+	else if (meeting_decliners(q) != 0)
 		put_refusal(f, h, result);
 	else
 		put(f, STRONG, "%.*s", (int)result->n[2], q->said);
@@ -238,11 +239,11 @@ static void put_result(struct outline *o, const struct here_event *result)
 /* --- the meeting ----------------------------------------------------------------------------- */
 
 /* Writes the sentence that describes an event. Returns false if the event needs no sentence. */
-static bool describe(char out[static 2 * HERE_TEXT], const struct outline *o,
-                     const struct here_event *e)
+static bool describe(char out[static 2 * MEETING_TEXT], const struct outline *o,
+                     const struct meeting_event *e)
 {
 	const unsigned int index = e->question == 0 ? 0 : e->question - 1, n = (unsigned int)e->n[0];
-	const size_t size = (size_t)2 * HERE_TEXT;
+	const size_t size = (size_t)2 * MEETING_TEXT;
 	const char *format = NULL;
 
 	out[0] = '\0';
@@ -261,13 +262,14 @@ static bool describe(char out[static 2 * HERE_TEXT], const struct outline *o,
 	else if (e->kind == EVENT_SEATED && e->n[1] == SEATED_AS_NEXT)
 		format = talk_word("%s took a seat as the next by votes (item %u).");
 	if (format != NULL)
-		(void)snprintf(out, size, format, here_person(&o->h->question[index], n), o->item[index]);
+		(void)snprintf(out, size, format, meeting_person(&o->h->question[index], n),
+		               o->item[index]);
 	return out[0] != '\0';
 }
 
-static void put_event(struct outline *o, const struct here_event *e)
+static void put_event(struct outline *o, const struct meeting_event *e)
 {
-	char text[2 * HERE_TEXT];
+	char text[2 * MEETING_TEXT];
 
 	if (e->kind == EVENT_RESULT)
 		put_result(o, e);
@@ -277,25 +279,25 @@ static void put_event(struct outline *o, const struct here_event *e)
 }
 
 /* Did the member arrive or leave after the first vote began? */
-static bool has_moved(const struct here *h, unsigned int card)
+static bool has_moved(const struct meeting *h, unsigned int card)
 {
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
 		if (e->kind == EVENT_PRESENCE && e->n[0] == card)
 			return true;
 	return false;
 }
 
-static bool has_attended(const struct here *h, unsigned int card)
+static bool has_attended(const struct meeting *h, unsigned int card)
 {
 	return !h->member[card].is_absent || has_moved(h, card);
 }
 
 /* Did a proxy hold the member's card at the end, or at the count of some vote? */
-static bool was_represented(const struct here *h, unsigned int card)
+static bool was_represented(const struct meeting *h, unsigned int card)
 {
 	bool is_held = false;
 
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
 		if (e->kind == EVENT_PROXY && e->n[0] == card)
 			is_held = e->text[0] != '\0';
 		else if (e->kind == EVENT_RESULT && is_held)
@@ -304,9 +306,9 @@ static bool was_represented(const struct here *h, unsigned int card)
 }
 
 /* Is the attendance known? It is not if the chair first entered it after the first vote. */
-static bool knows_attendance(const struct here *h)
+static bool knows_attendance(const struct meeting *h)
 {
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
 		if (e->kind == EVENT_ATTENDANCE)
 			return e->n[1] > 0;
 	return h->has_attendance;
@@ -314,7 +316,7 @@ static bool knows_attendance(const struct here *h)
 
 /* Writes the section on attendance. Names are known only if the chair has said who is absent, and
  * not just how many. */
-static void put_attendees(FILE *f, const struct here *h)
+static void put_attendees(FILE *f, const struct meeting *h)
 {
 	unsigned int attended = 0, listed = 0;
 	int len = 0;   /* of the paragraph, which must fit the buffer in `draw` */
@@ -345,13 +347,13 @@ static void put_attendees(FILE *f, const struct here *h)
 
 /* Writes the item for a question without a result event. Earlier releases stored only the
  * outcome. */
-static void put_unrecorded(struct outline *o, const struct here_question *q)
+static void put_unrecorded(struct outline *o, const struct meeting_question *q)
 {
 	FILE *f = o->f;
-	const struct here *h = o->h;
+	const struct meeting *h = o->h;
 
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
-		if (e->kind == EVENT_RESULT && e->question == here_number(h, q))
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_RESULT && e->question == meeting_question_number(h, q))
 			return;
 	put_heading(o, q);
 	if (h->is_single) {
@@ -359,35 +361,36 @@ static void put_unrecorded(struct outline *o, const struct here_question *q)
 		return;
 	}
 	if (q->round == 0)
-		put(f, TEXT, WORDS("Show of hands. Rule: %s."), here_rule(q));
+		put(f, TEXT, WORDS("Show of hands. Rule: %s."), meeting_majority_text(q));
 	else
 		put(f, TEXT, WORDS("Secret ballot, stored in vote-%u.kalpis. Rule: %s."), q->round,
-		    here_rule(q));
+		    meeting_majority_text(q));
 	put_number(f, talk_word("Present or represented"), q->out, 0);
 	put(f, STRONG, "%s", q->said);
 }
 
-static void put_office(FILE *f, const struct here *h, const struct here_question *office)
+static void put_office(FILE *f, const struct meeting *h, const struct meeting_question *office)
 {
-	const unsigned int open = here_open_seats(h, office);
+	const unsigned int open = meeting_open_seats(h, office);
 
 	put(f, STRONG, "%s", office->text);
-	for (const struct here_question *q = office; q < h->question + h->questions; q++)
-		for (unsigned int i = 0; here_office(h, q) == office && i < q->names; i++)
-			if (q->seat[i] == HERE_ELECTED && here_person(q, i)[0] != '\0')
-				put_row(f, here_person(q, i), here_has_accepted(h, q, i) ? talk_word("accepted") :
-				        talk_word("acceptance not recorded"));
+	for (const struct meeting_question *q = office; q < h->question + h->questions; q++)
+		for (unsigned int i = 0; meeting_office(h, q) == office && i < q->names; i++)
+			if (q->seat[i] == MEETING_ELECTED && meeting_person(q, i)[0] != '\0')
+				put_row(f, meeting_person(q, i),
+				        meeting_has_accepted(h, q, i) ? talk_word("accepted") :
+				                                        talk_word("acceptance not recorded"));
 	if (open > 0)
 		put(f, TEXT, words_count(words_here(), "%u seat remains open.", "%u seats remain open.",
 		                         open), open);
 }
 
-static void put_offices(FILE *f, const struct here *h)
+static void put_offices(FILE *f, const struct meeting *h)
 {
 	unsigned int offices = 0;
 
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++) {
-		if (h->is_single || q->state != HERE_DONE || q->office != 0 || !here_elects(q))
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
+		if (h->is_single || q->state != MEETING_DONE || q->office != 0 || !meeting_elects(q))
 			continue;
 		if (offices++ == 0)
 			put(f, HEADING, WORDS("Elected at the end of the meeting"));
@@ -395,14 +398,15 @@ static void put_offices(FILE *f, const struct here *h)
 	}
 }
 
-static void put_unvoted(FILE *f, const struct here *h, enum here_state state, const char *heading)
+static void put_unvoted(FILE *f, const struct meeting *h, enum meeting_question_state state,
+                        const char *heading)
 {
 	unsigned int count = 0;
 
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++) {
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
 		/* A run-off that a refusal made needless was never a matter for the members. */
-		if (q->state != state || (state == HERE_DROPPED && q->office != 0 && q->round == 0 &&
-		                          here_open_seats(h, here_office(h, q)) == 0))
+		if (q->state != state || (state == MEETING_DROPPED && q->office != 0 && q->round == 0 &&
+		                          meeting_open_seats(h, meeting_office(h, q)) == 0))
 			continue;
 		if (count++ == 0)
 			put(f, HEADING, "%s", heading);
@@ -412,9 +416,9 @@ static void put_unvoted(FILE *f, const struct here *h, enum here_state state, co
 
 static void put_occasion(const struct outline *o)
 {
-	const struct here *h = o->h;
+	const struct meeting *h = o->h;
 
-	if (h->is_hosted && here_is_practice(h))
+	if (h->is_hosted && meeting_is_practice(h))
 		put(o->f, STRONG, WORDS("REHEARSAL: this is not an election."));
 	if (h->place[0] != '\0')
 		put(o->f, TEXT, WORDS("Place: %s"), h->place);
@@ -430,8 +434,8 @@ static void put_occasion(const struct outline *o)
 static void put_outline(struct outline *o, uint64_t now_min)
 {
 	FILE *f = o->f;
-	const struct here *h = o->h;
-	const struct here_event *first = here_first_vote(h);
+	const struct meeting *h = o->h;
+	const struct meeting_event *first = meeting_first_vote(h);
 	const bool has_start = first != NULL && first->minute != 0;
 	char now[CLOCK_TEXT_BYTES];
 
@@ -444,9 +448,9 @@ static void put_outline(struct outline *o, uint64_t now_min)
 	if (has_start)
 		put(f, TEXT, WORDS("The first vote was at %s."), format_time(o, first->minute));
 	put(f, TEXT, WORDS("These minutes were written on %s."), now);
-	if (here_has_server_key(h))
+	if (meeting_has_server_key(h))
 		put(f, TEXT, WORDS("The server %s held the key, so its operator could have read how "
-		                   "members voted."), here_host(h));
+		                   "members voted."), meeting_host(h));
 	else
 		put(f, TEXT, WORDS("The trustees at the end of the meeting were %s, %s and %s."),
 		    h->trustee[0], h->trustee[1], h->trustee[2]);
@@ -456,20 +460,20 @@ static void put_outline(struct outline *o, uint64_t now_min)
 		put(f, TEXT, WORDS("Anybody can check the secret ballots at %s/result/"), h->origin);
 	if (!h->is_single)
 		put_attendees(f, h);
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
-		if (q->state == HERE_DONE)
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->state == MEETING_DONE)
 			put_unrecorded(o, q);
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
 		put_event(o, e);
-	put_unvoted(f, h, HERE_READY, talk_word("On the agenda, but not voted on"));
-	put_unvoted(f, h, HERE_DROPPED, talk_word("Taken off the agenda"));
+	put_unvoted(f, h, MEETING_READY, talk_word("On the agenda, but not voted on"));
+	put_unvoted(f, h, MEETING_DROPPED, talk_word("Taken off the agenda"));
 	put_offices(f, h);
 	(void)fprintf(f, "%c\n", SIGNATURES);
 }
 
 /* Returns the outline, which the caller frees, or NULL if memory runs out. If now_min is 0, it
  * contains only the list of elected people. */
-static char *make_outline(const struct here *h, uint64_t now_min)
+static char *make_outline(const struct meeting *h, uint64_t now_min)
 {
 	char *text = NULL;
 	size_t len = 0;
@@ -489,12 +493,12 @@ static char *make_outline(const struct here *h, uint64_t now_min)
 
 /* --- rendering ------------------------------------------------------------------------------- */
 
-bool here_minutes_text(FILE *f, const struct here *h, uint64_t now_min)
+bool meeting_minutes_text(FILE *f, const struct meeting *h, uint64_t now_min)
 {
 	char *outline = make_outline(h, now_min), *at = outline, *line;
 
-	while ((line = here_piece(&at, '\n')) != NULL && line[0] != '\0') {
-		char *value = line + 1, *label = here_piece(&value, '\t');
+	while ((line = meeting_next_field(&at, '\n')) != NULL && line[0] != '\0') {
+		char *value = line + 1, *label = meeting_next_field(&value, '\t');
 		const size_t wide = text_width(label, strlen(label));
 
 		if (line[0] == SIGNATURES)
@@ -511,15 +515,18 @@ bool here_minutes_text(FILE *f, const struct here *h, uint64_t now_min)
 	return line != NULL;
 }
 
-bool here_offices_html(FILE *f, const struct here *h)
+bool meeting_offices_html(FILE *f, const struct meeting *h)
 {
 	char *outline = make_outline(h, 0), *at = outline, *line;
 
-	while ((line = here_piece(&at, '\n')) != NULL && line[0] != '\0') {
+	while ((line = meeting_next_field(&at, '\n')) != NULL && line[0] != '\0') {
 		char *value = line + 1;
 
-		here_put_html(f, line[0] == HEADING ? "h2" : line[0] == STRONG ? "h3" : "p",
-		              here_piece(&value, '\t'));
+		meeting_put_html(f,
+		                 line[0] == HEADING ? "h2" :
+		                 line[0] == STRONG  ? "h3" :
+		                                      "p",
+		                 meeting_next_field(&value, '\t'));
 	}
 	free(outline);
 	return line != NULL;
@@ -547,11 +554,11 @@ static void draw(struct pdf *p, void *outline)
 	char before = TITLE;
 
 	for (const char *at = outline; *at != '\0'; before = *at, at += strcspn(at, "\n") + 1) {
-		char line[HERE_SAID + HERE_TEXT], *value = line, *label;
+		char line[MEETING_OUTCOME_BYTES + MEETING_TEXT], *value = line, *label;
 
 		(void)snprintf(line, sizeof(line), "%.*s", (int)strcspn(at + 1, "\n"), at + 1);
-		label = here_piece(&value, '\t');
-		here_make_printable(label);
+		label = meeting_next_field(&value, '\t');
+		meeting_make_printable(label);
 		if (*at == HEADING || (*at == STRONG && at[strcspn(at, "\n") + 1] == ROW))
 			pdf_need(p, measure_block(at));
 		if (*at == ROW && before != ROW)
@@ -570,17 +577,17 @@ static void draw(struct pdf *p, void *outline)
 	}
 }
 
-enum status here_minutes_pdf(uint8_t **out, size_t *len, const struct here *h, uint64_t now_min,
-                             struct fault *fault)
+enum status meeting_minutes_pdf(uint8_t **out, size_t *len, const struct meeting *h,
+                                uint64_t now_min, struct fault *fault)
 {
-	char *outline = make_outline(h, now_min), title[HERE_NAME];
+	char *outline = make_outline(h, now_min), title[MEETING_NAME];
 	enum status st;
 
 	*out = NULL;
 	if (outline == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	memcpy(title, h->title, sizeof(title));
-	here_make_printable(title);
+	meeting_make_printable(title);
 	st = pdf_make(out, len, &(struct pdf_about){ .size = PDF_A4, .title = title, .foot = title,
 	                                             .language = words_spoken_here() },
 	              draw, outline, fault);

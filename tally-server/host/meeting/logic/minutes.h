@@ -7,11 +7,11 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 
 /* Writes the minutes as plain text. Returns false if memory runs out. */
-bool here_minutes_text(FILE *f, const struct here *h, uint64_t now_min);
+bool meeting_minutes_text(FILE *f, const struct meeting *h, uint64_t now_min);
 /* Writes the list of elected people as HTML. Returns false if memory runs out. */
-bool here_offices_html(FILE *f, const struct here *h);
+bool meeting_offices_html(FILE *f, const struct meeting *h);
 /* Renders the minutes as a PDF, which the caller frees. */
-MUST_USE enum status here_minutes_pdf(uint8_t **out, size_t *len, const struct here *h,
-                                      uint64_t now_min, struct fault *fault);
+MUST_USE enum status meeting_minutes_pdf(uint8_t **out, size_t *len, const struct meeting *h,
+                                         uint64_t now_min, struct fault *fault);
 
 #endif

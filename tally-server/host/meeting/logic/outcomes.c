@@ -10,29 +10,29 @@
 
 #include <string.h>
 
-enum { OUTCOME_BYTES = 5 * HERE_SAID };
+enum { OUTCOME_BYTES = 5 * MEETING_OUTCOME_BYTES };
 
 /* Returns the position of q's last result in the record, from 1. Earlier releases recorded none. */
-static unsigned int find_result(const struct here *h, const struct here_question *q)
+static unsigned int find_result(const struct meeting *h, const struct meeting_question *q)
 {
 	unsigned int at = h->events;
 
 	while (at > 0 && (h->event[at - 1].kind != EVENT_RESULT ||
-	                  h->event[at - 1].question != here_number(h, q)))
+	                  h->event[at - 1].question != meeting_question_number(h, q)))
 		at--;
 	return at;
 }
 
-unsigned int here_list_decided(const struct here_question *out[static HERE_QUESTIONS],
-                               const struct here *h)
+unsigned int meeting_list_decided(const struct meeting_question *out[static MEETING_QUESTIONS],
+                                  const struct meeting *h)
 {
-	unsigned int position[HERE_QUESTIONS], count = 0;
+	unsigned int position[MEETING_QUESTIONS], count = 0;
 
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++) {
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
 		const unsigned int own = find_result(h, q);
 		unsigned int at = count;
 
-		if (q->state != HERE_DONE)
+		if (q->state != MEETING_DONE)
 			continue;
 		for (; at > 0 && position[at - 1] > own; at--) {
 			position[at] = position[at - 1];
@@ -45,27 +45,27 @@ unsigned int here_list_decided(const struct here_question *out[static HERE_QUEST
 	return count;
 }
 
-uint32_t here_decliners(const struct here_question *q)
+uint32_t meeting_decliners(const struct meeting_question *q)
 {
 	uint32_t names = 0;
 
 	for (unsigned int i = 0; i < q->names; i++)
-		names |= (uint32_t)(q->seat[i] == HERE_DECLINED) << i;
+		names |= (uint32_t)(q->seat[i] == MEETING_DECLINED) << i;
 	return names;
 }
 
-uint32_t here_successors(const struct here *h, const struct here_question *q)
+uint32_t meeting_successors(const struct meeting *h, const struct meeting_question *q)
 {
 	uint32_t names = 0;
 
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
-		if (e->kind == EVENT_SEATED && e->question == here_number(h, q) &&
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_SEATED && e->question == meeting_question_number(h, q) &&
 		    e->n[1] == SEATED_AS_NEXT)
 			names |= 1u << e->n[0];
-	return names & here_holders(q);
+	return names & meeting_seat_holders(q);
 }
 
-const char *here_successor_remark(void)
+const char *meeting_successor_remark(void)
 {
 	return talk_word("The page that checks this ballot shows only the count, so it does not list "
 	                 "those who moved up as elected.");
@@ -83,39 +83,40 @@ static void append(char *text, size_t size, const char *between, const char *for
 	(void)snprintf(text + len, size - len, format, names);
 }
 
-void here_name_holders(char out[static HERE_HOLDERS], const struct here *h,
-                       const struct here_question *q, uint32_t joining, uint32_t leaving)
+void meeting_name_holders(char out[static MEETING_HOLDERS], const struct meeting *h,
+                          const struct meeting_question *q, uint32_t joining, uint32_t leaving)
 {
-	char names[HERE_SAID];
+	char names[MEETING_OUTCOME_BYTES];
 
 	out[0] = '\0';
-	for (const struct here_question *v = h->question; v < h->question + h->questions; v++)
-		if (here_office(h, v) == here_office(h, q)) {
-			here_join_names(names, v, v == q ? (here_holders(v) | joining) & ~leaving :
-			                                   here_holders(v));
-			append(out, HERE_HOLDERS, ", ", "%s", names);
+	for (const struct meeting_question *v = h->question; v < h->question + h->questions; v++)
+		if (meeting_office(h, v) == meeting_office(h, q)) {
+			meeting_join_names(names, v,
+			                   v == q ? (meeting_seat_holders(v) | joining) & ~leaving :
+			                            meeting_seat_holders(v));
+			append(out, MEETING_HOLDERS, ", ", "%s", names);
 		}
 }
 
-const char *here_outcome(const struct here *h, const struct here_question *q)
+const char *meeting_outcome(const struct meeting *h, const struct meeting_question *q)
 {
 	static char text[OUTCOME_BYTES];
-	const struct here_question *office = here_office(h, q);
-	const unsigned int open = here_open_seats(h, office);
-	char holders[HERE_HOLDERS], names[HERE_SAID];
+	const struct meeting_question *office = meeting_office(h, q);
+	const unsigned int open = meeting_open_seats(h, office);
+	char holders[MEETING_HOLDERS], names[MEETING_OUTCOME_BYTES];
 	bool has_later_winners = false;
 
-	for (const struct here_question *v = q + 1; v < h->question + h->questions; v++)
-		has_later_winners |= here_office(h, v) == office && here_holders(v) != 0;
-	if (!has_later_winners && here_decliners(q) == 0)
+	for (const struct meeting_question *v = q + 1; v < h->question + h->questions; v++)
+		has_later_winners |= meeting_office(h, v) == office && meeting_seat_holders(v) != 0;
+	if (!has_later_winners && meeting_decliners(q) == 0)
 		return q->said;
-	here_name_holders(holders, h, q, 0, 0);
+	meeting_name_holders(holders, h, q, 0, 0);
 	text[0] = '\0';
 	append(text, sizeof(text), " ", has_later_winners ?
 	       talk_word("Elected after a further vote: %s.") : talk_word("Elected: %s."), holders);
-	here_join_names(names, q, here_decliners(q));
+	meeting_join_names(names, q, meeting_decliners(q));
 	append(text, sizeof(text), " ", talk_word("Declined: %s."), names);
-	here_join_names(names, q, here_successors(h, q));
+	meeting_join_names(names, q, meeting_successors(h, q));
 	append(text, sizeof(text), " ", talk_word("Moved up after the count: %s."), names);
 	(void)snprintf(names, sizeof(names), words_count(words_here(), "%u seat remains open.",
 	                                                 "%u seats remain open.", open), open);

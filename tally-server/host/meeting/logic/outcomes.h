@@ -6,21 +6,21 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-enum { HERE_HOLDERS = 2 * HERE_SAID };
+enum { MEETING_HOLDERS = 2 * MEETING_OUTCOME_BYTES };
 
 /* Fills `out` with the decided questions in the order of their counts, and returns their number. */
-unsigned int here_list_decided(const struct here_question *out[static HERE_QUESTIONS],
-                               const struct here *h);
+unsigned int meeting_list_decided(const struct meeting_question *out[static MEETING_QUESTIONS],
+                                  const struct meeting *h);
 /* The outcome of a decided question in words. After a refusal or a further vote, it says who holds
  * the seats, and otherwise it is q->said. The text is valid until the next call. */
-const char *here_outcome(const struct here *h, const struct here_question *q);
+const char *meeting_outcome(const struct meeting *h, const struct meeting_question *q);
 /* Lists who holds the seats of q's office, and also the names `joining` of q, but not `leaving`. */
-void here_name_holders(char out[static HERE_HOLDERS], const struct here *h,
-                       const struct here_question *q, uint32_t joining, uint32_t leaving);
+void meeting_name_holders(char out[static MEETING_HOLDERS], const struct meeting *h,
+                          const struct meeting_question *q, uint32_t joining, uint32_t leaving);
 /* Bit masks of q's names: those who declined a seat, and those who got one without a vote. */
-uint32_t here_decliners(const struct here_question *q);
-uint32_t here_successors(const struct here *h, const struct here_question *q);
+uint32_t meeting_decliners(const struct meeting_question *q);
+uint32_t meeting_successors(const struct meeting *h, const struct meeting_question *q);
 /* Explains why verifiers do not list successors. */
-const char *here_successor_remark(void);
+const char *meeting_successor_remark(void);
 
 #endif

@@ -4,7 +4,7 @@
  * The meeting's folder holds their tokens, their public-key files, and the gateway's folders
  * `public` and `inbox`. Each round runs in its own folder (conductor.h).
  *
- * Invariant: no trustee has a task after here_release_phones.
+ * Invariant: no trustee has a task after meeting_release_phones.
  */
 #include "tally-server/host/meeting/logic/phone_trustees.h"
 
@@ -31,19 +31,20 @@ enum { LOOK_MS = 100, NAME_AFTER_MS = 3000, ADVISE_AFTER_MS = 10000, GOODBYE_MS 
 struct board {
 	const char *phase;
 	bool has_chain;                      /* phones are to follow the round's chain */
-	enum task task[HERE_TRUSTEES];
+	enum task task[MEETING_TRUSTEES];
 };
 
 /* The trustees' public-key files are copied to the meeting's folder once all three have compared
  * their keys. */
-bool here_has_phone_keys(const struct here *h)
+bool meeting_has_phone_keys(const struct meeting *h)
 {
-	return dir_has(&h->dir.home, layout_name(TRUSTEE_CARD, HERE_TRUSTEES - 1).text);
+	return dir_has(&h->dir.home, layout_name(TRUSTEE_CARD, MEETING_TRUSTEES - 1).text);
 }
 
 /* --- the gateway's files --------------------------------------------------------------------- */
 
-static enum status publish_state(const struct here *h, const struct board *b, struct fault *fault)
+static enum status publish_state(const struct meeting *h, const struct board *b,
+                                 struct fault *fault)
 {
 	const struct election *e = b->has_chain ? h->conductor->chain.election : NULL;
 	struct draft d;
@@ -56,7 +57,7 @@ static enum status publish_state(const struct here *h, const struct board *b, st
 	put_json_text(d.f, e == NULL ? NULL : h->conductor->fingerprint);
 	(void)fputs(", \"proposal\": ", d.f);
 	put_json_text(d.f, e == NULL ? NULL : proposal_pending(h->conductor));
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++) {
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++) {
 		(void)fputs(i == 0 ? ", \"trustees\": [{\"name\": " : ", {\"name\": ", d.f);
 		put_json_text(d.f, h->trustee[i]);
 		(void)fprintf(d.f, ", \"task\": \"%s\"", conductor_task_name(b->task[i]));
@@ -67,7 +68,7 @@ static enum status publish_state(const struct here *h, const struct board *b, st
 	return draft_save(&d, &h->dir.public, "state", FILE_PUBLIC, fault);
 }
 
-enum status here_publish_for_phones(const struct here *h, struct fault *fault)
+enum status meeting_publish_for_phones(const struct meeting *h, struct fault *fault)
 {
 	const struct board idle = { .phase = "meeting" };
 	enum status st;
@@ -85,7 +86,7 @@ enum status here_publish_for_phones(const struct here *h, struct fault *fault)
 
 /* Publishes the chain for the trustees' phones, exporting it again if it does not have `ballots`
  * ballots. An export may lag behind the node's count, so call this repeatedly. */
-void here_show_phones_the_ballots(const struct here *h, unsigned long ballots)
+void meeting_show_phones_the_ballots(const struct meeting *h, unsigned long ballots)
 {
 	const struct board b = { .phase = "meeting", .has_chain = true };
 	struct state_summary shown = { .live = 0 };
@@ -100,12 +101,12 @@ void here_show_phones_the_ballots(const struct here *h, unsigned long ballots)
 		(void)publish_state(h, &b, &ignored);
 }
 
-void here_dismiss_phones(const struct here *h)
+void meeting_dismiss_phones(const struct meeting *h)
 {
 	const struct board over = { .phase = "final", .task = { TASK_DONE, TASK_DONE, TASK_DONE } };
 	struct fault ignored;
 
-	if (h->has_phone_trustees && here_has_phone_keys(h) &&
+	if (h->has_phone_trustees && meeting_has_phone_keys(h) &&
 	    publish_state(h, &over, &ignored) == ST_OK)
 		(void)usleep(GOODBYE_MS * 1000);   /* let phones see this before the gateway stops */
 }
@@ -113,7 +114,7 @@ void here_dismiss_phones(const struct here *h)
 /* --- waiting --------------------------------------------------------------------------------- */
 
 /* Shows trustee i's invitation link. ST_AGAIN: the trustee did not scan it. */
-static enum status show_invitation(const struct here *h, unsigned int i, struct fault *fault)
+static enum status show_invitation(const struct meeting *h, unsigned int i, struct fault *fault)
 {
 	char link[DIR_TEXT];
 	const struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO, .subject = link,
@@ -138,7 +139,7 @@ static trustee_set assign_tasks(struct board *b, const struct conductor *c)
 
 	if (e != NULL)
 		due_of(&due, e);
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++) {
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++) {
 		b->task[i] = due.act == DUE_MIX && !has_proposal && trustee_in(due.by, i + 1) ?
 		             TASK_DECRYPT : conductor_task(c, i);
 		if (has_proposal && (b->task[i] != TASK_APPROVE || proposal_is_approved(c)))
@@ -148,12 +149,12 @@ static trustee_set assign_tasks(struct board *b, const struct conductor *c)
 	return awaited;
 }
 
-static void name_awaited(const struct here *h, trustee_set awaited)
+static void name_awaited(const struct meeting *h, trustee_set awaited)
 {
-	char names[HERE_TRUSTEES * (HERE_NAME + 2)];
+	char names[MEETING_TRUSTEES * (MEETING_NAME + 2)];
 	size_t len = 0;
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		if (trustee_in(awaited, i + 1))
 			len += (size_t)snprintf(names + len, sizeof(names) - len, "%s%s", len > 0 ? ", " : "",
 			                        h->trustee[i]);
@@ -162,12 +163,12 @@ static void name_awaited(const struct here *h, trustee_set awaited)
 
 /* Tells the chair about each objecting trustee who is not yet in `named`. Returns all who
  * object. */
-static trustee_set name_objectors(const struct here *h, trustee_set named)
+static trustee_set name_objectors(const struct meeting *h, trustee_set named)
 {
 	struct objection objection;
 	trustee_set objectors = 0;
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++) {
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++) {
 		if (!objection_find(&objection, &h->dir, i))
 			continue;
 		objectors |= trustee_bit(i + 1);
@@ -179,9 +180,9 @@ static trustee_set name_objectors(const struct here *h, trustee_set named)
 }
 
 /* Asks whether to keep waiting for the phones. ST_AGAIN: the chair stops waiting. */
-static enum status ask_chair(const struct here *h, struct fault *fault)
+static enum status ask_chair(const struct meeting *h, struct fault *fault)
 {
-	const struct chair_choices choices = here_offer_trustees(h, CHAIR_YES_OR_NO);
+	const struct chair_choices choices = meeting_offer_trustees(h, CHAIR_YES_OR_NO);
 	unsigned int answer;
 	enum status st;
 
@@ -197,15 +198,15 @@ static enum status ask_chair(const struct here *h, struct fault *fault)
 	return st == ST_AGAIN ? ST_OK : st;
 }
 
-static struct board current_board(const struct here *h)
+static struct board current_board(const struct meeting *h)
 {
-	return (struct board){ .phase = here_has_phone_keys(h) ? "meeting" : "keys",
+	return (struct board){ .phase = meeting_has_phone_keys(h) ? "meeting" : "keys",
 	                       .has_chain = true };
 }
 
 /* Phones finish most tasks by themselves within NAME_AFTER_MS, so the chair is only told of longer
  * waits. */
-enum status here_await_phones(const struct here *h, struct phone_wait *w, struct fault *fault)
+enum status meeting_await_phones(const struct meeting *h, struct phone_wait *w, struct fault *fault)
 {
 	struct pollfd chair = { .fd = chair_view()->descriptor, .events = POLLIN };
 	struct board b = current_board(h);
@@ -233,21 +234,21 @@ enum status here_await_phones(const struct here *h, struct phone_wait *w, struct
 	return st;
 }
 
-void here_release_phones(const struct here *h)
+void meeting_release_phones(const struct meeting *h)
 {
 	const struct board idle = current_board(h);
 	struct fault ignored;   /* the next wait publishes the state again */
 
 	if (!h->has_phone_trustees)
 		return;
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		objection_drop(&h->dir, i);
 	(void)publish_state(h, &idle, &ignored);
 }
 
 /* --- invitations ----------------------------------------------------------------------------- */
 
-enum status here_invite_phones(const struct here *h, struct fault *fault)
+enum status meeting_invite_phones(const struct meeting *h, struct fault *fault)
 {
 	const struct board asking = { .phase = "keys", .task = { TASK_CARD, TASK_CARD, TASK_CARD } };
 	char token[64];
@@ -256,18 +257,18 @@ enum status here_invite_phones(const struct here *h, struct fault *fault)
 	if (!h->has_phone_trustees)
 		return ST_OK;
 	dir_empty(&h->dir.inbox, ".");
-	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++) {
+	for (unsigned int i = 0; i < MEETING_TRUSTEES && st == ST_OK; i++) {
 		const struct layout_name name = layout_name(TRUSTEE_TOKEN, i);
 
 		if (!dir_get(&h->dir.home, token, sizeof(token), name.text))
-			return fault_set(fault, ST_IO, "the folder %s cannot be read", h->evening);
+			return fault_set(fault, ST_IO, "the folder %s cannot be read", h->folder);
 		st = dir_put(&h->dir.work, fault, name.text, "%s", token);
 	}
 	/* The first step publishes the invitations to which the QR codes lead. */
-	if (st == ST_OK && !here_has_phone_keys(h) &&
+	if (st == ST_OK && !meeting_has_phone_keys(h) &&
 	    (st = conductor_step(h->conductor, fault)) == ST_OK &&
 	    (st = publish_state(h, &asking, fault)) == ST_OK) {
-		for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 			if ((st = show_invitation(h, i, fault)) != ST_OK)
 				return st;
 		chair_say(TALK_PLAIN, "The trustees now follow the steps on their phones. At the end they "
@@ -276,7 +277,7 @@ enum status here_invite_phones(const struct here *h, struct fault *fault)
 	return st;
 }
 
-bool here_has_own_page(const struct here *h)
+bool meeting_has_own_page(const struct meeting *h)
 {
 	const size_t len = strlen(h->origin);
 
@@ -284,47 +285,48 @@ bool here_has_own_page(const struct here *h)
 	                                      strchr("/?", h->trustee_page[len]) != NULL);
 }
 
-enum status here_refuse_phone_trustees(struct fault *fault)
+enum status meeting_refuse_phone_trustees(struct fault *fault)
 {
 	(void)fault_set(fault, ST_USAGE, "trustees can use their phones only at an HTTPS address");
 	fault_next(fault, "Give the meeting an address first, with --address or with phones.");
 	return ST_USAGE;
 }
 
-enum status here_use_phone_trustees(struct here *h, const char *page, struct fault *fault)
+enum status meeting_use_phone_trustees(struct meeting *h, const char *page, struct fault *fault)
 {
 	if (h->origin[0] == '\0')
-		return here_refuse_phone_trustees(fault);
+		return meeting_refuse_phone_trustees(fault);
 	if (page[0] != '\0' && (strncmp(page, "https://", 8) != 0 || strpbrk(page, " #") != NULL ||
 	                        text_check(page, strlen(page), sizeof(h->trustee_page) - 1) != ST_OK))
 		return fault_set(fault, ST_USAGE, "the page's address must begin with https://, and have "
 		                 "at most %zu characters", sizeof(h->trustee_page) - 1);
 	h->has_phone_trustees = true;
 	(void)snprintf(h->trustee_page, sizeof(h->trustee_page), "%s", page);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
 /* To register, the phones sign a placeholder election that never opens. They do so only after their
  * owners have compared the keys. */
-enum status here_enrol_phones(struct here *h, struct fault *fault)
+enum status meeting_enrol_phones(struct meeting *h, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES && st == ST_OK; i++)
 		st = invitation_make_token(&h->dir.home, i, fault);
-	if (st != ST_OK || (st = here_serve_placeholder(h, fault)) != ST_OK ||
-	    (st = here_define_placeholder(h, true, fault)) != ST_OK)
+	if (st != ST_OK || (st = meeting_serve_placeholder(h, fault)) != ST_OK ||
+	    (st = meeting_define_placeholder(h, true, fault)) != ST_OK)
 		return st;
-	here_note(h, "%s, %s and %s kept their trustees' keys on their own phones.", h->trustee[0],
-	          h->trustee[1], h->trustee[2]);
-	if (here_has_own_page(h))
-		here_note(h, "Their page came from the meeting's own address, so whoever set up the "
-		          "computer could have changed it to get the keys.");
+	meeting_note(h, "%s, %s and %s kept their trustees' keys on their own phones.", h->trustee[0],
+	             h->trustee[1], h->trustee[2]);
+	if (meeting_has_own_page(h))
+		meeting_note(h, "Their page came from the meeting's own address, so whoever set up the "
+		                "computer could have changed it to get the keys.");
 	else
-		here_note(h, "Their page came from %s. The voters' page came from the meeting's computer.",
-		          h->trustee_page);
-	st = here_save(h, fault);
-	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++)
+		meeting_note(h,
+		             "Their page came from %s. The voters' page came from the meeting's computer.",
+		             h->trustee_page);
+	st = meeting_save(h, fault);
+	for (unsigned int i = 0; i < MEETING_TRUSTEES && st == ST_OK; i++)
 		st = dir_publish(&h->dir.home, fault, layout_name(TRUSTEE_CARD, i).text, &h->dir.work,
 		                 layout_name(TRUSTEE_CARD, i).text);
 	if (st == ST_OK)
@@ -334,12 +336,12 @@ enum status here_enrol_phones(struct here *h, struct fault *fault)
 
 /* A phone works only with the trustees whose keys it has compared, so all three must register
  * again. */
-enum status here_forget_trustees(struct here *h, bool uses_computer, struct fault *fault)
+enum status meeting_forget_trustees(struct meeting *h, bool uses_computer, struct fault *fault)
 {
 	enum status st;
 
 	h->is_committed = true;
-	for (unsigned int i = HERE_TRUSTEES; i-- > 0;) {
+	for (unsigned int i = MEETING_TRUSTEES; i-- > 0;) {
 		(void)dir_remove(&h->dir.home, layout_name(TRUSTEE_CARD, i).text);
 		(void)dir_remove(&h->dir.home, layout_name(TRUSTEE_TOKEN, i).text);
 		h->trustee[i][0] = '\0';
@@ -348,8 +350,8 @@ enum status here_forget_trustees(struct here *h, bool uses_computer, struct faul
 	dir_empty(&h->dir.public, ".");
 	if (uses_computer) {
 		h->has_phone_trustees = false;
-		here_note(h, "From here on, the trustees' keys were kept on the meeting's computer.");
-		here_show_warning(h);
+		meeting_note(h, "From here on, the trustees' keys were kept on the meeting's computer.");
+		meeting_show_warning(h);
 	}
-	return (st = here_save(h, fault)) == ST_OK ? here_serve_placeholder(h, fault) : st;
+	return (st = meeting_save(h, fault)) == ST_OK ? meeting_serve_placeholder(h, fault) : st;
 }

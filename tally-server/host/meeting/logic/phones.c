@@ -37,12 +37,12 @@ enum { RESULTS_SHOWN = 20 };
 /* On a server the gateway runs as another user, so its key has a passphrase of its own. */
 #define GATEWAY_PASSPHRASE "gateway-pass"
 
-bool here_is_practice(const struct here *h)
+bool meeting_is_practice(const struct meeting *h)
 {
 	return h->is_rehearsal || strncmp(h->origin, "http://", strlen("http://")) == 0;
 }
 
-static unsigned int port_of(const struct here *h)
+static unsigned int port_of(const struct meeting *h)
 {
 	return h->listen_port != 0 ? h->listen_port :
 	       h->gateway_port != 0 ? h->gateway_port : DEFAULT_PORT;
@@ -63,11 +63,11 @@ static bool hash_file(uint8_t out[static HASH256_BYTES], const struct dir *d, co
 }
 
 /* The fingerprints of the cancelled rounds, as the items of a JSON array. */
-static void put_cancelled(FILE *f, const struct here *h, const struct dir *home)
+static void put_cancelled(FILE *f, const struct meeting *h, const struct dir *home)
 {
 	const char *comma = "";
 
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++) {
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++) {
 		char name[64], digits[2 * HASH256_BYTES + 1];
 		uint8_t fingerprint[HASH256_BYTES];
 
@@ -83,21 +83,21 @@ static void put_cancelled(FILE *f, const struct here *h, const struct dir *home)
 }
 
 /* The outcomes, newest first, as the items of a JSON array. */
-static void put_results(FILE *f, const struct here *h)
+static void put_results(FILE *f, const struct meeting *h)
 {
-	const struct here_question *q[HERE_QUESTIONS];
-	const unsigned int count = here_list_decided(q, h);
+	const struct meeting_question *q[MEETING_QUESTIONS];
+	const unsigned int count = meeting_list_decided(q, h);
 
 	for (unsigned int i = 1; i <= count && i <= RESULTS_SHOWN; i++) {
 		(void)fputs(i > 1 ? ", {\"question\": " : "{\"question\": ", f);
 		put_json_text(f, q[count - i]->text);
 		(void)fputs(", \"outcome\": ", f);
-		put_json_text(f, here_outcome(h, q[count - i]));
+		put_json_text(f, meeting_outcome(h, q[count - i]));
 		(void)fputc('}', f);
 	}
 }
 
-static enum status publish(const struct here *h, const char *state, struct fault *fault)
+static enum status publish(const struct meeting *h, const char *state, struct fault *fault)
 {
 	const char *folder = h->is_hosted ? "status" : PHONES_FOLDER;
 	struct draft draft;
@@ -106,7 +106,7 @@ static enum status publish(const struct here *h, const char *state, struct fault
 
 	if (h->origin[0] == '\0')
 		return ST_OK;
-	if ((st = dir_open(&home, h->evening, fault)) != ST_OK ||
+	if ((st = dir_open(&home, h->folder, fault)) != ST_OK ||
 	    (st = dir_make(&home, fault, folder, FILE_PRIVATE)) != ST_OK ||
 	    (st = draft_open(&draft, fault)) != ST_OK)
 		return st;
@@ -119,13 +119,13 @@ static enum status publish(const struct here *h, const char *state, struct fault
 	                  h->is_hosted ? FILE_PUBLIC : FILE_PRIVATE, fault);
 }
 
-enum status here_tell_members(const struct here *h, struct fault *fault)
+enum status meeting_tell_members(const struct meeting *h, struct fault *fault)
 {
 	return publish(h, h->is_open ? "voting" : "waiting", fault);
 }
 
 /* A server goes on serving this state, so only a laptop waits for the phones to ask. */
-void here_dismiss_members(const struct here *h)
+void meeting_dismiss_members(const struct meeting *h)
 {
 	struct fault ignored;   /* phones then report that the meeting does not answer */
 
@@ -136,7 +136,7 @@ void here_dismiss_members(const struct here *h)
 
 /* --- the gateway ----------------------------------------------------------------------------- */
 
-void here_stop_gateway(struct here *h)
+void meeting_stop_gateway(struct meeting *h)
 {
 	if (h->gateway > 0 && kill(h->gateway, SIGTERM) == 0)
 		(void)waitpid(h->gateway, NULL, 0);
@@ -156,7 +156,8 @@ static bool is_listening(const struct dir *work)
 
 /* Writes the gateway's files on a server. gateway.ini comes last, because the gateway reloads when
  * it changes. */
-static enum status configure_gateway(const struct here *h, const char *print, struct fault *fault)
+static enum status configure_gateway(const struct meeting *h, const char *print,
+                                     struct fault *fault)
 {
 	const struct dir *work = &h->dir.work, *to = &h->dir.gateway;
 	struct draft d;
@@ -170,30 +171,30 @@ static enum status configure_gateway(const struct here *h, const char *print, st
 		return st;
 	(void)fprintf(d.f, "[gateway]\nnumber = %d\nmanifest = " LAYOUT_MANIFEST "\nfingerprint = %s\n"
 	              "data = ../gateway-data\ndiscard_waiting = 1\n[http]\nsocket = %s\n"
-	              "status = ../status\nresult = ../" HERE_RESULTS "\n[trustees]\n"
+	              "status = ../status\nresult = ../" MEETING_RESULTS "\n[trustees]\n"
 	              "public = ../public\ninbox = ../inbox\n",
-	              HERE_GATEWAY, print, h->hosted->socket);
+	              MEETING_GATEWAY, print, h->hosted->socket);
 	return draft_save(&d, to, "gateway.ini", FILE_PUBLIC, fault);
 }
 
-static enum status start_gateway(struct here *h, struct fault *fault)
+static enum status start_gateway(struct meeting *h, struct fault *fault)
 {
 	char print[65], text[512];
 	enum status st;
 
 	if (h->origin[0] == '\0')
 		return ST_OK;
-	here_stop_gateway(h);
+	meeting_stop_gateway(h);
 	if ((st = layout_fingerprint_hex(print, &h->dir.work, fault)) != ST_OK ||
-	    (st = here_publish_for_phones(h, fault)) != ST_OK ||
-	    (st = here_tell_members(h, fault)) != ST_OK)
+	    (st = meeting_publish_for_phones(h, fault)) != ST_OK ||
+	    (st = meeting_tell_members(h, fault)) != ST_OK)
 		return st;
 	if (h->hosted != NULL)
 		return configure_gateway(h, print, fault);
 	(void)snprintf(text, sizeof(text), "[gateway]\nnumber = %d\nmanifest = manifest.json\n"
 	               "fingerprint = %s\nkey = gateway/gateway.key\npassphrase_file = pass\n"
 	               "data = gateway/data\n[http]\nport = %u\nstatus = ../" PHONES_FOLDER "\n%s",
-	               HERE_GATEWAY, print, port_of(h),
+	               MEETING_GATEWAY, print, port_of(h),
 	               h->has_phone_trustees ? "[trustees]\npublic = ../public\ninbox = ../inbox\n" :
 	                                       "");
 	if ((st = dir_put(&h->dir.work, fault, "gateway.ini", "%s", text)) != ST_OK)
@@ -212,7 +213,7 @@ static enum status start_gateway(struct here *h, struct fault *fault)
 	return program_explain(&h->dir.work, "gateway.log", "voter-gateway", 0, fault);
 }
 
-enum status here_revive_gateway(struct here *h, struct fault *fault)
+enum status meeting_restart_gateway(struct meeting *h, struct fault *fault)
 {
 	if (h->gateway > 0 && waitpid(h->gateway, NULL, WNOHANG) == 0)
 		return ST_OK;
@@ -220,7 +221,7 @@ enum status here_revive_gateway(struct here *h, struct fault *fault)
 	return start_gateway(h, fault);
 }
 
-static enum status make_key(const struct here *h, struct fault *fault)
+static enum status make_key(const struct meeting *h, struct fault *fault)
 {
 	const char *passphrase = h->is_hosted ? GATEWAY_PASSPHRASE : LAYOUT_PASSPHRASE;
 
@@ -231,14 +232,14 @@ static enum status make_key(const struct here *h, struct fault *fault)
 	return fault->st;
 }
 
-enum status here_admit_gateway(struct here *h, struct fault *fault)
+enum status meeting_admit_gateway(struct meeting *h, struct fault *fault)
 {
 	enum status st;
 
 	if (h->origin[0] == '\0')
 		return ST_OK;
 	if ((st = make_key(h, fault)) != ST_OK ||
-	    (st = officials_admit(h->conductor, HERE_GATEWAY, "gateway/gateway.pub", h->origin,
+	    (st = officials_admit(h->conductor, MEETING_GATEWAY, "gateway/gateway.pub", h->origin,
 	                          "gateway.tx", fault)) != ST_OK)
 		return st;
 	return start_gateway(h, fault);
@@ -246,28 +247,28 @@ enum status here_admit_gateway(struct here *h, struct fault *fault)
 
 /* --- before the first round ------------------------------------------------------------------ */
 
-static enum status make_folder(struct here *h, struct fault *fault)
+static enum status make_folder(struct meeting *h, struct fault *fault)
 {
 	enum status st = ST_EXISTS;
 
-	here_locate(&h->dir, h, 0);
-	for (unsigned int i = 1; i <= HERE_ROUNDS && st == ST_EXISTS; i++) {
+	meeting_locate(&h->dir, h, 0);
+	for (unsigned int i = 1; i <= MEETING_ROUNDS && st == ST_EXISTS; i++) {
 		layout_meeting(&h->dir, &h->dir.home, host_name("waiting-%u", i));
 		st = file_make_folder(h->dir.work.path, FILE_PRIVATE);
 	}
 	return st == ST_OK ? ST_OK : dir_refuse(&h->dir.work, fault, st, ".");
 }
 
-enum status here_define_placeholder(struct here *h, bool is_real, struct fault *fault)
+enum status meeting_define_placeholder(struct meeting *h, bool is_real, struct fault *fault)
 {
-	struct here *empty;
+	struct meeting *empty;
 	enum status st = make_folder(h, fault);
 
 	if (st != ST_OK)
 		return st;
 	empty = alloc_zero(1, sizeof(*empty));
 	if (empty == NULL ||
-	    (empty->key = mem_secret_alloc(HERE_TRUSTEES * sizeof(*empty->key))) == NULL) {
+	    (empty->key = mem_secret_alloc(MEETING_TRUSTEES * sizeof(*empty->key))) == NULL) {
 		free(empty);
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	}
@@ -276,38 +277,38 @@ enum status here_define_placeholder(struct here *h, bool is_real, struct fault *
 	empty->hosted = h->hosted;
 	memcpy(empty->title, h->title, sizeof(h->title));
 	memcpy(empty->origin, h->origin, sizeof(h->origin));
-	memcpy(empty->evening, h->evening, sizeof(h->evening));
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++) {
+	memcpy(empty->folder, h->folder, sizeof(h->folder));
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++) {
 		passphrase_make_key(&empty->key[i]);
-		(void)snprintf(empty->trustee[i], HERE_NAME, "Trustee %u", i + 1);
+		(void)snprintf(empty->trustee[i], MEETING_NAME, "Trustee %u", i + 1);
 	}
 	if (is_real) {
 		empty->has_phone_trustees = true;
 		memcpy(empty->trustee, h->trustee, sizeof(h->trustee));
 		memcpy(empty->trustee_page, h->trustee_page, sizeof(h->trustee_page));
 	}
-	empty->question[empty->questions++] = (struct here_question){
+	empty->question[empty->questions++] = (struct meeting_question){
 		.text = "No question yet", .name = { "Yes", "No" }, .names = 2, .seats = 1,
-		.state = HERE_OPEN };
-	st = here_define(empty, fault);
-	here_attach(h);   /* the conductor must not keep pointers into `empty` */
+		.state = MEETING_OPEN };
+	st = meeting_define_round(empty, fault);
+	meeting_attach_conductor(h);   /* the conductor must not keep pointers into `empty` */
 	mem_secret_free(empty->key);
 	free(empty);
 	return st;
 }
 
-enum status here_serve_placeholder(struct here *h, struct fault *fault)
+enum status meeting_serve_placeholder(struct meeting *h, struct fault *fault)
 {
 	enum status st;
 
-	if ((st = here_define_placeholder(h, false, fault)) != ST_OK ||
+	if ((st = meeting_define_placeholder(h, false, fault)) != ST_OK ||
 	    (st = make_key(h, fault)) != ST_OK)
 		return st;
 	return start_gateway(h, fault);
 }
 
 /* Does the address, with a valid certificate, lead to this very gateway? */
-static enum status test_address(const struct here *h, struct fault *fault)
+static enum status test_address(const struct meeting *h, struct fault *fault)
 {
 	char url[sizeof(h->origin) + 16];
 	uint8_t own[32], got[32];
@@ -354,7 +355,7 @@ static bool read_origin(char out[static MANIFEST_ORIGIN_BYTES + 1], const char *
 	       strspn(out + scheme, "abcdefghijklmnopqrstuvwxyz0123456789.-:") == len - scheme;
 }
 
-enum status here_use_phones(struct here *h, const char *address, struct fault *fault)
+enum status meeting_use_phones(struct meeting *h, const char *address, struct fault *fault)
 {
 	enum status st;
 
@@ -363,16 +364,16 @@ enum status here_use_phones(struct here *h, const char *address, struct fault *f
 		fault_why(fault, "Without HTTPS, anybody on the same network could read and change votes.");
 	} else {
 		chair_say(TALK_PLAIN, "Testing %s ...", h->origin);
-		if ((st = here_serve_placeholder(h, fault)) == ST_OK)
+		if ((st = meeting_serve_placeholder(h, fault)) == ST_OK)
 			st = test_address(h, fault);
 	}
 	if (st != ST_OK) {
 		h->origin[0] = '\0';
 		h->has_phone_trustees = false;
-		here_stop_gateway(h);
+		meeting_stop_gateway(h);
 		return st;
 	}
 	h->gateway_port = port_of(h);
 	chair_say(TALK_OK, "The address works. Members can vote on their own phones.");
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }

@@ -19,21 +19,21 @@
 #include <string.h>
 #include <unistd.h>
 
-bool here_read_bar(char *line, const char **name, unsigned int *permille, const char **figure)
+bool meeting_read_bar(char *line, const char **name, unsigned int *permille, const char **figure)
 {
-	static const unsigned int most = HERE_FULL_BAR;
+	static const unsigned int most = MEETING_FULL_BAR;
 	char *rest = line + 1;
 
 	if (line[0] != '\t')
 		return false;
-	*name = here_piece(&rest, '\t');
+	*name = meeting_next_field(&rest, '\t');
 	*figure = rest;
-	return rest != NULL && here_read_numbers(permille, &most, 1, figure);
+	return rest != NULL && meeting_read_numbers(permille, &most, 1, figure);
 }
 
 /* --- the web page ---------------------------------------------------------------------------- */
 
-void here_put_html(FILE *f, const char *tag, const char *text)
+void meeting_put_html(FILE *f, const char *tag, const char *text)
 {
 	(void)fprintf(f, "<%s dir=auto>", tag);
 	for (; *text != '\0'; text++)
@@ -50,8 +50,9 @@ static void put_html_square(FILE *f, const struct qr *q)
 			if (qr_is_dark(q, x, y))
 				(void)fprintf(f, "M%d %dh1v1h-1z", x, y);
 	(void)fputs("\"/></svg>", f);
-	here_put_html(f, "p", talk_word("This QR code is the fingerprint of this vote. To check the "
-	              "count later, take a photo of it."));
+	meeting_put_html(f, "p",
+	                 talk_word("This QR code is the fingerprint of this vote. To check the "
+	                           "count later, take a photo of it."));
 }
 
 /* The result page shows the same words, so members can compare them by eye. */
@@ -64,8 +65,8 @@ static void put_html_fingerprint(FILE *f, const uint8_t print[static 32], const 
 	if (q->side > 0)
 		put_html_square(f, q);
 	else
-		here_put_html(f, "p", talk_word("The fingerprint of this vote, in words:"));
-	here_put_html(f, "b", words);
+		meeting_put_html(f, "p", talk_word("The fingerprint of this vote, in words:"));
+	meeting_put_html(f, "b", words);
 	(void)fputs("</aside>\n", f);
 }
 
@@ -75,16 +76,17 @@ static void put_html_section(FILE *f, char *page)
 	unsigned int permille;
 
 	(void)fputs("<section>", f);
-	here_put_html(f, "h2", here_piece(&page, '\n'));
-	for (char *line = here_piece(&page, '\n'); line != NULL; line = here_piece(&page, '\n'))
-		if (here_read_bar(line, &name, &permille, &figure)) {
+	meeting_put_html(f, "h2", meeting_next_field(&page, '\n'));
+	for (char *line = meeting_next_field(&page, '\n'); line != NULL;
+	     line = meeting_next_field(&page, '\n'))
+		if (meeting_read_bar(line, &name, &permille, &figure)) {
 			(void)fputs("<div>", f);
-			here_put_html(f, "span", name);
+			meeting_put_html(f, "span", name);
 			(void)fprintf(f, "<i style=\"width:%u%%\"></i>", permille / 10);
-			here_put_html(f, "b", figure);
+			meeting_put_html(f, "b", figure);
 			(void)fputs("</div>", f);
 		} else if (line[0] != '\0') {
-			here_put_html(f, "p", line);
+			meeting_put_html(f, "p", line);
 		}
 	(void)fputs("</section>\n", f);
 }
@@ -106,7 +108,7 @@ static void put_polling(FILE *f)
 
 /* Writes all pages side by side as one HTML page, in the largest font that fits. Without
  * JavaScript, the font size is an estimate. print is NULL if no round is open. */
-static void put_html(FILE *f, const struct here *h, const uint8_t *print, const struct qr *q,
+static void put_html(FILE *f, const struct meeting *h, const uint8_t *print, const struct qr *q,
                      char *text)
 {
 	unsigned int lines = 6, columns;
@@ -114,7 +116,7 @@ static void put_html(FILE *f, const struct here *h, const uint8_t *print, const 
 	char nonce[2 * sizeof(random) + 1] = "";
 
 	for (const char *c = text; *c != '\0'; c++)
-		lines += *c == '\n' ? 1u : *c == HERE_NEW_PAGE ? 2u : 0u;
+		lines += *c == '\n' ? 1u : *c == MEETING_NEW_PAGE ? 2u : 0u;
 	columns = lines > 70 ? 3 : lines > 28 ? 2 : 1;
 	(void)fprintf(f, "<!doctype html>\n<html lang=%s><meta charset=utf-8>", words_spoken_here());
 	if (h->is_hosted) {
@@ -136,10 +138,10 @@ static void put_html(FILE *f, const struct here *h, const uint8_t *print, const 
 	              "footer{position:fixed;inset:auto 0 0;padding:2vmin 4vmin;font-size:4vmin;"
 	              "background:#fde68a}svg{shape-rendering:crispEdges}</style>\n",
 	              1 + (lines < 14 ? 5 : 60 * columns / (lines + 4 * columns * columns)), columns);
-	here_put_html(f, "title", h->title);
-	here_put_html(f, "h1", h->title);
+	meeting_put_html(f, "title", h->title);
+	meeting_put_html(f, "h1", h->title);
 	(void)fputs("<main>", f);
-	for (char *page; (page = here_piece(&text, HERE_NEW_PAGE)) != NULL;)
+	for (char *page; (page = meeting_next_field(&text, MEETING_NEW_PAGE)) != NULL;)
 		if (page[0] != '\0')
 			put_html_section(f, page);
 	(void)fputs("</main>\n", f);
@@ -147,7 +149,7 @@ static void put_html(FILE *f, const struct here *h, const uint8_t *print, const 
 		put_html_fingerprint(f, print, q);
 	if (h->is_hosted) {
 		(void)fputs("<footer hidden>", f);
-		here_put_html(f, "span", talk_word("No connection. Last updated:"));
+		meeting_put_html(f, "span", talk_word("No connection. Last updated:"));
 		(void)fputs("<b></b></footer>", f);
 	}
 	(void)fprintf(f, "<script nonce=\"%s\">function fit(){"
@@ -162,7 +164,7 @@ static void put_html(FILE *f, const struct here *h, const uint8_t *print, const 
 
 /* --- posting --------------------------------------------------------------------------------- */
 
-struct qr here_make_qr(const char *digits)
+struct qr meeting_make_qr(const char *digits)
 {
 	struct qr q = { .side = 0 };
 
@@ -183,7 +185,7 @@ static void save_view(FILE *f, char **text, const size_t *len, const char *folde
 	free(*text);
 }
 
-static void post(const struct here *h, const char *text, bool has_square)
+static void post(const struct meeting *h, const char *text, bool has_square)
 {
 	char digits[65] = "", *all = NULL, *copy = strdup(text);
 	uint8_t print[32];
@@ -195,35 +197,36 @@ static void post(const struct here *h, const char *text, bool has_square)
 	if (h->is_open && layout_fingerprint(print, &h->dir.work, &ignored) == ST_OK)
 		for (size_t i = 0; i < sizeof(print); i++)      /* upper case gives a smaller QR code */
 			(void)snprintf(digits + 2 * i, 3, "%02X", print[i]);
-	q = has_square ? here_make_qr(digits) : (struct qr){ .side = 0 };
+	q = has_square ? meeting_make_qr(digits) : (struct qr){ .side = 0 };
 	if ((f = open_memstream(&all, &len)) != NULL) {
 		(void)fprintf(f, "%s\n%s", digits, text);
-		save_view(f, &all, &len, h->evening, HERE_POSTED, FILE_PRIVATE);
+		save_view(f, &all, &len, h->folder, MEETING_POSTED, FILE_PRIVATE);
 	}
 	if (copy != NULL && (f = open_memstream(&all, &len)) != NULL) {
 		put_html(f, h, digits[0] != '\0' ? print : NULL, &q, copy);
 		if (h->is_hosted)
 			save_view(f, &all, &len, h->dir.status.path, "index.html", FILE_PUBLIC);
 		else
-			save_view(f, &all, &len, h->papers, HERE_PROJECTOR, FILE_PRIVATE);
+			save_view(f, &all, &len, h->papers, MEETING_PROJECTOR, FILE_PRIVATE);
 	}
 	free(copy);
 }
 
-void here_post(const struct here *h, const char *text)
+void meeting_project(const struct meeting *h, const char *text)
 {
 	post(h, text, true);
 }
 
-void here_post_question(const struct here *h, const char *text)
+void meeting_project_question(const struct meeting *h, const char *text)
 {
 	post(h, text, h->origin[0] == '\0');
 }
 
-static void post_outcomes(const struct here *h, const struct here_question *only, const char *first)
+static void post_outcomes(const struct meeting *h, const struct meeting_question *only,
+                          const char *first)
 {
-	const struct here_question *q[HERE_QUESTIONS];
-	const unsigned int count = here_list_decided(q, h);
+	const struct meeting_question *q[MEETING_QUESTIONS];
+	const unsigned int count = meeting_list_decided(q, h);
 	char *text = NULL;
 	size_t len = 0;
 	FILE *f = open_memstream(&text, &len);
@@ -231,21 +234,21 @@ static void post_outcomes(const struct here *h, const struct here_question *only
 	if (f == NULL)
 		return;
 	if (first != NULL)
-		(void)fprintf(f, "%s%c", first, HERE_NEW_PAGE);
+		(void)fprintf(f, "%s%c", first, MEETING_NEW_PAGE);
 	for (unsigned int i = 0; i < count; i++)
 		if (only == NULL || q[i] == only)
-			(void)fprintf(f, "%s\n\n%s%c", q[i]->text, here_outcome(h, q[i]), HERE_NEW_PAGE);
+			(void)fprintf(f, "%s\n\n%s%c", q[i]->text, meeting_outcome(h, q[i]), MEETING_NEW_PAGE);
 	if (fclose(f) == 0)
-		here_post(h, len > 0 ? text : talk_word("Waiting for the first vote."));
+		meeting_project(h, len > 0 ? text : talk_word("Waiting for the first vote."));
 	free(text);
 }
 
-void here_post_outcomes(const struct here *h, const struct here_question *only)
+void meeting_project_outcomes(const struct meeting *h, const struct meeting_question *only)
 {
 	post_outcomes(h, only, NULL);
 }
 
-void here_post_end(const struct here *h)
+void meeting_project_end(const struct meeting *h)
 {
 	post_outcomes(h, NULL, talk_word("The meeting is over."));
 }

@@ -9,25 +9,25 @@
 
 /* This file in the meeting's folder holds a line with the open round's fingerprint, which is empty
  * if no round is open, and then the pages. */
-#define HERE_POSTED "projector"
-enum { HERE_NEW_PAGE = '\f', HERE_FULL_BAR = 1000 };
+#define MEETING_POSTED "projector"
+enum { MEETING_NEW_PAGE = '\f', MEETING_FULL_BAR = 1000 };
 
 /* Parses a chart's bar from a line of a page, in place. Returns false if the line is ordinary
  * text. */
-bool here_read_bar(char *line, const char **name, unsigned int *permille, const char **figure);
+bool meeting_read_bar(char *line, const char **name, unsigned int *permille, const char **figure);
 /* Writes one HTML element, with the text escaped. */
-void here_put_html(FILE *f, const char *tag, const char *text);
+void meeting_put_html(FILE *f, const char *tag, const char *text);
 /* Encodes the text as a QR code. The result's `side` is 0 if it cannot be encoded. */
-struct qr here_make_qr(const char *text);
+struct qr meeting_make_qr(const char *text);
 /* Replaces what the projector shows.  Form feeds separate pages, and the first line of each is
  * its heading.  A bar is the line "\tNAME\tPERMILLE FIGURE". */
-void here_post(const struct here *h, const char *text);
-/* Like here_post, while members vote. If they use phones, the web page has no QR code until the
- * result, because they would scan it instead of their cards. */
-void here_post_question(const struct here *h, const char *text);
+void meeting_project(const struct meeting *h, const char *text);
+/* Like meeting_project, while members vote. If they use phones, the web page has no QR code until
+ * the result, because they would scan it instead of their cards. */
+void meeting_project_question(const struct meeting *h, const char *text);
 /* Shows the outcome of the question `only` or, if that is NULL, of all decided questions. */
-void here_post_outcomes(const struct here *h, const struct here_question *only);
+void meeting_project_outcomes(const struct meeting *h, const struct meeting_question *only);
 /* Shows the final page, which remains after the meeting. */
-void here_post_end(const struct here *h);
+void meeting_project_end(const struct meeting *h);
 
 #endif

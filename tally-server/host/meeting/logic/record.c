@@ -21,45 +21,48 @@ static const char *const NAMES[EVENT_KINDS] = {
 };
 
 /* A full record overwrites its last event.  The main prompt refuses commands long before that
- * (here_record_is_full). */
-struct here_event *here_record(struct here *h, enum here_event_kind kind,
-                               const struct here_question *q, uint64_t a, uint64_t b, uint64_t c)
+ * (meeting_record_is_full). */
+struct meeting_event *meeting_record(struct meeting *h, enum meeting_event_kind kind,
+                                     const struct meeting_question *q, uint64_t a, uint64_t b,
+                                     uint64_t c)
 {
-	struct here_event *e = &h->event[h->events < HERE_EVENTS ? h->events++ : HERE_EVENTS - 1];
+	struct meeting_event
+		*e = &h->event[h->events < MEETING_EVENTS ? h->events++ : MEETING_EVENTS - 1];
 
-	*e = (struct here_event){ .kind = kind, .n = { a, b, c }, .minute = clock_unix_min(),
+	*e = (struct meeting_event){ .kind = kind, .n = { a, b, c }, .minute = clock_unix_min(),
 	                          .question = q == NULL ? 0 : (unsigned int)(q - h->question) + 1 };
 	return e;
 }
 
-bool here_record_is_full(const struct here *h)
+bool meeting_record_is_full(const struct meeting *h)
 {
-	return h->events > HERE_EVENTS / 2;
+	return h->events > MEETING_EVENTS / 2;
 }
 
-void here_note(struct here *h, const char *format, ...)
+void meeting_note(struct meeting *h, const char *format, ...)
 {
-	char text[2 * HERE_TEXT];
+	char text[2 * MEETING_TEXT];
 	va_list args;
 
 	va_start(args, format);
 	(void)vsnprintf(text, sizeof(text), talk_word(format), args);
 	va_end(args);
-	memcpy(here_record(h, EVENT_NOTE, NULL, 0, 0, 0)->text, text,
-	       text_fit(text, strlen(text), HERE_TEXT - 1));
+	memcpy(meeting_record(h, EVENT_NOTE, NULL, 0, 0, 0)->text, text,
+	       text_fit(text, strlen(text), MEETING_TEXT - 1));
 }
 
-void here_record_proxy(struct here *h, unsigned int card)
+void meeting_record_proxy(struct meeting *h, unsigned int card)
 {
-	memcpy(here_record(h, EVENT_PROXY, NULL, card, 0, 0)->text, h->member[card].by, HERE_NAME);
+	memcpy(meeting_record(h, EVENT_PROXY, NULL, card, 0, 0)->text, h->member[card].by,
+	       MEETING_NAME);
 }
 
-void here_record_detail(struct here *h, const struct here_question *q, const char *text)
+void meeting_record_detail(struct meeting *h, const struct meeting_question *q, const char *text)
 {
 	size_t take, skip;
 
 	for (size_t left = strlen(text); left > 0; text += take + skip, left -= take + skip) {
-		take = text_fit(text, left, HERE_TEXT - 1);
+		take = text_fit(text, left, MEETING_TEXT - 1);
 		skip = 0;
 		for (size_t space = take; take < left && space > 0 && skip == 0; space--)
 			if (text[space] == ' ') {
@@ -68,21 +71,22 @@ void here_record_detail(struct here *h, const struct here_question *q, const cha
 			}
 		if (take == 0)
 			return;
-		memcpy(here_record(h, EVENT_DETAIL, q, 0, 0, 0)->text, text, take);
+		memcpy(meeting_record(h, EVENT_DETAIL, q, 0, 0, 0)->text, text, take);
 	}
 }
 
-const struct here_event *here_first_vote(const struct here *h)
+const struct meeting_event *meeting_first_vote(const struct meeting *h)
 {
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
 		if (e->kind == EVENT_OPENED || e->kind == EVENT_RESULT)
 			return e;
 	return NULL;
 }
 
-bool here_has_accepted(const struct here *h, const struct here_question *q, unsigned int name)
+bool meeting_has_accepted(const struct meeting *h, const struct meeting_question *q,
+                          unsigned int name)
 {
-	for (const struct here_event *e = h->event + h->events; e-- > h->event;)
+	for (const struct meeting_event *e = h->event + h->events; e-- > h->event;)
 		if (e->question == (unsigned int)(q - h->question) + 1 && e->n[0] == name &&
 		    (e->kind == EVENT_ACCEPTED || e->kind == EVENT_SEATED))
 			return e->kind == EVENT_ACCEPTED;
@@ -91,9 +95,9 @@ bool here_has_accepted(const struct here *h, const struct here_question *q, unsi
 
 /* --- the saved state ------------------------------------------------------------------------- */
 
-void here_write_events(const struct here *h, FILE *f)
+void meeting_write_events(const struct meeting *h, FILE *f)
 {
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++) {
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++) {
 		(void)fprintf(f, "event %s %u %llu %llu %llu %s\n", NAMES[e->kind], e->question,
 		              (unsigned long long)e->n[0], (unsigned long long)e->n[1],
 		              (unsigned long long)e->n[2], e->text);
@@ -104,9 +108,9 @@ void here_write_events(const struct here *h, FILE *f)
 }
 
 /* Checks a loaded event's numbers, because the minutes use them as array indexes. */
-static bool is_valid(const struct here *h, const struct here_event *e)
+static bool is_valid(const struct meeting *h, const struct meeting_event *e)
 {
-	const struct here_question *q = e->question == 0 ? NULL : &h->question[e->question - 1];
+	const struct meeting_question *q = e->question == 0 ? NULL : &h->question[e->question - 1];
 
 	switch (e->kind) {
 	case EVENT_NOTE:
@@ -118,14 +122,14 @@ static bool is_valid(const struct here *h, const struct here_event *e)
 	case EVENT_PRESENCE:
 		return e->n[0] < h->members;
 	case EVENT_RESULT:
-		return q != NULL && e->n[2] < HERE_SAID;
+		return q != NULL && e->n[2] < MEETING_OUTCOME_BYTES;
 	case EVENT_ATTENDANCE:
 	case EVENT_TOTAL:
 	case EVENT_DETAIL:
 	case EVENT_REWORDED:
 		return q != NULL;
 	case EVENT_ROUND:
-		return q != NULL && e->n[1] <= HERE_DECIMALS;
+		return q != NULL && e->n[1] <= MEETING_DECIMALS;
 	case EVENT_VOTES:
 	case EVENT_SEATED:
 	case EVENT_ACCEPTED:
@@ -137,16 +141,16 @@ static bool is_valid(const struct here *h, const struct here_event *e)
 	return false;
 }
 
-bool here_read_event(struct here *h, const char *text)
+bool meeting_read_event(struct meeting *h, const char *text)
 {
-	struct here_event e = { .kind = EVENT_NOTE };
+	struct meeting_event e = { .kind = EVENT_NOTE };
 	size_t len = strcspn(text, " ");
 
 	while (e.kind < EVENT_KINDS &&
 	       (strlen(NAMES[e.kind]) != len || strncmp(text, NAMES[e.kind], len) != 0))
 		e.kind++;
 	text += len + (text[len] == ' ');
-	if (h->events == HERE_EVENTS || !here_read_numbers(&e.question, &h->questions, 1, &text))
+	if (h->events == MEETING_EVENTS || !meeting_read_numbers(&e.question, &h->questions, 1, &text))
 		return false;
 	for (unsigned int i = 0; i < 3; i++) {
 		len = strcspn(text, " ");
@@ -154,7 +158,7 @@ bool here_read_event(struct here *h, const char *text)
 			return false;
 		text += len + (text[len] == ' ');
 	}
-	if (snprintf(e.text, HERE_TEXT, "%s", text) >= HERE_TEXT || !is_valid(h, &e))
+	if (snprintf(e.text, MEETING_TEXT, "%s", text) >= MEETING_TEXT || !is_valid(h, &e))
 		return false;
 	e.minute = h->events == 0 ? 0 : h->event[h->events - 1].minute;
 	h->event[h->events++] = e;

@@ -31,7 +31,7 @@ static void stop_old(const struct dir *work, unsigned int i)
 	}
 }
 
-static enum status await_start(const struct here *h, struct fault *fault)
+static enum status await_start(const struct meeting *h, struct fault *fault)
 {
 	uint64_t begun = clock_mono_ms();
 	char phase[NODES_VALUE];
@@ -47,34 +47,34 @@ static enum status await_start(const struct here *h, struct fault *fault)
 }
 
 /* Covers the current round, and the folders of later rounds whose opening was interrupted. */
-void here_sweep(const struct here *h)
+void meeting_stop_stale_nodes(const struct meeting *h)
 {
 	struct election_dir dir;
 	struct fault none;
 	struct dir work;
 
-	for (unsigned int round = h->round; round <= HERE_ROUNDS; round++) {
-		here_locate(&dir, h, round);
+	for (unsigned int round = h->round; round <= MEETING_ROUNDS; round++) {
+		meeting_locate(&dir, h, round);
 		if (dir_open(&work, dir.work.path, &none) != ST_OK)
 			break;
-		for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 			stop_old(&work, i);
 		if (h->is_single)
 			break;
 	}
 }
 
-enum status here_restart(struct here *h, struct fault *fault)
+enum status meeting_start_nodes(struct meeting *h, struct fault *fault)
 {
 	enum status st;
 
-	here_locate(&h->dir, h, h->round);
-	here_attach(h);
+	meeting_locate(&h->dir, h, h->round);
+	meeting_attach_conductor(h);
 	st = conductor_start_nodes(h->conductor, fault);
 	return st == ST_OK ? await_start(h, fault) : st;
 }
 
-enum status here_revive(struct here *h, struct fault *fault)
+enum status meeting_restart_stopped_nodes(struct meeting *h, struct fault *fault)
 {
 	const enum status st = conductor_start_nodes(h->conductor, fault);
 

@@ -7,10 +7,10 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 
 /* Stops the nodes that an earlier run of this meeting left behind. */
-void here_sweep(const struct here *h);
+void meeting_stop_stale_nodes(const struct meeting *h);
 /* Sets h->dir to round h->round, starts its nodes, and waits until they answer. */
-MUST_USE enum status here_restart(struct here *h, struct fault *fault);
+MUST_USE enum status meeting_start_nodes(struct meeting *h, struct fault *fault);
 /* Restarts any node of the current round that has stopped. */
-MUST_USE enum status here_revive(struct here *h, struct fault *fault);
+MUST_USE enum status meeting_restart_stopped_nodes(struct meeting *h, struct fault *fault);
 
 #endif

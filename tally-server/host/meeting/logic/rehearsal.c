@@ -13,38 +13,38 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { MADE_UP = 12, CODES_MAX = HERE_MEMBERS * CREDENTIAL_CODE_TEXT, KEYS_MAX = 4096 };
+enum { MADE_UP = 12, CODES_MAX = MEETING_MEMBERS * CREDENTIAL_CODE_TEXT, KEYS_MAX = 4096 };
 
-void here_invent(struct here *h)
+void meeting_fill_rehearsal(struct meeting *h)
 {
 	static const char *const names[] = { "Lea Winter", "Paul Novak", "Amy Stone" };
-	struct here_question *who = &h->question[0], *fee = &h->question[1];
+	struct meeting_question *who = &h->question[0], *fee = &h->question[1];
 
-	here_number_members(h, MADE_UP);
-	(void)snprintf(h->title, HERE_NAME, "%s", talk_word("Rehearsal"));
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
-		(void)snprintf(h->trustee[i], HERE_NAME, "%s", names[i]);
-	*who = (struct here_question){ .names = 2, .seats = 1, .needed = NEEDED_HALF };
-	(void)snprintf(who->text, HERE_TEXT, "%s", talk_word("Who shall chair the club?"));
-	(void)snprintf(who->name[0], HERE_NAME, "Nora Bell");
-	(void)snprintf(who->name[1], HERE_NAME, "Ivan Costa");
-	*fee = (struct here_question){ .names = 2, .seats = 1, .needed = NEEDED_TWO_THIRDS,
+	meeting_number_members(h, MADE_UP);
+	(void)snprintf(h->title, MEETING_NAME, "%s", talk_word("Rehearsal"));
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
+		(void)snprintf(h->trustee[i], MEETING_NAME, "%s", names[i]);
+	*who = (struct meeting_question){ .names = 2, .seats = 1, .needed = NEEDED_HALF };
+	(void)snprintf(who->text, MEETING_TEXT, "%s", talk_word("Who shall chair the club?"));
+	(void)snprintf(who->name[0], MEETING_NAME, "Nora Bell");
+	(void)snprintf(who->name[1], MEETING_NAME, "Ivan Costa");
+	*fee = (struct meeting_question){ .names = 2, .seats = 1, .needed = NEEDED_TWO_THIRDS,
 	                               .is_motion = true };
-	(void)snprintf(fee->text, HERE_TEXT, "%s", talk_word("Shall the fee stay as it is?"));
-	(void)snprintf(fee->name[0], HERE_NAME, "%s", talk_word("Yes"));
-	(void)snprintf(fee->name[1], HERE_NAME, "%s", talk_word("No"));
+	(void)snprintf(fee->text, MEETING_TEXT, "%s", talk_word("Shall the fee stay as it is?"));
+	(void)snprintf(fee->name[0], MEETING_NAME, "%s", talk_word("Yes"));
+	(void)snprintf(fee->name[1], MEETING_NAME, "%s", talk_word("No"));
 	h->questions = 2;
 }
 
 /* Writes the kiosk input of a made-up member: the voting code, then a choice for each question. */
-static enum status write_keys(const struct here *h, const char *code, unsigned int member)
+static enum status write_keys(const struct meeting *h, const char *code, unsigned int member)
 {
 	char lines[KEYS_MAX];
 	size_t len = (size_t)snprintf(lines, sizeof(lines), "%.*s\n", CREDENTIAL_CODE_TEXT - 1, code);
 	enum status st;
 
 	for (unsigned int i = 0; i < h->questions && len < sizeof(lines) - 64; i++)
-		if (h->question[i].state == HERE_OPEN)
+		if (h->question[i].state == MEETING_OPEN)
 			len += (size_t)snprintf(lines + len, sizeof(lines) - len, "%u\nnext\n",
 			                        member % 3 == 2 ? 2u : 1u);
 	len += (size_t)snprintf(lines + len, sizeof(lines) - len, "lock\ncast\n");
@@ -53,7 +53,7 @@ static enum status write_keys(const struct here *h, const char *code, unsigned i
 	return st;
 }
 
-enum status here_vote_by_itself(struct here *h, struct fault *fault)
+enum status meeting_cast_rehearsal_ballots(struct meeting *h, struct fault *fault)
 {
 	uint8_t *codes;
 	size_t len;

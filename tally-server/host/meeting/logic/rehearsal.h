@@ -7,8 +7,8 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 
 /* Fills the meeting with made-up members, trustees and questions. */
-void here_invent(struct here *h);
+void meeting_fill_rehearsal(struct meeting *h);
 /* Casts a ballot for each made-up member. */
-MUST_USE enum status here_vote_by_itself(struct here *h, struct fault *fault);
+MUST_USE enum status meeting_cast_rehearsal_ballots(struct meeting *h, struct fault *fault);
 
 #endif

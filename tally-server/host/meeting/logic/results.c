@@ -29,18 +29,18 @@
 enum { WAYS = 2 };
 
 struct counted {
-	struct here_figures way[WAYS];
+	struct meeting_figures way[WAYS];
 	unsigned int ways;
 	uint64_t ballots;
 	struct outcome outcome;
-	bool is_drawn[HERE_OPTIONS];             /* the options that won by drawing lots */
+	bool is_drawn[MEETING_OPTIONS];          /* the options that won by drawing lots */
 	uint32_t tied;                           /* the names that were tied before any lot */
 };
 
 /* --- computing the outcome -------------------------------------------------------------------- */
 
 /* Computes an outcome from figures that are not on the chain: a show of hands, or attendance. */
-static void reckon(struct counted *c, const struct here *h, const struct here_question *q)
+static void reckon(struct counted *c, const struct meeting *h, const struct meeting_question *q)
 {
 	const struct outcome_rule rule = {
 		.needed = q->needed, .base = q->base, .seats = q->seats, .quorum = q->quorum
@@ -48,30 +48,30 @@ static void reckon(struct counted *c, const struct here *h, const struct here_qu
 	struct outcome_count counts[WAYS];
 
 	for (unsigned int w = 0; w < c->ways; w++) {
-		const struct here_figures *way = &c->way[w];
+		const struct meeting_figures *way = &c->way[w];
 
 		counts[w] = (struct outcome_count){ .votes = way->votes, .valid = way->all - way->blank,
 		                                    .ballots = way->all, .roll = way->roll };
 		if (q->base != BASE_CARDS)
 			continue;
 		/* The majority is based on the attendance that the chair entered. */
-		counts[w].roll = here_out(h) > way->all ? here_out(h) : way->all;
+		counts[w].roll = meeting_present_count(h) > way->all ? meeting_present_count(h) : way->all;
 		counts[w].ballots = counts[w].roll;
 	}
 	outcome_reckon(&c->outcome, &rule, counts, c->ways, c->ballots, NULL, (uint16_t)q->names);
 }
 
-static void count(struct counted *out, const struct here *h, const struct here_question *q,
+static void count(struct counted *out, const struct meeting *h, const struct meeting_question *q,
                   const struct result_contest *c)
 {
 	*out = (struct counted){ .ways = c->ways, .ballots = c->view[0].ballots,
 	                         .outcome = c->outcome };
 	for (unsigned int w = 0; w < c->ways; w++) {
 		const struct view *v = &c->view[w];
-		struct here_figures *way = &out->way[w];
+		struct meeting_figures *way = &out->way[w];
 
-		*way = (struct here_figures){ .blank = v->counts[0], .all = v->power,
-		                              .is_shares = q->by == HERE_SHARES || w == 1,
+		*way = (struct meeting_figures){ .blank = v->counts[0], .all = v->power,
+		                              .is_shares = q->by == MEETING_SHARES || w == 1,
 		                              .decimals = v->decimals };
 		for (uint16_t i = 0; i < q->names; i++)
 			way->votes[i] = result_votes(c, w, i);
@@ -82,10 +82,10 @@ static void count(struct counted *out, const struct here *h, const struct here_q
 
 /* Returns the votes needed to win, or 0 if the rule has no threshold or the threshold is a share of
  * zero votes. */
-static uint64_t votes_needed(const struct here_question *q, const struct counted *c,
+static uint64_t votes_needed(const struct meeting_question *q, const struct counted *c,
                              unsigned int way)
 {
-	const struct here_figures *w = &c->way[way];
+	const struct meeting_figures *w = &c->way[way];
 	const bool has_no_base = q->base == BASE_VOTES && w->all == w->blank;
 
 	if (q->is_ranked || (q->rules.min_votes == 0 && (q->needed == NEEDED_MOST || has_no_base)))
@@ -96,59 +96,61 @@ static uint64_t votes_needed(const struct here_question *q, const struct counted
 /* --- recording ------------------------------------------------------------------------------- */
 
 /* Stores who is elected, and each name's rank in case a winner declines. */
-static void note_seats(struct here_question *q, const struct counted *c)
+static void note_seats(struct meeting_question *q, const struct counted *c)
 {
 	for (unsigned int i = 0; i < q->names; i++) {
-		q->seat[i] = c->outcome.is_elected[i] ? HERE_ELECTED : HERE_NONE;
+		q->seat[i] = c->outcome.is_elected[i] ? MEETING_ELECTED : MEETING_NO_SEAT;
 		q->more[i] = 0;
 		for (unsigned int k = 0; k < q->names; k++)
 			q->more[i] += c->way[0].votes[k] > c->way[0].votes[i];
 		if (c->way[0].votes[i] == 0)
-			q->more[i] = HERE_OPTIONS;
+			q->more[i] = MEETING_OPTIONS;
 	}
 }
 
-static void record_tie(struct here *h, const struct here_question *q, uint32_t tied)
+static void record_tie(struct meeting *h, const struct meeting_question *q, uint32_t tied)
 {
-	char names[HERE_SAID], text[HERE_SAID + HERE_TEXT];
+	char names[MEETING_OUTCOME_BYTES], text[MEETING_OUTCOME_BYTES + MEETING_TEXT];
 
 	if (tied == 0)
 		return;
-	here_join_names(names, q, tied);
+	meeting_join_names(names, q, tied);
 	(void)snprintf(text, sizeof(text), talk_word("Tied: %s."), names);
-	here_record_detail(h, q, text);
+	meeting_record_detail(h, q, text);
 }
 
 /* Marks the question as decided, and records its result. q->said, the outcome's text, must be
  * final. */
-static void record(struct here *h, struct here_question *q, const struct counted *c)
+static void record(struct meeting *h, struct meeting_question *q, const struct counted *c)
 {
-	struct here_event *result;
+	struct meeting_event *result;
 	struct fault ignored;
 
-	q->out = here_out(h) > c->ballots ? here_out(h) : (unsigned int)c->ballots;
-	q->state = HERE_DONE;
+	q->out = meeting_present_count(h) > c->ballots ? meeting_present_count(h) :
+	                                                 (unsigned int)c->ballots;
+	q->state = MEETING_DONE;
 	note_seats(q, c);
-	result = here_record(h, EVENT_RESULT, q, q->round, c->ballots, strlen(q->said));
+	result = meeting_record(h, EVENT_RESULT, q, q->round, c->ballots, strlen(q->said));
 	if (q->round > 0 && layout_fingerprint_hex(result->text, &h->dir.work, &ignored) != ST_OK)
 		result->text[0] = '\0';
 	for (unsigned int i = 0; i < h->members; i++)
-		if (h->member[i].is_apart)
-			here_record(h, EVENT_EXCLUDED, q, i, 0, 0);
-	here_record(h, EVENT_ATTENDANCE, q, here_cards(h), h->has_attendance ? q->out : 0, 0);
+		if (h->member[i].is_excluded)
+			meeting_record(h, EVENT_EXCLUDED, q, i, 0, 0);
+	meeting_record(h, EVENT_ATTENDANCE, q, meeting_entitled_count(h),
+	               h->has_attendance ? q->out : 0, 0);
 	for (unsigned int w = 0; w < c->ways; w++) {
 		for (unsigned int i = 0; i < q->names; i++)
-			here_record(h, EVENT_VOTES, q, i, w, c->way[w].votes[i]);
-		here_record(h, EVENT_TOTAL, q, c->way[w].blank, w, votes_needed(q, c, w));
+			meeting_record(h, EVENT_VOTES, q, i, w, c->way[w].votes[i]);
+		meeting_record(h, EVENT_TOTAL, q, c->way[w].blank, w, votes_needed(q, c, w));
 	}
 	for (unsigned int i = 0; i < q->names; i++)
-		if (q->seat[i] == HERE_ELECTED)
-			here_give_seat(h, q, i, SEATED_BY_VOTE);
+		if (q->seat[i] == MEETING_ELECTED)
+			meeting_give_seat(h, q, i, SEATED_BY_VOTE);
 	record_tie(h, q, c->tied);
-	here_apply_amendment(h, q);
+	meeting_apply_amendment(h, q);
 }
 
-static uint32_t tied_in_contest(const struct here_question *q, const struct result_contest *c)
+static uint32_t tied_in_contest(const struct meeting_question *q, const struct result_contest *c)
 {
 	uint32_t tied = 0;
 
@@ -158,7 +160,7 @@ static uint32_t tied_in_contest(const struct here_question *q, const struct resu
 }
 
 /* Explains a counting round. Places, dates and the like are not said to be elected. */
-static const char *explain_round(char out[static RESULT_TEXT], const struct here_question *q,
+static const char *explain_round(char out[static RESULT_TEXT], const struct meeting_question *q,
                                  const struct result_contest *c, unsigned int stage)
 {
 	const struct result_locale l = { 0, words_spoken_here() };
@@ -168,7 +170,7 @@ static const char *explain_round(char out[static RESULT_TEXT], const struct here
 
 /* Records the counting rounds of a ranked vote. The first round's figures are skipped, because they
  * are already recorded as the options' votes. */
-static void record_rounds(struct here *h, const struct here_question *q,
+static void record_rounds(struct meeting *h, const struct meeting_question *q,
                           const struct result_contest *c)
 {
 	const struct rounds *r = &c->rounds;
@@ -179,33 +181,34 @@ static void record_rounds(struct here *h, const struct here_question *q,
 		char *votes = NULL;
 		size_t len = 0;
 
-		here_record_detail(h, q, result_transfer(transfer, c, s,
-		                                         (struct result_locale){ 0, words_spoken_here() }));
+		meeting_record_detail(h, q,
+		                      result_transfer(transfer, c, s,
+		                                      (struct result_locale){ 0, words_spoken_here() }));
 		winners += strlen(transfer);
 		if (s > 0)
-			votes = here_record(h, EVENT_ROUND, q, s + 1, r->decimals,
-			                    rounds_exhausted(r, s))->text;
-		for (unsigned int i = 0; votes != NULL && i < q->names && len < HERE_TEXT; i++)
-			len += (size_t)snprintf(votes + len, HERE_TEXT - len, "%s ",
+			votes = meeting_record(h, EVENT_ROUND, q, s + 1, r->decimals, rounds_exhausted(r, s))
+			            ->text;
+		for (unsigned int i = 0; votes != NULL && i < q->names && len < MEETING_TEXT; i++)
+			len += (size_t)snprintf(votes + len, MEETING_TEXT - len, "%s ",
 			                        rounds_is_over(r, s + 1, i) ? "-" :
 			                        host_name("%llu", (unsigned long long)rounds_votes(r, s, i)));
-		here_record_detail(h, q, winners + strspn(winners, " "));
+		meeting_record_detail(h, q, winners + strspn(winners, " "));
 	}
 }
 
 struct recorder {
-	struct here *h;
-	const struct here_question *q;
+	struct meeting *h;
+	const struct meeting_question *q;
 };
 
 static void record_line(void *ctx, const char *text)
 {
 	const struct recorder *to = ctx;
 
-	here_record_detail(to->h, to->q, text);
+	meeting_record_detail(to->h, to->q, text);
 }
 
-static void record_rules(struct here *h, const struct here_question *q,
+static void record_rules(struct meeting *h, const struct meeting_question *q,
                          const struct result_contest *c)
 {
 	struct recorder to = { h, q };
@@ -216,7 +219,7 @@ static void record_rules(struct here *h, const struct here_question *q,
 
 /* Records the result of a ranked vote or of one with further rules, taking the winners from
  * `contest`. */
-static enum status record_contest(struct here *h, struct here_question *q,
+static enum status record_contest(struct meeting *h, struct meeting_question *q,
                                   const struct result_contest *contest, struct fault *fault)
 {
 	struct counted c;
@@ -230,43 +233,43 @@ static enum status record_contest(struct here *h, struct here_question *q,
 		record_rounds(h, q, contest);
 	else
 		record_rules(h, q, contest);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
 /* --- announcing ------------------------------------------------------------------------------- */
 
 /* Formats a number of votes. The text is in one of host_name's rotating buffers, so use it at
  * once. */
-static const char *figure(const struct here_figures *w, uint64_t n)
+static const char *figure(const struct meeting_figures *w, uint64_t n)
 {
 	char text[DIGITS_TEXT];
 
 	return host_name("%s", digits_text(text, words_spoken_here(), n, w->decimals));
 }
 
-static const char *name_way(const struct here_figures *w)
+static const char *name_way(const struct meeting_figures *w)
 {
 	return w->is_shares ? talk_word("By shares") : talk_word("By heads");
 }
 
 /* "Carried: 18 yes, 9 no, 1 blank. 14 votes were needed." */
-static void say_motion(char *out, const struct here_question *q, const struct counted *c)
+static void say_motion(char *out, const struct meeting_question *q, const struct counted *c)
 {
 	const char *verdict = c->outcome.is_elected[0] ? talk_word("Carried") : talk_word("Not "
 	                                                                                  "carried");
-	size_t len = c->ways == 1 ? 0 : (size_t)snprintf(out, HERE_SAID, "%s. ", verdict);
+	size_t len = c->ways == 1 ? 0 : (size_t)snprintf(out, MEETING_OUTCOME_BYTES, "%s. ", verdict);
 
 	for (unsigned int i = 0; i < c->ways; i++) {
-		const struct here_figures *w = &c->way[i];
+		const struct meeting_figures *w = &c->way[i];
 		const uint64_t needed = votes_needed(q, c, i);
 
-		len += (size_t)snprintf(out + len, HERE_SAID - len, "%s", i > 0 ? " " : "");
-		len += (size_t)snprintf(out + len, HERE_SAID - len,
+		len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s", i > 0 ? " " : "");
+		len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
 		                        talk_word("%s: %s yes, %s no, %s blank."),
 		                        c->ways == 1 ? verdict : name_way(w), figure(w, w->votes[0]),
 		                        figure(w, w->votes[1]), figure(w, w->blank));
 		if (needed > 0)
-			len += (size_t)snprintf(out + len, HERE_SAID - len,
+			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
 			                        words_count(words_here(), " %s vote was needed.",
 			                                    " %s votes were needed.", needed),
 			                        figure(w, needed));
@@ -275,7 +278,7 @@ static void say_motion(char *out, const struct here_question *q, const struct co
 
 /* Returns the words that follow the winners' names, or the whole sentence if there are no
  * winners. */
-static const char *verdict_words(const struct here_question *q, unsigned int winners)
+static const char *verdict_words(const struct meeting_question *q, unsigned int winners)
 {
 	if (q->has_things)
 		return winners == 0 ? talk_word("Nothing is chosen") :
@@ -284,45 +287,47 @@ static const char *verdict_words(const struct here_question *q, unsigned int win
 	       winners == 1 ? talk_word("is elected") : talk_word("are elected");
 }
 
-static const char *winner_mark(const struct here_question *q, bool has_won)
+static const char *winner_mark(const struct meeting_question *q, bool has_won)
 {
 	return !has_won || q->is_motion ? "" : q->has_things ? talk_word("chosen") :
 	       talk_word("elected");
 }
 
-static void say_elected(char *out, const struct here_question *q, const struct counted *c)
+static void say_elected(char *out, const struct meeting_question *q, const struct counted *c)
 {
-	const struct here_figures *w = &c->way[0];
+	const struct meeting_figures *w = &c->way[0];
 	size_t len = 0;
 
-	for (unsigned int i = 0; i < q->names && len < HERE_SAID / 2; i++)
+	for (unsigned int i = 0; i < q->names && len < MEETING_OUTCOME_BYTES / 2; i++)
 		if (c->outcome.is_elected[i])
-			len += (size_t)snprintf(out + len, HERE_SAID - len, "%s%s (%s%s)", len > 0 ? ", " : "",
-			                        bidi_isolate(q->name[i]).text, figure(w, w->votes[i]),
+			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s%s (%s%s)",
+			                        len > 0 ? ", " : "", bidi_isolate(q->name[i]).text,
+			                        figure(w, w->votes[i]),
 			                        c->is_drawn[i] ? talk_word(", by lot") : "");
-	len += (size_t)snprintf(out + len, HERE_SAID - len, "%s%s", len > 0 ? " " : "",
+	len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s%s", len > 0 ? " " : "",
 	                        verdict_words(q, len == 0 ? 0 : c->outcome.elected));
 	if (c->outcome.elected < q->seats && q->seats > 1)
-		(void)snprintf(out + len, HERE_SAID - len,
+		(void)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
 		               words_count(words_here(), ". %u seat is still open.",
 		                           ". %u seats are still open.", q->seats - c->outcome.elected),
 		               q->seats - c->outcome.elected);
 }
 
-static void say(struct here_question *q, const struct counted *c, bool is_by_hand)
+static void say(struct meeting_question *q, const struct counted *c, bool is_by_hand)
 {
-	char text[HERE_SAID];
+	char text[MEETING_OUTCOME_BYTES];
 
 	if (c->outcome.kind == OUTCOME_NO_QUORUM)
-		(void)snprintf(text, HERE_SAID,
+		(void)snprintf(text, MEETING_OUTCOME_BYTES,
 		               talk_word("No quorum: %llu took part, and the quorum is %u."),
 		               (unsigned long long)c->ballots, q->quorum);
 	else if (q->is_motion)
 		say_motion(text, q, c);
 	else
 		say_elected(text, q, c);
-	(void)snprintf(q->said, HERE_SAID, "%s%.*s", is_by_hand ? talk_word("Show of hands. ") : "",
-	               HERE_SAID - 40, text);
+	(void)snprintf(q->said, MEETING_OUTCOME_BYTES, "%s%.*s",
+	               is_by_hand ? talk_word("Show of hands. ") : "", MEETING_OUTCOME_BYTES - 40,
+	               text);
 }
 
 /* Here and below, output goes to `room`, the projector's stream, or to the chair if room is
@@ -336,11 +341,11 @@ static void put_caption(FILE *room, const char *text)
 }
 
 /* The largest count gets the full width. */
-static void put_bar(FILE *room, const char *name, const struct here_figures *w, uint64_t votes,
+static void put_bar(FILE *room, const char *name, const struct meeting_figures *w, uint64_t votes,
                     const char *mark)
 {
 	const unsigned int permille = w->largest == 0 ? 0 : (unsigned int)(votes * 1000 / w->largest);
-	char text[HERE_NAME];
+	char text[MEETING_NAME];
 
 	(void)snprintf(text, sizeof(text), "%s%s%s", figure(w, votes), mark[0] != '\0' ? "  " : "",
 	               mark);
@@ -350,10 +355,10 @@ static void put_bar(FILE *room, const char *name, const struct here_figures *w, 
 		chair_view()->show_bar(name, permille, text);
 }
 
-static void put_bars(FILE *room, const struct here_question *q, const struct counted *c)
+static void put_bars(FILE *room, const struct meeting_question *q, const struct counted *c)
 {
 	for (unsigned int i = 0; i < c->ways; i++) {
-		struct here_figures w = c->way[i];
+		struct meeting_figures w = c->way[i];
 
 		w.largest = w.blank;
 		for (unsigned int k = 0; k < q->names; k++)
@@ -366,24 +371,25 @@ static void put_bars(FILE *room, const struct here_question *q, const struct cou
 	}
 }
 
-static void show(const struct here_question *q, const struct counted *c)
+static void show(const struct meeting_question *q, const struct counted *c)
 {
 	chair_gap();
-	chair_say(TALK_PLAIN, "%s (%s)", q->text, here_rule(q));
+	chair_say(TALK_PLAIN, "%s (%s)", q->text, meeting_majority_text(q));
 	put_bars(NULL, q, c);
 	chair_say(TALK_OK, "%s", q->said);
 }
 
-static void put_page(FILE *room, const struct here_question *q, const struct counted *c)
+static void put_page(FILE *room, const struct meeting_question *q, const struct counted *c)
 {
-	(void)fprintf(room, "%s\n(%s)\n\n", q->text, here_rule(q));
+	(void)fprintf(room, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
 	put_bars(room, q, c);
 	(void)fprintf(room, "\n%s\f", q->said);
 }
 
 /* Shows one result on the projector, so that it is visible while the chair is asked about a
  * run-off. */
-static void post_page(const struct here *h, const struct here_question *q, const struct counted *c)
+static void post_page(const struct meeting *h, const struct meeting_question *q,
+                      const struct counted *c)
 {
 	char *text = NULL;
 	size_t len = 0;
@@ -393,17 +399,17 @@ static void post_page(const struct here *h, const struct here_question *q, const
 		return;
 	put_page(room, q, c);
 	if (fclose(room) == 0)
-		here_post(h, text);
+		meeting_project(h, text);
 	free(text);
 }
 
 /* --- ranked votes ----------------------------------------------------------------------------- */
 
 /* The chart of one counting round, without the names that have been eliminated. */
-static void put_round(FILE *room, const struct here_question *q, const struct rounds *r,
+static void put_round(FILE *room, const struct meeting_question *q, const struct rounds *r,
                       unsigned int stage)
 {
-	struct here_figures w = { .decimals = r->decimals, .largest = rounds_exhausted(r, stage) };
+	struct meeting_figures w = { .decimals = r->decimals, .largest = rounds_exhausted(r, stage) };
 
 	for (unsigned int i = 0; i < q->names; i++)
 		w.largest = rounds_votes(r, stage, i) > w.largest ? rounds_votes(r, stage, i) : w.largest;
@@ -418,18 +424,19 @@ static void put_round(FILE *room, const struct here_question *q, const struct ro
 }
 
 /* Each counting round gets its own page on the projector. */
-static void show_rounds(const struct here_question *q, const struct result_contest *c, FILE *room)
+static void show_rounds(const struct meeting_question *q, const struct result_contest *c,
+                        FILE *room)
 {
 	const struct rounds *r = &c->rounds;
 	char text[RESULT_TEXT];
 
 	chair_gap();
-	chair_say(TALK_PLAIN, "%s (%s)", q->text, here_rule(q));
+	chair_say(TALK_PLAIN, "%s (%s)", q->text, meeting_majority_text(q));
 	for (unsigned int s = 0; s < r->count.stages_len; s++) {
 		put_round(NULL, q, r, s);
 		if (explain_round(text, q, c, s)[0] != '\0')
 			chair_say(TALK_LIST, "%s", text);
-		(void)fprintf(room, "%s\n(%s)\n\n", q->text, here_rule(q));
+		(void)fprintf(room, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
 		put_round(room, q, r, s);
 		(void)fprintf(room, "\n%s\f", text);
 	}
@@ -437,19 +444,20 @@ static void show_rounds(const struct here_question *q, const struct result_conte
 }
 
 /* STV breaks its own ties, so the meeting needs no run-off or lot. */
-static enum status conclude_order(struct here *h, struct here_question *q,
+static enum status conclude_order(struct meeting *h, struct meeting_question *q,
                                   const struct result_contest *c, FILE *room, struct fault *fault)
 {
 	const struct result_locale l = { 0, words_spoken_here() };
 	char names[RESULT_TEXT] = "";
 	size_t len = 0;
 
-	for (unsigned int i = 0; i < c->rounds.order_len && len < HERE_SAID / 2; i++)
+	for (unsigned int i = 0; i < c->rounds.order_len && len < MEETING_OUTCOME_BYTES / 2; i++)
 		if (c->option[c->rounds.order[i]].status == RESULT_ELECTED)
 			len += (size_t)snprintf(names + len, sizeof(names) - len, "%s%s", len > 0 ? ", " : "",
 			                        result_name(c, c->rounds.order[i], l).text);
-	(void)snprintf(q->said, HERE_SAID, "%.*s%s%s", (int)text_fit(names, len, HERE_SAID / 2), names,
-	               len > 0 ? " " : "", verdict_words(q, len == 0 ? 0 : q->seats));
+	(void)snprintf(q->said, MEETING_OUTCOME_BYTES, "%.*s%s%s",
+	               (int)text_fit(names, len, MEETING_OUTCOME_BYTES / 2), names, len > 0 ? " " : "",
+	               verdict_words(q, len == 0 ? 0 : q->seats));
 	show_rounds(q, c, room);
 	return record_contest(h, q, c, fault);
 }
@@ -472,15 +480,16 @@ static void show_votes(FILE *room, const struct result_contest *c, const char *n
 	show_line(room, text);
 }
 
-static void show_by_rules(const struct here_question *q, const struct result_contest *c, FILE *room)
+static void show_by_rules(const struct meeting_question *q, const struct result_contest *c,
+                          FILE *room)
 {
 	const struct result_locale l = { 0, words_spoken_here() };
 	uint16_t order[LIMIT_OPTIONS], len = c->contest->lists == NULL ? 0 : result_lists(c, order);
 	char text[RESULT_TEXT];
 
 	chair_gap();
-	chair_say(TALK_PLAIN, "%s (%s)", q->text, here_rule(q));
-	(void)fprintf(room, "%s\n(%s)\n\n", q->text, here_rule(q));
+	chair_say(TALK_PLAIN, "%s (%s)", q->text, meeting_majority_text(q));
+	(void)fprintf(room, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
 	for (uint16_t i = 0; i < len; i++)
 		show_votes(room, c, result_labelled_list(text, c, order[i], l),
 		           c->settled.list[order[i]].votes);
@@ -495,10 +504,10 @@ static void show_by_rules(const struct here_question *q, const struct result_con
 	(void)fprintf(room, "\n%s\f", q->said);
 }
 
-static enum status ask_drawn(unsigned int *drawn, const struct here_question *q, uint32_t tied,
+static enum status ask_drawn(unsigned int *drawn, const struct meeting_question *q, uint32_t tied,
                              struct fault *fault)
 {
-	const struct chair_choices choices = here_offer_names(q, tied);
+	const struct chair_choices choices = meeting_offer_names(q, tied);
 	enum status st;
 
 	chair_gap();
@@ -511,22 +520,23 @@ static enum status ask_drawn(unsigned int *drawn, const struct here_question *q,
 
 /* Asks which tied option was drawn by lot, and records it on the chain. One lot can lead to another
  * tie, so success returns ST_AGAIN and the caller reads the result again. */
-static enum status draw_one(struct here *h, const struct here_question *q, uint32_t tied,
+static enum status draw_one(struct meeting *h, const struct meeting_question *q, uint32_t tied,
                             struct fault *fault)
 {
 	unsigned int drawn;
-	enum status st = here_unlock_for_decision(h, h->round, fault);
+	enum status st = meeting_unlock_for_decision(h, h->round, fault);
 
 	if (st == ST_AGAIN)
 		return fault_set(fault, ST_DENIED, "the trustees did not agree");
 	if (st == ST_OK && (st = ask_drawn(&drawn, q, tied, fault)) == ST_OK)
-		st = here_decide(h, "lot", (unsigned int)(q - h->question), drawn, q->name[drawn], fault);
+		st = meeting_publish_decision(h, "lot", (unsigned int)(q - h->question), drawn,
+		                              q->name[drawn], fault);
 	return st == ST_OK ? ST_AGAIN : st;
 }
 
 /* Concludes a question with further rules. ST_AGAIN: a drawing of lots was added to the chain, so
  * the result must be read again. */
-static enum status conclude_by_rules(struct here *h, struct here_question *q,
+static enum status conclude_by_rules(struct meeting *h, struct meeting_question *q,
                                      const struct result_contest *c, FILE *room,
                                      struct fault *fault)
 {
@@ -536,8 +546,8 @@ static enum status conclude_by_rules(struct here *h, struct here_question *q,
 	if (tied != 0 && q->is_lot && !h->is_rehearsal)
 		return draw_one(h, q, tied, fault);
 	(void)result_headline(text, c, (struct result_locale){ 0, words_spoken_here() });
-	(void)snprintf(q->said, HERE_SAID, "%.*s", (int)text_fit(text, strlen(text), HERE_SAID / 2),
-	               text);
+	(void)snprintf(q->said, MEETING_OUTCOME_BYTES, "%.*s",
+	               (int)text_fit(text, strlen(text), MEETING_OUTCOME_BYTES / 2), text);
 	show_by_rules(q, c, room);
 	if (tied != 0)
 		chair_say(TALK_WAIT, "For another vote among those who are tied, type new.");
@@ -546,7 +556,7 @@ static enum status conclude_by_rules(struct here *h, struct here_question *q,
 
 /* --- a lot ----------------------------------------------------------------------------------- */
 
-static uint32_t tied_in_outcome(const struct here_question *q, const struct outcome *o)
+static uint32_t tied_in_outcome(const struct meeting_question *q, const struct outcome *o)
 {
 	uint32_t tied = 0;
 
@@ -556,8 +566,8 @@ static uint32_t tied_in_outcome(const struct here_question *q, const struct outc
 }
 
 /* Fills the open seats by lot among those who are tied. */
-static enum status draw_lot(const struct here *h, const struct here_question *q, struct counted *c,
-                            struct fault *fault)
+static enum status draw_lot(const struct meeting *h, const struct meeting_question *q,
+                            struct counted *c, struct fault *fault)
 {
 	struct outcome *o = &c->outcome;
 
@@ -576,18 +586,20 @@ static enum status draw_lot(const struct here *h, const struct here_question *q,
 }
 
 /* Records each lot on the chain, so that it is in the archive that members check. */
-static void publish_lot(struct here *h, const struct here_question *q, const struct counted *c)
+static void publish_lot(struct meeting *h, const struct meeting_question *q,
+                        const struct counted *c)
 {
 	struct fault fault;
 
 	for (unsigned int i = 0; i < q->names; i++) {
 		if (!c->is_drawn[i])
 			continue;
-		if (here_unlock_for_decision(h, h->round, &fault) != ST_OK) {
-			here_say_decision_unpublished();
+		if (meeting_unlock_for_decision(h, h->round, &fault) != ST_OK) {
+			meeting_say_decision_unpublished();
 			return;
 		}
-		if (here_decide(h, "lot", (unsigned int)(q - h->question), i, q->name[i], &fault) != ST_OK)
+		if (meeting_publish_decision(h, "lot", (unsigned int)(q - h->question), i, q->name[i],
+		                             &fault) != ST_OK)
 			chair_report(&fault);   /* the minutes still record it */
 	}
 }
@@ -595,8 +607,8 @@ static void publish_lot(struct here *h, const struct here_question *q, const str
 /* --- secret ballots --------------------------------------------------------------------------- */
 
 /* Announces and saves one question's outcome, after any lot or offer of a run-off. */
-static enum status conclude(struct here *h, struct here_question *q, struct counted *c, FILE *room,
-                            struct fault *fault)
+static enum status conclude(struct meeting *h, struct meeting_question *q, struct counted *c,
+                            FILE *room, struct fault *fault)
 {
 	bool wants_lot;
 	enum status st;
@@ -612,7 +624,7 @@ static enum status conclude(struct here *h, struct here_question *q, struct coun
 	show(q, c);
 	post_page(h, q, c);
 	note_seats(q, c);
-	if ((st = here_offer_runoff(h, q, &c->outcome, &wants_lot, fault)) != ST_OK)
+	if ((st = meeting_offer_runoff(h, q, &c->outcome, &wants_lot, fault)) != ST_OK)
 		return st;
 	if (wants_lot) {
 		if ((st = draw_lot(h, q, c, fault)) != ST_OK)
@@ -626,30 +638,30 @@ static enum status conclude(struct here *h, struct here_question *q, struct coun
 		publish_lot(h, q, c);
 	}
 	record(h, q, c);
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
 /* The manifest has the round's questions in the order of the agenda. */
-static enum status tell(struct here *h, const struct result *r, FILE *room, struct fault *fault)
+static enum status tell(struct meeting *h, const struct result *r, FILE *room, struct fault *fault)
 {
 	unsigned int questions = h->questions;
 	uint16_t contest = 0;
 	enum status st = ST_OK;
 
 	for (unsigned int i = 0; i < questions && st == ST_OK && contest < r->contests_len; i++) {
-		struct here_question *q = &h->question[i];
+		struct meeting_question *q = &h->question[i];
 		struct counted c;
 
-		if (q->round != h->round || (q->state != HERE_OPEN && q->state != HERE_DONE))
+		if (q->round != h->round || (q->state != MEETING_OPEN && q->state != MEETING_DONE))
 			continue;
-		if (q->state == HERE_OPEN && r->contests[contest].ways == 0) {
+		if (q->state == MEETING_OPEN && r->contests[contest].ways == 0) {
 			(void)snprintf(q->said, sizeof(q->said), "%s", talk_word("too few votes to be shown"));
 			record(h, q, &(struct counted){ .ballots = r->sum.ballots });
-		} else if (q->state == HERE_OPEN && q->is_ranked) {
+		} else if (q->state == MEETING_OPEN && q->is_ranked) {
 			st = conclude_order(h, q, &r->contests[contest], room, fault);
-		} else if (q->state == HERE_OPEN && here_rules_decide(&q->rules)) {
+		} else if (q->state == MEETING_OPEN && meeting_rules_decide(&q->rules)) {
 			st = conclude_by_rules(h, q, &r->contests[contest], room, fault);
-		} else if (q->state == HERE_OPEN) {
+		} else if (q->state == MEETING_OPEN) {
 			count(&c, h, q, &r->contests[contest]);
 			st = conclude(h, q, &c, room, fault);
 		}
@@ -660,8 +672,8 @@ static enum status tell(struct here *h, const struct result *r, FILE *room, stru
 
 /* --- a show of hands ------------------------------------------------------------------------- */
 
-enum status here_tell_hands(struct here *h, struct here_question *q, const struct here_figures *f,
-                            struct fault *fault)
+enum status meeting_announce_hands(struct meeting *h, struct meeting_question *q,
+                                   const struct meeting_figures *f, struct fault *fault)
 {
 	struct counted c = { .way = { *f }, .ways = 1, .ballots = f->all };
 
@@ -671,7 +683,7 @@ enum status here_tell_hands(struct here *h, struct here_question *q, const struc
 
 /* --- reading the archive ---------------------------------------------------------------------- */
 
-static enum status tell_room(struct here *h, const struct election *e, struct fault *fault)
+static enum status tell_room(struct meeting *h, const struct election *e, struct fault *fault)
 {
 	char *text = NULL;
 	size_t len = 0;
@@ -683,14 +695,14 @@ static enum status tell_room(struct here *h, const struct election *e, struct fa
 
 	result_free(r);
 	if (room != NULL && fclose(room) == 0)
-		here_post(h, text);
+		meeting_project(h, text);
 	free(text);
 	return st;
 }
 
 /* Verifies the round's archive and announces its results. ST_AGAIN: a drawing of lots was added to
  * the chain, so the archive must be read again. */
-static enum status tell_archive(struct here *h, struct fault *fault)
+static enum status tell_archive(struct meeting *h, struct fault *fault)
 {
 	uint8_t print[32];
 	struct audit a;
@@ -702,8 +714,9 @@ static enum status tell_archive(struct here *h, struct fault *fault)
 	if (st == ST_OK) {
 		if (h->is_single) {   /* these meetings did not store a rule */
 			pages_result(a.election);
-			(void)snprintf(h->question[0].said, HERE_SAID, "%s", talk_word("is counted"));
-			h->question[0].state = HERE_DONE;
+			(void)snprintf(h->question[0].said, MEETING_OUTCOME_BYTES, "%s",
+			               talk_word("is counted"));
+			h->question[0].state = MEETING_DONE;
 		} else {
 			st = tell_room(h, a.election, fault);
 		}
@@ -717,14 +730,15 @@ static enum status tell_archive(struct here *h, struct fault *fault)
 	return st;
 }
 
-enum status here_tell(struct here *h, struct fault *fault)
+enum status meeting_announce_round(struct meeting *h, struct fault *fault)
 {
 	enum status st = ST_AGAIN;
 
-	for (unsigned int lots = 0; st == ST_AGAIN && lots <= HERE_QUESTIONS * HERE_OPTIONS; lots++)
+	for (unsigned int lots = 0; st == ST_AGAIN && lots <= MEETING_QUESTIONS * MEETING_OPTIONS;
+	     lots++)
 		st = tell_archive(h, fault);
 	if (st != ST_OK)
 		return st;
 	h->is_open = false;
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }

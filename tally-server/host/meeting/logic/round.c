@@ -37,26 +37,26 @@ enum { PATIENCE_MS = 60000, PAUSE_US = 50000 };
 
 /* --- the ballot ------------------------------------------------------------------------------- */
 
-static bool is_on_ballot(const struct here_question *q, const struct here_question *only)
+static bool is_on_ballot(const struct meeting_question *q, const struct meeting_question *only)
 {
-	return only == NULL ? q->state == HERE_OPEN : q == only;
+	return only == NULL ? q->state == MEETING_OPEN : q == only;
 }
 
 /* Chooses the manifest format: 3, which earlier releases can verify, unless phones or a rule need
  * 4. */
-static int format_of(const struct here *h, const struct here_question *only)
+static int format_of(const struct meeting *h, const struct meeting_question *only)
 {
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
 		if (is_on_ballot(q, only) &&
-		    (q->is_ranked || here_rules_are_set(&q->rules) || h->origin[0] != '\0'))
+		    (q->is_ranked || meeting_rules_are_set(&q->rules) || h->origin[0] != '\0'))
 			return MANIFEST_FORMAT_4;
 	return MANIFEST_FORMAT_3;
 }
 
-/* The definition's names for the values of enum here_count_by. */
+/* The definition's names for the values of enum meeting_count_by. */
 static const char *const COUNTS[] = { "heads", "weight", "both" };
 
-static void put_rule(FILE *f, const struct here *h, const struct here_question *q)
+static void put_rule(FILE *f, const struct meeting *h, const struct meeting_question *q)
 {
 	if (q->is_ranked) {
 		(void)fprintf(f, "\"type\": \"ranked\", \"rule\": \"stv\", \"seats\": %u, ", q->seats);
@@ -65,56 +65,58 @@ static void put_rule(FILE *f, const struct here *h, const struct here_question *
 	(void)fprintf(f, "\"type\": \"choose\", \"min\": 1, \"max\": %u, \"blank\": true, "
 	              "\"count\": \"%s\", \"needed\": \"%s\", \"seats\": %u, \"tie\": \"%s\", ",
 	              q->seats, COUNTS[q->by], RULE_NEEDED[q->needed],
-	              here_rules_seats(&q->rules, q->seats, q->names), q->is_lot ? "lot" : "again");
+	              meeting_rules_seats(&q->rules, q->seats, q->names), q->is_lot ? "lot" : "again");
 	if (q->needed != NEEDED_MOST)
 		(void)fprintf(f, "\"needed_of\": \"%s\", ", RULE_NEEDED_OF[q->base]);
 	if (q->quorum > 0)
 		(void)fprintf(f, "\"quorum\": %u, ", q->quorum);
-	if (q->by != HERE_HEADS)
+	if (q->by != MEETING_HEADS)
 		(void)fprintf(f, "\"weight_decimals\": %u, ", h->decimals);
 }
 
 /* The title includes the required majority, so that the trustees sign it before the vote. */
-static void put_question(FILE *f, const struct here *h, unsigned int i)
+static void put_question(FILE *f, const struct meeting *h, unsigned int i)
 {
-	const struct here_question *q = &h->question[i];
+	const struct meeting_question *q = &h->question[i];
 
 	(void)fprintf(f, "{\"id\": \"r%u-%u\", ", h->round, i + 1);
 	put_rule(f, h, q);
-	here_rules_define(f, &q->rules);
+	meeting_rules_define(f, &q->rules);
 	(void)fputs("\"title\": ", f);
-	here_json_text(f, q->text, here_rule(q));
+	meeting_json_text(f, q->text, meeting_majority_text(q));
 	(void)fprintf(f, ", \"options\": [");
 	for (unsigned int k = 0; k < q->names; k++) {
 		(void)fprintf(f, "%s{\"id\": \"a%u\", ", k > 0 ? ", " : "", k + 1);
-		here_rules_define_option(f, &q->rules, k);
+		meeting_rules_define_option(f, &q->rules, k);
 		(void)fputs("\"name\": ", f);
-		here_json_text(f, q->name[k], NULL);
+		meeting_json_text(f, q->name[k], NULL);
 		(void)fprintf(f, "}");
 	}
 	(void)fprintf(f, "]}");
 }
 
-void here_write_definition(FILE *f, const struct here *h, const struct here_question *only)
+void meeting_write_definition(FILE *f, const struct meeting *h, const struct meeting_question *only)
 {
 	const char *mark = "";
 
 	(void)fprintf(f, "{ \"format\": %d, \"title\": ", format_of(h, only));
-	here_json_text(f, h->title, NULL);
+	meeting_json_text(f, h->title, NULL);
 	if (h->origin[0] != '\0' && only == NULL) {
 		(void)fprintf(f, ", \"remote\": {\"gateways\": [\"%s\"], \"help\": ", h->origin);
-		here_json_text(f, talk_word("Ask the chair of the meeting."), NULL);
+		meeting_json_text(f, talk_word("Ask the chair of the meeting."), NULL);
 		(void)fputc('}', f);
 	}
-	(void)fprintf(f, ", \"languages\": [\"%s\"], \"threshold\": %d,%s\n"
-	        "  \"trustees\": [\"trustee-1.card\", \"trustee-2.card\", \"trustee-3.card\"],\n"
-	        "  \"registrar\": \"registrar.card\", \"officer\": \"officer.card\",\n"
-	        "  \"publish_min\": %d, \"finish_minutes\": 0,%s\n"
-	        "  \"units\": [{\"id\": \"all\", \"name\": {\"%s\": \"%s\"}}],\n"
-	        "  \"styles\": [{\"id\": \"all\", \"unit\": \"all\", \"contests\": [",
-	        words_spoken_here(), HERE_THRESHOLD, here_is_practice(h) ? " \"rehearsal\": true," : "",
-	        HERE_VOTES_MIN, here_has_shares(h) ? " \"weights_reveal\": \"accepted\"," : "",
-	        words_spoken_here(), talk_word("Members"));
+	(void)fprintf(f,
+	              ", \"languages\": [\"%s\"], \"threshold\": %d,%s\n"
+	              "  \"trustees\": [\"trustee-1.card\", \"trustee-2.card\", \"trustee-3.card\"],\n"
+	              "  \"registrar\": \"registrar.card\", \"officer\": \"officer.card\",\n"
+	              "  \"publish_min\": %d, \"finish_minutes\": 0,%s\n"
+	              "  \"units\": [{\"id\": \"all\", \"name\": {\"%s\": \"%s\"}}],\n"
+	              "  \"styles\": [{\"id\": \"all\", \"unit\": \"all\", \"contests\": [",
+	              words_spoken_here(), MEETING_THRESHOLD,
+	              meeting_is_practice(h) ? " \"rehearsal\": true," : "", MEETING_VOTES_MIN,
+	              meeting_has_shares(h) ? " \"weights_reveal\": \"accepted\"," : "",
+	              words_spoken_here(), talk_word("Members"));
 	for (unsigned int i = 0; i < h->questions; i++)
 		if (is_on_ballot(&h->question[i], only)) {
 			(void)fprintf(f, "%s\"r%u-%u\"", mark, h->round, i + 1);
@@ -131,14 +133,14 @@ void here_write_definition(FILE *f, const struct here *h, const struct here_ques
 	(void)fprintf(f, "] }\n");
 }
 
-static enum status write_definition(const struct here *h, struct fault *fault)
+static enum status write_definition(const struct meeting *h, struct fault *fault)
 {
 	struct draft d;
 	enum status st = draft_open(&d, fault);
 
 	if (st != ST_OK)
 		return st;
-	here_write_definition(d.f, h, NULL);
+	meeting_write_definition(d.f, h, NULL);
 	return draft_save(&d, &h->dir.work, LAYOUT_DEFINITION, FILE_PRIVATE, fault);
 }
 
@@ -147,20 +149,20 @@ static enum status write_definition(const struct here *h, struct fault *fault)
 /* Writes the voter list, with one line for each card that may vote, in the order of the codes. */
 static enum status list_voters(void *ctx, struct fault *fault)
 {
-	const struct here *h = ctx;
+	const struct meeting *h = ctx;
 	struct draft d;
 	enum status st = draft_open(&d, fault);
 
 	if (st != ST_OK)
 		return st;
 	for (unsigned int i = 0; i < h->members; i++)
-		if (!h->member[i].is_apart)
+		if (!h->member[i].is_excluded)
 			(void)fprintf(d.f, "all %u %s %u\n", h->member[i].weight, talk_word("Card"), i + 1);
 	st = draft_save(&d, &h->dir.work, LAYOUT_VOTERS, FILE_PRIVATE, fault);
-	return st == ST_OK ? here_copy_codes(h, fault) : st;
+	return st == ST_OK ? meeting_copy_codes(h, fault) : st;
 }
 
-static enum status admit_kiosk(const struct here *h, struct fault *fault)
+static enum status admit_kiosk(const struct meeting *h, struct fault *fault)
 {
 	const struct dir *work = &h->dir.work;
 	enum status st;
@@ -170,26 +172,26 @@ static enum status admit_kiosk(const struct here *h, struct fault *fault)
 	    ST_OK || (st = officials_admit(h->conductor, 0, "machine/kiosk.pub",
 	                                   talk_word("This laptop"), "machine.tx", fault)) != ST_OK)
 		return st;
-	return here_configure_kiosk(h, work, 0, fault);
+	return meeting_configure_kiosk(h, work, 0, fault);
 }
 
 /* A failure ends this attempt to open the round, and the next attempt has a new folder. */
 static enum status admit_devices(void *ctx, struct fault *fault)
 {
-	struct here *h = ctx;
+	struct meeting *h = ctx;
 	enum status st;
 
-	here_forget_codes(&h->dir.work);   /* the roll is on the chain */
+	meeting_forget_codes(&h->dir.work);   /* the roll is on the chain */
 	if ((!h->is_hosted && (st = admit_kiosk(h, fault)) != ST_OK) ||
-	    (st = here_admit_gateway(h, fault)) != ST_OK)
+	    (st = meeting_admit_gateway(h, fault)) != ST_OK)
 		return st;
-	return here_make_laptops(h, fault);
+	return meeting_make_laptops(h, fault);
 }
 
 /* Configures the server's automatic trustees, whose keys last for the whole meeting. */
 static void use_automatic_trustees(struct conductor *c, const char *host)
 {
-	c->automatic = "../" HERE_KEYS;
+	c->automatic = "../" MEETING_KEYS;
 	c->is_meeting = true;
 	for (unsigned int i = 0; i < c->trustees; i++) {
 		struct conductor_trustee *t = &c->trustee[i];
@@ -199,19 +201,24 @@ static void use_automatic_trustees(struct conductor *c, const char *host)
 	}
 }
 
-void here_attach(struct here *h)
+void meeting_attach_conductor(struct meeting *h)
 {
 	static const struct conductor_hooks HOOKS = { list_voters, admit_devices, NULL };
 	struct conductor *c = h->conductor;
 
 	conductor_stop(c);
 	*c = (struct conductor){
-		.dir = h->dir, .trustees = HERE_TRUSTEES, .threshold = HERE_THRESHOLD, .hooks = &HOOKS,
-		.ctx = h, .node_host = h->laptops > 0 ? h->address : "127.0.0.1",
+		.dir = h->dir,
+		.trustees = MEETING_TRUSTEES,
+		.threshold = MEETING_THRESHOLD,
+		.hooks = &HOOKS,
+		.ctx = h,
+		.node_host = h->laptops > 0 ? h->address : "127.0.0.1",
 		.avoided_port = h->gateway_port,
 		.officer = officials_officer_name(h->chair, talk_word("Chair of the meeting")),
-		.registrar = talk_word("Keeper of the minutes"), .minutes_reason = "Meeting",
-		.manifest_name = h->has_phone_trustees ? LAYOUT_PROPOSAL : NULL,   /* online.md 7.2 */
+		.registrar = talk_word("Keeper of the minutes"),
+		.minutes_reason = "Meeting",
+		.manifest_name = h->has_phone_trustees ? LAYOUT_PROPOSAL : NULL, /* online.md 7.2 */
 		.invitation = { "meeting", h->title, "", words_spoken_here() },
 	};
 	for (unsigned int i = 0; i < c->trustees; i++) {
@@ -223,19 +230,19 @@ void here_attach(struct here *h)
 			               layout_name(TRUSTEE_KEY, i).text);
 		t->passphrase = &h->key[i];
 	}
-	if (here_has_server_key(h))
-		use_automatic_trustees(c, here_host(h));
+	if (meeting_has_server_key(h))
+		use_automatic_trustees(c, meeting_host(h));
 	/* Rounds alternate between two port ranges, because the gateway still connects to the previous
 	 * one. */
 	if (h->hosted != NULL)
-		c->first_port = h->hosted->first_port + h->round % 2 * HERE_TRUSTEES * NODE_PORTS;
+		c->first_port = h->hosted->first_port + h->round % 2 * MEETING_TRUSTEES * NODE_PORTS;
 	proposal_drop(c);   /* left by an interrupted command */
 }
 
 /* Pauses each trustee who has not agreed, so that their key on this computer is not used. */
-static void let_act(const struct here *h, const bool by[static HERE_TRUSTEES])
+static void let_act(const struct meeting *h, const bool by[static MEETING_TRUSTEES])
 {
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		h->conductor->trustee[i].is_paused = !by[i];
 }
 
@@ -264,12 +271,12 @@ static bool has_ended(const struct conductor *c)
 	return conductor_is_in(c, PHASE_ENDED) || is_final(c);
 }
 
-static bool awaits_operator(const struct here *h, struct fault *fault)
+static bool awaits_operator(const struct meeting *h, struct fault *fault)
 {
 	struct auto_question q;
 
-	if (h->is_open || !here_has_server_key(h) ||
-	    !auto_record_pending(&q, dir_path(&h->dir.home, HERE_KEYS).text))
+	if (h->is_open || !meeting_has_server_key(h) ||
+	    !auto_record_pending(&q, dir_path(&h->dir.home, MEETING_KEYS).text))
 		return false;
 	(void)fault_set(fault, ST_DENIED, "the server's operator must approve this vote first");
 	fault_why(fault, "The members have different shares, so a result could reveal how somebody "
@@ -281,7 +288,7 @@ static bool awaits_operator(const struct here *h, struct fault *fault)
 
 /* Repeats the conductor's step until the goal is reached.  ST_AGAIN: the chair stopped waiting for
  * the trustees' phones. */
-static enum status advance(const struct here *h, bool (*is_reached)(const struct conductor *),
+static enum status advance(const struct meeting *h, bool (*is_reached)(const struct conductor *),
                            struct fault *fault)
 {
 	struct conductor *c = h->conductor;
@@ -294,7 +301,7 @@ static enum status advance(const struct here *h, bool (*is_reached)(const struct
 			st = ST_OK;
 			break;
 		}
-		st = awaits_operator(h, fault) ? ST_DENIED : here_await_phones(h, &phones, fault);
+		st = awaits_operator(h, fault) ? ST_DENIED : meeting_await_phones(h, &phones, fault);
 		if (st != ST_OK)
 			break;
 		if (c->has_advanced || phones.awaited != 0) {
@@ -308,11 +315,11 @@ static enum status advance(const struct here *h, bool (*is_reached)(const struct
 		}
 	}
 	proposal_drop(c);
-	here_release_phones(h);
+	meeting_release_phones(h);
 	return st;
 }
 
-static enum status agree(const struct here *h, const struct proposal_request *r,
+static enum status agree(const struct meeting *h, const struct proposal_request *r,
                          struct fault *fault)
 {
 	enum status st;
@@ -327,7 +334,7 @@ static enum status agree(const struct here *h, const struct proposal_request *r,
 
 /* Writes the passphrase for the keys of nodes, officials and devices. None of those keys can
  * decrypt a vote. */
-static enum status write_passphrase(const struct here *h, struct fault *fault)
+static enum status write_passphrase(const struct meeting *h, struct fault *fault)
 {
 	struct passphrase p;
 	enum status st;
@@ -338,30 +345,31 @@ static enum status write_passphrase(const struct here *h, struct fault *fault)
 	return st;
 }
 
-static enum status begin(struct here *h, bool is_placeholder, struct fault *fault)
+static enum status begin(struct meeting *h, bool is_placeholder, struct fault *fault)
 {
 	enum status st;
 
-	here_attach(h);
+	meeting_attach_conductor(h);
 	h->conductor->is_placeholder = is_placeholder;
 	if ((st = write_passphrase(h, fault)) != ST_OK || (st = write_definition(h, fault)) != ST_OK ||
-	    (st = here_invite_phones(h, fault)) != ST_OK)
+	    (st = meeting_invite_phones(h, fault)) != ST_OK)
 		return st;
 	return advance(h, is_placeholder ? has_genesis : is_open, fault);
 }
 
-enum status here_define(struct here *h, struct fault *fault)
+enum status meeting_define_round(struct meeting *h, struct fault *fault)
 {
 	return begin(h, true, fault);
 }
 
 /* Changes the state of the selected questions, or of those in the current round. */
-static void mark(struct here *h, enum here_state from, enum here_state to)
+static void mark(struct meeting *h, enum meeting_question_state from,
+                 enum meeting_question_state to)
 {
 	for (unsigned int i = 0; i < h->questions; i++) {
-		struct here_question *q = &h->question[i];
+		struct meeting_question *q = &h->question[i];
 
-		if (q->state == from && (from == HERE_READY ? q->is_chosen : q->round == h->round)) {
+		if (q->state == from && (from == MEETING_READY ? q->is_chosen : q->round == h->round)) {
 			q->state = to;
 			q->round = h->round;
 		}
@@ -369,31 +377,31 @@ static void mark(struct here *h, enum here_state from, enum here_state to)
 }
 
 /* Creates the next round's folder. Folders of interrupted attempts are kept and skipped. */
-static enum status make_folder(struct here *h, struct fault *fault)
+static enum status make_folder(struct meeting *h, struct fault *fault)
 {
 	enum status st = ST_EXISTS;
 
-	while (h->round < HERE_ROUNDS && st == ST_EXISTS) {
-		here_locate(&h->dir, h, ++h->round);
+	while (h->round < MEETING_ROUNDS && st == ST_EXISTS) {
+		meeting_locate(&h->dir, h, ++h->round);
 		st = file_make_folder(h->dir.work.path, FILE_PRIVATE);
 	}
 	return st == ST_OK ? ST_OK : dir_refuse(&h->dir.work, fault, st, ".");
 }
 
-enum status here_open(struct here *h, struct fault *fault)
+enum status meeting_open_round(struct meeting *h, struct fault *fault)
 {
 	unsigned int before = h->round;
 	enum status st = make_folder(h, fault);
 
 	if (st == ST_OK) {
-		mark(h, HERE_READY, HERE_OPEN);
+		mark(h, MEETING_READY, MEETING_OPEN);
 		if ((st = begin(h, false, fault)) == ST_OK) {
 			h->is_open = true;
-			here_record(h, EVENT_OPENED, NULL, h->round, 0, 0);
-			return here_save(h, fault);
+			meeting_record(h, EVENT_OPENED, NULL, h->round, 0, 0);
+			return meeting_save(h, fault);
 		}
 		conductor_stop(h->conductor);
-		mark(h, HERE_OPEN, HERE_READY);
+		mark(h, MEETING_OPEN, MEETING_READY);
 	}
 	h->round = before;
 	return st;
@@ -401,7 +409,7 @@ enum status here_open(struct here *h, struct fault *fault)
 
 /* --- the count -------------------------------------------------------------------------------- */
 
-static bool is_in(const struct here *h, const char *phase)
+static bool is_in(const struct meeting *h, const char *phase)
 {
 	char now[NODES_VALUE];
 
@@ -409,7 +417,7 @@ static bool is_in(const struct here *h, const char *phase)
 	return strcmp(now, phase) == 0;
 }
 
-static bool is_mixed(const struct here *h)
+static bool is_mixed(const struct meeting *h)
 {
 	uint8_t *bytes = NULL;
 	struct manifest *m = NULL;
@@ -426,20 +434,20 @@ static bool is_mixed(const struct here *h)
 
 /* Asks the chair which trustee's phone is lost, and sets *out to the other trustees, who then mix
  * the ballots. *out is unchanged if the chair names nobody. */
-static enum status ask_for_mixers(trustee_set *out, const struct here *h, struct fault *fault)
+static enum status ask_for_mixers(trustee_set *out, const struct meeting *h, struct fault *fault)
 {
-	const struct chair_choices choices = here_offer_trustees(h, 1 << CHAIR_NO);
+	const struct chair_choices choices = meeting_offer_trustees(h, 1 << CHAIR_NO);
 	unsigned int lost;
 	const enum status st = chair_ask(&lost, ASK_MISSING_TRUSTEE, &choices, fault);
 
 	if (st == ST_OK && lost != CHAIR_NO)
-		*out = (trustee_set)(((1U << HERE_TRUSTEES) - 1) & ~(1U << (lost - CHAIR_NAME)));
+		*out = (trustee_set)(((1U << MEETING_TRUSTEES) - 1) & ~(1U << (lost - CHAIR_NAME)));
 	return st;
 }
 
 /* Chooses the mixing trustees again. After an interruption, the trustees who agree to count may
  * differ from those who began to mix. */
-static enum status restart_mixing(const struct here *h, const bool by[static HERE_TRUSTEES],
+static enum status restart_mixing(const struct meeting *h, const bool by[static MEETING_TRUSTEES],
                                   struct fault *fault)
 {
 	struct proposal_request r = { .type = TX_MIXERS };
@@ -448,7 +456,8 @@ static enum status restart_mixing(const struct here *h, const bool by[static HER
 	if (h->has_phone_trustees)
 		st = ask_for_mixers(&r.mixers, h, fault);
 	else
-		for (unsigned int i = 0, count = 0; i < HERE_TRUSTEES && count < HERE_THRESHOLD; i++) {
+		for (unsigned int i = 0, count = 0; i < MEETING_TRUSTEES && count < MEETING_THRESHOLD;
+		     i++) {
 			r.mixers |= by[i] ? trustee_bit(i + 1) : 0;
 			count += by[i];
 		}
@@ -458,7 +467,7 @@ static enum status restart_mixing(const struct here *h, const bool by[static HER
 	return st != ST_OK && is_in(h, "final") ? ST_OK : st;
 }
 
-static enum status end_voting(const struct here *h, struct fault *fault)
+static enum status end_voting(const struct meeting *h, struct fault *fault)
 {
 	enum status st = ST_OK;
 
@@ -470,12 +479,12 @@ static enum status end_voting(const struct here *h, struct fault *fault)
 		st = program_run(&h->dir.work, NULL,
 		                 ARGV("voter-client", "close", "--config", "machine.ini"), fault);
 	if (st == ST_OK && (h->laptops > 0 || h->origin[0] != '\0'))
-		st = here_await_laptops(h, fault);
+		st = meeting_await_laptops(h, fault);
 	return st == ST_OK ? agree(h, &(struct proposal_request){ .type = TX_END }, fault) : st;
 }
 
-enum status here_prepare_count(const struct here *h, const bool by[static HERE_TRUSTEES],
-                               struct fault *fault)
+enum status meeting_prepare_count(const struct meeting *h, const bool by[static MEETING_TRUSTEES],
+                                  struct fault *fault)
 {
 	const bool is_resumed = is_in(h, "ended");
 	enum status st;
@@ -487,55 +496,56 @@ enum status here_prepare_count(const struct here *h, const bool by[static HERE_T
 	return h->has_phone_trustees ? advance(h, has_ended, fault) : ST_OK;
 }
 
-enum status here_count(const struct here *h, struct fault *fault)
+enum status meeting_count_round(const struct meeting *h, struct fault *fault)
 {
 	return advance(h, is_final, fault);
 }
 
 /* --- decisions and cancellation --------------------------------------------------------------- */
 
-static bool can_sign(const struct here *h, unsigned int trustee, unsigned int round)
+static bool can_sign(const struct meeting *h, unsigned int trustee, unsigned int round)
 {
 	return h->since[trustee] < round && h->key[trustee].len > 0;
 }
 
-static bool can_decide(const struct here *h, unsigned int round)
+static bool can_decide(const struct meeting *h, unsigned int round)
 {
 	unsigned int unlocked = 0;
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		unlocked += can_sign(h, i, round);
-	return unlocked >= HERE_THRESHOLD;
+	return unlocked >= MEETING_THRESHOLD;
 }
 
-enum status here_unlock_for_decision(struct here *h, unsigned int round, struct fault *fault)
+enum status meeting_unlock_for_decision(struct meeting *h, unsigned int round, struct fault *fault)
 {
 	const enum status st = can_decide(h, round) ? ST_OK : chair_view()->unlock_keys(h, fault);
 
 	return st == ST_AGAIN && can_decide(h, round) ? ST_OK : st;
 }
 
-void here_say_decision_unpublished(void)
+void meeting_say_decision_unpublished(void)
 {
 	chair_say(TALK_PLAIN, "This is recorded in the minutes, but not in the file of that vote.");
 }
 
 /* `text` is in the meeting's language. The result sheet and the public page show it with the
  * counts. */
-enum status here_decide(const struct here *h, const char *kind, unsigned int question,
-                        unsigned int name, const char *text, struct fault *fault)
+enum status meeting_publish_decision(const struct meeting *h, const char *kind,
+                                     unsigned int question, unsigned int name, const char *text,
+                                     struct fault *fault)
 {
 	char contest[32], option[16];
 	const struct proposal_request r = {
 		.type = TX_DECISION, .wish = { .kind = kind, .contest = contest, .option = option },
 		.text = text,
 	};
-	bool by[HERE_TRUSTEES];
+	bool by[MEETING_TRUSTEES];
 	enum status st;
 
 	(void)snprintf(contest, sizeof(contest), "r%u-%u", h->round, question + 1);
 	(void)snprintf(option, sizeof(option), "a%u", name + 1);
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		by[i] = can_sign(h, i, h->round);
 	let_act(h, by);
 	if (h->has_phone_trustees)
@@ -546,16 +556,17 @@ enum status here_decide(const struct here *h, const char *kind, unsigned int que
 
 /* Abandons the round if the chair confirms. With two trustees' phones lost, it can be neither
  * counted nor cancelled on its chain. */
-static enum status abandon(struct here *h, struct fault *fault)
+static enum status abandon(struct meeting *h, struct fault *fault)
 {
 	const enum status st = chair_confirm(ASK_ABANDON, fault);
 
 	if (st == ST_OK)
-		here_note(h, "The chair gave up a vote without the trustees' agreement.");
+		meeting_note(h, "The chair gave up a vote without the trustees' agreement.");
 	return st;
 }
 
-enum status here_cancel(struct here *h, const bool by[static HERE_TRUSTEES], struct fault *fault)
+enum status meeting_cancel_round(struct meeting *h, const bool by[static MEETING_TRUSTEES],
+                                 struct fault *fault)
 {
 	const struct proposal_request r = {
 		.type = TX_CANCEL, .text = talk_word("This vote was stopped, and nothing was counted."),
@@ -569,9 +580,9 @@ enum status here_cancel(struct here *h, const bool by[static HERE_TRUSTEES], str
 		st = abandon(h, fault);
 	if (st != ST_OK)
 		return st;
-	mark(h, HERE_OPEN, HERE_READY);
+	mark(h, MEETING_OPEN, MEETING_READY);
 	h->is_open = false;
-	here_record(h, EVENT_CANCELLED, NULL, h->round, 0, 0);
-	here_post(h, r.text);
-	return here_save(h, fault);
+	meeting_record(h, EVENT_CANCELLED, NULL, h->round, 0, 0);
+	meeting_project(h, r.text);
+	return meeting_save(h, fault);
 }

@@ -16,20 +16,21 @@
 #include <stdlib.h>
 #include <string.h>
 
-bool here_rules_decide(const struct here_rules *r)
+bool meeting_rules_decide(const struct meeting_rules *r)
 {
 	return r->min_votes > 0 || r->budget > 0 || r->method != METHOD_NONE || r->groups > 0;
 }
 
-bool here_rules_are_set(const struct here_rules *r)
+bool meeting_rules_are_set(const struct meeting_rules *r)
 {
-	for (unsigned int i = 0; i <= HERE_OPTIONS; i++)
+	for (unsigned int i = 0; i <= MEETING_OPTIONS; i++)
 		if (r->details[i].description[0] != '\0' || r->details[i].link[0] != '\0')
 			return true;
-	return here_rules_decide(r);
+	return meeting_rules_decide(r);
 }
 
-unsigned int here_rules_seats(const struct here_rules *r, unsigned int seats, unsigned int names)
+unsigned int meeting_rules_seats(const struct meeting_rules *r, unsigned int seats,
+                                 unsigned int names)
 {
 	return r->method != METHOD_NONE ? r->list_seats : r->budget > 0 ? names : seats;
 }
@@ -42,7 +43,7 @@ static void put_escaped(FILE *f, const char *text)
 		(void)fprintf(f, *text == '"' || *text == '\\' ? "\\%c" : "%c", *text);
 }
 
-void here_json_text(FILE *f, const char *text, const char *beside)
+void meeting_json_text(FILE *f, const char *text, const char *beside)
 {
 	(void)fprintf(f, "{\"%s\": \"", words_spoken_here());
 	put_escaped(f, text);
@@ -51,11 +52,11 @@ void here_json_text(FILE *f, const char *text, const char *beside)
 	(void)fputs("\"}", f);
 }
 
-static void put_details(FILE *f, const struct here_details *d)
+static void put_details(FILE *f, const struct meeting_details *d)
 {
 	if (d->description[0] != '\0') {
 		(void)fputs("\"description\": ", f);
-		here_json_text(f, d->description, NULL);
+		meeting_json_text(f, d->description, NULL);
 		(void)fputs(", ", f);
 	}
 	if (d->link[0] != '\0') {
@@ -65,23 +66,23 @@ static void put_details(FILE *f, const struct here_details *d)
 	}
 }
 
-static void put_groups(FILE *f, const char *key, const struct here_rules *r)
+static void put_groups(FILE *f, const char *key, const struct meeting_rules *r)
 {
 	if (r->groups == 0)
 		return;
 	(void)fprintf(f, "\"%s\": [", key);
 	for (unsigned int i = 0; i < r->groups; i++) {
-		const struct here_group *g = &r->group[i];
+		const struct meeting_group *g = &r->group[i];
 		const char *mark = "";
 
 		(void)fprintf(f, "%s{\"id\": \"group-%u\", \"name\": ", i > 0 ? ", " : "", i + 1);
-		here_json_text(f, g->name, NULL);
+		meeting_json_text(f, g->name, NULL);
 		if (g->min > 0)
 			(void)fprintf(f, ", \"min\": %u", g->min);
 		if (g->max != OUTCOME_UNBOUNDED)
 			(void)fprintf(f, ", \"max\": %u", g->max);
 		(void)fputs(", \"options\": [", f);
-		for (unsigned int k = 0; k < HERE_OPTIONS; k++)
+		for (unsigned int k = 0; k < MEETING_OPTIONS; k++)
 			if ((g->members >> k & 1) != 0) {
 				(void)fprintf(f, "%s\"a%u\"", mark, k + 1);
 				mark = ", ";
@@ -91,7 +92,7 @@ static void put_groups(FILE *f, const char *key, const struct here_rules *r)
 	(void)fputs("], ", f);
 }
 
-void here_rules_define(FILE *f, const struct here_rules *r)
+void meeting_rules_define(FILE *f, const struct meeting_rules *r)
 {
 	put_details(f, &r->details[0]);
 	if (r->min_votes > 0)
@@ -99,7 +100,7 @@ void here_rules_define(FILE *f, const struct here_rules *r)
 	if (r->budget > 0) {
 		(void)fprintf(f, "\"budget\": {\"amount\": %u, \"overrun\": \"%s\", \"unit\": ", r->budget,
 		              RULE_OVERRUN[r->stops_at_overrun]);
-		here_json_text(f, r->unit, NULL);
+		meeting_json_text(f, r->unit, NULL);
 		(void)fputs("}, ", f);
 	}
 	if (r->method == METHOD_NONE) {
@@ -114,7 +115,7 @@ void here_rules_define(FILE *f, const struct here_rules *r)
 	              RULE_APPORTION[r->method - METHOD_DHONDT], r->threshold);
 }
 
-void here_rules_define_option(FILE *f, const struct here_rules *r, unsigned int option)
+void meeting_rules_define_option(FILE *f, const struct meeting_rules *r, unsigned int option)
 {
 	put_details(f, &r->details[1 + option]);
 	if (r->budget > 0)
@@ -123,17 +124,17 @@ void here_rules_define_option(FILE *f, const struct here_rules *r, unsigned int 
 
 /* --- the saved state ------------------------------------------------------------------------- */
 
-void here_rules_write(FILE *f, const struct here_rules *r)
+void meeting_rules_write(FILE *f, const struct meeting_rules *r)
 {
-	if (here_rules_decide(r))
+	if (meeting_rules_decide(r))
 		(void)fprintf(f, "rules %u %u %u %u %u %u %u %s\n", r->min_votes, r->budget,
 		              r->stops_at_overrun, r->method, r->list_seats, r->threshold, r->first_divisor,
 		              r->unit);
 	for (unsigned int i = 0; i < r->groups; i++)
 		(void)fprintf(f, "group %u %u %u %s\n", r->group[i].members, r->group[i].min,
 		              r->group[i].max, r->group[i].name);
-	for (unsigned int i = 0; i <= HERE_OPTIONS; i++) {
-		if (i < HERE_OPTIONS && r->cost[i] > 0)
+	for (unsigned int i = 0; i <= MEETING_OPTIONS; i++) {
+		if (i < MEETING_OPTIONS && r->cost[i] > 0)
 			(void)fprintf(f, "cost %u %u\n", i, r->cost[i]);
 		if (r->details[i].description[0] != '\0')
 			(void)fprintf(f, "description %u %s\n", i, r->details[i].description);
@@ -147,14 +148,14 @@ static bool copy(char *out, size_t size, const char *text)
 	return snprintf(out, size, "%s", text) < (int)size;
 }
 
-static bool read_rules(struct here_rules *r, const char *text)
+static bool read_rules(struct meeting_rules *r, const char *text)
 {
 	static const unsigned int most[] = { LIMIT_VOTERS, OUTCOME_AMOUNT_MAX, 1, METHOD_HARE,
 	                                     OUTCOME_SEATS_MAX, OUTCOME_THRESHOLD_MAX,
 	                                     OUTCOME_DIVISOR_MAX };
 	unsigned int n[7];
 
-	if (!here_read_numbers(n, most, 7, &text))
+	if (!meeting_read_numbers(n, most, 7, &text))
 		return false;
 	r->min_votes = n[0];
 	r->budget = n[1];
@@ -166,28 +167,28 @@ static bool read_rules(struct here_rules *r, const char *text)
 	return copy(r->unit, sizeof(r->unit), text);
 }
 
-bool here_rules_read(struct here_rules *r, const char *word, const char *text)
+bool meeting_rules_read(struct meeting_rules *r, const char *word, const char *text)
 {
-	static const unsigned int group[] = { (1u << HERE_OPTIONS) - 1, HERE_OPTIONS,
+	static const unsigned int group[] = { (1u << MEETING_OPTIONS) - 1, MEETING_OPTIONS,
 	                                      OUTCOME_UNBOUNDED };
-	static const unsigned int cost[] = { HERE_OPTIONS - 1, OUTCOME_AMOUNT_MAX };
-	static const unsigned int details = HERE_OPTIONS;
+	static const unsigned int cost[] = { MEETING_OPTIONS - 1, OUTCOME_AMOUNT_MAX };
+	static const unsigned int details = MEETING_OPTIONS;
 	unsigned int n[3];
 
 	if (strcmp(word, "rules") == 0)
 		return read_rules(r, text);
-	if (strcmp(word, "group") == 0 && r->groups < HERE_OPTIONS &&
-	    here_read_numbers(n, group, 3, &text)) {
-		r->group[r->groups] = (struct here_group){ .members = n[0], .min = n[1], .max = n[2] };
-		return copy(r->group[r->groups++].name, HERE_NAME, text);
+	if (strcmp(word, "group") == 0 && r->groups < MEETING_OPTIONS &&
+	    meeting_read_numbers(n, group, 3, &text)) {
+		r->group[r->groups] = (struct meeting_group){ .members = n[0], .min = n[1], .max = n[2] };
+		return copy(r->group[r->groups++].name, MEETING_NAME, text);
 	}
-	if (strcmp(word, "cost") == 0 && here_read_numbers(n, cost, 2, &text)) {
+	if (strcmp(word, "cost") == 0 && meeting_read_numbers(n, cost, 2, &text)) {
 		r->cost[n[0]] = n[1];
 		return *text == '\0';
 	}
-	if (strcmp(word, "description") == 0 && here_read_numbers(n, &details, 1, &text))
-		return copy(r->details[n[0]].description, HERE_TEXT, text);
-	return strcmp(word, "link") == 0 && here_read_numbers(n, &details, 1, &text) &&
+	if (strcmp(word, "description") == 0 && meeting_read_numbers(n, &details, 1, &text))
+		return copy(r->details[n[0]].description, MEETING_TEXT, text);
+	return strcmp(word, "link") == 0 && meeting_read_numbers(n, &details, 1, &text) &&
 	       copy(r->details[n[0]].link, MANIFEST_LINK_BYTES + 1, text);
 }
 
@@ -195,9 +196,9 @@ bool here_rules_read(struct here_rules *r, const char *word, const char *text)
 
 /* Compiles a manifest with this question alone, which need not be on the agenda.  NULL: the rules
  * are refused, and the chair has been told why. */
-static struct manifest *compile(const struct here *h, const struct here_question *q)
+static struct manifest *compile(const struct meeting *h, const struct meeting_question *q)
 {
-	struct here *alone = alloc_zero(1, sizeof(*alone));
+	struct meeting *alone = alloc_zero(1, sizeof(*alone));
 	struct fault fault = { 0 };
 	struct manifest *m = NULL;
 	char *text = NULL;
@@ -211,7 +212,7 @@ static struct manifest *compile(const struct here *h, const struct here_question
 		alone->members = h->members;
 		alone->decimals = h->decimals;
 		alone->question[alone->questions++] = *q;
-		here_write_definition(f, alone, alone->question);
+		meeting_write_definition(f, alone, alone->question);
 	}
 	if (f == NULL || fclose(f) != 0)
 		st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
@@ -224,16 +225,16 @@ static struct manifest *compile(const struct here *h, const struct here_question
 	return m;
 }
 
-bool here_check_rules(const struct here *h, const struct here_question *q)
+bool meeting_check_rules(const struct meeting *h, const struct meeting_question *q)
 {
 	struct manifest *m = NULL;
-	const bool is_valid = !here_rules_are_set(&q->rules) || (m = compile(h, q)) != NULL;
+	const bool is_valid = !meeting_rules_are_set(&q->rules) || (m = compile(h, q)) != NULL;
 
 	manifest_free(m);
 	return is_valid;
 }
 
-static void show_details(const char *name, const char *facts, const struct here_details *d)
+static void show_details(const char *name, const char *facts, const struct meeting_details *d)
 {
 	if (facts[0] != '\0' || d->description[0] != '\0' || d->link[0] != '\0')
 		chair_say(TALK_LIST, "    %s: %s%s%s%s%s", name, facts,
@@ -241,13 +242,13 @@ static void show_details(const char *name, const char *facts, const struct here_
 		          d->link[0] != '\0' ? " " : "", d->link);
 }
 
-bool here_show_rules(const struct here *h, const struct here_question *q)
+bool meeting_show_rules(const struct meeting *h, const struct meeting_question *q)
 {
 	const char *tag = words_spoken_here();
 	char text[RULE_SENTENCE_TEXT];
 	struct manifest *m;
 
-	if (!here_rules_are_set(&q->rules))
+	if (!meeting_rules_are_set(&q->rules))
 		return true;
 	if ((m = compile(h, q)) == NULL)
 		return false;

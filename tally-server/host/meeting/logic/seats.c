@@ -20,12 +20,13 @@
 
 /* --- offices --------------------------------------------------------------------------------- */
 
-const struct here_question *here_office(const struct here *h, const struct here_question *q)
+const struct meeting_question *meeting_office(const struct meeting *h,
+                                              const struct meeting_question *q)
 {
 	return q->office == 0 ? q : &h->question[q->office - 1];
 }
 
-bool here_elects(const struct here_question *q)
+bool meeting_elects(const struct meeting_question *q)
 {
 	if (q->has_things)
 		return false;
@@ -33,178 +34,180 @@ bool here_elects(const struct here_question *q)
 	       q->rules.budget == 0 && (q->rules.method == METHOD_NONE || q->rules.groups > 0);
 }
 
-const char *here_person(const struct here_question *q, unsigned int name)
+const char *meeting_person(const struct meeting_question *q, unsigned int name)
 {
 	return !q->is_motion ? q->name[name] : name == 0 ? q->candidate : "";
 }
 
-struct chair_choices here_offer_names(const struct here_question *q, uint32_t names)
+struct chair_choices meeting_offer_names(const struct meeting_question *q, uint32_t names)
 {
 	struct chair_choices choices = { .allowed = names << CHAIR_NAME };
 
-	static_assert((int)HERE_OPTIONS <= (int)CHAIR_NAMES, "every name can be offered");
+	static_assert((int)MEETING_OPTIONS <= (int)CHAIR_NAMES, "every name can be offered");
 	for (unsigned int i = 0; i < q->names; i++)
-		choices.name[i] = here_person(q, i);
+		choices.name[i] = meeting_person(q, i);
 	return choices;
 }
 
 /* Counts the office's candidates whose status is `seat`. If name is not NULL, only that person
  * counts. */
-static unsigned int count_seats(const struct here *h, const struct here_question *office,
-                                enum here_seat seat, const char *name)
+static unsigned int count_seats(const struct meeting *h, const struct meeting_question *office,
+                                enum meeting_seat seat, const char *name)
 {
 	unsigned int count = 0;
 
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
-		for (unsigned int i = 0; here_office(h, q) == office && i < q->names; i++)
-			count += q->seat[i] == seat && here_person(q, i)[0] != '\0' &&
-			         (name == NULL || fold_is_same(here_person(q, i), name));
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		for (unsigned int i = 0; meeting_office(h, q) == office && i < q->names; i++)
+			count += q->seat[i] == seat && meeting_person(q, i)[0] != '\0' &&
+			         (name == NULL || fold_is_same(meeting_person(q, i), name));
 	return count;
 }
 
-unsigned int here_open_seats(const struct here *h, const struct here_question *office)
+unsigned int meeting_open_seats(const struct meeting *h, const struct meeting_question *office)
 {
-	const unsigned int held = count_seats(h, office, HERE_ELECTED, NULL);
-	const unsigned int seats = here_rules_seats(&office->rules, office->seats, office->names);
+	const unsigned int held = count_seats(h, office, MEETING_ELECTED, NULL);
+	const unsigned int seats = meeting_rules_seats(&office->rules, office->seats, office->names);
 
 	return held < seats ? seats - held : 0;
 }
 
-bool here_may_stand(const struct here *h, const struct here_question *office, const char *name)
+bool meeting_may_stand(const struct meeting *h, const struct meeting_question *office,
+                       const char *name)
 {
-	return name[0] != '\0' && count_seats(h, office, HERE_ELECTED, name) == 0 &&
-	       count_seats(h, office, HERE_DECLINED, name) == 0;
+	return name[0] != '\0' && count_seats(h, office, MEETING_ELECTED, name) == 0 &&
+	       count_seats(h, office, MEETING_DECLINED, name) == 0;
 }
 
-unsigned int here_waiting(const struct here *h, const struct here_question *office,
-                          const struct here_question *except)
+unsigned int meeting_waiting(const struct meeting *h, const struct meeting_question *office,
+                             const struct meeting_question *except)
 {
 	for (unsigned int i = 0; i < h->questions; i++) {
-		const struct here_question *q = &h->question[i];
+		const struct meeting_question *q = &h->question[i];
 
-		if (q != except && here_office(h, q) == office && q->state <= HERE_OPEN)
+		if (q != except && meeting_office(h, q) == office && q->state <= MEETING_OPEN)
 			return i + 1;
 	}
 	return 0;
 }
 
-void here_drop_waiting(struct here *h, const struct here_question *q)
+void meeting_drop_waiting(struct meeting *h, const struct meeting_question *q)
 {
-	const unsigned int waiting = here_waiting(h, here_office(h, q), q);
+	const unsigned int waiting = meeting_waiting(h, meeting_office(h, q), q);
 
 	if (waiting == 0)
 		return;
-	h->question[waiting - 1].state = HERE_DROPPED;
+	h->question[waiting - 1].state = MEETING_DROPPED;
 	chair_say(TALK_PLAIN, "Question %u was taken off the agenda.", waiting);
 }
 
-bool here_fits_office(const struct here *h, const struct here_question *q)
+bool meeting_fits_office(const struct meeting *h, const struct meeting_question *q)
 {
-	const struct here_question *office = here_office(h, q);
-	const unsigned int other = here_waiting(h, office, q), open = here_open_seats(h, office);
+	const struct meeting_question *office = meeting_office(h, q);
+	const unsigned int other = meeting_waiting(h, office, q), open = meeting_open_seats(h, office);
 
 	if (office == q)
 		return true;
 	for (unsigned int i = 0; i < q->names; i++)
-		if (count_seats(h, office, HERE_ELECTED, here_person(q, i)) > 0) {
-			chair_say(TALK_WAIT, "%s already holds one of these seats.", here_person(q, i));
+		if (count_seats(h, office, MEETING_ELECTED, meeting_person(q, i)) > 0) {
+			chair_say(TALK_WAIT, "%s already holds one of these seats.", meeting_person(q, i));
 			return false;
 		}
 	if (other > 0)
 		chair_say(TALK_WAIT, "Question %u fills the same seats. Drop one of the two.", other);
-	else if (here_rules_seats(&q->rules, q->seats, q->names) > open)
+	else if (meeting_rules_seats(&q->rules, q->seats, q->names) > open)
 		chair_say(TALK_WAIT, "This question has more seats than are open (%u).", open);
 	else
 		return true;
 	return false;
 }
 
-void here_join_office(struct here *h, struct here_question *q)
+void meeting_join_office(struct meeting *h, struct meeting_question *q)
 {
-	char subject[HERE_SUBJECT], other[HERE_SUBJECT];
+	char subject[MEETING_SUBJECT], other[MEETING_SUBJECT];
 
-	here_subject(subject, q);
+	meeting_subject(subject, q);
 	for (unsigned int i = (unsigned int)(q - h->question); i > 0 && q->office == 0; i--) {
-		const struct here_question *office = &h->question[i - 1];
+		const struct meeting_question *office = &h->question[i - 1];
 
-		here_subject(other, office);
-		if (office->office == 0 && office->state == HERE_DONE && here_elects(office) &&
-		    here_elects(q) && fold_is_same(subject, other) &&
-		    (q->state != HERE_READY ? strcmp(q->text, office->text) != 0 :
-		     here_open_seats(h, office) > 0))
+		meeting_subject(other, office);
+		if (office->office == 0 && office->state == MEETING_DONE && meeting_elects(office) &&
+		    meeting_elects(q) && fold_is_same(subject, other) &&
+		    (q->state != MEETING_READY ? strcmp(q->text, office->text) != 0 :
+		     meeting_open_seats(h, office) > 0))
 			q->office = i;
 	}
 }
 
-bool here_may_correct(const struct here *h, const struct here_question *q)
+bool meeting_may_correct(const struct meeting *h, const struct meeting_question *q)
 {
-	const struct here_question *office = here_office(h, q);
+	const struct meeting_question *office = meeting_office(h, q);
 
-	for (const struct here_question *later = q + 1; later < h->question + h->questions; later++)
-		if (here_office(h, later) == office && later->state == HERE_DONE)
+	for (const struct meeting_question *later = q + 1; later < h->question + h->questions; later++)
+		if (meeting_office(h, later) == office && later->state == MEETING_DONE)
 			return false;
-	return q->state == HERE_DONE && q->round == 0 && !here_is_overtaken(h, q) &&
-	       count_seats(h, office, HERE_DECLINED, NULL) == 0;
+	return q->state == MEETING_DONE && q->round == 0 && !meeting_is_overtaken(h, q) &&
+	       count_seats(h, office, MEETING_DECLINED, NULL) == 0;
 }
 
-void here_give_seat(struct here *h, struct here_question *q, unsigned int name,
-                    enum here_seated how)
+void meeting_give_seat(struct meeting *h, struct meeting_question *q, unsigned int name,
+                       enum meeting_seated how)
 {
-	q->seat[name] = HERE_ELECTED;
-	if (here_elects(q) && here_person(q, name)[0] != '\0')
-		here_record(h, EVENT_SEATED, q, name, how, 0);
+	q->seat[name] = MEETING_ELECTED;
+	if (meeting_elects(q) && meeting_person(q, name)[0] != '\0')
+		meeting_record(h, EVENT_SEATED, q, name, how, 0);
 }
 
 /* --- derived questions ----------------------------------------------------------------------- */
 
-struct here_question *here_derive(struct here *h, const struct here_question *from,
-                                  const bool stands[static HERE_OPTIONS], unsigned int seats,
-                                  bool is_runoff)
+struct meeting_question *meeting_add_follow_up(struct meeting *h,
+                                               const struct meeting_question *from,
+                                               const bool stands[static MEETING_OPTIONS],
+                                               unsigned int seats, bool is_runoff)
 {
-	const struct here_question *office = here_office(h, from);
-	struct here_question *next = &h->question[h->questions];
-	char subject[HERE_SUBJECT];
+	const struct meeting_question *office = meeting_office(h, from);
+	struct meeting_question *next = &h->question[h->questions];
+	char subject[MEETING_SUBJECT];
 
 	/* Rules such as categories cannot be copied: they would have to count the seats already
 	 * filled. */
-	if (h->questions == HERE_QUESTIONS || here_rules_decide(&from->rules))
+	if (h->questions == MEETING_QUESTIONS || meeting_rules_decide(&from->rules))
 		return NULL;
-	*next = (struct here_question){ .needed = from->needed, .base = from->base, .by = from->by,
+	*next = (struct meeting_question){ .needed = from->needed, .base = from->base, .by = from->by,
 	                                .quorum = from->quorum, .is_lot = from->is_lot,
 	                                .office = (unsigned int)(office - h->question) + 1,
 	                                .is_runoff = is_runoff, .has_things = from->has_things,
-	                                .state = HERE_READY };
+	                                .state = MEETING_READY };
 	next->rules.details[0] = from->rules.details[0];
 	for (unsigned int i = 0; i < from->names; i++)
-		if (stands[i] && here_may_stand(h, office, here_person(from, i))) {
+		if (stands[i] && meeting_may_stand(h, office, meeting_person(from, i))) {
 			next->rules.details[1 + next->names] = from->rules.details[1 + i];
-			memcpy(next->name[next->names++], here_person(from, i), HERE_NAME);
+			memcpy(next->name[next->names++], meeting_person(from, i), MEETING_NAME);
 		}
 	if (next->names == 0)
 		return NULL;
 	next->seats = seats < next->names ? seats : next->names;
 	next->is_ranked = from->is_ranked && next->seats < next->names;
-	here_subject(subject, office);
-	(void)snprintf(next->text, HERE_TEXT, is_runoff ? talk_word("Run-off: %.*s") :
+	meeting_subject(subject, office);
+	(void)snprintf(next->text, MEETING_TEXT, is_runoff ? talk_word("Run-off: %.*s") :
 	               talk_word("Another vote: %.*s"), (int)strlen(subject), subject);
 	if (next->names == 1)
-		here_make_motion(next);
+		meeting_make_motion(next);
 	return next;
 }
 
-bool here_has_plurality_runoff(const struct here_question *q)
+bool meeting_has_plurality_runoff(const struct meeting_question *q)
 {
 	return q->needed == NEEDED_HALF && q->base == BASE_VOTES && !q->is_motion && !q->is_ranked;
 }
 
 /* Drafts a run-off between the tied candidates or, without a tie, between the best two candidates
  * for each open seat and anybody with as many votes. */
-static struct here_question *derive_runoff(struct here *h, const struct here_question *q,
-                                           const struct outcome *o)
+static struct meeting_question *derive_runoff(struct meeting *h, const struct meeting_question *q,
+                                              const struct outcome *o)
 {
 	const unsigned int seats = q->seats - o->elected;
-	bool stands[HERE_OPTIONS] = { false };
-	struct here_question *next;
+	bool stands[MEETING_OPTIONS] = { false };
+	struct meeting_question *next;
 
 	for (unsigned int i = 0; i < q->names; i++) {
 		unsigned int ahead = 0;
@@ -213,19 +216,19 @@ static struct here_question *derive_runoff(struct here *h, const struct here_que
 			ahead += !o->is_elected[k] && q->more[k] < q->more[i];
 		stands[i] = o->tied > seats ? o->is_tied[i] : ahead < 2 * seats || o->is_tied[i];
 	}
-	next = here_derive(h, q, stands, seats, true);
+	next = meeting_add_follow_up(h, q, stands, seats, true);
 	if (next == NULL || next->is_motion || next->names <= seats)
 		return NULL;
-	if (here_has_plurality_runoff(q))
+	if (meeting_has_plurality_runoff(q))
 		next->needed = NEEDED_MOST;
 	return next;
 }
 
-enum status here_offer_runoff(struct here *h, const struct here_question *q,
-                              const struct outcome *o, bool *wants_lot, struct fault *fault)
+enum status meeting_offer_runoff(struct meeting *h, const struct meeting_question *q,
+                                 const struct outcome *o, bool *wants_lot, struct fault *fault)
 {
 	struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO, .number = o->elected };
-	const struct here_question *next;
+	const struct meeting_question *next;
 	unsigned int answer;
 	enum status st;
 
@@ -234,7 +237,7 @@ enum status here_offer_runoff(struct here *h, const struct here_question *q,
 	    h->is_rehearsal || (next = derive_runoff(h, q, o)) == NULL)
 		return ST_OK;
 	chair_say(TALK_PLAIN, "Not every seat is filled. This run-off would decide:");
-	here_show_question(h, next);
+	meeting_show_question(h, next);
 	if (q->is_runoff && o->tied > next->seats)
 		choices.allowed |= 1 << CHAIR_LOT;
 	if ((st = chair_ask(&answer, ASK_RUNOFF, &choices, fault)) != ST_OK)

@@ -9,48 +9,51 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 
 /* The first question of q's office. */
-const struct here_question *here_office(const struct here *h, const struct here_question *q);
+const struct meeting_question *meeting_office(const struct meeting *h,
+                                              const struct meeting_question *q);
 /* Does q elect people to seats? Plain motions, budgets, closed lists and questions whose options
  * are not people do not. */
-bool here_elects(const struct here_question *q);
+bool meeting_elects(const struct meeting_question *q);
 /* Returns the name of the person who gets a seat if this option wins, or "". */
-const char *here_person(const struct here_question *q, unsigned int name);
+const char *meeting_person(const struct meeting_question *q, unsigned int name);
 /* Returns choices for chair_ask that offer the options in `names`, where bit i stands for option
  * i. */
-struct chair_choices here_offer_names(const struct here_question *q, uint32_t names);
-unsigned int here_open_seats(const struct here *h, const struct here_question *office);
+struct chair_choices meeting_offer_names(const struct meeting_question *q, uint32_t names);
+unsigned int meeting_open_seats(const struct meeting *h, const struct meeting_question *office);
 /* May this person stand for the office? Not if they hold one of its seats, or have declined one. */
-bool here_may_stand(const struct here *h, const struct here_question *office, const char *name);
+bool meeting_may_stand(const struct meeting *h, const struct meeting_question *office,
+                       const char *name);
 /* Returns the agenda number of the office's question, other than `except`, that is waiting or open,
  * or 0 if there is none. */
-unsigned int here_waiting(const struct here *h, const struct here_question *office,
-                          const struct here_question *except);
+unsigned int meeting_waiting(const struct meeting *h, const struct meeting_question *office,
+                             const struct meeting_question *except);
 /* Drops the undecided question of q's office from the agenda, unless that is q itself. */
-void here_drop_waiting(struct here *h, const struct here_question *q);
+void meeting_drop_waiting(struct meeting *h, const struct meeting_question *q);
 /* If voting on q could fill a seat twice, tells the chair and returns false. */
-bool here_fits_office(const struct here *h, const struct here_question *q);
+bool meeting_fits_office(const struct meeting *h, const struct meeting_question *q);
 /* Links q to the office of a decided election with the same subject, so that q fills its open
  * seats. A waiting question is linked only if that office has open seats. */
-void here_join_office(struct here *h, struct here_question *q);
+void meeting_join_office(struct meeting *h, struct meeting_question *q);
 /* May q's result be corrected? Only if it was a show of hands, no later vote of its office is
- * decided, nobody has declined a seat of that office, and here_is_overtaken is false. */
-bool here_may_correct(const struct here *h, const struct here_question *q);
-void here_give_seat(struct here *h, struct here_question *q, unsigned int name,
-                    enum here_seated how);
+ * decided, nobody has declined a seat of that office, and meeting_is_overtaken is false. */
+bool meeting_may_correct(const struct meeting *h, const struct meeting_question *q);
+void meeting_give_seat(struct meeting *h, struct meeting_question *q, unsigned int name,
+                       enum meeting_seated how);
 /* Drafts a follow-up question in the agenda's first free slot, with the majority rule of `from` and
  * those options in `stands` who may still stand. The caller adds it by incrementing h->questions.
- * NULL: nobody can stand, the agenda is full, or here_rules_decide is true for `from`. */
-struct here_question *here_derive(struct here *h, const struct here_question *from,
-                                  const bool stands[static HERE_OPTIONS], unsigned int seats,
-                                  bool is_runoff);
+ * NULL: nobody can stand, the agenda is full, or meeting_rules_decide is true for `from`. */
+struct meeting_question *meeting_add_follow_up(struct meeting *h,
+                                               const struct meeting_question *from,
+                                               const bool stands[static MEETING_OPTIONS],
+                                               unsigned int seats, bool is_runoff);
 /* Would a run-off after q be won by the most votes? It would if q needs more than half of the votes
  * cast, and is neither a motion nor a ranked vote. */
-bool here_has_plurality_runoff(const struct here_question *q);
+bool meeting_has_plurality_runoff(const struct meeting_question *q);
 /* If q left seats open and a run-off can fill them, shows the run-off, and adds it if the chair
  * agrees. None is offered for a motion, without a quorum, or in a rehearsal. Sets *wants_lot if the
  * chair chooses to draw lots instead, which is offered after a tied run-off. */
-MUST_USE enum status here_offer_runoff(struct here *h, const struct here_question *q,
-                                       const struct outcome *o, bool *wants_lot,
-                                       struct fault *fault);
+MUST_USE enum status meeting_offer_runoff(struct meeting *h, const struct meeting_question *q,
+                                          const struct outcome *o, bool *wants_lot,
+                                          struct fault *fault);
 
 #endif

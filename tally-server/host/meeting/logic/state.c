@@ -23,7 +23,7 @@
 #define OVER "over\n"
 enum { KEPT_MAX = 1 << 24, EVENINGS_MAX = 4096 };
 
-char *here_piece(char **at, char mark)
+char *meeting_next_field(char **at, char mark)
 {
 	char *piece = *at, *end = piece == NULL ? NULL : strchr(piece, mark);
 
@@ -35,23 +35,23 @@ char *here_piece(char **at, char mark)
 
 /* --- writing --------------------------------------------------------------------------------- */
 
-static void put_member(FILE *f, const struct here_member *m)
+static void put_member(FILE *f, const struct meeting_member *m)
 {
-	(void)fprintf(f, "member %u %u %s\n", m->weight, m->is_apart, m->label);
+	(void)fprintf(f, "member %u %u %s\n", m->weight, m->is_excluded, m->label);
 	if (m->by[0] != '\0')
 		(void)fprintf(f, "by %s\n", m->by);
 	if (m->is_absent || m->is_blocked)
 		(void)fprintf(f, "absent %u %u\n", m->is_absent, m->is_blocked);
 }
 
-static void put_question(FILE *f, const struct here_question *q)
+static void put_question(FILE *f, const struct meeting_question *q)
 {
 	(void)fprintf(f, "question %s\nis %u %u %u %u %u %u %u %u %u %u\n", q->text, q->state, q->round,
 	              q->seats, q->needed, q->base, q->is_ranked ? 2u : q->is_motion, q->quorum,
 	              q->is_lot, q->by, q->out);
 	for (unsigned int i = 0; i < q->names; i++) {
 		(void)fprintf(f, "name %s\n", q->name[i]);
-		if (q->state == HERE_DONE)
+		if (q->state == MEETING_DONE)
 			(void)fprintf(f, "seat %u %u\n", q->seat[i], q->more[i]);
 	}
 	if (q->office != 0 || q->candidate[0] != '\0')
@@ -60,15 +60,15 @@ static void put_question(FILE *f, const struct here_question *q)
 		(void)fprintf(f, "amends %u %s\n", q->amends, q->wording);
 	if (q->has_things)
 		(void)fputs("things\n", f);
-	here_rules_write(f, &q->rules);
+	meeting_rules_write(f, &q->rules);
 	if (q->said[0] != '\0')
 		(void)fprintf(f, "said %s\n", q->said);
 }
 
-void here_write(const struct here *h, FILE *f)
+void meeting_write_state(const struct meeting *h, FILE *f)
 {
 	(void)fprintf(f, "title %s\n", h->title);
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		(void)fprintf(f, "trustee %s\nsealed %s\nsince %u\n", h->trustee[i], h->sealed[i],
 		              h->since[i]);
 	(void)fprintf(f, "cards %u %u %u %u\nround %u %u\npapers %s\n", h->reserves, h->table,
@@ -85,10 +85,10 @@ void here_write(const struct here *h, FILE *f)
 		put_member(f, &h->member[i]);
 	for (unsigned int i = 0; i < h->questions; i++)
 		put_question(f, &h->question[i]);
-	here_write_events(h, f);
+	meeting_write_events(h, f);
 }
 
-char *here_text(const struct here *h)
+char *meeting_state_text(const struct meeting *h)
 {
 	char *text = NULL;
 	size_t len = 0;
@@ -96,14 +96,14 @@ char *here_text(const struct here *h)
 
 	if (f == NULL)
 		return NULL;
-	here_write(h, f);
+	meeting_write_state(h, f);
 	if (fclose(f) == 0)
 		return text;
 	free(text);
 	return NULL;
 }
 
-enum status here_save(const struct here *h, struct fault *fault)
+enum status meeting_save(const struct meeting *h, struct fault *fault)
 {
 	struct election_dir dir;
 	struct draft d;
@@ -111,16 +111,16 @@ enum status here_save(const struct here *h, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
-	here_locate(&dir, h, 0);
-	here_write(h, d.f);
-	st = draft_save(&d, &dir.home, HERE_STATE, FILE_PRIVATE, fault);
-	return st == ST_OK ? here_tell_members(h, fault) : st;
+	meeting_locate(&dir, h, 0);
+	meeting_write_state(h, d.f);
+	st = draft_save(&d, &dir.home, MEETING_STATE, FILE_PRIVATE, fault);
+	return st == ST_OK ? meeting_tell_members(h, fault) : st;
 }
 
 /* --- reading --------------------------------------------------------------------------------- */
 
-bool here_read_numbers(unsigned int *out, const unsigned int *most, unsigned int count,
-                       const char **text)
+bool meeting_read_numbers(unsigned int *out, const unsigned int *most, unsigned int count,
+                          const char **text)
 {
 	for (unsigned int i = 0; i < count; i++) {
 		size_t len = strcspn(*text, " ");
@@ -140,17 +140,18 @@ static bool copy(char *out, size_t size, const char *text)
 	return snprintf(out, size, "%s", text) < (int)size;
 }
 
-static bool read_is(struct here_question *q, const char *text)
+static bool read_is(struct meeting_question *q, const char *text)
 {
-	static const unsigned int most[] = {
-		HERE_DROPPED, HERE_ROUNDS, HERE_OPTIONS, NEEDED_THREE_QUARTERS, BASE_ROLL, 2, HERE_QUORUM,
-		1, HERE_BOTH, HERE_MEMBERS
-	};
+	static const unsigned int most[] = { MEETING_DROPPED, MEETING_ROUNDS,
+		                                 MEETING_OPTIONS, NEEDED_THREE_QUARTERS,
+		                                 BASE_ROLL,       2,
+		                                 MEETING_QUORUM,  1,
+		                                 MEETING_BOTH,    MEETING_MEMBERS };
 	unsigned int n[10];
 
-	if (!here_read_numbers(n, most, 10, &text) || *text != '\0')
+	if (!meeting_read_numbers(n, most, 10, &text) || *text != '\0')
 		return false;
-	q->state = (enum here_state)n[0];
+	q->state = (enum meeting_question_state)n[0];
 	q->round = n[1];
 	q->seats = n[2];
 	q->needed = (enum outcome_needed)n[3];
@@ -159,43 +160,43 @@ static bool read_is(struct here_question *q, const char *text)
 	q->is_ranked = n[5] == 2;
 	q->quorum = n[6];
 	q->is_lot = n[7] != 0;
-	q->by = (enum here_count_by)n[8];
+	q->by = (enum meeting_count_by)n[8];
 	q->out = n[9];
 	return true;
 }
 
 /* Parses the seat status and rank of the option that was read last. */
-static bool read_seat(struct here_question *q, const char *text)
+static bool read_seat(struct meeting_question *q, const char *text)
 {
-	static const unsigned int most[] = { HERE_DECLINED, HERE_OPTIONS };
+	static const unsigned int most[] = { MEETING_DECLINED, MEETING_OPTIONS };
 	unsigned int n[2];
 
-	if (q->names == 0 || !here_read_numbers(n, most, 2, &text))
+	if (q->names == 0 || !meeting_read_numbers(n, most, 2, &text))
 		return false;
-	q->seat[q->names - 1] = (enum here_seat)n[0];
+	q->seat[q->names - 1] = (enum meeting_seat)n[0];
 	q->more[q->names - 1] = n[1];
 	return *text == '\0';
 }
 
-static bool read_office(struct here_question *q, unsigned int earlier, const char *text)
+static bool read_office(struct meeting_question *q, unsigned int earlier, const char *text)
 {
 	const unsigned int most[] = { earlier, 1 };
 	unsigned int n[2];
 
-	if (!here_read_numbers(n, most, 2, &text))
+	if (!meeting_read_numbers(n, most, 2, &text))
 		return false;
 	q->office = n[0];
 	q->is_runoff = n[1] != 0;
-	return copy(q->candidate, HERE_NAME, text);
+	return copy(q->candidate, MEETING_NAME, text);
 }
 
-static bool read_question(struct here *h, const char *word, const char *text)
+static bool read_question(struct meeting *h, const char *word, const char *text)
 {
-	struct here_question *q = h->questions == 0 ? NULL : &h->question[h->questions - 1];
+	struct meeting_question *q = h->questions == 0 ? NULL : &h->question[h->questions - 1];
 
-	if (strcmp(word, "question") == 0 && h->questions < HERE_QUESTIONS) {
+	if (strcmp(word, "question") == 0 && h->questions < MEETING_QUESTIONS) {
 		q = &h->question[h->questions++];
-		*q = (struct here_question){ .names = 0 };
+		*q = (struct meeting_question){ .names = 0 };
 		return copy(q->text, sizeof(q->text), text);
 	}
 	if (q != NULL && strcmp(word, "is") == 0)
@@ -205,60 +206,61 @@ static bool read_question(struct here *h, const char *word, const char *text)
 	if (q != NULL && strcmp(word, "office") == 0)
 		return read_office(q, h->questions - 1, text);
 	if (q != NULL && strcmp(word, "amends") == 0)
-		return here_read_numbers(&q->amends, &(const unsigned int){ HERE_QUESTIONS }, 1, &text) &&
-		       copy(q->wording, HERE_TEXT, text);
+		return meeting_read_numbers(&q->amends, &(const unsigned int){ MEETING_QUESTIONS }, 1,
+		                            &text) &&
+		       copy(q->wording, MEETING_TEXT, text);
 	if (q != NULL && strcmp(word, "seat") == 0)
 		return read_seat(q, text);
-	if (q != NULL && strcmp(word, "name") == 0 && q->names < HERE_OPTIONS)
-		return copy(q->name[q->names++], HERE_NAME, text);
+	if (q != NULL && strcmp(word, "name") == 0 && q->names < MEETING_OPTIONS)
+		return copy(q->name[q->names++], MEETING_NAME, text);
 	if (q != NULL && strcmp(word, "said") == 0)
 		return copy(q->said, sizeof(q->said), text);
-	return q != NULL && here_rules_read(&q->rules, word, text);
+	return q != NULL && meeting_rules_read(&q->rules, word, text);
 }
 
-static bool read_member(struct here *h, const char *word, const char *text)
+static bool read_member(struct meeting *h, const char *word, const char *text)
 {
 	static const unsigned int most[] = { LIMIT_WEIGHT, 1 };
-	struct here_member *m = &h->member[h->members];
+	struct meeting_member *m = &h->member[h->members];
 	unsigned int n[2];
 
 	if (strcmp(word, "by") == 0)
-		return h->members > 0 && copy(m[-1].by, HERE_NAME, text);
+		return h->members > 0 && copy(m[-1].by, MEETING_NAME, text);
 	if (strcmp(word, "absent") == 0) {
-		if (h->members == 0 || !here_read_numbers(n, (const unsigned int[]){ 1, 1 }, 2, &text))
+		if (h->members == 0 || !meeting_read_numbers(n, (const unsigned int[]){ 1, 1 }, 2, &text))
 			return false;
 		m[-1].is_absent = n[0] != 0;
 		m[-1].is_blocked = n[1] != 0;
 		return true;
 	}
-	if (h->members == HERE_MEMBERS || !here_read_numbers(n, most, 2, &text))
+	if (h->members == MEETING_MEMBERS || !meeting_read_numbers(n, most, 2, &text))
 		return false;
-	*m = (struct here_member){ .weight = n[0], .is_apart = n[1] != 0 };
+	*m = (struct meeting_member){ .weight = n[0], .is_excluded = n[1] != 0 };
 	h->members++;
-	return n[0] > 0 && copy(m->label, HERE_LABEL, text);
+	return n[0] > 0 && copy(m->label, MEETING_LABEL, text);
 }
 
-static bool read_record(struct here *h, const char *text)
+static bool read_record(struct meeting *h, const char *text)
 {
 	static const unsigned int most[] = { 1, UINT16_MAX };
 	unsigned int n[2];
 
-	if (!here_read_numbers(n, most, 2, &text))
+	if (!meeting_read_numbers(n, most, 2, &text))
 		return false;
 	h->has_attendance = n[0] != 0;
 	h->gateway_port = n[1];
 	return copy(h->origin, sizeof(h->origin), text);
 }
 
-static bool read_line(struct here *h, unsigned int *trustees, const char *word, const char *text)
+static bool read_line(struct meeting *h, unsigned int *trustees, const char *word, const char *text)
 {
-	static const unsigned int cards[] = { HERE_MEMBERS, HERE_MEMBERS, HERE_DECIMALS, 1 };
-	static const unsigned int laptops = HERE_LAPTOPS;
-	static const unsigned int round[] = { HERE_ROUNDS, 1 };
+	static const unsigned int cards[] = { MEETING_MEMBERS, MEETING_MEMBERS, MEETING_DECIMALS, 1 };
+	static const unsigned int laptops = MEETING_LAPTOPS;
+	static const unsigned int round[] = { MEETING_ROUNDS, 1 };
 	unsigned int n[4];
 
 	if (strcmp(word, "laptops") == 0) {
-		if (!here_read_numbers(&h->laptops, &laptops, 1, &text))
+		if (!meeting_read_numbers(&h->laptops, &laptops, 1, &text))
 			return false;
 		return copy(h->address, sizeof(h->address), text);
 	}
@@ -275,24 +277,24 @@ static bool read_line(struct here *h, unsigned int *trustees, const char *word, 
 	if (strcmp(word, "title") == 0)
 		return copy(h->title, sizeof(h->title), text);
 	if (strcmp(word, "trustee") == 0)
-		return *trustees < HERE_TRUSTEES && copy(h->trustee[(*trustees)++], HERE_NAME, text);
+		return *trustees < MEETING_TRUSTEES && copy(h->trustee[(*trustees)++], MEETING_NAME, text);
 	if (strcmp(word, "sealed") == 0)
-		return *trustees > 0 && copy(h->sealed[*trustees - 1], HERE_SEALED, text);
+		return *trustees > 0 && copy(h->sealed[*trustees - 1], MEETING_SEALED, text);
 	if (strcmp(word, "since") == 0)
-		return *trustees > 0 && here_read_numbers(&h->since[*trustees - 1], round, 1, &text);
+		return *trustees > 0 && meeting_read_numbers(&h->since[*trustees - 1], round, 1, &text);
 	if (strcmp(word, "member") == 0 || strcmp(word, "by") == 0 || strcmp(word, "absent") == 0)
 		return read_member(h, word, text);
 	if (strcmp(word, "note") == 0)
-		return copy(here_record(h, EVENT_NOTE, NULL, 0, 0, 0)->text, HERE_TEXT, text);
+		return copy(meeting_record(h, EVENT_NOTE, NULL, 0, 0, 0)->text, MEETING_TEXT, text);
 	if (strcmp(word, "event") == 0)
-		return here_read_event(h, text);
+		return meeting_read_event(h, text);
 	if (strcmp(word, "at") == 0)
 		return h->events > 0 && number_decode(&h->event[h->events - 1].minute, text, strlen(text),
 		                                      UINT32_MAX) == ST_OK;
 	if (strcmp(word, "record") == 0)
 		return read_record(h, text);
 	if (strcmp(word, "cards") == 0) {
-		if (!here_read_numbers(n, cards, 4, &text))
+		if (!meeting_read_numbers(n, cards, 4, &text))
 			return false;
 		h->reserves = n[0];
 		h->table = n[1];
@@ -301,7 +303,7 @@ static bool read_line(struct here *h, unsigned int *trustees, const char *word, 
 		return *text == '\0';
 	}
 	if (strcmp(word, "round") == 0) {
-		if (!here_read_numbers(n, round, 2, &text))
+		if (!meeting_read_numbers(n, round, 2, &text))
 			return false;
 		h->round = n[0];
 		h->is_open = n[1] != 0;
@@ -311,10 +313,10 @@ static bool read_line(struct here *h, unsigned int *trustees, const char *word, 
 }
 
 /* Checks the invariants on which the other modules rely. */
-static bool is_sound(const struct here *h)
+static bool is_sound(const struct meeting *h)
 {
 	for (unsigned int i = 0; i < h->questions; i++) {
-		const struct here_question *q = &h->question[i];
+		const struct meeting_question *q = &h->question[i];
 
 		if (q->names < 2 || q->seats == 0 || q->seats > q->names || q->round > h->round ||
 		    (q->is_motion && q->names != 2) || (q->is_ranked && q->seats == q->names) ||
@@ -324,7 +326,7 @@ static bool is_sound(const struct here *h)
 	return h->table <= h->members && (!h->is_open || h->round > 0);
 }
 
-void here_forget(struct here *h)
+void meeting_reset_state(struct meeting *h)
 {
 	h->laptops = h->gateway_port = 0;
 	h->members = h->reserves = h->table = h->decimals = h->questions = h->events = h->round = 0;
@@ -339,29 +341,31 @@ void here_forget(struct here *h)
 
 /* Upgrades the state of an earlier release, which recorded no events and identified an office only
  * by its title. */
-static void upgrade(struct here *h)
+static void upgrade(struct meeting *h)
 {
 	h->has_attendance = h->round > 0;
 	for (unsigned int i = 0; i < h->questions; i++)
-		here_join_office(h, &h->question[i]);
+		meeting_join_office(h, &h->question[i]);
 	for (unsigned int i = 0; i < h->members; i++)
 		if (h->member[i].by[0] != '\0') {
-			here_record_proxy(h, i);
-			here_note(h, "%s held the card of %s as a proxy.", h->member[i].by, h->member[i].label);
+			meeting_record_proxy(h, i);
+			meeting_note(h, "%s held the card of %s as a proxy.", h->member[i].by,
+			             h->member[i].label);
 		}
 	if (h->is_open)
-		here_record(h, EVENT_OPENED, NULL, h->round, 0, 0);
+		meeting_record(h, EVENT_OPENED, NULL, h->round, 0, 0);
 	for (unsigned int i = 0; i < h->events; i++)
 		h->event[i].minute = 0;
 }
 
-bool here_read(struct here *h, char *text)
+bool meeting_parse_state(struct meeting *h, char *text)
 {
 	const bool has_record = strstr(text, "\nrecord ") != NULL;
 	unsigned int trustees = 0;
 
-	here_forget(h);
-	for (char *line = here_piece(&text, '\n'); line != NULL; line = here_piece(&text, '\n')) {
+	meeting_reset_state(h);
+	for (char *line = meeting_next_field(&text, '\n'); line != NULL;
+	     line = meeting_next_field(&text, '\n')) {
 		size_t len = strcspn(line, " ");
 		const char *behind = line[len] == ' ' ? line + len + 1 : "";
 
@@ -371,7 +375,7 @@ bool here_read(struct here *h, char *text)
 		if (!read_line(h, &trustees, line, behind))
 			return false;
 	}
-	if (trustees != HERE_TRUSTEES || !is_sound(h))
+	if (trustees != MEETING_TRUSTEES || !is_sound(h))
 		return false;
 	if (!has_record)
 		upgrade(h);
@@ -379,32 +383,33 @@ bool here_read(struct here *h, char *text)
 }
 
 /* Reads the file NOTE.  It was written only once the vote was open. */
-static bool read_note(struct here *h, char *text)
+static bool read_note(struct meeting *h, char *text)
 {
-	char *line[1 + HERE_TRUSTEES];
+	char *line[1 + MEETING_TRUSTEES];
 
-	for (unsigned int i = 0; i < 1 + HERE_TRUSTEES; i++)
-		if ((line[i] = here_piece(&text, '\n')) == NULL)
+	for (unsigned int i = 0; i < 1 + MEETING_TRUSTEES; i++)
+		if ((line[i] = meeting_next_field(&text, '\n')) == NULL)
 			return false;
-	here_forget(h);
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
-		(void)copy(h->trustee[i], HERE_NAME, line[i + 1]);   /* a longer name is truncated */
+	meeting_reset_state(h);
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
+		(void)copy(h->trustee[i], MEETING_NAME, line[i + 1]);   /* a longer name is truncated */
 	(void)copy(h->title, sizeof(h->title), line[0]);
-	h->question[0] = (struct here_question){ .state = HERE_OPEN, .round = 1, .seats = 1 };
+	h->question[0] = (struct meeting_question){ .state = MEETING_OPEN, .round = 1, .seats = 1 };
 	(void)copy(h->question[0].text, sizeof(h->question[0].text), line[0]);
 	h->questions = h->round = 1;
 	h->is_open = h->is_single = true;
 	return true;
 }
 
-static bool read_file(struct here *h, const char *name, bool (*read)(struct here *h, char *text))
+static bool read_file(struct meeting *h, const char *name,
+                      bool (*read)(struct meeting *h, char *text))
 {
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *text;
 	size_t len;
 	bool is_read;
 
-	if (file_join(path, sizeof(path), h->evening, name) != ST_OK ||
+	if (file_join(path, sizeof(path), h->folder, name) != ST_OK ||
 	    file_read(path, &text, &len, KEPT_MAX) != ST_OK)
 		return false;
 	is_read = read(h, (char *)text);
@@ -412,7 +417,7 @@ static bool read_file(struct here *h, const char *name, bool (*read)(struct here
 	return is_read;
 }
 
-enum status here_load(struct here *h)
+enum status meeting_load(struct meeting *h)
 {
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *text = NULL;
@@ -420,29 +425,29 @@ enum status here_load(struct here *h)
 	bool is_over;
 	enum status st;
 
-	if (read_file(h, HERE_STATE, here_read) || read_file(h, NOTE, read_note))
+	if (read_file(h, MEETING_STATE, meeting_parse_state) || read_file(h, NOTE, read_note))
 		return ST_OK;
-	if ((st = file_join(path, sizeof(path), h->evening, HERE_STATE)) != ST_OK ||
+	if ((st = file_join(path, sizeof(path), h->folder, MEETING_STATE)) != ST_OK ||
 	    (st = file_read(path, &text, &len, KEPT_MAX)) != ST_OK)
 		return st;
 	is_over = strcmp((char *)text, OVER) == 0;
 	free(text);
 	if (is_over)
-		here_end(h);
+		meeting_delete_state(h);
 	return is_over ? ST_NOT_FOUND : ST_FORMAT;
 }
 
-static bool is_going_on(struct here *h)
+static bool is_going_on(struct meeting *h)
 {
-	const enum status st = here_load(h);
+	const enum status st = meeting_load(h);
 
 	if (st == ST_FORMAT)
 		chair_say(TALK_WAIT, "An unfinished meeting cannot be read, and was left unchanged: %s",
-		          h->evening);
+		          h->folder);
 	return st == ST_OK;
 }
 
-bool here_find(struct here *h, const char *home)
+bool meeting_find(struct meeting *h, const char *home)
 {
 	struct file_names names;
 	bool is_found = false;
@@ -451,22 +456,22 @@ bool here_find(struct here *h, const char *home)
 		return false;
 	for (size_t i = names.count; i > 0 && !is_found; i--)   /* the newest sorts last */
 		is_found = strncmp(names.name[i - 1], "evening-", 8) == 0 &&
-		           file_join(h->evening, sizeof(h->evening), home, names.name[i - 1]) == ST_OK &&
+		           file_join(h->folder, sizeof(h->folder), home, names.name[i - 1]) == ST_OK &&
 		           is_going_on(h);
 	file_names_free(&names);
 	if (!is_found)
-		here_forget(h);
+		meeting_reset_state(h);
 	return is_found;
 }
 
 /* --- folders --------------------------------------------------------------------------------- */
 
-void here_locate(struct election_dir *out, const struct here *h, unsigned int round)
+void meeting_locate(struct election_dir *out, const struct meeting *h, unsigned int round)
 {
 	struct dir home;
 	char name[32] = ".";
 
-	memcpy(home.path, h->evening, sizeof(home.path));
+	memcpy(home.path, h->folder, sizeof(home.path));
 	if (!h->is_single && round > 0)
 		(void)snprintf(name, sizeof(name), "round-%u", round);
 	layout_meeting(out, &home, name);
@@ -490,7 +495,7 @@ static void drop(const char *folder, const char *const *begin, size_t count)
 }
 
 /* The registrar writes cards beside the roll, in a folder whose name may end in ".part". */
-void here_forget_codes(const struct dir *work)
+void meeting_forget_codes(const struct dir *work)
 {
 	static const char *const copies[] = { "codes", "keys" };
 	static const char *const lists[] = { "issued", "reserve" }, *const all[] = { "" };
@@ -511,30 +516,30 @@ void here_forget_codes(const struct dir *work)
 }
 
 /* The chains are kept, because they contain no voters' names. */
-void here_end(const struct here *h)
+void meeting_delete_state(const struct meeting *h)
 {
 	static const char *const secret[] = { "codes", "reserve-codes", "cards.pdf", NOTE };
-	static const char *const papers[] = { HERE_CARDS };
+	static const char *const papers[] = { MEETING_CARDS };
 	char path[LIMIT_PATH_BYTES];
 	struct election_dir dir;
 
 	if (h->papers[0] != '\0')   /* do this first: only the state names this folder */
 		drop(h->papers, papers, 1);
-	if (file_join(path, sizeof(path), h->evening, HERE_STATE) != ST_OK ||
+	if (file_join(path, sizeof(path), h->folder, MEETING_STATE) != ST_OK ||
 	    file_write(path, OVER, strlen(OVER), FILE_REPLACE, FILE_PRIVATE) != ST_OK)
 		return;
-	for (unsigned int round = 1; round <= (h->is_single ? 1 : HERE_ROUNDS); round++) {
-		here_locate(&dir, h, round);
-		here_forget_codes(&dir.work);
+	for (unsigned int round = 1; round <= (h->is_single ? 1 : MEETING_ROUNDS); round++) {
+		meeting_locate(&dir, h, round);
+		meeting_forget_codes(&dir.work);
 	}
-	drop(h->evening, secret, sizeof(secret) / sizeof(secret[0]));
+	drop(h->folder, secret, sizeof(secret) / sizeof(secret[0]));
 	(void)unlink(path);
 }
 
-enum status here_claim(struct here *h)
+enum status meeting_lock(struct meeting *h)
 {
 	char path[LIMIT_PATH_BYTES];
-	enum status st = file_join(path, sizeof(path), h->evening, "lock");
+	enum status st = file_join(path, sizeof(path), h->folder, "lock");
 
 	if (h->lock > 0)
 		return ST_OK;

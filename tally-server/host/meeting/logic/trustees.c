@@ -17,19 +17,19 @@
 
 #define PURPOSE "key-of-the-evening"
 
-bool here_has_server_key(const struct here *h)
+bool meeting_has_server_key(const struct meeting *h)
 {
 	return h->is_hosted && !h->has_phone_trustees;
 }
 
-const char *here_host(const struct here *h)
+const char *meeting_host(const struct meeting *h)
 {
 	const char *slashes = strstr(h->origin, "//"), *from = slashes == NULL ? "" : slashes + 2;
 
 	return host_name("%.*s", (int)strcspn(from, ":"), from);
 }
 
-const char *here_trust_sentence(const struct here *h, unsigned int index)
+const char *meeting_trust_sentence(const struct meeting *h, unsigned int index)
 {
 	static char server[KEY_HOLDERS_TEXT];
 	const char *const sentences[] = {
@@ -37,7 +37,7 @@ const char *here_trust_sentence(const struct here *h, unsigned int index)
 		talk_word("Three trustees keep the keys on their own phones, and two of them are needed to "
 		          "count. Their page comes from the server, so its operator could change the page "
 		          "to get the keys.") :
-		key_holders_server_sentence(server, here_host(h), words_spoken_here()),
+		key_holders_server_sentence(server, meeting_host(h), words_spoken_here()),
 		talk_word("The operator also supplies the page on which we vote, and could use it to read "
 		          "or change votes. The operator and the chair could vote with unused cards. We "
 		          "must trust them."),
@@ -50,7 +50,7 @@ const char *here_trust_sentence(const struct here *h, unsigned int index)
 	return index < sizeof(sentences) / sizeof(sentences[0]) ? sentences[index] : NULL;
 }
 
-void here_show_warning(const struct here *h)
+void meeting_show_warning(const struct meeting *h)
 {
 	if (h->is_hosted)
 		return;
@@ -64,7 +64,7 @@ void here_show_warning(const struct here *h)
 		chair_say(TALK_LIST, "\"We must also trust whoever runs %s. Keep your card covered: "
 		          "anybody who photographs it can vote with it for the whole meeting.\"",
 		          h->origin);
-	if (h->has_phone_trustees && here_has_own_page(h))
+	if (h->has_phone_trustees && meeting_has_own_page(h))
 		chair_say(TALK_LIST, "\"Three trustees keep the keys on their own phones, so the files on "
 		          "this computer reveal no vote. But their page comes from this computer, so "
 		          "whoever set it up could change the page to get the keys.\"");
@@ -75,24 +75,25 @@ void here_show_warning(const struct here *h)
 	chair_gap();
 }
 
-struct chair_choices here_offer_trustees(const struct here *h, uint32_t also)
+struct chair_choices meeting_offer_trustees(const struct meeting *h, uint32_t also)
 {
-	struct chair_choices choices = { .allowed = ((1u << HERE_TRUSTEES) - 1) << CHAIR_NAME | also };
+	struct chair_choices choices = { .allowed = ((1u << MEETING_TRUSTEES) - 1) << CHAIR_NAME |
+		                                        also };
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		choices.name[i] = h->trustee[i];
 	return choices;
 }
 
-bool here_is_trustee(const struct here *h, const char *name)
+bool meeting_is_trustee(const struct meeting *h, const char *name)
 {
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		if (h->trustee[i][0] != '\0' && fold_is_same(h->trustee[i], name))
 			return true;
 	return false;
 }
 
-bool here_may_name_trustee(const char *const names[], unsigned int index)
+bool meeting_may_name_trustee(const char *const names[], unsigned int index)
 {
 	for (unsigned int i = 0; i < index; i++)
 		if (fold_is_same(names[i], names[index])) {
@@ -105,11 +106,11 @@ bool here_may_name_trustee(const char *const names[], unsigned int index)
 	return false;
 }
 
-enum status here_seal_key(struct here *h, unsigned int trustee, struct fault *fault)
+enum status meeting_seal_key(struct meeting *h, unsigned int trustee, struct fault *fault)
 {
 	const struct passphrase *words = &h->words[trustee];
 	struct passphrase *key = &h->key[trustee];
-	uint8_t sealed[HERE_SEALED / 2];
+	uint8_t sealed[MEETING_SEALED / 2];
 	enum status st;
 
 	passphrase_make_key(key);
@@ -120,7 +121,8 @@ enum status here_seal_key(struct here *h, unsigned int trustee, struct fault *fa
 }
 
 /* Release 62f86bd had no sealed key: the words opened the trustee's key file directly. */
-static enum status try_words(struct here *h, unsigned int trustee, const struct passphrase *words)
+static enum status try_words(struct meeting *h, unsigned int trustee,
+                             const struct passphrase *words)
 {
 	struct keyfile *k = mem_secret_alloc(sizeof(*k));
 	const struct path file = dir_path(&h->dir.work, layout_name(TRUSTEE_KEY, trustee).text);
@@ -132,12 +134,13 @@ static enum status try_words(struct here *h, unsigned int trustee, const struct 
 	return st;
 }
 
-enum status here_open_key(struct here *h, unsigned int trustee, const struct passphrase *words)
+enum status meeting_open_key(struct meeting *h, unsigned int trustee,
+                             const struct passphrase *words)
 {
 	struct passphrase *key = &h->key[trustee];
 	const char *text = h->sealed[trustee];
 	size_t len = strlen(text) / 2;
-	uint8_t sealed[HERE_SEALED / 2];
+	uint8_t sealed[MEETING_SEALED / 2];
 	enum status st;
 
 	if (h->is_single)

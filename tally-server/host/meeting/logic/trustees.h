@@ -8,27 +8,27 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 
 /* Do automatic trustees on the server hold the election's decryption key? */
-bool here_has_server_key(const struct here *h);
+bool meeting_has_server_key(const struct meeting *h);
 /* Returns the host name from h->origin, in one of host_name's rotating buffers. */
-const char *here_host(const struct here *h);
+const char *meeting_host(const struct meeting *h);
 /* Returns sentence `index` of the statement about trust that the chair reads aloud at a meeting on
  * a server, or NULL after the last one. The first sentence says who holds the key. */
-const char *here_trust_sentence(const struct here *h, unsigned int index);
+const char *meeting_trust_sentence(const struct meeting *h, unsigned int index);
 /* Shows the statement about trust for a meeting on one computer. */
-void here_show_warning(const struct here *h);
+void meeting_show_warning(const struct meeting *h);
 /* Choices for chair_ask: the trustees' names, and the answers in `also`. */
-struct chair_choices here_offer_trustees(const struct here *h, uint32_t also);
+struct chair_choices meeting_offer_trustees(const struct meeting *h, uint32_t also);
 /* Is this the name of a trustee, ignoring case and accents? */
-bool here_is_trustee(const struct here *h, const char *name);
+bool meeting_is_trustee(const struct meeting *h, const char *name);
 /* Is names[index] acceptable as a trustee, given the names before it? If not, tells the chair
  * why. */
-bool here_may_name_trustee(const char *const names[], unsigned int index);
+bool meeting_may_name_trustee(const char *const names[], unsigned int index);
 /* Generates a trustee's meeting key, the passphrase of their key files, and seals it with
  * h->words[trustee]. The caller saves the meeting. */
-MUST_USE enum status here_seal_key(struct here *h, unsigned int trustee, struct fault *fault);
+MUST_USE enum status meeting_seal_key(struct meeting *h, unsigned int trustee, struct fault *fault);
 /* Decrypts a trustee's meeting key into h->key with their secret words. ST_SEAL: the words are
  * wrong. */
-MUST_USE enum status here_open_key(struct here *h, unsigned int trustee,
-                                   const struct passphrase *words);
+MUST_USE enum status meeting_open_key(struct meeting *h, unsigned int trustee,
+                                      const struct passphrase *words);
 
 #endif

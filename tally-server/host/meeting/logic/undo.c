@@ -16,24 +16,24 @@ enum { UNDO_STEPS = 20 };
 static char *earlier[UNDO_STEPS];
 static unsigned int steps;
 
-void here_forget_undo(void)
+void meeting_forget_undo(void)
 {
 	while (steps > 0)
 		free(earlier[--steps]);
 }
 
-char *here_snapshot(struct here *h)
+char *meeting_snapshot(struct meeting *h)
 {
 	h->is_committed = false;
-	return here_text(h);
+	return meeting_state_text(h);
 }
 
-void here_keep_for_undo(struct here *h, char *before)
+void meeting_keep_for_undo(struct meeting *h, char *before)
 {
-	char *now = here_text(h);
+	char *now = meeting_state_text(h);
 
 	if (h->is_committed || before == NULL || now == NULL) {
-		here_forget_undo();
+		meeting_forget_undo();
 	} else if (strcmp(before, now) != 0) {
 		if (steps == UNDO_STEPS) {
 			free(earlier[0]);
@@ -46,21 +46,21 @@ void here_keep_for_undo(struct here *h, char *before)
 	free(now);
 }
 
-enum status here_restore(struct here *h, char *before, struct fault *fault)
+enum status meeting_restore(struct meeting *h, char *before, struct fault *fault)
 {
 	const unsigned int events = h->events;
 	enum status st = ST_OK;
 
 	if (before != NULL && !h->is_committed)
-		st = here_read(h, before) ? here_save(h, fault) :
+		st = meeting_parse_state(h, before) ? meeting_save(h, fault) :
 		     fault_set(fault, ST_FORMAT, "the change could not be taken back");
 	if (st == ST_OK && h->events != events)
-		here_post_outcomes(h, NULL);
+		meeting_project_outcomes(h, NULL);
 	free(before);
 	return st;
 }
 
-enum status here_undo(struct here *h, struct fault *fault)
+enum status meeting_undo(struct meeting *h, struct fault *fault)
 {
 	if (steps == 0) {
 		chair_say(TALK_PLAIN, "There is nothing to undo. Secret ballots and changes of cards or "
@@ -69,5 +69,5 @@ enum status here_undo(struct here *h, struct fault *fault)
 	}
 	chair_say(TALK_OK, "The last change was taken back.");
 	h->is_committed = false;
-	return here_restore(h, earlier[--steps], fault);
+	return meeting_restore(h, earlier[--steps], fault);
 }

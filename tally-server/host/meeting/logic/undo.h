@@ -6,14 +6,14 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-void here_forget_undo(void);
-/* Returns the state before a command.  here_keep_for_undo or here_restore frees it. */
-char *here_snapshot(struct here *h);
+void meeting_forget_undo(void);
+/* Returns the state before a command.  meeting_keep_for_undo or meeting_restore frees it. */
+char *meeting_snapshot(struct meeting *h);
 /* Call it after a command. Keeps the snapshot `before` if the state changed, or clears the undo
  * history if the change cannot be undone. */
-void here_keep_for_undo(struct here *h, char *before);
+void meeting_keep_for_undo(struct meeting *h, char *before);
 /* Goes back to the snapshot, unless h->is_committed is set. */
-MUST_USE enum status here_restore(struct here *h, char *before, struct fault *fault);
-MUST_USE enum status here_undo(struct here *h, struct fault *fault);
+MUST_USE enum status meeting_restore(struct meeting *h, char *before, struct fault *fault);
+MUST_USE enum status meeting_undo(struct meeting *h, struct fault *fault);
 
 #endif

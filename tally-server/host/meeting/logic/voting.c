@@ -22,83 +22,85 @@
 
 /* --- selecting -------------------------------------------------------------------------------- */
 
-void here_reset_roll(struct here *h)
+void meeting_reset_roll(struct meeting *h)
 {
 	for (unsigned int i = 0; i < h->members; i++) {
-		h->member[i].is_apart = false;
+		h->member[i].is_excluded = false;
 		h->member[i].is_blocked = h->member[i].is_absent;
 	}
 }
 
-bool here_select(struct here *h, const struct here_selection *s, bool is_by_hand)
+bool meeting_select(struct meeting *h, const struct meeting_selection *s, bool is_by_hand)
 {
-	here_reset_roll(h);
+	meeting_reset_roll(h);
 	for (unsigned int i = 0; i < h->questions; i++) {
-		struct here_question *q = &h->question[i];
+		struct meeting_question *q = &h->question[i];
 
 		q->is_chosen = s->question[i];
-		if (q->is_chosen && q->state == HERE_READY &&
-		    (!here_fits_office(h, q) || !here_has_final_wording(h, q)))
+		if (q->is_chosen && q->state == MEETING_READY &&
+		    (!meeting_fits_office(h, q) || !meeting_has_final_wording(h, q)))
 			return false;
-		if (q->is_chosen && q->state != HERE_READY && !(is_by_hand && here_may_correct(h, q))) {
+		if (q->is_chosen && q->state != MEETING_READY &&
+		    !(is_by_hand && meeting_may_correct(h, q))) {
 			chair_say(TALK_PLAIN, "No question with the number \"%s\" is waiting for a vote.",
 			          host_name("%u", i + 1));
 			return false;
 		}
 	}
 	for (unsigned int i = 0; i < h->members; i++)
-		if ((h->member[i].is_apart = s->excluded[i]))
+		if ((h->member[i].is_excluded = s->excluded[i]))
 			chair_say(TALK_PLAIN, "Card %u does not vote this time: %s.", i + 1,
 			          h->member[i].label);
-	if (is_by_hand || here_count_unblocked(h) >= HERE_VOTES_MIN)
+	if (is_by_hand || meeting_count_unblocked(h) >= MEETING_VOTES_MIN)
 		return true;
-	chair_say(TALK_WAIT, "At least %d members must vote.", HERE_VOTES_MIN);
+	chair_say(TALK_WAIT, "At least %d members must vote.", MEETING_VOTES_MIN);
 	return false;
 }
 
 /* --- attendance and opening ------------------------------------------------------------------- */
 
-unsigned int here_count_unblocked(const struct here *h)
+unsigned int meeting_count_unblocked(const struct meeting *h)
 {
 	unsigned int count = 0;
 
 	for (unsigned int i = 0; i < h->members; i++)
-		count += !h->member[i].is_apart && !h->member[i].is_blocked;
+		count += !h->member[i].is_excluded && !h->member[i].is_blocked;
 	return count;
 }
 
-bool here_needs_attendance(const struct here *h)
+bool meeting_needs_attendance(const struct meeting *h)
 {
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
 		if (q->is_chosen && (q->base == BASE_CARDS || (q->quorum > 0 && !h->has_attendance)))
 			return true;
 	return false;
 }
 
 /* ST_AGAIN: too few are present, and the chair prefers to wait. */
-static enum status check_quorum(struct here *h, struct fault *fault)
+static enum status check_quorum(struct meeting *h, struct fault *fault)
 {
 	bool has_quorum = true;
 	enum status st;
 
 	for (unsigned int i = 0; i < h->questions; i++) {
-		const struct here_question *q = &h->question[i];
+		const struct meeting_question *q = &h->question[i];
 
-		if (!q->is_chosen || q->quorum <= here_out(h))
+		if (!q->is_chosen || q->quorum <= meeting_present_count(h))
 			continue;
 		chair_say(TALK_WAIT, "No quorum: question %u needs %u ballots, but only %u cards are in "
-		          "use.", i + 1, q->quorum, here_out(h));
+		          "use.", i + 1, q->quorum, meeting_present_count(h));
 		has_quorum = false;
 	}
 	if (has_quorum)
 		return ST_OK;
 	if ((st = chair_confirm(ASK_NO_QUORUM, fault)) != ST_OK)
 		return st;
-	here_note(h, "A vote began without a quorum: only %u cards were in use.", here_out(h));
+	meeting_note(h, "A vote began without a quorum: only %u cards were in use.",
+	             meeting_present_count(h));
 	return ST_OK;
 }
 
-enum status here_begin_vote(struct here *h, struct fault *fault)
+enum status meeting_begin_vote(struct meeting *h, struct fault *fault)
 {
 	enum status st = check_quorum(h, fault);
 
@@ -106,7 +108,7 @@ enum status here_begin_vote(struct here *h, struct fault *fault)
 		return st;
 	h->is_committed = true;
 	chair_wait(talk_word("Preparing the vote. This takes a few seconds."));
-	if ((st = here_open(h, fault)) != ST_AGAIN || !h->has_phone_trustees)
+	if ((st = meeting_open_round(h, fault)) != ST_AGAIN || !h->has_phone_trustees)
 		return st;
 	if (h->is_hosted)
 		chair_say(TALK_WAIT, "The vote did not begin, because it needs the phones of all three "
@@ -114,12 +116,12 @@ enum status here_begin_vote(struct here *h, struct fault *fault)
 	else
 		chair_say(TALK_WAIT, "The vote did not begin, because it needs the phones of all three "
 		          "trustees. To try again, type vote. If a phone is lost, type three.");
-	return (st = here_serve_placeholder(h, fault)) == ST_OK ? ST_AGAIN : st;
+	return (st = meeting_serve_placeholder(h, fault)) == ST_OK ? ST_AGAIN : st;
 }
 
 /* --- turnout --------------------------------------------------------------------------------- */
 
-unsigned long here_ballots(const struct here *h)
+unsigned long meeting_ballot_count(const struct meeting *h)
 {
 	char ballots[NODES_VALUE];
 
@@ -127,123 +129,129 @@ unsigned long here_ballots(const struct here *h)
 	return strtoul(ballots, NULL, 10);
 }
 
-void here_describe_turnout(char out[static HERE_TEXT], const struct here *h, unsigned long count)
+void meeting_describe_turnout(char out[static MEETING_TEXT], const struct meeting *h,
+                              unsigned long count)
 {
 	unsigned int quorum = 0;
 	size_t len;
 
 	for (unsigned int i = 0; i < h->questions; i++)
-		if (h->question[i].state == HERE_OPEN && h->question[i].quorum > quorum)
+		if (h->question[i].state == MEETING_OPEN && h->question[i].quorum > quorum)
 			quorum = h->question[i].quorum;
 	if (h->is_single)   /* the number of cards was not stored */
-		(void)snprintf(out, HERE_TEXT, words_count(words_here(), "%lu member has voted.",
-		                                           "%lu members have voted.", count), count);
+		(void)snprintf(out, MEETING_TEXT,
+		               words_count(words_here(), "%lu member has voted.", "%lu members have voted.",
+		                           count),
+		               count);
 	else
-		(void)snprintf(out, HERE_TEXT, talk_word("%lu of %u have voted."), count, here_out(h));
+		(void)snprintf(out, MEETING_TEXT, talk_word("%lu of %u have voted."), count,
+		               meeting_present_count(h));
 	len = strlen(out);
 	if (quorum > 0) {
 		out[len++] = ' ';
-		(void)snprintf(out + len, HERE_TEXT - len, count >= quorum ?
+		(void)snprintf(out + len, MEETING_TEXT - len, count >= quorum ?
 		               talk_word("Quorum of %u reached.") : talk_word("Quorum of %u not reached."),
 		               quorum);
 	}
 }
 
-static void put_question(FILE *f, const struct here_question *q)
+static void put_question(FILE *f, const struct meeting_question *q)
 {
 	(void)fprintf(f, "\n\n%s", q->text);
 	for (unsigned int i = 0; i < q->names && !q->is_motion; i++)
 		(void)fprintf(f, "%s%s", i == 0 ? "\n" : " · ", bidi_isolate(q->name[i]).text);
 }
 
-void here_post_turnout(const struct here *h, unsigned long count)
+void meeting_project_turnout(const struct meeting *h, unsigned long count)
 {
-	char turnout[HERE_TEXT], *text = NULL;
+	char turnout[MEETING_TEXT], *text = NULL;
 	size_t len = 0;
 	FILE *f = h->is_single ? NULL : open_memstream(&text, &len);
 
 	if (f == NULL)
 		return;
-	here_show_phones_the_ballots(h, count);
-	here_describe_turnout(turnout, h, count);
+	meeting_show_phones_the_ballots(h, count);
+	meeting_describe_turnout(turnout, h, count);
 	(void)fputs(turnout, f);
-	if (h->origin[0] != '\0' && count < here_out(h))
+	if (h->origin[0] != '\0' && count < meeting_present_count(h))
 		(void)fprintf(f, "\n%s", talk_word("To vote on your phone, scan your own card."));
-	for (const struct here_question *q = h->question; q < h->question + h->questions; q++)
-		if (q->state == HERE_OPEN)
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->state == MEETING_OPEN)
 			put_question(f, q);
 	if (fclose(f) == 0)
-		here_post_question(h, text);
+		meeting_project_question(h, text);
 	free(text);
 }
 
-void here_follow_turnout(char out[static HERE_TEXT], const struct here *h)
+void meeting_follow_turnout(char out[static MEETING_TEXT], const struct meeting *h)
 {
 	static unsigned long posted;
-	const unsigned long count = here_ballots(h);
+	const unsigned long count = meeting_ballot_count(h);
 
-	here_describe_turnout(out, h, count);
+	meeting_describe_turnout(out, h, count);
 	if (count != posted)
-		here_post_turnout(h, posted = count);
+		meeting_project_turnout(h, posted = count);
 	else
-		here_show_phones_the_ballots(h, count);
+		meeting_show_phones_the_ballots(h, count);
 }
 
-bool here_has_too_many(const struct here *h, unsigned long count)
+bool meeting_has_too_many(const struct meeting *h, unsigned long count)
 {
-	if (count <= here_out(h) || h->is_single)
+	if (count <= meeting_present_count(h) || h->is_single)
 		return false;
-	chair_say(TALK_STOP, "There are more votes than the %u cards that were handed out. If members "
+	chair_say(TALK_STOP,
+	          "There are more votes than the %u cards that were handed out. If members "
 	          "arrived late, correct the number of cards on the table. Otherwise somebody has "
-	          "voted with a card that is not theirs: cancel the vote with stop.", here_out(h));
+	          "voted with a card that is not theirs: cancel the vote with stop.",
+	          meeting_present_count(h));
 	return true;
 }
 
 /* --- closing --------------------------------------------------------------------------------- */
 
-enum status here_may_close(const struct here *h, struct fault *fault)
+enum status meeting_may_close(const struct meeting *h, struct fault *fault)
 {
-	const unsigned long count = here_ballots(h);
-	char turnout[HERE_TEXT];
+	const unsigned long count = meeting_ballot_count(h);
+	char turnout[MEETING_TEXT];
 
-	if (count < HERE_VOTES_MIN) {
+	if (count < MEETING_VOTES_MIN) {
 		chair_say(TALK_WAIT, h->is_hosted ?
 		          WORDS("With fewer than %d votes there is no result, because it would show how "
 		                "people voted. Wait for more members, or stop without counting.") :
 		          WORDS("With fewer than %d votes there is no result, because it would show how "
 		                "people voted. Wait for more members, or cancel the vote with stop."),
-		          HERE_VOTES_MIN);
+		          MEETING_VOTES_MIN);
 		return ST_AGAIN;
 	}
-	if (here_has_too_many(h, count))
+	if (meeting_has_too_many(h, count))
 		return ST_AGAIN;
-	if (count == here_out(h))
+	if (count == meeting_present_count(h))
 		return ST_OK;
-	here_describe_turnout(turnout, h, count);
+	meeting_describe_turnout(turnout, h, count);
 	chair_say(TALK_WAIT, "%s", turnout);
 	return chair_confirm(ASK_CLOSE_EARLY, fault);
 }
 
-bool here_may_cancel_alone(bool by[static HERE_TRUSTEES], const struct here *h)
+bool meeting_may_cancel_alone(bool by[static MEETING_TRUSTEES], const struct meeting *h)
 {
 	unsigned int unlocked = 0;
 	char ballots[NODES_VALUE];
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		unlocked += by[i] = h->key[i].len > 0;
 	nodes_status(&h->dir.work, "ballots", ballots);
 	/* Another laptop may hold ballots that it could not send. */
-	return unlocked >= HERE_THRESHOLD && !h->has_phone_trustees && h->laptops == 0 &&
+	return unlocked >= MEETING_THRESHOLD && !h->has_phone_trustees && h->laptops == 0 &&
 	       strcmp(ballots, "0") == 0;
 }
 
-enum here_stage here_stage(const struct here *h)
+enum meeting_stage meeting_stage(const struct meeting *h)
 {
 	static const char *const PHASES[] = {
 		[STAGE_OPEN] = "open", [STAGE_CLOSED] = "closed", [STAGE_ENDED] = "ended",
 		[STAGE_COUNTED] = "final", [STAGE_CANCELLED] = "cancelled",
 	};
-	enum here_stage stage = STAGE_OPEN;
+	enum meeting_stage stage = STAGE_OPEN;
 	char phase[NODES_VALUE];
 
 	nodes_status(&h->dir.work, "phase", phase);
@@ -254,21 +262,21 @@ enum here_stage here_stage(const struct here *h)
 
 /* Once the list of ballots is final, the chain cannot cancel the vote.  With trustees on phones the
  * chair may still have to give it up. */
-bool here_may_cancel(const struct here *h, enum here_stage stage)
+bool meeting_may_cancel(const struct meeting *h, enum meeting_stage stage)
 {
 	return stage == STAGE_ENDED ? h->has_phone_trustees : stage != STAGE_COUNTED;
 }
 
-enum status here_ask_count(enum here_wish *wish, const struct here *h, enum here_stage stage,
-                           struct fault *fault)
+enum status meeting_ask_count(enum meeting_vote_end *wish, const struct meeting *h,
+                              enum meeting_stage stage, struct fault *fault)
 {
-	const bool may_cancel = here_may_cancel(h, stage);
+	const bool may_cancel = meeting_may_cancel(h, stage);
 	const struct chair_choices choices = { .allowed = may_cancel ? CHAIR_YES_OR_NO :
 	                                                               1 << CHAIR_YES };
 	unsigned int answer;
 	const enum status st = chair_ask(&answer, ASK_COUNT, &choices, fault);
 
-	*wish = st == ST_OK && answer == CHAIR_NO ? HERE_CANCEL : HERE_COUNT;
+	*wish = st == ST_OK && answer == CHAIR_NO ? MEETING_CANCEL : MEETING_COUNT;
 	return st;
 }
 
@@ -279,34 +287,34 @@ static const char *counting_notice(void)
 
 /* Gives the chair and the projector the final turnout, which the trustees compare with their phones
  * before they count. It comes from the verified chain, because a silent node would read as 0. */
-static void announce_count(const struct here *h)
+static void announce_count(const struct meeting *h)
 {
-	char turnout[HERE_TEXT], text[2 * HERE_TEXT];
+	char turnout[MEETING_TEXT], text[2 * MEETING_TEXT];
 	struct state_summary ended;
 
 	election_summary(h->conductor->chain.election, &ended);
-	here_describe_turnout(turnout, h, ended.live);
+	meeting_describe_turnout(turnout, h, ended.live);
 	(void)snprintf(text, sizeof(text), "%s\n%s", turnout, counting_notice());
-	here_post_question(h, text);
+	meeting_project_question(h, text);
 	chair_say(TALK_PLAIN, "%s", turnout);
 	chair_wait(talk_word("Announce how many have voted. Two trustees then compare their phones, "
 	                     "and tap to count."));
 }
 
-enum status here_end_vote(struct here *h, enum here_wish wish, const bool by[static HERE_TRUSTEES],
-                          struct fault *fault)
+enum status meeting_end_vote(struct meeting *h, enum meeting_vote_end wish,
+                             const bool by[static MEETING_TRUSTEES], struct fault *fault)
 {
 	enum status st;
 
-	if (wish == HERE_CANCEL) {
-		if ((st = here_cancel(h, by, fault)) == ST_OK)
+	if (wish == MEETING_CANCEL) {
+		if ((st = meeting_cancel_round(h, by, fault)) == ST_OK)
 			chair_say(TALK_OK, "The vote was cancelled. Its questions are back on the agenda.");
 		return st;
 	}
 	chair_wait(counting_notice());
-	if ((st = here_prepare_count(h, by, fault)) != ST_OK)
+	if ((st = meeting_prepare_count(h, by, fault)) != ST_OK)
 		return st;
 	if (h->has_phone_trustees && conductor_is_in(h->conductor, PHASE_ENDED))
 		announce_count(h);
-	return (st = here_count(h, fault)) == ST_OK ? here_tell(h, fault) : st;
+	return (st = meeting_count_round(h, fault)) == ST_OK ? meeting_announce_round(h, fault) : st;
 }

@@ -6,57 +6,58 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-enum here_wish { HERE_COUNT, HERE_CANCEL };
+enum meeting_vote_end { MEETING_COUNT, MEETING_CANCEL };
 /* The questions of a vote, and the members who are barred from it. */
-struct here_selection {
-	bool question[HERE_QUESTIONS];
-	bool excluded[HERE_MEMBERS];
+struct meeting_selection {
+	bool question[MEETING_QUESTIONS];
+	bool excluded[MEETING_MEMBERS];
 };
 /* The phase of the current round's chain. */
-enum here_stage {
+enum meeting_stage {
 	STAGE_OPEN, STAGE_CLOSED, STAGE_ENDED, STAGE_COUNTED, STAGE_CANCELLED, STAGE_UNKNOWN
 };
 
 /* Resets the next vote's roll: no member is excluded, and only absent members' cards are
  * blocked. */
-void here_reset_roll(struct here *h);
+void meeting_reset_roll(struct meeting *h);
 /* Marks the selected questions and the excluded members for the next vote. Returns false if that
  * vote cannot be held, after telling the chair why. */
-bool here_select(struct here *h, const struct here_selection *s, bool is_by_hand);
+bool meeting_select(struct meeting *h, const struct meeting_selection *s, bool is_by_hand);
 /* How many cards are valid in the selected vote. */
-unsigned int here_count_unblocked(const struct here *h);
+unsigned int meeting_count_unblocked(const struct meeting *h);
 /* Must the chair be asked about attendance? True if a selected question's majority is based on
  * those present, or if it has a quorum and no attendance has been entered yet. */
-bool here_needs_attendance(const struct here *h);
+bool meeting_needs_attendance(const struct meeting *h);
 /* Opens a secret ballot on the selected questions. Trustees' keys that are kept on this computer
  * must be unlocked. ST_AGAIN: the ballot did not open, and the meeting continues. */
-MUST_USE enum status here_begin_vote(struct here *h, struct fault *fault);
+MUST_USE enum status meeting_begin_vote(struct meeting *h, struct fault *fault);
 /* How many ballots the open vote has; 0 if the node does not answer. */
-unsigned long here_ballots(const struct here *h);
+unsigned long meeting_ballot_count(const struct meeting *h);
 /* Writes a text such as "12 of 20 have voted.", and whether the highest quorum is reached. */
-void here_describe_turnout(char out[static HERE_TEXT], const struct here *h, unsigned long count);
+void meeting_describe_turnout(char out[static MEETING_TEXT], const struct meeting *h,
+                              unsigned long count);
 /* Shows the turnout and the open questions on the projector. */
-void here_post_turnout(const struct here *h, unsigned long count);
+void meeting_project_turnout(const struct meeting *h, unsigned long count);
 /* Writes the present turnout to `out`, and shows it on the projector if it has changed. Call it
  * about once a second. */
-void here_follow_turnout(char out[static HERE_TEXT], const struct here *h);
+void meeting_follow_turnout(char out[static MEETING_TEXT], const struct meeting *h);
 /* Are there more ballots than cards in use? If so, the chair has been warned. Always false if
  * h->is_single, because the number of cards is then unknown. */
-bool here_has_too_many(const struct here *h, unsigned long count);
+bool meeting_has_too_many(const struct meeting *h, unsigned long count);
 /* May the vote be closed now? ST_AGAIN: it must stay open, or the chair chose to keep it open. */
-MUST_USE enum status here_may_close(const struct here *h, struct fault *fault);
+MUST_USE enum status meeting_may_close(const struct meeting *h, struct fault *fault);
 /* May the chair cancel the vote without asking the trustees? True if nobody has voted, enough
  * trustees' keys are unlocked on this computer, and neither further laptops nor trustees' phones
  * are in use. Sets by[i] if trustee i's key is unlocked. */
-bool here_may_cancel_alone(bool by[static HERE_TRUSTEES], const struct here *h);
-enum here_stage here_stage(const struct here *h);
-bool here_may_cancel(const struct here *h, enum here_stage stage);
+bool meeting_may_cancel_alone(bool by[static MEETING_TRUSTEES], const struct meeting *h);
+enum meeting_stage meeting_stage(const struct meeting *h);
+bool meeting_may_cancel(const struct meeting *h, enum meeting_stage stage);
 /* Asks whether to count a vote that was interrupted between its close and its count. Cancelling is
- * offered too, if here_may_cancel allows it. */
-MUST_USE enum status here_ask_count(enum here_wish *wish, const struct here *h,
-                                    enum here_stage stage, struct fault *fault);
+ * offered too, if meeting_may_cancel allows it. */
+MUST_USE enum status meeting_ask_count(enum meeting_vote_end *wish, const struct meeting *h,
+                                       enum meeting_stage stage, struct fault *fault);
 /* Counts the vote and announces its results, or cancels it.  by: the trustees who agreed. */
-MUST_USE enum status here_end_vote(struct here *h, enum here_wish wish,
-                                   const bool by[static HERE_TRUSTEES], struct fault *fault);
+MUST_USE enum status meeting_end_vote(struct meeting *h, enum meeting_vote_end wish,
+                                      const bool by[static MEETING_TRUSTEES], struct fault *fault);
 
 #endif

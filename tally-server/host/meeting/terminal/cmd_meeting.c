@@ -53,7 +53,7 @@ struct meeting_options meeting_opt = { .trustee_page = "" };
 
 /* --- starting --------------------------------------------------------------------------------- */
 
-static enum status make_folder(struct here *h, const char *home, struct fault *fault)
+static enum status make_folder(struct meeting *h, const char *home, struct fault *fault)
 {
 	uint64_t now = clock_unix_s();
 	enum status st = ST_EXISTS;
@@ -64,34 +64,35 @@ static enum status make_folder(struct here *h, const char *home, struct fault *f
 		char name[32];
 
 		(void)snprintf(name, sizeof(name), "evening-%llu", (unsigned long long)now + i);
-		if ((st = file_join(h->evening, sizeof(h->evening), home, name)) == ST_OK)
-			st = file_make_folder(h->evening, FILE_PRIVATE);
+		if ((st = file_join(h->folder, sizeof(h->folder), home, name)) == ST_OK)
+			st = file_make_folder(h->folder, FILE_PRIVATE);
 	}
 	return st == ST_OK ? ST_OK :
-	       fault_set(fault, st, "the folder %s cannot be made", h->evening);
+	       fault_set(fault, st, "the folder %s cannot be made", h->folder);
 }
 
-static enum status ask_title(struct here *h, struct fault *fault)
+static enum status ask_title(struct meeting *h, struct fault *fault)
 {
-	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = false });
-	enum status st = here_ask_name(h->title, sizeof(h->title), false,
-	                               WORDS("What is this meeting called?"));
+	const struct meeting_prompt before = meeting_set_prompt(
+		(struct meeting_prompt){ .may_go_back = false });
+	enum status st = meeting_ask_name(h->title, sizeof(h->title), false,
+	                                  WORDS("What is this meeting called?"));
 
-	(void)here_set_prompt(before);
+	(void)meeting_set_prompt(before);
 	return st == ST_OK ? ST_OK : talk_interrupted(fault);
 }
 
 /* Shows the warning about whom members must trust, and asks for consent. ST_DENIED: somebody
  * objects. */
-static enum status warn(const struct here *h, struct fault *fault)
+static enum status warn(const struct meeting *h, struct fault *fault)
 {
 	bool is_agreed;
 	enum status st;
 
-	here_show_warning(h);
-	here_yes_means("agreed", "");
+	meeting_show_warning(h);
+	meeting_yes_means("agreed", "");
 	st = answer_word(&is_agreed, "If somebody objects, press Enter. If all agree, type [agreed]");
-	here_yes_means(NULL, NULL);
+	meeting_yes_means(NULL, NULL);
 	if (st == ST_OK && is_agreed)
 		return ST_OK;
 	(void)fault_set(fault, ST_DENIED, "the meeting was not started");
@@ -99,13 +100,13 @@ static enum status warn(const struct here *h, struct fault *fault)
 	return ST_DENIED;
 }
 
-static enum status begin(struct here *h, const char *home, struct fault *fault)
+static enum status begin(struct meeting *h, const char *home, struct fault *fault)
 {
 	enum status st = ST_OK;
 
 	if (h->is_rehearsal) {
 		talk_say(TALK_PLAIN, "REHEARSAL. Made-up members hold a meeting on this computer.");
-		here_invent(h);
+		meeting_fill_rehearsal(h);
 	} else {
 		if (!host_opt.plain)
 			talk_say(TALK_PLAIN, "You can type back or help at any question.");
@@ -119,49 +120,50 @@ static enum status begin(struct here *h, const char *home, struct fault *fault)
 		h->origin[0] = '\0';
 		h->has_phone_trustees = false;
 	}
-	if ((st = make_folder(h, home, fault)) != ST_OK || (st = here_claim(h)) != ST_OK)
+	if ((st = make_folder(h, home, fault)) != ST_OK || (st = meeting_lock(h)) != ST_OK)
 		return st;
-	return here_save(h, fault);
+	return meeting_save(h, fault);
 }
 
-static enum status prepare_phones(struct here *h, struct fault *fault)
+static enum status prepare_phones(struct meeting *h, struct fault *fault)
 {
 	enum status st;
 
 	if (meeting_opt.phones != NULL && !h->has_cards && !h->is_rehearsal)
-		return (st = here_use_phones(h, meeting_opt.phones, fault)) == ST_OK &&
+		return (st = meeting_use_phones(h, meeting_opt.phones, fault)) == ST_OK &&
 		       meeting_opt.phone_trustees && h->trustee[0][0] == '\0' ?
-		       here_use_phone_trustees(h, meeting_opt.trustee_page, fault) : st;
+		       meeting_use_phone_trustees(h, meeting_opt.trustee_page, fault) : st;
 	if (meeting_opt.phones != NULL && strstr(h->origin, meeting_opt.phones) == NULL)
 		talk_say(TALK_WAIT, "The cards have been made, so the address for phones cannot be "
 		         "changed.");
-	return h->origin[0] == '\0' || h->is_open ? ST_OK : here_serve_placeholder(h, fault);
+	return h->origin[0] == '\0' || h->is_open ? ST_OK : meeting_serve_placeholder(h, fault);
 }
 
 /* Asks for the members and then the trustees. The chair can go back from each step to the previous
  * one. */
-static enum status ask_people(struct here *h, struct fault *fault)
+static enum status ask_people(struct meeting *h, struct fault *fault)
 {
 	for (;;) {
-		enum status st = h->trustee[0][0] == '\0' && !h->has_cards ? here_ask_members(h, fault) :
+		enum status st = h->trustee[0][0] == '\0' && !h->has_cards ? meeting_ask_members(h, fault) :
 		                 ST_OK;
 
 		if (st != ST_OK) {
-			if (here_went_back() == BACK_NOT || (st = ask_title(h, fault)) != ST_OK)
+			if (meeting_went_back() == BACK_NOT || (st = ask_title(h, fault)) != ST_OK)
 				return st;
 		} else if (h->has_phone_trustees) {
-			return h->is_open ? ST_OK : here_register_phones(h, false, fault);
+			return h->is_open ? ST_OK : meeting_register_phones(h, false, fault);
 		} else if (host_opt.plain || h->is_rehearsal) {
-			return (st = here_ask_trustees(h, fault)) == ST_OK ? here_give_words(h, fault) : st;
-		} else if ((st = here_register_trustees(h, fault)) == ST_OK ||
-		           here_went_back() == BACK_NOT) {
+			return (st = meeting_ask_trustees(h, fault)) == ST_OK ? meeting_give_words(h, fault) :
+			                                                        st;
+		} else if ((st = meeting_register_trustees(h, fault)) == ST_OK ||
+		           meeting_went_back() == BACK_NOT) {
 			return st;
 		}
 	}
 }
 
 /* Completes whatever is still missing before the first vote. */
-static enum status prepare(struct here *h, struct fault *fault)
+static enum status prepare(struct meeting *h, struct fault *fault)
 {
 	enum status st;
 
@@ -169,56 +171,60 @@ static enum status prepare(struct here *h, struct fault *fault)
 		return ST_OK;
 	if ((st = prepare_phones(h, fault)) != ST_OK || (st = ask_people(h, fault)) != ST_OK)
 		return st;
-	return here_make_cards(h, fault);
+	return meeting_make_cards(h, fault);
 }
 
 /* Offers to resume an unfinished meeting. */
-static enum status ask_again(struct here *h, const char *home, bool *goes_on, struct fault *fault)
+static enum status ask_again(struct meeting *h, const char *home, bool *goes_on,
+                             struct fault *fault)
 {
 	bool is_new;
 	enum status st = ST_OK;
 
-	*goes_on = !h->is_rehearsal && here_find(h, home);
+	*goes_on = !h->is_rehearsal && meeting_find(h, home);
 	if (!*goes_on)
 		return ST_OK;
-	if (here_claim(h) == ST_AGAIN)
+	if (meeting_lock(h) == ST_AGAIN)
 		return ST_OK;   /* it runs in another window */
 	talk_say(TALK_PLAIN, "The meeting \"%s\" is not over. No vote is lost.", h->title);
-	here_yes_means("", NULL);
+	meeting_yes_means("", NULL);
 	st = answer_word(&is_new, "To go on with it, press Enter. To begin another one, type [new]");
-	here_yes_means(NULL, NULL);
+	meeting_yes_means(NULL, NULL);
 	*goes_on = !is_new;
 	if (is_new) {
 		file_unlock(h->lock);
 		h->lock = 0;
-		here_forget(h);
+		meeting_reset_state(h);
 	}
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "nothing was done");
 }
 
 /* --- the main prompt -------------------------------------------------------------------------- */
 
-static enum status ask_command(enum here_command *out, char rest[static TALK_LINE],
-                               const struct here *h)
+static enum status ask_command(enum meeting_command *out, char rest[static TALK_LINE],
+                               const struct meeting *h)
 {
-	static const enum here_command MENU[] = {
+	static const enum meeting_command MENU[] = {
 		COMMAND_NONE, COMMAND_VOTE, COMMAND_NEW, COMMAND_CHANGE, COMMAND_DROP, COMMAND_HAND,
 		COMMAND_CARDS, COMMAND_THREE, COMMAND_LAPTOPS, COMMAND_DECLINED, COMMAND_FINISH
 	};
-	const struct here_prompt prompt = { .may_go_back = true,
+	const struct meeting_prompt prompt = { .may_go_back = true,
 	                                    .commands = ~(1u << COMMAND_END | 1u << COMMAND_STOP) };
 	unsigned int which;
 	enum status st;
 
 	if (!host_opt.plain) {
 		talk_gap();
-		return here_ask_command(out, rest, prompt, here_ready(h) > 0 ?
-		                        talk_word("What next? Type vote, new or help. Enter shows the "
-		                                  "agenda") :
-		                        talk_word("What next? Type new, finish or help. Enter shows the "
-		                                  "agenda"));
+		return meeting_ask_command(out, rest, prompt,
+		                           meeting_ready_count(h) > 0 ?
+		                               talk_word(
+										   "What next? Type vote, new or help. Enter shows the "
+										   "agenda") :
+		                               talk_word(
+										   "What next? Type new, finish or help. Enter shows the "
+										   "agenda"));
 	}
-	here_list(h);
+	meeting_show_agenda(h);
 	st = answer_menu(&which, rest, "To vote on all that is ready: [vote]. To add a question: "
 	                               "[new]. To edit or remove one: [change] 1, [drop] 1. To enter a "
 	                               "show of hands: [hand] 1. Lost cards, new members, proxies: "
@@ -230,7 +236,7 @@ static enum status ask_command(enum here_command *out, char rest[static TALK_LIN
 	return st;
 }
 
-static enum status ask_laptops(struct here *h, struct fault *fault)
+static enum status ask_laptops(struct meeting *h, struct fault *fault)
 {
 	char line[TALK_LINE], found[NETWORK_ADDRESS];
 	uint64_t count = 0;
@@ -240,9 +246,9 @@ static enum status ask_laptops(struct here *h, struct fault *fault)
 		st = talk_ask(line, "On how many further laptops will members vote? They must be on the "
 		                    "same network as this one. For none, press Enter");
 	while (st == ST_OK && line[0] != '\0' &&
-	       number_decode(&count, line, strlen(line), HERE_LAPTOPS) != ST_OK);
+	       number_decode(&count, line, strlen(line), MEETING_LAPTOPS) != ST_OK);
 	if (st == ST_OK && count == 0)
-		return here_set_laptops(h, 0, "", fault);
+		return meeting_set_laptops(h, 0, "", fault);
 	network_own(found);
 	while (st == ST_OK) {
 		st = found[0] == '\0' ?
@@ -251,7 +257,7 @@ static enum status ask_laptops(struct here *h, struct fault *fault)
 		              "%s, press Enter", found);
 		if (st != ST_OK)
 			break;
-		st = here_set_laptops(h, (unsigned int)count, line[0] == '\0' ? found : line, fault);
+		st = meeting_set_laptops(h, (unsigned int)count, line[0] == '\0' ? found : line, fault);
 		if (st != ST_AGAIN)
 			return st;
 		st = ST_OK;
@@ -259,23 +265,23 @@ static enum status ask_laptops(struct here *h, struct fault *fault)
 	return talk_interrupted(fault);
 }
 
-static uint32_t who_may_answer(const struct here_question *q, enum here_command command)
+static uint32_t who_may_answer(const struct meeting_question *q, enum meeting_command command)
 {
-	return command == COMMAND_DECLINED ? here_may_decline(q) : here_holders(q);
+	return command == COMMAND_DECLINED ? meeting_may_decline(q) : meeting_seat_holders(q);
 }
 
 /* Finds the candidate with the typed name who can accept or decline. Returns their question and
  * sets *who, or returns NULL unless exactly one candidate matches. */
-static struct here_question *find_person(unsigned int *who, struct here *h,
-                                         enum here_command command, const char *typed)
+static struct meeting_question *find_person(unsigned int *who, struct meeting *h,
+                                            enum meeting_command command, const char *typed)
 {
-	struct here_question *found = NULL;
+	struct meeting_question *found = NULL;
 	unsigned int count = 0;
 
-	for (struct here_question *q = h->question; q < h->question + h->questions; q++)
+	for (struct meeting_question *q = h->question; q < h->question + h->questions; q++)
 		for (unsigned int i = 0; i < q->names; i++)
 			if ((who_may_answer(q, command) >> i & 1) != 0 &&
-			    here_match_name(here_person(q, i), typed) != MATCH_NONE) {
+			    meeting_match_name(meeting_person(q, i), typed) != MATCH_NONE) {
 				found = q;
 				*who = i;
 				count++;
@@ -284,137 +290,138 @@ static struct here_question *find_person(unsigned int *who, struct here *h,
 }
 
 /* The commands `accepted` and `declined`, with the number of a question or a person's name. */
-static enum status answer_election(struct here *h, enum here_command command, const char *rest,
-                                   struct fault *fault)
+static enum status answer_election(struct meeting *h, enum meeting_command command,
+                                   const char *rest, struct fault *fault)
 {
-	struct here_question *q = here_find_question(h, rest);
+	struct meeting_question *q = meeting_find_question(h, rest);
 	unsigned int who = 0;
 
 	if (q != NULL && who_may_answer(q, command) != 0)
-		return command == COMMAND_ACCEPTED ? here_accept(h, q, here_holders(q), fault) :
-		       here_ask_who_declines(h, q, who_may_answer(q, command), fault);
+		return command == COMMAND_ACCEPTED ? meeting_accept(h, q, meeting_seat_holders(q), fault) :
+		       meeting_ask_who_declines(h, q, who_may_answer(q, command), fault);
 	if (q == NULL && (q = find_person(&who, h, command, rest)) != NULL)
-		return command == COMMAND_ACCEPTED ? here_accept(h, q, 1u << who, fault) :
-		       here_decline(h, q, who, fault);
+		return command == COMMAND_ACCEPTED ? meeting_accept(h, q, 1u << who, fault) :
+		       meeting_decline(h, q, who, fault);
 	talk_say(TALK_PLAIN, "Add the number of a question in which somebody was elected, or a name "
 	         "that fits only one of those elected.");
 	return ST_OK;
 }
 
-static enum status add_question(struct here *h, struct fault *fault)
+static enum status add_question(struct meeting *h, struct fault *fault)
 {
 	bool votes_now = false;
-	enum status st = here_new(h, &votes_now, fault);
+	enum status st = meeting_ask_new_question(h, &votes_now, fault);
 	char number[16];
 
 	(void)snprintf(number, sizeof(number), "%u", h->questions);
-	return st == ST_OK && votes_now ? here_hold_vote(h, number, fault) : st;
+	return st == ST_OK && votes_now ? meeting_hold_vote(h, number, fault) : st;
 }
 
-static enum status dispatch(struct here *h, enum here_command command, const char *rest,
+static enum status dispatch(struct meeting *h, enum meeting_command command, const char *rest,
                             bool *is_over, struct fault *fault)
 {
 	if (command == COMMAND_FINISH)
-		return here_finish(h, is_over, fault);
-	if (here_record_is_full(h)) {
+		return meeting_finish(h, is_over, fault);
+	if (meeting_record_is_full(h)) {
 		talk_say(TALK_WAIT, "The record of this meeting is full. Type finish, then start another "
 		         "meeting.");
 		return ST_OK;
 	}
 	if (command == COMMAND_NONE && !host_opt.plain)
-		here_list(h);
+		meeting_show_agenda(h);
 	if (command == COMMAND_VOTE)
-		return here_hold_vote(h, rest, fault);
+		return meeting_hold_vote(h, rest, fault);
 	if (command == COMMAND_HAND)
-		return here_count_hands(h, rest, fault);
+		return meeting_count_hands(h, rest, fault);
 	if (command == COMMAND_NEW)
 		return add_question(h, fault);
 	if (command == COMMAND_AGENDA)
-		return here_load_agenda(h, rest, fault);
+		return meeting_load_agenda(h, rest, fault);
 	if (command == COMMAND_CHANGE || command == COMMAND_DROP)
-		return here_alter(h, command == COMMAND_CHANGE ? HERE_CHANGE : HERE_DROP, rest, fault);
+		return meeting_ask_change(h, command == COMMAND_CHANGE ? MEETING_CHANGE : MEETING_DROP,
+		                          rest, fault);
 	if (command == COMMAND_AMEND)
-		return here_ask_amendment(h, rest, fault);
+		return meeting_ask_amendment(h, rest, fault);
 	if (command == COMMAND_ACCEPTED || command == COMMAND_DECLINED)
 		return answer_election(h, command, rest, fault);
 	if (command == COMMAND_THREE)
-		return here_substitute(h, fault);
+		return meeting_replace_trustee(h, fault);
 	if (command == COMMAND_LAPTOPS)
 		return ask_laptops(h, fault);
-	return here_card_command(h, command, rest, fault);
+	return meeting_card_command(h, command, rest, fault);
 }
 
 /* A command that the chair leaves with `back` changes nothing. */
-static enum status run_command(struct here *h, enum here_command command, const char *rest,
+static enum status run_command(struct meeting *h, enum meeting_command command, const char *rest,
                                bool *is_over, struct fault *fault)
 {
 	const unsigned int events = h->events;
-	char *before = here_snapshot(h);
+	char *before = meeting_snapshot(h);
 	enum status st = dispatch(h, command, rest, is_over, fault);
 
 	if (st == ST_OK && !*is_over)
-		st = here_ask_acceptance(h, events, fault);
-	if (st != ST_OK && here_went_back() != BACK_NOT) {
+		st = meeting_ask_acceptance(h, events, fault);
+	if (st != ST_OK && meeting_went_back() != BACK_NOT) {
 		if (h->is_committed)
-			here_forget_undo();
+			meeting_forget_undo();
 		else if (h->events > events)
 			talk_say(TALK_OK, "The last change was taken back.");
 		else
 			talk_say(TALK_PLAIN, "Nothing was changed.");
-		st = here_restore(h, before, fault);
+		st = meeting_restore(h, before, fault);
 		if (command == COMMAND_HAND)   /* the projector may show figures that were undone */
-			here_post_outcomes(h, NULL);
+			meeting_project_outcomes(h, NULL);
 		return st;
 	}
 	if (!h->is_open)
-		here_reset_roll(h);
-	here_keep_for_undo(h, before);
+		meeting_reset_roll(h);
+	meeting_keep_for_undo(h, before);
 	return st;
 }
 
-static enum status at_desk(struct here *h, bool *is_over, struct fault *fault)
+static enum status at_desk(struct meeting *h, bool *is_over, struct fault *fault)
 {
-	enum here_command command;
+	enum meeting_command command;
 	char rest[TALK_LINE];
-	enum here_back back;
+	enum meeting_back back;
 
-	here_reset_roll(h);
+	meeting_reset_roll(h);
 	if (ask_command(&command, rest, h) == ST_OK)
 		return run_command(h, command, rest, is_over, fault);
-	if ((back = here_went_back()) == BACK_NOT)
+	if ((back = meeting_went_back()) == BACK_NOT)
 		return talk_interrupted(fault);
 	if (back == BACK_UNDO)
-		return here_undo(h, fault);
+		return meeting_undo(h, fault);
 	talk_say(TALK_PLAIN, "To take back the last change, type undo.");
 	return ST_OK;
 }
 
-static enum status start(struct here *h, const char *home, bool goes_on, struct fault *fault)
+static enum status start(struct meeting *h, const char *home, bool goes_on, struct fault *fault)
 {
 	bool is_over = false;
 	enum status st = ST_OK;
 
-	(void)here_set_prompt((struct here_prompt){ .may_go_back = true });
+	(void)meeting_set_prompt((struct meeting_prompt){ .may_go_back = true });
 	if (goes_on)
-		here_sweep(h);
+		meeting_stop_stale_nodes(h);
 	else
 		st = begin(h, home, fault);
-	here_locate(&h->dir, h, h->round);
+	meeting_locate(&h->dir, h, h->round);
 	if (st == ST_OK && (st = prepare(h, fault)) == ST_OK && h->is_open) {
 		chair_say(TALK_PLAIN, "Please wait a moment.");
-		if ((st = here_restart(h, fault)) == ST_OK)
-			st = here_go_on(h, fault);
+		if ((st = meeting_start_nodes(h, fault)) == ST_OK)
+			st = meeting_continue_vote(h, fault);
 	} else if (st == ST_OK && h->questions == 0) {
 		st = meeting_opt.agenda == NULL ? run_command(h, COMMAND_NEW, "", &is_over, fault) :
 		     run_command(h, COMMAND_AGENDA, meeting_opt.agenda, &is_over, fault);
 	}
-	if (st == ST_OK && goes_on && (st = here_ask_acceptance(h, 0, fault)) != ST_OK &&
-	    here_went_back() != BACK_NOT)
+	if (st == ST_OK && goes_on && (st = meeting_ask_acceptance(h, 0, fault)) != ST_OK &&
+	    meeting_went_back() != BACK_NOT)
 		return ST_OK;
 	return st == ST_AGAIN ? ST_OK : st;
 }
 
-static enum status hold(struct here *h, struct fault *fault)
+static enum status hold(struct meeting *h, struct fault *fault)
 {
 	char named[LIMIT_PATH_BYTES], home[LIMIT_PATH_BYTES];
 	bool goes_on = false, is_over = false;
@@ -426,20 +433,21 @@ static enum status hold(struct here *h, struct fault *fault)
 		return fault_set(fault, ST_IO, "the folder %s cannot be read", named);
 	if ((st = ask_again(h, home, &goes_on, fault)) != ST_OK)
 		return st;
-	if (goes_on && here_claim(h) == ST_AGAIN)
-		return here_watch(h, fault);
+	if (goes_on && meeting_lock(h) == ST_AGAIN)
+		return meeting_watch_projector(h, fault);
 	if ((st = start(h, home, goes_on, fault)) != ST_OK)
 		return st;
 	if (h->is_rehearsal)
-		return (st = here_hold_vote(h, "", fault)) != ST_OK ? st : here_finish(h, &is_over, fault);
+		return (st = meeting_hold_vote(h, "", fault)) != ST_OK ? st :
+		                                                         meeting_finish(h, &is_over, fault);
 	while (st == ST_OK && !is_over)   /* a meeting of release 62f86bd has one question */
-		st = h->is_single ? here_finish(h, &is_over, fault) : at_desk(h, &is_over, fault);
+		st = h->is_single ? meeting_finish(h, &is_over, fault) : at_desk(h, &is_over, fault);
 	return st;
 }
 
 int run_meeting(void)
 {
-	struct here *h = alloc_zero(1, sizeof(*h));
+	struct meeting *h = alloc_zero(1, sizeof(*h));
 	struct conductor conductor = { .trustees = 0 };
 	struct fault fault = { 0 };
 	enum status st = ST_OK;
@@ -447,7 +455,7 @@ int run_meeting(void)
 	meeting_opt.phone_trustees = meeting_opt.phone_trustees || meeting_opt.trustee_page[0] != '\0';
 	if (meeting_opt.phone_trustees && (meeting_opt.phones == NULL || host_opt.rehearse)) {
 		free(h);
-		(void)here_refuse_phone_trustees(&fault);
+		(void)meeting_refuse_phone_trustees(&fault);
 		return cli_misuse(&fault);
 	}
 	if (!host_opt.rehearse && !talk_is_there()) {
@@ -457,25 +465,25 @@ int run_meeting(void)
 		return cli_misuse(&fault);
 	}
 	talk_begin();
-	here_start_input();
-	chair_use(&HERE_TERMINAL);
+	meeting_start_input();
+	chair_use(&MEETING_TERMINAL);
 	program_end_with_parent(SIGTERM);
 	if (h != NULL)
-		h->key = mem_secret_alloc((size_t)2 * HERE_TRUSTEES * sizeof(*h->key));
+		h->key = mem_secret_alloc((size_t)2 * MEETING_TRUSTEES * sizeof(*h->key));
 	if (h == NULL || h->key == NULL) {
 		free(h);
 		(void)fault_set(&fault, ST_NO_MEMORY, "no memory that can be kept out of swap");
 		return cli_fault(&fault);
 	}
 	h->conductor = &conductor;
-	h->words = h->key + HERE_TRUSTEES;
+	h->words = h->key + MEETING_TRUSTEES;
 	h->is_rehearsal = host_opt.rehearse;
 	h->listen_port = (unsigned int)meeting_opt.port;
 	if (getcwd(h->from, sizeof(h->from)) == NULL)
 		memcpy(h->from, ".", 2);
 	st = hold(h, &fault);
-	here_stop_gateway(h);
-	here_forget_undo();
+	meeting_stop_gateway(h);
+	meeting_forget_undo();
 	conductor_stop(h->conductor);
 	mem_secret_free(h->key);
 	free(h);

@@ -28,33 +28,33 @@ static EditLine *editor;
 static History *past;
 static locale_t utf8;
 static struct talk_input input;
-static struct here_prompt context;
+static struct meeting_prompt context;
 static const char *yes_answer, *no_answer;
-static enum here_back went_back;
-static char status[HERE_TEXT];
-static const struct here *followed;
+static enum meeting_back went_back;
+static char status[MEETING_TEXT];
+static const struct meeting *followed;
 static volatile sig_atomic_t was_resumed;   /* by the shell, after Ctrl-Z */
 
 /* --- words ----------------------------------------------------------------------------------- */
 
-void here_yes_means(const char *yes, const char *no)
+void meeting_yes_means(const char *yes, const char *no)
 {
 	yes_answer = yes;
 	no_answer = no;
 }
 
-struct here_prompt here_set_prompt(struct here_prompt now)
+struct meeting_prompt meeting_set_prompt(struct meeting_prompt now)
 {
-	const struct here_prompt before = context;
+	const struct meeting_prompt before = context;
 
 	context = now;
 	input.keeps_typeahead = now.takes_lines;
 	return before;
 }
 
-enum here_back here_went_back(void)
+enum meeting_back meeting_went_back(void)
 {
-	const enum here_back how = went_back;
+	const enum meeting_back how = went_back;
 
 	went_back = BACK_NOT;
 	return how;
@@ -63,7 +63,7 @@ enum here_back here_went_back(void)
 static void show_help(void)
 {
 	if (context.commands != 0) {
-		here_list_commands(context.commands);
+		meeting_list_commands(context.commands);
 		return;
 	}
 	talk_say(TALK_PLAIN, "Type your answer and press Enter. The arrow keys move within the line "
@@ -73,7 +73,7 @@ static void show_help(void)
 		talk_say(TALK_PLAIN, "To leave this question without an answer, type back.");
 }
 
-static enum status go_back(enum here_back how)
+static enum status go_back(enum meeting_back how)
 {
 	if (!context.may_go_back) {
 		talk_say(TALK_PLAIN, "You cannot go back from here.");
@@ -92,20 +92,20 @@ static enum status interpret(char line[static TALK_LINE])
 		return ST_AGAIN;
 	}
 	memmove(line, line + escapes, strlen(line + escapes) + 1);
-	if (yes_answer != NULL && here_is_yes(line))
+	if (yes_answer != NULL && meeting_is_yes(line))
 		(void)snprintf(line, TALK_LINE, "%s", yes_answer);
-	else if (no_answer != NULL && here_is_no(line))
+	else if (no_answer != NULL && meeting_is_no(line))
 		(void)snprintf(line, TALK_LINE, "%s", no_answer);
 	if (host_opt.plain)
 		return ST_OK;
 	/* Translators: "back", "undo" and "help" are typed at any prompt: one word each. */
-	if (here_is_word(line, WORDS("undo")))
+	if (meeting_is_word(line, WORDS("undo")))
 		return go_back(BACK_UNDO);
-	if (here_is_word(line, WORDS("help")) || strcmp(line, "?") == 0) {
+	if (meeting_is_word(line, WORDS("help")) || strcmp(line, "?") == 0) {
 		show_help();
 		return ST_AGAIN;
 	}
-	return here_is_word(line, WORDS("back")) ? go_back(BACK_STEP) : ST_OK;
+	return meeting_is_word(line, WORDS("back")) ? go_back(BACK_STEP) : ST_OK;
 }
 
 /* Compares in place, because the text may be part of a secret and must not be copied. */
@@ -117,7 +117,7 @@ static bool is_hidden_word(const struct passphrase *typed, const char *word)
 	       (typed->len == strlen(own) && strncasecmp(typed->text, own, typed->len) == 0);
 }
 
-enum status here_interpret_hidden(const struct passphrase *typed)
+enum status meeting_interpret_hidden(const struct passphrase *typed)
 {
 	if (host_opt.plain)
 		return ST_OK;
@@ -132,7 +132,7 @@ enum status here_interpret_hidden(const struct passphrase *typed)
 	return ST_AGAIN;
 }
 
-enum status here_ask_name(char *out, size_t size, bool may_end, const char *question)
+enum status meeting_ask_name(char *out, size_t size, bool may_end, const char *question)
 {
 	char line[TALK_LINE];
 	enum status st;
@@ -142,22 +142,22 @@ enum status here_ask_name(char *out, size_t size, bool may_end, const char *ques
 			return st;
 		if ((line[0] != '\0' || may_end) && text_check(line, strlen(line), size - 1) == ST_OK) {
 			memcpy(out, line, strlen(line) + 1);
-			here_check_font(line);
+			meeting_check_font(line);
 			return ST_OK;
 		}
 		talk_say(TALK_PLAIN, "Please type ordinary text of at most %zu characters.", size - 1);
 	}
 }
 
-enum status here_confirm(bool *is_yes, const char *question)
+enum status meeting_confirm(bool *is_yes, const char *question)
 {
 	char line[TALK_LINE];
 	enum status st;
 
 	while ((st = talk_ask(line, "%s %s", question, talk_word("(yes or no)"))) == ST_OK &&
-	       !here_is_yes(line) && !here_is_no(line))
+	       !meeting_is_yes(line) && !meeting_is_no(line))
 		talk_say(TALK_PLAIN, "Please type yes or no.");
-	*is_yes = st == ST_OK && here_is_yes(line);
+	*is_yes = st == ST_OK && meeting_is_yes(line);
 	return st;
 }
 
@@ -165,14 +165,14 @@ enum status here_confirm(bool *is_yes, const char *question)
 
 static char *prompt(EditLine *unused)
 {
-	static char text[HERE_TEXT + 8];
+	static char text[MEETING_TEXT + 8];
 
 	(void)unused;
 	(void)snprintf(text, sizeof(text), "%s%s> ", status, status[0] == '\0' ? "" : " ");
 	return text;
 }
 
-void here_follow(const struct here *h)
+void meeting_show_turnout(const struct meeting *h)
 {
 	followed = h;
 }
@@ -180,11 +180,11 @@ void here_follow(const struct here *h)
 /* Updates the projector, and the turnout in front of the cursor. */
 static void refresh(void)
 {
-	char now[HERE_TEXT];
+	char now[MEETING_TEXT];
 
 	if (followed == NULL)
 		return;
-	here_follow_turnout(now, followed);
+	meeting_follow_turnout(now, followed);
 	if (!context.shows_turnout || strcmp(now, status) == 0)
 		return;
 	memcpy(status, now, strlen(now) + 1);
@@ -265,7 +265,7 @@ static bool read_line(char out[static TALK_LINE])
 	status[0] = out[0] = '\0';
 	was_resumed = 0;
 	if (context.shows_turnout && followed != NULL)
-		here_follow_turnout(status, followed);
+		meeting_follow_turnout(status, followed);
 	if ((line = el_gets(editor, &count)) != NULL) {
 		(void)snprintf(out, TALK_LINE, "%.*s",
 		               (int)text_fit(line, strcspn(line, "\n"), TALK_LINE - 1), line);
@@ -302,15 +302,15 @@ static bool start_editor(void)
 	return editor != NULL;
 }
 
-bool here_edits_lines(void)
+bool meeting_edits_lines(void)
 {
 	return input.read != NULL;
 }
 
-void here_start_input(void)
+void meeting_start_input(void)
 {
 	input.interpret = interpret;
-	input.interpret_hidden = here_interpret_hidden;
+	input.interpret_hidden = meeting_interpret_hidden;
 	input.read = !host_opt.plain && !host_opt.rehearse && start_editor() ? read_line : NULL;
 	talk_set_input(&input);
 }

@@ -25,15 +25,17 @@ enum { RULES_LINE = 8, LINES = 9 };
 enum { ORDER_ASKED_MAX = 5 };   /* with more names, ranking is offered only under "More rules" */
 
 /* Adds the names in a line, all or none. */
-static bool read_names(struct here_question *q, char *line, char mark)
+static bool read_names(struct meeting_question *q, char *line, char mark)
 {
 	const unsigned int before = q->names;
 
-	for (char *name = here_piece(&line, mark); name != NULL; name = here_piece(&line, mark)) {
+	for (char *name = meeting_next_field(&line, mark); name != NULL;
+	     name = meeting_next_field(&line, mark)) {
 		name += strspn(name, " ");
 		for (size_t len = strlen(name); len > 0 && name[len - 1] == ' '; len--)
 			name[len - 1] = '\0';
-		if (!here_add_name(q, name[0] == '-' && name[1] != ' ' ? name : here_skip_bullet(name))) {
+		if (!meeting_add_name(q, name[0] == '-' && name[1] != ' ' ? name :
+		                                                            meeting_skip_bullet(name))) {
 			q->names = before;
 			return false;
 		}
@@ -43,10 +45,10 @@ static bool read_names(struct here_question *q, char *line, char mark)
 
 /* Asks for the options, one on each line. A comma is part of the name, except in a list such as
  * "Yes, No, Abstain". */
-static enum status ask_name_lines(struct here_question *q)
+static enum status ask_name_lines(struct meeting_question *q)
 {
-	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = true,
-	                                                                        .takes_lines = true });
+	const struct meeting_prompt before = meeting_set_prompt(
+		(struct meeting_prompt){ .may_go_back = true, .takes_lines = true });
 	char line[TALK_LINE], first[TALK_LINE];
 	enum status st;
 
@@ -54,20 +56,20 @@ static enum status ask_name_lines(struct here_question *q)
 		st = q->names == 0 ?
 		     talk_ask(line, "For a vote of yes or no, press Enter. Otherwise type the first name") :
 		     talk_ask(line, "Name %u, or Enter if there are no more", q->names + 1);
-		if (st != ST_OK && q->names > 0 && here_went_back() != BACK_NOT) {
+		if (st != ST_OK && q->names > 0 && meeting_went_back() != BACK_NOT) {
 			talk_say(TALK_PLAIN, "%s was removed.", q->name[--q->names]);
 			continue;
 		}
 		if (st != ST_OK || line[0] == '\0')
 			break;
 		(void)snprintf(first, sizeof(first), "%.*s", (int)strcspn(line, ","), line);
-		(void)read_names(q, line, here_is_yes(first) || here_is_no(first) ? ',' : ';');
+		(void)read_names(q, line, meeting_is_yes(first) || meeting_is_no(first) ? ',' : ';');
 	}
-	(void)here_set_prompt(before);
+	(void)meeting_set_prompt(before);
 	return st;
 }
 
-static enum status ask_name_list(struct here_question *q)
+static enum status ask_name_list(struct meeting_question *q)
 {
 	char line[TALK_LINE];
 	enum status st;
@@ -80,7 +82,7 @@ static enum status ask_name_list(struct here_question *q)
 	return st;
 }
 
-static enum status ask_names(struct here_question *q)
+static enum status ask_names(struct meeting_question *q)
 {
 	enum status st;
 
@@ -93,9 +95,9 @@ static enum status ask_names(struct here_question *q)
 	q->needed = NEEDED_HALF;
 	q->base = BASE_VOTES;
 	/* The other rules referred to the old names. */
-	q->rules = (struct here_rules){ .details[0] = q->rules.details[0] };
+	q->rules = (struct meeting_rules){ .details[0] = q->rules.details[0] };
 	if (q->names < 2 || !host_opt.plain)   /* --plain detects a motion after asking for seats */
-		here_detect_motion(q);
+		meeting_detect_motion(q);
 	if (q->is_motion || !host_opt.plain)
 		return ST_OK;
 	if (q->names > ORDER_ASKED_MAX)
@@ -104,7 +106,7 @@ static enum status ask_names(struct here_question *q)
 	return answer_order(&q->is_ranked, q->names, ORDER_ASKED_MAX);
 }
 
-static enum status ask_seats(struct here_question *q)
+static enum status ask_seats(struct meeting_question *q)
 {
 	const unsigned int most = q->names - q->is_ranked;   /* a ranking needs more names than seats */
 	char line[TALK_LINE];
@@ -114,7 +116,7 @@ static enum status ask_seats(struct here_question *q)
 	if (q->is_motion)
 		return ST_OK;
 	for (;;) {
-		st = here_counts_choices(q) ?
+		st = meeting_counts_choices(q) ?
 		     talk_ask(line, "How many of them may a member choose? For one press Enter") :
 		     talk_ask(line, "How many of them are to be elected? For one press Enter");
 		if (st != ST_OK)
@@ -124,8 +126,8 @@ static enum status ask_seats(struct here_question *q)
 		talk_say(TALK_PLAIN, "There are %u names: type a number from 1 to %u.", q->names, most);
 	}
 	q->seats = line[0] == '\0' ? 1 : (unsigned int)seats;
-	here_detect_motion(q);
-	q->needed = here_counts_choices(q) ? NEEDED_MOST : here_usual_majority(q->seats);
+	meeting_detect_motion(q);
+	q->needed = meeting_counts_choices(q) ? NEEDED_MOST : meeting_usual_majority(q->seats);
 	return ST_OK;
 }
 
@@ -142,21 +144,21 @@ static enum status choose(unsigned int *out, const char *const *names, unsigned 
 	return st;
 }
 
-static enum status ask_rule(struct here_question *q)
+static enum status ask_rule(struct meeting_question *q)
 {
 	unsigned int needed = q->needed, base = q->base;
-	enum status st = choose(&needed, RULE_NEEDED_WORDS, HERE_MAJORITIES,
+	enum status st = choose(&needed, RULE_NEEDED_WORDS, MEETING_MAJORITIES,
 	                        WORDS("Which majority is needed?"));
 
 	if (st == ST_OK && needed != NEEDED_MOST)
-		st = choose(&base, HERE_BASE_WORDS, HERE_BASES,
+		st = choose(&base, MEETING_BASE_WORDS, MEETING_BASES,
 		            WORDS("What is this majority calculated from?"));
 	q->needed = (enum outcome_needed)needed;
 	q->base = needed == NEEDED_MOST ? BASE_VOTES : (enum outcome_base)base;
 	return st;
 }
 
-static enum status ask_quorum(struct here_question *q)
+static enum status ask_quorum(struct meeting_question *q)
 {
 	char line[TALK_LINE];
 	unsigned long quorum = 0;
@@ -166,12 +168,12 @@ static enum status ask_quorum(struct here_question *q)
 		st = talk_ask(line, "How many members must take part for the vote to be valid? For no "
 		                    "quorum, press Enter");
 	while (st == ST_OK && line[0] != '\0' && (!talk_number(&quorum, line, "") ||
-	                                          quorum > HERE_MEMBERS));
+	                                          quorum > MEETING_MEMBERS));
 	q->quorum = (unsigned int)quorum;
 	return st;
 }
 
-static enum status ask_tie(struct here_question *q)
+static enum status ask_tie(struct meeting_question *q)
 {
 	static const char *const TIE[] = { WORDS("a run-off"), WORDS("drawing lots") };
 	unsigned int is_lot = q->is_lot;
@@ -186,7 +188,7 @@ static enum status ask_tie(struct here_question *q)
 static const char *const KINDS[] = { WORDS("people, who are asked whether they accept"),
                                      WORDS("places, dates or other things") };
 
-static enum status ask_kind(struct here_question *q)
+static enum status ask_kind(struct meeting_question *q)
 {
 	unsigned int has_things = q->has_things;
 	const enum status st = choose(&has_things, KINDS, 2, WORDS("What are the names?"));
@@ -195,52 +197,52 @@ static enum status ask_kind(struct here_question *q)
 	return st;
 }
 
-static enum status ask_way(const struct here *h, struct here_question *q)
+static enum status ask_way(const struct meeting *h, struct meeting_question *q)
 {
 	unsigned int by = q->by;
-	enum status st = !here_has_shares(h) ? ST_OK :
-	                 choose(&by, HERE_COUNT_WORDS, HERE_COUNTS,
+	enum status st = !meeting_has_shares(h) ? ST_OK :
+	                 choose(&by, MEETING_COUNT_WORDS, MEETING_COUNTS,
 	                        WORDS("How are the votes counted?"));
 
-	q->by = (enum here_count_by)by;
+	q->by = (enum meeting_count_by)by;
 	return st;
 }
 
 /* Resets the settings that a change has made meaningless.  True: the majority's base changed,
  * because the shares of uncollected cards are not known. */
-static bool settle(struct here_question *q)
+static bool settle(struct meeting_question *q)
 {
 	if (q->is_ranked) {
-		q->by = HERE_HEADS;
+		q->by = MEETING_HEADS;
 		q->quorum = 0;
 	}
 	if (q->needed == NEEDED_MOST)
 		q->base = BASE_VOTES;
-	if (q->by == HERE_HEADS || q->base != BASE_CARDS)
+	if (q->by == MEETING_HEADS || q->base != BASE_CARDS)
 		return false;
 	q->base = BASE_BALLOTS;
 	return true;
 }
 
-static enum status ask_line(const struct here *h, struct here_question *q, unsigned int line)
+static enum status ask_line(const struct meeting *h, struct meeting_question *q, unsigned int line)
 {
 	enum status st;
 
 	if (line == RULES_LINE)
-		return here_ask_rules(q);
+		return meeting_ask_rules(q);
 	if (line == LINES)
 		return ask_kind(q);
 	if (q->is_ranked && line > 4)   /* a ranking has no lines 5 to 7 */
 		return ST_OK;
 	switch (line) {
 	case 1:
-		return here_ask_name(q->text, sizeof(q->text), false, WORDS("What do you vote on?"));
+		return meeting_ask_name(q->text, sizeof(q->text), false, WORDS("What do you vote on?"));
 	case 2:
 		return (st = ask_names(q)) == ST_OK ? ask_seats(q) : st;
 	case 3:
 		return ask_seats(q);
 	case 4:
-		return q->is_ranked ? answer_order(&q->is_ranked, q->names, HERE_OPTIONS) :
+		return q->is_ranked ? answer_order(&q->is_ranked, q->names, MEETING_OPTIONS) :
 		                       ask_rule(q);
 	case 5:
 		return ask_quorum(q);
@@ -264,9 +266,9 @@ static enum status ask_change(unsigned int *line, bool *votes_now)
 		                         "press Enter. To change a line, type its number") :
 		     talk_ask(typed, "If all is right, press Enter. To change a line, type its number");
 		*line = 0;
-		if (st != ST_OK || typed[0] == '\0' || here_is_yes(typed))
+		if (st != ST_OK || typed[0] == '\0' || meeting_is_yes(typed))
 			return st;
-		if (may_vote && (*votes_now = here_is_command(typed, COMMAND_VOTE)))
+		if (may_vote && (*votes_now = meeting_is_command(typed, COMMAND_VOTE)))
 			return ST_OK;
 		if (talk_number(&number, typed, "") && number >= 1 && number <= LINES)
 			break;
@@ -278,22 +280,22 @@ static enum status ask_change(unsigned int *line, bool *votes_now)
 }
 
 /* Going back from a line leaves that line as it was. */
-static enum status confirm(const struct here *h, struct here_question *q, bool *votes_now)
+static enum status confirm(const struct meeting *h, struct meeting_question *q, bool *votes_now)
 {
-	static struct here_question before;
+	static struct meeting_question before;
 	unsigned int line = 0;
 	bool is_sound, has_lost_base = false;
 	enum status st;
 
 	do {
-		here_show_question(h, q);
+		meeting_show_question(h, q);
 		talk_say(TALK_LIST, "8 %s%s", talk_word("More rules"),
-		         here_rules_are_set(&q->rules) ? ":" : "");
-		is_sound = here_show_rules(h, q);
-		if (q->has_things || (here_elects(q) && !host_opt.plain))
+		         meeting_rules_are_set(&q->rules) ? ":" : "");
+		is_sound = meeting_show_rules(h, q);
+		if (q->has_things || (meeting_elects(q) && !host_opt.plain))
 			talk_say(TALK_LIST, "9 %s: %s", talk_word("The names are"),
 			         talk_word(KINDS[q->has_things]));
-		here_warn_about(h, q);
+		meeting_warn_about(h, q);
 		if (has_lost_base)
 			talk_say(TALK_WAIT, "The shares of those present are not known, so the majority is "
 			                    "calculated from all ballots instead.");
@@ -302,7 +304,7 @@ static enum status confirm(const struct here *h, struct here_question *q, bool *
 		before = *q;
 		st = ask_change(&line, is_sound ? votes_now : NULL);
 		if (st == ST_OK && line > 0 && (st = ask_line(h, q, line)) != ST_OK &&
-		    here_went_back() != BACK_NOT) {
+		    meeting_went_back() != BACK_NOT) {
 			*q = before;
 			st = ST_OK;
 		}
@@ -311,7 +313,7 @@ static enum status confirm(const struct here *h, struct here_question *q, bool *
 	return st;
 }
 
-static bool is_agenda_file(const struct here *h, const char *typed)
+static bool is_agenda_file(const struct meeting *h, const char *typed)
 {
 	char path[TALK_LINE];
 
@@ -322,26 +324,28 @@ static bool is_agenda_file(const struct here *h, const char *typed)
 }
 
 /* Each step can go back to the one before it.  ST_AGAIN: no question was typed. */
-static enum status ask_question(struct here *h, struct here_question *q, bool *votes_now)
+static enum status ask_question(struct meeting *h, struct meeting_question *q, bool *votes_now)
 {
 	enum { TEXT, NAMES, SEATS, CONFIRM, DONE } step = TEXT;
 	enum status st = ST_OK;
 
 	while (st == ST_OK && step != DONE) {
 		if (step == TEXT)
-			st = here_ask_name(q->text, sizeof(q->text), true, host_opt.plain ?
-			                   WORDS("What do you vote on?") :
-			                   WORDS("Type the question, or drag an agenda file into this window"));
+			st = meeting_ask_name(
+				q->text, sizeof(q->text), true,
+				host_opt.plain ?
+					WORDS("What do you vote on?") :
+					WORDS("Type the question, or drag an agenda file into this window"));
 		else
 			st = step == NAMES ? ask_names(q) : step == SEATS ? ask_seats(q) :
 			     confirm(h, q, votes_now);
 		if (st == ST_OK && step == TEXT && (q->text[0] == '\0' || is_agenda_file(h, q->text)))
 			return ST_AGAIN;
 		if (st == ST_OK && step == TEXT)
-			q->has_things = here_asks_for_things(q->text);
+			q->has_things = meeting_asks_for_things(q->text);
 		if (st == ST_OK) {
 			step++;
-		} else if (step != TEXT && here_went_back() != BACK_NOT) {
+		} else if (step != TEXT && meeting_went_back() != BACK_NOT) {
 			step = step == CONFIRM && q->is_motion ? TEXT : step - 1;
 			st = ST_OK;
 		}
@@ -350,62 +354,63 @@ static enum status ask_question(struct here *h, struct here_question *q, bool *v
 }
 
 
-enum status here_new(struct here *h, bool *votes_now, struct fault *fault)
+enum status meeting_ask_new_question(struct meeting *h, bool *votes_now, struct fault *fault)
 {
-	static struct here_question q;
+	static struct meeting_question q;
 	enum status st;
 
-	if (!here_has_room(h))
+	if (!meeting_has_room(h))
 		return ST_OK;
-	q = (struct here_question){ .state = HERE_READY };
+	q = (struct meeting_question){ .state = MEETING_READY };
 	if ((st = ask_question(h, &q, votes_now)) == ST_AGAIN)
-		return q.text[0] == '\0' ? ST_OK : here_load_agenda(h, q.text, fault);
+		return q.text[0] == '\0' ? ST_OK : meeting_load_agenda(h, q.text, fault);
 	if (st != ST_OK)
 		return talk_interrupted(fault);
-	if ((st = here_add_question(h, &q, fault)) == ST_AGAIN && votes_now != NULL)
+	if ((st = meeting_add_question(h, &q, fault)) == ST_AGAIN && votes_now != NULL)
 		*votes_now = false;
 	return st == ST_AGAIN ? ST_OK : st;
 }
 
-enum status here_load_agenda(struct here *h, const char *typed, struct fault *fault)
+enum status meeting_load_agenda(struct meeting *h, const char *typed, struct fault *fault)
 {
 	char path[TALK_LINE];
 
 	(void)snprintf(path, sizeof(path), "%s", typed);
 	answer_file(path, h->from);
-	return here_read_agenda(h, path, fault);
+	return meeting_read_agenda(h, path, fault);
 }
 
-enum status here_ask_amendment(struct here *h, const char *number, struct fault *fault)
+enum status meeting_ask_amendment(struct meeting *h, const char *number, struct fault *fault)
 {
-	const struct here_question *motion = here_find_question(h, number);
-	char wording[HERE_TEXT];
+	const struct meeting_question *motion = meeting_find_question(h, number);
+	char wording[MEETING_TEXT];
 	enum status st;
 
 	if (motion == NULL)
 		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
-	if (motion == NULL || !here_may_amend(motion))
+	if (motion == NULL || !meeting_may_amend(motion))
 		return ST_OK;
 	talk_say(TALK_LIST, "%s", motion->text);
-	if (here_ask_name(wording, sizeof(wording), false,
-	                  WORDS("Type the whole motion as it would read after the amendment")) != ST_OK)
+	if (meeting_ask_name(wording, sizeof(wording), false,
+	                     WORDS("Type the whole motion as it would read after the amendment")) !=
+	    ST_OK)
 		return talk_interrupted(fault);
-	return (st = here_add_amendment(h, motion, wording, fault)) == ST_AGAIN ? ST_OK : st;
+	return (st = meeting_add_amendment(h, motion, wording, fault)) == ST_AGAIN ? ST_OK : st;
 }
 
-enum status here_alter(struct here *h, enum here_change how, const char *number,
-                       struct fault *fault)
+enum status meeting_ask_change(struct meeting *h, enum meeting_change how, const char *number,
+                               struct fault *fault)
 {
-	static struct here_question changed;
-	struct here_question *q = here_find_question(h, number);
+	static struct meeting_question changed;
+	struct meeting_question *q = meeting_find_question(h, number);
 
-	if (q == NULL || q->state != HERE_READY) {
+	if (q == NULL || q->state != MEETING_READY) {
 		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
 		return ST_OK;
 	}
-	if (how == HERE_DROP)
-		return here_drop_question(h, q, fault);
+	if (how == MEETING_DROP)
+		return meeting_drop_question(h, q, fault);
 	changed = *q;
-	return confirm(h, &changed, NULL) == ST_OK ? here_change_question(h, q, &changed, fault) :
+	return confirm(h, &changed, NULL) == ST_OK ? meeting_change_question(h, q, &changed, fault) :
 	       talk_interrupted(fault);
 }

@@ -6,16 +6,18 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-enum here_change { HERE_CHANGE, HERE_DROP };
+enum meeting_change { MEETING_CHANGE, MEETING_DROP };
 
 /* The command `new`.  Sets *votes_now, unless it is NULL, if the chair wants to vote at once. */
-MUST_USE enum status here_new(struct here *h, bool *votes_now, struct fault *fault);
+MUST_USE enum status meeting_ask_new_question(struct meeting *h, bool *votes_now,
+                                              struct fault *fault);
 /* The command `agenda`.  typed: a file name, as it was typed or dragged into the window. */
-MUST_USE enum status here_load_agenda(struct here *h, const char *typed, struct fault *fault);
+MUST_USE enum status meeting_load_agenda(struct meeting *h, const char *typed, struct fault *fault);
 /* The command `amend`, with the motion's number as it was typed. */
-MUST_USE enum status here_ask_amendment(struct here *h, const char *number, struct fault *fault);
+MUST_USE enum status meeting_ask_amendment(struct meeting *h, const char *number,
+                                           struct fault *fault);
 /* The commands `change` and `drop`, with the question's number as it was typed. */
-MUST_USE enum status here_alter(struct here *h, enum here_change how, const char *number,
-                                struct fault *fault);
+MUST_USE enum status meeting_ask_change(struct meeting *h, enum meeting_change how,
+                                        const char *number, struct fault *fault);
 
 #endif

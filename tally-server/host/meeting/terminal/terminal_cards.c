@@ -21,15 +21,15 @@ static bool is_numeric(const char *text)
 	return text[strspn(text, "0123456789,;.- ")] == '\0';
 }
 
-static bool refuse_number(const struct here *h)
+static bool refuse_number(const struct meeting *h)
 {
 	talk_say(TALK_PLAIN, "Add a member's name, or the number of a card from 1 to %u.", h->members);
 	return false;
 }
 
-bool here_read_card(unsigned int *card, const struct here *h, const char *typed)
+bool meeting_read_card(unsigned int *card, const struct meeting *h, const char *typed)
 {
-	bool is_match[HERE_MEMBERS];
+	bool is_match[MEETING_MEMBERS];
 	unsigned int count, shown = 0;
 	uint64_t at;
 
@@ -39,7 +39,7 @@ bool here_read_card(unsigned int *card, const struct here *h, const char *typed)
 		*card = (unsigned int)at - 1;
 		return true;
 	}
-	if ((count = here_match_members(is_match, h, typed)) == 0)
+	if ((count = meeting_match_members(is_match, h, typed)) == 0)
 		talk_say(TALK_PLAIN, "No member is called \"%s\".", typed);
 	else if (count > 1)
 		talk_say(TALK_PLAIN, "Several members are called \"%s\". Use the number of the card:",
@@ -56,7 +56,8 @@ bool here_read_card(unsigned int *card, const struct here *h, const char *typed)
 }
 
 /* Parses numbers and ranges, such as "7 10-12".  False: the text is invalid, or has none. */
-static bool read_ranges(bool is_named[static HERE_MEMBERS], const struct here *h, const char *text)
+static bool read_ranges(bool is_named[static MEETING_MEMBERS], const struct meeting *h,
+                        const char *text)
 {
 	bool has_one = false;
 
@@ -77,10 +78,11 @@ static bool read_ranges(bool is_named[static HERE_MEMBERS], const struct here *h
 
 
 /* A comma separates members, unless the whole text is one name such as "Lee, Kim". */
-bool here_read_cards(bool is_named[static HERE_MEMBERS], const struct here *h, const char *typed)
+bool meeting_read_cards(bool is_named[static MEETING_MEMBERS], const struct meeting *h,
+                        const char *typed)
 {
-	bool is_match[HERE_MEMBERS];
-	const char mark = strchr(typed, ';') == NULL && here_match_members(is_match, h, typed) == 0 ?
+	bool is_match[MEETING_MEMBERS];
+	const char mark = strchr(typed, ';') == NULL && meeting_match_members(is_match, h, typed) == 0 ?
 	                  ',' : ';';
 	char line[TALK_LINE], *at = line;
 	unsigned int card = 0;
@@ -88,12 +90,13 @@ bool here_read_cards(bool is_named[static HERE_MEMBERS], const struct here *h, c
 	if (is_numeric(typed))
 		return read_ranges(is_named, h, typed) || refuse_number(h);
 	(void)snprintf(line, sizeof(line), "%s", typed);
-	for (const char *piece = here_piece(&at, mark); piece != NULL; piece = here_piece(&at, mark)) {
+	for (const char *piece = meeting_next_field(&at, mark); piece != NULL;
+	     piece = meeting_next_field(&at, mark)) {
 		piece += strspn(piece, " ");
 		if (is_numeric(piece)) {
 			if (piece[0] != '\0' && !read_ranges(is_named, h, piece))
 				return refuse_number(h);
-		} else if (here_read_card(&card, h, piece)) {
+		} else if (meeting_read_card(&card, h, piece)) {
 			is_named[card] = true;
 		} else {
 			return false;
@@ -102,38 +105,40 @@ bool here_read_cards(bool is_named[static HERE_MEMBERS], const struct here *h, c
 	return true;
 }
 
-static enum status replace(struct here *h, const char *typed, struct fault *fault)
+static enum status replace(struct meeting *h, const char *typed, struct fault *fault)
 {
 	unsigned int card = 0;
 
-	return here_read_card(&card, h, typed) ? here_replace_card(h, card, fault) : ST_OK;
+	return meeting_read_card(&card, h, typed) ? meeting_replace_card(h, card, fault) : ST_OK;
 }
 
-static enum status add_member(struct here *h, const char *typed, struct fault *fault)
+static enum status add_member(struct meeting *h, const char *typed, struct fault *fault)
 {
 	char name[TALK_LINE];
 	uint32_t shares = 1;
 
 	(void)snprintf(name, sizeof(name), "%s", typed);
-	if ((name[0] == '\0' && here_ask_name(name, HERE_NAME, true,
-	                                      WORDS("What is the name of the new member?")) != ST_OK) ||
-	    (name[0] != '\0' && here_ask_shares(h, name, &shares) != ST_OK))
+	if ((name[0] == '\0' &&
+	     meeting_ask_name(name, MEETING_NAME, true, WORDS("What is the name of the new member?")) !=
+	         ST_OK) ||
+	    (name[0] != '\0' && meeting_ask_shares(h, name, &shares) != ST_OK))
 		return talk_interrupted(fault);
-	return here_admit_member(h, name, shares, fault);
+	return meeting_admit_member(h, name, shares, fault);
 }
 
-static enum status set_absent(struct here *h, const char *typed, bool is_absent,
+static enum status set_absent(struct meeting *h, const char *typed, bool is_absent,
                               struct fault *fault)
 {
-	bool is_named[HERE_MEMBERS] = { false };
+	bool is_named[MEETING_MEMBERS] = { false };
 
-	return here_read_cards(is_named, h, typed) ? here_set_absent(h, is_named, is_absent, fault) :
-	       ST_OK;
+	return meeting_read_cards(is_named, h, typed) ?
+	           meeting_set_absent(h, is_named, is_absent, fault) :
+	           ST_OK;
 }
 
 /* Runs the command `proxy`, whose argument is like "7 Kim Lee" or "Ann Bo: Kim Lee". Asks for the
  * proxy holder's name if it is missing. */
-static enum status name_proxy(struct here *h, const char *typed, struct fault *fault)
+static enum status name_proxy(struct meeting *h, const char *typed, struct fault *fault)
 {
 	const size_t len = strcspn(typed, typed[0] >= '0' && typed[0] <= '9' ? " :" : ":");
 	char owner[TALK_LINE], name[TALK_LINE];
@@ -141,17 +146,18 @@ static enum status name_proxy(struct here *h, const char *typed, struct fault *f
 
 	(void)snprintf(owner, sizeof(owner), "%.*s", (int)len, typed);
 	(void)snprintf(name, sizeof(name), "%s", typed + len + strspn(typed + len, ": "));
-	if (!here_read_card(&card, h, owner)) {
+	if (!meeting_read_card(&card, h, owner)) {
 		talk_say(TALK_PLAIN, "If Kim Lee votes for Ann Bo, type: proxy Ann Bo: Kim Lee");
 		return ST_OK;
 	}
-	if (name[0] == '\0' && here_ask_name(name, HERE_NAME, true, WORDS("Who votes for them? To "
-	                                     "end a proxy, just press Enter")) != ST_OK)
+	if (name[0] == '\0' && meeting_ask_name(name, MEETING_NAME, true,
+	                                        WORDS("Who votes for them? To "
+	                                              "end a proxy, just press Enter")) != ST_OK)
 		return talk_interrupted(fault);
-	return here_set_proxy(h, card, name, fault);
+	return meeting_set_proxy(h, card, name, fault);
 }
 
-static enum status count_table(struct here *h, const char *typed, struct fault *fault)
+static enum status count_table(struct meeting *h, const char *typed, struct fault *fault)
 {
 	uint64_t count;
 	enum status st;
@@ -160,13 +166,14 @@ static enum status count_table(struct here *h, const char *typed, struct fault *
 		talk_say(TALK_PLAIN, "Add the number of cards that have not been handed out.");
 		return ST_OK;
 	}
-	if ((st = here_set_uncollected(h, (unsigned int)count, fault)) == ST_OK)
-		talk_say(TALK_OK, "%s: %u of %u cards are in use.", h->title, here_out(h), h->members);
+	if ((st = meeting_set_uncollected(h, (unsigned int)count, fault)) == ST_OK)
+		talk_say(TALK_OK, "%s: %u of %u cards are in use.", h->title, meeting_present_count(h),
+		         h->members);
 	return st;
 }
 
-enum status here_card_command(struct here *h, enum here_command command, const char *rest,
-                              struct fault *fault)
+enum status meeting_card_command(struct meeting *h, enum meeting_command command, const char *rest,
+                                 struct fault *fault)
 {
 	if (command == COMMAND_ABSENT || command == COMMAND_PRESENT)
 		return set_absent(h, rest, command == COMMAND_ABSENT, fault);
@@ -179,17 +186,17 @@ enum status here_card_command(struct here *h, enum here_command command, const c
 	if (command == COMMAND_TABLE)
 		return count_table(h, rest, fault);
 	if (command == COMMAND_PRINT)
-		return here_print_cards(h, fault);
+		return meeting_print_cards(h, fault);
 	if (command == COMMAND_CARDS && host_opt.plain)
-		return here_change_cards(h, fault);
+		return meeting_change_cards(h, fault);
 	if (command == COMMAND_CARDS)
-		here_list_members(h);
+		meeting_list_members(h);
 	return ST_OK;
 }
 
-enum status here_change_cards(struct here *h, struct fault *fault)
+enum status meeting_change_cards(struct meeting *h, struct fault *fault)
 {
-	static const enum here_command MENU[] = { COMMAND_NONE, COMMAND_LOST, COMMAND_MEMBER,
+	static const enum meeting_command MENU[] = { COMMAND_NONE, COMMAND_LOST, COMMAND_MEMBER,
 	                                          COMMAND_PROXY, COMMAND_TABLE, COMMAND_PRINT };
 	unsigned int which;
 	char rest[TALK_LINE];
@@ -199,5 +206,6 @@ enum status here_change_cards(struct here *h, struct fault *fault)
 	                             "not been handed out: [table] and that number. To make the file "
 	                             "with the cards again: [print]. Otherwise press Enter");
 
-	return st == ST_OK ? here_card_command(h, MENU[which], rest, fault) : talk_interrupted(fault);
+	return st == ST_OK ? meeting_card_command(h, MENU[which], rest, fault) :
+	                     talk_interrupted(fault);
 }

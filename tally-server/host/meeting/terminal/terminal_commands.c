@@ -48,12 +48,12 @@ static bool is_command(const char *typed, const char *help)
 	return fold_is_same(typed, word);
 }
 
-bool here_is_command(const char *word, enum here_command command)
+bool meeting_is_command(const char *word, enum meeting_command command)
 {
 	return is_command(word, HELP[command]) || is_command(word, talk_word(HELP[command]));
 }
 
-void here_list_commands(uint32_t commands)
+void meeting_list_commands(uint32_t commands)
 {
 	for (unsigned int i = COMMAND_VOTE; i < COMMAND_KINDS; i++) {
 		const char *help = talk_word(HELP[i]), *end = strchr(help, ']');
@@ -66,10 +66,10 @@ void here_list_commands(uint32_t commands)
 		talk_say(TALK_LIST, "undo: take back the last change. Enter: show the agenda");
 }
 
-enum status here_ask_command(enum here_command *out, char rest[static TALK_LINE],
-                             struct here_prompt prompt, const char *question)
+enum status meeting_ask_command(enum meeting_command *out, char rest[static TALK_LINE],
+                                struct meeting_prompt prompt, const char *question)
 {
-	const struct here_prompt before = here_set_prompt(prompt);
+	const struct meeting_prompt before = meeting_set_prompt(prompt);
 	char line[TALK_LINE];
 	enum status st = ST_OK;
 
@@ -83,14 +83,15 @@ enum status here_ask_command(enum here_command *out, char rest[static TALK_LINE]
 			talk_clear();
 			continue;
 		}
-		word = here_piece(&behind, ' ');
+		word = meeting_next_field(&behind, ' ');
 		(void)snprintf(rest, TALK_LINE, "%s", behind == NULL ? "" : behind + strspn(behind, " "));
 		for (unsigned int i = COMMAND_VOTE; i < COMMAND_KINDS; i++)
-			if ((prompt.commands >> i & 1) != 0 && here_is_command(word, (enum here_command)i))
-				*out = (enum here_command)i;
+			if ((prompt.commands >> i & 1) != 0 &&
+			    meeting_is_command(word, (enum meeting_command)i))
+				*out = (enum meeting_command)i;
 		if (*out == COMMAND_NONE)
 			talk_say(TALK_PLAIN, "\"%s\" is not a command here. For a list, type help.", word);
 	}
-	(void)here_set_prompt(before);
+	(void)meeting_set_prompt(before);
 	return st;
 }

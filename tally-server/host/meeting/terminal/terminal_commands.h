@@ -8,7 +8,7 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
 
-enum here_command {
+enum meeting_command {
 	COMMAND_NONE, COMMAND_VOTE, COMMAND_END, COMMAND_STOP, COMMAND_HAND, COMMAND_NEW,
 	COMMAND_AGENDA, COMMAND_CHANGE, COMMAND_AMEND, COMMAND_DROP, COMMAND_ACCEPTED, COMMAND_DECLINED,
 	COMMAND_ABSENT, COMMAND_PRESENT, COMMAND_TABLE, COMMAND_PROXY, COMMAND_LOST, COMMAND_MEMBER,
@@ -17,9 +17,9 @@ enum here_command {
 /* A bit for each command from COMMAND_ABSENT to COMMAND_CARDS. */
 enum { CARD_COMMANDS = (2 << COMMAND_CARDS) - (1 << COMMAND_ABSENT) };
 
-bool here_is_command(const char *word, enum here_command command);
-void here_list_commands(uint32_t commands);
-MUST_USE enum status here_ask_command(enum here_command *out, char rest[static TALK_LINE],
-                                      struct here_prompt prompt, const char *question);
+bool meeting_is_command(const char *word, enum meeting_command command);
+void meeting_list_commands(uint32_t commands);
+MUST_USE enum status meeting_ask_command(enum meeting_command *out, char rest[static TALK_LINE],
+                                         struct meeting_prompt prompt, const char *question);
 
 #endif

@@ -23,38 +23,38 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MEMBERS_MIN = HERE_VOTES_MIN, PAGE = 45, LABEL_MIN = 12 };
+enum { MEMBERS_MIN = MEETING_VOTES_MIN, PAGE = 45, LABEL_MIN = 12 };
 
-enum status here_ask_shares(const struct here *h, const char *name, uint32_t *shares)
+enum status meeting_ask_shares(const struct meeting *h, const char *name, uint32_t *shares)
 {
 	char line[TALK_LINE];
 	enum status st;
 
 	*shares = 1;
-	if (!here_has_shares(h))
+	if (!meeting_has_shares(h))
 		return ST_OK;
 	do
 		st = talk_ask(line, "How many shares does %s have?", name);
-	while (st == ST_OK && !here_parse_shares(shares, h, line));
+	while (st == ST_OK && !meeting_parse_shares(shares, h, line));
 	return st;
 }
 
-static enum status ask_shares(struct here *h)
+static enum status ask_shares(struct meeting *h)
 {
 	bool is_one = false;
 	enum status st;
 
-	if (!here_has_shares(h))
+	if (!meeting_has_shares(h))
 		return ST_OK;
 	talk_say(TALK_PLAIN, "By this list some members have more votes than others. Each question can "
 	                     "be counted by heads, by shares, or both. Where shares count, the result "
 	                     "can show how somebody with many of them voted.");
-	here_yes_means("", NULL);
+	meeting_yes_means("", NULL);
 	st = answer_word(&is_one, "To use the shares, press Enter. If everybody has one vote, type "
 	                          "[one]");
-	here_yes_means(NULL, NULL);
+	meeting_yes_means(NULL, NULL);
 	if (is_one)
-		here_ignore_shares(h);
+		meeting_ignore_shares(h);
 	return st;
 }
 
@@ -63,11 +63,11 @@ static unsigned int members_in(const char *line)
 {
 	uint64_t count;
 
-	return number_decode(&count, line, strlen(line), HERE_MEMBERS) == ST_OK &&
+	return number_decode(&count, line, strlen(line), MEETING_MEMBERS) == ST_OK &&
 	       count >= MEMBERS_MIN ? (unsigned int)count : 0;
 }
 
-static enum status ask_list(struct here *h, struct findings *notes)
+static enum status ask_list(struct meeting *h, struct findings *notes)
 {
 	char line[TALK_LINE], path[LIMIT_PATH_BYTES];
 	enum status st;
@@ -81,7 +81,7 @@ static enum status ask_list(struct here *h, struct findings *notes)
 			return st;
 		notes->notes = 0;
 		count = members_in(line);
-		here_number_members(h, count);
+		meeting_number_members(h, count);
 		if (count > 0)
 			return ST_OK;
 		answer_file(line, h->from);
@@ -89,7 +89,7 @@ static enum status ask_list(struct here *h, struct findings *notes)
 			talk_say(TALK_PLAIN, "This is a folder: name the file in it.");
 		else if (line[0] == '\0' || realpath(line, path) == NULL)
 			talk_say(TALK_PLAIN, "This file was not found.");
-		else if (here_read_members(h, notes, path, &fault) == ST_OK)
+		else if (meeting_read_members(h, notes, path, &fault) == ST_OK)
 			return ask_shares(h);
 		else
 			findings_say(notes, &fault);
@@ -97,11 +97,11 @@ static enum status ask_list(struct here *h, struct findings *notes)
 	}
 }
 
-enum { LABEL_BYTES = HERE_LABEL + DIGITS_TEXT + HERE_NAME + 64 };
+enum { LABEL_BYTES = MEETING_LABEL + DIGITS_TEXT + MEETING_NAME + 64 };
 
 /* Formats a member's name, any shares, and whether they are absent or represented. */
-static const char *describe(char out[static LABEL_BYTES], const struct here *h, bool has_shares,
-                            const struct here_member *m)
+static const char *describe(char out[static LABEL_BYTES], const struct meeting *h, bool has_shares,
+                            const struct meeting_member *m)
 {
 	char shares[DIGITS_TEXT + 4] = "", figure[DIGITS_TEXT];
 
@@ -115,11 +115,11 @@ static const char *describe(char out[static LABEL_BYTES], const struct here *h, 
 }
 
 /* Lists members in as many columns as the longest name allows, filling each column downwards. */
-static void show_page(const struct here *h, unsigned int from, unsigned int most)
+static void show_page(const struct meeting *h, unsigned int from, unsigned int most)
 {
 	const unsigned int count = h->members - from < most ? h->members - from : most;
-	const size_t screen = here_columns() - 1;
-	const bool has_shares = here_has_shares(h);
+	const size_t screen = meeting_screen_columns() - 1;
+	const bool has_shares = meeting_has_shares(h);
 	char label[LABEL_BYTES];
 	size_t wide = LABEL_MIN, columns, rows;
 
@@ -134,13 +134,13 @@ static void show_page(const struct here *h, unsigned int from, unsigned int most
 	for (size_t row = 0; row < rows; row++) {
 		for (size_t at = from + row; at < from + count; at += rows) {
 			printf("%5zu ", at + 1);
-			here_put_label(stdout, describe(label, h, has_shares, &h->member[at]), wide);
+			meeting_put_label(stdout, describe(label, h, has_shares, &h->member[at]), wide);
 		}
 		putchar('\n');
 	}
 }
 
-void here_list_members(const struct here *h)
+void meeting_list_members(const struct meeting *h)
 {
 	show_page(h, 0, h->members);
 }
@@ -149,7 +149,7 @@ void here_list_members(const struct here *h)
 static enum status make_room(size_t *shown, size_t lines)
 {
 	char line[TALK_LINE];
-	const bool is_full = *shown > 0 && *shown + lines > here_rows() && !host_opt.plain;
+	const bool is_full = *shown > 0 && *shown + lines > meeting_screen_rows() && !host_opt.plain;
 
 	*shown = is_full ? lines : *shown + lines;
 	return is_full ? talk_ask(line, "When you have read this, press Enter") : ST_OK;
@@ -157,7 +157,7 @@ static enum status make_room(size_t *shown, size_t lines)
 
 /* Shows the notes about the member list. They come after the names, which may fill many screens,
  * and before the warning that the chair reads aloud. */
-static enum status show_notes(const struct here *h, const struct findings *notes)
+static enum status show_notes(const struct meeting *h, const struct findings *notes)
 {
 	enum { WIDTH = 68, FONT_LINES = 4, PAUSE_LINES = 2, CONSENT_LINES = 15, PHONES_LINES = 4 };
 	size_t shown = notes->notes > 0 ? 1 + PAUSE_LINES : 0;
@@ -169,38 +169,38 @@ static enum status show_notes(const struct here *h, const struct findings *notes
 		if ((st = make_room(&shown, strlen(notes->note[i]) / WIDTH + 1)) == ST_OK)
 			talk_say(TALK_LIST, "%s", notes->note[i]);
 	for (unsigned int i = 0; i < h->members && st == ST_OK; i++)
-		if (!here_has_font(h->member[i].label) && (st = make_room(&shown, FONT_LINES)) == ST_OK)
-			here_check_font(h->member[i].label);
+		if (!meeting_has_font(h->member[i].label) && (st = make_room(&shown, FONT_LINES)) == ST_OK)
+			meeting_check_font(h->member[i].label);
 	if (st != ST_OK)
 		return st;
 	return make_room(&shown, CONSENT_LINES + (size_t)PHONES_LINES * (h->origin[0] != '\0') +
 	                         (size_t)PHONES_LINES * h->has_phone_trustees);
 }
 
-static void strike(struct here *h, const char *typed)
+static void strike(struct meeting *h, const char *typed)
 {
 	unsigned int card = 0;
 
-	if (here_read_card(&card, h, typed))
-		here_remove_member(h, card);
+	if (meeting_read_card(&card, h, typed))
+		meeting_remove_member(h, card);
 }
 
-static enum status add(struct here *h, const char *name)
+static enum status add(struct meeting *h, const char *name)
 {
 	uint32_t shares = 1;
-	enum status st = name[0] == '\0' ? ST_OK : here_ask_shares(h, name, &shares);
+	enum status st = name[0] == '\0' ? ST_OK : meeting_ask_shares(h, name, &shares);
 
-	if (st == ST_OK && !here_add_member(h, name, shares))
+	if (st == ST_OK && !meeting_add_member(h, name, shares))
 		talk_say(TALK_PLAIN, "Add the name, for example: add Kim Lee");
 	else if (st == ST_OK && host_opt.plain)
-		here_check_font(name);
+		meeting_check_font(name);
 	return st;
 }
 
 /* Lets the chair confirm or edit the member list with --plain. Each change is saved at once. */
-static enum status confirm(struct here *h, struct fault *fault)
+static enum status confirm(struct meeting *h, struct fault *fault)
 {
-	enum status st = here_save(h, fault);
+	enum status st = meeting_save(h, fault);
 
 	for (unsigned int from = 0; st == ST_OK;) {
 		unsigned int which;
@@ -209,7 +209,7 @@ static enum status confirm(struct here *h, struct fault *fault)
 		talk_gap();
 		talk_say(TALK_PLAIN, "Each of these %u gets a voting card:", h->members);
 		show_page(h, from, PAGE);
-		here_yes_means("", NULL);
+		meeting_yes_means("", NULL);
 		from += PAGE;
 		if (from < h->members)
 			st = answer_menu(&which, rest, "Next page: press Enter. To take somebody out: [out] 7. "
@@ -217,7 +217,7 @@ static enum status confirm(struct here *h, struct fault *fault)
 		else
 			st = answer_menu(&which, rest, "If all are right, press Enter. To take somebody out: "
 			                 "[out] 7. To add somebody: [add] and the name");
-		here_yes_means(NULL, NULL);
+		meeting_yes_means(NULL, NULL);
 		if (st != ST_OK || (which == 0 && from >= h->members))
 			break;
 		if (which == 1)
@@ -226,14 +226,14 @@ static enum status confirm(struct here *h, struct fault *fault)
 			st = add(h, rest);
 		from = which == 0 ? from : 0;
 		if (st == ST_OK)
-			st = here_save(h, fault);
+			st = meeting_save(h, fault);
 	}
 	return st;
 }
 
-typedef enum status setting(struct here *h, const char *address, struct fault *fault);
+typedef enum status setting(struct meeting *h, const char *address, struct fault *fault);
 
-static bool try_setting(struct here *h, setting *set, const char *address)
+static bool try_setting(struct meeting *h, setting *set, const char *address)
 {
 	struct fault fault = { 0 };
 
@@ -244,42 +244,42 @@ static bool try_setting(struct here *h, setting *set, const char *address)
 }
 
 /* Without --plain, one prompt lets the chair edit the members, set up phones and record consent. */
-static enum status review(struct here *h, const struct findings *notes, struct fault *fault)
+static enum status review(struct meeting *h, const struct findings *notes, struct fault *fault)
 {
 	enum { NOTHING, AGREED, OUT, ADD, PHONES, TRUSTEES };
 	unsigned int which = OUT;
 	char rest[TALK_LINE];
 	enum status st = ST_OK;
 
-	while (which != AGREED && st == ST_OK && (st = here_save(h, fault)) == ST_OK) {
+	while (which != AGREED && st == ST_OK && (st = meeting_save(h, fault)) == ST_OK) {
 		if (which == OUT || which == ADD) {
 			talk_gap();
 			talk_say(TALK_PLAIN, "Each of these %u gets a voting card:", h->members);
-			here_list_members(h);
+			meeting_list_members(h);
 			if ((st = show_notes(h, notes)) != ST_OK)
 				break;
 			talk_gap();
 		}
 		if (which != NOTHING)
-			here_show_warning(h);
-		here_yes_means("yes", NULL);
+			meeting_show_warning(h);
+		meeting_yes_means("yes", NULL);
 		st = answer_menu(&which, rest, "If the list is right and all agree, type [yes]. To remove "
 		                 "a member: [out] 7. To add one: [add] NAME. To vote on phones too: "
 		                 "[phones] ADDRESS. After that, to keep the trustees' keys on their "
 		                 "phones: [trustees]. If somebody objects, stop with Ctrl-C");
-		here_yes_means(NULL, NULL);
+		meeting_yes_means(NULL, NULL);
 		if (which == OUT)
 			strike(h, rest);
 		else if (which == ADD)
 			st = add(h, rest);
-		else if ((which == PHONES && !try_setting(h, here_use_phones, rest)) ||
-		         (which == TRUSTEES && !try_setting(h, here_use_phone_trustees, rest)))
+		else if ((which == PHONES && !try_setting(h, meeting_use_phones, rest)) ||
+		         (which == TRUSTEES && !try_setting(h, meeting_use_phone_trustees, rest)))
 			which = NOTHING;
 	}
 	return st;
 }
 
-enum status here_ask_members(struct here *h, struct fault *fault)
+enum status meeting_ask_members(struct meeting *h, struct fault *fault)
 {
 	struct findings notes = { .notes = 0 };
 	enum status st = ST_OK;
@@ -298,7 +298,7 @@ enum status here_ask_members(struct here *h, struct fault *fault)
 			st = review(h, &notes, fault);
 		if (st == ST_OK && h->members < MEMBERS_MIN)
 			talk_say(TALK_WAIT, "This list has fewer than %d members.", MEMBERS_MIN);
-		if (st != ST_OK && here_went_back() != BACK_NOT) {
+		if (st != ST_OK && meeting_went_back() != BACK_NOT) {
 			h->members = 0;
 			st = ST_OK;
 		}

@@ -48,7 +48,7 @@ static enum status ask_tenths(uint32_t *out, uint32_t min, uint32_t max, const c
 	return st;
 }
 
-static void list_names(const struct here_question *q)
+static void list_names(const struct meeting_question *q)
 {
 	for (unsigned int i = 0; i < q->names; i++)
 		talk_say(TALK_LIST, "%u %s", i + 1, q->name[i]);
@@ -73,11 +73,11 @@ static uint32_t read_members(const char *text, unsigned int names)
 
 /* Asks for a category or party list, and adds it unless its name is left empty. `taken` is the bit
  * mask of options that it must not contain. */
-static enum status ask_group(struct here_question *q, uint32_t taken, const char *question)
+static enum status ask_group(struct meeting_question *q, uint32_t taken, const char *question)
 {
-	struct here_group g = { .max = OUTCOME_UNBOUNDED };
+	struct meeting_group g = { .max = OUTCOME_UNBOUNDED };
 	char line[TALK_LINE];
-	enum status st = here_ask_name(g.name, sizeof(g.name), true, question);
+	enum status st = meeting_ask_name(g.name, sizeof(g.name), true, question);
 
 	if (st != ST_OK || g.name[0] == '\0')
 		return st;
@@ -98,11 +98,11 @@ static enum status ask_group(struct here_question *q, uint32_t taken, const char
 
 /* --- the rules ------------------------------------------------------------------------------- */
 
-static enum status ask_category(struct here_question *q)
+static enum status ask_category(struct meeting_question *q)
 {
-	struct here_rules *r = &q->rules;
-	const unsigned int seats = here_rules_seats(r, q->seats, q->names), before = r->groups;
-	struct here_group *g = &r->group[before];
+	struct meeting_rules *r = &q->rules;
+	const unsigned int seats = meeting_rules_seats(r, q->seats, q->names), before = r->groups;
+	struct meeting_group *g = &r->group[before];
 	uint32_t taken = 0, grouped = 0;
 	enum status st;
 
@@ -110,7 +110,7 @@ static enum status ask_category(struct here_question *q)
 		taken |= r->group[i].min > 0 ? r->group[i].members : 0;
 		grouped |= r->group[i].members;
 	}
-	if (before == HERE_OPTIONS)
+	if (before == MEETING_OPTIONS)
 		return ST_OK;
 	if ((st = ask_group(q, taken, WORDS("What is the group called?"))) != ST_OK ||
 	    r->groups == before)
@@ -124,9 +124,9 @@ static enum status ask_category(struct here_question *q)
 	return st;
 }
 
-static enum status ask_lists(struct here_question *q)
+static enum status ask_lists(struct meeting_question *q)
 {
-	struct here_rules *r = &q->rules;
+	struct meeting_rules *r = &q->rules;
 	uint32_t listed = 0;
 	enum status st;
 
@@ -158,12 +158,12 @@ static enum status ask_lists(struct here_question *q)
 	return st;
 }
 
-static enum status ask_budget(struct here_question *q)
+static enum status ask_budget(struct meeting_question *q)
 {
-	struct here_rules *r = &q->rules;
+	struct meeting_rules *r = &q->rules;
 	char question[TALK_LINE];
 	bool stops = false;
-	enum status st = here_ask_name(r->unit, sizeof(r->unit), false, WORDS("In which currency?"));
+	enum status st = meeting_ask_name(r->unit, sizeof(r->unit), false, WORDS("In which currency?"));
 
 	r->budget = 0;
 	if (st == ST_OK)
@@ -180,10 +180,10 @@ static enum status ask_budget(struct here_question *q)
 	return st;
 }
 
-static enum status ask_details(struct here_question *q)
+static enum status ask_details(struct meeting_question *q)
 {
 	char line[TALK_LINE];
-	struct here_details *d;
+	struct meeting_details *d;
 	unsigned int which;
 	enum status st;
 
@@ -192,8 +192,8 @@ static enum status ask_details(struct here_question *q)
 	                                              "question itself press Enter"))) != ST_OK)
 		return st;
 	d = &q->rules.details[which];
-	st = here_ask_name(d->description, sizeof(d->description), true,
-	                   WORDS("Type the description. For none press Enter"));
+	st = meeting_ask_name(d->description, sizeof(d->description), true,
+	                      WORDS("Type the description. For none press Enter"));
 	while (st == ST_OK && (st = talk_ask(line, "Type the link. For none press Enter")) == ST_OK &&
 	       line[0] != '\0' && !manifest_is_link(line))
 		talk_say(TALK_PLAIN, "Write the link like https://example.org/page, without spaces.");
@@ -204,7 +204,7 @@ static enum status ask_details(struct here_question *q)
 
 enum choice { CATEGORY = 1, LISTS, BUDGET, MIN_VOTES, ORDER, DETAILS, CLEAR };
 
-static enum status ask_choice(struct here_question *q, enum choice choice)
+static enum status ask_choice(struct meeting_question *q, enum choice choice)
 {
 	switch (choice) {
 	case CATEGORY:
@@ -225,19 +225,19 @@ static enum status ask_choice(struct here_question *q, enum choice choice)
 		                            "press Enter"));
 	case ORDER:
 		if (q->names > 2 && q->seats < q->names)
-			return answer_order(&q->is_ranked, q->names, HERE_OPTIONS);
+			return answer_order(&q->is_ranked, q->names, MEETING_OPTIONS);
 		talk_say(TALK_WAIT, "An order needs at least three names, and more names than seats.");
 		break;
 	case DETAILS:
 		return ask_details(q);
 	case CLEAR:
-		q->rules = (struct here_rules){ .groups = 0 };
+		q->rules = (struct meeting_rules){ .groups = 0 };
 		break;
 	}
 	return ST_OK;
 }
 
-enum status here_ask_rules(struct here_question *q)
+enum status meeting_ask_rules(struct meeting_question *q)
 {
 	static const char *const CHOICES[] = {
 		WORDS("limit or reserve seats for a group"), WORDS("share seats among lists"),

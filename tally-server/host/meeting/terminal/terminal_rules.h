@@ -9,6 +9,6 @@
 
 /* Asks the chair to add one rule to q or to remove all its rules. For a motion, it asks only for a
  * description and a link. */
-MUST_USE enum status here_ask_rules(struct here_question *q);
+MUST_USE enum status meeting_ask_rules(struct meeting_question *q);
 
 #endif

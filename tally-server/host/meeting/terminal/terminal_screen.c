@@ -28,23 +28,23 @@ static struct winsize window(void)
 	return w;
 }
 
-size_t here_rows(void)
+size_t meeting_screen_rows(void)
 {
 	struct winsize w;
 
 	return ioctl(fileno(stdout), TIOCGWINSZ, &w) == 0 && w.ws_row > 0 ? w.ws_row : SIZE_MAX;
 }
 
-size_t here_columns(void)
+size_t meeting_screen_columns(void)
 {
 	return window().ws_col;
 }
 
-void here_put_label(FILE *f, const char *text, size_t columns)
+void meeting_put_label(FILE *f, const char *text, size_t columns)
 {
 	const size_t all = strlen(text);
 	const bool is_cut = text_width(text, all) > columns;
-	char part[HERE_TEXT];
+	char part[MEETING_TEXT];
 	size_t len = is_cut ? 0 : all;
 
 	while (len < all && text_width(text, len + text_next(text + len, all - len)) < columns)
@@ -66,8 +66,8 @@ static void put_wrapped(FILE *f, const char *text, size_t columns, int indent)
 	} while (len > 0);
 }
 
-void here_put_bar(FILE *f, size_t columns, const char *name, unsigned int permille,
-                  const char *figure)
+void meeting_put_bar(FILE *f, size_t columns, const char *name, unsigned int permille,
+                     const char *figure)
 {
 	const size_t label = columns * 3 / 8, bar = columns - label - FIGURE_COLUMNS - 4;
 	const bool is_long = text_width(name, strlen(name)) > label;
@@ -75,9 +75,9 @@ void here_put_bar(FILE *f, size_t columns, const char *name, unsigned int permil
 	if (is_long)   /* two names may differ only at the end, so none is cut */
 		put_wrapped(f, name, columns, 2);
 	(void)fputs("  ", f);
-	here_put_label(f, is_long ? "" : name, label);
+	meeting_put_label(f, is_long ? "" : name, label);
 	(void)fputc(' ', f);
-	for (size_t i = 0; i < bar * permille / HERE_FULL_BAR; i++)
+	for (size_t i = 0; i < bar * permille / MEETING_FULL_BAR; i++)
 		(void)fputs("▄", f);     /* half as high as a line, so that bars stand apart */
 	(void)fprintf(f, " %s\n", figure);
 }
@@ -95,9 +95,9 @@ static void put_square(const struct qr *q, int line)
 		(void)fputs(HALF[2 * qr_is_dark(q, x, y) + qr_is_dark(q, x, y + 1)], stdout);
 }
 
-void here_show_square(const char *text)
+void meeting_show_qr(const char *text)
 {
-	const struct qr q = here_make_qr(text);
+	const struct qr q = meeting_make_qr(text);
 
 	for (int line = 0; 2 * line < q.side + 2 * QUIET; line++) {
 		(void)fputs("\033[97;40m", stdout);   /* white on black, whatever the terminal's colours */
@@ -106,16 +106,17 @@ void here_show_square(const char *text)
 	}
 }
 
-static void lay_out(FILE *f, const struct here *h, char *page, size_t columns, bool has_square)
+static void lay_out(FILE *f, const struct meeting *h, char *page, size_t columns, bool has_square)
 {
 	const char *name, *figure;
 	unsigned int permille;
 
 	put_wrapped(f, h->title, columns, 0);
 	(void)fputc('\n', f);
-	for (char *line = here_piece(&page, '\n'); line != NULL; line = here_piece(&page, '\n'))
-		if (here_read_bar(line, &name, &permille, &figure))
-			here_put_bar(f, columns, name, permille, figure);
+	for (char *line = meeting_next_field(&page, '\n'); line != NULL;
+	     line = meeting_next_field(&page, '\n'))
+		if (meeting_read_bar(line, &name, &permille, &figure))
+			meeting_put_bar(f, columns, name, permille, figure);
 		else
 			put_wrapped(f, line, columns, 0);
 	(void)fputc('\n', f);
@@ -125,7 +126,7 @@ static void lay_out(FILE *f, const struct here *h, char *page, size_t columns, b
 }
 
 /* Shows the text on the left and the QR code on the right, centred vertically. */
-static void show_page(const struct here *h, char *page, const struct qr *q)
+static void show_page(const struct meeting *h, char *page, const struct qr *q)
 {
 	const struct winsize w = window();
 	const size_t square = q->side == 0 ? 0 : q->side + (size_t)2 * QUIET + 2;
@@ -145,7 +146,7 @@ static void show_page(const struct here *h, char *page, const struct qr *q)
 	for (size_t i = lines + 2; i < w.ws_row; i += 2)
 		putchar('\n');
 	for (size_t i = 0; i < lines; i++) {
-		const char *line = at == NULL ? "" : here_piece(&at, '\n');
+		const char *line = at == NULL ? "" : meeting_next_field(&at, '\n');
 		const size_t wide = text_width(line, strlen(line));
 
 		printf("%s%*s", line, wide > columns ? 0 : (int)(columns + 1 - wide), "");
@@ -157,18 +158,18 @@ static void show_page(const struct here *h, char *page, const struct qr *q)
 }
 
 /* Shows the projector's page number `turn`, modulo the number of pages. */
-static void show_turn(const struct here *h, const char *posted, unsigned int turn)
+static void show_turn(const struct meeting *h, const char *posted, unsigned int turn)
 {
 	char *copy = strdup(posted), *at = copy, *page = NULL;
-	const char *digits = here_piece(&at, '\n');
+	const char *digits = meeting_next_field(&at, '\n');
 	unsigned int pages = 0;
 
 	for (const char *c = at; c != NULL && *c != '\0'; c++)
-		pages += *c == HERE_NEW_PAGE || c[1] == '\0';
+		pages += *c == MEETING_NEW_PAGE || c[1] == '\0';
 	for (unsigned int i = 0; pages > 0 && i <= turn % pages; i++)
-		page = here_piece(&at, HERE_NEW_PAGE);
+		page = meeting_next_field(&at, MEETING_NEW_PAGE);
 	if (page != NULL) {
-		const struct qr q = here_make_qr(digits);
+		const struct qr q = meeting_make_qr(digits);
 
 		show_page(h, page, &q);
 	}
@@ -176,11 +177,11 @@ static void show_turn(const struct here *h, const char *posted, unsigned int tur
 }
 
 /* Runs until Enter is pressed, or the meeting's process in the other window ends. */
-enum status here_watch(struct here *h, struct fault *fault)
+enum status meeting_watch_projector(struct meeting *h, struct fault *fault)
 {
 	struct pollfd in = { .fd = chair_view()->descriptor, .events = POLLIN };
 	char path[LIMIT_PATH_BYTES], *shown = NULL;
-	enum status st = file_join(path, sizeof(path), h->evening, HERE_POSTED);
+	enum status st = file_join(path, sizeof(path), h->folder, MEETING_POSTED);
 
 	talk_say(TALK_PLAIN, "The meeting is running in another window. This window is for the "
 	                     "projector. To close it, press Enter.");
@@ -199,7 +200,7 @@ enum status here_watch(struct here *h, struct fault *fault)
 		}
 		if (shown != NULL && look % TURN == 0)
 			show_turn(h, shown, look / TURN);
-		if (here_claim(h) == ST_OK)
+		if (meeting_lock(h) == ST_OK)
 			break;
 	}
 	free(shown);

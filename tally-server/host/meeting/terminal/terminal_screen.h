@@ -7,16 +7,16 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 
 /* The height of the terminal; SIZE_MAX if it is not known. */
-size_t here_rows(void);
+size_t meeting_screen_rows(void);
 /* Returns the width of the terminal, or 80 if the width is unknown or below 40 columns. */
-size_t here_columns(void);
+size_t meeting_screen_columns(void);
 /* Prints the text padded to `columns`, or cut with an ellipsis. */
-void here_put_label(FILE *f, const char *text, size_t columns);
-void here_put_bar(FILE *f, size_t columns, const char *name, unsigned int permille,
-                  const char *figure);
+void meeting_put_label(FILE *f, const char *text, size_t columns);
+void meeting_put_bar(FILE *f, size_t columns, const char *name, unsigned int permille,
+                     const char *figure);
 /* Prints a QR code. */
-void here_show_square(const char *text);
+void meeting_show_qr(const char *text);
 /* Shows the projector's pages while another process runs the meeting. */
-MUST_USE enum status here_watch(struct here *h, struct fault *fault);
+MUST_USE enum status meeting_watch_projector(struct meeting *h, struct fault *fault);
 
 #endif

@@ -20,41 +20,41 @@
 
 enum { TRIES = 3 };
 
-static enum status ask_trustee(struct here *h, unsigned int i, const char *question)
+static enum status ask_trustee(struct meeting *h, unsigned int i, const char *question)
 {
-	char name[HERE_NAME];
+	char name[MEETING_NAME];
 	const char *const names[] = { h->trustee[0], h->trustee[1], h->trustee[2], name };
 	enum status st;
 
 	do
-		st = here_ask_name(name, sizeof(name), false, question);
-	while (st == ST_OK && !here_may_name_trustee(names, HERE_TRUSTEES));
+		st = meeting_ask_name(name, sizeof(name), false, question);
+	while (st == ST_OK && !meeting_may_name_trustee(names, MEETING_TRUSTEES));
 	if (st == ST_OK)
 		memcpy(h->trustee[i], name, sizeof(name));
 	return st;
 }
 
-enum status here_ask_trustees(struct here *h, struct fault *fault)
+enum status meeting_ask_trustees(struct meeting *h, struct fault *fault)
 {
 	static const char *const number[] = {
 		WORDS("First of the three trustees"), WORDS("Second"), WORDS("Third")
 	};
 	enum status st = ST_OK;
 
-	if (h->is_rehearsal || h->trustee[HERE_TRUSTEES - 1][0] != '\0')
+	if (h->is_rehearsal || h->trustee[MEETING_TRUSTEES - 1][0] != '\0')
 		return ST_OK;
 	talk_say(TALK_PLAIN, "Three members act as trustees. Any two of them can count the votes. "
 	         "They should not be candidates.");
-	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++) {
+	for (unsigned int i = 0; i < MEETING_TRUSTEES && st == ST_OK; i++) {
 		if (h->trustee[i][0] != '\0')
 			continue;
-		if ((st = ask_trustee(h, i, number[i])) == ST_OK && here_save(h, fault) != ST_OK)
+		if ((st = ask_trustee(h, i, number[i])) == ST_OK && meeting_save(h, fault) != ST_OK)
 			return fault->st;
 	}
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the meeting was not started");
 }
 
-static enum status give(struct here *h, unsigned int i, struct fault *fault)
+static enum status give(struct meeting *h, unsigned int i, struct fault *fault)
 {
 	char line[TALK_LINE];
 	enum status st;
@@ -64,25 +64,25 @@ static enum status give(struct here *h, unsigned int i, struct fault *fault)
 	              h->trustee[i]);
 	if (st == ST_OK)
 		st = talk_new_secret(&h->words[i], h->trustee[i]);
-	return st == ST_OK ? here_seal_key(h, i, fault) :
+	return st == ST_OK ? meeting_seal_key(h, i, fault) :
 	       fault_set(fault, st, "the meeting was not started");
 }
 
-enum status here_give_words(struct here *h, struct fault *fault)
+enum status meeting_give_words(struct meeting *h, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++) {
+	for (unsigned int i = 0; i < MEETING_TRUSTEES && st == ST_OK; i++) {
 		if (h->is_rehearsal)
 			passphrase_make_key(&h->key[i]);
 		else if (h->sealed[i][0] == '\0' && (st = give(h, i, fault)) == ST_OK)
-			st = here_save(h, fault);
+			st = meeting_save(h, fault);
 	}
 	return st;
 }
 
 /* The words stay on the screen until they have been typed correctly once. */
-static enum status show_and_check(struct here *h, unsigned int i)
+static enum status show_and_check(struct meeting *h, unsigned int i)
 {
 	struct passphrase *typed = mem_secret_alloc(sizeof(*typed));
 	char *shown = mem_secret_alloc(2 * SECRET_SHOWN + 16);
@@ -111,9 +111,9 @@ static enum status show_and_check(struct here *h, unsigned int i)
 	return st;
 }
 
-enum status here_register_trustees(struct here *h, struct fault *fault)
+enum status meeting_register_trustees(struct meeting *h, struct fault *fault)
 {
-	static const char *const ASK[HERE_TRUSTEES] = {
+	static const char *const ASK[MEETING_TRUSTEES] = {
 		WORDS("First trustee: come to the computer alone, and type your name"),
 		WORDS("Second trustee: come to the computer alone, and type your name"),
 		WORDS("Third trustee: come to the computer alone, and type your name"),
@@ -121,33 +121,33 @@ enum status here_register_trustees(struct here *h, struct fault *fault)
 	unsigned int i = 0;
 	enum status st = ST_OK;
 
-	while (i < HERE_TRUSTEES && h->sealed[i][0] != '\0')
+	while (i < MEETING_TRUSTEES && h->sealed[i][0] != '\0')
 		i++;
-	if (i < HERE_TRUSTEES)
+	if (i < MEETING_TRUSTEES)
 		talk_say(TALK_PLAIN, "Three members act as trustees. Any two of them can count the votes. "
 		         "They should not be candidates.");
-	while (i < HERE_TRUSTEES && st == ST_OK) {
+	while (i < MEETING_TRUSTEES && st == ST_OK) {
 		h->trustee[i][0] = h->sealed[i][0] = '\0';
-		if ((st = here_save(h, fault)) != ST_OK)   /* after `back`, the old words must stop
+		if ((st = meeting_save(h, fault)) != ST_OK)   /* after `back`, the old words must stop
 		                                            * working */
 			return st;
 		if ((st = ask_trustee(h, i, ASK[i])) != ST_OK && i > 0 &&
-		    here_went_back() != BACK_NOT) {
+		    meeting_went_back() != BACK_NOT) {
 			i--;
 			st = ST_OK;
 		} else if (st != ST_OK) {
 			st = talk_interrupted(fault);
 		} else if (show_and_check(h, i) != ST_OK) {
-			st = here_went_back() == BACK_NOT ? talk_interrupted(fault) : ST_OK;
-		} else if ((st = here_seal_key(h, i, fault)) == ST_OK &&
-		           (st = here_save(h, fault)) == ST_OK) {
+			st = meeting_went_back() == BACK_NOT ? talk_interrupted(fault) : ST_OK;
+		} else if ((st = meeting_seal_key(h, i, fault)) == ST_OK &&
+		           (st = meeting_save(h, fault)) == ST_OK) {
 			talk_say(TALK_OK, "%s is a trustee.", h->trustee[i++]);
 		}
 	}
 	return st;
 }
 
-static enum status start_over(struct here *h, struct fault *fault)
+static enum status start_over(struct meeting *h, struct fault *fault)
 {
 	bool uses_computer;
 
@@ -155,37 +155,39 @@ static enum status start_over(struct here *h, struct fault *fault)
 	                "phones, press Enter. To keep the keys on this computer instead, type "
 	                "[computer]") != ST_OK)
 		return talk_interrupted(fault);
-	return here_forget_trustees(h, uses_computer, fault);
+	return meeting_forget_trustees(h, uses_computer, fault);
 }
 
-enum status here_register_phones(struct here *h, bool is_anew, struct fault *fault)
+enum status meeting_register_phones(struct meeting *h, bool is_anew, struct fault *fault)
 {
-	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = true });
+	const struct meeting_prompt before = meeting_set_prompt(
+		(struct meeting_prompt){ .may_go_back = true });
 	enum status st = is_anew ? start_over(h, fault) : ST_OK;
 
-	(void)here_set_prompt((struct here_prompt){ .may_go_back = false });
-	while (st == ST_OK && h->has_phone_trustees && !here_has_phone_keys(h))
-		if ((st = here_ask_trustees(h, fault)) == ST_OK &&
-		    (st = here_enrol_phones(h, fault)) == ST_AGAIN)
+	(void)meeting_set_prompt((struct meeting_prompt){ .may_go_back = false });
+	while (st == ST_OK && h->has_phone_trustees && !meeting_has_phone_keys(h))
+		if ((st = meeting_ask_trustees(h, fault)) == ST_OK &&
+		    (st = meeting_enrol_phones(h, fault)) == ST_AGAIN)
 			st = start_over(h, fault);
-	if (st == ST_OK && !h->has_phone_trustees && (st = here_ask_trustees(h, fault)) == ST_OK)
-		st = here_give_words(h, fault);
-	(void)here_set_prompt(before);
+	if (st == ST_OK && !h->has_phone_trustees && (st = meeting_ask_trustees(h, fault)) == ST_OK)
+		st = meeting_give_words(h, fault);
+	(void)meeting_set_prompt(before);
 	return st;
 }
 
-enum status here_substitute(struct here *h, struct fault *fault)
+enum status meeting_replace_trustee(struct meeting *h, struct fault *fault)
 {
-	char before[HERE_NAME];
+	char before[MEETING_NAME];
 	unsigned int which = 0;
 	enum status st;
 
 	if (h->has_phone_trustees)
-		return here_register_phones(h, true, fault);
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+		return meeting_register_phones(h, true, fault);
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		talk_say(TALK_LIST, "%u %s", i + 1, h->trustee[i]);
-	st = talk_choose(&which, HERE_TRUSTEES, WORDS("Which trustee is leaving? Type the number, or "
-	                                              "just press Enter"));
+	st = talk_choose(&which, MEETING_TRUSTEES,
+	                 WORDS("Which trustee is leaving? Type the number, or "
+	                       "just press Enter"));
 	if (st != ST_OK || which == 0)
 		return st == ST_OK ? ST_OK : fault_set(fault, st, "the meeting is not finished");
 	memcpy(before, h->trustee[which - 1], sizeof(before));
@@ -196,21 +198,20 @@ enum status here_substitute(struct here *h, struct fault *fault)
 	}
 	h->is_committed = true;
 	h->since[which - 1] = h->round;
-	here_note(h, "%s replaced %s as a trustee.",
-	          h->trustee[which - 1], before);
-	return here_save(h, fault);
+	meeting_note(h, "%s replaced %s as a trustee.", h->trustee[which - 1], before);
+	return meeting_save(h, fault);
 }
 
 /* Asks for all five words, and unlocks the key with them.  ST_AGAIN: the trustee stopped, or
  * failed. */
-static enum status ask_all(struct here *h, unsigned int i)
+static enum status ask_all(struct meeting *h, unsigned int i)
 {
 	struct passphrase *words = mem_secret_alloc(sizeof(*words));
 	enum status st = words == NULL ? ST_NO_MEMORY : ST_SEAL;
 
 	talk_say(TALK_PLAIN, "To agree, type your five secret words. To stop, press only Enter.");
 	for (int t = 0; t < TRIES && st == ST_SEAL; t++)
-		if ((st = talk_secret(words)) == ST_OK && (st = here_open_key(h, i, words)) == ST_SEAL)
+		if ((st = talk_secret(words)) == ST_OK && (st = meeting_open_key(h, i, words)) == ST_SEAL)
 			talk_say(TALK_PLAIN, "      These are not your words. Are you holding the right "
 			         "paper?");
 	mem_secret_free(words);
@@ -218,13 +219,13 @@ static enum status ask_all(struct here *h, unsigned int i)
 }
 
 /* The words are still in memory, so one of them, chosen at random, is enough to confirm. */
-static enum status ask_one(const struct here *h, unsigned int i)
+static enum status ask_one(const struct meeting *h, unsigned int i)
 {
 	static const char *const which[SECRET_WORDS] = {
 		WORDS("first"), WORDS("second"), WORDS("third"), WORDS("fourth"), WORDS("fifth")
 	};
 	struct passphrase *typed = mem_secret_alloc(sizeof(*typed));
-	char question[HERE_TEXT];
+	char question[MEETING_TEXT];
 	uint8_t place;
 	enum status st = typed == NULL ? ST_NO_MEMORY : ST_SEAL;
 
@@ -237,7 +238,7 @@ static enum status ask_one(const struct here *h, unsigned int i)
 		if ((st = talk_ask_hidden(typed, question)) != ST_OK ||
 		    secret_is_word(&h->words[i], place, typed->text))
 			break;
-		if ((st = here_interpret_hidden(typed)) == ST_OK) {
+		if ((st = meeting_interpret_hidden(typed)) == ST_OK) {
 			talk_say(TALK_PLAIN, "      That is not the right word. Please check your paper.");
 			t++;
 		}
@@ -249,26 +250,27 @@ static enum status ask_one(const struct here *h, unsigned int i)
 
 /* Asks a trustee for one secret word, or for all five if they are not in memory. ST_AGAIN: the
  * trustee stopped, by typing `back` or an empty line. */
-static enum status ask_secret(struct here *h, unsigned int i)
+static enum status ask_secret(struct meeting *h, unsigned int i)
 {
-	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = true });
+	const struct meeting_prompt before = meeting_set_prompt(
+		(struct meeting_prompt){ .may_go_back = true });
 	const enum status st = h->words[i].len > 0 ? ask_one(h, i) : ask_all(h, i);
 
-	(void)here_set_prompt(before);
-	return st == ST_DENIED && here_went_back() != BACK_NOT ? ST_AGAIN : st;
+	(void)meeting_set_prompt(before);
+	return st == ST_DENIED && meeting_went_back() != BACK_NOT ? ST_AGAIN : st;
 }
 
 /* ST_AGAIN: the trustee is absent, or did not agree. */
-static enum status ask(struct here *h, unsigned int i, const char *what)
+static enum status ask(struct meeting *h, unsigned int i, const char *what)
 {
 	bool is_absent;
 	enum status st;
 
 	talk_gap();
-	here_yes_means("", "absent");
+	meeting_yes_means("", "absent");
 	st = answer_word(&is_absent, "%s, please come to the laptop, and press Enter. If this person "
 	                 "is absent, type [absent]", h->trustee[i]);
-	here_yes_means(NULL, NULL);
+	meeting_yes_means(NULL, NULL);
 	if (st != ST_OK || is_absent)
 		return st == ST_OK ? ST_AGAIN : st;
 	talk_say(TALK_PLAIN, "%s", talk_word(what));
@@ -280,32 +282,32 @@ static enum status ask(struct here *h, unsigned int i, const char *what)
 
 /* To cancel a vote, one trustee's agreement is enough if another key is already unlocked.  This
  * lets the meeting go on after two trustees have left. */
-static bool add_open(const struct here *h, bool by[static HERE_TRUSTEES], unsigned int count)
+static bool add_open(const struct meeting *h, bool by[static MEETING_TRUSTEES], unsigned int count)
 {
-	for (unsigned int i = 0; i < HERE_TRUSTEES && count > 0 && count < HERE_THRESHOLD; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES && count > 0 && count < MEETING_THRESHOLD; i++)
 		if (!by[i] && h->key[i].len > 0) {
 			by[i] = true;
 			count++;
 		}
-	return count >= HERE_THRESHOLD;
+	return count >= MEETING_THRESHOLD;
 }
 
-enum status here_agree(struct here *h, bool by[static HERE_TRUSTEES], enum here_wish wish,
-                       struct fault *fault)
+enum status meeting_ask_approval(struct meeting *h, bool by[static MEETING_TRUSTEES],
+                                 enum meeting_vote_end wish, struct fault *fault)
 {
-	const char *what = wish == HERE_CANCEL ?
+	const char *what = wish == MEETING_CANCEL ?
 	                   WORDS("You are about to cancel this vote. It will not be counted.") :
 	                   WORDS("You are about to close this vote and have it counted.");
 	unsigned int count = 0;
 	enum status st = ST_AGAIN;
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
-		by[i] = h->is_rehearsal && i < HERE_THRESHOLD;
-	if (h->has_phone_trustees && wish == HERE_CANCEL)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
+		by[i] = h->is_rehearsal && i < MEETING_THRESHOLD;
+	if (h->has_phone_trustees && wish == MEETING_CANCEL)
 		talk_say(TALK_PLAIN, "Two trustees must agree to this on their phones.");
 	if (h->is_rehearsal || h->has_phone_trustees)
 		return ST_OK;
-	for (unsigned int i = 0; i < HERE_TRUSTEES && count < HERE_THRESHOLD; i++) {
+	for (unsigned int i = 0; i < MEETING_TRUSTEES && count < MEETING_THRESHOLD; i++) {
 		if ((st = ask(h, i, what)) != ST_OK && st != ST_AGAIN) {
 			(void)fault_set(fault, st, "nothing was done yet");
 			fault_next(fault, "Run the same command again to continue. No vote is lost.");
@@ -314,18 +316,18 @@ enum status here_agree(struct here *h, bool by[static HERE_TRUSTEES], enum here_
 		by[i] = st == ST_OK;
 		count += by[i];
 	}
-	if (count == HERE_THRESHOLD || (wish == HERE_CANCEL && add_open(h, by, count)))
+	if (count == MEETING_THRESHOLD || (wish == MEETING_CANCEL && add_open(h, by, count)))
 		return ST_OK;
 	talk_say(TALK_WAIT, "Two of the three must agree. Nothing has changed, and no vote is lost.");
 	return ST_AGAIN;
 }
 
-static enum status unlock_keys(struct here *h, bool asks_everybody, struct fault *fault)
+static enum status unlock_keys(struct meeting *h, bool asks_everybody, struct fault *fault)
 {
 	bool is_any_missing = false;
 	enum status st = ST_OK;
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES && st == ST_OK; i++) {
+	for (unsigned int i = 0; i < MEETING_TRUSTEES && st == ST_OK; i++) {
 		char line[TALK_LINE];
 
 		if (h->key[i].len > 0 || h->has_phone_trustees)
@@ -349,12 +351,12 @@ static enum status unlock_keys(struct here *h, bool asks_everybody, struct fault
 	return st == ST_OK || st == ST_AGAIN ? st : fault_set(fault, st, "nothing was done yet");
 }
 
-enum status here_need_all(struct here *h, struct fault *fault)
+enum status meeting_unlock_all(struct meeting *h, struct fault *fault)
 {
 	return unlock_keys(h, false, fault);
 }
 
-enum status here_unlock_available(struct here *h, struct fault *fault)
+enum status meeting_unlock_available(struct meeting *h, struct fault *fault)
 {
 	return unlock_keys(h, true, fault);
 }

@@ -36,7 +36,7 @@ static void show_verbatim(const char *text)
 
 static void show_bar(const char *label, unsigned int permille, const char *figure)
 {
-	here_put_bar(stdout, here_columns() - 1, label, permille, figure);
+	meeting_put_bar(stdout, meeting_screen_columns() - 1, label, permille, figure);
 }
 
 static void show_cards(const char *path)
@@ -54,7 +54,7 @@ static bool allows(const struct chair_choices *c, unsigned int answer)
 static enum status ask_yes_or_no(unsigned int *answer, const char *question)
 {
 	bool is_yes;
-	const enum status st = here_confirm(&is_yes, question);
+	const enum status st = meeting_confirm(&is_yes, question);
 
 	*answer = is_yes ? CHAIR_YES : CHAIR_NO;
 	return st;
@@ -96,9 +96,9 @@ static enum status ask_opt_out(unsigned int *answer, const char *question)
 	bool is_typed;
 	enum status st;
 
-	here_yes_means("", NULL);
+	meeting_yes_means("", NULL);
 	st = answer_word(&is_typed, question, "");
-	here_yes_means(NULL, NULL);
+	meeting_yes_means(NULL, NULL);
 	*answer = is_typed ? CHAIR_NO : CHAIR_YES;
 	return st;
 }
@@ -122,11 +122,11 @@ static enum status ask_cancel_unused(unsigned int *answer)
 {
 	enum status st;
 
-	here_yes_means("", "no");
+	meeting_yes_means("", "no");
 	st = ask_menu(answer, (const unsigned int[]){ CHAIR_YES, CHAIR_NO },
 	              WORDS("Nobody has voted yet, so no trustee is needed. To cancel the vote, "
 	                    "press Enter. To keep it open, type [no]"), "");
-	here_yes_means(NULL, NULL);
+	meeting_yes_means(NULL, NULL);
 	return st;
 }
 
@@ -145,13 +145,13 @@ static enum status ask_runoff(unsigned int *answer, const struct chair_choices *
 {
 	enum status st;
 
-	here_yes_means("", "no");
+	meeting_yes_means("", "no");
 	st = ask_menu(answer, (const unsigned int[]){ CHAIR_YES, CHAIR_NO, CHAIR_LOT },
 	              allows(c, CHAIR_LOT) ?
 	              WORDS("To put it on the agenda, press Enter. If not, type [no]. To draw "
 	                    "lots instead, type [lot]") :
 	              WORDS("To put it on the agenda, press Enter. If not, type [no]"), "");
-	here_yes_means(NULL, NULL);
+	meeting_yes_means(NULL, NULL);
 	return st;
 }
 
@@ -168,8 +168,8 @@ static enum status ask_acceptance(unsigned int *answer, const struct chair_choic
 	while ((st = talk_ask(line, "Elected in question %u: %s. Do they accept? Type yes or no, or "
 	                      "press Enter to ask them later", c->number, c->subject)) == ST_OK &&
 	       line[0] != '\0') {
-		*answer = here_is_yes(line) ? CHAIR_YES : here_is_no(line) ? CHAIR_NO :
-		          here_is_word(line, "things") ? CHAIR_NOT_PEOPLE : CHAIR_LATER;
+		*answer = meeting_is_yes(line) ? CHAIR_YES : meeting_is_no(line) ? CHAIR_NO :
+		          meeting_is_word(line, "things") ? CHAIR_NOT_PEOPLE : CHAIR_LATER;
 		if (*answer != CHAIR_LATER)
 			break;
 	}
@@ -180,7 +180,7 @@ static enum status ask_successor(unsigned int *answer, const struct chair_choice
 {
 	enum status st;
 
-	here_yes_means("", NULL);
+	meeting_yes_means("", NULL);
 	if (allows(c, CHAIR_YES))
 		st = ask_menu(answer, (const unsigned int[]){ CHAIR_YES, CHAIR_VOTE, CHAIR_NO },
 		              WORDS("Next by the votes: %s. To fill the open seats this way, press "
@@ -190,13 +190,13 @@ static enum status ask_successor(unsigned int *answer, const struct chair_choice
 		st = ask_menu(answer, (const unsigned int[]){ CHAIR_VOTE, CHAIR_NO },
 		              WORDS("For another vote, press Enter. To leave the seat empty, type "
 		                    "[empty]"), "");
-	here_yes_means(NULL, NULL);
+	meeting_yes_means(NULL, NULL);
 	return st;
 }
 
 static enum status ask_replace_card(unsigned int *answer, const struct chair_choices *c)
 {
-	char question[HERE_TEXT];
+	char question[MEETING_TEXT];
 
 	(void)snprintf(question, sizeof(question), talk_word("Card %u belongs to %s. Cancel it and "
 	               "hand out a reserve card?"), c->number, c->subject);
@@ -219,11 +219,11 @@ static enum status ask_scanned(unsigned int *answer, const struct chair_choices 
 
 	talk_clear();
 	show_verbatim(c->subject);   /* first, so that in a small window the QR code stays whole */
-	here_show_square(c->subject);
+	meeting_show_qr(c->subject);
 	st = talk_ask(line, "%s: scan this code with your phone. Then press Enter", c->name[0]);
 	talk_clear();
 	*answer = st == ST_OK ? CHAIR_YES : CHAIR_NO;
-	return st == ST_OK || here_went_back() != BACK_NOT ? ST_OK : st;
+	return st == ST_OK || meeting_went_back() != BACK_NOT ? ST_OK : st;
 }
 
 static enum status ask_keep_waiting(unsigned int *answer, const struct chair_choices *c)
@@ -234,16 +234,16 @@ static enum status ask_keep_waiting(unsigned int *answer, const struct chair_cho
 	unsigned int which;
 	enum status st;
 
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		talk_say(TALK_LIST, "%u %s", i + 1, c->name[i]);
 	st = answer_menu(&which, rest, "To go on waiting, press Enter. To show a trustee's QR code: "
 	                 "[code] 1. To stop waiting, type [stop]");
 	*answer = which == STOP ? CHAIR_NO : CHAIR_YES;
-	if (which == CODE && talk_number(&number, rest, "") && number - 1 < HERE_TRUSTEES)
+	if (which == CODE && talk_number(&number, rest, "") && number - 1 < MEETING_TRUSTEES)
 		*answer = CHAIR_NAME + (unsigned int)number - 1;
 	else if (which == CODE)
 		talk_say(TALK_PLAIN, "Add the trustee's number: 1, 2 or 3.");
-	return st == ST_OK || here_went_back() != BACK_NOT ? ST_OK : st;
+	return st == ST_OK || meeting_went_back() != BACK_NOT ? ST_OK : st;
 }
 
 static enum status dispatch(unsigned int *answer, enum chair_question id,
@@ -300,7 +300,7 @@ static enum status ask(unsigned int *answer, enum chair_question id, const struc
 	return dispatch(answer, id, c) == ST_OK ? ST_OK : talk_interrupted(fault);
 }
 
-const struct chair_view HERE_TERMINAL = {
+const struct chair_view MEETING_TERMINAL = {
 	.say = say, .show_verbatim = show_verbatim, .show_bar = show_bar, .show_cards = show_cards,
-	.ask = ask, .unlock_keys = here_unlock_available, .descriptor = STDIN_FILENO,
+	.ask = ask, .unlock_keys = meeting_unlock_available, .descriptor = STDIN_FILENO,
 };

@@ -8,6 +8,6 @@
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 
-extern const struct chair_view HERE_TERMINAL;
+extern const struct chair_view MEETING_TERMINAL;
 
 #endif

@@ -37,21 +37,21 @@ static bool is_line_by_line(void)
 
 static void follow_turnout(void *meeting)
 {
-	char turnout[HERE_TEXT];
+	char turnout[MEETING_TEXT];
 
-	here_follow_turnout(turnout, meeting);
+	meeting_follow_turnout(turnout, meeting);
 }
 
 /* Runs the kiosk for one voter after another, until somebody leaves the code screen or nobody
  * comes. With --plain it returns whenever a session casts no ballot, as scripts expect. */
-static enum status serve(struct here *h, struct fault *fault)
+static enum status serve(struct meeting *h, struct fault *fault)
 {
-	unsigned long before, now = here_ballots(h);
+	unsigned long before, now = meeting_ballot_count(h);
 	bool had_voter;
 	enum status st;
 
 	do {
-		if ((st = here_revive(h, fault)) != ST_OK)
+		if ((st = meeting_restart_stopped_nodes(h, fault)) != ST_OK)
 			return st;
 		before = now;
 		had_voter = program_show_while(&h->dir.work,
@@ -59,35 +59,37 @@ static enum status serve(struct here *h, struct fault *fault)
 		                                    "--once", "--next", "--patience", "60",
 		                                    is_line_by_line() ? "--plain" : NULL),
 		                               follow_turnout, h) == CLI_TEMPORARY;
-		now = here_ballots(h);
-		here_post_turnout(h, now);
+		now = meeting_ballot_count(h);
+		meeting_project_turnout(h, now);
 	} while (had_voter && (now > before || !host_opt.plain) &&
-	         (h->is_single || now < here_cards(h) || now == before));
+	         (h->is_single || now < meeting_entitled_count(h) || now == before));
 	return ST_OK;
 }
 
-static enum status ask_command(enum here_command *out, char rest[static TALK_LINE],
-                               const struct here *h)
+static enum status ask_command(enum meeting_command *out, char rest[static TALK_LINE],
+                               const struct meeting *h)
 {
-	static const enum here_command MENU[] = { COMMAND_NONE, COMMAND_END, COMMAND_STOP,
+	static const enum meeting_command MENU[] = { COMMAND_NONE, COMMAND_END, COMMAND_STOP,
 	                                          COMMAND_CARDS, COMMAND_NEW };
-	const struct here_prompt prompt = {
+	const struct meeting_prompt prompt = {
 		.commands = CARD_COMMANDS | 1 << COMMAND_END | 1 << COMMAND_STOP | 1 << COMMAND_NEW,
 		.shows_turnout = true };
-	const unsigned long count = here_ballots(h);
-	char turnout[HERE_TEXT];
+	const unsigned long count = meeting_ballot_count(h);
+	char turnout[MEETING_TEXT];
 	unsigned int which;
 	enum status st;
 
-	here_post_turnout(h, count);
-	here_describe_turnout(turnout, h, count);
+	meeting_project_turnout(h, count);
+	meeting_describe_turnout(turnout, h, count);
 	talk_gap();
-	if (host_opt.plain || !here_edits_lines())
+	if (host_opt.plain || !meeting_edits_lines())
 		talk_say(TALK_PLAIN, "%s", turnout);
-	(void)here_has_too_many(h, count);
+	(void)meeting_has_too_many(h, count);
 	if (!host_opt.plain)
-		return here_ask_command(out, rest, prompt, talk_word("To let members vote on this "
-		                        "computer, press Enter. To count, type end. More: help"));
+		return meeting_ask_command(out, rest, prompt,
+		                           talk_word(
+									   "To let members vote on this "
+									   "computer, press Enter. To count, type end. More: help"));
 	st = answer_menu(&which, rest, "Next member: press Enter. To close the vote and count it, type "
 	                 "[end]. To cancel it, type [stop]. Lost cards, late members: [cards]. To add "
 	                 "a question for later: [new]");
@@ -96,40 +98,40 @@ static enum status ask_command(enum here_command *out, char rest[static TALK_LIN
 }
 
 /* Runs one command.  ST_AGAIN: the vote stays open. */
-static enum status ask(struct here *h, enum here_wish *wish, struct fault *fault)
+static enum status ask(struct meeting *h, enum meeting_vote_end *wish, struct fault *fault)
 {
 	char rest[TALK_LINE];
-	enum here_command command;
-	struct here_prompt before;
+	enum meeting_command command;
+	struct meeting_prompt before;
 	enum status st = ask_command(&command, rest, h);
 
 	if (st != ST_OK)
 		return talk_interrupted(fault);
-	*wish = command == COMMAND_STOP ? HERE_CANCEL : HERE_COUNT;
+	*wish = command == COMMAND_STOP ? MEETING_CANCEL : MEETING_COUNT;
 	if (command == COMMAND_STOP)
 		return ST_OK;
-	before = here_set_prompt((struct here_prompt){ .may_go_back = true });
+	before = meeting_set_prompt((struct meeting_prompt){ .may_go_back = true });
 	if (command == COMMAND_END)
-		st = here_may_close(h, fault);
+		st = meeting_may_close(h, fault);
 	else if (command == COMMAND_NONE)
 		st = serve(h, fault);
 	else if (h->is_single)
 		talk_say(TALK_WAIT, "This meeting was started with an older version of Kalpis, so its "
 		         "cards and questions cannot be changed.");
 	else if (command == COMMAND_NEW)
-		st = here_new(h, NULL, fault);
+		st = meeting_ask_new_question(h, NULL, fault);
 	else
-		st = here_card_command(h, command, rest, fault);
-	(void)here_set_prompt(before);
+		st = meeting_card_command(h, command, rest, fault);
+	(void)meeting_set_prompt(before);
 	if (st != ST_OK)
-		return here_went_back() == BACK_NOT ? st : ST_AGAIN;
+		return meeting_went_back() == BACK_NOT ? st : ST_AGAIN;
 	return command == COMMAND_END ? ST_OK : ST_AGAIN;
 }
 
 /* Runs the chair's prompt during an open vote, until the chair ends or cancels the vote. */
-static enum status attend(struct here *h, enum here_wish *wish, struct fault *fault)
+static enum status attend(struct meeting *h, enum meeting_vote_end *wish, struct fault *fault)
 {
-	enum status st = here_resume_cards(h, fault);
+	enum status st = meeting_resume_cards(h, fault);
 
 	if (st != ST_OK)
 		return st;
@@ -138,81 +140,85 @@ static enum status attend(struct here *h, enum here_wish *wish, struct fault *fa
 		talk_say(TALK_OK, "The vote is open on members' phones, at %s.", h->origin);
 	talk_say(TALK_PLAIN, "At this computer, members type the code on their card, one after "
 	         "another. To return here from the code screen, press Esc or type stop.");
-	here_follow(h);
+	meeting_show_turnout(h);
 	while (st == ST_AGAIN)
-		if ((st = here_revive(h, fault)) == ST_OK && (st = here_revive_gateway(h, fault)) == ST_OK)
+		if ((st = meeting_restart_stopped_nodes(h, fault)) == ST_OK &&
+		    (st = meeting_restart_gateway(h, fault)) == ST_OK)
 			st = ask(h, wish, fault);
-	here_follow(NULL);
+	meeting_show_turnout(NULL);
 	return st;
 }
 
 /* Gets the trustees' consent to count or cancel. The chair alone may cancel a vote without ballots;
  * that is checked twice, because a ballot may arrive while the chair is asked. */
-static enum status obtain_consent(struct here *h, bool by[static HERE_TRUSTEES],
-                                  enum here_wish wish, struct fault *fault)
+static enum status obtain_consent(struct meeting *h, bool by[static MEETING_TRUSTEES],
+                                  enum meeting_vote_end wish, struct fault *fault)
 {
 	enum status st;
 
-	if (wish == HERE_CANCEL && !host_opt.plain && here_may_cancel_alone(by, h) &&
-	    ((st = chair_confirm(ASK_CANCEL_UNUSED, fault)) != ST_OK || here_may_cancel_alone(by, h)))
+	if (wish == MEETING_CANCEL && !host_opt.plain && meeting_may_cancel_alone(by, h) &&
+	    ((st = chair_confirm(ASK_CANCEL_UNUSED, fault)) != ST_OK ||
+	     meeting_may_cancel_alone(by, h)))
 		return st;
-	return here_agree(h, by, wish, fault);
+	return meeting_ask_approval(h, by, wish, fault);
 }
 
-enum status here_go_on(struct here *h, struct fault *fault)
+enum status meeting_continue_vote(struct meeting *h, struct fault *fault)
 {
-	const struct here_prompt before = here_set_prompt((struct here_prompt){ .may_go_back = false });
-	enum status st = here_revive_gateway(h, fault);
+	const struct meeting_prompt before = meeting_set_prompt(
+		(struct meeting_prompt){ .may_go_back = false });
+	enum status st = meeting_restart_gateway(h, fault);
 
 	st = st == ST_OK ? ST_AGAIN : st;
 	while (st == ST_AGAIN) {
-		const enum here_stage stage = here_stage(h);
-		enum here_wish wish = stage == STAGE_CANCELLED ? HERE_CANCEL : HERE_COUNT;
-		bool by[HERE_TRUSTEES] = { false };
+		const enum meeting_stage stage = meeting_stage(h);
+		enum meeting_vote_end wish = stage == STAGE_CANCELLED ? MEETING_CANCEL : MEETING_COUNT;
+		bool by[MEETING_TRUSTEES] = { false };
 
 		st = ST_OK;
 		if (h->is_rehearsal)
-			st = here_vote_by_itself(h, fault);
+			st = meeting_cast_rehearsal_ballots(h, fault);
 		else if (stage == STAGE_OPEN)
 			st = attend(h, &wish, fault);
 		else if (stage == STAGE_CLOSED || stage == STAGE_ENDED)
-			st = here_ask_count(&wish, h, stage, fault);
+			st = meeting_ask_count(&wish, h, stage, fault);
 		if (st == ST_OK && stage != STAGE_COUNTED && stage != STAGE_CANCELLED)
 			st = obtain_consent(h, by, wish, fault);
 		if (st == ST_OK)
-			st = here_end_vote(h, wish, by, fault);
+			st = meeting_end_vote(h, wish, by, fault);
 	}
 	conductor_stop(h->conductor);
-	(void)here_set_prompt(before);
+	(void)meeting_set_prompt(before);
 	return st;
 }
 
 /* --- opening a vote -------------------------------------------------------------------------- */
 
-static void select_all(struct here_selection *s, const struct here *h)
+static void select_all(struct meeting_selection *s, const struct meeting *h)
 {
 	for (unsigned int i = 0; i < h->questions; i++)
-		s->question[i] = h->question[i].state == HERE_READY;
+		s->question[i] = h->question[i].state == MEETING_READY;
 }
 
 /* Adds "4 5 without 7" or "all" to a selection.  False: the chair has been told what is wrong. */
-static bool read_selection(struct here_selection *s, struct here *h, const char *typed)
+static bool read_selection(struct meeting_selection *s, struct meeting *h, const char *typed)
 {
 	char line[TALK_LINE], *text = line;
 
 	(void)snprintf(line, sizeof(line), "%s", typed);
-	for (char *piece = here_piece(&text, ' '); piece != NULL; piece = here_piece(&text, ' ')) {
-		const struct here_question *q;
+	for (char *piece = meeting_next_field(&text, ' '); piece != NULL;
+	     piece = meeting_next_field(&text, ' ')) {
+		const struct meeting_question *q;
 
 		/* Translators: "vote 4 without 7": card 7 does not vote on question 4. */
-		if (here_is_word(piece, WORDS("without")))
-			return here_read_cards(s->excluded, h, text == NULL ? "" : text);
-		for (char *item; (item = here_piece(&piece, ',')) != NULL;) {
+		if (meeting_is_word(piece, WORDS("without")))
+			return meeting_read_cards(s->excluded, h, text == NULL ? "" : text);
+		for (char *item; (item = meeting_next_field(&piece, ',')) != NULL;) {
 			item[strcspn(item, ";.")] = '\0';
 			/* Translators: "vote all": on all waiting questions. */
-			if (here_is_word(item, WORDS("all"))) {
+			if (meeting_is_word(item, WORDS("all"))) {
 				select_all(s, h);
-			} else if ((q = here_find_question(h, item)) != NULL) {
+			} else if ((q = meeting_find_question(h, item)) != NULL) {
 				s->question[q - h->question] = true;
 			} else if (item[0] != '\0') {
 				talk_say(TALK_PLAIN, "No question with the number \"%s\" is waiting for a vote.",
@@ -225,11 +231,11 @@ static bool read_selection(struct here_selection *s, struct here *h, const char 
 }
 
 /* Counts the selected questions, and sets *last to the index of the last one. */
-static unsigned int count_selected(unsigned int *last, const struct here_selection *s)
+static unsigned int count_selected(unsigned int *last, const struct meeting_selection *s)
 {
 	unsigned int count = 0;
 
-	for (unsigned int i = 0; i < HERE_QUESTIONS; i++)
+	for (unsigned int i = 0; i < MEETING_QUESTIONS; i++)
 		if (s->question[i]) {
 			count++;
 			*last = i;
@@ -238,29 +244,29 @@ static unsigned int count_selected(unsigned int *last, const struct here_selecti
 }
 
 /* Run-offs are listed first, because they continue an earlier item of the agenda. */
-static void list_waiting(const struct here *h)
+static void list_waiting(const struct meeting *h)
 {
-	const struct here_question *end = h->question + h->questions, *first = NULL;
+	const struct meeting_question *end = h->question + h->questions, *first = NULL;
 
 	talk_say(TALK_PLAIN, "These questions are waiting:");
 	for (unsigned int is_later = 0; is_later < 2; is_later++)
-		for (const struct here_question *q = h->question; q < end; q++)
-			if (q->state == HERE_READY && (q->office == 0) == is_later) {
-				talk_say(TALK_LIST, "%u %s", here_number(h, q), q->text);
+		for (const struct meeting_question *q = h->question; q < end; q++)
+			if (q->state == MEETING_READY && (q->office == 0) == is_later) {
+				talk_say(TALK_LIST, "%u %s", meeting_question_number(h, q), q->text);
 				first = first == NULL ? q : first;
 			}
 	if (first != NULL && first->office != 0)
 		talk_say(TALK_WAIT, "Question %u continues an earlier vote, so it usually comes first.",
-		         here_number(h, first));
+		         meeting_question_number(h, first));
 }
 
 /* Selects the questions when the chair typed `vote` without a number. */
-static enum status ask_selection(struct here_selection *s, struct here *h)
+static enum status ask_selection(struct meeting_selection *s, struct meeting *h)
 {
 	char line[TALK_LINE] = "";
 	unsigned int last;
 
-	if (here_ready(h) > 1 && !host_opt.plain && !h->is_rehearsal) {
+	if (meeting_ready_count(h) > 1 && !host_opt.plain && !h->is_rehearsal) {
 		list_waiting(h);
 		do {
 			memset(s->question, 0, sizeof(s->question));
@@ -274,10 +280,10 @@ static enum status ask_selection(struct here_selection *s, struct here *h)
 	return ST_OK;
 }
 
-static enum status ask_attendance(struct here *h, struct fault *fault)
+static enum status ask_attendance(struct meeting *h, struct fault *fault)
 {
-	const unsigned int all = here_count_unblocked(h);
-	const unsigned int most = all < HERE_VOTES_MIN ? 0 : all - HERE_VOTES_MIN;
+	const unsigned int all = meeting_count_unblocked(h);
+	const unsigned int most = all < MEETING_VOTES_MIN ? 0 : all - MEETING_VOTES_MIN;
 	const unsigned int before = h->table < most ? h->table : most;
 	uint64_t left = before;
 	char line[TALK_LINE];
@@ -286,20 +292,20 @@ static enum status ask_attendance(struct here *h, struct fault *fault)
 		if (talk_ask(line, "How many of the %u cards still lie on the table and have not been "
 		             "handed out? If it is %u, press Enter", all, before) != ST_OK)
 			return talk_interrupted(fault);
-		if (line[0] == '\0' || here_is_yes(line) ||
+		if (line[0] == '\0' || meeting_is_yes(line) ||
 		    number_decode(&left, line, strlen(line), most) == ST_OK)
-			return here_set_uncollected(h, (unsigned int)left, fault);
-		talk_say(TALK_PLAIN, "Type a number. At least %d members must vote.", HERE_VOTES_MIN);
+			return meeting_set_uncollected(h, (unsigned int)left, fault);
+		talk_say(TALK_PLAIN, "Type a number. At least %d members must vote.", MEETING_VOTES_MIN);
 	}
 }
 
-enum status here_hold_vote(struct here *h, const char *on, struct fault *fault)
+enum status meeting_hold_vote(struct meeting *h, const char *on, struct fault *fault)
 {
-	struct here_selection s = { .question = { false } };
+	struct meeting_selection s = { .question = { false } };
 	unsigned int last;
 	enum status st;
 
-	if (here_ready(h) == 0) {
+	if (meeting_ready_count(h) == 0) {
 		talk_say(TALK_WAIT, "No question is waiting for a vote. To add one, type new.");
 		return ST_OK;
 	}
@@ -307,13 +313,13 @@ enum status here_hold_vote(struct here *h, const char *on, struct fault *fault)
 		return ST_OK;
 	if (count_selected(&last, &s) == 0 && ask_selection(&s, h) != ST_OK)
 		return talk_interrupted(fault);
-	if (!here_select(h, &s, false))
+	if (!meeting_select(h, &s, false))
 		return ST_OK;
-	st = here_need_all(h, fault);
-	if (st == ST_OK && !h->is_rehearsal && (host_opt.plain || here_needs_attendance(h)))
+	st = meeting_unlock_all(h, fault);
+	if (st == ST_OK && !h->is_rehearsal && (host_opt.plain || meeting_needs_attendance(h)))
 		st = ask_attendance(h, fault);
-	if (st == ST_OK && (st = here_begin_vote(h, fault)) == ST_OK)
-		return here_go_on(h, fault);
+	if (st == ST_OK && (st = meeting_begin_vote(h, fault)) == ST_OK)
+		return meeting_continue_vote(h, fault);
 	return st == ST_AGAIN ? ST_OK : st;
 }
 
@@ -326,16 +332,16 @@ static enum status ask_hands(uint64_t *out, const char *question)
 	enum status st;
 
 	while ((st = talk_ask(line, "%s", question)) == ST_OK &&
-	       (!talk_number(&n, line, "") || n > HERE_MEMBERS))
+	       (!talk_number(&n, line, "") || n > MEETING_MEMBERS))
 		talk_say(TALK_PLAIN, "Type a whole number from %u to %u, with digits only.", 0u,
-		         (unsigned int)HERE_MEMBERS);
+		         (unsigned int)MEETING_MEMBERS);
 	*out = n;
 	return st;
 }
 
-static enum status ask_figures(struct here_figures *f, const struct here_question *q)
+static enum status ask_figures(struct meeting_figures *f, const struct meeting_question *q)
 {
-	char text[HERE_TEXT];
+	char text[MEETING_TEXT];
 	enum status st = ST_OK;
 
 	for (unsigned int i = 0; i < q->names && st == ST_OK; i++) {
@@ -351,27 +357,27 @@ static enum status ask_figures(struct here_figures *f, const struct here_questio
 	return st;
 }
 
-enum status here_count_hands(struct here *h, const char *on, struct fault *fault)
+enum status meeting_count_hands(struct meeting *h, const char *on, struct fault *fault)
 {
-	struct here_figures f = { .all = 0 };
-	struct here_selection s = { .question = { false } };
-	struct here_question *q;
+	struct meeting_figures f = { .all = 0 };
+	struct meeting_selection s = { .question = { false } };
+	struct meeting_question *q;
 	unsigned int index = 0;
 	enum status st;
 
-	if (!read_selection(&s, h, on) || !here_select(h, &s, true))
+	if (!read_selection(&s, h, on) || !meeting_select(h, &s, true))
 		return ST_OK;
 	if (count_selected(&index, &s) != 1) {
 		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
 		return ST_OK;
 	}
-	if (!here_allows_hands(q = &h->question[index]))
+	if (!meeting_allows_hands(q = &h->question[index]))
 		return ST_OK;
-	if (q->state == HERE_DONE)
+	if (q->state == MEETING_DONE)
 		talk_say(TALK_PLAIN, "You are correcting this result: %s", q->said);
 	if (!host_opt.plain && q->base == BASE_CARDS && !h->has_attendance &&
 	    (st = ask_attendance(h, fault)) != ST_OK)
 		return st;
-	return ask_figures(&f, q) == ST_OK ? here_enter_hands(h, q, &f, fault) :
+	return ask_figures(&f, q) == ST_OK ? meeting_enter_hands(h, q, &f, fault) :
 	       talk_interrupted(fault);
 }

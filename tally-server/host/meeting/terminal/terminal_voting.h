@@ -7,11 +7,11 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 
 /* Continues the open round from whatever stage it is in, until it is counted or cancelled. */
-MUST_USE enum status here_go_on(struct here *h, struct fault *fault);
+MUST_USE enum status meeting_continue_vote(struct meeting *h, struct fault *fault);
 /* Runs the command `vote`, from selecting questions to the result. `on` is its argument, such as "4
  * 5 without 7", "all" or "". */
-MUST_USE enum status here_hold_vote(struct here *h, const char *on, struct fault *fault);
+MUST_USE enum status meeting_hold_vote(struct meeting *h, const char *on, struct fault *fault);
 /* The command `hand`: asks for the figures of a show of hands, or for corrected ones. */
-MUST_USE enum status here_count_hands(struct here *h, const char *on, struct fault *fault);
+MUST_USE enum status meeting_count_hands(struct meeting *h, const char *on, struct fault *fault);
 
 #endif

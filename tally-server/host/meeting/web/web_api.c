@@ -32,7 +32,7 @@ struct call {
 	json_t *body;        /* NULL: the body is missing or is not JSON */
 	json_t *settings;
 	json_t *view;        /* NULL in a draft */
-	struct here *h;      /* allocated, but not loaded from disk */
+	struct meeting *h;   /* allocated, but not loaded from disk */
 };
 
 bool web_api_is_draft(const struct dir *home)
@@ -290,10 +290,10 @@ static void get_card(struct call *c)
 	if (c->view == NULL || web_folder_load(c->h, &fault) != ST_OK || !c->h->has_cards ||
 	    number_decode(&card, number, strlen(number), c->h->members) != ST_OK || card == 0) {
 		refuse_unknown(c);
-	} else if (here_read_card_code(code, c->h, (unsigned int)card - 1, &fault) != ST_OK) {
+	} else if (meeting_read_card_code(code, c->h, (unsigned int)card - 1, &fault) != ST_OK) {
 		web_folder_fail(c->response, &fault);
 	} else {
-		here_card_link(link, c->h, code);
+		meeting_card_link(link, c->h, code);
 		(void)envelope_reply(c->response, 200, json_pack("{s:s, s:s, s:o}", "code", code, "link",
 		                                                 link, "qr", web_chair_qr(link)));
 	}
@@ -319,7 +319,7 @@ static void get_file(struct call *c)
 			st = dir_read(c->home, host_name(WEB_PAPERS "/%s", name), &r->body, &r->len,
 			              ENVELOPE_BODY_BYTES);
 		else if ((st = web_folder_load(c->h, &fault)) == ST_OK)
-			st = here_minutes_pdf(&r->body, &r->len, c->h, clock_unix_min(), &fault);
+			st = meeting_minutes_pdf(&r->body, &r->len, c->h, clock_unix_min(), &fault);
 	}
 	json_decref(names);
 	if (st == ST_OK)

@@ -42,7 +42,7 @@ static struct web_chair *current;
 
 json_t *web_chair_qr(const char *text)
 {
-	const struct qr q = here_make_qr(text);
+	const struct qr q = meeting_make_qr(text);
 	json_t *rows = json_array();
 	char row[UINT8_MAX + 1] = "";
 
@@ -56,21 +56,21 @@ json_t *web_chair_qr(const char *text)
 
 /* Returns the projector's first page as JSON. It shows a result that is not recorded yet, while the
  * chair decides how to go on. */
-static json_t *describe_room(const struct here *h)
+static json_t *describe_room(const struct meeting *h)
 {
 	json_t *lines = json_array();
 	uint8_t *posted = NULL;
 	size_t len;
-	char *at = dir_read(&h->dir.home, HERE_POSTED, &posted, &len, FILE_BYTES) == ST_OK ?
+	char *at = dir_read(&h->dir.home, MEETING_POSTED, &posted, &len, FILE_BYTES) == ST_OK ?
 	           (char *)posted : NULL, *page;
 
-	(void)here_piece(&at, '\n');   /* the fingerprint */
-	page = here_piece(&at, HERE_NEW_PAGE);
-	for (char *line; (line = here_piece(&page, '\n')) != NULL;) {
+	(void)meeting_next_field(&at, '\n');   /* the fingerprint */
+	page = meeting_next_field(&at, MEETING_NEW_PAGE);
+	for (char *line; (line = meeting_next_field(&page, '\n')) != NULL;) {
 		const char *name, *figure;
 		unsigned int permille;
 
-		if (here_read_bar(line, &name, &permille, &figure))
+		if (meeting_read_bar(line, &name, &permille, &figure))
 			(void)json_array_append_new(lines, json_pack("{s:s, s:i, s:s}", "text", name,
 			                                             "permille", (int)permille, "figure",
 			                                             figure));
@@ -86,7 +86,7 @@ static json_t *describe_members(const struct web_chair *c)
 	json_t *members = json_array();
 
 	for (unsigned int i = 0; i < c->h->members; i++) {
-		const struct here_member *m = &c->h->member[i];
+		const struct meeting_member *m = &c->h->member[i];
 
 		(void)json_array_append_new(members, json_pack(
 			"{s:s, s:b, s:s, s:s}", "name", m->label, "is_absent", m->is_absent, "proxy", m->by,
@@ -97,23 +97,23 @@ static json_t *describe_members(const struct web_chair *c)
 
 static json_t *describe_meeting(const struct web_chair *c)
 {
-	const struct here *h = c->h;
+	const struct meeting *h = c->h;
 	json_t *agenda = json_array(), *trust = json_array(), *trustees = json_array();
 	json_t *vote = !h->is_open ? NULL :
 	               json_pack("{s:i, s:i, s:i, s:b}", "round", (int)h->round, "ballots",
-	                         (int)c->ballots, "voters", (int)here_out(h), "is_closed",
+	                         (int)c->ballots, "voters", (int)meeting_present_count(h), "is_closed",
 	                         c->is_closed);
 
 	for (unsigned int i = 0; i < h->questions; i++)
 		(void)json_array_append_new(agenda, web_item_report(h, &h->question[i]));
-	for (unsigned int i = 0; here_trust_sentence(h, i) != NULL; i++)
-		(void)json_array_append_new(trust, json_string(here_trust_sentence(h, i)));
-	for (unsigned int i = 0; i < HERE_TRUSTEES && h->has_phone_trustees && here_has_phone_keys(h);
-	     i++)
+	for (unsigned int i = 0; meeting_trust_sentence(h, i) != NULL; i++)
+		(void)json_array_append_new(trust, json_string(meeting_trust_sentence(h, i)));
+	for (unsigned int i = 0;
+	     i < MEETING_TRUSTEES && h->has_phone_trustees && meeting_has_phone_keys(h); i++)
 		(void)json_array_append_new(trustees, json_string(h->trustee[i]));
 	return json_pack("{s:o, s:o, s:b, s:o, s:s, s:o, s:o*, s:s*, s:O, s:O*, s:o*, s:O*, s:I}",
 	                 "agenda", agenda, "members", describe_members(c), "has_shares",
-	                 here_has_shares(h), "trust", trust, "holder",
+	                 meeting_has_shares(h), "trust", trust, "holder",
 	                 h->has_phone_trustees ? "phones" : "server", "trustees", trustees, "vote",
 	                 vote, "busy",
 	                 !c->is_busy ? NULL : c->order == NULL ? "restart" :
@@ -125,7 +125,7 @@ static json_t *describe_meeting(const struct web_chair *c)
 
 json_t *web_chair_describe(const struct web_chair *c)
 {
-	const struct here *h = c->h;
+	const struct meeting *h = c->h;
 
 	return json_pack("{s:s, s:i, s:o*, s:o}", "phase",
 	                 h->begun_min != 0 ? "open" : h->has_cards ? "ready" : "keys", "members",
@@ -215,12 +215,12 @@ static void acknowledge(struct web_chair *c)
 	web_chair_reply(c, &response);
 }
 
-static void hash_state(char out[static 2 * HASH256_BYTES + 1], const struct here *h)
+static void hash_state(char out[static 2 * HASH256_BYTES + 1], const struct meeting *h)
 {
 	uint8_t hash[HASH256_BYTES] = { 0 }, *bytes = NULL;
 	size_t len;
 
-	if (dir_read(&h->dir.home, HERE_STATE, &bytes, &len, FILE_BYTES) == ST_OK)
+	if (dir_read(&h->dir.home, MEETING_STATE, &bytes, &len, FILE_BYTES) == ST_OK)
 		hash256(hash, bytes, len);
 	hex_encode(out, hash, sizeof(hash));
 	free(bytes);
@@ -262,7 +262,7 @@ void web_chair_begin(struct web_chair *c, json_t *order)
 
 void web_chair_end(struct web_chair *c, struct envelope *response, enum status st)
 {
-	char what[HERE_SAID] = "";
+	char what[MEETING_OUTCOME_BYTES] = "";
 	size_t len = 0;
 
 	for (size_t i = 0; i < json_array_size(c->messages); i++) {
@@ -292,7 +292,7 @@ void web_chair_end(struct web_chair *c, struct envelope *response, enum status s
 	c->is_busy = false;
 }
 
-void web_chair_offer_undo(struct web_chair *c, char *before, const struct here_question *q)
+void web_chair_offer_undo(struct web_chair *c, char *before, const struct meeting_question *q)
 {
 	const json_t *message;
 	size_t i;
@@ -454,13 +454,13 @@ static enum status ask(unsigned int *answer, enum chair_question id,
 }
 
 /* No key on a server is sealed with secret words. */
-static enum status unlock_keys(struct here *h, struct fault *fault)
+static enum status unlock_keys(struct meeting *h, struct fault *fault)
 {
 	(void)h, (void)fault;
 	return ST_OK;
 }
 
-void web_chair_use(struct web_chair *c, struct here *h, int listener)
+void web_chair_use(struct web_chair *c, struct meeting *h, int listener)
 {
 	static struct chair_view view = {
 		.say = say, .show_verbatim = show_nothing, .show_bar = show_no_bar,

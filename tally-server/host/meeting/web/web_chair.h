@@ -15,7 +15,7 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 
 struct web_chair {
-	struct here *h;
+	struct meeting *h;
 	int listener, client;              /* sockets; -1: none, as in a draft */
 	json_t *order;                     /* borrowed; NULL: none is being carried out */
 	json_t *messages, *prompt;
@@ -27,16 +27,16 @@ struct web_chair {
 	uint64_t finishes_s;               /* when the meeting ends if no order comes; 0: a draft */
 	unsigned long ballots;             /* the number of ballots in the open vote */
 	bool is_closed;                    /* that vote accepts no more ballots */
-	char mailed[HERE_MEMBERS + 1];     /* each card's mail status; see web_mail.h */
+	char mailed[MEETING_MEMBERS + 1];  /* each card's mail status; see web_mail.h */
 };
 
 /* Initialises c, and makes it this process's chair_view. Call web_chair_free afterwards. */
-void web_chair_use(struct web_chair *c, struct here *h, int listener);
+void web_chair_use(struct web_chair *c, struct meeting *h, int listener);
 void web_chair_free(struct web_chair *c);
 
 /* Offers to undo the running order, which concerned q. Takes ownership of `before`, the state from
- * here_snapshot. If that is NULL, nothing can be undone. */
-void web_chair_offer_undo(struct web_chair *c, char *before, const struct here_question *q);
+ * meeting_snapshot. If that is NULL, nothing can be undone. */
+void web_chair_offer_undo(struct web_chair *c, char *before, const struct meeting_question *q);
 
 /* Builds the view: the changing fields of the API's Summary, and the field `meeting`. */
 json_t *web_chair_describe(const struct web_chair *c);

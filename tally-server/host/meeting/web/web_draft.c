@@ -43,67 +43,67 @@ static void add_problem(struct web_draft *d, const char *code, const char *field
 	                                                   "field", field, "what", what, "blocks", 1));
 }
 
-static void take_text(struct web_draft *d, char out[static HERE_NAME], const char *key)
+static void take_text(struct web_draft *d, char out[static MEETING_NAME], const char *key)
 {
 	const char *text = json_text(d->settings, key);
-	const bool is_valid = text_check(text, strlen(text), HERE_NAME - 1) == ST_OK;
-	char what[HERE_TEXT];
+	const bool is_valid = text_check(text, strlen(text), MEETING_NAME - 1) == ST_OK;
+	char what[MEETING_TEXT];
 
-	(void)snprintf(out, HERE_NAME, "%s", is_valid ? text : "");
+	(void)snprintf(out, MEETING_NAME, "%s", is_valid ? text : "");
 	(void)snprintf(what, sizeof(what), talk_word("Please type ordinary text of at most %zu "
-	                                             "characters."), (size_t)HERE_NAME - 1);
+	                                             "characters."), (size_t)MEETING_NAME - 1);
 	if (!is_valid)
 		add_problem(d, "invalid", host_name("/%s", key), what);
 }
 
-static void take_members(struct web_draft *d, struct here *h)
+static void take_members(struct web_draft *d, struct meeting *h)
 {
 	const bool sends_links = json_is_true(json_object_get(d->settings, "sends_links"));
 	struct members list = { .count = 0 };
 	struct fault fault;
 	const enum status st = api_list_members(&list, &h->decimals, &h->dir.home, &fault);
-	char what[HERE_TEXT] = "";
+	char what[MEETING_TEXT] = "";
 
 	h->members = 0;
-	for (size_t i = 0; st == ST_OK && list.count <= HERE_MEMBERS && i < list.count; i++) {
+	for (size_t i = 0; st == ST_OK && list.count <= MEETING_MEMBERS && i < list.count; i++) {
 		const struct member *m = &list.at[i];
 		const bool is_unnamed = m->name[0] == '\0' && m->label[0] == '\0';
 
-		(void)here_enter_member(h, is_unnamed ? m->address : m->name, m->label,
-		                        (unsigned int)strtoul(m->weight, NULL, 10));
+		(void)meeting_enter_member(h, is_unnamed ? m->address : m->name, m->label,
+		                           (unsigned int)strtoul(m->weight, NULL, 10));
 		(void)json_array_append_new(d->addresses, json_string(sends_links ? m->address : ""));
 	}
 	if (st != ST_OK)
 		(void)snprintf(what, sizeof(what), "%s", st == ST_INCOMPLETE ?
 		               talk_word("Answer the open questions about the member list.") :
 		               talk_word("Add the list of members."));
-	else if (list.count > HERE_MEMBERS)
+	else if (list.count > MEETING_MEMBERS)
 		(void)snprintf(what, sizeof(what), talk_word("A meeting can have at most %d members."),
-		               HERE_MEMBERS);
-	else if (list.count < HERE_VOTES_MIN)
+		               MEETING_MEMBERS);
+	else if (list.count < MEETING_VOTES_MIN)
 		(void)snprintf(what, sizeof(what), talk_word("This list has fewer than %d members."),
-		               HERE_VOTES_MIN);
+		               MEETING_VOTES_MIN);
 	if (what[0] != '\0')
 		add_problem(d, "no-members", "/members", what);
 	members_free(&list);
 }
 
 /* The language and the member list may have changed since a question was added. */
-static void review_agenda(struct web_draft *d, struct here *h)
+static void review_agenda(struct web_draft *d, struct meeting *h)
 {
 	json_t *messages = d->chair.messages;
 
-	for (struct here_question *q = h->question; q < h->question + h->questions; q++) {
+	for (struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
 		if (q->is_motion)
-			here_make_motion(q);
-		if (q->by != HERE_HEADS && !here_check_question(h, q))
+			meeting_make_motion(q);
+		if (q->by != MEETING_HEADS && !meeting_check_question(h, q))
 			add_problem(d, "invalid", "/agenda", json_text(json_array_get(messages, 0),
 			                                               "text"));
 		(void)json_array_clear(messages);
 	}
 }
 
-enum status web_draft_open(struct web_draft *d, struct here *h, json_t *settings,
+enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *settings,
                            struct fault *fault)
 {
 	const enum status st = web_folder_load(h, fault);
@@ -121,7 +121,7 @@ enum status web_draft_open(struct web_draft *d, struct here *h, json_t *settings
 	take_text(d, h->place, "place");
 	take_text(d, h->chair, "chair");
 	if (h->title[0] == '\0')   /* checking rules needs a manifest, which needs a title */
-		(void)snprintf(h->title, HERE_NAME, "?");
+		(void)snprintf(h->title, MEETING_NAME, "?");
 	take_members(d, h);
 	review_agenda(d, h);
 	return ST_OK;
@@ -138,12 +138,12 @@ void web_draft_close(struct web_draft *d)
 
 /* Removes dropped questions and recorded events, so that edits to a draft stay out of the
  * minutes. */
-static void forget_history(struct here *h)
+static void forget_history(struct meeting *h)
 {
 	unsigned int kept = 0;
 
 	for (unsigned int i = 0; i < h->questions; i++)
-		if (h->question[i].state != HERE_DROPPED && kept++ != i)
+		if (h->question[i].state != MEETING_DROPPED && kept++ != i)
 			h->question[kept - 1] = h->question[i];
 	h->questions = kept;
 	h->events = 0;
@@ -153,11 +153,11 @@ static void forget_history(struct here *h)
  * started. */
 static enum status start(struct web_draft *d, struct fault *fault)
 {
-	const struct here *h = d->chair.h;
+	const struct meeting *h = d->chair.h;
 	json_t *view = web_chair_describe(&d->chair);
 	enum status st;
 
-	if ((st = here_save(h, fault)) == ST_OK &&
+	if ((st = meeting_save(h, fault)) == ST_OK &&
 	    (st = json_save(&h->dir.home, WEB_ADDRESSES, d->addresses, fault)) == ST_OK)
 		st = json_save(&h->dir.home, WEB_VIEW, view, fault);
 	json_decref(view);
@@ -173,7 +173,7 @@ void web_draft_order(struct web_draft *d, struct envelope *response, json_t *ord
 	if (strcmp(json_text(order, "order"), "start") != 0 || json_object_size(order) > 1) {
 		if (web_orders_run(&d->chair, response, order) == ST_OK) {
 			forget_history(d->chair.h);
-			st = here_save(d->chair.h, &fault);
+			st = meeting_save(d->chair.h, &fault);
 		}
 	} else if (problem != NULL) {
 		(void)envelope_refuse(response, 422, json_text(problem, "code"),

@@ -18,7 +18,7 @@ struct web_draft {
 json_t *web_draft_settings(json_t *given, const char *language);
 /* Loads the agenda and the member list into h.  Call web_draft_close afterwards, also after a
  * failure. */
-MUST_USE enum status web_draft_open(struct web_draft *d, struct here *h, json_t *settings,
+MUST_USE enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *settings,
                                     struct fault *fault);
 void web_draft_close(struct web_draft *d);
 /* Carries out a command of the chair, which changes the agenda or starts the meeting. */

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ENTRIES_MAX = 4 * HERE_ROUNDS };
+enum { ENTRIES_MAX = 4 * MEETING_ROUNDS };
 
 void web_folder_speak(const json_t *draft)
 {
@@ -21,30 +21,30 @@ void web_folder_speak(const json_t *draft)
 	clock_find_zone();
 }
 
-struct here *web_folder_new(const struct dir *home)
+struct meeting *web_folder_new(const struct dir *home)
 {
-	struct here *h = alloc_zero(1, sizeof(*h));
+	struct meeting *h = alloc_zero(1, sizeof(*h));
 
 	if (h == NULL)
 		return NULL;
-	memcpy(h->evening, home->path, sizeof(h->evening));
+	memcpy(h->folder, home->path, sizeof(h->folder));
 	h->is_hosted = true;
-	here_locate(&h->dir, h, 0);
+	meeting_locate(&h->dir, h, 0);
 	return h;
 }
 
 /* The stored path of the documents is replaced, because a backup may be restored elsewhere. */
-enum status web_folder_load(struct here *h, struct fault *fault)
+enum status web_folder_load(struct meeting *h, struct fault *fault)
 {
-	const enum status st = here_load(h);
+	const enum status st = meeting_load(h);
 
-	here_locate(&h->dir, h, h->round);
+	meeting_locate(&h->dir, h, h->round);
 	memcpy(h->papers, dir_path(&h->dir.home, WEB_PAPERS).text, sizeof(h->papers));
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be read", h->evening);
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be read", h->folder);
 }
 
 /* The findings quote cells. api_list_members needs only their number of decimals. */
-enum status web_folder_forget_upload(const struct here *h, struct fault *fault)
+enum status web_folder_forget_upload(const struct meeting *h, struct fault *fault)
 {
 	struct election_dir dir;
 

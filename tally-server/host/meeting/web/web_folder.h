@@ -36,12 +36,12 @@ enum { WEB_TOKEN_TEXT = 64 + 1 };
 /* From now on, this process uses the draft's language and time zone. */
 void web_folder_speak(const json_t *draft);
 /* Allocates an empty meeting for this folder; the caller frees it. NULL: out of memory. */
-struct here *web_folder_new(const struct dir *home);
-/* Loads the meeting with here_load, and sets h->dir. */
-MUST_USE enum status web_folder_load(struct here *h, struct fault *fault);
+struct meeting *web_folder_new(const struct dir *home);
+/* Loads the meeting with meeting_load, and sets h->dir. */
+MUST_USE enum status web_folder_load(struct meeting *h, struct fault *fault);
 
 /* Deletes the uploaded member list, which may have columns that the meeting does not need. */
-MUST_USE enum status web_folder_forget_upload(const struct here *h, struct fault *fault);
+MUST_USE enum status web_folder_forget_upload(const struct meeting *h, struct fault *fault);
 
 /* Logs the fault, whose text may name files, and makes the response a failure. */
 void web_folder_fail(struct envelope *response, const struct fault *fault);

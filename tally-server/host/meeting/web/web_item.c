@@ -26,12 +26,12 @@ static const char *const BASES[WORDS_MAX] = {
 	[BASE_ROLL] = "members",
 };
 static const char *const COUNTS[WORDS_MAX] = {
-	[HERE_HEADS] = "heads", [HERE_SHARES] = "shares", [HERE_BOTH] = "both",
+	[MEETING_HEADS] = "heads", [MEETING_SHARES] = "shares", [MEETING_BOTH] = "both",
 };
 static const char *const TIES[WORDS_MAX] = { "run-off", "lot" };
 static const char *const STATES[WORDS_MAX] = {
-	[HERE_READY] = "waiting", [HERE_OPEN] = "open", [HERE_DONE] = "done",
-	[HERE_DROPPED] = "dropped",
+	[MEETING_READY] = "waiting", [MEETING_OPEN] = "open", [MEETING_DONE] = "done",
+	[MEETING_DROPPED] = "dropped",
 };
 
 /* --- reading --------------------------------------------------------------------------------- */
@@ -45,18 +45,18 @@ static int find_word(const char *const words[static WORDS_MAX], const char *word
 	return -1;
 }
 
-static bool copy_text(char out[static HERE_TEXT], const char *text)
+static bool copy_text(char out[static MEETING_TEXT], const char *text)
 {
-	if (text_check(text, strlen(text), HERE_TEXT - 1) != ST_OK) {
+	if (text_check(text, strlen(text), MEETING_TEXT - 1) != ST_OK) {
 		chair_say(TALK_WAIT, "Please type ordinary text of at most %zu characters.",
-		          (size_t)HERE_TEXT - 1);
+		          (size_t)MEETING_TEXT - 1);
 		return false;
 	}
 	memcpy(out, text, strlen(text) + 1);
 	return true;
 }
 
-static enum status read_names(struct here_question *q, const json_t *names)
+static enum status read_names(struct meeting_question *q, const json_t *names)
 {
 	q->names = 0;
 	q->is_motion = false;
@@ -66,14 +66,14 @@ static enum status read_names(struct here_question *q, const json_t *names)
 
 		if (name == NULL)
 			return ST_FORMAT;
-		if (!here_add_name(q, name))
+		if (!meeting_add_name(q, name))
 			return ST_AGAIN;
 	}
-	here_detect_motion(q);
+	meeting_detect_motion(q);
 	return ST_OK;
 }
 
-enum status web_item_read(struct here_question *q, json_t *item)
+enum status web_item_read(struct meeting_question *q, json_t *item)
 {
 	const char *text, *description = "", *needed = NULL, *base = "votes", *tie = "run-off";
 	const char *by = "heads";
@@ -87,9 +87,9 @@ enum status web_item_read(struct here_question *q, json_t *item)
 	                &is_ranked, "has_things", &has_things) != 0)
 		return ST_FORMAT;
 	if (needed == NULL)
-		needed = NEEDED[here_usual_majority((unsigned int)seats)];
-	if ((names != NULL && !json_is_array(names)) || seats < 1 || seats > HERE_OPTIONS ||
-	    quorum < 0 || quorum > HERE_MEMBERS || find_word(NEEDED, needed) < 0 ||
+		needed = NEEDED[meeting_usual_majority((unsigned int)seats)];
+	if ((names != NULL && !json_is_array(names)) || seats < 1 || seats > MEETING_OPTIONS ||
+	    quorum < 0 || quorum > MEETING_MEMBERS || find_word(NEEDED, needed) < 0 ||
 	    find_word(BASES, base) < 0 || find_word(TIES, tie) < 0 || find_word(COUNTS, by) < 0)
 		return ST_FORMAT;
 	if (!copy_text(q->text, text) ||
@@ -99,28 +99,28 @@ enum status web_item_read(struct here_question *q, json_t *item)
 	q->quorum = (unsigned int)quorum;
 	q->needed = (enum outcome_needed)find_word(NEEDED, needed);
 	q->base = (enum outcome_base)find_word(BASES, base);
-	q->by = (enum here_count_by)find_word(COUNTS, by);
+	q->by = (enum meeting_count_by)find_word(COUNTS, by);
 	q->is_lot = find_word(TIES, tie) == 1;
 	q->is_ranked = is_ranked != 0;
-	q->has_things = has_things < 0 ? here_asks_for_things(text) : has_things != 0;
+	q->has_things = has_things < 0 ? meeting_asks_for_things(text) : has_things != 0;
 	return read_names(q, names);
 }
 
 /* --- writing --------------------------------------------------------------------------------- */
 
-json_t *web_item_describe(const struct here_question *q)
+json_t *web_item_describe(const struct meeting_question *q)
 {
 	json_t *names = json_array();
 
 	for (unsigned int i = 0; i < q->names; i++)
-		if (here_person(q, i)[0] != '\0')
-			(void)json_array_append_new(names, json_string(here_person(q, i)));
+		if (meeting_person(q, i)[0] != '\0')
+			(void)json_array_append_new(names, json_string(meeting_person(q, i)));
 	return json_pack("{s:s, s:s, s:o, s:i, s:s, s:s, s:i, s:s, s:s, s:b, s:b, s:b, s:s}", "text",
 	                 q->text, "description", q->rules.details[0].description, "names", names,
 	                 "seats", (int)q->seats, "needed", NEEDED[q->needed], "of", BASES[q->base],
 	                 "quorum", (int)q->quorum, "tie", TIES[q->is_lot], "count", COUNTS[q->by],
 	                 "is_ranked", q->is_ranked, "has_things", q->has_things, "is_motion",
-	                 q->is_motion, "rule", here_rule(q));
+	                 q->is_motion, "rule", meeting_majority_text(q));
 }
 
 static json_t *figure(uint64_t n, uint64_t decimals)
@@ -132,7 +132,7 @@ static json_t *figure(uint64_t n, uint64_t decimals)
 	return decimals == 0 ? json_integer((json_int_t)n) : json_real(value);
 }
 
-static json_t *report_round(const struct here_question *q, const struct here_event *e)
+static json_t *report_round(const struct meeting_question *q, const struct meeting_event *e)
 {
 	json_t *votes = json_array();
 	const char *at = e->text;
@@ -148,26 +148,26 @@ static json_t *report_round(const struct here_question *q, const struct here_eve
 	return json_pack("{s:o, s:o}", "votes", votes, "exhausted", figure(e->n[2], e->n[1]));
 }
 
-static json_t *report_seats(const struct here *h, const struct here_question *q)
+static json_t *report_seats(const struct meeting *h, const struct meeting_question *q)
 {
 	json_t *seats = json_array();
 
 	for (unsigned int i = 0; i < q->names; i++)
 		(void)json_array_append_new(seats, json_string(
-			q->seat[i] == HERE_NONE ? "none" : q->seat[i] == HERE_DECLINED ? "declined" :
-			(here_holders(q) >> i & 1) == 0 ? "won" :
-			here_has_accepted(h, q, i) ? "accepted" : "elected"));
+			q->seat[i] == MEETING_NO_SEAT ? "none" : q->seat[i] == MEETING_DECLINED ? "declined" :
+			(meeting_seat_holders(q) >> i & 1) == 0 ? "won" :
+			meeting_has_accepted(h, q, i) ? "accepted" : "elected"));
 	return seats;
 }
 
-static json_t *report_result(const struct here *h, const struct here_event *result)
+static json_t *report_result(const struct meeting *h, const struct meeting_event *result)
 {
-	const struct here_question *q = &h->question[result->question - 1];
+	const struct meeting_question *q = &h->question[result->question - 1];
 	json_t *counts = json_array(), *details = json_array(), *votes = json_array();
 
-	for (const struct here_event *e = result + 1;
+	for (const struct meeting_event *e = result + 1;
 	     e < h->event + h->events && e->question == result->question; e++) {
-		const unsigned int decimals = q->by == HERE_SHARES || e->n[1] == 1 ? h->decimals : 0;
+		const unsigned int decimals = q->by == MEETING_SHARES || e->n[1] == 1 ? h->decimals : 0;
 
 		if (e->kind == EVENT_VOTES) {
 			(void)json_array_append_new(votes, figure(e->n[2], decimals));
@@ -188,23 +188,28 @@ static json_t *report_result(const struct here *h, const struct here_event *resu
 	                 report_seats(h, q));
 }
 
-json_t *web_item_report(const struct here *h, const struct here_question *q)
+json_t *web_item_report(const struct meeting *h, const struct meeting_question *q)
 {
-	const bool is_done = q->state == HERE_DONE;
-	const struct here_event *result = NULL;
+	const bool is_done = q->state == MEETING_DONE;
+	const struct meeting_event *result = NULL;
 	json_t *item = web_item_describe(q), *earlier = json_array();
 
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++)
-		if (e->question == here_number(h, q) && e->kind == EVENT_RESULT)
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
+		if (e->question == meeting_question_number(h, q) && e->kind == EVENT_RESULT)
 			result = e;
-		else if (e->question == here_number(h, q) && e->kind == EVENT_REWORDED)
+		else if (e->question == meeting_question_number(h, q) && e->kind == EVENT_REWORDED)
 			(void)json_array_append_new(earlier, json_string(e->text));
-	(void)json_object_update_new(item, json_pack(
-		"{s:i, s:s, s:i, s:b, s:i, s:o, s:b, s:i, s:s*, s:o*}", "number", (int)here_number(h, q),
-		"state", STATES[q->state], "follows", (int)q->office, "is_run_off", q->is_runoff, "amends",
-		(int)q->amends, "earlier", earlier, "allows_hands",
-		is_done ? here_may_correct(h, q) : !here_needs_ballot(q), "round", (int)q->round,
-		"outcome", is_done ? here_outcome(h, q) : NULL, "result",
-		is_done && result != NULL ? report_result(h, result) : NULL));
+	(void)json_object_update_new(item,
+	                             json_pack("{s:i, s:s, s:i, s:b, s:i, s:o, s:b, s:i, s:s*, s:o*}",
+	                                       "number", (int)meeting_question_number(h, q), "state",
+	                                       STATES[q->state], "follows", (int)q->office,
+	                                       "is_run_off", q->is_runoff, "amends", (int)q->amends,
+	                                       "earlier", earlier, "allows_hands",
+	                                       is_done ? meeting_may_correct(h, q) :
+	                                                 !meeting_needs_ballot(q),
+	                                       "round", (int)q->round, "outcome",
+	                                       is_done ? meeting_outcome(h, q) : NULL, "result",
+	                                       is_done && result != NULL ? report_result(h, result) :
+	                                                                   NULL));
 	return item;
 }

@@ -13,10 +13,10 @@
  * other questions. The caller still has to validate q. ST_FORMAT: the item does not fit the schema.
  * ST_AGAIN: the chair has been told what is wrong.
  */
-MUST_USE enum status web_item_read(struct here_question *q, json_t *item);
+MUST_USE enum status web_item_read(struct meeting_question *q, json_t *item);
 /* Returns q as an AgendaItem that web_item_read accepts, with its rule described in words. */
-json_t *web_item_describe(const struct here_question *q);
+json_t *web_item_describe(const struct meeting_question *q);
 /* Like web_item_describe, but adds the question's state and result. q must be on the agenda. */
-json_t *web_item_report(const struct here *h, const struct here_question *q);
+json_t *web_item_report(const struct meeting *h, const struct meeting_question *q);
 
 #endif

@@ -38,9 +38,9 @@ static const char *address_of(const struct web_mail *m, unsigned int card)
 void web_mail_start(struct web_mail *m, struct web_chair *c)
 {
 	*m = (struct web_mail){ .addresses = json_read(&c->h->dir.home, WEB_ADDRESSES),
-	                        .card = HERE_MEMBERS };
+	                        .card = MEETING_MEMBERS };
 	(void)dir_get(&c->h->dir.home, c->mailed, sizeof(c->mailed), WEB_MAILED);
-	for (unsigned int i = 0; i < json_array_size(m->addresses) && i < HERE_MEMBERS; i++)
+	for (unsigned int i = 0; i < json_array_size(m->addresses) && i < MEETING_MEMBERS; i++)
 		if (c->mailed[i] == '\0' || c->mailed[i] == SENDING)
 			c->mailed[i] = address_of(m, i)[0] == '\0' ? NONE : WAITING;
 }
@@ -59,7 +59,7 @@ enum status web_mail_again(struct web_chair *c, unsigned int card, struct fault 
 	return save(c, fault);
 }
 
-static enum status give(struct web_mail *m, const struct here *h, const char *to,
+static enum status give(struct web_mail *m, const struct meeting *h, const char *to,
                         const char *subject, const char *text, struct fault *fault)
 {
 	struct sender_settings settings = { .account = h->hosted->mail, .sendmail = "",
@@ -74,23 +74,24 @@ static enum status give(struct web_mail *m, const struct here *h, const char *to
 	settings.account.origin = h->origin;
 	if ((st = dir_open(&shared, h->hosted->throttle_folder, fault)) == ST_OK &&
 	    (st = mail_envelope_new(&e, &message, fault)) == ST_OK &&
-	    (st = throttle_take(&shared, &h->hosted->limits, m->card < HERE_MEMBERS, fault)) == ST_OK)
+	    (st = throttle_take(&shared, &h->hosted->limits, m->card < MEETING_MEMBERS, fault)) ==
+	        ST_OK)
 		st = sender_give(&m->sender, &settings, e, fault);
 	mail_envelope_free(e);
 	return st;
 }
 
-static enum status send_link(struct web_mail *m, const struct here *h, struct fault *fault)
+static enum status send_link(struct web_mail *m, const struct meeting *h, struct fault *fault)
 {
-	char code[CREDENTIAL_CODE_TEXT], link[CARD_LINK_BYTES], subject[HERE_TEXT], text[TEXT_BYTES];
-	enum status st = here_read_card_code(code, h, m->card, fault);
+	char code[CREDENTIAL_CODE_TEXT], link[CARD_LINK_BYTES], subject[MEETING_TEXT], text[TEXT_BYTES];
+	enum status st = meeting_read_card_code(code, h, m->card, fault);
 	size_t len = 0;
 
 	if (st != ST_OK)
 		return st;
-	here_card_link(link, h, code);
+	meeting_card_link(link, h, code);
 	(void)snprintf(subject, sizeof(subject), talk_word("Your voting card: %s"), h->title);
-	if (here_is_practice(h))
+	if (meeting_is_practice(h))
 		len = (size_t)snprintf(text, sizeof(text), "%s\n\n",
 		                       talk_word("REHEARSAL: this is not an election."));
 	(void)snprintf(text + len, sizeof(text) - len,
@@ -98,7 +99,7 @@ static enum status send_link(struct web_mail *m, const struct here *h, struct fa
 	                         "has it can vote with it.\n\nOpen this link during the meeting, in "
 	                         "the hall or at home. Each ballot appears when the chair opens the "
 	                         "vote:\n%s\n\nTo vote on another device, type this code: %s\n\n%s\n"),
-	               h->title, h->member[m->card].label, link, code, here_trust_sentence(h, 0));
+	               h->title, h->member[m->card].label, link, code, meeting_trust_sentence(h, 0));
 	st = give(m, h, address_of(m, m->card), subject, text, fault);
 	mem_wipe(code, sizeof(code));
 	mem_wipe(link, sizeof(link));
@@ -108,16 +109,16 @@ static enum status send_link(struct web_mail *m, const struct here *h, struct fa
 
 /* Emails the server's operator if the automatic trustee awaits their approval, as it does for a
  * vote whose weights could reveal somebody's choice. ST_NOT_FOUND: there is no new question. */
-static enum status ask_operator(struct web_mail *m, const struct here *h, struct fault *fault)
+static enum status ask_operator(struct web_mail *m, const struct meeting *h, struct fault *fault)
 {
 	struct auto_question q;
 	char text[TEXT_BYTES];
 	enum status st;
 
-	if (!auto_record_pending(&q, dir_path(&h->dir.home, HERE_KEYS).text) ||
-	    strcmp(q.id, m->asked) == 0 || clock_unix_s() < m->retry[HERE_MEMBERS].due_s)
+	if (!auto_record_pending(&q, dir_path(&h->dir.home, MEETING_KEYS).text) ||
+	    strcmp(q.id, m->asked) == 0 || clock_unix_s() < m->retry[MEETING_MEMBERS].due_s)
 		return ST_NOT_FOUND;
-	m->card = HERE_MEMBERS;
+	m->card = MEETING_MEMBERS;
 	(void)snprintf(text, sizeof(text), "%s\n%s\n\n%s\n\n    kalpis server approve %s\n", h->title,
 	               h->origin, q.text, q.id);
 	st = give(m, h, h->hosted->operator_address, talk_word("A meeting waits for your approval"),
@@ -134,8 +135,9 @@ static enum status send_next(struct web_mail *m, struct web_chair *c, struct fau
 	const uint64_t now_s = clock_unix_s();
 	enum status st = ask_operator(m, c->h, fault);
 
-	for (unsigned int i = 1; i <= HERE_MEMBERS && st == ST_NOT_FOUND; i++) {
-		const unsigned int card = m->card == HERE_MEMBERS ? i - 1 : (m->card + i) % HERE_MEMBERS;
+	for (unsigned int i = 1; i <= MEETING_MEMBERS && st == ST_NOT_FOUND; i++) {
+		const unsigned int card = m->card == MEETING_MEMBERS ? i - 1 :
+		                                                       (m->card + i) % MEETING_MEMBERS;
 
 		if (c->mailed[card] != WAITING || now_s < m->retry[card].due_s)
 			continue;
@@ -173,7 +175,7 @@ static void take_result(struct web_mail *m, struct web_chair *c, enum smtp_verdi
 	} else {
 		m->paused_until_s = back_off(&m->failures);
 	}
-	if (m->card == HERE_MEMBERS) {
+	if (m->card == MEETING_MEMBERS) {
 		if (verdict != SMTP_ACCEPTED && !is_refused)
 			m->asked[0] = '\0';
 	} else if (c->mailed[m->card] == SENDING) {   /* otherwise it was queued again meanwhile */

@@ -13,14 +13,14 @@
 struct web_mail {
 	json_t *addresses;
 	struct sender sender;
-	unsigned int card;                  /* the card last tried; HERE_MEMBERS: mail to the
+	unsigned int card;               /* the card last tried; MEETING_MEMBERS: mail to the
 	                                     * operator */
 	uint64_t paused_until_s;
 	unsigned int failures;              /* of the mail server, in a row */
 	struct web_mail_retry {
 		unsigned int deferrals;         /* in a row */
 		uint64_t due_s;
-	} retry[HERE_MEMBERS + 1];          /* indexed like `card` */
+	} retry[MEETING_MEMBERS + 1];       /* indexed like `card` */
 	char asked[16];                     /* id of the last trustee question mailed to the operator */
 };
 

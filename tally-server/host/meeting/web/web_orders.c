@@ -61,7 +61,7 @@ static bool read_set(bool *is_named, const json_t *list, unsigned int most)
 	return list == NULL || json_is_array(list);
 }
 
-static struct here_question *find_question(const struct web_chair *c, const char *key)
+static struct meeting_question *find_question(const struct web_chair *c, const char *key)
 {
 	unsigned int number;
 
@@ -90,10 +90,10 @@ static enum status refuse_outdated(void)
 
 static bool is_name(const char *name)
 {
-	if (name[0] != '\0' && text_check(name, strlen(name), HERE_NAME - 1) == ST_OK)
+	if (name[0] != '\0' && text_check(name, strlen(name), MEETING_NAME - 1) == ST_OK)
 		return true;
 	chair_say(TALK_WAIT, "Please type ordinary text of at most %zu characters.",
-	          (size_t)HERE_NAME - 1);
+	          (size_t)MEETING_NAME - 1);
 	return false;
 }
 
@@ -101,13 +101,13 @@ static bool is_name(const char *name)
 
 static enum status add(struct web_chair *c, struct fault *fault)
 {
-	static struct here_question q;
+	static struct meeting_question q;
 	enum status st;
 
-	q = (struct here_question){ .state = HERE_READY };
+	q = (struct meeting_question){ .state = MEETING_READY };
 	if ((st = web_item_read(&q, json_object_get(c->order, "item"))) == ST_OK &&
-	    (st = here_add_question(c->h, &q, fault)) == ST_OK)
-		here_warn_about(c->h, &q);
+	    (st = meeting_add_question(c->h, &q, fault)) == ST_OK)
+		meeting_warn_about(c->h, &q);
 	return st;
 }
 
@@ -115,7 +115,7 @@ static enum status paste(struct web_chair *c, struct fault *fault)
 {
 	const char *given = json_string_value(get(c, "text"));
 	char *text = given == NULL || strlen(given) > PASTED_BYTES ? NULL : strdup(given);
-	const enum status st = text == NULL ? ST_FORMAT : here_paste_agenda(c->h, text, fault);
+	const enum status st = text == NULL ? ST_FORMAT : meeting_paste_agenda(c->h, text, fault);
 
 	free(text);
 	return st;
@@ -123,38 +123,38 @@ static enum status paste(struct web_chair *c, struct fault *fault)
 
 static enum status change(struct web_chair *c, struct fault *fault)
 {
-	static struct here_question changed;
-	struct here_question *q = find_question(c, "question");
+	static struct meeting_question changed;
+	struct meeting_question *q = find_question(c, "question");
 	enum status st;
 
-	if (q == NULL || q->state != HERE_READY)
+	if (q == NULL || q->state != MEETING_READY)
 		return q == NULL ? ST_FORMAT : refuse_outdated();
 	changed = *q;
 	st = web_item_read(&changed, json_object_get(c->order, "item"));
-	return st == ST_OK ? here_change_question(c->h, q, &changed, fault) : st;
+	return st == ST_OK ? meeting_change_question(c->h, q, &changed, fault) : st;
 }
 
 static enum status drop(struct web_chair *c, struct fault *fault)
 {
-	struct here_question *q = find_question(c, "question");
+	struct meeting_question *q = find_question(c, "question");
 
-	return q == NULL ? ST_FORMAT : q->state != HERE_READY ? refuse_outdated() :
-	       here_drop_question(c->h, q, fault);
+	return q == NULL ? ST_FORMAT : q->state != MEETING_READY ? refuse_outdated() :
+	       meeting_drop_question(c->h, q, fault);
 }
 
 static enum status swap(struct web_chair *c, struct fault *fault)
 {
-	struct here_question *a = find_question(c, "question"), *b = find_question(c, "with");
+	struct meeting_question *a = find_question(c, "question"), *b = find_question(c, "with");
 
-	return a == NULL || b == NULL ? ST_FORMAT : here_swap_questions(c->h, a, b, fault);
+	return a == NULL || b == NULL ? ST_FORMAT : meeting_swap_questions(c->h, a, b, fault);
 }
 
 static enum status amend(struct web_chair *c, struct fault *fault)
 {
-	const struct here_question *q = find_question(c, "question");
+	const struct meeting_question *q = find_question(c, "question");
 
 	return q == NULL ? ST_FORMAT :
-	       here_add_amendment(c->h, q, json_text(c->order, "text"), fault);
+	       meeting_add_amendment(c->h, q, json_text(c->order, "text"), fault);
 }
 
 /* --- members --------------------------------------------------------------------------------- */
@@ -162,10 +162,10 @@ static enum status amend(struct web_chair *c, struct fault *fault)
 static enum status set_absent(struct web_chair *c, struct fault *fault)
 {
 	const bool is_absent = strcmp(json_text(c->order, "order"), "absent") == 0;
-	bool is_named[HERE_MEMBERS] = { false };
+	bool is_named[MEETING_MEMBERS] = { false };
 
 	return read_set(is_named, get(c, "members"), c->h->members) ?
-	       here_set_absent(c->h, is_named, is_absent, fault) : ST_FORMAT;
+	       meeting_set_absent(c->h, is_named, is_absent, fault) : ST_FORMAT;
 }
 
 static enum status set_proxy(struct web_chair *c, struct fault *fault)
@@ -175,14 +175,14 @@ static enum status set_proxy(struct web_chair *c, struct fault *fault)
 
 	if (!read_card(&card, c) || name == NULL)
 		return ST_FORMAT;
-	return name[0] == '\0' || is_name(name) ? here_set_proxy(c->h, card, name, fault) : ST_AGAIN;
+	return name[0] == '\0' || is_name(name) ? meeting_set_proxy(c->h, card, name, fault) : ST_AGAIN;
 }
 
 static enum status replace_card(struct web_chair *c, struct fault *fault)
 {
 	const unsigned int reserves = c->h->reserves;
 	unsigned int card;
-	enum status st = read_card(&card, c) ? here_replace_card(c->h, card, fault) : ST_FORMAT;
+	enum status st = read_card(&card, c) ? meeting_replace_card(c->h, card, fault) : ST_FORMAT;
 
 	/* If a proxy holds the card, its new link must not also be emailed to the member. */
 	if (st != ST_OK || c->h->reserves == reserves || c->h->member[card].by[0] != '\0')
@@ -195,10 +195,10 @@ static enum status admit(struct web_chair *c, struct fault *fault)
 	const char *name = json_text(c->order, "text");
 	uint32_t shares = 1;
 
-	if (!is_name(name) || (here_has_shares(c->h) &&
-	                       !here_parse_shares(&shares, c->h, json_text(c->order, "shares"))))
+	if (!is_name(name) || (meeting_has_shares(c->h) &&
+	                       !meeting_parse_shares(&shares, c->h, json_text(c->order, "shares"))))
 		return ST_AGAIN;
-	return here_admit_member(c->h, name, shares, fault);
+	return meeting_admit_member(c->h, name, shares, fault);
 }
 
 static enum status mail(struct web_chair *c, struct fault *fault)
@@ -211,9 +211,9 @@ static enum status mail(struct web_chair *c, struct fault *fault)
 
 /* --- votes ----------------------------------------------------------------------------------- */
 
-static bool has_keys(const struct here *h)
+static bool has_keys(const struct meeting *h)
 {
-	if (!h->has_phone_trustees || here_has_phone_keys(h))
+	if (!h->has_phone_trustees || meeting_has_phone_keys(h))
 		return true;
 	(void)refuse(talk_word("First set up the phones of the three trustees."));
 	return false;
@@ -224,51 +224,51 @@ static enum status begin(struct web_chair *c, struct fault *fault)
 	if (!has_keys(c->h))
 		return ST_AGAIN;
 	c->h->begun_min = clock_unix_min();
-	return here_set_uncollected(c->h, 0, fault);
+	return meeting_set_uncollected(c->h, 0, fault);
 }
 
 static enum status open_vote(struct web_chair *c, struct fault *fault)
 {
-	struct here_selection s = { .question = { false } };
+	struct meeting_selection s = { .question = { false } };
 
 	if (json_array_size(get(c, "questions")) == 0 ||
 	    !read_set(s.question, get(c, "questions"), c->h->questions) ||
 	    !read_set(s.excluded, get(c, "without"), c->h->members))
 		return ST_FORMAT;
-	if (!has_keys(c->h) || !here_select(c->h, &s, false))
+	if (!has_keys(c->h) || !meeting_select(c->h, &s, false))
 		return ST_AGAIN;
 	c->ballots = 0;
 	c->is_closed = false;
-	return here_begin_vote(c->h, fault);
+	return meeting_begin_vote(c->h, fault);
 }
 
 /* Counts or cancels the open vote, continuing from the stage that any interrupted attempt
  * reached. */
 static enum status end_vote(struct web_chair *c, struct fault *fault)
 {
-	static const bool ALL[HERE_TRUSTEES] = { true, true, true };
-	struct here *h = c->h;
-	const enum here_stage stage = here_stage(h);
+	static const bool ALL[MEETING_TRUSTEES] = { true, true, true };
+	struct meeting *h = c->h;
+	const enum meeting_stage stage = meeting_stage(h);
 	const bool cancels = stage == STAGE_CANCELLED ||
 	                     strcmp(json_text(c->order, "order"), "stop") == 0;
 	unsigned int round;
 	enum status st;
 
-	if (!read_number(&round, get(c, "round"), 1, HERE_ROUNDS))
+	if (!read_number(&round, get(c, "round"), 1, MEETING_ROUNDS))
 		return ST_FORMAT;
-	if (round != h->round || (cancels && !here_may_cancel(h, stage)))
+	if (round != h->round || (cancels && !meeting_may_cancel(h, stage)))
 		return refuse_outdated();
 	if (stage == STAGE_UNKNOWN)
 		return refuse(talk_word("The meeting is busy. Try again in a moment."));
-	if (!cancels && stage == STAGE_OPEN && (st = here_may_close(h, fault)) != ST_OK)
+	if (!cancels && stage == STAGE_OPEN && (st = meeting_may_close(h, fault)) != ST_OK)
 		return st;
 	if (cancels)
 		chair_wait(h->has_phone_trustees ?
 		           talk_word("Two trustees must agree to this on their phones.") :
 		           talk_word("Please wait a moment."));
-	st = here_end_vote(h, cancels ? HERE_CANCEL : HERE_COUNT, ALL, fault);
+	st = meeting_end_vote(h, cancels ? MEETING_CANCEL : MEETING_COUNT, ALL, fault);
 	if (h->is_open)
-		c->is_closed = here_stage(h) != STAGE_OPEN;
+		c->is_closed = meeting_stage(h) != STAGE_OPEN;
 	else
 		conductor_stop(h->conductor);
 	return st;
@@ -276,45 +276,46 @@ static enum status end_vote(struct web_chair *c, struct fault *fault)
 
 static enum status count_hands(struct web_chair *c, struct fault *fault)
 {
-	struct here_question *q = find_question(c, "question");
-	struct here_selection s = { .question = { false } };
-	struct here_figures f = { .all = 0 };
+	struct meeting_question *q = find_question(c, "question");
+	struct meeting_selection s = { .question = { false } };
+	struct meeting_figures f = { .all = 0 };
 	unsigned int n;
 
 	if (q == NULL || json_array_size(get(c, "votes")) != q->names ||
 	    !read_set(s.excluded, get(c, "without"), c->h->members) ||
-	    !read_number(&n, get(c, "blank"), 0, HERE_MEMBERS))
+	    !read_number(&n, get(c, "blank"), 0, MEETING_MEMBERS))
 		return ST_FORMAT;
 	f.all = f.blank = n;
 	for (unsigned int i = 0; i < q->names; i++) {
-		if (!read_number(&n, json_array_get(get(c, "votes"), i), 0, HERE_MEMBERS))
+		if (!read_number(&n, json_array_get(get(c, "votes"), i), 0, MEETING_MEMBERS))
 			return ST_FORMAT;
 		f.all += f.votes[i] = n;
 	}
-	if (q->seats > 1 && !read_number(&n, get(c, "voters"), 0, HERE_MEMBERS))
+	if (q->seats > 1 && !read_number(&n, get(c, "voters"), 0, MEETING_MEMBERS))
 		return ST_FORMAT;
 	f.all = q->seats > 1 ? n : f.all;
-	if (q->state == HERE_DONE && !json_is_true(get(c, "confirmed"))) {
+	if (q->state == MEETING_DONE && !json_is_true(get(c, "confirmed"))) {
 		c->needs_confirmation = true;
 		chair_say(TALK_PLAIN, "You are correcting this result: %s", q->said);
 		return ST_AGAIN;
 	}
 	s.question[q - c->h->question] = true;
-	return here_select(c->h, &s, true) && here_allows_hands(q) ?
-	       here_enter_hands(c->h, q, &f, fault) : ST_AGAIN;
+	return meeting_select(c->h, &s, true) && meeting_allows_hands(q) ?
+	       meeting_enter_hands(c->h, q, &f, fault) : ST_AGAIN;
 }
 
 static enum status answer_election(struct web_chair *c, struct fault *fault)
 {
 	const bool accepts = strcmp(json_text(c->order, "order"), "accept") == 0;
-	struct here_question *q = find_question(c, "question");
+	struct meeting_question *q = find_question(c, "question");
 	unsigned int name;
 
 	if (q == NULL || !read_number(&name, get(c, "name"), 0, q->names - 1))
 		return ST_FORMAT;
-	if (((accepts ? here_holders(q) : here_may_decline(q)) >> name & 1) == 0)
+	if (((accepts ? meeting_seat_holders(q) : meeting_may_decline(q)) >> name & 1) == 0)
 		return refuse_outdated();
-	return accepts ? here_accept(c->h, q, 1u << name, fault) : here_decline(c->h, q, name, fault);
+	return accepts ? meeting_accept(c->h, q, 1u << name, fault) :
+	                 meeting_decline(c->h, q, name, fault);
 }
 
 static enum status undo(struct web_chair *c, struct fault *fault)
@@ -325,48 +326,48 @@ static enum status undo(struct web_chair *c, struct fault *fault)
 		return refuse_outdated();
 	c->undo_state = NULL;
 	chair_say(TALK_OK, "The last change was taken back.");
-	return here_restore(c->h, before, fault);
+	return meeting_restore(c->h, before, fault);
 }
 
 /* --- trustees and the end -------------------------------------------------------------------- */
 
-static enum status use_server_key(struct here *h, struct fault *fault)
+static enum status use_server_key(struct meeting *h, struct fault *fault)
 {
 	enum status st;
 
 	if (!h->has_phone_trustees)
 		return refuse_outdated();
 	chair_wait(talk_word("Please wait a moment."));
-	if ((st = here_forget_trustees(h, true, fault)) == ST_OK)
-		chair_say(TALK_OK, "%s", here_trust_sentence(h, 0));
+	if ((st = meeting_forget_trustees(h, true, fault)) == ST_OK)
+		chair_say(TALK_OK, "%s", meeting_trust_sentence(h, 0));
 	return st;
 }
 
 static enum status name_trustees(struct web_chair *c, struct fault *fault)
 {
 	const json_t *names = get(c, "names");
-	struct here *h = c->h;
-	const char *name[HERE_TRUSTEES];
+	struct meeting *h = c->h;
+	const char *name[MEETING_TRUSTEES];
 	enum status st;
 
 	if (json_is_array(names) && json_array_size(names) == 0)
 		return use_server_key(h, fault);
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++) {
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++) {
 		if ((name[i] = json_string_value(json_array_get(names, i))) == NULL ||
-		    json_array_size(names) != HERE_TRUSTEES)
+		    json_array_size(names) != MEETING_TRUSTEES)
 			return ST_FORMAT;
-		if (!is_name(name[i]) || !here_may_name_trustee(name, i))
+		if (!is_name(name[i]) || !meeting_may_name_trustee(name, i))
 			return ST_AGAIN;
 	}
 	chair_wait(talk_word("Please wait a moment."));
-	if (!h->has_phone_trustees && here_first_vote(h) != NULL)
-		here_note(h, "Until here, the server held the key.");
+	if (!h->has_phone_trustees && meeting_first_vote(h) != NULL)
+		meeting_note(h, "Until here, the server held the key.");
 	h->has_phone_trustees = true;
-	if ((st = here_forget_trustees(h, false, fault)) != ST_OK)
+	if ((st = meeting_forget_trustees(h, false, fault)) != ST_OK)
 		return st;
-	for (unsigned int i = 0; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		memcpy(h->trustee[i], name[i], strlen(name[i]) + 1);
-	return here_enrol_phones(h, fault);
+	return meeting_enrol_phones(h, fault);
 }
 
 static enum status finish(struct web_chair *c, struct fault *fault)
@@ -378,7 +379,7 @@ static enum status finish(struct web_chair *c, struct fault *fault)
 	if (c->h->begun_min == 0)
 		c->h->begun_min = c->h->ended_min;
 	web_chair_publish(c);
-	return here_finish(c->h, &is_over, fault);
+	return meeting_finish(c->h, &is_over, fault);
 }
 
 /* --- the table of orders --------------------------------------------------------------------- */
@@ -437,7 +438,7 @@ static const struct order *find_order(json_t *order)
 
 static enum status run(struct web_chair *c, const struct order *order, struct fault *fault)
 {
-	struct here *h = c->h;
+	struct meeting *h = c->h;
 	const enum moment now = c->listener < 0 ? DRAFT : h->begun_min == 0 ? READY :
 	                        h->is_open ? VOTING : BETWEEN;
 
@@ -446,7 +447,7 @@ static enum status run(struct web_chair *c, const struct order *order, struct fa
 	if ((order->moments & now) == 0)
 		return now == VOTING && order->run != open_vote && (order->moments & BETWEEN) != 0 ?
 		       refuse(talk_word("Close or stop the open vote first.")) : refuse_outdated();
-	if (here_record_is_full(h) && order->run != finish && order->run != end_vote)
+	if (meeting_record_is_full(h) && order->run != finish && order->run != end_vote)
 		return refuse(talk_word("The record of this meeting is full. Finish it, and start another "
 		                        "meeting."));
 	return order->run(c, fault);
@@ -471,13 +472,13 @@ enum status web_orders_run(struct web_chair *c, struct envelope *response, json_
 	enum status st;
 
 	if (!c->h->is_open)
-		here_reset_roll(c->h);
+		meeting_reset_roll(c->h);
 	web_chair_begin(c, order);
-	before = here_snapshot(c->h);
+	before = meeting_snapshot(c->h);
 	st = found == NULL ? ST_FORMAT : run(c, found, &fault);
 	if (!c->h->is_open)
-		here_reset_roll(c->h);
-	after = here_text(c->h);
+		meeting_reset_roll(c->h);
+	after = meeting_state_text(c->h);
 	is_same = before != NULL && after != NULL && strcmp(before, after) == 0;
 	if (st == ST_OK && c->has_warned && is_same && c->h->ended_min == 0)
 		st = ST_AGAIN;

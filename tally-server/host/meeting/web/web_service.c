@@ -78,13 +78,13 @@ static enum status make_folders(const struct dir *home, struct fault *fault)
 
 	for (size_t i = 0; i < sizeof(SERVED) / sizeof(SERVED[0]) && st == ST_OK; i++)
 		st = dir_make(home, fault, SERVED[i], FILE_PUBLIC);
-	return st == ST_OK ? dir_make(home, fault, HERE_KEYS, FILE_PRIVATE) : st;
+	return st == ST_OK ? dir_make(home, fault, MEETING_KEYS, FILE_PRIVATE) : st;
 }
 
 /* Unlocks the automatic trustees' keys, whose passphrase is stored in the same folder. */
-static enum status unlock_keys(struct here *h, struct fault *fault)
+static enum status unlock_keys(struct meeting *h, struct fault *fault)
 {
-	static const char NAME[] = HERE_KEYS "/" LAYOUT_PASSPHRASE;
+	static const char NAME[] = MEETING_KEYS "/" LAYOUT_PASSPHRASE;
 	const struct dir *home = &h->dir.home;
 	enum status st;
 
@@ -97,12 +97,12 @@ static enum status unlock_keys(struct here *h, struct fault *fault)
 		passphrase_make_key(h->key);
 		st = dir_write(home, fault, NAME, h->key->text, h->key->len, FILE_PRIVATE);
 	}
-	for (unsigned int i = 1; i < HERE_TRUSTEES; i++)
+	for (unsigned int i = 1; i < MEETING_TRUSTEES; i++)
 		h->key[i] = h->key[0];
 	return st;
 }
 
-static enum status prepare(struct here *h, struct fault *fault)
+static enum status prepare(struct meeting *h, struct fault *fault)
 {
 	enum status st = make_folders(&h->dir.home, fault);
 
@@ -111,11 +111,11 @@ static enum status prepare(struct here *h, struct fault *fault)
 	    (st = unlock_keys(h, fault)) != ST_OK || h->is_open)
 		return st;
 	if ((!dir_has(&h->dir.gateway, "gateway.ini") &&
-	     (st = here_serve_placeholder(h, fault)) != ST_OK) ||
-	    (st = here_make_cards(h, fault)) != ST_OK)
+	     (st = meeting_serve_placeholder(h, fault)) != ST_OK) ||
+	    (st = meeting_make_cards(h, fault)) != ST_OK)
 		return st;
-	here_post_outcomes(h, NULL);
-	return here_tell_members(h, fault);
+	meeting_project_outcomes(h, NULL);
+	return meeting_tell_members(h, fault);
 }
 
 /* --- the open vote --------------------------------------------------------------------------- */
@@ -126,13 +126,13 @@ static void follow_vote(struct web_chair *c)
 	struct fault ignored;   /* the next tick tries again */
 	unsigned long count;
 
-	if (!c->h->is_open || here_revive(c->h, &ignored) != ST_OK)
+	if (!c->h->is_open || meeting_restart_stopped_nodes(c->h, &ignored) != ST_OK)
 		return;
-	count = here_ballots(c->h);
+	count = meeting_ballot_count(c->h);
 	if (count > c->ballots)
-		here_post_turnout(c->h, c->ballots = count);
+		meeting_project_turnout(c->h, c->ballots = count);
 	else
-		here_show_phones_the_ballots(c->h, c->ballots);
+		meeting_show_phones_the_ballots(c->h, c->ballots);
 }
 
 static enum status resume_vote(struct web_chair *c, struct fault *fault)
@@ -141,20 +141,21 @@ static enum status resume_vote(struct web_chair *c, struct fault *fault)
 
 	if (!c->h->is_open)
 		return ST_OK;
-	if ((st = here_restart(c->h, fault)) != ST_OK || (st = here_tell_members(c->h, fault)) != ST_OK)
+	if ((st = meeting_start_nodes(c->h, fault)) != ST_OK ||
+	    (st = meeting_tell_members(c->h, fault)) != ST_OK)
 		return st;
-	c->is_closed = here_stage(c->h) != STAGE_OPEN;
-	here_post_turnout(c->h, c->ballots = here_ballots(c->h));
+	c->is_closed = meeting_stage(c->h) != STAGE_OPEN;
+	meeting_project_turnout(c->h, c->ballots = meeting_ballot_count(c->h));
 	return ST_OK;
 }
 
-static void list_missing(struct envelope *response, const struct here *h)
+static void list_missing(struct envelope *response, const struct meeting *h)
 {
-	bool is_missing[HERE_MEMBERS] = { false };
+	bool is_missing[MEETING_MEMBERS] = { false };
 	struct fault fault = { 0 };
 	json_t *members;
 
-	if (h->is_open && here_find_missing(is_missing, h, &fault) != ST_OK) {
+	if (h->is_open && meeting_find_missing(is_missing, h, &fault) != ST_OK) {
 		(void)envelope_refuse(response, 503, "busy",
 		                      talk_word("The meeting is busy. Try again in a moment."), NULL, NULL);
 		return;
@@ -172,7 +173,7 @@ static void list_missing(struct envelope *response, const struct here *h)
 static enum status carry_out(struct web_chair *c, json_t *order, struct fault *fault)
 {
 	struct envelope response = { 0 };
-	struct here *h = c->h;
+	struct meeting *h = c->h;
 	enum status st = ST_OK;
 
 	if (strcmp(json_text(order, "order"), WEB_MISSING) == 0)
@@ -186,7 +187,7 @@ static enum status carry_out(struct web_chair *c, json_t *order, struct fault *f
 	}
 	st = st == ST_OK || st == ST_AGAIN ? ST_OK : web_folder_load(h, fault);
 	if (st == ST_OK && h->is_open && !c->is_closed)
-		here_post_turnout(h, c->ballots);
+		meeting_project_turnout(h, c->ballots);
 	if (st == ST_OK)
 		web_chair_reply(c, &response);
 	envelope_free(&response);
@@ -200,7 +201,7 @@ static json_t *find_unfinished(const struct web_chair *c)
 	json_t *order = web_chair_interrupted(c);
 
 	if (order != NULL && (!c->is_closed || strcmp(json_text(order, "order"), "stop") != 0 ||
-	                      here_may_cancel(c->h, here_stage(c->h))))
+	                      meeting_may_cancel(c->h, meeting_stage(c->h))))
 		return order;
 	json_decref(order);
 	return !c->h->is_open || !c->is_closed ? NULL :
@@ -216,15 +217,15 @@ static bool is_abandoned(const struct web_chair *c)
  * may need the chair or the trustees. If finishing fails, it is tried again after a day. */
 static json_t *give_up(struct web_chair *c)
 {
-	struct here *h = c->h;
+	struct meeting *h = c->h;
 
 	conductor_stop(h->conductor);
-	here_note(h, "The chair did nothing for %d days, so the server finished the meeting.",
-	          WEB_IDLE_DAYS);
+	meeting_note(h, "The chair did nothing for %d days, so the server finished the meeting.",
+	             WEB_IDLE_DAYS);
 	if (h->is_open)
-		here_note(h, "Secret ballot %u was not completed, and has no result.", h->round);
-	for (struct here_question *q = h->question; q < h->question + h->questions; q++)
-		q->state = q->state == HERE_OPEN ? HERE_READY : q->state;
+		meeting_note(h, "Secret ballot %u was not completed, and has no result.", h->round);
+	for (struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		q->state = q->state == MEETING_OPEN ? MEETING_READY : q->state;
 	h->is_open = false;
 	c->finishes_s = clock_unix_s() + WEB_DAY_S;
 	(void)alarm(WEB_DAY_S);
@@ -281,10 +282,10 @@ static enum status conclude(const struct dir *home, struct fault *fault)
 	const json_int_t deletes = json_integer_value(json_object_get(view, "deletes"));
 	enum status st = ST_OK;
 
-	if (!dir_has(home, HERE_RESULTS) || view == NULL) {
+	if (!dir_has(home, MEETING_RESULTS) || view == NULL) {
 		st = fault_set(fault, ST_NOT_FOUND, "the folder %s cannot be read", home->path);
 	} else if (strcmp(json_text(view, "phase"), "final") != 0) {
-		dir_empty(home, HERE_KEYS);
+		dir_empty(home, MEETING_KEYS);
 		(void)json_object_del(meeting, "busy");
 		(void)json_object_del(meeting, "undo");
 		(void)json_object_set_new(meeting, "messages", json_array());
@@ -299,7 +300,7 @@ static enum status conclude(const struct dir *home, struct fault *fault)
 	return st;
 }
 
-static enum status hold(struct here *h, const struct dir *home, struct fault *fault)
+static enum status hold(struct meeting *h, const struct dir *home, struct fault *fault)
 {
 	json_t *draft = json_read(home, WEB_DRAFT);
 	struct web_chair c;
@@ -308,7 +309,7 @@ static enum status hold(struct here *h, const struct dir *home, struct fault *fa
 
 	web_folder_speak(draft);
 	json_decref(draft);
-	if ((st = here_claim(h)) != ST_OK)
+	if ((st = meeting_lock(h)) != ST_OK)
 		return dir_refuse(home, fault, st, "lock");
 	if ((st = web_folder_load(h, fault)) == ST_OK &&
 	    (st = listen_for_orders(&listener, home, fault)) == ST_OK) {
@@ -317,17 +318,17 @@ static enum status hold(struct here *h, const struct dir *home, struct fault *fa
 		web_chair_free(&c);
 		(void)close(listener);
 	}
-	return st == ST_NOT_FOUND && !dir_has(home, HERE_STATE) ? conclude(home, fault) : st;
+	return st == ST_NOT_FOUND && !dir_has(home, MEETING_STATE) ? conclude(home, fault) : st;
 }
 
 int run_chair(void)
 {
-	struct passphrase *keys = mem_secret_alloc(HERE_TRUSTEES * sizeof(*keys));
+	struct passphrase *keys = mem_secret_alloc(MEETING_TRUSTEES * sizeof(*keys));
 	struct conductor conductor = { .trustees = 0 };
 	struct hosted hosted = { .storage = NULL };
 	struct fault fault = { 0 };
 	struct dir home, settings;
-	struct here *h = NULL;
+	struct meeting *h = NULL;
 	enum status st;
 
 	(void)signal(SIGPIPE, SIG_IGN);

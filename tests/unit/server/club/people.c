@@ -157,7 +157,7 @@ static const char *const STRAY[] = {
 };
 
 /* "Lea", whose name was called last. */
-static void sitting(char out[static HERE_NAME])
+static void sitting(char out[static MEETING_NAME])
 {
 	const char *end = screen, *from;
 
@@ -166,20 +166,20 @@ static void sitting(char out[static HERE_NAME])
 			end = at;
 	/* LONG_LINE, however it wraps. */
 	if (end - screen > 2 && end[-1] == 'l' && strchr(" \n", end[-2]) != NULL) {
-		(void)snprintf(out, HERE_NAME, "long");
+		(void)snprintf(out, MEETING_NAME, "long");
 		return;
 	}
 	for (from = end; from > screen && strchr("\n.>", from[-1]) == NULL; from--)
 		continue;
 	from += strspn(from, " ");
-	(void)snprintf(out, HERE_NAME, "%.*s", (int)strcspn(from, " ,"), from);
+	(void)snprintf(out, MEETING_NAME, "%.*s", (int)strcspn(from, " ,"), from);
 }
 
 /* Each evening has its own papers, which outlive the program.  They lie beside its folder, which is
  * the newest that goes on. */
 static void paper(char out[static LIMIT_PATH_BYTES])
 {
-	char home[LIMIT_PATH_BYTES], kept[LIMIT_PATH_BYTES], name[HERE_NAME], *title = NULL;
+	char home[LIMIT_PATH_BYTES], kept[LIMIT_PATH_BYTES], name[MEETING_NAME], *title = NULL;
 	struct file_names names;
 	size_t len;
 
@@ -236,7 +236,7 @@ static const char *wise(const char *part)
 	if (strcmp(part, "If somebody objects") == 0)
 		return club.begins ? "agreed" : "";
 	if (strcmp(part, "Who was drawn") == 0)
-		return host_name("%u", club.asked % HERE_OPTIONS + 1);
+		return host_name("%u", club.asked % MEETING_OPTIONS + 1);
 	if (strcmp(part, "Next member") == 0) {
 		if (strstr(screen + seen, "more votes than") != NULL)
 			return strstr(screen + seen, "cards are in use") == NULL ? "cards" : "stop";
@@ -245,7 +245,7 @@ static const char *wise(const char *part)
 			last = at;
 		while (last != NULL && last > screen && last[-1] != '\n')
 			last--;
-		return last != NULL && strtoul(last, NULL, 10) >= HERE_VOTES_MIN ? "end" : "";
+		return last != NULL && strtoul(last, NULL, 10) >= MEETING_VOTES_MIN ? "end" : "";
 	}
 	return strstr(screen + seen, "not voted on yet\n") != NULL ? "vote" : "finish";
 }

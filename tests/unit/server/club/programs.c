@@ -381,10 +381,10 @@ int __wrap_program_show_while(const struct dir *dir, const char *const argv[],
 }
 
 /* The chain knows who has voted. */
-enum status __wrap_here_swap(const struct here *h, const char *old, const char *code,
-                             struct fault *fault);
-enum status __wrap_here_swap(const struct here *h, const char *old, const char *code,
-                             struct fault *fault)
+enum status __wrap_meeting_swap_card(const struct meeting *h, const char *old, const char *code,
+                                     struct fault *fault);
+enum status __wrap_meeting_swap_card(const struct meeting *h, const char *old, const char *code,
+                                     struct fault *fault)
 {
 	const enum club_phase phase = chain(&h->dir.work).phase;
 
@@ -396,8 +396,8 @@ enum status __wrap_here_swap(const struct here *h, const char *old, const char *
 }
 
 /* They are on, and in the network. */
-enum status __wrap_here_await_laptops(const struct here *h, struct fault *fault);
-enum status __wrap_here_await_laptops(const struct here *h, struct fault *fault)
+enum status __wrap_meeting_await_laptops(const struct meeting *h, struct fault *fault);
+enum status __wrap_meeting_await_laptops(const struct meeting *h, struct fault *fault)
 {
 	(void)h, (void)fault;
 	club_moment("laptops");

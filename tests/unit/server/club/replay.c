@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-static struct here meeting;
-static enum { EMPTY, HELD, ACCEPTED } seat[HERE_QUESTIONS][HERE_OPTIONS];
+static struct meeting meeting;
+static enum { EMPTY, HELD, ACCEPTED } seat[MEETING_QUESTIONS][MEETING_OPTIONS];
 
 static void require(bool is_true, const char *what, const char *minutes)
 {
@@ -54,15 +54,15 @@ static void require_row(const char *section, const char *label, uint64_t value)
 /* What the events have said so far of one vote, and its section of the minutes. */
 static struct {
 	char *section;
-	uint64_t ballots, sum, votes[HERE_OPTIONS];
+	uint64_t ballots, sum, votes[MEETING_OPTIONS];
 	unsigned int excluded;
 } vote;
 
 /* Those in force now, and those that ended since the polls last opened. */
 static struct proxy {
-	const struct here_event *given;
+	const struct meeting_event *given;
 	bool has_ended;
-} proxy[HERE_EVENTS];
+} proxy[MEETING_EVENTS];
 static unsigned int proxies, items;
 
 static void forget_ended_proxies(void)
@@ -72,7 +72,7 @@ static void forget_ended_proxies(void)
 			proxy[i - 1] = proxy[--proxies];
 }
 
-static void change_proxy(const struct here_event *e)
+static void change_proxy(const struct meeting_event *e)
 {
 	for (unsigned int i = 0; i < proxies; i++)
 		proxy[i].has_ended = proxy[i].has_ended || proxy[i].given->n[0] == e->n[0];
@@ -81,11 +81,12 @@ static void change_proxy(const struct here_event *e)
 }
 
 /* Returns where the next vote's section is to be looked for. */
-static const char *begin_vote(const struct here *h, const struct here_event *e, const char *from)
+static const char *begin_vote(const struct meeting *h, const struct meeting_event *e,
+                              const char *from)
 {
 	const char *at = strstr(from,
 	                        host_name("\n\n%u. %.20s", ++items, h->question[e->question - 1].text));
-	char sentence[2 * HERE_TEXT];
+	char sentence[2 * MEETING_TEXT];
 
 	require(at != NULL, "a vote is missing from the minutes", from);
 	at = at == NULL ? from : at + 2;
@@ -106,7 +107,7 @@ static const char *begin_vote(const struct here *h, const struct here_event *e, 
 	return at;
 }
 
-static void check_attendance(const struct here *h, const struct here_event *e)
+static void check_attendance(const struct meeting *h, const struct meeting_event *e)
 {
 	const unsigned int quorum = h->question[e->question - 1].quorum;
 
@@ -125,7 +126,7 @@ static void check_attendance(const struct here *h, const struct here_event *e)
 }
 
 /* Whoever the vote seated had a quorum, the majority, and fewer rivals ahead than seats. */
-static void check_winner(const struct here_question *q, uint64_t name)
+static void check_winner(const struct meeting_question *q, uint64_t name)
 {
 	unsigned int ahead = 0;
 
@@ -137,15 +138,15 @@ static void check_winner(const struct here_question *q, uint64_t name)
 	        "the figures do not elect this person", vote.section);
 }
 
-static void replay(const struct here *h, const char *minutes)
+static void replay(const struct meeting *h, const char *minutes)
 {
 	const char *at = minutes;
 
 	memset(seat, 0, sizeof(seat));
 	proxies = items = 0;
-	for (const struct here_event *e = h->event; e < h->event + h->events; e++) {
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++) {
 		const unsigned int number = e->question == 0 ? 0 : e->question - 1;
-		const struct here_question *q = &h->question[number];
+		const struct meeting_question *q = &h->question[number];
 
 		if (e->kind == EVENT_OPENED) {
 			forget_ended_proxies();
@@ -178,17 +179,17 @@ static void replay(const struct here *h, const char *minutes)
 }
 
 /* Returns how many hold a seat of this office. */
-static unsigned int check_office(const struct here *h, unsigned int office, const char *list)
+static unsigned int check_office(const struct meeting *h, unsigned int office, const char *list)
 {
-	const char *name[HERE_QUESTIONS * HERE_OPTIONS];
+	const char *name[MEETING_QUESTIONS * MEETING_OPTIONS];
 	unsigned int count = 0, waiting = 0;
 
 	for (unsigned int k = office; k < h->questions; k++) {
-		const struct here_question *q = &h->question[k];
+		const struct meeting_question *q = &h->question[k];
 
 		if (k != office && q->office != office + 1)
 			continue;
-		waiting += q->state == HERE_READY || q->state == HERE_OPEN ? q->seats : 0;
+		waiting += q->state == MEETING_READY || q->state == MEETING_OPEN ? q->seats : 0;
 		for (unsigned int i = 0; i < q->names; i++) {
 			if (seat[k][i] == EMPTY)
 				continue;
@@ -214,8 +215,9 @@ void club_replay(const char *saved)
 
 	if (text == NULL || f == NULL)
 		club_end(CLUB_LOST);
-	require(strcmp(saved, "over\n") == 0 || here_read(&meeting, text), "it cannot be read", saved);
-	if (!here_minutes_text(f, &meeting, 1) || fclose(f) != 0)
+	require(strcmp(saved, "over\n") == 0 || meeting_parse_state(&meeting, text),
+	        "it cannot be read", saved);
+	if (!meeting_minutes_text(f, &meeting, 1) || fclose(f) != 0)
 		club_end(CLUB_LOST);
 	replay(&meeting, minutes);
 	list = strstr(minutes, "Elected at the end");

@@ -1,6 +1,7 @@
 /*
- * test_here.c: an evening on one laptop, whatever is typed and whenever somebody closes the window
- * or the power fails: no vote is lost, it always comes to an end, and nobody reads a word of ours.
+ * test_meeting_walk.c: an evening on one laptop, whatever is typed and whenever somebody closes the
+ * window or the power fails: no vote is lost, it always comes to an end, and nobody reads a word of
+ * ours.
  *
  * The people and the programs are those of club/.
  */
@@ -82,7 +83,8 @@ static void nobody_read_a_word_of_ours(void)
 	assert_non_null(text);
 	if (wrong != NULL)
 		fail_msg("%s\n… %s", wrong, text + (strlen(text) > LAST ? strlen(text) - LAST : 0));
-	for (char *line = here_piece(&at, '\n'); line != NULL; line = here_piece(&at, '\n')) {
+	for (char *line = meeting_next_field(&at, '\n'); line != NULL;
+	     line = meeting_next_field(&at, '\n')) {
 		if (strncmp(line, "voter-", 6) == 0 || line[0] == '/')
 			continue;                 /* a command to copy, the name of a file */
 		for (size_t i = 0; i < sizeof(OURS) / sizeof(OURS[0]); i++)
@@ -106,7 +108,7 @@ static int look_at(const char *path, const struct stat *info, int kind, struct F
 		counted += c.phase == CLUB_FINAL;
 	}
 	if (kind == FTW_F && (strstr(path, "/cards/") != NULL || strstr(name, "codes") != NULL ||
-	                      strstr(name, "issued") != NULL || strcmp(name, HERE_CARDS) == 0))
+	                      strstr(name, "issued") != NULL || strcmp(name, MEETING_CARDS) == 0))
 		fail_msg("the evening is over, and a code is left: %s", path);
 	at_home += kind == FTW_F && strncmp(name, "vote-", 5) == 0 && strstr(name, ".kalpis") != NULL;
 	return 0;
@@ -241,32 +243,32 @@ static void whatever_is_typed_and_whenever_it_ends_no_vote_is_lost(void **state)
 /* Many come late to a large assembly. */
 static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 {
-	enum { LATE = 2 * HERE_RESERVES + 1 };
-	struct here *h = alloc_zero(1, sizeof(*h));
+	enum { LATE = 2 * MEETING_RESERVES + 1 };
+	struct meeting *h = alloc_zero(1, sizeof(*h));
 	char cards[LIMIT_PATH_BYTES];
 	struct fault fault = { 0 };
 
 	make_place();
 	assert_non_null(h);
 	(void)snprintf(h->from, sizeof(h->from), "%s", club.folder);
-	(void)snprintf(h->evening, sizeof(h->evening), "%s", club.folder);
+	(void)snprintf(h->folder, sizeof(h->folder), "%s", club.folder);
 	(void)snprintf(h->title, sizeof(h->title), "Spring meeting");
-	assert_true(here_add_member(h, "Amy Stone", 1));
-	assert_int_equal(here_make_cards(h, &fault), ST_OK);
+	assert_true(meeting_add_member(h, "Amy Stone", 1));
+	assert_int_equal(meeting_make_cards(h, &fault), ST_OK);
 	club.types = "member Kim Lee";
 	for (unsigned int i = 1; i <= LATE; i++) {
-		assert_int_equal(here_change_cards(h, &fault), ST_OK);
+		assert_int_equal(meeting_change_cards(h, &fault), ST_OK);
 		assert_int_equal(h->members, 1 + i);
 		assert_int_equal(h->reserves, i);
 	}
 	/* Nobody gets a card that is on no paper. */
-	h->reserves = 3 * HERE_RESERVES;
-	assert_int_equal(file_join(cards, sizeof(cards), h->papers, HERE_CARDS), ST_OK);
+	h->reserves = 3 * MEETING_RESERVES;
+	assert_int_equal(file_join(cards, sizeof(cards), h->papers, MEETING_CARDS), ST_OK);
 	assert_int_equal(unlink(cards), 0);
 	assert_int_equal(file_make_folder(cards, FILE_PRIVATE), ST_OK);
-	assert_int_not_equal(here_change_cards(h, &fault), ST_OK);
+	assert_int_not_equal(meeting_change_cards(h, &fault), ST_OK);
 	assert_int_equal(rmdir(cards), 0);
-	assert_int_equal(here_change_cards(h, &fault), ST_OK);
+	assert_int_equal(meeting_change_cards(h, &fault), ST_OK);
 	assert_true(file_is_there(cards));
 	club.types = NULL;
 	free(h);
@@ -275,14 +277,14 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 /* By a list with "1.00" and "2.50". */
 static void a_new_member_has_as_many_shares_as_are_said(void **state)
 {
-	struct here *h = alloc_zero(1, sizeof(*h));
+	struct meeting *h = alloc_zero(1, sizeof(*h));
 	uint32_t shares;
 
 	assert_non_null(h);
-	assert_true(here_add_member(h, "Ann", 100) && here_add_member(h, "Bob", 250));
+	assert_true(meeting_add_member(h, "Ann", 100) && meeting_add_member(h, "Bob", 250));
 	h->decimals = 2;
 	club.types = "12.5";
-	assert_int_equal(here_ask_shares(h, "Kim", &shares), ST_OK);
+	assert_int_equal(meeting_ask_shares(h, "Kim", &shares), ST_OK);
 	assert_int_equal(shares, 1250);
 	club.types = NULL;
 	free(h);
@@ -451,7 +453,7 @@ static void read_projector(void)
 {
 	glob_t found;
 
-	assert_int_equal(glob(scratch_path("Spring*/" HERE_PROJECTOR), 0, NULL, &found), 0);
+	assert_int_equal(glob(scratch_path("Spring*/" MEETING_PROJECTOR), 0, NULL, &found), 0);
 	shown[0] = '\0';
 	append(read_all(found.gl_pathv[0] + strlen(club.folder) + 1));
 	globfree(&found);
@@ -661,7 +663,7 @@ static void at_most_twelve_prompts_come_before_the_first_vote(void **state)
 static void an_evening_of_an_earlier_release_goes_on(void **state)
 {
 	static const char NOTE[] = "Who shall chair?\nLea Winter\nPaul Novak\nAmy Stone\n";
-	struct here *h = alloc_zero(1, sizeof(*h));
+	struct meeting *h = alloc_zero(1, sizeof(*h));
 	char folder[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
 
 	make_place();
@@ -669,10 +671,10 @@ static void an_evening_of_an_earlier_release_goes_on(void **state)
 	assert_int_equal(file_make_folder(host_opt.home, FILE_PRIVATE), ST_OK);
 	assert_int_equal(file_join(folder, sizeof(folder), host_opt.home, "evening-1"), ST_OK);
 	assert_int_equal(file_make_folder(folder, FILE_PRIVATE), ST_OK);
-	assert_false(here_find(h, host_opt.home));
+	assert_false(meeting_find(h, host_opt.home));
 	assert_int_equal(file_join(path, sizeof(path), folder, "not-over"), ST_OK);
 	assert_int_equal(file_write(path, NOTE, strlen(NOTE), FILE_NEW, FILE_PRIVATE), ST_OK);
-	assert_true(here_find(h, host_opt.home));
+	assert_true(meeting_find(h, host_opt.home));
 	assert_true(h->is_single && h->is_open);
 	assert_string_equal(h->question[0].text, "Who shall chair?");
 	assert_string_equal(h->trustee[2], "Amy Stone");
@@ -716,7 +718,7 @@ int main(void)
 	int failed;
 
 	cheap_seal();
-	chair_use(&HERE_TERMINAL);
+	chair_use(&MEETING_TERMINAL);
 	host_opt.plain = true;
 	failed = crypto_init() != ST_OK ? 1 : cmocka_run_group_tests(tests, NULL, NULL);
 	scratch_remove();
