@@ -9,6 +9,7 @@
 
 #include "common/base/fault.h"
 #include "common/base/file.h"
+#include "tally-server/host/format.h"
 
 #include <stdio.h>
 

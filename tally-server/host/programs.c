@@ -1,27 +1,11 @@
 /*
- * programs.c: checks that the Kalpis programs are installed, and formats short strings.
+ * programs.c: checks that the Kalpis programs are installed.
  */
 #include "tally-server/host/programs.h"
 
 #include "common/base/sibling.h"
 
-#include <stdarg.h>
 #include <unistd.h>
-
-enum { NAMES = 16 };
-
-const char *host_name(const char *format, ...)
-{
-	static char name[NAMES][64];
-	static unsigned int next;
-	char *out = name[next++ % NAMES];
-	va_list args;
-
-	va_start(args, format);
-	(void)vsnprintf(out, sizeof(name[0]), format, args);
-	va_end(args);
-	return out;
-}
 
 enum status host_is_whole(struct fault *fault)
 {

@@ -73,18 +73,18 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 		add_missing(f, index, "options", FAULT_TEXT("add the names to choose from"));
 	json_array_foreach(options, i, item) {
 		if (names_is_blank(json_text(item, "name")))
-			add_missing(f, index, host_name("options/%zu/name", i),
+			add_missing(f, index, FORMAT("options/%zu/name", i),
 			            FAULT_TEXT("write a name, or remove this line"));
 		if (!api_is(item, "group", "") && group_of(q, item) == json_array_size(groups))
-			add_missing(f, index, host_name("options/%zu/group", i),
+			add_missing(f, index, FORMAT("options/%zu/group", i),
 			            FAULT_TEXT("choose one of this question's categories"));
 	}
 	json_array_foreach(groups, i, item)
 		if (names_is_blank(json_text(item, "name")))
-			add_missing(f, index, host_name("groups/%zu/name", i),
+			add_missing(f, index, FORMAT("groups/%zu/name", i),
 			            FAULT_TEXT("write a name, or remove this line"));
 		else if (api_number(item, "min") == 0 && !json_is_integer(json_object_get(item, "max")))
-			add_missing(f, index, host_name("groups/%zu/max", i),
+			add_missing(f, index, FORMAT("groups/%zu/max", i),
 			            FAULT_TEXT("give the fewest or the most seats for this category"));
 	if (json_object_get(q, "seats") != NULL && api_number(q, "seats") == 0)
 		add_missing(f, index, "seats", FAULT_TEXT("say how many are elected"));
@@ -232,7 +232,7 @@ static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
 	fault_next(&fault, "It will be ignored, unless you choose another counting method.");
 	for (size_t i = 0; i < sizeof(rules) / sizeof(rules[0]); i++)
 		if (rules[i].is_set)
-			api_add_problem(a, "ignored", host_name("/questions/%zu/%s", index, rules[i].key),
+			api_add_problem(a, "ignored", FORMAT("/questions/%zu/%s", index, rules[i].key),
 			                false, &fault);
 	if (api_number(a->draft, "quorum") == 0)
 		return;

@@ -172,7 +172,7 @@ static void answer_members(struct api *a)
 	const struct dir *work = &a->o->dir.work;
 
 	if (dir_has(work, "listed"))
-		try_answer(a, ANSWER_MINIMUM, "/minimum", minimum == 0 ? "" : host_name("%u", minimum),
+		try_answer(a, ANSWER_MINIMUM, "/minimum", minimum == 0 ? "" : FORMAT("%u", minimum),
 		           NULL, FAULT_TEXT("Change the fewest votes for which a result is published."));
 	else if (dir_has(work, API_FINDINGS))
 		add_problem(a, "undecided", "/members",
@@ -228,7 +228,7 @@ static void warn_of_ballot(struct api *a, const struct manifest *m)
 		(void)fault_set(&fault, ST_FORMAT, "%s is a candidate and should not also hold the key",
 		                name);
 		if (is_candidate)
-			api_add_problem(a, "candidate", host_name("/key/people/%u/name", i), false, &fault);
+			api_add_problem(a, "candidate", FORMAT("/key/people/%u/name", i), false, &fault);
 	}
 	(void)fault_set(&fault, ST_FORMAT, "the quorum is larger than the number of members");
 	fault_next(&fault, "Give the quorum as a number of members, not as a percentage.");

@@ -259,7 +259,7 @@ static json_t *rows_of(const json_t *doubt)
 	size_t i;
 
 	json_array_foreach(json_object_get(doubt, "rows"), i, id)
-		api_put(set, host_name("%lld", json_integer_value(id)), json_true());
+		api_put(set, FORMAT("%lld", json_integer_value(id)), json_true());
 	return set;
 }
 

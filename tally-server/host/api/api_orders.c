@@ -85,7 +85,7 @@ static enum status find_member(size_t *index, struct api *a, const struct reissu
 
 	*index = number - 1;
 	return number >= 1 && number <= r->delivery.members.count ? ST_OK :
-	       api_blame(a, host_name("/%s", key),
+	       api_blame(a, FORMAT("/%s", key),
 	                 fault_set(fault, ST_NOT_FOUND, "there is no such member"));
 }
 
@@ -336,7 +336,7 @@ enum status api_orders_give(struct api *a, struct fault *fault)
 		return fault_set(fault, ST_PHASE, "the election is already over");
 	for (size_t i = 0; i < 2 && order->needs[i] != NULL; i++)
 		if (json_object_get(a->body, order->needs[i]) == NULL)
-			return api_blame(a, host_name("/%s", order->needs[i]),
+			return api_blame(a, FORMAT("/%s", order->needs[i]),
 			                 fault_set(fault, ST_FORMAT, "the key \"%s\" is missing",
 			                           order->needs[i]));
 	return order->give != NULL ? order->give(a, fault) : with_members(a, order->give_member, fault);

@@ -367,7 +367,7 @@ static json_t *member_of(const struct api *a, const struct delivery *d, size_t i
 	struct queue_failure failure = { .tries = 0 };
 
 	if (d->state[i] == DELIVERY_REFUSED)
-		queue_failure_get(&failure, &a->o->dir, host_name("code-%zu", i + 1));
+		queue_failure_get(&failure, &a->o->dir, FORMAT("code-%zu", i + 1));
 	return json_pack("{so so so so ss so* so*}", "member", api_integer(i + 1), "name",
 	                 api_string(who->name), "address", api_string(who->address), "label",
 	                 api_string(who->label), "delivery", delivery_state_name(d->state[i]), "reason",

@@ -80,7 +80,7 @@ static json_t *own_late_list(const struct online *o)
 {
 	size_t len = 0;
 	uint8_t *bytes = online_phase(o) != ONLINE_CLOSED ? NULL :
-	                 uploads_read(&len, &o->dir, host_name("closing-%u.proposal", o->own + 1));
+	                 uploads_read(&len, &o->dir, FORMAT("closing-%u.proposal", o->own + 1));
 	json_t *value = peer_encode(bytes, len);
 
 	free(bytes);

@@ -126,7 +126,7 @@ static enum status restore(struct online *o, struct fault *fault)
 	               o->own != 0 ? o->answer[ANSWER_ADDRESS] :
 	               words_in(o->language, "Repeat the commands that you gave after that time."));
 	if ((st = restore_node(o, fault)) == ST_OK &&
-	    (st = queue_notice(&o->dir, host_name("own-restored-%llu", made),
+	    (st = queue_notice(&o->dir, FORMAT("own-restored-%llu", made),
 	                       o->answer[ANSWER_ORGANISER], text, fault)) == ST_OK)
 		(void)dir_remove(work, "restored");
 	return st;
@@ -280,7 +280,7 @@ static enum status follow_home(const struct online *o, struct fault *fault)
 		return ST_OK;
 	(void)snprintf(text, sizeof(text), words_in(o->language, "This server could not withdraw from "
 	               "the election at %s, because voting has opened."), o->offer.servers[0].origin);
-	return outbox_tell_operator(o, host_name("refused-%llu", (unsigned long long)clock_unix_min()),
+	return outbox_tell_operator(o, FORMAT("refused-%llu", (unsigned long long)clock_unix_min()),
 	                            text, fault);
 }
 
@@ -347,8 +347,10 @@ static enum status watch_size(const struct online *o, struct fault *fault)
 	               "grown to %llu MB, which is more than its size explains. Please watch this "
 	               "server's free disk space, and ask that server's operator."),
 	               o->offer.servers[0].origin, (unsigned long long)archive.st_size >> 20);
-	return outbox_tell_operator(o, host_name("problem-size-%llu", (unsigned long long)
-	                                         ((uint64_t)archive.st_size / budget)), text, fault);
+	return outbox_tell_operator(o,
+	                            FORMAT("problem-size-%llu",
+	                                   (unsigned long long)((uint64_t)archive.st_size / budget)),
+	                            text, fault);
 }
 
 enum status step_partners(struct online *o, struct fault *fault)

@@ -48,12 +48,12 @@ static enum status make_folder(char out[static LIMIT_PATH_BYTES], const char *in
 	return st;
 }
 
-static const char *today(void)
+static const char *today(char out[static FORMAT_BYTES])
 {
 	char now[CLOCK_TEXT_BYTES];
 
 	clock_format_here(now, clock_unix_min());
-	return host_name("%.*s", DAY, now);
+	return format_into(out, "%.*s", DAY, now);
 }
 
 /* Creates h->papers, unless it still exists. */
@@ -64,7 +64,7 @@ static enum status find_folder(struct meeting *h, struct fault *fault)
 
 	if (h->papers[0] != '\0' && file_is_folder(h->papers))
 		return ST_OK;
-	(void)snprintf(title, sizeof(title), "%s %s", h->title, today());
+	(void)snprintf(title, sizeof(title), "%s %s", h->title, today(FORMAT_BUFFER));
 	if (make_folder(h->papers, h->from, title) != ST_OK &&   /* h->from may be read-only */
 	    (st = make_folder(h->papers, h->folder, title)) != ST_OK)
 		return fault_set(fault, st, "the folder %s cannot be made", h->papers);
@@ -160,15 +160,16 @@ static void copy_to_start_folder(const struct meeting *h, const struct dir *work
 	enum status st = ST_EXISTS;
 
 	for (unsigned int i = 1; i <= MEETING_ROUNDS && st == ST_EXISTS; i++)
-		st = copy_archive(h->from, i == 1 ? "election.kalpis" : host_name("election-%u.kalpis", i),
+		st = copy_archive(h->from, i == 1 ? "election.kalpis" : FORMAT("election-%u.kalpis", i),
 		                  work);
 }
 
 /* Returns the folder of a round's result page, relative to the take-home folder. The server does
  * not serve nested folders, so on a server it is a sibling of the take-home folder. */
-static const char *page_folder(const struct meeting *h, unsigned int round)
+static const char *page_folder(char out[static FORMAT_BYTES], const struct meeting *h,
+                               unsigned int round)
 {
-	return host_name(h->is_hosted ? "../result-%u" : "vote-%u", round);
+	return format_into(out, h->is_hosted ? "../result-%u" : "vote-%u", round);
 }
 
 /* Copies one round's archive, and makes its page and result sheet.  The archive has everything, so
@@ -184,25 +185,26 @@ static enum status publish(const struct meeting *h, const char *folder, unsigned
 	if ((st = layout_fingerprint(print, &dir.work, fault)) != ST_OK)
 		return st;
 	hex_encode(text, print, 32);
-	if (file_join(page, sizeof(page), folder, page_folder(h, round)) == ST_OK)
+	if (file_join(page, sizeof(page), folder, page_folder(FORMAT_BUFFER, h, round)) == ST_OK)
 		(void)program_show(&dir.work, "/dev/null",
 		                   ARGV("voter-observer", "publish", "--meeting", "--fingerprint", text,
 		                        LAYOUT_ARCHIVE, page));
-	if (file_join(sheet, sizeof(sheet), folder, host_name("vote-%u.pdf", round)) != ST_OK ||
+	if (file_join(sheet, sizeof(sheet), folder, FORMAT("vote-%u.pdf", round)) != ST_OK ||
 	    program_show(&dir.work, "/dev/null",
 	                 ARGV("voter-observer", "sheet", "--meeting", "--fingerprint", text, "--out",
 	                      sheet, LAYOUT_ARCHIVE)) != 0)
 		chair_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
 	if (!h->is_rehearsal && !h->is_hosted)
 		copy_to_start_folder(h, &dir.work);
-	st = copy_archive(folder, host_name("vote-%u.kalpis", round), &dir.work);
+	st = copy_archive(folder, FORMAT("vote-%u.kalpis", round), &dir.work);
 	return st == ST_OK ? ST_OK : dir_refuse(&dir.home, fault, st, folder);
 }
 
-static const char *minutes_name(unsigned int number, const char *extension)
+static const char *minutes_name(char out[static FORMAT_BYTES], unsigned int number,
+                                const char *extension)
 {
-	return number == 1 ? host_name("minutes.%s", extension) :
-	       host_name("minutes-%u.%s", number, extension);
+	return number == 1 ? format_into(out, "minutes.%s", extension) :
+	       format_into(out, "minutes-%u.%s", number, extension);
 }
 
 /* The minutes name members, so they stay outside the take-home folder.  Earlier minutes may have
@@ -223,13 +225,15 @@ static enum status write_minutes(struct meeting *h, struct fault *fault)
 		st = fclose(f) == 0 && is_whole ? ST_EXISTS : ST_NO_MEMORY;
 	}
 	while (st == ST_EXISTS && number < MEETING_ROUNDS)
-		if ((st = file_join(path, sizeof(path), h->papers, minutes_name(++number, "txt"))) == ST_OK)
+		if ((st = file_join(path, sizeof(path), h->papers,
+		                    minutes_name(FORMAT_BUFFER, ++number, "txt"))) == ST_OK)
 			st = file_write(path, text, len, FILE_NEW, FILE_PRIVATE);
 	free(text);
 	if (st != ST_OK)
 		return fault_set(fault, st, "the folder %s cannot be written", h->papers);
 	if (meeting_minutes_pdf(&pdf, &len, h, now_min, fault) != ST_OK ||
-	    meeting_write_document(h, path, minutes_name(number, "pdf"), pdf, len, fault) != ST_OK)
+	    meeting_write_document(h, path, minutes_name(FORMAT_BUFFER, number, "pdf"), pdf, len,
+	                           fault) != ST_OK)
 		chair_report(fault);
 	free(pdf);
 	return ST_OK;
@@ -245,8 +249,9 @@ static void put_links(FILE *f, const struct meeting *h, const char *folder, unsi
 
 	(void)fputs("<ul>", f);
 	for (size_t i = 0; i < sizeof(LINKS) / sizeof(LINKS[0]); i++) {
-		const char *name = i == 0 ? host_name("%s%s", page_folder(h, round), LINKS[i].ending) :
-		                   host_name("vote-%u%s", round, LINKS[i].ending);
+		const char *name = i == 0 ? FORMAT("%s%s", page_folder(FORMAT_BUFFER, h, round),
+		                                   LINKS[i].ending) :
+		                            FORMAT("vote-%u%s", round, LINKS[i].ending);
 
 		if (file_join(path, sizeof(path), folder, name) != ST_OK || !file_is_there(path))
 			continue;
@@ -277,7 +282,7 @@ static enum status write_front_page(const struct meeting *h, const char *folder)
 	              words_spoken_here());
 	meeting_put_html(f, "title", h->title);
 	meeting_put_html(f, "h1", h->title);
-	meeting_put_html(f, "p", today());
+	meeting_put_html(f, "p", today(FORMAT_BUFFER));
 	meeting_put_html(
 		f, "p",
 		talk_word("These are the results of the meeting. You can check each "
@@ -313,9 +318,13 @@ static enum status write_take_home(const struct meeting *h, const char *folder,
 	static char text[MEETING_QUESTIONS][MEETING_TEXT],
 		answer[MEETING_QUESTIONS][MEETING_OUTCOME_BYTES];
 	char title[MEETING_NAME];
-	struct print_evening e = { .title = printable(title, sizeof(title), h->title), .day = today(),
-	                           .tag = words_spoken_here(), .said = said, .print = print,
-	                           .round = round, .prints_len = count };
+	struct print_evening e = { .title = printable(title, sizeof(title), h->title),
+		                       .day = today(FORMAT_BUFFER),
+		                       .tag = words_spoken_here(),
+		                       .said = said,
+		                       .print = print,
+		                       .round = round,
+		                       .prints_len = count };
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *bytes = NULL;
 	size_t len;
@@ -376,7 +385,7 @@ static enum status clear_results(char folder[static LIMIT_PATH_BYTES], const str
 	const struct dir papers = dir_child(&h->dir.home, h->papers);
 
 	memcpy(folder, dir_path(&h->dir.home, MEETING_RESULTS).text, LIMIT_PATH_BYTES);
-	(void)dir_remove(&papers, minutes_name(1, "txt"));
+	(void)dir_remove(&papers, minutes_name(FORMAT_BUFFER, 1, "txt"));
 	dir_empty(&h->dir.home, "results");
 	return dir_make(&h->dir.home, fault, MEETING_RESULTS, FILE_PUBLIC);
 }

@@ -59,7 +59,7 @@ static enum status make_key(const struct meeting *h, const struct dir *folder, u
 		return st;
 	return officials_admit(h->conductor, (uint16_t)number,
 	                       dir_path(folder, "machine/kiosk.pub").text,
-	                       host_name("%s %u", talk_word("Laptop"), number + 1), tx, fault);
+	                       FORMAT("%s %u", talk_word("Laptop"), number + 1), tx, fault);
 }
 
 enum status meeting_make_laptops(struct meeting *h, struct fault *fault)
@@ -70,8 +70,8 @@ enum status meeting_make_laptops(struct meeting *h, struct fault *fault)
 		struct dir folder;
 
 		st = meeting_folder(h, folder.path,
-		                    host_name("%s %u, %s %u", talk_word("Vote"), h->round,
-		                              talk_word("machine"), i),
+		                    FORMAT("%s %u, %s %u", talk_word("Vote"), h->round,
+		                           talk_word("machine"), i),
 		                    fault);
 		if (st == ST_OK && (st = meeting_configure_kiosk(h, &folder, i, fault)) == ST_OK &&
 		    (st = dir_publish(&folder, fault, LAYOUT_MANIFEST, &h->dir.work, LAYOUT_MANIFEST)) ==

@@ -81,7 +81,7 @@ enum status meeting_read_members(struct meeting *h, struct findings *found, cons
 void meeting_number_members(struct meeting *h, unsigned int count)
 {
 	for (unsigned int i = 1; i <= count; i++)
-		(void)meeting_add_member(h, host_name("%s %u", talk_word("Member"), i), 1);
+		(void)meeting_add_member(h, FORMAT("%s %u", talk_word("Member"), i), 1);
 }
 
 void meeting_remove_member(struct meeting *h, unsigned int card)

@@ -63,15 +63,15 @@ static void put_number(FILE *f, const char *label, uint64_t n, unsigned int deci
 
 /* --- one vote -------------------------------------------------------------------------------- */
 
-/* Formats a time as "19:20", with the date if it is not the day of the minutes. The result is in
- * one of host_name's rotating buffers. */
-static const char *format_time(const struct outline *o, uint64_t minute)
+/* Formats a time as "19:20", with the date if it is not the day of the minutes. */
+static const char *format_time(char out[static FORMAT_BYTES], const struct outline *o,
+                               uint64_t minute)
 {
 	char text[CLOCK_TEXT_BYTES];
 
 	clock_format_here(text, minute);
 	text[DATE_AND_TIME] = '\0';
-	return host_name("%s", strncmp(text, o->day, DATE) == 0 ? text + DATE + 1 : text);
+	return format_into(out, "%s", strncmp(text, o->day, DATE) == 0 ? text + DATE + 1 : text);
 }
 
 static void put_heading(struct outline *o, const struct meeting_question *q)
@@ -103,10 +103,11 @@ static void put_times(const struct outline *o, const struct meeting_event *resul
 	const struct meeting_event *opened = find_opening(o->h, result);
 
 	if (opened != result && opened->minute != 0)
-		put(o->f, TEXT, WORDS("Opened at %s, counted at %s."), format_time(o, opened->minute),
-		    format_time(o, result->minute));
+		put(o->f, TEXT, WORDS("Opened at %s, counted at %s."),
+		    format_time(FORMAT_BUFFER, o, opened->minute),
+		    format_time(FORMAT_BUFFER, o, result->minute));
 	else if (result->minute != 0)
-		put(o->f, TEXT, WORDS("Counted at %s."), format_time(o, result->minute));
+		put(o->f, TEXT, WORDS("Counted at %s."), format_time(FORMAT_BUFFER, o, result->minute));
 }
 
 /* Lists every proxy that was in force at some time between the opening of the vote and its
@@ -274,7 +275,7 @@ static void put_event(struct outline *o, const struct meeting_event *e)
 	if (e->kind == EVENT_RESULT)
 		put_result(o, e);
 	else if (describe(text, o, e))
-		put(o->f, TEXT, "%s%s%s", e->minute == 0 ? "" : format_time(o, e->minute),
+		put(o->f, TEXT, "%s%s%s", e->minute == 0 ? "" : format_time(FORMAT_BUFFER, o, e->minute),
 		    e->minute == 0 ? "" : " – ", text);
 }
 
@@ -426,7 +427,8 @@ static void put_occasion(const struct outline *o)
 		put(o->f, TEXT, WORDS("Chair: %s"), h->chair);
 	if (h->ended_min != 0)
 		put(o->f, TEXT, WORDS("The meeting began at %s, and ended at %s."),
-		    format_time(o, h->begun_min), format_time(o, h->ended_min));
+		    format_time(FORMAT_BUFFER, o, h->begun_min),
+		    format_time(FORMAT_BUFFER, o, h->ended_min));
 	else if (h->is_hosted)
 		put(o->f, STRONG, WORDS("DRAFT: the meeting has not ended yet."));
 }
@@ -446,11 +448,12 @@ static void put_outline(struct outline *o, uint64_t now_min)
 	put(f, TEXT, WORDS("Minutes of the votes, %s"), o->day);
 	put_occasion(o);
 	if (has_start)
-		put(f, TEXT, WORDS("The first vote was at %s."), format_time(o, first->minute));
+		put(f, TEXT, WORDS("The first vote was at %s."),
+		    format_time(FORMAT_BUFFER, o, first->minute));
 	put(f, TEXT, WORDS("These minutes were written on %s."), now);
 	if (meeting_has_server_key(h))
 		put(f, TEXT, WORDS("The server %s held the key, so its operator could have read how "
-		                   "members voted."), meeting_host(h));
+		                   "members voted."), meeting_host(FORMAT_BUFFER, h));
 	else
 		put(f, TEXT, WORDS("The trustees at the end of the meeting were %s, %s and %s."),
 		    h->trustee[0], h->trustee[1], h->trustee[2]);

@@ -115,7 +115,7 @@ static enum status publish(const struct meeting *h, const char *state, struct fa
 	(void)fputs("], \"results\": [", draft.f);
 	put_results(draft.f, h);
 	(void)fputs(h->ended_min != 0 ? "], \"page\": true}\n" : "]}\n", draft.f);
-	return draft_save(&draft, &home, host_name("%s/meeting", folder),
+	return draft_save(&draft, &home, FORMAT("%s/meeting", folder),
 	                  h->is_hosted ? FILE_PUBLIC : FILE_PRIVATE, fault);
 }
 
@@ -253,7 +253,7 @@ static enum status make_folder(struct meeting *h, struct fault *fault)
 
 	meeting_locate(&h->dir, h, 0);
 	for (unsigned int i = 1; i <= MEETING_ROUNDS && st == ST_EXISTS; i++) {
-		layout_meeting(&h->dir, &h->dir.home, host_name("waiting-%u", i));
+		layout_meeting(&h->dir, &h->dir.home, FORMAT("waiting-%u", i));
 		st = file_make_folder(h->dir.work.path, FILE_PRIVATE);
 	}
 	return st == ST_OK ? ST_OK : dir_refuse(&h->dir.work, fault, st, ".");

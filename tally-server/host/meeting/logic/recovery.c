@@ -23,7 +23,7 @@ static void stop_old(const struct dir *work, unsigned int i)
 	ssize_t at;
 
 	while (pid > 1 && clock_mono_ms() - begun < STOP_MS) {
-		at = readlink(host_name("/proc/%ld/cwd", pid), where, sizeof(where) - 1);
+		at = readlink(FORMAT("/proc/%ld/cwd", pid), where, sizeof(where) - 1);
 		where[at > 0 ? at : 0] = '\0';
 		if (strcmp(where, work->path) != 0 || kill((pid_t)pid, SIGTERM) != 0)
 			return;

@@ -191,7 +191,7 @@ static void record_rounds(struct meeting *h, const struct meeting_question *q,
 		for (unsigned int i = 0; votes != NULL && i < q->names && len < MEETING_TEXT; i++)
 			len += (size_t)snprintf(votes + len, MEETING_TEXT - len, "%s ",
 			                        rounds_is_over(r, s + 1, i) ? "-" :
-			                        host_name("%llu", (unsigned long long)rounds_votes(r, s, i)));
+			                        FORMAT("%llu", (unsigned long long)rounds_votes(r, s, i)));
 		meeting_record_detail(h, q, winners + strspn(winners, " "));
 	}
 }
@@ -238,13 +238,13 @@ static enum status record_contest(struct meeting *h, struct meeting_question *q,
 
 /* --- announcing ------------------------------------------------------------------------------- */
 
-/* Formats a number of votes. The text is in one of host_name's rotating buffers, so use it at
- * once. */
-static const char *figure(const struct meeting_figures *w, uint64_t n)
+/* Formats a number of votes. */
+static const char *figure(char out[static FORMAT_BYTES], const struct meeting_figures *w,
+                          uint64_t n)
 {
 	char text[DIGITS_TEXT];
 
-	return host_name("%s", digits_text(text, words_spoken_here(), n, w->decimals));
+	return format_into(out, "%s", digits_text(text, words_spoken_here(), n, w->decimals));
 }
 
 static const char *name_way(const struct meeting_figures *w)
@@ -266,13 +266,15 @@ static void say_motion(char *out, const struct meeting_question *q, const struct
 		len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s", i > 0 ? " " : "");
 		len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
 		                        talk_word("%s: %s yes, %s no, %s blank."),
-		                        c->ways == 1 ? verdict : name_way(w), figure(w, w->votes[0]),
-		                        figure(w, w->votes[1]), figure(w, w->blank));
+		                        c->ways == 1 ? verdict : name_way(w),
+		                        figure(FORMAT_BUFFER, w, w->votes[0]),
+		                        figure(FORMAT_BUFFER, w, w->votes[1]),
+		                        figure(FORMAT_BUFFER, w, w->blank));
 		if (needed > 0)
 			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
 			                        words_count(words_here(), " %s vote was needed.",
 			                                    " %s votes were needed.", needed),
-			                        figure(w, needed));
+			                        figure(FORMAT_BUFFER, w, needed));
 	}
 }
 
@@ -302,7 +304,7 @@ static void say_elected(char *out, const struct meeting_question *q, const struc
 		if (c->outcome.is_elected[i])
 			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s%s (%s%s)",
 			                        len > 0 ? ", " : "", bidi_isolate(q->name[i]).text,
-			                        figure(w, w->votes[i]),
+			                        figure(FORMAT_BUFFER, w, w->votes[i]),
 			                        c->is_drawn[i] ? talk_word(", by lot") : "");
 	len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s%s", len > 0 ? " " : "",
 	                        verdict_words(q, len == 0 ? 0 : c->outcome.elected));
@@ -347,8 +349,8 @@ static void put_bar(FILE *room, const char *name, const struct meeting_figures *
 	const unsigned int permille = w->largest == 0 ? 0 : (unsigned int)(votes * 1000 / w->largest);
 	char text[MEETING_NAME];
 
-	(void)snprintf(text, sizeof(text), "%s%s%s", figure(w, votes), mark[0] != '\0' ? "  " : "",
-	               mark);
+	(void)snprintf(text, sizeof(text), "%s%s%s", figure(FORMAT_BUFFER, w, votes),
+	               mark[0] != '\0' ? "  " : "", mark);
 	if (room != NULL)
 		(void)fprintf(room, "\t%s\t%u %s\n", name, permille, text);
 	else
@@ -413,7 +415,7 @@ static void put_round(FILE *room, const struct meeting_question *q, const struct
 
 	for (unsigned int i = 0; i < q->names; i++)
 		w.largest = rounds_votes(r, stage, i) > w.largest ? rounds_votes(r, stage, i) : w.largest;
-	put_caption(room, host_name(talk_word("Round %u"), stage + 1));
+	put_caption(room, FORMAT(talk_word("Round %u"), stage + 1));
 	for (unsigned int i = 0; i < q->names; i++)
 		if (!rounds_is_over(r, stage + 1, i))
 			put_bar(room, q->name[i], &w, rounds_votes(r, stage, i),

@@ -231,7 +231,7 @@ void meeting_attach_conductor(struct meeting *h)
 		t->passphrase = &h->key[i];
 	}
 	if (meeting_has_server_key(h))
-		use_automatic_trustees(c, meeting_host(h));
+		use_automatic_trustees(c, meeting_host(FORMAT_BUFFER, h));
 	/* Rounds alternate between two port ranges, because the gateway still connects to the previous
 	 * one. */
 	if (h->hosted != NULL)

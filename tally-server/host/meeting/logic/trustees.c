@@ -22,11 +22,11 @@ bool meeting_has_server_key(const struct meeting *h)
 	return h->is_hosted && !h->has_phone_trustees;
 }
 
-const char *meeting_host(const struct meeting *h)
+const char *meeting_host(char out[static FORMAT_BYTES], const struct meeting *h)
 {
 	const char *slashes = strstr(h->origin, "//"), *from = slashes == NULL ? "" : slashes + 2;
 
-	return host_name("%.*s", (int)strcspn(from, ":"), from);
+	return format_into(out, "%.*s", (int)strcspn(from, ":"), from);
 }
 
 const char *meeting_trust_sentence(const struct meeting *h, unsigned int index)
@@ -37,7 +37,7 @@ const char *meeting_trust_sentence(const struct meeting *h, unsigned int index)
 		talk_word("Three trustees keep the keys on their own phones, and two of them are needed to "
 		          "count. Their page comes from the server, so its operator could change the page "
 		          "to get the keys.") :
-		key_holders_server_sentence(server, meeting_host(h), words_spoken_here()),
+		key_holders_server_sentence(server, meeting_host(FORMAT_BUFFER, h), words_spoken_here()),
 		talk_word("The operator also supplies the page on which we vote, and could use it to read "
 		          "or change votes. The operator and the chair could vote with unused cards. We "
 		          "must trust them."),

@@ -9,8 +9,8 @@
 
 /* Do automatic trustees on the server hold the election's decryption key? */
 bool meeting_has_server_key(const struct meeting *h);
-/* Returns the host name from h->origin, in one of host_name's rotating buffers. */
-const char *meeting_host(const struct meeting *h);
+/* Returns the host name from h->origin. */
+const char *meeting_host(char out[static FORMAT_BYTES], const struct meeting *h);
 /* Returns sentence `index` of the statement about trust that the chair reads aloud at a meeting on
  * a server, or NULL after the last one. The first sentence says who holds the key. */
 const char *meeting_trust_sentence(const struct meeting *h, unsigned int index);

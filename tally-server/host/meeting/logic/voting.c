@@ -43,7 +43,7 @@ bool meeting_select(struct meeting *h, const struct meeting_selection *s, bool i
 		if (q->is_chosen && q->state != MEETING_READY &&
 		    !(is_by_hand && meeting_may_correct(h, q))) {
 			chair_say(TALK_PLAIN, "No question with the number \"%s\" is waiting for a vote.",
-			          host_name("%u", i + 1));
+			          FORMAT("%u", i + 1));
 			return false;
 		}
 	}

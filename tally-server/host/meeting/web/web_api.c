@@ -316,7 +316,7 @@ static void get_file(struct call *c)
 			continue;
 		(void)envelope_reply(r, 200, NULL);
 		if (is_in(c->view, "final") || strcmp(name, "minutes.pdf") != 0)
-			st = dir_read(c->home, host_name(WEB_PAPERS "/%s", name), &r->body, &r->len,
+			st = dir_read(c->home, FORMAT(WEB_PAPERS "/%s", name), &r->body, &r->len,
 			              ENVELOPE_BODY_BYTES);
 		else if ((st = web_folder_load(c->h, &fault)) == ST_OK)
 			st = meeting_minutes_pdf(&r->body, &r->len, c->h, clock_unix_min(), &fault);

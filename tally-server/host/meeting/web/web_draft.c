@@ -53,7 +53,7 @@ static void take_text(struct web_draft *d, char out[static MEETING_NAME], const 
 	(void)snprintf(what, sizeof(what), talk_word("Please type ordinary text of at most %zu "
 	                                             "characters."), (size_t)MEETING_NAME - 1);
 	if (!is_valid)
-		add_problem(d, "invalid", host_name("/%s", key), what);
+		add_problem(d, "invalid", FORMAT("/%s", key), what);
 }
 
 static void take_members(struct web_draft *d, struct meeting *h)

@@ -431,7 +431,7 @@ static const struct order *find_order(json_t *order)
 	json_object_foreach(order, key, value)
 		if (found == NULL || strchr(key, ' ') != NULL ||
 		    (strcmp(key, "order") != 0 && (strcmp(key, "confirmed") != 0 || !json_is_boolean(value))
-		     && strstr(found->keys, host_name(" %s ", key)) == NULL))
+		     && strstr(found->keys, FORMAT(" %s ", key)) == NULL))
 			return NULL;
 	return found;
 }

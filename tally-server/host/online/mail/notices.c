@@ -127,7 +127,7 @@ static enum status summon(const struct online *o, unsigned int i, struct fault *
 		(void)dir_remove(&o->dir.work, file);
 		return ST_OK;
 	}
-	if ((st = notices_invite(o, i, host_name("invitation-%u", i + 1), fault)) != ST_OK ||
+	if ((st = notices_invite(o, i, FORMAT("invitation-%u", i + 1), fault)) != ST_OK ||
 	    (st = note_last_dealer(o, i, fault)) != ST_OK || !dir_has(&o->dir.work, file))
 		return st == ST_OK ? dir_mark(&o->dir.work, fault, file) : st;
 	since = dir_number(&o->dir.work, file);
@@ -137,7 +137,7 @@ static enum status summon(const struct online *o, unsigned int i, struct fault *
 	days = (clock_unix_min() - since) / DAY_MIN;
 	describe_turn(text, o, task);
 	if (!objection_find(&objection, &o->dir, i))
-		st = queue_notice(&o->dir, host_name("turn-%u-%llu-%llu", i + 1, since, days), to, text,
+		st = queue_notice(&o->dir, FORMAT("turn-%u-%llu-%llu", i + 1, since, days), to, text,
 		                  fault);
 	if (st != ST_OK || (days < TELL_ORGANISER_DAYS && (dir_has(&o->dir.work, "opened") ||
 	                                                   opens == 0 || clock_unix_min() < opens)))
@@ -145,8 +145,10 @@ static enum status summon(const struct online *o, unsigned int i, struct fault *
 	(void)snprintf(advice, sizeof(advice), advice_on_silence(o), online_threshold(o));
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election is waiting for %s (%s). "
 	               "Please get in touch. %s"), name, to, advice);
-	return outbox_tell_organiser(o, host_name("late-%u-%llu-%llu", i + 1, since,
-	                                          days / TELL_ORGANISER_DAYS), text, fault);
+	return outbox_tell_organiser(o,
+	                             FORMAT("late-%u-%llu-%llu", i + 1, since,
+	                                    days / TELL_ORGANISER_DAYS),
+	                             text, fault);
 }
 
 enum status step_summon(struct online *o, struct fault *fault)
@@ -370,7 +372,7 @@ static enum status tell_trustees(const struct online *o, const char *key, const 
 	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++)
 		if (answer_trustee(o, i, name, to) &&
 		    (!dir_has(&o->dir.work, "opened") || members_find(&m, to) == m.count))
-			st = queue_notice(&o->dir, host_name("%s-%u", key, i + 1), to, text, fault);
+			st = queue_notice(&o->dir, FORMAT("%s-%u", key, i + 1), to, text, fault);
 	members_free(&m);
 	return st;
 }

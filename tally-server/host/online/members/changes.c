@@ -17,7 +17,7 @@ enum { HOUR = 60, DAY = 24 * HOUR, HOSTED_BATCH = 5 };
 
 static bool is_done_early(const struct election_dir *dir, unsigned int number)
 {
-	return dir_has(&dir->work, host_name("changes/done-%u", number));
+	return dir_has(&dir->work, FORMAT("changes/done-%u", number));
 }
 
 enum status changes_read(struct changes *out, const struct election_dir *dir, struct fault *fault)
@@ -25,7 +25,7 @@ enum status changes_read(struct changes *out, const struct election_dir *dir, st
 	const unsigned int first = (unsigned int)dir_number(&dir->work, "changes-done") + 1;
 
 	*out = (struct changes){ .next = first };
-	while (dir_has(&dir->work, host_name("changes/%u", out->next)))
+	while (dir_has(&dir->work, FORMAT("changes/%u", out->next)))
 		out->next++;
 	if ((out->at = alloc_zero(out->next - first + 1, sizeof(*out->at))) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
@@ -35,7 +35,7 @@ enum status changes_read(struct changes *out, const struct election_dir *dir, st
 
 		if (is_done_early(dir, number))
 			continue;
-		(void)dir_get(&dir->work, text, sizeof(text), host_name("changes/%u", number));
+		(void)dir_get(&dir->work, text, sizeof(text), FORMAT("changes/%u", number));
 		c->number = number;
 		c->asked = strtoull(at, &at, 10);
 		c->member = strtoul(at, &at, 10);
@@ -66,7 +66,7 @@ enum status changes_save(struct changes *list, const struct election_dir *dir,
 {
 	if (change->number == 0)
 		change->number = list->next++;
-	return dir_put(&dir->work, fault, host_name("changes/%u", change->number),
+	return dir_put(&dir->work, fault, FORMAT("changes/%u", change->number),
 	               "%llu %zu %d %d %d", (unsigned long long)change->asked, change->member,
 	               change->is_urgent, change->is_removal, change->is_hosted);
 }
@@ -81,10 +81,10 @@ enum status changes_finish(const struct election_dir *dir, unsigned int number, 
 			done++;
 		st = dir_put(&dir->work, fault, "changes-done", "%u", done);
 	} else {
-		st = dir_mark(&dir->work, fault, host_name("changes/done-%u", number));
+		st = dir_mark(&dir->work, fault, FORMAT("changes/done-%u", number));
 	}
 	if (st == ST_OK)
-		dir_empty(&dir->work, host_name("changes/reserve-%u", number));
+		dir_empty(&dir->work, FORMAT("changes/reserve-%u", number));
 	return st;
 }
 
@@ -102,7 +102,7 @@ uint64_t changes_due(const struct change *change, uint64_t closes)
 bool changes_has_card(const struct election_dir *dir, size_t member)
 {
 	return member <= dir_number(&dir->work, "enrolled") ||
-	       dir_has(&dir->work, host_name("changes/card-of-%zu", member));
+	       dir_has(&dir->work, FORMAT("changes/card-of-%zu", member));
 }
 
 uint32_t changes_left(const struct changes *list, const struct election_dir *dir,

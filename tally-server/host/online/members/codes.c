@@ -130,7 +130,7 @@ static enum status name_unsent(const struct online *o, const struct delivery *d,
 			len += (size_t)snprintf(text + len, sizeof(text) - len, "%s\n",
 			                        members_describe(who, &d->members.at[*next]));
 	return len == head_len ? ST_OK :
-	       outbox_tell_organiser(o, host_name("unsent-%zu", first), text, fault);
+	       outbox_tell_organiser(o, FORMAT("unsent-%zu", first), text, fault);
 }
 
 /* After the close, destroys the unsent codes and tells the organiser whose they were. After a
@@ -211,7 +211,7 @@ static bool is_on_roll(const struct online *o, const struct print_card *card)
 	return false;
 }
 
-#define RESERVE(number, name) host_name("changes/reserve-%u" name, number)
+#define RESERVE(number, name) FORMAT("changes/reserve-%u" name, number)
 
 /* ST_DENIED: the election's rules do not allow this change. */
 static enum status change_card(const struct online *o, unsigned int number, size_t member,
@@ -226,7 +226,7 @@ static enum status change_card(const struct online *o, unsigned int number, size
 	if (dir_has(work, RESERVE(number, "/change.tx")))
 		return nodes_offer(work, RESERVE(number, "/change.tx"), fault);
 	(void)snprintf(envelope, sizeof(envelope), "%zu", member);
-	if (dir_get(work, old, sizeof(old), host_name("changes/card-of-%zu", member))) {
+	if (dir_get(work, old, sizeof(old), FORMAT("changes/card-of-%zu", member))) {
 		change.old_card = old;
 	} else if (member <= dir_number(work, "enrolled")) {
 		change.issued = LAYOUT_ROLL "/issued.txt";
@@ -265,7 +265,7 @@ static enum status tell_refusal(const struct online *o, const struct change *cha
 	                        "member has already voted, if no place for late voters is left, or if "
 	                        "voting has closed. Please tell the member."),
 	               members_describe(name, who));
-	return outbox_tell_organiser(o, host_name("refused-%u", change->number), text, fault);
+	return outbox_tell_organiser(o, FORMAT("refused-%u", change->number), text, fault);
 }
 
 static enum status complete_removal(const struct online *o, size_t member, const struct member *who,
@@ -280,7 +280,7 @@ static enum status complete_removal(const struct online *o, size_t member, const
 	               "the list of voters, and the voting code no longer works. If this is a mistake, "
 	               "write to %s at once."), who->name[0] != '\0' ? who->name : who->address,
 	               o->answer[ANSWER_ORGANISER]);
-	return queue_notice(&o->dir, host_name("removed-%zu", member), who->address, text, fault);
+	return queue_notice(&o->dir, FORMAT("removed-%zu", member), who->address, text, fault);
 }
 
 /* Finishes a card change once the new card is on the roll: queues its code, or records the removal.
@@ -294,7 +294,7 @@ static enum status complete(const struct online *o, const struct change *change,
 	char current[64];
 	const bool had_code = member <= dir_number(work, "enrolled") ||
 	                      (dir_get(work, current, sizeof(current),
-	                               host_name("changes/card-of-%zu", member)) &&
+	                               FORMAT("changes/card-of-%zu", member)) &&
 	                       strcmp(current, card->print) != 0);
 	enum status st = change->is_removal ? complete_removal(o, member, who, fault) :
 	                 delivery_mark(&o->dir, member, had_code ? DELIVERY_REPLACED : DELIVERY_SENT,
@@ -304,10 +304,12 @@ static enum status complete(const struct online *o, const struct change *change,
 		st = sign_in_store(o, member, who, change->is_removal ? NULL : card, fault);
 	if (st == ST_OK && !change->is_removal &&
 	    (st = issue(o, member, who, card, had_code, fault)) == ST_OK && gets_letter(who))
-		st = ask_for_letters(o, host_name("letters-%llu", (unsigned long long)
-		                                  changes_due(change, online_closes(o))), fault);
+		st = ask_for_letters(o,
+		                     FORMAT("letters-%llu",
+		                            (unsigned long long)changes_due(change, online_closes(o))),
+		                     fault);
 	return st != ST_OK ? st :
-	       dir_put(work, fault, host_name("changes/card-of-%zu", member), "%s", card->print);
+	       dir_put(work, fault, FORMAT("changes/card-of-%zu", member), "%s", card->print);
 }
 
 static enum status serve(struct online *o, const struct change *change, const struct member *who,

@@ -32,22 +32,24 @@ bool delivery_is_unsent(enum delivery_state state)
 	return state == DELIVERY_WAITING || state == DELIVERY_REFUSED;
 }
 
-static const char *mark_of(enum delivery_state state, size_t member)
+static const char *mark_of(char out[static FORMAT_BYTES], enum delivery_state state, size_t member)
 {
-	return host_name("changes/%s-%zu", NAMES[state], member);
+	return format_into(out, "changes/%s-%zu", NAMES[state], member);
 }
 
 enum status delivery_mark(const struct election_dir *dir, size_t member, enum delivery_state state,
                           struct fault *fault)
 {
 	if (state == DELIVERY_SENT || state == DELIVERY_REPLACED)
-		(void)dir_remove(&dir->work, mark_of(DELIVERY_PRINTED, member));
-	return state == DELIVERY_SENT ? ST_OK : dir_mark(&dir->work, fault, mark_of(state, member));
+		(void)dir_remove(&dir->work, mark_of(FORMAT_BUFFER, DELIVERY_PRINTED, member));
+	return state == DELIVERY_SENT ?
+	           ST_OK :
+	           dir_mark(&dir->work, fault, mark_of(FORMAT_BUFFER, state, member));
 }
 
 bool delivery_is_removed(const struct election_dir *dir, size_t member)
 {
-	return dir_has(&dir->work, mark_of(DELIVERY_REMOVED, member));
+	return dir_has(&dir->work, mark_of(FORMAT_BUFFER, DELIVERY_REMOVED, member));
 }
 
 /* The member of a file named "KIND-N"; 0 for any other file, or if N is not on the list. */
@@ -166,7 +168,7 @@ enum status delivery_reset(const struct election_dir *dir, struct fault *fault)
 		return fault_set(fault, st, "%s cannot be read: %s", "changes", fault_reason(st));
 	for (size_t i = 0; i < files.count; i++)
 		if (strncmp(files.name[i], kept, strlen(kept)) != 0)
-			(void)dir_remove(&dir->work, host_name("changes/%s", files.name[i]));
+			(void)dir_remove(&dir->work, FORMAT("changes/%s", files.name[i]));
 	file_names_free(&files);
 	return ST_OK;
 }

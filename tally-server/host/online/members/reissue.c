@@ -61,7 +61,7 @@ static void mark_voters(struct reissue *r, const struct voters *issued, const ui
 			                                   sizeof(*used), compare_prints) != NULL;
 	}
 	for (size_t i = 0; i < count; i++)
-		if (dir_get(&r->o->dir.work, text, sizeof(text), host_name("changes/card-of-%zu", i + 1)) &&
+		if (dir_get(&r->o->dir.work, text, sizeof(text), FORMAT("changes/card-of-%zu", i + 1)) &&
 		    credential_fingerprint_parse(&print, text) == ST_OK)
 			r->has_voted[i] = bsearch(&print, used, used_count, sizeof(*used), compare_prints) !=
 			                  NULL;

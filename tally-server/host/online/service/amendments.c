@@ -137,8 +137,9 @@ enum status step_amendments(struct online *o, struct fault *fault)
 		st = announce(o, a, fault);
 	else if (has_lapsed(o, a))
 		st = papers_tell_lapse(o, a->type == TX_NOTICE ? "withdraw" : "lot",
-		                       host_name("%llu-%u-%u", (unsigned long long)a->asked, a->contest,
-		                                 a->option), fault);
+		                       FORMAT("%llu-%u-%u", (unsigned long long)a->asked, a->contest,
+		                              a->option),
+		                       fault);
 	else
 		return pending == NULL ? propose(o, a, fault) : ST_OK;
 	if (st != ST_OK)

@@ -22,14 +22,14 @@ enum status papers_tell_lapse(const struct online *o, const char *command, const
 	(void)snprintf(text, sizeof(text), words_in(o->language, "Your request \"%s\" was not carried "
 	               "out, because too few trustees approved it in time. If it is still possible, "
 	               "you can make it again."), command);
-	return outbox_tell_organiser(o, host_name("lapsed-%s", id), text, fault);
+	return outbox_tell_organiser(o, FORMAT("lapsed-%s", id), text, fault);
 }
 
 static enum status tell_lapse(const struct online *o, const char *step, struct fault *fault)
 {
 	const unsigned long long proposed = dir_number(&o->dir.work, LAYOUT_PROPOSED);
 
-	return papers_tell_lapse(o, step, host_name("%llu", proposed), fault);
+	return papers_tell_lapse(o, step, FORMAT("%llu", proposed), fault);
 }
 
 /* The file `wish` holds the organiser's request: "extend" or "cancel", and on a second line the new
@@ -72,7 +72,7 @@ static uint8_t *read_late_list(size_t *len, const struct online *o)
 
 	if (online_phase(o) == ONLINE_CLOSED && papers_is_late_lists_turn(election_time(e)))
 		bytes = uploads_read(len, &o->dir,
-		                     host_name("closing-%u.proposal", ONLINE_GATEWAY));
+		                     FORMAT("closing-%u.proposal", ONLINE_GATEWAY));
 	if (bytes != NULL && proposal_decode(&p, bytes, *len) == ST_OK &&
 	    p.tx[0] == TX_KIOSK_CLOSING && act_judge(e, &p) == ST_OK)
 		return bytes;

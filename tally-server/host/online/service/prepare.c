@@ -74,7 +74,7 @@ static enum status admit_devices(void *ctx, struct fault *fault)
 	for (unsigned int i = 1; st == ST_OK && i < o->offer.count; i++)
 		st = officials_admit(&o->conductor, (uint16_t)(ONLINE_GATEWAY + i),
 		                     exchange_gateway_keys(o, i).text, o->offer.servers[i].origin,
-		                     host_name("gateway-%u.tx", i + 1), fault);
+		                     FORMAT("gateway-%u.tx", i + 1), fault);
 	return st == ST_OK && o->admit_kiosk != NULL ? o->admit_kiosk(o, fault) : st;
 }
 

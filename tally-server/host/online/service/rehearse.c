@@ -51,7 +51,7 @@ static char *read_mail(char text[static MAIL_BYTES], const struct online *o, con
 	char line[MAIL_ADDRESS_BYTES + 8], *body;
 
 	(void)snprintf(line, sizeof(line), "\nTo: %s\n", to);
-	if (!dir_get(&o->dir.home, text, MAIL_BYTES, host_name("mail/%s", name)) ||
+	if (!dir_get(&o->dir.home, text, MAIL_BYTES, FORMAT("mail/%s", name)) ||
 	    strstr(text, line) == NULL || (body = strstr(text, "\n\n")) == NULL)
 		return NULL;
 	body[1] = '\0';
@@ -152,7 +152,7 @@ static enum status send_lines(const struct online *o, size_t mail_count, const c
 	                                    "them."));
 	for (unsigned int i = 1; i < online_trustees(o) && answer_trustee(o, i, name, address); i++)
 		(void)fprintf(d.f, "%s: kalpis-%s-%u %s\n", name, topic, i + 1, digits);
-	st = draft_save(&d, &o->dir.home, host_name("mail/%zu-%s.eml", FIRST_MAIL + mail_count, topic),
+	st = draft_save(&d, &o->dir.home, FORMAT("mail/%zu-%s.eml", FIRST_MAIL + mail_count, topic),
 	                FILE_PRIVATE, fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, sent) : st;
 }
@@ -250,7 +250,7 @@ static bool has_pressed_enter(const struct online *o)
  * Enter cannot close the polls or end the rehearsal. */
 static enum status announce(const struct online *o, enum online_phase phase, struct fault *fault)
 {
-	const char *said = host_name("announced-%d", (int)phase);
+	const char *said = FORMAT("announced-%d", (int)phase);
 
 	if (dir_has(&o->dir.work, said))
 		return ST_OK;
@@ -319,8 +319,8 @@ static enum status invent_members(const struct online *o, struct fault *fault)
 static enum status invent(struct online *o, unsigned int port, struct fault *fault)
 {
 	const char *const values[ANSWERS] = {
-		[ANSWER_PORT] = host_name("%u", port),
-		[ANSWER_ADDRESS] = host_name("http://127.0.0.1:%u", port),
+		[ANSWER_PORT] = FORMAT("%u", port),
+		[ANSWER_ADDRESS] = FORMAT("http://127.0.0.1:%u", port),
 		[ANSWER_FROM] = "election@example.org", [ANSWER_SENDMAIL] = "./sendmail",
 		[ANSWER_PER_MINUTE] = "6000", [ANSWER_ORGANISER] = "organiser@example.org",
 		[ANSWER_MINIMUM] = "10", [ANSWER_TRUSTEE_1] = "Ruth Okafor <you@example.org>",
@@ -331,7 +331,7 @@ static enum status invent(struct online *o, unsigned int port, struct fault *fau
 
 	for (enum answer a = 0; st == ST_OK && a < ANSWERS; a++)
 		if (values[a] != NULL)
-			st = dir_put(&o->dir.work, fault, host_name("answers/%s", QUESTIONS[a].key), "%s",
+			st = dir_put(&o->dir.work, fault, FORMAT("answers/%s", QUESTIONS[a].key), "%s",
 			             values[a]);
 	answers_load(o);
 	if (st != ST_OK || (st = dir_put(&o->dir.work, fault, "sendmail", "%s", SENDMAIL)) != ST_OK)

@@ -130,7 +130,7 @@ enum status step_restored(struct online *o, struct fault *fault)
 	(void)snprintf(key, sizeof(key), "restored-%llu", r.made);
 	(void)snprintf(text, sizeof(text), "%s\n\n%s", fact,
 	               words_in(o->language, "Repeat the commands that you gave after that time."));
-	if ((st = outbox_tell_organiser(o, host_name("own-%s", key), text, fault)) != ST_OK ||
+	if ((st = outbox_tell_organiser(o, FORMAT("own-%s", key), text, fault)) != ST_OK ||
 	    (r.effect != EFFECT_NONE && !has_opened && !is_over && !online_has_lapsed(o)))
 		return st;
 	(void)snprintf(text, sizeof(text), "%s %s", fact, advice_to_members(o, &r));

@@ -28,8 +28,8 @@ bool server_keys_remain(const struct online *o)
 static const char *next_allowance(const struct online *o)
 {
 	for (unsigned int i = 0; i < QUESTIONS_PER_DAY; i++) {
-		const char *key = host_name("asked-%llu-%u", (unsigned long long)clock_unix_min() / DAY_MIN,
-		                            i);
+		const char *key = FORMAT("asked-%llu-%u", (unsigned long long)clock_unix_min() / DAY_MIN,
+		                         i);
 
 		if (queue_key_time(&o->dir, key) == 0)
 			return key;
@@ -43,7 +43,7 @@ static enum status ask_operator(const struct online *o, const struct auto_questi
 	char text[ONLINE_TEXT + AUTO_QUESTION_TEXT];
 	enum status st;
 
-	if (online_has_partners(o) && queue_key_time(&o->dir, host_name("question-%s", q->id)) == 0) {
+	if (online_has_partners(o) && queue_key_time(&o->dir, FORMAT("question-%s", q->id)) == 0) {
 		if (next_allowance(o) == NULL)
 			return ST_OK;
 		if ((st = queue_key_mark(&o->dir, next_allowance(o), fault)) != ST_OK)
@@ -53,13 +53,13 @@ static enum status ask_operator(const struct online *o, const struct auto_questi
 	               "your approval.\n\n%s\n\nTo approve, run this on the server: kalpis %s approve "
 	               "%s"), o->answer[ANSWER_ADDRESS], q->text,
 	               o->hosted == NULL ? "online" : "server", q->id);
-	st = outbox_tell_operator(o, host_name("question-%s", q->id), text, fault);
+	st = outbox_tell_operator(o, FORMAT("question-%s", q->id), text, fault);
 	if (st != ST_OK || o->hosted == NULL || o->own != 0)
 		return st;
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election cannot go on until the "
 	               "server's operator (%s) approves it. The operator was asked this:\n\n%s"),
 	               o->hosted->operator_address, q->text);
-	return outbox_tell_organiser(o, host_name("waiting-%s", q->id), text, fault);
+	return outbox_tell_organiser(o, FORMAT("waiting-%s", q->id), text, fault);
 }
 
 /* Erases the automatic trustees' keys. After a result, the signing keys are kept so that a tie

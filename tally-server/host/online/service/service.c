@@ -96,7 +96,7 @@ static enum status tell_problem(struct online *o, const char *key, const char *t
 	(void)snprintf(notice, sizeof(notice), words_in(o->language, "The election has a problem: %s\n"
 	               "%s"), o->problem.what, online_has_lapsed(o) ? o->problem.next :
 	               words_in(o->language, "The server's operator has been told."));
-	return outbox_tell_organiser(o, host_name("%s-organiser", key), notice, fault);
+	return outbox_tell_organiser(o, FORMAT("%s-organiser", key), notice, fault);
 }
 
 /* Sends mail only if a problem lasts, because most are transient, such as nodes that are still

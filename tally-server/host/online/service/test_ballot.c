@@ -41,7 +41,7 @@ static enum status prepare(const struct online *o, const struct election_dir *di
 		st = home_make_folders(dir, fault);
 	for (enum answer a = 0; st == ST_OK && a < ANSWERS; a++)
 		if (answers[a] != NULL)
-			st = dir_put(&dir->work, fault, host_name("answers/%s", QUESTIONS[a].key), "%s",
+			st = dir_put(&dir->work, fault, FORMAT("answers/%s", QUESTIONS[a].key), "%s",
 			             answers[a]);
 	if (st != ST_OK ||
 	    (st = dir_put(&dir->work, fault, ONLINE_MESSAGE, "%s", o->message)) != ST_OK ||

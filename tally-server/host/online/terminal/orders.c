@@ -32,7 +32,7 @@ static bool is_trustee(const struct online *o, unsigned int trustee, const char 
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 
 	return answer_trustee(o, trustee, name, address) &&
-	       (strcmp(typed, host_name("%u", trustee + 1)) == 0 || fold_is_same(typed, name) ||
+	       (strcmp(typed, FORMAT("%u", trustee + 1)) == 0 || fold_is_same(typed, name) ||
 	        fold_is_same(typed, address));
 }
 

@@ -40,7 +40,7 @@ static void put_member(const struct online *o, const struct delivery *d, size_t 
 	char text[MEMBERS_DESCRIPTION_BYTES];
 
 	if (d->state[i] == DELIVERY_REFUSED)
-		queue_failure_get(&failure, &o->dir, host_name("code-%zu", i + 1));
+		queue_failure_get(&failure, &o->dir, FORMAT("code-%zu", i + 1));
 	if (!is_json) {
 		(void)members_describe(text, who);
 		text_mask(text);

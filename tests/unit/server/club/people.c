@@ -236,7 +236,7 @@ static const char *wise(const char *part)
 	if (strcmp(part, "If somebody objects") == 0)
 		return club.begins ? "agreed" : "";
 	if (strcmp(part, "Who was drawn") == 0)
-		return host_name("%u", club.asked % MEETING_OPTIONS + 1);
+		return FORMAT("%u", club.asked % MEETING_OPTIONS + 1);
 	if (strcmp(part, "Next member") == 0) {
 		if (strstr(screen + seen, "more votes than") != NULL)
 			return strstr(screen + seen, "cards are in use") == NULL ? "cards" : "stop";

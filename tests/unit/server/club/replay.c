@@ -46,8 +46,8 @@ static void require_row(const char *section, const char *label, uint64_t value)
 {
 	const unsigned int n = (unsigned int)value;
 
-	require(find_row(section, label, n < 1000 ? host_name("%u\n", n) :
-	                 host_name("%u,%03u\n", n / 1000, n % 1000)) != NULL,
+	require(find_row(section, label, n < 1000 ? FORMAT("%u\n", n) :
+	                 FORMAT("%u,%03u\n", n / 1000, n % 1000)) != NULL,
 	        "a figure is missing from the minutes", section);
 }
 
@@ -85,7 +85,7 @@ static const char *begin_vote(const struct meeting *h, const struct meeting_even
                               const char *from)
 {
 	const char *at = strstr(from,
-	                        host_name("\n\n%u. %.20s", ++items, h->question[e->question - 1].text));
+	                        FORMAT("\n\n%u. %.20s", ++items, h->question[e->question - 1].text));
 	char sentence[2 * MEETING_TEXT];
 
 	require(at != NULL, "a vote is missing from the minutes", from);
