@@ -29,7 +29,7 @@ export class Question {
     readonly contest: Contest,
     readonly names: readonly Names[],
     private readonly first = 0,
-    readonly notices: readonly Notice[] = [],
+    public notices: readonly Notice[] = [],
   ) {
     const c = contest;
     this.kind = c.arePoints || c.mayBeEqual ? "points" : c.isRanked ? "order" : "choose";
@@ -66,6 +66,27 @@ export class Question {
     if (total === this.max) return "full";
     if (total >= contest.min) return total === 0 ? "none" : "some";
     return total === 0 && contest.blank ? "counts as blank" : "too few";
+  }
+
+  isWithdrawn(option: number): boolean {
+    return this.notices.some((n) => n.option === option && n.kind === NoticeKind.withdrawal);
+  }
+
+  /** A withdrawn option cannot be chosen, unless the contest demands more than the others allow. */
+  isBarred(option: number): boolean {
+    const left = this.shown.filter((o) => !this.isWithdrawn(o)).length;
+    return this.isWithdrawn(option) && left * this.eachMax >= this.contest.min;
+  }
+
+  /** Takes the notices that were published meanwhile, and returns those that are new. */
+  hear(notices: readonly Notice[]): Notice[] {
+    const fresh = notices.slice(this.notices.length);
+    if (fresh.length === 0) return [];
+    this.notices = notices;
+    this.setAside = null;
+    for (const option of this.shown) if (this.isBarred(option)) this.values[option] = 0;
+    if (this.kind === "order" && !this.isBlank) this.rank(this.ranking);
+    return fresh;
   }
 
   setBlank(isBlank: boolean): void {

@@ -188,6 +188,8 @@ export class Session {
     return this.step(async (show, isOver) => {
       show({ name: "sending" });
       const asking = Promise.race([polls.status(), host.sleep(PATIENCE_MS)]);
+      if (this.turn === null && (await voter.hasNews())) return void show({ name: "review" });
+      if (isOver()) return;
       const [sent, status] = await Promise.all([voter.encrypt(), asking]);
       if (isOver()) return;
       if (status === "closed" || status === "cancelled") {

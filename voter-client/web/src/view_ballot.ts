@@ -13,7 +13,7 @@ import type { Question } from "./question.ts";
 import { inGroups } from "./receipt.ts";
 import type { Session } from "./session.ts";
 import { questionView } from "./view_question.ts";
-import { tooFew } from "./view_rules.ts";
+import { noticesOf, tooFew } from "./view_rules.ts";
 import { foldedIdentity, identity, outageAdvice, secrecy, signInRisk } from "./view_trust.ts";
 import type { Voter } from "./voter.ts";
 import { count, dateOf, say, textOf, timeOf } from "./words.ts";
@@ -131,10 +131,10 @@ export function question(s: Session, voter: Voter, index: number, isFromReview: 
 
 /** The lines of an answer. Points that only give a ranking are shown as that ranking. */
 function answerLines(q: Question): Child[][] {
-  const name = (o: number): Child[] => {
-    const isOut = q.notices.some((n) => n.option === o && n.kind === NoticeKind.withdrawal);
-    return [named(q.names[o] as Names), isOut ? ` (${say("Withdrawn")})` : null];
-  };
+  const name = (o: number): Child[] => [
+    named(q.names[o] as Names),
+    q.isWithdrawn(o) ? ` (${say("Withdrawn")})` : null,
+  ];
   const chosen = q.shown.filter((o) => q.of(o) > 0);
   if (q.kind === "order") return q.ranking.map((o) => [`${q.of(o)}. `, ...name(o)]);
   if (q.kind === "choose") return chosen.map(name);
@@ -179,7 +179,21 @@ export function summary(questions: readonly Question[], change?: (index: number)
   return el("div", {}, ...items);
 }
 
-export function review(s: Session, polls: Polls, { questions, mayHaveVoted }: Voter): View {
+function newsOf({ questions, news }: Voter): HTMLElement | null {
+  if (news.size === 0) return null;
+  const items = questions.flatMap((q) =>
+    [...new Set(q.notices.filter((n) => news.has(n)).map((n) => n.option))].flatMap((option) => [
+      el("p", {}, el("b", {}, named(q.names[option] ?? q.contest.title))),
+      ...noticesOf(q, option),
+      q.isBarred(option) ? p(say("If you had chosen this name, that choice was removed.")) : null,
+    ]),
+  );
+  const warning = say("The ballot changed while you were voting. Please check your choices again.");
+  return el("div", { role: "alert" }, el("p", { class: "problem" }, warning), ...items);
+}
+
+export function review(s: Session, polls: Polls, voter: Voter): View {
+  const { questions, mayHaveVoted } = voter;
   const cast = (): void => {
     const incomplete = questions.findIndex((q) => q.state === "too few");
     if (incomplete < 0) void s.cast();
@@ -189,6 +203,7 @@ export function review(s: Session, polls: Polls, { questions, mayHaveVoted }: Vo
     body: [
       heading(mayHaveVoted ? say("This ballot is not sent yet") : say("You have not voted yet")),
       mayHaveVoted ? firstCounts() : null,
+      newsOf(voter),
       p(say("Check your choices, then cast your vote. You cannot change your vote afterwards.")),
       summary(questions, (index) => ask(s, index, true)),
       // A meeting has no start screen.

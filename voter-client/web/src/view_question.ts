@@ -73,6 +73,12 @@ class QuestionView {
     );
   }
 
+  /** A withdrawn option keeps its place, but has no control. */
+  private barred(option: number): HTMLElement | null {
+    if (!this.q.isBarred(option)) return null;
+    return this.box(option, el("div", { class: "row" }, this.label(option)));
+  }
+
   private tick(id: string, label: Node, isOn: () => boolean, set: (on: boolean) => void) {
     const isRadio = this.q.kind === "choose" && this.q.max === 1 && this.q.contest.min === 1;
     const type = isRadio ? "radio" : "checkbox";
@@ -184,20 +190,22 @@ class QuestionView {
 
   private drawRanking(): void {
     const { ranking, shown } = this.q;
-    const rest = shown.filter((o) => !ranking.includes(o));
+    const rest = shown.filter((o) => !ranking.includes(o) && !this.q.isBarred(o));
     this.list.replaceChildren(
       el("h2", {}, say("Your ranking")),
       ...(ranking.length === 0 ? [el("p", { class: "empty" }, say("Nothing chosen"))] : []),
       ...ranking.map((option, at) => this.ranked(option, at, ranking)),
       el("h2", {}, say("Not ranked")),
       ...rest.map((option, at) => this.unranked(option, at, rest)),
+      ...shown.flatMap((option) => this.barred(option) ?? []),
     );
   }
 
   /** With party lists, candidates are grouped under their list. */
   private drawOptions(): void {
     const { shown, kind, contest } = this.q;
-    const row = (o: number): HTMLElement => (kind === "points" ? this.points(o) : this.choice(o));
+    const row = (o: number): HTMLElement =>
+      this.barred(o) ?? (kind === "points" ? this.points(o) : this.choice(o));
     const lists = new Set(shown.flatMap((o) => contest.lists.filter((l) => l.options.includes(o))));
     if (lists.size === 0) this.list.append(...shown.map(row));
     for (const { name, options } of lists) {

@@ -2,11 +2,12 @@
 import { readBallot } from "verifier/ballot.ts";
 import type { Style } from "verifier/contests.ts";
 import { demand, Refused } from "verifier/fault.ts";
+import type { Notice } from "verifier/state.ts";
 import { Card } from "./card.ts";
 import { readOpening, sendOpening } from "./check.ts";
 import { maths } from "./election.ts";
 import type { Opened } from "./election.ts";
-import { Refusal } from "./gateways.ts";
+import { PATIENCE_MS, Refusal } from "./gateways.ts";
 import type { Failures } from "./gateways.ts";
 import type { Polls } from "./polls.ts";
 import type { AsyncProver, Mistyped } from "./prover.ts";
@@ -34,6 +35,8 @@ export class Voter {
   questions: readonly Question[] = [];
   /** A gateway may have a ballot of this card, so the page must not say that it has not voted. */
   mayHaveVoted = false;
+  /** The notices that appeared while this ballot was being filled in. */
+  readonly news = new Set<Notice>();
   private style = -1;
 
   constructor(
@@ -63,6 +66,21 @@ export class Voter {
     this.style = index;
     this.questions = questionsOf(m, this.opened, this.card.credential, contests);
     await this.prover.style(index, layout.rules, layout.ciphers, this.opened.y);
+  }
+
+  /** Adds the notices published since the ballot was opened, such as a withdrawal, and returns
+   * whether there were any. A slow gateway does not hold back the vote. */
+  async hasNews(): Promise<boolean> {
+    const { m, gateways } = this.polls;
+    const late = gateways.host.sleep(PATIENCE_MS).then(() => null);
+    const opened = await Promise.race([this.polls.opened().catch(() => null), late]);
+    if (opened === null) return false;
+    const { contests } = m.styles[this.style] as Style;
+    const fresh = questionsOf(m, opened, this.card.credential, contests).flatMap(
+      ({ notices }, i) => this.questions[i]?.hear(notices) ?? [],
+    );
+    for (const notice of fresh) this.news.add(notice);
+    return fresh.length > 0;
   }
 
   /** Encrypts the answers, and clears them: from here on only the prover knows them. */

@@ -112,11 +112,12 @@ export function candidatesOf({
 
 export function WithdrawDialog(p: Ordering) {
   const { election } = p.store;
+  const [reason, setReason] = useState("");
   const [chosen, setChosen] = useState("");
   const order = () => {
     if (chosen === "") throw mistake("/option", say("Choose the candidate who withdraws."));
     const [question, option] = chosen.split(" ").map(Number);
-    return { order: "withdraw", question, option };
+    return { order: "withdraw", question, option, reason: reason.trim() };
   };
   return (
     <OrderDialog
@@ -131,6 +132,12 @@ export function WithdrawDialog(p: Ordering) {
         value={chosen}
         choices={candidatesOf(election)}
         set={setChosen}
+      />
+      <Text
+        at="/reason"
+        label={say("Reason, for all members to read (optional)")}
+        value={reason}
+        set={setReason}
       />
       <p>
         {say("The name stays on the ballot, marked as withdrawn, and cannot win.")}{" "}
