@@ -23,7 +23,7 @@ const char *chronicle_decision_name(const char *language, uint8_t kind)
 {
 	switch ((enum decision_kind)kind) {
 	case DECISION_LOT:
-		return words_in(language, "Lot drawn");
+		return words_in(language, "Tie settled");
 	case DECISION_DECLINED:
 		return words_in(language, "Declined");
 	case DECISION_ANNULLED:

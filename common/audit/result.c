@@ -213,14 +213,17 @@ static struct result_option status_by_count(const struct result_contest *c, uint
 
 /* --- decisions: protocol.md 8.10 ------------------------------------------------------------- */
 
-/* Gives an open seat to the tied option that won a lot.  If that was the last seat, the other tied
- * options lose. */
-static void apply_lot(struct result_contest *c, uint16_t option, uint32_t *filled)
+void result_apply_lot(struct result_contest *c, uint16_t option)
 {
 	if (c->option[option].status != RESULT_TIED)
 		return;
+	c->drawn[option] = ++c->lots;
+	if (result_rules_apply_lots(c)) {
+		result_rules_draw(c, option);
+		return;
+	}
 	c->option[option] = (struct result_option){ RESULT_ELECTED, RESULT_BY_LOT };
-	if (++*filled < c->contest->outcome.seats)
+	if ((uint32_t)c->outcome.elected + c->lots < c->contest->outcome.seats)
 		return;
 	for (uint16_t i = 0; i < c->contest->options_len; i++)
 		if (c->option[i].status == RESULT_TIED)
@@ -235,7 +238,6 @@ static void remove_option(struct result_contest *c, uint16_t option, enum result
 
 static void apply_decisions(struct result_contest *c)
 {
-	uint32_t filled = c->outcome.elected;
 	struct election_notice d;
 
 	c->is_annulled = c->result->is_annulled;
@@ -245,7 +247,7 @@ static void apply_decisions(struct result_contest *c)
 		if (d.option == AMEND_WHOLE)
 			c->is_annulled |= d.kind == DECISION_ANNULLED;
 		else if (d.kind == DECISION_LOT && !result_rules_apply_lots(c))
-			apply_lot(c, d.option, &filled);
+			result_apply_lot(c, d.option);
 		else if (d.kind == DECISION_DECLINED)
 			remove_option(c, d.option, RESULT_DECLINED);
 		else if (d.kind == DECISION_ANNULLED)

@@ -14,6 +14,7 @@
 #include "common/audit/outcome.h"
 #include "common/audit/pairs.h"
 #include "common/audit/rounds.h"
+#include "common/audit/stated.h"
 #include "common/audit/view.h"
 
 /* How much of a contest, or of one group of its ballots, is published. */
@@ -95,6 +96,9 @@ struct result_contest {
 	struct outcome outcome;      /* what the count alone gives, before decisions */
 	struct outcome settled;      /* the outcome after lots are applied, if result_has_rules */
 	struct result_option option[LIMIT_OPTIONS];
+	uint8_t lots;                /* how many lots took effect */
+	uint8_t drawn[LIMIT_OPTIONS];        /* which of them drew the option, from 1; 0 if none */
+	bool is_tied_later[LIMIT_OPTIONS];   /* it became tied when an earlier tie was settled */
 
 	bool has_rounds;             /* STV */
 	struct rounds rounds;
@@ -118,6 +122,7 @@ struct result {
 	bool may_tell_weight;        /* voted_weight may be shown (view.h) */
 	uint64_t voted_weight;
 	uint32_t end_time;           /* minutes since 1970; in local time, gives the election's date */
+	struct stated stated;        /* empty, unless the publisher fills it in */
 	struct state_summary sum;
 	struct election_late_voters late;
 	struct result_contest *contests;   /* in the manifest's order */
@@ -128,6 +133,9 @@ struct result {
 /* e is borrowed and must not change until result_free.  After ST_NO_MEMORY *out is NULL. */
 MUST_USE enum status result_new(struct result **out, const struct election *e, bool is_provisional);
 void result_free(struct result *r);
+/* Updates the statuses as a decision would that settles a tie in favour of the option. Does nothing
+ * unless the option is tied. */
+void result_apply_lot(struct result_contest *c, uint16_t option);
 
 uint64_t result_votes(const struct result_contest *c, unsigned int way, uint16_t option);
 /* Lists the options that take part in the count, most votes first, then in ballot order. `way` is

@@ -5,6 +5,7 @@
 #include "common/audit/result_explain.h"
 
 #include "common/audit/result_rules.h"
+#include "common/audit/ties.h"
 #include "common/define/rule_words.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
@@ -66,6 +67,54 @@ static void explain_rounds(const struct result_sentences *to, const struct resul
 
 /* --- majorities and ties --------------------------------------------------------------------- */
 
+static void explain_stage_tie(const struct result_sentences *to, const struct result_contest *c,
+                              unsigned int stage, struct result_locale l)
+{
+	const struct stv_stage *s = &c->rounds.count.stage[stage];
+	const struct bidi_text from = result_name(c, s->from, l);
+	char names[RESULT_TEXT], votes[DIGITS_TEXT];
+	unsigned int round;
+	uint16_t those[LIMIT_OPTIONS], len = ties_in_stage(those, &round, c, stage);
+
+	if (len < 2)
+		return;
+	say(to, "broken-ties", words_in(l.tag, "In round %u, %s were tied at %s each."), stage,
+	    result_names(names, c, those, len, l),
+	    digits_text(votes, l.tag, rounds_votes(&c->rounds, stage - 1, s->from),
+	                c->rounds.decimals));
+	if (round > 0)
+		say(to, "broken-ties", s->is_surplus ?
+		    words_in(l.tag, "By the rules, the latest round in which they differed decides: %s had "
+		             "more votes in round %u, so that surplus was transferred first.") :
+		    words_in(l.tag, "By the rules, the latest round in which they differed decides: %s had "
+		             "fewer votes in round %u, and was eliminated."), from.text, round);
+	else
+		say(to, "broken-ties", s->is_surplus ?
+		    words_in(l.tag, "Earlier rounds did not settle it, so an automatic lot did: the "
+		             "surplus of %s was transferred first.") :
+		    words_in(l.tag, "Earlier rounds did not settle it, so an automatic lot did: %s was "
+		             "eliminated."), from.text);
+	end_paragraph(to);
+}
+
+static void explain_later_ties(const struct result_sentences *to, const struct result_contest *c,
+                               struct result_locale l)
+{
+	uint16_t order[LIMIT_OPTIONS], all = result_order(c, 0, order), those[LIMIT_OPTIONS], len = 0;
+	char names[RESULT_TEXT];
+
+	for (uint16_t i = 0; i < all; i++) {
+		if (c->is_tied_later[order[i]])
+			those[len++] = order[i];
+		if (len == 0 ||
+		    (i + 1 < all && result_votes(c, 0, order[i + 1]) == result_votes(c, 0, order[i])))
+			continue;
+		say(to, "later-ties", words_in(l.tag, "Once that was settled, there was another tie: %s."),
+		    result_names(names, c, those, len, l));
+		len = 0;
+	}
+}
+
 /* The manifest's tie rule defaults to "again" (a new vote), so that value may not be a deliberate
  * choice.  The text therefore names the tie rule only if it is a lot. */
 static void explain_tie(const struct result_sentences *to, const struct result_contest *c,
@@ -81,8 +130,12 @@ static void explain_tie(const struct result_sentences *to, const struct result_c
 		return;
 	say(to, "tie", words_in(l.tag, "There is a tie in the count: %s."),
 	    result_names(names, c, those, len, l));
+	explain_later_ties(to, c, l);
 	len = result_with_status(c, RESULT_TIED, those);
-	if (len == 1)
+	if (len > 0 && c->result->stated.is_meeting)
+		say(to, NULL, "%s", words_in(l.tag, "A run-off is a separate vote with its own result. The "
+		                             "minutes say how the meeting dealt with this tie."));
+	else if (len == 1)
 		say(to, "tied-alone", words_in(l.tag, "%s is the only one still tied, but does not win "
 		                               "automatically: that takes a published decision."),
 		    result_name(c, those[0], l).text);
@@ -90,6 +143,27 @@ static void explain_tie(const struct result_sentences *to, const struct result_c
 		say(to, NULL, "%s", c->contest->is_tie_by_lot ?
 		    words_in(l.tag, "It will be settled by lot.") :
 		    words_in(l.tag, "The count does not settle it."));
+}
+
+void result_explain_ties(const struct result_sentences *to, const struct result_contest *c,
+                         struct result_locale l)
+{
+	uint16_t those[LIMIT_OPTIONS], len;
+	char names[RESULT_TEXT];
+
+	if (!c->has_outcome || c->outcome.kind != OUTCOME_DECIDED)
+		return;
+	explain_tie(to, c, l);
+	end_paragraph(to);
+	for (unsigned int i = 1; c->has_rounds && i < c->rounds.count.stages_len; i++)
+		explain_stage_tie(to, c, i, l);
+	for (uint16_t i = 0; c->contest->lists != NULL && i < c->contest->outcome.apportion.lists_len;
+	     i++)
+		if ((len = ties_in_list(those, c, i)) > 0)
+			say(to, "broken-ties", words_in(l.tag, "%s have equal votes, so their order on the "
+			                                "list decides."),
+			    result_names(names, c, those, len, l));
+	end_paragraph(to);
 }
 
 static void explain_needed(const struct result_sentences *to, const struct result_contest *c,
@@ -113,7 +187,6 @@ static void explain_needed(const struct result_sentences *to, const struct resul
 		    c->contest->outcome.needed != NEEDED_MOST)
 			say(to, "needed", words_in(l.tag, "Votes needed: %s."),
 			    digits_text(text, l.tag, c->outcome.least[0], c->view[0].decimals));
-		explain_tie(to, c, l);
 		break;
 	}
 }
@@ -259,6 +332,7 @@ void result_explain_contest(const struct result_sentences *to, const struct resu
 	else if (c->has_outcome)
 		explain_needed(to, c, l);
 	end_paragraph(to);
+	result_explain_ties(to, c, l);
 	if (c->has_outcome)
 		explain_winners(to, c, l);
 	end_paragraph(to);

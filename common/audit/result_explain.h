@@ -24,5 +24,8 @@ void result_explain_contest(const struct result_sentences *to, const struct resu
                             struct result_locale l);
 void result_explain_election(const struct result_sentences *to, const struct result *r,
                              struct result_locale l);
+/* Names every tie, and the rule that broke it if one did. */
+void result_explain_ties(const struct result_sentences *to, const struct result_contest *c,
+                         struct result_locale l);
 
 #endif

@@ -4,6 +4,7 @@
  */
 #include "common/audit/result_rules.h"
 
+#include "common/audit/ties.h"
 #include "common/define/rule_words.h"
 #include "common/words/words.h"
 
@@ -107,6 +108,11 @@ const char *result_rules_label(const struct result_contest *c, uint16_t option,
 		return words_in(l.tag, "funded");
 	if (o->status == RESULT_TIED && manifest_has_closed_lists(c->contest))
 		return words_in(l.tag, "tied for a seat");
+	if (ties_prospect(c, option) == TIE_WINS_ANYWAY)
+		return result_has_things(c) ? words_in(l.tag, "chosen however the tie is settled") :
+		       words_in(l.tag, "elected however the tie is settled");
+	if (ties_prospect(c, option) == TIE_LOSES_ANYWAY)
+		return "";
 	if (o->status == RESULT_UNDECIDED && c->outcome.tied > 0)
 		return words_in(l.tag, "depends on the tie");
 	if (o->status == RESULT_NOT_ELECTED && why_lost(c, o->reason) != NULL)

@@ -98,25 +98,33 @@ static struct result_option status_of(const struct result_contest *c, uint16_t o
 	return (struct result_option){ RESULT_NOT_ELECTED, usual };
 }
 
+static void set_statuses(struct result_contest *c)
+{
+	for (uint16_t i = 0; i < c->contest->options_len; i++) {
+		if (!c->is_passed_over[i])
+			c->option[i] = status_of(c, i, c->drawn[i] > 0);
+		c->is_tied_later[i] |= c->settled.reason[i] == REASON_TIED && !c->outcome.is_tied[i];
+	}
+}
+
+void result_rules_draw(struct result_contest *c, uint16_t option)
+{
+	if (c->contest->outcome.apportion.method == METHOD_NONE)
+		allocate_again(c, c->drawn);
+	else
+		give_seat(c, option);
+	set_statuses(c);
+}
+
 void result_settle_rules(struct result_contest *c)
 {
-	uint8_t drawn[LIMIT_OPTIONS] = { 0 }, lots = 0;
 	struct election_notice d;
 
+	set_statuses(c);
 	for (size_t i = 0; result_rules_apply_lots(c) &&
-	     election_decision_at(c->result->election, i, 0, &d); i++) {
-		if (d.contest != c->index || d.kind != DECISION_LOT || d.option == AMEND_WHOLE ||
-		    c->settled.reason[d.option] != REASON_TIED)
-			continue;
-		drawn[d.option] = ++lots;
-		if (c->contest->outcome.apportion.method == METHOD_NONE)
-			allocate_again(c, drawn);
-		else
-			give_seat(c, d.option);
-	}
-	for (uint16_t i = 0; i < c->contest->options_len; i++)
-		if (!c->is_passed_over[i])
-			c->option[i] = status_of(c, i, drawn[i] > 0);
+	     election_decision_at(c->result->election, i, 0, &d); i++)
+		if (d.contest == c->index && d.kind == DECISION_LOT && d.option != AMEND_WHOLE)
+			result_apply_lot(c, d.option);
 }
 
 /* --- lists that a decision removed ----------------------------------------------------------- */

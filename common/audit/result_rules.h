@@ -19,6 +19,8 @@ bool result_rules_apply_lots(const struct result_contest *c);
 /* For result.c: applies the contest's lots to c->settled, and sets the options' statuses from
  * it. */
 void result_settle_rules(struct result_contest *c);
+/* For result_apply_lot: continues the allocation after the option was drawn. */
+void result_rules_draw(struct result_contest *c, uint16_t option);
 /* For result.c, after all decisions: a list that is annulled or declined loses its seats. */
 void result_vacate_lists(struct result_contest *c);
 /* For tables: "annulled", "declined", or the reason that the allocation gave the list. */

@@ -5,6 +5,7 @@
 
 #include "common/audit/chronicle.h"
 #include "common/audit/result_rules.h"
+#include "common/audit/ties.h"
 #include "common/ledger/amend.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
@@ -161,6 +162,16 @@ static bool is_motion(const struct result_contest *c, struct result_locale l)
 	return find_approval(c, l) != MANIFEST_NONE;
 }
 
+bool result_is_carried(const struct result_contest *c, struct result_locale l)
+{
+	return is_motion(c, l) && c->option[find_approval(c, l)].status == RESULT_ELECTED;
+}
+
+bool result_has_things(const struct result_contest *c)
+{
+	return c->result->stated.things >> c->index & 1;
+}
+
 const char *result_label(const struct result_contest *c, uint16_t option, struct result_locale l)
 {
 	const char *by_rules = result_rules_label(c, option, l);
@@ -171,8 +182,10 @@ const char *result_label(const struct result_contest *c, uint16_t option, struct
 	case RESULT_ELECTED:
 		if (is_motion(c, l))
 			return "";
-		return c->option[option].reason == RESULT_BY_LOT ? words_in(l.tag, "elected by lot") :
-		       words_in(l.tag, "elected");
+		if (c->option[option].reason == RESULT_BY_LOT)
+			return result_has_things(c) ? words_in(l.tag, "chosen after a tie") :
+			       words_in(l.tag, "elected after a tie");
+		return result_has_things(c) ? words_in(l.tag, "chosen") : words_in(l.tag, "elected");
 	case RESULT_TIED:
 		return words_in(l.tag, "tied");
 	case RESULT_WITHDRAWN:
@@ -321,34 +334,73 @@ static void say_no_winner(const struct draft *t)
 	else if (len > 0)
 		say(t, words_count(t->tag, "%s has declined the seat", "%s have declined their seats", len),
 		    list(names, t, those, len));
+	else if (result_has_things(t->c))
+		say(t, "%s", words_in(t->tag, "Nothing is chosen"));
 	else
 		say(t, "%s", words_in(t->tag, "Nobody is elected"));
 }
 
-/* States who has won and who is tied. A refusal frees a seat, which its decision may give to those
- * who were tied, so the tie is then stated only as a fact about the count. */
+/* A refusal frees a seat, which its decision may give to those who were tied, and a meeting may
+ * hold a run-off. The tie is then stated only as a fact about the count. */
+static void say_tie(const struct draft *t)
+{
+	uint16_t those[LIMIT_OPTIONS], len = 0;
+	const bool is_past = t->c->result->stated.is_meeting ||
+	                     result_with_status(t->c, RESULT_DECLINED, those) > 0;
+	const uint16_t tied = result_with_status(t->c, RESULT_TIED, those);
+	char names[RESULT_TEXT];
+
+	for (uint16_t i = 0; i < tied; i++)
+		if (ties_prospect(t->c, those[i]) == TIE_OPEN)
+			those[len++] = those[i];
+	if (len == 1)
+		say(t, words_in(t->tag, "%s awaits a decision on a tie"), name(t, those[0]).text);
+	else if (len > 1 && is_past)
+		say(t, words_in(t->tag, "%s were tied in the count"), list(names, t, those, len));
+	else if (len > 1)
+		say(t, words_count(t->tag, "%s is tied", "%s are tied", len), list(names, t, those, len));
+}
+
+static void say_certain(const struct draft *t)
+{
+	uint16_t those[LIMIT_OPTIONS], all = result_order(t->c, 0, those), len = 0;
+	char names[RESULT_TEXT];
+
+	for (uint16_t i = 0; i < all; i++)
+		if (ties_prospect(t->c, those[i]) == TIE_WINS_ANYWAY)
+			those[len++] = those[i];
+	if (len > 0)
+		say(t, result_has_things(t->c) ?
+		    words_count(t->tag, "%s is chosen however the tie is settled",
+		                "%s are chosen however the tie is settled", len) :
+		    words_count(t->tag, "%s is elected however the tie is settled",
+		                "%s are elected however the tie is settled", len),
+		    list(names, t, those, len));
+}
+
+/* States who has won and who is tied. */
 static void say_seats(const struct draft *t)
 {
 	uint16_t those[LIMIT_OPTIONS], len = result_with_status(t->c, RESULT_ELECTED, those);
-	char names[RESULT_TEXT], won[RESULT_TEXT], tied[RESULT_TEXT];
+	char names[RESULT_TEXT], won[RESULT_TEXT], tied[RESULT_TEXT], anyway[RESULT_TEXT];
 	const struct draft winners = begin(won, t->c, t->l), tie = begin(tied, t->c, t->l);
-	uint16_t declined[LIMIT_OPTIONS];
+	const struct draft certain = begin(anyway, t->c, t->l);
 
 	if (result_rules_headline(won, t->c, t->l)[0] == '\0' && len > 0)
-		say(&winners, words_count(t->tag, "%s is elected", "%s are elected", len),
+		say(&winners, result_has_things(t->c) ?
+		    words_count(t->tag, "%s is chosen", "%s are chosen", len) :
+		    words_count(t->tag, "%s is elected", "%s are elected", len),
 		    list(names, t, those, len));
-	len = result_with_status(t->c, RESULT_TIED, those);
-	if (len == 1)
-		say(&tie, words_in(t->tag, "%s awaits a decision on a tie"), name(t, those[0]).text);
-	else if (len > 1 && result_with_status(t->c, RESULT_DECLINED, declined) > 0)
-		say(&tie, words_in(t->tag, "%s were tied in the count"), list(names, t, those, len));
-	else if (len > 1)
-		say(&tie, words_count(t->tag, "%s is tied", "%s are tied", len),
-		    list(names, t, those, len));
-	if (won[0] == '\0' && len == 0)
+	say_tie(&tie);
+	say_certain(&certain);
+	if (won[0] != '\0')
+		say(t, "%s%s", won, tied[0] != '\0' || anyway[0] != '\0' ? "." : "");
+	if (tied[0] != '\0')
+		say(t, "%s%s", tied, anyway[0] != '\0' ? "." : "");
+	if (anyway[0] != '\0')
+		say(t, "%s", anyway);
+	if (t->out[0] == '\0')
 		say_no_winner(t);
-	else
-		say(t, "%s%s%s", won, won[0] != '\0' && len > 0 ? ". " : "", tied);
 }
 
 const char *result_headline(char out[static RESULT_TEXT], const struct result_contest *c,
@@ -483,7 +535,7 @@ static void say_winners(const struct draft *t, unsigned int stage, bool has_quot
 	const struct rounds *r = &t->c->rounds;
 	uint16_t those[LIMIT_OPTIONS], len = 0;
 	char names[RESULT_TEXT];
-	bool is_elected = true;
+	bool is_elected = !result_has_things(t->c);
 
 	for (uint16_t i = 0; i < t->c->contest->options_len; i++) {
 		if (r->count.elected_in[i] != stage + 1 || rounds_has_quota(r, i) != has_quota)
@@ -499,6 +551,9 @@ static void say_winners(const struct draft *t, unsigned int stage, bool has_quot
 		                   "%s reach the quota and are elected.", len), names);
 	else if (has_quota)
 		say(t, words_count(t->tag, "%s reaches the quota.", "%s reach the quota.", len), names);
+	else if (result_has_things(t->c))
+		say(t, words_count(t->tag, "%s is the last option left.", "%s are the last options left.",
+		                   len), names);
 	else if (is_elected)
 		say(t, words_count(t->tag, "%s is the last candidate left, and is elected without reaching "
 		                   "the quota.", "%s are the last candidates left, and are elected without "

@@ -31,6 +31,11 @@ struct result_lines {
 	void *ctx;
 };
 
+/* Does the publisher say that the options are things, which are "chosen" and not "elected"? */
+bool result_has_things(const struct result_contest *c);
+/* Is the contest a motion that was carried? */
+bool result_is_carried(const struct result_contest *c, struct result_locale l);
+
 struct bidi_text result_title(const struct result_contest *c, struct result_locale l);
 struct bidi_text result_name(const struct result_contest *c, uint16_t option,
                              struct result_locale l);
@@ -73,7 +78,7 @@ void result_explain(const struct result_lines *to, const struct result_contest *
 /* Emits the contest's corrections, withdrawals and call-off: "Withdrawn (Ada Lovelace): ..." */
 void result_notices(const struct result_lines *to, const struct result_contest *c,
                     struct result_locale l);
-/* The decisions of the whole election: "Mayor. Lot drawn (Ada Lovelace): ..." */
+/* The decisions of the whole election: "Mayor. Tie settled (Ada Lovelace): ..." */
 void result_decisions(const struct result_lines *to, const struct result *r,
                       struct result_locale l);
 /* Emits the notes shown beside the verdict, about online voting and late voters. */

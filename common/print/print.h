@@ -20,7 +20,7 @@ struct print_wish {
 	const char *link;            /* URL of the result page, for the QR code; NULL: the code holds
 	                              * the fingerprint */
 	bool is_meeting;             /* omit what concerns only polling stations */
-	uint32_t unreached;          /* members who never got a code, as the publisher states */
+	struct stated stated;
 };
 
 /*

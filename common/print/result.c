@@ -122,7 +122,7 @@ static void say_adding(struct pdf *p, const struct result_sheet *s)
 	const struct state_summary *sum = &s->result->sum;
 	uint64_t locked = shows_kiosks(s) ? s->day->cast + s->day->tested + s->day->voided : 0;
 	struct fall f = { .p = p, .s = s, .whole = locked > sum->ballots ? locked : sum->ballots };
-	char live[DIGITS_TEXT], roll[DIGITS_TEXT], share[DIGITS_TEXT];
+	char live[DIGITS_TEXT], roll[DIGITS_TEXT], share[DIGITS_TEXT], text[STATED_TEXT];
 
 	pdf_heading(p, words_in(s->tag, "Accounting for every ballot"));
 	fall_stated(&f);
@@ -135,13 +135,10 @@ static void say_adding(struct pdf *p, const struct result_sheet *s)
 	pdf_set_y(p, pdf_y(p) + result_say(p, pdf_left(p), pdf_y(p) + 0.5, pdf_wide(p), &PDF_SOFT,
 	          words_in(s->tag, "Turnout: %s of %s eligible voters, %s %%"), live, roll,
 	          share) + 1);
-	if (s->unreached > 0)
-		pdf_format(p, &PDF_STRONG, words_count(s->tag,
-		           "The publisher states that %u member never got a voting code, or a new one that "
-		           "was requested. This report is public, so it gives no name.",
-		           "The publisher states that %u members never got a voting code, or a new one "
-		           "that was requested. This report is public, so it gives no names.",
-		           s->unreached), s->unreached);
+	for (enum stated_count i = 0; i < STATED_COUNTS; i++)
+		if (stated_sentence(text, &s->result->stated, i, s->tag)[0] != '\0')
+			pdf_format(p, &PDF_STRONG, "%s %s",
+			           words_in(s->tag, "What the publisher says (not checked):"), text);
 }
 
 /* --- remaining risks ------------------------------------------------------------------------- */
@@ -304,7 +301,7 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 {
 	struct result_sheet s = { .a = a, .m = a->manifest, .day = day, .language = wish->language,
 		.tag = a->manifest->languages[wish->language], .link = wish->link,
-		.is_picture = wish->kind != PDF_PAGES, .unreached = wish->unreached };
+		.is_picture = wish->kind != PDF_PAGES };
 	char foot[PIECE_FOOT];
 	enum status st;
 
@@ -314,6 +311,7 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 		                            "passed");
 	if (result_new(&s.result, a->election, false) != ST_OK)
 		return fault_set(fault, ST_NO_MEMORY, "there is not enough memory");
+	s.result->stated = wish->stated;
 	risk_make(&s.risk, a->election, day, wish->is_meeting);
 	piece_foot(foot, s.m);
 	st = pdf_make(out, len, &(struct pdf_about){

@@ -16,7 +16,6 @@ struct result_sheet {
 	const char *tag;               /* the language tag, such as "de" */
 	const char *link;              /* URL of the result page, or NULL */
 	bool is_picture;               /* the output is an image, so it has only one page */
-	uint32_t unreached;            /* as in struct print_wish */
 	struct risk risk;
 	struct result *result;
 };

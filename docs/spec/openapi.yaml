@@ -567,7 +567,7 @@ components:
         run_off:
           type: integer
           minimum: 0
-          description: With `copy_of`, keeps only this question and its tied candidates.
+          description: With `copy_of`, keeps only this question, reduced to its `tie`.
     Source:
       type: object
       required: [copy_of]
@@ -975,7 +975,25 @@ components:
               blank: {type: integer}
               needed: {type: integer, description: The votes that the majority required.}
               has_quorum: {type: boolean}
-              tied_seats: {type: integer, description: The seats that a tie leaves open.}
+              tied_seats: {type: integer, description: All seats that are open while there is a tie.}
+              tie:
+                type: object
+                description: What a lot or a run-off has to decide next. Another tie may follow.
+                required: [seats, options, groups]
+                properties:
+                  seats: {type: integer, description: How many of these options win.}
+                  options: {type: array, items: {type: integer}}
+                  groups:
+                    type: array
+                    description: The categories that limit which options can win together.
+                    items:
+                      type: object
+                      required: [name, options, min, max]
+                      properties:
+                        name: {type: string}
+                        options: {type: array, items: {type: integer}}
+                        min: {type: integer}
+                        max: {type: integer}
               options:
                 type: array
                 description: In the order of the ballot.
@@ -985,6 +1003,11 @@ components:
                     name: {type: string}
                     votes: {type: [integer, "null"]}
                     place: {type: integer, description: With Schulze and Borda.}
+                    rounds:
+                      type: array
+                      items: {type: string}
+                      description: With STV, its votes in each round, written for people.
+                    wins_anyway: {type: boolean, description: It wins however the tie is settled.}
                     label: {type: string, description: "The outcome in words, if any."}
                     outcome: {type: string, enum: [elected, tied, not-elected, withdrawn]}
     Order:
@@ -1006,13 +1029,14 @@ components:
         | `extend` | `closes` | proposes a later closing time |
         | `withdraw` | `question`, `option`, `reason` | proposes to withdraw a candidate |
         | `lot` | `question`, `winners`, `reason` | proposes to record a lot that was drawn |
+        | `run-off` | `question`, `winners`, `reason` | the same for the winners of a run-off |
         | `cancel` | `reason` | proposes to cancel the election |
         | `delete` | | deletes the personal data of a finished election now |
       properties:
         order:
           type: string
           enum: [test, start, add, resend, remove, letters, remind, remind-trustee,
-                 replace-partner, extend, withdraw, lot, cancel, delete]
+                 replace-partner, extend, withdraw, lot, run-off, cancel, delete]
         member: {type: integer, minimum: 1}
         like: {type: integer, minimum: 1, description: A member who has the same ballot.}
         address: {$ref: "#/components/schemas/Address"}

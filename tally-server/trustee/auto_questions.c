@@ -144,8 +144,8 @@ static bool announcement(FILE *out, const struct auto_run *run)
 		                            "never counted."),
 		[NOTICE_NAMED] = WORDS("The organiser wants to add an option."),
 	}, *const DECISIONS[] = {
-		[DECISION_LOT] = WORDS("The organiser wants to record who won a tie by lot. No server can "
-		                       "check the draw."),
+		[DECISION_LOT] = WORDS("The organiser wants to record who won a tie. No server can "
+		                       "check the lot or the run-off."),
 		[DECISION_DECLINED] = WORDS("The organiser wants to record that a winner has declined."),
 		[DECISION_ANNULLED] = WORDS("The organiser wants to annul a result."),
 		[DECISION_OTHER] = WORDS("The organiser wants to add a ruling to the result."),

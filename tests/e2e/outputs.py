@@ -286,7 +286,7 @@ def check_page_and_sheet(e, x):
         row = next(row for row in rows if row[:1] == [isolated(x.names[o])])
         label = LABELS.get(x.status[o], "annulled" * (x.status[o] == "annulled" and
                                                       not x.is_annulled))
-        cells = [cell.replace(" by lot", "") for cell in row[1:] if "%" not in cell]
+        cells = [cell.replace(" after a tie", "") for cell in row[1:] if "%" not in cell]
         same(f"the page's row {row}", cells, [label] * bool(label) + [str(votes)])
         contains("the sheet", e.sheet, f"{x.names[o]} {f'({row[1]})' if label else ''} {votes}")
     for name, figures in round_figures(x) if len(x.rounds) > 1 else []:

@@ -39,6 +39,7 @@ struct publication {
 	struct site_day day;
 	struct audit a;
 	struct result *result;
+	struct stated stated;
 };
 
 static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
@@ -63,6 +64,10 @@ static enum status prepare(struct publication *p, struct fault *fault)
 	uint8_t print[32];
 	enum status st;
 
+	p->stated = (struct stated){ .count[STATED_UNREACHED] = (uint32_t)opt.unreached,
+	                             .is_meeting = opt.is_meeting };
+	if (opt.stated != NULL && (st = stated_parse(&p->stated, opt.stated, fault)) != ST_OK)
+		return st;
 	/* Report a mistyped fingerprint before a large archive is copied. */
 	if (opt.fingerprint != NULL &&
 	    (st = office_fingerprint(print, opt.fingerprint, fault)) != ST_OK)
@@ -233,7 +238,7 @@ static enum status put_tables(struct publication *p, uint16_t language, struct f
 {
 	const struct print_wish wish = { .size = PDF_A4, .language = language,
 	                                 .link = opt.link, .is_meeting = opt.is_meeting,
-	                                 .unreached = (uint32_t)opt.unreached };
+	                                 .stated = p->stated };
 	uint8_t *bytes;
 	size_t len;
 	enum status st;
@@ -323,6 +328,8 @@ static enum status publish(struct publication *p, struct fault *fault)
 	fault_speak(NULL);   /* untranslated: each page translates the findings itself */
 	if ((st = check(p, fault)) != ST_OK)
 		return st;
+	if (p->result != NULL)
+		p->result->stated = p->stated;
 	if (opt.replace && (st = clear(p, fault)) != ST_OK)
 		return st;
 	if ((st = part_name(&p->copy, opt.replace)) != ST_OK)

@@ -118,7 +118,9 @@ static const struct cli_option PUBLISH[] = {
 	{ "trustee-page", 'T', CLI_TEXT, &opt.trustee_page, "ADDRESS",
 	  "say that the trustees were invited to use the page at this address", 0, 0, false },
 	{ "unreached", 'U', CLI_NUMBER, &opt.unreached, "N",
-	  "say on the result sheet that N members never got a voting code", 0, UINT32_MAX, false },
+	  "say that N members never got a voting code", 0, UINT32_MAX, false },
+	{ "stated", 'S', CLI_TEXT, &opt.stated, "LIST",
+	  "say what the archive cannot show, such as printed=3,blocked=1", 0, 0, false },
 	OPT_END
 };
 

@@ -42,6 +42,7 @@ struct observer_options {
 	const char *list;         /* of fingerprints */
 	bool json;
 	bool replace;
+	const char *stated;       /* see common/audit/stated.h */
 	uint64_t unreached;       /* members who never got a code */
 	uint64_t gamma;
 	uint64_t jobs;

@@ -119,24 +119,55 @@ static void export_upload(json_t *out, const struct api *a)
 	json_decref(findings);
 }
 
-/* Returns the questions of a run-off among the tied options of the result `counted`. typed is the
- * same question in the draft, or NULL if it came from a form. */
-static json_t *run_off_of(const json_t *counted, const json_t *typed)
+static bool has_option(const json_t *set, size_t option)
 {
-	json_t *options = json_array();
-	const json_t *option;
+	const json_t *item;
 	size_t i;
 
-	json_array_foreach(json_object_get(counted, "options"), i, option) {
-		const json_t *own = json_array_get(json_object_get(typed, "options"), i);
+	json_array_foreach(json_object_get(set, "options"), i, item)
+		if (json_integer_value(item) == (json_int_t)option)
+			return true;
+	return false;
+}
 
-		if (api_is(option, "outcome", "tied"))
-			api_append(options, json_pack("{ss ss}", "name", json_text(option, "name"), "statement",
-			                              json_text(own, "statement")));
-	}
-	return json_pack("[{ss ss so so}]", "kind", api_is(typed, "kind", "options") ? "options" :
-	                 "people", "text", json_text(counted, "text"), "seats",
-	                 api_integer(api_number(counted, "tied_seats")), "options", options);
+static json_t *run_off_option(const json_t *counted, const json_t *typed, const json_t *groups,
+                              size_t index)
+{
+	json_t *option = json_pack("{ss}", "statement", "");
+	const json_t *group;
+	size_t i;
+
+	(void)json_object_update(option, json_array_get(json_object_get(typed, "options"), index));
+	(void)json_object_del(option, "group");
+	api_put(option, "name", json_string(json_text(counted, "name")));
+	json_array_foreach(groups, i, group)
+		if (has_option(group, index))
+			api_put(option, "group", json_string(json_text(group, "name")));
+	return option;
+}
+
+/* Returns the questions of a run-off for the tie in the result `counted`. typed is the same
+ * question in the draft, or NULL if it came from a form. A result that release 0.4.0 saved has no
+ * key `tie`. */
+static json_t *run_off_of(const json_t *counted, const json_t *typed)
+{
+	const json_t *tie = json_object_get(counted, "tie");
+	json_t *options = json_array(), *groups = NULL, *item;
+	size_t i;
+
+	if (json_array_size(json_object_get(tie, "groups")) > 0)
+		groups = json_deep_copy(json_object_get(tie, "groups"));
+	json_array_foreach(json_object_get(counted, "options"), i, item)
+		if (tie != NULL ? has_option(tie, i) : api_is(item, "outcome", "tied"))
+			api_append(options, run_off_option(item, typed, groups, i));
+	json_array_foreach(groups, i, item)
+		(void)json_object_del(item, "options");
+	return json_pack("[{ss ss sO* so so so*}]", "kind", api_is(typed, "kind", "options") ?
+	                 "options" : "people", "text", json_text(counted, "text"), "description",
+	                 json_object_get(typed, "description"), "seats",
+	                 api_integer(tie != NULL ? api_number(tie, "seats") :
+	                             api_number(counted, "tied_seats")), "options", options, "groups",
+	                 groups);
 }
 
 static enum status export_run_off(json_t *draft, struct api *a, size_t index, struct fault *fault)
@@ -149,11 +180,12 @@ static enum status export_run_off(json_t *draft, struct api *a, size_t index, st
 
 	if (api_number(counted, "tied_seats") == 0) {
 		st = fault_set(fault, ST_PHASE, "there is no tie to settle");
-	} else if (!json_is_true(json_object_get(a->record, "is_uniform"))) {
+	} else if (typed == NULL && !json_is_true(json_object_get(a->record, "is_uniform"))) {
 		st = fault_set(fault, ST_PHASE, "a run-off with districts or weights needs a form");
 		fault_next(fault, "Copy the whole election, and upload a form with the tied names.");
 	} else {
-		api_put(draft, "questions", run_off_of(counted, typed));
+		api_put(draft, "questions", api_is(typed, "kind", "motion") ?
+		        json_pack("[o]", json_deep_copy(typed)) : run_off_of(counted, typed));
 		api_put(draft, "title", json_sprintf(words_in(json_text(draft, "language"), "Run-off: %s"),
 		                                     json_text(a->record, "title")));
 	}

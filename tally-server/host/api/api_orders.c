@@ -11,6 +11,7 @@
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/online/members/letters.h"
 #include "tally-server/host/online/service/actions.h"
+#include "tally-server/host/online/service/statements.h"
 
 #include <string.h>
 
@@ -44,9 +45,21 @@ static enum status test(struct api *a, struct fault *fault)
 	                     "counted."), 0, fault);
 }
 
+static enum status keep_things(const struct api *a, struct fault *fault)
+{
+	const json_t *question;
+	uint64_t things = 0;
+	size_t i;
+
+	json_array_foreach(json_object_get(a->draft, "questions"), i, question)
+		things |= (uint64_t)api_is(question, "kind", "options") << i;
+	return statements_keep_things(a->o, dir_has(&a->o->dir.work, API_FORM) ? 0 : things, fault);
+}
+
 static enum status start(struct api *a, struct fault *fault)
 {
-	const enum status st = api_draft_start(a, fault);
+	const enum status kept = keep_things(a, fault);
+	const enum status st = kept == ST_OK ? api_draft_start(a, fault) : kept;
 	const uint32_t opens = answer_time(a->o, ANSWER_OPENS);
 
 	if (online_has_partners(a->o))
@@ -263,14 +276,19 @@ static enum status withdraw(struct api *a, struct fault *fault)
 static enum status record_lot(struct api *a, struct fault *fault)
 {
 	const json_t *list = json_object_get(a->body, "winners");
+	const bool is_run_off = api_is(a->body, "order", "run-off");
+	const char *reason = json_text(a->body, "reason");
 	uint16_t winners[LIMIT_OPTIONS];
 	enum status st;
 
+	if (is_run_off && reason[0] == '\0')
+		reason = words_in(a->o->language, "A run-off was held.");
 	for (size_t i = 0; i < json_array_size(list); i++)
 		winners[i] = (uint16_t)json_integer_value(json_array_get(list, i));
 	st = action_lot(a->o, (uint16_t)api_number(a->body, "question"), winners, json_array_size(list),
-	                json_text(a->body, "reason"), fault);
+	                reason, fault);
 	return confirm_request(a, api_blame(a, "/winners", st == ST_QUOTA ? ST_LIMIT : st),
+	                       is_run_off ? WORDS("The run-off is being recorded in the result.") :
 	                       WORDS("The lot is being recorded in the result."), fault);
 }
 
@@ -315,6 +333,7 @@ static const struct order {
 	{ "extend", .give = extend },
 	{ "withdraw", .give = withdraw, .needs = { "question", "option" } },
 	{ "lot", .give = record_lot, .needs = { "question" } },
+	{ "run-off", .give = record_lot, .needs = { "question" } },
 	{ "cancel", .give = cancel },
 	{ "delete", .give = delete_data },
 	{ .name = NULL }

@@ -4,6 +4,8 @@
 #include "tally-server/host/api/api_result.h"
 
 #include "common/audit/result_words.h"
+#include "common/audit/ties.h"
+#include "common/words/digits.h"
 #include "common/words/words.h"
 #include "tally-server/host/api/api.h"
 
@@ -13,17 +15,70 @@ static void add_line(void *lines, const char *text)
 		api_append(lines, json_string(text));
 }
 
+/* The option's votes in each STV round in which it took part. NULL if there was only one round. */
+static json_t *rounds_of(const struct result_contest *c, uint16_t option, const char *language)
+{
+	const struct rounds *r = &c->rounds;
+	char text[DIGITS_TEXT];
+	json_t *all;
+
+	if (!c->has_rounds || r->count.stages_len < 2 || c->is_passed_over[option])
+		return NULL;
+	all = json_array();
+	for (unsigned int i = 0; i < r->count.stages_len && !rounds_is_over(r, i + 1, option); i++)
+		add_line(all, digits_text(text, language, rounds_votes(r, i, option), r->decimals));
+	return all;
+}
+
+/* The categories that restrict who can win the tie together. */
+static json_t *limits_of(const struct tie *tie, const struct result_contest *c)
+{
+	json_t *all = json_array();
+
+	for (uint16_t k = 0; k < c->contest->outcome.categories_len; k++) {
+		json_t *members = json_array();
+		size_t len;
+
+		for (uint16_t i = 0; i < tie->len; i++)
+			if (c->contest->outcome.categories[k].has[tie->options[i]])
+				api_append(members, api_integer(tie->options[i]));
+		len = json_array_size(members);
+		if ((tie->max[k] < len && tie->max[k] < tie->seats) || (tie->min[k] > 0 && len < tie->len))
+			api_append(all, json_pack("{ss sO so so}", "name", c->contest->categories[k].name.in[0],
+			                          "options", members, "min", api_integer(tie->min[k]), "max",
+			                          api_integer(tie->max[k])));
+		json_decref(members);
+	}
+	return all;
+}
+
+static void put_tie(json_t *question, const struct result_contest *c)
+{
+	json_t *options;
+	struct tie tie;
+
+	ties_next(&tie, c);
+	if (tie.len == 0)
+		return;
+	options = json_array();
+	for (uint16_t i = 0; i < tie.len; i++)
+		api_append(options, api_integer(tie.options[i]));
+	api_put(question, "tie", json_pack("{so so so}", "seats", api_integer(tie.seats), "options",
+	                                   options, "groups", limits_of(&tie, c)));
+}
+
 static json_t *option_of(const struct result_contest *c, uint16_t i, struct result_locale l)
 {
 	const enum result_status status = c->option[i].status;
 	const bool has_votes = c->ways > 0 && !c->has_pairs;
 
-	return json_pack("{ss so so* ss ss}", "name", c->contest->options[i].name.in[0], "votes",
-	                 has_votes ? api_integer(result_votes(c, 0, i)) : json_null(), "place",
+	return json_pack("{ss so so* ss ss so* so*}", "name", c->contest->options[i].name.in[0],
+	                 "votes", has_votes ? api_integer(result_votes(c, 0, i)) : json_null(), "place",
 	                 c->has_pairs && c->place[i] > 0 ? api_integer(c->place[i]) : NULL, "outcome",
 	                 status == RESULT_ELECTED ? "elected" : status == RESULT_TIED ? "tied" :
 	                 status == RESULT_WITHDRAWN ? "withdrawn" : "not-elected", "label",
-	                 result_label(c, i, l));
+	                 result_label(c, i, l), "rounds", rounds_of(c, i, l.tag), "wins_anyway",
+	                 ties_prospect(c, i) == TIE_WINS_ANYWAY ? json_true() : NULL);
 }
 
 static json_t *question_of(const struct result_contest *c, struct result_locale l)
@@ -48,6 +103,7 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 	api_put(out, "has_quorum", json_boolean(c->outcome.kind != OUTCOME_NO_QUORUM));
 	api_put(out, "tied_seats", api_integer(result_with_status(c, RESULT_TIED, which) > 0 &&
 	                                       rule->seats > elected ? rule->seats - elected : 0));
+	put_tie(out, c);
 	if (c->contest->blank && !manifest_is_ranked(c->contest))
 		api_put(out, "blank", api_integer(c->total[0].counts[0]));
 	if (rule->needed != NEEDED_MOST && c->outcome.kind == OUTCOME_DECIDED && c->view[0].is_told)
@@ -68,7 +124,7 @@ static json_t *result_of(const struct result *r, const char *language)
 }
 
 enum status api_result_save(const struct election_dir *dir, const struct election *e,
-                            struct fault *fault)
+                            const struct stated *stated, struct fault *fault)
 {
 	const char *language;
 	struct result *r;
@@ -79,6 +135,7 @@ enum status api_result_save(const struct election_dir *dir, const struct electio
 		return ST_OK;
 	if (result_new(&r, e, false) != ST_OK)
 		return api_no_memory(fault);
+	r->stated = *stated;
 	all = json_object();
 	for (size_t i = 0; (language = words_language(i)) != NULL; i++)
 		api_put(all, language, result_of(r, language));

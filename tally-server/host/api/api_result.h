@@ -4,6 +4,7 @@
 #ifndef KALPIS_HOST_API_API_RESULT_H
 #define KALPIS_HOST_API_API_RESULT_H
 
+#include "common/audit/stated.h"
 #include "common/rules/election.h"
 #include "tally-server/host/layout.h"
 
@@ -11,6 +12,6 @@
  * chain. The service calls it whenever it publishes the result. Does nothing unless the votes are
  * counted. */
 MUST_USE enum status api_result_save(const struct election_dir *dir, const struct election *e,
-                                     struct fault *fault);
+                                     const struct stated *stated, struct fault *fault);
 
 #endif

@@ -221,8 +221,10 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	size_t len = strlen(result_headline(text, c, l));
 
 	html_format(s, "<article class=\"contest%s\" id=\"c%u\" aria-labelledby=\"h-c%u\" "
-	            "data-of=\"c%u\"><p class=\"kicker\" data-fact=\"title\">",
-	            c->index == 0 ? " lead" : "", c->index, c->index, c->index);
+	            "data-of=\"c%u\"%s%s><p class=\"kicker\" data-fact=\"title\">",
+	            c->index == 0 ? " lead" : "", c->index, c->index, c->index,
+	            result_has_things(c) ? " data-options=\"things\"" : "",
+	            s->publisher.is_meeting ? " data-tie=\"past\"" : "");
 	html_in(s, &c->contest->title);
 	html_format(s, "</p>\n<%s id=\"h-c%u\"%s data-fact=\"outcome\">", level, c->index,
 	            len > 60 ? " class=\"long\"" : "");
@@ -297,11 +299,20 @@ static void draw_remarks(const struct site *s)
 	struct html_prose prose;
 	const struct result_sentences sentences = html_prose_begin(&prose, s);
 	bool lacks_rule = false;
+	char text[STATED_TEXT];
 
 	for (uint16_t c = 0; c < s->m->contests_len; c++)
 		lacks_rule |= !s->m->contests[c].has_outcome && !manifest_is_ranked(&s->m->contests[c]);
 	html(s, "<div class=\"remarks\">");
 	result_explain_election(&sentences, s->result, site_locale(s));
+	for (enum stated_count i = 0; i < STATED_COUNTS; i++) {
+		if (stated_sentence(text, &s->result->stated, i, s->tag)[0] == '\0')
+			continue;
+		html(s, "<p>");
+		html_fact(s, "stated", "%s %s", words_in(s->tag, "What the publisher says (not checked):"),
+		          text);
+		html(s, "</p>\n");
+	}
 	if (lacks_rule)
 		html_paragraph(s, NULL, words_in(s->tag, "Where no winner is named, the election office "
 		                                 "declares the result."));

@@ -63,7 +63,7 @@ static void draw_cell(const struct chart *c, unsigned int stage, unsigned int op
 	if (c->r->count.elected_in[option] == stage + 1 &&
 	    c->contest->option[option].status == RESULT_ELECTED) {
 		html(c->s, " <strong>✓ ");
-		html_text(c->s, words_in(c->s->tag, "elected"));
+		html_text(c->s, result_label(c->contest, (uint16_t)option, site_locale(c->s)));
 		html(c->s, "</strong>");
 	} else if (s->from == option && !s->is_surplus) {
 		html(c->s, "✗ ");

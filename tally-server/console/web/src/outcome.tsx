@@ -1,7 +1,7 @@
 /** The result of one question, and the ways to settle a tie. */
 import { useState } from "preact/hooks";
 import { OrderDialog } from "./dialog.tsx";
-import { Group, Tick } from "./fields.tsx";
+import { Group, Text, Tick } from "./fields.tsx";
 import { useServer } from "./frame.tsx";
 import { useAction } from "./hooks.ts";
 import { create } from "./list.tsx";
@@ -22,32 +22,56 @@ interface Counted {
 /** The options with their numbers on the ballot. */
 const optionsOf = ({ options = [] }: Outcome) => options.map((option, at) => ({ ...option, at }));
 const tiedIn = (outcome: Outcome) =>
-  optionsOf(outcome).filter((option) => option.outcome === "tied");
+  optionsOf(outcome).filter((option) => option.outcome === "tied" && !option.wins_anyway);
 export const hasTie = (outcome: Outcome): boolean => tiedIn(outcome).length > 0;
 
-function LotDialog({ store, outcome, index, close }: Counted & { close: () => void }) {
-  const [winners, setWinners] = useState<readonly number[]>([]);
-  const seats = outcome.tied_seats ?? 1;
-  const task = count(
-    "Tick the %u name that was drawn.",
-    "Tick the %u names that were drawn.",
-    seats,
+type Way = "lot" | "run-off";
+
+function Limits({ outcome: { tie, options = [] } }: Pick<Counted, "outcome">) {
+  return (
+    <>
+      {tie?.groups.map(({ name, options: members, min, max }) => {
+        const names = listOf(members.map((at) => options[at]?.name ?? ""));
+        return (
+          <p key={name}>
+            {min === max
+              ? say("Exactly %u of these must win: %s (%s).", min, names, name)
+              : say("Between %u and %u of these must win: %s (%s).", min, max, names, name)}
+          </p>
+        );
+      })}
+    </>
   );
+}
+
+function SettleDialog(p: Counted & { way: Way; close: () => void }) {
+  const { store, outcome, index, way, close } = p;
+  const [winners, setWinners] = useState<readonly number[]>([]);
+  const [reason, setReason] = useState("");
+  const isLot = way === "lot";
+  // A result that release 0.4.0 saved has no `tie`. One winner at a time is always possible.
+  const seats = outcome.tie?.seats ?? 1;
+  const task = isLot
+    ? count("Tick the %u name that was drawn.", "Tick the %u names that were drawn.", seats)
+    : count("Tick the %u winner of the run-off.", "Tick the %u winners of the run-off.", seats);
   const order = () => {
     if (winners.length !== seats) throw mistake("/winners", task);
-    return { order: "lot", question: index, winners };
+    return { order: way, question: index, winners, reason: reason.trim() };
   };
   return (
     <OrderDialog
       store={store}
       close={close}
-      title={say("Settle the tie by lot")}
-      action={say("Record the lot")}
+      title={isLot ? say("Settle the tie by lot") : say("Enter the result of the run-off")}
+      action={isLot ? say("Record the lot") : say("Record the result")}
       order={order}>
       <p>
-        {say("Draw the lot before witnesses first. It becomes part of the public result.")}{" "}
+        {isLot
+          ? say("Draw the lot before witnesses first. It becomes part of the public result.")
+          : say("It becomes part of this election's public result.")}{" "}
         {say("This cannot be undone.")}
       </p>
+      <Limits outcome={outcome} />
       <Group at="/winners" label={task}>
         {tiedIn(outcome).map(({ name, at }) => (
           <Tick
@@ -61,13 +85,19 @@ function LotDialog({ store, outcome, index, close }: Counted & { close: () => vo
           />
         ))}
       </Group>
+      <Text
+        at="/reason"
+        label={say("How and when it was settled, for all to read (optional)")}
+        value={reason}
+        set={setReason}
+      />
       <Approval election={store.election} />
     </OrderDialog>
   );
 }
 
 function Tie(p: Counted) {
-  const [isDrawing, setDrawing] = useState(false);
+  const [way, setWay] = useState<Way | null>(null);
   const { run, isBusy, error } = useAction();
   const { id, kind } = p.store.election;
   const names = listOf(tiedIn(p.outcome).map((option) => option.name));
@@ -84,18 +114,21 @@ function Tie(p: Counted) {
               act={() => run(() => create({ kind, copy_of: id, run_off: p.index }))}>
               {say("Set up a run-off")}
             </Button>
-            <Note>{say("You get a new draft with only these names.")}</Note>
+            <Note>{say("You get a new draft with only these names. Enter its result here.")}</Note>
           </div>
         )}
         <div class="tight">
-          <Button id={`lot-${p.index}`} act={() => setDrawing(true)}>
+          <Button id={`lot-${p.index}`} act={() => setWay("lot")}>
             {say("Settle the tie by lot")}
           </Button>
           <Note>{say("Draw before witnesses, then enter the winner.")}</Note>
         </div>
       </div>
+      <Button id={`run-off-result-${p.index}`} look="word" act={() => setWay("run-off")}>
+        {say("Enter the result of the run-off")}
+      </Button>
       <Failure error={error} />
-      {isDrawing && <LotDialog {...p} close={() => setDrawing(false)} />}
+      {way && <SettleDialog {...p} way={way} close={() => setWay(null)} />}
     </div>
   );
 }
@@ -123,13 +156,15 @@ export function OutcomeCard(p: Counted) {
   const cast = votes.reduce((a, b) => a + b, 0);
   const whole = Math.max(needed ?? 0, ...(isMotion ? [cast] : votes));
   const rank = (o: (typeof options)[number]): number =>
-    ["tied", "elected"].indexOf(o.outcome ?? "");
+    o.wins_anyway ? 1 : ["tied", "elected"].indexOf(o.outcome ?? "");
   if (!isMotion)
     options.sort(
       (a, b) =>
         rank(b) - rank(a) || (a.place ?? 0) - (b.place ?? 0) || (b.votes ?? 0) - (a.votes ?? 0),
     );
   const notes = [
+    options.some((option) => option.rounds) &&
+      say("The bars show first choices. Under each name are its votes in each round."),
     needed && lines.length === 0 && count("%u vote was needed.", "%u votes were needed.", needed),
     isMotion &&
       needed &&
@@ -140,12 +175,17 @@ export function OutcomeCard(p: Counted) {
   return (
     <Card title={text}>
       <ul class="tally">
-        {options.map(({ name, votes: n, place, label, outcome, at }) => {
+        {options.map(({ name, votes: n, place, label, outcome, at, rounds, wins_anyway }) => {
+          const status = wins_anyway ? "elected" : outcome;
           // A motion whose figures are withheld has neither passed nor failed.
-          const sign = isMotion && n === null ? null : signOf(outcome, kind, at);
+          const sign = isMotion && n === null ? null : signOf(status, kind, at);
           return (
             <li key={at}>
-              <span class={sign?.[0] ? "strong" : ""}>{name}</span>
+              <span class={sign?.[0] ? "strong" : ""}>
+                <bdi>{name}</bdi>
+                {rounds && <div class="note">{rounds.join(" → ")}</div>}
+                {label && (wins_anyway || !sign) && <div class="note">{label}</div>}
+              </span>
               {typeof n === "number" ? (
                 <Meter
                   part={n}
@@ -158,7 +198,9 @@ export function OutcomeCard(p: Counted) {
               )}
               <b>{typeof n === "number" ? number(n) : place && `${place}.`}</b>
               <span>
-                {sign && <Chip sign={[sign[0], sign[1], (!isMotion && label) || sign[2]]} />}
+                {sign && !wins_anyway && (
+                  <Chip sign={[sign[0], sign[1], (!isMotion && label) || sign[2]]} />
+                )}
               </span>
             </li>
           );
@@ -169,7 +211,7 @@ export function OutcomeCard(p: Counted) {
           <p key={i}>{line}</p>
         ))}
       </div>
-      {!isMotion && hasTie(p.outcome) && <Tie {...p} />}
+      {hasTie(p.outcome) && <Tie {...p} />}
     </Card>
   );
 }

@@ -273,10 +273,16 @@ export interface Outcome {
   readonly needed?: number;
   readonly has_quorum?: boolean;
   readonly tied_seats?: number;
+  readonly tie?: {
+    readonly seats: number;
+    readonly groups: readonly { name: string; options: number[]; min: number; max: number }[];
+  };
   readonly options?: readonly {
     readonly name: string;
     readonly votes?: number | null;
     readonly place?: number;
+    readonly rounds?: readonly string[];
+    readonly wins_anyway?: boolean;
     readonly label?: string;
     readonly outcome?: "elected" | "tied" | "not-elected" | "withdrawn";
   }[];

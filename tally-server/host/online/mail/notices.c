@@ -14,6 +14,7 @@
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/papers.h"
+#include "tally-server/host/online/service/statements.h"
 #include "tally-server/host/partners/wanted.h"
 #include "tally-server/host/program.h"
 
@@ -292,31 +293,22 @@ static enum status note_tie(const struct online *o, struct fault *fault)
 	return st;
 }
 
-/* Counts the members whose code, or new code, was never sent. */
-static size_t count_unreached(const struct online *o)
-{
-	struct delivery d;
-	const size_t count = delivery_read(&d, &o->dir, NULL) != ST_OK ? 0 :
-	                     d.total[DELIVERY_WAITING] + d.total[DELIVERY_REFUSED];
-
-	delivery_free(&d);
-	return count;
-}
-
 static enum status publish_result(const struct online *o, char link[static ONLINE_TEXT],
                                   struct fault *fault)
 {
 	const char *page = o->answer[ANSWER_PAGE];
 	const char *options[3] = { "--one-operator", page[0] == '\0' ? NULL : "--trustee-page", page };
-	char unreached[40];
+	char list[STATED_TEXT];
+	struct stated stated;
 	enum status st;
 
 	(void)snprintf(link, ONLINE_TEXT, "%s/result/", o->answer[ANSWER_ADDRESS]);
 	if (dir_has(&o->dir.work, "result-current"))
 		return ST_OK;
-	(void)snprintf(unreached, sizeof(unreached), "--unreached=%zu", count_unreached(o));
+	stated = statements_collect(o);
 	zone_enter(o->answer[ANSWER_ZONE]);   /* for the date on the page */
-	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace", unreached,
+	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace",
+	                 "--stated", stated_format(list, &stated),
 	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o),
 	                 o->dir.result.path, online_has_partners(o) ? NULL : options[0], options[1],
 	                 options[2]), fault);
@@ -324,7 +316,7 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
 	if (st == ST_OK)
 		st = note_tie(o, fault);
 	if (st == ST_OK && o->hosted != NULL)
-		st = api_result_save(&o->dir, o->conductor.chain.election, fault);
+		st = api_result_save(&o->dir, o->conductor.chain.election, &stated, fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, "result-current") : st;
 }
 
@@ -355,7 +347,7 @@ static void advise_on_result(char *text, size_t size, const struct online *o)
 		       "To record the winner and tell the members, run within 30 days: kalpis online lot "
 		       "NAME"), WORDS("There is a tie. Settle it as your bylaws say, and record the winner "
 		       "within 30 days. The members are then told.")));
-	if (count_unreached(o) > 0)
+	if (statements_collect(o).count[STATED_UNREACHED] > 0)
 		append(text, size, online_advice(o, WORDS("Some members never got a code. To list them, "
 		       "run: kalpis online members unsent"), WORDS("Some members never got a code. The "
 		       "list of members shows who they are.")));

@@ -297,7 +297,7 @@ enum status action_withdraw(const struct online *o, uint16_t contest, uint16_t o
 	int lock;
 
 	if (text[0] == '\0')
-		text = words_in(o->language, "The candidate has withdrawn.");
+		text = words_in(o->language, "This candidate can no longer be elected.");
 	if ((st = check_text(text, fault)) == ST_OK && (st = action_check_open(o, fault)) == ST_OK &&
 	    (st = online_verify(&chain, o, fault)) == ST_OK &&
 	    (st = action_lock(o, &lock, fault)) == ST_OK)
@@ -306,25 +306,33 @@ enum status action_withdraw(const struct online *o, uint16_t contest, uint16_t o
 	return st;
 }
 
-/* Checks that the tie's winners fit the free seats and leave at least one tied option out. A budget
- * contest has no seats, so only the second condition applies to it. */
-static enum status check_seats(const struct amendments *list, const struct result_contest *c,
+/* Tries the pending settlements of the contest, and removes those from `first` on whose option the
+ * earlier ones already elect. */
+static enum status try_winners(struct amendments *list, size_t first, struct result_contest *c,
                                struct fault *fault)
 {
-	uint16_t options[LIMIT_OPTIONS];
-	const size_t tied = result_with_status(c, RESULT_TIED, options);
-	const size_t elected = result_with_status(c, RESULT_ELECTED, options);
-	const size_t seats = c->contest->outcome.seats;
-	size_t winners = 0;
+	const size_t count = list->count;
 
-	for (const struct amendment *a = list->at; a < list->at + list->count; a++)
-		winners += a->contest == c->index && amendments_is_tied(c->result, a->contest, a->option);
-	if (winners < tied && (seats == 0 || elected + winners <= seats))
-		return ST_OK;
-	return fault_set(fault, ST_QUOTA, "that would be more winners than there are seats left");
+	list->count = first;
+	for (size_t i = 0; i < count; i++) {
+		const struct amendment a = list->at[i];
+
+		if (a.type != TX_DECISION || a.contest != c->index || a.option >= c->contest->options_len)
+			continue;
+		if (i >= first && c->option[a.option].status == RESULT_TIED) {
+			list->at[list->count++] = a;
+		} else if (i >= first && c->option[a.option].status != RESULT_ELECTED) {
+			(void)fault_set(fault, ST_QUOTA, "after the other winners, no seat is left that %s can "
+			                "take", c->contest->options[a.option].name.in[0]);
+			fault_next(fault, "Check the number of winners, and the limits of their categories.");
+			return ST_QUOTA;
+		}
+		result_apply_lot(c, a.option);
+	}
+	return ST_OK;
 }
 
-static enum status settle(const struct online *o, const struct result *r, struct amendment a,
+static enum status settle(const struct online *o, struct result *r, struct amendment a,
                           const uint16_t *winners, size_t count, const char *text,
                           struct fault *fault)
 {
@@ -339,9 +347,9 @@ static enum status settle(const struct online *o, const struct result *r, struct
 			st = fault_set(fault, ST_PHASE, "%s is not tied with anybody",
 			               r->manifest->contests[a.contest].options[a.option].name.in[0]);
 	}
-	if (st != ST_OK || (st = check_seats(&list, &r->contests[a.contest], fault)) != ST_OK)
-		return st;
-	return amendments_write(&list, &o->dir, fault);
+	if (st == ST_OK)
+		st = try_winners(&list, list.count - count, &r->contests[a.contest], fault);
+	return st == ST_OK ? amendments_write(&list, &o->dir, fault) : st;
 }
 
 enum status action_lot(const struct online *o, uint16_t contest, const uint16_t *winners,

@@ -167,7 +167,7 @@ export function noticeCard({ m }: Election, proposal: Proposal): HTMLElement {
   const titles =
     proposal.kind === "notice"
       ? [say("Correction"), say("Withdrawn"), calledOff, say("New name on the ballot")]
-      : [say("Drawn by lot"), say("Declined"), say("The result is annulled")];
+      : [say("Tie settled"), say("Declined"), say("The result is annulled")];
   const texts = textsOf(words.join(" ")).filter((text) => text !== name?.textContent);
   return card(
     "warn",

@@ -24,6 +24,7 @@ import { isEligible } from "./result_rules.ts";
 import type { Rules } from "./result_rules.ts";
 import type { Compared, Count, Result, Rounds } from "./results.ts";
 import { counted, number, say } from "./say.ts";
+import { listTie, stageTie } from "./ties.ts";
 
 /** One whole vote in the fixed-point arithmetic of an STV count. */
 const ONE = 100_000;
@@ -126,13 +127,16 @@ function stayed(stages: readonly Stage[], option: number): number {
   return elected >= 0 ? 1000 - elected : out >= 0 ? out : stages.length;
 }
 
-function roundTable(r: Result, { stages }: Rounds): Fact[] {
+function stageVotes(stages: readonly Stage[], n = 0n): string {
   const hasFractions = stages.some((s) => s.votes.some((v) => Number(v) % ONE !== 0));
-  const figure = (n = 0n): string =>
-    hasFractions ? number(Number(n), 5) : number(Number(n) / ONE);
+  return hasFractions ? number(Number(n), 5) : number(Number(n) / ONE);
+}
+
+function roundTable(r: Result, { stages }: Rounds): Fact[] {
+  const figure = (n = 0n): string => stageVotes(stages, n);
   const cell = (option: number, { votes: all, from, isSurplus, elected }: Stage, at: number) => [
     !stages.slice(0, at + 1).some((s) => s.from === option && !s.isSurplus) && figure(all[option]),
-    elected.includes(option) && r.status[option] === "elected" && `✓ ${say("elected")}`,
+    elected.includes(option) && r.status[option] === "elected" && `✓ ${labelOf(r, option)}`,
     from === option && !isSurplus && `✗ ${say("eliminated")}`,
   ];
   if (stages.length < 2) return [];
@@ -219,6 +223,27 @@ function ruleFacts(r: Result, rules: Rules): Fact[] {
   ];
 }
 
+function tieFacts(r: Result): Fact[] {
+  const [{ settled }, [c], stages] = [r, r.counts, r.rounds?.stages ?? []];
+  if (c === undefined) return [];
+  const inStages = stages.flatMap(({ from }, at) => {
+    if (from === null) return [];
+    const { tied, round } = stageTie(stages.slice(0, at), from, r.isWithdrawn);
+    const each = stageVotes(stages, stages[at - 1]?.votes[from]);
+    if (tied.length < 2) return [];
+    return [at, ...namesOf(r, tied), each, r.options[from], round > 0 && round];
+  });
+  const inLists = (r.rules?.lists ?? []).flatMap(({ options }) =>
+    settled === null ? [] : namesOf(r, listTie(options, settled, c.votes)),
+  );
+  const later = orderOf(r, c).filter((i) => r.tiedLater.includes(i));
+  const laterWith = (n: number): Value[] => namesOf(r, later.filter((i) => votes(c, i) === n));
+  return [
+    inSentence("broken-ties", ...inStages, ...inLists),
+    inSentence("later-ties", ...[...new Set(later.map((i) => votes(c, i)))].flatMap(laterWith)),
+  ];
+}
+
 function outcomeFacts(r: Result): Fact[] {
   const seats = r.rule?.seats ?? r.seats;
   const namesSeats = Boolean(r.rules?.apportion) || (seats > 1 && !r.rules?.budget);
@@ -247,5 +272,6 @@ export const contestFacts = (r: Result, publishMin: number, isSure: boolean): Fa
   ...noticesOf(r).map((text) => required(exactly("notice", text))),
   inSentence("minimum", publishMin),
   ...outcomeFacts(r),
+  ...tieFacts(r),
   ...districtFacts(r),
 ];

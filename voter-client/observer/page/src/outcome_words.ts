@@ -83,6 +83,11 @@ function rulesLabel(r: Result, option: number): string | undefined {
   if (status === "elected" && hasClosedLists(rules)) return "";
   if (status === "elected" && rules.budget) return say("funded");
   if (status === "level" && hasClosedLists(rules)) return say("tied for a seat");
+  if (r.prospects[option] === "wins")
+    return r.hasThings
+      ? say("chosen however the tie is settled")
+      : say("elected however the tie is settled");
+  if (r.prospects[option] === "loses") return "";
   if (status === "undecided" && outcome.level.length > 0) return say("depends on the tie");
   if (status !== "not elected") return undefined;
   return whyLost(r.settled?.reasons[option]) ?? (rules.budget ? say("not funded") : undefined);
@@ -91,7 +96,10 @@ function rulesLabel(r: Result, option: number): string | undefined {
 export function labelOf(r: Result, option: number): string {
   const byRules = rulesLabel(r, option);
   if (byRules !== undefined) return byRules;
-  const elected = r.byLot.includes(option) ? say("elected by lot") : say("elected");
+  const [outright, afterTie] = r.hasThings
+    ? [say("chosen"), say("chosen after a tie")]
+    : [say("elected"), say("elected after a tie")];
+  const elected = r.byLot.includes(option) ? afterTie : outright;
   return {
     elected: approvalOf(r) >= 0 ? "" : elected,
     level: say("tied"),
@@ -159,10 +167,26 @@ function tiedText(r: Result, those: readonly number[]): string {
 
 /** After a refusal, a decision may have seated those who were tied. */
 function seatTieText(r: Result): string {
-  const tied = withStatus(r, "level");
-  return tied.length > 1 && withStatus(r, "declined").length > 0
+  const tied = withStatus(r, "level").filter((i) => r.prospects[i] !== "wins");
+  return tied.length > 1 && (r.isTiePast || withStatus(r, "declined").length > 0)
     ? say("%s were tied in the count", listed(r, tied))
     : tiedText(r, tied);
+}
+
+function certainText(r: Result, c: Count): string {
+  const those = orderOf(r, c).filter((i) => r.prospects[i] === "wins");
+  const form = r.hasThings
+    ? counted(
+        "%s is chosen however the tie is settled",
+        "%s are chosen however the tie is settled",
+        those.length,
+      )
+    : counted(
+        "%s is elected however the tie is settled",
+        "%s are elected however the tie is settled",
+        those.length,
+      );
+  return those.length === 0 ? "" : say(form, listed(r, those));
 }
 
 function firstText(r: Result, heads: Count): string {
@@ -203,7 +227,10 @@ function winnersText(r: Result): string {
     return say("Seats: %s", more > 0 ? say("%s and %u more", first, more) : first);
   }
   if (n === 0) return "";
-  if (!rules?.budget) return say(counted("%s is elected", "%s are elected", n), listed(r, elected));
+  const won = r.hasThings
+    ? counted("%s is chosen", "%s are chosen", n)
+    : counted("%s is elected", "%s are elected", n);
+  if (!rules?.budget) return say(won, listed(r, elected));
   const { costs, amount } = rules.budget;
   const form = counted("%u project is funded: %s of %s", "%u projects are funded: %s of %s", n);
   const spent = sum(elected.map((i) => costs[i] ?? 0));
@@ -213,7 +240,8 @@ function winnersText(r: Result): string {
 function noWinnerText(r: Result): string {
   const declined = withStatus(r, "declined");
   if (r.rules?.budget) return say("No project is funded");
-  if (declined.length === 0) return say("Nobody is elected");
+  if (declined.length === 0)
+    return r.hasThings ? say("Nothing is chosen") : say("Nobody is elected");
   const form = counted("%s has declined the seat", "%s have declined their seats", declined.length);
   return say(form, listed(r, declined));
 }
@@ -227,7 +255,8 @@ function outcomeText(r: Result): string {
   if (r.outcome === null) return firstText(r, c);
   if (r.outcome.kind === "depends") return say("The count alone does not decide the outcome");
   const approval = approvalOf(r);
-  if (approval < 0) return joined(". ", winnersText(r), seatTieText(r)) || noWinnerText(r);
+  if (approval < 0)
+    return joined(". ", winnersText(r), seatTieText(r), certainText(r, c)) || noWinnerText(r);
   const verdict = r.status[approval] === "elected" ? say("Carried") : say("Not carried");
   return say("%s: %s", verdict, motionText(r, c, approval));
 }
@@ -247,7 +276,7 @@ export function noticesOf(r: Result): string[] {
 }
 
 export function decisionsOf(results: readonly Result[], decisions: readonly Said[]): string[] {
-  const kinds = ["", say("Lot drawn"), say("Declined"), say("Annulled"), say("Decision")];
+  const kinds = ["", say("Tie settled"), say("Declined"), say("Annulled"), say("Decision")];
   return decisions.map((d) => {
     const r = results[d.contest];
     return joined(" ", r ? `${r.title}.` : "", announcement(kinds[d.kind] ?? "", r, d));

@@ -60,7 +60,8 @@ export function drawLots(
   outcome: Outcome,
   votes: readonly number[],
   lots: readonly number[],
-): { settled: Outcome; drawn: number[] } {
+): { settled: Outcome; drawn: number[]; tiedLater: number[] } {
+  const tiedLater: number[] = [];
   const drawn: number[] = [];
   let settled = outcome;
   for (const option of lots) {
@@ -69,6 +70,7 @@ export function drawLots(
     settled = rules.apportion
       ? giveSeat(rules, settled, option)
       : allocateAgain(rules, outcome, votes, drawn);
+    tiedLater.push(...settled.level.filter((i) => !outcome.level.includes(i)));
   }
-  return { settled, drawn };
+  return { settled, drawn, tiedLater };
 }

@@ -16,6 +16,8 @@ import type { Rules } from "./result_rules.ts";
 import type { Notice, State } from "./state.ts";
 import { CALLED_OFF, PUBLISHED, ways } from "./tally.ts";
 import type { Tally } from "./tally.ts";
+import { prospectsOf } from "./ties.ts";
+import type { Prospect } from "./ties.ts";
 
 /** The unweighted or the weighted count of a set of ballots. */
 export interface Count {
@@ -76,6 +78,13 @@ export interface Result extends Settled {
    * outcome under these rules after the lots. */
   readonly rules: Rules | null;
   readonly settled: Outcome | null;
+  /** What an unsettled tie means for each option; empty if that is not known. */
+  readonly prospects: readonly Prospect[];
+  /** The options that became tied when an earlier tie was settled. */
+  readonly tiedLater: readonly number[];
+  /** Wording that the publisher may choose: "chosen" for "elected", and "were tied" for "are". */
+  readonly hasThings?: boolean;
+  readonly isTiePast?: boolean;
   readonly invalidRankings: number;
   /** The STV stages; null unless this is an STV contest whose counts are published. */
   readonly rounds: Rounds | null;
@@ -248,7 +257,8 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
   const rules = rulesOf(c, language);
   const hasBoth = c.count === "both"; // then settle() applies the lots, not drawLots()
   const lots = hasBoth ? [] : lotsOf(contest, state.decisions);
-  const byRules = rules && outcome && drawLots(rules, outcome, shown[0]?.votes ?? [], lots);
+  const votes = shown[0]?.votes ?? [];
+  const byRules = rules && outcome && drawLots(rules, outcome, votes, lots);
   const counted = { outcome, isWithdrawn, named, seats, byRules: hasBoth ? null : byRules };
   const decisions = settle(counted, contest, state.decisions);
   return {
@@ -275,6 +285,9 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
     outcome,
     rules,
     settled: byRules && vacateLists(byRules.settled, c.apportion?.lists === null, decisions),
+    prospects:
+      byRules && !hasBoth ? prospectsOf(rules, byRules.settled, votes, decisions.status) : [],
+    tiedLater: byRules?.tiedLater ?? [],
     invalidRankings: invalidOf(c, state, contest),
     rounds,
     seats: c.seats,

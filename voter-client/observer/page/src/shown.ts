@@ -84,6 +84,18 @@ function compareKey(
   return { rows, unconfirmed };
 }
 
+/** The key of the publisher's own numbers, which no archive can confirm (common/audit/stated.h). */
+const STATED = "stated";
+
+/** Such a passage must be labelled as unchecked, and may have one number in each sentence. */
+function isMerelyStated({ text }: Passage, hasFacts: (text: string) => boolean): boolean {
+  return (
+    tidy(text).startsWith(tidy(say("What the publisher says (not checked):"))) &&
+    !text.split(".").some((sentence) => hasFacts(sentence.replace(/\d+/, ""))) &&
+    !hasFacts(text.replace(/\d/g, ""))
+  );
+}
+
 /** A snapshot of the page's text. Create the snapshot before the browser's translation feature or
  * this script can change the page. */
 export class Shown {
@@ -125,16 +137,27 @@ export class Shown {
     if (day === null) return { ...nothing, hasResult: true, page: "agrees" };
     if (!isCopy && this.decisions !== r.decisions.length)
       return { ...nothing, page: "other decisions" };
-    const found = this.compareFacts(r, factsOf(r, day, this.isSure), isCopy);
+    const found = this.compareFacts(r, factsOf(this.worded(r), day, this.isSure), isCopy);
     const rows = [...found.rows, ...this.falseBars, ...this.lookUp(day)];
     const page = rows.every((row) => row.counted === row.shown) ? "agrees" : "differs";
     return { ...found, page, hasResult: true, isCopy, rows };
+  }
+
+  /** Adopts the page's choice between wordings that mean the same outcome. */
+  private worded(r: Report): Report {
+    const results = r.results.map((one, i) => {
+      const contest = this.text.byId.get(`c${i}`);
+      const hasThings = contest?.getAttribute("data-options") === "things";
+      return { ...one, hasThings, isTiePast: contest?.getAttribute("data-tie") === "past" };
+    });
+    return { ...r, results };
   }
 
   private compareFacts(r: Report, facts: readonly Fact[], isCopy: boolean) {
     const byKey = new Map([...this.text.facts.keys()].map((key) => [key, [] as Fact[]]));
     for (const fact of facts)
       if (byKey.get(fact.key)?.push(fact) === undefined) byKey.set(fact.key, [fact]);
+    byKey.delete(STATED);
     const hasFacts = factDetector(r);
     const found = [...byKey]
       .filter(([key, own]) => isCopy || !(own[0]?.isOfCopy ?? KEYS_OF_COPY.includes(key)))
@@ -143,6 +166,7 @@ export class Shown {
       rows: found.flatMap((f) => f.rows),
       unconfirmed: [
         ...found.flatMap((f) => f.unconfirmed),
+        ...(this.text.facts.get(STATED) ?? []).filter((p) => !isMerelyStated(p, hasFacts)),
         ...this.text.prose.filter((p) => hasFacts(p.text)),
       ],
     };

@@ -1,0 +1,106 @@
+/*
+ * stated.c: reads, writes and words the publisher's statements.
+ */
+#include "common/audit/stated.h"
+
+#include "common/base/limits.h"
+#include "common/words/words.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { THINGS = STATED_COUNTS, DIGITS_MAX = 9 };
+
+static const char *const KEYS[] = {
+	[STATED_UNREACHED] = "unreached=", [STATED_REMOVED] = "removed=", [STATED_PRINTED] = "printed=",
+	[STATED_REDIRECTED] = "redirected=", [STATED_BLOCKED] = "blocked=", [THINGS] = "things=",
+};
+
+static bool parse_item(struct stated *s, const char *item, size_t len)
+{
+	for (unsigned int key = 0; key <= THINGS; key++) {
+		const size_t at = strlen(KEYS[key]);
+		uint32_t n;
+
+		if (len <= at || len > at + DIGITS_MAX || strncmp(item, KEYS[key], at) != 0 ||
+		    strspn(item + at, "0123456789") != len - at)
+			continue;
+		n = (uint32_t)strtoul(item + at, NULL, 10);
+		if (key != THINGS)
+			s->count[key] = n;
+		else if (n >= 1 && n <= LIMIT_CONTESTS)
+			s->things |= 1ULL << (n - 1);
+		else
+			return false;
+		return true;
+	}
+	return false;
+}
+
+enum status stated_parse(struct stated *s, const char *list, struct fault *fault)
+{
+	struct stated read = *s;
+
+	for (size_t len; *list != '\0'; list += len + (list[len] == ',')) {
+		len = strcspn(list, ",");
+		if (parse_item(&read, list, len))
+			continue;
+		(void)fault_set(fault, ST_USAGE, "--stated cannot be read from \"%s\" on", list);
+		fault_next(fault, "Write a list like printed=3,blocked=1. The manual page has all keys.");
+		return ST_USAGE;
+	}
+	*s = read;
+	return ST_OK;
+}
+
+const char *stated_format(char out[static STATED_TEXT], const struct stated *s)
+{
+	size_t at = 0;
+
+	for (unsigned int key = 0; key < STATED_COUNTS; key++)
+		at += (size_t)snprintf(out + at, STATED_TEXT - at, "%s%s%u", key == 0 ? "" : ",", KEYS[key],
+		                       s->count[key]);
+	for (unsigned int i = 0; i < LIMIT_CONTESTS; i++)
+		if (s->things >> i & 1)
+			at += (size_t)snprintf(out + at, STATED_TEXT - at, ",%s%u", KEYS[THINGS], i + 1);
+	return out;
+}
+
+const char *stated_sentence(char out[static STATED_TEXT], const struct stated *s,
+                            enum stated_count which, const char *tag)
+{
+	const uint32_t n = s->count[which];
+
+	out[0] = '\0';
+	switch (n == 0 ? STATED_COUNTS : which) {
+	case STATED_UNREACHED:
+		(void)snprintf(out, STATED_TEXT, words_count(tag,
+		               "%u member never got a voting code, or a new one that was requested.",
+		               "%u members never got a voting code, or a new one that was requested.", n),
+		               n);
+		break;
+	case STATED_REMOVED:
+		(void)snprintf(out, STATED_TEXT, words_count(tag,
+		               "The organiser removed %u member from the list.",
+		               "The organiser removed %u members from the list.", n), n);
+		break;
+	case STATED_PRINTED:
+		(void)snprintf(out, STATED_TEXT, words_count(tag,
+		               "The organiser printed %u voting code for a letter.",
+		               "The organiser printed %u voting codes for letters.", n), n);
+		break;
+	case STATED_REDIRECTED:
+		(void)snprintf(out, STATED_TEXT, words_count(tag,
+		               "The organiser had %u voting code sent to another address.",
+		               "The organiser had %u voting codes sent to other addresses.", n), n);
+		break;
+	case STATED_BLOCKED:
+		(void)snprintf(out, STATED_TEXT, words_count(tag, "The organiser blocked %u voting code.",
+		               "The organiser blocked %u voting codes.", n), n);
+		break;
+	case STATED_COUNTS:
+		break;
+	}
+	return out;
+}

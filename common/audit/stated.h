@@ -1,0 +1,41 @@
+/*
+ * stated.h: what the publisher of a result says about the election, and the archive cannot confirm.
+ *
+ * The result page and the report attribute these numbers to the publisher. Nothing here changes an
+ * outcome.
+ */
+#ifndef KALPIS_AUDIT_STATED_H
+#define KALPIS_AUDIT_STATED_H
+
+#include "common/base/fault.h"
+
+#include <stdint.h>
+
+enum stated_count {
+	STATED_UNREACHED,    /* members who never got a code */
+	STATED_REMOVED,      /* members whom the organiser took off the list */
+	STATED_PRINTED,      /* codes that the organiser printed */
+	STATED_REDIRECTED,   /* codes that went to an address other than the listed one */
+	STATED_BLOCKED,      /* codes that the organiser made invalid */
+	STATED_COUNTS
+};
+
+struct stated {
+	uint32_t count[STATED_COUNTS];
+	uint64_t things;     /* bit i: the options of contest i are chosen, and not elected */
+	bool is_meeting;     /* the meeting may have settled a tie outside this archive */
+};
+
+enum { STATED_TEXT = 1024 };
+
+/* Adds the value of --stated to *s. It is a list like "printed=3,things=2", in which contests count
+ * from 1. Returns ST_USAGE, and leaves *s unchanged, if it is not such a list. */
+MUST_USE enum status stated_parse(struct stated *s, const char *list, struct fault *fault);
+/* Writes the list that stated_parse reads. */
+const char *stated_format(char out[static STATED_TEXT], const struct stated *s);
+/* Returns the sentence about one number, or "" if it is 0. The result page's script allows only one
+ * number in such a sentence. */
+const char *stated_sentence(char out[static STATED_TEXT], const struct stated *s,
+                            enum stated_count which, const char *tag);
+
+#endif

@@ -1,0 +1,33 @@
+/*
+ * statements.c: collects the numbers that this server states beside the result.
+ */
+#include "tally-server/host/online/service/statements.h"
+
+#include "tally-server/host/online/members/delivery.h"
+
+#include <stdlib.h>
+
+/* The questions that are about things, as a hexadecimal bit mask. */
+static const char THINGS_FILE[] = "things";
+
+enum status statements_keep_things(const struct online *o, uint64_t things, struct fault *fault)
+{
+	return dir_put(&o->dir.work, fault, THINGS_FILE, "%llx", (unsigned long long)things);
+}
+
+struct stated statements_collect(const struct online *o)
+{
+	struct stated s = { .things = 0 };
+	struct delivery d;
+	char mask[24];
+
+	if (dir_get(&o->dir.work, mask, sizeof(mask), THINGS_FILE))
+		s.things = strtoull(mask, NULL, 16);
+	if (delivery_read(&d, &o->dir, NULL) == ST_OK) {
+		s.count[STATED_UNREACHED] = (uint32_t)(d.total[DELIVERY_WAITING] +
+		                                       d.total[DELIVERY_REFUSED]);
+		s.count[STATED_REMOVED] = (uint32_t)d.total[DELIVERY_REMOVED];
+	}
+	delivery_free(&d);
+	return s;
+}
