@@ -284,6 +284,26 @@ void outcome_from_places(struct outcome *out, const struct outcome_rule *rule, c
 	summarise(out, rule, options);
 }
 
+/* protocol-format5.md 7.1.  The product is below 2^50. */
+uint64_t outcome_quorum(uint32_t number, struct quorum_share share, uint64_t base)
+{
+	const uint64_t product = base * share.numerator;
+
+	if (share.denominator == 0)
+		return number;
+	return (share.is_more_than || product == 0 ? product : product - 1) / share.denominator + 1;
+}
+
+/* protocol-format5.md 7.3. */
+void outcome_miss_quorum(struct outcome *out)
+{
+	elect_nobody(out, OUTCOME_NO_QUORUM);
+	memset(out->is_elected, 0, sizeof(out->is_elected));
+	memset(out->is_tied, 0, sizeof(out->is_tied));
+	out->elected = out->tied = 0;
+	out->spent = 0;
+}
+
 const char *outcome_reason_name(enum outcome_reason reason)
 {
 	static const char *const NAMES[] = {

@@ -82,6 +82,11 @@ void outcome_reckon(struct outcome *out, const struct outcome_rule *rule,
 void outcome_from_places(struct outcome *out, const struct outcome_rule *rule, const uint8_t *place,
                          uint16_t options);
 
+/* Returns what a quorum requires of `base` voters or of their weight; 0 if there is no quorum. */
+uint64_t outcome_quorum(uint32_t number, struct quorum_share share, uint64_t base);
+/* Turns an outcome into that of a contest whose quorum was missed. */
+void outcome_miss_quorum(struct outcome *out);
+
 /* Returns the static name used in JSON and tables, such as "elected" or "over-budget". */
 const char *outcome_reason_name(enum outcome_reason reason);
 

@@ -84,8 +84,8 @@ static void begin_option_view(struct result_contest *c)
 /* --- seats ----------------------------------------------------------------------------------- */
 
 /* Returns the number, or the total weight, of the voters eligible for this contest (protocol.md
- * 8.7). */
-static uint64_t count_roll(const struct result_contest *c, bool by_weight)
+ * 8.7, protocol-format5.md 6.2). */
+static uint64_t count_roll(const struct result_contest *c, bool by_weight, bool with_removed)
 {
 	const struct manifest *m = c->result->manifest;
 	const struct roll *roll = election_roll(c->result->election);
@@ -97,12 +97,15 @@ static uint64_t count_roll(const struct result_contest *c, bool by_weight)
 		has[i] = manifest_style_contest(m, i, c->index) != NULL;
 	for (uint32_t i = 0; i < roll->count; i++) {
 		roll_at(roll, i, &place);
-		sum += !has[place.style] || roll_is_vacant(roll, i) ? 0 : by_weight ? place.weight : 1;
+		if (has[place.style] && !roll_is_vacant(roll, i) &&
+		    (with_removed || !roll_is_removed(roll, i)))
+			sum += by_weight ? place.weight : 1;
 	}
 	return sum;
 }
 
-static void allocate_by_votes(struct result_contest *c)
+static void allocate_by_votes(const struct result_contest *c, struct outcome *out,
+                              bool with_removed)
 {
 	const struct manifest_contest *def = c->contest;
 	const bool needs_roll = def->outcome.base == BASE_CARDS || def->outcome.base == BASE_ROLL;
@@ -114,10 +117,10 @@ static void allocate_by_votes(struct result_contest *c)
 		counts[w] = (struct outcome_count){
 			.votes = v->counts + view_first(def), .ballots = v->power, .decimals = v->decimals,
 			.valid = v->power - (def->blank ? v->counts[0] : 0),
-			.roll = needs_roll ? count_roll(c, v->is_weighted) : 0,
+			.roll = needs_roll ? count_roll(c, v->is_weighted, with_removed) : 0,
 		};
 	}
-	outcome_reckon(&c->outcome, &def->outcome, counts, c->ways, c->view[0].ballots,
+	outcome_reckon(out, &def->outcome, counts, c->ways, c->view[0].ballots,
 	               c->is_passed_over, def->options_len);
 }
 
@@ -169,17 +172,57 @@ static void allocate_by_pairs(struct result_contest *c)
 		c->outcome.reason[i] = REASON_OUTVOTED;
 }
 
+/* protocol-format5.md 7.2. */
+static struct result_quorum find_quorum(const struct result_contest *c, bool by_weight,
+                                        bool with_removed)
+{
+	const struct outcome_rule *rule = &c->contest->outcome;
+	const struct quorum_share share = by_weight ? rule->quorum_weight_share : rule->quorum_share;
+	const uint64_t base = share.denominator == 0 ? 0 : count_roll(c, by_weight, with_removed);
+
+	return (struct result_quorum){
+		.needed = outcome_quorum(by_weight ? rule->quorum_weight : rule->quorum, share, base),
+		.reached = by_weight ? c->total[0].weight : c->total[0].ballots,
+	};
+}
+
+static void apply_quorums(struct outcome *out, struct result_quorum heads,
+                          struct result_quorum weight)
+{
+	if (heads.reached < heads.needed || weight.reached < weight.needed)
+		outcome_miss_quorum(out);
+}
+
+/* protocol-format5.md 6.3.  A quorum that was missed is also missed with a larger base. */
+static bool is_changed_by_removals(const struct result_contest *c)
+{
+	struct outcome other = c->outcome;
+
+	if (!manifest_is_ranked(c->contest))
+		allocate_by_votes(c, &other, true);
+	apply_quorums(&other, find_quorum(c, false, true), find_quorum(c, true, true));
+	return other.kind != c->outcome.kind ||
+	       memcmp(other.is_elected, c->outcome.is_elected, sizeof(other.is_elected)) != 0 ||
+	       memcmp(other.is_tied, c->outcome.is_tied, sizeof(other.is_tied)) != 0;
+}
+
 static enum status allocate(struct result_contest *c)
 {
+	enum status st;
+
 	c->has_outcome = c->ways > 0 && (c->contest->has_outcome || manifest_is_ranked(c->contest));
 	if (!c->has_outcome)
 		return ST_OK;
 	if (manifest_is_compared(c->contest))
 		allocate_by_pairs(c);
-	else if (manifest_is_ranked(c->contest))
-		return allocate_by_rounds(c);
-	else
-		allocate_by_votes(c);
+	else if (!manifest_is_ranked(c->contest))
+		allocate_by_votes(c, &c->outcome, false);
+	else if ((st = allocate_by_rounds(c)) != ST_OK)
+		return st;
+	c->quorum = find_quorum(c, false, false);
+	c->quorum_weight = find_quorum(c, true, false);
+	apply_quorums(&c->outcome, c->quorum, c->quorum_weight);
+	c->is_changed_by_removals = c->result->removed > 0 && is_changed_by_removals(c);
 	return ST_OK;
 }
 
@@ -301,6 +344,7 @@ enum status result_new(struct result **out, const struct election *e, bool is_pr
 {
 	struct result *r = alloc_zero(1, sizeof(*r));
 	struct election_notice d;
+	struct election_day day;
 
 	*out = NULL;
 	if (r == NULL)
@@ -312,6 +356,11 @@ enum status result_new(struct result **out, const struct election *e, bool is_pr
 	election_summary(e, &r->sum);
 	r->is_weighted = r->sum.voters_weight != r->sum.voters;
 	election_late_voters(e, &r->late);
+	election_day(e, &day);
+	r->removed = day.card_changes[CARD_REMOVED - 1];
+	r->papers_received = day.papers_received;
+	r->papers_entered = day.papers_entered;
+	r->members_close = day.members_close;
 	r->may_tell_weight = view_voted_weight(e, &r->voted_weight);
 	for (size_t i = 0; election_decision_at(e, i, 0, &d); i++)
 		r->is_annulled |= d.kind == DECISION_ANNULLED && d.contest == AMEND_WHOLE;

@@ -72,6 +72,11 @@ struct result_group {
 	struct view view[2];         /* one count per slot; a slot is an option, a ranking or a pair */
 };
 
+struct result_quorum {
+	uint64_t needed;             /* 0: the contest has no such quorum, or no outcome */
+	uint64_t reached;
+};
+
 struct result;
 
 struct result_contest {
@@ -94,6 +99,8 @@ struct result_contest {
 	bool is_passed_over[LIMIT_OPTIONS];   /* withdrawn or unused: left out of the count */
 	bool has_outcome;            /* the definition has a rule, and the total is published */
 	struct outcome outcome;      /* what the count alone gives, before decisions */
+	struct result_quorum quorum, quorum_weight;
+	bool is_changed_by_removals; /* with removed members in its bases, the outcome would differ */
 	struct outcome settled;      /* the outcome after lots are applied, if result_has_rules */
 	struct result_option option[LIMIT_OPTIONS];
 	uint8_t lots;                /* how many lots took effect */
@@ -125,6 +132,9 @@ struct result {
 	struct stated stated;        /* empty, unless the publisher fills it in */
 	struct state_summary sum;
 	struct election_late_voters late;
+	uint32_t removed;            /* members removed while the polls were open; not in sum.voters */
+	uint32_t papers_received, papers_entered;
+	uint32_t members_close;      /* after any extension; 0 without paper ballots */
 	struct result_contest *contests;   /* in the manifest's order */
 	uint16_t contests_len;             /* 0 unless the election is in PHASE_FINAL */
 	struct result_group *groups;       /* in the tally's order */
@@ -165,6 +175,8 @@ bool result_shows_slot(const struct result_contest *c, const uint64_t *counts, u
 uint64_t result_narrowest(const struct result_contest *c);
 /* Could the ballots of late voters have decided a contest?  True unless that can be ruled out. */
 bool result_may_depend_on_late(const struct result *r);
+/* The same for the papers that were received, whether or not they were entered. */
+bool result_may_depend_on_papers(const struct result *r);
 /* result_date formats a time in minutes since 1970 as a local date, such as "2026-05-03". */
 enum { RESULT_DATE = 11 };
 const char *result_date(char out[static RESULT_DATE], uint64_t minutes);

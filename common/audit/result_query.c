@@ -122,17 +122,27 @@ uint64_t result_narrowest(const struct result_contest *c)
 	return least == UINT64_MAX ? 0 : least;
 }
 
-bool result_may_depend_on_late(const struct result *r)
+/* Could `doubtful` ballots have decided a contest, if `counted` of them are in its count? */
+static bool may_depend_on(const struct result *r, uint32_t doubtful, uint32_t counted)
 {
-	for (uint16_t i = 0; r->late.voted > 0 && i < r->contests_len; i++) {
+	for (uint16_t i = 0; doubtful > 0 && i < r->contests_len; i++) {
 		const struct result_contest *c = &r->contests[i];
-		const uint64_t quorum = c->has_outcome ? c->contest->outcome.quorum : 0;
 
-		if (c->ways > 0 && (r->late.voted >= result_narrowest(c) ||
-		                    c->view[0].ballots < quorum + r->late.voted))
+		if (c->ways > 0 && (doubtful >= result_narrowest(c) || c->quorum_weight.needed > 0 ||
+		                    c->view[0].ballots < c->quorum.needed + counted))
 			return true;
 	}
 	return false;
+}
+
+bool result_may_depend_on_late(const struct result *r)
+{
+	return may_depend_on(r, r->late.voted, r->late.voted);
+}
+
+bool result_may_depend_on_papers(const struct result *r)
+{
+	return may_depend_on(r, r->papers_received, r->papers_entered);
 }
 
 const char *result_date(char out[static RESULT_DATE], uint64_t minutes)

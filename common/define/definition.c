@@ -27,7 +27,7 @@ static const char *const OPTIONAL_KEYS[] = {
 	"archive_days", "archive_readers", "batch_min", "batch_wait_ms", "belenios", "card_changes",
 	"closes", "dkg_min_minutes", "engine", "finish_minutes", "format", "officer_deputy", "opens",
 	"publish_min", "registrar_deputy", "rehearsal", "revote", "suite", "tests_per_kiosk",
-	"weights_reveal", NULL
+	"weights_reveal", FORMAT5_ELECTION_KEYS, NULL
 };
 
 /* What came with format 2, and with format 3; in a definition and in its contests. */
@@ -121,6 +121,8 @@ static enum status complete_day(const struct jnode *root, unsigned int format)
 	    (st = add_usual(root->json, "archive_readers", json_string("anybody"))) != ST_OK ||
 	    (st = add_usual(root->json, "engine", json_string(USUAL_ENGINE))) != ST_OK ||
 	    (st = complete_card_changes(root, format, is_belenios)) != ST_OK ||
+	    (st = complete_time(root, "members_close")) != ST_OK ||
+	    (st = complete_time(root, "announce_by")) != ST_OK ||
 	    (st = complete_time(root, "opens")) != ST_OK)
 		return st;
 	return complete_time(root, "closes");
@@ -131,7 +133,7 @@ static enum status read_format(unsigned int *format, const struct jnode *root)
 	struct jnode node = jnode_child(root, "format");
 	uint32_t value = USUAL_FORMAT;
 	enum status st = node.json == NULL ? ST_OK :
-	                 jnode_uint(&node, &value, MANIFEST_FORMAT_1, MANIFEST_FORMAT_4);
+	                 jnode_uint(&node, &value, MANIFEST_FORMAT_1, MANIFEST_FORMAT_5);
 
 	*format = value;
 	return st;
@@ -530,6 +532,8 @@ static bool has_spare(char by[static REFUSAL_PATH_BYTES], const struct jnode *ro
 /* 0: no key says it. */
 static unsigned int format_by_keys(char by[static REFUSAL_PATH_BYTES], const struct jnode *root)
 {
+	if (load_find_format5_key(by, root))
+		return MANIFEST_FORMAT_5;
 	if (load_find_format4_key(by, root))
 		return MANIFEST_FORMAT_4;
 	if (has_key(by, root, "contests", CONTEST_LATER_KEYS_3) || has_spare(by, root))

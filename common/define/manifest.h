@@ -43,9 +43,10 @@ struct manifest_text {
 };
 
 /* What voters can read about a contest or an option (outcomes.md §9). */
-enum { MANIFEST_LINK_BYTES = 256 };
+enum { MANIFEST_LINK_BYTES = 256, MANIFEST_LONG_TEXT_BYTES = 32000 };
 struct manifest_details {
-	struct manifest_text description;   /* in[0] is NULL when there is none */
+	struct manifest_text description;   /* in[0] is NULL when there is none; from format 5 on,
+	                                       a long text with line feeds */
 	const char *link;                   /* NULL: none */
 };
 
@@ -93,7 +94,9 @@ enum contest_count {
 };
 
 /* In which order a voter meets the options (formats-files.md 2.12). */
-enum contest_order { ORDER_FIXED = 0, ORDER_ROTATED = 1 };
+enum contest_order { ORDER_FIXED = 0, ORDER_ROTATED = 1, ORDER_SHUFFLED = 2 };
+/* Their names in a definition, followed by NULL. */
+extern const char *const RULE_ORDER[];
 
 /* 1 <= options_len, 1 <= each_max, 0 <= min <= max, 1 <= max <= options_len * each_max. */
 struct manifest_contest {
@@ -165,7 +168,8 @@ enum manifest_format {
 	MANIFEST_FORMAT_1 = 1,
 	MANIFEST_FORMAT_2 = 2,
 	MANIFEST_FORMAT_3 = 3,
-	MANIFEST_FORMAT_4 = 4           /* the newest that this program knows */
+	MANIFEST_FORMAT_4 = 4,
+	MANIFEST_FORMAT_5 = 5           /* the newest that this program knows */
 };
 
 enum manifest_readers { READERS_ANYBODY = 0, READERS_VOTERS = 1, READERS_OFFICIALS = 2 };
@@ -175,14 +179,17 @@ enum card_reason {
 	CARD_LOST = 1,
 	CARD_PROXY_GIVEN = 2,
 	CARD_PROXY_WITHDRAWN = 3,
-	CARD_ADDED = 4                  /* a late voter gets a vacant place (protocol.md 7.21) */
+	CARD_ADDED = 4,                 /* a late voter gets a vacant place (protocol.md 7.21) */
+	CARD_PAPER = 5,                 /* tellers will type the member's paper ballot */
+	CARD_REMOVED = 6                /* the member may no longer vote */
 };
-enum { CARD_REASONS = 4 };
+enum { CARD_REASONS = 6, CARD_CHANGES_MAX = 10000 };
 
 /* What a manifest has besides from format 2 on (formats-files.md 2.1); zeros in format 1. */
 struct manifest_day {
 	uint32_t opens;                 /* minutes since 1970; 0: no time is named */
 	uint32_t closes;
+	uint32_t members_close;         /* the members' deadline; 0 without paper ballots */
 	uint32_t finish_minutes;
 	uint32_t archive_days;
 	enum manifest_readers archive_readers;
@@ -197,6 +204,15 @@ struct manifest_remote {
 	const char *gateways[MANIFEST_GATEWAYS_MAX];   /* origins: "https://vote.example.org" */
 	uint16_t gateways_len;
 	struct manifest_text help;      /* whom voters can contact */
+};
+
+/* What voters are told, and no verifier can check (protocol-format5.md §3); zero where absent. */
+enum { MANIFEST_ANNOUNCE_MINUTES = 30 * 24 * 60 };
+struct manifest_claims {
+	const char *organisation;
+	const char *operator;           /* who runs the server */
+	bool has_voted_list;            /* the organisers get a list of who voted */
+	uint32_t announce_by;           /* the result is held until then at most; minutes since 1970 */
 };
 
 struct arena;
@@ -242,6 +258,8 @@ struct manifest {
 	struct manifest_belenios belenios;
 	struct manifest_day day;
 	struct manifest_remote remote;
+	struct manifest_details details;   /* never has a link */
+	struct manifest_claims claims;
 	const uint8_t *vacant_keys;     /* manifest_vacant_count credentials, encoded and sorted */
 };
 
@@ -321,6 +339,21 @@ static inline bool manifest_decrypts_lot(const struct manifest *m, const struct 
 {
 	return m->format >= MANIFEST_FORMAT_4 && manifest_is_stv(c);
 }
+
+/* May one `card-change` hold several changes (protocol-format5.md 4.2)? */
+static inline bool manifest_has_change_lists(const struct manifest *m)
+{
+	return m->format >= MANIFEST_FORMAT_5;
+}
+
+/* May tellers enter paper ballots (protocol-format5.md §5)? */
+static inline bool manifest_has_paper(const struct manifest *m)
+{
+	return m->day.card_changes[CARD_PAPER - 1] > 0;
+}
+
+/* Does this description need format 5, because of its length or a line feed? */
+bool manifest_is_long_text(const char *text);
 
 /* May voters vote from their own devices, through a gateway? */
 static inline bool manifest_is_remote(const struct manifest *m)

@@ -9,12 +9,14 @@
 
 #include <string.h>
 
-enum { FINISH_MINUTES_MAX = 1440, ARCHIVE_DAYS_MAX = 36500, CARD_CHANGES_MAX = 10000,
-       DECIMALS_MAX = 6, EACH_MAX_2 = 100, DKG_MINUTES_MIN = 60 };
+enum { FINISH_MINUTES_MAX = 1440, ARCHIVE_DAYS_MAX = 36500, DECIMALS_MAX = 6, EACH_MAX_2 = 100,
+       DKG_MINUTES_MIN = 60 };
 
 /* The supported consensus engines.  Format 1 always uses the first. */
 static const char *const ENGINES[] = { "kalpis", "cometbft", NULL };
 static const char *const CHANGE_KEYS[] = { "lost", "proxy_given", "proxy_withdrawn", NULL };
+/* The optional limits, in the order of their reasons (protocol-format5.md 4.1). */
+static const char *const MORE_CHANGE_KEYS[] = { "added", "paper", "removed", NULL };
 
 enum status load_choice(unsigned int *out, const struct jnode *parent, const char *key,
                         const char *const *words)
@@ -151,12 +153,13 @@ static enum status load_times(struct manifest_day *d, const struct jnode *root)
 static enum status load_card_changes(struct manifest_box *box, const struct jnode *root)
 {
 	struct jnode node = jnode_child(root, "card_changes");
-	struct jnode added = jnode_child(&node, "added");
 	uint32_t *limit = box->m.day.card_changes;
-	enum status st = load_object_keys(&node, CHANGE_KEYS, JNODE_NO_KEYS, FORMAT4_CARD_CHANGE_KEYS);
+	enum status st = jnode_keys(&node, CHANGE_KEYS, MORE_CHANGE_KEYS);
 
-	if (st == ST_OK && added.json != NULL)
-		st = jnode_uint(&added, &limit[CARD_ADDED - 1], 0, CARD_CHANGES_MAX);
+	for (unsigned int i = 0; st == ST_OK && MORE_CHANGE_KEYS[i] != NULL; i++)
+		if (json_object_get(node.json, MORE_CHANGE_KEYS[i]) != NULL)
+			st = load_number(&limit[CARD_ADDED - 1 + i], &node, MORE_CHANGE_KEYS[i],
+			                 CARD_CHANGES_MAX);
 	if (st != ST_OK)
 		return st;
 	for (unsigned int i = 0; CHANGE_KEYS[i] != NULL; i++) {

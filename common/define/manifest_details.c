@@ -32,7 +32,7 @@ enum status load_details(struct manifest_box *box, struct manifest_details *out,
 	enum status st = ST_OK;
 
 	if (description.json != NULL)
-		st = load_text(box, &out->description, &description);
+		st = load_description(box, &out->description, &description);
 	if (st != ST_OK || link.json == NULL ||
 	    (st = jnode_string(&link, &text, MANIFEST_LINK_BYTES)) != ST_OK)
 		return st;

@@ -16,7 +16,7 @@
 #include <string.h>
 
 const char *const FORMAT4_ELECTION_KEYS[] = { "closing", "remote", NULL };
-const char *const FORMAT4_CARD_CHANGE_KEYS[] = { "added", NULL };
+static const char *const FORMAT4_CARD_CHANGE_KEYS[] = { "added", NULL };
 const char *const FORMAT4_CONTEST_KEYS[] = {   /* for every type of contest */
 	"apportion", "budget", "categories", "description", "link", "min_votes", NULL
 };

@@ -11,10 +11,10 @@ static const char *const ROOT[] = {
 	"trustees", "units", "weights_reveal", NULL
 };
 static const char *const ROOT_MORE[] = {
-	"belenios", "closes", "officer_deputy", "opens", "registrar_deputy", NULL
+	"belenios", "closes", "officer_deputy", "opens", "registrar_deputy", FORMAT5_ELECTION_KEYS, NULL
 };
 static const char *const CONTEST_MORE[] = {
-	"count", "needed", "needed_of", "order", "quorum", "seats", "tie", "too_small",
+	"count", "needed", "needed_of", "order", "quorum", "quorum_weight", "seats", "tie", "too_small",
 	"weight_decimals", "weight_name", NULL
 };
 
@@ -37,6 +37,7 @@ struct manifest_keys load_keys(enum manifest_format format)
 		return (struct manifest_keys){ ROOT, ROOT_MORE, SECOND_CONTEST_MORE };
 	case MANIFEST_FORMAT_3:
 	case MANIFEST_FORMAT_4:   /* its additional keys are in manifest_format4.c */
+	case MANIFEST_FORMAT_5:   /* load_format5_allowed refuses its keys in earlier formats */
 		break;
 	}
 	return (struct manifest_keys){ ROOT, ROOT_MORE, CONTEST_MORE };

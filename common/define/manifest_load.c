@@ -10,6 +10,8 @@
 #include "common/define/manifest_load.h"
 
 #include "common/base/alloc.h"
+#include "common/base/fault.h"
+#include "common/text/text.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -35,7 +37,18 @@ enum status load_id(struct manifest_box *box, const char **out, const struct jno
 	return *out == NULL ? ST_NO_MEMORY : ST_OK;
 }
 
-enum status load_text(struct manifest_box *box, struct manifest_text *out, const struct jnode *at)
+static enum status read_long_text(const struct jnode *at, const char **out)
+{
+	enum status st = jnode_string(at, out, MANIFEST_LONG_TEXT_BYTES);
+	enum text_flaw flaw;
+
+	if (st != ST_OK || (flaw = text_long_flaw(*out, strlen(*out), NULL)) == TEXT_FINE)
+		return st;
+	return jnode_refuse(at, ST_DEFINITION, "this text %s", fault_word(text_flaw_phrase(flaw)));
+}
+
+static enum status load_localised(struct manifest_box *box, struct manifest_text *out,
+                                  const struct jnode *at, bool is_long)
 {
 	const struct manifest *m = &box->m;
 	const char *languages[LIMIT_LANGUAGES + 1] = { NULL };
@@ -51,12 +64,24 @@ enum status load_text(struct manifest_box *box, struct manifest_text *out, const
 		if (node.json == NULL)
 			return jnode_refuse(at, ST_DEFINITION, "the text in language \"%s\" is missing",
 			                    m->languages[i]);
-		if ((st = jnode_text(&node, &text)) != ST_OK)
+		if ((st = is_long ? read_long_text(&node, &text) : jnode_text(&node, &text)) != ST_OK)
 			return st;
 		if ((out->in[i] = arena_text(&box->arena, text)) == NULL)
 			return ST_NO_MEMORY;
 	}
 	return ST_OK;
+}
+
+enum status load_text(struct manifest_box *box, struct manifest_text *out, const struct jnode *at)
+{
+	return load_localised(box, out, at, false);
+}
+
+/* protocol-format5.md 2.2. */
+enum status load_description(struct manifest_box *box, struct manifest_text *out,
+                             const struct jnode *at)
+{
+	return load_localised(box, out, at, box->m.format >= MANIFEST_FORMAT_5);
 }
 
 /* "en", "gsw", "fr-CH", "zh-Hant": letters, then parts of letters and digits behind hyphens. */
@@ -159,7 +184,7 @@ static enum status load_format(struct manifest *m, const struct jnode *root)
 	if (number == 0)
 		return jnode_refuse(&node, ST_DEFINITION, "this must be \"kalpis/v1/manifest\" or the name "
 		                    "of another format");
-	if (number > MANIFEST_FORMAT_4)
+	if (number > MANIFEST_FORMAT_5)
 		return jnode_refuse(&node, ST_VERSION, "the election was made by a later release");
 	m->format = (enum manifest_format)number;
 	return ST_OK;
@@ -223,6 +248,7 @@ static enum status load_root(struct manifest_box *box, const struct jnode *root)
 	keys = load_keys(box->m.format);
 	if ((st = load_object_keys(root, keys.root, keys.root_more, FORMAT4_ELECTION_KEYS)) != ST_OK ||
 	    (st = load_suite(box, root)) != ST_OK ||
+	    (st = load_format5_allowed(&box->m, root)) != ST_OK ||
 	    (st = load_format4_allowed(&box->m, root)) != ST_OK ||
 	    (st = load_languages(box, root)) != ST_OK ||
 	    (st = load_text(box, &box->m.title, &title)) != ST_OK ||
@@ -230,7 +256,8 @@ static enum status load_root(struct manifest_box *box, const struct jnode *root)
 	    (st = load_cards(box, root)) != ST_OK ||
 	    (st = load_ballots(box, root)) != ST_OK ||
 	    (st = load_belenios(box, root)) != ST_OK ||
-	    (st = load_day(box, root)) != ST_OK)
+	    (st = load_day(box, root)) != ST_OK ||
+	    (st = load_format5(box, root)) != ST_OK)
 		return st;
 	return load_format4(box, root);
 }

@@ -22,6 +22,9 @@ MUST_USE enum status load_id(struct manifest_box *box, const char **out, const s
 /* A text in every language and in no other.  Copied. */
 MUST_USE enum status load_text(struct manifest_box *box, struct manifest_text *out,
                                const struct jnode *at);
+/* The same, but from format 5 on the texts may be long. */
+MUST_USE enum status load_description(struct manifest_box *box, struct manifest_text *out,
+                                      const struct jnode *at);
 /* Trustees, registrar, officer, deputies: cards, and that no key or address is there twice. */
 MUST_USE enum status load_cards(struct manifest_box *box, const struct jnode *root);
 /* Units, contests, styles and layouts, in this order. */
@@ -38,7 +41,7 @@ struct manifest_keys {
 struct manifest_keys load_keys(enum manifest_format format);
 
 /* manifest_format4.c: the optional keys that format 4 adds.  Each list ends with NULL. */
-extern const char *const FORMAT4_ELECTION_KEYS[], *const FORMAT4_CARD_CHANGE_KEYS[];
+extern const char *const FORMAT4_ELECTION_KEYS[];
 extern const char *const FORMAT4_CONTEST_KEYS[], *const FORMAT4_OPTION_KEYS[];
 /* jnode_keys with one of these lists.  load_format4_allowed refuses them where they may not be. */
 MUST_USE enum status load_object_keys(const struct jnode *at, const char *const *required,
@@ -49,6 +52,13 @@ MUST_USE enum status load_format4_allowed(const struct manifest *m, const struct
 bool load_find_format4_key(char path[static REFUSAL_PATH_BYTES], const struct jnode *root);
 /* Remote voting, automatic closing and vacant places.  After load_day. */
 MUST_USE enum status load_format4(struct manifest_box *box, const struct jnode *root);
+
+/* manifest_format5.c.  These correspond to the functions for format 4. */
+#define FORMAT5_ELECTION_KEYS \
+	"announce_by", "description", "members_close", "operator", "organisation", "voted_list"
+MUST_USE enum status load_format5_allowed(const struct manifest *m, const struct jnode *root);
+bool load_find_format5_key(char path[static REFUSAL_PATH_BYTES], const struct jnode *root);
+MUST_USE enum status load_format5(struct manifest_box *box, const struct jnode *root);
 
 /* manifest_day.c: nothing in format 1.  After load_ballots and load_belenios. */
 MUST_USE enum status load_day(struct manifest_box *box, const struct jnode *root);

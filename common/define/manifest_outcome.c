@@ -9,11 +9,12 @@
 const char *const RULE_METHOD[] = { "stv", "schulze", "borda", NULL };
 const char *const RULE_NEEDED[] = { "most", "half", "two-thirds", "three-quarters", NULL };
 const char *const RULE_NEEDED_OF[] = { "votes", "ballots", "cards", "roll", NULL };
+const char *const RULE_ORDER[] = { "fixed", "rotated", "shuffled", NULL };
 
 /* Refuses the JSON keys that are allowed only together with "needed". */
 static enum status refuse_alone(const struct jnode *at)
 {
-	static const char *const beside[] = { "needed_of", "seats", "tie", "quorum" };
+	static const char *const beside[] = { "needed_of", "seats", "tie", "quorum", "quorum_weight" };
 
 	for (size_t i = 0; i < sizeof(beside) / sizeof(beside[0]); i++) {
 		struct jnode node = jnode_child(at, beside[i]);
@@ -51,12 +52,47 @@ static enum status load_base(struct manifest_contest *c, const struct jnode *at)
 	return ST_OK;
 }
 
+/* protocol-format5.md 7.1. */
+static enum status load_quorum(uint32_t *number, struct quorum_share *share, const struct jnode *at,
+                               uint32_t max)
+{
+	struct jnode pair, numerator, denominator;
+	enum status st;
+
+	if (!json_is_object(at->json))
+		return at->json == NULL ? ST_OK : jnode_uint(at, number, 1, max);
+	share->is_more_than = json_object_get(at->json, "more_than") != NULL;
+	pair = jnode_child(at, share->is_more_than ? "more_than" : "at_least");
+	if (json_object_size(at->json) != 1 || json_array_size(pair.json) != 2)
+		return jnode_refuse(at, ST_DEFINITION, "write a fraction like {\"at_least\": [1, 3]} or "
+		                    "{\"more_than\": [1, 2]}");
+	numerator = jnode_item(&pair, 0);
+	denominator = jnode_item(&pair, 1);
+	if ((st = jnode_uint(&denominator, &share->denominator, 1u + share->is_more_than,
+	                     QUORUM_DENOMINATOR_MAX)) != ST_OK)
+		return st;
+	return jnode_uint(&numerator, &share->numerator, 1, share->denominator - share->is_more_than);
+}
+
+static enum status load_quorums(const struct manifest *m, struct outcome_rule *o,
+                                const struct jnode *at)
+{
+	struct jnode heads = jnode_child(at, "quorum"), weight = jnode_child(at, "quorum_weight");
+	enum status st = load_quorum(&o->quorum, &o->quorum_share, &heads, LIMIT_VOTERS);
+
+	if (st != ST_OK)
+		return st;
+	if (weight.json != NULL && !m->weights_reveal)
+		return jnode_refuse(&weight, ST_DEFINITION, "this election does not allow weights, so a "
+		                    "quorum cannot refer to them");
+	return load_quorum(&o->quorum_weight, &o->quorum_weight_share, &weight, UINT32_MAX);
+}
+
 enum status load_outcome(const struct manifest *m, struct manifest_contest *c,
                          const struct jnode *at)
 {
-	static const char *const orders[] = { "fixed", "rotated", NULL };
 	static const char *const ties[] = { "again", "lot", NULL };
-	struct jnode seats = jnode_child(at, "seats"), quorum = jnode_child(at, "quorum");
+	struct jnode seats = jnode_child(at, "seats");
 	const bool has_lists = jnode_child(at, "apportion").json != NULL;
 	struct outcome_rule *o = &c->outcome;
 	unsigned int order, part, tie;
@@ -64,11 +100,11 @@ enum status load_outcome(const struct manifest *m, struct manifest_contest *c,
 
 	if (m->format < MANIFEST_FORMAT_3)
 		return ST_OK;
-	if ((st = load_choice(&order, at, "order", orders)) != ST_OK)
+	if ((st = load_choice(&order, at, "order", RULE_ORDER)) != ST_OK)
 		return st;
 	c->order = (enum contest_order)order;
 	if (manifest_is_ranked(c))
-		return ST_OK;
+		return load_quorums(m, o, at);
 	if (jnode_child(at, "needed").json == NULL)
 		return refuse_alone(at);
 	if ((st = load_choice(&part, at, "needed", RULE_NEEDED)) != ST_OK)
@@ -78,7 +114,7 @@ enum status load_outcome(const struct manifest *m, struct manifest_contest *c,
 	    (st = jnode_uint(&seats, &o->seats, 1,
 	                     has_lists ? OUTCOME_SEATS_MAX : c->options_len)) != ST_OK ||
 	    (st = load_choice(&tie, at, "tie", ties)) != ST_OK ||
-	    (quorum.json != NULL && (st = jnode_uint(&quorum, &o->quorum, 1, LIMIT_VOTERS)) != ST_OK))
+	    (st = load_quorums(m, o, at)) != ST_OK)
 		return st;
 	c->has_outcome = true;
 	c->is_tie_by_lot = tie == 1;

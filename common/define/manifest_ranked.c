@@ -18,7 +18,7 @@ enum { RANKINGS_MAX = LIMIT_OPTIONS, COMPARED_MAX = 16, NAMES_BYTES = 4 * (LIMIT
 const char *const RANKED_KEYS[] = {
 	"count", "id", "options", "order", "ranks", "rule", "seats", "title", "too_small", "type", NULL
 };
-const char *const RANKED_MORE_KEYS[] = { "equal", NULL };
+const char *const RANKED_MORE_KEYS[] = { "equal", "quorum", "quorum_weight", NULL };
 
 enum status load_known_rule(const struct jnode *contest)
 {

@@ -62,11 +62,20 @@ struct outcome_apportion {
 	const uint8_t *list_of;       /* each candidate's list; NULL if the options are the lists */
 };
 
+/* A quorum as a fraction of the voters (protocol-format5.md 7.1); all zero if there is none. */
+enum { QUORUM_DENOMINATOR_MAX = 10000 };
+struct quorum_share {
+	uint32_t numerator, denominator;
+	bool is_more_than;            /* reaching the fraction exactly is not enough */
+};
+
 struct outcome_rule {
 	enum outcome_needed needed;
 	enum outcome_base base;
 	uint32_t seats;
 	uint32_t quorum;              /* minimum number of ballots */
+	uint32_t quorum_weight;       /* minimum total weight of the ballots */
+	struct quorum_share quorum_share, quorum_weight_share;   /* each replaces its number */
 	uint32_t min_votes;
 	uint16_t categories_len;
 	const struct outcome_category *categories;

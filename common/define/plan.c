@@ -197,6 +197,10 @@ static json_t *card_changes_of(const struct plan *p)
 		(void)json_object_set_new(out, "added", json_integer(p->late_voters));
 	if (p->lost_codes > 0)
 		(void)json_object_set_new(out, "lost", json_integer(p->lost_codes));
+	if (p->papers > 0)
+		(void)json_object_set_new(out, "paper", json_integer(p->papers));
+	if (p->removals > 0)
+		(void)json_object_set_new(out, "removed", json_integer(p->removals));
 	return out;
 }
 
@@ -213,7 +217,7 @@ static void put_rules(json_t *out, const struct plan *p)
 		(void)json_object_set_new(out, "closes", json_string(p->closes));
 	if (p->closes_automatically)
 		(void)json_object_set_new(out, "closing", json_string("automatic"));
-	if (p->late_voters > 0 || p->lost_codes > 0)
+	if (p->late_voters > 0 || p->lost_codes > 0 || p->papers > 0 || p->removals > 0)
 		(void)json_object_set_new(out, "card_changes", card_changes_of(p));
 	if (p->publish_min > 0)
 		(void)json_object_set_new(out, "publish_min", json_integer(p->publish_min));
@@ -229,12 +233,14 @@ static void put_rules(json_t *out, const struct plan *p)
 		(void)json_object_set_new(out, "remote", remote_of(p));
 }
 
-/* Chooses format 3, which earlier releases can verify, unless a rule needs format 4. */
+/* Chooses format 3, which earlier releases can verify, unless a rule needs a later one. */
 static enum manifest_format format_for(json_t *definition)
 {
 	const json_t *contests = json_object_get(definition, "contests");
 	char path[REFUSAL_PATH_BYTES];
 
+	if (load_find_format5_key(path, &(struct jnode){ .json = definition }))
+		return MANIFEST_FORMAT_5;
 	for (size_t i = 0; i < json_array_size(contests); i++) {
 		const char *rule = json_string_value(json_object_get(json_array_get(contests, i), "rule"));
 
@@ -269,8 +275,10 @@ static json_t *write_all(const struct plan *p)
 	                "title", text_of(p, &p->title), "languages", languages, "threshold",
 	                (int)p->threshold, "trustees", trustees, "registrar", p->registrar, "officer",
 	                p->officer);
-	if (out != NULL)
+	if (out != NULL) {
 		put_rules(out, p);
+		plan_rules_add_election(out, p);
+	}
 	(void)json_object_set_new(out, "units", units);   /* These free the array if out is NULL. */
 	(void)json_object_set_new(out, "styles", styles);
 	(void)json_object_set_new(out, "contests", contests);

@@ -43,6 +43,8 @@ struct plan_rules {
 	enum outcome_needed needed;
 	enum outcome_base needed_of;
 	uint32_t quorum;                       /* in ballots */
+	uint32_t quorum_weight;
+	struct quorum_share quorum_share, quorum_weight_share;   /* each replaces its number */
 	bool is_tie_by_lot;
 	uint32_t each_max;                     /* above 1, a voter can give one name several votes */
 	struct plan_subsets categories;
@@ -68,6 +70,7 @@ struct plan_contest {
 	uint16_t options;
 	struct manifest_details details;
 	struct plan_rules rules;
+	enum contest_order order;
 };
 
 struct plan_unit {
@@ -111,6 +114,11 @@ struct plan {
 	uint32_t late_voters;                  /* places on the roll kept for late voters */
 	uint32_t lost_codes;                   /* most replaceable voting codes; 0: the default */
 	struct manifest_remote remote;
+	/* Any of the following makes it an election of format 5. */
+	struct manifest_text description;
+	struct manifest_claims claims;
+	uint32_t papers, removals;             /* most paper ballots, and most removed members */
+	const char *members_close;             /* with papers, written like closes; NULL: closes */
 };
 
 /* Fills in missing translations and defaults, and derives missing ids from names: "Ada Lovelace"

@@ -16,6 +16,21 @@ static void put_number(json_t *object, const char *key, uint32_t value)
 		put(object, key, json_integer(value));
 }
 
+static void put_string(json_t *object, const char *key, const char *value)
+{
+	if (value != NULL)
+		put(object, key, json_string(value));
+}
+
+static void put_quorum(json_t *contest, const char *key, uint32_t number, struct quorum_share share)
+{
+	if (share.denominator == 0)
+		put_number(contest, key, number);
+	else
+		put(contest, key, json_pack("{s:[I, I]}", share.is_more_than ? "more_than" : "at_least",
+		                            (json_int_t)share.numerator, (json_int_t)share.denominator));
+}
+
 /* Returns a text's translations as a JSON object, or NULL if it has none. Where a translation is
  * missing, the text in the first language that has one is used. */
 static json_t *text_of(const struct plan *p, const struct manifest_text *t)
@@ -90,7 +105,8 @@ static void put_outcome(json_t *contest, const struct plan *p, const struct plan
 	const struct plan_rules *r = &c->rules;
 	const bool has_own_seats = r->method != METHOD_NONE || r->budget > 0;
 	const bool has_limits = r->categories.len > 0 || r->min_votes > 0 || r->has_needed ||
-	                        r->quorum > 0;
+	                        r->quorum > 0 || r->quorum_share.denominator > 0 ||
+	                        r->quorum_weight > 0 || r->quorum_weight_share.denominator > 0;
 
 	put_number(contest, "seats", r->seats > 0 || has_own_seats || !has_limits ? r->seats : c->max);
 	if (!c->is_ranked && (r->seats > 0 || has_own_seats || has_limits))
@@ -99,7 +115,8 @@ static void put_outcome(json_t *contest, const struct plan *p, const struct plan
 		put(contest, "needed_of", json_string(RULE_NEEDED_OF[r->needed_of]));
 	if (r->is_tie_by_lot)
 		put(contest, "tie", json_string("lot"));
-	put_number(contest, "quorum", r->quorum);
+	put_quorum(contest, "quorum", r->quorum, r->quorum_share);
+	put_quorum(contest, "quorum_weight", r->quorum_weight, r->quorum_weight_share);
 	put_number(contest, "min_votes", r->min_votes);
 	put_subsets(contest, "categories", "category", p, c, &r->categories);
 	if (r->method != METHOD_NONE)
@@ -117,6 +134,7 @@ void plan_rules_add(json_t *contest, const struct plan *p, const struct plan_con
 	put_details(contest, p, &c->details);
 	put_outcome(contest, p, c);
 	put_number(contest, "ranks", c->rules.ranks);
+	put_string(contest, "order", c->order == ORDER_FIXED ? NULL : RULE_ORDER[c->order]);
 	if (c->rules.each_max > 1) {
 		put(contest, "type", json_string(manifest_type_name(CONTEST_SCORE)));
 		put_number(contest, "each_max", c->rules.each_max);
@@ -128,4 +146,15 @@ void plan_rules_add(json_t *contest, const struct plan *p, const struct plan_con
 		put_number(option, "cost", c->option[i].cost);
 		put_number(option, "size", c->option[i].size);
 	}
+}
+
+void plan_rules_add_election(json_t *definition, const struct plan *p)
+{
+	put_details(definition, p, &(struct manifest_details){ .description = p->description });
+	put_string(definition, "organisation", p->claims.organisation);
+	put_string(definition, "operator", p->claims.operator);
+	put_string(definition, "voted_list", p->claims.has_voted_list ? "organisers" : NULL);
+	put_number(definition, "announce_by", p->claims.announce_by);
+	put_string(definition, "members_close",
+	           p->members_close == NULL && p->papers > 0 ? p->closes : p->members_close);
 }

@@ -32,6 +32,9 @@ struct roll {
 	uint64_t weight_sum;
 	uint32_t vacant;                   /* of count: places that still wait for a late voter */
 	uint64_t vacant_weight;            /* of weight_sum: theirs */
+	uint32_t removed;                  /* of count: places of removed members */
+	uint64_t removed_weight;
+	uint32_t papers;                   /* of count: places whose paper ballot was checked in */
 	bool is_weighted;                  /* not all weights are equal */
 	uint8_t root[HASH256_BYTES];
 	uint32_t *from;                    /* by the first bits of a key: the first place at or after */
@@ -50,6 +53,7 @@ enum { ROLL_CARD_BYTES = 32 };       /* of a key on ristretto255: others change 
 struct roll_card {
 	uint8_t key[ROLL_CARD_BYTES];
 	uint32_t place;
+	enum card_reason reason;
 	uint64_t print;                    /* fingerprint of the key */
 };
 
@@ -99,7 +103,7 @@ MUST_USE enum status roll_correct(struct roll **out, struct refusal *why, const 
 /* 7.6: the same roll with another key at one place.  It borrows from old.  ST_DUPLICATE: the key or
  * its fingerprint is there already. */
 MUST_USE enum status roll_change_card(struct roll **out, const struct roll *old, uint32_t place,
-                                      const uint8_t *key);
+                                      const uint8_t *key, enum card_reason reason);
 
 /*
  * formats-files.md 3.7: K * weight_sum <= 2^36, 2^32 of a Belenios suite (ST_LIMIT), and unequal
@@ -111,19 +115,23 @@ MUST_USE enum status roll_weights_check(const struct manifest *m, struct refusal
 /* Of a card of r or of an older roll: is it still that of its place? */
 bool roll_has_card(const struct roll *r, const struct roll_card *card);
 
-/* The base of turnout and majorities: the roll without its vacant places (protocol.md 7.21). */
+/* The base of turnout and majorities: the roll without its vacant and removed places
+ * (protocol.md 7.21, protocol-format5.md 6.2). */
 static inline uint32_t roll_voters(const struct roll *r)
 {
-	return r->count - r->vacant;
+	return r->count - r->vacant - r->removed;
 }
 
 static inline uint64_t roll_voters_weight(const struct roll *r)
 {
-	return r->weight_sum - r->vacant_weight;
+	return r->weight_sum - r->vacant_weight - r->removed_weight;
 }
 
 /* Is this place still vacant?  index < count. */
 bool roll_is_vacant(const struct roll *r, uint32_t index);
+/* Is it a paper place, or a removed place (protocol-format5.md 4.4)? */
+bool roll_is_paper(const struct roll *r, uint32_t index);
+bool roll_is_removed(const struct roll *r, uint32_t index);
 
 /* index < count. */
 void roll_at(const struct roll *r, uint32_t index, struct roll_entry *out);

@@ -240,14 +240,32 @@ enum status roll_take_cards(struct roll *r, const struct roll *old, const struct
 	return ST_OK;
 }
 
+static bool has_reason(const struct roll *r, uint32_t place, enum card_reason reason)
+{
+	const struct roll_card *card = roll_card_at(r, place);
+
+	return card != NULL && card->reason == reason;
+}
+
+bool roll_is_paper(const struct roll *r, uint32_t index)
+{
+	return r->papers > 0 && has_reason(r, index, CARD_PAPER);
+}
+
+bool roll_is_removed(const struct roll *r, uint32_t index)
+{
+	return r->removed > 0 && has_reason(r, index, CARD_REMOVED);
+}
+
 enum status roll_change_card(struct roll **out, const struct roll *old, uint32_t place,
-                             const uint8_t *key)
+                             const uint8_t *key, enum card_reason reason)
 {
 	size_t key_len = group_element_len(old->manifest->suite);
 	struct roll_card newest = {
-		.place = place,
+		.place = place, .reason = reason,
 		.print = credential_fingerprint(old->manifest->election_id, key, key_len),
 	};
+	struct roll_entry entry;
 	struct roll *r;
 	enum status st;
 
@@ -260,10 +278,14 @@ enum status roll_change_card(struct roll **out, const struct roll *old, uint32_t
 	memcpy(newest.key, key, key_len);
 	*r = *old;
 	r->base = old->base != NULL ? old->base : old;
+	roll_at(old, place, &entry);
+	r->papers += reason == CARD_PAPER;
+	r->papers -= roll_is_paper(old, place);
+	if (reason == CARD_REMOVED) {
+		r->removed++;
+		r->removed_weight += entry.weight;
+	}
 	if (roll_is_vacant(old, place)) {
-		struct roll_entry entry;
-
-		roll_at(old, place, &entry);
 		r->vacant--;
 		r->vacant_weight -= entry.weight;
 	}

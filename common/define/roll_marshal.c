@@ -52,6 +52,9 @@ void roll_pass(struct roll **r, const struct manifest *m, struct marshal *t)
 	marshal_value(t, &x->weight_sum, sizeof(x->weight_sum));
 	marshal_value(t, &x->vacant, sizeof(x->vacant));
 	marshal_value(t, &x->vacant_weight, sizeof(x->vacant_weight));
+	marshal_value(t, &x->removed, sizeof(x->removed));
+	marshal_value(t, &x->removed_weight, sizeof(x->removed_weight));
+	marshal_value(t, &x->papers, sizeof(x->papers));
 	marshal_value(t, &x->is_weighted, sizeof(x->is_weighted));
 	marshal_value(t, x->root, sizeof(x->root));
 	x->entries = marshal_array(t, x->entries, &entries, 1, SIZE_MAX / 2);

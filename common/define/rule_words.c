@@ -3,6 +3,7 @@
  */
 #include "common/define/rule_words.h"
 
+#include "common/words/digits.h"
 #include "common/words/words.h"
 
 #include <stdarg.h>
@@ -78,9 +79,8 @@ const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_c
 	return out;
 }
 
-/* Adds the tie rule and the quorum. */
-static void say_limits(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
-                       const char *l)
+static void say_tie(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
+                    const char *l)
 {
 	/* The manifest's "tie" is "again" both if a second vote was chosen and if no tie rule was
 	 * chosen, so this sentence does not promise a second vote. */
@@ -90,8 +90,30 @@ static void say_limits(char out[static RULE_WORDS_TEXT], const struct manifest_c
 		say(out, "%s", words_in(l, "A tie is decided by lot."));
 	else
 		say(out, "%s", words_in(l, "A tie for the last seat is decided by lot."));
+}
+
+static void say_quorum(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
+                       const char *l)
+{
+	const struct quorum_share heads = c->outcome.quorum_share;
+	const struct quorum_share weight = c->outcome.quorum_weight_share;
+	char text[DIGITS_TEXT];
+
 	if (c->outcome.quorum > 0)
 		say(out, words_in(l, "With fewer than %u ballots nobody is elected."), c->outcome.quorum);
+	if (heads.denominator > 0)
+		say(out, heads.is_more_than ?
+		    words_in(l, "More than %u/%u of the eligible voters must take part.") :
+		    words_in(l, "At least %u/%u of the eligible voters must take part."),
+		    heads.numerator, heads.denominator);
+	if (c->outcome.quorum_weight > 0)
+		say(out, words_in(l, "Those who take part must have a total voting weight of at least %s."),
+		    digits_text(text, l, c->outcome.quorum_weight, c->weight_decimals));
+	if (weight.denominator > 0)
+		say(out, weight.is_more_than ?
+		    words_in(l, "Those who take part must have more than %u/%u of all voting weight.") :
+		    words_in(l, "Those who take part must have at least %u/%u of all voting weight."),
+		    weight.numerator, weight.denominator);
 }
 
 const char *rule_words_signed(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
@@ -105,7 +127,10 @@ const char *rule_words_signed(char out[static RULE_WORDS_TEXT], const struct man
 		say(out, "%s", words_in(language, "Voters give points. Candidates with the same points "
 		                        "rank equally."));
 	if (c->has_outcome && !manifest_is_ranked(c))
-		say_limits(out, c, language);
+		say_tie(out, c, language);
+	say_quorum(out, c, language);
+	if (c->order == ORDER_SHUFFLED)
+		say(out, "%s", words_in(language, "The order of the names is shuffled for each voter."));
 	if (c->order == ORDER_ROTATED)
 		say(out, "%s", words_in(language, "The name that appears first on the ballot varies from "
 		                        "one voting card to another."));

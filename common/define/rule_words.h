@@ -7,7 +7,7 @@
 
 #include "common/define/manifest.h"
 
-enum { RULE_WORDS_TEXT = 640, RULE_SENTENCE_TEXT = 2048 };
+enum { RULE_WORDS_TEXT = 1024, RULE_SENTENCE_TEXT = 2048 };
 
 /* The English name of each enum outcome_needed, such as "two thirds", for words_in to translate. */
 extern const char *const RULE_NEEDED_WORDS[];

@@ -90,6 +90,43 @@ static void say_people(struct terms *t, const struct manifest *m)
 		    "can add up to %u while people vote"), manifest_vacant_count(m));
 }
 
+static void say_paper_and_removals(struct terms *t, const struct manifest *m)
+{
+	const char *l = t->language;
+	char deadline[CLOCK_TEXT_BYTES];
+
+	if (m->day.card_changes[CARD_REMOVED - 1] > 0)
+		say(t, words_in(l, "Removed members"), words_in(l, "the registrar and the election officer "
+		    "can remove up to %u who have not voted; this can lower a quorum or a majority"),
+		    m->day.card_changes[CARD_REMOVED - 1]);
+	if (!manifest_has_paper(m))
+		return;
+	clock_format_here(deadline, m->day.members_close);
+	say(t, words_in(l, "Paper ballots"), words_in(l, "tellers can enter up to %u; nobody else can "
+	    "check that the entries match the papers"), m->day.card_changes[CARD_PAPER - 1]);
+	say(t, words_in(l, "Members’ deadline"), words_in(l, "%s; after that, only paper ballots can "
+	    "be entered"), deadline);
+}
+
+static void say_claims(struct terms *t, const struct manifest_claims *c)
+{
+	const char *l = t->language;
+	char latest[CLOCK_TEXT_BYTES];
+
+	if (c->organisation != NULL)
+		say(t, words_in(l, "Organisation"), "%s", c->organisation);
+	if (c->operator != NULL)
+		say(t, words_in(l, "Server operator"), "%s", c->operator);
+	if (c->has_voted_list)
+		say(t, words_in(l, "Who voted"), "%s",
+		    words_in(l, "the organisers get a list after the close"));
+	if (c->announce_by == 0)
+		return;
+	clock_format_here(latest, c->announce_by);
+	say(t, words_in(l, "Announcement"),
+	    words_in(l, "the organisers see the result first; it is published by %s"), latest);
+}
+
 uint32_t terms_smallest_group(const struct manifest *m)
 {
 	return manifest_publishes_small(m) ? 1 : m->publish_min;
@@ -125,6 +162,8 @@ size_t terms_make(struct term out[static TERMS_MAX], const struct manifest *m, c
 	say_hours(&t, m);
 	say_remote(&t, m);
 	say_people(&t, m);
+	say_paper_and_removals(&t, m);
+	say_claims(&t, &m->claims);
 	say_record(&t, m);
 	return t.len;
 }

@@ -94,21 +94,22 @@ static enum status show_extend(const struct election *e, const struct tx *tx)
 	election_day(e, &day);
 	clock_format_here(then, x.closes);
 	clock_format_here(now, day.closes);
-	talk_say(TALK_PLAIN, "The polls stay open until %s, instead of %s.", then, now);
+	if (x.closes != day.closes)
+		talk_say(TALK_PLAIN, "The polls stay open until %s, instead of %s.", then, now);
+	clock_format_here(then, x.members_close);
+	clock_format_here(now, day.members_close);
+	if (x.members_close != day.members_close)
+		talk_say(TALK_PLAIN, "Members can vote until %s, instead of %s.", then, now);
 	return ST_OK;
 }
 
 /* --- changes to the roll --------------------------------------------------------------------- */
 
-static enum status show_card(const struct manifest *m, const struct tx *tx)
+static void show_change(const struct manifest *m, struct amend_card c)
 {
 	char old[CREDENTIAL_FINGERPRINT_TEXT], new[CREDENTIAL_FINGERPRINT_TEXT];
 	size_t len = group_element_len(m->suite);
-	struct amend_card c;
-	enum status st = amend_card_decode(&c, tx);
 
-	if (st != ST_OK)
-		return st;
 	credential_fingerprint_format(old, credential_fingerprint(m->election_id, c.old_key, len));
 	credential_fingerprint_format(new, credential_fingerprint(m->election_id, c.new_key, len));
 	if (c.reason == CARD_PROXY_GIVEN)
@@ -117,13 +118,27 @@ static enum status show_card(const struct manifest *m, const struct tx *tx)
 	else if (c.reason == CARD_ADDED)
 		talk_say(TALK_LIST, "A late voter is added, with the card %s. Write down who it is: the "
 		         "trustees will ask.", new);
+	else if (c.reason == CARD_PAPER)
+		talk_say(TALK_LIST, "Tellers enter a voter's paper ballot with card %s. Card %s is "
+		         "cancelled.", new, old);
+	else if (c.reason == CARD_REMOVED)
+		talk_say(TALK_LIST, "The voter with card %s is removed, and can no longer vote.", old);
 	else if (c.reason == CARD_PROXY_WITHDRAWN)
 		talk_say(TALK_LIST, "A proxy has been withdrawn. The voter now uses card %s. Card %s is "
 		         "cancelled.", new, old);
 	else
 		talk_say(TALK_LIST, "The lost card %s is cancelled and replaced by card %s.",
 		         old, new);
-	return ST_OK;
+}
+
+static enum status show_card(const struct manifest *m, const struct tx *tx)
+{
+	struct amend_card c;
+	enum status st = amend_card_decode(&c, tx);
+
+	for (size_t i = 0; st == ST_OK && i < c.count; i++)
+		show_change(m, amend_card_at(&c, i));
+	return st;
 }
 
 static enum status show_roll(const struct election *e, const struct tx *tx)

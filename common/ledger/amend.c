@@ -9,6 +9,9 @@
 #include <assert.h>
 #include <string.h>
 
+/* A signature with the byte that names its signer, and the two of registrar and officer. */
+enum { SIGNER_BYTES = 1 + TX_SIG_BYTES, BOTH_BYTES = 2 * SIGNER_BYTES };
+
 /* --- signatures ------------------------------------------------------------------------------ */
 
 static enum status read_official(struct reader *r, struct amend_official *out)
@@ -69,17 +72,51 @@ void amend_roll_body(struct writer *w, const struct amend_roll *c)
 	writer_u64(w, c->weight_sum);
 }
 
+static enum status read_change(struct reader *r, struct amend_card *out)
+{
+	enum status st;
+
+	if ((st = reader_u32(r, &out->place)) != ST_OK ||
+	    (st = reader_vec16(r, &out->old_key, &out->old_len, 256)) != ST_OK ||
+	    (st = reader_vec16(r, &out->new_key, &out->new_len, 256)) != ST_OK)
+		return st;
+	return reader_u8(r, &out->reason);
+}
+
+/* protocol-format5.md 4.2. */
 enum status amend_card_decode(struct amend_card *out, const struct tx *tx)
 {
 	struct reader r = tx_payload(tx);
+	struct amend_card next;
+	enum status st = read_change(&r, out);
+
+	if (st != ST_OK)
+		return st;
+	out->count = 1;
+	for (uint32_t last = out->place; reader_left(&r) > BOTH_BYTES; last = next.place) {
+		if (read_change(&r, &next) != ST_OK || next.old_len != out->old_len ||
+		    next.new_len != out->new_len || next.reason != out->reason)
+			return ST_FORMAT;
+		if (next.place <= last)
+			return ST_ORDER;
+		if (++out->count > AMEND_CHANGES_MAX)
+			return ST_LIMIT;
+	}
+	return read_both(&r, &out->by);
+}
+
+struct amend_card amend_card_at(const struct amend_card *c, size_t index)
+{
+	const size_t len = c->by.body_len / c->count;   /* all changes have the same length */
+	struct amend_card out = *c;
+	struct reader r;
 	enum status st;
 
-	if ((st = reader_u32(&r, &out->place)) != ST_OK ||
-	    (st = reader_vec16(&r, &out->old_key, &out->old_len, 256)) != ST_OK ||
-	    (st = reader_vec16(&r, &out->new_key, &out->new_len, 256)) != ST_OK ||
-	    (st = reader_u8(&r, &out->reason)) != ST_OK)
-		return st;
-	return read_both(&r, &out->by);
+	assert(index < c->count);
+	reader_init(&r, c->by.body + index * len, len);
+	st = read_change(&r, &out);
+	assert(st == ST_OK);
+	return out;
 }
 
 void amend_card_body(struct writer *w, const struct amend_card *c)
@@ -100,13 +137,20 @@ enum status amend_extend_decode(struct amend_extend *out, const struct tx *tx)
 	if ((st = reader_view(&r, &out->anchor, TX_HASH_BYTES)) != ST_OK ||
 	    (st = reader_u32(&r, &out->closes)) != ST_OK)
 		return st;
+	/* Without the members' deadline, only a count and whole signatures follow. */
+	out->members_close = 0;
+	if (reader_left(&r) % SIGNER_BYTES == sizeof(out->members_close) + 1 &&
+	    (reader_u32(&r, &out->members_close) != ST_OK || out->members_close == 0))
+		return ST_FORMAT;
 	return tx_read_cosigned(&r, &out->by);
 }
 
-void amend_extend_body(struct writer *w, const uint8_t anchor[static 32], uint32_t closes)
+void amend_extend_body(struct writer *w, const struct amend_extend *x)
 {
-	writer_bytes(w, anchor, TX_HASH_BYTES);
-	writer_u32(w, closes);
+	writer_bytes(w, x->anchor, TX_HASH_BYTES);
+	writer_u32(w, x->closes);
+	if (x->members_close != 0)
+		writer_u32(w, x->members_close);
 }
 
 /* --- notices, decisions, cancellation -------------------------------------------------------- */

@@ -39,7 +39,11 @@ struct amend_roll {
 	struct amend_both by;
 };
 
+enum { AMEND_CHANGES_MAX = 4096 };
+
+/* A `card-change` with one of its changes: the first, until amend_card_at selects another. */
 struct amend_card {
+	size_t count;                     /* of changes; above 1 only from format 5 on */
 	uint32_t place;                   /* the voter's index on the roll */
 	const uint8_t *old_key;
 	size_t old_len;
@@ -52,6 +56,7 @@ struct amend_card {
 struct amend_extend {
 	const uint8_t *anchor;
 	uint32_t closes;                  /* new closing time, in minutes since 1970 */
+	uint32_t members_close;           /* new deadline for members; 0: the field is absent */
 	struct tx_cosigned by;
 };
 
@@ -113,11 +118,14 @@ MUST_USE enum status amend_cancel_decode(struct amend_cancel *out, const struct 
                                       unsigned int languages);
 MUST_USE enum status amend_report_decode(struct amend_report *out, const struct tx *tx);
 
+/* Returns a decoded `card-change` with its change number `index`, which is below c->count. */
+struct amend_card amend_card_at(const struct amend_card *c, size_t index);
+
 /* The *_body functions write the bytes to be signed.  The caller then appends the signatures, as in
  * transaction.h. */
 void amend_roll_body(struct writer *w, const struct amend_roll *c);
-void amend_card_body(struct writer *w, const struct amend_card *c);
-void amend_extend_body(struct writer *w, const uint8_t anchor[static 32], uint32_t closes);
+void amend_card_body(struct writer *w, const struct amend_card *c);   /* once for each change */
+void amend_extend_body(struct writer *w, const struct amend_extend *x);
 void amend_notice_body(struct writer *w, const struct amend_notice *n);
 void amend_cancel_body(struct writer *w, const struct amend_cancel *c);
 void amend_report_body(struct writer *w, const struct amend_report *r);

@@ -176,6 +176,7 @@ static bool has_unusual_settings(const struct auto_facts *f)
 {
 	const struct manifest *m = f->m;
 	const uint32_t lost = m->day.card_changes[CARD_LOST - 1], vacant = manifest_vacant_count(m);
+	const uint32_t removed = m->day.card_changes[CARD_REMOVED - 1];
 
 	return signs_jointly(f) &&
 	       (m->day.finish_minutes != FINISH_MINUTES || m->batch_min != 1 ||
@@ -183,6 +184,8 @@ static bool has_unusual_settings(const struct auto_facts *f)
 	        m->day.officer_deputy != NULL || m->day.registrar_deputy != NULL ||
 	        m->day.card_changes[CARD_PROXY_GIVEN - 1] != 0 ||
 	        m->day.card_changes[CARD_PROXY_WITHDRAWN - 1] != 0 ||
+	        manifest_has_paper(m) || m->claims.announce_by != 0 ||
+	        (removed > LOST_ALLOWED && removed > f->offer->members) ||
 	        (lost > LOST_ALLOWED && lost > f->offer->members) ||
 	        (vacant > VACANT_ALLOWED && vacant > f->offer->members / MEMBERS_PER_VACANT));
 }
@@ -372,6 +375,11 @@ static bool misses_cosigner(const struct auto_facts *f)
 	return counts(f) && f->cosigners < f->m->trustees_len;
 }
 
+static bool has_few_online(const struct auto_facts *f)
+{
+	return counts(f) && consent_is_small(f->beside_papers);
+}
+
 static bool is_interrupted(const struct auto_facts *f)
 {
 	return counts(f) && f->is_interrupted;
@@ -419,6 +427,7 @@ static const struct clause {
 	[AUTO_LATE_LIST] = { "late-list", AUTO_ASK, is_late_list },
 	[AUTO_DROPS_BALLOTS] = { "drops-ballots", AUTO_ASK, drops_ballots },
 	[AUTO_MISSING_COSIGNER] = { "missing-cosigner", AUTO_ASK, misses_cosigner },
+	[AUTO_FEW_ONLINE] = { "few-online", AUTO_ASK, has_few_online },
 	[AUTO_INTERRUPTION] = { "interruption", AUTO_ASK, is_interrupted },
 };
 

@@ -25,7 +25,7 @@ enum auto_clause {
 	AUTO_GRACE, AUTO_COSIGNED, AUTO_RESTORE_WINDOW, AUTO_MIX_TURN,
 	AUTO_SMALL_GROUPS, AUTO_DISTRICTS, AUTO_DURATION, AUTO_WEIGHTS, AUTO_HOME_FIRST, AUTO_EXTEND,
 	AUTO_CANCEL, AUTO_ANNOUNCEMENT, AUTO_LATE_LIST, AUTO_DROPS_BALLOTS, AUTO_MISSING_COSIGNER,
-	AUTO_INTERRUPTION,
+	AUTO_FEW_ONLINE, AUTO_INTERRUPTION,
 	AUTO_CLAUSES,
 	AUTO_FIRST_QUESTION = AUTO_SMALL_GROUPS   /* this clause and the later ones ask */
 };
@@ -69,6 +69,7 @@ struct auto_facts {
 	unsigned int confirmed;       /* trustees who have checked their secret share */
 	unsigned int cosigners;       /* nodes that have cosigned `end` */
 	uint32_t rare_weights;        /* voters whose weight too few others share */
+	uint32_t beside_papers;       /* tally_fewest_beside_papers */
 	enum tx_type proposal;        /* for AUTO_APPROVE */
 	bool is_proposal_valid;
 

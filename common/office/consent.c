@@ -143,14 +143,36 @@ static void put_voters(const struct consent *c, uint16_t contest)
 			    unit_name(c, m->styles[s].unit).text, m->styles[s].id);
 }
 
-/* Shows a description and a link.  Each gets a prefix, so that the organiser's text cannot be
- * mistaken for a rule. */
+/* Copies the next line of a long text, or as many of its words as fit into a short one.  Returns
+ * the rest, or NULL after the last line. */
+static const char *take_line(char out[static LIMIT_TEXT_BYTES + 1], const char *text)
+{
+	size_t len = strcspn(text, "\n");
+
+	if (len > LIMIT_TEXT_BYTES) {
+		for (len = LIMIT_TEXT_BYTES; len > 0 && text[len - 1] != ' '; len--)
+			;
+		if (len == 0)   /* no space: cut between two UTF-8 sequences */
+			for (len = LIMIT_TEXT_BYTES; ((uint8_t)text[len] & 0xc0) == 0x80; len--)
+				;
+	}
+	memcpy(out, text, len);
+	out[len] = '\0';
+	return text[len] == '\0' ? NULL : text + len + (text[len] == '\n');
+}
+
+/* Shows a description and a link.  Each line gets a prefix, so that the organiser's text cannot
+ * be mistaken for a rule. */
 static void put_details(const struct consent *c, enum consent_kind kind,
                         const struct manifest_details *details)
 {
-	if (details->description.in[0] != NULL)
-		put(c, kind, "", words_in(c->language, "Description: %s"),
-		    details->description.in[c->names]);
+	const char *rest = details->description.in[c->names];
+	char line[LIMIT_TEXT_BYTES + 1];
+
+	for (bool is_first = true; rest != NULL; is_first = false) {
+		rest = take_line(line, rest);
+		put(c, kind, "", is_first ? words_in(c->language, "Description: %s") : "> %s", line);
+	}
 	if (details->link != NULL)
 		put(c, kind, "", words_in(c->language, "Link: %s"), details->link);
 }
@@ -205,6 +227,7 @@ void consent_ballot(const struct consent *c)
 {
 	const struct manifest *m = c->m;
 
+	put_details(c, CONSENT_NOTE, &m->details);
 	for (uint16_t i = 0; i < m->contests_len; i++)
 		put_contest(c, i);
 	if (m->languages_len == 1)
@@ -245,10 +268,14 @@ static void put_group(const struct consent *c, const struct tally_group *g)
 	put(c, CONSENT_GROUP, label, "%s%s", ballots,
 	    g->called_off ? words_in(l, " (called off: never decrypted)") :
 	    g->withheld ? words_in(l, " (too few: never decrypted)") : "");
+	if (g->papers > 0)
+		put(c, CONSENT_GROUP, label, words_count(l, "%u of them was entered from paper by tellers",
+		    "%u of them were entered from paper by tellers", g->papers), g->papers);
 }
 
 static uint32_t actual_groups(const struct consent *c, const struct tally *t)
 {
+	const uint32_t own = tally_fewest_beside_papers(t);
 	uint32_t fewest = 0, single = 0;
 
 	for (const struct tally_group *g = t->groups; g < t->groups + t->groups_len; g++) {
@@ -266,7 +293,14 @@ static uint32_t actual_groups(const struct consent *c, const struct tally *t)
 	else if (consent_is_small(fewest))
 		put(c, CONSENT_WARNING, "", words_in(c->language, "One result comes from only %u ballots. "
 		    "In so small a group, the result can reveal how each person voted."), fewest);
-	return fewest;
+	if (!consent_is_small(own))
+		return fewest;
+	put(c, CONSENT_WARNING, "", words_count(c->language,
+	    "In one result, only %u ballot is not from paper. The tellers know the papers, so they can "
+	    "work out how that person voted.",
+	    "In one result, only %u ballots are not from paper. The tellers know the papers, so they "
+	    "may be able to work out how those people voted.", own), own);
+	return own < fewest ? own : fewest;
 }
 
 uint32_t consent_groups(const struct consent *c, const struct tally *t)

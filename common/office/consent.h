@@ -20,7 +20,7 @@ enum { CONSENT_GROUP_MIN = 5 };
 enum consent_kind {
 	CONSENT_TERM = 0,          /* a rule of the whole election: label and text */
 	CONSENT_CONTEST = 1,       /* label: its title; text: how to vote */
-	CONSENT_NOTE = 2,          /* a note on the preceding contest */
+	CONSENT_NOTE = 2,          /* a note on the preceding contest, or else on the election */
 	CONSENT_OPTION = 3,
 	CONSENT_OPTION_NOTE = 4,   /* a note on the preceding option */
 	CONSENT_GROUP = 5,         /* label: contest and unit; text: the number of ballots */
@@ -46,7 +46,7 @@ void consent_ballot(const struct consent *c);
  * Returns the size of the smallest group of ballots that is decrypted. If t is NULL, this is the
  * smallest size that the manifest allows. Otherwise a line is emitted for every group of the tally
  * t, and 0 means that no ballot is decrypted. Emits a warning if consent_is_small holds for the
- * size.
+ * size. A few ballots among paper ballots count as a group of their own.
  */
 uint32_t consent_groups(const struct consent *c, const struct tally *t);
 

@@ -10,6 +10,7 @@
 #include "common/text/moment.h"
 #include "common/text/text.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* --- arguments -------------------------------------------------------------------------------- */
@@ -93,17 +94,29 @@ static enum status read_texts(struct amend_texts *out, const struct draft_wish *
 /* --- extensions, notices and cancellation ----------------------------------------------------- */
 
 static enum status draft_extend(struct writer *w, const struct draft_wish *wish,
-                                const struct election_params *p, struct fault *fault)
+                                const struct election *e, const uint8_t anchor[static 32],
+                                struct fault *fault)
 {
-	uint32_t closes = 0;
+	struct amend_extend x = { .anchor = anchor };
+	struct election_day day;
 
-	if (wish->closes == NULL || moment_read(&closes, wish->closes) != ST_OK) {
+	election_day(e, &day);
+	x.closes = day.closes;
+	x.members_close = day.members_close;
+	if (wish->members_close != NULL && day.members_close == 0)
+		return fault_set(fault, ST_USAGE, "members have a deadline of their own only in an "
+		                 "election with paper ballots");
+	if (wish->members_close != NULL && moment_read(&x.members_close, wish->members_close) != ST_OK)
+		return fault_set(fault, ST_USAGE, "write the members' deadline like "
+		                 "2026-11-03T21:00+01:00");
+	if (wish->closes == NULL ? wish->members_close == NULL :
+	                           moment_read(&x.closes, wish->closes) != ST_OK) {
 		(void)fault_set(fault, ST_USAGE, "the new closing time is missing");
 		fault_next(fault, "Give --closes with the date, time and time zone, for example "
 		           "2026-11-03T21:00+01:00");
 		return ST_USAGE;
 	}
-	amend_extend_body(w, p->anchor, closes);
+	amend_extend_body(w, &x);
 	return ST_OK;
 }
 
@@ -229,6 +242,32 @@ enum status draft_roll(struct proposal *p, uint8_t *tx, size_t cap, struct roll 
 	return fault_set(fault, st, "the correction is too large for a transaction");
 }
 
+/* Ends a `card-change`, and explains why the chain would reject it, if it would. */
+static enum status finish_cards(struct proposal *p, struct writer *w, struct election *e,
+                                enum card_reason reason, struct fault *fault)
+{
+	const struct manifest *m = election_manifest(e);
+	enum status st;
+
+	if ((st = writer_end(w, &p->tx_len)) == ST_OK && (st = act_judge(e, p)) == ST_OK)
+		return ST_OK;
+	(void)fault_set(fault, st, "this card cannot be replaced: %s", fault_reason(st));
+	if (reason > CARD_ADDED && m->day.card_changes[reason - 1] == 0)
+		fault_why(fault, "The election's signed rules allow no change for this reason.");
+	else if (st == ST_VOTED && manifest_has_paper(m))
+		fault_why(fault, "This member has voted, or their paper ballot has been checked in.");
+	else if (st == ST_VOTED)
+		fault_why(fault, "Somebody has voted with the old card, so a new card would allow a second "
+		          "vote.");
+	else if (st == ST_QUOTA)
+		fault_why(fault, "The manifest allows %u replacements for this reason, and all of them "
+		          "have been used.",
+		          m->day.card_changes[reason - 1]);
+	else if (st == ST_DUPLICATE)
+		fault_why(fault, "The new card has been on the roll before.  Use another reserve card.");
+	return st;
+}
+
 enum status draft_card(struct proposal *p, uint8_t *tx, size_t cap, struct election *e,
                        const uint8_t *old_key, const uint8_t *new_key, enum card_reason reason,
                        struct fault *fault)
@@ -242,25 +281,41 @@ enum status draft_card(struct proposal *p, uint8_t *tx, size_t cap, struct elect
 		.reason = (uint8_t)reason,
 	};
 	struct writer w;
-	enum status st;
 
 	if (place == ROLL_NONE)
 		return fault_set(fault, ST_ROLL, "the old card is not on the roll");
 	begin(p, &w, tx, cap, TX_CARD_CHANGE, m);
 	amend_card_body(&w, &c);
-	if ((st = writer_end(&w, &p->tx_len)) == ST_OK && (st = act_judge(e, p)) == ST_OK)
-		return ST_OK;
-	(void)fault_set(fault, st, "this card cannot be replaced: %s", fault_reason(st));
-	if (st == ST_VOTED)
-		fault_why(fault, "Somebody has voted with the old card, so a new card would allow a second "
-		          "vote.");
-	else if (st == ST_QUOTA)
-		fault_why(fault, "The manifest allows %u replacements for this reason, and all of them "
-		          "have been used.",
-		          m->day.card_changes[reason - 1]);
-	else if (st == ST_DUPLICATE)
-		fault_why(fault, "The new card has been on the roll before.  Use another reserve card.");
-	return st;
+	return finish_cards(p, &w, e, reason, fault);
+}
+
+static int by_place(const void *a, const void *b)
+{
+	const struct draft_place *x = a, *y = b;
+
+	return (x->place > y->place) - (x->place < y->place);
+}
+
+enum status draft_cards(struct proposal *p, uint8_t *tx, size_t cap, struct election *e,
+                        struct draft_place *changes, size_t count, enum card_reason reason,
+                        struct fault *fault)
+{
+	const struct roll *roll = election_roll(e);
+	struct roll_entry entry;
+	struct writer w;
+
+	qsort(changes, count, sizeof(*changes), by_place);
+	begin(p, &w, tx, cap, TX_CARD_CHANGE, election_manifest(e));
+	for (size_t i = 0; i < count; i++) {
+		if (roll == NULL || changes[i].place >= roll->count)
+			return fault_set(fault, ST_ROLL, "the old card is not on the roll");
+		roll_at(roll, changes[i].place, &entry);
+		amend_card_body(&w, &(struct amend_card){
+			.place = changes[i].place, .old_key = entry.key, .old_len = ROLL_CARD_BYTES,
+			.new_key = changes[i].new_key, .new_len = ROLL_CARD_BYTES, .reason = (uint8_t)reason,
+		});
+	}
+	return finish_cards(p, &w, e, reason, fault);
 }
 
 /* --- validation ------------------------------------------------------------------------------- */
@@ -284,6 +339,9 @@ static enum status refuse(struct fault *fault, const struct election *e, enum tx
 	} else if (type == TX_EXTEND && st == ST_TIME && day.closes == 0) {
 		fault_why(fault, "The manifest sets no closing time, so the polls stay open until the "
 		          "trustees close them.");
+	} else if (type == TX_EXTEND && st == ST_TIME && day.members_close != 0) {
+		fault_why(fault, "The closing time or the members' deadline must become later. Neither can "
+		          "become earlier, and the deadline cannot be after the closing time.");
 	} else if (type == TX_EXTEND && st == ST_TIME) {
 		clock_format_here(now, day.closes);
 		fault_why(fault, "The polls close at %s. The new closing time must be later.", now);
@@ -300,7 +358,7 @@ enum status draft_make(struct proposal *p, uint8_t *tx, size_t cap, enum tx_type
 
 	begin(p, &w, tx, cap, type, params->manifest);
 	if (type == TX_EXTEND)
-		st = draft_extend(&w, wish, params, fault);
+		st = draft_extend(&w, wish, e, params->anchor, fault);
 	else if (type == TX_CANCEL)
 		st = draft_cancel(&w, wish, params, fault);
 	else

@@ -17,6 +17,7 @@ struct draft_wish {
 	const char *contest;         /* ids, as the manifest has them */
 	const char *option;
 	const char *closes;          /* "2026-11-03T21:00+01:00" */
+	const char *members_close;   /* with paper ballots; then a time that is NULL stays as it is */
 	const char *successor;       /* fingerprint of the replacement election: 64 hex digits */
 	const char *const *texts;    /* "en=...", one for each language */
 	size_t texts_len;
@@ -48,6 +49,22 @@ MUST_USE enum status draft_roll(struct proposal *p, uint8_t *tx, size_t cap, str
 MUST_USE enum status draft_card(struct proposal *p, uint8_t *tx, size_t cap, struct election *e,
                                 const uint8_t *old_key, const uint8_t *new_key,
                                 enum card_reason reason, struct fault *fault);
+
+/* One change for draft_cards.  A removed place needs a new key too, although it can never vote. */
+struct draft_place {
+	uint32_t place;
+	uint8_t new_key[ROLL_CARD_BYTES];
+};
+enum { DRAFT_PLACE_BYTES = 9 + 2 * ROLL_CARD_BYTES };   /* tx needs one byte, and this for each */
+
+/*
+ * Drafts 1 to AMEND_CHANGES_MAX changes as one transaction (protocol-format5.md 4.2), and sorts
+ * `changes` by place.  The chain accepts all of them or none.  ST_VOTED: one of the places has a
+ * ballot or was checked in.  ST_ROLL: one was removed.  ST_QUOTA: they exceed the limit.
+ */
+MUST_USE enum status draft_cards(struct proposal *p, uint8_t *tx, size_t cap, struct election *e,
+                                 struct draft_place *changes, size_t count,
+                                 enum card_reason reason, struct fault *fault);
 
 /* The name of a notice's or decision's kind, such as "withdrawal" or "lot"; "?" if it is
  * unknown. */

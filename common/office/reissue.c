@@ -103,10 +103,14 @@ static enum status follow_change(void *ctx, const uint8_t *item, size_t len)
 	struct amend_card c;
 	struct tx tx;
 
-	if (item[0] == TX_CARD_CHANGE && tx_decode(&tx, item, len) == ST_OK &&
-	    amend_card_decode(&c, &tx) == ST_OK &&
-	    credential_fingerprint(m->election_id, c.old_key, key_len) == card->print)
-		card->print = credential_fingerprint(m->election_id, c.new_key, key_len);
+	if (item[0] != TX_CARD_CHANGE || tx_decode(&tx, item, len) != ST_OK ||
+	    amend_card_decode(&c, &tx) != ST_OK)
+		return ST_OK;
+	for (size_t i = 0; i < c.count; i++) {
+		c = amend_card_at(&c, i);
+		if (credential_fingerprint(m->election_id, c.old_key, key_len) == card->print)
+			card->print = credential_fingerprint(m->election_id, c.new_key, key_len);
+	}
 	return ST_OK;
 }
 

@@ -222,7 +222,12 @@ static enum status show_extend(const struct election *e, const struct tx *tx)
 	election_day(e, &day);
 	clock_format_here(then, x.closes);
 	clock_format_here(now, day.closes);
-	below("keep the polls open until %s, instead of %s", then, now);
+	if (x.closes != day.closes)
+		below("keep the polls open until %s, instead of %s", then, now);
+	clock_format_here(then, x.members_close);
+	clock_format_here(now, day.members_close);
+	if (x.members_close != day.members_close)
+		below("let members vote until %s, instead of %s", then, now);
 	return ST_OK;
 }
 
@@ -241,7 +246,9 @@ static enum status show_card(const struct election *e, const struct tx *tx)
 {
 	static const char *const reasons[] = {
 		FAULT_TEXT("it was lost"), FAULT_TEXT("a proxy votes for this voter"),
-		FAULT_TEXT("a proxy was withdrawn"), FAULT_TEXT("a late voter takes a vacant place")
+		FAULT_TEXT("a proxy was withdrawn"), FAULT_TEXT("a late voter takes a vacant place"),
+		FAULT_TEXT("tellers enter this voter's paper ballot"),
+		FAULT_TEXT("the voter is REMOVED, and cannot vote with either card")
 	};
 	const struct manifest *m = election_manifest(e);
 	struct amend_card c;
@@ -252,15 +259,18 @@ static enum status show_card(const struct election *e, const struct tx *tx)
 	if (st != ST_OK)
 		return st;
 	election_day(e, &day);
-	roll_at(election_roll(e), c.place, &entry);
-	below("replace the card for entry %u of the roll: %s",
-	      c.place, fault_word(reasons[c.reason - 1]));
-	if (c.reason != CARD_ADDED)
-		show_fingerprint(m, fault_word("old card     "), c.old_key);
-	show_fingerprint(m, fault_word("new card     "), c.new_key);
-	below("ballot style %s, weight %u; %u of %u allowed replacements have been used",
-	      m->styles[entry.style].id, entry.weight, day.card_changes[c.reason - 1],
-	      m->day.card_changes[c.reason - 1]);
+	for (size_t i = 0; i < c.count; i++) {
+		c = amend_card_at(&c, i);
+		roll_at(election_roll(e), c.place, &entry);
+		below("replace the card for entry %u of the roll: %s",
+		      c.place, fault_word(reasons[c.reason - 1]));
+		if (c.reason != CARD_ADDED)
+			show_fingerprint(m, fault_word("old card     "), c.old_key);
+		show_fingerprint(m, fault_word("new card     "), c.new_key);
+		below("ballot style %s, weight %u; %u of %u allowed replacements have been used",
+		      m->styles[entry.style].id, entry.weight, day.card_changes[c.reason - 1],
+		      m->day.card_changes[c.reason - 1]);
+	}
 	return ST_OK;
 }
 

@@ -451,20 +451,44 @@ static bool take_item(struct election *e, struct chain_candidate *c, struct bloc
 	return true;
 }
 
+static bool changes_place(const struct amend_card *msg, uint32_t place)
+{
+	size_t low = 0, high = msg->count;
+
+	while (high - low > 1) {
+		const size_t mid = low + (high - low) / 2;
+
+		if (amend_card_at(msg, mid).place <= place)
+			low = mid;
+		else
+			high = mid;
+	}
+	return amend_card_at(msg, low).place == place;
+}
+
 /* protocol.md 7.6: a card is not changed while a ballot that was cast with it waits, too. */
 static bool is_held(const struct chain_candidate *change, const struct chain_candidate *all,
-                    size_t len, const struct manifest *m)
+                    size_t len, const struct election *e, uint64_t minutes)
 {
+	const struct manifest *m = election_manifest(e);
+	const struct roll *roll = election_roll(e);
 	struct amend_card msg;
 	struct facts f;
 
 	if (change->tx.type != TX_CARD_CHANGE || amend_card_decode(&msg, &change->tx) != ST_OK ||
-	    msg.old_len != group_element_len(m->suite))
+	    roll == NULL)
 		return false;
-	for (size_t i = 0; i < len; i++)
-		if (all[i].tx.type == TX_BALLOT && facts_read(&f, m, &all[i].tx) == ST_OK &&
-		    mem_is_equal(f.credential, msg.old_key, msg.old_len))
+	for (size_t i = 0; i < len; i++) {
+		uint32_t place;
+
+		if (all[i].tx.type != TX_BALLOT || facts_read(&f, m, &all[i].tx) != ST_OK)
+			continue;
+		place = roll_find(roll, f.credential);
+		/* A ballot that missed the members' deadline must not hold up their paper. */
+		if (place != ROLL_NONE && changes_place(&msg, place) &&
+		    (!election_is_closed_to_members(e, minutes) || roll_is_paper(roll, place)))
 			return true;
+	}
 	return false;
 }
 
@@ -509,8 +533,8 @@ enum status chain_build(struct election *e, struct chain_candidate *candidates,
 
 	for (size_t i = 0; i < candidates_len; i++) {
 		candidates[i].arrival = i;
-		candidates[i].waits = is_held(&candidates[i], candidates, candidates_len,
-		                              election_manifest(e));
+		candidates[i].waits = is_held(&candidates[i], candidates, candidates_len, e,
+		                              header->time_min);
 	}
 	if (candidates_len > 1)
 		qsort(candidates, candidates_len, sizeof(*candidates), compare_candidates);

@@ -113,28 +113,33 @@ static enum status check_roll_change(const struct look *l)
 	return roll_chunk_check(l->p->manifest, NULL, msg.added, msg.added_len);
 }
 
-/* protocol.md 7.6. */
+/* protocol.md 7.6, protocol-format5.md 4.1. */
 static enum status check_card_change(const struct look *l)
 {
-	const struct group *g = l->p->manifest->suite;
+	const struct manifest *m = l->p->manifest;
+	const bool has_lists = manifest_has_change_lists(m);
 	struct amend_card msg;
 	struct element key;
 	enum status st;
 
 	if ((st = amend_card_decode(&msg, l->tx)) != ST_OK)
 		return st;
-	if (msg.old_len != group_element_len(g) || msg.new_len != msg.old_len ||
-	    msg.reason < CARD_LOST || msg.reason > CARD_ADDED)
+	if (msg.old_len != group_element_len(m->suite) || msg.new_len != msg.old_len ||
+	    msg.reason < CARD_LOST || msg.reason > (has_lists ? CARD_REMOVED : CARD_ADDED) ||
+	    (msg.count > 1 && !has_lists))
 		return ST_FORMAT;
 	/* The reason must be `added` exactly if the old credential is that of a vacant place, which is
 	 * a roll entry reserved for a late voter (protocol.md 7.21).  Formats without vacant places
 	 * therefore reject this reason. */
-	if ((msg.reason == CARD_ADDED) != manifest_is_vacant_key(l->p->manifest, msg.old_key))
-		return ST_FORMAT;
-	if ((st = both_signed(l, &msg.by)) != ST_OK ||
-	    (st = group_decode_var(g, &key, msg.new_key)) != ST_OK)
-		return st;
-	return group_is_identity(g, &key) ? ST_IDENTITY : ST_OK;
+	for (size_t i = 0; i < msg.count; i++)
+		if ((msg.reason == CARD_ADDED) != manifest_is_vacant_key(m, amend_card_at(&msg, i).old_key))
+			return ST_FORMAT;
+	st = both_signed(l, &msg.by);
+	for (size_t i = 0; st == ST_OK && i < msg.count; i++)
+		if ((st = group_decode_var(m->suite, &key, amend_card_at(&msg, i).new_key)) == ST_OK &&
+		    group_is_identity(m->suite, &key))
+			st = ST_IDENTITY;
+	return st;
 }
 
 /* --- closing time, notices and cancellation -------------------------------------------------- */
@@ -147,6 +152,8 @@ static enum status check_extend(const struct look *l)
 
 	if (st != ST_OK)
 		return st;
+	if ((msg.members_close != 0) != manifest_has_paper(l->p->manifest))
+		return ST_FORMAT;   /* protocol-format5.md 5.3 */
 	if (!mem_is_equal(msg.anchor, l->p->anchor, sizeof(l->p->anchor)))
 		return ST_HASH;
 	return cosigned(l, &msg.by);

@@ -82,6 +82,7 @@ static enum status begin_state(struct election *e)
 	e->now.phase = PHASE_COMMIT;
 	e->now.round = manifest_has_rounds(e->m) ? 1 : 0;
 	e->now.closes = e->m->day.closes;
+	e->now.members_close = e->m->day.members_close;
 	merkle_frontier_init(&e->now.log);
 	genesis_tx_id(id, e->m);
 	if ((st = dkg_params_check(&e->dkg)) != ST_OK ||
@@ -281,6 +282,10 @@ static void take_run(struct election *e, enum tx_type type, const uint8_t id[sta
 	case TX_CARD_CHANGE:
 		state_run(e->now.run.cards, id);
 		break;
+	case TX_EXTEND:
+		if (manifest_has_paper(e->m))   /* protocol-format5.md 5.3 */
+			state_run(e->now.run.cards, id);
+		break;
 	case TX_DEVICE:
 		state_run(e->now.run.kiosks, id);
 		break;
@@ -315,7 +320,6 @@ static void take_run(struct election *e, enum tx_type type, const uint8_t id[sta
 	case TX_COMPLAINT:
 	case TX_INCIDENT:
 	case TX_ROLL_CHANGE:
-	case TX_EXTEND:
 	case TX_CANCEL:
 	case TX_MIXERS:
 		break;
@@ -507,6 +511,35 @@ uint16_t election_first_option(const struct election *e, const uint8_t *key, uin
 	for (size_t i = 0; i < 8; i++)
 		n = n << 8 | digest[i];
 	return (uint16_t)(n % election_named(e, contest));
+}
+
+/* protocol-format5.md 8.1. */
+uint16_t election_option_order(const struct election *e, uint16_t out[static LIMIT_OPTIONS],
+                               const uint8_t *key, uint16_t contest)
+{
+	const uint16_t named = election_named(e, contest);
+	const uint16_t first = election_first_option(e, key, contest);
+	uint8_t digest[LIMIT_OPTIONS][HASH256_BYTES];
+
+	for (uint16_t i = 0; i < named; i++)
+		out[i] = (uint16_t)((first + i) % named);
+	if (e->m->contests[contest].order != ORDER_SHUFFLED || e->now.phase < PHASE_OPEN)
+		return named;
+	for (uint16_t i = 0; i < named; i++) {
+		uint16_t at = i;
+		struct hash h;
+
+		hash256_purpose(&h, "shuffle");
+		hash_field(&h, e->now.open_block, sizeof(e->now.open_block));
+		hash_field(&h, key, group_element_len(e->m->suite));
+		hash_field_u32(&h, contest);
+		hash_field_u32(&h, i);
+		hash256_final(&h, digest[i]);
+		for (; at > 0 && memcmp(digest[out[at - 1]], digest[i], HASH256_BYTES) > 0; at--)
+			out[at] = out[at - 1];
+		out[at] = i;
+	}
+	return named;
 }
 
 void election_seal(struct election *e, uint64_t height)

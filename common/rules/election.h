@@ -142,6 +142,10 @@ bool election_was_card(const struct election *e, const uint8_t *key);
  * credential key.  Else, and before `open`, 0.
  */
 uint16_t election_first_option(const struct election *e, const uint8_t *key, uint16_t contest);
+/* Lists the named options as this voter sees them: fixed, rotated or shuffled.  Returns how
+ * many. */
+uint16_t election_option_order(const struct election *e, uint16_t out[static LIMIT_OPTIONS],
+                               const uint8_t *key, uint16_t contest);
 /* The live ballot of a roll entry.  ST_NOT_FOUND. */
 MUST_USE enum status election_find_voter(const struct election *e, uint32_t voter,
                                          struct ballot_record *out);
@@ -196,6 +200,9 @@ MUST_USE enum status election_counted_path(const struct election *e, uint32_t vo
 /* What happened besides the steps of the day; zeros in format 1. */
 struct election_day {
 	uint32_t closes;                    /* the closing time, minutes since 1970; 0: none */
+	uint32_t members_close;             /* the members' deadline; 0 without paper ballots */
+	uint32_t papers_received;           /* paper places */
+	uint32_t papers_entered;            /* of these, with a ballot */
 	uint64_t close_time;                /* of the block with `close`; 0 before */
 	uint32_t late;                      /* ballots after `close` */
 	uint32_t struck;
@@ -206,6 +213,8 @@ struct election_day {
 	uint64_t called_off;                /* bit c: contest c */
 };
 void election_day(const struct election *e, struct election_day *out);
+/* Would a block at this time accept ballots only from paper places? */
+bool election_is_closed_to_members(const struct election *e, uint64_t minutes);
 /* A notice in one language; text is valid until the state changes. */
 struct election_notice {
 	uint8_t kind;                       /* enum notice_kind */

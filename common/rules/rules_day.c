@@ -98,16 +98,13 @@ enum status rule_roll_change(struct election *e, const struct tx *tx)
 	return ST_OK;
 }
 
-/* protocol.md 7.6. */
-enum status rule_card_change(struct election *e, const struct tx *tx)
+/* protocol.md 7.6, protocol-format5.md 4.4. */
+static enum status change_card(struct election *e, struct amend_card msg)
 {
-	struct amend_card msg;
 	struct roll_entry entry;
 	struct roll *roll = NULL;
 	enum status st;
 
-	if ((st = amend_card_decode(&msg, tx)) != ST_OK)
-		return st;
 	if (msg.place >= e->now.roll->count)
 		return ST_RANGE;
 	roll_at(e->now.roll, msg.place, &entry);
@@ -115,11 +112,16 @@ enum status rule_card_change(struct election *e, const struct tx *tx)
 		return ST_KEY;
 	if (e->votes[msg.place].ballots > 0)
 		return ST_VOTED;
+	if (roll_is_removed(e->now.roll, msg.place))
+		return ST_ROLL;
+	if (roll_is_paper(e->now.roll, msg.place) && msg.reason != CARD_REMOVED)
+		return ST_VOTED;
 	if (e->now.cards[msg.reason - 1] >= e->m->day.card_changes[msg.reason - 1])
 		return ST_QUOTA;
 	if (election_was_card(e, msg.new_key))
 		return ST_DUPLICATE;
-	if ((st = roll_change_card(&roll, e->now.roll, msg.place, msg.new_key)) != ST_OK ||
+	if ((st = roll_change_card(&roll, e->now.roll, msg.place, msg.new_key,
+	                           (enum card_reason)msg.reason)) != ST_OK ||
 	    (st = state_own(e, roll, drop_roll)) != ST_OK ||
 	    (st = put_former(e, msg.old_key)) != ST_OK)
 		return st;
@@ -129,9 +131,20 @@ enum status rule_card_change(struct election *e, const struct tx *tx)
 	return ST_OK;
 }
 
+/* protocol-format5.md 4.3. */
+enum status rule_card_change(struct election *e, const struct tx *tx)
+{
+	struct amend_card msg;
+	enum status st = amend_card_decode(&msg, tx);
+
+	for (size_t i = 0; st == ST_OK && i < msg.count; i++)
+		st = change_card(e, amend_card_at(&msg, i));
+	return st;
+}
+
 /* --- closing time and late ballots ----------------------------------------------------------- */
 
-/* protocol.md 7.13. */
+/* protocol.md 7.13, protocol-format5.md 5.3. */
 enum status rule_extend(struct election *e, const struct tx *tx)
 {
 	struct amend_extend msg;
@@ -139,8 +152,11 @@ enum status rule_extend(struct election *e, const struct tx *tx)
 
 	if (st != ST_OK)
 		return st;
-	if (e->now.closes == 0 || msg.closes <= e->now.closes)
+	if (e->now.closes == 0 || msg.closes < e->now.closes ||
+	    msg.members_close < e->now.members_close || msg.members_close > msg.closes ||
+	    (msg.closes == e->now.closes && msg.members_close == e->now.members_close))
 		return ST_TIME;
+	e->now.members_close = msg.members_close;
 	e->now.closes = msg.closes;
 	return ST_OK;
 }
@@ -169,8 +185,17 @@ enum status rule_late(const struct election *e, const uint8_t tracker[static 32]
 	return index_find(&e->listed, tracker) != NULL ? ST_OK : ST_PHASE;
 }
 
+/* protocol-format5.md 5.2. */
+bool election_is_closed_to_members(const struct election *e, uint64_t minutes)
+{
+	return manifest_has_paper(e->m) && e->now.members_close < e->now.closes &&
+	       minutes >= (uint64_t)e->now.members_close + e->m->day.finish_minutes;
+}
+
 void rule_room(struct election *e)
 {
+	if (election_is_closed_to_members(e, e->now.time))
+		return;   /* protocol-format5.md 5.5 */
 	if (e->now.alone || (e->now.phase != PHASE_OPEN && e->now.phase != PHASE_CLOSED))
 		return;
 	e->now.listed_time = e->now.time;

@@ -449,6 +449,14 @@ void rule_voted(struct election *e)
 	merkle_tree_settle(&e->tree, e->voted, len);
 }
 
+/* add_to_cells has already put these cells into the journal. */
+static void count_paper(struct election *e, const struct manifest_style *s)
+{
+	for (uint16_t i = 0; i < s->contests_len; i++)
+		tally_cell_at(&e->cells, s->contests[i].contest, s->unit)->papers++;
+	e->now.papers_entered++;
+}
+
 /* The ballot is in its place: sums, the voter's vote, numbers. */
 static enum status count_ballot(struct election *e, const struct ballot *b, uint32_t voter,
                                 uint32_t weight, const struct ciphertext *choices)
@@ -458,6 +466,8 @@ static enum status count_ballot(struct election *e, const struct ballot *b, uint
 	if ((st = add_to_cells(e, choices, b->body.style, weight, false)) != ST_OK ||
 	    (st = set_vote(e, b, voter, choices)) != ST_OK)
 		return st;
+	if (roll_is_paper(e->now.roll, voter))
+		count_paper(e, &e->m->styles[b->body.style]);
 	e->now.cast++;
 	e->now.late += e->now.phase == PHASE_CLOSED ? 1 : 0;
 	return ST_OK;
@@ -475,8 +485,10 @@ enum status rule_ballot(struct election *e, const struct ballot *b, const struct
 	struct ciphertext *own = NULL;
 	enum status st;
 
-	if (voter == ROLL_NONE)
+	if (voter == ROLL_NONE || roll_is_removed(e->now.roll, voter))   /* protocol-format5.md 6.1 */
 		return ST_ROLL;
+	if (election_is_closed_to_members(e, e->now.time) && !roll_is_paper(e->now.roll, voter))
+		return ST_PHASE;
 	if ((st = rule_late(e, b->body.tracker)) != ST_OK)
 		return st;
 	roll_at(e->now.roll, voter, &entry);

@@ -130,6 +130,8 @@ struct state_now {
 	uint8_t step_start[32];     /* S: when the present step began */
 	uint64_t close_time;        /* header time of `close` */
 	uint32_t closes;            /* the closing time, minutes; 0: none */
+	uint32_t members_close;     /* the members' deadline; 0 without paper ballots */
+	uint32_t papers_entered;    /* ballots of paper places */
 	uint32_t late;              /* ballots after `close` */
 	uint64_t room_time;         /* of the last block that could hold any ballot; minutes */
 	uint64_t listed_time;       /* of the last one that could hold a listed ballot */

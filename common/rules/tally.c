@@ -101,6 +101,7 @@ struct merging {
 	uint16_t depth[LIMIT_UNITS];     /* of each unit in the forest; the same for all contests */
 	bool present[LIMIT_UNITS];
 	uint32_t ballots[LIMIT_UNITS];
+	uint32_t papers[LIMIT_UNITS];
 	uint64_t weight[LIMIT_UNITS];
 	uint16_t joined[LIMIT_UNITS];    /* the parent it joined; MANIFEST_NONE when it stands */
 	struct ciphertext *sums;         /* units_len x slots */
@@ -113,6 +114,7 @@ static void merging_load(struct merging *g, const struct tally_cells *c, uint16_
 	for (uint16_t u = 0; u < g->m->units_len; u++) {
 		g->present[u] = false;
 		g->ballots[u] = 0;
+		g->papers[u] = 0;
 		g->weight[u] = 0;
 		g->joined[u] = MANIFEST_NONE;
 		for (uint16_t s = 0; s < g->slots; s++)
@@ -125,6 +127,7 @@ static void merging_load(struct merging *g, const struct tally_cells *c, uint16_
 			continue;
 		g->present[cell->unit] = true;
 		g->ballots[cell->unit] = cell->ballots;
+		g->papers[cell->unit] = cell->papers;
 		g->weight[cell->unit] = cell->weight;
 		for (uint16_t s = 0; s < g->slots; s++)
 			g->sums[(size_t)cell->unit * g->slots + s] = c->sums[cell->first + s];
@@ -148,6 +151,7 @@ static void join(struct merging *g, uint16_t unit, uint16_t into)
 	g->joined[unit] = into;
 	g->present[into] = true;
 	g->ballots[into] += g->ballots[unit];
+	g->papers[into] += g->papers[unit];
 	g->weight[into] += g->weight[unit];
 	for (uint16_t s = 0; s < g->slots; s++)
 		ciphertext_add(g->m->suite, &g->sums[(size_t)into * g->slots + s],
@@ -221,7 +225,7 @@ static void add_group(struct tally *t, const struct merging *g, uint16_t unit)
 
 	*group = (struct tally_group){
 		.contest = g->contest, .unit = unit,
-		.ballots = g->ballots[unit], .weight = g->weight[unit],
+		.ballots = g->ballots[unit], .papers = g->papers[unit], .weight = g->weight[unit],
 		.withheld = g->called_off || is_withheld(g, unit), .called_off = g->called_off,
 		.first = (uint32_t)t->aggregates_len,
 	};
@@ -548,4 +552,17 @@ void tally_free(struct tally *t)
 	free(t->pairs);
 	free(t->bases);
 	free(t);
+}
+
+uint32_t tally_fewest_beside_papers(const struct tally *t)
+{
+	uint32_t fewest = 0;
+
+	for (const struct tally_group *g = t->groups; g < t->groups + t->groups_len; g++) {
+		const uint32_t own = g->ballots - g->papers;
+
+		if (!g->withheld && g->papers > 0 && own > 0 && (fewest == 0 || own < fewest))
+			fewest = own;
+	}
+	return fewest;
 }

@@ -28,6 +28,7 @@ struct tally_cell {
 	uint16_t contest;
 	uint16_t unit;
 	uint32_t ballots;
+	uint32_t papers;        /* of these, entered by tellers */
 	uint64_t weight;
 	uint32_t first;        /* its first sum in tally_cells.sums */
 };
@@ -50,6 +51,7 @@ struct tally_group {
 	uint16_t contest;
 	uint16_t unit;          /* the unit it ended in: the one that publishes it */
 	uint32_t ballots;
+	uint32_t papers;        /* of these, entered by tellers */
 	uint64_t weight;
 	bool withheld;          /* never opened: too few, or called off */
 	bool called_off;        /* format 2 */
@@ -102,6 +104,9 @@ struct tally {
 	uint8_t digest[32];                 /* H("tally", every group, aggregate and list) */
 };
 
+/* The fewest ballots that members cast themselves in a published group that has both those and
+ * papers; 0 if there is no such group.  Tellers can work out the total of these ballots. */
+uint32_t tally_fewest_beside_papers(const struct tally *t);
 /* "published", "withheld", "called off".  Static. */
 const char *tally_fate_name(const struct tally_group *g);
 /* called_off: bit c stands for contest c; format 2.  ballots: one for each voter of the roll, in

@@ -62,7 +62,7 @@ static bool is_ascii(const char *text, size_t len)
 	return true;
 }
 
-enum text_flaw text_flaw(const char *text, size_t len, size_t *at)
+static enum text_flaw find_flaw(const char *text, size_t len, size_t *at, bool is_long)
 {
 	size_t ignored, pos = 0;
 
@@ -71,7 +71,8 @@ enum text_flaw text_flaw(const char *text, size_t len, size_t *at)
 	while (pos < len) {
 		uint32_t c = 0;
 		size_t step = unicode_next(&c, text + pos, len - pos);
-		enum text_flaw flaw = step == 0 ? TEXT_NOT_UTF8 : flaw_of(c);
+		enum text_flaw flaw = step == 0 ? TEXT_NOT_UTF8 :
+		                      is_long && c == '\n' ? TEXT_FINE : flaw_of(c);
 
 		*at = pos;
 		if (flaw != TEXT_FINE)
@@ -80,6 +81,17 @@ enum text_flaw text_flaw(const char *text, size_t len, size_t *at)
 	}
 	*at = 0;
 	return is_ascii(text, len) || unicode_is_nfc(text, len) ? TEXT_FINE : TEXT_NOT_NFC;
+}
+
+enum text_flaw text_flaw(const char *text, size_t len, size_t *at)
+{
+	return find_flaw(text, len, at, false);
+}
+
+/* protocol-format5.md 2.1. */
+enum text_flaw text_long_flaw(const char *text, size_t len, size_t *at)
+{
+	return find_flaw(text, len, at, true);
 }
 
 const char *text_flaw_phrase(enum text_flaw flaw)

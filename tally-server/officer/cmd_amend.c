@@ -69,7 +69,9 @@ int run_decide(void)
 
 static enum status find_reason(enum card_reason *out, struct fault *fault)
 {
-	static const char *const names[] = { "lost", "proxy-given", "proxy-withdrawn", "added" };
+	static const char *const names[CARD_REASONS] = {
+		"lost", "proxy-given", "proxy-withdrawn", "added", "paper", "removed"
+	};
 
 	*out = CARD_LOST;
 	for (unsigned int i = 0; i < CARD_REASONS; i++) {
@@ -78,8 +80,8 @@ static enum status find_reason(enum card_reason *out, struct fault *fault)
 		*out = (enum card_reason)(i + 1);
 		return ST_OK;
 	}
-	return fault_set(fault, ST_USAGE, "--reason must be lost, proxy-given, proxy-withdrawn or "
-	                 "added");
+	return fault_set(fault, ST_USAGE, "--reason must be lost, proxy-given, proxy-withdrawn, "
+	                 "added, paper or removed");
 }
 
 enum status change_card(struct proposal *p, uint8_t *tx, size_t cap, const struct audit *a,

@@ -186,7 +186,8 @@ static const struct cli_option CHANGE[] = {
 	  "it", 1,
 	  10000, true },
 	{ "reason", 'r', CLI_TEXT, &opt.reason, "REASON",
-	  "lost (default), proxy-given, proxy-withdrawn, or added (a late voter)", 0, 0, false },
+	  "lost (default), proxy-given, proxy-withdrawn, added (a late voter), paper or removed",
+	  0, 0, false },
 	{ "style", 0, CLI_TEXT, &opt.style, "ID",
 	  "with --reason added: the late voter's ballot style, if there are several", 0, 0, false },
 	OPT_OUT("where to write the proposal for the officer"), OPT_END
@@ -226,6 +227,8 @@ static const struct cli_option PROPOSE[] = {
 	  false },
 	{ "closes", 'C', CLI_TEXT, &opt.wish.closes, "TIME",
 	  "for extend: the new closing time, such as 2026-11-03T21:00+01:00", 0, 0, false },
+	{ "deadline", 0, CLI_TEXT, &opt.wish.members_close, "TIME",
+	  "for extend, with paper ballots: the members' new deadline", 0, 0, false },
 	{ "successor", 'S', CLI_TEXT, &opt.wish.successor, "HEX",
 	  "for cancel: the fingerprint of the election that replaces this one", 0, 0, false },
 	{ "key", 'k', CLI_TEXT, &opt.key, "FILE",

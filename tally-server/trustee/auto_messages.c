@@ -35,6 +35,8 @@ void auto_question_id(char out[static AUTO_ID_TEXT], const struct auto_run *run,
 	writer_bytes(&w, run->facts.is_meeting ? m->trustees[0].sign_key : m->election_id, 32);
 	if (clause == AUTO_SMALL_GROUPS)
 		writer_u32(&w, terms_smallest_group(m));
+	if (clause == AUTO_FEW_ONLINE)
+		writer_u32(&w, run->facts.beside_papers);
 	if (clause == AUTO_INTERRUPTION) {
 		writer_u64(&w, run->clock.gap_to);
 		writer_bytes(&w, run->clock.end_block, sizeof(run->clock.end_block));
@@ -125,6 +127,11 @@ enum status auto_question_make(struct auto_question *out, const struct auto_run 
 		describe_groups(facts, sizeof(facts), run);
 	} else if (clause == AUTO_WEIGHTS) {
 		describe_weights(facts, sizeof(facts), run);
+	} else if (clause == AUTO_FEW_ONLINE) {
+		(void)snprintf(facts, sizeof(facts), words_count(words_here(),
+		               "Only %u member voted online, and the tellers know the paper ballots.",
+		               "Only %u members voted online, and the tellers know the paper ballots.",
+		               run->facts.beside_papers), run->facts.beside_papers);
 	} else if (clause == AUTO_INTERRUPTION) {
 		describe_interruption(facts, sizeof(facts), &run->clock);
 		advice = advise_on_interruption(run);
@@ -169,6 +176,7 @@ static const char *const REASONS[AUTO_CLAUSES] = {
 	[AUTO_DISTRICTS] = FAULT_TEXT("The election has districts or voting weights."),
 	[AUTO_DURATION] = FAULT_TEXT("Voting closes in more than 60 days."),
 	[AUTO_WEIGHTS] = FAULT_TEXT("The voting weights could show how individual members voted."),
+	[AUTO_FEW_ONLINE] = FAULT_TEXT("The tellers could work out the few online votes."),
 	[AUTO_HOME_FIRST] = FAULT_TEXT("The organiser's server has not approved this proposal."),
 	[AUTO_EXTEND] = FAULT_TEXT("The extension comes after the closing time, or exceeds a week."),
 	[AUTO_CANCEL] = FAULT_TEXT("The organiser may already know who has voted."),

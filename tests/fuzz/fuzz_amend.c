@@ -43,7 +43,10 @@ static bool put_card(struct writer *w, const struct tx *tx)
 
 	if (amend_card_decode(&c, tx) != ST_OK)
 		return false;
-	amend_card_body(w, &c);
+	for (size_t i = 0; i < c.count; i++) {
+		c = amend_card_at(&c, i);
+		amend_card_body(w, &c);
+	}
 	put_both(w, &c.by);
 	return true;
 }
@@ -54,7 +57,7 @@ static bool put_extend(struct writer *w, const struct tx *tx)
 
 	if (amend_extend_decode(&e, tx) != ST_OK)
 		return false;
-	amend_extend_body(w, e.anchor, e.closes);
+	amend_extend_body(w, &e);
 	put_cosigned(w, &e.by);
 	return true;
 }

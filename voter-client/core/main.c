@@ -69,6 +69,8 @@ static void print_contest(const struct result_contest *c)
 		print_counts(c, &c->groups[g]);
 	if (c->has_rounds)
 		print_rounds(c);
+	if (c->is_changed_by_removals)
+		printf("changed-by-removals contest=%s\n", c->contest->id);
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
 		if (c->has_pairs && c->place[i] > 0)
 			printf("place contest=%s option=%s %u\n", c->contest->id, c->contest->options[i].id,
@@ -89,6 +91,10 @@ static int print_result(const struct election *e)
 	}
 	for (uint16_t c = 0; c < r->contests_len; c++)
 		print_contest(&r->contests[c]);
+	if (manifest_has_paper(r->manifest))
+		printf("papers received=%u entered=%u\n", r->papers_received, r->papers_entered);
+	if (r->removed > 0)
+		printf("removed %u\n", r->removed);
 	result_free(r);
 	if (election_phase(e) == PHASE_CANCELLED)
 		puts("The election was cancelled, so it has no result.");

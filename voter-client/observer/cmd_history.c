@@ -135,7 +135,17 @@ static void hear_card(const struct history *h, const struct tx *tx)
 	};
 	struct amend_card c;
 
-	if (amend_card_decode(&c, tx) == ST_OK)
+	if (amend_card_decode(&c, tx) != ST_OK)
+		return;
+	if (c.reason == CARD_PAPER)
+		(void)fprintf(h->lines, words_count(tongue, "%zu paper ballot was checked in.",
+		              "%zu paper ballots were checked in.", c.count), c.count);
+	else if (c.reason == CARD_REMOVED)
+		(void)fprintf(h->lines, words_count(tongue, "%zu member was removed.",
+		              "%zu members were removed.", c.count), c.count);
+	else if (c.count > 1)
+		(void)fprintf(h->lines, "%zu × %s", c.count, words_in(tongue, WHY[c.reason]));
+	else
 		(void)fprintf(h->lines, "%s", words_in(tongue, WHY[c.reason]));
 }
 
@@ -183,6 +193,11 @@ static void hear_extend(const struct history *h, const struct tx *tx)
 		return;
 	moment_print(until, x.closes);
 	(void)fprintf(h->lines, words_in(tongue, "The polls stay open until %s."), until);
+	if (x.members_close != 0) {
+		moment_print(until, x.members_close);
+		(void)fputc(' ', h->lines);
+		(void)fprintf(h->lines, words_in(tongue, "The members’ deadline is %s."), until);
+	}
 	say_signed(h, &x.by);
 }
 

@@ -178,18 +178,17 @@ static void print_order(const struct audit *a, const struct roll_entry *card)
 	bool has_one = false;
 
 	for (uint16_t i = 0; i < style->contests_len; i++) {
-		uint16_t contest = style->contests[i].contest, first;
+		uint16_t contest = style->contests[i].contest, order[LIMIT_OPTIONS], named;
 		const struct manifest_contest *c = &m->contests[contest];
 
-		if (c->order != ORDER_ROTATED)
+		if (c->order == ORDER_FIXED)
 			continue;
 		has_one = true;
-		first = election_first_option(a->election, card->key, contest);
+		named = election_option_order(a->election, order, card->key, contest);
 		printf("\n");
 		cli_words(words_in(tongue, "contest: "), "%s", c->title.in[language]);
-		for (uint16_t o = 0; o < manifest_named(c); o++)
-			cli_words("    ", "%s",
-			          c->options[(first + o) % manifest_named(c)].name.in[language]);
+		for (uint16_t o = 0; o < named; o++)
+			cli_words("    ", "%s", c->options[order[o]].name.in[language]);
 	}
 	printf("\n");
 	tell(has_one ? words_in(tongue, "This is the correct order of names for this card. If a "

@@ -170,6 +170,13 @@ static json_t *party_lists(const struct result_contest *c)
 	return lists;
 }
 
+static void put_quorum(json_t *out, const char *name, struct result_quorum q)
+{
+	if (q.needed > 0)
+		put(out, name, json_pack("{s:o, s:o}", "needed", number(q.needed), "reached",
+		                         number(q.reached)));
+}
+
 static json_t *contest(const struct result_contest *c)
 {
 	json_t *options = json_array(), *exhausted = json_array();
@@ -187,6 +194,10 @@ static json_t *contest(const struct result_contest *c)
 		put(out, "spent", number(result_spent(c)));
 	if (c->invalid_rankings > 0)
 		put(out, "invalid_rankings", number(c->invalid_rankings));
+	put_quorum(out, "quorum", c->quorum);
+	put_quorum(out, "quorum_weight", c->quorum_weight);
+	if (c->has_outcome && c->result->removed > 0)
+		put(out, "changed_by_removals", json_boolean(c->is_changed_by_removals));
 	return out;
 }
 
@@ -253,6 +264,25 @@ static void put_turnout(json_t *root, const struct result *r)
 			"{s:o, s:o, s:o, s:b}", "places", number(r->late.places), "given",
 			number(r->late.given), "voted", number(r->late.voted), "may_decide",
 			r->contests_len > 0 ? result_may_depend_on_late(r) : r->late.voted > 0));
+	if (r->manifest->day.card_changes[CARD_REMOVED - 1] > 0)
+		put(root, "removed_members", number(r->removed));
+	if (manifest_has_paper(r->manifest))
+		put(root, "papers", json_pack(
+			"{s:o, s:o, s:o, s:b}", "received", number(r->papers_received), "entered",
+			number(r->papers_entered), "members_close", number(r->members_close), "may_decide",
+			r->contests_len > 0 ? result_may_depend_on_papers(r) : r->papers_received > 0));
+}
+
+static void put_claims(json_t *root, const struct manifest_claims *c)
+{
+	if (c->organisation != NULL)
+		put(root, "organisation", json_string(c->organisation));
+	if (c->operator != NULL)
+		put(root, "operator", json_string(c->operator));
+	if (c->has_voted_list)
+		put(root, "voted_list", json_string("organisers"));
+	if (c->announce_by != 0)
+		put(root, "announce_by", number(c->announce_by));
 }
 
 void json_result_add(json_t *root, const struct result *r)
@@ -263,6 +293,7 @@ void json_result_add(json_t *root, const struct result *r)
 	for (uint16_t i = 0; i < r->manifest->remote.gateways_len; i++)
 		append(gateways, json_string(r->manifest->remote.gateways[i]));
 	put_unless_empty(root, "gateways", gateways);
+	put_claims(root, &r->manifest->claims);
 	put_unless_empty(root, "notices", announcements(r, TX_NOTICE));
 	put_unless_empty(root, "decisions", announcements(r, TX_DECISION));
 	if (phase == PHASE_FINAL)

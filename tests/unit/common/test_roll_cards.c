@@ -63,7 +63,7 @@ static void change(uint32_t i, uint32_t place)
 {
 	key_of(keys[i], i * 7919 % 65536, 1);
 	places[i] = place;
-	must_ok(roll_change_card(&rolls[i], rolls[i - 1], place, keys[i]));
+	must_ok(roll_change_card(&rolls[i], rolls[i - 1], place, keys[i], CARD_LOST));
 }
 
 /* Newest first, as a state does it. */

@@ -83,10 +83,10 @@ mutants("borough", "manifest", {
 
 # What this program has not heard of is not wrong.
 mutants("borough", "manifest", {
-    "a_format_of_the_future": _manifest(format="kalpis/v5/manifest", colour="red"),
+    "a_format_of_the_future": _manifest(format="kalpis/v6/manifest", colour="red"),
     "an_engine_of_the_future": _manifest(engine="tower", publish_min=0),
     "a_contest_of_the_future": _contest(1, type="ranked", depth=3),
-    "a_format_of_the_future_and_nothing_else": _manifest(format="kalpis/v5/manifest"),
+    "a_format_of_the_future_and_nothing_else": _manifest(format="kalpis/v6/manifest"),
 }, verdict="cannot tell")
 
 # At the limit; the blocks behind are of another election.
