@@ -169,7 +169,7 @@ void result_explain_ties(const struct result_sentences *to, const struct result_
 static void explain_needed(const struct result_sentences *to, const struct result_contest *c,
                            struct result_locale l)
 {
-	const uint32_t quorum = c->contest->outcome.quorum;
+	const uint32_t quorum = (uint32_t)c->quorum.needed;
 	char text[DIGITS_TEXT];
 
 	switch (c->outcome.kind) {

@@ -269,8 +269,9 @@ static void print_comparison(const struct visit *s)
 }
 
 /* With automatic closing this is a trustee's first visit since the polls opened. */
-static void print_late_voters(const struct election *e)
+static void print_roll_changes(const struct election *e)
 {
+	const uint32_t removed = election_roll(e)->removed;
 	struct election_late_voters late;
 
 	election_late_voters(e, &late);
@@ -280,6 +281,11 @@ static void print_late_voters(const struct election *e)
 		                    "%u late voters were added, of whom %u voted. Ask the registrar for "
 		                    "their names.", late.given),
 		        late.given, late.voted);
+	if (removed > 0)
+		cli_say(words_count(words_here(),
+		        "%u member was removed during the vote. You may ask the organiser who.",
+		        "%u members were removed during the vote. You may ask the organiser who.",
+		        removed), removed);
 }
 
 /* Returns the size of the smallest group. */
@@ -309,7 +315,7 @@ static uint32_t print_sums(const struct visit *s)
 	if (s->params->belenios != NULL)
 		cli_say("Belenios     %s: the fingerprint with which belenios-tool can also verify your "
 		        "share", s->params->belenios->fingerprint);
-	print_late_voters(s->audit.election);
+	print_roll_changes(s->audit.election);
 	print_comparison(s);
 	return smallest;
 }

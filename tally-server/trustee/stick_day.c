@@ -352,6 +352,7 @@ enum status stick_share(struct keyring *s, struct fault *fault)
 {
 	struct desk *d = s->desk;
 	struct election_late_voters late;
+	uint32_t removed;
 	struct state_summary now;
 	struct visit v;
 	enum status st;
@@ -373,6 +374,12 @@ enum status stick_share(struct keyring *s, struct fault *fault)
 		                     "name.",
 		                     "%u late voters were added, of whom %u voted. Ask the registrar for "
 		                     "their names.", late.given), late.given, late.voted);
+	removed = election_roll(d->audit.election)->removed;
+	if (removed > 0)
+		talk_say(TALK_WAIT, words_count(words_here(),
+		         "%u member was removed during the vote. You may ask the organiser who.",
+		         "%u members were removed during the vote. You may ask the organiser who.",
+		         removed), removed);
 	say_comparison(d);
 	talk_gap();
 	if (d->due.act == DUE_MIX)

@@ -1,6 +1,7 @@
 /** A contest as one voter sees it, and the voter's answer. The rules are the kiosk's (votes.c). */
 import { Reader, u32 } from "verifier/bytes.ts";
 import type { Contest } from "verifier/contests.ts";
+import { shuffled } from "verifier/format5.ts";
 import type { Manifest } from "verifier/manifest.ts";
 import type { Names } from "verifier/members.ts";
 import type { Notice } from "verifier/state.ts";
@@ -23,12 +24,12 @@ export class Question {
 
   /**
    * @param names of the options that have one: spare options without a name are not shown
-   * @param first the option that the list starts with
+   * @param order the options in the order in which they are shown
    */
   constructor(
     readonly contest: Contest,
     readonly names: readonly Names[],
-    private readonly first = 0,
+    private readonly order: readonly number[] = [...names.keys()],
     public notices: readonly Notice[] = [],
   ) {
     const c = contest;
@@ -42,7 +43,7 @@ export class Question {
 
   /** The options in the order in which they are shown. */
   get shown(): number[] {
-    return this.names.map((_, i) => (i + this.first) % this.names.length);
+    return [...this.order];
   }
 
   of(option: number): number {
@@ -139,7 +140,9 @@ export function questionsOf(
     return new Question(
       contest,
       names,
-      first,
+      contest.isShuffled
+        ? shuffled(maths, opened.block, credential, index, names.length)
+        : names.map((_, i) => (i + first) % names.length),
       notices.filter((n) => n.kind !== NoticeKind.name),
     );
   });

@@ -155,11 +155,13 @@ static void write_facts(void)
 	(void)snprintf(json, sizeof(json),
 	               "{\"trustee\":%u,\"phase\":%d,\"fingerprint\":\"%s\",\"end\":\"%s\","
 	               "\"digest\":\"%s\",\"voters\":%u,\"vacant\":%u,\"late\":%u,\"ballots\":%u,"
-	               "\"closes\":%u,\"smallestGroup\":%u,\"hasConfirmed\":%s}",
+	               "\"closes\":%u,\"smallestGroup\":%u,\"hasConfirmed\":%s,"
+	               "\"membersClose\":%u,\"removed\":%u}",
 	               visit.index, (int)now.phase, fingerprint, end, digest, now.voters,
 	               late.places - late.given, late.given, now.live, day.closes,
 	               consent_groups(&silent, NULL),
-	               trustee_in(election_confirmed(e), visit.index) ? "true" : "false");
+	               trustee_in(election_confirmed(e), visit.index) ? "true" : "false",
+	               day.members_close, day.card_changes[CARD_REMOVED - 1]);
 	write_text("facts", json);
 }
 
@@ -353,6 +355,16 @@ static enum status write_notice(const struct tx *tx, unsigned int languages)
 	return ST_OK;
 }
 
+/* The new closing time, followed by the members' new deadline if they have one. */
+static void write_extension(const struct amend_extend *x)
+{
+	char times[32];
+
+	(void)snprintf(times, sizeof(times), x->members_close == 0 ? "%u" : "%u %u", x->closes,
+	               x->members_close);
+	write_text("detail", times);
+}
+
 static enum status write_detail(const struct proposal *p)
 {
 	const struct manifest *m = visit.audit.manifest;
@@ -366,7 +378,7 @@ static enum status write_detail(const struct proposal *p)
 	write_text("kind", tx_type_name((enum tx_type)p->tx[0]));
 	write_number("detail", act_mixers_members(p));
 	if (st == ST_OK && tx.type == TX_EXTEND && (st = amend_extend_decode(&extend, &tx)) == ST_OK)
-		write_number("detail", extend.closes);
+		write_extension(&extend);
 	if (st == ST_OK && tx.type == TX_CANCEL &&
 	    (st = amend_cancel_decode(&cancel, &tx, m->languages_len)) == ST_OK)
 		write_texts("", &cancel.texts);

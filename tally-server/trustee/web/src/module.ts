@@ -19,6 +19,9 @@ export interface Facts {
   readonly ballots: number;
   /** The closing time, in minutes since 1970. */
   readonly closes: number;
+  /** The members' deadline, or 0 without paper ballots. */
+  readonly membersClose: number;
+  readonly removed: number;
   /** The fewest ballots that the manifest allows to be decrypted together. */
   readonly smallestGroup: number;
   /** Whether this trustee's confirmation of the election key is on the chain. */

@@ -54,6 +54,8 @@ function nameOf(tag: string): string {
   }
 }
 
+const RULE = { class: "rule" };
+
 function ballotIn([first, ...lines]: Line[], isOnlyLanguage: boolean): HTMLElement {
   const { label: tag = "en", text: title = "" } = first ?? {};
   const section = el("section", { class: "ballot" });
@@ -66,7 +68,7 @@ function ballotIn([first, ...lines]: Line[], isOnlyLanguage: boolean): HTMLEleme
       section.append(el("div", { class: "card" }, el("h2", {}, untranslated(line.label)), options));
     }
     if (line.kind === "contest" || line.kind === "note")
-      options?.before(el("p", { class: "rule" }, text));
+      (options?.parentNode ?? section).insertBefore(el("p", RULE, text), options ?? null);
     else if (line.kind === "option") options?.append((option = el("li", {}, text)));
     else if (line.kind === "option note") option?.append(el("p", { class: "note" }, text));
     else section.append(el("dl", {}, row(line)));

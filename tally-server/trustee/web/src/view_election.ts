@@ -129,17 +129,23 @@ export function weightNotice({ weightRatio = 1 }: Election): Child {
 
 export function countView(screen: Compares): View {
   const { election } = screen;
-  const { ballots: valid, voters, late } = election.facts;
+  const { ballots: valid, voters, late, removed } = election.facts;
   const lateVoters = count(
     "%u late voter was added. You may ask the organiser who.",
     "%u late voters were added. You may ask the organiser who.",
     late,
+  );
+  const removedMembers = count(
+    "%u member was removed during the vote. You may ask the organiser who.",
+    "%u members were removed during the vote. You may ask the organiser who.",
+    removed,
   );
   return {
     body: [
       heading(count("The %u ballot is valid", "All %u ballots are valid", valid)),
       fact(say("Voters"), voters.toLocaleString(language.page)),
       late > 0 ? el("p", { class: "notice" }, lateVoters) : null,
+      removed > 0 ? el("p", { class: "notice" }, removedMembers) : null,
       weightNotice(election),
       ...groups(election),
       ...groupWarnings(election),
@@ -178,6 +184,17 @@ export function noticeCard({ m }: Election, proposal: Proposal): HTMLElement {
   );
 }
 
+function extensionBody(detail: string, { facts }: Election): Child[] {
+  const [closes = 0, deadline = 0] = detail.split(" ").map(Number);
+  return [
+    heading(say("May voting close later?")),
+    fact(say("Voting closes"), momentOf(facts.closes)),
+    fact(say("New closing time"), momentOf(closes)),
+    deadline > 0 ? fact(say("Members’ deadline"), momentOf(facts.membersClose)) : null,
+    deadline > facts.membersClose ? fact(say("Members’ new deadline"), momentOf(deadline)) : null,
+  ];
+}
+
 function proposalBody(proposal: Proposal, election: Election): Child[] {
   const { kind, detail } = proposal;
   const { m, facts } = election;
@@ -189,12 +206,7 @@ function proposalBody(proposal: Proposal, election: Election): Child[] {
       weightNotice(election),
       p(say("Agree only if that is the number of people who may vote.")),
     ];
-  if (kind === "extend")
-    return [
-      heading(say("May voting close later?")),
-      fact(say("Voting closes"), momentOf(facts.closes)),
-      fact(say("New closing time"), momentOf(Number(detail))),
-    ];
+  if (kind === "extend") return extensionBody(detail, election);
   if (kind === "cancel")
     return [
       heading(say("Cancel this election?")),

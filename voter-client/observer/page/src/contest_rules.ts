@@ -66,19 +66,24 @@ export const NO_RULES: ContestRules = {
 };
 
 /** Parses the optional description and link (outcomes.md §9). */
-export function readDetails(f: Fields, languages: readonly string[]): Details {
+export function readDetails(f: Fields, languages: readonly string[], format: number): Details {
   const link = f.has("link") ? f.text("link") : null;
   demand(link === null || (link.length <= 256 && LINK.test(link)), `${f.where}.link is no link`);
-  return { description: f.has("description") ? f.names("description", languages) : null, link };
+  // protocol-format5.md 2.2
+  const description = f.has("description") ? f.names("description", languages, format >= 5) : null;
+  return { description, link };
 }
 
 const sizeOf = (f: Fields): number => (f.has("size") ? f.int("size", 1, SEATS_MAX) : Infinity);
 
+export const NO_OPTION_KEYS = { ...NO_DETAILS, cost: 0, size: Infinity };
+
 export const readOptionKeys = (
   f: Fields,
   languages: readonly string[],
+  format: number,
 ): Omit<Option, "id" | "name"> => ({
-  ...readDetails(f, languages),
+  ...readDetails(f, languages, format),
   cost: f.has("cost") ? f.int("cost", 1, AMOUNT_MAX) : 0,
   size: sizeOf(f),
 });

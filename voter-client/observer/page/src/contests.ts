@@ -1,6 +1,7 @@
 /** Parses the manifest's contests and ballot styles (formats-files.md 2.4 to 2.7, 2.11, 2.12). */
 import {
   NO_DETAILS,
+  NO_OPTION_KEYS,
   NO_RULES,
   readDetails,
   readOptionKeys,
@@ -9,6 +10,8 @@ import {
 } from "./contest_rules.ts";
 import type { ContestRules, Details, Option } from "./contest_rules.ts";
 import { demand } from "./fault.ts";
+import { readQuorums } from "./format5.ts";
+import type { Quorums } from "./format5.ts";
 import { COMPARED, layoutOf } from "./layout.ts";
 import type { Layout } from "./layout.ts";
 import * as limits from "./limits.ts";
@@ -17,9 +20,10 @@ import { demandDifferent } from "./members.ts";
 import type { Fields, Names } from "./members.ts";
 import type { Rule } from "./outcome.ts";
 import { boundOf, rankingOf, rankings, widthOf } from "./ranked.ts";
+import { rootOf } from "./units.ts";
 import type { Unit } from "./units.ts";
 
-export type Format = 1 | 2 | 3 | 4;
+export type Format = 1 | 2 | 3 | 4 | 5;
 
 /** Maps each contest type to whether voters award points in it. */
 export const TYPES = new Map([
@@ -31,7 +35,7 @@ export const TYPES = new Map([
 /** The counting rules for ranked contests (ranked.md §2, §3). */
 export const RULES = new Set(["stv", "schulze", "borda"]);
 
-export interface Contest extends ContestRules, Details {
+export interface Contest extends ContestRules, Details, Quorums {
   readonly id: string;
   readonly title: Names;
   readonly options: readonly Option[];
@@ -44,6 +48,7 @@ export interface Contest extends ContestRules, Details {
   readonly mayBeEqual: boolean;
   /** Whether the list of options is rotated, so that its first option varies between voters. */
   readonly isRotated: boolean;
+  readonly isShuffled: boolean;
   /** If ballots are shuffled, each holds `width` numbers below this bound. Otherwise 0. */
   readonly rankings: number;
   readonly width: number;
@@ -89,21 +94,21 @@ function readCount(f: Fields, format: Format, weights: boolean, languages: reado
   };
 }
 
-/** Parses the rule for who is elected, and validates the "order" key (formats-files.md 2.11). */
+/** Parses the rule for who is elected (formats-files.md 2.11). */
 function readOutcome(
   f: Fields,
-  arePoints: boolean,
+  format: Format,
   mostSeats: number,
-  min: number,
+  { arePoints, min }: Pick<Contest, "arePoints" | "min">,
 ): Contest["outcome"] {
-  f.word("order", "fixed", "rotated");
   if (!f.has("needed")) return null;
   const needed = f.word("needed", "most", "half", "two-thirds", "three-quarters");
   const rule = {
     needed,
     seats: f.int("seats", 1, mostSeats),
     isByLot: f.word("tie", "again", "lot") === "lot",
-    quorum: BigInt(f.has("quorum") ? f.int("quorum", 1, limits.VOTERS) : 0),
+    // From format 5 on, only the contest's own `quorum` is used.
+    quorum: BigInt(format < 5 && f.has("quorum") ? f.int("quorum", 1, limits.VOTERS) : 0),
   };
   if (needed === "most") return { ...rule, of: "votes" };
   demand(!arePoints, `${f.where}.needed is a part, and points have no whole`);
@@ -118,7 +123,6 @@ function readOrders(
   options: number,
 ): Pick<Contest, "orders" | "comparedBy" | "ranks" | "rankings" | "width"> {
   const rule = f.word("rule", "stv", "schulze", "borda");
-  f.word("order", "fixed", "rotated");
   const mayBeEqual = f.has("equal") && f.bool("equal");
   demand(!mayBeEqual || rule !== "stv", `${f.where}.equal needs comparisons`);
   const ranks = f.int("ranks", 1, options - 1);
@@ -148,8 +152,7 @@ function readOptions(
   let sure = 0;
   const list = f.each("options", isRanked ? 2 : 1, isRanked ? 40 : limits.OPTIONS);
   const options = list.map((o, i) => {
-    const more =
-      format >= 4 ? readOptionKeys(o, languages) : { ...NO_DETAILS, cost: 0, size: Infinity };
+    const more = format >= 4 ? readOptionKeys(o, languages, format) : NO_OPTION_KEYS;
     const option = { id: o.id(), name: o.names("name", languages), ...more };
     const isSpare = format > 2 && o.has("spare") && o.bool("spare");
     demand(isSpare || sure === i, `${o.where} stands behind a spare one`);
@@ -186,6 +189,8 @@ export function readContest(
   const min = isRanked ? 1 : f.int("min", 0, max);
   demand(sure >= (isRanked ? 2 : 1), `${f.where} has too few names`);
   demand(min <= sure * eachMax, `${f.where}.min is more than voters can give`);
+  const order = format >= 3 ? f.word("order", "fixed", "rotated", "shuffled") : "fixed";
+  demand(order !== "shuffled" || format >= 5, `${f.where}.order needs format 5`);
   const contest = {
     id: f.id(),
     title: f.names("title", languages),
@@ -194,7 +199,8 @@ export function readContest(
     choices,
     isRanked,
     mayBeEqual: f.members.get("equal") === true,
-    isRotated: f.members.get("order") === "rotated",
+    isRotated: order === "rotated",
+    isShuffled: order === "shuffled",
     ...ranked,
     seats: isRanked ? f.int("seats", 1, options.length) : 0,
     arePoints,
@@ -205,7 +211,11 @@ export function readContest(
     ...readCount(f, format, weights && !isRanked, languages),
   };
   const mostSeats = f.has("apportion") ? SEATS_MAX : options.length;
-  const outcome = format >= 3 && !isRanked ? readOutcome(f, arePoints, mostSeats, min) : null;
+  const outcome = format >= 3 && !isRanked ? readOutcome(f, format, mostSeats, contest) : null;
+  const quorums =
+    format >= 5 && (isRanked || outcome !== null)
+      ? readQuorums(f, weights)
+      : { quorum: Number(outcome?.quorum ?? 0n), quorumWeight: 0 };
   const context = {
     languages,
     options,
@@ -214,9 +224,10 @@ export function readContest(
     isOpenEnded: contest.count === "both" || sure < options.length,
   };
   const rules = format >= 4 ? readRules(f, context) : NO_RULES;
-  const details = format >= 4 ? readDetails(f, languages) : NO_DETAILS;
+  const details = format >= 4 ? readDetails(f, languages, format) : NO_DETAILS;
   f.end();
-  return { ...contest, ...rules, ...details, outcome: outcome && { ...outcome, ...rules } };
+  const rule = outcome && { ...outcome, ...rules };
+  return { ...contest, ...rules, ...details, ...quorums, outcome: rule };
 }
 
 export function readStyles(
@@ -269,11 +280,6 @@ export const slotsOf = (c: Contest): number =>
 /** Whether a decrypted value seeds the random tie-break of this contest (ranked.md 2.8). */
 export const decryptsLot = (format: Format, c: Contest): boolean =>
   format >= 4 && c.isRanked && c.comparedBy === "";
-
-const rootOf = (units: readonly Unit[], at: number): number => {
-  for (let up = at; up >= 0; up = units[up]?.parent ?? -1) at = up;
-  return at;
-};
 
 /** Checks the limit on encrypted totals and, from format 2 on, that all districts of a contest have
  * the same root district (formats-files.md 2.6, 2.3). */

@@ -6,6 +6,7 @@ import { isZero, same } from "./bytes.ts";
 import type { Reader } from "./bytes.ts";
 import { demand } from "./fault.ts";
 import { isGateway } from "./format4.ts";
+import { PAPER, REMOVED } from "./format5.ts";
 import * as limits from "./limits.ts";
 import { isKeyOfManifest } from "./signers.ts";
 import { demandAnchor } from "./rules.ts";
@@ -117,11 +118,32 @@ export function rollChange(s: State, tx: Tx, r: Reader): void {
   s.added += come.length;
 }
 
-export function cardChange(s: State, tx: Tx, r: Reader, at: Place): void {
-  const place = r.u32();
-  const [oldKey, newKey] = [r.opaque(2, 32, 32), r.opaque(2, 32, 32)];
-  const reason = r.u8() - 1;
-  both(s, tx, r, s.signers.y);
+interface Change {
+  readonly place: number;
+  readonly oldKey: Uint8Array;
+  readonly newKey: Uint8Array;
+  readonly reason: number;
+}
+
+const BOTH_BYTES = 130;
+
+/** protocol-format5.md 4.2. */
+function readChanges(r: Reader, most: number): Change[] {
+  const changes: Change[] = [];
+  do {
+    const place = r.u32();
+    const [oldKey, newKey] = [r.opaque(2, 32, 32), r.opaque(2, 32, 32)];
+    const [reason, last] = [r.u8() - 1, changes.at(-1)];
+    demand(
+      last === undefined || (place > last.place && reason === last.reason),
+      "the replaced cards are out of order, or have different reasons",
+    );
+    changes.push({ place, oldKey, newKey, reason });
+  } while (r.left > BOTH_BYTES && changes.length < most);
+  return changes;
+}
+
+function applyChange(s: State, { place, oldKey, newKey, reason }: Change, at: Place): void {
   const limit = s.m.day.cardChanges[reason];
   const done = s.cardChanges[reason];
   demand(limit !== undefined && done !== undefined, "a card was replaced for an unknown reason");
@@ -132,7 +154,22 @@ export function cardChange(s: State, tx: Tx, r: Reader, at: Place): void {
   demand(at.maths.isPublic(newKey), "the new card's key is invalid");
   const votes = s.votes as Votes;
   votes.change(s.roll, place, oldKey, newKey);
+  // protocol-format5.md 4.4
+  demand(
+    !s.removed.has(place) && (!s.papers.has(place) || reason === REMOVED),
+    "a card was replaced after the member was removed, or had voted on paper",
+  );
+  s.papers.delete(place);
+  if (reason === PAPER) s.papers.add(place);
+  if (reason === REMOVED) s.removed.add(place);
   s.cardChanges[reason] = done + 1;
   changesOf(s, votes.entry(place).style).changed.push(place);
+}
+
+/** protocol-format5.md 4.3. */
+export function cardChange(s: State, tx: Tx, r: Reader, at: Place): void {
+  const changes = readChanges(r, s.m.format >= 5 ? limits.CHANGES : 1);
+  both(s, tx, r, s.signers.y);
+  for (const change of changes) applyChange(s, change, at);
   s.run("cardChanges", tx.id);
 }

@@ -42,3 +42,5 @@ export const CARD_CHANGES_MAX = 10_000;
 export const DECIMALS_MAX = 6;
 export const EACH_MAX_2 = 100;
 export const DKG_MINUTES_MIN = 60;
+export const LONG_TEXT_BYTES = 32_000;
+export const CHANGES = 4096;

@@ -7,6 +7,8 @@ import type { Contest, Format, Style } from "./contests.ts";
 import { demand, refuse, Unknown } from "./fault.ts";
 import { readRemote, vacantKeys } from "./format4.ts";
 import type { Remote } from "./format4.ts";
+import { readClaims, readMembersClose } from "./format5.ts";
+import type { Claims } from "./format5.ts";
 import { canonical, parse } from "./json.ts";
 import type { Json } from "./json.ts";
 import * as limits from "./limits.ts";
@@ -18,12 +20,14 @@ import type { Unit } from "./units.ts";
 
 /** The polling-day settings that format 2 and later add. Format 1 gets defaults. */
 export interface Day {
-  /** The most card changes for each reason: lost, proxy given, proxy withdrawn, and late voter. */
+  /** The most card changes for each reason, in the order of their codes. */
   readonly cardChanges: readonly number[];
   readonly closesAutomatically: boolean;
   readonly finishMinutes: number;
   readonly opens: number;
   readonly closes: number;
+  /** The members' deadline, or 0 without paper ballots. */
+  readonly membersClose: number;
   readonly officerDeputy: Official | null;
   readonly registrarDeputy: Official | null;
 }
@@ -32,6 +36,8 @@ export interface Manifest {
   readonly id: Uint8Array;
   readonly format: Format;
   readonly title: Names;
+  readonly description: Names | null;
+  readonly claims: Claims;
   readonly languages: readonly string[];
   readonly threshold: number;
   readonly trustees: readonly Trustee[];
@@ -53,7 +59,7 @@ export interface Manifest {
 }
 
 const MINUTES = 2 ** 32 - 1;
-const FORMATS: readonly Format[] = [1, 2, 3, 4];
+const FORMATS: readonly Format[] = [1, 2, 3, 4, 5];
 
 /** Returns the manifest's format. Throws Unknown for an unsupported format, engine or contest type,
  * before the fields are validated (protocol.md 1.3, A1, B1; formats-files.md 3.1). */
@@ -90,12 +96,15 @@ function readDay(maths: Maths, f: Fields, format: Format): Day {
       finishMinutes: 0,
       opens: 0,
       closes: 0,
+      membersClose: 0,
       officerDeputy: null,
       registrarDeputy: null,
     };
   }
   const changes = f.inner("card_changes");
   const time = (key: string): number => (f.has(key) ? f.int(key, 1, MINUTES) : 0);
+  const limit = (key: string, since: Format): number =>
+    format >= since && changes.has(key) ? changes.int(key, 0, limits.CARD_CHANGES_MAX) : 0;
   const deputy = (role: string): Official | null =>
     f.has(`${role}_deputy`)
       ? readOfficial(maths, f.get(`${role}_deputy`), `${role}_deputy`, role)
@@ -108,12 +117,15 @@ function readDay(maths: Maths, f: Fields, format: Format): Day {
       changes.int("lost", 0, limits.CARD_CHANGES_MAX),
       changes.int("proxy_given", 0, limits.CARD_CHANGES_MAX),
       changes.int("proxy_withdrawn", 0, limits.CARD_CHANGES_MAX),
-      format >= 4 && changes.has("added") ? changes.int("added", 0, limits.CARD_CHANGES_MAX) : 0,
+      limit("added", 4),
+      limit("paper", 5),
+      limit("removed", 5),
     ],
     closesAutomatically: format >= 4 && f.has("closing"),
     finishMinutes: f.int("finish_minutes", 0, limits.FINISH_MINUTES_MAX),
     opens: time("opens"),
     closes: time("closes"),
+    membersClose: limit("paper", 5) > 0 ? readMembersClose(f, time("opens"), time("closes")) : 0,
     officerDeputy: deputy("officer"),
     registrarDeputy: deputy("registrar"),
   };
@@ -181,6 +193,9 @@ export function readManifest(maths: Maths, bytes: Uint8Array): Manifest {
     id,
     format,
     title: f.names("title", languages),
+    description:
+      format >= 5 && f.has("description") ? f.names("description", languages, true) : null,
+    claims: readClaims(f, format, day.closes),
     languages,
     trustees,
     registrar,

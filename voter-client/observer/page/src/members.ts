@@ -2,7 +2,7 @@
 import { unhex } from "./bytes.ts";
 import { demand, refuse } from "./fault.ts";
 import type { Json, Members } from "./json.ts";
-import { demandText } from "./text.ts";
+import { demandLongText, demandText } from "./text.ts";
 
 export type Names = ReadonlyMap<string, string>;
 
@@ -51,17 +51,17 @@ export class Fields {
       : refuse(`${this.where}.${key} is no id`);
   }
 
-  text(key: string): string {
+  text(key: string, isLong = false): string {
     const value = this.get(key);
     if (typeof value !== "string") return refuse(`${this.where}.${key} is no text`);
-    demandText(value);
+    (isLong ? demandLongText : demandText)(value);
     return value;
   }
 
   /** Reads an object that has one text for each of the election's languages. */
-  names(key: string, languages: readonly string[]): Names {
+  names(key: string, languages: readonly string[], isLong = false): Names {
     const inner = this.inner(key);
-    const out = new Map(languages.map((l) => [l, inner.text(l)]));
+    const out = new Map(languages.map((l) => [l, inner.text(l, isLong)]));
     inner.end();
     return out;
   }

@@ -175,6 +175,14 @@ export function outcomeWith(limits: Limits, reasons: readonly Reason[]): Outcome
   return { kind: "decided", least: [], most: [], elected, level, reasons, spent, lists: [] };
 }
 
+/** The same outcome, but with nobody elected or tied (protocol-format5.md 7.3). */
+export const undecided = (outcome: Outcome, kind: Outcome["kind"]): Outcome => ({
+  ...outcome,
+  ...{ kind, elected: [], level: [], spent: 0 },
+  reasons: outcome.reasons.map(() => "undecided"),
+  lists: outcome.lists.map(({ votes }) => ({ votes, seats: 0, vacant: 0, reason: "undecided" })),
+});
+
 /** Computes a contest's outcome. `ways` holds one count, or the unweighted and the weighted count,
  * in which case an option must win in both (outcomes.md 1.3). */
 export function reckon(
@@ -199,17 +207,9 @@ export function reckon(
     : { reasons: seatBy(least), lists: [] };
   // The outcome stays open if it depends on how many cards were issued (protocol.md 8.9).
   const depends = !how && seatBy(most).some((r, i) => standing(r) !== standing(reasons[i]));
-  if (ballots < rule.quorum || depends) {
-    const undecided = reasons.map((): Reason => "undecided");
-    return {
-      ...outcomeWith(rule, undecided),
-      kind: ballots < rule.quorum ? "no-quorum" : "depends",
-      least,
-      most,
-      lists: lists.map(({ votes }) => ({ votes, seats: 0, vacant: 0, reason: "undecided" })),
-    };
-  }
   const outcome = { ...outcomeWith(rule, reasons), least, most, lists };
+  if (ballots < rule.quorum) return undecided(outcome, "no-quorum");
+  if (depends) return undecided(outcome, "depends");
   if (how?.lists !== null) return outcome;
   return { ...outcome, elected: lists.flatMap((list, i) => (list.seats > 0 ? [i] : [])) };
 }

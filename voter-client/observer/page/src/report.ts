@@ -47,6 +47,8 @@ export interface Report {
   /** The web origins at which people could vote online. */
   readonly gateways: readonly string[];
   readonly late: { readonly places: number; readonly given: number; readonly voted: number };
+  readonly papers: { readonly received: number; readonly entered: number };
+  readonly removed: number;
   readonly turnout: { readonly live: number; readonly roll: number };
   readonly publishMin: number;
   /** The fingerprint as six words, as printed on the poster. */
@@ -102,6 +104,12 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
       given: state.cardChanges[3] ?? 0,
       voted: counted.filter((b) => state.roll.isVacant(b.entry)).length,
     },
+    // protocol-format5.md 5.4
+    papers: {
+      received: state.papers.size,
+      entered: [...state.papers].filter((place) => state.votes?.hasVoted(place)).length,
+    },
+    removed: state.removed.size,
     turnout: { live: state.votes?.liveCount ?? 0, roll: state.voters.length },
     publishMin: m.publishMin,
     words: posterWords(m.id),
@@ -117,6 +125,8 @@ const NO_FIGURES: ReturnType<typeof figuresFor> = {
   isAnnulled: false,
   gateways: [],
   late: { places: 0, given: 0, voted: 0 },
+  papers: { received: 0, entered: 0 },
+  removed: 0,
   turnout: { live: 0, roll: 0 },
   publishMin: 0,
   words: "",

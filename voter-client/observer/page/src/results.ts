@@ -7,10 +7,12 @@ import type { Manifest } from "./manifest.ts";
 import type { Names } from "./members.ts";
 import { borda, schulze, stv } from "./ranked.ts";
 import type { Pairs, Stv } from "./ranked.ts";
-import { fromPlaces, outcomeWith, reckon } from "./outcome.ts";
+import { fromPlaces, outcomeWith } from "./outcome.ts";
 import type { Outcome } from "./outcome.ts";
 import { namesOf, WITHDRAWAL } from "./notices.ts";
 import { countsOf, pilesOf, together } from "./result_counts.ts";
+import { outcomeOf } from "./result_outcome.ts";
+import type { ContestOutcome } from "./result_outcome.ts";
 import { drawLots, hasRules } from "./result_rules.ts";
 import type { Rules } from "./result_rules.ts";
 import type { Notice, State } from "./state.ts";
@@ -48,7 +50,7 @@ export interface Rounds extends Stv {
 }
 
 /** One contest's result. Right-to-left names and texts are wrapped in Unicode bidi isolates. */
-export interface Result extends Settled {
+export interface Result extends Settled, ContestOutcome {
   readonly title: string;
   readonly options: readonly string[];
   /** The number of options that have a name. The rest are unused placeholders. */
@@ -72,8 +74,6 @@ export interface Result extends Settled {
     readonly counts: readonly Count[];
   }[];
   readonly rule: Contest["outcome"];
-  /** The outcome of the count alone, before lots and other decisions. */
-  readonly outcome: Outcome | null;
   /** The contest's categories, budget, lists and minimum of votes, if it has any. `settled` is the
    * outcome under these rules after the lots. */
   readonly rules: Rules | null;
@@ -107,33 +107,6 @@ export const nameIn = (language: string, names: Names): string =>
 
 export const textIn = (m: Manifest, language: string, n: Notice): string =>
   isolate(n.texts[Math.max(0, m.languages.indexOf(language))] ?? "");
-
-/** The number, or total weight, of the voters who may vote in this contest. */
-function rollOf(m: Manifest, state: State, contest: number, isWeighted: boolean): bigint {
-  let sum = 0;
-  for (const { style, weight } of state.voters)
-    if (m.styles[style]?.contests.includes(contest)) sum += isWeighted ? weight : 1;
-  return BigInt(sum);
-}
-
-function outcomeOf(
-  m: Manifest,
-  state: State,
-  contest: number,
-  counts: readonly Count[],
-  isWithdrawn: readonly boolean[],
-): Outcome | null {
-  const rule = m.contests[contest]?.outcome ?? null;
-  if (rule === null || counts.length === 0) return null;
-  const all = counts.map((c) => ({
-    votes: c.votes.map(BigInt),
-    valid: BigInt(c.power - c.blank),
-    ballots: BigInt(c.power),
-    decimals: c.decimals,
-    roll: rollOf(m, state, contest, c.isWeighted),
-  }));
-  return reckon(rule, all, BigInt(counts[0]?.ballots ?? 0), isWithdrawn);
-}
 
 /** The value that breaks an STV tie which no earlier stage resolves (ranked.md 2.7). */
 export type Lot = (contest: number, stage: number, option: number) => Uint8Array;
@@ -246,12 +219,8 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
   const rounds = roundsOf(m, state, tally, contest, isWithdrawn, lot);
   const compared = comparedOf(c, state, tally, contest, isWithdrawn);
   const winners = rounds?.stages.flatMap((s) => s.elected);
-  const outcome =
-    compared !== null
-      ? seated(c, compared)
-      : winners !== undefined
-        ? decided(c, winners)
-        : outcomeOf(m, state, contest, counts, isWithdrawn);
+  const ranked = compared ? seated(c, compared) : winners ? decided(c, winners) : null;
+  const { outcome, ...quorums } = outcomeOf(state, { contest, counts, isWithdrawn, ranked });
   const seats = c.outcome?.seats ?? c.seats;
   const shown = counts.map((count) => byOption(count, rounds, compared));
   const rules = rulesOf(c, language);
@@ -283,6 +252,7 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
     groups,
     rule: c.outcome,
     outcome,
+    ...quorums,
     rules,
     settled: byRules && vacateLists(byRules.settled, c.apportion?.lists === null, decisions),
     prospects:

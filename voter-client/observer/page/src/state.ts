@@ -82,6 +82,10 @@ export class State {
   end: { readonly id: Uint8Array; readonly height: number } | null = null;
   endTime = 0;
   closes: number;
+  membersClose: number;
+  /** The paper places and the removed places. */
+  readonly papers = new Set<number>();
+  readonly removed = new Set<number>();
   late = 0;
   /** Maps a tracker (hex) to the height at which a close-of-poll report first listed it. */
   readonly listed = new Map<string, number>();
@@ -97,7 +101,7 @@ export class State {
   readonly told: Told[] = [];
   /** Counters that enforce format 1's limits on reports (see reports.ts). */
   readonly quotas = new Map<string, number>();
-  readonly cardChanges = [0, 0, 0, 0];
+  readonly cardChanges = [0, 0, 0, 0, 0, 0];
   readonly byUnit = new Map<number, Changes>();
   rollChanges = 0;
   struck = 0;
@@ -112,6 +116,7 @@ export class State {
     this.signers = new Signers(maths, m);
     this.roll = new Roll(maths, m);
     this.closes = m.day.closes;
+    this.membersClose = m.day.membersClose;
   }
 
   /** Transaction rules that an older format overrides (see format1.ts and format2.ts). */
@@ -121,6 +126,12 @@ export class State {
   isInTime(time: number): boolean {
     if (this.closes === 0 && this.phase === Phase.open) return true;
     return time < (this.closes || this.closeTime) + this.m.day.finishMinutes;
+  }
+
+  /** Whether a block with this time accepts only paper ballots (protocol-format5.md 5.2). */
+  isClosedToMembers(time: number): boolean {
+    const isEarlier = this.membersClose > 0 && this.membersClose < this.closes;
+    return isEarlier && time >= this.membersClose + this.m.day.finishMinutes;
   }
 
   /** Records which trustees signed an `open`, `close` or `end` transaction. */
@@ -136,10 +147,11 @@ export class State {
   }
 
   /** The roll entries that count towards turnout and majorities: all except unused placeholders for
-   * late voters (protocol.md 7.21). */
+   * late voters (protocol.md 7.21), and removed members (protocol-format5.md 6.2). */
   get voters(): readonly Entry[] {
     return this.roll.entries.filter(
-      (entry, place) => !this.roll.isVacant(entry) || this.votes?.changed.has(place),
+      (entry, place) =>
+        !this.removed.has(place) && (!this.roll.isVacant(entry) || this.votes?.changed.has(place)),
     );
   }
 
@@ -155,6 +167,7 @@ export class State {
   /** Records a block that could have contained ballots, for couldHold(). The caller skips a block
    * that holds a transaction which may not share its block. */
   hold(height: number, time: number): void {
+    if (this.isClosedToMembers(time)) return; // protocol-format5.md 5.5
     if (this.phase === Phase.open || this.phase === Phase.closed) {
       this.polls.push({ height, time, isInTime: this.isInTime(time) });
     }

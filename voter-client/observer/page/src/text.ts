@@ -46,6 +46,16 @@ function isCharacter(code: number): boolean {
 export function demandText(s: string, least = 1): void {
   const len = encode(s).length;
   demand(len >= least && len <= limits.TEXT_BYTES, "a text is empty, or longer than 512 bytes");
+  demandCharacters(s);
+}
+
+/** The same for a long text, which may have line feeds (protocol-format5.md 2.1). */
+export function demandLongText(s: string): void {
+  demand(s !== "" && encode(s).length <= limits.LONG_TEXT_BYTES, "a text is empty, or too long");
+  s.split("\n").forEach(demandCharacters);
+}
+
+function demandCharacters(s: string): void {
   for (const c of s) {
     demand(isCharacter(c.codePointAt(0) as number),
       "a text contains a character that is not allowed",

@@ -32,3 +32,8 @@ export function readUnits(f: Fields): Unit[] {
   }
   return units;
 }
+
+export const rootOf = (units: readonly Unit[], at: number): number => {
+  for (let up = at; up >= 0; up = units[up]?.parent ?? -1) at = up;
+  return at;
+};

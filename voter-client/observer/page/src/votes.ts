@@ -63,7 +63,7 @@ export class Votes {
   }
 
   /** The place of a credential. Throws if the credential is unknown or has been replaced. */
-  private placeNow(credential: Uint8Array): number {
+  placeNow(credential: Uint8Array): number {
     const n = this.credentials.find(credential);
     const place = n < this.roll.entries.length ? n : (this.placeOf.get(n) as number);
     demand(n >= 0 && this.present[place] === n,

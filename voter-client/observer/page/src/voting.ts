@@ -26,6 +26,10 @@ export function ballot(s: State, tx: Tx, _: Reader, at: Place): void {
   const voter = hex(b.credential.key);
   demand(!at.voters.has(voter), "this voter has another ballot in the same block");
   at.voters.add(voter);
+  const place = (s.votes as Votes).placeNow(b.credential.key);
+  // protocol-format5.md 6.1
+  demand(!s.removed.has(place), "the ballot comes from a card that is not on the voter list");
+  demand(!s.isClosedToMembers(at.time) || s.papers.has(place), "the ballot arrived too late");
   (s.votes as Votes).add(b);
   if (isLate) s.late++;
   const hour = Math.floor(at.time / 60);
@@ -70,13 +74,18 @@ export function close(s: State, tx: Tx, r: Reader, at: Place): void {
 export function extend(s: State, tx: Tx, r: Reader): void {
   demandAnchor(s, r.hash());
   const closes = r.u32();
+  const membersClose = s.membersClose > 0 ? r.u32() : 0; // protocol-format5.md 5.3
   const by = readCosigned(r);
   r.end();
-  demand(s.m.day.closes > 0 && closes > s.closes,
+  const gains = [closes - s.closes, membersClose - s.membersClose];
+  demand(membersClose <= closes, "the members' deadline is after the closing time");
+  demand(s.m.day.closes > 0 && Math.min(...gains) >= 0 && Math.max(...gains) > 0,
     "the new closing time is not later than the old one",
   );
   s.signers.cosigned(s.making.excluded, purposeOf(tx.kind), tx.payload.subarray(0, by.at), by);
   s.closes = closes;
+  s.membersClose = membersClose;
+  if (membersClose > 0) s.run("cardChanges", tx.id);
 }
 
 export function closing(s: State, tx: Tx, r: Reader, at: Place): void {

@@ -1,0 +1,77 @@
+/** The parts of an outcome that depend on who may vote: majorities, quorums and removals. */
+import type { Contest } from "./contests.ts";
+import { requiredBy } from "./format5.ts";
+import { reckon, undecided } from "./outcome.ts";
+import type { Outcome } from "./outcome.ts";
+import type { Count } from "./results.ts";
+import type { Entry } from "./roll.ts";
+import type { State } from "./state.ts";
+
+interface QuorumResult {
+  /** 0 if the contest has no such quorum, or no outcome. */
+  readonly needed: number;
+  readonly reached: number;
+}
+
+export interface ContestOutcome {
+  /** The outcome of the count alone, before lots and other decisions. */
+  readonly outcome: Outcome | null;
+  readonly quorum: QuorumResult;
+  readonly quorumWeight: QuorumResult;
+  /** Whether the outcome would differ with the removed members in its bases. */
+  readonly isChangedByRemovals: boolean;
+}
+
+interface Counted {
+  readonly contest: number;
+  readonly counts: readonly Count[];
+  readonly isWithdrawn: readonly boolean[];
+  /** The outcome of a ranked contest, if its quorum is ignored. */
+  readonly ranked: Outcome | null;
+}
+
+/** The outcome if exactly these voters are eligible (protocol-format5.md 7.2). */
+function outcomeAmong(voters: readonly Entry[], { m, tally }: State, counted: Counted) {
+  const { contest, counts, isWithdrawn, ranked } = counted;
+  const c = m.contests[contest] as Contest;
+  const rollOf = (isWeighted: boolean): bigint => {
+    let sum = 0;
+    for (const { style, weight } of voters)
+      if (m.styles[style]?.contests.includes(contest)) sum += isWeighted ? weight : 1;
+    return BigInt(sum);
+  };
+  const wayOf = (count: Count) => ({
+    votes: count.votes.map(BigInt),
+    valid: BigInt(count.power - count.blank),
+    ballots: BigInt(count.power),
+    decimals: count.decimals,
+    roll: rollOf(count.isWeighted),
+  });
+  const ballots = counts[0]?.ballots ?? 0;
+  const outcome =
+    c.outcome === null || counts.length === 0
+      ? ranked
+      : reckon(c.outcome, counts.map(wayOf), BigInt(ballots), isWithdrawn);
+  const none = { needed: 0, reached: 0 };
+  if (outcome === null) return { outcome, quorum: none, quorumWeight: none };
+  const groups = tally?.groups.filter((g) => g.contest === contest) ?? [];
+  const quorum = { needed: requiredBy(c.quorum, () => rollOf(false)), reached: ballots };
+  const quorumWeight = {
+    needed: requiredBy(c.quorumWeight, () => rollOf(true)),
+    reached: groups.reduce((sum, g) => sum + g.weight, 0),
+  };
+  const isMissed = [quorum, quorumWeight].some((q) => q.reached < q.needed);
+  return { outcome: isMissed ? undecided(outcome, "no-quorum") : outcome, quorum, quorumWeight };
+}
+
+const summaryOf = ({ outcome }: Pick<ContestOutcome, "outcome">): string =>
+  JSON.stringify([outcome?.kind, outcome?.elected, outcome?.level]);
+
+/** protocol-format5.md 6.3. */
+export function outcomeOf(state: State, counted: Counted): ContestOutcome {
+  const { voters } = state;
+  const removed = [...state.removed].flatMap((place) => state.roll.entries[place] ?? []);
+  const actual = outcomeAmong(voters, state, counted);
+  const other = removed.length > 0 ? outcomeAmong(voters.concat(removed), state, counted) : actual;
+  return { ...actual, isChangedByRemovals: summaryOf(other) !== summaryOf(actual) };
+}
