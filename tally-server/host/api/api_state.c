@@ -4,7 +4,7 @@
  */
 #include "tally-server/host/api/api_state.h"
 
-#include "common/text/fold.h"
+#include "common/text/search.h"
 #include "common/words/words.h"
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_files.h"
@@ -331,21 +331,6 @@ enum status api_state_get(struct api *a, struct fault *fault)
 
 /* --- searching -------------------------------------------------------------------------------- */
 
-/* Returns whether text contains the search term, which has been normalised with fold(). That
- * function is slow, so ASCII text is only compared without regard to case. */
-static bool contains(const char *text, const char *folded)
-{
-	char own[FOLD_BYTES];
-	const char *at = text;
-
-	while (*at != '\0' && (unsigned char)*at < 0x80)
-		at++;
-	if (*at == '\0')
-		return strcasestr(text, folded) != NULL;
-	fold(own, text);
-	return strstr(own, folded) != NULL;
-}
-
 /* Returns whether each word of the search occurs somewhere in the member's details. */
 static bool matches(const struct member *who, const char *words)
 {
@@ -354,8 +339,8 @@ static bool matches(const struct member *who, const char *words)
 	for (size_t len; *(words += strspn(words, " ")) != '\0'; words += len) {
 		memcpy(word, words, len = strcspn(words, " "));
 		word[len] = '\0';
-		if (!contains(who->address, word) && !contains(who->label, word) &&
-		    !contains(who->name, word) && !contains(who->identifier, word))
+		if (!search_contains(who->address, word) && !search_contains(who->label, word) &&
+		    !search_contains(who->name, word) && !search_contains(who->identifier, word))
 			return false;
 	}
 	return true;
@@ -398,10 +383,10 @@ static json_t *search(const struct api *a, const struct delivery *d, size_t offs
 {
 	const char *state = api_query(a, "delivery"), *typed = api_query(a, "q");
 	json_t *members = json_array();
-	char q[FOLD_BYTES];
+	char q[FOLD_BYTES], key[FOLD_BYTES];
 	size_t total = 0, len;
 
-	fold(q, typed + strspn(typed, " "));
+	(void)snprintf(q, sizeof(q), "%s", typed + strspn(typed, " "));
 	for (len = strlen(q); len > 0 && q[len - 1] == ' '; len--)
 		q[len - 1] = '\0';
 	for (size_t i = 0; i < d->members.count; i++) {
@@ -413,7 +398,8 @@ static json_t *search(const struct api *a, const struct delivery *d, size_t offs
 		if (total++ >= offset && json_array_size(members) < MEMBERS_SHOWN)
 			api_append(members, member_of(a, d, i));
 	}
-	if (len >= SEARCH_MIN && total <= VOTED_SHOWN)
+	search_key(key, q, SEARCH_SHORT);
+	if (strlen(key) >= SEARCH_MIN && total <= VOTED_SHOWN)
 		add_votes(members, a);
 	return json_pack("{so so}", "total", api_integer(total), "members", members);
 }

@@ -5,37 +5,19 @@
 #include "tally-server/officer/register/find.h"
 
 #include "common/table/table.h"
-#include "common/text/fold.h"
-#include "common/text/unicode.h"
+#include "common/text/search.h"
 #include "tally-server/officer/register/heading.h"
 
 #include <ctype.h>
 #include <string.h>
 
-/* Transliterates letters such as ø and ł, which removing accents does not turn into ASCII. */
-static void spell(char out[static FOLD_BYTES], const char *folded)
-{
-	size_t to = 0, step, left = strlen(folded);
-	uint32_t code;
-
-	for (; (step = unicode_next(&code, folded, left)) > 0; folded += step, left -= step) {
-		const char *spelling = code < 0x80 ? NULL : mrz_spelling(code);
-		const size_t len = spelling == NULL ? step : strlen(spelling);
-
-		for (size_t i = 0; i < len && to + 1 < FOLD_BYTES; i++)
-			out[to++] = spelling == NULL ? folded[i] : (char)(spelling[i] - 'A' + 'a');
-	}
-	out[to] = '\0';
-}
-
 /* Normalises text for searching, so that "Müller", "MUELLER" and "Muller" are equal. */
-static void plain(char out[static FOLD_BYTES], const char *text)
+static void plain(char out[static FOLD_BYTES], const char *text, enum search_form form)
 {
-	char folded[FOLD_BYTES], spelt[FOLD_BYTES];
+	char spelt[FOLD_BYTES];
 	size_t at = 0;
 
-	fold_words(folded, text);
-	spell(spelt, folded);
+	search_words(spelt, text, form);
 	for (const char *c = spelt; *c != '\0'; c++) {
 		bool is_long = *c == 'e' && at > 0 && strchr("aou", out[at - 1]) != NULL;
 
@@ -60,7 +42,8 @@ static bool has_word(const char *text, const char *word, size_t len)
 }
 
 /* True if every word of `wanted` matches the voter's note or some cell of the voter's row. */
-static bool fits(const struct voters *v, const struct voter *who, const char *wanted)
+static bool fits(const struct voters *v, const struct voter *who, const char *wanted,
+                 enum search_form form)
 {
 	char cell[FOLD_BYTES];
 	bool has_all = wanted[0] != '\0';
@@ -68,11 +51,11 @@ static bool fits(const struct voters *v, const struct voter *who, const char *wa
 	for (const char *word = wanted; *word != '\0' && has_all; word += strspn(word, " ")) {
 		size_t len = strcspn(word, " ");
 
-		plain(cell, who->note);
+		plain(cell, who->note, form);
 		has_all = has_word(cell, word, len);
 		for (unsigned int k = 0; v->table != NULL && k < v->table->row[who->row].count && !has_all;
 		     k++) {
-			plain(cell, table_text(v->table, who->row, k));
+			plain(cell, table_text(v->table, who->row, k), form);
 			has_all = has_word(cell, word, len);
 		}
 		word += len;
@@ -82,19 +65,21 @@ static bool fits(const struct voters *v, const struct voter *who, const char *wa
 
 size_t find_voters(size_t *out, size_t most, const struct voters *v, const char *typed)
 {
-	char wanted[FOLD_BYTES], note[FOLD_BYTES];
+	char wanted[FOLD_BYTES], longer[FOLD_BYTES], note[FOLD_BYTES];
 	size_t count = 0;
 
-	plain(wanted, typed);
+	plain(wanted, typed, SEARCH_SHORT);
+	plain(longer, typed, SEARCH_LONG);
 	for (size_t i = 0; i < v->count && wanted[0] != '\0'; i++) {
-		plain(note, v->list[i].note);
+		plain(note, v->list[i].note, SEARCH_SHORT);
 		if (strcmp(note, wanted) == 0) {
 			out[0] = i;
 			return 1;
 		}
 	}
 	for (size_t i = 0; i < v->count; i++)
-		if (fits(v, &v->list[i], wanted) && count++ < most)
+		if ((fits(v, &v->list[i], wanted, SEARCH_SHORT) ||
+		     fits(v, &v->list[i], longer, SEARCH_LONG)) && count++ < most)
 			out[count - 1] = i;
 	return count;
 }

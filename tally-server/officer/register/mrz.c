@@ -5,6 +5,7 @@
 #include "tally-server/officer/register/mrz.h"
 
 #include "common/text/fold.h"
+#include "common/text/search.h"
 #include "common/text/unicode.h"
 
 #include <stdio.h>
@@ -102,43 +103,6 @@ bool mrz_read(struct mrz *z, const char *line)
 
 /* --- names ----------------------------------------------------------------------------------- */
 
-/* Transliterations of letters for which removing the accent is not the only rule. The usual
- * spelling comes first. */
-static const struct {
-	uint32_t letter;
-	const char *spelling[3];
-} SPELLINGS[] = {
-	{ U'ä', { "A", "AE" } }, { U'å', { "A", "AA" } }, { U'ö', { "O", "OE" } },
-	{ U'ü', { "U", "UE", "UXX" } }, { U'ñ', { "N", "NXX" } }, { U'ø', { "O", "OE" } },
-	{ U'æ', { "AE" } }, { U'œ', { "OE" } }, { U'ß', { "SS" } }, { U'þ', { "TH" } },
-	{ U'ð', { "D" } }, { U'đ', { "D", "DJ" } }, { U'ħ', { "H" } }, { U'ı', { "I" } },
-	{ U'ł', { "L" } }, { U'ŋ', { "N" } }, { U'ŧ', { "T" } }, { U'ĳ', { "IJ" } },
-	{ U'а', { "A" } }, { U'б', { "B" } }, { U'в', { "V" } }, { U'г', { "G", "H" } },
-	{ U'ґ', { "G" } }, { U'д', { "D" } }, { U'е', { "E" } }, { U'ё', { "E", "IO" } },
-	{ U'є', { "IE", "YE" } }, { U'ж', { "ZH", "Z" } }, { U'з', { "Z" } }, { U'и', { "I", "Y" } },
-	{ U'і', { "I" } }, { U'ї', { "I", "YI" } }, { U'й', { "I", "Y" } }, { U'ј', { "J" } },
-	{ U'к', { "K" } }, { U'л', { "L" } }, { U'љ', { "LJ" } }, { U'м', { "M" } },
-	{ U'н', { "N" } }, { U'њ', { "NJ" } }, { U'о', { "O" } }, { U'п', { "P" } },
-	{ U'р', { "R" } }, { U'с', { "S" } }, { U'т', { "T" } }, { U'у', { "U" } },
-	{ U'ф', { "F" } }, { U'х', { "KH", "H" } }, { U'ц', { "TS", "C" } }, { U'ч', { "CH", "C" } },
-	{ U'ш', { "SH", "S" } }, { U'щ', { "SHCH", "SHT" } }, { U'ъ', { "IE", "A" } },
-	{ U'ы', { "Y" } }, { U'ь', { "" } }, { U'э', { "E" } }, { U'ю', { "IU", "YU" } },
-	{ U'я', { "IA", "YA" } },
-};
-
-static const char *const *spellings_of(uint32_t letter)
-{
-	for (size_t i = 0; i < sizeof(SPELLINGS) / sizeof(SPELLINGS[0]); i++)
-		if (SPELLINGS[i].letter == letter)
-			return SPELLINGS[i].spelling;
-	return NULL;
-}
-
-const char *mrz_spelling(uint32_t letter)
-{
-	return spellings_of(letter) == NULL ? NULL : spellings_of(letter)[0];
-}
-
 /* Advances a set of match positions by one spelling. Bit n of the set means that the first n
  * letters of `wanted` have been matched. */
 static uint64_t advance(uint64_t positions, const char *wanted, const char *spelling)
@@ -157,7 +121,7 @@ static uint64_t advance(uint64_t positions, const char *wanted, const char *spel
 static uint64_t match_character(uint64_t positions, const char *wanted, const char *at, size_t len,
                                 uint32_t code)
 {
-	const char *const *spelling = code < 0x80 ? NULL : spellings_of(fold_lower_case(code));
+	const char *const *spelling = code < 0x80 ? NULL : search_spellings(fold_lower_case(code));
 	char one[8] = { *at }, folded[FOLD_BYTES] = { *at };
 	uint64_t out = 0;
 

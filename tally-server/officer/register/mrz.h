@@ -35,8 +35,5 @@ bool mrz_has_name(const struct mrz *z, const char *name);
 /* True if the date in text contradicts the document's date of birth; false if either is unknown.
  * 01/02/1990 matches both 1 February and 2 January. */
 bool mrz_is_other_birth_date(const struct mrz *z, const char *text);
-/* Returns the usual upper-case transliteration of a lower-case letter such as ø, or NULL if the
- * table has none. */
-const char *mrz_spelling(uint32_t letter);
 
 #endif

@@ -82,6 +82,7 @@ export function Text(p: TextProps) {
     ...control,
     value: refused?.text ?? p.value ?? "",
     "data-refused": refused ? "" : undefined,
+    dir: "auto" as const,
     placeholder: p.placeholder,
     autocomplete: p.isOwn ? "email" : "off",
     onKeyDown: p.onKeyDown,

@@ -3,7 +3,7 @@
  */
 #include "tally-server/host/meeting/logic/members.h"
 
-#include "common/text/fold.h"
+#include "common/text/search.h"
 #include "common/text/text.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/state.h"
@@ -112,12 +112,12 @@ bool meeting_parse_shares(uint32_t *shares, const struct meeting *h, const char 
 	return false;
 }
 
-enum meeting_match meeting_match_name(const char *name, const char *typed)
+static enum meeting_match match_form(const char *name, const char *typed, enum search_form form)
 {
 	char folded[FOLD_BYTES], words[FOLD_BYTES], padded[FOLD_BYTES + 2], *at = words;
 
-	fold_words(folded, name);
-	fold_words(words, typed);
+	search_words(folded, name, form);
+	search_words(words, typed, form);
 	if (words[0] == '\0')
 		return MATCH_NONE;
 	if (strcmp(folded, words) == 0)
@@ -130,6 +130,14 @@ enum meeting_match meeting_match_name(const char *name, const char *typed)
 			return MATCH_NONE;
 	}
 	return MATCH_PART;
+}
+
+enum meeting_match meeting_match_name(const char *name, const char *typed)
+{
+	const enum meeting_match one = match_form(name, typed, SEARCH_SHORT);
+	const enum meeting_match other = match_form(name, typed, SEARCH_LONG);
+
+	return one > other ? one : other;
 }
 
 unsigned int meeting_match_members(bool is_match[static MEETING_MEMBERS], const struct meeting *h,

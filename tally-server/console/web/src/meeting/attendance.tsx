@@ -6,9 +6,10 @@ import { Text } from "../fields.tsx";
 import { Icon } from "../icons.tsx";
 import { problemOf } from "../refusal.ts";
 import type { Problem } from "../types.ts";
+import { matchesName } from "../search.ts";
 import { Button, Failure, Note } from "../ui.tsx";
 import { say } from "../words.ts";
-import { CardDialog, fold, NewMemberDialog, ProxyDialog } from "./member_dialogs.tsx";
+import { CardDialog, NewMemberDialog, ProxyDialog } from "./member_dialogs.tsx";
 import { give } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
 import type { Meeting, Member, Order } from "./types.ts";
@@ -27,10 +28,9 @@ export function MemberList(p: {
   row: (m: Member, number: number) => ComponentChildren;
 }) {
   const [query, setQuery] = useState("");
-  const words = fold(query).split(" ").filter(Boolean);
   const found = p.meeting.members
     .map((m, i) => [m, i + 1] as const)
-    .filter(([m, n]) => query.trim() === String(n) || words.every((w) => fold(m.name).includes(w)));
+    .filter(([m, n]) => query.trim() === String(n) || matchesName(m.name, query));
   return (
     <>
       <Text

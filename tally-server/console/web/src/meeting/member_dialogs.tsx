@@ -4,6 +4,7 @@ import { Dialog } from "../dialog.tsx";
 import { Text } from "../fields.tsx";
 import { useLoaded } from "../hooks.ts";
 import { mistake, problemOf } from "../refusal.ts";
+import { matchesName } from "../search.ts";
 import type { Problem } from "../types.ts";
 import { Button, Failure, Inset, Note } from "../ui.tsx";
 import { say } from "../words.ts";
@@ -11,10 +12,6 @@ import { give, tidy } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
 import { Qr } from "./qr.tsx";
 import type { Member } from "./types.ts";
-
-/** Removes case and accents from a name, for comparison. */
-export const fold = (text: string): string =>
-  text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 
 interface AboutMember extends DialogOf {
   readonly number: number;
@@ -27,7 +24,7 @@ export function ProxyDialog(p: AboutMember) {
   const others = p.store.election.meeting.members.filter(
     (m, i) => i + 1 !== p.number && !m.is_absent && !m.proxy && m.name !== name,
   );
-  const matches = name.trim() ? others.filter((m) => fold(m.name).includes(fold(name.trim()))) : [];
+  const matches = name.trim() ? others.filter((m) => matchesName(m.name, name)) : [];
   const submit = async (): Promise<void> => {
     if (tidy(name) === "") throw mistake("/text", say("Type the name."));
     await give(p.store, { order: "proxy", member: p.number, text: tidy(name) });

@@ -1,0 +1,29 @@
+/*
+ * search.h: finds names as people type them on any keyboard: "lukasz" for Łukasz, "oneill" for
+ * O'Neill, and "muller" or "mueller" for Müller. The console's search.ts follows the same rule.
+ *
+ * Invariant: this is used only to look people up. Nothing that is signed or stored depends on it.
+ */
+#ifndef KALPIS_TEXT_SEARCH_H
+#define KALPIS_TEXT_SEARCH_H
+
+#include "common/text/fold.h"
+
+/* Two texts match if they do so in either form. */
+enum search_form {
+	SEARCH_SHORT,   /* ü is u, and apostrophes are dropped */
+	SEARCH_LONG,    /* ü is ue, and apostrophes are kept */
+	SEARCH_FORMS
+};
+
+/* Like fold, but also transliterates, and drops Arabic and Hebrew vowel marks. */
+void search_key(char out[static FOLD_BYTES], const char *text, enum search_form form);
+/* search_key, followed by fold_words. */
+void search_words(char out[static FOLD_BYTES], const char *text, enum search_form form);
+bool search_contains(const char *text, const char *typed);
+bool search_is_same(const char *text, const char *typed);
+/* Returns three upper-case spellings of a lower-case letter such as ø, of which the later ones may
+ * be NULL. Returns NULL if it is enough to remove the letter's accent. */
+const char *const *search_spellings(uint32_t letter);
+
+#endif
