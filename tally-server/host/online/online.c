@@ -119,6 +119,24 @@ void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *
 	zone_leave();
 }
 
+void online_time_in_words(char out[static WORDS_MOMENT], const struct online *o, uint64_t minutes)
+{
+	zone_enter(o->answer[ANSWER_ZONE]);
+	(void)words_moment_here(out, o->language, (uint32_t)minutes);
+	zone_leave();
+}
+
+bool online_closes_far_ahead(const struct online *o, struct fault *warning)
+{
+	enum { USUAL_DAYS_MAX = 92 };
+	const uint64_t closes = answer_time(o, ANSWER_CLOSES);
+
+	(void)fault_set(warning, ST_FORMAT, "voting would close more than three months from now, in "
+	                "the year %.4s", o->answer[ANSWER_CLOSES]);
+	fault_next(warning, "Check the date. After the start, voting cannot be shortened.");
+	return closes > clock_unix_min() + (uint64_t)USUAL_DAYS_MAX * DAY_MIN;
+}
+
 const char *online_advice(const struct online *o, const char *terminal, const char *console)
 {
 	return words_in(o->language, o->hosted == NULL ? terminal : console);

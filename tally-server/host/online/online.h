@@ -15,6 +15,7 @@
 #include "common/base/file.h"
 #include "common/desk/talk.h"
 #include "common/office/due.h"
+#include "common/words/date.h"
 #include "tally-server/host/conductor.h"
 #include "tally-server/host/host.h"
 #include "tally-server/host/officials.h"
@@ -134,6 +135,10 @@ unsigned int online_threshold(const struct online *o);
 /* Formats a time, given in minutes since 1970, in the election's time zone. */
 void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *o,
                         uint64_t minutes);
+/* The same in words, in the election's language, for whatever members read. */
+void online_time_in_words(char out[static WORDS_MOMENT], const struct online *o, uint64_t minutes);
+/* Returns true, with a warning, if the closing date is so far away that it may be mistyped. */
+bool online_closes_far_ahead(const struct online *o, struct fault *warning);
 /* Returns the translation of `console` for a hosted election, and of `terminal` otherwise. */
 __attribute__((format_arg(2)))
 const char *online_advice(const struct online *o, const char *terminal, const char *console);

@@ -10,6 +10,7 @@
 #include "common/text/hex.h"
 #include "common/text/text.h"
 #include "common/text/unicode.h"
+#include "common/words/date.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
@@ -265,14 +266,15 @@ static void put_headers(struct writer *w, const struct mail_message *message)
 static void put_hours(const struct body *b, const struct mail_message *message, const char *tag)
 {
 	const struct manifest *m = message->m;
-	char when[CLOCK_TEXT_BYTES];
+	char when[WORDS_MOMENT];
 
 	if (m->day.opens != 0) {
-		clock_format_here(when, m->day.opens);
+		(void)words_moment_here(when, tag, m->day.opens);
 		line(b, words_in(tag, "Voting opens: %s"), when);
 	}
 	if (m->day.closes != 0) {
-		clock_format_here(when, message->closes != 0 ? message->closes : m->day.closes);
+		(void)words_moment_here(when, tag,
+		                        message->closes != 0 ? (uint32_t)message->closes : m->day.closes);
 		line(b, words_in(tag, "Voting closes: %s"), when);
 	}
 }

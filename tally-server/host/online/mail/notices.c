@@ -198,11 +198,11 @@ enum status notices_tell_members(const struct online *o, const char *key, const 
 static enum status announce_extension(const struct online *o, struct fault *fault)
 {
 	const unsigned long long closes = online_closes(o);
-	char when[CLOCK_TEXT_BYTES], text[ONLINE_TEXT], key[64];
+	char when[WORDS_MOMENT], text[ONLINE_TEXT], key[64];
 
 	if (closes == o->conductor.chain.manifest->day.closes)
 		return ST_OK;
-	online_format_time(when, o, closes);
+	online_time_in_words(when, o, closes);
 	(void)snprintf(key, sizeof(key), "extended-%llu", closes);
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The voting period was extended. "
 	               "Voting now closes on %s. Your voting code stays the same, and a vote that you "
@@ -225,12 +225,12 @@ size_t notices_reminders(uint64_t out[static 2], uint64_t opens, uint64_t closes
 static enum status remind(const struct online *o, const char *key, const char *message,
                           struct fault *fault)
 {
-	char when[CLOCK_TEXT_BYTES], note[ONLINE_TEXT], facts[ONLINE_TEXT], text[2 * ONLINE_TEXT + 2];
+	char when[WORDS_MOMENT], note[ONLINE_TEXT], facts[ONLINE_TEXT], text[2 * ONLINE_TEXT + 2];
 	enum status st;
 
 	if (queue_key_time(&o->dir, key) != 0)
 		return ST_OK;
-	online_format_time(when, o, online_closes(o));
+	online_time_in_words(when, o, online_closes(o));
 	online_quote(note, o, message);
 	(void)snprintf(facts, sizeof(facts), words_in(o->language, "Voting closes on %s. If you have "
 	               "not voted yet, use the link in the mail with your voting code. This reminder "

@@ -53,7 +53,7 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 {
 	const struct manifest *m = job->r->chain.manifest;
 	const char *tag = m->languages[language];
-	char who[MEMBERS_DESCRIPTION_BYTES], when[CLOCK_TEXT_BYTES], holders[KEY_HOLDERS_TEXT];
+	char who[MEMBERS_DESCRIPTION_BYTES], when[WORDS_MOMENT], holders[KEY_HOLDERS_TEXT];
 
 	pdf_speak(p, tag);
 	pdf_space(p, TOP_MM);
@@ -66,7 +66,7 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 	if (job->r->o->answer[ANSWER_ORGANISATION][0] != '\0')
 		pdf_format(p, &BODY, words_in(tag, "Organised by: %s"),
 		           job->r->o->answer[ANSWER_ORGANISATION]);
-	online_format_time(when, job->r->o, job->r->closes);
+	online_time_in_words(when, job->r->o, job->r->closes);
 	if (job->r->closes != 0)
 		pdf_format(p, &BODY, words_in(tag, "Voting closes: %s"), when);
 	if (job->codes[letter].is_replacement)

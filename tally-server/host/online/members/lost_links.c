@@ -247,9 +247,9 @@ static enum status tell_member(const struct reissue *r, size_t index, enum statu
                                struct fault *fault)
 {
 	const struct online *o = r->o;
-	char text[ONLINE_TEXT], when[CLOCK_TEXT_BYTES];
+	char text[ONLINE_TEXT], when[WORDS_MOMENT];
 
-	online_format_time(when, o, due);
+	online_time_in_words(when, o, due);
 	if (st == ST_VOTED)
 		(void)snprintf(text, sizeof(text), words_in(o->language, "Your voting code has already "
 		               "been used to vote, so you get no new one. If you have not voted, write to "

@@ -206,7 +206,7 @@ static enum status queue_draft(const struct online *o, const char *key, size_t m
 enum status sign_in_invite(const struct online *o, size_t member, const struct member *who,
                            bool is_replacement, struct fault *fault)
 {
-	char note[ONLINE_TEXT], name[TALK_LINE], when[CLOCK_TEXT_BYTES], holders[KEY_HOLDERS_TEXT];
+	char note[ONLINE_TEXT], name[TALK_LINE], when[WORDS_MOMENT], holders[KEY_HOLDERS_TEXT];
 	const char *l = o->language, *help = o->answer[ANSWER_ORGANISER];
 	struct draft d;
 	enum status st = ST_OK;
@@ -214,7 +214,7 @@ enum status sign_in_invite(const struct online *o, size_t member, const struct m
 	if (who->address[0] == '\0' || (st = draft_open(&d, fault)) != ST_OK)
 		return st;
 	online_quote(note, o, o->message);
-	online_format_time(when, o, online_closes(o));
+	online_time_in_words(when, o, online_closes(o));
 	(void)sign_in_label(name, &o->dir);
 	(void)fprintf(d.f, "%s%s", note, note[0] == '\0' ? "" : "\n");
 	if (is_replacement)
@@ -295,13 +295,13 @@ static enum status describe_election(const struct online *o, struct fault *fault
 	const struct manifest *m = o->conductor.chain.manifest;
 	const uint64_t opening = answer_time(o, ANSWER_OPENS);
 	const struct dir folder = folder_of(&o->dir);
-	char opens[CLOCK_TEXT_BYTES] = "", closes[CLOCK_TEXT_BYTES], link[CARD_LINK_BYTES];
+	char opens[WORDS_MOMENT] = "", closes[WORDS_MOMENT], link[CARD_LINK_BYTES];
 	json_t *links = json_array(), *election;
 	enum status st;
 
 	if (opening > clock_unix_min())
-		online_format_time(opens, o, opening);
-	online_format_time(closes, o, online_closes(o));
+		online_time_in_words(opens, o, opening);
+	online_time_in_words(closes, o, online_closes(o));
 	for (uint16_t i = 0; m != NULL && i < m->remote.gateways_len; i++) {
 		card_link(link, m, i, "");
 		(void)json_array_append_new(links, json_string(link));
@@ -319,7 +319,7 @@ static enum status report_account(const struct online *o, const struct members *
                                   const struct stored_account *a, struct fault *fault)
 {
 	const uint64_t member = code_store_number(a->member);
-	char name[TALK_LINE], when[CLOCK_TEXT_BYTES];
+	char name[TALK_LINE], when[WORDS_MOMENT];
 	struct draft d;
 	enum status st = ST_OK;
 
@@ -327,7 +327,7 @@ static enum status report_account(const struct online *o, const struct members *
 	    (st = draft_open(&d, fault)) != ST_OK)
 		return st;
 	(void)sign_in_label(name, &o->dir);
-	online_format_time(when, o, code_store_number(a->began_s) / 60);
+	online_time_in_words(when, o, code_store_number(a->began_s) / 60);
 	(void)fprintf(d.f, words_in(o->language, "You signed in to this election with %s on %s. If "
 	              "that was not you, somebody else can vote in your place: write to %s at "
 	              "once.\n\nTo vote, or to check that your vote is recorded, sign in again "

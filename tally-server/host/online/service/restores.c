@@ -40,9 +40,9 @@ static bool read_next(struct restore *out, char **at)
 
 static void describe(char out[static ONLINE_TEXT], const struct online *o, const struct restore *r)
 {
-	char when[CLOCK_TEXT_BYTES];
+	char when[WORDS_MOMENT];
 
-	online_format_time(when, o, r->made);
+	online_time_in_words(when, o, r->made);
 	(void)snprintf(out, ONLINE_TEXT, r->effect == EFFECT_NONE ?
 	               words_in(o->language, "The election server was restored from a backup made on "
 	                        "%s. No vote was lost.") :

@@ -82,6 +82,7 @@ static void show_line(const struct online *o, unsigned int index)
 	const enum answer which = LINES[index].answer;
 	const char *value = o->answer[which];
 	char text[2 * TALK_LINE];
+	struct fault warning;
 
 	if (!online_has_people(o) && which >= ANSWER_TRUSTEE_1 && which <= ANSWER_PAGE)
 		return;
@@ -95,6 +96,8 @@ static void show_line(const struct online *o, unsigned int index)
 		value = text;
 	}
 	talk_say(TALK_LIST, "%2u  %s: %s", FIRST_LINE + index, talk_word(LINES[index].label), value);
+	if (which == ANSWER_CLOSES && online_closes_far_ahead(o, &warning))
+		talk_fault(&warning);
 	if (which == ANSWER_MEMBERS)
 		members_import_show(&o->dir);
 	for (unsigned int i = 4; which == ANSWER_TRUSTEE_4 && i < online_trustees(o); i++)
