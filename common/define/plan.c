@@ -269,6 +269,8 @@ static json_t *write_all(const struct plan *p)
 		json_t *contest = contest_of(p, &p->contest[i]);
 
 		plan_rules_add(contest, p, &p->contest[i]);
+		if (p->weight_decimals > 0 && !p->contest[i].is_ranked)
+			(void)json_object_set_new(contest, "weight_decimals", json_integer(p->weight_decimals));
 		(void)json_array_append_new(contests, contest);
 	}
 	out = json_pack("{s:i, s:o, s:o, s:i, s:o, s:s, s:s}", "format", MANIFEST_FORMAT_3,

@@ -110,6 +110,7 @@ struct plan {
 	uint32_t finish_minutes;
 	bool has_finish;                       /* false: finish_minutes has its default */
 	bool rehearsal, has_weights, may_change;
+	uint32_t weight_decimals;
 	bool closes_automatically;
 	uint32_t late_voters;                  /* places on the roll kept for late voters */
 	uint32_t lost_codes;                   /* most replaceable voting codes; 0: the default */

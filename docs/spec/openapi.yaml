@@ -762,6 +762,7 @@ components:
       description: What follows from the draft, for the review before the start.
       properties:
         rows_left_out: {type: integer}
+        weights: {$ref: "#/components/schemas/Weights"}
         letters: {type: integer, description: Members who get a printed letter.}
         sign_in: {type: integer, description: Members who sign in.}
         vacant: {type: integer, description: How many members can be added after the start.}
@@ -781,6 +782,17 @@ components:
     Fate:
       type: string
       enum: [voter, heading, empty, title, comment, totals, no-person, excluded, undecided, error]
+    Weights:
+      type: object
+      description: >-
+        Present if votes are weighted. Without a form, choosing `columns.weight` makes them so.
+        The figures are multiplied by 10 to the power of `decimals`.
+      required: [total, least, most, decimals]
+      properties:
+        total: {type: integer}
+        least: {type: integer}
+        most: {type: integer}
+        decimals: {type: integer}
     Columns:
       type: object
       description: Which column, counted from 0, has what. Null is none.
@@ -808,6 +820,12 @@ components:
           maxItems: 4
           description: The parts of the name, in place of `columns.name`.
           items: {type: integer, minimum: 0, maximum: 255}
+        postal_columns:
+          type: array
+          maxItems: 8
+          description: The parts of the postal address, in the order in which they are printed.
+          items: {type: integer, minimum: 0, maximum: 255}
+        postal_for_all: {type: boolean, description: Also keep it for members who get no letter.}
         rows:
           type: array
           maxItems: 10000
@@ -851,6 +869,8 @@ components:
         headings: {type: array, items: {type: string}, description: One for each column.}
         columns: {$ref: "#/components/schemas/Columns"}
         name_columns: {type: array, items: {type: integer}, description: All parts of the name.}
+        postal_columns: {type: array, items: {type: integer}}
+        weights: {$ref: "#/components/schemas/Weights"}
         sample: {type: array, items: {$ref: "#/components/schemas/Row"}}
         rows: {type: integer, description: The sum of `totals`.}
         voters: {type: integer}
@@ -875,7 +895,7 @@ components:
           enum: [sheet, column, weights, rows, no-address, shared-address, identifier, error]
         reason:
           type: string
-          enum: [status, duplicate, domain]
+          enum: [status, duplicate, domain, payer]
           description: For some doubts about `rows`. Those of a `duplicate` are the later copies.
         what: {type: string}
         next: {type: string}
@@ -974,6 +994,7 @@ components:
               lines: {type: array, items: {type: string}, description: The outcome in sentences.}
               blank: {type: integer}
               needed: {type: integer, description: The votes that the majority required.}
+              decimals: {type: integer, description: "Implied in weighted `votes`, `blank` and `needed`."}
               has_quorum: {type: boolean}
               tied_seats: {type: integer, description: All seats that are open while there is a tie.}
               tie:

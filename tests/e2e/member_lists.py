@@ -48,12 +48,9 @@ class Importer(Server):
                 read(os.path.join(self.home, "private", "members")).decode().split("\n")[:-1]]
 
     def foreign_addresses(self):
-        """The stored lines with an address from an unused column. The summary for the organiser
-        quotes the rows that were left out, so those lines do not count."""
-        quoted = re.compile(rb"row \d+ [a-z ]*left out")
+        """The stored lines with an address from an unused column."""
         return [(path, line) for path in self.files_with(b"@example.net")
-                for line in read(path).split(b"\n") if b"@example.net" in line and
-                not (path.endswith("/private/listed-summary") and quoted.match(line))]
+                for line in read(path).split(b"\n") if b"@example.net" in line]
 
 
 class Member(NamedTuple):

@@ -192,6 +192,17 @@ static void fill_contest(struct api *a, const json_t *q)
 	(void)!form_set_rule(a->o->form, index, "majority_of", json_text(q, "majority_of"), NULL);
 }
 
+/* Votes are weighted if the organiser has chosen a column of weights in the member list. */
+static void fill_weights(struct plan *p, const struct api *a)
+{
+	json_t *findings = json_read(&a->o->dir.work, API_FINDINGS);
+	const json_t *weights = json_object_get(findings, "weights");
+
+	p->has_weights = weights != NULL;
+	p->weight_decimals = api_number(weights, "decimals");
+	json_decref(findings);
+}
+
 static enum status fill_plan(struct filling *f, struct fault *fault)
 {
 	const enum status st = setup_new_ballot(f->a->o, fault);
@@ -201,6 +212,7 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
+	fill_weights(p, f->a);
 	p->title.in[0] = f->has_title ? keep_text(p, f->a->draft, "title") : STAND_IN;
 	json_array_foreach(json_object_get(f->a->draft, "questions"), i, q)
 		if ((f->left_out >> i & 1) == 0) {
@@ -327,6 +339,21 @@ static bool locate_refusal(struct filling *f, const struct fault *refusal)
 	return true;
 }
 
+/* A ranked question counts each ballot once, which the organiser of a weighted election does not
+ * expect. */
+static void refuse_weighted_rankings(const struct filling *f)
+{
+	const struct plan *p = &f->a->o->form->plan;
+	struct fault fault;
+
+	(void)fault_set(&fault, ST_FORMAT, "a ranked question cannot have weighted votes");
+	fault_next(&fault, "Choose another counting method, or give every member one vote.");
+	for (uint16_t i = 0; p->has_weights && i < p->contests; i++)
+		if (p->contest[i].is_ranked)
+			api_add_problem(f->a, "invalid", FORMAT("/questions/%u/method", f->question_of[i]),
+			                true, &fault);
+}
+
 static enum status define_questions(struct api_ballot *b, struct api *a, bool is_test,
                                     struct fault *fault)
 {
@@ -352,6 +379,7 @@ static enum status define_questions(struct api_ballot *b, struct api *a, bool is
 		if (st != ST_OK)
 			return st;
 		if (complete(a, is_test, &problem) == ST_OK) {
+			refuse_weighted_rankings(&f);
 			b->is_whole = f.has_title && f.left_out == 0 && json_array_size(questions) > 0;
 			return plan_write(&b->definition, &len, &a->o->form->plan) == ST_OK ? ST_OK :
 			       api_no_memory(fault);

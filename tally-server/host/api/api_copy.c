@@ -56,23 +56,44 @@ static void put_cell(FILE *f, const char *text)
 	(void)fputc('"', f);
 }
 
+/* Writes a stored weight, which is scaled by 10^decimals. */
+static void put_weight(FILE *f, const char *stored, unsigned int decimals)
+{
+	const unsigned long weight = strtoul(stored, NULL, 10);
+	unsigned long unit = 1;
+
+	for (unsigned int i = 0; i < decimals; i++)
+		unit *= 10;
+	(void)fprintf(f, ",%lu", weight / unit);
+	if (decimals > 0)   /* "1.125" could be read as 1125 */
+		(void)fprintf(f, ".%0*lu%s", (int)decimals, weight % unit, decimals == 3 ? "0" : "");
+}
+
 /* Writes the current members as CSV, and returns the import decisions for that file. The first
  * column, a line number, distinguishes members with the same name. The decisions keep every row,
  * because the organiser has already approved them. */
 static json_t *put_members(FILE *f, const struct api *a, const struct reissue *r)
 {
-	const bool is_uniform = json_is_true(json_object_get(a->record, "is_uniform"));
+	const json_t *weights = json_object_get(a->record, "form") != NULL ? NULL :
+	                        json_object_get(json_object_get(a->record, "plan"), "weights");
+	const bool has_styles = weights == NULL &&
+	                        !json_is_true(json_object_get(a->record, "is_uniform"));
 	const bool signs_in = sign_in_is_used(&a->o->dir);
 	json_t *rows = json_array();
+	bool has_postal = false;
 
-	(void)fprintf(f, "Line,Name,Email,Member number%s%s\n", signs_in ? ",Sign-in" : "",
-	              is_uniform ? "" : ",Style,Weight");
+	for (size_t i = 0; i < r->delivery.members.count; i++)
+		has_postal = has_postal || r->delivery.members.at[i].postal[0] != '\0';
+	(void)fprintf(f, "Line,Name,Email,Member number%s%s%s\n", signs_in ? ",Sign-in" : "",
+	              has_postal ? ",Postal address" : "",
+	              has_styles ? ",Style,Weight" : weights != NULL ? ",Weight" : "");
 	for (size_t i = 0; i < r->delivery.members.count; i++) {
 		const struct member *who = &r->delivery.members.at[i];
 		const char *const cells[] = { who->name, who->address, who->label,
 		                              signs_in ? who->identifier : NULL,
-		                              is_uniform ? NULL : who->style,
-		                              is_uniform ? NULL : who->weight };
+		                              has_postal ? who->postal : NULL,
+		                              has_styles ? who->style : NULL,
+		                              has_styles ? who->weight : NULL };
 
 		if (reissue_is_removed(r, i))
 			continue;
@@ -80,11 +101,14 @@ static json_t *put_members(FILE *f, const struct api *a, const struct reissue *r
 		for (size_t k = 0; k < sizeof(cells) / sizeof(cells[0]); k++)
 			if (cells[k] != NULL)
 				put_cell(f, cells[k]);
+		if (weights != NULL)
+			put_weight(f, who->weight, api_number(weights, "decimals"));
 		(void)fputc('\n', f);
 		api_append(rows, api_integer(json_array_size(rows) + 2));
 	}
-	return json_pack("{si s{si si si so*} s[{so ss}]}", "heading_row", 1, "columns", "name", 1,
+	return json_pack("{si s{si si si so* so*} s[{so ss}]}", "heading_row", 1, "columns", "name", 1,
 	                 "email", 2, "number", 3, "identifier", signs_in ? json_integer(4) : NULL,
+	                 "weight", weights != NULL ? json_integer(4 + signs_in + has_postal) : NULL,
 	                 "rows", "rows", rows, "choice", "keep");
 }
 
@@ -302,24 +326,17 @@ static json_t *put_meeting(FILE *f, const struct members *m, unsigned int decima
 {
 	json_t *rows = json_array();
 	bool has_shares = decimals > 0;
-	unsigned long unit = 1;
 
-	for (unsigned int i = 0; i < decimals; i++)
-		unit *= 10;
 	for (size_t i = 0; i < m->count; i++)
 		has_shares = has_shares || strcmp(m->at[i].weight, "1") != 0;
 	(void)fprintf(f, "Line,Name,Email,Member number%s\n", has_shares ? ",Shares" : "");
 	for (size_t i = 0; i < m->count; i++) {
-		const unsigned long weight = strtoul(m->at[i].weight, NULL, 10);
-
 		(void)fprintf(f, "%zu", i + 1);
 		put_cell(f, m->at[i].name);
 		put_cell(f, m->at[i].address);
 		put_cell(f, m->at[i].label);
 		if (has_shares)
-			(void)fprintf(f, ",%lu", weight / unit);
-		if (decimals > 0)
-			(void)fprintf(f, ".%0*lu", (int)decimals, weight % unit);
+			put_weight(f, m->at[i].weight, decimals);
 		(void)fputc('\n', f);
 		api_append(rows, api_integer(i + 2));
 	}

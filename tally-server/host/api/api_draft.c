@@ -5,6 +5,7 @@
 #include "tally-server/host/api/api_draft.h"
 
 #include "common/define/names.h"
+#include "common/define/roll.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
@@ -87,12 +88,15 @@ static void answer_times(struct api *a)
 {
 	static const char LATER[] = FAULT_TEXT("Choose a later day or time.");
 	const json_t *d = a->draft;
+	struct fault warning;
 
 	try_answer(a, ANSWER_ZONE, "/zone", json_text(d, "zone"),
 	           FAULT_TEXT("choose your time zone"), NULL);
 	try_answer(a, ANSWER_OPENS, "/opens", json_text(d, "opens"), NULL, LATER);
 	try_answer(a, ANSWER_CLOSES, "/closes", json_text(d, "closes"),
 	           FAULT_TEXT("say when voting closes"), LATER);
+	if (online_closes_far_ahead(a->o, &warning))
+		api_add_problem(a, "far-ahead", "/closes", false, &warning);
 }
 
 /* Validates one key holder. The setting has the form NAME <ADDRESS>, so the name must not contain
@@ -282,8 +286,32 @@ static json_t *plan_of(struct api *a)
 	                 ONLINE_KEEP_DAYS);
 	if (members > 0 && json_object_get(findings, "sign_in") != NULL)
 		api_put(plan, "sign_in", api_integer(api_number(findings, "sign_in")));
+	if (members > 0 && json_object_get(findings, "weights") != NULL)
+		api_put(plan, "weights", json_incref(json_object_get(findings, "weights")));
 	json_decref(findings);
 	return plan;
+}
+
+/* Checks the sum of the weights as the roll will. Spare places may have any member's weight.
+ * Automatic trustees accept rare weights only with the operator's approval (auto-trustee.md). */
+static void check_weights(struct api *a, const struct manifest *m, const json_t *plan)
+{
+	const json_t *weights = json_object_get(plan, "weights");
+	const uint64_t total = (uint64_t)json_integer_value(json_object_get(weights, "total")) +
+	                       (uint64_t)manifest_vacant_count(m) * api_number(weights, "most");
+	struct refusal why;
+	struct fault fault;
+
+	(void)fault_set(&fault, ST_FORMAT, "if few members share a weight, the server's operator must "
+	                "approve this election before it can go on");
+	fault_next(&fault, "The operator is asked by email after you start. If people hold the key, no "
+	           "approval is needed.");
+	if (api_is(json_object_get(a->draft, "key"), "holder", "server") &&
+	    api_number(weights, "least") != api_number(weights, "most"))
+		api_add_problem(a, "approval", "/key/holder", false, &fault);
+	if (roll_weights_check(m, &why, total, false) != ST_OK)
+		add_problem(a, "invalid", "/members", FAULT_TEXT("the weights add up to more than can be "
+		            "counted. Use smaller numbers or fewer decimal places"));
 }
 
 static json_t *describe(struct api *a, const struct api_ballot *b)
@@ -304,6 +332,8 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 		warn_of_approval(a, b->manifest);
 	}
 	api_put(out, "plan", plan_of(a));
+	if (b->manifest != NULL)
+		check_weights(a, b->manifest, json_object_get(out, "plan"));
 	if (b->is_whole)
 		api_put(out, "ballot", api_ballot_questions(b->manifest));
 	(void)dir_get(&o->dir.work, name, sizeof(name), API_FORM_NAME);

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ROWS_SHOWN = 200, MEMBER_FIELDS = 5 };   /* and the identifier, if there is one */
+enum { ROWS_SHOWN = 200, MEMBER_FIELDS = 5 };   /* then identifier and postal address, if any */
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
@@ -23,10 +23,11 @@ static enum status read_list(json_t **answer, struct api *a, struct api_rows_inp
 	static const struct manifest_unit UNIT = { .id = "all", .name = { { "all" } },
 	                                           .parent = MANIFEST_NONE };
 	static const struct manifest_style STYLE = { .id = "all" };
+	const json_t *weight = json_object_get(json_object_get(in->decisions, "columns"), "weight");
 	const struct manifest uniform = { .format = MANIFEST_FORMAT_4, .languages = { "en" },
 	                                  .languages_len = 1, .units = &UNIT, .units_len = 1,
 	                                  .styles = &STYLE, .styles_len = 1,
-	                                  .weights_reveal = a->is_meeting };
+	                                  .weights_reveal = a->is_meeting || json_is_integer(weight) };
 	struct api_ballot b = { .manifest = NULL };
 	enum status st = ST_OK;
 
@@ -77,7 +78,7 @@ static size_t count_members(const char *text)
 		const size_t field = next++;
 
 		if ((text[len] == '\n' ? next < MEMBER_FIELDS :
-		     text[len] != '\t' || next > MEMBER_FIELDS) ||
+		     text[len] != '\t' || next > MEMBER_FIELDS + 1) ||
 		    (flaw != TEXT_FINE && flaw != TEXT_NOT_NFC) ||
 		    len > (field == MEMBER_FIELDS ? IDENTIFIER_BYTES - 1 : LIMIT_TEXT_BYTES))
 			return 0;

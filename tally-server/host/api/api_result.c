@@ -97,6 +97,8 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 	result_explain(&(struct result_lines){ add_line, lines }, c, l);
 	for (uint16_t i = 0; i < c->contest->sure_len; i++)
 		api_append(options, option_of(c, i, l));
+	if (c->ways > 0 && c->view[0].decimals > 0)
+		api_put(out, "decimals", api_integer(c->view[0].decimals));
 	if (!c->has_outcome)
 		return out;
 	elected = result_with_status(c, RESULT_ELECTED, which);

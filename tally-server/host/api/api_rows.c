@@ -73,6 +73,7 @@ struct sorting {
 	const char **address;
 	uint32_t identifier_column;   /* COLUMNS_NONE: no sign-in, or not chosen yet */
 	char **identifier;        /* for each row; NULL unless that member signs in */
+	struct postal postal;
 };
 
 /* --- decisions -------------------------------------------------------------------------------- */
@@ -164,6 +165,19 @@ static void wish_for_names(struct sorting *s, const json_t *parts)
 	}
 }
 
+static void choose_postal(struct sorting *s)
+{
+	const json_t *chosen = json_object_get(s->in->decisions, "postal_columns"), *column;
+	size_t i;
+
+	if (chosen == NULL)
+		postal_detect(&s->postal, s->v.table, &s->v.columns);
+	json_array_foreach(chosen, i, column)   /* the schema limits their number */
+		(void)postal_add(&s->postal, s->v.table, &s->v.columns,
+		                 (uint32_t)json_integer_value(column));
+	s->postal.is_for_all = json_is_true(json_object_get(s->in->decisions, "postal_for_all"));
+}
+
 /* --- doubts ----------------------------------------------------------------------------------- */
 
 /* Returns the doubt with this topic and detail, and creates it if necessary. detail distinguishes
@@ -217,6 +231,28 @@ static void note_table_doubts(struct sorting *s)
 		if (doubt != NULL)
 			open_doubt(s, doubt);
 	}
+}
+
+/* Asks before unequal weights are ignored. The doubt stays listed once it is answered. */
+static void ask_about_weights(struct sorting *s)
+{
+	char title[TABLE_PLACE_BYTES], next[FINDING_BYTES];
+	json_t *doubt;
+
+	if (s->v.ignored_weights == 0 &&
+	    (!s->wish.columns.is_chosen[COLUMN_WEIGHT] ||
+	     (s->in->manifest->contests_len > 0 && s->in->manifest->weights_reveal)))
+		return;
+	doubt = find_doubt(s, VOTERS_WEIGHTS, "", fault_word("Do some members have more votes than "
+	                                                     "others?"));
+	api_put(doubt, "column", json_string(COLUMNS[COLUMN_WEIGHT].key));
+	if (s->v.ignored_weights == 0)
+		return;
+	columns_title(title, s->v.table, &s->v.columns, s->v.ignored_weights - 1);
+	(void)snprintf(next, sizeof(next), fault_word("The column \"%s\" looks like voting weights. "
+	               "Choose it, or give everybody one vote."), title);
+	api_put(doubt, "next", api_sentence(next));
+	open_doubt(s, doubt);
 }
 
 static json_t *doubt_about(struct sorting *s, const struct voters_question *q, size_t row)
@@ -522,7 +558,7 @@ static json_t *row_of(const struct sorting *s, size_t row)
 static void put_table(json_t *findings, const struct sorting *s)
 {
 	json_t *headings = json_array(), *columns = json_object(), *sample = json_array();
-	json_t *names = json_array();
+	json_t *names = json_array(), *postal = json_array();
 	const struct columns *c = &s->v.columns;
 	const unsigned int width = columns_width(s->v.table);
 	char title[TABLE_PLACE_BYTES];
@@ -541,6 +577,9 @@ static void put_table(json_t *findings, const struct sorting *s)
 		api_append(names, api_integer(c->name[i]));
 	for (size_t row = c->first; row < s->rows && row < c->first + SAMPLE_ROWS; row++)
 		api_append(sample, row_of(s, row));
+	for (unsigned int i = 0; i < s->postal.count; i++)
+		api_append(postal, api_integer(s->postal.column[i]));
+	api_put(findings, "postal_columns", postal);
 	api_put(findings, "sheet", api_string(s->v.table->name));
 	api_put(findings, "headings", headings);
 	api_put(findings, "columns", columns);
@@ -574,6 +613,22 @@ static void put_totals(json_t *findings, const struct sorting *s)
 	api_put(findings, "letters", api_integer(letters));
 }
 
+static void put_weights(json_t *findings, const struct voters *v)
+{
+	uint32_t least = UINT32_MAX, most = 0;
+	uint64_t total = 0;
+
+	for (size_t i = 0; i < v->count; i++) {
+		total += v->list[i].weight;
+		least = v->list[i].weight < least ? v->list[i].weight : least;
+		most = v->list[i].weight > most ? v->list[i].weight : most;
+	}
+	if (most > 1)
+		api_put(findings, "weights", json_pack("{so so so so}", "total", api_integer(total),
+		        "least", api_integer(least), "most", api_integer(most), "decimals",
+		        api_integer(v->list[0].decimals)));
+}
+
 /* Builds the Findings object (openapi.yaml). The parser's notes are omitted while a doubt is open,
  * because they would describe a pass that left out the undecided rows. */
 static json_t *findings_of(const struct sorting *s)
@@ -596,6 +651,8 @@ static json_t *findings_of(const struct sorting *s)
 	if (s->v.table != NULL)
 		put_table(findings, s);
 	put_totals(findings, s);
+	if (!s->is_open)
+		put_weights(findings, &s->v);
 	return findings;
 }
 
@@ -614,7 +671,7 @@ static json_t *answer_of(const struct sorting *s)
 		json_decref(row);
 	}
 	if (!s->is_open)
-		members_import_put(members.f, &s->v, s->in->manifest, s->identifier);
+		members_import_put(members.f, &s->v, s->in->manifest, s->identifier, &s->postal);
 	if (fclose(rows.f) != 0 || fclose(members.f) != 0)
 		return NULL;
 	return json_pack("{so ss ss*}", "findings", findings_of(s), "rows", rows.text, "members",
@@ -645,6 +702,10 @@ json_t *api_rows_read(struct api *a, const void *argument)
 	if (s.v.table != NULL && !number_rows(&s))
 		return NULL;
 	sort_rows(&s);
+	if (s.v.table != NULL && !a->is_meeting) {
+		ask_about_weights(&s);
+		choose_postal(&s);
+	}
 	if (s.identifier_column != COLUMNS_NONE && !take_identifiers(&s))
 		return NULL;
 	return answer_of(&s);

@@ -6,7 +6,7 @@
 
 #include "common/table/limit.h"
 #include "tally-server/host/accounts/identifier.h"
-#include "tally-server/officer/register/columns.h"
+#include "tally-server/officer/register/postal.h"
 
 #include <string.h>
 
@@ -86,6 +86,9 @@ const struct api_key API_DECISION_KEYS[] = {
 	OR_NULL("/columns/identifier", JSON_INTEGER, TABLE_COLUMNS_MAX - 1),
 	ARRAY("/name_columns", COLUMNS_PARTS),
 	NUMBER("/name_columns/#", TABLE_COLUMNS_MAX - 1),
+	ARRAY("/postal_columns", POSTAL_COLUMNS_MAX),
+	NUMBER("/postal_columns/#", TABLE_COLUMNS_MAX - 1),
+	BOOLEAN("/postal_for_all"),
 	ARRAY("/rows", DECISIONS_MAX),
 	OBJECT("/rows/#", "choice"),
 	ARRAY("/rows/#/rows", ROW_MAX),

@@ -1,6 +1,6 @@
 /*
  * api_suspects.c: finds suspicious rows in a member list: duplicates, unusual membership statuses,
- * and email domains that look mistyped.
+ * addresses of somebody who only paid, and email domains that look mistyped.
  */
 #include "tally-server/host/api/api_suspects.h"
 
@@ -9,6 +9,7 @@
 #include "tally-server/host/api/api.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/heading.h"
+#include "tally-server/officer/register/name_columns.h"
 #include "tally-server/officer/register/values.h"
 
 #include <string.h>
@@ -82,6 +83,22 @@ static void find_statuses(const struct search *s, uint32_t column)
 		               "most rows. May they vote?"), title,
 		               (int)text_fit(text, strlen(text), VALUE_BYTES), text);
 		s->report(s->context, row, "status", what);
+	}
+}
+
+/* Reports each row in which this part of the payer's name is not in the member's name. */
+static void find_payers(const struct search *s, uint32_t column)
+{
+	char address[FOLD_BYTES], name[VOTERS_NAME_BYTES];
+
+	for (size_t row = 0; row < s->v->rows; row++) {
+		const char *payer = table_text(s->v->table, row, column);
+
+		voters_name(name, s->v, &(struct voter){ .row = (uint32_t)row });
+		if (get_address(address, s->v, row) && payer[0] != '\0' &&
+		    !name_columns_has_words(name, payer))
+			s->report(s->context, row, "payer", fault_word("the email address belongs to somebody "
+			          "else, who paid. That person could vote in the member's place"));
 	}
 }
 
@@ -164,5 +181,8 @@ void api_suspects_find(const struct voters *v, api_suspects_report *report, void
 	for (uint32_t i = 0; heading != SIZE_MAX && i < v->table->row[heading].count; i++)
 		if (heading_is_status(table_text(v->table, heading, i)))
 			find_statuses(&s, i);
+		else if (heading_is_payer_name(table_text(v->table, heading, i)) &&
+		         heading_is_of_payer(table_text(v->table, heading, v->columns.at[COLUMN_EMAIL])))
+			find_payers(&s, i);
 	find_domains(&s);
 }

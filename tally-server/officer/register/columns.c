@@ -7,6 +7,7 @@
 #include "common/text/fold.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/heading.h"
+#include "tally-server/officer/register/name_columns.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -157,9 +158,7 @@ static void choose_number(struct columns *out, const struct table *t, const stru
  * column that is mostly filled, has no digits and has mostly distinct values. */
 static void choose_names(struct columns *out, const struct table *t, const struct words *w)
 {
-	for (unsigned int i = 0; i < w->count && out->names < COLUMNS_PARTS; i++)
-		if (w->is[i] == HEADING_NAME)
-			out->name[out->names++] = i;
+	name_columns_choose(out, t);
 	for (unsigned int i = 0; i < w->count && out->names == 0; i++) {
 		struct columns_values v;
 
@@ -171,7 +170,10 @@ static void choose_names(struct columns *out, const struct table *t, const struc
 		    2 * v.distinct > v.filled)
 			out->name[out->names++] = i;
 	}
-	out->at[COLUMN_NAME] = out->names > 0 ? out->name[0] : COLUMNS_NONE;
+	out->at[COLUMN_NAME] = COLUMNS_NONE;
+	for (unsigned int i = 0; i < out->names; i++)
+		if (out->name[i] < out->at[COLUMN_NAME])
+			out->at[COLUMN_NAME] = out->name[i];
 }
 
 /* --- districts ------------------------------------------------------------------------------- */

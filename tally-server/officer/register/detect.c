@@ -598,6 +598,14 @@ static enum status complete(struct choosing *c)
 
 /* --- the whole file -------------------------------------------------------------------------- */
 
+static bool is_all_addresses(const struct table *t)
+{
+	for (size_t i = 0; i < t->rows; i++)
+		if (!emails_is_address(table_text(t, i, 0)))
+			return false;
+	return true;
+}
+
 /* Detects the layout of a file in which no sheet has a recognised heading. */
 static enum status read_silent(struct choosing *c)
 {
@@ -615,7 +623,7 @@ static enum status read_silent(struct choosing *c)
 		s->is_belenios = true;
 		return ST_OK;
 	}
-	if (c->wish.needs_emails) {
+	if (c->wish.needs_emails || (c->wish.has_names && !has_columns(t) && is_all_addresses(t))) {
 		forget_columns(&s->columns);
 		(void)columns_find_by_emails(&s->columns, t);   /* complete() reports missing addresses */
 		return ST_OK;

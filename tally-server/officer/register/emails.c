@@ -154,7 +154,7 @@ static bool ask(struct voters *v, size_t row, enum voters_topic topic, bool may_
 
 static void check_missing(struct voters *v, const struct voters_wish *wish, bool may_ask)
 {
-	char address[MAIL_ADDRESS_BYTES], text[REMARKS_BYTES], place[TABLE_PLACE_BYTES];
+	char address[MAIL_ADDRESS_BYTES], text[REMARKS_BYTES];
 	char letter[WISH_TEXT_BYTES], leave_out[WISH_TEXT_BYTES];
 
 	(void)wish_setting(letter, wish, "without-address", "letter");
@@ -164,13 +164,12 @@ static void check_missing(struct voters *v, const struct voters_wish *wish, bool
 		    wish_signs_in(wish, v->table, row))
 			continue;
 		remarks_text(text, v->table, row);
-		table_row_place(place, v->table, row);
 		if (wish->without_address == WISH_LEAVE_OUT) {
 			v->fate[row] = FATE_EXCLUDED;
 		} else if (wish->without_address == WISH_KEEP) {
 			if (v->letters++ < NOTES_MAX)
-				findings_note(&v->found, "row %s has no email address and gets a printed letter: "
-				              "%s", place, text);
+				voters_note_row(v, FAULT_TEXT("row %s has no email address and gets a printed "
+				                              "letter: %s"), row);
 		} else if (ask(v, row, VOTERS_NO_ADDRESS, may_ask)) {
 			continue;
 		} else if (wish->source == WISH_DIALOGUE) {

@@ -5,7 +5,6 @@
 #include "tally-server/officer/register/fates.h"
 
 #include "common/words/words.h"
-#include "tally-server/officer/register/remarks.h"
 #include "tally-server/officer/register/voters.h"
 
 #include <stdio.h>
@@ -39,7 +38,7 @@ void fates_count(size_t count[static FATE_COUNT], const struct voters *v)
 __attribute__((format(printf, 3, 0)))
 static void note_fate(struct voters *v, enum fate fate, const char *format)
 {
-	char text[REMARKS_BYTES], place[TABLE_PLACE_BYTES], others[FINDING_BYTES / 2] = "";
+	char place[TABLE_PLACE_BYTES], others[FINDING_BYTES / 2] = "";
 	size_t count = 0, len = 0;
 
 	for (size_t i = 0; i < v->rows; i++) {
@@ -47,8 +46,7 @@ static void note_fate(struct voters *v, enum fate fate, const char *format)
 			continue;
 		table_row_place(place, v->table, i);
 		if (count++ < QUOTED_MAX) {
-			remarks_text(text, v->table, i);
-			findings_note(&v->found, format, place, text);
+			voters_note_row(v, format, i);
 		} else if (len + strlen(place) + sizeof(", , ...") < sizeof(others)) {
 			len += (size_t)snprintf(others + len, sizeof(others) - len, "%s%s",
 			                        len > 0 ? ", " : "", place);

@@ -49,21 +49,11 @@ static const char *const WORDS[] = {
 		"|no|nr|num|number|id|ref|reference|n°|numero|matricule|matr|identifiant|matricula"
 		"|matricola|identificador|nummer|kennung|numer|identyfikator|identificatie|identificativo"
 		"|code|codice|codigo|kod|n tessera|tessera n|tessera|",
-	[HEADING_NAME] =
-		"|name|names|full name|voter|voter name|surname|last name|first name|family name"
-		"|given name|member|members|forename|forenames|other names|elector name|member name"
-		"|firstname|lastname|fullname"
-		"|nachname|vorname|familienname|vor und nachname|wahler|mitglied|vornamen|zuname"
-		"|nom|prenom|nom et prenom|nom prenom|nom de famille|electeur|membre|prenoms|adherent"
-		"|nombre|apellido|apellidos|nombre y apellidos|apellidos y nombre|elector|socio"
-		"|naam|achternaam|voornaam|voornamen|familienaam|lid|kiezer|volledige naam"
-		"|nome|cognome|cognome e nome|nome e cognome|nominativo|elettore"
-		"|nazwisko|imie|imiona|imie i nazwisko|nazwisko i imie|członek|wyborca"
-		"|apelido|apelidos|sobrenome|nome completo|eleitor"
-		"|namn|efternamn|fornamn|medlem|valjare|for och efternamn|",
 	[HEADING_LEFT] =
 		"|left|left on|date left|leaving date|resigned|resigned on|end of membership|died|died on"
 		"|date of death|deceased|member until"
+		"|deceased date|death date|date deceased|resignation date|date resigned|date of leaving"
+		"|todestag|todesdatum|decede le|date de demission|date de radiation|overlijdensdatum"
 		"|austritt|austrittsdatum|austritt am|ausgetreten|ausgetreten am|verstorben|verstorben am"
 		"|gestorben am|sterbedatum|mitglied bis|mitgliedschaft bis|gekundigt|gekundigt zum"
 		"|gekundigt am|kundigung"
@@ -95,6 +85,36 @@ static const char *const WORDS[] = {
 		"|postnummer|ort|fodelsedatum|anmarkning|",
 };
 
+static const char *const NAMES[] = {
+	[HEADING_NAME_GIVEN] =
+		"|first name|first names|given name|given names|forename|forenames|firstname|vorname"
+		"|vornamen|prenom|prenoms|nombres|voornaam|voornamen|imie|imiona|primeiro nome|fornamn|",
+	[HEADING_NAME_MIDDLE] = "|other names|tussenvoegsel|",
+	[HEADING_NAME_FAMILY] =
+		"|surname|last name|family name|lastname|nachname|familienname|zuname|nom de famille"
+		"|apellido|apellidos|primer apellido|segundo apellido|achternaam|familienaam|cognome"
+		"|nazwisko|apelido|apelidos|sobrenome|efternamn|",
+	[HEADING_NAME_ANY] =
+		"|name|names|full name|fullname|display name|voter|voter name|member|members|member name"
+		"|elector name"
+		"|vor und nachname|vollstandiger name|anzeigename|wahler|mitglied"
+		"|nom|nom et prenom|nom prenom|nom complet|electeur|membre|adherent"
+		"|nombre|nombre y apellidos|apellidos y nombre|nombre completo|elector|socio"
+		"|naam|lid|kiezer|volledige naam|nome|cognome e nome|nome e cognome|nominativo|elettore"
+		"|imie i nazwisko|nazwisko i imie|członek|wyborca|nome completo|eleitor"
+		"|namn|medlem|valjare|for och efternamn|",
+};
+
+/* Words that say whose name or address a column has, and the words that link them to it. */
+static const char MEMBERS[] =
+	"|member|voter|elector|attendee|participant|owner|mitglied|mitglieds|teilnehmer|adherent|membre"
+	"|socio|participante|lid|członka|medlem|";
+static const char PAYERS[] =
+	"|payer|buyer|purchaser|billing|zahler|zahlers|beitragszahler|kaufer|kaufers|kontoinhaber"
+	"|payeur|acheteur|facturation|pagador|comprador|betaler|koper|pagante|acquirente|płatnika"
+	"|betalare|";
+static const char LINKS[] = "|s|of|the|des|de|du|l|e|del|do|";
+
 static bool is_in(const char *list, const char *folded)
 {
 	char wanted[FOLD_BYTES + 2];
@@ -110,6 +130,67 @@ static bool has_stem(const char *const *stems, const char *folded)
 		if (strstr(folded, *stems) != NULL)
 			return true;
 	return false;
+}
+
+bool heading_is_in(const char *list, const char *folded)
+{
+	return is_in(list, folded);
+}
+
+/* Normalises text, and drops the listed words and LINKS. Returns true if it had a listed word. */
+static bool drop_words(char out[static FOLD_BYTES], const char *text, const char *list)
+{
+	char folded[FOLD_BYTES], *rest = folded;
+	bool has_listed = false;
+	size_t len = 0;
+
+	fold(out, text);
+	for (char *at = out; (at = strpbrk(at, "([")) != NULL;)
+		*at = ' ';   /* fold_words would skip "(payer)" */
+	fold_words(folded, out);
+	out[0] = '\0';
+	for (const char *word; (word = strsep(&rest, " ")) != NULL;)
+		if (is_in(list, word))
+			has_listed = true;
+		else if (!is_in(LINKS, word))
+			len += (size_t)snprintf(out + len, FOLD_BYTES - len, "%s%s", len > 0 ? " " : "", word);
+	return has_listed;
+}
+
+/* --- names ----------------------------------------------------------------------------------- */
+
+static enum heading_name find_name(const char *folded)
+{
+	for (enum heading_name is = HEADING_NAME_GIVEN; is <= HEADING_NAME_ANY; is++)
+		if (is_in(NAMES[is], folded))
+			return is;
+	return HEADING_NAME_NONE;
+}
+
+enum heading_name heading_name(const char *text)
+{
+	char folded[FOLD_BYTES];
+
+	if (heading_is_of_payer(text) || strchr(text, '#') != NULL)   /* "Voter #" is a number */
+		return HEADING_NAME_NONE;
+	fold_words(folded, text);
+	return find_name(folded) != HEADING_NAME_NONE || drop_words(folded, text, MEMBERS) ?
+	       find_name(folded) : HEADING_NAME_NONE;
+}
+
+bool heading_is_of_payer(const char *text)
+{
+	char rest[FOLD_BYTES];
+
+	return drop_words(rest, text, PAYERS);
+}
+
+bool heading_is_payer_name(const char *text)
+{
+	char rest[FOLD_BYTES];
+
+	return drop_words(rest, text, PAYERS) &&
+	       (rest[0] == '\0' || find_name(rest) != HEADING_NAME_NONE);
 }
 
 /* --- numbers --------------------------------------------------------------------------------- */
@@ -213,7 +294,7 @@ static void read_words(char out[static FOLD_BYTES], const char *text)
 enum heading heading_read(unsigned int *rank, const char *text)
 {
 	static const enum heading LISTS[] = {
-		HEADING_DISTRICT, HEADING_STYLE, HEADING_WEIGHT, HEADING_NAME, HEADING_LEFT,
+		HEADING_DISTRICT, HEADING_STYLE, HEADING_WEIGHT, HEADING_LEFT,
 		HEADING_ENTITLED, HEADING_STREET, HEADING_OTHER
 	};
 	char folded[FOLD_BYTES];
@@ -223,6 +304,8 @@ enum heading heading_read(unsigned int *rank, const char *text)
 	for (size_t i = 0; i < sizeof(LISTS) / sizeof(LISTS[0]); i++)
 		if (is_in(WORDS[LISTS[i]], folded))
 			return LISTS[i];
+	if (heading_name(text) != HEADING_NAME_NONE)
+		return HEADING_NAME;
 	if (strstr(folded, "prefix") != NULL || strstr(folded, "suffix") != NULL)
 		return HEADING_PART;
 	if ((*rank = rank_of_number(folded)) > 0)
@@ -291,7 +374,7 @@ enum heading_email heading_email(const char *text)
 	unsigned int emails;
 
 	fold(folded, text);   /* unlike fold_words, it keeps "(emergency)" */
-	if (has_stem(FOREIGN, folded))
+	if (has_stem(FOREIGN, folded) || heading_is_of_payer(text))
 		return HEADING_EMAIL_FOREIGN;
 	fold_words(folded, text);
 	emails = strcmp(folded, "e post") == 0 ? 1 : count_words(EMAIL, folded);
@@ -434,6 +517,34 @@ bool heading_is_ended(const char *text)
 		if (strncmp(folded, *stem, strlen(*stem)) == 0)
 			return strncmp(folded, "expiring", 8) != 0 && strncmp(folded, "expires", 7) != 0;
 	return begins_gone(folded);
+}
+
+enum heading_answer heading_answer(const char *text)
+{
+	static const char YES[] =
+		"|yes|y|true|t|x|1|1 0|checked|ja|j|wahr|oui|o|vrai|si|s|verdadero|waar|vero|tak|prawda|sim"
+		"|verdadeiro|sant|✓|✔|✔\ufe0f|☑|✅|†|";
+	static const char NO[] =
+		"|no|n|false|f|unchecked|nein|falsch|non|faux|falso|nee|onwaar|nie|fałsz|nao|nej|falskt"
+		"|n a|na|null|none|–|—|☐|";
+	char folded[FOLD_BYTES];
+
+	if (text[strspn(text, "0-./:, ")] == '\0')
+		return HEADING_ANSWER_NO;
+	fold_words(folded, text);
+	return is_in(YES, folded) ? HEADING_ANSWER_YES :
+	       is_in(NO, folded) ? HEADING_ANSWER_NO : HEADING_ANSWER_OTHER;
+}
+
+bool heading_asks_if_gone(const char *text)
+{
+	char rest[FOLD_BYTES];
+
+	(void)drop_words(rest, text + (strncmp(text, "¿", strlen("¿")) == 0 ? strlen("¿") : 0),
+	                 "|is|has|ist|est|a|member|membership|mitglied|membre|adherent|socio|");
+	return is_in("|ex|no vote|non voting|not entitled|ineligible|deleted|archived|isdeceased"
+	             "|kein stimmrecht|ohne stimmrecht|dado baja|oud lid|", rest) ||
+	       (strchr(rest, ' ') == NULL && strcmp(rest, "anciennete") != 0 && heading_is_ended(rest));
 }
 
 bool heading_is_of_others(const char *text)

@@ -53,6 +53,32 @@ bool heading_is_bare(const char *text);
  */
 bool heading_is_second(const struct table *t, size_t row);
 
+/* True if text that was normalised by fold_words is in a list such as "|one|two words|". */
+bool heading_is_in(const char *list, const char *folded);
+
+enum heading_name {
+	HEADING_NAME_NONE,
+	HEADING_NAME_GIVEN,
+	HEADING_NAME_MIDDLE,
+	HEADING_NAME_FAMILY,
+	HEADING_NAME_ANY       /* "Name", "Nom", "Nombre": the full name, or either part */
+};
+enum heading_name heading_name(const char *text);
+/* True for a column about whoever paid for a membership: "Email payeur", "Buyer name". */
+bool heading_is_of_payer(const char *text);
+/* True for a column with that person's name, or a part of it. */
+bool heading_is_payer_name(const char *text);
+
+enum heading_answer {
+	HEADING_ANSWER_NO,     /* also an empty cell, or a placeholder: "-", "n/a", "0000-00-00" */
+	HEADING_ANSWER_YES,
+	HEADING_ANSWER_OTHER
+};
+/* Reads a cell of a yes/no column. */
+enum heading_answer heading_answer(const char *text);
+/* True for a heading under which "yes" marks a non-voter: "Suspended?", "is_deleted". */
+bool heading_asks_if_gone(const char *text);
+
 /* True if a cell says that the person has no vote: "resigned", "verstorben 2026". */
 bool heading_is_gone(const char *text);
 /* Like heading_is_gone, for a status column, where "Expired" and "Cancelled" also count. */

@@ -6,7 +6,6 @@
 
 #include "common/base/alloc.h"
 #include "common/text/fold.h"
-#include "tally-server/officer/form/form.h"
 #include "tally-server/officer/register/remarks.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/heading.h"
@@ -320,25 +319,41 @@ static void find_below(struct odd *o)
 	}
 }
 
-/* In a yes/no column such as "Entitled to vote", finds the rows that say no or are empty, provided
- * that some row says yes. */
-static void find_not_entitled(struct odd *o, uint32_t column)
+/* In a column that mostly says yes or no, and yes at least once, finds the rows that do not give
+ * the answer of a voter. */
+static void find_answers(struct odd *o, uint32_t column, enum heading_answer of_voter)
 {
-	size_t yes = 0;
-	bool is_yes;
+	size_t count[HEADING_ANSWER_OTHER + 1] = { 0 };
 
 	for (size_t i = o->c->first; i < o->t->rows; i++) {
-		if (form_yes(&is_yes, table_text(o->t, i, column)) != ST_OK)
-			return;   /* not a yes/no column */
-		yes += is_yes;
+		const char *text = table_text(o->t, i, column);
+		const enum heading_answer answer = heading_answer(text);
+
+		if (fates_is_aside(o->row[i]) || o->of[i] != 0)
+			continue;
+		if (answer == HEADING_ANSWER_OTHER && column == o->c->at[COLUMN_WEIGHT])
+			return;   /* numbers of votes */
+		count[answer]++;
 	}
-	for (size_t i = o->c->first; yes > 0 && i < o->t->rows; i++) {
+	if (count[HEADING_ANSWER_YES] == 0 ||
+	    count[HEADING_ANSWER_OTHER] > count[HEADING_ANSWER_YES] + count[HEADING_ANSWER_NO])
+		return;
+	for (size_t i = o->c->first; i < o->t->rows; i++) {
 		const struct group group = { .why = SAYS, .column = column,
 		                             .value = table_text(o->t, i, column) };
 
-		if (form_yes(&is_yes, group.value) == ST_OK && !is_yes)
+		if (heading_answer(group.value) != of_voter)
 			put_in(o, i, &group);
 	}
+}
+
+/* True if a cell under a heading such as "Deceased" or "Left on" marks its row. */
+static bool has_left(const char *text)
+{
+	unsigned int rank;
+
+	return heading_answer(text) != HEADING_ANSWER_NO &&
+	       heading_read(&rank, text) != HEADING_ENTITLED;   /* "active" */
 }
 
 /* A cache entry for is_gone. Status columns repeat a few values many times. */
@@ -389,9 +404,11 @@ static void find_said(struct odd *o)
 		    i == o->c->at[COLUMN_EMAIL])
 			continue;
 		if (is == HEADING_ENTITLED)
-			find_not_entitled(o, i);
+			find_answers(o, i, HEADING_ANSWER_YES);
+		else if (is != HEADING_LEFT && heading_asks_if_gone(table_text(o->t, heading, i)))
+			find_answers(o, i, HEADING_ANSWER_NO);
 		for (size_t k = o->c->first; is == HEADING_LEFT && k < o->t->rows; k++)
-			if (has_digit(table_text(o->t, k, i)) || heading_is_gone(table_text(o->t, k, i)))
+			if (has_left(table_text(o->t, k, i)))
 				put_in(o, k, &group);
 		if (is == HEADING_UNKNOWN || is == HEADING_OTHER)
 			find_gone(o, i);
@@ -442,6 +459,7 @@ struct word {
 	const char *text;
 	uint32_t column;     /* COLUMNS_NONE if it names no column */
 	const char *value;   /* NULL matches any non-empty cell */
+	bool is_of_leavers;  /* the column is like "Deceased", so NULL does not match "no" */
 };
 
 /* Parses an argument such as "Status=resigned", or "Left" for any value in that column. A letter
@@ -451,6 +469,7 @@ static struct word read_word(const struct odd *o, const char *text)
 	struct word w = { .text = text, .column = COLUMNS_NONE };
 	size_t len = strcspn(text, "="), heading = o->c->heading;
 	char name[FOLD_BYTES];
+	unsigned int rank;
 
 	(void)snprintf(name, sizeof(name), "%.*s", (int)len, text);
 	if (heading != SIZE_MAX)
@@ -459,6 +478,7 @@ static struct word read_word(const struct odd *o, const char *text)
 		w.value = text + len + 1;
 	else if (w.column != COLUMNS_NONE && !fold_is_same(table_text(o->t, heading, w.column), name))
 		w.column = COLUMNS_NONE;
+	w.is_of_leavers = heading_read(&rank, name) == HEADING_LEFT || heading_asks_if_gone(name);
 	return w;
 }
 
@@ -475,7 +495,8 @@ static bool is_meant(const struct odd *o, const struct word *w, size_t row)
 	const bool is_aside = fates_is_aside(o->row[row]);
 
 	if (w->column != COLUMNS_NONE)
-		return !is_aside && (w->value == NULL ? text[0] != '\0' : fold_is_same(text, w->value));
+		return !is_aside && (w->value != NULL ? fold_is_same(text, w->value) :
+		                     w->is_of_leavers ? has_left(text) : text[0] != '\0');
 	if (g != NULL && ((g->why == STRUCK && strcmp(w->text, "struck") == 0) ||
 	                  (g->why <= AHEAD && strcmp(w->text, "unlike") == 0)))
 		return true;

@@ -32,23 +32,35 @@ static size_t grouping(const char *at)
 	       !is_digit(at[len + 3]) ? len : 0;
 }
 
+/* Reads one byte, or a full-width digit or punctuation mark from an East Asian keyboard. */
+static char next_character(const char **text)
+{
+	const unsigned char *at = (const unsigned char *)*text;
+	const bool is_wide = at[0] == 0xef && at[1] == 0xbc && at[2] > 0x80;
+
+	*text += is_wide ? 3 : 1;
+	return (char)(is_wide ? at[2] - 0x80 + ' ' : at[0]);
+}
+
 static enum status read_shape(struct shape *s, const char *text)
 {
 	*s = (struct shape){ .len = 0 };
 	while (*text != '\0') {
 		size_t skip = s->len > 0 ? grouping(text) : 0;
+		char c;
 
 		if (skip > 0) {
 			text += skip;
 			continue;
 		}
-		if (s->len == sizeof(s->text) - 1 || (!is_digit(*text) && *text != '.' && *text != ','))
+		c = next_character(&text);
+		if (s->len == sizeof(s->text) - 1 || (!is_digit(c) && c != '.' && c != ','))
 			return ST_RANGE;
-		if (!is_digit(*text))
+		if (!is_digit(c))
 			s->last = s->len;
-		s->points += *text == '.';
-		s->commas += *text == ',';
-		s->text[s->len++] = *text++;
+		s->points += c == '.';
+		s->commas += c == ',';
+		s->text[s->len++] = c;
 	}
 	return s->len > 0 && is_digit(s->text[0]) && is_digit(s->text[s->len - 1]) ? ST_OK : ST_RANGE;
 }

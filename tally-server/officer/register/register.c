@@ -8,6 +8,8 @@
 #include "common/table/book.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"
+#include "tally-server/officer/register/heading.h"
+#include "tally-server/officer/register/recipients.h"
 #include "tally-server/officer/register/remarks.h"
 #include "tally-server/officer/register/districts.h"
 #include "tally-server/officer/register/emails.h"
@@ -464,6 +466,26 @@ static void look_at_weights(struct reading *r)
 			quantity_look(&r->marks, table_text(r->t, i, weight));
 }
 
+/* True if the column has different numbers, other than the 0 and 1 of a column like "Active". */
+static bool are_unequal_weights(const struct reading *r, uint32_t column)
+{
+	unsigned int rank;
+	const char *first = NULL;
+	const bool is_flag = r->columns.heading != SIZE_MAX &&
+		heading_read(&rank, table_text(r->t, r->columns.heading, column)) == HEADING_ENTITLED;
+
+	for (size_t i = r->columns.first; i < r->t->rows; i++) {
+		const char *text = table_text(r->t, i, column);
+
+		if (!has_digit(text) || (is_flag && strcmp(text, "0") == 0))
+			text = "1";
+		if (first != NULL && strcmp(text, first) != 0)
+			return true;
+		first = text;
+	}
+	return false;
+}
+
 /*
  * Handles a weight column in an election without weights. It may mean something else, such as body
  * weight, or the definition may lack weights by mistake. The column is ignored if wish->has_names
@@ -492,6 +514,7 @@ static enum status drop_weights(struct reading *r)
 	}
 	findings_note(&r->out->found, "every vote counts once, so the column \"%s\" was ignored",
 	              title);
+	r->out->ignored_weights = are_unequal_weights(r, weight) ? weight + 1 : 0;
 	r->columns.at[COLUMN_WEIGHT] = COLUMNS_NONE;
 	return ST_OK;
 }
@@ -670,11 +693,30 @@ static enum status correct_addresses(struct reading *r)
 	return st;
 }
 
+static enum status open_book(struct reading *r, const char *path, const void *bytes, size_t len,
+                             struct fault *fault)
+{
+	char *csv = NULL;
+	size_t csv_len = 0;
+	enum status st = r->wish->has_names ? recipients_to_csv(&csv, &csv_len, bytes, len) :
+	                 ST_NOT_FOUND;
+
+	if (st == ST_NOT_FOUND)
+		return book_read(r->out->book, path, bytes, len, r->wish->encoding, fault);
+	if (st != ST_OK)
+		return fault_set(fault, st, "not enough memory");
+	findings_note(&r->out->found, "some lines contain several email addresses; each address was "
+	              "treated as one person, in a row of its own");
+	st = book_read(r->out->book, path, csv, csv_len, r->wish->encoding, fault);
+	free(csv);
+	return st;
+}
+
 static enum status read_book(struct reading *r, const char *path, const void *bytes, size_t len,
                              struct fault *fault)
 {
 	struct voters *v = r->out;
-	enum status st = book_read(v->book, path, bytes, len, r->wish->encoding, fault);
+	enum status st = open_book(r, path, bytes, len, fault);
 
 	if (st != ST_OK) {
 		if (v->book->needs_encoding)

@@ -10,9 +10,12 @@
 #include "common/table/book.h"
 #include "common/text/plain.h"
 #include "common/text/text.h"
+#include "common/text/unicode.h"
 #include "tally-server/officer/differencing.h"
+#include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/numbers.h"
 #include "tally-server/officer/register/register.h"
+#include "tally-server/officer/register/remarks.h"
 #include "tally-server/officer/register/voters_line.h"
 
 #include <assert.h>
@@ -280,7 +283,7 @@ static void scale(struct voters *v, const struct manifest *m)
 		if (voter->weight > LIMIT_WEIGHT)
 			findings_mistake(&v->found, voter->line, NULL, "the weight is too large");
 	}
-	if (shown_decimals(m) == 0 && wanted > 0)
+	if (shown_decimals(m) == 0 && wanted > 0 && m->contests_len > 0)
 		findings_note(&v->found, "votes are counted in whole numbers, so all weights were "
 		              "multiplied by 1%.*s to remove their decimals", (int)wanted, "000000000");
 }
@@ -310,6 +313,10 @@ static enum status check_weights(const struct voters *v, const struct manifest *
 	if (v->table == NULL) {
 		fault_next(fault, "If this is a voter number, put the weight in front of it: STYLE 1 %u",
 		           odd->weight);
+	} else if (wish->needs_emails) {
+		fault_next(fault, "For weighted votes, answer \"Votes have a weight\" with yes in the "
+		           "election form. Otherwise do not use this column.");
+		wish_advise(fault, wish, "weight-column", "none");
 	} else {
 		fault_next(fault, "If the column does not contain weights, delete it.");
 		wish_advise(fault, wish, "weight-column", "none");
@@ -390,13 +397,40 @@ enum status voters_parse(struct voters *out, const struct manifest *m, const cha
 	return st;
 }
 
+/* Takes the name from a cell such as: "Lee, Ann" <ann@example.org> */
+static void name_from_address(char out[static VOTERS_NAME_BYTES], const char *cell)
+{
+	const char *name = cell + strspn(cell, "\"'");
+	size_t len = strcspn(name, "<@");
+
+	if (name[len] != '<')
+		return;
+	while (len > 0 && strchr(" \"'", name[len - 1]) != NULL)
+		len--;
+	(void)snprintf(out, VOTERS_NAME_BYTES, "%.*s", (int)text_fit(name, len, VOTERS_NAME_BYTES - 1),
+	               name);
+}
+
+/* True for a name in Chinese, Japanese or Korean script whose first column is the given name. */
+static bool needs_family_name_first(const struct voters *v, size_t row)
+{
+	const struct columns *c = &v->columns;
+	const char *given = table_text(v->table, row, c->name[0]);
+	uint32_t code;
+
+	return c->names == 2 && c->heading != SIZE_MAX && given[0] != '\0' &&
+	       unicode_next(&code, given, strlen(given)) > 0 && code >= 0x3040 && code < 0xd7b0 &&
+	       heading_name(table_text(v->table, c->heading, c->name[0])) == HEADING_NAME_GIVEN;
+}
+
 void voters_name(char out[static VOTERS_NAME_BYTES], const struct voters *v, const struct voter *of)
 {
 	size_t len = 0;
 
 	out[0] = '\0';
 	for (unsigned int i = 0; v->table != NULL && i < v->columns.names; i++) {
-		const char *name = table_text(v->table, of->row, v->columns.name[i]);
+		const unsigned int part = needs_family_name_first(v, of->row) ? 1 - i : i;
+		const char *name = table_text(v->table, of->row, v->columns.name[part]);
 
 		if (name[0] != '\0' && len + 2 < VOTERS_NAME_BYTES)
 			len += (size_t)snprintf(out + len, VOTERS_NAME_BYTES - len, "%s%.*s",
@@ -404,6 +438,36 @@ void voters_name(char out[static VOTERS_NAME_BYTES], const struct voters *v, con
 			                        (int)text_fit(name, strlen(name), VOTERS_NAME_BYTES - len - 2),
 			                        name);
 	}
+	if (len == 0 && v->table != NULL)
+		name_from_address(out, table_text(v->table, of->row, v->columns.at[COLUMN_EMAIL]));
+}
+
+void voters_note_row(struct voters *v, const char *format, size_t row)
+{
+	char text[REMARKS_BYTES], place[TABLE_PLACE_BYTES];
+
+	if (v->found.notes < FINDINGS_NOTES) {
+		v->quoted[v->found.notes].format = format;
+		v->quoted[v->found.notes].row = row;
+	}
+	table_row_place(place, v->table, row);
+	remarks_text(text, v->table, row);
+	findings_note(&v->found, format, place, text);
+}
+
+void voters_brief_note(char out[static FINDING_BYTES], const struct voters *v, size_t index)
+{
+	char name[VOTERS_NAME_BYTES], place[TABLE_PLACE_BYTES];
+	const size_t row = v->quoted[index].row;
+
+	memcpy(out, v->found.note[index], FINDING_BYTES);
+	if (v->quoted[index].format == NULL)
+		return;
+	table_row_place(place, v->table, row);
+	voters_name(name, v, &(struct voter){ .row = (uint32_t)row });
+	(void)snprintf(out, FINDING_BYTES, fault_word(v->quoted[index].format), place,
+	               name[0] == '\0' ? "-" : name);
+	text_mask(out);
 }
 
 /* --- notes ----------------------------------------------------------------------------------- */

@@ -65,7 +65,12 @@ struct voters {
 	struct voters_question *question;   /* owned */
 	unsigned int questions;
 	uint8_t *question_of; /* owned: the question about each row, from 1; 0: none */
+	uint32_t ignored_weights;   /* an unused column of unequal weights, from 1; 0: none */
 	struct findings found;
+	struct {
+		const char *format;     /* NULL if this note quotes no row */
+		size_t row;
+	} quoted[FINDINGS_NOTES];
 };
 
 /*
@@ -109,6 +114,10 @@ void voters_free(struct voters *v);
  * it has control or invisible characters or is not UTF-8. */
 MUST_USE enum status voters_check_note(const char *note);
 MUST_USE enum status voters_add(struct voters *v, const struct voter *voter, struct fault *fault);
+/* Adds a note that quotes a row. format is static, and takes the row's number and its text. */
+void voters_note_row(struct voters *v, const char *format, size_t row);
+/* Writes note number `index` for storing: of a quoted row, only the name remains. */
+void voters_brief_note(char out[static FINDING_BYTES], const struct voters *v, size_t index);
 /* Appends a question. There must be fewer than VOTERS_QUESTIONS_MAX so far. */
 struct voters_question *voters_new_question(struct voters *v, enum voters_topic topic);
 void voters_ask_about(struct voters *v, size_t row, struct voters_question *q);

@@ -11,7 +11,7 @@ import type { Store } from "./store.ts";
 import type { Outcome } from "./types.ts";
 import { Button, Card, Chip, Failure, Meter, Note } from "./ui.tsx";
 import type { Sign } from "./ui.tsx";
-import { count, listOf, number, say } from "./words.ts";
+import { count, listOf, say, weightOf } from "./words.ts";
 
 interface Counted {
   readonly store: Store;
@@ -148,7 +148,8 @@ function signOf(outcome: string | undefined, kind: string | undefined, at: numbe
 
 export function OutcomeCard(p: Counted) {
   const { draft, form } = p.store.election;
-  const { text, lines = [], blank, needed } = p.outcome;
+  const { text, lines = [], blank, needed, decimals } = p.outcome;
+  const isWeighted = Boolean(p.store.election.plan?.weights);
   const kind = form ? "options" : draft.questions?.[p.index]?.kind;
   const isMotion = kind === "motion";
   const options = optionsOf(p.outcome);
@@ -169,8 +170,11 @@ export function OutcomeCard(p: Counted) {
     isMotion &&
       needed &&
       (draft.questions?.[p.index]?.majority_of ?? "votes") === "votes" &&
-      say("The majority is counted out of the %u votes for Yes or No.", cast),
-    blank && count("%u ballot was blank.", "%u ballots were blank.", blank),
+      say("The majority is counted out of the %s votes for Yes or No.", weightOf(cast, decimals)),
+    blank &&
+      (isWeighted
+        ? say("The blank ballots had a total weight of %s.", weightOf(blank, decimals))
+        : count("%u ballot was blank.", "%u ballots were blank.", blank)),
   ];
   return (
     <Card title={text}>
@@ -196,7 +200,7 @@ export function OutcomeCard(p: Counted) {
               ) : (
                 <span />
               )}
-              <b>{typeof n === "number" ? number(n) : place && `${place}.`}</b>
+              <b>{typeof n === "number" ? weightOf(n, decimals) : place && `${place}.`}</b>
               <span>
                 {sign && !wins_anyway && (
                   <Chip sign={[sign[0], sign[1], (!isMotion && label) || sign[2]]} />

@@ -130,7 +130,15 @@ export interface Key {
   threshold?: number;
 }
 
+export interface Weights {
+  readonly total: number;
+  readonly least: number;
+  readonly most: number;
+  readonly decimals: number;
+}
+
 export interface Plan {
+  readonly weights?: Weights;
   readonly rows_left_out?: number;
   readonly letters?: number;
   readonly sign_in?: number;
@@ -166,6 +174,8 @@ export interface Decisions {
   encoding?: string | undefined;
   heading_row?: number | undefined;
   columns?: Columns;
+  postal_columns?: number[] | undefined;
+  postal_for_all?: boolean;
   name_columns?: number[];
   rows?: RowDecision[];
 }
@@ -189,7 +199,7 @@ export interface Doubt {
     | "shared-address"
     | "identifier"
     | "error";
-  readonly reason?: "status" | "duplicate" | "domain";
+  readonly reason?: "status" | "duplicate" | "domain" | "payer";
   readonly what: string;
   readonly next?: string;
   readonly is_open: boolean;
@@ -204,6 +214,8 @@ export interface Findings {
   readonly sheet?: string;
   readonly headings?: readonly string[];
   readonly columns?: Columns;
+  readonly postal_columns?: number[];
+  readonly weights?: Weights;
   readonly name_columns?: readonly number[];
   readonly sample?: readonly Row[];
   readonly rows: number;
@@ -271,6 +283,7 @@ export interface Outcome {
   readonly lines?: readonly string[];
   readonly blank?: number;
   readonly needed?: number;
+  readonly decimals?: number;
   readonly has_quorum?: boolean;
   readonly tied_seats?: number;
   readonly tie?: {

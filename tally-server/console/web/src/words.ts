@@ -36,6 +36,9 @@ const locale = (): string =>
   navigator.languages.find((tag) => tag.startsWith(language.page)) ?? language.page;
 
 export const number = (n: number): string => n.toLocaleString(language.page);
+/** Formats a weight, which the API gives with implied decimal places. */
+export const weightOf = (n: number, decimals = 0): string =>
+  (n / 10 ** decimals).toLocaleString(language.page, { maximumFractionDigits: decimals });
 export const listOf = (names: readonly string[]): string =>
   new Intl.ListFormat(locale()).format(names);
 export const percent = (part: number, whole: number): string =>
@@ -44,7 +47,9 @@ export const percent = (part: number, whole: number): string =>
 export const now = (): number => Math.floor(Date.now() / 1000);
 export const DAY = 86400;
 export const OWN_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
-export const zoneName = (zone = OWN_ZONE): string => zone.replaceAll("_", " ");
+export const LAST_ZONE = "Etc/GMT+12";
+export const zoneName = (zone = OWN_ZONE): string =>
+  zone === LAST_ZONE ? say("Anywhere on Earth, UTC−12") : zone.replaceAll("_", " ");
 
 function format(time: number, zone: string, options: Intl.DateTimeFormatOptions, tag = locale()) {
   const date = new Date(time * 1000);

@@ -6,6 +6,7 @@
 #include "common/base/alloc.h"
 #include "common/text/fold.h"
 #include "common/text/number.h"
+#include "common/text/search.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -39,7 +40,8 @@ enum status members_read(struct members *out, const struct election_dir *dir, st
 		m->weight = strsep(&line, "\t");
 		m->label = strsep(&line, "\t");
 		m->name = line == NULL ? "" : strsep(&line, "\t");
-		m->identifier = line == NULL ? "" : line;
+		m->identifier = line == NULL ? "" : strsep(&line, "\t");
+		m->postal = line == NULL ? "" : line;
 		if (m->label == NULL)
 			st = ST_FORMAT;
 	}
@@ -55,7 +57,9 @@ void members_put(FILE *f, const struct member *who)
 {
 	(void)fprintf(f, "%s\t%s\t%s\t%s\t%s", who->address, who->style, who->weight, who->label,
 	              who->name == NULL ? "" : who->name);
-	if (members_signs_in(who))
+	if (who->postal != NULL && who->postal[0] != '\0')
+		(void)fprintf(f, "\t%s\t%s", members_signs_in(who) ? who->identifier : "", who->postal);
+	else if (members_signs_in(who))
 		(void)fprintf(f, "\t%s", who->identifier);
 	(void)fputc('\n', f);
 }
@@ -81,6 +85,19 @@ static bool has_key(const struct member *m, const char *who)
 static bool has_name(const struct member *m, const char *who)
 {
 	return who[0] != '\0' && m->name != NULL && fold_is_same(m->name, who);
+}
+
+static bool has_similar_name(const struct member *m, const char *who)
+{
+	return who[0] != '\0' && m->name != NULL && search_is_same(m->name, who);
+}
+
+static bool is_name(const struct members *m, const char *who)
+{
+	for (size_t i = 0; i < m->count; i++)
+		if (has_name(&m->at[i], who))
+			return true;
+	return false;
 }
 
 size_t members_find(const struct members *m, const char *who)
@@ -113,7 +130,7 @@ const char *members_describe(char out[static MEMBERS_DESCRIPTION_BYTES], const s
 enum status members_identify(size_t *index, const struct members *m, const char *who,
                              struct fault *fault)
 {
-	const bool is_key = members_find(m, who) < m->count;
+	const bool is_key = members_find(m, who) < m->count, is_exact = is_key || is_name(m, who);
 	char choices[FAULT_TEXT_BYTES] = "", text[MEMBERS_DESCRIPTION_BYTES];
 	size_t matches = 0, len = 0;
 	uint64_t line;
@@ -124,7 +141,7 @@ enum status members_identify(size_t *index, const struct members *m, const char 
 		return ST_OK;
 	}
 	for (size_t i = 0; i < m->count; i++) {
-		if (!(is_key ? has_key : has_name)(&m->at[i], who))
+		if (!(is_key ? has_key : is_exact ? has_name : has_similar_name)(&m->at[i], who))
 			continue;
 		*index = i;
 		if (len < sizeof(choices))

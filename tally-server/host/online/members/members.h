@@ -3,8 +3,8 @@
  *
  * The file `members` has one line per member: address, ballot style, weight, member number and
  * name, separated by tabs.  Files of earlier releases have no names.  A member who signs in has a
- * sixth field, the identifier.  A member's card carries only the number of that line, so lines are
- * never removed or reordered.
+ * sixth field, the identifier, and a seventh may hold a postal address.  A member's card carries
+ * only the number of that line, so lines are never removed or reordered.
  */
 #ifndef KALPIS_HOST_ONLINE_MEMBERS_MEMBERS_H
 #define KALPIS_HOST_ONLINE_MEMBERS_MEMBERS_H
@@ -21,6 +21,7 @@ struct member {
 	const char *label;     /* the member number in the organiser's list, or "" */
 	const char *name;      /* "" if unknown; members_write also accepts NULL */
 	const char *identifier;   /* identifier.h; "" or NULL: the code is mailed or printed */
+	const char *postal;    /* without the name, with '|' between its lines; "" or NULL: none */
 };
 
 struct members {

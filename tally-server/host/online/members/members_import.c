@@ -33,6 +33,7 @@ const struct conf_key MEMBERS_IMPORT_KEY[MEMBERS_IMPORT_KEYS] = {
 	KEY("district_column", "the same for the districts"),
 	KEY("style_column", "the same for the ballot styles"),
 	KEY("weight_column", "the same for the weights, or none"),
+	KEY("postal_columns", "the columns of the postal address, separated by |, or none"),
 	KEY("keep", "rows that are voters, separated by |: 5, 5-9 or Status=Honorary"),
 	KEY("leave_out", "rows that are not voters, given in the same way"),
 	KEY("without_address", "letter or leave-out"),
@@ -117,39 +118,76 @@ static enum status read_settings(struct settings *s, const struct conf *c, struc
 	return read_decision(&w->shared_address, c, "shared_address", "allow", NULL, fault);
 }
 
+/* Finds the columns of the postal address, and names them if anybody gets a letter. */
+static enum status find_postal(struct postal *p, struct voters *v, const struct conf *c,
+                               struct fault *fault)
+{
+	char title[TABLE_PLACE_BYTES], titles[POSTAL_COLUMNS_MAX * (TABLE_PLACE_BYTES + 2)];
+	struct cli_list named = { .count = 0 };
+	struct selectors s;
+	size_t len = 0;
+
+	if (c != NULL && read_selectors(&named, &s, c, "postal_columns", fault) != ST_OK)
+		return ST_CONFIG;
+	if (named.count == 0)
+		postal_detect(p, v->table, &v->columns);
+	for (size_t i = 0; i < named.count && strcasecmp(named.word[0], "none") != 0; i++) {
+		const uint32_t column = columns_named(v->table, v->columns.heading, named.word[i]);
+
+		if (column == COLUMNS_NONE)
+			return fault_set(fault, ST_USAGE, "there is no column \"%s\"", named.word[i]);
+		if (!postal_add(p, v->table, &v->columns, column))
+			return fault_set(fault, ST_LIMIT, "an address can have at most %d columns",
+			                 POSTAL_COLUMNS_MAX);
+	}
+	for (unsigned int i = 0; i < p->count; i++) {
+		columns_title(title, v->table, &v->columns, p->column[i]);
+		len += (size_t)snprintf(titles + len, sizeof(titles) - len, "%s%s", i > 0 ? ", " : "",
+		                        title);
+	}
+	if (p->count > 0 && v->letters > 0)
+		findings_note(&v->found, "letters take the postal address from: %s", titles);
+	return ST_OK;
+}
+
 /* --- storing --------------------------------------------------------------------------------- */
 
 void members_import_put(FILE *f, const struct voters *v, const struct manifest *m,
-                        char *const *identifiers)
+                        char *const *identifiers, const struct postal *postal)
 {
 	char address[MAIL_ADDRESS_BYTES], name[VOTERS_NAME_BYTES], weight[16];
 
 	for (const struct voter *at = v->list; at < v->list + v->count; at++) {
+		const char *identifier = identifiers == NULL ? NULL : identifiers[at->row];
+		char lines[POSTAL_BYTES] = "";
+
 		(void)emails_get(address, v, at->row);   /* "" for a member who gets a letter */
 		(void)snprintf(weight, sizeof(weight), "%u", at->weight);
 		voters_name(name, v, at);
 		text_mask(name);
+		if (postal->is_for_all || (address[0] == '\0' && identifier == NULL))
+			postal_get(lines, postal, v->table, at->row);
 		members_put(f, &(struct member){ .address = address, .style = m->styles[at->style].id,
 		                                 .weight = weight, .label = at->note, .name = name,
-		                                 .identifier = identifiers == NULL ? NULL :
-		                                               identifiers[at->row] });
+		                                 .identifier = identifier, .postal = lines });
 	}
 }
 
 static enum status store_members(const struct dir *dir, const struct voters *v,
-                                 const struct manifest *m, struct fault *fault)
+                                 const struct manifest *m, const struct postal *postal,
+                                 struct fault *fault)
 {
 	struct draft d;
 	const enum status st = draft_open(&d, fault);
 
 	if (st != ST_OK)
 		return st;
-	members_import_put(d.f, v, m, NULL);
+	members_import_put(d.f, v, m, NULL, postal);
 	return draft_save(&d, dir, "members", FILE_PRIVATE, fault);
 }
 
 /* Saves the importer's notes on the list. They name members, so the file is private. */
-static enum status store_summary(const struct dir *dir, const struct findings *found,
+static enum status store_summary(const struct dir *dir, const struct voters *v,
                                  struct fault *fault)
 {
 	struct draft d;
@@ -157,8 +195,12 @@ static enum status store_summary(const struct dir *dir, const struct findings *f
 
 	if (st != ST_OK)
 		return st;
-	for (size_t i = 0; i < found->notes; i++)
-		(void)fprintf(d.f, "%s\n", found->note[i]);
+	for (size_t i = 0; i < v->found.notes; i++) {
+		char note[FINDING_BYTES];
+
+		voters_brief_note(note, v, i);
+		(void)fprintf(d.f, "%s\n", note);
+	}
 	return draft_save(&d, dir, "listed-summary", FILE_PRIVATE, fault);
 }
 
@@ -169,15 +211,18 @@ enum status members_import_list(const struct election_dir *dir, const struct for
 	                                .has_names = true, .needs_emails = true } };
 	struct manifest *m = NULL;
 	struct voters v = { 0 };
+	struct postal postal = { .count = 0 };
 	enum status st = source->settings == NULL ? ST_OK : read_settings(&s, source->settings, fault);
 
 	if (st == ST_OK && (st = form_compile(&m, form, fault)) == ST_OK)
 		st = voters_ask(&v, m, source->name, source->bytes, source->len, &s.wish,
 		                source->is_review, fault);
+	if (st == ST_OK)
+		st = find_postal(&postal, &v, source->settings, fault);
 	if (!source->is_review && (st == ST_OK || v.found.mistakes > 0))
 		findings_print(&v.found, source->name);
-	if (st == ST_OK && (st = store_members(&dir->work, &v, m, fault)) == ST_OK &&
-	    (st = store_summary(&dir->work, &v.found, fault)) == ST_OK &&
+	if (st == ST_OK && (st = store_members(&dir->work, &v, m, &postal, fault)) == ST_OK &&
+	    (st = store_summary(&dir->work, &v, fault)) == ST_OK &&
 	    (st = dir_put(&dir->work, fault, "listed", "%zu", v.count)) == ST_OK)
 		talk_say(TALK_OK, "Members: %zu. Places for late voters: %u.", v.count,
 		         members_vacant(v.count));

@@ -10,10 +10,11 @@
 #include "common/base/conf.h"
 #include "tally-server/host/layout.h"
 #include "tally-server/officer/form/form.h"
+#include "tally-server/officer/register/postal.h"
 #include "tally-server/officer/register/voters.h"
 
 /* The keys of [members].  The table has no terminating entry. */
-enum { MEMBERS_IMPORT_KEYS = 13 };
+enum { MEMBERS_IMPORT_KEYS = 14 };
 extern const struct conf_key MEMBERS_IMPORT_KEY[MEMBERS_IMPORT_KEYS];
 
 struct members_source {
@@ -35,7 +36,7 @@ MUST_USE enum status members_import_list(const struct election_dir *dir, const s
                                          const struct members_source *source, struct fault *fault);
 /* Writes the lines of the file `members`. identifiers is NULL, or has an entry for each row. */
 void members_import_put(FILE *f, const struct voters *v, const struct manifest *m,
-                        char *const *identifiers);
+                        char *const *identifiers, const struct postal *postal);
 /* Prints the totals and the address column of the last import, for the review before the start. */
 void members_import_show(const struct election_dir *dir);
 

@@ -6,7 +6,7 @@ import { mistake } from "../refusal.ts";
 import type { Store } from "../store.ts";
 import type { Election } from "../types.ts";
 import { Inset, Note } from "../ui.tsx";
-import { count, DAY, localTime, momentOf, now, say, zoneName } from "../words.ts";
+import { count, DAY, localMomentOf, localTime, momentOf, now, say, zoneName } from "../words.ts";
 
 export interface Ordering {
   readonly store: Store;
@@ -84,6 +84,11 @@ export function ExtendDialog(p: Ordering) {
         value={closes}
         set={setCloses}
       />
+      {closes && closes > localTime(old + 31 * DAY, zone) && (
+        <p role="alert" class="bad">
+          {say("Check the date: %s is more than a month later.", localMomentOf(closes))}
+        </p>
+      )}
       <Approval election={election} />
     </OrderDialog>
   );

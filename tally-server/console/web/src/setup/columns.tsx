@@ -1,5 +1,5 @@
 /** The first rows of the member list, and what each column is used for. */
-import { Numeric, Select } from "../fields.tsx";
+import { Numeric, Select, Tick } from "../fields.tsx";
 import type { Column, Columns } from "../types.ts";
 import { Note } from "../ui.tsx";
 import { say } from "../words.ts";
@@ -7,6 +7,9 @@ import type { Reading } from "./members.tsx";
 
 const ENCODINGS = ["UTF-8", "WINDOWS-1252", "WINDOWS-1250", "MACINTOSH"];
 const MAX_NAME_PARTS = 4;
+const MAX_POSTAL_PARTS = 8;
+
+type Use = Column | "postal" | "";
 
 export const columnNames = (): Record<Column, string> => ({
   name: say("Name"),
@@ -35,7 +38,9 @@ export const SheetChoice = ({
     label={say("Sheet")}
     value={decisions.sheet ?? (isOpen ? null : findings.sheet)}
     choices={(findings.sheets ?? []).map((name) => [name, name])}
-    set={(sheet) => decide({ sheet, columns: {}, name_columns: [], rows: [] })}
+    set={(sheet) =>
+      decide({ sheet, columns: {}, name_columns: [], postal_columns: undefined, rows: [] })
+    }
   />
 );
 
@@ -62,35 +67,67 @@ const Corrections = ({ decisions, decide }: Reading) => (
   </details>
 );
 
-export function ColumnChoice(p: Reading) {
-  const { findings, decisions, decide } = p;
-  const { headings = [], sample = [], sheets = [] } = findings;
+const PostalChoice = ({ decisions, decide }: Reading) => (
+  <>
+    <Note>
+      {say("Postal addresses are kept for members who get a letter, and deleted with the list.")}
+    </Note>
+    <Tick
+      at="/postal_for_all"
+      label={say("Keep them for everybody, in case an email does not arrive")}
+      isOn={decisions.postal_for_all ?? false}
+      set={(isOn) => decide({ postal_for_all: isOn })}
+    />
+  </>
+);
+
+/** Removes a column from the parts of a name or address, or inserts it before any later column. */
+function withPart(parts: readonly number[], index: number, isIn: boolean): number[] {
+  const others = parts.filter((i) => i !== index);
+  const later = others.findIndex((i) => i > index);
+  if (isIn) others.splice(later < 0 ? others.length : later, 0, index);
+  return others;
+}
+
+function columnUses({ store, findings, decisions, decide }: Reading) {
   const columns: Columns = { ...findings.columns, ...decisions.columns };
   const names = decisions.name_columns?.length ? decisions.name_columns : findings.name_columns;
+  const postal = decisions.postal_columns ?? findings.postal_columns ?? [];
   // The identifier's column may have another use too, so it is chosen among the doubts.
-  const uses = (Object.entries(columnNames()) as [Column, string][]).filter(
+  const single = (Object.entries(columnNames()) as [Column, string][]).filter(
     ([use]) => use !== "identifier",
   );
-  const useOf = (index: number): Column | "" =>
-    names?.includes(index) ? "name" : (uses.find(([use]) => columns[use] === index)?.[0] ?? "");
-  const signsIn = (index: number): boolean =>
-    findings.sign_in !== undefined && columns.identifier === index;
-  const set = (index: number, use: Column | ""): void => {
+  const uses: [Use, string][] = [...single];
+  if (store.election.kind === "election") uses.push(["postal", say("Postal address")]);
+  const useOf = (index: number): Use =>
+    (names?.includes(index) ? "name" : single.find(([use]) => columns[use] === index)?.[0]) ??
+    (postal.includes(index) ? "postal" : "");
+  const set = (index: number, use: Use): void => {
     const old = useOf(index);
-    const parts = headings
-      .flatMap((_, i) => ((i === index ? use : useOf(i)) === "name" ? [i] : []))
-      .slice(0, MAX_NAME_PARTS);
+    const parts = withPart(names ?? [], index, use === "name").slice(0, MAX_NAME_PARTS);
     const isName = old === "name" || use === "name";
     decide({
       columns: {
         ...decisions.columns,
-        ...(old && { [old]: null }),
-        ...(use && { [use]: index }),
+        ...(old && old !== "postal" && { [old]: null }),
+        ...(use && use !== "postal" && { [use]: index }),
         ...(isName && { name: parts[0] ?? null }),
       },
       ...(isName && { name_columns: parts }),
+      ...((postal.includes(index) || use === "postal") && {
+        postal_columns: withPart(postal, index, use === "postal").slice(0, MAX_POSTAL_PARTS),
+      }),
     });
   };
+  return { columns, postal, uses, useOf, set };
+}
+
+export function ColumnChoice(p: Reading) {
+  const { findings } = p;
+  const { headings = [], sample = [], sheets = [] } = findings;
+  const { columns, postal, uses, useOf, set } = columnUses(p);
+  const signsIn = (index: number): boolean =>
+    findings.sign_in !== undefined && columns.identifier === index;
   return (
     <>
       {findings.file && <Note>{findings.file}</Note>}
@@ -101,7 +138,7 @@ export function ColumnChoice(p: Reading) {
             <tr>
               {headings.map((heading, i) => (
                 <th key={i} class={useOf(i) || signsIn(i) ? "" : "off"}>
-                  <Select<Column | "">
+                  <Select<Use>
                     at={`/columns/${i}`}
                     label={headingOf(heading, i)}
                     value={useOf(i)}
@@ -116,7 +153,7 @@ export function ColumnChoice(p: Reading) {
             {sample.map(({ row, cells }) => (
               <tr key={row}>
                 {headings.map((_, i) => (
-                  <td key={i} class={useOf(i) || signsIn(i) ? "" : "soft"}>
+                  <td key={i} dir="auto" class={useOf(i) || signsIn(i) ? "" : "soft"}>
                     {cells?.[i]}
                   </td>
                 ))}
@@ -126,6 +163,7 @@ export function ColumnChoice(p: Reading) {
         </table>
       </div>
       <Note>{say("If the name is in several columns, set each of them to Name.")}</Note>
+      {postal.length > 0 && <PostalChoice {...p} />}
       <Corrections {...p} />
     </>
   );

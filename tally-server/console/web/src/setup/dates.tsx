@@ -4,7 +4,17 @@ import type { Editor } from "../editor.ts";
 import { Moment, Select } from "../fields.tsx";
 import { useServer } from "../frame.tsx";
 import { Button, Card, Note } from "../ui.tsx";
-import { count, DAY, localMomentOf, localTime, now, OWN_ZONE, say, zoneName } from "../words.ts";
+import {
+  count,
+  DAY,
+  LAST_ZONE,
+  localMomentOf,
+  localTime,
+  now,
+  OWN_ZONE,
+  say,
+  zoneName,
+} from "../words.ts";
 import { soonOf } from "./sentences.ts";
 
 const ZONES = Intl.supportedValuesOf("timeZone");
@@ -46,6 +56,7 @@ export function Dates({ editor }: { editor: Editor }) {
     setWantsDay(isOn);
     editor.edit({ opens: isOn ? `${localTime(now() + DAY, zone).slice(0, 10)}T12:00` : null });
   };
+  const zones = [...new Set(["UTC", LAST_ZONE, ...[zone, ...ZONES].sort()])];
   const soon = soonOf(key) ?? say("As soon as I press Start");
   return (
     <Card title={say("When is voting open?")}>
@@ -87,7 +98,7 @@ export function Dates({ editor }: { editor: Editor }) {
           at="/zone"
           label={say("Time zone")}
           value={zone}
-          choices={[...new Set([zone, ...ZONES])].sort().map((name) => [name, zoneName(name)])}
+          choices={zones.map((name) => [name, zoneName(name)])}
           set={(name) => editor.edit({ zone: name })}
         />
       </div>

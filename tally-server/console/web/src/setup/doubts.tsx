@@ -25,15 +25,16 @@ function answersOf({ topic, reason }: Doubt, canCorrect: boolean): Choices<Answe
       ["leave-out", say("Same person: count once")],
       ["keep", say("Different people")],
     ];
+  const isAboutAddress = reason === "domain" || reason === "payer";
   const keep = {
-    rows: reason === "domain" ? say("It is right") : say("Let them vote"),
+    rows: isAboutAddress ? say("It is right") : say("Let them vote"),
     "no-address": say("Print a letter"),
     "shared-address": say("Send a link each"),
   }[topic as string];
   const address = topic === "no-address" ? say("Add an address") : say("Change the address");
   return [
     ...(keep === undefined ? [] : [["keep", keep] as const]),
-    ...(canCorrect && (topic !== "rows" || reason === "domain")
+    ...(canCorrect && (topic !== "rows" || isAboutAddress)
       ? [["address", address] as const]
       : []),
     ["leave-out", say("Leave out")],
@@ -96,13 +97,14 @@ function RowChoice({
 function ColumnAnswer({ doubt, at, findings, decisions, decide }: Asking) {
   const { column = "weight" } = doubt;
   const headings = (findings.headings ?? []).map((text, i) => [i, headingOf(text, i)] as const);
+  const none = column === "weight" ? say("One vote each") : say("No column");
   const chosen = decisions.columns?.[column];
   return (
     <Select
       at={at}
       label={columnNames()[column]}
       value={chosen ?? (chosen === null ? -1 : null)}
-      choices={column === "identifier" ? headings : [...headings, [-1, say("No column")]]}
+      choices={column === "identifier" ? headings : [...headings, [-1, none]]}
       set={(index) =>
         decide({
           columns: { ...decisions.columns, [column]: index < 0 ? null : index },

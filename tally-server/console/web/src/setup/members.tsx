@@ -14,6 +14,7 @@ import { ColumnChoice } from "./columns.tsx";
 import { Doubts } from "./doubts.tsx";
 import { Totals } from "./rows.tsx";
 import { useUpload } from "./upload.ts";
+import { WeightNote } from "./weights.tsx";
 
 /** The props shared by this step's components. `decisions` includes those still being sent. */
 export interface Reading {
@@ -194,6 +195,7 @@ export function Members({ store }: { store: Store<Summary> }) {
       </div>
       <div class="stack sticky">
         <Totals {...reading} />
+        {store.election.kind === "election" && <WeightNote weights={findings.weights} />}
         <Failure error={error} />
       </div>
     </div>

@@ -19,6 +19,7 @@ import {
   soonOf,
 } from "./sentences.ts";
 import type { Step } from "./steps.ts";
+import { WeightNote } from "./weights.tsx";
 
 const Fact = (
   p: Parent & { label: string; value: string | undefined; change: () => unknown; id?: string },
@@ -64,7 +65,12 @@ function MemberNotes({ election: { plan = {} } }: { election: Election }) {
         days,
       ),
   ];
-  return <Note>{sentences.filter(Boolean).join(" ")}</Note>;
+  return (
+    <>
+      <Note>{sentences.filter(Boolean).join(" ")}</Note>
+      <WeightNote weights={plan.weights} />
+    </>
+  );
 }
 
 function LaterChanges({ vacant }: { vacant: number | undefined }) {
@@ -229,6 +235,9 @@ export function StartDialog({
   close: () => void;
 }) {
   const [[when, what] = []] = timeline(draft, store.election);
+  const warnings = store.election.problems.filter(
+    ({ code }) => code === "far-ahead" || code === "approval",
+  );
   return (
     <OrderDialog
       store={store}
@@ -243,6 +252,11 @@ export function StartDialog({
         {keySentence(draft.key)} {catchOf(draft.key)}
       </p>
       {store.election.sign_in && <p>{signInCatch(store.election.sign_in.label)}</p>}
+      {warnings.map(({ what, next }) => (
+        <Inset key={what} icon="warning">
+          {what} {next}
+        </Inset>
+      ))}
       <p>{say("After this, the ballot can no longer be changed.")}</p>
     </OrderDialog>
   );

@@ -1,0 +1,110 @@
+/*
+ * name_columns.c: tells full names from their parts. A heading such as "Name" can mean either, so
+ * the cells decide.
+ */
+#include "tally-server/officer/register/name_columns.h"
+
+#include "common/text/fold.h"
+#include "tally-server/officer/register/heading.h"
+
+#include <string.h>
+
+enum { CANDIDATES_MAX = 8, SAMPLE_ROWS = 50 };
+
+struct candidate {
+	uint32_t column;
+	enum heading_name is;   /* HEADING_NAME_NONE: it is not used */
+	size_t filled;
+};
+
+bool name_columns_has_words(const char *name, const char *part)
+{
+	char list[FOLD_BYTES + 2] = "|", words[FOLD_BYTES], *rest = words;
+
+	fold_words(list + 1, name);
+	memcpy(list + strlen(list), "|", 2);
+	for (char *at = list; (at = strchr(at, ' ')) != NULL;)
+		*at = '|';
+	fold_words(words, part);
+	for (const char *word; (word = strsep(&rest, " ")) != NULL;)
+		if (!heading_is_in(list, word))
+			return false;
+	return true;
+}
+
+/* True if most of the names in the column `whole` contain the cell of the column `part`. */
+static bool includes(const struct table *t, size_t first, uint32_t whole, uint32_t part)
+{
+	size_t rows = 0, found = 0;
+
+	for (size_t i = first; i < t->rows && rows < SAMPLE_ROWS; i++)
+		if (table_text(t, i, whole)[0] != '\0') {
+			rows++;
+			found += name_columns_has_words(table_text(t, i, whole), table_text(t, i, part));
+		}
+	return 2 * found > rows;
+}
+
+/* True for a column such as "Member" that only says yes or no. */
+static bool is_yes_no(const struct table *t, size_t first, uint32_t column)
+{
+	for (size_t i = first; i < t->rows; i++)
+		if (heading_answer(table_text(t, i, column)) == HEADING_ANSWER_OTHER)
+			return false;
+	return true;
+}
+
+static size_t find_candidates(struct candidate out[static CANDIDATES_MAX], const struct columns *c,
+                              const struct table *t)
+{
+	size_t count = 0;
+
+	for (uint32_t i = 0; i < t->row[c->heading].count && count < CANDIDATES_MAX; i++) {
+		struct candidate one = { i, heading_name(table_text(t, c->heading, i)), 0 };
+
+		if (one.is == HEADING_NAME_NONE)
+			continue;
+		for (size_t row = c->first; row < t->rows; row++)
+			one.filled += table_text(t, row, i)[0] != '\0';
+		out[count++] = one;
+	}
+	return count;
+}
+
+/* If `whole` has full names, drops the other columns, or drops it if a part names more people. */
+static void drop_repeats(struct candidate *all, size_t count, struct candidate *whole,
+                         const struct table *t, size_t first)
+{
+	for (const struct candidate *part = all; part < all + count; part++) {
+		if (part == whole || part->is == HEADING_NAME_NONE ||
+		    !includes(t, first, whole->column, part->column))
+			continue;
+		if (part->filled > whole->filled ||
+		    (part->filled == whole->filled && includes(t, first, part->column, whole->column)))
+			whole->is = HEADING_NAME_NONE;
+		else
+			for (struct candidate *other = all; other < all + count; other++)
+				other->is = other == whole ? other->is : HEADING_NAME_NONE;
+		return;
+	}
+}
+
+void name_columns_choose(struct columns *c, const struct table *t)
+{
+	struct candidate all[CANDIDATES_MAX];
+	const size_t count = c->heading == SIZE_MAX ? 0 : find_candidates(all, c, t);
+	enum heading_name any = HEADING_NAME_GIVEN;
+
+	for (size_t i = count; count > 1 && i-- > 0;) {
+		if (all[i].is == HEADING_NAME_GIVEN)
+			any = HEADING_NAME_FAMILY;   /* "Nom" beside "Prénom" */
+		if (all[i].is == HEADING_NAME_ANY && is_yes_no(t, c->first, all[i].column))
+			all[i].is = HEADING_NAME_NONE;
+		if (all[i].is == HEADING_NAME_ANY)
+			drop_repeats(all, count, &all[i], t, c->first);
+	}
+	for (enum heading_name is = HEADING_NAME_GIVEN; is <= HEADING_NAME_FAMILY; is++)
+		for (size_t i = 0; i < count && c->names < COLUMNS_PARTS; i++)
+			if ((all[i].is == HEADING_NAME_ANY ? any : all[i].is) == is)
+				c->name[c->names++] = all[i].column;
+}
