@@ -91,7 +91,9 @@ static enum status define(struct conductor *c, struct fault *fault)
 			return ST_OK;
 		st = officials_define(c, fault);
 	}
-	if (st == ST_OK && c->manifest_name != NULL && !dir_has(work, LAYOUT_GENESIS))
+	/* A backup has no public folder.  A meeting reuses the file for proposals after the genesis. */
+	if (st == ST_OK && c->manifest_name != NULL &&
+	    (!dir_has(work, LAYOUT_GENESIS) || strcmp(c->manifest_name, LAYOUT_PROPOSAL) != 0))
 		st = dir_publish(&c->dir.public, fault, c->manifest_name, work, LAYOUT_MANIFEST);
 	if (st == ST_OK && (st = layout_fingerprint_hex(c->fingerprint, work, fault)) == ST_OK)
 		c->has_advanced = true;

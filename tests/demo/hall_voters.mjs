@@ -16,12 +16,12 @@ const PATIENCE_MS = 240_000;
 const PASSING = ["loading", "early", "sending", "unconfirmed", "unreachable"];
 const waiting = JSON.parse(readFileSync(0, "utf8")).reverse();
 
-/** With RUN, requests go to the gateways' sockets in that folder, so no router is needed. */
+/** Without a router, RUN names the folder of the gateways' sockets, or GATEWAY_PORT a port. */
 function request(url, { method, body, signal }) {
   const { host, hostname, port, pathname: path } = new URL(url);
   const target = process.env.RUN
     ? { socketPath: `${process.env.RUN}/${hostname.split(".")[0]}/http` }
-    : { host: "127.0.0.1", port };
+    : { host: "127.0.0.1", port: process.env.GATEWAY_PORT ?? port };
   return new Promise((resolve, reject) => {
     const receive = async (reply) =>
       new Response(Buffer.concat(await reply.toArray()), { status: reply.statusCode });

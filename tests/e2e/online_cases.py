@@ -14,6 +14,7 @@ import subprocess
 import time
 
 from gateway_cases import BUILD, expect, read
+from last_steps import vote_on_page
 from ports import free_base
 
 TRUSTEES = ["Ruth Okafor <ruth@example.org>", "Jun Sato <jun@example.org>",
@@ -205,6 +206,12 @@ class Server:
         self.run(cast, "make", self.write("chain", self.fetch("/chain")), self.path("secret"),
                  self.path("ballots"), self.path("cards"))
         return [read(self.path("ballots", n)) for n in sorted(os.listdir(self.path("ballots")))]
+
+    def vote_on_page(self, who, option):
+        """With the link in the member's latest mail, and the voting page's code."""
+        link = re.search(r"http\S+/#\S+", self.wait_mail(who, "voting code:"))[0]
+        self.fetch("/open")
+        vote_on_page([link], [[[option]]], GATEWAY_PORT=str(self.port))
 
     def settle(self):
         """Waits for a whole round of the service, each of which begins by removing this file."""

@@ -92,6 +92,7 @@ class Packaged(Installed):
         self.variables = CLOCK
         os.chmod(self.path("clock"), 0o644)
         del self.settings["port"]
+        self.port = 8440   # the default
         self.settings["address"] = NAME
 
     def start(self, **_):
