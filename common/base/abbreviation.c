@@ -12,20 +12,37 @@ static const struct {
 	const char *command, *options;
 } RELEASED[] = {
 	{ "kalpis start", "help home stick window" },
+	{ "kalpis-host api", "help home hosted" },
+	{ "kalpis-host chair", "help home hosted" },
 	{ "kalpis-host meeting",
-	  "address agenda help home listen phone-trustees plain rehearse trustee-page" },
-	{ "kalpis-host online", "config help home json rehearse yes" },
+	  "address agenda help home listen plain rehearse | phone-trustees trustee-page" },
+	{ "kalpis-host online", "config help home json rehearse yes | hosted now" },
+	{ "kalpis-server approve", "help home no yes" },
+	{ "kalpis-server backup", "help home watch" },
+	{ "kalpis-server fetch", "help home" },
+	{ "kalpis-server partner", "help home" },
+	{ "kalpis-server provider",
+	  "acr algorithm assigned auth ca claim client-id domains example help home issuer key "
+	  "key-id label new-secret no-test organisers parameters pattern pkce profile remove require "
+	  "scope" },
+	{ "kalpis-server restore", "help home port" },
+	{ "kalpis-server serve", "help home no-web run" },
+	{ "kalpis-server setup", "config help home" },
+	{ "kalpis-server status", "help home" },
+	{ "kalpis-server token", "days help home revoke" },
+	{ "kalpis-server web", "help home run" },
 	{ "tally-officer change-card",
-	  "archive card envelope fingerprint help issued key old out passphrase-file reason reserve | "
-	  "style" },
+	  "archive card envelope fingerprint help issued key old out passphrase-file reason reserve "
+	  "| style" },
 	{ "tally-officer check", "help" },
 	{ "tally-officer check-in", "help manifest" },
 	{ "tally-officer check-voters",
 	  "district-column encoding help manifest number-column out same-notes sheet style-column "
-	  "weight-column | keep leave-out" },
+	  "weight-column | keep leave-out | heading-row" },
 	{ "tally-officer correct-roll",
 	  "archive district-column encoding fingerprint help issued key number-column out "
-	  "passphrase-file same-notes sheet style-column voters weight-column | keep leave-out" },
+	  "passphrase-file same-notes sheet style-column voters weight-column | keep leave-out | "
+	  "heading-row" },
 	{ "tally-officer decide",
 	  "archive contest fingerprint help key kind option out passphrase-file" },
 	{ "tally-officer define", "help out" },
@@ -33,7 +50,7 @@ static const struct {
 	{ "tally-officer enrol",
 	  "archive fingerprint help key out passphrase-file voters | district-column encoding "
 	  "number-column one-file reserve same-notes sheet style-column weight-column | codes keep "
-	  "leave-out" },
+	  "leave-out | heading-row" },
 	{ "tally-officer form", "help out" },
 	{ "tally-officer genesis", "help manifest out" },
 	{ "tally-officer here", "help home plain rehearse" },
@@ -43,7 +60,7 @@ static const struct {
 	{ "tally-officer keygen", "help key name out passphrase-file role" },
 	{ "tally-officer mail",
 	  "archive card cards code-apart encoding envelope from help issued journal manifest "
-	  "number-column per-minute remind same-addresses sample sendmail sheet voters" },
+	  "number-column per-minute remind same-addresses sample sendmail sheet voters | heading-row" },
 	{ "tally-officer new", "form help out" },
 	{ "tally-officer notice",
 	  "archive contest fingerprint help key kind option out passphrase-file" },
@@ -53,7 +70,8 @@ static const struct {
 	{ "tally-officer print-poster", "help letter out" },
 	{ "tally-officer print-ready", "archive fingerprint help letter out" },
 	{ "tally-officer print-shop",
-	  "addresses cards codes encoding help letter manifest number-column sheet voters" },
+	  "addresses cards codes encoding help letter manifest number-column sheet voters | "
+	  "heading-row" },
 	{ "tally-officer propose",
 	  "archive combine fingerprint help out | closes key minutes passphrase-file reason "
 	  "successor | trustees" },
@@ -72,6 +90,8 @@ static const struct {
 	{ "tally-server submit", "config help passphrase-file wait" },
 	{ "tally-signer run", "help key log memory passphrase-file" },
 	{ "tally-trustee approve", "archive fingerprint help key out passphrase-file yes" },
+	{ "tally-trustee auto",
+	  "archive fingerprint help key manifest meeting offer out passphrase-file proposal request" },
 	{ "tally-trustee card", "address help key name node out passphrase-file" },
 	{ "tally-trustee ceremony", "archive fingerprint help key out passphrase-file yes" },
 	{ "tally-trustee check-key", "archive fingerprint help key passphrase-file" },
@@ -88,14 +108,13 @@ static const struct {
 	{ "voter-client keygen", "help out passphrase-file" },
 	{ "voter-client pin", "card help out passphrase-file" },
 	{ "voter-client printer", "config device devices help home" },
-	{ "voter-client serve", "config help once plain | facts patience | day" },
+	{ "voter-client serve", "config help once plain | facts patience | day | next" },
 	{ "voter-client stick", "help home plain stick" },
 	{ "voter-client tests", "config help out" },
 	{ "voter-client voice", "config help" },
 	{ "voter-follow export", "dir help out replace" },
 	{ "voter-follow watch",
-	  "archive dir fingerprint help interval json manifest node once timeout until-end | "
-	  "publish" },
+	  "archive dir fingerprint help interval json manifest node once timeout until-end | publish" },
 	{ "voter-gateway keygen", "help out passphrase-file" },
 	{ "voter-gateway page", "help out" },
 	{ "voter-gateway serve", "config help" },
@@ -106,11 +125,12 @@ static const struct {
 	{ "voter-observer export", "belenios fingerprint help jobs replace" },
 	{ "voter-observer find", "archive fingerprint help" },
 	{ "voter-observer history", "fingerprint help" },
-	{ "voter-observer publish", "fingerprint help replace | link | one-operator trustee-page" },
+	{ "voter-observer publish",
+	  "fingerprint help replace | link | one-operator trustee-page | meeting unreached" },
 	{ "voter-observer receipt", "archive fingerprint help tlog-proof | counted-proof" },
 	{ "voter-observer results", "fingerprint format help language out | contest" },
 	{ "voter-observer serve", "fingerprint help port" },
-	{ "voter-observer sheet", "fingerprint help language letter link out" },
+	{ "voter-observer sheet", "fingerprint help language letter link out | meeting" },
 	{ "voter-observer tested", "archive fingerprint help | evidence | card" },
 	{ "voter-observer unused", "codes fingerprint help" },
 	{ "voter-observer verify", "fingerprint gamma help jobs json | fingerprints" },
