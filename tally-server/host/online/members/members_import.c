@@ -21,7 +21,7 @@
 
 enum { SELECTORS_MAX = 256, SELECTORS_BYTES = 4096 };
 
-#define KEY(name, help) { "members", name, CONF_FREE_TEXT, "", 0, SELECTORS_BYTES - 1, help }
+#define KEY(name, help) { "members", name, CONF_EXACT_TEXT, "", 0, SELECTORS_BYTES - 1, help }
 
 const struct conf_key MEMBERS_IMPORT_KEY[MEMBERS_IMPORT_KEYS] = {
 	KEY("sheet", "the sheet to read"),

@@ -17,9 +17,9 @@ enum { RULE_BYTES = 64 };
 
 static const struct conf_key BALLOT_KEYS[] = {
 	{ "ballot", "form", CONF_PATH, "", 0, LIMIT_PATH_BYTES, "a filled-in election form" },
-	{ "ballot", "title", CONF_FREE_TEXT, "", 0, LIMIT_TEXT_BYTES, "or the name of the election" },
-	{ "ballot", "question", CONF_FREE_TEXT, "", 0, LIMIT_TEXT_BYTES, "its one question" },
-	{ "ballot", "candidates", CONF_FREE_TEXT, "", 0, CONF_LINE_BYTES, "names, separated by |" },
+	{ "ballot", "title", CONF_EXACT_TEXT, "", 0, LIMIT_TEXT_BYTES, "or the name of the election" },
+	{ "ballot", "question", CONF_EXACT_TEXT, "", 0, LIMIT_TEXT_BYTES, "its one question" },
+	{ "ballot", "candidates", CONF_EXACT_TEXT, "", 0, CONF_LINE_BYTES, "names, separated by |" },
 	{ "ballot", "seats", CONF_NUMBER, "1", 1, LIMIT_OPTIONS, "how many are elected" },
 	{ "ballot", "majority", CONF_TEXT, "", 0, RULE_BYTES, "the share of the votes that is needed" },
 	{ "ballot", "majority_of", CONF_TEXT, "", 0, RULE_BYTES, "what it is a share of" },
