@@ -504,6 +504,17 @@ static bool is_meant(const struct odd *o, const struct word *w, size_t row)
 	       is_row(o->t, row, w->text, g != NULL || (o->wish->source == WISH_KEYS && !is_aside));
 }
 
+/* A script's row number may point at somebody else once the list has changed. */
+static void note_ordinary_voter(struct odd *o, size_t row)
+{
+	char text[REMARKS_BYTES], place[TABLE_PLACE_BYTES];
+
+	table_row_place(place, o->t, row);
+	remarks_text(text, o->t, row);
+	findings_note(&o->v->found, "check that you meant to leave out row %s, which looks like an "
+	              "ordinary voter: %s", place, text);
+}
+
 /* Applies the arguments of --keep or --leave-out to the rows that are not yet decided. An argument
  * that matches nothing is reported, because a typing error could give codes to former members. */
 static void obey(struct odd *o, uint8_t *decided, const struct cli_list *words, enum wish_row what)
@@ -518,6 +529,10 @@ static void obey(struct odd *o, uint8_t *decided, const struct cli_list *words, 
 			if (!is_meant(o, &w, row))
 				continue;
 			meant++;
+			if (what == WISH_LEAVE_OUT && o->wish->source != WISH_KEYS &&
+			    w.column == COLUMNS_NONE && decided[row] == WISH_UNSAID && o->of[row] == 0 &&
+			    o->row[row] == FATE_VOTER)
+				note_ordinary_voter(o, row);
 			decided[row] = decided[row] == WISH_UNSAID ? (uint8_t)what : decided[row];
 		}
 		(void)wish_setting(setting, o->wish, what == WISH_KEEP ? "keep" : "leave-out", w.text);

@@ -560,6 +560,7 @@ static void the_fate_of_any_row_can_be_changed(void **state)
 	wish.keep = (struct cli_list){ .word = (const char *[]){ "6" }, .count = 1 };
 	assert_int_equal(read_wished(&one, LIST, &wish), ST_OK);
 	assert_memory_equal(v.fate + 3, ((const uint8_t[]){ FATE_EXCLUDED, FATE_VOTER }), 2);
+	says("leave out row 5, which looks like an ordinary voter: 2, ");
 	voters_free(&v);
 }
 
