@@ -45,6 +45,8 @@ packages() {
 	build libexpat1-dev      and what is in them, XML
 	build libcups2-dev       slips on the printers of CUPS
 	build libmicrohttpd-dev  the public page in a browser on the same computer
+	test  fonts-noto-cjk     Chinese names in reports and letters
+	test  fonts-noto-color-emoji emoji in reports and letters
 	test  binutils           readelf: what is really in the binaries
 	test  libcmocka-dev      unit tests
 	unit  libcmocka-dev      the same

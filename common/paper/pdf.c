@@ -29,12 +29,24 @@ static void write_foot(struct pdf *p)
 	(void)pdf_write(p, PDF_MARGIN + pdf_wide(p) - 34, y, 34, &type, number);
 }
 
+static void end_page(struct pdf *p)
+{
+	static const struct pdf_type NOTE = { .points = 7, .is_soft = true };
+
+	pdf_end_table(p);
+	write_foot(p);
+	if (p->has_substitute && p->about->kind == PDF_PAGES)
+		(void)pdf_write(p, PDF_MARGIN, p->high - PDF_FOOT + 1, pdf_wide(p), &NOTE,
+		                words_in(p->language, WORDS("Characters that could not be printed are "
+		                                            "shown as question marks.")));
+	p->has_substitute = false;
+}
+
 void pdf_new_page(struct pdf *p)
 {
 	if (p->about->kind != PDF_PAGES)
 		pdf_fail(p, ST_LIMIT, "");
-	pdf_end_table(p);
-	write_foot(p);
+	end_page(p);
 	cairo_show_page(p->cr);
 	p->page++;
 	p->y = PDF_MARGIN;
@@ -154,8 +166,7 @@ static void begin(struct pdf *p, const struct pdf_about *about, FILE *into)
 
 static void end(struct pdf *p, FILE *into)
 {
-	pdf_end_table(p);
-	write_foot(p);
+	end_page(p);
 	cairo_tag_end(p->cr, "Document");
 	cairo_show_page(p->cr);
 	g_object_unref(p->layout);

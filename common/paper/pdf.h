@@ -37,6 +37,7 @@ struct pdf_about {
 	const char *language;     /* language tag, such as "de"; also sets the text direction */
 	const char *foot;         /* footer text, beside the page number; NULL for no footer */
 	uint32_t minutes;         /* creation time in minutes since 1970; 0 to omit it */
+	bool needs_all_fonts;     /* fail instead of showing "?" for a character without a font */
 };
 
 enum pdf_side {
@@ -58,13 +59,15 @@ struct pdf;
 
 /*
  * Renders a document by calling draw.  With a footer, draw is called twice, first to count the
- * pages, and must draw the same both times.  The caller frees *out.  Returns ST_NOT_FOUND if no
- * installed font covers a text, ST_LIMIT if a text is too long for a QR code or for pdf_format or
- * an image needs a second page, or ST_NO_MEMORY.
+ * pages, and must draw the same both times.  The caller frees *out.  Returns ST_NOT_FOUND only
+ * with needs_all_fonts, ST_LIMIT if a text is too long for a QR code or an image needs a second
+ * page, or ST_NO_MEMORY.
  */
 MUST_USE enum status pdf_make(uint8_t **out, size_t *len, const struct pdf_about *about,
                               void (*draw)(struct pdf *p, void *ctx), void *ctx,
                               struct fault *fault);
+/* Can the installed fonts show every character of this text? */
+bool pdf_has_fonts(const char *text, size_t len);
 
 /* --- flowing content, from top to bottom ----------------------------------------------------- */
 
@@ -79,6 +82,7 @@ void pdf_need(struct pdf *p, double high);
 void pdf_space(struct pdf *p, double high);
 /* Writes a heading.  Starts a new page if the heading would be left alone at the bottom. */
 void pdf_heading(struct pdf *p, const char *text);
+/* A text is split across pages only if it is longer than one. */
 void pdf_paragraph(struct pdf *p, const struct pdf_type *type, const char *text);
 __attribute__((format(printf, 3, 4)))
 void pdf_format(struct pdf *p, const struct pdf_type *type, const char *format, ...);

@@ -6,6 +6,7 @@
 #include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 enum { CELL_GAP = 3, BELOW_HEADING = 22 };
 
@@ -33,9 +34,35 @@ void pdf_heading(struct pdf *p, const char *text)
 	p->y += pdf_write(p, PDF_MARGIN, p->y, pdf_wide(p), &PDF_HEADING, text) + 1.5;
 }
 
+/* Writes the text that was just measured line by line, so that pages can break within it. */
+static void write_lines(struct pdf *p, const struct pdf_type *type, const char *text)
+{
+	PangoLayout *whole = pango_layout_copy(p->layout);
+	const char *shown = pango_layout_get_text(whole);
+	const bool has_substitute = strcmp(shown, text) != 0;
+
+	for (const GSList *l = pango_layout_get_lines_readonly(whole); l != NULL; l = l->next) {
+		const PangoLayoutLine *line = l->data;
+		char *part = g_strchomp(g_strndup(shown + line->start_index, (size_t)line->length));
+
+		pdf_need(p, pdf_measure(p, pdf_wide(p), type, part));
+		p->y += pdf_write(p, PDF_MARGIN, p->y, pdf_wide(p), type, part);
+		p->has_substitute = p->has_substitute || has_substitute;
+		g_free(part);
+	}
+	p->y += 1.5;
+	g_object_unref(whole);
+}
+
 void pdf_paragraph(struct pdf *p, const struct pdf_type *type, const char *text)
 {
-	pdf_need(p, pdf_measure(p, pdf_wide(p), type, text));
+	const double high = pdf_measure(p, pdf_wide(p), type, text);
+
+	if (p->about->kind == PDF_PAGES && high > pdf_bottom(p) - PDF_MARGIN) {
+		write_lines(p, type, text);
+		return;
+	}
+	pdf_need(p, high);
 	if (type == &PDF_TITLE) {
 		pdf_end_table(p);
 		pdf_tag(p, "H1");
@@ -45,14 +72,14 @@ void pdf_paragraph(struct pdf *p, const struct pdf_type *type, const char *text)
 
 void pdf_format(struct pdf *p, const struct pdf_type *type, const char *format, ...)
 {
-	char text[4096];
+	char *text;
 	va_list args;
 
 	va_start(args, format);
-	if (vsnprintf(text, sizeof(text), format, args) >= (int)sizeof(text))
-		pdf_fail(p, ST_LIMIT, text);
+	text = g_strdup_vprintf(format, args);
 	va_end(args);
 	pdf_paragraph(p, type, text);
+	g_free(text);
 }
 
 enum { SIGN_ROOM = 11, SIGN_GAP = 8 };

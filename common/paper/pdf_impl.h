@@ -30,6 +30,7 @@ struct pdf {
 	double column_wide[PDF_COLUMNS];
 	const char *tag;                     /* structure tag of the next text, for screen readers */
 	bool in_table;
+	bool has_substitute;                 /* on this page */
 	enum status st;
 	char quote[PDF_QUOTE];               /* the text that caused the error in st */
 };
@@ -40,6 +41,8 @@ double pdf_place(const struct pdf *p, double x, double wide);
 void pdf_open_surface(struct pdf *p, FILE *into);
 /* Finishes writing the output to `into`, and destroys the surface. */
 void pdf_close_surface(struct pdf *p, FILE *into);
+/* Replaces each character of the laid-out text that has no font with "?". */
+void pdf_substitute(struct pdf *p);
 void pdf_fail(struct pdf *p, enum status st, const char *text);
 /* Sets the structure tag ("H1", "TD") of the next text.  The default is a paragraph. */
 void pdf_tag(struct pdf *p, const char *tag);

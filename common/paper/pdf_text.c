@@ -57,11 +57,14 @@ static double set(struct pdf *p, double wide, const struct pdf_type *type, const
 		pango_layout_set_width(p->layout, to);
 	if (strcmp(pango_layout_get_text(p->layout), text) != 0)
 		pango_layout_set_text(p->layout, text, -1);
+	if (pango_layout_get_unknown_glyphs_count(p->layout) > 0) {
+		if (p->about->needs_all_fonts)
+			pdf_fail(p, ST_NOT_FOUND, text);
+		pdf_substitute(p);
+	}
 	if (alignment(p, type->side) != pango_layout_get_alignment(p->layout))
 		pango_layout_set_alignment(p->layout, alignment(p, type->side));
 	pango_layout_get_size(p->layout, NULL, &high);
-	if (pango_layout_get_unknown_glyphs_count(p->layout) > 0)
-		pdf_fail(p, ST_NOT_FOUND, text);
 	return high / (double)PANGO_SCALE / PDF_MM;
 }
 
@@ -82,6 +85,8 @@ double pdf_write(struct pdf *p, double x, double y, double wide, const struct pd
 
 	if (p->st != ST_OK)
 		return 0;
+	if (strcmp(pango_layout_get_text(p->layout), text) != 0)
+		p->has_substitute = true;
 	if (p->tag == NULL)
 		pdf_end_table(p);
 	cairo_tag_begin(p->cr, p->tag == NULL ? "P" : p->tag, NULL);

@@ -9,7 +9,6 @@ share an email address, members who have none, and a tie for the last seat.
 """
 import csv
 import io
-import itertools
 from typing import NamedTuple
 
 TITLE = "Wend Wharf Co-op’s annual vote 🏡"
@@ -69,7 +68,7 @@ it badly. Several neighbours first heard of it from their bank statements. "It w
 is not good enough when some of us work nights, some have no computer, and some read English as a \
 third language. I would put a one-page summary through every door after each meeting.
 
-I cannot promise that nothing will cost more. I can promise to get three quotations for every large \
+I cannot promise that nothing will cost more. I can promise to get three quotations for each large \
 job, to publish all of them, and to tell you why we chose the one that we did. I have no business \
 connection with any of our suppliers, and neither has anybody in my family.
 
@@ -128,7 +127,8 @@ def draft(has_long_texts=False, **changes):
 def names(count):
     """Up to 120 different names, for larger lists.  The members' own come first."""
     own = [member.name for member in MEMBERS]
-    mixed = (f"{a.split()[0]} {b.split()[-1]}" for a, b in itertools.permutations(own, 2))
+    mixed = (f"{own[i].split()[0]} {own[i - step].split()[-1]}"
+             for step in range(1, len(own)) for i in range(len(own)))
     return list(dict.fromkeys([*own, *mixed]))[:count]
 
 

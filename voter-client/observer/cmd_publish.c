@@ -180,10 +180,12 @@ static enum status clear_language(const struct publication *p, const char *tag, 
 	enum status st = ST_OK;
 
 	for (size_t i = 0; st == ST_OK && i < sizeof(FILES) / sizeof(FILES[0]); i++)
-		if (!is_kept || (i > 0 && !site_has_tables(&p->a)))
+		if (!is_kept || (i > 0 && !site_has_tables(&p->a)) ||
+		    (opt.omits_documents && strcmp(FILES[i][1], "pdf") == 0))
 			st = clear_file(FILES[i][0], tag, FILES[i][1], fault);
 	for (uint16_t c = 0; st == ST_OK && c < LIMIT_CONTESTS; c++)
-		if (!is_kept || !site_has_tables(&p->a) || c >= p->a.manifest->contests_len)
+		if (!is_kept || opt.omits_documents || !site_has_tables(&p->a) ||
+		    c >= p->a.manifest->contests_len)
 			st = clear_file(site_picture(stem, c), tag, "png", fault);
 	return st;
 }
@@ -250,6 +252,7 @@ static enum status put_tables(struct publication *p, uint16_t language, struct f
 	if ((st = table_xlsx(&bytes, &len, p->result, language)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
 	if ((st = put_named(p, language, "results", "xlsx", bytes, len, fault)) != ST_OK ||
+	    opt.omits_documents ||
 	    (st = print_sheet(&bytes, &len, &p->a, &p->day.chronicle, &wish, fault)) != ST_OK)
 		return st;
 	return put_named(p, language, "result", "pdf", bytes, len, fault);
@@ -283,7 +286,7 @@ static enum status put_wall(struct publication *p, uint16_t language, struct fau
 static enum status put_language(struct publication *p, uint16_t language, struct fault *fault)
 {
 	const struct site_publisher publisher = { opt.link, opt.trustee_page, opt.has_one_operator,
-	                                          opt.is_meeting };
+	                                          opt.is_meeting, opt.omits_documents };
 	char *page = NULL;
 	size_t len = 0;
 	enum status st = site_make(&page, &len, &p->a, p->result, &p->day, &p->copied, &publisher,
@@ -295,7 +298,7 @@ static enum status put_language(struct publication *p, uint16_t language, struct
 	if (st != ST_OK || !site_has_tables(&p->a))
 		return st;
 	if ((st = put_tables(p, language, fault)) != ST_OK ||
-	    (st = put_pictures(p, language, fault)) != ST_OK)
+	    (!opt.omits_documents && (st = put_pictures(p, language, fault)) != ST_OK))
 		return st;
 	return put_wall(p, language, fault);
 }

@@ -113,6 +113,8 @@ static const struct cli_option PUBLISH[] = {
 	{ "link", 'u', CLI_TEXT, &opt.link, "ADDRESS",
 	  "the address the page will have, so that shared links show a picture", 0, 0, false },
 	OPT_MEETING,
+	{ "no-documents", 0, CLI_FLAG, &opt.omits_documents, NULL,
+	  "leave out the printable sheet and the pictures", 0, 0, false },
 	{ "one-operator", 'O', CLI_FLAG, &opt.has_one_operator, NULL,
 	  "say that one operator made the codes and ran all the servers", 0, 0, false },
 	{ "trustee-page", 'T', CLI_TEXT, &opt.trustee_page, "ADDRESS",

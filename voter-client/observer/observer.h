@@ -35,6 +35,7 @@ struct observer_options {
 	const char *link;
 	const char *trustee_page;
 	bool has_one_operator;
+	bool omits_documents;
 	bool is_meeting;
 	bool is_letter;           /* paper as in North America */
 	struct cli_list files;

@@ -15,6 +15,7 @@
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/service/test_ballot.h"
+#include "tally-server/host/online/setup/unprintable.h"
 #include "tally-server/host/partner_list.h"
 
 #include <stdlib.h>
@@ -234,6 +235,10 @@ static void warn_of_ballot(struct api *a, const struct manifest *m)
 		if (is_candidate)
 			api_add_problem(a, "candidate", FORMAT("/key/people/%u/name", i), false, &fault);
 	}
+	if (unprintable_in_ballot(&fault, a->o, m))
+		api_add_problem(a, "font", "/questions", false, &fault);
+	if (members > 0 && unprintable_in_letters(&fault, a->o))
+		api_add_problem(a, "font", "/members", false, &fault);
 	(void)fault_set(&fault, ST_FORMAT, "the quorum is larger than the number of members");
 	fault_next(&fault, "Give the quorum as a number of members, not as a percentage.");
 	if (members > 0 && api_number(a->draft, "quorum") > members + members_vacant(members) &&

@@ -174,6 +174,7 @@ enum status print_ballot(uint8_t **out, size_t *len, const struct manifest *m, u
 
 	piece_foot(foot, m);
 	return pdf_make(out, len, &(struct pdf_about){
+		.needs_all_fonts = true,   /* voters must be able to read every name */
 		.size = size, .title = m->title.in[0], .language = m->languages[0], .foot = foot,
 		.minutes = m->day.opens }, draw, &s, fault);
 }

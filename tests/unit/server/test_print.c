@@ -32,7 +32,8 @@ static void fit_text(struct pdf *p, void *ctx)
 static enum status make(void (*draw)(struct pdf *p, void *ctx), const char *text,
                         struct fault *fault)
 {
-	const struct pdf_about about = { .title = "A title", .language = "en" };
+	const struct pdf_about about = { .title = "A title", .language = "en",
+	                                 .needs_all_fonts = true };
 	char copy[2048];
 
 	(void)snprintf(copy, sizeof(copy), "%s", text);
@@ -52,6 +53,27 @@ static void letters_that_no_font_has_are_no_boxes(void **state)
 	assert_int_equal(make(write_text, "Ada, \u0623\u062d\u0645\u062f, \u03bb\u03ad\u03bd\u03b7",
 	                      &fault), ST_OK);
 	assert_memory_equal(bytes, "%PDF-1.", 7);
+}
+
+static void write_long_text(struct pdf *p, void *ctx)
+{
+	static char lines[6000];
+
+	for (size_t i = 0; i + 1 < sizeof(lines); i++)
+		lines[i] = i % 40 == 39 ? '\n' : 'a';
+	pdf_format(p, &PDF_TEXT, "%s %s", (const char *)ctx, lines);
+	assert_true(pdf_y(p) < pdf_bottom(p) + 2);
+}
+
+static void a_long_text_without_a_font_continues_on_further_pages(void **state)
+{
+	const struct pdf_about about = { .title = "A title", .language = "en" };
+	struct fault fault = { 0 };
+	char text[] = "Ada \u0378";
+
+	free(bytes);
+	assert_false(pdf_has_fonts(text, strlen(text)));
+	assert_int_equal(pdf_make(&bytes, &len, &about, write_long_text, text, &fault), ST_OK);
 }
 
 static void a_text_stays_in_its_place(void **state)
@@ -194,6 +216,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(letters_that_no_font_has_are_no_boxes),
+		cmocka_unit_test(a_long_text_without_a_font_continues_on_further_pages),
 		cmocka_unit_test(a_text_stays_in_its_place),
 		cmocka_unit_test(a_picture_has_one_page),
 		cmocka_unit_test(there_is_no_record_before_there_is_a_key),

@@ -130,13 +130,15 @@ static void downloads(const struct site *s)
 		html_link(s, "results.json", words_in(s->tag, "[The result as JSON], in NIST’s format for "
 		                                      "election results"));
 		html(s, "</p>\n<p>");
-		html_link(s, site_name(name, s->m, s->language, "result", "pdf"),
-		          words_in(s->tag, "[The result as a printable sheet], for signing"));
+		if (!s->publisher.omits_documents)
+			html_link(s, site_name(name, s->m, s->language, "result", "pdf"),
+			          words_in(s->tag, "[The result as a printable sheet], for signing"));
 		html(s, "</p>\n<p>");
 		html_link(s, site_name(name, s->m, s->language, "wall", "html"),
 		          words_in(s->tag, "[The result for a large screen]"));
 		html(s, "</p>\n<p id=\"pictures\">");
-		pictures(s);
+		if (!s->publisher.omits_documents)
+			pictures(s);
 		html(s, "</p>\n</div>\n");
 	}
 }

@@ -61,7 +61,7 @@ static void preview(const struct site *s)
 	tag(s, "name=\"description\" property=\"og:description\"", s->m->contests_len > 1 ?
 	    result_headline(text, &s->result->contests[1], site_locale(s)) :
 	    words_in(s->tag, "The publisher has checked this count."));
-	if (link == NULL)
+	if (link == NULL || s->publisher.omits_documents)
 		return;
 	len = folder_len(link);
 	(void)snprintf(text, sizeof(text), "%.*s%s%s", (int)len, link,

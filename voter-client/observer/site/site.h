@@ -34,6 +34,7 @@ struct site_publisher {
 	const char *trustee_page;         /* URL of the trustees' page, if hosted elsewhere */
 	bool has_one_operator;            /* one party ran the roll, gateway and all nodes */
 	bool is_meeting;
+	bool omits_documents;             /* there is no printable sheet, and no picture */
 };
 
 struct site {

@@ -293,12 +293,47 @@ static enum status note_tie(const struct online *o, struct fault *fault)
 	return st;
 }
 
+static enum status run_publish(const struct online *o, const struct stated *stated,
+                               bool has_documents, struct fault *fault)
+{
+	const char *page = o->answer[ANSWER_PAGE];
+	const char *all[5] = { "--no-documents", online_has_partners(o) ? NULL : "--one-operator",
+	                       page[0] == '\0' ? NULL : "--trustee-page", page };
+	const char *const *options = has_documents ? all + 1 : all;
+	char list[STATED_TEXT];
+	enum status st;
+
+	zone_enter(o->answer[ANSWER_ZONE]);   /* for the date on the page */
+	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace",
+	                 "--stated", stated_format(list, stated),
+	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o),
+	                 o->dir.result.path, options[0], options[1], options[2], options[3]), fault);
+	zone_leave();
+	return st;
+}
+
+/* The result does not wait for the report or the pictures.  They are given up only if they fail
+ * again after the rest has succeeded, which rules out a passing cause such as a full disk. */
+static enum status write_site(const struct online *o, const struct stated *stated,
+                              struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	for (int attempt = 0; st == ST_OK && attempt < 2; attempt++) {
+		if (run_publish(o, stated, true, fault) == ST_OK)
+			return ST_OK;
+		st = run_publish(o, stated, false, fault);
+	}
+	if (st != ST_OK || o->own != 0)
+		return st;
+	return outbox_tell_organiser(o, "no-report", words_in(o->language, "The printable report could "
+	                             "not be made. The result is not affected. You can print the "
+	                             "result page from your browser instead."), fault);
+}
+
 static enum status publish_result(const struct online *o, char link[static ONLINE_TEXT],
                                   struct fault *fault)
 {
-	const char *page = o->answer[ANSWER_PAGE];
-	const char *options[3] = { "--one-operator", page[0] == '\0' ? NULL : "--trustee-page", page };
-	char list[STATED_TEXT];
 	struct stated stated;
 	enum status st;
 
@@ -306,13 +341,7 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
 	if (dir_has(&o->dir.work, "result-current"))
 		return ST_OK;
 	stated = statements_collect(o);
-	zone_enter(o->answer[ANSWER_ZONE]);   /* for the date on the page */
-	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace",
-	                 "--stated", stated_format(list, &stated),
-	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o),
-	                 o->dir.result.path, online_has_partners(o) ? NULL : options[0], options[1],
-	                 options[2]), fault);
-	zone_leave();
+	st = write_site(o, &stated, fault);
 	if (st == ST_OK)
 		st = note_tie(o, fault);
 	if (st == ST_OK && o->hosted != NULL)
