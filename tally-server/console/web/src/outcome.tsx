@@ -146,10 +146,14 @@ function signOf(outcome: string | undefined, kind: string | undefined, at: numbe
   return outcome === "withdrawn" ? ["", "stop", say("Withdrawn")] : null;
 }
 
+const blankNote = ({ store, outcome }: Counted, blank: number): string =>
+  store.election.plan?.weights
+    ? say("The blank ballots had a total weight of %s.", weightOf(blank, outcome.decimals))
+    : count("%u ballot was blank.", "%u ballots were blank.", blank);
+
 export function OutcomeCard(p: Counted) {
   const { draft, form } = p.store.election;
   const { text, lines = [], blank, needed, decimals } = p.outcome;
-  const isWeighted = Boolean(p.store.election.plan?.weights);
   const kind = form ? "options" : draft.questions?.[p.index]?.kind;
   const isMotion = kind === "motion";
   const options = optionsOf(p.outcome);
@@ -171,10 +175,7 @@ export function OutcomeCard(p: Counted) {
       needed &&
       (draft.questions?.[p.index]?.majority_of ?? "votes") === "votes" &&
       say("The majority is counted out of the %s votes for Yes or No.", weightOf(cast, decimals)),
-    blank &&
-      (isWeighted
-        ? say("The blank ballots had a total weight of %s.", weightOf(blank, decimals))
-        : count("%u ballot was blank.", "%u ballots were blank.", blank)),
+    blank && blankNote(p, blank),
   ];
   return (
     <Card title={text}>
