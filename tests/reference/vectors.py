@@ -22,7 +22,7 @@ from verify.field import total                                              # no
 FOLDER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "vectors", "verify")
 ELECTIONS = {make.__name__: make for make in corpus.SCENARIOS
              if make.__name__ in ("hamlet", "borough", "hall", "choir", "chamber", "online",
-                                  "outage")}
+                                  "outage", "postal", "owners")}
 SEED = "vectors"
 HEADER = 5 + 207                               # of a record with a block, and of the block in it
 NEAR = 16                                      # so many equal bytes part two changes
@@ -122,6 +122,7 @@ def election(e):
     return {"format": e.m.format, "fingerprint": e.id.hex(), "names": NAMES,
             "blocks": audit.blocks, "behind": audit.hashes,
             "y": state.y.hex(), "sums": list(decrypted(state)), "counts": state.counts,
+            **({"reported": e.reported} if e.m.format >= 5 else {}),
             "archive": data.hex()}
 
 

@@ -5,14 +5,14 @@ are to be compared: each with the verdict and the check that must say so.
 import json
 import os
 
-from . import memo, mutants, scenarios, scenarios2, scenarios3, scenarios4
+from . import memo, mutants, scenarios, scenarios2, scenarios3, scenarios4, scenarios5
 from .copy2 import copy_of
 
 SCENARIOS = (scenarios.town, scenarios.hamlet, scenarios.deserted, scenarios.uneasy,
              scenarios.quarrel, scenarios2.borough, scenarios2.parish, scenarios2.moot,
              scenarios2.scattered, scenarios2.bazaar, scenarios3.hall, scenarios3.choir,
              scenarios3.chamber, scenarios3.annex, scenarios3.unmade, scenarios4.online,
-             scenarios4.outage, scenarios4.unfilled)
+             scenarios4.outage, scenarios4.unfilled, scenarios5.postal, scenarios5.owners)
 
 
 def corpus(seed, scenarios_wanted=None, only=None):

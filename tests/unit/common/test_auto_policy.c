@@ -220,6 +220,15 @@ static void rare_weights_are_asked_about_as_soon_as_they_are_known(void **state)
 	expect_question(AUTO_WEIGHTS);
 }
 
+static void a_few_online_ballots_among_papers_are_asked_about(void **state)
+{
+	begin(AUTO_DECRYPT, TX_GENESIS);
+	f.beside_papers = 5;
+	expect_yes();
+	f.beside_papers = 4;
+	expect_question(AUTO_FEW_ONLINE);
+}
+
 static void an_interruption_is_asked_about_whatever_else_was_approved(void **state)
 {
 	begin(AUTO_DECRYPT, TX_GENESIS);
@@ -355,7 +364,8 @@ static void settings_are_those_of_an_online_election(void **state)
 		{ &m.day.finish_minutes, 0 }, { &m.day.finish_minutes, 6 }, { &m.batch_min, 2 },
 		{ &m.batch_wait_ms, 501 }, { &m.tests_per_kiosk, 2 }, { &m.day.card_changes[0], 601 },
 		{ &m.day.card_changes[1], 1 }, { &m.day.card_changes[2], 1 },
-		{ &m.day.card_changes[3], 61 },
+		{ &m.day.card_changes[3], 61 }, { &m.day.card_changes[CARD_PAPER - 1], 1 },
+		{ &m.day.card_changes[CARD_REMOVED - 1], 601 }, { &m.claims.announce_by, 1 },
 	};
 
 	for (size_t i = 0; i < sizeof(CHANGES) / sizeof(CHANGES[0]); i++) {
@@ -663,6 +673,7 @@ int main(void)
 		cmocka_unit_test(decryption_waits_for_every_cosignature),
 		cmocka_unit_test(groups_below_five_or_three_at_a_meeting_are_asked_about),
 		cmocka_unit_test(rare_weights_are_asked_about_as_soon_as_they_are_known),
+		cmocka_unit_test(a_few_online_ballots_among_papers_are_asked_about),
 		cmocka_unit_test(an_interruption_is_asked_about_whatever_else_was_approved),
 		cmocka_unit_test(each_offered_server_has_one_key_under_its_own_name),
 		cmocka_unit_test(every_server_is_listed),

@@ -56,6 +56,8 @@ static void every_group_is_listed_and_fewer_than_five_get_a_warning(void **state
 	assert_non_null(strstr(said, "warning: One result comes from only 4 ballots."));
 	assert_int_equal(smallest(of(1), of(1)), 1);
 	assert_non_null(strstr(said, "warning: 2 results each come from a single ballot."));
+	assert_int_equal(smallest(of(9), (struct tally_group){ .ballots = 12, .papers = 8 }), 4);
+	assert_non_null(strstr(said, "warning: In one result, only 4 ballots are not from paper."));
 }
 
 static void empty_and_withheld_groups_are_not_decrypted(void **state)

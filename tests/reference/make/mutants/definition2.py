@@ -6,9 +6,9 @@ from .definition import _contest, _manifest
 from .registry import mutants
 
 
-def _without(key):
+def _without(*keys):
     def change(c):
-        c.manifest = canonical({k: v for k, v in c.e.value.items() if k != key})
+        c.manifest = canonical({k: v for k, v in c.e.value.items() if k not in keys})
     return change
 
 
