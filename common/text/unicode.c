@@ -250,6 +250,21 @@ static bool is_cluster_nfc(const uint32_t *code, size_t count)
 	                      memcmp(norm, code, count * sizeof(*code)) == 0);
 }
 
+/* Shortens a cluster that is in NFC to what can affect the code points after it: its last base
+ * character, and the first following mark of each class.  Returns the new count. */
+static size_t shorten(uint32_t *code, size_t count)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < count; i++) {
+		if (class_of(code[i]) == 0)
+			kept = 0;
+		if (kept == 0 || class_of(code[i]) != class_of(code[kept - 1]))
+			code[kept++] = code[i];
+	}
+	return kept;
+}
+
 bool unicode_is_nfc(const char *text, size_t len)
 {
 	uint32_t cluster[UNICODE_CLUSTER_MAX];
@@ -259,7 +274,7 @@ bool unicode_is_nfc(const char *text, size_t len)
 		uint32_t code;
 		size_t step = unicode_next(&code, text + pos, len - pos);
 
-		if (step == 0 || !unicode_is_character(code) ||
+		if (step == 0 || (code != '\n' && !unicode_is_character(code)) ||
 		    is_in(code, unicode_never_nfc, unicode_never_nfc_count))
 			return false;
 		if (!can_join(code)) {
@@ -267,8 +282,11 @@ bool unicode_is_nfc(const char *text, size_t len)
 				return false;
 			count = 0;
 		}
-		if (count == UNICODE_CLUSTER_MAX)
-			return false;
+		if (count == UNICODE_CLUSTER_MAX) {
+			if (!is_cluster_nfc(cluster, count))
+				return false;
+			count = shorten(cluster, count);   /* there are fewer than 256 classes */
+		}
 		cluster[count++] = code;
 		pos += step;
 	}

@@ -11,8 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* The most code points in a cluster: a base character and the code points that can combine with it.
- * Texts on the chain have at most 512 bytes, so they never reach this limit. */
+/* The most code points of a cluster that are normalised at once.  A cluster is a base character and
+ * the code points that can combine with it. */
 enum { UNICODE_CLUSTER_MAX = 512 };
 
 /* Decodes the first code point of text.  Returns its length in bytes, or 0 if it is not valid
@@ -22,8 +22,8 @@ size_t unicode_next(uint32_t *code, const char *text, size_t len);
 size_t unicode_put(char *out, uint32_t code);
 /* False for control, private-use, surrogate and unassigned code points; true for all others. */
 bool unicode_is_character(uint32_t code);
-/* Is the text in NFC?  Also false for invalid UTF-8, for a code point that fails
- * unicode_is_character, and for a cluster longer than UNICODE_CLUSTER_MAX. */
+/* Is the text in NFC?  Also false for invalid UTF-8, and for a code point other than the line feed
+ * that fails unicode_is_character. */
 bool unicode_is_nfc(const char *text, size_t len);
 /*
  * Copies text, composing letters with their combining marks as NFC does.  Everything else,

@@ -209,7 +209,7 @@ static void a_letter_may_have_as_many_marks_as_a_text_holds(void **state)
 		memcpy(text + i, "\u0301", 2);
 	assert_true(unicode_is_nfc(text, 511));
 	assert_true(unicode_is_nfc(text, sizeof(text) - 2));    /* 512 codes */
-	assert_false(unicode_is_nfc(text, sizeof(text)));
+	assert_true(unicode_is_nfc(text, sizeof(text)));
 	memcpy(text + 509, "\u0323", 2);                        /* belongs before the others */
 	assert_false(unicode_is_nfc(text, 511));
 }
