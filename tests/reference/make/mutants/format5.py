@@ -62,6 +62,8 @@ mutants("postal", "manifest", {
     "a_long_text_with_a_carriage_return": _statement("a\r\nb"),
     "a_long_text_that_reverses_direction": _described("a\n\u202eb"),
     "a_long_text_that_is_not_normalised": _described("a\ne\u0301"),
+    "an_accent_that_composes_across_600_marks": _described("e" + "\u0316" * 600 + "\u0301"),
+    "a_mark_out_of_order_after_511_others": _described("x" + "\u0301" * 511 + "\u0316"),
     "a_long_text_in_another_language": _manifest(description={"fr": "a"}),
     "a_title_of_two_lines": _manifest(title={"en": "a\nb"}),
     "a_link_for_the_election": _manifest(link="https://example.org"),
@@ -92,6 +94,8 @@ mutants("postal", "manifest", {
 })
 mutants("postal", "blocks", {
     "a_long_text_of_32000_bytes": _described("é\n" * 10_666 + "é"),
+    "an_accent_that_600_marks_block": _described("e\u0305" + "\u0301" * 600),
+    "a_long_text_of_600_hangul_vowels": _described("\u1161" * 600),
     "a_long_text_of_one_line_feed": _described("\n"),
     "an_announcement_after_just_30_days": _manifest(announce_by=POSTAL["closes"] + 43_200),
     "limits_of_10000_papers_and_removals": _changes(paper=10_000, removed=10_000),
@@ -176,6 +180,7 @@ def _listed_ballot(c):
     """The ballot of gil comes after the time to finish, and the kiosk lists it."""
     draft, _ = c.place(BALLOT, 1)
     ballot = draft.items.pop()
+    c.drafts.remove(draft)                     # `end` keeps its height
     c.put(CLOSING, 0, c.e.closing(0, 4, 0, 0, waiting=[c.e.last_tracker]))
     c.block_after(CLOSING, 0, ballot)
     for later in c.drafts[c.drafts.index(c.place(CLOSING)[0]) + 1:]:
