@@ -178,12 +178,10 @@ mutants("owners", "phases", {
 
 def _listed_ballot(c):
     """The ballot of gil comes after the time to finish, and the kiosk lists it."""
-    draft, _ = c.place(BALLOT, 1)
-    ballot = draft.items.pop()
-    c.drafts.remove(draft)                     # `end` keeps its height
-    c.put(CLOSING, 0, c.e.closing(0, 4, 0, 0, waiting=[c.e.last_tracker]))
-    c.block_after(CLOSING, 0, ballot)
-    for later in c.drafts[c.drafts.index(c.place(CLOSING)[0]) + 1:]:
+    ballot = c.place(BALLOT, 1)[0].items.pop()
+    c.put(CLOSING, 0, c.e.closing(0, 4, 0, 0, waiting=[c.e.last_tracker], by=(1, 2)))
+    c.beside(CLOSING, 0, ballot)
+    for later in c.drafts[c.drafts.index(c.place(CLOSING)[0]):]:
         later.time += FINISH
 
 
