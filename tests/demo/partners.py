@@ -12,10 +12,10 @@ import sys
 import textwrap
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "e2e"))
+import coop                                     # noqa: E402
 from gateway_cases import expect                # noqa: E402
 from partner_elections import SharedElection    # noqa: E402
 from partner_harness import Partners            # noqa: E402
-from server_elections import CHAIR              # noqa: E402
 
 LOSE, VOTERS = int(os.environ.get("LOSE", 1)), int(os.environ.get("VOTERS", 12))
 MOOT = 66   # the exit code if the question has been withdrawn meanwhile
@@ -47,7 +47,7 @@ def hold_election(p):
         say(f"{s.host}  {s.settings['server']['operator']}", "    ")
     say("An organiser on the first chooses the others as partners, and presses Start. The servers "
         "make the key together, and the members are mailed these addresses:")
-    e = Demo(p, VOTERS).start().wait_open()
+    e = Demo(p, VOTERS, title=coop.TITLE, questions=coop.questions()[:1]).start().wait_open()
     for origin in e.origins.values():
         say(origin, "    ")
     say("Half of the members vote.")
@@ -66,8 +66,8 @@ def hold_election(p):
     contest, = e.check_result()["contests"]
     for s in e.running():
         say(e.origins[s] + "/result/", "    ")
-    for option, counted in zip(CHAIR["options"], contest["options"]):
-        say(f"{option['name']:5}{counted['votes']:4}", "    ")
+    for name, counted in zip(coop.CANDIDATES, contest["options"]):
+        say(f"{counted['votes']:4}  {name}", "    ")
 
 
 def main():

@@ -19,10 +19,10 @@ import threading
 import time
 
 import ports
-import web_mailbox
 from hall import Hall
 from web_people import TRUSTEE_LINK, VOTING_LINK, Election, vote
 from server_harness import Server   # web_people has put its folder on the path
+import web_mailbox
 
 Mail = collections.namedtuple("Mail", "to subject text")
 FINISH_S = 5 * 60   # after the close, for ballots that are under way

@@ -7,8 +7,8 @@ import json
 import re
 import time
 
-FIRST = "Ada Ben Chloé Dev Elif Femi Grace Hugo Inês Jun Kofi Lena Mateo Noor Owen".split()
-LAST = ["Bell", "O'Connor", "Müller", "Okafor"]
+import coop
+
 OTHER_MAILS_SHOWN = 100
 PAGE = """<!doctype html><html lang="en"><meta charset="utf-8"><title>Kalpis demo</title>
 <meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">
@@ -63,15 +63,14 @@ update();
 
 def sample_list(own_address):
     """60 members, as copied from a spreadsheet, among rows that are not members."""
-    rows = [["Riverside Allotment Society: members"], [], ["No.", "Name", "E-mail", "Phone"],
+    rows = [[f"{coop.ORGANISATION}: members"], [], ["No.", "Name", "E-mail", "Phone"],
             [1, "Kim Organiser", own_address, "555 0100"]]
-    for i in range(1, 60):
-        first, last = FIRST[i % len(FIRST)], LAST[i // len(FIRST)]
-        address = re.sub("[^a-z.]", "", f"{first}.{last}".lower()) + "@example.org"
-        address = {7: f" {address.upper()} ", 12: f"{first} {last} <{address}>", 23: "",
+    for i, name in enumerate(coop.names(59), 1):
+        address = f"flat{i}@example.org"
+        address = {7: f" {address.upper()} ", 12: f"{name} <{address}>", 23: "",
                    31: address.replace("@", " at "), 40: f"mailto:{address}",
                    44: "the.family@example.org", 45: "the.family@example.org"}.get(i, address)
-        rows += [[i + 1, f"{first} {last}", address, f"555 {100 + i:04}"]] + [[]] * (i == 29)
+        rows += [[i + 1, name, address, f"555 {100 + i:04}"]] + [[]] * (i == 29)
     return "".join("\t".join(map(str, row)) + "\n" for row in [*rows, ["Total", 60]])
 
 

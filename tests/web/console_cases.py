@@ -4,15 +4,15 @@ WHOLE_PATH is the shortest way to a result; EVERY_SCREEN adds the other screens 
 """
 from organiser import KIM, REFUSED   # before the harnesses, which it makes importable
 
+import coop
 from api_cases import code_of, vote, wait_mail
 from gateway_cases import expect
 from server_harness import Election
 
 MARKUP = "<b>Owen</b> Pryce"
 CANDIDATES = ["Priya Nair", "Elena Marsh", "Sam Adeyemi", MARKUP]
-NAMES = [f"{first} {last}" for last in ("Abbott", "Kowal", "Osei", "Lund")
-         for first in ("Hannah", "Yusuf", "Marit", "Leo")]
-ADDRESSES = [name.lower().replace(" ", ".") + "@example.org" for name in NAMES]
+NAMES = coop.names(16)
+ADDRESSES = [f"flat{101 + i}@example.org" for i in range(len(NAMES))]
 MESSY_LIST = "\n".join(["Members 2027", "Full name\tE-mail\tBoat", *(
     f"{name}\t{address}\tRack {i % 3}" for i, (name, address) in enumerate(zip(NAMES, ADDRESSES))),
     "", "Derek Cole\t\tRack 1", "Joan Lindqvist\t\tRack 2", f"Maria Tan\t{REFUSED}\tRack 0"])
@@ -125,7 +125,7 @@ def the_start_is_at_most_30_actions_from_the_login(o):
 def polling_shows_votes_and_does_not_disturb_typing(o):
     o.sees("Voting open", ".head")
     o.origin = f"http://committee-election-2027.localhost:{o.server.port}"
-    o.fill("f-search", "hannah ab")
+    o.fill("f-search", "Łukasz Wiś")
     o.sees("Not voted yet")
     for first, last in o.batches:
         vote(o.server, o.origin, {code_of(o.server, ADDRESSES[i]): CHOICES[i]
@@ -134,8 +134,8 @@ def polling_shows_votes_and_does_not_disturb_typing(o):
         if last < len(CHOICES):
             o.pass_minutes(5 * 60)
     o.sees("Has voted")
-    o.browser.type("b")
-    expect((o.focused(), o.value("f-search")), ("f-search", "hannah abb"), "the search")
+    o.browser.type("n")
+    expect((o.focused(), o.value("f-search")), ("f-search", "Łukasz Wiśn"), "the search")
     o.sees("Quorum reached")
     o.unreached = f"Maria Tan, {REFUSED}"
     o.look("running")
@@ -248,7 +248,7 @@ def the_orders_of_a_running_election_are_carried_out(o):
     o.close_dialog()
     wait_mail(o.server, "maria@example.org", "voting code:")
     o.press("show-sent")
-    o.fill("f-search", "leo lund")
+    o.fill("f-search", ADDRESSES[15])
     o.open_dialog("remove-16", "remove")
     o.close_dialog()
     o.open_dialog("add-member", "add")
