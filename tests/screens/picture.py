@@ -11,7 +11,7 @@ import sys
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "e2e"))
-from hands import Hand, Kiosk, Speech  # noqa: E402
+from kiosk_inputs import Hand, Kiosk, Speech  # noqa: E402
 
 BOOTH = os.environ.get("BUILD", "build") + "/tests/unit/client/test_face_full"
 FONT = "DejaVu-Sans-Mono"

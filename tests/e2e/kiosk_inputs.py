@@ -1,5 +1,5 @@
 """
-hands.py HAND LANGUAGE CODE PROGRAM...: a voter at the kiosk's full screen on a real terminal
+kiosk_inputs.py HAND LANGUAGE CODE PROGRAM...: a voter at the kiosk's full screen on a real terminal
 (tmux), who begins in this language, goes on in the next one in the middle, and has nothing but
 
     arrows      a keyboard: the code is typed, then arrows and Enter
