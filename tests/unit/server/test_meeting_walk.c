@@ -226,7 +226,7 @@ static void whatever_is_typed_and_whenever_it_ends_no_vote_is_lost(void **state)
 	unsigned int votes = 0;
 	struct prng r;
 
-	prng_seed(&r, "test_here");
+	prng_seed(&r, "test_meeting_walk");
 	for (unsigned long i = 0; i < most; i++) {
 		hold_random_meeting(&r, i);
 		votes += counted;
@@ -250,7 +250,7 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 
 	make_place();
 	assert_non_null(h);
-	(void)snprintf(h->from, sizeof(h->from), "%s", club.folder);
+	(void)snprintf(h->start_folder, sizeof(h->start_folder), "%s", club.folder);
 	(void)snprintf(h->folder, sizeof(h->folder), "%s", club.folder);
 	(void)snprintf(h->title, sizeof(h->title), "Spring meeting");
 	assert_true(meeting_add_member(h, "Amy Stone", 1));
@@ -263,7 +263,7 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 	}
 	/* Nobody gets a card that is on no paper. */
 	h->reserves = 3 * MEETING_RESERVES;
-	assert_int_equal(file_join(cards, sizeof(cards), h->papers, MEETING_CARDS), ST_OK);
+	assert_int_equal(file_join(cards, sizeof(cards), h->documents, MEETING_CARDS), ST_OK);
 	assert_int_equal(unlink(cards), 0);
 	assert_int_equal(file_make_folder(cards, FILE_PRIVATE), ST_OK);
 	assert_int_not_equal(meeting_change_cards(h, &fault), ST_OK);

@@ -70,15 +70,15 @@ static uint32_t find_next(const struct meeting *h, const struct meeting_question
 	unsigned int count = 0;
 	uint32_t next = 0;
 
-	if (q->is_motion || q->is_ranked || q->by == MEETING_BOTH || q->needed != NEEDED_MOST ||
+	if (q->is_motion || q->is_ranked || q->count_by == MEETING_BOTH || q->needed != NEEDED_MOST ||
 	    meeting_rules_decide(&q->rules))
 		return 0;
 	for (unsigned int i = 0; i < q->names; i++) {
 		unsigned int ahead = 0;
 
 		for (unsigned int k = 0; k < q->names; k++)
-			ahead += q->more[k] < q->more[i] && meeting_may_stand(h, office, q->name[k]);
-		if (q->more[i] < MEETING_OPTIONS && ahead < seats &&
+			ahead += q->ahead[k] < q->ahead[i] && meeting_may_stand(h, office, q->name[k]);
+		if (q->ahead[i] < MEETING_OPTIONS && ahead < seats &&
 		    meeting_may_stand(h, office, q->name[i])) {
 			next |= 1u << i;
 			count++;
@@ -119,7 +119,7 @@ static enum status publish(struct meeting *h, const struct meeting_question *q, 
 	enum status st;
 
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
-		stayed += h->since[i] < q->round;
+		stayed += h->joined_after[i] < q->round;
 	if (stayed < MEETING_THRESHOLD || q->is_motion) {   /* a motion's ballot has only Yes and No */
 		meeting_say_decision_unpublished();
 		return ST_OK;

@@ -201,7 +201,7 @@ bool meeting_counts_choices(const struct meeting_question *q)
 
 static const char *tie_rule(const struct meeting_question *q)
 {
-	if (q->is_lot)
+	if (q->draws_lots)
 		return talk_word("drawing lots");
 	return meeting_has_plurality_runoff(q) ? talk_word("a run-off, in which most votes win") :
 	       talk_word("a run-off");
@@ -238,7 +238,7 @@ void meeting_show_question(const struct meeting *h, const struct meeting_questio
 		chair_say(TALK_LIST, "6 %s: %s", talk_word("In case of a tie"), tie_rule(q));
 	if (meeting_has_shares(h))
 		chair_say(TALK_LIST, "7 %s: %s", talk_word("Counted"),
-		          talk_word(MEETING_COUNT_WORDS[q->by]));
+		          talk_word(MEETING_COUNT_WORDS[q->count_by]));
 }
 
 void meeting_warn_about(const struct meeting *h, const struct meeting_question *q)
@@ -278,8 +278,8 @@ bool meeting_check_question(const struct meeting *h, const struct meeting_questi
 	else if (q->names < 2 || q->seats == 0 ||
 	         q->seats + q->is_ranked > (q->is_motion ? 1 : q->names))
 		chair_say(TALK_WAIT, "\"%s\" has too few names for its number of seats.", q->text);
-	else if ((q->by != MEETING_HEADS && (!meeting_has_shares(h) || q->base == BASE_CARDS)) ||
-	         (q->is_ranked && (q->quorum > 0 || q->by != MEETING_HEADS)) ||
+	else if ((q->count_by != MEETING_HEADS && (!meeting_has_shares(h) || q->base == BASE_CARDS)) ||
+	         (q->is_ranked && (q->quorum > 0 || q->count_by != MEETING_HEADS)) ||
 	         (q->needed == NEEDED_MOST && q->base != BASE_VOTES))
 		chair_say(TALK_WAIT, "The settings of \"%s\" cannot be used together or with this list of "
 		          "members.", q->text);
@@ -389,7 +389,7 @@ void meeting_show_agenda(const struct meeting *h)
 		if (q->state == MEETING_DROPPED)
 			continue;
 		chair_say(TALK_LIST, "%u %s", i + 1, q->text);
-		chair_say(TALK_LIST, "    %s", q->said[0] != '\0' ? meeting_outcome(h, q) :
+		chair_say(TALK_LIST, "    %s", q->outcome[0] != '\0' ? meeting_outcome(h, q) :
 		          talk_word("not voted on yet"));
 	}
 }

@@ -206,9 +206,9 @@ static bool apply_setting(struct parser *p, enum key key, const char *value)
 	else if (key == OF)
 		q->base = BASES[choice];
 	else if (key == TIE)
-		q->is_lot = choice == 1;
+		q->draws_lots = choice == 1;
 	else if (key == COUNT)
-		q->by = (enum meeting_count_by)choice;
+		q->count_by = (enum meeting_count_by)choice;
 	else if (key == BALLOT)
 		q->is_ranked = choice == 1;
 	else

@@ -45,8 +45,11 @@ enum status meeting_add_amendment(struct meeting *h, const struct meeting_questi
 		chair_say(TALK_WAIT, "An amendment must change the motion's wording.");
 		return ST_AGAIN;
 	}
-	q = (struct meeting_question){ .seats = 1, .needed = NEEDED_HALF, .quorum = motion->quorum,
-	                            .by = motion->by, .amends = meeting_question_number(h, motion) };
+	q = (struct meeting_question){ .seats = 1,
+		                           .needed = NEEDED_HALF,
+		                           .quorum = motion->quorum,
+		                           .count_by = motion->count_by,
+		                           .amends = meeting_question_number(h, motion) };
 	len = snprintf(q.text, MEETING_TEXT, talk_word("Amendment: change the motion to \"%s\""),
 	               wording);
 	if (len >= MEETING_TEXT) {

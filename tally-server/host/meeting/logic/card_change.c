@@ -26,8 +26,8 @@ static enum status key_of(struct credential *out, const struct manifest *m, cons
 
 /* Writes the old card's fingerprint.  ST_DUPLICATE: that card has voted.  ST_EXISTS: the new
  * code is already on the roll, because an interrupted run made the change. */
-static enum status look(char old[static CREDENTIAL_FINGERPRINT_TEXT], const struct audit *a,
-                        const char *old_code, const char *code)
+static enum status find_card(char old[static CREDENTIAL_FINGERPRINT_TEXT], const struct audit *a,
+                             const char *old_code, const char *code)
 {
 	const struct manifest *m = a->manifest;
 	const struct roll *roll = election_roll(a->election);
@@ -101,7 +101,7 @@ enum status meeting_swap_card(const struct meeting *h, const char *old, const ch
 
 	if (st != ST_OK)
 		return st;
-	if ((st = look(old_print, &h->conductor->chain, old, code)) == ST_OK)
+	if ((st = find_card(old_print, &h->conductor->chain, old, code)) == ST_OK)
 		return change(h, old_print, code, fault);
 	return st == ST_EXISTS ? ST_OK :
 	       fault_set(fault, st, "this card cannot be replaced now: %s", fault_reason(st));

@@ -55,8 +55,8 @@ static void free_codes(char *codes, size_t len)
 
 /* Writes a file of `count` codes: the first `staying` are copied from `stay`, and the rest are
  * new. */
-static enum status draw(const struct meeting *h, const char *name, const char *stay,
-                        unsigned int staying, unsigned int count)
+static enum status write_codes(const struct meeting *h, const char *name, const char *stay,
+                               unsigned int staying, unsigned int count)
 {
 	char path[LIMIT_PATH_BYTES];
 	char *text = mem_secret_alloc((size_t)count * LINE + 1);
@@ -113,8 +113,8 @@ void meeting_card_link(char out[static CARD_LINK_BYTES], const struct meeting *h
 
 /* Writes the cards' PDF. They show no election fingerprint, because they are valid in every
  * round. */
-static enum status write_paper(struct meeting *h, const struct print_card *cards,
-                               unsigned int count, struct fault *fault)
+static enum status write_pdf(struct meeting *h, const struct print_card *cards, unsigned int count,
+                             struct fault *fault)
 {
 	char title[MEETING_NAME];
 	struct manifest m = { .title = { .in = { title } }, .languages = { words_spoken_here() },
@@ -171,7 +171,7 @@ enum status meeting_print_cards(struct meeting *h, struct fault *fault)
 		}
 		free_codes(codes, len);
 	}
-	st = st == ST_OK ? write_paper(h, cards, count, fault) :
+	st = st == ST_OK ? write_pdf(h, cards, count, fault) :
 	     fault_set(fault, st, "the codes of the cards cannot be read");
 	if (cards != NULL)
 		mem_wipe(cards, (h->members + reserves) * sizeof(*cards));
@@ -185,8 +185,8 @@ enum status meeting_make_cards(struct meeting *h, struct fault *fault)
 
 	if (h->has_cards)
 		return ST_OK;
-	if ((st = draw(h, "codes", NULL, 0, h->members)) != ST_OK ||
-	    (st = draw(h, "reserve-codes", NULL, 0, MEETING_RESERVES)) != ST_OK)
+	if ((st = write_codes(h, "codes", NULL, 0, h->members)) != ST_OK ||
+	    (st = write_codes(h, "reserve-codes", NULL, 0, MEETING_RESERVES)) != ST_OK)
 		return dir_refuse(&h->dir.home, fault, st, "codes");
 	if ((st = meeting_print_cards(h, fault)) != ST_OK || (st = meeting_sign_in(h, fault)) != ST_OK)
 		return st;
@@ -232,7 +232,7 @@ enum status meeting_copy_codes(const struct meeting *h, struct fault *fault)
 	size_t len = 0, blocked_len = 0, used = 0;
 	enum status st = read_codes(h, "codes", &codes, &len);
 
-	if (st == ST_OK && (st = draw(h, BLOCKED, NULL, 0, h->members)) == ST_OK)
+	if (st == ST_OK && (st = write_codes(h, BLOCKED, NULL, 0, h->members)) == ST_OK)
 		st = read_codes(h, BLOCKED, &blocked, &blocked_len);
 	for (unsigned int i = 0; i < h->members && st == ST_OK; i++) {
 		const char *from = h->member[i].is_blocked ? blocked : codes;
@@ -298,7 +298,7 @@ static enum status make_reserves(struct meeting *h, unsigned int count, struct f
 	enum status st = read_codes(h, "reserve-codes", &codes, &len);
 
 	if (st == ST_OK)
-		st = draw(h, "reserve-codes", codes, count, count + MEETING_RESERVES);
+		st = write_codes(h, "reserve-codes", codes, count, count + MEETING_RESERVES);
 	if (st != ST_OK) {
 		(void)fault_set(fault, st, "the folder %s cannot be written", h->folder);
 	} else {
@@ -307,7 +307,7 @@ static enum status make_reserves(struct meeting *h, unsigned int count, struct f
 		          "file. Print only those: all other cards stay valid.",
 		          MEETING_RESERVES);
 		if ((st = meeting_print_cards(h, fault)) != ST_OK)   /* unprinted codes must not be used */
-			(void)draw(h, "reserve-codes", codes, count, count);
+			(void)write_codes(h, "reserve-codes", codes, count, count);
 	}
 	free_codes(codes, len);
 	return st;
@@ -427,8 +427,8 @@ static enum status mark_absent(struct meeting *h, unsigned int card, bool is_abs
 		meeting_record(h, EVENT_PRESENCE, NULL, card, is_absent, 0);
 	m->is_absent = is_absent;
 	m->is_blocked = is_absent && (m->is_blocked || !h->is_open);
-	if (is_absent && m->by[0] != '\0') {
-		m->by[0] = '\0';
+	if (is_absent && m->holder[0] != '\0') {
+		m->holder[0] = '\0';
 		meeting_record_proxy(h, card);
 	}
 	return ST_OK;
@@ -455,17 +455,17 @@ enum status meeting_set_proxy(struct meeting *h, unsigned int card, const char *
 	struct meeting_member *m = &h->member[card];
 	enum status st;
 
-	if (name[0] != '\0' && m->by[0] == '\0' && !m->is_absent && h->table > 0)
+	if (name[0] != '\0' && m->holder[0] == '\0' && !m->is_absent && h->uncollected > 0)
 		chair_say(TALK_PLAIN, "The card now counts as handed out. If it already was, type "
-		          "table %u.", h->table--);
+		          "table %u.", h->uncollected--);
 	if (name[0] != '\0' && (st = mark_absent(h, card, false, fault)) != ST_OK)
 		return st;
-	copy_name(m->by, name);
-	meeting_check_font(m->by);
+	copy_name(m->holder, name);
+	meeting_check_font(m->holder);
 	meeting_record_proxy(h, card);
 	if (name[0] != '\0')
 		chair_say(TALK_OK, "%s also gets card %u, and votes once with each card. Keep the signed "
-		                   "authorisation from %s.", m->by, card + 1, m->label);
+		                   "authorisation from %s.", m->holder, card + 1, m->label);
 	else
 		chair_say(TALK_OK, "%s has card %u.", m->label, card + 1);
 	return meeting_save(h, fault);
@@ -473,7 +473,7 @@ enum status meeting_set_proxy(struct meeting *h, unsigned int card, const char *
 
 enum status meeting_set_uncollected(struct meeting *h, unsigned int count, struct fault *fault)
 {
-	h->table = count < h->members ? count : h->members;
+	h->uncollected = count < h->members ? count : h->members;
 	h->has_attendance = true;
 	return meeting_save(h, fault);
 }

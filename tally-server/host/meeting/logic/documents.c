@@ -28,7 +28,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PRINTS "fingerprints.txt"
+#define FINGERPRINTS "fingerprints.txt"
 enum { TRIES = 60, COPY_BYTES = 1 << 30, DAY = 10 };
 
 /* Creates a folder such as "Spring meeting 2026-03-14", with a number appended if the name is
@@ -56,18 +56,19 @@ static const char *today(char out[static FORMAT_BYTES])
 	return format_into(out, "%.*s", DAY, now);
 }
 
-/* Creates h->papers, unless it still exists. */
+/* Creates h->documents, unless it still exists. */
 static enum status find_folder(struct meeting *h, struct fault *fault)
 {
 	char title[MEETING_NAME + 16];
 	enum status st;
 
-	if (h->papers[0] != '\0' && file_is_folder(h->papers))
+	if (h->documents[0] != '\0' && file_is_folder(h->documents))
 		return ST_OK;
 	(void)snprintf(title, sizeof(title), "%s %s", h->title, today(FORMAT_BUFFER));
-	if (make_folder(h->papers, h->from, title) != ST_OK &&   /* h->from may be read-only */
-	    (st = make_folder(h->papers, h->folder, title)) != ST_OK)
-		return fault_set(fault, st, "the folder %s cannot be made", h->papers);
+	if (make_folder(h->documents, h->start_folder, title) !=
+	        ST_OK && /* h->start_folder may be read-only */
+	    (st = make_folder(h->documents, h->folder, title)) != ST_OK)
+		return fault_set(fault, st, "the folder %s cannot be made", h->documents);
 	return meeting_save(h, fault);
 }
 
@@ -78,7 +79,7 @@ enum status meeting_folder(struct meeting *h, char out[static LIMIT_PATH_BYTES],
 
 	if (st != ST_OK)
 		return st;
-	st = make_folder(out, h->papers, name);
+	st = make_folder(out, h->documents, name);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be made", out);
 }
 
@@ -90,9 +91,10 @@ enum status meeting_write_document(struct meeting *h, char out[static LIMIT_PATH
 
 	if (st != ST_OK)
 		return st;
-	if ((st = file_join(out, LIMIT_PATH_BYTES, h->papers, name)) == ST_OK)
+	if ((st = file_join(out, LIMIT_PATH_BYTES, h->documents, name)) == ST_OK)
 		st = file_write(out, bytes, len, FILE_REPLACE, FILE_PRIVATE);
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be written", h->papers);
+	return st == ST_OK ? ST_OK :
+	                     fault_set(fault, st, "the folder %s cannot be written", h->documents);
 }
 
 static const char *printable(char *out, size_t size, const char *text)
@@ -103,10 +105,10 @@ static const char *printable(char *out, size_t size, const char *text)
 }
 
 /* Returns the name of the first member for whom m holds a proxy, or "". */
-static const char *also(const struct meeting *h, const struct meeting_member *m)
+static const char *find_represented(const struct meeting *h, const struct meeting_member *m)
 {
 	for (unsigned int i = 0; i < h->members; i++)
-		if (h->member[i].by[0] != '\0' && fold_is_same(h->member[i].by, m->label))
+		if (h->member[i].holder[0] != '\0' && fold_is_same(h->member[i].holder, m->label))
 			return h->member[i].label;
 	return "";
 }
@@ -130,7 +132,8 @@ enum status meeting_sign_in(struct meeting *h, struct fault *fault)
 	}
 	for (size_t i = 0; i < h->members; i++) {
 		people[i].name = printable(names[2 * i], MEETING_LABEL, h->member[i].label);
-		people[i].also = printable(names[2 * i + 1], MEETING_LABEL, also(h, &h->member[i]));
+		people[i].also = printable(names[2 * i + 1], MEETING_LABEL,
+		                           find_represented(h, &h->member[i]));
 	}
 	if ((st = print_sign_in(&bytes, &len, &e, PDF_A4, fault)) == ST_OK)
 		st = meeting_write_document(h, path, "sign-in.pdf", bytes, len, fault);
@@ -160,8 +163,8 @@ static void copy_to_start_folder(const struct meeting *h, const struct dir *work
 	enum status st = ST_EXISTS;
 
 	for (unsigned int i = 1; i <= MEETING_ROUNDS && st == ST_EXISTS; i++)
-		st = copy_archive(h->from, i == 1 ? "election.kalpis" : FORMAT("election-%u.kalpis", i),
-		                  work);
+		st = copy_archive(h->start_folder,
+		                  i == 1 ? "election.kalpis" : FORMAT("election-%u.kalpis", i), work);
 }
 
 /* Returns the folder of a round's result page, relative to the take-home folder. The server does
@@ -225,12 +228,12 @@ static enum status write_minutes(struct meeting *h, struct fault *fault)
 		st = fclose(f) == 0 && is_whole ? ST_EXISTS : ST_NO_MEMORY;
 	}
 	while (st == ST_EXISTS && number < MEETING_ROUNDS)
-		if ((st = file_join(path, sizeof(path), h->papers,
+		if ((st = file_join(path, sizeof(path), h->documents,
 		                    minutes_name(FORMAT_BUFFER, ++number, "txt"))) == ST_OK)
 			st = file_write(path, text, len, FILE_NEW, FILE_PRIVATE);
 	free(text);
 	if (st != ST_OK)
-		return fault_set(fault, st, "the folder %s cannot be written", h->papers);
+		return fault_set(fault, st, "the folder %s cannot be written", h->documents);
 	if (meeting_minutes_pdf(&pdf, &len, h, now_min, fault) != ST_OK ||
 	    meeting_write_document(h, path, minutes_name(FORMAT_BUFFER, number, "pdf"), pdf, len,
 	                           fault) != ST_OK)
@@ -286,8 +289,8 @@ static enum status write_front_page(const struct meeting *h, const char *folder)
 	meeting_put_html(
 		f, "p",
 		talk_word("These are the results of the meeting. You can check each "
-	              "secret ballot yourself: open it, and compare its fingerprint with the one that "
-	              "was shown in the room. A show of hands cannot be checked this way."));
+	              "secret ballot yourself: open it, and compare its fingerprint with the one "
+	              "that was shown in the room. A show of hands cannot be checked this way."));
 	is_whole = meeting_offices_html(f, h);
 	for (unsigned int i = 0; i < count; i++) {
 		(void)fputs(i == 0 ? "<hr>\n" : "", f);
@@ -350,10 +353,10 @@ static bool was_counted(const struct meeting *h, unsigned int round)
 	return false;
 }
 
-static enum status write_prints(const char *folder, uint8_t (*print)[32], unsigned int count)
+static enum status write_fingerprints(const char *folder, uint8_t (*print)[32], unsigned int count)
 {
 	char path[LIMIT_PATH_BYTES], text[MEETING_QUESTIONS * 65 + 1] = "";
-	enum status st = file_join(path, sizeof(path), folder, PRINTS);
+	enum status st = file_join(path, sizeof(path), folder, FINGERPRINTS);
 
 	for (unsigned int i = 0; i < count; i++) {
 		hex_encode(text + (size_t)i * 65, print[i], 32);
@@ -373,7 +376,7 @@ static void say_folder(const char *folder)
 	                      "With Kalpis, one command checks them all:");
 	(void)cli_typed(typed, folder);
 	(void)snprintf(command, sizeof(command), "voter-observer verify %s/vote-*.kalpis "
-	               "--fingerprints %s/" PRINTS, typed, typed);
+	               "--fingerprints %s/" FINGERPRINTS, typed, typed);
 	chair_view()->show_verbatim(command);
 }
 
@@ -382,7 +385,7 @@ static void say_folder(const char *folder)
 static enum status clear_results(char folder[static LIMIT_PATH_BYTES], const struct meeting *h,
                                  struct fault *fault)
 {
-	const struct dir papers = dir_child(&h->dir.home, h->papers);
+	const struct dir papers = dir_child(&h->dir.home, h->documents);
 
 	memcpy(folder, dir_path(&h->dir.home, MEETING_RESULTS).text, LIMIT_PATH_BYTES);
 	(void)dir_remove(&papers, minutes_name(FORMAT_BUFFER, 1, "txt"));
@@ -410,7 +413,7 @@ static enum status publish_all(struct meeting *h, struct fault *fault)
 		return st;
 	if (write_take_home(h, folder, print, round, count, fault) != ST_OK)
 		chair_report(fault);
-	if ((st = write_prints(folder, print, count)) != ST_OK ||
+	if ((st = write_fingerprints(folder, print, count)) != ST_OK ||
 	    (st = write_front_page(h, folder)) != ST_OK)
 		return dir_refuse(&h->dir.home, fault, st, folder);
 	if (h->is_hosted)
@@ -419,7 +422,7 @@ static enum status publish_all(struct meeting *h, struct fault *fault)
 		say_folder(folder);
 	} else {
 		chair_say(TALK_OK, "The minutes to sign are in this folder:");
-		chair_view()->show_verbatim(h->papers);
+		chair_view()->show_verbatim(h->documents);
 	}
 	return ST_OK;
 }

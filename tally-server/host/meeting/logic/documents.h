@@ -7,11 +7,11 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-/* Creates a subfolder of h->papers, the folder with the meeting's documents, and returns its
+/* Creates a subfolder of h->documents, the folder with the meeting's documents, and returns its
  * path. */
 MUST_USE enum status meeting_folder(struct meeting *h, char out[static LIMIT_PATH_BYTES],
                                     const char *name, struct fault *fault);
-/* Writes a file into h->papers, which is created if necessary, and returns the file's path. */
+/* Writes a file into h->documents, which is created if necessary, and returns the file's path. */
 MUST_USE enum status meeting_write_document(struct meeting *h, char out[static LIMIT_PATH_BYTES],
                                             const char *name, const uint8_t *bytes, size_t len,
                                             struct fault *fault);

@@ -35,7 +35,7 @@ static bool is_possible(const struct meeting *h, const struct meeting_question *
 
 bool meeting_needs_ballot(const struct meeting_question *q)
 {
-	return q->is_ranked || meeting_rules_decide(&q->rules) || q->by != MEETING_HEADS;
+	return q->is_ranked || meeting_rules_decide(&q->rules) || q->count_by != MEETING_HEADS;
 }
 
 bool meeting_allows_hands(const struct meeting_question *q)

@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-enum { LOOKS = 60, LOOK_MS = 400 };
+enum { POLLS = 60, POLL_MS = 400 };
 
 enum status meeting_set_laptops(struct meeting *h, unsigned int count, const char *address,
                                 struct fault *fault)
@@ -105,9 +105,9 @@ enum status meeting_await_laptops(const struct meeting *h, struct fault *fault)
 	do {
 		unsigned int late = 1;
 
-		for (unsigned int i = 0; i < LOOKS && late > 0; i++) {
+		for (unsigned int i = 0; i < POLLS && late > 0; i++) {
 			if (i > 0)
-				(void)usleep(LOOK_MS * 1000);
+				(void)usleep(POLL_MS * 1000);
 			late = find_late(h, fault);
 		}
 		if (late == 0)

@@ -81,22 +81,22 @@ struct meeting_question {
 	enum outcome_needed needed;
 	enum outcome_base base;
 	unsigned int quorum;                         /* the minimum number of ballots; 0: no quorum */
-	bool is_lot;                                 /* a tie is settled by lot, not by a run-off */
-	enum meeting_count_by by;
+	bool draws_lots;                             /* a tie is settled by lot, not by a run-off */
+	enum meeting_count_by count_by;
 	struct meeting_rules rules;
 	enum meeting_question_state state;
 	unsigned int round;                          /* its last round; 0: none, or a show of hands */
-	unsigned int out;                            /* members present or represented at that vote */
-	char said[MEETING_OUTCOME_BYTES];            /* its outcome in words; "" until it has one */
-	unsigned int more[MEETING_OPTIONS];          /* for each option, how many others got more votes;
+	unsigned int present;                        /* members present or represented at that vote */
+	char outcome[MEETING_OUTCOME_BYTES];         /* its outcome in words; "" until it has one */
+	unsigned int ahead[MEETING_OPTIONS];         /* for each option, how many others got more votes;
 	                                              * MEETING_OPTIONS if it got none */
 	enum meeting_seat seat[MEETING_OPTIONS];     /* each option's status after the count */
-	bool is_chosen;                              /* selected for the next vote */
+	bool is_selected;                            /* selected for the next vote */
 };
 
 struct meeting_member {
 	char label[MEETING_LABEL];                   /* name or number from the member list */
-	char by[MEETING_NAME];                       /* the holder of their proxy; "": none */
+	char holder[MEETING_NAME];                   /* the holder of their proxy; "": none */
 	unsigned int weight;                         /* shares; 1 where the list has none */
 	bool is_excluded;                            /* barred from the current vote */
 	bool is_absent;
@@ -111,7 +111,7 @@ enum meeting_event_kind {
 	EVENT_OPENED,        /* round */
 	EVENT_CANCELLED,     /* round */
 	EVENT_PROXY,         /* card; text: who holds it from now on, "": its owner */
-	EVENT_RESULT,        /* round (0: by hand), ballots, length of `said`; text: the round's
+	EVENT_RESULT,        /* round (0: by hand), ballots, length of `outcome`; text: the round's
 	                      * fingerprint.  The next four kinds follow it. */
 	EVENT_EXCLUDED,      /* card */
 	EVENT_ATTENDANCE,    /* members entitled to vote, those present (0: not counted) */
@@ -148,7 +148,7 @@ struct meeting_figures {
 struct hosted;
 
 struct meeting {
-	char from[LIMIT_PATH_BYTES];                 /* the directory where the command was typed */
+	char start_folder[LIMIT_PATH_BYTES];         /* the directory where the command was typed */
 	char folder[LIMIT_PATH_BYTES];               /* the meeting's private folder */
 	struct election_dir dir;                     /* the current round's folders, or a
 	                                              * placeholder's */
@@ -157,7 +157,7 @@ struct meeting {
 	uint64_t begun_min, ended_min;               /* 0: not recorded */
 	char trustee[MEETING_TRUSTEES][MEETING_NAME];
 	char sealed[MEETING_TRUSTEES][MEETING_SEALED]; /* the sealed meeting keys, in hex */
-	unsigned int since[MEETING_TRUSTEES];        /* trustee i serves in rounds after since[i] */
+	unsigned int joined_after[MEETING_TRUSTEES]; /* the last round before each trustee joined */
 	struct meeting_member member[MEETING_MEMBERS];
 	unsigned int members;                        /* also the number of cards, without reserves */
 	unsigned int decimals;                       /* the decimal places of members' shares */
@@ -165,8 +165,8 @@ struct meeting {
 	unsigned int laptops;                        /* further laptops that serve as kiosks */
 	char address[NETWORK_ADDRESS];               /* this laptop's address in the room's network */
 	bool has_cards;                              /* the cards' file has been written */
-	char papers[LIMIT_PATH_BYTES];               /* the folder of the documents; "": none yet */
-	unsigned int table;                          /* valid cards that nobody has collected */
+	char documents[LIMIT_PATH_BYTES];            /* the folder of the documents; "": none yet */
+	unsigned int uncollected;                    /* valid cards that nobody has collected */
 	struct meeting_question question[MEETING_QUESTIONS];
 	unsigned int questions;
 	struct meeting_event event[MEETING_EVENTS];

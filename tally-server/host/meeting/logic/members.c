@@ -179,5 +179,5 @@ unsigned int meeting_present_count(const struct meeting *h)
 
 	for (unsigned int i = 0; i < h->members; i++)
 		all += !h->member[i].is_excluded && !h->member[i].is_blocked;
-	return h->table > all ? 0 : all - h->table;
+	return h->uncollected > all ? 0 : all - h->uncollected;
 }

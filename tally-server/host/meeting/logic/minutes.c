@@ -146,7 +146,7 @@ static void put_attendance(FILE *f, const struct meeting_question *q, const stru
 static void put_figure(FILE *f, const struct meeting *h, const struct meeting_event *e)
 {
 	const struct meeting_question *q = &h->question[e->question - 1];
-	const bool is_shares = q->by == MEETING_SHARES || e->n[1] == 1;
+	const bool is_shares = q->count_by == MEETING_SHARES || e->n[1] == 1;
 	const unsigned int decimals = is_shares ? h->decimals : 0;
 
 	if (e->kind == EVENT_TOTAL) {
@@ -193,7 +193,7 @@ static void put_refusal(FILE *f, const struct meeting *h, const struct meeting_e
 	const struct meeting_question *q = &h->question[result->question - 1];
 
 	put(f, TEXT, WORDS("Before the refusal that is recorded below: %.*s"), (int)result->n[2],
-	    q->said);
+	    q->outcome);
 	put(f, STRONG, "%s", meeting_outcome(h, q));
 	if (q->round > 0 && meeting_successors(h, q) != 0)
 		put(f, TEXT, "%s", meeting_successor_remark());
@@ -234,7 +234,7 @@ static void put_result(struct outline *o, const struct meeting_event *result)
 	else if (meeting_decliners(q) != 0)
 		put_refusal(f, h, result);
 	else
-		put(f, STRONG, "%.*s", (int)result->n[2], q->said);
+		put(f, STRONG, "%.*s", (int)result->n[2], q->outcome);
 }
 
 /* --- the meeting ----------------------------------------------------------------------------- */
@@ -328,8 +328,8 @@ static void put_attendees(FILE *f, const struct meeting *h)
 	put_number(f, talk_word("Members"), h->members, 0);
 	if (knows_attendance(h))
 		put_number(f, talk_word("Present or represented"),
-		           attended > h->table ? attended - h->table : 0, 0);
-	if (!knows_attendance(h) || h->table > 0) {
+		           attended > h->uncollected ? attended - h->uncollected : 0, 0);
+	if (!knows_attendance(h) || h->uncollected > 0) {
 		put(f, TEXT, WORDS("The names of those present were not entered. They are on the sign-in "
 		                   "sheet."));
 		return;
@@ -366,8 +366,8 @@ static void put_unrecorded(struct outline *o, const struct meeting_question *q)
 	else
 		put(f, TEXT, WORDS("Secret ballot, stored in vote-%u.kalpis. Rule: %s."), q->round,
 		    meeting_majority_text(q));
-	put_number(f, talk_word("Present or represented"), q->out, 0);
-	put(f, STRONG, "%s", q->said);
+	put_number(f, talk_word("Present or represented"), q->present, 0);
+	put(f, STRONG, "%s", q->outcome);
 }
 
 static void put_office(FILE *f, const struct meeting *h, const struct meeting_question *office)
@@ -525,10 +525,7 @@ bool meeting_offices_html(FILE *f, const struct meeting *h)
 	while ((line = meeting_next_field(&at, '\n')) != NULL && line[0] != '\0') {
 		char *value = line + 1;
 
-		meeting_put_html(f,
-		                 line[0] == HEADING ? "h2" :
-		                 line[0] == STRONG  ? "h3" :
-		                                      "p",
+		meeting_put_html(f, line[0] == HEADING ? "h2" : line[0] == STRONG ? "h3" : "p",
 		                 meeting_next_field(&value, '\t'));
 	}
 	free(outline);

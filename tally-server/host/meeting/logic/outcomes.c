@@ -109,7 +109,7 @@ const char *meeting_outcome(const struct meeting *h, const struct meeting_questi
 	for (const struct meeting_question *v = q + 1; v < h->question + h->questions; v++)
 		has_later_winners |= meeting_office(h, v) == office && meeting_seat_holders(v) != 0;
 	if (!has_later_winners && meeting_decliners(q) == 0)
-		return q->said;
+		return q->outcome;
 	meeting_name_holders(holders, h, q, 0, 0);
 	text[0] = '\0';
 	append(text, sizeof(text), " ", has_later_winners ?

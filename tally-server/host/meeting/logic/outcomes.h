@@ -12,7 +12,7 @@ enum { MEETING_HOLDERS = 2 * MEETING_OUTCOME_BYTES };
 unsigned int meeting_list_decided(const struct meeting_question *out[static MEETING_QUESTIONS],
                                   const struct meeting *h);
 /* The outcome of a decided question in words. After a refusal or a further vote, it says who holds
- * the seats, and otherwise it is q->said. The text is valid until the next call. */
+ * the seats, and otherwise it is q->outcome. The text is valid until the next call. */
 const char *meeting_outcome(const struct meeting *h, const struct meeting_question *q);
 /* Lists who holds the seats of q's office, and also the names `joining` of q, but not `leaving`. */
 void meeting_name_holders(char out[static MEETING_HOLDERS], const struct meeting *h,

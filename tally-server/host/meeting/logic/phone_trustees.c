@@ -25,7 +25,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { LOOK_MS = 100, NAME_AFTER_MS = 3000, ADVISE_AFTER_MS = 10000, GOODBYE_MS = 1500 };
+enum { POLL_MS = 100, NAME_AFTER_MS = 3000, ADVISE_AFTER_MS = 10000, GOODBYE_MS = 1500 };
 
 /* The contents of /state, which the trustees' phones poll. */
 struct board {
@@ -226,7 +226,7 @@ enum status meeting_await_phones(const struct meeting *h, struct phone_wait *w, 
 	if (!w->has_advised && waited >= ADVISE_AFTER_MS && !h->is_hosted)
 		chair_say(TALK_PLAIN, "If a phone does not go on, press Enter for help.");
 	w->has_advised = waited >= ADVISE_AFTER_MS;
-	if (poll(&chair, w->named != 0, LOOK_MS) <= 0)
+	if (poll(&chair, w->named != 0, POLL_MS) <= 0)
 		return ST_OK;
 	st = ask_chair(h, fault);
 	w->begun_ms = clock_mono_ms();
@@ -345,7 +345,7 @@ enum status meeting_forget_trustees(struct meeting *h, bool uses_computer, struc
 		(void)dir_remove(&h->dir.home, layout_name(TRUSTEE_CARD, i).text);
 		(void)dir_remove(&h->dir.home, layout_name(TRUSTEE_TOKEN, i).text);
 		h->trustee[i][0] = '\0';
-		h->since[i] = h->round;
+		h->joined_after[i] = h->round;
 	}
 	dir_empty(&h->dir.public, ".");
 	if (uses_computer) {

@@ -28,7 +28,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { DEFAULT_PORT = 8440, START_LOOKS = 300, LOOK_MS = 50, FETCHES = 3, FETCH_PAUSE_MS = 500 };
+enum { DEFAULT_PORT = 8440, START_POLLS = 300, POLL_MS = 50, FETCHES = 3, FETCH_PAUSE_MS = 500 };
 enum { GOODBYE_S = 5 };   /* phones poll every three seconds */
 enum { RESULTS_SHOWN = 20 };
 
@@ -202,12 +202,12 @@ static enum status start_gateway(struct meeting *h, struct fault *fault)
 	(void)dir_remove(&h->dir.work, "gateway.log");
 	h->gateway = program_start(&h->dir.work, "gateway.log",
 	                           ARGV("voter-gateway", "--config", "gateway.ini"));
-	for (unsigned int i = 0; i < START_LOOKS && h->gateway > 0; i++) {
+	for (unsigned int i = 0; i < START_POLLS && h->gateway > 0; i++) {
 		if (is_listening(&h->dir.work))
 			return ST_OK;
 		if (waitpid(h->gateway, NULL, WNOHANG) != 0)
 			h->gateway = 0;
-		(void)usleep(LOOK_MS * 1000);
+		(void)usleep(POLL_MS * 1000);
 	}
 	(void)fault_set(fault, ST_IO, "the server for phones does not start");
 	return program_explain(&h->dir.work, "gateway.log", "voter-gateway", 0, fault);

@@ -41,7 +41,7 @@ void meeting_put_html(FILE *f, const char *tag, const char *text)
 	(void)fprintf(f, "</%s>\n", tag);
 }
 
-static void put_html_square(FILE *f, const struct qr *q)
+static void put_html_qr(FILE *f, const struct qr *q)
 {
 	(void)fprintf(f, "<svg aria-hidden=true viewBox=\"-4 -4 %d %d\"><path d=\"", q->side + 8,
 	              q->side + 8);
@@ -63,7 +63,7 @@ static void put_html_fingerprint(FILE *f, const uint8_t print[static 32], const 
 	wordlist_text(words, print);
 	(void)fputs("<aside>", f);
 	if (q->side > 0)
-		put_html_square(f, q);
+		put_html_qr(f, q);
 	else
 		meeting_put_html(f, "p", talk_word("The fingerprint of this vote, in words:"));
 	meeting_put_html(f, "b", words);
@@ -185,7 +185,7 @@ static void save_view(FILE *f, char **text, const size_t *len, const char *folde
 	free(*text);
 }
 
-static void post(const struct meeting *h, const char *text, bool has_square)
+static void post(const struct meeting *h, const char *text, bool has_qr)
 {
 	char digits[65] = "", *all = NULL, *copy = strdup(text);
 	uint8_t print[32];
@@ -197,7 +197,7 @@ static void post(const struct meeting *h, const char *text, bool has_square)
 	if (h->is_open && layout_fingerprint(print, &h->dir.work, &ignored) == ST_OK)
 		for (size_t i = 0; i < sizeof(print); i++)      /* upper case gives a smaller QR code */
 			(void)snprintf(digits + 2 * i, 3, "%02X", print[i]);
-	q = has_square ? meeting_make_qr(digits) : (struct qr){ .side = 0 };
+	q = has_qr ? meeting_make_qr(digits) : (struct qr){ .side = 0 };
 	if ((f = open_memstream(&all, &len)) != NULL) {
 		(void)fprintf(f, "%s\n%s", digits, text);
 		save_view(f, &all, &len, h->folder, MEETING_POSTED, FILE_PRIVATE);
@@ -207,7 +207,7 @@ static void post(const struct meeting *h, const char *text, bool has_square)
 		if (h->is_hosted)
 			save_view(f, &all, &len, h->dir.status.path, "index.html", FILE_PUBLIC);
 		else
-			save_view(f, &all, &len, h->papers, MEETING_PROJECTOR, FILE_PRIVATE);
+			save_view(f, &all, &len, h->documents, MEETING_PROJECTOR, FILE_PRIVATE);
 	}
 	free(copy);
 }

@@ -26,8 +26,8 @@ struct meeting_event *meeting_record(struct meeting *h, enum meeting_event_kind 
                                      const struct meeting_question *q, uint64_t a, uint64_t b,
                                      uint64_t c)
 {
-	struct meeting_event
-		*e = &h->event[h->events < MEETING_EVENTS ? h->events++ : MEETING_EVENTS - 1];
+	const unsigned int index = h->events < MEETING_EVENTS ? h->events++ : MEETING_EVENTS - 1;
+	struct meeting_event *e = &h->event[index];
 
 	*e = (struct meeting_event){ .kind = kind, .n = { a, b, c }, .minute = clock_unix_min(),
 	                          .question = q == NULL ? 0 : (unsigned int)(q - h->question) + 1 };
@@ -53,7 +53,7 @@ void meeting_note(struct meeting *h, const char *format, ...)
 
 void meeting_record_proxy(struct meeting *h, unsigned int card)
 {
-	memcpy(meeting_record(h, EVENT_PROXY, NULL, card, 0, 0)->text, h->member[card].by,
+	memcpy(meeting_record(h, EVENT_PROXY, NULL, card, 0, 0)->text, h->member[card].holder,
 	       MEETING_NAME);
 }
 

@@ -12,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { STOP_MS = 10000, LOOK_MS = 100 };
+enum { STOP_MS = 10000, POLL_MS = 100 };
 
 /* Stops a node that an earlier run of the meeting left behind in this folder. */
 static void stop_old(const struct dir *work, unsigned int i)
@@ -27,7 +27,7 @@ static void stop_old(const struct dir *work, unsigned int i)
 		where[at > 0 ? at : 0] = '\0';
 		if (strcmp(where, work->path) != 0 || kill((pid_t)pid, SIGTERM) != 0)
 			return;
-		(void)usleep(LOOK_MS * 1000);
+		(void)usleep(POLL_MS * 1000);
 	}
 }
 
@@ -37,7 +37,7 @@ static enum status await_start(const struct meeting *h, struct fault *fault)
 	char phase[NODES_VALUE];
 
 	do {
-		(void)usleep(LOOK_MS * 1000);
+		(void)usleep(POLL_MS * 1000);
 		nodes_status(&h->dir.work, "phase", phase);
 	} while (phase[0] == '\0' && clock_mono_ms() - begun < (uint64_t)3 * STOP_MS);
 	if (phase[0] != '\0')

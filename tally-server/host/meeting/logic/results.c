@@ -40,7 +40,8 @@ struct counted {
 /* --- computing the outcome -------------------------------------------------------------------- */
 
 /* Computes an outcome from figures that are not on the chain: a show of hands, or attendance. */
-static void reckon(struct counted *c, const struct meeting *h, const struct meeting_question *q)
+static void compute_outcome(struct counted *c, const struct meeting *h,
+                            const struct meeting_question *q)
 {
 	const struct outcome_rule rule = {
 		.needed = q->needed, .base = q->base, .seats = q->seats, .quorum = q->quorum
@@ -71,13 +72,13 @@ static void count(struct counted *out, const struct meeting *h, const struct mee
 		struct meeting_figures *way = &out->way[w];
 
 		*way = (struct meeting_figures){ .blank = v->counts[0], .all = v->power,
-		                              .is_shares = q->by == MEETING_SHARES || w == 1,
+		                              .is_shares = q->count_by == MEETING_SHARES || w == 1,
 		                              .decimals = v->decimals };
 		for (uint16_t i = 0; i < q->names; i++)
 			way->votes[i] = result_votes(c, w, i);
 	}
 	if (q->base == BASE_CARDS)
-		reckon(out, h, q);
+		compute_outcome(out, h, q);
 }
 
 /* Returns the votes needed to win, or 0 if the rule has no threshold or the threshold is a share of
@@ -100,11 +101,11 @@ static void note_seats(struct meeting_question *q, const struct counted *c)
 {
 	for (unsigned int i = 0; i < q->names; i++) {
 		q->seat[i] = c->outcome.is_elected[i] ? MEETING_ELECTED : MEETING_NO_SEAT;
-		q->more[i] = 0;
+		q->ahead[i] = 0;
 		for (unsigned int k = 0; k < q->names; k++)
-			q->more[i] += c->way[0].votes[k] > c->way[0].votes[i];
+			q->ahead[i] += c->way[0].votes[k] > c->way[0].votes[i];
 		if (c->way[0].votes[i] == 0)
-			q->more[i] = MEETING_OPTIONS;
+			q->ahead[i] = MEETING_OPTIONS;
 	}
 }
 
@@ -119,25 +120,25 @@ static void record_tie(struct meeting *h, const struct meeting_question *q, uint
 	meeting_record_detail(h, q, text);
 }
 
-/* Marks the question as decided, and records its result. q->said, the outcome's text, must be
+/* Marks the question as decided, and records its result. q->outcome, the outcome's text, must be
  * final. */
 static void record(struct meeting *h, struct meeting_question *q, const struct counted *c)
 {
 	struct meeting_event *result;
 	struct fault ignored;
 
-	q->out = meeting_present_count(h) > c->ballots ? meeting_present_count(h) :
+	q->present = meeting_present_count(h) > c->ballots ? meeting_present_count(h) :
 	                                                 (unsigned int)c->ballots;
 	q->state = MEETING_DONE;
 	note_seats(q, c);
-	result = meeting_record(h, EVENT_RESULT, q, q->round, c->ballots, strlen(q->said));
+	result = meeting_record(h, EVENT_RESULT, q, q->round, c->ballots, strlen(q->outcome));
 	if (q->round > 0 && layout_fingerprint_hex(result->text, &h->dir.work, &ignored) != ST_OK)
 		result->text[0] = '\0';
 	for (unsigned int i = 0; i < h->members; i++)
 		if (h->member[i].is_excluded)
 			meeting_record(h, EVENT_EXCLUDED, q, i, 0, 0);
 	meeting_record(h, EVENT_ATTENDANCE, q, meeting_entitled_count(h),
-	               h->has_attendance ? q->out : 0, 0);
+	               h->has_attendance ? q->present : 0, 0);
 	for (unsigned int w = 0; w < c->ways; w++) {
 		for (unsigned int i = 0; i < q->names; i++)
 			meeting_record(h, EVENT_VOTES, q, i, w, c->way[w].votes[i]);
@@ -253,7 +254,7 @@ static const char *name_way(const struct meeting_figures *w)
 }
 
 /* "Carried: 18 yes, 9 no, 1 blank. 14 votes were needed." */
-static void say_motion(char *out, const struct meeting_question *q, const struct counted *c)
+static void word_motion(char *out, const struct meeting_question *q, const struct counted *c)
 {
 	const char *verdict = c->outcome.is_elected[0] ? talk_word("Carried") : talk_word("Not "
 	                                                                                  "carried");
@@ -295,7 +296,7 @@ static const char *winner_mark(const struct meeting_question *q, bool has_won)
 	       talk_word("elected");
 }
 
-static void say_elected(char *out, const struct meeting_question *q, const struct counted *c)
+static void word_elected(char *out, const struct meeting_question *q, const struct counted *c)
 {
 	const struct meeting_figures *w = &c->way[0];
 	size_t len = 0;
@@ -315,7 +316,7 @@ static void say_elected(char *out, const struct meeting_question *q, const struc
 		               q->seats - c->outcome.elected);
 }
 
-static void say(struct meeting_question *q, const struct counted *c, bool is_by_hand)
+static void word_outcome(struct meeting_question *q, const struct counted *c, bool is_by_hand)
 {
 	char text[MEETING_OUTCOME_BYTES];
 
@@ -324,40 +325,40 @@ static void say(struct meeting_question *q, const struct counted *c, bool is_by_
 		               talk_word("No quorum: %llu took part, and the quorum is %u."),
 		               (unsigned long long)c->ballots, q->quorum);
 	else if (q->is_motion)
-		say_motion(text, q, c);
+		word_motion(text, q, c);
 	else
-		say_elected(text, q, c);
-	(void)snprintf(q->said, MEETING_OUTCOME_BYTES, "%s%.*s",
+		word_elected(text, q, c);
+	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%s%.*s",
 	               is_by_hand ? talk_word("Show of hands. ") : "", MEETING_OUTCOME_BYTES - 40,
 	               text);
 }
 
-/* Here and below, output goes to `room`, the projector's stream, or to the chair if room is
- * NULL. */
-static void put_caption(FILE *room, const char *text)
+/* Here and below, output goes to `projector`, the projector's stream, or to the chair if projector
+ * is NULL. */
+static void put_caption(FILE *projector, const char *text)
 {
-	if (room != NULL)
-		(void)fprintf(room, "  %s\n", text);
+	if (projector != NULL)
+		(void)fprintf(projector, "  %s\n", text);
 	else
 		chair_say(TALK_LIST, "%s", text);
 }
 
 /* The largest count gets the full width. */
-static void put_bar(FILE *room, const char *name, const struct meeting_figures *w, uint64_t votes,
-                    const char *mark)
+static void put_bar(FILE *projector, const char *name, const struct meeting_figures *w,
+                    uint64_t votes, const char *mark)
 {
 	const unsigned int permille = w->largest == 0 ? 0 : (unsigned int)(votes * 1000 / w->largest);
 	char text[MEETING_NAME];
 
 	(void)snprintf(text, sizeof(text), "%s%s%s", figure(FORMAT_BUFFER, w, votes),
 	               mark[0] != '\0' ? "  " : "", mark);
-	if (room != NULL)
-		(void)fprintf(room, "\t%s\t%u %s\n", name, permille, text);
+	if (projector != NULL)
+		(void)fprintf(projector, "\t%s\t%u %s\n", name, permille, text);
 	else
 		chair_view()->show_bar(name, permille, text);
 }
 
-static void put_bars(FILE *room, const struct meeting_question *q, const struct counted *c)
+static void put_bars(FILE *projector, const struct meeting_question *q, const struct counted *c)
 {
 	for (unsigned int i = 0; i < c->ways; i++) {
 		struct meeting_figures w = c->way[i];
@@ -366,10 +367,11 @@ static void put_bars(FILE *room, const struct meeting_question *q, const struct 
 		for (unsigned int k = 0; k < q->names; k++)
 			w.largest = w.votes[k] > w.largest ? w.votes[k] : w.largest;
 		if (c->ways > 1)
-			put_caption(room, name_way(&w));
+			put_caption(projector, name_way(&w));
 		for (unsigned int k = 0; k < q->names; k++)
-			put_bar(room, q->name[k], &w, w.votes[k], winner_mark(q, c->outcome.is_elected[k]));
-		put_bar(room, talk_word("Blank"), &w, w.blank, "");
+			put_bar(projector, q->name[k], &w, w.votes[k],
+			        winner_mark(q, c->outcome.is_elected[k]));
+		put_bar(projector, talk_word("Blank"), &w, w.blank, "");
 	}
 }
 
@@ -378,14 +380,14 @@ static void show(const struct meeting_question *q, const struct counted *c)
 	chair_gap();
 	chair_say(TALK_PLAIN, "%s (%s)", q->text, meeting_majority_text(q));
 	put_bars(NULL, q, c);
-	chair_say(TALK_OK, "%s", q->said);
+	chair_say(TALK_OK, "%s", q->outcome);
 }
 
-static void put_page(FILE *room, const struct meeting_question *q, const struct counted *c)
+static void put_page(FILE *projector, const struct meeting_question *q, const struct counted *c)
 {
-	(void)fprintf(room, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
-	put_bars(room, q, c);
-	(void)fprintf(room, "\n%s\f", q->said);
+	(void)fprintf(projector, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
+	put_bars(projector, q, c);
+	(void)fprintf(projector, "\n%s\f", q->outcome);
 }
 
 /* Shows one result on the projector, so that it is visible while the chair is asked about a
@@ -395,12 +397,12 @@ static void post_page(const struct meeting *h, const struct meeting_question *q,
 {
 	char *text = NULL;
 	size_t len = 0;
-	FILE *room = open_memstream(&text, &len);
+	FILE *projector = open_memstream(&text, &len);
 
-	if (room == NULL)
+	if (projector == NULL)
 		return;
-	put_page(room, q, c);
-	if (fclose(room) == 0)
+	put_page(projector, q, c);
+	if (fclose(projector) == 0)
 		meeting_project(h, text);
 	free(text);
 }
@@ -408,26 +410,26 @@ static void post_page(const struct meeting *h, const struct meeting_question *q,
 /* --- ranked votes ----------------------------------------------------------------------------- */
 
 /* The chart of one counting round, without the names that have been eliminated. */
-static void put_round(FILE *room, const struct meeting_question *q, const struct rounds *r,
+static void put_round(FILE *projector, const struct meeting_question *q, const struct rounds *r,
                       unsigned int stage)
 {
 	struct meeting_figures w = { .decimals = r->decimals, .largest = rounds_exhausted(r, stage) };
 
 	for (unsigned int i = 0; i < q->names; i++)
 		w.largest = rounds_votes(r, stage, i) > w.largest ? rounds_votes(r, stage, i) : w.largest;
-	put_caption(room, FORMAT(talk_word("Round %u"), stage + 1));
+	put_caption(projector, FORMAT(talk_word("Round %u"), stage + 1));
 	for (unsigned int i = 0; i < q->names; i++)
 		if (!rounds_is_over(r, stage + 1, i))
-			put_bar(room, q->name[i], &w, rounds_votes(r, stage, i),
+			put_bar(projector, q->name[i], &w, rounds_votes(r, stage, i),
 			        winner_mark(q, r->count.elected_in[i] > 0 &&
 			                       r->count.elected_in[i] <= stage + 1));
 	if (rounds_exhausted(r, stage) > 0)
-		put_bar(room, talk_word("Exhausted"), &w, rounds_exhausted(r, stage), "");
+		put_bar(projector, talk_word("Exhausted"), &w, rounds_exhausted(r, stage), "");
 }
 
 /* Each counting round gets its own page on the projector. */
 static void show_rounds(const struct meeting_question *q, const struct result_contest *c,
-                        FILE *room)
+                        FILE *projector)
 {
 	const struct rounds *r = &c->rounds;
 	char text[RESULT_TEXT];
@@ -438,16 +440,17 @@ static void show_rounds(const struct meeting_question *q, const struct result_co
 		put_round(NULL, q, r, s);
 		if (explain_round(text, q, c, s)[0] != '\0')
 			chair_say(TALK_LIST, "%s", text);
-		(void)fprintf(room, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
-		put_round(room, q, r, s);
-		(void)fprintf(room, "\n%s\f", text);
+		(void)fprintf(projector, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
+		put_round(projector, q, r, s);
+		(void)fprintf(projector, "\n%s\f", text);
 	}
-	chair_say(TALK_OK, "%s", q->said);
+	chair_say(TALK_OK, "%s", q->outcome);
 }
 
 /* STV breaks its own ties, so the meeting needs no run-off or lot. */
 static enum status conclude_order(struct meeting *h, struct meeting_question *q,
-                                  const struct result_contest *c, FILE *room, struct fault *fault)
+                                  const struct result_contest *c, FILE *projector,
+                                  struct fault *fault)
 {
 	const struct result_locale l = { 0, words_spoken_here() };
 	char names[RESULT_TEXT] = "";
@@ -457,10 +460,10 @@ static enum status conclude_order(struct meeting *h, struct meeting_question *q,
 		if (c->option[c->rounds.order[i]].status == RESULT_ELECTED)
 			len += (size_t)snprintf(names + len, sizeof(names) - len, "%s%s", len > 0 ? ", " : "",
 			                        result_name(c, c->rounds.order[i], l).text);
-	(void)snprintf(q->said, MEETING_OUTCOME_BYTES, "%.*s%s%s",
+	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%.*s%s%s",
 	               (int)text_fit(names, len, MEETING_OUTCOME_BYTES / 2), names, len > 0 ? " " : "",
 	               verdict_words(q, len == 0 ? 0 : q->seats));
-	show_rounds(q, c, room);
+	show_rounds(q, c, projector);
 	return record_contest(h, q, c, fault);
 }
 
@@ -473,17 +476,18 @@ static void show_line(void *ctx, const char *text)
 	(void)fprintf(ctx, "%s\n", text);
 }
 
-static void show_votes(FILE *room, const struct result_contest *c, const char *name, uint64_t votes)
+static void show_votes(FILE *projector, const struct result_contest *c, const char *name,
+                       uint64_t votes)
 {
 	char text[RESULT_TEXT + DIGITS_TEXT + 8], number[DIGITS_TEXT];
 
 	(void)snprintf(text, sizeof(text), "  %s: %s", name,
 	               digits_text(number, words_spoken_here(), votes, c->view[0].decimals));
-	show_line(room, text);
+	show_line(projector, text);
 }
 
 static void show_by_rules(const struct meeting_question *q, const struct result_contest *c,
-                          FILE *room)
+                          FILE *projector)
 {
 	const struct result_locale l = { 0, words_spoken_here() };
 	uint16_t order[LIMIT_OPTIONS], len = c->contest->lists == NULL ? 0 : result_lists(c, order);
@@ -491,19 +495,19 @@ static void show_by_rules(const struct meeting_question *q, const struct result_
 
 	chair_gap();
 	chair_say(TALK_PLAIN, "%s (%s)", q->text, meeting_majority_text(q));
-	(void)fprintf(room, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
+	(void)fprintf(projector, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
 	for (uint16_t i = 0; i < len; i++)
-		show_votes(room, c, result_labelled_list(text, c, order[i], l),
+		show_votes(projector, c, result_labelled_list(text, c, order[i], l),
 		           c->settled.list[order[i]].votes);
 	for (unsigned int way = 0; way < c->ways; way++) {
 		len = result_rows(c, way, order);
 		for (uint16_t i = 0; i < len; i++)
-			show_votes(room, c, result_labelled_name(text, c, order[i], l),
+			show_votes(projector, c, result_labelled_name(text, c, order[i], l),
 			           result_votes(c, way, order[i]));
 	}
-	result_explain(&(struct result_lines){ show_line, room }, c, l);
-	chair_say(TALK_OK, "%s", q->said);
-	(void)fprintf(room, "\n%s\f", q->said);
+	result_explain(&(struct result_lines){ show_line, projector }, c, l);
+	chair_say(TALK_OK, "%s", q->outcome);
+	(void)fprintf(projector, "\n%s\f", q->outcome);
 }
 
 static enum status ask_drawn(unsigned int *drawn, const struct meeting_question *q, uint32_t tied,
@@ -539,18 +543,18 @@ static enum status draw_one(struct meeting *h, const struct meeting_question *q,
 /* Concludes a question with further rules. ST_AGAIN: a drawing of lots was added to the chain, so
  * the result must be read again. */
 static enum status conclude_by_rules(struct meeting *h, struct meeting_question *q,
-                                     const struct result_contest *c, FILE *room,
+                                     const struct result_contest *c, FILE *projector,
                                      struct fault *fault)
 {
 	char text[RESULT_TEXT];
 	const uint32_t tied = tied_in_contest(q, c);
 
-	if (tied != 0 && q->is_lot && !h->is_rehearsal)
+	if (tied != 0 && q->draws_lots && !h->is_rehearsal)
 		return draw_one(h, q, tied, fault);
 	(void)result_headline(text, c, (struct result_locale){ 0, words_spoken_here() });
-	(void)snprintf(q->said, MEETING_OUTCOME_BYTES, "%.*s",
+	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%.*s",
 	               (int)text_fit(text, strlen(text), MEETING_OUTCOME_BYTES / 2), text);
-	show_by_rules(q, c, room);
+	show_by_rules(q, c, projector);
 	if (tied != 0)
 		chair_say(TALK_WAIT, "For another vote among those who are tied, type new.");
 	return record_contest(h, q, c, fault);
@@ -610,19 +614,19 @@ static void publish_lot(struct meeting *h, const struct meeting_question *q,
 
 /* Announces and saves one question's outcome, after any lot or offer of a run-off. */
 static enum status conclude(struct meeting *h, struct meeting_question *q, struct counted *c,
-                            FILE *room, struct fault *fault)
+                            FILE *projector, struct fault *fault)
 {
 	bool wants_lot;
 	enum status st;
 
 	c->tied = tied_in_outcome(q, &c->outcome);
-	if (q->is_lot && c->tied != 0) {   /* the room sees the tie before lots are drawn */
-		say(q, c, q->round == 0);
+	if (q->draws_lots && c->tied != 0) {   /* the room sees the tie before lots are drawn */
+		word_outcome(q, c, q->round == 0);
 		post_page(h, q, c);
 	}
-	if (q->is_lot && (st = draw_lot(h, q, c, fault)) != ST_OK)
+	if (q->draws_lots && (st = draw_lot(h, q, c, fault)) != ST_OK)
 		return st;
-	say(q, c, q->round == 0);
+	word_outcome(q, c, q->round == 0);
 	show(q, c);
 	post_page(h, q, c);
 	note_seats(q, c);
@@ -631,12 +635,12 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 	if (wants_lot) {
 		if ((st = draw_lot(h, q, c, fault)) != ST_OK)
 			return st;
-		say(q, c, q->round == 0);
+		word_outcome(q, c, q->round == 0);
 		show(q, c);
 		post_page(h, q, c);
 	}
 	if (q->round > 0) {
-		put_page(room, q, c);
+		put_page(projector, q, c);
 		publish_lot(h, q, c);
 	}
 	record(h, q, c);
@@ -644,7 +648,8 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 }
 
 /* The manifest has the round's questions in the order of the agenda. */
-static enum status tell(struct meeting *h, const struct result *r, FILE *room, struct fault *fault)
+static enum status announce_contests(struct meeting *h, const struct result *r, FILE *projector,
+                                     struct fault *fault)
 {
 	unsigned int questions = h->questions;
 	uint16_t contest = 0;
@@ -657,15 +662,16 @@ static enum status tell(struct meeting *h, const struct result *r, FILE *room, s
 		if (q->round != h->round || (q->state != MEETING_OPEN && q->state != MEETING_DONE))
 			continue;
 		if (q->state == MEETING_OPEN && r->contests[contest].ways == 0) {
-			(void)snprintf(q->said, sizeof(q->said), "%s", talk_word("too few votes to be shown"));
+			(void)snprintf(q->outcome, sizeof(q->outcome), "%s",
+			               talk_word("too few votes to be shown"));
 			record(h, q, &(struct counted){ .ballots = r->sum.ballots });
 		} else if (q->state == MEETING_OPEN && q->is_ranked) {
-			st = conclude_order(h, q, &r->contests[contest], room, fault);
+			st = conclude_order(h, q, &r->contests[contest], projector, fault);
 		} else if (q->state == MEETING_OPEN && meeting_rules_decide(&q->rules)) {
-			st = conclude_by_rules(h, q, &r->contests[contest], room, fault);
+			st = conclude_by_rules(h, q, &r->contests[contest], projector, fault);
 		} else if (q->state == MEETING_OPEN) {
 			count(&c, h, q, &r->contests[contest]);
-			st = conclude(h, q, &c, room, fault);
+			st = conclude(h, q, &c, projector, fault);
 		}
 		contest++;
 	}
@@ -679,24 +685,25 @@ enum status meeting_announce_hands(struct meeting *h, struct meeting_question *q
 {
 	struct counted c = { .way = { *f }, .ways = 1, .ballots = f->all };
 
-	reckon(&c, h, q);
+	compute_outcome(&c, h, q);
 	return conclude(h, q, &c, NULL, fault);
 }
 
 /* --- reading the archive ---------------------------------------------------------------------- */
 
-static enum status tell_room(struct meeting *h, const struct election *e, struct fault *fault)
+static enum status announce_election(struct meeting *h, const struct election *e,
+                                     struct fault *fault)
 {
 	char *text = NULL;
 	size_t len = 0;
-	FILE *room = open_memstream(&text, &len);
+	FILE *projector = open_memstream(&text, &len);
 	struct result *r = NULL;
-	enum status st = room == NULL || result_new(&r, e, false) != ST_OK ?
+	enum status st = projector == NULL || result_new(&r, e, false) != ST_OK ?
 	                 fault_set(fault, ST_NO_MEMORY, "there is not enough memory") :
-	                 tell(h, r, room, fault);
+	                 announce_contests(h, r, projector, fault);
 
 	result_free(r);
-	if (room != NULL && fclose(room) == 0)
+	if (projector != NULL && fclose(projector) == 0)
 		meeting_project(h, text);
 	free(text);
 	return st;
@@ -704,7 +711,7 @@ static enum status tell_room(struct meeting *h, const struct election *e, struct
 
 /* Verifies the round's archive and announces its results. ST_AGAIN: a drawing of lots was added to
  * the chain, so the archive must be read again. */
-static enum status tell_archive(struct meeting *h, struct fault *fault)
+static enum status announce_archive(struct meeting *h, struct fault *fault)
 {
 	uint8_t print[32];
 	struct audit a;
@@ -716,11 +723,11 @@ static enum status tell_archive(struct meeting *h, struct fault *fault)
 	if (st == ST_OK) {
 		if (h->is_single) {   /* these meetings did not store a rule */
 			pages_result(a.election);
-			(void)snprintf(h->question[0].said, MEETING_OUTCOME_BYTES, "%s",
+			(void)snprintf(h->question[0].outcome, MEETING_OUTCOME_BYTES, "%s",
 			               talk_word("is counted"));
 			h->question[0].state = MEETING_DONE;
 		} else {
-			st = tell_room(h, a.election, fault);
+			st = announce_election(h, a.election, fault);
 		}
 		chair_gap();
 		if (st != ST_AGAIN && a.verdict == AUDIT_GOOD)
@@ -738,7 +745,7 @@ enum status meeting_announce_round(struct meeting *h, struct fault *fault)
 
 	for (unsigned int lots = 0; st == ST_AGAIN && lots <= MEETING_QUESTIONS * MEETING_OPTIONS;
 	     lots++)
-		st = tell_archive(h, fault);
+		st = announce_archive(h, fault);
 	if (st != ST_OK)
 		return st;
 	h->is_open = false;

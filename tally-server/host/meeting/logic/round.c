@@ -32,8 +32,8 @@
 #include <string.h>
 #include <unistd.h>
 
-/* A round fails if nothing changes for PATIENCE_MS, unless it is waiting for a trustee's phone. */
-enum { PATIENCE_MS = 60000, PAUSE_US = 50000 };
+/* A round fails if nothing changes for STALL_MS, unless it is waiting for a trustee's phone. */
+enum { STALL_MS = 60000, PAUSE_US = 50000 };
 
 /* --- the ballot ------------------------------------------------------------------------------- */
 
@@ -62,15 +62,17 @@ static void put_rule(FILE *f, const struct meeting *h, const struct meeting_ques
 		(void)fprintf(f, "\"type\": \"ranked\", \"rule\": \"stv\", \"seats\": %u, ", q->seats);
 		return;
 	}
-	(void)fprintf(f, "\"type\": \"choose\", \"min\": 1, \"max\": %u, \"blank\": true, "
+	(void)fprintf(f,
+	              "\"type\": \"choose\", \"min\": 1, \"max\": %u, \"blank\": true, "
 	              "\"count\": \"%s\", \"needed\": \"%s\", \"seats\": %u, \"tie\": \"%s\", ",
-	              q->seats, COUNTS[q->by], RULE_NEEDED[q->needed],
-	              meeting_rules_seats(&q->rules, q->seats, q->names), q->is_lot ? "lot" : "again");
+	              q->seats, COUNTS[q->count_by], RULE_NEEDED[q->needed],
+	              meeting_rules_seats(&q->rules, q->seats, q->names),
+	              q->draws_lots ? "lot" : "again");
 	if (q->needed != NEEDED_MOST)
 		(void)fprintf(f, "\"needed_of\": \"%s\", ", RULE_NEEDED_OF[q->base]);
 	if (q->quorum > 0)
 		(void)fprintf(f, "\"quorum\": %u, ", q->quorum);
-	if (q->by != MEETING_HEADS)
+	if (q->count_by != MEETING_HEADS)
 		(void)fprintf(f, "\"weight_decimals\": %u, ", h->decimals);
 }
 
@@ -306,7 +308,7 @@ static enum status advance(const struct meeting *h, bool (*is_reached)(const str
 			break;
 		if (c->has_advanced || phones.awaited != 0) {
 			changed_ms = clock_mono_ms();
-		} else if (clock_mono_ms() - changed_ms < PATIENCE_MS) {
+		} else if (clock_mono_ms() - changed_ms < STALL_MS) {
 			(void)usleep(PAUSE_US);
 		} else {
 			(void)fault_set(fault, ST_TIMEOUT, "the servers of this laptop do not go on");
@@ -369,7 +371,7 @@ static void mark(struct meeting *h, enum meeting_question_state from,
 	for (unsigned int i = 0; i < h->questions; i++) {
 		struct meeting_question *q = &h->question[i];
 
-		if (q->state == from && (from == MEETING_READY ? q->is_chosen : q->round == h->round)) {
+		if (q->state == from && (from == MEETING_READY ? q->is_selected : q->round == h->round)) {
 			q->state = to;
 			q->round = h->round;
 		}
@@ -505,7 +507,7 @@ enum status meeting_count_round(const struct meeting *h, struct fault *fault)
 
 static bool can_sign(const struct meeting *h, unsigned int trustee, unsigned int round)
 {
-	return h->since[trustee] < round && h->key[trustee].len > 0;
+	return h->joined_after[trustee] < round && h->key[trustee].len > 0;
 }
 
 static bool can_decide(const struct meeting *h, unsigned int round)

@@ -172,11 +172,15 @@ struct meeting_question *meeting_add_follow_up(struct meeting *h,
 	 * filled. */
 	if (h->questions == MEETING_QUESTIONS || meeting_rules_decide(&from->rules))
 		return NULL;
-	*next = (struct meeting_question){ .needed = from->needed, .base = from->base, .by = from->by,
-	                                .quorum = from->quorum, .is_lot = from->is_lot,
-	                                .office = (unsigned int)(office - h->question) + 1,
-	                                .is_runoff = is_runoff, .has_things = from->has_things,
-	                                .state = MEETING_READY };
+	*next = (struct meeting_question){ .needed = from->needed,
+		                               .base = from->base,
+		                               .count_by = from->count_by,
+		                               .quorum = from->quorum,
+		                               .draws_lots = from->draws_lots,
+		                               .office = (unsigned int)(office - h->question) + 1,
+		                               .is_runoff = is_runoff,
+		                               .has_things = from->has_things,
+		                               .state = MEETING_READY };
 	next->rules.details[0] = from->rules.details[0];
 	for (unsigned int i = 0; i < from->names; i++)
 		if (stands[i] && meeting_may_stand(h, office, meeting_person(from, i))) {
@@ -213,7 +217,7 @@ static struct meeting_question *derive_runoff(struct meeting *h, const struct me
 		unsigned int ahead = 0;
 
 		for (unsigned int k = 0; k < q->names; k++)
-			ahead += !o->is_elected[k] && q->more[k] < q->more[i];
+			ahead += !o->is_elected[k] && q->ahead[k] < q->ahead[i];
 		stands[i] = o->tied > seats ? o->is_tied[i] : ahead < 2 * seats || o->is_tied[i];
 	}
 	next = meeting_add_follow_up(h, q, stands, seats, true);

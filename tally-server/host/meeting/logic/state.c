@@ -21,7 +21,7 @@
 #define NOTE "not-over"
 /* The contents of the state file while a finished meeting's secrets are being deleted. */
 #define OVER "over\n"
-enum { KEPT_MAX = 1 << 24, EVENINGS_MAX = 4096 };
+enum { STATE_BYTES = 1 << 24, ENTRIES_MAX = 4096 };
 
 char *meeting_next_field(char **at, char mark)
 {
@@ -38,8 +38,8 @@ char *meeting_next_field(char **at, char mark)
 static void put_member(FILE *f, const struct meeting_member *m)
 {
 	(void)fprintf(f, "member %u %u %s\n", m->weight, m->is_excluded, m->label);
-	if (m->by[0] != '\0')
-		(void)fprintf(f, "by %s\n", m->by);
+	if (m->holder[0] != '\0')
+		(void)fprintf(f, "by %s\n", m->holder);
 	if (m->is_absent || m->is_blocked)
 		(void)fprintf(f, "absent %u %u\n", m->is_absent, m->is_blocked);
 }
@@ -48,11 +48,11 @@ static void put_question(FILE *f, const struct meeting_question *q)
 {
 	(void)fprintf(f, "question %s\nis %u %u %u %u %u %u %u %u %u %u\n", q->text, q->state, q->round,
 	              q->seats, q->needed, q->base, q->is_ranked ? 2u : q->is_motion, q->quorum,
-	              q->is_lot, q->by, q->out);
+	              q->draws_lots, q->count_by, q->present);
 	for (unsigned int i = 0; i < q->names; i++) {
 		(void)fprintf(f, "name %s\n", q->name[i]);
 		if (q->state == MEETING_DONE)
-			(void)fprintf(f, "seat %u %u\n", q->seat[i], q->more[i]);
+			(void)fprintf(f, "seat %u %u\n", q->seat[i], q->ahead[i]);
 	}
 	if (q->office != 0 || q->candidate[0] != '\0')
 		(void)fprintf(f, "office %u %u %s\n", q->office, q->is_runoff, q->candidate);
@@ -61,8 +61,8 @@ static void put_question(FILE *f, const struct meeting_question *q)
 	if (q->has_things)
 		(void)fputs("things\n", f);
 	meeting_rules_write(f, &q->rules);
-	if (q->said[0] != '\0')
-		(void)fprintf(f, "said %s\n", q->said);
+	if (q->outcome[0] != '\0')
+		(void)fprintf(f, "said %s\n", q->outcome);
 }
 
 void meeting_write_state(const struct meeting *h, FILE *f)
@@ -70,9 +70,9 @@ void meeting_write_state(const struct meeting *h, FILE *f)
 	(void)fprintf(f, "title %s\n", h->title);
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		(void)fprintf(f, "trustee %s\nsealed %s\nsince %u\n", h->trustee[i], h->sealed[i],
-		              h->since[i]);
-	(void)fprintf(f, "cards %u %u %u %u\nround %u %u\npapers %s\n", h->reserves, h->table,
-	              h->decimals, h->has_cards, h->round, h->is_open, h->papers);
+		              h->joined_after[i]);
+	(void)fprintf(f, "cards %u %u %u %u\nround %u %u\npapers %s\n", h->reserves, h->uncollected,
+	              h->decimals, h->has_cards, h->round, h->is_open, h->documents);
 	(void)fprintf(f, "record %u %u %s\n", h->has_attendance, h->gateway_port, h->origin);
 	if (h->has_phone_trustees)
 		(void)fprintf(f, "trustee-page %s\n", h->trustee_page);
@@ -140,7 +140,7 @@ static bool copy(char *out, size_t size, const char *text)
 	return snprintf(out, size, "%s", text) < (int)size;
 }
 
-static bool read_is(struct meeting_question *q, const char *text)
+static bool read_settings(struct meeting_question *q, const char *text)
 {
 	static const unsigned int most[] = { MEETING_DROPPED, MEETING_ROUNDS,
 		                                 MEETING_OPTIONS, NEEDED_THREE_QUARTERS,
@@ -159,9 +159,9 @@ static bool read_is(struct meeting_question *q, const char *text)
 	q->is_motion = n[5] == 1;
 	q->is_ranked = n[5] == 2;
 	q->quorum = n[6];
-	q->is_lot = n[7] != 0;
-	q->by = (enum meeting_count_by)n[8];
-	q->out = n[9];
+	q->draws_lots = n[7] != 0;
+	q->count_by = (enum meeting_count_by)n[8];
+	q->present = n[9];
 	return true;
 }
 
@@ -174,7 +174,7 @@ static bool read_seat(struct meeting_question *q, const char *text)
 	if (q->names == 0 || !meeting_read_numbers(n, most, 2, &text))
 		return false;
 	q->seat[q->names - 1] = (enum meeting_seat)n[0];
-	q->more[q->names - 1] = n[1];
+	q->ahead[q->names - 1] = n[1];
 	return *text == '\0';
 }
 
@@ -200,7 +200,7 @@ static bool read_question(struct meeting *h, const char *word, const char *text)
 		return copy(q->text, sizeof(q->text), text);
 	}
 	if (q != NULL && strcmp(word, "is") == 0)
-		return read_is(q, text);
+		return read_settings(q, text);
 	if (q != NULL && strcmp(word, "things") == 0)
 		return q->has_things = true;
 	if (q != NULL && strcmp(word, "office") == 0)
@@ -214,7 +214,7 @@ static bool read_question(struct meeting *h, const char *word, const char *text)
 	if (q != NULL && strcmp(word, "name") == 0 && q->names < MEETING_OPTIONS)
 		return copy(q->name[q->names++], MEETING_NAME, text);
 	if (q != NULL && strcmp(word, "said") == 0)
-		return copy(q->said, sizeof(q->said), text);
+		return copy(q->outcome, sizeof(q->outcome), text);
 	return q != NULL && meeting_rules_read(&q->rules, word, text);
 }
 
@@ -225,7 +225,7 @@ static bool read_member(struct meeting *h, const char *word, const char *text)
 	unsigned int n[2];
 
 	if (strcmp(word, "by") == 0)
-		return h->members > 0 && copy(m[-1].by, MEETING_NAME, text);
+		return h->members > 0 && copy(m[-1].holder, MEETING_NAME, text);
 	if (strcmp(word, "absent") == 0) {
 		if (h->members == 0 || !meeting_read_numbers(n, (const unsigned int[]){ 1, 1 }, 2, &text))
 			return false;
@@ -273,7 +273,7 @@ static bool read_line(struct meeting *h, unsigned int *trustees, const char *wor
 	if (strcmp(word, "chair") == 0)
 		return copy(h->chair, sizeof(h->chair), text);
 	if (strcmp(word, "papers") == 0)
-		return copy(h->papers, sizeof(h->papers), text);
+		return copy(h->documents, sizeof(h->documents), text);
 	if (strcmp(word, "title") == 0)
 		return copy(h->title, sizeof(h->title), text);
 	if (strcmp(word, "trustee") == 0)
@@ -281,7 +281,8 @@ static bool read_line(struct meeting *h, unsigned int *trustees, const char *wor
 	if (strcmp(word, "sealed") == 0)
 		return *trustees > 0 && copy(h->sealed[*trustees - 1], MEETING_SEALED, text);
 	if (strcmp(word, "since") == 0)
-		return *trustees > 0 && meeting_read_numbers(&h->since[*trustees - 1], round, 1, &text);
+		return *trustees > 0 &&
+		       meeting_read_numbers(&h->joined_after[*trustees - 1], round, 1, &text);
 	if (strcmp(word, "member") == 0 || strcmp(word, "by") == 0 || strcmp(word, "absent") == 0)
 		return read_member(h, word, text);
 	if (strcmp(word, "note") == 0)
@@ -297,7 +298,7 @@ static bool read_line(struct meeting *h, unsigned int *trustees, const char *wor
 		if (!meeting_read_numbers(n, cards, 4, &text))
 			return false;
 		h->reserves = n[0];
-		h->table = n[1];
+		h->uncollected = n[1];
 		h->decimals = n[2];
 		h->has_cards = n[3] != 0;
 		return *text == '\0';
@@ -313,7 +314,7 @@ static bool read_line(struct meeting *h, unsigned int *trustees, const char *wor
 }
 
 /* Checks the invariants on which the other modules rely. */
-static bool is_sound(const struct meeting *h)
+static bool is_consistent(const struct meeting *h)
 {
 	for (unsigned int i = 0; i < h->questions; i++) {
 		const struct meeting_question *q = &h->question[i];
@@ -323,20 +324,21 @@ static bool is_sound(const struct meeting *h)
 		    q->amends > h->questions)
 			return false;
 	}
-	return h->table <= h->members && (!h->is_open || h->round > 0);
+	return h->uncollected <= h->members && (!h->is_open || h->round > 0);
 }
 
 void meeting_reset_state(struct meeting *h)
 {
 	h->laptops = h->gateway_port = 0;
-	h->members = h->reserves = h->table = h->decimals = h->questions = h->events = h->round = 0;
+	h->members = h->reserves = h->uncollected = h->decimals = h->questions = h->events = h->round =
+		0;
 	h->is_open = h->is_single = h->has_cards = h->has_attendance = h->has_phone_trustees = false;
 	h->is_hosted = false;
 	h->begun_min = h->ended_min = 0;
-	h->title[0] = h->place[0] = h->chair[0] = h->papers[0] = h->origin[0] = '\0';
+	h->title[0] = h->place[0] = h->chair[0] = h->documents[0] = h->origin[0] = '\0';
 	memset(h->trustee, 0, sizeof(h->trustee));
 	memset(h->sealed, 0, sizeof(h->sealed));
-	memset(h->since, 0, sizeof(h->since));
+	memset(h->joined_after, 0, sizeof(h->joined_after));
 }
 
 /* Upgrades the state of an earlier release, which recorded no events and identified an office only
@@ -347,9 +349,9 @@ static void upgrade(struct meeting *h)
 	for (unsigned int i = 0; i < h->questions; i++)
 		meeting_join_office(h, &h->question[i]);
 	for (unsigned int i = 0; i < h->members; i++)
-		if (h->member[i].by[0] != '\0') {
+		if (h->member[i].holder[0] != '\0') {
 			meeting_record_proxy(h, i);
-			meeting_note(h, "%s held the card of %s as a proxy.", h->member[i].by,
+			meeting_note(h, "%s held the card of %s as a proxy.", h->member[i].holder,
 			             h->member[i].label);
 		}
 	if (h->is_open)
@@ -375,7 +377,7 @@ bool meeting_parse_state(struct meeting *h, char *text)
 		if (!read_line(h, &trustees, line, behind))
 			return false;
 	}
-	if (trustees != MEETING_TRUSTEES || !is_sound(h))
+	if (trustees != MEETING_TRUSTEES || !is_consistent(h))
 		return false;
 	if (!has_record)
 		upgrade(h);
@@ -410,7 +412,7 @@ static bool read_file(struct meeting *h, const char *name,
 	bool is_read;
 
 	if (file_join(path, sizeof(path), h->folder, name) != ST_OK ||
-	    file_read(path, &text, &len, KEPT_MAX) != ST_OK)
+	    file_read(path, &text, &len, STATE_BYTES) != ST_OK)
 		return false;
 	is_read = read(h, (char *)text);
 	free(text);
@@ -428,7 +430,7 @@ enum status meeting_load(struct meeting *h)
 	if (read_file(h, MEETING_STATE, meeting_parse_state) || read_file(h, NOTE, read_note))
 		return ST_OK;
 	if ((st = file_join(path, sizeof(path), h->folder, MEETING_STATE)) != ST_OK ||
-	    (st = file_read(path, &text, &len, KEPT_MAX)) != ST_OK)
+	    (st = file_read(path, &text, &len, STATE_BYTES)) != ST_OK)
 		return st;
 	is_over = strcmp((char *)text, OVER) == 0;
 	free(text);
@@ -452,7 +454,7 @@ bool meeting_find(struct meeting *h, const char *home)
 	struct file_names names;
 	bool is_found = false;
 
-	if (file_list(&names, home, EVENINGS_MAX) != ST_OK)
+	if (file_list(&names, home, ENTRIES_MAX) != ST_OK)
 		return false;
 	for (size_t i = names.count; i > 0 && !is_found; i--)   /* the newest sorts last */
 		is_found = strncmp(names.name[i - 1], "evening-", 8) == 0 &&
@@ -502,7 +504,7 @@ void meeting_forget_codes(const struct dir *work)
 	struct file_names names;
 
 	drop(work->path, copies, 2);
-	if (dir_list(work, ".", &names, EVENINGS_MAX) != ST_OK)
+	if (dir_list(work, ".", &names, ENTRIES_MAX) != ST_OK)
 		return;
 	for (size_t i = 0; i < names.count; i++) {
 		const struct dir roll = dir_child(work, names.name[i]);
@@ -523,8 +525,8 @@ void meeting_delete_state(const struct meeting *h)
 	char path[LIMIT_PATH_BYTES];
 	struct election_dir dir;
 
-	if (h->papers[0] != '\0')   /* do this first: only the state names this folder */
-		drop(h->papers, papers, 1);
+	if (h->documents[0] != '\0')   /* do this first: only the state names this folder */
+		drop(h->documents, papers, 1);
 	if (file_join(path, sizeof(path), h->folder, MEETING_STATE) != ST_OK ||
 	    file_write(path, OVER, strlen(OVER), FILE_REPLACE, FILE_PRIVATE) != ST_OK)
 		return;

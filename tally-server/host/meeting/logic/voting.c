@@ -36,11 +36,11 @@ bool meeting_select(struct meeting *h, const struct meeting_selection *s, bool i
 	for (unsigned int i = 0; i < h->questions; i++) {
 		struct meeting_question *q = &h->question[i];
 
-		q->is_chosen = s->question[i];
-		if (q->is_chosen && q->state == MEETING_READY &&
+		q->is_selected = s->question[i];
+		if (q->is_selected && q->state == MEETING_READY &&
 		    (!meeting_fits_office(h, q) || !meeting_has_final_wording(h, q)))
 			return false;
-		if (q->is_chosen && q->state != MEETING_READY &&
+		if (q->is_selected && q->state != MEETING_READY &&
 		    !(is_by_hand && meeting_may_correct(h, q))) {
 			chair_say(TALK_PLAIN, "No question with the number \"%s\" is waiting for a vote.",
 			          FORMAT("%u", i + 1));
@@ -71,7 +71,7 @@ unsigned int meeting_count_unblocked(const struct meeting *h)
 bool meeting_needs_attendance(const struct meeting *h)
 {
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
-		if (q->is_chosen && (q->base == BASE_CARDS || (q->quorum > 0 && !h->has_attendance)))
+		if (q->is_selected && (q->base == BASE_CARDS || (q->quorum > 0 && !h->has_attendance)))
 			return true;
 	return false;
 }
@@ -85,7 +85,7 @@ static enum status check_quorum(struct meeting *h, struct fault *fault)
 	for (unsigned int i = 0; i < h->questions; i++) {
 		const struct meeting_question *q = &h->question[i];
 
-		if (!q->is_chosen || q->quorum <= meeting_present_count(h))
+		if (!q->is_selected || q->quorum <= meeting_present_count(h))
 			continue;
 		chair_say(TALK_WAIT, "No quorum: question %u needs %u ballots, but only %u cards are in "
 		          "use.", i + 1, q->quorum, meeting_present_count(h));
@@ -267,7 +267,7 @@ bool meeting_may_cancel(const struct meeting *h, enum meeting_stage stage)
 	return stage == STAGE_ENDED ? h->has_phone_trustees : stage != STAGE_COUNTED;
 }
 
-enum status meeting_ask_count(enum meeting_vote_end *wish, const struct meeting *h,
+enum status meeting_ask_count(enum meeting_vote_end *ending, const struct meeting *h,
                               enum meeting_stage stage, struct fault *fault)
 {
 	const bool may_cancel = meeting_may_cancel(h, stage);
@@ -276,7 +276,7 @@ enum status meeting_ask_count(enum meeting_vote_end *wish, const struct meeting 
 	unsigned int answer;
 	const enum status st = chair_ask(&answer, ASK_COUNT, &choices, fault);
 
-	*wish = st == ST_OK && answer == CHAIR_NO ? MEETING_CANCEL : MEETING_COUNT;
+	*ending = st == ST_OK && answer == CHAIR_NO ? MEETING_CANCEL : MEETING_COUNT;
 	return st;
 }
 
@@ -301,12 +301,12 @@ static void announce_count(const struct meeting *h)
 	                     "and tap to count."));
 }
 
-enum status meeting_end_vote(struct meeting *h, enum meeting_vote_end wish,
+enum status meeting_end_vote(struct meeting *h, enum meeting_vote_end ending,
                              const bool by[static MEETING_TRUSTEES], struct fault *fault)
 {
 	enum status st;
 
-	if (wish == MEETING_CANCEL) {
+	if (ending == MEETING_CANCEL) {
 		if ((st = meeting_cancel_round(h, by, fault)) == ST_OK)
 			chair_say(TALK_OK, "The vote was cancelled. Its questions are back on the agenda.");
 		return st;

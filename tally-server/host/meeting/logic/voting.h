@@ -54,10 +54,10 @@ enum meeting_stage meeting_stage(const struct meeting *h);
 bool meeting_may_cancel(const struct meeting *h, enum meeting_stage stage);
 /* Asks whether to count a vote that was interrupted between its close and its count. Cancelling is
  * offered too, if meeting_may_cancel allows it. */
-MUST_USE enum status meeting_ask_count(enum meeting_vote_end *wish, const struct meeting *h,
+MUST_USE enum status meeting_ask_count(enum meeting_vote_end *ending, const struct meeting *h,
                                        enum meeting_stage stage, struct fault *fault);
 /* Counts the vote and announces its results, or cancels it.  by: the trustees who agreed. */
-MUST_USE enum status meeting_end_vote(struct meeting *h, enum meeting_vote_end wish,
+MUST_USE enum status meeting_end_vote(struct meeting *h, enum meeting_vote_end ending,
                                       const bool by[static MEETING_TRUSTEES], struct fault *fault);
 
 #endif

@@ -175,14 +175,14 @@ static enum status prepare(struct meeting *h, struct fault *fault)
 }
 
 /* Offers to resume an unfinished meeting. */
-static enum status ask_again(struct meeting *h, const char *home, bool *goes_on,
+static enum status ask_again(struct meeting *h, const char *home, bool *resumes,
                              struct fault *fault)
 {
 	bool is_new;
 	enum status st = ST_OK;
 
-	*goes_on = !h->is_rehearsal && meeting_find(h, home);
-	if (!*goes_on)
+	*resumes = !h->is_rehearsal && meeting_find(h, home);
+	if (!*resumes)
 		return ST_OK;
 	if (meeting_lock(h) == ST_AGAIN)
 		return ST_OK;   /* it runs in another window */
@@ -190,7 +190,7 @@ static enum status ask_again(struct meeting *h, const char *home, bool *goes_on,
 	meeting_yes_means("", NULL);
 	st = answer_word(&is_new, "To go on with it, press Enter. To begin another one, type [new]");
 	meeting_yes_means(NULL, NULL);
-	*goes_on = !is_new;
+	*resumes = !is_new;
 	if (is_new) {
 		file_unlock(h->lock);
 		h->lock = 0;
@@ -214,15 +214,12 @@ static enum status ask_command(enum meeting_command *out, char rest[static TALK_
 	enum status st;
 
 	if (!host_opt.plain) {
+		const char *question = meeting_ready_count(h) > 0 ?
+			talk_word("What next? Type vote, new or help. Enter shows the agenda") :
+			talk_word("What next? Type new, finish or help. Enter shows the agenda");
+
 		talk_gap();
-		return meeting_ask_command(out, rest, prompt,
-		                           meeting_ready_count(h) > 0 ?
-		                               talk_word(
-										   "What next? Type vote, new or help. Enter shows the "
-										   "agenda") :
-		                               talk_word(
-										   "What next? Type new, finish or help. Enter shows the "
-										   "agenda"));
+		return meeting_ask_command(out, rest, prompt, question);
 	}
 	meeting_show_agenda(h);
 	st = answer_menu(&which, rest, "To vote on all that is ready: [vote]. To add a question: "
@@ -379,7 +376,7 @@ static enum status run_command(struct meeting *h, enum meeting_command command, 
 	return st;
 }
 
-static enum status at_desk(struct meeting *h, bool *is_over, struct fault *fault)
+static enum status run_prompt(struct meeting *h, bool *is_over, struct fault *fault)
 {
 	enum meeting_command command;
 	char rest[TALK_LINE];
@@ -396,13 +393,13 @@ static enum status at_desk(struct meeting *h, bool *is_over, struct fault *fault
 	return ST_OK;
 }
 
-static enum status start(struct meeting *h, const char *home, bool goes_on, struct fault *fault)
+static enum status start(struct meeting *h, const char *home, bool resumes, struct fault *fault)
 {
 	bool is_over = false;
 	enum status st = ST_OK;
 
 	(void)meeting_set_prompt((struct meeting_prompt){ .may_go_back = true });
-	if (goes_on)
+	if (resumes)
 		meeting_stop_stale_nodes(h);
 	else
 		st = begin(h, home, fault);
@@ -415,7 +412,7 @@ static enum status start(struct meeting *h, const char *home, bool goes_on, stru
 		st = meeting_opt.agenda == NULL ? run_command(h, COMMAND_NEW, "", &is_over, fault) :
 		     run_command(h, COMMAND_AGENDA, meeting_opt.agenda, &is_over, fault);
 	}
-	if (st == ST_OK && goes_on && (st = meeting_ask_acceptance(h, 0, fault)) != ST_OK &&
+	if (st == ST_OK && resumes && (st = meeting_ask_acceptance(h, 0, fault)) != ST_OK &&
 	    meeting_went_back() != BACK_NOT)
 		return ST_OK;
 	return st == ST_AGAIN ? ST_OK : st;
@@ -424,24 +421,24 @@ static enum status start(struct meeting *h, const char *home, bool goes_on, stru
 static enum status hold(struct meeting *h, struct fault *fault)
 {
 	char named[LIMIT_PATH_BYTES], home[LIMIT_PATH_BYTES];
-	bool goes_on = false, is_over = false;
+	bool resumes = false, is_over = false;
 	enum status st = host_is_whole(fault);
 
 	if (st != ST_OK || (st = usb_mount_home(named, host_opt.home, fault)) != ST_OK)
 		return st;
 	if (realpath(named, home) == NULL)   /* child programs run in other folders */
 		return fault_set(fault, ST_IO, "the folder %s cannot be read", named);
-	if ((st = ask_again(h, home, &goes_on, fault)) != ST_OK)
+	if ((st = ask_again(h, home, &resumes, fault)) != ST_OK)
 		return st;
-	if (goes_on && meeting_lock(h) == ST_AGAIN)
+	if (resumes && meeting_lock(h) == ST_AGAIN)
 		return meeting_watch_projector(h, fault);
-	if ((st = start(h, home, goes_on, fault)) != ST_OK)
+	if ((st = start(h, home, resumes, fault)) != ST_OK)
 		return st;
 	if (h->is_rehearsal)
 		return (st = meeting_hold_vote(h, "", fault)) != ST_OK ? st :
 		                                                         meeting_finish(h, &is_over, fault);
 	while (st == ST_OK && !is_over)   /* a meeting of release 62f86bd has one question */
-		st = h->is_single ? meeting_finish(h, &is_over, fault) : at_desk(h, &is_over, fault);
+		st = h->is_single ? meeting_finish(h, &is_over, fault) : run_prompt(h, &is_over, fault);
 	return st;
 }
 
@@ -479,8 +476,8 @@ int run_meeting(void)
 	h->words = h->key + MEETING_TRUSTEES;
 	h->is_rehearsal = host_opt.rehearse;
 	h->listen_port = (unsigned int)meeting_opt.port;
-	if (getcwd(h->from, sizeof(h->from)) == NULL)
-		memcpy(h->from, ".", 2);
+	if (getcwd(h->start_folder, sizeof(h->start_folder)) == NULL)
+		memcpy(h->start_folder, ".", 2);
 	st = hold(h, &fault);
 	meeting_stop_gateway(h);
 	meeting_forget_undo();

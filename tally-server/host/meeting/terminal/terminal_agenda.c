@@ -176,12 +176,13 @@ static enum status ask_quorum(struct meeting_question *q)
 static enum status ask_tie(struct meeting_question *q)
 {
 	static const char *const TIE[] = { WORDS("a run-off"), WORDS("drawing lots") };
-	unsigned int is_lot = q->is_lot;
+	unsigned int draws_lots = q->draws_lots;
 	enum status st = q->is_motion ? ST_OK :
-	                 choose(&is_lot, TIE, 2, WORDS("What decides between people who are tied for "
-	                                               "the last seat?"));
+	                                choose(&draws_lots, TIE, 2,
+	                                       WORDS("What decides between people who are tied for "
+	                                             "the last seat?"));
 
-	q->is_lot = is_lot != 0;
+	q->draws_lots = draws_lots != 0;
 	return st;
 }
 
@@ -199,12 +200,12 @@ static enum status ask_kind(struct meeting_question *q)
 
 static enum status ask_way(const struct meeting *h, struct meeting_question *q)
 {
-	unsigned int by = q->by;
+	unsigned int by = q->count_by;
 	enum status st = !meeting_has_shares(h) ? ST_OK :
 	                 choose(&by, MEETING_COUNT_WORDS, MEETING_COUNTS,
 	                        WORDS("How are the votes counted?"));
 
-	q->by = (enum meeting_count_by)by;
+	q->count_by = (enum meeting_count_by)by;
 	return st;
 }
 
@@ -213,12 +214,12 @@ static enum status ask_way(const struct meeting *h, struct meeting_question *q)
 static bool settle(struct meeting_question *q)
 {
 	if (q->is_ranked) {
-		q->by = MEETING_HEADS;
+		q->count_by = MEETING_HEADS;
 		q->quorum = 0;
 	}
 	if (q->needed == NEEDED_MOST)
 		q->base = BASE_VOTES;
-	if (q->by == MEETING_HEADS || q->base != BASE_CARDS)
+	if (q->count_by == MEETING_HEADS || q->base != BASE_CARDS)
 		return false;
 	q->base = BASE_BALLOTS;
 	return true;
@@ -284,14 +285,14 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 {
 	static struct meeting_question before;
 	unsigned int line = 0;
-	bool is_sound, has_lost_base = false;
+	bool is_consistent, has_lost_base = false;
 	enum status st;
 
 	do {
 		meeting_show_question(h, q);
 		talk_say(TALK_LIST, "8 %s%s", talk_word("More rules"),
 		         meeting_rules_are_set(&q->rules) ? ":" : "");
-		is_sound = meeting_show_rules(h, q);
+		is_consistent = meeting_show_rules(h, q);
 		if (q->has_things || (meeting_elects(q) && !host_opt.plain))
 			talk_say(TALK_LIST, "9 %s: %s", talk_word("The names are"),
 			         talk_word(KINDS[q->has_things]));
@@ -299,17 +300,17 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 		if (has_lost_base)
 			talk_say(TALK_WAIT, "The shares of those present are not known, so the majority is "
 			                    "calculated from all ballots instead.");
-		if (!is_sound)
+		if (!is_consistent)
 			talk_say(TALK_WAIT, "Change a line, or remove the rules in line 8.");
 		before = *q;
-		st = ask_change(&line, is_sound ? votes_now : NULL);
+		st = ask_change(&line, is_consistent ? votes_now : NULL);
 		if (st == ST_OK && line > 0 && (st = ask_line(h, q, line)) != ST_OK &&
 		    meeting_went_back() != BACK_NOT) {
 			*q = before;
 			st = ST_OK;
 		}
 		has_lost_base = settle(q);
-	} while (st == ST_OK && (line > 0 || !is_sound));
+	} while (st == ST_OK && (line > 0 || !is_consistent));
 	return st;
 }
 
@@ -318,7 +319,7 @@ static bool is_agenda_file(const struct meeting *h, const char *typed)
 	char path[TALK_LINE];
 
 	(void)snprintf(path, sizeof(path), "%s", typed);
-	answer_file(path, h->from);
+	answer_file(path, h->start_folder);
 	return !host_opt.plain && strchr(typed, '.') != NULL && file_is_there(path) &&
 	       !file_is_folder(path);
 }
@@ -376,7 +377,7 @@ enum status meeting_load_agenda(struct meeting *h, const char *typed, struct fau
 	char path[TALK_LINE];
 
 	(void)snprintf(path, sizeof(path), "%s", typed);
-	answer_file(path, h->from);
+	answer_file(path, h->start_folder);
 	return meeting_read_agenda(h, path, fault);
 }
 

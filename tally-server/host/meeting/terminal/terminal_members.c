@@ -84,7 +84,7 @@ static enum status ask_list(struct meeting *h, struct findings *notes)
 		meeting_number_members(h, count);
 		if (count > 0)
 			return ST_OK;
-		answer_file(line, h->from);
+		answer_file(line, h->start_folder);
 		if (line[0] != '\0' && file_is_folder(line))
 			talk_say(TALK_PLAIN, "This is a folder: name the file in it.");
 		else if (line[0] == '\0' || realpath(line, path) == NULL)
@@ -109,8 +109,8 @@ static const char *describe(char out[static LABEL_BYTES], const struct meeting *
 		(void)snprintf(shares, sizeof(shares), " (%s)",
 		               digits_text(figure, words_spoken_here(), m->weight, h->decimals));
 	(void)snprintf(out, LABEL_BYTES, "%s%s%s%s", m->label, shares,
-	               m->is_absent ? ": " : m->by[0] != '\0' ? " → " : "",
-	               m->is_absent ? talk_word("absent") : m->by);
+	               m->is_absent ? ": " : m->holder[0] != '\0' ? " → " : "",
+	               m->is_absent ? talk_word("absent") : m->holder);
 	return out;
 }
 
@@ -177,7 +177,7 @@ static enum status show_notes(const struct meeting *h, const struct findings *no
 	                         (size_t)PHONES_LINES * h->has_phone_trustees);
 }
 
-static void strike(struct meeting *h, const char *typed)
+static void remove_member(struct meeting *h, const char *typed)
 {
 	unsigned int card = 0;
 
@@ -221,7 +221,7 @@ static enum status confirm(struct meeting *h, struct fault *fault)
 		if (st != ST_OK || (which == 0 && from >= h->members))
 			break;
 		if (which == 1)
-			strike(h, rest);
+			remove_member(h, rest);
 		else if (which == 2)
 			st = add(h, rest);
 		from = which == 0 ? from : 0;
@@ -269,7 +269,7 @@ static enum status review(struct meeting *h, const struct findings *notes, struc
 		                 "phones: [trustees]. If somebody objects, stop with Ctrl-C");
 		meeting_yes_means(NULL, NULL);
 		if (which == OUT)
-			strike(h, rest);
+			remove_member(h, rest);
 		else if (which == ADD)
 			st = add(h, rest);
 		else if ((which == PHONES && !try_setting(h, meeting_use_phones, rest)) ||

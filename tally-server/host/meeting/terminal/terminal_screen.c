@@ -16,7 +16,7 @@
 #include <string.h>
 #include <sys/ioctl.h>
 
-enum { ROOM_MAX = 1 << 20, LOOK_MS = 1000, QUIET = 2, TURN = 8, NARROWEST = 40 };
+enum { ROOM_MAX = 1 << 20, POLL_MS = 1000, QUIET = 2, TURN = 8, NARROWEST = 40 };
 enum { FIGURE_COLUMNS = 18 };
 
 static struct winsize window(void)
@@ -86,7 +86,7 @@ void meeting_put_bar(FILE *f, size_t columns, const char *name, unsigned int per
 
 /* Prints one line of a QR code, which holds two rows.  It draws the light modules, because most
  * terminals are dark. */
-static void put_square(const struct qr *q, int line)
+static void put_qr(const struct qr *q, int line)
 {
 	static const char *const HALF[] = { "█", "▀", "▄", " " };
 	int side = (int)q->side, y = 2 * line - QUIET;
@@ -101,12 +101,12 @@ void meeting_show_qr(const char *text)
 
 	for (int line = 0; 2 * line < q.side + 2 * QUIET; line++) {
 		(void)fputs("\033[97;40m", stdout);   /* white on black, whatever the terminal's colours */
-		put_square(&q, line);
+		put_qr(&q, line);
 		(void)fputs("\033[m\n", stdout);
 	}
 }
 
-static void lay_out(FILE *f, const struct meeting *h, char *page, size_t columns, bool has_square)
+static void lay_out(FILE *f, const struct meeting *h, char *page, size_t columns, bool has_qr)
 {
 	const char *name, *figure;
 	unsigned int permille;
@@ -120,7 +120,7 @@ static void lay_out(FILE *f, const struct meeting *h, char *page, size_t columns
 		else
 			put_wrapped(f, line, columns, 0);
 	(void)fputc('\n', f);
-	if (has_square)
+	if (has_qr)
 		put_wrapped(f, talk_word("This QR code is the fingerprint of this vote. To check the count "
 		            "later, take a photo of it."), columns, 0);
 }
@@ -150,7 +150,7 @@ static void show_page(const struct meeting *h, char *page, const struct qr *q)
 		const size_t wide = text_width(line, strlen(line));
 
 		printf("%s%*s", line, wide > columns ? 0 : (int)(columns + 1 - wide), "");
-		put_square(q, (int)i);
+		put_qr(q, (int)i);
 		putchar('\n');
 	}
 	(void)fflush(stdout);
@@ -186,7 +186,7 @@ enum status meeting_watch_projector(struct meeting *h, struct fault *fault)
 	talk_say(TALK_PLAIN, "The meeting is running in another window. This window is for the "
 	                     "projector. To close it, press Enter.");
 	(void)fflush(stdout);
-	for (unsigned int look = 1; st == ST_OK && poll(&in, 1, LOOK_MS) == 0; look++) {
+	for (unsigned int look = 1; st == ST_OK && poll(&in, 1, POLL_MS) == 0; look++) {
 		uint8_t *now = NULL;
 		size_t len;
 

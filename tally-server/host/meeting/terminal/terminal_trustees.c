@@ -197,7 +197,7 @@ enum status meeting_replace_trustee(struct meeting *h, struct fault *fault)
 		return fault_set(fault, st, "the meeting is not finished");
 	}
 	h->is_committed = true;
-	h->since[which - 1] = h->round;
+	h->joined_after[which - 1] = h->round;
 	meeting_note(h, "%s replaced %s as a trustee.", h->trustee[which - 1], before);
 	return meeting_save(h, fault);
 }
@@ -293,9 +293,9 @@ static bool add_open(const struct meeting *h, bool by[static MEETING_TRUSTEES], 
 }
 
 enum status meeting_ask_approval(struct meeting *h, bool by[static MEETING_TRUSTEES],
-                                 enum meeting_vote_end wish, struct fault *fault)
+                                 enum meeting_vote_end ending, struct fault *fault)
 {
-	const char *what = wish == MEETING_CANCEL ?
+	const char *what = ending == MEETING_CANCEL ?
 	                   WORDS("You are about to cancel this vote. It will not be counted.") :
 	                   WORDS("You are about to close this vote and have it counted.");
 	unsigned int count = 0;
@@ -303,7 +303,7 @@ enum status meeting_ask_approval(struct meeting *h, bool by[static MEETING_TRUST
 
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		by[i] = h->is_rehearsal && i < MEETING_THRESHOLD;
-	if (h->has_phone_trustees && wish == MEETING_CANCEL)
+	if (h->has_phone_trustees && ending == MEETING_CANCEL)
 		talk_say(TALK_PLAIN, "Two trustees must agree to this on their phones.");
 	if (h->is_rehearsal || h->has_phone_trustees)
 		return ST_OK;
@@ -316,7 +316,7 @@ enum status meeting_ask_approval(struct meeting *h, bool by[static MEETING_TRUST
 		by[i] = st == ST_OK;
 		count += by[i];
 	}
-	if (count == MEETING_THRESHOLD || (wish == MEETING_CANCEL && add_open(h, by, count)))
+	if (count == MEETING_THRESHOLD || (ending == MEETING_CANCEL && add_open(h, by, count)))
 		return ST_OK;
 	talk_say(TALK_WAIT, "Two of the three must agree. Nothing has changed, and no vote is lost.");
 	return ST_AGAIN;

@@ -23,7 +23,7 @@ MUST_USE enum status meeting_replace_trustee(struct meeting *h, struct fault *fa
  * is asked here in a rehearsal, or if the trustees use phones. To cancel, one trustee is enough if
  * another's key is unlocked. ST_AGAIN: too few agreed. */
 MUST_USE enum status meeting_ask_approval(struct meeting *h, bool by[static MEETING_TRUSTEES],
-                                          enum meeting_vote_end wish, struct fault *fault);
+                                          enum meeting_vote_end ending, struct fault *fault);
 /* Asks for the secret words of each trustee whose key is locked, as after a restart. Does nothing
  * if the trustees use phones. ST_AGAIN: a trustee did not give the words. */
 MUST_USE enum status meeting_unlock_all(struct meeting *h, struct fault *fault);

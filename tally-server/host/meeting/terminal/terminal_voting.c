@@ -87,9 +87,8 @@ static enum status ask_command(enum meeting_command *out, char rest[static TALK_
 	(void)meeting_has_too_many(h, count);
 	if (!host_opt.plain)
 		return meeting_ask_command(out, rest, prompt,
-		                           talk_word(
-									   "To let members vote on this "
-									   "computer, press Enter. To count, type end. More: help"));
+		                           talk_word("To let members vote on this computer, press Enter. "
+		                                     "To count, type end. More: help"));
 	st = answer_menu(&which, rest, "Next member: press Enter. To close the vote and count it, type "
 	                 "[end]. To cancel it, type [stop]. Lost cards, late members: [cards]. To add "
 	                 "a question for later: [new]");
@@ -98,7 +97,7 @@ static enum status ask_command(enum meeting_command *out, char rest[static TALK_
 }
 
 /* Runs one command.  ST_AGAIN: the vote stays open. */
-static enum status ask(struct meeting *h, enum meeting_vote_end *wish, struct fault *fault)
+static enum status ask(struct meeting *h, enum meeting_vote_end *ending, struct fault *fault)
 {
 	char rest[TALK_LINE];
 	enum meeting_command command;
@@ -107,7 +106,7 @@ static enum status ask(struct meeting *h, enum meeting_vote_end *wish, struct fa
 
 	if (st != ST_OK)
 		return talk_interrupted(fault);
-	*wish = command == COMMAND_STOP ? MEETING_CANCEL : MEETING_COUNT;
+	*ending = command == COMMAND_STOP ? MEETING_CANCEL : MEETING_COUNT;
 	if (command == COMMAND_STOP)
 		return ST_OK;
 	before = meeting_set_prompt((struct meeting_prompt){ .may_go_back = true });
@@ -129,7 +128,7 @@ static enum status ask(struct meeting *h, enum meeting_vote_end *wish, struct fa
 }
 
 /* Runs the chair's prompt during an open vote, until the chair ends or cancels the vote. */
-static enum status attend(struct meeting *h, enum meeting_vote_end *wish, struct fault *fault)
+static enum status attend(struct meeting *h, enum meeting_vote_end *ending, struct fault *fault)
 {
 	enum status st = meeting_resume_cards(h, fault);
 
@@ -144,7 +143,7 @@ static enum status attend(struct meeting *h, enum meeting_vote_end *wish, struct
 	while (st == ST_AGAIN)
 		if ((st = meeting_restart_stopped_nodes(h, fault)) == ST_OK &&
 		    (st = meeting_restart_gateway(h, fault)) == ST_OK)
-			st = ask(h, wish, fault);
+			st = ask(h, ending, fault);
 	meeting_show_turnout(NULL);
 	return st;
 }
@@ -152,15 +151,15 @@ static enum status attend(struct meeting *h, enum meeting_vote_end *wish, struct
 /* Gets the trustees' consent to count or cancel. The chair alone may cancel a vote without ballots;
  * that is checked twice, because a ballot may arrive while the chair is asked. */
 static enum status obtain_consent(struct meeting *h, bool by[static MEETING_TRUSTEES],
-                                  enum meeting_vote_end wish, struct fault *fault)
+                                  enum meeting_vote_end ending, struct fault *fault)
 {
 	enum status st;
 
-	if (wish == MEETING_CANCEL && !host_opt.plain && meeting_may_cancel_alone(by, h) &&
+	if (ending == MEETING_CANCEL && !host_opt.plain && meeting_may_cancel_alone(by, h) &&
 	    ((st = chair_confirm(ASK_CANCEL_UNUSED, fault)) != ST_OK ||
 	     meeting_may_cancel_alone(by, h)))
 		return st;
-	return meeting_ask_approval(h, by, wish, fault);
+	return meeting_ask_approval(h, by, ending, fault);
 }
 
 enum status meeting_continue_vote(struct meeting *h, struct fault *fault)
@@ -172,20 +171,20 @@ enum status meeting_continue_vote(struct meeting *h, struct fault *fault)
 	st = st == ST_OK ? ST_AGAIN : st;
 	while (st == ST_AGAIN) {
 		const enum meeting_stage stage = meeting_stage(h);
-		enum meeting_vote_end wish = stage == STAGE_CANCELLED ? MEETING_CANCEL : MEETING_COUNT;
+		enum meeting_vote_end ending = stage == STAGE_CANCELLED ? MEETING_CANCEL : MEETING_COUNT;
 		bool by[MEETING_TRUSTEES] = { false };
 
 		st = ST_OK;
 		if (h->is_rehearsal)
 			st = meeting_cast_rehearsal_ballots(h, fault);
 		else if (stage == STAGE_OPEN)
-			st = attend(h, &wish, fault);
+			st = attend(h, &ending, fault);
 		else if (stage == STAGE_CLOSED || stage == STAGE_ENDED)
-			st = meeting_ask_count(&wish, h, stage, fault);
+			st = meeting_ask_count(&ending, h, stage, fault);
 		if (st == ST_OK && stage != STAGE_COUNTED && stage != STAGE_CANCELLED)
-			st = obtain_consent(h, by, wish, fault);
+			st = obtain_consent(h, by, ending, fault);
 		if (st == ST_OK)
-			st = meeting_end_vote(h, wish, by, fault);
+			st = meeting_end_vote(h, ending, by, fault);
 	}
 	conductor_stop(h->conductor);
 	(void)meeting_set_prompt(before);
@@ -284,7 +283,7 @@ static enum status ask_attendance(struct meeting *h, struct fault *fault)
 {
 	const unsigned int all = meeting_count_unblocked(h);
 	const unsigned int most = all < MEETING_VOTES_MIN ? 0 : all - MEETING_VOTES_MIN;
-	const unsigned int before = h->table < most ? h->table : most;
+	const unsigned int before = h->uncollected < most ? h->uncollected : most;
 	uint64_t left = before;
 	char line[TALK_LINE];
 
@@ -374,7 +373,7 @@ enum status meeting_count_hands(struct meeting *h, const char *on, struct fault 
 	if (!meeting_allows_hands(q = &h->question[index]))
 		return ST_OK;
 	if (q->state == MEETING_DONE)
-		talk_say(TALK_PLAIN, "You are correcting this result: %s", q->said);
+		talk_say(TALK_PLAIN, "You are correcting this result: %s", q->outcome);
 	if (!host_opt.plain && q->base == BASE_CARDS && !h->has_attendance &&
 	    (st = ask_attendance(h, fault)) != ST_OK)
 		return st;

@@ -89,7 +89,7 @@ static json_t *describe_members(const struct web_chair *c)
 		const struct meeting_member *m = &c->h->member[i];
 
 		(void)json_array_append_new(members, json_pack(
-			"{s:s, s:b, s:s, s:s}", "name", m->label, "is_absent", m->is_absent, "proxy", m->by,
+			"{s:s, s:b, s:s, s:s}", "name", m->label, "is_absent", m->is_absent, "proxy", m->holder,
 			"mail", web_mail_state(c->mailed[i])));
 	}
 	return members;

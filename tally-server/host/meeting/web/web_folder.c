@@ -39,7 +39,7 @@ enum status web_folder_load(struct meeting *h, struct fault *fault)
 	const enum status st = meeting_load(h);
 
 	meeting_locate(&h->dir, h, h->round);
-	memcpy(h->papers, dir_path(&h->dir.home, WEB_PAPERS).text, sizeof(h->papers));
+	memcpy(h->documents, dir_path(&h->dir.home, WEB_PAPERS).text, sizeof(h->documents));
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be read", h->folder);
 }
 

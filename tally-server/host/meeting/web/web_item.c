@@ -99,8 +99,8 @@ enum status web_item_read(struct meeting_question *q, json_t *item)
 	q->quorum = (unsigned int)quorum;
 	q->needed = (enum outcome_needed)find_word(NEEDED, needed);
 	q->base = (enum outcome_base)find_word(BASES, base);
-	q->by = (enum meeting_count_by)find_word(COUNTS, by);
-	q->is_lot = find_word(TIES, tie) == 1;
+	q->count_by = (enum meeting_count_by)find_word(COUNTS, by);
+	q->draws_lots = find_word(TIES, tie) == 1;
 	q->is_ranked = is_ranked != 0;
 	q->has_things = has_things < 0 ? meeting_asks_for_things(text) : has_things != 0;
 	return read_names(q, names);
@@ -118,9 +118,9 @@ json_t *web_item_describe(const struct meeting_question *q)
 	return json_pack("{s:s, s:s, s:o, s:i, s:s, s:s, s:i, s:s, s:s, s:b, s:b, s:b, s:s}", "text",
 	                 q->text, "description", q->rules.details[0].description, "names", names,
 	                 "seats", (int)q->seats, "needed", NEEDED[q->needed], "of", BASES[q->base],
-	                 "quorum", (int)q->quorum, "tie", TIES[q->is_lot], "count", COUNTS[q->by],
-	                 "is_ranked", q->is_ranked, "has_things", q->has_things, "is_motion",
-	                 q->is_motion, "rule", meeting_majority_text(q));
+	                 "quorum", (int)q->quorum, "tie", TIES[q->draws_lots], "count",
+	                 COUNTS[q->count_by], "is_ranked", q->is_ranked, "has_things", q->has_things,
+	                 "is_motion", q->is_motion, "rule", meeting_majority_text(q));
 }
 
 static json_t *figure(uint64_t n, uint64_t decimals)
@@ -167,7 +167,8 @@ static json_t *report_result(const struct meeting *h, const struct meeting_event
 
 	for (const struct meeting_event *e = result + 1;
 	     e < h->event + h->events && e->question == result->question; e++) {
-		const unsigned int decimals = q->by == MEETING_SHARES || e->n[1] == 1 ? h->decimals : 0;
+		const unsigned int decimals = q->count_by == MEETING_SHARES || e->n[1] == 1 ? h->decimals :
+		                                                                              0;
 
 		if (e->kind == EVENT_VOTES) {
 			(void)json_array_append_new(votes, figure(e->n[2], decimals));

@@ -185,7 +185,7 @@ static enum status replace_card(struct web_chair *c, struct fault *fault)
 	enum status st = read_card(&card, c) ? meeting_replace_card(c->h, card, fault) : ST_FORMAT;
 
 	/* If a proxy holds the card, its new link must not also be emailed to the member. */
-	if (st != ST_OK || c->h->reserves == reserves || c->h->member[card].by[0] != '\0')
+	if (st != ST_OK || c->h->reserves == reserves || c->h->member[card].holder[0] != '\0')
 		return st;
 	return (st = web_mail_again(c, card, fault)) == ST_NOT_FOUND ? ST_OK : st;
 }
@@ -296,7 +296,7 @@ static enum status count_hands(struct web_chair *c, struct fault *fault)
 	f.all = q->seats > 1 ? n : f.all;
 	if (q->state == MEETING_DONE && !json_is_true(get(c, "confirmed"))) {
 		c->needs_confirmation = true;
-		chair_say(TALK_PLAIN, "You are correcting this result: %s", q->said);
+		chair_say(TALK_PLAIN, "You are correcting this result: %s", q->outcome);
 		return ST_AGAIN;
 	}
 	s.question[q - c->h->question] = true;

@@ -208,7 +208,7 @@ static json_t *find_unfinished(const struct web_chair *c)
 	       json_pack("{s:s, s:i}", "order", "close", "round", (int)c->h->round);
 }
 
-static bool is_abandoned(const struct web_chair *c)
+static bool has_expired(const struct web_chair *c)
 {
 	return clock_unix_s() >= c->finishes_s;
 }
@@ -251,18 +251,18 @@ static enum status serve(struct web_chair *c, struct fault *fault)
 	web_mail_start(&mail, c);
 	load_deadline(c);
 	if ((st = announce(c, fault)) == ST_OK && (st = prepare(c->h, fault)) == ST_OK &&
-	    !is_abandoned(c) && (st = resume_vote(c, fault)) == ST_OK &&
+	    !has_expired(c) && (st = resume_vote(c, fault)) == ST_OK &&
 	    (order = find_unfinished(c)) != NULL)
 		st = carry_out(c, order, fault);
 	if (st == ST_OK)
 		(void)dir_remove(&c->h->dir.home, WEB_PENDING);
 	while (st == ST_OK) {
-		if (!is_abandoned(c) && clock_mono_ms() >= tick_ms) {
+		if (!has_expired(c) && clock_mono_ms() >= tick_ms) {
 			follow_vote(c);
 			web_chair_publish(c);
 			tick_ms = clock_mono_ms() + TICK_MS;
 		}
-		order = is_abandoned(c) ? give_up(c) :
+		order = has_expired(c) ? give_up(c) :
 		        web_chair_receive(c, web_mail_step(&mail, c) ? MAIL_MS : TICK_MS);
 		if (order != NULL)
 			st = carry_out(c, order, fault);

@@ -15,22 +15,22 @@ import { give, listed, nextQuestion } from "./orders.ts";
 import type { MeetingStore, ShowDialog } from "./orders.ts";
 import { agendaScene, busyScene, preparationScene } from "./overview.tsx";
 import { promptScene } from "./prompts.tsx";
-import type { Desk, Scene } from "./scene.ts";
+import type { Chair, Scene } from "./scene.ts";
 import { finishAction, resultScene, votingScene, waitingScene } from "./scenes.tsx";
 import type { Order, Question } from "./types.ts";
 
 const GUARD_MS = 2000;
 const STALE_S = 5;
 
-function sceneOf(desk: Desk, page: string, q: Question | undefined): Scene {
-  const { meeting, store } = desk;
-  if (meeting.prompt) return promptScene(desk, meeting.prompt);
-  if (store.election.phase === "keys") return busyScene(desk, "start");
-  if (meeting.busy) return busyScene(desk, meeting.busy);
-  if (page === "agenda") return agendaScene(desk);
-  if (q === undefined) return preparationScene(desk);
-  if (q.state === "open" && meeting.vote) return votingScene(desk, q, meeting.vote);
-  return q.state === "done" ? resultScene(desk, q) : waitingScene(desk, q);
+function sceneOf(chair: Chair, page: string, q: Question | undefined): Scene {
+  const { meeting, store } = chair;
+  if (meeting.prompt) return promptScene(chair, meeting.prompt);
+  if (store.election.phase === "keys") return busyScene(chair, "start");
+  if (meeting.busy) return busyScene(chair, meeting.busy);
+  if (page === "agenda") return agendaScene(chair);
+  if (q === undefined) return preparationScene(chair);
+  if (q.state === "open" && meeting.vote) return votingScene(chair, q, meeting.vote);
+  return q.state === "done" ? resultScene(chair, q) : waitingScene(chair, q);
 }
 
 /** The main button. It ignores taps just after the scene changes, so a double tap acts once. */
@@ -51,7 +51,7 @@ function MainButton({ scene, isBlocked }: { scene: Scene; isBlocked: boolean }) 
 }
 
 /** Shows what went wrong in the last long-running command, or that the count was verified. */
-function Remarks({ meeting, store }: Desk) {
+function Remarks({ meeting, store }: Chair) {
   const { messages, busy, prompt, agenda } = meeting;
   const first = messages.findIndex((m) => m.tone === "wait" || m.tone === "stop");
   const last = messages.at(-1);
@@ -126,8 +126,8 @@ function useExcluded(store: MeetingStore, q: Question | undefined) {
   return { without: Array.isArray(all[key]) ? (all[key] as number[]) : [], exclude };
 }
 
-function Totals(desk: Desk) {
-  const { present, proxies, voters } = attendanceOf(desk.meeting);
+function Totals(chair: Chair) {
+  const { present, proxies, voters } = attendanceOf(chair.meeting);
   const figures = [
     [present, say("present")],
     [proxies, say("by proxy")],
@@ -144,19 +144,19 @@ function Totals(desk: Desk) {
       <Button
         id="attendance"
         icon="people"
-        act={() => desk.show((p) => <AttendanceDialog {...p} />)}>
+        act={() => chair.show((p) => <AttendanceDialog {...p} />)}>
         {say("Attendance and proxies")}
       </Button>
-      <Button id="lost" act={() => desk.show((p) => <AttendanceDialog {...p} isForCards />)}>
+      <Button id="lost" act={() => chair.show((p) => <AttendanceDialog {...p} isForCards />)}>
         {say("Lost card")}
       </Button>
     </section>
   );
 }
 
-function Sidebar({ desk, shown, select }: { desk: Desk } & ReturnType<typeof useShown>) {
+function Sidebar({ chair, shown, select }: { chair: Chair } & ReturnType<typeof useShown>) {
   const added = (n: number): void => {
-    if (!desk.meeting.vote) select(n);
+    if (!chair.meeting.vote) select(n);
   };
   return (
     <nav class="agenda" aria-label={say("Agenda")}>
@@ -166,15 +166,15 @@ function Sidebar({ desk, shown, select }: { desk: Desk } & ReturnType<typeof use
           {say("Reorder")}
         </Button>
       </div>
-      <AgendaList meeting={desk.meeting} shown={shown?.number ?? 0} select={select} />
+      <AgendaList meeting={chair.meeting} shown={shown?.number ?? 0} select={select} />
       <Button
         id="floor"
         icon="plus"
-        act={() => desk.show((p) => <ItemDialog {...p} added={added} />)}>
+        act={() => chair.show((p) => <ItemDialog {...p} added={added} />)}>
         {say("Motion from the floor")}
       </Button>
-      {desk.meeting.undo && !desk.meeting.busy && (
-        <Button look="word" id="undo" act={() => desk.show((p) => <UndoDialog {...p} />)}>
+      {chair.meeting.undo && !chair.meeting.busy && (
+        <Button look="word" id="undo" act={() => chair.show((p) => <UndoDialog {...p} />)}>
           {say("Undo the last step")}
         </Button>
       )}
@@ -185,9 +185,9 @@ function Sidebar({ desk, shown, select }: { desk: Desk } & ReturnType<typeof use
   );
 }
 
-function Status({ desk, age }: { desk: Desk; age: number }) {
-  const { meeting, store } = desk;
-  const [label, finish] = finishAction(desk);
+function Status({ chair, age }: { chair: Chair; age: number }) {
+  const { meeting, store } = chair;
+  const [label, finish] = finishAction(chair);
   return (
     <>
       <span class={age ? "line note bad" : "line note"}>
@@ -251,12 +251,12 @@ export function Chairing({ store, page, show }: Props) {
       }),
     );
   };
-  const desk: Desk = { store, meeting, show, order, select, ...excluded };
-  const scene = sceneOf(desk, page, shown);
+  const chair: Chair = { store, meeting, show, order, select, ...excluded };
+  const scene = sceneOf(chair, page, shown);
   useEffect(() => store.tell(""), [shown?.number, meeting.vote?.round]);
   const isStale = age > 0 || (meeting.is_down === true && store.election.phase !== "keys");
   return (
-    <Page screen="chairing" title={title} crumb={title} status={<Status desk={desk} age={age} />}>
+    <Page screen="chairing" title={title} crumb={title} status={<Status chair={chair} age={age} />}>
       <section
         class={isStale ? "card stage stale" : "card stage"}
         aria-labelledby="stage-title"
@@ -274,7 +274,7 @@ export function Chairing({ store, page, show }: Props) {
           )}
         </div>
         <Content scene={scene} />
-        <Remarks {...desk} />
+        <Remarks {...chair} />
         <Failure error={refusedIn.current === scene.key ? error : null} />
         <div class="actions">
           <div class="ticks grow">
@@ -290,8 +290,8 @@ export function Chairing({ store, page, show }: Props) {
           <MainButton scene={scene} isBlocked={isBusy || isStale} />
         </div>
       </section>
-      <Totals {...desk} />
-      <Sidebar desk={desk} shown={shown} select={select} />
+      <Totals {...chair} />
+      <Sidebar chair={chair} shown={shown} select={select} />
       {!store.error && <Notices store={store} />}
     </Page>
   );

@@ -8,10 +8,10 @@ import { AgendaEditor } from "./agenda.tsx";
 import { AttendanceDialog, attendanceOf } from "./attendance.tsx";
 import { BeginDialog, TrusteesDialog } from "./dialogs.tsx";
 import { nextQuestion } from "./orders.ts";
-import type { Action, Desk, Scene } from "./scene.ts";
+import type { Action, Chair, Scene } from "./scene.ts";
 import { finishAction } from "./scenes.tsx";
 
-function Cards({ store, meeting }: Desk) {
+function Cards({ store, meeting }: Chair) {
   const mails = (state: string): number => meeting.members.filter((m) => m.mail === state).length;
   const { origin } = store.election;
   const { run, error } = useAction();
@@ -51,14 +51,14 @@ function Cards({ store, meeting }: Desk) {
   );
 }
 
-function Preparations(desk: Desk) {
-  const { store, meeting, show } = desk;
+function Preparations(chair: Chair) {
+  const { store, meeting, show } = chair;
   const { present, proxies, voters } = attendanceOf(meeting);
   return (
     <ol class="checklist">
       <li>
         <h2>{say("Hand out the cards")}</h2>
-        <Cards {...desk} />
+        <Cards {...chair} />
       </li>
       <li>
         <h2>{say("Take attendance")}</h2>
@@ -89,35 +89,35 @@ function Preparations(desk: Desk) {
   );
 }
 
-function onward(desk: Desk): Action {
-  const { store, meeting, show, select } = desk;
+function onward(chair: Chair): Action {
+  const { store, meeting, show, select } = chair;
   const next = meeting.agenda.find((q) => q.state === "open") ?? nextQuestion(meeting);
   if (meeting.holder === "phones" && meeting.trustees.length === 0)
     return [say("Set up the trustees' phones"), () => show((p) => <TrusteesDialog {...p} />)];
   if (store.election.phase === "ready")
     return [say("Begin the meeting"), () => show((p) => <BeginDialog {...p} />)];
-  if (next === undefined) return finishAction(desk);
+  if (next === undefined) return finishAction(chair);
   return [
     meeting.vote ? say("Back to the open vote") : say("Next question"),
     () => select(next.number),
   ];
 }
 
-export function preparationScene(desk: Desk): Scene {
-  const hasBegun = desk.store.election.phase === "open";
-  const main = onward(desk);
+export function preparationScene(chair: Chair): Scene {
+  const hasBegun = chair.store.election.phase === "open";
+  const main = onward(chair);
   return {
     key: `preparation ${main[0]}`,
     sign: ["blue", "people", hasBegun ? say("In session") : say("Not begun yet")],
-    line: count("%u member", "%u members", desk.meeting.members.length),
+    line: count("%u member", "%u members", chair.meeting.members.length),
     title: hasBegun ? say("Cards, tablet and key") : say("Before you begin"),
     body: (
       <>
-        <Preparations {...desk} />
+        <Preparations {...chair} />
         <Note>
           {say(
             "If you change nothing until %s, the server finishes this meeting.",
-            dateOf(desk.meeting.finishes, desk.store.election.zone),
+            dateOf(chair.meeting.finishes, chair.store.election.zone),
           )}
         </Note>
       </>
@@ -126,19 +126,19 @@ export function preparationScene(desk: Desk): Scene {
   };
 }
 
-export const agendaScene = (desk: Desk): Scene => ({
+export const agendaScene = (chair: Chair): Scene => ({
   key: "agenda",
   sign: ["", "pen", say("Agenda")],
   title: say("Change the agenda"),
-  body: <AgendaEditor store={desk.store} show={desk.show} />,
+  body: <AgendaEditor store={chair.store} show={chair.show} />,
   main:
-    desk.store.election.phase === "open"
-      ? onward(desk)
-      : [say("Back to the beginning"), () => desk.select(0)],
+    chair.store.election.phase === "open"
+      ? onward(chair)
+      : [say("Back to the beginning"), () => chair.select(0)],
 });
 
 /** The view while the server is busy. `order` names the command that it is carrying out. */
-export function busyScene({ meeting, order: give }: Desk, order: string): Scene {
+export function busyScene({ meeting, order: give }: Chair, order: string): Scene {
   const titles: Record<string, string> = {
     start: say("Making the cards…"),
     open: say("Opening the vote…"),

@@ -4,12 +4,12 @@ import { listOf, say } from "../words.ts";
 import { termsOf } from "./orders.ts";
 import { Qr } from "./qr.tsx";
 import { Room } from "./result.tsx";
-import type { Action, Desk, Scene } from "./scene.ts";
+import type { Action, Chair, Scene } from "./scene.ts";
 import type { Answer, Prompt } from "./types.ts";
 
 type Parts = Pick<Scene, "title" | "body" | "cue" | "others" | "main">;
 
-function toolsOf({ order }: Desk, prompt: Prompt) {
+function toolsOf({ order }: Chair, prompt: Prompt) {
   const reply = (how: object) => () => order({ order: "answer", prompt: prompt.id, ...how });
   const action = (answer: Answer, label: string): Action => [label, reply({ answer })];
   const offer = (answer: Answer, label: string) =>
@@ -29,8 +29,8 @@ function toolsOf({ order }: Desk, prompt: Prompt) {
   return { action, offer, names };
 }
 
-function aboutSuccessor(desk: Desk, prompt: Prompt): Parts {
-  const { action, offer } = toolsOf(desk, prompt);
+function aboutSuccessor(chair: Chair, prompt: Prompt): Parts {
+  const { action, offer } = toolsOf(chair, prompt);
   const { subject = "" } = prompt;
   const hasNext = prompt.answers.includes("yes");
   const again = action("vote", say("Hold another vote"));
@@ -62,9 +62,9 @@ function aboutSuccessor(desk: Desk, prompt: Prompt): Parts {
 }
 
 /** Builds the view for a prompt about filling a seat. Returns null for any other prompt. */
-function aboutSeats(desk: Desk, prompt: Prompt): Parts | null {
-  const { meeting } = desk;
-  const { action, offer, names } = toolsOf(desk, prompt);
+function aboutSeats(chair: Chair, prompt: Prompt): Parts | null {
+  const { meeting } = chair;
+  const { action, offer, names } = toolsOf(chair, prompt);
   const room = <Room lines={meeting.room ?? []} />;
   const { item } = prompt;
   const hasWinners = prompt.seats > 0 && item?.has_things === false;
@@ -110,15 +110,15 @@ function aboutSeats(desk: Desk, prompt: Prompt): Parts | null {
         ),
       };
     case "successor":
-      return aboutSuccessor(desk, prompt);
+      return aboutSuccessor(chair, prompt);
     default:
       return null;
   }
 }
 
-function aboutDevices(desk: Desk, prompt: Prompt): Parts {
-  const { meeting } = desk;
-  const { action, offer, names } = toolsOf(desk, prompt);
+function aboutDevices(chair: Chair, prompt: Prompt): Parts {
+  const { meeting } = chair;
+  const { action, offer, names } = toolsOf(chair, prompt);
   const { qr = [] } = prompt;
   switch (prompt.topic) {
     case "without-device":
@@ -167,8 +167,8 @@ function aboutDevices(desk: Desk, prompt: Prompt): Parts {
   }
 }
 
-export const promptScene = (desk: Desk, prompt: Prompt): Scene => ({
+export const promptScene = (chair: Chair, prompt: Prompt): Scene => ({
   key: `prompt ${prompt.id}`,
   sign: ["wait", "info", say("Your decision")],
-  ...(aboutSeats(desk, prompt) ?? aboutDevices(desk, prompt)),
+  ...(aboutSeats(chair, prompt) ?? aboutDevices(chair, prompt)),
 });

@@ -20,7 +20,7 @@ export interface Scene {
   readonly main?: Action | undefined;
 }
 
-export interface Desk {
+export interface Chair {
   readonly store: MeetingStore;
   readonly meeting: Meeting;
   readonly show: ShowDialog;

@@ -13,7 +13,7 @@ import { AmendDialog, DropDialog } from "./agenda_dialogs.tsx";
 import { ItemDialog } from "./item_form.tsx";
 import { amendmentOf, awaitsAcceptance, nextQuestion, numberOf, termsOf } from "./orders.ts";
 import { Figures } from "./result.tsx";
-import type { Action, Desk, Scene } from "./scene.ts";
+import type { Action, Chair, Scene } from "./scene.ts";
 import type { Question, Vote } from "./types.ts";
 
 const Terms = ({ question: q }: { question: Question }) => (
@@ -28,12 +28,12 @@ const Terms = ({ question: q }: { question: Question }) => (
   </>
 );
 
-export const finishAction = ({ show }: Desk): Action => [
+export const finishAction = ({ show }: Chair): Action => [
   say("Finish the meeting"),
   () => show((p) => <FinishDialog {...p} />),
 ];
 
-function withdrawals({ show }: Desk, q: Question): Action[] {
+function withdrawals({ show }: Chair, q: Question): Action[] {
   return (q.is_run_off && !q.has_things ? q.names : []).map((name, i) => [
     say("%s withdraws", name),
     () =>
@@ -50,8 +50,8 @@ function withdrawals({ show }: Desk, q: Question): Action[] {
   ]);
 }
 
-function openAction(desk: Desk, q: Question): Action {
-  const { meeting, store, show, without } = desk;
+function openAction(chair: Chair, q: Question): Action {
+  const { meeting, store, show, without } = chair;
   const other = meeting.agenda.find((a) => a.state === "open") ?? amendmentOf(meeting, q);
   const order = () => ({ order: "open", questions: [numberOf(store, q)], without });
   const confirm = (text: string) =>
@@ -64,17 +64,17 @@ function openAction(desk: Desk, q: Question): Action {
         order={order}
       />
     ));
-  if (store.election.phase !== "open") return [say("Back to the beginning"), () => desk.select(0)];
+  if (store.election.phase !== "open") return [say("Back to the beginning"), () => chair.select(0)];
   if (other === undefined)
-    return [say("Open the secret ballot"), () => desk.order(order(), confirm)];
+    return [say("Open the secret ballot"), () => chair.order(order(), confirm)];
   return [
     meeting.vote ? say("Back to the open vote") : say("Go to the amendment"),
-    () => desk.select(other.number),
+    () => chair.select(other.number),
   ];
 }
 
-export function waitingScene(desk: Desk, q: Question): Scene {
-  const { meeting, store, show, select, without } = desk;
+export function waitingScene(chair: Chair, q: Question): Scene {
+  const { meeting, store, show, select, without } = chair;
   const hasAmendment = amendmentOf(meeting, q) !== undefined;
   const canVote = store.election.phase === "open" && !meeting.vote && !hasAmendment;
   const excluded = without.map((n) => meeting.members[n - 1]?.name ?? "");
@@ -88,9 +88,9 @@ export function waitingScene(desk: Desk, q: Question): Scene {
       ],
     canVote && [
       say("Exclude members"),
-      () => show((p) => <ExcludeDialog {...p} without={without} set={desk.exclude} />),
+      () => show((p) => <ExcludeDialog {...p} without={without} set={chair.exclude} />),
     ],
-    ...(canVote ? withdrawals(desk, q) : []),
+    ...(canVote ? withdrawals(chair, q) : []),
     [say("Remove"), () => show((p) => <DropDialog {...p} question={q} />)],
   ];
   return {
@@ -125,7 +125,7 @@ export function waitingScene(desk: Desk, q: Question): Scene {
           () => show((p) => <HandsDialog {...p} question={q} without={without} />),
         ],
     ],
-    main: openAction(desk, q),
+    main: openAction(chair, q),
   };
 }
 
@@ -150,7 +150,7 @@ function Turnout({ vote: { ballots, voters }, quorum }: { vote: Vote; quorum: nu
   );
 }
 
-export function votingScene({ meeting, show, order }: Desk, q: Question, vote: Vote): Scene {
+export function votingScene({ meeting, show, order }: Chair, q: Question, vote: Vote): Scene {
   const { round } = vote;
   const open = meeting.agenda.filter((other) => other.state === "open");
   const quorum = Math.max(...open.map((other) => other.quorum));
@@ -201,8 +201,8 @@ export function votingScene({ meeting, show, order }: Desk, q: Question, vote: V
   };
 }
 
-export function resultScene(desk: Desk, q: Question): Scene {
-  const { meeting, store, show, select } = desk;
+export function resultScene(chair: Chair, q: Question): Scene {
+  const { meeting, store, show, select } = chair;
   const next = meeting.agenda.find((other) => other.state === "open") ?? nextQuestion(meeting, q);
   const { ballots = 0, minute = 0, seats = [] } = q.result ?? {};
   const decline = (name: number): void =>
@@ -219,7 +219,7 @@ export function resultScene(desk: Desk, q: Question): Scene {
       />
     ));
   const answer = (accepts: boolean, name: number): void =>
-    accepts ? desk.order({ order: "accept", question: q.number, name }) : decline(name);
+    accepts ? chair.order({ order: "accept", question: q.number, name }) : decline(name);
   const takeBack = seats.flatMap((seat, i): Action[] =>
     seat === "accepted" ? [[say("%s declines", q.names[i] ?? ""), () => decline(i)]] : [],
   );
@@ -254,12 +254,12 @@ export function resultScene(desk: Desk, q: Question): Scene {
       q.allows_hands &&
         !meeting.vote && [
           say("Correct the figures"),
-          () => show((p) => <HandsDialog {...p} question={q} without={desk.without} />),
+          () => show((p) => <HandsDialog {...p} question={q} without={chair.without} />),
         ],
     ],
     main:
       next === undefined
-        ? finishAction(desk)
+        ? finishAction(chair)
         : [
             meeting.vote
               ? say("Back to the open vote")
