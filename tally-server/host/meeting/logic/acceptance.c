@@ -190,7 +190,7 @@ static enum status give_up_seat(struct meeting *h, struct meeting_question *q, u
 	if (answer == CHAIR_YES && meeting_office(h, q)->seats > 1)
 		add_holders(text, h, q, who, next);
 	if (q->round > 0 && (st = publish(h, q, who, text, fault)) != ST_OK)
-		return st == ST_AGAIN ? ST_OK : st;
+		return st;
 	q->seat[who] = MEETING_DECLINED;
 	meeting_record(h, EVENT_DECLINED, q, who, 0, 0);
 	chair_say(TALK_OK, "Declined: %s. %s", meeting_person(q, who), text);
@@ -213,7 +213,7 @@ static enum status leave_runoff(struct meeting *h, struct meeting_question *q, u
 	const struct meeting_question *rest;
 
 	if (!meeting_has_room(h))   /* meeting_add_follow_up drafts in the next free place */
-		return ST_OK;
+		return ST_AGAIN;
 	for (unsigned int i = 0; i < MEETING_OPTIONS; i++)
 		stands[i] = i != who;
 	meeting_note(h, "%s withdrew from the run-off.", meeting_person(q, who));
@@ -275,7 +275,8 @@ enum status meeting_accept(struct meeting *h, const struct meeting_question *q, 
 	return meeting_save(h, fault);
 }
 
-static enum status refuse(struct meeting *h, struct meeting_question *q, struct fault *fault)
+static enum status ask_who_declines(struct meeting *h, struct meeting_question *q,
+                                    struct fault *fault)
 {
 	for (unsigned int i = 0; i < q->names; i++)
 		if (meeting_seat_holders(q) == 1u << i)
@@ -308,7 +309,7 @@ static enum status ask_acceptance(struct meeting *h, struct meeting_question *q,
 		if (answer == CHAIR_YES)
 			st = meeting_accept(h, q, meeting_seat_holders(q), fault);
 		else if (answer == CHAIR_NO)
-			st = refuse(h, q, fault);
+			st = (st = ask_who_declines(h, q, fault)) == ST_AGAIN ? ST_OK : st;
 		else if (answer == CHAIR_NOT_PEOPLE)
 			st = mark_as_things(h, meeting_office(h, q), fault);
 	}

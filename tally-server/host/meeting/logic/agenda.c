@@ -321,7 +321,7 @@ enum status meeting_change_question(struct meeting *h, struct meeting_question *
 	}
 	*q = before;
 	chair_say(TALK_PLAIN, "The agenda was not changed.");
-	return ST_OK;
+	return ST_AGAIN;
 }
 
 enum status meeting_drop_question(struct meeting *h, struct meeting_question *q,
@@ -350,10 +350,8 @@ enum status meeting_swap_questions(struct meeting *h, struct meeting_question *a
 					   second = meeting_question_number(h, b);
 
 	if (a->state != MEETING_READY || b->state != MEETING_READY || a->office != 0 ||
-	    b->office != 0) {
-		chair_say(TALK_WAIT, "Only questions that are waiting for their first vote can be moved.");
-		return ST_AGAIN;
-	}
+	    b->office != 0)
+		return chair_refuse("Only questions that are waiting for their first vote can be moved.");
 	kept = *a;
 	*a = *b;
 	*b = kept;

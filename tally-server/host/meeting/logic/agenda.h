@@ -48,8 +48,7 @@ bool meeting_check_question(const struct meeting *h, const struct meeting_questi
 /* Appends a copy of the draft.  ST_AGAIN: it was refused, and the chair has been told why. */
 MUST_USE enum status meeting_add_question(struct meeting *h, const struct meeting_question *draft,
                                           struct fault *fault);
-/* Replaces a waiting question.  If the change is refused, the chair is told why and the result
- * is still ST_OK. */
+/* Replaces a waiting question.  ST_AGAIN: the change is refused. */
 MUST_USE enum status meeting_change_question(struct meeting *h, struct meeting_question *q,
                                              const struct meeting_question *changed,
                                              struct fault *fault);

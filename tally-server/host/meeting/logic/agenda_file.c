@@ -377,10 +377,10 @@ static enum status add_text(struct meeting *h, char *text, const struct encoding
 	if ((refused = read_lines(h, text)) > 0) {
 		h->questions = before;
 		chair_say(TALK_PLAIN, "No question was added. Correct the agenda near line %u.", refused);
-		return ST_OK;
+		return ST_AGAIN;
 	}
 	show_added(h, before, encoding);
-	return meeting_save(h, fault);
+	return h->questions > before ? meeting_save(h, fault) : ST_AGAIN;
 }
 
 enum status meeting_paste_agenda(struct meeting *h, char *text, struct fault *fault)
@@ -402,7 +402,7 @@ enum status meeting_read_agenda(struct meeting *h, const char *path, struct faul
 		free(text);
 		chair_say(TALK_WAIT, "The agenda \"%s\" cannot be read. It must be a plain text file "
 		          "(UTF-8).", path);
-		return ST_OK;
+		return ST_AGAIN;
 	}
 	st = add_text(h, text, &encoding, fault);
 	free(bytes);

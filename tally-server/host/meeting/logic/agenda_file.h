@@ -6,8 +6,7 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-/* Appends the file's questions.  If it is refused, the chair is told why, nothing is added, and
- * the result is still ST_OK. */
+/* Appends the file's questions.  ST_AGAIN: the file is refused, and nothing is added. */
 MUST_USE enum status meeting_read_agenda(struct meeting *h, const char *path, struct fault *fault);
 /* Like meeting_read_agenda, but parses UTF-8 text, which it modifies. */
 MUST_USE enum status meeting_paste_agenda(struct meeting *h, char *text, struct fault *fault);

@@ -41,10 +41,8 @@ enum status meeting_add_amendment(struct meeting *h, const struct meeting_questi
 
 	if (!meeting_may_amend(motion))
 		return ST_AGAIN;
-	if (wording[0] == '\0' || strcmp(wording, motion->text) == 0) {
-		chair_say(TALK_WAIT, "An amendment must change the motion's wording.");
-		return ST_AGAIN;
-	}
+	if (wording[0] == '\0' || strcmp(wording, motion->text) == 0)
+		return chair_refuse("An amendment must change the motion's wording.");
 	q = (struct meeting_question){ .seats = 1,
 		                           .needed = NEEDED_HALF,
 		                           .quorum = motion->quorum,
@@ -52,11 +50,9 @@ enum status meeting_add_amendment(struct meeting *h, const struct meeting_questi
 		                           .amends = meeting_question_number(h, motion) };
 	len = snprintf(q.text, MEETING_TEXT, talk_word("Amendment: change the motion to \"%s\""),
 	               wording);
-	if (len >= MEETING_TEXT) {
-		chair_say(TALK_WAIT, "Please type ordinary text of at most %zu characters.",
-		          MEETING_TEXT - 1 - ((size_t)len - strlen(wording)));
-		return ST_AGAIN;
-	}
+	if (len >= MEETING_TEXT)
+		return chair_refuse("Please type ordinary text of at most %zu characters.",
+		                    MEETING_TEXT - 1 - ((size_t)len - strlen(wording)));
 	memcpy(q.wording, wording, strlen(wording) + 1);
 	quote(q.rules.details[0].description, motion->text);
 	meeting_make_motion(&q);

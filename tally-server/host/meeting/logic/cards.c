@@ -320,10 +320,8 @@ static enum status take_reserve(struct meeting *h, struct fault *fault)
 	const unsigned int count = count_reserves(h);
 	enum status st = ST_OK;
 
-	if (h->reserves + MEETING_RESERVES > MEETING_MEMBERS) {
-		chair_say(TALK_WAIT, "There is no reserve card left.");
-		return ST_AGAIN;
-	}
+	if (h->reserves + MEETING_RESERVES > MEETING_MEMBERS)
+		return chair_refuse("There is no reserve card left.");
 	if (h->reserves >= count && (st = make_reserves(h, count, fault)) != ST_OK)
 		return st;
 	h->is_committed = true;
@@ -340,9 +338,9 @@ enum status meeting_replace_card(struct meeting *h, unsigned int card, struct fa
 	enum status st = chair_ask(&answer, ASK_REPLACE_CARD, &choices, fault);
 
 	if (st != ST_OK || answer == CHAIR_NO)
-		return st;
+		return st == ST_OK ? ST_AGAIN : st;
 	if ((st = take_reserve(h, fault)) != ST_OK)
-		return st == ST_AGAIN ? ST_OK : st;
+		return st;
 	st = give_reserve(h, card, fault);
 	if (st == ST_DUPLICATE) {
 		if (h->is_hosted)
@@ -354,7 +352,7 @@ enum status meeting_replace_card(struct meeting *h, unsigned int card, struct fa
 			          "somebody else knows the code: cancel the vote with stop, then type lost %u "
 			          "again.", at, at);
 		h->reserves--;
-		return meeting_save(h, fault);
+		return (st = meeting_save(h, fault)) == ST_OK ? ST_AGAIN : st;
 	}
 	if (st != ST_OK)
 		return st;
@@ -381,11 +379,11 @@ enum status meeting_admit_member(struct meeting *h, const char *typed, uint32_t 
 	copy_name(name, typed);
 	meeting_check_font(name);
 	if (h->members == MEETING_MEMBERS)
-		chair_say(TALK_WAIT, "A meeting can have at most %d members.", MEETING_MEMBERS);
-	if (name[0] == '\0' || h->members == MEETING_MEMBERS)
-		return ST_OK;
+		return chair_refuse("A meeting can have at most %d members.", MEETING_MEMBERS);
+	if (name[0] == '\0')
+		return ST_AGAIN;
 	if ((st = take_reserve(h, fault)) != ST_OK)
-		return st == ST_AGAIN ? ST_OK : st;
+		return st;
 	if ((st = give_reserve(h, h->members, fault)) != ST_OK || !meeting_add_member(h, name, shares))
 		return st;
 	h->member[h->members - 1].is_excluded = h->is_open;

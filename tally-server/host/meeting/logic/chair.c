@@ -21,15 +21,32 @@ const struct chair_view *chair_view(void)
 	return current;
 }
 
-void chair_say(enum talk_sign sign, const char *format, ...)
+__attribute__((format(printf, 2, 0)))
+static void say(enum talk_sign sign, const char *format, va_list args)
 {
 	char text[4 * LIMIT_TEXT_BYTES];
+
+	(void)vsnprintf(text, sizeof(text), talk_word(format), args);
+	chair_view()->say(sign, text);
+}
+
+void chair_say(enum talk_sign sign, const char *format, ...)
+{
 	va_list args;
 
 	va_start(args, format);
-	(void)vsnprintf(text, sizeof(text), talk_word(format), args);
+	say(sign, format, args);
 	va_end(args);
-	chair_view()->say(sign, text);
+}
+
+enum status chair_refuse(const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	say(TALK_WAIT, format, args);
+	va_end(args);
+	return ST_AGAIN;
 }
 
 void chair_gap(void)

@@ -3,8 +3,11 @@
  * terminal or a browser.
  *
  * A view collects data, such as a question or the figures of a show of hands, and passes the
- * complete value to the logic.  The logic validates it, explains a refusal with chair_say, and uses
+ * complete value to the logic.  The logic validates it, refuses with chair_refuse, and uses
  * chair_ask for decisions that arise during an operation.  A process has one view.
+ *
+ * An operation that is refused, or that the chair does not confirm, returns ST_AGAIN. The chair
+ * has then been told why, and the meeting continues.
  */
 #ifndef KALPIS_HOST_MEETING_LOGIC_CHAIR_H
 #define KALPIS_HOST_MEETING_LOGIC_CHAIR_H
@@ -83,6 +86,9 @@ const struct chair_view *chair_view(void);
 /* Shows the chair a message, after translating the format. */
 __attribute__((format(printf, 2, 3)))
 void chair_say(enum talk_sign sign, const char *format, ...);
+/* Tells the chair why an operation is refused, and returns ST_AGAIN. */
+__attribute__((format(printf, 1, 2)))
+MUST_USE enum status chair_refuse(const char *format, ...);
 void chair_gap(void);
 /* Announces a step that takes a while.  The text is already translated. */
 void chair_wait(const char *text);

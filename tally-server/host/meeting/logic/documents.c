@@ -440,7 +440,7 @@ enum status meeting_finish(struct meeting *h, bool *is_over, struct fault *fault
 		                      "%u questions have not been voted on.", meeting_ready_count(h)),
 		          meeting_ready_count(h));
 	if (!h->is_rehearsal && (st = chair_confirm(ASK_END_MEETING, fault)) != ST_OK)
-		return st == ST_AGAIN ? ST_OK : st;
+		return st;
 	*is_over = true;
 	meeting_project_end(h);
 	meeting_dismiss_members(h);

@@ -61,12 +61,12 @@ enum status meeting_enter_hands(struct meeting *h, struct meeting_question *q,
 	enum status st;
 
 	if (!meeting_allows_hands(q) || !is_possible(h, q, &f))
-		return ST_OK;
+		return ST_AGAIN;
 	for (unsigned int i = 0; i < q->names; i++)
 		chair_say(TALK_LIST, "%s: %u", q->name[i], (unsigned int)f.votes[i]);
 	chair_say(TALK_LIST, "%s: %u", talk_word("Abstentions"), (unsigned int)f.blank);
 	if ((st = chair_confirm(ASK_HANDS_RIGHT, fault)) != ST_OK)
-		return st == ST_AGAIN ? ST_OK : st;
+		return st;
 	if (q->state == MEETING_DONE)
 		meeting_drop_waiting(h, q);
 	memset(q->seat, 0, sizeof(q->seat));

@@ -65,7 +65,7 @@ enum status meeting_undo(struct meeting *h, struct fault *fault)
 	if (steps == 0) {
 		chair_say(TALK_PLAIN, "There is nothing to undo. Secret ballots and changes of cards or "
 		          "trustees are final.");
-		return ST_OK;
+		return ST_AGAIN;
 	}
 	chair_say(TALK_OK, "The last change was taken back.");
 	h->is_committed = false;

@@ -356,7 +356,7 @@ static enum status run_command(struct meeting *h, enum meeting_command command, 
 	char *before = meeting_snapshot(h);
 	enum status st = dispatch(h, command, rest, is_over, fault);
 
-	if (st == ST_OK && !*is_over)
+	if ((st == ST_OK || st == ST_AGAIN) && !*is_over)
 		st = meeting_ask_acceptance(h, events, fault);
 	if (st != ST_OK && meeting_went_back() != BACK_NOT) {
 		if (h->is_committed)
@@ -437,7 +437,7 @@ static enum status hold(struct meeting *h, struct fault *fault)
 	if (h->is_rehearsal)
 		return (st = meeting_hold_vote(h, "", fault)) != ST_OK ? st :
 		                                                         meeting_finish(h, &is_over, fault);
-	while (st == ST_OK && !is_over)   /* a meeting of release 62f86bd has one question */
+	while ((st == ST_OK || st == ST_AGAIN) && !is_over)   /* release 62f86bd had one question */
 		st = h->is_single ? meeting_finish(h, &is_over, fault) : run_prompt(h, &is_over, fault);
 	return st;
 }

@@ -369,7 +369,7 @@ enum status meeting_ask_new_question(struct meeting *h, bool *votes_now, struct 
 		return talk_interrupted(fault);
 	if ((st = meeting_add_question(h, &q, fault)) == ST_AGAIN && votes_now != NULL)
 		*votes_now = false;
-	return st == ST_AGAIN ? ST_OK : st;
+	return st;
 }
 
 enum status meeting_load_agenda(struct meeting *h, const char *typed, struct fault *fault)
@@ -385,7 +385,6 @@ enum status meeting_ask_amendment(struct meeting *h, const char *number, struct 
 {
 	const struct meeting_question *motion = meeting_find_question(h, number);
 	char wording[MEETING_TEXT];
-	enum status st;
 
 	if (motion == NULL)
 		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
@@ -396,7 +395,7 @@ enum status meeting_ask_amendment(struct meeting *h, const char *number, struct 
 	                     WORDS("Type the whole motion as it would read after the amendment")) !=
 	    ST_OK)
 		return talk_interrupted(fault);
-	return (st = meeting_add_amendment(h, motion, wording, fault)) == ST_AGAIN ? ST_OK : st;
+	return meeting_add_amendment(h, motion, wording, fault);
 }
 
 enum status meeting_ask_change(struct meeting *h, enum meeting_change how, const char *number,

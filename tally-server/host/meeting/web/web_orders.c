@@ -77,15 +77,9 @@ static bool read_card(unsigned int *card, const struct web_chair *c)
 	return is_valid;
 }
 
-static enum status refuse(const char *text)
-{
-	chair_say(TALK_WAIT, "%s", text);
-	return ST_AGAIN;
-}
-
 static enum status refuse_outdated(void)
 {
-	return refuse(talk_word("This has already been done, or is no longer possible."));
+	return chair_refuse("This has already been done, or is no longer possible.");
 }
 
 static bool is_name(const char *name)
@@ -180,12 +174,11 @@ static enum status set_proxy(struct web_chair *c, struct fault *fault)
 
 static enum status replace_card(struct web_chair *c, struct fault *fault)
 {
-	const unsigned int reserves = c->h->reserves;
 	unsigned int card;
 	enum status st = read_card(&card, c) ? meeting_replace_card(c->h, card, fault) : ST_FORMAT;
 
 	/* If a proxy holds the card, its new link must not also be emailed to the member. */
-	if (st != ST_OK || c->h->reserves == reserves || c->h->member[card].holder[0] != '\0')
+	if (st != ST_OK || c->h->member[card].holder[0] != '\0')
 		return st;
 	return (st = web_mail_again(c, card, fault)) == ST_NOT_FOUND ? ST_OK : st;
 }
@@ -206,7 +199,7 @@ static enum status mail(struct web_chair *c, struct fault *fault)
 	unsigned int card;
 	const enum status st = read_card(&card, c) ? web_mail_again(c, card, fault) : ST_FORMAT;
 
-	return st == ST_NOT_FOUND ? refuse(talk_word("This member gets no link by email.")) : st;
+	return st == ST_NOT_FOUND ? chair_refuse("This member gets no link by email.") : st;
 }
 
 /* --- votes ----------------------------------------------------------------------------------- */
@@ -215,7 +208,7 @@ static bool has_keys(const struct meeting *h)
 {
 	if (!h->has_phone_trustees || meeting_has_phone_keys(h))
 		return true;
-	(void)refuse(talk_word("First set up the phones of the three trustees."));
+	chair_say(TALK_WAIT, "First set up the phones of the three trustees.");
 	return false;
 }
 
@@ -259,7 +252,7 @@ static enum status end_vote(struct web_chair *c, struct fault *fault)
 	if (round != h->round || (cancels && !meeting_may_cancel(h, stage)))
 		return refuse_outdated();
 	if (stage == STAGE_UNKNOWN)
-		return refuse(talk_word("The meeting is busy. Try again in a moment."));
+		return chair_refuse("The meeting is busy. Try again in a moment.");
 	if (!cancels && stage == STAGE_OPEN && (st = meeting_may_close(h, fault)) != ST_OK)
 		return st;
 	if (cancels)
@@ -443,13 +436,13 @@ static enum status run(struct web_chair *c, const struct order *order, struct fa
 	                        h->is_open ? VOTING : BETWEEN;
 
 	if ((order->moments & now) == 0 && now < BETWEEN && (order->moments & ~(now * 2 - 1)) != 0)
-		return refuse(talk_word("The meeting has not begun yet."));
+		return chair_refuse("The meeting has not begun yet.");
 	if ((order->moments & now) == 0)
 		return now == VOTING && order->run != open_vote && (order->moments & BETWEEN) != 0 ?
-		       refuse(talk_word("Close or stop the open vote first.")) : refuse_outdated();
+		       chair_refuse("Close or stop the open vote first.") : refuse_outdated();
 	if (meeting_record_is_full(h) && order->run != finish && order->run != end_vote)
-		return refuse(talk_word("The record of this meeting is full. Finish it, and start another "
-		                        "meeting."));
+		return chair_refuse("The record of this meeting is full. Finish it, and start another "
+		                    "meeting.");
 	return order->run(c, fault);
 }
 
@@ -460,9 +453,6 @@ static bool may_undo(const struct web_chair *c, const struct order *order)
 	       (order->run == drop || order->run == count_hands || order->run == answer_election);
 }
 
-/* Many of the meeting's functions return ST_OK when they refuse: they only show a message and
- * change nothing. So the state is compared before and after the order. The meeting's end is no
- * part of that state. */
 enum status web_orders_run(struct web_chair *c, struct envelope *response, json_t *order)
 {
 	const struct order *found = find_order(order);
@@ -480,8 +470,6 @@ enum status web_orders_run(struct web_chair *c, struct envelope *response, json_
 		meeting_reset_roll(c->h);
 	after = meeting_state_text(c->h);
 	is_same = before != NULL && after != NULL && strcmp(before, after) == 0;
-	if (st == ST_OK && c->has_warned && is_same && c->h->ended_min == 0)
-		st = ST_AGAIN;
 	if (st == ST_OK && !is_same && may_undo(c, found)) {
 		web_chair_offer_undo(c, before, find_question(c, "question"));
 		before = NULL;
