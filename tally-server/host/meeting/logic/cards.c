@@ -16,6 +16,7 @@
 #include "tally-server/host/meeting/logic/card_change.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/documents.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/fonts.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/phones.h"
@@ -29,7 +30,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define BLOCKED "codes-blocked"
 enum { LINE = CREDENTIAL_CODE_TEXT, CODES_MAX = 2 * MEETING_MEMBERS * LINE };
 
 /* --- codes ----------------------------------------------------------------------------------- */
@@ -84,7 +84,7 @@ static unsigned int count_reserves(const struct meeting *h)
 	char *codes = NULL;
 	size_t len = 0;
 
-	if (read_codes(h, "reserve-codes", &codes, &len) == ST_OK)
+	if (read_codes(h, MEETING_RESERVE_CODES, &codes, &len) == ST_OK)
 		mem_wipe(codes, len);
 	free(codes);
 	return (unsigned int)(len / LINE);
@@ -95,7 +95,7 @@ enum status meeting_read_card_code(char out[static CREDENTIAL_CODE_TEXT], const 
 {
 	char *codes = NULL;
 	size_t len = 0;
-	const bool is_read = read_codes(h, "codes", &codes, &len) == ST_OK &&
+	const bool is_read = read_codes(h, MEETING_CODES, &codes, &len) == ST_OK &&
 	                     len >= (size_t)(card + 1) * LINE;
 
 	if (is_read)
@@ -143,7 +143,7 @@ static enum status write_pdf(struct meeting *h, const struct print_card *cards, 
 
 enum status meeting_print_cards(struct meeting *h, struct fault *fault)
 {
-	static const char *const files[] = { "codes", "reserve-codes" };
+	static const char *const files[] = { MEETING_CODES, MEETING_RESERVE_CODES };
 	const unsigned int reserves = count_reserves(h);
 	struct print_card *cards = alloc_zero(h->members + reserves, sizeof(*cards));
 	unsigned int count = 0;
@@ -185,9 +185,9 @@ enum status meeting_make_cards(struct meeting *h, struct fault *fault)
 
 	if (h->has_cards)
 		return ST_OK;
-	if ((st = write_codes(h, "codes", NULL, 0, h->members)) != ST_OK ||
-	    (st = write_codes(h, "reserve-codes", NULL, 0, MEETING_RESERVES)) != ST_OK)
-		return dir_refuse(&h->dir.home, fault, st, "codes");
+	if ((st = write_codes(h, MEETING_CODES, NULL, 0, h->members)) != ST_OK ||
+	    (st = write_codes(h, MEETING_RESERVE_CODES, NULL, 0, MEETING_RESERVES)) != ST_OK)
+		return dir_refuse(&h->dir.home, fault, st, MEETING_CODES);
 	if ((st = meeting_print_cards(h, fault)) != ST_OK || (st = meeting_sign_in(h, fault)) != ST_OK)
 		return st;
 	h->has_cards = true;
@@ -230,10 +230,10 @@ enum status meeting_copy_codes(const struct meeting *h, struct fault *fault)
 {
 	char *codes = NULL, *blocked = NULL;
 	size_t len = 0, blocked_len = 0, used = 0;
-	enum status st = read_codes(h, "codes", &codes, &len);
+	enum status st = read_codes(h, MEETING_CODES, &codes, &len);
 
-	if (st == ST_OK && (st = write_codes(h, BLOCKED, NULL, 0, h->members)) == ST_OK)
-		st = read_codes(h, BLOCKED, &blocked, &blocked_len);
+	if (st == ST_OK && (st = write_codes(h, MEETING_BLOCKED_CODES, NULL, 0, h->members)) == ST_OK)
+		st = read_codes(h, MEETING_BLOCKED_CODES, &blocked, &blocked_len);
 	for (unsigned int i = 0; i < h->members && st == ST_OK; i++) {
 		const char *from = h->member[i].is_blocked ? blocked : codes;
 
@@ -258,10 +258,10 @@ static enum status give_reserve(struct meeting *h, unsigned int at, struct fault
 {
 	char path[LIMIT_PATH_BYTES], *codes = NULL, *reserve = NULL, *grown = NULL;
 	size_t len = 0, reserve_len = 0, whole = (size_t)(at + 1) * LINE;
-	enum status st = read_codes(h, "codes", &codes, &len);
+	enum status st = read_codes(h, MEETING_CODES, &codes, &len);
 
 	if (st == ST_OK)
-		st = read_codes(h, "reserve-codes", &reserve, &reserve_len);
+		st = read_codes(h, MEETING_RESERVE_CODES, &reserve, &reserve_len);
 	if (st == ST_OK && reserve_len < (size_t)h->reserves * LINE)
 		st = ST_INCOMPLETE;
 	if (st == ST_OK && (grown = realloc(codes, (len > whole ? len : whole) + 1)) == NULL)
@@ -277,7 +277,8 @@ static enum status give_reserve(struct meeting *h, unsigned int at, struct fault
 			st = meeting_swap_card(h, codes + (size_t)at * LINE, code, fault);
 		memcpy(codes + (size_t)at * LINE, code, LINE);
 		len = len > whole ? len : whole;
-		if (st == ST_OK && (st = file_join(path, sizeof(path), h->folder, "codes")) == ST_OK &&
+		if (st == ST_OK &&
+		    (st = file_join(path, sizeof(path), h->folder, MEETING_CODES)) == ST_OK &&
 		    (st = file_write(path, codes, len, FILE_REPLACE, FILE_PRIVATE)) != ST_OK)
 			(void)fault_set(fault, st, "the folder %s cannot be written", h->folder);
 		mem_wipe(codes, len);
@@ -295,10 +296,10 @@ static enum status make_reserves(struct meeting *h, unsigned int count, struct f
 {
 	char *codes = NULL;
 	size_t len = 0;
-	enum status st = read_codes(h, "reserve-codes", &codes, &len);
+	enum status st = read_codes(h, MEETING_RESERVE_CODES, &codes, &len);
 
 	if (st == ST_OK)
-		st = write_codes(h, "reserve-codes", codes, count, count + MEETING_RESERVES);
+		st = write_codes(h, MEETING_RESERVE_CODES, codes, count, count + MEETING_RESERVES);
 	if (st != ST_OK) {
 		(void)fault_set(fault, st, "the folder %s cannot be written", h->folder);
 	} else {
@@ -307,7 +308,7 @@ static enum status make_reserves(struct meeting *h, unsigned int count, struct f
 		          "file. Print only those: all other cards stay valid.",
 		          MEETING_RESERVES);
 		if ((st = meeting_print_cards(h, fault)) != ST_OK)   /* unprinted codes must not be used */
-			(void)write_codes(h, "reserve-codes", codes, count, count);
+			(void)write_codes(h, MEETING_RESERVE_CODES, codes, count, count);
 	}
 	free_codes(codes, len);
 	return st;
@@ -401,8 +402,9 @@ static enum status unblock(const struct meeting *h, unsigned int card, struct fa
 	size_t len = 0, blocked_len = 0;
 	enum status st;
 
-	if (read_codes(h, "codes", &own, &len) != ST_OK || len < at + LINE ||
-	    read_codes(h, BLOCKED, &blocked, &blocked_len) != ST_OK || blocked_len < at + LINE)
+	if (read_codes(h, MEETING_CODES, &own, &len) != ST_OK || len < at + LINE ||
+	    read_codes(h, MEETING_BLOCKED_CODES, &blocked, &blocked_len) != ST_OK ||
+	    blocked_len < at + LINE)
 		st = fault_set(fault, ST_IO, "the codes of the cards cannot be read");
 	else
 		st = meeting_swap_card(h, blocked + at, own + at, fault);

@@ -15,6 +15,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/fonts.h"
 #include "tally-server/host/meeting/logic/minutes.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
@@ -136,7 +137,7 @@ enum status meeting_sign_in(struct meeting *h, struct fault *fault)
 		                           find_represented(h, &h->member[i]));
 	}
 	if ((st = print_sign_in(&bytes, &len, &e, PDF_A4, fault)) == ST_OK)
-		st = meeting_write_document(h, path, "sign-in.pdf", bytes, len, fault);
+		st = meeting_write_document(h, path, MEETING_SIGN_IN, bytes, len, fault);
 	free(bytes);
 	free(names);
 	free(people);
@@ -192,14 +193,14 @@ static enum status publish(const struct meeting *h, const char *folder, unsigned
 		(void)program_show(&dir.work, "/dev/null",
 		                   ARGV("voter-observer", "publish", "--meeting", "--fingerprint", text,
 		                        LAYOUT_ARCHIVE, page));
-	if (file_join(sheet, sizeof(sheet), folder, FORMAT("vote-%u.pdf", round)) != ST_OK ||
+	if (file_join(sheet, sizeof(sheet), folder, FORMAT(MEETING_VOTE_SHEET, round)) != ST_OK ||
 	    program_show(&dir.work, "/dev/null",
 	                 ARGV("voter-observer", "sheet", "--meeting", "--fingerprint", text, "--out",
 	                      sheet, LAYOUT_ARCHIVE)) != 0)
 		chair_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
 	if (!h->is_rehearsal && !h->is_hosted)
 		copy_to_start_folder(h, &dir.work);
-	st = copy_archive(folder, FORMAT("vote-%u.kalpis", round), &dir.work);
+	st = copy_archive(folder, FORMAT(MEETING_VOTE_ARCHIVE, round), &dir.work);
 	return st == ST_OK ? ST_OK : dir_refuse(&dir.home, fault, st, folder);
 }
 
@@ -301,7 +302,7 @@ static enum status write_front_page(const struct meeting *h, const char *folder)
 		if (q[i]->round > 0)
 			put_links(f, h, folder, q[i]->round);
 	}
-	st = fclose(f) == 0 && is_whole ? file_join(path, sizeof(path), folder, "index.html") :
+	st = fclose(f) == 0 && is_whole ? file_join(path, sizeof(path), folder, MEETING_INDEX) :
 	     ST_NO_MEMORY;
 	if (st == ST_OK)
 		st = file_write(path, text, len, FILE_NEW, FILE_PUBLIC);
@@ -339,7 +340,7 @@ static enum status write_take_home(const struct meeting *h, const char *folder,
 			printable(answer[i], MEETING_OUTCOME_BYTES, meeting_outcome(h, q[i])) };
 	if ((st = print_take_home(&bytes, &len, &e, PDF_A4, fault)) != ST_OK)
 		return st;
-	if ((st = file_join(path, sizeof(path), folder, "take-home.pdf")) == ST_OK)
+	if ((st = file_join(path, sizeof(path), folder, MEETING_TAKE_HOME)) == ST_OK)
 		st = file_write(path, bytes, len, FILE_NEW, FILE_PUBLIC);
 	free(bytes);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be written", folder);
@@ -389,7 +390,7 @@ static enum status clear_results(char folder[static LIMIT_PATH_BYTES], const str
 
 	memcpy(folder, dir_path(&h->dir.home, MEETING_RESULTS).text, LIMIT_PATH_BYTES);
 	(void)dir_remove(&papers, minutes_name(FORMAT_BUFFER, 1, "txt"));
-	dir_empty(&h->dir.home, "results");
+	dir_empty(&h->dir.home, MEETING_PAGES);
 	return dir_make(&h->dir.home, fault, MEETING_RESULTS, FILE_PUBLIC);
 }
 

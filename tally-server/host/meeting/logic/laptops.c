@@ -7,6 +7,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/documents.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/officials.h"
 
@@ -31,7 +32,7 @@ enum status meeting_set_laptops(struct meeting *h, unsigned int count, const cha
 enum status meeting_configure_kiosk(const struct meeting *h, const struct dir *folder,
                                     unsigned int number, struct fault *fault)
 {
-	return dir_put(folder, fault, "machine.ini",
+	return dir_put(folder, fault, MEETING_KIOSK_SETTINGS,
 	               "[kiosk]\nnumber = %u\nmanifest = " LAYOUT_MANIFEST "\nfingerprint = %s\n"
 	               "key = machine/kiosk.key\npassphrase_file = " LAYOUT_PASSPHRASE "\n"
 	               "spool = spool\nreceipts = receipts\nslips = slips\ncard = none\nmeeting = 1\n",
@@ -52,13 +53,14 @@ static enum status make_key(const struct meeting *h, const struct dir *folder, u
 	mem_wipe(&p, sizeof(p));
 	if (st == ST_OK)
 		st = program_run(&h->dir.work, NULL,
-		                 ARGV("voter-client", "keygen", "--out", dir_path(folder, "machine").text,
-		                      "--passphrase-file", dir_path(folder, LAYOUT_PASSPHRASE).text),
+		                 ARGV("voter-client", "keygen", "--out",
+		                      dir_path(folder, MEETING_KIOSK).text, "--passphrase-file",
+		                      dir_path(folder, LAYOUT_PASSPHRASE).text),
 		                 fault);
 	if (st != ST_OK)
 		return st;
 	return officials_admit(h->conductor, (uint16_t)number,
-	                       dir_path(folder, "machine/kiosk.pub").text,
+	                       dir_path(folder, MEETING_KIOSK_PUBLIC_KEY).text,
 	                       FORMAT("%s %u", talk_word("Laptop"), number + 1), tx, fault);
 }
 

@@ -14,6 +14,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/layout.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
@@ -73,7 +74,8 @@ static void put_cancelled(FILE *f, const struct meeting *h, const struct dir *ho
 
 		if (e->kind != EVENT_CANCELLED)
 			continue;
-		(void)snprintf(name, sizeof(name), "round-%u/" LAYOUT_MANIFEST, (unsigned int)e->n[0]);
+		(void)snprintf(name, sizeof(name), MEETING_ROUND "/" LAYOUT_MANIFEST,
+		               (unsigned int)e->n[0]);
 		if (!hash_file(fingerprint, home, name))
 			continue;
 		hex_encode(digits, fingerprint, sizeof(fingerprint));
@@ -147,7 +149,7 @@ static bool is_listening(const struct dir *work)
 {
 	uint8_t *log = NULL;
 	size_t len;
-	const bool has_port = dir_read(work, "gateway.log", &log, &len, 1 << 20) == ST_OK &&
+	const bool has_port = dir_read(work, MEETING_GATEWAY_LOG, &log, &len, 1 << 20) == ST_OK &&
 	                      strstr((char *)log, "port=") != NULL;
 
 	free(log);
@@ -163,7 +165,7 @@ static enum status configure_gateway(const struct meeting *h, const char *print,
 	struct draft d;
 	enum status st;
 
-	if ((st = dir_publish(to, fault, "gateway.key", work, "gateway/gateway.key")) != ST_OK ||
+	if ((st = dir_publish(to, fault, "gateway.key", work, MEETING_GATEWAY_KEY)) != ST_OK ||
 	    (st = dir_publish(to, fault, "passphrase", work, GATEWAY_PASSPHRASE)) != ST_OK ||
 	    (st = dir_publish(to, fault, LAYOUT_MANIFEST, work, LAYOUT_MANIFEST)) != ST_OK ||
 	    (st = dir_publish(&h->dir.public, fault, "manifest", work, LAYOUT_MANIFEST)) != ST_OK ||
@@ -199,8 +201,8 @@ static enum status start_gateway(struct meeting *h, struct fault *fault)
 	                                       "");
 	if ((st = dir_put(&h->dir.work, fault, "gateway.ini", "%s", text)) != ST_OK)
 		return st;
-	(void)dir_remove(&h->dir.work, "gateway.log");
-	h->gateway = program_start(&h->dir.work, "gateway.log",
+	(void)dir_remove(&h->dir.work, MEETING_GATEWAY_LOG);
+	h->gateway = program_start(&h->dir.work, MEETING_GATEWAY_LOG,
 	                           ARGV("voter-gateway", "--config", "gateway.ini"));
 	for (unsigned int i = 0; i < START_POLLS && h->gateway > 0; i++) {
 		if (is_listening(&h->dir.work))
@@ -210,7 +212,7 @@ static enum status start_gateway(struct meeting *h, struct fault *fault)
 		(void)usleep(POLL_MS * 1000);
 	}
 	(void)fault_set(fault, ST_IO, "the server for phones does not start");
-	return program_explain(&h->dir.work, "gateway.log", "voter-gateway", 0, fault);
+	return program_explain(&h->dir.work, MEETING_GATEWAY_LOG, "voter-gateway", 0, fault);
 }
 
 enum status meeting_restart_gateway(struct meeting *h, struct fault *fault)
@@ -239,8 +241,8 @@ enum status meeting_admit_gateway(struct meeting *h, struct fault *fault)
 	if (h->origin[0] == '\0')
 		return ST_OK;
 	if ((st = make_key(h, fault)) != ST_OK ||
-	    (st = officials_admit(h->conductor, MEETING_GATEWAY, "gateway/gateway.pub", h->origin,
-	                          "gateway.tx", fault)) != ST_OK)
+	    (st = officials_admit(h->conductor, MEETING_GATEWAY, MEETING_GATEWAY_PUBLIC_KEY, h->origin,
+	                          MEETING_GATEWAY_TX, fault)) != ST_OK)
 		return st;
 	return start_gateway(h, fault);
 }
@@ -253,7 +255,7 @@ static enum status make_folder(struct meeting *h, struct fault *fault)
 
 	meeting_locate(&h->dir, h, 0);
 	for (unsigned int i = 1; i <= MEETING_ROUNDS && st == ST_EXISTS; i++) {
-		layout_meeting(&h->dir, &h->dir.home, FORMAT("waiting-%u", i));
+		layout_meeting(&h->dir, &h->dir.home, FORMAT(MEETING_PLACEHOLDER, i));
 		st = file_make_folder(h->dir.work.path, FILE_PRIVATE);
 	}
 	return st == ST_OK ? ST_OK : dir_refuse(&h->dir.work, fault, st, ".");
@@ -321,9 +323,9 @@ static enum status test_address(const struct meeting *h, struct fault *fault)
 		st = program_run(&h->dir.work, NULL,
 		                 ARGV("/usr/bin/curl", "--disable", "--silent", "--show-error", "--fail",
 		                      "--max-time", "8", "--max-filesize", "1000000", "--output",
-		                      "fetched.json", url), fault);
+		                      MEETING_FETCHED, url), fault);
 	}
-	if (st == ST_OK && hash_file(got, &h->dir.work, "fetched.json") &&
+	if (st == ST_OK && hash_file(got, &h->dir.work, MEETING_FETCHED) &&
 	    hash_file(own, &h->dir.work, LAYOUT_MANIFEST) && memcmp(own, got, sizeof(own)) == 0)
 		return ST_OK;
 	(void)fault_set(fault, ST_CONFIG, "%s does not lead to this computer", h->origin);

@@ -11,6 +11,7 @@
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 #include "crypto/rng.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
 #include "tally-server/host/meeting/logic/state.h"
 
@@ -205,7 +206,7 @@ static void post(const struct meeting *h, const char *text, bool has_qr)
 	if (copy != NULL && (f = open_memstream(&all, &len)) != NULL) {
 		put_html(f, h, digits[0] != '\0' ? print : NULL, &q, copy);
 		if (h->is_hosted)
-			save_view(f, &all, &len, h->dir.status.path, "index.html", FILE_PUBLIC);
+			save_view(f, &all, &len, h->dir.status.path, MEETING_INDEX, FILE_PUBLIC);
 		else
 			save_view(f, &all, &len, h->documents, MEETING_PROJECTOR, FILE_PRIVATE);
 	}

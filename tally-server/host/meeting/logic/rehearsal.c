@@ -8,6 +8,7 @@
 #include "common/define/credential.h"
 #include "crypto/mem.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/members.h"
 
 #include <stdio.h>
@@ -48,7 +49,8 @@ static enum status write_keys(const struct meeting *h, const char *code, unsigne
 			len += (size_t)snprintf(lines + len, sizeof(lines) - len, "%u\nnext\n",
 			                        member % 3 == 2 ? 2u : 1u);
 	len += (size_t)snprintf(lines + len, sizeof(lines) - len, "lock\ncast\n");
-	st = file_write(dir_path(&h->dir.work, "keys").text, lines, len, FILE_REPLACE, FILE_PRIVATE);
+	st = file_write(dir_path(&h->dir.work, MEETING_KIOSK_INPUT).text, lines, len, FILE_REPLACE,
+	                FILE_PRIVATE);
 	mem_wipe(lines, sizeof(lines));
 	return st;
 }
@@ -57,7 +59,7 @@ enum status meeting_cast_rehearsal_ballots(struct meeting *h, struct fault *faul
 {
 	uint8_t *codes;
 	size_t len;
-	enum status st = dir_read(&h->dir.home, "codes", &codes, &len, CODES_MAX);
+	enum status st = dir_read(&h->dir.home, MEETING_CODES, &codes, &len, CODES_MAX);
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "a made-up member could not vote");
@@ -65,12 +67,13 @@ enum status meeting_cast_rehearsal_ballots(struct meeting *h, struct fault *faul
 		const char *code = (const char *)codes + (size_t)i * CREDENTIAL_CODE_TEXT;
 
 		if ((st = write_keys(h, code, i)) == ST_OK &&
-		    program_show(&h->dir.work, "keys", ARGV("voter-client", "serve", "--config",
-		                                            "machine.ini", "--once", "--plain")) != 0)
+		    program_show(&h->dir.work, MEETING_KIOSK_INPUT,
+		                 ARGV("voter-client", "serve", "--config", MEETING_KIOSK_SETTINGS, "--once",
+		                      "--plain")) != 0)
 			st = ST_IO;
 		chair_say(TALK_OK, "Member %u has voted.", i + 1);
 	}
-	(void)dir_remove(&h->dir.work, "keys");
+	(void)dir_remove(&h->dir.work, MEETING_KIOSK_INPUT);
 	mem_wipe(codes, len);
 	free(codes);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "a made-up member could not vote");

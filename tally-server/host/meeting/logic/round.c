@@ -14,6 +14,7 @@
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/laptops.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
@@ -169,10 +170,10 @@ static enum status admit_kiosk(const struct meeting *h, struct fault *fault)
 	const struct dir *work = &h->dir.work;
 	enum status st;
 
-	if ((st = program_run(work, NULL, ARGV("voter-client", "keygen", "--out", "machine",
+	if ((st = program_run(work, NULL, ARGV("voter-client", "keygen", "--out", MEETING_KIOSK,
 	                                       "--passphrase-file", LAYOUT_PASSPHRASE), fault)) !=
-	    ST_OK || (st = officials_admit(h->conductor, 0, "machine/kiosk.pub",
-	                                   talk_word("This laptop"), "machine.tx", fault)) != ST_OK)
+	    ST_OK || (st = officials_admit(h->conductor, 0, MEETING_KIOSK_PUBLIC_KEY,
+	                                   talk_word("This laptop"), MEETING_KIOSK_TX, fault)) != ST_OK)
 		return st;
 	return meeting_configure_kiosk(h, work, 0, fault);
 }
@@ -479,7 +480,7 @@ static enum status end_voting(const struct meeting *h, struct fault *fault)
 		return st;
 	if (!h->is_hosted)
 		st = program_run(&h->dir.work, NULL,
-		                 ARGV("voter-client", "close", "--config", "machine.ini"), fault);
+		                 ARGV("voter-client", "close", "--config", MEETING_KIOSK_SETTINGS), fault);
 	if (st == ST_OK && (h->laptops > 0 || h->origin[0] != '\0'))
 		st = meeting_await_laptops(h, fault);
 	return st == ST_OK ? agree(h, &(struct proposal_request){ .type = TX_END }, fault) : st;

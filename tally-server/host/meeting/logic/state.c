@@ -7,6 +7,7 @@
 #include "common/base/file.h"
 #include "common/text/number.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/phones.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/rules.h"
@@ -18,7 +19,7 @@
 #include <unistd.h>
 
 /* The state file of release 62f86bd: its one question, then a line for each trustee. */
-#define NOTE "not-over"
+#define SINGLE_STATE "not-over"
 /* The contents of the state file while a finished meeting's secrets are being deleted. */
 #define OVER "over\n"
 enum { STATE_BYTES = 1 << 24, ENTRIES_MAX = 4096 };
@@ -384,7 +385,7 @@ bool meeting_parse_state(struct meeting *h, char *text)
 	return true;
 }
 
-/* Reads the file NOTE.  It was written only once the vote was open. */
+/* Reads the file SINGLE_STATE.  It was written only once the vote was open. */
 static bool read_note(struct meeting *h, char *text)
 {
 	char *line[1 + MEETING_TRUSTEES];
@@ -427,7 +428,7 @@ enum status meeting_load(struct meeting *h)
 	bool is_over;
 	enum status st;
 
-	if (read_file(h, MEETING_STATE, meeting_parse_state) || read_file(h, NOTE, read_note))
+	if (read_file(h, MEETING_STATE, meeting_parse_state) || read_file(h, SINGLE_STATE, read_note))
 		return ST_OK;
 	if ((st = file_join(path, sizeof(path), h->folder, MEETING_STATE)) != ST_OK ||
 	    (st = file_read(path, &text, &len, STATE_BYTES)) != ST_OK)
@@ -475,7 +476,7 @@ void meeting_locate(struct election_dir *out, const struct meeting *h, unsigned 
 
 	memcpy(home.path, h->folder, sizeof(home.path));
 	if (!h->is_single && round > 0)
-		(void)snprintf(name, sizeof(name), "round-%u", round);
+		(void)snprintf(name, sizeof(name), MEETING_ROUND, round);
 	layout_meeting(out, &home, name);
 }
 
@@ -499,7 +500,7 @@ static void drop(const char *folder, const char *const *begin, size_t count)
 /* The registrar writes cards beside the roll, in a folder whose name may end in ".part". */
 void meeting_forget_codes(const struct dir *work)
 {
-	static const char *const copies[] = { "codes", "keys" };
+	static const char *const copies[] = { LAYOUT_CODES, MEETING_KIOSK_INPUT };
 	static const char *const lists[] = { "issued", "reserve" }, *const all[] = { "" };
 	struct file_names names;
 
@@ -520,7 +521,8 @@ void meeting_forget_codes(const struct dir *work)
 /* The chains are kept, because they contain no voters' names. */
 void meeting_delete_state(const struct meeting *h)
 {
-	static const char *const secret[] = { "codes", "reserve-codes", "cards.pdf", NOTE };
+	static const char *const secret[] = { MEETING_CODES, MEETING_RESERVE_CODES, MEETING_CARDS,
+		                                  SINGLE_STATE };
 	static const char *const papers[] = { MEETING_CARDS };
 	char path[LIMIT_PATH_BYTES];
 	struct election_dir dir;
@@ -541,7 +543,7 @@ void meeting_delete_state(const struct meeting *h)
 enum status meeting_lock(struct meeting *h)
 {
 	char path[LIMIT_PATH_BYTES];
-	enum status st = file_join(path, sizeof(path), h->folder, "lock");
+	enum status st = file_join(path, sizeof(path), h->folder, MEETING_LOCK);
 
 	if (h->lock > 0)
 		return ST_OK;

@@ -8,6 +8,7 @@
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/hands.h"
 #include "tally-server/host/meeting/logic/keywords.h"
 #include "tally-server/host/meeting/logic/members.h"
@@ -55,8 +56,9 @@ static enum status serve(struct meeting *h, struct fault *fault)
 			return st;
 		before = now;
 		had_voter = program_show_while(&h->dir.work,
-		                               ARGV("voter-client", "serve", "--config", "machine.ini",
-		                                    "--once", "--next", "--patience", "60",
+		                               ARGV("voter-client", "serve", "--config",
+		                                    MEETING_KIOSK_SETTINGS, "--once", "--next",
+		                                    "--patience", "60",
 		                                    is_line_by_line() ? "--plain" : NULL),
 		                               follow_turnout, h) == CLI_TEMPORARY;
 		now = meeting_ballot_count(h);

@@ -7,6 +7,7 @@
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "tally-server/host/api/api.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/state.h"
 
 #include <stdlib.h>
@@ -63,7 +64,7 @@ void web_folder_fail(struct envelope *response, const struct fault *fault)
 
 static bool is_kept(const char *name)
 {
-	static const char *const KEPT[] = { WEB_FOLDER, "status", "results" };
+	static const char *const KEPT[] = { WEB_FOLDER, "status", MEETING_PAGES };
 
 	for (size_t i = 0; i < sizeof(KEPT) / sizeof(KEPT[0]); i++)
 		if (strcmp(name, KEPT[i]) == 0)

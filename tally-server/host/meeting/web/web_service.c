@@ -17,6 +17,7 @@
 #include "tally-server/host/meeting/logic/card_change.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
 #include "tally-server/host/meeting/logic/phones.h"
 #include "tally-server/host/meeting/logic/projector.h"
@@ -73,7 +74,7 @@ static enum status listen_for_orders(int *listener, const struct dir *home, stru
 
 static enum status make_folders(const struct dir *home, struct fault *fault)
 {
-	static const char *const SERVED[] = { "gateway", "public", "status", "results" };
+	static const char *const SERVED[] = { "gateway", "public", "status", MEETING_PAGES };
 	enum status st = dir_make(home, fault, WEB_PAPERS, FILE_PRIVATE);
 
 	for (size_t i = 0; i < sizeof(SERVED) / sizeof(SERVED[0]) && st == ST_OK; i++)
@@ -310,7 +311,7 @@ static enum status hold(struct meeting *h, const struct dir *home, struct fault 
 	web_folder_speak(draft);
 	json_decref(draft);
 	if ((st = meeting_lock(h)) != ST_OK)
-		return dir_refuse(home, fault, st, "lock");
+		return dir_refuse(home, fault, st, MEETING_LOCK);
 	if ((st = web_folder_load(h, fault)) == ST_OK &&
 	    (st = listen_for_orders(&listener, home, fault)) == ST_OK) {
 		web_chair_use(&c, h, listener);
