@@ -1101,7 +1101,21 @@ components:
       required: [text]
       properties:
         text: {$ref: "#/components/schemas/Text"}
-        description: {$ref: "#/components/schemas/Text"}
+        description:
+          type: string
+          maxLength: 20000
+          description: The whole text, with line breaks; at most 20,000 bytes.
+        min_votes: {type: integer, minimum: 0, description: The fewest votes or shares that carry a motion.}
+        quorum_rule:
+          type: object
+          description: Instead of `quorum`, which is a number of ballots.
+          required: [amount]
+          additionalProperties: false
+          properties:
+            amount: {type: string, minLength: 1, maxLength: 23, description: "Such as 500.5, 50% or 2/3."}
+            is_strict: {type: boolean, description: The amount must be exceeded.}
+            is_shares: {type: boolean}
+            of: {type: string, enum: [voted, present, voted-of-present]}
         names: {type: array, maxItems: 24, items: {$ref: "#/components/schemas/Text"}}
         seats: {type: integer, minimum: 1, maximum: 24}
         needed: {type: string, enum: [most, half, two-thirds, three-quarters]}
@@ -1137,6 +1151,11 @@ components:
                   amends: {type: integer, description: The motion that it amends; 0 is none.}
                   earlier: {type: array, items: {type: string}, description: Earlier wordings.}
                   allows_hands: {type: boolean}
+                  allows_hands_by_shares: {type: boolean, description: "`hands` is possible with `weights`."}
+                  changes: {type: string, description: What an amendment changes in its motion's text.}
+                  without: {type: array, items: {type: integer}, description: Set by `exclude`.}
+                  quorum_text: {type: string}
+                  quorum_ballots: {type: integer, description: The ballots that its open vote needs.}
                   round: {type: integer, description: Of its secret ballot.}
                   outcome: {type: string}
                   result:
@@ -1166,8 +1185,25 @@ components:
               name: {type: string}
               is_absent: {type: boolean}
               proxy: {type: string}
+              holder: {type: integer, description: The member who holds the proxy; 0 is a guest or nobody.}
+              shares: {type: number}
               mail: {type: string, enum: [none, waiting, sent, refused]}
         has_shares: {type: boolean}
+        decimals: {type: integer, description: The decimal places of shares.}
+        proxy_limit: {type: integer, description: The most proxies for one holder; 0 is any number.}
+        approval:
+          type: string
+          enum: [waiting, approved, refused]
+          description: The operator's, if secret ballots need it.
+        is_result_shown: {type: boolean, description: The open vote can no longer be abandoned.}
+        projector:
+          type: object
+          description: The waiting question that the projector shows.
+          required: [question, page, pages]
+          properties:
+            question: {type: integer}
+            page: {type: integer}
+            pages: {type: integer}
         trust: {type: array, items: {type: string}, description: What the chair reads aloud.}
         vote:
           type: object
@@ -1212,6 +1248,8 @@ components:
         code: {type: string}
         link: {type: string}
         qr: {type: array, items: {type: string}, description: Rows of 0 and 1.}
+        named_link: {type: string, description: Also tells the phone whose card it is.}
+        named_qr: {type: array, items: {type: string}}
     MeetingOrder:
       type: object
       required: [order]
@@ -1229,15 +1267,19 @@ components:
         | `swap` | `question`, `with` | exchanges two waiting questions |
         | `start` | | fixes the member list, makes the cards, and mails the links |
         | `begin` | | records that the meeting has begun, with the attendance as it is |
-        | `present`, `absent` | `members` | unblocks or blocks cards |
-        | `proxy` | `member`, `text` | names who holds a card; "" ends the proxy |
+        | `present`, `absent` | `members` | unblocks or blocks cards; a member who holds proxies can leave only once they are ended or passed on |
+        | `proxy` | `member`, and `holder` or `text` | gives a card to a member or a guest; "" revokes the proxy. A former holder's card is replaced |
+        | `proxy-limit` | `limit` | sets the most proxies for one holder |
+        | `exclude` | `question`, `members` | stores who may not vote on a waiting question |
+        | `show` | `question`, `page` | puts a question or its outcome on the projector |
         | `lost` | `member` | replaces a card with a reserve card |
         | `member` | `text`, `shares` | gives a new member a reserve card |
         | `mail` | `member` | mails a member's link again |
-        | `amend` | `question`, `text` | adds an amendment with the motion's new wording |
+        | `amend` | `question`, `text`, `description` | adds an amendment with the motion's new headline and, optionally, its new text |
         | `open` | `questions`, `without` | opens a secret ballot |
         | `close`, `stop` | `round` | counts or cancels it |
-        | `hands` | `question`, `votes`, `blank`, `voters`, `without` | records a show of hands |
+        | `abandon` | `round` | gives it up without nodes or trustees, also while busy or at a prompt. Without `round`, only stops the current step |
+        | `hands` | `question`, `votes`, `blank`, `voters`, `weights`, `without` | records a show of hands |
         | `accept`, `decline` | `question`, `name` | records a winner's answer, or a withdrawal from a run-off |
         | `undo` | | takes back the last change, if it was a `drop`, `hands`, `accept` or `decline` that is on no chain |
         | `answer` | `prompt`, and `answer` or `name` | answers the prompt |
@@ -1250,13 +1292,22 @@ components:
           type: string
           enum: [add, agenda, change, drop, swap, start, begin, present, absent, proxy, lost, member,
                  mail, amend, open, close, stop, hands, accept, decline, answer, help, trustees,
-                 undo, finish, delete]
+                 undo, finish, delete, proxy-limit, exclude, show, abandon]
         confirmed: {type: boolean}
         item: {$ref: "#/components/schemas/AgendaItem"}
         text: {type: string, maxLength: 65536}
         shares: {$ref: "#/components/schemas/Text"}
         question: {type: integer, minimum: 1, maximum: 60}
         with: {type: integer, minimum: 1, maximum: 60}
+        description: {type: string, maxLength: 20000}
+        holder: {type: integer, minimum: 1, maximum: 2000}
+        limit: {type: integer, minimum: 0, maximum: 2000}
+        page: {type: integer, minimum: 1}
+        weights:
+          type: array
+          description: The shares for each option and then for abstentions, such as "645.5".
+          maxItems: 25
+          items: {$ref: "#/components/schemas/Text"}
         questions: {type: array, maxItems: 60, items: {type: integer, minimum: 1, maximum: 60}}
         member: {type: integer, minimum: 1, maximum: 2000}
         members: {type: array, maxItems: 2000, items: {type: integer, minimum: 1, maximum: 2000}}

@@ -213,7 +213,7 @@ static enum status read_last_export(struct conductor *c, struct fault *fault)
 	       verify_archive(c, fault) : ST_OK;
 }
 
-static enum status read_chain(struct conductor *c, struct fault *fault)
+enum status conductor_read_chain(struct conductor *c, struct fault *fault)
 {
 	char height[NODES_VALUE];
 	enum status st;
@@ -238,7 +238,7 @@ static enum status read_chain(struct conductor *c, struct fault *fault)
 enum status conductor_refresh(struct conductor *c, struct fault *fault)
 {
 	c->height[0] = '\0';
-	return read_chain(c, fault);
+	return conductor_read_chain(c, fault);
 }
 
 void conductor_stop(struct conductor *c)
@@ -295,7 +295,7 @@ enum status conductor_step(struct conductor *c, struct fault *fault)
 {
 	static enum status (*const PARTS[])(struct conductor *, struct fault *) = {
 		make_keys, invitations_publish, uploads_take_cards, define, make_genesis,
-		conductor_start_nodes, read_chain, uploads_take_papers, enrol, propose_open,
+		conductor_start_nodes, conductor_read_chain, uploads_take_papers, enrol, propose_open,
 		local_trustees_act, proposal_carry,
 	};
 	enum status first = ST_OK;

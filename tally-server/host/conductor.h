@@ -116,6 +116,8 @@ MUST_USE enum status conductor_start_nodes(struct conductor *c, struct fault *fa
 /* Exports and verifies the chain now. Does nothing before the genesis block exists, or for a
  * placeholder election. */
 MUST_USE enum status conductor_refresh(struct conductor *c, struct fault *fault);
+/* Like conductor_refresh, but only if the chain has grown. */
+MUST_USE enum status conductor_read_chain(struct conductor *c, struct fault *fault);
 /* Stops the nodes, and frees and resets the "State" fields that describe the chain and its devices.
  * The "Settings" fields are kept. */
 void conductor_stop(struct conductor *c);

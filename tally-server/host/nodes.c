@@ -20,7 +20,7 @@
 
 /* Each node gets a range of NODE_PORTS ports. All ranges lie below Linux's ephemeral ports. */
 enum { PORT_FROM = 10240, PORT_BLOCKS = 702, PORT_TRIES = 20 };
-enum { STOP_MS = 10000, POLL_US = 20000, OUTPUT_BYTES = 4096 };
+enum { STOP_MS = 10000, POLL_US = 4000, OUTPUT_BYTES = 4096 };
 
 #define FIRST_NODE "--config", layout_name(NODE_SETTINGS, 0).text
 

@@ -3,23 +3,33 @@
  */
 #include "tally-server/host/program.h"
 
+#include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/sibling.h"
 #include "tally-server/host/layout.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 enum { ARGUMENTS_MAX = 64, SECRET_FD = 3, NOT_STARTED = 127 };
-enum { POLL_US = 50000, POLLS_PER_TICK = 20 };
+enum { POLL_US = 50000, POLLS_PER_TICK = 20, WATCH_MS = 200, WATCH_WITHOUT_PIDFD_MS = 2 };
 
 static int orphan_signal;   /* 0: children outlive this process */
+static bool (*watcher)(uint64_t waited_ms);
+
+void program_watch(bool (*must_stop)(uint64_t waited_ms))
+{
+	watcher = must_stop;
+}
 
 void program_end_with_parent(int signal_number)
 {
@@ -49,7 +59,8 @@ static pid_t spawn(const struct dir *dir, const char *const argv[], const char *
                    const char *log, int secret, int output)
 {
 	char path[LIMIT_PATH_BYTES];
-	const pid_t parent = getpid(), pid = find_program(path, argv[0]) ? fork() : -1;
+	const bool may_start = (watcher == NULL || !watcher(0)) && find_program(path, argv[0]);
+	const pid_t parent = getpid(), pid = may_start ? fork() : -1;
 
 	if (pid != 0)
 		return pid < 0 ? 0 : pid;
@@ -65,11 +76,30 @@ static pid_t spawn(const struct dir *dir, const char *const argv[], const char *
 	_exit(NOT_STARTED);
 }
 
+/* Returns when the child has ended or has been killed, without reaping it. */
+static void watch(pid_t pid)
+{
+	struct pollfd child = { .fd = (int)syscall(SYS_pidfd_open, pid, 0), .events = POLLIN };
+	const uint64_t begun_ms = clock_mono_ms();
+	siginfo_t ended = { .si_pid = 0 };
+
+	while (waitid(P_PID, (id_t)pid, &ended, WEXITED | WNOHANG | WNOWAIT) == 0 &&
+	       ended.si_pid == 0) {
+		if (watcher(clock_mono_ms() - begun_ms) && kill(pid, SIGKILL) == 0)
+			break;
+		(void)poll(&child, 1, child.fd >= 0 ? WATCH_MS : WATCH_WITHOUT_PIDFD_MS);
+	}
+	if (child.fd >= 0)
+		(void)close(child.fd);
+}
+
 static int await_exit(pid_t pid)
 {
 	pid_t ended = -1;
 	int how = 0;
 
+	if (pid > 0 && watcher != NULL)
+		watch(pid);
 	while (pid > 0 && (ended = waitpid(pid, &how, 0)) < 0 && errno == EINTR)
 		continue;
 	return ended == pid && WIFEXITED(how) ? WEXITSTATUS(how) : -1;

@@ -47,5 +47,9 @@ enum status program_explain(const struct dir *dir, const char *log, const char *
 
 /* Children started from now on get this signal when this process ends, even if it is killed. */
 void program_end_with_parent(int signal_number);
+/* From now on, must_stop is called before a child starts, and several times a second while this
+ * process waits for one. If it returns true, the child is killed and counts as failed. NULL ends
+ * the calls. */
+void program_watch(bool (*must_stop)(uint64_t waited_ms));
 
 #endif

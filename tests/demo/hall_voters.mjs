@@ -34,7 +34,7 @@ async function vote(link, choices) {
   const host = { now: Date.now, sleep: setTimeout, fetch: request, show: () => undefined };
   const session = new page.Session(
     { ...host, startProver: () => page.Prover.start(module) },
-    page.readLink(link.replace(/\.meeting$/, "")),
+    page.readLink(link.replace(/\.meeting\b.*/, "")),
   );
   const end = Date.now() + PATIENCE_MS;
   const reach = async (wanted, step) => {

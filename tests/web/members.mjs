@@ -21,7 +21,7 @@ async function vote([link, options]) {
       startProver: () => page.Prover.start(module),
       show: () => undefined,
     },
-    page.readLink(link.replace(/\.meeting$/, "")),
+    page.readLink(link.replace(/\.meeting\b.*/, "")),
   );
   const end = Date.now() + PATIENCE_MS;
   // On a busy machine a request can time out.  The member then presses "Try again".

@@ -5,6 +5,7 @@
 #include "tally-server/officer/cards/link.h"
 
 #include "common/text/base32.h"
+#include "common/text/text.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -23,4 +24,13 @@ void card_link(char out[static CARD_LINK_BYTES], const struct manifest *m, uint1
 		memcpy(out + len, "meeting", sizeof("meeting"));
 	else
 		base32_encode(out + len, 0, m->election_id, sizeof(m->election_id));
+}
+
+void card_link_add_owner(char link[static CARD_LINK_BYTES], const char *name)
+{
+	enum { NAME_BYTES = 50 };   /* 80 symbols, so that the QR code stays easy to scan */
+	const size_t len = strlen(link);
+
+	link[len] = '.';
+	base32_encode(link + len + 1, 0, name, text_fit(name, strlen(name), NAME_BYTES));
 }

@@ -33,6 +33,7 @@ struct print_card {
 	char note[PRINT_NOTE_BYTES];                 /* the envelope's label, or "" */
 	uint16_t style;                              /* MANIFEST_NONE: a reserve card */
 	unsigned int number;                         /* its place in the list, from 1 */
+	const char *owner;                           /* at a meeting: the name in its link, or NULL */
 	bool is_for_phone_only;                      /* there is no voting machine to scan it */
 };
 

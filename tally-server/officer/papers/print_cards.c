@@ -149,6 +149,8 @@ static void write_for_phone(struct pdf *p, const struct print_pile *pile,
 	char link[CARD_LINK_BYTES];
 
 	card_link(link, m, 0, c->code);
+	if (c->owner != NULL)
+		card_link_add_owner(link, c->owner);
 	write_labelled_qr(p, x - quiet, y, side, words_in(tag, "Scan to vote"), link);
 	write_about(p, m, c, !pile->has_backs, x + side, y, wide - side);
 	y += side + 4;

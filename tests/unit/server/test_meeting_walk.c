@@ -412,10 +412,10 @@ static void the_minutes_tell_each_vote_as_it_was(void **state)
 	shows("Minutes of the votes|Amy Stone held the card of Ben as a proxy.|Paul Novak was not "
 	      "allowed|entitled to vote 4 Present or represented 4 Took part in the vote 3 Quorum "
 	      "(reached) 3 Votes Yes 1 No 1 Blank (abstentions) 1 Votes needed 2 Not carried");
-	never_shows("Ben held");
+	shows("After the last result|The proxy for Ben ended.|From now on, Ben held|1. Fee?");
 	shows("stored in vote-1.kalpis.|Fingerprint: ");
 	play(PLAIN_START("12") "Fee?|||finish|over|", 0);
-	shows("1 question has not been voted on.|On the agenda, but not voted on Fee?");
+	shows("1 question has not been voted on.|On the agenda, but not voted on 1. Fee?");
 }
 
 static void a_proxys_card_counts_as_handed_out(void **state)
@@ -570,10 +570,11 @@ static void the_minutes_are_complete_and_in_order(void **state)
 	play(TWO_QUESTIONS "absent 11-12|hand 1|5|3|3|0|6|yes||yes|present 11|hand 3|4|2|0|yes|yes|"
 	     "change 2|1|Fee of 40?||hand 2|6|1|0|yes|new|Sell?|||drop 4|finish|yes|", 0);
 	shows("The first vote was at |Attendance Members 12 Present or represented 11 Member 1;|"
-	      "Member 11 (part of the time) 1. Board|Counted at |Seats 2|Tied: Q, R.|"
-	      " – P accepted the election (item 1).| – Member 11 was marked present.|"
-	      "2. Run-off: Board|Seats 1|Q accepted the election (item 2).|"
-	      "3. Fee of 40? Earlier wording: Fee?|Taken off the agenda Sell?");
+	      "Member 11 (part of the time) Changes during the meeting Before the vote on item 3|"
+	      " – Member 11 was marked present. 1. Board|Counted at |Seats 2|Tied: Q, R.|"
+	      " – P accepted the election (item 1).|"
+	      "3. Run-off: Board|Seats 1|Q accepted the election (item 3).|"
+	      "2. Fee of 40? Earlier wording: Fee?|Taken off the agenda 4. Sell?");
 	play(SHORT_START("12") "Fee?||vote||end|yes|||absent 9|finish|yes|", 4);
 	shows("The names of those present were not entered|1. Fee?|Opened at |, counted at ");
 }
@@ -604,12 +605,48 @@ static void the_projector_says_that_the_meeting_is_over(void **state)
 	shows("The meeting is over.|Carried: 5 yes");
 }
 
+static void a_holder_who_leaves_is_asked_about_each_proxy(void **state)
+{
+	play(SHORT_START("12") "Fee?|||limit 2|proxy 2 1|proxy 3 1|proxy 4 1|absent 1||Willi Horn|"
+	     "hand 1|5|3|0|yes|absent Willi Horn|5|present 2|finish|yes|", 0);
+	shows(
+		"Member 1 already holds 2 proxies|holds the proxy of Member 2|holds the proxy of Member 3|"
+		"Reserve card 1 takes the place of card 3|2 Member 2: absent|Member 5 also gets card 3|"
+		"Reserve card 3 takes the place of card 2|1. Fee?|Present or represented 10");
+}
+
+static void an_abandoned_vote_has_its_own_item(void **state)
+{
+	play(SHORT_START(
+			 "12") "Fee?||vote||abandon|no|end|yes|abandon|yes|hand 1|5|3|0|yes|finish|yes|",
+	     4);
+	shows("The vote was abandoned.|1. Fee?|before decryption began. 4 ballots had been cast. "
+	      "1. Fee? Show of hands.");
+}
+
 static void load_agenda(const char *text)
 {
 	make_place();
 	assert_int_equal(file_write(scratch_path("a.list"), text, strlen(text), FILE_NEW, FILE_PUBLIC),
 	                 ST_OK);
 	play_again(SHORT_START("12") "a.list|", 0);
+}
+
+static void two_amendments_edit_one_text(void **state)
+{
+	load_agenda("Renew the roof?\n> The roof is renewed for at most 84,000 euros.\n>\n"
+	            "> - The manager obtains three offers.\nquorum: more than 50% present\n");
+	play_again("|absent 12|amend 1 text||84,000|70,000||amend 1 text||three offers|two offers||"
+	           "hand 2|6|1|0|yes|show 3|", 0);
+	shows("at most [84,000] euros.|at most [70,000] euros.");
+	read_projector();
+	shows("3. Amendment to the text of|obtains [three] offers.|obtains [two] offers.|"
+	      "more than 50% of all members are present");
+	never_shows("84,000");
+	play_again("|hand 3|6|1|0|yes|hand 3|1|6|0|yes|hand 3|6|1|0|yes|hand 1|5|1|0|yes|finish|yes|",
+	           0);
+	shows("1. Renew the roof? The text that was adopted: > The roof is renewed for at most 70,000 "
+	      "euros. > > - The manager obtains two offers.|Quorum (reached) 7");
 }
 
 static void agendas_may_have_bullets_and_numbers(void **state)
@@ -708,6 +745,9 @@ int main(void)
 		cmocka_unit_test(the_minutes_give_every_round_of_a_ranking),
 		cmocka_unit_test(a_successor_is_told_apart_from_the_count),
 		cmocka_unit_test(the_projector_says_that_the_meeting_is_over),
+		cmocka_unit_test(a_holder_who_leaves_is_asked_about_each_proxy),
+		cmocka_unit_test(an_abandoned_vote_has_its_own_item),
+		cmocka_unit_test(two_amendments_edit_one_text),
 		cmocka_unit_test(agendas_may_have_bullets_and_numbers),
 		cmocka_unit_test(unclear_agenda_lines_are_refused),
 		cmocka_unit_test(at_most_twelve_prompts_come_before_the_first_vote),

@@ -1,9 +1,11 @@
-/** Keeps the codes of a meeting's voting cards in sessionStorage. The page stores nothing else. */
+/** Keeps a meeting's voting cards in sessionStorage. The page stores nothing else. */
 const KEY = "kalpis-meeting";
 
 export interface Kept {
   readonly origin: string;
   readonly codes: readonly string[];
+  /** Whose each card is, or "". */
+  readonly owners?: readonly string[];
 }
 
 /** Stores the codes. If the browser refuses, they last only until the page is reloaded. */

@@ -11,6 +11,8 @@ export interface Link {
   readonly fingerprint: Uint8Array | null;
   /** The card serves every round of a meeting. */
   readonly isMeeting: boolean;
+  /** At a meeting: whose card it is, if the link says so. */
+  readonly owner?: string;
 }
 
 /** The fragment that makes a device a shared one at a meeting. */
@@ -23,11 +25,20 @@ const ADDRESS = /^(https?:\/\/)?([a-z0-9.-]+(?::\d{1,5})?)(?:\/[^#]*)?(?:#(.*))?
 export const plainCode = (written: string): string =>
   written.toUpperCase().replace(/[- ]/g, "").replace(/O/g, "0").replace(/[IL]/g, "1");
 
+/** A damaged name is left out, because the card works without it. */
+function readOwner(letters: string): string {
+  if (!/^[0-9A-TV-Z]{2,80}$/i.test(letters)) return "";
+  const name = new TextDecoder().decode(bytesOf(plainCode(letters)));
+  return /[\p{Cc}\ufffd]/u.test(name) ? "" : name;
+}
+
 /** Parses the part of a link after "#". Returns null if the election's fingerprint in it is
  * damaged, for example cut off by an email program. */
 export function readFragment(origin: string, fragment: string): Link | null {
   const [code = "", written, ...more] = fragment.replace(/%20/g, " ").split(".");
   const isMeeting = written?.toLowerCase() === "meeting";
+  const owner = isMeeting ? readOwner(more[0] ?? "") : "";
+  if (owner !== "") return { origin, code, fingerprint: null, isMeeting, owner };
   if (written === undefined || isMeeting) return { origin, code, fingerprint: null, isMeeting };
   const letters = plainCode(written);
   // A full stop after the link may have been copied with it.

@@ -10,6 +10,7 @@ import { Gateways, isRefusal } from "./gateways.ts";
 import { plainCode } from "./link.ts";
 import { askSnapshot } from "./meeting_state.ts";
 import type { MeetingState, Result, Snapshot } from "./meeting_state.ts";
+import { OUTLASTING } from "./meeting_turn.ts";
 import type { Turn } from "./meeting_turn.ts";
 import type { Screen } from "./screen.ts";
 import { Session } from "./session.ts";
@@ -17,7 +18,7 @@ import type { SessionHost } from "./session.ts";
 
 export interface MeetingHost extends SessionHost {
   /** Keeps the cards' codes for this tab. An empty list removes them. */
-  keep(codes: readonly string[]): void;
+  keep(codes: readonly string[], owners?: ReadonlyMap<string, string>): void;
   /** Updates the line that shows `Meeting.notice`, and leaves the screen and the focus alone. */
   showNotice(): void;
 }
@@ -27,23 +28,15 @@ export const POLL_MS = 3000;
 const OFFLINE_POLLS = 3;
 /** A value of CardState: docs/spec/remote.md 3.4. */
 const CARD_UNUSED = 0;
-/** Screens kept after their round closes: a receipt may still come, or a check is running. */
-const OUTLASTING: readonly Screen["name"][] = [
-  "sending",
-  "unconfirmed",
-  "pending",
-  "check code",
-  "checked",
-  "check failed",
-  "not mine",
-];
-
 export class Meeting {
   screen: Screen = { name: "loading" };
   /** The finished turns (one card voting in one round), latest first. A reload loses them. */
   turns: readonly Turn[] = [];
   results: readonly Result[] = [];
   hasPage = false;
+  chair = "";
+  /** Whose each card is, by its code. The names come with the cards, and are never sent. */
+  readonly owners = new Map<string, string>();
   readonly isShared: boolean = false;
   private current: { readonly turn: Turn; readonly session: Session } | null = null;
   private readonly gateways: Gateways;
@@ -79,9 +72,15 @@ export class Meeting {
     return isDue && this.isAskingForCard() ? "vote open" : null;
   }
 
-  /** Whether a round is open for which one of the cards is not on the roll. */
-  get hasCardWithoutVote(): boolean {
-    return this.isOpen && this.codes.some((code) => this.turnOf(code)?.outcome === "no vote");
+  name(code: string, owner: string): void {
+    if (owner === "") return;
+    this.owners.set(plainCode(code), owner);
+    if (this.codes.includes(plainCode(code))) this.host.keep(this.codes, this.owners);
+  }
+
+  /** The cards that are not on the roll of the open round. */
+  get cardsWithoutVote(): string[] {
+    return this.codes.filter((code) => this.isOpen && this.turnOf(code)?.outcome === "no vote");
   }
 
   wasCancelled({ round }: Turn): boolean {
@@ -140,7 +139,7 @@ export class Meeting {
     else {
       this.codes = [...new Set([...(isOnly ? [] : this.codes), plainCode(typed)])];
       this.turns = this.turns.filter(({ code }) => this.codes.includes(code));
-      this.host.keep(this.codes);
+      this.host.keep(this.codes, this.owners);
       this.resume();
     }
   }
@@ -153,6 +152,7 @@ export class Meeting {
     this.answered = number;
     this.cancelled = snapshot.meeting?.cancelled ?? this.cancelled;
     this.results = snapshot.meeting?.results ?? this.results;
+    this.chair = snapshot.meeting?.chair ?? this.chair;
     this.hasPage = snapshot.meeting?.hasPage ?? false;
     if (snapshot.meeting?.state === "ended") this.end("ended");
     else this.update(snapshot);
@@ -220,9 +220,9 @@ export class Meeting {
 
   /** Redraws only on a change, since drawing moves the focus and interrupts a screen reader. */
   protected showWaiting(): void {
-    const { codes, turns, cancelled, hasCardWithoutVote, results } = this;
+    const { codes, turns, cancelled, cardsWithoutVote, results } = this;
     const lengths = [codes.length, turns.length, cancelled.length];
-    const contents = JSON.stringify([lengths, hasCardWithoutVote, results]);
+    const contents = JSON.stringify([lengths, cardsWithoutVote.length, results]);
     if (this.screen.name !== "waiting" || contents !== this.waitingContents)
       this.show({ name: "waiting" });
     this.waitingContents = contents;
@@ -239,6 +239,7 @@ export class Meeting {
     session.turn = {
       card: this.codes.indexOf(code),
       cards: this.codes.length,
+      owner: this.owners.get(code) ?? "",
       isShared: this.isShared,
       wasOvertaken: this.overtaken?.code === code && this.overtaken.round === round,
       left: () => this.cardsToVote.length,
@@ -282,6 +283,7 @@ export class Meeting {
   forget(): void {
     this.endTurn();
     this.turns = this.codes = [];
+    this.owners.clear();
     this.end("forgotten");
   }
 

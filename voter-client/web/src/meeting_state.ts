@@ -18,6 +18,7 @@ export interface MeetingState {
   readonly results: readonly Result[];
   /** Whether /result/ has the meeting's permanent page. */
   readonly hasPage: boolean;
+  readonly chair: string;
 }
 
 export interface Snapshot {
@@ -46,7 +47,8 @@ export async function askMeetingState(
     const { cancelled, results, page } = said;
     if (state === undefined || !Array.isArray(cancelled)) return "unknown";
     const announced = Array.isArray(results) ? results.filter(isResult) : [];
-    return { state, cancelled, results: announced, hasPage: page === true };
+    const chair = typeof said["chair"] === "string" ? said["chair"] : "";
+    return { state, cancelled, chair, results: announced, hasPage: page === true };
   } catch (error) {
     return error instanceof Refusal && error.reason === "not-found" ? "none" : "unknown";
   }

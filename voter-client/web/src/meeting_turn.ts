@@ -1,6 +1,7 @@
 /** A card's turn in a round of a meeting. */
 import type { Names } from "verifier/members.ts";
 import type { Receipt } from "./receipt.ts";
+import type { Screen } from "./screen.ts";
 
 /** What became of one card in one round. */
 export interface Turn {
@@ -13,3 +14,14 @@ export interface Turn {
   /** null until the gateway has said whether the card can vote. */
   outcome: Receipt | "no vote" | "not sent" | "unconfirmed" | null;
 }
+
+/** Screens kept after their round closes: a receipt may still come, or a check is running. */
+export const OUTLASTING: readonly Screen["name"][] = [
+  "sending",
+  "unconfirmed",
+  "pending",
+  "check code",
+  "checked",
+  "check failed",
+  "not mine",
+];

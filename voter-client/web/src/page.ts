@@ -7,7 +7,7 @@ import { MINUTE_MS } from "./polls.ts";
 import type { Screen } from "./screen.ts";
 import { Tab } from "./tab.ts";
 import { viewOf } from "./view.ts";
-import { meetingNotice, ofMeeting } from "./view_meeting.ts";
+import { cardName, meetingNotice, ofMeeting } from "./view_meeting.ts";
 import { language, say, textOf, timeOf } from "./words.ts";
 import { startWorker } from "./worker_client.ts";
 
@@ -42,11 +42,11 @@ function steps(): HTMLElement[] {
   return [el("div", { class: "steps", "aria-hidden": "true" }, ...bars)];
 }
 
-/** If the voter holds several cards as a proxy, shows which card this ballot is for. */
+/** Shows whose card this ballot is for. */
 function whoseTurn(): HTMLElement[] {
   const turn = tab.session?.turn ?? null;
-  if (turn === null || turn.cards === 1) return [];
-  return [el("p", { id: "turn", role: "status" }, say("Card %u of %u", turn.card + 1, turn.cards))];
+  if (turn === null || (turn.cards === 1 && turn.owner === "")) return [];
+  return [el("p", { id: "turn", role: "status" }, cardName(turn.card, turn.cards, turn.owner))];
 }
 
 function closingNotice(): string {

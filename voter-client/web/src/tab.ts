@@ -61,7 +61,7 @@ export class Tab {
 
   private follow(link: Link): void {
     if (link.isMeeting) {
-      this.join(link.origin, link.code);
+      this.join(link.origin, link.code, link.owner);
       return;
     }
     this.host.keep(null);
@@ -100,12 +100,15 @@ export class Tab {
     void this.meeting.run("");
   }
 
-  private join(origin: string, scanned: string): void {
+  private join(origin: string, scanned: string, owner = ""): void {
     const { host } = this;
     const kept = host.recall();
-    const keep = (held: readonly string[]): void => host.keep({ origin, codes: held });
+    const keep: MeetingHost["keep"] = (held, owners) =>
+      host.keep({ origin, codes: held, owners: held.map((code) => owners?.get(code) ?? "") });
     const codes = kept?.origin === origin ? kept.codes : [];
     this.meeting = new Meeting({ ...host, keep }, origin, codes);
+    for (const [i, code] of codes.entries()) this.meeting.name(code, kept?.owners?.[i] ?? "");
+    this.meeting.name(scanned, owner);
     void this.meeting.run(scanned);
   }
 }

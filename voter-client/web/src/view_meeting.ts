@@ -1,7 +1,7 @@
 /** The screens of a meeting between its rounds. */
 import { button, card, el, field, heading, named, note, p, quoted } from "./dom.ts";
 import type { Child, View } from "./dom.ts";
-import { readCode } from "./link.ts";
+import { readCode, readLink } from "./link.ts";
 import type { Meeting } from "./meeting.ts";
 import type { Turn } from "./meeting_turn.ts";
 import type { Mistyped } from "./prover.ts";
@@ -21,6 +21,20 @@ export function meetingNotice({ notice }: Meeting): string | null {
   );
 }
 
+/** Names one of the tab's cards, counted from 0. */
+export function cardName(index: number, cards: number, owner = ""): string {
+  if (owner === "") return say("Card %u of %u", index + 1, cards);
+  return cards === 1 ? say("Card of %s", owner) : say("Card %u of %u: %s", index + 1, cards, owner);
+}
+
+const nameOf = ({ codes, owners }: Meeting, code: string): string =>
+  cardName(codes.indexOf(code), codes.length, owners.get(code));
+
+const whomToAsk = ({ chair }: Meeting): string =>
+  chair === ""
+    ? say("Ask the chair of the meeting.")
+    : say("Ask %s, who chairs the meeting.", chair);
+
 function outcomeText(outcome: Turn["outcome"]): string {
   if (outcome === "no vote") return say("This card has no vote on this question.");
   if (outcome === "not sent") return say("No ballot was sent from this page.");
@@ -38,10 +52,9 @@ function history(meeting: Meeting): HTMLElement {
       "div",
       {},
       ...turn.questions.map((title) => el("strong", {}, named(title))),
-      codes.length > 1
-        ? note(say("Card %u of %u", codes.indexOf(turn.code) + 1, codes.length))
-        : null,
+      codes.length > 1 ? note(nameOf(meeting, turn.code)) : null,
       note(meeting.wasCancelled(turn) ? stopped : outcomeText(outcome)),
+      outcome === "no vote" ? note(whomToAsk(meeting)) : null,
       receipt && note(ballotNumber(receipt.tracker)),
     );
     const saving = receipt && Object.assign(save(receipt), { id: `save-${i}`, className: "word" });
@@ -59,8 +72,10 @@ function results({ results: all }: Meeting): Child {
   return el("section", { id: "results" }, el("h2", {}, say("Results")), ...items);
 }
 
-const lastProblem = ({ lastProblem: problem }: SharedDevice): Child =>
-  problem === null ? null : card("warn", say("The last card"), p(outcomeText(problem)));
+const lastProblem = (device: SharedDevice): Child =>
+  device.lastProblem === null
+    ? null
+    : card("warn", say("The last card"), p(outcomeText(device.lastProblem)), p(whomToAsk(device)));
 
 const sharedWaiting = (meeting: SharedDevice): View => ({
   body: [
@@ -72,16 +87,18 @@ const sharedWaiting = (meeting: SharedDevice): View => ({
   ],
 });
 
-const noVote = (): HTMLElement =>
+const noVote = (meeting: Meeting): HTMLElement =>
   card(
     "warn",
     say("A card cannot take part in the open vote"),
+    ...meeting.cardsWithoutVote.map((code) => p(el("strong", {}, nameOf(meeting, code)))),
     p(
       say(
         "If you have just arrived, ask the chair to mark you as present. " +
           "If your card was replaced, scan the new one.",
       ),
     ),
+    meeting.chair === "" ? null : p(whomToAsk(meeting)),
   );
 
 function waiting(meeting: Meeting): View {
@@ -90,11 +107,14 @@ function waiting(meeting: Meeting): View {
     body: [
       heading(say("Waiting for the next vote")),
       p(say("It appears here by itself. You need not scan your card again.")),
-      meeting.hasCardWithoutVote ? noVote() : null,
+      meeting.cardsWithoutVote.length > 0 ? noVote(meeting) : null,
       plainHttp(meeting.origin),
       results(meeting),
       history(meeting),
       note(count("This tab holds %u card.", "This tab holds %u cards.", held)),
+      ...meeting.codes.map((code) =>
+        meeting.owners.has(code) ? note(nameOf(meeting, code)) : null,
+      ),
     ],
     foot: [
       button("add-card", "plain", say("Add a proxy card"), () =>
@@ -109,9 +129,14 @@ function waiting(meeting: Meeting): View {
 
 function addCard(meeting: Meeting, mistyped: Mistyped | null): View {
   const isFirst = meeting.codes.length === 0;
-  const code = field(say("Type the code on the card."), mistake(mistyped, 24), (typed) =>
-    meeting.add(readCode(typed)),
-  );
+  // A typed code carries no name.
+  const owner = el("input", { type: "text", id: "owner", autocomplete: "off", maxlength: "80" });
+  const label = el("label", { for: "owner" }, say("Whose card is it? (optional)"));
+  const code = field(say("Type the code on the card."), mistake(mistyped, 24), (typed) => {
+    if (!meeting.isShared)
+      meeting.name(readCode(typed), readLink(typed)?.owner ?? owner.value.trim());
+    return meeting.add(readCode(typed));
+  });
   const title = isFirst ? say("Your voting card") : say("Add a proxy card");
   const promise = say(
     "This device forgets your card after you vote, or after a minute without use.",
@@ -120,7 +145,11 @@ function addCard(meeting: Meeting, mistyped: Mistyped | null): View {
     body:
       meeting instanceof SharedDevice
         ? [heading(say("Next member")), lastProblem(meeting), code.element, note(promise)]
-        : [heading(title), code.element],
+        : [
+            heading(title),
+            code.element,
+            isFirst ? null : el("div", { class: "field" }, label, owner),
+          ],
     foot: [
       button("next", "go", say("Next"), code.submit),
       isFirst ? null : button("back", "plain", say("Back"), () => meeting.resume()),

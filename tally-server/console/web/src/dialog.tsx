@@ -22,11 +22,14 @@ interface FormProps extends Parent {
 
 export function Form({ action, submit, isDangerous, close, children }: FormProps) {
   const { run, isBusy, error } = useAction();
+  const form = useRef<HTMLFormElement>(null);
   const suffix = useContext(IdSuffix);
   const hasField =
     error?.field !== undefined && document.getElementById(idOf(error.field)) !== null;
   useEffect(() => {
     if (hasField) focusField(error.field);
+    else if (error)
+      form.current?.querySelector(":scope > .error")?.scrollIntoView({ block: "center" });
   }, [error]);
   const onSubmit = (event: Event): void => {
     event.preventDefault();
@@ -37,7 +40,7 @@ export function Form({ action, submit, isDangerous, close, children }: FormProps
     else if (submit) void run(() => submit().then(close));
   };
   return (
-    <form class="stack" noValidate onSubmit={onSubmit}>
+    <form ref={form} class="stack" noValidate onSubmit={onSubmit}>
       <IdSuffix.Provider value={`${suffix}-inner`}>
         <Problems.Provider value={error ? [error] : []}>{children}</Problems.Provider>
       </IdSuffix.Provider>

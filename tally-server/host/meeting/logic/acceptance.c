@@ -5,8 +5,10 @@
  */
 #include "tally-server/host/meeting/logic/acceptance.h"
 
+#include "common/text/bidi.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
@@ -132,7 +134,7 @@ static enum status publish(struct meeting *h, const struct meeting_question *q, 
 	if ((st = meeting_start_nodes(h, fault)) == ST_OK)
 		st = meeting_publish_decision(h, "declined", (unsigned int)(q - h->question), who, text,
 		                              fault);
-	conductor_stop(h->conductor);
+	meeting_kill_nodes(h);
 	h->round = last;
 	meeting_locate(&h->dir, h, last);
 	if (st != ST_OK)
@@ -196,7 +198,7 @@ static enum status give_up_seat(struct meeting *h, struct meeting_question *q, u
 	chair_say(TALK_OK, "Declined: %s. %s", meeting_person(q, who), text);
 	if (answer == CHAIR_YES)
 		seat_successors(h, q, next);
-	meeting_project_outcomes(h, q);
+	meeting_project_item(h, q, 1);
 	if (answer == CHAIR_YES)
 		meeting_drop_waiting(h, q);
 	else if (answer == CHAIR_VOTE)
@@ -216,7 +218,7 @@ static enum status leave_runoff(struct meeting *h, struct meeting_question *q, u
 		return ST_AGAIN;
 	for (unsigned int i = 0; i < MEETING_OPTIONS; i++)
 		stands[i] = i != who;
-	meeting_note(h, "%s withdrew from the run-off.", meeting_person(q, who));
+	meeting_note(h, "%s withdrew from the run-off.", bidi_isolate(meeting_person(q, who)).text);
 	chair_say(TALK_OK, "%s withdrew from the run-off.", meeting_person(q, who));
 	if ((rest = meeting_add_follow_up(h, q, stands, q->seats, true)) == NULL)
 		return meeting_drop_question(h, q, fault);

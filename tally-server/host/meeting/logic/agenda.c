@@ -7,12 +7,16 @@
 #include "common/text/fold.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
+#include "common/words/digits.h"
+#include "common/words/words.h"
 #include "tally-server/host/meeting/logic/amendments.h"
+#include "tally-server/host/meeting/logic/body.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/fonts.h"
 #include "tally-server/host/meeting/logic/keywords.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/rules.h"
 #include "tally-server/host/meeting/logic/seats.h"
@@ -35,7 +39,15 @@ const char *const MEETING_COUNT_WORDS[MEETING_COUNTS] = {
 
 const char *meeting_majority_text(const struct meeting_question *q)
 {
-	static char text[MEETING_NAME];
+	static const char *const SHARES[MEETING_BASES] = {
+		[BASE_VOTES] = WORDS("of the shares that voted"),
+		[BASE_BALLOTS] = WORDS("of the shares that voted or abstained"),
+		[BASE_CARDS] = WORDS("of the shares present"), [BASE_ROLL] = WORDS("of all shares"),
+	};
+	static char text[FORMAT_BYTES];
+	const char *const *bases = q->count_by == MEETING_SHARES ? SHARES : MEETING_BASE_WORDS;
+	const char *rule = FORMAT("%s %s", talk_word(RULE_NEEDED_WORDS[q->needed]),
+	                          talk_word(bases[q->base]));
 
 	if (q->is_ranked)
 		return talk_word("by first and next choices");
@@ -43,9 +55,9 @@ const char *meeting_majority_text(const struct meeting_question *q)
 		return talk_word("seats in proportion to votes");
 	if (q->needed == NEEDED_MOST)
 		return talk_word(RULE_NEEDED_WORDS[NEEDED_MOST]);
-	(void)snprintf(text, sizeof(text), "%s %s", talk_word(RULE_NEEDED_WORDS[q->needed]),
-	               talk_word(MEETING_BASE_WORDS[q->base]));
-	return text;
+	if (q->is_motion && q->rules.min_votes > 0)
+		return format_into(text, talk_word("%s, and at least %u"), rule, q->rules.min_votes);
+	return format_into(text, "%s", rule);
 }
 
 void meeting_subject(char out[static MEETING_SUBJECT], const struct meeting_question *q)
@@ -192,6 +204,11 @@ enum outcome_needed meeting_usual_majority(unsigned int seats)
 	return seats > 1 ? NEEDED_MOST : NEEDED_HALF;
 }
 
+bool meeting_has_further_rules(const struct meeting_question *q)
+{
+	return !q->is_motion && meeting_rules_decide(&q->rules);
+}
+
 bool meeting_counts_choices(const struct meeting_question *q)
 {
 	return q->rules.method != METHOD_NONE || q->rules.budget > 0;
@@ -228,9 +245,15 @@ void meeting_show_question(const struct meeting *h, const struct meeting_questio
 		/* The ballot has one rank fewer than names (ranked.md 4.1). */
 		chair_say(TALK_LIST, "    %s", talk_word("If a member ranks all names but one, that one is "
 		                                         "last."));
+		if (q->quorum > 0 || meeting_has_quorum_rule(q))
+			chair_say(TALK_LIST, "5 %s: %s", talk_word("Quorum"),
+			          meeting_quorum_text(FORMAT_BUFFER, q));
 		return;
 	}
-	if (q->quorum == 0)
+	if (meeting_has_quorum_rule(q))
+		chair_say(TALK_LIST, "5 %s: %s", talk_word("Quorum"),
+		          meeting_quorum_text(FORMAT_BUFFER, q));
+	else if (q->quorum == 0)
 		chair_say(TALK_LIST, "5 %s: %s", talk_word("Quorum"), talk_word("not required"));
 	else
 		chair_say(TALK_LIST, "5 %s: %u", talk_word("Quorum"), q->quorum);
@@ -278,13 +301,14 @@ bool meeting_check_question(const struct meeting *h, const struct meeting_questi
 	else if (q->names < 2 || q->seats == 0 ||
 	         q->seats + q->is_ranked > (q->is_motion ? 1 : q->names))
 		chair_say(TALK_WAIT, "\"%s\" has too few names for its number of seats.", q->text);
-	else if ((q->count_by != MEETING_HEADS && (!meeting_has_shares(h) || q->base == BASE_CARDS)) ||
-	         (q->is_ranked && (q->quorum > 0 || q->count_by != MEETING_HEADS)) ||
+	else if ((q->count_by != MEETING_HEADS && !meeting_has_shares(h)) ||
+	         (q->is_ranked && q->count_by != MEETING_HEADS) ||
 	         (q->needed == NEEDED_MOST && q->base != BASE_VOTES))
 		chair_say(TALK_WAIT, "The settings of \"%s\" cannot be used together or with this list of "
 		          "members.", q->text);
 	else
-		return meeting_check_rules(h, q);
+		return meeting_check_quorum(h, q) && meeting_check_body_room(h, q) &&
+		       meeting_check_rules(h, q);
 	return false;
 }
 
@@ -312,11 +336,14 @@ enum status meeting_change_question(struct meeting *h, struct meeting_question *
 
 	before = *q;
 	*q = *changed;
-	if (q->amends != 0 && (!q->is_motion || strcmp(before.text, q->text) != 0)) {
+	if (q->amends != 0 && (!q->is_motion || strcmp(before.text, q->text) != 0 ||
+	                       strcmp(before.rules.body, q->rules.body) != 0)) {
 		chair_say(TALK_WAIT, "The wording of an amendment cannot be changed. Drop it, and add "
 		          "another.");
 	} else if (meeting_check_question(h, q) && meeting_fits_office(h, q)) {
 		meeting_record_rewording(h, q, before.text);
+		if (strcmp(before.rules.body, q->rules.body) != 0 && meeting_first_vote(h) != NULL)
+			meeting_note(h, "The chair edited the text of this question: %s", q->text);
 		return meeting_save(h, fault);
 	}
 	*q = before;
@@ -355,6 +382,7 @@ enum status meeting_swap_questions(struct meeting *h, struct meeting_question *a
 	kept = *a;
 	*a = *b;
 	*b = kept;
+	h->debated = exchange(h->debated, first, second);
 	for (struct meeting_question *q = h->question; q < h->question + h->questions; q++)
 		q->amends = exchange(q->amends, first, second);
 	for (struct meeting_event *e = h->event; e < h->event + h->events; e++)
@@ -378,9 +406,15 @@ unsigned int meeting_ready_count(const struct meeting *h)
 
 void meeting_show_agenda(const struct meeting *h)
 {
+	const char *tag = words_spoken_here();
+
 	chair_gap();
 	chair_say(TALK_PLAIN, "%s: %u of %u cards are in use.", h->title, meeting_present_count(h),
 	          h->members);
+	if (meeting_has_shares(h) && h->uncollected == 0)
+		chair_say(TALK_PLAIN, "They carry %s of %s shares.",
+		          digits_text(FORMAT_BUFFER, tag, meeting_present_shares(h), h->decimals),
+		          digits_text(FORMAT_BUFFER, tag, meeting_entitled_shares(h), h->decimals));
 	for (unsigned int i = 0; i < h->questions; i++) {
 		const struct meeting_question *q = &h->question[i];
 

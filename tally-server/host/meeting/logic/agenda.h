@@ -35,6 +35,8 @@ void meeting_detect_motion(struct meeting_question *q);
 enum outcome_needed meeting_usual_majority(unsigned int seats);
 /* True if q->seats means how many options a member may choose, as with party lists or a budget. */
 bool meeting_counts_choices(const struct meeting_question *q);
+/* Do rules of rules.h decide who wins? A motion's minimum of votes is part of its majority. */
+bool meeting_has_further_rules(const struct meeting_question *q);
 void meeting_show_question(const struct meeting *h, const struct meeting_question *q);
 /* Warns the chair about unprintable characters, candidates who are also trustees, and a question
  * that asks for names but has none. Call it after a long listing, so that the warnings are seen. */

@@ -1,7 +1,8 @@
 /*
  * agenda_file.c: reads questions from a text file (docs/run/meeting.md).
  *
- * Each line is a question, a name or a setting.  A line that could be two of these is refused.
+ * Each line is a question, a name, a setting or, after ">", a line of the question's text.  A line
+ * that could be two of these is refused.
  *
  * Invariant: a file is added completely or not at all.
  */
@@ -13,7 +14,9 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/body.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/seats.h"
 #include "tally-server/host/meeting/logic/state.h"
 
@@ -192,15 +195,15 @@ static bool apply_setting(struct parser *p, enum key key, const char *value)
 	struct meeting_question *q = p->q;
 	unsigned long number = 0;
 
-	if (key <= QUORUM ? !talk_number(&number, value, "") || number > MEETING_MEMBERS : choice < 0) {
+	if (key == QUORUM)
+		return meeting_parse_quorum(q, value);
+	if (key == SEATS ? !talk_number(&number, value, "") || number > MEETING_MEMBERS : choice < 0) {
 		list_values(key, value);
 		return false;
 	}
 	p->has_majority = p->has_majority || key == NEEDED;
 	if (key == SEATS)
 		q->seats = (unsigned int)number;
-	else if (key == QUORUM)
-		q->quorum = (unsigned int)number;
 	else if (key == NEEDED)
 		q->needed = (enum outcome_needed)choice;
 	else if (key == OF)
@@ -239,6 +242,7 @@ static bool end_question(struct parser *p)
 	if (q == NULL)
 		return true;
 	meeting_detect_motion(q);
+	meeting_trim_body(q->rules.body);
 	if (q->is_ranked && p->has_majority) {
 		chair_say(TALK_WAIT, "The settings of \"%s\" cannot be used together or with this list of "
 		          "members.", q->text);
@@ -340,6 +344,11 @@ static unsigned int read_lines(struct meeting *h, char *text)
 		l.text = trim(raw);
 		if ((follows_gap = l.text[0] == '\0' || l.text[0] == '#'))
 			continue;
+		if (l.text[0] == '>' && p.q != NULL) {
+			if (!meeting_add_body_line(p.q->rules.body, l.text + 1 + (l.text[1] == ' ')))
+				return number;
+			continue;
+		}
 		l.marker = read_marker(l.text, l.indent);
 		if ((st = read_detail(&p, &l)) == ST_AGAIN && !end_question(&p))
 			return p.heading_number;

@@ -11,12 +11,14 @@
 /* Returns true for a motion that awaits its vote, elects nobody, and is not itself an amendment.
  * Otherwise tells the chair and returns false. */
 bool meeting_may_amend(const struct meeting_question *motion);
-/* wording is the motion's whole new text.  ST_AGAIN: the chair has been told why it is refused. */
+/* wording and body are the motion's whole new headline and text. */
 MUST_USE enum status meeting_add_amendment(struct meeting *h, const struct meeting_question *motion,
-                                           const char *wording, struct fault *fault);
+                                           const char *wording, const char *body,
+                                           struct fault *fault);
 /* If an amendment to q is still undecided, tells the chair and returns false. */
 bool meeting_has_final_wording(const struct meeting *h, const struct meeting_question *q);
-/* Records a change of q->text for the minutes, if it differs from `before`, the earlier text. */
+/* Records a change of q->text for the minutes, if it differs from `before`, the earlier text.
+ * Adapts q's waiting amendments to its present headline and body. */
 void meeting_record_rewording(struct meeting *h, const struct meeting_question *q,
                               const char *before);
 /* If q is an amendment whose motion still awaits its vote, updates the motion's text to match q's

@@ -40,6 +40,8 @@ static enum status find_card(char old[static CREDENTIAL_FINGERPRINT_TEXT], const
 		return st;
 	if (roll_find(roll, c.key_bytes) != ROLL_NONE)
 		st = ST_EXISTS;
+	else if (election_phase(a->election) != PHASE_OPEN)
+		st = ST_PHASE;
 	else if ((st = key_of(&c, m, old_code)) == ST_OK) {
 		place = roll_find(roll, c.key_bytes);
 		credential_fingerprint_format(old, credential_fingerprint(m->election_id, c.key_bytes,

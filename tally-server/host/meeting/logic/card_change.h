@@ -11,7 +11,7 @@
 MUST_USE enum status meeting_find_missing(bool is_missing[static MEETING_MEMBERS],
                                           const struct meeting *h, struct fault *fault);
 /* Replaces the code `old` with `code` on the open vote's roll.  ST_DUPLICATE: the old card has
- * voted. */
+ * voted.  ST_ROLL: it is not on the roll.  ST_PHASE: the vote is closed. */
 MUST_USE enum status meeting_swap_card(const struct meeting *h, const char *old, const char *code,
                                        struct fault *fault);
 

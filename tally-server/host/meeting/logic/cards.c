@@ -10,6 +10,7 @@
 #include "common/base/alloc.h"
 #include "common/base/file.h"
 #include "common/define/credential.h"
+#include "common/text/bidi.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
@@ -161,6 +162,7 @@ enum status meeting_print_cards(struct meeting *h, struct fault *fault)
 			c->number = count;
 			c->style = MANIFEST_NONE;
 			c->is_for_phone_only = h->is_hosted;
+			c->owner = f == 0 ? h->member[i].label : NULL;
 			memcpy(c->code, codes + (size_t)i * LINE, LINE - 1);
 			(void)snprintf(c->note, sizeof(c->note), "%s %u", f == 0 ? talk_word("Card") :
 			               talk_word("Reserve"), i + 1);
@@ -253,8 +255,10 @@ enum status meeting_copy_codes(const struct meeting *h, struct fault *fault)
 }
 
 /* Makes the most recently taken reserve code the code of card `at`, which may be a new card at the
- * end. If a vote is open, its roll is changed first. */
-static enum status give_reserve(struct meeting *h, unsigned int at, struct fault *fault)
+ * end. If a vote is open, its roll is changed first. With keeps_ballot, a card that has voted is
+ * replaced for later votes; otherwise the result is ST_DUPLICATE. */
+static enum status give_reserve(struct meeting *h, unsigned int at, bool keeps_ballot,
+                                struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES], *codes = NULL, *reserve = NULL, *grown = NULL;
 	size_t len = 0, reserve_len = 0, whole = (size_t)(at + 1) * LINE;
@@ -275,6 +279,12 @@ static enum status give_reserve(struct meeting *h, unsigned int at, struct fault
 		if (h->is_open && at < h->members && !h->member[at].is_excluded &&
 		    !h->member[at].is_blocked)
 			st = meeting_swap_card(h, codes + (size_t)at * LINE, code, fault);
+		if (st == ST_DUPLICATE && keeps_ballot)
+			chair_say(TALK_WAIT, "The former holder has already voted for %s, and that ballot "
+			          "counts. The new card works from the next vote on.", h->member[at].label);
+		/* ST_ROLL: the card was replaced in this way before. */
+		if ((st == ST_DUPLICATE && keeps_ballot) || st == ST_ROLL || st == ST_PHASE)
+			st = ST_OK;
 		memcpy(codes + (size_t)at * LINE, code, LINE);
 		len = len > whole ? len : whole;
 		if (st == ST_OK &&
@@ -289,7 +299,7 @@ static enum status give_reserve(struct meeting *h, unsigned int at, struct fault
 	return st;
 }
 
-/* --- lost cards, new members and attendance --------------------------------------------------- */
+/* --- lost cards and new members --------------------------------------------------------------- */
 
 /* Appends more reserve cards to the existing `count`, and writes the cards' file again. */
 static enum status make_reserves(struct meeting *h, unsigned int count, struct fault *fault)
@@ -330,6 +340,28 @@ static enum status take_reserve(struct meeting *h, struct fault *fault)
 	return meeting_save(h, fault);
 }
 
+static enum status record_replacement(struct meeting *h, unsigned int card, struct fault *fault)
+{
+	h->member[card].is_revoked = false;
+	meeting_note(h, "Reserve card %u took the place of card %u, of %s.", h->reserves, card + 1,
+	             bidi_isolate(h->member[card].label).text);
+	chair_say(TALK_OK,
+	          "Reserve card %u takes the place of card %u, of %s. The old card no "
+	          "longer works.",
+	          h->reserves, card + 1, h->member[card].label);
+	return meeting_save(h, fault);
+}
+
+enum status meeting_renew_card(struct meeting *h, unsigned int card, struct fault *fault)
+{
+	enum status st;
+
+	if ((st = take_reserve(h, fault)) != ST_OK ||
+	    (st = give_reserve(h, card, true, fault)) != ST_OK)
+		return st;
+	return record_replacement(h, card, fault);
+}
+
 enum status meeting_replace_card(struct meeting *h, unsigned int card, struct fault *fault)
 {
 	const unsigned int at = card + 1;
@@ -342,7 +374,7 @@ enum status meeting_replace_card(struct meeting *h, unsigned int card, struct fa
 		return st == ST_OK ? ST_AGAIN : st;
 	if ((st = take_reserve(h, fault)) != ST_OK)
 		return st;
-	st = give_reserve(h, card, fault);
+	st = give_reserve(h, card, false, fault);
 	if (st == ST_DUPLICATE) {
 		if (h->is_hosted)
 			chair_say(TALK_WAIT, "Card %u has voted in this vote already. If its owner voted, "
@@ -355,13 +387,7 @@ enum status meeting_replace_card(struct meeting *h, unsigned int card, struct fa
 		h->reserves--;
 		return (st = meeting_save(h, fault)) == ST_OK ? ST_AGAIN : st;
 	}
-	if (st != ST_OK)
-		return st;
-	meeting_note(h, "Reserve card %u took the place of card %u, of %s.", h->reserves, at,
-	             h->member[card].label);
-	chair_say(TALK_OK, "Reserve card %u takes the place of card %u, of %s. The old card no "
-	                   "longer works.", h->reserves, at, h->member[card].label);
-	return meeting_save(h, fault);
+	return st == ST_OK ? record_replacement(h, card, fault) : st;
 }
 
 static void copy_name(char out[static MEETING_NAME], const char *name)
@@ -385,17 +411,18 @@ enum status meeting_admit_member(struct meeting *h, const char *typed, uint32_t 
 		return ST_AGAIN;
 	if ((st = take_reserve(h, fault)) != ST_OK)
 		return st;
-	if ((st = give_reserve(h, h->members, fault)) != ST_OK || !meeting_add_member(h, name, shares))
+	if ((st = give_reserve(h, h->members, false, fault)) != ST_OK ||
+	    !meeting_add_member(h, name, shares))
 		return st;
 	h->member[h->members - 1].is_excluded = h->is_open;
-	meeting_note(h, "%s became a member, and got reserve card %u.", name, h->reserves);
+	meeting_note(h, "%s became a member, and got reserve card %u.", bidi_isolate(name).text,
+	             h->reserves);
 	chair_say(TALK_OK, "Reserve card %u is for %s, number %u, from the next vote on.", h->reserves,
 	          name, h->members);
 	return meeting_save(h, fault);
 }
 
-/* Replaces an absent member's random code on the open vote's roll with their own. */
-static enum status unblock(const struct meeting *h, unsigned int card, struct fault *fault)
+enum status meeting_unblock_card(const struct meeting *h, unsigned int card, struct fault *fault)
 {
 	const size_t at = (size_t)card * LINE;
 	char *own = NULL, *blocked = NULL;
@@ -411,69 +438,4 @@ static enum status unblock(const struct meeting *h, unsigned int card, struct fa
 	free_codes(own, len);
 	free_codes(blocked, blocked_len);
 	return st;
-}
-
-/* A member who leaves during a vote keeps the right to take part in that vote. */
-static enum status mark_absent(struct meeting *h, unsigned int card, bool is_absent,
-                               struct fault *fault)
-{
-	struct meeting_member *m = &h->member[card];
-	enum status st;
-
-	if (h->is_open && m->is_blocked && !m->is_excluded && !is_absent &&
-	    (st = unblock(h, card, fault)) != ST_OK)
-		return st;
-	if (m->is_absent != is_absent && meeting_first_vote(h) != NULL)
-		meeting_record(h, EVENT_PRESENCE, NULL, card, is_absent, 0);
-	m->is_absent = is_absent;
-	m->is_blocked = is_absent && (m->is_blocked || !h->is_open);
-	if (is_absent && m->holder[0] != '\0') {
-		m->holder[0] = '\0';
-		meeting_record_proxy(h, card);
-	}
-	return ST_OK;
-}
-
-enum status meeting_set_absent(struct meeting *h, const bool is_named[static MEETING_MEMBERS],
-                               bool is_absent, struct fault *fault)
-{
-	enum status st = ST_OK;
-
-	h->has_attendance = true;
-	for (unsigned int i = 0; i < h->members && st == ST_OK; i++)
-		if (is_named[i] && (st = mark_absent(h, i, is_absent, fault)) == ST_OK)
-			chair_say(TALK_LIST, "%u %s: %s", i + 1, h->member[i].label,
-			          is_absent ? talk_word("absent") : talk_word("present"));
-	if (is_absent && h->is_open)
-		chair_say(TALK_PLAIN, "Their cards are blocked from the next vote on.");
-	return st == ST_OK ? meeting_save(h, fault) : st;
-}
-
-enum status meeting_set_proxy(struct meeting *h, unsigned int card, const char *name,
-                              struct fault *fault)
-{
-	struct meeting_member *m = &h->member[card];
-	enum status st;
-
-	if (name[0] != '\0' && m->holder[0] == '\0' && !m->is_absent && h->uncollected > 0)
-		chair_say(TALK_PLAIN, "The card now counts as handed out. If it already was, type "
-		          "table %u.", h->uncollected--);
-	if (name[0] != '\0' && (st = mark_absent(h, card, false, fault)) != ST_OK)
-		return st;
-	copy_name(m->holder, name);
-	meeting_check_font(m->holder);
-	meeting_record_proxy(h, card);
-	if (name[0] != '\0')
-		chair_say(TALK_OK, "%s also gets card %u, and votes once with each card. Keep the signed "
-		                   "authorisation from %s.", m->holder, card + 1, m->label);
-	else
-		chair_say(TALK_OK, "%s has card %u.", m->label, card + 1);
-	return meeting_save(h, fault);
-}
-
-enum status meeting_set_uncollected(struct meeting *h, unsigned int count, struct fault *fault)
-{
-	h->uncollected = count < h->members ? count : h->members;
-	h->has_attendance = true;
-	return meeting_save(h, fault);
 }

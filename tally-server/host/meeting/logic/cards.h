@@ -1,5 +1,5 @@
 /*
- * cards.h: the voting cards, attendance and proxies.  Cards count from 0.
+ * cards.h: the voting cards.  Cards count from 0.
  */
 #ifndef KALPIS_HOST_MEETING_LOGIC_CARDS_H
 #define KALPIS_HOST_MEETING_LOGIC_CARDS_H
@@ -28,18 +28,11 @@ MUST_USE enum status meeting_replace_card(struct meeting *h, unsigned int card,
 /* Gives a new member a reserve card, which is valid from the next vote on. */
 MUST_USE enum status meeting_admit_member(struct meeting *h, const char *name, uint32_t shares,
                                           struct fault *fault);
-/* Marks the members in is_named as absent or present. An absent member's card is blocked from the
- * next vote on, and a proxy for it ends. A present member's card is unblocked at once, unless the
- * member is excluded from the open vote. */
-MUST_USE enum status meeting_set_absent(struct meeting *h,
-                                        const bool is_named[static MEETING_MEMBERS], bool is_absent,
-                                        struct fault *fault);
-/* Records that `name` holds this card as a proxy, and marks the card's owner as present. An empty
- * name ends the proxy. */
-MUST_USE enum status meeting_set_proxy(struct meeting *h, unsigned int card, const char *name,
-                                       struct fault *fault);
-/* Records how many valid cards have not been handed out. */
-MUST_USE enum status meeting_set_uncollected(struct meeting *h, unsigned int count,
-                                             struct fault *fault);
+/* Replaces a card that a former proxy holder knows. A ballot that it has cast in the open vote
+ * stands, and the new card then works from the next vote on. */
+MUST_USE enum status meeting_renew_card(struct meeting *h, unsigned int card, struct fault *fault);
+/* Puts an absent member's own code on the open vote's roll. ST_PHASE: that vote is closed. */
+MUST_USE enum status meeting_unblock_card(const struct meeting *h, unsigned int card,
+                                          struct fault *fault);
 
 #endif

@@ -4,6 +4,8 @@
  */
 #include "tally-server/host/meeting/logic/chair.h"
 
+#include "tally-server/host/program.h"
+
 #include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -13,6 +15,7 @@ static const struct chair_view *current;
 void chair_use(const struct chair_view *view)
 {
 	current = view;
+	program_watch(view->wants_to_abandon);
 }
 
 const struct chair_view *chair_view(void)

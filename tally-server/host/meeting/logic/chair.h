@@ -75,6 +75,9 @@ struct chair_view {
 	enum status (*unlock_keys)(struct meeting *h, struct fault *fault);
 	/* Optional: signals that the operation was accepted and will take a while. */
 	void (*begin_wait)(void);
+	/* Has the chair asked to abandon the vote? It is called during every wait, with the time since
+	 * anything happened, and stays true until the view has dealt with the request. */
+	bool (*wants_to_abandon)(uint64_t waited_ms);
 	/* Becomes readable when the chair wants to interrupt a wait. */
 	int descriptor;
 };

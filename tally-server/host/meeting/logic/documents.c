@@ -282,7 +282,7 @@ static enum status write_front_page(const struct meeting *h, const char *folder)
 	              "content=\"width=device-width\"><style>body{font:18px/1.5 sans-serif;"
 	              "max-width:42em;margin:2em auto;padding:0 1em}"
 	              "h2{font-size:1.15em;margin:1.4em 0 0}h3{font-size:1em}"
-	              "h3,p,ul{margin:.4em 0}</style>\n",
+	              "h3,p,ul{margin:.4em 0}blockquote{white-space:pre-wrap}</style>\n",
 	              words_spoken_here());
 	meeting_put_html(f, "title", h->title);
 	meeting_put_html(f, "h1", h->title);
@@ -297,6 +297,8 @@ static enum status write_front_page(const struct meeting *h, const char *folder)
 		(void)fputs(i == 0 ? "<hr>\n" : "", f);
 		meeting_put_html(f, "h2", q[i]->text);
 		meeting_put_html(f, "p", meeting_outcome(h, q[i]));
+		if (q[i]->rules.body[0] != '\0')
+			meeting_put_html(f, "blockquote", q[i]->rules.body);
 		if (q[i]->round > 0 && meeting_successors(h, q[i]) != 0)
 			meeting_put_html(f, "p", meeting_successor_remark());
 		if (q[i]->round > 0)
@@ -443,6 +445,7 @@ enum status meeting_finish(struct meeting *h, bool *is_over, struct fault *fault
 	if (!h->is_rehearsal && (st = chair_confirm(ASK_END_MEETING, fault)) != ST_OK)
 		return st;
 	*is_over = true;
+	h->debated = 0;
 	meeting_project_end(h);
 	meeting_dismiss_members(h);
 	meeting_dismiss_phones(h);

@@ -7,11 +7,11 @@
 
 /* In the meeting's folder. The process that runs the meeting writes them. */
 #define MEETING_CODES              "codes"               /* one voting code for each card */
-#define MEETING_RESERVE_CODES      "reserve-codes"       /* the reserve cards' codes, used or not */
-#define MEETING_BLOCKED_CODES      "codes-blocked"       /* absent members' stand-ins on the roll */
+#define MEETING_RESERVE_CODES      "reserve-codes"       /* the codes of all reserve cards */
+#define MEETING_BLOCKED_CODES      "codes-blocked"       /* random codes for absent members */
 #define MEETING_LOCK               "lock"                /* locked while that process runs */
-#define MEETING_ROUND              "round-%u"            /* a folder: one secret ballot's election */
-#define MEETING_PLACEHOLDER        "waiting-%u"          /* a folder: an election that never opens */
+#define MEETING_ROUND              "round-%u"            /* a folder: one secret ballot */
+#define MEETING_PLACEHOLDER        "waiting-%u"          /* a folder: a placeholder election */
 #define MEETING_PAGES              "results"             /* a folder: result pages on a server */
 
 /* In a round's folder, written while the round opens. */
@@ -24,6 +24,7 @@
 #define MEETING_GATEWAY_PUBLIC_KEY "gateway/gateway.pub" /* what the officer admits */
 #define MEETING_GATEWAY_TX         "gateway.tx"          /* that admission */
 #define MEETING_GATEWAY_LOG        "gateway.log"         /* the gateway's output on a laptop */
+#define MEETING_TURNOUT            "turnout"             /* later: the last known turnout */
 #define MEETING_FETCHED            "fetched.json"        /* the manifest, from the public address */
 
 /* Documents for people (documents.c). */

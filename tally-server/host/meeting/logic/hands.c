@@ -3,11 +3,16 @@
  */
 #include "tally-server/host/meeting/logic/hands.h"
 
+#include "common/words/digits.h"
+#include "common/words/words.h"
+#include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/results.h"
 #include "tally-server/host/meeting/logic/rules.h"
 #include "tally-server/host/meeting/logic/seats.h"
+#include "tally-server/host/meeting/logic/voting.h"
 
 #include <string.h>
 
@@ -35,7 +40,8 @@ static bool is_possible(const struct meeting *h, const struct meeting_question *
 
 bool meeting_needs_ballot(const struct meeting_question *q)
 {
-	return q->is_ranked || meeting_rules_decide(&q->rules) || q->count_by != MEETING_HEADS;
+	return q->is_ranked || meeting_has_further_rules(q) ||
+	       (q->count_by != MEETING_HEADS && q->seats > 1);
 }
 
 bool meeting_allows_hands(const struct meeting_question *q)
@@ -54,23 +60,51 @@ bool meeting_allows_hands(const struct meeting_question *q)
 	return false;
 }
 
-enum status meeting_enter_hands(struct meeting *h, struct meeting_question *q,
-                                const struct meeting_figures *figures, struct fault *fault)
+static bool are_shares_possible(const struct meeting *h, const struct meeting_question *q,
+                                const struct meeting_figures *heads,
+                                const struct meeting_figures *shares)
 {
-	struct meeting_figures f = *figures;
+	const uint64_t present = meeting_present_shares(h);
+	bool fits = shares->all <= present && (heads->blank == 0) == (shares->blank == 0) &&
+	            (heads->all == meeting_count_unblocked(h)) == (shares->all == present);
+
+	for (unsigned int i = 0; i < q->names; i++)
+		fits = fits && (heads->votes[i] == 0) == (shares->votes[i] == 0);
+	if (!fits)
+		chair_say(TALK_WAIT, "These shares do not fit the hands that were raised. Those who can "
+		          "vote have %s shares. Nothing was recorded.",
+		          digits_text(FORMAT_BUFFER, words_spoken_here(), present, h->decimals));
+	return fits;
+}
+
+static void show_figure(const struct meeting *h, const char *name, uint64_t heads, uint64_t shares)
+{
+	if (shares == 0)
+		chair_say(TALK_LIST, "%s: %u", name, (unsigned int)heads);
+	else
+		chair_say(TALK_LIST, "%s: %u (shares: %s)", name, (unsigned int)heads,
+		          digits_text(FORMAT_BUFFER, words_spoken_here(), shares, h->decimals));
+}
+
+enum status meeting_enter_hands(struct meeting *h, struct meeting_question *q,
+                                const struct meeting_figures *heads,
+                                const struct meeting_figures *shares, struct fault *fault)
+{
 	enum status st;
 
-	if (!meeting_allows_hands(q) || !is_possible(h, q, &f))
+	if (!meeting_allows_hands(q) || !is_possible(h, q, heads) ||
+	    !meeting_knows_shares(q, h->uncollected) ||
+	    (q->count_by != MEETING_HEADS && !are_shares_possible(h, q, heads, shares)))
 		return ST_AGAIN;
 	for (unsigned int i = 0; i < q->names; i++)
-		chair_say(TALK_LIST, "%s: %u", q->name[i], (unsigned int)f.votes[i]);
-	chair_say(TALK_LIST, "%s: %u", talk_word("Abstentions"), (unsigned int)f.blank);
+		show_figure(h, q->name[i], heads->votes[i], shares->votes[i]);
+	show_figure(h, talk_word("Abstentions"), heads->blank, shares->blank);
 	if ((st = chair_confirm(ASK_HANDS_RIGHT, fault)) != ST_OK)
 		return st;
 	if (q->state == MEETING_DONE)
 		meeting_drop_waiting(h, q);
 	memset(q->seat, 0, sizeof(q->seat));
 	q->round = 0;      /* it may have had a secret ballot that was cancelled */
-	f.roll = meeting_entitled_count(h);
-	return meeting_announce_hands(h, q, &f, fault);
+	h->debated = 0;
+	return meeting_announce_hands(h, q, heads, shares, fault);
 }

@@ -9,9 +9,11 @@
 bool meeting_needs_ballot(const struct meeting_question *q);
 /* False: the question needs a secret ballot, and the chair has been told why. */
 bool meeting_allows_hands(const struct meeting_question *q);
-/* Records or corrects a show of hands, if the figures are possible and the chair confirms them. */
+/* Records or corrects a show of hands, if the figures are possible and the chair confirms them.
+ * `shares` has the same figures in shares, and is ignored if q is counted only by heads. */
 MUST_USE enum status meeting_enter_hands(struct meeting *h, struct meeting_question *q,
-                                         const struct meeting_figures *figures,
+                                         const struct meeting_figures *heads,
+                                         const struct meeting_figures *shares,
                                          struct fault *fault);
 
 #endif

@@ -4,6 +4,7 @@
  */
 #include "tally-server/host/meeting/logic/laptops.h"
 
+#include "common/base/clock.h"
 #include "crypto/mem.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/documents.h"
@@ -15,7 +16,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-enum { POLLS = 60, POLL_MS = 400 };
+enum { WAIT_MS = 24000, POLL_MS = 10 };
 
 enum status meeting_set_laptops(struct meeting *h, unsigned int count, const char *address,
                                 struct fault *fault)
@@ -93,7 +94,7 @@ static unsigned int find_late(const struct meeting *h, struct fault *fault)
 {
 	unsigned int late = h->origin[0] != '\0' ? MEETING_GATEWAY : h->laptops;
 
-	if (conductor_refresh(h->conductor, fault) != ST_OK)
+	if (conductor_read_chain(h->conductor, fault) != ST_OK)
 		return late;
 	while (late > 0 && election_has_closed(h->conductor->chain.election, late))
 		late = late == MEETING_GATEWAY ? h->laptops : late - 1;
@@ -105,12 +106,15 @@ enum status meeting_await_laptops(const struct meeting *h, struct fault *fault)
 	enum status st;
 
 	do {
-		unsigned int late = 1;
+		const uint64_t begun_ms = clock_mono_ms();
+		uint64_t waited_ms;
+		unsigned int late;
 
-		for (unsigned int i = 0; i < POLLS && late > 0; i++) {
-			if (i > 0)
-				(void)usleep(POLL_MS * 1000);
-			late = find_late(h, fault);
+		while ((late = find_late(h, fault)) > 0 &&
+		       (waited_ms = clock_mono_ms() - begun_ms) < WAIT_MS) {
+			if (chair_view()->wants_to_abandon(waited_ms))
+				return talk_interrupted(fault);
+			(void)usleep((useconds_t)(POLL_MS + waited_ms / 32) * 1000);
 		}
 		if (late == 0)
 			return ST_OK;

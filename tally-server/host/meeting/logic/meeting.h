@@ -63,6 +63,16 @@ enum meeting_count_by { MEETING_HEADS, MEETING_SHARES, MEETING_BOTH };
 
 enum meeting_seat { MEETING_NO_SEAT, MEETING_ELECTED, MEETING_DECLINED };
 
+/* Whom a quorum counts and, for a fraction, out of whom. */
+enum meeting_quorum_of { QUORUM_VOTED, QUORUM_PRESENT, QUORUM_VOTED_OF_PRESENT };
+enum { MEETING_AMOUNT = 24 };
+struct meeting_quorum {
+	char amount[MEETING_AMOUNT];                 /* such as "500.5", "50%" or "2/3"; "": none */
+	bool is_strict;                              /* the amount must be exceeded */
+	bool is_shares;
+	enum meeting_quorum_of of;
+};
+
 struct meeting_question {
 	char text[MEETING_TEXT];
 	char name[MEETING_OPTIONS][MEETING_NAME];    /* the options: candidates or other choices */
@@ -75,12 +85,16 @@ struct meeting_question {
 	                                              * counted from 1; 0: it fills its own */
 	bool is_runoff;
 	unsigned int amends;                         /* the motion that it amends, from 1; 0: none */
-	char wording[MEETING_TEXT];                  /* that motion's text if this is carried */
+	char wording[MEETING_TEXT];                  /* that motion's new headline; "": unchanged */
+	char old_body[MEETING_BODY];                 /* its text without and with this amendment; */
+	char new_body[MEETING_BODY];                 /* both are "" if the text is unchanged */
 	bool is_ranked;                              /* members put the names in order */
 	unsigned int seats;
 	enum outcome_needed needed;
 	enum outcome_base base;
 	unsigned int quorum;                         /* the minimum number of ballots; 0: no quorum */
+	struct meeting_quorum quorum_rule;           /* any other quorum; `quorum` is then 0 */
+	bool excluded[MEETING_MEMBERS];              /* the members who may not vote on it */
 	bool draws_lots;                             /* a tie is settled by lot, not by a run-off */
 	enum meeting_count_by count_by;
 	struct meeting_rules rules;
@@ -96,7 +110,9 @@ struct meeting_question {
 
 struct meeting_member {
 	char label[MEETING_LABEL];                   /* name or number from the member list */
-	char holder[MEETING_NAME];                   /* the holder of their proxy; "": none */
+	char holder[MEETING_LABEL];                  /* the holder of their proxy; "": none */
+	unsigned int holder_card;                    /* that holder's own card, from 1; 0: a guest */
+	bool is_revoked;                             /* a former holder knows the card's code */
 	unsigned int weight;                         /* shares; 1 where the list has none */
 	bool is_excluded;                            /* barred from the current vote */
 	bool is_absent;
@@ -125,8 +141,13 @@ enum meeting_event_kind {
 	EVENT_DETAIL,        /* text: a sentence that explains the result before it */
 	EVENT_REWORDED,      /* text: the question's previous wording */
 	EVENT_PRESENCE,      /* card, 1 if it is marked absent; only from the first vote on */
+	EVENT_UNCOUNTED,     /* round, ballots, enum meeting_uncounted; one for each question, after
+	                      * EVENT_CANCELLED */
+	EVENT_SHARES,        /* like EVENT_ATTENDANCE, in shares */
+	EVENT_QUORUM,        /* what a quorum_rule required, and what was reached */
 	EVENT_KINDS
 };
+enum meeting_uncounted { UNCOUNTED_STOPPED, UNCOUNTED_ABANDONED, UNCOUNTED_DECRYPTING };
 enum meeting_seated { SEATED_BY_VOTE, SEATED_AS_NEXT };
 
 struct meeting_event {
@@ -140,10 +161,13 @@ struct meeting_event {
 /* A question's figures, counted either by members or by shares. */
 struct meeting_figures {
 	uint64_t votes[MEETING_OPTIONS];
-	uint64_t blank, all, roll, largest;          /* abstentions, turnout, electorate, longest bar */
+	uint64_t blank, all, largest;                /* abstentions, turnout, longest bar */
 	bool is_shares;
 	unsigned int decimals;
 };
+
+/* How far the count of a round has come. Each value is saved before its step begins. */
+enum meeting_progress { PROGRESS_VOTING, PROGRESS_DECRYPTING, PROGRESS_SHOWN };
 
 struct hosted;
 
@@ -162,6 +186,7 @@ struct meeting {
 	unsigned int members;                        /* also the number of cards, without reserves */
 	unsigned int decimals;                       /* the decimal places of members' shares */
 	unsigned int reserves;                       /* cards that were taken from the reserve */
+	unsigned int proxies_max;                    /* for one holder; 0: no limit */
 	unsigned int laptops;                        /* further laptops that serve as kiosks */
 	char address[NETWORK_ADDRESS];               /* this laptop's address in the room's network */
 	bool has_cards;                              /* the cards' file has been written */
@@ -171,6 +196,8 @@ struct meeting {
 	unsigned int questions;
 	struct meeting_event event[MEETING_EVENTS];
 	unsigned int events;
+	unsigned int debated, debated_page;          /* the waiting question on the projector, and its
+	                                              * page, from 1; 0: none. They are not saved. */
 	bool has_attendance;                         /* the chair has said who is present */
 	bool is_committed;                           /* the running command can no longer be undone */
 	char origin[MANIFEST_ORIGIN_BYTES + 1];      /* where phones vote; "": they do not */
@@ -182,6 +209,7 @@ struct meeting {
 	pid_t gateway;                               /* the gateway's process; 0: not running */
 	unsigned int round;                          /* the latest round that began; 0: none */
 	bool is_open;                                /* that round has not been counted yet */
+	enum meeting_progress progress;              /* of that round, while it is open */
 	bool is_single;                              /* started by release 62f86bd: one round only */
 	struct passphrase *key;                      /* each trustee's meeting key; len 0: locked */
 	struct passphrase *words;                    /* each trustee's words, once they are typed */

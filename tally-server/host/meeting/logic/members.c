@@ -181,3 +181,21 @@ unsigned int meeting_present_count(const struct meeting *h)
 		all += !h->member[i].is_excluded && !h->member[i].is_blocked;
 	return h->uncollected > all ? 0 : all - h->uncollected;
 }
+
+uint64_t meeting_entitled_shares(const struct meeting *h)
+{
+	uint64_t sum = 0;
+
+	for (const struct meeting_member *m = h->member; m < h->member + h->members; m++)
+		sum += m->is_excluded ? 0 : m->weight;
+	return sum;
+}
+
+uint64_t meeting_present_shares(const struct meeting *h)
+{
+	uint64_t sum = 0;
+
+	for (const struct meeting_member *m = h->member; m < h->member + h->members; m++)
+		sum += m->is_excluded || m->is_blocked ? 0 : m->weight;
+	return sum;
+}

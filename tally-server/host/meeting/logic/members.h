@@ -42,5 +42,8 @@ unsigned int meeting_entitled_count(const struct meeting *h);
 /* Returns how many of the members entitled to vote in this round are present or represented, with a
  * card that is handed out and not blocked. */
 unsigned int meeting_present_count(const struct meeting *h);
+/* The shares of the members whom those two functions count, if every card is handed out. */
+uint64_t meeting_entitled_shares(const struct meeting *h);
+uint64_t meeting_present_shares(const struct meeting *h);
 
 #endif

@@ -7,15 +7,19 @@
 
 #include "common/base/clock.h"
 #include "common/paper/pdf.h"
+#include "common/text/bidi.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/fonts.h"
+#include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
 #include "tally-server/host/meeting/logic/phones.h"
 #include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/rules.h"
 #include "tally-server/host/meeting/logic/seats.h"
@@ -26,15 +30,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum line { TITLE = 'T', HEADING = 'H', TEXT = 'P', STRONG = 'B', ROW = 'R', SIGNATURES = 'S' };
+enum line {
+	TITLE = 'T', HEADING = 'H', TEXT = 'P', QUOTE = 'Q', STRONG = 'B', ROW = 'R', SIGNATURES = 'S'
+};
 enum { LABEL_COLUMNS = 44, NAMES_BYTES = 1800, DATE = 10, DATE_AND_TIME = 16 };
 
-/* Items are numbered in the order in which they happened, which is not that of the agenda. */
+/* Items appear in the order in which they happened, with their numbers on the agenda. */
 struct outline {
 	FILE *f;
 	const struct meeting *h;
 	char day[CLOCK_TEXT_BYTES];
-	unsigned int items, item[MEETING_QUESTIONS];   /* items so far; last item of each question */
 };
 
 __attribute__((format(printf, 3, 4)))
@@ -74,16 +79,37 @@ static const char *format_time(char out[static FORMAT_BYTES], const struct outli
 	return format_into(out, "%s", strncmp(text, o->day, DATE) == 0 ? text + DATE + 1 : text);
 }
 
-static void put_heading(struct outline *o, const struct meeting_question *q)
+static struct bidi_text name_of(const struct meeting *h, uint64_t card)
+{
+	return bidi_isolate(h->member[card].label);
+}
+
+static void put_item(const struct outline *o, const struct meeting_question *q)
+{
+	put(o->f, HEADING, "%u. %s", meeting_question_number(o->h, q), bidi_isolate(q->text).text);
+}
+
+/* Writes a question as it was voted on. */
+static void put_heading(const struct outline *o, const struct meeting_question *q)
 {
 	const struct meeting *h = o->h;
+	const char *at = q->rules.body;
 
-	put(o->f, HEADING, "%u. %s", o->item[q - h->question] = ++o->items, q->text);
+	put_item(o, q);
+	if (q->amends != 0)
+		put(o->f, TEXT, WORDS("This amends item %u."), q->amends);
 	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
 		if (e->kind == EVENT_REWORDED && e->question == meeting_question_number(h, q))
 			put(o->f, TEXT, WORDS("Earlier wording: %s"), e->text);
-	if (q->amends != 0)
+	if (q->rules.details[0].description[0] != '\0')
 		put(o->f, TEXT, "%s", q->rules.details[0].description);
+	if (*at != '\0' && q->amends == 0)
+		put(o->f, TEXT, "%s", q->is_motion && q->seat[0] == MEETING_ELECTED ?
+		    talk_word("The text that was adopted:") : talk_word("The text on the ballot:"));
+	for (size_t len; *at != '\0'; at += len + (at[len] == '\n')) {
+		len = strcspn(at, "\n");
+		put(o->f, QUOTE, "%.*s", (int)len, at);
+	}
 }
 
 /* Returns the event that opened the result's round or, for a show of hands, the result itself. */
@@ -110,23 +136,6 @@ static void put_times(const struct outline *o, const struct meeting_event *resul
 		put(o->f, TEXT, WORDS("Counted at %s."), format_time(FORMAT_BUFFER, o, result->minute));
 }
 
-/* Lists every proxy that was in force at some time between the opening of the vote and its
- * result. */
-static void put_proxies(FILE *f, const struct meeting *h, const struct meeting_event *result)
-{
-	const struct meeting_event *opened = find_opening(h, result);
-
-	for (const struct meeting_event *e = h->event; e < result; e++) {
-		bool is_in_force = e->kind == EVENT_PROXY && e->text[0] != '\0';
-
-		for (const struct meeting_event *later = e + 1; is_in_force && later < opened; later++)
-			is_in_force = later->kind != EVENT_PROXY || later->n[0] != e->n[0];
-		if (is_in_force)
-			put(f, TEXT, WORDS("%s held the card of %s as a proxy."), e->text,
-			    h->member[e->n[0]].label);
-	}
-}
-
 static void put_attendance(FILE *f, const struct meeting_question *q, const struct meeting_event *e,
                            uint64_t ballots)
 {
@@ -136,11 +145,20 @@ static void put_attendance(FILE *f, const struct meeting_question *q, const stru
 	if (e->n[1] > 0)
 		put_number(f, talk_word("Present or represented"), e->n[1], 0);
 	put_number(f, talk_word("Took part in the vote"), ballots, 0);
+	if (meeting_has_quorum_rule(q))
+		return;
 	if (q->quorum == 0)
 		put_row(f, talk_word("Quorum"), talk_word("not required"));
 	else
 		put_number(f, ballots >= q->quorum ? talk_word("Quorum (reached)") :
 		           talk_word("Quorum (not reached)"), q->quorum, 0);
+}
+
+static void put_shares(FILE *f, const struct meeting *h, const struct meeting_event *e)
+{
+	put_number(f, talk_word("Shares entitled to vote"), e->n[0], h->decimals);
+	if (e->n[1] > 0)
+		put_number(f, talk_word("Shares present or represented"), e->n[1], h->decimals);
 }
 
 static void put_figure(FILE *f, const struct meeting *h, const struct meeting_event *e)
@@ -152,7 +170,8 @@ static void put_figure(FILE *f, const struct meeting *h, const struct meeting_ev
 	if (e->kind == EVENT_TOTAL) {
 		put_number(f, talk_word("Blank (abstentions)"), e->n[0], decimals);
 		if (e->n[2] > 0)
-			put_number(f, talk_word("Votes needed"), e->n[2], decimals);
+			put_number(f, is_shares ? talk_word("Shares needed") : talk_word("Votes needed"),
+			           e->n[2], decimals);
 		return;
 	}
 	if (e->n[0] == 0)
@@ -216,11 +235,19 @@ static void put_result(struct outline *o, const struct meeting_event *result)
 	if (result->text[0] != '\0')
 		put(f, TEXT, WORDS("Fingerprint: %s"), result->text);
 	put_times(o, result);
-	put_proxies(f, h, result);
+	if (meeting_has_quorum_rule(q))
+		put(f, TEXT, "%s: %s.", talk_word("Quorum"), meeting_quorum_text(FORMAT_BUFFER, q));
 	for (; e < end && e->question == result->question && e->kind != EVENT_RESULT; e++)
 		if (e->kind == EVENT_EXCLUDED)
 			put(f, TEXT, WORDS("%s was not allowed to vote on this question, and is not counted "
-			                   "among the members entitled to vote."), h->member[e->n[0]].label);
+			                   "among the members entitled to vote."), name_of(h, e->n[0]).text);
+		else if (e->kind == EVENT_SHARES)
+			put_shares(f, h, e);
+		else if (e->kind == EVENT_QUORUM)
+			put_row(f,
+			        e->n[1] >= e->n[0] ? talk_word("Quorum (reached)") :
+			                             talk_word("Quorum (not reached)"),
+			        meeting_quorum_figure(FORMAT_BUFFER, h, q, e->n[0]));
 		else if (e->kind == EVENT_ATTENDANCE)
 			put_attendance(f, q, e, result->n[1]);
 		else if (e->kind == EVENT_VOTES || e->kind == EVENT_TOTAL)
@@ -239,44 +266,132 @@ static void put_result(struct outline *o, const struct meeting_event *result)
 
 /* --- the meeting ----------------------------------------------------------------------------- */
 
-/* Writes the sentence that describes an event. Returns false if the event needs no sentence. */
-static bool describe(char out[static 2 * MEETING_TEXT], const struct outline *o,
-                     const struct meeting_event *e)
+/* Writes an event's sentence, after its time. */
+__attribute__((format(printf, 3, 4)))
+static void put_timed(const struct outline *o, const struct meeting_event *e, const char *format,
+                      ...)
 {
-	const unsigned int index = e->question == 0 ? 0 : e->question - 1, n = (unsigned int)e->n[0];
-	const size_t size = (size_t)2 * MEETING_TEXT;
-	const char *format = NULL;
+	va_list args;
 
-	out[0] = '\0';
-	if (e->kind == EVENT_NOTE)
-		(void)snprintf(out, size, "%s", e->text);
-	else if (e->kind == EVENT_CANCELLED)
-		(void)snprintf(out, size, talk_word("Secret ballot %u was cancelled without being "
-		                                    "counted."), n);
-	else if (e->kind == EVENT_PRESENCE)
-		(void)snprintf(out, size, e->n[1] != 0 ? talk_word("%s was marked absent.") :
-		               talk_word("%s was marked present."), o->h->member[n].label);
-	else if (e->kind == EVENT_ACCEPTED)
-		format = talk_word("%s accepted the election (item %u).");
-	else if (e->kind == EVENT_DECLINED)
-		format = talk_word("%s declined the election (item %u).");
-	else if (e->kind == EVENT_SEATED && e->n[1] == SEATED_AS_NEXT)
-		format = talk_word("%s took a seat as the next by votes (item %u).");
-	if (format != NULL)
-		(void)snprintf(out, size, format, meeting_person(&o->h->question[index], n),
-		               o->item[index]);
-	return out[0] != '\0';
+	(void)fputc(TEXT, o->f);
+	if (e->minute != 0)
+		(void)fprintf(o->f, "%s – ", format_time(FORMAT_BUFFER, o, e->minute));
+	va_start(args, format);
+	(void)vfprintf(o->f, talk_word(format), args);
+	va_end(args);
+	(void)fputc('\n', o->f);
+}
+
+static void put_uncounted(const struct outline *o, const struct meeting_event *e)
+{
+	put_item(o, &o->h->question[e->question - 1]);
+	if (e->n[2] == UNCOUNTED_STOPPED)
+		put_timed(o, e, WORDS("Secret ballot %u was cancelled without being counted."),
+		          (unsigned int)e->n[0]);
+	else
+		put_timed(o, e, WORDS("Secret ballot %u has no result. %s"), (unsigned int)e->n[0],
+		          meeting_uncounted_text((enum meeting_uncounted)e->n[2]));
+	put(o->f, TEXT, words_count(words_here(), "%u ballot had been cast.",
+	                            "%u ballots had been cast.", e->n[1]), (unsigned int)e->n[1]);
 }
 
 static void put_event(struct outline *o, const struct meeting_event *e)
 {
-	char text[2 * MEETING_TEXT];
+	const struct meeting_question *q = &o->h->question[e->question == 0 ? 0 : e->question - 1];
+	const unsigned int n = (unsigned int)e->n[0];
+	const char *format = NULL;
 
 	if (e->kind == EVENT_RESULT)
 		put_result(o, e);
-	else if (describe(text, o, e))
-		put(o->f, TEXT, "%s%s%s", e->minute == 0 ? "" : format_time(FORMAT_BUFFER, o, e->minute),
-		    e->minute == 0 ? "" : " – ", text);
+	else if (e->kind == EVENT_UNCOUNTED)
+		put_uncounted(o, e);
+	else if (e->kind == EVENT_ACCEPTED)
+		format = WORDS("%s accepted the election (item %u).");
+	else if (e->kind == EVENT_DECLINED)
+		format = WORDS("%s declined the election (item %u).");
+	else if (e->kind == EVENT_SEATED && e->n[1] == SEATED_AS_NEXT)
+		format = WORDS("%s took a seat as the next by votes (item %u).");
+	if (format != NULL)
+		put_timed(o, e, format, bidi_isolate(meeting_person(q, n)).text, e->question);
+}
+
+/* Does the event belong to no item? Release 0.4.0 did not record a cancelled vote's questions. */
+static bool is_change(const struct meeting *h, const struct meeting_event *e, bool has_begun)
+{
+	if (e->kind == EVENT_CANCELLED)
+		return e + 1 == h->event + h->events || e[1].kind != EVENT_UNCOUNTED;
+	return e->kind == EVENT_NOTE || e->kind == EVENT_PRESENCE ||
+	       (e->kind == EVENT_PROXY && has_begun);
+}
+
+static void put_change(const struct outline *o, const struct meeting_event *e)
+{
+	if (e->kind == EVENT_NOTE)
+		put_timed(o, e, "%s", e->text);
+	else if (e->kind == EVENT_CANCELLED)
+		put_timed(o, e, WORDS("Secret ballot %u was cancelled without being counted."),
+		          (unsigned int)e->n[0]);
+	else if (e->kind == EVENT_PRESENCE)
+		put_timed(o, e,
+		          e->n[1] != 0 ? WORDS("%s was marked absent.") : WORDS("%s was marked present."),
+		          name_of(o->h, e->n[0]).text);
+	else if (e->text[0] == '\0')
+		put_timed(o, e, WORDS("The proxy for %s ended."), name_of(o->h, e->n[0]).text);
+	else
+		put_timed(o, e, WORDS("From now on, %s held the card of %s as a proxy."),
+		          bidi_isolate(e->text).text, name_of(o->h, e->n[0]).text);
+}
+
+/* Says before or during which vote an event happened. */
+static void put_moment(FILE *f, const struct meeting *h, const struct meeting_event *e,
+                       uint64_t open_round)
+{
+	while (e < h->event + h->events && e->kind != EVENT_RESULT && e->kind != EVENT_UNCOUNTED)
+		e++;
+	if (e == h->event + h->events)
+		put(f, STRONG, WORDS("After the last result"));
+	else if (open_round != 0 && e->n[0] == open_round)
+		put(f, STRONG, WORDS("During the vote on item %u"), e->question);
+	else
+		put(f, STRONG, WORDS("Before the vote on item %u"), e->question);
+}
+
+static void put_changes(const struct outline *o)
+{
+	const struct meeting *h = o->h;
+	bool has_begun = false, has_heading = false, has_moment = meeting_first_vote(h) == NULL;
+	uint64_t round = 0;
+
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++) {
+		round = e->kind == EVENT_OPENED ? e->n[0] : round;
+		if (e->kind == EVENT_OPENED || e->kind == EVENT_RESULT || e->kind == EVENT_UNCOUNTED) {
+			has_begun = true;
+			has_moment = false;
+		}
+		if (!is_change(h, e, has_begun))
+			continue;
+		if (!has_heading)
+			put(o->f, HEADING, WORDS("Changes during the meeting"));
+		if (!has_moment)
+			put_moment(o->f, h, e, round);
+		has_heading = has_moment = true;
+		put_change(o, e);
+	}
+}
+
+/* Lists the proxies that were in force when the first vote began. */
+static void put_proxies(FILE *f, const struct meeting *h)
+{
+	const struct meeting_event *first = meeting_first_vote(h);
+	const char *holder[MEETING_MEMBERS] = { NULL };
+
+	for (const struct meeting_event *e = h->event; e != first && e < h->event + h->events; e++)
+		if (e->kind == EVENT_PROXY)
+			holder[e->n[0]] = e->text;
+	for (unsigned int i = 0; i < h->members; i++)
+		if (holder[i] != NULL && holder[i][0] != '\0')
+			put(f, TEXT, WORDS("%s held the card of %s as a proxy."), bidi_isolate(holder[i]).text,
+			    name_of(h, i).text);
 }
 
 /* Did the member arrive or leave after the first vote began? */
@@ -320,10 +435,14 @@ static bool knows_attendance(const struct meeting *h)
 static void put_attendees(FILE *f, const struct meeting *h)
 {
 	unsigned int attended = 0, listed = 0;
+	uint64_t shares = 0, attended_shares = 0;
 	int len = 0;   /* of the paragraph, which must fit the buffer in `draw` */
 
-	for (unsigned int i = 0; i < h->members; i++)
+	for (unsigned int i = 0; i < h->members; i++) {
 		attended += has_attended(h, i);
+		shares += h->member[i].weight;
+		attended_shares += has_attended(h, i) ? h->member[i].weight : 0;
+	}
 	put(f, HEADING, WORDS("Attendance"));
 	put_number(f, talk_word("Members"), h->members, 0);
 	if (knows_attendance(h))
@@ -334,13 +453,17 @@ static void put_attendees(FILE *f, const struct meeting *h)
 		                   "sheet."));
 		return;
 	}
+	if (meeting_has_shares(h)) {
+		put_number(f, talk_word("Shares"), shares, h->decimals);
+		put_number(f, talk_word("Shares present or represented"), attended_shares, h->decimals);
+	}
 	for (unsigned int i = 0; i < h->members; i++) {
 		if (!has_attended(h, i))
 			continue;
 		if (len == 0)
 			(void)fputc(TEXT, f);
 		len += 2 + fprintf(f, was_represented(h, i) ? talk_word("%s (by proxy)") : has_moved(h, i) ?
-		                   talk_word("%s (part of the time)") : "%s", h->member[i].label);
+		                   talk_word("%s (part of the time)") : "%s", name_of(h, i).text);
 		len = len < NAMES_BYTES ? len : 0;
 		(void)fputs(++listed == attended ? "\n" : len == 0 ? ";\n" : "; ", f);
 	}
@@ -411,7 +534,7 @@ static void put_unvoted(FILE *f, const struct meeting *h, enum meeting_question_
 			continue;
 		if (count++ == 0)
 			put(f, HEADING, "%s", heading);
-		put(f, TEXT, "%s", q->text);
+		put(f, TEXT, "%u. %s", meeting_question_number(h, q), bidi_isolate(q->text).text);
 	}
 }
 
@@ -463,6 +586,8 @@ static void put_outline(struct outline *o, uint64_t now_min)
 		put(f, TEXT, WORDS("Anybody can check the secret ballots at %s/result/"), h->origin);
 	if (!h->is_single)
 		put_attendees(f, h);
+	put_proxies(f, h);
+	put_changes(o);
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
 		if (q->state == MEETING_DONE)
 			put_unrecorded(o, q);
@@ -507,6 +632,8 @@ bool meeting_minutes_text(FILE *f, const struct meeting *h, uint64_t now_min)
 		if (line[0] == SIGNATURES)
 			(void)fprintf(f, "\n%s  ____________________\n\n%s  ____________________\n",
 			              talk_word("Chair of the meeting"), talk_word("Keeper of the minutes"));
+		else if (line[0] == QUOTE)
+			(void)fprintf(f, "   > %s\n", label);
 		else if (line[0] == ROW)
 			(void)fprintf(f, "     %s%*s  %s\n", label,
 			              wide < LABEL_COLUMNS ? (int)(LABEL_COLUMNS - wide) : 0, "", value);
@@ -532,47 +659,85 @@ bool meeting_offices_html(FILE *f, const struct meeting *h)
 	return line != NULL;
 }
 
-/* Estimates the height of a heading with its section, or of a caption with its table and the line
- * after it, so that they can be kept on one page.  Longer ones are split. */
-static double measure_block(const char *at)
+static double larger(double a, double b)
 {
-	const double line_mm = 7, most_mm = 250;
-	const bool is_section = *at == HEADING;
-	double mm = 2 * line_mm;
+	return a > b ? a : b;
+}
 
-	at += strcspn(at, "\n") + 1;
-	for (; *at != '\0' && (is_section ? *at != HEADING : *at == ROW); at += strcspn(at, "\n") + 1)
-		mm += *at == SIGNATURES ? 3 * line_mm : line_mm;
-	return mm < most_mm ? mm : most_mm / 2;
+/* Draws a row of figures beside the one before it, or at the start of a new line. *beside_y is the
+ * top of a line whose second half is free, or 0. */
+static void draw_row(struct pdf *p, double *beside_y, const char *label, const char *value)
+{
+	static const struct pdf_type LABEL = { .points = 10 },
+								 VALUE = { .points = 10, .side = PDF_END };
+	const double gap = 12, half = (pdf_wide(p) - gap) / 2, figure = 24;
+	const double high = larger(pdf_measure(p, half - figure, &LABEL, label),
+	                           pdf_measure(p, figure, &VALUE, value)) +
+	                    1;
+	const bool is_beside = *beside_y > 0 && *beside_y + high <= pdf_bottom(p);
+	const double x = pdf_left(p) + (is_beside ? half + gap : 0);
+	double y = *beside_y;
+
+	if (!is_beside) {
+		pdf_need(p, high);
+		y = pdf_y(p);
+	}
+	(void)pdf_write(p, x, y, half - figure, &LABEL, label);
+	(void)pdf_write(p, x + half - figure, y, figure, &VALUE, value);
+	pdf_line(p, x, y + high - 0.5, x + half, y + high - 0.5, 0.05);
+	pdf_set_y(p, larger(pdf_y(p), y + high));
+	*beside_y = is_beside ? 0 : y;
+}
+
+/* Draws a paragraph of a motion, indented. A very long one is split, so that it fits on pages. */
+static void draw_quote(struct pdf *p, const char *text, size_t len)
+{
+	const double indent = 6, wide = pdf_wide(p) - 2 * indent;
+	char part[MEETING_BODY];
+	size_t take, skip;
+
+	for (; len > 0; text += take + skip, len -= take + skip) {
+		text_wrap(text, len, NAMES_BYTES, &take, &skip);
+		(void)snprintf(part, sizeof(part), "%.*s", (int)take, text);
+		meeting_make_printable(part);
+		pdf_need(p, pdf_measure(p, wide, &PDF_TEXT, part));
+		pdf_space(p, pdf_write(p, pdf_left(p) + indent, pdf_y(p), wide, &PDF_TEXT, part));
+	}
+	pdf_space(p, 1.5);
 }
 
 static void draw(struct pdf *p, void *outline)
 {
-	static const struct pdf_column COLUMNS[] = { { 0, PDF_BEGIN, NULL }, { 60, PDF_END, NULL } };
+	static const struct pdf_type SMALL = { .points = 10 };
 	const char *const signers[] = { talk_word("Chair of the meeting"),
 	                                talk_word("Keeper of the minutes") };
 	char before = TITLE;
+	double beside_y = 0;
 
 	for (const char *at = outline; *at != '\0'; before = *at, at += strcspn(at, "\n") + 1) {
 		char line[MEETING_OUTCOME_BYTES + MEETING_TEXT], *value = line, *label;
 
-		(void)snprintf(line, sizeof(line), "%.*s", (int)strcspn(at + 1, "\n"), at + 1);
+		(void)snprintf(line, sizeof(line), "%.*s",
+		               (int)text_fit(at + 1, strcspn(at + 1, "\n"), sizeof(line) - 1), at + 1);
 		label = meeting_next_field(&value, '\t');
 		meeting_make_printable(label);
-		if (*at == HEADING || (*at == STRONG && at[strcspn(at, "\n") + 1] == ROW))
-			pdf_need(p, measure_block(at));
-		if (*at == ROW && before != ROW)
-			pdf_table(p, COLUMNS, 2);
-		if (*at != ROW && before == ROW)
+		if (*at == HEADING || (*at == STRONG && before != ROW) ||
+		    (*at == STRONG && at[strcspn(at, "\n") + 1] == ROW))
+			pdf_need(p, *at == HEADING ? 40 : 25);
+		if (*at != ROW && before == ROW) {
 			pdf_space(p, 2);
+			beside_y = 0;
+		}
 		if (*at == ROW)
-			pdf_row(p, &PDF_TEXT, (const char *[]){ label, value });
+			draw_row(p, &beside_y, bidi_isolate(label).text, value);
+		else if (*at == QUOTE)
+			draw_quote(p, at + 1, strcspn(at + 1, "\n"));
 		else if (*at == HEADING)
 			pdf_heading(p, label);
 		else if (*at == SIGNATURES)
 			pdf_signatures(p, signers, 2);
 		else
-			pdf_paragraph(p, *at == TITLE ? &PDF_TITLE : *at == STRONG ? &PDF_STRONG : &PDF_TEXT,
+			pdf_paragraph(p, *at == TITLE ? &PDF_TITLE : *at == STRONG ? &PDF_STRONG : &SMALL,
 			              label);
 	}
 }

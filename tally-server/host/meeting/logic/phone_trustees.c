@@ -314,7 +314,7 @@ enum status meeting_enrol_phones(struct meeting *h, struct fault *fault)
 	for (unsigned int i = 0; i < MEETING_TRUSTEES && st == ST_OK; i++)
 		st = invitation_make_token(&h->dir.home, i, fault);
 	if (st != ST_OK || (st = meeting_serve_placeholder(h, fault)) != ST_OK ||
-	    (st = meeting_define_placeholder(h, true, fault)) != ST_OK)
+	    (st = meeting_define_placeholder(h, PLACEHOLDER_PHONES, fault)) != ST_OK)
 		return st;
 	meeting_note(h, "%s, %s and %s kept their trustees' keys on their own phones.", h->trustee[0],
 	             h->trustee[1], h->trustee[2]);

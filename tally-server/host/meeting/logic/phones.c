@@ -20,6 +20,7 @@
 #include "tally-server/host/meeting/logic/phone_trustees.h"
 #include "tally-server/host/meeting/logic/round.h"
 #include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/nodes.h"
 #include "tally-server/host/officials.h"
 #include "tally-server/host/online/hosted.h"
 
@@ -116,7 +117,12 @@ static enum status publish(const struct meeting *h, const char *state, struct fa
 	put_cancelled(draft.f, h, &home);
 	(void)fputs("], \"results\": [", draft.f);
 	put_results(draft.f, h);
-	(void)fputs(h->ended_min != 0 ? "], \"page\": true}\n" : "]}\n", draft.f);
+	(void)fputc(']', draft.f);
+	if (h->chair[0] != '\0' && h->is_open) {
+		(void)fputs(", \"chair\": ", draft.f);
+		put_json_text(draft.f, h->chair);
+	}
+	(void)fputs(h->ended_min != 0 ? ", \"page\": true}\n" : "}\n", draft.f);
 	return draft_save(&draft, &home, FORMAT("%s/meeting", folder),
 	                  h->is_hosted ? FILE_PUBLIC : FILE_PRIVATE, fault);
 }
@@ -140,7 +146,8 @@ void meeting_dismiss_members(const struct meeting *h)
 
 void meeting_stop_gateway(struct meeting *h)
 {
-	if (h->gateway > 0 && kill(h->gateway, SIGTERM) == 0)
+	nodes_stop(&h->gateway, 1);
+	if (h->gateway > 0 && kill(h->gateway, SIGKILL) == 0)
 		(void)waitpid(h->gateway, NULL, 0);
 	h->gateway = 0;
 }
@@ -261,7 +268,8 @@ static enum status make_folder(struct meeting *h, struct fault *fault)
 	return st == ST_OK ? ST_OK : dir_refuse(&h->dir.work, fault, st, ".");
 }
 
-enum status meeting_define_placeholder(struct meeting *h, bool is_real, struct fault *fault)
+enum status meeting_define_placeholder(struct meeting *h, enum meeting_placeholder kind,
+                                       struct fault *fault)
 {
 	struct meeting *empty;
 	enum status st = make_folder(h, fault);
@@ -284,7 +292,12 @@ enum status meeting_define_placeholder(struct meeting *h, bool is_real, struct f
 		passphrase_make_key(&empty->key[i]);
 		(void)snprintf(empty->trustee[i], MEETING_NAME, "Trustee %u", i + 1);
 	}
-	if (is_real) {
+	if (kind == PLACEHOLDER_SERVER) {
+		empty->is_hosted = true;
+		empty->members = h->members;
+		memcpy(empty->member, h->member, sizeof(h->member));
+		memcpy(empty->key, h->key, MEETING_TRUSTEES * sizeof(*h->key));
+	} else if (kind == PLACEHOLDER_PHONES) {
 		empty->has_phone_trustees = true;
 		memcpy(empty->trustee, h->trustee, sizeof(h->trustee));
 		memcpy(empty->trustee_page, h->trustee_page, sizeof(h->trustee_page));
@@ -303,7 +316,7 @@ enum status meeting_serve_placeholder(struct meeting *h, struct fault *fault)
 {
 	enum status st;
 
-	if ((st = meeting_define_placeholder(h, false, fault)) != ST_OK ||
+	if ((st = meeting_define_placeholder(h, PLACEHOLDER_MADE_UP, fault)) != ST_OK ||
 	    (st = make_key(h, fault)) != ST_OK)
 		return st;
 	return start_gateway(h, fault);

@@ -26,9 +26,10 @@ MUST_USE enum status meeting_restart_gateway(struct meeting *h, struct fault *fa
 /* Generates the gateway's signing key, admits the gateway to the current round, and starts it. On a
  * server, it writes the configuration that the running gateway reloads. */
 MUST_USE enum status meeting_admit_gateway(struct meeting *h, struct fault *fault);
-/* Sets h->dir to a new folder, and defines a placeholder election there that never opens. With
- * is_real its trustees are the real ones on their phones; otherwise they are made up. */
-MUST_USE enum status meeting_define_placeholder(struct meeting *h, bool is_real,
+/* The trustees of a placeholder election: made-up ones, those on phones, or the server's. */
+enum meeting_placeholder { PLACEHOLDER_MADE_UP, PLACEHOLDER_PHONES, PLACEHOLDER_SERVER };
+/* Sets h->dir to a new folder, and defines a placeholder election there that never opens. */
+MUST_USE enum status meeting_define_placeholder(struct meeting *h, enum meeting_placeholder kind,
                                                 struct fault *fault);
 /* Serves the voting page while no round has run yet. */
 MUST_USE enum status meeting_serve_placeholder(struct meeting *h, struct fault *fault);

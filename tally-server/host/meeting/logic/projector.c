@@ -7,12 +7,17 @@
 #include "common/base/file.h"
 #include "common/desk/talk.h"
 #include "common/paper/qr.h"
+#include "common/text/bidi.h"
 #include "common/text/hex.h"
+#include "common/text/text.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 #include "crypto/rng.h"
+#include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/files.h"
+#include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/state.h"
 
 #include <stdio.h>
@@ -252,4 +257,83 @@ void meeting_project_outcomes(const struct meeting *h, const struct meeting_ques
 void meeting_project_end(const struct meeting *h)
 {
 	post_outcomes(h, NULL, talk_word("The meeting is over."));
+}
+
+/* --- the question under debate ---------------------------------------------------------------- */
+
+/* Returns the length of the text's first page, which can be read from the back of a hall. */
+static size_t measure_page(const char *text)
+{
+	enum { COLUMNS = 80, LINES = 10 };
+	const size_t all = strlen(text);
+	size_t len = 0, paragraphs = 0, take, skip;
+
+	for (unsigned int lines = 0; lines < LINES && len < all; lines += take > 0) {
+		text_wrap(text + len, all - len, COLUMNS, &take, &skip);
+		len += take + skip;
+		if (text[len - 1] == '\n' && lines >= LINES / 2)
+			paragraphs = len;
+	}
+	return len < all && paragraphs > 0 ? paragraphs : len;
+}
+
+unsigned int meeting_count_pages(const struct meeting_question *q)
+{
+	unsigned int pages = 1;
+
+	for (const char *at = q->rules.body; *(at += measure_page(at)) != '\0';)
+		pages++;
+	return pages;
+}
+
+void meeting_put_question(FILE *f, const struct meeting *h, const struct meeting_question *q,
+                          unsigned int page)
+{
+	const char *quorum = meeting_quorum_text(FORMAT_BUFFER, q), *text = q->rules.body;
+	const unsigned int pages = meeting_count_pages(q);
+
+	(void)fprintf(f, "%u. %s", meeting_question_number(h, q), q->text);
+	if (q->rules.details[0].description[0] != '\0')
+		(void)fprintf(f, "\n%s", q->rules.details[0].description);
+	for (unsigned int i = 1; i < page; i++)
+		text += measure_page(text);
+	if (text[0] != '\0')
+		(void)fprintf(f, "\n%.*s", (int)measure_page(text), text);
+	if (pages > 1)
+		(void)fprintf(f, "\n%s", FORMAT(talk_word("Page %u of %u"), page, pages));
+	for (unsigned int i = 0; i < q->names && !q->is_motion; i++)
+		(void)fprintf(f, "%s%s", i == 0 ? "\n" : " · ", bidi_isolate(q->name[i]).text);
+	(void)fprintf(f, "\n%s: %s", talk_word("Needed"), meeting_majority_text(q));
+	if (meeting_has_shares(h))
+		(void)fprintf(f, " (%s)", talk_word(MEETING_COUNT_WORDS[q->count_by]));
+	if (quorum[0] != '\0')
+		(void)fprintf(f, " · %s: %s", talk_word("Quorum"), quorum);
+}
+
+void meeting_project_item(struct meeting *h, const struct meeting_question *q, unsigned int page)
+{
+	char *text = NULL;
+	size_t len = 0;
+	FILE *f;
+
+	h->debated = q->state == MEETING_READY ? meeting_question_number(h, q) : 0;
+	h->debated_page = page <= meeting_count_pages(q) ? page : 1;
+	if (h->debated == 0) {
+		meeting_project_outcomes(h, q->state == MEETING_DONE ? q : NULL);
+	} else if ((f = open_memstream(&text, &len)) != NULL) {
+		meeting_put_question(f, h, q, h->debated_page);
+		if (fclose(f) == 0)
+			meeting_project(h, text);
+		free(text);
+	}
+}
+
+void meeting_update_projector(struct meeting *h)
+{
+	if (h->debated > h->questions) {   /* its addition was undone */
+		h->debated = 0;
+		meeting_project_outcomes(h, NULL);
+	} else if (h->debated != 0) {
+		meeting_project_item(h, &h->question[h->debated - 1], h->debated_page);
+	}
 }

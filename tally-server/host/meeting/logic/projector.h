@@ -29,5 +29,13 @@ void meeting_project_question(const struct meeting *h, const char *text);
 void meeting_project_outcomes(const struct meeting *h, const struct meeting_question *only);
 /* Shows the final page, which remains after the meeting. */
 void meeting_project_end(const struct meeting *h);
+/* Writes a question with its number, names and rules, and one page of its text, from 1. */
+void meeting_put_question(FILE *f, const struct meeting *h, const struct meeting_question *q,
+                          unsigned int page);
+unsigned int meeting_count_pages(const struct meeting_question *q);
+/* Shows a page of a waiting question, or the outcome of a decided one. */
+void meeting_project_item(struct meeting *h, const struct meeting_question *q, unsigned int page);
+/* Call it after every command, which may have changed the question under debate. */
+void meeting_update_projector(struct meeting *h);
 
 #endif

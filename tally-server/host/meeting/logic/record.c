@@ -17,7 +17,8 @@ static const char *const NAMES[EVENT_KINDS] = {
 	[EVENT_EXCLUDED] = "excluded", [EVENT_VOTES] = "votes", [EVENT_TOTAL] = "total",
 	[EVENT_SEATED] = "seated", [EVENT_ACCEPTED] = "accepted", [EVENT_DECLINED] = "declined",
 	[EVENT_ROUND] = "round", [EVENT_DETAIL] = "detail", [EVENT_REWORDED] = "reworded",
-	[EVENT_PRESENCE] = "presence",
+	[EVENT_PRESENCE] = "presence", [EVENT_UNCOUNTED] = "uncounted", [EVENT_SHARES] = "shares",
+	[EVENT_QUORUM] = "quorum",
 };
 
 /* A full record overwrites its last event.  The main prompt refuses commands long before that
@@ -54,7 +55,7 @@ void meeting_note(struct meeting *h, const char *format, ...)
 void meeting_record_proxy(struct meeting *h, unsigned int card)
 {
 	memcpy(meeting_record(h, EVENT_PROXY, NULL, card, 0, 0)->text, h->member[card].holder,
-	       MEETING_NAME);
+	       MEETING_LABEL);
 }
 
 void meeting_record_detail(struct meeting *h, const struct meeting_question *q, const char *text)
@@ -127,6 +128,9 @@ static bool is_valid(const struct meeting *h, const struct meeting_event *e)
 	case EVENT_TOTAL:
 	case EVENT_DETAIL:
 	case EVENT_REWORDED:
+	case EVENT_UNCOUNTED:
+	case EVENT_SHARES:
+	case EVENT_QUORUM:
 		return q != NULL;
 	case EVENT_ROUND:
 		return q != NULL && e->n[1] <= MEETING_DECIMALS;

@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/round.h"
 #include "tally-server/host/meeting/logic/state.h"
 
@@ -25,7 +26,7 @@ static void stop_old(const struct dir *work, unsigned int i)
 	while (pid > 1 && clock_mono_ms() - begun < STOP_MS) {
 		at = readlink(FORMAT("/proc/%ld/cwd", pid), where, sizeof(where) - 1);
 		where[at > 0 ? at : 0] = '\0';
-		if (strcmp(where, work->path) != 0 || kill((pid_t)pid, SIGTERM) != 0)
+		if (strcmp(where, work->path) != 0 || kill((pid_t)pid, SIGKILL) != 0)
 			return;
 		(void)usleep(POLL_MS * 1000);
 	}
@@ -39,7 +40,8 @@ static enum status await_start(const struct meeting *h, struct fault *fault)
 	do {
 		(void)usleep(POLL_MS * 1000);
 		nodes_status(&h->dir.work, "phase", phase);
-	} while (phase[0] == '\0' && clock_mono_ms() - begun < (uint64_t)3 * STOP_MS);
+	} while (phase[0] == '\0' && clock_mono_ms() - begun < (uint64_t)3 * STOP_MS &&
+	         !chair_view()->wants_to_abandon(clock_mono_ms() - begun));
 	if (phase[0] != '\0')
 		return ST_OK;
 	(void)fault_set(fault, ST_TIMEOUT, "the servers of this laptop do not start again");

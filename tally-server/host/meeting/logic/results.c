@@ -14,8 +14,10 @@
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/amendments.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/counting.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/round.h"
 #include "tally-server/host/meeting/logic/rules.h"
@@ -25,74 +27,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-enum { WAYS = 2 };
-
-struct counted {
-	struct meeting_figures way[WAYS];
-	unsigned int ways;
-	uint64_t ballots;
-	struct outcome outcome;
-	bool is_drawn[MEETING_OPTIONS];          /* the options that won by drawing lots */
-	uint32_t tied;                           /* the names that were tied before any lot */
-};
-
-/* --- computing the outcome -------------------------------------------------------------------- */
-
-/* Computes an outcome from figures that are not on the chain: a show of hands, or attendance. */
-static void compute_outcome(struct counted *c, const struct meeting *h,
-                            const struct meeting_question *q)
-{
-	const struct outcome_rule rule = {
-		.needed = q->needed, .base = q->base, .seats = q->seats, .quorum = q->quorum
-	};
-	struct outcome_count counts[WAYS];
-
-	for (unsigned int w = 0; w < c->ways; w++) {
-		const struct meeting_figures *way = &c->way[w];
-
-		counts[w] = (struct outcome_count){ .votes = way->votes, .valid = way->all - way->blank,
-		                                    .ballots = way->all, .roll = way->roll };
-		if (q->base != BASE_CARDS)
-			continue;
-		/* The majority is based on the attendance that the chair entered. */
-		counts[w].roll = meeting_present_count(h) > way->all ? meeting_present_count(h) : way->all;
-		counts[w].ballots = counts[w].roll;
-	}
-	outcome_reckon(&c->outcome, &rule, counts, c->ways, c->ballots, NULL, (uint16_t)q->names);
-}
-
-static void count(struct counted *out, const struct meeting *h, const struct meeting_question *q,
-                  const struct result_contest *c)
-{
-	*out = (struct counted){ .ways = c->ways, .ballots = c->view[0].ballots,
-	                         .outcome = c->outcome };
-	for (unsigned int w = 0; w < c->ways; w++) {
-		const struct view *v = &c->view[w];
-		struct meeting_figures *way = &out->way[w];
-
-		*way = (struct meeting_figures){ .blank = v->counts[0], .all = v->power,
-		                              .is_shares = q->count_by == MEETING_SHARES || w == 1,
-		                              .decimals = v->decimals };
-		for (uint16_t i = 0; i < q->names; i++)
-			way->votes[i] = result_votes(c, w, i);
-	}
-	if (q->base == BASE_CARDS)
-		compute_outcome(out, h, q);
-}
-
-/* Returns the votes needed to win, or 0 if the rule has no threshold or the threshold is a share of
- * zero votes. */
-static uint64_t votes_needed(const struct meeting_question *q, const struct counted *c,
-                             unsigned int way)
-{
-	const struct meeting_figures *w = &c->way[way];
-	const bool has_no_base = q->base == BASE_VOTES && w->all == w->blank;
-
-	if (q->is_ranked || (q->rules.min_votes == 0 && (q->needed == NEEDED_MOST || has_no_base)))
-		return 0;
-	return c->outcome.least[way];
-}
 
 /* --- recording ------------------------------------------------------------------------------- */
 
@@ -139,10 +73,15 @@ static void record(struct meeting *h, struct meeting_question *q, const struct c
 			meeting_record(h, EVENT_EXCLUDED, q, i, 0, 0);
 	meeting_record(h, EVENT_ATTENDANCE, q, meeting_entitled_count(h),
 	               h->has_attendance ? q->present : 0, 0);
+	if (q->count_by != MEETING_HEADS || q->quorum_rule.is_shares)
+		meeting_record(h, EVENT_SHARES, q, meeting_entitled_shares(h),
+		               h->has_attendance && h->uncollected == 0 ? meeting_present_shares(h) : 0, 0);
+	if (meeting_has_quorum_rule(q) && c->ways > 0)
+		meeting_record(h, EVENT_QUORUM, q, c->quorum, c->reached, 0);
 	for (unsigned int w = 0; w < c->ways; w++) {
 		for (unsigned int i = 0; i < q->names; i++)
 			meeting_record(h, EVENT_VOTES, q, i, w, c->way[w].votes[i]);
-		meeting_record(h, EVENT_TOTAL, q, c->way[w].blank, w, votes_needed(q, c, w));
+		meeting_record(h, EVENT_TOTAL, q, c->way[w].blank, w, meeting_votes_needed(q, c, w));
 	}
 	for (unsigned int i = 0; i < q->names; i++)
 		if (q->seat[i] == MEETING_ELECTED)
@@ -225,7 +164,7 @@ static enum status record_contest(struct meeting *h, struct meeting_question *q,
 {
 	struct counted c;
 
-	count(&c, h, q, contest);
+	meeting_count_contest(&c, h, q, contest);
 	for (unsigned int i = 0; i < q->names; i++)
 		c.outcome.is_elected[i] = contest->option[i].status == RESULT_ELECTED;
 	c.tied = tied_in_contest(q, contest);
@@ -262,7 +201,7 @@ static void word_motion(char *out, const struct meeting_question *q, const struc
 
 	for (unsigned int i = 0; i < c->ways; i++) {
 		const struct meeting_figures *w = &c->way[i];
-		const uint64_t needed = votes_needed(q, c, i);
+		const uint64_t needed = meeting_votes_needed(q, c, i);
 
 		len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s", i > 0 ? " " : "");
 		len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
@@ -273,6 +212,7 @@ static void word_motion(char *out, const struct meeting_question *q, const struc
 		                        figure(FORMAT_BUFFER, w, w->blank));
 		if (needed > 0)
 			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
+			                        w->is_shares ? talk_word(" %s shares were needed.") :
 			                        words_count(words_here(), " %s vote was needed.",
 			                                    " %s votes were needed.", needed),
 			                        figure(FORMAT_BUFFER, w, needed));
@@ -316,11 +256,18 @@ static void word_elected(char *out, const struct meeting_question *q, const stru
 		               q->seats - c->outcome.elected);
 }
 
-static void word_outcome(struct meeting_question *q, const struct counted *c, bool is_by_hand)
+static void word_outcome(const struct meeting *h, struct meeting_question *q,
+                         const struct counted *c, bool is_by_hand)
 {
 	char text[MEETING_OUTCOME_BYTES];
 
-	if (c->outcome.kind == OUTCOME_NO_QUORUM)
+	if (c->outcome.kind == OUTCOME_NO_QUORUM && meeting_has_quorum_rule(q))
+		(void)snprintf(text, MEETING_OUTCOME_BYTES,
+		               talk_word("No quorum (%s): %s were needed, and there were %s."),
+		               meeting_quorum_text(FORMAT_BUFFER, q),
+		               meeting_quorum_figure(FORMAT_BUFFER, h, q, c->quorum),
+		               meeting_quorum_figure(FORMAT_BUFFER, h, q, c->reached));
+	else if (c->outcome.kind == OUTCOME_NO_QUORUM)
 		(void)snprintf(text, MEETING_OUTCOME_BYTES,
 		               talk_word("No quorum: %llu took part, and the quorum is %u."),
 		               (unsigned long long)c->ballots, q->quorum);
@@ -366,7 +313,7 @@ static void put_bars(FILE *projector, const struct meeting_question *q, const st
 		w.largest = w.blank;
 		for (unsigned int k = 0; k < q->names; k++)
 			w.largest = w.votes[k] > w.largest ? w.votes[k] : w.largest;
-		if (c->ways > 1)
+		if (c->ways > 1 || w.is_shares)
 			put_caption(projector, name_way(&w));
 		for (unsigned int k = 0; k < q->names; k++)
 			put_bar(projector, q->name[k], &w, w.votes[k],
@@ -621,12 +568,12 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 
 	c->tied = tied_in_outcome(q, &c->outcome);
 	if (q->draws_lots && c->tied != 0) {   /* the room sees the tie before lots are drawn */
-		word_outcome(q, c, q->round == 0);
+		word_outcome(h, q, c, q->round == 0);
 		post_page(h, q, c);
 	}
 	if (q->draws_lots && (st = draw_lot(h, q, c, fault)) != ST_OK)
 		return st;
-	word_outcome(q, c, q->round == 0);
+	word_outcome(h, q, c, q->round == 0);
 	show(q, c);
 	post_page(h, q, c);
 	note_seats(q, c);
@@ -635,7 +582,7 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 	if (wants_lot) {
 		if ((st = draw_lot(h, q, c, fault)) != ST_OK)
 			return st;
-		word_outcome(q, c, q->round == 0);
+		word_outcome(h, q, c, q->round == 0);
 		show(q, c);
 		post_page(h, q, c);
 	}
@@ -665,13 +612,14 @@ static enum status announce_contests(struct meeting *h, const struct result *r, 
 			(void)snprintf(q->outcome, sizeof(q->outcome), "%s",
 			               talk_word("too few votes to be shown"));
 			record(h, q, &(struct counted){ .ballots = r->sum.ballots });
-		} else if (q->state == MEETING_OPEN && q->is_ranked) {
-			st = conclude_order(h, q, &r->contests[contest], projector, fault);
-		} else if (q->state == MEETING_OPEN && meeting_rules_decide(&q->rules)) {
-			st = conclude_by_rules(h, q, &r->contests[contest], projector, fault);
 		} else if (q->state == MEETING_OPEN) {
-			count(&c, h, q, &r->contests[contest]);
-			st = conclude(h, q, &c, projector, fault);
+			meeting_count_contest(&c, h, q, &r->contests[contest]);
+			if (q->is_ranked && c.reached >= c.quorum)
+				st = conclude_order(h, q, &r->contests[contest], projector, fault);
+			else if (meeting_has_further_rules(q) && c.reached >= c.quorum)
+				st = conclude_by_rules(h, q, &r->contests[contest], projector, fault);
+			else
+				st = conclude(h, q, &c, projector, fault);
 		}
 		contest++;
 	}
@@ -681,11 +629,12 @@ static enum status announce_contests(struct meeting *h, const struct result *r, 
 /* --- a show of hands ------------------------------------------------------------------------- */
 
 enum status meeting_announce_hands(struct meeting *h, struct meeting_question *q,
-                                   const struct meeting_figures *f, struct fault *fault)
+                                   const struct meeting_figures *heads,
+                                   const struct meeting_figures *shares, struct fault *fault)
 {
-	struct counted c = { .way = { *f }, .ways = 1, .ballots = f->all };
+	struct counted c;
 
-	compute_outcome(&c, h, q);
+	meeting_count_figures(&c, h, q, heads, shares);
 	return conclude(h, q, &c, NULL, fault);
 }
 
@@ -709,6 +658,17 @@ static enum status announce_election(struct meeting *h, const struct election *e
 	return st;
 }
 
+/* This is the last moment at which the vote can be abandoned. */
+static enum status commit_to_result(struct meeting *h, struct fault *fault)
+{
+	if (h->progress == PROGRESS_SHOWN || h->is_single)
+		return ST_OK;
+	if (chair_view()->wants_to_abandon(0))
+		return talk_interrupted(fault);
+	h->progress = PROGRESS_SHOWN;
+	return meeting_save(h, fault);
+}
+
 /* Verifies the round's archive and announces its results. ST_AGAIN: a drawing of lots was added to
  * the chain, so the archive must be read again. */
 static enum status announce_archive(struct meeting *h, struct fault *fault)
@@ -720,6 +680,8 @@ static enum status announce_archive(struct meeting *h, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	st = office_archive(&a, dir_path(&h->dir.work, LAYOUT_ARCHIVE).text, print, fault);
+	if (st == ST_OK)
+		st = commit_to_result(h, fault);
 	if (st == ST_OK) {
 		if (h->is_single) {   /* these meetings did not store a rule */
 			pages_result(a.election);

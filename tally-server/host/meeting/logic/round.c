@@ -11,7 +11,9 @@
 #include "common/office/key_holders.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/body.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
@@ -20,10 +22,12 @@
 #include "tally-server/host/meeting/logic/phone_trustees.h"
 #include "tally-server/host/meeting/logic/phones.h"
 #include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/rules.h"
 #include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/logic/trustees.h"
+#include "tally-server/host/meeting/logic/voting.h"
 #include "tally-server/host/officials.h"
 #include "tally-server/host/online/hosted.h"
 #include "tally-server/host/proposals.h"
@@ -44,9 +48,12 @@ static bool is_on_ballot(const struct meeting_question *q, const struct meeting_
 }
 
 /* Chooses the manifest format: 3, which earlier releases can verify, unless phones or a rule need
- * 4. */
+ * 4, or a long text needs 5. */
 static int format_of(const struct meeting *h, const struct meeting_question *only)
 {
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		if (is_on_ballot(q, only) && meeting_has_long_text(q))
+			return 5;
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
 		if (is_on_ballot(q, only) &&
 		    (q->is_ranked || meeting_rules_are_set(&q->rules) || h->origin[0] != '\0'))
@@ -56,6 +63,12 @@ static int format_of(const struct meeting *h, const struct meeting_question *onl
 
 /* The definition's names for the values of enum meeting_count_by. */
 static const char *const COUNTS[] = { "heads", "weight", "both" };
+
+/* Can verifiers check the quorum? They do not know who was present. */
+static bool has_checkable_quorum(const struct meeting_question *q)
+{
+	return q->quorum_rule.of == QUORUM_VOTED && !q->quorum_rule.is_shares && !q->is_ranked;
+}
 
 static void put_rule(FILE *f, const struct meeting *h, const struct meeting_question *q)
 {
@@ -71,22 +84,28 @@ static void put_rule(FILE *f, const struct meeting *h, const struct meeting_ques
 	              q->draws_lots ? "lot" : "again");
 	if (q->needed != NEEDED_MOST)
 		(void)fprintf(f, "\"needed_of\": \"%s\", ", RULE_NEEDED_OF[q->base]);
-	if (q->quorum > 0)
-		(void)fprintf(f, "\"quorum\": %u, ", q->quorum);
+	if (has_checkable_quorum(q) && meeting_quorum_ballots(h, q) > 0)
+		(void)fprintf(f, "\"quorum\": %u, ", meeting_quorum_ballots(h, q));
 	if (q->count_by != MEETING_HEADS)
 		(void)fprintf(f, "\"weight_decimals\": %u, ", h->decimals);
 }
 
-/* The title includes the required majority, so that the trustees sign it before the vote. */
+/* The title includes the required majority and, if it fits, a quorum that verifiers cannot check,
+ * so that the trustees sign them before the vote. */
 static void put_question(FILE *f, const struct meeting *h, unsigned int i)
 {
 	const struct meeting_question *q = &h->question[i];
+	const char *quorum = has_checkable_quorum(q) ? "" : meeting_quorum_text(FORMAT_BUFFER, q);
+	const char *rules = FORMAT(talk_word("%s; valid only if %s"), meeting_majority_text(q), quorum);
 
+	if (quorum[0] == '\0' || strlen(q->text) + strlen(" ()") + strlen(rules) > LIMIT_TEXT_BYTES)
+		rules = meeting_majority_text(q);
 	(void)fprintf(f, "{\"id\": \"r%u-%u\", ", h->round, i + 1);
 	put_rule(f, h, q);
 	meeting_rules_define(f, &q->rules);
+	meeting_define_body(f, q);
 	(void)fputs("\"title\": ", f);
-	meeting_json_text(f, q->text, meeting_majority_text(q));
+	meeting_json_text(f, q->text, rules);
 	(void)fprintf(f, ", \"options\": [");
 	for (unsigned int k = 0; k < q->names; k++) {
 		(void)fprintf(f, "%s{\"id\": \"a%u\", ", k > 0 ? ", " : "", k + 1);
@@ -209,7 +228,7 @@ void meeting_attach_conductor(struct meeting *h)
 	static const struct conductor_hooks HOOKS = { list_voters, admit_devices, NULL };
 	struct conductor *c = h->conductor;
 
-	conductor_stop(c);
+	meeting_kill_nodes(h);
 	*c = (struct conductor){
 		.dir = h->dir,
 		.trustees = MEETING_TRUSTEES,
@@ -304,7 +323,10 @@ static enum status advance(const struct meeting *h, bool (*is_reached)(const str
 			st = ST_OK;
 			break;
 		}
-		st = awaits_operator(h, fault) ? ST_DENIED : meeting_await_phones(h, &phones, fault);
+		if (chair_view()->wants_to_abandon(phones.awaited != 0 ? 0 : clock_mono_ms() - changed_ms))
+			st = talk_interrupted(fault);
+		else
+			st = awaits_operator(h, fault) ? ST_DENIED : meeting_await_phones(h, &phones, fault);
 		if (st != ST_OK)
 			break;
 		if (c->has_advanced || phones.awaited != 0) {
@@ -400,10 +422,11 @@ enum status meeting_open_round(struct meeting *h, struct fault *fault)
 		mark(h, MEETING_READY, MEETING_OPEN);
 		if ((st = begin(h, false, fault)) == ST_OK) {
 			h->is_open = true;
+			h->progress = PROGRESS_VOTING;
 			meeting_record(h, EVENT_OPENED, NULL, h->round, 0, 0);
 			return meeting_save(h, fault);
 		}
-		conductor_stop(h->conductor);
+		meeting_kill_nodes(h);
 		mark(h, MEETING_OPEN, MEETING_READY);
 	}
 	h->round = before;
@@ -411,14 +434,6 @@ enum status meeting_open_round(struct meeting *h, struct fault *fault)
 }
 
 /* --- the count -------------------------------------------------------------------------------- */
-
-static bool is_in(const struct meeting *h, const char *phase)
-{
-	char now[NODES_VALUE];
-
-	nodes_status(&h->dir.work, "phase", now);
-	return strcmp(now, phase) == 0;
-}
 
 static bool is_mixed(const struct meeting *h)
 {
@@ -467,16 +482,20 @@ static enum status restart_mixing(const struct meeting *h, const bool by[static 
 	if (st == ST_OK && r.mixers != 0)
 		st = agree(h, &r, fault);
 	/* With too few votes nothing is mixed, and the nodes may have published the result. */
-	return st != ST_OK && is_in(h, "final") ? ST_OK : st;
+	return st != ST_OK && meeting_stage(h) == STAGE_COUNTED ? ST_OK : st;
 }
 
-static enum status end_voting(const struct meeting *h, struct fault *fault)
+/* Takes the round from this stage to the end of voting. */
+static enum status end_voting(const struct meeting *h, enum meeting_stage stage,
+                              struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	if (is_in(h, "open"))
+	if (stage == STAGE_UNKNOWN)
+		return fault_set(fault, ST_TIMEOUT, "the nodes do not answer");
+	if (stage == STAGE_OPEN)
 		st = agree(h, &(struct proposal_request){ .type = TX_CLOSE }, fault);
-	if (st != ST_OK || !is_in(h, "closed"))
+	if (st != ST_OK || stage > STAGE_CLOSED)
 		return st;
 	if (!h->is_hosted)
 		st = program_run(&h->dir.work, NULL,
@@ -486,15 +505,18 @@ static enum status end_voting(const struct meeting *h, struct fault *fault)
 	return st == ST_OK ? agree(h, &(struct proposal_request){ .type = TX_END }, fault) : st;
 }
 
-enum status meeting_prepare_count(const struct meeting *h, const bool by[static MEETING_TRUSTEES],
+enum status meeting_prepare_count(struct meeting *h, const bool by[static MEETING_TRUSTEES],
                                   struct fault *fault)
 {
-	const bool is_resumed = is_in(h, "ended");
+	const enum meeting_stage stage = meeting_stage(h);
 	enum status st;
 
 	let_act(h, by);
-	if ((st = end_voting(h, fault)) != ST_OK ||
-	    (is_resumed && is_mixed(h) && (st = restart_mixing(h, by, fault)) != ST_OK))
+	if ((st = end_voting(h, stage, fault)) != ST_OK)
+		return st;
+	h->progress = PROGRESS_DECRYPTING;
+	if ((!h->is_single && (st = meeting_save(h, fault)) != ST_OK) ||
+	    (stage == STAGE_ENDED && is_mixed(h) && (st = restart_mixing(h, by, fault)) != ST_OK))
 		return st;
 	return h->has_phone_trustees ? advance(h, has_ended, fault) : ST_OK;
 }
@@ -557,35 +579,32 @@ enum status meeting_publish_decision(const struct meeting *h, const char *kind,
 	return st == ST_AGAIN ? fault_set(fault, ST_DENIED, "the trustees did not agree") : st;
 }
 
-/* Abandons the round if the chair confirms. With two trustees' phones lost, it can be neither
- * counted nor cancelled on its chain. */
-static enum status abandon(struct meeting *h, struct fault *fault)
+/* With two trustees' phones lost, a round can be neither counted nor cancelled on its chain. */
+static enum status offer_to_abandon(struct meeting *h, struct fault *fault)
 {
 	const enum status st = chair_confirm(ASK_ABANDON, fault);
 
-	if (st == ST_OK)
-		meeting_note(h, "The chair gave up a vote without the trustees' agreement.");
-	return st;
+	if (st != ST_OK)
+		return st;
+	meeting_note(h, "The chair gave up a vote without the trustees' agreement.");
+	return meeting_abandon(h, fault);
 }
 
 enum status meeting_cancel_round(struct meeting *h, const bool by[static MEETING_TRUSTEES],
                                  struct fault *fault)
 {
 	const struct proposal_request r = {
-		.type = TX_CANCEL, .text = talk_word("This vote was stopped, and nothing was counted."),
+		.type = TX_CANCEL, .text = meeting_uncounted_text(UNCOUNTED_STOPPED),
 	};
+	const enum meeting_stage stage = meeting_stage(h);
 	enum status st = ST_OK;
 
 	let_act(h, by);
-	if (is_in(h, "open") || is_in(h, "closed"))
+	if (stage == STAGE_UNKNOWN)
+		return fault_set(fault, ST_TIMEOUT, "the nodes do not answer");
+	if (stage <= STAGE_CLOSED)
 		st = agree(h, &r, fault);
-	if (h->has_phone_trustees && (st == ST_AGAIN || (st == ST_OK && is_in(h, "ended"))))
-		st = abandon(h, fault);
-	if (st != ST_OK)
-		return st;
-	mark(h, MEETING_OPEN, MEETING_READY);
-	h->is_open = false;
-	meeting_record(h, EVENT_CANCELLED, NULL, h->round, 0, 0);
-	meeting_project(h, r.text);
-	return meeting_save(h, fault);
+	if (h->has_phone_trustees && (st == ST_AGAIN || stage == STAGE_ENDED))
+		return offer_to_abandon(h, fault);
+	return st == ST_OK ? meeting_record_uncounted(h, UNCOUNTED_STOPPED, fault) : st;
 }

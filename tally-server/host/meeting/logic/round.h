@@ -18,7 +18,7 @@ MUST_USE enum status meeting_define_round(struct meeting *h, struct fault *fault
 MUST_USE enum status meeting_open_round(struct meeting *h, struct fault *fault);
 /* Closes the polls and fixes the list of ballots. by[i] is true if trustee i agreed to the count.
  * With trustees on phones, the conductor's chain then holds every ballot. */
-MUST_USE enum status meeting_prepare_count(const struct meeting *h,
+MUST_USE enum status meeting_prepare_count(struct meeting *h,
                                            const bool by[static MEETING_TRUSTEES],
                                            struct fault *fault);
 /* Decrypts the tally. Call it after meeting_prepare_count. */

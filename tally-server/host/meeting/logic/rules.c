@@ -7,6 +7,7 @@
 #include "common/base/alloc.h"
 #include "common/define/rule_words.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/logic/body.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 #include "tally-server/host/meeting/logic/round.h"
@@ -26,7 +27,7 @@ bool meeting_rules_are_set(const struct meeting_rules *r)
 	for (unsigned int i = 0; i <= MEETING_OPTIONS; i++)
 		if (r->details[i].description[0] != '\0' || r->details[i].link[0] != '\0')
 			return true;
-	return meeting_rules_decide(r);
+	return r->body[0] != '\0' || meeting_rules_decide(r);
 }
 
 unsigned int meeting_rules_seats(const struct meeting_rules *r, unsigned int seats,
@@ -40,7 +41,10 @@ unsigned int meeting_rules_seats(const struct meeting_rules *r, unsigned int sea
 static void put_escaped(FILE *f, const char *text)
 {
 	for (; *text != '\0'; text++)
-		(void)fprintf(f, *text == '"' || *text == '\\' ? "\\%c" : "%c", *text);
+		if (*text == '\n')
+			(void)fputs("\\n", f);
+		else
+			(void)fprintf(f, *text == '"' || *text == '\\' ? "\\%c" : "%c", *text);
 }
 
 void meeting_json_text(FILE *f, const char *text, const char *beside)
@@ -52,13 +56,8 @@ void meeting_json_text(FILE *f, const char *text, const char *beside)
 	(void)fputs("\"}", f);
 }
 
-static void put_details(FILE *f, const struct meeting_details *d)
+static void put_link(FILE *f, const struct meeting_details *d)
 {
-	if (d->description[0] != '\0') {
-		(void)fputs("\"description\": ", f);
-		meeting_json_text(f, d->description, NULL);
-		(void)fputs(", ", f);
-	}
 	if (d->link[0] != '\0') {
 		(void)fputs("\"link\": \"", f);
 		put_escaped(f, d->link);
@@ -94,7 +93,7 @@ static void put_groups(FILE *f, const char *key, const struct meeting_rules *r)
 
 void meeting_rules_define(FILE *f, const struct meeting_rules *r)
 {
-	put_details(f, &r->details[0]);
+	put_link(f, &r->details[0]);
 	if (r->min_votes > 0)
 		(void)fprintf(f, "\"min_votes\": %u, ", r->min_votes);
 	if (r->budget > 0) {
@@ -117,7 +116,12 @@ void meeting_rules_define(FILE *f, const struct meeting_rules *r)
 
 void meeting_rules_define_option(FILE *f, const struct meeting_rules *r, unsigned int option)
 {
-	put_details(f, &r->details[1 + option]);
+	if (r->details[1 + option].description[0] != '\0') {
+		(void)fputs("\"description\": ", f);
+		meeting_json_text(f, r->details[1 + option].description, NULL);
+		(void)fputs(", ", f);
+	}
+	put_link(f, &r->details[1 + option]);
 	if (r->budget > 0)
 		(void)fprintf(f, "\"cost\": %u, ", r->cost[option]);
 }
@@ -256,7 +260,10 @@ bool meeting_show_rules(const struct meeting *h, const struct meeting_question *
 		chair_say(TALK_LIST, "    %s", rule_words(text, &m->contests[0], tag));
 	for (unsigned int i = 0; rule_sentence(text, &m->contests[0], i, 0, tag); i++)
 		chair_say(TALK_LIST, "    %s", text);
-	show_details(talk_word("Question"), "", &q->rules.details[0]);
+	show_details(talk_word("Question"), meeting_has_long_text(q) ? "" : q->rules.body,
+	             &q->rules.details[0]);
+	if (meeting_has_long_text(q))
+		meeting_show_body(q->rules.body);
 	for (uint16_t i = 0; i < q->names; i++)
 		show_details(q->name[i], rule_option(text, &m->contests[0], i, 0, tag),
 		             &q->rules.details[1 + i]);

@@ -15,6 +15,7 @@ struct meeting;
 struct meeting_question;
 
 enum { MEETING_OPTIONS = 24, MEETING_NAME = 120, MEETING_TEXT = 400 };
+enum { MEETING_BODY = 20000 + 1 };   /* the whole text of a question */
 
 /* A category or, where seats are shared among lists, a list of candidates. */
 struct meeting_group {
@@ -39,6 +40,8 @@ struct meeting_rules {
 	struct meeting_group group[MEETING_OPTIONS];
 	unsigned int groups;
 	struct meeting_details details[1 + MEETING_OPTIONS];   /* of the question, then of each name */
+	char body[MEETING_BODY];                     /* the question's whole text, or what an amendment
+	                                              * changes. Only an amendment has a description. */
 };
 
 /* Does r have a rule that affects who wins: a minimum of votes, a budget, lists or categories? */

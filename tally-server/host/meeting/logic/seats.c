@@ -181,6 +181,9 @@ struct meeting_question *meeting_add_follow_up(struct meeting *h,
 		                               .is_runoff = is_runoff,
 		                               .has_things = from->has_things,
 		                               .state = MEETING_READY };
+	next->quorum_rule = from->quorum_rule;
+	memcpy(next->excluded, from->excluded, sizeof(next->excluded));
+	memcpy(next->rules.body, from->rules.body, MEETING_BODY);
 	next->rules.details[0] = from->rules.details[0];
 	for (unsigned int i = 0; i < from->names; i++)
 		if (stands[i] && meeting_may_stand(h, office, meeting_person(from, i))) {

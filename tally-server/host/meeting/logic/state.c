@@ -6,6 +6,7 @@
 
 #include "common/base/file.h"
 #include "common/text/number.h"
+#include "tally-server/host/meeting/logic/body.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/phones.h"
@@ -41,8 +42,21 @@ static void put_member(FILE *f, const struct meeting_member *m)
 	(void)fprintf(f, "member %u %u %s\n", m->weight, m->is_excluded, m->label);
 	if (m->holder[0] != '\0')
 		(void)fprintf(f, "by %s\n", m->holder);
+	if (m->holder_card != 0)
+		(void)fprintf(f, "holder %u\n", m->holder_card);
+	if (m->is_revoked)
+		(void)fputs("revoked\n", f);
 	if (m->is_absent || m->is_blocked)
 		(void)fprintf(f, "absent %u %u\n", m->is_absent, m->is_blocked);
+}
+
+/* Writes each line of a long text after the keyword. */
+static void put_lines(FILE *f, const char *word, const char *text)
+{
+	for (size_t len; *text != '\0'; text += len + (text[len] == '\n')) {
+		len = strcspn(text, "\n");
+		(void)fprintf(f, "%s %.*s\n", word, (int)len, text);
+	}
 }
 
 static void put_question(FILE *f, const struct meeting_question *q)
@@ -61,6 +75,15 @@ static void put_question(FILE *f, const struct meeting_question *q)
 		(void)fprintf(f, "amends %u %s\n", q->amends, q->wording);
 	if (q->has_things)
 		(void)fputs("things\n", f);
+	if (q->quorum_rule.amount[0] != '\0')
+		(void)fprintf(f, "quorum %u %u %u %s\n", q->quorum_rule.is_strict, q->quorum_rule.is_shares,
+		              q->quorum_rule.of, q->quorum_rule.amount);
+	for (unsigned int i = 0; i < MEETING_MEMBERS; i++)
+		if (q->excluded[i])
+			(void)fprintf(f, "without %u\n", i);
+	put_lines(f, "body", q->rules.body);
+	put_lines(f, "old-body", q->old_body);
+	put_lines(f, "new-body", q->new_body);
 	meeting_rules_write(f, &q->rules);
 	if (q->outcome[0] != '\0')
 		(void)fprintf(f, "said %s\n", q->outcome);
@@ -80,6 +103,10 @@ void meeting_write_state(const struct meeting *h, FILE *f)
 	if (h->is_hosted)
 		(void)fprintf(f, "hosted %llu\nplace %s\nchair %s\n", (unsigned long long)h->begun_min,
 		              h->place, h->chair);
+	if (h->proxies_max > 0)
+		(void)fprintf(f, "proxies %u\n", h->proxies_max);
+	if (h->is_open && h->progress != PROGRESS_VOTING)
+		(void)fprintf(f, "progress %u\n", h->progress);
 	if (h->laptops > 0)
 		(void)fprintf(f, "laptops %u %s\n", h->laptops, h->address);
 	for (unsigned int i = 0; i < h->members; i++)
@@ -191,9 +218,26 @@ static bool read_office(struct meeting_question *q, unsigned int earlier, const 
 	return copy(q->candidate, MEETING_NAME, text);
 }
 
+static bool read_one(unsigned int *out, unsigned int most, const char *text)
+{
+	return meeting_read_numbers(out, &most, 1, &text) && *text == '\0';
+}
+
+static bool read_quorum(struct meeting_quorum *rule, const char *text)
+{
+	static const unsigned int most[] = { 1, 1, QUORUM_VOTED_OF_PRESENT };
+	unsigned int n[3];
+
+	if (!meeting_read_numbers(n, most, 3, &text))
+		return false;
+	*rule = (struct meeting_quorum){ "", n[0] != 0, n[1] != 0, (enum meeting_quorum_of)n[2] };
+	return copy(rule->amount, sizeof(rule->amount), text);
+}
+
 static bool read_question(struct meeting *h, const char *word, const char *text)
 {
 	struct meeting_question *q = h->questions == 0 ? NULL : &h->question[h->questions - 1];
+	unsigned int card;
 
 	if (strcmp(word, "question") == 0 && h->questions < MEETING_QUESTIONS) {
 		q = &h->question[h->questions++];
@@ -216,6 +260,20 @@ static bool read_question(struct meeting *h, const char *word, const char *text)
 		return copy(q->name[q->names++], MEETING_NAME, text);
 	if (q != NULL && strcmp(word, "said") == 0)
 		return copy(q->outcome, sizeof(q->outcome), text);
+	if (q != NULL && strcmp(word, "quorum") == 0)
+		return read_quorum(&q->quorum_rule, text);
+	if (q != NULL && strcmp(word, "without") == 0 && read_one(&card, MEETING_MEMBERS - 1, text))
+		return q->excluded[card] = true;
+	if (q != NULL && strcmp(word, "body") == 0)
+		return meeting_append_line(q->rules.body, text);
+	if (q != NULL && strcmp(word, "old-body") == 0)
+		return meeting_append_line(q->old_body, text);
+	if (q != NULL && strcmp(word, "new-body") == 0)
+		return meeting_append_line(q->new_body, text);
+	/* Release 0.4.0 stored a question's text as its description. */
+	if (q != NULL && q->amends == 0 && strcmp(word, "description") == 0 &&
+	    strncmp(text, "0 ", 2) == 0)
+		return meeting_append_line(q->rules.body, text + 2);
 	return q != NULL && meeting_rules_read(&q->rules, word, text);
 }
 
@@ -226,7 +284,11 @@ static bool read_member(struct meeting *h, const char *word, const char *text)
 	unsigned int n[2];
 
 	if (strcmp(word, "by") == 0)
-		return h->members > 0 && copy(m[-1].holder, MEETING_NAME, text);
+		return h->members > 0 && copy(m[-1].holder, MEETING_LABEL, text);
+	if (strcmp(word, "holder") == 0)
+		return h->members > 0 && read_one(&m[-1].holder_card, MEETING_MEMBERS, text);
+	if (strcmp(word, "revoked") == 0)
+		return h->members > 0 && (m[-1].is_revoked = true);
 	if (strcmp(word, "absent") == 0) {
 		if (h->members == 0 || !meeting_read_numbers(n, (const unsigned int[]){ 1, 1 }, 2, &text))
 			return false;
@@ -284,8 +346,15 @@ static bool read_line(struct meeting *h, unsigned int *trustees, const char *wor
 	if (strcmp(word, "since") == 0)
 		return *trustees > 0 &&
 		       meeting_read_numbers(&h->joined_after[*trustees - 1], round, 1, &text);
-	if (strcmp(word, "member") == 0 || strcmp(word, "by") == 0 || strcmp(word, "absent") == 0)
+	if (strcmp(word, "member") == 0 || strcmp(word, "by") == 0 || strcmp(word, "absent") == 0 ||
+	    strcmp(word, "holder") == 0 || strcmp(word, "revoked") == 0)
 		return read_member(h, word, text);
+	if (strcmp(word, "proxies") == 0)
+		return read_one(&h->proxies_max, MEETING_MEMBERS, text);
+	if (strcmp(word, "progress") == 0 && read_one(n, PROGRESS_SHOWN, text)) {
+		h->progress = (enum meeting_progress)n[0];
+		return true;
+	}
 	if (strcmp(word, "note") == 0)
 		return copy(meeting_record(h, EVENT_NOTE, NULL, 0, 0, 0)->text, MEETING_TEXT, text);
 	if (strcmp(word, "event") == 0)
@@ -330,7 +399,8 @@ static bool is_consistent(const struct meeting *h)
 
 void meeting_reset_state(struct meeting *h)
 {
-	h->laptops = h->gateway_port = 0;
+	h->laptops = h->gateway_port = h->proxies_max = 0;
+	h->progress = PROGRESS_VOTING;
 	h->members = h->reserves = h->uncollected = h->decimals = h->questions = h->events = h->round =
 		0;
 	h->is_open = h->is_single = h->has_cards = h->has_attendance = h->has_phone_trustees = false;

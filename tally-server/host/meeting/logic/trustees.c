@@ -4,6 +4,7 @@
  */
 #include "tally-server/host/meeting/logic/trustees.h"
 
+#include "common/office/auto_record.h"
 #include "common/office/key_holders.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
@@ -11,7 +12,9 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
+#include "tally-server/host/meeting/logic/phones.h"
 
 #include <string.h>
 
@@ -153,4 +156,35 @@ enum status meeting_open_key(struct meeting *h, unsigned int trustee,
 	else
 		key->len = 0;
 	return st;
+}
+
+static bool needs_approval(const struct meeting *h)
+{
+	return meeting_has_server_key(h) && meeting_has_shares(h);
+}
+
+/* The automatic trustee asks when it is to sign a manifest, so it is given a placeholder's. */
+enum status meeting_request_approval(struct meeting *h, struct fault *fault)
+{
+	struct auto_question q;
+	enum status st;
+
+	if (!needs_approval(h) || auto_record_question(&q, dir_path(&h->dir.home, MEETING_KEYS).text))
+		return ST_OK;
+	st = meeting_define_placeholder(h, PLACEHOLDER_SERVER, fault);
+	return st == ST_DENIED ? ST_OK : st;
+}
+
+const char *meeting_approval(const struct meeting *h)
+{
+	static const char *const NAMES[] = {
+		[AUTO_UNANSWERED] = "waiting", [AUTO_APPROVED] = "approved", [AUTO_REFUSED] = "refused",
+	};
+	const struct path keys = dir_path(&h->dir.home, MEETING_KEYS);
+	struct auto_question q;
+
+	if (!needs_approval(h))
+		return NULL;
+	return NAMES[auto_record_question(&q, keys.text) ? auto_record_reply(keys.text, q.id) :
+	                                                   AUTO_UNANSWERED];
 }

@@ -30,5 +30,10 @@ MUST_USE enum status meeting_seal_key(struct meeting *h, unsigned int trustee, s
  * wrong. */
 MUST_USE enum status meeting_open_key(struct meeting *h, unsigned int trustee,
                                       const struct passphrase *words);
+/* With unequal shares, the server's key is used only if the operator approves. This asks for the
+ * approval, unless it is not needed or has been asked for. */
+MUST_USE enum status meeting_request_approval(struct meeting *h, struct fault *fault);
+/* Returns "waiting", "approved" or "refused", or NULL if no approval is needed. */
+const char *meeting_approval(const struct meeting *h);
 
 #endif

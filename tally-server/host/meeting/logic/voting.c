@@ -7,10 +7,12 @@
 #include "common/words/words.h"
 #include "tally-server/host/meeting/logic/amendments.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
 #include "tally-server/host/meeting/logic/phones.h"
 #include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/results.h"
 #include "tally-server/host/meeting/logic/round.h"
@@ -32,6 +34,8 @@ void meeting_reset_roll(struct meeting *h)
 
 bool meeting_select(struct meeting *h, const struct meeting_selection *s, bool is_by_hand)
 {
+	const bool *barred = NULL;
+
 	meeting_reset_roll(h);
 	for (unsigned int i = 0; i < h->questions; i++) {
 		struct meeting_question *q = &h->question[i];
@@ -46,9 +50,16 @@ bool meeting_select(struct meeting *h, const struct meeting_selection *s, bool i
 			          FORMAT("%u", i + 1));
 			return false;
 		}
+		if (q->is_selected && barred != NULL &&
+		    memcmp(barred, q->excluded, sizeof(q->excluded)) != 0) {
+			chair_say(TALK_WAIT, "These questions exclude different members. Vote on them one "
+			          "after the other.");
+			return false;
+		}
+		barred = q->is_selected ? q->excluded : barred;
 	}
 	for (unsigned int i = 0; i < h->members; i++)
-		if ((h->member[i].is_excluded = s->excluded[i]))
+		if ((h->member[i].is_excluded = s->excluded[i] || (barred != NULL && barred[i])))
 			chair_say(TALK_PLAIN, "Card %u does not vote this time: %s.", i + 1,
 			          h->member[i].label);
 	if (is_by_hand || meeting_count_unblocked(h) >= MEETING_VOTES_MIN)
@@ -71,7 +82,8 @@ unsigned int meeting_count_unblocked(const struct meeting *h)
 bool meeting_needs_attendance(const struct meeting *h)
 {
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
-		if (q->is_selected && (q->base == BASE_CARDS || (q->quorum > 0 && !h->has_attendance)))
+		if (q->is_selected && (q->base == BASE_CARDS || q->quorum_rule.of != QUORUM_VOTED ||
+		                       (meeting_quorum_needed(h, q) > 0 && !h->has_attendance)))
 			return true;
 	return false;
 }
@@ -84,11 +96,21 @@ static enum status check_quorum(struct meeting *h, struct fault *fault)
 
 	for (unsigned int i = 0; i < h->questions; i++) {
 		const struct meeting_question *q = &h->question[i];
+		const uint64_t needed = meeting_quorum_needed(h, q);
+		const uint64_t most = meeting_quorum_reached(h, q, meeting_present_count(h),
+		                                             meeting_present_shares(h));
 
-		if (!q->is_selected || q->quorum <= meeting_present_count(h))
+		if (q->is_selected && !meeting_knows_shares(q, h->uncollected))
+			return ST_AGAIN;
+		if (!q->is_selected || needed <= most)
 			continue;
-		chair_say(TALK_WAIT, "No quorum: question %u needs %u ballots, but only %u cards are in "
-		          "use.", i + 1, q->quorum, meeting_present_count(h));
+		if (q->quorum_rule.is_shares)
+			chair_say(TALK_WAIT, "No quorum: question %u needs %s shares, but only %s are present.",
+			          i + 1, meeting_quorum_figure(FORMAT_BUFFER, h, q, needed),
+			          meeting_quorum_figure(FORMAT_BUFFER, h, q, most));
+		else
+			chair_say(TALK_WAIT, "No quorum: question %u needs %u ballots, but only %u cards are "
+			          "in use.", i + 1, (unsigned int)needed, meeting_present_count(h));
 		has_quorum = false;
 	}
 	if (has_quorum)
@@ -107,6 +129,7 @@ enum status meeting_begin_vote(struct meeting *h, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	h->is_committed = true;
+	h->debated = 0;
 	chair_wait(talk_word("Preparing the vote. This takes a few seconds."));
 	if ((st = meeting_open_round(h, fault)) != ST_AGAIN || !h->has_phone_trustees)
 		return st;
@@ -123,10 +146,17 @@ enum status meeting_begin_vote(struct meeting *h, struct fault *fault)
 
 unsigned long meeting_ballot_count(const struct meeting *h)
 {
+	unsigned long count = (unsigned long)dir_number(&h->dir.work, MEETING_TURNOUT);
 	char ballots[NODES_VALUE];
+	struct fault fault;
 
 	nodes_status(&h->dir.work, "ballots", ballots);
-	return strtoul(ballots, NULL, 10);
+	if (strtoul(ballots, NULL, 10) > count) {
+		count = strtoul(ballots, NULL, 10);
+		if (dir_put(&h->dir.work, &fault, MEETING_TURNOUT, "%lu\n", count) != ST_OK)
+			chair_report(&fault);
+	}
+	return count;
 }
 
 void meeting_describe_turnout(char out[static MEETING_TEXT], const struct meeting *h,
@@ -135,9 +165,9 @@ void meeting_describe_turnout(char out[static MEETING_TEXT], const struct meetin
 	unsigned int quorum = 0;
 	size_t len;
 
-	for (unsigned int i = 0; i < h->questions; i++)
-		if (h->question[i].state == MEETING_OPEN && h->question[i].quorum > quorum)
-			quorum = h->question[i].quorum;
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->state == MEETING_OPEN && meeting_quorum_ballots(h, q) > quorum)
+			quorum = meeting_quorum_ballots(h, q);
 	if (h->is_single)   /* the number of cards was not stored */
 		(void)snprintf(out, MEETING_TEXT,
 		               words_count(words_here(), "%lu member has voted.", "%lu members have voted.",
@@ -155,29 +185,23 @@ void meeting_describe_turnout(char out[static MEETING_TEXT], const struct meetin
 	}
 }
 
-static void put_question(FILE *f, const struct meeting_question *q)
-{
-	(void)fprintf(f, "\n\n%s", q->text);
-	for (unsigned int i = 0; i < q->names && !q->is_motion; i++)
-		(void)fprintf(f, "%s%s", i == 0 ? "\n" : " · ", bidi_isolate(q->name[i]).text);
-}
-
 void meeting_project_turnout(const struct meeting *h, unsigned long count)
 {
-	char turnout[MEETING_TEXT], *text = NULL;
+	char *text = NULL;
 	size_t len = 0;
 	FILE *f = h->is_single ? NULL : open_memstream(&text, &len);
 
 	if (f == NULL)
 		return;
 	meeting_show_phones_the_ballots(h, count);
-	meeting_describe_turnout(turnout, h, count);
-	(void)fputs(turnout, f);
+	(void)fprintf(f, talk_word("%lu of %u have voted."), count, meeting_present_count(h));
 	if (h->origin[0] != '\0' && count < meeting_present_count(h))
 		(void)fprintf(f, "\n%s", talk_word("To vote on your phone, scan your own card."));
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
-		if (q->state == MEETING_OPEN)
-			put_question(f, q);
+		if (q->state == MEETING_OPEN) {
+			(void)fputs("\n\n", f);
+			meeting_put_question(f, h, q, 1);
+		}
 	if (fclose(f) == 0)
 		meeting_project_question(h, text);
 	free(text);
@@ -254,10 +278,19 @@ enum meeting_stage meeting_stage(const struct meeting *h)
 	enum meeting_stage stage = STAGE_OPEN;
 	char phase[NODES_VALUE];
 
+	if (h->is_open && h->progress == PROGRESS_SHOWN)
+		return STAGE_COUNTED;
 	nodes_status(&h->dir.work, "phase", phase);
 	while (stage < STAGE_UNKNOWN && strcmp(phase, PHASES[stage]) != 0)
 		stage++;
 	return stage;
+}
+
+bool meeting_is_closed(const struct meeting *h)
+{
+	const enum meeting_stage stage = meeting_stage(h);
+
+	return h->progress != PROGRESS_VOTING || (stage != STAGE_OPEN && stage != STAGE_UNKNOWN);
 }
 
 /* Once the list of ballots is final, the chain cannot cancel the vote.  With trustees on phones the
@@ -312,6 +345,8 @@ enum status meeting_end_vote(struct meeting *h, enum meeting_vote_end ending,
 		return st;
 	}
 	chair_wait(counting_notice());
+	if (h->progress == PROGRESS_SHOWN)
+		return meeting_announce_round(h, fault);
 	if ((st = meeting_prepare_count(h, by, fault)) != ST_OK)
 		return st;
 	if (h->has_phone_trustees && conductor_is_in(h->conductor, PHASE_ENDED))

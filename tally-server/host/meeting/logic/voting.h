@@ -20,8 +20,8 @@ enum meeting_stage {
 /* Resets the next vote's roll: no member is excluded, and only absent members' cards are
  * blocked. */
 void meeting_reset_roll(struct meeting *h);
-/* Marks the selected questions and the excluded members for the next vote. Returns false if that
- * vote cannot be held, after telling the chair why. */
+/* Marks the selected questions for the next vote, and excludes the members that s or those
+ * questions name. Returns false if that vote cannot be held, after telling the chair why. */
 bool meeting_select(struct meeting *h, const struct meeting_selection *s, bool is_by_hand);
 /* How many cards are valid in the selected vote. */
 unsigned int meeting_count_unblocked(const struct meeting *h);
@@ -31,7 +31,7 @@ bool meeting_needs_attendance(const struct meeting *h);
 /* Opens a secret ballot on the selected questions. Trustees' keys that are kept on this computer
  * must be unlocked. ST_AGAIN: the ballot did not open, and the meeting continues. */
 MUST_USE enum status meeting_begin_vote(struct meeting *h, struct fault *fault);
-/* How many ballots the open vote has; 0 if the node does not answer. */
+/* How many ballots the open vote has; if the node is silent, the last known number. */
 unsigned long meeting_ballot_count(const struct meeting *h);
 /* Writes a text such as "12 of 20 have voted.", and whether the highest quorum is reached. */
 void meeting_describe_turnout(char out[static MEETING_TEXT], const struct meeting *h,
@@ -51,6 +51,8 @@ MUST_USE enum status meeting_may_close(const struct meeting *h, struct fault *fa
  * are in use. Sets by[i] if trustee i's key is unlocked. */
 bool meeting_may_cancel_alone(bool by[static MEETING_TRUSTEES], const struct meeting *h);
 enum meeting_stage meeting_stage(const struct meeting *h);
+/* Is the open vote known to accept no more ballots? */
+bool meeting_is_closed(const struct meeting *h);
 bool meeting_may_cancel(const struct meeting *h, enum meeting_stage stage);
 /* Asks whether to count a vote that was interrupted between its close and its count. Cancelling is
  * offered too, if meeting_may_cancel allows it. */

@@ -314,6 +314,18 @@ static enum status add_question(struct meeting *h, struct fault *fault)
 	return st == ST_OK && votes_now ? meeting_hold_vote(h, number, fault) : st;
 }
 
+static enum status show_question(struct meeting *h, const char *number)
+{
+	const struct meeting_question *q = meeting_find_question(h, number);
+
+	if (q == NULL || q->state == MEETING_DROPPED)
+		return chair_refuse("Add the number of a question on the agenda.");
+	meeting_project_item(h, q,
+	                     h->debated == meeting_question_number(h, q) ? h->debated_page + 1 : 1);
+	talk_say(TALK_OK, "Question %u is on the projector.", meeting_question_number(h, q));
+	return ST_OK;
+}
+
 static enum status dispatch(struct meeting *h, enum meeting_command command, const char *rest,
                             bool *is_over, struct fault *fault)
 {
@@ -341,6 +353,8 @@ static enum status dispatch(struct meeting *h, enum meeting_command command, con
 		return meeting_ask_amendment(h, rest, fault);
 	if (command == COMMAND_ACCEPTED || command == COMMAND_DECLINED)
 		return answer_election(h, command, rest, fault);
+	if (command == COMMAND_SHOW)
+		return show_question(h, rest);
 	if (command == COMMAND_THREE)
 		return meeting_replace_trustee(h, fault);
 	if (command == COMMAND_LAPTOPS)
@@ -383,6 +397,7 @@ static enum status run_prompt(struct meeting *h, bool *is_over, struct fault *fa
 	enum meeting_back back;
 
 	meeting_reset_roll(h);
+	meeting_update_projector(h);
 	if (ask_command(&command, rest, h) == ST_OK)
 		return run_command(h, command, rest, is_over, fault);
 	if ((back = meeting_went_back()) == BACK_NOT)
@@ -406,7 +421,7 @@ static enum status start(struct meeting *h, const char *home, bool resumes, stru
 	meeting_locate(&h->dir, h, h->round);
 	if (st == ST_OK && (st = prepare(h, fault)) == ST_OK && h->is_open) {
 		chair_say(TALK_PLAIN, "Please wait a moment.");
-		if ((st = meeting_start_nodes(h, fault)) == ST_OK)
+		if ((st = meeting_start_nodes(h, fault)) == ST_OK || !host_opt.plain)
 			st = meeting_continue_vote(h, fault);
 	} else if (st == ST_OK && h->questions == 0) {
 		st = meeting_opt.agenda == NULL ? run_command(h, COMMAND_NEW, "", &is_over, fault) :

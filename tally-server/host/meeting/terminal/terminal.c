@@ -23,6 +23,7 @@
 #include <wchar.h>
 
 enum { HISTORY_LINES = 200, REFRESH_MS = 1000, SEQUENCE_MS = 100, ESC = 0x1b };
+enum { OFFER_ABANDON_MS = 15000 };
 
 static EditLine *editor;
 static History *past;
@@ -31,6 +32,7 @@ static struct talk_input input;
 static struct meeting_prompt context;
 static const char *yes_answer, *no_answer;
 static enum meeting_back went_back;
+static bool may_abandon, wants_to_abandon, has_offered_abandon;
 static char status[MEETING_TEXT];
 static const struct meeting *followed;
 static volatile sig_atomic_t was_resumed;   /* by the shell, after Ctrl-Z */
@@ -83,6 +85,39 @@ static enum status go_back(enum meeting_back how)
 	return ST_DENIED;
 }
 
+bool meeting_allow_abandon(bool is_allowed)
+{
+	const bool was_typed = wants_to_abandon;
+
+	may_abandon = is_allowed;
+	wants_to_abandon = has_offered_abandon = false;
+	return was_typed;
+}
+
+static bool take_abandon(const char *line)
+{
+	/* Translators: typed by the chair to give up a vote that hangs: one word. */
+	wants_to_abandon = wants_to_abandon || (may_abandon && meeting_is_word(line, WORDS("abandon")));
+	return wants_to_abandon;
+}
+
+bool meeting_wants_to_abandon(uint64_t waited_ms)
+{
+	struct pollfd in = { .fd = chair_view()->descriptor, .events = POLLIN };
+	char line[TALK_LINE] = "";
+
+	if (!may_abandon || wants_to_abandon || waited_ms < OFFER_ABANDON_MS)
+		return wants_to_abandon;
+	if (!has_offered_abandon)
+		chair_say(TALK_WAIT, "This is taking long. To give up this vote, type %s and press Enter.",
+		          talk_word("abandon"));
+	has_offered_abandon = true;
+	if (poll(&in, 1, 0) != 1 || read(in.fd, line, sizeof(line) - 1) <= 0)
+		return false;
+	line[strcspn(line, "\r\n")] = '\0';
+	return take_abandon(line);
+}
+
 static enum status interpret(char line[static TALK_LINE])
 {
 	const size_t escapes = strspn(line, "\033");
@@ -92,6 +127,8 @@ static enum status interpret(char line[static TALK_LINE])
 		return ST_AGAIN;
 	}
 	memmove(line, line + escapes, strlen(line + escapes) + 1);
+	if (take_abandon(line))
+		return ST_DENIED;
 	if (yes_answer != NULL && meeting_is_yes(line))
 		(void)snprintf(line, TALK_LINE, "%s", yes_answer);
 	else if (no_answer != NULL && meeting_is_no(line))

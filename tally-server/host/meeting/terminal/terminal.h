@@ -32,5 +32,10 @@ MUST_USE enum status meeting_confirm(bool *is_yes, const char *question);
 void meeting_show_turnout(const struct meeting *h);
 bool meeting_edits_lines(void);
 void meeting_start_input(void);
+/* Sets whether typing `abandon` ends the following prompts and waits with ST_DENIED. Returns true
+ * if it was typed since the last call. */
+bool meeting_allow_abandon(bool is_allowed);
+/* The terminal's chair_view.wants_to_abandon. During a long wait, it reads what the chair types. */
+bool meeting_wants_to_abandon(uint64_t waited_ms);
 
 #endif

@@ -10,8 +10,11 @@
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/agenda_file.h"
 #include "tally-server/host/meeting/logic/amendments.h"
+#include "tally-server/host/meeting/logic/body.h"
+#include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/keywords.h"
 #include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/rules.h"
 #include "tally-server/host/meeting/logic/seats.h"
 #include "tally-server/host/meeting/logic/state.h"
@@ -84,6 +87,7 @@ static enum status ask_name_list(struct meeting_question *q)
 
 static enum status ask_names(struct meeting_question *q)
 {
+	static struct meeting_rules kept;
 	enum status st;
 
 	q->names = 0;
@@ -95,7 +99,9 @@ static enum status ask_names(struct meeting_question *q)
 	q->needed = NEEDED_HALF;
 	q->base = BASE_VOTES;
 	/* The other rules referred to the old names. */
-	q->rules = (struct meeting_rules){ .details[0] = q->rules.details[0] };
+	kept.details[0] = q->rules.details[0];
+	memcpy(kept.body, q->rules.body, MEETING_BODY);
+	q->rules = kept;
 	if (q->names < 2 || !host_opt.plain)   /* --plain detects a motion after asking for seats */
 		meeting_detect_motion(q);
 	if (q->is_motion || !host_opt.plain)
@@ -161,15 +167,12 @@ static enum status ask_rule(struct meeting_question *q)
 static enum status ask_quorum(struct meeting_question *q)
 {
 	char line[TALK_LINE];
-	unsigned long quorum = 0;
 	enum status st;
 
 	do
 		st = talk_ask(line, "How many members must take part for the vote to be valid? For no "
 		                    "quorum, press Enter");
-	while (st == ST_OK && line[0] != '\0' && (!talk_number(&quorum, line, "") ||
-	                                          quorum > MEETING_MEMBERS));
-	q->quorum = (unsigned int)quorum;
+	while (st == ST_OK && !meeting_parse_quorum(q, line[0] == '\0' ? "0" : line));
 	return st;
 }
 
@@ -210,16 +213,16 @@ static enum status ask_way(const struct meeting *h, struct meeting_question *q)
 }
 
 /* Resets the settings that a change has made meaningless.  True: the majority's base changed,
- * because the shares of uncollected cards are not known. */
+ * because --plain only counts the uncollected cards, whose shares are not known. */
 static bool settle(struct meeting_question *q)
 {
 	if (q->is_ranked) {
 		q->count_by = MEETING_HEADS;
-		q->quorum = 0;
+		q->quorum = host_opt.plain ? 0 : q->quorum;
 	}
 	if (q->needed == NEEDED_MOST)
 		q->base = BASE_VOTES;
-	if (q->count_by == MEETING_HEADS || q->base != BASE_CARDS)
+	if (q->count_by == MEETING_HEADS || q->base != BASE_CARDS || !host_opt.plain)
 		return false;
 	q->base = BASE_BALLOTS;
 	return true;
@@ -233,7 +236,7 @@ static enum status ask_line(const struct meeting *h, struct meeting_question *q,
 		return meeting_ask_rules(q);
 	if (line == LINES)
 		return ask_kind(q);
-	if (q->is_ranked && line > 4)   /* a ranking has no lines 5 to 7 */
+	if (q->is_ranked && line > (host_opt.plain ? 4 : 5))   /* a ranking lacks the later lines */
 		return ST_OK;
 	switch (line) {
 	case 1:
@@ -292,7 +295,7 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 		meeting_show_question(h, q);
 		talk_say(TALK_LIST, "8 %s%s", talk_word("More rules"),
 		         meeting_rules_are_set(&q->rules) ? ":" : "");
-		is_consistent = meeting_show_rules(h, q);
+		is_consistent = meeting_show_rules(h, q) && meeting_check_quorum(h, q);
 		if (q->has_things || (meeting_elects(q) && !host_opt.plain))
 			talk_say(TALK_LIST, "9 %s: %s", talk_word("The names are"),
 			         talk_word(KINDS[q->has_things]));
@@ -354,7 +357,6 @@ static enum status ask_question(struct meeting *h, struct meeting_question *q, b
 	return st;
 }
 
-
 enum status meeting_ask_new_question(struct meeting *h, bool *votes_now, struct fault *fault)
 {
 	static struct meeting_question q;
@@ -381,21 +383,47 @@ enum status meeting_load_agenda(struct meeting *h, const char *typed, struct fau
 	return meeting_read_agenda(h, path, fault);
 }
 
-enum status meeting_ask_amendment(struct meeting *h, const char *number, struct fault *fault)
+/* Asks for passages of the text and their replacements, until an answer is empty. */
+static enum status ask_replacements(char body[static MEETING_BODY])
 {
-	const struct meeting_question *motion = meeting_find_question(h, number);
-	char wording[MEETING_TEXT];
+	char old[TALK_LINE], new[TALK_LINE];
+	enum status st;
 
-	if (motion == NULL)
-		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
-	if (motion == NULL || !meeting_may_amend(motion))
-		return ST_OK;
+	while ((st = talk_ask(old, "Which words of the text are to be replaced? If there are no more, "
+	                           "press Enter")) == ST_OK &&
+	       old[0] != '\0' &&
+	       (st = talk_ask(new, "What takes their place? To delete them, press Enter")) == ST_OK)
+		if (meeting_replace_passage(body, old, new))
+			talk_say(TALK_OK, "The words were replaced.");
+	return st;
+}
+
+enum status meeting_ask_amendment(struct meeting *h, const char *typed, struct fault *fault)
+{
+	static char body[MEETING_BODY];
+	const int len = (int)strcspn(typed, " ");
+	const struct meeting_question *motion = meeting_find_question(h, FORMAT("%.*s", len, typed));
+	/* Translators: "amend 4 text": amend the whole text of motion 4, and not just its headline. */
+	const bool edits_body = typed[len] != '\0' && meeting_is_word(typed + len + 1, WORDS("text"));
+	char wording[MEETING_TEXT];
+	enum status st;
+
+	if (motion == NULL || (typed[len] != '\0' && !edits_body))
+		return chair_refuse("Add the number of a question that has not been voted on yet.");
+	if (!meeting_may_amend(motion))
+		return ST_AGAIN;
 	talk_say(TALK_LIST, "%s", motion->text);
-	if (meeting_ask_name(wording, sizeof(wording), false,
-	                     WORDS("Type the whole motion as it would read after the amendment")) !=
-	    ST_OK)
+	meeting_show_body(memcpy(body, motion->rules.body, MEETING_BODY));
+	if (!edits_body && body[0] != '\0')
+		talk_say(TALK_PLAIN, "This amends only the first line. To amend the text below it too, "
+		         "type back, and then amend %.*s text.", len, typed);
+	st = meeting_ask_name(wording, sizeof(wording), edits_body, edits_body ?
+	                      WORDS("Type the new first line. To keep it, press Enter") :
+	                      WORDS("Type the whole motion as it would read after the amendment"));
+	if (st != ST_OK || (edits_body && ask_replacements(body) != ST_OK))
 		return talk_interrupted(fault);
-	return meeting_add_amendment(h, motion, wording, fault);
+	return meeting_add_amendment(h, motion, wording[0] == '\0' ? motion->text : wording, body,
+	                             fault);
 }
 
 enum status meeting_ask_change(struct meeting *h, enum meeting_change how, const char *number,

@@ -14,7 +14,7 @@ MUST_USE enum status meeting_ask_new_question(struct meeting *h, bool *votes_now
 /* The command `agenda`.  typed: a file name, as it was typed or dragged into the window. */
 MUST_USE enum status meeting_load_agenda(struct meeting *h, const char *typed, struct fault *fault);
 /* The command `amend`, with the motion's number as it was typed. */
-MUST_USE enum status meeting_ask_amendment(struct meeting *h, const char *number,
+MUST_USE enum status meeting_ask_amendment(struct meeting *h, const char *typed,
                                            struct fault *fault);
 /* The commands `change` and `drop`, with the question's number as it was typed. */
 MUST_USE enum status meeting_ask_change(struct meeting *h, enum meeting_change how,

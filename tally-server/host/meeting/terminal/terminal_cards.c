@@ -5,7 +5,9 @@
 
 #include "common/desk/answer.h"
 #include "common/text/number.h"
+#include "tally-server/host/meeting/logic/attendance.h"
 #include "tally-server/host/meeting/logic/cards.h"
+#include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
@@ -76,7 +78,6 @@ static bool read_ranges(bool is_named[static MEETING_MEMBERS], const struct meet
 	return has_one;
 }
 
-
 /* A comma separates members, unless the whole text is one name such as "Lee, Kim". */
 bool meeting_read_cards(bool is_named[static MEETING_MEMBERS], const struct meeting *h,
                         const char *typed)
@@ -126,14 +127,71 @@ static enum status add_member(struct meeting *h, const char *typed, struct fault
 	return meeting_admit_member(h, name, shares, fault);
 }
 
+/* A number is a member's card, and anything else is the name of a guest. */
+static enum status give_proxy(struct meeting *h, unsigned int card, const char *typed,
+                              struct fault *fault)
+{
+	bool is_match[MEETING_MEMBERS];
+	unsigned int own = 0;
+	enum status st;
+
+	if (typed[0] != '\0' && is_numeric(typed))
+		return !meeting_read_card(&own, h, typed) ? ST_AGAIN :
+		       meeting_set_proxy(h, card, (struct meeting_holder){ own + 1, "" }, fault);
+	st = meeting_set_proxy(h, card, (struct meeting_holder){ 0, typed }, fault);
+	if (st == ST_OK && meeting_match_members(is_match, h, typed) == 1 &&
+	    meeting_read_card(&own, h, typed))
+		talk_say(TALK_PLAIN, "%s is recorded as a guest. If you mean the member, type proxy %u %u.",
+		         typed, card + 1, own + 1);
+	return st;
+}
+
+/* Asks what becomes of each proxy of a holder who leaves. The owner of one that ends is added to
+ * is_leaving. */
+static enum status hand_over(struct meeting *h, bool is_leaving[static MEETING_MEMBERS],
+                             struct meeting_holder holder, struct fault *fault)
+{
+	char line[TALK_LINE];
+	enum status st;
+
+	for (unsigned int i = 0; i < h->members; i++)
+		while (!is_leaving[i] && meeting_holds(holder, &h->member[i])) {
+			if (talk_ask(line, "%s holds the proxy of %s. To pass it on, type a member's card "
+			             "number or a guest's name. To end it, press Enter", h->member[i].holder,
+			             h->member[i].label) != ST_OK)
+				return talk_interrupted(fault);
+			is_leaving[i] = line[0] == '\0';
+			if (!is_leaving[i] && (st = give_proxy(h, i, line, fault)) != ST_OK && st != ST_AGAIN)
+				return st;
+		}
+	return ST_OK;
+}
+
 static enum status set_absent(struct meeting *h, const char *typed, bool is_absent,
                               struct fault *fault)
 {
-	bool is_named[MEETING_MEMBERS] = { false };
+	const struct meeting_holder guest = { 0, typed };
+	bool is_named[MEETING_MEMBERS] = { false }, is_match[MEETING_MEMBERS];
+	enum status st = ST_OK;
 
-	return meeting_read_cards(is_named, h, typed) ?
-	           meeting_set_absent(h, is_named, is_absent, fault) :
-	           ST_OK;
+	if (is_absent && meeting_count_proxies(h, guest) > 0 &&
+	    meeting_match_members(is_match, h, typed) == 0)
+		st = hand_over(h, is_named, guest, fault);
+	else if (!meeting_read_cards(is_named, h, typed))
+		st = ST_AGAIN;
+	for (unsigned int i = 0; i < h->members && is_absent && st == ST_OK; i++)
+		if (is_named[i])
+			st = hand_over(h, is_named, (struct meeting_holder){ i + 1, "" }, fault);
+	return st == ST_OK ? meeting_set_absent(h, is_named, is_absent, fault) : st;
+}
+
+static enum status limit_proxies(struct meeting *h, const char *typed, struct fault *fault)
+{
+	uint64_t most;
+
+	if (number_decode(&most, typed, strlen(typed), MEETING_MEMBERS) != ST_OK)
+		return chair_refuse("Add how many proxies one person may hold, or 0 for any number.");
+	return meeting_limit_proxies(h, (unsigned int)most, fault);
 }
 
 /* Runs the command `proxy`, whose argument is like "7 Kim Lee" or "Ann Bo: Kim Lee". Asks for the
@@ -154,7 +212,7 @@ static enum status name_proxy(struct meeting *h, const char *typed, struct fault
 	                                        WORDS("Who votes for them? To "
 	                                              "end a proxy, just press Enter")) != ST_OK)
 		return talk_interrupted(fault);
-	return meeting_set_proxy(h, card, name, fault);
+	return give_proxy(h, card, name, fault);
 }
 
 static enum status count_table(struct meeting *h, const char *typed, struct fault *fault)
@@ -183,6 +241,8 @@ enum status meeting_card_command(struct meeting *h, enum meeting_command command
 		return add_member(h, rest, fault);
 	if (command == COMMAND_PROXY)
 		return name_proxy(h, rest, fault);
+	if (command == COMMAND_LIMIT)
+		return limit_proxies(h, rest, fault);
 	if (command == COMMAND_TABLE)
 		return count_table(h, rest, fault);
 	if (command == COMMAND_PRINT)

@@ -32,6 +32,8 @@ static const char *const HELP[COMMAND_KINDS] = {
 	[COMMAND_PROXY] = WORDS("[proxy] 7 NAME: this person votes with card 7"),
 	[COMMAND_LOST] = WORDS("[lost] 7: replace card 7 with a reserve card"),
 	[COMMAND_MEMBER] = WORDS("[member] NAME: give a new member a reserve card"),
+	[COMMAND_LIMIT] = WORDS("[limit] 3: one person may hold at most three proxies"),
+	[COMMAND_SHOW] = WORDS("[show] 4: put question 4 on the projector; again: its next page"),
 	[COMMAND_PRINT] = WORDS("[print]: make the file with the cards again"),
 	[COMMAND_CARDS] = WORDS("[cards]: show who has which card"),
 	[COMMAND_THREE] = WORDS("[three]: replace one of the three trustees"),
@@ -64,6 +66,8 @@ void meeting_list_commands(uint32_t commands)
 	talk_say(TALK_LIST, "A name works in place of a number: lost Ann Bo");
 	if ((commands >> COMMAND_FINISH & 1) != 0)
 		talk_say(TALK_LIST, "undo: take back the last change. Enter: show the agenda");
+	else
+		talk_say(TALK_LIST, "abandon: give up this vote if it hangs or fails");
 }
 
 enum status meeting_ask_command(enum meeting_command *out, char rest[static TALK_LINE],

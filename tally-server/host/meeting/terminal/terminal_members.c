@@ -97,7 +97,7 @@ static enum status ask_list(struct meeting *h, struct findings *notes)
 	}
 }
 
-enum { LABEL_BYTES = MEETING_LABEL + DIGITS_TEXT + MEETING_NAME + 64 };
+enum { LABEL_BYTES = MEETING_LABEL + DIGITS_TEXT + MEETING_LABEL + 64 };
 
 /* Formats a member's name, any shares, and whether they are absent or represented. */
 static const char *describe(char out[static LABEL_BYTES], const struct meeting *h, bool has_shares,

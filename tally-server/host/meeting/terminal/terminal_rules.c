@@ -192,7 +192,7 @@ static enum status ask_details(struct meeting_question *q)
 	                                              "question itself press Enter"))) != ST_OK)
 		return st;
 	d = &q->rules.details[which];
-	st = meeting_ask_name(d->description, sizeof(d->description), true,
+	st = meeting_ask_name(which == 0 ? q->rules.body : d->description, MEETING_TEXT, true,
 	                      WORDS("Type the description. For none press Enter"));
 	while (st == ST_OK && (st = talk_ask(line, "Type the link. For none press Enter")) == ST_OK &&
 	       line[0] != '\0' && !manifest_is_link(line))

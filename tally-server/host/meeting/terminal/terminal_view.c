@@ -303,4 +303,5 @@ static enum status ask(unsigned int *answer, enum chair_question id, const struc
 const struct chair_view MEETING_TERMINAL = {
 	.say = say, .show_verbatim = show_verbatim, .show_bar = show_bar, .show_cards = show_cards,
 	.ask = ask, .unlock_keys = meeting_unlock_available, .descriptor = STDIN_FILENO,
+	.wants_to_abandon = meeting_wants_to_abandon,
 };

@@ -5,7 +5,9 @@
 
 #include "common/desk/answer.h"
 #include "common/text/number.h"
+#include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/attendance.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
@@ -13,6 +15,7 @@
 #include "tally-server/host/meeting/logic/keywords.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/phones.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/recovery.h"
 #include "tally-server/host/meeting/logic/rehearsal.h"
 #include "tally-server/host/meeting/logic/state.h"
@@ -164,31 +167,63 @@ static enum status obtain_consent(struct meeting *h, bool by[static MEETING_TRUS
 	return meeting_ask_approval(h, by, ending, fault);
 }
 
+/* Takes the vote from its present stage to its end.  ST_AGAIN: it is still open. */
+static enum status run_vote(struct meeting *h, struct fault *fault)
+{
+	bool by[MEETING_TRUSTEES] = { false };
+	enum meeting_vote_end ending;
+	enum meeting_stage stage;
+	enum status st;
+
+	if ((st = meeting_restart_stopped_nodes(h, fault)) != ST_OK ||
+	    (st = meeting_restart_gateway(h, fault)) != ST_OK)
+		return st;
+	stage = meeting_stage(h);
+	ending = stage == STAGE_CANCELLED ? MEETING_CANCEL : MEETING_COUNT;
+	if (stage == STAGE_UNKNOWN)
+		st = fault_set(fault, ST_TIMEOUT, "the nodes do not answer");
+	else if (h->is_rehearsal)
+		st = meeting_cast_rehearsal_ballots(h, fault);
+	else if (stage == STAGE_OPEN)
+		st = attend(h, &ending, fault);
+	else if (stage == STAGE_CLOSED || stage == STAGE_ENDED)
+		st = meeting_ask_count(&ending, h, stage, fault);
+	if (st == ST_OK && stage != STAGE_COUNTED && stage != STAGE_CANCELLED)
+		st = obtain_consent(h, by, ending, fault);
+	return st == ST_OK ? meeting_end_vote(h, ending, by, fault) : st;
+}
+
+/* Offers to abandon the vote if the chair typed `abandon`, or after the failure st. With --plain a
+ * failure ends the program, as scripts expect.  ST_AGAIN: the vote goes on. */
+static enum status offer_to_abandon(struct meeting *h, enum status st, struct fault *fault)
+{
+	const bool was_typed = meeting_allow_abandon(false);
+
+	if (!h->is_open || h->is_single || h->is_rehearsal)
+		return st;
+	if (!was_typed && (st == ST_OK || st == ST_AGAIN || st == ST_DENIED || host_opt.plain ||
+	                   h->progress == PROGRESS_SHOWN))
+		return st;
+	if (!was_typed)
+		chair_report(fault);
+	if (h->progress != PROGRESS_SHOWN && (st = chair_confirm(ASK_ABANDON, fault)) != ST_OK)
+		return st;
+	if ((st = meeting_abandon(h, fault)) == ST_OK)
+		talk_say(TALK_OK, "The vote was abandoned. Its questions are back on the agenda.");
+	return st;
+}
+
 enum status meeting_continue_vote(struct meeting *h, struct fault *fault)
 {
 	const struct meeting_prompt before = meeting_set_prompt(
 		(struct meeting_prompt){ .may_go_back = false });
-	enum status st = meeting_restart_gateway(h, fault);
+	enum status st = ST_AGAIN;
 
-	st = st == ST_OK ? ST_AGAIN : st;
 	while (st == ST_AGAIN) {
-		const enum meeting_stage stage = meeting_stage(h);
-		enum meeting_vote_end ending = stage == STAGE_CANCELLED ? MEETING_CANCEL : MEETING_COUNT;
-		bool by[MEETING_TRUSTEES] = { false };
-
-		st = ST_OK;
-		if (h->is_rehearsal)
-			st = meeting_cast_rehearsal_ballots(h, fault);
-		else if (stage == STAGE_OPEN)
-			st = attend(h, &ending, fault);
-		else if (stage == STAGE_CLOSED || stage == STAGE_ENDED)
-			st = meeting_ask_count(&ending, h, stage, fault);
-		if (st == ST_OK && stage != STAGE_COUNTED && stage != STAGE_CANCELLED)
-			st = obtain_consent(h, by, ending, fault);
-		if (st == ST_OK)
-			st = meeting_end_vote(h, ending, by, fault);
+		(void)meeting_allow_abandon(!h->is_single && !h->is_rehearsal);
+		st = offer_to_abandon(h, run_vote(h, fault), fault);
 	}
-	conductor_stop(h->conductor);
+	meeting_kill_nodes(h);
 	(void)meeting_set_prompt(before);
 	return st;
 }
@@ -300,6 +335,17 @@ static enum status ask_attendance(struct meeting *h, struct fault *fault)
 	}
 }
 
+static enum status begin_vote(struct meeting *h, struct fault *fault)
+{
+	enum status st;
+
+	(void)meeting_allow_abandon(!h->is_rehearsal);
+	st = meeting_begin_vote(h, fault);
+	if (meeting_allow_abandon(false) && st != ST_OK)
+		return chair_refuse("The vote was not opened.");
+	return st;
+}
+
 enum status meeting_hold_vote(struct meeting *h, const char *on, struct fault *fault)
 {
 	struct meeting_selection s = { .question = { false } };
@@ -319,7 +365,7 @@ enum status meeting_hold_vote(struct meeting *h, const char *on, struct fault *f
 	st = meeting_unlock_all(h, fault);
 	if (st == ST_OK && !h->is_rehearsal && (host_opt.plain || meeting_needs_attendance(h)))
 		st = ask_attendance(h, fault);
-	if (st == ST_OK && (st = meeting_begin_vote(h, fault)) == ST_OK)
+	if (st == ST_OK && (st = begin_vote(h, fault)) == ST_OK)
 		return meeting_continue_vote(h, fault);
 	return st == ST_AGAIN ? ST_OK : st;
 }
@@ -358,9 +404,29 @@ static enum status ask_figures(struct meeting_figures *f, const struct meeting_q
 	return st;
 }
 
+static enum status ask_shares(struct meeting_figures *shares, const struct meeting *h,
+                              const struct meeting_question *q, const struct meeting_figures *heads)
+{
+	char line[TALK_LINE];
+	enum status st = ST_OK;
+
+	for (unsigned int i = 0; i <= q->names && q->count_by != MEETING_HEADS && st == ST_OK; i++) {
+		uint64_t *sum = i < q->names ? &shares->votes[i] : &shares->blank;
+
+		if ((i < q->names ? heads->votes[i] : heads->blank) == 0)
+			continue;
+		do
+			st = i < q->names ? talk_ask(line, "How many shares voted \"%s\"?", q->name[i]) :
+			                    talk_ask(line, "How many shares abstained?");
+		while (st == ST_OK && !meeting_parse_sum(sum, h, line));
+		shares->all += *sum;
+	}
+	return st;
+}
+
 enum status meeting_count_hands(struct meeting *h, const char *on, struct fault *fault)
 {
-	struct meeting_figures f = { .all = 0 };
+	struct meeting_figures f = { .all = 0 }, shares = f;
 	struct meeting_selection s = { .question = { false } };
 	struct meeting_question *q;
 	unsigned int index = 0;
@@ -374,11 +440,16 @@ enum status meeting_count_hands(struct meeting *h, const char *on, struct fault 
 	}
 	if (!meeting_allows_hands(q = &h->question[index]))
 		return ST_OK;
+	if (host_opt.plain && q->count_by != MEETING_HEADS)
+		return chair_refuse("Counting by shares needs a secret ballot. For a show of hands, "
+		                    "change line 7 of the question.");
 	if (q->state == MEETING_DONE)
 		talk_say(TALK_PLAIN, "You are correcting this result: %s", q->outcome);
-	if (!host_opt.plain && q->base == BASE_CARDS && !h->has_attendance &&
+	if (!host_opt.plain && (q->base == BASE_CARDS || q->quorum_rule.of != QUORUM_VOTED) &&
+	    !h->has_attendance &&
 	    (st = ask_attendance(h, fault)) != ST_OK)
 		return st;
-	return ask_figures(&f, q) == ST_OK ? meeting_enter_hands(h, q, &f, fault) :
-	       talk_interrupted(fault);
+	if (ask_figures(&f, q) != ST_OK || ask_shares(&shares, h, q, &f) != ST_OK)
+		return talk_interrupted(fault);
+	return meeting_enter_hands(h, q, &f, &shares, fault);
 }

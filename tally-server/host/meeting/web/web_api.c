@@ -15,6 +15,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/minutes.h"
+#include "tally-server/host/meeting/web/web_abandon.h"
 #include "tally-server/host/meeting/web/web_draft.h"
 #include "tally-server/host/meeting/web/web_folder.h"
 #include "tally-server/host/meeting/web/web_item.h"
@@ -23,7 +24,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { ORDER_MS = 90000 };
+enum { ORDER_MS = 20000 };   /* the chair can give no other order meanwhile */
 
 struct call {
 	const struct envelope *request;
@@ -115,6 +116,10 @@ static json_t *describe(const struct call *c)
 	(void)json_object_update_missing_new(view, json_pack("{s:O, s:[], s:o}", "draft", c->settings,
 	                                                     "problems", "downloads",
 	                                                     list_downloads(view)));
+	if (is_active && dir_has(c->home, WEB_ABANDON)) {
+		(void)json_object_set_new(json_object_get(view, "meeting"), "busy", json_string("abandon"));
+		(void)json_object_del(json_object_get(view, "meeting"), "prompt");
+	}
 	if (is_active && !is_running(c->home))
 		(void)json_object_set_new(json_object_get(view, "meeting"), "is_down", json_true());
 	return view;
@@ -207,6 +212,7 @@ static void create(struct call *c)
 		order_in_draft(c, order);
 		if (envelope_number(c->response, "status") != 202) {
 			(void)json_object_del(item, "count");
+			(void)json_object_del(item, "quorum_rule");
 			order_in_draft(c, order);
 		}
 		json_decref(order);
@@ -246,6 +252,28 @@ static void ask_service(struct call *c, json_t *order)
 		(void)close(fd);
 }
 
+static void abandon(struct call *c)
+{
+	const json_t *meeting = json_object_get(c->view, "meeting");
+	const json_t *vote = json_object_get(meeting, "vote");
+	const json_t *round = json_object_get(c->body, "round");
+	struct fault fault;
+
+	if (json_unpack(c->body, "{s:s, s?i, s?b !}", "order", &(const char *){ NULL }, "round",
+	                &(int){ 0 }, "confirmed", &(int){ 0 }) != 0)
+		refuse(c, 422, "invalid", talk_word("This request does not fit the API's description."));
+	else if (!is_in(c->view, "open") || strcmp(json_text(meeting, "busy"), "finish") == 0 ||
+	         (round != NULL && !json_equal(round, json_object_get(vote, "round"))))
+		refuse_phase(c);
+	else if (round != NULL && json_is_true(json_object_get(meeting, "is_result_shown")))
+		refuse(c, 422, "refused",
+		       talk_word("The result has been shown, so this vote cannot be abandoned."));
+	else if (web_abandon_request(c->home, (unsigned int)json_integer_value(round), &fault) == ST_OK)
+		(void)envelope_reply(c->response, 202, json_pack("{s:s}", "what", ""));
+	else
+		web_folder_fail(c->response, &fault);
+}
+
 static void give_order(struct call *c)
 {
 	const char *name = json_text(c->body, "order");
@@ -253,6 +281,8 @@ static void give_order(struct call *c)
 
 	if (name[0] == '\0' || strcmp(name, WEB_MISSING) == 0 || c->request->len > ENVELOPE_HEAD_BYTES)
 		refuse(c, 422, "invalid", talk_word("This request does not fit the API's description."));
+	else if (strcmp(name, "abandon") == 0)
+		abandon(c);
 	else if (c->view == NULL)
 		order_in_draft(c, c->body);
 	else if (!is_in(c->view, "final"))
@@ -283,7 +313,7 @@ static void get_missing(struct call *c)
 static void get_card(struct call *c)
 {
 	const char *number = strrchr(envelope_text(c->request, "path"), '/') + 1;
-	char code[CREDENTIAL_CODE_TEXT], link[CARD_LINK_BYTES];
+	char code[CREDENTIAL_CODE_TEXT], link[CARD_LINK_BYTES], named[CARD_LINK_BYTES];
 	struct fault fault;
 	uint64_t card;
 
@@ -294,11 +324,16 @@ static void get_card(struct call *c)
 		web_folder_fail(c->response, &fault);
 	} else {
 		meeting_card_link(link, c->h, code);
-		(void)envelope_reply(c->response, 200, json_pack("{s:s, s:s, s:o}", "code", code, "link",
-		                                                 link, "qr", web_chair_qr(link)));
+		memcpy(named, link, sizeof(link));
+		card_link_add_owner(named, c->h->member[card - 1].label);
+		(void)envelope_reply(c->response, 200,
+		                     json_pack("{s:s, s:s, s:o, s:s, s:o}", "code", code, "link", link,
+		                               "qr", web_chair_qr(link), "named_link", named, "named_qr",
+		                               web_chair_qr(named)));
 	}
 	mem_wipe(code, sizeof(code));
 	mem_wipe(link, sizeof(link));
+	mem_wipe(named, sizeof(named));
 }
 
 /* Until the meeting has ended, its minutes are a draft that is made for each request. */

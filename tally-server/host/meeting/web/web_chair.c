@@ -89,7 +89,9 @@ static json_t *describe_members(const struct web_chair *c)
 		const struct meeting_member *m = &c->h->member[i];
 
 		(void)json_array_append_new(members, json_pack(
-			"{s:s, s:b, s:s, s:s}", "name", m->label, "is_absent", m->is_absent, "proxy", m->holder,
+			"{s:s, s:o, s:b, s:s, s:i, s:s}", "name", m->label,
+			"shares", web_item_figure(m->weight, c->h->decimals), "is_absent", m->is_absent,
+			"proxy", m->holder, "holder", (int)m->holder_card,
 			"mail", web_mail_state(c->mailed[i])));
 	}
 	return members;
@@ -99,6 +101,7 @@ static json_t *describe_meeting(const struct web_chair *c)
 {
 	const struct meeting *h = c->h;
 	json_t *agenda = json_array(), *trust = json_array(), *trustees = json_array();
+	json_t *projector = NULL;
 	json_t *vote = !h->is_open ? NULL :
 	               json_pack("{s:i, s:i, s:i, s:b}", "round", (int)h->round, "ballots",
 	                         (int)c->ballots, "voters", (int)meeting_present_count(h), "is_closed",
@@ -111,16 +114,24 @@ static json_t *describe_meeting(const struct web_chair *c)
 	for (unsigned int i = 0;
 	     i < MEETING_TRUSTEES && h->has_phone_trustees && meeting_has_phone_keys(h); i++)
 		(void)json_array_append_new(trustees, json_string(h->trustee[i]));
-	return json_pack("{s:o, s:o, s:b, s:o, s:s, s:o, s:o*, s:s*, s:O, s:O*, s:o*, s:O*, s:I}",
-	                 "agenda", agenda, "members", describe_members(c), "has_shares",
-	                 meeting_has_shares(h), "trust", trust, "holder",
-	                 h->has_phone_trustees ? "phones" : "server", "trustees", trustees, "vote",
-	                 vote, "busy",
-	                 !c->is_busy ? NULL : c->order == NULL ? "restart" :
-	                 json_text(c->order, "order"), "messages",
-	                 c->messages, "prompt", c->prompt, "room",
-	                 c->prompt != NULL ? describe_room(h) : NULL, "undo", c->undo_text,
-	                 "finishes", (json_int_t)c->finishes_s);
+	if (h->debated != 0)
+		projector = json_pack("{s:i, s:i, s:i}", "question", (int)h->debated, "page",
+		                      (int)h->debated_page, "pages",
+		                      (int)meeting_count_pages(&h->question[h->debated - 1]));
+	return json_pack(
+		"{s:o, s:o, s:b, s:i, s:i, s:s*, s:o, s:s, s:o, s:o*, s:b, s:s*, s:O, s:O*, s:o*, s:o*, "
+		"s:O*, s:I}",
+		"agenda", agenda, "members", describe_members(c), "has_shares", meeting_has_shares(h),
+		"decimals", (int)h->decimals, "proxy_limit", (int)h->proxies_max, "approval",
+		meeting_approval(h), "trust", trust, "holder", h->has_phone_trustees ? "phones" : "server",
+		"trustees", trustees, "vote", vote, "is_result_shown",
+		h->is_open && h->progress == PROGRESS_SHOWN, "busy",
+		!c->is_busy      ? NULL :
+		c->order == NULL ? "restart" :
+						   json_text(c->order, "order"),
+		"messages", c->messages, "prompt", c->prompt, "room",
+		c->prompt != NULL ? describe_room(h) : NULL, "projector", projector, "undo", c->undo_text,
+		"finishes", (json_int_t)c->finishes_s);
 }
 
 json_t *web_chair_describe(const struct web_chair *c)
@@ -377,6 +388,12 @@ static bool read_answer(unsigned int *answer, const json_t *order, const json_t 
 	       (allowed >> *answer & 1) != 0;
 }
 
+static bool wants_to_abandon(uint64_t waited_ms)
+{
+	(void)waited_ms;
+	return current != NULL && dir_has(&current->h->dir.home, WEB_ABANDON);
+}
+
 static enum status prompt(unsigned int *answer, const char *topic,
                           const struct chair_choices *choices)
 {
@@ -385,7 +402,7 @@ static enum status prompt(unsigned int *answer, const char *topic,
 
 	c->prompt = make_prompt(c, topic, choices);
 	begin_wait();
-	while (!is_answered) {
+	while (!is_answered && !wants_to_abandon(0)) {
 		json_t *order = web_chair_receive(c, PROMPT_POLL_MS);
 		struct envelope response = { 0 };
 
@@ -405,7 +422,7 @@ static enum status prompt(unsigned int *answer, const char *topic,
 	if (strcmp(topic, "keep-waiting") == 0)
 		(void)json_array_clear(c->messages);
 	acknowledge(c);
-	return ST_OK;
+	return is_answered ? ST_OK : ST_DENIED;
 }
 
 /* Answers a question of the meeting's logic, or prompts the browser. Confirmations are sent with
@@ -465,7 +482,7 @@ void web_chair_use(struct web_chair *c, struct meeting *h, int listener)
 	static struct chair_view view = {
 		.say = say, .show_verbatim = show_nothing, .show_bar = show_no_bar,
 		.show_cards = show_nothing, .ask = ask, .unlock_keys = unlock_keys,
-		.begin_wait = begin_wait,
+		.begin_wait = begin_wait, .wants_to_abandon = wants_to_abandon,
 	};
 
 	*c = (struct web_chair){ .h = h, .listener = listener, .client = -1, .messages = json_array() };

@@ -96,7 +96,8 @@ static void review_agenda(struct web_draft *d, struct meeting *h)
 	for (struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
 		if (q->is_motion)
 			meeting_make_motion(q);
-		if (q->count_by != MEETING_HEADS && !meeting_check_question(h, q))
+		if ((q->count_by != MEETING_HEADS || q->quorum_rule.is_shares) &&
+		    !meeting_check_question(h, q))
 			add_problem(d, "invalid", "/agenda", json_text(json_array_get(messages, 0),
 			                                               "text"));
 		(void)json_array_clear(messages);

@@ -23,6 +23,7 @@
 #define WEB_VIEW      WEB_FOLDER "/view"        /* the state for the API, once the meeting starts */
 #define WEB_RUNNING   WEB_FOLDER "/running"     /* locked by the service */
 #define WEB_TOKEN     WEB_FOLDER "/token"       /* must accompany each command */
+#define WEB_ABANDON   WEB_FOLDER "/abandon"     /* from the API: the round to abandon, or 0 */
 #define WEB_SOCKET    "socket"                  /* in WEB_FOLDER: the service's command socket */
 #define WEB_PAPERS    "papers"                  /* cards, sign-in sheet and minutes */
 #define WEB_MISSING   "missing"                 /* a command: list who has not voted yet */

@@ -7,9 +7,11 @@
 #include "common/text/text.h"
 #include "tally-server/host/meeting/logic/acceptance.h"
 #include "tally-server/host/meeting/logic/agenda.h"
+#include "tally-server/host/meeting/logic/body.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/hands.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/seats.h"
 
@@ -29,6 +31,10 @@ static const char *const COUNTS[WORDS_MAX] = {
 	[MEETING_HEADS] = "heads", [MEETING_SHARES] = "shares", [MEETING_BOTH] = "both",
 };
 static const char *const TIES[WORDS_MAX] = { "run-off", "lot" };
+static const char *const QUORUMS[WORDS_MAX] = {
+	[QUORUM_VOTED] = "voted", [QUORUM_PRESENT] = "present",
+	[QUORUM_VOTED_OF_PRESENT] = "voted-of-present",
+};
 static const char *const STATES[WORDS_MAX] = {
 	[MEETING_READY] = "waiting", [MEETING_OPEN] = "open", [MEETING_DONE] = "done",
 	[MEETING_DROPPED] = "dropped",
@@ -73,18 +79,39 @@ static enum status read_names(struct meeting_question *q, const json_t *names)
 	return ST_OK;
 }
 
+static bool read_quorum_rule(struct meeting_quorum *rule, json_t *given)
+{
+	const char *amount, *of = QUORUMS[QUORUM_VOTED];
+	int is_strict = 0, is_shares = 0;
+
+	*rule = (struct meeting_quorum){ .amount = "" };
+	if (given == NULL)
+		return true;
+	if (json_unpack(given, "{s:s, s?b, s?b, s?s !}", "amount", &amount, "is_strict", &is_strict,
+	                "is_shares", &is_shares, "of", &of) != 0 || find_word(QUORUMS, of) < 0 ||
+	    amount[0] == '\0')
+		return false;
+	*rule = (struct meeting_quorum){ "", is_strict != 0, is_shares != 0,
+	                                 (enum meeting_quorum_of)find_word(QUORUMS, of) };
+	return snprintf(rule->amount, MEETING_AMOUNT, "%s", amount) < MEETING_AMOUNT;
+}
+
 enum status web_item_read(struct meeting_question *q, json_t *item)
 {
 	const char *text, *description = "", *needed = NULL, *base = "votes", *tie = "run-off";
 	const char *by = "heads";
-	json_int_t seats = 1, quorum = 0;
+	json_int_t seats = 1, quorum = 0, min_votes = 0;
 	int is_ranked = 0, has_things = -1;
 	json_t *names = NULL;
 
 	if (json_unpack(item, "{s:s, s?s, s?o, s?I, s?s, s?s, s?I, s?s, s?s, s?b, s?b}", "text", &text,
 	                "description", &description, "names", &names, "seats", &seats, "needed",
 	                &needed, "of", &base, "quorum", &quorum, "tie", &tie, "count", &by, "is_ranked",
-	                &is_ranked, "has_things", &has_things) != 0)
+	                &is_ranked, "has_things", &has_things) != 0 ||
+	    json_unpack(item, "{s?I}", "min_votes", &min_votes) != 0 || min_votes < 0 ||
+	    min_votes > LIMIT_VOTERS || (min_votes > 0 && json_array_size(names) > 0) ||
+	    !read_quorum_rule(&q->quorum_rule, json_object_get(item, "quorum_rule")) ||
+	    (quorum != 0 && meeting_has_quorum_rule(q)))
 		return ST_FORMAT;
 	if (needed == NULL)
 		needed = NEEDED[meeting_usual_majority((unsigned int)seats)];
@@ -93,10 +120,11 @@ enum status web_item_read(struct meeting_question *q, json_t *item)
 	    find_word(BASES, base) < 0 || find_word(TIES, tie) < 0 || find_word(COUNTS, by) < 0)
 		return ST_FORMAT;
 	if (!copy_text(q->text, text) ||
-	    (q->amends == 0 && !copy_text(q->rules.details[0].description, description)))
+	    (q->amends == 0 && !meeting_set_body(q->rules.body, description)))
 		return ST_AGAIN;
 	q->seats = (unsigned int)seats;
 	q->quorum = (unsigned int)quorum;
+	q->rules.min_votes = (uint32_t)min_votes;
 	q->needed = (enum outcome_needed)find_word(NEEDED, needed);
 	q->base = (enum outcome_base)find_word(BASES, base);
 	q->count_by = (enum meeting_count_by)find_word(COUNTS, by);
@@ -110,20 +138,27 @@ enum status web_item_read(struct meeting_question *q, json_t *item)
 
 json_t *web_item_describe(const struct meeting_question *q)
 {
-	json_t *names = json_array();
+	const struct meeting_quorum *rule = &q->quorum_rule;
+	json_t *names = json_array(), *quorum_rule = NULL;
 
 	for (unsigned int i = 0; i < q->names; i++)
 		if (meeting_person(q, i)[0] != '\0')
 			(void)json_array_append_new(names, json_string(meeting_person(q, i)));
-	return json_pack("{s:s, s:s, s:o, s:i, s:s, s:s, s:i, s:s, s:s, s:b, s:b, s:b, s:s}", "text",
-	                 q->text, "description", q->rules.details[0].description, "names", names,
-	                 "seats", (int)q->seats, "needed", NEEDED[q->needed], "of", BASES[q->base],
-	                 "quorum", (int)q->quorum, "tie", TIES[q->draws_lots], "count",
-	                 COUNTS[q->count_by], "is_ranked", q->is_ranked, "has_things", q->has_things,
-	                 "is_motion", q->is_motion, "rule", meeting_majority_text(q));
+	if (meeting_has_quorum_rule(q))
+		quorum_rule = json_pack("{s:s, s:b, s:b, s:s}", "amount", rule->amount, "is_strict",
+		                        rule->is_strict, "is_shares", rule->is_shares, "of",
+		                        QUORUMS[rule->of]);
+	return json_pack(
+		"{s:s, s:s, s:o, s:i, s:s, s:s, s:i, s:i, s:o*, s:s, s:s, s:s, s:b, s:b, s:b, s:s}", "text",
+		q->text, "description", q->amends != 0 ? q->rules.details[0].description : q->rules.body,
+		"names", names, "seats", (int)q->seats, "needed", NEEDED[q->needed], "of", BASES[q->base],
+		"min_votes", (int)q->rules.min_votes, "quorum", (int)q->quorum, "quorum_rule", quorum_rule,
+		"quorum_text", meeting_quorum_text(FORMAT_BUFFER, q), "tie", TIES[q->draws_lots], "count",
+		COUNTS[q->count_by], "is_ranked", q->is_ranked, "has_things", q->has_things, "is_motion",
+		q->is_motion, "rule", meeting_majority_text(q));
 }
 
-static json_t *figure(uint64_t n, uint64_t decimals)
+json_t *web_item_figure(uint64_t n, uint64_t decimals)
 {
 	double value = (double)n;
 
@@ -142,10 +177,10 @@ static json_t *report_round(const struct meeting_question *q, const struct meeti
 		uint64_t n;
 
 		(void)json_array_append_new(votes, number_decode(&n, at, len, UINT64_MAX) == ST_OK ?
-		                                   figure(n, e->n[1]) : json_null());
+		                                   web_item_figure(n, e->n[1]) : json_null());
 		at += len + (at[len] == ' ');
 	}
-	return json_pack("{s:o, s:o}", "votes", votes, "exhausted", figure(e->n[2], e->n[1]));
+	return json_pack("{s:o, s:o}", "votes", votes, "exhausted", web_item_figure(e->n[2], e->n[1]));
 }
 
 static json_t *report_seats(const struct meeting *h, const struct meeting_question *q)
@@ -171,11 +206,12 @@ static json_t *report_result(const struct meeting *h, const struct meeting_event
 		                                                                              0;
 
 		if (e->kind == EVENT_VOTES) {
-			(void)json_array_append_new(votes, figure(e->n[2], decimals));
+			(void)json_array_append_new(votes, web_item_figure(e->n[2], decimals));
 		} else if (e->kind == EVENT_TOTAL) {
-			(void)json_array_append_new(counts, json_pack("{s:o, s:o, s:o}", "votes", votes,
-			                                              "blank", figure(e->n[0], decimals),
-			                                              "needed", figure(e->n[2], decimals)));
+			(void)json_array_append_new(counts,
+			                            json_pack("{s:o, s:o, s:o}", "votes", votes, "blank",
+			                                      web_item_figure(e->n[0], decimals), "needed",
+			                                      web_item_figure(e->n[2], decimals)));
 			votes = json_array();
 		} else if (e->kind == EVENT_ROUND) {
 			(void)json_array_append_new(counts, report_round(q, e));
@@ -193,24 +229,27 @@ json_t *web_item_report(const struct meeting *h, const struct meeting_question *
 {
 	const bool is_done = q->state == MEETING_DONE;
 	const struct meeting_event *result = NULL;
-	json_t *item = web_item_describe(q), *earlier = json_array();
+	json_t *item = web_item_describe(q), *earlier = json_array(), *without = json_array();
+	const bool allows_hands = is_done ? meeting_may_correct(h, q) : !meeting_needs_ballot(q);
 
 	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
 		if (e->question == meeting_question_number(h, q) && e->kind == EVENT_RESULT)
 			result = e;
 		else if (e->question == meeting_question_number(h, q) && e->kind == EVENT_REWORDED)
 			(void)json_array_append_new(earlier, json_string(e->text));
-	(void)json_object_update_new(item,
-	                             json_pack("{s:i, s:s, s:i, s:b, s:i, s:o, s:b, s:i, s:s*, s:o*}",
-	                                       "number", (int)meeting_question_number(h, q), "state",
-	                                       STATES[q->state], "follows", (int)q->office,
-	                                       "is_run_off", q->is_runoff, "amends", (int)q->amends,
-	                                       "earlier", earlier, "allows_hands",
-	                                       is_done ? meeting_may_correct(h, q) :
-	                                                 !meeting_needs_ballot(q),
-	                                       "round", (int)q->round, "outcome",
-	                                       is_done ? meeting_outcome(h, q) : NULL, "result",
-	                                       is_done && result != NULL ? report_result(h, result) :
-	                                                                   NULL));
+	for (unsigned int i = 0; i < h->members; i++)
+		if (q->excluded[i])
+			(void)json_array_append_new(without, json_integer(i + 1));
+	(void)json_object_update_new(
+		item, json_pack("{s:i, s:s, s:i, s:b, s:i, s:s, s:o, s:o, s:b, s:b, s:i, s:i, s:s*, s:o*}",
+	                    "number", (int)meeting_question_number(h, q), "state", STATES[q->state],
+	                    "follows", (int)q->office, "is_run_off", q->is_runoff, "amends",
+	                    (int)q->amends, "changes", q->amends != 0 ? q->rules.body : "", "earlier",
+	                    earlier, "without", without, "allows_hands",
+	                    allows_hands && q->count_by == MEETING_HEADS, "allows_hands_by_shares",
+	                    allows_hands && q->count_by != MEETING_HEADS, "quorum_ballots",
+	                    q->state == MEETING_OPEN ? (int)meeting_quorum_ballots(h, q) : 0, "round",
+	                    (int)q->round, "outcome", is_done ? meeting_outcome(h, q) : NULL, "result",
+	                    is_done && result != NULL ? report_result(h, result) : NULL));
 	return item;
 }

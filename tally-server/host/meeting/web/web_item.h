@@ -18,5 +18,7 @@ MUST_USE enum status web_item_read(struct meeting_question *q, json_t *item);
 json_t *web_item_describe(const struct meeting_question *q);
 /* Like web_item_describe, but adds the question's state and result. q must be on the agenda. */
 json_t *web_item_report(const struct meeting *h, const struct meeting_question *q);
+/* Returns n / 10^decimals as a JSON number. */
+json_t *web_item_figure(uint64_t n, uint64_t decimals);
 
 #endif

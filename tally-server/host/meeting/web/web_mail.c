@@ -90,6 +90,7 @@ static enum status send_link(struct web_mail *m, const struct meeting *h, struct
 	if (st != ST_OK)
 		return st;
 	meeting_card_link(link, h, code);
+	card_link_add_owner(link, h->member[m->card].label);
 	(void)snprintf(subject, sizeof(subject), talk_word("Your voting card: %s"), h->title);
 	if (meeting_is_practice(h))
 		len = (size_t)snprintf(text, sizeof(text), "%s\n\n",

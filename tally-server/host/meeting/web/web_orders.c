@@ -9,16 +9,20 @@
 
 #include "common/base/clock.h"
 #include "common/text/text.h"
+#include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/acceptance.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/agenda_file.h"
 #include "tally-server/host/meeting/logic/amendments.h"
+#include "tally-server/host/meeting/logic/attendance.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/documents.h"
 #include "tally-server/host/meeting/logic/hands.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
+#include "tally-server/host/meeting/logic/projector.h"
+#include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/logic/trustees.h"
@@ -146,30 +150,91 @@ static enum status swap(struct web_chair *c, struct fault *fault)
 static enum status amend(struct web_chair *c, struct fault *fault)
 {
 	const struct meeting_question *q = find_question(c, "question");
+	const json_t *body = get(c, "description");
 
-	return q == NULL ? ST_FORMAT :
-	       meeting_add_amendment(c->h, q, json_text(c->order, "text"), fault);
+	if (q == NULL || (body != NULL && !json_is_string(body)))
+		return ST_FORMAT;
+	return meeting_add_amendment(c->h, q, json_text(c->order, "text"),
+	                             body == NULL ? q->rules.body : json_string_value(body), fault);
+}
+
+static enum status exclude(struct web_chair *c, struct fault *fault)
+{
+	struct meeting_question *q = find_question(c, "question");
+	bool is_named[MEETING_MEMBERS] = { false };
+
+	if (q == NULL || !read_set(is_named, get(c, "members"), c->h->members))
+		return ST_FORMAT;
+	if (q->state != MEETING_READY)
+		return refuse_outdated();
+	memcpy(q->excluded, is_named, sizeof(is_named));
+	return meeting_save(c->h, fault);
+}
+
+static enum status show(struct web_chair *c, struct fault *fault)
+{
+	const struct meeting_question *q = find_question(c, "question");
+	unsigned int page = 1;
+
+	(void)fault;
+	if (q == NULL || (get(c, "page") != NULL &&
+	                  !read_number(&page, get(c, "page"), 1, meeting_count_pages(q))))
+		return ST_FORMAT;
+	meeting_project_item(c->h, q, page);
+	return ST_OK;
 }
 
 /* --- members --------------------------------------------------------------------------------- */
 
+/* Emails the link of a card that was replaced, unless a proxy holds it. */
+static enum status mail_new_card(struct web_chair *c, unsigned int card, struct fault *fault)
+{
+	const enum status st = c->h->member[card].holder[0] != '\0' ? ST_OK :
+	                       web_mail_again(c, card, fault);
+
+	return st == ST_NOT_FOUND ? ST_OK : st;
+}
+
 static enum status set_absent(struct web_chair *c, struct fault *fault)
 {
 	const bool is_absent = strcmp(json_text(c->order, "order"), "absent") == 0;
-	bool is_named[MEETING_MEMBERS] = { false };
+	bool is_named[MEETING_MEMBERS] = { false }, was_revoked[MEETING_MEMBERS] = { false };
+	enum status st;
 
-	return read_set(is_named, get(c, "members"), c->h->members) ?
-	       meeting_set_absent(c->h, is_named, is_absent, fault) : ST_FORMAT;
+	if (!read_set(is_named, get(c, "members"), c->h->members))
+		return ST_FORMAT;
+	for (unsigned int i = 0; i < c->h->members; i++)
+		was_revoked[i] = c->h->member[i].is_revoked;
+	st = meeting_set_absent(c->h, is_named, is_absent, fault);
+	for (unsigned int i = 0; i < c->h->members && st == ST_OK; i++)
+		if (was_revoked[i] && !c->h->member[i].is_revoked)
+			st = mail_new_card(c, i, fault);
+	return st;
 }
 
 static enum status set_proxy(struct web_chair *c, struct fault *fault)
 {
-	const char *name = json_string_value(get(c, "text"));
+	struct meeting_holder holder = { 0, json_string_value(get(c, "text")) };
+	const unsigned int reserves = c->h->reserves;
 	unsigned int card;
+	enum status st;
 
-	if (!read_card(&card, c) || name == NULL)
+	if (!read_card(&card, c) ||
+	    (holder.name != NULL ? get(c, "holder") != NULL :
+	                           !read_number(&holder.card, get(c, "holder"), 1, c->h->members)))
 		return ST_FORMAT;
-	return name[0] == '\0' || is_name(name) ? meeting_set_proxy(c->h, card, name, fault) : ST_AGAIN;
+	if (holder.name != NULL && holder.name[0] != '\0' && !is_name(holder.name))
+		return ST_AGAIN;
+	st = meeting_set_proxy(c->h, card, holder, fault);
+	return st == ST_OK && c->h->reserves != reserves ? mail_new_card(c, card, fault) : st;
+}
+
+static enum status limit_proxies(struct web_chair *c, struct fault *fault)
+{
+	unsigned int most;
+
+	return read_number(&most, get(c, "limit"), 0, MEETING_MEMBERS) ?
+	       meeting_limit_proxies(c->h, most, fault) : ST_FORMAT;
 }
 
 static enum status replace_card(struct web_chair *c, struct fault *fault)
@@ -177,10 +242,7 @@ static enum status replace_card(struct web_chair *c, struct fault *fault)
 	unsigned int card;
 	enum status st = read_card(&card, c) ? meeting_replace_card(c->h, card, fault) : ST_FORMAT;
 
-	/* If a proxy holds the card, its new link must not also be emailed to the member. */
-	if (st != ST_OK || c->h->member[card].holder[0] != '\0')
-		return st;
-	return (st = web_mail_again(c, card, fault)) == ST_NOT_FOUND ? ST_OK : st;
+	return st == ST_OK ? mail_new_card(c, card, fault) : st;
 }
 
 static enum status admit(struct web_chair *c, struct fault *fault)
@@ -217,6 +279,8 @@ static enum status begin(struct web_chair *c, struct fault *fault)
 	if (!has_keys(c->h))
 		return ST_AGAIN;
 	c->h->begun_min = clock_unix_min();
+	for (unsigned int i = 0; i < c->h->questions && c->h->debated == 0; i++)
+		meeting_project_item(c->h, &c->h->question[i], 1);
 	return meeting_set_uncollected(c->h, 0, fault);
 }
 
@@ -252,7 +316,7 @@ static enum status end_vote(struct web_chair *c, struct fault *fault)
 	if (round != h->round || (cancels && !meeting_may_cancel(h, stage)))
 		return refuse_outdated();
 	if (stage == STAGE_UNKNOWN)
-		return chair_refuse("The meeting is busy. Try again in a moment.");
+		return chair_refuse("The ballot box does not answer. Try again, or abandon this vote.");
 	if (!cancels && stage == STAGE_OPEN && (st = meeting_may_close(h, fault)) != ST_OK)
 		return st;
 	if (cancels)
@@ -261,18 +325,41 @@ static enum status end_vote(struct web_chair *c, struct fault *fault)
 		           talk_word("Please wait a moment."));
 	st = meeting_end_vote(h, cancels ? MEETING_CANCEL : MEETING_COUNT, ALL, fault);
 	if (h->is_open)
-		c->is_closed = meeting_stage(h) != STAGE_OPEN;
+		c->is_closed = meeting_is_closed(h);
 	else
-		conductor_stop(h->conductor);
+		meeting_kill_nodes(h);
 	return st;
+}
+
+/* Reads the shares that voted for each option, and then those that abstained. */
+static enum status read_shares(struct meeting_figures *f, const struct web_chair *c,
+                               const struct meeting_question *q)
+{
+	const json_t *given = get(c, "weights");
+
+	if (q->count_by == MEETING_HEADS)
+		return given == NULL ? ST_OK : ST_FORMAT;
+	if (json_array_size(given) != q->names + 1)
+		return chair_refuse("This question is counted by shares, so a show of hands needs them "
+		                    "too.");
+	for (unsigned int i = 0; i <= q->names; i++) {
+		const char *text = json_string_value(json_array_get(given, i));
+		uint64_t *sum = i < q->names ? &f->votes[i] : &f->blank;
+
+		if (text == NULL || !meeting_parse_sum(sum, c->h, text))
+			return text == NULL ? ST_FORMAT : ST_AGAIN;
+		f->all += *sum;
+	}
+	return ST_OK;
 }
 
 static enum status count_hands(struct web_chair *c, struct fault *fault)
 {
 	struct meeting_question *q = find_question(c, "question");
 	struct meeting_selection s = { .question = { false } };
-	struct meeting_figures f = { .all = 0 };
+	struct meeting_figures f = { .all = 0 }, shares = f;
 	unsigned int n;
+	enum status st;
 
 	if (q == NULL || json_array_size(get(c, "votes")) != q->names ||
 	    !read_set(s.excluded, get(c, "without"), c->h->members) ||
@@ -293,8 +380,10 @@ static enum status count_hands(struct web_chair *c, struct fault *fault)
 		return ST_AGAIN;
 	}
 	s.question[q - c->h->question] = true;
-	return meeting_select(c->h, &s, true) && meeting_allows_hands(q) ?
-	       meeting_enter_hands(c->h, q, &f, fault) : ST_AGAIN;
+	if (!meeting_select(c->h, &s, true) || !meeting_allows_hands(q))
+		return ST_AGAIN;
+	st = read_shares(&shares, c, q);
+	return st == ST_OK ? meeting_enter_hands(c->h, q, &f, &shares, fault) : st;
 }
 
 static enum status answer_election(struct web_chair *c, struct fault *fault)
@@ -331,7 +420,8 @@ static enum status use_server_key(struct meeting *h, struct fault *fault)
 	if (!h->has_phone_trustees)
 		return refuse_outdated();
 	chair_wait(talk_word("Please wait a moment."));
-	if ((st = meeting_forget_trustees(h, true, fault)) == ST_OK)
+	if ((st = meeting_forget_trustees(h, true, fault)) == ST_OK &&
+	    (st = meeting_request_approval(h, fault)) == ST_OK)
 		chair_say(TALK_OK, "%s", meeting_trust_sentence(h, 0));
 	return st;
 }
@@ -389,10 +479,13 @@ static const struct order {
 	{ "change", " question item ", DRAFT | STARTED, change },
 	{ "drop", " question ", DRAFT | STARTED, drop },
 	{ "swap", " question with ", DRAFT | STARTED, swap },
-	{ "amend", " question text ", STARTED, amend },
+	{ "amend", " question text description ", STARTED, amend },
+	{ "exclude", " question members ", STARTED, exclude },
+	{ "show", " question page ", BETWEEN, show },
 	{ "present", " members ", STARTED, set_absent },
 	{ "absent", " members ", STARTED, set_absent },
-	{ "proxy", " member text ", STARTED, set_proxy },
+	{ "proxy", " member text holder ", STARTED, set_proxy },
+	{ "proxy-limit", " limit ", STARTED, limit_proxies },
 	{ "lost", " member ", STARTED, replace_card },
 	{ "member", " text shares ", STARTED, admit },
 	{ "mail", " member ", STARTED, mail },
@@ -400,7 +493,7 @@ static const struct order {
 	{ "open", " questions without ", BETWEEN, open_vote },
 	{ "close", " round ", VOTING, end_vote },
 	{ "stop", " round ", VOTING, end_vote },
-	{ "hands", " question votes blank voters without ", BETWEEN, count_hands },
+	{ "hands", " question votes blank voters weights without ", BETWEEN, count_hands },
 	{ "accept", " question name ", BETWEEN | VOTING, answer_election },
 	{ "decline", " question name ", BETWEEN, answer_election },
 	{ "undo", "", STARTED, undo },
@@ -410,6 +503,7 @@ static const struct order {
 	{ "help", "", 0, NULL },
 	{ "start", "", 0, NULL },                        /* the API process handles these */
 	{ "delete", "", 0, NULL },
+	{ "abandon", " round ", 0, NULL },
 };
 
 static const struct order *find_order(json_t *order)
@@ -468,6 +562,7 @@ enum status web_orders_run(struct web_chair *c, struct envelope *response, json_
 	st = found == NULL ? ST_FORMAT : run(c, found, &fault);
 	if (!c->h->is_open)
 		meeting_reset_roll(c->h);
+	meeting_update_projector(c->h);
 	after = meeting_state_text(c->h);
 	is_same = before != NULL && after != NULL && strcmp(before, after) == 0;
 	if (st == ST_OK && !is_same && may_undo(c, found)) {

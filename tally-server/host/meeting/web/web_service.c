@@ -24,7 +24,9 @@
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/recovery.h"
 #include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/logic/trustees.h"
 #include "tally-server/host/meeting/logic/voting.h"
+#include "tally-server/host/meeting/web/web_abandon.h"
 #include "tally-server/host/meeting/web/web_folder.h"
 #include "tally-server/host/meeting/web/web_mail.h"
 #include "tally-server/host/meeting/web/web_orders.h"
@@ -113,6 +115,7 @@ static enum status prepare(struct meeting *h, struct fault *fault)
 		return st;
 	if ((!dir_has(&h->dir.gateway, "gateway.ini") &&
 	     (st = meeting_serve_placeholder(h, fault)) != ST_OK) ||
+	    (st = meeting_request_approval(h, fault)) != ST_OK ||
 	    (st = meeting_make_cards(h, fault)) != ST_OK)
 		return st;
 	meeting_project_outcomes(h, NULL);
@@ -121,7 +124,7 @@ static enum status prepare(struct meeting *h, struct fault *fault)
 
 /* --- the open vote --------------------------------------------------------------------------- */
 
-/* Updates the published turnout. A lower count is ignored, because a silent node is read as 0. */
+/* Updates the published turnout. */
 static void follow_vote(struct web_chair *c)
 {
 	struct fault ignored;   /* the next tick tries again */
@@ -142,10 +145,11 @@ static enum status resume_vote(struct web_chair *c, struct fault *fault)
 
 	if (!c->h->is_open)
 		return ST_OK;
-	if ((st = meeting_start_nodes(c->h, fault)) != ST_OK ||
-	    (st = meeting_tell_members(c->h, fault)) != ST_OK)
+	if (meeting_start_nodes(c->h, fault) != ST_OK)
+		chair_report(fault);   /* the chair can still abandon the vote */
+	if ((st = meeting_tell_members(c->h, fault)) != ST_OK)
 		return st;
-	c->is_closed = meeting_stage(c->h) != STAGE_OPEN;
+	c->is_closed = meeting_is_closed(c->h);
 	meeting_project_turnout(c->h, c->ballots = meeting_ballot_count(c->h));
 	return ST_OK;
 }
@@ -251,13 +255,14 @@ static enum status serve(struct web_chair *c, struct fault *fault)
 
 	web_mail_start(&mail, c);
 	load_deadline(c);
-	if ((st = announce(c, fault)) == ST_OK && (st = prepare(c->h, fault)) == ST_OK &&
+	if ((st = web_abandon_carry_out(c, fault)) == ST_OK && (st = announce(c, fault)) == ST_OK &&
+	    (st = prepare(c->h, fault)) == ST_OK &&
 	    !has_expired(c) && (st = resume_vote(c, fault)) == ST_OK &&
 	    (order = find_unfinished(c)) != NULL)
 		st = carry_out(c, order, fault);
 	if (st == ST_OK)
 		(void)dir_remove(&c->h->dir.home, WEB_PENDING);
-	while (st == ST_OK) {
+	while (st == ST_OK && (st = web_abandon_carry_out(c, fault)) == ST_OK) {
 		if (!has_expired(c) && clock_mono_ms() >= tick_ms) {
 			follow_vote(c);
 			web_chair_publish(c);
@@ -337,6 +342,7 @@ int run_chair(void)
 	if ((st = dir_open(&home, host_opt.home, &fault)) == ST_OK &&
 	    (st = dir_open(&settings, host_opt.hosted, &fault)) == ST_OK &&
 	    (st = hosted_read(&hosted, &settings, true, &fault)) == ST_OK) {
+		web_abandon_start_watchdog(&home);
 		if (keys != NULL && (h = web_folder_new(&home)) != NULL) {
 			h->key = keys;
 			h->conductor = &conductor;

@@ -58,35 +58,38 @@ static struct {
 	unsigned int excluded;
 } vote;
 
-/* Those in force now, and those that ended since the polls last opened. */
-static struct proxy {
-	const struct meeting_event *given;
-	bool has_ended;
-} proxy[MEETING_EVENTS];
-static unsigned int proxies, items;
-
-static void forget_ended_proxies(void)
+/* Each proxy is stated once: where it changed, or as in force at the first vote. */
+static void check_proxies(const struct meeting *h, const char *minutes)
 {
-	for (unsigned int i = proxies; i > 0; i--)
-		if (proxy[i - 1].has_ended)
-			proxy[i - 1] = proxy[--proxies];
-}
+	bool was_held[MEETING_MEMBERS] = { false }, has_begun = false;
+	unsigned int first = 0, given = 0, ended = 0;
+	char sentence[2 * MEETING_TEXT];
 
-static void change_proxy(const struct meeting_event *e)
-{
-	for (unsigned int i = 0; i < proxies; i++)
-		proxy[i].has_ended = proxy[i].has_ended || proxy[i].given->n[0] == e->n[0];
-	if (e->text[0] != '\0')
-		proxy[proxies++] = (struct proxy){ .given = e };
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++) {
+		has_begun = has_begun || e->kind == EVENT_OPENED || e->kind == EVENT_RESULT;
+		if (e->kind == EVENT_PROXY && !has_begun)
+			was_held[e->n[0]] = e->text[0] != '\0';
+		else if (e->kind == EVENT_PROXY)
+			++*(e->text[0] != '\0' ? &given : &ended);
+	}
+	for (const struct meeting_member *m = h->member; m < h->member + h->members; m++) {
+		first += was_held[m - h->member];
+		(void)snprintf(sentence, sizeof(sentence), "%s held the card of %s as", m->holder,
+		               m->label);
+		require(m->holder[0] == '\0' || strstr(minutes, sentence) != NULL, "a proxy is missing",
+		        minutes);
+	}
+	require(count_parts(minutes, " as a proxy.") == first + given &&
+	        count_parts(minutes, "From now on, ") == given &&
+	        count_parts(minutes, "The proxy for ") == ended, "a proxy was not in force", minutes);
 }
 
 /* Returns where the next vote's section is to be looked for. */
 static const char *begin_vote(const struct meeting *h, const struct meeting_event *e,
                               const char *from)
 {
-	const char *at = strstr(from,
-	                        FORMAT("\n\n%u. %.20s", ++items, h->question[e->question - 1].text));
-	char sentence[2 * MEETING_TEXT];
+	const char *at = strstr(from, FORMAT("\n\n%u. %.20s", e->question,
+	                                     h->question[e->question - 1].text));
 
 	require(at != NULL, "a vote is missing from the minutes", from);
 	at = at == NULL ? from : at + 2;
@@ -95,15 +98,6 @@ static const char *begin_vote(const struct meeting *h, const struct meeting_even
 	if ((vote.section = strndup(at, (size_t)(strstr(at, "\n\n") + 1 - at))) == NULL)
 		club_end(CLUB_LOST);
 	vote.ballots = e->n[1];
-	if (e->n[0] == 0)
-		forget_ended_proxies();
-	for (unsigned int i = 0; i < proxies; i++) {
-		(void)snprintf(sentence, sizeof(sentence), "%.100s held the card of %s as",
-		               proxy[i].given->text, h->member[proxy[i].given->n[0]].label);
-		require(strstr(vote.section, sentence) != NULL, "a proxy is missing", vote.section);
-	}
-	require(count_parts(vote.section, " as a proxy.") == proxies, "a proxy was not in force",
-	        vote.section);
 	return at;
 }
 
@@ -143,15 +137,13 @@ static void replay(const struct meeting *h, const char *minutes)
 	const char *at = minutes;
 
 	memset(seat, 0, sizeof(seat));
-	proxies = items = 0;
+	check_proxies(h, minutes);
 	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++) {
 		const unsigned int number = e->question == 0 ? 0 : e->question - 1;
 		const struct meeting_question *q = &h->question[number];
 
-		if (e->kind == EVENT_OPENED) {
-			forget_ended_proxies();
-		} else if (e->kind == EVENT_PROXY) {
-			change_proxy(e);
+		if (e->kind == EVENT_UNCOUNTED) {
+			at = begin_vote(h, e, at);
 		} else if (e->kind == EVENT_RESULT) {
 			memset(seat[number], 0, sizeof(seat[number]));
 			at = begin_vote(h, e, at);

@@ -40,7 +40,8 @@ export function AgendaEditor({ store, show }: { store: MeetingStore; show: ShowD
             <li key={q.number}>
               <span class="disc">{q.number}</span>
               <p class="grow">
-                <b class="block">{q.text}</b> <span class="note">{termsOf(q)}</span>
+                <b class="block">{q.text}</b>{" "}
+                <span class="note">{termsOf(q, store.election.meeting)}</span>
               </p>
               {move(q, movable[i - 1], "up")}
               {move(q, movable[i + 1], "down")}
@@ -98,7 +99,7 @@ export function AgendaList(p: { meeting: Meeting; shown: number; select: (n: num
               ref={q.number === p.shown ? current : null}
               aria-current={q.number === p.shown}>
               <span class={isDone ? "disc done" : "disc"}>
-                {isDone ? <Icon shape="tick" /> : !parentOf(q) && q.number}
+                {isDone ? <Icon shape="tick" /> : q.number}
               </span>
               <span class="grow">
                 <span>{q.text}</span> <span class="note">{stateOf(q, p.meeting)}</span>

@@ -4,7 +4,8 @@ import { ChangeDialog, Dialog } from "../dialog.tsx";
 import { Text } from "../fields.tsx";
 import { Inset, Note } from "../ui.tsx";
 import { say } from "../words.ts";
-import { give, numberOf, tidy } from "./orders.ts";
+import { BodyField } from "./body.tsx";
+import { give, numberOf, tidy, tidyLines } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
 import type { Question } from "./types.ts";
 
@@ -16,6 +17,7 @@ export function PasteDialog(p: DialogOf) {
     "- Ivan Costa",
     "",
     say("Shall the fee rise to 50 euros?"),
+    `> ${say("Lines like this one are the whole text of the motion.")}`,
     "needed: two thirds",
   ];
   return (
@@ -45,9 +47,11 @@ export function PasteDialog(p: DialogOf) {
 
 export function AmendDialog(p: DialogOf & { motion: Question; added: (n: number) => void }) {
   const [text, setText] = useState(p.motion.text);
+  const [body, setBody] = useState(p.motion.description);
   const send = async (revision: number): Promise<void> => {
     const question = numberOf(p.store, p.motion);
-    await give(p.store, { order: "amend", question, text: tidy(text) }, revision);
+    const description = body === p.motion.description ? body : tidyLines(body);
+    await give(p.store, { order: "amend", question, text: tidy(text), description }, revision);
     p.added(p.store.election.meeting.agenda.length);
   };
   return (
@@ -60,11 +64,18 @@ export function AmendDialog(p: DialogOf & { motion: Question; added: (n: number)
       <Inset icon="info">{say("The motion now reads: %s", p.motion.text)}</Inset>
       <Text
         at="/text"
-        label={say("How would the whole motion read?")}
-        rows={3}
+        label={
+          p.motion.description
+            ? say("How would the question read?")
+            : say("How would the whole motion read?")
+        }
+        rows={2}
         value={text}
         set={setText}
       />
+      {p.motion.description && (
+        <BodyField label={say("How would its text read?")} rows={9} value={body} set={setBody} />
+      )}
       <Note>
         {say(
           "Members vote on the amendment first. If it is carried, the motion gets this wording. " +

@@ -9,9 +9,10 @@ import type { Problem } from "../types.ts";
 import { matchesName } from "../search.ts";
 import { Button, Failure, Note } from "../ui.tsx";
 import { say } from "../words.ts";
-import { CardDialog, NewMemberDialog, ProxyDialog } from "./member_dialogs.tsx";
-import { give } from "./orders.ts";
-import type { DialogOf } from "./orders.ts";
+import { CardDialog, NewMemberDialog } from "./member_dialogs.tsx";
+import { give, sharesOf } from "./orders.ts";
+import type { DialogOf, ShowDialog } from "./orders.ts";
+import { heldBy, LeavingDialog, ProxyDialog, ProxyLimitDialog, RevokeDialog } from "./proxies.tsx";
 import type { Meeting, Member, Order } from "./types.ts";
 
 const SHOWN_MAX = 200;
@@ -20,6 +21,19 @@ export function attendanceOf({ members }: Meeting) {
   const voters = members.filter((m) => !m.is_absent);
   const proxies = voters.filter((m) => m.proxy).length;
   return { present: voters.length - proxies, proxies, voters: voters.length };
+}
+
+export const presentShares = (meeting: Meeting): string =>
+  sharesOf(
+    meeting,
+    meeting.members.filter((m) => !m.is_absent),
+  );
+
+export function attendanceText(meeting: Meeting): string {
+  const { present, proxies, voters } = attendanceOf(meeting);
+  const heads = say("%u present + %u by proxy = %u can vote", present, proxies, voters);
+  const shares = say("%s of %s shares", presentShares(meeting), sharesOf(meeting, meeting.members));
+  return meeting.has_shares ? `${heads} · ${shares}` : heads;
 }
 
 /** A search box, and a row for each matching member. `number` is the member's card number. */
@@ -58,10 +72,13 @@ export function MemberList(p: {
   );
 }
 
-function remarkOn(m: Member, number: number, { members }: Meeting): string {
-  const held = members.filter((other) => other.proxy === m.name).map((other) => other.name);
+function remarkOn(m: Member, number: number, meeting: Meeting): string {
+  const held = meeting.members
+    .filter((other) => other.holder === number)
+    .map((other) => other.name);
   return [
     say("Card %u", number),
+    meeting.has_shares && say("shares: %s", sharesOf(meeting, [m])),
     m.proxy && say("proxy held by %s", m.proxy),
     held.length > 0 && say("also votes for %s", held.join(", ")),
     m.mail === "refused" && say("email refused"),
@@ -97,8 +114,9 @@ function PresenceButtons(p: { member: Member; number: number; set: (to: Presence
   );
 }
 
-function ListActions(p: { meeting: Meeting; order: (order: Order) => void; add: () => void }) {
+function ListActions(p: { meeting: Meeting; order: (order: Order) => void; show: ShowDialog }) {
   const members = p.meeting.members.map((_, i) => i + 1);
+  const guests = new Set(p.meeting.members.filter((m) => m.proxy && !m.holder).map((m) => m.proxy));
   const markAll = (order: string, label: string) =>
     !p.meeting.vote && (
       <Button look="word" act={() => p.order({ order, members })}>
@@ -109,9 +127,24 @@ function ListActions(p: { meeting: Meeting; order: (order: Order) => void; add: 
     <div class="ticks">
       {markAll("present", say("Mark all as here"))}
       {markAll("absent", say("Mark all as away"))}
-      <Button look="word" icon="plus" act={p.add}>
+      <Button look="word" icon="plus" act={() => p.show((d) => <NewMemberDialog {...d} />)}>
         {say("New member")}
       </Button>
+      <Button look="word" id="proxy-limit" act={() => p.show((d) => <ProxyLimitDialog {...d} />)}>
+        {p.meeting.proxy_limit
+          ? say("Proxy limit: %u", p.meeting.proxy_limit)
+          : say("Limit proxies")}
+      </Button>
+      {[...guests].map((name) => (
+        <Button
+          key={name}
+          look="word"
+          act={() =>
+            p.show((d) => <LeavingDialog {...d} holder={name} name={name} done={d.close} />)
+          }>
+          {say("Guest %s leaves", name)}
+        </Button>
+      ))}
       <Note>
         {say(
           "Members who take part from home count as here. Those who arrive can vote at " +
@@ -126,18 +159,23 @@ function ListActions(p: { meeting: Meeting; order: (order: Order) => void; add: 
 export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
   const { store } = p;
   const { meeting } = store.election;
-  const [inner, setInner] = useState<{ make: typeof CardDialog; number: number } | null>(null);
+  const [inner, setInner] = useState<{ make: Parameters<ShowDialog>[0] } | null>(null);
+  const show: ShowDialog = (make) => setInner({ make });
   const [error, setError] = useState<Problem | null>(null);
-  const { present, proxies, voters } = attendanceOf(meeting);
   useEffect(() => store.tell(""), []);
   const order = (what: Order): void => {
     setError(null);
     give(store, what).catch((failure: unknown) => setError(problemOf(failure)));
   };
   const set = (m: Member, number: number, to: Presence): void => {
-    if (to === "proxy") setInner({ make: ProxyDialog, number });
-    else if (to === "here" && m.proxy) order({ order: "proxy", member: number, text: "" });
-    else order({ order: to === "here" ? "present" : "absent", members: [number] });
+    const change = (): void => {
+      setInner(null);
+      if (to === "proxy") show((d) => <ProxyDialog {...d} number={number} />);
+      else if (to === "here" && m.proxy) show((d) => <RevokeDialog {...d} number={number} />);
+      else order({ order: to === "here" ? "present" : "absent", members: [number] });
+    };
+    if (to === "here" || heldBy(meeting, number).length === 0) change();
+    else show((d) => <LeavingDialog {...d} holder={number} name={m.name} done={change} />);
   };
   const row = (m: Member, number: number) => (
     <>
@@ -148,7 +186,7 @@ export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
         look={p.isForCards ? "btn small" : "word"}
         id={`card-${number}`}
         label={say("Card %u: %s", number, m.name)}
-        act={() => setInner({ make: CardDialog, number })}>
+        act={() => show((d) => <CardDialog {...d} number={number} />)}>
         {say("Card")}
       </Button>
       {!p.isForCards && (
@@ -162,23 +200,15 @@ export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
         close={p.close}
         look="drawer"
         title={p.isForCards ? say("Whose card is it?") : say("Attendance and proxies")}>
-        <p role="status">
-          {say("%u present + %u by proxy = %u can vote", present, proxies, voters)}
-        </p>
+        <p role="status">{attendanceText(meeting)}</p>
         <Failure error={error} />
         <MemberList meeting={meeting} row={row} />
         <p role="status" class="strong">
           {store.notice}
         </p>
-        {!p.isForCards && (
-          <ListActions
-            meeting={meeting}
-            order={order}
-            add={() => setInner({ make: NewMemberDialog, number: 0 })}
-          />
-        )}
+        {!p.isForCards && <ListActions meeting={meeting} order={order} show={show} />}
       </Dialog>
-      {inner && <inner.make store={store} number={inner.number} close={() => setInner(null)} />}
+      {inner?.make({ store, close: () => setInner(null) })}
     </>
   );
 }

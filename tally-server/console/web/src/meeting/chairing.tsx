@@ -1,26 +1,26 @@
 /** The chair's screen: the agenda, the main panel ("stage") with its button, and attendance. */
 import { useEffect, useRef, useState } from "preact/hooks";
-import { linkTo, Notices, Page } from "../frame.tsx";
+import { Notices, Page } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
 import { Icon } from "../icons.tsx";
 import { Refusal } from "../refusal.ts";
-import { keep, load } from "../storage.ts";
 import { Alert, Button, Chip, Failure } from "../ui.tsx";
-import { now, say } from "../words.ts";
+import { say } from "../words.ts";
+import { abandonAction, finishAction } from "./actions.tsx";
 import { AgendaList } from "./agenda.tsx";
-import { AttendanceDialog, attendanceOf } from "./attendance.tsx";
+import { AttendanceDialog, attendanceOf, presentShares } from "./attendance.tsx";
+import { useAge, useMayAbandon, useProjector, useShown } from "./chair_hooks.ts";
 import { UndoDialog } from "./dialogs.tsx";
 import { ItemDialog } from "./item_form.tsx";
-import { give, listed, nextQuestion } from "./orders.ts";
+import { give, sharesOf } from "./orders.ts";
 import type { MeetingStore, ShowDialog } from "./orders.ts";
 import { agendaScene, busyScene, preparationScene } from "./overview.tsx";
 import { promptScene } from "./prompts.tsx";
 import type { Chair, Scene } from "./scene.ts";
-import { finishAction, resultScene, votingScene, waitingScene } from "./scenes.tsx";
+import { resultScene, votingScene, waitingScene } from "./scenes.tsx";
 import type { Order, Question } from "./types.ts";
 
 const GUARD_MS = 2000;
-const STALE_S = 5;
 
 function sceneOf(chair: Chair, page: string, q: Question | undefined): Scene {
   const { meeting, store } = chair;
@@ -79,53 +79,6 @@ function Remarks({ meeting, store }: Chair) {
   );
 }
 
-/** The seconds since the meeting's state was last received, or 0 if that is below STALE_S. */
-function useAge(store: MeetingStore): number {
-  const [, setTime] = useState(0);
-  useEffect(() => {
-    const timer = setInterval(() => setTime(now()), 1000);
-    return () => clearInterval(timer);
-  }, []);
-  const age = now() - store.updated;
-  return age >= STALE_S ? age : 0;
-}
-
-/** Keeps the number of the displayed question in the URL, so that a reload returns to it. */
-function useShown(store: MeetingStore, page: string) {
-  const { meeting, phase, id } = store.election;
-  const select = (n: number | string): void => location.replace(linkTo(id, String(n)));
-  const open = meeting.agenda.find((q) => q.state === "open");
-  const chosen = meeting.agenda.find((q) => String(q.number) === page && q.state !== "dropped");
-  const usual =
-    phase === "open" ? (open ?? nextQuestion(meeting) ?? listed(meeting).at(-1)) : undefined;
-  const shown = page === "0" || page === "agenda" ? undefined : (chosen ?? usual);
-  const lastPhase = useRef(phase);
-  useEffect(() => {
-    if (open) select(open.number);
-  }, [open?.number]);
-  useEffect(() => {
-    if (shown && shown !== chosen) select(shown.number);
-  }, [shown?.number, page]);
-  useEffect(() => {
-    if (lastPhase.current !== phase) select("");
-    lastPhase.current = phase;
-  }, [phase]);
-  return { shown, select };
-}
-
-/** The members who may not vote on a question. The server learns of them only when the vote opens,
- * so the browser stores them, under the question's first wording: its number can change. */
-function useExcluded(store: MeetingStore, q: Question | undefined) {
-  const place = `excluded ${store.election.id}`;
-  const key = q?.earlier[0] ?? q?.text ?? "";
-  const all = (load(place) ?? {}) as Record<string, unknown>;
-  const exclude = (members: number[]): void => {
-    keep(place, { ...all, [key]: members });
-    store.tell("");
-  };
-  return { without: Array.isArray(all[key]) ? (all[key] as number[]) : [], exclude };
-}
-
 function Totals(chair: Chair) {
   const { present, proxies, voters } = attendanceOf(chair.meeting);
   const figures = [
@@ -140,6 +93,12 @@ function Totals(chair: Chair) {
           <b class="block">{n}</b> {label}
         </p>
       ))}
+      {chair.meeting.has_shares && (
+        <p>
+          <b class="block">{presentShares(chair.meeting)}</b>{" "}
+          {say("of %s shares", sharesOf(chair.meeting, chair.meeting.members))}
+        </p>
+      )}
       <span class="grow" />
       <Button
         id="attendance"
@@ -234,10 +193,9 @@ interface Props {
   show: ShowDialog;
 }
 
-export function Chairing({ store, page, show }: Props) {
+export function Chairing({ store, page, show: showNow }: Props) {
   const { meeting, title } = store.election;
-  const { shown, select } = useShown(store, page);
-  const excluded = useExcluded(store, shown);
+  const { shown, select, show } = useProjector(store, useShown(store, page), showNow);
   const { run, isBusy, error } = useAction();
   const refusedIn = useRef("");
   const age = useAge(store);
@@ -251,9 +209,16 @@ export function Chairing({ store, page, show }: Props) {
       }),
     );
   };
-  const chair: Chair = { store, meeting, show, order, select, ...excluded };
+  const chair: Chair = { store, meeting, show, order, select };
   const scene = sceneOf(chair, page, shown);
-  useEffect(() => store.tell(""), [shown?.number, meeting.vote?.round]);
+  const others = [
+    ...(scene.others ?? []),
+    useMayAbandon(store.election, error) && abandonAction(chair),
+  ];
+  // The reply to a new amendment may be a warning, so it stays.
+  useEffect(() => {
+    if (!shown?.amends || shown.state !== "waiting") store.tell("");
+  }, [shown?.number, meeting.vote?.round]);
   const isStale = age > 0 || (meeting.is_down === true && store.election.phase !== "keys");
   return (
     <Page screen="chairing" title={title} crumb={title} status={<Status chair={chair} age={age} />}>
@@ -278,7 +243,7 @@ export function Chairing({ store, page, show }: Props) {
         <Failure error={refusedIn.current === scene.key ? error : null} />
         <div class="actions">
           <div class="ticks grow">
-            {scene.others?.map(
+            {others.map(
               (a) =>
                 a && (
                   <Button key={a[0]} look="word" act={a[1]}>

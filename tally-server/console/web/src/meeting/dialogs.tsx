@@ -6,7 +6,7 @@ import { useAction, useLoaded } from "../hooks.ts";
 import { mistake } from "../refusal.ts";
 import { Button, Failure, Inset, Note } from "../ui.tsx";
 import { count, say } from "../words.ts";
-import { attendanceOf, MemberList } from "./attendance.tsx";
+import { attendanceOf, attendanceText, MemberList } from "./attendance.tsx";
 import { awaitsAcceptance, give, numberOf, optionsOf, tidy } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
 import type { Order, Question } from "./types.ts";
@@ -37,7 +37,9 @@ export const UndoDialog = (p: DialogOf) => (
     title={say("Undo the last step")}
     action={say("Undo this")}
     send={(revision) => give(p.store, { order: "undo" }, revision)}>
-    {p.store.election.meeting.undo?.map((text, i) => <p key={i}>{text}</p>)}
+    {p.store.election.meeting.undo?.map((text, i) => (
+      <p key={i}>{text}</p>
+    ))}
   </ChangeDialog>
 );
 
@@ -88,7 +90,7 @@ export function MissingDialog(p: DialogOf) {
   );
 }
 
-export function HandsDialog(p: DialogOf & { question: Question; without: readonly number[] }) {
+export function HandsDialog(p: DialogOf & { question: Question }) {
   const q = p.question;
   const labels = [
     ...optionsOf(q),
@@ -97,13 +99,12 @@ export function HandsDialog(p: DialogOf & { question: Question; without: readonl
   ];
   const [figures, setFigures] = useState<readonly (number | null)[]>(labels.map(() => null));
   const { meeting } = p.store.election;
-  const excluded = p.without.filter((n) => !meeting.members[n - 1]?.is_absent).length;
+  const excluded = q.without.filter((n) => !meeting.members[n - 1]?.is_absent).length;
   const send = async (revision: number): Promise<void> => {
     const options = optionsOf(q).length;
     const order = {
       order: "hands",
       question: numberOf(p.store, q),
-      without: p.without,
       confirmed: q.state === "done",
     };
     const [blank, voters] = figures.slice(options);
@@ -138,17 +139,17 @@ export function HandsDialog(p: DialogOf & { question: Question; without: readonl
   );
 }
 
-export function ExcludeDialog(
-  p: DialogOf & { without: readonly number[]; set: (cards: number[]) => void },
-) {
-  const [cards, setCards] = useState([...p.without]);
+export function ExcludeDialog(p: DialogOf & { question: Question }) {
+  const [cards, setCards] = useState([...p.question.without]);
   return (
     <Dialog
       {...p}
       look="drawer"
       title={say("Who may not vote on this question?")}
       action={say("Save")}
-      submit={() => Promise.resolve(cards).then(p.set)}>
+      submit={() =>
+        give(p.store, { order: "exclude", question: numberOf(p.store, p.question), members: cards })
+      }>
       <Note>{say("For example the board, when the meeting approves its accounts.")}</Note>
       <MemberList
         meeting={p.store.election.meeting}
@@ -207,7 +208,6 @@ export function TrusteesDialog(p: DialogOf) {
 
 export function BeginDialog(p: DialogOf) {
   const { meeting, draft } = p.store.election;
-  const { present, proxies, voters } = attendanceOf(meeting);
   return (
     <Dialog
       {...p}
@@ -220,9 +220,7 @@ export function BeginDialog(p: DialogOf) {
           <p key={sentence}>{sentence}</p>
         ))}
       </blockquote>
-      <p class="strong">
-        {say("%u present + %u by proxy = %u can vote", present, proxies, voters)}
-      </p>
+      <p class="strong">{attendanceText(meeting)}</p>
     </Dialog>
   );
 }

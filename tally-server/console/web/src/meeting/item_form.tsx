@@ -5,13 +5,18 @@ import { Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
 import { mistake } from "../refusal.ts";
 import { Note } from "../ui.tsx";
 import { say } from "../words.ts";
-import { give, numberOf, tidy } from "./orders.ts";
+import { BodyField } from "./body.tsx";
+import { give, numberOf, tidy, tidyLines } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
+import { Quorum, quorumOf } from "./quorum.tsx";
+import type { QuorumRule } from "./quorum.tsx";
 import type { Item, Question } from "./types.ts";
 
 type Kind = "motion" | "people" | "things";
 
-interface Typed extends Omit<Item, "names" | "seats" | "has_things" | "is_motion" | "rule"> {
+type Kept = "text" | "description" | "needed" | "of" | "min_votes" | "tie" | "count" | "is_ranked";
+interface Typed extends Omit<Item, Exclude<keyof Item, Kept>> {
+  readonly quorum: QuorumRule;
   readonly kind: Kind;
   readonly names: string;
   readonly seats: number | null;
@@ -30,7 +35,8 @@ const EMPTY: Typed = {
   seats: 1,
   needed: "half",
   of: "votes",
-  quorum: 0,
+  min_votes: 0,
+  quorum: { amount: "", is_strict: false, is_shares: false, of: "voted" },
   tie: "run-off",
   count: "heads",
   is_ranked: false,
@@ -40,6 +46,7 @@ const typedOf = (q: Item): Typed => ({
   ...q,
   kind: q.names.length === 0 ? "motion" : q.has_things ? "things" : "people",
   names: q.names.join("\n"),
+  quorum: { ...EMPTY.quorum, amount: String(q.quorum || ""), ...q.quorum_rule },
 });
 
 /** Converts the form's values to an agenda item, without the settings whose fields are hidden. */
@@ -53,13 +60,14 @@ function itemOf(t: Typed): object {
   const rules = {
     needed: t.needed,
     of: t.needed === "most" ? "votes" : t.of,
-    quorum: t.quorum,
+    min_votes: t.kind === "motion" && t.count !== "both" ? t.min_votes : 0,
     tie: t.tie,
     count: t.count,
   };
   return {
     text: tidy(t.text),
-    description: tidy(t.description),
+    description: tidyLines(t.description),
+    ...quorumOf(t.quorum),
     names,
     seats: t.kind === "motion" ? 1 : t.seats,
     has_things: t.kind === "things",
@@ -147,15 +155,19 @@ function Majority({ typed: t, edit }: Fields) {
           set={(tie) => edit({ tie })}
         />
       )}
-      <Numeric
-        at="/quorum"
-        look="inline"
-        label={say("Quorum")}
-        max={2000}
-        value={t.quorum || null}
-        hint={say("How many must take part; may stay empty")}
-        set={(quorum) => edit({ quorum: quorum ?? 0 })}
-      />
+      {t.kind === "motion" && t.count !== "both" && (
+        <Numeric
+          at="/min_votes"
+          look="inline"
+          label={
+            t.count === "shares" ? say("Fewest shares in favour") : say("Fewest votes in favour")
+          }
+          max={1000000}
+          value={t.min_votes || null}
+          hint={say("Optional")}
+          set={(n) => edit({ min_votes: n ?? 0 })}
+        />
+      )}
     </>
   );
 }
@@ -180,6 +192,7 @@ function Shares({ typed: t, edit }: Fields) {
 /** Adds a question, or changes `question`. `added` gets the new question's number. */
 export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: number) => void }) {
   const { store, question } = p;
+  const hasShares = store.election.meeting.has_shares;
   const [typed, setTyped] = useState(question ? typedOf(question) : EMPTY);
   const fields = { typed, edit: (changes: Partial<Typed>) => setTyped({ ...typed, ...changes }) };
   const isRanked = typed.kind !== "motion" && typed.is_ranked;
@@ -215,6 +228,12 @@ export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: numb
             value={typed.text}
             set={(text) => fields.edit({ text })}
           />
+          <BodyField
+            label={say("Whole text or explanation (optional)")}
+            rows={typed.description.length > 150 ? 8 : 2}
+            value={typed.description}
+            set={(description) => fields.edit({ description })}
+          />
           <Pick
             at="/kind"
             look="bare"
@@ -226,21 +245,17 @@ export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: numb
         </>
       )}
       {typed.kind !== "motion" && <Candidates {...fields} />}
+      {!isRanked && (hasShares || typed.count !== "heads") && <Shares {...fields} />}
       {isRanked ? (
         <Note>{say("Whoever is last drops out, and those votes go to the next choice.")}</Note>
       ) : (
         <Majority {...fields} />
       )}
-      {!isRanked && store.election.meeting.has_shares && <Shares {...fields} />}
-      {!question?.amends && (
-        <Text
-          at="/description"
-          label={say("Explanation on the ballot")}
-          hint={say("Optional")}
-          value={typed.description}
-          set={(description) => fields.edit({ description })}
-        />
-      )}
+      <Quorum
+        quorum={typed.quorum}
+        edit={(quorum) => fields.edit({ quorum })}
+        hasShares={hasShares}
+      />
     </ChangeDialog>
   );
 }

@@ -3,8 +3,7 @@ import { useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
 import { Text } from "../fields.tsx";
 import { useLoaded } from "../hooks.ts";
-import { mistake, problemOf } from "../refusal.ts";
-import { matchesName } from "../search.ts";
+import { problemOf } from "../refusal.ts";
 import type { Problem } from "../types.ts";
 import { Button, Failure, Inset, Note } from "../ui.tsx";
 import { say } from "../words.ts";
@@ -13,55 +12,22 @@ import type { DialogOf } from "./orders.ts";
 import { Qr } from "./qr.tsx";
 import type { Member } from "./types.ts";
 
-interface AboutMember extends DialogOf {
+export interface AboutMember extends DialogOf {
   readonly number: number;
 }
 
-const memberOf = (p: AboutMember) => p.store.election.meeting.members[p.number - 1] as Member;
+export const memberOf = (p: AboutMember) =>
+  p.store.election.meeting.members[p.number - 1] as Member;
 
-export function ProxyDialog(p: AboutMember) {
-  const [name, setName] = useState(memberOf(p).proxy);
-  const others = p.store.election.meeting.members.filter(
-    (m, i) => i + 1 !== p.number && !m.is_absent && !m.proxy && m.name !== name,
-  );
-  const matches = name.trim() ? others.filter((m) => matchesName(m.name, name)) : [];
-  const submit = async (): Promise<void> => {
-    if (tidy(name) === "") throw mistake("/text", say("Type the name."));
-    await give(p.store, { order: "proxy", member: p.number, text: tidy(name) });
-  };
-  return (
-    <Dialog
-      {...p}
-      title={say("Who votes for %s?", memberOf(p).name)}
-      submit={submit}
-      action={say("Record the proxy")}>
-      <Text at="/text" label={say("Name")} value={name} set={setName} />
-      <div class="line wrap">
-        {matches.slice(0, 4).map((m, i) => (
-          <Button key={i} look="btn small" act={() => setName(m.name)}>
-            {m.name}
-          </Button>
-        ))}
-      </div>
-      <Note>
-        {say(
-          "Give them card %u, on paper or from your screen. They vote once with each card.",
-          p.number,
-        )}
-      </Note>
-    </Dialog>
-  );
-}
-
-function ShownCard(p: AboutMember) {
+export function ShownCard(p: AboutMember) {
   const { value: card, error } = useLoaded(
-    () => p.store.get<{ code: string; link: string; qr: string[] }>(`/cards/${p.number}`),
+    () => p.store.get<{ code: string; named_qr: string[] }>(`/cards/${p.number}`),
     [],
   );
   if (card === undefined) return <Failure error={error} />;
   return (
     <div class="tight shown-card">
-      <Qr rows={card.qr} label={say("QR code of the voting card")} />
+      <Qr rows={card.named_qr} label={say("QR code of the voting card")} />
       <b>{card.code}</b>
       <Note>{say("Let only this member, or their proxy, scan it.")}</Note>
     </div>

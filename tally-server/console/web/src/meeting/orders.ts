@@ -3,8 +3,8 @@
 import type { ComponentChildren } from "preact";
 import { hasStatus, mistake } from "../refusal.ts";
 import type { Store } from "../store.ts";
-import { count, listOf, say } from "../words.ts";
-import type { Item, Meeting, MeetingElection, Order, Question } from "./types.ts";
+import { count, listOf, number, say } from "../words.ts";
+import type { Item, Meeting, MeetingElection, Member, Order, Question } from "./types.ts";
 
 export type MeetingStore = Store<MeetingElection>;
 
@@ -18,7 +18,7 @@ export type ShowDialog = (make: (p: DialogOf) => ComponentChildren) => void;
 
 /** Commands that are retried once if somebody else, such as a door clerk, has changed the meeting
  * meanwhile. Their meaning does not depend on such changes. */
-const REPEATABLE = ["present", "absent", "proxy", "close", "stop", "answer", "help"];
+const REPEATABLE = ["present", "absent", "proxy", "close", "stop", "answer", "help", "abandon"];
 
 export async function give(store: MeetingStore, order: Order, revision?: number): Promise<void> {
   await store.order(order, revision).catch((error: unknown) => {
@@ -30,7 +30,8 @@ export async function give(store: MeetingStore, order: Order, revision?: number)
 /** The number of a question that a dialog has shown since it was opened. Throws a Refusal if the
  * number now belongs to another question or wording. */
 export function numberOf(store: MeetingStore, q: Question): number {
-  if (store.election.meeting.agenda[q.number - 1]?.text === q.text) return q.number;
+  const now = store.election.meeting.agenda[q.number - 1];
+  if (now?.text === q.text && now.description === q.description) return q.number;
   throw mistake(
     "",
     say("Somebody has moved or changed this question. Go back, and choose it again."),
@@ -39,6 +40,24 @@ export function numberOf(store: MeetingStore, q: Question): number {
 
 /** Text as the server takes it: one line, in Unicode's composed form. */
 export const tidy = (text: string): string => text.normalize("NFC").replace(/\s+/g, " ").trim();
+
+/** Like `tidy`, but keeps line breaks, and one empty line between paragraphs. */
+export const tidyLines = (text: string): string =>
+  text
+    .replace(/[\u00ad\u200b]/g, "")
+    .replace(/[\uf0a7\uf0b7]/g, "•")
+    .split(/\r\n|[\n\r\v\u2028\u2029]/)
+    .map(tidy)
+    .join("\n")
+    .replace(/\n{3,}/g, "\n\n")
+    .trim();
+
+/** The members' shares together, with the member list's decimal places. */
+export const sumOf = ({ decimals }: Meeting, members: readonly Member[]): string =>
+  members.reduce((sum, m) => sum + m.shares, 0).toFixed(decimals);
+
+export const sharesOf = (meeting: Meeting, members: readonly Member[]): string =>
+  number(Number(sumOf(meeting, members)));
 
 export const parentOf = (q: Question): number => q.follows || q.amends;
 
@@ -71,7 +90,12 @@ export const awaitsAcceptance = (q: Question): boolean =>
   q.result?.seats.includes("elected") === true;
 
 /** Summarises a question's candidates and voting rule in one line. */
-export function termsOf(q: Item): string {
+export function termsOf(q: Item, meeting: Meeting): string {
+  const counts = {
+    heads: say("One vote for each member"),
+    shares: say("By shares"),
+    both: say("By heads and by shares"),
+  };
   const seats = q.has_things
     ? say("%u to be chosen", q.seats)
     : count("%u seat", "%u seats", q.seats);
@@ -79,8 +103,8 @@ export function termsOf(q: Item): string {
     q.is_motion ? say("Yes or no") : listOf(q.names),
     !q.is_motion && seats,
     q.rule,
-    q.quorum > 0 && say("Quorum: %u", q.quorum),
-    q.count !== "heads" && say("Shares count"),
+    q.quorum_text && say("Quorum: %s", q.quorum_text),
+    meeting.has_shares && counts[q.count],
     q.tie === "lot" && !q.is_motion && !q.is_ranked && say("A tie is decided by lot"),
   ]
     .filter(Boolean)

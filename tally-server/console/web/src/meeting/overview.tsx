@@ -4,12 +4,13 @@ import { useAction } from "../hooks.ts";
 import { OrganisersDialog } from "../organisers.tsx";
 import { Button, Failure, Note } from "../ui.tsx";
 import { count, dateOf, listOf, say } from "../words.ts";
+import { finishAction } from "./actions.tsx";
 import { AgendaEditor } from "./agenda.tsx";
-import { AttendanceDialog, attendanceOf } from "./attendance.tsx";
+import { AttendanceDialog, attendanceText } from "./attendance.tsx";
 import { BeginDialog, TrusteesDialog } from "./dialogs.tsx";
 import { nextQuestion } from "./orders.ts";
 import type { Action, Chair, Scene } from "./scene.ts";
-import { finishAction } from "./scenes.tsx";
+import { Approval } from "./scenes.tsx";
 
 function Cards({ store, meeting }: Chair) {
   const mails = (state: string): number => meeting.members.filter((m) => m.mail === state).length;
@@ -53,7 +54,6 @@ function Cards({ store, meeting }: Chair) {
 
 function Preparations(chair: Chair) {
   const { store, meeting, show } = chair;
-  const { present, proxies, voters } = attendanceOf(meeting);
   return (
     <ol class="checklist">
       <li>
@@ -63,8 +63,7 @@ function Preparations(chair: Chair) {
       <li>
         <h2>{say("Take attendance")}</h2>
         <p>
-          {say("%u present + %u by proxy = %u can vote", present, proxies, voters)}.{" "}
-          {say("Everybody counts as here until you mark them as away.")}
+          {attendanceText(meeting)}. {say("Everybody counts as here until you mark them as away.")}
         </p>
         <div class="ticks">
           <Button look="word" icon="people" act={() => show((p) => <AttendanceDialog {...p} />)}>
@@ -78,6 +77,9 @@ function Preparations(chair: Chair) {
       <li>
         <h2>{say("Who holds the key?")}</h2>
         <p lang={store.election.draft.language}>{meeting.trust[0]}</p>
+        {meeting.approval === "approved" && (
+          <p>{say("The operator has approved secret ballots with different shares.")}</p>
+        )}
         {meeting.trustees.length > 0 && (
           <p>{say("The trustees are %s.", listOf(meeting.trustees))}</p>
         )}
@@ -113,6 +115,7 @@ export function preparationScene(chair: Chair): Scene {
     title: hasBegun ? say("Cards, tablet and key") : say("Before you begin"),
     body: (
       <>
+        <Approval meeting={chair.meeting} />
         <Preparations {...chair} />
         <Note>
           {say(
@@ -143,10 +146,11 @@ export function busyScene({ meeting, order: give }: Chair, order: string): Scene
     start: say("Making the cards…"),
     open: say("Opening the vote…"),
     close: say("Counting…"),
+    abandon: say("Stopping…"),
     finish: say("Writing the minutes…"),
   };
   const awaitsPhones =
-    meeting.holder === "phones" && !["finish", "start", "restart"].includes(order);
+    meeting.holder === "phones" && !["finish", "start", "restart", "abandon"].includes(order);
   return {
     key: "busy",
     sign: ["blue", "clock", say("Please wait")],

@@ -75,7 +75,7 @@ function aboutSeats(chair: Chair, prompt: Prompt): Parts | null {
         body: (
           <>
             <Inset icon="info">
-              <b class="block">{item && say("Run-off: %s", termsOf(item))}</b>
+              <b class="block">{item && say("Run-off: %s", termsOf(item, meeting))}</b>
               {hasWinners &&
                 `${say(
                   "First ask those who are elected whether they accept. If somebody declines, " +

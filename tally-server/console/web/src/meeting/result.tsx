@@ -91,7 +91,11 @@ function Bars(p: { q: Question; figures: Count; isLast: boolean; answer: Answer 
         )}
       </ul>
       {c.needed ? (
-        <p class="note">{say("The line marks the %s votes that were needed.", number(c.needed))}</p>
+        <p class="note">
+          {q.count !== "heads" && isLast
+            ? say("The line marks the %s shares that were needed.", number(c.needed))
+            : say("The line marks the %s votes that were needed.", number(c.needed))}
+        </p>
       ) : null}
     </>
   );

@@ -28,7 +28,4 @@ export interface Chair {
    * for confirmation. */
   readonly order: (order: Order, confirm?: (why: string) => void) => void;
   readonly select: (question: number) => void;
-  /** The members who may not vote on the question that is shown. */
-  readonly without: readonly number[];
-  readonly exclude: (members: number[]) => void;
 }

@@ -1,25 +1,20 @@
 /** What the chair's screen shows for a question before, during and after its vote. */
 import { Button, Chip, Inset, Meter } from "../ui.tsx";
 import { clockOf, listOf, say } from "../words.ts";
-import {
-  CloseDialog,
-  ConfirmDialog,
-  ExcludeDialog,
-  FinishDialog,
-  HandsDialog,
-  MissingDialog,
-} from "./dialogs.tsx";
+import { CloseDialog, ConfirmDialog, ExcludeDialog, MissingDialog } from "./dialogs.tsx";
+import { finishAction, handsAction, projectorAction } from "./actions.tsx";
 import { AmendDialog, DropDialog } from "./agenda_dialogs.tsx";
+import { Body, Changes } from "./body.tsx";
 import { ItemDialog } from "./item_form.tsx";
 import { amendmentOf, awaitsAcceptance, nextQuestion, numberOf, termsOf } from "./orders.ts";
 import { Figures } from "./result.tsx";
 import type { Action, Chair, Scene } from "./scene.ts";
-import type { Question, Vote } from "./types.ts";
+import type { Meeting, Question, Vote } from "./types.ts";
 
-const Terms = ({ question: q }: { question: Question }) => (
+const Wording = ({ question: q }: { question: Question }) => (
   <>
-    <p class="lead">{termsOf(q)}</p>
-    {q.description && <p>{q.description}</p>}
+    <Body text={q.description} />
+    <Changes text={q.changes} />
     {q.earlier.map((text, i) => (
       <p key={i} class="soft">
         {say("Earlier wording: %s", text)}
@@ -28,10 +23,20 @@ const Terms = ({ question: q }: { question: Question }) => (
   </>
 );
 
-export const finishAction = ({ show }: Chair): Action => [
-  say("Finish the meeting"),
-  () => show((p) => <FinishDialog {...p} />),
-];
+export function Approval({ meeting: { approval } }: { meeting: Meeting }) {
+  if (approval === undefined || approval === "approved") return null;
+  return (
+    <Inset icon="warning" isWarning>
+      {approval === "waiting"
+        ? say(
+            "Members have different shares, so secret ballots need the operator's " +
+              "approval. The operator is being asked by email, and has not answered yet.",
+          )
+        : say("The server's operator has refused secret ballots with different shares.")}{" "}
+      {say("You can count a show of hands, or let three trustees hold the key.")}
+    </Inset>
+  );
+}
 
 function withdrawals({ show }: Chair, q: Question): Action[] {
   return (q.is_run_off && !q.has_things ? q.names : []).map((name, i) => [
@@ -51,9 +56,9 @@ function withdrawals({ show }: Chair, q: Question): Action[] {
 }
 
 function openAction(chair: Chair, q: Question): Action {
-  const { meeting, store, show, without } = chair;
+  const { meeting, store, show } = chair;
   const other = meeting.agenda.find((a) => a.state === "open") ?? amendmentOf(meeting, q);
-  const order = () => ({ order: "open", questions: [numberOf(store, q)], without });
+  const order = () => ({ order: "open", questions: [numberOf(store, q)] });
   const confirm = (text: string) =>
     show((p) => (
       <ConfirmDialog
@@ -74,10 +79,10 @@ function openAction(chair: Chair, q: Question): Action {
 }
 
 export function waitingScene(chair: Chair, q: Question): Scene {
-  const { meeting, store, show, select, without } = chair;
+  const { meeting, store, show, select } = chair;
   const hasAmendment = amendmentOf(meeting, q) !== undefined;
   const canVote = store.election.phase === "open" && !meeting.vote && !hasAmendment;
-  const excluded = without.map((n) => meeting.members[n - 1]?.name ?? "");
+  const excluded = q.without.map((n) => meeting.members[n - 1]?.name ?? "");
   const tools: (Action | false)[] = [
     [say("Edit"), () => show((p) => <ItemDialog {...p} question={q} />)],
     q.is_motion &&
@@ -86,10 +91,7 @@ export function waitingScene(chair: Chair, q: Question): Scene {
         say("Propose an amendment"),
         () => show((p) => <AmendDialog {...p} motion={q} added={select} />),
       ],
-    canVote && [
-      say("Exclude members"),
-      () => show((p) => <ExcludeDialog {...p} without={without} set={chair.exclude} />),
-    ],
+    canVote && [say("Exclude members"), () => show((p) => <ExcludeDialog {...p} question={q} />)],
     ...(canVote ? withdrawals(chair, q) : []),
     [say("Remove"), () => show((p) => <DropDialog {...p} question={q} />)],
   ];
@@ -99,7 +101,8 @@ export function waitingScene(chair: Chair, q: Question): Scene {
     title: q.text,
     body: (
       <>
-        <Terms question={q} />
+        <p class="lead">{termsOf(q, meeting)}</p>
+        <Approval meeting={meeting} />
         {hasAmendment && (
           <Inset icon="info">{say("This motion has an amendment, which is decided first.")}</Inset>
         )}
@@ -116,14 +119,12 @@ export function waitingScene(chair: Chair, q: Question): Scene {
               ),
           )}
         </div>
+        <Wording question={q} />
       </>
     ),
     others: [
-      canVote &&
-        q.allows_hands && [
-          say("Count a show of hands instead"),
-          () => show((p) => <HandsDialog {...p} question={q} without={without} />),
-        ],
+      canVote && handsAction(chair, q, say("Count a show of hands instead")),
+      projectorAction(chair, q),
     ],
     main: openAction(chair, q),
   };
@@ -142,7 +143,7 @@ function Turnout({ vote: { ballots, voters }, quorum }: { vote: Vote; quorum: nu
           sign={
             isReached
               ? ["yes", "done", say("Quorum of %u reached", quorum)]
-              : ["wait", "clock", say("Quorum of %u not reached", quorum)]
+              : ["", "clock", say("The quorum is %u", quorum)]
           }
         />
       )}
@@ -153,7 +154,7 @@ function Turnout({ vote: { ballots, voters }, quorum }: { vote: Vote; quorum: nu
 export function votingScene({ meeting, show, order }: Chair, q: Question, vote: Vote): Scene {
   const { round } = vote;
   const open = meeting.agenda.filter((other) => other.state === "open");
-  const quorum = Math.max(...open.map((other) => other.quorum));
+  const quorum = Math.max(...open.map((other) => other.quorum_ballots));
   const stop = (): void =>
     show((p) => (
       <ConfirmDialog
@@ -178,8 +179,9 @@ export function votingScene({ meeting, show, order }: Chair, q: Question, vote: 
     title: q.text,
     body: (
       <>
-        <Terms question={q} />
+        <p class="lead">{termsOf(q, meeting)}</p>
         <Turnout vote={vote} quorum={quorum} />
+        <Wording question={q} />
       </>
     ),
     cue:
@@ -192,7 +194,7 @@ export function votingScene({ meeting, show, order }: Chair, q: Question, vote: 
         say("Who has not voted yet?"),
         () => show((p) => <MissingDialog {...p} />),
       ],
-      [say("Stop without counting"), stop],
+      !vote.is_closed && [say("Stop without counting"), stop],
     ],
     main: [
       vote.is_closed ? say("Count") : say("Close the vote and count"),
@@ -250,13 +252,7 @@ export function resultScene(chair: Chair, q: Question): Scene {
         )}
       </>
     ),
-    others: [
-      q.allows_hands &&
-        !meeting.vote && [
-          say("Correct the figures"),
-          () => show((p) => <HandsDialog {...p} question={q} without={chair.without} />),
-        ],
-    ],
+    others: [!meeting.vote && handsAction(chair, q, say("Correct the figures"))],
     main:
       next === undefined
         ? finishAction(chair)

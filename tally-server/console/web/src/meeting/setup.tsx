@@ -6,7 +6,7 @@ import { Choice, focusField, Group, Problems, Select, Text, Tick, useField } fro
 import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
 import { DraftActions } from "../setup/draft_actions.tsx";
 import { Members } from "../setup/members.tsx";
-import { Button, Card, Failure, Note } from "../ui.tsx";
+import { Button, Card, Failure, Inset, Note } from "../ui.tsx";
 import { count, languageName, LANGUAGES, OWN_ZONE, say, zoneName } from "../words.ts";
 import { AgendaEditor } from "./agenda.tsx";
 import { give } from "./orders.ts";
@@ -119,7 +119,8 @@ function CardsAndKey({ editor }: { editor: MeetingEditor }) {
 }
 
 function StartDialog(p: DialogOf) {
-  const { draft, members = 0, origin } = p.store.election;
+  const { draft, members = 0, origin, meeting } = p.store.election;
+  const byHeads = meeting.agenda.filter((q) => meeting.has_shares && q.count === "heads");
   return (
     <ChangeDialog
       {...p}
@@ -130,6 +131,27 @@ function StartDialog(p: DialogOf) {
         {count("%u member gets a card.", "%u members get a card.", members)}{" "}
         {draft.sends_links ? say("The links are emailed now.") : say("Nobody is emailed.")}
       </p>
+      {byHeads.length > 0 && (
+        <Inset icon="warning" isWarning>
+          <b>
+            {say(
+              "The members have different shares, but these questions give each member one " +
+                "vote. Edit them if shares should count.",
+            )}
+          </b>
+          {byHeads.map((q) => (
+            <p key={q.number}>{q.text}</p>
+          ))}
+        </Inset>
+      )}
+      {meeting.approval && (
+        <p>
+          {say(
+            "The server's operator must approve secret ballots with different shares, and" +
+              " is asked now.",
+          )}
+        </p>
+      )}
       <p>{say("Members will vote at %s", origin)}</p>
       <p>{say("The public result pages will name the chair.")}</p>
       <p>

@@ -20,6 +20,14 @@ export interface Item {
   readonly needed: "most" | "half" | "two-thirds" | "three-quarters";
   readonly of: "votes" | "ballots" | "present" | "members";
   readonly quorum: number;
+  readonly quorum_rule?: {
+    readonly amount: string;
+    readonly is_strict?: boolean;
+    readonly is_shares?: boolean;
+    readonly of?: "voted" | "present" | "voted-of-present";
+  };
+  readonly quorum_text: string;
+  readonly min_votes: number;
   readonly tie: "run-off" | "lot";
   readonly count: "heads" | "shares" | "both";
   readonly is_ranked: boolean;
@@ -45,6 +53,10 @@ export interface Question extends Item {
   readonly amends: number;
   readonly earlier: readonly string[];
   readonly allows_hands: boolean;
+  readonly allows_hands_by_shares: boolean;
+  readonly changes: string;
+  readonly without: readonly number[];
+  readonly quorum_ballots: number;
   readonly round: number;
   readonly outcome?: string;
   readonly result?: {
@@ -60,6 +72,8 @@ export interface Member {
   readonly name: string;
   readonly is_absent: boolean;
   readonly proxy: string;
+  readonly holder: number;
+  readonly shares: number;
   readonly mail: "none" | "waiting" | "sent" | "refused";
 }
 
@@ -101,6 +115,11 @@ export interface Meeting {
   readonly agenda: readonly Question[];
   readonly members: readonly Member[];
   readonly has_shares: boolean;
+  readonly decimals: number;
+  readonly proxy_limit: number;
+  readonly approval?: "waiting" | "approved" | "refused";
+  readonly is_result_shown: boolean;
+  readonly projector?: { readonly question: number; readonly page: number; readonly pages: number };
   readonly trust: readonly string[];
   readonly holder: MeetingDraft["holder"];
   readonly trustees: readonly string[];

@@ -1,0 +1,129 @@
+/*
+ * body.c: validates, edits and shows a question's text, and puts it on the ballot.
+ */
+#include "tally-server/host/meeting/logic/body.h"
+
+#include "common/text/text.h"
+#include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/rules.h"
+#include "tally-server/host/meeting/logic/state.h"
+
+#include <string.h>
+
+enum { ALL_BODIES_BYTES = 400000, DESCRIPTION_BYTES = 32000 };
+
+bool meeting_append_line(char body[static MEETING_BODY], const char *line)
+{
+	size_t len = strlen(body);
+
+	if (len + (len > 0) + strlen(line) >= MEETING_BODY)
+		return false;
+	if (len > 0)
+		body[len++] = '\n';
+	memcpy(body + len, line, strlen(line) + 1);
+	return true;
+}
+
+static bool refuse_length(void)
+{
+	chair_say(TALK_WAIT, "This text is too long. There is room for %d bytes, which is about 3,000 "
+	          "words.", MEETING_BODY - 1);
+	return false;
+}
+
+bool meeting_add_body_line(char body[static MEETING_BODY], const char *line)
+{
+	char start[41] = "";
+
+	if (text_flaw(line, strlen(line), NULL) == TEXT_FINE)
+		return meeting_append_line(body, line) || refuse_length();
+	memcpy(start, line, text_fit(line, strlen(line), sizeof(start) - 1));
+	text_mask(start);
+	chair_say(TALK_WAIT, "The line that begins with \"%s\" contains a character that cannot be "
+	          "shown. Type it again instead of pasting it.", start);
+	return false;
+}
+
+void meeting_trim_body(char body[static MEETING_BODY])
+{
+	for (size_t len = strlen(body); len > 0 && body[len - 1] == '\n'; len--)
+		body[len - 1] = '\0';
+}
+
+bool meeting_set_body(char body[static MEETING_BODY], const char *text)
+{
+	char given[MEETING_BODY], checked[MEETING_BODY] = "", *at = given;
+
+	if (snprintf(given, sizeof(given), "%s", text) >= MEETING_BODY)
+		return refuse_length();
+	for (const char *line; (line = meeting_next_field(&at, '\n')) != NULL;)
+		if (!meeting_add_body_line(checked, line))
+			return false;
+	meeting_trim_body(memcpy(body, checked, MEETING_BODY));
+	return true;
+}
+
+bool meeting_replace_passage(char body[static MEETING_BODY], const char *old, const char *new)
+{
+	const char *at = strstr(body, old);
+	char text[MEETING_BODY];
+
+	if (at == NULL)
+		chair_say(TALK_WAIT, "The text does not contain these words.");
+	else if (strstr(at + 1, old) != NULL)
+		chair_say(TALK_WAIT, "These words occur more than once. Add some of those around them.");
+	else
+		return snprintf(text, sizeof(text), "%.*s%s%s", (int)(at - body), body, new,
+		                at + strlen(old)) < MEETING_BODY ? meeting_set_body(body, text) :
+		                                                   refuse_length();
+	return false;
+}
+
+bool meeting_check_body_room(const struct meeting *h, const struct meeting_question *q)
+{
+	size_t len = strlen(q->rules.body) + strlen(q->new_body);
+
+	for (const struct meeting_question *v = h->question; v < h->question + h->questions; v++)
+		if (v != q && v->state <= MEETING_OPEN)
+			len += strlen(v->rules.body) + strlen(v->new_body);
+	if (len > ALL_BODIES_BYTES)
+		chair_say(TALK_WAIT, "The texts of the waiting questions are too long together. Shorten "
+		          "one, or add this one after the next vote.");
+	return len <= ALL_BODIES_BYTES;
+}
+
+void meeting_show_body(const char *body)
+{
+	size_t take, skip;
+
+	for (size_t left = strlen(body); left > 0; body += take + skip, left -= take + skip) {
+		text_wrap(body, left, 66, &take, &skip);
+		chair_say(TALK_LIST, "    %.*s", (int)take, body);
+	}
+}
+
+bool meeting_has_long_text(const struct meeting_question *q)
+{
+	return strlen(q->rules.body) >= MEETING_TEXT || strchr(q->rules.body, '\n') != NULL ||
+	       (q->amends != 0 && q->rules.body[0] != '\0');
+}
+
+/* An amendment's ballot has its changes and, if both fit, the whole amended text. */
+void meeting_define_body(FILE *f, const struct meeting_question *q)
+{
+	const char *quoted = q->rules.details[0].description, *body = q->rules.body;
+	char text[DESCRIPTION_BYTES + 1];
+	const size_t len = (size_t)snprintf(text, sizeof(text), "%s%s%s", quoted,
+	                                    quoted[0] != '\0' && body[0] != '\0' ? "\n\n" : "", body);
+
+	if (len == 0)
+		return;
+	if (q->new_body[0] != '\0' &&
+	    len + (size_t)snprintf(text + len, sizeof(text) - len, "\n\n%s\n\n%s",
+	                           talk_word("With this amendment, the whole text reads:"),
+	                           q->new_body) >= sizeof(text))
+		text[len] = '\0';
+	(void)fputs("\"description\": ", f);
+	meeting_json_text(f, text, NULL);
+	(void)fputs(", ", f);
+}

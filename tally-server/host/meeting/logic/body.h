@@ -1,0 +1,28 @@
+/*
+ * body.h: the whole text of a question, below its headline.
+ *
+ * A body is plain text with line breaks. It neither begins nor ends with an empty line.
+ */
+#ifndef KALPIS_HOST_MEETING_LOGIC_BODY_H
+#define KALPIS_HOST_MEETING_LOGIC_BODY_H
+
+#include "tally-server/host/meeting/logic/meeting.h"
+
+/* Appends a line. Returns false if it does not fit. */
+bool meeting_append_line(char body[static MEETING_BODY], const char *line);
+/* Validates a line and appends it. Call meeting_trim_body after the last one. False, here and
+ * below: the chair has been told what is wrong. */
+bool meeting_add_body_line(char body[static MEETING_BODY], const char *line);
+void meeting_trim_body(char body[static MEETING_BODY]);
+bool meeting_set_body(char body[static MEETING_BODY], const char *text);
+/* Replaces a passage that occurs exactly once. */
+bool meeting_replace_passage(char body[static MEETING_BODY], const char *old, const char *new);
+/* Is there room for q's text beside the others? All of them may be on one ballot. */
+bool meeting_check_body_room(const struct meeting *h, const struct meeting_question *q);
+void meeting_show_body(const char *body);
+/* Does the ballot need a long text of format 5? */
+bool meeting_has_long_text(const struct meeting_question *q);
+/* Writes the text as a JSON member of a contest's definition, followed by a comma. */
+void meeting_define_body(FILE *f, const struct meeting_question *q);
+
+#endif
