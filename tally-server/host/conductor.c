@@ -23,6 +23,8 @@
 
 /* Nodes cosign a block shortly after it is final, so the chain is exported again for a while. */
 enum { COSIGN_WAIT_MS = 20000, COSIGN_EXPORT_MS = 2000 };
+/* A hall waits for every program that a meeting starts, so a new export is not checked again. */
+enum { MEETING_FRESH_MS = 20 };
 
 void conductor_note_change(struct conductor *c, enum conductor_change what)
 {
@@ -213,6 +215,16 @@ static enum status read_last_export(struct conductor *c, struct fault *fault)
 	       verify_archive(c, fault) : ST_OK;
 }
 
+static enum status export_chain(struct conductor *c, struct fault *fault)
+{
+	enum status st;
+
+	if ((st = nodes_export(&c->dir.work, fault)) == ST_OK &&
+	    (st = verify_archive(c, fault)) == ST_OK)
+		c->exported_ms = clock_mono_ms();
+	return st;
+}
+
 enum status conductor_read_chain(struct conductor *c, struct fault *fault)
 {
 	char height[NODES_VALUE];
@@ -221,24 +233,29 @@ enum status conductor_read_chain(struct conductor *c, struct fault *fault)
 	_Static_assert(sizeof(height) == sizeof(c->height), "copied below");
 	if ((st = read_last_export(c, fault)) != ST_OK || !needs_nodes(c))
 		return st;
+	if (c->is_meeting && c->height[0] != '\0' &&
+	    clock_mono_ms() < c->exported_ms + MEETING_FRESH_MS)
+		return ST_OK;
 	nodes_status(&c->dir.work, "height", height);
 	if (height[0] == '\0' ||
 	    strtoull(height, NULL, 10) < dir_number(&c->dir.work, LAYOUT_HEIGHT_MIN))
 		return fault_set(fault, ST_AGAIN, "the nodes do not answer");
 	if (!is_export_due(c, height))
 		return ST_OK;
-	if ((st = nodes_export(&c->dir.work, fault)) != ST_OK ||
-	    (st = verify_archive(c, fault)) != ST_OK)
-		return st;
-	memcpy(c->height, height, sizeof(height));
-	c->exported_ms = clock_mono_ms();
-	return ST_OK;
+	if ((st = export_chain(c, fault)) == ST_OK)
+		memcpy(c->height, height, sizeof(height));
+	return st;
 }
 
 enum status conductor_refresh(struct conductor *c, struct fault *fault)
 {
 	c->height[0] = '\0';
-	return conductor_read_chain(c, fault);
+	if (!c->is_meeting || c->chain.election == NULL || export_chain(c, fault) != ST_OK)
+		return conductor_read_chain(c, fault);
+	c->grown_ms = c->exported_ms;
+	(void)snprintf(c->height, sizeof(c->height), "%llu",
+	               (unsigned long long)election_height(c->chain.election));
+	return ST_OK;
 }
 
 void conductor_stop(struct conductor *c)

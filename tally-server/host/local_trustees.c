@@ -13,6 +13,7 @@
 #include "tally-server/host/program.h"
 #include "tally-server/host/proposals.h"
 
+#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -261,13 +262,69 @@ static enum status choose_task(struct conductor *c, enum task *task, unsigned in
 	return st;
 }
 
+struct job {
+	struct conductor *c;
+	unsigned int trustee;
+	enum task task;
+	enum status st;
+	struct fault fault;
+	pthread_t thread;
+	bool has_thread;
+};
+
+/* Without partners, `act` only reads the conductor, and writes only its own trustee's files. */
+static void *run_job(void *arg)
+{
+	struct job *j = arg;
+
+	j->st = act(j->c, j->trustee, j->task, &j->fault);
+	return NULL;
+}
+
+/* Lets a meeting's automatic trustees work at the same time, because a hall is waiting. */
+static enum status act_together(struct conductor *c, struct fault *fault)
+{
+	struct job job[LIMIT_TRUSTEES];
+	unsigned int answered[LIMIT_TRUSTEES];
+	size_t jobs = 0, count = 0;
+	enum status st = ST_OK;
+
+	for (unsigned int i = 0; st == ST_OK && i < c->trustees; i++) {
+		job[jobs] = (struct job){ .c = c, .trustee = i };
+		st = choose_task(c, &job[jobs].task, i, jobs, fault);
+		if (job[jobs].task != TASK_WAIT && (job[jobs].task != TASK_APPROVE || jobs < c->threshold))
+			jobs++;
+	}
+	for (struct job *j = job; j < job + jobs; j++)
+		if (!(j->has_thread = pthread_create(&j->thread, NULL, run_job, j) == 0))
+			(void)run_job(j);
+	for (struct job *j = job; j < job + jobs; j++) {
+		if (j->has_thread)
+			(void)pthread_join(j->thread, NULL);
+		if (j->st == ST_OK && (j->task == TASK_CEREMONY || j->task == TASK_DECRYPT))
+			answered[count++] = j->trustee;
+		if (j->st == ST_OK) {
+			conductor_note_change(c, CHANGED_UPLOADS);
+		} else if (j->st == ST_AGAIN) {
+			if (clock_mono_ms() < c->grown_ms + EXPORT_AGAIN_MS)
+				c->exported_ms = 0;   /* a cosignature may be missing from the last export */
+		} else {
+			st = j->st;
+			*fault = j->fault;
+		}
+	}
+	return st != ST_OK || count == 0 ? st : submit_answers(c, answered, count, fault);
+}
+
 enum status local_trustees_act(struct conductor *c, struct fault *fault)
 {
 	unsigned int answered[LIMIT_TRUSTEES];
 	size_t count = 0;
 	enum status st = ST_OK;
 
-	if (c->automatic != NULL && !c->is_meeting && c->chain.election != NULL)
+	if (c->is_meeting)
+		return act_together(c, fault);
+	if (c->automatic != NULL && c->chain.election != NULL)
 		st = auto_record_tick(dir_path(&c->dir.work, c->automatic).text, c->chain.election,
 		                      clock_unix_min(), fault);
 	for (unsigned int i = 0; st == ST_OK && i < c->trustees; i++) {

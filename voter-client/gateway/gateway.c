@@ -222,6 +222,7 @@ static void update_state(struct gateway *g)
 	if (state == g->state)
 		return;
 	g->state = state;
+	g->next_second_ms = 0;   /* the count waits for the close-of-poll report */
 	log_begin(&line, is_fault ? LOG_LEVEL_WARN : LOG_LEVEL_INFO, "state");
 	log_text(&line, "now", state_name(state));
 	log_end(&line);

@@ -23,6 +23,9 @@
 
 enum { TICK_MS = 25, IDLE_MS = 250, METRICS_MS = 15000, EVENTS_PER_TURN = 64 };
 enum { RETRY_MS = 10000, RESTART_FREE_BYTES = 16 << 20 };
+/* New settings announce a change on the chain, such as the close of a meeting's vote, so the
+ * gateway follows the chain closely for this long. */
+enum { ALERT_MS = 3000 };
 
 /* One election, and the settings that it was started with. */
 struct instance {
@@ -39,6 +42,7 @@ struct server {
 	struct gateway_settings *settings;   /* the latest; same as the instance's until a reload */
 	struct timespec config_time;         /* the configuration file's modification time */
 	uint64_t retry_ms;                   /* when a failed reload is repeated; 0: none failed */
+	uint64_t alert_until_ms;
 	uint64_t metrics_ms;
 	enum status metrics_status;
 };
@@ -195,6 +199,7 @@ static void reload_and_log(struct server *server)
 		log_text(&line, "what", fault.what);
 	log_end(&line);
 	server->metrics_ms = 0;
+	server->alert_until_ms = clock_mono_ms() + ALERT_MS;
 	server->retry_ms = st == ST_OK ? 0 : clock_mono_ms() + RETRY_MS;
 }
 
@@ -259,6 +264,8 @@ static int wait_ms_of(const struct server *server)
 
 	if (gateway_has_work(g) || http_has_work(server->http))
 		return 0;
+	if (clock_mono_ms() < server->alert_until_ms)
+		return TICK_MS;
 	return server->settings->socket[0] != '\0' && g->state == GATEWAY_OPEN &&
 	       booth_pending(g->booth) == 0 && http_figures(server->http).connections == 0 ? IDLE_MS :
 	                                                                                     TICK_MS;
@@ -276,6 +283,8 @@ static void run_once(struct server *server)
 			break;
 		booth_answer(in->gateway->booth, &event, clock_mono_ms());
 	}
+	if (clock_mono_ms() < server->alert_until_ms)
+		relay_hurry(in->gateway->relay, clock_mono_ms());
 	gateway_tick(in->gateway, clock_mono_ms());
 	http_run(server->http, &site, clock_mono_ms());
 	write_metrics(server, clock_mono_ms());

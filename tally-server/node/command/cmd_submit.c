@@ -27,6 +27,8 @@ enum {
 	SUBMIT_TIMEOUT_MS = 30000,
 	ASK_TIMEOUT_MS = 5000,
 	LOOK_EVERY_MS = 20,
+	LOOK_FIRST_MS = 3,            /* at first: on one machine, a block takes a few milliseconds */
+	FIRST_LOOKS_MS = 100,
 	LOOK_BACK_MS = 3000           /* not found by then: it may have been there before */
 };
 
@@ -292,7 +294,7 @@ static enum status wait_final(struct job *j, struct fault *fault)
 			if ((st = submit_all(j, true, fault)) != ST_OK)
 				return st;
 		} else if (none) {
-			(void)usleep(LOOK_EVERY_MS * 1000);
+			(void)usleep((waited < FIRST_LOOKS_MS ? LOOK_FIRST_MS : LOOK_EVERY_MS) * 1000);
 		}
 		if ((st = look(j, &none, fault)) != ST_OK)
 			return st;

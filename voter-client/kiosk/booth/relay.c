@@ -214,6 +214,11 @@ static void each_second(struct relay *r)
 	r->stored[0] = (uint32_t)spool_count(r->b->spool);
 }
 
+void relay_hurry(struct relay *r, uint64_t now_ms)
+{
+	chainlink_sync_within(r->b->link, now_ms, BUSY_SYNC_MS);
+}
+
 void relay_tick(struct relay *r, uint64_t now_ms)
 {
 	struct booth *b = r->b;

@@ -41,5 +41,7 @@ bool relay_has_tracker(const struct relay *r, const uint8_t tracker[static 32]);
 const uint8_t *relay_find_credential(const struct relay *r, const uint8_t credential[static 32]);
 /* Minutes since 1970, by the system clock, or by the nodes' time if that clock is wrong. */
 uint64_t relay_minute(const struct relay *r);
+/* Asks for new blocks as soon as it would if a voter were waiting. */
+void relay_hurry(struct relay *r, uint64_t now_ms);
 
 #endif

@@ -24,9 +24,11 @@
 #include "tally-server/host/officials.h"
 #include "tally-server/host/online/hosted.h"
 
+#include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -143,6 +145,13 @@ void meeting_dismiss_members(const struct meeting *h)
 }
 
 /* --- the gateway ----------------------------------------------------------------------------- */
+
+void meeting_alert_gateway(const struct meeting *h)
+{
+	const struct dir *folder = h->is_hosted ? &h->dir.gateway : &h->dir.work;
+
+	(void)utimensat(AT_FDCWD, dir_path(folder, "gateway.ini").text, NULL, 0);   /* only for speed */
+}
 
 void meeting_stop_gateway(struct meeting *h)
 {

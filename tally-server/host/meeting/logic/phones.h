@@ -20,6 +20,8 @@ MUST_USE enum status meeting_tell_members(const struct meeting *h, struct fault 
 /* Publishes that the meeting has ended, and waits long enough for phones to poll that state. */
 void meeting_dismiss_members(const struct meeting *h);
 
+/* Makes an idle gateway follow the chain closely, so that it notices the close at once. */
+void meeting_alert_gateway(const struct meeting *h);
 void meeting_stop_gateway(struct meeting *h);
 /* Starts the current round's gateway unless it is running. */
 MUST_USE enum status meeting_restart_gateway(struct meeting *h, struct fault *fault);

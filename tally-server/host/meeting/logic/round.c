@@ -38,7 +38,7 @@
 #include <unistd.h>
 
 /* A round fails if nothing changes for STALL_MS, unless it is waiting for a trustee's phone. */
-enum { STALL_MS = 60000, PAUSE_US = 50000 };
+enum { STALL_MS = 60000, PAUSE_US = 50000, FIRST_PAUSE_US = 5000, FIRST_PAUSES_MS = 300 };
 
 /* --- the ballot ------------------------------------------------------------------------------- */
 
@@ -332,7 +332,8 @@ static enum status advance(const struct meeting *h, bool (*is_reached)(const str
 		if (c->has_advanced || phones.awaited != 0) {
 			changed_ms = clock_mono_ms();
 		} else if (clock_mono_ms() - changed_ms < STALL_MS) {
-			(void)usleep(PAUSE_US);
+			(void)usleep(clock_mono_ms() - changed_ms < FIRST_PAUSES_MS ? FIRST_PAUSE_US :
+			                                                              PAUSE_US);
 		} else {
 			(void)fault_set(fault, ST_TIMEOUT, "the servers of this laptop do not go on");
 			st = nodes_explain(&h->dir.work, 0, fault);
@@ -347,9 +348,11 @@ static enum status advance(const struct meeting *h, bool (*is_reached)(const str
 static enum status agree(const struct meeting *h, const struct proposal_request *r,
                          struct fault *fault)
 {
-	enum status st;
+	/* On a server, `end` follows the export that showed the gateway's report. */
+	enum status st = r->type == TX_END && h->is_hosted ? ST_OK :
+	                                                     conductor_refresh(h->conductor, fault);
 
-	if ((st = conductor_refresh(h->conductor, fault)) != ST_OK ||
+	if (st != ST_OK ||
 	    (st = proposal_request(h->conductor, r, fault)) != ST_OK)
 		return st == ST_AGAIN ? fault->st = ST_IO : st;
 	return advance(h, is_carried, fault);

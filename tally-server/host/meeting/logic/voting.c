@@ -344,6 +344,7 @@ enum status meeting_end_vote(struct meeting *h, enum meeting_vote_end ending,
 			chair_say(TALK_OK, "The vote was cancelled. Its questions are back on the agenda.");
 		return st;
 	}
+	meeting_alert_gateway(h);
 	chair_wait(counting_notice());
 	if (h->progress == PROGRESS_SHOWN)
 		return meeting_announce_round(h, fault);
