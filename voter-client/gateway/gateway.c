@@ -222,7 +222,7 @@ static void update_state(struct gateway *g)
 	if (state == g->state)
 		return;
 	g->state = state;
-	g->next_second_ms = 0;   /* the count waits for the close-of-poll report */
+	g->changed_ms = g->next_second_ms = g->now_ms;
 	log_begin(&line, is_fault ? LOG_LEVEL_WARN : LOG_LEVEL_INFO, "state");
 	log_text(&line, "now", state_name(state));
 	log_end(&line);
@@ -237,7 +237,8 @@ void gateway_tick(struct gateway *g, uint64_t now_ms)
 	update_state(g);
 	if (now_ms < g->next_second_ms)
 		return;
-	g->next_second_ms = now_ms + 1000;
+	/* The count waits for the close-of-poll report, so the first attempts come quickly. */
+	g->next_second_ms = now_ms + (now_ms < g->changed_ms + 1000 ? 20 : 1000);
 	openings_expire(&g->openings, now_ms);
 	if ((g->state == GATEWAY_CLOSED || g->state == GATEWAY_CANCELLED) && is_gateway_on_chain(g))
 		report_step(g);

@@ -45,6 +45,7 @@ struct gateway {
 	enum gateway_state state;
 	uint64_t now_ms;
 	uint64_t next_second_ms;
+	uint64_t changed_ms;   /* when the state last changed */
 
 	struct blob *manifest;
 	struct receipts *receipts;           /* this and open_proof are NULL if memory ran out */

@@ -239,7 +239,6 @@ export class Meeting {
     session.turn = {
       card: this.codes.indexOf(code),
       cards: this.codes.length,
-      owner: this.owners.get(code) ?? "",
       isShared: this.isShared,
       wasOvertaken: this.overtaken?.code === code && this.overtaken.round === round,
       left: () => this.cardsToVote.length,

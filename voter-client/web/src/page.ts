@@ -45,8 +45,9 @@ function steps(): HTMLElement[] {
 /** Shows whose card this ballot is for. */
 function whoseTurn(): HTMLElement[] {
   const turn = tab.session?.turn ?? null;
-  if (turn === null || (turn.cards === 1 && turn.owner === "")) return [];
-  return [el("p", { id: "turn", role: "status" }, cardName(turn.card, turn.cards, turn.owner))];
+  const owner = tab.meeting?.owners.get(tab.meeting.codes[turn?.card ?? 0] ?? "") ?? "";
+  if (turn === null || (turn.cards === 1 && owner === "")) return [];
+  return [el("p", { id: "turn", role: "status" }, cardName(turn.card, turn.cards, owner))];
 }
 
 function closingNotice(): string {

@@ -34,7 +34,6 @@ export class Session {
   turn: {
     readonly card: number;
     readonly cards: number;
-    readonly owner: string;
     readonly isShared: boolean;
     /** The card voted elsewhere while its ballot was being filled in here. */
     readonly wasOvertaken: boolean;

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-enum { ALL_BODIES_BYTES = 400000, DESCRIPTION_BYTES = 32000 };
+enum { ALL_BODIES_BYTES = 400000 };
 
 bool meeting_append_line(char body[static MEETING_BODY], const char *line)
 {
@@ -112,7 +112,7 @@ bool meeting_has_long_text(const struct meeting_question *q)
 void meeting_define_body(FILE *f, const struct meeting_question *q)
 {
 	const char *quoted = q->rules.details[0].description, *body = q->rules.body;
-	char text[DESCRIPTION_BYTES + 1];
+	char text[MANIFEST_LONG_TEXT_BYTES + 1];
 	const size_t len = (size_t)snprintf(text, sizeof(text), "%s%s%s", quoted,
 	                                    quoted[0] != '\0' && body[0] != '\0' ? "\n\n" : "", body);
 

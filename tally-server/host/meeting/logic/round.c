@@ -47,13 +47,25 @@ static bool is_on_ballot(const struct meeting_question *q, const struct meeting_
 	return only == NULL ? q->state == MEETING_OPEN : q == only;
 }
 
-/* Chooses the manifest format: 3, which earlier releases can verify, unless phones or a rule need
- * 4, or a long text needs 5. */
+/* Is there a quorum that verifiers can check? They do not know who was present. */
+static bool has_checkable_quorum(const struct meeting *h, const struct meeting_question *q)
+{
+	return q->quorum_rule.of == QUORUM_VOTED && meeting_quorum_needed(h, q) > 0 &&
+	       meeting_quorum_needed(h, q) <= UINT32_MAX;
+}
+
+static bool needs_format_5(const struct meeting *h, const struct meeting_question *q)
+{
+	return meeting_has_long_text(q) ||
+	       (has_checkable_quorum(h, q) && (q->is_ranked || q->quorum_rule.is_shares));
+}
+
+/* Chooses the oldest format that will do, so that earlier releases can verify the vote. */
 static int format_of(const struct meeting *h, const struct meeting_question *only)
 {
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
-		if (is_on_ballot(q, only) && meeting_has_long_text(q))
-			return 5;
+		if (is_on_ballot(q, only) && needs_format_5(h, q))
+			return MANIFEST_FORMAT_5;
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
 		if (is_on_ballot(q, only) &&
 		    (q->is_ranked || meeting_rules_are_set(&q->rules) || h->origin[0] != '\0'))
@@ -63,12 +75,6 @@ static int format_of(const struct meeting *h, const struct meeting_question *onl
 
 /* The definition's names for the values of enum meeting_count_by. */
 static const char *const COUNTS[] = { "heads", "weight", "both" };
-
-/* Can verifiers check the quorum? They do not know who was present. */
-static bool has_checkable_quorum(const struct meeting_question *q)
-{
-	return q->quorum_rule.of == QUORUM_VOTED && !q->quorum_rule.is_shares && !q->is_ranked;
-}
 
 static void put_rule(FILE *f, const struct meeting *h, const struct meeting_question *q)
 {
@@ -84,8 +90,6 @@ static void put_rule(FILE *f, const struct meeting *h, const struct meeting_ques
 	              q->draws_lots ? "lot" : "again");
 	if (q->needed != NEEDED_MOST)
 		(void)fprintf(f, "\"needed_of\": \"%s\", ", RULE_NEEDED_OF[q->base]);
-	if (has_checkable_quorum(q) && meeting_quorum_ballots(h, q) > 0)
-		(void)fprintf(f, "\"quorum\": %u, ", meeting_quorum_ballots(h, q));
 	if (q->count_by != MEETING_HEADS)
 		(void)fprintf(f, "\"weight_decimals\": %u, ", h->decimals);
 }
@@ -95,13 +99,16 @@ static void put_rule(FILE *f, const struct meeting *h, const struct meeting_ques
 static void put_question(FILE *f, const struct meeting *h, unsigned int i)
 {
 	const struct meeting_question *q = &h->question[i];
-	const char *quorum = has_checkable_quorum(q) ? "" : meeting_quorum_text(FORMAT_BUFFER, q);
+	const char *quorum = has_checkable_quorum(h, q) ? "" : meeting_quorum_text(FORMAT_BUFFER, q);
 	const char *rules = FORMAT(talk_word("%s; valid only if %s"), meeting_majority_text(q), quorum);
 
 	if (quorum[0] == '\0' || strlen(q->text) + strlen(" ()") + strlen(rules) > LIMIT_TEXT_BYTES)
 		rules = meeting_majority_text(q);
 	(void)fprintf(f, "{\"id\": \"r%u-%u\", ", h->round, i + 1);
 	put_rule(f, h, q);
+	if (has_checkable_quorum(h, q))
+		(void)fprintf(f, "\"%s\": %u, ", q->quorum_rule.is_shares ? "quorum_weight" : "quorum",
+		              (unsigned int)meeting_quorum_needed(h, q));
 	meeting_rules_define(f, &q->rules);
 	meeting_define_body(f, q);
 	(void)fputs("\"title\": ", f);
