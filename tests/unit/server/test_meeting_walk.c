@@ -312,6 +312,7 @@ static void play_again(const char *script, unsigned int voters)
 
 	host_opt.plain = strncmp(script, "agreed", 6) == 0;
 	club.is_calm = true;
+	host_opt.home = scratch_path("home");
 	club.script = script;
 	club.voters = voters;
 	(void)live(1);
