@@ -236,7 +236,7 @@ static void put_result(struct outline *o, const struct meeting_event *result)
 		put(f, TEXT, WORDS("Fingerprint: %s"), result->text);
 	put_times(o, result);
 	if (meeting_has_quorum_rule(q))
-		put(f, TEXT, "%s: %s.", talk_word("Quorum"), meeting_quorum_text(FORMAT_BUFFER, q));
+		put(f, TEXT, WORDS("The vote is valid only if %s."), meeting_quorum_text(FORMAT_BUFFER, q));
 	for (; e < end && e->question == result->question && e->kind != EVENT_RESULT; e++)
 		if (e->kind == EVENT_EXCLUDED)
 			put(f, TEXT, WORDS("%s was not allowed to vote on this question, and is not counted "

@@ -324,6 +324,8 @@ static enum status end_vote(struct web_chair *c, struct fault *fault)
 		           talk_word("Two trustees must agree to this on their phones.") :
 		           talk_word("Please wait a moment."));
 	st = meeting_end_vote(h, cancels ? MEETING_CANCEL : MEETING_COUNT, ALL, fault);
+	if (st != ST_OK && h->progress != PROGRESS_SHOWN)
+		fault_next(fault, "No ballot is lost. Try again, or abandon this vote.");
 	if (h->is_open)
 		c->is_closed = meeting_is_closed(h);
 	else

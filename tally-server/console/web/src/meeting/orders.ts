@@ -103,7 +103,7 @@ export function termsOf(q: Item, meeting: Meeting): string {
     q.is_motion ? say("Yes or no") : listOf(q.names),
     !q.is_motion && seats,
     q.rule,
-    q.quorum_text && say("Quorum: %s", q.quorum_text),
+    q.quorum_text && say("valid only if %s", q.quorum_text),
     meeting.has_shares && counts[q.count],
     q.tie === "lot" && !q.is_motion && !q.is_ranked && say("A tie is decided by lot"),
   ]
