@@ -13,7 +13,8 @@ import re
 import subprocess
 import tempfile
 
-ROOT = os.path.abspath(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
+from testlib import ROOT
+
 # What the first line of the README asks for, on a Debian without anything.
 BARE = ("apt", "git", "make")
 BUILTIN = {"kill", "time", "GET", "POST"}   # the last two are HTTP methods here, not programs

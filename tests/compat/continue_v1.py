@@ -8,6 +8,7 @@ import json
 import os
 import tarfile
 
+from testlib import run_checks
 import day
 import promises
 from definition import ELECTIONS
@@ -51,7 +52,7 @@ def main(name):
         noted = t.remember()
         kept = promises.parse(read(os.path.join(V1, "said")))
         try:
-            return promises.tell([
+            return run_checks([
                 ("a_definition_gives_the_same_manifest", lambda: define(t)),
                 ("mistakes_are_told_as_before", lambda: promises.mistakes(t)),
                 ("nodes_kiosk_and_cards_go_on", lambda: day.evening(t, noted)),

@@ -7,13 +7,11 @@ import glob
 import json
 import os
 import signal
-import sys
 
+import testlib  # noqa: F401
 from definition import KIOSK, NODE, NODE_WHOLE, NODES, VOTERS, contests_of, marks
 from town import Failure, read
-
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "demo"))
-import count                                   # noqa: E402
+import count
 
 EVERYBODY = range(1, NODES + 1)
 

@@ -4,10 +4,9 @@ of 188d444d. make-v3 starts it with that release and interrupts it; test_v3_meet
 """
 import os
 import re
-import sys
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "demo"))
-from desk import Person, codes_of    # noqa: E402
+import testlib  # noqa: F401
+from desk import Person, codes_of
 
 TRUSTEES = ["Lea Winter", "Paul Novak", "Amy Stone"]
 ORDINALS = ["first", "second", "third", "fourth", "fifth"]

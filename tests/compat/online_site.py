@@ -5,14 +5,12 @@ import os
 import re
 import shutil
 import socketserver
-import sys
 import threading
 import time
 
+import testlib  # noqa: F401
 import stored
-
-sys.path.insert(0, os.path.join(stored.HERE, "..", "e2e"))
-from online_cases import Server                # noqa: E402
+from online_cases import Server
 
 # As v4/online.ini has them.
 GATEWAY_PORT, MAIL_PORT = 8440, 2525

@@ -7,7 +7,6 @@ Later programs may say more, never less: `broken` names what is gone.
 import os
 import re
 import subprocess
-import traceback
 
 PROGRAMS = ("tally-officer", "tally-server", "tally-signer", "tally-trustee", "voter-client",
             "voter-follow", "voter-observer")
@@ -50,29 +49,6 @@ def offered(programs):
             options = re.findall(r"^ {2,6}(-\w)?,? *(--[\w-]+=?)", helps(program, command), re.M)
             found[f"{program} {command}"] = [name for pair in options for name in pair if name]
     return found
-
-
-def tell(checks, independent=False):
-    """
-    Make each check, (sentence, function), print whether it holds, and return the exit code.  A
-    check returns a list of what is wrong, or raises.  If CASE names one of them (tests/run), it is
-    the last one that is made, or the only one if they are independent of each other.
-    """
-    failed, names = 0, [sentence for sentence, _ in checks]
-    if os.environ.get("CASE") in names:
-        chosen = names.index(os.environ["CASE"])
-        checks = checks[chosen if independent else 0:chosen + 1]
-    for sentence, check in checks:
-        try:
-            faults = check() or []
-        except Exception:   # whatever it was, it does not hold
-            faults = [traceback.format_exc()]
-        failed += bool(faults)
-        print("[  FAILED  ]" if faults else "[       OK ]", sentence, flush=True)
-        if faults:
-            print(*faults, sep="\n")
-    print(f"{len(checks) - failed} passed, {failed} failed")
-    return int(failed > 0)
 
 
 def mistakes(t):

@@ -15,10 +15,10 @@ import sys
 import tarfile
 import tempfile
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.append(os.path.join(HERE, "..", "demo"))
-from node_heights import wait_before_exports   # noqa: E402
+import testlib  # noqa: F401
+from node_heights import wait_before_exports
 
+HERE = os.path.dirname(os.path.abspath(__file__))
 BUILD = os.path.abspath(os.environ.get("BUILD", "build"))
 
 

@@ -10,15 +10,14 @@ import re
 import shutil
 import struct
 import subprocess
-import sys
 import tarfile
 import tempfile
 import time
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, "..", "demo"))
-from ports import free_base                    # noqa: E402
+import testlib  # noqa: F401
+from ports import free_base
 
+HERE = os.path.dirname(os.path.abspath(__file__))
 V4 = os.path.join(HERE, "v4")
 # Stored files name their folder. A test replaces this name with another of the same length.
 FOLDER = "/tmp/kalpis-stored-XXXXXXXX"

@@ -11,17 +11,15 @@ import shutil
 import subprocess
 import sys
 
+from testlib import expect
 import keystream
 import stored
-
-sys.path.insert(0, os.path.join(stored.HERE, "..", "e2e"))
-import last_steps                                  # noqa: E402
-import network                                     # noqa: E402
-import ports                                       # noqa: E402
-import web_people                                  # noqa: E402
-from gateway_cases import expect                   # noqa: E402
-from partner_harness import Partners               # noqa: E402
-from server_harness import Election, Organiser     # noqa: E402
+import last_steps
+import network
+import ports
+import web_people
+from partner_harness import Partners
+from server_harness import Election, Organiser
 
 RELEASE = os.path.join(stored.HERE, "0.4.0")
 ARCHIVE = os.path.join(RELEASE, "servers.tar.xz")

@@ -8,14 +8,12 @@ The servers are the real ones, but their clock can be moved.  LOSE is the server
 import os
 import re
 import signal
-import sys
 import textwrap
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "e2e"))
-import coop                                     # noqa: E402
-from gateway_cases import expect                # noqa: E402
-from partner_elections import SharedElection    # noqa: E402
-from partner_harness import Partners            # noqa: E402
+from testlib import expect
+import coop
+from partner_elections import SharedElection
+from partner_harness import Partners
 
 LOSE, VOTERS = int(os.environ.get("LOSE", 1)), int(os.environ.get("VOTERS", 12))
 MOOT = 66   # the exit code if the question has been withdrawn meanwhile

@@ -7,6 +7,7 @@ import json
 import re
 import time
 
+import testlib  # noqa: F401
 import coop
 
 OTHER_MAILS_SHOWN = 100

@@ -7,14 +7,13 @@ import json
 import os
 import re
 import subprocess
-import sys
 import tempfile
 import urllib.parse
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, "..", "e2e"))
-import online_cases   # noqa: E402
+import testlib  # noqa: F401
+import online_cases
 
+HERE = os.path.dirname(os.path.abspath(__file__))
 VOTING_LINK = re.compile(r"(https?://[a-z0-9.:-]+)/#[0-9A-Z-]+\.[0-9A-Z-]+")
 TRUSTEE_LINK = re.compile(r"(https?://[a-z0-9.:-]+)/\S*#token=(\w{32})")
 

@@ -8,7 +8,8 @@ import subprocess
 import tempfile
 import time
 
-from gateway_cases import BUILD, expect, read
+from testlib import BUILD, expect
+from gateway_cases import read
 from registers import Sheet, excel
 from server_harness import Server
 

@@ -12,7 +12,8 @@ import subprocess
 import sys
 import time
 
-from gateway_cases import expect, read
+from testlib import expect
+from gateway_cases import read
 
 THIS_RELEASE = platform.freedesktop_os_release()["VERSION_CODENAME"]
 RELEASE = os.environ.get("RELEASE") or THIS_RELEASE

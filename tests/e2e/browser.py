@@ -12,7 +12,8 @@ import socket
 import subprocess
 import tempfile
 import threading
-import time
+
+from testlib import wait_for
 
 # Whom browsers ask by themselves.
 OWN = re.compile(r"\b(google|googleapis|gvt1|mozilla|firefox)\.(com|org|net)\b")
@@ -94,13 +95,7 @@ class Browser:
 
     def wait(self, script):
         """What the script says once that is neither null nor false."""
-        end = time.monotonic() + PATIENCE
-        while time.monotonic() < end:
-            said = self.run(script)
-            if said:
-                return said
-            time.sleep(0.1)
-        raise TimeoutError(script)
+        return wait_for(script, lambda: self.run(script), PATIENCE)
 
 
 class Chromium(Browser):
@@ -225,13 +220,8 @@ class Firefox(Browser):
 
     @staticmethod
     def connect(port):
-        end = time.monotonic() + PATIENCE
-        while time.monotonic() < end:
-            with contextlib.suppress(OSError):
-                s = socket.create_connection(("127.0.0.1", port))
-                return s.makefile("rwb")
-            time.sleep(0.2)
-        raise TimeoutError("firefox")
+        return wait_for("Firefox", lambda: socket.create_connection(("127.0.0.1", port)), PATIENCE,
+                        ignoring=[OSError]).makefile("rwb")
 
     def read(self):
         digits = b""

@@ -5,11 +5,10 @@ desk_election.py: an election of three trustees, held by people who do what the 
 import collections
 import os
 import re
-import sys
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "demo"))
-from desk import Booth, Place, Stuck, codes_of    # noqa: E402
+import testlib  # noqa: F401
+from desk import Booth, Place, Stuck, codes_of
 
 PROGRAMS = os.path.join(os.path.abspath(os.environ.get("BUILD", "build")), "cheap")
 TRUSTEES = ["Ruth Okafor", "Tom Reyes", "Mina Sato"]
@@ -17,24 +16,6 @@ KEEPERS = ["Ben Adler", "Nina Falk", "Omar Haddad"]
 VOTES = ["1", "2", "1", "1"]
 VISITS_MAX = 90
 COUNTED = r"All checks passed.*Blank +0\s+Ada Lovelace +3\s+Alan Turing +1\s"
-
-
-class Verdicts:
-    """Sentences that hold or do not."""
-
-    def __init__(self):
-        self.passed = self.failed = 0
-
-    def holds(self, sentence, is_true, more=""):
-        self.passed, self.failed = self.passed + bool(is_true), self.failed + (not is_true)
-        print("[       OK ]" if is_true else "[  FAILED  ]", sentence, flush=True)
-        if not is_true:
-            print(more)
-
-    def end(self):
-        """The exit code."""
-        print(f"{self.passed} passed, {self.failed} failed")
-        return self.failed > 0
 
 
 def print_cards(registrar):

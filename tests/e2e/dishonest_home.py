@@ -7,13 +7,12 @@ import hashlib
 import json
 import os
 import struct
-import sys
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "demo"))
-from election import Election                    # noqa: E402
-from gateway import Gateway                      # noqa: E402
-from gateway_cases import BUILD, expect, read    # noqa: E402
-from ports import free_base                      # noqa: E402
+from testlib import BUILD, expect
+from election import Election
+from gateway import Gateway
+from gateway_cases import read
+from ports import free_base
 
 MEMBERS, STEP_MINUTES = 8, 3
 CAST = os.path.join(BUILD, "tests/e2e/cast")

@@ -6,26 +6,16 @@ Ballots come from `cast make`: the nth card votes for option n modulo 3.
 import contextlib
 import os
 import resource
-import shutil
 import socket
-import sys
-import tempfile
-import traceback
+
+from testlib import BUILD, expect
+import count
+import elections
+from gateway import start_remote_election, stop_remote_election
+from verify.hashing import h
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "reference")]
-import count                                                           # noqa: E402
-import elections                                                       # noqa: E402
-from gateway import start_remote_election, stop_remote_election        # noqa: E402
-from verify.hashing import h                                           # noqa: E402
-
-BUILD = os.path.abspath(os.environ.get("BUILD", "build"))
 WITNESS = 128   # credential, blinding, signature
-
-
-def expect(got, wanted, what):
-    if got != wanted:
-        raise AssertionError(f"{what}: {got!r}, not {wanted!r}")
 
 
 def read(path):
@@ -118,27 +108,3 @@ class Polls:
     def check_result(self, archive):
         expect(count.published(self.e.verify(archive)), count.count(self.definition, self.counted),
                "the result")
-
-
-def run_cases(start, cases):
-    """The cases share what start(folder) returns, so the first failure ends the run."""
-    folder = tempfile.mkdtemp(prefix="kalpis-gateway-")
-    passed, name, shared = 0, "start", None
-    try:
-        shared = start(folder)
-        for case in cases:
-            name = case.__name__
-            case(shared)
-            passed += 1
-            print(f"[       OK ] {name}", flush=True)
-    except Exception as error:
-        traceback.print_exc()
-        print(f"[  FAILED  ] {name}: {error}\nfolder {folder} is kept\n{passed} passed, 1 failed")
-        return 1
-    finally:
-        if shared is not None:
-            shared.stop()
-    if not os.environ.get("KEEP"):
-        shutil.rmtree(folder)
-    print(f"{passed} passed, 0 failed")
-    return 0

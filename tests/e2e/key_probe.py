@@ -11,7 +11,7 @@ import shutil
 import socket
 import threading
 
-from gateway_cases import BUILD
+from testlib import BUILD
 
 KEYS = ["*.key", "*.key.*", "*/pass", "*/gateway-pass", "*/passphrase"]
 

@@ -6,12 +6,9 @@ import json
 import os
 import re
 import subprocess
-import sys
 
-from gateway_cases import BUILD, expect
-
-sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "demo"))
-import hall   # noqa: E402
+from testlib import BUILD, expect
+import hall
 
 
 def mailed_links(server, origin, count):

@@ -10,8 +10,9 @@ import select
 import signal
 import time
 
+from testlib import BUILD
+
 HERE = os.path.dirname(os.path.abspath(__file__))
-BUILD = os.path.abspath(os.environ.get("BUILD", "build"))
 PROGRAMS = os.path.join(BUILD, "cheap")
 PATIENCE_S = int(os.environ.get("PATIENCE_S", 300))
 TRUSTEES = ["Lea Winter", "Paul Novak", "Amy Stone"]

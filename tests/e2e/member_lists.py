@@ -10,7 +10,8 @@ import re
 import shutil
 from typing import NamedTuple
 
-from gateway_cases import expect, read
+from testlib import expect
+from gateway_cases import read
 from online_cases import Server
 from registers import Sheet, excel, libreoffice
 

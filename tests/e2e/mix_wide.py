@@ -2,13 +2,10 @@
 Mix steps over ballots of several ciphertexts (protocol-mix.md §7) for test_mix: honest ones, and
 forgeries whose maker proves everything that can be proved.
 """
-import os
-import sys
-
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "reference"))
-from make.provers import Chance, layer, times  # noqa: E402
-from verify import group, mix                  # noqa: E402
-from verify.field import total                 # noqa: E402
+import testlib  # noqa: F401
+from make.provers import Chance, layer, times
+from verify import group, mix
+from verify.field import total
 
 G, WIDTH, BOUND = group.GENERATOR, 3, 25**5
 KEY, SLOPE = 1234567, 7654321                  # trustee j holds KEY + j * SLOPE; 1 and 2 mix

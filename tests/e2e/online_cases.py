@@ -13,7 +13,8 @@ import struct
 import subprocess
 import time
 
-from gateway_cases import BUILD, expect, read
+from testlib import BUILD, expect, polling
+from gateway_cases import read
 from last_steps import vote_on_page
 from ports import free_base
 
@@ -120,13 +121,11 @@ class Server:
 
     def wait_for(self, what, find):
         """Starts the service again if it has ended, as systemd would."""
-        deadline = time.monotonic() + self.patience
-        while not (found := find()):
-            expect(time.monotonic() < deadline, True, f"{what} in time; state {self.state()}")
+        for _ in polling(lambda: f"{what}; state {self.state()}", self.patience):
+            if found := find():
+                return found
             if self.process.poll() is not None:
                 self.start()
-            time.sleep(0.1)
-        return found
 
     def fetch(self, path, body=None):
         return self.wait_for(path, lambda: (a := self.request(path, body))[0] == 200 and a)[1]

@@ -11,8 +11,9 @@ import shutil
 import ssl
 import subprocess
 
+from testlib import BUILD, expect
 from bare_debian import AUTHORITY, NAME, PATIENCE, isolate
-from gateway_cases import BUILD, HERE, expect
+from gateway_cases import HERE
 
 story = importlib.machinery.SourceFileLoader("full_online", f"{HERE}/full_online").load_module()
 

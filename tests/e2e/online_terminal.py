@@ -7,7 +7,7 @@ import re
 import select
 import signal
 
-from gateway_cases import expect
+from testlib import expect
 
 PATIENCE_S = 300
 

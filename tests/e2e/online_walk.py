@@ -10,7 +10,8 @@ import re
 import signal
 import time
 
-from gateway_cases import expect, read
+from testlib import expect
+from gateway_cases import read
 from online_cases import JARGON, Server
 
 NAMES = ["Ruth Okafor", "Jun Sato", "Léa"]

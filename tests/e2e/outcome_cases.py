@@ -4,15 +4,14 @@ implementations that decide them, and a plain counter that does not use the allo
 """
 import json
 import os
-import sys
 from fractions import Fraction
 from itertools import groupby
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, "..", "reference")]
-from ranked_count import BUILD, ask, tell  # noqa: E402
-from verify import outcome                 # noqa: E402
+from testlib import report
+from ranked_count import BUILD, ask
+from verify import outcome
 
+HERE = os.path.dirname(os.path.abspath(__file__))
 METHODS = ("dhondt", "sainte-lague", "hare")
 
 
@@ -231,8 +230,7 @@ def check_random(r, count):
         for who, answers in pairs.items():
             wrong.setdefault(who, [])
             wrong[who] += [(c, a, b) for c, (a, b) in zip(cases, answers, strict=True) if a != b]
-    failed = tell("the_random_cases_reach_all_eleven_reasons", len(reasons) != 11)
+    report("the_random_cases_reach_all_eleven_reasons", len(reasons) != 11)
     for who, differences in wrong.items():
-        failed += tell(f"{who}_agrees_with_C_on_{count}_random_elections", differences)
+        report(f"{who}_agrees_with_C_on_{count}_random_elections", differences)
         print(*map(json.dumps, differences[0] if differences else ()), sep="\n", end="")
-    return len(wrong) + 1, failed

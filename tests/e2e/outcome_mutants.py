@@ -11,8 +11,8 @@ import pathlib
 import subprocess
 import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "sim"))
-from mutants import build   # noqa: E402
+from testlib import finish, holds
+from mutants import build
 
 ALLOCATION, OUTCOME = "common/audit/allocation.c", "common/audit/outcome.c"
 KEYS, RANKING = "common/define/manifest_allocation.c", "common/define/ranking.c"
@@ -97,17 +97,15 @@ def main():
     parser = argparse.ArgumentParser()
     for name in ("cc", "cflags", "ldflags", "ar", "libs", "build"):
         parser.add_argument("--" + name, required=True)
-    args, results = parser.parse_args(), []
+    args = parser.parse_args()
     for (program, script), mutants in MUTANTS.items():
         args.main = f"{args.build}/obj/tests/{program}.o"
         if is_noticed(args, program, script, build(args, "unchanged", [])):
             sys.exit(f"{script or program} fails without any mutation")
         for name, edits in mutants.items():
             mutant = build(args, name, edits if isinstance(edits, list) else [edits])
-            results.append(is_noticed(args, program, script, mutant))
-            print(f"[{'       OK ' if results[-1] else '  FAILED  '}] {name}", flush=True)
-    print(f"{sum(results)} passed, {results.count(False)} failed")
-    return int(not all(results))
+            holds(name, is_noticed(args, program, script, mutant))
+    return finish()
 
 
 if __name__ == "__main__":

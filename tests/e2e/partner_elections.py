@@ -9,14 +9,12 @@ import re
 import subprocess
 import sys
 import time
-import traceback
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "demo"))
-import ports                                   # noqa: E402
-from gateway_cases import BUILD, expect        # noqa: E402
-from partner_harness import Partners           # noqa: E402
-from server_elections import member_list       # noqa: E402
-from web_people import VOTING_LINK, vote       # noqa: E402
+from testlib import BUILD, expect, finish, subtest
+import ports
+from partner_harness import Partners
+from server_elections import member_list
+from web_people import VOTING_LINK, vote
 
 STV = {"kind": "people", "text": "Who shall sit on the board?", "method": "stv", "seats": 2,
        "options": [{"name": name} for name in ("Ada", "Ben", "Cleo", "Dov", "Eve", "Finn", "Gus")]}
@@ -28,22 +26,12 @@ QUIET_S = 6
 def run_scenarios(scenarios, **servers):
     """Runs the scenarios whose names contain an argument, or all.  Each gets new servers."""
     chosen = [s for s in scenarios if any(word in s.__name__ for word in sys.argv[1:] or [""])]
-    failed = 0
     for scenario in chosen:
-        begun = time.monotonic()
-        try:
-            with Partners(**servers) as p:
-                scenario(p)
-            print(f"[       OK ] {scenario.__name__} ({time.monotonic() - begun:.0f} s)",
-                  flush=True)
-        except Exception as error:
-            traceback.print_exc()
-            print(f"[  FAILED  ] {scenario.__name__}: {error}", flush=True)
-            failed += 1
+        with subtest(scenario.__name__), Partners(**servers) as p:
+            scenario(p)
         while ports.HELD:
             ports.HELD.pop().close()
-    print(f"{len(chosen) - failed} passed, {failed} failed")
-    return int(failed > 0 or not chosen)
+    return finish()
 
 
 class SharedElection:

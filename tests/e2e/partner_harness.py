@@ -23,7 +23,8 @@ import subprocess
 import tempfile
 import urllib.parse
 
-from gateway_cases import expect, read
+from testlib import expect
+from gateway_cases import read
 from partner_network import PREFIX, Network
 from server_elections import prepare
 from server_harness import PATIENCE_S, Organiser, Server

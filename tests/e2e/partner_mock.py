@@ -7,6 +7,7 @@ import json
 import os
 import threading
 
+import testlib  # noqa: F401
 import ports
 from server_harness import PATIENCE_S
 

@@ -2,11 +2,9 @@
 Plans of small elections for tests/e2e/scripted, and their results by plain counting.
 """
 import datetime
-import os
-import sys
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "reference"))
-from verify.winners import settle  # noqa: E402
+import testlib  # noqa: F401
+from verify.winners import settle
 
 LATIN = ["Ada", "Ben", "Cem", "Dot", "Eve", "Fay", "Gus", "Hal"]
 # One letter each, so that a PDF reader's idea of their direction does not matter.

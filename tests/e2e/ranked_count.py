@@ -7,15 +7,14 @@ import json
 import os
 import re
 import subprocess
-import sys
 from collections import Counter
 from hashlib import sha256
 
+from testlib import report
+from verify import ranked
+
 HERE = os.path.dirname(os.path.abspath(__file__))
 BUILD = os.environ.get("BUILD", "build")
-sys.path.insert(0, os.path.join(HERE, "..", "reference"))
-from verify import ranked  # noqa: E402
-
 ONE = 100000
 ZEROS = bytes(32)
 NIXOS_WINNERS = {"cafkafk", "julienmalka", "k900", "philiptaron", "tomberek"}   # of 2025
@@ -239,24 +238,16 @@ def official_elections(folder):
 
 # --- verdicts ------------------------------------------------------------------------------------
 
-def tell(name, wrong):
-    print(f"[{'  FAILED  ' if wrong else '       OK '}] {name}")
-    return bool(wrong)
-
-
 def check_official(folder):
-    """How many tests there were, and how many failed."""
     elections = official_elections(folder)
     said = count_all([case for case, _, _ in elections.values()])
-    failed = 0
     for i, (name, (_, figures, official)) in enumerate(elections.items()):
         for who, answers in said.items():
             ours = figures(answers[i])
             same = sum(a == b for a, b in zip(ours, official))
             wrong = ours != official
-            failed += tell(f"{who}_counts_{name}_as_published: "
-                           f"{same} of {len(official)} figures", wrong)
-    return len(elections) * len(said), failed
+            report(f"{who}_counts_{name}_as_published: "
+                   f"{same} of {len(official)} figures", wrong)
 
 
 def check_random(r, cases):
@@ -265,12 +256,10 @@ def check_random(r, cases):
     said = count_all(some)
     said["a_plain_counter"] = [place_plainly(c) if "before" in c else count_plainly(c)
                                for c in some]
-    failed = 0
     for who, answers in said.items():
         wrong = [i for i, (a, b) in enumerate(zip(answers, said["C"])) if a != b]
-        failed += tell(f"{who}_counts_{cases}_elections_as_the_others",
-                       wrong or len(answers) != cases)
+        report(f"{who}_counts_{cases}_elections_as_the_others",
+               wrong or len(answers) != cases)
         if wrong:
             print(*map(json.dumps, (some[wrong[0]], answers[wrong[0]], said["C"][wrong[0]])),
                   sep="\n")
-    return len(said), failed

@@ -28,8 +28,8 @@ import threading
 import time
 import urllib.parse
 
+from testlib import BUILD, expect, wait_for
 import ports
-from gateway_cases import BUILD, expect
 
 PROGRAMS = ["kalpis-server", "kalpis-console", "kalpis-host", "voter-gateway", "voter-observer",
             "kalpis-signin", "tally-server", "tally-signer", "tally-officer", "tally-trustee"]
@@ -292,16 +292,8 @@ class Server:
     def wait_for(self, what, condition):
         """Returns the first true value.  A socket that is not there yet counts as false, and so
         does a response that is cut off because a gateway stops."""
-        deadline, pause = time.monotonic() + PATIENCE_S, 0.02
-        while time.monotonic() < deadline:
-            try:
-                if value := condition():
-                    return value
-            except (ConnectionError, FileNotFoundError, http.client.IncompleteRead):
-                pass
-            time.sleep(pause)
-            pause = min(1.5 * pause, 0.5)
-        raise AssertionError(f"waited in vain for {what}")
+        return wait_for(what, condition, PATIENCE_S, 0.5,
+                        (ConnectionError, FileNotFoundError, http.client.IncompleteRead))
 
     def connect(self, url):
         parts = urllib.parse.urlsplit(url)

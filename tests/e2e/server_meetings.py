@@ -1,13 +1,8 @@
 """
 server_meetings.py: a chair who uses the API of a Kalpis server, and members who use its gateway.
 """
-import os
-import sys
-
-from gateway_cases import expect
-
-sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "demo"))
-import hall   # noqa: E402
+from testlib import expect
+import hall
 
 
 def member_list(names):

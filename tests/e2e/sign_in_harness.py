@@ -23,7 +23,8 @@ import threading
 import urllib.parse
 import zipfile
 
-from gateway_cases import expect, read
+from testlib import expect
+from gateway_cases import read
 from server_elections import prepare
 from server_harness import PATIENCE_S, Organiser
 

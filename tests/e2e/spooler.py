@@ -13,8 +13,8 @@ import subprocess
 import sys
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "demo"))
-from ports import free_base      # noqa: E402
+import testlib  # noqa: F401
+from ports import free_base
 
 # What CUPS starts for each job: the file "state" beside it says how the printer is.  It is asked
 # for, as the programs for printers behind networks do, before anything else.

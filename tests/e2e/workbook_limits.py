@@ -11,6 +11,8 @@ import tempfile
 import time
 import zipfile
 
+from testlib import expect_exit, finish
+
 OFFICER = os.path.join(os.environ.get("BUILD", "build"), "tally-officer")
 MB = 1 << 20
 RELATION = "<Relationship Id='{0}' Type='r/{1}' Target='{0}.xml'/>"
@@ -122,7 +124,6 @@ def limit_memory():
 
 
 def main(only_cheap):
-    passed = failed = 0
     with tempfile.TemporaryDirectory() as folder:
         for name, limit, parts, is_cheap in cases():
             if only_cheap and not is_cheap:
@@ -134,11 +135,6 @@ def main(only_cheap):
                                stdin=subprocess.DEVNULL, capture_output=True, check=False,
                                preexec_fn=limit_memory)
             wanted = f"{name} is too large: the limit is {limit}"
-            is_right = p.returncode == 65 and wanted in p.stderr
-            print(f"[{'       OK ' if is_right else '  FAILED  '}] {name} is refused: {limit} "
-                  f"({time.monotonic() - began:.1f} s)")
-            if not is_right:
-                print(p.returncode, p.stderr)
-            passed, failed = passed + is_right, failed + (not is_right)
-    print(f"{passed} passed, {failed} failed")
-    return int(failed > 0)
+            expect_exit(f"{name} is refused: {limit} ({time.monotonic() - began:.1f} s)",
+                        (p.returncode, p.stderr), 65, wanted)
+    return finish()

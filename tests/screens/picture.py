@@ -10,8 +10,8 @@ import subprocess
 import sys
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "e2e"))
-from kiosk_inputs import Hand, Kiosk, Speech  # noqa: E402
+import testlib  # noqa: F401
+from kiosk_inputs import Hand, Kiosk, Speech
 
 BOOTH = os.environ.get("BUILD", "build") + "/tests/unit/client/test_face_full"
 FONT = "DejaVu-Sans-Mono"

@@ -6,12 +6,11 @@ Each mutant takes one rule of the key ceremony away, and the stories of three tr
 `make ceremony-mutants` prints what they say.
 """
 import argparse
-import pathlib
 import subprocess
 import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "sim"))
-from mutants import build   # noqa: E402
+import testlib  # noqa: F401
+from mutants import build
 
 R = "common/rules/"
 

@@ -3,8 +3,8 @@ accessibility.py: checks the state that the voting page is in.  SCREENS=FOLDER a
 """
 import os
 
+from testlib import expect
 from club import HERE
-from gateway_cases import expect
 from phones import WIDTH
 
 WEB = os.path.normpath(os.path.join(HERE, "../../voter-client/web"))

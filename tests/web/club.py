@@ -11,19 +11,17 @@ import http.server
 import json
 import os
 import subprocess
-import sys
 import threading
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", name) for name in ("demo", "e2e", "reference")]
-import count                                                                  # noqa: E402
-from election import Election                                                 # noqa: E402
-from gateway import Gateway, prepare_remote_election, stop_remote_election    # noqa: E402
-from gateway_cases import BUILD, expect                                       # noqa: E402
-from kiosk import Kiosk                                                       # noqa: E402
-from ranked_count import read_blt                                             # noqa: E402
-from verify.audit import Audit                                                # noqa: E402
+from testlib import BUILD, expect
+import count
+from election import Election
+from gateway import Gateway, prepare_remote_election, stop_remote_election
+from kiosk import Kiosk
+from ranked_count import read_blt
+from verify.audit import Audit
 
+HERE = os.path.dirname(os.path.abspath(__file__))
 SIGNERS = range(3)
 MARKUP = "<img src=x onerror=alert(1)>"
 LATE_NAME = "Emmy Brandt"

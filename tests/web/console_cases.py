@@ -2,11 +2,10 @@
 console_cases.py: one election in the console, from the login to the deletion of its member list.
 WHOLE_PATH is the shortest way to a result; EVERY_SCREEN adds the other screens and orders.
 """
-from organiser import KIM, REFUSED   # before the harnesses, which it makes importable
-
+from testlib import expect
+from organiser import KIM, REFUSED
 import coop
 from api_cases import code_of, vote, wait_mail
-from gateway_cases import expect
 from server_harness import Election
 
 MARKUP = "<b>Owen</b> Pryce"

@@ -4,10 +4,9 @@ shows.  Each case begins at any screen after the login, and makes its own draft.
 """
 import json
 
-from organiser import KIM   # before the harnesses, which it makes importable
-
+from testlib import expect
+from organiser import KIM
 from api_cases import MOTION, draft, member_list, people
-from gateway_cases import expect
 from server_harness import Organiser as Client
 from server_meetings import Meeting
 

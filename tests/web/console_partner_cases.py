@@ -2,8 +2,8 @@
 console_partner_cases.py: a second election in the console, with uploaded files, sign-in and
 partner servers.  o.group has four paired servers, of which the first is the organiser's.
 """
+from testlib import expect
 from api_cases import add_provider, workbook
-from gateway_cases import expect
 from partner_elections import STEP_MINUTES
 from server_harness import Election
 

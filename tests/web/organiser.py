@@ -5,14 +5,12 @@ organiser.py: an organiser who uses the console by keyboard, against a real serv
 """
 import json
 import os
-import sys
+
+from testlib import expect
+from accessibility import AXE, WEB
+from server_harness import MailSession, Server
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", name) for name in ("demo", "e2e", "reference")]
-from accessibility import AXE, WEB                             # noqa: E402
-from gateway_cases import expect                               # noqa: E402
-from server_harness import MailSession, Server                 # noqa: E402
-
 KIM, REFUSED = "kim@example.org", "gone@example.org"
 
 

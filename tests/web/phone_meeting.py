@@ -3,14 +3,13 @@ phone_meeting.py: a real `kalpis meeting` whose members vote on phones, and what
 """
 import contextlib
 import os
-import sys
 import tempfile
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", name) for name in ("e2e", "compat")]
-from meeting_proxy import Relay, free_port            # noqa: E402
-from meetings import ORDINALS, TRUSTEES, Chair        # noqa: E402
+import testlib  # noqa: F401
+from meeting_proxy import Relay, free_port
+from meetings import ORDINALS, TRUSTEES, Chair
 
+HERE = os.path.dirname(os.path.abspath(__file__))
 PROMPTS = (rf"(?P<desk>What next)|(?P<open>To let members vote)"
            rf"|(?P<trustee>{'|'.join(TRUSTEES)}), please come"
            r"|(?P<words>To agree, type (?:the (?P<nth>\w+) of )?your five)"

@@ -6,8 +6,8 @@ They reach loopback directly.  Any other request goes to browser.py's proxy, whi
 import base64
 import hashlib
 import subprocess
-import time
 
+from testlib import wait_for
 from browser import PREFS, Chromium, Firefox
 
 WIDTH, HEIGHT = 390, 844
@@ -23,11 +23,8 @@ class Voter:
     """Needs visit, run and key."""
 
     def wait(self, script):
-        end = time.monotonic() + PATIENCE
-        while not self.run(script):
-            if time.monotonic() > end:
-                raise AssertionError(f"{self.name} waits for {script}, and shows {self.text()}")
-            time.sleep(0.05)
+        wait_for(lambda: f"{script}; {self.name} shows {self.text()}", lambda: self.run(script),
+                 PATIENCE, 0.05)
 
     def until(self, screen):
         self.wait(f"{SCREEN} === '{screen}'")

@@ -8,20 +8,19 @@ import json
 import os
 import re
 import subprocess
-import sys
 import urllib.request
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", name) for name in ("demo", "e2e", "reference")]
-import ports                                                   # noqa: E402
-from accessibility import AXE, WEB                             # noqa: E402
-from api_cases import code_of, vote                            # noqa: E402
-from gateway_cases import expect, read                         # noqa: E402
-from phones import ChromiumPhone                               # noqa: E402
-from server_harness import PATIENCE_S, Server                  # noqa: E402
-from sign_in_harness import (DOMAIN, SECRET, Key, close, files_with, script,  # noqa: E402
-                             spellings, start_election, try_provider, wait_open)
+from testlib import expect
+import ports
+from accessibility import AXE, WEB
+from api_cases import code_of, vote
+from gateway_cases import read
+from phones import ChromiumPhone
+from server_harness import PATIENCE_S, Server
+from sign_in_harness import (DOMAIN, SECRET, Key, close, files_with, script, spellings,
+                             start_election, try_provider, wait_open)
 
+HERE = os.path.dirname(os.path.abspath(__file__))
 PASSWORD = "correct horse"
 ACCOUNTS = [{"id": f"EE6000101990{i}", "username": name, "email": f"{name}@{DOMAIN}",
              "password": PASSWORD, "acr": "low" if name == "ben" else "high"}

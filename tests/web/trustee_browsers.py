@@ -5,6 +5,7 @@ import json
 import os
 import time
 
+from testlib import wait_for
 from phones import SCREEN, ChromiumPhone, FirefoxPhone
 from trustee_stage import PATIENCE
 
@@ -29,11 +30,8 @@ class Trustee:
     def save_key(self, folder):
         self.save_downloads(folder)
         self.activate("save")
-        end = time.monotonic() + PATIENCE
-        while not (saved := [f for f in glob.glob(f"{folder}/*.key") if os.path.getsize(f) > 0]):
-            assert time.monotonic() < end, "the key file was not saved"
-            time.sleep(0.05)
-        self.key_file = saved[0]
+        self.key_file = wait_for("the key file", lambda: [
+            f for f in glob.glob(f"{folder}/*.key") if os.path.getsize(f) > 0], PATIENCE)[0]
 
     def make_key(self, link, folder):
         self.load(link)

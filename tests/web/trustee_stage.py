@@ -11,15 +11,13 @@ import json
 import os
 import queue
 import shutil
-import sys
 import threading
 import time
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", name) for name in ("demo", "e2e")]
-from election import Election      # noqa: E402
+from testlib import BUILD
+from election import Election
 
-BUILD = os.path.abspath(os.environ.get("BUILD", "build"))
+HERE = os.path.dirname(os.path.abspath(__file__))
 PAGE = os.path.join(HERE, "../../tally-server/trustee/web/built/trustee.html")
 CAST = os.path.join(BUILD, "tests/e2e/cast")
 NAMES = ("Ruth Okafor", "Jun Sato", "Léa Winter")

@@ -10,10 +10,9 @@ import socket
 import subprocess
 import urllib.request
 
+from testlib import ROOT
 from browser import Browser, Firefox
 from phones import Voter, WebDriverKeys
-
-ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
 
 
 class WebKitPhone(Voter, WebDriverKeys, Browser):
