@@ -192,7 +192,7 @@ static enum status verify_archive(struct conductor *c, struct fault *fault)
 		return st;
 	st = office_archive(&read, dir_path(work, LAYOUT_ARCHIVE).text, fingerprint, fault);
 	if (st == ST_OK && c->manifest_name != NULL)
-		st = dir_publish(&c->dir.public, fault, "chain", work, LAYOUT_ARCHIVE);
+		st = dir_publish(&c->dir.public, fault, LAYOUT_PUBLIC_CHAIN, work, LAYOUT_ARCHIVE);
 	if (st != ST_OK) {
 		audit_free(&read);
 		return st;

@@ -22,7 +22,7 @@ __asm__(".pushsection .rodata\n"
 
 enum status invitations_publish_page(const struct election_dir *dir, struct fault *fault)
 {
-	return dir_write(&dir->public, fault, "trustee.html", trustee_page, strlen(trustee_page),
+	return dir_write(&dir->public, fault, LAYOUT_TRUSTEE_PAGE, trustee_page, strlen(trustee_page),
 	                 FILE_PUBLIC);
 }
 

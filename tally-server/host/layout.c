@@ -11,17 +11,17 @@
 static void derive(struct election_dir *out, const struct dir *home, const char *work)
 {
 	out->work = dir_child(home, work);
-	out->public = dir_child(home, "public");
-	out->inbox = dir_child(home, "inbox");
-	out->gateway = dir_child(home, "gateway");
-	out->status = dir_child(home, "status");
-	out->result = dir_child(home, "result");
+	out->public = dir_child(home, LAYOUT_PUBLIC);
+	out->inbox = dir_child(home, LAYOUT_INBOX);
+	out->gateway = dir_child(home, LAYOUT_GATEWAY);
+	out->status = dir_child(home, LAYOUT_STATUS);
+	out->result = dir_child(home, LAYOUT_RESULT);
 	out->home = dir_child(home, ".");
 }
 
 void layout_online(struct election_dir *out, const struct dir *home)
 {
-	derive(out, home, "private");
+	derive(out, home, LAYOUT_WORK);
 }
 
 void layout_meeting(struct election_dir *out, const struct dir *home, const char *round)

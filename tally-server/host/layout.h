@@ -20,6 +20,30 @@ struct election_dir {
 	struct dir result;    /* online: served as /result/ */
 };
 
+/* Subfolders of the home folder; see struct election_dir. */
+#define LAYOUT_WORK         "private"        /* an online election's working folder */
+#define LAYOUT_PUBLIC       "public"         /* the host writes it, and the gateway serves it */
+#define LAYOUT_INBOX        "inbox"          /* the gateway writes it */
+#define LAYOUT_GATEWAY      "gateway"        /* the host writes it; also in `work`, for the keys */
+#define LAYOUT_GATEWAY_DATA "gateway-data"   /* the gateway's spool */
+#define LAYOUT_STATUS       "status"         /* the service's status pages */
+#define LAYOUT_RESULT       "result"         /* voter-observer's result page */
+#define LAYOUT_RESULTS      "results"        /* a meeting's result pages */
+#define LAYOUT_INDEX        "index.html"     /* the first page in `status` and in `result` */
+
+/* Files that the host writes in election_dir.public. */
+#define LAYOUT_PUBLIC_MANIFEST "manifest"       /* a copy of LAYOUT_MANIFEST */
+#define LAYOUT_PUBLIC_CHAIN    "chain"          /* a copy of LAYOUT_ARCHIVE */
+#define LAYOUT_PUBLIC_STATE    "state"          /* JSON: the phase and the trustees' tasks */
+#define LAYOUT_TRUSTEE_PAGE    "trustee.html"   /* the trustees' page */
+
+/* Files that the host writes for the gateway, in election_dir.gateway unless noted. */
+#define LAYOUT_GATEWAY_SETTINGS   "gateway.ini"    /* its configuration */
+#define LAYOUT_GATEWAY_KEY        "gateway.key"    /* its encrypted signing key */
+#define LAYOUT_GATEWAY_PASSPHRASE "passphrase"     /* opens that key */
+#define LAYOUT_GATEWAY_SECRET     "gateway-pass"   /* in `work`: the original of that passphrase */
+#define LAYOUT_GATEWAY_LOG        "gateway.log"    /* its output, in the folder in which it runs */
+
 /* Files in the working folder, election_dir.work. */
 #define LAYOUT_DEFINITION "definition.json"
 #define LAYOUT_MANIFEST   "manifest.json"

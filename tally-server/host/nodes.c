@@ -8,6 +8,7 @@
 #include "common/base/crash.h"
 #include "crypto/rng.h"
 #include "tally-server/host/program.h"
+#include "tally-server/supervisor/settings.h"
 
 #include <arpa/inet.h>
 #include <assert.h>
@@ -17,6 +18,8 @@
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+#define SUBMIT_OUTPUT "offered"   /* what `tally-server submit` printed last */
 
 /* Each node gets a range of NODE_PORTS ports. All ranges lie below Linux's ephemeral ports. */
 enum { PORT_FROM = 10240, PORT_BLOCKS = 702, PORT_TRIES = 20 };
@@ -81,7 +84,7 @@ enum status nodes_create(const struct dir *work, unsigned int index, const char 
 enum status nodes_start(const struct dir *work, pid_t *pid, unsigned int index, struct fault *fault)
 {
 	*pid = program_start(work, layout_name(NODE_LOG, index).text,
-	                     ARGV("tally-server", "run", "--config",
+	                     ARGV("tally-server", SETTINGS_OWN_RUN, "--config",
 	                          layout_name(NODE_SETTINGS, index).text));
 	if (*pid == 0)
 		return fault_set(fault, ST_IO, "a server cannot be started");
@@ -155,14 +158,15 @@ enum status nodes_submit(const struct dir *work, const char *tx, struct fault *f
 
 enum status nodes_offer(const struct dir *work, const char *tx, struct fault *fault)
 {
-	const int code = program_capture(work, "offered", ARGV("tally-server", "submit", FIRST_NODE,
-	                                                       "--wait", "30", tx));
+	const int code = program_capture(work, SUBMIT_OUTPUT,
+	                                 ARGV("tally-server", "submit", FIRST_NODE, "--wait", "30",
+	                                      tx));
 	char output[OUTPUT_BYTES], busy[NODES_VALUE];
 
 	crash_point("host-offered");
 	if (code == CLI_YES)
 		return ST_OK;
-	(void)dir_get(work, output, sizeof(output), "offered");
+	(void)dir_get(work, output, sizeof(output), SUBMIT_OUTPUT);
 	(void)snprintf(busy, sizeof(busy), " why=%s ", status_name(ST_AGAIN));
 	if (code == CLI_DATA || (code == CLI_NO && output[0] != '\0' && strstr(output, busy) == NULL))
 		return ST_DENIED;

@@ -11,6 +11,8 @@
 
 #include <string.h>
 
+#define REQUEST_SUFFIX ".request"   /* of the file that says which request was objected to */
+
 enum { NAME_BYTES = 32, PAPER_BYTES = LIMIT_TEXT_BYTES + 64 };
 
 static const char PREFIX[] = "kalpis-objection ";
@@ -62,7 +64,7 @@ void objection_drop(const struct election_dir *dir, unsigned int trustee)
 {
 	char name[NAME_BYTES];
 
-	(void)dir_remove(&dir->work, name_of(name, trustee, ".request"));
+	(void)dir_remove(&dir->work, name_of(name, trustee, REQUEST_SUFFIX));
 	(void)dir_remove(&dir->work, name_of(name, trustee, ""));
 }
 
@@ -74,7 +76,7 @@ enum status objection_follow(const struct election_dir *dir, unsigned int truste
 
 	if (!objection_find(&objection, dir, trustee) || objection.kind == OBJECTION_LOST_KEY)
 		return ST_OK;
-	if (!dir_get(&dir->work, answered, sizeof(answered), name_of(name, trustee, ".request")))
+	if (!dir_get(&dir->work, answered, sizeof(answered), name_of(name, trustee, REQUEST_SUFFIX)))
 		return dir_put(&dir->work, fault, name, "%s", request);
 	if (strcmp(answered, request) != 0)
 		objection_drop(dir, trustee);

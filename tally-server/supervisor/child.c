@@ -21,6 +21,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#define SHARED_DATA "share/kalpis"   /* installed data, beside or above the programs' folder */
+#define CHILD_LOG   "server.log"     /* a child's output, in its working folder */
+
 enum { PATHS_MAX = 256, PROGRAMS_MAX = 128, NOT_STARTED = 127, AWAIT_US = 10000 };
 enum { PAUSE_FIRST_MS = 250, DOUBLINGS_MAX = 4, EXIT_MS = 2000 };
 enum { CHECK_PASSED, CHECK_NO_LANDLOCK, CHECK_READABLE };
@@ -63,8 +66,8 @@ static void add_programs(struct paths *p)
 
 	if (sibling_path(folder.path, ".") != ST_OK || strncmp(folder.path, "/usr/", 5) == 0)
 		return;
-	add(p, dir_path(&folder, "share/kalpis").text);
-	add(p, dir_path(&folder, "../share/kalpis").text);
+	add(p, dir_path(&folder, SHARED_DATA).text);
+	add(p, dir_path(&folder, "../" SHARED_DATA).text);
 	if (dir_list(&folder, ".", &names, PROGRAMS_MAX) != ST_OK)
 		p->is_incomplete = true;
 	for (size_t i = 0; i < names.count; i++)
@@ -160,7 +163,7 @@ int child_detach(int keep)
  * election's messages may name members, so they must stay in its folder. */
 static bool enter(const struct dir *work)
 {
-	const int log = open(dir_path(work, "server.log").text,
+	const int log = open(dir_path(work, CHILD_LOG).text,
 	                     O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
 
 	return log >= 0 && dup2(log, STDERR_FILENO) >= 0 && setenv("TMPDIR", work->path, 1) == 0 &&

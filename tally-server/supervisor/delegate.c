@@ -14,6 +14,8 @@
 
 #include <unistd.h>
 
+#define AUDIT_CACHE ".local/state/kalpis"   /* verifiers record here what they have checked */
+
 enum { PAGE_BYTES = SETTINGS_ORIGIN_BYTES + 48 };
 enum { DRAFTS_AT_ONCE = 2, TURN_MS = 120000, TURN_PAUSE_US = 50000 };
 
@@ -32,7 +34,7 @@ static enum status prepare(struct place *p, const struct settings *s, const stru
 	enum status st;
 
 	p->home = folders_of(&s->home, FOLDERS_ELECTIONS, r->id);
-	p->work = dir_child(&p->home, "private");
+	p->work = dir_child(&p->home, LAYOUT_WORK);
 	p->hosted = folders_of(&s->home, FOLDERS_HOSTED, r->id);
 	p->throttle = dir_child(&s->home, FOLDERS_MAIL);
 	settings_origin(p->origin, s, r->name);
@@ -62,7 +64,7 @@ static enum status exchange(struct envelope *response, const struct envelope *re
 		.argv = ARGV("kalpis-host", "api", "--home", p->home.path, "--hosted", p->hosted.path),
 		.write = ARGV(NULL), .brokered = p->home.path, .work = &p->work,
 		.read = ARGV(p->hosted.path,
-		             dir_path(&p->work, ".local/state/kalpis").text),   /* audit/cache.h */
+		             dir_path(&p->work, AUDIT_CACHE).text),   /* audit/cache.h */
 	}, clock_mono_ms() + UINT64_C(1000) * REQUEST_SECONDS);
 }
 

@@ -45,7 +45,7 @@ bool fetcher_is_needed(const struct dir *home, uint64_t id)
 {
 	const struct dir election = folders_of(home, FOLDERS_ELECTIONS, id);
 
-	return dir_has(&election, "public/" WANTED_FILE);
+	return dir_has(&election, LAYOUT_PUBLIC "/" WANTED_FILE);
 }
 
 pid_t fetcher_start(const struct dir *home, uint64_t id)
@@ -59,7 +59,7 @@ pid_t fetcher_start(const struct dir *home, uint64_t id)
 	return child_start(&(struct child){
 		.argv = ARGV("kalpis-server", "fetch", "--home", home->path, number),
 		.write = ARGV(dir_path(&election, WANTED_FOLDER).text), .has_tcp = true,
-		.read = ARGV(dir_path(&election, "public").text, dir_path(home, FOLDERS_SITES).text),
+		.read = ARGV(dir_path(&election, LAYOUT_PUBLIC).text, dir_path(home, FOLDERS_SITES).text),
 	});
 }
 
@@ -193,7 +193,7 @@ _Noreturn void fetcher_run(const struct dir *home, uint64_t id)
 	const struct dir election = folders_of(home, FOLDERS_ELECTIONS, id);
 
 	f.id = id;
-	f.public = dir_child(&election, "public");
+	f.public = dir_child(&election, LAYOUT_PUBLIC);
 	f.fetched = dir_child(&election, WANTED_FOLDER);
 	f.sites = dir_child(home, FOLDERS_SITES);
 	for (;;) {

@@ -3,13 +3,17 @@
  */
 #include "tally-server/supervisor/folders.h"
 
+#include "tally-server/host/layout.h"
+
 #include <errno.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-const char *const FOLDERS_GATEWAY_READS[] = { "gateway", "public", "status", "result", "results",
-                                              NULL };
-const char *const FOLDERS_GATEWAY_WRITES[] = { "inbox", "gateway-data", NULL };
+#define HTTP_SOCKET "http"   /* the socket on which a gateway or front listens */
+
+const char *const FOLDERS_GATEWAY_READS[] = { LAYOUT_GATEWAY, LAYOUT_PUBLIC,  LAYOUT_STATUS,
+	                                          LAYOUT_RESULT,  LAYOUT_RESULTS, NULL };
+const char *const FOLDERS_GATEWAY_WRITES[] = { LAYOUT_INBOX, LAYOUT_GATEWAY_DATA, NULL };
 
 struct dir folders_of(const struct dir *home, const char *parent, uint64_t id)
 {
@@ -23,7 +27,7 @@ struct path folders_socket(const struct dir *run, const char *name)
 {
 	const struct dir folder = dir_child(run, name);
 
-	return dir_path(&folder, "http");
+	return dir_path(&folder, HTTP_SOCKET);
 }
 
 static enum status make_all(const struct dir *parent, const char *const *names,
@@ -68,7 +72,7 @@ enum status folders_make_election(const struct dir *home, uint64_t id, struct fa
 
 	if ((st = dir_make(&hosted, fault, ".", FILE_PRIVATE)) != ST_OK ||
 	    (st = dir_make(&election, fault, ".", FILE_PUBLIC)) != ST_OK ||
-	    (st = dir_make(&election, fault, "private", FILE_PRIVATE)) != ST_OK ||
+	    (st = dir_make(&election, fault, LAYOUT_WORK, FILE_PRIVATE)) != ST_OK ||
 	    (st = make_all(&election, FOLDERS_GATEWAY_READS, FILE_PUBLIC, fault)) != ST_OK)
 		return st;
 	st = make_all(&election, FOLDERS_GATEWAY_WRITES, FILE_PRIVATE, fault);

@@ -20,6 +20,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#define LOCK_FILE ".lock"   /* in the run folder: the running launcher holds it */
+
 enum { GATEWAYS_MAX = 512, SITES_MAX = 1 << 20, LIST_BYTES = 64 << 20, FOLDERS_MAX = 8 };
 enum { TICK_MS = 250, STOP_MS = 10000 };
 
@@ -161,7 +163,7 @@ static bool has_partners(const struct launcher *l, const struct gateway *g)
 {
 	const struct dir election = folders_of(l->home, FOLDERS_ELECTIONS, g->id);
 
-	return dir_has(&election, "public/" OFFER_FILE);
+	return dir_has(&election, LAYOUT_PUBLIC "/" OFFER_FILE);
 }
 
 /* Partners choose their nodes' addresses, so the gateway then gets the address filter. This
@@ -169,7 +171,7 @@ static bool has_partners(const struct launcher *l, const struct gateway *g)
 static void start_gateway(const struct launcher *l, struct gateway *g)
 {
 	const struct dir election = folders_of(l->home, FOLDERS_ELECTIONS, g->id);
-	const struct path config = dir_path(&election, "gateway/gateway.ini");
+	const struct path config = dir_path(&election, LAYOUT_GATEWAY "/" LAYOUT_GATEWAY_SETTINGS);
 	const struct path sockets = dir_path(l->run, g->name);
 	const char *write[FOLDERS_MAX] = { sockets.text }, *read[FOLDERS_MAX] = { NULL };
 	const struct dir sites = dir_child(l->home, FOLDERS_SITES);
@@ -250,7 +252,7 @@ enum status launcher_run(const struct dir *home, const struct dir *run, struct f
 	    (st = dir_make(run, fault, FRONT, FILE_PUBLIC)) != ST_OK ||
 	    (st = dir_make(run, fault, SIGN_IN, FILE_PUBLIC)) != ST_OK)
 		return st;
-	if ((st = file_lock(&lock, dir_path(run, ".lock").text)) != ST_OK)
+	if ((st = file_lock(&lock, dir_path(run, LOCK_FILE).text)) != ST_OK)
 		return fault_set(fault, st, "a server is already running in %s", run->path);
 	if ((watch.fd = child_watch()) < 0)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");

@@ -31,7 +31,7 @@ static enum status find_folders(bool makes_run, struct fault *fault)
 	    (st = dir_open(&here, is_relative ? "." : "/", fault)) != ST_OK)
 		return st;
 	run = run_option != NULL ? dir_child(&here, run_option) :
-	      dir_child(&home, home_option != NULL ? "run" : SETTINGS_RUN);
+	      dir_child(&home, home_option != NULL ? SETTINGS_OWN_RUN : SETTINGS_RUN);
 	return makes_run ? dir_make(&run, fault, ".", FILE_PUBLIC) : ST_OK;
 }
 

@@ -13,6 +13,8 @@
 #include "tally-server/host/mail/smtp.h"
 #include "tally-server/host/mail/throttle.h"
 
+#define SETTINGS_OWN_RUN "run"   /* with --home: the subfolder that replaces SETTINGS_RUN */
+
 #define SETTINGS_HOME "/var/lib/kalpis-server"
 #define SETTINGS_RUN  "/run/kalpis-server"
 #define SETTINGS_FILE "server.ini"

@@ -3,6 +3,7 @@
  */
 #include "tally-server/supervisor/sites.h"
 
+#include "tally-server/host/partners/peer.h"
 #include "tally-server/supervisor/folders.h"
 
 #include <string.h>
@@ -60,7 +61,7 @@ static enum status mirror(const struct dir *site, const struct dir *election, co
 static enum status mirror_votes(const struct dir *site, const struct dir *election,
                                 struct fault *fault)
 {
-	const struct dir results = dir_child(election, "results");
+	const struct dir results = dir_child(election, LAYOUT_RESULTS);
 	struct file_names names = { 0 };
 	enum status st = dir_list(&results, ".", &names, FILES_MAX);
 
@@ -82,19 +83,22 @@ enum status sites_publish(const struct dir *home, const struct record *r, struct
 
 	if ((st = dir_make(&site, fault, ".", FILE_PUBLIC)) != ST_OK ||
 	    (st = folders_make_election(home, r->id, fault)) != ST_OK ||
-	    (st = mirror(&site, &election, "result", fault)) != ST_OK ||
+	    (st = mirror(&site, &election, LAYOUT_RESULT, fault)) != ST_OK ||
 	    (st = mirror_votes(&site, &election, fault)) != ST_OK ||
-	    (st = mirror(&site, &election, "status", fault)) != ST_OK ||
-	    (dir_has(&election, "public/peer") &&
-	     (st = dir_publish(&site, fault, "peer", &election, "public/peer")) != ST_OK))
+	    (st = mirror(&site, &election, LAYOUT_STATUS, fault)) != ST_OK ||
+	    (dir_has(&election, LAYOUT_PUBLIC "/" PEER_FILE) &&
+	     (st = dir_publish(&site, fault, PEER_FILE, &election, LAYOUT_PUBLIC "/" PEER_FILE)) !=
+	         ST_OK))
 		return st;
-	return dir_has(&election, "public/state") ?
-	       dir_publish(&site, fault, "state", &election, "public/state") : ST_OK;
+	return dir_has(&election, LAYOUT_PUBLIC "/" LAYOUT_PUBLIC_STATE) ?
+	           dir_publish(&site, fault, LAYOUT_PUBLIC_STATE, &election,
+	                       LAYOUT_PUBLIC "/" LAYOUT_PUBLIC_STATE) :
+	           ST_OK;
 }
 
 bool sites_is_published(const struct dir *home, const char *name)
 {
 	const struct dir site = site_of(home, name);
 
-	return dir_has(&site, "status");
+	return dir_has(&site, LAYOUT_STATUS);
 }

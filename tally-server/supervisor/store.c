@@ -3,6 +3,8 @@
  */
 #include "tally-server/supervisor/store.h"
 
+#include "tally-server/supervisor/folders.h"
+
 #include <sqlite3.h>
 #include <stdarg.h>
 
@@ -34,7 +36,7 @@ enum status store_connect(struct store *s, const struct dir *home, struct fault 
 	const struct path path = dir_path(home, STORE_FILE);
 	uint64_t version = 0;
 
-	*s = (struct store){ .st = dir_make(home, fault, "private", FILE_PRIVATE) };
+	*s = (struct store){ .st = dir_make(home, fault, FOLDERS_PRIVATE, FILE_PRIVATE) };
 	if (s->st != ST_OK)
 		return s->st;
 	if (sqlite3_open(path.text, &s->db) != SQLITE_OK ||

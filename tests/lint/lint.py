@@ -122,6 +122,8 @@ class Lint:
         self.check_includes(path, text)
         self.check_calls(path, code)
         self.check_functions(path, code)
+        if permits(rules.NAMED_STATE, path):
+            self.check_file_names(path, text, code)
         if fnmatch.fnmatch(path, "tests/unit/*/test_*.c") and not re.search(r"\bassert_\w+\s*\(",
                                                                             code):
             self.say("no-assert", path, 1, "a test that cannot fail")
@@ -190,6 +192,19 @@ class Lint:
             inside = parenthesis(code, m.end() - 1)
             if re.search(r"\+\+|--|(?<![=!<>])=(?!=)", inside):
                 self.say("assert", path, line_of(code, m.start()), "an assertion that does work")
+
+    def check_file_names(self, path, text, code):
+        """A literal in a file's name may hold only punctuation and printf conversions."""
+        for call in re.finditer(rf"\b({'|'.join(rules.FILE_ARGUMENTS)})\(", code):
+            depth = argument = 0
+            for m in re.finditer(r'" *"|[(),]', parenthesis(code, call.end() - 1)):
+                depth += {"(": 1, ")": -1}.get(m[0], 0)
+                argument += m[0] == "," and depth == 0
+                literal = text[call.end() + m.start():call.end() + m.end()]
+                if (argument in rules.FILE_ARGUMENTS[call[1]]
+                        and re.search("[A-Za-z]", re.sub(r"%[\d.*lz]*[sudx]", "", literal))):
+                    self.say("file-name", path, line_of(code, call.start()),
+                             f"{literal}: use a constant, with a comment on what the file holds")
 
     def check_functions(self, path, code):
         flat = blank_directives(code)

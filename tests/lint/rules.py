@@ -228,6 +228,16 @@ SWITCHED = r"[=!]=\s*CONTEST_[A-Z]+\b"
 FORMAT_COMPARED = r"([=!]=|[<>]=?)\s*MANIFEST_FORMAT_\d\b"
 FORMAT_READERS = "common/define/"
 
+# In these folders, a file's name is a named constant. FILE_ARGUMENTS gives the positions of the
+# arguments that are file names.
+NAMED_STATE = ["tally-server/host/", "tally-server/supervisor/", "-tally-server/host/meeting/"]
+FILE_ARGUMENTS = {
+    **dict.fromkeys(["dir_child", "dir_path", "dir_has", "dir_number", "dir_read", "dir_list",
+                     "dir_list_all", "dir_remove", "dir_empty", "json_read", "json_save"], [1]),
+    **dict.fromkeys(["dir_write", "dir_put", "dir_mark", "dir_make", "draft_save"], [2]),
+    "dir_get": [3], "dir_refuse": [3], "dir_rename": [2, 3], "dir_publish": [2, 4],
+}
+
 # Folders whose memory may hold group elements, which ask for more than calloc's alignment.
 ALIGNED = ["common/belenios/", "common/define/", "common/ballot/", "common/rules/", "common/audit/",
            "common/office/", "tally-server/", "voter-client/"]

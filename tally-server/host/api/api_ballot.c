@@ -31,7 +31,7 @@ struct filling {
 static enum status complete(struct api *a, bool is_test, struct fault *fault)
 {
 	return is_test ? test_ballot_complete(a->o, fault) :
-	       setup_complete(a->o, dir_number(&a->o->dir.work, "listed"), fault);
+	       setup_complete(a->o, dir_number(&a->o->dir.work, STATE_LISTED), fault);
 }
 
 /* --- missing values --------------------------------------------------------------------------- */
@@ -471,7 +471,9 @@ static enum status define_form(struct api_ballot *b, struct api *a, bool is_test
 {
 	const struct dir *work = &a->o->dir.work;
 	char name[TALK_LINE];
-	struct upload u = { .name = name, .members = dir_number(work, "listed"), .is_test = is_test };
+	struct upload u = { .name = name,
+		                .members = dir_number(work, STATE_LISTED),
+		                .is_test = is_test };
 	json_t *answer = NULL;
 	uint8_t *bytes;
 	enum status st = dir_read(work, API_FORM, &bytes, &u.len, API_FILE_BYTES);

@@ -38,7 +38,7 @@ void api_draft_load(struct api *a)
 	const struct election_dir *dir = &a->o->dir;
 
 	a->draft = json_read(&dir->work, API_DRAFT);
-	if (a->draft == NULL || dir_has(&dir->work, "started"))
+	if (a->draft == NULL || dir_has(&dir->work, STATE_STARTED))
 		a->record = json_read(&dir->home, API_RECORD);
 	if (a->o->own != 0 || api_is(a->request.head, "kind", "partner"))   /* it has no draft */
 		a->record = json_pack("{so ss so s{}}", "title", api_string(a->o->title), "phase", "keys",
@@ -176,7 +176,7 @@ static void answer_members(struct api *a)
 	const uint32_t minimum = api_number(a->draft, "minimum");
 	const struct dir *work = &a->o->dir.work;
 
-	if (dir_has(work, "listed"))
+	if (dir_has(work, STATE_LISTED))
 		try_answer(a, ANSWER_MINIMUM, "/minimum", minimum == 0 ? "" : FORMAT("%u", minimum),
 		           NULL, FAULT_TEXT("Change the fewest votes for which a result is published."));
 	else if (dir_has(work, API_FINDINGS))
@@ -218,7 +218,7 @@ void api_draft_answer(struct api *a)
 
 static void warn_of_ballot(struct api *a, const struct manifest *m)
 {
-	const uint64_t members = dir_number(&a->o->dir.work, "listed");
+	const uint64_t members = dir_number(&a->o->dir.work, STATE_LISTED);
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 	struct fault fault;
 
@@ -265,7 +265,7 @@ static json_t *plan_of(struct api *a)
 {
 	const struct online *o = a->o;
 	const struct throttle_limits limits = outbox_limits(o);
-	const uint64_t members = dir_number(&o->dir.work, "listed");
+	const uint64_t members = dir_number(&o->dir.work, STATE_LISTED);
 	const uint64_t opens = answer_time(o, ANSWER_OPENS), closes = answer_time(o, ANSWER_CLOSES);
 	const uint64_t from = opens != 0 ? opens : clock_unix_min();
 	json_t *findings = json_read(&o->dir.work, API_FINDINGS), *reminders = json_array(), *plan;
@@ -330,7 +330,7 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 		"organisation", api_string(o->answer[ANSWER_ORGANISATION]), "phase", "draft", "zone",
 		api_string(o->answer[ANSWER_ZONE]), "opens", api_time(60ULL * answer_time(o, ANSWER_OPENS)),
 		"closes", api_time(60ULL * answer_time(o, ANSWER_CLOSES)), "members",
-		api_integer(dir_number(&o->dir.work, "listed")), "ballots", 0);
+		api_integer(dir_number(&o->dir.work, STATE_LISTED)), "ballots", 0);
 
 	if (b->manifest != NULL) {
 		warn_of_ballot(a, b->manifest);
@@ -402,7 +402,7 @@ enum status api_draft_keep_form(struct api *a, const char *name, const uint8_t *
 	const struct dir *work = &a->o->dir.work;
 	enum status st;
 
-	(void)dir_remove(work, "listed");
+	(void)dir_remove(work, STATE_LISTED);
 	if ((st = dir_put(work, fault, API_FORM_NAME, "%s", name)) != ST_OK ||
 	    (st = dir_write(work, fault, API_FORM, bytes, len, FILE_PRIVATE)) != ST_OK)
 		return st;
@@ -429,7 +429,7 @@ enum status api_draft_remove_form(struct api *a, struct fault *fault)
 {
 	enum status st;
 
-	(void)dir_remove(&a->o->dir.work, "listed");
+	(void)dir_remove(&a->o->dir.work, STATE_LISTED);
 	(void)dir_remove(&a->o->dir.work, API_FORM);
 	(void)dir_remove(&a->o->dir.work, API_FORM_NAME);
 	return (st = api_list_refresh(a, fault)) == ST_OK ? api_state_get(a, fault) : st;

@@ -23,7 +23,7 @@ static const struct {
 	[REPORT] = { "report.pdf", "application/pdf", "result.pdf" },
 	[TABLE] = { "result.csv", "text/csv; charset=utf-8", "results.csv" },
 	[ARCHIVE] = { "election.kalpis", "application/octet-stream", LAYOUT_ARCHIVE },
-	[BUNDLE] = { "result.zip", "application/zip", "index.html" },
+	[BUNDLE] = { "result.zip", "application/zip", LAYOUT_INDEX },
 };
 
 static bool is_there(const struct api *a, enum file file)

@@ -108,16 +108,17 @@ static enum status store(struct api *a, const json_t *answer, const struct api_r
 
 	if (members[0] != '\0' && count != api_number(findings, "voters"))
 		return fault_set(fault, ST_INTERNAL, "the list of members cannot be read");
-	(void)dir_remove(work, "listed");
-	(void)dir_remove(work, "members");
+	(void)dir_remove(work, STATE_LISTED);
+	(void)dir_remove(work, STATE_MEMBERS);
 	if ((st = dir_make(work, fault, ".", FILE_PRIVATE)) != ST_OK ||
 	    (st = dir_make(work, fault, API_FOLDER, FILE_PRIVATE)) != ST_OK ||
 	    (st = dir_write(work, fault, API_LIST, in->bytes, in->len, FILE_PRIVATE)) != ST_OK ||
 	    (st = dir_write(work, fault, API_ROWS, rows, strlen(rows), FILE_PRIVATE)) != ST_OK ||
 	    (st = json_save(work, API_FINDINGS, findings, fault)) != ST_OK || count == 0 ||
-	    (st = dir_write(work, fault, "members", members, strlen(members), FILE_PRIVATE)) != ST_OK)
+	    (st = dir_write(work, fault, STATE_MEMBERS, members, strlen(members), FILE_PRIVATE)) !=
+	        ST_OK)
 		return st;
-	return dir_put(work, fault, "listed", "%zu", count);
+	return dir_put(work, fault, STATE_LISTED, "%zu", count);
 }
 
 static enum status take(struct api *a, struct api_rows_input *in, bool is_change,
@@ -193,8 +194,8 @@ enum status api_list_refresh(struct api *a, struct fault *fault)
 {
 	enum status st;
 
-	(void)dir_remove(&a->o->dir.work, "listed");
-	(void)dir_remove(&a->o->dir.work, "members");
+	(void)dir_remove(&a->o->dir.work, STATE_LISTED);
+	(void)dir_remove(&a->o->dir.work, STATE_MEMBERS);
 	st = take_stored(a, NULL, true, fault);
 	return st == ST_IO || st == ST_NO_MEMORY ? st : ST_OK;
 }
@@ -211,7 +212,7 @@ enum status api_list_members(struct members *out, unsigned int *decimals, const 
 		return fault_set(fault, ST_NOT_FOUND, "add the list of members");
 	*decimals = api_number(findings, "decimals");
 	json_decref(findings);
-	return dir_has(&dir.work, "listed") ? members_read(out, &dir, fault) :
+	return dir_has(&dir.work, STATE_LISTED) ? members_read(out, &dir, fault) :
 	       fault_set(fault, ST_INCOMPLETE, "answer the open questions about the list of members");
 }
 

@@ -35,7 +35,7 @@ enum status api_sign_in_follow(struct api *a, struct fault *fault)
 
 	if (is_stored(a, offered(a)))
 		return ST_OK;
-	(void)dir_remove(&a->o->dir.work, "listed");
+	(void)dir_remove(&a->o->dir.work, STATE_LISTED);
 	st = sign_in_choose(&a->o->dir, offered(a), fault);
 	return st == ST_OK ? api_list_refresh(a, fault) : st;
 }
@@ -53,7 +53,7 @@ void api_sign_in_check(struct api *a)
 		api_add_problem(a, "invalid", "/provider", true, &fault);
 		return;
 	}
-	if (!is_wanted || !dir_has(&a->o->dir.work, "listed"))
+	if (!is_wanted || !dir_has(&a->o->dir.work, STATE_LISTED))
 		return;
 	findings = json_read(&a->o->dir.work, API_FINDINGS);
 	(void)fault_set(&fault, ST_FORMAT, "nobody on the list can sign in");

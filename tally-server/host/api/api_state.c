@@ -20,8 +20,8 @@ enum { MEMBERS_SHOWN = 50, SEARCH_MIN = 3, VOTED_SHOWN = 3 };
 
 bool api_state_is_deleted(const struct api *a)
 {
-	return a->record != NULL && (!dir_has(&a->o->dir.work, "started") ||
-	                             dir_has(&a->o->dir.work, "deleting"));
+	return a->record != NULL && (!dir_has(&a->o->dir.work, STATE_STARTED) ||
+	                             dir_has(&a->o->dir.work, STATE_DELETING));
 }
 
 json_t *api_state_result(const struct api *a)
@@ -73,7 +73,7 @@ static bool is_stuck(const json_t *server)
 
 static void add_server_problems(struct api *a, const json_t *status)
 {
-	const bool can_replace = !dir_has(&a->o->dir.work, "opened");
+	const bool can_replace = !dir_has(&a->o->dir.work, STATE_OPENED);
 	const json_t *server;
 	size_t i;
 
@@ -146,7 +146,7 @@ static json_t *turnout_of(const struct api *a)
 	uint8_t *text;
 	size_t len;
 
-	if (dir_read(&a->o->dir.home, "turnout", &text, &len, API_FILE_BYTES) != ST_OK)
+	if (dir_read(&a->o->dir.home, STATE_TURNOUT, &text, &len, API_FILE_BYTES) != ST_OK)
 		return points;
 	for (char *rest = (char *)text, *line; (line = strsep(&rest, "\n")) != NULL && rest != NULL;) {
 		const uint64_t minutes = strtoull(line, &line, 10);
@@ -166,7 +166,7 @@ static json_t *turnout_of(const struct api *a)
 static void put_members(json_t *state, const struct api *a)
 {
 	const struct dir *work = &a->o->dir.work;
-	const uint64_t enrolled = dir_number(work, "enrolled");
+	const uint64_t enrolled = dir_number(work, STATE_ENROLLED);
 	struct delivery d;
 
 	if (delivery_read(&d, &a->o->dir, NULL) == ST_OK) {
@@ -177,7 +177,7 @@ static void put_members(json_t *state, const struct api *a)
 				api_put(mail, delivery_state_name(s), api_integer(d.total[s]));
 		api_put(state, "mail", mail);
 		api_put(state, "letters", api_integer(d.letters));
-		api_put(state, "vacant", api_integer(dir_number(work, "vacant") -
+		api_put(state, "vacant", api_integer(dir_number(work, STATE_VACANT) -
 		                                     (enrolled == 0 ? 0 : d.members.count - enrolled)));
 	}
 	delivery_free(&d);
@@ -255,10 +255,11 @@ static void translate_servers(json_t *servers, const char *language)
 static json_t *describe_started(struct api *a)
 {
 	const struct election_dir *dir = &a->o->dir;
-	json_t *status = json_read(&dir->work, "status.json"), *out = json_object(), *state, *result;
+	json_t *status = json_read(&dir->work, STATE_STATUS_JSON), *out = json_object(), *state,
+		   *result;
 
 	if (status == NULL)
-		status = json_read(&dir->home, "state.json");
+		status = json_read(&dir->home, STATE_FINAL);
 	translate_servers(json_object_get(status, "servers"), a->language);
 	state = state_of(a, status);
 	copy_keys(out, a->record, ARGV("title", "organisation", "phase", "zone", "opens", "closes",
@@ -266,8 +267,8 @@ static json_t *describe_started(struct api *a)
 	copy_keys(out, status, ARGV("phase", "closes", "ballots"));
 	if (json_object_get(status, "voters") != NULL)
 		api_put(out, "members", api_integer(api_number(status, "voters")));
-	if (dir_has(&dir->work, "opened"))
-		api_put(out, "opens", api_time(60 * dir_number(&dir->work, "opened")));
+	if (dir_has(&dir->work, STATE_OPENED))
+		api_put(out, "opens", api_time(60 * dir_number(&dir->work, STATE_OPENED)));
 	if (api_is(out, "phase", "final") && (result = api_state_result(a)) != NULL)
 		api_put(out, "result", result);
 	else if (api_is(out, "phase", "final"))
@@ -366,7 +367,7 @@ static void add_votes(json_t *members, const struct api *a)
 	size_t len, i;
 	json_t *member;
 
-	if (dir_read(&a->o->dir.work, "voted", &voted, &len, API_FILE_BYTES) != ST_OK)
+	if (dir_read(&a->o->dir.work, STATE_VOTED, &voted, &len, API_FILE_BYTES) != ST_OK)
 		return;
 	json_array_foreach(members, i, member) {
 		const size_t number = api_number(member, "member");
@@ -410,7 +411,7 @@ enum status api_state_search(struct api *a, struct fault *fault)
 	size_t offset = 0;
 	enum status st = api_query_number(&offset, a, "offset", fault);
 
-	if (st == ST_OK && dir_has(&a->o->dir.work, "members"))
+	if (st == ST_OK && dir_has(&a->o->dir.work, STATE_MEMBERS))
 		st = delivery_read(&d, &a->o->dir, fault);
 	if (st == ST_OK)
 		st = api_reply(a, API_OK, search(a, &d, offset), fault);

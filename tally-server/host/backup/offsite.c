@@ -50,12 +50,12 @@ enum status offsite_ssh_key(const struct dir *dir, char out[static DIR_TEXT], st
 {
 	enum status st = ST_OK;
 
-	if (!dir_has(dir, "ssh-key.pub")) {
-		(void)dir_remove(dir, "ssh-key");
+	if (!dir_has(dir, OFFSITE_PUBLIC_KEY)) {
+		(void)dir_remove(dir, OFFSITE_KEY);
 		st = tool_run(dir, fault, ARGV("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C",
-		                               "kalpis-online", "-f", "ssh-key"));
+		                               "kalpis-online", "-f", OFFSITE_KEY));
 	}
-	(void)dir_get(dir, out, DIR_TEXT, "ssh-key.pub");
+	(void)dir_get(dir, out, DIR_TEXT, OFFSITE_PUBLIC_KEY);
 	out[strcspn(out, "\n")] = '\0';
 	return st;
 }
@@ -86,7 +86,7 @@ static enum status advise(const struct dir *dir, struct fault *fault)
 	}
 	if (strstr(fault->what, "IDENTIFICATION HAS CHANGED") != NULL) {
 		fault_next(fault, "The backup server's host key has changed. If you expected that, delete "
-		           "the file %s.", dir_path(dir, "known-hosts").text);
+		           "the file %s.", dir_path(dir, OFFSITE_KNOWN_HOSTS).text);
 		return ST_IO;
 	}
 	for (size_t i = 0; i < sizeof(CAUSES) / sizeof(CAUSES[0]); i++)

@@ -13,6 +13,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#define LOCK_FILE "lock"   /* held while a process updates the shared counts */
+
 enum { HOUR_WINDOW = 61, RESERVE_MAX = 10, FILE_BYTES = 20 * THROTTLE_MINUTES };
 enum { FAILURES_TO_PAUSE = 3, PAUSE_FIRST_MIN = 5, PAUSE_MAX_MIN = 60 };
 enum { LOCK_TRIES = 500, LOCK_PAUSE_US = 2000 };
@@ -90,7 +92,7 @@ bool throttle_allows(const struct throttle *t, const struct throttle_limits *lim
 
 static enum status lock_shared(int *lock, const struct dir *shared)
 {
-	const struct path path = dir_path(shared, "lock");
+	const struct path path = dir_path(shared, LOCK_FILE);
 	enum status st = file_lock(lock, path.text);
 
 	for (int i = 0; st == ST_AGAIN && i < LOCK_TRIES; i++) {
@@ -108,7 +110,7 @@ enum status throttle_take(const struct dir *shared, const struct throttle_limits
 	enum status st = lock_shared(&lock, shared);
 
 	if (st != ST_OK)
-		return st == ST_AGAIN ? ST_QUOTA : dir_refuse(shared, fault, st, "lock");
+		return st == ST_AGAIN ? ST_QUOTA : dir_refuse(shared, fault, st, LOCK_FILE);
 	throttle_load(&t, shared, clock_unix_min());
 	if (has_room(&t, 1, limits->per_minute, is_for_members) &&
 	    throttle_allows(&t, limits, is_for_members)) {
@@ -128,7 +130,7 @@ enum status throttle_give_back(const struct dir *shared, struct fault *fault)
 	enum status st = lock_shared(&lock, shared);
 
 	if (st != ST_OK)
-		return dir_refuse(shared, fault, st, "lock");
+		return dir_refuse(shared, fault, st, LOCK_FILE);
 	throttle_load(&t, shared, clock_unix_min());
 	for (size_t age = 0; age < HOUR_WINDOW; age++)
 		if (t.sent[age] > 0) {

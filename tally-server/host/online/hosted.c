@@ -86,15 +86,16 @@ void hosted_free(struct hosted *h)
 
 bool hosted_is_resting(const struct election_dir *dir)
 {
-	return dir_has(&dir->work, HOSTED_RESTING) && !dir_has(&dir->work, "restored") &&
+	return dir_has(&dir->work, HOSTED_RESTING) && !dir_has(&dir->work, STATE_RESTORED) &&
 	       !amendments_are_pending(dir);
 }
 
 enum hosted_need hosted_need(const struct election_dir *dir)
 {
-	if (!dir_has(&dir->work, "started"))
+	if (!dir_has(&dir->work, STATE_STARTED))
 		return test_ballot_exists(&dir->home) ? HOSTED_ALWAYS : HOSTED_NEVER;
-	return hosted_is_resting(dir) && !dir_has(&dir->work, "ordered") ? HOSTED_DAILY : HOSTED_ALWAYS;
+	return hosted_is_resting(dir) && !dir_has(&dir->work, STATE_ORDERED) ? HOSTED_DAILY :
+	                                                                       HOSTED_ALWAYS;
 }
 
 bool hosted_needs_ports(const struct election_dir *dir)

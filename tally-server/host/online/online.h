@@ -25,6 +25,7 @@
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/host/programs.h"
 #include "tally-server/host/proposals.h"
+#include "tally-server/host/state_files.h"
 #include "tally-server/host/system/home.h"
 #include "tally-server/host/system/tools.h"
 #include "tally-server/host/system/zone.h"
@@ -43,7 +44,6 @@ enum { ONLINE_MESSAGE_BYTES = 2000, ONLINE_MESSAGE_LINES = 40 };
 /* Files in the work folder. */
 #define ONLINE_GATEWAY_KEYS "gateway/gateway.pub"
 #define ONLINE_MESSAGE "message"   /* the organiser's personal message */
-#define ONLINE_TIED    "tied"      /* the result has a tie that is not settled */
 
 /* The election's settings, in the order in which the setup asks for them. */
 enum answer {

@@ -197,7 +197,7 @@ static json_t *describe_self(const struct online *o)
 {
 	const struct conductor *c = &o->conductor;
 	const struct dir *work = &o->dir.work;
-	const bool is_withdrawn = dir_has(work, "abandoned");
+	const bool is_withdrawn = dir_has(work, STATE_ABANDONED);
 
 	return json_pack(
 		"{ss si sI ss sI sb ss ss ss* so* so* so*}", "offer", o->offer.digest,

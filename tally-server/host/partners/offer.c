@@ -8,6 +8,7 @@
 #include "common/text/text.h"
 #include "crypto/hash.h"
 #include "crypto/rng.h"
+#include "tally-server/host/state_files.h"
 #include "tally-server/host/system/home.h"
 
 #include <jansson.h>
@@ -206,13 +207,13 @@ enum status offer_accept(const struct dir *home, const uint8_t *bytes, size_t le
 	layout_online(&dir, home);
 	if ((st = offer_decode(&offer, bytes, len, fault)) != ST_OK ||
 	    (st = home_make_folders(&dir, fault)) != ST_OK ||
-	    (st = dir_put(&dir.work, fault, "title", "%s", offer.title)) != ST_OK ||
-	    (st = dir_put(&dir.work, fault, "language", "%s", offer.language)) != ST_OK ||
-	    (st = dir_put(&dir.work, fault, "listed", "%u", offer.members)) != ST_OK ||
+	    (st = dir_put(&dir.work, fault, STATE_TITLE, "%s", offer.title)) != ST_OK ||
+	    (st = dir_put(&dir.work, fault, STATE_LANGUAGE, "%s", offer.language)) != ST_OK ||
+	    (st = dir_put(&dir.work, fault, STATE_LISTED, "%u", offer.members)) != ST_OK ||
 	    (st = dir_write(&dir.work, fault, OFFER_FILE, bytes, len, FILE_PRIVATE)) != ST_OK ||
 	    (st = dir_write(&dir.public, fault, OFFER_FILE, bytes, len, FILE_PUBLIC)) != ST_OK)
 		return st;
-	return dir_mark(&dir.work, fault, "started");
+	return dir_mark(&dir.work, fault, STATE_STARTED);
 }
 
 enum status offer_withdraw(const struct dir *home, struct fault *fault)
@@ -222,9 +223,9 @@ enum status offer_withdraw(const struct dir *home, struct fault *fault)
 	enum status st;
 
 	layout_online(&dir, home);
-	if (!offer_read(&offer, &dir.work) || dir_has(&dir.work, "over"))
+	if (!offer_read(&offer, &dir.work) || dir_has(&dir.work, STATE_OVER))
 		return fault_set(fault, ST_PHASE, "the election is already over");
-	if (dir_has(&dir.work, "opened") &&
+	if (dir_has(&dir.work, STATE_OPENED) &&
 	    clock_unix_min() < (uint64_t)offer.closes + WITHDRAW_AFTER_MIN) {
 		(void)fault_set(fault, ST_PHASE, "voting has opened, and the election needs this server");
 		fault_next(fault, "If the election never ends, you can withdraw 30 days after voting "
@@ -232,5 +233,5 @@ enum status offer_withdraw(const struct dir *home, struct fault *fault)
 		return ST_PHASE;
 	}
 	st = dir_mark(&dir.work, fault, OFFER_WITHDRAWN);
-	return st == ST_OK ? dir_mark(&dir.work, fault, "ordered") : st;
+	return st == ST_OK ? dir_mark(&dir.work, fault, STATE_ORDERED) : st;
 }

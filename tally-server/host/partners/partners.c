@@ -16,6 +16,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
+/* the signer's list of its key's elections */
+#define NODE_ELECTIONS "server-0/node.key.elections"
+#define NODE_DATA "server-0/data"   /* the node's copy of the chain */
+
 enum { SILENT_MIN = 5, GIVE_UP_MIN = 3 * DAY_MIN, KEEP_MIN = ONLINE_KEEP_DAYS * DAY_MIN };
 enum { BUDGET_BYTES = 256 << 20, BUDGET_MEMBER_BYTES = 256 << 10 };
 
@@ -52,7 +56,7 @@ static enum status make_offer(struct online *o, struct fault *fault)
 	                       .closes = answer_time(o, ANSWER_CLOSES) };
 	enum status st = online_list_voters(o, fault);
 
-	offer.members = (uint32_t)dir_number(work, "enrolled");
+	offer.members = (uint32_t)dir_number(work, STATE_ENROLLED);
 	(void)snprintf(offer.title, sizeof(offer.title), "%.*s", LIMIT_TEXT_BYTES, o->title);
 	(void)snprintf(offer.language, sizeof(offer.language), "%s", o->language);
 	(void)snprintf(offer.zone, sizeof(offer.zone), "%.*s", (int)sizeof(offer.zone) - 1,
@@ -76,7 +80,7 @@ static enum status discard_offer(struct online *o, struct fault *fault)
 	dir_empty(&o->partners->fetched, ".");
 	st = setup_remove(&o->dir.work, ARGV(OFFER_FILE, LAYOUT_MANIFEST, LAYOUT_GENESIS,
 	                  LAYOUT_ARCHIVE, LAYOUT_VOTERS, LAYOUT_ROLL, LAYOUT_AUTOMATIC,
-	                  LAYOUT_KEYS_MADE, LAYOUT_NO_NODE, LAYOUT_HEIGHT_MIN, "enrolled",
+	                  LAYOUT_KEYS_MADE, LAYOUT_NO_NODE, LAYOUT_HEIGHT_MIN, STATE_ENROLLED,
 	                  "trustee-?.*", "server-0*", "gateway*", "proposal*", "approval-?",
 	                  "awaited-?"), fault);
 	if (st != ST_OK || (st = web_configure(o, fault)) != ST_OK)
@@ -97,14 +101,14 @@ static enum status restore_node(const struct online *o, struct fault *fault)
 	struct audit known;
 	const bool may_rejoin = online_verify(&known, o, fault) == ST_OK &&
 	                        online_trustees(o) > online_threshold(o) &&
-	                        dir_has(work, "server-0/node.key.elections") &&
+	                        dir_has(work, NODE_ELECTIONS) &&
 	                        clock_unix_min() < election_finish_time(known.election);
 	const enum status st = !may_rejoin ? dir_mark(work, fault, LAYOUT_NO_NODE) :
 	                       dir_put(work, fault, LAYOUT_HEIGHT_MIN, "%llu",
 	                               (unsigned long long)election_height(known.election));
 
 	audit_free(&known);
-	dir_empty(work, "server-0/data");
+	dir_empty(work, NODE_DATA);
 	return st;
 }
 
@@ -113,7 +117,7 @@ static enum status restore_node(const struct online *o, struct fault *fault)
 static enum status restore(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
-	const unsigned long long made = dir_number(work, "restored");
+	const unsigned long long made = dir_number(work, STATE_RESTORED);
 	char when[CLOCK_TEXT_BYTES], text[ONLINE_TEXT];
 	enum status st;
 
@@ -128,7 +132,7 @@ static enum status restore(struct online *o, struct fault *fault)
 	if ((st = restore_node(o, fault)) == ST_OK &&
 	    (st = queue_notice(&o->dir, FORMAT("own-restored-%llu", made),
 	                       o->answer[ANSWER_ORGANISER], text, fault)) == ST_OK)
-		(void)dir_remove(work, "restored");
+		(void)dir_remove(work, STATE_RESTORED);
 	return st;
 }
 
@@ -169,7 +173,7 @@ enum status partners_prepare(struct online *o, struct fault *fault)
 	if (st == ST_OK && (o->offer.count == 0 || o->hosted == NULL ||
 	                    strcmp(o->offer.servers[o->own].origin, o->hosted->origin) != 0))
 		st = fault_set(fault, ST_CONFIG, "the offer does not name this server's address");
-	if (st == ST_OK && dir_has(work, "restored"))
+	if (st == ST_OK && dir_has(work, STATE_RESTORED))
 		st = restore(o, fault);
 	if (st != ST_OK) {
 		partners_free(o);
@@ -226,7 +230,7 @@ bool partners_need_node(const struct online *o)
 	const struct dir *work = &o->dir.work;
 	const struct election *e = o->conductor.chain.election;
 
-	if (o->partners == NULL || e == NULL || dir_has(work, "abandoned"))
+	if (o->partners == NULL || e == NULL || dir_has(work, STATE_ABANDONED))
 		return false;
 	for (unsigned int i = 0; i < o->offer.count; i++)
 		if (o->partners->peer[i].has_node && o->partners->peer[i].height < election_height(e) &&
@@ -243,7 +247,7 @@ static bool may_have_opened(const struct online *o)
 	for (unsigned int i = 1; i < o->offer.count; i++)
 		if (is_in(&o->partners->peer[i], ONLINE_OPEN, ONLINE_FINAL))
 			return true;
-	return dir_has(&o->dir.work, "opened");
+	return dir_has(&o->dir.work, STATE_OPENED);
 }
 
 static bool must_give_up(const struct online *o)
@@ -255,7 +259,7 @@ static bool must_give_up(const struct online *o)
 
 	if (now >= closes + KEEP_MIN && (is_withdrawn || has_home_left))
 		return true;
-	if (is_withdrawn && !dir_has(&o->dir.work, "opened"))
+	if (is_withdrawn && !dir_has(&o->dir.work, STATE_OPENED))
 		return true;
 	return !may_have_opened(o) &&
 	       (has_home_left || (now >= closes + GIVE_UP_MIN &&
@@ -269,13 +273,13 @@ static enum status follow_home(const struct online *o, struct fault *fault)
 	char text[ONLINE_TEXT];
 	enum status st = ST_OK;
 
-	if (phase >= ONLINE_OPEN && phase <= ONLINE_FINAL && !dir_has(work, "opened"))
-		st = dir_mark(work, fault, "opened");
+	if (phase >= ONLINE_OPEN && phase <= ONLINE_FINAL && !dir_has(work, STATE_OPENED))
+		st = dir_mark(work, fault, STATE_OPENED);
 	if (st != ST_OK || phase >= ONLINE_FINAL ||
 	    (o->conductor.chain.election == NULL && dir_has(work, LAYOUT_ARCHIVE)))
 		return st;
 	if (must_give_up(o))
-		return dir_mark(work, fault, "abandoned");
+		return dir_mark(work, fault, STATE_ABANDONED);
 	if (!dir_remove(work, OFFER_WITHDRAWN))
 		return ST_OK;
 	(void)snprintf(text, sizeof(text), words_in(o->language, "This server could not withdraw from "

@@ -6,6 +6,7 @@
 
 #include "common/office/office.h"
 #include "common/text/text.h"
+#include "tally-server/host/state_files.h"
 
 #include <errno.h>
 #include <grp.h>
@@ -113,7 +114,8 @@ enum status home_run_unprivileged(home_job *job, void *context, struct fault *fa
 
 enum status home_make_folders(const struct election_dir *dir, struct fault *fault)
 {
-	static const char *const PRIVATE[] = { ".", "answers", "outbox", "queued", "changes" };
+	static const char *const PRIVATE[] = { ".", STATE_ANSWERS, STATE_OUTBOX, STATE_QUEUED,
+		                                   STATE_CHANGES };
 	const struct dir *const public[] = { &dir->gateway, &dir->public, &dir->status, &dir->inbox };
 	enum status st = ST_OK;
 
@@ -141,7 +143,7 @@ enum status home_attach(struct election_dir *out, const char *path, struct fault
 
 enum status home_lock(const struct election_dir *dir, int *lock, struct fault *fault)
 {
-	const struct path path = dir_path(&dir->home, "step.lock");
+	const struct path path = dir_path(&dir->home, STATE_STEP_LOCK);
 	enum status st = file_lock(lock, path.text);
 
 	for (int i = 0; st == ST_AGAIN && i < LOCK_TRIES; i++) {
@@ -150,5 +152,5 @@ enum status home_lock(const struct election_dir *dir, int *lock, struct fault *f
 	}
 	if (st == ST_AGAIN)
 		return fault_set(fault, st, "the service is busy; try again in a minute");
-	return st == ST_OK ? ST_OK : dir_refuse(&dir->home, fault, st, "step.lock");
+	return st == ST_OK ? ST_OK : dir_refuse(&dir->home, fault, st, STATE_STEP_LOCK);
 }

@@ -8,8 +8,10 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/log.h"
+#include "tally-server/host/partners/peer.h"
 #include "tally-server/host/partners/wanted.h"
 #include "tally-server/host/program.h"
+#include "tally-server/host/state_files.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/notice.h"
 #include "tally-server/supervisor/operator/parts.h"
@@ -19,6 +21,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#define LOCK_FILE "lock"   /* in PARTS_WORK: held during a backup */
+
 enum { EVERY_MS = 60000, LOOK_US = 500000, CONFIRM_MIN = 60, TELL_AFTER_MIN = 10, DAY_MIN = 1440 };
 enum { LOCK_TRIES = 6000, LOCK_PAUSE_US = 100000, PASSES = 3 };
 
@@ -26,19 +30,26 @@ enum { LOCK_TRIES = 6000, LOCK_PAUSE_US = 100000, PASSES = 3 };
 static const char SENT[] = "sent";
 /* Files in an election's folder that record its opening and its backups (docs/spec/online.md
  * 6.3). */
-static const char OPENED[] = "private/opened", OPENING_SAVED[] = "private/opening-backed-up";
-static const char SAVED[] = "private/backed-up";
+static const char OPENED[] = LAYOUT_WORK "/" STATE_OPENED,
+				  OPENING_SAVED[] = LAYOUT_WORK "/" STATE_OPENING_BACKED_UP;
+static const char SAVED[] = LAYOUT_WORK "/" STATE_BACKED_UP;
 
 /* The files that are not backed up: logs, files that are recreated at each start, and anything that
  * the web processes can write, so that they cannot make a backup fail. */
-static const char *const NOT_OF_ELECTION[] = {
-	"gateway-data/*", "inbox/*", "test", "*.log", "*/log", "*/*.log", OPENING_SAVED, SAVED, NULL
-};
+static const char *const NOT_OF_ELECTION[] = { LAYOUT_GATEWAY_DATA "/*",
+	                                           LAYOUT_INBOX "/*",
+	                                           STATE_TEST,
+	                                           "*.log",
+	                                           "*/log",
+	                                           "*/*.log",
+	                                           OPENING_SAVED,
+	                                           SAVED,
+	                                           NULL };
 /* With partners, a restored server must be unable to decrypt or to sign from an old state
  * (docs/spec/partners.md 5.4). The other files are written again every minute. */
 static const char *const NOT_WITH_PARTNERS[] = {
-	("private/" LAYOUT_AUTOMATIC), "private/server-*/data", WANTED_FOLDER, "public/peer",
-	"private/awaited-*", NULL
+	(LAYOUT_WORK "/" LAYOUT_AUTOMATIC), LAYOUT_WORK "/server-*/data", WANTED_FOLDER,
+	LAYOUT_PUBLIC "/" PEER_FILE,        LAYOUT_WORK "/awaited-*",     NULL
 };
 static const char *const NOT_OF_SERVER[] = {
 	FOLDERS_ELECTIONS, FOLDERS_RUNNING, FOLDERS_HOSTED, FOLDERS_SITES, FOLDERS_MAIL, FOLDERS_FRONT,
@@ -86,7 +97,7 @@ static void pack_election(struct backup *b, size_t i, const struct file_names *o
 	const struct dir running = dir_child(&b->s->home, FOLDERS_RUNNING);
 	const struct snapshot snapshot = { election_folder(&b->s->home, id), NOT_OF_ELECTION,
 	                                   (pid_t)dir_number(&running, id), NOT_WITH_PARTNERS,
-	                                   "private/" OFFER_FILE };
+	                                   LAYOUT_WORK "/" OFFER_FILE };
 	const bool has_opened = dir_has(&snapshot.folder, OPENED);
 	struct part_name name = parts_find(old, id);
 	struct fault fault = { 0 };
@@ -245,15 +256,15 @@ static enum status back_up(struct backup *b, bool may_skip, struct fault *fault)
 
 static enum status lock_work(const struct dir *work, int *lock, struct fault *fault)
 {
-	enum status st = file_lock(lock, dir_path(work, "lock").text);
+	enum status st = file_lock(lock, dir_path(work, LOCK_FILE).text);
 
 	for (int i = 0; st == ST_AGAIN && i < LOCK_TRIES; i++) {
 		(void)usleep(LOCK_PAUSE_US);
-		st = file_lock(lock, dir_path(work, "lock").text);
+		st = file_lock(lock, dir_path(work, LOCK_FILE).text);
 	}
 	if (st == ST_AGAIN)
 		return fault_set(fault, st, "the service is busy; try again in a minute");
-	return st == ST_OK ? ST_OK : dir_refuse(work, fault, st, "lock");
+	return st == ST_OK ? ST_OK : dir_refuse(work, fault, st, LOCK_FILE);
 }
 
 /* Makes one backup. With may_skip, the backup server is contacted only once an hour, as long as

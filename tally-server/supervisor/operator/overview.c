@@ -9,6 +9,7 @@
 #include "common/office/office.h"
 #include "common/text/text.h"
 #include "crypto/mem.h"
+#include "tally-server/host/layout.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/operator/site.h"
@@ -16,6 +17,8 @@
 
 #include <string.h>
 #include <sys/statvfs.h>
+
+#define TRUSTEE_OFFER "offer"   /* the offer that an automatic trustee has accepted */
 
 enum { BACKUP_LATE_MIN = 10, FREE_MB_MIN = 1024 };
 
@@ -36,7 +39,9 @@ static struct dir trustee_folder(const struct settings *s, const json_t *row)
 {
 	const struct dir election = folders_of(&s->home, FOLDERS_ELECTIONS, store_number_of(row, "id"));
 
-	return dir_child(&election, dir_has(&election, "trustee") ? "trustee" : "private/trustee");
+	return dir_child(&election, dir_has(&election, LAYOUT_AUTOMATIC) ? LAYOUT_AUTOMATIC :
+	                                                                   LAYOUT_WORK
+	                                "/" LAYOUT_AUTOMATIC);
 }
 
 static void say_lines(enum talk_sign sign, char *text)
@@ -110,7 +115,7 @@ static void show_end(const struct dir *trustee)
 	char digest[OFFICE_FINGERPRINT_TEXT];
 	struct auto_clock c;
 
-	if (!dir_has(trustee, "offer") || !auto_record_clock(&c, trustee->path) ||
+	if (!dir_has(trustee, TRUSTEE_OFFER) || !auto_record_clock(&c, trustee->path) ||
 	    mem_is_zero(c.end_block, sizeof(c.end_block)))
 		return;
 	office_fingerprint_format(digest, c.end_block);

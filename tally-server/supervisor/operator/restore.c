@@ -5,7 +5,9 @@
 #include "tally-server/supervisor/operator/restore.h"
 
 #include "common/base/crash.h"
+#include "tally-server/host/online/hosted.h"
 #include "tally-server/host/program.h"
+#include "tally-server/host/state_files.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/settings.h"
@@ -67,10 +69,11 @@ static enum status restore_election(const struct parts *p, const struct dir *ele
 	folder = dir_child(elections, id);
 	if ((st = dir_make(&folder, fault, ".", FILE_PRIVATE)) != ST_OK ||
 	    (st = parts_unpack(p, name, &folder, recovery_key, fault)) != ST_OK ||
-	    !dir_has(&folder, "private/started") || dir_has(&folder, "private/resting"))
+	    !dir_has(&folder, LAYOUT_WORK "/" STATE_STARTED) ||
+	    dir_has(&folder, LAYOUT_WORK "/" HOSTED_RESTING))
 		return st;
-	(void)dir_remove(&folder, "private/result-current");
-	return dir_put(&folder, fault, "private/restored", "%llu",
+	(void)dir_remove(&folder, LAYOUT_WORK "/" STATE_RESULT_CURRENT);
+	return dir_put(&folder, fault, LAYOUT_WORK "/" STATE_RESTORED, "%llu",
 	               (unsigned long long)parts_minutes(name));
 }
 

@@ -100,7 +100,7 @@ enum status site_write(const struct settings *s, struct fault *fault)
 		return st;
 	(void)fprintf(d.f, "{\n\tadmin off\n" CADDY_OPTIONS "%s}\n",
 	              s->is_local ? "" : "\ton_demand_tls {\n\t\task " ASK "\n\t}\n");
-	put_sites(d.f, s, dir_path(&s->home, "run").text);
+	put_sites(d.f, s, dir_path(&s->home, SETTINGS_OWN_RUN).text);
 	return draft_save(&d, &s->home, "Caddyfile", FILE_PRIVATE, fault);
 }
 

@@ -166,7 +166,7 @@ static enum status check_unused(const struct settings *s, const char *name, stru
 	json_array_foreach(rows, i, row) {
 		const struct dir home = folders_of(&s->home, FOLDERS_ELECTIONS, store_number_of(row, "id"));
 
-		if (!dir_get(&home, used, sizeof(used), "private/" CODE_STORE_FOLDER "/"
+		if (!dir_get(&home, used, sizeof(used), LAYOUT_WORK "/" CODE_STORE_FOLDER "/"
 		             CODE_STORE_PROVIDER) || strcmp(used, name) != 0)
 			continue;
 		st = fault_set(fault, ST_PHASE, "the members of the election %s sign in with this provider",
@@ -230,7 +230,7 @@ static enum status open_test(const struct dir *folder, const json_t *p, const st
 	if ((st = save(folder, PROVIDERS_CANDIDATE, p, fault)) == ST_OK &&
 	    (st = save(folder, CODE_STORE_ELECTION, election, fault)) == ST_OK &&
 	    (st = dir_make(folder, fault, CODE_STORE_WORKER, FILE_PRIVATE)) == ST_OK)
-		st = dir_put(folder, fault, "expires", "%llu",
+		st = dir_put(folder, fault, PROVIDERS_TEST_EXPIRES, "%llu",
 		             (unsigned long long)clock_unix_s() + PROVIDERS_TEST_S);
 	json_decref(election);
 	return st;
@@ -252,7 +252,7 @@ static json_t *await_result(const struct dir *folder)
 	(void)sigaction(SIGINT, &action, NULL);
 	(void)sigaction(SIGTERM, &action, NULL);
 	(void)sigaction(SIGHUP, &action, NULL);
-	while (is_interrupted == 0 && clock_unix_s() < dir_number(folder, "expires") &&
+	while (is_interrupted == 0 && clock_unix_s() < dir_number(folder, PROVIDERS_TEST_EXPIRES) &&
 	       (result = json_load_file(dir_path(folder, WORKER_TEST_RESULT).text, 0, NULL)) == NULL)
 		(void)usleep(POLL_US);
 	folders_remove(folder);

@@ -11,6 +11,8 @@
 
 #include <jansson.h>
 
+#define PROVIDERS_TEST_EXPIRES "expires"   /* from the test command: the test's end, in Unix time */
+
 #define PROVIDERS_FOLDER "providers"
 /* A test sign-in has a folder here that is laid out like an election's sign-in folder. Its name
  * begins with PROVIDERS_TEST_PREFIX, which no election's name can. */

@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "tally-server/host/accounts/code_store.h"
 #include "tally-server/host/accounts/identifier.h"
+#include "tally-server/host/layout.h"
 #include "tally-server/signin/worker.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/folders.h"
@@ -38,7 +39,7 @@ static bool find_test(struct target *t, const struct call *c)
 		return false;
 	t->folder = dir_child(&tests, c->path);
 	t->provider = json_load_file(dir_path(&t->folder, PROVIDERS_CANDIDATE).text, 0, NULL);
-	t->is_test = clock_unix_s() < dir_number(&t->folder, "expires");
+	t->is_test = clock_unix_s() < dir_number(&t->folder, PROVIDERS_TEST_EXPIRES);
 	return t->is_test;
 }
 
@@ -53,7 +54,7 @@ static bool find_election(struct target *t, struct call *c)
 		return false;
 	settings_origin(origin, &c->settings, c->path);
 	put(c->response.head, "origin", origin);
-	t->folder = dir_child(&home, "private/" CODE_STORE_FOLDER);
+	t->folder = dir_child(&home, LAYOUT_WORK "/" CODE_STORE_FOLDER);
 	if (!dir_get(&t->folder, name, sizeof(name), CODE_STORE_PROVIDER))
 		return false;
 	t->provider = providers_load(&c->settings, name);

@@ -14,6 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define OLD_MAIL_SETTINGS "msmtprc"   /* earlier releases wrote the mail account here */
+
 enum { LINES_MAX = 100 };
 
 /* --- during the setup ------------------------------------------------------------------------- */
@@ -38,7 +40,7 @@ void mail_settings_estimate(const struct online *o)
 	const struct throttle_limits limits = outbox_limits(o);
 	const uint64_t opens = answer_time(o, ANSWER_OPENS), closes = answer_time(o, ANSWER_CLOSES);
 	const uint64_t from = opens != 0 ? opens : clock_unix_min();
-	const size_t count = dir_number(&o->dir.work, "listed");
+	const size_t count = dir_number(&o->dir.work, STATE_LISTED);
 	char text[ONLINE_TEXT];
 
 	mail_status_estimate(text, o, words_here(), count, closes > from ? closes - from : UINT64_MAX);
@@ -190,14 +192,14 @@ static enum status save(struct online *o, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
-	if (!dir_has(work, "started"))
+	if (!dir_has(work, STATE_STARTED))
 		st = fault_set(fault, ST_USAGE, "no election has been set up");
 	for (enum answer a = ANSWER_FROM; st == ST_OK && a <= ANSWER_PER_DAY; a++)
 		if (o->is_saved[a] || o->answer[a][0] != '\0')
 			st = answer_save(o, a, fault);
-	(void)dir_remove(work, "msmtprc");
+	(void)dir_remove(work, OLD_MAIL_SETTINGS);
 	if (st == ST_OK && (st = outbox_resume(o, fault)) == ST_OK)
-		st = dir_mark(work, fault, "ordered");
+		st = dir_mark(work, fault, STATE_ORDERED);
 	file_unlock(lock);
 	return st;
 }

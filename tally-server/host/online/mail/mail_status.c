@@ -53,7 +53,7 @@ void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,
 
 static bool can_replace(const struct online *o)
 {
-	return online_phase(o) == ONLINE_OPEN && dir_has(&o->dir.work, "opened");
+	return online_phase(o) == ONLINE_OPEN && dir_has(&o->dir.work, STATE_OPENED);
 }
 
 static bool is_paused(const struct online *o)
@@ -97,7 +97,7 @@ static void put_queue(FILE *f, const struct online *o, bool has_unsent_codes)
 		(void)fprintf(f, "%s %zu. %s\n", words_in(o->language, "Mails waiting:"), mails.fresh,
 		              text);
 	}
-	if (mails.refused > 0 && dir_get(&o->dir.work, text, sizeof(text), "last-refusal"))
+	if (mails.refused > 0 && dir_get(&o->dir.work, text, sizeof(text), STATE_LAST_REFUSAL))
 		(void)fprintf(f, words_in(o->language, "Mails refused: %zu. The last reason was: %s\nTo "
 		              "change the mail settings, or to try again now, run: kalpis online mail\n"),
 		              mails.refused, text);
@@ -107,7 +107,7 @@ void mail_status_text(FILE *f, const struct online *o)
 {
 	struct delivery d = { .state = NULL };
 
-	if (dir_has(&o->dir.work, "opened") && delivery_read(&d, &o->dir, NULL) == ST_OK)
+	if (dir_has(&o->dir.work, STATE_OPENED) && delivery_read(&d, &o->dir, NULL) == ST_OK)
 		put_members(f, o, &d);
 	put_queue(f, o, d.total[DELIVERY_WAITING] > d.letters);
 	delivery_free(&d);

@@ -22,6 +22,8 @@
 #include <string.h>
 #include <strings.h>
 
+#define LAST_DEALER "last-dealer"   /* the number of the last trustee awaited as a dealer */
+
 /* A trustee is mailed about a task only after SUMMON_AFTER_MIN, because one who has the trustee
  * page open acts sooner. */
 enum { SUMMON_AFTER_MIN = 10, TELL_ORGANISER_DAYS = 3 };
@@ -54,7 +56,7 @@ enum status notices_invite(const struct online *o, unsigned int trustee, const c
  * that trustee is asked first. */
 static bool is_spared(const struct online *o, unsigned int i, uint64_t since)
 {
-	const unsigned int dealer = (unsigned int)dir_number(&o->dir.work, "last-dealer");
+	const unsigned int dealer = (unsigned int)dir_number(&o->dir.work, LAST_DEALER);
 	const uint64_t now = clock_unix_min(), opens = answer_time(o, ANSWER_OPENS);
 
 	return online_phase(o) == ONLINE_ENROLMENT && online_threshold(o) == 2 && dealer != 0 &&
@@ -70,14 +72,14 @@ static enum status note_last_dealer(const struct online *o, unsigned int i, stru
 		return ST_OK;
 	due_of(&due, o->conductor.chain.election);
 	return due.act != DUE_DEAL || due.need != 1 ? ST_OK :
-	       dir_put(&o->dir.work, fault, "last-dealer", "%u", i + 1);
+	       dir_put(&o->dir.work, fault, LAST_DEALER, "%u", i + 1);
 }
 
 /* Returns advice for the organiser about a trustee who does not respond. It is a printf format that
  * may take the threshold as %u. */
 static const char *advice_on_silence(const struct online *o)
 {
-	if (!dir_has(&o->dir.work, "opened"))
+	if (!dir_has(&o->dir.work, STATE_OPENED))
 		return online_advice(o, WORDS("Voting cannot open before all trustees are ready. To "
 		                     "replace a trustee, run: kalpis online change"), WORDS("Voting cannot "
 		                     "open before all trustees are ready. To replace a trustee, cancel "
@@ -94,7 +96,7 @@ static void describe_turn(char out[static ONLINE_TEXT], const struct online *o, 
 	char reason[TALK_LINE], request[2 * TALK_LINE] = "";
 
 	if (step != NULL && strcmp(step, "cancel") == 0 &&
-	    dir_get(&o->dir.work, reason, sizeof(reason), "cancel-reason"))
+	    dir_get(&o->dir.work, reason, sizeof(reason), STATE_CANCEL_REASON))
 		(void)snprintf(request, sizeof(request), words_in(l, "The organiser asks you to cancel the "
 		               "election. The reason given is: %s"), reason);
 	else if (step != NULL && strcmp(step, "extend") == 0)
@@ -140,7 +142,7 @@ static enum status summon(const struct online *o, unsigned int i, struct fault *
 	if (!objection_find(&objection, &o->dir, i))
 		st = queue_notice(&o->dir, FORMAT("turn-%u-%llu-%llu", i + 1, since, days), to, text,
 		                  fault);
-	if (st != ST_OK || (days < TELL_ORGANISER_DAYS && (dir_has(&o->dir.work, "opened") ||
+	if (st != ST_OK || (days < TELL_ORGANISER_DAYS && (dir_has(&o->dir.work, STATE_OPENED) ||
 	                                                   opens == 0 || clock_unix_min() < opens)))
 		return st;
 	(void)snprintf(advice, sizeof(advice), advice_on_silence(o), online_threshold(o));
@@ -240,13 +242,15 @@ static enum status remind(const struct online *o, const char *key, const char *m
 	sign_in_word_reminder(facts, o, when);
 	(void)snprintf(text, sizeof(text), "%s%s%s", note, note[0] == '\0' ? "" : "\n", facts);
 	st = notices_tell_members(o, key, text, fault);
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, "reminded") : st;
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_REMINDED) : st;
 }
 
 enum status step_remind(struct online *o, struct fault *fault)
 {
-	const unsigned long long now = clock_unix_min(), opened = dir_number(&o->dir.work, "opened");
-	const unsigned long long closes = online_closes(o), asked = dir_number(&o->dir.work, "remind");
+	const unsigned long long now = clock_unix_min(),
+							 opened = dir_number(&o->dir.work, STATE_OPENED);
+	const unsigned long long closes = online_closes(o),
+							 asked = dir_number(&o->dir.work, STATE_REMIND);
 	char key[64], message[ONLINE_MESSAGE_BYTES + 1];
 	uint64_t times[2];
 	enum status st;
@@ -257,7 +261,7 @@ enum status step_remind(struct online *o, struct fault *fault)
 		return st;
 	(void)snprintf(key, sizeof(key), "remind-%llu", asked);
 	if (asked != 0 && queue_key_time(&o->dir, key) == 0) {
-		(void)dir_get(&o->dir.work, message, sizeof(message), "remind-message");
+		(void)dir_get(&o->dir.work, message, sizeof(message), STATE_REMIND_MESSAGE);
 		return remind(o, key, message, fault);
 	}
 	if (notices_reminders(times, opened, closes) == 0 || now < times[0])
@@ -338,7 +342,7 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
 	enum status st;
 
 	(void)snprintf(link, ONLINE_TEXT, "%s/result/", o->answer[ANSWER_ADDRESS]);
-	if (dir_has(&o->dir.work, "result-current"))
+	if (dir_has(&o->dir.work, STATE_RESULT_CURRENT))
 		return ST_OK;
 	stated = statements_collect(o);
 	st = write_site(o, &stated, fault);
@@ -346,7 +350,7 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
 		st = note_tie(o, fault);
 	if (st == ST_OK && o->hosted != NULL)
 		st = api_result_save(&o->dir, o->conductor.chain.election, &stated, fault);
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, "result-current") : st;
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_RESULT_CURRENT) : st;
 }
 
 static void append(char *text, size_t size, const char *paragraph)
@@ -392,7 +396,7 @@ static enum status tell_trustees(const struct online *o, const char *key, const 
 
 	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++)
 		if (answer_trustee(o, i, name, to) &&
-		    (!dir_has(&o->dir.work, "opened") || members_find(&m, to) == m.count))
+		    (!dir_has(&o->dir.work, STATE_OPENED) || members_find(&m, to) == m.count))
 			st = queue_notice(&o->dir, FORMAT("%s-%u", key, i + 1), to, text, fault);
 	members_free(&m);
 	return st;
@@ -410,7 +414,7 @@ static void describe_end(char *text, size_t size, const struct online *o, const 
 	(void)snprintf(text, size, "%s",
 	               words_in(o->language, "This election was cancelled. No votes will be counted."));
 	if (online_phase(o) == ONLINE_CANCELLED &&
-	    dir_get(&o->dir.work, reason, sizeof(reason), "cancel-reason")) {
+	    dir_get(&o->dir.work, reason, sizeof(reason), STATE_CANCEL_REASON)) {
 		(void)snprintf(sentence, sizeof(sentence),
 		               words_in(o->language, "The organiser's reason is: %s"), reason);
 		append(text, size, sentence);
@@ -428,21 +432,21 @@ enum status step_result(struct online *o, struct fault *fault)
 
 	if (phase < ONLINE_FINAL)
 		return ST_OK;
-	if (phase != ONLINE_FAILED && !dir_has(&o->dir.work, "abandoned"))
+	if (phase != ONLINE_FAILED && !dir_has(&o->dir.work, STATE_ABANDONED))
 		st = publish_result(o, link, fault);
-	if (st != ST_OK || dir_has(&o->dir.work, "over"))
+	if (st != ST_OK || dir_has(&o->dir.work, STATE_OVER))
 		return st;
 	if (o->own != 0)   /* a partner has nobody to tell */
-		return dir_mark(&o->dir.work, fault, "over");
+		return dir_mark(&o->dir.work, fault, STATE_OVER);
 	describe_end(text, sizeof(text), o, link);
-	if (dir_has(&o->dir.work, "opened"))
+	if (dir_has(&o->dir.work, STATE_OPENED))
 		st = notices_tell_members(o, phase == ONLINE_FINAL ? "result" : "cancelled", text, fault);
 	if (st == ST_OK)
 		st = tell_trustees(o, key, text, fault);
 	advise_on_result(text, sizeof(text), o);
 	if (st == ST_OK)
 		st = outbox_tell_organiser(o, key, text, fault);
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, "over") : st;
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_OVER) : st;
 }
 
 /* --- deletion --------------------------------------------------------------------------------- */
@@ -455,7 +459,7 @@ static enum status erase_backup(const struct online *o, struct fault *fault)
 	struct fault failure;
 
 	if (backup_erase(o, &failure) == ST_OK || queue_key_time(&o->dir, "backup-stays") != 0)
-		return dir_mark(&o->dir.work, fault, "deleting");
+		return dir_mark(&o->dir.work, fault, STATE_DELETING);
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The backup could not be deleted. "
 	               "Please delete the file kalpis-backup in %s yourself, or destroy the recovery "
 	               "key."), o->answer[ANSWER_BACKUP]);
@@ -466,32 +470,33 @@ static enum status erase_backup(const struct online *o, struct fault *fault)
 enum status delete_personal_data(struct online *o, struct fault *fault)
 {
 	struct file_names names;
-	enum status st = dir_has(&o->dir.work, "deleting") ? ST_OK : erase_backup(o, fault);
+	enum status st = dir_has(&o->dir.work, STATE_DELETING) ? ST_OK : erase_backup(o, fault);
 
-	if (st != ST_OK || !dir_has(&o->dir.work, "deleting"))
+	if (st != ST_OK || !dir_has(&o->dir.work, STATE_DELETING))
 		return st;
 	service_stop_nodes(o);
 	outbox_stop(o);
 	dir_empty(&o->dir.inbox, ".");
 	dir_empty(&o->dir.public, ".");
 	dir_empty(&o->dir.home, WANTED_FOLDER);
-	(void)dir_remove(&o->dir.work, "enrolled");
+	(void)dir_remove(&o->dir.work, STATE_ENROLLED);
 	if ((o->hosted != NULL || o->answer[ANSWER_PORT][0] != '\0') &&
 	    (st = web_configure(o, fault)) != ST_OK)
 		return st;
-	(void)dir_remove(&o->dir.gateway, "gateway.key");
-	(void)dir_remove(&o->dir.gateway, "passphrase");
+	(void)dir_remove(&o->dir.gateway, LAYOUT_GATEWAY_KEY);
+	(void)dir_remove(&o->dir.gateway, LAYOUT_GATEWAY_PASSPHRASE);
 	if ((st = dir_list_all(&o->dir.work, ".", &names, ONLINE_FILES_MAX)) != ST_OK)
 		return fault_set(fault, st, "the list of members cannot be read");
 	for (size_t i = 0; i < names.count; i++)
-		if (strcmp(names.name[i], "started") != 0 && strcmp(names.name[i], "deleting") != 0) {
+		if (strcmp(names.name[i], STATE_STARTED) != 0 &&
+		    strcmp(names.name[i], STATE_DELETING) != 0) {
 			dir_empty(&o->dir.work, names.name[i]);
 			(void)remove(dir_path(&o->dir.work, names.name[i]).text);
 			crash_point("online-deleted");
 		}
 	file_names_free(&names);
-	(void)dir_remove(&o->dir.work, "started");
-	(void)dir_remove(&o->dir.work, "deleting");
+	(void)dir_remove(&o->dir.work, STATE_STARTED);
+	(void)dir_remove(&o->dir.work, STATE_DELETING);
 	return ST_OK;
 }
 
@@ -507,9 +512,9 @@ static bool must_wait(const struct online *o, uint64_t due)
  * announces it. */
 uint64_t notices_deletion_time(const struct online *o)
 {
-	const uint64_t over = dir_number(&o->dir.work, "over"), kept = over + KEEP_MIN;
+	const uint64_t over = dir_number(&o->dir.work, STATE_OVER), kept = over + KEEP_MIN;
 	const uint64_t noticed = queue_key_time(&o->dir, "deletion") + NOTICE_MIN;
-	const uint64_t ordered = dir_number(&o->dir.work, "delete-now");
+	const uint64_t ordered = dir_number(&o->dir.work, STATE_DELETE_NOW);
 
 	return over == 0 ? 0 : ordered != 0 ? ordered : noticed > kept ? noticed : kept;
 }
@@ -522,7 +527,7 @@ enum status step_delete(struct online *o, struct fault *fault)
 		return ST_OK;
 	if (o->own != 0)   /* a partner has no personal data, so it announces nothing */
 		return now < due ? ST_OK : delete_personal_data(o, fault);
-	if (dir_has(&o->dir.work, "delete-now") ||
+	if (dir_has(&o->dir.work, STATE_DELETE_NOW) ||
 	    (queue_key_time(&o->dir, "deletion") != 0 && now >= due))
 		return must_wait(o, due) ? ST_OK : delete_personal_data(o, fault);
 	if (now + NOTICE_MIN + (o->hosted != NULL ? DAY_MIN : 0) < due)   /* hosted: daily runs */

@@ -88,7 +88,7 @@ enum status step_objections(struct online *o, struct fault *fault)
 
 		(void)snprintf(request, sizeof(request), "%s-%.16s-%llu",
 		               conductor_task_name(online_task(o, i)), o->conductor.fingerprint,
-		               (unsigned long long)dir_number(&o->dir.work, "proposed"));
+		               (unsigned long long)dir_number(&o->dir.work, LAYOUT_PROPOSED));
 		if ((st = objection_follow(&o->dir, i, request, fault)) == ST_OK)
 			st = tell_organiser(o, i, request, fault);
 	}

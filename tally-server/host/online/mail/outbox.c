@@ -17,6 +17,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* when the organiser was last told of refused mail */
+#define REFUSALS_REPORTED "refusals-reported"
+
 enum { START_WITHIN_MS = 1500, ROUND_MS = 2000, TEST_POLL_MS = 1000 };
 enum { RETRY_FIRST_MIN = 5, RETRY_MAX_MIN = 6 * HOUR_MIN, REJECTIONS_MAX = 3 };
 enum { MESSAGES_PER_MS = 2, LISTED_MAX_MS = 10000, SENDER_IDLE_MS = 20000 };
@@ -190,7 +193,7 @@ static enum status record(struct online *o, struct throttle *t, const struct smt
 	count_result(t, e, result->verdict);
 	o->needs_backup = o->needs_backup || result->verdict != SMTP_UNAVAILABLE;
 	if (!is_accepted)
-		st = dir_put(&o->dir.work, fault, "last-refusal", "%s", result->reason);
+		st = dir_put(&o->dir.work, fault, STATE_LAST_REFUSAL, "%s", result->reason);
 	if (st == ST_OK && o->hosted != NULL && result->verdict == SMTP_UNAVAILABLE) {
 		const struct dir shared = shared_folder(o);
 
@@ -278,7 +281,7 @@ static bool calls_to_vote(const struct queue_entry *e)
 
 bool outbox_may_call_to_vote(const struct online *o)
 {
-	const uint64_t opened = dir_number(&o->dir.work, "opened"), closes = online_closes(o);
+	const uint64_t opened = dir_number(&o->dir.work, STATE_OPENED), closes = online_closes(o);
 	const uint64_t tenth = closes > opened ? (closes - opened) / 10 : HOUR_MIN;
 
 	return online_phase(o) == ONLINE_OPEN && opened != 0 &&
@@ -429,7 +432,7 @@ static enum status queue_report(const struct online *o, const char *list, struct
 	               "the addresses below. They will be tried again, unless the server said that "
 	               "this is pointless. You can correct an address in the list of members.")), list);
 	st = outbox_tell_organiser(o, key, text, fault);
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, "refusals-reported") : st;
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, REFUSALS_REPORTED) : st;
 }
 
 /* Earlier releases collected the recipients in the file `refusals`. */
@@ -441,13 +444,13 @@ static enum status write_report(const struct online *o, struct queue *q, struct 
 	size_t listed = 0;
 	enum status st = members_read(&m, &o->dir, fault);
 
-	(void)dir_get(&o->dir.work, list, sizeof(list), "refusals");
+	(void)dir_get(&o->dir.work, list, sizeof(list), STATE_REFUSALS);
 	while (st == ST_OK && listed < q->count && (!is_unreported(&failure, o, &q->at[listed]) ||
 	       list_refusal(list, o, &m, &q->at[listed], failure.reason)))
 		listed++;
 	members_free(&m);
 	if (st == ST_OK && list[0] != '\0' && (st = queue_report(o, list, fault)) == ST_OK)
-		(void)dir_remove(&o->dir.work, "refusals");
+		(void)dir_remove(&o->dir.work, STATE_REFUSALS);
 	for (size_t i = 0; st == ST_OK && i < listed; i++)
 		if (is_unreported(&failure, o, &q->at[i])) {
 			failure.is_reported = true;
@@ -460,11 +463,11 @@ static enum status write_report(const struct online *o, struct queue *q, struct 
  * hours if that takes longer. */
 static enum status report_refusals(const struct online *o, struct queue *q, struct fault *fault)
 {
-	const uint64_t reported = dir_number(&o->dir.work, "refusals-reported");
-	const uint64_t since = reported != 0 ? reported : dir_number(&o->dir.work, "opened");
+	const uint64_t reported = dir_number(&o->dir.work, REFUSALS_REPORTED);
+	const uint64_t since = reported != 0 ? reported : dir_number(&o->dir.work, STATE_OPENED);
 	const bool is_overdue = since != 0 && clock_unix_min() >= since + RETRY_MAX_MIN;
 	struct queue_failure failure;
-	bool has_news = dir_has(&o->dir.work, "refusals");
+	bool has_news = dir_has(&o->dir.work, STATE_REFUSALS);
 
 	for (size_t i = 0; i < q->count; i++) {
 		const struct queue_entry *e = &q->at[i];
@@ -481,7 +484,7 @@ static enum status report_pause(const struct online *o, struct fault *fault)
 {
 	char reason[FAULT_TEXT_BYTES];
 
-	(void)dir_get(&o->dir.work, reason, sizeof(reason), "last-refusal");
+	(void)dir_get(&o->dir.work, reason, sizeof(reason), STATE_LAST_REFUSAL);
 	(void)fault_set(fault, ST_AGAIN, "sending mail is paused: %s", reason);
 	if (o->hosted == NULL)
 		fault_next(fault, "One message is tried from time to time, and sending resumes when it is "
@@ -541,7 +544,7 @@ bool outbox_continue(struct online *o)
 	struct fault fault;
 
 	if (age_ms >= o->outbox.listed.count / MESSAGES_PER_MS || age_ms >= LISTED_MAX_MS ||
-	    o->problem_since != 0 || dir_has(&o->dir.work, "ordered") ||
+	    o->problem_since != 0 || dir_has(&o->dir.work, STATE_ORDERED) ||
 	    (online_phase(o) == ONLINE_OPEN &&
 	     (!outbox_may_call_to_vote(o) || clock_unix_min() >= online_closes(o))))
 		return false;

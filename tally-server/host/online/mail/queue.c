@@ -10,6 +10,7 @@
 #include "common/base/alloc.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
+#include "tally-server/host/state_files.h"
 #include "tally-server/officer/cards/bulk.h"
 
 #include <dirent.h>
@@ -17,6 +18,10 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define FAILURE_FILE      "queued/failed-%s"         /* why this mail was not delivered */
+#define CODE_FAILURE_FILE "queued/failed-code-%zu"   /* the same, for a member's code */
+#define SEEN_FILE         "queued/seen-%zu"          /* somebody may have seen this member's code */
 
 enum { FILES_MAX = 1 << 22, CODE_FILE_BYTES = 1024, STAGES = QUEUE_REFUSED + 1 };
 /* Syncing the whole file system also waits for other programs' files, so a small mailing does
@@ -43,7 +48,7 @@ static struct name name_of(const char *format, ...)
 
 static struct name file_of(const struct queue_entry *e)
 {
-	return name_of("outbox/%s%s", e->name, SUFFIXES[e->stage]);
+	return name_of(STATE_OUTBOX "/%s%s", e->name, SUFFIXES[e->stage]);
 }
 
 /* --- adding ----------------------------------------------------------------------------------- */
@@ -64,13 +69,14 @@ enum status queue_end_mailing(const struct election_dir *dir, enum status st, st
 	const enum status synced = mailing.count > SYNCED_SINGLY ? bulk_sync(dir->work.path) : ST_OK;
 
 	mailing.is_open = false;
-	return st != ST_OK || synced == ST_OK ? st : dir_refuse(&dir->work, fault, synced, "outbox");
+	return st != ST_OK || synced == ST_OK ? st :
+	                                        dir_refuse(&dir->work, fault, synced, STATE_OUTBOX);
 }
 
 static enum status put_file(const struct dir *work, const char *file, const char *bytes, size_t len,
                             struct fault *fault)
 {
-	static const char TEMP[] = "queued/mailing";
+	static const char TEMP[] = STATE_QUEUED "/mailing";
 	enum status st;
 
 	if (!mailing.is_open || ++mailing.count <= SYNCED_SINGLY)
@@ -95,12 +101,12 @@ static enum status put_message(const struct election_dir *dir, const char *file,
 
 uint64_t queue_key_time(const struct election_dir *dir, const char *key)
 {
-	return dir_number(&dir->work, name_of("queued/%s", key).text);
+	return dir_number(&dir->work, name_of(STATE_QUEUED "/%s", key).text);
 }
 
 enum status queue_key_mark(const struct election_dir *dir, const char *key, struct fault *fault)
 {
-	return dir_mark(&dir->work, fault, name_of("queued/%s", key).text);
+	return dir_mark(&dir->work, fault, name_of(STATE_QUEUED "/%s", key).text);
 }
 
 enum status queue_notice(const struct election_dir *dir, const char *key, const char *to,
@@ -110,14 +116,15 @@ enum status queue_notice(const struct election_dir *dir, const char *key, const 
 
 	if (queue_key_time(dir, key) != 0)
 		return ST_OK;
-	st = put_message(dir, name_of("outbox/a-%s", key).text, to, text, fault);
+	st = put_message(dir, name_of(STATE_OUTBOX "/a-%s", key).text, to, text, fault);
 	return st == ST_OK ? queue_key_mark(dir, key, fault) : st;
 }
 
 enum status queue_for_member(const struct election_dir *dir, const char *key, size_t member,
                              const char *to, const char *text, struct fault *fault)
 {
-	return put_message(dir, name_of("outbox/member-%s-%zu", key, member).text, to, text, fault);
+	return put_message(dir, name_of(STATE_OUTBOX "/member-%s-%zu", key, member).text, to, text,
+	                   fault);
 }
 
 /* --- codes ------------------------------------------------------------------------------------ */
@@ -126,8 +133,8 @@ enum status queue_for_member(const struct election_dir *dir, const char *key, si
  * selects a stage of the mail queue, and STAGES selects the code for a printed letter. */
 static struct name code_file(size_t member, unsigned int index)
 {
-	return index < STAGES ? name_of("outbox/code-%zu%s", member, SUFFIXES[index]) :
-	                        name_of("changes/letter-%zu", member);
+	return index < STAGES ? name_of(STATE_OUTBOX "/code-%zu%s", member, SUFFIXES[index]) :
+	                        name_of(STATE_MEMBER_LETTER, member);
 }
 
 /* The lines are the code, its fingerprint, the holder, and "new" for a replacement.  Files of
@@ -169,7 +176,7 @@ enum status queue_code_put(const struct election_dir *dir, size_t member, const 
 	for (unsigned int i = 0; i <= STAGES; i++)
 		if (i != kept)
 			(void)dir_remove(&dir->work, code_file(member, i).text);
-	(void)dir_remove(&dir->work, name_of("queued/failed-code-%zu", member).text);
+	(void)dir_remove(&dir->work, name_of(CODE_FAILURE_FILE, member).text);
 	return queue_code_set_unseen(dir, member, true, fault);
 }
 
@@ -199,14 +206,14 @@ bool queue_code_is_unseen(const struct election_dir *dir, size_t member)
 
 	for (unsigned int i = 0; i <= STAGES; i++)
 		is_waiting = is_waiting || dir_has(&dir->work, code_file(member, i).text);
-	return is_waiting && !dir_has(&dir->work, name_of("queued/seen-%zu", member).text) &&
-	       !dir_has(&dir->work, "restored") && !dir_has(&dir->work, "restores");
+	return is_waiting && !dir_has(&dir->work, name_of(SEEN_FILE, member).text) &&
+	       !dir_has(&dir->work, STATE_RESTORED) && !dir_has(&dir->work, STATE_RESTORES);
 }
 
 enum status queue_code_set_unseen(const struct election_dir *dir, size_t member, bool is_unseen,
                                   struct fault *fault)
 {
-	const struct name mark = name_of("queued/seen-%zu", member);
+	const struct name mark = name_of(SEEN_FILE, member);
 
 	if (!is_unseen)
 		return dir_put(&dir->work, fault, mark.text, "%s", "");
@@ -241,7 +248,7 @@ static bool parse_name(struct queue_entry *out, const char *file)
 enum status queue_scan(const struct election_dir *dir, queue_visitor *visit, void *context,
                        struct fault *fault)
 {
-	DIR *folder = opendir(dir_path(&dir->work, "outbox").text);
+	DIR *folder = opendir(dir_path(&dir->work, STATE_OUTBOX).text);
 	const struct dirent *file;
 	struct queue_entry e;
 	int error = errno;
@@ -255,20 +262,20 @@ enum status queue_scan(const struct election_dir *dir, queue_visitor *visit, voi
 	}
 	if (error == 0 || error == ENOENT)
 		return ST_OK;
-	return fault_set(fault, file_status(error), "%s cannot be read: %s", "outbox",
+	return fault_set(fault, file_status(error), "%s cannot be read: %s", STATE_OUTBOX,
 	                 fault_reason(file_status(error)));
 }
 
 enum status queue_list(struct queue *out, const struct election_dir *dir, struct fault *fault)
 {
 	struct file_names files;
-	enum status st = dir_list(&dir->work, "outbox", &files, FILES_MAX);
+	enum status st = dir_list(&dir->work, STATE_OUTBOX, &files, FILES_MAX);
 
 	*out = (struct queue){ .at = NULL };
 	if (st == ST_NOT_FOUND)
 		return ST_OK;
 	if (st != ST_OK)
-		return fault_set(fault, st, "%s cannot be read: %s", "outbox", fault_reason(st));
+		return fault_set(fault, st, "%s cannot be read: %s", STATE_OUTBOX, fault_reason(st));
 	if ((out->at = alloc_zero(files.count + 1, sizeof(*out->at))) == NULL)
 		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	for (size_t i = 0; out->at != NULL && i < files.count; i++)
@@ -302,7 +309,7 @@ bool queue_read(struct queue_message *out, const struct election_dir *dir,
 void queue_remove(const struct election_dir *dir, const struct queue_entry *e)
 {
 	(void)dir_remove(&dir->work, file_of(e).text);
-	(void)dir_remove(&dir->work, name_of("queued/failed-%s", e->name).text);
+	(void)dir_remove(&dir->work, name_of(FAILURE_FILE, e->name).text);
 }
 
 static enum status move(const struct election_dir *dir, struct queue_entry *e,
@@ -319,7 +326,7 @@ static enum status move(const struct election_dir *dir, struct queue_entry *e,
 static enum status make_fresh(const struct election_dir *dir, struct queue_entry *e,
                               struct fault *fault)
 {
-	(void)dir_remove(&dir->work, name_of("queued/failed-%s", e->name).text);
+	(void)dir_remove(&dir->work, name_of(FAILURE_FILE, e->name).text);
 	return move(dir, e, QUEUE_FRESH, fault);
 }
 
@@ -362,7 +369,7 @@ void queue_failure_get(struct queue_failure *out, const struct election_dir *dir
 {
 	char text[2 * FAULT_TEXT_BYTES], *at = text;
 
-	(void)dir_get(&dir->work, text, sizeof(text), name_of("queued/failed-%s", name).text);
+	(void)dir_get(&dir->work, text, sizeof(text), name_of(FAILURE_FILE, name).text);
 	out->tries = (unsigned int)strtoul(at, &at, 10);
 	out->retry_at = strtoull(at, &at, 10);
 	out->is_reported = strtoul(at, &at, 10) != 0;
@@ -374,7 +381,7 @@ enum status queue_failure_put(const struct election_dir *dir, struct queue_entry
                               enum queue_stage stage, const struct queue_failure *failure,
                               struct fault *fault)
 {
-	const enum status st = dir_put(&dir->work, fault, name_of("queued/failed-%s", e->name).text,
+	const enum status st = dir_put(&dir->work, fault, name_of(FAILURE_FILE, e->name).text,
 	                               "%u %llu %d\n%s", failure->tries,
 	                               (unsigned long long)failure->retry_at, failure->is_reported,
 	                               failure->reason);

@@ -10,6 +10,7 @@
 
 #include "common/base/alloc.h"
 #include "tally-server/host/programs.h"
+#include "tally-server/host/state_files.h"
 
 #include <stdlib.h>
 
@@ -17,15 +18,15 @@ enum { HOUR = 60, DAY = 24 * HOUR, HOSTED_BATCH = 5 };
 
 static bool is_done_early(const struct election_dir *dir, unsigned int number)
 {
-	return dir_has(&dir->work, FORMAT("changes/done-%u", number));
+	return dir_has(&dir->work, FORMAT(STATE_CHANGE_DONE, number));
 }
 
 enum status changes_read(struct changes *out, const struct election_dir *dir, struct fault *fault)
 {
-	const unsigned int first = (unsigned int)dir_number(&dir->work, "changes-done") + 1;
+	const unsigned int first = (unsigned int)dir_number(&dir->work, STATE_CHANGES_DONE) + 1;
 
 	*out = (struct changes){ .next = first };
-	while (dir_has(&dir->work, FORMAT("changes/%u", out->next)))
+	while (dir_has(&dir->work, FORMAT(STATE_CHANGE, out->next)))
 		out->next++;
 	if ((out->at = alloc_zero(out->next - first + 1, sizeof(*out->at))) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
@@ -35,7 +36,7 @@ enum status changes_read(struct changes *out, const struct election_dir *dir, st
 
 		if (is_done_early(dir, number))
 			continue;
-		(void)dir_get(&dir->work, text, sizeof(text), FORMAT("changes/%u", number));
+		(void)dir_get(&dir->work, text, sizeof(text), FORMAT(STATE_CHANGE, number));
 		c->number = number;
 		c->asked = strtoull(at, &at, 10);
 		c->member = strtoul(at, &at, 10);
@@ -66,25 +67,25 @@ enum status changes_save(struct changes *list, const struct election_dir *dir,
 {
 	if (change->number == 0)
 		change->number = list->next++;
-	return dir_put(&dir->work, fault, FORMAT("changes/%u", change->number),
+	return dir_put(&dir->work, fault, FORMAT(STATE_CHANGE, change->number),
 	               "%llu %zu %d %d %d", (unsigned long long)change->asked, change->member,
 	               change->is_urgent, change->is_removal, change->is_hosted);
 }
 
 enum status changes_finish(const struct election_dir *dir, unsigned int number, struct fault *fault)
 {
-	unsigned int done = (unsigned int)dir_number(&dir->work, "changes-done");
+	unsigned int done = (unsigned int)dir_number(&dir->work, STATE_CHANGES_DONE);
 	enum status st;
 
 	if (number == done + 1) {
 		for (done++; is_done_early(dir, done + 1);)
 			done++;
-		st = dir_put(&dir->work, fault, "changes-done", "%u", done);
+		st = dir_put(&dir->work, fault, STATE_CHANGES_DONE, "%u", done);
 	} else {
-		st = dir_mark(&dir->work, fault, FORMAT("changes/done-%u", number));
+		st = dir_mark(&dir->work, fault, FORMAT(STATE_CHANGE_DONE, number));
 	}
 	if (st == ST_OK)
-		dir_empty(&dir->work, FORMAT("changes/reserve-%u", number));
+		dir_empty(&dir->work, FORMAT(STATE_CHANGE_RESERVE, number));
 	return st;
 }
 
@@ -101,8 +102,8 @@ uint64_t changes_due(const struct change *change, uint64_t closes)
 
 bool changes_has_card(const struct election_dir *dir, size_t member)
 {
-	return member <= dir_number(&dir->work, "enrolled") ||
-	       dir_has(&dir->work, FORMAT("changes/card-of-%zu", member));
+	return member <= dir_number(&dir->work, STATE_ENROLLED) ||
+	       dir_has(&dir->work, FORMAT(STATE_MEMBER_CARD, member));
 }
 
 uint32_t changes_left(const struct changes *list, const struct election_dir *dir,

@@ -106,7 +106,7 @@ static enum status queue_codes(const struct online *o, struct fault *fault)
 	members_free(&m);
 	if (st == ST_OK && (st = announce_opening(o, fault)) == ST_OK && has_letters)
 		st = ask_for_letters(o, "letters", fault);
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, "opened") : st;
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_OPENED) : st;
 }
 
 /* --- the close -------------------------------------------------------------------------------- */
@@ -153,7 +153,7 @@ static enum status account_for_codes(struct online *o, struct fault *fault)
 		st = name_unsent(o, &d, &next, fault);
 	delivery_free(&d);
 	o->needs_backup = true;
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, "codes-accounted") : st;
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_CODES_ACCOUNTED) : st;
 }
 
 /* From the opening on, a code is stored only in the mail queue, until the mail server has accepted
@@ -172,12 +172,12 @@ enum status step_codes(struct online *o, struct fault *fault)
 			fault_next(fault, "Cancel this election, and start a copy of it with later dates.");
 		return ST_PHASE;
 	}
-	if (online_phase(o) > ONLINE_OPEN && dir_has(work, "opened") &&
-	    !dir_has(work, "codes-accounted"))
+	if (online_phase(o) > ONLINE_OPEN && dir_has(work, STATE_OPENED) &&
+	    !dir_has(work, STATE_CODES_ACCOUNTED))
 		return account_for_codes(o, fault);
 	if (online_phase(o) != ONLINE_OPEN)
 		return ST_OK;
-	if (!dir_has(work, "opened")) {
+	if (!dir_has(work, STATE_OPENED)) {
 		st = queue_codes(o, fault);
 		o->needs_backup = true;
 		o->next_backup_ms = 0;
@@ -211,7 +211,7 @@ static bool is_on_roll(const struct online *o, const struct print_card *card)
 	return false;
 }
 
-#define RESERVE(number, name) FORMAT("changes/reserve-%u" name, number)
+#define RESERVE(number, name) FORMAT(STATE_CHANGE_RESERVE name, number)
 
 /* ST_DENIED: the election's rules do not allow this change. */
 static enum status change_card(const struct online *o, unsigned int number, size_t member,
@@ -226,9 +226,9 @@ static enum status change_card(const struct online *o, unsigned int number, size
 	if (dir_has(work, RESERVE(number, "/change.tx")))
 		return nodes_offer(work, RESERVE(number, "/change.tx"), fault);
 	(void)snprintf(envelope, sizeof(envelope), "%zu", member);
-	if (dir_get(work, old, sizeof(old), FORMAT("changes/card-of-%zu", member))) {
+	if (dir_get(work, old, sizeof(old), FORMAT(STATE_MEMBER_CARD, member))) {
 		change.old_card = old;
-	} else if (member <= dir_number(work, "enrolled")) {
+	} else if (member <= dir_number(work, STATE_ENROLLED)) {
 		change.issued = LAYOUT_ROLL "/issued.txt";
 		change.envelope = envelope;
 	} else {
@@ -292,9 +292,9 @@ static enum status complete(const struct online *o, const struct change *change,
 	const struct dir *work = &o->dir.work;
 	const size_t member = change->member;
 	char current[64];
-	const bool had_code = member <= dir_number(work, "enrolled") ||
+	const bool had_code = member <= dir_number(work, STATE_ENROLLED) ||
 	                      (dir_get(work, current, sizeof(current),
-	                               FORMAT("changes/card-of-%zu", member)) &&
+	                               FORMAT(STATE_MEMBER_CARD, member)) &&
 	                       strcmp(current, card->print) != 0);
 	enum status st = change->is_removal ? complete_removal(o, member, who, fault) :
 	                 delivery_mark(&o->dir, member, had_code ? DELIVERY_REPLACED : DELIVERY_SENT,
@@ -309,7 +309,7 @@ static enum status complete(const struct online *o, const struct change *change,
 		                            (unsigned long long)changes_due(change, online_closes(o))),
 		                     fault);
 	return st != ST_OK ? st :
-	       dir_put(work, fault, FORMAT("changes/card-of-%zu", member), "%s", card->print);
+	       dir_put(work, fault, FORMAT(STATE_MEMBER_CARD, member), "%s", card->print);
 }
 
 static enum status serve(struct online *o, const struct change *change, const struct member *who,
@@ -356,10 +356,11 @@ enum status step_changes(struct online *o, struct fault *fault)
 	struct changes list;
 	enum status st;
 
-	if (online_phase(o) != ONLINE_OPEN || !dir_has(&o->dir.work, "opened"))
+	if (online_phase(o) != ONLINE_OPEN || !dir_has(&o->dir.work, STATE_OPENED))
 		return ST_OK;
 	/* A crash may have left the last finished request's code on disk. */
-	dir_empty(&o->dir.work, RESERVE((unsigned int)dir_number(&o->dir.work, "changes-done"), ""));
+	dir_empty(&o->dir.work,
+	          RESERVE((unsigned int)dir_number(&o->dir.work, STATE_CHANGES_DONE), ""));
 	st = changes_read(&list, &o->dir, fault);
 	for (size_t i = 0; st == ST_OK && i < list.count && online_phase(o) == ONLINE_OPEN; i++) {
 		if (clock_unix_min() < changes_due(&list.at[i], online_closes(o)))

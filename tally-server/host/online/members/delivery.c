@@ -10,6 +10,7 @@
 #include "common/base/alloc.h"
 #include "tally-server/host/online/mail/queue.h"
 #include "tally-server/host/programs.h"
+#include "tally-server/host/state_files.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -34,7 +35,7 @@ bool delivery_is_unsent(enum delivery_state state)
 
 static const char *mark_of(char out[static FORMAT_BYTES], enum delivery_state state, size_t member)
 {
-	return format_into(out, "changes/%s-%zu", NAMES[state], member);
+	return format_into(out, STATE_CHANGES "/%s-%zu", NAMES[state], member);
 }
 
 enum status delivery_mark(const struct election_dir *dir, size_t member, enum delivery_state state,
@@ -84,7 +85,9 @@ static size_t apply_files(struct delivery *d, const struct file_names *files, co
 static void apply_cards(struct delivery *d, const struct election_dir *dir,
                         const struct file_names *files)
 {
-	const size_t enrolled = dir_has(&dir->work, "opened") ? dir_number(&dir->work, "enrolled") : 0;
+	const size_t enrolled = dir_has(&dir->work, STATE_OPENED) ?
+	                            dir_number(&dir->work, STATE_ENROLLED) :
+	                            0;
 	size_t member;
 
 	for (size_t i = 0; i < d->members.count; i++)
@@ -143,8 +146,8 @@ enum status delivery_read(struct delivery *out, const struct election_dir *dir, 
 		return st;
 	if ((out->state = alloc_zero(out->members.count + 1, sizeof(*out->state))) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	if ((st = dir_list(&dir->work, "changes", &files, FILES_MAX)) != ST_OK)
-		return fault_set(fault, st, "%s cannot be read: %s", "changes", fault_reason(st));
+	if ((st = dir_list(&dir->work, STATE_CHANGES, &files, FILES_MAX)) != ST_OK)
+		return fault_set(fault, st, "%s cannot be read: %s", STATE_CHANGES, fault_reason(st));
 	st = derive(out, dir, &files, fault);
 	file_names_free(&files);
 	return st;
@@ -162,13 +165,13 @@ enum status delivery_reset(const struct election_dir *dir, struct fault *fault)
 {
 	const char *kept = NAMES[DELIVERY_REMOVED];
 	struct file_names files;
-	const enum status st = dir_list_all(&dir->work, "changes", &files, FILES_MAX);
+	const enum status st = dir_list_all(&dir->work, STATE_CHANGES, &files, FILES_MAX);
 
 	if (st != ST_OK)
-		return fault_set(fault, st, "%s cannot be read: %s", "changes", fault_reason(st));
+		return fault_set(fault, st, "%s cannot be read: %s", STATE_CHANGES, fault_reason(st));
 	for (size_t i = 0; i < files.count; i++)
 		if (strncmp(files.name[i], kept, strlen(kept)) != 0)
-			(void)dir_remove(&dir->work, FORMAT("changes/%s", files.name[i]));
+			(void)dir_remove(&dir->work, FORMAT(STATE_CHANGES "/%s", files.name[i]));
 	file_names_free(&files);
 	return ST_OK;
 }

@@ -22,6 +22,9 @@
 #include <string.h>
 #include <strings.h>
 
+#define LINKS_FOLDER "links"   /* one file for each confirmation link that was mailed */
+#define RENEWALS_FILE "queued/renewals-%zu"   /* how many new links a member has had */
+
 enum { TOKEN_BYTES = 16, INBOX_FILES_MAX = 4096, SHARING_MAX = 10 };
 enum { RENEWALS_MAX = 3 };   /* per member, as the manifest limits the total of replacements */
 
@@ -58,7 +61,7 @@ static struct path named(const char *prefix, const char *rest)
 
 bool lost_links_are_offered(const struct online *o)
 {
-	return !o->is_test && online_phase(o) == ONLINE_OPEN && dir_has(&o->dir.work, "opened") &&
+	return !o->is_test && online_phase(o) == ONLINE_OPEN && dir_has(&o->dir.work, STATE_OPENED) &&
 	       clock_unix_min() < online_closes(o);
 }
 
@@ -138,7 +141,7 @@ static enum status make_link(FILE *mail, const struct online *o, size_t index,
 	(void)fprintf(mail, "%s/lost/%s\n\n", o->answer[ANSWER_ADDRESS], token);
 	mem_wipe(random, sizeof(random));
 	mem_wipe(token, sizeof(token));
-	st = dir_put(&o->dir.work, fault, named("links/", d.text).text, "%llu %zu %s",
+	st = dir_put(&o->dir.work, fault, named(LINKS_FOLDER "/", d.text).text, "%llu %zu %s",
 	             (unsigned long long)clock_unix_min(), index, digest_of(who->address).text);
 	return st != ST_OK ? st :
 	       dir_write(&o->dir.public, fault, named(CONFIRMED, d.text).text, "", 0, FILE_PUBLIC);
@@ -147,19 +150,20 @@ static enum status make_link(FILE *mail, const struct online *o, size_t index,
 static void drop_link(const struct online *o, const char *digest)
 {
 	(void)dir_remove(&o->dir.public, named(CONFIRMED, digest).text);
-	(void)dir_remove(&o->dir.work, named("links/", digest).text);
+	(void)dir_remove(&o->dir.work, named(LINKS_FOLDER "/", digest).text);
 }
 
 static void drop_old_links(const struct online *o)
 {
 	struct file_names links;
 
-	if (dir_list_all(&o->dir.work, "links", &links, ONLINE_FILES_MAX) != ST_OK)
+	if (dir_list_all(&o->dir.work, LINKS_FOLDER, &links, ONLINE_FILES_MAX) != ST_OK)
 		return;
 	for (size_t i = 0; i < links.count; i++) {
 		char record[128];
 
-		(void)dir_get(&o->dir.work, record, sizeof(record), named("links/", links.name[i]).text);
+		(void)dir_get(&o->dir.work, record, sizeof(record),
+		              named(LINKS_FOLDER "/", links.name[i]).text);
 		if (clock_unix_min() >= strtoull(record, NULL, 10) + DAY_MIN)
 			drop_link(o, links.name[i]);
 	}
@@ -176,7 +180,7 @@ static enum status mail_links(const struct reissue *r, size_t first, const char 
 	struct draft d;
 	enum status st;
 
-	if ((st = dir_make(&o->dir.work, fault, "links", FILE_PRIVATE)) != ST_OK ||
+	if ((st = dir_make(&o->dir.work, fault, LINKS_FOLDER, FILE_PRIVATE)) != ST_OK ||
 	    (st = draft_open(&d, fault)) != ST_OK)
 		return st;
 	(void)fprintf(d.f, "%s\n\n", words_in(o->language, "Somebody asked for a new voting link for "
@@ -278,7 +282,7 @@ static enum status confirm(struct reissue *r, const char *token, struct fault *f
 	size_t index;
 	enum status st;
 
-	(void)dir_get(work, record, sizeof(record), named("links/", d.text).text);
+	(void)dir_get(work, record, sizeof(record), named(LINKS_FOLDER "/", d.text).text);
 	mailed = strtoull(at, &at, 10);
 	index = strtoul(at, &at, 10);
 	if (clock_unix_min() >= mailed + DAY_MIN || index >= r->delivery.members.count ||
@@ -287,7 +291,7 @@ static enum status confirm(struct reissue *r, const char *token, struct fault *f
 		drop_link(r->o, d.text);
 		return ST_OK;
 	}
-	(void)snprintf(counter, sizeof(counter), "queued/renewals-%zu", index + 1);
+	(void)snprintf(counter, sizeof(counter), RENEWALS_FILE, index + 1);
 	renewals = dir_number(work, counter);
 	st = renewals >= RENEWALS_MAX && !r->has_voted[index] ? ST_QUOTA :
 	     reissue_resend(r, &outcome, index, "", false, fault);

@@ -7,6 +7,7 @@
 #include "common/text/fold.h"
 #include "common/text/number.h"
 #include "common/text/search.h"
+#include "tally-server/host/state_files.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -24,7 +25,7 @@ enum status members_read(struct members *out, const struct election_dir *dir, st
 {
 	uint8_t *bytes;
 	size_t len, lines = 0;
-	enum status st = dir_read(&dir->work, "members", &bytes, &len, LIST_BYTES_MAX);
+	enum status st = dir_read(&dir->work, STATE_MEMBERS, &bytes, &len, LIST_BYTES_MAX);
 
 	*out = (struct members){ .text = (char *)bytes };
 	for (size_t i = 0; st == ST_OK && i < len; i++)
@@ -74,7 +75,7 @@ enum status members_write(const struct members *m, const struct election_dir *di
 		return st;
 	for (const struct member *at = m->at; at < m->at + m->count; at++)
 		members_put(d.f, at);
-	return draft_save(&d, &dir->work, "members", FILE_PRIVATE, fault);
+	return draft_save(&d, &dir->work, STATE_MEMBERS, FILE_PRIVATE, fault);
 }
 
 static bool has_key(const struct member *m, const char *who)

@@ -9,6 +9,7 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/host/online/members/members.h"
+#include "tally-server/host/state_files.h"
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/voters.h"
@@ -16,6 +17,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+
+#define SUMMARY_FILE "listed-summary"   /* how the list was read, for the setup's review */
 
 /* --- settings -------------------------------------------------------------------------------- */
 
@@ -183,7 +186,7 @@ static enum status store_members(const struct dir *dir, const struct voters *v,
 	if (st != ST_OK)
 		return st;
 	members_import_put(d.f, v, m, NULL, postal);
-	return draft_save(&d, dir, "members", FILE_PRIVATE, fault);
+	return draft_save(&d, dir, STATE_MEMBERS, FILE_PRIVATE, fault);
 }
 
 /* Saves the importer's notes on the list. They name members, so the file is private. */
@@ -201,7 +204,7 @@ static enum status store_summary(const struct dir *dir, const struct voters *v,
 		voters_brief_note(note, v, i);
 		(void)fprintf(d.f, "%s\n", note);
 	}
-	return draft_save(&d, dir, "listed-summary", FILE_PRIVATE, fault);
+	return draft_save(&d, dir, SUMMARY_FILE, FILE_PRIVATE, fault);
 }
 
 enum status members_import_list(const struct election_dir *dir, const struct form *form,
@@ -223,7 +226,7 @@ enum status members_import_list(const struct election_dir *dir, const struct for
 		findings_print(&v.found, source->name);
 	if (st == ST_OK && (st = store_members(&dir->work, &v, m, &postal, fault)) == ST_OK &&
 	    (st = store_summary(&dir->work, &v, fault)) == ST_OK &&
-	    (st = dir_put(&dir->work, fault, "listed", "%zu", v.count)) == ST_OK)
+	    (st = dir_put(&dir->work, fault, STATE_LISTED, "%zu", v.count)) == ST_OK)
 		talk_say(TALK_OK, "Members: %zu. Places for late voters: %u.", v.count,
 		         members_vacant(v.count));
 	voters_free(&v);
@@ -236,7 +239,7 @@ void members_import_show(const struct election_dir *dir)
 	uint8_t *bytes;
 	size_t len;
 
-	if (dir_read(&dir->work, "listed-summary", &bytes, &len,
+	if (dir_read(&dir->work, SUMMARY_FILE, &bytes, &len,
 	             (size_t)FINDINGS_NOTES * FINDING_BYTES) != ST_OK)
 		return;
 	for (char *rest = (char *)bytes, *line; (line = strsep(&rest, "\n")) != NULL;)

@@ -61,7 +61,7 @@ static void mark_voters(struct reissue *r, const struct voters *issued, const ui
 			                                   sizeof(*used), compare_prints) != NULL;
 	}
 	for (size_t i = 0; i < count; i++)
-		if (dir_get(&r->o->dir.work, text, sizeof(text), FORMAT("changes/card-of-%zu", i + 1)) &&
+		if (dir_get(&r->o->dir.work, text, sizeof(text), FORMAT(STATE_MEMBER_CARD, i + 1)) &&
 		    credential_fingerprint_parse(&print, text) == ST_OK)
 			r->has_voted[i] = bsearch(&print, used, used_count, sizeof(*used), compare_prints) !=
 			                  NULL;
@@ -91,7 +91,7 @@ enum status reissue_begin(struct reissue *r, const struct online *o, struct faul
 	enum status st = action_check_not_closed(o, fault);
 
 	*r = (struct reissue){ .o = o, .closes = answer_time(o, ANSWER_CLOSES), .lock = -1 };
-	if (st == ST_OK && dir_has(&o->dir.work, "opened") &&
+	if (st == ST_OK && dir_has(&o->dir.work, STATE_OPENED) &&
 	    (st = online_verify(&r->chain, o, fault)) == ST_OK) {
 		election_day(r->chain.election, &day);
 		r->closes = day.closes;
@@ -130,7 +130,7 @@ enum status reissue_refresh(struct reissue *r, struct fault *fault)
 	if ((r->has_voted = alloc_zero(r->delivery.members.count + 1, sizeof(bool))) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if (r->chain.election == NULL)
-		return dir_has(&r->o->dir.work, "opened") ?
+		return dir_has(&r->o->dir.work, STATE_OPENED) ?
 		       fault_set(fault, ST_AGAIN, "the service is busy; try again in a minute") : ST_OK;
 	r->left = changes_left(&r->delivery.changes, &r->o->dir, r->chain.election);
 	return find_voters(r, fault);
@@ -188,9 +188,9 @@ static enum reissue_way way_of(const struct reissue *r, size_t index)
 {
 	const struct election_dir *dir = &r->o->dir;
 
-	if (dir_has(&dir->work, "enrolled") && !changes_has_card(dir, index + 1))
+	if (dir_has(&dir->work, STATE_ENROLLED) && !changes_has_card(dir, index + 1))
 		return REISSUE_FIRST_CARD;
-	if (!dir_has(&dir->work, "opened"))
+	if (!dir_has(&dir->work, STATE_OPENED))
 		return REISSUE_AT_OPENING;
 	return queue_code_is_unseen(dir, index + 1) ? REISSUE_UNSEEN : REISSUE_NEW_CARD;
 }
@@ -247,9 +247,10 @@ static enum status request(struct reissue *r, struct reissue_outcome *out, struc
 
 static enum status count_listed(const struct reissue *r, size_t removed, struct fault *fault)
 {
-	if (dir_has(&r->o->dir.work, "enrolled"))
+	if (dir_has(&r->o->dir.work, STATE_ENROLLED))
 		return ST_OK;
-	return dir_put(&r->o->dir.work, fault, "listed", "%zu", r->delivery.members.count - removed);
+	return dir_put(&r->o->dir.work, fault, STATE_LISTED, "%zu",
+	               r->delivery.members.count - removed);
 }
 
 /* --- changes ---------------------------------------------------------------------------------- */
@@ -280,7 +281,7 @@ enum status reissue_add_member(struct reissue *r, struct reissue_outcome *out,
 {
 	const char *address = who->address, *name = who->name;
 	const struct dir *work = &r->o->dir.work;
-	const uint64_t enrolled = dir_number(work, "enrolled");
+	const uint64_t enrolled = dir_number(work, STATE_ENROLLED);
 	struct members *m = &r->delivery.members;
 	char clean[MAIL_ADDRESS_BYTES] = "";
 	size_t model;
@@ -295,7 +296,7 @@ enum status reissue_add_member(struct reissue *r, struct reissue_outcome *out,
 	    ((address[0] != '\0' || (name[0] == '\0' && !members_signs_in(who))) &&
 	     (st = check_address(clean, r, address, SIZE_MAX, fault)) != ST_OK))
 		return st;
-	if (enrolled != 0 && m->count - enrolled >= dir_number(work, "vacant"))
+	if (enrolled != 0 && m->count - enrolled >= dir_number(work, STATE_VACANT))
 		return fault_set(fault, ST_QUOTA, "all places for late voters have been given out");
 	m->at[m->count++] = (struct member){ .address = clean, .style = m->at[model].style,
 	                                     .weight = m->at[model].weight, .label = "",

@@ -88,7 +88,8 @@ struct path sign_in_url(const struct online *o)
 size_t sign_in_count(const struct election_dir *dir)
 {
 	const struct dir folder = folder_of(dir);
-	const uint64_t places = dir_number(&dir->work, "enrolled") + dir_number(&dir->work, "vacant");
+	const uint64_t places = dir_number(&dir->work, STATE_ENROLLED) +
+	                        dir_number(&dir->work, STATE_VACANT);
 	bool *is_counted = alloc_zero(places + 1, sizeof(bool));
 	struct stored_account *accounts;
 	size_t count, total = 0;
@@ -285,7 +286,7 @@ static const char *phase_of(const struct online *o)
 {
 	if (online_phase(o) > ONLINE_FINAL)
 		return "cancelled";
-	if (online_phase(o) > ONLINE_OPEN && dir_has(&o->dir.work, "opened"))
+	if (online_phase(o) > ONLINE_OPEN && dir_has(&o->dir.work, STATE_OPENED))
 		return "closed";
 	return outbox_may_call_to_vote(o) ? "open" : "waiting";
 }
@@ -362,7 +363,7 @@ enum status step_sign_in(struct online *o, struct fault *fault)
 
 	/* After a restart, the phase is not known until the nodes answer. */
 	if (!sign_in_is_used(&o->dir) ||
-	    (online_phase(o) < ONLINE_OPEN && dir_has(&o->dir.work, "opened")))
+	    (online_phase(o) < ONLINE_OPEN && dir_has(&o->dir.work, STATE_OPENED)))
 		return ST_OK;
 	st = describe_election(o, fault);
 	return st == ST_OK ? report_accounts(o, fault) : st;

@@ -15,7 +15,7 @@ enum { SHORT_INTERVAL_MIN = 10, RECORD_BYTES_MAX = 1 << 20 };
  * restore, are dropped. */
 static enum status record(const struct online *o, uint64_t ballots, struct fault *fault)
 {
-	const uint64_t opened = dir_number(&o->dir.work, "opened"), closes = online_closes(o);
+	const uint64_t opened = dir_number(&o->dir.work, STATE_OPENED), closes = online_closes(o);
 	const uint64_t step = closes < opened + DAY_MIN ? SHORT_INTERVAL_MIN : HOUR_MIN;
 	const uint64_t now = clock_unix_min(), interval = (now < closes ? now : closes) / step * step;
 	unsigned long long last = 0;
@@ -26,7 +26,7 @@ static enum status record(const struct online *o, uint64_t ballots, struct fault
 
 	if (st != ST_OK)
 		return st;
-	if (dir_read(&o->dir.home, "turnout", &old, &len, RECORD_BYTES_MAX) == ST_OK)
+	if (dir_read(&o->dir.home, STATE_TURNOUT, &old, &len, RECORD_BYTES_MAX) == ST_OK)
 		for (char *at = (char *)old;;) {
 			const unsigned long long time = strtoull(at, &at, 10), count = strtoull(at, &at, 10);
 
@@ -38,7 +38,7 @@ static enum status record(const struct online *o, uint64_t ballots, struct fault
 	if (ballots >= last + TURNOUT_STEP)
 		(void)fprintf(d.f, "%llu %llu\n", (unsigned long long)interval,
 		              (unsigned long long)ballots);
-	return draft_save(&d, &o->dir.home, "turnout", FILE_PRIVATE, fault);
+	return draft_save(&d, &o->dir.home, STATE_TURNOUT, FILE_PRIVATE, fault);
 }
 
 static enum status list_voters(const struct online *o, struct fault *fault)
@@ -50,7 +50,7 @@ static enum status list_voters(const struct online *o, struct fault *fault)
 	if (st == ST_OK && (st = draft_open(&d, fault)) == ST_OK) {
 		for (size_t i = 0; i < r.delivery.members.count; i++)
 			(void)fputc(r.has_voted[i] ? '1' : '0', d.f);
-		st = draft_save(&d, &o->dir.work, "voted", FILE_PRIVATE, fault);
+		st = draft_save(&d, &o->dir.work, STATE_VOTED, FILE_PRIVATE, fault);
 	}
 	reissue_close(&r);
 	return st;
@@ -62,7 +62,7 @@ enum status step_turnout(struct online *o, struct fault *fault)
 	struct state_summary s;
 	enum status st;
 
-	if (o->hosted == NULL || e == NULL || !dir_has(&o->dir.work, "opened") ||
+	if (o->hosted == NULL || e == NULL || !dir_has(&o->dir.work, STATE_OPENED) ||
 	    election_height(e) == o->turnout_height)
 		return ST_OK;
 	election_summary(e, &s);

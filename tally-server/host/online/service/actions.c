@@ -21,8 +21,10 @@ static uint64_t read_closes(const struct online *o)
 	static const char KEY[] = "\"closes\": ";
 	uint8_t *state;
 	size_t len;
-	const char *at = dir_read(&o->dir.work, "status.json", &state, &len, STATE_BYTES_MAX) == ST_OK ?
-	                 strstr((const char *)state, KEY) : NULL;
+	const char *at = dir_read(&o->dir.work, STATE_STATUS_JSON, &state, &len, STATE_BYTES_MAX) ==
+	                         ST_OK ?
+	                     strstr((const char *)state, KEY) :
+	                     NULL;
 	const uint64_t closes = at == NULL ? 0 : strtoull(at + strlen(KEY), NULL, 10) / 60;
 
 	free(state);
@@ -31,22 +33,22 @@ static uint64_t read_closes(const struct online *o)
 
 static bool has_ended(const struct online *o)
 {
-	return dir_has(&o->dir.work, "over") || dir_has(&o->dir.work, "abandoned");
+	return dir_has(&o->dir.work, STATE_OVER) || dir_has(&o->dir.work, STATE_ABANDONED);
 }
 
 enum status action_check_not_closed(const struct online *o, struct fault *fault)
 {
 	const uint64_t closes = read_closes(o);
 
-	if (has_ended(o) || dir_has(&o->dir.work, "codes-accounted") ||
-	    (dir_has(&o->dir.work, "opened") && closes != 0 && clock_unix_min() >= closes))
+	if (has_ended(o) || dir_has(&o->dir.work, STATE_CODES_ACCOUNTED) ||
+	    (dir_has(&o->dir.work, STATE_OPENED) && closes != 0 && clock_unix_min() >= closes))
 		return fault_set(fault, ST_PHASE, "voting has closed");
 	return ST_OK;
 }
 
 enum status action_check_open(const struct online *o, struct fault *fault)
 {
-	return dir_has(&o->dir.work, "opened") ? action_check_not_closed(o, fault) :
+	return dir_has(&o->dir.work, STATE_OPENED) ? action_check_not_closed(o, fault) :
 	       fault_set(fault, ST_PHASE, "voting has not opened yet");
 }
 
@@ -56,7 +58,7 @@ enum status action_lock(const struct online *o, int *lock, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
-	st = dir_has(&o->dir.work, "started") ? dir_mark(&o->dir.work, fault, "ordered") :
+	st = dir_has(&o->dir.work, STATE_STARTED) ? dir_mark(&o->dir.work, fault, STATE_ORDERED) :
 	     fault_set(fault, ST_PHASE, "no election has been set up");
 	if (st != ST_OK)
 		file_unlock(*lock);
@@ -93,7 +95,7 @@ enum status action_invite(const struct online *o, unsigned int trustee, struct f
 /* The elections of a server share its mail limits, so no organiser may use them up. */
 static enum status check_reminder_is_due(const struct online *o, struct fault *fault)
 {
-	const uint64_t next = dir_number(&o->dir.work, "remind") + REMIND_AGAIN_MIN;
+	const uint64_t next = dir_number(&o->dir.work, STATE_REMIND) + REMIND_AGAIN_MIN;
 	char when[CLOCK_TEXT_BYTES];
 
 	if (o->hosted == NULL || clock_unix_min() >= next)
@@ -113,8 +115,8 @@ enum status action_remind(const struct online *o, const char *message, struct fa
 		return st;
 	if ((st = action_check_open(o, fault)) == ST_OK &&
 	    (st = check_reminder_is_due(o, fault)) == ST_OK &&
-	    (st = dir_put(&o->dir.work, fault, "remind-message", "%s", message)) == ST_OK)
-		st = dir_mark(&o->dir.work, fault, "remind");
+	    (st = dir_put(&o->dir.work, fault, STATE_REMIND_MESSAGE, "%s", message)) == ST_OK)
+		st = dir_mark(&o->dir.work, fault, STATE_REMIND);
 	return unlock(lock, st);
 }
 
@@ -129,8 +131,8 @@ enum status action_delete(const struct online *o, struct fault *fault)
 		st = fault_set(fault, ST_PHASE, "the election is not over yet");
 	else if (amendments_are_pending(&o->dir))
 		st = fault_set(fault, ST_AGAIN, "the settlement of a tie is still being recorded");
-	else if (!dir_has(&o->dir.work, "delete-now"))
-		st = dir_mark(&o->dir.work, fault, "delete-now");
+	else if (!dir_has(&o->dir.work, STATE_DELETE_NOW))
+		st = dir_mark(&o->dir.work, fault, STATE_DELETE_NOW);
 	return unlock(lock, st);
 }
 
@@ -152,7 +154,7 @@ static enum status replace_partner(struct online *o, const char *old, const char
 	bool is_found = false;
 	enum status st;
 
-	if (has_ended(o) || dir_has(&o->dir.work, "opened"))
+	if (has_ended(o) || dir_has(&o->dir.work, STATE_OPENED))
 		return fault_set(fault, ST_PHASE, "a partner can only be replaced before voting opens");
 	if (is_opening(o))
 		return fault_set(fault, ST_PHASE, "voting is about to open; if it does not, try again in "
@@ -204,10 +206,10 @@ enum status action_extend(const struct online *o, uint32_t closes, struct fault 
 	if ((st = action_check_open(o, fault)) == ST_OK && closes <= read_closes(o))
 		st = fault_set(fault, ST_FORMAT, "the new closing time must be later than the old one");
 	if (st == ST_OK)
-		st = dir_put(&o->dir.work, fault, "extend-until", "%u", closes);
+		st = dir_put(&o->dir.work, fault, STATE_EXTEND_UNTIL, "%u", closes);
 	clock_format(until, 60ULL * closes, 1);
 	return unlock(lock, st != ST_OK ? st :
-	                    dir_put(&o->dir.work, fault, "wish", "extend\n%s", until));
+	                    dir_put(&o->dir.work, fault, STATE_REQUEST, "extend\n%s", until));
 }
 
 /* Until the codes are sent there are no votes, so the organiser decides alone.  The same holds if
@@ -215,7 +217,7 @@ enum status action_extend(const struct online *o, uint32_t closes, struct fault 
 static enum status cancel(const struct online *o, bool *needs_approval, const char *reason,
                           struct fault *fault)
 {
-	const bool has_votes = dir_has(&o->dir.work, "opened");
+	const bool has_votes = dir_has(&o->dir.work, STATE_OPENED);
 	enum status st;
 
 	*needs_approval = has_votes && action_check_not_closed(o, fault) == ST_OK;
@@ -230,10 +232,10 @@ static enum status cancel(const struct online *o, bool *needs_approval, const ch
 		           "30 days after voting closed.");
 		return ST_PHASE;
 	}
-	if ((st = dir_put(&o->dir.work, fault, "cancel-reason", "%s", reason)) != ST_OK)
+	if ((st = dir_put(&o->dir.work, fault, STATE_CANCEL_REASON, "%s", reason)) != ST_OK)
 		return st;
-	return *needs_approval ? dir_put(&o->dir.work, fault, "wish", "cancel\n%s", reason) :
-	                         dir_mark(&o->dir.work, fault, "abandoned");
+	return *needs_approval ? dir_put(&o->dir.work, fault, STATE_REQUEST, "cancel\n%s", reason) :
+	                         dir_mark(&o->dir.work, fault, STATE_ABANDONED);
 }
 
 enum status action_cancel(const struct online *o, bool *needs_approval, const char *reason,
@@ -363,8 +365,8 @@ enum status action_lot(const struct online *o, uint16_t contest, const uint16_t 
 
 	if (count == 0)
 		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
-	if (!dir_has(&o->dir.work, "over") || dir_has(&o->dir.work, "abandoned") ||
-	    dir_has(&o->dir.work, "delete-now"))
+	if (!dir_has(&o->dir.work, STATE_OVER) || dir_has(&o->dir.work, STATE_ABANDONED) ||
+	    dir_has(&o->dir.work, STATE_DELETE_NOW))
 		return fault_set(fault, ST_PHASE, "there is no tie to settle");
 	if (text[0] == '\0')
 		text = words_in(o->language, "Lots were drawn.");

@@ -12,13 +12,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const char NAME[] = "amendments";
-
 void amendments_read(struct amendments *out, const struct election_dir *dir)
 {
 	char text[AMENDMENTS_MAX * TALK_LINE], *rest = text, *line;
 
-	(void)dir_get(&dir->work, text, sizeof(text), NAME);
+	(void)dir_get(&dir->work, text, sizeof(text), STATE_AMENDMENTS);
 	for (out->count = 0; out->count < AMENDMENTS_MAX && (line = strsep(&rest, "\n")) != NULL &&
 	                     rest != NULL; out->count++) {
 		struct amendment *a = &out->at[out->count];
@@ -38,7 +36,7 @@ enum status amendments_write(const struct amendments *list, const struct electio
 	enum status st;
 
 	if (list->count == 0) {
-		(void)dir_remove(&dir->work, NAME);
+		(void)dir_remove(&dir->work, STATE_AMENDMENTS);
 		return ST_OK;
 	}
 	if ((st = draft_open(&d, fault)) != ST_OK)
@@ -46,12 +44,12 @@ enum status amendments_write(const struct amendments *list, const struct electio
 	for (const struct amendment *a = list->at; a < list->at + list->count; a++)
 		(void)fprintf(d.f, "%d %u %u %llu %s\n", (int)a->type, a->contest, a->option,
 		              (unsigned long long)a->asked, a->text);
-	return draft_save(&d, &dir->work, NAME, FILE_PRIVATE, fault);
+	return draft_save(&d, &dir->work, STATE_AMENDMENTS, FILE_PRIVATE, fault);
 }
 
 bool amendments_are_pending(const struct election_dir *dir)
 {
-	return dir_has(&dir->work, NAME);
+	return dir_has(&dir->work, STATE_AMENDMENTS);
 }
 
 bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t option)
@@ -131,7 +129,8 @@ enum status step_amendments(struct online *o, struct fault *fault)
 	if (list.count == 0 || o->conductor.chain.election == NULL)
 		return ST_OK;
 	if (a->contest >= m->contests_len || a->option >= m->contests[a->contest].options_len)
-		return fault_set(fault, ST_FORMAT, "%s cannot be read: %s", NAME, fault_reason(ST_FORMAT));
+		return fault_set(fault, ST_FORMAT, "%s cannot be read: %s", STATE_AMENDMENTS,
+		                 fault_reason(ST_FORMAT));
 	pending = proposal_pending(&o->conductor);
 	if (is_on_chain(o->conductor.chain.election, a))
 		st = announce(o, a, fault);

@@ -21,7 +21,6 @@
 enum { BACKUP_EVERY_MS = 60000 };
 
 #define BACKUP "kalpis-backup"
-#define PUBLIC_KEY "backup-key.pub"
 
 /* --- encryption ------------------------------------------------------------------------------- */
 
@@ -36,13 +35,13 @@ enum status backup_take_recovery_key(struct online *o, struct fault *fault)
 	st = sealed_file_public_key(key, typed, fault);
 	mem_wipe(typed, TALK_LINE);
 	if (st == ST_OK)
-		st = dir_write(&o->dir.work, fault, PUBLIC_KEY, key, sizeof(key), FILE_PRIVATE);
+		st = dir_write(&o->dir.work, fault, STATE_BACKUP_KEY, key, sizeof(key), FILE_PRIVATE);
 	return st == ST_OK ? answer_save(o, ANSWER_RECOVERY_KEY, fault) : st;
 }
 
 static enum status encrypt(const struct online *o, struct fault *fault)
 {
-	const struct path key_path = dir_path(&o->dir.work, PUBLIC_KEY);
+	const struct path key_path = dir_path(&o->dir.work, STATE_BACKUP_KEY);
 	uint8_t key[SEALED_FILE_KEY_BYTES] = { 0 };
 	size_t len;
 	const enum status st = file_read_into(key_path.text, key, &len, sizeof(key));
@@ -123,7 +122,7 @@ static enum status run_tar(const struct online *o, struct fault *fault)
 
 static enum status pack(const struct online *o, struct fault *fault)
 {
-	enum status st = dir_mark(&o->dir.work, fault, "packed");
+	enum status st = dir_mark(&o->dir.work, fault, STATE_PACKED);
 	siginfo_t stopped;
 
 	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
@@ -147,9 +146,9 @@ static enum status back_up(const struct online *o, struct fault *fault)
 		st = encrypt(o, fault);
 	(void)dir_remove(work, BACKUP_TAR);
 	if (st != ST_OK || (st = upload(o, fault)) != ST_OK ||
-	    (st = dir_mark(work, fault, "backed-up")) != ST_OK)
+	    (st = dir_mark(work, fault, STATE_BACKED_UP)) != ST_OK)
 		return st;
-	return dir_has(work, "opened") ? dir_mark(work, fault, "opening-backed-up") : ST_OK;
+	return dir_has(work, STATE_OPENED) ? dir_mark(work, fault, STATE_OPENING_BACKED_UP) : ST_OK;
 }
 
 /* Earlier releases did not write the file `opening-backed-up`, so the time of the last backup is
@@ -159,8 +158,8 @@ bool backup_holds_codes(const struct online *o)
 	const struct dir *work = &o->dir.work;
 
 	return (o->hosted != NULL ? o->hosted->has_backup && !o->is_test : has_destination(o)) &&
-	       dir_has(work, "opened") && !dir_has(work, "opening-backed-up") &&
-	       dir_number(work, "backed-up") <= dir_number(work, "opened");
+	       dir_has(work, STATE_OPENED) && !dir_has(work, STATE_OPENING_BACKED_UP) &&
+	       dir_number(work, STATE_BACKED_UP) <= dir_number(work, STATE_OPENED);
 }
 
 enum status step_backup(struct online *o, struct fault *fault)
@@ -189,8 +188,9 @@ enum status backup_unpack(const struct online *o, struct fault *fault)
 	const enum status st = tool_run(work, fault, ARGV("tar", "-xf", BACKUP_TAR, "--no-same-owner"));
 
 	(void)dir_remove(work, BACKUP_TAR);
-	(void)dir_remove(work, "result-current");
+	(void)dir_remove(work, STATE_RESULT_CURRENT);
 	sync();
 	return st != ST_OK ? st :
-	       dir_put(work, fault, "restored", "%llu", (unsigned long long)dir_number(work, "packed"));
+	                     dir_put(work, fault, STATE_RESTORED, "%llu",
+	                             (unsigned long long)dir_number(work, STATE_PACKED));
 }

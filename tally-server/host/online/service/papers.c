@@ -40,7 +40,7 @@ static enum status propose_wish(struct online *o, struct fault *fault)
 	struct proposal_request r = { .type = TX_EXTEND };
 	enum status st;
 
-	if (!dir_get(&o->dir.work, wish, sizeof(wish), "wish") || strchr(wish, '\n') == NULL)
+	if (!dir_get(&o->dir.work, wish, sizeof(wish), STATE_REQUEST) || strchr(wish, '\n') == NULL)
 		return ST_OK;
 	if (strcmp(strsep(&value, "\n"), "cancel") == 0)
 		r = (struct proposal_request){ .type = TX_CANCEL, .text = value };
@@ -51,7 +51,7 @@ static enum status propose_wish(struct online *o, struct fault *fault)
 	    (st = dir_mark(&o->dir.work, fault, LAYOUT_PROPOSED)) == ST_OK)
 		st = tell_lapse(o, wish, fault);
 	if (st == ST_OK)
-		(void)dir_remove(&o->dir.work, "wish");
+		(void)dir_remove(&o->dir.work, STATE_REQUEST);
 	return st;
 }
 
@@ -88,7 +88,7 @@ static enum tx_type due_proposal(const struct online *o)
 	struct due due;
 
 	due_of(&due, e);
-	if (due.act == DUE_CLOSE && !due.is_automatic && dir_has(&o->dir.work, "close-now"))
+	if (due.act == DUE_CLOSE && !due.is_automatic && dir_has(&o->dir.work, STATE_CLOSE_NOW))
 		return TX_CLOSE;
 	if (due.act == DUE_END && !due.is_automatic && now >= due.not_before &&
 	    (!election_is_owing(e, ONLINE_GATEWAY) || now >= election_time(e) + HOUR_MIN))
@@ -115,7 +115,7 @@ static enum status drop_if_stale(const struct online *o, bool has_late_list, str
 		is_good = is_good && has_late_list == (type == TX_KIOSK_CLOSING);
 	if (!is_good && is_wish && online_phase(o) != ONLINE_CANCELLED &&
 	    !(proposal_is_approved(&o->conductor) && online_phase(o) == ONLINE_OPEN) &&
-	    !(type == TX_EXTEND && online_closes(o) == dir_number(&o->dir.work, "extend-until")))
+	    !(type == TX_EXTEND && online_closes(o) == dir_number(&o->dir.work, STATE_EXTEND_UNTIL)))
 		st = tell_lapse(o, tx_type_name(type), fault);
 	if (!is_good && st == ST_OK)
 		proposal_drop(&o->conductor);

@@ -29,7 +29,7 @@ enum status step_page(struct online *o, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	if (!o->has_page || !dir_has(&o->dir.public, "trustee.html"))
+	if (!o->has_page || !dir_has(&o->dir.public, LAYOUT_TRUSTEE_PAGE))
 		st = invitations_publish_page(&o->dir, fault);
 	o->has_page = st == ST_OK;
 	return st;
@@ -49,7 +49,7 @@ enum status online_list_voters(struct online *o, struct fault *fault)
 	if (o->is_test && (st = test_ballot_write_members(o, fault)) != ST_OK)
 		return st;
 	if ((st = members_read(&m, &o->dir, fault)) == ST_OK &&
-	    (st = dir_put(&o->dir.work, fault, "enrolled", "%zu", m.count)) == ST_OK &&
+	    (st = dir_put(&o->dir.work, fault, STATE_ENROLLED, "%zu", m.count)) == ST_OK &&
 	    (st = draft_open(&d, fault)) == ST_OK) {
 		for (size_t i = 0; i < m.count; i++)
 			if (!delivery_is_removed(&o->dir, i + 1))
@@ -86,7 +86,7 @@ static void note_change(void *ctx, enum conductor_change what)
 	if (what == CHANGED_PHASE)
 		o->next_backup_ms = 0;
 	if (what != CHANGED_UPLOADS)
-		(void)dir_remove(&o->dir.work, "result-current");
+		(void)dir_remove(&o->dir.work, STATE_RESULT_CURRENT);
 }
 
 /* --- the step --------------------------------------------------------------------------------- */
@@ -138,7 +138,7 @@ static void configure(struct online *o)
 	                                    words_in(o->language, "Organiser"));
 	c->registrar = sign_in_registrar(o, words_in(o->language, "Election server"));
 	c->minutes_reason = "An online election on one server";
-	c->manifest_name = "manifest";
+	c->manifest_name = LAYOUT_PUBLIC_MANIFEST;
 	c->invitation.kind = "online";
 	c->invitation.title = o->title;
 	c->invitation.organiser = o->answer[ANSWER_ORGANISER];
@@ -161,8 +161,10 @@ enum status step_conduct(struct online *o, struct fault *fault)
 		st = dir_make(&o->dir.work, fault, LAYOUT_AUTOMATIC, FILE_PRIVATE);
 	if (st == ST_OK && !dir_has(&o->dir.work, LAYOUT_KEYS_MADE) &&
 	    !dir_has(&o->dir.work, ONLINE_GATEWAY_KEYS))
-		st = program_run(&o->dir.work, NULL, ARGV("voter-gateway", "keygen", "--out", "gateway",
-		                                          "--passphrase-file", "gateway-pass"), fault);
+		st = program_run(&o->dir.work, NULL,
+		                 ARGV("voter-gateway", "keygen", "--out", LAYOUT_GATEWAY,
+		                      "--passphrase-file", LAYOUT_GATEWAY_SECRET),
+		                 fault);
 	if (st != ST_OK)
 		return st;
 	if (o->partners != NULL)

@@ -20,6 +20,13 @@
 #include <termios.h>
 #include <unistd.h>
 
+#define MAIL_FOLDER    "mail"        /* in the home folder: the mail that would have been sent */
+#define MAIL_PAGE      "mail.html"   /* in the status folder: shows that mail */
+#define SENDMAIL_FILE  "sendmail"    /* a script that saves mail in MAIL_FOLDER */
+#define KIOSK_SETTINGS "kiosk.ini"   /* the kiosk at which the made-up members vote */
+#define KIOSK_INPUT    "keys"        /* what the next of them types */
+#define VOTES_CAST     "played"      /* how many of them have voted */
+
 enum { OTHER_VOTERS = 24, MAILS_MAX = 4096, MAIL_BYTES = 16 << 10, FIRST_MAIL = 100000 };
 
 static const char YOU[] = "you@example.org";
@@ -51,7 +58,7 @@ static char *read_mail(char text[static MAIL_BYTES], const struct online *o, con
 	char line[MAIL_ADDRESS_BYTES + 8], *body;
 
 	(void)snprintf(line, sizeof(line), "\nTo: %s\n", to);
-	if (!dir_get(&o->dir.home, text, MAIL_BYTES, FORMAT("mail/%s", name)) ||
+	if (!dir_get(&o->dir.home, text, MAIL_BYTES, FORMAT(MAIL_FOLDER "/%s", name)) ||
 	    strstr(text, line) == NULL || (body = strstr(text, "\n\n")) == NULL)
 		return NULL;
 	body[1] = '\0';
@@ -124,7 +131,7 @@ static enum status write_mailbox(const struct online *o, const struct file_names
 	for (size_t i = mails->count; i > 0; i--)
 		if ((body = read_mail(text, o, mails->name[i - 1], YOU)) != NULL)
 			put_mail(d.f, text, body);
-	return draft_save(&d, &o->dir.status, "mail.html", FILE_PUBLIC, fault);
+	return draft_save(&d, &o->dir.status, MAIL_PAGE, FILE_PUBLIC, fault);
 }
 
 /* Puts a mail into the user's mailbox with the fingerprint lines that the other trustees would send
@@ -152,8 +159,9 @@ static enum status send_lines(const struct online *o, size_t mail_count, const c
 	                                    "them."));
 	for (unsigned int i = 1; i < online_trustees(o) && answer_trustee(o, i, name, address); i++)
 		(void)fprintf(d.f, "%s: kalpis-%s-%u %s\n", name, topic, i + 1, digits);
-	st = draft_save(&d, &o->dir.home, FORMAT("mail/%zu-%s.eml", FIRST_MAIL + mail_count, topic),
-	                FILE_PRIVATE, fault);
+	st = draft_save(&d, &o->dir.home,
+	                FORMAT(MAIL_FOLDER "/%zu-%s.eml", FIRST_MAIL + mail_count, topic), FILE_PRIVATE,
+	                fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, sent) : st;
 }
 
@@ -194,14 +202,14 @@ static enum status admit_kiosk(struct online *o, struct fault *fault)
 {
 	enum status st;
 
-	if (dir_has(&o->dir.work, "kiosk.ini"))
+	if (dir_has(&o->dir.work, KIOSK_SETTINGS))
 		return ST_OK;
 	if ((st = program_run(&o->dir.work, NULL, ARGV("voter-client", "keygen", "--out", "kiosk",
 	                      "--passphrase-file", LAYOUT_PASSPHRASE), fault)) != ST_OK ||
 	    (st = officials_admit(&o->conductor, 0, "kiosk/kiosk.pub", talk_word("Rehearsal"),
 	                          "kiosk.tx", fault)) != ST_OK)
 		return st;
-	return dir_put(&o->dir.work, fault, "kiosk.ini",
+	return dir_put(&o->dir.work, fault, KIOSK_SETTINGS,
 	               "[kiosk]\nnumber = 0\nmanifest = " LAYOUT_MANIFEST "\nfingerprint = %s\n"
 	               "key = kiosk/kiosk.key\npassphrase_file = pass\nspool = spool\n"
 	               "receipts = receipts\nslips = slips\ncard = none\n",
@@ -212,7 +220,7 @@ static enum status admit_kiosk(struct online *o, struct fault *fault)
 static enum status play_voter(const struct online *o, const struct file_names *mails,
                               struct fault *fault)
 {
-	const unsigned int number = (unsigned int)dir_number(&o->dir.work, "played") + 1;
+	const unsigned int number = (unsigned int)dir_number(&o->dir.work, VOTES_CAST) + 1;
 	char text[MAIL_BYTES], to[64];
 	enum status st;
 
@@ -224,13 +232,14 @@ static enum status play_voter(const struct online *o, const struct file_names *m
 		if (code == NULL)
 			continue;
 		code += 2;
-		if ((st = dir_put(&o->dir.work, fault, "keys", "%.*s\n%u\nnext\nlock\ncast\n",
+		if ((st = dir_put(&o->dir.work, fault, KIOSK_INPUT, "%.*s\n%u\nnext\nlock\ncast\n",
 		                  (int)strcspn(code, "."), code, number % 4 % 3 + 1)) != ST_OK)
 			return st;
-		if (program_show(&o->dir.work, "keys", ARGV("voter-client", "serve", "--config",
-		                                            "kiosk.ini", "--once", "--plain")) != 0)
+		if (program_show(&o->dir.work, KIOSK_INPUT,
+		                 ARGV("voter-client", "serve", "--config", KIOSK_SETTINGS, "--once",
+		                      "--plain")) != 0)
 			return fault_set(fault, ST_IO, "a made-up member could not vote");
-		return dir_put(&o->dir.work, fault, "played", "%u", number);
+		return dir_put(&o->dir.work, fault, VOTES_CAST, "%u", number);
 	}
 	return ST_OK;
 }
@@ -274,14 +283,14 @@ static enum status play_phase(struct online *o, enum online_phase phase,
                               const struct file_names *mails, struct fault *fault)
 {
 	if (phase >= ONLINE_FINAL)
-		return dir_has(&o->dir.work, "over") && has_pressed_enter(o) ? ST_AGAIN : ST_OK;
-	if (phase == ONLINE_OPEN && dir_number(&o->dir.work, "played") < OTHER_VOTERS)
+		return dir_has(&o->dir.work, STATE_OVER) && has_pressed_enter(o) ? ST_AGAIN : ST_OK;
+	if (phase == ONLINE_OPEN && dir_number(&o->dir.work, VOTES_CAST) < OTHER_VOTERS)
 		return play_voter(o, mails, fault);
-	if (phase == ONLINE_OPEN && !dir_has(&o->dir.work, "close-now") && has_pressed_enter(o))
-		return dir_mark(&o->dir.work, fault, "close-now");
+	if (phase == ONLINE_OPEN && !dir_has(&o->dir.work, STATE_CLOSE_NOW) && has_pressed_enter(o))
+		return dir_mark(&o->dir.work, fault, STATE_CLOSE_NOW);
 	if (phase == ONLINE_CLOSED && election_is_owing(o->conductor.chain.election, 0))
 		return program_run(&o->dir.work, NULL, ARGV("voter-client", "close", "--config",
-		                                            "kiosk.ini"), fault);
+		                                            KIOSK_SETTINGS), fault);
 	return ST_OK;
 }
 
@@ -291,7 +300,7 @@ static enum status play(struct online *o, struct fault *fault)
 	struct file_names mails;
 	enum status st;
 
-	if ((st = dir_list(&o->dir.home, "mail", &mails, MAILS_MAX)) != ST_OK)
+	if ((st = dir_list(&o->dir.home, MAIL_FOLDER, &mails, MAILS_MAX)) != ST_OK)
 		return st;
 	if ((st = write_mailbox(o, &mails, fault)) == ST_OK &&
 	    (st = announce(o, phase, fault)) == ST_OK &&
@@ -312,8 +321,8 @@ static enum status invent_members(const struct online *o, struct fault *fault)
 	(void)fprintf(d.f, "%s\t%s\t1\t\n", YOU, "all");
 	for (unsigned int i = 1; i <= OTHER_VOTERS; i++)
 		(void)fprintf(d.f, "member%u@example.org\t%s\t1\t%u\n", i, "all", i);
-	st = draft_save(&d, &o->dir.work, "members", FILE_PRIVATE, fault);
-	return st == ST_OK ? dir_put(&o->dir.work, fault, "listed", "%u", OTHER_VOTERS + 1) : st;
+	st = draft_save(&d, &o->dir.work, STATE_MEMBERS, FILE_PRIVATE, fault);
+	return st == ST_OK ? dir_put(&o->dir.work, fault, STATE_LISTED, "%u", OTHER_VOTERS + 1) : st;
 }
 
 static enum status invent(struct online *o, unsigned int port, struct fault *fault)
@@ -331,14 +340,14 @@ static enum status invent(struct online *o, unsigned int port, struct fault *fau
 
 	for (enum answer a = 0; st == ST_OK && a < ANSWERS; a++)
 		if (values[a] != NULL)
-			st = dir_put(&o->dir.work, fault, FORMAT("answers/%s", QUESTIONS[a].key), "%s",
+			st = dir_put(&o->dir.work, fault, FORMAT(STATE_ANSWERS "/%s", QUESTIONS[a].key), "%s",
 			             values[a]);
 	answers_load(o);
-	if (st != ST_OK || (st = dir_put(&o->dir.work, fault, "sendmail", "%s", SENDMAIL)) != ST_OK)
+	if (st != ST_OK || (st = dir_put(&o->dir.work, fault, SENDMAIL_FILE, "%s", SENDMAIL)) != ST_OK)
 		return st;
-	if (chmod(dir_path(&o->dir.work, "sendmail").text, 0700) != 0)
-		return dir_refuse(&o->dir.work, fault, file_status(errno), "sendmail");
-	if ((st = dir_make(&o->dir.home, fault, "mail", FILE_PRIVATE)) != ST_OK)
+	if (chmod(dir_path(&o->dir.work, SENDMAIL_FILE).text, 0700) != 0)
+		return dir_refuse(&o->dir.work, fault, file_status(errno), SENDMAIL_FILE);
+	if ((st = dir_make(&o->dir.home, fault, MAIL_FOLDER, FILE_PRIVATE)) != ST_OK)
 		return st;
 	st = setup_ballot(o, talk_word("Rehearsal"), talk_word("Who shall chair the club?"),
 	                  "Nora Bell|Ivan Costa|Amy Stone", 1, fault);
@@ -349,7 +358,7 @@ enum status rehearse(struct online *o, struct fault *fault)
 {
 	enum status st;
 
-	if (dir_has(&o->dir.work, "started") || o->is_saved[ANSWER_ADDRESS])
+	if (dir_has(&o->dir.work, STATE_STARTED) || o->is_saved[ANSWER_ADDRESS])
 		return fault_set(fault, ST_EXISTS, "this folder already has an election");
 	o->admit_kiosk = admit_kiosk;
 	/* Each node gets a range of NODE_PORTS ports and never uses the last one, so the gateway can

@@ -56,7 +56,7 @@ void restores_describe(FILE *f, const struct online *o)
 	char list[ONLINE_TEXT], *at = list, text[ONLINE_TEXT];
 	struct restore r;
 
-	(void)dir_get(&o->dir.work, list, sizeof(list), "restores");
+	(void)dir_get(&o->dir.work, list, sizeof(list), STATE_RESTORES);
 	while (read_next(&r, &at))
 		if (r.effect != EFFECT_NONE) {
 			describe(text, o, &r);
@@ -71,7 +71,7 @@ static enum status record(struct restore *r, const struct online *o, struct faul
 	char list[ONLINE_TEXT], *at = list;
 	struct restore known;
 
-	(void)dir_get(&o->dir.work, list, sizeof(list), "restores");
+	(void)dir_get(&o->dir.work, list, sizeof(list), STATE_RESTORES);
 	while (read_next(&known, &at))
 		if (known.made == r->made) {
 			r->effect = known.effect;
@@ -79,12 +79,13 @@ static enum status record(struct restore *r, const struct online *o, struct faul
 		}
 	if (online_phase(o) >= ONLINE_FINAL)
 		r->effect = EFFECT_NONE;
-	else if (dir_has(&o->dir.work, "opened"))
+	else if (dir_has(&o->dir.work, STATE_OPENED))
 		r->effect = EFFECT_SOME_VOTES;
 	else
 		r->effect = clock_unix_min() < answer_time(o, ANSWER_OPENS) ? EFFECT_NONE :
 		                                                              EFFECT_ALL_VOTES;
-	return dir_put(&o->dir.work, fault, "restores", "%s%llu %d\n", list, r->made, (int)r->effect);
+	return dir_put(&o->dir.work, fault, STATE_RESTORES, "%s%llu %d\n", list, r->made,
+	               (int)r->effect);
 }
 
 static enum status file_report(struct online *o, const char *key, const char *text,
@@ -116,8 +117,8 @@ static const char *advice_to_members(const struct online *o, const struct restor
 enum status step_restored(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
-	struct restore r = { .made = dir_number(work, "restored") };
-	const bool has_opened = dir_has(work, "opened"), is_over = online_phase(o) >= ONLINE_FINAL;
+	struct restore r = { .made = dir_number(work, STATE_RESTORED) };
+	const bool has_opened = dir_has(work, STATE_OPENED), is_over = online_phase(o) >= ONLINE_FINAL;
 	char fact[ONLINE_TEXT], text[2 * ONLINE_TEXT], key[KEY_BYTES];
 	enum status st;
 
@@ -138,7 +139,7 @@ enum status step_restored(struct online *o, struct fault *fault)
 	    has_opened && !is_over)
 		st = file_report(o, key, fact, fault);
 	if (st == ST_OK)
-		(void)dir_remove(work, "restored");
+		(void)dir_remove(work, STATE_RESTORED);
 	return st;
 }
 

@@ -51,12 +51,13 @@ static enum status step_gateway(struct online *o, struct fault *fault)
 		o->gateway = 0;
 	if (st != ST_OK || o->is_system || o->hosted != NULL || o->gateway > 0)
 		return st;
-	o->gateway = program_start(&o->dir.home, "gateway.log",
-	                           ARGV("voter-gateway", "--config", "gateway/gateway.ini"));
+	o->gateway = program_start(&o->dir.home, LAYOUT_GATEWAY_LOG,
+	                           ARGV("voter-gateway", "--config",
+	                                LAYOUT_GATEWAY "/" LAYOUT_GATEWAY_SETTINGS));
 	if (!has_ended)
 		return ST_OK;
 	(void)fault_set(fault, ST_IO, "the gateway stopped, and is being started again");
-	return program_explain(&o->dir.home, "gateway.log", "voter-gateway", 0, fault);
+	return program_explain(&o->dir.home, LAYOUT_GATEWAY_LOG, "voter-gateway", 0, fault);
 }
 
 enum status step_disk(struct online *o, struct fault *fault)
@@ -75,7 +76,7 @@ enum status step_disk(struct online *o, struct fault *fault)
 static enum status step_ordered(struct online *o, struct fault *fault)
 {
 	(void)fault;
-	if (dir_remove(&o->dir.work, "ordered"))
+	if (dir_remove(&o->dir.work, STATE_ORDERED))
 		o->needs_backup = true;
 	return ST_OK;
 }
@@ -129,12 +130,12 @@ static bool is_mailing(const struct online *o)
 static enum status step_rest(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
-	const uint64_t over = dir_number(work, "over");
+	const uint64_t over = dir_number(work, STATE_OVER);
 	enum status st;
 
-	if (o->hosted == NULL || over == 0 || dir_has(work, "restored") || server_keys_remain(o) ||
+	if (o->hosted == NULL || over == 0 || dir_has(work, STATE_RESTORED) || server_keys_remain(o) ||
 	    amendments_are_pending(&o->dir) || conductor_awaits_cosignatures(&o->conductor) ||
-	    (o->conductor.chain.election == NULL && !dir_has(work, "abandoned")) || is_mailing(o) ||
+	    (o->conductor.chain.election == NULL && !dir_has(work, STATE_ABANDONED)) || is_mailing(o) ||
 	    (o->problem_since != 0 && clock_unix_min() < over + DAY_MIN) || partners_need_node(o))
 		return ST_OK;
 	if ((st = step_status(o, fault)) == ST_OK &&
@@ -228,21 +229,21 @@ static void tick(struct online *o)
 	int lock;
 
 	if (must_wait_for_clock(o) ||
-	    (o->hosted != NULL || dir_has(work, "started") ? home_lock(&o->dir, &lock, &fault) :
-	     file_lock(&lock, dir_path(&o->dir.home, "step.lock").text)) != ST_OK)
+	    (o->hosted != NULL || dir_has(work, STATE_STARTED) ? home_lock(&o->dir, &lock, &fault) :
+	     file_lock(&lock, dir_path(&o->dir.home, STATE_STEP_LOCK).text)) != ST_OK)
 		return;
 	if (o->hosted != NULL)
 		st = test_ballot_follow(o, &fault);
 	answers_load(o);
-	if (dir_remove(work, "reopened")) {
+	if (dir_remove(work, STATE_REOPENED)) {
 		service_stop_nodes(o);
 		outbox_stop(o);
 	}
-	if (!dir_has(work, "started") && o->hosted == NULL)
+	if (!dir_has(work, STATE_STARTED) && o->hosted == NULL)
 		st = setup_expire(o, &fault);
-	else if (dir_has(work, "started") && dir_has(work, "deleting"))
+	else if (dir_has(work, STATE_STARTED) && dir_has(work, STATE_DELETING))
 		st = delete_personal_data(o, &fault);
-	else if (dir_has(work, "started") && st == ST_OK && !outbox_continue(o))
+	else if (dir_has(work, STATE_STARTED) && st == ST_OK && !outbox_continue(o))
 		take_steps(o);
 	if (st != ST_OK)
 		log_problem(fault);
@@ -297,7 +298,7 @@ static void pause_between(const struct online *o, uint64_t inbox_ns, uint64_t be
 	for (uint64_t slept = 0; slept < length && must_stop == 0; slept += GLANCE_MS) {
 		(void)usleep((useconds_t)(1000 * (length < GLANCE_MS ? length : GLANCE_MS)));
 		if (o->hosted != NULL &&
-		    (dir_has(&o->dir.work, "ordered") || test_ballot_is_replaced(&o->dir.home) ||
+		    (dir_has(&o->dir.work, STATE_ORDERED) || test_ballot_is_replaced(&o->dir.home) ||
 		     clock_unix_min() > began_min + 1 ||
 		     (slept + GLANCE_MS >= USUAL_MS && inbox_time_ns(o) != inbox_ns)))
 			return;
@@ -316,7 +317,7 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 {
 	const struct sigaction action = { .sa_handler = on_signal, .sa_flags = SA_RESTART };
 	int lock;
-	enum status st = file_lock(&lock, dir_path(&o->dir.home, "service.lock").text);
+	enum status st = file_lock(&lock, dir_path(&o->dir.home, STATE_SERVICE_LOCK).text);
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "the service is already running");

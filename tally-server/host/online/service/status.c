@@ -45,7 +45,7 @@ enum online_phase online_phase(const struct online *o)
 {
 	const struct election *e = o->conductor.chain.election;
 
-	if (dir_has(&o->dir.work, "abandoned"))
+	if (dir_has(&o->dir.work, STATE_ABANDONED))
 		return ONLINE_CANCELLED;
 	if (e == NULL)
 		return o->conductor.fingerprint[0] == '\0' ? ONLINE_KEYS : ONLINE_SIGNING;
@@ -58,7 +58,7 @@ enum online_phase online_phase(const struct online *o)
 	case PHASE_ENROL:
 		if (trustee_count(election_left(e)) < online_trustees(o))
 			break;   /* a trustee was excluded: too little margin for lost keys */
-		return dir_has(&o->dir.work, "proposal.tx") ? ONLINE_READY : ONLINE_ENROLMENT;
+		return dir_has(&o->dir.work, LAYOUT_PROPOSAL_TX) ? ONLINE_READY : ONLINE_ENROLMENT;
 	case PHASE_OPEN:
 		return ONLINE_OPEN;
 	case PHASE_CLOSED:
@@ -93,7 +93,7 @@ static const char *describe_phase(const struct online *o)
 
 bool online_has_lapsed(const struct online *o)
 {
-	return !dir_has(&o->dir.work, "opened") && online_phase(o) < ONLINE_FINAL &&
+	return !dir_has(&o->dir.work, STATE_OPENED) && online_phase(o) < ONLINE_FINAL &&
 	       online_closes(o) != 0 && clock_unix_min() >= online_closes(o);
 }
 
@@ -131,8 +131,8 @@ static struct turnout turnout_of(const struct online *o)
 	struct state_summary s;
 
 	if (o->conductor.chain.election == NULL || election_roll(o->conductor.chain.election) == NULL)
-		return (struct turnout){ dir_number(&o->dir.work, "listed"),
-		                         dir_number(&o->dir.work, "vacant"), 0 };
+		return (struct turnout){ dir_number(&o->dir.work, STATE_LISTED),
+		                         dir_number(&o->dir.work, STATE_VACANT), 0 };
 	election_summary(o->conductor.chain.election, &s);
 	return (struct turnout){ s.voters, s.roll_count - s.voters, s.live };
 }
@@ -183,7 +183,7 @@ static void put_public_json(FILE *f, const struct online *o)
  * planned. */
 static uint64_t next_reminder(const struct online *o)
 {
-	const uint64_t opened = dir_number(&o->dir.work, "opened");
+	const uint64_t opened = dir_number(&o->dir.work, STATE_OPENED);
 	uint64_t times[2];
 	const size_t count = opened == 0 || online_phase(o) != ONLINE_OPEN ? 0 :
 	                     notices_reminders(times, opened, online_closes(o));
@@ -231,7 +231,7 @@ static void put_requests(FILE *f, const struct online *o)
 	(void)fputs(", \"requests\": [", f);
 	if (pending != NULL && (strcmp(pending, "extend") == 0 || strcmp(pending, "cancel") == 0)) {
 		(void)fprintf(f, "{\"kind\": \"%s\", \"closes\": %llu}", pending, pending[0] == 'c' ? 0 :
-		              60ULL * dir_number(&o->dir.work, "extend-until"));
+		              60ULL * dir_number(&o->dir.work, STATE_EXTEND_UNTIL));
 		comma = ", ";
 	}
 	amendments_read(&list, &o->dir);
@@ -248,12 +248,14 @@ static void put_private_json(FILE *f, const struct online *o)
 
 	put_state(f, o);
 	(void)fprintf(f, ", \"backup\": %llu, \"mails_waiting\": %zu, \"mails_refused\": %zu",
-	              60ULL * dir_number(&o->dir.work, "backed-up"), mails.fresh + mails.refused,
+	              60ULL * dir_number(&o->dir.work, STATE_BACKED_UP), mails.fresh + mails.refused,
 	              mails.refused);
 	mail_status_json(f, o);
-	(void)fprintf(f, ", \"reminded\": %llu, \"next_reminder\": %llu, \"next_batch\": %llu, "
-	              "\"deletion\": %llu, \"tied\": %s", 60ULL * dir_number(&o->dir.work, "reminded"),
-	              60ULL * next_reminder(o), 60ULL * next_batch(o), 60ULL * notices_deletion_time(o),
+	(void)fprintf(f,
+	              ", \"reminded\": %llu, \"next_reminder\": %llu, \"next_batch\": %llu, "
+	              "\"deletion\": %llu, \"tied\": %s",
+	              60ULL * dir_number(&o->dir.work, STATE_REMINDED), 60ULL * next_reminder(o),
+	              60ULL * next_batch(o), 60ULL * notices_deletion_time(o),
 	              dir_has(&o->dir.work, ONLINE_TIED) ? "true" : "false");
 	put_withdrawn(f, o->conductor.chain.election);
 	put_requests(f, o);
@@ -318,7 +320,7 @@ static void put_private_text(FILE *f, const struct online *o)
 		(void)fprintf(f, words_in(o->language, "%s\nTo approve, run: kalpis online approve %s\n"),
 		              q.text, q.id);
 	put_time(f, o, words_in(o->language, "Last backup:"),
-	         dir_number(&o->dir.work, "backed-up"));
+	         dir_number(&o->dir.work, STATE_BACKED_UP));
 	if (backup_holds_codes(o) && o->backup_fault.st != ST_OK)
 		(void)fprintf(f, "%s\n", words_in(o->language, "There is no backup of the opening yet. The "
 		                                               "codes wait for one, for an hour at most."));
@@ -329,7 +331,7 @@ static void put_private_text(FILE *f, const struct online *o)
 
 static bool has_result(const struct online *o)
 {
-	return dir_has(&o->dir.work, "over") && dir_has(&o->dir.result, "index.html");
+	return dir_has(&o->dir.work, STATE_OVER) && dir_has(&o->dir.result, LAYOUT_INDEX);
 }
 
 /* The folder result-TIME is listed if result-TIME.title exists.  The newest comes first. */
@@ -384,7 +386,7 @@ static void put_codes(FILE *f, const struct online *o)
 {
 	struct delivery d;
 
-	if (!dir_has(&o->dir.work, "opened"))
+	if (!dir_has(&o->dir.work, STATE_OPENED))
 		return;
 	if (delivery_read(&d, &o->dir, NULL) == ST_OK)
 		mail_status_totals(f, &d, o->language);
@@ -454,9 +456,10 @@ enum status step_status(struct online *o, struct fault *fault)
 		const char *name;
 		void (*put)(FILE *f, const struct online *o);
 	} outputs[] = {
-		{ &o->dir.public, "state", put_public_json }, { &o->dir.status, "index.html", put_page },
-		{ &o->dir.work, "status.json", put_private_json },
-		{ &o->dir.work, "status.txt", put_private_text },
+		{ &o->dir.public, LAYOUT_PUBLIC_STATE, put_public_json },
+		{ &o->dir.status, LAYOUT_INDEX, put_page },
+		{ &o->dir.work, STATE_STATUS_JSON, put_private_json },
+		{ &o->dir.work, STATE_STATUS_TEXT, put_private_text },
 	};
 	enum status st = ST_OK;
 	struct draft d;
@@ -470,9 +473,9 @@ enum status step_status(struct online *o, struct fault *fault)
 		}
 	/* Copy the state and the title to the home folder, so that they outlive the deletion of the
 	 * work folder. */
-	if (st == ST_OK && o->hosted != NULL && dir_has(&o->dir.work, "over"))
-		st = dir_publish(&o->dir.home, fault, "state.json", &o->dir.public, "state");
+	if (st == ST_OK && o->hosted != NULL && dir_has(&o->dir.work, STATE_OVER))
+		st = dir_publish(&o->dir.home, fault, STATE_FINAL, &o->dir.public, LAYOUT_PUBLIC_STATE);
 	if (st == ST_OK && has_result(o))
-		st = dir_put(&o->dir.home, fault, "result.title", "%s", o->title);
+		st = dir_put(&o->dir.home, fault, STATE_RESULT_TITLE, "%s", o->title);
 	return st;
 }

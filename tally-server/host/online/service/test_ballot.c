@@ -10,9 +10,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define NEXT    "test/next"
-#define CURRENT "test/current"
-
 /* The test is deleted well before it would close. */
 enum { CLOSES_AFTER_MIN = 2 * TEST_BALLOT_MINUTES, PLACES = 100 };
 
@@ -34,20 +31,20 @@ static enum status prepare(const struct online *o, const struct election_dir *di
 		[ANSWER_ZONE] = o->answer[ANSWER_ZONE],
 		[ANSWER_ORGANISATION] = o->answer[ANSWER_ORGANISATION]
 	};
-	enum status st = dir_make(&dir->home, fault, "test", FILE_PRIVATE);
+	enum status st = dir_make(&dir->home, fault, STATE_TEST, FILE_PRIVATE);
 
 	dir_empty(&dir->work, ".");
 	if (st == ST_OK)
 		st = home_make_folders(dir, fault);
 	for (enum answer a = 0; st == ST_OK && a < ANSWERS; a++)
 		if (answers[a] != NULL)
-			st = dir_put(&dir->work, fault, FORMAT("answers/%s", QUESTIONS[a].key), "%s",
+			st = dir_put(&dir->work, fault, FORMAT(STATE_ANSWERS "/%s", QUESTIONS[a].key), "%s",
 			             answers[a]);
 	if (st != ST_OK ||
 	    (st = dir_put(&dir->work, fault, ONLINE_MESSAGE, "%s", o->message)) != ST_OK ||
 	    (st = setup_save_definition(&dir->work, d, fault)) != ST_OK)
 		return st;
-	return dir_mark(&dir->work, fault, "started");
+	return dir_mark(&dir->work, fault, STATE_STARTED);
 }
 
 enum status test_ballot_start(const struct online *o, const struct setup_definition *d,
@@ -59,8 +56,8 @@ enum status test_ballot_start(const struct online *o, const struct setup_definit
 
 	if (st != ST_OK)
 		return st;
-	dir.work = dir_child(&dir.home, NEXT);
-	st = dir_has(&o->dir.work, "started") ?
+	dir.work = dir_child(&dir.home, STATE_TEST_NEXT);
+	st = dir_has(&o->dir.work, STATE_STARTED) ?
 	     fault_set(fault, ST_PHASE, "a test ballot can only be sent before the start") :
 	     prepare(o, &dir, d, tester, fault);
 	file_unlock(lock);
@@ -71,13 +68,13 @@ enum status test_ballot_start(const struct online *o, const struct setup_definit
 
 bool test_ballot_exists(const struct dir *home)
 {
-	return dir_has(home, CURRENT) || dir_has(home, NEXT "/started");
+	return dir_has(home, STATE_TEST_CURRENT) || dir_has(home, STATE_TEST_NEXT "/" STATE_STARTED);
 }
 
 bool test_ballot_is_replaced(const struct dir *home)
 {
-	return dir_has(home, NEXT "/started") ||
-	       (dir_has(home, CURRENT) && dir_has(home, "private/started"));
+	return dir_has(home, STATE_TEST_NEXT "/" STATE_STARTED) ||
+	       (dir_has(home, STATE_TEST_CURRENT) && dir_has(home, LAYOUT_WORK "/" STATE_STARTED));
 }
 
 /* Deletes the current test. Its folder is removed last, so that the service repeats an interrupted
@@ -90,8 +87,8 @@ static enum status discard(struct online *o, struct fault *fault)
 	outbox_stop(o);
 	dir_empty(&o->dir.public, ".");
 	dir_empty(&o->dir.status, ".");
-	dir_empty(&o->dir.home, CURRENT);
-	o->dir.work = dir_child(&o->dir.home, CURRENT);
+	dir_empty(&o->dir.home, STATE_TEST_CURRENT);
+	o->dir.work = dir_child(&o->dir.home, STATE_TEST_CURRENT);
 	if ((st = web_configure(o, fault)) == ST_OK)
 		(void)rmdir(o->dir.work.path);
 	return st;
@@ -100,18 +97,20 @@ static enum status discard(struct online *o, struct fault *fault)
 enum status test_ballot_follow(struct online *o, struct fault *fault)
 {
 	const struct dir home = o->dir.home;
-	const uint64_t ends = dir_number(&home, CURRENT "/started") + TEST_BALLOT_MINUTES;
+	const uint64_t ends = dir_number(&home, STATE_TEST_CURRENT "/" STATE_STARTED) +
+	                      TEST_BALLOT_MINUTES;
 	enum status st = ST_OK;
 
-	if (dir_has(&home, CURRENT) && (test_ballot_is_replaced(&home) || clock_unix_min() >= ends))
+	if (dir_has(&home, STATE_TEST_CURRENT) &&
+	    (test_ballot_is_replaced(&home) || clock_unix_min() >= ends))
 		st = discard(o, fault);
-	if (dir_has(&home, "private/started"))
-		dir_empty(&home, "test");
-	else if (st == ST_OK && dir_has(&home, NEXT "/started"))
-		st = dir_rename(&home, fault, NEXT, CURRENT);
+	if (dir_has(&home, LAYOUT_WORK "/" STATE_STARTED))
+		dir_empty(&home, STATE_TEST);
+	else if (st == ST_OK && dir_has(&home, STATE_TEST_NEXT "/" STATE_STARTED))
+		st = dir_rename(&home, fault, STATE_TEST_NEXT, STATE_TEST_CURRENT);
 	layout_online(&o->dir, &home);
-	if ((o->is_test = dir_has(&home, CURRENT)))
-		o->dir.work = dir_child(&home, CURRENT);
+	if ((o->is_test = dir_has(&home, STATE_TEST_CURRENT)))
+		o->dir.work = dir_child(&home, STATE_TEST_CURRENT);
 	return st;
 }
 
@@ -127,5 +126,5 @@ enum status test_ballot_write_members(const struct online *o, struct fault *faul
 		members_put(d.f, &(struct member){ .address = o->answer[ANSWER_ORGANISER],
 		                                   .style = m->styles[i].id, .weight = "1", .label = "",
 		                                   .name = m->styles_len > 1 ? m->styles[i].id : "" });
-	return draft_save(&d, &o->dir.work, "members", FILE_PRIVATE, fault);
+	return draft_save(&d, &o->dir.work, STATE_MEMBERS, FILE_PRIVATE, fault);
 }

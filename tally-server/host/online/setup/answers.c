@@ -161,10 +161,10 @@ static enum status apply_members(struct online *o, enum answer which, struct fau
 	st = setup_with_ballot(o, import_members, &source, fault);
 	o->reviews_members = false;
 	free(bytes);
-	if (st != ST_OK || !dir_has(&o->dir.work, "language"))   /* `language` exists once the election
-	                                                          * has been started */
+	if (st != ST_OK || !dir_has(&o->dir.work, STATE_LANGUAGE)) /* `language` exists once the
+	                                                            * election has been started */
 		return st;
-	dir_empty(&o->dir.work, "changes");   /* card changes refer to positions in the old list */
+	dir_empty(&o->dir.work, STATE_CHANGES);   /* card changes refer to positions in the old list */
 	talk_say(TALK_WAIT, "This list replaces the old one. Repeat any add, remove or resend command "
 	         "that it does not reflect.");
 	return ST_OK;
@@ -173,7 +173,7 @@ static enum status apply_members(struct online *o, enum answer which, struct fau
 static enum status check_minimum(struct online *o, enum answer which, struct fault *fault)
 {
 	const bool is_automatic = o->hosted != NULL && !online_has_people(o);
-	const uint64_t listed = dir_number(&o->dir.work, "listed");
+	const uint64_t listed = dir_number(&o->dir.work, STATE_LISTED);
 	enum status st = check_number(o, which, fault);
 
 	if (st == ST_OK && is_automatic && listed < SERVER_MINIMUM) {
@@ -497,7 +497,7 @@ static struct path file_of(const struct online *o, enum answer which, bool is_de
 {
 	char name[64];
 
-	(void)snprintf(name, sizeof(name), "answers/%s%s", QUESTIONS[which].key,
+	(void)snprintf(name, sizeof(name), STATE_ANSWERS "/%s%s", QUESTIONS[which].key,
 	               is_default ? ".default" : "");
 	return dir_path(&o->dir.work, name);
 }
@@ -604,9 +604,9 @@ void answers_load(struct online *o)
 	if (!dir_get(&o->dir.work, o->message, sizeof(o->message), ONLINE_MESSAGE) ||
 	    answer_check_message(o->message, NULL) != ST_OK)
 		o->message[0] = '\0';
-	(void)dir_get(&o->dir.work, o->title, sizeof(o->title), "title");
+	(void)dir_get(&o->dir.work, o->title, sizeof(o->title), STATE_TITLE);
 	text_mask(o->title);
-	if (!dir_get(&o->dir.work, language, sizeof(o->language), "language") ||
+	if (!dir_get(&o->dir.work, language, sizeof(o->language), STATE_LANGUAGE) ||
 	    language[strspn(language, TAG_CHARACTERS)] != '\0')
 		(void)snprintf(language, sizeof(o->language), "%s", words_spoken_here());
 }

@@ -289,11 +289,11 @@ enum status setup_ask(struct online *o, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	if (!dir_has(&o->dir.work, "agreed")) {
+	if (!dir_has(&o->dir.work, STATE_AGREED)) {
 		talk_say(TALK_PLAIN, "Whoever controls this server could vote for absent members, or serve "
 		         "a page that reads votes. Anybody can check the published count.");
 		if ((st = setup_ask_word(talk_word("To go on, type"), "agreed", fault)) != ST_OK ||
-		    (st = dir_mark(&o->dir.work, fault, "agreed")) != ST_OK)
+		    (st = dir_mark(&o->dir.work, fault, STATE_AGREED)) != ST_OK)
 			return st;
 	}
 	do

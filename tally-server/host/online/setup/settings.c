@@ -151,7 +151,7 @@ static enum status check_trustees(const struct conf *c, struct fault *fault)
 
 static enum status apply(struct online *o, const struct conf *c, struct fault *fault)
 {
-	enum status st = dir_mark(&o->dir.work, fault, "agreed");   /* --yes counts as consent */
+	enum status st = dir_mark(&o->dir.work, fault, STATE_AGREED);   /* --yes counts as consent */
 
 	for (enum answer a = 0; a < ANSWERS; a++)
 		answer_forget(o, a);
@@ -184,7 +184,7 @@ enum status setup_read(struct online *o, const char *path, struct fault *fault)
 	o->settings = &s->conf;
 	if ((st = load(s, path, fault)) == ST_OK && (st = check_trustees(&s->conf, fault)) == ST_OK &&
 	    (st = apply(o, &s->conf, fault)) != ST_OK &&
-	    !dir_has(&o->dir.work, "keys-made") && setup_discard(o, &cleanup) != ST_OK)
+	    !dir_has(&o->dir.work, LAYOUT_KEYS_MADE) && setup_discard(o, &cleanup) != ST_OK)
 		talk_fault(&cleanup);
 	o->settings = NULL;
 	conf_free(&s->conf);

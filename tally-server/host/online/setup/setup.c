@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "crypto/mem.h"
+#include "tally-server/host/backup/offsite.h"
 #include "tally-server/host/invitations.h"
 #include "tally-server/host/objection.h"
 #include "tally-server/host/online/members/delivery.h"
@@ -68,10 +69,10 @@ enum status setup_save_definition(const struct dir *work, const struct setup_def
 {
 	enum status st = dir_write(work, fault, LAYOUT_DEFINITION, d->text, d->len, FILE_PRIVATE);
 
-	if (st != ST_OK || (st = dir_put(work, fault, "title", "%s", d->title)) != ST_OK ||
-	    (st = dir_put(work, fault, "language", "%s", d->language)) != ST_OK)
+	if (st != ST_OK || (st = dir_put(work, fault, STATE_TITLE, "%s", d->title)) != ST_OK ||
+	    (st = dir_put(work, fault, STATE_LANGUAGE, "%s", d->language)) != ST_OK)
 		return st;
-	return dir_put(work, fault, "vacant", "%u", d->vacant);
+	return dir_put(work, fault, STATE_VACANT, "%u", d->vacant);
 }
 
 static enum status write_definition(struct online *o, const void *argument, struct fault *fault)
@@ -141,10 +142,10 @@ static enum status archive_result(const struct online *o, struct fault *fault)
 		return ST_OK;
 	(void)snprintf(folder, sizeof(folder), "result-%llu", (unsigned long long)clock_unix_s());
 	(void)snprintf(label, sizeof(label), "%s.title", folder);
-	(void)dir_get(home, title, sizeof(title), "result.title");
+	(void)dir_get(home, title, sizeof(title), STATE_RESULT_TITLE);
 	if ((st = dir_put(home, fault, label, "%s", title)) == ST_OK &&
-	    (st = dir_rename(home, fault, "result", folder)) == ST_OK)
-		(void)dir_remove(home, "result.title");
+	    (st = dir_rename(home, fault, LAYOUT_RESULT, folder)) == ST_OK)
+		(void)dir_remove(home, STATE_RESULT_TITLE);
 	return st;
 }
 
@@ -158,7 +159,7 @@ enum status setup_start(struct online *o, struct fault *fault)
 		st = replace_trustee(o, i, fault);
 	if (st == ST_OK)
 		st = archive_result(o, fault);
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, "started") : st;
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_STARTED) : st;
 }
 
 enum status setup_start_with(struct online *o, const struct setup_definition *d,
@@ -166,7 +167,7 @@ enum status setup_start_with(struct online *o, const struct setup_definition *d,
 {
 	const enum status st = setup_save_definition(&o->dir.work, d, fault);
 
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, "started") : st;
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_STARTED) : st;
 }
 
 /* --- back to the setup ------------------------------------------------------------------------ */
@@ -179,10 +180,10 @@ static enum status withdraw_manifest(const struct online *o, struct fault *fault
 	enum status st = setup_remove(work, ARGV(LAYOUT_MANIFEST, "trustee-?.sig", "awaited-?",
 	                                         "refusals", "last-refusal"), fault);
 
-	(void)dir_remove(&o->dir.public, "manifest");
-	(void)dir_remove(&o->dir.public, "state");
-	dir_empty(work, "outbox");
-	dir_empty(work, "queued");
+	(void)dir_remove(&o->dir.public, LAYOUT_PUBLIC_MANIFEST);
+	(void)dir_remove(&o->dir.public, LAYOUT_PUBLIC_STATE);
+	dir_empty(work, STATE_OUTBOX);
+	dir_empty(work, STATE_QUEUED);
 	if (st == ST_OK)
 		st = remove_where(&o->dir.inbox, false, ARGV("*.card"), fault);
 	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++) {
@@ -198,10 +199,11 @@ enum status setup_reopen(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
 	const bool keeps_keys = online_has_people(o) && !dir_has(work, LAYOUT_GENESIS) &&
-	                        !dir_has(work, "abandoned");
+	                        !dir_has(work, STATE_ABANDONED);
 	enum status st = ST_OK;
 
-	if (dir_has(work, "opened") || dir_has(work, "restored") || dir_has(work, "deleting")) {
+	if (dir_has(work, STATE_OPENED) || dir_has(work, STATE_RESTORED) ||
+	    dir_has(work, STATE_DELETING)) {
 		(void)fault_set(fault, ST_PHASE, "the setup cannot be changed once voting may have opened");
 		fault_next(fault, "To see what you can still do, run: kalpis online");
 		return ST_PHASE;
@@ -212,17 +214,20 @@ enum status setup_reopen(struct online *o, struct fault *fault)
 	if (!keeps_keys && o->is_asking)
 		st = setup_ask_word(talk_word("To go on, type"), "change", fault);
 	if (st == ST_OK)
-		st = dir_mark(work, fault, "reopened");
+		st = dir_mark(work, fault, STATE_REOPENED);
 	if (st == ST_OK)
 		st = keeps_keys ? withdraw_manifest(o, fault) :
-		     clear(o, ARGV("started", "reopened", "agreed", "answers", "ballot*", "members",
-		                   "listed*", "language", "ssh-key*", "known-hosts", "backup-key.pub",
-		                   "mail-throttle", "changes", ONLINE_MESSAGE), fault);
+		                  clear(o,
+		                        ARGV(STATE_STARTED, STATE_REOPENED, STATE_AGREED, STATE_ANSWERS,
+		                             "ballot*", STATE_MEMBERS, "listed*", STATE_LANGUAGE,
+		                             "ssh-key*", OFFSITE_KNOWN_HOSTS, STATE_BACKUP_KEY,
+		                             "mail-throttle", STATE_CHANGES, ONLINE_MESSAGE),
+		                        fault);
 	if (st != ST_OK || (st = delivery_reset(&o->dir, fault)) != ST_OK ||
 	    (st = web_configure(o, fault)) != ST_OK)
 		return st;
-	(void)dir_remove(&o->dir.status, "index.html");
-	(void)dir_remove(work, "started");
+	(void)dir_remove(&o->dir.status, LAYOUT_INDEX);
+	(void)dir_remove(work, STATE_STARTED);
 	return ST_OK;
 }
 
@@ -266,7 +271,7 @@ enum status setup_restore(struct online *o, const char *path, struct fault *faul
 	    (st = web_configure(o, fault)) != ST_OK ||
 	    (o->is_system && (st = web_install(o, fault)) != ST_OK))
 		return st;
-	return dir_mark(&o->dir.work, fault, "started");
+	return dir_mark(&o->dir.work, fault, STATE_STARTED);
 }
 
 /* --- an unfinished setup ---------------------------------------------------------------------- */
@@ -275,15 +280,16 @@ bool setup_is_unfinished(const struct online *o)
 {
 	const struct dir *work = &o->dir.work;
 
-	return !dir_has(work, "started") &&
-	       (dir_has(work, "answers/port") || dir_has(work, "members") ||
+	return !dir_has(work, STATE_STARTED) &&
+	       (dir_has(work, STATE_PORT_ANSWER) || dir_has(work, STATE_MEMBERS) ||
 	        dir_has(work, SETUP_TOUCHED));
 }
 
 /* The remote backup is not erased, because it may belong to another election. */
 enum status setup_discard(struct online *o, struct fault *fault)
 {
-	enum status st = clear(o, ARGV("ssh-key*", "known-hosts", "reopened", SETUP_TOUCHED), fault);
+	enum status st = clear(o, ARGV("ssh-key*", OFFSITE_KNOWN_HOSTS, STATE_REOPENED, SETUP_TOUCHED),
+	                       fault);
 
 	if (st == ST_OK)
 		(void)dir_remove(&o->dir.work, SETUP_TOUCHED);

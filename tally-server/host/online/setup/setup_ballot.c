@@ -330,7 +330,7 @@ static enum status load_and_call(void *context, struct fault *fault)
 		st = findings_judge(&o->form->found, name, fault);
 	if (st != ST_OK)
 		return st;
-	st = setup_complete(o, dir_number(&o->dir.work, "listed"), fault);
+	st = setup_complete(o, dir_number(&o->dir.work, STATE_LISTED), fault);
 	zone_enter(o->answer[ANSWER_ZONE]);
 	if (st == ST_OK)
 		st = call->job(o, call->argument, fault);

@@ -10,6 +10,8 @@
 
 #include <string.h>
 
+#define PROBE_FILE "probe"   /* what curl fetched from the election's own address */
+
 static bool is_admitted(const struct online *o)
 {
 	struct params_device device;
@@ -28,16 +30,17 @@ enum status web_configure(struct online *o, struct fault *fault)
 
 	if (o->hosted == NULL && o->answer[ANSWER_PORT][0] == '\0')
 		return step_answers(o, fault);
-	if (!has_election && dir_has(work, o->own == 0 ? "enrolled" : LAYOUT_GENESIS) &&
-	    !dir_has(work, "deleting") && dir_has(gateway, "gateway.ini"))
+	if (!has_election && dir_has(work, o->own == 0 ? STATE_ENROLLED : LAYOUT_GENESIS) &&
+	    !dir_has(work, STATE_DELETING) && dir_has(gateway, LAYOUT_GATEWAY_SETTINGS))
 		return ST_OK;   /* keep the settings until the chain has been read after a restart */
 	if (o->hosted != NULL && (st = dir_make(&o->dir.result, fault, ".", FILE_PUBLIC)) != ST_OK)
 		return st;   /* a confined gateway can only read folders that existed at its start */
 	if (!has_election)
 		(void)dir_remove(gateway, LAYOUT_MANIFEST);
-	else if ((st = dir_publish(gateway, fault, "gateway.key", work,
-	                           "gateway/gateway.key")) == ST_OK &&
-	         (st = dir_publish(gateway, fault, "passphrase", work, "gateway-pass")) == ST_OK)
+	else if ((st = dir_publish(gateway, fault, LAYOUT_GATEWAY_KEY, work,
+	                           LAYOUT_GATEWAY "/" LAYOUT_GATEWAY_KEY)) == ST_OK &&
+	         (st = dir_publish(gateway, fault, LAYOUT_GATEWAY_PASSPHRASE, work,
+	                           LAYOUT_GATEWAY_SECRET)) == ST_OK)
 		st = dir_publish(gateway, fault, LAYOUT_MANIFEST, work, LAYOUT_MANIFEST);
 	if (st != ST_OK || (st = draft_open(&d, fault)) != ST_OK)
 		return st;
@@ -51,10 +54,10 @@ enum status web_configure(struct online *o, struct fault *fault)
 		(void)fputs("\ndiscard_waiting = 1", d.f);
 	(void)fprintf(d.f, "\ndata = %s\n[http]\n%s = %s\nstatus = ../status\n"
 	              "result = ../result\n[trustees]\npublic = ../public\ninbox = ../inbox\n",
-	              o->is_system ? "/var/lib/kalpis-online-gateway/data" : "../gateway-data",
+	              o->is_system ? "/var/lib/kalpis-online-gateway/data" : "../" LAYOUT_GATEWAY_DATA,
 	              o->hosted == NULL ? "port" : "socket",
 	              o->hosted == NULL ? o->answer[ANSWER_PORT] : o->hosted->socket);
-	return draft_save(&d, gateway, "gateway.ini", FILE_PUBLIC, fault);
+	return draft_save(&d, gateway, LAYOUT_GATEWAY_SETTINGS, FILE_PUBLIC, fault);
 }
 
 static enum status start_services(const struct online *o, struct fault *fault)
@@ -85,11 +88,11 @@ static enum status probe(const struct online *o, struct fault *fault)
 	talk_say(TALK_WAIT, "Testing HTTPS. This can take a minute.");
 	st = tool_run(work, fault, ARGV("curl", "-fsS", "--max-time", "10", "--retry", "12",
 	                                "--retry-delay", "4", "--retry-max-time", "60",
-	                                "--retry-all-errors", "-o", "probe", url));
+	                                "--retry-all-errors", "-o", PROBE_FILE, url));
 	(void)dir_remove(&o->dir.status, name);
-	if (st == ST_OK && (!dir_get(work, got, sizeof(got), "probe") || strcmp(got, name) != 0))
+	if (st == ST_OK && (!dir_get(work, got, sizeof(got), PROBE_FILE) || strcmp(got, name) != 0))
 		st = fault_set(fault, ST_CONFIG, "another server answers at this address");
-	(void)dir_remove(work, "probe");
+	(void)dir_remove(work, PROBE_FILE);
 	if (st == ST_OK)
 		talk_say(TALK_OK, "HTTPS works.");
 	else

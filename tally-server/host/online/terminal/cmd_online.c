@@ -30,7 +30,7 @@ static bool is_service_running(const struct online *o)
 {
 	int lock;
 
-	if (file_lock(&lock, dir_path(&o->dir.home, "service.lock").text) != ST_OK)
+	if (file_lock(&lock, dir_path(&o->dir.home, STATE_SERVICE_LOCK).text) != ST_OK)
 		return true;
 	file_unlock(lock);
 	return false;
@@ -49,8 +49,9 @@ static enum status show_status(const struct online *o, struct fault *fault)
 {
 	uint8_t *text;
 	size_t len;
-	const bool is_there = dir_read(&o->dir.work, host_opt.json ? "status.json" : "status.txt",
-	                               &text, &len, STATUS_BYTES_MAX) == ST_OK;
+	const bool is_there = dir_read(&o->dir.work,
+	                               host_opt.json ? STATE_STATUS_JSON : STATE_STATUS_TEXT, &text,
+	                               &len, STATUS_BYTES_MAX) == ST_OK;
 
 	for (char *rest = (char *)text, *line; (line = strsep(&rest, "\n")) != NULL;) {
 		text_mask(line);
@@ -73,7 +74,7 @@ static bool can_set_up(const struct online *o)
 
 static enum status refuse_without_input(const struct online *o, struct fault *fault)
 {
-	if (dir_has(&o->dir.work, "started"))
+	if (dir_has(&o->dir.work, STATE_STARTED))
 		(void)fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
 	else
 		(void)fault_set(fault, ST_USAGE, "no election has been set up");
@@ -85,7 +86,7 @@ static enum status set_up(struct online *o, struct fault *fault)
 {
 	enum status st;
 
-	if (dir_has(&o->dir.work, "restored")) {
+	if (dir_has(&o->dir.work, STATE_RESTORED)) {
 		(void)fault_set(fault, ST_EXISTS, "the restore of an election was not finished");
 		fault_next(fault, "Run kalpis online restore again, or kalpis online delete.");
 		return ST_EXISTS;
@@ -125,14 +126,14 @@ static enum status run_setup_action(struct online *o, const char *const *words, 
 	enum status st;
 
 	answers_load(o);
-	if (dir_has(&o->dir.work, "started")) {
+	if (dir_has(&o->dir.work, STATE_STARTED)) {
 		if (!is_action(words, "change"))
 			return fault_set(fault, ST_EXISTS, "this folder already has an election");
 		if (!can_set_up(o))
 			return refuse_without_input(o, fault);
 		return (st = setup_reopen(o, fault)) == ST_OK ? set_up(o, fault) : st;
 	}
-	(void)dir_remove(&o->dir.work, "deleting");   /* left by a deletion that was interrupted */
+	(void)dir_remove(&o->dir.work, STATE_DELETING);   /* left by a deletion that was interrupted */
 	if (is_action(words, "restore"))
 		return restore(o, words[1], fault);
 	if ((is_action(words, "delete") || is_action(words, "cancel")) && setup_is_unfinished(o)) {
@@ -179,7 +180,7 @@ static enum status run_setup(struct online *o, const char *const *words, struct 
 static enum status run_action(struct online *o, const char *const *words, struct fault *fault)
 {
 	if (is_action(words, "change") || is_action(words, "restore") || host_opt.config != NULL ||
-	    !dir_has(&o->dir.work, "started"))
+	    !dir_has(&o->dir.work, STATE_STARTED))
 		return run_setup(o, words, fault);
 	if (!is_action(words, "replace") && !is_action(words, "letters"))   /* these need root to open a
 	                                                                     * file */
@@ -190,8 +191,8 @@ static enum status run_action(struct online *o, const char *const *words, struct
 
 static enum status show_menu(struct online *o, struct fault *fault)
 {
-	const bool may_change = !dir_has(&o->dir.work, "opened");
-	const bool may_approve = !online_has_people(o) && !dir_has(&o->dir.work, "over");
+	const bool may_change = !dir_has(&o->dir.work, STATE_OPENED);
+	const bool may_approve = !online_has_people(o) && !dir_has(&o->dir.work, STATE_OVER);
 	char line[TALK_LINE];
 
 	(void)show_status(o, fault);   /* it has already printed any warning */
@@ -212,7 +213,7 @@ static enum status run_command(struct online *o, const char *const *words, struc
 		return host_opt.rehearse ? rehearse(o, fault) : service_run(o, NULL, fault);
 	}
 	if (words[0] == NULL && host_opt.config == NULL && o->is_asking &&
-	    dir_has(&o->dir.work, "started"))
+	    dir_has(&o->dir.work, STATE_STARTED))
 		return show_menu(o, fault);
 	return run_action(o, words, fault);
 }

@@ -69,7 +69,7 @@ static enum status say_requested(const struct online *o, enum status st)
 {
 	if (st == ST_OK && !online_has_people(o))
 		talk_say(TALK_OK, "The change is being made now.");
-	else if (st == ST_OK && dir_has(&o->dir.work, "over"))
+	else if (st == ST_OK && dir_has(&o->dir.work, STATE_OVER))
 		talk_say(TALK_WAIT, "%u trustees must approve this within three days. They will be asked "
 		         "by mail.", online_threshold(o));
 	else if (st == ST_OK)
@@ -160,7 +160,7 @@ static enum status lot(struct online *o, const struct order_call *call, struct f
 	struct amendment a = { .contest = 0 };
 	enum status st;
 
-	if (!dir_has(&o->dir.work, "over"))
+	if (!dir_has(&o->dir.work, STATE_OVER))
 		return fault_set(fault, ST_PHASE, "there is no tie to settle");
 	if ((st = choose_candidate(&a, o, call->argument[0], WORDS("%s wins the tie in \"%s\". This "
 	                           "cannot be undone."), fault)) != ST_OK ||
@@ -184,7 +184,7 @@ static enum status approve(struct online *o, const struct order_call *call, stru
 static enum status delete(struct online *o, const struct order_call *call, struct fault *fault)
 {
 	const struct outbox_count mails = outbox_count_in(&o->dir);
-	const bool is_announced = dir_has(&o->dir.work, "over");
+	const bool is_announced = dir_has(&o->dir.work, STATE_OVER);
 	const enum status st = action_delete(o, fault);
 
 	(void)call;
@@ -239,7 +239,7 @@ static const struct order ORDERS[] = {
 
 const char *order_names(const struct online *o)
 {
-	if (dir_has(&o->dir.work, "over"))
+	if (dir_has(&o->dir.work, STATE_OVER))
 		return dir_has(&o->dir.work, ONLINE_TIED) ? "lot, members, mail, delete" :
 		                                            "members, mail, delete";
 	return "members, add, resend, replace, remove, letters, invite, remind, extend, withdraw, "

@@ -241,7 +241,7 @@ enum status order_remove(struct online *o, const struct order_call *call, struct
 		say_change(&r, outcome.due, call->is_urgent);
 	else
 		talk_say(TALK_OK, "The member was removed before getting a code.");
-	if (outcome.way != REISSUE_FIRST_CARD && dir_has(&o->dir.work, "enrolled"))
+	if (outcome.way != REISSUE_FIRST_CARD && dir_has(&o->dir.work, STATE_ENROLLED))
 		talk_say(TALK_PLAIN, "The published number of voters is already fixed, and still includes "
 		         "this member.");
 	return end(&r, ST_OK);
