@@ -15,7 +15,7 @@ struct host_options {
 	bool plain;
 	bool yes, json, now;
 	const char *config;
-	const char *hosted;  /* the folder of the operator's settings (online/hosted.h), or NULL */
+	const char *hosted;  /* the folder of the operator's settings (hosted.h), or NULL */
 	const char *words[4];   /* the action of `online` and its arguments, then NULL */
 };
 extern struct host_options host_opt;

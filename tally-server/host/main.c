@@ -5,7 +5,7 @@
 #include "common/base/sandbox.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tally-server/host/api/cmd_api.h"
+#include "tally-server/host/cmd_api.h"
 #include "tally-server/host/host.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 #include "tally-server/host/meeting/web/web_service.h"

@@ -5,8 +5,8 @@
 #include "tally-server/supervisor/delegate.h"
 
 #include "common/base/clock.h"
-#include "tally-server/host/api/request.h"
-#include "tally-server/host/online/hosted.h"
+#include "tally-server/host/api_request.h"
+#include "tally-server/host/hosted.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/partners.h"

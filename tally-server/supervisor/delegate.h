@@ -10,7 +10,7 @@
 
 #include <sys/types.h>
 
-/* A request to `kalpis-host api` (host/api/request.h). All fields are borrowed; query and body may
+/* A request to `kalpis-host api` (host/api_request.h). All fields are borrowed; query and body may
  * be NULL. */
 struct delegate_request {
 	const char *method, *path;

@@ -9,7 +9,7 @@
 
 #include "common/base/clock.h"
 #include "common/text/number.h"
-#include "tally-server/host/online/hosted.h"
+#include "tally-server/host/hosted.h"
 #include "tally-server/supervisor/delegate.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/names.h"

@@ -5,7 +5,7 @@
 #ifndef KALPIS_SUPERVISOR_PARTNERS_H
 #define KALPIS_SUPERVISOR_PARTNERS_H
 
-#include "tally-server/host/partner_list.h"
+#include "tally-server/host/partners/partner_list.h"
 #include "tally-server/supervisor/settings.h"
 
 #include <jansson.h>

@@ -6,7 +6,7 @@
 #include "common/base/address_filter.h"
 #include "common/text/hex.h"
 #include "tally-server/host/backup/offsite.h"
-#include "tally-server/host/partner_list.h"
+#include "tally-server/host/partners/partner_list.h"
 
 #include <string.h>
 #include <strings.h>

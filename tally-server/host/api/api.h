@@ -9,7 +9,7 @@
 #ifndef KALPIS_HOST_API_API_H
 #define KALPIS_HOST_API_API_H
 
-#include "tally-server/host/api/request.h"
+#include "tally-server/host/api_request.h"
 #include "tally-server/host/json.h"
 #include "tally-server/host/online/online.h"
 

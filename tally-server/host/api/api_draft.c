@@ -16,7 +16,7 @@
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/service/test_ballot.h"
 #include "tally-server/host/online/setup/unprintable.h"
-#include "tally-server/host/partner_list.h"
+#include "tally-server/host/partners/partner_list.h"
 
 #include <stdlib.h>
 #include <string.h>

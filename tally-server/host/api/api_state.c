@@ -9,9 +9,9 @@
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_files.h"
 #include "tally-server/host/api/api_sign_in.h"
+#include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/members/sign_in.h"
-#include "tally-server/host/partners/awaited.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -5,7 +5,7 @@
 #include "tally-server/supervisor/operator/restore.h"
 
 #include "common/base/crash.h"
-#include "tally-server/host/online/hosted.h"
+#include "tally-server/host/hosted.h"
 #include "tally-server/host/program.h"
 #include "tally-server/host/state_files.h"
 #include "tally-server/supervisor/folders.h"

@@ -12,6 +12,7 @@
 #include "common/text/hex.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
+#include "tally-server/host/hosted.h"
 #include "tally-server/host/layout.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
@@ -22,7 +23,6 @@
 #include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/nodes.h"
 #include "tally-server/host/officials.h"
-#include "tally-server/host/online/hosted.h"
 
 #include <fcntl.h>
 #include <signal.h>

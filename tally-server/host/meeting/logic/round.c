@@ -11,6 +11,7 @@
 #include "common/office/key_holders.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/hosted.h"
 #include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/body.h"
@@ -29,7 +30,6 @@
 #include "tally-server/host/meeting/logic/trustees.h"
 #include "tally-server/host/meeting/logic/voting.h"
 #include "tally-server/host/officials.h"
-#include "tally-server/host/online/hosted.h"
 #include "tally-server/host/proposals.h"
 
 #include <stdio.h>

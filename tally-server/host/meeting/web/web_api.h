@@ -8,7 +8,7 @@
 #include "common/http/envelope.h"
 #include "tally-server/host/dir.h"
 
-/* Answers a request (host/api/request.h). If the request returns or changes the meeting's state,
+/* Answers a request (host/api_request.h). If the request returns or changes the meeting's state,
  * the response's head includes "facts", the summary of that state that the supervisor stores. */
 void web_api_answer(struct envelope *response, const struct envelope *request,
                     const struct dir *home);

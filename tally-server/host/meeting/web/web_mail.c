@@ -6,11 +6,11 @@
 #include "common/base/clock.h"
 #include "common/office/auto_record.h"
 #include "crypto/mem.h"
+#include "tally-server/host/hosted.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/phones.h"
 #include "tally-server/host/meeting/logic/trustees.h"
 #include "tally-server/host/meeting/web/web_folder.h"
-#include "tally-server/host/online/hosted.h"
 
 #include <string.h>
 

@@ -14,6 +14,7 @@
 #include "common/text/hex.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tally-server/host/hosted.h"
 #include "tally-server/host/meeting/logic/card_change.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/chair.h"
@@ -30,7 +31,6 @@
 #include "tally-server/host/meeting/web/web_folder.h"
 #include "tally-server/host/meeting/web/web_mail.h"
 #include "tally-server/host/meeting/web/web_orders.h"
-#include "tally-server/host/online/hosted.h"
 #include "tally-server/host/program.h"
 
 #include <fcntl.h>

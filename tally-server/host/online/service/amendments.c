@@ -7,7 +7,7 @@
 #include "common/ledger/amend.h"
 #include "common/words/words.h"
 #include "tally-server/host/online/mail/notices.h"
-#include "tally-server/host/online/service/papers.h"
+#include "tally-server/host/online/service/propose.h"
 
 #include <stdlib.h>
 #include <string.h>

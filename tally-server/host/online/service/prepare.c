@@ -7,10 +7,10 @@
 #include "common/words/words.h"
 #include "tally-server/host/invitations.h"
 #include "tally-server/host/officials.h"
+#include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/service/test_ballot.h"
-#include "tally-server/host/partners/partners.h"
 
 #include <stdlib.h>
 

@@ -6,6 +6,8 @@
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
+#include "tally-server/host/online/joint/awaited.h"
+#include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/mail/objections.h"
 #include "tally-server/host/online/members/codes.h"
@@ -13,12 +15,10 @@
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/members/turnout.h"
 #include "tally-server/host/online/service/amendments.h"
-#include "tally-server/host/online/service/papers.h"
+#include "tally-server/host/online/service/propose.h"
 #include "tally-server/host/online/service/server_keys.h"
 #include "tally-server/host/online/service/test_ballot.h"
 #include "tally-server/host/online/setup/setup.h"
-#include "tally-server/host/partners/awaited.h"
-#include "tally-server/host/partners/partners.h"
 
 #include <signal.h>
 #include <string.h>

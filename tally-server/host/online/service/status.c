@@ -9,6 +9,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/html.h"
 #include "tally-server/host/objection.h"
+#include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/mail/objections.h"
@@ -17,7 +18,6 @@
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/restores.h"
 #include "tally-server/host/online/service/server_keys.h"
-#include "tally-server/host/partners/awaited.h"
 
 #include <stdlib.h>
 #include <string.h>

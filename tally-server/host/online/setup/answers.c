@@ -18,7 +18,7 @@
 #include "tally-server/host/mail/test_mail.h"
 #include "tally-server/host/online/members/members.h"
 #include "tally-server/host/online/members/members_import.h"
-#include "tally-server/host/partner_list.h"
+#include "tally-server/host/partners/partner_list.h"
 
 #include <stdlib.h>
 #include <string.h>

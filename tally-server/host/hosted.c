@@ -2,7 +2,7 @@
  * hosted.c: writes and reads the operator's settings for an election that `kalpis server` runs. The
  * file has one line for each text setting, and a last line with the numbers.
  */
-#include "tally-server/host/online/hosted.h"
+#include "tally-server/host/hosted.h"
 
 #include "common/base/alloc.h"
 #include "crypto/mem.h"

@@ -5,11 +5,11 @@
  * Invariant: nothing from another server changes the election before it has been verified against
  * this server's own offer, manifest or chain.
  */
-#ifndef KALPIS_HOST_PARTNERS_PARTNERS_H
-#define KALPIS_HOST_PARTNERS_PARTNERS_H
+#ifndef KALPIS_HOST_ONLINE_JOINT_PARTNERS_H
+#define KALPIS_HOST_ONLINE_JOINT_PARTNERS_H
 
 #include "tally-server/host/online/online.h"
-#include "tally-server/host/partner_list.h"
+#include "tally-server/host/partners/partner_list.h"
 #include "tally-server/host/partners/peer.h"
 
 #define PARTNERS_KEY LAYOUT_AUTOMATIC "/1.key"   /* this server's one trustee key */

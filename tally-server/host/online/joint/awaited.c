@@ -3,10 +3,10 @@
  *
  * The file `awaited-N` has the time at which server N entered its state, and the state's name.
  */
-#include "tally-server/host/partners/awaited.h"
+#include "tally-server/host/online/joint/awaited.h"
 
 #include "common/words/words.h"
-#include "tally-server/host/partners/partners.h"
+#include "tally-server/host/online/joint/partners.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /*
  * api_result.h: the result as the console shows it.
  */
-#ifndef KALPIS_HOST_API_API_RESULT_H
-#define KALPIS_HOST_API_API_RESULT_H
+#ifndef KALPIS_HOST_ONLINE_SERVICE_API_RESULT_H
+#define KALPIS_HOST_ONLINE_SERVICE_API_RESULT_H
 
 #include "common/audit/stated.h"
 #include "common/rules/election.h"

@@ -6,11 +6,11 @@
  * approved, with home's approval, for as long as the chain would accept it.  So home never holds t
  * approvals that the partners cannot see.
  */
-#include "tally-server/host/partners/partners.h"
+#include "tally-server/host/online/joint/partners.h"
 
 #include "common/office/auto_record.h"
 #include "tally-server/host/api/api.h"
-#include "tally-server/host/online/service/papers.h"
+#include "tally-server/host/online/service/propose.h"
 #include "tally-server/host/uploads.h"
 #include "tally-server/officer/operations/proposal.h"
 

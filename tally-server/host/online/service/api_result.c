@@ -1,7 +1,7 @@
 /*
  * api_result.c: renders the result model as JSON.
  */
-#include "tally-server/host/api/api_result.h"
+#include "tally-server/host/online/service/api_result.h"
 
 #include "common/audit/result_words.h"
 #include "common/audit/ties.h"

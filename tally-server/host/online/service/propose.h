@@ -1,8 +1,8 @@
 /*
- * papers.h: decides what the online service proposes to the trustees (online.md 6.1).
+ * propose.h: decides what the online service proposes to the trustees (online.md 6.1).
  */
-#ifndef KALPIS_HOST_ONLINE_SERVICE_PAPERS_H
-#define KALPIS_HOST_ONLINE_SERVICE_PAPERS_H
+#ifndef KALPIS_HOST_ONLINE_SERVICE_PROPOSE_H
+#define KALPIS_HOST_ONLINE_SERVICE_PROPOSE_H
 
 #include "tally-server/host/online/online.h"
 

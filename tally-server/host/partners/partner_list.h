@@ -3,10 +3,10 @@
  *
  * A server's "host" is its domain, with ":PORT" if its public addresses have one. Its console is at
  * console.HOST, and its elections are at NAME.HOST. The supervisor keeps a copy of the list in each
- * election's settings folder (online/hosted.h).
+ * election's settings folder (hosted.h).
  */
-#ifndef KALPIS_HOST_PARTNER_LIST_H
-#define KALPIS_HOST_PARTNER_LIST_H
+#ifndef KALPIS_HOST_PARTNERS_PARTNER_LIST_H
+#define KALPIS_HOST_PARTNERS_PARTNER_LIST_H
 
 #include "tally-server/host/dir.h"
 #include "tally-server/host/https.h"

@@ -6,8 +6,8 @@
  * --hosted. They override the corresponding setup answers, which the organiser therefore cannot
  * set.
  */
-#ifndef KALPIS_HOST_ONLINE_HOSTED_H
-#define KALPIS_HOST_ONLINE_HOSTED_H
+#ifndef KALPIS_HOST_HOSTED_H
+#define KALPIS_HOST_HOSTED_H
 
 #include "tally-server/host/layout.h"
 #include "tally-server/host/mail/smtp.h"

@@ -2,7 +2,7 @@
  * partner_list.c: the list of partner servers, and the addresses that follow from a server's host.
  * The file has a line for this server, a line with the exceptions, and a line for each partner.
  */
-#include "tally-server/host/partner_list.h"
+#include "tally-server/host/partners/partner_list.h"
 
 #include "common/text/number.h"
 

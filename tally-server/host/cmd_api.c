@@ -1,7 +1,7 @@
 /*
  * cmd_api.c: `kalpis-host api`: reads one request, finds its handler, and writes the response.
  */
-#include "tally-server/host/api/cmd_api.h"
+#include "tally-server/host/cmd_api.h"
 
 #include "common/base/broker.h"
 #include "common/base/cli.h"

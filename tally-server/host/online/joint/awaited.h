@@ -2,8 +2,8 @@
  * awaited.h: which servers an election with partners is waiting for, and why
  * (docs/spec/partners.md §6).  Without partners, these functions do nothing.
  */
-#ifndef KALPIS_HOST_PARTNERS_AWAITED_H
-#define KALPIS_HOST_PARTNERS_AWAITED_H
+#ifndef KALPIS_HOST_ONLINE_JOINT_AWAITED_H
+#define KALPIS_HOST_ONLINE_JOINT_AWAITED_H
 
 #include "tally-server/host/online/online.h"
 

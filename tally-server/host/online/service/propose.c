@@ -1,12 +1,12 @@
 /*
- * papers.c: decides which transaction the online service proposes for the trustees' approval, and
+ * propose.c: decides which transaction the online service proposes for the trustees' approval, and
  * drops proposals that have expired or become invalid.
  */
-#include "tally-server/host/online/service/papers.h"
+#include "tally-server/host/online/service/propose.h"
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
-#include "tally-server/host/partners/partners.h"
+#include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/uploads.h"
 
 #include <stdlib.h>
@@ -19,9 +19,13 @@ enum status papers_tell_lapse(const struct online *o, const char *command, const
 {
 	char text[ONLINE_TEXT];
 
-	(void)snprintf(text, sizeof(text), words_in(o->language, "Your request \"%s\" was not carried "
-	               "out, because too few trustees approved it in time. If it is still possible, "
-	               "you can make it again."), command);
+	(void)snprintf(
+		text, sizeof(text),
+		words_in(o->language,
+	             "Your request \"%s\" was not carried "
+	             "out, because too few trustees approved it in time. If it is still possible, "
+	             "you can make it again."),
+		command);
 	return outbox_tell_organiser(o, FORMAT("lapsed-%s", id), text, fault);
 }
 

@@ -2,13 +2,13 @@
  * exchange.c: takes public keys, the manifest and its signatures from the other servers, and
  * publishes this server's own (docs/spec/partners.md §2, §3, 4.1).
  */
-#include "tally-server/host/partners/partners.h"
+#include "tally-server/host/online/joint/partners.h"
 
 #include "common/office/auto_offer.h"
 #include "common/text/hex.h"
 #include "common/wire/pubfile.h"
 #include "crypto/hash.h"
-#include "tally-server/host/partners/awaited.h"
+#include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/uploads.h"
 
 #include <jansson.h>
@@ -199,17 +199,20 @@ static json_t *describe_self(const struct online *o)
 	const struct dir *work = &o->dir.work;
 	const bool is_withdrawn = dir_has(work, STATE_ABANDONED);
 
-	return json_pack(
-		"{ss si sI ss sI sb ss ss ss* so* so* so*}", "offer", o->offer.digest,
-		"server", (int)o->own + 1, "time", 60 * (json_int_t)o->partners->last_round,
-		"phase", is_withdrawn ? PEER_WITHDRAWN : online_phase_name(online_phase(o)),
-		"height", (json_int_t)(c->chain.election == NULL ? 0 : election_height(c->chain.election)),
-		"node", !is_withdrawn && !dir_has(work, LAYOUT_NO_NODE) && !dir_has(work, HOSTED_RESTING),
-		"trustee", awaited_own_trustee(o), "clause", c->verdict.clause,
-		"fingerprint", c->fingerprint[0] == '\0' ? NULL : c->fingerprint,
-		"card", peer_encode_file(work, layout_name(TRUSTEE_CARD, o->own).text),
-		"gateway", peer_encode_file(work, ONLINE_GATEWAY_KEYS),
-		"signature", peer_encode_file(work, layout_name(TRUSTEE_SIGNATURE, o->own).text));
+	return json_pack("{ss si sI ss sI sb ss ss ss* so* so* so*}", "offer", o->offer.digest,
+	                 "server", (int)o->own + 1, "time", 60 * (json_int_t)o->partners->last_round,
+	                 "phase", is_withdrawn ? PEER_WITHDRAWN : online_phase_name(online_phase(o)),
+	                 "height",
+	                 (json_int_t)(c->chain.election == NULL ? 0 :
+	                                                          election_height(c->chain.election)),
+	                 "node",
+	                 !is_withdrawn && !dir_has(work, LAYOUT_NO_NODE) &&
+	                     !dir_has(work, HOSTED_RESTING),
+	                 "trustee", awaited_own_trustee(o), "clause", c->verdict.clause, "fingerprint",
+	                 c->fingerprint[0] == '\0' ? NULL : c->fingerprint, "card",
+	                 peer_encode_file(work, layout_name(TRUSTEE_CARD, o->own).text), "gateway",
+	                 peer_encode_file(work, ONLINE_GATEWAY_KEYS), "signature",
+	                 peer_encode_file(work, layout_name(TRUSTEE_SIGNATURE, o->own).text));
 }
 
 static enum status write_peer(const struct online *o, struct fault *fault)
