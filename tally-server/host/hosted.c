@@ -5,9 +5,9 @@
 #include "tally-server/host/hosted.h"
 
 #include "common/base/alloc.h"
+#include "common/desk/talk.h"
 #include "crypto/mem.h"
-#include "tally-server/host/online/service/amendments.h"
-#include "tally-server/host/online/service/test_ballot.h"
+#include "tally-server/host/state_files.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -87,7 +87,12 @@ void hosted_free(struct hosted *h)
 bool hosted_is_resting(const struct election_dir *dir)
 {
 	return dir_has(&dir->work, HOSTED_RESTING) && !dir_has(&dir->work, STATE_RESTORED) &&
-	       !amendments_are_pending(dir);
+	       !dir_has(&dir->work, STATE_AMENDMENTS);
+}
+
+static bool test_ballot_exists(const struct dir *home)
+{
+	return dir_has(home, STATE_TEST_CURRENT) || dir_has(home, STATE_TEST_NEXT "/" STATE_STARTED);
 }
 
 enum hosted_need hosted_need(const struct election_dir *dir)

@@ -53,6 +53,8 @@ struct election_dir {
 #define LAYOUT_VOTERS     "voters.txt"
 #define LAYOUT_CODES      "codes"             /* codes that the voters already have */
 #define LAYOUT_ROLL       "roll"              /* a folder: the voting cards and the roll */
+#define LAYOUT_CARDS      "roll/cards"        /* from the registrar: the codes, until handed out */
+#define LAYOUT_ISSUED     "roll/issued.txt"   /* from the registrar: which voter has which card */
 #define LAYOUT_LOG        "log"               /* the output of child programs */
 #define LAYOUT_MINUTES    "minutes.txt"       /* logs steps taken despite a failed check */
 #define LAYOUT_AUTOMATIC  "trustee"           /* a folder: the automatic trustees' keys */

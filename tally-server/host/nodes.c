@@ -8,7 +8,6 @@
 #include "common/base/crash.h"
 #include "crypto/rng.h"
 #include "tally-server/host/program.h"
-#include "tally-server/supervisor/settings.h"
 
 #include <arpa/inet.h>
 #include <assert.h>
@@ -84,7 +83,7 @@ enum status nodes_create(const struct dir *work, unsigned int index, const char 
 enum status nodes_start(const struct dir *work, pid_t *pid, unsigned int index, struct fault *fault)
 {
 	*pid = program_start(work, layout_name(NODE_LOG, index).text,
-	                     ARGV("tally-server", SETTINGS_OWN_RUN, "--config",
+	                     ARGV("tally-server", "run", "--config",
 	                          layout_name(NODE_SETTINGS, index).text));
 	if (*pid == 0)
 		return fault_set(fault, ST_IO, "a server cannot be started");

@@ -73,5 +73,7 @@
 #define STATE_TEST         "test"           /* a folder: the console's test ballots */
 #define STATE_TEST_NEXT    "test/next"      /* the working folder that the console prepares */
 #define STATE_TEST_CURRENT "test/current"   /* the working folder of the running test */
+#define API_RECORD "election.json"   /* from the console: the started draft, minus personal data */
+#define API_RESULT "outcome.json"   /* the result as the console shows it */
 
 #endif

@@ -11,8 +11,9 @@
 
 #define HTTP_SOCKET "http"   /* the socket on which a gateway or front listens */
 
-const char *const FOLDERS_GATEWAY_READS[] = { LAYOUT_GATEWAY, LAYOUT_PUBLIC,  LAYOUT_STATUS,
-	                                          LAYOUT_RESULT,  LAYOUT_RESULTS, NULL };
+const char *const FOLDERS_GATEWAY_READS[] = {
+	LAYOUT_GATEWAY, LAYOUT_PUBLIC, LAYOUT_STATUS, LAYOUT_RESULT, LAYOUT_RESULTS, NULL
+};
 const char *const FOLDERS_GATEWAY_WRITES[] = { LAYOUT_INBOX, LAYOUT_GATEWAY_DATA, NULL };
 
 struct dir folders_of(const struct dir *home, const char *parent, uint64_t id)

@@ -14,6 +14,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#define LOCKS_FILE FOLDERS_PRIVATE "/locks"   /* requests lock byte ranges of this file */
+
 enum { LOCK_PAUSE_US = 20000, SUMMARY_BYTES = 16 << 10 };
 
 static const struct records_kind KINDS[] = {
@@ -199,7 +201,7 @@ enum status records_lease(struct store *store, struct record *r, const struct se
 static int lock_byte(const struct dir *home, uint64_t offset)
 {
 	const struct flock byte = { .l_type = F_WRLCK, .l_start = (off_t)offset, .l_len = 1 };
-	const int fd = open(dir_path(home, FOLDERS_PRIVATE "/locks").text,
+	const int fd = open(dir_path(home, LOCKS_FILE).text,
 	                    O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 
 	if (fd < 0 || fcntl(fd, F_OFD_SETLK, &byte) == 0)

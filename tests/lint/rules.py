@@ -28,6 +28,10 @@ def steps(floor, names, below=()):
 ALL_COMMON = ["crypto/", "common/"]
 OFF_NET = ["crypto/", "common/", "-common/net/"]
 TEST_AIDS = ["tests/unit/lib/", "tests/vectors/"]
+HOST = "tally-server/host/"
+HOST_LAYERS = ["system", "mail", "accounts", "backup", "partners", "online", "api", "meeting"]
+HOST_ALL = OFF_NET + [HOST, "tally-server/officer/"]
+HOST_BASE = HOST_ALL + [f"-{HOST}{name}/" for name in HOST_LAYERS]
 STAIRCASE = {
     "crypto/": ["crypto/", "-crypto/proof/", "-crypto/belenios/", "-crypto/ceremony/",
                 "-crypto/mix/"],
@@ -59,7 +63,18 @@ STAIRCASE = {
                                           "-common/base/log.h", "tally-server/consensus/"],
     "tally-server/trustee/": OFF_NET + ["tally-server/trustee/"],
     "tally-server/officer/": OFF_NET + ["tally-server/officer/"],
-    "tally-server/host/": OFF_NET + ["tally-server/host/", "tally-server/officer/"],
+    HOST: HOST_BASE,
+    **{f"{HOST}{name}/": HOST_ALL + [f"-{HOST}{above}/" for above in HOST_LAYERS[i + 1:]]
+       for i, name in enumerate(HOST_LAYERS)},
+    HOST + "hosted.": [HOST + "mail/"] + HOST_BASE,
+    HOST + "meeting/logic/": HOST_ALL + [f"-{HOST}{name}/" for name in
+                                         ("online", "api", "meeting/terminal", "meeting/web")],
+    HOST + "meeting/terminal/": HOST_ALL + [f"-{HOST}meeting/web/"],
+    HOST + "meeting/web/": HOST_ALL + [f"-{HOST}meeting/terminal/"],
+    HOST + "cmd_api.c": HOST_ALL,
+    HOST + "main.c": HOST_ALL,
+    "tally-server/supervisor/": ALL_COMMON + ["tally-server/", f"-{HOST}online/", f"-{HOST}api/",
+                                              f"-{HOST}meeting/"],
     "tally-server/console/": OFF_NET + ["tally-server/console/",
                                         "voter-client/observer/serve/static_file.h"],
     "tally-server/start/": OFF_NET + ["tally-server/start/"],
@@ -114,7 +129,9 @@ DOORS = [
     ("sound files", r"/(sndfile|sonic)\.h$", ["voter-client/kiosk/voice/speaker/clip.c"]),
     ("jansson", r"/jansson\.h$", ["tally-server/host/api/", "tally-server/supervisor/",
                                   "tally-server/host/partners/", "tally-server/signin/",
-                                  "tally-server/host/json.[ch]",
+                                  "tally-server/host/json.[ch]", "tally-server/host/api_*.[ch]",
+                                  "tally-server/host/cmd_api.c", "tally-server/host/online/joint/",
+                                  "tally-server/host/online/service/api_result.c",
                                   "tally-server/host/accounts/identifier.[ch]",
                                   "tally-server/host/online/members/sign_in.c",
                                   "tally-server/host/online/members/reissue.c",

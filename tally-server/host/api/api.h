@@ -9,8 +9,8 @@
 #ifndef KALPIS_HOST_API_API_H
 #define KALPIS_HOST_API_API_H
 
+#include "tally-server/host/api_json.h"
 #include "tally-server/host/api_request.h"
-#include "tally-server/host/json.h"
 #include "tally-server/host/online/online.h"
 
 /* Files in the work folder, which are deleted with the other personal data. */
@@ -22,9 +22,6 @@
 #define API_FINDINGS  API_FOLDER "/findings.json"   /* the result of parsing that list */
 #define API_ROWS      API_FOLDER "/rows"
 #define API_LETTERS   API_FOLDER "/letters.pdf"
-/* Files in the home folder, which are kept when the personal data is deleted. */
-#define API_RECORD    "election.json"               /* the draft as started, minus personal data */
-#define API_RESULT    "outcome.json"
 
 enum { API_FILE_BYTES = 256 << 20, API_FIELD_BYTES = 96 };
 enum { API_OK = 200, API_ACCEPTED = 202 };
@@ -54,19 +51,6 @@ const char *api_query(const struct api *a, const char *key);
 MUST_USE enum status api_query_number(size_t *out, const struct api *a, const char *key,
                                       struct fault *fault);
 
-/* --- writing JSON: api_put and api_append take over value; out of memory, they omit it -------- */
-
-void api_put(json_t *object, const char *key, json_t *value);
-void api_append(json_t *array, json_t *value);
-json_t *api_integer(uint64_t number);
-/* Returns a Unix time as a JSON number, or JSON null if it is 0. */
-json_t *api_time(uint64_t seconds);
-/* Returns a JSON string in which each unprintable character is replaced by "?". */
-json_t *api_string(const char *text);
-/* Returns an error message as a JSON string that ends with punctuation. Its first letter is
- * capitalised, unless the first word is an address or a file name. */
-json_t *api_sentence(const char *phrase);
-
 /* --- answering -------------------------------------------------------------------------------- */
 
 /* Sets the response to this HTTP status with `value` as its body, and takes over the reference to
@@ -85,7 +69,6 @@ void api_add_problem(struct api *a, const char *code, const char *field, bool bl
                      const struct fault *fault);
 /* Adds each problem in the array to a->problems, blocking ones first, and releases the array. */
 void api_merge_problems(struct api *a, json_t *problems);
-enum status api_no_memory(struct fault *fault);
 /* Returns ST_QUOTA, with an error message that states the operator's limit on the number of
  * members. */
 enum status api_refuse_members(const struct api *a, struct fault *fault);

@@ -184,8 +184,6 @@ void answer_forget(struct online *o, enum answer which);
 /* Checks the organiser's personal message, which may be empty and may have several lines. */
 MUST_USE enum status answer_check_message(const char *text, struct fault *fault);
 MUST_USE enum status answer_give_message(struct online *o, const char *text, struct fault *fault);
-/* Asks for a password without showing it (dialogue.c).  "": only Enter was pressed. */
-MUST_USE enum status answer_ask_hidden(char line[static TALK_LINE], const char *question);
 /* Parses a time in the election's zone.  Refuses one that daylight saving skips or repeats. */
 MUST_USE enum status answer_moment(const struct online *o, uint32_t *minutes, const char *text,
                                    struct fault *fault);

@@ -30,26 +30,21 @@ enum { LOCK_TRIES = 6000, LOCK_PAUSE_US = 100000, PASSES = 3 };
 static const char SENT[] = "sent";
 /* Files in an election's folder that record its opening and its backups (docs/spec/online.md
  * 6.3). */
-static const char OPENED[] = LAYOUT_WORK "/" STATE_OPENED,
-				  OPENING_SAVED[] = LAYOUT_WORK "/" STATE_OPENING_BACKED_UP;
+static const char OPENED[] = LAYOUT_WORK "/" STATE_OPENED;
+static const char OPENING_SAVED[] = LAYOUT_WORK "/" STATE_OPENING_BACKED_UP;
 static const char SAVED[] = LAYOUT_WORK "/" STATE_BACKED_UP;
 
 /* The files that are not backed up: logs, files that are recreated at each start, and anything that
  * the web processes can write, so that they cannot make a backup fail. */
-static const char *const NOT_OF_ELECTION[] = { LAYOUT_GATEWAY_DATA "/*",
-	                                           LAYOUT_INBOX "/*",
-	                                           STATE_TEST,
-	                                           "*.log",
-	                                           "*/log",
-	                                           "*/*.log",
-	                                           OPENING_SAVED,
-	                                           SAVED,
-	                                           NULL };
+static const char *const NOT_OF_ELECTION[] = {
+	(LAYOUT_GATEWAY_DATA "/*"), (LAYOUT_INBOX "/*"), STATE_TEST, "*.log", "*/log", "*/*.log",
+	OPENING_SAVED, SAVED, NULL
+};
 /* With partners, a restored server must be unable to decrypt or to sign from an old state
  * (docs/spec/partners.md 5.4). The other files are written again every minute. */
 static const char *const NOT_WITH_PARTNERS[] = {
-	(LAYOUT_WORK "/" LAYOUT_AUTOMATIC), LAYOUT_WORK "/server-*/data", WANTED_FOLDER,
-	LAYOUT_PUBLIC "/" PEER_FILE,        LAYOUT_WORK "/awaited-*",     NULL
+	(LAYOUT_WORK "/" LAYOUT_AUTOMATIC), (LAYOUT_WORK "/server-*/data"), WANTED_FOLDER,
+	(LAYOUT_PUBLIC "/" PEER_FILE), (LAYOUT_WORK "/awaited-*"), NULL
 };
 static const char *const NOT_OF_SERVER[] = {
 	FOLDERS_ELECTIONS, FOLDERS_RUNNING, FOLDERS_HOSTED, FOLDERS_SITES, FOLDERS_MAIL, FOLDERS_FRONT,

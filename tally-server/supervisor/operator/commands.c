@@ -8,7 +8,8 @@
 #include "common/base/clock.h"
 #include "common/text/number.h"
 #include "crypto/mem.h"
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/system/home.h"
+#include "tally-server/host/system/prompts.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/operator/backups.h"
 #include "tally-server/supervisor/operator/overview.h"
@@ -113,7 +114,7 @@ static enum status read_recovery_key(char line[static TALK_LINE], struct fault *
 {
 	const char *question = talk_word("Paste the recovery key from where you keep it");
 
-	if (talk_is_there() ? answer_ask_hidden(line, question) != ST_OK :
+	if (talk_is_there() ? prompts_ask_hidden(line, question) != ST_OK :
 	                      fgets(line, TALK_LINE, stdin) == NULL)
 		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
 	line[strcspn(line, "\r\n")] = '\0';

@@ -40,8 +40,7 @@ static struct dir trustee_folder(const struct settings *s, const json_t *row)
 	const struct dir election = folders_of(&s->home, FOLDERS_ELECTIONS, store_number_of(row, "id"));
 
 	return dir_child(&election, dir_has(&election, LAYOUT_AUTOMATIC) ? LAYOUT_AUTOMATIC :
-	                                                                   LAYOUT_WORK
-	                                "/" LAYOUT_AUTOMATIC);
+	                            LAYOUT_WORK "/" LAYOUT_AUTOMATIC);
 }
 
 static void say_lines(enum talk_sign sign, char *text)

@@ -9,8 +9,8 @@
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/host/mail/test_mail.h"
-#include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/system/home.h"
+#include "tally-server/host/system/prompts.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/backups.h"
 #include "tally-server/supervisor/operator/notice.h"
@@ -204,9 +204,12 @@ static void introduce(const struct setup *u, enum step step)
 {
 	char key[DIR_TEXT];
 
-	if (step == FROM || step == PASSWORD || step == PER_HOUR)
-		mail_settings_introduce(NULL, step == FROM ? ANSWER_FROM :
-		                        step == PASSWORD ? ANSWER_MAIL_PASSWORD : ANSWER_PER_HOUR);
+	if (step == FROM)
+		prompts_advise_sender();
+	if (step == PASSWORD)
+		prompts_advise_password();
+	if (step == PER_HOUR)
+		prompts_advise_limits();
 	if (step == BACKUP && offsite_ssh_key(&u->work, key, NULL) == ST_OK) {
 		talk_say(TALK_PLAIN, "Allow this SSH key on the backup server. Then give a folder like "
 		         "backup@other.example.org:kalpis, or the word none.");
@@ -232,7 +235,7 @@ static enum status ask(struct setup *u, enum step step, struct fault *fault)
 	else
 		(void)snprintf(prompt, sizeof(prompt), talk_word("%s (Enter: %s)"), question, shown);
 	do
-		if ((step == PASSWORD ? answer_ask_hidden(line, prompt) : talk_ask(line, "%s", prompt)) !=
+		if ((step == PASSWORD ? prompts_ask_hidden(line, prompt) : talk_ask(line, "%s", prompt)) !=
 		    ST_OK)
 			return ST_DENIED;
 	while (line[0] == '\0' && shown == NULL && empty == NULL);

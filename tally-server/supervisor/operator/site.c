@@ -13,6 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define OWN_CADDYFILE "Caddyfile"   /* with --home: the setup writes Caddy's settings here */
+
 /* Before it obtains a certificate on demand, Caddy asks this URL, which it serves itself, whether
  * the host name is allowed. It cannot ask over a Unix socket. */
 #define ASK "http://127.0.0.1:8439"
@@ -101,7 +103,7 @@ enum status site_write(const struct settings *s, struct fault *fault)
 	(void)fprintf(d.f, "{\n\tadmin off\n" CADDY_OPTIONS "%s}\n",
 	              s->is_local ? "" : "\ton_demand_tls {\n\t\task " ASK "\n\t}\n");
 	put_sites(d.f, s, dir_path(&s->home, SETTINGS_OWN_RUN).text);
-	return draft_save(&d, &s->home, "Caddyfile", FILE_PRIVATE, fault);
+	return draft_save(&d, &s->home, OWN_CADDYFILE, FILE_PRIVATE, fault);
 }
 
 static enum status start_services(const char *sites, struct fault *fault)

@@ -12,7 +12,9 @@
 #include "crypto/rng.h"
 #include "tally-server/host/accounts/code_store.h"
 #include "tally-server/host/accounts/identifier.h"
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/layout.h"
+#include "tally-server/host/system/home.h"
+#include "tally-server/host/system/prompts.h"
 #include "tally-server/signin/worker.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/names.h"
@@ -114,7 +116,7 @@ static enum status ask_secret(json_t *p, struct fault *fault)
 {
 	char line[TALK_LINE] = "";
 	bool is_given = talk_is_there() ?
-	                answer_ask_hidden(line, talk_word("The client secret")) == ST_OK :
+	                prompts_ask_hidden(line, talk_word("The client secret")) == ST_OK :
 	                fgets(line, sizeof(line), stdin) != NULL;
 
 	line[strcspn(line, "\r\n")] = '\0';

@@ -9,7 +9,7 @@
 #include "tally-server/host/online/joint/partners.h"
 
 #include "common/office/auto_record.h"
-#include "tally-server/host/api/api.h"
+#include "tally-server/host/json.h"
 #include "tally-server/host/online/service/propose.h"
 #include "tally-server/host/uploads.h"
 #include "tally-server/officer/operations/proposal.h"

@@ -10,6 +10,7 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/system/prompts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -20,19 +21,14 @@ enum { LINES_MAX = 100 };
 
 /* --- during the setup ------------------------------------------------------------------------- */
 
-void mail_settings_introduce(const struct online *o, enum answer which)
+void mail_settings_introduce(enum answer which)
 {
-	(void)o;
 	if (which == ANSWER_FROM)
-		talk_say(TALK_PLAIN, "Use a mail account that nobody else can read. Google, Microsoft and "
-		         "some others keep every voting code in its Sent folder. You can give a name too, "
-		         "like Chess Club <vote@example.org>.");
+		prompts_advise_sender();
 	if (which == ANSWER_MAIL_PASSWORD)
-		talk_say(TALK_PLAIN, "Google needs an app password, not your usual one. Microsoft 365 is "
-		         "turning off passwords for sending mail, so you may need another provider.");
+		prompts_advise_password();
 	if (which == ANSWER_PER_HOUR)
-		talk_say(TALK_PLAIN, "Look up how many mails your provider allows. Some web hosts allow "
-		         "only a few hundred in an hour, and discard the rest without telling anybody.");
+		prompts_advise_limits();
 }
 
 void mail_settings_estimate(const struct online *o)
@@ -155,9 +151,9 @@ static enum status ask_one(struct online *o, enum answer which, struct fault *fa
 	enum status st;
 
 	memcpy(old, o->answer[which], sizeof(old));
-	mail_settings_introduce(o, which);
+	mail_settings_introduce(which);
 	for (;;) {
-		st = which == ANSWER_MAIL_PASSWORD ? answer_ask_hidden(line, question) :
+		st = which == ANSWER_MAIL_PASSWORD ? prompts_ask_hidden(line, question) :
 		                                     talk_ask(line, "%s [%s]", question, old);
 		if (st != ST_OK ||
 		    set(o, which, line[0] == '\0' ? old : strcmp(line, "-") == 0 ? "" : line, fault) ==
@@ -247,7 +243,7 @@ enum status mail_settings_password(struct online *o, struct fault *fault)
 
 	if (o->answer[ANSWER_MAIL_USER][0] == '\0')
 		return fault_set(fault, ST_USAGE, "this election sends mail without a password");
-	if (o->is_asking ? answer_ask_hidden(line, question) != ST_OK :
+	if (o->is_asking ? prompts_ask_hidden(line, question) != ST_OK :
 	                   fgets(line, sizeof(line), stdin) == NULL)
 		return talk_interrupted(fault);
 	line[strcspn(line, "\r\n")] = '\0';

@@ -19,6 +19,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define CHANGE_TX "/change.tx"   /* in a change's reserve folder: its transaction */
+
 /* CHANGES_MS limits the time spent on card changes in one round of the service, so that the
  * organiser's commands do not wait long for the lock. */
 enum { CHANGES_MS = 3000, LIST_BYTES = QUEUE_TEXT_BYTES / 2 };
@@ -183,7 +185,7 @@ enum status step_codes(struct online *o, struct fault *fault)
 		o->next_backup_ms = 0;
 	}
 	if (st == ST_OK)
-		dir_empty(work, LAYOUT_ROLL "/cards");
+		dir_empty(work, LAYOUT_CARDS);
 	return st;
 }
 
@@ -223,21 +225,21 @@ static enum status change_card(const struct online *o, unsigned int number, size
 	char old[64], envelope[32];
 	enum status st;
 
-	if (dir_has(work, RESERVE(number, "/change.tx")))
-		return nodes_offer(work, RESERVE(number, "/change.tx"), fault);
+	if (dir_has(work, RESERVE(number, CHANGE_TX)))
+		return nodes_offer(work, RESERVE(number, CHANGE_TX), fault);
 	(void)snprintf(envelope, sizeof(envelope), "%zu", member);
 	if (dir_get(work, old, sizeof(old), FORMAT(STATE_MEMBER_CARD, member))) {
 		change.old_card = old;
 	} else if (member <= dir_number(work, STATE_ENROLLED)) {
-		change.issued = LAYOUT_ROLL "/issued.txt";
+		change.issued = LAYOUT_ISSUED;
 		change.envelope = envelope;
 	} else {
 		change.reason = CARD_ADDED;
 		change.style = style;
 	}
-	st = officials_change_card(&o->conductor, change, RESERVE(number, "/change.tx"), fault);
+	st = officials_change_card(&o->conductor, change, RESERVE(number, CHANGE_TX), fault);
 	if (st == ST_OK)
-		return nodes_offer(work, RESERVE(number, "/change.tx"), fault);
+		return nodes_offer(work, RESERVE(number, CHANGE_TX), fault);
 	return st == ST_IO || st == ST_NO_MEMORY ? ST_AGAIN : ST_DENIED;
 }
 

@@ -77,7 +77,7 @@ static enum status find_voters(struct reissue *r, struct fault *fault)
 	if (used == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	st = voters_read_issued(&issued, r->chain.manifest,
-	                        dir_path(&r->o->dir.work, LAYOUT_ROLL "/issued.txt").text, fault);
+	                        dir_path(&r->o->dir.work, LAYOUT_ISSUED).text, fault);
 	if (st == ST_OK)
 		mark_voters(r, &issued, used, used_count);
 	voters_free(&issued);

@@ -7,7 +7,8 @@
 #include "common/audit/ties.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
-#include "tally-server/host/api/api.h"
+#include "tally-server/host/api_json.h"
+#include "tally-server/host/state_files.h"
 
 static void add_line(void *lines, const char *text)
 {

@@ -20,6 +20,7 @@
 #include <termios.h>
 #include <unistd.h>
 
+#define MAIL_FILE MAIL_FOLDER "/%zu-%s.eml"   /* one mail, by number and topic */
 #define MAIL_FOLDER    "mail"        /* in the home folder: the mail that would have been sent */
 #define MAIL_PAGE      "mail.html"   /* in the status folder: shows that mail */
 #define SENDMAIL_FILE  "sendmail"    /* a script that saves mail in MAIL_FOLDER */
@@ -160,7 +161,7 @@ static enum status send_lines(const struct online *o, size_t mail_count, const c
 	for (unsigned int i = 1; i < online_trustees(o) && answer_trustee(o, i, name, address); i++)
 		(void)fprintf(d.f, "%s: kalpis-%s-%u %s\n", name, topic, i + 1, digits);
 	st = draft_save(&d, &o->dir.home,
-	                FORMAT(MAIL_FOLDER "/%zu-%s.eml", FIRST_MAIL + mail_count, topic), FILE_PRIVATE,
+	                FORMAT(MAIL_FILE, FIRST_MAIL + mail_count, topic), FILE_PRIVATE,
 	                fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, sent) : st;
 }

@@ -66,11 +66,6 @@ enum status test_ballot_start(const struct online *o, const struct setup_definit
 
 /* --- the service ------------------------------------------------------------------------------ */
 
-bool test_ballot_exists(const struct dir *home)
-{
-	return dir_has(home, STATE_TEST_CURRENT) || dir_has(home, STATE_TEST_NEXT "/" STATE_STARTED);
-}
-
 bool test_ballot_is_replaced(const struct dir *home)
 {
 	return dir_has(home, STATE_TEST_NEXT "/" STATE_STARTED) ||

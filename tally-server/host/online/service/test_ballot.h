@@ -24,7 +24,6 @@ MUST_USE enum status test_ballot_start(const struct online *o, const struct setu
 
 /* --- for the service -------------------------------------------------------------------------- */
 
-bool test_ballot_exists(const struct dir *home);
 /* A new test is waiting, or the election has started during a test. */
 bool test_ballot_is_replaced(const struct dir *home);
 /* Deletes a test that is over, takes up a new one, and sets o->dir and o->is_test. */

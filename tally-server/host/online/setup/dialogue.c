@@ -9,6 +9,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/backup/sealed_file.h"
 #include "tally-server/host/online/mail/mail.h"
+#include "tally-server/host/system/prompts.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <string.h>
@@ -107,24 +108,11 @@ static enum status ask_ballot(struct online *o, struct fault *fault)
 
 /* --- one question ----------------------------------------------------------------------------- */
 
-enum status answer_ask_hidden(char line[static TALK_LINE], const char *question)
-{
-	char prompt[2 * TALK_LINE + 8];
-	struct passphrase typed;
-	enum status st;
-
-	(void)snprintf(prompt, sizeof(prompt), "%s > ", question);
-	st = passphrase_ask(&typed, prompt, 0);
-	(void)snprintf(line, TALK_LINE, "%.*s", st == ST_OK ? (int)typed.len : 0, typed.text);
-	mem_wipe(&typed, sizeof(typed));
-	return st == ST_FORMAT ? ST_OK : st;
-}
-
 static void introduce(const struct online *o, enum answer which)
 {
 	char key[ONLINE_TEXT];
 
-	mail_settings_introduce(o, which);
+	mail_settings_introduce(which);
 	if (which == ANSWER_OPENS || which == ANSWER_CLOSES)
 		talk_say(TALK_PLAIN, "Give a date and a time, like 2027-03-01 12:00.");
 	if (which == ANSWER_TRUSTEE_1)
@@ -163,7 +151,7 @@ static enum status read_answer(char line[static TALK_LINE], enum answer which, c
 		               meaning);
 	if (may_clear)
 		talk_say(TALK_PLAIN, "To remove your earlier answer, type -");
-	st = is_secret ? answer_ask_hidden(line, prompt) :
+	st = is_secret ? prompts_ask_hidden(line, prompt) :
 	     which == ANSWER_RECOVERY_KEY ? sealed_file_ask_new_key(line, prompt) :
 	     talk_ask(line, "%s", prompt);
 	if (line[0] == '\0')

@@ -1,0 +1,65 @@
+/*
+ * api_json.c: builds the JSON values that the console's API returns.
+ */
+#include "tally-server/host/api_json.h"
+
+#include "common/text/text.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+void api_put(json_t *object, const char *key, json_t *value)
+{
+	(void)json_object_set_new(object, key, value);
+}
+
+void api_append(json_t *array, json_t *value)
+{
+	(void)json_array_append_new(array, value);
+}
+
+json_t *api_integer(uint64_t number)
+{
+	return json_integer((json_int_t)number);
+}
+
+json_t *api_time(uint64_t seconds)
+{
+	return seconds == 0 ? json_null() : api_integer(seconds);
+}
+
+json_t *api_string(const char *text)
+{
+	char *copy = strdup(text);
+	json_t *value;
+
+	if (copy == NULL)
+		return NULL;
+	text_mask(copy);
+	value = json_string(copy);
+	free(copy);
+	return value;
+}
+
+/* Capitalises the first letter by subtracting 0x20. That works for ASCII and for U+00E0 to U+00FE
+ * in UTF-8, which is enough because all translations use the Latin alphabet. */
+json_t *api_sentence(const char *phrase)
+{
+	unsigned char text[2 * FAULT_TEXT_BYTES];
+	const size_t len = strlen(phrase);
+
+	(void)snprintf((char *)text, sizeof(text), "%s%s", phrase,
+	               len == 0 || strchr(".?!", phrase[len - 1]) != NULL ? "" : ".");
+	if (text[0] >= 'a' && text[0] <= 'z' &&
+	    strcspn(phrase, "@.") >= strcspn(phrase, " "))   /* not an address or a file name */
+		text[0] -= 0x20;
+	else if (text[0] == 0xc3 && text[1] >= 0xa0 && text[1] <= 0xbe)
+		text[1] -= 0x20;
+	return api_string((const char *)text);
+}
+
+enum status api_no_memory(struct fault *fault)
+{
+	(void)fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	return ST_NO_MEMORY;
+}

@@ -1,0 +1,23 @@
+/*
+ * api_json.h: builds the JSON values that the console's API returns.
+ */
+#ifndef KALPIS_HOST_API_JSON_H
+#define KALPIS_HOST_API_JSON_H
+
+#include "tally-server/host/json.h"
+
+/* These two take over the reference to value. If memory runs out, they omit it. */
+void api_put(json_t *object, const char *key, json_t *value);
+void api_append(json_t *array, json_t *value);
+json_t *api_integer(uint64_t number);
+/* Returns a Unix time as a JSON number, or JSON null if it is 0. */
+json_t *api_time(uint64_t seconds);
+/* Returns a JSON string in which each unprintable character is replaced by "?". */
+json_t *api_string(const char *text);
+/* Returns an error message as a JSON string that ends with punctuation. Its first letter is
+ * capitalised, unless the first word is an address or a file name. */
+json_t *api_sentence(const char *phrase);
+
+enum status api_no_memory(struct fault *fault);
+
+#endif

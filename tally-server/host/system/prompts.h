@@ -1,0 +1,17 @@
+/*
+ * prompts.h: prompts that the setup dialogues of an election and of a server share.
+ */
+#ifndef KALPIS_HOST_SYSTEM_PROMPTS_H
+#define KALPIS_HOST_SYSTEM_PROMPTS_H
+
+#include "common/desk/talk.h"
+
+/* Asks for a password without showing it.  "": only Enter was pressed. */
+MUST_USE enum status prompts_ask_hidden(char line[static TALK_LINE], const char *question);
+
+/* These print advice before the questions about the mail account. */
+void prompts_advise_sender(void);
+void prompts_advise_password(void);
+void prompts_advise_limits(void);
+
+#endif

@@ -1,0 +1,2 @@
+/* a.h: a header of this layer. */
+extern int a;
