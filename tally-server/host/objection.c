@@ -13,7 +13,7 @@
 
 #define REQUEST_SUFFIX ".request"   /* of the file that says which request was objected to */
 
-enum { NAME_BYTES = 32, PAPER_BYTES = LIMIT_TEXT_BYTES + 64 };
+enum { NAME_BYTES = 32, UPLOAD_BYTES = LIMIT_TEXT_BYTES + 64 };
 
 static const char PREFIX[] = "kalpis-objection ";
 static const char *const KIND_NAMES[OBJECTION_KINDS] = {
@@ -27,7 +27,7 @@ static const char *name_of(char out[static NAME_BYTES], unsigned int trustee, co
 	return out;
 }
 
-bool objection_is_paper(const uint8_t *bytes, size_t len)
+bool objection_has_prefix(const uint8_t *bytes, size_t len)
 {
 	return len >= strlen(PREFIX) && memcmp(bytes, PREFIX, strlen(PREFIX)) == 0;
 }
@@ -39,16 +39,16 @@ enum status objection_take(const struct election_dir *dir, unsigned int trustee,
 
 	objection_drop(dir, trustee);
 	return dir_write(&dir->work, fault, name_of(name, trustee, ""), bytes,
-	                 len < PAPER_BYTES ? len : PAPER_BYTES - 1, FILE_PRIVATE);
+	                 len < UPLOAD_BYTES ? len : UPLOAD_BYTES - 1, FILE_PRIVATE);
 }
 
 bool objection_find(struct objection *out, const struct election_dir *dir, unsigned int trustee)
 {
-	char name[NAME_BYTES], paper[PAPER_BYTES + 1], *reason = paper + strlen(PREFIX);
+	char name[NAME_BYTES], upload[UPLOAD_BYTES + 1], *reason = upload + strlen(PREFIX);
 	const char *kind;
 
-	if (!dir_get(&dir->work, paper, sizeof(paper), name_of(name, trustee, "")) ||
-	    !objection_is_paper((const uint8_t *)paper, strlen(paper)))
+	if (!dir_get(&dir->work, upload, sizeof(upload), name_of(name, trustee, "")) ||
+	    !objection_has_prefix((const uint8_t *)upload, strlen(upload)))
 		return false;
 	kind = strsep(&reason, "\n");
 	*out = (struct objection){ .kind = OBJECTION_BALLOT };

@@ -21,8 +21,8 @@ struct objection {
 	char reason[LIMIT_TEXT_BYTES + 1];   /* one line without control characters; may be "" */
 };
 
-bool objection_is_paper(const uint8_t *bytes, size_t len);
-/* Stores an upload that objection_is_paper recognised, replacing the trustee's earlier
+bool objection_has_prefix(const uint8_t *bytes, size_t len);
+/* Stores an upload that objection_has_prefix recognised, replacing the trustee's earlier
  * objection. */
 MUST_USE enum status objection_take(const struct election_dir *dir, unsigned int trustee,
                                     const uint8_t *bytes, size_t len, struct fault *fault);

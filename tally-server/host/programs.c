@@ -7,7 +7,7 @@
 
 #include <unistd.h>
 
-enum status host_is_whole(struct fault *fault)
+enum status programs_check(struct fault *fault)
 {
 	static const char *const programs[] = {
 		"tally-server", "tally-signer", "tally-trustee", "voter-client", "voter-observer"

@@ -11,6 +11,6 @@ enum { HOST_NODES = 3 };
 
 /* Checks that the Kalpis programs needed for a meeting on one computer are installed. The gateway,
  * which only voting on phones needs, is not checked. */
-MUST_USE enum status host_is_whole(struct fault *fault);
+MUST_USE enum status programs_check(struct fault *fault);
 
 #endif

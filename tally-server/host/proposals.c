@@ -169,7 +169,8 @@ bool proposal_is_approved(const struct conductor *c)
 }
 
 enum status proposal_take_approval(struct conductor *c, const struct approval *a,
-                                   const uint8_t paper[static APPROVAL_BYTES], struct fault *fault)
+                                   const uint8_t encoded[static APPROVAL_BYTES],
+                                   struct fault *fault)
 {
 	const struct election_params *params = election_params(c->chain.election);
 	struct proposal p;
@@ -179,7 +180,7 @@ enum status proposal_take_approval(struct conductor *c, const struct approval *a
 	if (proposal_read(c, &p, &bytes) && a->signer <= c->trustees &&
 	    act_check(params, &p, a) == ST_OK && is_signer(&p, a->signer)) {
 		st = dir_write(&c->dir.work, fault, layout_name(TRUSTEE_APPROVAL, a->signer - 1U).text,
-		               paper, APPROVAL_BYTES, FILE_PRIVATE);
+		               encoded, APPROVAL_BYTES, FILE_PRIVATE);
 		conductor_note_change(c, CHANGED_UPLOADS);
 	}
 	params_unref(params);

@@ -37,7 +37,7 @@ bool proposal_awaits(const struct conductor *c, unsigned int trustee);
 bool proposal_is_approved(const struct conductor *c);
 /* Stores a trustee's valid approval of the pending proposal. Any other approval is ignored. */
 MUST_USE enum status proposal_take_approval(struct conductor *c, const struct approval *a,
-                                            const uint8_t paper[static APPROVAL_BYTES],
+                                            const uint8_t encoded[static APPROVAL_BYTES],
                                             struct fault *fault);
 /* Part of conductor_step: publishes the pending proposal. Submits it once enough trustees have
  * approved and the chain would accept it, unless c->is_held. `open` also waits for the opening

@@ -20,7 +20,7 @@
 
 #define UPLOADED_TX "paper.tx"   /* a trustee's transaction, copied here to be submitted */
 
-enum { PAPER_BYTES_MAX = 1 << 20, INBOX_FILES_MAX = 4096, NUMBER_DIGITS = 8 };
+enum { UPLOAD_BYTES_MAX = 1 << 20, INBOX_FILES_MAX = 4096, NUMBER_DIGITS = 8 };
 
 /* The gateway can write to the inbox, so symbolic links and pipes in it are refused. */
 uint8_t *uploads_read(size_t *len, const struct election_dir *dir, const char *name)
@@ -32,7 +32,7 @@ uint8_t *uploads_read(size_t *len, const struct election_dir *dir, const char *n
 	if (fd < 0)
 		return NULL;
 	if (fstat(fd, &file) == 0 && S_ISREG(file.st_mode) && file.st_size > 0 &&
-	    file.st_size <= PAPER_BYTES_MAX && (bytes = malloc(*len = (size_t)file.st_size)) != NULL &&
+	    file.st_size <= UPLOAD_BYTES_MAX && (bytes = malloc(*len = (size_t)file.st_size)) != NULL &&
 	    read(fd, bytes, *len) != file.st_size) {
 		free(bytes);
 		bytes = NULL;
@@ -179,14 +179,14 @@ static bool is_from_trustee(uint8_t type)
 
 /* Handles one upload. ST_OK: it was used or rejected, and can be deleted. After any other status it
  * stays in the inbox for the next step. */
-static enum status take_paper(struct conductor *c, bool *has_grown, unsigned int trustee,
-                              const uint8_t *bytes, size_t len, struct fault *fault)
+static enum status take_document(struct conductor *c, bool *has_grown, unsigned int trustee,
+                                 const uint8_t *bytes, size_t len, struct fault *fault)
 {
 	const struct election *e = c->chain.election;
 	struct approval approval;
 	enum status st;
 
-	if (objection_is_paper(bytes, len))
+	if (objection_has_prefix(bytes, len))
 		return objection_take(&c->dir, trustee, bytes, len, fault);
 	if (len == SIGN_BYTES)
 		return uploads_take_signature(c, trustee, bytes, fault);
@@ -205,7 +205,7 @@ static enum status take_paper(struct conductor *c, bool *has_grown, unsigned int
 	return st == ST_DENIED ? ST_OK : st;
 }
 
-enum status uploads_take_papers(struct conductor *c, struct fault *fault)
+enum status uploads_take_documents(struct conductor *c, struct fault *fault)
 {
 	char id[INVITATION_ID];
 	struct file_names names;
@@ -225,7 +225,7 @@ enum status uploads_take_papers(struct conductor *c, struct fault *fault)
 			    strncmp(names.name[k], id, strlen(id)) != 0)
 				continue;
 			if ((bytes = uploads_read(&len, &c->dir, names.name[k])) != NULL)
-				st = take_paper(c, &has_grown, i, bytes, len, fault);
+				st = take_document(c, &has_grown, i, bytes, len, fault);
 			if (st == ST_OK)
 				(void)dir_remove(&c->dir.inbox, names.name[k]);
 			st = st == ST_PHASE ? ST_OK : st;

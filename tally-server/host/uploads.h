@@ -26,6 +26,6 @@ MUST_USE enum status uploads_take_signature(struct conductor *c, unsigned int tr
  * trustee's file, as at a meeting, the upload must contain the same signing key. */
 MUST_USE enum status uploads_take_cards(struct conductor *c, struct fault *fault);
 /* Stores uploaded signatures, approvals and objections, and submits uploaded transactions. */
-MUST_USE enum status uploads_take_papers(struct conductor *c, struct fault *fault);
+MUST_USE enum status uploads_take_documents(struct conductor *c, struct fault *fault);
 
 #endif

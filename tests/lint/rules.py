@@ -247,7 +247,7 @@ FORMAT_READERS = "common/define/"
 
 # In these folders, a file's name is a named constant. FILE_ARGUMENTS gives the positions of the
 # arguments that are file names.
-NAMED_STATE = ["tally-server/host/", "tally-server/supervisor/", "-tally-server/host/meeting/"]
+NAMED_STATE = ["tally-server/host/", "tally-server/supervisor/"]
 FILE_ARGUMENTS = {
     **dict.fromkeys(["dir_child", "dir_path", "dir_has", "dir_number", "dir_read", "dir_list",
                      "dir_list_all", "dir_remove", "dir_empty", "json_read", "json_save"], [1]),

@@ -29,6 +29,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define TEXT_MINUTES "txt"   /* the extension of the minutes as plain text */
 #define FINGERPRINTS "fingerprints.txt"
 enum { TRIES = 60, COPY_BYTES = 1 << 30, DAY = 10 };
 
@@ -391,7 +392,7 @@ static enum status clear_results(char folder[static LIMIT_PATH_BYTES], const str
 	const struct dir papers = dir_child(&h->dir.home, h->documents);
 
 	memcpy(folder, dir_path(&h->dir.home, MEETING_RESULTS).text, LIMIT_PATH_BYTES);
-	(void)dir_remove(&papers, minutes_name(FORMAT_BUFFER, 1, "txt"));
+	(void)dir_remove(&papers, minutes_name(FORMAT_BUFFER, 1, TEXT_MINUTES));
 	dir_empty(&h->dir.home, MEETING_PAGES);
 	return dir_make(&h->dir.home, fault, MEETING_RESULTS, FILE_PUBLIC);
 }

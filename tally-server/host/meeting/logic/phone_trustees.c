@@ -65,7 +65,7 @@ static enum status publish_state(const struct meeting *h, const struct board *b,
 		(void)fputc('}', d.f);
 	}
 	(void)fputs("]}\n", d.f);
-	return draft_save(&d, &h->dir.public, "state", FILE_PUBLIC, fault);
+	return draft_save(&d, &h->dir.public, LAYOUT_PUBLIC_STATE, FILE_PUBLIC, fault);
 }
 
 enum status meeting_publish_for_phones(const struct meeting *h, struct fault *fault)
@@ -78,8 +78,8 @@ enum status meeting_publish_for_phones(const struct meeting *h, struct fault *fa
 	if ((st = dir_make(&h->dir.public, fault, ".", FILE_PRIVATE)) != ST_OK ||
 	    (st = dir_make(&h->dir.inbox, fault, ".", FILE_PRIVATE)) != ST_OK ||
 	    (st = invitations_publish_page(&h->dir, fault)) != ST_OK ||
-	    (st = dir_publish(&h->dir.public, fault, "manifest", &h->dir.work, LAYOUT_MANIFEST)) !=
-	    ST_OK)
+	    (st = dir_publish(&h->dir.public, fault, LAYOUT_PUBLIC_MANIFEST, &h->dir.work,
+	                      LAYOUT_MANIFEST)) != ST_OK)
 		return st;
 	return publish_state(h, &idle, fault);
 }

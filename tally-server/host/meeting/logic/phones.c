@@ -32,6 +32,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#define PHONES_STATE "meeting"   /* tells the members' phones which vote is open */
+
 enum { DEFAULT_PORT = 8440, START_POLLS = 300, POLL_MS = 50, FETCHES = 3, FETCH_PAUSE_MS = 500 };
 enum { GOODBYE_S = 5 };   /* phones poll every three seconds */
 enum { RESULTS_SHOWN = 20 };
@@ -125,7 +127,7 @@ static enum status publish(const struct meeting *h, const char *state, struct fa
 		put_json_text(draft.f, h->chair);
 	}
 	(void)fputs(h->ended_min != 0 ? ", \"page\": true}\n" : "}\n", draft.f);
-	return draft_save(&draft, &home, FORMAT("%s/meeting", folder),
+	return draft_save(&draft, &home, FORMAT("%s/" PHONES_STATE, folder),
 	                  h->is_hosted ? FILE_PUBLIC : FILE_PRIVATE, fault);
 }
 
@@ -150,7 +152,8 @@ void meeting_alert_gateway(const struct meeting *h)
 {
 	const struct dir *folder = h->is_hosted ? &h->dir.gateway : &h->dir.work;
 
-	(void)utimensat(AT_FDCWD, dir_path(folder, "gateway.ini").text, NULL, 0);   /* only for speed */
+	(void)utimensat(AT_FDCWD, dir_path(folder, LAYOUT_GATEWAY_SETTINGS).text, NULL,
+	                0); /* only for speed */
 }
 
 void meeting_stop_gateway(struct meeting *h)
@@ -181,10 +184,12 @@ static enum status configure_gateway(const struct meeting *h, const char *print,
 	struct draft d;
 	enum status st;
 
-	if ((st = dir_publish(to, fault, "gateway.key", work, MEETING_GATEWAY_KEY)) != ST_OK ||
-	    (st = dir_publish(to, fault, "passphrase", work, GATEWAY_PASSPHRASE)) != ST_OK ||
+	if ((st = dir_publish(to, fault, LAYOUT_GATEWAY_KEY, work, MEETING_GATEWAY_KEY)) != ST_OK ||
+	    (st = dir_publish(to, fault, LAYOUT_GATEWAY_PASSPHRASE, work, GATEWAY_PASSPHRASE)) !=
+	        ST_OK ||
 	    (st = dir_publish(to, fault, LAYOUT_MANIFEST, work, LAYOUT_MANIFEST)) != ST_OK ||
-	    (st = dir_publish(&h->dir.public, fault, "manifest", work, LAYOUT_MANIFEST)) != ST_OK ||
+	    (st = dir_publish(&h->dir.public, fault, LAYOUT_PUBLIC_MANIFEST, work, LAYOUT_MANIFEST)) !=
+	        ST_OK ||
 	    (st = draft_open(&d, fault)) != ST_OK)
 		return st;
 	(void)fprintf(d.f, "[gateway]\nnumber = %d\nmanifest = " LAYOUT_MANIFEST "\nfingerprint = %s\n"
@@ -192,7 +197,7 @@ static enum status configure_gateway(const struct meeting *h, const char *print,
 	              "status = ../status\nresult = ../" MEETING_RESULTS "\n[trustees]\n"
 	              "public = ../public\ninbox = ../inbox\n",
 	              MEETING_GATEWAY, print, h->hosted->socket);
-	return draft_save(&d, to, "gateway.ini", FILE_PUBLIC, fault);
+	return draft_save(&d, to, LAYOUT_GATEWAY_SETTINGS, FILE_PUBLIC, fault);
 }
 
 static enum status start_gateway(struct meeting *h, struct fault *fault)
@@ -215,11 +220,11 @@ static enum status start_gateway(struct meeting *h, struct fault *fault)
 	               MEETING_GATEWAY, print, port_of(h),
 	               h->has_phone_trustees ? "[trustees]\npublic = ../public\ninbox = ../inbox\n" :
 	                                       "");
-	if ((st = dir_put(&h->dir.work, fault, "gateway.ini", "%s", text)) != ST_OK)
+	if ((st = dir_put(&h->dir.work, fault, LAYOUT_GATEWAY_SETTINGS, "%s", text)) != ST_OK)
 		return st;
 	(void)dir_remove(&h->dir.work, MEETING_GATEWAY_LOG);
 	h->gateway = program_start(&h->dir.work, MEETING_GATEWAY_LOG,
-	                           ARGV("voter-gateway", "--config", "gateway.ini"));
+	                           ARGV("voter-gateway", "--config", LAYOUT_GATEWAY_SETTINGS));
 	for (unsigned int i = 0; i < START_POLLS && h->gateway > 0; i++) {
 		if (is_listening(&h->dir.work))
 			return ST_OK;

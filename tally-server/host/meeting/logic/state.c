@@ -19,6 +19,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#define CARDS_FOLDER "cards"   /* in a roll's folder: the registrar writes the codes here */
+
 /* The state file of release 62f86bd: its one question, then a line for each trustee. */
 #define SINGLE_STATE "not-over"
 /* The contents of the state file while a finished meeting's secrets are being deleted. */
@@ -583,7 +585,7 @@ void meeting_forget_codes(const struct dir *work)
 		if (strncmp(names.name[i], "roll", 4) != 0 && strncmp(names.name[i], "spare", 5) != 0)
 			continue;
 		drop(roll.path, lists, 2);
-		drop(dir_path(&roll, "cards").text, all, 1);
+		drop(dir_path(&roll, CARDS_FOLDER).text, all, 1);
 	}
 	file_names_free(&names);
 }

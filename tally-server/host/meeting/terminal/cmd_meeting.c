@@ -437,7 +437,7 @@ static enum status hold(struct meeting *h, struct fault *fault)
 {
 	char named[LIMIT_PATH_BYTES], home[LIMIT_PATH_BYTES];
 	bool resumes = false, is_over = false;
-	enum status st = host_is_whole(fault);
+	enum status st = programs_check(fault);
 
 	if (st != ST_OK || (st = usb_mount_home(named, host_opt.home, fault)) != ST_OK)
 		return st;

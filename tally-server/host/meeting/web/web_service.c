@@ -113,7 +113,7 @@ static enum status prepare(struct meeting *h, struct fault *fault)
 	if (st != ST_OK || (st = web_folder_forget_upload(h, fault)) != ST_OK ||
 	    (st = unlock_keys(h, fault)) != ST_OK || h->is_open)
 		return st;
-	if ((!dir_has(&h->dir.gateway, "gateway.ini") &&
+	if ((!dir_has(&h->dir.gateway, LAYOUT_GATEWAY_SETTINGS) &&
 	     (st = meeting_serve_placeholder(h, fault)) != ST_OK) ||
 	    (st = meeting_request_approval(h, fault)) != ST_OK ||
 	    (st = meeting_make_cards(h, fault)) != ST_OK)

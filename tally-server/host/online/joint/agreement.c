@@ -91,7 +91,7 @@ static json_t *own_late_list(const struct online *o)
 
 struct found {
 	trustee_set signers;
-	uint8_t paper[OFFER_SERVERS_MAX][APPROVAL_BYTES];
+	uint8_t encoded[OFFER_SERVERS_MAX][APPROVAL_BYTES];
 	struct approval approval[OFFER_SERVERS_MAX];
 };
 
@@ -102,17 +102,18 @@ static void find_in(struct found *f, const struct online *o, const struct propos
 
 	for (size_t i = 0; i < json_array_size(list) && i < APPROVALS_MAX; i++) {
 		size_t len;
-		uint8_t *paper = peer_decode(&len, json_array_get(list, i));
+		uint8_t *encoded = peer_decode(&len, json_array_get(list, i));
 		struct approval a;
 
-		if (paper != NULL && len == APPROVAL_BYTES && approval_decode(&a, paper, len) == ST_OK &&
-		    a.signer >= 1 && a.signer <= o->offer.count && !trustee_in(f->signers, a.signer) &&
+		if (encoded != NULL && len == APPROVAL_BYTES &&
+		    approval_decode(&a, encoded, len) == ST_OK && a.signer >= 1 &&
+		    a.signer <= o->offer.count && !trustee_in(f->signers, a.signer) &&
 		    act_check(params, p, &a) == ST_OK) {
 			f->signers |= (trustee_set)(1U << (a.signer - 1));
 			f->approval[a.signer - 1] = a;
-			memcpy(f->paper[a.signer - 1], paper, len);
+			memcpy(f->encoded[a.signer - 1], encoded, len);
 		}
-		free(paper);
+		free(encoded);
 	}
 	params_unref(params);
 }
@@ -140,7 +141,7 @@ static enum status store_approvals(struct online *o, const json_t *kept, const s
 
 	for (unsigned int i = 0; st == ST_OK && i < o->offer.count; i++)
 		if (trustee_in(f.signers, i + 1) && proposal_awaits(&o->conductor, i))
-			st = proposal_take_approval(&o->conductor, &f.approval[i], f.paper[i], fault);
+			st = proposal_take_approval(&o->conductor, &f.approval[i], f.encoded[i], fault);
 	return st;
 }
 
@@ -184,7 +185,7 @@ static bool is_refused(const struct online *o, unsigned int server)
 		refusals += trustee_in((trustee_set)(i == o->own ? dir_number(&o->dir.work, REFUSED_FILE) :
 		                                     o->partners->peer[i].refused), server + 1);
 	return refusals > online_trustees(o) - online_threshold(o) &&
-	       clock_unix_min() < finish + PAPERS_LATE_LIST_TURN_MIN;
+	       clock_unix_min() < finish + PROPOSE_LATE_LIST_TURN_MIN;
 }
 
 static enum status note_refusal(const struct online *o, struct fault *fault)
@@ -274,7 +275,7 @@ static void choose(struct choice *out, const struct online *o, const json_t *kep
 		return;
 	if (phase != ONLINE_CLOSED && phase != ONLINE_COUNTING)
 		choose_request(out, o, kept);
-	else if (phase != ONLINE_CLOSED || !papers_is_late_lists_turn(election_finish_time(e)) ||
+	else if (phase != ONLINE_CLOSED || !propose_is_late_lists_turn(election_finish_time(e)) ||
 	         !choose_late_list(out, o))
 		(void)choose_step(out, o);
 }
@@ -311,7 +312,7 @@ static void keep_one(json_t *next, const struct online *o, json_t *proposal, con
 	for (unsigned int i = 0; i < o->offer.count; i++)
 		if (trustee_in(f.signers, i + 1) && (i == 0 || i == o->own))
 			(void)json_array_append_new(json_object_get(next, "approvals"),
-			                            peer_encode(f.paper[i], APPROVAL_BYTES));
+			                            peer_encode(f.encoded[i], APPROVAL_BYTES));
 }
 
 static json_t *own_approval(const struct online *o, unsigned int trustee)

@@ -199,20 +199,17 @@ static json_t *describe_self(const struct online *o)
 	const struct dir *work = &o->dir.work;
 	const bool is_withdrawn = dir_has(work, STATE_ABANDONED);
 
-	return json_pack("{ss si sI ss sI sb ss ss ss* so* so* so*}", "offer", o->offer.digest,
-	                 "server", (int)o->own + 1, "time", 60 * (json_int_t)o->partners->last_round,
-	                 "phase", is_withdrawn ? PEER_WITHDRAWN : online_phase_name(online_phase(o)),
-	                 "height",
-	                 (json_int_t)(c->chain.election == NULL ? 0 :
-	                                                          election_height(c->chain.election)),
-	                 "node",
-	                 !is_withdrawn && !dir_has(work, LAYOUT_NO_NODE) &&
-	                     !dir_has(work, HOSTED_RESTING),
-	                 "trustee", awaited_own_trustee(o), "clause", c->verdict.clause, "fingerprint",
-	                 c->fingerprint[0] == '\0' ? NULL : c->fingerprint, "card",
-	                 peer_encode_file(work, layout_name(TRUSTEE_CARD, o->own).text), "gateway",
-	                 peer_encode_file(work, ONLINE_GATEWAY_KEYS), "signature",
-	                 peer_encode_file(work, layout_name(TRUSTEE_SIGNATURE, o->own).text));
+	return json_pack(
+		"{ss si sI ss sI sb ss ss ss* so* so* so*}", "offer", o->offer.digest,
+		"server", (int)o->own + 1, "time", 60 * (json_int_t)o->partners->last_round,
+		"phase", is_withdrawn ? PEER_WITHDRAWN : online_phase_name(online_phase(o)),
+		"height", (json_int_t)(c->chain.election == NULL ? 0 : election_height(c->chain.election)),
+		"node", !is_withdrawn && !dir_has(work, LAYOUT_NO_NODE) && !dir_has(work, HOSTED_RESTING),
+		"trustee", awaited_own_trustee(o), "clause", c->verdict.clause,
+		"fingerprint", c->fingerprint[0] == '\0' ? NULL : c->fingerprint,
+		"card", peer_encode_file(work, layout_name(TRUSTEE_CARD, o->own).text),
+		"gateway", peer_encode_file(work, ONLINE_GATEWAY_KEYS),
+		"signature", peer_encode_file(work, layout_name(TRUSTEE_SIGNATURE, o->own).text));
 }
 
 static enum status write_peer(const struct online *o, struct fault *fault)

@@ -125,15 +125,11 @@ static enum status restore(struct online *o, struct fault *fault)
 	service_stop_nodes(o);
 	dir_empty(work, LAYOUT_AUTOMATIC);
 	online_format_time(when, o, made);
-	(void)snprintf(
-		text, sizeof(text),
-		words_in(o->language,
-	             "The election server was restored "
-	             "from a backup made on %s. The other servers have every vote for which a "
-	             "receipt was given. This server no longer has its part of the key.\n\n%s"),
-		when,
-		o->own != 0 ? o->answer[ANSWER_ADDRESS] :
-					  words_in(o->language, "Repeat the commands that you gave after that time."));
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The election server was restored "
+	               "from a backup made on %s. The other servers have every vote for which a "
+	               "receipt was given. This server no longer has its part of the key.\n\n%s"), when,
+	               o->own != 0 ? o->answer[ANSWER_ADDRESS] :
+	               words_in(o->language, "Repeat the commands that you gave after that time."));
 	if ((st = restore_node(o, fault)) == ST_OK &&
 	    (st = queue_notice(&o->dir, FORMAT("own-restored-%llu", made),
 	                       o->answer[ANSWER_ORGANISER], text, fault)) == ST_OK)
@@ -287,10 +283,8 @@ static enum status follow_home(const struct online *o, struct fault *fault)
 		return dir_mark(work, fault, STATE_ABANDONED);
 	if (!dir_remove(work, OFFER_WITHDRAWN))
 		return ST_OK;
-	(void)snprintf(text, sizeof(text),
-	               words_in(o->language, "This server could not withdraw from "
-	                                     "the election at %s, because voting has opened."),
-	               o->offer.servers[0].origin);
+	(void)snprintf(text, sizeof(text), words_in(o->language, "This server could not withdraw from "
+	               "the election at %s, because voting has opened."), o->offer.servers[0].origin);
 	return outbox_tell_operator(o, FORMAT("refused-%llu", (unsigned long long)clock_unix_min()),
 	                            text, fault);
 }
@@ -354,13 +348,10 @@ static enum status watch_size(const struct online *o, struct fault *fault)
 	if (stat(dir_path(&o->dir.work, LAYOUT_ARCHIVE).text, &archive) != 0 ||
 	    (uint64_t)archive.st_size <= budget)
 		return ST_OK;
-	(void)snprintf(
-		text, sizeof(text),
-		words_in(o->language,
-	             "The record of the election at %s has "
-	             "grown to %llu MB, which is more than its size explains. Please watch this "
-	             "server's free disk space, and ask that server's operator."),
-		o->offer.servers[0].origin, (unsigned long long)archive.st_size >> 20);
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The record of the election at %s has "
+	               "grown to %llu MB, which is more than its size explains. Please watch this "
+	               "server's free disk space, and ask that server's operator."),
+	               o->offer.servers[0].origin, (unsigned long long)archive.st_size >> 20);
 	return outbox_tell_operator(o,
 	                            FORMAT("problem-size-%llu",
 	                                   (unsigned long long)((uint64_t)archive.st_size / budget)),

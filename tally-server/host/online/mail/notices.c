@@ -505,7 +505,7 @@ enum status delete_personal_data(struct online *o, struct fault *fault)
 static bool must_wait(const struct online *o, uint64_t due)
 {
 	return (clock_unix_min() < due + DAY_MIN && outbox_count_in(&o->dir).fresh > 0) ||
-	       (clock_unix_min() < due + PAPERS_WISH_MIN && amendments_are_pending(&o->dir));
+	       (clock_unix_min() < due + PROPOSE_REQUEST_MIN && amendments_are_pending(&o->dir));
 }
 
 /* Unless the organiser asked for the deletion, it comes at least a week after the mail that

@@ -81,7 +81,7 @@ static bool has_lapsed(const struct online *o, const struct amendment *a)
 	    result_new(&r, o->conductor.chain.election, false) == ST_OK)
 		is_possible = amendments_is_tied(r, a->contest, a->option);
 	result_free(r);
-	return !is_possible || clock_unix_min() >= a->asked + PAPERS_WISH_MIN;
+	return !is_possible || clock_unix_min() >= a->asked + PROPOSE_REQUEST_MIN;
 }
 
 static enum status announce(const struct online *o, const struct amendment *a, struct fault *fault)
@@ -135,10 +135,10 @@ enum status step_amendments(struct online *o, struct fault *fault)
 	if (is_on_chain(o->conductor.chain.election, a))
 		st = announce(o, a, fault);
 	else if (has_lapsed(o, a))
-		st = papers_tell_lapse(o, a->type == TX_NOTICE ? "withdraw" : "lot",
-		                       FORMAT("%llu-%u-%u", (unsigned long long)a->asked, a->contest,
-		                              a->option),
-		                       fault);
+		st = propose_tell_lapse(o, a->type == TX_NOTICE ? "withdraw" : "lot",
+		                        FORMAT("%llu-%u-%u", (unsigned long long)a->asked, a->contest,
+		                               a->option),
+		                        fault);
 	else
 		return pending == NULL ? propose(o, a, fault) : ST_OK;
 	if (st != ST_OK)

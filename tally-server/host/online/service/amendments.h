@@ -33,7 +33,8 @@ bool amendments_are_pending(const struct election_dir *dir);
 bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t option);
 
 /* Proposes the oldest amendment when no other proposal is pending, and announces it once it is on
- * the chain. Drops it if it is no longer possible, or was not approved within PAPERS_WISH_MIN. */
+ * the chain. Drops it if it is no longer possible, or was not approved within PROPOSE_REQUEST_MIN.
+ */
 online_step step_amendments;
 
 #endif

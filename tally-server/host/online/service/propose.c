@@ -14,18 +14,14 @@
 
 enum { MIXER_PATIENCE_MIN = 2 * DAY_MIN };
 
-enum status papers_tell_lapse(const struct online *o, const char *command, const char *id,
-                              struct fault *fault)
+enum status propose_tell_lapse(const struct online *o, const char *command, const char *id,
+                               struct fault *fault)
 {
 	char text[ONLINE_TEXT];
 
-	(void)snprintf(
-		text, sizeof(text),
-		words_in(o->language,
-	             "Your request \"%s\" was not carried "
-	             "out, because too few trustees approved it in time. If it is still possible, "
-	             "you can make it again."),
-		command);
+	(void)snprintf(text, sizeof(text), words_in(o->language, "Your request \"%s\" was not carried "
+	               "out, because too few trustees approved it in time. If it is still possible, "
+	               "you can make it again."), command);
 	return outbox_tell_organiser(o, FORMAT("lapsed-%s", id), text, fault);
 }
 
@@ -33,18 +29,19 @@ static enum status tell_lapse(const struct online *o, const char *step, struct f
 {
 	const unsigned long long proposed = dir_number(&o->dir.work, LAYOUT_PROPOSED);
 
-	return papers_tell_lapse(o, step, FORMAT("%llu", proposed), fault);
+	return propose_tell_lapse(o, step, FORMAT("%llu", proposed), fault);
 }
 
-/* The file `wish` holds the organiser's request: "extend" or "cancel", and on a second line the new
+/* STATE_REQUEST holds the organiser's request: "extend" or "cancel", and on a second line the new
  * closing time or the reason. */
-static enum status propose_wish(struct online *o, struct fault *fault)
+static enum status propose_request(struct online *o, struct fault *fault)
 {
-	char wish[ONLINE_TEXT], *value = wish;
+	char request[ONLINE_TEXT], *value = request;
 	struct proposal_request r = { .type = TX_EXTEND };
 	enum status st;
 
-	if (!dir_get(&o->dir.work, wish, sizeof(wish), STATE_REQUEST) || strchr(wish, '\n') == NULL)
+	if (!dir_get(&o->dir.work, request, sizeof(request), STATE_REQUEST) ||
+	    strchr(request, '\n') == NULL)
 		return ST_OK;
 	if (strcmp(strsep(&value, "\n"), "cancel") == 0)
 		r = (struct proposal_request){ .type = TX_CANCEL, .text = value };
@@ -53,15 +50,15 @@ static enum status propose_wish(struct online *o, struct fault *fault)
 	if ((st = proposal_request(&o->conductor, &r, fault)) != ST_OK &&
 	    online_phase(o) != ONLINE_OPEN &&
 	    (st = dir_mark(&o->dir.work, fault, LAYOUT_PROPOSED)) == ST_OK)
-		st = tell_lapse(o, wish, fault);
+		st = tell_lapse(o, request, fault);
 	if (st == ST_OK)
 		(void)dir_remove(&o->dir.work, STATE_REQUEST);
 	return st;
 }
 
-bool papers_is_late_lists_turn(uint64_t since)
+bool propose_is_late_lists_turn(uint64_t since)
 {
-	return (clock_unix_min() - since + HOUR_MIN) / PAPERS_LATE_LIST_TURN_MIN % 2 == 0;
+	return (clock_unix_min() - since + HOUR_MIN) / PROPOSE_LATE_LIST_TURN_MIN % 2 == 0;
 }
 
 /* Returns the gateway's list of late ballots as a proposal, or NULL if none is to be proposed. The
@@ -74,7 +71,7 @@ static uint8_t *read_late_list(size_t *len, const struct online *o)
 	uint8_t *bytes = NULL;
 	struct proposal p;
 
-	if (online_phase(o) == ONLINE_CLOSED && papers_is_late_lists_turn(election_time(e)))
+	if (online_phase(o) == ONLINE_CLOSED && propose_is_late_lists_turn(election_time(e)))
 		bytes = uploads_read(len, &o->dir,
 		                     FORMAT("closing-%u.proposal", ONLINE_GATEWAY));
 	if (bytes != NULL && proposal_decode(&p, bytes, *len) == ST_OK &&
@@ -107,17 +104,17 @@ static enum status drop_if_stale(const struct online *o, bool has_late_list, str
 	uint8_t *bytes;
 	const bool is_read = proposal_read(&o->conductor, &p, &bytes);
 	const enum tx_type type = is_read ? (enum tx_type)p.tx[0] : TX_GENESIS;
-	const bool is_wish = type == TX_EXTEND || type == TX_CANCEL;
+	const bool is_request = type == TX_EXTEND || type == TX_CANCEL;
 	bool is_good = is_read && act_judge(o->conductor.chain.election, &p) == ST_OK;
 	enum status st = ST_OK;
 
 	free(bytes);
-	if (is_wish || type == TX_MIXERS)
-		is_good = is_good &&
-		          clock_unix_min() < dir_number(&o->dir.work, LAYOUT_PROPOSED) + PAPERS_WISH_MIN;
+	if (is_request || type == TX_MIXERS)
+		is_good = is_good && clock_unix_min() <
+		                         dir_number(&o->dir.work, LAYOUT_PROPOSED) + PROPOSE_REQUEST_MIN;
 	else if (!proposal_is_approved(&o->conductor))
 		is_good = is_good && has_late_list == (type == TX_KIOSK_CLOSING);
-	if (!is_good && is_wish && online_phase(o) != ONLINE_CANCELLED &&
+	if (!is_good && is_request && online_phase(o) != ONLINE_CANCELLED &&
 	    !(proposal_is_approved(&o->conductor) && online_phase(o) == ONLINE_OPEN) &&
 	    !(type == TX_EXTEND && online_closes(o) == dir_number(&o->dir.work, STATE_EXTEND_UNTIL)))
 		st = tell_lapse(o, tx_type_name(type), fault);
@@ -150,7 +147,7 @@ enum status step_propose(struct online *o, struct fault *fault)
 
 	if (o->conductor.chain.election == NULL)
 		return ST_OK;
-	if (!is_over && (st = propose_wish(o, fault)) != ST_OK)
+	if (!is_over && (st = propose_request(o, fault)) != ST_OK)
 		return st;
 	if (online_has_partners(o))
 		return o->partners == NULL ? ST_OK : propose_with_partners(o, fault);

@@ -7,17 +7,17 @@
 #include "tally-server/host/online/online.h"
 
 /* How long the trustees have to approve a request of the organiser. */
-enum { PAPERS_WISH_MIN = 3 * DAY_MIN };
-enum { PAPERS_LATE_LIST_TURN_MIN = 7 * DAY_MIN };
+enum { PROPOSE_REQUEST_MIN = 3 * DAY_MIN };
+enum { PROPOSE_LATE_LIST_TURN_MIN = 7 * DAY_MIN };
 
 online_step step_propose;
 
 /* Is a gateway's list of late ballots proposed this week, or `end`?  Weeks count from `since`. */
-bool papers_is_late_lists_turn(uint64_t since);
+bool propose_is_late_lists_turn(uint64_t since);
 
 /* Tells the organiser that the request `command` was not carried out, because too few trustees
  * approved it in time. At most one mail is queued for each id. */
-MUST_USE enum status papers_tell_lapse(const struct online *o, const char *command, const char *id,
-                                       struct fault *fault);
+MUST_USE enum status propose_tell_lapse(const struct online *o, const char *command, const char *id,
+                                        struct fault *fault);
 
 #endif

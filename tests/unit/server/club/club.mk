@@ -2,7 +2,7 @@
 CLUB := $(call obj,$(wildcard tests/unit/server/club/*.c))
 CLUB_WRAPPED := conductor_step conductor_refresh conductor_is_in conductor_start_nodes \
 	conductor_stop proposal_request officials_admit nodes_status program_run program_show \
-	program_show_while meeting_swap_card meeting_await_laptops host_is_whole \
+	program_show_while meeting_swap_card meeting_await_laptops programs_check \
 	office_archive audit_free result_new result_free print_cards \
 	print_sign_in \
 	print_take_home pdf_make fgets \

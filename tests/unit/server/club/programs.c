@@ -404,8 +404,8 @@ enum status __wrap_meeting_await_laptops(const struct meeting *h, struct fault *
 	return ST_OK;
 }
 
-enum status __wrap_host_is_whole(struct fault *fault);
-enum status __wrap_host_is_whole(struct fault *fault)
+enum status __wrap_programs_check(struct fault *fault);
+enum status __wrap_programs_check(struct fault *fault)
 {
 	(void)fault;
 	return ST_OK;
