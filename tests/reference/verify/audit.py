@@ -5,8 +5,8 @@ Audit.run() reads the file once from its beginning and stops at the first thing 
 """
 from collections import Counter
 
-from . import (behind, beside1, ed25519, formats, group, reports, rules, rules1, rules2, rules3,
-               rules4)
+from . import (behind, beside1, ed25519, formats, group, quorum, reports, rules, rules1, rules2,
+               rules3, rules4, rules5)
 from .chain import (ATTACHMENT, BLOCK, CERTIFICATE, COSIGNATURE, FINALIZE, MAGIC, NOTARIZE, NULLIFY,
                     REPORT_TEXT, SIGNATURES, Block, Certificate, Cosignature, Transaction, records)
 from .errors import Missing, Refused, require
@@ -27,7 +27,7 @@ CHECK_OF = {rules.GENESIS: "blocks", rules.COMMIT: "ceremony", rules.DEAL: "cere
             **dict.fromkeys((rules.ROLL_CHANGE, rules.CARD_CHANGE), "roll"),
             **dict.fromkeys((rules.EXTEND, rules.NOTICE, rules.CANCEL, rules.DECISION), "phases")}
 FATES = ("published", "withheld", "called off")
-STATES = {1: rules1.State1, 2: rules2.State2, 3: rules3.State3, 4: rules4.State4}
+STATES = {1: rules1.State1, 2: rules2.State2, 3: rules3.State3, 4: rules4.State4, 5: rules5.State5}
 
 
 class Audit:
@@ -212,8 +212,8 @@ class Audit:
 
     def turnout(self):
         s = self.state
-        return {"voters": len(s.voters.keys() - self.m.vacant_keys), "live": len(s.live),
-                "replaced": s.ballots - len(s.live), "tests": s.tests}
+        return {"voters": len(s.voters.keys() - self.m.vacant_keys) - len(s.removed),
+                "live": len(s.live), "replaced": s.ballots - len(s.live), "tests": s.tests}
 
     def reports(self):
         """Who says what of whom, as voter-observer verify --json has it (heights left out)."""
@@ -293,7 +293,8 @@ class Audit:
         gone = self.passed_over(number)
         count = Count(papers, len(names), contest.seats, gone,
                       (self.m.id, self.state.lot_seed(), number))
-        return {"quota": count.quota, "elected": [names[o] for o in count.elected], "rounds": [
+        elected = [] if quorum.is_missed(self.state, number) else count.elected
+        return {"quota": count.quota, "elected": [names[o] for o in elected], "rounds": [
             {"from": None if s["from"] is None else names[s["from"]], "lot": s["lot"],
              "surplus": s["surplus"], "votes": dict(zip(names, s["votes"]))} for s in count.stages]}
 

@@ -36,6 +36,10 @@ def _beside(audit):
     for unit, changes in sorted(state.by_unit().items()):
         yield f"roll, {audit.m.units[unit][0]}: " + \
             ", ".join(f"{what} {count}" for what, count in changes.items())
+    if audit.m.format >= 5:
+        yield f"removed members: {len(state.removed)}"
+        if audit.m.members_close:
+            yield "paper ballots: {received} received, {entered} entered".format(**state.papers())
     yield f"late ballots: {state.late}"
     for kiosk, lost in sorted(state.lost().items()):
         yield f"kiosk {kiosk}: {lost} ballots are listed and not on the chain"

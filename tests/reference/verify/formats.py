@@ -8,8 +8,9 @@ from .manifest import MARKED, TYPES, Manifest, canonical, parse
 from .manifest2 import ENGINES, Manifest2
 from .manifest3 import RULES, Manifest3
 from .manifest4 import Manifest4
+from .manifest5 import Manifest5
 
-MANIFESTS = {1: Manifest, 2: Manifest2, 3: Manifest3, 4: Manifest4}
+MANIFESTS = {1: Manifest, 2: Manifest2, 3: Manifest3, 4: Manifest4, 5: Manifest5}
 
 
 def _number(name):

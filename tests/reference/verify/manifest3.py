@@ -22,7 +22,7 @@ class Contest3(Contest2):
     def __init__(self, value, every_language):
         super().__init__(value, every_language)
         self.order = one_of(value["order"], ("fixed", "rotated"), "order")
-        self.needed = None
+        self.needed, self.quorums = None, {}
         if "needed" in value:
             self._outcome(value)
         else:
@@ -40,8 +40,8 @@ class Contest3(Contest2):
             require(key in value, f"{key!r} is missing")
         self.seats = number(value["seats"], 1, self._most_seats(value), "seats")
         self.tie = one_of(value["tie"], ("again", "lot"), "tie")
-        self.quorum = number(value["quorum"], 1, limits.VOTERS, "quorum") if "quorum" in value \
-            else 0
+        if "quorum" in value:
+            self.quorums["quorum"] = number(value["quorum"], 1, limits.VOTERS, "quorum")
         self.needed_of = None
         if self.needed == "most":
             require("needed_of" not in value, "the most votes are of nothing")
@@ -60,6 +60,7 @@ class Ranked:
             "type")
     OPTIONAL, OPTION_OPTIONAL = ("equal",), ("spare",)
     rules, has_long_rankings = {}, False       # of format 4
+    quorums = {}                               # of format 5
     sets = min = each_max = 1
     count, blank, is_ranked, is_mixed = "heads", True, True, False
 

@@ -160,6 +160,12 @@ def reckon(case: Case) -> Case:
     return {**_answer(case, kind, reasons, lists), "least": least, "most": most}
 
 
+def without_quorum(case: Case, options: int, answer: Case | None) -> Case:
+    """protocol-format5.md 7.3: replaces the answer, if any, when the quorum is missed."""
+    answer = answer or {"least": [], "most": [], "lists": []}
+    return {**answer, **_answer(case, "no-quorum", ["undecided"] * options, answer["lists"])}
+
+
 def from_places(case: Case, places: Sequence[int]) -> Case:
     """The outcome by Schulze or Borda.  Places count from 1; 0: withdrawn."""
     case = {**case, "withdrawn": [place == 0 for place in places]}

@@ -24,7 +24,7 @@ NAMES = ("", "genesis", "dkg-commit", "dkg-deal", "dkg-complain", "dkg-confirm",
 # By format.
 _WITHOUT_EVIDENCE = (*range(GENESIS, RESULT + 1), *range(ROLL_CHANGE, DECISION + 1))
 TYPES = {1: range(GENESIS, INCIDENT + 1), 2: _WITHOUT_EVIDENCE, 3: _WITHOUT_EVIDENCE,
-         4: _WITHOUT_EVIDENCE, "mixed": (*_WITHOUT_EVIDENCE, MIXERS, MIX)}
+         4: _WITHOUT_EVIDENCE, 5: _WITHOUT_EVIDENCE, "mixed": (*_WITHOUT_EVIDENCE, MIXERS, MIX)}
 REPORTS = (EVIDENCE, COMPLAINT, INCIDENT)
 (P_COMMIT, P_DEAL, P_COMPLAIN, P_CONFIRM, P_ENROLMENT, P_OPEN, P_CLOSED, P_ENDED, P_FINAL,
  P_FAILED) = range(1, 11)
@@ -42,6 +42,8 @@ def bits(trustees):
 
 class State:
     """Each format says PHASES, by kind; PHASE_CHANGES; ALONE, in their block; CEREMONY; REPORTS."""
+
+    removed = frozenset()                      # places (protocol-format5.md §6)
 
     def __init__(self, manifest, genesis):
         self.m = manifest

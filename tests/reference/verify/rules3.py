@@ -18,6 +18,7 @@ P_CANCELLED = 11
 CORRECTION, WITHDRAWAL, CALLED_OFF, NAMED = 1, 2, 3, 4   # kinds of notices
 ALL = 65_535                                   # options of a contest, or contests
 
+Change = namedtuple("Change", "place old new reason")
 Closing = namedtuple("Closing", "cast tested voided waiting is_approved")
 Said = namedtuple("Said", "kind contest option texts")          # a notice or a decision
 
@@ -61,8 +62,12 @@ class State3(State):
             self._next_step(())                # 6.9
         if self.mixing:
             self.mixing.end_block()
-        if self.phase in (P_OPEN, P_CLOSED) and not self.is_full:
+        if self.has_room():
             self.room.append((self.block.height, self.block.time, self.is_in_time()))
+
+    def has_room(self):
+        """Could this block have included a promised ballot (formats-evidence.md 2.5)?"""
+        return self.phase in (P_OPEN, P_CLOSED) and not self.is_full
 
     def _next_step(self, silent):
         """7.12: who has sent a list is told until the polls open."""
@@ -187,16 +192,21 @@ class State3(State):
         self.added += [self.voters[e[:32]] for e in entries]
 
     def _card_change(self, r):
-        """7.6."""
-        place, old, new = r.u32(), r.opaque(2, 256), r.opaque(2, 256)
-        reason = r.u8()
+        changes = self._read_changes(r)
         self._by_both(r, CARD_CHANGE)
+        for change in changes:
+            self._change_card(*change)
+
+    def _read_changes(self, r):
+        return [Change(r.u32(), r.opaque(2, 256), r.opaque(2, 256), r.u8())]
+
+    def _change_card(self, place, old, new, reason):
+        """7.6."""
         voter = self.voters.get(old)
         require(voter is not None and voter.index == place, "the place has another key")
         require(not group.is_identity(group.decode(new)), "a credential is the identity")
         require(new not in self.ever, "the new key was on the roll before")
-        require(self.fingerprint(new) not in map(self.fingerprint, self.opened | set(self.voters)),
-                "two voters share a fingerprint")
+        require(self.fingerprint(new) not in self.fingerprints, "two voters share a fingerprint")
         require(place not in self.ballots_of, "the place has had a ballot")
         self._check_reason(reason, old)
         require(sum(r == reason for _, r in self.changed_cards) < self.m.card_changes[reason - 1],
@@ -204,6 +214,9 @@ class State3(State):
         del self.voters[old]
         self.voters[new] = Voter(place, new, voter.weight, voter.style)
         self.ever.add(new)
+        self.fingerprints.add(self.fingerprint(new))
+        if old not in self.opened:
+            self.fingerprints.remove(self.fingerprint(old))
         self.changed_cards.append((place, reason))
 
     def _check_reason(self, reason, old):
@@ -215,6 +228,7 @@ class State3(State):
         super()._open(r)
         require(self.block.time >= self.m.opens, "the polls open too early")
         self.opened, self.acted = set(self.voters), set()
+        self.fingerprints = set(map(self.fingerprint, self.voters))   # at `open`, or current
 
     def _close(self, r):
         super()._close(r)
@@ -366,6 +380,12 @@ class State3(State):
         self.phase, self.y = P_CANCELLED, self.ceremony.y or b""
 
     # ------------------------------------------------------------ what the verdict says beside
+
+    def electorate(self, contest, with_removed=False):
+        """The voters of a contest (7.21; protocol-format5.md 6.2)."""
+        return [v for key, v in self.voters.items()
+                if key not in self.m.vacant_keys and contest in self.m.styles[v.style].contests
+                and (with_removed or v.index not in self.removed)]
 
     def lost(self):
         """7.13: by kiosk, how many ballots it lists that are not on the chain."""

@@ -65,7 +65,7 @@ class State4(State3):
 
     def _check_reason(self, reason, old):
         """protocol.md 7.21."""
-        require(1 <= reason <= ADDED, "a card is changed for an unknown reason")
+        require(1 <= reason <= len(self.m.card_changes), "a card is changed for an unknown reason")
         require((reason == ADDED) == (old in self.m.vacant_keys),
                 "the reason is `added` if and only if the place is vacant")
 

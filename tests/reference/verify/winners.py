@@ -2,7 +2,7 @@
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from . import outcome
+from . import outcome, quorum
 from .groups import for_each_set
 from .rules3 import ALL
 
@@ -10,11 +10,10 @@ Json = dict[str, Any]
 DECISIONS = ("", "lot", "declined", "annulled", "other")
 
 
-def _ways(audit: Any, number: int, groups: list[Json]) -> Iterator[Json]:
+def _ways(audit: Any, number: int, groups: list[Json], with_removed: bool) -> Iterator[Json]:
     """The totals of all groups, unweighted or weighted."""
     c = audit.m.contests[number]
-    weights = [v.weight for key, v in audit.state.voters.items()
-               if key not in audit.m.vacant_keys and number in audit.m.styles[v.style].contests]
+    weights = [v.weight for v in audit.state.electorate(number, with_removed)]
     for i, is_weighted in enumerate(for_each_set(c, False, True)):
         counts = [sum(g["counts"][i * len(c.slots) + slot]["count"] for g in groups)
                   for slot in range(len(c.slots))]
@@ -25,7 +24,8 @@ def _ways(audit: Any, number: int, groups: list[Json]) -> Iterator[Json]:
                "decimals": c.weight_decimals if is_weighted else 0}
 
 
-def _of_contest(audit: Any, number: int, groups: list[Json]) -> Json | None:
+def _of_contest(audit: Any, number: int, groups: list[Json], with_removed: bool) -> Json | None:
+    """The outcome if the quorum is reached."""
     c = audit.m.contests[number]
     if c.is_ranked:
         places = {x["contest"]: x["places"] for x in audit.places()}.get(c.id)
@@ -37,21 +37,37 @@ def _of_contest(audit: Any, number: int, groups: list[Json]) -> Json | None:
         return None
     gone = audit.passed_over(number)
     return outcome.reckon({
-        "needed": c.needed, "of": c.needed_of or "votes", "seats": c.seats, "quorum": c.quorum,
-        "ballots": sum(g["ballots"] for g in groups), "ways": list(_ways(audit, number, groups)),
+        "needed": c.needed, "of": c.needed_of or "votes", "seats": c.seats, "quorum": 0,
+        "ballots": sum(g["ballots"] for g in groups),
+        "ways": list(_ways(audit, number, groups, with_removed)),
         "withdrawn": [i in gone for i in range(len(c.options))], **c.rules})
 
 
-def outcomes(audit: Any) -> dict[str, Json]:
-    """By contest id, for those that the allocation procedure decides and that are published."""
+def outcomes(audit: Any, with_removed: bool = False) -> dict[str, Json]:
+    """By contest id, for published contests; an STV contest is included only without a quorum."""
     if audit.m.format < 3 or audit.state.counts is None:
         return {}
     found, result = {}, audit.result()
     for number, c in enumerate(audit.m.contests):
         groups = [g for g in result if g["contest"] == c.id]
-        if all(g["counts"] for g in groups) and (answer := _of_contest(audit, number, groups)):
+        if not all(g["counts"] for g in groups):
+            continue
+        answer = _of_contest(audit, number, groups, with_removed)
+        if quorum.is_missed(audit.state, number, with_removed):
+            answer = outcome.without_quorum(c.rules, len(c.options), answer)
+        if answer:
             found[c.id] = answer
     return found
+
+
+def changed_by_removals(audit: Any) -> list[str]:
+    """protocol-format5.md 6.3: contest ids.  Removals affect STV only through the quorum."""
+    if not audit.state.removed:
+        return []
+    actual, other = ({ident: (x["kind"], x["elected"], x["level"])
+                      for ident, x in outcomes(audit, with_removed).items()}
+                     for with_removed in (False, True))
+    return [c.id for c in audit.m.contests if actual.get(c.id) != other.get(c.id)]
 
 
 def settle(status: Json, seats: int, decisions: Iterable[tuple[str, str | None]]) -> Json:
@@ -90,11 +106,16 @@ def _settled(audit: Any, number: int, reasons: list[str]) -> Iterator[str]:
 
 def lines(audit: Any) -> Iterator[str]:
     """What the command prints."""
-    found = outcomes(audit)
+    found, changed = outcomes(audit), changed_by_removals(audit)
     for number, c in enumerate(audit.m.contests):
         if c.is_mixed and audit.state.counts is not None:
             invalid = audit.state.mixing.rankings(number).count(None)
             yield from [f"invalid rankings in {c.id}, counted as blank: {invalid}"] * (invalid > 0)
+        if audit.m.format >= 5:
+            for key, (needed, reached) in quorum.figures(audit.state, number).items():
+                yield f"{key} of {c.id}: {needed} needed, {reached} reached"
+        if c.id in changed:
+            yield f"removals changed the outcome of {c.id}"
         if c.id not in found:
             continue
         yield f"outcome of {c.id} by the count: {found[c.id]['kind']}"

@@ -1,0 +1,44 @@
+"""A contest's quorums, by number of ballots and by weight (protocol-format5.md §7)."""
+from typing import Any
+
+from . import limits
+from .errors import require
+from .manifest import listed, members, number
+
+MAXIMUM = {"quorum": limits.VOTERS, "quorum_weight": 2**32 - 1}
+DENOMINATOR_MAX = 10_000
+
+
+def read(key: str, value: Any) -> Any:
+    """7.1: an integer, or (is_strict, n, d)."""
+    if not isinstance(value, dict):
+        return number(value, 1, MAXIMUM[key], key)
+    members(value, (), ("at_least", "more_than"))
+    require(len(value) == 1, "a quorum needs exactly one of at_least and more_than")
+    is_strict = "more_than" in value
+    n, d = listed(next(iter(value.values())), 2, 2, "a fraction")
+    number(d, 1, DENOMINATOR_MAX, "a denominator")
+    return is_strict, number(n, 1, d - is_strict, "a numerator"), d
+
+
+def required(rule: Any, base: int) -> int:
+    """7.1."""
+    if isinstance(rule, int):
+        return rule
+    is_strict, n, d = rule
+    return base * n // d + 1 if is_strict else max(1, -(-base * n // d))
+
+
+def figures(state: Any, contest: int, with_removed: bool = False) -> dict[str, list[int]]:
+    """7.2: [needed, reached] for each quorum that the contest has."""
+    voters, out = state.electorate(contest, with_removed), {}
+    for key, rule in state.m.contests[contest].quorums.items():
+        weights = {v.index: v.weight if key == "quorum_weight" else 1 for v in voters}
+        out[key] = [required(rule, sum(weights.values())),
+                    sum(weight for place, weight in weights.items() if place in state.live)]
+    return out
+
+
+def is_missed(state: Any, contest: int, with_removed: bool = False) -> bool:
+    return any(reached < needed
+               for needed, reached in figures(state, contest, with_removed).values())
