@@ -1,0 +1,175 @@
+/*
+ * test_supervisor_decisions.c: who may log in, when mail may be sent, and when a service must run.
+ */
+#include "tally-server/host/online/hosted.h"
+#include "tally-server/supervisor/settings.h"
+#include "tally-server/supervisor/tokens.h"
+#include "tests/unit/lib/test.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+static const char KIM[] = "kim@example.org";
+static uint64_t now_s;
+static struct dir home;
+static struct store store;
+static char owner[MAIL_ADDRESS_BYTES], token[TOKENS_TEXT_BYTES];
+
+uint64_t __wrap_clock_unix_s(void);
+uint64_t __wrap_clock_unix_s(void)
+{
+	return now_s;
+}
+
+uint64_t __wrap_clock_unix_min(void);
+uint64_t __wrap_clock_unix_min(void)
+{
+	return now_s / 60;
+}
+
+static int set_up(void **state)
+{
+	(void)state;
+	now_s = 1800000000;
+	home = (struct dir){ "/tmp/kalpis-supervisor-XXXXXX" };
+	return mkdtemp(home.path) == NULL || store_connect(&store, &home, NULL) != ST_OK;
+}
+
+/* A failed store finds nothing, which must not pass for a refusal. */
+static int tear_down(void **state)
+{
+	(void)state;
+	store_disconnect(&store);
+	dir_empty(&home, ".");
+	return rmdir(home.path) != 0 || store.st != ST_OK;
+}
+
+static void a_login_link_works_once_and_for_15_minutes(void **state)
+{
+	char late[TOKENS_TEXT_BYTES];
+
+	(void)state;
+	assert_true(tokens_issue(&store, token, TOKENS_LINK, KIM, TOKENS_LINK_S));
+	assert_true(tokens_issue(&store, late, TOKENS_LINK, KIM, TOKENS_LINK_S));
+	now_s += 899;
+	assert_false(tokens_find(&store, owner, token));   /* a link is not a session */
+	assert_true(tokens_redeem(&store, owner, token));
+	assert_string_equal(owner, KIM);
+	assert_false(tokens_redeem(&store, owner, token));
+	now_s++;
+	assert_false(tokens_redeem(&store, owner, late));
+}
+
+static void a_session_lasts_a_day_and_cannot_renew_itself(void **state)
+{
+	(void)state;
+	assert_true(tokens_issue(&store, token, TOKENS_SESSION, KIM, TOKENS_SESSION_S));
+	assert_false(tokens_redeem(&store, owner, token));
+	assert_false(tokens_find(&store, owner, ""));
+	now_s += 86399;
+	tokens_sweep(&store);
+	assert_true(tokens_find(&store, owner, token));
+	now_s++;
+	assert_false(tokens_find(&store, owner, token));
+}
+
+static void revoking_an_address_leaves_other_people_logged_in(void **state)
+{
+	char other[TOKENS_TEXT_BYTES];
+
+	(void)state;
+	assert_true(tokens_issue(&store, token, TOKENS_SCRIPT, KIM, 60));
+	assert_true(tokens_issue(&store, other, TOKENS_SESSION, "lea@example.org", 60));
+	assert_int_equal(tokens_revoke(&store, 0, KIM), 1);
+	assert_false(tokens_find(&store, owner, token));
+	assert_true(tokens_find(&store, owner, other));
+	tokens_forget(&store, other);
+	assert_false(tokens_find(&store, owner, other));
+}
+
+static void refused_attempts_do_not_prolong_a_login_limit(void **state)
+{
+	(void)state;
+	assert_true(tokens_allow(&store, "address", KIM, 1));
+	now_s += TOKENS_LINK_S - 1;
+	assert_false(tokens_allow(&store, "address", KIM, 1));
+	assert_true(tokens_allow(&store, "address", "lea@example.org", 1));
+	assert_true(tokens_allow(&store, "client", KIM, 1));
+	now_s++;
+	assert_true(tokens_allow(&store, "address", KIM, 1));
+}
+
+static void only_listed_addresses_and_domains_may_organise(void **state)
+{
+	const struct settings s = { .organisers = "@Example.org, lea@example.net" };
+
+	(void)state;
+	assert_true(settings_lists(&s, KIM));
+	assert_true(settings_lists(&s, "lea@example.net"));
+	assert_false(settings_lists(&s, "clea@example.net"));
+	assert_false(settings_lists(&s, "kim@sub.example.org"));
+	assert_false(settings_lists(&s, "kim@example.org.example.net"));
+	assert_false(tokens_address(owner, "eve%example.net@example.org"));
+	assert_true(tokens_address(owner, "Kim@Example.ORG"));
+	assert_string_equal(owner, KIM);
+}
+
+static void shared_mail_limits_count_only_what_was_sent(void **state)
+{
+	const struct throttle_limits limits = { .per_minute = 1, .per_hour = 2 };
+
+	(void)state;
+	assert_int_equal(throttle_take(&home, &limits, true, NULL), ST_OK);
+	assert_int_equal(throttle_take(&home, &limits, true, NULL), ST_QUOTA);
+	assert_int_equal(throttle_give_back(&home, NULL), ST_OK);
+	assert_int_equal(throttle_take(&home, &limits, true, NULL), ST_OK);
+	now_s += 60;
+	assert_int_equal(throttle_take(&home, &limits, true, NULL), ST_OK);
+	now_s += 3540;
+	assert_int_equal(throttle_take(&home, &limits, true, NULL), ST_QUOTA);
+	now_s += 60;
+	assert_int_equal(throttle_take(&home, &limits, true, NULL), ST_OK);
+}
+
+/* The file names are spelled out, because stored elections have them. */
+static void a_service_runs_only_while_it_has_work(void **state)
+{
+	static const struct {
+		const char *file;   /* created, or removed if it exists */
+		enum hosted_need need;
+		bool needs_ports;
+	} STEPS[] = {
+		{ "started", HOSTED_ALWAYS, true }, { "resting", HOSTED_DAILY, false },
+		{ "ordered", HOSTED_ALWAYS, true }, { "ordered", HOSTED_DAILY, false },
+		{ "restored", HOSTED_ALWAYS, true }, { "restored", HOSTED_DAILY, false },
+		{ "tied", HOSTED_DAILY, true }, { "tied", HOSTED_DAILY, false },
+		{ "started", HOSTED_NEVER, false }
+	};
+	struct election_dir dir;
+
+	(void)state;
+	layout_online(&dir, &home);
+	for (size_t i = 0; i < sizeof(STEPS) / sizeof(STEPS[0]); i++) {
+		if (!dir_remove(&dir.work, STEPS[i].file))
+			assert_int_equal(dir_mark(&dir.work, NULL, STEPS[i].file), ST_OK);
+		assert_int_equal(hosted_need(&dir), STEPS[i].need);
+		assert_int_equal(hosted_needs_ports(&dir), STEPS[i].needs_ports);
+	}
+}
+
+#define CASE(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		CASE(a_login_link_works_once_and_for_15_minutes),
+		CASE(a_session_lasts_a_day_and_cannot_renew_itself),
+		CASE(revoking_an_address_leaves_other_people_logged_in),
+		CASE(refused_attempts_do_not_prolong_a_login_limit),
+		CASE(only_listed_addresses_and_domains_may_organise),
+		CASE(shared_mail_limits_count_only_what_was_sent),
+		CASE(a_service_runs_only_while_it_has_work),
+	};
+
+	return cmocka_run_group_tests(tests, test_start, NULL);
+}
