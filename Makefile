@@ -139,7 +139,7 @@ $(eval $(call program,kalpis,$(START)/main.c $(START)/commands.c,$(OFFLINE_AR),$
 # .ci/deps.sh lists each package with the reason for it.
 .PHONY: deps
 deps:   ## install the Debian packages that are missing, saying what and why
-	$(Q).ci/deps.sh install build test
+	$(Q)YES=1 .ci/deps.sh install build test
 
 # Installs a group of packages. Targets that need the group depend on this stamp file.
 $(BUILD)/.has-%: .ci/deps.sh

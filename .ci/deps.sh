@@ -1,7 +1,8 @@
 #!/bin/sh
 # deps.sh: the Debian packages that Kalpis needs, each with its reason.
 #
-# deps.sh install GROUP...   install what is missing; silent when nothing is
+# deps.sh install GROUP...   install what is missing; silent when nothing is. At a terminal it asks
+#                            first, unless YES=1, CI or DEBIAN_FRONTEND=noninteractive is set
 # deps.sh check GROUP...     exit 1 and say what is missing; install nothing
 # deps.sh list GROUP...      the packages, missing or not
 # Groups: build (the programs), test (make lint, make test), unit (tests in C), page (make page),
@@ -11,14 +12,18 @@
 # tests/binaries/test_dependencies compares them with what the targets start.
 set -eu
 
+is_ubuntu() {
+	grep -qsE '^ID(_LIKE)?=.*ubuntu' /etc/os-release
+}
+
 # group, package, reason
 packages() {
 	cat <<-'END'
 	build gcc                the compiler
 	build libc6-dev          the C library's headers
 	build make               builds everything
-	build gettext            the kiosk's words in the voters' languages
-	build libdecaf-dev       the group ristretto255, with points we can add
+	build gettext            compiles the translations
+	build libdecaf-dev       the group ristretto255
 	build libsodium-dev      Ed25519, SHA-2, sealed files, random numbers, locked memory
 	build libgmp-dev         the integer groups of Belenios elections
 	build libzmq3-dev        the transport between kiosks, nodes and observers
@@ -26,58 +31,57 @@ packages() {
 	build libfribidi-dev     Arabic and Hebrew names on the kiosk's screen
 	build libncurses-dev     the kiosk's screen
 	build libedit-dev        line editing at meetings
-	build libcurl4-openssl-dev SMTP for the mail of online elections
+	build libcurl4-openssl-dev sends mail, and calls partner servers and sign-in providers
 	build libcjose-dev       verifies the ID tokens of members who sign in
-	build libssl-dev         reads the client's private key for the same
+	build libssl-dev         reads the server's private key for signing in
 	build libunistring-dev   names in every script: width, where lines break
-	build libsqlite3-dev     the block store
+	build libsqlite3-dev     the block store and the server's database
 	build libjansson-dev     election definitions and reports in JSON
-	build libinih-dev        configuration files of the nodes
+	build libinih-dev        reads configuration files
 	build libqrencode-dev    QR codes on slips, cards and pages
-	build libpango1.0-dev    papers as PDF in every script, with cairo
-	build fonts-noto-core    the letters on them
-	build fonts-noto-mono    the same for numbers that are compared
+	build libpango1.0-dev    lays out PDF documents in every script
+	build fonts-noto-core    fonts for PDF documents
+	build fonts-noto-mono    the font for codes and fingerprints
 	build libespeak-ng-dev   the kiosk's voice
 	build libasound2-dev     sound cards, and whether headphones are plugged in
 	build libsndfile1-dev    recordings of names that the kiosk speaks
-	build libsonic-dev       the same, slower and faster
-	build libzip-dev         workbooks of spreadsheets, which are zipped
-	build libexpat1-dev      and what is in them, XML
+	build libsonic-dev       changes the speed of recorded names
+	build libzip-dev         unpacks spreadsheets
+	build libexpat1-dev      reads the XML in spreadsheets
 	build libcups2-dev       slips on the printers of CUPS
-	build libmicrohttpd-dev  the public page in a browser on the same computer
+	build libmicrohttpd-dev  serves the voting page, the console and the result page
 	test  fonts-noto-cjk     Chinese names in reports and letters
 	test  fonts-noto-color-emoji emoji in reports and letters
 	test  binutils           readelf: what is really in the binaries
-	test  libcmocka-dev      unit tests
-	unit  libcmocka-dev      the same
+	test  libcmocka-dev      the unit test framework
+	unit  libcmocka-dev      the unit test framework
 	test  valgrind           the constant-time check (make ct)
-	unit  valgrind           the same
+	unit  valgrind           the constant-time check (make ct)
 	test  python3            the lint, the reference verifier, whole elections
 	test  spin               searches the model of consensus
 	test  tmux               the full screen of the kiosk on a real terminal
-	test  procps             pgrep, for the same
+	test  procps             pgrep, which finds the processes under test
 	test  iproute2           nodes in network namespaces of their own
-	test  nftables           loss and cuts between them
+	test  nftables           simulates packet loss and network partitions
 	test  groff-base         the manual pages, read for faults
 	test  poppler-utils      papers turned into text and pictures
-	test  zbar-tools         reads their QR codes, as a telephone does
+	test  zbar-tools         reads the QR codes in documents
 	test  cups-daemon        CUPS itself, for slips on its printers
-	test  belenios-tool      makes elections of others, and judges ours
+	test  belenios-tool      tests interoperability with Belenios
 	test  clang-tidy         mistakes in new C
 	test  flake8             mistakes in new Python
 	test  mypy               the types of Python that ships
-	test  clang              the WebAssembly of the public page
-	page  clang              the same
-	test  lld                links it
-	page  lld                the same
-	test  chromium           opens the public page
-	test  firefox-esr        the same, made by others
+	test  clang              compiles the pages' WebAssembly
+	page  clang              compiles the pages' WebAssembly
+	test  lld                links the pages' WebAssembly
+	page  lld                links the pages' WebAssembly
+	test  chromium           tests the pages in a browser
 	test  wabt               instruments the voting page's WebAssembly (test_prover_trace)
 	test  curl               tests the address of a meeting with phones
 	test  openssl            makes and reads certificates for browsers
 	page  python3            generates parts of libdecaf's source, for the voting page
 	page  wasi-libc          the C library of the WebAssembly in trustee.html
-	page  libclang-rt-dev-wasm32 its compiler runtime
+	page  libclang-rt-dev-wasm32 the compiler runtime for WebAssembly
 	try   webkit2gtk-driver  the voting page in WebKit (full_vote_page)
 	online systemd           runs the service and the gateway
 	online caddy             TLS in front of the gateway
@@ -90,28 +94,28 @@ packages() {
 	test  python3-aiosmtpd   mail servers on loopback
 	test  python3-yaml       reads the description of the server's API
 	test  caddy              gives the console and its elections their host names (test_console)
-	full  python3-venv       installs Schemathesis, which fuzzes that API
+	full  python3-venv       installs Schemathesis, which fuzzes the server's API
 	test  tzdata             times that daylight saving skips (test_online)
 	remote rsync             copies the backups of full_online
-	remote openssh-server    which receives them on loopback
+	remote openssh-server    receives the backups of full_online
 	remote caddy             TLS in front of a gateway (full_remote)
 	remote msmtp             sends voting codes to a mail server
-	remote python3-aiosmtpd  which runs on loopback
+	remote python3-aiosmtpd  mail servers on loopback
 	remote openssl           reads Caddy's certificate for the browser
 	remote curl              tests the address of a meeting or an online election
-	try   xvfb               a display for it
+	try   xvfb               a display for WebKit
 	deb   build-essential    makes packages (make deb)
-	deb   debhelper          what most packages need
+	deb   debhelper          builds Debian packages
 	try   lintian            knows what is wrong with packages (full_packages)
-	try   debootstrap        a bare Debian to install them in
-	try   systemd-container  boots it (full_online_packages)
+	try   debootstrap        makes a minimal Debian for installation tests
+	try   systemd-container  boots a minimal Debian (full_online_packages)
 	full  libreoffice-calc-nogui opens the result's workbook (full_spreadsheet)
 	full  default-jre-headless runs Keycloak (full_sign_in_keycloak)
-	full  maven              downloads it
+	full  maven              downloads Keycloak
 	full  qemu-system-x86    boots the packages (full_packages_boot)
 	emulate bochs            a processor with AVX-512 IFMA (full_ifma)
-	emulate bochs-term       its screen, on a terminal
-	emulate bochsbios        what starts it
+	emulate bochs-term       the emulator's display
+	emulate bochsbios        the emulator's BIOS
 	emulate vgabios          its video BIOS, which apt leaves out where QEMU is installed
 	demo  python3            drives the election of the demo
 	demo  poppler-utils      reads the printed papers, as its people do
@@ -119,8 +123,9 @@ packages() {
 	web   iproute2           delays between the partner servers of make bench-server
 	fuzz  clang              libFuzzer's compiler
 	fuzz  libclang-rt-dev    libFuzzer and its sanitizers
-	fuzz  libcmocka-dev      the tests that the fuzzers are as well
+	fuzz  libcmocka-dev      the unit test framework
 	END
+	is_ubuntu || echo "test firefox-esr tests the pages in a second browser"
 	# Debian 12 has these names in tzdata.
 	if dpkg --compare-versions "$(dpkg-query -W -f='${Version}' base-files 2>/dev/null)" ge 13 2>/dev/null; then
 		for group in online test web; do
@@ -130,8 +135,8 @@ packages() {
 	# The page's TypeScript brings its tools itself.  Who has npm has Node.js, from wherever.
 	if [ "$action" = list ] || ! command -v npm >/dev/null; then
 		for group in test page web; do
-			echo "$group nodejs runs the tools of the public page"
-			echo "$group npm installs them"
+			echo "$group nodejs builds and tests the pages"
+			echo "$group npm installs the pages' build tools"
 		done
 	fi
 }
@@ -166,12 +171,24 @@ without_cometbft() {   # why
 	[ "$1" != "it could not be built" ] || echo "CometBFT: $1.  Its tests will be skipped." >&2
 }
 
+# Ubuntu has no package firefox-esr, and its snap cannot read the tests' temporary folders.
+mention_firefox() {
+	if is_ubuntu && ! command -v firefox-esr >/dev/null; then
+		echo "The tests in Firefox need Mozilla's build on the PATH, not Ubuntu's snap." >&2
+	fi
+}
+
+is_interactive() {
+	[ -t 0 ] && [ -t 2 ] && [ "${YES:-}" != 1 ] && [ -z "${CI:-}" ] &&
+		[ "${DEBIAN_FRONTEND:-}" != noninteractive ]
+}
+
 action=${1:?install, check or list}
 shift
 if [ "$action" = install ]; then
 	exec 9<"$0" && flock 9   # make may want two groups at once, and apt serves one
 	case " $* " in
-	*" test "* | *" all "*) build_cometbft ;;
+	*" test "* | *" all "*) mention_firefox && build_cometbft ;;
 	esac
 fi
 
@@ -204,7 +221,15 @@ if [ "$action" = check ]; then
 	echo "Next: make deps   (installs them; asks for your password if you are not root)" >&2
 	exit 1
 fi
-echo "Kalpis installs these Debian packages, which are missing:$reasons"
+echo "Kalpis needs these Debian packages, which are missing:$reasons"
+if is_interactive; then
+	printf 'Install them now? [Y/n] ' >&2
+	read -r answer || answer=no
+	case $answer in
+	"" | [Yy] | [Yy][Ee][Ss]) ;;
+	*) echo "No package was installed.  Next, as root: apt-get install$missing" >&2 && exit 1 ;;
+	esac
+fi
 run=""
 if [ "$(id -u)" != 0 ]; then
 	if ! command -v sudo >/dev/null; then
@@ -217,3 +242,16 @@ $run apt-get update -q 9<&-   # what it starts must not keep others waiting
 # shellcheck disable=SC2086
 $run env DEBIAN_FRONTEND=noninteractive \
 	apt-get install -y -q --no-install-recommends $missing 9<&-
+
+# Caddy's package starts a web server on port 80. Demos and tests start a Caddy of their own, and
+# the setup of a server enables the service. A Caddy that was already installed is left alone.
+case "$missing " in
+*" caddy "*)
+	if [ -d /run/systemd/system ]; then
+		case " $* " in
+		*" online "*) ;;
+		*) $run systemctl disable --now caddy ;;
+		esac
+	fi
+	;;
+esac

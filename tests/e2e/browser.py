@@ -82,6 +82,8 @@ class Browser:
         self.folder = tempfile.mkdtemp(prefix="browser")
         self.proxy = Proxy()
         quiet = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.DEVNULL)
+        if self.name == "firefox":   # as root, it refuses a home that belongs to another user
+            more["env"] = {**os.environ, "HOME": self.folder}
         self.process = subprocess.Popen(command(self), **quiet, **more)
 
     def __enter__(self):
@@ -215,8 +217,10 @@ class Firefox(Browser):
         with open(os.path.join(b.folder, "user.js"), "w", encoding="utf-8") as f:
             f.writelines(f"user_pref({json.dumps(name)}, {json.dumps(value)});\n"
                          for name, value in prefs.items())
-        return [shutil.which("firefox-esr"), "--headless", "--marionette", "--no-remote",
-                *b.flags, "--profile", b.folder]
+        program = shutil.which("firefox-esr") or shutil.which("firefox")
+        assert program, "Firefox is not installed: neither firefox-esr nor firefox is on the PATH"
+        return [program, "--headless", "--marionette", "--no-remote", *b.flags,
+                "--profile", b.folder]
 
     @staticmethod
     def connect(port):

@@ -3,7 +3,7 @@ $(call obj,tally-server/host/invitations.c): tally-server/trustee/web/built/trus
 
 .PHONY: install-online install-online-files
 install-online:   ## everything that a server needs for `kalpis online`
-	$(Q).ci/deps.sh install build online
+	$(Q)YES=1 .ci/deps.sh install build online
 	$(Q)+$(SUBMAKE) install install-online-files
 	$(Q)[ -n "$(DESTDIR)" ] || { systemd-sysusers && systemd-tmpfiles --create kalpis-online.conf && \
 		systemctl daemon-reload; }
