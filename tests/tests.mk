@@ -112,16 +112,16 @@ $(BUILD)/tests/unit/server/test_stick_result: TEST_AR := -Wl,--wrap=keyring_open
 	$(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 $(BUILD)/tests/unit/server/test_stick_lists: TEST_AR := -Wl,--wrap=keyring_open \
 	$(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-$(BUILD)/tests/unit/server/test_door: TEST_AR := -Wl,--wrap=link_reply \
+$(BUILD)/tests/unit/server/test_unknown_requests: TEST_AR := -Wl,--wrap=link_reply \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 # Replaces the clock and the network.
 $(BUILD)/tests/unit/server/test_clocks: TEST_AR := -Wl,--wrap=link_broadcast,--wrap=clock_unix_s \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 # Supplies the connection statistics.
-$(BUILD)/tests/unit/server/test_places: TEST_AR := -Wl,--wrap=link_stats \
+$(BUILD)/tests/unit/server/test_kiosk_capacity: TEST_AR := -Wl,--wrap=link_stats \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 # Records the generated voting codes.
-$(BUILD)/tests/unit/client/test_unused: TEST_AR := -Wl,--wrap=credential_code_generate \
+$(BUILD)/tests/unit/client/test_unused_cards: TEST_AR := -Wl,--wrap=credential_code_generate \
 	$(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 # Controls the clock and the keyboard.
 $(BUILD)/tests/unit/client/test_face_full: TEST_AR := -Wl,--wrap=clock_mono_ms,--wrap=tty_next \

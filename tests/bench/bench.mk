@@ -35,7 +35,7 @@ bench:   ## print the cost of operations, in units of one point decompression
 	$(Q).ci/deps.sh install build test >&2
 	$(Q)+$(SUBMAKE) all bench-build >&2
 	$(Q)BUILD=$(BUILD) tests/bench/waits
-	$(Q)BUILD=$(BUILD) tests/bench/evening 25
+	$(Q)BUILD=$(BUILD) tests/bench/meeting_laptop 25
 	$(Q)BUILD=$(BUILD) tests/bench/meeting
 	$(Q)BUILD=$(BUILD) tests/bench/meeting_trustees
 	$(Q)$(BUILD)/tests/bench/bench_election

@@ -4,7 +4,7 @@ accessibility.py: checks the state that the voting page is in.  SCREENS=FOLDER a
 import os
 
 from testlib import expect
-from club import HERE
+from vote_election import HERE
 from phones import WIDTH
 
 WEB = os.path.normpath(os.path.join(HERE, "../../voter-client/web"))

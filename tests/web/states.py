@@ -4,7 +4,7 @@ states.py: leads a browser through every state of the voting page.  look(name) i
 import time
 
 from testlib import expect
-from club import CONTESTS, EVERY_KIND, LATE_NAME, MARKUP, STYLES
+from vote_election import CONTESTS, EVERY_KIND, LATE_NAME, MARKUP, STYLES
 
 SHORT = STYLES["short"]
 CHAIR = {"chair": {"o0": 1}}

@@ -3,7 +3,7 @@
  * window or the power fails: no vote is lost, it always comes to an end, and nobody reads a word of
  * ours.
  *
- * The people and the programs are those of club/.
+ * The people and the programs are those of meeting_sim/.
  */
 #include "common/base/alloc.h"
 #include "common/base/file.h"
@@ -19,7 +19,7 @@
 #include "tests/unit/lib/cheap_seal.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
-#include "tests/unit/server/club/club.h"
+#include "tests/unit/server/meeting_sim/meeting_sim.h"
 
 #include <ftw.h>
 #include <glob.h>
@@ -62,11 +62,11 @@ static int live(uint64_t seed)
 	(void)fflush(NULL);
 	if ((pid = fork()) == 0) {
 		(void)signal(SIGSEGV, SIG_DFL);
-		club.r.state = seed;
-		if (chdir(club.folder) != 0)
-			_exit(CLUB_LOST);
-		club_begin();
-		club_end(run_meeting());
+		sim.r.state = seed;
+		if (chdir(sim.folder) != 0)
+			_exit(SIM_LOST);
+		sim_begin();
+		sim_end(run_meeting());
 	}
 	assert_int_equal(waitpid(pid, &how, 0), pid);
 	if (WIFSIGNALED(how))
@@ -98,14 +98,14 @@ static unsigned int counted, at_home;     /* votes; and whole copies of them to 
 
 static int look_at(const char *path, const struct stat *info, int kind, struct FTW *where)
 {
-	struct club_chain c;
+	struct sim_chain c;
 	const char *name = path + where->base;
 
 	(void)info;
-	if (kind == FTW_DP && strncmp(name, "round-", 6) == 0 && club_chain_read(&c, path)) {
-		if (c.ballots > 0 && c.phase != CLUB_FINAL && c.phase != CLUB_CANCELLED)
+	if (kind == FTW_DP && strncmp(name, "round-", 6) == 0 && sim_chain_read(&c, path)) {
+		if (c.ballots > 0 && c.phase != SIM_FINAL && c.phase != SIM_CANCELLED)
 			fail_msg("%u votes were never counted: %s", c.ballots, path);
-		counted += c.phase == CLUB_FINAL;
+		counted += c.phase == SIM_FINAL;
 	}
 	if (kind == FTW_F && (strstr(path, "/cards/") != NULL || strstr(name, "codes") != NULL ||
 	                      strstr(name, "issued") != NULL || strcmp(name, MEETING_CARDS) == 0))
@@ -119,13 +119,13 @@ static void it_comes_to_an_end(uint64_t seed)
 {
 	int code = 0;
 
-	club.is_calm = true;
+	sim.is_calm = true;
 	for (int i = 0; i < LIVES_CALM && code == 0; i++)
 		code = live(seed + (uint64_t)i);
 	nobody_read_a_word_of_ours();
 	assert_int_equal(code, 77);       /* somebody objects to another one */
 	counted = at_home = 0;
-	assert_int_equal(nftw(club.folder, look_at, 16, FTW_DEPTH | FTW_PHYS), 0);
+	assert_int_equal(nftw(sim.folder, look_at, 16, FTW_DEPTH | FTW_PHYS), 0);
 	assert_true(at_home >= counted);
 }
 
@@ -134,8 +134,8 @@ static void make_place(void)
 	static const char MEMBERS[] = "Name\nJörg Lee\nZoë d'Arcy\nAmy Stone\nBen\nPaul Novak\n";
 
 	scratch_remove();
-	club.folder = scratch_folder();
-	club.is_calm = false;
+	sim.folder = scratch_folder();
+	sim.is_calm = false;
 	host_opt.home = scratch_path("home");
 	assert_int_equal(file_write(scratch_path("members.csv"), MEMBERS, strlen(MEMBERS), FILE_NEW,
 	                            FILE_PUBLIC), ST_OK);
@@ -151,12 +151,12 @@ static void at_any_step_of_the_count_the_power_may_fail(void **state)
 		char *text;
 
 		make_place();
-		club.is_calm = club.begins = true;
-		club.cut_at = STEPS[i];
-		club.cut_nth = 1;
-		assert_int_equal(live(i + 1), CLUB_KILLED);
-		club.cut_at = NULL;
-		club.begins = false;
+		sim.is_calm = sim.begins = true;
+		sim.cut_at = STEPS[i];
+		sim.cut_nth = 1;
+		assert_int_equal(live(i + 1), SIM_KILLED);
+		sim.cut_at = NULL;
+		sim.begins = false;
 		it_comes_to_an_end(i + 1);
 		text = read_all("screen");
 		if (strstr(text, "carried: ") == NULL && strstr(text, "Carried: ") == NULL)
@@ -189,11 +189,11 @@ static void note_coverage(void)
 /* Chance alone seldom gets as far as a filled seat and a waiting run-off. */
 static void begin_with_a_tie(void)
 {
-	host_opt.plain = club.is_calm = true;
-	club.script = PLAIN_START("12") BOARD "hand 1|5|3|3|1|0|6||";
+	host_opt.plain = sim.is_calm = true;
+	sim.script = PLAIN_START("12") BOARD "hand 1|5|3|3|1|0|6||";
 	(void)live(1);
-	club.script = NULL;
-	club.is_calm = false;
+	sim.script = NULL;
+	sim.is_calm = false;
 	assert_int_equal(unlink(scratch_path("screen")), 0);
 }
 
@@ -250,12 +250,12 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 
 	make_place();
 	assert_non_null(h);
-	(void)snprintf(h->start_folder, sizeof(h->start_folder), "%s", club.folder);
-	(void)snprintf(h->folder, sizeof(h->folder), "%s", club.folder);
+	(void)snprintf(h->start_folder, sizeof(h->start_folder), "%s", sim.folder);
+	(void)snprintf(h->folder, sizeof(h->folder), "%s", sim.folder);
 	(void)snprintf(h->title, sizeof(h->title), "Spring meeting");
 	assert_true(meeting_add_member(h, "Amy Stone", 1));
 	assert_int_equal(meeting_make_cards(h, &fault), ST_OK);
-	club.types = "member Kim Lee";
+	sim.types = "member Kim Lee";
 	for (unsigned int i = 1; i <= LATE; i++) {
 		assert_int_equal(meeting_change_cards(h, &fault), ST_OK);
 		assert_int_equal(h->members, 1 + i);
@@ -270,7 +270,7 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 	assert_int_equal(rmdir(cards), 0);
 	assert_int_equal(meeting_change_cards(h, &fault), ST_OK);
 	assert_true(file_is_there(cards));
-	club.types = NULL;
+	sim.types = NULL;
 	free(h);
 }
 
@@ -283,10 +283,10 @@ static void a_new_member_has_as_many_shares_as_are_said(void **state)
 	assert_non_null(h);
 	assert_true(meeting_add_member(h, "Ann", 100) && meeting_add_member(h, "Bob", 250));
 	h->decimals = 2;
-	club.types = "12.5";
+	sim.types = "12.5";
 	assert_int_equal(meeting_ask_shares(h, "Kim", &shares), ST_OK);
 	assert_int_equal(shares, 1250);
-	club.types = NULL;
+	sim.types = NULL;
 	free(h);
 }
 
@@ -311,18 +311,18 @@ static void play_again(const char *script, unsigned int voters)
 	glob_t found;
 
 	host_opt.plain = strncmp(script, "agreed", 6) == 0;
-	club.is_calm = true;
+	sim.is_calm = true;
 	host_opt.home = scratch_path("home");
-	club.script = script;
-	club.voters = voters;
+	sim.script = script;
+	sim.voters = voters;
 	(void)live(1);
-	club.script = NULL;
+	sim.script = NULL;
 	host_opt.plain = true;
 	nobody_read_a_word_of_ours();
 	shown[0] = '\0';
 	append(read_all("screen"));
 	if (glob(scratch_path("Spring*/minutes.txt"), 0, NULL, &found) == 0)
-		append(read_all(found.gl_pathv[0] + strlen(club.folder) + 1));
+		append(read_all(found.gl_pathv[0] + strlen(sim.folder) + 1));
 	globfree(&found);
 }
 
@@ -456,7 +456,7 @@ static void read_projector(void)
 
 	assert_int_equal(glob(scratch_path("Spring*/" MEETING_PROJECTOR), 0, NULL, &found), 0);
 	shown[0] = '\0';
-	append(read_all(found.gl_pathv[0] + strlen(club.folder) + 1));
+	append(read_all(found.gl_pathv[0] + strlen(sim.folder) + 1));
 	globfree(&found);
 }
 
@@ -518,9 +518,9 @@ static void winners_are_asked_after_a_restart(void **state)
 static void decline_after_a_restart(unsigned int absent)
 {
 	play(PLAIN_START("5") "Chair|P, Q||||vote|||end|||", 5);
-	club.refusals = absent;
+	sim.refusals = absent;
 	play_again("|no|empty||||", 5);
-	club.refusals = 0;
+	sim.refusals = 0;
 }
 
 static void two_trustees_can_publish_a_decision_after_a_restart(void **state)

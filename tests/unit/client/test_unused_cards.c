@@ -1,6 +1,6 @@
 /*
- * test_unused.c: cards that nobody fetched, after an election in which somebody voted with some of
- * them.
+ * test_unused_cards.c: cards that nobody fetched, after an election in which somebody voted with
+ * some of them.
  *
  * Linked with --wrap: the test knows the codes that are drawn.
  */

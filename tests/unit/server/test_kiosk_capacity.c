@@ -1,6 +1,6 @@
 /*
- * test_places.c: the log says before the day that there are more kiosks than places, and on the day
- * that kiosks were turned away; doctor reads how many there are (node.md 2.2).
+ * test_kiosk_capacity.c: the log says before the day that there are more kiosks than places, and on
+ * the day that kiosks were turned away; doctor reads how many there are (node.md 2.2).
  *
  * Linked with --wrap: there is no network.
  */

@@ -2,7 +2,7 @@
  * replay.c: whenever a meeting is saved, replays its events without the product's model of seats,
  * and compares the outcome with the minutes.
  */
-#include "tests/unit/server/club/club.h"
+#include "tests/unit/server/meeting_sim/meeting_sim.h"
 
 #include "tally-server/host/meeting/logic/minutes.h"
 #include "tally-server/host/meeting/logic/state.h"
@@ -16,7 +16,7 @@ static enum { EMPTY, HELD, ACCEPTED } seat[MEETING_QUESTIONS][MEETING_OPTIONS];
 static void require(bool is_true, const char *what, const char *minutes)
 {
 	if (!is_true)
-		club_wrong(what, minutes);
+		sim_wrong(what, minutes);
 }
 
 /* Behind the next row with this label and value; NULL: there is none. */
@@ -96,7 +96,7 @@ static const char *begin_vote(const struct meeting *h, const struct meeting_even
 	free(vote.section);
 	memset(&vote, 0, sizeof(vote));
 	if ((vote.section = strndup(at, (size_t)(strstr(at, "\n\n") + 1 - at))) == NULL)
-		club_end(CLUB_LOST);
+		sim_end(SIM_LOST);
 	vote.ballots = e->n[1];
 	return at;
 }
@@ -197,7 +197,7 @@ static unsigned int check_office(const struct meeting *h, unsigned int office, c
 	return count;
 }
 
-void club_replay(const char *saved)
+void sim_replay(const char *saved)
 {
 	char *text = strdup(saved), *minutes = NULL;
 	unsigned int holders = 0;
@@ -206,11 +206,11 @@ void club_replay(const char *saved)
 	FILE *f = open_memstream(&minutes, &len);
 
 	if (text == NULL || f == NULL)
-		club_end(CLUB_LOST);
+		sim_end(SIM_LOST);
 	require(strcmp(saved, "over\n") == 0 || meeting_parse_state(&meeting, text),
 	        "it cannot be read", saved);
 	if (!meeting_minutes_text(f, &meeting, 1) || fclose(f) != 0)
-		club_end(CLUB_LOST);
+		sim_end(SIM_LOST);
 	replay(&meeting, minutes);
 	list = strstr(minutes, "Elected at the end");
 	list = list == NULL ? "" : list;

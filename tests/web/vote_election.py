@@ -1,5 +1,5 @@
 """
-club.py: a real election with every kind of contest, for the tests of the voting page.
+vote_election.py: a real election with every kind of contest, for the tests of the voting page.
 
 Browsers reach each of its two gateways through a proxy on loopback, which records their requests
 and can answer in the gateway's place.

@@ -1,6 +1,6 @@
 /*
- * test_acts.c: what officials say in an election of format 2: drafted, signed by whoever must, and
- * taken by the chain; what it would refuse is refused before anybody signs.
+ * test_official_statements.c: what officials say in an election of format 2: drafted, signed by
+ * whoever must, and taken by the chain; what it would refuse is refused before anybody signs.
  */
 #include "tests/unit/lib/acts.h"
 #include "tests/unit/lib/attack.h"

@@ -1,7 +1,7 @@
 /*
- * programs.c: stand-ins for the conductor, the programs and the count of a meeting (club.h).
+ * programs.c: stand-ins for the conductor, the programs and the count of a meeting (meeting_sim.h).
  */
-#include "tests/unit/server/club/club.h"
+#include "tests/unit/server/meeting_sim/meeting_sim.h"
 
 #include "common/audit/audit.h"
 #include "common/audit/result.h"
@@ -22,14 +22,14 @@
 
 enum { CONTESTS = 64, SLOTS = 32 };
 
-static const char *const PHASES[CLUB_PHASES] = {
+static const char *const PHASES[SIM_PHASES] = {
 	"ceremony: commit", "enrolment", "open", "closed", "ended", "final", "cancelled"
 };
 static bool serves;          /* the servers run, in this life of the program */
 
 /* --- the chain ------------------------------------------------------------------------------- */
 
-bool club_chain_read(struct club_chain *out, const char *folder)
+bool sim_chain_read(struct sim_chain *out, const char *folder)
 {
 	char path[LIMIT_PATH_BYTES], text[80] = "", *at = text;
 	unsigned long n[5];
@@ -40,7 +40,7 @@ bool club_chain_read(struct club_chain *out, const char *folder)
 		return false;
 	for (size_t i = 0; i < 5; i++)
 		n[i] = strtoul(at, &at, 10);
-	*out = (struct club_chain){ .phase = (enum club_phase)n[0], .ballots = (unsigned int)n[1],
+	*out = (struct sim_chain){ .phase = (enum sim_phase)n[0], .ballots = (unsigned int)n[1],
 	                            .shares = (unsigned int)n[2], .cards = (unsigned int)n[3],
 	                            .is_kiosk_closed = n[4] != 0 };
 	return true;
@@ -51,10 +51,10 @@ static void put(const struct dir *dir, const char *name, const char *text)
 	FILE *f = fopen(dir_path(dir, name).text, "we");
 
 	if (f == NULL || fputs(text, f) < 0 || fclose(f) != 0)
-		club_wrong("a file cannot be written", name);
+		sim_wrong("a file cannot be written", name);
 }
 
-static void keep(const struct dir *work, const struct club_chain *c)
+static void keep(const struct dir *work, const struct sim_chain *c)
 {
 	char text[80];
 
@@ -62,25 +62,25 @@ static void keep(const struct dir *work, const struct club_chain *c)
 	               c->cards, c->is_kiosk_closed);
 	put(work, "chain.new", text);
 	if (rename(dir_path(work, "chain.new").text, dir_path(work, "chain").text) != 0)
-		club_wrong("the chain cannot be kept", "");
+		sim_wrong("the chain cannot be kept", "");
 }
 
-static struct club_chain chain(const struct dir *work)
+static struct sim_chain chain(const struct dir *work)
 {
-	struct club_chain c = { .phase = CLUB_KEYS };
+	struct sim_chain c = { .phase = SIM_KEYS };
 
-	(void)club_chain_read(&c, work->path);
+	(void)sim_chain_read(&c, work->path);
 	return c;
 }
 
 /* The window may be closed just before or just after a transaction becomes final. */
-static void submit(const struct dir *work, const struct club_chain *next, const char *tx)
+static void submit(const struct dir *work, const struct sim_chain *next, const char *tx)
 {
-	club_moment("submit");
+	sim_moment("submit");
 	if (!serves)
-		club_wrong("no server runs", tx);
+		sim_wrong("no server runs", tx);
 	keep(work, next);
-	club_moment(tx);
+	sim_moment(tx);
 }
 
 /* --- the conductor ---------------------------------------------------------------------------- */
@@ -95,7 +95,7 @@ static void use_key(const struct conductor *c, unsigned int trustee)
 	if (!dir_get(&c->dir.work, kept, sizeof(kept), t->key))
 		put(&c->dir.work, t->key, mine);
 	else if (strcmp(kept, mine) != 0)
-		club_wrong("a key does not open", t->key);
+		sim_wrong("a key does not open", t->key);
 }
 
 static unsigned int count_lines(const struct dir *dir, const char *name)
@@ -120,28 +120,28 @@ static unsigned int enrol(const struct dir *work)
 	size_t len;
 
 	if (codes == 0 || codes != count_lines(work, LAYOUT_VOTERS))
-		club_wrong("there are more codes than cards, or fewer", "");
+		sim_wrong("there are more codes than cards, or fewer", "");
 	if (mkdir(dir_path(work, LAYOUT_ROLL).text, 0700) != 0 ||
 	    mkdir(dir_path(work, LAYOUT_ROLL "/cards").text, 0700) != 0 ||
 	    dir_read(work, LAYOUT_CODES, &text, &len, 1 << 20) != ST_OK) {
-		club_wrong("cards cannot be made in", work->path);
+		sim_wrong("cards cannot be made in", work->path);
 		return 0;
 	}
 	put(work, LAYOUT_ROLL "/cards/0001.card", (const char *)text);
 	put(work, LAYOUT_ROLL "/issued.txt", "whose card is which\n");
 	free(text);
-	club_moment("enrol");
+	sim_moment("enrol");
 	return codes;
 }
 
 static enum status open_polls(struct conductor *c, struct fault *fault)
 {
 	const struct dir *work = &c->dir.work;
-	struct club_chain now = { .phase = CLUB_ENROL };
+	struct sim_chain now = { .phase = SIM_ENROL };
 	enum status st;
 
 	for (unsigned int i = 0; i < c->trustees; i++) {
-		club_moment("keygen");
+		sim_moment("keygen");
 		use_key(c, i);
 	}
 	put(work, LAYOUT_MANIFEST, "manifest");
@@ -156,7 +156,7 @@ static enum status open_polls(struct conductor *c, struct fault *fault)
 	submit(work, &now, "roll.tx");
 	if ((st = c->hooks->admit_devices(c->ctx, fault)) != ST_OK)
 		return st;
-	now.phase = CLUB_OPEN;
+	now.phase = SIM_OPEN;
 	submit(work, &now, "open.tx");
 	return ST_OK;
 }
@@ -173,25 +173,25 @@ static unsigned int find_willing(const struct conductor *c)
 			count++;
 		}
 	if (count < c->threshold)
-		club_wrong("too few trustees have agreed", "");
+		sim_wrong("too few trustees have agreed", "");
 	return willing;
 }
 
 static void carry(const struct conductor *c, const char *step)
 {
-	struct club_chain now = chain(&c->dir.work);
-	const enum club_phase before = now.phase;
+	struct sim_chain now = chain(&c->dir.work);
+	const enum sim_phase before = now.phase;
 	char tx[64];
 
 	(void)find_willing(c);
-	if (strcmp(step, "close") == 0 && before == CLUB_OPEN)
-		now.phase = CLUB_CLOSED;
-	else if (strcmp(step, "end") == 0 && before == CLUB_CLOSED && now.is_kiosk_closed)
-		now.phase = CLUB_ENDED;
-	else if (strcmp(step, "cancel") == 0 && before < CLUB_FINAL)
-		now.phase = CLUB_CANCELLED;
-	else if (strcmp(step, "decision") != 0 || before != CLUB_FINAL)
-		club_wrong("it is not the time for this step", step);
+	if (strcmp(step, "close") == 0 && before == SIM_OPEN)
+		now.phase = SIM_CLOSED;
+	else if (strcmp(step, "end") == 0 && before == SIM_CLOSED && now.is_kiosk_closed)
+		now.phase = SIM_ENDED;
+	else if (strcmp(step, "cancel") == 0 && before < SIM_FINAL)
+		now.phase = SIM_CANCELLED;
+	else if (strcmp(step, "decision") != 0 || before != SIM_FINAL)
+		sim_wrong("it is not the time for this step", step);
 	(void)snprintf(tx, sizeof(tx), "%s.tx", step);
 	submit(&c->dir.work, &now, tx);
 	(void)dir_remove(&c->dir.work, LAYOUT_PROPOSAL);
@@ -200,14 +200,14 @@ static void carry(const struct conductor *c, const char *step)
 static void decrypt(const struct conductor *c)
 {
 	const unsigned int willing = find_willing(c);
-	struct club_chain now = chain(&c->dir.work);
+	struct sim_chain now = chain(&c->dir.work);
 	char tx[32];
 
-	for (unsigned int i = 0; i < c->trustees && now.phase == CLUB_ENDED; i++) {
+	for (unsigned int i = 0; i < c->trustees && now.phase == SIM_ENDED; i++) {
 		if ((willing & ~now.shares & 1U << i) == 0)
 			continue;
-		club_moment("decrypt");
-		now.phase = now.shares != 0 ? CLUB_FINAL : CLUB_ENDED;
+		sim_moment("decrypt");
+		now.phase = now.shares != 0 ? SIM_FINAL : SIM_ENDED;
 		now.shares |= 1U << i;
 		(void)snprintf(tx, sizeof(tx), "share.%u", i);
 		submit(&c->dir.work, &now, tx);
@@ -219,9 +219,9 @@ enum status __wrap_conductor_refresh(struct conductor *c, struct fault *fault)
 {
 	(void)fault;
 	if (!serves)
-		club_wrong("no server runs", "export");
-	if (chain(&c->dir.work).phase == CLUB_FINAL)
-		club_moment("export");
+		sim_wrong("no server runs", "export");
+	if (chain(&c->dir.work).phase == SIM_FINAL)
+		sim_moment("export");
 	put(&c->dir.work, LAYOUT_ARCHIVE, "archive");
 	return ST_OK;
 }
@@ -236,19 +236,19 @@ enum status __wrap_conductor_step(struct conductor *c, struct fault *fault)
 		return open_polls(c, fault);
 	if (dir_get(&c->dir.work, step, sizeof(step), LAYOUT_PROPOSAL))
 		carry(c, step);
-	else if (chain(&c->dir.work).phase == CLUB_ENDED)
+	else if (chain(&c->dir.work).phase == SIM_ENDED)
 		decrypt(c);
-	else if (chain(&c->dir.work).phase != CLUB_FINAL)
-		club_wrong("nothing is due", PHASES[chain(&c->dir.work).phase]);
+	else if (chain(&c->dir.work).phase != SIM_FINAL)
+		sim_wrong("nothing is due", PHASES[chain(&c->dir.work).phase]);
 	return __wrap_conductor_refresh(c, fault);
 }
 
 bool __wrap_conductor_is_in(const struct conductor *c, enum election_phase phase);
 bool __wrap_conductor_is_in(const struct conductor *c, enum election_phase phase)
 {
-	const enum club_phase now = chain(&c->dir.work).phase;
+	const enum sim_phase now = chain(&c->dir.work).phase;
 
-	return (phase == PHASE_OPEN && now == CLUB_OPEN) || (phase == PHASE_FINAL && now == CLUB_FINAL);
+	return (phase == PHASE_OPEN && now == SIM_OPEN) || (phase == PHASE_FINAL && now == SIM_FINAL);
 }
 
 enum status __wrap_conductor_start_nodes(struct conductor *c, struct fault *fault);
@@ -256,7 +256,7 @@ enum status __wrap_conductor_start_nodes(struct conductor *c, struct fault *faul
 {
 	(void)fault;
 	if (!dir_has(&c->dir.work, LAYOUT_GENESIS))
-		club_wrong("a server has no genesis block", c->dir.work.path);
+		sim_wrong("a server has no genesis block", c->dir.work.path);
 	serves = true;
 	return ST_OK;
 }
@@ -275,7 +275,7 @@ enum status __wrap_proposal_request(struct conductor *c, const struct proposal_r
 {
 	(void)fault;
 	put(&c->dir.work, LAYOUT_PROPOSAL, tx_type_name(r->type));
-	club_moment("propose");
+	sim_moment("propose");
 	return ST_OK;
 }
 
@@ -284,7 +284,7 @@ enum status __wrap_officials_admit(const struct conductor *c, uint16_t number, c
 enum status __wrap_officials_admit(const struct conductor *c, uint16_t number, const char *keys,
                                    const char *label, const char *tx, struct fault *fault)
 {
-	const struct club_chain now = chain(&c->dir.work);
+	const struct sim_chain now = chain(&c->dir.work);
 
 	(void)number, (void)keys, (void)label, (void)fault;
 	submit(&c->dir.work, &now, tx);
@@ -294,7 +294,7 @@ enum status __wrap_officials_admit(const struct conductor *c, uint16_t number, c
 void __wrap_nodes_status(const struct dir *work, const char *key, char out[static NODES_VALUE]);
 void __wrap_nodes_status(const struct dir *work, const char *key, char out[static NODES_VALUE])
 {
-	const struct club_chain now = chain(work);
+	const struct sim_chain now = chain(work);
 
 	out[0] = '\0';
 	if (!serves)
@@ -314,7 +314,7 @@ static bool write_out(const struct dir *dir, const char *const argv[])
 		if (strcmp(argv[i - 1], "--out") != 0)
 			continue;
 		if (dir_has(dir, argv[i])) {
-			club_wrong("there is a file of that name", argv[i]);
+			sim_wrong("there is a file of that name", argv[i]);
 			return false;
 		}
 		put(dir, argv[i], argv[0]);
@@ -327,19 +327,19 @@ enum status __wrap_program_run(const struct dir *dir, const struct passphrase *s
 enum status __wrap_program_run(const struct dir *dir, const struct passphrase *secret,
                                const char *const argv[], struct fault *fault)
 {
-	struct club_chain now = chain(dir);
+	struct sim_chain now = chain(dir);
 	bool is_done;
 
 	(void)secret;
-	club_moment(argv[1]);
+	sim_moment(argv[1]);
 	if (strcmp(argv[1], "close") == 0) {
 		now.is_kiosk_closed = true;
 		keep(dir, &now);
-		is_done = now.phase == CLUB_CLOSED;
+		is_done = now.phase == SIM_CLOSED;
 	} else {
 		is_done = write_out(dir, argv);
 	}
-	club_moment(argv[1]);
+	sim_moment(argv[1]);
 	return is_done ? ST_OK : fault_set(fault, ST_IO, "%s did not work", argv[0]);
 }
 
@@ -347,11 +347,11 @@ enum status __wrap_program_run(const struct dir *dir, const struct passphrase *s
 int __wrap_program_show(const struct dir *dir, const char *input, const char *const argv[]);
 int __wrap_program_show(const struct dir *dir, const char *input, const char *const argv[])
 {
-	struct club_chain now = chain(dir);
+	struct sim_chain now = chain(dir);
 	size_t archive = 1;
 
 	(void)input;
-	club_moment(argv[1]);
+	sim_moment(argv[1]);
 	if (strcmp(argv[1], "publish") == 0) {
 		while (strcmp(argv[archive], LAYOUT_ARCHIVE) != 0)
 			archive++;
@@ -359,13 +359,13 @@ int __wrap_program_show(const struct dir *dir, const char *input, const char *co
 	}
 	if (strcmp(argv[1], "serve") != 0)
 		return write_out(dir, argv) ? 0 : 73;
-	if (!serves || now.phase != CLUB_OPEN)
-		club_wrong("somebody would vote, and the polls are not open", PHASES[now.phase]);
+	if (!serves || now.phase != SIM_OPEN)
+		sim_wrong("somebody would vote, and the polls are not open", PHASES[now.phase]);
 	if (now.ballots < now.cards &&
-	    (club.script != NULL ? now.ballots < club.voters : prng_below(&club.r, 4) != 0)) {
+	    (sim.script != NULL ? now.ballots < sim.voters : prng_below(&sim.r, 4) != 0)) {
 		now.ballots++;
 		keep(dir, &now);
-		club_moment("vote");
+		sim_moment("vote");
 		return CLI_TEMPORARY;
 	}
 	return 0;
@@ -386,13 +386,13 @@ enum status __wrap_meeting_swap_card(const struct meeting *h, const char *old, c
 enum status __wrap_meeting_swap_card(const struct meeting *h, const char *old, const char *code,
                                      struct fault *fault)
 {
-	const enum club_phase phase = chain(&h->dir.work).phase;
+	const enum sim_phase phase = chain(&h->dir.work).phase;
 
 	(void)fault;
-	if (!serves || phase != CLUB_OPEN || strncmp(old, code, 4) == 0)
-		club_wrong("a card cannot be replaced now", PHASES[phase]);
-	club_moment("swap");
-	return prng_below(&club.r, 3) == 0 ? ST_DUPLICATE : ST_OK;
+	if (!serves || phase != SIM_OPEN || strncmp(old, code, 4) == 0)
+		sim_wrong("a card cannot be replaced now", PHASES[phase]);
+	sim_moment("swap");
+	return prng_below(&sim.r, 3) == 0 ? ST_DUPLICATE : ST_OK;
 }
 
 /* They are on, and in the network. */
@@ -400,7 +400,7 @@ enum status __wrap_meeting_await_laptops(const struct meeting *h, struct fault *
 enum status __wrap_meeting_await_laptops(const struct meeting *h, struct fault *fault)
 {
 	(void)h, (void)fault;
-	club_moment("laptops");
+	sim_moment("laptops");
 	return ST_OK;
 }
 
@@ -451,7 +451,7 @@ static unsigned int word_of(const char *text, const char *key, const char *const
 }
 
 /* Ballot i of a contest is for one of the names, or blank: the same in each life. */
-static void fill(const char *text, uint16_t names, const struct club_chain *now)
+static void fill(const char *text, uint16_t names, const struct sim_chain *now)
 {
 	const uint16_t index = result.contests_len++;
 	const char *quorum = strstr(text, "\"quorum\": ");
@@ -485,7 +485,7 @@ enum status __wrap_office_archive(struct audit *a, const char *path, const uint8
 enum status __wrap_office_archive(struct audit *a, const char *path, const uint8_t *fingerprint,
                                   struct fault *fault)
 {
-	struct club_chain now;
+	struct sim_chain now;
 	struct dir work = { "." };
 	uint8_t *text = NULL;
 	size_t len;
@@ -496,9 +496,9 @@ enum status __wrap_office_archive(struct audit *a, const char *path, const uint8
 		               path);
 	now = chain(&work);
 	*a = (struct audit){ .verdict = AUDIT_GOOD };
-	if (now.phase != CLUB_FINAL || !file_is_there(path) ||
+	if (now.phase != SIM_FINAL || !file_is_there(path) ||
 	    dir_read(&work, LAYOUT_DEFINITION, &text, &len, 1 << 20) != ST_OK || text == NULL) {
-		club_wrong("there is no result to show", PHASES[now.phase]);
+		sim_wrong("there is no result to show", PHASES[now.phase]);
 		return ST_INCOMPLETE;
 	}
 	result.contests_len = 0;

@@ -1,5 +1,6 @@
 /*
- * test_rhythm.c: who presses keys faster than they read loses nothing, and locks nothing unseen.
+ * test_fast_key_presses.c: who presses keys faster than they read loses nothing, and locks nothing
+ * unseen.
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/approved.h"

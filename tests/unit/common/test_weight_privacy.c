@@ -1,7 +1,7 @@
 /*
- * test_few.c: whose vote a sum of weights may tell.  In random elections a second reckoning takes
- * what is published as equations of the ballots, and searches for two of which the difference
- * speaks of too few: whenever there is one, the list before the polls open has said so.
+ * test_weight_privacy.c: whose vote a sum of weights may tell.  In random elections a second
+ * reckoning takes what is published as equations of the ballots, and searches for two of which the
+ * difference speaks of too few: whenever there is one, the list before the polls open has said so.
  */
 #include "common/office/ready.h"
 #include "tests/unit/lib/acts.h"
@@ -72,7 +72,7 @@ static void no_difference_tells_of_few_without_a_warning(void **state)
 	struct prng r;
 	unsigned int told = 0, silent = 0;
 
-	prng_seed(&r, "test_few");
+	prng_seed(&r, "test_weight_privacy");
 	for (unsigned int round = 0; round < ROUNDS; round++) {
 		uint32_t weights[VOTERS], kinds = 1 + (uint32_t)prng_below(&r, 3);
 		uint16_t styles[VOTERS] = { 0 };

@@ -1,5 +1,5 @@
 /*
- * test_guise.c: people who gave the wrong file are told what it is.
+ * test_wrong_file.c: people who gave the wrong file are told what it is.
  */
 #include "common/base/filetype.h"
 #include "tests/unit/lib/test.h"

@@ -1,6 +1,6 @@
 /*
- * club.h: simulates a meeting (tally-server/host/meeting/logic/meeting.h) in milliseconds, with the real
- * dialogue and the real state files.
+ * meeting_sim.h: simulates a meeting (tally-server/host/meeting/logic/meeting.h) in milliseconds,
+ * with the real dialogue and the real state files.
  *
  * programs.c replaces the conductor and the child programs: it writes the same files, refuses to
  * overwrite one, and keeps a one-line chain in each round's folder.  people.c replaces the people
@@ -9,17 +9,17 @@
  *
  * Invariant: one run of the program leaves the next nothing but its files.
  */
-#ifndef KALPIS_TESTS_CLUB_H
-#define KALPIS_TESTS_CLUB_H
+#ifndef KALPIS_UNIT_SERVER_MEETING_SIM_MEETING_SIM_H
+#define KALPIS_UNIT_SERVER_MEETING_SIM_MEETING_SIM_H
 
 #include "tests/unit/lib/prng.h"
 
 #include <stdbool.h>
 
 /* Exit codes: the window was closed; nobody knows what to type. */
-enum { CLUB_KILLED = 42, CLUB_LOST = 43 };
+enum { SIM_KILLED = 42, SIM_LOST = 43 };
 
-struct club {
+struct meeting_sim {
 	struct prng r;
 	bool is_calm;             /* nothing is mistyped or interrupted, and all is brought to an end */
 	bool begins;              /* who is calm agrees to a new evening, too */
@@ -32,31 +32,31 @@ struct club {
 	unsigned int voters;      /* with a script: so many vote in each round */
 	unsigned int refusals;    /* so many prompts for secret words get only Enter */
 };
-extern struct club club;
+extern struct meeting_sim sim;
 
 /* What the screen shows is kept from here on. */
-void club_begin(void);
+void sim_begin(void);
 /* The program ends: what was on the screen goes to the file "screen" of the folder. */
-_Noreturn void club_end(int code);
+_Noreturn void sim_end(int code);
 /* Perhaps somebody closes the window now.  where: what is being done. */
-void club_moment(const char *where);
+void sim_moment(const char *where);
 /* A program did what none of the real ones would: the test fails, and says this. */
-void club_wrong(const char *what, const char *more);
+void sim_wrong(const char *what, const char *more);
 
 /* Checks a saved meeting, and its minutes, against a replay of its events (replay.c). */
-void club_replay(const char *saved);
+void sim_replay(const char *saved);
 
 /* --- of the chain in this folder ------------------------------------------------------------- */
 
-enum club_phase { CLUB_KEYS, CLUB_ENROL, CLUB_OPEN, CLUB_CLOSED, CLUB_ENDED, CLUB_FINAL,
-                  CLUB_CANCELLED, CLUB_PHASES };
+enum sim_phase { SIM_KEYS, SIM_ENROL, SIM_OPEN, SIM_CLOSED, SIM_ENDED, SIM_FINAL,
+                  SIM_CANCELLED, SIM_PHASES };
 
-struct club_chain {
-	enum club_phase phase;
+struct sim_chain {
+	enum sim_phase phase;
 	unsigned int ballots, shares, cards;
 	bool is_kiosk_closed;
 };
 /* False: there is none in this folder. */
-bool club_chain_read(struct club_chain *out, const char *folder);
+bool sim_chain_read(struct sim_chain *out, const char *folder);
 
 #endif

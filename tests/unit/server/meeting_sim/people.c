@@ -1,7 +1,7 @@
 /*
- * people.c: who sits at the laptop, and what they type: see club.h.
+ * people.c: who sits at the laptop, and what they type: see meeting_sim.h.
  */
-#include "tests/unit/server/club/club.h"
+#include "tests/unit/server/meeting_sim/meeting_sim.h"
 
 #include "common/base/file.h"
 #include "common/base/passphrase.h"
@@ -14,7 +14,7 @@
 
 enum { ANSWERS = 24, ASKED_MAX = 600, TEXT = 4096 };
 
-struct club club;
+struct meeting_sim sim;
 static bool has_begun;
 static char *screen;
 static size_t screen_len, seen;      /* up to where the screen was read */
@@ -22,20 +22,20 @@ static unsigned int done_at;         /* how often the moment of cut_at has come 
 
 /* --- the window ------------------------------------------------------------------------------ */
 
-void club_begin(void)
+void sim_begin(void)
 {
 	if ((stdout = open_memstream(&screen, &screen_len)) == NULL)
-		_exit(CLUB_LOST);
+		_exit(SIM_LOST);
 	has_begun = fflush(stdout) == 0;
 }
 
-void club_end(int code)
+void sim_end(int code)
 {
 	char path[LIMIT_PATH_BYTES];
 	FILE *f;
 
 	(void)fflush(stdout);
-	if (file_join(path, sizeof(path), club.folder, "screen") == ST_OK &&
+	if (file_join(path, sizeof(path), sim.folder, "screen") == ST_OK &&
 	    (f = fopen(path, "ae")) != NULL) {
 		(void)fwrite(screen, 1, screen_len, f);
 		(void)fclose(f);
@@ -43,27 +43,27 @@ void club_end(int code)
 	_exit(code);
 }
 
-void club_wrong(const char *what, const char *more)
+void sim_wrong(const char *what, const char *more)
 {
 	char path[LIMIT_PATH_BYTES];
-	FILE *f = file_join(path, sizeof(path), club.folder, "wrong") == ST_OK ? fopen(path, "ae") :
+	FILE *f = file_join(path, sizeof(path), sim.folder, "wrong") == ST_OK ? fopen(path, "ae") :
 	          NULL;
 
 	if (f == NULL)
-		club_end(CLUB_LOST);
+		sim_end(SIM_LOST);
 	(void)fprintf(f, "%s: %s\n", what, more);
 	(void)fclose(f);
 }
 
-void club_moment(const char *where)
+void sim_moment(const char *where)
 {
 	if (!has_begun)          /* it is the test that calls */
 		return;
-	if (club.cut_at != NULL) {
-		if (strcmp(where, club.cut_at) == 0 && ++done_at == club.cut_nth)
-			club_end(CLUB_KILLED);
-	} else if (!club.is_calm && prng_below(&club.r, 150) == 0) {
-		club_end(CLUB_KILLED);
+	if (sim.cut_at != NULL) {
+		if (strcmp(where, sim.cut_at) == 0 && ++done_at == sim.cut_nth)
+			sim_end(SIM_KILLED);
+	} else if (!sim.is_calm && prng_below(&sim.r, 150) == 0) {
+		sim_end(SIM_KILLED);
 	}
 }
 
@@ -183,9 +183,9 @@ static void paper(char out[static LIMIT_PATH_BYTES])
 	struct file_names names;
 	size_t len;
 
-	if (file_join(home, sizeof(home), club.folder, "home") != ST_OK ||
+	if (file_join(home, sizeof(home), sim.folder, "home") != ST_OK ||
 	    file_list(&names, home, 1000) != ST_OK)
-		club_end(CLUB_LOST);
+		sim_end(SIM_LOST);
 	for (size_t i = names.count; i > 0 && title == NULL; i--) {
 		(void)snprintf(kept, sizeof(kept), "%.200s/%.40s/evening", home, names.name[i - 1]);
 		if (file_read(kept, (uint8_t **)&title, &len, 1 << 21) == ST_OK &&
@@ -234,9 +234,9 @@ static const char *wise(const char *part)
 	const char *last = NULL;
 
 	if (strcmp(part, "If somebody objects") == 0)
-		return club.begins ? "agreed" : "";
+		return sim.begins ? "agreed" : "";
 	if (strcmp(part, "Who was drawn") == 0)
-		return FORMAT("%u", club.asked % MEETING_OPTIONS + 1);
+		return FORMAT("%u", sim.asked % MEETING_OPTIONS + 1);
 	if (strcmp(part, "Next member") == 0) {
 		if (strstr(screen + seen, "more votes than") != NULL)
 			return strstr(screen + seen, "cards are in use") == NULL ? "cards" : "stop";
@@ -285,14 +285,14 @@ static void choose(char out[static TEXT])
 		}
 	}
 	if (i == all) {
-		club_wrong("nobody knows what to type", screen + seen);
-		club_end(CLUB_LOST);
+		sim_wrong("nobody knows what to type", screen + seen);
+		sim_end(SIM_LOST);
 	}
 	for (answers = 1; answers < ANSWERS && ANSWER[i].answer[answers] != NULL;)
 		answers++;
-	text = ANSWER[i].answer[club.is_calm ? 0 : prng_below(&club.r, answers)];
-	if (!club.is_calm && prng_below(&club.r, 15) == 0)
-		text = STRAY[prng_below(&club.r, sizeof(STRAY) / sizeof(STRAY[0]))];
+	text = ANSWER[i].answer[sim.is_calm ? 0 : prng_below(&sim.r, answers)];
+	if (!sim.is_calm && prng_below(&sim.r, 15) == 0)
+		text = STRAY[prng_below(&sim.r, sizeof(STRAY) / sizeof(STRAY[0]))];
 	if (text != NULL)
 		(void)snprintf(out, TEXT, "%s", text);
 	else
@@ -303,12 +303,12 @@ static void choose(char out[static TEXT])
 static void look(void)
 {
 	(void)fflush(stdout);
-	if (++club.asked > ASKED_MAX) {
-		if (club.is_calm)
-			club_wrong("the questions never end", screen + seen);
-		club_end(club.is_calm ? CLUB_LOST : CLUB_KILLED);
+	if (++sim.asked > ASKED_MAX) {
+		if (sim.is_calm)
+			sim_wrong("the questions never end", screen + seen);
+		sim_end(sim.is_calm ? SIM_LOST : SIM_KILLED);
 	}
-	club_moment("question");
+	sim_moment("question");
 }
 
 /* --- the terminal ---------------------------------------------------------------------------- */
@@ -322,17 +322,17 @@ char *__wrap_fgets(char *line, int size, FILE *f)
 	if (f != stdin)
 		return __real_fgets(line, size, f);
 	look();
-	if (!club.is_calm && prng_below(&club.r, 200) == 0)
+	if (!sim.is_calm && prng_below(&sim.r, 200) == 0)
 		return NULL;                                    /* Ctrl-D */
-	if (club.script != NULL && club.script[0] == '\0')
+	if (sim.script != NULL && sim.script[0] == '\0')
 		return NULL;
-	if (club.script != NULL) {
-		(void)snprintf(typed, sizeof(typed), "%.*s", (int)strcspn(club.script, "|"), club.script);
-		club.script += strlen(typed) + 1;
-	} else if (club.types == NULL) {
+	if (sim.script != NULL) {
+		(void)snprintf(typed, sizeof(typed), "%.*s", (int)strcspn(sim.script, "|"), sim.script);
+		sim.script += strlen(typed) + 1;
+	} else if (sim.types == NULL) {
 		choose(typed);
 	} else {
-		(void)snprintf(typed, sizeof(typed), "%s", club.types);
+		(void)snprintf(typed, sizeof(typed), "%s", sim.types);
 	}
 	seen = screen_len;
 	printf("%s\n", typed);
@@ -357,13 +357,13 @@ enum status __wrap_passphrase_ask_echo(struct passphrase *out, int tty, const ch
 	}
 	seen = screen_len;
 	(void)fputc('\n', stdout);
-	if (club.refusals > 0) {
-		club.refusals--;
+	if (sim.refusals > 0) {
+		sim.refusals--;
 		return ST_FORMAT;
 	}
-	if (!club.is_calm && prng_below(&club.r, 8) == 0)
+	if (!sim.is_calm && prng_below(&sim.r, 8) == 0)
 		out->len -= out->len > 3 ? 3 : 0;
-	else if (!club.is_calm && prng_below(&club.r, 8) == 0)
+	else if (!sim.is_calm && prng_below(&sim.r, 8) == 0)
 		return ST_FORMAT;                               /* only Enter */
 	return out->len == 0 ? ST_FORMAT : ST_OK;
 }
@@ -378,7 +378,7 @@ void __wrap_passphrase_show(const char *text)
 
 	paper(path);
 	if ((f = fopen(path, "we")) == NULL)
-		club_end(CLUB_LOST);
+		sim_end(SIM_LOST);
 	(void)fprintf(f, "%.*s", (int)strcspn(text + from, "\n"), text + from);
 	(void)fclose(f);
 }
@@ -403,7 +403,7 @@ void __wrap_rng_bytes(void *out, size_t len)
 	static struct prng r;
 
 	if (r.state == 0)
-		r.state = club.r.state;
+		r.state = sim.r.state;
 	prng_bytes(&r, out, len);
 }
 
@@ -425,9 +425,9 @@ enum status __wrap_file_write(const char *path, const void *p, size_t len, enum 
 	enum status st;
 
 	if (has_begun && strrchr(path, '/') != NULL && strcmp(strrchr(path, '/'), "/evening") == 0)
-		club_replay(p);
-	club_moment("write");
+		sim_replay(p);
+	sim_moment("write");
 	st = __real_file_write(path, p, len, mode, access);
-	club_moment("write");
+	sim_moment("write");
 	return st;
 }

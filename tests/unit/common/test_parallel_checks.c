@@ -1,6 +1,6 @@
 /*
- * test_ahead.c: ballots that are checked ahead, together and on several threads, come to the end
- * that they come to alone: the same verdict, and the same place of what is wrong.
+ * test_parallel_checks.c: ballots that are checked ahead, together and on several threads, come to
+ * the end that they come to alone: the same verdict, and the same place of what is wrong.
  */
 #include "common/audit/audit.h"
 #include "common/belenios/crew.h"
@@ -177,5 +177,5 @@ int main(void)
 
 	if (crypto_init() != ST_OK)
 		return 1;
-	return cmocka_run_group_tests_name("test_ahead", tests, setup, teardown);
+	return cmocka_run_group_tests_name("test_parallel_checks", tests, setup, teardown);
 }

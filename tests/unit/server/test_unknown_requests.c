@@ -1,5 +1,5 @@
 /*
- * test_door.c: what a node answers to questions that it does not know, or cannot read.
+ * test_unknown_requests.c: what a node answers to questions that it does not know, or cannot read.
  *
  * Linked with --wrap: what is answered comes here.
  */

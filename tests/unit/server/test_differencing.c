@@ -1,5 +1,6 @@
 /*
- * test_apart.c: who defines an election hears which results would tell of few by subtraction.
+ * test_differencing.c: who defines an election hears which results would tell of few by
+ * subtraction.
  */
 #include "tally-server/officer/differencing.h"
 #include "tests/unit/lib/test.h"

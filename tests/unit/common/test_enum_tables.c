@@ -1,6 +1,6 @@
 /*
- * test_kinds.c: kinds of transactions and of contests, checks of the observer and their causes
- * stand wherever they are listed by hand.
+ * test_enum_tables.c: kinds of transactions and of contests, checks of the observer and their
+ * causes stand wherever they are listed by hand.
  *
  * The compiler names the switches that a new kind forgets.  This names the pages, the second
  * verifier, and what else the compiler does not see.

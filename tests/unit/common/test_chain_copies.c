@@ -1,6 +1,6 @@
 /*
- * test_copies.c: of several copies of a chain the newest that holds is taken; two that contradict
- * each other stop everybody.
+ * test_chain_copies.c: of several copies of a chain the newest that holds is taken; two that
+ * contradict each other stop everybody.
  */
 #include "common/base/file.h"
 #include "common/desk/motion.h"
