@@ -135,7 +135,7 @@ DOORS = [
                                   "tally-server/host/accounts/identifier.[ch]",
                                   "tally-server/host/online/members/sign_in.c",
                                   "tally-server/host/online/members/reissue.c",
-                                  "tests/fuzz/fuzz_sign_in.c", "tests/fuzz/fuzz_server.c",
+                                  "tests/fuzz/fuzz_sign_in.c", "tests/fuzz/fuzz_server.c", "tests/unit/server/test_supervisor_*.c",
                                   "tally-server/host/meeting/web/",
                                   "tally-server/console/", "common/http/envelope.[ch]",
                                   "common/define/jnode.c", "common/define/jnode.h",
