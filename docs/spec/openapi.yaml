@@ -466,6 +466,7 @@ components:
         A time in the election's zone, as YYYY-MM-DDTHH:MM. Any other text gives a problem in a
         draft, and is refused in an order.
       maxLength: 64
+    Pair: {type: array, prefixItems: [{type: integer}, {type: integer}], minItems: 2, maxItems: 2}
     Kind: {type: string, enum: [election, meeting]}
 
     Error:
@@ -526,6 +527,7 @@ components:
           description: The servers that can share the key.
           items:
             type: object
+            required: [host]
             properties:
               host: {$ref: "#/components/schemas/Host"}
               operator: {type: string, description: As that server names its operator.}
@@ -642,12 +644,14 @@ components:
               description: Present after the start, and while there is a form.
               items:
                 type: object
+                required: [text, options]
                 properties:
                   text: {type: string}
                   options: {type: array, items: {type: string}}
             sign_in:
               type: object
               description: Present if members sign in, until the personal data is deleted.
+              required: [label, url, signed_in]
               properties:
                 label: {type: string, description: The provider's.}
                 url: {type: string, description: The one address to announce.}
@@ -798,14 +802,15 @@ components:
       description: Which column, counted from 0, has what. Null is none.
       additionalProperties: false
       properties:
-        email: {$ref: "#/components/schemas/Column"}
-        name: {$ref: "#/components/schemas/Column"}
-        number: {$ref: "#/components/schemas/Column"}
-        weight: {$ref: "#/components/schemas/Column"}
-        district: {$ref: "#/components/schemas/Column"}
-        style: {$ref: "#/components/schemas/Column"}
-        identifier: {$ref: "#/components/schemas/Column"}   # for sign-in; may also have another use
-    Column: {type: [integer, "null"], minimum: 0, maximum: 255}
+        email: {$ref: "#/components/schemas/ColumnIndex"}
+        name: {$ref: "#/components/schemas/ColumnIndex"}
+        number: {$ref: "#/components/schemas/ColumnIndex"}
+        weight: {$ref: "#/components/schemas/ColumnIndex"}
+        district: {$ref: "#/components/schemas/ColumnIndex"}
+        style: {$ref: "#/components/schemas/ColumnIndex"}
+        identifier: {$ref: "#/components/schemas/ColumnIndex"}   # for sign-in; may also have another use
+    Column: {type: string, enum: [email, name, number, weight, district, style, identifier]}
+    ColumnIndex: {type: [integer, "null"], minimum: 0, maximum: 255}
     Decisions:
       type: object
       description: Whatever is missing here is detected, or becomes a doubt.
@@ -900,7 +905,7 @@ components:
         what: {type: string}
         next: {type: string}
         is_open: {type: boolean}
-        column: {type: string, description: The key of `columns` that it concerns.}
+        column: {$ref: "#/components/schemas/Column"}
         rows: {type: array, items: {type: integer}}
         sample: {type: array, items: {$ref: "#/components/schemas/Row"}}
 
@@ -938,7 +943,7 @@ components:
         turnout:
           type: array
           description: Pairs of a time and the ballots until then, at most one for each hour.
-          items: {type: array, items: {type: integer}, minItems: 2, maxItems: 2}
+          items: {$ref: "#/components/schemas/Pair"}
         mail:
           type: object
           description: How many members are in each state of delivery.
@@ -951,6 +956,7 @@ components:
           description: Empty unless people hold the key.
           items:
             type: object
+            required: [name, task]
             properties:
               name: {type: string}
               task: {type: string, description: As in online.md 4.3.}
@@ -959,6 +965,7 @@ components:
           description: With partners. This server comes first.
           items:
             type: object
+            required: [host, state]
             properties:
               host: {$ref: "#/components/schemas/Host"}
               origin: {type: string}
@@ -969,6 +976,7 @@ components:
         proposal:
           type: object
           description: Present while a request waits for the key holders.
+          required: [kind, needed, waiting_for]
           properties:
             kind: {type: string}
             needed: {type: integer}
@@ -976,7 +984,7 @@ components:
         withdrawn:
           type: array
           description: Pairs of a question and an option, counted from 0.
-          items: {type: array, items: {type: integer}, minItems: 2, maxItems: 2}
+          items: {$ref: "#/components/schemas/Pair"}
         backup: {$ref: "#/components/schemas/Time"}   # of the last copy; null: there is none
     Result:
       type: object
@@ -989,6 +997,7 @@ components:
           type: array
           items:
             type: object
+            required: [text]
             properties:
               text: {type: string}
               lines: {type: array, items: {type: string}, description: The outcome in sentences.}
@@ -1020,6 +1029,7 @@ components:
                 description: In the order of the ballot.
                 items:
                   type: object
+                  required: [name]
                   properties:
                     name: {type: string}
                     votes: {type: [integer, "null"]}
@@ -1125,12 +1135,26 @@ components:
         count: {type: string, enum: [heads, shares, both]}
         is_ranked: {type: boolean}
         has_things: {type: boolean, description: "The names are places, dates or the like."}
+    DescribedItem:
+      description: An AgendaItem in a response, with its defaults filled in.
+      allOf:
+        - $ref: "#/components/schemas/AgendaItem"
+        - type: object
+          required: [rule, is_motion, quorum_text]
+          properties:
+            rule: {type: string, description: The majority in words.}
+            is_motion: {type: boolean}
+            quorum_text: {type: string}
+      required: [description, names, seats, needed, of, quorum, min_votes, tie, count, is_ranked,
+                 has_things]
     Meeting:
       type: object
       description: >-
         Its phases are `draft`, `keys`, `ready` (the cards exist), `open` and `final`. Questions and
-        members count from 1, and a question's names from 0.
-      required: [agenda, members]
+        members count from 1, and a question's names from 0. A meeting that an earlier release
+        finished has only that release's keys.
+      required: [agenda, members, has_shares, decimals, proxy_limit, is_result_shown, trust, holder,
+                 trustees, messages, finishes]
       properties:
         holder: {type: string, enum: [server, phones]}
         trustees: {type: array, items: {type: string}}
@@ -1138,14 +1162,13 @@ components:
           type: array
           items:
             allOf:
-              - $ref: "#/components/schemas/AgendaItem"
+              - $ref: "#/components/schemas/DescribedItem"
               - type: object
-                required: [number, state, rule]
+                required: [number, state, follows, is_run_off, amends, earlier, allows_hands,
+                           allows_hands_by_shares, changes, without, quorum_ballots, round]
                 properties:
                   number: {type: integer}
                   state: {type: string, enum: [waiting, open, done, dropped]}
-                  rule: {type: string}
-                  is_motion: {type: boolean}
                   follows: {type: integer, description: The election whose seats it fills; 0 is none.}
                   is_run_off: {type: boolean}
                   amends: {type: integer, description: The motion that it amends; 0 is none.}
@@ -1154,12 +1177,12 @@ components:
                   allows_hands_by_shares: {type: boolean, description: "`hands` is possible with `weights`."}
                   changes: {type: string, description: What an amendment changes in its motion's text.}
                   without: {type: array, items: {type: integer}, description: Set by `exclude`.}
-                  quorum_text: {type: string}
                   quorum_ballots: {type: integer, description: The ballots that its open vote needs.}
                   round: {type: integer, description: Of its secret ballot.}
                   outcome: {type: string}
                   result:
                     type: object
+                    required: [ballots, minute, details, counts, seats]
                     properties:
                       ballots: {type: integer}
                       minute: {type: integer}
@@ -1169,6 +1192,7 @@ components:
                         description: By heads, by shares, or each round of a ranked count.
                         items:
                           type: object
+                          required: [votes]
                           properties:
                             votes: {type: array, items: {type: [number, "null"]}}
                             blank: {type: number}
@@ -1181,6 +1205,7 @@ components:
           type: array
           items:
             type: object
+            required: [name, is_absent, proxy, holder, shares, mail]
             properties:
               name: {type: string}
               is_absent: {type: boolean}
@@ -1208,6 +1233,7 @@ components:
         vote:
           type: object
           description: Present until the open secret ballot is counted.
+          required: [round, ballots, voters, is_closed]
           properties:
             round: {type: integer}
             ballots: {type: integer}
@@ -1220,12 +1246,14 @@ components:
           description: About the last order.
           items:
             type: object
+            required: [tone, text]
             properties:
               tone: {type: string, enum: [plain, ok, wait, stop]}
               text: {type: string}
         prompt:
           type: object
           description: A decision that the chair must make, with `answer`, before any other order.
+          required: [id, topic, answers, names, seats]
           properties:
             id: {type: integer}
             topic:
@@ -1237,13 +1265,22 @@ components:
             subject: {type: string}
             seats: {type: integer, description: "Seats to fill by a successor; for a run-off, those already filled."}
             qr: {type: array, items: {type: string}}
-            item: {$ref: "#/components/schemas/AgendaItem"}
+            item: {$ref: "#/components/schemas/DescribedItem"}
         finishes: {type: integer, description: When the server finishes it unless an order comes.}
-        room: {type: array, items: {type: object}, description: The projector's lines.}
+        room:
+          type: array
+          description: The projector's lines.
+          items:
+            type: object
+            required: [text]
+            properties:
+              text: {type: string}
+              permille: {type: integer, description: The length of its bar.}
+              figure: {type: string}
         undo: {type: array, items: {type: string}, description: What `undo` would take back.}
     MeetingCard:
       type: object
-      required: [code, link, qr]
+      required: [code, link, qr, named_link, named_qr]
       properties:
         code: {type: string}
         link: {type: string}

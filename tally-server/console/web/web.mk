@@ -9,7 +9,14 @@ CONSOLE_PO := $(WEB_PO:$(WEB_OUT)/%=$(CONSOLE_OUT)/%)
 
 $(CONSOLE_TOOLS): | $(PAGE_TOOLS)
 	$(Q)ln -sfn ../../../$(PAGE)/node_modules $@
-lint: | $(CONSOLE_TOOLS)
+
+# The API's types. Only tsc, ESLint and editors read them. openapi-typescript asks for TypeScript 5,
+# which the tools' package.json overrides.
+CONSOLE_TYPES := $(CONSOLE_WEB)/generated/openapi.ts
+$(CONSOLE_TYPES): docs/spec/openapi.yaml $(PAGE_TOOLS) | $(CONSOLE_TOOLS)
+	$(Q)$(CONSOLE_TOOLS)/.bin/openapi-typescript $< --output $@ --root-types \
+		--root-types-no-schema-prefix --default-non-nullable=false >/dev/null
+lint lint-moved $(CONSOLE_OUT)/console.html: | $(CONSOLE_TYPES)
 
 # xgettext cannot read TSX, so texts.js finds the console's own texts.
 $(CONSOLE_OUT)/own.pot: $(CONSOLE_TS) $(CONSOLE_WEB)/texts.js | $(CONSOLE_TOOLS)

@@ -27,7 +27,7 @@ export function Form({ action, submit, isDangerous, close, children }: FormProps
   const hasField =
     error?.field !== undefined && document.getElementById(idOf(error.field)) !== null;
   useEffect(() => {
-    if (hasField) focusField(error.field);
+    if (hasField) focusField(error.field ?? "");
     else if (error)
       form.current?.querySelector(":scope > .error")?.scrollIntoView({ block: "center" });
   }, [error]);

@@ -5,7 +5,7 @@ import { go, Head, linkTo, Page, titleOf, useServer } from "./frame.tsx";
 import { useAction, useLoaded, usePolling } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { stepOf } from "./setup/steps.ts";
-import type { Summary } from "./types.ts";
+import type { ElectionList, Summary } from "./types.ts";
 import { Button, Card, Chip, Failure, isOver, Meter, phaseSign } from "./ui.tsx";
 import type { Sign } from "./ui.tsx";
 import { count, dateOf, DAY, language, momentOf, now, percent, say } from "./words.ts";
@@ -111,7 +111,7 @@ export function List() {
   const [round, setRound] = useState(0);
   const { run, isBusy, error } = useAction();
   const list = useLoaded(
-    () => call<{ elections: Summary[] }>("GET", "/elections"),
+    () => call<ElectionList>("GET", "/elections"),
     [round, language.page],
   );
   usePolling(() => list.value && setRound((n) => n + 1), POLL_MS);

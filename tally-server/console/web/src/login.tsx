@@ -5,6 +5,7 @@ import { Form } from "./dialog.tsx";
 import { Text } from "./fields.tsx";
 import { Head, Page } from "./frame.tsx";
 import { keep, load } from "./storage.ts";
+import type { Session } from "./types.ts";
 import { Alert, Button, Card, Note } from "./ui.tsx";
 import { say } from "./words.ts";
 
@@ -64,7 +65,7 @@ export function Login() {
  * pressed, because mail scanners open links too. */
 export function LoginLink({ secret }: { secret: string }) {
   const submit = async (): Promise<void> => {
-    const answer = await call<{ token: string; address: string }>("POST", "/session", { secret });
+    const answer = await call<Session>("POST", "/session", { secret });
     keep("address", answer.address);
     session.set(answer.token);
     location.replace((load("return") as string | null) || "#/");

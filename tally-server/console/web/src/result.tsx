@@ -11,7 +11,7 @@ import { hasTie, OutcomeCard } from "./outcome.tsx";
 import { ProposalAlert } from "./running/running.tsx";
 import { keySentence } from "./setup/sentences.ts";
 import type { Store } from "./store.ts";
-import type { Delivery, Election, Member } from "./types.ts";
+import type { Delivery, Election, Members } from "./types.ts";
 import { Alert, Button, Card, Failure, Note } from "./ui.tsx";
 import { count, dateOf, percent, say } from "./words.ts";
 
@@ -144,7 +144,7 @@ function PersonalData({ store }: { store: Store }) {
 function NeverReached({ store }: { store: Store }) {
   const { phase, is_deleted: isDeleted } = store.election;
   const list = (delivery: Delivery) =>
-    store.get<{ total: number; members: Member[] }>(`/members?delivery=${delivery}`);
+    store.get<Members>(`/members?delivery=${delivery}`);
   const { value = [], error } = useLoaded(
     () => Promise.all([list("waiting"), list("refused")]),
     [isDeleted],

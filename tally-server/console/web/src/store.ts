@@ -5,7 +5,7 @@
 import { call, download, jsonOf, send } from "./api.ts";
 import { Observable } from "./hooks.ts";
 import { hasStatus, problemOf, Refusal } from "./refusal.ts";
-import type { Election, Problem, Summary } from "./types.ts";
+import type { Election, Problem, Receipt, Summary } from "./types.ts";
 import { clockOf, momentOf, now, say } from "./words.ts";
 
 export class Store<E extends Summary = Election> extends Observable {
@@ -69,12 +69,7 @@ export class Store<E extends Summary = Election> extends Observable {
 
   /** Sends a command (an "order" in the API), and shows the server's reply as a notice. */
   async order(order: object, revision?: number): Promise<void> {
-    const { what, due } = await this.change<{ what: string; due?: number | null }>(
-      "POST",
-      "/orders",
-      order,
-      revision,
-    );
+    const { what, due } = await this.change<Receipt>("POST", "/orders", order, revision);
     const isLater = due && due > now() + 60;
     this.tell(
       isLater ? `${what} ${say("That is on %s.", momentOf(due, this.election.zone))}` : what,

@@ -2,10 +2,11 @@
 import { count, language, say } from "vote/words.ts";
 import { loadCatalogue } from "./catalogues.ts";
 import { keep, load } from "./storage.ts";
+import type { Language } from "./types.ts";
 
 export { count, language, say };
 
-export const LANGUAGES = language.offered;
+export const LANGUAGES = language.offered as readonly Language[];
 
 let wanted = "";
 

@@ -4,7 +4,7 @@ import { Dialog } from "../dialog.tsx";
 import { Text } from "../fields.tsx";
 import { useLoaded } from "../hooks.ts";
 import { problemOf } from "../refusal.ts";
-import type { Problem } from "../types.ts";
+import type { MeetingCard, Problem } from "../types.ts";
 import { Button, Failure, Inset, Note } from "../ui.tsx";
 import { say } from "../words.ts";
 import { give, tidy } from "./orders.ts";
@@ -21,7 +21,7 @@ export const memberOf = (p: AboutMember) =>
 
 export function ShownCard(p: AboutMember) {
   const { value: card, error } = useLoaded(
-    () => p.store.get<{ code: string; named_qr: string[] }>(`/cards/${p.number}`),
+    () => p.store.get<MeetingCard>(`/cards/${p.number}`),
     [],
   );
   if (card === undefined) return <Failure error={error} />;

@@ -4,7 +4,7 @@ import { Dialog, OrderDialog } from "../dialog.tsx";
 import { Text, Tick } from "../fields.tsx";
 import { useLoaded } from "../hooks.ts";
 import type { Store } from "../store.ts";
-import type { Member } from "../types.ts";
+import type { Member, Members } from "../types.ts";
 import { Note } from "../ui.tsx";
 import { count, momentOf, say } from "../words.ts";
 import { LettersDialog } from "./orders.tsx";
@@ -177,7 +177,7 @@ function LinkDialog({
 }: Ordering & { wish: Wish & { member: Member } }) {
   const words = member.identifier ?? `${member.address} ${member.name}`;
   const query = encodeURIComponent(Array.from(words).slice(0, MAX_SEARCH).join(""));
-  const { value } = useLoaded(() => p.store.get<{ members: Member[] }>(`/members?q=${query}`), []);
+  const { value } = useLoaded(() => p.store.get<Members>(`/members?q=${query}`), []);
   if (value?.members.some((found) => found.member === member.member && found.has_voted))
     return (
       <Dialog title={say("%s has voted", nameOf(member))} close={p.close}>

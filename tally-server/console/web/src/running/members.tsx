@@ -4,7 +4,7 @@ import { Select, Text } from "../fields.tsx";
 import { useLoaded } from "../hooks.ts";
 import { Pager } from "../setup/rows.tsx";
 import type { Store } from "../store.ts";
-import type { Delivery, Member } from "../types.ts";
+import type { Delivery, Member, Members } from "../types.ts";
 import { Button, Card, Chip, Failure, Note } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { count, say } from "../words.ts";
@@ -88,7 +88,7 @@ function useSearch(store: Store, text: string, filter: Filter) {
   const offset = page.of === search ? page.offset : 0;
   const load = async () =>
     search || filter
-      ? store.get<{ total: number; members: Member[] }>(
+      ? store.get<Members>(
           `/members?offset=${offset}${search && `&${search}`}`,
         )
       : null;

@@ -54,8 +54,8 @@ function RowChoice({
 }: Asking & { rows: number[]; label: string; address: string | undefined }) {
   const these = new Set(rows);
   const all = decisions.rows ?? [];
-  const made = all.filter((decision) => decision.rows.some((row) => these.has(row)));
-  const decided = made.flatMap((decision) => decision.rows).filter((row) => these.has(row));
+  const made = all.filter((decision) => decision.rows?.some((row) => these.has(row)));
+  const decided = made.flatMap(({ rows = [] }) => rows).filter((row) => these.has(row));
   const isUniform =
     decided.length === rows.length && made.every((d) => d.choice === made[0]?.choice);
   const [typed, setTyped] = useState<string | null>(null);

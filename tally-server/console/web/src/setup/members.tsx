@@ -7,7 +7,7 @@ import { useAction, useLoaded } from "../hooks.ts";
 import { Icon } from "../icons.tsx";
 import { hasStatus, mistake, problemOf } from "../refusal.ts";
 import type { Store } from "../store.ts";
-import type { Decisions, Election, Findings, Problem, Summary } from "../types.ts";
+import type { Decisions, Election, ElectionList, Findings, Problem, Summary } from "../types.ts";
 import { Button, Card, Failure, Note } from "../ui.tsx";
 import { count, language, say } from "../words.ts";
 import { ColumnChoice } from "./columns.tsx";
@@ -29,7 +29,7 @@ const providerOf = ({ election }: Store<Summary>) => (election as Election).sign
 
 /** Offers to reuse the member list of the organiser's newest other election. */
 function EarlierList({ id, take }: { id: number; take: (other: number) => unknown }) {
-  const { value } = useLoaded(() => call<{ elections: Summary[] }>("GET", "/elections"), []);
+  const { value } = useLoaded(() => call<ElectionList>("GET", "/elections"), []);
   const other = value?.elections.find((e) => e.id !== id && e.members && !e.is_deleted);
   if (other === undefined) return null;
   return (

@@ -5,7 +5,7 @@ import { Dialog } from "../dialog.tsx";
 import { Tick } from "../fields.tsx";
 import { useLoaded } from "../hooks.ts";
 import type { Store } from "../store.ts";
-import type { Decisions, Fate, Row, RowDecision, Summary } from "../types.ts";
+import type { Decisions, Fate, Row, RowDecision, Rows, Summary } from "../types.ts";
 import { Button, Card, Failure, Note } from "../ui.tsx";
 import { count, number, say } from "../words.ts";
 import type { Reading } from "./members.tsx";
@@ -35,7 +35,7 @@ export function withDecision(
 ): Decisions {
   const these = new Set(rows);
   const others = all
-    .map((old) => ({ ...old, rows: old.rows.filter((row) => !these.has(row)) }))
+    .map((old) => ({ ...old, rows: (old.rows ?? []).filter((row) => !these.has(row)) }))
     .filter((old) => old.rows.length > 0);
   return { rows: decision ? [...others, { ...decision, rows }] : others };
 }
@@ -76,7 +76,7 @@ export function RowPages(p: {
   const [offset, setOffset] = useState(0);
   const query = [p.query, `offset=${offset}`].filter(Boolean).join("&");
   const { value, error } = useLoaded(
-    () => p.store.get<{ total: number; rows: Row[] }>(`/rows?${query}`),
+    () => p.store.get<Rows>(`/rows?${query}`),
     [query],
   );
   return (
@@ -99,7 +99,7 @@ export function RowPages(p: {
 /** Shows how a row was interpreted. A member's row gets a check box to leave that member out. */
 function RowFate({ row: { row, fate }, decisions, decide }: Reading & { row: Row }) {
   if (fate !== "voter" && fate !== "excluded") return <>{fateNames()[fate]}</>;
-  const isOut = decisions.rows?.some((d) => d.choice === "leave-out" && d.rows.includes(row));
+  const isOut = decisions.rows?.some((d) => d.choice === "leave-out" && d.rows?.includes(row));
   return (
     <Tick
       at={`/rows/${row}`}
@@ -175,7 +175,11 @@ export function Totals(reading: Reading) {
   const { store, findings } = reading;
   const [shown, setShown] = useState<Selection | null>(null);
   const names = { all: say("Rows in your list"), ...fateNames() };
-  const totals = { all: findings.rows, ...findings.totals, voter: findings.voters };
+  const totals: Record<string, number> = {
+    all: findings.rows,
+    ...findings.totals,
+    voter: findings.voters,
+  };
   const listed = (Object.keys(names) as (Fate | "all")[]).filter(
     (fate) => fate === "voter" || totals[fate],
   );

@@ -4,7 +4,7 @@ import type { Editor } from "../editor.ts";
 import { focusField, Problems } from "../fields.tsx";
 import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
 import { Icon } from "../icons.tsx";
-import type { Draft, Problem } from "../types.ts";
+import type { Draft, Language, Problem } from "../types.ts";
 import { Button } from "../ui.tsx";
 import { language, OWN_ZONE, say } from "../words.ts";
 import { Access } from "./access.tsx";
@@ -104,7 +104,7 @@ function useDefaults(editor: Editor): void {
   useEffect(() => {
     const { draft } = editor;
     const missing: Draft = {
-      ...(draft.language ? {} : { language: language.page }),
+      ...(draft.language ? {} : { language: language.page as Language }),
       ...(draft.zone ? {} : { zone: OWN_ZONE }),
       ...(draft.contact === undefined ? { contact: address } : {}),
       ...(draft.questions?.length ? {} : { questions: [newQuestion()] }),
