@@ -166,17 +166,52 @@ void result_explain_ties(const struct result_sentences *to, const struct result_
 	end_paragraph(to);
 }
 
+static void explain_ballot_quorum(const struct result_sentences *to, const struct result_contest *c,
+                                  const char *tag)
+{
+	const uint64_t needed = c->quorum.needed;
+	char text[DIGITS_TEXT];
+
+	say(to, "quorum", c->quorum.reached < needed ?
+	    words_count(tag, "Too few people voted: %s ballot was needed.",
+	                "Too few people voted: %s ballots were needed.", needed) :
+	    words_count(tag, "The quorum of %s ballot was reached.",
+	                "The quorum of %s ballots was reached.", needed),
+	    digits_text(text, tag, needed, 0));
+}
+
+static void explain_weight_quorum(const struct result_sentences *to, const struct result_contest *c,
+                                  const char *tag)
+{
+	const struct view *v = &c->view[c->ways - 1];
+	char text[DIGITS_TEXT];
+
+	say(to, "quorum-weight", c->quorum_weight.reached < c->quorum_weight.needed ?
+	    words_in(tag, "The quorum by voting weight, which is %s, was not reached.") :
+	    words_in(tag, "The quorum by voting weight, which is %s, was reached."),
+	    digits_text(text, tag, c->quorum_weight.needed, v->decimals));
+	if (v->is_weighted && v->is_told)
+		say(to, "weight-cast", words_in(tag, "Those who voted have a weight of %s."),
+		    digits_text(text, tag, c->quorum_weight.reached, v->decimals));
+}
+
+void result_explain_quorum(const struct result_sentences *to, const struct result_contest *c,
+                           struct result_locale l)
+{
+	if (c->quorum.needed > 0)
+		explain_ballot_quorum(to, c, l.tag);
+	if (c->quorum_weight.needed > 0)
+		explain_weight_quorum(to, c, l.tag);
+	end_paragraph(to);
+}
+
 static void explain_needed(const struct result_sentences *to, const struct result_contest *c,
                            struct result_locale l)
 {
-	const uint32_t quorum = (uint32_t)c->quorum.needed;
 	char text[DIGITS_TEXT];
 
 	switch (c->outcome.kind) {
 	case OUTCOME_NO_QUORUM:
-		say(to, "quorum", words_count(l.tag, "Too few people voted: %s ballot was needed.",
-		                              "Too few people voted: %s ballots were needed.", quorum),
-		    digits_text(text, l.tag, quorum, 0));
 		break;
 	case OUTCOME_DEPENDS:
 		say(to, NULL, "%s", words_in(l.tag, "The outcome depends on how many voting cards were "
@@ -316,8 +351,8 @@ static void explain_rules(const struct result_sentences *to, const struct result
 	end_paragraph(to);
 }
 
-void result_explain_contest(const struct result_sentences *to, const struct result_contest *c,
-                            struct result_locale l)
+void result_explain_count(const struct result_sentences *to, const struct result_contest *c,
+                          struct result_locale l)
 {
 	char rule[RULE_WORDS_TEXT];
 
@@ -327,23 +362,32 @@ void result_explain_contest(const struct result_sentences *to, const struct resu
 		    c->result->manifest->publish_min);
 	if (c->has_outcome && rule_words(rule, c->contest, l.tag)[0] != '\0')
 		to->sentence(to->ctx, "seats", rule);
-	if (c->has_rounds)
+	if (c->has_rounds && c->outcome.kind == OUTCOME_DECIDED)
 		explain_rounds(to, c, l);
 	else if (c->has_outcome)
 		explain_needed(to, c, l);
 	end_paragraph(to);
-	result_explain_ties(to, c, l);
 	if (c->has_outcome)
 		explain_winners(to, c, l);
 	end_paragraph(to);
 	explain_rules(to, c, l);
 }
 
+void result_explain_contest(const struct result_sentences *to, const struct result_contest *c,
+                            struct result_locale l)
+{
+	result_explain_quorum(to, c, l);
+	result_explain_count(to, c, l);
+	result_explain_ties(to, c, l);
+}
+
 /* --- the whole election ---------------------------------------------------------------------- */
 
-static void explain_remote(const struct result_sentences *to, const struct manifest_remote *remote,
-                           const char *tag)
+void result_explain_remote(const struct result_sentences *to, const struct result *r,
+                           struct result_locale l)
 {
+	const struct manifest_remote *remote = &r->manifest->remote;
+	const char *tag = l.tag;
 	char origins[MANIFEST_GATEWAYS_MAX * (MANIFEST_ORIGIN_BYTES + 2)];
 	size_t at = 0;
 
@@ -356,6 +400,7 @@ static void explain_remote(const struct result_sentences *to, const struct manif
 	say(to, NULL, "%s", words_in(tag, "Online voting suits elections with a low risk of coercion: "
 	                             "nobody can check that a voter was alone, and voters have to "
 	                             "trust their device and that website."));
+	end_paragraph(to);
 }
 
 static void explain_late(const struct result_sentences *to, const struct result *r, const char *tag)
@@ -365,8 +410,8 @@ static void explain_late(const struct result_sentences *to, const struct result 
 	if (r->late.places == 0)
 		return;
 	say(to, "late-voters",
-	    words_count(tag, "%s place for late voters: %s given out, %s voted.",
-	                "%s places for late voters: %s given out, %s voted.", r->late.places),
+	    words_count(tag, "%s place for late voters: %s added to the list, %s voted.",
+	                "%s places for late voters: %s added to the list, %s voted.", r->late.places),
 	    digits_text(places, tag, r->late.places, 0), digits_text(given, tag, r->late.given, 0),
 	    digits_text(voted, tag, r->late.voted, 0));
 	if (r->late.voted > 0 && r->contests_len > 0)
@@ -376,25 +421,102 @@ static void explain_late(const struct result_sentences *to, const struct result 
 		    words_in(tag, "Late voters were too few to change any outcome."));
 }
 
+static void explain_removed(const struct result_sentences *to, const struct result *r,
+                            struct result_locale l)
+{
+	bool has_effect = false;
+
+	if (r->removed == 0)
+		return;
+	say(to, "removed", words_count(l.tag, "%u member was removed during the vote, and does not "
+	                               "count towards the turnout, a quorum or a majority.",
+	                               "%u members were removed during the vote, and do not count "
+	                               "towards the turnout, a quorum or a majority.", r->removed),
+	    r->removed);
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
+		if (c->is_changed_by_removals)
+			say(to, "removed-effect", words_in(l.tag, "That changed the outcome of “%s”."),
+			    result_title(c, l).text);
+		has_effect |= c->is_changed_by_removals;
+	}
+	if (!has_effect && r->contests_len > 0)
+		say(to, "removed-effect", "%s", words_in(l.tag, "Counting them as members who did not vote "
+		                                         "would change no outcome."));
+	end_paragraph(to);
+}
+
+static void explain_papers(const struct result_sentences *to, const struct result *r,
+                           const char *tag)
+{
+	if (r->papers_received == 0)
+		return;
+	say(to, "papers", words_count(tag, "The tellers received %u paper ballot, and typed in %u.",
+	                              "The tellers received %u paper ballots, and typed in %u.",
+	                              r->papers_received), r->papers_received, r->papers_entered);
+	say(to, NULL, "%s", words_in(tag, "Only the tellers can confirm that this matches the "
+	                             "papers."));
+	if (r->contests_len > 0)
+		say(to, "papers-effect", "%s", result_may_depend_on_papers(r) ?
+		    words_in(tag, "That many ballots may be enough to change an outcome.") :
+		    words_in(tag, "That is too few ballots to change any outcome."));
+	end_paragraph(to);
+}
+
+void result_explain_claims(const struct result_sentences *to, const struct result *r,
+                           struct result_locale l)
+{
+	const char *organisation = r->manifest->claims.organisation;
+	const char *operator = r->manifest->claims.operator;
+
+	if (organisation != NULL)
+		say(to, "claims", words_in(l.tag, "Held by %s."), bidi_isolate(organisation).text);
+	if (operator != NULL)
+		say(to, "claims", words_in(l.tag, "The server was run by %s."),
+		    bidi_isolate(operator).text);
+	if (organisation != NULL || operator != NULL)
+		say(to, NULL, "%s", words_in(l.tag, "The signed rules say so; the checks cannot confirm "
+		                             "it."));
+	end_paragraph(to);
+}
+
+static void explain_stated(const struct result_sentences *to, const struct result *r,
+                           const char *tag)
+{
+	char one[STATED_TEXT], all[STATED_COUNTS * STATED_TEXT + 1];
+	size_t at = 0;
+
+	for (enum stated_count i = 0; i < STATED_COUNTS; i++)
+		if ((i != STATED_REMOVED || r->stated.count[i] != r->removed) &&
+		    stated_sentence(one, &r->stated, i, tag)[0] != '\0')
+			at += (size_t)snprintf(all + at, sizeof(all) - at, " %s", one);
+	if (at > 0)
+		say(to, "stated", "%s%s", words_in(tag, "What the publisher says (not checked):"), all);
+}
+
+void result_explain_voters(const struct result_sentences *to, const struct result *r,
+                           struct result_locale l)
+{
+	explain_late(to, r, l.tag);
+	end_paragraph(to);
+	explain_removed(to, r, l);
+	explain_papers(to, r, l.tag);
+	explain_stated(to, r, l.tag);
+	end_paragraph(to);
+}
+
 void result_explain_election(const struct result_sentences *to, const struct result *r,
                              struct result_locale l)
 {
-	explain_remote(to, &r->manifest->remote, l.tag);
-	end_paragraph(to);
-	explain_late(to, r, l.tag);
-	end_paragraph(to);
+	result_explain_claims(to, r, l);
+	result_explain_remote(to, r, l);
+	result_explain_voters(to, r, l);
 }
 
 /* --- joining the sentences into paragraphs --------------------------------------------------- */
 
-struct paragraph {
-	const struct result_lines *to;
-	char text[RESULT_TEXT];
-};
-
 static void paragraph_add(void *ctx, const char *fact, const char *text)
 {
-	struct paragraph *p = ctx;
+	struct result_paragraph *p = ctx;
 	const size_t len = strlen(p->text);
 
 	(void)fact;   /* only the result page checks the facts in sentences */
@@ -403,14 +525,15 @@ static void paragraph_add(void *ctx, const char *fact, const char *text)
 
 static void paragraph_end(void *ctx)
 {
-	struct paragraph *p = ctx;
+	struct result_paragraph *p = ctx;
 
 	if (p->text[0] != '\0')
 		p->to->line(p->to->ctx, p->text);
 	p->text[0] = '\0';
 }
 
-static struct result_sentences paragraph_begin(struct paragraph *p, const struct result_lines *to)
+struct result_sentences result_paragraphs(struct result_paragraph *p,
+                                          const struct result_lines *to)
 {
 	p->to = to;
 	p->text[0] = '\0';
@@ -420,8 +543,8 @@ static struct result_sentences paragraph_begin(struct paragraph *p, const struct
 void result_explain(const struct result_lines *to, const struct result_contest *c,
                     struct result_locale l)
 {
-	struct paragraph p;
-	const struct result_sentences sentences = paragraph_begin(&p, to);
+	struct result_paragraph p;
+	const struct result_sentences sentences = result_paragraphs(&p, to);
 
 	result_explain_contest(&sentences, c, l);
 }
@@ -429,16 +552,16 @@ void result_explain(const struct result_lines *to, const struct result_contest *
 void result_explain_rules(const struct result_lines *to, const struct result_contest *c,
                           struct result_locale l)
 {
-	struct paragraph p;
-	const struct result_sentences sentences = paragraph_begin(&p, to);
+	struct result_paragraph p;
+	const struct result_sentences sentences = result_paragraphs(&p, to);
 
 	explain_rules(&sentences, c, l);
 }
 
 void result_remarks(const struct result_lines *to, const struct result *r, struct result_locale l)
 {
-	struct paragraph p;
-	const struct result_sentences sentences = paragraph_begin(&p, to);
+	struct result_paragraph p;
+	const struct result_sentences sentences = result_paragraphs(&p, to);
 
 	result_explain_election(&sentences, r, l);
 }

@@ -24,8 +24,32 @@ void result_explain_contest(const struct result_sentences *to, const struct resu
                             struct result_locale l);
 void result_explain_election(const struct result_sentences *to, const struct result *r,
                              struct result_locale l);
+
+/* The three parts of result_explain_contest. */
+void result_explain_quorum(const struct result_sentences *to, const struct result_contest *c,
+                           struct result_locale l);
+void result_explain_count(const struct result_sentences *to, const struct result_contest *c,
+                          struct result_locale l);
 /* Names every tie, and the rule that broke it if one did. */
 void result_explain_ties(const struct result_sentences *to, const struct result_contest *c,
                          struct result_locale l);
+
+/* The three parts of result_explain_election: who held the election, where people could vote
+ * online, and what happened to the list of voters, their codes and paper ballots. */
+void result_explain_claims(const struct result_sentences *to, const struct result *r,
+                           struct result_locale l);
+void result_explain_remote(const struct result_sentences *to, const struct result *r,
+                           struct result_locale l);
+void result_explain_voters(const struct result_sentences *to, const struct result *r,
+                           struct result_locale l);
+
+/* result_paragraphs returns callbacks that join sentences, and pass each paragraph to `to`. *p and
+ * *to must stay valid while they are used, and p is their ctx. */
+struct result_paragraph {
+	const struct result_lines *to;
+	char text[RESULT_TEXT];
+};
+struct result_sentences result_paragraphs(struct result_paragraph *p,
+                                          const struct result_lines *to);
 
 #endif

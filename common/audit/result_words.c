@@ -283,6 +283,8 @@ static void say_first(const struct draft *t)
 		say_first_of_both(t);
 	else if (most == 0)
 		say(t, "%s", words_in(t->tag, "Nobody received a vote"));
+	else if (most > 1 && (t->c->lots > 0 || t->c->result->stated.is_meeting))
+		say(t, words_in(t->tag, "%s were tied in the count"), list(names, t, order, most));
 	else if (most > 1)
 		say(t, words_count(t->tag, "%s is tied", "%s are tied", most), list(names, t, order, most));
 	else

@@ -122,7 +122,7 @@ static void say_adding(struct pdf *p, const struct result_sheet *s)
 	const struct state_summary *sum = &s->result->sum;
 	uint64_t locked = shows_kiosks(s) ? s->day->cast + s->day->tested + s->day->voided : 0;
 	struct fall f = { .p = p, .s = s, .whole = locked > sum->ballots ? locked : sum->ballots };
-	char live[DIGITS_TEXT], roll[DIGITS_TEXT], share[DIGITS_TEXT], text[STATED_TEXT];
+	char live[DIGITS_TEXT], roll[DIGITS_TEXT], share[DIGITS_TEXT];
 
 	pdf_heading(p, words_in(s->tag, "Accounting for every ballot"));
 	fall_stated(&f);
@@ -135,10 +135,6 @@ static void say_adding(struct pdf *p, const struct result_sheet *s)
 	pdf_set_y(p, pdf_y(p) + result_say(p, pdf_left(p), pdf_y(p) + 0.5, pdf_wide(p), &PDF_SOFT,
 	          words_in(s->tag, "Turnout: %s of %s eligible voters, %s %%"), live, roll,
 	          share) + 1);
-	for (enum stated_count i = 0; i < STATED_COUNTS; i++)
-		if (stated_sentence(text, &s->result->stated, i, s->tag)[0] != '\0')
-			pdf_format(p, &PDF_STRONG, "%s %s",
-			           words_in(s->tag, "What the publisher says (not checked):"), text);
 }
 
 /* --- remaining risks ------------------------------------------------------------------------- */
@@ -279,13 +275,23 @@ static void draw(struct pdf *p, void *ctx)
 {
 	struct result_sheet *s = ctx;
 	const struct result_locale l = { s->language, s->tag };
+	const struct result_lines soft = { say_soft, p };
+	struct result_paragraph paragraph;
+	const struct result_sentences remarks = result_paragraphs(&paragraph, &soft);
 	double below = signed_high(p, s) + (s->is_picture ? 0 : REST_HIGH);
 
 	say_verdict(p, s);
 	pdf_heading(p, words_in(s->tag, "Results"));
-	result_decisions(&(struct result_lines){ say_strong, p }, s->result, l);
-	result_remarks(&(struct result_lines){ say_soft, p }, s->result, l);
-	result_contests(p, s, pdf_bottom(p) - below);
+	if (s->has_summary) {
+		result_minutes(p, s);
+		pdf_need(p, REST_HIGH / 1.5);
+		pdf_heading(p, words_in(s->tag, "The count"));
+		result_explain_remote(&remarks, s->result, l);
+	} else {
+		result_decisions(&(struct result_lines){ say_strong, p }, s->result, l);
+		result_explain_election(&remarks, s->result, l);
+	}
+	result_contests(p, s, pdf_bottom(p) - (s->has_summary ? 0 : below));
 	if (!s->is_picture) {
 		pdf_need(p, REST_HIGH / 2.0);
 		say_adding(p, s);
@@ -293,6 +299,8 @@ static void draw(struct pdf *p, void *ctx)
 	}
 	pdf_need(p, signed_high(p, s));
 	say_signed(p, s);
+	if (s->has_summary)
+		result_appendix(p, s);
 }
 
 enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
@@ -312,6 +320,8 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 	if (result_new(&s.result, a->election, false) != ST_OK)
 		return fault_set(fault, ST_NO_MEMORY, "there is not enough memory");
 	s.result->stated = wish->stated;
+	s.has_summary = !s.is_picture &&
+	                result_has_summary(s.result, (struct result_locale){ s.language, s.tag });
 	risk_make(&s.risk, a->election, day, wish->is_meeting);
 	piece_foot(foot, s.m);
 	st = pdf_make(out, len, &(struct pdf_about){

@@ -361,6 +361,8 @@ static void details(struct layout *l)
 static void contest(struct layout *l, const struct result_contest *c)
 {
 	const struct result_lines captions = { caption_line, l };
+	struct result_paragraph paragraph;
+	const struct result_sentences sentences = result_paragraphs(&paragraph, &captions);
 	const char *title = c->contest->title.in[l->s->language];
 	double high = pdf_measure(l->p, column_wide(l), &TITLE, title);
 	char text[RESULT_TEXT];
@@ -373,14 +375,16 @@ static void contest(struct layout *l, const struct result_contest *c)
 	l->contest = title;
 	line(l, &SAID, result_headline(text, c, l->locale));
 	line(l, &CAPTION, result_margin(text, c, l->locale));
-	if (l->has_details)
+	if (l->has_details && !l->s->has_summary)
 		result_notices(&captions, c, l->locale);
 	lists(l);
 	for (unsigned int w = 0; w < c->ways; w++)
 		total(l, w);
 	if (l->has_details || c->ways == 0)
 		details(l);
-	if (l->has_details || !c->has_rounds)
+	if (l->s->has_summary)
+		result_explain_count(&sentences, c, l->locale);
+	else if (l->has_details || !c->has_rounds)
 		result_explain(&captions, c, l->locale);
 	go_down(l, 2.5);
 }
@@ -429,7 +433,9 @@ void result_contests(struct pdf *p, const struct result_sheet *s, double bottom)
 	struct layout l = { .p = p, .s = s, .locale = { s->language, s->tag }, .has_details = true,
 	                    .last_bottom = pdf_bottom(p) };
 
-	if (!fits(&l, bottom)) {
+	if (s->has_summary) {
+		l.columns = 1;
+	} else if (!fits(&l, bottom)) {
 		l.has_details = !s->is_picture;                       /* a picture has only one page */
 		bottom = s->is_picture ? bottom : pdf_bottom(p);      /* later sections move to the next
 		                                                       * page */

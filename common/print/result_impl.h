@@ -4,6 +4,7 @@
 #ifndef KALPIS_PRINT_RESULT_IMPL_H
 #define KALPIS_PRINT_RESULT_IMPL_H
 
+#include "common/audit/result_summary.h"
 #include "common/audit/risk.h"
 #include "common/print/piece.h"
 #include "common/print/print.h"
@@ -16,6 +17,7 @@ struct result_sheet {
 	const char *tag;               /* the language tag, such as "de" */
 	const char *link;              /* URL of the result page, or NULL */
 	bool is_picture;               /* the output is an image, so it has only one page */
+	bool has_summary;
 	struct risk risk;
 	struct result *result;
 };
@@ -27,5 +29,9 @@ double result_say(struct pdf *p, double x, double y, double wide, const struct p
 /* Draws all contests from the current position.  They end above `bottom` if they fit, and otherwise
  * continue on further pages. */
 void result_contests(struct pdf *p, const struct result_sheet *s, double bottom);
+/* Draws the outcomes, and then the summary (result_summary.h). */
+void result_minutes(struct pdf *p, const struct result_sheet *s);
+/* Draws the ballot's other long texts, if there are any, from a new page on. */
+void result_appendix(struct pdf *p, const struct result_sheet *s);
 
 #endif

@@ -993,6 +993,7 @@ components:
         url: {type: string}
         urls: {type: array, items: {type: string}, description: "With partners, each server's."}
         is_withheld: {type: boolean, description: Too few voted for a result to be published.}
+        notes: {type: array, items: {type: string}, description: Sentences on the whole election.}
         questions:
           type: array
           items:
@@ -1001,6 +1002,7 @@ components:
             properties:
               text: {type: string}
               lines: {type: array, items: {type: string}, description: The outcome in sentences.}
+              adopted: {type: string, description: The text of a motion that was carried.}
               blank: {type: integer}
               needed: {type: integer, description: The votes that the majority required.}
               decimals: {type: integer, description: "Implied in weighted `votes`, `blank` and `needed`."}

@@ -5,7 +5,8 @@
  * Standard input is a JSON list of voting links.  For each one a line of JSON is printed: `error`,
  * or after a verified receipt `votes`, a list of [contest, title, option, name, number].  A ranking
  * is reported as its first choice.  `receipt_ms` runs from sending the ballot to that receipt.
- * SEED chooses the votes.
+ * SEED chooses the votes, unless an item is [link, answers].  An answer is a ranking, or a number
+ * for each option.
  */
 import { readFileSync } from "node:fs";
 import http from "node:http";
@@ -43,9 +44,10 @@ function preferences(count) {
     .map(([option]) => option);
 }
 
-function answer(q) {
-  const order = preferences(q.names.length);
-  if (q.contest.blank && below(20) === 0) q.setBlank(true);
+function answer(q, given) {
+  const order = given ?? preferences(q.names.length);
+  if (given && q.kind !== "order") given.forEach((value, o) => q.set(o, value));
+  else if (!given && q.contest.blank && below(20) === 0) q.setBlank(true);
   else if (q.kind === "order") q.rank(order.slice(0, q.max));
   else order.forEach((o, i) => q.set(o, Math.min(Math.max(q.eachMax - i, 1), q.max - q.total)));
   const text = (names) => [...names.values()][0];
@@ -54,7 +56,7 @@ function answer(q) {
   return q.names.map((name, o) => [id, text(title), options[o].id, text(name), number(o)]);
 }
 
-async function vote(link) {
+async function vote(link, answers) {
   let sent;
   const timedFetch = (url, options) => {
     if (url.endsWith("/ballot")) sent ??= Date.now();
@@ -81,7 +83,7 @@ async function vote(link) {
   await until("welcome");
   await session.start();
   await until("ready");
-  const votes = session.voter.questions.flatMap(answer);
+  const votes = session.voter.questions.flatMap((q, i) => answer(q, answers?.[i]));
   session.go({ name: "review" });
   void session.cast();
   await until("voted");
@@ -90,8 +92,9 @@ async function vote(link) {
 
 await Promise.all(
   Array.from({ length: AT_ONCE }, async () => {
-    for (let link; (link = waiting.pop()) !== undefined; ) {
-      const outcome = await vote(link).catch((error) => ({ error: error.message }));
+    for (let item; (item = waiting.pop()) !== undefined; ) {
+      const [link, answers] = [item].flat();
+      const outcome = await vote(link, answers).catch((error) => ({ error: error.message }));
       console.log(JSON.stringify({ link, ...outcome }));
     }
   }),

@@ -10,7 +10,7 @@ LATIN = ["Ada", "Ben", "Cem", "Dot", "Eve", "Fay", "Gus", "Hal"]
 # One letter each, so that a PDF reader's idea of their direction does not matter.
 HEBREW = [letter * 3 for letter in "אבגדהחטל"]
 IDS = "abcdefgh"
-TITLES = {"chair": "Chair", "board": "Board"}
+TITLES = {"chair": "Chair", "board": "Board", "plan": "First project"}
 
 
 def contest(ident, names, kind="choose", **more):

@@ -150,7 +150,7 @@ def the_result_is_shown_after_a_new_login(o):
     o.pass_minutes(4)   # a longer jump would look like a restore, and need the operator
     o.sees("1 tie is left to settle.")
     rows = o.browser.run("[...document.querySelectorAll('.tally li')].map((li) =>"
-                         "[li.children[0].innerText, Number(li.children[2].innerText)])")
+                         "[li.querySelector('bdi').innerText, Number(li.children[2].innerText)])")
     expect(rows, [*([name, CHOICES.count(i)] for i, name in enumerate(CANDIDATES)),
                   ["Yes", 9], ["No", 3]], "the result")
     o.sees("Passed")

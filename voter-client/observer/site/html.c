@@ -181,6 +181,25 @@ void html_section(const struct site *s, const char *id)
 	            "<h2 id=\"h-%s\">", id, id, id);
 }
 
+static bool has_folds(const struct site *s)
+{
+	return s->has_summary && s->a->verdict == AUDIT_GOOD;
+}
+
+void html_fold(const struct site *s, const char *label)
+{
+	if (!has_folds(s))
+		return;
+	html(s, "<details class=\"fold\"><summary>");
+	html_text(s, label);
+	html(s, "</summary>\n");
+}
+
+void html_fold_end(const struct site *s)
+{
+	html(s, has_folds(s) ? "</details>\n" : "");
+}
+
 void html_columns(const struct site *s, const char *const *names)
 {
 	html(s, "<thead><tr>");

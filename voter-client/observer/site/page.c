@@ -103,22 +103,42 @@ void site_head(const struct site *s)
 	html(s, "<div id=\"figures\">\n");
 }
 
+/* A reported problem is never folded. */
+static void details(const struct site *s)
+{
+	const bool has_problem = s->a->reports_len + s->a->incidents_len > 0;
+
+	html_fold(s, words_in(s->tag, "What you have to take on trust"));
+	if (s->a->verdict == AUDIT_GOOD)
+		site_risks(s);
+	site_trust(s);
+	html_fold_end(s);
+	html_fold(s, words_in(s->tag, "Check that your ballot was counted"));
+	site_slip(s);
+	html_fold_end(s);
+	html_fold(s, words_in(s->tag, "Ballots, officials and changes to the list"));
+	site_adding(s);
+	site_where(s);
+	site_who(s);
+	if (!has_problem)
+		site_reports(s);
+	html_fold_end(s);
+	if (has_problem)
+		site_reports(s);
+}
+
 static void page(const struct site *s)
 {
 	site_head(s);
 	if (s->has_result) {
 		site_results(s);
-		if (s->a->verdict == AUDIT_GOOD)
-			site_risks(s);
-		site_trust(s);
-		site_slip(s);
-		site_adding(s);
-		site_where(s);
-		site_who(s);
-	}
-	if (s->a->verdict != AUDIT_PROBLEM)
+		details(s);
+	} else if (s->a->verdict != AUDIT_PROBLEM) {
 		site_reports(s);
+	}
+	html_fold(s, words_in(s->tag, "Downloads, and how to check the count"));
 	site_check(s);
+	html_fold_end(s);
 	if (s->has_result)
 		site_sheet(s);
 	html(s, "</div>\n</main>\n");
@@ -155,6 +175,7 @@ enum status site_make(char **out, size_t *len, const struct audit *a, const stru
 	*out = NULL;
 	if (s.has_result) {
 		s.sum = r->sum;
+		s.has_summary = result_has_summary(r, site_locale(&s));
 		risk_make(&s.risk, r->election, &day->chronicle, publisher->is_meeting);
 	}
 	if ((s.out = open_memstream(out, len)) == NULL)

@@ -200,16 +200,23 @@ static void incidents(const struct site *s)
 
 static void correction(const struct site *s, uint16_t unit)
 {
+	const struct bidi_text name = bidi_isolate(s->m->units[unit].name.in[s->language]);
 	struct election_corrections c;
 
 	election_corrections(s->a->election, unit, &c);
 	if (c.struck + c.added + c.changed == 0)
 		return;
 	html(s, "<li data-fact=\"correction\">");
-	html_say(s, words_in(s->tag, "Voter list of %s: %u removed, %u added, %u voting codes replaced "
-	                     "(%u of those were used)"),
-	         bidi_isolate(s->m->units[unit].name.in[s->language]).text,
-	         c.struck, c.added, c.changed, c.changed_voted);
+	if (c.struck + c.added == 0)
+		html_say(s, words_count(s->tag, "Voter list of %s: %u voting code was replaced, blocked or "
+		                        "given to a late voter (new codes used: %u)", "Voter list of %s: "
+		                        "%u voting codes were replaced, blocked or given to late voters "
+		                        "(new codes used: %u)", c.changed),
+		         name.text, c.changed, c.changed_voted);
+	else
+		html_say(s, words_in(s->tag, "Voter list of %s: %u removed, %u added, %u voting codes "
+		                     "replaced (%u of those were used)"),
+		         name.text, c.struck, c.added, c.changed, c.changed_voted);
 	html(s, "</li>\n");
 }
 
@@ -251,9 +258,6 @@ static void by_hand(const struct site *s)
 	for (unsigned int k = 0; k < LIMIT_KIOSKS; k++)
 		kiosk_by_hand(s, k);
 	html(s, "</ul>");
-	if (s->result != NULL && s->result->late.given > 0)
-		html_paragraph(s, NULL, words_in(s->tag, "A code that is given to a late voter counts here "
-		                                 "as a replaced code, not as an addition."));
 	html(s, "</div>\n");
 }
 

@@ -1,6 +1,6 @@
 /*
- * results.c: the results at the top of the page, with a headline and a chart for each contest. The
- * first contest is shown larger.
+ * results.c: the results at the top of the page, with a headline and a chart for each contest. They
+ * begin with a list of all outcomes, or else with the first contest, shown larger.
  *
  * The bars only illustrate the printed figures.
  */
@@ -210,19 +210,43 @@ static void draw_refusal(const struct site *s, const struct result_contest *c)
 	html(s, "</div>\n");
 }
 
-/* The first contest is shown larger. */
+/* The notices, the quorum and the ties are in the summary, if there is one. */
+static void draw_explanation(const struct site *s, const struct result_contest *c)
+{
+	const struct result_locale l = site_locale(s);
+	const bool is_long = c->has_outcome && (manifest_is_ranked(c->contest) || result_has_rules(c));
+	struct html_prose prose;
+	const struct result_sentences sentences = html_prose_begin(&prose, s);
+
+	html(s, "<div class=\"notices\">");
+	if (!s->has_summary)
+		result_notices(&(struct result_lines){ draw_notice, (void *)(uintptr_t)s }, c, l);
+	html(s, "</div><div class=\"rule\">");
+	if (is_long)
+		html_fold(s, words_in(s->tag, "How the rules give this outcome"));
+	(s->has_summary ? result_explain_count : result_explain_contest)(&sentences, c, l);
+	if (is_long)
+		html_fold_end(s);
+	html(s, "</div>\n");
+}
+
+/* Does the page begin with a list of all outcomes? Otherwise it begins with the first contest. */
+static bool has_overview(const struct site *s)
+{
+	return s->has_summary && s->m->contests_len > 1;
+}
+
 static void draw_contest(const struct site *s, const struct result_contest *c)
 {
 	const struct result_locale l = site_locale(s);
-	struct html_prose prose;
-	const struct result_sentences sentences = html_prose_begin(&prose, s);
-	const char *level = c->index == 0 ? "h2" : "h3";
+	const bool is_lead = c->index == 0 && !has_overview(s);
+	const char *level = is_lead || has_overview(s) ? "h2" : "h3";
 	char text[RESULT_TEXT];
 	size_t len = strlen(result_headline(text, c, l));
 
 	html_format(s, "<article class=\"contest%s\" id=\"c%u\" aria-labelledby=\"h-c%u\" "
 	            "data-of=\"c%u\"%s%s><p class=\"kicker\" data-fact=\"title\">",
-	            c->index == 0 ? " lead" : "", c->index, c->index, c->index,
+	            is_lead ? " lead" : "", c->index, c->index, c->index,
 	            result_has_things(c) ? " data-options=\"things\"" : "",
 	            s->publisher.is_meeting ? " data-tie=\"past\"" : "");
 	html_in(s, &c->contest->title);
@@ -240,12 +264,9 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 		site_pairs(s, c);
 	if (c->has_rounds)
 		site_rounds(s, c);
-	html(s, "<div class=\"notices\">");
-	result_notices(&(struct result_lines){ draw_notice, (void *)(uintptr_t)s }, c, l);
-	html(s, "</div><div class=\"rule\">");
-	result_explain_contest(&sentences, c, l);
-	html(s, "</div>\n");
-	if (c->index > 0)
+	draw_explanation(s, c);
+	site_texts(s, c);
+	if (!is_lead)
 		site_districts(s, c);
 	html(s, "</article>\n");
 }
@@ -259,32 +280,54 @@ void site_words_label(const struct site *s)
 	          words_in(s->tag, "Is this your election? It was announced with these words:"));
 }
 
-static void draw_others(const struct site *s)
+static void draw_turnout(const struct site *s)
 {
-	char live[HTML_NUMBER], roll[HTML_NUMBER], share[HTML_NUMBER], text[RESULT_TEXT];
+	char live[HTML_NUMBER], roll[HTML_NUMBER], share[HTML_NUMBER];
 
-	html(s, "<nav aria-label=\"");
-	html_text(s, words_in(s->tag, "Results"));
-	html(s, "\"><ul class=\"also\">\n");
-	for (uint16_t c = 1; c < s->m->contests_len; c++) {
-		html_format(s, "<li><a href=\"#c%u\" data-fact=\"summary\"><small>", c);
-		html_in(s, &s->m->contests[c].title);
-		html(s, "</small><b>");
-		html_text(s, result_headline(text, &s->result->contests[c], site_locale(s)));
-		html(s, "</b></a></li>\n");
-	}
 	html(s, "<li><a href=\"#adding-up\"><small>");
 	html_text(s, words_in(s->tag, "Turnout"));
 	html(s, "</small><b>");
 	html_fact(s, "turnout", words_in(s->tag, "%s of %s have voted: %s %%"),
 	          html_number(live, s, s->sum.live, 0), html_number(roll, s, s->sum.voters, 0),
 	          html_number(share, s, view_part(s->sum.live, s->sum.voters), 1));
-	html(s, "</b></a></li>\n</ul>\n<p class=\"poster\"><small>");
+	html(s, "</b></a></li>\n");
+}
+
+static void draw_outcomes(const struct site *s)
+{
+	char text[RESULT_TEXT];
+
+	html(s, "<nav aria-label=\"");
+	html_text(s, words_in(s->tag, "Results"));
+	html_format(s, "\"><ul class=\"%s\">\n", has_overview(s) ? "also all" : "also");
+	for (uint16_t c = has_overview(s) ? 0 : 1; c < s->m->contests_len; c++) {
+		html_format(s, "<li><a href=\"#c%u\" data-fact=\"%s\"><small>", c,
+		            c == 0 ? "first-summary" : "summary");
+		html_in(s, &s->m->contests[c].title);
+		html(s, "</small><b>");
+		html_text(s, result_headline(text, &s->result->contests[c], site_locale(s)));
+		html(s, "</b></a></li>\n");
+	}
+	if (!s->has_summary)
+		draw_turnout(s);
+	html(s, "</ul></nav>\n");
+}
+
+static void draw_side(const struct site *s)
+{
+	char words[WORDLIST_TEXT];
+
+	html(s, "<div>");
+	if (s->has_summary)
+		site_summary(s);
+	else
+		draw_outcomes(s);
+	html(s, "<p class=\"poster\"><small>");
 	site_words_label(s);
 	html(s, "</small> <b data-fact=\"words\">");
-	wordlist_text(text, s->m->election_id);
-	html_text(s, text);
-	html(s, "</b></p></nav>\n");
+	wordlist_text(words, s->m->election_id);
+	html_text(s, words);
+	html(s, "</b></p></div>\n");
 }
 
 void site_decisions(const struct site *s)
@@ -299,20 +342,12 @@ static void draw_remarks(const struct site *s)
 	struct html_prose prose;
 	const struct result_sentences sentences = html_prose_begin(&prose, s);
 	bool lacks_rule = false;
-	char text[STATED_TEXT];
 
 	for (uint16_t c = 0; c < s->m->contests_len; c++)
 		lacks_rule |= !s->m->contests[c].has_outcome && !manifest_is_ranked(&s->m->contests[c]);
 	html(s, "<div class=\"remarks\">");
-	result_explain_election(&sentences, s->result, site_locale(s));
-	for (enum stated_count i = 0; i < STATED_COUNTS; i++) {
-		if (stated_sentence(text, &s->result->stated, i, s->tag)[0] == '\0')
-			continue;
-		html(s, "<p>");
-		html_fact(s, "stated", "%s %s", words_in(s->tag, "What the publisher says (not checked):"),
-		          text);
-		html(s, "</p>\n");
-	}
+	if (!s->has_summary)
+		result_explain_election(&sentences, s->result, site_locale(s));
 	if (lacks_rule)
 		html_paragraph(s, NULL, words_in(s->tag, "Where no winner is named, the election office "
 		                                 "declares the result."));
@@ -323,13 +358,21 @@ void site_results(const struct site *s)
 {
 	html(s, "<section id=\"results\" aria-labelledby=\"h-c0\"><div class=\"wrap\"><div "
 	     "class=\"decided\">");
-	site_decisions(s);
-	html(s, "</div><div class=\"front\">\n");
-	draw_contest(s, &s->result->contests[0]);
-	draw_others(s);
-	site_districts(s, &s->result->contests[0]);
+	if (has_overview(s)) {
+		html(s, "</div><div class=\"front\">\n<div class=\"decided\">");
+		draw_outcomes(s);
+		site_decisions(s);
+		html(s, "</div>\n");
+		draw_side(s);
+	} else {
+		site_decisions(s);
+		html(s, "</div><div class=\"front\">\n");
+		draw_contest(s, &s->result->contests[0]);
+		draw_side(s);
+		site_districts(s, &s->result->contests[0]);
+	}
 	html(s, "</div>\n<div class=\"stories\">");   /* invisible if empty */
-	for (uint16_t c = 1; c < s->m->contests_len; c++)
+	for (uint16_t c = has_overview(s) ? 0 : 1; c < s->m->contests_len; c++)
 		draw_contest(s, &s->result->contests[c]);
 	html(s, "</div>\n");
 	draw_remarks(s);

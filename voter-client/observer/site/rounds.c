@@ -49,12 +49,20 @@ static void draw_bar(const struct chart *c, unsigned int stage, unsigned int opt
 	            quota % 10, quota / 10, quota % 10);
 }
 
+/* On a narrow screen the cells wrap, and each shows its round. */
+static void begin_cell(const struct chart *c, unsigned int stage)
+{
+	html(c->s, "<td data-round=\"");
+	html_say(c->s, words_in(c->s->tag, "Round %u"), stage + 1);
+	html(c->s, "\">");
+}
+
 static void draw_cell(const struct chart *c, unsigned int stage, unsigned int option)
 {
 	const struct stv_stage *s = &c->r->count.stage[stage];
 	char text[HTML_NUMBER];
 
-	html(c->s, "<td>");
+	begin_cell(c, stage);
 	if (!rounds_is_over(c->r, stage + 1, option)) {
 		draw_bar(c, stage, option);
 		(void)html_number(text, c->s, rounds_votes(c->r, stage, option), c->r->decimals);
@@ -79,9 +87,11 @@ static void draw_exhausted(const struct chart *c)
 	html(c->s, "<tr class=\"soft\" data-fact=\"rounds\"><th scope=\"row\">");
 	html_text(c->s, words_in(c->s->tag, "Exhausted"));
 	html(c->s, "</th>");
-	for (unsigned int r = 0; r < c->r->count.stages_len; r++)
-		html_format(c->s, "<td>%s</td>",
+	for (unsigned int r = 0; r < c->r->count.stages_len; r++) {
+		begin_cell(c, r);
+		html_format(c->s, "%s</td>",
 		            html_number(text, c->s, rounds_exhausted(c->r, r), c->r->decimals));
+	}
 	html(c->s, "</tr>\n");
 }
 

@@ -22,7 +22,7 @@
 #include "voter-client/observer/site/live.h"
 
 #include "common/audit/audit.h"
-#include "common/audit/result_explain.h"
+#include "common/audit/result_summary.h"
 #include "common/audit/risk.h"
 #include "common/words/digits.h"
 
@@ -46,6 +46,7 @@ struct site {
 	const char *tag;                  /* language tag for the page's own sentences */
 	const struct result *result;      /* NULL if a check failed, and on a live page */
 	bool has_result;                  /* the election has reached its result */
+	bool has_summary;                 /* see result_has_summary; details are then folded */
 	struct state_summary sum;
 	struct risk risk;
 	const struct site_copy *copy;
@@ -131,6 +132,10 @@ const char *html_number(char out[static HTML_NUMBER], const struct site *s, uint
 void html_share(const struct site *s, const struct view *v, uint64_t count);
 /* Open a section with this id, up to its heading, which should be a complete sentence. */
 void html_section(const struct site *s, const char *id);
+/* Open and close a part that the reader can unfold. They write nothing unless the page has a
+ * summary and every check passed. */
+void html_fold(const struct site *s, const char *label);
+void html_fold_end(const struct site *s);
 /* Write a table's header from a NULL-terminated list of column names. All columns but the first are
  * styled as numbers. */
 void html_columns(const struct site *s, const char *const *names);
@@ -161,6 +166,10 @@ const char *site_phase(const struct site *s, enum election_phase phase);
 void site_live_why(const struct site *s);
 void site_adding(const struct site *s);
 void site_results(const struct site *s);
+/* The sections of result_summarise. */
+void site_summary(const struct site *s);
+/* A contest's description, unless it was adopted, and its options' statements, folded. */
+void site_texts(const struct site *s, const struct result_contest *c);
 /* The rounds of an STV count. */
 void site_rounds(const struct site *s, const struct result_contest *c);
 /* The pairwise comparison table of a ranked contest. */

@@ -196,6 +196,8 @@ static void shared_box(const struct site *s)
 void site_trust(const struct site *s)
 {
 	const bool has_partners = key_holders_are_partners(s->m);
+	struct html_prose prose;
+	const struct result_sentences sentences = html_prose_begin(&prose, s);
 	char text[KEY_HOLDERS_TEXT];
 
 	if (s->m->remote.gateways_len == 0)
@@ -203,6 +205,7 @@ void site_trust(const struct site *s)
 	html_section(s, "trust");
 	html_text(s, words_in(s->tag, "Whom you have to trust in an online election"));
 	html(s, "</h2>\n");
+	result_explain_remote(&sentences, s->result, site_locale(s));
 	html_paragraph(s, NULL, has_partners ?
 	               words_in(s->tag, "Anybody can check the count. But those who run the servers "
 	                        "could cheat in these ways and still pass the checks. This list does "

@@ -151,6 +151,21 @@ const blankNote = ({ store, outcome }: Counted, blank: number): string =>
     ? say("The blank ballots had a total weight of %s.", weightOf(blank, outcome.decimals))
     : count("%u ballot was blank.", "%u ballots were blank.", blank);
 
+function Adopted({ outcome: { adopted } }: Pick<Counted, "outcome">) {
+  if (!adopted) return null;
+  return (
+    <details>
+      <summary>{say("Adopted text")}</summary>
+      <p dir="auto" style={{ whiteSpace: "pre-wrap", overflowWrap: "anywhere" }}>
+        {adopted}
+      </p>
+    </details>
+  );
+}
+
+const rank = (o: ReturnType<typeof optionsOf>[number]): number =>
+  o.wins_anyway ? 1 : ["tied", "elected"].indexOf(o.outcome ?? "");
+
 export function OutcomeCard(p: Counted) {
   const { draft, form } = p.store.election;
   const { text, lines = [], blank, needed, decimals } = p.outcome;
@@ -160,8 +175,6 @@ export function OutcomeCard(p: Counted) {
   const votes = options.map((option) => option.votes ?? 0);
   const cast = votes.reduce((a, b) => a + b, 0);
   const whole = Math.max(needed ?? 0, ...(isMotion ? [cast] : votes));
-  const rank = (o: (typeof options)[number]): number =>
-    o.wins_anyway ? 1 : ["tied", "elected"].indexOf(o.outcome ?? "");
   if (!isMotion)
     options.sort(
       (a, b) =>
@@ -216,6 +229,7 @@ export function OutcomeCard(p: Counted) {
           <p key={i}>{line}</p>
         ))}
       </div>
+      <Adopted outcome={p.outcome} />
       {hasTie(p.outcome) && <Tie {...p} />}
     </Card>
   );

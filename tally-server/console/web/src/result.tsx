@@ -196,7 +196,7 @@ function Afterwards({ store }: { store: Store }) {
 
 export function Finished({ store }: { store: Store }) {
   const { election } = store;
-  const { questions = [], url } = election.result ?? {};
+  const { questions = [], notes = [], url } = election.result ?? {};
   return (
     <Page screen="result" title={titleOf(election)} crumb={election.title}>
       <Band election={election} />
@@ -212,6 +212,13 @@ export function Finished({ store }: { store: Store }) {
             {questions.map((outcome, i) => (
               <OutcomeCard key={i} store={store} outcome={outcome} index={i} />
             ))}
+            {notes.length > 0 && (
+              <Card title={say("Also in the public result")}>
+                {notes.map((note, i) => (
+                  <p key={i}>{note}</p>
+                ))}
+              </Card>
+            )}
           </div>
         )}
         <div class="stack">

@@ -3,7 +3,7 @@
  */
 #include "tally-server/host/online/service/api_result.h"
 
-#include "common/audit/result_words.h"
+#include "common/audit/result_summary.h"
 #include "common/audit/ties.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
@@ -96,6 +96,7 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 		return NULL;
 	add_line(lines, result_headline(text, c, l));
 	result_explain(&(struct result_lines){ add_line, lines }, c, l);
+	result_notices(&(struct result_lines){ add_line, lines }, c, l);
 	for (uint16_t i = 0; i < c->contest->sure_len; i++)
 		api_append(options, option_of(c, i, l));
 	if (c->ways > 0 && c->view[0].decimals > 0)
@@ -107,6 +108,8 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 	api_put(out, "tied_seats", api_integer(result_with_status(c, RESULT_TIED, which) > 0 &&
 	                                       rule->seats > elected ? rule->seats - elected : 0));
 	put_tie(out, c);
+	if (result_adopted_text(c, l) != NULL)
+		api_put(out, "adopted", json_string(result_adopted_text(c, l)));
 	if (c->contest->blank && !manifest_is_ranked(c->contest))
 		api_put(out, "blank", api_integer(c->total[0].counts[0]));
 	if (rule->needed != NEEDED_MOST && c->outcome.kind == OUTCOME_DECIDED && c->view[0].is_told)
@@ -116,14 +119,22 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 
 static json_t *result_of(const struct result *r, const char *language)
 {
-	json_t *questions = json_array();
+	json_t *questions = json_array(), *notes = json_array();
+	const struct result_locale l = { 0, language };
+	const struct result_lines lines = { add_line, notes };
+	struct result_paragraph paragraph;
+	const struct result_sentences sentences = result_paragraphs(&paragraph, &lines);
 	bool is_withheld = false;
 
 	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
-		api_append(questions, question_of(c, (struct result_locale){ 0, language }));
+		api_append(questions, question_of(c, l));
 		is_withheld = is_withheld || c->state == RESULT_WITHHELD;
 	}
-	return json_pack("{sb so}", "is_withheld", is_withheld, "questions", questions);
+	result_decisions(&lines, r, l);
+	result_explain_voters(&sentences, r, l);
+	result_explain_claims(&sentences, r, l);
+	return json_pack("{sb so so}", "is_withheld", is_withheld, "questions", questions, "notes",
+	                 notes);
 }
 
 enum status api_result_save(const struct election_dir *dir, const struct election *e,

@@ -250,7 +250,6 @@ function outcomeFacts(r: Result): Fact[] {
   const unsupported = withStatus(r, "elected").filter((i) => !hasSupport(r, i));
   return [
     inSentence("seats", namesSeats && seats),
-    inSentence("quorum", number(r.quorum.needed)),
     inSentence("needed", number(Number(r.outcome?.least[0] ?? 0n), r.counts[0]?.decimals)),
     inSentence("tie", ...namesOf(r, r.outcome?.level ?? [])),
     inSentence("tied-alone", ...namesOf(r, withStatus(r, "level"))),

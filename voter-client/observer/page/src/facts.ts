@@ -17,6 +17,7 @@ import { decisionsOf, headlineOf } from "./outcome_words.ts";
 import type { Report } from "./report.ts";
 import { riskFacts } from "./risk.ts";
 import { number, say } from "./say.ts";
+import { quorumFacts, summaryFacts, textFacts } from "./summary_facts.ts";
 import { turnoutFacts } from "./turnout.ts";
 import { grouped } from "./words.ts";
 
@@ -37,6 +38,7 @@ function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
       exactly("words", r.words), // beside the fingerprint
       exactly("fingerprint", grouped(r.fingerprint)),
     ].map(required),
+    exactly("first-summary", first?.title, first && headlineOf(first, isSure)),
     ...r.results.map((one) => exactly("picture", one.title)),
     inSentence("gateways", ...r.gateways),
     inSentence("websites", r.gateways.length),
@@ -153,8 +155,8 @@ function irregularityFacts({ figures, beside }: Report): Fact[] {
       .slice(0, MISMATCHES_LISTED)
       .map((f) => inSentence("mismatch", f.kiosk, f.said, f.found)),
     ...(more > 0 ? [inSentence("more-mismatches", more)] : []),
-    ...corrections.map((c) =>
-      inSentence("correction", c.unit, c.struck, c.added, c.changed, c.changed_voted),
+    ...corrections.map(({ unit, struck, added, changed, changed_voted: used }) =>
+      inSentence("correction", unit, ...(struck + added > 0 ? [struck, added] : []), changed, used),
     ),
     ...(beside === null ? [] : [inSentence("late-ballots", beside.late)]),
     ...kiosks.filter((k) => k.lost > 0).map((k) => inSentence("lost-ballots", k.kiosk, k.lost)),
@@ -169,12 +171,13 @@ export const KEYS_OF_COPY = ["report-text"];
 /** All facts of the election. `isSure` is true if the page says that every check passed. */
 export const factsOf = (r: Report, d: Day, isSure: boolean): Fact[] => [
   ...r.results.flatMap((one, i) =>
-    [...contestFacts(one, r.publishMin, isSure), ...riskFacts(r.risk, one)].map((fact) => ({
-      ...fact,
-      key: `c${i}.${fact.key}`,
-    })),
+    [contestFacts(one, r.publishMin, isSure), textFacts(one), quorumFacts(one)]
+      .flat()
+      .concat(riskFacts(r.risk, one))
+      .map((fact) => ({ ...fact, key: `c${i}.${fact.key}` })),
   ),
   ...headFacts(r, d, isSure),
+  ...summaryFacts(r),
   ...turnoutFacts(r, d),
   ...officialFacts(r, d),
   ...reportFacts(r),

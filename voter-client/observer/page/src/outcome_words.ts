@@ -67,6 +67,8 @@ function approvalOf({ options, rule }: Result): number {
   return isMotion ? find(FOR) : -1;
 }
 
+export const isCarried = (r: Result): boolean => r.status[approvalOf(r)] === "elected";
+
 function whyLost(reason: Reason | undefined): string | undefined {
   if (typeof reason === "number" || reason === "reserved") return say("passed over");
   if (reason === "too-few-votes") return say("too few votes");
@@ -201,6 +203,8 @@ function firstText(r: Result, heads: Count): string {
       : say("%s comes first in the unweighted count, %s in the weighted count", one, other);
   }
   if (most.length === 0) return say("Nobody received a vote");
+  if (most.length > 1 && (r.byLot.length > 0 || r.isTiePast))
+    return say("%s were tied in the count", listed(r, most));
   return most.length > 1 ? tiedText(r, most) : leadText(r, heads);
 }
 

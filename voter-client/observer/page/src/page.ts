@@ -1,5 +1,6 @@
 /** The entry point of the script on the public result page. */
 import { falseBars } from "./bars.ts";
+import { unfoldAll, watchFolds } from "./folds.ts";
 import { Kiosks } from "./paper.ts";
 import { learn } from "./say.ts";
 import { Shown } from "./shown.ts";
@@ -32,7 +33,10 @@ function showLookup(): void {
 const words = document.getElementById("words") as HTMLTemplateElement | null;
 learn(words?.content.textContent ?? "");
 const place = document.getElementById("verify");
+const foldAgain = unfoldAll(); // bars can be measured only while they are drawn
 const shown = new Shown(document.documentElement, falseBars());
+foldAgain();
+watchFolds();
 const checker = place === null ? null : new Checker(place, shown);
 checker?.show();
 void checker?.checkUnasked();

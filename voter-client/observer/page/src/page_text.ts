@@ -39,9 +39,14 @@ export function readPage(root: Element): PageText {
     const scope = of ? `${of}.` : outerScope;
     if (key && !page.facts.has(scope + key)) page.facts.set(scope + key, []);
     const fact = key ? begin(page.facts.get(scope + key) ?? []) : outerFact;
-    // An element with a lang attribute only wraps a name, so no space is added around it.
+    // An element with a lang attribute only wraps a name, so no space is added around it. The same
+    // holds for an address in a long text, which must lead where it says.
+    const href = e.getAttribute("href") ?? "";
+    const isAddress = /^\s*(\w+:|\/\/)/.test(href);
+    if (fact !== null && isAddress && href !== (e.childNodes[0] as Text | undefined)?.data)
+      fact.text += href;
     const separate = (): void => {
-      if (fact !== null && e.getAttribute("lang") === null) fact.text += " ";
+      if (fact !== null && !isAddress && e.getAttribute("lang") === null) fact.text += " ";
       if (fact === null && !INLINE.test(e.nodeName)) begin(page.prose);
     };
     separate();

@@ -14,7 +14,7 @@ import type { Figure } from "./figures.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Maths } from "./maths.ts";
 import { posterWords } from "./poster.ts";
-import { nameIn, resultsOf, textIn } from "./results.ts";
+import { nameIn, plainIn, resultsOf, textIn } from "./results.ts";
 import type { Lot, Result, Said } from "./results.ts";
 import { riskOf } from "./risk.ts";
 import type { Risk } from "./risk.ts";
@@ -49,6 +49,9 @@ export interface Report {
   readonly late: { readonly places: number; readonly given: number; readonly voted: number };
   readonly papers: { readonly received: number; readonly entered: number };
   readonly removed: number;
+  readonly description: string;
+  /** The names of the organisation and the operator, as far as the manifest has them. */
+  readonly claims: readonly string[];
   readonly turnout: { readonly live: number; readonly roll: number };
   readonly publishMin: number;
   /** The fingerprint as six words, as printed on the poster. */
@@ -110,6 +113,8 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
       entered: [...state.papers].filter((place) => state.votes?.hasVoted(place)).length,
     },
     removed: state.removed.size,
+    description: plainIn(language, m.description),
+    claims: [m.claims.organisation, m.claims.operator].flatMap((name) => name || []),
     turnout: { live: state.votes?.liveCount ?? 0, roll: state.voters.length },
     publishMin: m.publishMin,
     words: posterWords(m.id),
@@ -127,6 +132,8 @@ const NO_FIGURES: ReturnType<typeof figuresFor> = {
   late: { places: 0, given: 0, voted: 0 },
   papers: { received: 0, entered: 0 },
   removed: 0,
+  description: "",
+  claims: [],
   turnout: { live: 0, roll: 0 },
   publishMin: 0,
   words: "",

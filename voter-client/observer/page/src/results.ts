@@ -53,6 +53,8 @@ export interface Rounds extends Stv {
 export interface Result extends Settled, ContestOutcome {
   readonly title: string;
   readonly options: readonly string[];
+  /** The description of the contest and then of each option, or "". These are not isolated. */
+  readonly texts: readonly string[];
   /** The number of options that have a name. The rest are unused placeholders. */
   readonly named: number;
   readonly arePoints: boolean;
@@ -102,8 +104,9 @@ export interface Compared {
 }
 
 /** A name in the page's language, or else in the election's first language. */
-export const nameIn = (language: string, names: Names): string =>
-  isolate(names.get(language) ?? [...names.values()][0] ?? "");
+export const plainIn = (language: string, names: Names | null): string =>
+  names?.get(language) ?? [...(names?.values() ?? [])][0] ?? "";
+export const nameIn = (language: string, names: Names): string => isolate(plainIn(language, names));
 
 export const textIn = (m: Manifest, language: string, n: Notice): string =>
   isolate(n.texts[Math.max(0, m.languages.indexOf(language))] ?? "");
@@ -236,6 +239,7 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
       const given = names[i - c.sure];
       return given === undefined ? nameIn(language, o.name) : textIn(m, language, given);
     }),
+    texts: [c, ...c.options].map(({ description }) => plainIn(language, description)),
     named,
     arePoints: c.arePoints,
     max: c.max,

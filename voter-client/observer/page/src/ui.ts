@@ -5,6 +5,7 @@ import { countedResult, differences, table } from "./counted.ts";
 import { band, box, make } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { partyText } from "./facts.ts";
+import { unfold } from "./folds.ts";
 import type { Report } from "./report.ts";
 import { number, say } from "./say.ts";
 import type { Comparison, Shown } from "./shown.ts";
@@ -294,4 +295,5 @@ function showVerdict(r: Report, answer: Answer, compared: Comparison, isOwn: boo
   document.getElementById("counted")?.remove();
   if (isForged) showCounted(r);
   if (isConfirmed) removeUnconfirmed(compared);
+  else unfold("check");
 }

@@ -1,0 +1,29 @@
+/*
+ * result_summary.h: what an organisation's minutes need after the outcomes, in the order that the
+ * report and the result page share: adopted texts, quorum, turnout, ties and notices.
+ */
+#ifndef KALPIS_AUDIT_RESULT_SUMMARY_H
+#define KALPIS_AUDIT_RESULT_SUMMARY_H
+
+#include "common/audit/result_explain.h"
+
+/* All callbacks get sentences.ctx. */
+struct result_summary {
+	struct result_sentences sentences;
+	void (*heading)(void *ctx, const char *text);
+	/* What follows is about this contest, until it is called with NULL. fact identifies the
+	 * contest's title, which is not to be shown if fact is NULL. */
+	void (*contest)(void *ctx, const struct result_contest *c, const char *fact);
+	/* A text from the ballot, which may be long and have line breaks. */
+	void (*adopted)(void *ctx, const char *text);
+};
+
+/* Do the page and the report begin with a summary? A polling station's sheet is made to fit one
+ * page, and has none unless a text was adopted or its format allows long texts. */
+bool result_has_summary(const struct result *r, struct result_locale l);
+/* Returns the text of a motion that was carried, or NULL. */
+const char *result_adopted_text(const struct result_contest *c, struct result_locale l);
+void result_summarise(const struct result_summary *to, const struct result *r,
+                      struct result_locale l);
+
+#endif

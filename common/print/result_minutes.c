@@ -1,0 +1,116 @@
+/*
+ * result_minutes.c: the parts of the report that an organisation's minutes need: the outcomes, the
+ * summary, and the texts that members voted on.
+ */
+#include "common/print/result_impl.h"
+
+#include "common/words/words.h"
+
+#include <stdio.h>
+
+enum { TITLE_ROOM = 18 };   /* millimetres, to keep a title with what follows it */
+
+static const struct pdf_type OUTCOME = { .points = 12, .is_bold = true };
+
+static void title(struct pdf *p, const struct pdf_type *type, const char *text)
+{
+	pdf_space(p, 1);
+	pdf_need(p, TITLE_ROOM);
+	pdf_paragraph(p, type, text);
+}
+
+/* --- the outcomes and the summary ------------------------------------------------------------ */
+
+struct minutes {
+	struct result_paragraph paragraph;   /* first, because the callbacks get its address */
+	struct pdf *p;
+	struct result_locale l;
+};
+
+static void draw_line(void *p, const char *text)
+{
+	pdf_paragraph(p, &PDF_TEXT, text);
+}
+
+static void draw_heading(void *minutes, const char *text)
+{
+	pdf_heading(((struct minutes *)minutes)->p, text);
+}
+
+static void draw_contest(void *minutes, const struct result_contest *c, const char *fact)
+{
+	const struct minutes *m = minutes;
+
+	if (fact != NULL)
+		title(m->p, &PDF_STRONG, result_title(c, m->l).text);
+}
+
+static void draw_adopted(void *minutes, const char *text)
+{
+	draw_line(((struct minutes *)minutes)->p, text);
+}
+
+/* Lists the winners below the headline if that does not name them all. */
+static void draw_outcome(struct pdf *p, const struct result_contest *c, struct result_locale l)
+{
+	uint16_t winners[LIMIT_OPTIONS], len = result_with_status(c, RESULT_ELECTED, winners);
+	char text[RESULT_TEXT];
+
+	title(p, &PDF_SOFT, result_title(c, l).text);
+	pdf_paragraph(p, &OUTCOME, result_headline(text, c, l));
+	if (len > RESULT_NAMES_MAX || c->contest->outcome.budget.amount > 0 ||
+	    c->contest->lists != NULL)
+		for (uint16_t i = 0; i < len; i++)
+			pdf_format(p, &PDF_TEXT, "– %s", result_name(c, winners[i], l).text);
+}
+
+void result_minutes(struct pdf *p, const struct result_sheet *s)
+{
+	const struct result_lines lines = { draw_line, p };
+	struct minutes m = { .p = p, .l = { s->language, s->tag } };
+	const struct result_summary summary = { result_paragraphs(&m.paragraph, &lines), draw_heading,
+	                                        draw_contest, draw_adopted };
+
+	for (uint16_t i = 0; i < s->result->contests_len; i++)
+		draw_outcome(p, &s->result->contests[i], m.l);
+	result_decisions(&lines, s->result, m.l);
+	result_summarise(&summary, s->result, m.l);
+}
+
+/* --- the appendix ---------------------------------------------------------------------------- */
+
+/* Draws nothing if text is NULL. The first text begins the appendix. */
+static void append(struct pdf *p, bool *has_begun, const struct result_sheet *s, const char *name,
+                   const char *text)
+{
+	if (text == NULL)
+		return;
+	if (!*has_begun) {
+		pdf_new_page(p);
+		pdf_heading(p, words_in(s->tag, "Appendix: texts on the ballot"));
+	}
+	*has_begun = true;
+	title(p, &PDF_STRONG, name);
+	draw_line(p, text);
+}
+
+void result_appendix(struct pdf *p, const struct result_sheet *s)
+{
+	const struct result_locale l = { s->language, s->tag };
+	char name[RESULT_TEXT];
+	bool has_begun = false;
+
+	append(p, &has_begun, s, s->m->title.in[l.names], s->m->details.description.in[l.names]);
+	for (uint16_t i = 0; i < s->result->contests_len; i++) {
+		const struct result_contest *c = &s->result->contests[i];
+
+		if (result_adopted_text(c, l) == NULL)
+			append(p, &has_begun, s, result_title(c, l).text,
+			       c->contest->details.description.in[l.names]);
+		for (uint16_t k = 0; k < c->contest->options_len; k++) {
+			(void)snprintf(name, sizeof(name), "%s (%s)", result_name(c, k, l).text,
+			               result_title(c, l).text);
+			append(p, &has_begun, s, name, c->contest->options[k].details.description.in[l.names]);
+		}
+	}
+}

@@ -1,0 +1,132 @@
+/*
+ * summary.c: the result page's summary, and the long texts from the ballot.
+ */
+#include "voter-client/observer/site/site.h"
+
+#include "common/words/words.h"
+
+#include <string.h>
+
+enum { UNFOLDED_BYTES = 600 };   /* a longer adopted text is folded */
+
+/* Returns the length of the https address at the start of text, without closing punctuation. */
+static size_t address_len(const char *text)
+{
+	static const char SCHEME[] = "https://";
+	size_t len = strncmp(text, SCHEME, strlen(SCHEME)) != 0 ? 0 : strcspn(text, " \n<>\"");
+
+	while (len > 0 && strchr(".,;:!?)]'", text[len - 1]) != NULL)
+		len--;
+	return len > strlen(SCHEME) ? len : 0;
+}
+
+static void put_piece(const struct site *s, const char *text, size_t len)
+{
+	for (size_t i = 0; i < len; i++)
+		html_text(s, (const char[]){ text[i], '\0' });
+}
+
+static void long_text(const struct site *s, const char *fact, const char *text)
+{
+	html_format(s, "<blockquote class=\"text\" data-fact=\"%s\" lang=\"", fact);
+	html_text(s, s->m->languages[s->language]);
+	html(s, "\">");
+	while (*text != '\0') {
+		const size_t len = address_len(text);
+
+		if (len == 0) {
+			put_piece(s, text++, 1);
+			continue;
+		}
+		html(s, "<a rel=\"external\" href=\"");
+		put_piece(s, text, len);
+		html(s, "\">");
+		put_piece(s, text, len);
+		html(s, "</a>");
+		text += len;
+	}
+	html(s, "</blockquote>\n");
+}
+
+static void begin_fold(const struct site *s, const char *label)
+{
+	html(s, "<details class=\"fold\"><summary>");
+	html_text(s, label);
+	html(s, "</summary>\n");
+}
+
+void site_texts(const struct site *s, const struct result_contest *c)
+{
+	const char *text = c->contest->details.description.in[s->language];
+	bool has_begun = false;
+
+	if (text != NULL && result_adopted_text(c, site_locale(s)) == NULL) {
+		begin_fold(s, words_in(s->tag, "The text on the ballot"));
+		long_text(s, "text", text);
+		html(s, "</details>\n");
+	}
+	for (uint16_t i = 0; i < c->contest->options_len; i++) {
+		if ((text = c->contest->options[i].details.description.in[s->language]) == NULL)
+			continue;
+		if (!has_begun)
+			begin_fold(s, words_in(s->tag, "The statements on the ballot"));
+		has_begun = true;
+		html(s, "<p class=\"kicker\" data-fact=\"statement\">");
+		html_in(s, &c->contest->options[i].name);
+		html(s, "</p>\n");
+		long_text(s, "statement", text);
+	}
+	html(s, has_begun ? "</details>\n" : "");
+}
+
+static void draw_heading(void *prose, const char *text)
+{
+	const struct site *s = ((struct html_prose *)prose)->s;
+
+	html(s, "<h2>");
+	html_text(s, text);
+	html(s, "</h2>\n");
+}
+
+static void draw_contest(void *prose, const struct result_contest *c, const char *fact)
+{
+	const struct site *s = ((struct html_prose *)prose)->s;
+
+	if (c == NULL) {
+		html(s, "</div>\n");
+		return;
+	}
+	html_format(s, "<div data-of=\"c%u\">", c->index);
+	if (fact == NULL)
+		return;
+	html_format(s, "<p class=\"kicker\" data-fact=\"%s\">", fact);
+	html_in(s, &c->contest->title);
+	html(s, "</p>\n");
+}
+
+static void draw_adopted(void *prose, const char *text)
+{
+	const struct site *s = ((struct html_prose *)prose)->s;
+	const bool is_long = strlen(text) > UNFOLDED_BYTES;
+
+	if (is_long)
+		begin_fold(s, words_in(s->tag, "Read the whole text"));
+	long_text(s, "adopted", text);
+	html(s, is_long ? "</details>\n" : "");
+}
+
+void site_summary(const struct site *s)
+{
+	struct html_prose prose;
+	const struct result_summary summary = { html_prose_begin(&prose, s), draw_heading, draw_contest,
+	                                        draw_adopted };
+
+	html(s, "<div class=\"summary\" id=\"summary\">");
+	result_summarise(&summary, s->result, site_locale(s));
+	if (s->m->details.description.in[s->language] != NULL) {
+		begin_fold(s, words_in(s->tag, "The introduction on the ballot"));
+		long_text(s, "introduction", s->m->details.description.in[s->language]);
+		html(s, "</details>\n");
+	}
+	html(s, "</div>\n");
+}
