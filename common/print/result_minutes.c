@@ -7,8 +7,9 @@
 #include "common/words/words.h"
 
 #include <stdio.h>
+#include <string.h>
 
-enum { TITLE_ROOM = 18 };   /* millimetres, to keep a title with what follows it */
+enum { TITLE_ROOM = 30 };   /* millimetres, to keep a title with what follows it */
 
 static const struct pdf_type OUTCOME = { .points = 12, .is_bold = true };
 
@@ -17,6 +18,17 @@ static void title(struct pdf *p, const struct pdf_type *type, const char *text)
 	pdf_space(p, 1);
 	pdf_need(p, TITLE_ROOM);
 	pdf_paragraph(p, type, text);
+}
+
+/* Line by line, so that the text begins under its title instead of moving to the next page. */
+static void long_text(struct pdf *p, const char *text)
+{
+	for (size_t len; *text != '\0'; text += len + (text[len] == '\n')) {
+		if ((len = strcspn(text, "\n")) == 0)
+			pdf_space(p, 1.5);
+		else
+			pdf_format(p, &PDF_TEXT, "%.*s", (int)len, text);
+	}
 }
 
 /* --- the outcomes and the summary ------------------------------------------------------------ */
@@ -47,7 +59,7 @@ static void draw_contest(void *minutes, const struct result_contest *c, const ch
 
 static void draw_adopted(void *minutes, const char *text)
 {
-	draw_line(((struct minutes *)minutes)->p, text);
+	long_text(((struct minutes *)minutes)->p, text);
 }
 
 /* Lists the winners below the headline if that does not name them all. */
@@ -91,7 +103,7 @@ static void append(struct pdf *p, bool *has_begun, const struct result_sheet *s,
 	}
 	*has_begun = true;
 	title(p, &PDF_STRONG, name);
-	draw_line(p, text);
+	long_text(p, text);
 }
 
 void result_appendix(struct pdf *p, const struct result_sheet *s)

@@ -25,9 +25,9 @@ export function textFacts(r: Result): Fact[] {
 export function quorumFacts({ quorum, quorumWeight, counts }: Result): Fact[] {
   const decimals = counts.at(-1)?.decimals;
   return [
-    inSentence("quorum", number(Number(quorum.needed))),
-    inSentence("quorum-weight", number(Number(quorumWeight.needed), decimals)),
-    inSentence("weight-cast", number(Number(quorumWeight.reached), decimals)),
+    inSentence("quorum", number(quorum.needed)),
+    inSentence("quorum-weight", number(quorumWeight.needed, decimals)),
+    inSentence("weight-cast", number(quorumWeight.reached, decimals)),
   ];
 }
 
@@ -46,7 +46,7 @@ function paperFacts({ papers: { received, entered }, results }: Report): Fact[] 
     r.counts[0] !== undefined &&
     (received >= narrowestOf(r) ||
       r.quorumWeight.needed > 0 ||
-      r.counts[0].ballots < Number(r.quorum.needed) + entered);
+      r.counts[0].ballots < r.quorum.needed + entered);
   const effect = results.some(mayDepend)
     ? say("That many ballots may be enough to change an outcome.")
     : say("That is too few ballots to change any outcome.");
