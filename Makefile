@@ -278,8 +278,14 @@ release:   ## build this commit's release files in build/release; TAG=1 also tag
 	$(Q).ci/deps.sh install deb
 	$(Q)BUILD="$(BUILD)" RELEASES="$(RELEASES)" TAG="$(TAG)" debian/release.sh
 
+EVERYDAY := deps all demo-web demo test lint page words install clean
+HELP := sed -n 's/^\([a-z][a-z-]*\):[^\#]*\#\# *\(.*\)/  make \1\t\2/p'
+
 help:   ## this list
-	@sed -n 's/^\([a-z][a-z-]*\):[^#]*## *\(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | \
-		sort -u | expand -t 25
+	@list=$$($(HELP) $(filter-out %.d,$(MAKEFILE_LIST)) | sort -u | expand -t 31); \
+		echo "Everyday targets:"; \
+		for target in $(EVERYDAY); do echo "$$list" | grep "^  make $$target "; done; \
+		echo; echo "Other targets:"; \
+		echo "$$list" | grep -v $(EVERYDAY:%=-e '^  make % ')
 
 -include $(shell find $(BUILD)/obj -name '*.d' 2>/dev/null)

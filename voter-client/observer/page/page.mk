@@ -59,6 +59,6 @@ $(BUILD)/page/said.c: $(PAGE_SRC) $(PAGE_TOOLS)
 	$(Q)node $(PAGE)/build.js words $@
 
 .PHONY: page
-page: $(BUILD)/page/verify.js $(BUILD)/page/said.c   ## after changing the verifier of the public page: build its script
+page: $(BUILD)/page/verify.js $(BUILD)/page/said.c   ## after changing TypeScript, CSS or translations: rebuild the web pages
 	$(Q)cp $(BUILD)/page/verify.js $(PAGE_SCRIPT)
 	$(Q)cp $(BUILD)/page/said.c $(PAGE_SAID)
