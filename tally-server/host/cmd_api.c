@@ -14,6 +14,7 @@
 #include "tally-server/host/api/api_schema.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/meeting/web/web_api.h"
+#include "tally-server/host/route_table.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -21,39 +22,13 @@
 
 enum { MALFORMED = 400, NOT_FOUND = 404, REFUSED = 422, FAILED = 500 };
 
+#define ROW(method, path, supervisor, election, meeting, use, keys) { method, election, use, keys },
 static const struct route {
 	const char *method;
-	const char *path;             /* one that ends in "/" matches everything below it */
 	api_handler *handle;
-	bool is_for_draft;
-	const struct api_key *keys;   /* the schema of the JSON body, or NULL */
-} ROUTES[] = {
-	{ "GET", "", api_state_get, false, NULL },
-	{ "PUT", "/draft", api_draft_put, true, API_DRAFT_KEYS },
-	{ "PUT", "/files/form", api_draft_put_form, true, NULL },
-	{ "DELETE", "/files/form", api_draft_remove_form, true, NULL },
-	{ "GET", "/preview", api_draft_preview, true, NULL },
-	{ "PUT", "/files/members", api_list_upload, true, NULL },
-	{ "GET", "/findings", api_list_findings, true, NULL },
-	{ "PUT", "/findings", api_list_decide, true, API_DECISION_KEYS },
-	{ "GET", "/rows", api_list_rows, true, NULL },
-	{ "GET", "/members", api_state_search, false, NULL },
-	{ "POST", "/orders", api_orders_give, false, API_ORDER_KEYS },
-	{ "GET", API_FILES_PATH, api_files_get, false, NULL },
-	{ "CREATE", "", api_copy_create, true, NULL },
-	{ "EXPORT", "", api_copy_export, false, NULL },
-	{ "IMPORT", "/members", api_copy_import, true, NULL },
-	{ NULL, NULL, NULL, false, NULL }
-};
-
-static bool is_route(const struct route *r, const struct envelope *request)
-{
-	const size_t len = strlen(r->path);
-
-	return strcmp(r->method, envelope_text(request, "method")) == 0 &&
-	       strncmp(r->path, envelope_text(request, "path"),
-	               len > 0 && r->path[len - 1] == '/' ? len : len + 1) == 0;
-}
+	enum route_use use;
+	const struct api_key *keys;
+} ROUTES[] = { ELECTION_ROUTES(ROW) }, UNKNOWN = { "", NULL, ROUTE_ALWAYS, NULL };
 
 static enum status parse_body(struct api *a, const struct api_key *keys, struct fault *fault)
 {
@@ -61,13 +36,6 @@ static enum status parse_body(struct api *a, const struct api_key *keys, struct 
 	                     JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, NULL);
 	return a->body != NULL ? api_schema_check(a, a->body, keys, fault) :
 	       fault_set(fault, ST_INCOMPLETE, "the request is not valid JSON");
-}
-
-static bool is_about_list(const struct route *r)
-{
-	return r->handle == api_list_upload || r->handle == api_list_findings ||
-	       r->handle == api_list_decide || r->handle == api_list_rows ||
-	       r->handle == api_copy_import;
 }
 
 /* Handles a request for a meeting. Its member list is handled like an election's; web_api_answer
@@ -81,7 +49,7 @@ static enum status handle_meeting(struct api *a, const struct route *r, struct f
 	if (online_open(&a->o, host_opt.home, host_opt.hosted, fault) != ST_OK)
 		return ST_INTERNAL;
 	home = &a->o->dir.home;
-	if (!is_about_list(r)) {
+	if (r->use != ROUTE_LIST) {
 		if (r->handle == api_copy_create && (st = api_copy_create_list(a, fault)) != ST_OK)
 			return st;
 		web_api_answer(&a->response, &a->request, home);
@@ -99,22 +67,22 @@ static enum status handle_meeting(struct api *a, const struct route *r, struct f
 
 static enum status handle(struct api *a, struct fault *fault)
 {
-	const struct route *r = ROUTES;
+	const int index = route_table_find(envelope_text(&a->request, "method"),
+	                                   envelope_text(&a->request, "path"));
+	const struct route *r = index >= 0 ? &ROUTES[index] : &UNKNOWN;
 	enum status st;
 
-	while (r->method != NULL && !is_route(r, &a->request))
-		r++;
 	if ((st = api_schema_check_query(a, fault)) != ST_OK)
 		return st;
 	if (strcmp(envelope_text(&a->request, "kind"), "meeting") == 0)
 		return handle_meeting(a, r, fault);
-	if (r->method == NULL)
+	if (r->handle == NULL)
 		return fault_set(fault, ST_NOT_FOUND, "the API has no such request");
 	if (online_open(&a->o, host_opt.home, host_opt.hosted, fault) != ST_OK)
 		return ST_INTERNAL;
 	api_draft_load(a);
 	api_files_expire_letters(a);
-	if ((r->is_for_draft && (st = api_check_phase(a, true, fault)) != ST_OK) ||
+	if ((r->use != ROUTE_ALWAYS && (st = api_check_phase(a, true, fault)) != ST_OK) ||
 	    (r->keys != NULL && (st = parse_body(a, r->keys, fault)) != ST_OK) ||
 	    (st = r->handle(a, fault)) != ST_OK)
 		return st;

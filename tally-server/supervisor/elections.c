@@ -10,6 +10,7 @@
 #include "common/base/clock.h"
 #include "common/text/number.h"
 #include "tally-server/host/hosted.h"
+#include "tally-server/host/route_table.h"
 #include "tally-server/supervisor/delegate.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/names.h"
@@ -266,21 +267,14 @@ static unsigned int give_order(struct call *c)
 	return pass_on(c);
 }
 
-static call_handler *find_change(const char *method, const char *path)
-{
-	static const struct {
-		const char *method, *path;
-		call_handler *handler;
-	} OWN[] = {
-		{ "DELETE", "", discard }, { "PUT", "/name", set_name },
-		{ "PUT", "/organisers", set_organisers }, { "POST", "/copy-members", copy_members },
-		{ "POST", "/orders", give_order },
-	};
+#define HANDLER(method, path, supervisor, ...) supervisor,
+static call_handler *const HANDLERS[] = { ELECTION_ROUTES(HANDLER) };
 
-	for (size_t i = 0; i < sizeof(OWN) / sizeof(OWN[0]); i++)
-		if (strcmp(method, OWN[i].method) == 0 && strcmp(path, OWN[i].path) == 0)
-			return OWN[i].handler;
-	return pass_on;
+static unsigned int handle(struct call *c, const char *method)
+{
+	const int index = route_table_find(method, c->path);
+
+	return index >= 0 && HANDLERS[index] != NULL ? HANDLERS[index](c) : pass_on(c);
 }
 
 /* Compares If-Match with the election's revision. A suffix after "-" is ignored, because newer
@@ -326,7 +320,7 @@ static unsigned int change(struct call *c, const char *method)
 	store_run(&c->store, "UPDATE elections SET is_changing = 1 WHERE id = ?", "n", r->id);
 	if (c->store.st != ST_OK)
 		return HTTP_FAILED;
-	status = find_change(method, c->path)(c);
+	status = handle(c, method);
 	store_run(&c->store, "BEGIN IMMEDIATE", "");
 	if (is_success(status) && delegate_facts(c) != NULL)
 		keep_facts(c, delegate_facts(c));
@@ -352,7 +346,7 @@ unsigned int elections_route(struct call *c)
 	c->path += len;
 	if (strcmp(method, "GET") != 0)
 		return change(c, method);
-	status = pass_on(c);
+	status = handle(c, method);
 	if (delegate_facts(c) != NULL)
 		records_keep_summary(&c->store, &c->election, delegate_facts(c), c->language);
 	return complete(c, status);

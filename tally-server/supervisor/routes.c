@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/log.h"
+#include "tally-server/host/route_table.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/elections.h"
 #include "tally-server/supervisor/folders.h"
@@ -43,28 +44,12 @@ static unsigned int check_health(struct call *c)
 	                      json_pack("{ss}", "health", is_well ? "ok" : "election-failing"));
 }
 
+#define ROW(...) { __VA_ARGS__ },
 static const struct route {
-	const char *method, *path;   /* a path that ends with "/" is a prefix */
+	const char *method, *path;
 	call_handler *handler;
 	bool is_public;
-} ROUTES[] = {
-	{ "GET", "/health", check_health, true },
-	{ "HEAD", "/health", check_health, true },
-	{ "POST", "/offers", offers_receive, true },
-	{ "POST", "/pairing", pairing_answer, true },
-	{ "GET", RELAY_PATH, relay_answer, true },
-	{ "POST", RELAY_PATH, relay_answer, true },
-	{ "POST", "/api/v1/login", login_request, true },
-	{ "POST", "/api/v1/session", login_open_session, true },
-	{ "DELETE", "/api/v1/session", login_close_session, false },
-	{ "GET", "/api/v1/server", describe_server, false },
-	{ "GET", "/api/v1/elections", elections_list, false },
-	{ "POST", "/api/v1/elections", elections_create, false },
-	{ "GET", "/api/v1/elections/", elections_route, false },
-	{ "POST", "/api/v1/elections/", elections_route, false },
-	{ "PUT", "/api/v1/elections/", elections_route, false },
-	{ "DELETE", "/api/v1/elections/", elections_route, false },
-};
+} ROUTES[] = { SERVER_ROUTES(ROW) };
 
 static unsigned int follow(struct call *c, const struct route *route)
 {
@@ -96,7 +81,7 @@ static unsigned int dispatch(struct call *c)
 		const struct route *route = &ROUTES[i];
 		const size_t len = strlen(route->path), used = strlen(allowed);
 
-		if (strncmp(path, route->path, len) != 0 || (path[len] != '\0' && path[len - 1] != '/'))
+		if (!route_table_is_match(route->path, path))
 			continue;
 		c->path = path + len;
 		if (strcmp(envelope_text(&c->request, "method"), route->method) == 0)

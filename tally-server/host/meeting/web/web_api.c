@@ -19,6 +19,7 @@
 #include "tally-server/host/meeting/web/web_draft.h"
 #include "tally-server/host/meeting/web/web_folder.h"
 #include "tally-server/host/meeting/web/web_item.h"
+#include "tally-server/host/route_table.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -374,34 +375,20 @@ static void add_facts(struct call *c)
 	json_decref(describe(c));
 }
 
+#define HANDLER(method, path, supervisor, election, meeting, ...) meeting,
+static void (*const HANDLERS[])(struct call *c) = { ELECTION_ROUTES(HANDLER) };
+
 static void route(struct call *c)
 {
-	static const struct {
-		const char *method, *path;   /* a path that ends in "/" matches everything below it */
-		void (*handle)(struct call *c);
-	} ROUTES[] = {
-		{ "GET", "", get_meeting }, { "PUT", "/draft", put_draft },
-		{ "POST", "/orders", give_order }, { "GET", "/missing", get_missing },
-		{ "GET", "/cards/", get_card }, { "GET", "/downloads/", get_file },
-		{ "CREATE", "", create }, { "EXPORT", "", export },
-	};
 	const char *method = envelope_text(c->request, "method");
+	const int index = route_table_find(method, envelope_text(c->request, "path"));
 
-	for (size_t i = 0; i < sizeof(ROUTES) / sizeof(ROUTES[0]); i++) {
-		const size_t len = strlen(ROUTES[i].path);
-
-		if (strcmp(ROUTES[i].method, method) != 0 ||
-		    strncmp(ROUTES[i].path, envelope_text(c->request, "path"),
-		            len > 0 && ROUTES[i].path[len - 1] == '/' ? len : len + 1) != 0)
-			continue;
-		if (c->body == NULL && method[0] == 'P')
-			refuse(c, 400, "malformed",
-			       talk_word("This request does not fit the API's description."));
-		else
-			ROUTES[i].handle(c);
-		return;
-	}
-	refuse_unknown(c);
+	if (index < 0 || HANDLERS[index] == NULL)
+		refuse_unknown(c);
+	else if (c->body == NULL && method[0] == 'P')
+		refuse(c, 400, "malformed", talk_word("This request does not fit the API's description."));
+	else
+		HANDLERS[index](c);
 }
 
 static void run(struct envelope *response, const struct envelope *request, const struct dir *home,
