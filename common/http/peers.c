@@ -99,6 +99,7 @@ static void on_completed(void *ctx, struct MHD_Connection *connection, void **st
 	c->was_suspended = false;
 	c->is_downloading = false;
 	c->is_uploading = false;
+	c->is_discarding = false;
 	c->is_reused = true;
 	if (c->is_listed)
 		list_last(p, c);
@@ -154,6 +155,12 @@ static enum MHD_Result receive(struct peers *p, struct peer *c, const char *byte
 
 	if (len > c->body_size - c->body_len)
 		return MHD_NO;
+	if (c->is_discarding) {
+		if (c->body_size / PEERS_PROGRESS_BYTES != (c->body_size - len) / PEERS_PROGRESS_BYTES)
+			list_last(p, c);
+		c->body_size -= len;
+		return MHD_YES;
+	}
 	memcpy(c->body + c->body_len, bytes, len);
 	c->body_len += len;
 	p->body_bytes += len;

@@ -31,6 +31,7 @@ struct peer {
 	bool is_reused;
 	bool is_downloading;       /* set by the caller: the response may exceed PEERS_REQUEST_MS */
 	bool is_uploading;         /* set by the caller: a long upload may extend the deadline */
+	bool is_discarding;        /* set by the caller, with body_size: the body is not stored */
 	bool must_close;           /* set by the caller: the connection ends after the response */
 	bool was_suspended;        /* it was suspended during the current request */
 	uint64_t since_ms;

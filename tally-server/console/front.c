@@ -18,7 +18,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { BODIES_BYTES = 128 << 20, NAME_BYTES = 64, IDLE_MS = 1000 };
+enum { BODIES_BYTES = 128 << 20, DISCARDED_BYTES = 256 << 20, NAME_BYTES = 64, IDLE_MS = 1000 };
 
 static const char NAME_LETTERS[] = "abcdefghijklmnopqrstuvwxyz0123456789-";
 static const char NO_FRAMES[] = "frame-ancestors 'none'";   /* the page sets the rest of its CSP */
@@ -170,14 +170,33 @@ static bool is_for_supervisor(const struct peer *c, const char *path)
 	         strcmp(path, "/pairing") == 0));
 }
 
+static size_t body_limit(const char *path, const char *method)
+{
+	return strcmp(method, "PUT") == 0 && strstr(path, "/files/") != NULL ? ENVELOPE_UPLOAD_BYTES :
+	                                                                       ENVELOPE_JSON_BYTES;
+}
+
+static enum MHD_Result refuse_large(struct peer *c, size_t max)
+{
+	const char *language = forward_language(c);
+	const bool is_upload = max == ENVELOPE_UPLOAD_BYTES;
+	char what[FAULT_TEXT_BYTES];
+
+	(void)snprintf(what, sizeof(what),
+	               words_in(language, "This is larger than the limit of %u MB."),
+	               (unsigned int)(max >> 20));
+	return forward_refuse(c, MHD_HTTP_CONTENT_TOO_LARGE, "too-large", what, !is_upload ? NULL :
+	                      words_in(language, "Remove pictures and unused sheets, or save the list "
+	                               "as CSV."));
+}
+
 /* A gateway may take over an election's socket at any moment. Connections for such a name are not
  * kept, because the proxy would go on using them in place of the gateway. */
 static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const char *method)
 {
 	const char *language = forward_language(c);
-	const bool is_upload = strcmp(method, "PUT") == 0 && strstr(path, "/files/") != NULL;
-	const size_t max = is_upload ? ENVELOPE_UPLOAD_BYTES : ENVELOPE_JSON_BYTES;
-	char what[FAULT_TEXT_BYTES], site[NAME_BYTES];
+	const size_t max = body_limit(path, method);
+	char site[NAME_BYTES];
 	enum status st;
 
 	(void)ctx;
@@ -195,12 +214,12 @@ static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const 
 		                      words_in(language, "The request is malformed."),
 		                      words_in(language, "Send Content-Length, and at most 8 KB of "
 		                               "headers."));
-	(void)snprintf(what, sizeof(what),
-	               words_in(language, "This is larger than the limit of %u MB."),
-	               (unsigned int)(max >> 20));
-	return forward_refuse(c, MHD_HTTP_CONTENT_TOO_LARGE, "too-large", what, !is_upload ? NULL :
-	                      words_in(language, "Remove pictures and unused sheets, or save the list "
-	                               "as CSV."));
+	/* Caddy answers 502 if the connection closes while it is still sending the body. */
+	if (MHD_lookup_connection_value(c->connection, MHD_HEADER_KIND, "X-Forwarded-For") == NULL)
+		return refuse_large(c, max);
+	c->is_discarding = true;
+	c->body_size = DISCARDED_BYTES;
+	return MHD_YES;
 }
 
 static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const char *method)
@@ -210,6 +229,8 @@ static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const
 
 	if (c->was_suspended)   /* no response could be queued */
 		return MHD_NO;
+	if (c->is_discarding)
+		return refuse_large(c, body_limit(path, method));
 	if (is_for_supervisor(c, path))
 		return forward_answer(&f->forward, (struct exchange *)c, path, method);
 	find_site(site, c);
