@@ -15,6 +15,7 @@
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/members/turnout.h"
 #include "tally-server/host/online/service/amendments.h"
+#include "tally-server/host/online/service/expiry.h"
 #include "tally-server/host/online/service/propose.h"
 #include "tally-server/host/online/service/server_keys.h"
 #include "tally-server/host/online/service/test_ballot.h"
@@ -163,12 +164,12 @@ static online_step *const STEPS[] = {
 	step_exchange, step_awaited, step_gateway, step_codes, step_restored, step_lost_links,
 	step_changes, step_sign_in, step_remind, step_result, step_server_keys, step_amendments,
 	step_objections, step_summon, step_problem, step_turnout, step_status, step_backup, step_send,
-	step_rest, step_delete, NULL
+	step_expire, step_rest, step_delete, NULL
 };
 static online_step *const PARTNER_STEPS[] = {
 	step_disk, step_ordered, step_conduct, step_partners, step_propose, step_exchange, step_awaited,
 	step_gateway, step_result, step_server_keys, step_problem, step_status, step_send, step_rest,
-	step_delete, NULL
+	step_expire, step_delete, NULL
 };
 static online_step *const TEST_STEPS[] = {
 	step_conduct, step_gateway, step_codes, step_status, step_send, NULL
