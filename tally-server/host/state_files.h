@@ -19,6 +19,7 @@
 #define STATE_VACANT      "vacant"         /* the number of places for members added later */
 #define STATE_STARTED     "started"        /* time: the service took over the election */
 #define STATE_REOPENED    "reopened"       /* time: the election went back to the setup */
+#define STATE_UPLOADED_LIST "console/list"   /* the member list as it was uploaded */
 
 /* Written by the organiser's commands, for the service to act on. */
 #define STATE_ORDERED "ordered"   /* time: a command was given; wakes the service */
@@ -42,6 +43,7 @@
 #define STATE_CODES_ACCOUNTED "codes-accounted"   /* time: unsent codes were counted after voting */
 #define STATE_RESULT_CURRENT "result-current"   /* time: published; remove it to publish again */
 #define ONLINE_TIED "tied"   /* the result has a tie that is not settled */
+#define STATE_KEYS_ERASED "keys-erased"   /* time: the server's decryption keys were erased */
 #define STATE_OVER "over"   /* time: the result or cancellation was announced */
 #define STATE_DELETING "deleting"   /* time: deletion of the personal data began */
 #define STATE_STATUS_JSON "status.json"   /* the organiser's status, for programs */
@@ -73,6 +75,7 @@
 #define STATE_TEST         "test"           /* a folder: the console's test ballots */
 #define STATE_TEST_NEXT    "test/next"      /* the working folder that the console prepares */
 #define STATE_TEST_CURRENT "test/current"   /* the working folder of the running test */
+#define STATE_MEETING_VIEW "chair/view"     /* a meeting's state for the API, once it starts */
 #define API_RECORD "election.json"   /* from the console: the started draft, minus personal data */
 #define API_RESULT "outcome.json"   /* the result as the console shows it */
 

@@ -16,11 +16,14 @@
 #include "tally-server/supervisor/names.h"
 #include "tally-server/supervisor/offers.h"
 #include "tally-server/supervisor/sites.h"
+#include "tally-server/supervisor/takedown.h"
 #include "tally-server/supervisor/tokens.h"
 
 #include <string.h>
+#include <unistd.h>
 
 enum { LOCK_MS = 20000, LIST_MS = 3000, TESTS_MAX = 10, FIELD_BYTES = 48 };
+enum { REQUESTS_PER_CREATOR = 32, UPLOAD_COPIES = 4 };
 
 static const uint64_t REVISION_MAX = 999999999999999;
 
@@ -51,6 +54,36 @@ static unsigned int complete(struct call *c, unsigned int status)
 	json_decref(body);
 	(void)json_object_set_new(c->response.head, "revision", json_integer(revision));
 	return status;
+}
+
+/* An organiser can add any number of addresses, so concurrent requests are also limited by the
+ * election's creator. Returns a lock, or -1. */
+static int take_place(const struct call *c, const struct record *r)
+{
+	char mailbox[MAIL_ADDRESS_BYTES];
+
+	return records_lock_place(&c->settings.home,
+	                          FORMAT("elections of %s", tokens_mailbox(mailbox, r->creator)),
+	                          REQUESTS_PER_CREATOR);
+}
+
+/* These return 0, or the HTTP status of an error response. */
+static unsigned int check_room(struct call *c)
+{
+	return settings_has_room(&c->settings, (uint64_t)UPLOAD_COPIES * c->request.len) ? 0 :
+	       call_refuse(c, HTTP_FORBIDDEN, "server-full", WORDS("The server is short of disk space, "
+	                   "and keeps the rest for elections that are running."),
+	                   WORDS("Delete a draft that you no longer need, or ask the server's "
+	                         "operator."), NULL);
+}
+
+static unsigned int check_not_stopped(struct call *c)
+{
+	const enum takedown state = takedown_state(&c->store, c->election.id);
+
+	return state < TAKEDOWN_STOPPED ? 0 :
+	       call_refuse(c, HTTP_CONFLICT, "stopped", takedown_sentence(state),
+	                   WORDS("Ask the server's operator."), NULL);
 }
 
 /* --- changes --------------------------------------------------------------------------------- */
@@ -172,11 +205,7 @@ static unsigned int set_organisers(struct call *c)
  * database row refers to. */
 static void erase(struct call *c)
 {
-	const struct dir election = folders_of(&c->settings.home, FOLDERS_ELECTIONS, c->election.id);
-	const struct dir hosted = folders_of(&c->settings.home, FOLDERS_HOSTED, c->election.id);
-
-	folders_remove(&election);
-	folders_remove(&hosted);
+	folders_remove_election(&c->settings.home, c->election.id);
 	store_run(&c->store, "DELETE FROM elections WHERE id = ?", "n", c->election.id);
 }
 
@@ -197,6 +226,7 @@ static unsigned int export_from(struct call *c, struct envelope *out, json_int_t
 	unsigned int status;
 
 	if (!records_is_organiser(&c->store, (uint64_t)id, c->caller) ||
+	    takedown_state(&c->store, (uint64_t)id) >= TAKEDOWN_STOPPED ||
 	    !records_load(&c->store, &source, (uint64_t)id) || (kind != NULL && source.kind != kind))
 		return call_refuse_missing(c);
 	status = delegate_ask(c, &source, (struct delegate_request){ "EXPORT", "", query, NULL });
@@ -313,10 +343,14 @@ static unsigned int change(struct call *c, const char *method)
 
 	if (status != 0 || !records_is_organiser(&c->store, r->id, c->caller))
 		return status != 0 ? status : call_refuse_missing(c);
-	if ((status = check_revision(c)) != 0 ||
+	if ((status = check_not_stopped(c)) != 0 || (status = check_revision(c)) != 0 ||
 	    (!r->is_started && (r->is_stale || r->is_changing) && (status = refresh(c)) != 0))
 		return status;
 	envelope_free(&c->response);
+	if (!r->is_started && strcmp(method, "DELETE") != 0 && (status = check_room(c)) != 0)
+		return status;
+	if (!r->is_started && strcmp(method, "DELETE") == 0 && c->path[0] == '\0')
+		return complete(c, discard(c));   /* on a full disk, this must precede any write */
 	store_run(&c->store, "UPDATE elections SET is_changing = 1 WHERE id = ?", "n", r->id);
 	if (c->store.st != ST_OK)
 		return HTTP_FAILED;
@@ -344,6 +378,10 @@ unsigned int elections_route(struct call *c)
 	    !records_load(&c->store, &c->election, id))
 		return call_refuse_missing(c);
 	c->path += len;
+	if (take_place(c, &c->election) < 0)   /* held until this process ends */
+		return call_refuse_busy(c);
+	if ((status = check_not_stopped(c)) != 0)
+		return status;
 	if (strcmp(method, "GET") != 0)
 		return change(c, method);
 	status = handle(c, method);
@@ -353,6 +391,28 @@ unsigned int elections_route(struct call *c)
 }
 
 /* --- the list -------------------------------------------------------------------------------- */
+
+static void refresh_summary(struct call *c, const struct record *r)
+{
+	const int place = takedown_state(&c->store, r->id) < TAKEDOWN_STOPPED ? take_place(c, r) : -1;
+
+	if (place < 0)
+		return;
+	if (is_success(ask_state(c, r)))
+		records_keep_summary(&c->store, r, delegate_facts(c), c->language);
+	(void)close(place);
+}
+
+static json_t *summary_of(struct call *c, const struct record *r)
+{
+	const enum takedown state = takedown_state(&c->store, r->id);
+	json_t *summary = records_summary(&c->store, &c->settings, r->id);
+
+	if (state != TAKEDOWN_NONE)
+		(void)json_object_set_new(summary, "problem", json_pack("{ss ss}", "code", "stopped",
+		                          "what", words_in(c->language, takedown_sentence(state))));
+	return summary;
+}
 
 /* Running elections change without requests, so their summaries are fetched again, as are summaries
  * stored in another language. After LIST_MS, the stored summaries are used for the rest. */
@@ -369,9 +429,9 @@ unsigned int elections_list(struct call *c)
 		if (!records_parse(&r, json_array_get(rows, i)))
 			continue;
 		if ((r.service == RECORDS_ALWAYS || strcmp(language, c->language) != 0) &&
-		    clock_mono_ms() < deadline && is_success(ask_state(c, &r)))
-			records_keep_summary(&c->store, &r, delegate_facts(c), c->language);
-		(void)json_array_append_new(list, records_summary(&c->store, &c->settings, r.id));
+		    clock_mono_ms() < deadline)
+			refresh_summary(c, &r);
+		(void)json_array_append_new(list, summary_of(c, &r));
 	}
 	json_decref(rows);
 	return envelope_reply(&c->response, HTTP_OK, json_pack("{so}", "elections", list));
@@ -406,9 +466,9 @@ static unsigned int insert(struct call *c, const struct records_kind *kind)
 static unsigned int create(struct call *c, const struct records_kind *kind,
                            const struct envelope *copy)
 {
-	unsigned int status = insert(c, kind);
+	unsigned int status = check_room(c);
 
-	if (status != 0)
+	if (status != 0 || (status = insert(c, kind)) != 0)
 		return status;
 	status = delegate_ask(c, &c->election, (struct delegate_request){ "CREATE", "", NULL, copy });
 	if (!is_success(status) || delegate_facts(c) == NULL) {
@@ -476,7 +536,8 @@ enum status elections_settle(struct call *c, uint64_t id)
 	struct fault fault;
 	bool has_lease;
 
-	if (lock(c, id) != 0 || (r->kind == &RECORDS_PARTNER ? refresh_partner(c) : refresh(c)) != 0)
+	if (lock(c, id) != 0 || check_not_stopped(c) != 0 ||
+	    (r->kind == &RECORDS_PARTNER ? refresh_partner(c) : refresh(c)) != 0)
 		return ST_AGAIN;
 	if (r->has_expired && !r->is_started) {
 		erase(c);
@@ -487,6 +548,7 @@ enum status elections_settle(struct call *c, uint64_t id)
 	has_lease = r->has_lease && (service == RECORDS_ALWAYS ||
 	                             json_is_true(json_object_get(facts, "keeps_ports")));
 	if (r->is_started && service != RECORDS_ALWAYS &&
+	    takedown_state(&c->store, id) == TAKEDOWN_NONE && c->store.st == ST_OK &&
 	    sites_publish(&c->settings.home, r, &fault) != ST_OK) {
 		(void)call_fail(c, "publishing-failed", fault.st);
 		return fault.st;

@@ -87,3 +87,12 @@ void folders_remove(const struct dir *folder)
 	dir_empty(folder, ".");
 	(void)rmdir(folder->path);   /* it may never have existed */
 }
+
+void folders_remove_election(const struct dir *home, uint64_t id)
+{
+	const struct dir election = folders_of(home, FOLDERS_ELECTIONS, id);
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
+
+	folders_remove(&election);
+	folders_remove(&hosted);
+}

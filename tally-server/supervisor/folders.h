@@ -19,6 +19,7 @@
 #define FOLDERS_LOCK      "private/serve.lock"   /* the running supervisor holds it */
 #define FOLDERS_FRONT     "socket"      /* holds FOLDERS_SOCKET, for kalpis-console */
 #define FOLDERS_SOCKET    "socket/supervisor"
+#define FOLDERS_BACKUP_INDEX "backup-index"   /* the elections' newest parts, one a line */
 #define FOLDERS_METRICS   "metrics.prom"
 
 /* The subfolders of an election's home folder that its gateway may read, and those that it may
@@ -36,5 +37,6 @@ MUST_USE enum status folders_make_election(const struct dir *home, uint64_t id,
                                            struct fault *fault);
 /* Removes a folder with all that is in it. */
 void folders_remove(const struct dir *folder);
+void folders_remove_election(const struct dir *home, uint64_t id);
 
 #endif

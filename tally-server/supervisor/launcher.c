@@ -32,6 +32,7 @@ struct gateway {
 	char name[SETTINGS_NAME_BYTES];
 	bool is_listed;
 	bool is_filtered;   /* it was started with the address filter */
+	ino_t folder;       /* the election's folder at that time; a restore replaces it */
 	struct child_slot slot;
 };
 
@@ -166,6 +167,13 @@ static bool has_partners(const struct launcher *l, const struct gateway *g)
 	return dir_has(&election, LAYOUT_PUBLIC "/" OFFER_FILE);
 }
 
+static ino_t folder_of(const struct launcher *l, const struct gateway *g)
+{
+	struct stat info;
+
+	return stat(folders_of(l->home, FOLDERS_ELECTIONS, g->id).path, &info) == 0 ? info.st_ino : 0;
+}
+
 /* Partners choose their nodes' addresses, so the gateway then gets the address filter. This
  * server's own node may have a private address. */
 static void start_gateway(const struct launcher *l, struct gateway *g)
@@ -181,6 +189,7 @@ static void start_gateway(const struct launcher *l, struct gateway *g)
 
 	if (!file_is_there(config.text))
 		return;
+	g->folder = folder_of(l, g);
 	g->is_filtered = has_partners(l, g);
 	partner_list_read(&list, &sites);
 	(void)snprintf(filter, sizeof(filter), "%s %s", list.exceptions,
@@ -229,7 +238,8 @@ static void update(struct launcher *l)
 	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++) {
 		if (g->is_listed && child_is_due(&g->slot))
 			start_gateway(l, g);
-		if (!g->is_listed || (!g->is_filtered && has_partners(l, g)))
+		if (!g->is_listed || (!g->is_filtered && has_partners(l, g)) ||
+		    g->folder != folder_of(l, g))
 			child_stop(&g->slot);
 		if (!g->is_listed && g->id != 0 && g->slot.pid == 0) {
 			g->id = 0;

@@ -94,7 +94,7 @@ static const char *send_link(struct call *c, const char *address)
 	char secret[TOKENS_TEXT_BYTES], link[2 * TOKENS_TEXT_BYTES + 16], text[DIR_TEXT];
 	const char *outcome = "failed";
 
-	if (!is_known && !settings_lists(s, address))
+	if ((!is_known && !settings_lists(s, address)) || tokens_is_blocked(&c->store, address))
 		return "not-listed";
 	if ((!is_known && !tokens_allow(&c->store, "newcomers", "", TO_NEWCOMERS)) ||
 	    records_lock_place(&s->home, "login mail", SENDERS_MAX) < 0 || !take_quota(s, is_known))

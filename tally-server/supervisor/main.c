@@ -101,13 +101,39 @@ static const struct cli_option APPROVE[] = {
 };
 
 static const struct cli_option BACKUP[] = {
+	{ "list", 0, CLI_FLAG, &commands_options.list, NULL,
+	  "only list the times to which each election can be restored", 0, 0, false },
 	{ "watch", 0, CLI_FLAG, &commands_options.watch, NULL,
 	  "keep making backups; the server does this by itself", 0, 0, false },
 	HOME_OPTION,
 	{ 0 }
 };
 
+static const struct cli_option BLOCK[] = {
+	{ "lift", 0, CLI_FLAG, &commands_options.lift, NULL, "unblock the address", 0, 0, false },
+	HOME_OPTION,
+	{ 0 }
+};
+
+static const struct cli_option ELECTION[] = {
+	{ "reason", 0, CLI_TEXT, &commands_options.reason, "TEXT",
+	  "add this to the public notice and to the organisers' mail", 0, 0, false },
+	{ "yes", 'y', CLI_FLAG, &commands_options.yes, NULL, "confirm the erasure", 0, 0, false },
+	HOME_OPTION,
+	{ 0 }
+};
+
 static const struct cli_option RESTORE[] = {
+	{ "at", 0, CLI_TEXT, &commands_options.at, "TIME",
+	  "restore elections as they were at this time, like 2027-03-01T18:00Z", 0, 0, false },
+	{ "election", 0, CLI_TEXT, &commands_options.election, "WHICH",
+	  "restore only the election with this number or name", 0, 0, false },
+	{ "database", 0, CLI_FLAG, &commands_options.database, NULL, "restore only the database", 0, 0,
+	  false },
+	{ "list", 0, CLI_FLAG, &commands_options.list, NULL,
+	  "only list the times to which each election can be restored", 0, 0, false },
+	{ "yes", 'y', CLI_FLAG, &commands_options.yes, NULL,
+	  "replace an election or a database that still exists", 0, 0, false },
 	{ "port", 'p', CLI_NUMBER, &commands_options.port, "N",
 	  "the backup server's SSH port (default: 22)", 1, 65535, false },
 	HOME_OPTION,
@@ -121,7 +147,11 @@ static const struct cli_operand AN_ID[] = {
 	{ "ID", CLI_TEXT, &commands_options.operand, 0, 0, true }, { 0 }
 };
 static const struct cli_operand A_PLACE[] = {
-	{ "PLACE", CLI_TEXT, &commands_options.operand, 0, 0, false }, { 0 }
+	{ "PLACE", CLI_TEXT, &commands_options.operand, 0, 0, true }, { 0 }
+};
+static const struct cli_operand AN_ELECTION[] = {
+	{ "ACTION", CLI_TEXT, &commands_options.operand, 0, 0, false },
+	{ "WHICH", CLI_TEXT, &commands_options.election, 0, 0, false }, { 0 }
 };
 static const struct cli_operand AN_ACTION[] = {
 	{ "ACTION", CLI_TEXT, &commands_options.operand, 0, 0, false },
@@ -152,8 +182,18 @@ static const struct cli_command COMMANDS[] = {
 	  "Without NAME, it lists the providers. The client secret is asked for, or is the first line "
 	  "of standard input. A LIST is separated by spaces.", COMMAND_PROVIDER_OPTIONS,
 	  COMMAND_PROVIDER_OPERANDS, commands_provider },
+	{ "block", "keep an organiser from logging in and from using tokens",
+	  "Without ADDRESS, it lists the blocked addresses.", BLOCK, AN_ADDRESS, commands_block },
+	{ "election", "stop, resume, unpublish or erase an election",
+	  "WHICH is its number or name. ACTION is one of these:\n"
+	  "  stop       halt an unfinished election, and keep its data\n"
+	  "  unpublish  remove the public pages of a finished election\n"
+	  "  resume     undo either of these\n"
+	  "  erase      delete it for good, also from the backups\n"
+	  "Its address then shows a notice, and its organisers are mailed.", ELECTION, AN_ELECTION,
+	  commands_election },
 	{ "backup", "bring the backup up to date now", NULL, BACKUP, NULL, commands_backup },
-	{ "restore", "continue a lost server on this one",
+	{ "restore", "restore a lost server, election or database",
 	  "PLACE is where the backups went: USER@HOST:FOLDER, or an absolute path. The recovery key "
 	  "is asked for, or is the first line of standard input.", RESTORE, A_PLACE, commands_restore },
 	{ "serve", "run the server", "SIGTERM stops it and all elections; they continue when it is "

@@ -6,12 +6,14 @@
 
 #include "common/base/clock.h"
 #include "common/base/log.h"
+#include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/delegate.h"
 #include "tally-server/supervisor/elections.h"
 #include "tally-server/supervisor/fetcher.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/partners.h"
 #include "tally-server/supervisor/sites.h"
+#include "tally-server/supervisor/takedown.h"
 #include "tally-server/supervisor/tokens.h"
 
 #include <stdlib.h>
@@ -45,6 +47,8 @@ enum status services_open(struct services *s, struct fault *fault)
 		if (!sites_is_published(s->home, json_text(json_array_get(rows, i), "name")))
 			store_run(&store, "UPDATE elections SET is_stale = 1 WHERE id = ?", "n",
 			          store_number_of(json_array_get(rows, i), "id"));
+	if (st == ST_OK && takedown_publish(&store, s->home, 0, NULL) != ST_OK)
+		log_event(LOG_LEVEL_ERROR, "publishing-failed", 0, 0);
 	json_decref(rows);
 	store_disconnect(&store);
 	return st;
@@ -148,11 +152,13 @@ static json_t *read_demands(struct services *s, struct store *store)
 			          "id = ?", "nnn", e->started_s, e->revision, e->id);
 		e->has_ended = e->has_ended && store->st != ST_OK;
 		e->is_wanted = e->service.pid != 0 &&
-		               store_number(store, "SELECT 1 FROM elections WHERE id = ?", "n", e->id) != 0;
+		               store_number(store, "SELECT 1 FROM elections WHERE id = ? AND "
+		                            TAKEDOWN_MAY_RUN, "n", e->id) != 0;
 	}
 	tokens_sweep(store);
-	return store_rows(store, "SELECT * FROM elections WHERE is_stale OR is_changing OR service = ? "
-	                  "OR (service = ? AND ran <= ?) OR (NOT is_started AND changed <= ?)", "nnnn",
+	return store_rows(store, "SELECT * FROM elections WHERE " TAKEDOWN_MAY_RUN " AND "
+	                  "(is_stale OR is_changing OR service = ? "
+	                  "OR (service = ? AND ran <= ?) OR (NOT is_started AND changed <= ?))", "nnnn",
 	                  (uint64_t)RECORDS_ALWAYS, (uint64_t)RECORDS_DAILY, clock_unix_s() - DAY_S,
 	                  clock_unix_s() - RECORDS_DRAFT_S);
 }
@@ -177,9 +183,12 @@ enum status services_update(struct services *s, struct fault *fault)
 	for (size_t i = 0; i < json_array_size(rows); i++)
 		if (records_parse(&r, json_array_get(rows, i)))
 			update_one(s, &settings, &r);
+	for (const struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++)
+		if (e->id != 0)
+			(void)counts_record(s->home, e->id, NULL);   /* the backup reports a failure */
 	for (struct services_entry *e = s->entry; rows != NULL && e < s->entry + SERVICES_MAX; e++) {
 		if (!e->is_wanted)
-			child_stop(&e->service);   /* a draft was deleted during its test */
+			child_stop(&e->service);   /* it was stopped, or deleted during its test */
 		if (e->service.pid == 0)
 			child_stop(&e->fetcher);
 		else if (child_is_due(&e->fetcher) && fetcher_is_needed(s->home, e->id))
@@ -211,6 +220,7 @@ bool services_take_exit(struct services *s, pid_t pid, int how)
 		}
 		if (e->service.pid == pid) {
 			child_note_end(&e->service);
+			e->service.failures = e->is_wanted ? e->service.failures : 0;
 			e->has_ended = true;
 			e->revision = how == 0 ? e->revision : 0;
 			s->restarts += how != 0;

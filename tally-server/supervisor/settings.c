@@ -10,6 +10,7 @@
 
 #include <string.h>
 #include <strings.h>
+#include <sys/statvfs.h>
 
 enum { NAME_BYTES_MIN = 12, MAILS_MAX = 100000000 };
 
@@ -38,6 +39,8 @@ const struct conf_key SETTINGS_KEYS[] = {
 	{ "limits", "elections_each", CONF_NUMBER, "50", 1, 1000,
 	  "unfinished elections, including drafts, that one organiser has created" },
 	{ "limits", "members", CONF_NUMBER, "100000", 1, LIMIT_VOTERS, "members in one election" },
+	{ "limits", "reserve_mb", CONF_NUMBER, "512", 0, 1 << 30,
+	  "disk space that is kept free for running elections" },
 	{ "ports", "first", CONF_NUMBER, "20000", 1024, 65535, "the first port for the nodes" },
 	{ "ports", "last", CONF_NUMBER, "32767", 1024, 65535, "the last; an election takes 224" },
 	{ "partners", "running_each", CONF_NUMBER, "5", 0, 250,
@@ -199,6 +202,15 @@ enum status settings_parse(struct settings *s, const struct dir *home, const cha
 void settings_release(struct settings *s)
 {
 	conf_free(&s->conf);
+}
+
+bool settings_has_room(const struct settings *s, uint64_t bytes)
+{
+	const uint64_t reserve = conf_number(&s->conf, "limits", "reserve_mb") << 20;
+	struct statvfs disk;
+
+	return statvfs(s->home.path, &disk) == 0 &&
+	       (uint64_t)disk.f_bavail * disk.f_frsize >= reserve + bytes;
 }
 
 bool settings_lists(const struct settings *s, const char *address)

@@ -63,6 +63,8 @@ void settings_release(struct settings *s);
  * name_max bytes. */
 void settings_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct settings *s,
                      const char *name);
+/* Would the disk still have its reserve after so many more bytes? */
+bool settings_has_room(const struct settings *s, uint64_t bytes);
 /* May this address create elections? True if the setting `organisers` covers it. */
 bool settings_lists(const struct settings *s, const char *address);
 

@@ -12,8 +12,9 @@ enum { FILES_MAX = 10000 };
 
 enum status sites_write_list(struct store *store, const struct dir *home, struct fault *fault)
 {
-	json_t *rows = store_rows(store, "SELECT name, id * (service = ?1) AS id FROM elections WHERE "
-	                          "is_started OR service = ?1", "n", (uint64_t)RECORDS_ALWAYS);
+	json_t *rows = store_rows(store, "SELECT name, id * (service = ?1 AND id NOT IN (SELECT "
+	                          "election FROM takedowns)) AS id FROM elections WHERE is_started OR "
+	                          "service = ?1", "n", (uint64_t)RECORDS_ALWAYS);
 	struct draft d;
 	enum status st;
 

@@ -7,6 +7,7 @@
 
 #include <sqlite3.h>
 #include <stdarg.h>
+#include <sys/stat.h>
 
 enum { BUSY_MS = 20000, VERSION = 1 };
 
@@ -31,26 +32,90 @@ static const char SCHEMA[] =
 	"CREATE INDEX IF NOT EXISTS organisers_by_election ON organisers (election);"
 	"PRAGMA user_version = 1; COMMIT;";
 
+/* Release 0.4.0 may still be running and ignores these tables, so the version stays. */
+static const char ADDED_TABLES[] =
+	"CREATE TABLE IF NOT EXISTS blocked (address TEXT PRIMARY KEY);"
+	"CREATE TABLE IF NOT EXISTS takedowns ("
+	" election INTEGER PRIMARY KEY REFERENCES elections ON DELETE CASCADE,"
+	" state INTEGER NOT NULL, time INTEGER NOT NULL, reason TEXT NOT NULL);";
+
+static bool has_had_elections(const struct dir *home)
+{
+	struct file_names names = { 0 };
+	const enum status st = dir_list(home, FOLDERS_ELECTIONS, &names, 1);
+	const bool has_folder = st == ST_LIMIT || names.count > 0;
+	struct stat index;
+
+	file_names_free(&names);
+	return has_folder ||
+	       (stat(dir_path(home, FOLDERS_BACKUP_INDEX).text, &index) == 0 && index.st_size > 0);
+}
+
+static enum status refuse(struct store *s, const struct dir *home, const char *why,
+                          struct fault *fault)
+{
+	s->st = fault_set(fault, ST_IO, "%s cannot be read: %s", dir_path(home, STORE_FILE).text, why);
+	fault_next(fault, "Check the folder's owner and the disk. If the file is lost or damaged, run: "
+	           "%s", "sudo kalpis server restore --database");
+	return s->st;
+}
+
+static bool execute(struct store *s, const char *sql)
+{
+	return sqlite3_exec(s->db, sql, NULL, NULL, NULL) == SQLITE_OK;
+}
+
 enum status store_connect(struct store *s, const struct dir *home, struct fault *fault)
 {
 	const struct path path = dir_path(home, STORE_FILE);
-	uint64_t version = 0;
+	uint64_t version;
 
 	*s = (struct store){ .st = dir_make(home, fault, FOLDERS_PRIVATE, FILE_PRIVATE) };
 	if (s->st != ST_OK)
 		return s->st;
 	if (sqlite3_open(path.text, &s->db) != SQLITE_OK ||
 	    sqlite3_busy_timeout(s->db, BUSY_MS) != SQLITE_OK ||
-	    sqlite3_exec(s->db, "PRAGMA foreign_keys = ON; PRAGMA secure_delete = ON;"
-	                 "PRAGMA temp_store = MEMORY", NULL, NULL, NULL) != SQLITE_OK ||
-	    ((version = store_number(s, "PRAGMA user_version", "")) == 0 && s->st == ST_OK &&
-	     sqlite3_exec(s->db, SCHEMA, NULL, NULL, NULL) != SQLITE_OK) || s->st != ST_OK) {
-		s->st = fault_set(fault, ST_IO, "%s cannot be read: %s", path.text, sqlite3_errmsg(s->db));
-		fault_next(fault, "Check the folder's owner and the disk.");
-	} else if (version > VERSION) {
-		s->st = fault_set(fault, ST_VERSION, "%s was written by a newer Kalpis", path.text);
+	    !execute(s, "PRAGMA foreign_keys = ON; PRAGMA secure_delete = ON;"
+	             "PRAGMA temp_store = MEMORY"))
+		return refuse(s, home, sqlite3_errmsg(s->db), fault);
+	if ((version = store_number(s, "PRAGMA user_version", "")) > VERSION)
+		return s->st = fault_set(fault, ST_VERSION, "%s was written by a newer Kalpis", path.text);
+	if (s->st == ST_OK && version == 0 && has_had_elections(home))
+		return refuse(s, home, fault_word("it is missing or empty, but this server has elections"),
+		              fault);
+	if (s->st != ST_OK || (version == 0 && !execute(s, SCHEMA)) || !execute(s, ADDED_TABLES))
+		return refuse(s, home, sqlite3_errmsg(s->db), fault);
+	return ST_OK;
+}
+
+bool store_is_sound(struct store *s)
+{
+	return store_number(s, "SELECT integrity_check = 'ok' FROM pragma_integrity_check", "") == 1;
+}
+
+/* All pages are copied in one step, under one read lock, so writers cannot make it start again. */
+enum status store_copy(struct store *s, const struct dir *home, const char *name,
+                       struct fault *fault)
+{
+	struct store copy = { .st = ST_IO };
+	sqlite3_backup *backup;
+	sqlite3_int64 len = 0;
+	uint8_t *bytes = NULL;
+	enum status st;
+
+	if (s->st == ST_OK && sqlite3_open(":memory:", &copy.db) == SQLITE_OK &&
+	    (backup = sqlite3_backup_init(copy.db, "main", s->db, "main")) != NULL) {
+		copy.st = sqlite3_backup_step(backup, -1) == SQLITE_DONE ? ST_OK : ST_IO;
+		(void)sqlite3_backup_finish(backup);   /* the step has reported any error */
 	}
-	return s->st;
+	if (store_is_sound(&copy) &&
+	    execute(&copy, "PRAGMA temp_store = MEMORY; DELETE FROM attempts; VACUUM"))
+		bytes = sqlite3_serialize(copy.db, "main", &len, 0);
+	st = bytes != NULL ? dir_write(home, fault, name, bytes, (size_t)len, FILE_PRIVATE) :
+	     refuse(s, home, fault_word("it is damaged or locked"), fault);
+	sqlite3_free(bytes);
+	store_disconnect(&copy);
+	return st;
 }
 
 void store_disconnect(struct store *s)

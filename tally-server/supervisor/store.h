@@ -15,6 +15,7 @@
 #include <jansson.h>
 
 #define STORE_FILE "private/server.db"
+#define STORE_JOURNAL STORE_FILE "-journal"   /* SQLite's rollback journal */
 
 struct sqlite3;
 
@@ -23,10 +24,16 @@ struct store {
 	enum status st;
 };
 
-/* Creates the database if necessary.  Call store_disconnect afterwards, also after a failure. */
+/* Creates the database if the server has no elections yet; otherwise its absence is an error.  Call
+ * store_disconnect afterwards, also after a failure. */
 MUST_USE enum status store_connect(struct store *s, const struct dir *home, struct fault *fault);
 /* Closes the database, and rolls back any open transaction. */
 void store_disconnect(struct store *s);
+/* Runs SQLite's integrity check. */
+bool store_is_sound(struct store *s);
+/* Writes a consistent, checked copy without the login attempts, unless it would be unchanged. */
+MUST_USE enum status store_copy(struct store *s, const struct dir *home, const char *name,
+                                struct fault *fault);
 
 /* These run an SQL statement. `types` has one character for each parameter: t for a const char *, n
  * for a uint64_t. */

@@ -40,6 +40,21 @@ bool tokens_address(char out[static MAIL_ADDRESS_BYTES], const char *text)
 	return true;
 }
 
+const char *tokens_mailbox(char out[static MAIL_ADDRESS_BYTES], const char *address)
+{
+	(void)snprintf(out, MAIL_ADDRESS_BYTES, "%.*s%s", (int)strcspn(address, "+@"), address,
+	               address + strcspn(address, "@"));
+	return out;
+}
+
+bool tokens_is_blocked(struct store *store, const char *address)
+{
+	char mailbox[MAIL_ADDRESS_BYTES];
+
+	return store_number(store, "SELECT count(*) = 0 FROM blocked WHERE address = ?", "t",
+	                    tokens_mailbox(mailbox, address)) == 0;
+}
+
 uint64_t tokens_issue(struct store *store, char out[static TOKENS_TEXT_BYTES],
                       enum tokens_kind kind, const char *address, uint64_t lifetime_s)
 {
@@ -63,7 +78,7 @@ static bool find(struct store *store, char address[static MAIL_ADDRESS_BYTES], c
 	(void)snprintf(address, MAIL_ADDRESS_BYTES, "%s",
 	               json_text(json_array_get(rows, 0), "address"));
 	json_decref(rows);
-	return address[0] != '\0';
+	return address[0] != '\0' && !tokens_is_blocked(store, address);
 }
 
 bool tokens_find(struct store *store, char address[static MAIL_ADDRESS_BYTES], const char *token)

@@ -18,6 +18,10 @@ enum tokens_kind { TOKENS_LINK = 1, TOKENS_SESSION = 2, TOKENS_SCRIPT = 3 };
 
 /* Normalises an email address for storage and comparison. Returns false if it is invalid. */
 bool tokens_address(char out[static MAIL_ADDRESS_BYTES], const char *text);
+/* Removes a "+suffix" from a normalised address, so that such aliases count as one. Returns out. */
+const char *tokens_mailbox(char out[static MAIL_ADDRESS_BYTES], const char *address);
+/* Has the operator blocked this mailbox? Its tokens and links are then not accepted. */
+bool tokens_is_blocked(struct store *store, const char *address);
 
 /* Creates a token for an address that tokens_address normalised, and returns its id. The caller
  * wipes `out`, which receives the secret. */

@@ -12,13 +12,14 @@
 #include "tally-server/host/api_json.h"
 #include "tally-server/host/api_request.h"
 #include "tally-server/host/online/online.h"
+#include "tally-server/host/state_files.h"
 
 /* Files in the work folder, which are deleted with the other personal data. */
 #define API_FOLDER    "console"
 #define API_DRAFT     API_FOLDER "/draft.json"
 #define API_FORM      API_FOLDER "/form"
 #define API_FORM_NAME API_FOLDER "/form-name"
-#define API_LIST      API_FOLDER "/list"            /* the member list as it was uploaded */
+#define API_LIST      STATE_UPLOADED_LIST
 #define API_FINDINGS  API_FOLDER "/findings.json"   /* the result of parsing that list */
 #define API_ROWS      API_FOLDER "/rows"
 #define API_LETTERS   API_FOLDER "/letters.pdf"

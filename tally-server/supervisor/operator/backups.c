@@ -4,27 +4,20 @@
  */
 #include "tally-server/supervisor/operator/backups.h"
 
-#include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/log.h"
-#include "tally-server/host/partners/peer.h"
-#include "tally-server/host/partners/wanted.h"
+#include "tally-server/host/layout.h"
 #include "tally-server/host/program.h"
 #include "tally-server/host/state_files.h"
 #include "tally-server/supervisor/folders.h"
-#include "tally-server/supervisor/operator/notice.h"
-#include "tally-server/supervisor/operator/parts.h"
-#include "tally-server/supervisor/signin/providers.h"
+#include "tally-server/supervisor/operator/packing.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#define LOCK_FILE "lock"   /* in PARTS_WORK: held during a backup */
-
-enum { EVERY_MS = 60000, LOOK_US = 500000, CONFIRM_MIN = 60, TELL_AFTER_MIN = 10, DAY_MIN = 1440 };
-enum { LOCK_TRIES = 6000, LOCK_PAUSE_US = 100000, PASSES = 3 };
+enum { EVERY_MS = 60000, LOOK_US = 500000, CONFIRM_MIN = 60 };
 
 /* This file in the work folder names the server's part that was last uploaded. */
 static const char SENT[] = "sent";
@@ -34,31 +27,10 @@ static const char OPENED[] = LAYOUT_WORK "/" STATE_OPENED;
 static const char OPENING_SAVED[] = LAYOUT_WORK "/" STATE_OPENING_BACKED_UP;
 static const char SAVED[] = LAYOUT_WORK "/" STATE_BACKED_UP;
 
-/* The files that are not backed up: logs, files that are recreated at each start, and anything that
- * the web processes can write, so that they cannot make a backup fail. */
-static const char *const NOT_OF_ELECTION[] = {
-	(LAYOUT_GATEWAY_DATA "/*"), (LAYOUT_INBOX "/*"), STATE_TEST, "*.log", "*/log", "*/*.log",
-	OPENING_SAVED, SAVED, NULL
-};
-/* With partners, a restored server must be unable to decrypt or to sign from an old state
- * (docs/spec/partners.md 5.4). The other files are written again every minute. */
-static const char *const NOT_WITH_PARTNERS[] = {
-	(LAYOUT_WORK "/" LAYOUT_AUTOMATIC), (LAYOUT_WORK "/server-*/data"), WANTED_FOLDER,
-	(LAYOUT_PUBLIC "/" PEER_FILE), (LAYOUT_WORK "/awaited-*"), NULL
-};
-static const char *const NOT_OF_SERVER[] = {
-	FOLDERS_ELECTIONS, FOLDERS_RUNNING, FOLDERS_HOSTED, FOLDERS_SITES, FOLDERS_MAIL, FOLDERS_FRONT,
-	("*" FOLDERS_METRICS "*"), PARTS_WORK, PROVIDERS_TESTS, "run", "*.log", NULL
-};
-
 struct backup {
 	const struct settings *s;
 	struct parts parts;
-	struct file_names elections;
-	bool *had_opened;              /* per election: voting had opened when it was packed */
-	char *index;
-	struct part_name server;
-	struct fault skipped;          /* the first error from packing an election */
+	struct packing packed;
 };
 
 struct offsite backups_destination(const struct settings *s, const struct dir *work)
@@ -73,96 +45,6 @@ static struct dir election_folder(const struct dir *home, const char *id)
 	const struct dir elections = dir_child(home, FOLDERS_ELECTIONS);
 
 	return dir_child(&elections, id);
-}
-
-static void forget_pass(struct backup *b)
-{
-	file_names_free(&b->elections);
-	free(b->had_opened);
-	free(b->index);
-	b->had_opened = NULL;
-	b->index = NULL;
-}
-
-/* --- packing ---------------------------------------------------------------------------------- */
-
-static void pack_election(struct backup *b, size_t i, const struct file_names *old, FILE *index)
-{
-	const char *id = b->elections.name[i];
-	const struct dir running = dir_child(&b->s->home, FOLDERS_RUNNING);
-	const struct snapshot snapshot = { election_folder(&b->s->home, id), NOT_OF_ELECTION,
-	                                   (pid_t)dir_number(&running, id), NOT_WITH_PARTNERS,
-	                                   LAYOUT_WORK "/" OFFER_FILE };
-	const bool has_opened = dir_has(&snapshot.folder, OPENED);
-	struct part_name name = parts_find(old, id);
-	struct fault fault = { 0 };
-
-	if (id[strspn(id, "0123456789")] != '\0')
-		return;
-	if ((fault.st = parts_update(&b->parts, &name, id, &snapshot, &fault)) == ST_OK)
-		b->had_opened[i] = has_opened;
-	else if (b->skipped.st == ST_OK && dir_has(&snapshot.folder, "."))
-		b->skipped = fault;
-	if (name.text[0] != '\0')
-		(void)fprintf(index, "%s\n", name.text);
-}
-
-static enum status pack_elections(struct backup *b, struct fault *fault)
-{
-	struct file_names old = { 0 };
-	struct draft index;
-	enum status st = dir_list(&b->s->home, FOLDERS_ELECTIONS, &b->elections, PARTS_MAX);
-
-	if ((st != ST_OK && st != ST_NOT_FOUND) ||
-	    (st = dir_list(&b->parts.folder, ".", &old, PARTS_MAX)) != ST_OK)
-		return fault_set(fault, st, "%s cannot be read: %s", b->s->home.path, fault_reason(st));
-	b->server = parts_find(&old, PARTS_SERVER);
-	b->skipped = (struct fault){ 0 };
-	if ((b->had_opened = alloc_zero(b->elections.count + 1, sizeof(bool))) == NULL) {
-		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	} else if ((st = draft_open(&index, fault)) == ST_OK) {
-		for (size_t i = 0; i < b->elections.count; i++)
-			pack_election(b, i, &old, index.f);
-		if (fclose(index.f) != 0)
-			st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
-		b->index = index.text;
-	}
-	file_names_free(&old);
-	return st;
-}
-
-/* Packs the elections, then the rest of the server. The database should describe the elections as
- * they were packed, so they are packed again, up to PASSES times in all, if the server's own files
- * changed meanwhile. */
-static enum status pack(struct backup *b, struct fault *fault)
-{
-	const struct snapshot server = { .folder = b->s->home, .left_out = NOT_OF_SERVER };
-	char before[SNAPSHOT_STAMP_TEXT] = "", after[SNAPSHOT_STAMP_TEXT];
-	enum status st = snapshot_stamp(&server, after, fault);
-
-	for (int i = 0; st == ST_OK && i < PASSES && strcmp(before, after) != 0; i++) {
-		memcpy(before, after, sizeof(before));
-		forget_pass(b);
-		if ((st = pack_elections(b, fault)) == ST_OK)
-			st = snapshot_stamp(&server, after, fault);
-	}
-	if (st != ST_OK || b->index == NULL ||
-	    (st = dir_write(&b->s->home, fault, PARTS_INDEX, b->index, strlen(b->index),
-	                    FILE_PRIVATE)) != ST_OK)
-		return st;
-	return parts_update(&b->parts, &b->server, PARTS_SERVER, &server, fault);
-}
-
-static void remove_old_parts(const struct backup *b)
-{
-	struct file_names names;
-
-	if (b->index == NULL || dir_list_all(&b->parts.folder, ".", &names, PARTS_MAX) != ST_OK)
-		return;
-	for (size_t i = 0; i < names.count; i++)
-		if (strcmp(names.name[i], b->server.text) != 0 && strstr(b->index, names.name[i]) == NULL)
-			(void)dir_remove(&b->parts.folder, names.name[i]);
-	file_names_free(&names);
 }
 
 /* --- sending ---------------------------------------------------------------------------------- */
@@ -191,6 +73,23 @@ static enum status claim(const struct backup *b, const struct offsite *to, struc
 	return ST_EXISTS;
 }
 
+/* If the local parts have been lost, fetches them, because the next upload would otherwise delete
+ * the history at the destination too. */
+static enum status recover_copy(const struct backup *b, struct fault *fault)
+{
+	const struct offsite from = backups_destination(b->s, &b->parts.work);
+	struct file_names names;
+	enum status st = parts_list(&b->parts, &names, fault);
+	const bool is_lost = st == ST_OK && dir_has(&b->parts.work, PARTS_SAVED) &&
+	                     parts_find(&names, PARTS_SERVER).text[0] == '\0';
+
+	file_names_free(&names);
+	if (is_lost && (st = offsite_download(&from, b->parts.name, ARGV("-r"), fault)) != ST_OK &&
+	    strstr(fault->what, "No such file") != NULL)
+		return ST_OK;
+	return st;
+}
+
 /* Uploads the elections' parts, then the server's part that lists them, and only then deletes old
  * parts. So the destination always holds a complete backup. */
 static enum status send_parts(const struct backup *b, struct fault *fault)
@@ -205,7 +104,7 @@ static enum status send_parts(const struct backup *b, struct fault *fault)
 		return st;
 	crash_point("server-parts-sent");
 	st = offsite_upload(&to, b->parts.name, ARGV("-r", "--size-only", "--delete-after"), fault);
-	return st == ST_OK ? dir_put(&b->parts.work, fault, SENT, "%s", b->server.text) : st;
+	return st == ST_OK ? dir_put(&b->parts.work, fault, SENT, "%s", b->packed.server.text) : st;
 }
 
 /* Records the backup in the folder of each running election whose voting had opened. An election
@@ -214,15 +113,16 @@ static void tell_elections(struct backup *b, unsigned long long begun)
 {
 	const struct dir running = dir_child(&b->s->home, FOLDERS_RUNNING);
 
-	for (size_t i = 0; i < b->elections.count; i++) {
-		const struct dir folder = election_folder(&b->s->home, b->elections.name[i]);
+	for (size_t i = 0; i < b->packed.count; i++) {
+		const char *id = FORMAT("%llu", (unsigned long long)b->packed.elections[i].id);
+		const struct dir folder = election_folder(&b->s->home, id);
 		struct fault fault = { 0 };
 
-		if (b->had_opened[i] && dir_has(&running, b->elections.name[i]) &&
+		if (b->packed.elections[i].had_opened && dir_has(&running, id) &&
 		    (dir_put(&folder, &fault, SAVED, "%llu", begun) != ST_OK ||
 		     (!dir_has(&folder, OPENING_SAVED) &&
 		      dir_mark(&folder, &fault, OPENING_SAVED) != ST_OK)))
-			b->skipped = fault;
+			b->packed.skipped = fault;
 	}
 }
 
@@ -231,35 +131,21 @@ static enum status back_up(struct backup *b, bool may_skip, struct fault *fault)
 	const struct dir *work = &b->parts.work;
 	const unsigned long long begun = clock_unix_min();
 	char sent[PARTS_NAME_BYTES];
-	enum status st = pack(b, fault);
+	enum status st = recover_copy(b, fault);
 
-	if (st != ST_OK)
+	if (st != ST_OK || (st = packing_run(&b->packed, &b->parts, b->s, fault)) != ST_OK)
 		return st;
-	remove_old_parts(b);
 	(void)dir_get(work, sent, sizeof(sent), SENT);
-	if (!may_skip || strcmp(sent, b->server.text) != 0 || dir_has(work, PARTS_PROBLEM) ||
+	if (!may_skip || strcmp(sent, b->packed.server.text) != 0 || dir_has(work, PARTS_PROBLEM) ||
 	    begun / CONFIRM_MIN != dir_number(work, PARTS_SAVED) / CONFIRM_MIN)
 		st = send_parts(b, fault);
 	if (st != ST_OK)
 		return st;
 	tell_elections(b, begun);
-	if (b->skipped.st == ST_OK)
+	if (b->packed.skipped.st == ST_OK)
 		return dir_put(work, fault, PARTS_SAVED, "%llu", begun);
-	*fault = b->skipped;
+	*fault = b->packed.skipped;
 	return fault->st;
-}
-
-static enum status lock_work(const struct dir *work, int *lock, struct fault *fault)
-{
-	enum status st = file_lock(lock, dir_path(work, LOCK_FILE).text);
-
-	for (int i = 0; st == ST_AGAIN && i < LOCK_TRIES; i++) {
-		(void)usleep(LOCK_PAUSE_US);
-		st = file_lock(lock, dir_path(work, LOCK_FILE).text);
-	}
-	if (st == ST_AGAIN)
-		return fault_set(fault, st, "the service is busy; try again in a minute");
-	return st == ST_OK ? ST_OK : dir_refuse(work, fault, st, LOCK_FILE);
 }
 
 /* Makes one backup. With may_skip, the backup server is contacted only once an hour, as long as
@@ -276,12 +162,12 @@ static enum status make(const struct settings *s, bool may_skip, struct fault *f
 		return ST_CONFIG;
 	}
 	if ((st = parts_open(&b.parts, &s->home, s->backup_key, fault)) != ST_OK ||
-	    (st = lock_work(&b.parts.work, &lock, fault)) != ST_OK)
+	    (st = parts_lock(&b.parts, &lock, fault)) != ST_OK)
 		return st;
 	if ((st = back_up(&b, may_skip, fault)) == ST_OK ||
 	    dir_put(&b.parts.work, NULL, PARTS_PROBLEM, "%s\n%s", fault->what, fault->next) != ST_OK)
 		(void)dir_remove(&b.parts.work, PARTS_PROBLEM);
-	forget_pass(&b);
+	free(b.packed.elections);
 	file_unlock(lock);
 	return st;
 }
@@ -309,30 +195,19 @@ static bool do_codes_wait(const struct dir *home)
 	return is_waiting;
 }
 
-/* Logs a failed backup, and emails the operator once the time *tell_at has come. *tell_at is 0
- * while backups succeed. */
-static void report(const struct settings *s, const struct fault *fault, uint64_t *tell_at)
+/* The list of problems tells people, from the file PARTS_PROBLEM. */
+static void log_failure(const struct fault *fault)
 {
-	char text[DIR_TEXT];
 	struct log_line line;
 
-	if (*tell_at == 0) {
-		log_begin(&line, LOG_LEVEL_ERROR, "backup-failed");
-		log_text(&line, "what", fault->what);
-		log_end(&line);
-		*tell_at = clock_unix_min() + TELL_AFTER_MIN;
-	}
-	if (clock_unix_min() < *tell_at)
-		return;
-	(void)snprintf(text, sizeof(text), talk_word("The backups of %s are failing: %s\n%s\n\nOn the "
-	               "server, run: sudo kalpis server backup"), s->domain, fault->what, fault->next);
-	*tell_at = clock_unix_min() + (notice_send(s, talk_word("The backups are failing"), text,
-	                                           NULL) == ST_OK ? DAY_MIN : TELL_AFTER_MIN);
+	log_begin(&line, LOG_LEVEL_ERROR, "backup-failed");
+	log_text(&line, "what", fault->what);
+	log_end(&line);
 }
 
 _Noreturn void backups_watch(const char *home)
 {
-	uint64_t tell_at = 0;
+	bool is_failing = false;
 
 	for (;;) {
 		struct fault fault = { 0 };
@@ -341,13 +216,12 @@ _Noreturn void backups_watch(const char *home)
 		bool may_hurry = false;
 
 		if (settings_read(&s, home, &fault) == ST_OK && s.backup[0] != '\0') {
-			const bool was_waiting = do_codes_wait(&s.home);
+			const bool was_waiting = do_codes_wait(&s.home), was_failing = is_failing;
 
-			if (make(&s, true, &fault) == ST_OK)
-				tell_at = 0;
-			else
-				report(&s, &fault, &tell_at);
-			may_hurry = tell_at == 0 || !was_waiting;
+			is_failing = make(&s, true, &fault) != ST_OK;
+			if (is_failing && !was_failing)
+				log_failure(&fault);
+			may_hurry = !is_failing || !was_waiting;
 		}
 		next_ms = clock_mono_ms() + EVERY_MS;
 		do

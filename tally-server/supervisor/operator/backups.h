@@ -18,7 +18,7 @@ struct offsite backups_destination(const struct settings *s, const struct dir *w
  * but does not hold up the others. */
 MUST_USE enum status backups_make(const struct settings *s, struct fault *fault);
 /* Makes a backup every minute, and at once when an election waits for one before it sends voting
- * codes. Emails the operator if backups keep failing. It does not return. */
+ * codes. It does not return. */
 _Noreturn void backups_watch(const char *home);
 
 #endif

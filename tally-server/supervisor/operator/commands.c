@@ -1,6 +1,6 @@
 /*
  * commands.c: the operator's commands of kalpis-server: setup, restore, backup, token, status,
- * approve and partner.
+ * approve, partner, block and election.
  */
 #include "tally-server/supervisor/operator/commands.h"
 
@@ -12,6 +12,7 @@
 #include "tally-server/host/system/prompts.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/operator/backups.h"
+#include "tally-server/supervisor/operator/control.h"
 #include "tally-server/supervisor/operator/overview.h"
 #include "tally-server/supervisor/operator/partner_commands.h"
 #include "tally-server/supervisor/operator/parts.h"
@@ -21,6 +22,7 @@
 #include "tally-server/supervisor/signin/command.h"
 #include "tally-server/supervisor/tokens.h"
 
+#include <fnmatch.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -28,7 +30,7 @@
 enum { DAY_S = 24 * 3600 };
 
 static const char *words[COMMANDS_WORDS_MAX];
-struct commands_options commands_options = { .days = 365, .port = 22,
+struct commands_options commands_options = { .days = 365, .port = 22, .reason = "",
                                              .words = { words, 0, COMMANDS_WORDS_MAX } };
 static const struct commands_options *const opt = &commands_options;
 
@@ -121,26 +123,38 @@ static enum status read_recovery_key(char line[static TALK_LINE], struct fault *
 	return ST_OK;
 }
 
-static enum status restore(const struct dir *home, struct fault *fault)
+static enum status with_recovery_key(restore_action *act, const struct dir *home,
+                                     struct fault *fault)
 {
 	const struct dir work = dir_child(home, PARTS_WORK);
-	const struct offsite from = { &work, opt->operand, (unsigned int)opt->port };
-	char key[DIR_TEXT], when[CLOCK_TEXT_BYTES];
-	uint64_t minutes = 0;
+	char key[DIR_TEXT];
+	const struct restore_request request = { home, { &work, opt->operand, (unsigned int)opt->port },
+	                                         key, opt->at, opt->election, opt->yes };
+	enum status st = dir_make(&work, fault, ".", FILE_PRIVATE);
+
+	if (st == ST_OK && opt->operand != NULL && opt->operand[0] != '/')
+		st = offsite_ssh_key(&work, key, fault);
+	if (st == ST_OK && (st = read_recovery_key(key, fault)) == ST_OK)
+		st = act(&request, fault);
+	mem_wipe(key, sizeof(key));
+	return st;
+}
+
+static enum status restore_in_place(const struct settings *s, struct fault *fault)
+{
+	return with_recovery_key(opt->database ? restore_database : restore_one, &s->home, fault);
+}
+
+static enum status restore(const struct dir *home, struct fault *fault)
+{
 	enum status st;
 
+	if (opt->list)
+		return with_recovery_key(restore_list, home, fault);
 	if ((st = restore_check_empty(home, fault)) != ST_OK ||
 	    (opt->home == NULL && (st = child_check(home, fault)) != ST_OK) ||
-	    (st = dir_make(&work, fault, ".", FILE_PRIVATE)) != ST_OK ||
-	    (from.place[0] != '/' && (st = offsite_ssh_key(&work, key, fault)) != ST_OK))
+	    (st = with_recovery_key(restore_server, home, fault)) != ST_OK)
 		return st;
-	if ((st = read_recovery_key(key, fault)) == ST_OK)
-		st = restore_server(home, &minutes, &from, key, fault);
-	mem_wipe(key, sizeof(key));
-	if (st != ST_OK)
-		return st;
-	clock_format_here(when, minutes);
-	talk_say(TALK_OK, "The server is restored as it was on %s.", when);
 	if (opt->home != NULL)
 		talk_say(TALK_PLAIN, "If you are only testing the backup, start nothing, and delete this "
 		         "folder. Otherwise, never start the old server again.");
@@ -156,9 +170,17 @@ int commands_restore(void)
 {
 	struct fault fault = { 0 };
 	struct dir home;
+	const bool is_in_place = opt->election != NULL || opt->database;
 
-	if (!offsite_is_place(opt->operand))
+	if (opt->operand == NULL ? !is_in_place : !offsite_is_place(opt->operand))
 		return misuse(FAULT_TEXT("give a folder like backup@other.example.org:kalpis"));
+	if ((opt->election != NULL) + opt->database + opt->list > 1)
+		return misuse(FAULT_TEXT("give only one of --election, --database and --list"));
+	if (opt->at != NULL &&
+	    fnmatch("2[0-9][0-9][0-9]-[01][0-9]-[0-3][0-9]T[0-2][0-9]:[0-5][0-9]Z", opt->at, 0) != 0)
+		return misuse(FAULT_TEXT("give the time in UTC, like 2027-03-01T18:00Z"));
+	if (is_in_place)
+		return with_settings(restore_in_place);
 	return open_home(&home, true, &fault) != ST_OK ? cli_fault(&fault) :
 	       finish(restore(&home, &fault), &fault);
 }
@@ -167,8 +189,12 @@ int commands_restore(void)
 
 static enum status back_up(const struct settings *s, struct fault *fault)
 {
+	struct parts p;
 	enum status st;
 
+	if (opt->list && s->has_backup_key)
+		return (st = parts_open(&p, &s->home, s->backup_key, fault)) == ST_OK ?
+		       parts_print(&p, fault) : st;
 	if (opt->watch)
 		backups_watch(s->home.path);
 	if ((st = backups_make(s, fault)) == ST_OK)
@@ -212,6 +238,8 @@ static enum status change_tokens(struct store *store, const struct settings *s, 
 		printf("revoked=%llu\n", (unsigned long long)number);
 		return ST_OK;
 	}
+	if (tokens_is_blocked(store, address))
+		return fault_set(fault, ST_DENIED, "%s is blocked", address);
 	if (!settings_lists(s, address) &&
 	    store_number(store, "SELECT 1 FROM organisers WHERE address = ?", "t", address) == 0) {
 		(void)fault_set(fault, ST_DENIED, "%s is not an organiser", address);
@@ -247,6 +275,39 @@ int commands_token(void)
 	if (opt->operand != NULL && opt->revoke != NULL)
 		return misuse(FAULT_TEXT("give either an address or --revoke"));
 	return with_settings(manage_tokens);
+}
+
+static enum status block(const struct settings *s, struct fault *fault)
+{
+	return control_block(s, opt->operand, opt->lift, fault);
+}
+
+int commands_block(void)
+{
+	return opt->lift && opt->operand == NULL ? misuse(FAULT_TEXT("give the address to unblock")) :
+	       with_settings(block);
+}
+
+static struct control_order order;
+
+static enum status intervene(const struct settings *s, struct fault *fault)
+{
+	return control_election(s, &order, fault);
+}
+
+int commands_election(void)
+{
+	static const char *const ACTIONS[] = {
+		[TAKEDOWN_NONE] = "resume", [TAKEDOWN_UNPUBLISHED] = "unpublish",
+		[TAKEDOWN_STOPPED] = "stop", [TAKEDOWN_ERASED] = "erase"
+	};
+
+	for (enum takedown state = 0; state <= TAKEDOWN_ERASED; state++)
+		if (strcmp(opt->operand, ACTIONS[state]) == 0) {
+			order = (struct control_order){ opt->election, state, opt->reason, opt->yes };
+			return with_settings(intervene);
+		}
+	return misuse(FAULT_TEXT("give one of these: stop, resume, unpublish, erase"));
 }
 
 static bool is_well;

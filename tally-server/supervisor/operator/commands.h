@@ -15,9 +15,9 @@ struct commands_options {
 	const char *home;        /* NULL: the installed server */
 	const char *operand;     /* NULL: none was given */
 	struct cli_list words;   /* further operands */
-	const char *config, *revoke;
+	const char *config, *revoke, *election, *at, *reason;
 	uint64_t days, port;
-	bool watch, yes, no;
+	bool watch, yes, no, list, database, lift;
 };
 extern struct commands_options commands_options;
 
@@ -28,6 +28,8 @@ int commands_status(void);
 int commands_approve(void);
 int commands_partner(void);
 int commands_provider(void);
+int commands_block(void);
+int commands_election(void);
 int commands_backup(void);
 int commands_restore(void);
 

@@ -9,5 +9,7 @@
 /* Emails the operator, and waits until the mail server has accepted or refused the message. */
 MUST_USE enum status notice_send(const struct settings *s, const char *subject, const char *text,
                                  struct fault *fault);
+MUST_USE enum status notice_send_to(const struct settings *s, const char *to, const char *subject,
+                                    const char *text, struct fault *fault);
 
 #endif

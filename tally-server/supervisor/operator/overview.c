@@ -14,6 +14,7 @@
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/operator/site.h"
 #include "tally-server/supervisor/records.h"
+#include "tally-server/supervisor/takedown.h"
 
 #include <string.h>
 #include <sys/statvfs.h>
@@ -27,8 +28,8 @@ static enum status read_elections(json_t **rows, const struct settings *s, struc
 	struct store store;
 	enum status st = store_connect(&store, &s->home, fault);
 
-	*rows = store_rows(&store, "SELECT id, name, creator, is_started, service FROM elections ORDER "
-	                   "BY id", "");
+	*rows = store_rows(&store, "SELECT id, name, creator, is_started, service, state FROM "
+	                   "elections LEFT JOIN takedowns ON election = id ORDER BY id", "");
 	if (st == ST_OK && (st = store.st) != ST_OK)
 		(void)fault_set(fault, st, "%s cannot be read: %s", STORE_FILE, fault_reason(st));
 	store_disconnect(&store);
@@ -137,6 +138,9 @@ static bool show_elections(const struct settings *s, const json_t *rows)
 
 		printf("%4llu  %-10s %-28s %s\n", (unsigned long long)store_number_of(row, "id"), state,
 		       json_text(row, "name"), json_text(row, "creator"));
+		if (store_number_of(row, "state") != TAKEDOWN_NONE)
+			talk_say(TALK_LIST, "%s",
+			         talk_word(takedown_sentence((enum takedown)store_number_of(row, "state"))));
 		show_end(&trustee);
 		if (auto_record_pending(&q, trustee.path)) {
 			talk_say(TALK_STOP, "This election is waiting for you. Run: sudo kalpis server approve "

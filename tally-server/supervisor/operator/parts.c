@@ -14,6 +14,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#define LOCK_FILE "lock"   /* in PARTS_WORK: held during a backup or a restore */
+
+enum { LOCK_TRIES = 6000, LOCK_PAUSE_US = 100000 };
 enum { DIGEST_TEXT = 32 + 1, KEY_NAME_BYTES = 6 };
 
 static const char TAR[] = "part.tar", SEALED[] = "part.sealed";
@@ -40,6 +43,47 @@ enum status parts_open(struct parts *out, const struct dir *home,
 	return st == ST_OK ? dir_make(&out->folder, fault, ".", FILE_PRIVATE) : st;
 }
 
+enum status parts_lock(const struct parts *p, int *lock, struct fault *fault)
+{
+	const struct dir *work = &p->work;
+	enum status st = file_lock(lock, dir_path(work, LOCK_FILE).text);
+
+	for (int i = 0; st == ST_AGAIN && i < LOCK_TRIES; i++) {
+		(void)usleep(LOCK_PAUSE_US);
+		st = file_lock(lock, dir_path(work, LOCK_FILE).text);
+	}
+	if (st == ST_AGAIN)
+		return fault_set(fault, st, "the service is busy; try again in a minute");
+	return st == ST_OK ? ST_OK : dir_refuse(work, fault, st, LOCK_FILE);
+}
+
+enum status parts_list(const struct parts *p, struct file_names *out, struct fault *fault)
+{
+	const enum status st = dir_list_all(&p->folder, ".", out, PARTS_MAX);
+
+	if (st == ST_OK)
+		return ST_OK;
+	*out = (struct file_names){ 0 };
+	return fault_set(fault, st, "%s cannot be read: %s", p->folder.path, fault_reason(st));
+}
+
+enum status parts_print(const struct parts *p, struct fault *fault)
+{
+	char time[CLOCK_TEXT_BYTES];
+	struct file_names names;
+	const enum status st = parts_list(p, &names, fault);
+
+	for (size_t i = 0; i < names.count; i++) {
+		const struct generations_part part = generations_parse(names.name[i]);
+
+		clock_format(time, part.unix_s, true);
+		if (part.election != 0)
+			printf("election=%llu time=%s\n", (unsigned long long)part.election, time);
+	}
+	file_names_free(&names);
+	return st;
+}
+
 struct part_name parts_find(const struct file_names *names, const char *subject)
 {
 	const size_t len = strlen(subject);
@@ -53,9 +97,7 @@ struct part_name parts_find(const struct file_names *names, const char *subject)
 
 uint64_t parts_minutes(const char *name)
 {
-	const char *dot = strchr(name, '.');
-
-	return dot == NULL ? 0 : strtoull(dot + 1, NULL, 10) / 60;
+	return generations_parse(name).unix_s / 60;
 }
 
 /* Computes the last field of a part's name from the file at `path` and the first `name_len` bytes
@@ -86,19 +128,20 @@ static enum status digest_file(char out[static DIGEST_TEXT], const struct parts 
 }
 
 enum status parts_update(const struct parts *p, struct part_name *name, const char *subject,
-                         const struct snapshot *s, struct fault *fault)
+                         const struct snapshot *s, enum generations_stage stage,
+                         struct fault *fault)
 {
 	const unsigned long long begun = clock_unix_s();
 	char stamp[SNAPSHOT_STAMP_TEXT];
 	struct part_name made = { "" };
 	enum status st = snapshot_stamp(s, stamp, fault);
 
-	if (st != ST_OK || strstr(name->text, stamp) != NULL)
+	if (st != ST_OK || strstr(name->text, FORMAT(".%s-%d.", stamp, (int)stage)) != NULL)
 		return st;
 	if ((st = snapshot_pack(s, stamp, &p->work, TAR, fault)) == ST_OK &&
 	    (st = sealed_file_write(&p->work, SEALED, TAR, p->key, fault)) == ST_OK) {
-		const size_t len = (size_t)snprintf(made.text, sizeof(made.text), "%.20s.%llu.%s.", subject,
-		                                    begun, stamp);
+		const size_t len = (size_t)snprintf(made.text, sizeof(made.text), "%.20s.%llu.%s-%c.",
+		                                    subject, begun, stamp, (char)('0' + stage));
 
 		st = digest_file(made.text + len, p, dir_path(&p->work, SEALED), made.text, len, fault);
 	}
@@ -126,7 +169,7 @@ enum status parts_unpack(const struct parts *p, const char *name, const struct d
 		st = sealed_file_read(&p->work, TAR, in, recovery_key, fault);
 	if (st == ST_SEAL) {
 		(void)fault_set(fault, st, "the file %s of the backup is missing or damaged", name);
-		fault_next(fault, "Restore from an earlier copy of the backup folder.");
+		fault_next(fault, "Use --list to see the generations, and --at to restore an earlier one.");
 	}
 	if (st == ST_OK)
 		st = tool_run(to, fault, ARGV("tar", "-xpf", dir_path(&p->work, TAR).text,

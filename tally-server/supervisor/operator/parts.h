@@ -9,11 +9,11 @@
 #ifndef KALPIS_OPERATOR_PARTS_H
 #define KALPIS_OPERATOR_PARTS_H
 
+#include "tally-server/host/backup/generations.h"
 #include "tally-server/host/backup/sealed_file.h"
 #include "tally-server/supervisor/operator/snapshot.h"
 
 #define PARTS_WORK   "backup"         /* a folder in the home folder */
-#define PARTS_INDEX  "backup-index"   /* in the home folder: the elections' parts, one a line */
 #define PARTS_SERVER "server"
 
 /* Files in PARTS_WORK. */
@@ -30,8 +30,8 @@ struct parts {
 };
 
 /* A part's name is SUBJECT.SECONDS.STAMP.DIGEST: an election's number or PARTS_SERVER, the Unix
- * time of packing, the packed folder's stamp (snapshot.h), and a keyed hash of these three and the
- * encrypted file. */
+ * time of packing, the packed folder's stamp (snapshot.h) with its stage, and a keyed hash of these
+ * three and the encrypted file. */
 struct part_name {
 	char text[PARTS_NAME_BYTES];
 };
@@ -41,6 +41,12 @@ struct part_name {
 MUST_USE enum status parts_open(struct parts *out, const struct dir *home,
                                 const uint8_t key[static SEALED_FILE_KEY_BYTES],
                                 struct fault *fault);
+/* Waits up to ten minutes for another backup or restore to end. Call file_unlock afterwards. */
+MUST_USE enum status parts_lock(const struct parts *p, int *lock, struct fault *fault);
+/* Lists the local parts, sorted. After a failure, *out is empty. */
+MUST_USE enum status parts_list(const struct parts *p, struct file_names *out, struct fault *fault);
+/* Prints the election and the time of each local part. */
+MUST_USE enum status parts_print(const struct parts *p, struct fault *fault);
 /* Returns the newest part for this subject among the sorted names, or "" if there is none. */
 struct part_name parts_find(const struct file_names *names, const char *subject);
 uint64_t parts_minutes(const char *name);
@@ -48,8 +54,8 @@ uint64_t parts_minutes(const char *name);
 /* Packs the folder of s into a new part and sets *name, unless the part *name is still up to date.
  * A failure leaves *name unchanged. */
 MUST_USE enum status parts_update(const struct parts *p, struct part_name *name,
-                                  const char *subject,
-                                  const struct snapshot *s, struct fault *fault);
+                                  const char *subject, const struct snapshot *s,
+                                  enum generations_stage stage, struct fault *fault);
 /* Checks, decrypts and unpacks a part into an existing folder. */
 MUST_USE enum status parts_unpack(const struct parts *p, const char *name, const struct dir *to,
                                   const char *recovery_key, struct fault *fault);

@@ -1,7 +1,7 @@
 /*
- * restore.h: fills the home folder of a new server from a backup.
+ * restore.h: restores a whole server, one election or the database from a backup.
  *
- * Invariant: server.ini appears last, so the server cannot start with half of a backup, and an
+ * Invariant: server.ini appears last, so the server cannot start with half of a backup. Every
  * interrupted restore can be repeated.
  */
 #ifndef KALPIS_OPERATOR_RESTORE_H
@@ -9,13 +9,22 @@
 
 #include "tally-server/host/backup/offsite.h"
 
+struct restore_request {
+	const struct dir *home;
+	struct offsite from;    /* its folder is PARTS_WORK; without a place, local parts are used */
+	const char *recovery_key;
+	const char *time;       /* as generations_find takes it; NULL: the newest generation */
+	const char *election;   /* for restore_one: its number or name */
+	bool is_confirmed;      /* an existing election or database may be replaced */
+};
+
 /* Refuses a home folder that already has settings or elections. Elections left by an interrupted
  * restore do not count. */
 MUST_USE enum status restore_check_empty(const struct dir *home, struct fault *fault);
-/* Restores the backup at `from` into `home`. from->dir must be the work folder PARTS_WORK. *minutes
- * receives the time of the backup's last change, in minutes since 1970. */
-MUST_USE enum status restore_server(const struct dir *home, uint64_t *minutes,
-                                    const struct offsite *from, const char *recovery_key,
-                                    struct fault *fault);
+
+/* Each of these prints what it has done. Only restore_server needs an empty home folder; the
+ * others also work while the server runs. */
+typedef enum status restore_action(const struct restore_request *request, struct fault *fault);
+restore_action restore_server, restore_one, restore_database, restore_list;
 
 #endif

@@ -21,7 +21,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { ATTEMPTS = 8, PAUSE_MAX_MS = 60000 };
+enum { ATTEMPTS = 8, PAUSE_MAX_MS = 60000, FILES_DIGITS = 32 };
 /* Longer than the resolution of file times, so that a later write changes the stamp. */
 enum { SETTLE_US = 25000 };
 
@@ -49,6 +49,20 @@ static void add_entry(struct hash *h, FILE *list, const char *name, const struct
 		(void)fprintf(list, "%s%c", name, '\0');
 }
 
+/* Leaves out what a restore changes: the inode, and fractions of a second. */
+static void add_secret(uint8_t digest[static HASH256_BYTES], const char *name,
+                       const struct stat *info)
+{
+	struct hash h;
+
+	hash256_purpose(&h, "snapshot");
+	hash_field(&h, digest, HASH256_BYTES);
+	hash_field_text(&h, name);
+	hash_field_u64(&h, (uint64_t)info->st_size);
+	hash_field_u64(&h, (uint64_t)info->st_mtim.tv_sec);
+	hash256_final(&h, digest);
+}
+
 static int by_name(const FTSENT **a, const FTSENT **b)
 {
 	return strcmp((*a)->fts_name, (*b)->fts_name);
@@ -63,7 +77,7 @@ static enum status walk(const struct snapshot *s, char stamp[static SNAPSHOT_STA
 	struct dir root = s->folder;
 	FTS *tree = fts_open((char *[]){ root.path, NULL }, FTS_PHYSICAL | FTS_NOCHDIR, by_name);
 	enum status st = tree == NULL ? fault_set(fault, ST_NO_MEMORY, "not enough memory") : ST_OK;
-	uint8_t digest[HASH256_BYTES];
+	uint8_t digest[HASH256_BYTES], secrets[HASH256_BYTES] = { 0 };
 	struct hash h;
 
 	hash256_purpose(&h, "snapshot");
@@ -71,6 +85,8 @@ static enum status walk(const struct snapshot *s, char stamp[static SNAPSHOT_STA
 		const char *name = e->fts_level == 0 ? "." : e->fts_path + strlen(root.path) + 1;
 		const int kind = e->fts_info;
 
+		if (kind == FTS_F && matches(s->secrets, name))
+			add_secret(secrets, name, e->fts_statp);
 		if (matches(s->left_out, name) ||
 		    (matches(s->left_out_if_marked, name) && dir_has(&s->folder, s->marker)))
 			(void)fts_set(tree, e, FTS_SKIP);
@@ -83,7 +99,9 @@ static enum status walk(const struct snapshot *s, char stamp[static SNAPSHOT_STA
 	if (tree != NULL)
 		(void)fts_close(tree);
 	hash256_final(&h, digest);
-	hex_encode(stamp, digest, SNAPSHOT_STAMP_TEXT / 2);
+	hex_encode(stamp, digest, FILES_DIGITS / 2);
+	stamp[FILES_DIGITS] = '-';
+	hex_encode(stamp + FILES_DIGITS + 1, secrets, sizeof(uint32_t));
 	return st;
 }
 
@@ -147,7 +165,7 @@ static enum status try_packing(const struct snapshot *s, char stamp[static SNAPS
 		return st;
 	(void)usleep(SETTLE_US);
 	st = tool_run(&s->folder, fault, ARGV("tar", "-cf", out.text, "--no-recursion", "--null", "-T",
-	                                      list.text));
+	                                      list.text, s->tar_option));
 	if (walk(s, after, NULL, NULL) == ST_OK && strcmp(after, stamp) == 0)
 		return st;
 	return fault_set(fault, ST_AGAIN, "%s kept changing while it was being copied", s->folder.path);

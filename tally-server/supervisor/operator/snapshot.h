@@ -10,7 +10,7 @@
 
 #include <sys/types.h>
 
-enum { SNAPSHOT_STAMP_TEXT = 32 + 1 };
+enum { SNAPSHOT_STAMP_TEXT = 32 + 1 + 8 + 1 };
 
 struct snapshot {
 	struct dir folder;
@@ -19,10 +19,13 @@ struct snapshot {
 	/* More patterns, which apply while the file `marker` exists. A file that is only ever written
 	 * after the marker is thus never packed. Both may be NULL. */
 	const char *const *left_out_if_marked, *marker;
+	const char *const *secrets;    /* patterns; may be NULL */
+	const char *tar_option;        /* may be NULL */
 };
 
 /* Computes the folder's stamp: a digest of the names, sizes and modification times of its files,
- * except those that match left_out. */
+ * except those that match left_out. After a hyphen follows a digest of the files that match
+ * `secrets`, which is 0 if there are none. */
 MUST_USE enum status snapshot_stamp(const struct snapshot *s,
                                     char stamp[static SNAPSHOT_STAMP_TEXT],
                                     struct fault *fault);

@@ -11,6 +11,7 @@
 #include "common/http/envelope.h"
 #include "tally-server/host/json.h"
 #include "tally-server/host/meeting/logic/meeting.h"
+#include "tally-server/host/state_files.h"
 
 #include <jansson.h>
 
@@ -20,7 +21,7 @@
 #define WEB_MAILED    WEB_FOLDER "/mailed"      /* one mail status character for each card */
 #define WEB_PENDING   WEB_FOLDER "/pending"     /* the chair's command that is in progress */
 #define WEB_FINISHES  WEB_FOLDER "/finishes"    /* when the meeting ends if no command comes */
-#define WEB_VIEW      WEB_FOLDER "/view"        /* the state for the API, once the meeting starts */
+#define WEB_VIEW      STATE_MEETING_VIEW
 #define WEB_RUNNING   WEB_FOLDER "/running"     /* locked by the service */
 #define WEB_TOKEN     WEB_FOLDER "/token"       /* must accompany each command */
 #define WEB_ABANDON   WEB_FOLDER "/abandon"     /* from the API: the round to abandon, or 0 */

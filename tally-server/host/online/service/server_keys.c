@@ -6,10 +6,9 @@
 
 #include "common/words/words.h"
 #include "tally-server/host/local_trustees.h"
+#include "tally-server/host/state_files.h"
 
 enum { QUESTIONS_PER_DAY = 10 };
-
-static const char ERASED[] = "keys-erased";
 
 bool server_keys_question(struct auto_question *out, const struct online *o)
 {
@@ -20,7 +19,7 @@ bool server_keys_question(struct auto_question *out, const struct online *o)
 
 bool server_keys_remain(const struct online *o)
 {
-	return !online_has_people(o) && !dir_has(&o->dir.work, ERASED);
+	return !online_has_people(o) && !dir_has(&o->dir.work, STATE_KEYS_ERASED);
 }
 
 /* Other servers can cause any number of questions, and must not use up this server's mail limits.
@@ -76,7 +75,7 @@ static enum status erase(struct online *o, struct fault *fault)
 		dir_empty(&o->dir.work, LAYOUT_AUTOMATIC);
 	o->needs_backup = true;
 	o->next_backup_ms = 0;
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, ERASED) : st;
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_KEYS_ERASED) : st;
 }
 
 enum status step_server_keys(struct online *o, struct fault *fault)

@@ -1,0 +1,90 @@
+/*
+ * generations.c: the retention rules of a server's backup.
+ */
+#include "tally-server/host/backup/generations.h"
+
+#include "common/base/clock.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { HOUR_S = 3600, DAY_S = 24 * HOUR_S };
+
+/* A generation is the state at a multiple of every_s. The daily ones come first. */
+static const struct {
+	uint32_t every_s, kept_s;
+} TIERS[] = { { DAY_S, 14 * DAY_S }, { HOUR_S, DAY_S }, { HOUR_S / 6, HOUR_S } };
+
+struct generations_part generations_parse(const char *name)
+{
+	const char *time = strchr(name, '.'), *label = strchr(name, '-');
+	struct generations_part part = { .election = strtoull(name, NULL, 10),
+	                                 .unix_s = time == NULL ? 0 : strtoull(time + 1, NULL, 10) };
+	char *rest;
+
+	if (label == NULL)
+		return part;
+	part.secrets = (uint32_t)strtoul(label + 1, &rest, 16);
+	part.is_labelled = rest[0] == '-' && rest[1] >= '0' && rest[1] <= '0' + GENERATIONS_NO_MEMBERS;
+	if (part.is_labelled)
+		part.stage = (enum generations_stage)(rest[1] - '0');
+	return part;
+}
+
+static bool has_erased_data(struct generations_part old, struct generations_part current)
+{
+	return !old.is_labelled || old.stage < current.stage ||
+	       (old.secrets != 0 && old.secrets != current.secrets);
+}
+
+/* Does a generation that is still kept fall into the time when a part was the newest? */
+static bool is_in_generation(uint64_t from_s, uint64_t until_s, uint64_t now_s, bool is_daily_only)
+{
+	for (size_t i = 0; i < (is_daily_only ? 1 : sizeof(TIERS) / sizeof(TIERS[0])); i++) {
+		const uint64_t last = until_s - until_s % TIERS[i].every_s;
+
+		if (last > from_s && last + TIERS[i].kept_s >= now_s)
+			return true;
+	}
+	return false;
+}
+
+/* A part that is not older than the current one was made by a wrong clock, and would hide it. */
+void generations_plan(bool *keep, char *const *names, size_t count, const char *current,
+                      uint64_t now_s, bool is_daily_only)
+{
+	const struct generations_part newest = generations_parse(current);
+	uint64_t until_s = newest.unix_s;
+
+	for (size_t i = count; i-- > 0;) {
+		const struct generations_part part = generations_parse(names[i]);
+
+		keep[i] = strcmp(names[i], current) == 0;
+		if (part.unix_s >= newest.unix_s || has_erased_data(part, newest))
+			continue;
+		keep[i] = is_in_generation(part.unix_s, until_s, now_s, is_daily_only);
+		until_s = part.unix_s;
+	}
+}
+
+size_t generations_span(char *const *names, size_t count)
+{
+	const size_t len = strcspn(names[0], ".") + 1;
+	size_t span = 1;
+
+	while (span < count && strncmp(names[0], names[span], len) == 0)
+		span++;
+	return span;
+}
+
+size_t generations_find(char *const *names, size_t count, const char *time)
+{
+	char packed[CLOCK_TEXT_BYTES];
+
+	for (size_t i = count; i-- > 0;) {
+		clock_format(packed, generations_parse(names[i]).unix_s, true);
+		if (strcmp(packed, time) <= 0)
+			return i;
+	}
+	return count;
+}

@@ -1,0 +1,40 @@
+/*
+ * generations.h: decides which parts of a server's backup to keep, and which to restore
+ * (docs/spec/server-backup.md). It looks only at their names, and reads no file and no clock.
+ */
+#ifndef KALPIS_HOST_BACKUP_GENERATIONS_H
+#define KALPIS_HOST_BACKUP_GENERATIONS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* Each stage erases something that the one before it had. Parts' names store these numbers. */
+enum generations_stage {
+	GENERATIONS_DRAFT = 0,
+	GENERATIONS_STARTED = 1,      /* the uploaded file is erased */
+	GENERATIONS_NO_KEY = 2,
+	GENERATIONS_NO_MEMBERS = 3
+};
+
+struct generations_part {
+	uint64_t election;   /* 0: the server's own part */
+	uint64_t unix_s;
+	bool is_labelled;    /* false for a part of 0.4.0, whose contents are unknown */
+	enum generations_stage stage;
+	uint32_t secrets;    /* a digest of its unmailed codes and uploaded list; 0: it has none */
+};
+
+struct generations_part generations_parse(const char *name);
+
+/* Sets keep[i] for each part of one subject. The names are sorted, and `current` is the part that
+ * describes it now. With is_daily_only, no more than one part a day is kept. */
+void generations_plan(bool *keep, char *const *names, size_t count, const char *current,
+                      uint64_t now_s, bool is_daily_only);
+/* Returns how many names, from the first on, have the same subject. count must not be 0. */
+size_t generations_span(char *const *names, size_t count);
+/* Returns the index of the newest of one subject's parts that was packed in or before the minute
+ * `time`, given like 2027-03-01T18:00Z. Returns count if there is none. */
+size_t generations_find(char *const *names, size_t count, const char *time);
+
+#endif

@@ -1,0 +1,202 @@
+/*
+ * packing.c: packs each election and the rest of the server into parts, and deletes old parts.
+ */
+#include "tally-server/supervisor/operator/packing.h"
+
+#include "common/base/alloc.h"
+#include "common/base/clock.h"
+#include "tally-server/host/layout.h"
+#include "tally-server/host/partners/peer.h"
+#include "tally-server/host/partners/wanted.h"
+#include "tally-server/host/state_files.h"
+#include "tally-server/supervisor/counts.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/signin/providers.h"
+#include "tally-server/supervisor/takedown.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define WORK LAYOUT_WORK "/"
+#define DATABASE_COPY FOLDERS_PRIVATE "/server-copy.db"   /* packed in place of STORE_FILE */
+
+enum { PASSES = 3 };
+
+/* The files that are not backed up: logs, files that are recreated at each start, and anything that
+ * the web processes can write, so that they cannot make a backup fail. */
+static const char *const NOT_OF_ELECTION[] = {
+	(LAYOUT_GATEWAY_DATA "/*"), (LAYOUT_INBOX "/*"), STATE_TEST, "*.log", "*/log", "*/*.log",
+	(WORK STATE_OPENING_BACKED_UP), (WORK STATE_BACKED_UP), (LAYOUT_PUBLIC "/" LAYOUT_TRUSTEE_PAGE),
+	NULL
+};
+/* With partners, a restored server must be unable to decrypt or to sign from an old state
+ * (docs/spec/partners.md 5.4). The other files are written again every minute. */
+static const char *const NOT_WITH_PARTNERS[] = {
+	(LAYOUT_WORK "/" LAYOUT_AUTOMATIC), (LAYOUT_WORK "/server-*/data"), WANTED_FOLDER,
+	(LAYOUT_PUBLIC "/" PEER_FILE), (LAYOUT_WORK "/awaited-*"), NULL
+};
+static const char *const NOT_OF_SERVER[] = {
+	FOLDERS_ELECTIONS, FOLDERS_RUNNING, FOLDERS_HOSTED, FOLDERS_SITES, FOLDERS_MAIL, FOLDERS_FRONT,
+	("*" FOLDERS_METRICS "*"), PARTS_WORK, PROVIDERS_TESTS, "run", "*.log", STORE_FILE,
+	STORE_JOURNAL, NULL
+};
+/* Files whose contents must leave the backup once they have left the server. */
+static const char *const SECRETS[] = {
+	(WORK LAYOUT_CARDS "/*"), (WORK STATE_OUTBOX "/code-*"), (WORK STATE_CHANGES "/letter-*"),
+	(WORK STATE_CHANGES "/reserve-*/*"), (WORK STATE_CHANGES "/reserve-*/*/*"),
+	(WORK STATE_UPLOADED_LIST), NULL
+};
+
+/* Every stage after the start needs a file that proves it, so a loss never looks like one. */
+bool packing_stage(enum generations_stage *out, const struct dir *home, const struct record *r)
+{
+	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);
+	const bool has_work = dir_has(&folder, WORK STATE_STARTED);
+	const bool is_final = dir_has(&folder, STATE_FINAL);
+	const bool has_met = r->is_started && dir_has(&folder, STATE_MEETING_VIEW);
+
+	if ((is_final && !has_work) || (has_met && r->service == RECORDS_NEVER))
+		*out = GENERATIONS_NO_MEMBERS;
+	else if (dir_has(&folder, WORK STATE_KEYS_ERASED) ||
+	         ((is_final || has_met) && r->service == RECORDS_DAILY))
+		*out = GENERATIONS_NO_KEY;
+	else
+		*out = r->is_started || has_work ? GENERATIONS_STARTED : GENERATIONS_DRAFT;
+	return r->is_started ? has_work || is_final || has_met : dir_has(&folder, LAYOUT_WORK);
+}
+
+static enum status pack_election(struct packing_election *e, const struct parts *p,
+                                 const struct dir *home, const struct record *r,
+                                 struct fault *fault)
+{
+	const struct snapshot snapshot = {
+		.folder = folders_of(home, FOLDERS_ELECTIONS, r->id), .left_out = NOT_OF_ELECTION,
+		.group = (pid_t)dir_number(home, folders_of(home, FOLDERS_RUNNING, r->id).path),
+		.left_out_if_marked = NOT_WITH_PARTNERS, .marker = WORK OFFER_FILE, .secrets = SECRETS
+	};
+	const bool has_opened = dir_has(&snapshot.folder, WORK STATE_OPENED);
+	const unsigned long long id = r->id;
+	enum generations_stage stage;
+	enum status st;
+
+	if (packing_stage(&stage, home, r)) {
+		st = parts_update(p, &e->part, FORMAT("%llu", id), &snapshot, stage, fault);
+		e->had_opened = st == ST_OK && has_opened;
+		return st == ST_OK ? counts_record(home, r->id, fault) : st;
+	}
+	if (e->part.text[0] == '\0')
+		return ST_OK;   /* it is only being created */
+	(void)fault_set(fault, ST_NOT_FOUND, "the files of election %llu are missing from the disk; "
+	                "its backups are kept", id);
+	fault_next(fault, "Run: %s", FORMAT("sudo kalpis server restore --election %llu", id));
+	return ST_NOT_FOUND;
+}
+
+static enum status pack_elections(struct packing *out, const struct parts *p,
+                                  const struct dir *home, const json_t *rows, struct fault *fault)
+{
+	struct file_names old;
+	struct draft index;
+	enum status st = parts_list(p, &old, fault);
+
+	free(out->elections);
+	*out = (struct packing){ .server = parts_find(&old, PARTS_SERVER),
+		.elections = alloc_zero(json_array_size(rows) + 1, sizeof(*out->elections)) };
+	if (st != ST_OK || out->elections == NULL || (st = draft_open(&index, fault)) != ST_OK) {
+		file_names_free(&old);
+		return st != ST_OK ? st : fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	}
+	for (; out->count < json_array_size(rows); out->count++) {
+		struct packing_election *e = &out->elections[out->count];
+		struct fault failure = { 0 };
+		struct record r;
+
+		(void)records_parse(&r, json_array_get(rows, out->count));   /* its kind does not matter */
+		e->id = r.id;
+		e->part = parts_find(&old, FORMAT("%llu", (unsigned long long)r.id));
+		if ((failure.st = pack_election(e, p, home, &r, &failure)) != ST_OK &&
+		    out->skipped.st == ST_OK)
+			out->skipped = failure;
+		if (e->part.text[0] != '\0')
+			(void)fprintf(index.f, "%s\n", e->part.text);
+	}
+	file_names_free(&old);
+	return draft_save(&index, home, FOLDERS_BACKUP_INDEX, FILE_PRIVATE, fault);
+}
+
+/* Copies the database, and reads the elections that belong in the backup. */
+static enum status read_database(json_t **rows, const struct dir *home, struct fault *fault)
+{
+	struct store store;
+	enum status st = store_connect(&store, home, fault);
+
+	*rows = store_rows(&store, "SELECT id, is_started, service FROM elections WHERE id NOT IN "
+	                   "(SELECT election FROM takedowns WHERE state = ?)", "n",
+	                   (uint64_t)TAKEDOWN_ERASED);
+	if (st == ST_OK)
+		st = store_copy(&store, home, DATABASE_COPY, fault);
+	store_disconnect(&store);
+	return st;
+}
+
+/* Returns a subject's current part, or NULL if all of its parts are to be deleted. A folder that
+ * the database does not know was not deleted on purpose, so its parts stay. */
+static const char *current_of(const struct packing *k, const struct dir *home, const char *newest)
+{
+	const uint64_t id = generations_parse(newest).election;
+
+	if (strncmp(newest, PARTS_SERVER ".", strlen(PARTS_SERVER ".")) == 0)
+		return k->server.text;
+	for (size_t i = 0; i < k->count; i++)
+		if (k->elections[i].id == id)
+			return k->elections[i].part.text;
+	return file_is_folder(folders_of(home, FOLDERS_ELECTIONS, id).path) ? newest : NULL;
+}
+
+static enum status prune(const struct packing *k, const struct parts *p, const struct settings *s,
+                         struct fault *fault)
+{
+	const bool is_short = !settings_has_room(s, 0);
+	struct file_names names;
+	enum status st = parts_list(p, &names, fault);
+	bool *keep = alloc_zero(names.count + 1, sizeof(bool));
+
+	for (size_t i = 0, span; keep != NULL && i < names.count; i += span) {
+		const char *current;
+
+		span = generations_span(names.name + i, names.count - i);
+		if ((current = current_of(k, &s->home, names.name[i + span - 1])) != NULL)
+			generations_plan(keep + i, names.name + i, span, current, clock_unix_s(), is_short);
+	}
+	for (size_t i = 0; st == ST_OK && i < names.count; i++)
+		if (keep == NULL || (!keep[i] && !dir_remove(&p->folder, names.name[i])))
+			st = dir_refuse(&p->folder, fault, ST_IO, names.name[i]);
+	free(keep);
+	file_names_free(&names);
+	return st;
+}
+
+/* The database should describe the elections as they were packed, so they are packed again, up to
+ * PASSES times in all, if one was created, started, finished or deleted meanwhile. */
+enum status packing_run(struct packing *out, const struct parts *p, const struct settings *s,
+                        struct fault *fault)
+{
+	const struct snapshot server = { .folder = s->home, .left_out = NOT_OF_SERVER,
+		.tar_option = "--transform=s,^" DATABASE_COPY "$," STORE_FILE "," };
+	json_t *before = NULL, *after;
+	enum status st = read_database(&after, &s->home, fault);
+
+	*out = (struct packing){ 0 };
+	for (int i = 0; st == ST_OK && i < PASSES && !json_equal(before, after); i++) {
+		json_decref(before);
+		before = after;
+		after = NULL;
+		if ((st = pack_elections(out, p, &s->home, before, fault)) == ST_OK)
+			st = read_database(&after, &s->home, fault);
+	}
+	json_decref(before);
+	json_decref(after);
+	if (st == ST_OK)
+		st = parts_update(p, &out->server, PARTS_SERVER, &server, GENERATIONS_DRAFT, fault);
+	return st == ST_OK ? prune(out, p, s, fault) : st;
+}

@@ -1,0 +1,32 @@
+/*
+ * packing.h: brings the local copy of the server's backup up to date.
+ *
+ * Invariant: an election's last part is deleted only if the database says that the election was
+ * deleted or erased. A missing folder is an error.
+ */
+#ifndef KALPIS_OPERATOR_PACKING_H
+#define KALPIS_OPERATOR_PACKING_H
+
+#include "tally-server/supervisor/operator/parts.h"
+#include "tally-server/supervisor/records.h"
+
+struct packing_election {
+	uint64_t id;
+	struct part_name part;   /* the newest; "" if there is none */
+	bool had_opened;         /* it was packed now, after voting had opened */
+};
+
+struct packing {
+	struct packing_election *elections;   /* the caller frees them, also after a failure */
+	size_t count;
+	struct part_name server;
+	struct fault skipped;    /* the first election that could not be packed */
+};
+
+/* Packs what has changed, and deletes the parts that are no longer kept. */
+MUST_USE enum status packing_run(struct packing *out, const struct parts *p,
+                                 const struct settings *s, struct fault *fault);
+/* Finds the election's stage. Returns false if its folder is missing or has been emptied. */
+bool packing_stage(enum generations_stage *out, const struct dir *home, const struct record *r);
+
+#endif
