@@ -86,7 +86,8 @@ paths:
       operationId: createElection
       summary: Create a draft
       description: >-
-        A copy has the questions, the rules and any undeleted member list, but no keys or dates.
+        A copy has the questions, the rules and any undeleted message and member list, but no keys
+        or dates.
       requestBody:
         required: true
         content:
@@ -457,6 +458,19 @@ components:
   schemas:
     Text: {type: string, maxLength: 512, description: One line of at most 512 bytes.}
     LongText: {type: string, maxLength: 2000}
+    BallotText:
+      type: string
+      maxLength: 200000
+      description: >-
+        Plain text with line breaks. A tab becomes four spaces. More than 32,000 bytes give a problem.
+    WebLink: {type: string, maxLength: 2000, description: 'An https address, or "".'}
+    Fraction:
+      type: [object, "null"]
+      additionalProperties: false
+      properties:
+        numerator: {type: integer, minimum: 0, maximum: 10000}
+        denominator: {type: integer, minimum: 0, maximum: 10000}
+        is_more_than: {type: boolean, description: Reaching it exactly is not enough.}
     Address: {type: string, maxLength: 254, examples: [kim@example.org]}
     Host: {type: string, maxLength: 64, examples: [vote.example.org]}
     Time: {type: [integer, "null"]}
@@ -669,12 +683,23 @@ components:
       additionalProperties: false
       properties:
         title: {$ref: "#/components/schemas/Text"}
+        format:
+          type: integer
+          minimum: 0
+          maximum: 5
+          description: >-
+            With 5, the organisation and the operator are signed, removed members leave the base of
+            turnout and quorum, and `quorum` applies to ranked questions. Otherwise the election gets
+            the oldest format that can describe it. See also the problem `old-partner`.
+        description: {$ref: "#/components/schemas/BallotText"}   # on the first screen
         organisation: {$ref: "#/components/schemas/Text"}
         contact: {$ref: "#/components/schemas/Address"}
         language: {type: string, enum: [en, de, fr, es]}
         message: {$ref: "#/components/schemas/LongText"}
         questions: {type: array, maxItems: 64, items: {$ref: "#/components/schemas/Question"}}
         quorum: {type: integer, minimum: 0, maximum: 1000000, description: In ballots.}
+        quorum_share: {$ref: "#/components/schemas/Fraction"}   # of the members; instead of `quorum`
+        quorum_weight_share: {$ref: "#/components/schemas/Fraction"}   # of all weights
         minimum:
           type: integer
           minimum: 0
@@ -700,7 +725,16 @@ components:
           enum: [people, motion, options]
           description: A motion has the options yes and no, and ignores `options`.
         text: {$ref: "#/components/schemas/Text"}
-        description: {$ref: "#/components/schemas/LongText"}
+        description: {$ref: "#/components/schemas/BallotText"}
+        link: {$ref: "#/components/schemas/WebLink"}
+        order:
+          type: string
+          enum: [fixed, drawn, rotated, shuffled]
+          default: fixed
+          description: >-
+            `drawn` reorders the draft's options once, at the start. `rotated` and `shuffled` differ
+            for each voter.
+        allows_equal: {type: boolean, description: Equal ranks; only for `schulze` and `borda`.}
         options: {type: array, maxItems: 128, items: {$ref: "#/components/schemas/Option"}}
         seats: {type: integer, minimum: 0, maximum: 128, default: 1}
         choices:
@@ -715,7 +749,7 @@ components:
           enum: [most, schulze, stv, borda, points]
           default: most
           description: >-
-            Ranked methods have no majority, `min_votes` or quorum, and always allow blank ballots.
+            Ranked methods have no majority or `min_votes`, and always allow blank ballots.
             Such settings then give the problem `ignored`.
         points: {type: integer, minimum: 0, maximum: 1000000, description: For one option; 0 is 5.}
         groups: {type: array, maxItems: 16, items: {$ref: "#/components/schemas/Group"}}
@@ -731,7 +765,8 @@ components:
       additionalProperties: false
       properties:
         name: {$ref: "#/components/schemas/Text"}
-        statement: {$ref: "#/components/schemas/LongText"}   # on the ballot, one line of 512 bytes
+        statement: {$ref: "#/components/schemas/BallotText"}
+        link: {$ref: "#/components/schemas/WebLink"}
         group: {$ref: "#/components/schemas/Text"}   # the name of one of the question's groups, or ""
     Group:
       type: object
@@ -765,6 +800,7 @@ components:
       type: object
       description: What follows from the draft, for the review before the start.
       properties:
+        format: {type: integer, description: The format that the election gets.}
         rows_left_out: {type: integer}
         weights: {$ref: "#/components/schemas/Weights"}
         letters: {type: integer, description: Members who get a printed letter.}
@@ -981,6 +1017,16 @@ components:
             kind: {type: string}
             needed: {type: integer}
             waiting_for: {type: array, items: {type: string}}
+        words: {type: string, description: The six words that stand for the fingerprint.}
+        corrections:
+          type: array
+          items:
+            type: object
+            required: [question, text]
+            properties:
+              question: {type: integer}
+              option: {type: integer}
+              text: {type: string}
         withdrawn:
           type: array
           description: Pairs of a question and an option, counted from 0.
@@ -1061,6 +1107,7 @@ components:
         | `replace-partner` | `partner`, `with` | before voting opens, starts the setup again with another or the same server |
         | `extend` | `closes` | proposes a later closing time |
         | `withdraw` | `question`, `option`, `reason` | proposes to withdraw a candidate |
+        | `correct` | `question`, `option`, `text` | proposes a public correction; without `option`, to the question |
         | `lot` | `question`, `winners`, `reason` | proposes to record a lot that was drawn |
         | `run-off` | `question`, `winners`, `reason` | the same for the winners of a run-off |
         | `cancel` | `reason` | proposes to cancel the election |
@@ -1069,7 +1116,7 @@ components:
         order:
           type: string
           enum: [test, start, add, resend, remove, letters, remind, remind-trustee,
-                 replace-partner, extend, withdraw, lot, run-off, cancel, delete]
+                 replace-partner, extend, withdraw, correct, lot, run-off, cancel, delete]
         member: {type: integer, minimum: 1}
         like: {type: integer, minimum: 1, description: A member who has the same ballot.}
         address: {$ref: "#/components/schemas/Address"}
@@ -1084,6 +1131,7 @@ components:
         question: {type: integer, minimum: 0}
         option: {type: integer, minimum: 0}
         winners: {type: array, maxItems: 128, items: {type: integer, minimum: 0}}
+        text: {$ref: "#/components/schemas/Text"}
         reason: {$ref: "#/components/schemas/Text"}
     Receipt:
       type: object

@@ -15,6 +15,7 @@
  *	kind        "election" or "meeting"
  *	organiser   the caller's address; "" if the supervisor asks for itself
  *	language    of the sentences in the response: "en", "de", "fr" or "es"
+ *	operator    who runs the server
  *	members_max the operator's limit
  *
  * The head of a response:

@@ -84,6 +84,7 @@ static unsigned int ask(struct call *c, const struct record *r, struct delegate_
 	                   "origin", p.origin, "console", p.page,
 	                   "providers", providers_offered(&c->settings, r->creator),
 	                   "members_max", (json_int_t)c->settings.members_max);
+	(void)json_object_set_new(e.head, "operator", json_string(c->settings.operator_name));
 	st = exchange(&c->response, &e, &p);
 	json_decref(e.head);
 	status = envelope_number(&c->response, "status");

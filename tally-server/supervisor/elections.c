@@ -15,6 +15,7 @@
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/names.h"
 #include "tally-server/supervisor/offers.h"
+#include "tally-server/supervisor/partner_formats.h"
 #include "tally-server/supervisor/sites.h"
 #include "tally-server/supervisor/takedown.h"
 #include "tally-server/supervisor/tokens.h"
@@ -258,6 +259,13 @@ static unsigned int pass_on(struct call *c)
 		&c->request });
 }
 
+static unsigned int save_draft(struct call *c)
+{
+	if (!c->election.is_started)
+		partner_formats_follow_draft(c);
+	return pass_on(c);
+}
+
 static unsigned int refuse_unlisted(struct call *c)
 {
 	return call_refuse(c, HTTP_FORBIDDEN, "not-listed",
@@ -276,6 +284,10 @@ static unsigned int give_order(struct call *c)
 
 	if (status != 0)
 		return status;
+	if (strcmp(order, "replace-partner") == 0)
+		partner_formats_ask(c, json_text(c->json, "with"));
+	if (strcmp(order, "start") == 0)
+		partner_formats_refresh(c);
 	if (c->election.is_started || (strcmp(order, "start") != 0 && strcmp(order, "test") != 0))
 		return pass_on(c);
 	if (!settings_lists(&c->settings, c->election.creator) &&

@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/log.h"
+#include "common/define/manifest.h"
 #include "tally-server/host/route_table.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/elections.h"
@@ -41,7 +42,8 @@ static unsigned int check_health(struct call *c)
 	const bool is_well = !dir_has(&c->settings.home, FOLDERS_FAILING);
 
 	return envelope_reply(&c->response, is_well ? HTTP_OK : HTTP_UNAVAILABLE,
-	                      json_pack("{ss}", "health", is_well ? "ok" : "election-failing"));
+	                      json_pack("{ss si}", "health", is_well ? "ok" : "election-failing",
+	                                "format", MANIFEST_FORMAT_5));
 }
 
 #define ROW(...) { __VA_ARGS__ },

@@ -121,7 +121,8 @@ def draft(has_long_texts=False, **changes):
     """A draft for the API.  The caller adds `closes`."""
     return {"title": TITLE, "organisation": ORGANISATION, "contact": "kim@example.org",
             "language": "en", "zone": "UTC", "message": MESSAGE, "minimum": 5,
-            "key": {"holder": "server"}, "questions": questions(has_long_texts), **changes}
+            "key": {"holder": "server"}, "questions": questions(has_long_texts),
+            **({"format": 5} if has_long_texts else {}), **changes}
 
 
 def names(count):

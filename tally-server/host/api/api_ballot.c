@@ -7,9 +7,11 @@
 
 #include "common/define/names.h"
 #include "common/define/rule_words.h"
-#include "common/text/unicode.h"
 #include "common/words/words.h"
+#include "crypto/rng.h"
+#include "tally-server/host/api/api_format5.h"
 #include "tally-server/host/api/api_reader.h"
+#include "tally-server/host/api/api_text.h"
 #include "tally-server/host/online/service/test_ballot.h"
 #include "tally-server/officer/form/form_ask.h"
 
@@ -24,14 +26,18 @@ static const char STAND_IN[] = "…";
 struct filling {
 	struct api *a;
 	uint64_t left_out;                     /* bit i: question i has a problem */
-	bool has_title;
+	bool has_title, has_bad_description;
 	uint8_t question_of[LIMIT_CONTESTS];   /* the draft's question index for each contest */
 };
 
-static enum status complete(struct api *a, bool is_test, struct fault *fault)
+static enum status complete(struct api *a, bool is_test, size_t members, struct fault *fault)
 {
-	return is_test ? test_ballot_complete(a->o, fault) :
-	       setup_complete(a->o, dir_number(&a->o->dir.work, STATE_LISTED), fault);
+	const enum status st = is_test ? test_ballot_complete(a->o, fault) :
+	                                 setup_complete(a->o, members, fault);
+
+	if (st == ST_OK)
+		api_format5_complete(a);
+	return st;
 }
 
 /* --- missing values --------------------------------------------------------------------------- */
@@ -92,28 +98,10 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 
 /* --- filling in struct plan ------------------------------------------------------------------- */
 
-/* Copies a JSON string into the plan's arena as one line in Unicode NFC, with white space collapsed
- * and trimmed. Returns NULL if the string is blank. */
-static const char *keep_text(struct plan *p, const json_t *object, const char *key)
+static struct manifest_details details_of(struct plan *p, const json_t *object, const char *key)
 {
-	const char *typed = json_text(object, key);
-	char *text = arena_alloc(&p->arena, 3 * strlen(typed) + 1, 1);
-	size_t kept = 0;
-
-	if (text == NULL || names_is_blank(typed))
-		return NULL;
-	text[unicode_compose(text, typed, strlen(typed))] = '\0';
-	for (const char *word = text; *(word += strspn(word, " \t\r\n")) != '\0';) {
-		const size_t len = strcspn(word, " \t\r\n");
-
-		if (kept > 0)
-			text[kept++] = ' ';
-		memmove(text + kept, word, len);
-		kept += len;
-		word += len;
-	}
-	text[kept] = '\0';
-	return text;
+	return (struct manifest_details){ .description.in = { api_text_long(p, object, key) },
+	                                  .link = api_text_line(p, object, "link") };
 }
 
 static void fill_options(struct plan *p, struct plan_contest *c, const json_t *q)
@@ -126,12 +114,12 @@ static void fill_options(struct plan *p, struct plan_contest *c, const json_t *q
 		return;   /* the contest has no options then, and is refused */
 	json_array_foreach(groups, i, item)
 		all->at[all->len++] = (struct plan_subset){
-			.name.in = { keep_text(p, item, "name") }, .min = api_number(item, "min"),
+			.name.in = { api_text_line(p, item, "name") }, .min = api_number(item, "min"),
 			.has_max = json_is_integer(json_object_get(item, "max")), .max = api_number(item, "max")
 		};
 	json_array_foreach(json_object_get(q, "options"), i, item) {
-		c->option[c->options].name.in[0] = keep_text(p, item, "name");
-		c->option[c->options++].details.description.in[0] = keep_text(p, item, "statement");
+		c->option[c->options].name.in[0] = api_text_line(p, item, "name");
+		c->option[c->options++].details = details_of(p, item, "statement");
 		all->at[group_of(q, item)].has[i] = true;   /* no group: the spare last entry */
 	}
 }
@@ -149,9 +137,12 @@ static void fill_method(struct plan_contest *c, const json_t *q)
 	const uint32_t choices = api_number(q, "choices"), points = api_number(q, "points");
 
 	c->max = seats;
+	c->order = api_is(q, "order", "rotated") ? ORDER_ROTATED :
+	           api_is(q, "order", "shuffled") ? ORDER_SHUFFLED : ORDER_FIXED;
 	if ((c->is_ranked = is_ranked(q))) {
 		c->is_compared = !api_is(q, "method", "stv");
 		c->is_borda = api_is(q, "method", "borda");
+		c->may_be_equal = c->is_compared && json_is_true(json_object_get(q, "allows_equal"));
 		return;
 	}
 	c->rules.seats = seats;
@@ -171,8 +162,8 @@ static void fill_contest(struct api *a, const json_t *q)
 	                       json_text(q, "majority");
 	const uint16_t index = p->contests - 1;
 
-	c->title.in[0] = keep_text(p, q, "text");
-	c->details.description.in[0] = keep_text(p, q, "description");
+	c->title.in[0] = api_text_line(p, q, "text");
+	c->details = details_of(p, q, "description");
 	c->has_no_blank = json_is_false(json_object_get(q, "allows_blank"));
 	if (is_motion) {
 		c->option[c->options++].name.in[0] = words_in(a->o->language, "Yes");
@@ -182,9 +173,9 @@ static void fill_contest(struct api *a, const json_t *q)
 		fill_options(p, c, q);
 		fill_method(c, q);
 	}
+	api_format5_fill_quorum(c, a);
 	if (c->is_ranked)
 		return;
-	c->rules.quorum = api_number(a->draft, "quorum");
 	c->rules.min_votes = api_number(q, "min_votes");
 	/* Errors are ignored: the schema allows only valid values, and majority_of has no meaning
 	 * without a majority. */
@@ -213,7 +204,9 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	fill_weights(p, f->a);
-	p->title.in[0] = f->has_title ? keep_text(p, f->a->draft, "title") : STAND_IN;
+	p->title.in[0] = f->has_title ? api_text_line(p, f->a->draft, "title") : STAND_IN;
+	if (!f->has_bad_description)
+		p->description.in[0] = api_text_long(p, f->a->draft, "description");
 	json_array_foreach(json_object_get(f->a->draft, "questions"), i, q)
 		if ((f->left_out >> i & 1) == 0) {
 			f->question_of[p->contests] = (uint8_t)i;
@@ -237,6 +230,8 @@ static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
 		{ !api_is(q, "majority", "") && !api_is(q, "majority", "most"), "majority" },
 		{ api_number(q, "min_votes") > 0, "min_votes" },
 		{ json_is_false(json_object_get(q, "allows_blank")), "allows_blank" },
+		{ json_is_true(json_object_get(q, "allows_equal")) && api_is(q, "method", "stv"),
+		  "allows_equal" },
 	};
 	struct fault fault;
 
@@ -246,7 +241,7 @@ static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
 		if (rules[i].is_set)
 			api_add_problem(a, "ignored", FORMAT("/questions/%zu/%s", index, rules[i].key),
 			                false, &fault);
-	if (api_number(a->draft, "quorum") == 0)
+	if (api_number(a->draft, "quorum") == 0 || api_format5_is_asked(a))
 		return;
 	(void)fault_set(&fault, ST_FORMAT, "the quorum does not apply to question %zu, which is ranked",
 	                index + 1);
@@ -265,6 +260,8 @@ static const struct {
 	{ "description*", "description", NULL },
 	{ "options?*].name*", "options/#/name", NULL },
 	{ "options?*].description*", "options/#/statement", NULL },
+	{ "link", "link", NULL },
+	{ "options?*].link", "options/#/link", NULL },
 	{ "options", "options", FAULT_TEXT("Change the number of names, or the counting method.") },
 	{ "seats", "seats", FAULT_TEXT("Add more names, or lower the number of seats.") },
 	{ "max", "choices", FAULT_TEXT("Add more names, or lower this number.") },
@@ -329,6 +326,12 @@ static bool locate_refusal(struct filling *f, const struct fault *refusal)
 		f->has_title = false;
 		return true;
 	}
+	if (strncmp(why.path, "description", strlen("description")) == 0) {
+		fault_next(&fault, "Correct it, or type it again.");
+		api_add_problem(f->a, "invalid", "/description", true, &fault);
+		f->has_bad_description = true;
+		return true;
+	}
 	if (strncmp(why.path, CONTESTS, strlen(CONTESTS)) != 0) {
 		fault_next(&fault, "Use fewer questions or fewer names.");
 		api_add_problem(f->a, "invalid", "/questions", true, &fault);
@@ -378,9 +381,11 @@ static enum status define_questions(struct api_ballot *b, struct api *a, bool is
 
 		if (st != ST_OK)
 			return st;
-		if (complete(a, is_test, &problem) == ST_OK) {
+		if (complete(a, is_test, dir_number(&a->o->dir.work, STATE_LISTED), &problem) == ST_OK) {
 			refuse_weighted_rankings(&f);
-			b->is_whole = f.has_title && f.left_out == 0 && json_array_size(questions) > 0;
+			api_format5_check_quorum(a);
+			b->is_whole = f.has_title && !f.has_bad_description && f.left_out == 0 &&
+			              json_array_size(questions) > 0;
 			return plan_write(&b->definition, &len, &a->o->form->plan) == ST_OK ? ST_OK :
 			       api_no_memory(fault);
 		}
@@ -420,8 +425,7 @@ static json_t *read_form(struct api *a, const void *argument)
 	for (size_t i = 0; i < found->notes; i++)
 		api_append(notes, api_string(found->note[i]));
 	if (found->mistakes == 0 &&
-	    ((u->is_test ? test_ballot_complete(a->o, &fault) :
-	                   setup_complete(a->o, u->members, &fault)) != ST_OK ||
+	    (complete(a, u->is_test, u->members, &fault) != ST_OK ||
 	     plan_write(&text, &len, &a->o->form->plan) != ST_OK))
 		api_append(mistakes, api_string(fault.what));
 	return json_pack("{so so ss*}", "mistakes", mistakes, "notes", notes, "definition", text);
@@ -518,6 +522,27 @@ enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
 	    (is_test || out->manifest->day.closes == answer_time(a->o, ANSWER_CLOSES)))
 		return ST_OK;
 	return fault_set(fault, ST_INTERNAL, "the process that reads the file ended unexpectedly");
+}
+
+bool api_ballot_draw_order(json_t *draft)
+{
+	const json_t *q;
+	bool has_drawn = false;
+	size_t i;
+
+	json_array_foreach(json_object_get(draft, "questions"), i, q) {
+		json_t *options = json_object_get(q, "options");
+
+		for (size_t n = json_array_size(options); api_is(q, "order", "drawn") && n > 1; n--) {
+			const size_t k = rng_below((uint32_t)n);
+			json_t *drawn = json_incref(json_array_get(options, k));
+
+			(void)json_array_set(options, k, json_array_get(options, n - 1));
+			(void)json_array_set_new(options, n - 1, drawn);
+			has_drawn = true;
+		}
+	}
+	return has_drawn;
 }
 
 void api_ballot_free(struct api_ballot *b)

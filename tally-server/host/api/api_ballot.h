@@ -20,6 +20,8 @@ struct api_ballot {
 MUST_USE enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
                                      struct fault *fault);
 void api_ballot_free(struct api_ballot *b);
+/* Shuffles the options of each question whose order is "drawn". Returns whether there is one. */
+bool api_ballot_draw_order(json_t *draft);
 /* Fails if the file is not an election form at all. Mistakes within a form do not fail here; they
  * are reported later as problems of the draft. */
 MUST_USE enum status api_ballot_check_form(struct api *a, const char *name, const uint8_t *bytes,

@@ -186,9 +186,10 @@ static json_t *run_off_of(const json_t *counted, const json_t *typed)
 			api_append(options, run_off_option(item, typed, groups, i));
 	json_array_foreach(groups, i, item)
 		(void)json_object_del(item, "options");
-	return json_pack("[{ss ss sO* so so so*}]", "kind", api_is(typed, "kind", "options") ?
+	return json_pack("[{ss ss sO* sO* sO* so so so*}]", "kind", api_is(typed, "kind", "options") ?
 	                 "options" : "people", "text", json_text(counted, "text"), "description",
-	                 json_object_get(typed, "description"), "seats",
+	                 json_object_get(typed, "description"), "link", json_object_get(typed, "link"),
+	                 "order", json_object_get(typed, "order"), "seats",
 	                 api_integer(tie != NULL ? api_number(tie, "seats") :
 	                             api_number(counted, "tied_seats")), "options", options, "groups",
 	                 groups);
@@ -208,6 +209,8 @@ static enum status export_run_off(json_t *draft, struct api *a, size_t index, st
 		st = fault_set(fault, ST_PHASE, "a run-off with districts or weights needs a form");
 		fault_next(fault, "Copy the whole election, and upload a form with the tied names.");
 	} else {
+		(void)json_object_del(draft, "message");
+		(void)json_object_del(draft, "description");
 		api_put(draft, "questions", api_is(typed, "kind", "motion") ?
 		        json_pack("[o]", json_deep_copy(typed)) : run_off_of(counted, typed));
 		api_put(draft, "title", json_sprintf(words_in(json_text(draft, "language"), "Run-off: %s"),
@@ -219,7 +222,7 @@ static enum status export_run_off(json_t *draft, struct api *a, size_t index, st
 
 enum status api_copy_export(struct api *a, struct fault *fault)
 {
-	static const char *const NOT_COPIED[] = { "key", "opens", "closes", "message", NULL };
+	static const char *const NOT_COPIED[] = { "key", "opens", "closes", NULL };
 	json_t *draft = json_deep_copy(a->draft), *out = json_pack("{so}", "draft", draft);
 	size_t run_off = SIZE_MAX;
 	char name[TALK_LINE];

@@ -9,6 +9,7 @@
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/api/api_format5.h"
 #include "tally-server/host/api/api_list.h"
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
@@ -335,12 +336,15 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 	if (b->manifest != NULL) {
 		warn_of_ballot(a, b->manifest);
 		warn_of_approval(a, b->manifest);
+		api_format5_check_partners(a, b->manifest);
 	}
 	api_put(out, "plan", plan_of(a));
 	if (b->manifest != NULL)
 		check_weights(a, b->manifest, json_object_get(out, "plan"));
-	if (b->is_whole)
+	if (b->is_whole) {
 		api_put(out, "ballot", api_ballot_questions(b->manifest));
+		api_put(json_object_get(out, "plan"), "format", api_integer(b->manifest->format));
+	}
 	(void)dir_get(&o->dir.work, name, sizeof(name), API_FORM_NAME);
 	if (has_form)
 		api_put(out, "form", json_pack("{so so}", "name", api_string(name), "lines", b->is_whole ?
@@ -551,6 +555,24 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
 	return ST_OK;
 }
 
+/* The order is drawn after the draft has been checked, so that a refusal shows no draw. The
+ * draft gets it too, because orders and results name options by their index. */
+static enum status draw_order(struct api_ballot *b, json_t *record, struct api *a,
+                              struct fault *fault)
+{
+	enum status st;
+
+	if (!api_ballot_draw_order(a->draft))
+		return ST_OK;
+	api_ballot_free(b);
+	if ((st = api_ballot_make(b, a, false, fault)) != ST_OK)
+		return st;
+	if (!b->is_whole)
+		return refuse_first_problem(a, fault);
+	api_put(record, "ballot", api_ballot_questions(b->manifest));
+	return api_draft_save(a, fault);
+}
+
 enum status api_draft_start(struct api *a, struct fault *fault)
 {
 	struct api_ballot b;
@@ -562,7 +584,8 @@ enum status api_draft_start(struct api *a, struct fault *fault)
 	                    json_is_true(json_object_get(json_array_get(a->problems, 0), "blocks"))))
 		st = refuse_first_problem(a, fault);
 	if (st == ST_OK && (st = home_lock(&a->o->dir, &lock, fault)) == ST_OK) {
-		st = start(a, &b, record, fault);
+		if ((st = draw_order(&b, record, a, fault)) == ST_OK)
+			st = start(a, &b, record, fault);
 		file_unlock(lock);
 	}
 	json_decref(record);

@@ -4,10 +4,12 @@
  */
 #include "tally-server/host/api/api_orders.h"
 
+#include "common/ledger/amend.h"
 #include "common/words/words.h"
 #include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_files.h"
+#include "tally-server/host/api/api_format5.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/online/members/letters.h"
 #include "tally-server/host/online/service/actions.h"
@@ -242,8 +244,10 @@ static enum status remind_trustee(struct api *a, struct fault *fault)
 static enum status replace_partner(struct api *a, struct fault *fault)
 {
 	const char *old = json_text(a->body, "partner"), *with = json_text(a->body, "with");
-	enum status st = api_blame(a, "/with", action_replace_partner(a->o, old, with, fault));
+	enum status st = api_blame(a, "/with", api_format5_check_replacement(a, with, fault));
 
+	if (st == ST_OK)
+		st = api_blame(a, "/with", action_replace_partner(a->o, old, with, fault));
 	if (st == ST_OK && api_draft_replace_partner(a, old, with, fault) != ST_OK)
 		return ST_INTERNAL;   /* not a refusal, because the partner has been replaced */
 	return confirm(a, st, WORDS("The partners are being asked. Voting can open once they are "
@@ -271,6 +275,17 @@ static enum status withdraw(struct api *a, struct fault *fault)
 
 	return confirm_request(a, api_blame(a, field, st),
 	                       WORDS("The candidate is being marked as withdrawn."), fault);
+}
+
+static enum status correct(struct api *a, struct fault *fault)
+{
+	const uint16_t option = json_object_get(a->body, "option") == NULL ? AMEND_WHOLE :
+	                        (uint16_t)api_number(a->body, "option");
+	const enum status st = action_correct(a->o, (uint16_t)api_number(a->body, "question"), option,
+	                                      json_text(a->body, "text"), fault);
+
+	return confirm_request(a, api_blame(a, st == ST_NOT_FOUND ? "/option" : "/text", st),
+	                       WORDS("The correction is being published."), fault);
 }
 
 static enum status record_lot(struct api *a, struct fault *fault)
@@ -332,6 +347,7 @@ static const struct order {
 	{ "replace-partner", .give = replace_partner, .needs = { "partner", "with" } },
 	{ "extend", .give = extend },
 	{ "withdraw", .give = withdraw, .needs = { "question", "option" } },
+	{ "correct", .give = correct, .needs = { "question", "text" } },
 	{ "lot", .give = record_lot, .needs = { "question" } },
 	{ "run-off", .give = record_lot, .needs = { "question" } },
 	{ "cancel", .give = cancel },

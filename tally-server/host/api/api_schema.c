@@ -11,7 +11,8 @@
 #include <string.h>
 
 enum { DEPTH_MAX = 8, LONG_TEXT = 2000, ADDRESS = MAIL_ADDRESS_BYTES - 1, SHORT_TEXT = 64 };
-enum { QUERY_TEXT = 200 };
+enum { QUERY_TEXT = 200, DENOMINATOR_MAX = 10000 };
+enum { PASTED_TEXT = 200000 };   /* more than a ballot holds, so that such a draft is still saved */
 enum { ROW_MAX = 2000000, DECISIONS_MAX = 10000, HEADING_ROW_MAX = 1000, GROUPS_MAX = 16 };
 
 #define OBJECT(at, key)  { .path = (at), .type = JSON_OBJECT, .needs = (key) }
@@ -24,6 +25,8 @@ enum { ROW_MAX = 2000000, DECISIONS_MAX = 10000, HEADING_ROW_MAX = 1000, GROUPS_
 
 const struct api_key API_DRAFT_KEYS[] = {
 	OBJECT("", NULL),
+	NUMBER("/format", MANIFEST_FORMAT_5),
+	STRING("/description", PASTED_TEXT),
 	STRING("/title", LIMIT_TEXT_BYTES),
 	STRING("/organisation", LIMIT_TEXT_BYTES),
 	STRING("/contact", ADDRESS),
@@ -33,11 +36,15 @@ const struct api_key API_DRAFT_KEYS[] = {
 	OBJECT("/questions/#", "kind"),
 	WORD("/questions/#/kind", "|people|motion|options|"),
 	STRING("/questions/#/text", LIMIT_TEXT_BYTES),
-	STRING("/questions/#/description", LONG_TEXT),
+	STRING("/questions/#/description", PASTED_TEXT),
+	STRING("/questions/#/link", LONG_TEXT),
+	WORD("/questions/#/order", "|fixed|drawn|rotated|shuffled|"),
+	BOOLEAN("/questions/#/allows_equal"),
 	ARRAY("/questions/#/options", LIMIT_OPTIONS),
 	OBJECT("/questions/#/options/#", NULL),
 	STRING("/questions/#/options/#/name", LIMIT_TEXT_BYTES),
-	STRING("/questions/#/options/#/statement", LONG_TEXT),
+	STRING("/questions/#/options/#/statement", PASTED_TEXT),
+	STRING("/questions/#/options/#/link", LONG_TEXT),
 	STRING("/questions/#/options/#/group", LIMIT_TEXT_BYTES),
 	NUMBER("/questions/#/seats", LIMIT_OPTIONS),
 	NUMBER("/questions/#/choices", LIMIT_EACH_MAX),
@@ -53,6 +60,14 @@ const struct api_key API_DRAFT_KEYS[] = {
 	NUMBER("/questions/#/min_votes", LIMIT_VOTERS),
 	BOOLEAN("/questions/#/allows_blank"),
 	NUMBER("/quorum", LIMIT_VOTERS),
+	OR_NULL("/quorum_share", JSON_OBJECT, 0),
+	NUMBER("/quorum_share/numerator", DENOMINATOR_MAX),
+	NUMBER("/quorum_share/denominator", DENOMINATOR_MAX),
+	BOOLEAN("/quorum_share/is_more_than"),
+	OR_NULL("/quorum_weight_share", JSON_OBJECT, 0),
+	NUMBER("/quorum_weight_share/numerator", DENOMINATOR_MAX),
+	NUMBER("/quorum_weight_share/denominator", DENOMINATOR_MAX),
+	BOOLEAN("/quorum_weight_share/is_more_than"),
 	NUMBER("/minimum", LIMIT_VOTERS),
 	OBJECT("/key", NULL),
 	{ .path = "/key/holder", .type = JSON_STRING, .max = SHORT_TEXT, .may_be_null = true,
@@ -116,6 +131,7 @@ const struct api_key API_ORDER_KEYS[] = {
 	NUMBER("/option", LIMIT_OPTIONS - 1),
 	ARRAY("/winners", LIMIT_OPTIONS),
 	NUMBER("/winners/#", LIMIT_OPTIONS - 1),
+	STRING("/text", LIMIT_REPORT_TEXT),
 	STRING("/reason", LIMIT_TEXT_BYTES),
 	{ .path = NULL }
 };

@@ -4,7 +4,9 @@
  */
 #include "tally-server/host/api/api_state.h"
 
+#include "common/text/hex.h"
 #include "common/text/search.h"
+#include "common/text/wordlist.h"
 #include "common/words/words.h"
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_files.h"
@@ -210,6 +212,18 @@ static void put_trustees(json_t *state, const json_t *status)
 	json_decref(trustees);
 }
 
+static void put_words(json_t *state)
+{
+	const char *digits = json_text(state, "fingerprint");
+	char words[WORDLIST_TEXT];
+	uint8_t fingerprint[32];
+
+	if (hex_decode(fingerprint, sizeof(fingerprint), digits, strlen(digits)) != ST_OK)
+		return;
+	wordlist_text(words, fingerprint);
+	api_put(state, "words", json_string(words));
+}
+
 static json_t *state_of(const struct api *a, const json_t *status)
 {
 	const json_int_t reminded = json_integer_value(json_object_get(status, "reminded"));
@@ -220,6 +234,8 @@ static json_t *state_of(const struct api *a, const json_t *status)
 		"is_mail_paused", json_is_true(json_object_get(status, "mail_paused")));
 
 	copy_keys(state, status, ARGV("fingerprint", "threshold", "withdrawn", "servers"));
+	copy_keys(state, status, ARGV("corrections"));
+	put_words(state);
 	api_put(state, "replacements_left", api_integer(api_number(status, "replacements_left")));
 	put_trustees(state, status);
 	if (!api_state_is_deleted(a))

@@ -12,6 +12,9 @@
 #include "tally-server/host/https.h"
 
 #define PARTNER_LIST_FILE "partners"
+/* Written by the supervisor beside that list: a JSON object with the newest format of each partner
+ * that the election's draft has named, or 0 if it has not answered. */
+#define PARTNER_LIST_FORMATS "partner-formats"
 
 enum {
 	PARTNER_LIST_MAX = 32,

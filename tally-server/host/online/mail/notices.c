@@ -104,6 +104,8 @@ static void describe_turn(char out[static ONLINE_TEXT], const struct online *o, 
 		               words_in(l, "The organiser asks you to extend the voting period."));
 	else if (step != NULL && strcmp(step, "notice") == 0)
 		(void)snprintf(request, sizeof(request), "%s",
+		               amendments_is_correction_next(&o->dir) ?
+		               words_in(l, "The organiser asks you to confirm a correction.") :
 		               words_in(l, "The organiser asks you to confirm a candidate's withdrawal."));
 	else if (step != NULL && strcmp(step, "decision") == 0)
 		(void)snprintf(request, sizeof(request), "%s",

@@ -4,6 +4,8 @@
  */
 #include "tally-server/host/online/service/actions.h"
 
+#include "common/define/names.h"
+#include "common/ledger/amend.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/host/online/mail/notices.h"
@@ -261,7 +263,7 @@ static enum status add(struct amendments *list, const struct manifest *m, struct
 		return fault_set(fault, ST_NOT_FOUND, "there is no such candidate on the ballot");
 	for (size_t i = 0; i < list->count; i++)
 		if (list->at[i].type == a.type && list->at[i].contest == a.contest &&
-		    list->at[i].option == a.option)
+		    list->at[i].option == a.option && !list->at[i].is_correction)
 			return fault_set(fault, ST_DUPLICATE, "this was already requested for %s",
 			                 m->contests[a.contest].options[a.option].name.in[0]);
 	if (list->count == AMENDMENTS_MAX)
@@ -304,6 +306,47 @@ enum status action_withdraw(const struct online *o, uint16_t contest, uint16_t o
 	    (st = online_verify(&chain, o, fault)) == ST_OK &&
 	    (st = action_lock(o, &lock, fault)) == ST_OK)
 		st = unlock(lock, withdraw(o, &chain, a, text, fault));
+	audit_free(&chain);
+	return st;
+}
+
+/* Voters are shown only LIMIT_NOTICES notices, and half of them are kept for withdrawals. */
+static enum status correct(const struct online *o, const struct audit *chain,
+                           const struct amendment *a, struct fault *fault)
+{
+	struct election_day day;
+	struct amendments list;
+
+	amendments_read(&list, &o->dir);
+	election_day(chain->election, &day);
+	if (!amendments_is_on_ballot(chain->manifest, a))
+		return fault_set(fault, ST_NOT_FOUND, "there is no such candidate on the ballot");
+	if (amendments_find(chain->election, a) != 0)
+		return fault_set(fault, ST_DUPLICATE, "this correction has already been published");
+	if (day.notices + list.count >= LIMIT_NOTICES / 2)
+		return fault_set(fault, ST_QUOTA, "this election cannot have any more corrections");
+	list.at[list.count++] = *a;
+	return amendments_write(&list, &o->dir, fault);
+}
+
+_Static_assert(LIMIT_NOTICES / 2 <= AMENDMENTS_MAX, "corrections fit into the list");
+
+enum status action_correct(const struct online *o, uint16_t contest, uint16_t option,
+                           const char *text, struct fault *fault)
+{
+	struct amendment a = { .type = TX_NOTICE, .is_correction = true, .contest = contest,
+	                       .option = option, .asked = clock_unix_min() };
+	struct audit chain = { .election = NULL };
+	enum status st;
+	int lock;
+
+	if (names_is_blank(text) || text_check(text, strlen(text), LIMIT_REPORT_TEXT) != ST_OK)
+		return fault_set(fault, ST_FORMAT, "write the correction as one short paragraph");
+	(void)snprintf(a.text, sizeof(a.text), "%s", text);
+	if ((st = action_check_open(o, fault)) == ST_OK &&
+	    (st = online_verify(&chain, o, fault)) == ST_OK &&
+	    (st = action_lock(o, &lock, fault)) == ST_OK)
+		st = unlock(lock, correct(o, &chain, &a, fault));
 	audit_free(&chain);
 	return st;
 }

@@ -30,6 +30,9 @@ MUST_USE enum status action_delete(const struct online *o, struct fault *fault);
 MUST_USE enum status action_extend(const struct online *o, uint32_t closes, struct fault *fault);
 MUST_USE enum status action_cancel(const struct online *o, bool *needs_approval, const char *reason,
                                    struct fault *fault);
+/* Requests a public correction to an option, or with AMEND_WHOLE to the contest. */
+MUST_USE enum status action_correct(const struct online *o, uint16_t contest, uint16_t option,
+                                    const char *text, struct fault *fault);
 /* Requests the withdrawal of a candidate. contest and option are indices into the manifest. text is
  * the public statement; "" selects a standard statement. */
 MUST_USE enum status action_withdraw(const struct online *o, uint16_t contest, uint16_t option,

@@ -1,5 +1,5 @@
 /*
- * amendments.c: stores the pending withdrawals of candidates and settlements of ties
+ * amendments.c: stores the pending withdrawals, corrections and settlements of ties
  * ("amendments"), one per line of the file `amendments`, and proposes the oldest to the trustees.
  */
 #include "tally-server/host/online/service/amendments.h"
@@ -12,6 +12,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* A line begins with the transaction type, or with this number. */
+enum { STORED_CORRECTION = 256 };
+
 void amendments_read(struct amendments *out, const struct election_dir *dir)
 {
 	char text[AMENDMENTS_MAX * TALK_LINE], *rest = text, *line;
@@ -20,8 +23,10 @@ void amendments_read(struct amendments *out, const struct election_dir *dir)
 	for (out->count = 0; out->count < AMENDMENTS_MAX && (line = strsep(&rest, "\n")) != NULL &&
 	                     rest != NULL; out->count++) {
 		struct amendment *a = &out->at[out->count];
+		const unsigned long type = strtoul(line, &line, 10);
 
-		a->type = strtoul(line, &line, 10) == TX_DECISION ? TX_DECISION : TX_NOTICE;
+		a->is_correction = type == STORED_CORRECTION;
+		a->type = type == TX_DECISION ? TX_DECISION : TX_NOTICE;
 		a->contest = (uint16_t)strtoul(line, &line, 10);
 		a->option = (uint16_t)strtoul(line, &line, 10);
 		a->asked = strtoull(line, &line, 10);
@@ -42,7 +47,8 @@ enum status amendments_write(const struct amendments *list, const struct electio
 	if ((st = draft_open(&d, fault)) != ST_OK)
 		return st;
 	for (const struct amendment *a = list->at; a < list->at + list->count; a++)
-		(void)fprintf(d.f, "%d %u %u %llu %s\n", (int)a->type, a->contest, a->option,
+		(void)fprintf(d.f, "%d %u %u %llu %s\n",
+		              a->is_correction ? STORED_CORRECTION : (int)a->type, a->contest, a->option,
 		              (unsigned long long)a->asked, a->text);
 	return draft_save(&d, &dir->work, STATE_AMENDMENTS, FILE_PRIVATE, fault);
 }
@@ -50,6 +56,14 @@ enum status amendments_write(const struct amendments *list, const struct electio
 bool amendments_are_pending(const struct election_dir *dir)
 {
 	return dir_has(&dir->work, STATE_AMENDMENTS);
+}
+
+bool amendments_is_correction_next(const struct election_dir *dir)
+{
+	struct amendments list;
+
+	amendments_read(&list, dir);
+	return list.count > 0 && list.at[0].is_correction;
 }
 
 bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t option)
@@ -60,16 +74,28 @@ bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t optio
 
 /* --- the step --------------------------------------------------------------------------------- */
 
-static bool is_on_chain(const struct election *e, const struct amendment *a)
+const char *amendments_order(const struct amendment *a)
+{
+	return a->is_correction ? "correct" : a->type == TX_NOTICE ? "withdraw" : "lot";
+}
+
+bool amendments_is_on_ballot(const struct manifest *m, const struct amendment *a)
+{
+	return a->contest < m->contests_len && (a->option < m->contests[a->contest].sure_len ||
+	                                        (a->is_correction && a->option == AMEND_WHOLE));
+}
+
+size_t amendments_find(const struct election *e, const struct amendment *a)
 {
 	const bool is_lot = a->type == TX_DECISION;
+	const int notice = a->is_correction ? NOTICE_CORRECTION : NOTICE_WITHDRAWAL;
 	struct election_notice n;
 
 	for (size_t i = 0; (is_lot ? election_decision_at : election_notice_at)(e, i, 0, &n); i++)
-		if (n.kind == (is_lot ? (int)DECISION_LOT : (int)NOTICE_WITHDRAWAL) &&
-		    n.contest == a->contest && n.option == a->option)
-			return true;
-	return false;
+		if (n.kind == (is_lot ? DECISION_LOT : notice) && n.contest == a->contest &&
+		    n.option == a->option && (!a->is_correction || strcmp(n.text, a->text) == 0))
+			return i + 1;
+	return 0;
 }
 
 static bool has_lapsed(const struct online *o, const struct amendment *a)
@@ -87,20 +113,27 @@ static bool has_lapsed(const struct online *o, const struct amendment *a)
 static enum status announce(const struct online *o, const struct amendment *a, struct fault *fault)
 {
 	const struct manifest_contest *c = &o->conductor.chain.manifest->contests[a->contest];
-	const char *name = c->options[a->option].name.in[0];
+	const char *name = a->option == AMEND_WHOLE ? c->title.in[0] : c->options[a->option].name.in[0];
 	char key[64], text[ONLINE_TEXT];
 	enum status st;
 
 	(void)snprintf(key, sizeof(key), "%s-%u-%u", a->type == TX_NOTICE ? "withdrawn" : "lot",
 	               a->contest, a->option);
-	if (a->type == TX_NOTICE)
+	if (a->is_correction) {
+		(void)snprintf(key, sizeof(key), "corrected-%zu",
+		               amendments_find(o->conductor.chain.election, a));
+		(void)snprintf(text, sizeof(text), words_in(o->language, "The organiser has published a "
+		               "correction about \"%s\":\n\n%s\n\nVotes that were already cast still "
+		               "count, and cannot be changed."), name, a->text);
+	} else if (a->type == TX_NOTICE) {
 		(void)snprintf(text, sizeof(text), words_in(o->language, "%s has withdrawn from \"%s\" and "
 		               "cannot be elected. Votes that were already cast cannot be changed.\n\nThe "
 		               "organiser's statement is: %s"), name, c->title.in[0], a->text);
-	else
+	} else {
 		(void)snprintf(text, sizeof(text), words_in(o->language, "The tie in \"%s\" was settled in "
 		               "favour of %s.\n\nThe organiser's statement is: %s\n\n%s/result/"),
 		               c->title.in[0], name, a->text, o->answer[ANSWER_ADDRESS]);
+	}
 	st = notices_tell_members(o, key, text, fault);
 	return st == ST_OK ? outbox_tell_organiser(o, key, text, fault) : st;
 }
@@ -110,8 +143,9 @@ static enum status propose(struct online *o, const struct amendment *a, struct f
 	const struct manifest_contest *c = &o->conductor.chain.manifest->contests[a->contest];
 	const struct proposal_request r = {
 		.type = a->type, .text = a->text,
-		.wish = { .kind = a->type == TX_NOTICE ? "withdrawal" : "lot", .contest = c->id,
-		          .option = c->options[a->option].id }
+		.wish = { .kind = a->is_correction ? "correction" :
+		                  a->type == TX_NOTICE ? "withdrawal" : "lot", .contest = c->id,
+		          .option = a->option == AMEND_WHOLE ? NULL : c->options[a->option].id }
 	};
 
 	return proposal_request(&o->conductor, &r, fault);
@@ -128,14 +162,14 @@ enum status step_amendments(struct online *o, struct fault *fault)
 	amendments_read(&list, &o->dir);
 	if (list.count == 0 || o->conductor.chain.election == NULL)
 		return ST_OK;
-	if (a->contest >= m->contests_len || a->option >= m->contests[a->contest].options_len)
+	if (!amendments_is_on_ballot(m, a))
 		return fault_set(fault, ST_FORMAT, "%s cannot be read: %s", STATE_AMENDMENTS,
 		                 fault_reason(ST_FORMAT));
 	pending = proposal_pending(&o->conductor);
-	if (is_on_chain(o->conductor.chain.election, a))
+	if (amendments_find(o->conductor.chain.election, a) != 0)
 		st = announce(o, a, fault);
 	else if (has_lapsed(o, a))
-		st = propose_tell_lapse(o, a->type == TX_NOTICE ? "withdraw" : "lot",
+		st = propose_tell_lapse(o, amendments_order(a),
 		                        FORMAT("%llu-%u-%u", (unsigned long long)a->asked, a->contest,
 		                               a->option),
 		                        fault);

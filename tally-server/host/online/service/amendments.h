@@ -1,5 +1,5 @@
 /*
- * amendments.h: withdrawals of candidates and settlements of ties, from the organiser's order until
+ * amendments.h: withdrawals, corrections and settlements of ties, from the organiser's order until
  * they are on the chain (protocol.md 7.16).
  *
  * The trustees approve one proposal at a time, so amendments wait in the order in which they were
@@ -15,6 +15,7 @@ enum { AMENDMENTS_MAX = 64 };
 
 struct amendment {
 	enum tx_type type;             /* TX_NOTICE: a withdrawal.  TX_DECISION: the winner of a tie. */
+	bool is_correction;            /* that TX_NOTICE instead; its option may be AMEND_WHOLE */
 	uint16_t contest, option;      /* indices into the manifest */
 	uint64_t asked;                /* in minutes since 1970 */
 	char text[LIMIT_REPORT_TEXT + 1];
@@ -29,6 +30,12 @@ void amendments_read(struct amendments *out, const struct election_dir *dir);
 MUST_USE enum status amendments_write(const struct amendments *list, const struct election_dir *dir,
                                       struct fault *fault);
 bool amendments_are_pending(const struct election_dir *dir);
+bool amendments_is_correction_next(const struct election_dir *dir);
+/* Returns the name of the order that requested it. */
+const char *amendments_order(const struct amendment *a);
+bool amendments_is_on_ballot(const struct manifest *m, const struct amendment *a);
+/* Returns the number of its notice or decision on the chain, or 0 if there is none. */
+size_t amendments_find(const struct election *e, const struct amendment *a);
 /* Is the option tied in the final result? */
 bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t option);
 

@@ -222,6 +222,25 @@ static void put_withdrawn(FILE *f, const struct election *e)
 	(void)fputc(']', f);
 }
 
+static void put_corrections(FILE *f, const struct election *e)
+{
+	struct election_notice n;
+	const char *comma = "";
+
+	(void)fputs(", \"corrections\": [", f);
+	for (size_t i = 0; e != NULL && election_notice_at(e, i, 0, &n); i++) {
+		if (n.kind != NOTICE_CORRECTION)
+			continue;
+		(void)fprintf(f, "%s{\"question\": %u, \"text\": ", comma, n.contest);
+		put_json_text(f, n.text);
+		if (n.option != AMEND_WHOLE)
+			(void)fprintf(f, ", \"option\": %u", n.option);
+		(void)fputc('}', f);
+		comma = ", ";
+	}
+	(void)fputc(']', f);
+}
+
 /* Writes the JSON list of the organiser's requests that await the trustees' approval. */
 static void put_requests(FILE *f, const struct online *o)
 {
@@ -237,7 +256,7 @@ static void put_requests(FILE *f, const struct online *o)
 	amendments_read(&list, &o->dir);
 	for (const struct amendment *a = list.at; a < list.at + list.count; a++, comma = ", ")
 		(void)fprintf(f, "%s{\"kind\": \"%s\", \"contest\": %u, \"option\": %u}", comma,
-		              a->type == TX_NOTICE ? "withdraw" : "lot", a->contest, a->option);
+		              amendments_order(a), a->contest, a->option);
 	(void)fputc(']', f);
 }
 
@@ -258,6 +277,7 @@ static void put_private_json(FILE *f, const struct online *o)
 	              60ULL * next_batch(o), 60ULL * notices_deletion_time(o),
 	              dir_has(&o->dir.work, ONLINE_TIED) ? "true" : "false");
 	put_withdrawn(f, o->conductor.chain.election);
+	put_corrections(f, o->conductor.chain.election);
 	put_requests(f, o);
 	(void)fputs(", \"question\": ", f);
 	put_json_text(f, server_keys_question(&q, o) ? q.text : NULL);

@@ -1,0 +1,169 @@
+/*
+ * api_format5.c: signed names, quorums as fractions, and partners whose release lacks format 5.
+ */
+#include "tally-server/host/api/api_format5.h"
+
+#include "common/define/format_number.h"
+#include "common/text/text.h"
+#include "tally-server/host/api/api_text.h"
+#include "tally-server/host/partners/partner_list.h"
+#include "tally-server/officer/form/form_ask.h"
+
+#include <string.h>
+
+bool api_format5_is_asked(const struct api *a)
+{
+	return format_number_includes_5(api_number(a->draft, "format"));
+}
+
+/* --- partners --------------------------------------------------------------------------------- */
+
+static const json_t *partners_of(const struct api *a)
+{
+	const json_t *key = json_object_get(a->draft, "key");
+
+	return api_is(key, "holder", "partners") ? json_object_get(key, "partners") : NULL;
+}
+
+/* Returns the newest format that a partner knows, or 0 if it has not answered. */
+static uint32_t format_of(const struct api *a, const char *host)
+{
+	json_t *formats = json_read(&a->o->hosted->folder, PARTNER_LIST_FORMATS);
+	const uint32_t format = api_number(formats, host);
+
+	json_decref(formats);
+	return format;
+}
+
+static bool is_old(const struct api *a, const char *host)
+{
+	const uint32_t format = format_of(a, host);
+
+	return format != 0 && !format_number_includes_5(format);
+}
+
+static enum status refuse_partner(const char *host, struct fault *fault)
+{
+	(void)fault_set(fault, ST_FORMAT, "%s runs a version of Kalpis that is too old for this "
+	                "election", host);
+	fault_next(fault, "Ask its operator to upgrade, and then choose it again.");
+	return ST_FORMAT;
+}
+
+static void check_partner(struct api *a, const char *host, bool needs_format5)
+{
+	struct fault fault;
+
+	if (needs_format5 && is_old(a, host)) {
+		(void)refuse_partner(host, &fault);
+		api_add_problem(a, "old-partner", "/key/partners", true, &fault);
+	} else if (needs_format5 && format_of(a, host) == 0) {
+		(void)fault_set(&fault, ST_FORMAT, "%s has not said which version of Kalpis it runs", host);
+		fault_next(&fault, "If that version is too old, you will have to replace this partner.");
+		api_add_problem(a, "old-partner", "/key/partners", false, &fault);
+	}
+	if (!is_old(a, host) || (!needs_format5 && !api_format5_is_asked(a)))
+		return;
+	(void)fault_set(&fault, ST_FORMAT, "with the older version at %s, the ballot does not name "
+	                "your organisation, and removed members still count towards the quorum",
+	                host);
+	fault_next(&fault, "Also not possible: an introduction, texts with line breaks or over about "
+	           "80 words, a shuffled order, a list of who voted, and quorums as fractions or for "
+	           "ranked questions.");
+	api_add_problem(a, "old-partner", "/key/partners", false, &fault);
+}
+
+void api_format5_check_partners(struct api *a, const struct manifest *m)
+{
+	const json_t *partner;
+	size_t i;
+
+	json_array_foreach(partners_of(a), i, partner)
+		check_partner(a, json_string_value(partner), format_number_includes_5(m->format));
+}
+
+enum status api_format5_check_replacement(const struct api *a, const char *host,
+                                          struct fault *fault)
+{
+	const uint32_t format = api_number(json_object_get(a->record, "plan"), "format");
+
+	return format_number_includes_5(format) && is_old(a, host) ? refuse_partner(host, fault) :
+	       ST_OK;
+}
+
+static bool is_used(const struct api *a)
+{
+	const json_t *partner;
+	size_t i;
+
+	json_array_foreach(partners_of(a), i, partner)
+		if (is_old(a, json_string_value(partner)))
+			return false;
+	return api_format5_is_asked(a);
+}
+
+/* --- signed names ----------------------------------------------------------------------------- */
+
+/* An invalid name is left out here, and reported where it was entered. */
+static const char *keep_name(struct plan *p, const json_t *object, const char *key)
+{
+	const char *name = api_text_line(p, object, key);
+
+	return name != NULL && text_check(name, strlen(name), LIMIT_TEXT_BYTES) == ST_OK ? name : NULL;
+}
+
+void api_format5_complete(const struct api *a)
+{
+	struct plan *p = &a->o->form->plan;
+
+	if (!is_used(a))
+		return;
+	p->claims.organisation = keep_name(p, a->draft, "organisation");
+	p->claims.operator = keep_name(p, a->request.head, "operator");
+	p->removals = p->lost_codes;
+}
+
+/* --- quorums ---------------------------------------------------------------------------------- */
+
+/* A missing or impossible fraction gives the denominator 0. */
+static struct quorum_share share_of(const struct api *a, const char *key)
+{
+	const json_t *given = json_object_get(a->draft, key);
+	const struct quorum_share s = { api_number(given, "numerator"),
+	                                api_number(given, "denominator"),
+	                                json_is_true(json_object_get(given, "is_more_than")) };
+
+	return s.numerator > 0 && s.numerator + s.is_more_than <= s.denominator ? s :
+	       (struct quorum_share){ 0 };
+}
+
+void api_format5_fill_quorum(struct plan_contest *c, const struct api *a)
+{
+	if (!c->is_ranked || api_format5_is_asked(a))
+		c->rules.quorum = api_number(a->draft, "quorum");
+	c->rules.quorum_share = share_of(a, "quorum_share");
+	if (a->o->form->plan.has_weights)
+		c->rules.quorum_weight_share = share_of(a, "quorum_weight_share");
+}
+
+/* `conflict` says why the fraction cannot be used with the rest of the draft, or is NULL. */
+static void check_share(struct api *a, const char *key, const char *field, const char *conflict)
+{
+	const char *what = share_of(a, key).denominator > 0 ? conflict :
+	                   FAULT_TEXT("choose a quorum that is above zero and can be reached");
+	struct fault fault;
+
+	if (what == NULL || !json_is_object(json_object_get(a->draft, key)))
+		return;
+	(void)fault_set(&fault, ST_FORMAT, "%s", fault_word(what));
+	api_add_problem(a, "invalid", field, true, &fault);
+}
+
+void api_format5_check_quorum(struct api *a)
+{
+	check_share(a, "quorum_share", "/quorum", api_number(a->draft, "quorum") == 0 ? NULL :
+	            FAULT_TEXT("give the quorum as a number or as a fraction, but not as both"));
+	check_share(a, "quorum_weight_share", "/quorum_weight_share",
+	            a->o->form->plan.has_weights ? NULL :
+	            FAULT_TEXT("remove this quorum, or choose a column of weights in the member list"));
+}

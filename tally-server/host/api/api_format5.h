@@ -1,0 +1,26 @@
+/*
+ * api_format5.h: the parts of a draft that need format 5 (docs/spec/protocol-format5.md).
+ *
+ * Invariant: a draft that neither asks for format 5 nor uses one of its additions keeps its format.
+ */
+#ifndef KALPIS_HOST_API_API_FORMAT5_H
+#define KALPIS_HOST_API_API_FORMAT5_H
+
+#include "common/define/plan.h"
+#include "tally-server/host/api/api.h"
+
+/* True if the draft has "format": 5. */
+bool api_format5_is_asked(const struct api *a);
+/* If so, and no partner is too old, adds the signed names and the limit on removals to the
+ * completed plan in a->o. */
+void api_format5_complete(const struct api *a);
+void api_format5_fill_quorum(struct plan_contest *c, const struct api *a);
+/* Adds the problems of the draft's quorums. */
+void api_format5_check_quorum(struct api *a);
+/* Adds a problem for each partner that cannot hold the election as it is described. */
+void api_format5_check_partners(struct api *a, const struct manifest *m);
+/* ST_FORMAT if this partner is too old for the election that has started. */
+MUST_USE enum status api_format5_check_replacement(const struct api *a, const char *host,
+                                                   struct fault *fault);
+
+#endif
