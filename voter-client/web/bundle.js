@@ -6,6 +6,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build, transform } from "esbuild";
+import { wordlist } from "../observer/page/wordlist.js";
 
 /** The catalogue key of browserAdvice in src/browser.ts.  It is shown if the script does not run. */
 const BROWSER_ADVICE =
@@ -50,6 +51,7 @@ export async function page({ folder, title, licences, english, styles, binaries,
   const translations = catalogues.map((path) => [basename(path, ".po"), readCatalogue(path)]);
   const define = {
     CATALOGUES: JSON.stringify(Object.fromEntries(translations)),
+    WORDLIST: JSON.stringify(wordlist()),
     WORKER: JSON.stringify(await bundle(folder, "worker.ts", shipped)),
   };
   for (const [name, path] of Object.entries(binaries))

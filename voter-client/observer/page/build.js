@@ -12,6 +12,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { wordlist } from "./wordlist.js";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const [, , what, outfile, ...modules] = process.argv;
@@ -44,12 +45,6 @@ function pairs() {
       found.set(joined(one), joined(many));
   }
   return [...found];
-}
-
-/** The word list that spells out fingerprints on posters, read from the C source. */
-function wordlist() {
-  const source = readFileSync(join(here, "../../../common/text/wordlist_english.c"), "utf8");
-  return [...source.matchAll(/"([a-z]+)"/g)].map(([, word]) => word).join(" ");
 }
 
 /** Formats a text as a C string literal, split into lines of at most 76 characters. */

@@ -25,6 +25,8 @@ export const WHOLE_CONTEST = 65535;
 export interface Opened {
   /** The election public key. */
   readonly y: Uint8Array;
+  /** How many could vote when the polls opened. */
+  readonly voters: number;
   /** The id of the block that holds `open`. */
   readonly block: Uint8Array;
   readonly notices: readonly Notice[];
@@ -70,16 +72,18 @@ export function verifyFinal(m: Manifest, head: Header, r: Reader): number {
   return nodes.length;
 }
 
-/** Verifies that t trustees signed `open`, and returns its public key: protocol.md 7.6. */
-function verifyKey(m: Manifest, open: Uint8Array): Uint8Array {
+/** Verifies that t trustees signed `open`, and returns its key and its count: protocol.md 7.6. */
+function verifyKey(m: Manifest, open: Uint8Array): Pick<Opened, "y" | "voters"> {
   demand(open[0] === Kind.open, "the transaction is not open");
   const r = new Reader(open.subarray(1));
-  r.take(32 + 32 + 4 + 8); // the anchor, and the roll's root, count and weight sum
+  r.take(32 + 32); // the anchor and the roll's root
+  const voters = r.u32() - m.vacantKeys.size;
+  r.take(8); // the sum of the weights
   const y = r.opaque(2, 32, 32);
   const by = readCosigned(r);
   r.end();
   new Signers(maths, m).cosigned(0, "open", r.bytes.subarray(0, by.at), by, y);
-  return y;
+  return { y, voters };
 }
 
 /** Verifies a chain of block headers that ends in a finalised one, and returns the first. */
@@ -127,7 +131,7 @@ function verifyNotice(m: Manifest, tx: Uint8Array, number: number): Notice {
 export function verifyOpen(m: Manifest, proof: Uint8Array): Opened {
   const r = new Reader(proof);
   const open = r.opaque(4, 1, 1 << 20);
-  const y = verifyKey(m, open);
+  const signed = verifyKey(m, open);
   const header = verifyHeaders(m, r);
   const body = concat(u32(open.length), open);
   demand(same(header.bodyHash, maths.h("body", body)), "the block does not hold open");
@@ -144,5 +148,5 @@ export function verifyOpen(m: Manifest, proof: Uint8Array): Opened {
     notices.slice(before).every((n) => n.kind !== NoticeKind.name),
     "a name came too late",
   );
-  return { y, block: maths.h("block", header.bytes), notices };
+  return { ...signed, block: maths.h("block", header.bytes), notices };
 }

@@ -35,6 +35,7 @@ export class Polls {
   closes: number;
   /** How far the gateway's clock is ahead of this device's, rounded up. */
   private offsetMs = 0;
+  private voters: Promise<number | null> | undefined;
 
   private constructor(
     readonly m: RemoteManifest,
@@ -96,6 +97,14 @@ export class Polls {
       lostLinkPage: state?.lost_link === true ? `${origin}/lost` : null,
       signIn: isLink && typeof name === "string" ? { name, address } : null,
     };
+  }
+
+  /** The number of voters that the trustees signed, or null if it cannot be verified. */
+  voterCount(): Promise<number | null> {
+    return (this.voters ??= this.opened().then(
+      ({ voters }) => voters,
+      () => null,
+    ));
   }
 
   opened(): Promise<Opened> {

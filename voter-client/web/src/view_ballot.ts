@@ -14,7 +14,15 @@ import { inGroups } from "./receipt.ts";
 import type { Session } from "./session.ts";
 import { questionView } from "./view_question.ts";
 import { noticesOf, tooFew } from "./view_rules.ts";
-import { foldedIdentity, identity, outageAdvice, secrecy, signInRisk } from "./view_trust.ts";
+import { longText } from "./view_text.ts";
+import {
+  foldedIdentity,
+  greeting,
+  identity,
+  outageAdvice,
+  secrecy,
+  signInRisk,
+} from "./view_trust.ts";
 import type { Voter } from "./voter.ts";
 import { count, dateOf, say, textOf, timeOf } from "./words.ts";
 
@@ -70,14 +78,16 @@ export function welcome(
   return {
     body: [
       heading(named(polls.m.title)),
+      greeting(polls.m),
       s.isOpen ? closingTime(polls) : null,
       needsCode ? signInLink(s) : null,
       needsCode ? code.element : null,
       needsCode ? lostLink(s) : null,
       ...warnings(polls),
+      polls.m.description && longText(textOf(polls.m.description)),
       secrecy(polls.m),
       signInRisk(polls.m),
-      identity(polls.m),
+      identity(polls),
       outageAdvice(polls),
     ],
     foot: [button("start", "go", say("Start"), needsCode ? code.submit : () => s.start())],

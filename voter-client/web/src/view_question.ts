@@ -2,11 +2,13 @@
 import type { Details } from "verifier/contest_rules.ts";
 import type { Names } from "verifier/members.ts";
 import { el, heading, named, note, p, quoted, roundButton, setDimmed } from "./dom.ts";
+import type { Child } from "./dom.ts";
 import { WHOLE_CONTEST } from "./election.ts";
 import type { Question } from "./question.ts";
 import {
   amount,
   categoryRules,
+  descriptionOf,
   details,
   lastPlace,
   majority,
@@ -16,6 +18,7 @@ import {
   seatsToFill,
   tooFew,
 } from "./view_rules.ts";
+import { folded, hasAddress } from "./view_text.ts";
 import { count, say, textOf } from "./words.ts";
 
 /** Above this many points for one option, the number can also be typed. */
@@ -26,6 +29,8 @@ class QuestionView {
   private readonly list = el("div", { class: "options" });
   /** Callbacks that each update one control to show the current answer. */
   private readonly updates: (() => void)[] = [];
+  /** Each is made once, so that it stays unfolded when a ranking is redrawn. */
+  private readonly statements: (Child[] | undefined)[] = [];
 
   constructor(private readonly q: Question) {}
 
@@ -64,13 +69,10 @@ class QuestionView {
     );
   }
 
-  private box(option: number, row: HTMLElement): HTMLElement {
-    return el(
-      "div",
-      { class: "option" },
-      row,
-      ...details(this.q.contest.options[option] as Details),
-    );
+  private box(option: number, row: HTMLElement, look = ""): HTMLElement {
+    const d = this.q.contest.options[option] as Details;
+    this.statements[option] ??= folded(this.nameOf(option), descriptionOf(d), details(d));
+    return el("div", { class: `option ${look}` }, row, ...this.statements[option]);
   }
 
   /** A withdrawn option keeps its place, but has no control. */
@@ -175,7 +177,7 @@ class QuestionView {
       this.label(option),
       el("div", { class: "controls" }, up, remove),
     );
-    return el("div", { class: "option on" }, row);
+    return this.box(option, row, "on");
   }
 
   private unranked(option: number, at: number, rest: readonly number[]): HTMLElement {
@@ -229,7 +231,7 @@ class QuestionView {
       () => q.isBlank,
       setBlank,
     );
-    const hasLinks = [c, ...c.options].some((d) => d.link !== null);
+    const hasLinks = [c, ...c.options].some((d) => d.link !== null || hasAddress(descriptionOf(d)));
     const fieldset = el(
       "fieldset",
       { "aria-describedby": "rule" },

@@ -1,10 +1,11 @@
 /** What a contest's screen says besides its options: rules, progress, notices and details. */
 import type { Details } from "verifier/contest_rules.ts";
 import type { Names } from "verifier/members.ts";
-import { el, named, quoted } from "./dom.ts";
+import { el, quoted } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { NoticeKind } from "./election.ts";
 import type { Question } from "./question.ts";
+import { linkTo, longText } from "./view_text.ts";
 import { count, language, say, textOf } from "./words.ts";
 
 /** Tells the voter that a full ranking omits one option, whose last place is implied. Returns "" if
@@ -102,13 +103,13 @@ export function noticesOf(q: Question, option: number): HTMLElement[] {
     });
 }
 
-export function details({ description, link }: Details): Child[] {
-  const attributes = { href: link ?? "", target: "_blank", rel: "noopener noreferrer" };
-  return [
-    description === null ? null : el("p", { class: "about" }, named(description)),
-    link === null ? null : el("a", attributes, say("Read more at %s", link.split("/")[2] ?? "")),
-  ];
-}
+export const descriptionOf = ({ description }: Details): string =>
+  description === null ? "" : textOf(description);
+
+export const details = ({ description, link }: Details): Child[] => [
+  description === null ? null : longText(textOf(description)),
+  link === null ? null : linkTo(link, say("Read more at %s", link.split("/")[2] ?? "")),
+];
 
 export const amount = (n: number, unit: Names): string =>
   `${n.toLocaleString(language.page)} ${textOf(unit)}`;

@@ -4,10 +4,11 @@ import { hex } from "verifier/bytes.ts";
 import { keyHolders, signInHost } from "verifier/key_holders.ts";
 import type { KeyHolders } from "verifier/key_holders.ts";
 import type { Manifest } from "verifier/manifest.ts";
+import { posterWords } from "verifier/poster.ts";
 import { card, digitGrid, el, note, p } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import type { Polls } from "./polls.ts";
-import { say } from "./words.ts";
+import { count, say } from "./words.ts";
 
 const holdersOf = ({ trustees, threshold }: Manifest): KeyHolders =>
   keyHolders(
@@ -17,7 +18,7 @@ const holdersOf = ({ trustees, threshold }: Manifest): KeyHolders =>
 
 function holdersText(m: Manifest): string {
   const { kind, names } = holdersOf(m);
-  const list = names.map((name) => `\u2068${name}\u2069`).join(", ");
+  const list = names.map(isolated).join(", ");
   if (kind === "server")
     return say(
       "This server holds the key. Its operator could read your vote. Anybody can check the count.",
@@ -75,15 +76,49 @@ export function outageAdvice(polls: Polls): Child {
   return list && el("details", {}, title, p(advice), list);
 }
 
-export const secrecy = (m: Manifest): Child =>
-  card(
+const isolated = (name: string): string => `\u2068${name}\u2069`;
+
+export const greeting = ({ claims: { organisation } }: Manifest): Child =>
+  organisation ? p(say("%s invites you to vote.", isolated(organisation))) : null;
+
+export function secrecy(m: Manifest): Child {
+  const { operator } = m.claims;
+  const title = say("Who could read your vote?");
+  const encrypted = p(say("Your choices are encrypted on this device before they are sent."));
+  if (operator && holdersOf(m).kind === "server") {
+    const text = say(
+      "You must trust %s, who runs this website, holds the key, and so could read or change " +
+        "your vote. Anybody can check the count.",
+      isolated(operator),
+    );
+    return card("", title, encrypted, el("p", { id: "holders" }, text));
+  }
+  return card(
     "",
-    say("Who could read your vote?"),
-    p(say("Your choices are encrypted on this device before they are sent.")),
+    title,
+    encrypted,
     el("p", { id: "holders" }, holdersText(m)),
     homeText(m),
     p(say("Whoever supplies this page could read or change your vote.")),
   );
+}
+
+/** A vote is secret only among real voters, so a member should notice a list that is too short. */
+function voterList(polls: Polls): Child {
+  const { organisation } = polls.m.claims;
+  const maker = organisation
+    ? say("%s made the list of voters.", isolated(organisation))
+    : say("The organiser made the list of voters.");
+  const line = el("p", { id: "voters" }, maker);
+  void polls.voterCount().then((n) => {
+    if (n === null) return;
+    line.append(
+      " ",
+      count("It had %u name when voting opened.", "It had %u names when voting opened.", n),
+    );
+  });
+  return line;
+}
 
 export const foldedIdentity = (m: Manifest, advice: string): Child =>
   el(
@@ -99,12 +134,23 @@ export const foldedIdentity = (m: Manifest, advice: string): Child =>
  * trustees' own announcement identifies the election. The sender could also search for two
  * manifests whose fingerprints partly agree, so all 256 bits are shown. Servers announce nothing.
  */
-export function identity(m: Manifest): Child {
+export function identity(polls: Polls): Child {
+  const { m } = polls;
+  const words = el("p", { id: "words", lang: "en", translate: "no" }, posterWords(m.id));
   if (["server", "servers"].includes(holdersOf(m).kind))
-    return foldedIdentity(m, say("The result page must show the same fingerprint."));
+    return el(
+      "div",
+      { class: "options" },
+      voterList(polls),
+      note(say("All voters, and the public announcement, must have these six words:")),
+      words,
+      foldedIdentity(m, say("The result page must show the same fingerprint.")),
+    );
   return card(
     "",
     say("Is this your election?"),
+    voterList(polls),
+    words,
     p(say("Compare every group of this fingerprint with the one that the trustees announced.")),
     digitGrid(hex(m.id)),
     p(say("If it differs, do not vote, and tell a trustee.")),

@@ -1,0 +1,36 @@
+/** Shows a long text with all its characters and line breaks: protocol-format5.md §2. */
+import { el } from "./dom.ts";
+import type { Child } from "./dom.ts";
+import { language, say } from "./words.ts";
+
+/** An address whose host is plain ASCII and has no user name, so that it cannot pass for another.
+ * It does not end with punctuation. */
+const ADDRESS =
+  /(https:\/\/[a-z\d.-]*[a-z\d](?::\d+)?(?=[/?#]|[.,;:!)>"'’”»]*(?:\s|$))(?:[^\s<>"]*[\w/=])?)/i;
+const LIST_ITEM = /^ *(?:[-–•*]|\(?\w{1,2}[.)]) /;
+const UNFOLDED_LENGTH = 80;
+
+export const hasAddress = (text: string): boolean => ADDRESS.test(text);
+
+export const linkTo = (href: string, label: string): HTMLElement =>
+  el("a", { href, target: "_blank", rel: "noopener noreferrer", dir: "auto" }, label);
+
+function line(text: string): HTMLElement {
+  const parts = text.split(ADDRESS).map((part, i) => (i % 2 === 0 ? part : linkTo(part, part)));
+  const look = text.trim() === "" ? "gap" : LIST_ITEM.test(text) ? "entry" : "";
+  return el("div", { dir: "auto", class: look }, ...parts);
+}
+
+export const longText = (text: string): HTMLElement =>
+  el(
+    "div",
+    { class: "about", lang: language.names, translate: "no" },
+    ...(text.match(/.*\n|.+/g) ?? []).map(line),
+  );
+
+/** Puts `content` under "Read more", unless its text is one short line. */
+export function folded(name: string, text: string, content: Child[]): Child[] {
+  if (text.length <= UNFOLDED_LENGTH && !text.includes("\n")) return content;
+  const label = { "aria-label": `${say("Read more")}${say(": ")}${name}` };
+  return [el("details", {}, el("summary", label, say("Read more")), ...content)];
+}
