@@ -6,6 +6,7 @@ import { createContext } from "preact";
 import type { ComponentChildren } from "preact";
 import { useContext, useState } from "preact/hooks";
 import { Icon } from "./icons.tsx";
+import { measure } from "./text_limit.ts";
 import type { Problem } from "./types.ts";
 import type { Parent } from "./ui.tsx";
 import { say } from "./words.ts";
@@ -70,6 +71,7 @@ interface TextProps extends Labelled {
   /** The field asks for the user's own address, which the browser may fill in. */
   readonly isOwn?: boolean;
   readonly rows?: number;
+  readonly maxBytes?: number;
   readonly placeholder?: string;
   readonly onKeyDown?: (event: KeyboardEvent) => void;
   readonly onPaste?: (event: ClipboardEvent) => void;
@@ -77,7 +79,8 @@ interface TextProps extends Labelled {
 
 export function Text(p: TextProps) {
   const [refused, setRefused] = useState<{ text: string; why: string } | null>(null);
-  const { control, message } = useField(p.at, refused?.why);
+  const { excess, room } = p.maxBytes ? measure(p.value ?? "", p.maxBytes) : {};
+  const { control, message } = useField(p.at, refused?.why ?? excess);
   const shared = {
     ...control,
     value: refused?.text ?? p.value ?? "",
@@ -101,7 +104,7 @@ export function Text(p: TextProps) {
       ) : (
         <input type="text" inputMode={p.mode} {...shared} {...literal} />
       )}
-      {message}
+      {message || (p.rows && room && <p class="note">{room}</p>)}
     </Field>
   );
 }

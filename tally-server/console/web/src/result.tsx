@@ -27,7 +27,7 @@ function headline({ phase, result }: Election): string {
 
 function Band({ election }: { election: Election }) {
   const { phase, ballots = 0, members = 0, result } = election;
-  // A ranked question has no quorum of its own, so the turnout is also compared with the draft's.
+  // Before format 5 a ranked question has no quorum, so the turnout is compared with the draft's.
   const isShort = phase === "final" && !election.form && ballots < (election.draft.quorum ?? 0);
   const lacksQuorum = isShort || result?.questions?.some((q) => q.has_quorum === false);
   const isGood = phase === "final" && !result?.is_withheld && !lacksQuorum;

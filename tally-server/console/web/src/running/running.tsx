@@ -6,10 +6,12 @@ import { Head, Notices, Page, titleOf } from "../frame.tsx";
 import { isSame } from "../merge.ts";
 import { OrganisersDialog } from "../organisers.tsx";
 import { Version } from "../setup/conflict.tsx";
+import { ballotsNeeded } from "../setup/quorum.tsx";
 import type { Delivery, Draft, Election } from "../types.ts";
 import { Alert, Button, Card, Chip, Note, phaseSign } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { count, listOf, momentOf, now, number, percent, say, zoneName } from "../words.ts";
+import { Announcement, CorrectDialog, SignedBallot } from "./ballot.tsx";
 import { Backup, Emails, KeyHolders, SignIn } from "./cards.tsx";
 import { Chart } from "./chart.tsx";
 import { Members } from "./members.tsx";
@@ -27,6 +29,7 @@ const DIALOGS = {
   remind: RemindDialog,
   extend: ExtendDialog,
   withdraw: WithdrawDialog,
+  correct: CorrectDialog,
   cancel: CancelDialog,
   letters: LettersDialog,
   organisers: OrganisersDialog,
@@ -46,7 +49,8 @@ function status(e: Election): string {
 
 function Turnout({ election }: { election: Election }) {
   const { members = 0, ballots = 0 } = election;
-  const quorum = election.form ? 0 : (election.draft.quorum ?? 0);
+  const quorum = election.form ? 0 : ballotsNeeded(election.draft, members);
+  const needsWeights = !election.form && election.draft.quorum_weight_share;
   const missing = quorum - ballots;
   const added = Object.values(election.state?.mail ?? {}).reduce((a, b) => a + b, -members);
   const sign: Sign =
@@ -66,9 +70,10 @@ function Turnout({ election }: { election: Election }) {
             {say("of %u have voted", members)} · {percent(ballots, members)}
           </small>
         </h2>
-        {quorum > 0 && <Chip sign={sign} />}
+        {quorum > 0 && (missing > 0 || !needsWeights) && <Chip sign={sign} />}
       </div>
       <Chart election={election} quorum={quorum} />
+      {needsWeights && <Note>{say("The quorum by weight is checked at the count.")}</Note>}
       {added > 0 && (
         <Note>
           {count(
@@ -210,9 +215,11 @@ export function Running({ editor }: { editor: Editor }) {
           {!isOpen && <KeyHolders store={store} />}
           {(isOpen || isClosed(election)) && <Turnout election={election} />}
           <Members store={store} filter={filter} setFilter={setFilter} />
+          <SignedBallot election={election} correct={() => setDialog("correct")} />
         </div>
         <div class="stack">
           <SignIn store={store} />
+          {!isClosed(election) && <Announcement store={store} />}
           <Emails store={store} show={show} />
           {isOpen && <KeyHolders store={store} />}
           <Backup election={election} />

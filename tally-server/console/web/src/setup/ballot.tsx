@@ -5,12 +5,15 @@ import type { Editor } from "../editor.ts";
 import { FileButton, focusField, Numeric, Select, Text, useField } from "../fields.tsx";
 import { useAction } from "../hooks.ts";
 import type { Store } from "../store.ts";
+import { LINE_BYTES } from "../text_limit.ts";
 import type { Question } from "../types.ts";
 import { Button, Card, Failure, Note } from "../ui.tsx";
 import { languageName, LANGUAGES, say } from "../words.ts";
 import { Preview } from "./preview.tsx";
 import { QuestionCard } from "./question.tsx";
+import { QuorumFields } from "./quorum.tsx";
 import { movedUp } from "./steps.ts";
+import { LongField } from "./texts.tsx";
 import { useUpload } from "./upload.ts";
 
 export const newQuestion = (): Question => ({ kind: "people", text: "", options: [] });
@@ -147,17 +150,7 @@ function Quorum({ editor }: { editor: Editor }) {
   return (
     <Card>
       <div class="two">
-        <div class="tight">
-          <Numeric
-            at="/quorum"
-            label={say("Quorum")}
-            hint={say("(optional)")}
-            max={MAX_BALLOTS}
-            value={draft.quorum || null}
-            set={(n) => editor.edit({ quorum: n ?? 0 })}
-          />
-          <Note>{say("The result stands only if at least this many members vote.")}</Note>
-        </div>
+        <QuorumFields editor={editor} />
         <div class="tight">
           <Numeric
             at="/minimum"
@@ -191,6 +184,7 @@ export function Ballot({ editor }: { editor: Editor }) {
             <Text
               at="/title"
               label={say("Name of the election")}
+              maxBytes={LINE_BYTES}
               value={draft.title}
               set={(title) => editor.edit({ title })}
             />
@@ -210,6 +204,14 @@ export function Ballot({ editor }: { editor: Editor }) {
               set={(language) => editor.edit({ language })}
             />
           </div>
+          {!hasForm && (
+            <LongField
+              at="/description"
+              label={say("Introduction on the ballot's first screen")}
+              value={draft.description}
+              set={(description) => editor.edit({ description })}
+            />
+          )}
         </Card>
         {!hasForm && <Questions editor={editor} follow={setCurrent} />}
         {!hasForm && <Quorum editor={editor} />}

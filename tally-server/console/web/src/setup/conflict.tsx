@@ -4,12 +4,14 @@ import type { Editor } from "../editor.ts";
 import type { Draft } from "../types.ts";
 import { Button } from "../ui.tsx";
 import { localMomentOf, say } from "../words.ts";
+import { quorumSentences } from "./quorum.tsx";
 import { keySentence, questionLines } from "./sentences.ts";
 
 function describe(draft: Draft, field: keyof Draft): string[] {
   if (field === "questions") return (draft.questions ?? []).flatMap(questionLines);
   if (field === "key")
     return [keySentence(draft.key), ...(draft.key?.people ?? []).map((p) => p.address ?? "")];
+  if (field === "quorum_share" || field === "quorum_weight_share") return quorumSentences(draft);
   const value = draft[field];
   const isTime = (field === "opens" || field === "closes") && typeof value === "string";
   return [isTime ? localMomentOf(value) : String(value || "–")];

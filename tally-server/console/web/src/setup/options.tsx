@@ -1,10 +1,13 @@
 /** A question's candidates or options. Typing in the empty last row adds one. */
-import { focusField, Group, idOf, Text } from "../fields.tsx";
+import { focusField, Group, idOf, Select, Text } from "../fields.tsx";
+import { LINE_BYTES } from "../text_limit.ts";
 import type { Option } from "../types.ts";
 import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
 import type { Editing } from "./question.tsx";
+import { orderName } from "./sentences.ts";
 import { movedUp, withItem } from "./steps.ts";
+import { LinkField, LongField } from "./texts.tsx";
 
 /** One option for each line on the clipboard. */
 function pastedOptions({ clipboardData }: ClipboardEvent): Option[] {
@@ -12,16 +15,26 @@ function pastedOptions({ clipboardData }: ClipboardEvent): Option[] {
   return lines.map((line) => ({ name: line.replace(/\s+/g, " ").trim() })).filter((o) => o.name);
 }
 
+const hasDetails = (option: Option): boolean => (option.statement ?? option.link) !== undefined;
+
 const Statement = (p: { at: string; option: Option; change: (changes: Option) => void }) => (
-  <Text
-    at={`${p.at}/statement`}
-    label={say("Statement of %s", p.option.name ?? "")}
-    look="bare statement"
-    rows={2}
-    placeholder={say("A few sentences that members see below the name")}
-    value={p.option.statement}
-    set={(statement) => p.change({ statement })}
-  />
+  <>
+    <LongField
+      at={`${p.at}/statement`}
+      label={say("Statement of %s", p.option.name ?? "")}
+      look="bare statement"
+      placeholder={say("Type or paste the statement. Paragraphs and lists are kept.")}
+      value={p.option.statement}
+      set={(statement) => p.change({ statement })}
+    />
+    <LinkField
+      at={`${p.at}/link`}
+      look="bare statement"
+      placeholder={say("Link to further information")}
+      value={p.option.link}
+      set={(link) => p.change({ link })}
+    />
+  </>
 );
 
 function OptionRow({ q, at, edit, index }: Editing & { index: number }) {
@@ -55,6 +68,7 @@ function OptionRow({ q, at, edit, index }: Editing & { index: number }) {
         label={option ? say("Name number %u", index + 1) : invitation}
         look="bare"
         placeholder={option ? "" : invitation}
+        maxBytes={LINE_BYTES}
         value={name}
         set={(text) => change({ name: text })}
         onPaste={onPaste}
@@ -62,7 +76,7 @@ function OptionRow({ q, at, edit, index }: Editing & { index: number }) {
       />
       {option && (
         <div class="tools">
-          {option.statement === undefined && (
+          {!hasDetails(option) && (
             <Button
               id={idOf(`${here}/add`)}
               look="word"
@@ -87,7 +101,7 @@ function OptionRow({ q, at, edit, index }: Editing & { index: number }) {
           />
         </div>
       )}
-      {option?.statement !== undefined && <Statement at={here} option={option} change={change} />}
+      {option && hasDetails(option) && <Statement at={here} option={option} change={change} />}
     </div>
   );
 }
@@ -100,4 +114,16 @@ export const Options = (p: Editing) => (
       ))}
     </div>
   </Group>
+);
+
+const ORDERS = ["fixed", "drawn", "rotated", "shuffled"] as const;
+
+export const NameOrder = ({ q, at, edit }: Editing) => (
+  <Select
+    at={`${at}/order`}
+    label={say("Order on the ballot")}
+    value={q.order ?? "fixed"}
+    choices={ORDERS.map((order) => [order, orderName(order)])}
+    set={(order) => edit({ order })}
+  />
 );

@@ -6,7 +6,7 @@ import { questionView } from "vote/view_question.ts";
 import type { Draft, Question } from "../types.ts";
 import { Button, Note } from "../ui.tsx";
 import { language, say } from "../words.ts";
-import { isRanked, methodOf, optionNames, pointsOf, seatsOf } from "./sentences.ts";
+import { isCompared, isRanked, methodOf, optionNames, pointsOf, seatsOf } from "./sentences.ts";
 
 /** The question's majority, which the voting page states above the options. */
 function outcomeOf(q: Question): Contest["outcome"] {
@@ -20,20 +20,23 @@ function outcomeOf(q: Question): Contest["outcome"] {
 /** Converts a draft question to a manifest contest, with the fields that the voting page draws. */
 function contestOf(q: Question, tag: string): Contest {
   const names = (text = "") => new Map([[tag, text || "…"]]);
-  const details = (text = "") => ({ description: text ? names(text) : null, link: null });
+  const details = (text = "", link = "") => ({
+    description: text ? names(text) : null,
+    link: link.startsWith("https://") ? link : null,
+  });
   const isMotion = q.kind === "motion";
   const given = isMotion
-    ? optionNames(q).map((name) => ({ name, statement: "", group: "" }))
+    ? optionNames(q).map((name) => ({ name, statement: "", link: "", group: "" }))
     : (q.options ?? []);
   const arePoints = methodOf(q) === "points";
   const eachMax = arePoints ? pointsOf(q) : 1;
   const contest: Partial<Contest> = {
     title: names(q.text),
-    ...details(q.description),
+    ...details(q.description, q.link),
     options: given.map((o) => ({
       id: "",
       name: names(o.name),
-      ...details(o.statement),
+      ...details(o.statement, o.link),
       cost: 0,
       size: 0,
     })),
@@ -45,6 +48,7 @@ function contestOf(q: Question, tag: string): Contest {
       options: given.flatMap((o, i) => (o.group === name ? [i] : [])),
     })),
     isRanked: isRanked(q),
+    mayBeEqual: isCompared(q) && q.allows_equal === true,
     ranks: given.length,
     arePoints,
     eachMax,

@@ -1,13 +1,15 @@
 /** The editor of one question. */
 import { Choice, Group, idOf, Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
+import { LINE_BYTES } from "../text_limit.ts";
 import type { Majority, Method, Question } from "../types.ts";
 import { Button, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { say } from "../words.ts";
 import { Groups } from "./groups.tsx";
-import { Options } from "./options.tsx";
+import { NameOrder, Options } from "./options.tsx";
 import {
   baseName,
+  isCompared,
   isRanked,
   majorityName,
   majorityOf,
@@ -17,6 +19,7 @@ import {
   pointsOf,
   seatsOf,
 } from "./sentences.ts";
+import { LinkField, LongField } from "./texts.tsx";
 
 export interface Editing {
   readonly q: Question;
@@ -73,7 +76,14 @@ const Points = ({ q, at, edit }: Editing) => (
 /** Selects the voting method. Changing it resets the settings that depend on the method. */
 function Methods({ q, at, edit }: Editing) {
   const choose = (method: Method): void =>
-    edit({ method, choices: 0, majority: "most", min_votes: 0, allows_blank: true });
+    edit({
+      method,
+      choices: 0,
+      majority: "most",
+      min_votes: 0,
+      allows_blank: true,
+      allows_equal: false,
+    });
   return (
     <Group at={`${at}/method`} label={say("How are the winners found?")} look="rule">
       <div class="three">
@@ -89,6 +99,14 @@ function Methods({ q, at, edit }: Editing) {
           </Choice>
         ))}
       </div>
+      {isCompared(q) && (
+        <Tick
+          at={`${at}/allows_equal`}
+          label={say("Members may give several choices the same rank.")}
+          isOn={q.allows_equal ?? false}
+          set={(isOn) => edit({ allows_equal: isOn })}
+        />
+      )}
     </Group>
   );
 }
@@ -130,6 +148,15 @@ function Share({ q, at, edit }: Editing) {
   );
 }
 
+const Description = ({ q, at, edit }: Editing) => (
+  <LongField
+    at={`${at}/description`}
+    label={q.kind === "motion" ? say("Full text") : say("Explanation for members")}
+    value={q.description}
+    set={(description) => edit({ description })}
+  />
+);
+
 function MoreRules(p: Editing) {
   const { q, at, edit } = p;
   const method = q.kind === "motion" ? null : methodOf(q);
@@ -141,16 +168,12 @@ function MoreRules(p: Editing) {
   };
   return (
     <details>
-      <summary id={idOf(`${at}/details`)}>{say("Explanation and further rules")}</summary>
+      <summary id={idOf(`${at}/details`)}>
+        {method ? say("Explanation and further rules") : say("Link and further rules")}
+      </summary>
       <div class="stack">
-        <Text
-          at={`${at}/description`}
-          label={say("Explanation for members")}
-          hint={say("(optional)")}
-          rows={3}
-          value={q.description}
-          set={(description) => edit({ description })}
-        />
+        {method && <Description {...p} />}
+        <LinkField at={`${at}/link`} value={q.link} set={(link) => edit({ link })} />
         {method === "most" && (
           <Numeric
             {...choices}
@@ -237,14 +260,17 @@ export function QuestionCard({
             ? say("For example: Shall the fee rise?")
             : say("For example: Who shall join the board?")
         }
+        maxBytes={LINE_BYTES}
         value={q.text}
         set={(text) => p.edit({ text })}
       />
+      {q.kind === "motion" && <Description {...p} />}
       {q.kind === "motion" ? (
         <Share {...p} />
       ) : (
         <>
           <Options {...p} />
+          <NameOrder {...p} />
           <Seats {...p} />
           <Groups {...p} />
           <Methods {...p} />

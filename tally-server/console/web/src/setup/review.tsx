@@ -3,22 +3,17 @@ import { useState } from "preact/hooks";
 import { OrderDialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
 import { go, linkTo } from "../frame.tsx";
-import type { Draft, Election, Question } from "../types.ts";
+import type { Draft, Election } from "../types.ts";
 import { Button, Card, Inset, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { count, dayOf, languageName, listOf, localMomentOf, say, zoneName } from "../words.ts";
 import { DraftActions } from "./draft_actions.tsx";
 import { HostDialog } from "./host_dialog.tsx";
 import { Mail } from "./mail.tsx";
-import {
-  catchOf,
-  keySentence,
-  optionNames,
-  ruleSentences,
-  signInCatch,
-  soonOf,
-} from "./sentences.ts";
+import { quorumSentences } from "./quorum.tsx";
+import { catchOf, keySentence, signInCatch, soonOf } from "./sentences.ts";
 import type { Step } from "./steps.ts";
+import { QuestionDetails, Reading } from "./texts.tsx";
 import { WeightNote } from "./weights.tsx";
 
 const Fact = (
@@ -78,7 +73,7 @@ function LaterChanges({ vacant }: { vacant: number | undefined }) {
     <Inset icon="info">
       {say(
         "After the start you can still replace or block unused links, withdraw a candidate, " +
-          "extend or cancel.",
+          "publish a correction, extend or cancel.",
       )}{" "}
       {vacant
         ? count(
@@ -95,16 +90,6 @@ const Labelled = (p: { parts: (string | undefined)[] }) => (
   <Note>{p.parts.filter(Boolean).join(": ")}</Note>
 );
 
-const QuestionDetails = ({ q }: { q: Question }) => (
-  <>
-    {q.description && <p>{q.description}</p>}
-    <p>{optionNames(q).join(", ")}</p>
-    {q.kind !== "motion" &&
-      q.options?.map((o, i) => o.statement && <Labelled key={i} parts={[o.name, o.statement]} />)}
-    <Note>{ruleSentences(q).join(" ")}</Note>
-  </>
-);
-
 const KeyDetails = ({ draft: { key } }: { draft: Draft }) => (
   <>
     {key?.holder === "people" &&
@@ -117,9 +102,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const [isNaming, setNaming] = useState(false);
   const { id, title, form, plan, members = 0, origin, sign_in: signIn } = store.election;
   const to = (step: Step) => () => go(linkTo(id, step));
-  const quorum = draft.quorum
-    ? count("%u member must vote", "%u members must vote", draft.quorum)
-    : say("There is none");
+  const quorum = quorumSentences(draft).join(". ");
   const secret = plan?.minimum ? (
     <Note>{say("If fewer than %u members vote, the figures stay secret.", plan.minimum)}</Note>
   ) : null;
@@ -128,6 +111,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
       <ul class="rows facts">
         <Fact label={say("Name")} value={form ? title : draft.title} change={to("ballot")}>
           <Note>{draft.organisation}</Note>
+          {!form && <Reading title={say("Introduction")} parts={[draft.description]} />}
           <Note>
             {say("Language of the ballot and emails")}: {languageName(draft.language || "en")}
           </Note>
@@ -236,7 +220,7 @@ export function StartDialog({
 }) {
   const [[when, what] = []] = timeline(draft, store.election);
   const warnings = store.election.problems.filter(
-    ({ code }) => code === "far-ahead" || code === "approval",
+    ({ code }) => code === "far-ahead" || code === "approval" || code === "old-partner",
   );
   return (
     <OrderDialog

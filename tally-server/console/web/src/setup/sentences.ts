@@ -9,6 +9,15 @@ export const majorityOf = (q: Question): Majority =>
   q.majority ?? (q.kind === "motion" ? "half" : "most");
 export const pointsOf = (q: Question): number => q.points || 5;
 export const isRanked = (q: Question): boolean => !["most", "points"].includes(methodOf(q));
+export const isCompared = (q: Question): boolean => isRanked(q) && q.method !== "stv";
+
+export const orderName = (order: Question["order"] = "fixed"): string =>
+  ({
+    fixed: say("As listed"),
+    drawn: say("Drawn by lot at the start, the same for all"),
+    rotated: say("Rotated: the first name varies from member to member"),
+    shuffled: say("Shuffled for each member"),
+  })[order];
 
 export const methodName = (method: Method): string =>
   ({
@@ -73,6 +82,8 @@ export function ruleSentences(q: Question): string[] {
   const election = [
     `${count("%u seat", "%u seats", seatsOf(q))}. ${methodName(methodOf(q))}.`,
     methodSentence(q),
+    isCompared(q) && q.allows_equal ? say("Members may give several choices the same rank.") : "",
+    q.order && q.order !== "fixed" ? say("Order on the ballot: %s.", orderName(q.order)) : "",
     methodOf(q) === "points" && q.choices
       ? say("Each member has %u points in total.", q.choices)
       : "",
@@ -100,8 +111,9 @@ export const questionLines = (q: Question): string[] =>
   [
     q.text ?? "",
     q.description ?? "",
+    q.link ?? "",
     optionNames(q).join(", "),
-    ...(q.options ?? []).map((o) => o.statement ?? ""),
+    ...(q.options ?? []).flatMap((o) => [o.statement ?? "", o.link ?? ""]),
     ruleSentences(q).join(" "),
   ].filter(Boolean);
 

@@ -105,6 +105,7 @@ function useDefaults(editor: Editor): void {
     const { draft } = editor;
     const missing: Draft = {
       ...(draft.language ? {} : { language: language.page as Language }),
+      ...(draft.format ? {} : { format: 5 }),
       ...(draft.zone ? {} : { zone: OWN_ZONE }),
       ...(draft.contact === undefined ? { contact: address } : {}),
       ...(draft.questions?.length ? {} : { questions: [newQuestion()] }),

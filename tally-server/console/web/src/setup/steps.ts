@@ -6,7 +6,17 @@ export const STEPS = ["ballot", "members", "key", "review"] as const;
 export type Step = (typeof STEPS)[number];
 
 const FIELDS: Record<Step, readonly string[]> = {
-  ballot: ["title", "organisation", "language", "questions", "quorum", "minimum", "form"],
+  ballot: [
+    "title",
+    "description",
+    "organisation",
+    "language",
+    "questions",
+    "quorum",
+    "quorum_weight_share",
+    "minimum",
+    "form",
+  ],
   members: ["members", "provider"],
   key: ["key", "opens", "closes", "zone"],
   review: [],

@@ -1,0 +1,53 @@
+/** A ballot's long texts and links: their fields, and how they are shown for reading. */
+import { Text } from "../fields.tsx";
+import { LONG_TEXT_BYTES } from "../text_limit.ts";
+import type { Question } from "../types.ts";
+import { Note } from "../ui.tsx";
+import { say } from "../words.ts";
+import { optionNames, ruleSentences } from "./sentences.ts";
+
+type Props = Parameters<typeof Text>[0];
+
+export const LongField = (p: Props) => (
+  <Text
+    hint={say("(optional)")}
+    rows={(p.value ?? "").length > 200 ? 8 : 3}
+    maxBytes={LONG_TEXT_BYTES}
+    {...p}
+  />
+);
+
+export const LinkField = (p: Omit<Props, "label">) => (
+  <Text
+    label={say("Link to further information")}
+    hint={say("(optional)")}
+    placeholder="https://"
+    {...p}
+  />
+);
+
+/** A long text is folded under its title. */
+export function Reading({ title, parts }: { title: string; parts: (string | undefined)[] }) {
+  const text = parts.filter(Boolean).join("\n");
+  if (text === "") return null;
+  return (
+    <details open={text.length <= 200}>
+      <summary>{title}</summary>
+      <p class="pasted">{text}</p>
+    </details>
+  );
+}
+
+export const QuestionDetails = ({ q }: { q: Question }) => (
+  <>
+    <Reading title={say("Full text")} parts={[q.description, q.link]} />
+    <p>
+      {optionNames(q).map((name, i) => [i > 0 && ", ", <bdi key={i}>{name}</bdi>])}
+    </p>
+    {q.kind !== "motion" &&
+      q.options?.map(({ name = "", statement, link }, i) => (
+        <Reading key={i} title={say("Statement of %s", name)} parts={[statement, link]} />
+      ))}
+    <Note>{ruleSentences(q).join(" ")}</Note>
+  </>
+);
